@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"interleave/cmd/live"
+	"interleave/internal/input"
 	"interleave/sim/spec"
 )
 
@@ -130,15 +131,14 @@ func readSpec(name string, in io.Reader) ([]byte, error) {
 	return data, nil
 }
 
-// readInput reads a file, - for in, and no more of it than one byte beyond most: the
-// reader of a longer one refuses it.
-func readInput(file string, in io.Reader, most int64) ([]byte, error) {
+// readInput returns the decoded text of a file, - for in, and refuses one of more than limit bytes.
+func readInput(file string, in io.Reader, limit int64) ([]byte, error) {
 	f, err := openInput(file, in)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, most+1))
+	return input.Read(file, f, limit)
 }
 
 // openInput opens a file, - for in.

@@ -199,8 +199,8 @@ func (e *endless) Read(p []byte) (int, error) {
 
 func TestInputIsBounded(t *testing.T) {
 	for command, want := range map[string]string{
-		"run --spec -":      "simulate: -: longer than 1048576 bytes: want a spec\n",
-		"schedule --file -": "simulate: schedule: line 1, column 1048577: the text is longer than 1048576 bytes\n",
+		"run --spec -":      "simulate: spec: -: larger than the limit of 1 MiB\n",
+		"schedule --file -": "simulate: file: -: larger than the limit of 1 MiB\n",
 		"check -":           "simulate: -: history file: line 1: no header (",
 	} {
 		var out, errs bytes.Buffer

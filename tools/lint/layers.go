@@ -57,6 +57,7 @@ var places = []struct {
 	{"cmd", layerCommand},
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},
+	{"internal/input", layerAid},
 	{"internal/names", layerAid},
 	{"internal/layout", layerAid},
 	{"internal/units", layerAid},
