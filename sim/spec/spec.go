@@ -37,6 +37,8 @@ type Spec struct {
 	given map[string]given
 	gone  map[string]gaveWay
 	notes []string
+
+	loading string // name of the spec file being loaded, if any
 }
 
 // given is what a setting was set to: one value, or those that make several runs.
@@ -657,6 +659,12 @@ func (r *Run) takeParams() error {
 
 // Notes returns remarks on what was set that has no effect, or gave way to something else.
 func (s *Spec) Notes() []string { return s.notes }
+
+func (s *Spec) note(text string) {
+	if !slices.Contains(s.notes, text) {
+		s.notes = append(s.notes, text)
+	}
+}
 
 // uses reports whether the run's workload has the parameter name, and its
 // distribution too when it is one of a distribution's.

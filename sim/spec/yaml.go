@@ -17,6 +17,8 @@ import (
 // or to a list of values, each of which makes a run, or to a mapping for parameters. name is the file's, for messages. The error begins with
 // name:line:column.
 func (s *Spec) Load(name string, data []byte) error {
+	s.loading = name
+	defer func() { s.loading = "" }()
 	if len(data) > MaxSpecBytes {
 		return fmt.Errorf("%s: longer than %d bytes: want a spec", name, MaxSpecBytes)
 	}

@@ -13,7 +13,7 @@ var coreTheta = strconv.FormatFloat(workloads.CoreTheta, 'g', -1, 64)
 
 // loadYCSB lays a property file of YCSB's under what is set already.
 func (s *Spec) loadYCSB(path string) error {
-	file, err := workloads.LoadYCSB(path)
+	file, err := workloads.LoadYCSB(s.resolve(path))
 	if err != nil {
 		return fmt.Errorf("ycsb-file: %w", err)
 	}
@@ -91,8 +91,8 @@ func (s *Spec) resolveYCSBSkew() {
 // noteMixE warns of the one departure from YCSB that changes which operations conflict.
 func (s *Spec) noteMixE(runs []Run) {
 	const note = "mix e: inserts are appended, so they conflict with scans less often than YCSB's hashed inserts"
-	if !slices.Contains(s.notes, note) && anyRun(runs, func(r *Run) bool { return r.WorkloadParam["mix"] == "e" }) {
-		s.notes = append(s.notes, note)
+	if anyRun(runs, func(r *Run) bool { return r.WorkloadParam["mix"] == "e" }) {
+		s.note(note)
 	}
 }
 

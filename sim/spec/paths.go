@@ -1,0 +1,25 @@
+package spec
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// resolve returns the path to open for an input file that a setting names. In a spec file, a
+// relative name refers to the spec's directory. A file of that name in the working directory
+// takes precedence, because earlier releases looked only there.
+func (s *Spec) resolve(name string) string {
+	if s.loading == "" || filepath.IsAbs(name) {
+		return name
+	}
+	beside := filepath.Join(filepath.Dir(s.loading), name)
+	here, err := os.Stat(name)
+	if err != nil {
+		return beside
+	}
+	if there, err := os.Stat(beside); err == nil && !os.SameFile(here, there) {
+		s.note(fmt.Sprintf("%s is read from the working directory, although %s also exists", name, beside))
+	}
+	return name
+}
