@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"encoding/xml"
 	"regexp"
 	"slices"
 	"strings"
@@ -48,48 +47,3 @@ var markdownSigns = regexp.MustCompile("[\\\\`*_<>|\\[\\]~&#]")
 
 // plainMarkdown returns the text so that none of it is taken for a sign of Markdown.
 func plainMarkdown(text string) string { return markdownSigns.ReplaceAllString(text, `\$0`) }
-
-type junitSuite struct {
-	XMLName  xml.Name    `xml:"testsuite"`
-	Name     string      `xml:"name,attr"`
-	Tests    int         `xml:"tests,attr"`
-	Failures int         `xml:"failures,attr"`
-	Cases    []junitCase `xml:"testcase"`
-}
-
-type junitCase struct {
-	Class   string        `xml:"classname,attr"`
-	Name    string        `xml:"name,attr"`
-	Failure *junitFailure `xml:"failure"`
-}
-
-type junitFailure struct {
-	Message string `xml:"message,attr"`
-	Text    string `xml:",chardata"`
-}
-
-// JUnit returns the comparison as the JUnit XML that CI systems read: a test case for each
-// run, those that differ in their seeds alone as one. With exact, a run also fails when it is
-// not the same event by event.
-func (c *Changes) JUnit(exact bool) (string, error) {
-	suite := junitSuite{Name: "simulate compare", Tests: len(c.runs)}
-	for _, name := range c.runs {
-		var messages, commands []string
-		for _, f := range slices.Concat(c.findings, c.missing) {
-			if f.run == name {
-				messages, commands = append(messages, f.mark+f.what), append(commands, strings.TrimSpace(f.why+"\nrepeat it: "+f.command))
-			}
-		}
-		if exact && slices.ContainsFunc(c.changed, func(r changedRun) bool { return r.name == name }) {
-			messages = append(messages, "not the same event by event")
-		}
-		test := junitCase{Class: "compare", Name: name}
-		if messages != nil {
-			test.Failure = &junitFailure{strings.Join(messages, "; "), strings.Join(commands, "\n")}
-			suite.Failures++
-		}
-		suite.Cases = append(suite.Cases, test)
-	}
-	text, err := xml.MarshalIndent(suite, "", "  ")
-	return xml.Header + string(text) + "\n", err
-}

@@ -67,3 +67,31 @@ func TestMarkdown(t *testing.T) {
 		}
 	}
 }
+
+// The requirements are those of JUnit.xsd in github.com/windyroad/JUnit-Schema.
+func TestJUnitFollowsAntSchema(t *testing.T) {
+	required := map[string]string{
+		"testsuite": "name timestamp hostname tests failures errors time",
+		"testcase":  "name classname time",
+		"failure":   "type",
+	}
+	text, err := oddChanges(t).JUnit(true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	order := ""
+	for _, tag := range regexp.MustCompile(`<([a-z-]+)[^>]*>`).FindAllStringSubmatch(text, -1) {
+		order += tag[1] + " "
+		for name := range strings.FieldsSeq(required[tag[1]]) {
+			if !regexp.MustCompile(" " + name + `="[^"]`).MatchString(tag[0]) {
+				t.Errorf("%s lacks %s", tag[0], name)
+			}
+		}
+	}
+	if !regexp.MustCompile(`^testsuite properties (testcase (failure )?)+system-out system-err $`).MatchString(order) {
+		t.Errorf("elements: %s", order)
+	}
+	if !regexp.MustCompile(`timestamp="\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d"`).MatchString(text) {
+		t.Errorf("want a timestamp without a time zone:\n%s", text)
+	}
+}

@@ -1,11 +1,12 @@
 package reports
 
 import (
-	"encoding/csv"
 	"io"
 	"math"
 	"slices"
 	"strconv"
+
+	"interleave/internal/safecsv"
 )
 
 // plainNumber writes whole numbers without an exponent, and others as short as they are exact.
@@ -27,12 +28,10 @@ const (
 // and over the seeds where there are several. A row begins with the settings that differ
 // between the runs, and with protocol and seed in any case.
 func WriteCSV(w io.Writer, results []*Result) error {
-	out := csv.NewWriter(w)
+	out := safecsv.NewWriter(w)
 	columns := newComparison(results).columns()
-	if err := out.Write(append(slices.Clone(columns), "verdict", "kind", "class", "metric", "value", "half_width")); err != nil {
-		return err
-	}
-	write := func(r *Result, seed, verdict, kind, class, metric string, value, half float64) error {
+	out.Write(append(slices.Clone(columns), "verdict", "kind", "class", "metric", "value", "half_width"))
+	write := func(r *Result, seed, verdict, kind, class, metric string, value, half float64) {
 		row := make([]string, 0, len(columns)+6)
 		for _, n := range columns {
 			if n == "seed" {
@@ -45,31 +44,24 @@ func WriteCSV(w io.Writer, results []*Result) error {
 		if half != noInterval {
 			width = plainNumber(half)
 		}
-		return out.Write(append(row, verdict, kind, class, metric, plainNumber(value), width))
+		out.Write(append(row, verdict, kind, class, metric, plainNumber(value), width))
 	}
 	reasons := reasonsIn(results)
 	for _, r := range results {
 		for _, f := range r.measures(reasons) {
-			if err := write(r, r.Setting("seed"), string(r.Verdict), rowRun, f.class, f.metric, f.value, f.half); err != nil {
-				return err
-			}
+			write(r, r.Setting("seed"), string(r.Verdict), rowRun, f.class, f.metric, f.value, f.half)
 		}
 	}
 	for _, m := range MeansOverSeeds(results) {
 		for _, f := range m.Figures {
-			if err := write(m.first, "", "", rowMean, f.Class, f.Metric, f.Mean.Mean, f.Mean.Half); err != nil {
-				return err
-			}
+			write(m.first, "", "", rowMean, f.Class, f.Metric, f.Mean.Mean, f.Mean.Half)
 			if f.Difference == nil {
 				continue
 			}
-			if err := write(m.first, "", "", rowDifference, f.Class, f.Metric, f.Difference.Mean, f.Difference.Half); err != nil {
-				return err
-			}
+			write(m.first, "", "", rowDifference, f.Class, f.Metric, f.Difference.Mean, f.Difference.Half)
 		}
 	}
-	out.Flush()
-	return out.Error()
+	return out.Flush()
 }
 
 // columns returns the names of the settings that tell the runs apart, each parameter under

@@ -22,11 +22,11 @@ type view struct {
 	figures string // the directory of files for papers
 }
 
-var formats = []string{"answer", "table", "json", "csv", "bench"}
+var formats = []string{"answer", "table", "json", "csv", "csv-wide", "bench"}
 
 func (v *view) add(c *cobra.Command) {
 	v.format = "answer"
-	choiceVar(c, &v.format, "format", formats, "output: answer (one screen), table (everything), json, csv or bench (Go's benchmark format, for benchstat)")
+	choiceVar(c, &v.format, "format", formats, "output: answer (one screen), table (everything), json, csv (a row per metric), csv-wide (a row per run) or bench (Go's benchmark format, for benchstat)")
 	c.Flags().BoolVar(&v.details, "details", false, "show everything, as --format table does")
 	textVar(c.Flags(), &v.html, "html", "a file", "also write the comparison with pictures to this file, one page that needs nothing else")
 	textVar(c.Flags(), &v.figures, "figures", "a directory", "also write each chart to this directory, for a paper: as PDF and SVG, with its figures as CSV")

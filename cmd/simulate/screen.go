@@ -79,6 +79,8 @@ func (a *app) showResults(format string, results []*reports.Result) error {
 		return reports.WriteBenchmark(a.out, results)
 	case "csv":
 		return reports.WriteCSV(a.out, results)
+	case "csv-wide":
+		return reports.WriteWideCSV(a.out, results)
 	case "table":
 		err = reports.WriteTable(&text, results, a.screen.width)
 	default:

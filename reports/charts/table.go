@@ -1,11 +1,11 @@
 package charts
 
 import (
-	"encoding/csv"
 	"slices"
 	"strconv"
 	"strings"
 
+	"interleave/internal/safecsv"
 	"interleave/reports"
 )
 
@@ -29,13 +29,13 @@ type Cell struct{ Shown, Raw string }
 // CSV returns the table for programs, with what repeats the runs of each row.
 func (t *Table) CSV() string {
 	var b strings.Builder
-	w := csv.NewWriter(&b)
+	w := safecsv.NewWriter(&b)
 	write := func(cells []Cell, more ...string) {
 		var raw []string
 		for _, c := range cells {
 			raw = append(raw, c.Raw)
 		}
-		_ = w.Write(append(raw, more...)) // into memory
+		w.Write(append(raw, more...))
 	}
 	write(t.Heads, "digests", "commands")
 	for _, r := range t.Rows {
@@ -45,7 +45,7 @@ func (t *Table) CSV() string {
 		}
 		write(r.Cells, strings.Join(digests, " "), strings.Join(commands, "; "))
 	}
-	w.Flush()
+	_ = w.Flush() // into memory
 	return b.String()
 }
 

@@ -60,6 +60,7 @@ var places = []struct {
 	{"internal/input", layerAid},
 	{"internal/names", layerAid},
 	{"internal/layout", layerAid},
+	{"internal/safecsv", layerAid},
 	{"internal/units", layerAid},
 	{"internal/browser", layerAid},
 	{"tools", layerHabits},

@@ -1,0 +1,43 @@
+// Package safecsv writes CSV in which no cell is a spreadsheet formula.
+package safecsv
+
+import (
+	"encoding/csv"
+	"io"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+)
+
+// Writer is a buffered CSV writer. It puts an apostrophe before any text that a spreadsheet
+// would evaluate, and leaves numbers as they are.
+type Writer struct{ csv *csv.Writer }
+
+// NewWriter returns a Writer that writes to w.
+func NewWriter(w io.Writer) Writer { return Writer{csv.NewWriter(w)} }
+
+// Write adds a row. Flush reports errors.
+func (w Writer) Write(row []string) {
+	cells := make([]string, len(row))
+	for i, cell := range row {
+		if isFormula(cell) {
+			cell = "'" + cell
+		}
+		cells[i] = cell
+	}
+	_ = w.csv.Write(cells) // the buffer retains the error
+}
+
+// Flush writes buffered rows and returns the first error of any write.
+func (w Writer) Flush() error {
+	w.csv.Flush()
+	return w.csv.Error()
+}
+
+var signedNumber = regexp.MustCompile(`^[-+](\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$`)
+
+// isFormula allows for importers that trim white space or fold full-width characters.
+func isFormula(cell string) bool {
+	first, _ := utf8.DecodeRuneInString(strings.TrimSpace(cell))
+	return strings.ContainsRune("=+-@＝＋－＠", first) && !signedNumber.MatchString(cell)
+}

@@ -1,0 +1,66 @@
+package reports
+
+import (
+	"cmp"
+	"encoding/xml"
+	"slices"
+	"strings"
+)
+
+// junitSuite has the attributes and elements that the Ant JUnit schema requires, in its order.
+type junitSuite struct {
+	XMLName    xml.Name    `xml:"testsuite"`
+	Name       string      `xml:"name,attr"`
+	Tests      int         `xml:"tests,attr"`
+	Failures   int         `xml:"failures,attr"`
+	Errors     int         `xml:"errors,attr"`
+	Time       int         `xml:"time,attr"`
+	Timestamp  string      `xml:"timestamp,attr"`
+	Hostname   string      `xml:"hostname,attr"`
+	Properties struct{}    `xml:"properties"`
+	Cases      []junitCase `xml:"testcase"`
+	Stdout     string      `xml:"system-out"`
+	Stderr     string      `xml:"system-err"`
+}
+
+type junitCase struct {
+	Class   string        `xml:"classname,attr"`
+	Name    string        `xml:"name,attr"`
+	Time    int           `xml:"time,attr"`
+	Failure *junitFailure `xml:"failure"`
+}
+
+type junitFailure struct {
+	Message string `xml:"message,attr"`
+	Type    string `xml:"type,attr"`
+	Text    string `xml:",chardata"`
+}
+
+// JUnit returns the comparison as the JUnit XML that CI systems read: a test case for each
+// run, those that differ in their seeds alone as one. With exact, a run also fails when it is
+// not the same event by event. Times and the host name are constants, so the output is
+// deterministic.
+func (c *Changes) JUnit(exact bool) (string, error) {
+	suite := junitSuite{Name: "simulate compare", Tests: len(c.runs), Timestamp: "1970-01-01T00:00:00", Hostname: "localhost"}
+	for _, name := range c.runs {
+		var messages, commands []string
+		mark := ""
+		for _, f := range slices.Concat(c.findings, c.missing) {
+			if f.run == name {
+				mark = cmp.Or(mark, f.mark)
+				messages, commands = append(messages, f.mark+f.what), append(commands, strings.TrimSpace(f.why+"\nrepeat it: "+f.command))
+			}
+		}
+		if exact && slices.ContainsFunc(c.changed, func(r changedRun) bool { return r.name == name }) {
+			messages = append(messages, "not the same event by event")
+		}
+		test := junitCase{Class: "compare", Name: name}
+		if messages != nil {
+			test.Failure = &junitFailure{strings.Join(messages, "; "), cmp.Or(mark, "DIFFERENT"), strings.Join(commands, "\n")}
+			suite.Failures++
+		}
+		suite.Cases = append(suite.Cases, test)
+	}
+	text, err := xml.MarshalIndent(suite, "", "  ")
+	return xml.Header + string(text) + "\n", err
+}
