@@ -77,6 +77,15 @@ type Config struct {
 	Oracle      *OracleConfig   // nil: timestamps are had for nothing
 	ClockCommit bool            // see txnproto.Protocol.ClockCommit: timestamps are from clocks
 	InOrder     bool            // transactions run where their rows are; see inorder.go
+
+	// NewestTS, NewTS and OldestTS, if set, replace the methods of Clients.
+	//
+	// Deprecated: Implement them in the argument of SetClients.
+	NewestTS, NewTS, OldestTS func() txnproto.Timestamp
+	// OneTable was a performance hint that never affected results.
+	//
+	// Deprecated: It is ignored; followers of a quorum no longer store rows.
+	OneTable bool
 }
 
 // Cluster is the nodes of a run. It implements client.Cluster for the clients
@@ -194,7 +203,7 @@ func (c *Cluster) SetReplication(r Replication) { c.repl = r }
 
 // SetClients gives the cluster its clients.
 func (c *Cluster) SetClients(cl Clients) {
-	c.clients = cl
+	c.clients = c.cfg.overrideTimestamps(cl)
 	c.sites = make([]netsim.Site, cl.Len())
 	for i := range c.sites {
 		c.sites[i] = c.cfg.ClientSite(txnproto.ClientID(i))

@@ -24,6 +24,7 @@ type Host struct {
 	machine *machine
 	since   event.Time // when it began to lead
 	stopped bool
+	rand    *rng.Stream        // nil until Rand is called
 	met     txnproto.Timestamp // the newest one of all that had an operation here
 
 	branches  []*branch
@@ -87,6 +88,14 @@ func (h *Host) Store() txnproto.Store { return h.machine.store }
 func (h *Host) NewVersion() txnproto.Version {
 	h.c.exposed[h.shard]++
 	return h.c.exposed[h.shard]
+}
+
+// Rand implements txnproto.Host. Each term of each shard has its own stream.
+func (h *Host) Rand() *rng.Stream {
+	if h.rand == nil {
+		h.rand = h.c.cfg.Seed.Stream(fmt.Sprintf("controller/s%d/%d", h.shard+1, h.term))
+	}
+	return h.rand
 }
 
 // OldestTS implements txnproto.Host.

@@ -99,4 +99,8 @@ type ReplicationStats struct {
 	Elections  uint64        // leaders made after the first ones
 	Leaderless time.Duration // summed over shards
 	Snapshots  uint64
+	// Suspect counts raft steps whose outcome may depend on goroutine preemption.
+	//
+	// Deprecated: It is always 0, because no outcome does.
+	Suspect uint64
 }

@@ -51,7 +51,10 @@ type Store struct {
 
 // NewStore returns the shard's store in its initial state.
 func NewStore(shard txnproto.ShardID, place Placement, base txnproto.Workload, v txnproto.Versioning) *Store {
-	sparse, _ := base.(txnproto.Sparse)
+	sparse, ok := base.(txnproto.Sparse)
+	if !ok {
+		sparse = legacySparse(base)
+	}
 	initial := txnproto.Key(base.InitialKeys())
 	return &Store{
 		shard: shard, place: place, base: base, sparse: sparse, versioning: v, initial: initial,
@@ -106,6 +109,9 @@ func (s *Store) first(k txnproto.Key) txnproto.Row {
 func (s *Store) hasFirst(k txnproto.Key) bool {
 	if k >= s.initial || s.sparse == nil {
 		return k < s.initial
+	}
+	if a, ok := s.sparse.(absentKeys); ok {
+		return !a.Absent(k) // From would walk the whole gap
 	}
 	next, ok := s.sparse.From(k)
 	return ok && next == k

@@ -28,6 +28,15 @@ type Config struct {
 	// Trace, when set, is given a line for everything that enters the digest. The
 	// line is valid during the call.
 	Trace func(line []byte)
+
+	// Finite configured the check of Little's law, not a measurement.
+	//
+	// Deprecated: It is ignored; check the law with [ClientsLaw].
+	Finite bool
+	// Think was the mean think time for the same check.
+	//
+	// Deprecated: It is ignored; check the law with [ClientsLaw].
+	Think time.Duration
 }
 
 // ClockRange is by how much clocks are ahead of time: behind it below 0.

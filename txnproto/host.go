@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/sim/event"
+	"interleave/sim/rng"
 )
 
 // Host is what a controller may ask for. Methods have no effect inside the controller's
@@ -24,6 +25,8 @@ type Host interface {
 	Store() Store
 	// Now is the virtual time.
 	Now() event.Time
+	// Rand is the controller's own random stream, derived from the seed of the run.
+	Rand() *rng.Stream
 	// Stats are the counters the controller fills in. They stay where they are.
 	Stats() *ControlStats
 	// InTurn counts checks (Work.Checks) for a transaction that may not have come yet.

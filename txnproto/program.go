@@ -180,6 +180,9 @@ func HoldsAtStart(w Workload, k Key) bool {
 		next, ok := s.From(k)
 		return ok && next == k
 	}
+	if a, ok := w.(absenter); ok {
+		return !a.Absent(k)
+	}
 	return true
 }
 

@@ -21,6 +21,7 @@ const (
 	layerParts                 // protocols, clients, nodes, workloads
 	layerReports               // metrics and tables
 	layerSettings              // what can be set, and how a run is recorded
+	layerStepwise              // runs a schedule on one node
 	layerRun                   // assembles a cluster and runs it
 	layerSessions              // what several people type, on the machine that schedules are run on
 	layerLabs                  // questions that all of these answer
@@ -50,7 +51,7 @@ var places = []struct {
 	{"reports/draw", layerBase}, // whatever can be seen may be drawn
 	{"sim/spec", layerSettings},
 	{"sim/recording", layerSettings},
-	{"sim/stepwise", layerRun},
+	{"sim/stepwise", layerStepwise},
 	{"sim", layerRun},
 	{"sim/sessions", layerSessions},
 	{"sim/labs", layerLabs},

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"interleave/sim/event"
+	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 
@@ -11,8 +12,9 @@ import (
 // Keys-1 exist and never change, no timers, no messages. It serves to measure a
 // controller by itself.
 type Bare struct {
-	txnproto.Host // nil: what only transactions that meet ask for is not there
+	txnproto.Host // NewBare sets one that has only Resolve, Blocked and Rand
 	Keys          txnproto.Key
+	Resolved      int // calls of Resolve
 	newest        txnproto.Timestamp
 	exposed       txnproto.Version
 	stats         txnproto.ControlStats
@@ -26,9 +28,21 @@ func NewBare(p *txnproto.Protocol, keys txnproto.Key) *Bare {
 		panic(err)
 	}
 	h := &Bare{Keys: keys, stats: txnproto.ControlStats{Extra: map[string]uint64{}}}
+	h.Host = bareDefaults{resolved: &h.Resolved, rand: rng.Seed(0).Stream("control/0")}
 	h.control = p.New(h, params)
 	return h
 }
+
+// bareDefaults has the methods that a caller may replace by setting Bare.Host.
+type bareDefaults struct {
+	txnproto.Host // nil
+	resolved      *int
+	rand          *rng.Stream
+}
+
+func (d bareDefaults) Resolve(*txnproto.Txn, txnproto.Answer)                { *d.resolved++ }
+func (d bareDefaults) Blocked(*txnproto.Txn, txnproto.Key, []txnproto.TxnID) {}
+func (d bareDefaults) Rand() *rng.Stream                                     { return d.rand }
 
 // Controller returns the controller under test.
 func (h *Bare) Controller() txnproto.Controller { return h.control }

@@ -19,6 +19,9 @@ type Config struct {
 	Keys     txnproto.Key   // rows are 0 to Keys-1
 	Present  []txnproto.Key // those that exist at the start
 	Seed     rng.Seed
+	// Latency draws the delay of a message between controllers or of a log write; nil: none.
+	// RunWorld sets its own.
+	Latency func() time.Duration
 	// Early makes a commit visible some time before the controller hears of it, as
 	// a replicated log does that applies several entries at once.
 	Early bool
@@ -42,7 +45,6 @@ type Driver struct {
 	History []*Attempt // committed ones, in order of decision
 	begun   []*Attempt // those that may be undecided
 
-	latency func() time.Duration // of a message, and of a write of the log
 	params  txnproto.Params
 	newest  txnproto.Timestamp
 	lastTxn txnproto.TxnID
@@ -60,7 +62,6 @@ func NewDriver(c Config) *Driver {
 		panic(err)
 	}
 	d := &Driver{Config: c, Loop: event.New(), params: p, arrived: map[[2]txnproto.ShardID]event.Time{}}
-	d.latency = func() time.Duration { return 0 }
 	d.skews = c.Seed.Stream("skews")
 	d.run = d.Loop.Handle("controltest.call", func(arg uint64) {
 		f := d.calls[arg]
@@ -97,6 +98,13 @@ func (d *Driver) access(a *Attempt, op txnproto.Op, reply func(txnproto.Answer),
 		s.Access(a, op, next, told)
 	}
 	next(txnproto.Granted)
+}
+
+func (d *Driver) latency() time.Duration {
+	if d.Latency == nil {
+		return 0
+	}
+	return d.Latency()
 }
 
 // call runs f after a delay.
@@ -281,6 +289,7 @@ type branch struct {
 type Shard struct {
 	id       txnproto.ShardID
 	d        *Driver
+	rand     *rng.Stream // nil until Rand is called
 	store    *store
 	control  txnproto.Controller
 	term     uint64

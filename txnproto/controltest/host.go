@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/sim/event"
+	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 
@@ -56,6 +57,14 @@ func (s *Shard) OldestTS() txnproto.Timestamp {
 
 // Stats returns the controller's counters.
 func (s *Shard) Stats() *txnproto.ControlStats { return &s.stats }
+
+// Rand returns the controller's random stream.
+func (s *Shard) Rand() *rng.Stream {
+	if s.rand == nil {
+		s.rand = s.d.Seed.Stream(fmt.Sprintf("control/%d", s.id))
+	}
+	return s.rand
+}
 
 // InTurn counts. Nothing takes time here.
 func (s *Shard) InTurn(checks int) txnproto.Turn {

@@ -20,6 +20,7 @@ type WorldConfig struct {
 	LeaderChanges int
 	MaxDelay      time.Duration // of a message; 0: 1 ms
 	MaxAttempts   int           // per request; more is an error. 0: 2000
+	MaxEvents     int           // more is an error. 0: ten million
 	// Settled lets a client go on only when its commit is carried out on every
 	// shard; otherwise it goes on from the decision.
 	Settled bool
@@ -27,15 +28,13 @@ type WorldConfig struct {
 	Programs func(client, n int) []txnproto.Op
 }
 
-// maxEvents bounds a random run.
-const maxEvents = 10_000_000
-
 // WorldResult says how a random run went.
 type WorldResult struct {
 	*Driver
-	Commits int
-	Aborts  map[txnproto.AbortReason]int
-	Worst   int // attempts of the worst request
+	Commits   int
+	Rollbacks int // requests ended by their program or by a constraint violation
+	Aborts    map[txnproto.AbortReason]int
+	Worst     int // attempts of the worst request
 }
 
 type world struct {
@@ -60,9 +59,12 @@ func RunWorld(c WorldConfig) (WorldResult, error) {
 	if c.MaxAttempts == 0 {
 		c.MaxAttempts = 2000
 	}
+	if c.MaxEvents == 0 {
+		c.MaxEvents = 10_000_000
+	}
 	w := &world{WorldConfig: c, random: c.Seed.Stream("world")}
 	w.Driver = NewDriver(c.Config)
-	w.latency = w.delay
+	w.Driver.Latency = w.delay
 	w.result = WorldResult{Driver: w.Driver, Aborts: map[txnproto.AbortReason]int{}}
 	for i := range c.Clients {
 		w.open++
@@ -72,7 +74,7 @@ func RunWorld(c WorldConfig) (WorldResult, error) {
 		s := w.Driver.Shards[w.random.Uint64n(uint64(c.Config.Shards))]
 		w.call(w.delay()*time.Duration(1+w.random.Uint64n(uint64(4*c.Requests))), s.ChangeLeader)
 	}
-	for range maxEvents {
+	for range c.MaxEvents {
 		if !w.Loop.Step() || w.failed != nil {
 			break
 		}
@@ -81,7 +83,7 @@ func RunWorld(c WorldConfig) (WorldResult, error) {
 	case w.failed != nil:
 		return w.result, w.failed
 	case w.Loop.Len() > 0:
-		return w.result, fmt.Errorf("no end after %d events", maxEvents)
+		return w.result, fmt.Errorf("no end after %d events", c.MaxEvents)
 	case w.open > 0 || len(w.Stuck()) > 0:
 		return w.result, fmt.Errorf("stuck: %d clients have not ended, %v wait", w.open, w.Stuck())
 	case w.Open() > 0:
@@ -199,6 +201,7 @@ func (s *session) grown() {
 func (s *session) rollBack() {
 	a := s.a
 	a.Outcome, s.lost = txnproto.Aborted, true
+	s.w.result.Rollbacks++
 	s.forgo(a)
 	for _, id := range a.participants() {
 		s.w.call(s.w.delay(), func() { s.w.Driver.Shards[id].Finish(a, txnproto.Aborted) })
@@ -273,6 +276,7 @@ func (s *session) lose(r txnproto.AbortReason) {
 	}
 	s.forgo(a)
 	if r == txnproto.Constraint {
+		s.w.result.Rollbacks++
 		s.w.call(s.w.MaxDelay, s.done) // its end has arrived everywhere
 		return
 	}

@@ -29,6 +29,10 @@ type Classification struct {
 	Anomalies      []Anomaly   `json:"anomalies"`
 	Final          []ItemValue `json:"final_values,omitempty"`
 	Notes          []string    `json:"notes"`
+	// Verdicts is the same slice as Findings, under its 0.1 name.
+	//
+	// Deprecated: Use Findings.
+	Verdicts []Finding `json:"verdicts"`
 }
 
 // TxnStatus is a transaction and how it ended.
@@ -73,6 +77,7 @@ func Classify(s *Schedule, opt Options) *Classification {
 		c.Findings[v.Class] = v
 	}
 	c.Findings[FinalStateSerializable] = c.finalState(a)
+	c.Verdicts = c.Findings
 	found, cut := a.anomalies(&c.Graph)
 	c.Anomalies = append(c.Anomalies, found...)
 	var notes []string
