@@ -1,0 +1,99 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/exp/apidiff"
+)
+
+// versionChange begins the one message that every release causes.
+const versionChange = "./sim.Version: value changed "
+
+// check compares the module in dir with every snapshot in released.
+func check(w io.Writer, dir, released string) error {
+	snapshots, _ := filepath.Glob(filepath.Join(released, "*"+snapshotExt))
+	if len(snapshots) == 0 {
+		return fmt.Errorf("no snapshots in %s", released)
+	}
+	current, err := loadModule(dir)
+	if err != nil {
+		return err
+	}
+	var failures []error
+	for _, name := range snapshots {
+		failures = append(failures, checkRelease(w, dir, strings.TrimSuffix(name, snapshotExt), current))
+	}
+	return errors.Join(failures...)
+}
+
+// checkRelease also rejects unused exceptions: one would let a restored name vanish again.
+func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) error {
+	data, err := os.ReadFile(release + snapshotExt)
+	if err != nil {
+		return err
+	}
+	old, err := loadSnapshot(dir, current.Path, data)
+	if err != nil {
+		return fmt.Errorf("%s: %w", release+snapshotExt, err)
+	}
+	used, err := readExceptions(release + ".except")
+	if err != nil {
+		return err
+	}
+	var problems []string
+	for _, c := range apidiff.ModuleChanges(importable(old), importable(current)).Changes {
+		if c.Compatible || strings.HasPrefix(c.Message, versionChange) {
+			continue
+		}
+		if _, accepted := used[c.Message]; accepted {
+			used[c.Message] = true
+		} else {
+			problems = append(problems, c.Message)
+		}
+	}
+	for message, ok := range used {
+		if !ok {
+			problems = append(problems, "unused exception: "+message)
+		}
+	}
+	version := filepath.Base(release)
+	if len(problems) > 0 {
+		slices.Sort(problems)
+		return fmt.Errorf("incompatible with %s:\n\t%s", version, strings.Join(problems, "\n\t"))
+	}
+	fmt.Fprintf(w, "%s: ok (packages: %d, exceptions: %d)\n", version, len(importable(old).Packages), len(used))
+	return nil
+}
+
+// readExceptions maps each apidiff message in the optional file to false.
+func readExceptions(name string) (map[string]bool, error) {
+	data, err := os.ReadFile(name)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	messages := map[string]bool{}
+	for line := range strings.Lines(string(data)) {
+		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+			messages[line] = false
+		}
+	}
+	return messages, nil
+}
+
+// importable returns the packages of m that another module can import.
+func importable(m *apidiff.Module) *apidiff.Module {
+	public := &apidiff.Module{Path: m.Path}
+	for _, p := range m.Packages {
+		if p.Name() != "main" && !strings.Contains(p.Path()+"/", "/internal/") {
+			public.Packages = append(public.Packages, p)
+		}
+	}
+	return public
+}

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestCheck(t *testing.T) {
+	const source = `package sim
+const Version, Share = "1", 0.25
+type Options struct{ Seed int; base; hidden bool }
+type base struct{ Promoted int }
+type Host interface{ Now() int }
+func Run[T any](T) {}
+`
+	dir, released := t.TempDir(), t.TempDir()
+	write := func(dir, name, text string) {
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write(dir, "go.mod", "module example\ngo 1.26\n")
+	write(dir+"/sim", "sim.go", source)
+	if check(io.Discard, dir, released) == nil {
+		t.Error("the check passed without snapshots")
+	}
+	if err := record(dir, filepath.Join(released, "1"+snapshotExt)); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ old, new, except, want string }{
+		{`"1", 0.25`, `"2", 0.25; func Added() {}`, "", ""},
+		{"Run", "run", "", "./sim.Run: removed"},
+		{"Run", "run", "# reason\n./sim.Run: removed\n", ""},
+		{"", "", "./sim.Run: removed\n", "unused exception"},
+		{"Promoted", "Other", "", "Promoted: removed"},
+		{"hidden bool", "hidden []bool", "", "old is comparable"},
+		{"Now() int", "Now() int; Stop()", "", "Host.Stop: added"},
+		{"package sim", "package main; func main() {}", "", "package example/sim: removed"},
+	} {
+		write(dir+"/sim", "sim.go", strings.Replace(source, c.old, c.new, 1))
+		write(released, "1.except", c.except)
+		err := check(io.Discard, dir, released)
+		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%q to %q: error %v, want %q", c.old, c.new, err, c.want)
+		}
+	}
+}

@@ -1,0 +1,36 @@
+// Command apicheck fails if an importable package is incompatible with a release,
+// as judged by golang.org/x/exp/apidiff.
+//
+//	go -C tools run ./apicheck                # check against every release
+//	go -C tools run ./apicheck -record 0.3.0  # record the API of a new release
+//
+// Each release has a snapshot, released/VERSION.txtar, so the check needs no git
+// history. released/VERSION.except lists its accepted incompatibilities.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+func main() {
+	module := flag.String("module", "..", "root `directory` of the module")
+	released := flag.String("released", "apicheck/released", "`directory` of the snapshots")
+	version := flag.String("record", "", "record the module's API as this `version` instead of checking it")
+	flag.Parse()
+	var err error
+	if *version != "" {
+		err = record(*module, filepath.Join(*released, *version+snapshotExt))
+	} else {
+		// apidiff prints a debugging note when it has two messages for one name.
+		out := os.Stdout
+		os.Stdout = nil
+		err = check(out, *module, *released)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "apicheck:", err)
+		os.Exit(1)
+	}
+}
