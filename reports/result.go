@@ -381,6 +381,10 @@ type Wall struct {
 	Events     uint64  `json:"events"`
 	CheckNS    int64   `json:"check_ns"` // spent in the checker
 	HeapBytes  uint64  `json:"heap_bytes"`
+	// Repeats counts runs discarded because preemption may have disturbed them.
+	//
+	// Deprecated: It is 0 except in results stored by 0.1.
+	Repeats int `json:"repeats"`
 }
 
 // Commit is that of the program that wrote the file from which the result was read; "": it
