@@ -49,7 +49,17 @@ func (a *app) serveCommand() *cobra.Command {
 }
 
 func (a *app) siteFiles(ctx context.Context) (map[string][]byte, error) {
+	a.patience.Store(int64(grace)) // an interrupted build removes its temporary files
+	if a.interactive() {
+		note := time.AfterFunc(3*time.Second, func() {
+			fmt.Fprintln(a.err, "simulate: building the page; the first build takes a minute or two")
+		})
+		defer note.Stop()
+	}
 	files, err := site.Files(ctx)
+	if ctx.Err() != nil {
+		return nil, errInterrupted{"interrupted"}
+	}
 	if err != nil {
 		return nil, fmt.Errorf("serve: %w", err)
 	}
@@ -88,7 +98,6 @@ func (a *app) serve(ctx context.Context, address string) error {
 	if err != nil {
 		return err
 	}
-	a.patience.Store(int64(grace))
 	server := &http.Server{Handler: site.Handler(files), ReadHeaderTimeout: 10 * time.Second}
 	go func() {
 		<-ctx.Done()
@@ -96,7 +105,7 @@ func (a *app) serve(ctx context.Context, address string) error {
 	}()
 	url := "http://" + listener.Addr().String() + "/"
 	fmt.Fprintf(a.out, "The page is at %s (Ctrl-C ends it)\n", url)
-	if f, ok := a.err.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+	if a.interactive() {
 		openBrowser(url)
 	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
@@ -105,13 +114,24 @@ func (a *app) serve(ctx context.Context, address string) error {
 	return nil
 }
 
+// interactive reports whether standard error is a terminal.
+func (a *app) interactive() bool {
+	f, ok := a.err.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd()))
+}
+
 // openBrowser shows the page. Where there is no browser, the address has been printed.
 func openBrowser(url string) {
-	opener := "xdg-open"
-	if runtime.GOOS == "darwin" {
-		opener = "open"
+	var command *exec.Cmd
+	switch runtime.GOOS {
+	case "darwin":
+		command = exec.Command("open", url)
+	case "windows":
+		command = exec.Command("rundll32", "url.dll,FileProtocolHandler", url)
+	default:
+		command = exec.Command("xdg-open", url)
 	}
-	if command := exec.Command(opener, url); command.Start() == nil {
+	if command.Start() == nil {
 		go func() { _ = command.Wait() }()
 	}
 }

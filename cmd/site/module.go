@@ -9,8 +9,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
+
+	"interleave"
 )
 
 // command is the package that runs in the browser.
@@ -19,20 +20,21 @@ const command = "interleave/cmd/webworker"
 // addSimulator builds the simulator as WebAssembly, and adds it with what connects it to
 // a browser.
 func addSimulator(ctx context.Context, files map[string][]byte) error {
-	source, err := sourceFolder(ctx)
-	if err != nil {
-		return err
+	if _, err := exec.LookPath("go"); err != nil {
+		return errors.New("go is not on the PATH: install Go, or use a release archive")
 	}
 	folder, err := os.MkdirTemp("", "interleave-page-")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(folder)
+	if err := os.CopyFS(folder, interleave.Source()); err != nil {
+		return err
+	}
 	module := filepath.Join(folder, "simulator.wasm")
 	// With this tag, a module that raft brings along leaves out what no browser has.
-	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", module, command)
-	build.Dir = source
-	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	// With -trimpath, the build cache is independent of the temporary directory.
+	build := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", module, command)
 	if said, err := build.CombinedOutput(); err != nil {
 		return fmt.Errorf("building the simulator for browsers: %w\n%s", err, said)
 	}
@@ -54,7 +56,7 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 		return err
 	}
 	files["simulator.bin"] = packed.Bytes()
-	root, err := exec.CommandContext(ctx, "go", "env", "GOROOT").Output()
+	root, err := goCommand(ctx, folder, "env", "GOROOT").Output()
 	if err != nil {
 		return fmt.Errorf("go env GOROOT: %w", err)
 	}
@@ -62,28 +64,11 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 	return err
 }
 
-// errNoSource says what a program needs that does not carry the page.
-var errNoSource = errors.New("this program does not carry the page, and cannot build it here: want a released program, or Go and the source of Interleave, with the command run in its folder")
-
-// sourceFolder returns a folder from which go build finds the command: the one that this
-// program was built from, or the present one.
-func sourceFolder(ctx context.Context) (string, error) {
-	if _, err := exec.LookPath("go"); err != nil {
-		return "", errNoSource
-	}
-	folders := []string{"."}
-	if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {
-		folders = []string{filepath.Dir(file), "."}
-	}
-	for _, folder := range folders {
-		if _, err := os.Stat(folder); err != nil {
-			continue
-		}
-		list := exec.CommandContext(ctx, "go", "list", command)
-		list.Dir, list.Env = folder, append(os.Environ(), "GOOS=js", "GOARCH=wasm")
-		if list.Run() == nil {
-			return folder, nil
-		}
-	}
-	return "", errNoSource
+// goCommand runs go for js/wasm in the module in dir, whose go.mod selects the toolchain.
+// The user's workspace and flags are meant for other modules.
+func goCommand(ctx context.Context, dir string, args ...string) *exec.Cmd {
+	c := exec.CommandContext(ctx, "go", args...)
+	c.Dir = dir
+	c.Env = append(c.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=-mod=readonly", "GOTMPDIR="+dir)
+	return c
 }

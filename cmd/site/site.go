@@ -8,7 +8,7 @@
 //	                 see before the simulator has come over the network
 //
 // A program built with the tag page carries the folder. Without it, the folder is made
-// from the source with the Go that is there.
+// from the embedded source with the installed Go toolchain.
 package site
 
 import (

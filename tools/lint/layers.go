@@ -56,6 +56,7 @@ var places = []struct {
 	{"sim/sessions", layerSessions},
 	{"sim/labs", layerLabs},
 	{"cmd", layerCommand},
+	{".", layerLabs}, // the embedded source, for commands only
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},
 	{"internal/input", layerAid},

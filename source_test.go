@@ -1,0 +1,31 @@
+package interleave
+
+import (
+	"io/fs"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+func TestSource(t *testing.T) {
+	const file = `{{$.ImportPath}}/{{.}} {{end}}`
+	list := exec.Command("go", "list", "-deps", "-tags", "hashicorpmetrics", "-f", "{{range .GoFiles}}"+file+"{{range .EmbedFiles}}"+file, "./cmd/webworker")
+	list.Env, list.Stderr = append(os.Environ(), "GOOS=js", "GOARCH=wasm"), os.Stderr
+	out, err := list.Output()
+	if err != nil || !strings.Contains(string(out), "interleave/sim/run.go") {
+		t.Fatalf("go list: %v\n%s", err, out)
+	}
+	for name := range strings.FieldsSeq(string(out)) {
+		if name, own := strings.CutPrefix(name, "interleave/"); own {
+			if _, err := fs.Stat(Source(), name); err != nil {
+				t.Errorf("%s is not embedded: add a pattern to source.go", name)
+			}
+		}
+	}
+	for _, pattern := range []string{"*/*_test.go", "*/*/*_test.go"} {
+		if tests, _ := fs.Glob(Source(), pattern); len(tests) > 0 {
+			t.Errorf("tests are embedded: %v", tests)
+		}
+	}
+}
