@@ -1,0 +1,109 @@
+//go:build slow && unix
+
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// TestInstallations follows docs/install.md. Unlike scripts/release it builds without
+// -trimpath, so that dependencies come from the build cache.
+func TestInstallations(t *testing.T) {
+	home := t.TempDir()
+	checkout := filepath.Join(home, "interleave")
+	check(t, os.Mkdir(checkout, 0o777))
+	run(t, "../..", "cp", "-R", "go.mod", "go.sum", "source.go", "cmd", "internal", "nodes", "reports", "sim", "txnproto", "workloads", checkout)
+	t.Setenv("GOBIN", home)
+	t.Setenv("GOFLAGS", "-ldflags=-s -gcflags=interleave/...=-l") // for build time only
+	run(t, checkout, "go", "install", "./cmd/simulate")
+	t.Run("library", func(t *testing.T) { useLibrary(t, filepath.Join(home, "study")) })
+
+	installed, archive := filepath.Join(home, "simulate"), filepath.Join(home, "release.tar.gz")
+	run(t, checkout, installed, "serve", "--out", "cmd/site/built")
+	run(t, checkout, "go", "build", "-tags", "page", "./cmd/simulate")
+	check(t, pack(archive, filepath.Join(checkout, "simulate"), os.DirFS("../..")))
+	check(t, os.RemoveAll(checkout))
+	run(t, home, "tar", "-xzf", archive)
+
+	t.Run("go install", func(t *testing.T) { useCommand(t, installed) })
+	t.Setenv("PATH", "")
+	t.Run("archive without Go", func(t *testing.T) { useCommand(t, filepath.Join(home, "release", "simulate")) })
+	out, err := exec.Command(installed, "serve", "--out", t.TempDir()).CombinedOutput()
+	if err == nil || !strings.Contains(string(out), "install Go, or use a release archive") {
+		t.Errorf("serve after go install, without Go: %v: %s", err, out)
+	}
+}
+
+func run(t *testing.T, dir, program string, args ...string) string {
+	t.Helper()
+	c := exec.Command(program, args...)
+	c.Dir = dir
+	out, err := c.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %v\n%s", c, err, out)
+	}
+	return string(out)
+}
+
+func expect(t *testing.T, pattern, out string) string {
+	t.Helper()
+	match := regexp.MustCompile(pattern).FindString(out)
+	if match == "" {
+		t.Fatalf("want %s in:\n%s", pattern, out)
+	}
+	return match
+}
+
+// useLibrary runs a program written for 0.1 in a module beside the checkout.
+func useLibrary(t *testing.T, dir string) {
+	check(t, os.CopyFS(dir, os.DirFS("../../internal/apitest/testdata/program")))
+	run(t, dir, "go", "mod", "init", "study")
+	run(t, dir, "go", "mod", "edit", "-require=interleave@v0.0.0", "-replace=interleave=../interleave")
+	sums, err := os.ReadFile("../../go.sum") // spares the network
+	check(t, err)
+	check(t, os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o666))
+	run(t, dir, "go", "mod", "tidy")
+	expect(t, `^\{?[1-9]\d+.* <nil>\n$`, run(t, dir, "go", "run", "."))
+}
+
+func useCommand(t *testing.T, simulate string) {
+	empty := t.TempDir()
+	expect(t, `"verdict": "ok"`, run(t, empty, simulate, "run", "--protocol", "2pl", "--requests", "50", "--format", "json"))
+	expect(t, `for update +n = 100`, run(t, empty, simulate, "lab", "lost-update"))
+
+	server := exec.CommandContext(t.Context(), simulate, "serve", "--listen", "127.0.0.1:0")
+	server.Dir, server.Stderr = empty, t.Output()
+	stdout, err := server.StdoutPipe()
+	check(t, err)
+	check(t, server.Start())
+	t.Cleanup(func() { _ = server.Wait() })
+	line, err := bufio.NewReader(stdout).ReadString('\n')
+	check(t, err)
+	url := expect(t, `http://127\.0\.0\.1:\d+/`, line)
+	expect(t, `"protocols":`, string(get(t, url)))
+	expect(t, `globalThis\.Go`, string(get(t, url+"wasm_exec.js")))
+	module, err := gzip.NewReader(bytes.NewReader(get(t, url+"simulator.bin")))
+	check(t, err)
+	if wasm, err := io.ReadAll(module); err != nil || !bytes.HasPrefix(wasm, []byte("\x00asm")) {
+		t.Errorf("simulator.bin is not WebAssembly: %v", err)
+	}
+}
+
+func get(t *testing.T, url string) []byte {
+	response, err := http.Get(url)
+	check(t, err)
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	check(t, err)
+	return body
+}
