@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
 	"interleave/internal/names"
 )
 
@@ -44,13 +45,14 @@ func conditionMetrics() []string {
 // ParseCondition reads METRIC > VALUE, or <. The metric is one of --format csv, or one of the
 // short names of latencies; the value has the unit that it is printed with: 50ms, 10%, 900.
 func ParseCondition(text string) (*Condition, error) {
+	text = input.Unquote(text)
 	at := strings.IndexAny(text, "<>")
 	if at < 0 {
 		return nil, errors.New("want METRIC > VALUE or METRIC < VALUE, such as 'p99 > 50ms'")
 	}
 	c := &Condition{above: text[at] == '>', name: strings.Join(strings.Fields(text[:at]), " ")}
 	c.Text = c.name + " " + text[at:at+1] + " " + strings.TrimSpace(text[at+1:])
-	name := strings.ReplaceAll(c.name, " ", "_")
+	name := strings.ReplaceAll(strings.ToLower(c.name), " ", "_")
 	known := conditionMetrics()
 	if !slices.Contains(known, name) {
 		hint := ""
@@ -67,11 +69,11 @@ func ParseCondition(text string) (*Condition, error) {
 	var err error
 	if strings.HasSuffix(c.metric, "_ns") {
 		var d time.Duration
-		d, err = time.ParseDuration(value)
+		d, err = time.ParseDuration(input.Duration(value))
 		c.bound = float64(d)
 	} else {
 		number, percent := strings.CutSuffix(value, "%")
-		c.bound, err = strconv.ParseFloat(strings.TrimSuffix(strings.TrimSpace(number), "/s"), 64)
+		c.bound, err = strconv.ParseFloat(input.Number(strings.TrimSuffix(strings.TrimSpace(number), "/s")), 64)
 		if percent {
 			c.bound /= 100
 		}

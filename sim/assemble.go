@@ -3,7 +3,6 @@ package sim
 import (
 	"bufio"
 	"context"
-	"slices"
 	"time"
 
 	"interleave/nodes"
@@ -133,7 +132,7 @@ func (r *run) assemble() error {
 	config := nodes.Config{
 		Loop: r.loop, Net: r.net, Seed: s.Seed, Workload: r.workload, Placement: r.placement,
 		Shards: s.Shards, Replicas: s.CopiesOfShard(), Machines: s.Machines,
-		Protocol: protocol, Params: params, Commit: nodes.Commit(slices.Index(nodes.CommitNames, s.Commit)),
+		Protocol: protocol, Params: params, Commit: s.CommitProtocol(),
 		CPUs: s.CPUs, CPUOp: s.CPUOp, CPURow: rowCPU, CPUCommit: s.CPUCommit, CPUCheck: s.CPUCheck, CPUStep: s.CPUStep,
 		Disk:         station.DiskConfig{Sync: s.Fsync, BytesPerSecond: s.DiskBandwidth},
 		Pages:        nodes.PageConfig{IO: s.PageIO, Disks: s.DataDisks, Hits: s.BufferHits, AtCommit: s.PageWrites == "commit"},

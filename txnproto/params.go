@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
 	"interleave/internal/units"
 	"interleave/sim/rng"
 )
@@ -76,10 +77,32 @@ func (d Param) check(v string) error {
 	return nil
 }
 
+// standardForm rewrites a value as typed, such as 10k or OLDEST, if that makes it valid.
+func (d Param) standardForm(v string) string {
+	standard := v
+	switch d.Kind {
+	case ParamInt, ParamFloat:
+		if standard = input.Number(v); d.Kind == ParamFloat && d.Max == 1 {
+			standard = input.Fraction(v)
+		}
+	case ParamBool:
+		standard = input.Bool(v)
+	case ParamDuration:
+		standard = input.Duration(v)
+	case ParamChoice:
+		standard = input.Choice(v, d.Choices)
+	default:
+	}
+	if d.check(standard) != nil {
+		return v
+	}
+	return standard
+}
+
 // Canonical writes a value in the one way that equal ones have: 1ms for 1000us. What the
 // parameter does not take stays as it is.
 func (d Param) Canonical(v string) string {
-	if d.check(v) != nil {
+	if v = d.standardForm(v); d.check(v) != nil {
 		return v
 	}
 	switch d.Kind { // check has read the value
@@ -215,10 +238,11 @@ func NewParams(owner string, defs []Param, given map[string]string) (Params, err
 			}
 			return p, fmt.Errorf("%s: unknown parameter %q: it has %s", owner, n, strings.Join(known, ", "))
 		}
-		if err := d.check(given[n]); err != nil {
+		value := d.standardForm(given[n])
+		if err := d.check(value); err != nil {
 			return p, fmt.Errorf("%s: parameter %s: %w", owner, n, err)
 		}
-		p.values[n] = given[n]
+		p.values[n] = value
 	}
 	return p, nil
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -182,7 +183,7 @@ func (c *pacer) pause(at int, a *txnproto.Action) bool {
 
 // parseShare reads a share, a number from 0 to 1.
 func parseShare(name, text string) (float64, error) {
-	x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
+	x, err := strconv.ParseFloat(input.Fraction(strings.TrimSpace(text)), 64)
 	if err != nil || !(x >= 0 && x <= 1) {
 		return 0, fmt.Errorf("%s is %q, allowed are numbers from 0 to 1", name, text)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"interleave/internal/input"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -165,7 +166,7 @@ func (c *class) length(s *rng.Stream) int {
 // are as in newShares.
 func parseClasses(text string, base class) (mix, error) {
 	var m mix
-	for part := range strings.SplitSeq(text, ";") {
+	for part := range strings.SplitSeq(strings.TrimRight(text, "; \n"), ";") {
 		if err := m.parseClass(strings.TrimSpace(part), base); err != nil {
 			return m, fmt.Errorf("classes: %w", err)
 		}
@@ -225,7 +226,7 @@ func parseSettings(text string, c class) (class, error) {
 	opsGiven := false
 	for setting := range strings.SplitSeq(text, ",") {
 		name, value, ok := strings.Cut(setting, "=")
-		name = strings.TrimSpace(name)
+		name = strings.ToLower(strings.TrimSpace(name))
 		if !ok {
 			return c, fmt.Errorf("%q: want %s", setting, ClassForm)
 		}
@@ -257,7 +258,7 @@ func parseSettings(text string, c class) (class, error) {
 
 // parseOps reads a number of operations, or the least and the greatest: 4-8.
 func parseOps(text string) (least, most int, err error) {
-	a, b, ranged := strings.Cut(strings.TrimSpace(text), "-")
+	a, b, ranged := strings.Cut(strings.TrimSpace(input.Plain(text)), "-")
 	if !ranged {
 		b = a
 	}

@@ -22,7 +22,7 @@ func (p property) want(allowed string) error {
 // is the one it begins in.
 func parseProperties(text string) ([]property, error) {
 	var props []property
-	lines := strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "\n")
+	lines := strings.Split(text, "\n")
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimLeft(lines[i], " \t\f")
 		if line == "" || line[0] == '#' || line[0] == '!' {

@@ -3,13 +3,12 @@ package workloads
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"math"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -50,12 +49,7 @@ const maxYCSBBytes = 1 << 20
 
 // LoadYCSB reads the property file at path.
 func LoadYCSB(path string) (*YCSBFile, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	text, err := io.ReadAll(io.LimitReader(f, maxYCSBBytes+1))
+	text, err := input.ReadFile(path, maxYCSBBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -67,13 +61,11 @@ func LoadYCSB(path string) (*YCSBFile, error) {
 // allowed. A property that is misspelled, or asks for something that the simulator
 // does not do, is an error; one that is ignored or approximated is a note.
 func ParseYCSB(name, text string) (*YCSBFile, error) {
-	if len(text) > maxYCSBBytes {
-		return nil, fmt.Errorf("%s: longer than %d bytes: want a property file of YCSB's", name, maxYCSBBytes)
+	decoded, err := input.Read(name, strings.NewReader(text), maxYCSBBytes)
+	if err != nil {
+		return nil, err
 	}
-	if strings.Contains(text, "\x00") {
-		return nil, fmt.Errorf("%s: contains NUL bytes, as UTF-16 does: want a property file in UTF-8 or ISO 8859-1", name)
-	}
-	props, err := parseProperties(strings.TrimPrefix(text, "\ufeff")) // some editors mark a file as UTF-8
+	props, err := parseProperties(input.Plain(string(decoded)))
 	if err != nil {
 		return nil, fmt.Errorf("%s:%w", name, err)
 	}

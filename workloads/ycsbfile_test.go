@@ -62,7 +62,7 @@ func TestYCSBFileIsBounded(t *testing.T) {
 	if err := os.WriteFile(file, bytes.Repeat([]byte("#"), 2*maxYCSBBytes), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	want := file + ": longer than 1048576 bytes: want a property file of YCSB's"
+	want := file + ": larger than the limit of 1 MiB"
 	if _, err := LoadYCSB(file); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}
@@ -101,7 +101,7 @@ func TestYCSBFileErrors(t *testing.T) {
 		"dotransactions=false":          `the load phase is not simulated`,
 		"db.url=x":                      `f: no property describes a workload`,
 		"{recordcount: 1}":              `f:1: "{recordcount" is not a property name`,
-		"\xff\xfea\x00":                 `as UTF-16 does`,
+		"a=1\x00":                       `has a NUL byte`,
 		"# CR line ends\rrecordcount=x": `f:2: recordcount is "x"`,
 		"fieldlengthdistribution=uniform\nminfieldlength=101": `f:2: minfieldlength is "101", allowed are whole numbers up to fieldlength`,
 		"recordcount=many":                          `f:1: recordcount is "many", allowed are whole numbers from 1`,

@@ -142,7 +142,11 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	if err != nil {
 		panic("live: " + err.Error()) // ParseLink has read it
 	}
-	asked := sha256.Sum256([]byte(Link{Task: l.Task}.String()))
+	task := Link{Task: l.Task}
+	if v := s.Get("version"); v == "0.1.0" { // its default workload and costs make it another exercise
+		task.Version = v
+	}
+	asked := sha256.Sum256([]byte(task.String()))
 	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}}
 	for _, r := range results {
 		reached := met(goal, r) && !r.Verdict.Failed() && !r.Unstable
@@ -151,8 +155,7 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	fixed := slices.Clone(l.Fixed)
 	for _, f := range spec.Fields() { // those at their defaults stand in no link
 		named := slices.ContainsFunc(fixed, func(set Setting) bool { return set.Name == f.Name })
-		fixedLengths := f.Name == "extend" && s.Get(f.Name) == "none" // as Link.Spec opens an older exercise
-		if !named && !fixedLengths && l.stays(f.Name) && valueIn(s, f.Name) != "" {
+		if !named && l.stays(f.Name) && valueIn(s, f.Name) != "" {
 			fixed = append(fixed, Setting{f.Name, ""})
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -33,6 +34,7 @@ type Setting struct {
 
 // ParseLink reads the address of a page with a link in it, or the link alone.
 func ParseLink(address string) (Link, error) {
+	address = strings.ReplaceAll(strings.TrimSpace(input.Unquote(address)), "&amp;", "&")
 	if _, after, found := strings.Cut(address, "#"); found || strings.Contains(address, "://") {
 		address = after
 	}
@@ -93,24 +95,48 @@ func (l Link) String() string {
 	return strings.Join(parts, "&")
 }
 
-// LinkTo returns the link to what s says. Settings at their defaults are left out, but for
-// the first one: a link to a comparison names its protocols.
+// LinkTo returns the link to what s says. It always names the protocols. Other settings at their
+// usual defaults are left out, unless the workload or the version has different defaults.
 func LinkTo(s *spec.Spec) Link {
+	short := linkWithout(s, s.AtDefault)
+	if linked, err := short.Spec(); err == nil && slices.Equal(commands(linked), commands(s)) {
+		return short
+	}
+	return linkWithout(s, func(string) bool { return false })
+}
+
+func commands(s *spec.Spec) []string {
+	runs, _ := s.Expand() // an invalid spec has none
+	all := make([]string, len(runs))
+	for i := range runs {
+		all[i] = runs[i].Command()
+	}
+	return all
+}
+
+func linkWithout(s *spec.Spec, omit func(setting string) bool) Link {
 	var l Link
 	for _, f := range spec.Fields() {
 		texts := s.Texts(f.Name)
 		if f.Name == "protocol" && texts == nil {
-			texts = []string{f.Default}
+			texts = []string{s.Get(f.Name)}
 		}
-		if f.Outside || s.AtDefault(f.Name) && f.Name != "protocol" {
+		if f.Outside || omit(f.Name) && f.Name != "protocol" {
 			continue
 		}
 		for _, text := range texts {
 			l.Settings = append(l.Settings, Setting{f.Name, text})
 		}
 	}
+	if !s.AtDefault("version") {
+		l.Settings = append(l.Settings, Setting{defaultsName, s.Get("version")})
+	}
 	return l
 }
+
+// defaultsName is a link's name for the spec's version, where that differs from the version
+// that ran it.
+const defaultsName = "defaults"
 
 // noFiles is what links know of the files around them.
 type noFiles struct{}
@@ -125,16 +151,17 @@ func (noFiles) Open(name string) (fs.File, error) {
 func (l Link) Spec() (*spec.Spec, error) {
 	s := spec.New()
 	s.Files = noFiles{}
+	_ = s.Set("version", l.Version) // an unknown version gets this one's defaults, and Verdict reports it
 	for _, set := range l.Settings {
+		if set.Name == defaultsName {
+			set.Name = "version"
+		}
 		if slices.ContainsFunc(spec.Fields(), func(f spec.Field) bool { return f.Name == set.Name && f.Outside }) {
 			return nil, fmt.Errorf("link: %s names a file: want a link without it", set.Name)
 		}
 		if err := s.Add(set.Name, set.Value); err != nil {
 			return nil, err
 		}
-	}
-	if (l.Version == "0.1.0" || l.Version == "0.2.0") && s.Get("extend") == "" { // their runs had fixed lengths
-		return s, s.Set("extend", "none")
 	}
 	return s, nil
 }

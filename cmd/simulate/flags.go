@@ -24,6 +24,8 @@ type specFlags struct {
 	link   string    // of a page, "": none
 	shared live.Link // what it says, unless flags say otherwise
 	set    []setting
+
+	defaults string // the version whose defaults apply
 }
 
 type setting struct{ name, value string }
@@ -70,6 +72,7 @@ func addSpecFlags(c *cobra.Command) *specFlags {
 	s := &specFlags{}
 	textVar(c.Flags(), &s.file, "spec", "a file, - for standard input, or an experiment (see: simulate list experiments)", "read settings from a YAML file, - for standard input, or those of an experiment of this program (see: simulate list experiments); flags override it, and what in it cannot stand beside them gives way to its default")
 	textVar(c.Flags(), &s.link, "link", "the address of a page with its settings", "run what the page of simulate serve shows under this `address`, and say whether it is the same; flags override it")
+	textVar(c.Flags(), &s.defaults, "defaults", "a version such as 0.2.0", "use the defaults of this `version`, as the version of a spec file does")
 	for _, f := range spec.Fields() {
 		flag := c.Flags().VarPF(&fieldFlag{s, f}, f.Name, "", f.Help)
 		if f.Kind == spec.KindBool {
@@ -102,6 +105,11 @@ func (s *specFlags) spec(in io.Reader) (*spec.Spec, error) {
 			return nil, bad(err)
 		}
 	}
+	if s.defaults != "" {
+		if err := all.Set("version", s.defaults); err != nil {
+			return nil, badf("defaults: %w", err)
+		}
+	}
 	for _, v := range s.set {
 		if err := all.Add(v.name, v.value); err != nil {
 			return nil, bad(err)
@@ -120,7 +128,7 @@ func readSpec(name string, in io.Reader) ([]byte, error) {
 		}
 		return text, nil
 	}
-	data, err := readInput(name, in, spec.MaxSpecBytes)
+	data, err := readInput(name, in, spec.MaxFileBytes)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, "./"):
 		return nil, badf("spec: %q is no file, and no experiment of this program%s: want one of %s, or a file",
@@ -209,8 +217,8 @@ func addOutputFlags(c *cobra.Command) *outputFlags {
 func writeRunHelp(w io.Writer, flags *pflag.FlagSet) {
 	fmt.Fprint(w, `Compare concurrency controls: one run for every combination of values, with
 protocols side by side. Every setting takes several: separated by commas, as a
-range such as 1..10 or 0..1.2:0.1, or given again, as parameters, distributions
-and other values that may have commas must be.
+range such as 1..10 or 0..1.2:0.1, or given again, as distributions of durations
+and other values that may contain commas must be.
 
 Examples:
   simulate run --protocol all --distribution zipfian --theta 0.9

@@ -9,6 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"interleave/internal/input"
 )
 
 // errNotWanted is why a flag refuses a value; what it takes is said by wanted.
@@ -30,7 +32,7 @@ func textVar(flags *pflag.FlagSet, text *string, name, what, help string) {
 func (f *textFlag) String() string { return *f.text }
 
 func (f *textFlag) Set(s string) error {
-	if s == "" || s == "-" && !strings.Contains(f.what, "- for standard input") {
+	if s = input.Unquote(s); s == "" || s == "-" && !strings.Contains(f.what, "- for standard input") {
 		return errNotWanted
 	}
 	*f.text = s
@@ -58,7 +60,7 @@ func choiceVar(c *cobra.Command, chosen *string, name string, choices []string, 
 func (f *choiceFlag) String() string { return *f.name }
 
 func (f *choiceFlag) Set(s string) error {
-	if !slices.Contains(f.choices, s) {
+	if s = input.Choice(input.Unquote(s), f.choices); !slices.Contains(f.choices, s) {
 		return errNotWanted
 	}
 	*f.name = s
@@ -84,9 +86,9 @@ func countVar(flags *pflag.FlagSet, count *int, name string, least, most int, he
 
 func (f *countFlag) String() string { return strconv.Itoa(*f.count) }
 
-// Set takes a number as the settings do: underscores may group its digits.
+// Set takes a number as the settings do.
 func (f *countFlag) Set(s string) error {
-	n, err := strconv.Atoi(strings.ReplaceAll(s, "_", ""))
+	n, err := strconv.Atoi(input.Number(s))
 	if err != nil || n < f.least || n > f.most {
 		return errNotWanted
 	}
@@ -117,4 +119,20 @@ func allowed(f *pflag.Flag) string {
 	default:
 		return "a value of type " + t
 	}
+}
+
+// plainDashes restores the hyphens of flags pasted from a typeset document, where --seed has
+// become –seed or −−seed.
+func plainDashes(root *cobra.Command, args []string) []string {
+	args = slices.Clone(args)
+	for i, arg := range args {
+		typed, _, _ := strings.Cut(arg, "=")
+		plain := input.Plain(strings.ReplaceAll(typed, "—", "-"))
+		name := strings.TrimLeft(plain, "-")
+		hasFlag := func(c *cobra.Command) bool { return c.Flags().Lookup(name) != nil }
+		if plain != typed && name != plain && slices.ContainsFunc(root.Commands(), hasFlag) {
+			args[i] = "--" + name + arg[len(typed):]
+		}
+	}
+	return args
 }

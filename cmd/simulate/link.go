@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/live"
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -20,7 +21,7 @@ func (s *specFlags) follow(all *spec.Spec) error {
 	if err != nil {
 		return err
 	}
-	if len(s.set) > 0 {
+	if len(s.set) > 0 || s.defaults != "" {
 		// These are other runs, which may still solve the exercise of the link.
 		link = live.Link{Task: link.Task}
 	}
@@ -32,6 +33,16 @@ func addPrintLink(c *cobra.Command) *string {
 	address := c.Flags().String("print-link", "", "print a link to the runs instead of their results, for the page at this `address`; without one, for that of simulate serve")
 	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + pageAddress + "/"
 	return address
+}
+
+// checkPrintLink refuses the flags whose effect a link cannot carry.
+func checkPrintLink(c *cobra.Command) error {
+	for _, name := range []string{"until", "cures", "follow", "part", "print-spec"} {
+		if f := c.Flags().Lookup(name); f.Changed && f.Value.String() != "false" {
+			return badf("print-link: cannot be used with --%s, which a link cannot express: want one of them", name)
+		}
+	}
+	return nil
 }
 
 // tellLink prints the link that was asked for, and reports whether one was. Of a link that
@@ -46,7 +57,7 @@ func (a *app) tellLink(o *outputFlags, results []*reports.Result) bool {
 	case live.Same:
 		fmt.Fprintln(a.err, "simulate: note: the same runs as in the link, event by event")
 	case live.OtherVersion:
-		fmt.Fprintf(a.err, "simulate: note: not the runs of the link, which version %s made: this is %s\n", o.shared.Version, version())
+		fmt.Fprintf(a.err, "simulate: note: not the runs of the link, which version %q made: this is %s\n", o.shared.Version, version())
 	case live.Different:
 		fmt.Fprintln(a.err, "simulate: note: not the runs of the link: it was changed, or another build of this version made it")
 		a.code = exitFailed
@@ -70,13 +81,13 @@ func (a *app) tellExercise(e *live.Exercise, results []*reports.Result) {
 		if !e.Reached[i] {
 			reaches = "misses"
 		}
-		fmt.Fprintf(a.err, "  %s %s the goal %s\n", r.Setting("protocol"), reaches, e.Goal)
+		fmt.Fprintf(a.err, "  %s %s the goal %s\n", r.Setting("protocol"), reaches, input.Printable(e.Goal))
 	}
 	kept := true
 	for _, f := range e.Fixed {
 		if f.Changed {
 			kept = false
-			fmt.Fprintf(a.err, "  %s must stay %s, and is %s\n", f.Name, f.Value, f.Now)
+			fmt.Fprintf(a.err, "  %s must stay %s, and is %s\n", f.Name, input.Printable(f.Value), input.Printable(f.Now))
 		}
 	}
 	if kept {

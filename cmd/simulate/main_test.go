@@ -199,7 +199,7 @@ func (e *endless) Read(p []byte) (int, error) {
 
 func TestInputIsBounded(t *testing.T) {
 	for command, want := range map[string]string{
-		"run --spec -":      "simulate: spec: -: larger than the limit of 1 MiB\n",
+		"run --spec -":      "simulate: spec: -: larger than the limit of 64 MiB\n",
 		"schedule --file -": "simulate: file: -: larger than the limit of 1 MiB\n",
 		"check -":           "simulate: -: history file: line 1: no header (",
 	} {

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"interleave/internal/input"
 	"interleave/internal/names"
 	"interleave/reports"
 	"interleave/sim"
@@ -70,7 +71,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	out := &output{to: a.out}
 	a.out = out
 	root := a.root()
-	root.SetArgs(args)
+	root.SetArgs(plainDashes(root, args))
 	root.SetIn(a.in)
 	root.SetErr(a.err)
 	ctx, a.interrupt = context.WithCancel(ctx)
@@ -79,7 +80,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	if err == nil && out.err != nil {
 		err = fmt.Errorf("write the output: %w", out.err)
 	}
-	var input errBadInput
+	var badInput errBadInput
 	var interrupted errInterrupted
 	var syntax *schedule.SyntaxError
 	switch {
@@ -88,7 +89,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	case errors.As(err, &syntax): // several lines: it points at the token
 		fmt.Fprintln(a.err, "simulate: schedule: "+syntax.Error())
 		return exitBadInput
-	case errors.As(err, &input):
+	case errors.As(err, &badInput):
 		fmt.Fprintln(a.err, "simulate: "+oneLine(err.Error()))
 		return exitBadInput
 	case errors.As(err, &interrupted):
@@ -130,7 +131,7 @@ func plural(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun
 }
 
-func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
+func oneLine(s string) string { return input.Printable(strings.Join(strings.Fields(s), " ")) }
 
 const rootHelp = `Interleave simulates distributed concurrency control: clients run transactions
 on replicated, sharded storage under the protocols you choose, in virtual time,

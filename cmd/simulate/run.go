@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/live"
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -28,6 +29,11 @@ func (a *app) runCommand() *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		if err := output.settle(); err != nil {
 			return err
+		}
+		if *printLink != "" {
+			if err := checkPrintLink(c); err != nil {
+				return err
+			}
 		}
 		s, runs, err := a.expand(settings)
 		if err != nil {
@@ -89,7 +95,7 @@ func (a *app) expand(flags *specFlags) (*spec.Spec, []spec.Run, error) {
 		return nil, nil, bad(err)
 	}
 	for _, n := range s.Notes() {
-		fmt.Fprintln(a.err, "simulate: note: "+n)
+		fmt.Fprintln(a.err, "simulate: note: "+input.Printable(n))
 	}
 	return s, runs, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/term"
 
+	"interleave/internal/input"
 	"interleave/reports"
 )
 
@@ -58,8 +59,9 @@ var paints = []struct {
 	{faint, regexp.MustCompile(`(?m)^promises less than serializable.*$`)},
 }
 
-// show prints a text for people.
+// show prints a text for people. Control characters in it come from input, and are escaped.
 func (a *app) show(text string) {
+	text = input.PrintableLines(text)
 	if a.screen.colours {
 		for _, p := range paints {
 			text = p.words.ReplaceAllString(text, "\x1b["+p.colour+"m$0\x1b[0m")

@@ -30,10 +30,15 @@ func Plain(s string) string { return strings.Map(PlainRune, s) }
 
 // Printable escapes line breaks, other control characters and bidirectional overrides, so that
 // text from a file or a link cannot pass for the program's own output.
-func Printable(s string) string {
+func Printable(s string) string { return escape(s, "") }
+
+// PrintableLines is Printable for text that is laid out with line feeds and tabs.
+func PrintableLines(s string) string { return escape(s, "\n\t") }
+
+func escape(s, except string) string {
 	var b strings.Builder
 	for _, c := range s {
-		if unicode.In(c, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {
+		if unicode.In(c, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) && !strings.ContainsRune(except, c) {
 			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(c), "'"))
 		} else {
 			b.WriteRune(c)

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
+	"interleave/internal/input"
+	"interleave/internal/input/yamlfile"
 )
 
 // shipped are the labs that come with the program.
@@ -80,18 +81,27 @@ func Open(name string) (*Lab, error) {
 	case err != nil:
 		return nil, fmt.Errorf("lab %q: there is none of that name, and no folder with a %s: want one of %s", name, fileName, strings.Join(Names(), ", "))
 	}
-	text, err := fs.ReadFile(files, fileName)
-	if err != nil {
-		return nil, fmt.Errorf("lab %s: %w", name, err)
-	}
 	l := &Lab{Name: name, files: files}
-	if err := yaml.UnmarshalWithOptions(text, l, yaml.Strict()); err != nil {
-		return nil, fmt.Errorf("lab %s: %s: %s", name, fileName, yaml.FormatError(err, false, true))
+	if err := l.read(); err != nil {
+		return nil, fmt.Errorf("lab %s: %w", name, err)
 	}
 	if err := l.check(); err != nil {
 		return nil, fmt.Errorf("lab %s: %s: %w", name, fileName, err)
 	}
 	return l, nil
+}
+
+func (l *Lab) read() error {
+	f, err := l.files.Open(fileName)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	text, err := input.Read(fileName, f, yamlfile.MaxBytes)
+	if err != nil {
+		return err
+	}
+	return yamlfile.Unmarshal(fileName, text, l)
 }
 
 func (l *Lab) check() error {

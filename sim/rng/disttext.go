@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
+
 	"interleave/internal/units"
 )
 
@@ -54,7 +56,7 @@ func parseDist(s string) (Dist, error) {
 		return Dist{a: d}, err
 	}
 	args := strings.Split(rest, ",")
-	switch name {
+	switch strings.ToLower(strings.TrimSpace(name)) {
 	case "constant":
 		d, err := parseDurations(args, 1)
 		return Dist{a: d[0]}, err
@@ -100,7 +102,7 @@ func parseDurations(args []string, want int) ([]time.Duration, error) {
 }
 
 func parseDuration(s string) (time.Duration, error) {
-	d, err := time.ParseDuration(strings.TrimSpace(s))
+	d, err := time.ParseDuration(input.Duration(strings.TrimSpace(s)))
 	if err != nil {
 		return 0, fmt.Errorf("%q is no duration: want a number with a unit, such as 250us, 2ms or 1.5s", s)
 	}

@@ -22,6 +22,7 @@ func aboutFields() []Field {
 		return f
 	}
 	return []Field{
+		about(Field{Name: versionName, Kind: KindText, Default: currentRelease(), Want: "a version such as " + currentRelease(), Help: "the release whose defaults apply"}),
 		about(Field{Name: "question", Kind: KindText, Want: "a question", Help: "what the comparison is to answer; it stands above the answer"}),
 		about(Field{Name: "source", Kind: KindText, Want: "a publication", Help: "who has asked this, or answered it: author, title, year"}),
 		about(Field{Name: "setup", Kind: KindText, Want: "a sentence or two", Help: "where the settings are from, and which are others than in the source"}),

@@ -3,6 +3,7 @@ package spec
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"interleave/internal/units"
@@ -60,6 +61,9 @@ func (r *Run) checkProtocol() error {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	if ok && p.Exposes() && r.Commit == nodes.CommitNames[nodes.CommitCoordinatorLog] {
 		return clashf([]string{"commit", "protocol"}, "commit: %s cannot be used with protocol %s, whose writes have versions before they are committed: want two-phase", r.Commit, r.Protocol)
+	}
+	if given := slices.Index(nodes.CommitNames, r.Commit); given > 0 && nodes.Commit(given) != r.CommitProtocol() {
+		return clashf([]string{"param.commit", "param." + calvinCommit, "commit"}, "commit: %s contradicts the deprecated parameter %s=%s: want commit alone", r.Commit, calvinCommit, r.Param[calvinCommit])
 	}
 	if ok && p.Sequenced {
 		// Half of them, since the clients neither begin at 0 nor end in time.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
 	"interleave/internal/units"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -60,7 +61,7 @@ func (c Crash) until() string {
 func parseCrash(text string, machines int) (Crash, error) {
 	bad := func() (Crash, error) { return Crash{}, fmt.Errorf("crash: %q: want %s", text, crashForm) }
 	node, when, ok := strings.Cut(text, "@")
-	number, isNode := strings.CutPrefix(node, "n")
+	number, isNode := strings.CutPrefix(strings.ToLower(node), "n")
 	n, err := strconv.Atoi(number)
 	if !ok || !isNode || err != nil {
 		return bad()
@@ -70,11 +71,11 @@ func parseCrash(text string, machines int) (Crash, error) {
 	}
 	at, down, restarts := strings.Cut(when, "+")
 	c := Crash{Node: txnproto.NodeID(n - 1)}
-	if c.At, err = time.ParseDuration(at); err != nil || c.At < 0 {
+	if c.At, err = time.ParseDuration(input.Duration(at)); err != nil || c.At < 0 {
 		return bad()
 	}
 	if restarts {
-		if c.Down, err = time.ParseDuration(down); err != nil || c.Down <= 0 {
+		if c.Down, err = time.ParseDuration(input.Duration(down)); err != nil || c.Down <= 0 {
 			return bad()
 		}
 	}

@@ -1,8 +1,10 @@
 package spec
 
 import (
+	"slices"
 	"time"
 
+	"interleave/nodes"
 	"interleave/workloads"
 )
 
@@ -88,4 +90,15 @@ func (r *Run) warmupOfClients() time.Duration {
 		return 0
 	}
 	return w
+}
+
+// calvinCommit is the deprecated parameter that the setting commit replaced.
+const calvinCommit = "calvin.commit"
+
+// CommitProtocol returns the atomic commit protocol of the run.
+func (r *Run) CommitProtocol() nodes.Commit {
+	if c := nodes.Commit(max(0, slices.Index(nodes.CommitNames, r.Param[calvinCommit]))); c != nodes.CommitDefault && r.Protocol == "calvin" {
+		return c
+	}
+	return nodes.Commit(slices.Index(nodes.CommitNames, r.Commit))
 }

@@ -1,9 +1,6 @@
 package spec
 
-import (
-	"bytes"
-	"time"
-)
+import "time"
 
 // The values of the setting extend.
 const (
@@ -92,6 +89,8 @@ func (s *Spec) chooseExtension(r *Run) {
 	warmup, requests := !s.isGiven("warmup"), !s.isGiven("requests")
 	if s.isGiven("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
+	} else if s.formerDefault("extend", r) == extendNone {
+		warmup, requests = false, false
 	}
 	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))
 }
@@ -120,11 +119,4 @@ func (r *Run) extendFlags() string {
 		}
 	}
 	return flags
-}
-
-// printedBeforeExtend reports whether a release without the setting extend printed this spec
-// file. Its runs had fixed lengths, and keep them.
-func printedBeforeExtend(data []byte) bool {
-	return bytes.HasPrefix(data, []byte(printedHeader)) && bytes.Contains(data, []byte("starvation-attempts:")) &&
-		!bytes.Contains(data, []byte("extend:"))
 }

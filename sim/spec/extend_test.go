@@ -25,7 +25,11 @@ func loaded(t *testing.T, text string) Run {
 	if err := s.Load("spec", []byte(text)); err != nil {
 		t.Fatal(err)
 	}
-	return firstRun(t, s, "seed=1")
+	runs, err := s.Expand()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return runs[0]
 }
 
 // What is given is fixed, and the command, the JSON form and the printed spec all say so.
@@ -65,7 +69,7 @@ func TestAssignedLengthsAreFixed(t *testing.T) {
 }
 
 func TestOlderPrintedSpecKeepsItsLengths(t *testing.T) {
-	r := loaded(t, printedHeader+"\nprotocol: to\n#requests: 2000\n#warmup: 100ms\n#starvation-attempts: 10\n")
+	r := loaded(t, unversionedHeader+"\nprotocol: to\n#requests: 2000\n#warmup: 100ms\n#starvation-attempts: 10\n")
 	// The name of a stored run is a hash of this text.
 	if got, want := r.Identity(), "simulate run --protocol to --distribution uniform"; got != want {
 		t.Errorf("%s, want %s", got, want)

@@ -42,7 +42,7 @@ type Field struct {
 	Max     float64
 	Choices func() []string // KindChoice: what is allowed
 	Times   bool            // KindChoice: a distribution of durations is allowed, too
-	Want    string          // KindText: what kind of text
+	Want    string          // what is allowed, in words, where the kind does not say it
 	Many    bool            // several values make several runs
 	Outside bool            // where files are: no part of what the run is
 	About   bool            // of the comparison as a whole: no run has it, and several values make no runs
@@ -58,6 +58,9 @@ type Field struct {
 
 // Allowed says in words what values the setting takes.
 func (f *Field) Allowed() string {
+	if f.Want != "" {
+		return f.Want
+	}
 	switch f.Kind {
 	case KindWhole, KindNumber:
 		what := "a whole number"
@@ -77,7 +80,7 @@ func (f *Field) Allowed() string {
 		}
 		return names
 	case KindText:
-		return f.Want
+		return "text"
 	case KindDuration:
 		return "a duration such as 10ms or 1.5s, from " + units.Duration(time.Duration(f.Min)) + " to " + units.Duration(rng.LongestParam)
 	case KindDist:

@@ -3,8 +3,8 @@ package spec
 import (
 	"errors"
 	"slices"
-	"strings"
 
+	"interleave/internal/input"
 	"interleave/nodes"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -23,6 +23,9 @@ func protocolNames() []string {
 // ProtocolNamed returns the protocol of that name. The error lists those that there are.
 func ProtocolNamed(name string) (*txnproto.Protocol, error) {
 	if p, ok := txnproto.ProtocolNamed(name); ok {
+		return p, nil
+	}
+	if p, ok := txnproto.ProtocolNamed(input.Choice(name, protocolNames())); ok {
 		return p, nil
 	}
 	return nil, unknownName("protocol", name, protocolNames())
@@ -62,30 +65,6 @@ func workloadInfo(name string) workloads.Info {
 }
 
 func workloadParams(name string) []txnproto.Param { return workloadInfo(name).Params }
-
-// canonicalParam writes the value of a parameter under f in the one way that equal ones have.
-// A name means the same with every owner.
-func (f *Field) canonicalParam(name, value string) string {
-	var defs []txnproto.Param
-	if f.Name == "param" {
-		for _, p := range txnproto.Protocols() {
-			defs = append(defs, p.Params...)
-		}
-		if _, short, owned := strings.Cut(name, "."); owned {
-			name = short
-		}
-	} else {
-		for _, w := range workloads.Workloads() {
-			defs = append(defs, w.Params...)
-		}
-	}
-	for _, d := range defs {
-		if d.Name == name {
-			return d.Canonical(value)
-		}
-	}
-	return value
-}
 
 func workloadDefault(workload, param string) string {
 	for _, d := range workloadParams(workload) {

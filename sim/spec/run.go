@@ -120,7 +120,7 @@ func (r *Run) Set(name, value string) error {
 	if err != nil {
 		return err
 	}
-	if err := f.set(r, value); err != nil {
+	if err := f.setTyped(r, value); err != nil {
 		return err
 	}
 	if name == extendWarmup || name == extendRequests { // a value that is given is fixed

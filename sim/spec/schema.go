@@ -90,7 +90,7 @@ func (f *Field) schemaOfOne() schema {
 	case KindMap:
 		one := schema{"type": []string{"string", "number", "boolean"}, "minLength": 1}
 		several := schema{"type": "array", "items": one, "minItems": 1, "uniqueItems": true}
-		return schema{"type": "object", "additionalProperties": schema{"anyOf": []any{one, several}}}
+		return schema{"type": []string{"object", "null"}, "additionalProperties": schema{"anyOf": []any{one, several}}}
 	default:
 		panic("spec: unknown kind of field")
 	}

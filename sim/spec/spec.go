@@ -9,14 +9,15 @@
 package spec
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
-	"math/big"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"interleave/internal/input"
 	"interleave/internal/units"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -86,7 +87,9 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 	}
 	var values []string
 	for _, text := range texts {
-		if f.About {
+		if !f.About || name == versionName {
+			text = input.Unquote(text)
+		} else {
 			text = strings.Join(strings.Fields(text), " ") // a file may break its lines
 		}
 		switch {
@@ -97,6 +100,8 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 			return fmt.Errorf("%s: %q has control characters: want %s without any", name, text, f.Allowed())
 		case text == "-" && name == "data-dir":
 			return f.bad(text)
+		case name == versionName:
+			return s.setVersion(text, by)
 		case name == "ycsb-file":
 			return s.loadYCSB(text)
 		case name == pgbench.ScriptsName || name == pgbench.SchemaName:
@@ -109,10 +114,15 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 			return s.setParam(f, text, by, more)
 		}
 		some, err := f.valuesIn(text)
-		if err != nil {
+		if err == nil {
+			err = checkDistinct(name, some)
+		}
+		if err = s.warnOfCommas(f, text, some, err); err != nil {
 			return err
 		}
-		values = append(values, some...)
+		if values = append(values, some...); len(values) > maxRuns {
+			return f.tooManyValues()
+		}
 	}
 	if values == nil { // they have been given one by one
 		return nil
@@ -124,141 +134,18 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 // comes from somebody else, and some of its texts are printed as they are.
 func steersTerminals(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) }
 
-// valuesIn returns the values that a text has for f, as f writes them.
-func (f *Field) valuesIn(text string) ([]string, error) {
-	values := []string{text}
-	if f.Many && !f.hasCommas() {
-		var err error
-		if values, err = f.split(text); err != nil {
-			return nil, err
-		}
-	}
-	var scratch Run
-	for i, v := range values {
-		if err := f.set(&scratch, v); err != nil {
-			return nil, err
-		}
-		if !f.About {
-			values[i] = f.get(&scratch) // 1_000 and 1000 are one value
-		}
-	}
-	return values, nil
-}
-
 // give gives the setting under key its values, or more to those from the same source.
 func (s *Spec) give(name, key string, values []string, by source, more bool) error {
 	g := s.given[key]
 	if g.by != by || !more {
 		g = given{by: by}
 	}
-	there := make(map[string]bool, len(g.values)+len(values))
-	for _, v := range g.values {
-		there[v] = true
-	}
-	for _, v := range values {
-		if there[v] {
-			return fmt.Errorf("%s: %q is there twice", name, v)
-		}
-		there[v] = true
-	}
 	g.values = slices.Concat(g.values, values)
-	s.given[key] = g
-	return nil
-}
-
-// split divides several values.
-func (f *Field) split(value string) ([]string, error) {
-	if f.Times {
-		if _, err := rng.ParseDist(value); err == nil { // one with commas
-			return []string{value}, nil
-		}
-	}
-	var values []string
-	for _, v := range strings.Split(value, ",") {
-		v = strings.TrimSpace(v)
-		switch {
-		case v == "":
-			return nil, f.bad(value)
-		case strings.Contains(v, "..") && (f.Kind == KindWhole || f.Kind == KindNumber):
-			steps, err := f.steps(v)
-			if err != nil {
-				return nil, err
-			}
-			values = append(values, steps...)
-		default:
-			values = append(values, v)
-		}
-	}
-	if f.Name == "protocol" && slices.Contains(values, "all") {
-		if len(values) > 1 {
-			return nil, fmt.Errorf("protocol: %q names others beside all: want all alone, or names", value)
-		}
-		values = protocolNames()
-	}
-	return values, nil
-}
-
-// steps returns the numbers of a range: 1..10, or 0..1.2:0.1 with the step behind a colon.
-// They are worked out as fractions: 0.1 added three times is 0.3.
-func (f *Field) steps(text string) ([]string, error) {
-	from, to, _ := strings.Cut(text, "..")
-	to, step, stepped := strings.Cut(to, ":")
-	if !stepped {
-		step = "1"
-	}
-	var numbers [3]big.Rat
-	ok := true
-	for i, s := range []string{from, to, step} {
-		// First as a float: a fraction of a billion digits would take all memory.
-		if _, err := strconv.ParseFloat(s, 64); err != nil {
-			ok = false
-			break
-		}
-		_, isNumber := numbers[i].SetString(s)
-		ok = ok && isNumber
-	}
-	first, last, by := &numbers[0], &numbers[1], &numbers[2]
-	if ok && !stepped && !new(big.Rat).Sub(last, first).IsInt() {
-		return nil, fmt.Errorf("%s: %q has no step, and steps of 1 do not lead to %s: want one, as in %s:0.1", f.Name, text, to, text)
-	}
-	if !ok || by.Sign() <= 0 || first.Cmp(last) > 0 {
-		return nil, fmt.Errorf("%s: %q is no range: want the lowest, the highest and the step, as in 1..10 or 0..1.2:0.1", f.Name, text)
-	}
-	var values []string
-	for ; first.Cmp(last) <= 0; first.Add(first, by) {
-		if len(values) == maxRuns {
-			return nil, fmt.Errorf("%s: %q has more than %d values: want fewer", f.Name, text, maxRuns)
-		}
-		if first.IsInt() {
-			values = append(values, first.Num().String())
-		} else {
-			values = append(values, strings.TrimRight(first.FloatString(15), "0"))
-		}
-	}
-	return values, nil
-}
-
-func (s *Spec) setParam(f *Field, text string, by source, more bool) error {
-	if err := f.set(&Run{}, text); err != nil {
+	if err := checkDistinct(name, g.values); err != nil {
 		return err
 	}
-	name, value, _ := strings.Cut(text, "=")
-	if f.Name == "workload-param" && shorthands[name] {
-		return s.set(name, value, by, more) // it is that setting
-	}
-	value = f.canonicalParam(name, value)
-	for _, k := range s.keysOf(f) {
-		// victim is for every protocol that has it: 2pl.victim of an earlier source is over.
-		if strings.HasSuffix(k, "."+name) && s.given[k].by < by {
-			delete(s.given, k)
-		}
-	}
-	return s.give(f.Name+" "+name, f.Name+"."+name, []string{value}, by, more)
-}
-
-// keysOf returns the keys of the parameters given under f, sorted.
-func (s *Spec) keysOf(f *Field) []string {
-	return slices.DeleteFunc(sortedKeys(s.given), func(k string) bool { return !strings.HasPrefix(k, f.Name+".") })
+	s.given[key] = g
+	return nil
 }
 
 // Get returns a setting's value as text, several separated by commas, parameters by
@@ -272,7 +159,10 @@ func (s *Spec) Get(name string) string {
 		if g, ok := s.given[name]; ok {
 			return strings.Join(g.values, ",")
 		}
-		return f.Default
+		if f.Default == "" {
+			return ""
+		}
+		return cmp.Or(s.formerDefault(name, &Run{}), f.Default)
 	}
 	return strings.Join(s.paramsGiven(f), "\n")
 }
@@ -304,17 +194,6 @@ func (s *Spec) AtDefault(name string) bool {
 	return s.Get(name) == f.Default && name != "requests" && name != "warmup"
 }
 
-// paramsGiven returns the parameters given under f as name=value, each value apart.
-func (s *Spec) paramsGiven(f *Field) []string {
-	var all []string
-	for _, k := range s.keysOf(f) {
-		for _, v := range s.given[k].values {
-			all = append(all, strings.TrimPrefix(k, f.Name+".")+"="+v)
-		}
-	}
-	return all
-}
-
 // Expand validates the spec and returns its runs in the order in which they are
 // reported: protocols beside each other for every other setting. Where what a file
 // says cannot stand beside what was set later, it gives way, and Notes says so. The
@@ -329,6 +208,7 @@ func (s *Spec) Expand() ([]Run, error) {
 		runs, err = s.runs()
 	}
 	s.noteMixE(runs)
+	s.noteFormerDefaults(runs)
 	placeFiles(runs)
 	return runs, nil
 }
@@ -538,6 +418,9 @@ func (s *Spec) valuesIn(f *Field, r *Run) []string {
 	if g, ok := s.given[f.Name]; ok {
 		return g.values
 	}
+	if d := s.formerDefault(f.Name, r); d != "" {
+		return f.list(d)
+	}
 	if one, ok := oneServer[f.Name]; ok && r.Workload == pgbench.Name && !s.asksForMore() {
 		return []string{one}
 	}
@@ -622,39 +505,6 @@ func (r *Run) complete() error {
 		return err
 	}
 	return r.takeParams()
-}
-
-// takeParams keeps what concerns the run's protocol among the parameters, under
-// its full name, and completes those of the workload that have a field of their own.
-func (r *Run) takeParams() error {
-	p, err := ProtocolNamed(r.Protocol)
-	if err != nil {
-		return err
-	}
-	params := map[string]string{}
-	for k, v := range r.Param { // order: into a map; a full name wins below
-		if !strings.Contains(k, ".") && hasParam(p.Params, k) {
-			params[r.Protocol+"."+k] = v
-		}
-	}
-	for k, v := range r.Param { // order: into a map
-		if owner, _, ok := strings.Cut(k, "."); ok && owner == r.Protocol {
-			params[k] = v
-		}
-	}
-	r.Param = params
-	if len(params) == 0 {
-		r.Param = nil
-	}
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		if f.shorthand && r.WorkloadParam[f.Name] == "" && r.uses(f.Name) {
-			if err := f.set(r, r.paramDefault(f.Name)); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }
 
 // Notes returns remarks on what was set that has no effect, or gave way to something else.

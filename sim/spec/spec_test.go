@@ -123,7 +123,7 @@ func TestBadSettings(t *testing.T) {
 		{"think=exp:-1ms", `think: distribution "exp:-1ms": `},
 		{"fsync=", `fsync: "" is not allowed: want a distribution such as`},
 		{"jitter=1.5", `jitter: "1.5" is not allowed: want a number from 0 to 1`},
-		{"check=yes", `check: "yes" is not allowed: want true or false`},
+		{"check=maybe", `check: "maybe" is not allowed: want true or false`},
 		{"backoff=1s", `backoff-max: 100ms is shorter than the first wait: want at least 1s`},
 		{"retry=sometimes", `retry: "sometimes" is unknown: want one of immediate, fixed, exponential, adaptive`},
 		{"bandwidth=1Mbit", `bandwidth: "1Mbit" is not allowed: want a whole number of bytes per second`},
@@ -274,13 +274,13 @@ func TestLoadErrorsHaveTheirPlace(t *testing.T) {
 		{"question: Why?\nfigures: [aborts, througput]\n", `s.yaml:2:10: figures: "througput" is unknown (did you mean "throughput"?)`},
 		{"question: [Why, When]\n", `s.yaml:1:11: question takes one value: want a question`},
 		{"? clients\n: 0\n", `s.yaml:2:3: clients: "0" is not allowed`},
-		{"clients:\n" + strings.Repeat("[", 20_000), `s.yaml:2:17: nested more than 16 deep`},
-		{"clients: " + strings.Repeat("{a: [", 20_000), `s.yaml:1:50: nested more than 16 deep`},
-		{"clients: " + strings.Repeat("]", 20_000) + strings.Repeat("[", 20_000), `s.yaml:1:20026: nested more than 16 deep`},
-		{strings.Repeat("- ", 20_000) + "a", `s.yaml:1:33: nested more than 16 deep`},
+		{"clients:\n" + strings.Repeat("[", 20_000), `s.yaml:2:16: nested deeper`},
+		{"clients: " + strings.Repeat("{a: [", 20_000), `s.yaml:1:49: nested deeper`},
+		{"clients: " + strings.Repeat("]", 20_000) + strings.Repeat("[", 20_000), `s.yaml:1:20025: nested deeper`},
+		{strings.Repeat("- ", 20_000) + "a", `s.yaml:1:33: nested deeper`},
 		{"clients: [[[1]]]", `s.yaml:1:11: clients: want a plain value`},
-		{strings.Repeat("x: 1\n", 20_000), `s.yaml:1001:2: more than 1000 settings and parameters`},
-		{strings.Repeat("#", MaxSpecBytes) + "\n", `s.yaml: longer than 1048576 bytes`},
+		{strings.Repeat("x: 1\n", 20_000), `s.yaml:5001:2: more keys than the limit`},
+		{strings.Repeat("#", MaxSpecBytes) + "\n", `s.yaml: larger than the limit of 1 MiB`},
 	} {
 		err := New().Load("s.yaml", []byte(c.yaml))
 		if err == nil {

@@ -385,14 +385,18 @@ func fieldNamed(name string) (*Field, error) {
 			return &fieldTable[i], nil
 		}
 	}
+	if n := names.Nearest(name, fieldNames()); n != "" {
+		return nil, &UnknownField{name, n}
+	}
+	return nil, &UnknownField{Name: name}
+}
+
+func fieldNames() []string {
 	known := make([]string, len(fieldTable))
 	for i := range fieldTable {
 		known[i] = fieldTable[i].Name
 	}
-	if n := names.Nearest(name, known); n != "" {
-		return nil, &UnknownField{name, n}
-	}
-	return nil, &UnknownField{Name: name}
+	return known
 }
 
 // UnknownField is the error for a setting that does not exist.

@@ -16,6 +16,9 @@ func init() {
 			Name: "epoch", Kind: txnproto.ParamDuration, Default: "10ms",
 			Min: float64(100 * time.Microsecond), Max: float64(10 * time.Second),
 			Help: "for how long a sequencer collects transactions into one batch",
+		}, {
+			Name: "commit", Kind: txnproto.ParamChoice, Default: "default", Choices: []string{"default", "coordinator-log", "two-phase"},
+			Help: "deprecated: --commit, for calvin's runs only",
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newController(h, p.Duration("epoch"))

@@ -1,0 +1,39 @@
+package live
+
+import (
+	"slices"
+	"testing"
+
+	"interleave/sim/spec"
+)
+
+func TestLinkKeepsTheRunsOfItsSpec(t *testing.T) {
+	for _, text := range []string{"version: 0.1.0", "version: 0.1.0\ncpu-check: 3us", "version: 0.2.0\nmix: a,d", "mix: a\ndistribution: uniform,zipfian"} {
+		s := spec.New()
+		if err := s.Load("s.yaml", []byte(text)); err != nil {
+			t.Fatal(err)
+		}
+		link, err := ParseLink(LinkTo(s).Ran(nil).String())
+		if err != nil {
+			t.Fatal(err)
+		}
+		linked, err := link.Spec()
+		if err != nil || len(commands(s)) == 0 || !slices.Equal(commands(linked), commands(s)) {
+			t.Errorf("%q: %s has other runs: %v", text, link, err)
+		}
+	}
+}
+
+func FuzzParseLink(f *testing.F) {
+	f.Add("#protocol=2pl,occ&param=victim=oldest&version=0.2.0&digest=00")
+	f.Add("protocol=to&amp;clients=8&goal=throughput%3E=400,starved_count=0&fixed=clients&fixed=theta=1&free=mpl&defaults=0.1")
+	f.Fuzz(func(t *testing.T, address string) {
+		l, err := ParseLink(address)
+		if err != nil {
+			return
+		}
+		if s, err := l.Spec(); err == nil && (l.Judge(s, nil) == nil) != (l.Goal == "") {
+			t.Fatalf("%+v: goal and exercise disagree", l)
+		}
+	})
+}

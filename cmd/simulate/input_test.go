@@ -1,0 +1,38 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+func TestTypedCommands(t *testing.T) {
+	for _, c := range []struct {
+		args, stdin, want string
+		code              int
+	}{
+		{"–seed 7 −−protocol=2PL —print-spec --format JSON", "", "\nprotocol: 2pl ", 0},
+		{"--spec - --print-spec", "\xff\xfes\x00e\x00e\x00d\x00:\x00 \x007\x00\r\x00\n\x00", "\nseed: 7 ", 0},
+		{"--defaults 0.1.0 --print-spec", "", "\n#keys: 10000 ", 0},
+		{"--rate 1,000 --print-spec", "", "1,000 is read as 2 values (1 and 0), not as 1000", 0},
+		{"--print-link --until p99>5ms", "", "cannot be used with --until", 2},
+		{"--print-link --cures", "", "cannot be used with --cures", 2},
+		{"--print-link --follow worst", "", "cannot be used with --follow", 2},
+		{"--link protocol=2pl&replication=none&requests=1&version=9%0Asolved&digest=00", "", `version "9\nsolved"`, 0},
+		{"--spec -", `"\e[2J": 1`, `\x1b[2J`, 2},
+	} {
+		out, errs, code := command(sim.Run, c.stdin, strings.Fields(c.args)...)
+		if code != c.code || !strings.Contains(out+errs, c.want) {
+			t.Errorf("%s: exit %d, want %d and %q:\n%s%s", c.args, code, c.code, c.want, out, errs)
+		}
+	}
+}
+
+func TestSpecsKnowThisRelease(t *testing.T) {
+	s := spec.New()
+	if err := s.Set("version", sim.Version); err != nil || !s.AtDefault("version") {
+		t.Errorf("%s is not the last release in sim/spec/version.go: %v", sim.Version, err)
+	}
+}

@@ -1,0 +1,41 @@
+package yamlfile
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestLimits(t *testing.T) {
+	aliases, indented := "a0: &a0 [1,1]\n", ""
+	for i := range 30 {
+		aliases += fmt.Sprintf("a%d: &a%[1]d [*a%d, *a%[2]d]\n", i+1, i)
+		indented += strings.Repeat(" ", i) + "a:\n"
+	}
+	for text, want := range map[string]string{
+		aliases:                            "aliases expanded",
+		"a: &a [*a]":                       "aliases expanded",
+		indented:                           "f:17:18: nested deeper",
+		"a: " + strings.Repeat("[", 99):    "nested deeper",
+		strings.Repeat("- ", 99):           "nested deeper",
+		strings.Repeat("? ", 99):           "nested deeper",
+		"a: " + strings.Repeat("!t ", 99):  "nested deeper",
+		"a: " + strings.Repeat("&t ", 99):  "nested deeper",
+		strings.Repeat("a: 1\n", 5001):     "more keys",
+		strings.Repeat("k", 129) + ": [1]": "a key of 129 bytes",
+		"a: [1]\n---\nb: [1]":              "a second document",
+	} {
+		var into map[string][]string
+		if err := Unmarshal("f", []byte(text), &into); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%.30q: %v, want %s", text, err, want)
+		}
+	}
+}
+
+func TestAliasesAndPastedSpaces(t *testing.T) {
+	var got map[string]map[string]string
+	err := Unmarshal("f", []byte("a: &a\n\u00a0\u00a0x:\u00a01\nb: *a\nc: {<<: *a, y: 2}"), &got)
+	if want := "map[a:map[x:1] b:map[x:1] c:map[x:1 y:2]]"; err != nil || fmt.Sprint(got) != want {
+		t.Errorf("%v, %v, want %s", got, err, want)
+	}
+}

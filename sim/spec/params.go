@@ -1,0 +1,146 @@
+package spec
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/input"
+	"interleave/txnproto"
+	"interleave/workloads"
+)
+
+// setParam sets the protocol or workload parameter in text, which has the form name=value.
+func (s *Spec) setParam(f *Field, text string, by source, more bool) error {
+	if err := f.set(&Run{}, text); err != nil {
+		return err
+	}
+	name, value, _ := strings.Cut(text, "=")
+	name, def := f.paramNamed(strings.TrimSpace(name))
+	value = input.Unquote(strings.TrimSpace(value))
+	if f.Name == "workload-param" && shorthands[name] {
+		return s.set(name, value, by, more) // it is that setting
+	}
+	for _, k := range s.keysOf(f) {
+		// victim is for every protocol that has it: 2pl.victim of an earlier source is over.
+		if strings.HasSuffix(k, "."+name) && s.given[k].by < by {
+			delete(s.given, k)
+		}
+	}
+	label, key := f.Name+" "+name, f.Name+"."+name
+	// The shares of operations are string parameters, so digits and commas are a list there too.
+	isText := def.Kind == txnproto.ParamString && strings.Trim(value, "0123456789.,") != ""
+	if isText || !strings.Contains(value, ",") && !strings.Contains(value, "..") {
+		return s.give(label, key, []string{def.Canonical(value)}, by, more)
+	}
+	sweep := sweepField(f.Name, label, def)
+	values, err := sweep.valuesIn(value)
+	if err == nil {
+		err = s.give(label, key, values, by, more)
+	}
+	return s.warnOfCommas(sweep, value, values, err)
+}
+
+// sweepField presents a parameter as a setting, so that it takes the same lists and ranges.
+func sweepField(owner, label string, def txnproto.Param) *Field {
+	kind := KindChoice
+	if def.Kind == txnproto.ParamInt || def.Kind == txnproto.ParamFloat {
+		kind = KindNumber
+	}
+	def.Min, def.Max = 0, 0 // bounds differ between owners, and are checked for each run
+	var value string
+	return &Field{
+		Name: label, Kind: kind, Many: true, Want: def.Allowed(),
+		Choices: func() []string { return def.Choices },
+		get:     func(*Run) string { return value },
+		set: func(_ *Run, text string) error {
+			value = def.Canonical(text)
+			_, err := txnproto.NewParams(owner, []txnproto.Param{def}, map[string]string{def.Name: text})
+			return err
+		},
+	}
+}
+
+// paramNamed returns the registered spelling of a parameter's name and its definition. A name
+// has the same kind under every owner, and the definition has the choices of all. An unknown
+// parameter is returned as a string, and refused once the runs are known.
+func (f *Field) paramNamed(name string) (string, txnproto.Param) {
+	var defs []txnproto.Param
+	prefix := ""
+	if f.Name == "param" {
+		if owner, short, owned := strings.Cut(name, "."); owned {
+			prefix, name = input.Choice(owner, protocolNames())+".", short
+		}
+		for _, p := range txnproto.Protocols() {
+			if prefix == "" || prefix == p.Name+"." {
+				defs = append(defs, p.Params...)
+			}
+		}
+	} else {
+		for _, w := range workloads.Workloads() {
+			defs = append(defs, w.Params...)
+		}
+	}
+	name = input.Choice(name, strings.Split(paramNames(defs), ", "))
+	defs = slices.DeleteFunc(defs, func(d txnproto.Param) bool { return d.Name != name })
+	if len(defs) == 0 {
+		return prefix + name, txnproto.Param{Kind: txnproto.ParamString}
+	}
+	def := defs[0]
+	for _, d := range defs[1:] {
+		for _, c := range d.Choices {
+			if !slices.Contains(def.Choices, c) {
+				def.Choices = append(slices.Clip(def.Choices), c)
+			}
+		}
+	}
+	return prefix + name, def
+}
+
+// keysOf returns the keys of the parameters given under f, sorted.
+func (s *Spec) keysOf(f *Field) []string {
+	return slices.DeleteFunc(sortedKeys(s.given), func(k string) bool { return !strings.HasPrefix(k, f.Name+".") })
+}
+
+// paramsGiven returns the parameters given under f as name=value, each value apart.
+func (s *Spec) paramsGiven(f *Field) []string {
+	var all []string
+	for _, k := range s.keysOf(f) {
+		for _, v := range s.given[k].values {
+			all = append(all, strings.TrimPrefix(k, f.Name+".")+"="+v)
+		}
+	}
+	return all
+}
+
+// takeParams keeps what concerns the run's protocol among the parameters, under
+// its full name, and completes those of the workload that have a field of their own.
+func (r *Run) takeParams() error {
+	p, err := ProtocolNamed(r.Protocol)
+	if err != nil {
+		return err
+	}
+	params := map[string]string{}
+	for k, v := range r.Param { // order: into a map; a full name wins below
+		if !strings.Contains(k, ".") && hasParam(p.Params, k) {
+			params[r.Protocol+"."+k] = v
+		}
+	}
+	for k, v := range r.Param { // order: into a map
+		if owner, _, ok := strings.Cut(k, "."); ok && owner == r.Protocol {
+			params[k] = v
+		}
+	}
+	r.Param = params
+	if len(params) == 0 {
+		r.Param = nil
+	}
+	for i := range fieldTable {
+		f := &fieldTable[i]
+		if f.shorthand && r.WorkloadParam[f.Name] == "" && r.uses(f.Name) {
+			if err := f.set(r, r.paramDefault(f.Name)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,150 @@
+package spec
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"interleave/nodes"
+)
+
+var typedValues = []struct{ name, typed, want string }{
+	{"protocol", "2PL, OCC", "2pl,occ"},
+	{"protocol", "“2pl–nowait”", "2pl-nowait"},
+	{"check", "TRUE,no", "true,false"},
+	{"requests", "10k,1e3,1.5M,2_000", "10000,1000,1500000,2000"},
+	{"keys", "1k..3k:1k", "1000,2000,3000"},
+	{"seed", "1.8446744073709551615e19", "18446744073709551615"},
+	{"loss", "1e−3, 7%", "0.001,0.07"},
+	{"backoff", "2 MS,1min", "2ms,1m"},
+	{"think", "Exp: 2 ms", "exp:2ms"},
+	{"bandwidth", "1.25GB/s", "1250MB"},
+	{"classes", "‘a:1;b:1’", "a:1;b:1"},
+	{"param", "2PL.Victim = youngest,OLDEST", "2pl.victim=youngest\n2pl.victim=oldest"},
+	{"param", "postgres.default_transaction_isolation=REPEATABLE-READ", "postgres.default_transaction_isolation=repeatable read"},
+	{"workload-param", "warehouses=1..2", "warehouses=1\nwarehouses=2"},
+	{"workload-param", "op-think=uniform:1ms,2ms", "op-think=uniform:1ms,2ms"},
+	{"workload-param", "transactions=payment=1,delivery=1", "transactions=payment=1,delivery=1"},
+	{"crash", "n1@1s+2s,n2@3s", "n1@1s+2s,n2@3s"},
+	// Refused: two or two thousand, a fraction, milli or million, bits.
+	{"requests", "2.000", ""},
+	{"requests", "1.2345k", ""},
+	{"rate", "1m", ""},
+	{"bandwidth", "1Gb", ""},
+	{"theta", "0..1:1e-999999999", ""},
+	{"param", "2pl.victim=oldest,nobody", ""},
+}
+
+func TestTypedValues(t *testing.T) {
+	for _, c := range typedValues {
+		s := New()
+		if err := s.Set(c.name, c.typed); (err != nil) != (c.want == "") || err == nil && s.Get(c.name) != c.want {
+			t.Errorf("%s %s: %q, %v, want %q", c.name, c.typed, s.Get(c.name), err, c.want)
+		}
+	}
+}
+
+func TestAmbiguousCommas(t *testing.T) {
+	for text, want := range map[string]string{
+		"rate: 1,000":                           "(1 and 0), not as 1000;",
+		"rate: 500,1,000":                       "not as 500,1000;",
+		"rate: [500, 1,000]":                    "not as 1000;",
+		"rate: 2,500":                           "not as 2500 or 2.500;",
+		"rate: 12,5":                            "not as 12.5;",
+		"requests: 2,500":                       "(2 and 500), not as 2500;",
+		"requests: 2,5k":                        "not as 2.5k;",
+		"theta: 0,8":                            "(0 and 8), not as 0.8;",
+		"theta: 0,8, 1,2":                       "not as 0.8, 1.2;",
+		"theta: 0,5,0,9":                        "did you mean 0.5,0.9?",
+		"keys: 1,000,000":                       "did you mean 1000000?",
+		"backoff: 0,5ms":                        "not as 0.5ms;",
+		"workload-param:\n  value-bytes: 1,024": "not as 1024;",
+		"requests: 2, 500":                      "",
+		"requests: [2, 500]":                    "",
+		"clients: 8,16":                         "",
+		"rate: 100,200,400":                     "",
+		"rate: 500,1000":                        "",
+		"theta: 0,0.8":                          "",
+		"clients: []":                           "empty list",
+	} {
+		s := New()
+		err := s.Load("s.yaml", []byte(text))
+		got := strings.Join(s.Notes(), "\n")
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestCalvinCommitAppliesToCalvinOnly(t *testing.T) {
+	for protocols, want := range map[string]nodes.Commit{"calvin,2pl": nodes.CommitTwoPhase, "2pl,calvin": nodes.CommitDefault} {
+		r := loaded(t, "param: {calvin.commit: two-phase}\nprotocol: "+protocols)
+		if got := r.CommitProtocol(); got != want {
+			t.Errorf("%s: %v, want %v", r.Protocol, got, want)
+		}
+		r.Commit = "coordinator-log"
+		if err := r.Validate(); (err != nil) != (r.Protocol == "calvin") {
+			t.Errorf("%s with another commit: %v", r.Protocol, err)
+		}
+	}
+}
+
+func TestPathRelativeToSpec(t *testing.T) {
+	dir := t.TempDir()
+	t.Chdir(t.TempDir())
+	for i, folder := range []string{dir, "."} {
+		keys := fmt.Sprint(50 + i)
+		if err := os.WriteFile(filepath.Join(folder, "w"), []byte("threadcount=1\nrecordcount="+keys), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		s := New()
+		if err := s.Load(filepath.Join(dir, "s.yaml"), []byte("ycsb-file: w")); err != nil || s.Get("keys") != keys || len(s.Notes()) != i {
+			t.Errorf("in %s: keys %s, %v, %q", folder, s.Get("keys"), err, s.Notes())
+		}
+	}
+}
+
+func TestSavedSpecWithLargeSQL(t *testing.T) {
+	sql := strings.Repeat("-- \"é\" \\ \t\r\n", MaxSpecBytes/10)
+	s := New()
+	if err := s.Load("s.yaml", []byte("sql-files: "+yamlScalar(sql, KindText)+" # c\nseed: 7")); err != nil || s.Get("sql-files") != sql || s.Get("seed") != "7" {
+		t.Errorf("%d of %d bytes, seed %s, %v", len(s.Get("sql-files")), len(sql), s.Get("seed"), err)
+	}
+}
+
+// FuzzSpec covers the spec file and the value of every setting: numbers, ranges, distributions,
+// classes and crash plans. A spec that expands must survive printing and reloading.
+func FuzzSpec(f *testing.F) {
+	for _, c := range typedValues {
+		f.Add(c.name + ": " + c.typed)
+	}
+	f.Add("version: 0.1\nclasses: a:1:ops=2-4,read=1\nfsync: [\"empirical:1ms*2,3ms\", \"lognormal:1ms,2\"]")
+	f.Add("workload: tpcc\nworkload-param:\n  transactions: payment=1\n  warehouses: [1,2]\nshards: 1,2\ntogether: [shards, warehouses]")
+	f.Fuzz(func(t *testing.T, text string) {
+		s := New()
+		s.Files = fstest.MapFS{}
+		if strings.Contains(strings.ToLower(text), "file") || s.Load("s.yaml", []byte(text)) != nil {
+			return
+		}
+		combinations := 1.0
+		for _, g := range s.given {
+			combinations *= float64(len(g.values))
+		}
+		if combinations > 8 {
+			return
+		}
+		runs, err := s.Expand()
+		if err != nil {
+			return
+		}
+		if again := loaded(t, s.YAML()); again.Identity() != runs[0].Identity() {
+			t.Fatalf("%s is reloaded as %s", runs[0].Identity(), again.Identity())
+		}
+	})
+}

@@ -1,0 +1,74 @@
+package spec
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func printedByRelease(t testing.TB, release string) string {
+	t.Helper()
+	text, err := os.ReadFile("testdata/printed/" + release + ".yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// Each file is the output of that release's --print-spec. If a new default fails this test,
+// record the old one in formerDefaults; do not regenerate the file.
+func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
+	listed := regexp.MustCompile(`(?m)^#(  )?[\w.-]+: [^#\n]+`)
+	for _, release := range releases {
+		text := printedByRelease(t, release)
+		want := listed.FindAllString(text, -1)
+		if len(want) < 30 {
+			t.Fatalf("%s lists only %d defaults", release, len(want))
+		}
+		text = strings.ReplaceAll(text[strings.Index(text, "\n"):], "\n", "\r\n") // edited on Windows
+		for range 2 {
+			s := New()
+			if err := s.Load("s.yaml", []byte(text)); err != nil || s.Get("version") != release {
+				t.Fatalf("%s is read as %s: %v", release, s.Get("version"), err)
+			}
+			text = s.YAML()
+			got := listed.FindAllString(text, -1)
+			for _, line := range want {
+				if !slices.Contains(got, line) {
+					t.Errorf("%s: no longer %s", release, line)
+				}
+			}
+			if noted := len(s.Notes()) > 0; noted == (release == currentRelease()) {
+				t.Errorf("%s: notes %q", release, s.Notes())
+			}
+		}
+	}
+}
+
+func TestDefaultsThatWereNotPrinted(t *testing.T) {
+	for text, want := range map[string]string{
+		"version: 0.1\nmpl: 4":                   "read=0.5 update=0.5 rmw= mpl-keep=true cpu-check=0s extend=none",
+		"version: 0.1.0\nrmw: 0.2\nkeys: 100000": "read= update= keys=100000",
+		"version: 0.1.0\nworkload: queue":        "requests=120 warmup=0s",
+		"version: v0.2.1\nmix: a":                "distribution=scrambled-zipfian theta=0.99 cpu-check=3µs extend=none",
+		"version: 0.2.0\nextend: both":           "extend=both",
+		"mix: a\n#keys: 10000":                   "distribution=ycsb-zipfian keys=100000 extend=both",
+		unversionedHeader + "\nversion: 0.3.0\n": "extend=both",
+	} {
+		r := loaded(t, text)
+		for pair := range strings.FieldsSeq(want) {
+			if name, value, _ := strings.Cut(pair, "="); r.Get(name) != value {
+				t.Errorf("%q: %s=%s, want %s", text, name, r.Get(name), value)
+			}
+		}
+	}
+}
+
+func TestSpecOfALaterRelease(t *testing.T) {
+	err := New().Load("s.yaml", []byte("new-setting: 1\nversion: 0.30.0"))
+	if err == nil || !strings.Contains(err.Error(), `the defaults of "0.30.0" are unknown`) {
+		t.Error(err)
+	}
+}
