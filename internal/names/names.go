@@ -9,6 +9,9 @@ import "strings"
 func Nearest(name string, known []string) string {
 	best, bestAt := "", len(name)+1
 	for _, k := range known {
+		if len(name) > 2*len(k) {
+			continue // too long to be near, and distance is quadratic
+		}
 		d, longer := distance(strings.ToLower(name), strings.ToLower(k)), max(len(name), len(k))
 		if d < bestAt && d <= max(1, longer/3) && d < longer {
 			best, bestAt = k, d

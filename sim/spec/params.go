@@ -3,22 +3,18 @@ package spec
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"interleave/internal/input"
 	"interleave/txnproto"
 	"interleave/workloads"
 )
 
-// setParam sets the protocol or workload parameter in text, which has the form name=value.
-func (s *Spec) setParam(f *Field, text string, by source, more bool) error {
-	if err := f.set(&Run{}, text); err != nil {
-		return err
-	}
-	name, value, _ := strings.Cut(text, "=")
+// setParam sets a protocol or workload parameter. Each text is a value, a list or a range.
+func (s *Spec) setParam(f *Field, name string, texts []string, by source, more bool) error {
 	name, def := f.paramNamed(strings.TrimSpace(name))
-	value = input.Unquote(strings.TrimSpace(value))
 	if f.Name == "workload-param" && shorthands[name] {
-		return s.set(name, value, by, more) // it is that setting
+		return s.setAll(name, texts, by, more) // it is that setting
 	}
 	for _, k := range s.keysOf(f) {
 		// victim is for every protocol that has it: 2pl.victim of an earlier source is over.
@@ -26,18 +22,25 @@ func (s *Spec) setParam(f *Field, text string, by source, more bool) error {
 			delete(s.given, k)
 		}
 	}
-	label, key := f.Name+" "+name, f.Name+"."+name
-	// The shares of operations are string parameters, so digits and commas are a list there too.
-	isText := def.Kind == txnproto.ParamString && strings.Trim(value, "0123456789.,") != ""
-	if isText || !strings.Contains(value, ",") && !strings.Contains(value, "..") {
-		return s.give(label, key, []string{def.Canonical(value)}, by, more)
+	sweep := sweepField(f.Name, f.Name+" "+name, def)
+	var values []string
+	for _, text := range texts {
+		text = input.Unquote(strings.TrimSpace(text))
+		if pair := name + "=" + text; name == "" || strings.ContainsFunc(pair, unicode.IsControl) {
+			return f.bad(pair)
+		}
+		// The shares of operations are string parameters, so digits and commas are a list there too.
+		isText := def.Kind == txnproto.ParamString && strings.Trim(text, "0123456789.,") != ""
+		if isText || !strings.Contains(text, ",") && !strings.Contains(text, "..") {
+			values = append(values, def.Canonical(text))
+			continue
+		}
+		var err error
+		if values, err = s.appendValues(values, sweep, text); err != nil {
+			return err
+		}
 	}
-	sweep := sweepField(f.Name, label, def)
-	values, err := sweep.valuesIn(value)
-	if err == nil {
-		err = s.give(label, key, values, by, more)
-	}
-	return s.warnOfCommas(sweep, value, values, err)
+	return s.give(sweep.Name, f.Name+"."+name, values, by, more)
 }
 
 // sweepField presents a parameter as a setting, so that it takes the same lists and ranges.

@@ -111,17 +111,14 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 			more = true
 			continue
 		case f.Kind == KindMap:
-			return s.setParam(f, text, by, more)
+			param, value, ok := strings.Cut(text, "=")
+			if !ok {
+				return f.bad(text)
+			}
+			return s.setParam(f, param, []string{value}, by, more)
 		}
-		some, err := f.valuesIn(text)
-		if err == nil {
-			err = checkDistinct(name, some)
-		}
-		if err = s.warnOfCommas(f, text, some, err); err != nil {
+		if values, err = s.appendValues(values, f, text); err != nil {
 			return err
-		}
-		if values = append(values, some...); len(values) > maxRuns {
-			return f.tooManyValues()
 		}
 	}
 	if values == nil { // they have been given one by one

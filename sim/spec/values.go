@@ -40,6 +40,18 @@ func (f *Field) standardForm(text string) string {
 	}
 }
 
+// appendValues appends the values that text has for f.
+func (s *Spec) appendValues(values []string, f *Field, text string) ([]string, error) {
+	more, err := f.valuesIn(text)
+	if err == nil {
+		err = checkDistinct(f.Name, more)
+	}
+	if len(values)+len(more) > maxRuns {
+		return nil, f.tooManyValues()
+	}
+	return append(values, more...), s.warnOfCommas(f, text, more, err)
+}
+
 // valuesIn returns the values that a text has for f, as f writes them.
 func (f *Field) valuesIn(text string) ([]string, error) {
 	values := []string{text}

@@ -72,6 +72,7 @@ func (s *Spec) loadBody(name string, body ast.Node, sql string) error {
 	case *ast.MappingValueNode:
 		entries = []*ast.MappingValueNode{body}
 	case nil, *ast.NullNode, *ast.CommentGroupNode:
+		s.note(name + " has no settings: the defaults apply")
 		return nil
 	default:
 		return at(name, body, "want a mapping of setting to value")
@@ -143,10 +144,8 @@ func (s *Spec) loadPairs(name string, f *Field, n ast.Node, entries []*ast.Mappi
 		if err != nil {
 			return err
 		}
-		for _, value := range values {
-			if err := s.set(f.Name, key+"="+value, byFile, true); err != nil {
-				return at(name, e.Key, "%w", err)
-			}
+		if err := s.setParam(f, key, values, byFile, true); err != nil {
+			return at(name, e.Key, "%w", err)
 		}
 	}
 	return nil

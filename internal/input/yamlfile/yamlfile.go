@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/goccy/go-yaml"
@@ -15,16 +14,6 @@ import (
 	"github.com/goccy/go-yaml/token"
 
 	"interleave/internal/input"
-)
-
-// The parser is quadratic in nesting and in keys, and copies each node's path. Aliases expand
-// exponentially. The lexer is linear, so its tokens are checked first.
-const (
-	MaxBytes    = 1 << 20 // of a file, and of its content once aliases are expanded
-	maxNesting  = 16
-	maxKeys     = 5000
-	maxKeyBytes = 128
-	maxTokens   = 250_000
 )
 
 // Parse returns the body of the file's one document, or nil if it is empty. Errors begin with
@@ -77,82 +66,6 @@ func plainSpaces(text string) string {
 
 var lineStart = regexp.MustCompile(`(?m)^[\p{Zs}-]*([\w.-]+:\p{Zs}*)?`)
 
-// checkBounds returns the first token that exceeds a limit.
-func checkBounds(tokens token.Tokens) (*token.Token, error) {
-	var blocks []int // the columns of the open block collections
-	brackets, properties, keys := 0, 0, 0
-	open := func(column int) {
-		if brackets == 0 {
-			blocks = append(slices.DeleteFunc(blocks, func(c int) bool { return c >= column }), column)
-		}
-	}
-	for i, t := range tokens {
-		previous := tokens[max(0, i-1)]
-		switch t.Type {
-		case token.SequenceStartType, token.MappingStartType:
-			brackets++
-		case token.SequenceEndType, token.MappingEndType:
-			brackets = max(0, brackets-1)
-		case token.SequenceEntryType, token.MappingKeyType:
-			open(t.Position.Column)
-			if brackets > 0 {
-				properties++
-			}
-		case token.MappingValueType:
-			keys++
-			open(previous.Position.Column)
-			if len(previous.Value) > maxKeyBytes {
-				return previous, fmt.Errorf("a key of %d bytes: the limit is %d", len(previous.Value), maxKeyBytes)
-			}
-		case token.TagType, token.AnchorType:
-			properties++
-		default:
-			if previous.Type != token.AnchorType {
-				properties = 0
-			}
-		}
-		switch {
-		case len(blocks)+brackets+properties > maxNesting:
-			return t, fmt.Errorf("nested deeper than the limit of %d levels", maxNesting)
-		case keys > maxKeys:
-			return t, fmt.Errorf("more keys than the limit of %d", maxKeys)
-		case i == maxTokens:
-			return t, fmt.Errorf("more tokens than the limit of %d", maxTokens)
-		}
-	}
-	return nil, nil
-}
-
-// expansion measures a document as if its aliases were written out.
-type expansion struct {
-	bytes   int
-	anchors map[string]int // the size of each
-	beyond  *token.Token   // the first alias past the limit
-}
-
-// Visit implements ast.Visitor.
-func (e *expansion) Visit(node ast.Node) ast.Visitor {
-	if e.beyond != nil || node == nil {
-		return nil
-	}
-	switch n := node.(type) {
-	case *ast.AnchorNode:
-		name, before := n.Name.GetToken().Value, e.bytes
-		e.anchors[name] = MaxBytes // an alias inside its own anchor never ends
-		ast.Walk(e, n.Value)
-		e.anchors[name] = e.bytes - before
-		return nil
-	case *ast.AliasNode:
-		if e.bytes += 1 + e.anchors[n.Value.GetToken().Value]; e.bytes > MaxBytes {
-			e.beyond = n.GetToken()
-		}
-		return nil
-	default:
-		e.bytes += 1 + len(n.GetToken().Value)
-		return e
-	}
-}
-
 // At prefixes err with the file's name and the token's position.
 func At(name string, t *token.Token, err error) error {
 	if t == nil || t.Position == nil {
@@ -161,10 +74,15 @@ func At(name string, t *token.Token, err error) error {
 	return fmt.Errorf("%s:%d:%d: %w", name, t.Position.Line, t.Position.Column, err)
 }
 
+var plainCauses = strings.NewReplacer(
+	"found character '\t' that cannot start any token", "indented with a tab: want spaces",
+	"'`' is a reserved character", "a backtick, as in a Markdown code fence: want it removed or quoted",
+)
+
 // oneLine drops the source excerpt from the library's error.
 func oneLine(name, prefix string, err error) error {
 	if e, ok := errors.AsType[yaml.Error](err); ok {
-		return At(name, e.GetToken(), errors.New(prefix+e.GetMessage()))
+		return At(name, e.GetToken(), errors.New(prefix+plainCauses.Replace(e.GetMessage())))
 	}
 	line, _, _ := strings.Cut(err.Error(), "\n")
 	return At(name, nil, errors.New(prefix+line))

@@ -14,6 +14,9 @@ func TestLimits(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		aliases:                            "aliases expanded",
+		strings.Repeat("-\n", 5002):        "more keys",
+		"{" + strings.Repeat("a,", 5002):   "more keys",
+		"a:\n\tb: 1":                       "indented with a tab",
 		"a: &a [*a]":                       "aliases expanded",
 		indented:                           "f:17:18: nested deeper",
 		"a: " + strings.Repeat("[", 99):    "nested deeper",
