@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"time"
 
+	"interleave/internal/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -23,7 +24,8 @@ var ErrInterrupted = errors.New("the run was cut short")
 // Run carries out one run and judges it. The result's verdict says what failed,
 // if anything did; the error is for a run that could not be carried out, and
 // ErrInterrupted for one that ctx ended: then the result covers what was done,
-// unchecked, with the verdict cut-short.
+// unchecked, with the verdict cut-short. A run that cannot fit in the available
+// memory fails before it starts (see docs/limits.md).
 //
 // Run may be called from several goroutines. Runs under quorum or none go side by
 // side. A run on raft works in a bubble of virtual time and has the process to itself:
@@ -42,6 +44,9 @@ var ErrInterrupted = errors.New("the run was cut short")
 // REQUIRES: the caller is not in a bubble of testing/synctest.
 func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) {
 	if err := s.Validate(); err != nil {
+		return nil, err
+	}
+	if err := footprint.Of(&s).Check(); err != nil {
 		return nil, err
 	}
 	leave, err := shared.enter(ctx, s.Replication == "raft")

@@ -209,6 +209,11 @@ func (w *ycsb) Classes() []string {
 	return names
 }
 
+// MinOps is the length of the shortest transaction, for memory estimates.
+func (w *ycsb) MinOps() int {
+	return slices.MinFunc(w.mix.classes, func(a, b class) int { return a.opsMin - b.opsMin }).opsMin
+}
+
 // InitialKeys implements txnproto.Workload.
 func (w *ycsb) InitialKeys() uint64 { return w.keys }
 

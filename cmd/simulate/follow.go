@@ -148,7 +148,7 @@ func (a *app) watch(ctx context.Context, run spec.Run, k timeline.Keeper) (*repo
 	case ctx.Err() != nil:
 		return nil, errInterrupted{"interrupted"}
 	case err != nil && !errors.Is(err, sim.ErrInterrupted):
-		return nil, fmt.Errorf("%w (%s)", err, run.Command())
+		return nil, runError(err, run.Command())
 	}
 	return result, nil
 }

@@ -77,7 +77,7 @@ func (a *app) attempt(ctx context.Context, j job, progress func(done, total int6
 	case errors.Is(err, sim.ErrInterrupted):
 		return r, nil
 	case err != nil:
-		return nil, fmt.Errorf("%w (%s)", err, j.Spec.Command())
+		return nil, runError(err, j.Spec.Command())
 	}
 	if events != nil {
 		if err := events.Close(); err != nil {

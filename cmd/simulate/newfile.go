@@ -92,6 +92,7 @@ func makeUnfinished(path string, create func(path string) error) error {
 		return err
 	}
 	unfinished.names[path] = true
+	tellSupervisor(path, true)
 	return nil
 }
 
@@ -100,6 +101,7 @@ func finished(path string) {
 	unfinished.Lock()
 	defer unfinished.Unlock()
 	delete(unfinished.names, path)
+	tellSupervisor(path, false)
 }
 
 // discardUnfinished removes what work that did not return has begun to write.

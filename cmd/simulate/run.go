@@ -215,6 +215,10 @@ func always(p performer) func() (performer, func()) {
 // performAllBy is performAll by those whom hire returns: each carries out one job at a time,
 // and is dismissed when there is none left for it.
 func (a *app) performAllBy(ctx context.Context, hire func() (p performer, dismiss func()), jobs []job, parallel int) ([]*reports.Result, error) {
+	parallel, err := a.fitInMemory(jobs, parallel)
+	if err != nil {
+		return make([]*reports.Result, len(jobs)), err
+	}
 	a.patience.Store(int64(reportGrace))
 	meter := newMeter(a.err, len(jobs))
 	defer meter.stop()

@@ -140,11 +140,13 @@ func (w *worker) perform(ctx context.Context, j job, progress func(done, total i
 	process := w.cmd
 	err = w.end()
 	j.removeParts() // of a worker that was killed
-	switch {
+	switch shortage := workerShortage(w.stderr.String()); {
 	case result != nil:
 		return result, nil
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
+	case shortage != nil:
+		return nil, badf("%w (%s)", shortage, j.Spec.Command())
 	case err == nil:
 		err = errors.New("no result")
 	case process.ProcessState.ExitCode() == exitFailed:

@@ -22,6 +22,7 @@ const (
 	layerReports               // metrics and tables
 	layerSettings              // what can be set, and how a run is recorded
 	layerStepwise              // runs a schedule on one node
+	layerEstimate              // what a run will need, from its settings
 	layerRun                   // assembles a cluster and runs it
 	layerSessions              // what several people type, on the machine that schedules are run on
 	layerLabs                  // questions that all of these answer
@@ -57,6 +58,8 @@ var places = []struct {
 	{"sim/labs", layerLabs},
 	{"cmd", layerCommand},
 	{".", layerLabs}, // the embedded source, for commands only
+	{"internal/footprint", layerEstimate},
+	{"internal/memlimit", layerAid},
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},
 	{"internal/input", layerAid},

@@ -1,0 +1,95 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"interleave/internal/footprint"
+	"interleave/internal/memlimit"
+)
+
+// Go cannot recover from a failed allocation. Three guards report a memory shortage as bad input:
+//
+//   - fitInMemory rejects runs whose estimate exceeds the limit, before any starts.
+//   - exitOnExhaustion ends a process that has nearly used up the machine's or container's memory.
+//   - The parent of a process whose allocation has failed replaces the runtime's crash report:
+//     see worker.perform and supervise.
+//
+// The last two are installed during initialization, when supervise is sure to be on the main thread.
+func init() {
+	if _, err := memlimit.Configured(); err != nil {
+		exitBad(err)
+	}
+	if len(os.Args) < 2 || os.Args[1] != workerName {
+		supervise()
+	}
+	go exitOnExhaustion()
+}
+
+func exitOnExhaustion() { exitBad(outOfMemory(memlimit.AwaitExhaustion())) }
+
+// exitBad ends the process without waiting for the command to return.
+func exitBad(err error) {
+	discardUnfinished()
+	fmt.Fprintln(os.Stderr, "simulate: "+err.Error())
+	os.Exit(exitBadInput)
+}
+
+func outOfMemory(l memlimit.Limit) error {
+	return fmt.Errorf("memory: the command needs more than %v: lower clients, ops, shards, requests or jobs, or use smaller files", l)
+}
+
+// allocationFailed reports whether line opens the runtime's crash report for lack of memory.
+// Threads count too, since their stacks take address space.
+func allocationFailed(line string) bool {
+	if !strings.HasPrefix(line, "runtime") && !strings.HasPrefix(line, "fatal error: ") {
+		return false
+	}
+	symptoms := []string{"out of memory", "cannot allocate memory", "pthread_create failed", "failed to create new OS thread"}
+	return slices.ContainsFunc(symptoms, func(s string) bool { return strings.Contains(line, s) })
+}
+
+// workerShortage returns the error of a worker that ended for lack of memory, and nil for others.
+func workerShortage(stderr string) error {
+	for line := range strings.Lines(stderr) {
+		switch {
+		case strings.HasPrefix(line, "simulate: memory: "):
+			return errors.New(firstLines(line))
+		case allocationFailed(line):
+			return outOfMemory(memlimit.Tightest())
+		}
+	}
+	return nil
+}
+
+// runError adds the command of a run to its error. A run that is too large is bad input, and its
+// error already names the settings.
+func runError(err error, command string) error {
+	if _, ok := errors.AsType[*footprint.TooLargeError](err); ok {
+		return bad(err)
+	}
+	return fmt.Errorf("%w (%s)", err, command)
+}
+
+// fitInMemory returns how many of the jobs to run at a time, at most parallel, or an error if one
+// does not fit even alone.
+func (a *app) fitInMemory(jobs []job, parallel int) (int, error) {
+	var largest footprint.Estimate
+	for i := range jobs {
+		if e := footprint.Of(&jobs[i].Spec); e.Bytes > largest.Bytes {
+			largest = e
+		}
+	}
+	if err := largest.Check(); err != nil {
+		return 0, bad(err)
+	}
+	shared := memlimit.Shared()
+	if fit := largest.Parallel(shared.Available()); fit < min(parallel, len(jobs)) {
+		fmt.Fprintf(a.err, "simulate: note: %s at a time, to fit in %v of memory\n", plural(fit, "run"), shared.Available())
+		return fit, nil
+	}
+	return parallel, nil
+}

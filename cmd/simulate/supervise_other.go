@@ -1,0 +1,8 @@
+//go:build !linux
+
+package main
+
+// supervise does nothing: resource limits on memory are read on Linux only.
+func supervise() {}
+
+func tellSupervisor(string, bool) {}
