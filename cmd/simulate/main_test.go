@@ -10,7 +10,9 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -34,7 +36,7 @@ func TestMain(m *testing.M) {
 	if os.Args[0] != "simulate" {
 		os.Exit(m.Run())
 	}
-	engines := map[string]engine{"": sim.Run, "panic": panics, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
+	engines := map[string]engine{"": sim.Run, "panic": panics, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
 	ctx, stop := interruptible()
 	defer stop()
 	a := &app{run: engines[os.Getenv(engineVariable)], in: os.Stdin, out: os.Stdout, err: os.Stderr}
@@ -51,6 +53,15 @@ func result(r spec.Run, v reports.Verdict) *reports.Result {
 
 func panics(context.Context, spec.Run, sim.Options) (*reports.Result, error) {
 	panic("the engine broke")
+}
+
+// greedy allocates a megabyte for each key, without touching it, and waits to be stopped.
+func greedy(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
+	keys, err := strconv.Atoi(r.Get("keys"))
+	table := make([]byte, keys*1e6)
+	time.Sleep(time.Minute)
+	runtime.KeepAlive(table)
+	return result(r, reports.VerdictOK), err
 }
 
 // unlucky ends with an error.

@@ -24,7 +24,7 @@ const (
 	attemptBytes     = 700 // its messages and its state at a node
 	linkBytes        = 60  // a pair of machines
 	dataDiskBytes    = 350
-	raftReplicaBytes = 32_000
+	raftReplicaBytes = 48_000
 	opBytes          = int64(unsafe.Sizeof(txnproto.Op{}))
 )
 
