@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"interleave/reports"
 	"interleave/reports/timeline"
@@ -32,6 +33,11 @@ func (a *app) writePictures(ctx context.Context, o *outputFlags, results []*repo
 		if err := writeFile(o.svg, ownPart, clients.File()); err != nil {
 			return fmt.Errorf("svg: %w", err)
 		}
+	}
+	if kinds := o.spec.Get("figures"); o.figures == "" && experiment && kinds != "" {
+		a.warnOfGlyphs(results, strings.Split(kinds, ",")...)
+	} else if o.figures != "" {
+		a.warnOfGlyphs(results)
 	}
 	if err := o.view.write(results, clients, aboutOf(o.spec)); err != nil || !experiment {
 		return err

@@ -148,6 +148,9 @@ func (a *app) reportKept(paths []string, v *view) error {
 	if len(paths) == 1 {
 		about = askedIn(paths[0])
 	}
+	if v.figures != "" {
+		a.warnOfGlyphs(all)
+	}
 	if err := v.write(all, nil, about); err != nil {
 		return err
 	}

@@ -3,8 +3,6 @@
 package charts
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -29,6 +27,8 @@ type Chart struct {
 	Legend []Sample // what its colours and marks mean, where nothing in it says so
 	Note   string   // and its thin lines, "" where it has none
 	Data   Table
+
+	namesakes int // earlier charts of the comparison with the same base name
 }
 
 // SVG returns the chart as a part of a page.
@@ -231,30 +231,9 @@ func (s *Set) All() []Chart {
 	for _, g := range append(groups, s.OverTime()...) {
 		all = append(all, g.Charts...)
 	}
+	countNamesakes(all)
 	return all
 }
-
-// FileName names the chart among all others of its comparison.
-func (c *Chart) FileName() string {
-	var b strings.Builder
-	for _, r := range strings.ToLower(c.Kind + " " + c.Of + " " + c.Under) {
-		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9', r == '.':
-			b.WriteRune(r)
-		case b.Len() > 0 && !strings.HasSuffix(b.String(), "-"):
-			b.WriteByte('-')
-		}
-	}
-	name := strings.TrimSuffix(b.String(), "-")
-	if len(name) > longestName { // with a setting that is a long list, say
-		name = fmt.Sprintf("%s-%x", name[:longestName], sha256.Sum256([]byte(name)))[:longestName+13]
-	}
-	return name
-}
-
-// longestName is how much of a chart's name is told in that of its file: file systems take
-// no more than 255 bytes, with endings.
-const longestName = 120
 
 // Alone returns the chart with its legend above it and its note below, for where nothing else
 // explains it.

@@ -34,10 +34,7 @@ type File struct{ Name, Text string }
 // Files draws results, of which there is at least one. Without kinds it draws all.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
 	var out []File
-	for _, c := range charts.New(reports.NewOverview(results)).All() {
-		if len(kinds) > 0 && !slices.Contains(kinds, c.Kind) {
-			continue
-		}
+	for _, c := range selected(results, kinds) {
 		canvas, height := c.Alone()
 		printed, err := pdf(canvas, height, c.Label())
 		if err != nil {
@@ -48,6 +45,12 @@ func Files(results []*reports.Result, kinds ...string) ([]File, error) {
 			File{c.FileName() + ".pdf", printed}, File{c.FileName() + ".csv", c.Data.CSV()})
 	}
 	return out, nil
+}
+
+func selected(results []*reports.Result, kinds []string) []charts.Chart {
+	return slices.DeleteFunc(charts.New(reports.NewOverview(results)).All(), func(c charts.Chart) bool {
+		return len(kinds) > 0 && !slices.Contains(kinds, c.Kind)
+	})
 }
 
 // page draws on a page of PDF.
@@ -63,7 +66,7 @@ func pdf(c *draw.Canvas, height float64, title string) (string, error) {
 	p.to.SetCreationDate(time.Unix(0, 0).UTC()) // or it would be now, and the bytes would differ
 	p.to.SetModificationDate(time.Unix(0, 0).UTC())
 	p.to.SetCatalogSort(true)
-	p.to.SetTitle(title, true)
+	p.to.SetTitle(textString(title), false)
 	p.to.SetMargins(0, 0, 0)
 	p.to.SetAutoPageBreak(false, 0)
 	p.to.AddUTF8FontFromBytes("sans", "", liberationsansregular.TTF)
@@ -123,6 +126,7 @@ func (p *page) Paint(ink draw.Ink) {
 }
 
 func (p *page) Text(x, y, size float64, at draw.Anchor, colour, text string) {
+	text, _ = inFont(text)
 	p.to.SetFont("sans", "", size*p.scale)
 	p.to.SetTextColor(rgb(colour))
 	x *= p.scale
