@@ -8,12 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/input"
 	"interleave/internal/layout"
-	"interleave/nodes"
-	"interleave/sim/spec"
-	"interleave/txnproto"
 	"interleave/txnproto/history"
-	"interleave/workloads"
 )
 
 func (a *app) checkCommand() *cobra.Command {
@@ -64,7 +61,7 @@ func (a *app) check(file, level string) error {
 		return err
 	}
 	defer in.Close()
-	res, h, err := judge(in, level)
+	res, h, err := a.judge(in, level)
 	switch {
 	case errors.Is(err, history.ErrNoHeader):
 		return badf("%s: %w: want a history, as simulate run --history FILE writes it", file, err)
@@ -76,7 +73,7 @@ func (a *app) check(file, level string) error {
 		text = res.Against(h.Level)
 	}
 	if h.Protocol != "" {
-		text = fmt.Sprintf("%s, seed %d: %s", h.Protocol, h.Seed, text)
+		text = fmt.Sprintf("%.200s, seed %d: %s", input.Printable(h.Protocol), h.Seed, text)
 	}
 	var lines layout.Text
 	lines.Lines("", text)
@@ -88,7 +85,7 @@ func (a *app) check(file, level string) error {
 }
 
 // judge reads a history and checks it. Its errors are the file's or the level's.
-func judge(in io.Reader, level string) (*history.Result, *history.Header, error) {
+func (a *app) judge(in io.Reader, level string) (*history.Result, *history.Header, error) {
 	r, err := history.NewReader(in)
 	if err != nil {
 		return nil, nil, err
@@ -99,9 +96,12 @@ func judge(in io.Reader, level string) (*history.Result, *history.Header, error)
 			return nil, nil, fmt.Errorf("level: %w", err)
 		}
 	}
-	opt, err := database(&r.Header)
-	if err != nil {
-		return nil, nil, err
+	opt, specErr := database(&r.Header)
+	specNeeded := false
+	if specErr != nil {
+		specErr = fmt.Errorf("%.500s", input.Printable(oneLine(specErr.Error())))
+		opt.ShardOf = func(history.Key) history.ShardID { specNeeded = true; return 0 }
+		opt.Present = func(history.Key) bool { specNeeded = true; return false }
 	}
 	opt.OneLevel = level != ""
 	opt.Promised, opt.RealTime = promised, promised == history.StrictSerializable
@@ -109,37 +109,14 @@ func judge(in io.Reader, level string) (*history.Result, *history.Header, error)
 	if err := r.ReadAll(rec); err != nil {
 		return nil, nil, err
 	}
-	return rec.Check(), &r.Header, nil
-}
-
-// database says what the judge must know of the database that a history is of: where keys
-// are, and which of them held a row at the start. Where the header does not tell the run's
-// settings, no scan may have come in pieces.
-func database(h *history.Header) (history.Options, error) {
-	if h.Spec == "" {
-		return history.Options{Present: h.Present()}, nil
+	res := rec.Check()
+	if specNeeded {
+		return nil, nil, fmt.Errorf("history file: header: scans cannot be checked without the spec: %w", specErr)
 	}
-	wrong := func(err error) (history.Options, error) {
-		return history.Options{}, fmt.Errorf("history file: line 1: header: field spec: %w", err)
+	if specErr != nil {
+		var note layout.Text
+		note.Wrap("simulate: note: ", "the verdict does not depend on the spec, which is ignored: "+specErr.Error())
+		fmt.Fprint(a.err, note.String())
 	}
-	settings := spec.New()
-	if err := settings.Load("field spec", []byte(h.Spec)); err != nil {
-		return history.Options{}, fmt.Errorf("history file: line 1: header: %w", err)
-	}
-	runs, err := settings.Expand()
-	if err != nil {
-		return wrong(err)
-	}
-	w, err := workloads.New(runs[0].Workload, runs[0].WorkloadParam, 1)
-	if err != nil {
-		return wrong(err)
-	}
-	p, err := nodes.Place(w, runs[0].Placement, runs[0].Shards)
-	if err != nil {
-		return wrong(err)
-	}
-	return history.Options{
-		ShardOf: func(k history.Key) history.ShardID { return history.ShardID(p.ShardOf(txnproto.Key(k))) },
-		Present: func(k history.Key) bool { return txnproto.HoldsAtStart(w, txnproto.Key(k)) },
-	}, nil
+	return res, &r.Header, nil
 }

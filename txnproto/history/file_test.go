@@ -259,6 +259,13 @@ func FuzzReader(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add(string(golden))
+	f.Add(`{"history":1,"level":"snapshot","base_keys":2}
+{"commit":1,"end_ns":5,"writes":1,"reads":[[0,0],[1,0]]}
+{"install":1,"writes":[[0,1,0]]}
+{"abort":2}
+{"commit":3,"begin_ns":6,"end_ns":7,"level":"serializable","scans":[{"lo":0,"hi":2,"shard":0}]}
+{"install":3,"shard":1,"writes":[[1,1,null]]}
+{"records":5}`)
 	f.Add("{\"history\":1,\"level\":\"serializable\"}\n{\"install\":1,\"writes\":[[1,1,5],[1,2,null]]}\n" +
 		"{\"commit\":1,\"begin_ns\":-5,\"end_ns\":9,\"reads\":[[1,1]],\"scans\":[{\"lo\":0,\"hi\":9}]}\n{\"records\":2}\n")
 	f.Fuzz(func(t *testing.T, text string) {
@@ -267,11 +274,14 @@ func FuzzReader(f *testing.F) {
 			return
 		}
 		var first, second log
-		rec := NewRecorder(Options{Promised: StrictSerializable, Present: r.Header.Present()})
-		if r.ReadAll(rec) != nil {
-			return
+		rec := NewRecorder(Options{
+			Promised: r.Header.Level, RealTime: true, Present: r.Header.Present(),
+			ShardOf: func(k Key) ShardID { return ShardID(k % 2) },
+		})
+		_ = r.ReadAll(rec) // most mutations break a line: check the records before it
+		if rec.Check().String() == "" {
+			t.Error("no verdict")
 		}
-		rec.Check()
 		if err := rec.Replay(&first); err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"math"
+
+	"interleave/internal/input"
 )
 
 const (
@@ -22,9 +24,6 @@ const (
 // a history file at all.
 var ErrNoHeader = errors.New("no header")
 
-// byteOrderMark is how some editors mark a file as UTF-8.
-const byteOrderMark = "\ufeff"
-
 // Reader reads a history file. Its errors name the line and the field.
 type Reader struct {
 	Header Header
@@ -38,11 +37,12 @@ type Reader struct {
 	writes  []Write
 }
 
-// NewReader reads the header.
+// NewReader reads the header. The file may be UTF-8 or UTF-16, with any line endings and with
+// blank lines.
 func NewReader(r io.Reader) (*Reader, error) { return newReader(r, maxLineBytes) }
 
 func newReader(r io.Reader, longest int) (*Reader, error) {
-	fr := &Reader{in: bufio.NewScanner(r), longest: longest}
+	fr := &Reader{in: bufio.NewScanner(filling{input.NewReader(r)}), longest: longest}
 	fr.in.Buffer(make([]byte, min(1<<16, longest)), longest)
 	fr.in.Split(fr.split)
 	if !fr.next() {
@@ -60,7 +60,7 @@ func newReader(r io.Reader, longest int) (*Reader, error) {
 // header reads the first line.
 func (r *Reader) header() error {
 	p, h := &r.parse, &r.Header
-	p.reset(bytes.TrimPrefix(r.in.Bytes(), []byte(byteOrderMark)))
+	p.reset(r.in.Bytes())
 	seen := map[string]bool{}
 	err := p.object(func(name string) (err error) {
 		var n uint64
@@ -82,7 +82,7 @@ func (r *Reader) header() error {
 		case "spec":
 			h.Spec, err = p.text()
 		default:
-			return fmt.Errorf("unknown field %q", name)
+			return fmt.Errorf("unknown field %.60q", name)
 		}
 		if err != nil {
 			return fmt.Errorf("field %s: %w", name, err)
@@ -113,23 +113,44 @@ func (r *Reader) header() error {
 // beginning, for the parser to refuse: some have no end, such as that of /dev/zero.
 func (r *Reader) split(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	advance, line, err = bufio.ScanLines(data, atEOF)
+	if failed := r.in.Err(); failed != nil && bytes.IndexByte(data, '\n') < 0 {
+		return 0, nil, failed // rather than a syntax error in the truncated line
+	}
 	if advance > 0 || err != nil || len(data) < minCut {
 		return advance, line, err
 	}
-	if r.line == 1 && len(data) >= maxHeaderBytes {
+	if r.Header.Format == 0 && len(data) >= maxHeaderBytes {
 		r.longest = maxHeaderBytes
 		return 0, nil, bufio.ErrTooLong
 	}
-	start := bytes.TrimLeft(bytes.TrimPrefix(data[:minCut], []byte(byteOrderMark)), " \t\r")
+	start := bytes.TrimLeft(data[:minCut], " \t")
 	if bytes.HasPrefix(start, []byte("{")) {
 		return 0, nil, nil
 	}
 	return len(data), data, nil
 }
 
+// next advances to the next line that is not blank.
 func (r *Reader) next() bool {
-	r.line++
-	return r.in.Scan()
+	for r.line++; r.in.Scan(); r.line++ {
+		if len(bytes.TrimSpace(r.in.Bytes())) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// filling reads until the buffer is full. A Scanner searches the whole line again after each
+// read, which takes quadratic time if a long line arrives in small pieces.
+type filling struct{ io.Reader }
+
+func (f filling) Read(p []byte) (n int, err error) {
+	for n < len(p) && err == nil {
+		var k int
+		k, err = f.Reader.Read(p[n:])
+		n += k
+	}
+	return n, err
 }
 
 func (r *Reader) fail(err error) error {
@@ -163,7 +184,7 @@ func (r *Reader) readError() error {
 	case errors.Is(err, bufio.ErrTooLong):
 		return r.fail(fmt.Errorf("the line is longer than %d bytes", r.longest))
 	case err != nil:
-		return r.fail(err)
+		return fmt.Errorf("history file: %w", err) // a decoding error names its line
 	}
 	return nil
 }
@@ -323,7 +344,7 @@ func (r *Reader) recordField(name string, raw *rawRecord) (err error) {
 			err = fmt.Errorf("want true or false, got %s", p.got())
 		}
 	default:
-		return fmt.Errorf("unknown field %q", name)
+		return fmt.Errorf("unknown field %.60q", name)
 	}
 	if err != nil {
 		return fmt.Errorf("field %s: %w", name, err)
@@ -391,7 +412,7 @@ func (r *Reader) scanItem() error {
 			bit = 8
 			err = p.array(func() error { return p.readPair(&s.Seen) })
 		default:
-			return fmt.Errorf("unknown field %q", name)
+			return fmt.Errorf("unknown field %.60q", name)
 		}
 		if err != nil {
 			return fmt.Errorf("field %s: %w", name, err)

@@ -41,7 +41,7 @@ func ParseLevel(name string) (Level, error) {
 			return Level(i), nil
 		}
 	}
-	return NoLevel, fmt.Errorf("isolation level %q: want one of %s", name, strings.Join(levelNames[:], ", "))
+	return NoLevel, fmt.Errorf("isolation level %.60q: want one of %s", name, strings.Join(levelNames[:], ", "))
 }
 
 // Levels returns the levels a history can be judged against, weakest first.
