@@ -42,7 +42,15 @@ func supervise() {
 	if memlimit.PerProcess().Source == "" {
 		return
 	}
-	child, stderr, err := startSupervised()
+	exe, err := os.Executable()
+	if err != nil {
+		return
+	}
+	// Unless told at startup, glibc reserves 64 MiB of address space for each thread.
+	if _, told := os.LookupEnv("MALLOC_ARENA_MAX"); !told {
+		_ = syscall.Exec(exe, os.Args, append(os.Environ(), "MALLOC_ARENA_MAX=1"))
+	}
+	child, stderr, err := startSupervised(exe)
 	if err != nil {
 		return // the command works without a supervisor
 	}
@@ -57,11 +65,7 @@ func supervise() {
 	os.Exit(child.ProcessState.ExitCode())
 }
 
-func startSupervised() (*exec.Cmd, io.Reader, error) {
-	exe, err := os.Executable()
-	if err != nil {
-		return nil, nil, err
-	}
+func startSupervised(exe string) (*exec.Cmd, io.Reader, error) {
 	// Not ExtraFiles, which would replace an inherited /dev/fd/3.
 	fd, err := syscall.Dup(syscall.Stderr)
 	if err != nil {
@@ -70,8 +74,7 @@ func startSupervised() (*exec.Cmd, io.Reader, error) {
 	defer syscall.Close(fd)
 	child := &exec.Cmd{
 		Path: exe, Args: os.Args, Stdin: os.Stdin, Stdout: os.Stdout,
-		// glibc would reserve 64 MiB of address space for each thread.
-		Env:         append(os.Environ(), "MALLOC_ARENA_MAX=1", stderrVariable+"="+strconv.Itoa(fd)),
+		Env:         append(os.Environ(), stderrVariable+"="+strconv.Itoa(fd)),
 		SysProcAttr: &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL},
 	}
 	stderr, err := child.StderrPipe()
