@@ -59,7 +59,9 @@ func mustBeOK(t *testing.T, res *reports.Result) {
 
 var protocols = []string{"2pl", "2pl-basic", "2pl-nowait", "2pl-ordered", "2pl-timeout", "2pl-waitdie", "2pl-woundwait", "to", "to-thomas", "to-strict", "mvto", "rc", "si", "ssi", "mv2pl", "postgres", "occ", "occ-parallel", "occ-forward", "occ-version", "silo", "tictoc", "calvin", "sqlite", "innodb"}
 
-func TestEveryProtocolKeepsItsPromise(t *testing.T) {
+func TestEveryProtocolKeepsItsPromise(t *testing.T) { everyProtocolKeepsItsPromise(t, mainProtocols) }
+
+func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
 	workloads := [][]string{
 		{"workload=ycsb", "keys=100", "theta=0.9", "distribution=zipfian", "ops=6"},
 		{"workload=ycsb", "keys=50", "distribution=uniform", "ops=4", "scan=0.3", "insert=0.2", "update=0.2", "workload-param=delete=0.1", "workload-param=scan-length-max=8"},
@@ -563,7 +565,9 @@ func TestSkewHurts(t *testing.T) {
 
 // TestCrashesLoseNothing stops and restarts nodes under real raft: the sum is
 // conserved, the promise kept, the replicas equal, and nothing left behind.
-func TestCrashesLoseNothing(t *testing.T) {
+func TestCrashesLoseNothing(t *testing.T) { crashesLoseNothing(t, mainProtocols) }
+
+func crashesLoseNothing(t *testing.T, protocols []string) {
 	plans := []string{"n1@50ms+1s", "n2@50ms+3s,n3@6s+1s", "n1@30ms+500ms,n1@4s+500ms", "n3@60ms"}
 	for i, plan := range plans {
 		for _, protocol := range protocols {
@@ -588,3 +592,6 @@ func TestCrashesLoseNothing(t *testing.T) {
 		}
 	}
 }
+
+// mainProtocols has one protocol of each family. The slow tests cover the others.
+var mainProtocols = []string{"2pl", "to", "occ", "si", "calvin"}

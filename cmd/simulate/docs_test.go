@@ -2,10 +2,9 @@ package main
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
-
-	"interleave/sim"
 )
 
 // TestHistoryFormatExample: the file in the description of the format is one, and the
@@ -24,26 +23,32 @@ func TestHistoryFormatExample(t *testing.T) {
 	}
 }
 
-// TestSweepsExamples runs each command of the page on sweeps that an output follows.
-func TestSweepsExamples(t *testing.T) {
-	text, err := os.ReadFile("../../docs/sweeps.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	lines := strings.Split(string(text), "\n")
-	blocks := blocksOf(t, lines)
-	shown := 0
-	for i, b := range blocks[:len(blocks)-1] {
-		line, ok := strings.CutPrefix(lines[b.from], "$ simulate ")
-		if out := blocks[i+1]; ok && !out.console {
-			shown++
-			want := strings.Join(lines[out.from:out.to], "\n") + "\n"
-			if got, errs, code := command(sim.Run, "", words(t, line)...); got != want || code != 0 {
-				t.Errorf("simulate %s: exit %d: %sprinted:\n%s", line, code, errs, got)
-			}
+// readmeBlock is a fenced block of the README: lines[from:to] lie between fences,
+// indented by indent.
+type readmeBlock struct {
+	console  bool
+	from, to int
+	indent   string
+}
+
+var fence = regexp.MustCompile("^( *)```([a-z]*)$")
+
+func blocksOf(t *testing.T, lines []string) []readmeBlock {
+	t.Helper()
+	var blocks []readmeBlock
+	for i := 0; i < len(lines); i++ {
+		m := fence.FindStringSubmatch(lines[i])
+		if m == nil {
+			continue
 		}
+		b := readmeBlock{console: m[2] == "console", from: i + 1, indent: m[1]}
+		for i++; i < len(lines) && lines[i] != b.indent+"```"; i++ {
+		}
+		if i == len(lines) {
+			t.Fatalf("README.md:%d: the block has no end", b.from)
+		}
+		b.to = i
+		blocks = append(blocks, b)
 	}
-	if shown == 0 {
-		t.Error("no example has an output")
-	}
+	return blocks
 }

@@ -1,8 +1,11 @@
+//go:build slow
+
 package main
 
 import (
 	"flag"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,34 +14,63 @@ import (
 	"interleave/sim"
 )
 
-// readmeBlock is a fenced block of the README: lines[from:to] lie between fences,
-// indented by indent.
-type readmeBlock struct {
-	console  bool
-	from, to int
-	indent   string
+// TestPicturesAreFresh makes the pictures of the docs again, by the commands that stand
+// there, and wants the same bytes. With -rewrite it puts in what they draw.
+func TestPicturesAreFresh(t *testing.T) {
+	const page = "../../docs/pictures.md"
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	commands := regexp.MustCompile(`(?m)^\$ simulate (.* --svg )docs/(\S+)$`).FindAllStringSubmatch(string(text), -1)
+	if len(commands) < 2 {
+		t.Fatalf("%s has %d commands that draw a picture of the docs, want 2", page, len(commands))
+	}
+	for _, c := range commands {
+		committed, drawn := filepath.Join("../../docs", c[2]), filepath.Join(t.TempDir(), c[2])
+		if _, errs, code := command(sim.Run, "", words(t, c[1]+drawn)...); code != 0 {
+			t.Fatalf("simulate %s%s: exit %d: %s", c[1], c[2], code, errs)
+		}
+		got, err := os.ReadFile(drawn)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if flag.Lookup("rewrite").Value.String() == "true" {
+			if err := os.WriteFile(committed, got, 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if want, err := os.ReadFile(committed); err != nil || string(got) != string(want) {
+			t.Errorf("docs/%s is not what its command draws (-rewrite puts that in): %v", c[2], err)
+		}
+		if !strings.Contains(string(text), "]("+c[2]+")") {
+			t.Errorf("%s does not show %s", page, c[2])
+		}
+	}
 }
 
-var fence = regexp.MustCompile("^( *)```([a-z]*)$")
-
-func blocksOf(t *testing.T, lines []string) []readmeBlock {
-	t.Helper()
-	var blocks []readmeBlock
-	for i := 0; i < len(lines); i++ {
-		m := fence.FindStringSubmatch(lines[i])
-		if m == nil {
-			continue
-		}
-		b := readmeBlock{console: m[2] == "console", from: i + 1, indent: m[1]}
-		for i++; i < len(lines) && lines[i] != b.indent+"```"; i++ {
-		}
-		if i == len(lines) {
-			t.Fatalf("README.md:%d: the block has no end", b.from)
-		}
-		b.to = i
-		blocks = append(blocks, b)
+// TestSweepsExamples runs each command of the page on sweeps that an output follows.
+func TestSweepsExamples(t *testing.T) {
+	text, err := os.ReadFile("../../docs/sweeps.md")
+	if err != nil {
+		t.Fatal(err)
 	}
-	return blocks
+	lines := strings.Split(string(text), "\n")
+	blocks := blocksOf(t, lines)
+	shown := 0
+	for i, b := range blocks[:len(blocks)-1] {
+		line, ok := strings.CutPrefix(lines[b.from], "$ simulate ")
+		if out := blocks[i+1]; ok && !out.console {
+			shown++
+			want := strings.Join(lines[out.from:out.to], "\n") + "\n"
+			if got, errs, code := command(sim.Run, "", words(t, line)...); got != want || code != 0 {
+				t.Errorf("simulate %s: exit %d: %sprinted:\n%s", line, code, errs, got)
+			}
+		}
+	}
+	if shown == 0 {
+		t.Error("no example has an output")
+	}
 }
 
 // TestReadmeShowsWhatIsPrinted does so for the README and for a page of the docs.
