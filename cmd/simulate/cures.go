@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/internal/layout"
+	"interleave/internal/sqltext"
 	"interleave/reports"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
@@ -201,17 +203,33 @@ func changes(r *spec.Run, scripts []pgbench.File) string {
 		if !ok {
 			old, _ = pgbench.Builtin(f.Name)
 		}
+		if decoded, err := input.Decode(f.Name, []byte(old), sqltext.MaxBytes); err == nil {
+			old = sqltext.Plain(string(decoded)) // the form that the cure has edited
+		}
 		if old == f.Text {
 			continue
 		}
 		fmt.Fprintf(&b, "\n  %s\n", f.Name)
-		diff(&b, strings.Split(strings.TrimSpace(old), "\n"), strings.Split(strings.TrimSpace(f.Text), "\n"))
+		diff(&b, printableLines(old), printableLines(f.Text))
 	}
 	return b.String()
 }
 
+func printableLines(text string) []string {
+	lines := strings.Split(strings.TrimSpace(text), "\n")
+	for i, line := range lines {
+		lines[i] = input.Printable(strings.ReplaceAll(line, "\t", "    "))
+	}
+	return lines
+}
+
 // diff writes the lines of b, those that a lacks after +, and those of a that are gone after -.
 func diff(w *strings.Builder, a, b []string) {
+	const maxLines = 5000 // the table below is quadratic
+	if max(len(a), len(b)) > maxLines {
+		fmt.Fprintf(w, "    (changes are not shown for scripts of more than %d lines)\n", maxLines)
+		return
+	}
 	common := make([][]int, len(a)+1) // by how many lines of a and b are left, the longest in both
 	for i := range common {
 		common[i] = make([]int, len(b)+1)

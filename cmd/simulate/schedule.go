@@ -247,7 +247,7 @@ func (a *app) scheduleText(f *scheduleFlags, args []string) (file, text string, 
 	case len(args) == 0:
 		return "", "", badf("schedule: none is given: want one such as 'r1(x) w2(x) c1 c2', in quotes, or --file FILE")
 	}
-	return file, strings.TrimPrefix(text, "\ufeff"), nil // some editors mark a file as UTF-8
+	return file, text, nil
 }
 
 func readSchedule(text string) (*schedule.Schedule, error) {

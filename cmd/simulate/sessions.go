@@ -62,6 +62,9 @@ func (a *app) sessions(f *scheduleFlags, file, text string) error {
 			if err != nil {
 				return bad(err)
 			}
+			if err := script.CheckRuns(r, len(names)*len(orders)); err != nil {
+				return bad(err)
+			}
 			if !r.Kept {
 				a.code = exitFailed
 			}

@@ -3,11 +3,12 @@ package labs
 import (
 	"context"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
 
+	"interleave/internal/input"
+	"interleave/internal/sqltext"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/sim/stepwise"
@@ -78,7 +79,12 @@ func (l *Lab) play(ctx context.Context, c *Case, column *Column) (*Outcome, erro
 }
 
 func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.Params) error {
-	text, err := fs.ReadFile(l.files, c.Steps)
+	f, err := l.files.Open(c.Steps)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	text, err := input.Read(c.Steps, f, schedule.MaxText)
 	if err != nil {
 		return err
 	}
@@ -101,8 +107,11 @@ func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.P
 		if err != nil {
 			return err
 		}
+		if err := s.CheckRuns(r, len(orders)); err != nil {
+			return err
+		}
 		if e := r.Mistake(); e != nil {
-			return fmt.Errorf("%s: %s: %s", c.Steps, e.Text, e.Error)
+			return fmt.Errorf("%s: %s: %s", c.Steps, sqltext.Excerpt(e.Text), input.Printable(e.Error))
 		}
 		all = append(all, r)
 	}

@@ -39,6 +39,23 @@ func (s *Script) AllOrders() ([][]int, error) {
 	return all, nil
 }
 
+// CheckRuns refuses a number of runs whose results, each as large as sample, would take too much
+// memory together.
+func (s *Script) CheckRuns(sample *Result, runs int) error {
+	const limit = 10_000_000
+	rows := len(sample.Events)
+	for i := range sample.Events {
+		rows += len(sample.Events[i].Rows)
+	}
+	for _, t := range sample.Final {
+		rows += len(t.Rows)
+	}
+	if rows*runs > limit {
+		return fmt.Errorf("%s: %d runs with %d statements and result rows each exceed the limit of %d: want fewer protocols, orders or rows", s.File, runs, rows, limit)
+	}
+	return nil
+}
+
 // count is how many orders there are, the multinomial coefficient, or more than MaxOrders.
 func count(own [][]int) int {
 	n, all := 1, 0

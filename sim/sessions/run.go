@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/sqltext"
 	"interleave/sim/event"
 	"interleave/sim/recording"
 	"interleave/sim/rng"
@@ -88,6 +89,9 @@ func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialec
 		if _, err := r.db.Exec(s.File, x, nil); err != nil {
 			return nil, err
 		}
+		if r.db.InitialRows() > maxRows {
+			return nil, fmt.Errorf("%s:%d: the setup has more than the limit of %d rows and index entries", s.File, x.Line, maxRows)
+		}
 	}
 	for i := range s.Sessions {
 		x := &session{run: r, id: txnproto.ClientID(i), name: s.Sessions[i].Name, sql: r.db.NewSession(nil), answered: true}
@@ -149,6 +153,8 @@ type run struct {
 	owner    map[txnproto.TxnID]*session
 	out      *Result
 	locks    bool // the database as a whole: begin immediate means something
+
+	oversized error // of the first statement that exceeds a limit of the simulator
 }
 
 // session is one of those who type.
@@ -186,6 +192,9 @@ func (r *run) play() error {
 		}
 	}
 	for _, at := range r.out.Order {
+		if r.oversized != nil {
+			break
+		}
 		step := &r.Steps[at]
 		x := r.sessions[step.Session]
 		typed := r.typed && slices.Equal(r.out.Order, r.Orders[0])
@@ -259,6 +268,9 @@ func (r *run) end() error {
 	}
 	r.Clients.Close()
 	for n := 0; n < 1_000_000 && !(r.Cluster.Quiet() && !r.Clients.Busy()) && r.loop.Step(); n++ {
+	}
+	if r.oversized != nil {
+		return r.oversized
 	}
 	for _, t := range r.db.Tables(r.db.Final(r.Cluster.View())) {
 		r.out.Final = append(r.out.Final, Table{t.Name, t.Columns, texts(r.sessions[0].sql.Dialect, t.Rows)})
@@ -335,7 +347,7 @@ func (x *session) answer(s *sql.Statement, a sql.Answer) {
 		*events = append(*events, Event{Session: x.name, Step: x.step, Text: x.text.Text, Late: true})
 		x.event = len(*events) - 1
 	}
-	if _, prefix, ok := strings.Cut(x.text.Text, `\gset`); ok && s != nil && len(a.Rows) == 1 {
+	if _, prefix, ok := sqltext.Cut(x.text.Text, `\gset`); ok && s != nil && len(a.Rows) == 1 {
 		if x.variables == nil {
 			x.variables = map[string]sql.Value{}
 		}
@@ -350,12 +362,15 @@ func (x *session) answer(s *sql.Statement, a sql.Answer) {
 	}
 	if a.Err != nil {
 		e.Code, e.Error = string(a.Err.Code), a.Err.Text
+		if x.run.oversized == nil && (a.Err.Code == sql.LimitExceeded || a.Err.Code == sql.TooLarge) {
+			x.run.oversized = x.text.Explain(x.run.File, a.Err)
+		}
 	}
 }
 
 // withoutGset is a statement as the database gets it.
 func withoutGset(t sql.Source) sql.Source {
-	t.Text, _, _ = strings.Cut(t.Text, `\gset`)
+	t.Text, _, _ = sqltext.Cut(t.Text, `\gset`)
 	return t
 }
 

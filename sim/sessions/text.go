@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/internal/layout"
 )
 
@@ -19,7 +20,7 @@ func (r *Result) Text(s *Script) string {
 		t.Wrap("", x+" has not ended its transaction: it is rolled back.")
 	}
 	for _, f := range r.Final {
-		t.Wrap("In the end  ", f.Name+": "+f.text())
+		t.Wrap("In the end  ", input.Printable(f.Name+": "+f.text()))
 	}
 	t.Wrap("            ", r.verdict())
 	for _, n := range r.Notes {
@@ -40,7 +41,7 @@ func (r *Result) Story(s *Script) string {
 		if e.Late {
 			statement = "… goes on"
 		}
-		t.line(e.Session, statement, e.answer())
+		t.line(e.Session, input.Printable(statement), input.Printable(e.answer()))
 	}
 	if r.Impossible {
 		t.Line("This order ends here: the next statement is of a session that still waits.")
@@ -178,7 +179,7 @@ func (r *Result) Summary() string {
 	}
 	parts = append(parts, r.failures()...)
 	parts = append(parts, unique(r.Anomalies)...)
-	return strings.Join(parts, "; ")
+	return input.Printable(strings.Join(parts, "; "))
 }
 
 // Brief says whether a mistake happens, is prevented, or ends in an error.
@@ -231,7 +232,7 @@ func (r *Result) Saw(session string) string {
 			all = append(all, text)
 		}
 	}
-	return session + " sees " + strings.Join(all, ", then ")
+	return session + " sees " + input.Printable(strings.Join(all, ", then "))
 }
 
 // failures are the first errors of the sessions' transactions, in order of their codes.

@@ -63,6 +63,7 @@ var places = []struct {
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},
 	{"internal/input", layerAid},
+	{"internal/sqltext", layerBase},
 	{"internal/names", layerAid},
 	{"internal/layout", layerAid},
 	{"internal/safecsv", layerAid},

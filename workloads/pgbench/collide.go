@@ -16,6 +16,10 @@ const mostRows = 5
 // other values for its variables than the first, or the same ones, or has the first two of these
 // the other way round. Package sessions finds out what can come of them.
 func (w *Workload) Collisions() []string {
+	const maxRead = 5_000_000 // startWith reads every row into memory
+	if w.db.InitialRows() > maxRead {
+		return nil
+	}
 	var all []string
 	for i := range w.scripts {
 		for j := i; j < len(w.scripts); j++ {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/sqltext"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )
@@ -186,8 +187,8 @@ func (p *part) read() {
 	p.clauses = map[string]int{}
 	depth := 0
 	for i := 0; i < len(text); {
-		if n := sql.Skipped(text[i:]); n > 0 {
-			i += n
+		if t := sqltext.Next(text[i:]); t.Kind == sqltext.Comment || t.Kind == sqltext.Quoted {
+			i += len(t.Text)
 			continue
 		}
 		switch text[i] {

@@ -2,8 +2,8 @@ package pgbench
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"interleave/sim/rng"
@@ -73,11 +73,15 @@ func (w *Workload) Play(on Elsewhere, client int, rand *rng.Stream) (failed int,
 	return failed, nil
 }
 
+// A foreign key that is added later may refer to a table that is loaded later.
+var addsForeignKey = regexp.MustCompile(`(?is)^alter\b.*\bforeign\s+key\b`)
+
 // Start are the statements that make the tables, and the tables with their rows.
 func (w *Workload) Start() (create []string, tables []sql.Table) {
-	for _, part := range sql.Split(sql.Source{Text: w.schema.Text}) {
-		if word, _, _ := strings.Cut(part.Text, " "); strings.EqualFold(word, "create") {
-			create = append(create, part.Text)
+	parts := sql.Split(sql.Source{Text: w.schema.Text})
+	for _, i := range w.ddl {
+		if !addsForeignKey.MatchString(parts[i].Text) {
+			create = append(create, parts[i].Text)
 		}
 	}
 	return create, w.db.Start()

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/sqltext"
 	"interleave/sim/rng"
 	"interleave/workloads/sql"
 )
@@ -37,12 +38,17 @@ type parser struct {
 	names *names
 }
 
+const maxVariables = 10_000
+
 // names gives variables their places.
 type names struct{ list []string }
 
 func (n *names) of(name string) int {
 	at := slices.Index(n.list, name)
 	if at < 0 {
+		if len(n.list) == maxVariables {
+			mistakef("more than the limit of %d variables", maxVariables)
+		}
 		n.list = append(n.list, name)
 		at = len(n.list) - 1
 	}
@@ -80,6 +86,9 @@ func wordsOf(text string) []string {
 
 // parseExpression reads text as a whole.
 func parseExpression(text string, n *names) expression {
+	if err := sqltext.CheckSize(strings.ReplaceAll(text, "-", "+")); err != nil { // -- is no comment here
+		mistakef("%v", err)
+	}
 	p := &parser{words: wordsOf(text), names: n}
 	e := p.binary(0)
 	if len(p.words) > 0 {

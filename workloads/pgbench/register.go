@@ -11,7 +11,6 @@ package pgbench
 
 import (
 	"fmt"
-	"strings"
 
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -61,7 +60,8 @@ func create(p txnproto.Params, _ int) (txnproto.Workload, error) {
 			return nil, err
 		}
 	}
-	if o.Scripts, err = ParseFiles(p.String(ScriptsName)); err != nil {
+	packed := func(name string) bool { return texts[name] != "" }
+	if o.Scripts, err = FindFiles(p.String(ScriptsName), packed); err != nil {
 		return nil, err
 	}
 	for i := range o.Scripts {
@@ -78,45 +78,4 @@ func create(p txnproto.Params, _ int) (txnproto.Workload, error) {
 		}
 	}
 	return New(o)
-}
-
-// Files returns the names of the files that a list of scripts, or a schema, needs.
-func Files(param, value string) ([]string, error) {
-	if param == SchemaName {
-		if value == own {
-			return nil, nil
-		}
-		return []string{value}, nil
-	}
-	files, err := ParseFiles(value)
-	var list []string
-	for _, f := range files {
-		if _, ok := Builtin(f.Name); !ok {
-			list = append(list, f.Name)
-		}
-	}
-	return list, err
-}
-
-// mark begins the line before each file in a pack. No SQL begins so.
-const mark = "==== "
-
-// Pack makes one text of several files.
-func Pack(names []string, texts map[string]string) string {
-	var b strings.Builder
-	for _, name := range names {
-		b.WriteString(mark + name + "\n" + strings.TrimSuffix(texts[name], "\n") + "\n")
-	}
-	return strings.TrimSuffix(b.String(), "\n")
-}
-
-// Unpack returns the files of a pack by their names.
-func Unpack(pack string) map[string]string {
-	texts := map[string]string{}
-	for part := range strings.SplitSeq("\n"+pack, "\n"+mark) {
-		if name, text, ok := strings.Cut(part, "\n"); ok && name != "" {
-			texts[name] = text + "\n"
-		}
-	}
-	return texts
 }

@@ -1,12 +1,13 @@
 package pgbench
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"interleave/internal/input"
+	"interleave/internal/sqltext"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )
@@ -53,13 +54,17 @@ const (
 
 // parseScript reads a script. Mistakes name their place.
 func parseScript(f File, db *sql.Database, n *names) (s *script, err error) {
+	if err := f.decode(); err != nil {
+		return nil, err
+	}
+	f.Text = sqltext.Plain(f.Text)
 	s = &script{File: f, onlyRead: true}
 	r := &reader{script: s, db: db, names: n}
 	defer func() {
 		switch m := recover().(type) {
 		case nil:
 		case mistake:
-			err = fmt.Errorf("%s:%d: %s: %s", f.Name, r.at.Line, r.at.Text, string(m))
+			err = fmt.Errorf("%s:%d: %s: %s", f.Name, r.at.Line, sqltext.Excerpt(r.at.Text), input.Printable(string(m)))
 		default:
 			panic(m)
 		}
@@ -100,57 +105,33 @@ type block struct {
 }
 
 func (r *reader) read() error {
-	text, line := r.Text, 1
-	statement := sql.Source{Line: 1}
-	flush := func(end string) error {
-		defer func() { statement = sql.Source{} }()
-		return r.statement(statement, end)
-	}
-	for len(text) > 0 {
-		if strings.TrimSpace(statement.Text) == "" {
-			blanks := len(text) - len(strings.TrimLeft(text, " \t\r\n"))
-			line += strings.Count(text[:blanks], "\n")
-			text = text[blanks:]
-			statement = sql.Source{Line: line}
-			if text == "" {
-				break
-			}
-		}
-		n := sql.Skipped(text)
+	var pending sql.Source // the statement so far, which begins at from
+	from := 0
+	for at, line := 0, 1; at < len(r.Text); {
+		t := sqltext.Next(r.Text[at:])
+		n := len(t.Text)
 		switch {
-		case n > 0 && (text[0] == '-' || text[0] == '/') && statement.Text == "": // a comment between commands
-		case n > 0:
-			statement.Text += text[:n]
-		case text[0] == '\\':
-			var command string
-			command, n = lineOf(text)
-			r.at = sql.Source{Text: command, Line: line}
-			if word, _, _ := strings.Cut(command, " "); word == `\gset` || word == `\aset` || word == `\;` {
-				if strings.TrimSpace(statement.Text) == "" {
-					mistakef("there is no statement before it")
-				}
-				if err := flush(command); err != nil {
-					return err
-				}
-			} else {
-				if strings.TrimSpace(statement.Text) != "" {
-					mistakef("the statement before it does not end with a semicolon")
-				}
-				r.meta(command)
+		case t.Unclosed:
+			return fmt.Errorf("%s:%d: %s", r.Name, line, t.Problem())
+		case t.Text == ";" || t.Text == `\`:
+			command := ""
+			if t.Text != ";" {
+				command, n = lineOf(r.Text[at:])
+				r.at = sql.Source{Text: command, Line: line}
 			}
-		case text[0] == ';':
-			n = 1
-			if err := flush(""); err != nil {
+			if err := r.terminate(pending, command); err != nil {
 				return err
 			}
-		default:
-			n = 1
-			statement.Text += text[:1]
+			pending = sql.Source{}
+		case pending.Text != "":
+			pending.Text = r.Text[from : at+n]
+		case !t.Blank():
+			from, pending = at, sql.Source{Text: t.Text, Line: line}
 		}
-		line += strings.Count(text[:n], "\n")
-		text = text[n:]
+		line += strings.Count(r.Text[at:at+n], "\n")
+		at += n
 	}
-	if err := flush(""); err != nil {
+	if err := r.statement(pending, ""); err != nil {
 		return err
 	}
 	if len(r.ifs) > 0 {
@@ -159,21 +140,36 @@ func (r *reader) read() error {
 	return nil
 }
 
+// terminate handles a \command, or a semicolon if command is empty, after the pending statement.
+func (r *reader) terminate(pending sql.Source, command string) error {
+	if command == "" {
+		return r.statement(pending, "")
+	}
+	if word := strings.Fields(command)[0]; word == `\gset` || word == `\aset` || word == `\;` {
+		if pending.Text == "" {
+			mistakef("there is no statement before it")
+		}
+		return r.statement(pending, command)
+	}
+	if pending.Text != "" {
+		mistakef("the statement before it does not end with a semicolon")
+	}
+	r.meta(command)
+	return nil
+}
+
 // lineOf returns the \command that text begins with, and how long it is there: a backslash at
 // the end of a line continues it.
 func lineOf(text string) (command string, n int) {
-	for {
-		end := strings.IndexByte(text[n:], '\n')
-		if end < 0 {
-			return command + strings.TrimSpace(text[n:]), len(text)
+	var parts []string
+	for line := range strings.Lines(text) {
+		n += len(line)
+		part, continues := strings.CutSuffix(line, "\\\n")
+		if parts = append(parts, part); !continues {
+			break
 		}
-		part := strings.TrimRight(text[n:n+end], "\r")
-		n += end + 1
-		if !strings.HasSuffix(part, `\`) {
-			return strings.TrimSpace(command + part), n
-		}
-		command += strings.TrimSuffix(part, `\`) + " "
 	}
+	return cmp.Or(strings.TrimSpace(strings.Join(parts, " ")), `\`), n
 }
 
 // statement adds a statement that ends with a semicolon, or with \gset.
@@ -281,28 +277,4 @@ func (r *reader) pause(words []string) (expression, time.Duration) {
 		mistakef("want a number and a unit: us, ms or s")
 	}
 	return parseExpression(words[0], r.names), unit
-}
-
-// ParseFiles reads a list of scripts with their weights, such as transfer.sql@3+report.sql@1. A
-// weight that is not given is 1.
-func ParseFiles(list string) ([]File, error) {
-	var files []File
-	for part := range strings.SplitSeq(list, "+") {
-		f := File{Name: strings.TrimSpace(part), Weight: 1}
-		if at := strings.LastIndexByte(f.Name, '@'); at >= 0 {
-			w, err := strconv.Atoi(f.Name[at+1:])
-			if err != nil || w < 0 || w > 1_000_000 {
-				return nil, fmt.Errorf("%q: the weight behind @ must be a whole number from 0 to 1000000", part)
-			}
-			f.Name, f.Weight = f.Name[:at], w
-		}
-		if f.Name == "" {
-			return nil, fmt.Errorf("%q: want names of files with + between them, and a weight behind @ perhaps, as in transfer.sql@3+report.sql@1", list)
-		}
-		if slices.ContainsFunc(files, func(g File) bool { return g.Name == f.Name }) {
-			return nil, fmt.Errorf("%q has %s twice: want it once, with a weight", list, f.Name)
-		}
-		files = append(files, f)
-	}
-	return files, nil
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
+	"interleave/internal/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -25,12 +27,21 @@ type Options struct {
 
 // New makes a workload of scripts. Mistakes in them name file and line.
 func New(o Options) (*Workload, error) {
+	if err := o.Schema.decode(); err != nil {
+		return nil, err
+	}
 	w := &Workload{schema: o.Schema, names: &names{}, scale: sql.IntValue(int64(o.Scale)), dialect: sql.Postgres}
 	for _, name := range given {
 		w.names.of(name)
 	}
-	if _, err := w.db.Exec(o.Schema.Name, sql.Source{Text: o.Schema.Text, Line: 1}, w.constant); err != nil {
+	answers, err := w.db.Exec(o.Schema.Name, sql.Source{Text: o.Schema.Text, Line: 1}, w.constant)
+	if err != nil {
 		return nil, err
+	}
+	for i, a := range answers {
+		if verb, _, _ := strings.Cut(a.Tag, " "); verb == "CREATE" || verb == "ALTER" {
+			w.ddl = append(w.ddl, i)
+		}
 	}
 	sum := 0
 	for _, f := range o.Scripts {
@@ -48,16 +59,22 @@ func New(o Options) (*Workload, error) {
 		return nil, errors.New("no script has a weight above 0: want one at least")
 	}
 	if o.Holds != "" {
+		if _, err := sqltext.Split(o.Holds, 1, nil); err != nil {
+			return nil, fmt.Errorf("holds: line %w", err)
+		}
 		q, err := w.db.Prepare(sql.Source{Text: o.Holds})
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", o.Holds, err)
+			return nil, fmt.Errorf("%s: %w", sqltext.Excerpt(o.Holds), err)
 		}
 		if len(q.Columns) != 1 || !q.OnlyReads() {
 			return nil, fmt.Errorf("%q: want a query with one value that is true or false", o.Holds)
 		}
 		a := w.db.AskStart(q, w.constant)
+		if a.Err != nil && a.Err.Code == sql.LimitExceeded {
+			return nil, fmt.Errorf("holds: %w", a.Err)
+		}
 		if a.Err == nil && len(a.Rows) == 1 && !a.Rows[0][0].IsNull() && !a.Rows[0][0].IsBool() {
-			return nil, fmt.Errorf("%q gives %v: want a query that gives true or false, such as 'select sum(n) = 10 from t'", o.Holds, a.Rows[0][0])
+			return nil, fmt.Errorf("%q gives %s: want a query that gives true or false, such as 'select sum(n) = 10 from t'", o.Holds, sqltext.Excerpt(a.Rows[0][0].String()))
 		}
 		w.holds = q
 	}
@@ -76,6 +93,7 @@ type Workload struct {
 	workloads.FuncWorkload
 	db      sql.Database
 	schema  File
+	ddl     []int // the schema's statements that create or alter something
 	scripts []*script
 	upto    []int // of the weights, added up
 	names   *names
@@ -86,6 +104,8 @@ type Workload struct {
 	done   int    // transactions
 	failed int    // requests that a mistake or an error has ended
 	first  string // of the errors
+
+	oversized error // a statement has exceeded a resource limit, which invalidates the run
 }
 
 // RunOn says under which protocol the scripts run: one that is named after a system has its rules
@@ -177,11 +197,15 @@ func (w *Workload) run(tx *workloads.Tx) (err error) {
 	r := w.request(tx)
 	r.restore(tx.Rand())
 	s := &r.now
+	if r.err = w.oversized; r.err != nil {
+		tx.Think(time.Millisecond) // virtual time must advance
+		return r.err
+	}
 	variable := w.variable(s)
 	defer func() {
 		if m, ok := recover().(mistake); ok {
 			c := &r.commands[s.at]
-			r.err = fmt.Errorf("%s:%d: %s: %s", r.Name, c.source.Line, c.source.Text, string(m))
+			r.err = fmt.Errorf("%s:%d: %s: %s", r.Name, c.source.Line, sqltext.Excerpt(c.source.Text), input.Printable(string(m)))
 			err = r.err
 		}
 	}()
@@ -197,6 +221,9 @@ func (w *Workload) run(tx *workloads.Tx) (err error) {
 			a := s.session.Run(store{tx}, c.statement, variable)
 			if a.Err != nil {
 				r.err = c.source.Explain(r.Name, a.Err)
+				if a.Err.Code == sql.LimitExceeded {
+					w.oversized = r.err
+				}
 				return r.err
 			}
 			if c.results {
@@ -344,6 +371,9 @@ func (w *Workload) after(tx *workloads.Tx, e txnproto.End) txnproto.After {
 
 // check asks whether the final state is as it must be.
 func (w *Workload) check(final txnproto.View) error {
+	if w.oversized != nil {
+		return fmt.Errorf("%w: %w", workloads.ErrProgram, w.oversized)
+	}
 	if w.done == 0 && w.failed > 0 {
 		return fmt.Errorf("%w, the first one %s", workloads.ErrProgram, w.first)
 	}

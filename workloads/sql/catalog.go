@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/txnproto"
 )
 
@@ -29,6 +30,10 @@ type Database struct {
 	made    []generated
 	// changes says of which tables statements delete rows or change keys, that others refer to.
 	changes map[*table]bool
+
+	sequences map[string]*sequence
+	stored    usage // of the initial rows
+	compiled  int   // expressions of the statement being prepared
 }
 
 // keyRange is a table's rows, or an index's entries.
@@ -66,9 +71,6 @@ type column struct {
 	fallback *expression // the default; nil: null
 	sequence *sequence   // of a serial column, or one that is generated as identity
 }
-
-// sequence gives numbers to rows.
-type sequence struct{ last int64 }
 
 type check struct {
 	name string
@@ -133,6 +135,11 @@ func (d *Database) newIndex(t *table, x *index, rows bool) {
 		r.index = nil
 	}
 	d.ranges = append(d.ranges, r)
+	x.chooseLayout(t)
+}
+
+// chooseLayout decides how the values of the index's columns map to keys.
+func (x *index) chooseLayout(t *table) {
 	n := len(x.columns)
 	if n == 0 {
 		x.direct = true // by the number of the row
@@ -302,7 +309,9 @@ func (t *table) column(name string) int {
 }
 
 // KeyName names a row for readers: accounts(17), or by its index.
-func (d *Database) KeyName(k txnproto.Key) string {
+func (d *Database) KeyName(k txnproto.Key) string { return input.Printable(d.keyName(k)) }
+
+func (d *Database) keyName(k txnproto.Key) string {
 	if int(k>>placeBits) >= len(d.ranges) {
 		return fmt.Sprint(uint64(k))
 	}

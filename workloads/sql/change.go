@@ -74,6 +74,9 @@ func (c *compiler) insert(n *nodes.InsertStmt) *changing {
 					row = append(row, c.expression(v))
 				}
 			}
+			if len(m.rows) > 0 && len(row) != width {
+				c.fail(SyntaxError, "values", "VALUES lists must all be the same length")
+			}
 			width = len(row)
 			m.rows = append(m.rows, row)
 		}
@@ -208,7 +211,7 @@ func (d *Database) rekeys(t *table) {
 func (r *running) found(m *changing, do func(*frame)) {
 	f := newFrame(r, len(m.query.parts), nil)
 	if len(m.query.steps) == 1 && m.query.steps[0].path.single() { // at most one row
-		r.join(m.query, f, 0, 0, func() bool {
+		r.join(m.query, f, 0, func() bool {
 			if r.secure(m.query, f) {
 				do(f)
 			}
@@ -217,11 +220,12 @@ func (r *running) found(m *changing, do func(*frame)) {
 		return
 	}
 	var all []*frame
+	var held usage
 	seen := map[txnproto.Key]bool{}
-	r.join(m.query, f, 0, 0, func() bool {
+	r.join(m.query, f, 0, func() bool {
 		if k := f.found[0].key; !seen[k] {
 			seen[k] = true
-			all = append(all, f.kept())
+			all = append(all, held.holdFrame(f, 0))
 		}
 		return true
 	})
@@ -308,7 +312,8 @@ func (r *running) insert(m *changing) (rows [][]Value, n int) {
 	}
 	if m.rows == nil {
 		var all [][]Value // what is inserted must not be selected again
-		r.query(m.query, nil, 0, func(_ *frame, row []Value) bool {
+		r.query(m.query, nil, 0, func(f *frame, row []Value) bool {
+			r.result.hold(f, row)
 			all = append(all, row)
 			return true
 		})
@@ -402,7 +407,7 @@ func (r *running) place(t *table, row []Value) (*index, txnproto.Key) {
 		values, _ := t.key.values(row)
 		key = t.key.at(values).first
 	}
-	if r.put(key, r.db.records.put(row)).Exists {
+	if r.put(key, r.record(t, row)).Exists {
 		return &t.key, key
 	}
 	for _, x := range t.indexes {
@@ -462,7 +467,7 @@ func (r *running) replace(t *table, key txnproto.Key, old, row []Value) {
 		}
 		return
 	}
-	r.do(txnproto.Op{Kind: txnproto.Write, Key: key, Value: r.db.records.put(row)})
+	r.do(txnproto.Op{Kind: txnproto.Write, Key: key, Value: r.record(t, row)})
 	for _, x := range t.indexes {
 		if !moved(x.columns) {
 			continue
@@ -640,6 +645,8 @@ func (d *Database) takeOut(t *table) {
 			return false
 		}
 		row := make([]Value, len(t.columns))
+		d.made[-s.word-1].row(s.first, row)
+		d.stored.add("stored rows", storedBytes(t, row)*int64(min(s.end-s.first, maxMemory)), 0)
 		for k := s.first; k < s.end; k++ {
 			if !d.rows.gone.Contains(k) {
 				d.made[-s.word-1].row(k, row)

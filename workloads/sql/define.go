@@ -79,13 +79,16 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 		column int // that it stands with; -1: none
 	}
 	var constraints []constraint
-	for _, e := range n.TableElts.Items {
+	for _, e := range items(n.TableElts) {
 		switch e := e.(type) {
 		case *nodes.Constraint:
 			constraints = append(constraints, constraint{e, -1})
 		case *nodes.ColumnDef:
 			if t.column(e.Colname) >= 0 {
 				c.fail(DuplicateColumn, e.Colname, "column %q specified more than once", e.Colname)
+			}
+			if len(t.columns) == maxColumns {
+				c.fail(LimitExceeded, e.Colname, "more than the limit of %d columns", maxColumns)
 			}
 			col := column{name: e.Colname, typ: c.typeOf(e.TypeName)}
 			if path := names(e.TypeName.Names); strings.HasSuffix(path[len(path)-1], "serial") {
@@ -129,11 +132,20 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 	for _, k := range constraints {
 		c.constrain(t, k.Constraint, k.column)
 	}
+	for i := range t.columns {
+		if q := t.columns[i].sequence; q != nil {
+			q.owner = t
+			c.db.nameSequence(name+"_"+t.columns[i].name+"_seq", q)
+		}
+	}
 }
 
 func (c *compiler) keyColumns(t *table, k *nodes.Constraint, column int) []int {
 	if column >= 0 {
 		return []int{column}
+	}
+	if k.Keys == nil {
+		c.beyond("using", "a constraint using an existing index")
 	}
 	return c.columnsNamed(t, names(k.Keys))
 }
@@ -208,6 +220,7 @@ func (c *compiler) addIndex(t *table, x *index) {
 				t.indexes = t.indexes[:len(t.indexes)-1]
 				c.fail(UniqueViolation, x.name, "could not create unique index %q", x.name)
 			}
+			c.db.stored.add("stored rows", entryBytes, 0)
 			s.set(entry, int64Word(k), true)
 		}
 	}
@@ -268,31 +281,6 @@ func (c *compiler) index(n *nodes.IndexStmt) {
 		x.name = fmt.Sprintf("%s_%s_idx", t.name, t.columns[x.columns[0]].name)
 	}
 	c.addIndex(t, x)
-}
-
-// alter makes alter table … add constraint, which pgbench's tables are made with.
-func (c *compiler) alter(n *nodes.AlterTableStmt) {
-	t := c.tableNamed(n.Relation)
-	for _, i := range n.Cmds.Items {
-		cmd := i.(*nodes.AlterTableCmd)
-		k, ok := cmd.Def.(*nodes.Constraint)
-		if !ok || nodes.AlterTableType(cmd.Subtype) != nodes.AT_AddConstraint {
-			c.beyond("alter", "alter table but add constraint")
-		}
-		if k.Contype != nodes.CONSTR_PRIMARY {
-			c.constrain(t, k, -1)
-			continue
-		}
-		if first, ok := c.db.rows.From(t.key.start()); ok && first < t.key.end() || t.key.columns != nil {
-			c.beyond("primary", "a primary key for a table that has rows, or one already: want it in create table")
-		}
-		t.key.columns = c.keyColumns(t, k, -1)
-		for _, at := range t.key.columns {
-			t.columns[at].notNull = true
-		}
-		c.db.ranges = c.db.ranges[:len(c.db.ranges):len(c.db.ranges)]
-		c.db.newIndex(t, &t.key, true)
-	}
 }
 
 // drop makes drop table.

@@ -3,6 +3,7 @@ package sql
 import (
 	"fmt"
 
+	"interleave/internal/input"
 	"interleave/txnproto"
 )
 
@@ -45,6 +46,7 @@ const (
 	LockNotAvailable    Code = "55P03"
 	NotSupported        Code = "0A000"
 	TooLarge            Code = "54000"
+	LimitExceeded       Code = "53400" // a resource limit of the simulator
 
 	// Of SQLite
 	SQLiteBusy         Code = "SQLITE_BUSY"
@@ -89,7 +91,7 @@ type Error struct {
 }
 
 // Error returns the error as PostgreSQL's client shows it with its code.
-func (e *Error) Error() string { return fmt.Sprintf("ERROR:  %s: %s", e.Code, e.Text) }
+func (e *Error) Error() string { return fmt.Sprintf("ERROR:  %s: %s", e.Code, input.Printable(e.Text)) }
 
 // Retry reports whether the same transaction may succeed when it is tried again.
 func (e *Error) Retry() bool {

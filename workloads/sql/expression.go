@@ -31,6 +31,8 @@ type frame struct {
 	found  []found   // likewise, for parts that are tables
 	sums   []Value   // of aggregates, by their number
 	around *frame
+
+	expected int64 // a lower bound on the rows of the result
 }
 
 // found is a row as the database has it.
@@ -86,6 +88,7 @@ func fixed(v Value) *expression {
 
 // expression makes a tree ready.
 func (c *compiler) expression(n nodes.Node) *expression {
+	c.countExpression()
 	switch n := n.(type) {
 	case *nodes.A_Const:
 		return c.constant(n)
@@ -247,6 +250,7 @@ func (c *compiler) columnRef(n *nodes.ColumnRef) *expression {
 
 // column is the value of one column, depth queries further out.
 func (c *compiler) column(s *scope, depth, at, column int) *expression {
+	c.countExpression() // a * expands to many
 	p := s.parts[at]
 	e := &expression{name: p.columns[column].name, kind: p.columns[column].kind, certain: true}
 	if depth > 0 {
@@ -343,8 +347,11 @@ func (c *compiler) operator(n *nodes.A_Expr) *expression {
 	op := ops[len(ops)-1]
 	switch n.Kind {
 	case nodes.AEXPR_OP:
+		if like := strings.Trim(op, "!*") == "~~"; like && n.Lexpr != nil { // as pg_dump writes LIKE
+			return c.like(n, op)
+		}
 		return c.plainOperator(op, n)
-	case nodes.AEXPR_IN, nodes.AEXPR_OP_ANY:
+	case nodes.AEXPR_IN, nodes.AEXPR_OP_ANY, nodes.AEXPR_OP_ALL:
 		return c.in(op, n)
 	case nodes.AEXPR_BETWEEN, nodes.AEXPR_NOT_BETWEEN:
 		ends := n.Rexpr.(*nodes.List).Items
@@ -419,7 +426,7 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 			if x.IsNull() || y.IsNull() {
 				return Value{}
 			}
-			return TextValue(convert(x, Text, "text").s + convert(y, Text, "text").s)
+			return f.computed(TextValue(convert(x, Text, "text").s + convert(y, Text, "text").s))
 		})
 		e.kind = Text
 		return e
@@ -475,8 +482,21 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 		items = r
 	case *nodes.A_ArrayExpr:
 		items = r.Elements
+	case *nodes.TypeCast: // array[…]::text[], as pg_dump writes IN
+		array, ok := r.Arg.(*nodes.A_ArrayExpr)
+		if !ok || array.Elements == nil {
+			c.beyond("any", "any of something that is no array[…]")
+		}
+		element := *r.TypeName
+		element.ArrayBounds, items = nil, &nodes.List{}
+		for _, e := range array.Elements.Items {
+			items.Items = append(items.Items, &nodes.TypeCast{Arg: e, TypeName: &element})
+		}
 	default:
 		c.beyond("any", "any of something that is no array[…]")
+	}
+	if n.Kind == nodes.AEXPR_OP_ALL && op != "<>" {
+		c.beyond("all", "all with operator "+op)
 	}
 	if op != "=" && op != "<>" || n.Kind == nodes.AEXPR_OP_ANY && op != "=" {
 		c.beyond("any", "any with operator "+op)
@@ -507,7 +527,7 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 
 func (c *compiler) like(n *nodes.A_Expr, op string) *expression {
 	a, b := c.expression(n.Lexpr), c.expression(n.Rexpr)
-	fold := n.Kind == nodes.AEXPR_ILIKE
+	fold := n.Kind == nodes.AEXPR_ILIKE || strings.HasSuffix(op, "*")
 	e := c.over([]*expression{a, b}, "?column?", func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
 		if x.IsNull() || y.IsNull() {

@@ -44,8 +44,8 @@ func init() {
 		"upper":  {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToUpper(text(a[0]))) }},
 		"md5":    {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0]))))) }},
 		"repeat": {2, 2, Text, false, func(_ *running, a []Value) Value {
-			if a[1].n*int64(len(a[0].s)) > 1<<20 {
-				raise(TooLarge, "repeat makes a text of more than a megabyte")
+			if min(max(a[1].n, 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
+				raise(TooLarge, "repeat makes a text longer than the limit of 1 MiB")
 			}
 			return TextValue(strings.Repeat(text(a[0]), int(max(a[1].n, 0))))
 		}},
@@ -58,7 +58,7 @@ func init() {
 			if len(s) >= n || fill == "" {
 				return TextValue(string(s[:min(n, len(s))]))
 			}
-			pad := []rune(strings.Repeat(fill, n))
+			pad := []rune(strings.Repeat(fill, n/utf8.RuneCountInString(fill)+1))
 			return TextValue(string(pad[:n-len(s)]) + string(s))
 		}},
 		"random":   {0, 0, Float, false, func(r *running, _ []Value) Value { return FloatValue(r.random()) }},
@@ -112,14 +112,19 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 	if e := c.aggregate(name, n); e != nil {
 		return e
 	}
+	if name == "nextval" && n.Args.Len() == 1 {
+		return c.nextval(n)
+	}
 	if name == "concat" {
 		args := c.list(n.Args)
 		e := c.over(args, name, func(f *frame) Value {
 			var b strings.Builder
 			for _, a := range args {
-				b.WriteString(a.eval(f).String())
+				if b.WriteString(a.eval(f).String()); b.Len() > maxValue {
+					break
+				}
 			}
-			return TextValue(b.String())
+			return f.computed(TextValue(b.String()))
 		})
 		e.kind = Text
 		return e
@@ -147,7 +152,7 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 				return Value{}
 			}
 		}
-		return fn.apply(f.run, values)
+		return f.computed(fn.apply(f.run, values))
 	})
 	e.kind, e.certain = fn.kind, e.certain && fn.certain
 	if e.kind == Null && len(args) > 0 {

@@ -1,6 +1,10 @@
 package sql
 
-import "interleave/txnproto"
+import (
+	"strings"
+
+	"interleave/txnproto"
+)
 
 // What somebody needs who types statements, and whose transaction may end under his hands.
 
@@ -28,6 +32,7 @@ type Table struct {
 // Tables reads all tables in store, in the order in which they were made.
 func (d *Database) Tables(store Store) []Table {
 	s := d.NewSession(nil)
+	s.unlimited = true
 	var all []Table
 	for _, t := range d.tables {
 		st, a := s.Ask(store, Source{Text: "select * from " + quoted(t.name)}, nil)
@@ -48,4 +53,4 @@ func (d *Database) AskStart(s *Statement, variable func(string) (Value, bool)) A
 	return x.Run(&d.rows, s, variable)
 }
 
-func quoted(name string) string { return `"` + name + `"` }
+func quoted(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

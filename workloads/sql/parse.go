@@ -8,6 +8,8 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 	"github.com/pgplex/pgparser/parser"
+
+	"interleave/internal/sqltext"
 )
 
 // Parsing is PostgreSQL's own grammar, by pgparser. Its trees do not say where in the text their
@@ -69,22 +71,18 @@ func Fill(text string, value func(name string) string) string {
 	}
 	var b strings.Builder
 	for i := 0; i < len(text); {
-		n := Skipped(text[i:])
-		if n == 0 && text[i] == ':' {
-			n = 1
+		t := sqltext.Next(text[i:])
+		n := len(t.Text)
+		if t.Text == ":" {
 			for i+n < len(text) && isWord(text[i+n]) {
 				n++
 			}
-			switch {
-			case n > 1:
+			if n > 1 {
 				b.WriteString(value(text[i+1 : i+n]))
 				i += n
 				continue
-			case strings.HasPrefix(text[i:], "::"):
-				n = 2
 			}
 		}
-		n = max(n, 1)
 		b.WriteString(text[i : i+n])
 		i += n
 	}
@@ -97,66 +95,23 @@ func isWord(c byte) bool {
 
 // Skipped is how long the quoted text, name or comment is that s begins with; 0: with none.
 func Skipped(s string) int {
-	end := func(from int, mark string) int {
-		if n := strings.Index(s[from:], mark); n >= 0 {
-			return from + n + len(mark)
-		}
-		return len(s)
-	}
-	switch {
-	case s[0] == '\'' || s[0] == '"':
-		return end(1, s[:1])
+	switch t := sqltext.Next(s); {
 	case strings.HasPrefix(s, "--"):
-		return end(2, "\n")
-	case strings.HasPrefix(s, "/*"):
-		return end(2, "*/")
-	case s[0] == '$':
-		n := 1
-		for n < len(s) && isWord(s[n]) {
-			n++
-		}
-		if n < len(s) && s[n] == '$' && (n == 1 || s[1] < '0' || s[1] > '9') {
-			return end(n+1, s[:n+1])
-		}
+		return min(len(t.Text)+1, len(s)) // with its newline
+	case t.Kind == sqltext.Comment, t.Kind == sqltext.Quoted && !isWord(s[0]):
+		return len(t.Text)
+	default:
+		return 0
 	}
-	return 0
 }
 
-// Split divides a text at the semicolons that end its statements.
+// Split divides a text at the semicolons that end its statements. An unclosed comment or quotation
+// becomes part of the last statement, which Prepare refuses.
 func Split(t Source) []Source {
 	var parts []Source
-	from := 0
-	add := func(to int) {
-		part := t.Text[from:to]
-		line := t.Line + strings.Count(t.Text[:from], "\n")
-		for { // blanks and comments before it are not part of it
-			n := len(part) - len(strings.TrimLeft(part, " \t\r\n"))
-			if strings.HasPrefix(part[n:], "--") || strings.HasPrefix(part[n:], "/*") {
-				n += Skipped(part[n:])
-			}
-			if n == 0 {
-				break
-			}
-			line += strings.Count(part[:n], "\n")
-			part = part[n:]
-		}
-		if part = strings.TrimRight(part, " \t\r\n"); part != "" {
-			parts = append(parts, Source{part, line})
-		}
-		from = to + 1
-	}
-	for i := 0; i < len(t.Text); {
-		if n := Skipped(t.Text[i:]); n > 0 {
-			i += n
-			continue
-		}
-		if t.Text[i] == ';' {
-			add(i)
-		}
-		i++
-	}
-	if from < len(t.Text) {
-		add(len(t.Text))
+	all, _ := sqltext.Split(t.Text, t.Line, nil)
+	for _, s := range all {
+		parts = append(parts, Source(s))
 	}
 	return parts
 }
@@ -177,6 +132,9 @@ var sayings = []struct {
 
 // translate returns the statement in PostgreSQL's words, and which others it has said.
 func translate(text string) (here, mode string) {
+	if word, _, _ := strings.Cut(text, " "); strings.EqualFold(word, "insert") && strings.HasSuffix(text, ")") {
+		return text, "" // most of a large schema, on which the patterns are slow
+	}
 	for _, w := range sayings {
 		at := w.said.FindStringSubmatchIndex(text)
 		if at == nil {
@@ -192,6 +150,15 @@ func translate(text string) (here, mode string) {
 
 // parse returns the tree of the statement.
 func (s *Source) parse(st *Statement) nodes.Node {
+	s.Text = sqltext.Plain(s.Text)
+	if err := sqltext.CheckSize(s.Text); err != nil {
+		raise(LimitExceeded, "%v", err)
+	}
+	for at, t := range sqltext.Tokens(s.Text) {
+		if t.Unclosed {
+			panic(&Error{SyntaxError, t.Problem(), at})
+		}
+	}
 	here, mode := translate(s.Text)
 	st.Mode = mode
 	text := variables(here)
@@ -243,19 +210,8 @@ func (s *Source) wordBefore(end int) (int, string) {
 func (s *Source) Explain(file string, err *Error) error {
 	if err.At < 0 {
 		line, _ := s.place(0)
-		return fmt.Errorf("%s:%d: %s: %w", file, line, firstLine(s.Text), err)
+		return fmt.Errorf("%s:%d: %s: %w", file, line, sqltext.Excerpt(s.Text), err)
 	}
 	line, column := s.place(err.At)
 	return fmt.Errorf("%s:%d:%d: %w", file, line, column, err)
-}
-
-func firstLine(s string) string {
-	s, _, cut := strings.Cut(s, "\n")
-	if r := []rune(s); len(r) > 60 {
-		s, cut = string(r[:60]), true
-	}
-	if cut {
-		s += " …"
-	}
-	return s
 }

@@ -254,6 +254,11 @@ func (r *running) each(p *path, f *frame, wanted int, lock *locking, yield func(
 		keys, ok := p.key(f)
 		return !ok || r.by(p.index, keys, 0, lock, yield)
 	}
+	lookups := int64(1)
+	for _, values := range p.equal {
+		lookups *= int64(len(values))
+		r.checkExamined(lookups)
+	}
 	for _, keys := range p.intervals(f) {
 		if !r.by(p.index, keys, wanted, lock, yield) {
 			return false
@@ -290,6 +295,9 @@ func (r *running) rows(keys interval, wanted int, lock *locking, yield func(*txn
 		row := r.do(op).Row
 		return !row.Exists || row.Skipped || yield(&row)
 	}
+	if wanted == 0 || wanted > maxExamined {
+		r.checkExamined(r.db.rows.generatedIn(keys))
+	}
 	for {
 		op := txnproto.Op{Kind: txnproto.Scan, Key: keys.first, End: keys.end, Limit: uint32(wanted)}
 		newest := r.newest
@@ -301,7 +309,7 @@ func (r *running) rows(keys interval, wanted int, lock *locking, yield func(*txn
 			op.Strength, op.Wait = lock.strength, lock.wait
 		}
 		found := r.do(op).Rows
-		r.newest = newest
+		r.newest, r.scanned = newest, int64(len(found))
 		rows := slices.Clone(found) // the next operation takes them away
 		there := 0
 		for i := range rows {

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"fmt"
 	"math/bits"
 	"reflect"
 	"slices"
@@ -92,13 +93,13 @@ func (c *compiler) from(l *nodes.List) []join {
 			joins = append(joins, c.fromItem(n)...)
 		}
 	}
-	if len(c.scope.parts) > 60 {
-		c.beyond("from", "a from clause with more than 60 tables")
-	}
 	return joins
 }
 
 func (c *compiler) fromItem(n nodes.Node) []join {
+	if len(c.scope.parts) >= maxFromItems {
+		c.beyond("from", fmt.Sprintf("a from clause with more than %d tables", maxFromItems))
+	}
 	switch n := n.(type) {
 	case *nodes.RangeVar:
 		return []join{{at: c.addTable(n)}}

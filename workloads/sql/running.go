@@ -14,6 +14,10 @@ type running struct {
 	variable func(name string) (Value, bool)
 	writes   bool // it will, or may
 	newest   bool // it looks at what is committed now, not at its snapshot: constraints hold for all
+
+	examined              int64 // rows so far
+	scanned               int64 // rows that the latest range scan returned
+	result, stored, texts usage
 }
 
 // do runs an operation. One that is refused ends the statement.
@@ -58,13 +62,13 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 		r.groups(q, f, func(f *frame) { out.keep(f) })
 		out.sort()
 	case len(q.sort) > 0 && !q.sorted:
-		r.join(q, f, 0, 0, func() bool { out.keep(f); return true })
+		r.join(q, f, 0, func() bool { out.keep(f); return true })
 		out.sort()
 	default:
 		if most > 0 && !q.distinct {
 			wanted = skip + most
 		}
-		r.join(q, f, 0, wanted, func() bool { return out.add(r, f) })
+		r.join(q, f, wanted, func() bool { return out.add(r, f) })
 		return
 	}
 	for _, l := range out.lines {
@@ -106,6 +110,7 @@ type output struct {
 	q          *query
 	skip, most int
 	seen       map[string]bool // with distinct
+	held       usage           // of seen and lines
 	lines      []line          // to be sorted
 	yield      func(*frame, []Value) bool
 }
@@ -117,7 +122,7 @@ type line struct {
 
 // keep puts a row aside until all are known.
 func (o *output) keep(f *frame) {
-	l := line{frame: f.kept()}
+	l := line{frame: o.held.holdFrame(f, len(o.q.sort))}
 	for _, s := range o.q.sort {
 		l.by = append(l.by, s.by.eval(f))
 	}
@@ -162,6 +167,7 @@ func (o *output) add(r *running, f *frame) bool {
 		if k := joined(row); o.seen[k] {
 			return true
 		} else {
+			o.held.hold(f, row)
 			o.seen[k] = true
 		}
 	}
@@ -189,11 +195,21 @@ func joined(row []Value) string {
 
 // join calls yield with f filled in for each combination of rows that belong together. It
 // reports false when yield has.
-func (r *running) join(q *query, f *frame, depth, wanted int, yield func() bool) bool {
-	if depth == 0 && !holds(q.first, f) {
-		return true
+func (r *running) join(q *query, f *frame, wanted int, yield func() bool) bool {
+	times := int64(1)
+	if wanted > 0 && wanted <= maxExamined {
+		times = 0 // it may stop early
 	}
+	return !holds(q.first, f) || r.joinFrom(q, f, 0, wanted, times, yield)
+}
+
+// joinFrom is join from one step on. The step is known to be reached that many times in all, or 0
+// if that is unknown; an oversized join thus fails at its first row.
+func (r *running) joinFrom(q *query, f *frame, depth, wanted int, times int64, yield func() bool) bool {
 	if depth == len(q.steps) {
+		if !q.grouped && !q.distinct && q.limit == nil && q.offset == nil && q.locks == nil {
+			f.expected = times
+		}
 		return yield()
 	}
 	s := &q.steps[depth]
@@ -201,19 +217,25 @@ func (r *running) join(q *query, f *frame, depth, wanted int, yield func() bool)
 		wanted = 0
 	}
 	matched := false
-	next := func() bool {
+	next := func(rows int64) bool {
+		r.examined++
+		total := times * rows
+		r.checkExamined(max(r.examined, total))
+		if len(s.on)+len(s.filters) > 0 {
+			total = min(total, 1)
+		}
 		if !holds(s.on, f) {
 			return true
 		}
 		matched = true
-		return !holds(s.filters, f) || r.join(q, f, depth+1, wanted, yield)
+		return !holds(s.filters, f) || r.joinFrom(q, f, depth+1, wanted, total, yield)
 	}
 	if !r.partRows(q, s, f, wanted, next) {
 		return false
 	}
 	f.rows[s.part] = nil
 	if s.outer && !matched && holds(s.filters, f) {
-		return r.join(q, f, depth+1, wanted, yield)
+		return r.joinFrom(q, f, depth+1, wanted, 0, yield)
 	}
 	return true
 }
@@ -227,8 +249,9 @@ func holds(conditions []*expression, f *frame) bool {
 	return true
 }
 
-// partRows calls next with each row of a part that may belong to the others.
-func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func() bool) bool {
+// partRows calls next with each row of a part that may belong to the others. Its argument is the
+// number of these rows, or 1 if that is unknown.
+func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(rows int64) bool) bool {
 	p := q.parts[s.part]
 	switch {
 	case p.series != nil:
@@ -242,18 +265,19 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func() 
 		if by.n == 0 {
 			raise(InvalidParameter, "step size cannot equal zero")
 		}
-		for i := from.n; by.n > 0 && i <= to.n || by.n < 0 && i >= to.n; i += by.n {
-			f.rows[s.part] = []Value{IntValue(i)}
-			if !next() {
+		rows := seriesLength(from.n, to.n, by.n)
+		for i := range rows {
+			f.rows[s.part] = []Value{IntValue(from.n + i*by.n)}
+			if !next(rows) {
 				return false
 			}
 		}
 		return true
 	case p.query != nil:
 		on := true
-		r.query(p.query, f.around, 0, func(_ *frame, row []Value) bool {
+		r.query(p.query, f.around, 0, func(inner *frame, row []Value) bool {
 			f.rows[s.part] = row
-			on = next()
+			on = next(max(inner.expected, 1))
 			return on
 		})
 		return on
@@ -263,10 +287,14 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func() 
 	if !locked && !r.Dialect.LocksRanges {
 		lock = nil
 	}
+	var rows int64
 	return r.each(s.path, f, wanted, lock, func(row *txnproto.Row) bool {
 		f.found[s.part] = found{row.Key, row.Value, locked}
 		f.rows[s.part] = r.db.columnsOf(p.table, row)
-		return next()
+		if rows == 0 && len(s.path.equal) == 0 && s.path.low == nil && s.path.high == nil {
+			rows = r.scanned
+		}
+		return next(max(rows, 1))
 	})
 }
 
@@ -299,13 +327,14 @@ func (r *running) groups(q *query, f *frame, yield func(*frame)) {
 		totals []total
 	}
 	var all []*group
+	var held usage
 	by := map[string]*group{}
 	add := func() *group {
-		g := &group{f.kept(), make([]total, len(q.aggregates))}
+		g := &group{held.holdFrame(f, 2*len(q.aggregates)), make([]total, len(q.aggregates))}
 		all = append(all, g)
 		return g
 	}
-	r.join(q, f, 0, 0, func() bool {
+	r.join(q, f, 0, func() bool {
 		k := joined(evaluate(q.groups, f))
 		g := by[k]
 		if g == nil {

@@ -20,6 +20,7 @@ type Session struct {
 	failed      bool // after an error
 	worked      bool // the transaction has read or written
 	readOnly    bool
+	unlimited   bool           // exempt from the row limits
 	level       txnproto.Level // of this transaction
 	next        txnproto.Level // of this or the next, where it does not say
 	usual       txnproto.Level // of those that do not say
@@ -337,7 +338,8 @@ func (r *running) execute(st *Statement, a *Answer) {
 		st.define(r.db)
 		return
 	case st.query != nil:
-		r.query(st.query, nil, 0, func(_ *frame, row []Value) bool {
+		r.query(st.query, nil, 0, func(f *frame, row []Value) bool {
+			r.result.hold(f, row)
 			a.Rows = append(a.Rows, row)
 			return true
 		})
@@ -359,8 +361,7 @@ func (s *Session) draw(q *sequence) int64 {
 		s.drawn++
 		return (*s.draws)[s.drawn-1].n
 	}
-	q.last++
-	*s.draws = append((*s.draws)[:s.drawn], drawn{q, q.last})
+	*s.draws = append((*s.draws)[:s.drawn], drawn{q, q.next()})
 	s.drawn++
 	return q.last
 }

@@ -39,6 +39,9 @@ func (f *final) Try(op txnproto.Op) *txnproto.Result {
 		if row := f.view.Get(k); row.Exists {
 			r.Rows = append(r.Rows, row)
 		}
+		if op.Limit > 0 && len(r.Rows) == int(op.Limit) {
+			op.End = k + 1
+		}
 	}
 	for i := range f.inserted {
 		if k := f.inserted[i].Key; k >= op.Key && k < op.End {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/internal/sqltext"
 	"interleave/txnproto"
 )
 
@@ -52,9 +53,13 @@ const (
 func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
 	defer catch(&err)
 	s = &Statement{Source: t}
-	c := &compiler{Source: &s.Source, db: d, scope: &scope{}}
-	c.statement(s, s.parse(s))
+	d.newCompiler(s).statement(s, s.parse(s))
 	return s, nil
+}
+
+func (d *Database) newCompiler(s *Statement) *compiler {
+	d.compiled = 0
+	return &compiler{Source: &s.Source, db: d, scope: &scope{}}
 }
 
 func (c *compiler) statement(s *Statement, n nodes.Node) {
@@ -81,6 +86,14 @@ func (c *compiler) statement(s *Statement, n nodes.Node) {
 		s.defines("CREATE INDEX", func() { c.index(n) })
 	case *nodes.AlterTableStmt:
 		s.defines("ALTER TABLE", func() { c.alter(n) })
+	case *nodes.CreateSeqStmt:
+		s.defines("CREATE SEQUENCE", func() {
+			if name := n.Sequence.Relname; !n.IfNotExists || c.db.sequence(name) == nil {
+				c.createSequence(name, n.Options)
+			}
+		})
+	case *nodes.AlterSeqStmt:
+		s.defines("ALTER SEQUENCE", func() { c.alterSequence(n) })
 	case *nodes.DropStmt:
 		s.defines("DROP TABLE", func() { c.drop(n) })
 	case *nodes.TruncateStmt:
@@ -96,7 +109,11 @@ func (c *compiler) statement(s *Statement, n nodes.Node) {
 		if i := strings.IndexAny(word, " \t\r\n("); i > 0 {
 			word = word[:i]
 		}
-		c.beyond(word, strings.ToLower(word)+" as a statement")
+		what := strings.ToLower(word)
+		if words := strings.Fields(strings.Replace(strings.ToLower(sqltext.Excerpt(s.Text)), " or replace", "", 1)); len(words) > 1 && (what == "create" || what == "alter") {
+			what += " " + words[1]
+		}
+		c.beyond(word, what+" as a statement")
 	}
 	if s.change != nil {
 		s.Columns = s.change.heads
@@ -241,11 +258,13 @@ const (
 func (d *Database) Exec(file string, t Source, variable func(string) (Value, bool)) ([]Answer, error) {
 	s := d.NewSession(nil)
 	var all []Answer
-	for _, part := range Split(t) {
-		if strings.HasPrefix(part.Text, `\`) {
-			return all, part.Explain(file, errorf(SyntaxError, "%s is a command of psql's: want SQL", firstLine(part.Text)))
-		}
-		st, err := d.Prepare(part)
+	parts, err := sqltext.Split(t.Text, max(t.Line, 1), nil)
+	if err != nil {
+		return nil, fmt.Errorf("%s:%w", file, err)
+	}
+	for _, p := range parts {
+		part := Source(p)
+		st, err := d.prepareSetup(part)
 		if err != nil {
 			return all, part.Explain(file, err)
 		}

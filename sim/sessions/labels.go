@@ -1,0 +1,110 @@
+package sessions
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"interleave/internal/sqltext"
+	"interleave/workloads/sql"
+)
+
+const (
+	namePattern = `\pL[\pL\pM\pN_\x{200c}\x{200d}]*`
+	verbPattern = `(?i:begin|start|select|insert|update|delete|set|commit|rollback|savepoint|with)\b`
+)
+
+var (
+	label = regexp.MustCompile(`^(` + namePattern + `)[ \t]*:`)
+	// Inside a statement, "limit :n" and "n::int" are not labels.
+	labelledLine = regexp.MustCompile(`^` + namePattern + `(?:[ \t]*:(?:\s|$)|:` + verbPattern + `)`)
+	// "B> commit", "[B] commit" and "T-1:commit"
+	otherLabel = regexp.MustCompile(`^(\S+\s+|[^'"\n]+[:>]\s*)` + verbPattern)
+	sqlStart   = regexp.MustCompile(`^(?:[(\\]|` + verbPattern + `|(?i:values|create|alter|drop|copy|comment|explain|grant|revoke|release|truncate|lock|vacuum|analyze)\b)`)
+)
+
+// lines reads statements with session labels: A: begin. Those before the first label are the
+// setup. A later statement without a label belongs to the session of the previous one.
+func (s *Script) lines(text string) error {
+	parts, err := sqltext.Split(text, 1, func(line string) bool { return labelledLine.MatchString(sqltext.Plain(line)) })
+	if err != nil {
+		return fmt.Errorf("%s:%w", s.File, err)
+	}
+	var order []int
+	at := -1
+	for _, p := range parts {
+		plain, _, _ := sqltext.Cut(p.Text, ";") // without COPY data
+		name, statement := cutLabel(sqltext.Plain(plain))
+		if bad, offset := malformedLabel(statement); bad != "" {
+			return fmt.Errorf("%s:%d: %q is not a session label: want a letter, then letters, digits or underscores, and a colon, at the start of a line or after a semicolon",
+				s.File, p.Line+strings.Count(statement[:offset], "\n"), sqltext.Excerpt(bad))
+		}
+		if name != "" {
+			at = s.session(name)
+		}
+		switch {
+		case at < 0:
+			s.Setup = append(s.Setup, sql.Source(p))
+		case len(sql.Split(sql.Source{Text: statement})) > 0:
+			order = append(order, len(s.Steps))
+			s.Steps = append(s.Steps, Step{Session: at, Text: []sql.Source{{Text: statement, Line: p.Line}}})
+		}
+		if err := s.checkSize(); err != nil {
+			return fmt.Errorf("%s:%d: %w", s.File, p.Line, err)
+		}
+	}
+	if len(order) > 0 {
+		s.Orders, s.typed = [][]int{order}, true
+	}
+	return nil
+}
+
+// cutLabel separates a statement from its label, if it has one. Composed and decomposed accents
+// give the same name.
+func cutLabel(text string) (name, statement string) {
+	m := label.FindStringSubmatch(text)
+	if m == nil || sqlStart.MatchString(text) && !labelledLine.MatchString(text) { // select :n
+		return "", text
+	}
+	return norm.NFC.String(m[1]), strings.TrimSpace(text[len(m[0]):])
+}
+
+// malformedLabel finds text that was meant as a label, and its offset. Left in the statement, it
+// would be a syntax error that rolls back the wrong session.
+func malformedLabel(statement string) (text string, offset int) {
+	if statement == "" || statement[0] == '\\' {
+		return "", 0
+	}
+	depth := 0
+	for at, t := range sqltext.Tokens(statement) {
+		switch t.Text {
+		case "[":
+			depth++
+		case "]":
+			depth--
+		case ":":
+			if depth <= 0 && (at+1 == len(statement) || sqltext.Next(statement[at+1:]).Blank()) {
+				return strings.TrimSpace(statement[strings.LastIndexByte(statement[:at], '\n')+1 : at+1]), at
+			}
+		}
+	}
+	if !sqlStart.MatchString(statement) && !sqltext.Next(statement).Blank() {
+		if m := otherLabel.FindStringSubmatch(statement); m != nil {
+			return strings.TrimSpace(m[1]), 0
+		}
+	}
+	return "", 0
+}
+
+// session returns the place of the session of that name, which is there afterwards.
+func (s *Script) session(name string) int {
+	at := slices.IndexFunc(s.Sessions, func(x Session) bool { return x.Name == name })
+	if at < 0 {
+		at = len(s.Sessions)
+		s.Sessions = append(s.Sessions, Session{Name: name})
+	}
+	return at
+}

@@ -1,0 +1,57 @@
+package sessions
+
+import (
+	"regexp"
+	"strings"
+
+	"interleave/internal/input"
+	"interleave/internal/sqltext"
+)
+
+var (
+	labelled    = regexp.MustCompile(`:\s*` + verbPattern)
+	sessionLine = regexp.MustCompile(`(?m)^\s*session\s+(?:"[^"\n]+"|[\pL\pM\w]+)\s*(#.*)?$`)
+	specStart   = regexp.MustCompile(`^(?:\s|#.*\n)*(?:setup\s*\{|teardown\s*\{|session\s+\S+\s+(?:setup|step)\b)`)
+	statement   = regexp.MustCompile(`(?i)^\s*(?:create\s+table|insert\s+into|begin\b|start\s+transaction|select\s|update\s|delete\s+from|drop\s+table|set\s+\w)`)
+
+	// Both notations have begin and commit, so the accesses decide.
+	sqlAccess      = regexp.MustCompile(`(?im)(?:^|[:;])\s*(?:create\s|insert\s+into|select\b|update\s|delete\s+from)`)
+	textbookAccess = regexp.MustCompile(`(?im)\b(?:r|w|read|write)(?:_item)?(?:[_{}\pN ]*[(\[]|[ \t]*T?\d|[ \t]+\w{1,3}\b)`)
+)
+
+// Recognises reports whether a text is such a script, and not a schedule as textbooks write it.
+func Recognises(text string) bool {
+	code := withoutComments(text)
+	return labelled.MatchString(code) && !isTextbook(code) || isSpecification(text)
+}
+
+// IsSQL reports whether a text begins as a statement of SQL does.
+func IsSQL(text string) bool {
+	code := withoutComments(text)
+	return statement.MatchString(code) && !isTextbook(code)
+}
+
+func isTextbook(code string) bool {
+	return !sqlAccess.MatchString(code) && textbookAccess.MatchString(code)
+}
+
+// isSpecification reports whether text is in the format of PostgreSQL's isolation tester.
+func isSpecification(text string) bool {
+	if !strings.Contains(text, "session") {
+		return false
+	}
+	text = input.Plain(text)
+	return specStart.MatchString(text) || sessionLine.MatchString(text) && !IsSQL(text)
+}
+
+// withoutComments keeps an unclosed comment, so that its script is recognised and then refused.
+func withoutComments(text string) string {
+	var b strings.Builder
+	for _, t := range sqltext.Tokens(sqltext.Plain(text)) {
+		if t.Kind == sqltext.Comment && !t.Unclosed {
+			t.Text = " "
+		}
+		b.WriteString(t.Text)
+	}
+	return b.String()
+}

@@ -1,0 +1,126 @@
+package sql
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sqltext"
+)
+
+// prepareSetup is Prepare for a statement of a schema, which may be the output of pg_dump.
+// A statement that cannot affect transactions does nothing and has an empty tag.
+func (d *Database) prepareSetup(t Source) (s *Statement, err *Error) {
+	defer catch(&err)
+	s = &Statement{Source: t}
+	c := d.newCompiler(s)
+	skipped := &Statement{Source: t, Verb: Sets, do: func(*running) {}}
+	if strings.HasPrefix(t.Text, `\`) {
+		c.checkMetaCommand()
+		return skipped, nil
+	}
+	var data string
+	s.Text, data, _ = sqltext.Cut(t.Text, ";")
+	n := s.parse(s)
+	if c.irrelevant(n) {
+		return skipped, nil
+	}
+	if load, ok := n.(*nodes.CopyStmt); ok {
+		s.Verb, s.tag = Defines, "COPY"
+		s.do = func(r *running) { c.copyIn(r, load, data, len(t.Text)-len(data)) }
+	} else if call := soleCall(n, "setval"); call != nil {
+		s.Verb, s.tag = Defines, "ALTER SEQUENCE"
+		s.do = func(r *running) { c.setval(r, call) }
+	} else {
+		c.statement(s, n)
+	}
+	return s, nil
+}
+
+// checkMetaCommand accepts the psql commands that can be skipped.
+func (c *compiler) checkMetaCommand() {
+	words := append(strings.Fields(c.Text), "")
+	harmless := false
+	switch words[0] {
+	case `\restrict`, `\unrestrict`, `\echo`, `\timing`:
+		harmless = true
+	case `\encoding`:
+		harmless = irrelevantSetting("client_encoding", words[1])
+	case `\set`:
+		harmless = words[1] == "ON_ERROR_STOP"
+	case `\connect`, `\c`:
+		if harmless = len(c.db.tables) == 0; !harmless {
+			raise(NotSupported, "tables exist already: want the dump of one database")
+		}
+	}
+	if !harmless || strings.Contains(c.Text[1:], `\`) { // a backslash starts another command
+		raise(SyntaxError, "%s is a command of psql's: want SQL", sqltext.Excerpt(c.Text))
+	}
+}
+
+// irrelevant reports whether a statement concerns only what is not modelled: roles, privileges,
+// comments, namespaces and the restoring session. An extension is refused where it is used.
+func (c *compiler) irrelevant(n nodes.Node) bool {
+	empty := len(c.db.tables)+len(c.db.sequences) == 0
+	switch n := n.(type) {
+	case *nodes.CommentStmt, *nodes.GrantStmt, *nodes.GrantRoleStmt, *nodes.AlterDefaultPrivilegesStmt,
+		*nodes.AlterOwnerStmt, *nodes.CreateRoleStmt, *nodes.CreatedbStmt, *nodes.CreateExtensionStmt:
+		return true
+	case *nodes.CreateSchemaStmt:
+		return n.SchemaElts.Len() == 0
+	case *nodes.DropdbStmt:
+		return empty
+	case *nodes.DropStmt:
+		return empty && n.Missing_ok && nodes.ObjectType(n.RemoveType) != nodes.OBJECT_TABLE
+	case *nodes.AlterTableStmt:
+		return empty && n.Missing_ok || !slices.ContainsFunc(items(n.Cmds), func(item nodes.Node) bool {
+			kind := nodes.AlterTableType(item.(*nodes.AlterTableCmd).Subtype)
+			return !slices.Contains([]nodes.AlterTableType{nodes.AT_ChangeOwner, nodes.AT_SetStatistics, nodes.AT_SetStorage, nodes.AT_ClusterOn, nodes.AT_ReplicaIdentity}, kind)
+		})
+	case *nodes.VariableSetStmt:
+		if n.Args.Len() == 0 {
+			return irrelevantSetting(n.Name, "")
+		}
+		return irrelevantSetting(n.Name, argument(n.Args.Items[0]))
+	}
+	call := soleCall(n, "set_config")
+	if call == nil {
+		return false
+	}
+	name := argument(call.Args.Items[0])
+	return name == "search_path" || irrelevantSetting(name, argument(call.Args.Items[1]))
+}
+
+func irrelevantSetting(name, value string) bool {
+	is := func(values ...string) bool { return slices.Contains(values, strings.ToLower(value)) }
+	switch strings.ToLower(name) {
+	case "check_function_bodies", "xmloption", "row_security", "default_tablespace", "escape_string_warning", "transaction_timeout",
+		"session_authorization", "role", "default_toast_compression", "maintenance_work_mem", "work_mem":
+		return true
+	case "client_encoding":
+		return is("utf8", "utf-8", "unicode", "sql_ascii", "latin1", "win1252")
+	case "standard_conforming_strings":
+		return is("on", "true")
+	case "default_with_oids":
+		return is("off", "false")
+	case "default_table_access_method":
+		return is("heap")
+	default:
+		return false
+	}
+}
+
+// soleCall returns the call in SELECT name(a, b[, c]), or nil for any other statement.
+func soleCall(n nodes.Node, name string) *nodes.FuncCall {
+	s, ok := n.(*nodes.SelectStmt)
+	if !ok || s.TargetList.Len() != 1 || !reflect.DeepEqual(s, &nodes.SelectStmt{TargetList: s.TargetList}) {
+		return nil
+	}
+	call, ok := s.TargetList.Items[0].(*nodes.ResTarget).Val.(*nodes.FuncCall)
+	if !ok || lastName(call.Funcname) != name || call.Args.Len() < 2 || call.Args.Len() > 3 {
+		return nil
+	}
+	return call
+}
