@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,12 +19,39 @@ func Parse(text string) (*Schedule, error) {
 	if len(text) > MaxText {
 		return nil, errorAt(text[:MaxText], MaxText, MaxText, "the text is longer than %d bytes", MaxText)
 	}
-	p := &parser{source: text, text: text}
 	if !utf8.ValidString(text) {
 		i := strings.IndexRune(text, utf8.RuneError)
 		return nil, errorAt(text, i, i, "not valid UTF-8")
 	}
+	plain := withoutMarkup(text)
+	s, err := plain.parse(0)
+	if err == nil {
+		return s, nil
+	}
+	// Declarations are tried second, since "Data: a1" is a schedule too.
+	if end, items := declarations(plain.text); end > 0 {
+		s, later := plain.parse(end)
+		undeclared := func(op Op) bool { return items != nil && op.Item != "" && !slices.Contains(items, string(op.Item)) }
+		if later != nil {
+			err = later
+		} else if len(s.Ops) > 0 && !slices.ContainsFunc(s.Ops, undeclared) {
+			return s, nil
+		}
+	}
+	e := err.(*SyntaxError)
+	return nil, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
+}
+
+// parse reads the text from an offset on.
+func (t plainText) parse(from int) (*Schedule, error) {
+	p := &parser{source: t.text, text: t.text, pos: from, latex: t.latex}
 	if err := p.schedule(); err != nil {
+		return nil, err
+	}
+	if len(p.out.Ops) <= MaxOps { // else the text has not been read to its end
+		p.dropEnds()
+	}
+	if err := p.refuseLocks(); err != nil {
 		return nil, err
 	}
 	if err := p.out.validate(); err != nil {
@@ -61,6 +89,10 @@ type parser struct {
 	out    Schedule
 	spans  []span // of out.Ops
 	initAt span   // of the last initial value
+
+	latex     bool // the text had LaTeX markup
+	numbered  bool // the operations of the table cell name their own transaction
+	lineOwner bool // owner holds until the end of the line
 }
 
 // expected lists the operations, for errors.
@@ -68,12 +100,16 @@ const expected = "expected an operation such as r1(x), w1(x), u1(x), i1(x), d1(x
 
 func (p *parser) schedule() error {
 	p.name()
-	table, err := cells(p.source, p.pos)
+	p.unwrap()
+	table, err := cells(p.text, p.pos)
 	if err != nil {
 		return err
 	}
+	if p.latex && len(table) > 1 && !slices.ContainsFunc(table, func(c cell) bool { return c.bars > 0 }) {
+		return p.fail(table[1].from, table[1].to, "blanks do not align columns in LaTeX: use a tabular environment, or %s", inOrder)
+	}
 	for _, c := range table {
-		p.text, p.pos, p.owner = p.source[:c.to], c.from, c.txn
+		p.text, p.pos, p.owner, p.numbered = p.source[:c.to], c.from, c.txn, c.numbered
 		if err := p.cell(c.txn); err != nil {
 			return err
 		}
@@ -107,33 +143,6 @@ func (p *parser) cell(txn string) error {
 	}
 }
 
-// name reads a leading "S:" or "S =", as exercises label their schedules.
-func (p *parser) name() {
-	p.skip()
-	word, next := p.word(p.pos)
-	if word == "" || isDigit(word[0]) {
-		return
-	}
-	next = p.spaces(next)
-	rest := p.text[next:]
-	after := strings.TrimLeft(strings.TrimPrefix(rest, "="), " \t")
-	switch {
-	case strings.HasPrefix(rest, ":") && !strings.HasPrefix(rest, ":=") && !ownerPattern.MatchString(word):
-	case strings.HasPrefix(rest, "=") && beginsOp(after):
-	default:
-		return
-	}
-	p.out.Name = word
-	p.pos = next + 1
-}
-
-// beginsOp reports whether text begins with an operation or with "T1:".
-func beginsOp(text string) bool {
-	_, is := splitHead(text)
-	word, _, colon := strings.Cut(text, ":")
-	return is || colon && ownerPattern.MatchString(strings.TrimRight(word, " \t"))
-}
-
 // statement reads one operation, time mark or initial value.
 func (p *parser) statement() error {
 	start := p.pos
@@ -149,16 +158,18 @@ func (p *parser) statement() error {
 		p.pos = end
 		return p.initial()
 	}
-	if next := p.spaces(end); ownerPattern.MatchString(word) && strings.HasPrefix(p.text[next:], ":") && !p.assigned(end) {
-		p.owner, p.pos = word[1:], next+1
+	if p.ownerPrefix(word, end) {
 		return nil
 	}
-	h, isOp := splitHead(p.text[start:])
-	if !isOp && p.owner != "" && !p.assigned(end) {
-		h, isOp = ownedHead(word, p.owner)
+	h, isOp := p.head(start, word)
+	if len(p.out.Ops) > 0 && p.out.Name != "" && strings.HasPrefix(p.text[p.spaces(end):], ":") && !p.assigned(end) {
+		return p.fail(start, end, "%q names a second schedule: want one schedule at a time", word)
 	}
 	if p.assigned(end) && (!isOp || h.item == "") {
 		return p.assignment()
+	}
+	if _, known := words[strings.ToLower(word)]; !isOp && known && itemFirst.MatchString(p.text[end:]) {
+		return p.fail(start, end, "the second argument may be a value or the transaction: write %s1(x) or %[1]s(T1,x)", word)
 	}
 	if !isOp {
 		return p.fail(start, end, "%s", unknownWord(word))
@@ -202,11 +213,13 @@ func (p *parser) assignment() error {
 		n = -n
 	}
 	p.initAt = span{start, p.pos}
-	p.out.Initial = append(p.out.Initial, Initial{Item(word), n})
-	// Checked here, so that the error points at the second and not at the last.
-	if verr := (&Schedule{Initial: p.out.Initial}).validate(); verr != nil {
-		return p.placed(verr)
+	switch {
+	case len(p.out.Initial) == MaxTouches:
+		return p.fail(start, p.pos, "one too many: a schedule has at most %d initial values", MaxTouches)
+	case slices.ContainsFunc(p.out.Initial, func(in Initial) bool { return in.Item == Item(word) }):
+		return p.fail(start, p.pos, "item %s has two initial values", word)
 	}
+	p.out.Initial = append(p.out.Initial, Initial{Item(word), n})
 	return nil
 }
 
@@ -283,17 +296,21 @@ func (p *parser) number(from int) (int64, error) {
 }
 
 // skip passes over separators and comments: spaces, commas, semicolons, dots of
-// omission, and # or -- to the end of the line.
+// omission, arrows, and #, --, // or % to the end of the line.
 func (p *parser) skip() {
 	for p.pos < len(p.text) {
 		rest := p.text[p.pos:]
 		r, n := utf8.DecodeRuneInString(rest)
 		switch {
-		case unicode.IsSpace(r) || r == ',' || r == ';' || r == '…':
+		case r == '\n' && p.lineOwner:
+			p.owner, p.lineOwner = "", false
+		case strings.HasPrefix(rest, "->"):
+			p.pos += 2
+		case unicode.IsSpace(r) || r == '→' || r == ',' || r == ';' || r == '…':
 			p.pos += n
 		case strings.HasPrefix(rest, "..."):
 			p.pos += 3
-		case r == '#' || strings.HasPrefix(rest, "--"):
+		case startsComment(rest):
 			if i := strings.IndexByte(rest, '\n'); i >= 0 {
 				p.pos += i
 			} else {

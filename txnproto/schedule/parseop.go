@@ -9,12 +9,13 @@ import (
 
 // head is the part of an operation before its parentheses.
 type head struct {
-	kind  Kind
-	lock  LockClause
-	txn   string
-	item  string // of the compact form r1x
-	width int    // bytes of the text that word, subscript and compact item take
-	bare  int    // bytes of word and subscript alone
+	kind   Kind
+	lock   LockClause
+	txn    string
+	item   string // of the compact form r1x
+	width  int    // bytes of the text that word, subscript and compact item take
+	bare   int    // bytes of word and subscript alone
+	inCall bool   // R(T1,x): the bracket is open already
 }
 
 // words are the operations' names, in lower case. The long ones are spelled out
@@ -33,18 +34,16 @@ var words = map[string]struct {
 	"rb": {kind: RollbackTo}, "rollback": {kind: RollbackTo},
 	"rel": {kind: Release}, "release": {kind: Release},
 	"c": {kind: Commit}, "commit": {kind: Commit},
+	"e": {kind: Commit}, "end": {kind: Commit}, "eot": {kind: Commit},
+	"read_item": {kind: Read}, "write_item": {kind: Write},
 	"a": {kind: Abort}, "abort": {kind: Abort},
 }
 
-// lockWords are the lock requests that some books write into schedules.
-var lockWords = map[string]bool{
-	"x": true, "l": true, "sl": true, "xl": true, "rl": true, "wl": true, "ul": true,
-	"lock": true, "unlock": true, "lx": true, "ls": true,
-}
+var clauseWords = map[string]bool{"nowait": true, "skip": true, "for": true, "wait": true, "share": true}
 
 var (
 	// ownerPattern is the transaction of T1: R(x), with the colon cut off.
-	ownerPattern = regexp.MustCompile(`^[Tt][0-9]+$`)
+	ownerPattern = regexp.MustCompile(`^[Tt]_?[0-9]+$`)
 	headPattern  = regexp.MustCompile(`^([A-Za-z]+)(_?(?:\{([0-9₀-₉]+)\}|([0-9₀-₉]+)))([A-Za-z0-9_₀-₉]*)`)
 	// glued finds an operation that has grown onto a compact item: x w2y in r1xw2y.
 	glued = regexp.MustCompile(`^[A-Za-z0-9_]+?[rwiduRWIDU][0-9]+[A-Za-z_]`)
@@ -99,11 +98,11 @@ func unknownWord(word string) string {
 		letters = strings.ToLower(word[:i])
 	}
 	switch _, known := words[letters]; {
+	case lockWord.MatchString(word):
+		return "lock requests are not written, each protocol takes its own: " + expected
 	case known:
 		return "the transaction's number is missing after " + strconv.Quote(word) + ": " + expected
-	case lockWords[letters]:
-		return "lock requests are not written, each protocol takes its own: " + expected
-	case letters == "nowait" || letters == "skip" || letters == "for" || letters == "wait" || letters == "share":
+	case clauseWords[letters]:
 		return "the clause " + strconv.Quote(word) + " stands after a read or a write, not here: " + expected
 	default:
 		return "unknown operation " + strconv.Quote(word) + ": " + expected
@@ -146,9 +145,8 @@ func (p *parser) operation(start int, h head) error {
 
 // opens reports whether a bracket follows, and moves to it if so.
 func (p *parser) opens() bool {
-	i := p.spaces(p.pos)
-	if i < len(p.text) && (p.text[i] == '(' || p.text[i] == '[') {
-		p.pos = i
+	if p.bracketAt(p.pos) {
+		p.pos = p.spaces(p.pos)
 		return true
 	}
 	return false
@@ -158,7 +156,7 @@ func (p *parser) savepoint(start int, h head) (string, error) {
 	if h.item != "" {
 		return h.item, nil
 	}
-	if !p.opens() {
+	if !h.inCall && !p.opens() {
 		return "", p.fail(start, p.pos, "expected the savepoint's name: %s(name)", p.text[start:p.pos])
 	}
 	closer := p.open()
@@ -218,8 +216,8 @@ func (p *parser) operand(start int, h head, op *Op) error {
 		}
 		return p.scanOnly(start, op)
 	}
-	if !p.opens() {
-		return p.fail(start, p.pos, "expected the item: %s(x)", p.text[start:p.pos])
+	if !h.inCall && !p.opens() {
+		return p.bareOperand(start, op)
 	}
 	closer := p.open()
 	name, end := p.word(p.pos)
@@ -316,6 +314,9 @@ func (p *parser) clauses(op *Op) error {
 		word, end := p.word(at)
 		switch strings.ToLower(word) {
 		case "u":
+			if _, next := detachedHead(p.text[at:]); p.bracketAt(end) || next && p.owner == "" && !namePattern.MatchString(p.text[end:]) {
+				return nil // another operation
+			}
 			op.Lock = ForUpdate
 		case "share":
 			op.Lock = ForShare

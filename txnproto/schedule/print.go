@@ -11,7 +11,9 @@ import (
 // schedule: r1(x) w2(x=5) c1, initial values in front, one line a time.
 func (s *Schedule) String() string {
 	var b strings.Builder
-	if s.Name != "" {
+	if ownerPattern.MatchString(s.Name) { // with a colon it would be a transaction
+		b.WriteString(s.Name + " = ")
+	} else if s.Name != "" {
 		b.WriteString(s.Name + ": ")
 	}
 	if len(s.Initial) > 0 {
@@ -31,7 +33,11 @@ func (s *Schedule) String() string {
 		case i > 0 || len(s.Initial) > 0:
 			b.WriteByte(' ')
 		}
-		b.WriteString(op.String())
+		text := op.String()
+		if s.resemblesLock(i) {
+			text = "sp" + text[1:]
+		}
+		b.WriteString(text)
 	}
 	return b.String()
 }

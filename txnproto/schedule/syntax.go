@@ -16,6 +16,7 @@ type SyntaxError struct {
 	Token     string // what stands there, empty at the end of the text
 	Msg       string // what is wrong, and what was expected
 	source    string // the line's text
+	at        span   // of the token in the whole text
 }
 
 // Error returns the position, what is wrong, and the line with the token
@@ -84,6 +85,7 @@ func errorAt(text string, from, to int, format string, args ...any) *SyntaxError
 		Col:    utf8.RuneCountInString(text[start:from]) + 1,
 		Token:  text[from:min(to, stop)],
 		Msg:    fmt.Sprintf(format, args...),
+		at:     span{from, to},
 		source: strings.TrimRight(text[start:stop], "\r"),
 	}
 }

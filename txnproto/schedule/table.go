@@ -24,6 +24,7 @@ type cell struct {
 	left, right int    // its first column as printed, and the one after its last
 	bars        int    // how many | stand before it in its line
 	txn         string // whose operations these are; "": they say it themselves
+	numbered    bool   // txn was taken from the operations
 }
 
 // row is a line of the text that is not empty.
@@ -37,15 +38,16 @@ type row struct {
 }
 
 var (
-	namePattern    = regexp.MustCompile(`^[ \t]*(?:\|[ \t]*)?[Tt]([0-9₀-₉]+)(?:[ \t]*[:|]|[ \t])`)
-	columnPattern  = regexp.MustCompile(`^[Tt]([0-9₀-₉]+):?$`)
-	ownerInside    = regexp.MustCompile(`\b[Tt][0-9₀-₉]+[ \t]*:`)
+	namePattern    = regexp.MustCompile(`^[ \t]*(?:\|[ \t]*)?[Tt]_?([0-9₀-₉]+)(?:[ \t]*[:|]|[ \t])`)
+	columnPattern  = regexp.MustCompile(`^[Tt]_?([0-9₀-₉]+):?$`)
+	ownerInside    = regexp.MustCompile(`\b[Tt]_?[0-9₀-₉]+[ \t]*:`)
 	cellPattern    = regexp.MustCompile(`[^\s|]+(?: [^\s|]+)*`)
 	wordPattern    = regexp.MustCompile(`[^\s|]+`)
 	rulePattern    = regexp.MustCompile(`^[-+=:_.…,;]+$`) // a line between rows, or dots of omission
-	commentPattern = regexp.MustCompile(`#|--`)
+	commentPattern = regexp.MustCompile(`#|--|//|%`)
 	bracketPattern = regexp.MustCompile(`\([^)]*\)|\[[^\]]*\]`)
 	numberPattern  = regexp.MustCompile(`[A-Za-z]_?\{?([0-9₀-₉]+)`)
+	oneOperation   = regexp.MustCompile(`^([ \t]*)[A-Za-z_]+(?:\s*\([^()]*\)|\s+\w+(?:[\s=]+-?[0-9]+)?)?[\s;,]*$`)
 	stepPattern    = regexp.MustCompile(`^[0-9]+[.):]?$`)
 )
 
@@ -122,7 +124,12 @@ func (r *row) split(text string, begin int, pattern *regexp.Regexp) []cell {
 // onlyNumber returns the number of the transaction whose operations the text holds; "" if
 // they are several ones', or it begins with something else.
 func onlyNumber(text string) string {
+	const enough = 64 * MaxOps // bytes: a longer line is refused without waiting for the patterns
 	text = strings.TrimLeft(text, " \t|")
+	text = text[:min(len(text), enough)]
+	if _, detached := detachedHead(text); detached {
+		text = detachedNumber.ReplaceAllString(text, "$1$2$3 ")
+	}
 	first, isOp := splitHead(text)
 	if !isOp {
 		return ""
@@ -151,7 +158,7 @@ func byRows(text string, rows []row) ([]cell, error) {
 			odd = i
 		}
 	}
-	if len(rows) < 2 || !apart && !named || odd >= 0 && !(named && apart) {
+	if len(rows) < 2 || isList(text, rows) || !apart && !named || odd >= 0 && !(named && apart) {
 		return nil, nil
 	}
 	if odd >= 0 {
@@ -166,7 +173,7 @@ func byRows(text string, rows []row) ([]cell, error) {
 			return nil, nil
 		}
 		for _, c := range r.cells {
-			c.txn = r.txn
+			c.txn, c.numbered = r.txn, !r.named
 			bars = bars || c.bars > 0
 			all = append(all, c)
 		}
@@ -188,6 +195,23 @@ func byRows(text string, rows []row) ([]cell, error) {
 		return nil, errorAt(text, b.from, b.to, "the table does not show whether this comes before or after %q of T%s: %s", text[a.from:a.to], a.txn, inOrder)
 	}
 	return all, nil
+}
+
+// isList reports whether each row is a transaction and one operation, all equally indented.
+func isList(text string, rows []row) bool {
+	indent := ""
+	for i, r := range rows {
+		m := oneOperation.FindStringSubmatch(text[r.begin:r.to])
+		margin, _, _ := strings.Cut(strings.ToUpper(text[r.from:r.begin]), "T")
+		if !r.named || m == nil || i > 0 && margin+"T"+m[1] != indent || strings.Contains(text[r.from:r.begin], "|") {
+			return false
+		}
+		if h, _ := ownedHead(strings.Fields(m[0])[0], r.txn); len(strings.Fields(m[0])) > 1 && !strings.Contains(m[0], "(") && !h.kind.Reads() && !h.kind.Writes() {
+			return false // b and c are two operations
+		}
+		indent = margin + "T" + m[1]
+	}
+	return true
 }
 
 // header returns the names in a row that names transactions and nothing else, each for its

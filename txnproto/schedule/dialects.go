@@ -1,0 +1,155 @@
+package schedule
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Notations in which the transaction's number is apart from the operation's name.
+var (
+	spacedHead     = regexp.MustCompile(`^([A-Za-z_]+)[ \t]+(?:[Tt]_?)?([0-9₀-₉]+)(?:[\s,;(\[]|$)`)      // r 1 (x), READ T1 A
+	callHead       = regexp.MustCompile(`^([A-Za-z_]+)[ \t]*\([ \t]*(?:[Tt]_?)?([0-9₀-₉]+)[ \t]*([,)])`) // R(T1,x), end(T1)
+	detachedNumber = regexp.MustCompile(`\b([A-Za-z]+)(?: [Tt]?([0-9]+)\b|\([Tt]?([0-9]+)(?:,[^()]*)?\))`)
+	itemFirst      = regexp.MustCompile(`^[ \t]*\([ \t]*\w+[ \t]*,[ \t]*[Tt]?[0-9]+[ \t]*\)`)
+	bareValue      = regexp.MustCompile(`^[ \t]+-?[0-9]+[ \t\r]*(?:[\n;,#/]|$)`)
+)
+
+// detachedHead is splitHead for those notations.
+func detachedHead(text string) (head, bool) {
+	m := spacedHead.FindStringSubmatchIndex(text)
+	call := m == nil
+	if call {
+		if m = callHead.FindStringSubmatchIndex(text); m == nil {
+			return head{}, false
+		}
+	}
+	h, ok := ownedHead(text[:m[3]], ordinary(text[m[4]:m[5]]))
+	h.width, h.bare = m[5], m[5]
+	if call {
+		if h.width, h.inCall = m[1], text[m[6]] == ','; h.inCall {
+			h.width-- // the comma stands for the opening bracket
+		}
+		ok = ok && h.inCall == (h.kind.Reads() || h.kind.Writes() || h.kind == Savepoint)
+	}
+	return h, ok
+}
+
+// head reads the name and the transaction of the operation that begins with word at start.
+func (p *parser) head(start int, word string) (head, bool) {
+	if h, ok := splitHead(p.text[start:]); ok {
+		return h, true
+	}
+	h, ok := detachedHead(p.text[start:])
+	// After T1, "commit T2" ends T1 and names the next transaction, and w(2,5) writes item 2.
+	if p.owner == "" || ok && p.numbered || ok && !h.inCall && p.bracketAt(start+h.width) {
+		return h, ok
+	}
+	return ownedHead(word, p.owner)
+}
+
+func (p *parser) bracketAt(i int) bool {
+	i = p.spaces(i)
+	return i < len(p.text) && (p.text[i] == '(' || p.text[i] == '[')
+}
+
+// ownerPrefix reads "T1:", which holds until the next, or "T1" before an operation, which holds
+// for its line.
+func (p *parser) ownerPrefix(word string, end int) bool {
+	if !ownerPattern.MatchString(word) || p.assigned(end) {
+		return false
+	}
+	next := p.spaces(end)
+	colon := strings.HasPrefix(p.text[next:], ":")
+	if colon || strings.HasPrefix(p.text[next:], ",") {
+		next++
+	}
+	verb, _ := p.word(p.spaces(next))
+	if _, known := words[strings.ToLower(verb)]; !colon && !known && !lockWord.MatchString(verb) {
+		return false
+	}
+	p.owner, p.lineOwner, p.pos = strings.TrimLeft(word, "Tt_"), !colon, next
+	return true
+}
+
+// bareOperand reads an item without brackets: T1 READ A, W 1 A 5.
+func (p *parser) bareOperand(start int, op *Op) error {
+	at := p.spaces(p.pos)
+	if p.lineOwner && strings.HasPrefix(p.text[at:], ",") { // T1,R,A
+		at = p.spaces(at + 1)
+	}
+	item, end := p.word(at)
+	if item == "" || isDigit(item[0]) || op.Kind == Scan || op.Lock != Plain || p.bracketAt(end) {
+		return p.fail(start, p.pos, "expected the item: %s(x)", p.text[start:p.pos])
+	}
+	_, numbered := splitHead(item)
+	_, named := words[strings.ToLower(item)]
+	if numbered || named && len(item) > 1 || ownerPattern.MatchString(item) || clauseWords[strings.ToLower(item)] {
+		return p.fail(start, end, "%q may be the item or what follows a missing one: write the item in parentheses", item)
+	}
+	op.Item, p.pos = Item(item), end
+	if p.assigned(end) {
+		p.pos = p.equals(end)
+	} else if !bareValue.MatchString(p.text[end:]) {
+		return nil
+	}
+	return p.value(op)
+}
+
+// letters returns the name with which operation i was written, in lower case.
+func (p *parser) letters(i int) string {
+	text := p.source[p.spans[i].from:p.spans[i].to]
+	return strings.ToLower(strings.TrimSuffix(text, strings.TrimLeftFunc(text, unicode.IsLetter)))
+}
+
+// dropEnds removes e1 next to an explicit c1 or a1. On its own, it is the commit.
+func (p *parser) dropEnds() {
+	isEnd := func(i int) bool { return p.letters(i)[0] == 'e' }
+	finishes := func(i int) bool { return p.out.Ops[i].Kind == Commit || p.out.Ops[i].Kind == Abort }
+	previous, drop := map[Txn]int{}, map[int]bool{}
+	for i, op := range p.out.Ops {
+		if j, ok := previous[op.Txn]; ok && finishes(i) && finishes(j) && isEnd(i) != isEnd(j) {
+			drop[i], drop[j] = isEnd(i), isEnd(j)
+		}
+		previous[op.Txn] = i
+	}
+	for i := len(p.out.Ops) - 1; i >= 0; i-- {
+		if drop[i] {
+			p.out.Ops, p.spans = slices.Delete(p.out.Ops, i, i+1), slices.Delete(p.spans, i, i+1)
+		}
+	}
+}
+
+// lockWord matches the lock requests that some books write into schedules.
+var lockWord = regexp.MustCompile(`(?i)^(?:x|l|[sxrwui]l|l[sxrw]|[rwsx]u|is|ix|six|(?:[sxrw]|read|write|shared|exclusive)?_?(?:un)?lock(?:_?(?:[sxrw]|item))?)(?:_?[0-9].*|_)?$`)
+
+// resemblesLock reports whether operation i is a savepoint that, written s1(A), would look like a
+// shared lock: its transaction goes on to access item A and never uses the savepoint.
+func (s *Schedule) resemblesLock(i int) bool {
+	save, accessed := s.Ops[i], false
+	if save.Kind != Savepoint {
+		return false
+	}
+	for _, op := range s.Ops[i+1:] {
+		if op.Txn != save.Txn {
+			continue
+		}
+		if op.Kind != Savepoint && op.Savepoint == save.Savepoint {
+			return false
+		}
+		accessed = accessed || string(op.Item) == save.Savepoint
+	}
+	return accessed
+}
+
+// refuseLocks keeps S1(A) … U1(A) from being read as a savepoint and a read for update.
+func (p *parser) refuseLocks() error {
+	for i, op := range p.out.Ops {
+		if p.letters(i) == "s" && p.out.resemblesLock(i) {
+			return p.fail(p.spans[i].from, p.spans[i].to, "this looks like a shared lock, but s is a savepoint and u a read for update: "+
+				"leave out locks and unlocks, as each protocol takes its own, or write sp%d(%s) for a savepoint", op.Txn, op.Savepoint)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,82 @@
+package schedule
+
+import (
+	"strings"
+	"testing"
+)
+
+// notations are ways to write r1(x) w2(x) c1 c2.
+var notations = []string{
+	"r1 (x);\nw2 (x); // second\ne1;\ne2;",
+	"r1(x) e1 w2(x) c1 c2 e2",
+	"r 1 (x) w 2 (x) c 1 c 2",
+	"r 1 (x)           c 1\n         w 2 (x)       c 2",
+	"R(T1,x)           C(T1)\n         W(T2,x)        C(T2)",
+	"R 1 x\nW 2 x\nC 1\nC 2",
+	"R(T1,x)\nW(T2, x)\nend(T1)\ncommit(2)",
+	"T1 READ  x\nT2 WRITE x\nT1 COMMIT\nT2 COMMIT",
+	"T1\tREAD\tx\r\nT2\tWRITE\tx\r\nT1\tCOMMIT\r\nT2\tCOMMIT\r\n",
+	"T1 READ x T2 WRITE x T1 COMMIT T2 COMMIT",
+	"T1 READ x\nT2 WRITE x\nCOMMIT T1\nCOMMIT T2",
+	"T1,R,x\nT2,W,x\nT1,C\nT2,C",
+	"T1: read_item(x); T2: write_item(x); T1: end; T2: end",
+	"TRANS:T1,T2\nDATA:x,y\nSCHEDULE:\nT1:R(x);\nT2:W(x);\nT1:C;\nT2:C;",
+	"2\nx y\nR1(x)\nW2(x)\nC1\nC2",
+	"T1 T2\nx, y\nr1(x) w2(x) c1 c2",
+	"Transactions = {T1, T2}\nData items: x\nSchedule 1: r1(x) → w2(x) -> c1, c2.",
+	`$r_1(x)$ $w_{2}[x]$ $c_1$ $c_{2}$ % note \\ r3(y)`,
+	`$$S_{1}' = \langle \text{r}_1(x)\, w_2\left(x\right) \quad c_1\ c_2 \rangle$$`,
+	`\begin{tabular}{l|l} $T_1$ & $T_2$ \\ \hline r(x) & \\ & w(x) \\ c & \\ & c \end{tabular}`,
+	"“r₁\u00a0(x) w\u200b2（x）； c1 c2”",
+	"S1: r1(x) w2(x) c1 c2",
+}
+
+func TestNotations(t *testing.T) {
+	cases := map[string]string{
+		"x=−5; w1(x=x–1)":             "init x=-5; w1(x=x-1)",
+		"begin(T1) W(T1,x8,88)":       "b1 w1(x8=88)",
+		"T1 WRITE A 5\nT2 READ A":     "w1(A=5) r2(A)",
+		"r 1 (x) u 2 (x)":             "r1(x) u2(x)",
+		"0s: T1: r(x) u 1s: c 2s: c2": "0s: u1(x)\n1s: c1\n2s: c2",
+		"e1=4; T1: w(2,5)":            "init e1=4; w1(2=5)",
+		"S1(A) U1(A) RB1(A)":          "s1(A) u1(A) rb1(A)",
+		"s1(p) r1(A) u1(A)":           "s1(p) r1(A) u1(A)",
+		"savepoint1(A) u1(A)":         "sp1(A) u1(A)",
+	}
+	for _, text := range notations {
+		cases[text] = "r1(x) w2(x) c1 c2"
+	}
+	for text, want := range cases {
+		s, err := Parse(text)
+		if err != nil {
+			t.Errorf("%q: %v", text, err)
+		} else if s.Name = ""; s.String() != want {
+			t.Errorf("%q is read as %q, want %q", text, s, want)
+		}
+	}
+}
+
+func TestAmbiguousNotations(t *testing.T) {
+	for text, want := range map[string]string{
+		"S1(A) R1(A) U1(A)":                     "looks like a shared lock",
+		"S1(A) R1(A) C1 U1(A)":                  "looks like a shared lock",
+		"T1: S(A) R(A) U(A)":                    "looks like a shared lock",
+		"X1(A) W1(A) U1(A)":                     "lock requests",
+		"T1 lock-S(A)":                          "lock requests",
+		"T1: read_lock(A)":                      "lock requests",
+		"$r_1[x] ru_1[x]$":                      "lock requests",
+		"w(x,1)":                                "a value or the transaction",
+		"r1 w2":                                 "may be the item",
+		"S1: r1(x)\nS2: r1(y)":                  "one schedule at a time",
+		"read x\nw1(y)":                         "number is missing",
+		"T1     T2\nr1(x)  w2(x)":               "before or after",
+		"$T_1$   $T_2$\n$r(x)$\n        $w(x)$": "LaTeX",
+		"$T_1$: r(x)\n$T_2$:       w(x)":        "LaTeX",
+		`$r_1(x)\quad \foo$`:                    "column 14",
+	} {
+		_, err := Parse(text)
+		if checkSyntaxError(t, text, err); !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %v, want %q", text, err, want)
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package schedule
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Exercise files often declare their transactions and items before the operations.
+var (
+	labelledList  = regexp.MustCompile(`(?i)^(?:(?:number of )?(?:trans(?:actions?)?|txns?|data(?:[ _]?items?)?|items?|variables?|vars|objects?|resources?))\b\s*[:=]?[\w₀-₉\s,;{}]*$`)
+	txnList       = regexp.MustCompile(`^(?:(?:[Tt]_?)?[0-9₀-₉]+[\s,;]*)+$`)
+	itemList      = regexp.MustCompile(`^[A-Za-z][\w\s,;]*$`)
+	compactAccess = regexp.MustCompile(`(?i)\b[rw] ?[0-9]+ ?[a-z]`)
+	aligned       = regexp.MustCompile(`(?m)[|]|(?:^ |  |\t) *\S`)
+	scheduleName  = regexp.MustCompile(`^(?i:(?:schedule|history)[ \t]+)?([\w₀-₉]+)['′]*[ \t]*(:=|:|=)\s*`)
+)
+
+// declarations returns the offset after the leading lines that list transactions and items, and
+// the words of an item list that has no label.
+func declarations(text string) (end int, items []string) {
+	at := 0
+	for line := range strings.Lines(text) {
+		at += len(line)
+		line = strings.TrimSpace(comments.ReplaceAllString(line, ""))
+		switch {
+		case line == "":
+			continue
+		case compactAccess.MatchString(line), at > maxHeader:
+			return end, items
+		case labelledList.MatchString(line):
+		case txnList.MatchString(line):
+			if header(line, row{to: len(line)}) != nil {
+				if rest := text[at:min(len(text), at+maxHeader)]; aligned.MatchString(comments.ReplaceAllString(rest, "")) {
+					return end, items // the head of a table
+				}
+			}
+		case items == nil && itemList.MatchString(line) && !beginsOp(line):
+			items = strings.FieldsFunc(line, func(c rune) bool { return !nameByte(byte(c)) })
+		default:
+			return end, items
+		}
+		end = at
+	}
+	return end, items
+}
+
+const maxHeader = 8 << 10 // bytes
+
+// name reads a leading "S:", "S =" or "Schedule 1:", as exercises label their schedules.
+func (p *parser) name() {
+	p.skip()
+	m := scheduleName.FindStringSubmatchIndex(p.text[p.pos:])
+	if m == nil {
+		return
+	}
+	rest := p.text[p.pos:]
+	word, colon := ordinary(rest[m[2]:m[3]]), rest[m[4]:m[5]] == ":"
+	if isDigit(rest[0]) || colon && ownerPattern.MatchString(word) || !colon && !beginsOp(strings.TrimLeft(rest[m[1]:], openers+" \r\n")) {
+		return
+	}
+	if isDigit(word[0]) {
+		word = "S" + word
+	}
+	p.out.Name, p.pos = word, p.pos+m[5]
+}
+
+const openers, closers = `<⟨{(["'`, `>⟩})]"'`
+
+// unwrap drops a final full stop, and brackets or quotes around all operations.
+func (p *parser) unwrap() {
+	body := strings.TrimRightFunc(p.text[p.pos:], unicode.IsSpace)
+	if strings.HasSuffix(body, ".") && !strings.HasSuffix(body, "..") {
+		body = body[:len(body)-1]
+		p.text = p.text[:p.pos+len(body)]
+	}
+	end := p.pos + len(body)
+	body = strings.TrimLeftFunc(body, unicode.IsSpace)
+	c, n := utf8.DecodeRuneInString(body)
+	if i := strings.IndexRune(openers, c); i >= 0 && strings.HasSuffix(body[n:], closers[i:i+n]) {
+		p.text, p.pos = p.text[:end-n], end-len(body)+n
+	}
+}
+
+// beginsOp reports whether text begins with an operation or with its transaction.
+func beginsOp(text string) bool {
+	_, attached := splitHead(text)
+	_, detached := detachedHead(text)
+	return attached || detached || namePattern.MatchString(text)
+}

@@ -1,0 +1,87 @@
+package schedule
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"interleave/internal/input"
+)
+
+// plainText is a schedule without typographic characters and LaTeX markup.
+type plainText struct {
+	text   string
+	origin []int // for each byte of text and for its end, the offset in the original
+	latex  bool
+}
+
+// markup maps LaTeX to plain notation. An unknown command stays, and is a syntax error.
+var markup = []struct {
+	pattern *regexp.Regexp
+	plain   string
+}{
+	{regexp.MustCompile(`^\\\\`), "\n"},
+	{regexp.MustCompile(`^\\(?:text|textbf|textit|texttt|mathrm|mathit|mathbf|mathtt|mathsf|mathcal|operatorname)\{([\w ()\[\],;:]*)\}`), "$1"},
+	{regexp.MustCompile(`^\\begin\{(?:tabular|array)\}\{[lcr| ]*\}`), "\n"},
+	{regexp.MustCompile(`^\\(?:begin|end)\{(?:tabular|array|align|aligned|equation|gather|displaymath)\*?\}`), "\n"},
+	{regexp.MustCompile(`^\\(?:[,;:! ]|(?:q?quad|[lc]?dots|to|rightarrow|hline)\b)`), " "},
+	{regexp.MustCompile(`^\\(?:[()\[\]]|left\b|right\b)`), ""},
+	{regexp.MustCompile(`^\\langle\b`), "<"},
+	{regexp.MustCompile(`^\\rangle\b`), ">"},
+	{regexp.MustCompile(`^\\([_{}])`), "$1"},
+	{regexp.MustCompile(`^_\{(\w+)\}(?:\B|$)`), "_$1"},
+}
+
+var comments = regexp.MustCompile(`(?:` + commentPattern.String() + `).*`)
+
+var namedRow = regexp.MustCompile(`(?m)^[ $]*T_?\{?[0-9]`)
+
+func withoutMarkup(original string) plainText {
+	code := comments.ReplaceAllString(original, "")
+	p := plainText{latex: strings.ContainsAny(code, `$\`)}
+	table := strings.Contains(code, "{tabular}") || strings.Contains(code, "{array}") || strings.Contains(code, `\hline`)
+	// Rows with names keep their blanks, so that the parser sees a table and refuses it.
+	named := p.latex && !table && namedRow.MatchString(code)
+	var out []byte
+	for at := 0; at < len(original); {
+		plain, n := plainPiece(original[at:], p.latex, table)
+		for _, c := range []byte(plain) {
+			if last := len(out) - 1; p.latex && !named && c == ' ' && (last < 0 || out[last] == ' ' || out[last] == '\n') {
+				continue // blanks align nothing in LaTeX
+			}
+			out, p.origin = append(out, c), append(p.origin, at)
+		}
+		at += n
+	}
+	p.text, p.origin = string(out), append(p.origin, len(original))
+	return p
+}
+
+// plainPiece returns the plain form of the first n bytes of text.
+func plainPiece(text string, latex, table bool) (plain string, n int) {
+	c, n := utf8.DecodeRuneInString(text)
+	switch {
+	case startsComment(text):
+		line, _, _ := strings.Cut(text, "\n")
+		return line, len(line)
+	case c == '\\' || latex && c == '_':
+		for _, m := range markup {
+			if found := m.pattern.FindString(text); found != "" {
+				return m.pattern.ReplaceAllString(found, m.plain), len(found)
+			}
+		}
+	case c == '$':
+		return "", n
+	case c == '&' && table:
+		return "|", n
+	case c == '&' && latex && strings.HasPrefix(strings.TrimLeft(text[n:], " "), "="), latex && (c == '~' || c == '\t'):
+		return " ", n
+	case c >= '！' && c <= '～': // full-width ASCII
+		return string(c - '！' + '!'), n
+	}
+	return input.Plain(text[:n]), n
+}
+
+func startsComment(text string) bool {
+	return text[0] == '#' || text[0] == '%' || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "//")
+}
