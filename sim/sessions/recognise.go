@@ -14,9 +14,11 @@ var (
 	specStart   = regexp.MustCompile(`^(?:\s|#.*\n)*(?:setup\s*\{|teardown\s*\{|session\s+\S+\s+(?:setup|step)\b)`)
 	statement   = regexp.MustCompile(`(?i)^\s*(?:create\s+table|insert\s+into|begin\b|start\s+transaction|select\s|update\s|delete\s+from|drop\s+table|set\s+\w)`)
 
+	scheduleComment = regexp.MustCompile(`(?m)(?:^%|(?:^|[ \t])(?:#|//))[^'\n]*$`)
+
 	// Both notations have begin and commit, so the accesses decide.
 	sqlAccess      = regexp.MustCompile(`(?im)(?:^|[:;])\s*(?:create\s|insert\s+into|select\b|update\s|delete\s+from)`)
-	textbookAccess = regexp.MustCompile(`(?im)\b(?:r|w|read|write)(?:_item)?(?:[_{}\pN ]*[(\[]|[ \t]*T?\d|[ \t]+\w{1,3}\b)`)
+	textbookAccess = regexp.MustCompile(`(?im)\b(?:r|w|read|write)(?:_item)?(?:[_{}\pN ]*[(\[]|[ \t]*T?\pN)|\bT?\d+:?[ \t]*(?:r|w|read|write)[ \t]+\w`)
 )
 
 // Recognises reports whether a text is such a script, and not a schedule as textbooks write it.
@@ -41,7 +43,7 @@ func isSpecification(text string) bool {
 		return false
 	}
 	text = input.Plain(text)
-	return specStart.MatchString(text) || sessionLine.MatchString(text) && !IsSQL(text)
+	return specStart.MatchString(text) || sessionLine.MatchString(text) && sessionLine.MatchString(withoutComments(text)) && !IsSQL(text)
 }
 
 // withoutComments keeps an unclosed comment, so that its script is recognised and then refused.
@@ -53,5 +55,5 @@ func withoutComments(text string) string {
 		}
 		b.WriteString(t.Text)
 	}
-	return b.String()
+	return scheduleComment.ReplaceAllString(b.String(), "")
 }

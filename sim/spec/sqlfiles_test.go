@@ -1,9 +1,13 @@
 package spec
 
 import (
+	"errors"
 	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
+
+	"interleave/workloads/pgbench"
 )
 
 // TestSQLFilesComeAlong: a spec has the texts of the files that it names, and makes the same runs
@@ -46,5 +50,19 @@ func TestSQLFilesComeAlong(t *testing.T) {
 	}
 	if _, err := s.Expand(); err == nil || !strings.Contains(err.Error(), "workload ycsb has no such setting") {
 		t.Errorf("scripts with another workload: %v", err)
+	}
+}
+
+func TestSQLTextSurvivesPrintedSpec(t *testing.T) {
+	script := "select 1;\n/*\n==== Banner ====\n\x1b é */\nselect 2;\n"
+	schema := "create table t (v int); -- " + strings.Repeat("x", 300_000) + "\r\n"
+	s := New()
+	s.Files = fstest.MapFS{"c++/a, b.sql": {Data: []byte("\ufeff" + script)}, "t@1+2.sql": {Data: []byte(schema)}}
+	if err := errors.Join(s.Add("sql", "c++/a, b.sql@2"), s.Add("schema", "t@1+2.sql"), s.Add("protocol", "2pl")); err != nil {
+		t.Fatal(err)
+	}
+	r := loaded(t, s.YAML())
+	if texts := pgbench.Unpack(r.WorkloadParam["sql-files"]); texts["c++/a, b.sql"] != script || texts["t@1+2.sql"] != schema {
+		t.Errorf("the texts are %.80q", texts)
 	}
 }

@@ -1,6 +1,7 @@
 package pgbench
 
 import (
+	"fmt"
 	"testing"
 
 	"interleave/txnproto"
@@ -32,5 +33,17 @@ func BenchmarkTPCB(b *testing.B) {
 			}
 		}
 		p.(txnproto.Conductor).Ended(txnproto.End{Outcome: txnproto.Committed})
+	}
+}
+
+func BenchmarkLoadInserts(b *testing.B) {
+	schema := []byte("create table t (id int primary key, n int);\n")
+	for i := range 10_000 {
+		schema = fmt.Appendf(schema, "insert into t values (%d, 1000);\n", i)
+	}
+	for b.Loop() {
+		if _, err := New(Options{Schema: File{Text: string(schema)}, Scripts: []File{{Text: "select 1", Weight: 1}}}); err != nil {
+			b.Fatal(err)
+		}
 	}
 }

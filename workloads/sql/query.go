@@ -534,6 +534,9 @@ func (c *compiler) lockingOf(q *query, n *nodes.SelectStmt) {
 func (c *compiler) subquery(n *nodes.SubLink) *expression {
 	inner := &compiler{Source: c.Source, db: c.db, scope: &scope{around: c.scope}}
 	q, _ := inner.query(n.Subselect.(*nodes.SelectStmt))
+	if q.values == nil && len(q.output) == 0 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
+		c.fail(SyntaxError, "select", "subquery has too few columns")
+	}
 	e := &expression{name: "?column?", outside: true}
 	// It may depend on every part around it: it is decided when all are known.
 	for at := range c.scope.parts {

@@ -1,0 +1,15 @@
+select *, note is null as missing from customers order by id;
+select * from public."Orders" where customer = 2;
+select id from customers where name = 'José';
+insert into customers (name) values ('new') returning id, note, vip, tier;
+insert into "Orders" (customer) values (4), (1) returning id, delta;
+insert into log (line) values ('a'), ('b') returning n;
+insert into customers (id, name) values (2, 'other');
+insert into customers (name) values ('O''Neil');
+insert into customers (name, tier) values ('t', 'iron');
+insert into "Orders" (customer) values (99);
+insert into "Orders" (state) values ('closed');
+delete from customers where id = 1;
+select id from "Orders" order by id;
+select 1 <> all (array[2, 3]) as a, 1 <> all (array[1, 3]) as b, 'A' ~~* 'a' as c, 'A' !~~ 'a' as d;
+select /* a /* nested; */ comment; */ E'it\'s; :x' as a, $q$;$$'$q$ as b$c$;
