@@ -28,9 +28,8 @@ func (s *Store) appendOld(b []byte) []byte {
 	return b
 }
 
-// readOld reads what appendOld wrote. The newest versions are there already.
+// readOld reads what appendOld wrote after the watermark. The newest versions are there already.
 func (s *Store) readOld(r *reader) {
-	s.watermark = txnproto.Version(r.u64())
 	for i := r.u64(); i > 0 && !r.bad; i-- {
 		p := r.put()
 		row, ok := s.rows.find(p.Key)
