@@ -27,6 +27,7 @@ func WriteAnswer(w io.Writer, results []*Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
+	results = printable(results)
 	a := newAnswer(results)
 	a.width = max(width, Width)
 	failures := a.failures()

@@ -26,6 +26,7 @@ func WriteBenchmark(w io.Writer, results []*Result) error {
 	for _, f := range benchmarked {
 		fmt.Fprintf(&b, "Unit %s better=%s\n", f.unit, f.better)
 	}
+	results = printable(results)
 	names := settingsOf(results)
 	apart := tellApart(names, results)
 	for _, r := range results {

@@ -1,10 +1,8 @@
 package reports
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"regexp"
 	"slices"
@@ -12,53 +10,6 @@ import (
 
 	"interleave/internal/layout"
 )
-
-// ErrNewerFormat is the error of ReadJSON for results of a later format than it knows.
-var ErrNewerFormat = errors.New("its format is newer than this program")
-
-// ReadJSON reads what WriteJSON wrote, of this version of the format or an older one.
-func ReadJSON(r io.Reader) ([]*Result, error) {
-	var text json.RawMessage
-	var file resultFile
-	d := json.NewDecoder(r)
-	var syntax *json.SyntaxError
-	var other *json.UnmarshalTypeError
-	err := d.Decode(&text)
-	if err == nil {
-		// The version comes first: all else may have another shape in a newer one.
-		var head struct {
-			Version int `json:"version"`
-		}
-		if err = json.Unmarshal(text, &head); err == nil && head.Version > FormatVersion {
-			return nil, fmt.Errorf("%w: it has version %d: want at most %d, or a newer program", ErrNewerFormat, head.Version, FormatVersion)
-		}
-	}
-	if err == nil {
-		err = json.Unmarshal(text, &file)
-	}
-	switch {
-	case errors.Is(err, io.EOF):
-		return nil, errors.New("it is empty")
-	case errors.As(err, &syntax), errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, fmt.Errorf("it is no JSON: %w", err)
-	case errors.As(err, &other):
-		return nil, errors.New("it has something else")
-	case err != nil:
-		return nil, err
-	case len(file.Runs) == 0:
-		return nil, errors.New("it has no runs")
-	}
-	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return nil, errors.New("there is more after the results")
-	}
-	for i, run := range file.Runs {
-		if run == nil || run.Digest == "" || len(settingNames(run.Spec)) == 0 {
-			return nil, fmt.Errorf("run %d of it has no spec and digest", i+1)
-		}
-		run.commit = file.Commit
-	}
-	return file.Runs, nil
-}
 
 // judged is a metric that two results are compared by.
 type judged struct {
@@ -197,6 +148,7 @@ type pair struct{ old, new *Result }
 // factor of collapse is worse without further proof. A metric that no single run has an
 // interval of is judged with several seeds only.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
+	old, new = printable(old), printable(new)
 	settings := settingsOf(slices.Concat(old, new))
 	apart := tellApart(settings, old, new)
 	c := &Changes{bound: tolerance, table: layout.Table{Heads: []string{"", "old", "new", "change", "±", ""}, Names: 1, Prose: 1}}

@@ -118,6 +118,7 @@ type Result struct {
 
 	missing int // see MissOthers
 
+	fromFile bool                // see printable
 	commit   string              // of the program, as the file has it that the result was read from
 	settings map[string]string   // see readSettings
 	paramsOf map[string][]string // by the setting that holds them

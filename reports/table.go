@@ -20,6 +20,7 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
+	results = printable(results)
 	c := newComparison(results)
 	c.width = max(width, Width)
 	heading, verdicts := c.heading(), c.verdicts()

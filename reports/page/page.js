@@ -125,13 +125,15 @@
   addEventListener("hashchange", open);
   open();
 
-  const field = (text) => /[",\n]/.test(text) ? '"' + text.replaceAll('"', '""') + '"' : text;
+  // The rule of internal/safecsv: text that a spreadsheet would evaluate gets an apostrophe.
+  const literal = (text) => /^\s*[-=+@＝＋－＠]/.test(text) && !Number.isFinite(Number(text)) ? "'" + text : text;
+  const field = (text) => /[",\r\n]/.test(text) ? '"' + text.replaceAll('"', '""') + '"' : text;
   for (const data of document.querySelectorAll(".data")) {
     const button = document.createElement("button");
     button.textContent = "Save as CSV";
     button.addEventListener("click", () => {
       const rows = [...data.querySelectorAll("tr")].map((row) =>
-        [...row.cells].map((c) => field(c.dataset.raw ?? c.textContent.trim())).join(","));
+        [...row.cells].map((c) => field(literal(c.dataset.raw ?? c.textContent.trim()))).join(","));
       const link = document.createElement("a");
       link.href = URL.createObjectURL(new Blob([rows.join("\n") + "\n"], { type: "text/csv" }));
       link.download = data.dataset.file + ".csv";

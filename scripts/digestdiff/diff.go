@@ -6,7 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
+
+	"interleave/internal/input"
 )
 
 // row is what two machines must agree on of one run. Its spec only names it.
@@ -17,8 +18,10 @@ type row struct {
 	Verdict string          `json:"verdict"`
 }
 
+const maxFileBytes = 64 << 20
+
 func load(name string) ([]row, error) {
-	data, err := os.ReadFile(name)
+	data, err := input.ReadFile(name, maxFileBytes)
 	if err != nil {
 		return nil, err
 	}

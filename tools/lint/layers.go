@@ -73,6 +73,7 @@ var places = []struct {
 	{"scripts", layerHabits},
 	{"tools/against", layerCommand},    // it runs the simulator beside a real system
 	{"scripts/validity", layerCommand}, // it runs the simulator as the command does
+	{"scripts/digestdiff", layerCommand},
 	{"scripts/nightly", layerCommand},
 }
 
