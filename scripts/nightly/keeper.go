@@ -12,22 +12,25 @@ import (
 	"slices"
 	"syscall"
 
+	"interleave/internal/input"
 	"interleave/reports"
 )
 
 // keeper keeps nights in a directory:
 //
 //	history.jsonl             a line for each night and each accepted baseline; lines are only added
-//	nights/ID/results.json    of the baseline and of last night
-//	nights/ID/simulate        the program that made them
+//	nights/ID/results.json    of each night; never rewritten
+//	nights/ID/added.json      later nights' results for runs that were added to the matrix
+//	nights/ID/interrupted/    runs of stopped nights that this one could not reuse
+//	nights/ID/simulate        the program, for the baseline and last night
 //	unfinished/               tonight's runs so far; a night that was stopped goes on there
 //	trend.html, report.txt    made anew each night
 //
-// A night counts from the moment its line is in the history. Whatever stands there without
-// one was left by a night that was stopped, and is removed by the next.
+// A night counts from the moment its line is in the history.
 type keeper struct {
 	dir     string
 	lock    *os.File
+	runsDir string // tonight's --out, in unfinished
 	history []entry
 	lost    bool // a damaged line may have been the baseline's, and nobody has accepted another since
 }
@@ -59,7 +62,10 @@ func (e *entry) day() string { return e.Time[:min(len(e.Time), len("2026-12-01")
 const (
 	historyFile = "history.jsonl"
 	resultsFile = "results.json"
+	addedFile   = "added.json"
 	programFile = "simulate"
+
+	maxHistoryBytes = 64 << 20
 )
 
 // openKeeper takes the directory for this process alone, and reads its history.
@@ -81,7 +87,7 @@ func openKeeper(dir string) (*keeper, error) {
 		k.lock.Close()
 		return nil, fmt.Errorf("%s: another night is at work there: want one at a time", dir)
 	}
-	text, err := os.ReadFile(k.path(historyFile))
+	text, err := input.ReadFile(k.path(historyFile), maxHistoryBytes)
 	if _, drawn := os.Stat(k.path(trendFile)); errors.Is(err, fs.ErrNotExist) {
 		// The trend is drawn once a night has its line. A line that is none stands for those
 		// that are gone, so that each night fails until somebody accepts a baseline.
@@ -103,6 +109,7 @@ func openKeeper(dir string) (*keeper, error) {
 		case json.Unmarshal(lines.Bytes(), &e) != nil || e.ID == "":
 			k.lost = true // lines are written whole: this one has been damaged since
 		default:
+			e.Time, e.Commit = input.Printable(e.Time), input.Printable(e.Commit)
 			k.note(e)
 		}
 	}
@@ -157,9 +164,19 @@ func (k *keeper) night(id string) *entry {
 	return nil
 }
 
-// results returns those of a night.
-func (k *keeper) results(id string) ([]*reports.Result, error) {
-	f, err := os.Open(k.path("nights", id, resultsFile))
+// results returns a night's own results and those that later nights added.
+func (k *keeper) results(id string) (own, added []*reports.Result, err error) {
+	if own, err = k.readResults(id, resultsFile); err != nil {
+		return nil, nil, err
+	}
+	if added, err = k.readResults(id, addedFile); errors.Is(err, fs.ErrNotExist) {
+		err = nil
+	}
+	return own, added, err
+}
+
+func (k *keeper) readResults(id, file string) ([]*reports.Result, error) {
+	f, err := os.Open(k.path("nights", id, file))
 	if err != nil {
 		return nil, err
 	}
@@ -167,12 +184,12 @@ func (k *keeper) results(id string) ([]*reports.Result, error) {
 	return reports.ReadJSON(f)
 }
 
-func (k *keeper) writeResults(id string, results []*reports.Result, commit string) error {
+func (k *keeper) writeResults(id, file string, results []*reports.Result, commit string) error {
 	var text bytes.Buffer
 	if err := reports.WriteJSON(&text, results, commit); err != nil {
 		return err
 	}
-	return k.write(filepath.Join("nights", id, resultsFile), text.Bytes())
+	return k.write(filepath.Join("nights", id, file), text.Bytes())
 }
 
 // add appends a line to the history. From then on it counts.
@@ -181,7 +198,7 @@ func (k *keeper) add(e entry) error {
 	if err != nil {
 		return err
 	}
-	text, err := os.ReadFile(k.path(historyFile))
+	text, err := input.ReadFile(k.path(historyFile), maxHistoryBytes)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -195,7 +212,29 @@ func (k *keeper) add(e entry) error {
 	return nil
 }
 
-// tidy removes the nights that nothing will be compared with.
+// clearUnfinished ends a night. Its own runs are in its results; those that stopped nights left
+// with another build or another matrix move into its directory.
+func (k *keeper) clearUnfinished(id string) error {
+	dirs, err := os.ReadDir(k.path("unfinished"))
+	if err != nil {
+		return err
+	}
+	for _, d := range dirs {
+		from, to := k.path("unfinished", d.Name()), k.path("nights", id, "interrupted")
+		if d.Name() == k.runsDir {
+			from = filepath.Join(from, "previous")
+		}
+		if left, _ := os.ReadDir(from); len(left) == 0 {
+			continue
+		}
+		if err := errors.Join(os.MkdirAll(to, 0o777), os.Rename(from, filepath.Join(to, d.Name()))); err != nil {
+			return err
+		}
+	}
+	return os.RemoveAll(k.path("unfinished"))
+}
+
+// tidy removes the programs that nothing will be compared with. Results stay.
 func (k *keeper) tidy() error {
 	if k.lost {
 		return nil // somebody may mend the history
@@ -208,8 +247,8 @@ func (k *keeper) tidy() error {
 	}
 	nights, err := os.ReadDir(k.path("nights"))
 	for _, n := range nights {
-		if !wanted[n.Name()] {
-			err = errors.Join(err, os.RemoveAll(k.path("nights", n.Name())))
+		if n.IsDir() && !wanted[n.Name()] {
+			err = errors.Join(err, os.RemoveAll(k.path("nights", n.Name(), programFile)))
 		}
 	}
 	return err

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/sim/programs"
 	"interleave/sim/spec"
@@ -103,8 +104,8 @@ func (n *night) perform(ctx context.Context, k *keeper) (program string, results
 	if err != nil {
 		return "", nil, err
 	}
-	runs := fmt.Sprintf("runs-%x", sha256.Sum256([]byte(strings.Join(wanted, "\n"))))[:13]
-	if err := os.MkdirAll(k.path("unfinished", runs), 0o777); err != nil {
+	k.runsDir = fmt.Sprintf("runs-%x", sha256.Sum256([]byte(strings.Join(wanted, "\n"))))[:13]
+	if err := os.MkdirAll(k.path("unfinished", k.runsDir), 0o777); err != nil {
 		return "", nil, err
 	}
 	program = k.path("unfinished", programFile)
@@ -120,7 +121,7 @@ func (n *night) perform(ctx context.Context, k *keeper) (program string, results
 		return "", nil, err
 	}
 	var out bytes.Buffer
-	c := exec.CommandContext(ctx, path, "run", "--spec", n.matrix, "--out", k.path("unfinished", runs), "--format", "json")
+	c := exec.CommandContext(ctx, path, "run", "--spec", n.matrix, "--out", k.path("unfinished", k.runsDir), "--format", "json")
 	c.Stdout, c.Stderr = &out, os.Stderr
 	c.ExtraFiles = []*os.File{k.lock}                                 // should this night be killed, the next one waits for its runs to end
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // it keeps what it has finished
@@ -139,7 +140,7 @@ func (n *night) perform(ctx context.Context, k *keeper) (program string, results
 
 // commands are those that carry out the runs of a spec file, one by one.
 func commands(file string) ([]string, error) {
-	text, err := os.ReadFile(file)
+	text, err := input.ReadFile(file, spec.MaxSpecBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -225,11 +226,12 @@ func nightOf(which string, e *entry) string {
 // night has none of them, or no results any more.
 func beside(k *keeper, which string, e *entry, results []*reports.Result, r *report) *reports.Changes {
 	title := "Beside " + nightOf(which, e)
-	old, err := k.results(e.ID)
+	old, addedBefore, err := k.results(e.ID)
 	if err != nil {
 		r.say(title, "Its results are lost: "+err.Error())
 		return nil
 	}
+	old = append(old, addedBefore...)
 	// Runs are the same when the same command repeats them. What the matrix no longer has is
 	// not missing, and what is new in it becomes part of the older night.
 	commands := func(results []*reports.Result) map[string]bool {
@@ -249,7 +251,7 @@ func beside(k *keeper, which string, e *entry, results []*reports.Result, r *rep
 	case len(added) > 0:
 		r.say(title, fmt.Sprintf("%d of %d runs are new in the matrix: the next nights are compared with tonight's.", len(added), len(results)))
 		old = append(old, added...)
-		if err := k.writeResults(e.ID, old, e.Commit); err != nil {
+		if err := k.writeResults(e.ID, addedFile, append(addedBefore, added...), results[0].Commit()); err != nil {
 			r.say(title, err.Error())
 			return nil
 		}
@@ -273,13 +275,13 @@ func (n *night) keep(k *keeper, e *entry, program string, results []*reports.Res
 	if err := os.Rename(program, k.path("nights", e.ID, programFile)); err != nil {
 		return err
 	}
-	if err := k.writeResults(e.ID, results, e.Commit); err != nil {
+	if err := k.writeResults(e.ID, resultsFile, results, e.Commit); err != nil {
 		return err
 	}
 	if err := k.add(*e); err != nil {
 		return err
 	}
-	return os.RemoveAll(k.path("unfinished"))
+	return k.clearUnfinished(e.ID)
 }
 
 // accept makes the last night the baseline.
@@ -296,7 +298,7 @@ func (n *night) accept(reason string) error {
 	if last == nil {
 		return fmt.Errorf("accept: %s has no night: want one first", n.dir)
 	}
-	if _, err := k.results(last.ID); err != nil {
+	if _, _, err := k.results(last.ID); err != nil {
 		return fmt.Errorf("accept: the results of last night are lost: %w", err)
 	}
 	if err := k.add(entry{Time: n.now().UTC().Format(time.RFC3339), ID: last.ID, Accepted: reason, Commit: last.Commit}); err != nil {
