@@ -28,7 +28,6 @@ const (
 // and over the seeds where there are several. A row begins with the settings that differ
 // between the runs, and with protocol and seed in any case.
 func WriteCSV(w io.Writer, results []*Result) error {
-	results = printable(results)
 	out := safecsv.NewWriter(w)
 	columns := newComparison(results).columns()
 	out.Write(append(slices.Clone(columns), "verdict", "kind", "class", "metric", "value", "half_width"))

@@ -114,7 +114,7 @@ func CSVHeader(settings []string) []string {
 func WriteWideCSV(w io.Writer, results []*Result) error {
 	out := safecsv.NewWriter(w)
 	out.Write(CSVHeader(wideSettings))
-	for _, r := range printable(results) {
+	for _, r := range results {
 		var row []string
 		for _, name := range wideSettings {
 			row = append(row, r.Setting(name))

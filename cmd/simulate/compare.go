@@ -134,9 +134,8 @@ func (a *app) results(file string) ([]*reports.Result, error) {
 		return a.keptResults(file)
 	}
 	if strings.HasSuffix(file, keptEnding) {
-		if text, err := os.ReadFile(file); err == nil && !sealed(text) {
-			return nil, badf("%s was changed after it was written: want it as it was, or made anew by the simulate run that made it", file)
-		}
+		r, _, err := keptResult(file)
+		return []*reports.Result{r}, err
 	}
 	in, err := a.open(file)
 	if err != nil {
@@ -153,6 +152,15 @@ func (a *app) results(file string) ([]*reports.Result, error) {
 	return results, nil
 }
 
+// keptResult is readKept for commands to which a damaged file is bad input.
+func keptResult(file string) (*reports.Result, string, error) {
+	r, build, err := readKept(file)
+	if errors.Is(err, errDamaged) {
+		err = fmt.Errorf("%w: want it as it was, or made anew by the simulate run that made it", err)
+	}
+	return r, build, bad(err)
+}
+
 // keptResults reads the runs of a directory. Those of several builds of the program are no
 // one experiment: a difference between two of them may be the program's.
 func (a *app) keptResults(dir string) ([]*reports.Result, error) {
@@ -163,23 +171,17 @@ func (a *app) keptResults(dir string) ([]*reports.Result, error) {
 	var all []*reports.Result
 	build, first := "", ""
 	for _, f := range files {
-		name := filepath.Join(dir, f)
-		results, err := a.results(name)
-		if err != nil {
+		r, b, err := keptResult(filepath.Join(dir, f))
+		switch {
+		case err != nil:
 			return nil, err
-		}
-		text, err := os.ReadFile(name)
-		if err != nil {
-			return nil, badf("%w", err)
-		}
-		switch b := buildIn(text); {
 		case first == "":
 			build, first = b, f
 		case b != build:
 			return nil, badf("%s: it has runs of two builds of this program, such as %s and %s: want one, which the simulate run that made them gives, carried out again",
 				dir, first, f)
 		}
-		all = append(all, results...)
+		all = append(all, r)
 	}
 	if !planned {
 		inOrder(all)

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/reports/figures"
 	"interleave/reports/page"
@@ -21,8 +22,10 @@ import (
 
 // Files of an experiment, beside those of its runs.
 const (
-	specName = "spec.yaml"
-	sumsName = "SHA256SUMS" // of all others, as sha256sum writes them
+	specName   = "spec.yaml"
+	dataName   = "data.csv"
+	reportName = "report.html"
+	sumsName   = "SHA256SUMS" // of all others, as sha256sum writes them
 )
 
 // experimentFiles returns the files that come of the runs of s, by name. They depend on
@@ -41,8 +44,8 @@ func experimentFiles(s *spec.Spec, results []*reports.Result, clients *timeline.
 		}
 	}
 	for name, write := range map[string]func(*bytes.Buffer) error{ // order: into a map
-		"data.csv":    func(b *bytes.Buffer) error { return reports.WriteCSV(b, results) },
-		"report.html": func(b *bytes.Buffer) error { return page.Write(b, results, clients, aboutOf(s)) },
+		dataName:   func(b *bytes.Buffer) error { return reports.WriteCSV(b, results) },
+		reportName: func(b *bytes.Buffer) error { return page.Write(b, results, clients, aboutOf(s)) },
 	} {
 		var text bytes.Buffer
 		if err := write(&text); err != nil {
@@ -62,7 +65,7 @@ func aboutOf(s *spec.Spec) page.About {
 // ask puts the question above the answer, where people read it.
 func (a *app) ask(o *outputFlags) {
 	if q := o.spec.Get("question"); q != "" && (o.format == "answer" || o.format == "table") {
-		describe(a.out, "%s", "", q)
+		describe(a.out, "%s", "", input.Printable(oneLine(q)))
 		fmt.Fprintln(a.out)
 	}
 }
@@ -74,6 +77,12 @@ func checksums(files map[string]string) string {
 		fmt.Fprintf(&b, "%x  %s\n", sha256.Sum256([]byte(files[name])), name)
 	}
 	return b.String()
+}
+
+// parseChecksum reads a line of checksums, whose file must be inside the directory.
+func parseChecksum(line string) (sum, name string, ok bool) {
+	sum, name, ok = strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
+	return sum, name, ok && filepath.IsLocal(name) && name == input.Printable(name)
 }
 
 // writeExperiment writes the files of a finished experiment. Who can read the directory
@@ -100,8 +109,9 @@ func replaceAll(dir string, files map[string]string) error {
 	defer held.Close() // nil is none, which is no fault
 	var others []string
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		old, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(name)))
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		old, err := readStoredBytes(filepath.Join(dir, filepath.FromSlash(name)))
+		var large *input.TooLargeError
+		if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.As(err, &large) {
 			return err
 		}
 		if name != sumsName && (err != nil || string(old) != files[name]) {
@@ -109,7 +119,7 @@ func replaceAll(dir string, files map[string]string) error {
 		}
 	}
 	sums := filepath.Join(dir, sumsName)
-	if old, err := os.ReadFile(sums); err == nil && others == nil && string(old) == files[sumsName] {
+	if old, err := readStoredBytes(sums); err == nil && others == nil && string(old) == files[sumsName] {
 		return nil
 	}
 	if err := os.Remove(sums); err != nil && !errors.Is(err, fs.ErrNotExist) {

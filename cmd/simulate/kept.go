@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -48,7 +49,7 @@ func (o *outputFlags) plan() error {
 	held := hold(o.out) // see replaceAll
 	defer held.Close()
 	name, text := filepath.Join(o.out, specName), o.spec.YAML()
-	if old, err := os.ReadFile(name); err == nil && string(old) == text {
+	if old, err := readStored(name); err == nil && string(old) == text {
 		return nil
 	}
 	if err := os.Remove(filepath.Join(o.out, sumsName)); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -127,7 +128,7 @@ func (a *app) runFiles(dir string) (files []string, planned bool, err error) {
 		return others, false, err
 	}
 	if len(others) > 0 {
-		fmt.Fprintf(a.err, "simulate: note: %s has %s that its %s does not ask for, such as %s: left out\n", dir, plural(len(others), "run"), specName, others[0])
+		fmt.Fprintf(a.err, "simulate: note: %s has %s that its %s does not ask for, such as %s: left out\n", dir, plural(len(others), "run"), specName, input.Printable(others[0]))
 	}
 	return own, true, nil
 }
@@ -148,7 +149,7 @@ func plannedIn(dir string) []spec.Run {
 
 // specIn returns the spec of the comparison in a directory, if there is one.
 func specIn(dir string) *spec.Spec {
-	text, err := os.ReadFile(filepath.Join(dir, specName))
+	text, err := readStored(filepath.Join(dir, specName))
 	s := spec.New()
 	if err != nil || s.Load(specName, text) != nil {
 		return nil

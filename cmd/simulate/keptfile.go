@@ -5,9 +5,13 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -40,7 +44,7 @@ func (j *job) keep(r *reports.Result) error {
 	}
 	text = append(text, '\n')
 	seal(text)
-	return writeFile(j.Kept, j.Part, string(text))
+	return j.writeRunFile(text)
 }
 
 // buildIn returns the build that made the run in a file, "" where that does not say.
@@ -57,13 +61,65 @@ func buildIn(text []byte) string {
 	return name
 }
 
-// readKept returns the run in a file, nil where that is not as it was written.
-func readKept(text []byte) *reports.Result {
-	var file keptRun
-	if !sealed(text) || json.Unmarshal(text, &file) != nil || len(file.Runs) != 1 {
+var errDamaged = errors.New("was changed after it was written")
+
+// readKept returns the run in a file and the build that made it.
+func readKept(name string) (*reports.Result, string, error) {
+	text, err := readStored(name)
+	var unreadable *fs.PathError
+	if errors.As(err, &unreadable) {
+		return nil, "", err
+	}
+	runs, err := reports.ReadJSON(bytes.NewReader(text))
+	if intact := sealed(text); err != nil && (intact || errors.Is(err, reports.ErrNewerFormat)) {
+		return nil, "", fmt.Errorf("%s: %w", name, err)
+	} else if !intact || len(runs) != 1 {
+		return nil, "", fmt.Errorf("%s %w", name, errDamaged)
+	}
+	return runs[0], buildIn(text), nil
+}
+
+// Size limits in an --out directory.
+const (
+	maxStoredText  = 32 << 20  // a run, the spec or the checksums
+	maxStoredBytes = 512 << 20 // the data, the report or a figure
+)
+
+// statStored refuses oversized files, and devices and pipes, which may never end.
+func statStored(name string, limit int64) error {
+	info, err := os.Stat(name)
+	switch {
+	case err != nil:
+		return err
+	case !info.Mode().IsRegular():
+		err = errors.New("not a regular file")
+	case info.Size() > limit:
+		err = &input.TooLargeError{Limit: limit}
+	default:
 		return nil
 	}
-	return file.Runs[0]
+	return &fs.PathError{Op: "read", Path: name, Err: err}
+}
+
+// readStoredBytes returns the exact content of a file in an --out directory.
+func readStoredBytes(name string) ([]byte, error) {
+	if err := statStored(name, maxStoredBytes); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(name)
+}
+
+// readStored returns a text file of an --out directory as this program writes it, whatever git or
+// an editor did to its encoding and line endings.
+func readStored(name string) ([]byte, error) {
+	if err := statStored(name, maxStoredText); err != nil {
+		return nil, err
+	}
+	text, err := input.ReadFile(name, maxStoredText)
+	if err != nil {
+		return nil, err
+	}
+	return append(bytes.TrimRight(text, "\n"), '\n'), nil
 }
 
 const sumDigits = 2 * sha256.Size

@@ -10,14 +10,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 
 	"interleave/reports"
 )
 
 // performMissing is performAll with a directory, if one is asked for, that keeps finished
-// runs: those that are there are not carried out again. A result of another build may
-// differ, and a damaged file is no result. Their runs are made anew, which nobody has to
-// be asked for: a run can be repeated at any time.
+// runs: those that are there are not carried out again. Runs of another build and damaged
+// files are never reused: they move to previousDir, and their runs are repeated.
 func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([]*reports.Result, error) {
 	if o.out == "" || len(jobs) == 0 {
 		return a.performAll(ctx, jobs, o.jobs)
@@ -33,23 +33,24 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 		return nil, badf("out: %w: want a place that can be written", err)
 	}
 	removeAbandoned(o.out)
+	// A search is refused below if the directory has a comparison, which then stays in place.
+	if o.asked != nil || !existsIn(o.out, specName) {
+		if err := a.archiveOtherBuilds(o.out, build); err != nil {
+			return nil, err
+		}
+	}
 	results := make([]*reports.Result, len(jobs))
 	var missing []job
-	others := 0
 	for i, j := range jobs {
 		j.Kept, j.Build = filepath.Join(o.out, keptName(&j.Spec)), build
-		text, err := os.ReadFile(j.Kept)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, cmp.Or(canWrite("out", j.Kept), badf("out: %w", err))
-		}
-		by := buildIn(text)
-		kept := readKept(text)
+		kept, by, err := readKept(j.Kept)
+		var unreadable *fs.PathError
 		switch {
-		case err != nil: // there is none
-		case by != "" && by != build:
-			others++
-		case kept == nil || kept.Command != j.Spec.Command():
-			fmt.Fprintf(a.err, "simulate: note: %s is damaged: its run is made anew\n", j.Kept)
+		case errors.Is(err, fs.ErrNotExist), err == nil && by != build:
+		case errors.As(err, &unreadable):
+			return nil, cmp.Or(canWrite("out", j.Kept), badf("out: %w", err))
+		case err != nil || kept.Command != j.Spec.Command():
+			fmt.Fprintf(a.err, "simulate: note: %s is damaged: it moves to %s, and its run is repeated\n", j.Kept, filepath.Join(o.out, previousDir))
 		default:
 			results[i] = kept
 			continue
@@ -67,9 +68,6 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 			return nil, err
 		}
 	}
-	if others > 0 {
-		fmt.Fprintf(a.err, "simulate: note: %s has %s of another build of this program: made anew\n", o.out, plural(others, "run"))
-	}
 	if there := len(jobs) - len(missing); there > 0 && len(missing) > 0 && o.asked != nil { // a search takes what it finds
 		fmt.Fprintf(a.err, "simulate: note: %s has %d of %s already: %d to do\n", o.out, there, plural(len(jobs), "run"), len(missing))
 	}
@@ -84,7 +82,7 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 
 // thisBuild tells this program from every other. The version and the commit alone do not:
 // a protocol may have been changed since, and go run records no commit.
-func thisBuild() (string, error) {
+var thisBuild = sync.OnceValues(func() (string, error) {
 	name, err := executable()
 	if err != nil {
 		return "", err
@@ -99,4 +97,4 @@ func thisBuild() (string, error) {
 		return "", err
 	}
 	return fmt.Sprintf("%s, program %x", version(), sum.Sum(nil)[:8]), nil
-}
+})

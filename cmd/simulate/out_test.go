@@ -142,11 +142,11 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 			name, other = n, name
 		}
 	}
-	damaged := "simulate: note: kept/" + name + " is damaged: its run is made anew\n"
+	damaged := "simulate: note: kept/" + name + " is damaged: it moves to kept/previous, and its run is repeated\n"
 	for text, note := range map[string]string{
-		strings.Replace(want[name], `"build": "`, `"build": "an older `, 1): "simulate: note: kept has 1 run of another build of this program: made anew\n",
+		strings.Replace(want[name], `"build": "`, `"build": "an older `, 1): "simulate: note: moved 1 run of another build to kept/previous/",
 		strings.Replace(want[name], `"throughput": `, `"throughput": 9`, 1): damaged,
-		`{"build": "older", "runs": 7}`:                                     "simulate: note: kept has 1 run of another build of this program: made anew\n",
+		`{"build": "older", "runs": 7}`:                                     "simulate: note: moved 1 run of another build to kept/previous/",
 		want[name][:len(want[name])/2]:                                      damaged,
 		want[name] + "{":                                                    damaged,
 		want[other]:                                                         damaged,
@@ -161,8 +161,14 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 		}
 		var n atomic.Int64
 		out, errs, code := command(counted(&n), "", sixRuns("--out", "kept")...)
-		if code != 0 || errs != note+"simulate: note: kept has 5 of 6 runs already: 1 to do\n" || out != whole || n.Load() != 1 {
+		if code != 0 || !strings.HasPrefix(errs, note) || !strings.HasSuffix(errs, "kept has 5 of 6 runs already: 1 to do\n") || out != whole || n.Load() != 1 {
 			t.Errorf("%.40q: exit %d after %d runs: %s%s", text, code, n.Load(), errs, cmp.Diff(whole, out))
+		}
+		if moved, _ := filepath.Glob("kept/previous/*/" + name); len(moved) != 1 || fileText(t, moved[0]) != text {
+			t.Errorf("%.40q: not preserved: %v", text, moved)
+		}
+		if err := os.RemoveAll("kept/previous"); err != nil {
+			t.Fatal(err)
 		}
 		if d := cmp.Diff(want, contents(t, "kept")); d != "" {
 			t.Errorf("%.40q: %s", text, d)

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -117,21 +119,25 @@ made them; a run that is in two of them counts once.`,
 func (a *app) reportKept(paths []string, v *view) error {
 	var all []*reports.Result
 	seen := map[string]bool{}
+	var sources []source
 	for _, path := range paths {
 		results, err := a.results(path)
 		if err != nil {
 			return err
 		}
+		build := buildAt(path)
 		for _, r := range results {
 			if key := r.Command + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
 				all = append(all, r)
+				sources = append(sources, source{path, cmp.Or(r.Version, "0.1.0"), r.Commit(), build})
 			}
 		}
 	}
 	if len(all) == 0 {
 		return badf("%s: no runs are in it: want some", strings.Join(paths, ", "))
 	}
+	a.noteMixedBuilds(slices.Compact(sources))
 	if len(paths) > 1 {
 		inOrder(all)
 	}
@@ -163,6 +169,37 @@ func (a *app) reportKept(paths []string, v *view) error {
 		return fmt.Errorf("write the results: %w", err)
 	}
 	return nil
+}
+
+// source is what a path records about the program that made its runs; "" is unknown.
+type source struct{ path, version, commit, build string }
+
+// buildAt returns the build of a run file or of a directory's runs.
+func buildAt(path string) string {
+	if _, runs, _ := sortOut(path, nil); runs != nil {
+		path = filepath.Join(path, runs[0])
+	}
+	return buildOf(path)
+}
+
+// noteMixedBuilds warns that differences between runs may come from the programs that made them.
+func (a *app) noteMixedBuilds(sources []source) {
+	known := sources[0]
+	for _, s := range sources {
+		known.commit, known.build = cmp.Or(known.commit, s.commit), cmp.Or(known.build, s.build)
+		if s.version != known.version || s.commit != "" && s.commit != known.commit || s.build != "" && s.build != known.build {
+			fmt.Fprintf(a.err, "simulate: note: this report mixes builds: %s has runs of a different one\n", s.path)
+			return
+		}
+	}
+}
+
+// commitFor returns the commit that all results were stored with, or else this program's.
+func commitFor(results []*reports.Result) string {
+	if len(results) == 0 || slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Commit() != results[0].Commit() }) {
+		return commit()
+	}
+	return cmp.Or(results[0].Commit(), commit())
 }
 
 // askedIn is the question of the experiment in a directory, if there is one.

@@ -76,7 +76,7 @@ func (a *app) showResults(format string, results []*reports.Result) error {
 	var err error
 	switch format {
 	case "json":
-		return reports.WriteJSON(a.out, results, commit())
+		return reports.WriteJSON(a.out, results, commitFor(results))
 	case "bench":
 		return reports.WriteBenchmark(a.out, results)
 	case "csv":

@@ -34,7 +34,9 @@ combined value digest and digest. Otherwise print the first request, version or
 value that differs, and exit with 1. It takes the settings of run.
 
 With a directory of simulate run --out, be it from another machine, carry out
-its runs once more, make its files again, and compare all with what is there.`,
+its runs once more, make its files again, and compare all with what is there.
+Changed results and modified files exit with 1. Files that another version only
+rendered differently are listed, and are no failure.`,
 		Example: "  simulate verify --runs 20 --parallel 8\n  simulate verify --protocol 2pl --distribution zipfian --requests 500\n  simulate verify skew   (after simulate run --spec skew --out skew, anywhere)",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {

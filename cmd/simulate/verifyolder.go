@@ -1,6 +1,34 @@
 package main
 
-import "interleave/reports"
+import (
+	"regexp"
+	"slices"
+
+	"interleave/reports"
+)
+
+var cleanCommit = regexp.MustCompile(`, commit \w+, go`)
+
+// sameSource reports whether two builds are of one unmodified commit. They must then write the same
+// bytes on any machine.
+func sameSource(a, b string) bool {
+	commit := cleanCommit.FindString(a)
+	return commit != "" && commit == cleanCommit.FindString(b)
+}
+
+// adoptWording gives a copy of a stored result this version's text for settings and explanations,
+// which versions may word differently. Numbers, digests and verdicts are still compared.
+func adoptWording(stored, again *reports.Result) {
+	stored.Spec, stored.Command, stored.Why, stored.Notes = again.Spec, again.Command, again.Why, again.Notes
+	stored.Isolation.Note = again.Isolation.Note
+	if stored.Unsteady != "" && again.Unsteady != "" {
+		stored.Unsteady = again.Unsteady
+	}
+	stored.Isolation.Anomalies = slices.Clone(stored.Isolation.Anomalies)
+	for i := range min(len(stored.Isolation.Anomalies), len(again.Isolation.Anomalies)) {
+		stored.Isolation.Anomalies[i].Cycle = again.Isolation.Anomalies[i].Cycle
+	}
+}
 
 // keepRedefined gives a repeated run the stored values of the metrics that version 0.3 added or
 // redefined, if the stored result is older, and reports whether it is. Digests, verdicts and

@@ -5,12 +5,14 @@ import (
 	"encoding/csv"
 	"io"
 	"regexp"
+	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
 // Writer is a buffered CSV writer. It puts an apostrophe before any text that a spreadsheet
-// would evaluate, and leaves numbers as they are.
+// would evaluate, escapes terminal control characters, and leaves numbers as they are.
 type Writer struct{ csv *csv.Writer }
 
 // NewWriter returns a Writer that writes to w.
@@ -20,6 +22,9 @@ func NewWriter(w io.Writer) Writer { return Writer{csv.NewWriter(w)} }
 func (w Writer) Write(row []string) {
 	cells := make([]string, len(row))
 	for i, cell := range row {
+		if strings.ContainsFunc(cell, unicode.IsControl) {
+			cell = control.ReplaceAllStringFunc(cell, func(c string) string { return strings.Trim(strconv.QuoteToASCII(c), `"`) })
+		}
 		if isFormula(cell) {
 			cell = "'" + cell
 		}
@@ -33,6 +38,9 @@ func (w Writer) Flush() error {
 	w.csv.Flush()
 	return w.csv.Error()
 }
+
+// control matches the control characters other than tab and line feed, which cells may contain.
+var control = regexp.MustCompile(`[^\P{Cc}\t\n]`)
 
 var signedNumber = regexp.MustCompile(`^[-+](\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$`)
 

@@ -10,7 +10,7 @@ import (
 
 func TestOnlyFormulasAreEscaped(t *testing.T) {
 	for prefix, cells := range map[string][]string{
-		"'": {"=1+1", "@SUM(1+1)", "+A1", "-1+2", "-- comment\nselect 1", " =1", "\t=1", "\r@x", "＝1", "-1\n=2"},
+		"'": {"=1+1", "@SUM(1+1)", "+A1", "-1+2", "-- comment\nselect 1", " =1", "\t=1", "\n@x", "＝1", "-1\n=2"},
 		"":  {"", "2pl", "a=b", "-1", "-0.25", "-1.5e-07", "+3", "короткие", `a,"b"`},
 	} {
 		for _, cell := range cells {

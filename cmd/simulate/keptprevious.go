@@ -1,0 +1,142 @@
+package main
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/internal/input"
+)
+
+// previousDir is the subdirectory of --out that receives what a command would otherwise replace.
+// It has a directory per build, which report, compare and verify read like any other.
+const previousDir = "previous"
+
+// archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them.
+func (a *app) archiveOtherBuilds(dir, build string) error {
+	held := hold(dir)
+	defer held.Close()
+	_, names, err := sortOut(dir, nil)
+	if err != nil {
+		return err
+	}
+	runs := map[string][]string{}
+	for _, name := range names {
+		if by := buildOf(filepath.Join(dir, name)); by != "" && by != build {
+			runs[by] = append(runs[by], name)
+		}
+	}
+	for _, by := range slices.Sorted(maps.Keys(runs)) {
+		// Runs move last, so the next command completes an interrupted move.
+		to, err := archive(dir, by, append(derivedFiles(dir), runs[by]...))
+		if err != nil {
+			return badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
+		}
+		fmt.Fprintf(a.err, "simulate: note: moved %s of another build to %s\n", plural(len(runs[by]), "run"), to)
+	}
+	return nil
+}
+
+// buildOf returns the build that a run file names in its first lines, or "".
+func buildOf(name string) string {
+	if statStored(name, maxStoredBytes) != nil {
+		return ""
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	head, _ := io.ReadAll(io.LimitReader(input.NewReader(f), 1024)) // damage may follow the build
+	return buildIn(head)
+}
+
+// derivedFiles lists the data, report, figures and checksums that dir has.
+func derivedFiles(dir string) []string {
+	names := []string{dataName, reportName}
+	sums, _ := readStored(filepath.Join(dir, sumsName)) // an unfinished directory has none
+	for line := range strings.Lines(string(sums)) {
+		if _, name, ok := parseChecksum(line); ok && filepath.Dir(name) == "figures" {
+			names = append(names, name)
+		}
+	}
+	return slices.DeleteFunc(append(names, sumsName), func(name string) bool { return !existsIn(dir, name) })
+}
+
+func existsIn(dir, name string) bool {
+	_, err := os.Lstat(filepath.Join(dir, name))
+	return err == nil
+}
+
+var leadingVersion = regexp.MustCompile(`^\d{1,9}\.\d{1,9}\.\d{1,9}`)
+
+// archiveName names the directory for a build's files; build is "" for damaged files.
+func archiveName(build string) string {
+	if build == "" {
+		return "damaged"
+	}
+	sum := sha256.Sum256([]byte(build))
+	return strings.TrimPrefix(fmt.Sprintf("%s-%x", leadingVersion.FindString(build), sum[:4]), "-")
+}
+
+// archive moves files of dir into a directory where they replace nothing, and returns it. The spec
+// is copied instead, since other commands may be reading it. REQUIRES: the lock of dir.
+func archive(dir, build string, names []string) (string, error) {
+	spec, err := readStoredBytes(filepath.Join(dir, specName))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", err
+	}
+	taken := func(to string) bool {
+		other, err := readStoredBytes(filepath.Join(to, specName))
+		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return existsIn(to, name) })
+	}
+	base := filepath.Join(dir, previousDir, archiveName(build))
+	to := base
+	for n := 2; taken(to); n++ {
+		to = fmt.Sprint(base, "-", n)
+	}
+	for _, name := range names {
+		if err := os.MkdirAll(filepath.Dir(filepath.Join(to, name)), 0o777); err != nil {
+			return "", err
+		}
+	}
+	if spec != nil {
+		if err := writeFile(filepath.Join(to, specName), ownPart, string(spec)); err != nil {
+			return "", err
+		}
+	}
+	for _, name := range names {
+		// On a file system without locks, another part may have moved the file.
+		if err := os.Rename(filepath.Join(dir, name), filepath.Join(to, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return "", err
+		}
+	}
+	return to, nil
+}
+
+// writeRunFile writes the job's run file. A different file of that name is archived first: it is
+// damaged, or another build has written it since this command began.
+func (j *job) writeRunFile(text []byte) error {
+	dir, name := filepath.Dir(j.Kept), filepath.Base(j.Kept)
+	held := hold(dir)
+	defer held.Close()
+	if old, err := readStored(j.Kept); !errors.Is(err, fs.ErrNotExist) && !bytes.Equal(old, text) {
+		by := buildIn(old)
+		if by == j.Build {
+			by = ""
+		}
+		if _, err := archive(dir, by, []string{name}); err != nil {
+			return err
+		}
+	}
+	return writeFile(j.Kept, j.Part, string(text))
+}

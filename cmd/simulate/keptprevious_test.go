@@ -1,0 +1,54 @@
+package main
+
+import (
+	"context"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+func TestAnotherBuildsFilesArePreserved(t *testing.T) {
+	files, run := olderDirectory(t)
+	const again = "run --spec old/spec.yaml --out old"
+	intact := func(dir string) {
+		t.Helper()
+		if d := cmp.Diff(files, contents(t, dir)); d != "" {
+			t.Errorf("%s: %s", dir, d)
+		}
+	}
+	wantOutput(t, again+" --until 'p99 > 1s'", exitBadInput, "old has a comparison")
+	intact("old")
+
+	previous := "old/previous/" + archiveName(buildIn([]byte(files[run])))
+	wantOutput(t, again+" --part 1/2", exitOK, "moved 1 run of another build to "+previous)
+	wantOutput(t, "compare --exact old "+previous, exitOK, "the same event by event")
+
+	for name, text := range files { // order: any; the older build runs once more
+		write(t, "old/"+name, text)
+	}
+	wantOutput(t, again, exitOK, previous+"-2")
+	wantOutput(t, "verify old", exitOK, "byte for byte")
+	intact(previous)
+	intact(previous + "-2")
+}
+
+func TestRunStoredConcurrentlyIsPreserved(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const other = `{"build": "9.0.0", "version": 2}`
+	name := ""
+	racing := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+		name = keptName(&r)
+		write(t, "kept/"+name, other)
+		return sim.Run(ctx, r, o)
+	}
+	if _, errs, code := command(racing, "", sixRuns("--out", "kept", "--part", "1/6")...); code != exitOK {
+		t.Fatal(errs)
+	}
+	if got := fileText(t, "kept/previous/"+archiveName("9.0.0")+"/"+name); got != other {
+		t.Errorf("got %s", got)
+	}
+}
