@@ -1,9 +1,11 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"slices"
 	"strings"
 
@@ -50,6 +52,22 @@ func allocationFailed(line string) bool {
 	}
 	symptoms := []string{"out of memory", "cannot allocate memory", "pthread_create failed", "failed to create new OS thread"}
 	return slices.ContainsFunc(symptoms, func(s string) bool { return strings.Contains(line, s) })
+}
+
+// crashLog collects a worker's standard error and kills the worker once an allocation has failed:
+// printing the stacks of thousands of goroutines would take a long time.
+type crashLog struct {
+	text   *bytes.Buffer
+	worker *exec.Cmd
+}
+
+func (l crashLog) Write(p []byte) (int, error) {
+	lastLine := bytes.LastIndexByte(l.text.Bytes(), '\n') + 1
+	l.text.Write(p)
+	if slices.ContainsFunc(strings.Split(string(l.text.Bytes()[lastLine:]), "\n"), allocationFailed) {
+		_ = l.worker.Process.Kill() // it may have exited
+	}
+	return len(p), nil
 }
 
 // workerShortage returns the error of a worker that ended for lack of memory, and nil for others.

@@ -56,9 +56,12 @@ func supervise() {
 	}
 	forwardSignals(child.Process)
 	limit, exhausted := relay(stderr, os.Stderr)
-	if err := child.Wait(); err != nil && exhausted {
+	if exhausted {
+		_ = child.Process.Kill() // see crashLog
+		_ = child.Wait()
 		exitBad(outOfMemory(limit))
 	}
+	_ = child.Wait() // its status is passed on
 	if status, ok := child.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 		os.Exit(128 + int(status.Signal()))
 	}
@@ -99,7 +102,9 @@ func forwardSignals(to *os.Process) {
 func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) {
 	for lines := bufio.NewReader(from); ; {
 		line, readErr := lines.ReadString('\n')
-		exhausted = exhausted || allocationFailed(line)
+		if allocationFailed(line) {
+			return limit, true
+		}
 		if _, err := fmt.Sscanf(line, limitLine, &limit.Source, &limit.Free); err == nil {
 			continue
 		}
@@ -110,11 +115,11 @@ func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) 
 			_ = makeUnfinished(path, func(string) error { return nil })
 		case err == nil:
 			finished(path)
-		case !exhausted:
+		default:
 			_, _ = io.WriteString(to, line)
 		}
 		if readErr != nil {
-			return limit, exhausted
+			return limit, false
 		}
 	}
 }

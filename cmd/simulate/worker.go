@@ -106,7 +106,7 @@ func (w *worker) start(ctx context.Context) error {
 	cmd := exec.CommandContext(ctx, exe)
 	cmd.Args = []string{"simulate", workerName}
 	w.stderr.Reset()
-	cmd.Stderr = &w.stderr
+	cmd.Stderr = crashLog{&w.stderr, cmd}
 	stdin, errIn := cmd.StdinPipe()
 	stdout, errOut := cmd.StdoutPipe()
 	if err := cmp.Or(errIn, errOut); err != nil {
