@@ -58,7 +58,7 @@ func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) err
 			problems = append(problems, c.Message)
 		}
 	}
-	for message, ok := range used {
+	for message, ok := range used { // order: sorted below
 		if !ok {
 			problems = append(problems, "unused exception: "+message)
 		}

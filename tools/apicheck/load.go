@@ -68,7 +68,7 @@ func loadSnapshot(dir, modulePath string, data []byte) (*apidiff.Module, error) 
 		}
 	}
 	m := &apidiff.Module{Path: modulePath}
-	for path := range im.files {
+	for path := range im.files { // order: apidiff matches packages by path
 		p, err := im.Import(path)
 		if err != nil {
 			return nil, err
