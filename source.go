@@ -15,6 +15,7 @@ import (
 //go:embed cmd/live/*[^t].go
 //go:embed cmd/webworker/*[^t].go
 //go:embed internal/*/*[^t].go internal/*/*[^s]t.go internal/*/*[^e]st.go
+//go:embed internal/*/*/*[^t].go
 //go:embed nodes/*[^t].go nodes/*[^s]t.go nodes/*[^e]st.go nodes/*[^t]est.go
 //go:embed nodes/*/*[^t].go nodes/*/*[^s]t.go
 //go:embed reports/*[^t].go reports/*[^s]t.go reports/*[^e]st.go reports/*[^t]est.go

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -18,6 +19,7 @@ func TestSource(t *testing.T) {
 	}
 	for name := range strings.FieldsSeq(string(out)) {
 		if name, own := strings.CutPrefix(name, "interleave/"); own {
+			_, _ = os.Stat(filepath.Dir(name)) // a new file invalidates the cached result
 			if _, err := fs.Stat(Source(), name); err != nil {
 				t.Errorf("%s is not embedded: add a pattern to source.go", name)
 			}

@@ -72,7 +72,8 @@ func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) err
 	return nil
 }
 
-// readExceptions maps each apidiff message in the optional file to false.
+// readExceptions returns the apidiff messages in the file, if it exists. Those that begin
+// with "? " need not occur, and map to true.
 func readExceptions(name string) (map[string]bool, error) {
 	data, err := os.ReadFile(name)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -81,7 +82,8 @@ func readExceptions(name string) (map[string]bool, error) {
 	messages := map[string]bool{}
 	for line := range strings.Lines(string(data)) {
 		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-			messages[line] = false
+			message, optional := strings.CutPrefix(line, "? ")
+			messages[message] = optional
 		}
 	}
 	return messages, nil

@@ -38,6 +38,7 @@ func Run[T any](T) {}
 		{"Run", "run", "", "./sim.Run: removed"},
 		{"Run", "run", "# reason\n./sim.Run: removed\n", ""},
 		{"", "", "./sim.Run: removed\n", "unused exception"},
+		{"", "", "? ./sim.Run: removed\n", ""},
 		{"Promoted", "Other", "", "Promoted: removed"},
 		{"hidden bool", "hidden []bool", "", "old is comparable"},
 		{"Now() int", "Now() int; Stop()", "", "Host.Stop: added"},
