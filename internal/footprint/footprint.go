@@ -86,6 +86,7 @@ type TooLargeError struct {
 	Limit    memlimit.Limit
 }
 
+// Error implements error.
 func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("memory: the run needs at least %v, more than %v: lower %s", e.Estimate.Bytes, e.Limit, e.Estimate.Cause)
 }

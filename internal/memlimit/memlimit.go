@@ -24,6 +24,7 @@ const (
 	GB Bytes = 1e9
 )
 
+// String rounds to MB, GB or TB.
 func (b Bytes) String() string {
 	switch {
 	case b < GB:
@@ -47,6 +48,7 @@ var unlimited = Limit{Free: math.MaxInt64}
 // Available is the size that the process can reach.
 func (l Limit) Available() Bytes { return l.Held + l.Free }
 
+// String describes the limit, to follow "more than".
 func (l Limit) String() string {
 	if l.Source == "" {
 		return "what is available"
