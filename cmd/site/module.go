@@ -20,25 +20,7 @@ const command = "interleave/cmd/webworker"
 // addSimulator builds the simulator as WebAssembly, and adds it with what connects it to
 // a browser.
 func addSimulator(ctx context.Context, files map[string][]byte) error {
-	if _, err := exec.LookPath("go"); err != nil {
-		return errors.New("go is not on the PATH: install Go, or use a release archive")
-	}
-	folder, err := os.MkdirTemp("", "interleave-page-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(folder)
-	if err := os.CopyFS(folder, interleave.Source()); err != nil {
-		return err
-	}
-	module := filepath.Join(folder, "simulator.wasm")
-	// With this tag, a module that raft brings along leaves out what no browser has.
-	// With -trimpath, the build cache is independent of the temporary directory.
-	build := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", module, command)
-	if said, err := build.CombinedOutput(); err != nil {
-		return fmt.Errorf("building the simulator for browsers: %w\n%s", err, said)
-	}
-	program, err := os.ReadFile(module)
+	program, support, err := compile(ctx)
 	if err != nil {
 		return err
 	}
@@ -56,12 +38,39 @@ func addSimulator(ctx context.Context, files map[string][]byte) error {
 		return err
 	}
 	files["simulator.bin"] = packed.Bytes()
+	files["wasm_exec.js"] = support
+	return nil
+}
+
+// compile returns the WebAssembly module and the support script of its toolchain.
+func compile(ctx context.Context) (program, support []byte, err error) {
+	if _, err := exec.LookPath("go"); err != nil {
+		return nil, nil, errors.New("go is not on the PATH: install Go, or use a release archive")
+	}
+	folder, err := os.MkdirTemp("", "interleave-page-")
+	if err != nil {
+		return nil, nil, err
+	}
+	defer os.RemoveAll(folder)
+	if err := os.CopyFS(folder, interleave.Source()); err != nil {
+		return nil, nil, err
+	}
+	module := filepath.Join(folder, "simulator.wasm")
+	// With this tag, a module that raft brings along leaves out what no browser has.
+	// With -trimpath, the build cache is independent of the temporary directory.
+	build := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", module, command)
+	if said, err := build.CombinedOutput(); err != nil {
+		return nil, nil, fmt.Errorf("building the simulator for browsers: %w\n%s", err, said)
+	}
+	if program, err = os.ReadFile(module); err != nil {
+		return nil, nil, err
+	}
 	root, err := goCommand(ctx, folder, "env", "GOROOT").Output()
 	if err != nil {
-		return fmt.Errorf("go env GOROOT: %w", err)
+		return nil, nil, fmt.Errorf("go env GOROOT: %w", err)
 	}
-	files["wasm_exec.js"], err = os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
-	return err
+	support, err = os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
+	return program, support, err
 }
 
 // goCommand runs go for js/wasm in the module in dir, whose go.mod selects the toolchain.
