@@ -21,8 +21,11 @@ import (
 func TestInstallations(t *testing.T) {
 	home := t.TempDir()
 	checkout := filepath.Join(home, "interleave")
-	check(t, os.Mkdir(checkout, 0o777))
-	run(t, "../..", "cp", "-R", "go.mod", "go.sum", "source.go", "cmd", "internal", "nodes", "reports", "sim", "txnproto", "workloads", checkout)
+	// Files that the test itself reads invalidate its cached result.
+	for _, dir := range []string{"cmd", "internal", "nodes", "reports", "sim", "txnproto", "workloads"} {
+		check(t, os.CopyFS(filepath.Join(checkout, dir), os.DirFS("../../"+dir)))
+	}
+	copyFiles(t, checkout, "go.mod", "go.sum", "source.go")
 	t.Setenv("GOBIN", home)
 	t.Setenv("GOFLAGS", "-ldflags=-s -gcflags=interleave/...=-l") // for build time only
 	run(t, checkout, "go", "install", "./cmd/simulate")
@@ -41,6 +44,14 @@ func TestInstallations(t *testing.T) {
 	out, err := exec.Command(installed, "serve", "--out", t.TempDir()).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "install Go, or use a release archive") {
 		t.Errorf("serve after go install, without Go: %v: %s", err, out)
+	}
+}
+
+func copyFiles(t *testing.T, dir string, names ...string) {
+	for _, name := range names {
+		data, err := os.ReadFile("../../" + name)
+		check(t, err)
+		check(t, os.WriteFile(filepath.Join(dir, name), data, 0o666))
 	}
 }
 
@@ -69,9 +80,7 @@ func useLibrary(t *testing.T, dir string) {
 	check(t, os.CopyFS(dir, os.DirFS("../../internal/apitest/testdata/program")))
 	run(t, dir, "go", "mod", "init", "study")
 	run(t, dir, "go", "mod", "edit", "-require=interleave@v0.0.0", "-replace=interleave=../interleave")
-	sums, err := os.ReadFile("../../go.sum") // spares the network
-	check(t, err)
-	check(t, os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o666))
+	copyFiles(t, dir, "go.sum") // spares the network
 	run(t, dir, "go", "mod", "tidy")
 	expect(t, `^\{?[1-9]\d+.* <nil>\n$`, run(t, dir, "go", "run", "."))
 }
