@@ -34,7 +34,7 @@ func (a *answer) bars(room int) string {
 		strong, weak, best := s.byRate(true), s.byRate(false), s.best()
 		shown, also, top := strong, "", &s.rivals()[0]
 		if len(strong)+len(weak)+2 > room {
-			shown = strong[:max(1, min(len(strong), room-7))] // the heads and the rest take up to seven lines
+			shown = strong[:min(len(strong), max(1, room-7))] // the heads and the rest take up to seven lines
 			also = a.rates("also", strong[len(shown):])
 		}
 		for j := range shown {
@@ -178,7 +178,7 @@ func blocks(length float64) string {
 // table has the throughputs, with a row for each protocol and a column for each scene, or for
 // some of them where room is short.
 func (a *answer) table(room int) string {
-	room -= 5 // heads, what is said of the others, and the line above those that promise less
+	room = max(1, room-5) // heads, what is said of the others, and the line above those that promise less
 	order := a.inOrder(room)
 	g, n := a.fitting(order)
 	if n < len(a.scenes) { // which takes a line more
@@ -351,7 +351,7 @@ func (a *answer) crossTable(room int) string {
 		cells[[2]string{row, col}] = cell(s)
 	}
 	all := len(rows)
-	rows = layout.Sampled(rows, room-5)
+	rows = layout.Sampled(rows, max(2, room-5))
 	for n := min(len(cols), a.width/leastColumn); ; n-- {
 		shown := layout.Sampled(cols, n)
 		word, heads := shorten(shown)

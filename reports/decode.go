@@ -147,8 +147,24 @@ func (d *resultDecoder) readRun() error {
 	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settingNames(run.Spec)) == 0 {
 		return fmt.Errorf("%s of it has no spec and digest", name)
 	}
+	if err := run.checkRanges(); err != nil {
+		return fmt.Errorf("%s, %w", name, err)
+	}
 	d.file.Runs = append(d.file.Runs, run)
 	return nil
+}
+
+// checkRanges refuses values that no run has, and that statistics and charts are undefined for.
+func (r *Result) checkRanges() error {
+	const maxThroughput = 1e30
+	switch n := r.Confidence.Batches; {
+	case r.Throughput < 0 || r.Throughput > maxThroughput:
+		return fmt.Errorf("throughput: %g is not between 0 and %g", r.Throughput, maxThroughput)
+	case n < 0 || n == 1:
+		return fmt.Errorf("confidence.batches: %d is neither 0 nor at least 2", n)
+	default:
+		return nil
+	}
 }
 
 // inField describes a type mismatch by its JSON path instead of Go types.

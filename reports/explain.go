@@ -51,6 +51,9 @@ func (c *comparison) explain(r *Result) []string {
 			lines = append(lines, strings.TrimSpace(c.name(r)+": "+r.whoStarved(k)+" "+r.whyStarved(k)))
 		}
 	}
+	if len(r.StarvedBy) == 0 {
+		return lines
+	}
 	s := &r.StarvedBy[0]
 	line := "The worst: request " + itoa(int64(s.Request)) + " of client " + itoa(int64(s.Client))
 	if s.Client < 0 {

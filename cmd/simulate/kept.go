@@ -12,6 +12,7 @@ import (
 
 	"interleave/internal/input"
 	"interleave/reports"
+	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -96,28 +97,55 @@ func (a *app) whole(o *outputFlags) bool {
 // sortOut returns the files of those runs that are in a directory, in order, and of all
 // others there.
 func sortOut(dir string, runs []spec.Run) (own, strangers []string, err error) {
+	own, strangers, err = locateRuns(dir, runs)
+	return slices.DeleteFunc(own, func(name string) bool { return name == "" }), strangers, err
+}
+
+// locateRuns returns the file of each run, "" if it has none, and the other run files in dir.
+func locateRuns(dir string, runs []spec.Run) (own, others []string, err error) {
 	files, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, nil, badf("%w", err)
 	}
-	there := map[string]bool{}
+	own = make([]string, len(runs))
+	byName, byCommand := map[string]int{}, map[string]int{}
+	for i := range runs {
+		byName[keptName(&runs[i])] = i
+	}
 	for _, f := range files {
-		if strings.HasSuffix(f.Name(), keptEnding) {
-			there[f.Name()] = true
+		if i, ok := byName[f.Name()]; ok {
+			own[i] = f.Name()
+		} else if strings.HasSuffix(f.Name(), keptEnding) {
+			others = append(others, f.Name())
 		}
 	}
 	for i := range runs {
-		if name := keptName(&runs[i]); there[name] {
-			own = append(own, name)
-			delete(there, name)
+		if own[i] == "" && others != nil {
+			byCommand[runs[i].Command()] = i
 		}
 	}
-	for _, f := range files {
-		if there[f.Name()] {
-			strangers = append(strangers, f.Name())
+	// Another version may have named a run differently: names depend on defaults and on SQL text.
+	var unmatched []string
+	for _, name := range others {
+		if len(byCommand) > 0 {
+			command := commandOfOtherVersion(filepath.Join(dir, name))
+			if i, ok := byCommand[command]; ok && own[i] == "" {
+				own[i] = name
+				continue
+			}
 		}
+		unmatched = append(unmatched, name)
 	}
-	return own, strangers, nil
+	return own, unmatched, nil
+}
+
+// commandOfOtherVersion returns today's command for a run that another version stored, or "".
+func commandOfOtherVersion(file string) string {
+	var run spec.Run
+	if r, _, err := readKept(file); err != nil || r.Version == sim.Version || json.Unmarshal(r.Spec, &run) != nil {
+		return ""
+	}
+	return run.Command()
 }
 
 // runFiles returns the files of a directory's runs. If it has the spec of a

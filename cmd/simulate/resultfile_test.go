@@ -28,6 +28,8 @@ func TestBadResultFilesNameTheCause(t *testing.T) {
 	for want, text := range map[string]string{
 		"run 1, throughput: unexpected string": `{"runs":[{"throughput":"1"}]}`,
 		"truncated":                            `{"runs":[{"spec"`,
+		"throughput: -1 is not":                `{"runs":[{"digest":"a","spec":{"seed":1},"throughput":-1}]}`,
+		"confidence.batches: 1 is":             `{"runs":[{"digest":"a","spec":{"seed":1},"confidence":{"batches":1}}]}`,
 		"gzip":                                 "\x1f\x8b",
 		"more values than the limit of 500000": `{"runs":[{"classes":[` + strings.Repeat("0,", 500_000) + "0]}]}",
 	} {
@@ -77,7 +79,11 @@ func FuzzResultFile(f *testing.F) {
 	compact, _ := json.Marshal(baseline[:1])
 	f.Add(`{"runs":` + string(compact) + "}")
 	f.Add(`{"version":1,"runs":[{"digest":"a","spec":{"protocol":"2pl","seed":1}},{"digest":"b","spec":{"protocol":"2pl","seed":2}}]}`)
-	f.Add(`{"runs":[{"digest":"a","verdict":"ok","spec":{"protocol":"occ"},"committed":9,"throughput":1e9,"confidence":{"batches":10},"classes":[{},{}]}]}`)
+	f.Add(`{"runs":[{"digest":"a","verdict":"ok","spec":{"protocol":"occ"},"committed":9,"starved_count":1,"throughput":1e9,"confidence":{"batches":10},"classes":[{},{}]}]}`)
+	long := `{"digest":"a","verdict":"ok","spec":{"protocol":"2pl","workload":"` + strings.Repeat("heading ", 300) + `",`
+	for _, other := range []string{`"protocol":"to","ops":1,"keys":1`, `"ops":2,"keys":1`, `"ops":2,"keys":1}},` + long + `"ops":2,"keys":2`} { // no room for the table
+		f.Add(`{"runs":[` + long + `"ops":1,"keys":1}},` + long + other + `}}]}`)
+	}
 	f.Fuzz(func(_ *testing.T, text string) { renderAndCompare(text, baseline) })
 }
 

@@ -161,7 +161,8 @@ func readExperiment(dir string) (*experiment, error) {
 	if err != nil {
 		return nil, bad(err)
 	}
-	if _, strangers, err := sortOut(dir, runs); err != nil {
+	names, strangers, err := locateRuns(dir, runs)
+	if err != nil {
 		return nil, err
 	} else if len(strangers) > 0 {
 		for i := range strangers {
@@ -169,8 +170,8 @@ func readExperiment(dir string) (*experiment, error) {
 		}
 		return nil, differsf("%s there that %s does not ask for:\n  %s", plural(len(strangers), "run"), specName, strings.Join(strangers, "\n  "))
 	}
-	for _, r := range runs {
-		name := keptName(&r)
+	for i, r := range runs {
+		name := cmp.Or(names[i], keptName(&r))
 		kept, build, err := readKept(filepath.Join(dir, name))
 		switch {
 		case errors.Is(err, fs.ErrNotExist):

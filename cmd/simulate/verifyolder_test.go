@@ -84,3 +84,12 @@ func TestSameSourceNeedsACleanCommit(t *testing.T) {
 		}
 	}
 }
+
+// Version 0.2.0 named a run after its SQL with CRLF, and saved the spec with LF.
+func TestOlderRunsAreFoundByTheirSettings(t *testing.T) {
+	_, run := olderDirectory(t)
+	if err := os.Rename("old/"+run, "old/2pl-sql-0"+keptEnding); err != nil {
+		t.Fatal(err)
+	}
+	wantOutput(t, "verify old", exitOK, "results unchanged")
+}
