@@ -41,6 +41,9 @@ func (r *Result) SetStandard(s txnproto.Standard) {
 
 // late names the classes whose requests took too long.
 func (s *Standard) late() string {
+	if s == nil {
+		return ""
+	}
 	var names []string
 	for _, x := range s.Responses {
 		if !x.OK {
@@ -63,7 +66,7 @@ func (c *comparison) standards() string {
 	}
 	g := c.grid(heads...)
 	for _, r := range c.results {
-		if r.Standard == nil || r.Standard.Counts != first.Counts {
+		if r.Standard == nil || r.Standard.Counts != first.Counts || len(r.Standard.Responses) != len(first.Responses) {
 			continue
 		}
 		cells := append(c.label(r), doubted(r.Unsteady != "", formatRate(r.Standard.PerMinute)))

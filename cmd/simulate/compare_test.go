@@ -32,7 +32,7 @@ func TestCompareResults(t *testing.T) {
 		"slower old":                   {exitOK, "Nothing that is judged is worse"},
 		"slower old --exact":           {exitFailed, "better"},
 		"old slower --format markdown": {exitFailed, "**WORSE** 2pl under uniform keys: commits/s, mean latency\n"},
-		"old slower --format junit":    {exitFailed, `<failure message="WORSE: commits/s, mean latency">`},
+		"old slower --format junit":    {exitFailed, `<failure message="WORSE: commits/s, mean latency" type="WORSE">`},
 		"old slower --tolerance 10000": {exitBadInput, "tolerance: \"10000\" is not allowed: want a whole number from 0 to 1000"},
 		"old slower --tolerance 1000":  {exitOK, "small"},
 	} {

@@ -80,6 +80,9 @@ func FuzzResultFile(f *testing.F) {
 	f.Add(`{"runs":` + string(compact) + "}")
 	f.Add(`{"version":1,"runs":[{"digest":"a","spec":{"protocol":"2pl","seed":1}},{"digest":"b","spec":{"protocol":"2pl","seed":2}}]}`)
 	f.Add(`{"runs":[{"digest":"a","verdict":"ok","spec":{"protocol":"occ"},"committed":9,"starved_count":1,"throughput":1e9,"confidence":{"batches":10},"classes":[{},{}]}]}`)
+	f.Add(`{"runs":[{"digest":"a","spec":{"seed":1},"standard":{"counts":"x","response_times":[{}]}}]}`)
+	f.Add(`{"runs":[{"digest":"a","verdict":"ok","spec":{"seed":1},"classes":[{}],"standard":{"counts":"x","response_times":[{"ok":true}]}},
+		{"digest":"b","verdict":"ok","spec":{"seed":2},"standard":{"counts":"x"}},{"digest":"c","verdict":"ok","spec":{"seed":3}}]}`)
 	long := `{"digest":"a","verdict":"ok","spec":{"protocol":"2pl","workload":"` + strings.Repeat("heading ", 300) + `",`
 	for _, other := range []string{`"protocol":"to","ops":1,"keys":1`, `"ops":2,"keys":1`, `"ops":2,"keys":1}},` + long + `"ops":2,"keys":2`} { // no room for the table
 		f.Add(`{"runs":[` + long + `"ops":1,"keys":1}},` + long + other + `}}]}`)
