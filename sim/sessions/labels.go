@@ -39,8 +39,8 @@ func (s *Script) lines(text string) error {
 		plain, _, _ := sqltext.Cut(p.Text, ";") // without COPY data
 		name, statement := cutLabel(sqltext.Plain(plain))
 		if bad, offset := malformedLabel(statement); bad != "" {
-			return fmt.Errorf("%s:%d: %q is not a session label: want a letter, then letters, digits or underscores, and a colon, at the start of a line or after a semicolon",
-				s.File, p.Line+strings.Count(statement[:offset], "\n"), sqltext.Excerpt(bad))
+			return fmt.Errorf("%s:%d: %.60q is not a session label: want a letter, then letters, digits or underscores, and a colon, at the start of a line or after a semicolon",
+				s.File, p.Line+strings.Count(statement[:offset], "\n"), bad)
 		}
 		if name != "" {
 			at = s.session(name)

@@ -24,7 +24,7 @@ func (s *Script) specification(text string) error {
 		switch word {
 		case "":
 			if r.at < len(r.text) {
-				return fmt.Errorf("%s:%d: %q: want setup, teardown, session, step or permutation", s.File, r.line, sqltext.Excerpt(r.text[r.at:]))
+				return fmt.Errorf("%s:%d: \"%s\": want setup, teardown, session, step or permutation", s.File, r.line, sqltext.Excerpt(r.text[r.at:]))
 			}
 			return nil
 		case "setup":

@@ -28,6 +28,7 @@ var notations = []string{
 	`$$S_{1}' = \langle \text{r}_1(x)\, w_2\left(x\right) \quad c_1\ c_2 \rangle$$`,
 	`\begin{tabular}{l|l} $T_1$ & $T_2$ \\ \hline r(x) & \\ & w(x) \\ c & \\ & c \end{tabular}`,
 	"“r₁\u00a0(x) w\u200b2（x）； c1 c2”",
+	"T1: r(x) c\nT2 = w2(x) c2\nS: r1(x) w2(x) c1 c2",
 	"S1: r1(x) w2(x) c1 c2",
 }
 

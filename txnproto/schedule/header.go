@@ -9,25 +9,33 @@ import (
 
 // Exercise files often declare their transactions and items before the operations.
 var (
-	labelledList  = regexp.MustCompile(`(?i)^(?:(?:number of )?(?:trans(?:actions?)?|txns?|data(?:[ _]?items?)?|items?|variables?|vars|objects?|resources?))\b\s*[:=]?[\w₀-₉\s,;{}]*$`)
-	txnList       = regexp.MustCompile(`^(?:(?:[Tt]_?)?[0-9₀-₉]+[\s,;]*)+$`)
-	itemList      = regexp.MustCompile(`^[A-Za-z][\w\s,;]*$`)
-	compactAccess = regexp.MustCompile(`(?i)\b[rw] ?[0-9]+ ?[a-z]`)
-	aligned       = regexp.MustCompile(`(?m)[|]|(?:^ |  |\t) *\S`)
-	scheduleName  = regexp.MustCompile(`^(?i:(?:schedule|history)[ \t]+)?([\w₀-₉]+)['′]*[ \t]*(:=|:|=)\s*`)
+	labelledList       = regexp.MustCompile(`(?i)^(?:(?:number of )?(?:trans(?:actions?)?|txns?|data(?:[ _]?items?)?|items?|variables?|vars|objects?|resources?))\b\s*[:=]?[\w₀-₉\s,;{}]*$`)
+	txnList            = regexp.MustCompile(`^(?:(?:[Tt]_?)?[0-9₀-₉]+[\s,;]*)+$`)
+	itemList           = regexp.MustCompile(`^[A-Za-z][\w\s,;]*$`)
+	compactAccess      = regexp.MustCompile(`(?i)\b[rw] ?[0-9]+ ?[a-z]`)
+	aligned            = regexp.MustCompile(`(?m)[|]|(?:^ |  |\t) *\S`)
+	definition         = regexp.MustCompile(`^[Tt]_?[0-9₀-₉]+[ \t]*[:=]`)
+	followsDefinitions = regexp.MustCompile(`^(?:[SH]|(?i:schedule|history) ?S?)_?[0-9₀-₉]*[ \t]*[:=]`)
+	scheduleName       = regexp.MustCompile(`^(?i:(?:schedule|history)[ \t]+)?([\w₀-₉]+)['′]*[ \t]*(:=|:|=)\s*`)
 )
 
 // declarations returns the offset after the leading lines that list transactions and items, and
 // the words of an item list that has no label.
 func declarations(text string) (end int, items []string) {
-	at := 0
+	at, defined := 0, false
 	for line := range strings.Lines(text) {
+		start := at
 		at += len(line)
 		line = strings.TrimSpace(comments.ReplaceAllString(line, ""))
 		switch {
 		case line == "":
 			continue
-		case compactAccess.MatchString(line), at > maxHeader:
+		case definition.MatchString(line) && at <= maxHeader:
+			defined = true // unless no named schedule follows: then these lines are the schedule
+			continue
+		case defined && followsDefinitions.MatchString(line):
+			return start, items
+		case defined, compactAccess.MatchString(line), at > maxHeader:
 			return end, items
 		case labelledList.MatchString(line):
 		case txnList.MatchString(line):

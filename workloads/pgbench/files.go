@@ -34,7 +34,7 @@ func FindFiles(list string, exists func(name string) bool) ([]File, error) {
 			}
 		}
 		if f.Name == "" {
-			return nil, fmt.Errorf("%q: want names of files with + between them, and a weight behind @ perhaps, as in transfer.sql@3+report.sql@1", list)
+			return nil, fmt.Errorf("%q is not a file: want names of files with + between them, and a weight behind @ perhaps, as in transfer.sql@3+report.sql@1", list)
 		}
 		if slices.ContainsFunc(files, func(g File) bool { return g.Name == f.Name }) {
 			return nil, fmt.Errorf("%q has %s twice: want it once, with a weight", list, f.Name)

@@ -27,7 +27,7 @@ func (c *compiler) aggregate(name string, n *nodes.FuncCall) *expression {
 		c.fail(GroupingError, name, "aggregate functions are not allowed here")
 	case n.AggFilter != nil || n.AggOrder != nil:
 		c.beyond(name, name+" with filter or order by")
-	case !n.AggStar && n.Args.Len() != 1:
+	case (!n.AggStar || name != "count") && n.Args.Len() != 1:
 		c.fail(UndefinedFunction, name, "function %s does not exist with %d arguments", name, n.Args.Len())
 	}
 	a := &aggregate{name: name, distinct: n.AggDistinct}

@@ -399,7 +399,7 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 	}
 	if l, ok := n.Lexpr.(*nodes.RowExpr); ok && op == "=" {
 		r, ok := n.Rexpr.(*nodes.RowExpr)
-		if !ok || l.Args.Len() != r.Args.Len() {
+		if !ok || l.Args.Len() != r.Args.Len() || l.Args.Len() == 0 {
 			c.beyond("=", "a comparison of rows of another kind")
 		}
 		var all *expression

@@ -1,6 +1,10 @@
 package sql
 
-import "interleave/txnproto"
+import (
+	"slices"
+
+	"interleave/txnproto"
+)
 
 // Resource limits. They are fixed, so that a statement has the same outcome on every machine.
 const (
@@ -15,6 +19,30 @@ const (
 func (r *running) checkExamined(rows int64) {
 	if rows > maxExamined && !r.unlimited {
 		raise(LimitExceeded, "the statement examines more than the limit of %d rows", maxExamined)
+	}
+}
+
+// checkSeries refuses a query whose constant series alone are too long, so that its script fails
+// when it is read. The query may be nil.
+func (q *query) checkSeries() {
+	if q == nil || q.limit != nil || len(q.first) > 0 {
+		return
+	}
+	r, rows := &running{Session: &Session{}}, int64(1)
+	for _, s := range q.steps {
+		args := q.parts[s.part].series
+		if args == nil || slices.ContainsFunc(args, func(e *expression) bool { return !e.certain }) {
+			return
+		}
+		v := append(evaluate(args, &frame{}), IntValue(1))
+		if v[2].n == 0 {
+			return
+		}
+		rows *= seriesLength(v[0].n, v[1].n, v[2].n)
+		r.checkExamined(rows)
+		if len(s.on)+len(s.filters) > 0 {
+			return
+		}
 	}
 }
 

@@ -54,7 +54,7 @@ func (c *compiler) bounds(n nodes.Node) []bound {
 		}
 	case nodes.AEXPR_OP_ANY:
 		if a, ok := e.Rexpr.(*nodes.A_ArrayExpr); ok && op == "=" {
-			return c.boundOn(e.Lexpr, op, a.Elements.Items...)
+			return c.boundOn(e.Lexpr, op, items(a.Elements)...)
 		}
 	case nodes.AEXPR_BETWEEN:
 		ends := e.Rexpr.(*nodes.List).Items

@@ -395,7 +395,7 @@ func (c *compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) 
 	if len(name) == 0 || columnsFirst && slices.ContainsFunc(c.scope.parts, func(p *part) bool { return p.column(name[0]) >= 0 }) {
 		return g
 	}
-	for _, t := range n.TargetList.Items {
+	for _, t := range items(n.TargetList) {
 		if t := t.(*nodes.ResTarget); t.Name == name[0] {
 			return t.Val
 		}

@@ -346,7 +346,7 @@ func (r *running) execute(st *Statement, a *Answer) {
 		n = len(a.Rows)
 	case m.values != nil:
 		a.Rows, n = r.update(m)
-	case m.query != nil && m.query.locks != nil:
+	case st.tag == "DELETE":
 		a.Rows, n = r.delete(m)
 	default:
 		a.Rows, n = r.insert(m)

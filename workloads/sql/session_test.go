@@ -158,3 +158,11 @@ func TestSayings(t *testing.T) {
 		}
 	}
 }
+
+func TestInsertFromLockingSelect(t *testing.T) {
+	d := &Database{}
+	_, err := d.Exec("f", Source{Text: "create table t (n int); insert into t values (1); insert into t select n from t for update"}, nil)
+	if err != nil || d.InitialRows() != 2 {
+		t.Errorf("%d rows, %v: want 2", d.InitialRows(), err)
+	}
+}

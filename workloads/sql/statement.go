@@ -54,6 +54,10 @@ func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
 	defer catch(&err)
 	s = &Statement{Source: t}
 	d.newCompiler(s).statement(s, s.parse(s))
+	s.query.checkSeries()
+	if s.change != nil {
+		s.change.query.checkSeries()
+	}
 	return s, nil
 }
 
@@ -159,7 +163,10 @@ func (c *compiler) modes(s *Statement, l *nodes.List) {
 		return
 	}
 	for _, i := range l.Items {
-		d := i.(*nodes.DefElem)
+		d, ok := i.(*nodes.DefElem)
+		if !ok {
+			c.beyond("transaction", "this form of set transaction")
+		}
 		value := argument(d.Arg)
 		switch d.Defname {
 		case "transaction_isolation":
