@@ -55,5 +55,8 @@ func withoutComments(text string) string {
 		}
 		b.WriteString(t.Text)
 	}
+	if !strings.ContainsAny(text, "#/%") {
+		return b.String()
+	}
 	return scheduleComment.ReplaceAllString(b.String(), "")
 }

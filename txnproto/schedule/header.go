@@ -26,7 +26,7 @@ func declarations(text string) (end int, items []string) {
 	for line := range strings.Lines(text) {
 		start := at
 		at += len(line)
-		line = strings.TrimSpace(comments.ReplaceAllString(line, ""))
+		line = strings.TrimSpace(beforeComment(line))
 		switch {
 		case line == "":
 			continue
@@ -35,12 +35,12 @@ func declarations(text string) (end int, items []string) {
 			continue
 		case defined && followsDefinitions.MatchString(line):
 			return start, items
-		case defined, compactAccess.MatchString(line), at > maxHeader:
+		case defined, at > maxHeader, compactAccess.MatchString(line):
 			return end, items
 		case labelledList.MatchString(line):
 		case txnList.MatchString(line):
 			if header(line, row{to: len(line)}) != nil {
-				if rest := text[at:min(len(text), at+maxHeader)]; aligned.MatchString(comments.ReplaceAllString(rest, "")) {
+				if rest := text[at:min(len(text), at+maxHeader)]; aligned.MatchString(withoutComments(rest)) {
 					return end, items // the head of a table
 				}
 			}

@@ -32,16 +32,15 @@ var markup = []struct {
 	{regexp.MustCompile(`^_\{(\w+)\}(?:\B|$)`), "_$1"},
 }
 
-var comments = regexp.MustCompile(`(?:` + commentPattern.String() + `).*`)
-
 var namedRow = regexp.MustCompile(`(?m)^[ $]*T_?\{?[0-9]`)
 
 func withoutMarkup(original string) plainText {
-	code := comments.ReplaceAllString(original, "")
+	code := withoutComments(original)
 	p := plainText{latex: strings.ContainsAny(code, `$\`)}
 	table := strings.Contains(code, "{tabular}") || strings.Contains(code, "{array}") || strings.Contains(code, `\hline`)
 	// Rows with names keep their blanks, so that the parser sees a table and refuses it.
 	named := p.latex && !table && namedRow.MatchString(code)
+	p.origin = make([]int, 0, len(original)+1)
 	var out []byte
 	for at := 0; at < len(original); {
 		plain, n := plainPiece(original[at:], p.latex, table)
@@ -84,4 +83,22 @@ func plainPiece(text string, latex, table bool) (plain string, n int) {
 
 func startsComment(text string) bool {
 	return text[0] == '#' || text[0] == '%' || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "//")
+}
+
+// beforeComment returns a line without its comment.
+func beforeComment(line string) string {
+	for i := range len(line) {
+		if startsComment(line[i:]) {
+			return line[:i]
+		}
+	}
+	return line
+}
+
+func withoutComments(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = beforeComment(line)
+	}
+	return strings.Join(lines, "\n")
 }

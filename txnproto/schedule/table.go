@@ -44,7 +44,6 @@ var (
 	cellPattern    = regexp.MustCompile(`[^\s|]+(?: [^\s|]+)*`)
 	wordPattern    = regexp.MustCompile(`[^\s|]+`)
 	rulePattern    = regexp.MustCompile(`^[-+=:_.…,;]+$`) // a line between rows, or dots of omission
-	commentPattern = regexp.MustCompile(`#|--|//|%`)
 	bracketPattern = regexp.MustCompile(`\([^)]*\)|\[[^\]]*\]`)
 	numberPattern  = regexp.MustCompile(`[A-Za-z]_?\{?([0-9₀-₉]+)`)
 	oneOperation   = regexp.MustCompile(`^([ \t]*)[A-Za-z_]+(?:\s*\([^()]*\)|\s+\w+(?:[\s=]+-?[0-9]+)?)?[\s;,]*$`)
@@ -56,6 +55,9 @@ const inOrder = "write the operations in their order, such as r1(x) r2(x) w1(x)"
 // cells returns text from at on in order of time: in one piece, unless it is a table.
 func cells(text string, at int) ([]cell, error) {
 	plain := []cell{{from: at, to: len(text)}}
+	if !strings.Contains(strings.TrimSpace(text[at:]), "\n") {
+		return plain, nil
+	}
 	rows := splitRows(text, at)
 	for i, r := range rows {
 		var table []cell
@@ -86,10 +88,7 @@ func splitRows(text string, at int) []row {
 		if i := strings.IndexByte(text[at:], '\n'); i >= 0 {
 			end = at + i
 		}
-		r := row{from: at, to: end, lead: lead, begin: at}
-		if m := commentPattern.FindStringIndex(text[at:end]); m != nil {
-			r.to = at + m[0]
-		}
+		r := row{from: at, to: at + len(beforeComment(text[at:end])), lead: lead, begin: at}
 		if m := namePattern.FindStringSubmatchIndex(text[at:r.to]); m != nil {
 			r.txn, r.named, r.begin = ordinary(text[at+m[2]:at+m[3]]), true, at+m[1]
 		} else {

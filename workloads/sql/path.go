@@ -53,8 +53,8 @@ func (c *compiler) bounds(n nodes.Node) []bound {
 			return c.boundOn(e.Lexpr, op, e.Rexpr.(*nodes.List).Items...)
 		}
 	case nodes.AEXPR_OP_ANY:
-		if a, ok := e.Rexpr.(*nodes.A_ArrayExpr); ok && op == "=" {
-			return c.boundOn(e.Lexpr, op, items(a.Elements)...)
+		if a, ok := e.Rexpr.(*nodes.A_ArrayExpr); ok && op == "=" && a.Elements.Len() > 0 {
+			return c.boundOn(e.Lexpr, op, a.Elements.Items...)
 		}
 	case nodes.AEXPR_BETWEEN:
 		ends := e.Rexpr.(*nodes.List).Items
