@@ -7,25 +7,12 @@ import (
 	"io/fs"
 )
 
-// The patterns select Go files except tests, which would enlarge the program and relink it
-// whenever one changed. Patterns cannot exclude, so they list the other endings: [^t],
-// [^s]t, [^e]st and [^t]est. Each must match a file; TestSource names any file they miss.
+// Patterns cannot exclude files, so tests are included. TestSource reports a missing directory.
 //
-//go:embed go.mod go.sum sim/spec/experiments
-//go:embed cmd/live/*[^t].go
-//go:embed cmd/webworker/*[^t].go
-//go:embed internal/*/*[^t].go internal/*/*[^s]t.go internal/*/*[^e]st.go
-//go:embed internal/*/*/*[^t].go
-//go:embed nodes/*[^t].go nodes/*[^s]t.go nodes/*[^e]st.go nodes/*[^t]est.go
-//go:embed nodes/*/*[^t].go nodes/*/*[^s]t.go
-//go:embed reports/*[^t].go reports/*[^s]t.go reports/*[^e]st.go reports/*[^t]est.go
-//go:embed reports/*/*[^t].go reports/*/*[^s]t.go reports/*/*[^e]st.go
-//go:embed sim/*[^t].go sim/*[^t]est.go
-//go:embed sim/*/*[^t].go sim/*/*[^s]t.go sim/*/*[^e]st.go
-//go:embed txnproto/*[^t].go txnproto/*[^e]st.go
-//go:embed txnproto/*/*[^t].go txnproto/*/*[^s]t.go txnproto/*/*[^e]st.go
-//go:embed workloads/*[^t].go
-//go:embed workloads/*/*[^t].go workloads/*/*[^s]t.go
+//go:embed go.mod go.sum sim/spec/experiments cmd/live/*.go cmd/webworker/*.go
+//go:embed internal/*/*.go internal/input/*/*.go
+//go:embed nodes/*.go nodes/*/*.go reports/*.go reports/*/*.go sim/*.go sim/*/*.go
+//go:embed txnproto/*.go txnproto/*/*.go workloads/*.go workloads/*/*.go
 var source embed.FS
 
 // Source returns a module that suffices to build cmd/webworker for js/wasm.

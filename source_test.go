@@ -25,9 +25,4 @@ func TestSource(t *testing.T) {
 			}
 		}
 	}
-	for _, pattern := range []string{"*/*_test.go", "*/*/*_test.go"} {
-		if tests, _ := fs.Glob(Source(), pattern); len(tests) > 0 {
-			t.Errorf("tests are embedded: %v", tests)
-		}
-	}
 }

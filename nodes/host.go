@@ -90,7 +90,7 @@ func (h *Host) NewVersion() txnproto.Version {
 	return h.c.exposed[h.shard]
 }
 
-// Rand implements txnproto.Host. Each term of each shard has its own stream.
+// Rand implements txnproto.RandHost. Each term of each shard has its own stream.
 func (h *Host) Rand() *rng.Stream {
 	if h.rand == nil {
 		h.rand = h.c.cfg.Seed.Stream(fmt.Sprintf("controller/s%d/%d", h.shard+1, h.term))

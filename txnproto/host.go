@@ -25,8 +25,6 @@ type Host interface {
 	Store() Store
 	// Now is the virtual time.
 	Now() event.Time
-	// Rand is the controller's own random stream, derived from the seed of the run.
-	Rand() *rng.Stream
 	// Stats are the counters the controller fills in. They stay where they are.
 	Stats() *ControlStats
 	// InTurn counts checks (Work.Checks) for a transaction that may not have come yet.
@@ -120,4 +118,13 @@ type ControlStats struct {
 	QueueCount     uint64            // how many operations met a queue; whoever keeps one counts
 	QueueMax       int               // the longest queue met
 	Extra          map[string]uint64 // a protocol's own counters by name
+}
+
+// RandHost is a Host with a random stream, as all hosts of this module are. A protocol that
+// needs randomness calls h.(RandHost).Rand(). Adding the method to Host would break hosts
+// implemented elsewhere.
+type RandHost interface {
+	Host
+	// Rand is the controller's own random stream, derived from the seed of the run.
+	Rand() *rng.Stream
 }

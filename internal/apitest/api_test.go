@@ -59,7 +59,8 @@ func init() {
 	p := *protocol("predicate-nowait")
 	create := p.New
 	p.Name, p.New = "random", func(h txnproto.Host, params txnproto.Params) txnproto.Controller {
-		draws = append(draws, h.Rand().Uint64n(1000), h.Rand().Uint64n(1000))
+		host := h.(txnproto.RandHost)
+		draws = append(draws, host.Rand().Uint64n(1000), host.Rand().Uint64n(1000))
 		return create(h, params)
 	}
 	txnproto.Register(&p)

@@ -91,6 +91,10 @@ func (n *normalizer) Transform(dst, src []byte, atEOF bool) (written, read int, 
 		if len(dst)-written < utf8.UTFMax {
 			return written, read, transform.ErrShortDst
 		}
+		if k := copy(dst[written:], asciiPrefix(src[read:])); k > 0 {
+			written, read, n.midLine, n.afterCR = written+k, read+k, true, false
+			continue
+		}
 		c, size := utf8.DecodeRune(src[read:])
 		if c == utf8.RuneError && size == 1 {
 			if !atEOF && !utf8.FullRune(src[read:]) {
@@ -115,6 +119,16 @@ func (n *normalizer) Transform(dst, src []byte, atEOF bool) (written, read int, 
 		read += size
 	}
 	return written, read, nil
+}
+
+// asciiPrefix returns the leading bytes that need no conversion.
+func asciiPrefix(b []byte) []byte {
+	for i, c := range b {
+		if c < ' ' || c >= utf8.RuneSelf {
+			return b[:i]
+		}
+	}
+	return b
 }
 
 // fromWindows1252 keeps the five unassigned bytes distinct, so that different names and values

@@ -15,6 +15,7 @@ type TooLargeError struct {
 	Limit int64 // bytes
 }
 
+// Error implements error.
 func (e *TooLargeError) Error() string {
 	size := fmt.Sprintf("%d bytes", e.Limit)
 	for i, unit := range []string{"KiB", "MiB", "GiB"} {

@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,6 +18,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/input"
 	"interleave/reports"
 )
 
@@ -36,8 +38,8 @@ func Is(file string) bool {
 	}
 	defer f.Close()
 	first := make([]byte, 1)
-	_, err = f.Read(first)
-	return err == nil && !strings.Contains("{ \t\r\n", string(first)) // some file systems call everything a program
+	_, err = input.NewReader(f).Read(first)
+	return err != io.EOF && !strings.Contains("{ \t\r\n", string(first)) // some file systems call everything a program
 }
 
 // Compare has both programs carry out what simulate run does with args, so many times each,

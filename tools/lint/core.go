@@ -66,6 +66,8 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{"reports/", "gonum.org/v1", "statistics and plots"},
 	{"reports/figures/", "codeberg.org/go-pdf/fpdf", "figures as PDF"},
 	{"reports/figures/", "codeberg.org/go-fonts/liberation", "the font in them"},
+	{"reports/figures/", "golang.org/x/image/font/sfnt", "which glyphs the font has"},
+	{"reports/", "golang.org/x/text", "Unicode normalization and case folding of names"},
 	{"reports/", "github.com/jedib0t/go-pretty", "tables"},
 	{"txnproto/history/", "io", "histories are read and written"},
 	{"txnproto/history/", "bufio", "histories are read and written"},
