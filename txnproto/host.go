@@ -120,7 +120,7 @@ type ControlStats struct {
 	Extra          map[string]uint64 // a protocol's own counters by name
 }
 
-// RandHost is a Host with a random stream, as all hosts of this module are. A protocol that
+// RandHost is a Host with a random stream, as those of runs, schedules and tests are. A protocol that
 // needs randomness calls h.(RandHost).Rand(). Adding the method to Host would break hosts
 // implemented elsewhere.
 type RandHost interface {

@@ -3,6 +3,7 @@ package stepwise
 import (
 	"time"
 
+	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/schedule"
@@ -20,6 +21,8 @@ type tracedHost struct {
 	txnproto.Host
 	r *execution
 }
+
+func (h *tracedHost) Rand() *rng.Stream { return h.Host.(txnproto.RandHost).Rand() }
 
 var (
 	_ txnproto.Recoverer   = (*tracedController)(nil)

@@ -12,9 +12,10 @@ import (
 // Keys-1 exist and never change, no timers, no messages. It serves to measure a
 // controller by itself.
 type Bare struct {
-	txnproto.Host // NewBare sets one that has only Resolve, Blocked and Rand
+	txnproto.Host // NewBare sets one that has only Resolve and Blocked
 	Keys          txnproto.Key
 	Resolved      int // calls of Resolve
+	rand          *rng.Stream
 	newest        txnproto.Timestamp
 	exposed       txnproto.Version
 	stats         txnproto.ControlStats
@@ -27,8 +28,8 @@ func NewBare(p *txnproto.Protocol, keys txnproto.Key) *Bare {
 	if err != nil {
 		panic(err)
 	}
-	h := &Bare{Keys: keys, stats: txnproto.ControlStats{Extra: map[string]uint64{}}}
-	h.Host = bareDefaults{resolved: &h.Resolved, rand: rng.Seed(0).Stream("control/0")}
+	h := &Bare{Keys: keys, rand: rng.Seed(0).Stream("control/0"), stats: txnproto.ControlStats{Extra: map[string]uint64{}}}
+	h.Host = bareDefaults{resolved: &h.Resolved}
 	h.control = p.New(h, params)
 	return h
 }
@@ -37,12 +38,13 @@ func NewBare(p *txnproto.Protocol, keys txnproto.Key) *Bare {
 type bareDefaults struct {
 	txnproto.Host // nil
 	resolved      *int
-	rand          *rng.Stream
 }
 
 func (d bareDefaults) Resolve(*txnproto.Txn, txnproto.Answer)                { *d.resolved++ }
 func (d bareDefaults) Blocked(*txnproto.Txn, txnproto.Key, []txnproto.TxnID) {}
-func (d bareDefaults) Rand() *rng.Stream                                     { return d.rand }
+
+// Rand implements txnproto.RandHost.
+func (h *Bare) Rand() *rng.Stream { return h.rand }
 
 // Controller returns the controller under test.
 func (h *Bare) Controller() txnproto.Controller { return h.control }
