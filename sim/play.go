@@ -13,6 +13,7 @@ import (
 	"interleave/txnproto/client"
 	"interleave/txnproto/history"
 	"interleave/workloads"
+	"interleave/workloads/sql"
 )
 
 // stopReason is why a run ended.
@@ -235,6 +236,9 @@ func (r *run) finish() error {
 		r.fail(reports.VerdictReplicasDiffer, "%v", err)
 	}
 	if err := r.workload.Check(r.cluster.View()); err != nil {
+		if e, ok := errors.AsType[*sql.Error](err); ok && e.Code == sql.LimitExceeded {
+			return err // a limit of the simulator says nothing about the protocol
+		}
 		why := r.whyBroken()
 		if errors.Is(err, workloads.ErrProgram) {
 			why = ""

@@ -128,13 +128,20 @@ func readSpec(name string, in io.Reader) ([]byte, error) {
 		}
 		return text, nil
 	}
-	data, err := readInput(name, in, spec.MaxFileBytes)
+	var data []byte
+	f, err := openInput(name, in)
+	if err == nil {
+		defer f.Close()
+		data, err = io.ReadAll(io.LimitReader(f, spec.MaxFileBytes+1)) // Load decodes it
+	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, "./"):
 		return nil, badf("spec: %q is no file, and no experiment of this program%s: want one of %s, or a file",
 			name, suggestion(name, spec.Experiments()), strings.Join(spec.Experiments(), ", "))
 	case err != nil:
 		return nil, badf("spec: %w", err)
+	case len(data) > spec.MaxFileBytes:
+		return nil, badf("spec: %s: %w", name, &input.TooLargeError{Limit: spec.MaxFileBytes})
 	}
 	return data, nil
 }

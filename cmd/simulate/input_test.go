@@ -36,3 +36,11 @@ func TestSpecsKnowThisRelease(t *testing.T) {
 		t.Errorf("%s is not the last release in sim/spec/version.go: %v", sim.Version, err)
 	}
 }
+
+func TestSQLLimitDuringARunIsBadInput(t *testing.T) {
+	const file = `sql-files: "==== a.sql\n\\set n 1000000000\nselect count(*) from generate_series(1, :n) i;\n"` + "\nsql: a.sql"
+	_, errs, code := command(sim.Run, file, strings.Fields("--spec - --protocol 2pl --clients 1 --requests 1 --warmup 0s")...)
+	if code != exitBadInput || !strings.Contains(errs, "limit of 10000000 rows") {
+		t.Errorf("exit %d: %s", code, errs)
+	}
+}

@@ -177,7 +177,7 @@ func plannedIn(dir string) []spec.Run {
 
 // specIn returns the spec of the comparison in a directory, if there is one.
 func specIn(dir string) *spec.Spec {
-	text, err := readStored(filepath.Join(dir, specName))
+	text, err := readStoredBytes(filepath.Join(dir, specName))
 	s := spec.New()
 	if err != nil || s.Load(specName, text) != nil {
 		return nil

@@ -11,6 +11,7 @@ import (
 
 	"interleave/internal/footprint"
 	"interleave/internal/memlimit"
+	"interleave/workloads/sql"
 )
 
 // Go cannot recover from a failed allocation. Three guards report a memory shortage as bad input:
@@ -84,9 +85,12 @@ func workerShortage(stderr string) error {
 }
 
 // runError adds the command of a run to its error. A run that is too large is bad input, and its
-// error already names the settings.
+// error already names the settings or the statement.
 func runError(err error, command string) error {
 	if _, ok := errors.AsType[*footprint.TooLargeError](err); ok {
+		return bad(err)
+	}
+	if e, ok := errors.AsType[*sql.Error](err); ok && e.Code == sql.LimitExceeded {
 		return bad(err)
 	}
 	return fmt.Errorf("%w (%s)", err, command)

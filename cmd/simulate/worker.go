@@ -149,6 +149,8 @@ func (w *worker) perform(ctx context.Context, j job, progress func(done, total i
 		return nil, badf("%w (%s)", shortage, j.Spec.Command())
 	case err == nil:
 		err = errors.New("no result")
+	case process.ProcessState.ExitCode() == exitBadInput && strings.HasPrefix(w.stderr.String(), "simulate: "): // a panic also exits with 2
+		return nil, bad(errors.New(firstLines(w.stderr.String())))
 	case process.ProcessState.ExitCode() == exitFailed:
 		// An error of the run's, with its command: no break-down.
 		return nil, errors.New(firstLines(w.stderr.String()))

@@ -19,6 +19,32 @@ const leastRate = 1e-6
 // Validate checks one run's settings, alone and together. The error names the
 // setting, the value and what is allowed.
 func (r *Run) Validate() error {
+	if err := r.checkSettings(); err != nil {
+		return err
+	}
+	return r.checkWorkload()
+}
+
+// validate is Validate for the runs of a sweep. Building a workload can take seconds, so it is
+// not repeated for consecutive runs that share one, as seeds and protocols do.
+func (s *Spec) validate(runs []Run) error {
+	for i := range runs {
+		r := &runs[i]
+		if err := r.checkSettings(); err != nil {
+			return err
+		}
+		if r.sameWorkload(&s.checked) {
+			continue
+		}
+		if err := r.checkWorkload(); err != nil {
+			return err
+		}
+		s.checked = r.Clone()
+	}
+	return nil
+}
+
+func (r *Run) checkSettings() error {
 	switch {
 	case r.Replicas > r.Machines && r.Replication != "none":
 		return clashf([]string{"replicas", "machines"}, "replicas: %d is more than there are machines: want at most %d, or more machines", r.Replicas, r.Machines)
@@ -45,10 +71,7 @@ func (r *Run) Validate() error {
 	if err := r.checkProtocol(); err != nil {
 		return err
 	}
-	if err := r.checkTimestamps(); err != nil {
-		return err
-	}
-	return r.checkWorkload()
+	return r.checkTimestamps()
 }
 
 // checkProtocol checks the protocol's parameters, and that the run's epochs can be

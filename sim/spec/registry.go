@@ -2,6 +2,7 @@ package spec
 
 import (
 	"errors"
+	"maps"
 	"slices"
 
 	"interleave/internal/input"
@@ -82,6 +83,12 @@ func (r *Run) NewWorkload() (txnproto.Workload, error) {
 		generators = 1
 	}
 	return workloads.New(r.Workload, r.WorkloadParam, generators)
+}
+
+// sameWorkload compares everything that checkWorkload reads.
+func (r *Run) sameWorkload(o *Run) bool {
+	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate &&
+		r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam)
 }
 
 func (r *Run) checkWorkload() error {

@@ -109,6 +109,9 @@ func TestPrintedSpecIsTheSame(t *testing.T) {
 			return
 		}
 		n++
+		if s.fewestRuns(nil) > len(runs) {
+			t.Errorf("%s %s: %d runs, fewer than the lower bound", a, b, len(runs))
+		}
 		text := s.YAML()
 		again := New()
 		if err := again.Load("s.yaml", []byte(text)); err != nil {

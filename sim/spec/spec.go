@@ -39,6 +39,7 @@ type Spec struct {
 	gone  map[string]gaveWay
 	notes []string
 
+	checked Run    // the last run whose workload was validated
 	loading string // name of the spec file being loaded, if any
 }
 
@@ -220,6 +221,9 @@ func (s *Spec) runs() ([]Run, error) {
 		return nil, err
 	}
 	c := crossing{spec: s, fields: varying(), together: together}
+	if s.fewestRuns(together) > maxRuns {
+		return nil, c.tooMany()
+	}
 	bases := s.bases(together)
 	if len(bases) > 1 {
 		c.seen = map[string]bool{}
@@ -233,182 +237,10 @@ func (s *Spec) runs() ([]Run, error) {
 	if err := s.checkUsed(c.runs); err != nil {
 		return nil, err
 	}
-	for i := range c.runs {
-		if err := c.runs[i].Validate(); err != nil {
-			return nil, err
-		}
-	}
-	return c.runs, nil
+	return c.runs, s.validate(c.runs)
 }
 
 func (s *Spec) isGiven(name string) bool { _, ok := s.given[name]; return ok }
-
-// base is what all runs have in common: the settings that take one value.
-func (s *Spec) base() Run {
-	r := Run{Bandwidth: Unset}
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		// What was given has been set before.
-		switch {
-		case f.Kind == KindMap:
-			for _, k := range s.keysOf(f) {
-				_ = f.set(&r, strings.TrimPrefix(k, f.Name+".")+"="+s.given[k].values[0])
-			}
-		case !f.Many && s.Get(f.Name) != "":
-			_ = f.set(&r, s.Get(f.Name))
-		}
-	}
-	return r
-}
-
-// base is what runs have in common that differ in nothing but settings with several values.
-type base struct {
-	Run
-	at int // see crossing
-}
-
-// bases has one for each combination of the parameters' values, but of those that go together.
-func (s *Spec) bases(together []string) []base {
-	bases := []base{{s.base(), -1}}
-	for _, name := range []string{"workload-param", "param"} {
-		f, _ := fieldNamed(name)
-		for _, k := range s.keysOf(f) {
-			if len(s.given[k].values) == 1 {
-				continue
-			}
-			var next []base
-			for i := range bases {
-				for j, v := range s.given[k].values {
-					b := base{bases[i].Clone(), bases[i].at}
-					if slices.Contains(together, k) {
-						if b.at >= 0 && j != b.at {
-							continue
-						}
-						b.at = j
-					}
-					_ = f.set(&b.Run, strings.TrimPrefix(k, name+".")+"="+v) // it has been set before
-					if next = append(next, b); len(next) > maxRuns {
-						return next // cross says that it is too many
-					}
-				}
-			}
-			bases = next
-		}
-	}
-	return bases
-}
-
-// nesting is the order in which settings with several values vary, the slowest
-// first; those not named come before, in the order of Fields.
-var nesting = []string{"distribution", "theta", "seed", "protocol"}
-
-// varying returns the fields that take several values in order of nesting, save that
-// one without which another has no effect comes before that.
-func varying() []*Field {
-	var fields []*Field
-	var add func(f *Field)
-	add = func(f *Field) {
-		if !f.Many || f.About || slices.Contains(fields, f) {
-			return
-		}
-		for _, n := range f.needs {
-			if other, err := fieldNamed(n.setting); err == nil {
-				add(other)
-			}
-		}
-		fields = append(fields, f)
-	}
-	for i := range fieldTable {
-		if !slices.Contains(nesting, fieldTable[i].Name) {
-			add(&fieldTable[i])
-		}
-	}
-	for _, name := range nesting {
-		if f, err := fieldNamed(name); err == nil {
-			add(f)
-		}
-	}
-	return fields
-}
-
-// crossing makes the runs of every combination of the varying fields.
-type crossing struct {
-	spec   *Spec
-	fields []*Field
-	runs   []Run
-	// together are the settings that take their values at the same place of each list: at, which
-	// is -1 until the first of them has one.
-	together []string
-	at       int
-	// seen are the commands of runs, where parameters take several values: one of a
-	// protocol makes no difference to another.
-	seen map[string]bool
-}
-
-// cross appends the runs of every combination from the depth-th field on, with base
-// for what is chosen already.
-func (c *crossing) cross(base Run, depth int) error {
-	if depth == len(c.fields) {
-		if len(c.runs) == maxRuns {
-			return fmt.Errorf("%s: with their combinations there are more than %d runs: want fewer values", c.several(), maxRuns)
-		}
-		if err := base.complete(); err != nil {
-			return err
-		}
-		c.spec.chooseExtension(&base)
-		if c.seen != nil {
-			command := base.Command()
-			if c.seen[command] {
-				return nil
-			}
-			c.seen[command] = true
-		}
-		c.runs = append(c.runs, base)
-		return nil
-	}
-	f := c.fields[depth]
-	var values []string
-	if f.usedIn(&base) {
-		values = c.spec.valuesIn(f, &base)
-	}
-	if len(values) == 0 {
-		return c.cross(base, depth+1)
-	}
-	at := c.at
-	defer func() { c.at = at }()
-	for i, v := range values {
-		if slices.Contains(c.together, f.Name) {
-			if at >= 0 && i != at {
-				continue
-			}
-			c.at = i
-		}
-		next := base.Clone()
-		if err := f.set(&next, v); err != nil {
-			return err
-		}
-		if err := c.cross(next, depth+1); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// several names the settings that were given several values.
-func (c *crossing) several() string {
-	var names []string
-	for _, f := range c.fields {
-		if len(c.spec.given[f.Name].values) > 1 {
-			names = append(names, f.Name)
-		}
-	}
-	for _, k := range sortedKeys(c.spec.given) {
-		if name, param, ok := strings.Cut(k, "."); ok && len(c.spec.given[k].values) > 1 {
-			names = append(names, name+" "+param)
-		}
-	}
-	return strings.Join(names, ", ")
-}
 
 // valuesIn returns the values that f takes in the runs that are as r is so far.
 func (s *Spec) valuesIn(f *Field, r *Run) []string {

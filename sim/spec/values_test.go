@@ -143,6 +143,9 @@ func FuzzSpec(f *testing.F) {
 		if err != nil {
 			return
 		}
+		if together, _ := s.together(); s.fewestRuns(together) > len(runs) {
+			t.Fatalf("%d runs, fewer than the lower bound", len(runs))
+		}
 		if again := loaded(t, s.YAML()); again.Identity() != runs[0].Identity() {
 			t.Fatalf("%s is reloaded as %s", runs[0].Identity(), again.Identity())
 		}

@@ -72,3 +72,10 @@ func TestSpecOfALaterRelease(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestBareCRInStoredSQL(t *testing.T) {
+	r := loaded(t, "sql-files: \"==== a.sql\\nselect 1;\r\\n\"\nsql: a.sql")
+	if got := r.Get("sql-files"); got != "==== a.sql\nselect 1;\r\n" {
+		t.Errorf("%q", got)
+	}
+}

@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"bytes"
 	"fmt"
 	"regexp"
 	"slices"
@@ -27,7 +28,7 @@ const MaxFileBytes = 64 << 20
 func (s *Spec) Load(name string, data []byte) error {
 	s.loading = name
 	defer func() { s.loading = "" }()
-	data, err := input.Decode(name, data, MaxFileBytes)
+	data, err := input.Decode(name, escapeEmbeddedCRs(data), MaxFileBytes)
 	if err != nil {
 		return err
 	}
@@ -43,6 +44,12 @@ func (s *Spec) Load(name string, data []byte) error {
 }
 
 var embeddedSQL = regexp.MustCompile(`(?m)(^` + pgbench.FilesName + `|"` + pgbench.FilesName + `"): *"`)
+
+// escapeEmbeddedCRs repairs specs printed by 0.2.0, which escaped only the LF of each CRLF in
+// their SQL. The bare CR would be read as a line ending of the spec.
+func escapeEmbeddedCRs(data []byte) []byte {
+	return bytes.ReplaceAll(data, []byte("\r\\n"), []byte(`\r\n`))
+}
 
 // cutEmbeddedSQL takes the SQL out of a saved spec that is too large for the YAML parser, and
 // leaves an empty string in its place.

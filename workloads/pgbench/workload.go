@@ -372,7 +372,7 @@ func (w *Workload) after(tx *workloads.Tx, e txnproto.End) txnproto.After {
 // check asks whether the final state is as it must be.
 func (w *Workload) check(final txnproto.View) error {
 	if w.oversized != nil {
-		return fmt.Errorf("%w: %w", workloads.ErrProgram, w.oversized)
+		return w.oversized
 	}
 	if w.done == 0 && w.failed > 0 {
 		return fmt.Errorf("%w, the first one %s", workloads.ErrProgram, w.first)
