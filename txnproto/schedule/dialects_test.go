@@ -30,6 +30,11 @@ var notations = []string{
 	"“r₁\u00a0(x) w\u200b2（x）； c1 c2”",
 	"T1: r(x) c\nT2 = w2(x) c2\nS: r1(x) w2(x) c1 c2",
 	"S1: r1(x) w2(x) c1 c2",
+	"r1(x) --> w2(x) ---> c1-->c2 --> a comment",
+	"r1(x) w2(x) -- w3(x)\n-- w4(x)\nc1 c2",
+	"| T1 | T2 |\n|---|---|\n| r(x) | -- |\n| -- | w(x) |\n| c | -- |\n| -- | c |",
+	"1. r1(x)\n2. w2(x)\n3) c1\n4) c2",
+	`$R_{T_1}(x) W_{T2}(x) c_1 c_2$`,
 }
 
 func TestNotations(t *testing.T) {
@@ -78,6 +83,19 @@ func TestAmbiguousNotations(t *testing.T) {
 		_, err := Parse(text)
 		if checkSyntaxError(t, text, err); !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestAmbiguousDashes(t *testing.T) {
+	for _, text := range []string{
+		"r1(x) -- w2(x) -- w1(x)",
+		"T1    T2\nr(x)  --\n--    w(x)",
+		"T1 | T2\nr(x) | --\n-- | w(x)",
+		"T1: r(x)  --    w(x)\nT2: --    w(x)",
+	} {
+		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), "may begin a comment") {
+			t.Errorf("%q: %v", text, err)
 		}
 	}
 }

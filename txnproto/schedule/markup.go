@@ -29,6 +29,7 @@ var markup = []struct {
 	{regexp.MustCompile(`^\\langle\b`), "<"},
 	{regexp.MustCompile(`^\\rangle\b`), ">"},
 	{regexp.MustCompile(`^\\([_{}])`), "$1"},
+	{regexp.MustCompile(`^_\{T_?(\d+)\}`), "_$1"},
 	{regexp.MustCompile(`^_\{(\w+)\}(?:\B|$)`), "_$1"},
 }
 

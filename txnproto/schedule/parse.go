@@ -23,7 +23,11 @@ func Parse(text string) (*Schedule, error) {
 		i := strings.IndexRune(text, utf8.RuneError)
 		return nil, errorAt(text, i, i, "not valid UTF-8")
 	}
-	plain := withoutMarkup(text)
+	blanked, err := blankFillers(text)
+	if err != nil {
+		return nil, err
+	}
+	plain := withoutMarkup(blanked)
 	s, err := plain.parse(0)
 	if err == nil {
 		return s, nil

@@ -1,0 +1,56 @@
+package schedule
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+const anOperation = `(?i:T_?\d+:|[a-z_]+[0-9₀-₉]*[(\[]|[rw]_?[0-9₀-₉]|(?:[abce]_?[0-9₀-₉]+|commit|abort)\s*(?:[-|,;]|$)|[ac]\s*(?:[-|]|$))`
+
+var (
+	columnHead     = regexp.MustCompile(`(?mi)^[ |]*(?:\w+[ |]+)?T_?[0-9₀-₉]+[ |]+T_?[0-9₀-₉]+`)
+	stepNumber     = regexp.MustCompile(`^ *\(?(\d+)[.)] `)
+	longArrow      = regexp.MustCompile(`^(--+>)\s*` + anOperation)
+	emptyCell      = regexp.MustCompile(`^(--+) *\|[-| ]*` + anOperation)
+	dashesBeforeOp = regexp.MustCompile(`^--[- ]*` + anOperation)
+)
+
+// blankFillers replaces step numbers, long arrows and the dashes in empty table cells with spaces,
+// so that offsets and columns stay. Since -- also begins a comment, it refuses dashes that may be
+// hiding operations.
+func blankFillers(text string) (string, error) {
+	out := []byte(text)
+	blank := func(at, n int) { copy(out[at:], strings.Repeat(" ", n)) }
+	table := columnHead.MatchString(text)
+	start, step := 0, 1
+	for line := range strings.Lines(text) {
+		if m := stepNumber.FindStringSubmatch(line); m != nil && !table && m[1] == strconv.Itoa(step) {
+			blank(start, len(m[0]))
+			step++
+		}
+		for at := len(beforeComment(line)); at < len(line); at += len(beforeComment(line[at:])) {
+			code, rest := strings.TrimSpace(line[:at]), line[at:min(len(line), at+maxFiller)]
+			m := longArrow.FindStringSubmatch(rest)
+			if m == nil && code != "" {
+				m = emptyCell.FindStringSubmatch(rest)
+			}
+			if m != nil {
+				blank(start+at, len(m[1]))
+				at += len(m[1])
+				continue
+			}
+			inTable := table && code == "" || strings.HasSuffix(code, ":")
+			repeated := code != "" && strings.Contains(strings.TrimLeft(rest, "-"), "--")
+			if (inTable || repeated) && (dashesBeforeOp.MatchString(rest) || emptyCell.MatchString(rest)) {
+				return "", errorAt(text, start+at, start+at+2, "-- may begin a comment or stand for a gap: write # for a comment, or spaces for a gap")
+			}
+			break
+		}
+		start += len(line)
+	}
+	return string(out), nil
+}
+
+// maxFiller bounds the lookahead from a run of dashes, in bytes.
+const maxFiller = 500
