@@ -53,6 +53,7 @@ const (
 
 // table is one table.
 type table struct {
+	schema   string // as written in create table; may be empty
 	name     string
 	columns  []column
 	key      index // the rows themselves, by their primary key

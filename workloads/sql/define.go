@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -61,10 +62,18 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 	return t
 }
 
+// checkSchema refuses a name that may denote another table than t. Tables share one namespace.
+func (c *compiler) checkSchema(t *table, schema string) {
+	if cmp.Or(schema, "public") != cmp.Or(t.schema, "public") {
+		c.beyond(t.name, "one table name in two schemas")
+	}
+}
+
 // create makes a table.
 func (c *compiler) create(n *nodes.CreateStmt) {
 	name := n.Relation.Relname
-	if c.db.table(name) != nil {
+	if t := c.db.table(name); t != nil {
+		c.checkSchema(t, n.Relation.Schemaname)
 		if n.IfNotExists {
 			return
 		}
@@ -73,7 +82,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 	if n.InhRelations != nil || n.Partspec != nil || n.OfTypename != nil {
 		c.beyond("", "a table that inherits or has partitions")
 	}
-	t := &table{name: name}
+	t := &table{name: name, schema: n.Relation.Schemaname}
 	type constraint struct {
 		*nodes.Constraint
 		column int // that it stands with; -1: none
@@ -298,6 +307,7 @@ func (c *compiler) drop(n *nodes.DropStmt) {
 			}
 			continue
 		}
+		c.checkSchema(t, strings.Join(path[:len(path)-1], "."))
 		for _, f := range t.referred {
 			if f.from != t && c.db.table(f.from.name) == f.from {
 				c.fail("2BP01", name, "cannot drop table %s because other objects depend on it", name)

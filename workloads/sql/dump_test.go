@@ -53,6 +53,8 @@ func TestRefusedSchemas(t *testing.T) {
 		{"create trigger x after insert on t execute function f()", "create trigger as a statement"},
 		{"create sequence q cycle", "cycles"},
 		{"create sequence q maxvalue 2; select nextval('q') from generate_series(1, 3)", "2200H"},
+		{"create table if not exists x.t (n int)", "two schemas"},
+		{"drop table if exists x.t", "two schemas"},
 		{"select sum(*)", "42883"},
 		{"select row() = row()", "0A000"},
 		{"set transaction to a", "0A000"},
