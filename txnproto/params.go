@@ -226,13 +226,13 @@ func NewParams(owner string, defs []Param, given map[string]string) (Params, err
 		names = append(names, n)
 	}
 	sort.Strings(names)
+	known := make([]string, len(defs))
+	for i := range defs {
+		known[i] = defs[i].Name
+	}
 	for _, n := range names {
-		d, ok := p.def(n)
+		d, ok := p.def(input.Choice(n, known))
 		if !ok {
-			known := make([]string, len(defs))
-			for i := range defs {
-				known[i] = defs[i].Name
-			}
 			if len(known) == 0 {
 				return p, fmt.Errorf("%s: unknown parameter %q: it has none", owner, n)
 			}
@@ -242,7 +242,7 @@ func NewParams(owner string, defs []Param, given map[string]string) (Params, err
 		if err := d.check(value); err != nil {
 			return p, fmt.Errorf("%s: parameter %s: %w", owner, n, err)
 		}
-		p.values[n] = value
+		p.values[d.Name] = value
 	}
 	return p, nil
 }

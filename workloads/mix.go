@@ -262,8 +262,8 @@ func parseOps(text string) (least, most int, err error) {
 	if !ranged {
 		b = a
 	}
-	least, errA := strconv.Atoi(strings.TrimSpace(a))
-	most, errB := strconv.Atoi(strings.TrimSpace(b))
+	least, errA := strconv.Atoi(input.Number(a))
+	most, errB := strconv.Atoi(input.Number(b))
 	if errA != nil || errB != nil || least < 1 || most > maxOps || least > most {
 		return 0, 0, fmt.Errorf("ops is %q, allowed are whole numbers from 1 to %d, or two such as 4-8", text, maxOps)
 	}

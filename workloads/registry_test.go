@@ -203,7 +203,7 @@ func TestNewErrors(t *testing.T) {
 		{"ycsb", map[string]string{"classes": "a:1:ops=8-4"}, 1, `ops is "8-4"`},
 		{"ycsb", map[string]string{"classes": "a:1:opps=4"}, 1, `unknown setting "opps": allowed are ops, read,`},
 		{"ycsb", map[string]string{"classes": "a:1:read=0.5,read=0.5"}, 1, "read is set twice"},
-		{"ycsb", map[string]string{"classes": "a:1;"}, 1, "want NAME:WEIGHT:"},
+		{"ycsb", map[string]string{"classes": "a:1;;b:1"}, 1, "want NAME:WEIGHT:"},
 		{"tpcc", map[string]string{"transactions": "payment=1,payments=1"}, 1, `"payments=1", allowed are new-order, payment,`},
 		{"tpcc", map[string]string{"transactions": "payment=0"}, 1, `"payment=0" has no weight above 0`},
 		{"bank", map[string]string{"keys": "1"}, 1, "keys is 1, allowed are whole numbers from 2"},

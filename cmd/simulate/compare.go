@@ -54,7 +54,7 @@ processor time is judged, too: worse is 10 % more, beyond chance.`,
 			return a.writeChanges(changes, &o)
 		},
 	}
-	countVar(c.Flags(), &o.percent, "tolerance", 0, 1000, "percent by which a metric may be worse, for the abort ratio points")
+	c.Flags().Var(&countFlag{count: &o.percent, most: 1000, unit: "%"}, "tolerance", "percent by which a metric may be worse, for the abort ratio points")
 	choiceVar(c, &o.format, "format", []string{"text", "markdown", "junit"}, "output: text, markdown (for a pull request) or junit (for CI systems)")
 	c.Flags().BoolVar(&o.exact, "exact", false, "fail when any run differs in an event or a written value")
 	countVar(c.Flags(), &o.pairs, "pairs", 1, maxProcesses, "how often two programs take turns: more find smaller differences of speed, fewer than 8 only great ones")

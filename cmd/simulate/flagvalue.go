@@ -76,19 +76,20 @@ func (f *choiceFlag) wanted() string { return "one of " + strings.Join(f.choices
 type countFlag struct {
 	count       *int
 	least, most int
+	unit        string // may follow the number
 }
 
 // countVar adds a flag that takes a whole number from least to most, and holds what
 // count is at first.
 func countVar(flags *pflag.FlagSet, count *int, name string, least, most int, help string) {
-	flags.Var(&countFlag{count, least, most}, name, help)
+	flags.Var(&countFlag{count: count, least: least, most: most}, name, help)
 }
 
 func (f *countFlag) String() string { return strconv.Itoa(*f.count) }
 
 // Set takes a number as the settings do.
 func (f *countFlag) Set(s string) error {
-	n, err := strconv.Atoi(input.Number(s))
+	n, err := strconv.Atoi(input.Number(strings.TrimSuffix(s, f.unit)))
 	if err != nil || n < f.least || n > f.most {
 		return errNotWanted
 	}
@@ -135,4 +136,23 @@ func plainDashes(root *cobra.Command, args []string) []string {
 		}
 	}
 	return args
+}
+
+// boolFlag makes a standard boolean flag accept what boolean settings do.
+type boolFlag struct{ pflag.Value }
+
+func (f boolFlag) Set(s string) error { return f.Value.Set(input.Bool(s)) }
+
+// IsBoolFlag keeps the flag's help that of a boolean.
+func (boolFlag) IsBoolFlag() bool { return true }
+
+func extendBoolFlag(f *pflag.Flag) {
+	if _, setting := f.Value.(*fieldFlag); !setting && f.Value.Type() == "bool" {
+		f.Value = boolFlag{f.Value}
+	}
+}
+
+// isBool reports whether an argument looks like the value of a boolean flag.
+func isBool(arg string) bool {
+	return strings.EqualFold(arg, "true") || strings.EqualFold(arg, "false")
 }

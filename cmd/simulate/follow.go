@@ -36,7 +36,7 @@ func (r *request) String() string {
 
 func (r *request) Set(s string) error {
 	n, err := strconv.ParseUint(strings.ReplaceAll(s, ",", ""), 10, 63) // reports group digits
-	if s != "worst" && (err != nil || n == 0) {
+	if s = strings.ToLower(s); s != "worst" && (err != nil || n == 0) {
 		return errNotWanted
 	}
 	*r = request{txnproto.RequestID(n), s == "worst"}

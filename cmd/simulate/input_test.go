@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -15,6 +16,10 @@ func TestTypedCommands(t *testing.T) {
 	}{
 		{"–seed 7 −−protocol=2PL —print-spec --format JSON", "", "\nprotocol: 2pl ", 0},
 		{"--spec - --print-spec", "\xff\xfes\x00e\x00e\x00d\x00:\x00 \x007\x00\r\x00\n\x00", "\nseed: 7 ", 0},
+		{"--print-spec=yes", "", "\nversion: ", 0},
+		{"--pipeline TRUE", "", "follow an equals sign", 2},
+		{"list Protocols 2PL", "", "victim", 0},
+		{"schedule r1(x)r2(x)w1(x)w2(x) --protocol 2PL --param 2PL.Victim=OLDEST", "", "r2(x) a1", 0},
 		{"--defaults 0.1.0 --print-spec", "", "\n#keys: 10000 ", 0},
 		{"--rate 1,000 --print-spec", "", "1,000 is read as 2 values (1 and 0), not as 1000", 0},
 		{"--print-link --until p99>5ms", "", "cannot be used with --until", 2},
@@ -42,5 +47,30 @@ func TestSQLLimitDuringARunIsBadInput(t *testing.T) {
 	_, errs, code := command(sim.Run, file, strings.Fields("--spec - --protocol 2pl --clients 1 --requests 1 --warmup 0s")...)
 	if code != exitBadInput || !strings.Contains(errs, "limit of 10000000 rows") {
 		t.Errorf("exit %d: %s", code, errs)
+	}
+}
+
+func TestOutKeepsUserFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	run := func() string {
+		_, errs, _ := command(sim.Run, "", strings.Fields("--protocol 2pl --distribution uniform --replication none --requests 1 --warmup 0s --out .")...)
+		return errs
+	}
+	for _, to := range []string{"previous/edited/", "previous/edited-2/"} { // a new directory, then a finished one
+		names := []string{specName, dataName}
+		for _, name := range names {
+			if err := os.WriteFile(name, []byte("# "+to), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		errs := run()
+		for _, name := range names {
+			if text, err := os.ReadFile(to + name); string(text) != "# "+to || !strings.Contains(errs, name) {
+				t.Errorf("%s%s: %q, %v; %s", to, name, text, err, errs)
+			}
+		}
+		if errs := run(); errs != "" {
+			t.Errorf("without edits: %s", errs)
+		}
 	}
 }

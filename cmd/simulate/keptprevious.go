@@ -21,13 +21,14 @@ import (
 // It has a directory per build, which report, compare and verify read like any other.
 const previousDir = "previous"
 
-// archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them.
-func (a *app) archiveOtherBuilds(dir, build string) error {
+// archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them,
+// and reports whether there were any.
+func (a *app) archiveOtherBuilds(dir, build string) (bool, error) {
 	held := hold(dir)
 	defer held.Close()
 	_, names, err := sortOut(dir, nil)
 	if err != nil {
-		return err
+		return false, err
 	}
 	runs := map[string][]string{}
 	for _, name := range names {
@@ -37,13 +38,13 @@ func (a *app) archiveOtherBuilds(dir, build string) error {
 	}
 	for _, by := range slices.Sorted(maps.Keys(runs)) {
 		// Runs move last, so the next command completes an interrupted move.
-		to, err := archive(dir, by, append(derivedFiles(dir), runs[by]...))
+		to, err := archive(dir, archiveName(by), append(derivedFiles(dir), runs[by]...))
 		if err != nil {
-			return badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
+			return false, badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
 		}
 		fmt.Fprintf(a.err, "simulate: note: moved %s of another build to %s\n", plural(len(runs[by]), "run"), to)
 	}
-	return nil
+	return len(runs) > 0, nil
 }
 
 // buildOf returns the build that a run file names in its first lines, or "".
@@ -90,7 +91,7 @@ func archiveName(build string) string {
 
 // archive moves files of dir into a directory where they replace nothing, and returns it. The spec
 // is copied instead, since other commands may be reading it. REQUIRES: the lock of dir.
-func archive(dir, build string, names []string) (string, error) {
+func archive(dir, label string, names []string) (string, error) {
 	spec, err := readStoredBytes(filepath.Join(dir, specName))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", err
@@ -99,7 +100,7 @@ func archive(dir, build string, names []string) (string, error) {
 		other, err := readStoredBytes(filepath.Join(to, specName))
 		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return existsIn(to, name) })
 	}
-	base := filepath.Join(dir, previousDir, archiveName(build))
+	base := filepath.Join(dir, previousDir, label)
 	to := base
 	for n := 2; taken(to); n++ {
 		to = fmt.Sprint(base, "-", n)
@@ -134,7 +135,7 @@ func (j *job) writeRunFile(text []byte) error {
 		if by == j.Build {
 			by = ""
 		}
-		if _, err := archive(dir, by, []string{name}); err != nil {
+		if _, err := archive(dir, archiveName(by), []string{name}); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/input"
 	"interleave/internal/layout"
 	"interleave/reports"
 	"interleave/sim/netsim"
@@ -69,7 +70,7 @@ func (a *app) listCommand() *cobra.Command {
 				return nil
 			}
 			for _, l := range listings {
-				if l.name == args[0] || l.name == args[0]+"s" {
+				if kind := strings.ToLower(args[0]); l.name == kind || l.name == kind+"s" {
 					return writeItems(a.out, l.name, l.items(), args[1:])
 				}
 			}
@@ -135,6 +136,7 @@ func writeItems(w io.Writer, kind string, items []item, named []string) error {
 		}
 		return nil
 	}
+	named = []string{input.Choice(named[0], names)}
 	at := slices.Index(names, named[0])
 	if at < 0 {
 		return badf("list %s: %q is unknown%s: want one of %s", kind, named[0], suggestion(named[0], names), strings.Join(names, ", "))

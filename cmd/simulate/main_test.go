@@ -201,7 +201,7 @@ type endless struct {
 }
 
 func (e *endless) Read(p []byte) (int, error) {
-	if e.read += len(p); e.read > 1<<24 {
+	if e.read += len(p); e.read > 1<<27 {
 		e.t.Error("who reads on?")
 		return 0, io.ErrNoProgress
 	}

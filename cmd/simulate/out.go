@@ -35,7 +35,11 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 	removeAbandoned(o.out)
 	// A search is refused below if the directory has a comparison, which then stays in place.
 	if o.asked != nil || !existsIn(o.out, specName) {
-		if err := a.archiveOtherBuilds(o.out, build); err != nil {
+		moved, err := a.archiveOtherBuilds(o.out, build)
+		if err == nil && !moved && o.asked != nil {
+			err = a.archiveUserFiles(o)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -182,6 +182,9 @@ func (a *app) root() *cobra.Command {
 	run, schedules := a.runCommand(), a.scheduleCommand()
 	commands := []*cobra.Command{run, a.reportCommand(), a.listCommand(), a.verifyCommand(), a.checkCommand(), a.compareCommand(), schedules, a.labCommand(), a.serveCommand(), a.schemaCommand(), a.manCommand(), a.versionCommand(), a.workerCommand()}
 	root.AddCommand(commands...)
+	for _, c := range commands {
+		c.Flags().VisitAll(extendBoolFlag)
+	}
 	root.SetHelpCommand(&cobra.Command{
 		Use: "help [COMMAND]", Short: "print the help of a command",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -196,7 +199,7 @@ func (a *app) root() *cobra.Command {
 		if len(args) == 0 {
 			return nil
 		}
-		if args[0] == "true" || args[0] == "false" {
+		if isBool(args[0]) {
 			return noArgs(nil, args)
 		}
 		var known []string

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/input"
 	"interleave/sim/sessions"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
@@ -65,7 +66,10 @@ func (a *app) scheduleCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "schedule SCHEDULE",
 		Short: "Classify a textbook schedule, and run it under each protocol",
-		RunE:  func(_ *cobra.Command, args []string) error { return a.schedule(f, args) },
+		RunE: func(_ *cobra.Command, args []string) error {
+			f.standardizeProtocols()
+			return a.schedule(f, args)
+		},
 	}
 	fl := c.Flags()
 	textVar(fl, &f.protocols, "protocol", "names of protocols, separated by commas, or all", "run the schedule under these `protocols`, separated by commas, or all")
@@ -261,6 +265,15 @@ func readSchedule(text string) (*schedule.Schedule, error) {
 	return s, nil
 }
 
+// standardizeProtocols gives the protocols their registered spelling.
+func (f *scheduleFlags) standardizeProtocols() {
+	names := strings.Split(f.protocols, ",")
+	for i, name := range names {
+		names[i] = input.Choice(name, append(protocolNames(), "all"))
+	}
+	f.protocols = strings.Join(names, ",")
+}
+
 // run runs s under the protocols that are asked for, under all when none is.
 func (f *scheduleFlags) run(s *schedule.Schedule) ([]*stepwise.Result, error) {
 	names := strings.Split(f.protocols, ",")
@@ -306,7 +319,7 @@ func (f *scheduleFlags) params(names []string) (map[string]map[string]string, er
 		}
 		owner, param, owned := strings.Cut(key, ".")
 		if owned {
-			if given[owner] == nil {
+			if owner = input.Choice(owner, names); given[owner] == nil {
 				return nil, badf("param: %q is for %s, which is not run: want one of %s", text, owner, strings.Join(names, ", "))
 			}
 			given[owner][param] = value
@@ -315,7 +328,7 @@ func (f *scheduleFlags) params(names []string) (map[string]map[string]string, er
 		taken := false
 		for _, name := range names {
 			p, known := txnproto.ProtocolNamed(name)
-			if known && slices.ContainsFunc(p.Params, func(d txnproto.Param) bool { return d.Name == key }) {
+			if known && slices.ContainsFunc(p.Params, func(d txnproto.Param) bool { return input.Choice(key, []string{d.Name}) == d.Name }) {
 				given[name][key], taken = value, true
 			}
 		}

@@ -73,7 +73,11 @@ func Names() []string {
 // one there.
 func Open(name string) (*Lab, error) {
 	files := os.DirFS(name)
-	switch _, err := fs.Stat(files, fileName); {
+	_, err := fs.Stat(files, fileName)
+	if err != nil {
+		name = input.Choice(name, Names())
+	}
+	switch {
 	case slices.Contains(Names(), name):
 		if files, err = fs.Sub(shipped, name); err != nil {
 			return nil, err

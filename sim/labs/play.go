@@ -62,6 +62,7 @@ func (l *Lab) play(ctx context.Context, c *Case, column *Column) (*Outcome, erro
 	if err != nil {
 		return nil, err
 	}
+	o.Protocol = p.Name
 	maps.Copy(given, column.Param)
 	maps.Copy(given, c.Param)
 	params, err := txnproto.NewParams(p.Name, p.Params, given)

@@ -12,10 +12,12 @@ import (
 // the meaning; this file finds the other reading, for a warning.
 
 var (
-	digitGroups  = regexp.MustCompile(`^(\d+(?:,\d+)+)( ?[\pL%]*)$`)
-	thousands    = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+$`)
-	paddedGroup  = regexp.MustCompile(`,(0\d\d)\b`)
-	decimalPairs = regexp.MustCompile(`(\d+),(\d+)`)
+	digitGroups   = regexp.MustCompile(`^(\d+(?:,\d+)+)( ?[\pL%]*)$`)
+	thousands     = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+$`)
+	thousandsList = regexp.MustCompile(`^(\d{1,3},)*[1-9]\d?,\d{3}$`) // 500,1,500,2,000
+	shortThousand = regexp.MustCompile(`\b([1-9]\d?),(\d{3})\b`)
+	paddedGroup   = regexp.MustCompile(`,(0\d\d)\b`)
+	decimalPairs  = regexp.MustCompile(`(\d+),(\d+)`)
 )
 
 // warnOfCommas notes the other readings of text, or adds them to err if text was refused.
@@ -70,6 +72,9 @@ func commaReadings(text string) (grouped, decimal string) {
 	grouped, decimal = paddedGroup.ReplaceAllString(text, "$1"), text
 	if thousands.MatchString(digits) && (len(groups) == 2 || len(groups[0]) == 1 || grouped != text) {
 		grouped = strings.Join(groups, "") + unit
+	}
+	if thousandsList.MatchString(digits) && !ascending && grouped != strings.Join(groups, "")+unit {
+		grouped = shortThousand.ReplaceAllString(text, "$1$2")
 	}
 	if groups[0] == "0" && len(groups) == 2 {
 		grouped = text

@@ -53,6 +53,7 @@ func TestAmbiguousCommas(t *testing.T) {
 		"rate: 500,1,000":                       "not as 500,1000;",
 		"rate: [500, 1,000]":                    "not as 1000;",
 		"rate: 2,500":                           "not as 2500 or 2.500;",
+		"rate: 1,500,2,000":                     "not as 1500,2000;",
 		"rate: 12,5":                            "not as 12.5;",
 		"requests: 2,500":                       "(2 and 500), not as 2500;",
 		"requests: 2,5k":                        "not as 2.5k;",

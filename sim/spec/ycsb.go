@@ -78,6 +78,9 @@ func (s *Spec) resolveYCSBSkew() {
 	}
 	d := s.given["distribution"]
 	if d.by == byProperties {
+		if s.atMost("0.2.0") && slices.Contains([]string{"ycsb-zipfian", "latest", "latest-exponential"}, s.tunable(d.values[0])) {
+			s.note("ycsb-file: distribution " + d.values[0] + " follows YCSB, which version " + s.Get(versionName) + " did not: set distribution and theta to repeat its runs")
+		}
 		d.values = []string{s.tunable(d.values[0])}
 		s.given["distribution"] = d
 	}

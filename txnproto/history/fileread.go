@@ -130,10 +130,13 @@ func (r *Reader) split(data []byte, atEOF bool) (advance int, line []byte, err e
 	return len(data), data, nil
 }
 
-// next advances to the next line that is not blank.
+// next advances to the next line that is not blank. Endless white space counts as a line, which
+// the caller then refuses.
 func (r *Reader) next() bool {
+	const maxBlankBytes = 1 << 16
+	blank := 0
 	for r.line++; r.in.Scan(); r.line++ {
-		if len(bytes.TrimSpace(r.in.Bytes())) > 0 {
+		if blank += len(r.in.Bytes()) + 1; blank > maxBlankBytes || len(bytes.TrimSpace(r.in.Bytes())) > 0 {
 			return true
 		}
 	}

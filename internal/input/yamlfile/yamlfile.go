@@ -43,7 +43,12 @@ func Parse(name string, data []byte) (ast.Node, error) {
 }
 
 // Unmarshal parses a file into a struct, and refuses keys that the struct lacks.
-func Unmarshal[T any](name string, data []byte, into *T) error {
+func Unmarshal[T any](name string, data []byte, into *T) (err error) {
+	defer func() {
+		if recover() != nil { // the decoder panics on a tagged scalar where it expects a list
+			err = fmt.Errorf("%s: a value does not fit its key: want plain values and lists, without tags such as !x", name)
+		}
+	}()
 	body, err := Parse(name, data)
 	if err != nil || body == nil {
 		return err
