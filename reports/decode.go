@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"strings"
 
 	"interleave/internal/input"
@@ -16,20 +15,14 @@ var ErrNewerFormat = errors.New("its format is newer than this program")
 
 // Limits of a result file. A typical run has 12 kB and 500 values; the largest contain their SQL.
 const (
-	maxFileBytes = 512 << 20
 	maxFileRuns  = 100_000
 	maxRunBytes  = 32 << 20
 	maxRunValues = 500_000
 )
 
 // ReadJSON reads what WriteJSON wrote, of this version of the format or an older one. It accepts
-// UTF-8 and UTF-16 with any line endings, up to 512 MiB.
+// UTF-8 and UTF-16 with any line endings.
 func ReadJSON(r io.Reader) ([]*Result, error) {
-	if f, ok := r.(fs.File); ok {
-		if info, err := f.Stat(); err == nil && info.Size() > maxFileBytes {
-			return nil, &input.TooLargeError{Limit: maxFileBytes}
-		}
-	}
 	d := &resultDecoder{text: input.NewReader(r)}
 	d.json = json.NewDecoder(d)
 	err := d.readFile()
@@ -68,10 +61,7 @@ type resultDecoder struct {
 // rescans white space after each read.
 func (d *resultDecoder) Read(p []byte) (int, error) {
 	left := d.start + maxRunBytes - d.read
-	switch {
-	case d.read > maxFileBytes:
-		return 0, &input.TooLargeError{Limit: maxFileBytes}
-	case left <= 0:
+	if left <= 0 {
 		return 0, fmt.Errorf("run %d is %w", len(d.file.Runs)+1, &input.TooLargeError{Limit: maxRunBytes})
 	}
 	n, err := io.ReadFull(d.text, p[:min(int64(len(p)), left)])

@@ -82,7 +82,7 @@ func readKept(name string) (*reports.Result, string, error) {
 // Size limits in an --out directory.
 const (
 	maxStoredText  = spec.MaxFileBytes // a run, the spec or the checksums
-	maxStoredBytes = 512 << 20         // the data, the report or a figure
+	maxStoredBytes = 4 << 30           // the data, the report or a figure
 )
 
 // statStored refuses oversized files, and devices and pipes, which may never end.

@@ -66,6 +66,18 @@ func TestDefaultsThatWereNotPrinted(t *testing.T) {
 	}
 }
 
+func TestOlderVersionNotesCorrectedYCSBFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("w", []byte("requestdistribution=zipfian"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := New()
+	firstRun(t, s, "version=0.2.0 ycsb-file=w")
+	if notes := strings.Join(s.Notes(), "\n"); !strings.Contains(notes, "which version 0.2.0 did not") {
+		t.Error(notes)
+	}
+}
+
 func TestSpecOfALaterRelease(t *testing.T) {
 	err := New().Load("s.yaml", []byte("new-setting: 1\nversion: 0.30.0"))
 	if err == nil || !strings.Contains(err.Error(), `the defaults of "0.30.0" are unknown`) {

@@ -380,8 +380,7 @@ func (w *Workload) check(final txnproto.View) error {
 	if w.holds == nil {
 		return nil
 	}
-	s := w.db.NewSession(nil)
-	a := s.Run(w.db.Final(final), w.holds, w.constant)
+	a := w.db.Audit(w.db.Final(final), w.holds, w.constant)
 	if a.Err != nil {
 		return fmt.Errorf("%s: %w", w.holds.Text, a.Err)
 	}

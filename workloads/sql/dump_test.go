@@ -76,3 +76,14 @@ func TestRefusedSchemas(t *testing.T) {
 		}
 	}
 }
+
+func TestAuditHasAHigherRowLimit(t *testing.T) {
+	d := new(Database)
+	if _, err := d.Exec("f", Source{"create table g (a int primary key); insert into g select i from generate_series(1, 300000000) i", 1}, nil); err != nil {
+		t.Fatal(err)
+	}
+	s, _ := d.Prepare(Source{Text: "select count(*) from g"})
+	if a := d.AskStart(s, nil); a.Err == nil || !strings.Contains(a.Err.Text, "limit of 200000000 rows") {
+		t.Errorf("%+v", a)
+	}
+}

@@ -49,8 +49,14 @@ func (d *Database) Start() []Table { return d.Tables(&d.rows) }
 
 // AskStart asks for something about the rows before a run.
 func (d *Database) AskStart(s *Statement, variable func(string) (Value, bool)) Answer {
+	return d.Audit(&d.rows, s, variable)
+}
+
+// Audit runs a query outside the simulated transactions. It runs once, so it may examine more rows.
+func (d *Database) Audit(state Store, s *Statement, variable func(string) (Value, bool)) Answer {
 	x := d.NewSession(nil)
-	return x.Run(&d.rows, s, variable)
+	x.rowLimit = maxAudited
+	return x.Run(state, s, variable)
 }
 
 func quoted(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

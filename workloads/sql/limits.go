@@ -8,17 +8,18 @@ import (
 
 // Resource limits. They are fixed, so that a statement has the same outcome on every machine.
 const (
-	maxExamined  = 10_000_000 // rows that one statement examines
-	maxMemory    = 512 << 20  // estimated bytes of one usage
-	maxValue     = 16 << 20   // bytes of a computed text
-	maxColumns   = 1600       // of a table, as in PostgreSQL
+	maxExamined  = 10_000_000  // rows that one statement examines
+	maxAudited   = 200_000_000 // rows that a query on the initial or final state examines
+	maxMemory    = 512 << 20   // estimated bytes of one usage
+	maxValue     = 16 << 20    // bytes of a computed text
+	maxColumns   = 1600        // of a table, as in PostgreSQL
 	maxFromItems = 60
 )
 
 // checkExamined ends a statement that examines, or is about to examine, too many rows.
 func (r *running) checkExamined(rows int64) {
-	if rows > maxExamined && !r.unlimited {
-		raise(LimitExceeded, "the statement examines more than the limit of %d rows", maxExamined)
+	if limit := max(maxExamined, r.rowLimit); rows > limit && !r.unlimited {
+		raise(LimitExceeded, "the statement examines more than the limit of %d rows", limit)
 	}
 }
 

@@ -20,6 +20,7 @@ type Session struct {
 	failed      bool // after an error
 	worked      bool // the transaction has read or written
 	readOnly    bool
+	rowLimit    int64          // replaces maxExamined if higher
 	unlimited   bool           // exempt from the row limits
 	level       txnproto.Level // of this transaction
 	next        txnproto.Level // of this or the next, where it does not say
