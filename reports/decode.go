@@ -152,6 +152,8 @@ func (r *Result) checkRanges() error {
 		return fmt.Errorf("throughput: %g is not between 0 and %g", r.Throughput, maxThroughput)
 	case r.Standard != nil && len(r.Standard.Responses) > len(r.Classes):
 		return fmt.Errorf("standard: %d response times for %d classes", len(r.Standard.Responses), len(r.Classes))
+	case r.StarvedCount > 0 && len(r.Classes) == 0:
+		return fmt.Errorf("starved_count: %d without classes", r.StarvedCount)
 	case n < 0 || n == 1:
 		return fmt.Errorf("confidence.batches: %d is neither 0 nor at least 2", n)
 	default:

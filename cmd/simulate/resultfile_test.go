@@ -83,6 +83,7 @@ func FuzzResultFile(f *testing.F) {
 	f.Add(`{"runs":[{"digest":"a","spec":{"seed":1},"standard":{"counts":"x","response_times":[{}]}}]}`)
 	f.Add(`{"runs":[{"digest":"a","verdict":"ok","spec":{"seed":1},"classes":[{}],"standard":{"counts":"x","response_times":[{"ok":true}]}},
 		{"digest":"b","verdict":"ok","spec":{"seed":2},"standard":{"counts":"x"}},{"digest":"c","verdict":"ok","spec":{"seed":3}}]}`)
+	f.Add(`{"runs":[{"digest":"a","verdict":"ok","spec":{"seed":1},"starved_count":1}]}`)
 	long := `{"digest":"a","verdict":"ok","spec":{"protocol":"2pl","workload":"` + strings.Repeat("heading ", 300) + `",`
 	for _, other := range []string{`"protocol":"to","ops":1,"keys":1`, `"ops":2,"keys":1`, `"ops":2,"keys":1}},` + long + `"ops":2,"keys":2`} { // no room for the table
 		f.Add(`{"runs":[` + long + `"ops":1,"keys":1}},` + long + other + `}}]}`)
