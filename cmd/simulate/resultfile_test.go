@@ -36,12 +36,12 @@ func TestBadResultFilesNameTheCause(t *testing.T) {
 		write(t, "r.json", text)
 		wantOutput(t, "report r.json", exitBadInput, want)
 	}
-	for _, name := range []string{"r.json", "r" + keptEnding} {
+	for name, want := range map[string]string{"r.json": "has a NUL byte", "r" + keptEnding: "larger than the limit"} {
 		write(t, name, "{")
 		if err := os.Truncate(name, 513<<20); err != nil {
 			t.Fatal(err)
 		}
-		wantOutput(t, "report "+name, exitBadInput, "larger than the limit")
+		wantOutput(t, "report "+name, exitBadInput, want)
 	}
 }
 
