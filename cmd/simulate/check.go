@@ -99,7 +99,7 @@ func (a *app) judge(in io.Reader, level string) (*history.Result, *history.Heade
 	opt, specErr := database(&r.Header)
 	specNeeded := false
 	if specErr != nil {
-		specErr = fmt.Errorf("%.500s", input.Printable(oneLine(specErr.Error())))
+		specErr = fmt.Errorf("%.500s", oneLine(specErr.Error()))
 		opt.ShardOf = func(history.Key) history.ShardID { specNeeded = true; return 0 }
 		opt.Present = func(history.Key) bool { specNeeded = true; return false }
 	}

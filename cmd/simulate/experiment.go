@@ -65,7 +65,7 @@ func aboutOf(s *spec.Spec) page.About {
 // ask puts the question above the answer, where people read it.
 func (a *app) ask(o *outputFlags) {
 	if q := o.spec.Get("question"); q != "" && (o.format == "answer" || o.format == "table") {
-		describe(a.out, "%s", "", input.Printable(oneLine(q)))
+		describe(a.out, "%s", "", oneLine(q))
 		fmt.Fprintln(a.out)
 	}
 }

@@ -131,6 +131,7 @@ func plural(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun
 }
 
+// oneLine collapses white space and escapes control characters.
 func oneLine(s string) string { return input.Printable(strings.Join(strings.Fields(s), " ")) }
 
 const rootHelp = `Interleave simulates distributed concurrency control: clients run transactions

@@ -165,9 +165,9 @@ func (c *crossing) tooMany() error {
 // lets most oversized sweeps be refused before they are built.
 func (s *Spec) fewestRuns(together []string) int {
 	n, first := int64(1), s.base()
+	decided := len(s.given["workload"].values) < 2 && len(s.given["mix"].values) < 2
 	for _, f := range varying() {
 		values := s.valuesIn(f, &first)
-		decided := len(s.given["workload"].values) < 2 && len(s.given["mix"].values) < 2
 		certain := !f.shorthand || decided && first.uses(f.Name) && (f.Name != "theta" || len(s.given["distribution"].values) == 1)
 		if len(values) == 0 || len(f.needs) > 0 || !certain {
 			continue

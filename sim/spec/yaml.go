@@ -89,9 +89,9 @@ func (s *Spec) loadBody(name string, body ast.Node, sql string) error {
 	slices.SortStableFunc(entries, func(a, b *ast.MappingValueNode) int {
 		return slices.Index(first, keyOf(b)) - slices.Index(first, keyOf(a))
 	})
-	seen := map[string]bool{}
+	seen, known := map[string]bool{}, fieldNames()
 	for _, e := range entries {
-		key := input.Choice(input.Unquote(keyOf(e)), fieldNames())
+		key := input.Choice(input.Unquote(keyOf(e)), known)
 		if v, ok := e.Value.(*ast.StringNode); ok && key == pgbench.FilesName && v.Value == "" {
 			v.Value = sql
 		}
