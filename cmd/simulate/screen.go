@@ -3,13 +3,12 @@ package main
 import (
 	"io"
 	"os"
-	"regexp"
 	"strconv"
-	"strings"
 
 	"golang.org/x/term"
 
 	"interleave/internal/input"
+	"interleave/internal/layout"
 	"interleave/reports"
 )
 
@@ -38,41 +37,23 @@ func screenOf(out io.Writer, variable func(string) string) screen {
 	return s
 }
 
-// The colours are those of the pictures: green is work that commits, red is work that is
-// thrown away and whatever failed, purple is waiting for others. All are among the basic ones,
-// which a terminal shows so that they can be read on its background.
-const (
-	green  = "32"
-	red    = "31"
-	purple = "35"
-	faint  = "2" // what promises less, and so is not compared with the rest
-)
+// styler marks text that is passed to show.
+var styler = layout.StylerFor(&layout.Styled{})
 
-// paints are the words that have a colour, each where only a report puts it.
-var paints = []struct {
-	colour string
-	words  *regexp.Regexp
-}{
-	{green, regexp.MustCompile(`(?m)█+[▏▎▍▌▋▊▉]?|[▏▎▍▌▋▊▉]|\bbest [\d.,]+|  best$|  better$|  committed$|\b\d+ committed after\b`)},
-	{red, regexp.MustCompile(`(?m)^(FAILED|WORSE|MISSING|CUT SHORT)  |\b(ABORTED|BROKEN|NOT)\b|  retries [\d.<]+ % of time$|  (worse|unstable|livelocked|stalled|deadlocked)$|\b\d+ aborted after\b`)},
-	{purple, regexp.MustCompile(`(?m)  waits ([\d.<]+ % of time|for T.*)$`)},
-	{faint, regexp.MustCompile(`(?m)^promises less than serializable.*$`)},
-}
-
-// show prints a text for people. Control characters in it come from input, and are escaped.
+// show prints a report, colouring marked text. Control characters come from input, and are escaped.
 func (a *app) show(text string) {
 	text = input.PrintableLines(text)
 	if a.screen.colours {
-		for _, p := range paints {
-			text = p.words.ReplaceAllString(text, "\x1b["+p.colour+"m$0\x1b[0m")
-		}
+		text = layout.ANSI(text)
+	} else {
+		text = layout.Plain(text)
 	}
 	_, _ = io.WriteString(a.out, text) // a.out keeps the error
 }
 
 // showResults prints results in a format of formats.
 func (a *app) showResults(format string, results []*reports.Result) error {
-	var text strings.Builder
+	var text layout.Styled
 	var err error
 	switch format {
 	case "json":

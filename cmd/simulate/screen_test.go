@@ -100,22 +100,15 @@ func TestScreen(t *testing.T) {
 
 // TestColours: each has one meaning, and nothing else changes.
 func TestColours(t *testing.T) {
-	const text = `occ   942/s █████                aborts   52 %  p99  440 ms  retries 74 % of time
-2pl   859/s ████▌                aborts  5.6 %  p99  122 ms  waits 73 % of time
-to  1,475/s ███████▊             aborts   31 %  p99  160 ms  best
-promises less than serializable
-the best of all waits, and has committed
-`
-	want := strings.NewReplacer(
-		"█████  ", "\x1b[32m█████\x1b[0m  ", "████▌", "\x1b[32m████▌\x1b[0m", "███████▊", "\x1b[32m███████▊\x1b[0m", "  best\n", "\x1b[32m  best\x1b[0m\n",
-		"  retries 74 % of time", "\x1b[31m  retries 74 % of time\x1b[0m", "  waits 73 % of time", "\x1b[35m  waits 73 % of time\x1b[0m",
-		"promises less than serializable", "\x1b[2mpromises less than serializable\x1b[0m",
-	).Replace(text)
-	for _, colours := range []bool{false, true} {
+	text := styler.Good("best") + " best, ABORTED " + styler.Bad("ABORTED") + "\n"
+	for colours, want := range map[bool]string{
+		false: "best best, ABORTED ABORTED\n",
+		true:  "\x1b[32mbest\x1b[0m best, ABORTED \x1b[31mABORTED\x1b[0m\n",
+	} {
 		var out strings.Builder
 		(&app{out: &out, screen: screen{colours: colours}}).show(text)
-		if !colours && out.String() != text || colours && out.String() != want {
-			t.Errorf("colours %v:\n%q\nwant\n%q", colours, out.String(), want)
+		if out.String() != want {
+			t.Errorf("colours %v: %q, want %q", colours, out.String(), want)
 		}
 	}
 }

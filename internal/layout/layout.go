@@ -9,7 +9,7 @@ import (
 )
 
 // Width returns how many columns s takes.
-func Width(s string) int { return uniseg.StringWidth(s) }
+func Width(s string) int { return uniseg.StringWidth(Plain(s)) }
 
 // Pad fills s with blanks on the right up to width columns.
 func Pad(s string, width int) string {
