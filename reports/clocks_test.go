@@ -32,8 +32,8 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 		head   string
 		blames string // "": nobody
 	}{
-		{clocked(still, 0.9, 0.5, 0.4, 0.1), "By client clock, a quarter of the clients a row (by how much theirs are ahead of time)", "the quarter of the clients with the slowest clocks 90 %"},
-		{clocked(still, 0.9, 0.1), "By client clock, a client a row (by how much theirs are ahead of time)", "the client with the slowest clock 90 % are aborted, of that with the fastest 10 %"},
+		{clocked(still, 0.9, 0.5, 0.4, 0.1), "By client clock, a quarter of the clients a row (by how much theirs are ahead of time)", "the quarter of the clients with the slowest clocks 90%"},
+		{clocked(still, 0.9, 0.1), "By client clock, a client a row (by how much theirs are ahead of time)", "the client with the slowest clock 90% are aborted, of that with the fastest 10%"},
 		{clocked(still, 0.9), "By client clock, a client a row (by how much theirs are ahead of time)", ""},
 		{clocked(still, 0.1, 0.5, 0.4, 0.9), "By client clock, a quarter of the clients a row (by how much theirs are ahead of time)", ""},
 		{clocked(`"clock-drift":50,"clock-catch-up":false`, 0.9, 0.5, 0.4, 0.1), "a row (by how much theirs were ahead of time at the start; clocks move)", ""},

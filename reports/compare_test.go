@@ -77,7 +77,7 @@ func TestCompare(t *testing.T) {
 		"a changed skew":         {[]*Result{figured("a", 100, 1, "distribution", "zipfian", "theta", 0.6)}, []*Result{figured("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl under zipfian keys\n"},
 		"changed keys":           {[]*Result{figured("a", 100, 1, "distribution", "uniform")}, []*Result{figured("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl\n"},
 		"another protocol":       {[]*Result{figured("a", 100, 1)}, []*Result{figured("b", 100, 1, "protocol", "to")}, false, "\n2pl → to\n"},
-		"one seed is too few":    {[]*Result{figured("a", 100, 5)}, []*Result{figured("b", 90, 5)}, false, "PERHAPS WORSE  2pl (commits/s −10 %). "},
+		"one seed is too few":    {[]*Result{figured("a", 100, 5)}, []*Result{figured("b", 90, 5)}, false, "PERHAPS WORSE  2pl (commits/s −10%). "},
 		"a part":                 {slices.Concat(seeds("a", 1, 1), many), seeds("a", 1, 1), true, "MISSING  5 settings are only in the old results: p0, seed 1; p1, seed 1; p2, seed 1; and 2 more\n"},
 		"missing":                {[]*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, []*Result{figured("a", 1, 1)}, true, "MISSING  to, seed 1\n"},
 		"added":                  {[]*Result{figured("a", 1, 1)}, []*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, false, "only in the new results: 1 run\n"},
@@ -152,7 +152,7 @@ func TestCompareJudgesTogether(t *testing.T) {
 	}
 	// By hand: the standard error is 5 √2 / 2.093 = 3.38. Student's t with 8 degrees of freedom
 	// is above 3.355 with probability 0.01/2, and above 1.397 with 0.1: 3.38 (3.355 + 1.397) = 16.
-	for _, want := range []string{"Judged together: 2 figures.", "a loss of throughput of 16 %;"} {
+	for _, want := range []string{"Judged together: 2 figures.", "a loss of throughput of 16%;"} {
 		if !strings.Contains(alone.Text(120), want) {
 			t.Errorf("want %q:\n%s", want, alone.Text(Width))
 		}

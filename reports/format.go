@@ -92,13 +92,13 @@ func formatRatio(x float64) string {
 func formatShare(x float64) string {
 	switch {
 	case x == 0:
-		return "0 %"
+		return "0%"
 	case x < 0.001:
-		return "<0.1 %"
+		return "<0.1%"
 	case x < 0.0995:
-		return strconv.FormatFloat(x*100, 'f', 1, 64) + " %"
+		return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
 	default:
-		return strconv.FormatFloat(x*100, 'f', 0, 64) + " %"
+		return strconv.FormatFloat(x*100, 'f', 0, 64) + "%"
 	}
 }
 

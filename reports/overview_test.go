@@ -64,7 +64,7 @@ func TestOverviewOfClasses(t *testing.T) {
 		all = append(all, run("oldest", seed, 40+seed, 9e8), run("youngest", seed, 4+seed, 2e8), run("spare-hit", seed, 3+seed, 4e8))
 	}
 	o := NewOverview(all)
-	const want = "transactions of class `long` fare best under `2pl victim=youngest` (5.0 % of them starve, p99 200 ms) and worst under `2pl victim=oldest` (41 % of them starve, p99 900 ms). " +
+	const want = "transactions of class `long` fare best under `2pl victim=youngest` (5.0% of them starve, p99 200 ms) and worst under `2pl victim=oldest` (41% of them starve, p99 900 ms). " +
 		"The lowest 2 shares of starved requests are too close to tell; of these, `2pl victim=youngest` has the lowest p99."
 	if got := strings.ReplaceAll(o.Answer[0], noBreak, " "); got != want {
 		t.Errorf("%s\nwant %s", got, want)
