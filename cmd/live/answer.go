@@ -68,7 +68,7 @@ func StepThrough(text, protocol string) (*Steps, error) {
 		return nil, err
 	}
 	if len(s.Ops) == 0 {
-		return nil, errors.New("there is no operation in the schedule: want one such as r1(x) w2(x) c1 c2")
+		return nil, errors.New("the schedule is empty: want operations such as r1(x) w2(x) c1 c2")
 	}
 	r, err := stepwise.Run(protocol, nil, s, stepwise.Options{Explain: true})
 	if err != nil {

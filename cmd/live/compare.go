@@ -48,7 +48,8 @@ type Run struct {
 	Starved    uint64    `json:"starved"`
 	Digest     string    `json:"digest"`
 	Promise    string    `json:"promise"`
-	Failed     string    `json:"failed,omitempty"` // what was broken
+	Failed     string    `json:"failed,omitempty"`   // what was broken
+	Unsteady   bool      `json:"unsteady,omitempty"` // too short, or not in steady state
 	Notes      []string  `json:"notes"`
 	Picture    string    `json:"picture"` // SVG: a line for each client
 }
@@ -85,7 +86,7 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 		return nil, err
 	}
 	if len(runs) > mostRuns {
-		return nil, fmt.Errorf("link: its settings make %d runs: the page shows at most %d", len(runs), mostRuns)
+		return nil, fmt.Errorf("link: the settings expand to %d runs: want at most %d in the web UI", len(runs), mostRuns)
 	}
 	differ := differences(runs)
 	c := &Comparison{Version: sim.Version}
@@ -131,7 +132,10 @@ func describe(run *spec.Run, differs []Setting, r *reports.Result) Run {
 		Starved: r.StarvedCount, Digest: r.Digest, Promise: r.Isolation.Promised, Notes: append([]string{}, r.Notes...),
 	}
 	if r.Unsteady != "" {
-		d.Commits = reports.Doubt + d.Commits
+		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
+	}
+	if r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
+		d.Notes = append(d.Notes, "no request finished in the measurement window: the run is too short")
 	}
 	for _, set := range differs {
 		d.Name += ", " + words(set.Name) + strings.ReplaceAll(set.Value, "\n", " ")
@@ -158,7 +162,7 @@ func (p *Page) draw(c *Comparison) {
 	for i := range p.kept {
 		k := &p.kept[i]
 		picture := timeline.Clients{From: k.from, To: k.from.Add(p.span), Runs: []timeline.Lines{{
-			Name: c.Runs[i].Name, Note: c.Runs[i].Commits + " commits/s", Clients: k.run.Clients, Attempts: k.attempts,
+			Name: c.Runs[i].Name, Note: c.Runs[i].Commits + " txn/s", Clients: k.run.Clients, Attempts: k.attempts,
 		}}}
 		c.Runs[i].Picture = picture.Lines()
 	}

@@ -44,13 +44,13 @@ type Fixed struct {
 func (l *Link) ask(goal string, fixed, free []string) error {
 	if goal == "" {
 		if len(fixed) > 0 || len(free) > 0 {
-			return errors.New("fixed, free: given without goal: want it too")
+			return errors.New("fixed, free: allowed only in a link with a goal")
 		}
 		return nil
 	}
 	for _, name := range free {
 		if !canBeFixed(name) {
-			return fmt.Errorf("free: %q is not allowed: want names of settings, such as protocol,mpl", name)
+			return fmt.Errorf("free: %q is not allowed: want setting names, such as protocol,mpl", name)
 		}
 	}
 	if _, err := parseGoal(goal); err != nil {
@@ -102,7 +102,7 @@ func (l *Link) stays(name string) bool {
 // for its default.
 func specOf(name, values string) (*spec.Spec, error) {
 	if !canBeFixed(name) {
-		return nil, fmt.Errorf("fixed: %q is not allowed: want names of settings, such as theta,clients", name)
+		return nil, fmt.Errorf("fixed: %q is not allowed: want setting names, such as theta,clients", name)
 	}
 	l := Link{}
 	for _, value := range strings.Split(values, "\n") {

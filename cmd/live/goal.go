@@ -25,7 +25,7 @@ func parseGoal(text string) ([]condition, error) {
 	for _, part := range strings.Split(text, ",") {
 		c, ok := parseCondition(strings.TrimSpace(part))
 		if !ok {
-			return nil, fmt.Errorf("goal: %q is not allowed: want conditions such as throughput>=400,starved_count=0, with names of simulate list metrics that are numbers", part)
+			return nil, fmt.Errorf("goal: %q is not allowed: want conditions on numeric metrics, such as throughput>=400,starved_count=0 (see: simulate list metrics)", part)
 		}
 		all = append(all, c)
 	}

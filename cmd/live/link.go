@@ -48,7 +48,7 @@ func ParseLink(address string) (Link, error) {
 		name, value, _ := strings.Cut(pair, "=")
 		value, err := url.QueryUnescape(value)
 		if err != nil {
-			return Link{}, fmt.Errorf("link: %q is not allowed: want an address as the page writes it", pair)
+			return Link{}, fmt.Errorf("link: %q is not allowed: want a URL-encoded name=value pair", pair)
 		}
 		switch name {
 		case "version":
@@ -66,7 +66,7 @@ func ParseLink(address string) (Link, error) {
 		}
 	}
 	if len(l.Settings) == 0 {
-		return Link{}, errors.New("link: there are no settings in it: want an address as the page writes it, with settings behind #")
+		return Link{}, errors.New("link: no settings found: want a web UI link with settings after #")
 	}
 	if err := l.ask(goal, fixed, free); err != nil {
 		return Link{}, err
@@ -143,7 +143,7 @@ type noFiles struct{}
 
 // Open implements fs.FS.
 func (noFiles) Open(name string) (fs.File, error) {
-	return nil, fmt.Errorf("%s is a file, which a link or the page cannot read: give it to simulate run", name)
+	return nil, fmt.Errorf("%s is a file, and links and the web UI cannot read files: pass it to simulate run", name)
 }
 
 // Spec returns the settings as a spec. Those that name files are refused: a link comes

@@ -115,14 +115,14 @@ func TestExercise(t *testing.T) {
 
 func TestRefusedLinks(t *testing.T) {
 	for link, want := range map[string]string{ // order: each is tried alone
-		"":                     "link: there are no settings in it",
+		"":                     "link: no settings found",
 		"theta=high":           `theta: "high" is not allowed`,
 		"protocl=2pl":          "protocl",
 		"data-dir=x":           "link: data-dir names a file",
 		"sql=/etc/hostname":    "sql: /etc/hostname is a file",
 		"schema=/etc/hostname": "schema: /etc/hostname is a file",
 		"workload=sql&workload-param=sql=/etc/hostname":   "/etc/hostname is a file",
-		"protocol=2pl&seed=1..51":                         "link: its settings make 102 runs",
+		"protocol=2pl&seed=1..51":                         "link: the settings expand to 102 runs",
 		"protocol=2pl&goal=fast":                          `goal: "fast" is not allowed`,
 		"protocol=2pl&goal=cpus>1":                        `goal: "cpus>1" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=slider":     `fixed: "slider" is not allowed`,
@@ -130,7 +130,7 @@ func TestRefusedLinks(t *testing.T) {
 		"protocol=2pl&goal=throughput>1&fixed=theta=high": `fixed: theta: "high" is not allowed`,
 		"protocol=2pl&goal=throughput>1&fixed=theta,":     `fixed: "" is not allowed`,
 		"protocol=2pl&goal=throughput>1&free=slider":      `free: "slider" is not allowed`,
-		"protocol=2pl&fixed=theta":                        "fixed, free: given without goal",
+		"protocol=2pl&fixed=theta":                        "fixed, free: allowed only in a link with a goal",
 	} {
 		question, _ := json.Marshal(Question{Ask: "compare", Link: link})
 		if got := (&Page{}).Answer(context.Background(), string(question), nil); !strings.Contains(strings.ReplaceAll(strings.ReplaceAll(got, `\"`, `"`), `\u003e`, ">"), want) {
@@ -157,7 +157,7 @@ func TestMeet(t *testing.T) {
 				if err != nil {
 					t.Fatalf("%s: %v", m.Schedule, err)
 				}
-				if strings.Contains(m.Told, "had to start over") && strings.Contains(steps.Report, "ABORTED") {
+				if strings.Contains(m.Told, "aborted after a conflict") && strings.Contains(steps.Report, "ABORTED") {
 					lost++
 				} else if strings.Contains(steps.Report, "wait") && m.seen {
 					seen++
@@ -172,5 +172,12 @@ func TestMeet(t *testing.T) {
 		if _, err := p.Meet(i, -1, 0); err != nil {
 			t.Errorf("%s: %v", protocol, err)
 		}
+	}
+}
+
+func TestShortRunHasNote(t *testing.T) {
+	run := compare(t, &Page{}, "protocol=2pl&distribution=uniform&replication=quorum&warmup=0s&duration=1us").Runs[0]
+	if !strings.Contains(strings.Join(run.Notes, "\n"), "the run is too short") {
+		t.Errorf("notes of a 1 µs run: %q", run.Notes)
 	}
 }

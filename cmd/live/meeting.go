@@ -37,7 +37,7 @@ const (
 // that can be told or, where nobody waits, an attempt that was thrown away.
 func (p *Page) Meet(i int, across, down float64) (*Meeting, error) {
 	if i < 0 || i >= len(p.kept) {
-		return nil, fmt.Errorf("run: %d is not allowed: want one of the %d on the page", i, len(p.kept))
+		return nil, fmt.Errorf("run: %d is not allowed: want the index of one of the %d runs shown", i, len(p.kept))
 	}
 	k := &p.kept[i]
 	if across < 0 {
@@ -68,7 +68,7 @@ func (p *Page) Meet(i int, across, down float64) (*Meeting, error) {
 		}
 	}
 	if best == nil {
-		return nil, errors.New("nobody whom the picture shows was in the way here: try a purple or a red piece")
+		return nil, errors.New("no conflict to show here: click a wait (purple) or an aborted attempt (red)")
 	}
 	return best, nil
 }
@@ -102,7 +102,7 @@ func (p *Page) longest(k *played) (*Meeting, error) {
 		}
 	}
 	if best == nil {
-		return nil, errors.New("nobody whom this picture shows was in anybody's way")
+		return nil, errors.New("no conflict to show in this timeline")
 	}
 	return best, nil
 }
@@ -124,7 +124,7 @@ func (k *played) collision(a *timeline.Attempt) *Meeting {
 	for _, ended := range []bool{true, false} {
 		m := &Meeting{
 			Schedule: write(who, items, ended), Protocol: k.run.Protocol, seen: true,
-			Told: fmt.Sprintf("T1 (client %d) had to start over: T2 was in its way, and both wanted %s.", a.Client, items[key]),
+			Told: fmt.Sprintf("T1 (client %d) aborted after a conflict with T2 on %s.", a.Client, items[key]),
 		}
 		if m.shows(&timeline.Wait{Refused: true}, items[key]) {
 			return m
@@ -155,9 +155,9 @@ func (k *played) meeting(a *timeline.Attempt, w *timeline.Wait) *Meeting {
 	if len(who) < 2 || items[w.Key] == "" {
 		return nil
 	}
-	told := fmt.Sprintf("T1 (client %d) waited %s for T2: both wanted %s.", a.Client, reports.FormatTime(float64(w.Lasted())), items[w.Key])
+	told := fmt.Sprintf("T1 (client %d) waited %s for T2 because of a conflict on %s.", a.Client, reports.FormatTime(float64(w.Lasted())), items[w.Key])
 	if w.Refused {
-		told = fmt.Sprintf("T1 (client %d) had to start over: T2 was using %s, and T1 may not wait for it.", a.Client, items[w.Key])
+		told = fmt.Sprintf("T1 (client %d) aborted after a conflict with T2 on %s: the protocol did not allow it to wait.", a.Client, items[w.Key])
 	}
 	// A commit takes time in a run and none in a schedule. It stands where it ended, so that
 	// whoever waited for it still does, or else where it was asked for.
@@ -172,7 +172,7 @@ func (k *played) meeting(a *timeline.Attempt, w *timeline.Wait) *Meeting {
 	}
 	return &Meeting{
 		Schedule: write(who, items, false), Protocol: k.run.Protocol,
-		Told: told + " T2 was still committing. In the steps below a commit takes no time, so nobody waits for it.",
+		Told: told + " T2 was still committing. Commits are instantaneous in a schedule, so the wait does not appear below.",
 	}
 }
 

@@ -28,18 +28,18 @@ func (a *app) serveCommand() *cobra.Command {
 	var out, listen string
 	c := &cobra.Command{
 		Use:   "serve",
-		Short: "Open the page in which the simulator runs",
-		Long: "Open the page in which the simulator runs, in a browser. The runs are made\n" +
-			"there, by the same program: the server only hands out files. With --out it\n" +
-			"writes them, for any host of static files.",
+		Short: "Serve the web UI",
+		Long: "Serve the web UI and open it in a browser. Simulations run in the browser as\n" +
+			"WebAssembly; the server only serves static files. Use --out to write these\n" +
+			"files for another web server.",
 		Args: noArgs,
 	}
-	c.Flags().StringVar(&listen, "listen", pageAddress, "`address` to listen on; others than this machine reach it under 0.0.0.0:2357")
-	textVar(c.Flags(), &out, "out", "a directory", "write the page's files into this `directory` instead")
+	c.Flags().StringVar(&listen, "listen", pageAddress, "`address` to listen on; 0.0.0.0:2357 accepts remote connections")
+	textVar(c.Flags(), &out, "out", "a directory", "write the static files to this `directory` and exit")
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		if out != "" {
 			if c.Flags().Changed("listen") {
-				return badf("listen: given together with out: want one of them")
+				return badf("listen: cannot be combined with --out")
 			}
 			return a.writeSite(c.Context(), out)
 		}
@@ -52,7 +52,7 @@ func (a *app) siteFiles(ctx context.Context) (map[string][]byte, error) {
 	a.patience.Store(int64(grace)) // an interrupted build removes its temporary files
 	if a.interactive() {
 		note := time.AfterFunc(3*time.Second, func() {
-			fmt.Fprintln(a.err, "simulate: building the page; the first build takes a minute or two")
+			fmt.Fprintln(a.err, "simulate: building the web UI; the first build takes a minute or two")
 		})
 		defer note.Stop()
 	}
@@ -83,7 +83,7 @@ func (a *app) writeSite(ctx context.Context, dir string) error {
 		}
 		size += len(files[name])
 	}
-	fmt.Fprintf(a.out, "%s has the page: %d files, %.1f MB. Any host of static files can serve it.\n", dir, len(files), float64(size)/1e6)
+	fmt.Fprintf(a.out, "Wrote the web UI to %s (%d static files, %.1f MB).\n", dir, len(files), float64(size)/1e6)
 	return nil
 }
 
@@ -104,7 +104,7 @@ func (a *app) serve(ctx context.Context, address string) error {
 		server.Close()
 	}()
 	url := "http://" + listener.Addr().String() + "/"
-	fmt.Fprintf(a.out, "The page is at %s (Ctrl-C ends it)\n", url)
+	fmt.Fprintf(a.out, "Serving the web UI at %s (Ctrl-C to stop)\n", url)
 	if a.interactive() {
 		openBrowser(url)
 	}

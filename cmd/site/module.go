@@ -60,7 +60,7 @@ func compile(ctx context.Context) (program, support []byte, err error) {
 	// With -trimpath, the build cache is independent of the temporary directory.
 	build := goCommand(ctx, folder, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags", "hashicorpmetrics", "-o", module, command)
 	if said, err := build.CombinedOutput(); err != nil {
-		return nil, nil, fmt.Errorf("building the simulator for browsers: %w\n%s", err, said)
+		return nil, nil, fmt.Errorf("compiling the simulator to WebAssembly: %w\n%s", err, said)
 	}
 	if program, err = os.ReadFile(module); err != nil {
 		return nil, nil, err

@@ -5,6 +5,7 @@ package site
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -51,7 +52,7 @@ func says(text string) string {
 	return "document.querySelector('#status').innerText.includes(" + string(quoted) + ")"
 }
 
-const sameRun = "The same run, event by event"
+const sameRun = "Reproduced exactly"
 
 // The page shows a recorded run at once. The simulator makes it again, with the same digest.
 func TestFirstComparison(t *testing.T) {
@@ -64,7 +65,7 @@ func TestFirstComparison(t *testing.T) {
 		var before, after string
 		p.Eval("document.querySelector('#runs').innerHTML", &before)
 		p.Drag("#theta", 0.7, 0.4, 0.05)
-		p.Wait(says("Run here") + " && location.hash.includes('requests=1000') && new URLSearchParams(location.hash.slice(1)).get('theta') < 0.2")
+		p.Wait(says("Simulated in your browser") + " && location.hash.includes('requests=1000') && new URLSearchParams(location.hash.slice(1)).get('theta') < 0.2")
 		if p.Eval("document.querySelector('#runs').innerHTML", &after); before == after {
 			t.Error("the pictures are the same after the slider was dragged")
 		}
@@ -84,7 +85,7 @@ func TestLinkBetweenBrowsers(t *testing.T) {
 	address := serve(t)
 	from, to := browser.Start(t, browser.Chromium, browser.Look{}), browser.Start(t, browser.Firefox, browser.Look{})
 	from.Open(address + "#protocol=si,ssi&distribution=zipfian&theta=0.8&replication=quorum&requests=500")
-	from.Wait(says("Run here"))
+	from.Wait(says("Simulated in your browser"))
 	var link string
 	from.Eval("location.hash", &link)
 	if !strings.Contains(link, "digest=") {
@@ -105,8 +106,8 @@ func TestStopAndBadSettings(t *testing.T) {
 		p.Eval("void (location.hash = 'protocol=2pl&theta=high')", nil)
 		p.Wait(says(`theta: "high" is not allowed`))
 		p.Eval("void (location.hash = 'protocol=2pl&replication=quorum&distribution=uniform&requests=200&goal=throughput>=1')", nil)
-		p.Wait(says("Run here"))
-		if got := p.Text("#runs"); !strings.Contains(got, "reaches the goal") {
+		p.Wait(says("Simulated in your browser"))
+		if got := p.Text("#runs"); !strings.Contains(got, "goal met") {
 			t.Errorf("the goal is not judged: %s", got)
 		}
 	})
@@ -130,7 +131,7 @@ func TestSteps(t *testing.T) {
 		p.Wait("document.querySelector('#fault').innerText.includes('line 1, column')")
 		// Where nobody waits, it is an attempt that was thrown away.
 		p.Click("#runs li:nth-child(2) button")
-		p.Wait("document.querySelector('#told').textContent.includes('had to start over')")
+		p.Wait("document.querySelector('#told').textContent.includes('aborted after a conflict')")
 		p.Wait("document.querySelector('#fault').innerText == '' && document.querySelector('#timeline').textContent.includes('no-wait')")
 	})
 }
@@ -173,46 +174,96 @@ func answers(t *testing.T, picture, question, protocol string) bool {
 	return slices.Equal(runs[0], runs[1])
 }
 
-// The tour explains what its runs show. Nothing moves under the pointer.
+// Each question is shown beside its own runs, fits the window, and explains their result.
 func TestTour(t *testing.T) {
-	t.Run("wide", func(t *testing.T) { walk(t, 1280) })
-	t.Run("narrow", func(t *testing.T) { walk(t, 390) })
+	t.Run("wide", func(t *testing.T) { walk(t, browser.Look{Width: 1280, Height: 720}) })
+	t.Run("narrow", func(t *testing.T) { walk(t, browser.Look{Width: 390, Height: 664}) })
 }
 
-func walk(t *testing.T, width int) {
+// tourView is what the user sees of a tour step.
+type tourView struct {
+	Link       string
+	Metrics    bool
+	ChoicesTop float64
+	Clipped    []string // parts that are invisible, too small or outside the window
+}
+
+// clickInTour clicks without scrolling, unlike Page.Click, and waits for the tour to reach state.
+func clickInTour(p *browser.Page, selector, state string) (v tourView) {
+	p.Eval("document.querySelector('"+selector+"').click()", nil)
+	p.Wait("document.querySelector('#stage').dataset.tour == '" + state + "'")
+	p.Eval(`new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))).then(() => ({
+		link: location.hash,
+		metrics: document.querySelector('.figures').checkVisibility({visibilityProperty: true}),
+		choicesTop: document.querySelector('#choices').getBoundingClientRect().top,
+		clipped: [...document.querySelectorAll('#pictures, #runs svg, #tour')].filter(e => {
+			const r = e.getBoundingClientRect()
+			return !e.checkVisibility({visibilityProperty: true}) || r.height < 44 ||
+				r.top < -1 || r.bottom > innerHeight + 1 || r.right > innerWidth
+		}).map(e => e.id || e.tagName),
+	}))`, &v)
+	return v
+}
+
+// commandsOf returns the command of each run of a link.
+func commandsOf(t *testing.T, text string) (commands []string) {
 	t.Helper()
-	p := browser.Start(t, browser.Chromium, browser.Look{Width: width})
+	link, errLink := live.ParseLink(text)
+	s, errSpec := link.Spec()
+	if err := errors.Join(errLink, errSpec); err != nil {
+		t.Fatal(err)
+	}
+	runs, err := s.Expand()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range runs {
+		commands = append(commands, runs[i].Command())
+	}
+	return commands
+}
+
+func walk(t *testing.T, look browser.Look) {
+	t.Helper()
+	const noQuestion = "!document.querySelector('#question').checkVisibility()"
+	p := browser.Start(t, browser.Chromium, look)
 	p.Open(serve(t))
-	p.Wait(says(sameRun))
+	p.Wait(says(sameRun) + " && " + noQuestion)
 	var questions []struct {
 		Expected int
 		Choices  []string
 		Link     string
 	}
 	p.Eval("import('./words.js').then(m => m.tour)", &questions)
+	advance := "#start"
 	for i, q := range questions {
-		right := q.Expected
-		if right < len(q.Choices) && answers(t, First, q.Link, q.Choices[right]) {
-			t.Errorf("question %d: the first picture has the answer", i+1)
+		if q.Expected < len(q.Choices) && answers(t, First, q.Link, q.Choices[q.Expected]) {
+			t.Errorf("question %d: the default comparison gives away the answer", i+1)
 		}
-		var before, after float64
-		choice := fmt.Sprintf("#choices button:nth-child(%d)", right+1)
-		p.Hover(choice)
-		p.Eval("document.querySelector('"+choice+"').getBoundingClientRect().top", &before)
-		p.Click(choice)
-		p.Wait("document.querySelector('#reason').innerText != ''")
-		if got := p.Text("#reason"); !strings.HasPrefix(got, "Right.") {
-			t.Errorf("question %d: %s", i+1, got)
+		asked := clickInTour(p, advance, "asking")
+		if !slices.Equal(commandsOf(t, asked.Link), commandsOf(t, q.Link)) {
+			t.Errorf("question %d is about %s, but the timelines show %s", i+1, q.Link, asked.Link)
 		}
-		// Browsers put in place what they keep in place when they next draw the page.
-		p.Eval("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done())))", nil)
-		if p.Eval("document.querySelector('"+choice+"').getBoundingClientRect().top", &after); math.Abs(after-before) > 3 {
-			t.Errorf("question %d: the answer moves its button by %.0f pixels", i+1, after-before)
+		// A wrong answer has the longer explanation, so it must fit too.
+		for _, choice := range []int{(q.Expected + 1) % len(q.Choices), q.Expected} {
+			answered := clickInTour(p, fmt.Sprintf("#choices button:nth-child(%d)", choice+1), "answered")
+			if got := p.Text("#reason"); strings.HasPrefix(got, "Correct.") != (choice == q.Expected) {
+				t.Errorf("question %d, choice %d: %s", i+1, choice+1, got)
+			}
+			if asked.Metrics || !answered.Metrics {
+				t.Errorf("question %d: metrics visible before the answer: %v, after: %v", i+1, asked.Metrics, answered.Metrics)
+			}
+			if clipped := slices.Concat(asked.Clipped, answered.Clipped); len(clipped) > 0 {
+				t.Errorf("question %d: not fully visible: %v", i+1, clipped)
+			}
+			if moved := answered.ChoicesTop - asked.ChoicesTop; math.Abs(moved) > 3 {
+				t.Errorf("question %d: the answer moves the buttons by %.0f pixels", i+1, moved)
+			}
 		}
-		if i+1 < len(questions) {
-			p.Click("#next")
-		}
+		advance = "#next"
 	}
+	p.Drag("#theta", 0.7, 0.4)
+	p.Wait(noQuestion)
 }
 
 // An exercise is made on the page, solved in another browser and handed in, by links alone.
@@ -221,7 +272,7 @@ func TestExercise(t *testing.T) {
 	address := serve(t)
 	teacher, student := browser.Start(t, browser.Chromium, browser.Look{}), browser.Start(t, browser.Firefox, browser.Look{})
 	teacher.Open(address + "#protocol=2pl&distribution=zipfian&theta=0.9&replication=quorum&requests=500")
-	teacher.Wait(says("Run here"))
+	teacher.Wait(says("Simulated in your browser"))
 	teacher.Click("#teach summary")
 	teacher.Click("#bound")
 	teacher.Type("600")
@@ -235,7 +286,7 @@ func TestExercise(t *testing.T) {
 
 	student.Open(link(teacher))
 	student.Wait("document.querySelector('#verdict').textContent.startsWith('Not solved yet') && document.querySelector('#tour').hidden")
-	if got := student.Text("#exercise"); !strings.Contains(got, "at least 600 commits a second") || !strings.Contains(got, "Change nothing but protocol") {
+	if got := student.Text("#exercise"); !strings.Contains(got, "at least 600 txn/s") || !strings.Contains(got, "You may change only: protocol") {
 		t.Errorf("the exercise is %q", got)
 	}
 	var free bool
@@ -255,7 +306,7 @@ func TestExercise(t *testing.T) {
 	}
 	teacher.Open("about:blank")
 	teacher.Open(strings.Replace(solved, "&theta=0.9", "&theta=0.5", 1))
-	teacher.Wait("document.querySelector('#verdict').textContent.includes('theta must stay 0.9, and is 0.5')")
+	teacher.Wait("document.querySelector('#verdict').textContent.includes('theta is fixed at 0.9 but was changed to 0.5')")
 }
 
 // Without the simulator the page says so. Its controls go on saying so, rather than wait.
@@ -273,8 +324,8 @@ func TestNoSimulator(t *testing.T) {
 	p.Open(server.URL + "/#protocol=2pl&requests=100")
 	p.Wait(says(lost) + " && document.querySelectorAll('#runs svg').length == 3")
 	p.Drag("#theta", 0.7, 0.4)
-	p.Click("#choices button")
-	p.Wait("!document.querySelector('#choices button').disabled && document.querySelector('#stop').hidden && " + says(lost))
+	p.Click("#start")
+	p.Wait("!document.querySelector('#question').checkVisibility() && document.querySelector('#stop').hidden && " + says(lost))
 	p.Click("#runs button")
 	p.Wait("document.querySelector('#hint').innerText.startsWith('" + lost + "')")
 }
@@ -283,7 +334,7 @@ func TestNoSimulator(t *testing.T) {
 func TestBrokenLink(t *testing.T) {
 	p := browser.Start(t, browser.Chromium, browser.Look{})
 	p.Open(serve(t) + "#protocol=2pl&theta=high")
-	p.Wait(says("This link is broken") + " && document.querySelectorAll('#runs svg').length == 3")
+	p.Wait(says("Invalid link") + " && document.querySelectorAll('#runs svg').length == 3")
 	p.Drag("#theta", 0.7, 0.4)
-	p.Wait(says("Run here"))
+	p.Wait(says("Simulated in your browser"))
 }

@@ -107,7 +107,7 @@ func complete(ctx context.Context, page []byte) ([]byte, error) {
 	}
 	k := known{}
 	if k.First, err = (&live.Page{}).Compare(ctx, link, nil); err != nil {
-		return nil, fmt.Errorf("the first comparison: %w", err)
+		return nil, fmt.Errorf("default comparison: %w", err)
 	}
 	for _, f := range spec.Fields() {
 		if f.Outside {
@@ -133,7 +133,7 @@ func complete(ctx context.Context, page []byte) ([]byte, error) {
 	}
 	filled := strings.NewReplacer("/* pictures */", draw.CSS(), "{/* known */}", string(text)).Replace(string(page))
 	if !strings.Contains(filled, string(text)) {
-		return nil, fmt.Errorf("index.html has no place for what the page knows")
+		return nil, fmt.Errorf("index.html: missing the {/* known */} placeholder")
 	}
 	return bytes.TrimSpace([]byte(filled)), nil
 }

@@ -8,6 +8,6 @@ import (
 )
 
 func main() {
-	fmt.Fprintln(os.Stderr, "webworker: runs in a browser only: simulate serve builds it and opens its page")
+	fmt.Fprintln(os.Stderr, "webworker: runs only in a browser; use simulate serve")
 	os.Exit(2)
 }

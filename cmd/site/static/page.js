@@ -1,7 +1,8 @@
 // The page: pictures of a comparison, a slider under which they change, and around them
 // the tour, the steps of a schedule, all settings, and exercises.
 
-import {runName, words} from './words.js'
+import {words} from './words.js'
+import {known, protocolHelp, protocolTitle, runName} from './registry.js'
 import {Link} from './link.js'
 import {Simulator} from './simulator.js'
 import {showSettings} from './settings.js'
@@ -9,7 +10,6 @@ import {showSteps} from './steps.js'
 import {showTour} from './tour.js'
 
 const $ = id => document.getElementById(id)
-const known = JSON.parse($('known').textContent)
 const simulator = new Simulator()
 
 let link = new Link(location.hash || known.first.link)
@@ -19,6 +19,8 @@ let wanted = 0 // counts comparisons: the last one is the one that is wanted
 for (const e of document.querySelectorAll('[data-word]')) e.textContent = words[e.dataset.word]
 document.title = words.title + ' · Interleave'
 document.documentElement.lang = words.language
+$('notes').setAttribute('aria-label', words.notes)
+$('runs').dataset.loading = words.simulating
 
 $('legend').replaceChildren(...known.keys.map((key, i) => {
 	const item = document.createElement('li')
@@ -62,22 +64,21 @@ function draw(comparison) {
 	$('runs').replaceChildren(...comparison.runs.map((run, i) => {
 		const item = element('li'), about = element('div'), lines = element('div', 'lines')
 		const bar = element('div', 'bar'), title = element('h2')
-		title.append(...runName(run.protocol, run.differs).split(/( \([^)]*\))/).map((part, i) => i === 1 ? element('small', '', part) : part))
+		title.append(runName(run), ' ', element('small', '', protocolTitle(run.protocol)))
 		bar.append(element('i'))
 		bar.firstChild.style.width = `${100 * run.throughput / most}%`
 		const figures = element('p', 'figures')
-		figures.append(element('strong', '', run.commits), ' ' + words.commits, element('br'), words.aborted(run.aborts))
-		if (run.starved > 0) figures.append(element('br'), words.starved(run.starved))
-		about.append(title, element('p', 'help', words.protocols[run.protocol]?.[1] ?? run.help), bar, figures)
+		figures.append(element('strong', '', run.commits), ' ' + words.commits, ', ' + words.aborted(run.aborts))
+		if (run.starved > 0) figures.append(', ' + words.starved(run.starved))
+		about.append(title, element('p', 'help', protocolHelp(run.protocol)), bar, figures)
 		const reached = comparison.asked?.reached[i]
 		if (reached !== undefined) about.append(element('p', reached ? 'figures' : 'figures failed', reached ? words.met : words.missed))
 		if (run.failed) about.append(element('p', 'figures failed', run.failed))
 		const two = element('button', '', words.two)
 		two.type = 'button'
-		two.setAttribute('aria-label', `${words.two}: ${runName(run.protocol, run.differs)}`)
+		two.setAttribute('aria-label', `${words.two}: ${runName(run)}`)
 		two.onclick = () => meet(i, -1, 0)
 		about.append(two)
-		about.title = run.help
 		lines.innerHTML = run.picture
 		lines.firstChild.setAttribute('preserveAspectRatio', 'none')
 		lines.onclick = e => {
@@ -90,7 +91,15 @@ function draw(comparison) {
 	const ms = +(comparison.span_ns / 1e6).toPrecision(3)
 	$('span').textContent = ms < 1000 ? `${ms} ms` : `${ms / 1000} s`
 	$('command').textContent = comparison.command
+	showNotes(comparison.runs)
 	judge(comparison.asked)
+}
+
+// showNotes lists the simulator's warnings, such as a run that is too short.
+function showNotes(runs) {
+	const notes = runs.flatMap(run => run.notes.map(note => note.startsWith(run.protocol + ' ') ? note : `${runName(run)}: ${note}`))
+	if (runs.some(run => run.unsteady)) notes.unshift(words.unsteady)
+	$('notes').replaceChildren(...[...new Set(notes)].map(note => element('li', '', note)))
 }
 
 // judge says whether the runs solve the exercise of their link, if it has one.
@@ -136,9 +145,15 @@ function restore() {
 	simulator.ask({ask: 'compare', link: shown.link}).catch(() => {}) // the reader knows what is wrong
 }
 
-// compare has the runs of a link made and shown. It returns the comparison, or nothing when
-// a newer one has taken its place or it cannot be made.
-async function compare(next) {
+// compare simulates the user's own settings. It closes the tour, whose question no longer applies.
+function compare(next) {
+	tour.close()
+	return simulate(next)
+}
+
+// simulate runs a link and draws the results. It returns the comparison, or nothing if it
+// failed, was stopped or was superseded.
+async function simulate(next) {
 	link = next
 	const mine = ++wanted
 	sync()
@@ -194,7 +209,7 @@ async function meet(run, across, down) {
 const change = (name, value) => compare(link.with(name, value))
 const settings = showSettings($('settings'), $('choose'), known, change)
 const steps = showSteps(simulator, known)
-showTour(text => compare(new Link(text)), known)
+const tour = showTour(text => simulate(new Link(text)))
 
 // While the slider is dragged the runs are only as long as their picture, so that the lines
 // follow. Whole ones are made when it is let go.

@@ -1,6 +1,7 @@
 // All settings, from the same table as the command's flags.
 
-import {runName, words} from './words.js'
+import {words} from './words.js'
+import {protocolHelp, protocolLabel} from './registry.js'
 
 // showSettings fills the form. Change is called with the name and the new value of a
 // setting. The form's show puts the settings of a link into it. The protocols stand in a
@@ -38,9 +39,8 @@ function protocols(all, controls, change) {
 		const label = document.createElement('label'), box = document.createElement('input'), how = document.createElement('small')
 		box.type = 'checkbox'
 		box.value = p.name
-		label.title = p.help
-		how.textContent = words.protocols[p.name]?.[1] ?? p.help
-		label.append(box, ' ' + runName(p.name), how)
+		how.textContent = protocolHelp(p.name)
+		label.append(box, ' ' + protocolLabel(p.name), how)
 		set.append(label)
 		box.onchange = () => {
 			const chosen = boxes.filter(b => b.checked).map(b => b.value)

@@ -93,7 +93,7 @@ export class Simulator {
 		const current = this.#current
 		if (ended) {
 			this.#current = undefined
-			current?.fail(new Error('the simulator broke down'))
+			current?.fail(new Error('the simulator crashed and was restarted'))
 			this.#start()
 			return
 		}

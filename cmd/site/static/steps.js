@@ -1,13 +1,14 @@
 // Two transactions or a few, step by step: a schedule that can be edited, under any protocol.
 
-import {runName, words} from './words.js'
+import {words} from './words.js'
+import {protocolLabel} from './registry.js'
 
 const $ = id => document.getElementById(id)
 
 // showSteps returns an object whose open shows a meeting of the picture above.
 export function showSteps(simulator, known) {
 	let latest = 0
-	$('under').append(...known.protocols.map(p => new Option(runName(p.name), p.name)))
+	$('under').append(...known.protocols.map(p => new Option(protocolLabel(p.name), p.name)))
 	$('schedule').value = 'x=100; r1(x) r2(x) w1(x=x+10) w2(x=x-5) c1 c2'
 
 	async function run() {

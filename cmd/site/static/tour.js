@@ -1,68 +1,74 @@
-// The tour: a question, an answer to choose, and then the runs that decide it.
+// The tour. A question is only ever shown beside its own runs. The state is in #stage's data-tour:
+//
+//	(absent)   closed; the timelines show the user's settings
+//	loading    the question's runs are being simulated; the old timelines are hidden
+//	asking     timelines are shown, metrics are hidden
+//	answered   metrics and the explanation are shown
 
-import {differing, runName, tour, words} from './words.js'
+import {differing, tour, words} from './words.js'
 
 const $ = id => document.getElementById(id)
 
-// near is how close two figures are that count as equal.
-const near = 0.05
+// tie is the relative difference below which two values count as equal.
+const tie = 0.05
 
-// showTour goes through the questions. Compare has the runs of a link made and shown.
-export function showTour(compare, known) {
+// showTour sets up the tour. simulate runs a link, draws it and returns the comparison, or
+// nothing if it failed or was cancelled. Call close before drawing any other runs.
+export function showTour(simulate) {
+	const state = $('stage').dataset
 	let at = 0
+	let latest = 0 // identifies the pending load
 
-	function show() {
-		const question = tour[at]
+	async function open(index) {
+		at = index
+		const question = tour[at], mine = ++latest
+		const labels = question.choices.map(c => question.differs ? differing(question.differs, c) : c)
+		const buttons = [...labels, words.equal].map(textContent =>
+			Object.assign(document.createElement('button'), {type: 'button', disabled: true, textContent}))
+		state.tour = 'loading'
 		$('question').textContent = question.ask
 		$('place').textContent = `${at + 1} / ${tour.length}`
 		$('reason').textContent = ''
 		$('back').disabled = at === 0
 		$('next').disabled = at === tour.length - 1
-		$('choices').replaceChildren(...[...question.choices, words.equal].map((text, i) => {
-			const button = document.createElement('button')
-			button.type = 'button'
-			button.textContent = i === question.choices.length ? text : named(question, text)
-			button.onclick = () => decide(question, i)
-			return button
-		}))
+		$('choices').replaceChildren(...buttons)
+		$('question').focus({preventScroll: true})
+		$('stage').scrollIntoView({block: 'nearest'})
+
+		const comparison = await simulate(question.link)
+		if (mine !== latest) return
+		if (!comparison) return close()
+		state.tour = 'asking'
+		const right = buttons[winner(comparison.runs.map(r => r[question.by ?? 'throughput']))]
+		for (const button of buttons) {
+			button.disabled = false
+			button.onclick = () => {
+				state.tour = 'answered'
+				right.className = 'right'
+				if (button !== right) button.className = 'wrong'
+				$('reason').textContent = `${button === right ? words.right : words.wrong(right.textContent)} ${question.why}`
+			}
+		}
 	}
 
-	async function decide(question, chosen) {
-		const buttons = [...$('choices').children]
-		for (const b of buttons) b.disabled = true
-		const comparison = await compare(question.link)
-		if (question !== tour[at]) return
-		for (const b of buttons) b.disabled = false
-		if (document.activeElement === document.body) buttons[chosen].focus({preventScroll: true})
-		if (!comparison) return
-		const by = question.by ?? 'throughput'
-		const figures = comparison.runs.map(r => r[by])
-		const right = winner(figures)
-		buttons[right].className = 'right'
-		if (chosen !== right) buttons[chosen].className = 'wrong'
-		$('reason').textContent = [
-			chosen === right ? words.right : words.wrong(buttons[right].textContent),
-			words.figures[by](figures.map((x, i) => `${buttons[i].textContent}: ${Math.round(x).toLocaleString(words.language)}`)),
-			question.why,
-		].join(' ')
+	function close() {
+		latest++
+		delete state.tour
+		$('start').textContent = at === 0 ? words.start : words.resume
 	}
 
-	// The pictures of the last question are no answer to this one.
-	function turn(by) {
-		at += by
-		show()
-		$('runs').classList.add('old')
+	$('start').onclick = () => open(at)
+	$('back').onclick = () => open(at - 1)
+	$('next').onclick = () => open(at + 1)
+	$('leave').onclick = () => {
+		close()
+		$('start').focus({preventScroll: true})
 	}
-	$('back').onclick = () => turn(-1)
-	$('next').onclick = () => turn(1)
-	show()
+	return {close}
 }
 
-// named is what a choice is called, as its run is.
-const named = (question, choice) => question.differs ? differing(question.differs, choice) : runName(choice)
-
-// winner returns which figure is the highest, or their number when the best two are equal.
-function winner(figures) {
-	const [first, second] = [...figures].sort((a, b) => b - a)
-	return second > first * (1 - near) ? figures.length : figures.indexOf(first)
+// winner returns the index of the highest value, or values.length if the top two tie.
+function winner(values) {
+	const [first, second] = [...values].sort((a, b) => b - a)
+	return second > first * (1 - tie) ? values.length : values.indexOf(first)
 }

@@ -1,201 +1,169 @@
-// All words of the page. To translate it, translate the texts in this file. What the
-// simulator itself says, such as the help of a setting, is English unless it stands here.
-
-// What a word means, in a few plain ones. These stand wherever readers first meet the word.
-const means = {
-	protocol: 'the rules that say who may go on, who waits, and who starts over',
-	theta: 'how much everybody wants the same keys: 0 is not at all, above 1 nearly everybody wants the same few',
-	shards: 'parts into which the keys are divided; each has its own leader, which puts its commits in order',
-	clients: 'programs that send transactions, one after another',
-	ops: 'reads and writes in a transaction',
-	keys: 'pieces of data',
-	mpl: 'transactions that are let in at a time; 0 lets in all',
-	replicas: 'copies of each shard, on different machines',
-}
+// The text of the web UI. Translate this file to translate the UI. Messages from the simulator
+// stay in English; protocols, groups and settings below override the help from its registries.
 
 export const words = {
 	language: 'en',
-	title: 'Everybody wants the same keys. Who waits, and who starts over?',
-	skew: 'How much they want the same keys (theta)',
-	skewLow: '0: all keys alike',
-	skewHigh: '1.3: the same few keys',
-	colours: ['commits', 'thrown away', 'waiting'],
-	commits: 'commits a second',
-	aborted: share => `${share} of attempts thrown away`,
+	title: 'Concurrency control under contention',
+	skew: 'Zipfian skew (theta)',
+	skewLow: '0: uniform access',
+	skewHigh: '1.3: a few hot keys',
+	colours: ['committed work', 'wasted work (aborted)', 'waiting'],
+	commits: 'txn/s',
+	aborted: share => `abort rate ${share}`,
 	starved: n => `${n} starved`,
-	two: 'Two of them, step by step',
-	copy: 'Copy a link to exactly this',
-	copied: 'The link is copied.',
+	two: 'Inspect a conflict',
+	notes: 'Notes on the runs',
+	unsteady: '~ marks a run that is too short or has not reached steady state.',
+	copy: 'Copy link',
+	copied: 'Link copied.',
 	stop: 'Stop',
 	stopped: 'Stopped.',
-	running: percent => `Running: ${percent} %`,
-	loading: 'The simulator is loading.',
-	recorded: 'A recorded run. The simulator is loading, and then takes over.',
-	broken: why => `The simulator cannot be loaded (${why}). The pictures show a recorded run.`,
+	running: percent => `Running: ${percent}%`,
+	simulating: 'Simulating…',
+	loading: 'Loading the simulator.',
+	recorded: 'Showing recorded results while the simulator loads.',
+	broken: why => `The simulator cannot be loaded (${why}). Showing recorded results.`,
 	sameness: {
-		'': version => `Run here, in your browser, by Interleave ${version}.`,
-		same: version => `The same run, event by event, made here, in your browser, by Interleave ${version}.`,
-		version: (version, other) => `Not the run of the link: that was made by Interleave ${other}, and this is ${version}.`,
-		differs: () => 'Not the run of the link: it was changed, or another build of this version made it.',
+		'': version => `Simulated in your browser by Interleave ${version}.`,
+		same: version => `Reproduced exactly in your browser by Interleave ${version}.`,
+		version: (version, other) => `Results differ from the original: the link is from Interleave ${other}, and this is ${version}.`,
+		differs: () => 'Results differ from the original: the link was edited or comes from another build of this version.',
 	},
-	lines: 'A line is one client: a program that sends transactions, one after another. A transaction reads and writes a few keys, which name pieces of data. All of it counts once it commits, or nothing does. Where a line is empty, the client pauses before its next attempt.',
-	choose: 'Choose the protocols',
-	chooseHow: means.protocol,
-	again: 'Start again',
-	brokenLink: why => `This link is broken: start here. (${why})`,
-	// What a protocol is called, and what it does, in a few words.
-	protocols: {
-		'2pl': ['locks', 'who finds a key locked waits for it'],
-		'2pl-basic': ['locks given back early', 'others go on before the commit; if it fails, they fail too'],
-		'2pl-nowait': ['locks without waiting', 'who finds a key locked starts over'],
-		'2pl-ordered': ['locks in one order', 'taken before the work begins'],
-		'2pl-timeout': ['locks with a time limit', 'who has waited too long starts over'],
-		'2pl-waitdie': ['locks where the old wait', 'who is younger than the one in its way starts over'],
-		'2pl-woundwait': ['locks where the old go first', 'a younger one in their way starts over'],
-		'calvin': ['order first', 'all agree on an order, and then begin'],
-		'innodb': ['InnoDB (MySQL)', 'reads see old versions, writers lock rows and the gaps between them'],
-		'mv2pl': ['locks with old versions', 'who only reads gets old versions and needs no lock'],
-		'mvto': ['timestamps with old versions', 'who comes too late reads an older version'],
-		'occ': ['check at the end', 'who has read what others changed since starts over'],
-		'occ-forward': ['check those still at work', 'one of two that are in conflict starts over'],
-		'occ-parallel': ['check several at once', 'also against others that are being checked'],
-		'occ-version': ['check what is written', 'but not what was only read'],
-		'postgres': ['PostgreSQL', 'reads see old versions, writers lock; each transaction says how strict'],
-		'rc': ['read committed', 'each read sees the newest commit; only writers lock'],
-		'si': ['snapshots', 'all read the past; of two who write one key, one starts over'],
-		'silo': ['check under brief locks', 'locks only what it writes, and only at the end'],
-		'sqlite': ['SQLite', 'one writer at a time for the whole database'],
-		'ssi': ['safe snapshots', 'who might break the order starts over'],
-		'tictoc': ['check with flexible times', 'who comes late may count as earlier'],
-		'to': ['timestamps', 'who began first goes first; who comes too late starts over'],
-		'to-strict': ['strict timestamps', 'nobody touches a key before its last writer has ended'],
-		'to-thomas': ['timestamps that skip late writes', 'a write that is overtaken is left out'],
-	},
-	// What differs between runs of one protocol.
+	lines: 'Each row of a timeline is one client running transactions. An attempt either commits (its writes take effect) or aborts and is retried after a pause. Throughput is committed transactions per second (txn/s). The abort rate is the share of attempts that abort.',
+	choose: 'Choose protocols',
+	chooseHow: 'A protocol decides whether a conflicting transaction proceeds, waits or aborts.',
+	again: 'Reset',
+	brokenLink: why => `Invalid link (${why}). Showing the default comparison.`,
+	// Optional translations, as '2pl': ['title', 'description'].
+	protocols: {},
+	// Labels for a setting that varies between runs.
 	differs: {
-		mpl: n => n === '0' ? 'all let in' : `${n} at a time`,
+		mpl: n => n === '0' ? 'MPL unlimited' : `MPL ${n}`,
 		shards: n => n === '1' ? '1 shard' : `${n} shards`,
-		crash: plan => plan.replace(/n(\d+)@[^+,]*(\+([^,]*))?/g, (_, n, __, down) => `machine ${n} stops` + (down ? ` for ${down}` : '')),
+		crash: plan => plan.replace(/n(\d+)@[^+,]*(\+([^,]*))?/g, (_, n, __, down) => `node ${n} fails` + (down ? ` for ${down}` : '')),
 	},
 
-	tourTitle: 'What do you think?',
+	tourTitle: 'Tour',
+	tourHow: 'Short questions on locking, deadlocks, multiversioning and replication. Each loads its own timelines. Predict the result from them, and your answer reveals the metrics.',
+	start: 'Start the tour',
+	resume: 'Resume the tour',
+	leave: 'Close',
 	equal: 'about the same',
-	right: 'Right.',
-	wrong: answer => `Not quite. The answer is: ${answer}.`,
-	figures: {
-		throughput: runs => `Commits a second: ${runs.join('; ')}.`,
-		starved: runs => `Starved requests: ${runs.join('; ')}.`,
-	},
+	right: 'Correct.',
+	wrong: answer => `Incorrect. The answer is “${answer}”.`,
 	back: 'Back',
 	next: 'Next',
 
-	stepsTitle: 'Two of them, step by step',
-	stepsHow: 'Click a purple or a red piece above to see who was in whose way. Or write a schedule: r1(x) is a read of x by transaction 1, w1(x) a write, c1 its commit.',
-	notation: 'r1(x) is a read of x by T1, u1(x) a read that is to be followed by a write, w1(x) a write, c1 the commit.',
-	report: 'Every step in words',
+	stepsTitle: 'Step through a schedule',
+	stepsHow: 'A schedule is an interleaving of the operations of several transactions. Click a wait or an aborted attempt above to load its conflict, or type your own: r1(x) means that transaction T1 reads x, w1(x) that it writes x, and c1 that it commits.',
+	notation: 'Notation for T1: r1(x) read, u1(x) read for update, w1(x) write, c1 commit.',
+	report: 'Step-by-step trace',
 	schedule: 'Schedule',
 	under: 'Protocol',
 
 	more: 'More settings',
-	moreHow: 'These are the settings of the command. An empty one has its default. Several values, separated by commas, make a run each.',
+	moreHow: 'These settings are the flags of simulate run. Leave a field empty for its default. Separate values with commas to compare one run per value.',
 	groups: {},
-	settings: means,
+	settings: {
+		protocol: 'concurrency control protocol',
+		theta: 'Zipfian skew: 0 is uniform; above 1, most accesses go to a few hot keys',
+		shards: 'partitions of the keys, each with its own leader and log',
+		clients: 'concurrent clients, each running one transaction at a time',
+		ops: 'reads and writes per transaction',
+		keys: 'number of data items',
+		mpl: 'multiprogramming level: the limit on concurrent transactions; 0 = unlimited',
+		replicas: 'copies of each shard, on different nodes',
+	},
 
-	teach: 'Make an exercise',
-	teachHow: 'Set the page up as the exercise should begin. Who opens the link sees the goal, can change what you allow, and hands in a link of their own.',
-	goal: 'The goal',
+	teach: 'Create an exercise',
+	teachHow: 'The current settings are the starting point. Students open your link, change the settings you allow until a run meets the goal, and submit their own link.',
+	goal: 'Goal',
 	free: 'Students may change',
-	make: 'Copy the link to the exercise',
-	bound: 'The number to reach',
-	// The goals to choose from. Unit is what 1 on the page is in the link.
+	make: 'Copy exercise link',
+	bound: 'Target value',
+	// unit converts the number in the form to the number in the link.
 	goals: [
-		{is: 'throughput>=', unit: 1, choice: 'commits a second, at least', say: n => `at least ${n} commits a second`},
-		{is: 'abort_ratio<=', unit: 0.01, choice: '% of attempts thrown away, at most', say: n => `at most ${n} % of attempts thrown away`},
-		{is: 'starved_count<=', unit: 1, choice: 'starved, at most', say: n => `at most ${n} starved`},
+		{is: 'throughput>=', unit: 1, choice: 'minimum throughput (txn/s)', say: n => `throughput of at least ${n} txn/s`},
+		{is: 'abort_ratio<=', unit: 0.01, choice: 'maximum abort rate (%)', say: n => `an abort rate of at most ${n}%`},
+		{is: 'starved_count<=', unit: 1, choice: 'maximum number of starved requests', say: n => `at most ${n} starved ${n === 1 ? 'request' : 'requests'}`},
 	],
-	exercise: (goals, free, fixed) => `Reach ${goals.join(' and ')}.${free.length ? ` Change nothing but ${free.join(', ')}.` : fixed.length ? ` These settings stay: ${fixed.join(', ')}.` : ''} Then copy the link and hand it in.`,
+	exercise: (goals, free, fixed) => `Goal: ${goals.join(' and ')}.${free.length ? ` You may change only: ${free.join(', ')}.` : fixed.length ? ` Fixed settings: ${fixed.join(', ')}.` : ''} To submit your solution, copy the link.`,
 	code: code => `Exercise ${code}`,
-	met: '✓ reaches the goal',
-	missed: '✗ misses the goal',
-	solved: '✓ Solved: the goal is reached, and nothing was changed that must stay.',
-	unsolved: 'Not solved yet: no run reaches the goal.',
-	changed: (name, value, now) => `✗ Not solved: ${name} must stay ${value}, and is ${now}.`,
+	met: '✓ goal met',
+	missed: '✗ goal not met',
+	solved: '✓ Solved: a run meets the goal and no fixed setting was changed.',
+	unsolved: 'Not solved yet: no run meets the goal.',
+	changed: (name, value, now) => `✗ Not solved: ${name} is fixed at ${value} but was changed to ${now}.`,
 
-	command: 'The first of these runs, on a command line:',
+	command: 'Command to reproduce the first run:',
 }
 
 const common = 'replication=quorum&requests=1000&distribution=zipfian&'
 
-// tour is the questions, each with the runs that decide it: who commits most or, with by, who
-// has the highest of another figure. The page finds the answer in the runs. A choice is a
-// protocol, or a value of the setting that is named by differs. Expected is what the
-// explanation takes the answer to be, by its place among the choices; a test compares the two.
+// tour lists the questions. The runs of link decide each answer: the one with the highest
+// throughput, or the highest metric named in by. choices are protocols, or values of the setting
+// named in differs, in the order of the runs. expected is the index of the answer that why
+// explains (choices.length for a tie); TestTour checks it against the runs.
 export const tour = [
 	{
-		ask: 'Every key is wanted as often as any other. There are three ways to keep order: locks, timestamps, and a check at the end. Which one commits most?',
+		ask: 'Access is uniform (theta 0): all keys are equally likely. Which has the highest throughput: two-phase locking (2pl), timestamp ordering (to) or optimistic concurrency control (occ)?',
 		choices: ['2pl', 'to', 'occ'], link: common + 'protocol=2pl,to,occ&theta=0', expected: 3,
-		why: 'With 100,000 keys, hardly anybody meets anybody. Where there are no conflicts, it does not matter how they are settled.',
+		why: 'Two concurrent transactions conflict when they access the same key and at least one writes it. With 100,000 keys that is rare, so the protocol hardly matters.',
 	},
 	{
-		ask: 'Now a few keys are wanted by everybody. Which one commits most?',
+		ask: 'Now access is skewed (theta 0.9): many transactions contend for a few hot keys. Which protocol has the highest throughput?',
 		choices: ['2pl', 'to', 'occ'], link: common + 'protocol=2pl,to,occ&theta=0.9', expected: 1,
-		why: 'Locks pay by waiting, and whoever waits keeps the locks that others wait for. Whoever is checked at the end pays by starting over. Timestamps settle at once who goes first.',
+		why: 'Under 2pl, a blocked transaction holds its locks and blocks others. Under occ, conflicts are found at commit, which wastes the whole attempt. Timestamp ordering fixes the order at the start and aborts at the first violation.',
 	},
 	{
-		ask: 'Two clients that wait for each other wait for ever: a deadlock. Locks can find deadlocks and break them, prevent them by taking all locks in one order, or never wait at all. Which one commits most?',
+		ask: 'In a deadlock, transactions wait for each other in a cycle. Locking can detect the cycle (2pl), lock keys in a fixed order (2pl-ordered) or abort instead of waiting (2pl-nowait). Which has the highest throughput?',
 		choices: ['2pl', '2pl-ordered', '2pl-nowait'], link: common + 'protocol=2pl,2pl-ordered,2pl-nowait&theta=0.9', expected: 1,
-		why: 'In one order nobody can wait in a circle, and no work is thrown away. The price: a transaction must know all its keys before it begins.',
+		why: 'A fixed lock order makes cycles impossible, so no work is wasted. But each transaction must predeclare its read/write set: the keys it will access.',
 	},
 	{
-		ask: 'Deadlocks can also be ended by age: an older transaction takes the lock away from a younger one. Or by a time limit: whoever has waited too long starts over. Which one commits most?',
+		ask: 'Wound-wait prevents deadlocks: an older transaction aborts a younger one that holds a lock it needs. A lock timeout instead aborts any transaction that waits too long. Which has the higher throughput?',
 		choices: ['2pl-woundwait', '2pl-timeout'], link: common + 'protocol=2pl-woundwait,2pl-timeout&theta=0.9', expected: 0,
-		why: 'A time limit cannot tell a deadlock from a queue. Until it ends, everybody behind the deadlock stands still.',
+		why: 'A timeout cannot distinguish a deadlock from a long queue. Until it expires, every transaction queued behind the deadlock is blocked too.',
 	},
 	{
-		ask: 'Nine of ten operations only read. Locks, timestamps, or timestamps with old versions kept for those who read: which one commits most?',
+		ask: 'Now 90% of operations are reads. Multiversion concurrency control (MVCC) retains old versions of each key; mvto is timestamp ordering with MVCC. Which has the highest throughput?',
 		choices: ['2pl', 'to', 'mvto'], link: common + 'protocol=2pl,to,mvto&theta=0.9&read=0.9&update=0.1&rmw=0', expected: 2,
-		why: 'Whoever comes too late for the newest version reads an older one. So readers and writers are seldom in each other’s way.',
+		why: 'If a newer transaction has overwritten a key, the reader gets the older version instead of aborting. Readers also never block writers.',
 	},
 	{
-		ask: 'One transaction in ten is ten times as long as the others. Some starve: they take over 50 times as long as they would alone. Under which protocol do most of them starve?',
+		ask: 'One transaction in ten has 40 operations instead of 4. A transaction counts as starved if it takes over 50 times as long as it would alone, retries included. Which protocol starves the most?',
 		choices: ['2pl', 'to', 'occ'], link: common + 'protocol=2pl,to,occ&theta=0.8&classes=short:9:ops=4;long:1:ops=40', by: 'starved', expected: 2,
-		why: 'A long transaction is checked at its end. By then, somebody short has usually changed something that it had read, and it starts over.',
+		why: 'At commit, occ validates that the keys a transaction read are unchanged. A long transaction fails validation repeatedly, because short ones overwrite its keys.',
 	},
 	{
-		ask: `The same keys and machines, with locks, in one, two or three shards. Shards are ${means.shards}. Which division commits most?`,
+		ask: 'A shard is a partition of the keys with its own log. These runs of 2pl split the same keys into one, two or three shards on the same nodes. Which has the highest throughput?',
 		choices: ['1', '2', '3'], differs: 'shards', link: common + 'protocol=2pl&theta=0.6&shards=1,2,3', expected: 0,
-		why: 'A transaction with keys in several shards needs the agreement of all of them: another round of messages and log entries, while it keeps its locks.',
+		why: 'A transaction that spans shards needs two-phase commit: each shard votes before any commits. It holds its locks during the extra messages and log writes.',
 	},
 	{
-		ask: 'Now there is one shard, with a copy on each of three machines. Machine 1 has the leader, which puts all commits in order. The other two follow. One machine stops for good. When do more transactions commit?',
+		ask: 'One shard is replicated on three nodes. Node 1 is the leader, which orders all commits; the others are followers. One node fails permanently. In which case is throughput higher?',
 		choices: ['n1@400ms', 'n2@400ms'], differs: 'crash', expected: 1,
 		link: 'protocol=2pl&distribution=uniform&shards=1&think=20ms&duration=2500ms&crash=n1@400ms&crash=n2@400ms',
-		why: 'Two of three copies are enough to commit, so nobody misses a follower. Without the leader nobody commits. After a second or two of silence the others elect a new one, and then all goes on.',
+		why: 'A commit needs a quorum, two of the three replicas, so one follower can fail. If the leader fails, nothing commits until a leader election a second or two later.',
 	},
 	{
-		ask: '24 clients, few keys, locks. How many transactions should be let in at a time, so that most commit?',
+		ask: 'The multiprogramming level (MPL) limits how many transactions run at once. With 24 clients, 2pl and high skew (theta 1), which MPL gives the highest throughput?',
 		choices: ['4', '12', '24'], differs: 'mpl', link: common + 'protocol=2pl&theta=1&mpl=4,12,24', expected: 0,
-		why: 'Beyond a point, each one that is let in makes others wait, and more of them run into deadlocks. This is called thrashing.',
+		why: 'Beyond a certain MPL, more transactions cause so many lock waits and deadlocks that throughput falls. This is called thrashing.',
 	},
 	{
-		ask: 'With snapshots, everybody reads the past, and two transactions can decide on the same old facts. Snapshots can be made safe against that. Which one commits more?',
+		ask: 'Under snapshot isolation (si), a transaction reads the data as of its start. Serializable snapshot isolation (ssi) also guarantees a result equivalent to running transactions one at a time. Which has the higher throughput?',
 		choices: ['si', 'ssi'], link: common + 'protocol=si,ssi&theta=0.9', expected: 0,
-		why: 'The difference is the price of the stronger promise. Cheaper is not better here: with plain snapshots, two doctors can both go off duty because each saw the other one there.',
+		why: 'Serializability costs extra aborts. Snapshot isolation allows an anomaly called write skew: two doctors both go off call because each saw the other on call.',
 	},
 	{
-		ask: 'Last one. Deciding the order of all transactions before any of them begins, or locks as they are needed: which one commits most?',
+		ask: 'Calvin is deterministic: it orders transactions before they run and grants locks in that order. Two-phase locking acquires locks on demand. Which has the higher throughput?',
 		choices: ['2pl', 'calvin'], link: common + 'protocol=2pl,calvin&theta=0.9', expected: 1,
-		why: 'With the order known, there are no deadlocks and nothing is thrown away. In return, each transaction waits for its place, and has to say first what it will touch.',
+		why: 'With the order fixed, there are no deadlocks and no wasted work. In return, each transaction must predeclare its read/write set and wait to be sequenced.',
 	},
 ]
 
-// runName is what a run is called everywhere: by its protocol, and by what else differs.
-export function runName(protocol, differs = []) {
-	const name = words.protocols[protocol] ? `${words.protocols[protocol][0]} (${protocol})` : protocol
-	return [name, ...differs.map(d => differing(d.name, d.value))].join(', ')
-}
-
-// differing says the value of a setting that differs between runs.
+// differing labels the value of a setting that varies between runs.
 export function differing(setting, value) {
 	return words.differs[setting]?.(value) ?? `${setting} ${value}`
 }
