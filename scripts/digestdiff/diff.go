@@ -40,7 +40,7 @@ func parse(data []byte) ([]row, error) {
 		return nil, err
 	}
 	if len(doc.Runs) == 0 {
-		return nil, fmt.Errorf("no runs in it")
+		return nil, fmt.Errorf("the file contains no runs")
 	}
 	for i, r := range doc.Runs {
 		if r.Digest == "" {
@@ -63,7 +63,7 @@ func differ(a, b []row, nameA, nameB string, w io.Writer) int {
 		}
 		if ra.Digest == rb.Digest && ra.Verdict == rb.Verdict {
 			if ra.Values == "" || rb.Values == "" {
-				fmt.Fprintf(w, "row %d: written values were not compared: no value digest\n", i+1)
+				fmt.Fprintf(w, "run %d: written values were not compared: no value digest\n", i+1)
 				continue
 			}
 			if ra.Values == rb.Values {
@@ -71,7 +71,7 @@ func differ(a, b []row, nameA, nameB string, w io.Writer) int {
 			}
 		}
 		n++
-		fmt.Fprintf(w, "row %d: %s\n", i+1, name(ra, rb))
+		fmt.Fprintf(w, "run %d: %s\n", i+1, name(ra, rb))
 		fmt.Fprintf(w, "  %-12s %s\n  %-12s %s\n", nameA, outcome(ra), nameB, outcome(rb))
 	}
 	return n
@@ -79,7 +79,7 @@ func differ(a, b []row, nameA, nameB string, w io.Writer) int {
 
 func outcome(r row) string {
 	if r.Digest == "" {
-		return "no such row"
+		return "missing"
 	}
 	return r.Digest + " " + r.Verdict + ", values " + cmp.Or(r.Values, "unknown")
 }

@@ -17,11 +17,11 @@ func TestDiffer(t *testing.T) {
 		want    string
 	}{
 		{"equal, and other fields do not matter", strings.Replace(three, "1.5", "9", 1), 0, ""},
-		{"a digest", strings.Replace(three, "bb", "b0", 1), 1, "row 2: {\"protocol\":\"to\"}\n  here         bb ok, values v2\n  there        b0 ok, values v2\n"},
+		{"a digest", strings.Replace(three, "bb", "b0", 1), 1, "run 2: {\"protocol\":\"to\"}\n  here         bb ok, values v2\n  there        b0 ok, values v2\n"},
 		{"a verdict", strings.Replace(three, `"cc","verdict":"ok"`, `"cc","verdict":"G1a"`, 1), 1, "  there        cc G1a, values v3\n"},
 		{"a value digest", strings.Replace(three, "v2", "v0", 1), 1, "  there        bb ok, values v0\n"},
-		{"no value digest", strings.Replace(three, `"value_digest":"v2",`, "", 1), 0, "row 2: written values were not compared"},
-		{"a missing row", three[:strings.LastIndex(three, ",\n")] + "]}", 1, "  there        no such row\n"},
+		{"no value digest", strings.Replace(three, `"value_digest":"v2",`, "", 1), 0, "run 2: written values were not compared"},
+		{"a missing row", three[:strings.LastIndex(three, ",\n")] + "]}", 1, "  there        missing\n"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			a, err := parse([]byte(three))

@@ -29,10 +29,10 @@ func main() {
 	}
 	differing := differ(a, b, label(os.Args[1]), label(os.Args[2]), os.Stdout)
 	if differing > 0 {
-		fmt.Printf("%d of %d rows differ\n", differing, max(len(a), len(b)))
+		fmt.Printf("%d of %d runs differ\n", differing, max(len(a), len(b)))
 		os.Exit(1)
 	}
-	fmt.Printf("%d rows, equal digests and verdicts\n", len(a))
+	fmt.Printf("digests and verdicts match for all %d runs\n", len(a))
 }
 
 func fail(err error) {

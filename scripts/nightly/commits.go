@@ -49,23 +49,23 @@ func (r *report) commits(s *suspicion, tonight string) {
 	all := commitsBetween(older, newer)
 	switch {
 	case older == "" || newer == "":
-		r.say(title, "They are not known: a program was built without git.")
+		r.say(title, "Unknown: one of the builds has no Git revision.")
 	case len(all) > 0:
 		list := strings.Join(all[:min(mostCommits, len(all))], "\n")
 		if more := len(all) - mostCommits; more > 0 {
-			list += fmt.Sprintf("\nand %d older ones", more)
+			list += fmt.Sprintf("\nand %d older commits", more)
 		}
 		r.code(title, list)
 	case strings.TrimSuffix(older, ", modified") == strings.TrimSuffix(newer, ", modified"):
-		r.say(title, "There are none.")
+		r.say(title, "None.")
 	default:
-		r.say(title, "Git names none from "+named(older)+" to "+named(newer)+".")
+		r.say(title, "Git lists no commits between "+named(older)+" and "+named(newer)+".")
 	}
 	if strings.Contains(older+newer, ", modified") {
-		r.say(title, "A program was built from a modified tree ("+named(older)+" → "+named(newer)+"): what was not committed may have done it, too.")
+		r.say(title, "A build had uncommitted changes ("+named(older)+" → "+named(newer)+"), which may affect the results.")
 	}
 	if s.settings != "" && len(all) > 1 {
-		r.say(title, "To find the commit, in a clone without changes:")
+		r.say(title, "To bisect, run this in a clean working tree:")
 		r.code(title, bisection(older, newer, s))
 	}
 }

@@ -20,12 +20,12 @@ func TestCron(t *testing.T) {
 		status            int
 	}{
 		"quiet":            {"0", "0", "0", "", "", 0},
-		"worse":            {"0", "0", "1", "Interleave is worse", "tonight's report", 1},
-		"no network":       {"1", "0", "1", "Interleave was not compared: git pull has failed", "git says why", 1},
-		"does not build":   {"0", "1", "0", "Interleave was not compared: go build has failed", "go says why", 1},
-		"cannot compare":   {"0", "0", "2", "Interleave was not compared: the night has failed", "status 2.\n\ngit says why\ngo says why\nthe night says why", 2},
-		"takes for ever":   {"0", "0", "124", "Interleave was not compared: the night has failed", "status 124", 124},
-		"report of before": {"0", "1", "1", "Interleave was not compared: go build has failed", "go says why", 1},
+		"worse":            {"0", "0", "1", "Interleave nightly: regression", "tonight's report", 1},
+		"no network":       {"1", "0", "1", "Interleave nightly: git pull failed", "git says why", 1},
+		"does not build":   {"0", "1", "0", "Interleave nightly: go build failed", "go says why", 1},
+		"cannot compare":   {"0", "0", "2", "Interleave nightly: comparison failed", "status 2.\n\ngit says why\ngo says why\nthe night says why", 2},
+		"takes for ever":   {"0", "0", "124", "Interleave nightly: comparison failed", "status 124", 124},
+		"report of before": {"0", "1", "1", "Interleave nightly: go build failed", "go says why", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()

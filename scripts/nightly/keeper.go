@@ -85,7 +85,7 @@ func openKeeper(dir string) (*keeper, error) {
 	// The lock goes with the process, however that ends.
 	if err := syscall.Flock(int(k.lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
 		k.lock.Close()
-		return nil, fmt.Errorf("%s: another night is at work there: want one at a time", dir)
+		return nil, fmt.Errorf("%s: locked by another nightly job", dir)
 	}
 	text, err := input.ReadFile(k.path(historyFile), maxHistoryBytes)
 	if _, drawn := os.Stat(k.path(trendFile)); errors.Is(err, fs.ErrNotExist) {

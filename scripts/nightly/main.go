@@ -1,19 +1,17 @@
-// Command nightly guards the figures of Interleave, and how fast it is, from one night to the
-// next:
+// Command nightly detects regressions in Interleave's simulated metrics and in its CPU time:
 //
 //	go run ./scripts/nightly
 //
-// It builds the program, carries out the runs of matrix.yaml, and compares them with those of
-// a fixed baseline and of last night. A slow drift is in the first comparison, a sudden change
-// in both. The baseline's program and tonight's also take turns, and their processor time is
-// compared. The exit status is 1 when something is worse. docs/nightly.md is the guide.
+// It builds simulate, runs matrix.yaml, and compares the results with a fixed baseline, which
+// reveals gradual drift, and with the previous night. It also benchmarks the new build against
+// the baseline build. The exit status is 1 on a regression. See docs/nightly.md.
 //
-//	night.go      one night, from the build to the verdict
-//	keeper.go     what is kept of nights, so that it is whole at any time
-//	report.go     what a night says
-//	commits.go    what is new since another night, and how to find the commit
-//	trend.go      the page of all nights
-//	cron          a night for a crontab, with its mails
+//	night.go      one job, from build to verdict
+//	keeper.go     crash-safe storage of results and history
+//	report.go     the text and Markdown reports
+//	commits.go    suspect commits and the git bisect commands
+//	trend.go      the HTML trend report
+//	cron          wrapper for cron that sends mail
 package main
 
 import (
@@ -31,11 +29,11 @@ import (
 
 func main() {
 	n := night{out: os.Stdout, now: time.Now}
-	flag.StringVar(&n.dir, "dir", "nightly", "keep results, history and pages in this `directory`")
-	flag.StringVar(&n.matrix, "matrix", "scripts/nightly/matrix.yaml", "carry out the runs of this spec `file`")
-	flag.StringVar(&n.speed, "speed", "scripts/nightly/speed.yaml", "measure the program's speed with the runs of this spec `file`")
-	flag.IntVar(&n.pairs, "pairs", programs.Pairs, "how `often` the baseline's program and tonight's take turns")
-	accept := flag.String("accept", "", "make last night the baseline, and keep this `reason` in the history")
+	flag.StringVar(&n.dir, "dir", "nightly", "store results, history and reports in this `directory`")
+	flag.StringVar(&n.matrix, "matrix", "scripts/nightly/matrix.yaml", "spec `file` of the runs to compare")
+	flag.StringVar(&n.speed, "speed", "scripts/nightly/speed.yaml", "spec `file` for the CPU time benchmark")
+	flag.IntVar(&n.pairs, "pairs", programs.Pairs, "`number` of paired timings of the baseline build and the new build")
+	accept := flag.String("accept", "", "make the latest results the baseline and record this `reason` in the history")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -44,7 +42,7 @@ func main() {
 	flag.Visit(func(f *flag.Flag) { accepting = accepting || f.Name == "accept" })
 	switch {
 	case flag.NArg() > 0:
-		err = fmt.Errorf("argument: %q is not expected: want flags alone", flag.Arg(0))
+		err = fmt.Errorf("argument: %q is not expected: want only flags", flag.Arg(0))
 	case accepting:
 		err = n.accept(*accept)
 	default:
@@ -54,7 +52,7 @@ func main() {
 	case errors.Is(err, errWorse):
 		os.Exit(1)
 	case ctx.Err() != nil:
-		fmt.Fprintln(os.Stderr, "nightly: interrupted: the next night goes on with what is done")
+		fmt.Fprintln(os.Stderr, "nightly: interrupted: run again to resume")
 		os.Exit(130)
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "nightly:", err)

@@ -1,4 +1,4 @@
-# The runs that are compared night by night: every protocol, with and without skew, five seeds.
+# The nightly regression matrix: every protocol, with and without skew, five seeds.
 protocol: [all]
 distribution: [uniform, zipfian]
 seed: [1..5]

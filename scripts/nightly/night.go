@@ -23,7 +23,7 @@ import (
 )
 
 // errWorse is the verdict of a night that found something.
-var errWorse = errors.New("something is worse")
+var errWorse = errors.New("regression detected")
 
 // night is one night's work.
 type night struct {
@@ -51,7 +51,7 @@ func (n *night) run(ctx context.Context) error {
 	if err != nil && !errors.Is(err, errWorse) {
 		// Who reads the report must not take that of the night before for tonight's.
 		r := &report{}
-		r.say("Verdict", "This night has no verdict: "+err.Error())
+		r.say("Verdict", "The nightly job did not complete: "+err.Error())
 		return errors.Join(err, k.report(r))
 	}
 	return err
@@ -68,16 +68,16 @@ func (n *night) compare(ctx context.Context, k *keeper) error {
 	base, last := k.baseline(), k.last()
 	tonight := entry{Time: n.now().UTC().Format(time.RFC3339), Commit: results[0].Commit(), Runs: figures(results)}
 	if k.lost {
-		r.say("The baseline", "It is lost: "+k.path(historyFile)+" has been damaged or deleted.")
-		r.worse("no baseline", "Nothing guards against a slow drift.")
+		r.say("Baseline", "The baseline is unknown: "+k.path(historyFile)+" is corrupt or was deleted.")
+		r.worse("no baseline", "Gradual regressions cannot be detected without a baseline.")
 	} else if base == nil {
-		r.say("The baseline", "This is the first night: the next ones are compared with it.")
+		r.say("Baseline", "No earlier results: these become the baseline.")
 	} else {
 		if err := n.besideBaseline(ctx, k, base, program, results, r, &tonight); err != nil {
 			return err
 		}
 		if last.ID != base.ID {
-			beside(k, "last night", last, results, r)
+			beside(k, "the previous night", last, results, r)
 		}
 		new := commitsBetween(last.Commit, tonight.Commit)
 		tonight.Commits = new[:min(mostCommits, len(new))]
@@ -168,7 +168,7 @@ func complete(wanted []string, results []*reports.Result) error {
 	if len(missing) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("%d of %d runs are missing, as a run broke down:", len(missing), len(wanted))
+	text := fmt.Sprintf("%d of %d runs produced no result:", len(missing), len(wanted))
 	const most = 12 // the runs after one that breaks down do not begin
 	for _, command := range missing[:min(most, len(missing))] {
 		text += "\n  " + command
@@ -184,16 +184,16 @@ func (n *night) besideBaseline(ctx context.Context, k *keeper, base *entry, prog
 	changes := beside(k, "the baseline", base, results, r)
 	switch {
 	case changes == nil:
-		r.worse("no baseline", "Nothing guards against a slow drift.")
+		r.worse("no baseline", "Gradual regressions cannot be detected without a baseline.")
 		return nil
 	case !changes.Comparable():
-		r.worse("the baseline is of another version", "Nothing counts as worse beside it.")
+		r.worse("the baseline is from an incompatible version", "Regressions cannot be detected against this baseline.")
 		return nil
 	}
-	const title = "Speed of the program, beside the baseline's"
+	const title = "CPU time compared with the baseline"
 	old := k.path("nights", base.ID, programFile)
 	if same(old, program) {
-		r.say(title, "It is the same program.")
+		r.say(title, "The binaries are identical.")
 		tonight.Speed = 1
 		return nil
 	}
@@ -203,7 +203,7 @@ func (n *night) besideBaseline(ctx context.Context, k *keeper, base *entry, prog
 		return ctx.Err()
 	case err != nil:
 		r.say(title, err.Error())
-		r.worse("the speed cannot be compared", "The baseline's program and tonight's must both carry out "+n.speed+".")
+		r.worse("CPU time benchmark failed", "Both builds must be able to run "+n.speed+".")
 		return nil
 	}
 	tonight.Speed = speed.Factor
@@ -225,10 +225,10 @@ func nightOf(which string, e *entry) string {
 // beside compares tonight's results with those of another night. It returns nil when that
 // night has none of them, or no results any more.
 func beside(k *keeper, which string, e *entry, results []*reports.Result, r *report) *reports.Changes {
-	title := "Beside " + nightOf(which, e)
+	title := comparedWith + nightOf(which, e)
 	old, addedBefore, err := k.results(e.ID)
 	if err != nil {
-		r.say(title, "Its results are lost: "+err.Error())
+		r.say(title, "Cannot read the stored results: "+err.Error())
 		return nil
 	}
 	old = append(old, addedBefore...)
@@ -246,10 +246,10 @@ func beside(k *keeper, which string, e *entry, results []*reports.Result, r *rep
 	switch {
 	case len(added) == len(results):
 		// Were it taken for a new matrix, a change in how runs are named would end all guarding.
-		r.say(title, "It has none of tonight's runs.")
+		r.say(title, "The stored results have no runs in common with the current matrix.")
 		return nil
 	case len(added) > 0:
-		r.say(title, fmt.Sprintf("%d of %d runs are new in the matrix: the next nights are compared with tonight's.", len(added), len(results)))
+		r.say(title, fmt.Sprintf("%d of %d runs are new in the matrix: these results become their baseline.", len(added), len(results)))
 		old = append(old, added...)
 		if err := k.writeResults(e.ID, addedFile, append(addedBefore, added...), results[0].Commit()); err != nil {
 			r.say(title, err.Error())
@@ -287,7 +287,7 @@ func (n *night) keep(k *keeper, e *entry, program string, results []*reports.Res
 // accept makes the last night the baseline.
 func (n *night) accept(reason string) error {
 	if strings.TrimSpace(reason) == "" {
-		return errors.New(`accept: "" is not allowed: want the reason, for those who read the history`)
+		return errors.New(`accept: "" is not allowed: want a reason to record in the history`)
 	}
 	k, err := openKeeper(n.dir)
 	if err != nil {
@@ -296,15 +296,15 @@ func (n *night) accept(reason string) error {
 	defer k.close()
 	last := k.last()
 	if last == nil {
-		return fmt.Errorf("accept: %s has no night: want one first", n.dir)
+		return fmt.Errorf("accept: %s has no results: run the nightly job first", n.dir)
 	}
 	if _, _, err := k.results(last.ID); err != nil {
-		return fmt.Errorf("accept: the results of last night are lost: %w", err)
+		return fmt.Errorf("accept: cannot read the latest results: %w", err)
 	}
 	if err := k.add(entry{Time: n.now().UTC().Format(time.RFC3339), ID: last.ID, Accepted: reason, Commit: last.Commit}); err != nil {
 		return err
 	}
-	fmt.Fprintf(n.out, "The baseline is now the night of %s, commit %s.\n", last.Time, last.Commit)
+	fmt.Fprintf(n.out, "New baseline: %s, commit %s.\n", last.Time, last.Commit)
 	return errors.Join(k.draw(), k.tidy())
 }
 

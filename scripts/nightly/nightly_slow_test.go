@@ -15,15 +15,15 @@ func TestNights(t *testing.T) {
 	n := newNights(t)
 	n.setMatrix("protocol: 2pl\ndistribution: uniform\nreplication: quorum\nrequests: 2000\nseed: [1..4]\n")
 	var out strings.Builder
-	if err := n.work(&out).accept("too early"); err == nil || !strings.Contains(err.Error(), "has no night") {
+	if err := n.work(&out).accept("too early"); err == nil || !strings.Contains(err.Error(), "has no results") {
 		t.Errorf("accepted before the first night: %v", err)
 	}
-	n.expect("500us", false, "This is the first night")
-	n.expect("500us", false, "4 runs, the same event by event", "It is the same program.")
+	n.expect("500us", false, "these become the baseline")
+	n.expect("500us", false, "4 runs, the same event by event", "The binaries are identical.")
 	alarm := 0
 	for night, fsync := range []string{"515us", "530us", "545us", "560us", "575us"} {
 		report, worse := n.night(fsync)
-		_, last, _ := strings.Cut(report, "== Beside last night")
+		_, last, _ := strings.Cut(report, "== Compared with the previous night")
 		if strings.Contains(strings.ReplaceAll(last, "PERHAPS WORSE", ""), "WORSE") {
 			t.Errorf("night %d is worse than the one before:\n%s", night+1, report)
 		}
@@ -34,13 +34,13 @@ func TestNights(t *testing.T) {
 	if alarm == 0 {
 		t.Error("five nights of a slow drift, and no alarm")
 	}
-	if err := n.work(&out).accept(" "); err == nil || !strings.Contains(err.Error(), "want the reason") {
+	if err := n.work(&out).accept(" "); err == nil || !strings.Contains(err.Error(), "want a reason") {
 		t.Errorf("accepted without a reason: %v", err)
 	}
 	if err := n.work(&out).accept("disks are <slower> now"); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("575us", false, "Beside the baseline, 2026-12-08", "4 runs, the same event by event")
+	n.expect("575us", false, "Compared with the baseline, 2026-12-08", "4 runs, the same event by event")
 	page, err := os.ReadFile(filepath.Join(n.dir, "kept", trendFile))
 	if err != nil || !strings.Contains(string(page), "disks are &lt;slower&gt; now") {
 		t.Errorf("the page does not say why the baseline moved: %v", err)

@@ -102,7 +102,7 @@ func TestNightsGoOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.expect("500us", false, "4 runs, the same event by event")
-	n.expect("5ms", true, "Beside the baseline, 2026-12-02", "Beside last night, 2026-12-03", "WORSE  2pl under uniform keys: commits/s")
+	n.expect("5ms", true, "Compared with the baseline, 2026-12-02", "Compared with the previous night, 2026-12-03", "WORSE  2pl under uniform keys: commits/s")
 
 	// Another is at work.
 	k, err := openKeeper(kept)
@@ -110,7 +110,7 @@ func TestNightsGoOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	if err := n.work(&out).run(context.Background()); err == nil || !strings.Contains(err.Error(), "another night is at work") {
+	if err := n.work(&out).run(context.Background()); err == nil || !strings.Contains(err.Error(), "locked by another nightly job") {
 		t.Errorf("two nights at once: %v", err)
 	}
 	k.close()
@@ -124,13 +124,13 @@ func TestNightsGoOn(t *testing.T) {
 	n.expect("5ms", true, "WORSE  to under uniform keys: commits/s")
 
 	n.setMatrix("protocol: occ\ndistribution: uniform\nreplication: quorum\nrequests: 100\n")
-	n.expect("500us", true, "It has none of tonight's runs")
+	n.expect("500us", true, "no runs in common")
 
 	// Lost results are no reason to say that all is well.
 	if err := os.RemoveAll(filepath.Join(kept, "nights")); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("500us", true, "Its results are lost", "accept a new baseline")
+	n.expect("500us", true, "Cannot read the stored results", "accept a new baseline")
 	if err := n.work(&out).accept("the disk was lost"); err != nil {
 		t.Fatal(err)
 	}
@@ -189,8 +189,8 @@ func TestDamagedHistory(t *testing.T) {
 	if err := os.WriteFile(history, []byte(first[:len(first)/2]+"\n"+rest), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("500us", true, "It is lost", "accept a new baseline")
-	n.expect("500us", true, "It is lost")
+	n.expect("500us", true, "The baseline is unknown", "accept a new baseline")
+	n.expect("500us", true, "The baseline is unknown")
 	if kept, _ := os.ReadDir(filepath.Join(n.dir, "kept", "nights")); len(kept) != 3 {
 		t.Errorf("%d nights have files, want 3", len(kept))
 	}
@@ -201,8 +201,8 @@ func TestDamagedHistory(t *testing.T) {
 	if err := os.Remove(history); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("500us", true, "It is lost")
-	n.expect("500us", true, "It is lost")
+	n.expect("500us", true, "The baseline is unknown")
+	n.expect("500us", true, "The baseline is unknown")
 }
 
 // TestKilledNight: while the runs of a night that was killed go on, no other begins.
@@ -216,7 +216,7 @@ func TestKilledNight(t *testing.T) {
 	if text, _ := os.ReadFile(filepath.Join(n.dir, "left")); exec.Command("kill", strings.TrimSpace(string(text))).Run() != nil {
 		t.Error("the process that was left behind has ended")
 	}
-	if err == nil || !strings.Contains(err.Error(), "another night is at work") {
+	if err == nil || !strings.Contains(err.Error(), "locked by another nightly job") {
 		t.Errorf("a night beside the runs of another: %v", err)
 	}
 }
@@ -244,7 +244,7 @@ func TestPageOfNights(t *testing.T) {
 			}
 			if i%13 == 12 {
 				e.Commits = []string{"abc1234 Grant <locks> faster", "def5678 Count what it costs"}
-				e.Verdict, e.Findings = "worse", []string{"Beside the baseline: WORSE  occ under uniform keys: commits/s"}
+				e.Verdict, e.Findings = "worse", []string{"Compared with the baseline: WORSE  occ under uniform keys: commits/s"}
 			}
 			k.history = append(k.history, e)
 			if i == 20 {

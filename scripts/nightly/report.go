@@ -7,6 +7,9 @@ import (
 	"interleave/reports"
 )
 
+// comparedWith starts the title of each comparison.
+const comparedWith = "Compared with "
+
 // report is what a night says, as text and for a page of a CI system.
 type report struct {
 	text, markdown strings.Builder
@@ -48,21 +51,21 @@ func (r *report) compared(title string, e *entry, c *reports.Changes) {
 	// The comparison with last night comes last: where that shows it, fewer commits can have
 	// done it than since the baseline.
 	if settings := c.Settings(); settings != "" {
-		r.suspect = &suspicion{since: e, title: strings.TrimPrefix(title, "Beside "), settings: settings}
+		r.suspect = &suspicion{since: e, title: strings.TrimPrefix(title, comparedWith), settings: settings}
 	}
 }
 
 // worse notes something that somebody must decide on.
 func (r *report) worse(what, why string) {
 	r.findings = append(r.findings, what)
-	r.say(r.title, why+" If that is as it should be, accept a new baseline.")
+	r.say(r.title, why+"\nIf this is expected, accept a new baseline.")
 }
 
 // failures notes the runs that did not keep what they promise, be they as old as the baseline.
 func (r *report) failures(results []*reports.Result) {
 	for _, x := range results {
 		if x.Verdict.Failed() {
-			r.say("Runs that failed", fmt.Sprintf("FAILED  %s: %s\n  repeat it: %s", x.Verdict, x.Why, x.Command))
+			r.say("Failed runs", fmt.Sprintf("FAILED  %s: %s\n  reproduce: %s", x.Verdict, x.Why, x.Command))
 			r.findings = append(r.findings, "FAILED  "+x.Command)
 		}
 	}
@@ -82,22 +85,22 @@ func (r *report) close(page string, last *entry, tonight string) {
 	r.markdown.Reset()
 	r.title = ""
 	if r.findings == nil {
-		r.say("Verdict", "Nothing is worse.")
+		r.say("Verdict", "No regressions.")
 	} else {
-		r.say("Verdict", "Something is worse:")
+		r.say("Verdict", "Regressions or failures:")
 		r.code("Verdict", strings.Join(r.findings, "\n"))
 	}
 	if r.suspect == nil && last != nil {
-		r.suspect = &suspicion{since: last, title: nightOf("last night", last)}
+		r.suspect = &suspicion{since: last, title: nightOf("the previous night", last)}
 	}
 	if r.suspect != nil {
 		r.commits(r.suspect, tonight)
 	}
 	if r.findings != nil {
-		r.say("If that is as it should be", "Make tonight the new baseline:")
-		r.code("If that is as it should be", "go run ./scripts/nightly -accept 'the reason'")
+		r.say("If the change is intended", "Accept these results as the new baseline:")
+		r.code("If the change is intended", "go run ./scripts/nightly -accept 'REASON'")
 	}
 	r.text.WriteString(text)
 	r.markdown.WriteString(markdown)
-	fmt.Fprintf(&r.text, "All nights: %s\n", page)
+	fmt.Fprintf(&r.text, "Trend report: %s\n", page)
 }

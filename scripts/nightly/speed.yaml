@@ -1,5 +1,5 @@
-# The runs by which the speed of the program itself is compared. They are short: it is the
-# number of pairs that tells a slower program from a busy machine.
+# The CPU time benchmark. Runs are short because many paired timings separate a slowdown
+# from background load better than a few long ones.
 protocol: [2pl, to, occ, si]
 distribution: [zipfian]
 replication: quorum

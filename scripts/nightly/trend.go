@@ -89,14 +89,14 @@ func (k *keeper) draw() error {
 			p.Charts = append(p.Charts, chart(strings.TrimSuffix(m.title+", "+under, ", "), nights, marks, lines(m, under, names, nights)))
 		}
 	}
-	speed := line{name: "processor time", look: len(names), values: make([]float64, len(nights)), hints: make([]string, len(nights))}
+	speed := line{name: "CPU time", look: len(names), values: make([]float64, len(nights)), hints: make([]string, len(nights))}
 	for i := range nights {
 		if s := nights[i].Speed; s > 0 {
-			speed.values[i], speed.hints[i] = s, strconv.FormatFloat(s, 'f', 2, 64)+" times that of the baseline"
+			speed.values[i], speed.hints[i] = s, strconv.FormatFloat(s, 'f', 2, 64)+" × baseline"
 		}
 	}
 	if slices.Max(speed.values) > 0 {
-		p.Charts = append(p.Charts, chart("Processor time, baseline = 100 %", nights, marks, []line{speed}))
+		p.Charts = append(p.Charts, chart("CPU time, baseline = 100%", nights, marks, []line{speed}))
 	}
 	for _, e := range slices.Backward(k.history) {
 		if len(p.Rows) < mostNights {
@@ -143,7 +143,7 @@ func lines(m *measure, under string, names []string, nights []entry) []line {
 				first = v
 			}
 			if first > 0 {
-				l.values[n], l.hints[n] = v/first, reports.FormatRate(v)+" commits/s"
+				l.values[n], l.hints[n] = v/first, reports.FormatRate(v)+" txn/s"
 			}
 			if m.title != measures[0].title {
 				l.hints[n] = reports.FormatTime(v)
@@ -171,7 +171,7 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 	c.Text("title", 0, 14, draw.Start, draw.Shortened(title, draw.Width))
 	for _, v := range y.Marks {
 		c.Line("grid", left, y.At(v), draw.Width, y.At(v))
-		c.Text("mark", left-5, y.At(v)+4, draw.End, strconv.Itoa(int(math.Round(v*100)))+" %")
+		c.Text("mark", left-5, y.At(v)+4, draw.End, strconv.Itoa(int(math.Round(v*100)))+"%")
 	}
 	places := make([]int, len(nights))
 	for i := range places {
@@ -184,7 +184,7 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 	}
 	for i := range nights {
 		if reasons := marks[nights[i].ID]; reasons != nil {
-			c.Begin("", "baseline from here on: "+strings.Join(reasons, "; "))
+			c.Begin("", "new baseline: "+strings.Join(reasons, "; "))
 			c.Line("axis", x.At(float64(i)), top, x.At(float64(i)), bottom)
 			c.End()
 		}
