@@ -17,11 +17,13 @@ func (a *app) checkCommand() *cobra.Command {
 	var level string
 	c := &cobra.Command{
 		Use:   "check FILE",
-		Short: "Judge a recorded history against an isolation level",
-		Long: `Judge a recorded history (simulate run --history FILE), - for standard input,
-against the level that its protocol promised, or another one. Every kind of
-anomaly is shown with its smallest cycle. The exit code is 1 when the level was
-not kept.`,
+		Short: "Check a recorded history against an isolation level",
+		Long: `Check a recorded history against the isolation level that its protocol
+guarantees, or against --level. Anomalies are reported with their shortest
+dependency cycles. Exits with 1 if the check fails.
+
+FILE is written by simulate run --history FILE; - reads standard input.
+See docs/history-format.md for the format.`,
 		Example: "  simulate run --protocol 2pl --distribution uniform --history h.jsonl\n  simulate check h.jsonl --level strict-serializable",
 		Args: func(_ *cobra.Command, args []string) error {
 			switch {
@@ -34,7 +36,7 @@ not kept.`,
 		},
 		RunE: func(_ *cobra.Command, args []string) error { return a.check(args[0], level) },
 	}
-	choiceVar(c, &level, "level", levelNames(), "level to judge against instead of the promised one: "+strings.Join(levelNames(), ", "))
+	choiceVar(c, &level, "level", levelNames(), "check against this isolation `level` instead of the protocol's: "+strings.Join(levelNames(), ", "))
 	return c
 }
 
@@ -64,19 +66,19 @@ func (a *app) check(file, level string) error {
 	res, h, err := a.judge(in, level)
 	switch {
 	case errors.Is(err, history.ErrNoHeader):
-		return badf("%s: %w: want a history, as simulate run --history FILE writes it", file, err)
+		return badf("%s: %w: want a history written by simulate run --history FILE", file, err)
 	case err != nil:
 		return badf("%s: %w", file, err)
 	}
-	text := res.String()
-	if res.Promised != h.Level {
-		text = res.Against(h.Level)
-	}
+	var text layout.Styled
 	if h.Protocol != "" {
-		text = fmt.Sprintf("%.200s, seed %d: %s", input.Printable(h.Protocol), h.Seed, text)
+		fmt.Fprintf(&text, "protocol %.200s, seed %d\n", input.Printable(h.Protocol), h.Seed)
+	}
+	if err := res.WriteReport(&text, h.Level); err != nil {
+		return err
 	}
 	var lines layout.Text
-	lines.Lines("", text)
+	lines.Lines("", text.String())
 	a.show(lines.String())
 	if !res.OK {
 		a.code = exitFailed
@@ -115,7 +117,7 @@ func (a *app) judge(in io.Reader, level string) (*history.Result, *history.Heade
 	}
 	if specErr != nil {
 		var note layout.Text
-		note.Wrap("simulate: note: ", "the verdict does not depend on the spec, which is ignored: "+specErr.Error())
+		note.Wrap("simulate: note: ", "invalid spec in the header ignored (this check does not need it): "+specErr.Error())
 		fmt.Fprint(a.err, note.String())
 	}
 	return res, &r.Header, nil

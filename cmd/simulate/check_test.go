@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -33,9 +34,9 @@ func TestCheckInput(t *testing.T) {
 		"plain":             {plain, exitFailed, "write skew"},
 		"UTF-16":            {utf16, exitFailed, "write skew"},
 		"blank lines":       {"\n" + strings.ReplaceAll(plain, "\n", "\n \t\n"), exitFailed, "write skew"},
-		"line numbers":      {plain + "\n\n{}", exitBadInput, "line 9: there is more"},
+		"line numbers":      {plain + "\n\n{}", exitBadInput, "line 9: unexpected data"},
 		"NUL":               {plain[:100] + "\x00", exitBadInput, "line 2 has a NUL byte"},
-		"other placement":   {with(`{"shards":2,"placement":"range","keys":4,"ops":1}`), exitOK, "found serializable"},
+		"other placement":   {with(`{"shards":2,"placement":"range","keys":4,"ops":1}`), exitOK, "observed serializable"},
 		"unknown protocol":  {with(`{"protocol":"mine","param":{"mine.x":"1"},"shards":2}`), exitFailed, "write skew"},
 		"unknown setting":   {with(`{"shards":2,"stripe":8}`), exitBadInput, "scans cannot be checked"},
 		"duplicate setting": {with(`{"shards":2,"shards":3}`), exitBadInput, "scans cannot be checked"},
@@ -49,4 +50,21 @@ func TestCheckInput(t *testing.T) {
 			t.Errorf("%s: exit %d: %.1000s", name, code, all)
 		}
 	}
+}
+
+// checkFacts reduces any release's check output to what does not depend on wording: protocol,
+// seed, levels, counts, anomalies, and the transactions, keys and versions of every edge.
+func checkFacts(t *testing.T, out string) string {
+	t.Helper()
+	head, body, _ := strings.Cut(oneLine(out), "transactions:")
+	body = regexp.MustCompile(`\([^()]*\): cycle`).ReplaceAllString(body, "") // the description of an anomaly
+	facts := regexp.MustCompile(`\S*\d[\w-]*|\w+-[\w-]+|OTV|\b[rw]{2}\b|predicate|snapshot|serializable`).FindAllString(body, -1)
+	for _, field := range []string{`(\S+, seed \d+)`, `(?:found|observed) ([a-z-]+)`, `(?:promised:?|guaranteed) ([a-z-]+)`} {
+		m := regexp.MustCompile(field).FindStringSubmatch(head)
+		if m == nil {
+			t.Fatalf("no %s in:\n%s", field, out)
+		}
+		facts = append(facts, m[1])
+	}
+	return strings.Join(facts, " ")
 }

@@ -74,7 +74,10 @@ func TestStoredHistories(t *testing.T) {
 		if strings.Contains(oneLine(want), "NOT KEPT") {
 			code = exitFailed
 		}
-		wantOutput(t, "check --level serializable "+path, code, want)
+		out, errs, got := command(nil, "", "check", "--level", "serializable", path)
+		if got != code || checkFacts(t, out) != checkFacts(t, want) {
+			t.Errorf("exit %d: %s%s\nwant exit %d and the facts of:\n%s", got, errs, out, code, want)
+		}
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/input"
+	"interleave/internal/layout"
 	"interleave/sim/sessions"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"
@@ -21,35 +22,34 @@ import (
 
 const scheduleHelp = `Examples:
   simulate schedule 'r1(x) r2(x) w1(x) w2(x) c1 c2'
-          what it is, and what each protocol makes of it
+          classify the schedule and compare all protocols
   simulate schedule 'x=100; r1(x) w1(x=x+10) r2(x) c1 c2' --protocol 2pl
-          step by step: who waits for whom
+          run it step by step under two-phase locking
   simulate schedule 'r1(x) r2(y) w1(y) w2(x)' --protocol 2pl,to,occ --explain
-          with lock table, timestamps, numbers
-  simulate schedule 'w1(x) w2(y) w1(y) w2(x)' --protocol 2pl --svg pictures
-          timeline, precedence, waits-for
+          also show the lock table, timestamps and validation state
+  simulate schedule 'w1(x) w2(y) w1(y) w2(x)' --protocol 2pl --svg diagrams
+          draw the timeline, precedence graph and waits-for graph
   simulate schedule --file exercise.txt --classify
-          serializable? recoverable? two-phase?
+          classify a schedule from a file without running it
 
-Without --protocol the schedule is classified as it stands, as in a textbook:
-serial, conflict and view serializable, recoverable, strict, producible by
-locking or by timestamps, with its anomalies by name, and a table says what each
-protocol makes of it. With --protocol it is run step by step: its operations are
-handed to the protocol in the order written, and what comes of it is shown.
+Without --protocol, classifies the schedule (conflict and view serializable,
+recoverable, cascadeless, strict, allowed by 2PL or timestamp ordering), lists
+its anomalies and summarizes the outcome under every protocol. With --protocol,
+submits the operations in the order written and shows the result of each step.
 
-How a schedule is written:
+Notation:
   r1(x) w1(x) w1(x=y+5)      read, write      b1 c1 a1      begin, commit, abort
   u1(x)                      read for update  i1(x) d1(x)   insert, delete
-  r1[a..c]                   read a range     s1(p) rb1(p)  savepoint, and back
-  r1(x) nowait, skip locked  do not wait      x=10 y=20;    values before it
-  10ms: r1(x)                at a time        # ...         a comment
-Blanks, commas and semicolons are free; capitals too: R1(X); W2(Y); C1;
+  r1[a..c]                   range read       s1(p) rb1(p)  savepoint, rollback
+  r1(x) nowait, skip locked  do not block     x=10 y=20;    initial values
+  10ms: r1(x)                submission time  # ...         comment
+Separators are optional and operations may be upper case: R1(X); W2(Y); C1;
 
-Statements in SQL are run step by step, too, as several people type them:
+A schedule can also be SQL, with a session name before each statement:
   create table t (id int primary key, n int); insert into t values (1, 0);
   A: begin; A: update t set n = 1; B: select n from t; A: commit;
-So are the specifications of PostgreSQL's isolation tester (--file SPEC).
-More: docs/schedules.md
+--file also accepts PostgreSQL isolation tester specs.
+See docs/schedules.md for the full notation.
 `
 
 // scheduleFlags are the settings of the command.
@@ -65,25 +65,25 @@ func (a *app) scheduleCommand() *cobra.Command {
 	f := &scheduleFlags{format: "text"}
 	c := &cobra.Command{
 		Use:   "schedule SCHEDULE",
-		Short: "Classify a textbook schedule, and run it under each protocol",
+		Short: "Classify a textbook schedule and run it under each protocol",
 		RunE: func(_ *cobra.Command, args []string) error {
 			f.standardizeProtocols()
 			return a.schedule(f, args)
 		},
 	}
 	fl := c.Flags()
-	textVar(fl, &f.protocols, "protocol", "names of protocols, separated by commas, or all", "run the schedule under these `protocols`, separated by commas, or all")
-	fl.StringArrayVar(&f.param, "param", nil, "a protocol's parameter, `name=value` (victim=oldest, 2pl.victim=oldest); may be repeated")
+	textVar(fl, &f.protocols, "protocol", "comma-separated protocol names, or all", "run the schedule under these `protocols` (comma-separated, or all)")
+	fl.StringArrayVar(&f.param, "param", nil, "set a protocol parameter, `name=value` (victim=oldest, 2pl.victim=oldest); may be repeated")
 	textVar(fl, &f.file, "file", "a file, or - for standard input", "read the schedule from a `file`, - for standard input")
-	fl.BoolVar(&f.classify, "classify", false, "classify only")
-	fl.BoolVar(&f.explain, "explain", false, "show the lock table, timestamps or validation numbers after each step")
-	fl.BoolVar(&f.allOrders, "all-orders", false, "statements in SQL: try all orders in which they can come")
-	fl.BoolVar(&f.retry, "retry", false, "try aborted transactions again")
+	fl.BoolVar(&f.classify, "classify", false, "classify the schedule without running it")
+	fl.BoolVar(&f.explain, "explain", false, "show the lock table, timestamps or validation state after each step")
+	fl.BoolVar(&f.allOrders, "all-orders", false, "run every interleaving of the sessions' statements (SQL only)")
+	fl.BoolVar(&f.retry, "retry", false, "retry aborted transactions")
 	choiceVar(c, &f.format, "format", []string{"text", "json"}, "output `format`: text or json")
-	textVar(fl, &f.dir, "svg", "a directory", "write all pictures into this `directory`")
+	textVar(fl, &f.dir, "svg", "a directory", "write all diagrams to this `directory`")
 	textVar(fl, &f.precedence, "precedence", "a file, .svg or .dot", "write the precedence graph to this `file`, .svg or .dot")
 	textVar(fl, &f.timeline, "timeline", "a file, .svg", "write the timeline to this `file`, .svg")
-	textVar(fl, &f.waits, "waits", "a file, .svg or .dot", "write the waits-for graph at its fullest to this `file`, .svg or .dot")
+	textVar(fl, &f.waits, "waits", "a file, .svg or .dot", "write the largest waits-for graph to this `file`, .svg or .dot")
 	_ = c.RegisterFlagCompletionFunc("protocol", completeList(append(protocolNames(), "all")))
 	_ = c.RegisterFlagCompletionFunc("param", completeParam(func() []txnproto.Param { return paramsOf(f.protocols) }))
 	return c
@@ -105,19 +105,19 @@ func protocolNames() []string {
 func (a *app) schedule(f *scheduleFlags, args []string) error {
 	switch {
 	case f.classify && f.protocols != "":
-		return badf("classify: given together with protocol: want one of them")
+		return badf("classify: cannot be combined with --protocol")
 	case f.classify && f.retry:
-		return badf("classify: given together with retry, which is for running: want one of them")
+		return badf("classify: cannot be combined with --retry")
 	case f.classify && len(f.param) > 0:
-		return badf("classify: given together with param, which is for running: want one of them")
+		return badf("classify: cannot be combined with --param")
 	case f.explain && f.protocols == "":
-		return badf("explain: want protocols with --protocol: their state is what it shows")
+		return badf("explain: requires --protocol")
 	case f.waits != "" && (f.protocols == "" || f.several()):
-		return badf("waits: want one protocol with --protocol: who waits depends on it")
+		return badf("waits: requires --protocol with exactly one protocol")
 	case f.precedence != "" && f.several():
-		return badf("precedence: want one protocol with --protocol, or none for the schedule as written; --svg draws those of several")
+		return badf("precedence: want at most one protocol; use --svg DIR for several")
 	case f.timeline != "" && f.several():
-		return badf("timeline: want one protocol with --protocol, or none for the schedule as written; --svg draws those of several")
+		return badf("timeline: want at most one protocol; use --svg DIR for several")
 	}
 	var before []pictureFile
 	for _, p := range f.files() {
@@ -125,11 +125,11 @@ func (a *app) schedule(f *scheduleFlags, args []string) error {
 			continue
 		}
 		if !slices.Contains(p.kinds, filepath.Ext(p.file)) {
-			return badf("%s: %q: want a name that ends in %s", p.flag, p.file, strings.Join(p.kinds, " or "))
+			return badf("%s: %q: want a file name ending in %s", p.flag, p.file, strings.Join(p.kinds, " or "))
 		}
 		for _, b := range before {
 			if filepath.Clean(p.file) == filepath.Clean(b.file) {
-				return badf("%s: %q is the file of %s too: want another", p.flag, p.file, b.flag)
+				return badf("%s: %q is also used by --%s: want a different file", p.flag, p.file, b.flag)
 			}
 		}
 		before = append(before, p)
@@ -142,10 +142,10 @@ func (a *app) schedule(f *scheduleFlags, args []string) error {
 		return a.sessions(f, file, text)
 	}
 	if sessions.IsSQL(text) {
-		return badf("schedule: this is SQL, and nobody says it: want a name before the statements of each session, as in\n  A: begin;\n  B: begin;\n  A: select …")
+		return badf("schedule: SQL without session names: want a name before each session's statements, as in\n  A: begin;\n  B: begin;\n  A: select …")
 	}
 	if f.allOrders {
-		return badf("all-orders: is for statements in SQL")
+		return badf("all-orders: applies only to SQL schedules")
 	}
 	s, err := readSchedule(text)
 	if err != nil {
@@ -166,7 +166,7 @@ func (a *app) schedule(f *scheduleFlags, args []string) error {
 	if f.format == "json" {
 		err = writeScheduleJSON(a.out, class, runs)
 	} else {
-		a.show(scheduleReport(class, runs, f.protocols != ""))
+		a.showSchedule(class, runs, f.protocols != "")
 	}
 	if err != nil {
 		return err
@@ -220,17 +220,17 @@ func (f *scheduleFlags) canDraw() error {
 func canWrite(flag, file string) error {
 	if at, err := os.Stat(file); err == nil {
 		if !at.Mode().IsRegular() {
-			return badf("%s: %s is not a file: want one, or a name that is not taken", flag, file)
+			return badf("%s: %s exists and is not a regular file", flag, file)
 		}
 		w, err := os.OpenFile(file, os.O_WRONLY, 0)
 		if err != nil {
-			return badf("%s: %w: want a place that can be written", flag, err)
+			return badf("%s: %w: want a writable path", flag, err)
 		}
 		w.Close()
 	}
 	w, err := createFile(file, ownPart)
 	if err != nil {
-		return badf("%s: %w: want a place that can be written", flag, err)
+		return badf("%s: %w: want a writable path", flag, err)
 	}
 	w.discard()
 	return nil
@@ -249,7 +249,7 @@ func (a *app) scheduleText(f *scheduleFlags, args []string) (file, text string, 
 		}
 		file, text = f.file, string(data)
 	case len(args) == 0:
-		return "", "", badf("schedule: none is given: want one such as 'r1(x) w2(x) c1 c2', in quotes, or --file FILE")
+		return "", "", badf("schedule: missing argument: want a schedule such as 'r1(x) w2(x) c1 c2', in quotes, or --file FILE")
 	}
 	return file, text, nil
 }
@@ -260,7 +260,7 @@ func readSchedule(text string) (*schedule.Schedule, error) {
 		return nil, err // a *schedule.SyntaxError: bad input, in several lines
 	}
 	if len(s.Ops) == 0 {
-		return nil, badf("schedule: there is no operation in it: want one such as 'r1(x) w2(x) c1 c2'")
+		return nil, badf("schedule: no operations: want a schedule such as 'r1(x) w2(x) c1 c2'")
 	}
 	return s, nil
 }
@@ -285,10 +285,10 @@ func (f *scheduleFlags) run(s *schedule.Schedule) ([]*stepwise.Result, error) {
 	}
 	for i, name := range names {
 		if name == "all" {
-			return nil, badf("protocol: %q names others beside all: want all alone, or names", f.protocols)
+			return nil, badf("protocol: %q: want either all or a list of names", f.protocols)
 		}
 		if slices.Contains(names[:i], name) {
-			return nil, badf("protocol: %q is there twice", name)
+			return nil, badf("protocol: %q is listed twice", name)
 		}
 	}
 	given, err := f.params(names)
@@ -320,7 +320,7 @@ func (f *scheduleFlags) params(names []string) (map[string]map[string]string, er
 		owner, param, owned := strings.Cut(key, ".")
 		if owned {
 			if owner = input.Choice(owner, names); given[owner] == nil {
-				return nil, badf("param: %q is for %s, which is not run: want one of %s", text, owner, strings.Join(names, ", "))
+				return nil, badf("param: %q is for %s, which is not selected: want one of %s", text, owner, strings.Join(names, ", "))
 			}
 			given[owner][param] = value
 			continue
@@ -333,28 +333,32 @@ func (f *scheduleFlags) params(names []string) (map[string]map[string]string, er
 			}
 		}
 		if !taken {
-			return nil, badf("param: no protocol that is run has %q; see simulate list protocols", key)
+			return nil, badf("param: no selected protocol has a parameter %q; see simulate list protocols", key)
 		}
 	}
 	return given, nil
 }
 
-func scheduleReport(class *schedule.Classification, runs []*stepwise.Result, detail bool) string {
-	if !detail {
-		text := class.Report()
-		if len(runs) > 0 {
-			text += "\nUnder each protocol (step by step: --protocol NAME)\n" + stepwise.Table(runs)
+// showSchedule prints each run step by step if detail is set, and otherwise the classification.
+func (a *app) showSchedule(class *schedule.Classification, runs []*stepwise.Result, detail bool) {
+	var text layout.Styled // writes to it cannot fail
+	if detail {
+		for _, r := range runs {
+			_ = r.WriteReport(&text)
+			if len(runs) > 1 {
+				text.WriteString("\n")
+			}
 		}
-		return text
-	}
-	var reports []string
-	for _, r := range runs {
-		reports = append(reports, r.Report())
+	} else {
+		_ = class.WriteReport(&text)
+		if len(runs) > 0 {
+			text.WriteString("\nOutcome by protocol (--protocol NAME shows each step)\n")
+		}
 	}
 	if len(runs) > 1 {
-		reports = append(reports, stepwise.Table(runs))
+		_ = stepwise.WriteTable(&text, runs)
 	}
-	return strings.Join(reports, "\n")
+	a.show(text.String())
 }
 
 func writeScheduleJSON(w io.Writer, class *schedule.Classification, runs []*stepwise.Result) error {
@@ -385,7 +389,7 @@ func (f *scheduleFlags) pictures(class *schedule.Classification, runs []*stepwis
 		c := class
 		if one != nil {
 			if c = one.Class; c == nil {
-				return badf("precedence: what %s executed is no schedule with one version of each item: it has no precedence graph", one.Protocol)
+				return badf("precedence: the execution under %s is not a single-version schedule, so it has no precedence graph", one.Protocol)
 			}
 		}
 		if err := writePicture("precedence", f.precedence, c.GraphSVG, c.GraphDOT); err != nil {

@@ -17,7 +17,7 @@ func TestScheduleTable(t *testing.T) {
 	if code != 0 || errs != "" {
 		t.Fatalf("exit %d: %s", code, errs)
 	}
-	_, table, ok := strings.Cut(out, "\nUnder each protocol")
+	_, table, ok := strings.Cut(out, "\nOutcome by protocol")
 	if !ok {
 		t.Fatalf("no table:\n%s", out)
 	}
@@ -84,8 +84,8 @@ func TestSchedulePictures(t *testing.T) {
 	}
 	for name, part := range map[string]string{
 		"precedence.svg": "Precedence graph", "precedence.dot": "digraph", "timeline.svg": "w(x)",
-		"2pl-timeline.svg": "waits for T2 over y", "2pl-waits.svg": "Waits-for graph", "2pl-waits.dot": "T1 -> T2",
-		"2pl-precedence.svg": "<svg", "occ-timeline.svg": "Run under occ", "occ-precedence.dot": "digraph",
+		"2pl-timeline.svg": "waits for T2 (y)", "2pl-waits.svg": "Waits-for graph", "2pl-waits.dot": "T1 -> T2",
+		"2pl-precedence.svg": "<svg", "occ-timeline.svg": "Execution under occ", "occ-precedence.dot": "digraph",
 	} {
 		text, err := os.ReadFile(filepath.Join("out", name))
 		if err != nil || !strings.Contains(string(text), part) {

@@ -121,7 +121,7 @@ func TestSteps(t *testing.T) {
 		p.Wait(says(sameRun))
 		p.Click("#runs button")
 		p.Wait("document.querySelector('#told').textContent.includes('T1 (client')") // the schedule has the focus
-		p.Wait("document.querySelector('#report').textContent.includes('waits for')")
+		p.Wait("document.querySelector('#report').textContent.includes('blocks on')")
 		p.Press("Control+a")
 		p.Type("r1(x) r2(x) w1(x) w2(x) c1 c2")
 		p.Wait("document.querySelector('#report').textContent.includes('deadlock')")

@@ -33,7 +33,7 @@ func (r *execution) execute(view txnproto.View) {
 	done := r.done()
 	if d, x := r.readTriedAgain(done); x != nil {
 		r.out.Notes = append(r.out.Notes, fmt.Sprintf(
-			"%v read %s of an attempt of %s that aborted and was tried again: no order of the last attempts' operations explains it, so the classes of schedules do not apply. The isolation is judged from the versions.",
+			"Not classified: %v read %s from an aborted attempt of %s, so the final attempts do not form a schedule. The isolation check still applies.",
 			d.op.Txn, x.Item, x.From))
 		return
 	}
@@ -62,7 +62,7 @@ func (r *execution) execute(view txnproto.View) {
 		return
 	}
 	r.out.Notes = append(r.out.Notes,
-		"Reads went to older versions, or writes were placed below younger ones: no order of the operations with one version of each item explains them, so the classes of schedules do not apply. The isolation is judged from the versions.")
+		"Not classified: this is a multiversion schedule (a transaction read or wrote a version other than the latest). The isolation check still applies.")
 }
 
 // readTriedAgain returns a read of what an attempt wrote that was not its transaction's
@@ -153,7 +153,7 @@ func (r *execution) withoutUndone(done []doneOp) []doneOp {
 	if !some {
 		return done
 	}
-	r.out.Notes = append(r.out.Notes, "What was read under a savepoint and rolled back is left out of the executed schedule: nothing protects it any more.")
+	r.out.Notes = append(r.out.Notes, "The executed schedule omits reads that were rolled back to a savepoint.")
 	var out []doneOp
 	for i, d := range done {
 		if !undone[i] {

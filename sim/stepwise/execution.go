@@ -153,6 +153,7 @@ func (r *execution) play() error {
 	if r.opt.Explain {
 		r.look()
 	}
+	r.attributeWounds()
 	r.judge()
 	return nil
 }
@@ -192,7 +193,7 @@ func (r *execution) look() {
 		r.state = text
 		lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 		if text == "" {
-			lines = []string{"(nothing)"}
+			lines = []string{"(empty)"}
 		}
 		r.out.Steps[n-1].State = lines
 	}
@@ -354,7 +355,7 @@ func valueState(row txnproto.Row) string {
 // unseen notes that an operation computes with an item of which its transaction has read
 // no value.
 func (r *execution) unseen(p *program, it schedule.Item) {
-	note := fmt.Sprintf("%s uses %s, of which %v has read no value: what it writes is not known.", r.s.Ops[p.at], it, p.txn)
+	note := fmt.Sprintf("%s writes an unknown value: %v has not read a value of %s.", r.s.Ops[p.at], p.txn, it)
 	if !slices.Contains(r.out.Notes, note) {
 		r.out.Notes = append(r.out.Notes, note)
 	}

@@ -88,6 +88,7 @@ type Step struct {
 	attempt txnproto.TxnID
 	first   txnproto.TxnID // the transaction's first attempt, in a begin
 	answer  bool           // an abort that answers the operation at once
+	wounds  []schedule.Txn // the members of For that this lock request aborted, under wound-wait
 }
 
 // ItemRead is what a read found of an item.
@@ -172,7 +173,7 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	}
 	full := s.Completed(schedule.CommitAtEnd)
 	if len(full.Ops) > schedule.MaxOps {
-		return nil, fmt.Errorf("schedule: %d operations with the commits it lacks: want at most %d", len(full.Ops), schedule.MaxOps)
+		return nil, fmt.Errorf("schedule: %d operations including implicit commits: want at most %d", len(full.Ops), schedule.MaxOps)
 	}
 	r, err := newExecution(p, params, full, opt)
 	if err != nil {
@@ -185,7 +186,7 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	out.Input, out.Param, out.schedule = s.String(), param, s
 	out.Notes = append(notesOn(s, full), out.Notes...)
 	if !p.WaitClauses && slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Wait != schedule.Wait }) {
-		out.Notes = append(out.Notes, fmt.Sprintf("nowait, skip locked and wait have no effect under %s.", p.Name))
+		out.Notes = append(out.Notes, fmt.Sprintf("NOWAIT, SKIP LOCKED and WAIT have no effect under %s.", p.Name))
 	}
 	return out, nil
 }
@@ -198,19 +199,15 @@ func notesOn(s, full *schedule.Schedule) []string {
 		for _, op := range added {
 			names = append(names, op.Txn.String())
 		}
-		verb := "commits"
-		if len(names) > 1 {
-			verb = "commit"
-		}
-		notes = append(notes, fmt.Sprintf("%s, without an end in the schedule, %s after it.", strings.Join(names, ", "), verb))
+		notes = append(notes, "Implicit commit at the end of the schedule: "+strings.Join(names, ", ")+".")
 	}
 	share := slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Lock == schedule.ForShare })
 	if share {
-		notes = append(notes, "A read with a share lock is run as a read.")
+		notes = append(notes, "FOR SHARE reads run as plain reads.")
 	}
 	scan := slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Lock == schedule.ForUpdate && op.Kind == schedule.Scan })
 	if scan {
-		notes = append(notes, "A range read for update reads each item that the schedule names in it for update, one after another.")
+		notes = append(notes, "A range read FOR UPDATE runs as one read FOR UPDATE per item in the range.")
 	}
 	return notes
 }

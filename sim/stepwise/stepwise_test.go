@@ -8,6 +8,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"interleave/internal/layout"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"
 	"interleave/txnproto/schedule"
@@ -324,4 +325,48 @@ func formSchedule(t *testing.T, r *rand.Rand) *schedule.Schedule {
 		t.Fatalf("%s\n%v", text, err)
 	}
 	return s
+}
+
+func TestWoundIsNotShownAsWait(t *testing.T) {
+	for _, c := range []struct{ text, step, waits string }{
+		{"b1 w2(x) w1(x)", "wounds T2 (younger); gets the lock after the rollback", "no waits"},
+		{"r1(x) b2 r3(x) w2(x)", "wounds T3 (younger); blocks on x, waiting for T1", "T2 for T1 (x)"},
+		{"w1(x) w2(x)", "  blocks on x, waiting for T1", "T2 for T1 (x)"},
+	} {
+		s, err := schedule.Parse(c.text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := Run("2pl-woundwait", nil, s, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(r.Report(), c.step) || r.WaitsText() != c.waits {
+			t.Errorf("%s: waits %q\n%s", c.text, r.WaitsText(), r.Report())
+		}
+	}
+}
+
+func TestReportColours(t *testing.T) {
+	s, err := schedule.Parse("w1(x) w2(y) w1(y) w2(x)")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Run("2pl", nil, s, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out layout.Styled
+	if err := r.WriteReport(&out); err != nil {
+		t.Fatal(err)
+	}
+	style := layout.StylerFor(&out)
+	for _, want := range []string{style.Wait("blocks"), style.Bad("ABORTED"), style.Good("committed"), style.Good("passed")} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("%q is not marked", layout.Plain(want))
+		}
+	}
+	if plain := layout.Plain(out.String()); plain != r.Report() {
+		t.Errorf("colour changes the layout:\n%s\n%s", plain, r.Report())
+	}
 }

@@ -17,7 +17,7 @@ func (r *Result) TimelineSVG() string {
 			continue
 		}
 		m := schedule.RunMark{
-			Txn: s.Txn, Text: s.short(), Style: s.style(), Waiting: s.Event == StepWaits, Caption: s.caption(),
+			Txn: s.Txn, Text: s.short(), Style: s.style(), Waiting: s.Event == StepWaits && !s.onlyWounds(), Caption: s.caption(),
 		}
 		if s.Number > 0 {
 			m.Label = strconv.Itoa(s.Number)
@@ -27,7 +27,7 @@ func (r *Result) TimelineSVG() string {
 		}
 		marks = append(marks, m)
 	}
-	return schedule.RunTimelineSVG("Run under "+r.Protocol, marks)
+	return schedule.RunTimelineSVG("Execution under "+r.Protocol, marks)
 }
 
 // style is the kind of operation whose colours the step has.
@@ -57,10 +57,17 @@ func (s *Step) style() schedule.Kind {
 func (s *Step) caption() string {
 	switch s.Event {
 	case StepWaits:
-		if len(s.For) > 3 {
-			return "waits for " + strconv.Itoa(len(s.For)) + " others over " + s.Over
+		if s.onlyWounds() {
+			return "wounds " + schedule.JoinTxns(s.wounds, ", ")
 		}
-		return "waits" + s.forWhom()
+		switch blockers := s.blockers(); {
+		case len(blockers) == 0:
+			return "blocks"
+		case len(blockers) > 3:
+			return "waits for " + strconv.Itoa(len(blockers)) + " transactions"
+		default:
+			return "waits for " + schedule.JoinTxns(blockers, ", ") + " (" + s.Over + ")"
+		}
 	case StepAborted:
 		return s.Reason
 	case StepGranted:
@@ -75,7 +82,7 @@ func (s *Step) caption() string {
 		}
 		return ""
 	case StepPlaced:
-		return "number " + strconv.Itoa(s.Place)
+		return "position " + strconv.Itoa(s.Place)
 	case StepMarked, StepCommitted, StepRolledBack:
 		return ""
 	default:

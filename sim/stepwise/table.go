@@ -2,6 +2,7 @@ package stepwise
 
 import (
 	"fmt"
+	"io"
 	"strings"
 
 	"interleave/internal/layout"
@@ -13,15 +14,15 @@ func (r *Result) Brief() string {
 	return fmt.Sprintf("%s; %s; %s; %s", r.WaitsText(), r.AbortsText(), r.finalText(), r.Found)
 }
 
-// WaitsText lists the waits in order: T2 for T1 (x).
+// WaitsText lists the waits in order: T2 for T1 (x). Wounding a lock holder is not a wait.
 func (r *Result) WaitsText() string {
 	var out []string
 	for i := range r.Steps {
 		s := &r.Steps[i]
-		if s.Event != StepWaits {
+		if s.Event != StepWaits || s.onlyWounds() {
 			continue
 		}
-		text := s.Txn.String() + " for " + schedule.JoinTxns(s.For, ", ")
+		text := s.Txn.String() + " for " + schedule.JoinTxns(s.blockers(), ", ")
 		if s.Over != "" {
 			text += " (" + s.Over + ")"
 		}
@@ -64,15 +65,23 @@ func (r *Result) AbortsText() string {
 
 // Table is what several protocols made of one schedule, a row each: who waited,
 // who was aborted, the values at the end, and the isolation level found.
-func Table(runs []*Result) string {
-	t := layout.Table{Heads: []string{"protocol", "who waits, for whom", "who is aborted", "values at the end", "isolation"}, Names: 1, Prose: 4}
+func Table(runs []*Result) string { return table(runs, layout.Styler{}) }
+
+// WriteTable writes Table to w.
+func WriteTable(w io.Writer, runs []*Result) error {
+	_, err := io.WriteString(w, table(runs, layout.StylerFor(w)))
+	return err
+}
+
+func table(runs []*Result, style layout.Styler) string {
+	t := layout.Table{Heads: []string{"protocol", "waits", "aborts", "final values", "observed isolation"}, Names: 1, Prose: 4}
 	for _, r := range runs {
 		level := r.Found
 		switch {
 		case !r.Kept:
-			level += " (BROKEN)"
+			level += style.Bad(" (check FAILED)")
 		case r.Stuck:
-			level += " (stuck)"
+			level += style.Bad(" (stalled)")
 		}
 		aborts := strings.ReplaceAll(dash(r.AbortsText(), "no aborts"), " aborted", "")
 		t.Add(r.Protocol, few(dash(r.WaitsText(), "no waits")), few(aborts), few(r.finalText()), level)

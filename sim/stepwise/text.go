@@ -2,6 +2,7 @@ package stepwise
 
 import (
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 	"time"
@@ -11,8 +12,16 @@ import (
 )
 
 // Report returns the executed schedule as text, for a reader who is learning it.
-func (r *Result) Report() string {
-	t := &report{r: r}
+func (r *Result) Report() string { return r.text(layout.Styler{}) }
+
+// WriteReport writes Report to w.
+func (r *Result) WriteReport(w io.Writer) error {
+	_, err := io.WriteString(w, r.text(layout.StylerFor(w)))
+	return err
+}
+
+func (r *Result) text(style layout.Styler) string {
+	t := &report{r: r, style: style}
 	t.Wrap(r.Protocol+": ", r.Help)
 	t.steps()
 	t.Line("")
@@ -22,7 +31,8 @@ func (r *Result) Report() string {
 
 type report struct {
 	layout.Text
-	r *Result
+	r     *Result
+	style layout.Styler
 }
 
 // steps writes a line for each step: the operation in its transaction's column, and
@@ -48,7 +58,7 @@ func (t *report) steps() {
 		if timed {
 			lead += layout.Pad(roundTime(s), 12)
 		}
-		t.Wrap(lead+columns.Cell(s.Txn.String(), s.short()), s.what())
+		t.Wrap(lead+columns.Cell(s.Txn.String(), s.short()), s.describe(t.style))
 		for _, l := range s.State {
 			t.Wrap("          | ", l)
 		}
@@ -86,26 +96,26 @@ func (t *report) ends() {
 		}
 	}
 	if r.Stuck {
-		t.fact("stuck", "nothing is left to happen, and "+r.Waits.String())
+		t.fact(t.style.Bad("stalled"), "no transaction can proceed: "+r.Waits.String())
 	}
 	if len(r.Final) > 0 {
-		t.fact("values", r.finalText())
+		t.fact("final values", r.finalText())
 	}
 	if r.Executed != nil {
 		t.fact("executed", strings.ReplaceAll(r.ExecutedText, "\n", " "))
 		if r.Deferred {
-			t.fact("", "(writes stand at the commit that installed them)")
+			t.fact("", "(deferred writes are shown at commit)")
 		}
-		t.fact("it is", r.classText())
+		t.fact("properties", r.classText())
 	}
-	kept := "kept"
+	check := t.style.Good("passed")
 	if !r.Kept {
-		kept = "BROKEN"
+		check = t.style.Bad("FAILED")
 	}
-	t.fact("isolation", fmt.Sprintf("%s; promised %s: %s", r.Found, r.Promised, kept))
+	t.fact("isolation", fmt.Sprintf("check %s: observed %s, guaranteed %s", check, r.Found, r.Promised))
 	for _, a := range r.Anomalies {
 		for _, l := range a {
-			t.Lines("              ", l)
+			t.Lines("    ", l)
 		}
 	}
 	for _, n := range r.Notes {
@@ -114,7 +124,7 @@ func (t *report) ends() {
 }
 
 // fact writes words behind the name of what they tell.
-func (t *report) fact(name, words string) { t.Wrap("  "+layout.Pad(name, 12), words) }
+func (t *report) fact(name, words string) { t.Wrap("  "+layout.Pad(name, 14), words) }
 
 // finalText lists the values at the end.
 func (r *Result) finalText() string {
@@ -126,7 +136,7 @@ func (r *Result) finalText() string {
 		case "unknown":
 			out = append(out, string(v.Item)+"=?")
 		default:
-			out = append(out, "no "+string(v.Item))
+			out = append(out, string(v.Item)+" absent")
 		}
 	}
 	return strings.Join(out, ", ")
@@ -147,7 +157,7 @@ func (r *Result) classText() string {
 	case r.Class.Finding(schedule.ConflictSerializable).Holds == schedule.Yes:
 		order := ""
 		if o := r.Class.ConflictOrders.List; len(o) > 0 && len(o[0]) > 1 && !serial {
-			order = " (as " + schedule.JoinTxns(o[0], " ") + ")"
+			order = " (order " + schedule.JoinTxns(o[0], " ") + ")"
 		}
 		in = append(in, "conflict serializable"+order)
 	case add(schedule.ViewSerializable, "view serializable"):

@@ -1,6 +1,7 @@
 package stepwise
 
 import (
+	"slices"
 	"time"
 
 	"interleave/sim/rng"
@@ -385,4 +386,24 @@ func (r *execution) lastGrant(p *program, id txnproto.TxnID) *Step {
 		}
 	}
 	return nil
+}
+
+// attributeWounds links each wounded transaction to the lock request that wounded it. The
+// controller reports that request as a wait, because it is granted only after the rollback.
+func (r *execution) attributeWounds() {
+	steps := r.out.Steps
+	for i := range steps {
+		victim := &steps[i]
+		if victim.Reason != txnproto.Wounded.String() {
+			continue
+		}
+		for j := i - 1; j >= 0 && steps[j].At == victim.At; j-- {
+			s := &steps[j]
+			older := r.owner[s.attempt].first < r.owner[victim.attempt].first
+			if s.Event == StepWaits && older && slices.Contains(s.For, victim.Txn) {
+				s.wounds = append(s.wounds, victim.Txn)
+				break
+			}
+		}
+	}
 }

@@ -32,7 +32,7 @@ func firstBadSeed(t *testing.T, name string) (rng.Seed, error) {
 	const runs = 200
 	for seed := range rng.Seed(runs) {
 		if err := run(t, name, seed); err != nil {
-			if !strings.Contains(err.Error(), "BROKEN") {
+			if !strings.Contains(err.Error(), "isolation check FAILED") {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
 			return seed, err

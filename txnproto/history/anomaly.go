@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -48,6 +49,13 @@ var kindText = [numKinds]struct{ name, title string }{
 	G2Item:       {"G2-item", "write skew"},
 	G2:           {"G2", "phantom"},
 	GRealTime:    {"G-realtime", "order of real time broken"},
+}
+
+// kindLabels replace titles in explanations. Titles are JSON values and cannot change.
+var kindLabels = [numKinds]string{
+	Inconsistent: "invalid history",
+	GNonadjacent: "non-adjacent rw-antidependencies",
+	GRealTime:    "real-time order violation",
 }
 
 // String returns the kind's name in reports and JSON.
@@ -124,26 +132,26 @@ func (a *Anomaly) Title() string {
 // its cycle, and what follows. Lines end in newlines.
 func (a *Anomaly) Explain() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%v (%s): ", a.Kind, a.Title())
+	fmt.Fprintf(&b, "%v (%s): ", a.Kind, cmp.Or(kindLabels[a.Kind], a.Title()))
 	if len(a.Cycle) == 0 {
 		fmt.Fprintf(&b, "%s\n", a.Because)
 	} else {
 		fmt.Fprintf(&b, "cycle of %d transactions\n", len(a.Cycle))
 		for _, e := range a.Cycle {
-			fmt.Fprintf(&b, "  %s before %s (%v): %s\n", nameOf(a.txnName, e.From), nameOf(a.txnName, e.To), e.Kind, e.Because)
+			fmt.Fprintf(&b, "  %s → %s (%v): %s\n", nameOf(a.txnName, e.From), nameOf(a.txnName, e.To), e.Kind, e.Because)
 		}
 	}
 	names := make([]string, len(a.Breaks))
 	for i, l := range a.Breaks {
 		names[i] = l.String()
 	}
-	fmt.Fprintf(&b, "  not allowed by: %s\n", strings.Join(names, ", "))
+	fmt.Fprintf(&b, "  prohibited at: %s\n", strings.Join(names, ", "))
 	if len(a.Against) > 0 {
 		names = names[:0]
 		for _, p := range a.Against {
 			names = append(names, fmt.Sprintf("%s (%v)", nameOf(a.txnName, p.Txn), p.Level))
 		}
-		fmt.Fprintf(&b, "  breaks the promise to: %s\n", strings.Join(names, ", "))
+		fmt.Fprintf(&b, "  violates the isolation level of: %s\n", strings.Join(names, ", "))
 	}
 	return b.String()
 }

@@ -2,8 +2,11 @@ package history
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
+
+	"interleave/internal/layout"
 )
 
 // Options say against what and how a history is checked. The zero value is usable.
@@ -151,29 +154,35 @@ func (r *Result) Broken() Level {
 	return r.Promised
 }
 
-// String returns the whole verdict in several lines.
-func (r *Result) String() string {
-	kept := "ok"
-	if !r.OK {
-		kept = "BROKEN"
-	}
-	return fmt.Sprintf("promised %v, found %v: %s\n%s", r.Promised, r.Found, kept, r.shown())
+// String returns the verdict, the isolation levels and the anomalies, in several lines.
+func (r *Result) String() string { return r.Against(r.Promised) }
+
+// Against is String for a history that was checked against a level other than promised, the
+// one that its protocol guarantees.
+func (r *Result) Against(promised Level) string { return r.report(promised, layout.Styler{}) }
+
+// WriteReport writes Against(promised) to w.
+func (r *Result) WriteReport(w io.Writer, promised Level) error {
+	_, err := io.WriteString(w, r.report(promised, layout.StylerFor(w)))
+	return err
 }
 
-// Against is String for a level that is not the protocol's promise, but that somebody asks
-// about; the protocol promised another.
-func (r *Result) Against(promised Level) string {
-	kept := "kept"
+func (r *Result) report(promised Level, style layout.Styler) string {
+	check := style.Good("passed")
 	if !r.OK {
-		kept = "NOT KEPT"
+		check = style.Bad("FAILED")
 	}
-	return fmt.Sprintf("judged against %v (promised: %v), found %v: %s\n%s", r.Promised, promised, r.Found, kept, r.shown())
+	want := fmt.Sprintf("guaranteed %v", promised)
+	if promised != r.Promised {
+		want = fmt.Sprintf("required %v (%s)", r.Promised, want)
+	}
+	return fmt.Sprintf("isolation check %s: observed %v, %s\n%s", check, r.Found, want, r.shown())
 }
 
 // shown is what was found, in several lines.
 func (r *Result) shown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "transactions: %d, edges: %d\n", r.Transactions, r.Edges)
+	fmt.Fprintf(&b, "committed transactions: %d, dependency edges: %d\n", r.Transactions, r.Edges)
 	for _, c := range r.Counts {
 		fmt.Fprintf(&b, "%v\n", c)
 	}

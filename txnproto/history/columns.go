@@ -135,9 +135,9 @@ func (c *columns) load(f *found, sc scope) {
 		for n, m := range c.missing {
 			if m != 0 && m > unknownWrites/2 {
 				t := f.txn(c.ids[n])
-				text := fmt.Sprintf("%s has lost writes: it installed fewer versions than its commit said, by %d", t, m)
+				text := fmt.Sprintf("%s has lost writes: installed versions are %d short of the count in its commit record", t, m)
 				if m < 0 {
-					text = fmt.Sprintf("%s installed more versions than its commit said, by %d", t, -m)
+					text = fmt.Sprintf("%s has extra writes: installed versions exceed the count in its commit record by %d", t, -m)
 				}
 				f.inconsistent(c.ids[n], text)
 			}
@@ -334,9 +334,9 @@ func (c *columns) orderChains(f *found) {
 		for p := lo; p < hi; p++ {
 			if v := c.ver[p] >> 1; v == prev {
 				t := c.ids[c.writer[p]]
-				what := "which was installed before"
+				what := "which was already installed"
 				if v == 0 {
-					what = "which is the initial state"
+					what = "which is reserved for the initial state"
 				}
 				f.inconsistent(t, fmt.Sprintf("%s installed %s at version %d, %s", f.txn(t), f.key(c.keys.key(id)), v, what))
 			} else {

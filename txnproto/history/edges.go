@@ -127,7 +127,7 @@ func (c *resolver) resolveScan(cur *cursor, ref scanRef, f *found) {
 	}
 	if s.Shard != AllShards && c.opt.ShardOf == nil {
 		t := c.ids[ref.node]
-		f.inconsistent(t, fmt.Sprintf("%s scanned one shard, and it is not known which keys belong to it", f.txn(t)))
+		f.inconsistent(t, fmt.Sprintf("%s scanned a single shard, but the key placement is unknown", f.txn(t)))
 	}
 }
 

@@ -198,18 +198,18 @@ func (c *resolver) because(e edge, f *found) string {
 	key := f.key(c.keyOf(e.seen &^ outside))
 	switch e.kind {
 	case WW:
-		return fmt.Sprintf("%s wrote version %d of %s; %s wrote the next, %d", from, c.version(e.seen), key, to, c.version(e.next))
+		return fmt.Sprintf("%s wrote version %d of %s; %s overwrote it with version %d", from, c.version(e.seen), key, to, c.version(e.next))
 	case WR:
 		return fmt.Sprintf("%s read %s at version %d, written by %s", to, key, c.version(e.seen), from)
 	case RW:
-		return fmt.Sprintf("%s read %s at %s; %s wrote the next version, %d",
+		return fmt.Sprintf("%s read %s at %s; %s overwrote it with version %d",
 			from, key, c.seenVersion(e.seen, f), to, c.version(e.next))
 	case PredicateRW:
 		what := "inserted"
 		if c.ver[e.next]&1 != 0 {
 			what = "deleted"
 		}
-		return fmt.Sprintf("%s scanned a range with %s at %s; %s %s it at the next version, %d",
+		return fmt.Sprintf("%s scanned a range covering %s at %s; %s %s it in version %d",
 			from, key, c.seenVersion(e.seen, f), to, what, c.version(e.next))
 	default:
 		panic(fmt.Sprintf("history: no versions explain an edge of kind %v", e.kind))

@@ -100,7 +100,7 @@ func (r *Reader) header() error {
 	case !seen["history"] && err != nil:
 		return fmt.Errorf("%w (%w)", ErrNoHeader, err)
 	case !seen["history"]:
-		return fmt.Errorf("%w (no field history)", ErrNoHeader)
+		return fmt.Errorf("%w (missing field history)", ErrNoHeader)
 	case err != nil:
 		return fmt.Errorf("header: %w", err)
 	case h.Format != FormatVersion:
@@ -170,7 +170,7 @@ func (r *Reader) ReadAll(sink Sink) error {
 		}
 		if last {
 			if r.next() {
-				return r.fail(errors.New("there is more after the last line"))
+				return r.fail(errors.New("unexpected data after the trailer"))
 			}
 			return r.readError()
 		}
@@ -179,7 +179,7 @@ func (r *Reader) ReadAll(sink Sink) error {
 	if err := r.readError(); err != nil {
 		return err
 	}
-	return fmt.Errorf("history file: cut short after line %d: no closing line", r.line-1)
+	return fmt.Errorf("history file: truncated after line %d: missing trailer {\"records\":N}", r.line-1)
 }
 
 func (r *Reader) readError() error {
@@ -254,7 +254,7 @@ func (r *Reader) record(sink Sink) (last bool, err error) {
 		return false, errors.New("want exactly one of the fields commit, abort, install, records")
 	}
 	if raw.has&^allowed != 0 {
-		return false, errors.New("a field does not belong to this kind of record")
+		return false, errors.New("a field is not valid for this record type")
 	}
 	if raw.has&fieldWrites != 0 && raw.counted != (raw.has&fieldCommit != 0) {
 		return false, errors.New("field writes: want a number in a commit, a list in an install")
@@ -269,7 +269,7 @@ func (r *Reader) record(sink Sink) (last bool, err error) {
 		sink.Install(TxnID(raw.txn), ShardID(raw.shard), r.writes)
 	default:
 		if raw.records != uint64(r.records) {
-			return false, fmt.Errorf("field records: says %d records; there are %d", raw.records, r.records)
+			return false, fmt.Errorf("field records: %d does not match the number of records, %d", raw.records, r.records)
 		}
 		if raw.cut {
 			sink.MarkUnfinished()
@@ -430,7 +430,7 @@ func (r *Reader) scanItem() error {
 		return err
 	}
 	if seen&3 != 3 {
-		return errors.New("a scan wants the fields lo and hi")
+		return errors.New("a scan requires the fields lo and hi")
 	}
 	r.c.Scans = append(r.c.Scans, s)
 	return nil

@@ -111,7 +111,7 @@ func (f *found) unknownVersion(reader TxnID, r Read) {
 	if f.full(Inconsistent) {
 		return
 	}
-	f.inconsistent(reader, fmt.Sprintf("%s read %s at version %d, which nobody installed", f.txn(reader), f.key(r.Key), r.Version))
+	f.inconsistent(reader, fmt.Sprintf("%s read %s at version %d, which was never installed", f.txn(reader), f.key(r.Key), r.Version))
 }
 
 // abortedRead reports a G1a.
@@ -138,7 +138,7 @@ func (f *found) intermediateRead(reader TxnID, r Read, writer TxnID, against []P
 	}
 	f.add(Anomaly{
 		Kind: G1b, Txns: []TxnID{writer, reader}, Against: against,
-		Because: fmt.Sprintf("%s read %s at version %d, which %s overwrote itself", f.txn(reader), f.key(r.Key), r.Version, f.txn(writer)),
+		Because: fmt.Sprintf("%s read %s at version %d, an intermediate write of %s", f.txn(reader), f.key(r.Key), r.Version, f.txn(writer)),
 	}, fromCommitted, signature('b', uint64(reader), uint64(r.Key), uint64(r.Version)))
 }
 

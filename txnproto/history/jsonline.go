@@ -83,11 +83,11 @@ func (p *lineParser) number(limit uint64) (uint64, error) {
 	}
 	switch {
 	case p.off == start:
-		return 0, fmt.Errorf("column %d: want a whole number from 0 to %d, got %s", start+1, limit, p.got())
+		return 0, fmt.Errorf("column %d: want an integer from 0 to %d, got %s", start+1, limit, p.got())
 	case p.b[start] == '0' && p.off > start+1:
 		return 0, fmt.Errorf("column %d: number with a leading zero", start+1)
 	case p.off < len(p.b) && (p.b[p.off] == '.' || p.b[p.off]|0x20 == 'e'):
-		return 0, fmt.Errorf("column %d: want a whole number, without fraction or exponent", start+1)
+		return 0, fmt.Errorf("column %d: want an integer, without fraction or exponent", start+1)
 	}
 	return v, nil
 }
@@ -174,7 +174,7 @@ func (p *lineParser) text() (string, error) {
 	}
 	var s string
 	if json.Unmarshal(p.b[start:p.off], &s) != nil {
-		return "", fmt.Errorf("column %d: a text with characters or escapes that JSON does not have", start+1)
+		return "", fmt.Errorf("column %d: invalid character or escape in a JSON string", start+1)
 	}
 	return s, nil
 }

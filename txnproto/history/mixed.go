@@ -148,7 +148,7 @@ func (r *Result) judgeEach(f *found, leveled [numLevels]int) {
 			r.OK = r.OK && !p.Broken
 		}
 	}
-	r.note("each transaction was judged by the level that it was promised: " + listPromises(r.Promises))
+	r.note("each transaction was checked against its own isolation level: " + listPromises(r.Promises))
 }
 
 // note adds a sentence to the result's note.
@@ -163,7 +163,7 @@ func (r *Result) note(text string) {
 func listPromises(ps []Promise) string {
 	var parts []string
 	for _, p := range ps {
-		parts = append(parts, fmt.Sprintf("%v to %d", p.Level, p.Transactions))
+		parts = append(parts, fmt.Sprintf("%d at %v", p.Transactions, p.Level))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -197,8 +197,8 @@ func (r *Recorder) Check() *Result {
 	res.Exact = !r.released
 	res.Windows = r.windows + 1
 	if r.released {
-		res.note(fmt.Sprintf("checked in %d windows of about %d transactions, each overlapping the one before by about %d; "+
-			"an anomaly whose transactions lie farther apart may have been missed",
+		res.note(fmt.Sprintf("checked in %d windows of about %d transactions, overlapping by about %d; "+
+			"anomalies that span more than the overlap may have been missed",
 			res.Windows, (r.spanSum+st.commits)/res.Windows, r.lapSum/r.windows))
 	}
 	return res
@@ -206,7 +206,7 @@ func (r *Recorder) Check() *Result {
 
 // ErrReleased is returned when a history is wanted whole and its older part has
 // been checked and let go.
-var ErrReleased = errors.New("history: the older part has been checked and let go")
+var ErrReleased = errors.New("history: earlier windows have been checked and released")
 
 // Replay gives every record to sink in order. It returns ErrReleased when the
 // history is no longer whole.

@@ -171,11 +171,11 @@ func (f *finder) writes(j int) {
 				lastRead = i
 			}
 		case x.write && a.open(x, w.step):
-			f.add(P0, fmt.Sprintf("%s overwrites %s before %v has ended", a.at(j), a.at(i), a.txn(x.txn)), i, j)
+			f.add(P0, fmt.Sprintf("%s overwrites %s while %v is active", a.at(j), a.at(i), a.txn(x.txn)), i, j)
 		case !x.write && a.open(x, w.step) && x.scan && w.rows:
-			f.add(P3, fmt.Sprintf("%s changes which items %s would find, before %v has ended", a.at(j), a.op(x.step), a.txn(x.txn)), i, j)
+			f.add(P3, fmt.Sprintf("%s changes the result set of %s while %v is active", a.at(j), a.op(x.step), a.txn(x.txn)), i, j)
 		case !x.write && a.open(x, w.step):
-			f.add(P2, fmt.Sprintf("%s changes what %s read, before %v has ended", a.at(j), a.at(i), a.txn(x.txn)), i, j)
+			f.add(P2, fmt.Sprintf("%s overwrites the value read by %s while %v is active", a.at(j), a.at(i), a.txn(x.txn)), i, j)
 		}
 	}
 	if lastRead == initial || w.undone != never || a.aborted(w) {
@@ -184,7 +184,7 @@ func (f *finder) writes(j int) {
 	for i := lastRead + 1; i < j; i++ {
 		x := a.acc[i]
 		if x.write && x.item == w.item && x.txn != w.txn && x.undone == never {
-			f.add(P4, fmt.Sprintf("%v writes %s at step %d from what it read at step %d, and so loses %s",
+			f.add(P4, fmt.Sprintf("%v writes %s at step %d based on its read at step %d, overwriting %s",
 				a.txn(w.txn), a.items[w.item], w.step+1, a.acc[lastRead].step+1, a.at(i)), lastRead, i, j)
 		}
 	}
@@ -196,11 +196,11 @@ func (f *finder) reads(j int) {
 	w, foreign := a.readsFromOther(j)
 	switch {
 	case foreign && w.undone != never && !a.aborted(r):
-		because := fmt.Sprintf("%s reads from %s, which %s undoes", a.at(j), a.at(r.source), a.op(w.undone))
+		because := fmt.Sprintf("%s reads from %s, which is rolled back by %s", a.at(j), a.at(r.source), a.op(w.undone))
 		f.add(A1, because, r.source, j)
 		f.add(G1a, because, r.source, j)
 	case foreign && a.open(w, r.step):
-		f.add(P1, fmt.Sprintf("%s reads from %s before %v has ended", a.at(j), a.at(r.source), a.txn(w.txn)), r.source, j)
+		f.add(P1, fmt.Sprintf("%s reads from %s while %v is active", a.at(j), a.at(r.source), a.txn(w.txn)), r.source, j)
 	}
 	if a.aborted(r) {
 		return
@@ -237,14 +237,14 @@ func (f *finder) again(j int) {
 		if k < i && x.source != initial {
 			k = x.source
 		}
-		what := "what another transaction wrote between"
+		what := "another transaction's intervening write"
 		if k < i {
-			what = fmt.Sprintf("another value, as %s has been undone", a.at(k))
+			what = fmt.Sprintf("a different value, because %s was rolled back", a.at(k))
 		}
 		if x.scan && r.scan && a.acc[k].rows {
-			f.add(A3, fmt.Sprintf("%s scans the range of %s again, and item %s differs: %s", a.op(r.step), a.op(x.step), a.items[r.item], a.at(k)), i, k, j)
+			f.add(A3, fmt.Sprintf("%s repeats the range read %s, and item %s differs because of %s", a.op(r.step), a.op(x.step), a.items[r.item], a.at(k)), i, k, j)
 		} else {
-			f.add(A2, fmt.Sprintf("%s reads %s again after %s and finds %s", a.op(r.step), a.items[r.item], a.op(x.step), what), i, k, j)
+			f.add(A2, fmt.Sprintf("%s rereads %s after %s and sees %s", a.op(r.step), a.items[r.item], a.op(x.step), what), i, k, j)
 		}
 		return
 	}
@@ -285,7 +285,7 @@ func (f *finder) skews() {
 		}
 		for _, d := range pairs[x.txn*n+w.txn] {
 			if a.acc[d.read].item != x.item {
-				f.add(A5A, fmt.Sprintf("%v reads %s before %s and %s after %s: it sees half of what %v did", a.txn(x.txn), a.items[a.acc[d.read].item],
+				f.add(A5A, fmt.Sprintf("%v reads %s before %s and %s after %s, so it sees only some of %v's writes", a.txn(x.txn), a.items[a.acc[d.read].item],
 					a.at(d.write), a.items[x.item], a.at(x.source), a.txn(w.txn)), d.read, d.write, x.source, i)
 			}
 		}
@@ -307,7 +307,7 @@ func (f *finder) writeSkew(there, back []antidependency) {
 			if a.acc[d.read].item == a.acc[e.read].item {
 				continue
 			}
-			f.add(A5B, fmt.Sprintf("%v has read %s, which %s changes; %v has read %s, which %s changes",
+			f.add(A5B, fmt.Sprintf("%v reads %s, which %s overwrites; %v reads %s, which %s overwrites",
 				a.txn(a.acc[d.read].txn), a.items[a.acc[d.read].item], a.at(d.write),
 				a.txn(a.acc[e.read].txn), a.items[a.acc[e.read].item], a.at(e.write)), d.read, e.read, e.write, d.write)
 		}

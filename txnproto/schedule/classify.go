@@ -84,7 +84,7 @@ func Classify(s *Schedule, opt Options) *Classification {
 	c.Final, notes = a.final()
 	c.Notes = append(append(c.Notes, a.notes(opt)...), notes...)
 	if cut {
-		c.Notes = append(c.Notes, fmt.Sprintf("Of some anomalies only the first %d are listed.", maxPerCode))
+		c.Notes = append(c.Notes, fmt.Sprintf("Only the first %d anomalies of each type are listed.", maxPerCode))
 	}
 	return c
 }
@@ -96,15 +96,15 @@ func (c *Classification) conflict(opt Options) Finding {
 		for i, from := range g.Cycle[:len(g.Cycle)-1] {
 			to := g.Cycle[i+1]
 			k := g.Edge(from, to).Conflicts[0]
-			why = append(why, fmt.Sprintf("%v before %v as %v comes before %v", from, to, k.First, k.Second))
+			why = append(why, fmt.Sprintf("%v → %v because %v precedes %v", from, to, k.First, k.Second))
 		}
 		return no(ConflictSerializable, "the precedence graph has the cycle %s: %s", JoinTxns(g.Cycle, " → "), strings.Join(why, "; "))
 	}
 	c.ConflictOrders = g.topological(opt.MaxOrders)
 	if len(g.Txns) == 0 {
-		return yes(ConflictSerializable, "no transaction is left: all have aborted")
+		return yes(ConflictSerializable, "all transactions aborted")
 	}
-	return yes(ConflictSerializable, "the precedence graph has no cycle; an equivalent serial order is %s", JoinTxns(c.ConflictOrders.List[0], " "))
+	return yes(ConflictSerializable, "the precedence graph is acyclic; an equivalent serial order is %s", JoinTxns(c.ConflictOrders.List[0], " "))
 }
 
 func (c *Classification) view(a *analysis, opt Options) Finding {
@@ -116,38 +116,38 @@ func (c *Classification) view(a *analysis, opt Options) Finding {
 	case impossible != "":
 		return no(ViewSerializable, "%s", impossible)
 	case p.n > MaxViewTxns && acyclic:
-		return yes(ViewSerializable, "it is conflict serializable (further orders are not searched beyond %d transactions)", MaxViewTxns)
+		return yes(ViewSerializable, "implied by conflict serializability (view-equivalent orders are listed for up to %d transactions)", MaxViewTxns)
 	case p.n > MaxViewTxns && a.blind() == initial:
-		return no(ViewSerializable, "it is not conflict serializable, and without blind writes that decides it")
+		return no(ViewSerializable, "not conflict serializable, and there are no blind writes")
 	case p.n > MaxViewTxns:
-		return Finding{ViewSerializable, Unknown, fmt.Sprintf("%d transactions with blind writes: the exact search, which is exponential, stops at %d", p.n, MaxViewTxns)}
+		return Finding{ViewSerializable, Unknown, fmt.Sprintf("%d transactions with blind writes: the exhaustive search is limited to %d", p.n, MaxViewTxns)}
 	}
 	c.ViewOrders = p.orders(opt.MaxOrders)
 	if c.ViewOrders.Count == 0 {
 		why := p.whyNot()
 		if a.blind() == initial {
-			why += "; without blind writes, what is not conflict serializable is not view serializable either"
+			why += "; without blind writes, view and conflict serializability coincide"
 		}
 		return no(ViewSerializable, "%s", why)
 	}
 	if acyclic {
-		return yes(ViewSerializable, "it is conflict serializable")
+		return yes(ViewSerializable, "implied by conflict serializability")
 	}
-	return yes(ViewSerializable, "the serial order %s gives every read the same write and leaves the same last writes; it is not conflict serializable because of blind writes such as %s",
+	return yes(ViewSerializable, "the serial order %s has the same reads-from relation and final writes; the schedule has blind writes, such as %s",
 		JoinTxns(c.ViewOrders.List[0], " "), a.at(a.blind()))
 }
 
 func (c *Classification) finalState(a *analysis) Finding {
 	if c.Finding(ViewSerializable).Holds == Yes {
-		return yes(FinalStateSerializable, "it is view serializable")
+		return yes(FinalStateSerializable, "implied by view serializability")
 	}
 	if len(a.alive) > MaxFinalStateTxns {
-		return Finding{FinalStateSerializable, Unknown, fmt.Sprintf("%d transactions: the search over all orders stops at %d", len(a.alive), MaxFinalStateTxns)}
+		return Finding{FinalStateSerializable, Unknown, fmt.Sprintf("%d transactions: the exhaustive search is limited to %d", len(a.alive), MaxFinalStateTxns)}
 	}
 	if order, ok := a.finalState(); ok {
-		return yes(FinalStateSerializable, "the serial order %s leaves the same state whatever the transactions compute, though some read sees something else", JoinTxns(order, " "))
+		return yes(FinalStateSerializable, "the serial order %s always produces the same final state, although some reads differ", JoinTxns(order, " "))
 	}
-	return no(FinalStateSerializable, "no serial order leaves the same state for every way the transactions may compute")
+	return no(FinalStateSerializable, "no serial order is guaranteed to produce the same final state")
 }
 
 // notes says what a reader has to know to read the findings rightly.
@@ -168,21 +168,21 @@ func (a *analysis) notes(opt Options) []string {
 	case len(a.s.Ops) == 0:
 		out = append(out, "The schedule is empty.")
 	case opt.Complete == CommitAfterLast:
-		out = append(out, "Transactions without an end were given a commit after their last operation.")
+		out = append(out, "Unfinished transactions commit implicitly after their last operation.")
 	case opt.Complete == CommitAtEnd:
-		out = append(out, "Transactions without an end were given a commit at the end of the schedule.")
+		out = append(out, "Unfinished transactions commit implicitly at the end of the schedule.")
 	case len(active) > 0:
-		out = append(out, fmt.Sprintf("Active to the end, with neither commit nor abort: %s. For serializability they count as if they were to commit; for strictness and strict 2PL they have not ended.", JoinTxns(active, ", ")))
+		out = append(out, fmt.Sprintf("No commit or abort: %s. Treated as committed for serializability, and as active for recoverability and 2PL.", JoinTxns(active, ", ")))
 	}
 	if prefix {
-		out = append(out, "For serializability the operations of aborted transactions are left out.")
+		out = append(out, "The serializability tests ignore aborted transactions.")
 	}
 	if undone {
-		out = append(out, "For serializability writes undone by a rollback to a savepoint are left out; the locks for them count as kept.")
+		out = append(out, "The serializability tests ignore writes rolled back to a savepoint; the 2PL tests treat their locks as still held.")
 	}
 	for i, op := range a.s.Ops {
 		if op.Kind == Scan && !slices.ContainsFunc(a.acc, func(x access) bool { return x.step == i }) {
-			out = append(out, fmt.Sprintf("%s covers no item that the schedule names: it conflicts with nothing.", a.op(i)))
+			out = append(out, fmt.Sprintf("%s covers no item of the schedule, so it has no conflicts.", a.op(i)))
 		}
 	}
 	return out

@@ -98,7 +98,7 @@ func (f *finder) cycle(w *ways, code Code, lead, rest, without edgeKinds) {
 				n.Steps = append(n.Steps, s)
 			}
 		}
-		why = append(why, fmt.Sprintf("%v → %v by %s %v (%v before %v)", h.edge.From, h.edge.To, h.by.Item, h.by.Kind, h.by.First, h.by.Second))
+		why = append(why, fmt.Sprintf("%v → %v (%v on %s: %v before %v)", h.edge.From, h.edge.To, h.by.Kind, h.by.Item, h.by.First, h.by.Second))
 	}
 	slices.SortFunc(n.Steps, func(x, y Step) int { return x.N - y.N })
 	n.Because = strings.Join(why, "; ")

@@ -81,12 +81,12 @@ func (p *parser) bareOperand(start int, op *Op) error {
 	}
 	item, end := p.word(at)
 	if item == "" || isDigit(item[0]) || op.Kind == Scan || op.Lock != Plain || p.bracketAt(end) {
-		return p.fail(start, p.pos, "expected the item: %s(x)", p.text[start:p.pos])
+		return p.fail(start, p.pos, "expected an item: %s(x)", p.text[start:p.pos])
 	}
 	_, numbered := splitHead(item)
 	_, named := words[strings.ToLower(item)]
 	if numbered || named && len(item) > 1 || ownerPattern.MatchString(item) || clauseWords[strings.ToLower(item)] {
-		return p.fail(start, end, "%q may be the item or what follows a missing one: write the item in parentheses", item)
+		return p.fail(start, end, "%q is ambiguous here: write the item in parentheses", item)
 	}
 	op.Item, p.pos = Item(item), end
 	if p.assigned(end) {
@@ -148,7 +148,7 @@ func (p *parser) refuseLocks() error {
 	for i, op := range p.out.Ops {
 		if p.letters(i) == "s" && p.out.resemblesLock(i) {
 			return p.fail(p.spans[i].from, p.spans[i].to, "this looks like a shared lock, but s is a savepoint and u a read for update: "+
-				"leave out locks and unlocks, as each protocol takes its own, or write sp%d(%s) for a savepoint", op.Txn, op.Savepoint)
+				"omit lock and unlock operations (locking is implicit), or write sp%d(%s) for a savepoint", op.Txn, op.Savepoint)
 		}
 	}
 	return nil

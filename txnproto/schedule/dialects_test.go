@@ -67,15 +67,15 @@ func TestAmbiguousNotations(t *testing.T) {
 		"S1(A) R1(A) U1(A)":                     "looks like a shared lock",
 		"S1(A) R1(A) C1 U1(A)":                  "looks like a shared lock",
 		"T1: S(A) R(A) U(A)":                    "looks like a shared lock",
-		"X1(A) W1(A) U1(A)":                     "lock requests",
-		"T1 lock-S(A)":                          "lock requests",
-		"T1: read_lock(A)":                      "lock requests",
-		"$r_1[x] ru_1[x]$":                      "lock requests",
+		"X1(A) W1(A) U1(A)":                     "explicit lock operations",
+		"T1 lock-S(A)":                          "explicit lock operations",
+		"T1: read_lock(A)":                      "explicit lock operations",
+		"$r_1[x] ru_1[x]$":                      "explicit lock operations",
 		"w(x,1)":                                "a value or the transaction",
-		"r1 w2":                                 "may be the item",
+		"r1 w2":                                 "is ambiguous here",
 		"S1: r1(x)\nS2: r1(y)":                  "one schedule at a time",
-		"read x\nw1(y)":                         "number is missing",
-		"T1     T2\nr1(x)  w2(x)":               "before or after",
+		"read x\nw1(y)":                         "missing transaction number",
+		"T1     T2\nr1(x)  w2(x)":               "ambiguous order",
 		"$T_1$   $T_2$\n$r(x)$\n        $w(x)$": "LaTeX",
 		"$T_1$: r(x)\n$T_2$:       w(x)":        "LaTeX",
 		`$r_1(x)\quad \foo$`:                    "column 14",
@@ -94,7 +94,7 @@ func TestAmbiguousDashes(t *testing.T) {
 		"T1 | T2\nr(x) | --\n-- | w(x)",
 		"T1: r(x)  --    w(x)\nT2: --    w(x)",
 	} {
-		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), "may begin a comment") {
+		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), "-- is ambiguous") {
 			t.Errorf("%q: %v", text, err)
 		}
 	}

@@ -43,7 +43,7 @@ func blankFillers(text string) (string, error) {
 			inTable := table && code == "" || strings.HasSuffix(code, ":")
 			repeated := code != "" && strings.Contains(strings.TrimLeft(rest, "-"), "--")
 			if (inTable || repeated) && (dashesBeforeOp.MatchString(rest) || emptyCell.MatchString(rest)) {
-				return "", errorAt(text, start+at, start+at+2, "-- may begin a comment or stand for a gap: write # for a comment, or spaces for a gap")
+				return "", errorAt(text, start+at, start+at+2, "-- is ambiguous here: use # for a comment, or spaces for an empty cell")
 			}
 			break
 		}

@@ -56,12 +56,12 @@ var classText = [numClasses]struct{ name, title string }{
 	Cascadeless:             {"cascadeless", "cascadeless (ACA)"},
 	Strict:                  {"strict", "strict"},
 	Rigorous:                {"rigorous", "rigorous"},
-	CommitOrdered:           {"commit_ordered", "commit order keeps conflicts"},
+	CommitOrdered:           {"commit_ordered", "commit ordered"},
 	TwoPhaseLocking:         {"two_phase_locking", "two-phase locking"},
 	StrictTwoPhaseLocking:   {"strict_two_phase_locking", "strict 2PL"},
 	RigorousTwoPhaseLocking: {"rigorous_two_phase_locking", "rigorous 2PL"},
 	TimestampOrdering:       {"timestamp_ordering", "basic timestamp ordering"},
-	ThomasWriteRule:         {"thomas_write_rule", "with Thomas's write rule"},
+	ThomasWriteRule:         {"thomas_write_rule", "timestamp ordering with the Thomas write rule"},
 }
 
 // String returns the class's name in JSON.

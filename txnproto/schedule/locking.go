@@ -110,10 +110,10 @@ func (a *analysis) lockPoints(d discipline) (points, why string) {
 			}
 			order[x.txn][y.txn] = &handover{x, y}
 			if y.from < before[x.txn].step {
-				before[x.txn] = bound{y.from, fmt.Sprintf("%v must give up %s for %s", a.txn(x.txn), a.items[x.item], a.at(y.first))}
+				before[x.txn] = bound{y.from, fmt.Sprintf("%v must unlock %s before %s", a.txn(x.txn), a.items[x.item], a.at(y.first))}
 			}
 			if x.to > after[y.txn].step {
-				after[y.txn] = bound{x.to, fmt.Sprintf("%v cannot have its %v lock on %s, which %v holds for %s", a.txn(y.txn), y.mode, a.items[y.item], a.txn(x.txn), a.heldFor(x))}
+				after[y.txn] = bound{x.to, fmt.Sprintf("%v needs its %v lock on %s, which %v holds until %s", a.txn(y.txn), y.mode, a.items[y.item], a.txn(x.txn), a.heldFor(x))}
 			}
 		}
 	}
@@ -125,16 +125,16 @@ func (a *analysis) heldFor(u use) string {
 		return a.at(u.last)
 	}
 	if u.to == never {
-		return "the whole schedule, as it does not end"
+		return "the end of the schedule"
 	}
 	return a.op(u.to)
 }
 
 func (a *analysis) overlap(x, y use) string {
 	if a.acc[x.last].step < y.from {
-		return fmt.Sprintf("%s needs an %v lock on %s, which %v keeps from %s to its end", a.at(y.first), y.mode, a.items[y.item], a.txn(x.txn), a.at(x.first))
+		return fmt.Sprintf("%s needs lock-%v(%s), but %v holds a conflicting lock from %s until it commits or aborts", a.at(y.first), y.mode, a.items[y.item], a.txn(x.txn), a.at(x.first))
 	}
-	return fmt.Sprintf("%s needs an %v lock on %s, which %v holds from %s to %s", a.at(y.first), y.mode, a.items[y.item], a.txn(x.txn), a.at(x.first), a.at(x.last))
+	return fmt.Sprintf("%s needs lock-%v(%s), but %v holds a conflicting lock from %s to %s", a.at(y.first), y.mode, a.items[y.item], a.txn(x.txn), a.at(x.first), a.at(x.last))
 }
 
 // uses lists what has to be held, in order of first access.
@@ -200,10 +200,10 @@ func (a *analysis) circle(order [][]*handover) string {
 	for i, x := range cycle[:len(cycle)-1] {
 		y := cycle[i+1]
 		h := order[x][y]
-		why = append(why, fmt.Sprintf("%v before %v, which locks %s after it (%s, then %s)",
+		why = append(why, fmt.Sprintf("%v before %v on %s (%s, then %s)",
 			a.txn(x), a.txn(y), a.items[h.from.item], a.at(h.from.first), a.at(h.to.first)))
 	}
-	return "the lock points would have to come in a circle: " + strings.Join(why, "; ")
+	return "the required order of lock points is cyclic: " + strings.Join(why, "; ")
 }
 
 // tooLate explains a lock point that must come both before and after a step.
@@ -215,10 +215,10 @@ func (a *analysis) tooLate(t int, after []bound, before bound, from []int) strin
 	}
 	source := chain[len(chain)-1]
 	if len(chain) == 1 {
-		return fmt.Sprintf("%s, but by then it lacks a lock: %s", before.why, after[source].why)
+		return fmt.Sprintf("%s, but its growing phase is not over: %s", before.why, after[source].why)
 	}
 	slices.Reverse(chain)
-	return fmt.Sprintf("%s, but the lock points come in the order %s, and %s", before.why, JoinTxns(a.txns(chain), ", "), after[source].why)
+	return fmt.Sprintf("%s, but the lock points must be in the order %s, and %s", before.why, JoinTxns(a.txns(chain), ", "), after[source].why)
 }
 
 func (a *analysis) pointsText(point func(t int) (base, rank int)) string {
@@ -253,5 +253,5 @@ func (a *analysis) locking(c Class, d discipline) Finding {
 	if why != "" {
 		return no(c, "%s", why)
 	}
-	return yes(c, "possible with these lock points: %s", points)
+	return yes(c, "possible lock points are %s", points)
 }

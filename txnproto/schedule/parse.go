@@ -17,7 +17,7 @@ import (
 // The error is a *SyntaxError that points at the first token that does not fit.
 func Parse(text string) (*Schedule, error) {
 	if len(text) > MaxText {
-		return nil, errorAt(text[:MaxText], MaxText, MaxText, "the text is longer than %d bytes", MaxText)
+		return nil, errorAt(text[:MaxText], MaxText, MaxText, "the schedule is longer than %d bytes", MaxText)
 	}
 	if !utf8.ValidString(text) {
 		i := strings.IndexRune(text, utf8.RuneError)
@@ -110,7 +110,7 @@ func (p *parser) schedule() error {
 		return err
 	}
 	if p.latex && len(table) > 1 && !slices.ContainsFunc(table, func(c cell) bool { return c.bars > 0 }) {
-		return p.fail(table[1].from, table[1].to, "blanks do not align columns in LaTeX: use a tabular environment, or %s", inOrder)
+		return p.fail(table[1].from, table[1].to, "spaces do not align columns in LaTeX: use a tabular environment, or %s", inOrder)
 	}
 	for _, c := range table {
 		p.text, p.pos, p.owner, p.numbered = p.source[:c.to], c.from, c.txn, c.numbered
@@ -142,7 +142,7 @@ func (p *parser) cell(txn string) error {
 			continue
 		}
 		if of, at := strconv.Itoa(int(p.out.Ops[n].Txn)), p.spans[n]; of != txn {
-			return p.fail(at.from, at.to, "this is an operation of T%s, and stands among those of T%s", of, txn)
+			return p.fail(at.from, at.to, "operation of T%s listed under T%s", of, txn)
 		}
 	}
 }
@@ -200,7 +200,7 @@ func (p *parser) assignment() error {
 	start := p.pos
 	word, end := p.word(start)
 	if len(p.out.Ops) > 0 {
-		return p.fail(start, end, "initial values stand before the first operation; a write of a value is w1(%s=5)", word)
+		return p.fail(start, end, "initial values must precede the first operation; to write a value, use w1(%s=5)", word)
 	}
 	p.pos = p.equals(end)
 	from := p.pos
@@ -219,7 +219,7 @@ func (p *parser) assignment() error {
 	p.initAt = span{start, p.pos}
 	switch {
 	case len(p.out.Initial) == MaxTouches:
-		return p.fail(start, p.pos, "one too many: a schedule has at most %d initial values", MaxTouches)
+		return p.fail(start, p.pos, "too many initial values: want at most %d", MaxTouches)
 	case slices.ContainsFunc(p.out.Initial, func(in Initial) bool { return in.Item == Item(word) }):
 		return p.fail(start, p.pos, "item %s has two initial values", word)
 	}
@@ -240,13 +240,13 @@ func (p *parser) timeMark() error {
 	}
 	p.pos++
 	if p.idleTime() {
-		return p.fail(start, stop, "time %v follows the time %v at once: want an operation between them", d, time.Duration(p.at))
+		return p.fail(start, stop, "time %v directly follows time %v: want an operation between them", d, time.Duration(p.at))
 	}
 	if event.Time(d) < p.at {
-		return p.fail(start, stop, "time %v is before the %v above: times may not go back", d, p.at)
+		return p.fail(start, stop, "time %v is earlier than the preceding %v: times must not decrease", d, p.at)
 	}
 	if !p.timed && len(p.out.Ops) > 0 {
-		return p.fail(start, stop, "the operations before the first time have none: give them one, such as 0ms:")
+		return p.fail(start, stop, "earlier operations have no time: start the schedule with one, such as 0ms:")
 	}
 	p.at = event.Time(d)
 	p.timed, p.mark, p.marked = true, span{start, stop}, len(p.out.Ops)
@@ -272,9 +272,9 @@ func (p *parser) duration() (d time.Duration, start int, err error) {
 		if word == "" {
 			_, p.pos = p.word(start)
 		}
-		what := "no time"
+		what := "missing time"
 		if p.pos > start {
-			what = strconv.Quote(p.text[start:p.pos]) + " is no time"
+			what = strconv.Quote(p.text[start:p.pos]) + " is not a valid time"
 		}
 		return 0, start, p.fail(start, p.pos, "%s: expected a number with a unit, such as 10ms, 1.5s or 200us, and at most %dh", what, MaxTime/time.Hour)
 	}
@@ -290,7 +290,7 @@ func (p *parser) number(from int) (int64, error) {
 			_, n := utf8.DecodeRuneInString(p.text[end:])
 			end += n
 		}
-		return 0, p.fail(from, end, "expected a whole number")
+		return 0, p.fail(from, end, "expected an integer")
 	}
 	n, err := strconv.ParseInt(p.text[start:p.pos], 10, 64)
 	if err != nil {

@@ -115,20 +115,20 @@ func TestRefusals(t *testing.T) {
 		ops  []Op
 		want string
 	}{
-		{[]Op{{Kind: Read, Txn: 1}}, "no name of an item"},
+		{[]Op{{Kind: Read, Txn: 1}}, "not a valid item name"},
 		{[]Op{{Kind: Read, Txn: -1, Item: "x"}}, "transaction number -1"},
 		{[]Op{x, {Kind: Begin, Txn: 1}}, "operation 2: T1 has already begun"},
 		{[]Op{{Kind: Abort, Txn: 1}, x}, "operation 2: T1 has already aborted"},
 		{[]Op{{Kind: Scan, Txn: 1, Item: "c", End: "a"}}, "the range c..a is empty"},
-		{[]Op{{Kind: Write, Txn: 1, Item: "x", Lock: ForShare}}, "belongs to a read"},
-		{[]Op{{Kind: Commit, Txn: 1, Wait: NoWait}}, "belongs to a read or a write"},
+		{[]Op{{Kind: Write, Txn: 1, Item: "x", Lock: ForShare}}, "applies only to a read"},
+		{[]Op{{Kind: Commit, Txn: 1, Wait: NoWait}}, "applies only to a read or a write"},
 		{[]Op{{Kind: Read, Txn: 1, Item: "x", Wait: WaitFor}}, "want a time above 0"},
-		{[]Op{{Kind: Read, Txn: 1, Item: "x", Wait: WaitFor, Timeout: MaxTime + 1}}, "wait 24h0m0.000000001s is too long: a schedule takes at most 24h"},
+		{[]Op{{Kind: Read, Txn: 1, Item: "x", Wait: WaitFor, Timeout: MaxTime + 1}}, "wait 24h0m0.000000001s is too long: want at most 24h"},
 		{[]Op{{Kind: Read, Txn: 1, Item: "x", Wait: WaitFor, Timeout: MaxTime}}, ""},
-		{[]Op{{Kind: Write, Txn: 1, Item: "x", Value: Expr{{Item: "1y"}}}}, "cannot stand in a value"},
-		{[]Op{{Kind: Read, Txn: 1, Item: "x", At: 5}, x}, "times may not go back"},
-		{[]Op{{Kind: Read, Txn: 1, Item: "x", At: event.Time(MaxTime) + 1}}, "a schedule takes at most 24h"},
-		{make([]Op, MaxOps+1), "at most 1000 operations"},
+		{[]Op{{Kind: Write, Txn: 1, Item: "x", Value: Expr{{Item: "1y"}}}}, "not valid in an expression"},
+		{[]Op{{Kind: Read, Txn: 1, Item: "x", At: 5}, x}, "times must not decrease"},
+		{[]Op{{Kind: Read, Txn: 1, Item: "x", At: event.Time(MaxTime) + 1}}, "want at most 24h"},
+		{make([]Op, MaxOps+1), "too many operations: want at most 1000"},
 		{nil, ""},
 	} {
 		_, err := New(nil, c.ops)
@@ -150,7 +150,7 @@ func TestRefusals(t *testing.T) {
 	for range 10 {
 		wide = append(wide, Op{Kind: Scan, Txn: 2, Item: "x0", End: "x399"})
 	}
-	if _, err := New(nil, wide); err == nil || !strings.Contains(err.Error(), "operation 410: the operations up to here touch more than 4000 items") {
+	if _, err := New(nil, wide); err == nil || !strings.Contains(err.Error(), "operation 410: too many item accesses: want at most 4000") {
 		t.Errorf("scans of 4400 items: got error %v", err)
 	}
 	if s, err := New([]Initial{{"x", 1}}, []Op{x}); err != nil || s.String() != "init x=1; r1(x)" {

@@ -99,11 +99,11 @@ func unknownWord(word string) string {
 	}
 	switch _, known := words[letters]; {
 	case lockWord.MatchString(word):
-		return "lock requests are not written, each protocol takes its own: " + expected
+		return "explicit lock operations are not supported (locking is implicit): " + expected
 	case known:
-		return "the transaction's number is missing after " + strconv.Quote(word) + ": " + expected
+		return "missing transaction number after " + strconv.Quote(word) + ": " + expected
 	case clauseWords[letters]:
-		return "the clause " + strconv.Quote(word) + " stands after a read or a write, not here: " + expected
+		return "the clause " + strconv.Quote(word) + " must follow a read or a write: " + expected
 	default:
 		return "unknown operation " + strconv.Quote(word) + ": " + expected
 	}
@@ -157,12 +157,12 @@ func (p *parser) savepoint(start int, h head) (string, error) {
 		return h.item, nil
 	}
 	if !h.inCall && !p.opens() {
-		return "", p.fail(start, p.pos, "expected the savepoint's name: %s(name)", p.text[start:p.pos])
+		return "", p.fail(start, p.pos, "expected a savepoint name: %s(name)", p.text[start:p.pos])
 	}
 	closer := p.open()
 	name, end := p.word(p.pos)
 	if name == "" {
-		return "", p.failHere("expected the savepoint's name")
+		return "", p.failHere("expected a savepoint name")
 	}
 	p.pos = end
 	return name, p.close(closer)
@@ -194,7 +194,7 @@ func (p *parser) failHere(format string, args ...any) error {
 		_, n := utf8.DecodeRuneInString(p.text[end:])
 		end += n
 	}
-	found := "the end"
+	found := "the end of the input"
 	if end > p.pos {
 		found = strconv.Quote(p.text[p.pos:end])
 	} else if p.pos < len(p.text) {
@@ -222,7 +222,7 @@ func (p *parser) operand(start int, h head, op *Op) error {
 	closer := p.open()
 	name, end := p.word(p.pos)
 	if name == "" {
-		return p.failHere("expected an item's name: letters, digits and underscores")
+		return p.failHere("expected an item name: letters, digits and underscores")
 	}
 	op.Item, p.pos = Item(name), p.spaces(end)
 	rest := p.text[p.pos:]
@@ -258,7 +258,7 @@ func (p *parser) scanOnly(start int, op *Op) error {
 
 func (p *parser) rangeEnd(op *Op) error {
 	if !op.Kind.Reads() {
-		return p.failHere("a range is for reads, and %s is for one item: expected a closing bracket", op.Kind)
+		return p.failHere("only reads take a range, and %s takes one item: expected a closing bracket", op.Kind)
 	}
 	if strings.HasPrefix(p.text[p.pos:], "…") {
 		p.pos += len("…")
@@ -292,7 +292,7 @@ func (p *parser) value(op *Op) error {
 		word, end := p.word(p.pos)
 		switch {
 		case word == "":
-			return p.failHere("expected a value: a number, or items and numbers added, such as x+5")
+			return p.failHere("expected a value: a number, or a sum such as x+5")
 		case isDigit(word[0]):
 			n, err := p.number(p.pos)
 			if err != nil {

@@ -16,7 +16,7 @@ func (a *analysis) serial() Finding {
 			continue
 		}
 		if ended[t] > 0 {
-			return no(Serial, "%s stands between operations of %v, which goes on with %s", a.op(ended[t]), op.Txn, a.op(i))
+			return no(Serial, "%s is interleaved with %v, which continues with %s", a.op(ended[t]), op.Txn, a.op(i))
 		}
 		if current >= 0 {
 			ended[current] = i
@@ -24,9 +24,9 @@ func (a *analysis) serial() Finding {
 		current = t
 	}
 	if len(a.members) < 2 {
-		return yes(Serial, "there is nothing to interleave with")
+		return yes(Serial, "fewer than two transactions")
 	}
-	return yes(Serial, "each transaction's operations stand together")
+	return yes(Serial, "transactions are not interleaved")
 }
 
 // recoverable: who reads from another commits after it.
@@ -61,9 +61,9 @@ func (a *analysis) recoverable() Finding {
 	case reads == 0:
 		return yes(Recoverable, "no transaction reads from another")
 	case commits == 0:
-		return yes(Recoverable, "no transaction commits, so none commits too early")
+		return yes(Recoverable, "no transaction commits")
 	default:
-		return yes(Recoverable, "every transaction that commits does so after those it has read from")
+		return yes(Recoverable, "transactions commit only after those they read from")
 	}
 }
 
@@ -80,27 +80,27 @@ func (a *analysis) readsFromOther(i int) (w access, ok bool) {
 func (a *analysis) cascadeless() Finding {
 	for i, r := range a.acc {
 		if w, ok := a.readsFromOther(i); ok && a.open(w, r.step) {
-			return no(Cascadeless, "%s reads from %s before %v has committed: if %v aborts, %v must too",
+			return no(Cascadeless, "%s reads from %s before %v has committed: an abort of %v would cascade to %v",
 				a.at(i), a.op(w.step), a.txn(w.txn), a.txn(w.txn), a.txn(r.txn))
 		}
 	}
-	return yes(Cascadeless, "every read is of a committed write, of the reader's own or of the initial state")
+	return yes(Cascadeless, "no transaction reads another's uncommitted write")
 }
 
 // strict: nothing that an open transaction has written is read or written.
 func (a *analysis) strict() Finding {
 	if x, y, ok := a.conflictWithOpen(false); ok {
-		return no(Strict, "%s touches what %s wrote before %v has ended", a.at(y), a.at(x), a.txn(a.acc[x].txn))
+		return no(Strict, "%s follows %s while %v is active", a.at(y), a.at(x), a.txn(a.acc[x].txn))
 	}
-	return yes(Strict, "no item is read or overwritten before the transaction that wrote it has ended")
+	return yes(Strict, "no transaction reads or overwrites another's uncommitted write")
 }
 
 // rigorous: strict, and nothing that an open transaction has read is written.
 func (a *analysis) rigorous() Finding {
 	if x, y, ok := a.conflictWithOpen(true); ok {
-		return no(Rigorous, "%s conflicts with %s before %v has ended", a.at(y), a.at(x), a.txn(a.acc[x].txn))
+		return no(Rigorous, "%s conflicts with %s while %v is active", a.at(y), a.at(x), a.txn(a.acc[x].txn))
 	}
-	return yes(Rigorous, "no two operations conflict before the transaction of the first has ended")
+	return yes(Rigorous, "no operation conflicts with an earlier one of an active transaction")
 }
 
 // conflictWithOpen returns the first access that conflicts with an earlier one of a
@@ -127,7 +127,7 @@ func (a *analysis) commitOrdered() Finding {
 			}
 			ex, ey := a.members[x.txn].end, a.members[y.txn].end
 			if ex != never && ey != never && ex > ey {
-				return no(CommitOrdered, "%s comes before %s, yet %v commits at step %d, before %v at step %d",
+				return no(CommitOrdered, "%s precedes %s, but %v commits at step %d, before %v at step %d",
 					a.at(ki), a.at(kj), a.txn(y.txn), ey+1, a.txn(x.txn), ex+1)
 			}
 		}
@@ -141,5 +141,5 @@ func (a *analysis) commitOrdered() Finding {
 	if committed < 2 {
 		return yes(CommitOrdered, "fewer than two transactions commit")
 	}
-	return yes(CommitOrdered, "no two committed transactions commit against the order of their conflicts")
+	return yes(CommitOrdered, "the commit order matches the conflict order")
 }

@@ -23,7 +23,7 @@ const (
 // a column for each step, and a shaded bar for as long as a transaction waits. A long
 // one goes on in further bands.
 func RunTimelineSVG(title string, marks []RunMark) string {
-	return NamedTimelineSVG(title, "one lane a transaction, time to the right, waiting shaded", Txn.String, marks)
+	return NamedTimelineSVG(title, "one lane per transaction, time from left to right, waits shaded", Txn.String, marks)
 }
 
 // NamedTimelineSVG is RunTimelineSVG with other names for the lanes; about says what it shows.

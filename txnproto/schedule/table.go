@@ -50,7 +50,7 @@ var (
 	stepPattern    = regexp.MustCompile(`^[0-9]+[.):]?$`)
 )
 
-const inOrder = "write the operations in their order, such as r1(x) r2(x) w1(x)"
+const inOrder = "list the operations in order, such as r1(x) r2(x) w1(x)"
 
 // cells returns text from at on in order of time: in one piece, unless it is a table.
 func cells(text string, at int) ([]cell, error) {
@@ -162,7 +162,7 @@ func byRows(text string, rows []row) ([]cell, error) {
 	}
 	if odd >= 0 {
 		r := rows[odd]
-		return nil, errorAt(text, r.from, r.to, "in a table with a row for each transaction, each has one row, with its name in front: %s", inOrder)
+		return nil, errorAt(text, r.from, r.to, "expected one row per transaction, starting with its name; or %s", inOrder)
 	}
 	var all []cell
 	for _, r := range rows {
@@ -191,7 +191,7 @@ func byRows(text string, rows []row) ([]cell, error) {
 		if !named {
 			return nil, nil
 		}
-		return nil, errorAt(text, b.from, b.to, "the table does not show whether this comes before or after %q of T%s: %s", text[a.from:a.to], a.txn, inOrder)
+		return nil, errorAt(text, b.from, b.to, "ambiguous order of this operation and %q of T%s: %s", text[a.from:a.to], a.txn, inOrder)
 	}
 	return all, nil
 }
@@ -251,9 +251,9 @@ func byColumns(text string, head []cell, rows []row) ([]cell, error) {
 			case counts && (h == nil || h.txn == ""):
 				continue
 			case h == nil || h.txn == "":
-				return nil, errorAt(text, c.from, c.to, "the table does not show whose operation this is, as it stands under no transaction or between two: %s", inOrder)
+				return nil, errorAt(text, c.from, c.to, "this operation is not aligned with one transaction's column: %s", inOrder)
 			case txn != "" && txn != h.txn:
-				return nil, errorAt(text, c.from, c.to, "the table does not show whether this comes before or after that of T%s beside it: %s", txn, inOrder)
+				return nil, errorAt(text, c.from, c.to, "ambiguous order of this operation and T%s's in the same row: %s", txn, inOrder)
 			}
 			txn, c.txn = h.txn, h.txn
 			all = append(all, c)
@@ -292,7 +292,7 @@ func above(head []cell, c cell, bars bool) *cell {
 // noTabs refuses a row with a tab, which may stand for any number of columns.
 func noTabs(text string, r row) error {
 	if i := strings.IndexByte(text[r.from:r.to], '\t'); i >= 0 {
-		return errorAt(text, r.from+i, r.from+i+1, "a tab does not show in which column of the table one is: put blanks or | instead, or %s", inOrder)
+		return errorAt(text, r.from+i, r.from+i+1, "tabs make table columns ambiguous: use spaces or |, or %s", inOrder)
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package schedule
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 	"time"
@@ -23,8 +24,16 @@ func (c *Classification) JSON() ([]byte, error) {
 // schedule in columns, each finding with its reason, the precedence graph, equivalent
 // orders, anomalies and final values. It fits a terminal of 80 columns, but for words that
 // are longer.
-func (c *Classification) Report() string {
-	t := &report{}
+func (c *Classification) Report() string { return c.report(layout.Styler{}) }
+
+// WriteReport writes Report to w.
+func (c *Classification) WriteReport(w io.Writer) error {
+	_, err := io.WriteString(w, c.report(layout.StylerFor(w)))
+	return err
+}
+
+func (c *Classification) report(style layout.Styler) string {
+	t := &report{style: style}
 	t.schedule(c)
 	t.findings(c)
 	t.graph(c)
@@ -40,7 +49,10 @@ func (c *Classification) Report() string {
 	return t.String()
 }
 
-type report struct{ layout.Text }
+type report struct {
+	layout.Text
+	style layout.Styler
+}
 
 func (t *report) section(title string) {
 	t.Line("")
@@ -59,7 +71,7 @@ func (t *report) schedule(c *Classification) {
 		for _, i := range s.Initial {
 			in = append(in, fmt.Sprintf("%s=%d", i.Item, i.Value))
 		}
-		t.Wrap("  initially ", strings.Join(in, " "))
+		t.Wrap("  initial values: ", strings.Join(in, " "))
 	}
 	if len(s.Ops) == 0 {
 		t.Wrap("  ", strings.ReplaceAll(s.String(), "\n", " "))
@@ -92,14 +104,15 @@ func (t *report) findings(c *Classification) {
 		of    []Class
 	}{
 		{"Serializability", []Class{Serial, ConflictSerializable, ViewSerializable, FinalStateSerializable}},
-		{"Recovery", []Class{Recoverable, Cascadeless, Strict, Rigorous, CommitOrdered}},
-		{"Could this order of operations have come from", []Class{TwoPhaseLocking, StrictTwoPhaseLocking, RigorousTwoPhaseLocking, TimestampOrdering, ThomasWriteRule}},
+		{"Recoverability", []Class{Recoverable, Cascadeless, Strict, Rigorous, CommitOrdered}},
+		{"Allowed by protocol (without blocking or aborting)", []Class{TwoPhaseLocking, StrictTwoPhaseLocking, RigorousTwoPhaseLocking, TimestampOrdering, ThomasWriteRule}},
 	}
+	mark := [...]func(string) string{No: t.style.Bad, Yes: t.style.Good, Unknown: t.style.Faint}
 	for _, g := range groups {
 		t.section(g.title)
 		for _, class := range g.of {
 			v := c.Finding(class)
-			t.Wrap("  "+layout.Pad(v.Holds.String()+" ", 5), class.Title()+": "+v.Because)
+			t.Wrap("  "+layout.Pad(mark[v.Holds](v.Holds.String())+" ", 5), class.Title()+": "+v.Because)
 		}
 	}
 }
@@ -114,9 +127,9 @@ func (t *report) graph(c *Classification) {
 		e := &c.Graph.Edges[i]
 		lead := layout.Pad(fmt.Sprintf("%v → %v", e.From, e.To), 12)
 		for _, k := range e.Conflicts {
-			what := fmt.Sprintf("%s %v: %v before %v", k.Item, k.Kind, k.First, k.Second)
+			what := fmt.Sprintf("%v on %s: %v before %v", k.Kind, k.Item, k.First, k.Second)
 			if k.Predicate {
-				what += " (in the range)"
+				what += " (range read)"
 			}
 			t.Wrap("  "+lead, what)
 			lead = layout.Pad("", 12)
@@ -129,9 +142,9 @@ func (t *report) graph(c *Classification) {
 
 func (t *report) orders(c *Classification) {
 	t.section("Equivalent serial orders")
-	t.orderList("by conflicts", c.ConflictOrders)
+	t.orderList("conflict equivalent", c.ConflictOrders)
 	if c.Finding(ViewSerializable).Holds != Unknown && len(c.Graph.Txns) <= MaxViewTxns {
-		t.orderList("by views", c.ViewOrders)
+		t.orderList("view equivalent", c.ViewOrders)
 	}
 }
 
@@ -146,23 +159,23 @@ func (t *report) orderList(by string, o Orders) {
 	var list []string
 	for _, order := range o.List {
 		if len(order) == 0 {
-			list = append(list, "the empty one")
+			list = append(list, "(empty)")
 			continue
 		}
 		list = append(list, JoinTxns(order, " "))
 	}
 	text := count
 	if len(list) > 0 {
-		text += ": " + strings.Join(list, "; ")
+		text = strings.Join(list, "; ")
 		if o.More || o.Count > len(o.List) {
-			text += "; …"
+			text += "; … (" + count + " in total)"
 		}
 	}
-	t.Wrap("  "+layout.Pad(by, 14), text)
+	t.Wrap("  "+layout.Pad(by, 21), text)
 }
 
 func (t *report) anomalies(c *Classification) {
-	titles := [numGroups]string{"Anomalies", "Broad phenomena (what read locks kept to the end would prevent)", "In Adya's terms"}
+	titles := [numGroups]string{"Anomalies", "Broad ANSI phenomena (prevented by long-duration read locks)", "Adya's phenomena"}
 	for g := range numGroups {
 		none := true
 		for _, n := range c.Anomalies {
@@ -186,7 +199,7 @@ func (t *report) final(c *Classification) {
 	if c.Final == nil {
 		return
 	}
-	t.section("Final values (one version of each item)")
+	t.section("Final values (single-version execution)")
 	var out []string
 	for _, v := range c.Final {
 		switch v.State {
@@ -220,9 +233,9 @@ func ShortName(op string, t Txn) string {
 	case "a":
 		return "abort" + rest
 	case "s":
-		return "save" + rest
+		return "savepoint" + rest
 	case "rb":
-		return "back" + rest
+		return "rollback" + rest
 	case "r", "u", "w", "i", "d", "rel":
 		return op[:at] + rest
 	default:

@@ -37,5 +37,5 @@ func TimelineSVG(s *Schedule) string {
 	if s.Name != "" {
 		name += " " + s.Name
 	}
-	return p.svg(name, "one lane a transaction, time to the right", 220)
+	return p.svg(name, "one lane per transaction, time from left to right", 220)
 }

@@ -26,8 +26,8 @@ func (a *analysis) timestampOrder(thomas bool) Finding {
 		ts := a.members[x.txn].first
 		r, w := &read[x.item], &write[x.item]
 		late := func(by int) Finding {
-			return no(class, "%s comes too late: %v is older than %v, whose %s is already done",
-				a.at(i), a.txn(x.txn), a.txn(a.acc[by].txn), a.at(by))
+			return no(class, "%s is rejected because it follows %s and TS(%v) < TS(%v)",
+				a.at(i), a.at(by), a.txn(x.txn), a.txn(a.acc[by].txn))
 		}
 		switch {
 		case !x.write && ts < w.ts:
@@ -47,9 +47,9 @@ func (a *analysis) timestampOrder(thomas bool) Finding {
 		}
 	}
 	if len(skipped) > 0 {
-		return yes(class, "accepted, with writes skipped as obsolete: %s", strings.Join(skipped, ", "))
+		return yes(class, "obsolete writes are ignored: %s", strings.Join(skipped, ", "))
 	}
-	return yes(class, "no operation comes too late in the order %s", a.ages())
+	return yes(class, "all conflicts follow the timestamp order %s", a.ages())
 }
 
 // ages lists the transactions from the oldest.

@@ -31,11 +31,11 @@ type txnState struct {
 
 func (s *Schedule) validate() error {
 	if len(s.Ops) > MaxOps {
-		return &OpError{MaxOps, fmt.Sprintf("one too many: a schedule has at most %d operations", MaxOps)}
+		return &OpError{MaxOps, fmt.Sprintf("too many operations: want at most %d", MaxOps)}
 	}
 	for i, in := range s.Initial {
 		if !validName(string(in.Item)) {
-			return &OpError{-1, fmt.Sprintf("initial value %d: %q is no name of an item: want letters, digits and underscores", i+1, in.Item)}
+			return &OpError{-1, fmt.Sprintf("initial value %d: %q is not a valid item name: want letters, digits and underscores", i+1, in.Item)}
 		}
 		if slices.ContainsFunc(s.Initial[:i], func(o Initial) bool { return o.Item == in.Item }) {
 			return &OpError{-1, fmt.Sprintf("item %s has two initial values", in.Item)}
@@ -48,7 +48,7 @@ func (s *Schedule) validate() error {
 		t := txns[op.Txn]
 		if t == nil {
 			if len(txns) == MaxTxns {
-				return &OpError{i, fmt.Sprintf("one transaction too many: a schedule has at most %d", MaxTxns)}
+				return &OpError{i, fmt.Sprintf("too many transactions: want at most %d", MaxTxns)}
 			}
 			t = &txnState{}
 			txns[op.Txn] = t
@@ -57,16 +57,16 @@ func (s *Schedule) validate() error {
 			return &OpError{i, msg}
 		}
 		if touches += op.touches(items); touches > MaxTouches {
-			return &OpError{i, fmt.Sprintf("the operations up to here touch more than %d items, each item of a range counted", MaxTouches)}
+			return &OpError{i, fmt.Sprintf("too many item accesses: want at most %d, counting each item of a range", MaxTouches)}
 		}
 		if msg := t.step(op); msg != "" {
 			return &OpError{i, msg}
 		}
 		if op.At > event.Time(MaxTime) {
-			return &OpError{i, fmt.Sprintf("time %v is too late: a schedule takes at most %v", op.At, MaxTime)}
+			return &OpError{i, fmt.Sprintf("time %v is too large: want at most %v", op.At, MaxTime)}
 		}
 		if i > 0 && op.At < s.Ops[i-1].At {
-			return &OpError{i, fmt.Sprintf("time %v is before the %v of the operation before it: times may not go back", op.At, s.Ops[i-1].At)}
+			return &OpError{i, fmt.Sprintf("time %v is earlier than the preceding %v: times must not decrease", op.At, s.Ops[i-1].At)}
 		}
 	}
 	return nil
@@ -98,32 +98,32 @@ func (op Op) objection() string {
 	case op.At < 0:
 		return fmt.Sprintf("time %v: want 0 or later", op.At)
 	case (op.Kind.Reads() || op.Kind.Writes()) && !validName(string(op.Item)):
-		return fmt.Sprintf("%q is no name of an item: want letters, digits and underscores", op.Item)
+		return fmt.Sprintf("%q is not a valid item name: want letters, digits and underscores", op.Item)
 	case op.Kind == Scan && !validName(string(op.End)):
-		return fmt.Sprintf("%q is no name of an item: want letters, digits and underscores", op.End)
+		return fmt.Sprintf("%q is not a valid item name: want letters, digits and underscores", op.End)
 	case op.Kind == Scan && CompareItems(op.Item, op.End) > 0:
 		return fmt.Sprintf("the range %s..%s is empty: %s comes after %s", op.Item, op.End, op.Item, op.End)
 	case (op.Kind == Savepoint || op.Kind == RollbackTo || op.Kind == Release) && !validName(op.Savepoint):
-		return fmt.Sprintf("%q is no name of a savepoint: want letters, digits and underscores", op.Savepoint)
+		return fmt.Sprintf("%q is not a valid savepoint name: want letters, digits and underscores", op.Savepoint)
 	case op.Lock != Plain && !op.Kind.Reads():
-		return "a lock clause (u, for update, share) belongs to a read"
+		return "a lock clause (u, for update, share) applies only to a read"
 	case op.Wait != Wait && !op.Kind.Reads() && !op.Kind.Writes():
-		return "a wait clause (nowait, skip locked, wait) belongs to a read or a write"
+		return "a wait clause (nowait, skip locked, wait) applies only to a read or a write"
 	case op.Wait == WaitFor && op.Timeout <= 0:
 		return fmt.Sprintf("wait %v: want a time above 0", op.Timeout)
 	case op.Wait == WaitFor && op.Timeout > MaxTime:
-		return fmt.Sprintf("wait %v is too long: a schedule takes at most %v", op.Timeout, MaxTime)
+		return fmt.Sprintf("wait %v is too long: want at most %v", op.Timeout, MaxTime)
 	case op.Value != nil && op.Kind == Read && (len(op.Value) != 1 || op.Value[0].Item != ""):
-		return "the value of a read is a number: r1(x=50)"
+		return "the value of a read must be a number: r1(x=50)"
 	case op.Value != nil && !op.Kind.Writes() && op.Kind != Read, op.Value != nil && op.Kind == Delete:
-		return "only a write, an insert or a read has a value"
+		return "only a write, an insert or a read can have a value"
 	case op.Value != nil && len(op.Value) == 0:
-		return "an empty value"
+		return "empty value"
 	}
 	for _, t := range op.Value {
 		// A name that opens with a digit would be read as a number.
 		if t.Item != "" && (!validName(string(t.Item)) || digits(string(t.Item)) > 0) {
-			return fmt.Sprintf("%q cannot stand in a value: want a number, or an item whose name opens with a letter", t.Item)
+			return fmt.Sprintf("%q is not valid in an expression: want a number, or an item name that starts with a letter", t.Item)
 		}
 		if t.Number < 0 {
 			return fmt.Sprintf("number %d in a value: want 0 or more, with Minus for the sign", t.Number)
@@ -144,7 +144,7 @@ func (t *txnState) step(op Op) string {
 	switch op.Kind {
 	case Begin:
 		if t.begun {
-			return fmt.Sprintf("%v has already begun: b%d comes first and once", op.Txn, op.Txn)
+			return fmt.Sprintf("%v has already begun: b%d must be its first operation", op.Txn, op.Txn)
 		}
 	case Savepoint:
 		t.savepoints = append(t.savepoints, op.Savepoint)

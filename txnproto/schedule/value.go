@@ -117,7 +117,7 @@ func (a *analysis) final() (out []ItemValue, notes []string) {
 				said = -said
 			}
 			if vals[i].state == valueKnown && vals[i].n != said {
-				notes = append(notes, fmt.Sprintf("%s says it read %d; with one version of each item it reads %d. The findings take the order of the operations, not the value.", a.op(x.step), said, vals[i].n))
+				notes = append(notes, fmt.Sprintf("%s is annotated with %d, but a single-version execution reads %d. Classification uses only the order of operations.", a.op(x.step), said, vals[i].n))
 			}
 		}
 	}

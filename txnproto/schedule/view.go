@@ -60,12 +60,12 @@ func (a *analysis) view() (p *viewProblem, impossible string) {
 		src, own := a.projected(i)
 		switch {
 		case own != initial && src != own:
-			return nil, fmt.Sprintf("%s reads the write of %s, though %v wrote %s itself before: serially it would read its own",
+			return nil, fmt.Sprintf("%s reads from %s after %v wrote %s; in a serial schedule it would read its own write",
 				a.at(k), a.at(src), a.txn(r.txn), a.items[r.item])
 		case own != initial:
 			continue
 		case src != initial && last[[2]int{a.acc[src].txn, r.item}] != src:
-			return nil, fmt.Sprintf("%s reads what %s wrote, and %v writes %s again later: serially nobody sees the first of the two",
+			return nil, fmt.Sprintf("%s reads from %s, and %v writes %s again later; a serial schedule has no intermediate reads",
 				a.at(k), a.at(src), a.txn(a.acc[src].txn), a.items[r.item])
 		}
 		e := extRead{r.item, initial, k}
@@ -75,7 +75,7 @@ func (a *analysis) view() (p *viewProblem, impossible string) {
 		reads := &p.reads[place[r.txn]]
 		for _, o := range *reads {
 			if o.item == e.item && o.source != e.source {
-				return nil, fmt.Sprintf("%s and %s read different writes of %s: serially both would read the same",
+				return nil, fmt.Sprintf("%s and %s read different writes of %s; in a serial schedule they would read the same one",
 					a.at(o.access), a.at(k), a.items[r.item])
 			}
 		}
@@ -190,7 +190,7 @@ func (p *viewProblem) broken(order []int) string {
 	}
 	for it := range last {
 		if last[it] != p.final[it] {
-			return fmt.Sprintf("the last write of %s would be %s's, not %s's", a.items[it], p.writer(last[it]), p.writer(p.final[it]))
+			return fmt.Sprintf("the final write of %s would be %s's, not %s's", a.items[it], p.writer(last[it]), p.writer(p.final[it]))
 		}
 	}
 	return ""
@@ -210,12 +210,12 @@ func (p *viewProblem) whyNot() string {
 		first[i] = i
 	}
 	if p.n > 3 {
-		return fmt.Sprintf("no serial order keeps what every read reads from and what is written last; in %s, for one, %s",
+		return fmt.Sprintf("no serial order has the same reads-from relation and final writes; for example, in order %s, %s",
 			p.named(first), p.broken(first))
 	}
 	var out []string
 	permute(p.n, func(order []int) bool {
-		out = append(out, fmt.Sprintf("in %s %s", p.named(order), p.broken(order)))
+		out = append(out, fmt.Sprintf("in order %s, %s", p.named(order), p.broken(order)))
 		return true
 	})
 	return strings.Join(out, "; ")

@@ -60,13 +60,13 @@ func (w *WaitsFor) SVG() string { return drawGraph(w.graph(), "Waits-for graph")
 // DOT returns the graph in Graphviz's language.
 func (w *WaitsFor) DOT() string { return w.graph().dot("waits_for", "Waits-for graph") }
 
-// String returns the edges in words: T1 waits for T2 over x.
+// String returns the edges in words: T1 waits for T2 on x.
 func (w *WaitsFor) String() string {
 	var out []string
 	for _, e := range w.Edges {
 		s := fmt.Sprintf("%v waits for %v", e.From, e.To)
 		if e.Over != "" {
-			s += " over " + e.Over
+			s += " on " + e.Over
 		}
 		out = append(out, s)
 	}
