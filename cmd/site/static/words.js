@@ -29,7 +29,7 @@ export const words = {
 		version: (version, other) => `Results differ from the original: the link is from Interleave ${other}, and this is ${version}.`,
 		differs: () => 'Results differ from the original: the link was edited or comes from another build of this version.',
 	},
-	lines: 'Each row of a timeline is one client running transactions. An attempt either commits (its writes take effect) or aborts and is retried after a pause. Throughput is committed transactions per second (txn/s). The abort rate is the share of attempts that abort.',
+	lines: 'Each timeline row is a client running transactions, which read and write keys (data items). An attempt commits (takes effect) or aborts and is retried after a pause. Throughput (txn/s) is commits per second; the abort rate is the share of attempts that abort; a starved transaction takes far longer than it would alone.',
 	choose: 'Choose protocols',
 	chooseHow: 'A protocol decides whether a conflicting transaction proceeds, waits or aborts.',
 	again: 'Reset',
@@ -44,7 +44,7 @@ export const words = {
 	},
 
 	tourTitle: 'Tour',
-	tourHow: 'Short questions on locking, deadlocks, multiversioning and replication. Each loads its own timelines. Predict the result from them, and your answer reveals the metrics.',
+	tourHow: 'Short questions on locking, deadlocks, multiversioning and replication. Predict each result from its timelines. The metrics appear after you answer.',
 	start: 'Start the tour',
 	resume: 'Resume the tour',
 	leave: 'Close',
@@ -128,7 +128,7 @@ export const tour = [
 	{
 		ask: 'Now 90% of operations are reads. Multiversion concurrency control (MVCC) retains old versions of each key; mvto is timestamp ordering with MVCC. Which has the highest throughput?',
 		choices: ['2pl', 'to', 'mvto'], link: common + 'protocol=2pl,to,mvto&theta=0.9&read=0.9&update=0.1&rmw=0', expected: 2,
-		why: 'If a newer transaction has overwritten a key, the reader gets the older version instead of aborting. Readers also never block writers.',
+		why: 'If a newer transaction has overwritten a key, the reader gets the older version instead of aborting. Reads take no locks, so writers do not wait for them.',
 	},
 	{
 		ask: 'One transaction in ten has 40 operations instead of 4. A transaction counts as starved if it takes over 50 times as long as it would alone, retries included. Which protocol starves the most?',
