@@ -8,9 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
-	"interleave/txnproto"
 	"interleave/txnproto/history"
-	"interleave/txnproto/wire"
 )
 
 // answerLines is what the answer takes at most, where no run failed: one screen.
@@ -29,30 +27,41 @@ func WriteAnswer(w io.Writer, results []*Result, width int) error {
 	}
 	results = printable(results)
 	a := newAnswer(results)
-	a.width = max(width, Width)
-	failures := a.failures()
-	heading, remarks := a.heading(), a.remarks(failures == "", false)
-	room := answerLines - strings.Count(heading+remarks, "\n") - 2 // blank lines
-	body := a.body(room)
-	all := a.words(body)
-	words := a.prose(all)
-	fits := func() bool { return words == "" || strings.Count(heading+words+body+remarks, "\n")+3 <= answerLines }
-	if !fits() {
-		full := remarks
-		remarks = a.remarks(failures == "", true)
-		for !fits() {
-			all = all[:len(all)-1]
-			words = a.prose(all)
-		}
-		if words == "" {
-			remarks = full
-		}
+	a.width, a.style = max(width, Width), layout.StylerFor(w)
+	heading, failures := a.heading(), a.failures()
+	remarks := func(level detail) string { return a.remarks(failures == "", level) }
+	body := a.body(answerLines - strings.Count(heading+remarks(briefAll), "\n") - 2) // blank lines
+	headline := a.classStarvation()
+	if !body.hasRanking && a.unrivalled() == "" {
+		headline = append(headline, a.ranking()...)
 	}
-	sections := []string{heading, failures, words, body, remarks}
-	sections = slices.DeleteFunc(sections, func(s string) bool { return s == "" })
-	_, err := io.WriteString(w, strings.Join(sections, "\n"))
+	if !body.hasOverhead {
+		headline = append(headline, a.overheads()...)
+	}
+	// To fit the screen, shorten the remarks first, then the headline.
+	level := fullDetail
+	for strings.Count(sections(heading, a.prose(headline), body.text, remarks(level)), "\n") > answerLines {
+		if level < briefAll {
+			level++
+			continue
+		}
+		if len(headline) == 0 {
+			break
+		}
+		headline, level = headline[:len(headline)-1], fullDetail
+	}
+	_, err := io.WriteString(w, sections(heading, failures, a.prose(headline), body.text, remarks(level)))
 	return err
 }
+
+// detail is how much the remarks below the comparison say.
+type detail int
+
+const (
+	fullDetail detail = iota
+	briefStarvation
+	briefAll
+)
 
 // answer is a comparison by scene.
 type answer struct {
@@ -277,12 +286,12 @@ func winner(all []contestant) string {
 	return all[0].name
 }
 
-// heading says under what settings, and whether the promises were kept.
+// heading says which settings the runs share, and whether the isolation check passed.
 func (a *answer) heading() string {
 	get := func(name string) string { v, _ := a.shared(name); return v }
 	parts := []string{get("workload")}
 	if d := distributionLabel(a.results[0]); !a.skews && d != "" {
-		parts = append(parts, d+" keys")
+		parts = append(parts, keysLabel(d))
 	}
 	if n := get("clients"); n != "" && (get("rate") == "0" || get("rate") == "") {
 		parts = append(parts, counted(n, "client"))
@@ -295,17 +304,15 @@ func (a *answer) heading() string {
 	parts = append(parts, a.changed("workload", "clients", "replication", "network")...)
 	parts = append(parts, a.seeds(), a.missing())
 	text := wrap(listed(parts), a.width, "  ")
-	kept := ""
-	if a.kept() {
-		kept = "all runs kept what they promise"
+	if !a.kept() {
+		return text + "\n"
 	}
+	passed := a.style.Good("isolation check passed for all runs")
 	last := text[strings.LastIndexByte(text, '\n')+1:]
-	if room := a.width - layout.Width(last) - layout.Width(kept); kept != "" && room >= 3 {
-		text += strings.Repeat(" ", room) + kept
-	} else if kept != "" {
-		text += "\n" + strings.Repeat(" ", a.width-layout.Width(kept)) + kept
+	if room := a.width - layout.Width(last) - layout.Width(passed); room >= 3 {
+		return text + strings.Repeat(" ", room) + passed + "\n"
 	}
-	return text + "\n"
+	return text + "\n" + passed + "\n"
 }
 
 // seeds says over how many seeds the figures are means, "" for one. Where runs are missing,
@@ -356,141 +363,72 @@ func (a *answer) failures() string {
 	return c.verdicts()
 }
 
-// body is the comparison itself, in the most telling form that has room.
-func (a *answer) body(room int) string {
-	if text := a.bars(math.MaxInt); strings.Count(text, "\n") <= room {
-		return text
-	}
-	switch len(a.heads) {
-	case 0:
-		return a.bars(room)
-	case 1:
+// summaryBody is the comparison itself. What it does not show goes in the headline.
+type summaryBody struct {
+	text                    string
+	hasRanking, hasOverhead bool
+}
+
+// body chooses the most detailed form that fits in room lines.
+func (a *answer) body(room int) summaryBody {
+	bars := summaryBody{a.bars(math.MaxInt), true, a.columns().overhead > 0}
+	switch {
+	case strings.Count(bars.text, "\n") <= room || len(a.scenes) == 0:
+		return bars
+	case len(a.heads) == 0:
+		bars.text = a.bars(room)
+		return bars
+	case len(a.heads) == 1:
 		return a.table(room)
-	case 2:
-		return a.crossTable(room)
+	case len(a.heads) == 2:
+		return summaryBody{text: a.crossTable(room)}
 	default:
-		return a.count()
+		return summaryBody{text: a.count(), hasRanking: a.peaks() == nil}
 	}
 }
 
-// words say what a reader cannot see in the body: who leads and why, where its lines do not end
-// with that, and how classes of transactions fare.
-func (a *answer) words(body string) []string {
-	if len(a.scenes) == 0 {
-		return nil // every run was cut short
+// prose wraps each sentence separately.
+func (a *answer) prose(sentences []string) string {
+	var b strings.Builder
+	for _, s := range sentences {
+		b.WriteString(a.wrap(strings.ReplaceAll(s, "`", "")))
 	}
-	reasons := strings.Contains(body, ratioHead) && a.columns().reasons()
-	if !reasons && a.alone() == "" {
-		return a.sentences()
-	}
-	return a.fates()
+	return b.String()
 }
 
-// prose is sentences for the screen.
-func (a *answer) prose(all []string) string {
-	if len(all) == 0 {
-		return ""
-	}
-	text := strings.Join(all, " ")
-	return a.wrap(strings.ReplaceAll(strings.ToUpper(text[:1])+text[1:], "`", ""))
-}
-
-// remarks says who starved and why, what else there is to know, and where the rest is.
-// Notes are left out where the failures have theirs. In brief, there are no reasons.
-func (a *answer) remarks(notes, brief bool) string {
+// remarks are the lines below the comparison. Notes are left out if the failures include them.
+func (a *answer) remarks(notes bool, level detail) string {
 	var b strings.Builder
 	if s := a.standard(); s != "" {
 		b.WriteString(a.wrap(s))
 	}
-	if s := a.starvation(); s != "" && len(a.scenes) > 0 {
-		if brief {
-			s, _, _ = strings.Cut(s, ". ")
-			s += "."
-		}
-		b.WriteString(a.wrap(s + " The worst: --follow" + noBreak + "worst."))
-	}
+	b.WriteString(a.starvation(level >= briefStarvation))
 	if s := a.manyAttempts(); s != "" {
 		b.WriteString(a.wrap(s))
 	}
 	if all := a.notes(); len(all) > 0 && notes {
-		text := "note: " + all[0]
-		doubt := slices.ContainsFunc(a.scenes, scene.unsteady)
-		if doubt {
-			if slices.ContainsFunc(a.results, func(r *Result) bool { return r.Unsteady != "" && strings.HasSuffix(all[0], r.Unsteady) }) {
-				text = all[0]
-			} else {
-				text = "see --details; " + text
-			}
-			text = Doubt + " not in steady state: " + text
-		}
-		switch {
-		case brief && doubt:
-			text = Doubt + " not in steady state; notes: " + itoa(int64(len(all))) + " (--details)"
-		case brief:
-			text = "notes: " + itoa(int64(len(all))) + " (--details)"
-		case len(all) > 1:
-			text += " (" + itoa(int64(len(all))) + " notes in all: --details)"
-		}
-		b.WriteString(a.wrap(text))
+		b.WriteString(a.wrap(a.firstNote(all, level == briefAll)))
 	}
-	b.WriteString("more: --details    pictures: --html FILE    as data: --format json\n")
+	b.WriteString(a.style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")
 	return b.String()
 }
 
-// briefly says in a clause why an attempt is aborted.
-func briefly(r txnproto.AbortReason) string {
-	switch r {
-	case txnproto.Validation:
-		return "another transaction had changed what they had read"
-	case txnproto.Pending:
-		return "they met another transaction that was about to commit"
-	case txnproto.ForwardValidation:
-		return "a transaction that still ran had read what they were to write"
-	case txnproto.TSOrder:
-		return "a younger transaction had been at the row before them"
-	case txnproto.Deadlock:
-		return "they were the victim of a deadlock"
-	case txnproto.WaitDie:
-		return "an older transaction held the lock that they asked for"
-	case txnproto.Wounded:
-		return "an older transaction wanted a lock that they held"
-	case txnproto.NoWait, txnproto.CannotLock:
-		return "a lock that they needed was taken"
-	case txnproto.LockTimeout:
-		return "they had waited too long for a lock"
-	case txnproto.WriteConflict:
-		return "another transaction had changed the same row first"
-	case txnproto.SSIPivot:
-		return "their conflicts with two others might have made the history unserializable"
-	case txnproto.Cascade:
-		return "a transaction that they had read from was aborted"
-	case txnproto.LeaderChange, txnproto.RPCTimeout:
-		return "a machine was lost, or no longer led its shard"
-	case txnproto.Constraint:
-		return "a constraint of the data forbade it"
-	case txnproto.Reconnaissance:
-		return "the rows of a range had changed before their turn"
-	case txnproto.NoReason, txnproto.NumReasons:
-		panic("reports: an abort without a reason")
-	default:
-		panic("reports: unknown abort reason " + r.String())
-	}
-}
-
-// lost returns which share of the time of requests went to waiting for others or to
-// starting over: the greater of the two alone, and neither where it is not worth saying.
-func (c *contestant) lost() (waiting, again float64) {
-	waiting = c.mean(func(r *Result) float64 { return r.Breakdown.Share(wire.PartLockWait) })
-	again = c.mean(func(r *Result) float64 {
-		return r.Breakdown.Share(wire.PartBackoff) + r.Breakdown.Share(wire.PartLostAttempts)
-	})
-	const worthSaying = 0.2
+// firstNote shows the most important note, and explains the Doubt mark if any value has it.
+func (a *answer) firstNote(all []string, brief bool) string {
+	const unsteady = Doubt + " not in steady state"
+	lead, text := "note: ", all[0]
 	switch {
-	case max(waiting, again) < worthSaying:
-		return 0, 0
-	case waiting > again:
-		return waiting, 0
+	case brief:
+		lead, text = "", plural(uint64(len(all)), "note", "notes")+" on these results: see --details"
+	case len(all) > 1:
+		text += " " + unbroken("("+itoa(int64(len(all)-1))+" more in --details)")
+	}
+	switch {
+	case !slices.ContainsFunc(a.scenes, scene.unsteady):
+		return lead + text
+	case !brief && slices.ContainsFunc(a.results, func(r *Result) bool { return r.Unsteady != "" && strings.HasSuffix(all[0], r.Unsteady) }):
+		return unsteady + ": " + text
 	default:
-		return 0, again
+		return unsteady + "; " + lead + text
 	}
 }

@@ -155,7 +155,7 @@ func TestCutShort(t *testing.T) {
 			if err := write(&b); err != nil {
 				t.Fatal(err)
 			}
-			if text := b.String(); strings.Contains(text, "\nocc") || !strings.Contains(text, "CUT SHORT  occ: interrupted") || strings.Contains(text, "\n2pl") != (len(results) > 1) {
+			if text := b.String(); strings.Contains(text, "\nocc") || !strings.Contains(text, "INCOMPLETE  occ: interrupted") || strings.Contains(text, "\n2pl") != (len(results) > 1) {
 				t.Errorf("%s of %d runs:\n%s", name, len(results), text)
 			}
 		}

@@ -11,7 +11,7 @@ import (
 
 // The forms in which an answer compares protocols.
 
-const promisesLess = "promises less than serializable"
+const weakerHeading = "weaker than serializable"
 
 // leastColumn is how much room a column of a table takes at least, with the gap before it.
 const leastColumn = 3
@@ -20,6 +20,7 @@ const leastColumn = 3
 // named behind the others with its throughput.
 func (a *answer) bars(room int) string {
 	rows := a.columns()
+	var listed []contestant
 	var b strings.Builder
 	for i := range a.scenes {
 		s := &a.scenes[i]
@@ -33,24 +34,29 @@ func (a *answer) bars(room int) string {
 		}
 		strong, weak, best := s.byRate(true), s.byRate(false), s.best()
 		shown, also, top := strong, "", &s.rivals()[0]
-		if len(strong)+len(weak)+2 > room {
-			shown = strong[:min(len(strong), max(1, room-7))] // the heads and the rest take up to seven lines
-			also = a.rates("also", strong[len(shown):])
+		if len(strong)+len(weak)+4 > room {
+			shown = strong[:min(len(strong), max(1, room-9))] // the heads and the rest take up to nine lines
+			also = a.rates("others", strong[len(shown):])
 		}
 		for j := range shown {
 			b.WriteString(rows.line(&shown[j], top, shown[j].name == best))
 		}
+		listed = append(listed, shown...)
 		b.WriteString(also)
 		switch {
 		case len(weak) == 0:
 		case also != "":
-			b.WriteString(a.rates(promisesLess, weak))
+			b.WriteString(a.rates(weakerHeading, weak))
 		default:
-			b.WriteString(promisesLess + "\n")
+			b.WriteString(a.style.Faint(weakerHeading) + "\n")
+			listed = append(listed, weak...)
 			for j := range weak {
 				b.WriteString(rows.line(&weak[j], top, false))
 			}
 		}
+	}
+	if rows.overhead > 0 {
+		b.WriteString(a.style.Faint(overheadNote(listed)))
 	}
 	return b.String()
 }
@@ -68,16 +74,16 @@ func (a *answer) rates(lead string, all []contestant) string {
 }
 
 // title names a scene by its settings.
-func (a *answer) title(s *scene) string { return a.titleWithout(s, -1) }
+func (a *answer) title(s *scene) string { return a.titleWithout(s, -1, keysLabel) }
 
 // titleWithout leaves out one of the settings.
-func (a *answer) titleWithout(s *scene, left int) string {
+func (a *answer) titleWithout(s *scene, left int, keys func(string) string) string {
 	var parts []string
 	for i, v := range s.label {
 		switch {
 		case i == left:
 		case a.heads[i] == "distribution":
-			parts = append(parts, v+" keys")
+			parts = append(parts, keys(v))
 		default:
 			parts = append(parts, a.heads[i]+" "+v)
 		}
@@ -85,88 +91,81 @@ func (a *answer) titleWithout(s *scene, left int) string {
 	return strings.Join(parts, ", ")
 }
 
-// columns are the widths of a line and of what stands before its bar, and the longest bar's
-// value.
+// columns are the widths of the summary's cells. A bar or overhead of 0 is left out.
 type columns struct {
-	width, name, rate int
-	most              float64
+	name, rate, ratio, bar, overhead int
+	most                             float64 // throughput of the longest bar
+	style                            layout.Styler
 }
 
-// columns have room for all contestants.
+const (
+	ratioHead    = "vs best"
+	overheadUnit = "(% of latency)"
+	leastBar     = 4
+)
+
+// columns fits all contestants. If room is short, the bars go first, then the overhead.
 func (a *answer) columns() *columns {
-	w := &columns{width: a.width, rate: len("commits") - len("/s")}
-	for i := range a.scenes {
-		for j := range a.scenes[i].contestants {
-			w.fit(&a.scenes[i].contestants[j])
+	w := &columns{ratio: len(ratioHead), style: a.style}
+	for _, s := range a.scenes {
+		for i := range s.contestants {
+			c := &s.contestants[i]
+			w.name, w.rate = max(w.name, layout.Width(c.name)), max(w.rate, layout.Width(c.rate()+"/s"))
+			w.ratio, w.most = max(w.ratio, len(unranked(c.runs))), max(w.most, c.throughput.Mean)
+			if cell := c.overheadCell(a.style); cell != "" {
+				w.overhead = max(w.overhead, len(overheadUnit), layout.Width(cell))
+			}
 		}
+	}
+	w.rate = max(w.rate, len("throughput")-w.name)
+	room := a.width - layout.Width(w.row("", "", "", "", "", "", ""))
+	if w.overhead > room {
+		w.overhead = 0
+	}
+	if room -= w.overhead; room >= leastBar {
+		w.bar = min(room, a.width/5)
 	}
 	return w
 }
 
-const (
-	otherCells = 36 // columns of what stands beside names, rates and bars
-	reasonCell = 23 // and of the last cell
-	leastBar   = 4
-	ratioHead  = "vs best"
-)
-
-// reasons reports whether lines have room to end with a reason.
-func (w *columns) reasons() bool { return w.name+w.rate+otherCells+reasonCell <= w.width }
-
-// bar is the length of the longest bar, 0 if there is no room for any.
-func (w *columns) bar() int {
-	room := w.width - otherCells - w.name - w.rate - len("  livelocked")
-	if w.reasons() {
-		room = w.width - otherCells - w.name - w.rate - reasonCell
-	}
-	if room < leastBar {
-		return 0
-	}
-	return min(room, w.width/4)
-}
-
-func (w *columns) fit(c *contestant) {
-	w.name, w.rate = max(w.name, layout.Width(c.name)), max(w.rate, layout.Width(c.rate()))
-	w.most = max(w.most, c.throughput.Mean)
-}
-
-// heads is the line that names the columns.
 func (w *columns) heads() string {
-	return w.row("", "commits", "95% CI", ratioHead, "", "aborts", "p99", "")
+	overhead, unit := "", ""
+	if w.overhead > 0 {
+		overhead, unit = "main overhead", overheadUnit
+	}
+	return endLine(w.row("", "", "", "", "abort", "p99", overhead)) + endLine(w.row("throughput", "95% CI", ratioHead, "", "rate", "latency", unit))
 }
 
-func (w *columns) row(name, rate, half, ratio, bar, aborts, p99, why string) string {
-	parts := []string{
-		layout.Pad(name, w.name), layout.PadLeft(rate, w.rate+len("/s")), layout.PadLeft(half, 7), layout.PadLeft(ratio, 7),
-		layout.Pad(bar, w.bar()), layout.PadLeft(aborts, 6), layout.PadLeft(p99, 8), "", why,
-	}
-	return strings.TrimRight(strings.Join(parts, " "), " ") + "\n"
+func endLine(line string) string { return strings.TrimRight(line, " ") + "\n" }
+
+func (w *columns) row(nameAndRate, half, ratio, bar, aborts, p99, overhead string) string {
+	return strings.Join([]string{
+		layout.PadLeft(nameAndRate, w.name+1+w.rate), layout.PadLeft(half, 7), layout.PadLeft(ratio, w.ratio+1),
+		layout.Pad(bar, w.bar), layout.PadLeft(aborts, 5), layout.PadLeft(p99, 8), "", overhead,
+	}, " ")
 }
 
 // line is one protocol, with its throughput relative to that of top.
 func (w *columns) line(c, top *contestant, best bool) string {
-	why := ""
-	switch waiting, again := c.lost(); {
-	case !c.ranked():
-		why = unranked(c.runs)
-	case best:
-		why = "best"
-	case !w.reasons():
-	case waiting > 0:
-		why = "waits " + formatShare(waiting) + " of time"
-	case again > 0:
-		why = "retries " + formatShare(again) + " of time"
-	}
-	half, relative := "–", "–"
+	half, relative, overhead := "–", "–", ""
 	if t := c.throughput; t.Known() && t.Mean > 0 {
 		half = "±" + formatShare(max(t.Half/t.Mean, 0.001))
 	}
-	if c.ranked() && top.ranked() && top.throughput.Mean > 0 {
+	switch {
+	case !c.ranked():
+		relative = w.style.Bad(unranked(c.runs))
+	case best:
+		relative = w.style.Good("best")
+	case top.ranked() && top.throughput.Mean > 0:
 		relative = doubted(c.unsteady() || top.unsteady(), digits(c.throughput.Mean/top.throughput.Mean)+"×")
 	}
+	if w.overhead > 0 {
+		overhead = c.overheadCell(w.style)
+	}
+	bar := w.style.Good(blocks(c.throughput.Mean / max(w.most, 1e-9) * float64(w.bar)))
 	aborts := formatShare(c.mean(func(r *Result) float64 { return r.AbortRatio }))
 	p99 := ofCommits(c.runs[0].Committed, formatTime(int64(c.mean(func(r *Result) float64 { return float64(r.Latency.P99NS) }))))
-	return w.row(c.name, c.rate()+"/s", half, relative, blocks(c.throughput.Mean/max(w.most, 1e-9)*float64(w.bar())), aborts, p99, why)
+	return endLine(w.row(layout.Pad(c.name, w.name+1)+layout.PadLeft(c.rate()+"/s", w.rate), half, relative, bar, aborts, p99, overhead))
 }
 
 // blocks draws a length in eighths of a column.
@@ -177,21 +176,32 @@ func blocks(length float64) string {
 
 // table has the throughputs, with a row for each protocol and a column for each scene, or for
 // some of them where room is short.
-func (a *answer) table(room int) string {
-	room = max(1, room-5) // heads, what is said of the others, and the line above those that promise less
-	order := a.inOrder(room)
-	g, n := a.fitting(order)
-	if n < len(a.scenes) { // which takes a line more
-		order = a.inOrder(max(1, room-1))
-		g, n = a.fitting(order)
+func (a *answer) table(room int) summaryBody {
+	for rows := max(1, room); ; rows-- {
+		if body := a.sweep(a.inOrder(rows)); rows == 1 || strings.Count(body.text, "\n") <= room {
+			return body
+		}
 	}
-	return g.Text(a.width) + a.omitted(ofAll(n, len(a.scenes), "columns")) + a.others(order)
+}
+
+// sweep is the table for the protocols of order, with an overhead column if that fits.
+func (a *answer) sweep(order []contestant) summaryBody {
+	setting, values := a.axisOf(a.scenes)
+	title, note := "Throughput (txn/s) by "+setting, ""
+	g, n := a.fitting(order)
+	overhead := n == len(a.scenes) && a.overheads() != nil && a.tableOf(a.scenes, order, true).OneLine(a.width)
+	if overhead {
+		g, note = a.tableOf(a.scenes, order, true), a.style.Faint(overheadNote(order))
+		title += "; main overhead (% of latency) at " + setting + " " + values[n-1]
+	}
+	text := a.wrap(title) + g.Text(a.width) + a.omitted(ofAll(n, len(a.scenes), "columns")) + a.others(order) + note
+	return summaryBody{text: text, hasOverhead: overhead}
 }
 
 // fitting is tableOf with as many scenes as there is room for, and their number.
 func (a *answer) fitting(order []contestant) (*layout.Table, int) {
 	for n := min(len(a.scenes), a.width/leastColumn); ; n-- {
-		if g := tableOf(layout.Sampled(a.scenes, n), order); n <= 2 || g.OneLine(a.width) {
+		if g := a.tableOf(layout.Sampled(a.scenes, n), order, false); n <= 2 || g.OneLine(a.width) {
 			return g, n
 		}
 	}
@@ -211,7 +221,7 @@ func (a *answer) omitted(parts ...string) string {
 	if len(parts) == 0 {
 		return ""
 	}
-	return a.wrap("shown: " + strings.Join(parts, ", ") + "; --details has all")
+	return a.wrap("Showing " + strings.Join(parts, ", ") + "; see --details for all.")
 }
 
 // inOrder returns at most that many contestants of the last scene, the one with most commits
@@ -246,49 +256,58 @@ func (a *answer) others(shown []contestant) string {
 		rest := slices.DeleteFunc(last.byRate(serializable), func(c contestant) bool {
 			return slices.ContainsFunc(shown, func(o contestant) bool { return o.name == c.name })
 		})
-		lead := "also"
+		lead := "others"
 		if !serializable {
-			lead = promisesLess
+			lead = weakerHeading
 		}
-		text += a.rates(lead+", in the last column", rest)
+		text += a.rates(lead+" (last column)", rest)
 	}
 	return text
 }
 
-// shorten takes the first word off all names, where it is the same, and returns it.
-func shorten(names []string) (string, []string) {
-	word, _, ok := strings.Cut(names[0], " ")
-	var rest []string
-	for _, n := range names {
-		r, same := strings.CutPrefix(n, word+" ")
-		ok = ok && same
-		rest = append(rest, r)
+// axis names a swept setting and its values. Zipfian distributions are named by their theta.
+func axis(setting string, values []string) (string, []string) {
+	var thetas []string
+	for _, v := range values {
+		theta, ok := strings.CutPrefix(v, "zipfian ")
+		if !ok {
+			return setting, values
+		}
+		thetas = append(thetas, theta)
 	}
-	if !ok {
-		return "", names
+	return "theta", thetas
+}
+
+// axisOf is the axis of scenes that differ in one setting.
+func (a *answer) axisOf(scenes []scene) (string, []string) {
+	var values []string
+	for i := range scenes {
+		values = append(values, scenes[i].label[0])
 	}
-	return word, rest
+	return axis(a.heads[0], values)
 }
 
 // tableOf has a row for each protocol of order.
-func tableOf(scenes []scene, order []contestant) *layout.Table {
-	var labels []string
-	for i := range scenes {
-		labels = append(labels, strings.Join(scenes[i].label, " "))
+func (a *answer) tableOf(scenes []scene, order []contestant, overhead bool) *layout.Table {
+	_, values := a.axisOf(scenes)
+	g := &layout.Table{Heads: append([]string{"protocol"}, values...), Names: 1}
+	if overhead {
+		g.Heads, g.Prose = append(g.Heads, "main overhead"), 1
 	}
-	word, labels := shorten(labels)
-	g := &layout.Table{Heads: append([]string{strings.TrimSpace("commits/s " + word)}, labels...), Names: 1}
 	for i, p := range order {
 		if !p.serializable() && (i == 0 || order[i-1].serializable()) {
-			g.Add(promisesLess)
+			g.Add(a.style.Faint(weakerHeading))
 		}
 		cells := []string{p.name}
 		for j := range scenes {
 			cell := scenes[j].rate(p.name)
 			if scenes[j].best() == p.name {
-				cell = "best " + cell
+				cell = a.style.Good("best " + cell)
 			}
 			cells = append(cells, cell)
+		}
+		if overhead {
+			cells = append(cells, p.overheadCell(a.style))
 		}
 		g.Add(cells...)
 	}
@@ -307,7 +326,7 @@ func (s *scene) rate(protocol string) string {
 
 // mapped says what a map of scenes shows, and gives each scene's cell: who is best or, where
 // only one protocol is in question, what it commits.
-func (a *answer) mapped() (title string, cell func(*scene) string) {
+func (a *answer) mapped() (title string, cell func(*scene) string, ranking bool) {
 	several, weak := false, false
 	for i := range a.scenes {
 		rivals := a.scenes[i].rivals()
@@ -324,19 +343,19 @@ func (a *answer) mapped() (title string, cell func(*scene) string) {
 	one := a.scenes[0].rivals()[0].name
 	switch {
 	case several && weak:
-		return "Who commits most (none promises serializable; =: too close to tell)", best
+		return "Highest throughput, all weaker than serializable (= no significant lead)", best, true
 	case several:
-		return "Who commits most, of those that promise serializable (=: too close to tell)", best
+		return "Highest throughput among serializable protocols (= no significant lead)", best, true
 	case len(a.scenes[0].contestants) > 1:
-		return "Commits/s of " + one + " (the others promise less than serializable)", rate
+		return "Throughput (txn/s) of " + one + " (the others are weaker than serializable)", rate, false
 	default:
-		return "Commits/s of " + one, rate
+		return "Throughput (txn/s) of " + one, rate, false
 	}
 }
 
 // crossTable is a map over the two settings that take several values.
 func (a *answer) crossTable(room int) string {
-	title, cell := a.mapped()
+	title, cell, _ := a.mapped()
 	cells := map[[2]string]string{}
 	var rows, cols []string
 	for i := range a.scenes {
@@ -352,12 +371,13 @@ func (a *answer) crossTable(room int) string {
 	}
 	all := len(rows)
 	rows = layout.Sampled(rows, max(2, room-5))
+	down, labels := axis(a.heads[0], rows)
 	for n := min(len(cols), a.width/leastColumn); ; n-- {
 		shown := layout.Sampled(cols, n)
-		word, heads := shorten(shown)
-		g := &layout.Table{Heads: append([]string{strings.TrimSpace(a.heads[0] + ` \ ` + a.heads[1] + " " + word)}, heads...), Names: 1}
-		for _, row := range rows {
-			line := []string{row}
+		across, heads := axis(a.heads[1], shown)
+		g := &layout.Table{Heads: append([]string{down + ` \ ` + across}, heads...), Names: 1}
+		for i, row := range rows {
+			line := []string{labels[i]}
 			for _, col := range shown {
 				line = append(line, cells[[2]string{row, col}])
 			}
@@ -371,7 +391,7 @@ func (a *answer) crossTable(room int) string {
 
 // count says in how many scenes each protocol is best, or between what one commits.
 func (a *answer) count() string {
-	title, cell := a.mapped()
+	title, cell, ranking := a.mapped()
 	wins := map[string]int{}
 	var names []string
 	least, most := &a.scenes[0], &a.scenes[0]
@@ -386,11 +406,11 @@ func (a *answer) count() string {
 			most = s
 		}
 	}
-	if !strings.HasPrefix(title, "Who") {
-		return a.wrap(title + ": from " + cell(least) + " (" + a.title(least) + ") to " + cell(most) + " (" + a.title(most) + ")")
+	if !ranking {
+		return a.wrap(title + ": from " + cell(least) + " for " + a.title(least) + " to " + cell(most) + " for " + a.title(most))
 	}
 	slices.SortStableFunc(names, func(x, y string) int { return wins[y] - wins[x] })
-	g := &layout.Table{Heads: []string{"", "of " + itoa(int64(len(a.scenes))) + " settings"}, Names: 1}
+	g := &layout.Table{Heads: []string{"protocol", "configurations (of " + itoa(int64(len(a.scenes))) + ")"}, Names: 1}
 	for _, p := range names {
 		g.Add(p, itoa(int64(wins[p])))
 	}

@@ -29,13 +29,13 @@ func cause(old, new *Entry) string {
 	var parts []part
 	for p := range wire.NumParts {
 		if grown := is[p] - was[p]; more > 0 && float64(grown) >= minCause*float64(more) {
-			parts = append(parts, part{strings.ReplaceAll(p.String(), "_", " "), grown})
+			parts = append(parts, part{partLabels[p], grown})
 		}
 	}
 	slices.SortStableFunc(parts, func(a, b part) int { return int(b.more - a.more) })
 	var b strings.Builder
 	if len(parts) > 0 && old.Committed() > 0 {
-		b.WriteString("A request takes " + formatTime(int64(more)) + " more:")
+		b.WriteString("Mean latency +" + formatTime(int64(more)) + ":")
 		for i, p := range parts {
 			b.WriteString([]string{" ", ", "}[min(i, 1)] + p.name + " +" + formatTime(int64(p.more)))
 		}
@@ -43,11 +43,11 @@ func cause(old, new *Entry) string {
 	}
 	for r := txnproto.AbortReason(1); r < txnproto.NumReasons; r++ {
 		if was, is := old.Aborted(r.String()), new.Aborted(r.String()); is-was >= minAbortCause {
-			b.WriteString(" Aborted by " + r.String() + ": " + formatShare(is) + " of attempts instead of " + formatShare(was) + ".")
+			b.WriteString("\nAbort rate (" + r.String() + "): " + formatShare(was) + " → " + formatShare(is) + ".")
 		}
 	}
 	if was, is := old.mostAttempts(), new.mostAttempts(); is >= was*5/4 && is > was+1 {
-		b.WriteString(" One request in a hundred takes " + formatCount(uint64(is)) + " attempts or more instead of " + formatCount(uint64(was)) + ".")
+		b.WriteString("\nAttempts per request (p99): " + formatCount(uint64(was)) + " → " + formatCount(uint64(is)) + ".")
 	}
 	return strings.TrimSpace(b.String())
 }

@@ -10,24 +10,23 @@ import (
 // chance has changed it.
 const falseAlarms = 0.01
 
-// beyondChance says which of several findings are too unlikely to be chance, given for each
-// the probability that chance does as much. All are judged together: the probability that it
-// names any that is chance is at most level, however they depend on each other (Holm 1979, A
+// holmReject reports which null hypotheses to reject, with a family-wise error rate of at most
+// alpha under any dependence between the tests (Holm 1979, A
 // simple sequentially rejective multiple test procedure).
-func beyondChance(chances []float64, level float64) []bool {
-	order := make([]int, len(chances))
+func holmReject(pValues []float64, alpha float64) []bool {
+	order := make([]int, len(pValues))
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(chances[a], chances[b]) })
-	beyond := make([]bool, len(chances))
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(pValues[a], pValues[b]) })
+	reject := make([]bool, len(pValues))
 	for rank, i := range order {
-		if chances[i] > level/float64(len(chances)-rank) {
+		if pValues[i] > alpha/float64(len(pValues)-rank) {
 			break
 		}
-		beyond[i] = true
+		reject[i] = true
 	}
-	return beyond
+	return reject
 }
 
 // studentAbove returns the probability that Student's t is above t (Abramowitz and Stegun

@@ -36,7 +36,7 @@ func TestHolm(t *testing.T) {
 		{[]float64{0.003, 0.003, 0.003, 0.003}, []bool{false, false, false, false}}, // the first stops it
 		{[]float64{0.009, 0.001, 0.004, 0.003}, []bool{true, true, true, true}},
 	} {
-		if got := beyondChance(c.chances, 0.01); !slices.Equal(got, c.want) {
+		if got := holmReject(c.chances, 0.01); !slices.Equal(got, c.want) {
 			t.Errorf("%v: %v, want %v", c.chances, got, c.want)
 		}
 	}

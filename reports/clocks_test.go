@@ -32,12 +32,12 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 		head   string
 		blames string // "": nobody
 	}{
-		{clocked(still, 0.9, 0.5, 0.4, 0.1), "By client clock, a quarter of the clients a row (by how much theirs are ahead of time)", "the quarter of the clients with the slowest clocks 90%"},
-		{clocked(still, 0.9, 0.1), "By client clock, a client a row (by how much theirs are ahead of time)", "the client with the slowest clock 90% are aborted, of that with the fastest 10%"},
-		{clocked(still, 0.9), "By client clock, a client a row (by how much theirs are ahead of time)", ""},
-		{clocked(still, 0.1, 0.5, 0.4, 0.9), "By client clock, a quarter of the clients a row (by how much theirs are ahead of time)", ""},
-		{clocked(`"clock-drift":50,"clock-catch-up":false`, 0.9, 0.5, 0.4, 0.1), "a row (by how much theirs were ahead of time at the start; clocks move)", ""},
-		{clocked(`"clock-drift":0,"clock-catch-up":true`, 0.9, 0.5, 0.4, 0.1), "a row (by how much theirs were ahead of time at the start; clocks move)", ""},
+		{clocked(still, 0.9, 0.5, 0.4, 0.1), "By client clock (quartiles)", "90% with the slowest clocks"},
+		{clocked(still, 0.9, 0.1), "By client clock (one client per row)", "90% with the slowest clocks and 10% with the fastest"},
+		{clocked(still, 0.9), "By client clock (one client per row)", ""},
+		{clocked(still, 0.1, 0.5, 0.4, 0.9), "By client clock (quartiles)", ""},
+		{clocked(`"clock-drift":50,"clock-catch-up":false`, 0.9, 0.5, 0.4, 0.1), "Offsets are initial values", ""},
+		{clocked(`"clock-drift":0,"clock-catch-up":true`, 0.9, 0.5, 0.4, 0.1), "Offsets are initial values", ""},
 	} {
 		var out bytes.Buffer
 		if err := WriteTable(&out, []*Result{c.run}, Width); err != nil {
@@ -47,14 +47,14 @@ func TestClocksAreSaidAsFarAsTheyAreKnown(t *testing.T) {
 		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, c.head) {
 			t.Errorf("no heading %q in\n%s", c.head, out.String())
 		}
-		if blames := strings.Contains(prose, "Whose clock is behind"); blames != (c.blames != "") || !strings.Contains(prose, c.blames) {
+		if blames := strings.Contains(prose, "Clock skew:"); blames != (c.blames != "") || !strings.Contains(prose, c.blames) {
 			t.Errorf("want %q blamed in\n%s", c.blames, prose)
 		}
-		if !strings.Contains(out.String(), "timestamp: asking the oracle, or waiting for a clock)\n") {
+		if !strings.Contains(out.String(), "timestamp: waiting for the timestamp oracle or a clock\n") {
 			t.Errorf("timestamp is not explained in\n%s", out.String())
 		}
 		for line := range strings.Lines(out.String()) {
-			if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > Width && !strings.Contains(line, itsLife[1:]) {
+			if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > Width && !strings.Contains(line, "trace: ") {
 				t.Errorf("%d columns: %s", n, line)
 			}
 		}
@@ -71,9 +71,9 @@ func TestNotesOfAProtocolAreSaidOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	for text, want := range map[string]int{
-		"note: 2pl has no use for it\n":                               1,
-		"note: 2pl under uniform keys: a crash did not happen\n":      1,
-		"note: 2pl under zipfian 0.99 keys: a crash did not happen\n": 1,
+		"note: 2pl has no use for it\n":                                       1,
+		"note: 2pl under uniform keys: a crash did not happen\n":              1,
+		"note: 2pl under zipfian keys (theta 0.99): a crash did not happen\n": 1,
 		"note:": 3,
 	} { // order: each is a test of its own
 		if n := strings.Count(out.String(), text); n != want {

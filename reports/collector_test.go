@@ -228,7 +228,7 @@ func TestArrivalsWithoutAClient(t *testing.T) {
 	if r.Unfinished != 2 || r.LongestWaitNS != int64(75*ms) || r.StarvedCount != 2 || r.Fairness.Clients != nil {
 		t.Errorf("%d unfinished, longest wait %d, %d starved", r.Unfinished, r.LongestWaitNS, r.StarvedCount)
 	}
-	if lines := Explain(r); len(lines) != 2 || !strings.Contains(lines[1], "no client was free") {
+	if lines := Explain(r); len(lines) != 2 || !strings.Contains(lines[1], "queued arrival") {
 		t.Errorf("%q", lines)
 	}
 }

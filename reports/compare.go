@@ -24,7 +24,7 @@ type judged struct {
 
 var judgedBy = []judged{
 	{
-		name: "commits/s", sign: 1, format: formatRate,
+		name: "throughput", sign: 1, format: func(x float64) string { return formatRate(x) + "/s" },
 		of: func(r *Result) float64 { return r.Throughput }, half: halfThroughput,
 	},
 	{
@@ -37,7 +37,7 @@ var judgedBy = []judged{
 		of: func(r *Result) float64 { return float64(r.Latency.P99NS) }, has: (*Result).anyCommit,
 	},
 	{
-		name: "abort ratio", sign: -1, format: formatRatio, share: true,
+		name: "abort rate", sign: -1, format: formatPercent, share: true,
 		of: func(r *Result) float64 { return r.AbortRatio }, has: (*Result).anyCommit,
 		half: func(r *Result) float64 { return r.ofBatches(r.Confidence.AbortRatio) },
 	},
@@ -45,7 +45,7 @@ var judgedBy = []judged{
 
 // starvedShare is judged where any request starved, and only between runs of one definition.
 var starvedShare = judged{
-	name: "starved share", sign: -1, format: formatRatio, share: true,
+	name: "starved share", sign: -1, format: formatPercent, share: true,
 	of:   func(r *Result) float64 { return r.Starved },
 	half: func(r *Result) float64 { return r.ofBatches(r.Confidence.starved()) },
 }
@@ -77,11 +77,16 @@ func (r *Result) ofBatches(i Interval) float64 {
 	return i.Half
 }
 
+// Assessments of a metric's change.
 const (
-	markWorse   = "worse"
-	seedsNeeded = "seeds needed"
-	tooFewSeeds = "too few seeds"
+	markWorse   = "regression"
+	markBetter  = "improvement"
+	seedsNeeded = "needs more seeds"
+	tooFewSeeds = "inconclusive"
 )
+
+// regressionFinding heads the finding on a run with a metric that regressed.
+const regressionFinding = "REGRESSION"
 
 // collapse is the factor by which a metric may be worse where the runs cannot tell how
 // much of that is chance.
@@ -108,7 +113,7 @@ type Changes struct {
 	changed  []changedRun
 	judged   int          // figures, all together
 	table    layout.Table // a line with the name of each run, and its figures below
-	runs     []string     // by name, those that differ in their seeds alone as one
+	runs     []testCase   // those that differ in their seeds alone as one
 	findings []finding
 	missing  []finding // runs that only the old results have
 	added    int       // runs that only the new results have
@@ -151,7 +156,7 @@ func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	old, new = printable(old), printable(new)
 	settings := settingsOf(slices.Concat(old, new))
 	apart := tellApart(settings, old, new)
-	c := &Changes{bound: tolerance, table: layout.Table{Heads: []string{"", "old", "new", "change", "±", ""}, Names: 1, Prose: 1}}
+	c := &Changes{bound: tolerance, table: layout.Table{Heads: []string{"metric", "baseline", "new", "change", ciHead, "assessment"}, Names: 1, Prose: 1}}
 	groups, added := matchUp(apart, old, new)
 	names := c.nameRuns(settings, apart, groups)
 	c.added = len(added)
@@ -166,20 +171,20 @@ func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 			c.missing = append(c.missing, newFinding("MISSING", names.of(g.missing[0]), ofSeeds(g.missing), g.missing))
 		}
 		if len(g.pairs) == 0 {
-			c.runs = append(c.runs, names.of(g.missing[0]))
+			c.runs = append(c.runs, names.testCase(g.missing[0]))
 			others := slices.DeleteFunc(slices.Clone(added), func(r *Result) bool { return r.key(apart, "seed") != g.missing[0].key(apart, "seed") })
 			if len(others) > 0 {
-				return nil, fmt.Errorf("%s: the old results have seed %s, the new ones %s: want some that both have",
+				return nil, fmt.Errorf("%s: the baseline has seed %s and the new results have seed %s: want a seed in common",
 					names.of(others[0]), seedsOf(g.missing, ", "), seedsOf(others, ", "))
 			}
 			continue
 		}
 		matched++
-		c.runs = append(c.runs, names.of(g.pairs[0].new))
+		c.runs = append(c.runs, names.testCase(g.pairs[0].new))
 		c.compare(names, g.pairs)
 	}
 	if matched == 0 {
-		return nil, errors.New("no run of the new results has the settings of an old one")
+		return nil, errors.New("no new run matches the settings of a baseline run")
 	}
 	c.judge()
 	return c, nil
@@ -268,7 +273,7 @@ func (c *Changes) compare(names *runNames, pairs []pair) {
 			c.valuesDiffer++
 		}
 		if p.new.Verdict.Failed() && !p.old.Verdict.Failed() {
-			c.worse("FAILED", names.of(p.new), ": "+string(p.new.Verdict)+". "+p.new.Why, []*Result{p.new})
+			c.worse("FAILED", names.of(p.new), ": "+p.new.failure(), []*Result{p.new})
 		}
 	}
 	c.Same += len(pairs) - different
@@ -306,7 +311,7 @@ func (c *Changes) judge() {
 		}
 	}
 	c.judged = len(worse)
-	isWorse, isBetter := beyondChance(worse, falseAlarms), beyondChance(better, falseAlarms)
+	isWorse, isBetter := holmReject(worse, falseAlarms), holmReject(better, falseAlarms)
 	at := 0
 	for r := range c.changed {
 		run := &c.changed[r]
@@ -322,7 +327,7 @@ func (c *Changes) judge() {
 			}
 			f.mark = f.judge(beyond, c.bound)
 			if f.mark == markWorse && c.versions != "" {
-				f.mark = "other version"
+				f.mark = "versions differ"
 			}
 			c.Unjudged = c.Unjudged || f.mark == seedsNeeded
 			if f.mark == markWorse {
@@ -331,7 +336,7 @@ func (c *Changes) judge() {
 			c.table.Add(f.cells()...)
 		}
 		if names != nil {
-			c.worse("WORSE", run.name, ": "+strings.Join(names, ", "), run.new)
+			c.worse(regressionFinding, run.name, ": "+strings.Join(names, ", "), run.new)
 			c.findings[len(c.findings)-1].why = cause(&Entry{Runs: run.old}, &Entry{Runs: run.new})
 		}
 	}
@@ -471,7 +476,7 @@ func (f *figure) seedsToTell(figures, seeds int) int {
 }
 
 // judge returns what is to be said of the change.
-func (f *figure) judge(beyondChance bool, tolerance float64) string {
+func (f *figure) judge(significant bool, tolerance float64) string {
 	switch {
 	case f.none:
 		return f.mark
@@ -480,17 +485,17 @@ func (f *figure) judge(beyondChance bool, tolerance float64) string {
 	case f.df < worthOfRun && f.half != nil && !f.few && f.collapsed(f.old, f.new):
 		return markWorse
 	case f.df == 0 && (f.half == nil || f.few):
-		return "not judged"
+		return "not tested"
 	case f.df == 0:
 		return seedsNeeded
 	case math.Abs(f.change) <= f.half95():
-		return "may be chance"
+		return "not significant"
 	case math.Abs(f.change) <= tolerance*f.scale:
-		return "small"
-	case !beyondChance:
+		return "within tolerance"
+	case !significant:
 		return tooFewSeeds
 	case f.change*f.sign > 0:
-		return "better"
+		return markBetter
 	default:
 		return markWorse
 	}
@@ -504,7 +509,7 @@ func (f *figure) cells() []string {
 	}
 	half := "–"
 	if f.df > 0 {
-		half = f.formatChange(f.half95(), f.scale)
+		half = "±" + f.formatChange(f.half95(), f.scale)
 	}
 	return []string{name, f.format(f.old), f.format(f.new), signed(f.change, f.formatChange(math.Abs(f.change), f.scale)), half, f.mark}
 }
@@ -524,7 +529,7 @@ func (m *judged) collapsed(old, new float64) bool {
 func (m *judged) formatChange(x, scale float64) string {
 	switch {
 	case m.share:
-		return formatRatio(x)
+		return strings.TrimSuffix(formatPercent(x), "%") + " pp"
 	case scale == 0:
 		return m.format(x)
 	default:

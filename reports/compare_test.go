@@ -54,36 +54,36 @@ func TestCompare(t *testing.T) {
 		worse    bool
 		want     string
 	}{
-		"same":                  {seeds("a", 100, 90), seeds("a", 100, 90), false, "2 runs, the same event by event"},
-		"within one interval":   {[]*Result{figured("a", 100, 12)}, []*Result{figured("b", 90, 2)}, false, "may be chance\n"}, // the old interval is wide
-		"beyond both intervals": {[]*Result{figured("a", 100, 3)}, []*Result{figured("b", 90, 3)}, true, "WORSE  2pl: commits/s\n  repeat it: simulate run --again"},
-		"better":                {[]*Result{figured("a", 100, 3)}, []*Result{figured("b", 110, 3)}, false, "better"},
-		"small":                 {[]*Result{figured("a", 100, 1)}, []*Result{figured("b", 96, 1)}, false, "small"},
+		"same":                  {seeds("a", 100, 90), seeds("a", 100, 90), false, "2 runs, identical to the baseline"},
+		"within one interval":   {[]*Result{figured("a", 100, 12)}, []*Result{figured("b", 90, 2)}, false, "not significant\n"}, // the old interval is wide
+		"beyond both intervals": {[]*Result{figured("a", 100, 3)}, []*Result{figured("b", 90, 3)}, true, "REGRESSION  2pl: throughput\n  reproduce: simulate run --again"},
+		"better":                {[]*Result{figured("a", 100, 3)}, []*Result{figured("b", 110, 3)}, false, "improvement"},
+		"small":                 {[]*Result{figured("a", 100, 1)}, []*Result{figured("b", 96, 1)}, false, "within tolerance"},
 		// Rates scatter by much more than what each loses.
-		"by seeds in pairs":  {seeds("a", 100, 200, 300, 400), seeds("b", 80, 181, 279, 380), true, "WORSE  2pl: commits/s"},
-		"collapse":           {[]*Result{figured("a", 100, 3)}, []*Result{few(figured("b", 1, 0), 14)}, true, "WORSE  2pl: commits/s\n"},
-		"no commit any more": {[]*Result{figured("a", 100, 3)}, []*Result{few(figured("b", 1, 0), 0)}, true, "WORSE  2pl: commits/s\n"},
-		"few commits":        {[]*Result{few(figured("a", 1, 0), 9)}, []*Result{few(figured("b", 1, 0), 5)}, false, "may be chance"},
+		"by seeds in pairs":  {seeds("a", 100, 200, 300, 400), seeds("b", 80, 181, 279, 380), true, "REGRESSION  2pl: throughput"},
+		"collapse":           {[]*Result{figured("a", 100, 3)}, []*Result{few(figured("b", 1, 0), 14)}, true, "REGRESSION  2pl: throughput\n"},
+		"no commit any more": {[]*Result{figured("a", 100, 3)}, []*Result{few(figured("b", 1, 0), 0)}, true, "REGRESSION  2pl: throughput\n"},
+		"few commits":        {[]*Result{few(figured("a", 1, 0), 9)}, []*Result{few(figured("b", 1, 0), 5)}, false, "not significant"},
 		// Leaders were lost for much of the time: the run's own parts say nothing of chance.
-		"no interval, collapse":  {[]*Result{blind(figured("a", 100, 3))}, []*Result{blind(figured("b", 20, 3))}, true, "WORSE  2pl: commits/s, mean latency\n"},
-		"no interval, one fails": {[]*Result{blind(figured("a", 100, 3))}, []*Result{few(figured("b", 1, 0), 14)}, true, "WORSE  2pl: commits/s\n"},
-		"no interval, worse":     {[]*Result{blind(figured("a", 100, 3))}, []*Result{blind(figured("b", 60, 3))}, false, "seeds needed: a single run of these says nothing"},
-		"interval of everything": {[]*Result{figured("a", 100, 40)}, []*Result{figured("b", 60, 30)}, false, "seeds needed: a single run of these says nothing"},
-		"no interval, seeds":     {[]*Result{blind(figured("a", 100, 3, "seed", 1)), blind(figured("a", 130, 3, "seed", 2))}, []*Result{blind(figured("b", 20, 3, "seed", 1)), blind(figured("b", 30, 3, "seed", 2))}, true, "WORSE  2pl: commits/s, mean latency\n"},
-		"fewer seeds":            {seeds("a", 100, 200, 300), seeds("a", 100), true, "MISSING  2pl, seeds 2, 3\n  repeat it: simulate run --again --seed 2,3\n"},
-		"aborts":                 {[]*Result{figured("a", 100, 3)}, []*Result{aborts(figured("b", 100, 3), 0.2)}, true, "WORSE  2pl: abort ratio"},
-		"fails":                  {[]*Result{figured("a", 100, 3)}, []*Result{failed(figured("b", 100, 3))}, true, "FAILED  2pl: isolation. lost update"},
-		"failed before":          {[]*Result{failed(figured("a", 100, 3))}, []*Result{failed(figured("b", 100, 3))}, false, "Nothing that is judged is worse"},
+		"no interval, collapse":  {[]*Result{blind(figured("a", 100, 3))}, []*Result{blind(figured("b", 20, 3))}, true, "REGRESSION  2pl: throughput, mean latency\n"},
+		"no interval, one fails": {[]*Result{blind(figured("a", 100, 3))}, []*Result{few(figured("b", 1, 0), 14)}, true, "REGRESSION  2pl: throughput\n"},
+		"no interval, worse":     {[]*Result{blind(figured("a", 100, 3))}, []*Result{blind(figured("b", 60, 3))}, false, "needs more seeds"},
+		"interval of everything": {[]*Result{figured("a", 100, 40)}, []*Result{figured("b", 60, 30)}, false, "needs more seeds"},
+		"no interval, seeds":     {[]*Result{blind(figured("a", 100, 3, "seed", 1)), blind(figured("a", 130, 3, "seed", 2))}, []*Result{blind(figured("b", 20, 3, "seed", 1)), blind(figured("b", 30, 3, "seed", 2))}, true, "REGRESSION  2pl: throughput, mean latency\n"},
+		"fewer seeds":            {seeds("a", 100, 200, 300), seeds("a", 100), true, "MISSING  2pl, seeds 2, 3\n  reproduce: simulate run --again --seed 2,3\n"},
+		"aborts":                 {[]*Result{figured("a", 100, 3)}, []*Result{aborts(figured("b", 100, 3), 0.2)}, true, "REGRESSION  2pl: abort rate"},
+		"fails":                  {[]*Result{figured("a", 100, 3)}, []*Result{failed(figured("b", 100, 3))}, true, "FAILED  2pl: isolation check failed: lost update"},
+		"failed before":          {[]*Result{failed(figured("a", 100, 3))}, []*Result{failed(figured("b", 100, 3))}, false, "No statistically significant regression"},
 		"a changed skew":         {[]*Result{figured("a", 100, 1, "distribution", "zipfian", "theta", 0.6)}, []*Result{figured("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl under zipfian keys\n"},
 		"changed keys":           {[]*Result{figured("a", 100, 1, "distribution", "uniform")}, []*Result{figured("b", 100, 1, "distribution", "zipfian", "theta", 0.7)}, false, "\n2pl\n"},
 		"another protocol":       {[]*Result{figured("a", 100, 1)}, []*Result{figured("b", 100, 1, "protocol", "to")}, false, "\n2pl → to\n"},
-		"one seed is too few":    {[]*Result{figured("a", 100, 5)}, []*Result{figured("b", 90, 5)}, false, "PERHAPS WORSE  2pl (commits/s −10%). "},
-		"a part":                 {slices.Concat(seeds("a", 1, 1), many), seeds("a", 1, 1), true, "MISSING  5 settings are only in the old results: p0, seed 1; p1, seed 1; p2, seed 1; and 2 more\n"},
+		"one seed is too few":    {[]*Result{figured("a", 100, 5)}, []*Result{figured("b", 90, 5)}, false, "POSSIBLE REGRESSION  2pl: throughput −10%. "},
+		"a part":                 {slices.Concat(seeds("a", 1, 1), many), seeds("a", 1, 1), true, "MISSING  5 configurations are only in the baseline: p0, seed 1; p1, seed 1; p2, seed 1; and 2 more\n"},
 		"missing":                {[]*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, []*Result{figured("a", 1, 1)}, true, "MISSING  to, seed 1\n"},
 		"added":                  {[]*Result{figured("a", 1, 1)}, []*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, false, "only in the new results: 1 run\n"},
 		"one setting":            {[]*Result{figured("a", 100, 1, "fsync", "1ms")}, []*Result{figured("b", 100, 1, "fsync", "2ms")}, false, "settings that differ: fsync 1ms → 2ms\n"},
-		"a setting of later":     {[]*Result{figured("a", 100, 1)}, []*Result{figured("a", 100, 1, "turbo", "on")}, false, "turbo – → on\n1 run, the same"},
-		"a setting of one row":   {[]*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, []*Result{figured("c", 1, 1, "param", map[string]string{"2pl.victim": "oldest"}), figured("b", 1, 1, "protocol", "to")}, false, "param – → 2pl.victim=oldest\n1 of 2 runs are"},
+		"a setting of later":     {[]*Result{figured("a", 100, 1)}, []*Result{figured("a", 100, 1, "turbo", "on")}, false, "turbo – → on\n1 run, identical"},
+		"a setting of one row":   {[]*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, []*Result{figured("c", 1, 1, "param", map[string]string{"2pl.victim": "oldest"}), figured("b", 1, 1, "protocol", "to")}, false, "param – → 2pl.victim=oldest\n1 of 2 runs identical"},
 	} {
 		got, err := Compare(c.old, c.new, 0.05)
 		if err != nil {
@@ -97,7 +97,7 @@ func TestCompare(t *testing.T) {
 	if _, err := Compare([]*Result{figured("a", 1, 1), figured("b", 1, 1, "protocol", "to")}, []*Result{figured("a", 1, 1, "protocol", "occ")}, 0); err == nil {
 		t.Error("nothing in common, and no error")
 	}
-	if _, err := Compare(seeds("a", 1, 2), seeds("a", 1, 2, 3, 4)[2:], 0); err == nil || !strings.Contains(err.Error(), "seed 1, 2, the new ones 3, 4") {
+	if _, err := Compare(seeds("a", 1, 2), seeds("a", 1, 2, 3, 4)[2:], 0); err == nil || !strings.Contains(err.Error(), "seed 1, 2 and the new results have seed 3, 4") {
 		t.Errorf("no seed in common: %v", err)
 	}
 }
@@ -152,7 +152,7 @@ func TestCompareJudgesTogether(t *testing.T) {
 	}
 	// By hand: the standard error is 5 √2 / 2.093 = 3.38. Student's t with 8 degrees of freedom
 	// is above 3.355 with probability 0.01/2, and above 1.397 with 0.1: 3.38 (3.355 + 1.397) = 16.
-	for _, want := range []string{"Judged together: 2 figures.", "a loss of throughput of 16%;"} {
+	for _, want := range []string{"Holm-corrected for 2 tests.", "(90% power): 16%."} {
 		if !strings.Contains(alone.Text(120), want) {
 			t.Errorf("want %q:\n%s", want, alone.Text(Width))
 		}
@@ -215,7 +215,7 @@ func TestCompareVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if changes.Worse != c.worse || strings.Contains(changes.Text(120), "other version") == c.worse {
+		if changes.Worse != c.worse || strings.Contains(changes.Text(120), "versions differ") == c.worse {
 			t.Errorf("%q and %q: worse %v:\n%v", c.old, c.new, changes.Worse, changes.Text(Width))
 		}
 	}

@@ -37,7 +37,7 @@ func TestJUnit(t *testing.T) {
 		if suite.Tests != 4 || len(suite.Cases) != 4 || !strings.Contains(text, `failures="`+failures+`"`) || strings.Count(text, "<failure") != suite.Failures {
 			t.Errorf("exact %v: want 4 runs, of which %s fail:\n%s", exact, failures, text)
 		}
-		if f := suite.Cases[0]; f.Name != "<b>|*x*" || f.Failure == nil || !strings.HasPrefix(f.Failure.Message, "WORSE: commits/s") || f.Failure.Text != "repeat it: simulate run --again" {
+		if f := suite.Cases[0]; f.Name != "<b>|*x*" || f.Failure == nil || !strings.HasPrefix(f.Failure.Message, "REGRESSION: throughput") || f.Failure.Text != "reproduce: simulate run --again" {
 			t.Errorf("%+v:\n%s", f, text)
 		}
 	}
@@ -61,7 +61,7 @@ func TestMarkdown(t *testing.T) {
 	if want := 2 + 2*(1+len(judgedBy)); rows != want {
 		t.Errorf("%d rows, want %d", rows, want)
 	}
-	for _, want := range []string{"**WORSE** \\<b\\>\\|\\*x\\*: commits/s\n\n```console\nsimulate run --again\n```\n", "**MISSING** gone, seed 1\n", "\n\n|  | old | new | change |"} {
+	for _, want := range []string{"**REGRESSION** \\<b\\>\\|\\*x\\*: throughput\n\n```console\nsimulate run --again\n```\n", "**MISSING** gone, seed 1\n", "\n\n| metric | baseline | new | change |"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q:\n%s", want, text)
 		}

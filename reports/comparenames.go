@@ -40,14 +40,20 @@ func (c *Changes) nameRuns(settings, apart []string, groups []runGroup) *runName
 }
 
 // of is what tells the run from the others, in a sentence.
-func (n *runNames) of(r *Result) string {
+func (n *runNames) of(r *Result) string { return n.format(r, keysLabel) }
+
+// testCase names a run for display and in JUnit, where CI systems track it by id.
+type testCase struct{ name, id string }
+
+func (n *runNames) testCase(r *Result) testCase { return testCase{n.of(r), n.format(r, keysID)} }
+
+func (n *runNames) format(r *Result, label func(string) string) string {
 	name := cmp.Or(n.protocol, r.Setting("protocol"))
 	if keys := r.Setting("distribution"); keys != "" && !slices.Contains(n.changed, "distribution") {
-		name += " under " + keys
-		if theta := r.Setting("theta"); theta != "" && !slices.Contains(n.changed, "theta") {
-			name += " " + theta
+		if !slices.Contains(n.changed, "theta") {
+			keys = distributionLabel(r)
 		}
-		name += " keys"
+		name += " under " + label(keys)
 	}
 	for _, s := range n.apart {
 		if v := r.Setting(s); v != "" && s != "protocol" && s != "distribution" && s != "theta" && s != "seed" {

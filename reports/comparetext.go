@@ -1,32 +1,63 @@
 package reports
 
 import (
+	"io"
 	"math"
 	"slices"
 	"strings"
+
+	"interleave/internal/layout"
 )
 
-// Text returns the comparison for people, in lines of width columns.
-func (c *Changes) Text(width int) string {
+// Text returns the comparison in lines of width columns.
+func (c *Changes) Text(width int) string { return c.text(layout.Styler{}, width) }
+
+// WriteText writes Text to w.
+func (c *Changes) WriteText(w io.Writer, width int) error {
+	_, err := io.WriteString(w, c.text(layout.StylerFor(w), width))
+	return err
+}
+
+// styledTable is the table of changes with regressions and improvements marked.
+func (c *Changes) styledTable(style layout.Styler) *layout.Table {
+	t := c.table
+	t.Rows = nil
+	for _, row := range c.table.Rows {
+		row = slices.Clone(row)
+		switch assessment := &row[len(row)-1]; *assessment {
+		case markWorse:
+			*assessment = style.Bad(markWorse)
+		case markBetter:
+			*assessment = style.Good(markBetter)
+		}
+		t.Add(row...)
+	}
+	return &t
+}
+
+func (c *Changes) text(style layout.Styler, width int) string {
 	var b strings.Builder
 	prose := min(width, mostProse)
 	for _, l := range c.summary() {
 		b.WriteString(wrap(l, prose, "  ") + "\n")
 	}
 	if c.Different > 0 {
-		b.WriteString("\n" + wrap(c.heading(), prose, "  ") + "\n" + c.table.Text(width) + "\n")
+		b.WriteString("\n" + wrap(c.heading(), prose, "  ") + "\n" + c.styledTable(style).Text(width) + "\n")
 	}
 	show := func(f finding) {
-		b.WriteString(wrap(f.mark+"  "+f.run+f.what, prose, "  ") + "\n")
-		if f.why != "" {
-			b.WriteString(wrap("  "+f.why, prose, "  ") + "\n")
+		b.WriteString(wrap(style.Bad(f.mark)+"  "+f.run+f.what, prose, "  ") + "\n")
+		for line := range strings.Lines(f.why) {
+			b.WriteString(wrap("  "+strings.TrimSpace(line), prose, "    ") + "\n")
 		}
 		if f.command != "" {
-			b.WriteString("  repeat it: " + f.command + "\n")
+			b.WriteString("  reproduce: " + f.command + "\n")
 		}
 	}
 	for _, f := range c.findings {
 		show(f)
+	}
+	if c.findings != nil && c.Different > 0 {
+		b.WriteString("\n")
 	}
 	for _, l := range c.certainty() {
 		b.WriteString(wrap(l, prose, "  ") + "\n")
@@ -44,7 +75,7 @@ func (c *Changes) allMissing() []finding {
 	if len(c.missing) < 2 {
 		return c.missing
 	}
-	what := formatCount(uint64(len(c.missing))) + " settings are only in the old results: "
+	what := formatCount(uint64(len(c.missing))) + " configurations are only in the baseline: "
 	for i, f := range c.missing[:min(named, len(c.missing))] {
 		what += []string{"", "; "}[min(i, 1)] + f.run + f.what
 	}
@@ -85,7 +116,7 @@ func (c *Changes) summary() (lines []string) {
 		lines = append(lines, "settings that differ: "+strings.Join(c.settings, " · "))
 	}
 	if c.versions != "" {
-		lines = append(lines, "The results are from versions "+c.versions+" of Interleave, which differ in what things cost or in their defaults (CHANGELOG.md): no change counts as worse.")
+		lines = append(lines, "The results are from versions "+c.versions+" of Interleave, whose cost models or defaults differ (see CHANGELOG.md). Changes are not counted as regressions.")
 	}
 	if c.added > 0 {
 		lines = append(lines, "only in the new results: "+plural(uint64(c.added), "run", "runs"))
@@ -99,14 +130,14 @@ func (c *Changes) summary() (lines []string) {
 	all := plural(uint64(c.Same+c.Different), "run", "runs")
 	switch {
 	case c.Different == 0:
-		lines = append(lines, all+", the same event by event")
+		lines = append(lines, all+", identical to the baseline")
 	case c.Same == 0:
-		lines = append(lines, all+", none the same event by event")
+		lines = append(lines, all+", none identical to the baseline")
 	default:
-		lines = append(lines, formatCount(uint64(c.Same))+" of "+all+" are the same event by event; the others:")
+		lines = append(lines, formatCount(uint64(c.Same))+" of "+all+" identical to the baseline")
 	}
 	if c.speed != nil && !c.slower() {
-		lines = append(lines, "Speed of the program: "+c.speed.String())
+		lines = append(lines, "Simulator speed: "+c.speed.String())
 	}
 	return lines
 }
@@ -119,7 +150,7 @@ func shortCommit(name string) string {
 
 // heading is that of the table.
 func (c *Changes) heading() string {
-	return "What has changed (±: 95 %, for other seeds and each figure by itself; small: within " + formatShare(c.bound) + ", for a ratio " + digits(c.bound) + ")"
+	return "Changes (tolerance " + formatShare(c.bound) + "; CI: confidence interval; pp: percentage points)"
 }
 
 // certainty says how far the judgement can be trusted.
@@ -132,13 +163,13 @@ func (c *Changes) certainty() (lines []string) {
 		lines = append(lines, perhaps)
 	}
 	if c.findings == nil {
-		lines = append(lines, "Nothing that is judged is worse by more than "+formatShare(c.bound)+" and beyond chance.")
+		lines = append(lines, "No statistically significant regression beyond the "+formatShare(c.bound)+" tolerance.")
 	}
 	if c.versions != "" {
 		return lines
 	}
 	if c.judged > 0 {
-		lines = append(lines, "Judged together: "+plural(uint64(c.judged), "figure", "figures")+". Of 20 intervals (±), one leaves out 0 by chance alone. To be worse takes more: chance alone does that in at most 1 of 100 comparisons.")
+		lines = append(lines, "Significance: 1% level, Holm-corrected for "+plural(uint64(c.judged), "test", "tests")+". The CIs are uncorrected.")
 	}
 	return append(lines, c.power())
 }
@@ -161,18 +192,17 @@ func (c *Changes) perhaps() string {
 			}
 		}
 		if figures != nil {
-			runs = append(runs, run.name+" ("+strings.Join(figures, ", ")+")")
+			runs = append(runs, run.name+": "+strings.Join(figures, ", "))
 		}
 	}
 	if runs == nil || c.versions != "" {
 		return ""
 	}
-	text := "PERHAPS WORSE  " + strings.Join(runs[:min(named, len(runs))], "; ")
+	text := "POSSIBLE REGRESSION  " + strings.Join(runs[:min(named, len(runs))], "; ")
 	if more := len(runs) - named; more > 0 {
 		text += "; and " + formatCount(uint64(more)) + " more"
 	}
-	return text + ". It is certain that the program or a setting has changed what happens in these runs. Whether other seeds lose as much, " +
-		plural(uint64(have), "seed", "seeds") + " cannot tell; " + formatCount(uint64(want)) + " would (--seed 1.." + itoa(int64(want)) + " on both sides)."
+	return text + ". Inconclusive with " + plural(uint64(have), "seed", "seeds") + "; rerun both sides with " + unbroken("--seed 1.."+itoa(int64(want))) + "."
 }
 
 // power says which losses the comparison would find, and what finds smaller ones.
@@ -186,18 +216,19 @@ func (c *Changes) power() string {
 			most = run
 		}
 	}
-	text := "No loss of throughput is found nine times in ten"
+	text := "Smallest detectable throughput loss (90% power): "
 	switch {
 	case least.loss >= 1:
+		text = "No throughput loss is detectable with 90% power"
 	case len(c.changed) == 1:
-		text = "Found nine times in ten: a loss of throughput of " + formatShare(least.loss)
+		text += formatShare(least.loss)
 	case most.loss >= 1:
-		text = "Found nine times in ten: a loss of throughput of " + formatShare(least.loss) + " (" + least.name + "); of " + most.name + ", none"
+		text += formatShare(least.loss) + " for " + least.name + "; none is detectable for " + most.name
 	default:
-		text = "Found nine times in ten: a loss of throughput of " + formatShare(least.loss) + " (" + least.name + ") to " + formatShare(most.loss) + " (" + most.name + ")"
+		text += formatShare(least.loss) + " for " + least.name + ", up to " + formatShare(most.loss) + " for " + most.name
 	}
 	if c.Unjudged {
-		text += "; " + seedsNeeded + ": a single run of these says nothing of chance"
+		text += ". Some metrics have no confidence interval with one seed"
 	}
-	return text + ". More seeds on both sides (--seed 1..10) or longer runs (--requests) find smaller ones."
+	return text + ". To detect smaller losses, use more seeds (" + unbroken("--seed 1..10") + ") or more --requests on both sides."
 }

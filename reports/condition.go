@@ -59,7 +59,7 @@ func ParseCondition(text string) (*Condition, error) {
 		if n := names.Nearest(name, known); n != "" {
 			hint = fmt.Sprintf(" (did you mean %q?)", n)
 		}
-		return nil, fmt.Errorf("metric %q is unknown%s: want p50, p99, mean, abort_ratio, throughput, starved, or another one of --format csv", name, hint)
+		return nil, fmt.Errorf("metric %q is unknown%s: want p50, p99, mean, abort_ratio, throughput, starved, or another metric of --format csv", name, hint)
 	}
 	c.metric = name
 	if long, ok := shortMetrics[name]; ok {
@@ -79,7 +79,7 @@ func ParseCondition(text string) (*Condition, error) {
 		}
 	}
 	if err != nil || math.IsNaN(c.bound) || math.IsInf(c.bound, 0) || c.bound < 0 {
-		want := "a number or a share, such as 900 or 10%"
+		want := "a number or a percentage, such as 900 or 10%"
 		if strings.HasSuffix(c.metric, "_ns") {
 			want = "a duration, such as 50ms"
 		}
@@ -113,11 +113,11 @@ func notCarried(r *Result) string {
 	ended := float64(r.Committed+r.RolledBack+r.GivenUp) / (float64(max(r.WindowNS, 1)) / 1e9)
 	switch {
 	case r.Verdict.Failed():
-		return "a run ends as " + string(r.Verdict)
+		return "run failed: " + r.Verdict.label()
 	case ended < keptUp*rate:
-		return "more arrive than the " + formatRate(ended) + "/s that end"
+		return "saturated at " + formatRate(ended) + "/s"
 	case r.Unstable:
-		return "a run is unstable"
+		return "unstable (growing backlog)"
 	default:
 		return ""
 	}
@@ -133,96 +133,4 @@ func (c *Condition) Holds(runs []*Result) bool {
 		return c.value(runs) > c.bound
 	}
 	return c.value(runs) < c.bound
-}
-
-// describe says what the metric came to.
-func (c *Condition) describe(runs []*Result) string {
-	for _, r := range runs {
-		if why := notCarried(r); why != "" {
-			return why
-		}
-	}
-	v := c.value(runs)
-	text := formatRate(v)
-	switch {
-	case strings.HasSuffix(c.metric, "_ns"):
-		text = formatTime(int64(v))
-	case c.bound < 1:
-		text = formatShare(v)
-	}
-	return strings.ReplaceAll(c.name, "_", " ") + " is " + text
-}
-
-// Limit is the load up to which the runs of one protocol, under one combination of settings,
-// stay within a condition.
-type Limit struct {
-	Load            string // the setting that is the load: clients or rate
-	Carried, Passed int    // the highest load found without the condition, the lowest with it; 0: none
-	At, Beyond      []*Result
-}
-
-// LimitsText has a line for each limit, under what all runs have in common. results are all
-// runs of the search.
-func LimitsText(c *Condition, limits []Limit, results []*Result, width int) string {
-	if len(results) == 0 {
-		return ""
-	}
-	all := newAnswer(results)
-	all.width = width
-	text := all.heading() + "\n"
-	if failures := all.failures(); failures != "" {
-		text += failures + "\n"
-	}
-	return text + LimitLines(c, limits, results, width) + "\nmore: --details    as data: --format json\n"
-}
-
-// LimitLines has a line for each limit.
-func LimitLines(c *Condition, limits []Limit, results []*Result, width int) string {
-	all := newAnswer(results)
-	name := func(r *Result) string {
-		text := r.Setting("protocol")
-		if slices.Contains(all.vary, "param") {
-			text = strings.TrimSpace(text + " " + r.Setting("param"))
-		}
-		for _, n := range all.heads {
-			switch v := r.Setting(n); {
-			case n == "distribution":
-				text += " under " + distributionLabel(r) + " keys"
-			case v != "" && n != limits[0].Load:
-				text += ", " + n + " " + v
-			}
-		}
-		return text
-	}
-	var b strings.Builder
-	b.WriteString("The highest load before " + strings.ReplaceAll(c.Text, " ", noBreak) + "\n")
-	for i := range limits {
-		b.WriteString(wrap(limits[i].text(c, name), width, "  ") + "\n")
-	}
-	return b.String()
-}
-
-// text says how far the load could go; name is what a run is called.
-func (l *Limit) text(c *Condition, name func(*Result) string) string {
-	load := func(n int) string {
-		if l.Load == "rate" {
-			return formatCount(uint64(n)) + " arrivals/s"
-		}
-		return plural(uint64(n), "client", "clients")
-	}
-	switch {
-	case l.Carried == 0 && l.Passed == 0:
-		return "nothing was found out"
-	case l.Carried == 0:
-		return name(l.Beyond[0]) + " carries no load: at " + load(l.Passed) + ", " + c.describe(l.Beyond)
-	}
-	rate := 0.0
-	for _, r := range l.At {
-		rate += r.Throughput / float64(len(l.At))
-	}
-	text := name(l.At[0]) + " carries " + formatRate(rate) + "/s at " + load(l.Carried) + "; "
-	if l.Passed == 0 {
-		return text + "more were not tried, and there " + c.describe(l.At)
-	}
-	return text + "at " + formatCount(uint64(l.Passed)) + ", " + c.describe(l.Beyond)
 }

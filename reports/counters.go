@@ -7,7 +7,7 @@ import (
 
 // counters shows what protocols count for themselves: writes skipped, versions kept.
 func (c *comparison) counters() string {
-	g := c.grid("")
+	g := c.grid("counters")
 	g.Prose = 1
 	for _, r := range c.results {
 		var names []string
@@ -25,5 +25,5 @@ func (c *comparison) counters() string {
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return c.titled("What protocols count themselves", g)
+	return c.titled("Protocol counters", g)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // ErrNewerFormat is the error of ReadJSON for results of a later format than it knows.
-var ErrNewerFormat = errors.New("its format is newer than this program")
+var ErrNewerFormat = errors.New("unsupported result format")
 
 // Limits of a result file. A typical run has 12 kB and 500 values; the largest contain their SQL.
 const (
@@ -29,18 +29,18 @@ func ReadJSON(r io.Reader) ([]*Result, error) {
 	var syntax *json.SyntaxError
 	switch {
 	case errors.Is(err, io.EOF) && d.json.InputOffset() == 0:
-		return nil, errors.New("it is empty")
+		return nil, errors.New("empty file")
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, errors.New("its JSON is truncated")
+		return nil, errors.New("truncated JSON")
 	case errors.As(err, &syntax):
-		return nil, fmt.Errorf("it is not JSON: %w", err)
+		return nil, fmt.Errorf("invalid JSON: %w", err)
 	case err != nil:
 		return nil, err
 	case len(d.file.Runs) == 0:
-		return nil, errors.New("it has no runs")
+		return nil, errors.New("no runs found")
 	}
 	if _, err := d.json.Token(); !errors.Is(err, io.EOF) {
-		return nil, errors.New("there is more after the results")
+		return nil, errors.New("unexpected data after the results")
 	}
 	for _, run := range d.file.Runs {
 		run.commit = input.Printable(d.file.Commit)
@@ -73,7 +73,7 @@ func (d *resultDecoder) Read(p []byte) (int, error) {
 }
 
 func (d *resultDecoder) readFile() error {
-	return d.each('{', "it is not a JSON object", func() error {
+	return d.each('{', "not a JSON object", func() error {
 		key, err := d.json.Token()
 		if err != nil {
 			return err
@@ -82,7 +82,7 @@ func (d *resultDecoder) readFile() error {
 		case "version": // written first, since a newer format may change everything else
 			err := d.json.Decode(&d.file.Version)
 			if d.file.Version > FormatVersion {
-				return fmt.Errorf("%w: it has version %d: want at most %d, or a newer program", ErrNewerFormat, d.file.Version, FormatVersion)
+				return fmt.Errorf("%w: version %d: want at most %d; upgrade Interleave to read it", ErrNewerFormat, d.file.Version, FormatVersion)
 			}
 			return inField(name, err)
 		case "commit":
@@ -108,7 +108,7 @@ func (d *resultDecoder) each(open json.Delim, mismatch string, read func() error
 	}
 	for n := 0; d.json.More(); n++ {
 		if n == maxFileRuns {
-			return fmt.Errorf("it has more entries than the limit of %d", maxFileRuns)
+			return fmt.Errorf("more entries than the limit of %d", maxFileRuns)
 		}
 		if open == '[' {
 			d.start = d.json.InputOffset()
@@ -135,7 +135,7 @@ func (d *resultDecoder) readRun() error {
 		return inField(name, err)
 	}
 	if run.Digest == "" || len(run.Spec) == 0 || run.Spec[0] != '{' || len(settingNames(run.Spec)) == 0 {
-		return fmt.Errorf("%s of it has no spec and digest", name)
+		return fmt.Errorf("%s is missing its spec or digest", name)
 	}
 	if err := run.checkRanges(); err != nil {
 		return fmt.Errorf("%s, %w", name, err)

@@ -11,8 +11,11 @@ import (
 
 // The tables of a comparison, each with a row for each run.
 
+// ciHead labels the half-width of the confidence interval of the column to its left.
+const ciHead = "95%" + noBreak + "CI"
+
 func (c *comparison) summary() string {
-	g := c.grid("commits/s", "± 95"+noBreak+"%", "abort ratio", "p50 latency", "p99 latency", "most attempts", "starved", "fair", "isolation found", "digest")
+	g := c.grid("throughput (txn/s)", ciHead, "abort rate", "p50 latency", "p99 latency", "max attempts", "starved", "fairness", "observed isolation", "digest")
 	for _, r := range c.results {
 		fair := "–"
 		if r.Fairness.Clients != nil {
@@ -20,14 +23,14 @@ func (c *comparison) summary() string {
 		}
 		half := "–"
 		if r.hasInterval() {
-			half = formatRate(r.Confidence.Throughput.Half)
+			half = "±" + formatRate(r.Confidence.Throughput.Half)
 		}
-		cells := append(c.label(r), doubted(r.Unsteady != "", formatRate(r.Throughput)), half, formatRatio(r.AbortRatio),
+		cells := append(c.label(r), doubted(r.Unsteady != "", formatRate(r.Throughput)), half, formatPercent(r.AbortRatio),
 			ofCommits(r.Committed, formatTime(r.Latency.P50NS)), ofCommits(r.Committed, formatTime(r.Latency.P99NS)),
 			ofCommits(r.Committed, formatCount(uint64(r.Attempts.Max))), formatShare(r.Starved), fair, r.Isolation.Found, shortDigest(r.Digest))
 		g.Add(cells...)
 	}
-	return g.Text(c.width)
+	return c.titled("Summary", g)
 }
 
 // counted writes a whole number with what it counts, one thing or many (by default
@@ -62,23 +65,23 @@ func (c *comparison) verdicts() string {
 		if r.Verdict == VerdictOK {
 			continue
 		}
-		text := "FAILED  " + c.name(r) + ": " + string(r.Verdict) + ". " + r.Why
+		text := c.style.Bad("FAILED") + "  " + c.name(r) + ": " + r.failure()
 		if r.Verdict == VerdictCutShort {
-			text = "CUT SHORT  " + c.name(r) + ": " + r.Why
+			text = c.style.Bad("INCOMPLETE") + "  " + c.name(r) + ": " + r.Why
 		}
 		b.WriteString(c.wrap(strings.TrimRight(text, " ")))
 		for _, a := range r.Isolation.Anomalies {
-			b.WriteString("  " + a.Name + " × " + a.count() + ", the smallest:\n")
+			b.WriteString("  " + a.Name + " × " + a.count() + ", smallest example:\n")
 			for _, edge := range a.Cycle {
 				b.WriteString("    " + wrap(edge, c.width-4, "      ") + "\n")
 			}
 		}
 		for _, l := range r.Laws {
 			if !l.OK {
-				b.WriteString("  " + wrap("broken: "+l.Name+": "+digits(l.Expected)+" expected, "+digits(l.Measured)+" measured", c.width-2, "    ") + "\n")
+				b.WriteString("  " + wrap("failed check: "+l.Label()+": "+digits(l.Expected)+" expected, "+digits(l.Measured)+" measured", c.width-2, "    ") + "\n")
 			}
 		}
-		b.WriteString("  repeat it: " + r.Command + "\n")
+		b.WriteString("  reproduce: " + r.Command + "\n")
 	}
 	for _, n := range c.notes() {
 		b.WriteString(c.wrap("note: " + n))
@@ -100,7 +103,7 @@ func (r *Result) harmed() string {
 	}
 	for _, a := range r.Isolation.Anomalies {
 		if a.Name == "lost-update" || a.Name == "G2-item" {
-			return a.Name + " × " + a.count() + ", which " + r.Isolation.Promised + " allows; --cures shows two that do it, and what helps"
+			return a.Name + " × " + a.count() + ", which " + r.Isolation.Promised + " allows; --cures shows an example and compares fixes"
 		}
 	}
 	return ""
@@ -125,13 +128,11 @@ func (c *comparison) notes() []string {
 			notes = append(notes, n)
 		}
 		if r.Verdict == VerdictOK && r.Committed == 0 {
-			why := "no request committed in the window"
+			why := "no request committed in the window, so latency is not reported"
 			if r.WindowNS == 0 {
-				why = "all was done within the warm-up, before the window began"
-			}
-			why += ", so what commits would tell is left out"
-			if r.WindowNS > 0 && r.RolledBack+r.GivenUp == 0 {
-				why += ": the run is too short (--duration)"
+				why = "the workload finished during the warm-up, so nothing was measured"
+			} else if r.RolledBack+r.GivenUp == 0 {
+				why += "; increase --duration"
 			}
 			notes = append(notes, c.name(r)+": "+why)
 		}
@@ -165,10 +166,10 @@ func (c *comparison) endings() string {
 		{"committed", func(r *Result) string { return formatCount(r.Committed) }, true},
 		{"rolled back", func(r *Result) string { return formatCount(r.RolledBack) }, false},
 		{"given up", func(r *Result) string { return formatCount(r.GivenUp) }, false},
-		{"turned away", func(r *Result) string { return formatCount(r.TurnedAway) }, false},
+		{"rejected", func(r *Result) string { return formatCount(r.TurnedAway) }, false},
 		{"unfinished", func(r *Result) string { return formatCount(r.Unfinished) }, true},
-		{"the oldest", func(r *Result) string { return formatTime(r.OldestNS) }, true},
-		{"longest wait", func(r *Result) string { return formatTime(r.LongestWaitNS) }, true},
+		{"oldest unfinished", func(r *Result) string { return formatTime(r.OldestNS) }, true},
+		{"longest commit gap", func(r *Result) string { return formatTime(r.LongestWaitNS) }, true},
 		{"p99/p50", func(r *Result) string { return ofCommits(r.Committed, digits(r.AgeRatio)) }, true},
 		{"warm-up", func(r *Result) string { return formatTime(r.WarmupNS) }, false},
 		{"window", func(r *Result) string { return formatTime(r.WindowNS) }, true},
@@ -188,12 +189,7 @@ func (c *comparison) endings() string {
 		}
 		g.Add(cells...)
 	}
-	return c.titled("How requests ended, and how long a client went without a commit", g)
-}
-
-// partHeads are the parts' names where room is short.
-var partHeads = [wire.NumParts]string{
-	"network", "cpu queue", "cpu", "lock wait", "disk", "replicas", "2pc", "backoff", "admission", "think", "lost", "timestamp", "data disk",
+	return c.titled("Request outcomes", g, "longest commit gap: longest time a client waited without a commit")
 }
 
 func (c *comparison) breakdown() string {
@@ -206,11 +202,14 @@ func (c *comparison) breakdown() string {
 	if len(parts) == 0 {
 		return ""
 	}
-	var heads []string
+	var heads, notes []string
 	for _, p := range parts {
-		heads = append(heads, partHeads[p])
+		heads = append(heads, partLabels[p])
+		if partNotes[p] != "" {
+			notes = append(notes, partLabels[p]+": "+partNotes[p])
+		}
 	}
-	g := c.grid(append([]string{"mean"}, heads...)...)
+	g := c.grid(append([]string{"mean latency"}, heads...)...)
 	for _, r := range c.results {
 		cells := append(c.label(r), ofCommits(r.Committed, formatTime(r.Latency.MeanNS)))
 		for _, p := range parts {
@@ -218,18 +217,21 @@ func (c *comparison) breakdown() string {
 		}
 		g.Add(cells...)
 	}
-	head := "Where a committed request's time went (2pc: two-phase commit; lost: in attempts that aborted"
-	if slices.Contains(parts, wire.PartTimestamp) {
-		head += "; timestamp: asking the oracle, or waiting for a clock"
-	}
-	return c.titled(head+")", g)
+	return c.titled("Latency breakdown of committed requests", g, notes...)
+}
+
+var partNotes = [wire.NumParts]string{
+	wire.PartLockWait:     "in the attempt that committed",
+	wire.PartCommit:       "two-phase commit",
+	wire.PartLostAttempts: "their whole duration, including their lock waits",
+	wire.PartTimestamp:    "waiting for the timestamp oracle or a clock",
 }
 
 func (c *comparison) aborts() string {
 	if !slices.ContainsFunc(c.results, func(r *Result) bool { return r.AbortedAttempts > 0 }) {
 		return "No attempt was aborted.\n"
 	}
-	g := c.grid("aborted", "of attempts", "per commit", "wasted work", "lock waits", "reasons")
+	g := c.grid("aborts", "attempts", "aborts per commit", "wasted work", "lock waits", "reasons")
 	g.Prose = 1
 	for _, r := range c.results {
 		var reasons []string
@@ -241,7 +243,7 @@ func (c *comparison) aborts() string {
 		g.Add(append(c.label(r), formatCount(r.AbortedAttempts), formatCount(r.FinishedAttempts()-r.RolledBack),
 			ofCommits(r.Committed, formatRatio2(r.AbortsPerCommit)), formatShare(r.WastedWork), formatCount(r.LockWaits), strings.Join(reasons, ", "))...)
 	}
-	return c.titled("Aborted attempts, by reason", g)
+	return c.titled("Aborts", g, c.reasonLegend()...)
 }
 
 // formatRatio2 writes a ratio that may exceed 1.
@@ -256,12 +258,12 @@ func (c *comparison) classes() string {
 	if !slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.Classes) > 1 }) {
 		return ""
 	}
-	g := c.grid("class", "committed", "ops", "abort ratio", "most attempts", "starved", "p50", "p99")
+	g := c.grid("class", "committed", "ops per txn", "abort rate", "max attempts", "starved", "p50 latency", "p99 latency")
 	g.Names++
 	for _, r := range c.results {
 		for i := range r.Classes {
 			k := &r.Classes[i]
-			g.Add(append(c.label(r), k.Name, formatCount(k.Committed), ofCommits(k.Committed, digits(k.OpsMean)), formatRatio(k.AbortRatio),
+			g.Add(append(c.label(r), k.Name, formatCount(k.Committed), ofCommits(k.Committed, digits(k.OpsMean)), formatPercent(k.AbortRatio),
 				ofCommits(k.Committed, formatCount(uint64(k.Attempts.Max))), formatCount(k.Starved),
 				ofCommits(k.Committed, formatTime(k.Latency.P50NS)), ofCommits(k.Committed, formatTime(k.Latency.P99NS)))...)
 		}
@@ -274,25 +276,24 @@ func (c *comparison) clientGroups() string {
 	if !slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.ClientGroups) > 0 }) {
 		return ""
 	}
-	g := c.grid("clocks", "committed", "abort ratio", "most attempts", "starved", "p50", "p99")
+	g := c.grid("clock offset", "committed", "abort rate", "max attempts", "starved", "p50 latency", "p99 latency")
 	g.Names++
 	for _, r := range c.results {
 		for i := range r.ClientGroups {
 			k := &r.ClientGroups[i]
-			g.Add(append(c.label(r), k.Name, formatCount(k.Committed), formatRatio(k.AbortRatio),
+			g.Add(append(c.label(r), k.Name, formatCount(k.Committed), formatPercent(k.AbortRatio),
 				ofCommits(k.Committed, formatCount(uint64(k.Attempts.Max))), formatCount(k.Starved),
 				ofCommits(k.Committed, formatTime(k.Latency.P50NS)), ofCommits(k.Committed, formatTime(k.Latency.P99NS)))...)
 		}
 	}
-	who := "a client a row"
-	if slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.ClientGroups) == ClientQuarters }) {
-		who = "a quarter of the clients a row"
-	}
-	by := "by how much theirs are ahead of time"
+	notes := []string{"clock offset: from true time; negative is behind"}
 	if slices.ContainsFunc(c.results, (*Result).clocksMove) {
-		by = "by how much theirs were ahead of time at the start; clocks move"
+		notes = append(notes, "Offsets are initial values and change during the run.")
 	}
-	return c.titled("By client clock, "+who+" ("+by+")", g)
+	if slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.ClientGroups) == ClientQuarters }) {
+		return c.titled("By client clock (quartiles)", g, notes...)
+	}
+	return c.titled("By client clock (one client per row)", g, notes...)
 }
 
 // clocksMove reports whether the clients' clocks do not stay as far from time as they
@@ -306,11 +307,11 @@ func (c *comparison) leaders() string {
 	if !slices.ContainsFunc(c.results, func(r *Result) bool { return r.Resources.Elections > 0 || r.Resources.LeaderlessNS > 0 }) {
 		return ""
 	}
-	g := c.grid("elections", "without a leader")
+	g := c.grid("elections", "leaderless time")
 	for _, r := range c.results {
 		g.Add(append(c.label(r), formatCount(r.Resources.Elections), formatTime(r.Resources.LeaderlessNS))...)
 	}
-	return c.titled("Leaders lost and elected in the window (without a leader: the shards' times together)", g)
+	return c.titled("Leader elections", g, "leaderless time: summed over all shards")
 }
 
 // saturated is how busy processors are that limit a run. A disk may be busy all the time and
@@ -333,7 +334,7 @@ func (c *comparison) resources() string {
 	if !slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.Resources.Stations) > 0 }) {
 		return ""
 	}
-	busiest, costs := c.grid("", "busy", "useful", "queue"), c.grid("messages", "kB sent", "log entries", "batches", "syncs")
+	busiest, costs := c.grid("resource", "utilization", "useful work", "mean queue"), c.grid("messages", "kB sent", "log entries", "log batches", "fsyncs")
 	busiest.Names++
 	limits := ""
 	for _, r := range c.results {
@@ -350,11 +351,11 @@ func (c *comparison) resources() string {
 		}
 		costs.Add(cells...)
 		if l := r.limits(); l != "" {
-			limits += c.wrap("What limits " + c.name(r) + ": " + l)
+			limits += c.wrap("CPU bottleneck for " + c.name(r) + ": " + l)
 		}
 	}
-	return c.titled("The busiest processor or disk (useful: for attempts that committed, by leaders; queue: how many wait for it, on average)", busiest) +
-		limits + "\n" + c.titled("What a commit costs, all else that was sent and written included", costs)
+	return c.titled("Busiest CPU or disk", busiest, "useful work: utilization by committed attempts, excluding follower writes") +
+		limits + "\n" + c.titled("Cost per commit, including aborted attempts and background traffic", costs)
 }
 
 // OracleStation is the name of the timestamp oracle among the stations.
@@ -362,7 +363,7 @@ const OracleStation = "oracle"
 
 // oracles shows how far timestamp oracles are used.
 func (c *comparison) oracles() string {
-	g := c.grid("busy", "queue", "longest queue", "requests", "per commit")
+	g := c.grid("utilization", "mean queue", "max queue", "requests", "requests per commit")
 	for _, r := range c.results {
 		for _, s := range r.Resources.Stations {
 			if s.Name != OracleStation {
@@ -381,12 +382,12 @@ func (c *comparison) oracles() string {
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return c.titled("The timestamp oracle", g)
+	return c.titled("Timestamp oracle", g)
 }
 
 func (c *comparison) hottest() string {
 	const shown = 5
-	g := c.grid("waits + aborts")
+	g := c.grid("key: lock waits + aborts")
 	g.Prose = 1
 	for _, r := range c.results {
 		var keys []string
@@ -401,5 +402,5 @@ func (c *comparison) hottest() string {
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return c.titled("The keys with the most conflicts", g)
+	return c.titled("Most contended keys", g)
 }

@@ -200,10 +200,10 @@ func jain(x []uint64) *float64 {
 // laws checks what must hold between the figures of any run.
 func (c *Collector) laws(r *Result, all *classStats) []Law {
 	return []Law{
-		NewLaw("the parts of every latency sum to it (requests where they do not)", 0, float64(c.partsWrong), 0),
-		NewLaw("the parts of all latencies sum to them, in ns", float64(r.Latency.SumNS), float64((*wire.Parts)(&r.Breakdown).Sum()), 0),
+		NewLaw(lawRequestParts, 0, float64(c.partsWrong), 0),
+		NewLaw(lawTotalParts, float64(r.Latency.SumNS), float64((*wire.Parts)(&r.Breakdown).Sum()), 0),
 		// Of the whole run: what a request waited for before the window ends with it, within.
-		NewLaw("no latency has more of lock waits than there were, in ns (what is beyond)", 0, float64(max(c.partEver-c.waitedEver, 0)), 0),
+		NewLaw(lawLockWaits, 0, float64(max(c.partEver-c.waitedEver, 0)), 0),
 		NewLaw("finished attempts = aborted + committed + rolled back", float64(all.finished), float64(r.AbortedAttempts+r.Committed+r.RolledBack+all.between), 0),
 	}
 }

@@ -3,12 +3,15 @@ package reports
 import (
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"interleave/internal/layout"
 )
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
 // formatCount writes 1234567 as 1,234,567.
 func formatCount(n uint64) string {
@@ -102,6 +105,14 @@ func formatShare(x float64) string {
 	}
 }
 
+// formatPercent is formatShare with one decimal for large shares too.
+func formatPercent(x float64) string {
+	if x < 0.001 {
+		return formatShare(x)
+	}
+	return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
+}
+
 // plural writes a count with its noun.
 func plural(n uint64, one, many string) string {
 	if n == 1 {
@@ -120,4 +131,20 @@ func wrap(text string, width int, indent string) string {
 // noBreak is the blank at which wrap breaks no line.
 const noBreak = layout.NoBreak
 
-var numberWithUnit = regexp.MustCompile(`(\d) (%|[nµm]?s\b|h\b)`)
+var numberWithUnit = regexp.MustCompile(`(\d) ([nµm]?s\b|h\b)`)
+
+// unbroken keeps text on one line.
+func unbroken(text string) string { return strings.ReplaceAll(text, " ", noBreak) }
+
+// sections joins the non-empty blocks of lines with blank lines.
+func sections(blocks ...string) string {
+	return strings.Join(slices.DeleteFunc(blocks, func(s string) bool { return s == "" }), "\n")
+}
+
+// format writes the mean and, if known, the half-width: "110 ±24.8".
+func (i Interval) format(number func(float64) string) string {
+	if !i.Known() {
+		return number(i.Mean)
+	}
+	return number(i.Mean) + " ±" + number(i.Half)
+}

@@ -42,19 +42,22 @@ type junitFailure struct {
 // deterministic.
 func (c *Changes) JUnit(exact bool) (string, error) {
 	suite := junitSuite{Name: "simulate compare", Tests: len(c.runs), Timestamp: "1970-01-01T00:00:00", Hostname: "localhost"}
-	for _, name := range c.runs {
+	for _, run := range c.runs {
 		var messages, commands []string
 		mark := ""
 		for _, f := range slices.Concat(c.findings, c.missing) {
-			if f.run == name {
+			if f.run == run.name {
 				mark = cmp.Or(mark, f.mark)
-				messages, commands = append(messages, f.mark+f.what), append(commands, strings.TrimSpace(f.why+"\nrepeat it: "+f.command))
+				messages, commands = append(messages, f.mark+f.what), append(commands, strings.TrimSpace(f.why+"\nreproduce: "+f.command))
 			}
 		}
-		if exact && slices.ContainsFunc(c.changed, func(r changedRun) bool { return r.name == name }) {
-			messages = append(messages, "not the same event by event")
+		if exact && slices.ContainsFunc(c.changed, func(r changedRun) bool { return r.name == run.name }) {
+			messages = append(messages, "digest differs from the baseline")
 		}
-		test := junitCase{Class: "compare", Name: name}
+		if mark == regressionFinding {
+			mark = "WORSE" // programs match on the failure type
+		}
+		test := junitCase{Class: "compare", Name: run.id}
 		if messages != nil {
 			test.Failure = &junitFailure{strings.Join(messages, "; "), cmp.Or(mark, "DIFFERENT"), strings.Join(commands, "\n")}
 			suite.Failures++

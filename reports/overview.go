@@ -12,7 +12,7 @@ import (
 // Overview is a comparison for those who draw it: the figures by scene, and what is to be
 // said in words.
 type Overview struct {
-	Answer   []string // who commits most, and why the others are behind: sentences with protocols in `backquotes`
+	Answer   []string // the ranking and the main overheads: sentences with protocols in `backquotes`
 	Settings string   // what all runs have in common
 	Kept     bool     // every run was checked, and kept what it promises
 	Failures string   // the runs that failed, in lines
@@ -74,15 +74,15 @@ func NewOverview(results []*Result) *Overview {
 	}
 	for i := range a.scenes {
 		s := &a.scenes[i]
-		scene := Scene{Title: a.title(s), Values: s.label}
+		scene := Scene{Title: a.titleWithout(s, -1, keysID), Values: s.label}
 		for _, c := range append(s.byRate(true), s.byRate(false)...) {
 			scene.Entries = append(scene.Entries, c.entry())
 		}
 		o.Scenes = append(o.Scenes, scene)
 	}
-	o.Answer = a.sentences()
-	if worst := a.starvation(); worst != "" && len(a.scenes) > 0 {
-		o.Starved = append(o.Starved, worst)
+	o.Answer = slices.Concat(a.classStarvation(), a.ranking(), a.overheads())
+	if worst, class := a.worstStarvation(); worst != nil {
+		o.Starved = append(o.Starved, "Starvation is worst with "+a.explainClass(worst, class))
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *Result) int { return cmp.Compare(y.Starved, x.Starved) })
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {
 			o.Starved = append(o.Starved, a.explain(r)...)

@@ -17,21 +17,21 @@ func TestOverviewAnswer(t *testing.T) {
 	}
 	const strong, weak = "serializable", "snapshot isolation"
 	for want, results := range map[string][]*Result{
-		"`2pl` commits 500/s.": {run("2pl", strong, 0, 500, 9)},
-		"`2pl` commits 100 to 500/s, and no other promises serializable.": {
+		"Two-phase locking (`2pl`) has a throughput of 500 txn/s.": {run("2pl", strong, 0, 500, 9)},
+		"Two-phase locking (`2pl`) has a throughput of 100–500 txn/s; the other protocols are weaker than serializable.": {
 			run("2pl", strong, 0, 500, 9), run("si", weak, 0, 700, 9), run("2pl", strong, 1, 100, 9), run("si", weak, 1, 700, 9),
 		},
-		"No protocol here promises serializable.":                                                              {run("rc", weak, 0, 500, 9), run("si", weak, 0, 700, 9)},
-		"`occ` commits most of those that promise serializable: 500/s.":                                        {run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9)},
-		"`occ` commits most of those that promise serializable: 500/s, but the lead over `2pl` may be chance.": {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
-		"`occ` commits most of those that promise serializable: 500/s, but its run is too short, or not steady enough, to tell whether that is chance.": {
+		"All of these protocols are weaker than serializable.":                                                       {run("rc", weak, 0, 500, 9), run("si", weak, 0, 700, 9)},
+		"Optimistic concurrency control (`occ`) has the highest throughput among serializable protocols: 500 txn/s.": {run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9)},
+		"No serializable protocol has a statistically significant lead.":                                             {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
+		"Protocols are not ranked: the fastest run is too short or too variable for a confidence interval.": {
 			run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, noInterval),
 		},
-		"Under zipfian 0 to 1 keys, `occ` commits most of those that promise serializable.": {
+		"Optimistic concurrency control (`occ`) has the highest throughput among serializable protocols for theta 0–1.": {
 			run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("2pl", strong, 1, 30, 9), run("occ", strong, 1, 50, 9),
 		},
-		"Under zipfian 0 to 0.5 keys, no lead of a protocol that promises serializable is more than chance explains. " +
-			"Under zipfian 0.7 to 1 keys, `mvto` and `to` commit most of those that promise serializable. The difference between them may be chance.": {
+		"Protocols `mvto` and `to` have the highest throughput among serializable protocols for theta 0.7–1, with no statistically significant difference between them. " +
+			"No serializable protocol has a statistically significant lead for theta 0–0.5.": {
 			run("2pl", strong, 0, 500, 9), run("to", strong, 0, 501, 9), run("mvto", strong, 0, 499, 9),
 			run("2pl", strong, 0.5, 500, 9), run("to", strong, 0.5, 499, 9), run("mvto", strong, 0.5, 502, 9),
 			run("2pl", strong, 0.7, 200, 9), run("to", strong, 0.7, 400, 9), run("mvto", strong, 0.7, 399, 9),
@@ -64,13 +64,13 @@ func TestOverviewOfClasses(t *testing.T) {
 		all = append(all, run("oldest", seed, 40+seed, 9e8), run("youngest", seed, 4+seed, 2e8), run("spare-hit", seed, 3+seed, 4e8))
 	}
 	o := NewOverview(all)
-	const want = "transactions of class `long` fare best under `2pl victim=youngest` (5.0% of them starve, p99 200 ms) and worst under `2pl victim=oldest` (41% of them starve, p99 900 ms). " +
-		"The lowest 2 shares of starved requests are too close to tell; of these, `2pl victim=youngest` has the lowest p99."
+	const want = "Starvation in class `long`: best with `2pl victim=youngest` (5.0%, p99 200 ms), worst with `2pl victim=oldest` (41%, p99 900 ms). " +
+		"The lowest 2 rates do not differ significantly; p99 latency breaks the tie."
 	if got := strings.ReplaceAll(o.Answer[0], noBreak, " "); got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	var b strings.Builder
-	if err := WriteAnswer(&b, all, Width); err != nil || !strings.Contains(b.String(), "Transactions of class long fare best under 2pl victim=youngest") {
+	if err := WriteAnswer(&b, all, Width); err != nil || !strings.Contains(b.String(), "Starvation in class long: best with 2pl victim=youngest") {
 		t.Errorf("%v: %s", err, &b)
 	}
 	if k := o.Scenes[0].Entries[0].Class("long"); k == nil || k.P99NS.Mean == 0 || o.Scenes[0].Entries[0].Class("none") != nil {
@@ -89,7 +89,7 @@ func TestPairedSeeds(t *testing.T) {
 			})
 		}
 	}
-	const want = "`to` commits most of those that promise serializable: 518/s."
+	const want = "Timestamp ordering (`to`) has the highest throughput among serializable protocols: 518 txn/s."
 	if got := strings.Join(NewOverview(all).Answer, " "); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/internal/layout"
@@ -24,24 +25,16 @@ func (c *comparison) overSeeds() string {
 	}
 	heads := c.labelHeads()
 	names := without(heads, heads, "seed")
-	g := &layout.Table{Heads: append(names, "seeds", "commits/s", "±", "difference", "±", "abort ratio", "±", "p99", "±"), Names: len(names)}
+	g := &layout.Table{Heads: append(names, "seeds", "throughput (txn/s)", "difference", "abort rate", "p99 latency"), Names: len(names)}
 	for i := range groups {
 		x := &groups[i]
 		throughput := x.interval(func(r *Result) float64 { return r.Throughput })
 		aborts := x.interval(func(r *Result) float64 { return r.AbortRatio })
 		p99 := x.interval(func(r *Result) float64 { return float64(r.Latency.P99NS) })
-		half := func(i Interval, text func(float64) string) string {
-			if !i.Known() {
-				return "–"
-			}
-			return text(i.Half)
-		}
-		cells := append(append([]string{}, x.label...), itoa(int64(len(x.seeds))),
-			doubted(!throughput.Known(), formatRate(throughput.Mean)), half(throughput, formatRate))
-		cells = append(cells, x.difference(firstOf(groups, x))...)
-		g.Add(append(cells, formatRatio(aborts.Mean), half(aborts, formatRatio), FormatTime(p99.Mean), half(p99, FormatTime))...)
+		g.Add(append(slices.Clone(x.label), itoa(int64(len(x.seeds))), doubted(!throughput.Known(), throughput.format(formatRate)),
+			x.difference(firstOf(groups, x)), aborts.format(formatPercent), p99.format(FormatTime))...)
 	}
-	return c.titled("Over seeds: mean ± 95 % (Student); difference: of commits/s from the first protocol, seed by seed", g)
+	return c.titled("Means over seeds, with 95% confidence intervals", g, "difference: throughput minus that of the first protocol, paired by seed")
 }
 
 // without returns the cells whose head is not name.
@@ -104,10 +97,10 @@ func (x *seedGroup) results() []*Result {
 	return all
 }
 
-// difference returns the cells of the paired difference in throughput from base.
-func (x *seedGroup) difference(base *seedGroup) []string {
+// difference returns the paired difference in throughput from base.
+func (x *seedGroup) difference(base *seedGroup) string {
 	if x == base {
-		return []string{"", ""}
+		return ""
 	}
 	var d []float64
 	for _, s := range x.seeds {
@@ -116,15 +109,12 @@ func (x *seedGroup) difference(base *seedGroup) []string {
 		}
 	}
 	if len(d) < 2 {
-		return []string{"–", ""}
+		return "–"
 	}
 	i := intervalOver(append(x.results(), base.results()...), d)
 	sign := "+"
 	if i.Mean < 0 {
 		sign, i.Mean = "−", -i.Mean
 	}
-	if !i.Known() {
-		return []string{sign + formatRate(i.Mean), "–"}
-	}
-	return []string{sign + formatRate(i.Mean), formatRate(i.Half)}
+	return sign + i.format(formatRate)
 }

@@ -86,13 +86,13 @@ func median[T time.Duration | float64](values []T) T {
 }
 
 // speedCase is the name under which the programs' speed stands among the runs.
-const speedCase = "speed of the program"
+const speedCase = "simulator speed"
 
 // AddSpeed adds how fast the programs are that made the results, and the command that
 // measures it again.
 func (c *Changes) AddSpeed(s Speed, command string) {
 	c.speed = &s
-	c.runs = append(c.runs, speedCase)
+	c.runs = append(c.runs, testCase{speedCase, "speed of the program"})
 	if c.slower() {
 		c.Worse = true
 		c.findings = append(c.findings, finding{run: speedCase, mark: "SLOWER", what: ": " + s.String(), command: command})
@@ -105,27 +105,27 @@ func (c *Changes) slower() bool { return c.speed != nil && c.speed.Slower() && c
 
 // String says what has become of the programs' speed.
 func (s *Speed) String() string {
-	text := digits(s.Factor) + " times the processor time, " + formatTime(int64(s.New)) + " instead of " + formatTime(int64(s.Old))
-	between := " (99 %: "
+	text := digits(s.Factor) + "× the CPU time, " + formatTime(int64(s.Old)) + " → " + formatTime(int64(s.New))
+	between := " (99% CI "
 	if !s.known {
-		between = " (from "
+		between = " (range "
 	}
-	text += between + digits(s.Low) + " to " + digits(s.High) + "; " + plural(uint64(s.Pairs), "pair", "pairs") + " of processes in turn)"
+	text += between + digits(s.Low) + "–" + digits(s.High) + "; " + plural(uint64(s.Pairs), "paired run", "paired runs") + ")"
 	switch {
 	case s.Slower() && s.Same:
-		return text + ". What happens in the runs is the same: the program itself is slower."
+		return text + ". Digests are identical, so the simulator itself is slower."
 	case s.Slower() && s.Events > 0:
-		return text + ". The runs are others: they have " + digits(s.Events) + " times the events."
+		return text + ". The runs differ, with " + digits(s.Events) + "× as many events."
 	case s.Slower():
 		return text + ": slower"
 	case !s.known:
-		return text + ": too few to judge"
+		return text + ": too few pairs to test"
 	case s.Low <= 1 && s.High >= 1:
-		return text + ": may be chance"
+		return text + ": not significant"
 	case s.Factor < 1:
 		return text + ": faster"
 	default:
-		return text + ": small"
+		return text + ": within tolerance"
 	}
 }
 

@@ -68,12 +68,12 @@ func TestCompareNamesTheSlowerProgram(t *testing.T) {
 		worse      bool
 		text, also string
 	}{
-		{seconds(1.8, 1.85, 1.9), seconds(74, 74, 74), "0.2.0", true, "SLOWER  speed of the program: 40.0 times the processor time", "the program itself is slower"},
-		{seconds(1.8, 1.85, 1.9), seconds(74, 74, 74), "0.3.0", false, "Speed of the program: 40.0 times", "the program itself is slower"},
-		{seconds(1.8), seconds(74), "0.2.0", false, "1 pair", ": too few to judge"},
-		{seconds(1, 2, 3, 1, 2, 3, 1, 2), seconds(1, 2, 3, 1, 2, 3, 1, 2), "0.2.0", false, "1.00 times", "may be chance"},
-		{seconds(1, 1, 1, 1, 1, 1, 1, 1), seconds(1.05, 1.05, 1.05, 1.05, 1.05, 1.05, 1.05, 1.05), "0.2.0", false, "1.05 times", ": small"},
-		{seconds(2, 2, 2, 2, 2, 2, 2, 2), seconds(1, 1, 1, 1, 1, 1, 1, 1), "0.2.0", false, "0.50 times", ": faster"},
+		{seconds(1.8, 1.85, 1.9), seconds(74, 74, 74), "0.2.0", true, "SLOWER  simulator speed: 40.0× the CPU time", "the simulator itself is slower"},
+		{seconds(1.8, 1.85, 1.9), seconds(74, 74, 74), "0.3.0", false, "Simulator speed: 40.0×", "the simulator itself is slower"},
+		{seconds(1.8), seconds(74), "0.2.0", false, "1 pair", ": too few pairs to test"},
+		{seconds(1, 2, 3, 1, 2, 3, 1, 2), seconds(1, 2, 3, 1, 2, 3, 1, 2), "0.2.0", false, "1.00×", "not significant"},
+		{seconds(1, 1, 1, 1, 1, 1, 1, 1), seconds(1.05, 1.05, 1.05, 1.05, 1.05, 1.05, 1.05, 1.05), "0.2.0", false, "1.05×", ": within tolerance"},
+		{seconds(2, 2, 2, 2, 2, 2, 2, 2), seconds(1, 1, 1, 1, 1, 1, 1, 1), "0.2.0", false, "0.50×", ": faster"},
 	} {
 		old, new := figured("a", 100, 3), figured("a", 100, 3)
 		old.Version, new.Version = "0.2.0", c.version

@@ -73,13 +73,13 @@ func (c *comparison) standards() string {
 		for i, x := range r.Standard.Responses {
 			text := ofCommits(r.Classes[i].Committed, formatTime(x.P90NS))
 			if !x.OK {
-				text += " late"
+				text += " (over)"
 			}
 			cells = append(cells, text)
 		}
 		g.Add(cells...)
 	}
-	return c.titled("What the standard asks for: the rate, and the response times of nine requests in ten, with their limits", g)
+	return c.titled("Benchmark metrics: rate, and p90 latency by class with its limit", g)
 }
 
 // standard is what the workload's standard asks for, in a sentence or two.
@@ -117,7 +117,7 @@ func (a *answer) standard() string {
 		return ""
 	}
 	const named = 4 // more are in the table
-	text := strings.ToUpper(counts[:1]) + counts[1:] + " a minute: "
+	text := strings.ToUpper(counts[:1]) + counts[1:] + " per minute: "
 	if len(a.scenes) == 1 && len(rates) <= named {
 		text += strings.Join(rates, ", ")
 	} else {
@@ -125,11 +125,11 @@ func (a *answer) standard() string {
 	}
 	switch {
 	case late == nil:
-		text += ". Response times are within the standard's limits."
+		text += ". All p90 latency limits are met."
 	case len(late) <= named:
-		text += ". Too slow for the standard: " + strings.Join(late, ", ") + "."
+		text += ". Over the p90 latency limit: " + strings.Join(late, ", ") + "."
 	default:
-		text += ". Response times were too long for the standard in " + itoa(int64(len(late))) + " of " + itoa(int64(len(rates))) + " cases."
+		text += ". Over the p90 latency limit in " + itoa(int64(len(late))) + " of " + itoa(int64(len(rates))) + " configurations."
 	}
 	return text
 }

@@ -29,12 +29,12 @@ func TestStandard(t *testing.T) {
 	if err := WriteTable(&table, []*Result{r}, Width); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Orders a minute: 2pl 1,200. Too slow for the standard: 2pl (report)."} {
+	for _, want := range []string{"Orders per minute: 2pl 1,200. Over the p90 latency limit: 2pl (report)."} {
 		if !strings.Contains(strings.ReplaceAll(answer.String(), noBreak, " "), want) {
 			t.Errorf("no %q in\n%s", want, &answer)
 		}
 	}
-	if want := "6.00 s late"; !strings.Contains(strings.ReplaceAll(table.String(), noBreak, " "), want) {
+	if want := "6.00 s (over)"; !strings.Contains(strings.ReplaceAll(table.String(), noBreak, " "), want) {
 		t.Errorf("no %q in\n%s", want, &table)
 	}
 }

@@ -156,6 +156,8 @@ func (c *Collector) starvation(r *Result) {
 // requests counts those of the window, whatever became of them.
 func (r *Result) requests() uint64 { return r.Committed + r.RolledBack + r.GivenUp + r.Unfinished }
 
+func (k *Class) requests() uint64 { return k.Committed + k.RolledBack + k.GivenUp + k.Unfinished }
+
 // starvedDefinition names what Starved means in r. Values of different definitions are not comparable.
 func (r *Result) starvedDefinition() string {
 	if r.Starvation == nil {

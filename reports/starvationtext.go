@@ -1,96 +1,143 @@
 package reports
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"interleave/internal/layout"
 	"interleave/txnproto"
+	"interleave/txnproto/wire"
 )
 
-// starvation describes the run with the largest starved share. Its first sentence can stand alone.
-func (a *answer) starvation() string {
+// worstStarvation returns the run with the largest starved share and its class with the most
+// starved requests, or nil.
+func (a *answer) worstStarvation() (*Result, *Class) {
 	var worst *Result
 	for _, r := range a.results {
 		if r.StarvedCount > 0 && (worst == nil || r.Starved > worst.Starved) {
 			worst = r
 		}
 	}
-	if worst == nil {
+	if worst == nil || len(a.scenes) == 0 {
+		return nil, nil
+	}
+	k := slices.MaxFunc(worst.Classes, func(x, y Class) int { return cmp.Compare(x.Starved, y.Starved) })
+	return worst, &k
+}
+
+// starvation is the summary's block on the worst run.
+func (a *answer) starvation(brief bool) string {
+	r, k := a.worstStarvation()
+	if r == nil {
 		return ""
 	}
-	k := &worst.Classes[0]
-	for i := range worst.Classes {
-		if worst.Classes[i].Starved > k.Starved {
-			k = &worst.Classes[i]
+	title := "Worst starvation: "
+	if r.Overloaded {
+		title = "Overloaded (most requests starved): "
+	}
+	title += a.className(r, k)
+	if brief {
+		return a.wrap(title + ", " + formatShare(ratio(k.Starved, k.requests())) + " of requests")
+	}
+	row := func(label, value string) string {
+		if value == "" {
+			return ""
 		}
+		lead := layout.Pad("  "+label, len("  starved  "))
+		return lead + wrap(value, a.width-len(lead), layout.Pad("", len(lead))) + "\n"
 	}
-	of := "of " + a.name(worst)
-	if len(worst.Classes) > 1 {
-		of = "in class " + k.Name + " (" + a.name(worst) + ")"
+	return a.wrap(title+"; "+unbroken("trace with --follow worst")) + row("starved", r.starvedCount(k)) + row("cause", k.starvedCause())
+}
+
+// className names a run, and the class if the run has several.
+func (c *comparison) className(r *Result, k *Class) string {
+	if len(r.Classes) > 1 {
+		return c.name(r) + ", class " + k.Name
 	}
-	lead := "Starved most: "
-	if worst.Overloaded {
-		lead = "Overloaded (the median request is over the starvation threshold): "
+	return c.name(r)
+}
+
+// starvedCount says how many requests of the class starved, and by which criterion.
+func (r *Result) starvedCount(k *Class) string {
+	text := formatCount(k.Starved) + " of " + plural(k.requests(), "request", "requests")
+	s := k.Starvation
+	switch {
+	case s == nil || s.Threshold == nil:
+		return text + " took more than " + r.attemptLimit() + " or did not finish"
+	case s.OverThreshold == 0:
+		return text + " reached the retry limit"
 	}
-	text := lead + worst.starvedOf(k) + " " + of + ". " + worst.starvedCriterion(k) + k.starvedCause()
-	if len(worst.Classes) > 1 && k.OpsMean > 0 && k.starvedByRestarts() {
-		text += " While an attempt runs its " + digits(k.OpsMean) + " operations, " + worst.commitsDuring(k) + "." + worst.compareClasses(k)
+	text += " took over " + formatTime(s.Threshold.AfterNS)
+	switch {
+	case r.Setting("starvation-after") != "":
+	case s.Threshold.UncontendedNS == 0:
+		text += " (the slowest class's threshold; this class is too rare to calibrate)"
+	default:
+		text += " (" + itoa(s.Threshold.AfterNS/s.Threshold.UncontendedNS) + "× uncontended latency)"
+	}
+	if k.GivenUp > 0 {
+		text += " or reached the retry limit"
 	}
 	return text
 }
 
-// starvedCriterion says why the class's starved requests count as starved.
-func (r *Result) starvedCriterion(k *Class) string {
-	s := k.Starvation
-	switch {
-	case s == nil || s.Threshold == nil:
-		if most := r.Setting("starvation-attempts"); most != "" {
-			return "They took more than " + most + " attempts, or did not end."
-		}
-		return "They took too many attempts, or did not end."
-	case s.OverThreshold == 0:
-		return "They were given up."
-	}
-	text := "They took over " + formatTime(s.Threshold.AfterNS)
-	switch {
-	case r.Setting("starvation-after") != "":
-	case s.Threshold.UncontendedNS == 0:
-		text += " (the threshold of another class: this one is too rare to calibrate)"
-	default:
-		text += " (" + itoa(s.Threshold.AfterNS/s.Threshold.UncontendedNS) + "× the uncontended latency)"
-	}
-	if k.GivenUp > 0 {
-		text += " or were given up"
-	}
-	return text + "."
+func (r *Result) attemptLimit() string {
+	return cmp.Or(counted(r.Setting("starvation-attempts"), "attempt"), "the attempt limit")
 }
 
-// starvedByRestarts reports whether aborts are what kept the class's starved requests from committing.
-func (k *Class) starvedByRestarts() bool {
-	return total(k.StarvedAborts) > 0 && (k.Starvation == nil || k.Starvation.Cause == causeRestarts)
+// starvingReason is the most frequent abort reason of the class's starved requests, or NoReason if
+// aborts are not why they starved.
+func (k *Class) starvingReason() txnproto.AbortReason {
+	reasons := reasonsByCount(k.StarvedAborts)
+	if len(reasons) == 0 || k.Starvation != nil && k.Starvation.Cause != causeRestarts {
+		return txnproto.NoReason
+	}
+	return reasons[0]
 }
 
-// starvedCause says where the class's starved requests spent most of their time, after a blank.
+// starvedCause names the main cause of the class's starvation, or "" if it is unknown.
 func (k *Class) starvedCause() string {
-	reason := mostOf(k.StarvedAborts, txnproto.NoReason).String()
-	s := k.Starvation
-	if s == nil || s.Cause == "" {
-		if k.starvedByRestarts() {
-			return " Commonest abort reason: " + reason + "."
-		}
+	if reason := k.starvingReason(); reason != txnproto.NoReason {
+		return "repeated aborts (" + reason.String() + ": " + reasonHelp[reason] + ")"
+	}
+	switch s := k.Starvation; {
+	case s == nil || s.Cause == "":
 		return ""
+	case s.Cause == causeBlocking:
+		return "lock waits (" + s.share(s.BlockingNS) + " of their latency)"
+	case s.Cause == causeRestarts:
+		return "repeated aborts"
+	default:
+		return "queueing or service time (" + s.share(s.OtherNS) + " of their latency)"
 	}
-	cause := s.Cause
-	switch {
-	case k.starvedByRestarts():
-		cause += " (" + reason + ")"
-	case cause == causeOther:
-		cause = "queueing or service"
-	}
-	return " Cause: " + cause + ", " + formatShare(s.share(max(s.BlockingNS, s.RestartsNS, s.OtherNS))) + " of their time."
 }
 
-func (s *Starvation) share(ns int64) float64 { return ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS) }
+func (s *Starvation) share(ns int64) string {
+	return formatShare(ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS))
+}
+
+// starvationHints names the settings that contribute to the class's starvation.
+func (r *Result) starvationHints(k *Class) (hints []string) {
+	reason := k.starvingReason()
+	if reason == txnproto.Deadlock {
+		if m := r.Setting("mpl"); m == "" || m == "0" {
+			hints = append(hints, "Limiting concurrency (--mpl) reduces deadlocks.")
+		}
+		if policy := r.Setting(r.Setting("protocol") + ".victim"); slices.Contains([]string{"oldest", "fewest-locks", "least-work"}, policy) {
+			hints = append(hints, "The policy victim="+policy+" can abort the same request repeatedly; try youngest or spare-hit.")
+		}
+	}
+	if groups := r.ClientGroups; reason == txnproto.TSOrder && len(groups) > 1 && !r.clocksMove() {
+		if slow, fast := groups[0].AbortRatio, groups[len(groups)-1].AbortRatio; slow > fast {
+			hints = append(hints, "Clock skew: the abort rate is "+formatShare(slow)+" with the slowest clocks and "+formatShare(fast)+" with the fastest.")
+		}
+	}
+	if reason != txnproto.NoReason && k.Breakdown.Share(wire.PartBackoff) > 0.5 && r.Setting("retry") == "exponential" {
+		hints = append(hints, "Exponential backoff (--backoff-max "+r.Setting("backoff-max")+") is over half of the mean latency.")
+	}
+	return hints
+}
 
 // manyAttempts reports the attempt-based count, to a user who has set its limit.
 func (a *answer) manyAttempts() string {
@@ -104,35 +151,57 @@ func (a *answer) manyAttempts() string {
 	if worst == nil {
 		return ""
 	}
-	return "More than " + counted(worst.Setting("starvation-attempts"), "attempt") + ": " + formatCount(worst.Starvation.ByAttempts) + " of " +
-		plural(worst.requests(), "request", "requests") + " of " + a.name(worst) + "."
+	return "More than " + worst.attemptLimit() + ": " + formatCount(worst.Starvation.ByAttempts) + " of " +
+		plural(worst.requests(), "request", "requests") + " with " + a.name(worst)
 }
 
-// starvationTable has the threshold, the starved requests and the causes, by class.
-func (c *comparison) starvationTable() string {
-	if !slices.ContainsFunc(c.results, func(r *Result) bool { return r.Starvation != nil && r.StarvedCount+r.Starvation.ByAttempts > 0 }) {
-		return ""
+// Explain returns a line for each class of the run in which requests starved, and a last line on
+// the slowest starved request. It returns nil if none starved.
+func Explain(r *Result) []string { return newComparison([]*Result{r}).explain(r) }
+
+func (c *comparison) explain(r *Result) []string {
+	if r.StarvedCount == 0 {
+		return nil
 	}
-	heads := []string{"threshold", "starved", "blocking", "restarts", "by attempts"}
-	several := slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.Classes) > 1 })
-	g := c.grid(heads...)
-	if several {
-		g = c.grid(append([]string{"class"}, heads...)...)
-		g.Names++
-	}
-	for _, r := range c.results {
-		for i := range r.Classes {
-			k, cells := &r.Classes[i], c.label(r)
-			s := k.Starvation
-			if s == nil || s.Threshold == nil {
-				continue
-			}
-			if several {
-				cells = append(cells, k.Name)
-			}
-			g.Add(append(cells, formatTime(s.Threshold.AfterNS), formatCount(k.Starved), ofCommits(k.Starved, formatShare(s.share(s.BlockingNS))),
-				ofCommits(k.Starved, formatShare(s.share(s.RestartsNS))), formatCount(s.ByAttempts))...)
+	var lines []string
+	for i := range r.Classes {
+		if k := &r.Classes[i]; k.Starved > 0 {
+			lines = append(lines, c.explainClass(r, k))
 		}
 	}
-	return c.titled("Starvation (blocking, restarts: shares of the starved requests' time; by attempts: requests over --starvation-attempts)", g)
+	if len(r.StarvedBy) == 0 {
+		return lines
+	}
+	s := &r.StarvedBy[0]
+	line := "Slowest request: " + s.label() + ", " + s.Ended + " after " + plural(uint64(s.Attempts), "attempt", "attempts") + " in " + formatTime(s.AgeNS) + "."
+	if command := r.traceCommand(s); command != "" {
+		line += " Trace: " + command
+	}
+	return append(lines, line)
+}
+
+func (c *comparison) explainClass(r *Result, k *Class) string {
+	parts := []string{c.className(r, k) + ": " + r.starvedCount(k) + "."}
+	if r.Overloaded {
+		parts = append(parts, "The system is overloaded.")
+	}
+	if cause := k.starvedCause(); cause != "" {
+		parts = append(parts, "Cause: "+cause+".")
+	}
+	return strings.Join(append(parts, r.starvationHints(k)...), " ")
+}
+
+func (s *Starved) label() string {
+	if s.Client < 0 {
+		return "queued arrival"
+	}
+	return utoa(s.Request)
+}
+
+// traceCommand is the command that traces the request, or "" if it never started.
+func (r *Result) traceCommand(s *Starved) string {
+	if s.Client < 0 || r.Command == "" {
+		return ""
+	}
+	return r.Command + " --follow " + utoa(s.Request)
 }

@@ -16,11 +16,11 @@ const mostLeftOpen = 0.25
 // requests are old.
 func (c *Collector) judgeSteadiness(r *Result, now event.Time, old uint64) {
 	left := ratio(c.open-c.response, c.open)
-	backlog := plural(r.Unfinished, "request is", "requests are") + " still open at the end, the oldest for " + formatTime(r.OldestNS)
+	backlog := plural(r.Unfinished, "request is", "requests are") + " unfinished (oldest: " + formatTime(r.OldestNS) + ")"
 	if c.cfg.OpenLoop {
-		backlog += ", as more arrive than end"
+		backlog += "; the arrival rate exceeds the completion rate"
 	} else {
-		backlog += ", so the results favour the quicker ones; a longer run (--requests) shows whether it settles"
+		backlog += ", which biases results towards fast requests; try more --requests"
 	}
 	if r.Unstable = c.backlogGrows(r, left, old); r.Unstable {
 		r.MarkUnsteady("unstable, with a growing backlog: " + backlog)
@@ -33,8 +33,8 @@ func (c *Collector) judgeSteadiness(r *Result, now event.Time, old uint64) {
 	case left > mostLeftOpen:
 		r.MarkUnsteady(backlog)
 	case start > 0:
-		r.MarkUnsteady("the run starts with " + formatRate(before) + " commits/s for " + formatTime(int64(start)) + " and goes on with " + formatRate(after) +
-			": the figures include the start; a longer warm-up (--warmup) leaves it out")
+		r.MarkUnsteady("throughput is " + formatRate(before) + " txn/s for the first " + formatTime(int64(start)) + ", then " + formatRate(after) +
+			" txn/s; increase --warmup to exclude the transient")
 	case r.Confidence.Throughput.Half >= r.Confidence.Throughput.Mean:
 		r.Confidence.withdraw() // the interval would include a negative throughput
 	}

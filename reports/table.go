@@ -22,25 +22,17 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 	}
 	results = printable(results)
 	c := newComparison(results)
-	c.width = max(width, Width)
+	c.width, c.style = max(width, Width), layout.StylerFor(w)
 	heading, verdicts := c.heading(), c.verdicts()
 	if c.results, _ = Finished(results); len(c.results) == 0 {
 		_, err := io.WriteString(w, heading+"\n"+verdicts)
 		return err
 	}
-	sections := []string{
-		heading, c.summary(), verdicts, c.overSeeds(), c.intervals(), c.endings(), c.breakdown(), c.aborts(), c.classes(), c.standards(), c.clientGroups(), c.leaders(), c.resources(), c.oracles(), c.counters(), c.hottest(), c.starvationTable(), c.starved(),
-	}
-	var b strings.Builder
-	for _, s := range sections {
-		if s != "" {
-			if b.Len() > 0 {
-				b.WriteByte('\n')
-			}
-			b.WriteString(s)
-		}
-	}
-	_, err := io.WriteString(w, b.String())
+	_, err := io.WriteString(w, sections(
+		heading, c.summary(), verdicts, c.overSeeds(), c.intervals(), c.endings(), c.breakdown(), c.aborts(),
+		c.classes(), c.standards(), c.clientGroups(), c.leaders(), c.resources(), c.oracles(), c.counters(),
+		c.hottest(), c.starvationTable(), c.starvedAborts(), c.slowestStarved(),
+	))
 	return err
 }
 
@@ -65,6 +57,7 @@ type comparison struct {
 	along   []string // those that change whenever one of vary does
 	skews   bool     // keys are chosen by several distributions, or it is not known whether they are
 	width   int      // columns of the lines that are written
+	style   layout.Styler
 }
 
 func newComparison(results []*Result) *comparison {
@@ -220,7 +213,7 @@ func (c *comparison) heading() string {
 	add(counted(get("keys"), "key"))
 	// Classes have numbers of their own, which the table of classes shows.
 	if !slices.ContainsFunc(c.results, func(r *Result) bool { return r.Setting("classes") != "" }) {
-		add(counted(get("ops"), "operation a transaction", "operations a transaction"))
+		add(counted(get("ops"), "operation per transaction", "operations per transaction"))
 	}
 	if rate := get("rate"); rate == "0" || rate == "" {
 		add(counted(get("clients"), "client"))
@@ -231,7 +224,7 @@ func (c *comparison) heading() string {
 		add("open loop at ", rate, "/s")
 	}
 	if m := get("mpl"); m != "0" {
-		add("at most ", m, " at a time")
+		add("concurrency limit ", m)
 	}
 	add(copies(get))
 	add("network ", get("network"))
@@ -242,7 +235,7 @@ func (c *comparison) heading() string {
 			add("drift ", d, " ppm")
 		}
 		if get("clock-catch-up") == "true" {
-			add("clients catch up")
+			add("clock catch-up")
 		}
 	}
 	add("seed ", get("seed"))
@@ -274,7 +267,7 @@ func (c *comparison) changed(shown ...string) []string {
 	shown = slices.Concat(shown, c.vary, c.along)
 	var out []string
 	if len(c.along) > 0 {
-		out = append(out, strings.Join(c.along, ", ")+" change as well")
+		out = append(out, "also varied: "+strings.Join(c.along, ", "))
 	}
 	for _, r := range c.results {
 		for _, f := range strings.Split(r.Command, " --")[1:] {
@@ -286,7 +279,9 @@ func (c *comparison) changed(shown ...string) []string {
 				text = value
 			case "check":
 				text = "isolation not checked"
-			case "requests", "keys", "shards", "replicas", "machines":
+			case "machines":
+				text = counted(value, "node")
+			case "requests", "keys", "shards", "replicas":
 				text = counted(value, strings.TrimSuffix(name, "s"))
 			}
 			if !slices.Contains(shown, name) && !slices.Contains(out, text) {
@@ -298,7 +293,7 @@ func (c *comparison) changed(shown ...string) []string {
 }
 
 // copies says how many there are of the data, and where: what all runs have in common of
-// 3 shards × 3 replicas (raft) on 3 machines.
+// 3 shards × 3 replicas (raft) on 3 nodes.
 func copies(get func(string) string) string {
 	text, kind := counted(get("shards"), "shard"), get("replication")
 	if n := counted(get("replicas"), "replica"); n != "" {
@@ -306,16 +301,13 @@ func copies(get func(string) string) string {
 	}
 	switch {
 	case kind == "none" && text != "":
-		text += ", one copy of each"
+		text += " (unreplicated)"
 	case kind != "" && text != "":
 		text += " (" + kind + ")"
 	case kind != "":
 		text = "replication " + kind
 	}
-	if n := counted(get("machines"), "machine"); n != "" {
-		if kind == "none" {
-			text += ","
-		}
+	if n := counted(get("machines"), "node"); n != "" {
 		text = strings.TrimPrefix(text+" on "+n, " on ")
 	}
 	return text
@@ -388,14 +380,14 @@ func Keys(r *Result) string {
 	if r.Setting("distribution") == "" {
 		return ""
 	}
-	return distributionLabel(r) + " keys"
+	return keysLabel(distributionLabel(r))
 }
 
 // name is what tells the run from the others, in a sentence.
 func (c *comparison) name(r *Result) string {
 	name := r.Setting("protocol")
 	if c.skews {
-		name += " under " + distributionLabel(r) + " keys"
+		name += " under " + keysLabel(distributionLabel(r))
 	}
 	for _, n := range c.vary {
 		if v := r.Setting(n); v != "" {
@@ -419,7 +411,11 @@ func (c *comparison) wrap(text string) string {
 	return wrap(text, min(c.width, mostProse), "  ") + "\n"
 }
 
-// titled is a table with a sentence above it.
-func (c *comparison) titled(title string, g *layout.Table) string {
-	return c.wrap(title) + g.Text(c.width)
+// titled is a table with a title above it and footnotes below.
+func (c *comparison) titled(title string, g *layout.Table, footnotes ...string) string {
+	text := c.wrap(title) + g.Text(c.width)
+	for _, note := range footnotes {
+		text += c.style.Faint(wrap("  "+note, min(c.width, mostProse), "    ")) + "\n"
+	}
+	return text
 }

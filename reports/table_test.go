@@ -107,7 +107,7 @@ func testSpec(protocol, distribution, theta string) string {
 
 func testResults() []*Result {
 	bad := play(testSpec("to", "zipfian", "0.99"), 3, txnproto.TSOrder)
-	bad.Verdict, bad.Why = VerdictIsolation, "to promises serializable: lost update"
+	bad.Verdict, bad.Why = VerdictIsolation, "to guarantees serializable: lost update"
 	bad.Isolation.Found = "read-committed"
 	bad.Isolation.Note = "checked in windows of 1000 transactions overlapping by 100"
 	bad.Isolation.Anomalies = []Anomaly{{Name: "lost update", Count: 2, Cycle: []string{"T5 → T7: T7 overwrote key 3", "T7 → T5: T5 did not see it"}}}
@@ -125,7 +125,7 @@ func TestTableGolden(t *testing.T) {
 	}
 	golden(t, "table.txt", b.String())
 	for line := range strings.Lines(b.String()) {
-		if n := layout.Width(strings.TrimSuffix(line, "\n")); n > Width && !strings.Contains(line, itsLife[1:]) {
+		if n := layout.Width(strings.TrimSuffix(line, "\n")); n > Width && !strings.Contains(line, "trace: ") {
 			t.Errorf("%d columns: %s", n, line)
 		}
 		if strings.ContainsRune(line, '\x1b') {
@@ -159,18 +159,18 @@ func TestManyReasons(t *testing.T) {
 	if err := WriteTable(&out, rs, Width); err != nil {
 		t.Fatal(err)
 	}
-	_, table, ok := strings.Cut(out.String(), "Aborted attempts, by reason\n")
-	table, _, _ = strings.Cut(table, "\n\n")
+	_, table, ok := strings.Cut(out.String(), "Aborts\n")
+	table, _, _ = strings.Cut(table, "\n  deadlock: ")
 	if !ok {
 		t.Fatalf("got\n%s", out.String())
 	}
 	for i, line := range strings.Split(table, "\n") {
-		if n := layout.Width(line); n > Width && !strings.Contains(line, itsLife[1:]) {
+		if n := layout.Width(line); n > Width && !strings.Contains(line, "trace: ") {
 			t.Errorf("%d columns: %s", n, line)
 		}
-		if i >= 3 && i-3 < len(rs)-1 {
-			reason := (txnproto.Deadlock + txnproto.AbortReason(i-3)).String()
-			if n := rs[i-3].Aborts[reason]; n == 0 || !strings.HasSuffix(line, fmt.Sprintf("  %s %d", reason, n)) {
+		if i >= 4 && i-4 < len(rs)-1 {
+			reason := (txnproto.Deadlock + txnproto.AbortReason(i-4)).String()
+			if n := rs[i-4].Aborts[reason]; n == 0 || !strings.HasSuffix(line, fmt.Sprintf("  %s %d", reason, n)) {
 				t.Errorf("want %d for %s: %s", n, reason, line)
 			}
 		}
@@ -188,7 +188,7 @@ func TestHeadingWithClasses(t *testing.T) {
 		t.Fatal(err)
 	}
 	heading, _, _ := strings.Cut(out.String(), "\n\n")
-	if !strings.Contains(heading, "classes short:9:ops=4;long:1:ops=40") || strings.Contains(heading, "operations a transaction") {
+	if !strings.Contains(heading, "classes short:9:ops=4;long:1:ops=40") || strings.Contains(heading, "operations per transaction") {
 		t.Errorf("got %s", heading)
 	}
 }
@@ -206,7 +206,7 @@ func TestLostLeadersAreShown(t *testing.T) {
 	if strings.Contains(without.String(), "elections") {
 		t.Error("elections are shown where there were none")
 	}
-	if want := "3           40.0 ms\n"; !strings.Contains(with.String(), want) {
+	if want := "3          40.0 ms\n"; !strings.Contains(with.String(), want) {
 		t.Errorf("want %q in\n%s", want, with.String())
 	}
 }
@@ -226,8 +226,8 @@ func TestOverSeeds(t *testing.T) {
 		t.Fatal(err)
 	}
 	// Mean 110, deviation 10, 4.303·10/√3; differences −10, −9, −11: 4.303/√3.
-	for _, want := range []string{"3        110  24.8", "−10.0  2.48"} {
-		if !strings.Contains(b.String(), want) {
+	for _, want := range []string{"3 110 ±24.8", "−10.0 ±2.48"} {
+		if !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
 			t.Errorf("want %q in\n%s", want, b.String())
 		}
 	}
@@ -274,14 +274,14 @@ func TestNoRunsIsAnEmptyList(t *testing.T) {
 // TestHeadingKeepsWhatIsShared: to sweep one setting takes no other out of the heading.
 func TestHeadingKeepsWhatIsShared(t *testing.T) {
 	for _, c := range []struct{ from, to, want string }{
-		{"", "", " · 20 clients · 3 shards × 3 replicas (raft) on 3 machines · network lan · "},
-		{`"replicas":3`, `"replicas":1`, " · 20 clients · 3 shards (raft) on 3 machines · network lan · "},
-		{`"shards":3`, `"shards":5`, " · 20 clients · 3 replicas (raft) on 3 machines · network lan · "},
+		{"", "", " · 20 clients · 3 shards × 3 replicas (raft) on 3 nodes · network lan · "},
+		{`"replicas":3`, `"replicas":1`, " · 20 clients · 3 shards (raft) on 3 nodes · network lan · "},
+		{`"shards":3`, `"shards":5`, " · 20 clients · 3 replicas (raft) on 3 nodes · network lan · "},
 		{`"machines":3`, `"machines":5`, " · 20 clients · 3 shards × 3 replicas (raft) · network lan · "},
-		{`"raft"`, `"quorum"`, " · 20 clients · 3 shards × 3 replicas on 3 machines · network lan · "},
-		{`"replicas":3,"machines":3,"replication":"raft"`, `"machines":3,"replication":"none"`, " · 20 clients · 3 shards × 3 replicas on 3 machines · network lan · "},
-		{`"shards":3,"replicas":3`, `"shards":1,"replicas":1`, " · 20 clients · replication raft on 3 machines · network lan · "},
-		{`"rate":0`, `"rate":50`, " · 20 clients · 3 shards × 3 replicas (raft) on 3 machines · network lan · "},
+		{`"raft"`, `"quorum"`, " · 20 clients · 3 shards × 3 replicas on 3 nodes · network lan · "},
+		{`"replicas":3,"machines":3,"replication":"raft"`, `"machines":3,"replication":"none"`, " · 20 clients · 3 shards × 3 replicas on 3 nodes · network lan · "},
+		{`"shards":3,"replicas":3`, `"shards":1,"replicas":1`, " · 20 clients · replication raft on 3 nodes · network lan · "},
+		{`"rate":0`, `"rate":50`, " · 20 clients · 3 shards × 3 replicas (raft) on 3 nodes · network lan · "},
 	} {
 		spec := testSpec("2pl", "uniform", "")
 		one, other := play(spec, 1, txnproto.Deadlock), play(strings.Replace(spec, c.from, c.to, 1), 1, txnproto.Deadlock)
@@ -292,7 +292,7 @@ func TestHeadingKeepsWhatIsShared(t *testing.T) {
 	}
 	alone := strings.Replace(testSpec("2pl", "uniform", ""), `"replicas":3,"machines":3,"replication":"raft"`, `"machines":3,"replication":"none"`, 1)
 	got := strings.ReplaceAll(newComparison([]*Result{play(alone, 1, txnproto.Deadlock)}).heading(), "\n  ", " ")
-	if want := " · 3 shards, one copy of each, on 3 machines · "; !strings.Contains(got, want) {
+	if want := " · 3 shards (unreplicated) on 3 nodes · "; !strings.Contains(got, want) {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 }
@@ -359,19 +359,13 @@ func TestMetricsAreTheJSON(t *testing.T) {
 }
 
 func TestExplainNamesTheCause(t *testing.T) {
-	for reason, want := range map[txnproto.AbortReason]string{
-		txnproto.Validation: "changed what it read", txnproto.Pending: "until every shard has its decision", txnproto.TSOrder: "timestamp is from its begin",
-		txnproto.Deadlock: "would have fewer deadlocks", txnproto.WaitDie: "wait-die", txnproto.Wounded: "wounds it",
-		txnproto.NoWait: "first lock that is taken", txnproto.LockTimeout: "lock timeout", txnproto.WriteConflict: "first updater wins",
-		txnproto.SSIPivot: "dangerous structure", txnproto.Cascade: "abort with them", txnproto.LeaderChange: "leadership",
-		txnproto.Constraint: "constraint", txnproto.CannotLock: "first lock", txnproto.RPCTimeout: "a message was lost",
-		txnproto.Reconnaissance: "come and go", txnproto.ForwardValidation: "others that still run have read",
-	} {
+	for reason := txnproto.AbortReason(1); reason < txnproto.NumReasons; reason++ {
+		want := "repeated aborts (" + reason.String() + ": " + reasonHelp[reason] + ")"
 		text := strings.Join(Explain(play(testSpec("x", "uniform", ""), 12, reason)), "\n")
-		if !strings.Contains(text, want) || !strings.Contains(text, "class long starved") {
+		if reasonHelp[reason] == "" || !strings.Contains(text, want) || !strings.Contains(text, "class long: ") {
 			t.Errorf("%v: %s", reason, text)
 		}
-		if strings.Contains(text, "class short starved") {
+		if strings.Contains(text, "class short: ") {
 			t.Errorf("%v: nobody of class short starved: %s", reason, text)
 		}
 	}

@@ -83,17 +83,14 @@ func orUnknown(i *Interval) Interval {
 
 // intervals is the table of each run's own confidence intervals.
 func (c *comparison) intervals() string {
-	g := c.grid("mean latency", "±", "p99", "±", "starved", "±")
+	g := c.grid("mean latency", "p99 latency", "starved")
 	for _, r := range c.results {
-		half := func(i Interval, text func(float64) string) string {
-			if r.Confidence.Batches == 0 || !i.Known() {
-				return "–"
-			}
-			return text(i.Half)
+		cell := func(value float64, ci Interval, number func(float64) string) string {
+			return Interval{value, r.ofBatches(ci)}.format(number)
 		}
-		g.Add(append(c.label(r), ofCommits(r.Committed, formatTime(r.Latency.MeanNS)), half(r.Confidence.LatencyNS, FormatTime),
-			ofCommits(r.Committed, formatTime(r.Latency.P99NS)), half(r.Confidence.p99(), FormatTime),
-			formatShare(r.Starved), half(r.Confidence.starved(), formatShare))...)
+		g.Add(append(c.label(r), ofCommits(r.Committed, cell(float64(r.Latency.MeanNS), r.Confidence.LatencyNS, FormatTime)),
+			ofCommits(r.Committed, cell(float64(r.Latency.P99NS), r.Confidence.p99(), FormatTime)),
+			cell(r.Starved, r.Confidence.starved(), formatShare))...)
 	}
-	return c.titled("Latency and starvation, with 95 % confidence intervals", g)
+	return c.titled("Latency and starvation, with 95% confidence intervals", g)
 }

@@ -66,7 +66,7 @@ func TestWorkDoneBeforeTheWindow(t *testing.T) {
 		if err := reports.WriteTable(&table, []*reports.Result{res}, reports.Width); err != nil {
 			t.Fatal(err)
 		}
-		want := "note: 2pl: all was done within the warm-up, before the window began"
+		want := "note: 2pl: the workload finished during the warm-up, so nothing was measured"
 		if res.Committed != 0 || res.WindowNS != 0 || !strings.Contains(table.String(), want) {
 			t.Errorf("%s: %s", settings, fmt.Sprint(res.Committed, " committed in ", res.WindowNS, " ns\n", table.String()))
 		}

@@ -37,8 +37,8 @@ func TestNoSteadyStateIsSaid(t *testing.T) {
 		crashes = "distribution=uniform workload=bank requests=3000 crash=n1@200ms+500ms,n2@1500ms+1s"
 	)
 	for settings, want := range map[string]string{
-		crowd:   "1,999 requests are still open at the end",
-		arrival: "as more arrive than end",
+		crowd:   "1,999 requests are unfinished",
+		arrival: "the arrival rate exceeds the completion rate",
 		crashes: "",
 	} { // order: each is a test of its own
 		res := runOne(t, specOf(t, append(strings.Fields(settings), "protocol=2pl")...)[0])

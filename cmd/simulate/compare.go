@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/layout"
 	"interleave/reports"
 	"interleave/sim/programs"
 )
@@ -120,7 +121,11 @@ func (a *app) writeChanges(c *reports.Changes, o *compareFlags) error {
 		}
 		fmt.Fprint(a.out, text)
 	default:
-		a.show(c.Text(a.screen.width))
+		var text layout.Styled
+		if err := c.WriteText(&text, a.screen.width); err != nil {
+			return err
+		}
+		a.show(text.String())
 	}
 	if c.Worse || o.exact && c.Different > 0 {
 		a.code = exitFailed

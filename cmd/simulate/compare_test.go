@@ -26,13 +26,13 @@ func TestCompareResults(t *testing.T) {
 		code int
 		text string
 	}{
-		"old same":                     {exitOK, "1 run, the same event by event\n"},
+		"old same":                     {exitOK, "1 run, identical to the baseline\n"},
 		"old same --exact":             {exitOK, ""},
-		"old slower":                   {exitFailed, "WORSE  2pl under uniform keys: commits/s, mean latency\n  A request takes 1"},
-		"slower old":                   {exitOK, "Nothing that is judged is worse"},
+		"old slower":                   {exitFailed, "REGRESSION  2pl under uniform keys: throughput, mean latency\n  Mean latency +1"},
+		"slower old":                   {exitOK, "No statistically significant regression"},
 		"slower old --exact":           {exitFailed, "better"},
-		"old slower --format markdown": {exitFailed, "**WORSE** 2pl under uniform keys: commits/s, mean latency\n"},
-		"old slower --format junit":    {exitFailed, `<failure message="WORSE: commits/s, mean latency" type="WORSE">`},
+		"old slower --format markdown": {exitFailed, "**REGRESSION** 2pl under uniform keys: throughput, mean latency\n"},
+		"old slower --format junit":    {exitFailed, `<failure message="REGRESSION: throughput, mean latency" type="WORSE">`},
 		"old slower --tolerance 10000": {exitBadInput, "tolerance: \"10000\" is not allowed: want a whole number from 0 to 1000"},
 		"old slower --tolerance 1000":  {exitOK, "small"},
 	} {

@@ -39,7 +39,7 @@ func wantOutput(t *testing.T, line string, code int, texts ...string) {
 func TestStoredResults(t *testing.T) {
 	eachRelease(t, "results.json", func(t *testing.T, path string) {
 		wantValues(t, fileText(t, path), stdoutOf(t, "report", path, "--format", "json"), "")
-		wantOutput(t, "compare --exact "+path+" "+path, exitOK, "2 runs, the same event by event")
+		wantOutput(t, "compare --exact "+path+" "+path, exitOK, "2 runs, identical to the baseline")
 	})
 	wantOutput(t, "report 0.1.0/results.json 0.2.0/results.json", exitOK, "this report mixes builds")
 }

@@ -25,7 +25,7 @@ func TestAnotherBuildsFilesArePreserved(t *testing.T) {
 
 	previous := "old/previous/" + archiveName(buildIn([]byte(files[run])))
 	wantOutput(t, again+" --part 1/2", exitOK, "moved 1 run of another build to "+previous)
-	wantOutput(t, "compare --exact old "+previous, exitOK, "the same event by event")
+	wantOutput(t, "compare --exact old "+previous, exitOK, "identical to the baseline")
 
 	for name, text := range files { // order: any; the older build runs once more
 		write(t, "old/"+name, text)

@@ -121,10 +121,10 @@ func TestInterrupt(t *testing.T) {
 		engine, command, protocols, want string
 		signal                           syscall.Signal
 	}{
-		{"slow", "", "2pl", "CUT SHORT  2pl", syscall.SIGTERM},
-		{"slow", "run", "2pl", "CUT SHORT  2pl", syscall.SIGINT},
-		{"slow", "", "2pl,occ", "CUT SHORT  occ", syscall.SIGINT},
-		{"slow", "run", "2pl,occ", "CUT SHORT  occ", syscall.SIGHUP},
+		{"slow", "", "2pl", "INCOMPLETE  2pl", syscall.SIGTERM},
+		{"slow", "run", "2pl", "INCOMPLETE  2pl", syscall.SIGINT},
+		{"slow", "", "2pl,occ", "INCOMPLETE  occ", syscall.SIGINT},
+		{"slow", "run", "2pl,occ", "INCOMPLETE  occ", syscall.SIGHUP},
 		{"deaf", "", "2pl", "", syscall.SIGTERM},
 		{"deaf", "run", "2pl", "", syscall.SIGTERM},
 		{"deaf", "", "2pl,occ", "", syscall.SIGTERM},

@@ -34,8 +34,8 @@ func TestComparePrograms(t *testing.T) {
 		code int
 		want string
 	}{
-		"slower program": {build(t, `for i in 1 2 3; do simulate "$@" > /dev/null; done; simulate "$@"`), nil, exitFailed, "1 run, the same event by event SLOWER speed of the program: "},
-		"slower disks":   {build(t, `simulate "$@" --fsync 5ms`), []string{"--pairs", "1"}, exitFailed, "WORSE 2pl under uniform keys: commits/s, mean latency A request takes"},
+		"slower program": {build(t, `for i in 1 2 3; do simulate "$@" > /dev/null; done; simulate "$@"`), nil, exitFailed, "1 run, identical to the baseline SLOWER simulator speed: "},
+		"slower disks":   {build(t, `simulate "$@" --fsync 5ms`), []string{"--pairs", "1"}, exitFailed, "REGRESSION 2pl under uniform keys: throughput, mean latency Mean latency +"},
 		"no such flag":   {build(t, `simulate "$@" --turbo`), nil, exitBadInput, "flag --turbo is unknown"},
 		"run broke down": {build(t, `simulate "$@"; echo simulate: no disk >&2; exit 1`), []string{"--pairs", "1"}, exitBadInput, "exit status 1: no disk"},
 		"results":        {os.DevNull, nil, exitBadInput, "only one of"},

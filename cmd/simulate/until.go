@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/layout"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -173,8 +174,10 @@ func (a *app) findLimits(ctx context.Context, runs []spec.Run, o *outputFlags) e
 	return a.conclude(ctx, tried, "the search was cut short after "+plural(len(tried), "run"), err, o, func(results []*reports.Result) error {
 		switch {
 		case o.format == "answer":
-			a.show(reports.LimitsText(o.until.c, limits, results, a.screen.width))
-			return nil
+			var text layout.Styled
+			err := reports.WriteLimits(&text, o.until.c, limits, results, a.screen.width)
+			a.show(text.String())
+			return err
 		case o.format == "table" && len(results) > 0:
 			a.show(reports.LimitLines(o.until.c, limits, results, a.screen.width) + "\n")
 		}

@@ -29,16 +29,16 @@ func loaded(n *atomic.Int64) engine {
 func TestUntil(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ args, want string }{
-		{"--until p99>50ms", "2pl carries 5,000/s at 50 clients; at 51, p99 is 51.0 ms\nto carries 1,600/s at 16 clients; at 17, p99 is 51.0 ms\n"},
-		{"--until p99>50ms --seed 1..3 --clients 3000", "2pl carries 5,000/s at 50 clients; at 51, p99 is 51.0 ms\nto carries 1,600/s at 16 clients; at 17, p99 is 51.0 ms\n"},
-		{"--until p99>1ms", "2pl carries 100/s at 1 client; at 2, p99 is 2.00 ms\nto carries no load: at 1 client, p99 is 3.00 ms\n"},
-		{"--until p99>5000s", "2pl carries 10,000,000/s at 100,000 clients; more were not tried, and there p99\n  is 100 s\n"},
-		{"--until starved>10% --rate 50", "2pl carries 2,400/s at 775 arrivals/s; at 781, more arrive than the 700/s that\n  end\n"},
+		{"--until p99>50ms", "2pl 50 clients 5,000/s 51 p99 is 51.0 ms to 16 clients 1,600/s 17 p99 is 51.0 ms"},
+		{"--until p99>50ms --seed 1..3 --clients 3000", "2pl 50 clients 5,000/s 51 p99 is 51.0 ms to 16 clients 1,600/s 17 p99 is 51.0 ms"},
+		{"--until p99>1ms", "2pl 1 client 100/s 2 p99 is 2.00 ms to none – 1 p99 is 3.00 ms"},
+		{"--until p99>5000s", "2pl 100,000 clients 10,000,000/s – not tried; at the highest load, p99 is 100 s"},
+		{"--until starved>10% --rate 50", "2pl 775 arrivals/s 2,400/s 781 saturated at 700/s"},
 	} {
 		var n atomic.Int64
 		args := append([]string{"--protocol", "2pl,to", "--distribution", "uniform", "--jobs", "1"}, strings.Fields(c.args)...)
 		out, errs, code := command(loaded(&n), "", args...)
-		if code != 0 || errs != "" || !strings.Contains(out, c.want) || n.Load() > 100 {
+		if code != 0 || errs != "" || !strings.Contains(strings.Join(strings.Fields(out), " "), c.want) || n.Load() > 100 {
 			t.Errorf("%s: exit %d after %d runs: %s%s", c.args, code, n.Load(), errs, out)
 		}
 	}

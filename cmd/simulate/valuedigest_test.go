@@ -50,7 +50,7 @@ func TestPlantedValueChangeIsFound(t *testing.T) {
 		args, want string
 		code       int
 	}{
-		{"base.json same.json", "1 run, the same event by event", exitOK},
+		{"base.json same.json", "1 run, identical to the baseline", exitOK},
 		{"base.json planted.json", "Written values differ in 1 run", exitFailed},
 		{"base.json planted.json --format junit", "<failure", exitFailed},
 		{"legacy.json planted.json", "Written values were not compared for 1 run", exitOK},

@@ -91,7 +91,7 @@ func TestBars(t *testing.T) {
 			}
 		}
 	}
-	for _, want := range []string{"<b>2pl</b> commits most", "d1occ", "simulate run --protocol si", "2pl, lock wait: 80 %"} {
+	for _, want := range []string{"(<b>2pl</b>) has the highest throughput", "d1occ", "simulate run --protocol si", "2pl, lock wait: 80%"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("%q is missing", want)
 		}

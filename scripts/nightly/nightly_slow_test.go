@@ -19,12 +19,12 @@ func TestNights(t *testing.T) {
 		t.Errorf("accepted before the first night: %v", err)
 	}
 	n.expect("500us", false, "these become the baseline")
-	n.expect("500us", false, "4 runs, the same event by event", "The binaries are identical.")
+	n.expect("500us", false, "4 runs, identical to the baseline", "The binaries are identical.")
 	alarm := 0
 	for night, fsync := range []string{"515us", "530us", "545us", "560us", "575us"} {
 		report, worse := n.night(fsync)
 		_, last, _ := strings.Cut(report, "== Compared with the previous night")
-		if strings.Contains(strings.ReplaceAll(last, "PERHAPS WORSE", ""), "WORSE") {
+		if strings.Contains(strings.ReplaceAll(last, "POSSIBLE REGRESSION", ""), "REGRESSION") {
 			t.Errorf("night %d is worse than the one before:\n%s", night+1, report)
 		}
 		if worse && alarm == 0 {
@@ -40,7 +40,7 @@ func TestNights(t *testing.T) {
 	if err := n.work(&out).accept("disks are <slower> now"); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("575us", false, "Compared with the baseline, 2026-12-08", "4 runs, the same event by event")
+	n.expect("575us", false, "Compared with the baseline, 2026-12-08", "4 runs, identical to the baseline")
 	page, err := os.ReadFile(filepath.Join(n.dir, "kept", trendFile))
 	if err != nil || !strings.Contains(string(page), "disks are &lt;slower&gt; now") {
 		t.Errorf("the page does not say why the baseline moved: %v", err)

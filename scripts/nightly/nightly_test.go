@@ -101,8 +101,8 @@ func TestNightsGoOn(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(kept, historyFile+".part"), []byte(`{"time":"2026-12`), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("500us", false, "4 runs, the same event by event")
-	n.expect("5ms", true, "Compared with the baseline, 2026-12-02", "Compared with the previous night, 2026-12-03", "WORSE  2pl under uniform keys: commits/s")
+	n.expect("500us", false, "4 runs, identical to the baseline")
+	n.expect("5ms", true, "Compared with the baseline, 2026-12-02", "Compared with the previous night, 2026-12-03", "REGRESSION  2pl under uniform keys: throughput")
 
 	// Another is at work.
 	k, err := openKeeper(kept)
@@ -120,8 +120,8 @@ func TestNightsGoOn(t *testing.T) {
 
 	// A changed matrix: what is new has no past, what has gone is not missing.
 	n.setMatrix("protocol: [2pl, to]\ndistribution: uniform\nreplication: quorum\ncheck: false\nrequests: 300\nseed: [1..3]\n")
-	n.expect("500us", false, "3 of 6 runs are new in the matrix", "6 runs, the same event by event")
-	n.expect("5ms", true, "WORSE  to under uniform keys: commits/s")
+	n.expect("500us", false, "3 of 6 runs are new in the matrix", "6 runs, identical to the baseline")
+	n.expect("5ms", true, "REGRESSION  to under uniform keys: throughput")
 
 	n.setMatrix("protocol: occ\ndistribution: uniform\nreplication: quorum\nrequests: 100\n")
 	n.expect("500us", true, "no runs in common")
@@ -134,7 +134,7 @@ func TestNightsGoOn(t *testing.T) {
 	if err := n.work(&out).accept("the disk was lost"); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("500us", false, "1 run, the same event by event")
+	n.expect("500us", false, "1 run, identical to the baseline")
 }
 
 // TestRunsBreakDown: a night without all of its runs fails and names them, whatever the other
@@ -169,7 +169,7 @@ func TestRunsBreakDown(t *testing.T) {
 	if len(k.history) != 1 {
 		t.Errorf("%d nights are kept, want the first alone", len(k.history))
 	}
-	n.expect("500us", false, "4 runs, the same event by event")
+	n.expect("500us", false, "4 runs, identical to the baseline")
 }
 
 // TestDamagedHistory: where the baseline's line is damaged, each night fails until somebody
@@ -197,7 +197,7 @@ func TestDamagedHistory(t *testing.T) {
 	if err := n.work(new(strings.Builder)).accept("the disk was full"); err != nil {
 		t.Fatal(err)
 	}
-	n.expect("500us", false, "4 runs, the same event by event")
+	n.expect("500us", false, "4 runs, identical to the baseline")
 	if err := os.Remove(history); err != nil {
 		t.Fatal(err)
 	}
@@ -244,7 +244,7 @@ func TestPageOfNights(t *testing.T) {
 			}
 			if i%13 == 12 {
 				e.Commits = []string{"abc1234 Grant <locks> faster", "def5678 Count what it costs"}
-				e.Verdict, e.Findings = "worse", []string{"Compared with the baseline: WORSE  occ under uniform keys: commits/s"}
+				e.Verdict, e.Findings = "worse", []string{"Compared with the baseline: REGRESSION  occ under uniform keys: throughput"}
 			}
 			k.history = append(k.history, e)
 			if i == 20 {

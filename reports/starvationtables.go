@@ -1,0 +1,100 @@
+package reports
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/layout"
+	"interleave/txnproto"
+)
+
+// classTable has a row for each class of each run for which cells returns any.
+func (c *comparison) classTable(heads []string, cells func(*Result, *Class) []string) *layout.Table {
+	several := slices.ContainsFunc(c.results, func(r *Result) bool { return len(r.Classes) > 1 })
+	g := c.grid(heads...)
+	if several {
+		g.Heads = slices.Insert(g.Heads, g.Names, "class")
+		g.Names++
+	}
+	for _, r := range c.results {
+		for i := range r.Classes {
+			label := c.label(r)
+			if several {
+				label = append(label, r.Classes[i].Name)
+			}
+			if row := cells(r, &r.Classes[i]); row != nil {
+				g.Add(append(label, row...)...)
+			}
+		}
+	}
+	return g
+}
+
+// starvationTable has the threshold, the starved requests and their time by cause.
+func (c *comparison) starvationTable() string {
+	if !slices.ContainsFunc(c.results, func(r *Result) bool { return r.StarvedCount > 0 || r.Starvation != nil && r.Starvation.ByAttempts > 0 }) {
+		return ""
+	}
+	g := c.classTable([]string{"threshold", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *Result, k *Class) []string {
+		s := k.Starvation
+		if s == nil || s.Threshold == nil {
+			return []string{r.attemptLimit(), formatCount(k.Starved), "–", "–", "–", "–"}
+		}
+		share := func(ns int64) string { return ofCommits(k.Starved, s.share(ns)) }
+		return []string{formatTime(s.Threshold.AfterNS), formatCount(k.Starved), share(s.BlockingNS), share(s.RestartsNS), share(s.OtherNS), formatCount(s.ByAttempts)}
+	})
+	notes := []string{
+		"lock wait, retries, other: shares of the starved requests' latency",
+		"retries: aborted attempts and backoff, including short, repeated lock waits",
+		"over attempt limit: requests with more than --starvation-attempts attempts",
+	}
+	for _, r := range c.results {
+		if r.Overloaded {
+			notes = append(notes, "overloaded (most requests starved): "+c.name(r))
+		}
+	}
+	return c.titled("Starvation", g, notes...)
+}
+
+// starvedAborts shows how exposed to conflicts the classes are that starve through aborts.
+func (c *comparison) starvedAborts() string {
+	notes := []string{"concurrent commits: transactions that commit during an average attempt"}
+	g := c.classTable([]string{"ops per txn", "attempt duration", "concurrent commits", "abort reasons"}, func(r *Result, k *Class) []string {
+		if k.starvingReason() == txnproto.NoReason {
+			return nil
+		}
+		var reasons []string
+		for _, reason := range reasonsByCount(k.StarvedAborts) {
+			reasons = append(reasons, reason.String()+noBreak+formatShare(ratio(k.StarvedAborts[reason.String()], total(k.StarvedAborts))))
+		}
+		if hints := r.starvationHints(k); hints != nil {
+			notes = append(notes, c.className(r, k)+": "+strings.Join(hints, " "))
+		}
+		return []string{ofCommits(k.Committed, digits(k.OpsMean)), formatTime(k.AttemptMean), digits(r.Throughput * float64(k.AttemptMean) / 1e9), strings.Join(reasons, ", ")}
+	})
+	if len(g.Rows) == 0 {
+		return ""
+	}
+	g.Prose = 1
+	return c.titled("Starvation caused by repeated aborts", g, notes...)
+}
+
+// slowestStarved shows each run's slowest starved request, and the command that traces it.
+func (c *comparison) slowestStarved() string {
+	var commands strings.Builder
+	g := c.classTable([]string{"request", "attempts", "elapsed", "outcome", "last abort"}, func(r *Result, k *Class) []string {
+		if len(r.StarvedBy) == 0 || r.StarvedBy[0].Class != k.Name {
+			return nil
+		}
+		s := &r.StarvedBy[0]
+		if command := r.traceCommand(s); command != "" {
+			commands.WriteString("  trace: " + command + "\n")
+		}
+		return []string{s.label(), formatCount(uint64(s.Attempts)), formatTime(s.AgeNS), unbroken(s.Ended), s.Reason}
+	})
+	if len(g.Rows) == 0 {
+		return ""
+	}
+	g.Prose = 2
+	return c.titled("Slowest starved request", g) + commands.String()
+}
