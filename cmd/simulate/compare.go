@@ -19,31 +19,35 @@ func (a *app) compareCommand() *cobra.Command {
 	o := compareFlags{percent: 5, format: "text", pairs: programs.Pairs}
 	c := &cobra.Command{
 		Use:   "compare OLD NEW [-- SETTINGS]",
-		Short: "Set new results beside old ones, and fail when something is worse",
-		Long: `Set new results beside old ones, both written by simulate run --format json;
-standard input is named -, and a directory of simulate run --out stands for the
-runs in it. Runs are matched by their settings, and those with
-equal digests are the same event by event. Of the others, throughput, mean
-latency and abort ratio are judged, with several seeds p99 latency, too: worse
-is what has changed for the worse by more than the tolerance and beyond chance.
-What is chance, the runs' own intervals tell or, better, several seeds (--seed
-1..5). All figures are judged together: where only chance differs, at most one
-comparison in a hundred finds something worse. The exit code is 1 when
-something is worse, when a run fails that did not, and when one is missing.
+		Short: "Compare results with a baseline; exit 1 on regression",
+		Long: `Compare NEW results with the baseline OLD. Each is a file written by simulate
+run --format json, a directory written by --out, or - for standard input.
 
-OLD and NEW can also be two builds of this program. Both carry out the runs of
-simulate run with the settings after --, in turn and several times. Then their
-processor time is judged, too: worse is 10 % more, beyond chance.`,
-		Example: "  simulate run --format json > old.json\n  simulate run --format json > new.json   (another version, or one flag changed)\n  simulate compare old.json new.json\n  simulate compare ./simulate-old ./simulate-new -- --protocol 2pl,occ",
+Runs are matched by their settings. Equal digests mean identical events. Other
+runs are compared on throughput, mean latency, abort rate and, with several
+seeds, p99 latency. A regression is a change for the worse that exceeds the
+tolerance and is statistically significant. The test uses each run's confidence
+intervals or, more reliably, the variation between seeds (--seed 1..5). It is
+corrected for multiple comparisons, with a family-wise error rate of 1%.
+
+OLD and NEW can also be two simulate executables. They run alternately with the
+settings after --, and their CPU time is compared too. A statistically
+significant increase of 10% or more is a regression.
+
+The exit code is 1 on a regression, a newly failing run or a missing run.`,
+		Example: `  simulate run --format json > old.json
+  simulate run --format json > new.json   # after changing the code or a flag
+  simulate compare old.json new.json
+  simulate compare ./simulate-old ./simulate-new -- --protocol 2pl,occ`,
 		Args: func(c *cobra.Command, args []string) error {
 			if dash := c.ArgsLenAtDash(); dash >= 0 {
 				o.settings, args = args[dash:], args[:dash]
 			}
 			if len(args) != 2 {
-				return badf("files: %d given: want the old results and the new ones", len(args))
+				return badf("files: %d given: want two, the baseline and the new results", len(args))
 			}
 			if args[0] == "-" && args[1] == "-" {
-				return badf("files: both are standard input: want at most one that is")
+				return badf("files: both are standard input: want - for at most one")
 			}
 			return nil
 		},
@@ -55,10 +59,10 @@ processor time is judged, too: worse is 10 % more, beyond chance.`,
 			return a.writeChanges(changes, &o)
 		},
 	}
-	c.Flags().Var(&countFlag{count: &o.percent, most: 1000, unit: "%"}, "tolerance", "percent by which a metric may be worse, for the abort ratio points")
-	choiceVar(c, &o.format, "format", []string{"text", "markdown", "junit"}, "output: text, markdown (for a pull request) or junit (for CI systems)")
-	c.Flags().BoolVar(&o.exact, "exact", false, "fail when any run differs in an event or a written value")
-	countVar(c.Flags(), &o.pairs, "pairs", 1, maxProcesses, "how often two programs take turns: more find smaller differences of speed, fewer than 8 only great ones")
+	c.Flags().Var(&countFlag{count: &o.percent, most: 1000, unit: "%"}, "tolerance", "allowed regression in `percent` (percentage points for the abort rate)")
+	choiceVar(c, &o.format, "format", []string{"text", "markdown", "junit"}, "output format: text, markdown (for a pull request) or junit (for CI systems)")
+	c.Flags().BoolVar(&o.exact, "exact", false, "exit 1 if any event or written value differs")
+	countVar(c.Flags(), &o.pairs, "pairs", 1, maxProcesses, "number of timing pairs when comparing executables; fewer than 8 detect only large differences")
 	return c
 }
 
@@ -75,11 +79,11 @@ func (a *app) changes(ctx context.Context, before, after string, o *compareFlags
 	tolerance := float64(o.percent) / 100
 	switch first, second := programs.Is(before), programs.Is(after); {
 	case first != second:
-		return nil, badf("files: only one of %s and %s is a program: want two programs, or two results", before, after)
+		return nil, badf("files: only one of %s and %s is an executable: want two executables or two sets of results", before, after)
 	case first:
 		return a.comparePrograms(ctx, before, after, tolerance, o)
 	case len(o.settings) > 0:
-		return nil, badf("files: settings after -- are given with results, which have theirs: want two programs")
+		return nil, badf("files: settings after -- do not apply to saved results: want two executables")
 	}
 	old, err := a.results(before)
 	if err != nil {
@@ -152,7 +156,7 @@ func (a *app) results(file string) ([]*reports.Result, error) {
 	case errors.Is(err, reports.ErrNewerFormat):
 		return nil, badf("%s: %w", file, err)
 	case err != nil:
-		return nil, badf("%s: %w: want results, as simulate run --format json writes them", file, err)
+		return nil, badf("%s: %w: want the output of simulate run --format json", file, err)
 	}
 	return results, nil
 }
@@ -161,7 +165,7 @@ func (a *app) results(file string) ([]*reports.Result, error) {
 func keptResult(file string) (*reports.Result, string, error) {
 	r, build, err := readKept(file)
 	if errors.Is(err, errDamaged) {
-		err = fmt.Errorf("%w: want it as it was, or made anew by the simulate run that made it", err)
+		err = fmt.Errorf("%w: restore the file, or repeat the simulate run command that wrote it", err)
 	}
 	return r, build, bad(err)
 }
@@ -183,7 +187,7 @@ func (a *app) keptResults(dir string) ([]*reports.Result, error) {
 		case first == "":
 			build, first = b, f
 		case b != build:
-			return nil, badf("%s: it has runs of two builds of this program, such as %s and %s: want one, which the simulate run that made them gives, carried out again",
+			return nil, badf("%s: contains runs from different builds, such as %s and %s: repeat the simulate run command with one build",
 				dir, first, f)
 		}
 		all = append(all, r)
@@ -192,7 +196,7 @@ func (a *app) keptResults(dir string) ([]*reports.Result, error) {
 		inOrder(all)
 	}
 	if len(all) == 0 {
-		return nil, badf("%s: it has no runs: want a directory of simulate run --out", dir)
+		return nil, badf("%s: no runs found: want a directory written by simulate run --out", dir)
 	}
 	return all, nil
 }

@@ -31,7 +31,7 @@ const (
 // experimentFiles returns the files that come of the runs of s, by name. They depend on
 // the spec and the results alone: whoever makes them again, elsewhere and later, gets the
 // same bytes. The files of the runs are not among them, since these name the build that
-// made them; the data has the digest of each run.
+// made them.
 func experimentFiles(s *spec.Spec, results []*reports.Result, clients *timeline.Clients) (map[string]string, error) {
 	files := map[string]string{specName: s.YAML()}
 	if wanted := s.Get("figures"); wanted != "" {
@@ -93,7 +93,7 @@ func (a *app) writeExperiment(o *outputFlags, results []*reports.Result, clients
 		err = replaceAll(o.out, files)
 	}
 	if errors.Is(err, fs.ErrPermission) {
-		fmt.Fprintf(a.err, "simulate: note: the files in %s stay as they are: %v\n", o.out, err)
+		fmt.Fprintf(a.err, "simulate: note: the files in %s were not updated: %v\n", o.out, err)
 		return nil
 	}
 	if err != nil {

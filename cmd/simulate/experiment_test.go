@@ -54,12 +54,12 @@ func TestExperimentIsTheSameElsewhere(t *testing.T) {
 			write(t, filepath.Join("c", name), forged(text, `"build": "`, `"build": "on a moon, `))
 		}
 	}
-	const want = "4 runs made again: all equal, event by event\n7 files made again: all equal, byte for byte\n"
+	const want = "4 runs reproduced: identical events and metrics\n7 files regenerated: identical contents\n"
 	if out, errs, code := command(sim.Run, "", "verify", "a/b"); code != 0 || errs != "" || out != want {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 	out, errs, code := command(sim.Run, "", "verify", "c", "--parallel", "1")
-	if code != 0 || out != want || strings.Count(errs, "\n") != 1 || !strings.HasPrefix(errs, "simulate: note: made by another build, on a moon, "+sim.Version) {
+	if code != 0 || out != want || strings.Count(errs, "\n") != 1 || !strings.HasPrefix(errs, "simulate: note: stored by another build (on a moon, "+sim.Version) {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 }
@@ -84,7 +84,7 @@ func TestVerifyAcrossVersions(t *testing.T) {
 		return res, err
 	}
 	out, errs, code := command(later, "", "verify", "--parallel", "1", "kept")
-	if code != exitOK || errs != "" || !strings.HasPrefix(out, "4 runs made again: all equal, event by event\n") {
+	if code != exitOK || errs != "" || !strings.HasPrefix(out, "4 runs reproduced: identical events and metrics\n") {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 	for name, text := range contents(t, "kept") { // order: any one will do
@@ -94,7 +94,7 @@ func TestVerifyAcrossVersions(t *testing.T) {
 		}
 	}
 	out, errs, code = command(later, "", "verify", "--parallel", "1", "kept")
-	if code != exitFailed || errs != "" || !strings.Contains(out, "the run is the same event by event, but not all its figures are:\n  throughput: 9") {
+	if code != exitFailed || errs != "" || !strings.Contains(out, "events match, but metrics differ (stored and now):\n  throughput: 9") {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 }
@@ -189,8 +189,8 @@ func TestVerifyNamesTheRunThatDiffers(t *testing.T) {
 		return res, err
 	}
 	out, errs, code := command(other, "", "verify", "--parallel", "1", "kept")
-	if code != exitFailed || errs != "" || !strings.HasPrefix(out, "DIFFERENT  to-zipfian-0.5-") || !strings.Contains(out, "the run is another one here: its digest was ") ||
-		!strings.HasSuffix(out, "\n  repeat it: simulate run --protocol to --distribution zipfian --theta 0.5 --replication quorum --requests 50\n") {
+	if code != exitFailed || errs != "" || !strings.HasPrefix(out, "DIFFERENT  to-zipfian-0.5-") || !strings.Contains(out, "events differ (digest)\n  stored: ") ||
+		!strings.HasSuffix(out, "\n  reproduce: simulate run --protocol to --distribution zipfian --theta 0.5 --replication quorum --requests 50\n") {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 }

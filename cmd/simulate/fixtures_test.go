@@ -63,7 +63,7 @@ func TestStoredDirectories(t *testing.T) {
 			t.Fatalf("report: exit %d: %s", code, errs)
 		}
 		wantValues(t, fileText(t, path), out, ".runs[]")
-		wantOutput(t, "verify "+dir, exitOK, "1 run made again: all equal, event by event")
+		wantOutput(t, "verify "+dir, exitOK, "1 run reproduced: identical events and metrics")
 	})
 	wantOutput(t, "report 0.2.0/out", exitOK, "than 10 attempts") // starvation as 0.2.0 defined it
 }
@@ -83,7 +83,7 @@ func TestStoredHistories(t *testing.T) {
 
 func TestStoredLinks(t *testing.T) {
 	eachRelease(t, "link.txt", func(t *testing.T, path string) {
-		wantOutput(t, "run --link "+oneLine(fileText(t, path)), exitOK, "the same runs as in the link")
+		wantOutput(t, "run --link "+oneLine(fileText(t, path)), exitOK, "results match the link")
 	})
 }
 

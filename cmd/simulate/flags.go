@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -10,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"interleave/cmd/live"
 	"interleave/internal/input"
@@ -70,9 +68,9 @@ func (f *fieldFlag) Type() string {
 
 func addSpecFlags(c *cobra.Command) *specFlags {
 	s := &specFlags{}
-	textVar(c.Flags(), &s.file, "spec", "a file, - for standard input, or an experiment (see: simulate list experiments)", "read settings from a YAML file, - for standard input, or those of an experiment of this program (see: simulate list experiments); flags override it, and what in it cannot stand beside them gives way to its default")
-	textVar(c.Flags(), &s.link, "link", "the address of a page with its settings", "run what the page of simulate serve shows under this `address`, and say whether it is the same; flags override it")
-	textVar(c.Flags(), &s.defaults, "defaults", "a version such as 0.2.0", "use the defaults of this `version`, as the version of a spec file does")
+	textVar(c.Flags(), &s.file, "spec", "a file, - for standard input, or an experiment (see: simulate list experiments)", "read settings from a YAML `file`, standard input (-) or a built-in experiment (see: simulate list experiments); flags override the spec, and spec settings that conflict with them revert to defaults")
+	textVar(c.Flags(), &s.link, "link", "a URL copied from the web UI", "run the settings in this web UI `URL` and check that the results match; flags override its settings")
+	textVar(c.Flags(), &s.defaults, "defaults", "a version such as 0.2.0", "use the defaults of this `version`, like the version key of a spec file")
 	for _, f := range spec.Fields() {
 		flag := c.Flags().VarPF(&fieldFlag{s, f}, f.Name, "", f.Help)
 		if f.Kind == spec.KindBool {
@@ -89,7 +87,7 @@ func addSpecFlags(c *cobra.Command) *specFlags {
 func (s *specFlags) spec(in io.Reader) (*spec.Spec, error) {
 	all := spec.New()
 	if s.file != "" && s.link != "" {
-		return nil, badf("link: given together with spec: want one of them")
+		return nil, badf("link: cannot be used with --spec: want only one of them")
 	}
 	if s.file != "" {
 		data, err := readSpec(s.file, in)
@@ -124,7 +122,7 @@ func (s *specFlags) spec(in io.Reader) (*spec.Spec, error) {
 func readSpec(name string, in io.Reader) ([]byte, error) {
 	if text := spec.Experiment(name); text != nil {
 		if at, err := os.Stat(name); err == nil && !at.IsDir() {
-			return nil, badf("spec: %q is an experiment of this program, and a file here: want ./%s for the file, or another directory for the experiment", name, name)
+			return nil, badf("spec: %q is both a built-in experiment and a file: want ./%s for the file, or another working directory for the experiment", name, name)
 		}
 		return text, nil
 	}
@@ -136,7 +134,7 @@ func readSpec(name string, in io.Reader) ([]byte, error) {
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, "./"):
-		return nil, badf("spec: %q is no file, and no experiment of this program%s: want one of %s, or a file",
+		return nil, badf("spec: %q is neither a file nor a built-in experiment%s: want one of %s, or a file",
 			name, suggestion(name, spec.Experiments()), strings.Join(spec.Experiments(), ", "))
 	case err != nil:
 		return nil, badf("spec: %w", err)
@@ -189,15 +187,15 @@ func (o *outputFlags) settle() error {
 	}
 	switch {
 	case o.part.n > 0 && o.out == "":
-		return badf("part: %s is given without out: want --out DIR, where the parts come together", &o.part)
+		return badf("part: %s needs an output directory: want --out DIR, shared by all parts", &o.part)
 	case o.until.c != nil && (o.follow.String() != "" || o.svg != "" || o.trace != ""):
-		return badf("until: cannot be used with follow, svg or trace, which are for a run that is known: want --details, and then the settings of one")
+		return badf("until: cannot be used with --follow, --svg or --trace: run the search first, then use them with a fixed load")
 	case o.cures && (o.until.c != nil || o.follow.String() != "" || o.svg != "" || o.trace != "" || o.part.n > 0):
-		return badf("cures: cannot be used with until, follow, svg, trace or part: it compares the scripts with changed ones, and nothing else")
+		return badf("cures: cannot be used with --until, --follow, --svg, --trace or --part")
 	case o.until.c != nil && o.part.n > 0:
-		return badf("until: cannot be used with part: a search goes from run to run")
+		return badf("until: cannot be used with --part: each step of the search depends on the previous one")
 	case o.wall && o.out != "":
-		return badf("wall: cannot be used with out: a kept run would show how busy the machine was on another day")
+		return badf("wall: cannot be used with --out: wall-clock measurements are not reproducible")
 	}
 	return o.view.settle()
 }
@@ -208,57 +206,14 @@ const maxProcesses = 4096
 func addOutputFlags(c *cobra.Command) *outputFlags {
 	o := &outputFlags{jobs: min(runtime.NumCPU(), maxProcesses)}
 	o.view.add(c)
-	countVar(c.Flags(), &o.jobs, "jobs", 1, maxProcesses, "runs at a time, each in a process of its own")
-	c.Flags().Var(&o.follow, "follow", "tell the life of one request instead: its number, or worst for the one that fared worst")
-	textVar(c.Flags(), &o.svg, "svg", "a file", "also draw what the clients did, or with --follow the life of the request, into this file")
-	textVar(c.Flags(), &o.trace, "trace", "a file", "also write who did what when to this file, in Chrome's trace format, which Perfetto shows")
-	c.Flags().BoolVar(&o.wall, "wall", false, "add wall-clock figures to JSON, which then differs from run to run")
-	textVar(c.Flags(), &o.out, "out", "a directory", "keep each finished run in this directory; the same command again, or one that asks for more, carries out only the runs that are missing")
-	c.Flags().Var(&o.until, "until", "find the highest load before this holds, such as 'p99 > 50ms': more or fewer clients, in an open loop another rate")
-	c.Flags().BoolVar(&o.cures, "cures", false, "with --sql, also try what usually keeps transactions from spoiling each other's work, and compare what it costs")
-	c.Flags().Var(&o.part, "part", "with --out, carry out one of several shares of the runs, such as 2/4, the second of four: for several processes or machines; auto asks Slurm, Kubernetes or the CI system which")
+	countVar(c.Flags(), &o.jobs, "jobs", 1, maxProcesses, "number of runs to execute in parallel, in separate processes")
+	c.Flags().Var(&o.follow, "follow", "trace one request through its attempts: a request number, or worst")
+	textVar(c.Flags(), &o.svg, "svg", "a file", "write a timeline of the clients, or of the --follow request, to this SVG file")
+	textVar(c.Flags(), &o.trace, "trace", "a file", "write an event trace to this file in Chrome trace format, for viewing in Perfetto")
+	c.Flags().BoolVar(&o.wall, "wall", false, "add wall-clock time and memory use to JSON output; these values are not deterministic")
+	textVar(c.Flags(), &o.out, "out", "a directory", "save the runs, CSV data and an HTML report in this directory; repeating or extending the command executes only the missing runs")
+	c.Flags().Var(&o.until, "until", "find the highest load before a condition such as 'p99 > 50ms' is met; varies the number of clients, or the arrival rate in an open loop")
+	c.Flags().BoolVar(&o.cures, "cures", false, "with --sql, try standard fixes for anomalies and compare their cost")
+	c.Flags().Var(&o.part, "part", "with --out, execute one part of a sweep, such as 2/4 for the second of four; auto takes the part number from Slurm, Kubernetes or the CI system")
 	return o
-}
-
-// writeRunHelp lists every flag under its heading, with its default.
-func writeRunHelp(w io.Writer, flags *pflag.FlagSet) {
-	fmt.Fprint(w, `Compare concurrency controls: one run for every combination of values, with
-protocols side by side. Every setting takes several: separated by commas, as a
-range such as 1..10 or 0..1.2:0.1, or given again, as distributions of durations
-and other values that may contain commas must be.
-
-Examples:
-  simulate run --protocol all --distribution zipfian --theta 0.9
-  simulate run --clients 8,16,32,64 --protocol 2pl --distribution zipfian
-  simulate run --param 2pl.victim=oldest --workload-param scan-length-max=10
-  simulate run --rate 500 --think 0s --duration 10s --warmup 1s
-`)
-	group := ""
-	for _, f := range spec.Fields() {
-		if f.Group != group {
-			group = f.Group
-			fmt.Fprintf(w, "\n%s:\n", group)
-		}
-		help := f.Help
-		if f.Default != "" {
-			help += " (default " + f.Default + ")"
-		}
-		describe(w, "  --%-22s ", f.Name, help)
-	}
-	fmt.Fprint(w, "\nThis command:\n")
-	flags.VisitAll(func(f *pflag.Flag) {
-		if _, setting := f.Value.(*fieldFlag); setting || f.Name == "help" {
-			return
-		}
-		help := f.Usage
-		if f.DefValue != "" && f.DefValue != "false" {
-			help += " (default " + f.DefValue + ")"
-		}
-		describe(w, "  --%-22s ", f.Name, help)
-	})
-	fmt.Fprint(w, `
-A distribution of durations is 2ms, exp:2ms, lognormal:2ms,0.5 (median, sigma),
-uniform:1ms,3ms or empirical:1ms,2ms*3. What a protocol or a workload takes as a
-parameter: simulate list protocols NAME, simulate list workloads NAME.
-`)
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // errNotWanted is why a flag refuses a value; what it takes is said by wanted.
-var errNotWanted = errors.New("not what the flag takes")
+var errNotWanted = errors.New("invalid flag value")
 
 // textFlag is a flag that takes text: never the empty one, which is what a shell's
 // unset variable leaves, and - only where that is standard input. Elsewhere it would make

@@ -17,7 +17,7 @@ func TestTypedCommands(t *testing.T) {
 		{"–seed 7 −−protocol=2PL —print-spec --format JSON", "", "\nprotocol: 2pl ", 0},
 		{"--spec - --print-spec", "\xff\xfes\x00e\x00e\x00d\x00:\x00 \x007\x00\r\x00\n\x00", "\nseed: 7 ", 0},
 		{"--print-spec=yes", "", "\nversion: ", 0},
-		{"--pipeline TRUE", "", "follow an equals sign", 2},
+		{"--pipeline TRUE", "", "needs an equals sign", 2},
 		{"list Protocols 2PL", "", "victim", 0},
 		{"schedule r1(x)r2(x)w1(x)w2(x) --protocol 2PL --param 2PL.Victim=OLDEST", "", "r2(x) a1", 0},
 		{"--defaults 0.1.0 --print-spec", "", "\n#keys: 10000 ", 0},

@@ -56,7 +56,7 @@ func (a *app) attend(ctx context.Context, command func() error) error {
 func unbroken(f func() error) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			err = fmt.Errorf("broke down: %v\n\n%s", v, debug.Stack())
+			err = fmt.Errorf("internal error: %v\n\n%s", v, debug.Stack())
 		}
 	}()
 	return f()

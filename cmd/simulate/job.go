@@ -37,7 +37,7 @@ func (a *app) perform(ctx context.Context, j job, progress func(done, total int6
 		return nil
 	})
 	if broken != nil {
-		return nil, fmt.Errorf("%s %w", j.Spec.Command(), broken)
+		return nil, fmt.Errorf("%s: %w", j.Spec.Command(), broken)
 	}
 	return r, err
 }

@@ -24,7 +24,7 @@ import (
 func (o *outputFlags) refuseStrangers() error {
 	if o.asked == nil {
 		if _, err := os.Stat(filepath.Join(o.out, specName)); err == nil {
-			return badf("out: %s has a comparison, and this command would add other runs to it: want another directory", o.out)
+			return badf("out: %s already contains a different experiment: want another directory", o.out)
 		}
 		return nil
 	}
@@ -34,9 +34,9 @@ func (o *outputFlags) refuseStrangers() error {
 	}
 	hint := ""
 	if stored := plannedIn(o.out); len(stored) > 0 && len(o.asked) > 0 && stored[0].Get("extend") != o.asked[0].Get("extend") {
-		hint = " (they have --extend " + stored[0].Get("extend") + ")"
+		hint = " (the stored runs use --extend " + stored[0].Get("extend") + ")"
 	}
-	return badf("out: %s has %s that this command does not ask for, such as %s: want another directory, or a command that asks for all of them%s",
+	return badf("out: %s contains %s outside this sweep, such as %s: want another directory, or a sweep that includes all stored runs%s",
 		o.out, plural(len(strangers), "run"), strangers[0], hint)
 }
 
@@ -89,7 +89,7 @@ func missing(paths []string, results []*reports.Result) int {
 func (a *app) whole(o *outputFlags) bool {
 	_, strangers, err := sortOut(o.out, o.asked)
 	if err == nil && len(strangers) > 0 {
-		fmt.Fprintf(a.err, "simulate: note: %s has %s more than this command asks for: its page and data stay as they are\n", o.out, plural(len(strangers), "run"))
+		fmt.Fprintf(a.err, "simulate: note: %s contains %s outside this sweep: its HTML report and CSV data were not updated\n", o.out, plural(len(strangers), "run"))
 	}
 	return err == nil && len(strangers) == 0
 }
@@ -156,7 +156,7 @@ func (a *app) runFiles(dir string) (files []string, planned bool, err error) {
 		return others, false, err
 	}
 	if len(others) > 0 {
-		fmt.Fprintf(a.err, "simulate: note: %s has %s that its %s does not ask for, such as %s: left out\n", dir, plural(len(others), "run"), specName, input.Printable(others[0]))
+		fmt.Fprintf(a.err, "simulate: note: %s: ignored %s not in %s, such as %s\n", dir, plural(len(others), "run"), specName, input.Printable(others[0]))
 	}
 	return own, true, nil
 }

@@ -20,7 +20,7 @@ func TestAnotherBuildsFilesArePreserved(t *testing.T) {
 			t.Errorf("%s: %s", dir, d)
 		}
 	}
-	wantOutput(t, again+" --until 'p99 > 1s'", exitBadInput, "old has a comparison")
+	wantOutput(t, again+" --until 'p99 > 1s'", exitBadInput, "old already contains a different experiment")
 	intact("old")
 
 	previous := "old/previous/" + archiveName(buildIn([]byte(files[run])))
@@ -31,7 +31,7 @@ func TestAnotherBuildsFilesArePreserved(t *testing.T) {
 		write(t, "old/"+name, text)
 	}
 	wantOutput(t, again, exitOK, previous+"-2")
-	wantOutput(t, "verify old", exitOK, "byte for byte")
+	wantOutput(t, "verify old", exitOK, "identical contents")
 	intact(previous)
 	intact(previous + "-2")
 }

@@ -27,7 +27,7 @@ func (a *app) archiveUserFiles(o *outputFlags) error {
 	if err != nil {
 		return badf("out: cannot preserve %s: %w: want another directory", list, err)
 	}
-	fmt.Fprintf(a.err, "simulate: note: your %s would be replaced: saved in %s\n", list, to)
+	fmt.Fprintf(a.err, "simulate: note: backed up your %s to %s before overwriting\n", list, to)
 	return nil
 }
 

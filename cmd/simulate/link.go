@@ -30,7 +30,7 @@ func (s *specFlags) follow(all *spec.Spec) error {
 }
 
 func addPrintLink(c *cobra.Command) *string {
-	address := c.Flags().String("print-link", "", "print a link to the runs instead of their results, for the page at this `address`; without one, for that of simulate serve")
+	address := c.Flags().String("print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base URL given as --print-link=URL")
 	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + pageAddress + "/"
 	return address
 }
@@ -39,7 +39,7 @@ func addPrintLink(c *cobra.Command) *string {
 func checkPrintLink(c *cobra.Command) error {
 	for _, name := range []string{"until", "cures", "follow", "part", "print-spec"} {
 		if f := c.Flags().Lookup(name); f.Changed && f.Value.String() != "false" {
-			return badf("print-link: cannot be used with --%s, which a link cannot express: want one of them", name)
+			return badf("print-link: cannot be used with --%s, which a link cannot express: want only one of them", name)
 		}
 	}
 	return nil
@@ -55,11 +55,11 @@ func (a *app) tellLink(o *outputFlags, results []*reports.Result) bool {
 	switch o.shared.Verdict(results) {
 	case live.Unknown:
 	case live.Same:
-		fmt.Fprintln(a.err, "simulate: note: the same runs as in the link, event by event")
+		fmt.Fprintln(a.err, "simulate: note: results match the link (identical events)")
 	case live.OtherVersion:
-		fmt.Fprintf(a.err, "simulate: note: not the runs of the link, which version %q made: this is %s\n", o.shared.Version, version())
+		fmt.Fprintf(a.err, "simulate: note: results differ from the link, which is from version %q; this is %s\n", o.shared.Version, version())
 	case live.Different:
-		fmt.Fprintln(a.err, "simulate: note: not the runs of the link: it was changed, or another build of this version made it")
+		fmt.Fprintln(a.err, "simulate: note: results differ from the link: it was edited, or is from another build of this version")
 		a.code = exitFailed
 	}
 	if asked := o.shared.Judge(o.spec, results); asked != nil {
@@ -87,10 +87,10 @@ func (a *app) tellExercise(e *live.Exercise, results []*reports.Result) {
 	for _, f := range e.Fixed {
 		if f.Changed {
 			kept = false
-			fmt.Fprintf(a.err, "  %s must stay %s, and is %s\n", f.Name, input.Printable(f.Value), input.Printable(f.Now))
+			fmt.Fprintf(a.err, "  %s is fixed at %s, but was changed to %s\n", f.Name, input.Printable(f.Value), input.Printable(f.Now))
 		}
 	}
 	if kept {
-		fmt.Fprintln(a.err, "  nothing was changed that must stay")
+		fmt.Fprintln(a.err, "  all fixed settings are unchanged")
 	}
 }

@@ -27,11 +27,11 @@ var listings = []struct {
 }{
 	{"protocols", "--protocol 2pl", protocolItems, writeFamilies},
 	{"workloads", "--workload ycsb", workloadItems, writeBriefly},
-	{"distributions", "of keys: --distribution zipfian", distributionItems, writeBriefly},
+	{"distributions", "--distribution zipfian (key access)", distributionItems, writeBriefly},
 	{"networks", "--network lan", networkItems, writeBriefly},
-	{"durations", "--think exp:2ms, and other settings that are drawn anew each time", durationItems, writeNames},
-	{"experiments", "whole comparisons: --spec skew", experimentItems, writeNames},
-	{"metrics", "the figures of a result, each defined in simulate list metrics", metricItems, func(io.Writer, []item) {}},
+	{"durations", "--think exp:2ms (also other randomly sampled times)", durationItems, writeNames},
+	{"experiments", "--spec skew", experimentItems, writeNames},
+	{"metrics", "see simulate list metrics", metricItems, func(io.Writer, []item) {}},
 }
 
 // item is one thing that can be chosen, or read.
@@ -52,21 +52,22 @@ func listingNames() []string {
 func (a *app) listCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "list [KIND [NAME]]",
-		Short: "List protocols, workloads, distributions, metrics, experiments and more",
-		Long: "List by name what a comparison can be made of, and the metrics. With a kind, say\n" +
-			"what each is; with a name too, everything: parameters, ranges and defaults.",
+		Short: "List protocols, workloads, metrics, experiments and more",
+		Long: `List protocols, workloads, distributions, networks, durations, experiments and
+metrics. With KIND, describe each entry of that kind. With NAME, show one entry
+in full, including its parameters, their ranges and their defaults.`,
 		Example:   "  simulate list\n  simulate list protocols\n  simulate list protocol 2pl",
 		ValidArgs: listingNames(),
 		RunE: func(_ *cobra.Command, args []string) error {
 			if len(args) > 2 {
-				return badf("list: %q is one too many: want a kind and a name", args[2])
+				return badf("list: unexpected argument %q: want at most a kind and a name", args[2])
 			}
 			if len(args) == 0 {
 				for _, l := range listings {
 					describe(a.out, "%s: ", l.name, l.use)
 					l.page(a.out, l.items())
 				}
-				fmt.Fprintln(a.out, "\nwhat each is: simulate list protocols    all of one: simulate list protocol 2pl")
+				fmt.Fprintln(a.out, "\ndescriptions: simulate list protocols    parameters: simulate list protocol 2pl")
 				return nil
 			}
 			for _, l := range listings {
@@ -176,17 +177,17 @@ func protocolItems() []item {
 	var items []item
 	for _, p := range txnproto.Protocols() {
 		items = append(items, item{p.Name, p.Help, p.Family, func(w io.Writer) {
-			fmt.Fprintf(w, "family: %s\npromises: %s\n", p.Family, p.Promise)
+			fmt.Fprintf(w, "family: %s\nisolation level: %s\n", p.Family, p.Promise)
 			describe(w, "%s: ", "source", p.Source)
 			if p.Draws != 0 {
 				clocks := ""
 				if p.OnClocks() {
-					clocks = "; they may come from loose clocks"
+					clocks = "; supports loosely synchronized clocks"
 				}
-				describe(w, "%s: ", "draws timestamps", fmt.Sprint(p.Draws, clocks))
+				describe(w, "%s: ", "timestamps assigned", fmt.Sprint(p.Draws, clocks))
 			}
 			if p.WaitClauses {
-				describe(w, "%s: ", "wait clauses", "an operation that would have to wait may fail, leave the row out, or wait for so long")
+				describe(w, "%s: ", "wait clauses", "NOWAIT, SKIP LOCKED and per-operation lock timeouts")
 			}
 			writeParams(w, p.Params)
 		}})
@@ -245,7 +246,7 @@ func experimentItems() []item {
 			describe(w, "%s: ", "setup", s.Get("setup"))
 			describe(w, "%s: ", "answer", s.Get("answer"))
 			describe(w, "%s: ", "figures", strings.ReplaceAll(s.Get("figures"), ",", ", "))
-			fmt.Fprintf(w, "run it: simulate run --spec %s --out %s\nits settings: simulate run --spec %s --print-spec\n", name, name, name)
+			fmt.Fprintf(w, "run: simulate run --spec %s --out %s\nsettings: simulate run --spec %s --print-spec\n", name, name, name)
 		}})
 	}
 	return items

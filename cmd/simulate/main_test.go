@@ -230,8 +230,17 @@ func TestHelpFitsAScreen(t *testing.T) {
 		if code != 0 || errs != "" || len(lines) > 40 {
 			t.Errorf("%v: exit %d, %d lines, %q", args, code, len(lines), errs)
 		}
-		if first := strings.Index(out, "Examples:"); first < 0 || first > strings.Index(out, "Commands:") {
+		if first := strings.Index(out, "Examples:"); first < 0 || first > strings.Index(out, "commands:") {
 			t.Errorf("%v: examples do not come first", args)
+		}
+	}
+}
+
+func TestHelpListsEveryCommand(t *testing.T) {
+	out, _, _ := command(sim.Run, "", "--help")
+	for _, c := range (&app{}).root().Commands() {
+		if listed := strings.Contains(oneLine(out), " "+c.Name()+" "+c.Short); listed == c.Hidden {
+			t.Errorf("%s: listed is %t, hidden is %t", c.Name(), listed, c.Hidden)
 		}
 	}
 }
@@ -500,7 +509,7 @@ func TestHistoryBehindALink(t *testing.T) {
 func TestHistoriesAreNamed(t *testing.T) {
 	t.Chdir(t.TempDir())
 	_, errs, code := command(sim.Run, "", append([]string{"--protocol", "2pl,occ", "--distribution", "uniform", "--history", "h.jsonl"}, small...)...)
-	want := "simulate: note: the histories of 2 runs are in h-01-2pl-uniform.jsonl to h-02-occ-uniform.jsonl\n"
+	want := "simulate: note: wrote 2 history files: h-01-2pl-uniform.jsonl to h-02-occ-uniform.jsonl\n"
 	if code != 0 || errs != want {
 		t.Errorf("exit %d: %s", code, errs)
 	}
@@ -546,7 +555,7 @@ func TestVerify(t *testing.T) {
 	args := append([]string{"verify", "--runs", "3", "--parallel", "2", "--protocol", "2pl,occ", "--distribution", "zipfian"}, small...)
 	out, errs, code := command(sim.Run, "", args...)
 	lines := strings.Split(strings.TrimSpace(out), "\n")
-	if code != 0 || len(lines) != 5 || !strings.HasPrefix(lines[2], "value digest ") || lines[3] != "all equal: 2 × 3 runs, digest" || len(lines[4]) != 64 {
+	if code != 0 || len(lines) != 5 || !strings.HasPrefix(lines[2], "value digest ") || lines[3] != "all identical: 2 runs × 3 repetitions, digest" || len(lines[4]) != 64 {
 		t.Errorf("exit %d\n%s%s", code, out, errs)
 	}
 }
@@ -576,7 +585,7 @@ func TestVerifyLooksAtItsDirectoriesFirst(t *testing.T) {
 func TestVerifyFindsTheFirstDifference(t *testing.T) {
 	cmd, out, errs := start(t, "drift", t.TempDir(), "verify", "--runs", "2", "--protocol", "2pl", "--distribution", "uniform")
 	err := cmd.Wait()
-	if cmd.ProcessState.ExitCode() != exitFailed || !strings.Contains(out.String(), "runs 1 and 2 differ\n  event 2 is\n    request 2 end ") {
+	if cmd.ProcessState.ExitCode() != exitFailed || !strings.Contains(out.String(), "repetitions 1 and 2 differ\n  first difference at event 2:\n    expected: request 2 end ") {
 		t.Errorf("%v\n%s%s", err, out, errs)
 	}
 }
@@ -587,7 +596,7 @@ func TestListHasEveryRegistry(t *testing.T) {
 	for args, want := range map[string]string{
 		"list":                                  "protocols 2pl calvin ycsb two-transfers scrambled-zipfian lognormal:MEDIAN,SIGMA five-regions metrics",
 		"list protocols":                        "2pl strict calvin",
-		"list protocols 2pl":                    "promises: serializable victim Eswaran",
+		"list protocols 2pl":                    "isolation level: serializable victim Eswaran",
 		"list protocol 2pl":                     "victim",
 		"list workloads ycsb":                   "scan-length-max",
 		"list distributions hotspot":            "hot-data",

@@ -16,9 +16,8 @@ import (
 func (a *app) manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "man", Args: noArgs,
-		Short: "Print the manual page",
-		Long: `Print the manual page, which has the help of every command, in the format of
-man: read it with the first command below, or install it with the second.`,
+		Short:   "Print the manual page",
+		Long:    "Print the manual page in roff format. It contains the help of every command.",
 		Example: "  simulate man | man -l -\n  simulate man > /usr/local/share/man/man1/simulate.1",
 		RunE: func(*cobra.Command, []string) error {
 			_, err := a.out.Write(manualPage())
@@ -57,10 +56,9 @@ func manualPage() []byte {
 func onPaper(c *cobra.Command) {
 	c.InitDefaultHelpFlag()
 	c.Flags().VisitAll(func(f *pflag.Flag) {
-		_, setting := f.Value.(*fieldFlag)
-		f.Hidden = f.Hidden || f.Name == "help" || setting && c.Name() != "run"
+		f.Hidden = f.Hidden || f.Name == "help"
 		if f.Name == "jobs" {
-			f.DefValue = "as many as there are processors"
+			f.DefValue = "the number of CPUs"
 		}
 	})
 }

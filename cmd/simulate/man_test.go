@@ -28,7 +28,7 @@ func TestManualPageHasEveryCommandAndSetting(t *testing.T) {
 			t.Errorf("%s is missing", f.Name)
 		}
 	}
-	if !strings.Contains(oneLine(page), "(default as many as there are processors)") {
+	if !strings.Contains(oneLine(page), "(default the number of CPUs)") {
 		t.Error("the page names the processors of this machine")
 	}
 }

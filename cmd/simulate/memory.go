@@ -110,7 +110,7 @@ func (a *app) fitInMemory(jobs []job, parallel int) (int, error) {
 	}
 	shared := memlimit.Shared()
 	if fit := largest.Parallel(shared.Available()); fit < min(parallel, len(jobs)) {
-		fmt.Fprintf(a.err, "simulate: note: %s at a time, to fit in %v of memory\n", plural(fit, "run"), shared.Available())
+		fmt.Fprintf(a.err, "simulate: note: limited to %s at a time to fit in %v of memory\n", plural(fit, "run"), shared.Available())
 		return fit, nil
 	}
 	return parallel, nil

@@ -37,7 +37,7 @@ func TestMemoryShortage(t *testing.T) {
 		{ulimit, "greedy", "run --keys 4000 --history h --seed 1,2 --jobs 2", exitBadInput, ranOut},
 		{variable, "greedy", "run --keys 300 --history h", exitBadInput, ranOut},
 		{variable, "greedy", "run --keys 300 --history h --seed 1,2 --jobs 2", exitBadInput, ranOut},
-		{variable, "drift", "run --clients 10000 --seed 1,2 --jobs 2", exitOK, `^simulate: note: 1 run at a time, to fit in 200 MB of memory\n$`},
+		{variable, "drift", "run --clients 10000 --seed 1,2 --jobs 2", exitOK, `^simulate: note: limited to 1 run at a time to fit in 200 MB of memory\n$`},
 		{ulimit, "drift", "run", exitOK, `^$`},
 		{ulimit, "panic", "run", exitFailed, `the engine broke`},
 	} {

@@ -23,14 +23,14 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 		return a.performAll(ctx, jobs, o.jobs)
 	}
 	if jobs[0].History != "" || jobs[0].DataDir != "" || jobs[0].Events != "" {
-		return nil, badf("out: cannot be used with history, trace or data-dir: a run that is there already would write none")
+		return nil, badf("out: cannot be used with --history, --trace or --data-dir: stored runs are reused and would not write these files")
 	}
 	build, err := thisBuild()
 	if err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(o.out, 0o777); err != nil {
-		return nil, badf("out: %w: want a place that can be written", err)
+		return nil, badf("out: %w: want a writable directory", err)
 	}
 	removeAbandoned(o.out)
 	// A search is refused below if the directory has a comparison, which then stays in place.
@@ -54,7 +54,7 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 		case errors.As(err, &unreadable):
 			return nil, cmp.Or(canWrite("out", j.Kept), badf("out: %w", err))
 		case err != nil || kept.Command != j.Spec.Command():
-			fmt.Fprintf(a.err, "simulate: note: %s is damaged: it moves to %s, and its run is repeated\n", j.Kept, filepath.Join(o.out, previousDir))
+			fmt.Fprintf(a.err, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", j.Kept, filepath.Join(o.out, previousDir))
 		default:
 			results[i] = kept
 			continue
@@ -73,7 +73,7 @@ func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([
 		}
 	}
 	if there := len(jobs) - len(missing); there > 0 && len(missing) > 0 && o.asked != nil { // a search takes what it finds
-		fmt.Fprintf(a.err, "simulate: note: %s has %d of %s already: %d to do\n", o.out, there, plural(len(jobs), "run"), len(missing))
+		fmt.Fprintf(a.err, "simulate: note: resuming %s: %d of %s stored, %d remaining\n", o.out, there, plural(len(jobs), "run"), len(missing))
 	}
 	done, err := a.performAll(ctx, missing, o.jobs)
 	for i := range results {

@@ -94,7 +94,7 @@ func TestKilledTwiceAndResumed(t *testing.T) {
 	}
 	var n atomic.Int64
 	out, errs, code := command(counted(&n), "", sixRuns("--jobs", "1", "--out", "kept")...)
-	if code != 0 || errs != "simulate: note: kept has 4 of 6 runs already: 2 to do\n" || out != whole || n.Load() != 2 {
+	if code != 0 || errs != "simulate: note: resuming kept: 4 of 6 runs stored, 2 remaining\n" || out != whole || n.Load() != 2 {
 		t.Errorf("exit %d after %d runs: %s%s", code, n.Load(), errs, cmp.Diff(whole, out))
 	}
 	if d := cmp.Diff(contents(t, "unbroken"), contents(t, "kept")); d != "" {
@@ -142,7 +142,7 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 			name, other = n, name
 		}
 	}
-	damaged := "simulate: note: kept/" + name + " is damaged: it moves to kept/previous, and its run is repeated\n"
+	damaged := "simulate: note: kept/" + name + " is damaged: moving it to kept/previous and repeating the run\n"
 	for text, note := range map[string]string{
 		strings.Replace(want[name], `"build": "`, `"build": "an older `, 1): "simulate: note: moved 1 run of another build to kept/previous/",
 		strings.Replace(want[name], `"throughput": `, `"throughput": 9`, 1): damaged,
@@ -161,7 +161,7 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 		}
 		var n atomic.Int64
 		out, errs, code := command(counted(&n), "", sixRuns("--out", "kept")...)
-		if code != 0 || !strings.HasPrefix(errs, note) || !strings.HasSuffix(errs, "kept has 5 of 6 runs already: 1 to do\n") || out != whole || n.Load() != 1 {
+		if code != 0 || !strings.HasPrefix(errs, note) || !strings.HasSuffix(errs, "resuming kept: 5 of 6 runs stored, 1 remaining\n") || out != whole || n.Load() != 1 {
 			t.Errorf("%.40q: exit %d after %d runs: %s%s", text, code, n.Load(), errs, cmp.Diff(whole, out))
 		}
 		if moved, _ := filepath.Glob("kept/previous/*/" + name); len(moved) != 1 || fileText(t, moved[0]) != text {

@@ -42,7 +42,7 @@ func (s *share) Set(text string) error {
 func (s *share) Type() string { return "i/n" }
 
 func (s *share) wanted() string {
-	return "i/n, the i-th of n shares, such as 1/4, or auto, or auto/n where the system does not tell how many there are"
+	return "i/n for part i of n (such as 1/4), auto, or auto/n if the scheduler does not provide the job count"
 }
 
 // jobArray is how a system that starts one job several times tells each which it is.
@@ -77,12 +77,12 @@ func (s *share) settle(getenv func(string) string) error {
 			continue
 		}
 		if found != nil {
-			return badf("part: auto finds two that tell it, %s (%s) and %s (%s): want i/n", found.system, found.index, a.system, a.index)
+			return badf("part: auto found two job arrays, %s (%s) and %s (%s): want i/n", found.system, found.index, a.system, a.index)
 		}
 		found = a
 	}
 	if found == nil {
-		return badf("part: auto finds no job array in the environment: want i/n, or one of %s", strings.Join(known, ", "))
+		return badf("part: auto found no job array in the environment: want i/n, or one of %s", strings.Join(known, ", "))
 	}
 	i, err := strconv.Atoi(getenv(found.index))
 	i += 1 - found.first
@@ -98,13 +98,13 @@ func (s *share) settle(getenv func(string) string) error {
 	case errors.As(err, &said):
 		return said
 	case err != nil:
-		return badf("part: auto cannot tell the share from the variables of %s (%s): want i/n", found.system, found.index)
+		return badf("part: auto cannot parse the environment variables of %s (%s): want i/n", found.system, found.index)
 	case n == 0:
-		return badf("part: auto has the number of this job from %s, but not how many there are: want auto/n", found.index)
+		return badf("part: auto found the job index in %s, but no job count: want auto/n", found.index)
 	case s.n > 0 && s.n != n:
-		return badf("part: auto/%d is not what %s says (%s=%d): want auto", s.n, found.system, found.count, n)
+		return badf("part: auto/%d conflicts with the job count from %s (%s=%d): want auto", s.n, found.system, found.count, n)
 	case i < 1 || i > n:
-		return badf("part: auto finds number %d of %d in the variables of %s (%s): want i/n", i, n, found.system, found.index)
+		return badf("part: auto found the invalid part %d/%d in the environment variables of %s (%s): want i/n", i, n, found.system, found.index)
 	}
 	s.i, s.n = i, n
 	return nil
@@ -123,7 +123,7 @@ func slurmPlace(id int, getenv func(string) string) (int, error) {
 	}
 	low, high, step, count := bounds[0], bounds[1], max(bounds[2], 1), bounds[3]
 	if (high-low)/step+1 != count {
-		return 0, badf("part: auto finds gaps between the %d tasks from %d to %d: want an array without, such as --array=1-%d, or i/n", count, low, high, count)
+		return 0, badf("part: auto found gaps in the Slurm array (%d tasks from %d to %d): want an evenly spaced array, such as --array=1-%d, or i/n", count, low, high, count)
 	}
 	return (id-low)/step + 1, nil
 }
@@ -139,7 +139,7 @@ func (a *app) shareOf(runs []spec.Run, s *share) []spec.Run {
 		mine = append(mine, runs[i])
 	}
 	if mine == nil {
-		fmt.Fprintf(a.err, "simulate: note: part %s has none of %s\n", s, plural(len(runs), "run"))
+		fmt.Fprintf(a.err, "simulate: note: part %s is empty: the sweep has only %s\n", s, plural(len(runs), "run"))
 	}
 	return mine
 }

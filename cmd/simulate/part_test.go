@@ -19,17 +19,17 @@ func TestPartOfAJobArray(t *testing.T) {
 		{"auto", slurm("0", "0", "3", "1", "4"), "1/4"},
 		{"auto", slurm("5", "1", "7", "2", "4"), "3/4"},
 		{"auto", slurm("9", "9", "9", "1", "1"), "1/1"},
-		{"auto", slurm("7", "1", "7", "1", "3"), "part: auto finds gaps between the 3 tasks from 1 to 7: want an array without, such as --array=1-3, or i/n"},
-		{"auto", "SLURM_ARRAY_TASK_ID=2", "part: auto cannot tell the share from the variables of Slurm (SLURM_ARRAY_TASK_ID): want i/n"},
+		{"auto", slurm("7", "1", "7", "1", "3"), "part: auto found gaps in the Slurm array (3 tasks from 1 to 7): want an evenly spaced array, such as --array=1-3, or i/n"},
+		{"auto", "SLURM_ARRAY_TASK_ID=2", "part: auto cannot parse the environment variables of Slurm (SLURM_ARRAY_TASK_ID): want i/n"},
 		{"auto/5", "JOB_COMPLETION_INDEX=4", "5/5"},
-		{"auto/4", "JOB_COMPLETION_INDEX=4", "part: auto finds number 5 of 4 in the variables of Kubernetes (JOB_COMPLETION_INDEX): want i/n"},
-		{"auto", "JOB_COMPLETION_INDEX=4", "part: auto has the number of this job from JOB_COMPLETION_INDEX, but not how many there are: want auto/n"},
+		{"auto/4", "JOB_COMPLETION_INDEX=4", "part: auto found the invalid part 5/4 in the environment variables of Kubernetes (JOB_COMPLETION_INDEX): want i/n"},
+		{"auto", "JOB_COMPLETION_INDEX=4", "part: auto found the job index in JOB_COMPLETION_INDEX, but no job count: want auto/n"},
 		{"auto", "CI_NODE_INDEX=1 CI_NODE_TOTAL=3", "1/3"},
-		{"auto", "CI_NODE_TOTAL=1", "part: auto finds no job array in the environment: want i/n, or one of Slurm, Kubernetes, GitLab CI, CircleCI, Buildkite, Azure Pipelines, Bitbucket, Semaphore"},
-		{"auto/2", "CI_NODE_INDEX=1 CI_NODE_TOTAL=3", "part: auto/2 is not what GitLab CI says (CI_NODE_TOTAL=3): want auto"},
+		{"auto", "CI_NODE_TOTAL=1", "part: auto found no job array in the environment: want i/n, or one of Slurm, Kubernetes, GitLab CI, CircleCI, Buildkite, Azure Pipelines, Bitbucket, Semaphore"},
+		{"auto/2", "CI_NODE_INDEX=1 CI_NODE_TOTAL=3", "part: auto/2 conflicts with the job count from GitLab CI (CI_NODE_TOTAL=3): want auto"},
 		{"auto", "CIRCLE_NODE_INDEX=0 CIRCLE_NODE_TOTAL=3", "1/3"},
 		{"auto", "BUILDKITE_PARALLEL_JOB=2 BUILDKITE_PARALLEL_JOB_COUNT=3", "3/3"},
-		{"auto", "CI_NODE_INDEX=1 CI_NODE_TOTAL=3 JOB_COMPLETION_INDEX=0", "part: auto finds two that tell it, Kubernetes (JOB_COMPLETION_INDEX) and GitLab CI (CI_NODE_INDEX): want i/n"},
+		{"auto", "CI_NODE_INDEX=1 CI_NODE_TOTAL=3 JOB_COMPLETION_INDEX=0", "part: auto found two job arrays, Kubernetes (JOB_COMPLETION_INDEX) and GitLab CI (CI_NODE_INDEX): want i/n"},
 		{"2/3", "CI_NODE_INDEX=1 CI_NODE_TOTAL=9", "2/3"},
 	} {
 		variables := map[string]string{}
@@ -67,7 +67,7 @@ func TestJobArrayJoins(t *testing.T) {
 		out, errs, code := command(sim.Run, "", append(args, "--part", "auto")...)
 		want, note := 1, ""
 		if id == "14" {
-			want, note = 0, "simulate: note: part 4/4 has none of 3 runs\n"
+			want, note = 0, "simulate: note: part 4/4 is empty: the sweep has only 3 runs\n"
 		}
 		if code != 0 || errs != note || strings.Count(out, `"digest"`) != want {
 			t.Errorf("task %s: exit %d: %s%s", id, code, errs, out)
@@ -88,16 +88,16 @@ func TestStrangersAreRefused(t *testing.T) {
 	}
 	for _, c := range [][2]string{
 		{"--seed=1,2"},
-		{"--seed=1..3", "simulate: note: kept has 2 of 3 runs already: 1 to do\n"},
-		{"--seed=2", "simulate: note: kept has 2 runs more than this command asks for: its page and data stay as they are\n"},
-		{"--seed=1..3 --fsync=lognormal:500µs,0.3 --fsync=1ms", "simulate: note: kept has 3 of 6 runs already: 3 to do\n"},
+		{"--seed=1..3", "simulate: note: resuming kept: 2 of 3 runs stored, 1 remaining\n"},
+		{"--seed=2", "simulate: note: kept contains 2 runs outside this sweep: its HTML report and CSV data were not updated\n"},
+		{"--seed=1..3 --fsync=lognormal:500µs,0.3 --fsync=1ms", "simulate: note: resuming kept: 3 of 6 runs stored, 3 remaining\n"},
 	} {
 		if errs, code := run(strings.Fields(c[0])...); code != 0 || errs != c[1] {
 			t.Errorf("%s: exit %d: %s", c[0], code, errs)
 		}
 	}
 	errs, code := run("--seed", "9")
-	if code != exitBadInput || !strings.HasPrefix(errs, "simulate: out: kept has 6 runs that this command does not ask for, such as 2pl-uniform-") {
+	if code != exitBadInput || !strings.HasPrefix(errs, "simulate: out: kept contains 6 runs outside this sweep, such as 2pl-uniform-") {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 	files, err := filepath.Glob("kept/*" + keptEnding)
@@ -112,7 +112,7 @@ func TestStrangersAreRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, errs, code = command(nil, "", "compare", "kept", "kept")
-	if code != exitBadInput || !strings.Contains(errs, "kept: it has runs of two builds of this program, such as ") {
+	if code != exitBadInput || !strings.Contains(errs, "kept: contains runs from different builds, such as ") {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 }

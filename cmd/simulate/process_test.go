@@ -53,7 +53,7 @@ func TestWorkerCrashIsReported(t *testing.T) {
 	cmd, _, errs := start(t, "panic", t.TempDir(), "--protocol", "2pl,occ", "--distribution", "uniform")
 	err := cmd.Wait()
 	if cmd.ProcessState.ExitCode() != exitFailed || !strings.Contains(errs.String(), "the engine broke") ||
-		!strings.Contains(errs.String(), " --distribution uniform broke down: ") {
+		!strings.Contains(errs.String(), " --distribution uniform: internal error: ") {
 		t.Errorf("%v: %s", err, errs)
 	}
 }
@@ -69,8 +69,8 @@ func TestBrokenRunsAreMissed(t *testing.T) {
 	}
 	args := append([]string{"run", "--protocol", "2pl", "--distribution", "uniform", "--jobs", "1"}, small...)
 	out, errs, code := command(third, "", append(args, "--seed", "1..4")...)
-	if code != exitFailed || !strings.HasPrefix(out, "INCOMPLETE  2 of 4 runs: ") || strings.Contains(out, "all runs") ||
-		!strings.HasPrefix(errs, "simulate: simulate run --protocol 2pl ") || !strings.Contains(errs, " --seed 3 broke down: the engine broke\n") {
+	if code != exitFailed || !strings.HasPrefix(out, "INCOMPLETE  2 of 4 runs finished: ") || strings.Contains(out, "all runs") ||
+		!strings.HasPrefix(errs, "simulate: simulate run --protocol 2pl ") || !strings.Contains(errs, " --seed 3: internal error: the engine broke\n") {
 		t.Errorf("exit %d: %s%s", code, errs, out)
 	}
 	if out, errs, code := command(third, "", append(args, "--seed", "3")...); code != exitFailed || out != "" {
@@ -140,7 +140,7 @@ func TestInterrupt(t *testing.T) {
 			t.Fatal(err)
 		}
 		err := cmd.Wait()
-		if cmd.ProcessState.ExitCode() != exitInterrupt || !strings.Contains(errs.String(), "simulate: cut short after 0 of ") {
+		if cmd.ProcessState.ExitCode() != exitInterrupt || !strings.Contains(errs.String(), "simulate: interrupted after 0 of ") {
 			t.Errorf("%v: %v: %s", c, err, errs)
 		}
 		if !strings.Contains(out.String(), c.want) {
@@ -166,7 +166,7 @@ func TestSignalSentTwice(t *testing.T) {
 		time.Sleep(10 * time.Millisecond) // two signals of a kind at once are one
 	}
 	err := cmd.Wait()
-	if cmd.ProcessState.ExitCode() != exitInterrupt || errs.String() != "simulate: cut short after 2 of 6 runs\n" || strings.Count(out.String(), ",ok,run,all,throughput,") != 2 {
+	if cmd.ProcessState.ExitCode() != exitInterrupt || errs.String() != "simulate: interrupted after 2 of 6 runs\n" || strings.Count(out.String(), ",ok,run,all,throughput,") != 2 {
 		t.Errorf("%v: %s%s", err, errs, out)
 	}
 }
@@ -271,7 +271,7 @@ func TestKilledWorkerLeavesNothing(t *testing.T) {
 	cmd, _, errs := start(t, "killed", dir, "--protocol", "2pl,occ", "--distribution", "uniform", "--history", "h", "--jobs", "2")
 	err := cmd.Wait()
 	left, dirErr := os.ReadDir(dir)
-	if cmd.ProcessState.ExitCode() != exitFailed || !strings.Contains(errs.String(), "a worker process broke down") || dirErr != nil || len(left) > 0 {
+	if cmd.ProcessState.ExitCode() != exitFailed || !strings.Contains(errs.String(), "worker process crashed") || dirErr != nil || len(left) > 0 {
 		t.Errorf("%v: left behind: %v %v\n%s", err, left, dirErr, errs)
 	}
 }

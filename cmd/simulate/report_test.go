@@ -88,11 +88,11 @@ func TestRunsOfAnotherExperiment(t *testing.T) {
 		}
 	}
 	out, errs, code := command(panics, "", "report", "kept")
-	if code != exitOK || errs != "simulate: note: kept has 1 run that its spec.yaml does not ask for, such as "+stranger+": left out\n" || !strings.HasSuffix(want, out) {
+	if code != exitOK || errs != "simulate: note: kept: ignored 1 run not in spec.yaml, such as "+stranger+"\n" || !strings.HasSuffix(want, out) {
 		t.Errorf("exit %d: %s%s", code, errs, out)
 	}
 	out, errs, code = command(panics, "", "verify", "kept")
-	if code != exitFailed || errs != "" || out != "DIFFERENT  1 run there that spec.yaml does not ask for:\n  "+stranger+"\n" {
+	if code != exitFailed || errs != "" || out != "DIFFERENT  found 1 run not in spec.yaml:\n  "+stranger+"\n" {
 		t.Errorf("exit %d: %s%s", code, errs, out)
 	}
 }

@@ -134,64 +134,29 @@ func plural(n int, noun string) string {
 // oneLine collapses white space and escapes control characters.
 func oneLine(s string) string { return input.Printable(strings.Join(strings.Fields(s), " ")) }
 
-const rootHelp = `Interleave simulates distributed concurrency control: clients run transactions
-on replicated, sharded storage under the protocols you choose, in virtual time,
-and every run is checked for the isolation it promises. Same spec, same seed,
-same result.
-
-Examples:
-  simulate                                the default comparison: 2pl, to, occ
-                                          and si, uniform and skewed keys, raft
-  simulate --protocol 2pl,occ --theta 0.5,0.9,1.2 --distribution zipfian
-  simulate --workload bank --keys 20 --clients 50
-  simulate --workload two-transfers --protocol 2pl
-  simulate --replication quorum --requests 100000 --format csv
-  simulate run --print-spec > mine.yaml   then: simulate --spec mine.yaml
-  simulate verify --runs 20               the same thing 20 times: one digest
-
-Commands:
-  run         compare protocols (the default command)
-  report      print or draw results that were kept
-  list        protocols, workloads, metrics, experiments and more
-  verify      repeat a comparison, or what --out has kept, and compare both
-  compare     set new results beside old ones; fails when worse
-  schedule    classify a textbook schedule, and run it under each protocol
-  check       judge a recorded history against an isolation level
-  serve       open the page in which the simulator runs
-  schema      print the JSON Schema of a spec file
-  completion  print a completion script for a shell
-  man         print the manual page: simulate man | man -l -
-  version     print the version, as --version does
-
-Often used flags (all of them: simulate run --help):
-  --protocol 2pl,to,occ     --workload ycsb      --distribution uniform,zipfian
-  --theta 0.99              --keys 10000         --ops 10          --clients 24
-  --replication raft        --network lan        --requests 2000   --seed 1
-  --spec FILE               --format answer      --history FILE    --print-spec
-
-Exit codes: 0 fine; 1 a check failed; 2 bad input; 130 interrupted.
-`
-
 func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:           "simulate",
 		Version:       version(),
-		Short:         "Compare concurrency controls on simulated replicated storage",
+		Short:         "Simulate and compare distributed concurrency control protocols",
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
 	run, schedules := a.runCommand(), a.scheduleCommand()
-	commands := []*cobra.Command{run, a.reportCommand(), a.listCommand(), a.verifyCommand(), a.checkCommand(), a.compareCommand(), schedules, a.labCommand(), a.serveCommand(), a.schemaCommand(), a.manCommand(), a.versionCommand(), a.workerCommand()}
-	root.AddCommand(commands...)
-	for _, c := range commands {
+	addGroup(root, "Simulation", run, a.listCommand(), a.serveCommand())
+	addGroup(root, "Analysis", a.reportCommand(), a.compareCommand(), a.verifyCommand(), a.checkCommand())
+	addGroup(root, "Teaching", a.labCommand(), schedules)
+	addGroup(root, "Other", a.schemaCommand(), a.manCommand(), a.versionCommand(), a.workerCommand())
+	root.SetCompletionCommandGroupID("Other")
+	for _, c := range root.Commands() {
 		c.Flags().VisitAll(extendBoolFlag)
 	}
 	root.SetHelpCommand(&cobra.Command{
-		Use: "help [COMMAND]", Short: "print the help of a command",
+		Use: "help [COMMAND]", Short: "Print the help of a command",
 		RunE: func(_ *cobra.Command, args []string) error {
 			c, rest, err := root.Find(args)
 			if err != nil || len(rest) > 0 {
-				return badf("help: %q is no command: see simulate help", strings.Join(args, " "))
+				return badf("help: %q is not a command: see simulate help", strings.Join(args, " "))
 			}
 			return c.Help()
 		},
@@ -214,6 +179,7 @@ func (a *app) root() *cobra.Command {
 	root.SetOut(a.out) // completion keeps what it is now
 	root.InitDefaultCompletionCmd()
 	if c, _, err := root.Find([]string{"completion"}); err == nil {
+		c.Short = "Print a shell completion script"
 		c.Args = cobra.ArbitraryArgs
 		c.RunE = func(c *cobra.Command, args []string) error {
 			if len(args) > 0 {
@@ -237,12 +203,13 @@ func (a *app) root() *cobra.Command {
 	root.SetHelpFunc(func(c *cobra.Command, args []string) {
 		switch c {
 		case root:
-			fmt.Fprint(a.out, rootHelp)
+			writeRootHelp(a.out, root)
 		case run:
 			writeRunHelp(a.out, run.Flags())
 		case schedules:
 			writeScheduleHelp(a.out, c)
 		default:
+			hideSettings(c)
 			inherited(c, args)
 		}
 	})
@@ -274,7 +241,7 @@ func flagError(c *cobra.Command, err error) error {
 	}
 	var missing *pflag.ValueRequiredError
 	if errors.As(err, &missing) {
-		return badf("%s: no value is given: want %s", missing.GetSpecifiedName(), allowed(missing.GetFlag()))
+		return badf("%s: missing value: want %s", missing.GetSpecifiedName(), allowed(missing.GetFlag()))
 	}
 	return bad(err)
 }
@@ -313,7 +280,7 @@ func unknownFlag(c *cobra.Command, name string) error {
 		}
 	}
 	if len(owners) > 0 {
-		return badf("flag --%s is not one of %s, but of %s: see %s", name, flagsOf(c), strings.Join(owners, ", "), helpOf(c))
+		return badf("flag --%s does not apply to %s, only to %s: see %s", name, flagsOf(c), strings.Join(owners, ", "), helpOf(c))
 	}
 	return badf("flag --%s is unknown: see %s", name, helpOf(c))
 }

@@ -20,7 +20,7 @@ import (
 func (a *app) runCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "run",
-		Short: "Compare protocols (the default command)",
+		Short: "Simulate a workload and compare protocols (default command)",
 		Args:  noArgs,
 	}
 	settings, output := addSpecFlags(c), addOutputFlags(c)
@@ -77,7 +77,7 @@ func (a *app) runCommand() *cobra.Command {
 func noArgs(_ *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		if isBool(args[0]) {
-			return badf("argument: %q is not expected: true and false follow an equals sign, as in --check=%s", args[0], args[0])
+			return badf("argument: %q is not expected: a boolean value needs an equals sign, as in --check=%s", args[0], args[0])
 		}
 		return badf("argument: %q is not expected: settings are flags, such as --protocol 2pl", args[0])
 	}
@@ -129,11 +129,11 @@ func (a *app) compare(ctx context.Context, runs []spec.Run, o *outputFlags) erro
 	}
 	show := func(results []*reports.Result) error {
 		if incomplete && (o.format == "answer" || o.format == "table") {
-			a.show(fmt.Sprintf("INCOMPLETE  %d of %s: after one that broke down, no other was begun\n\n", len(done), plural(len(runs), "run")))
+			a.show(fmt.Sprintf("%s  %d of %s finished: stopped after an error\n\n", styler.Bad("INCOMPLETE"), len(done), plural(len(runs), "run")))
 		}
 		return a.showResults(o.format, results)
 	}
-	err = a.conclude(ctx, done, fmt.Sprintf("cut short after %d of %s", finished, plural(len(runs), "run")), err, o, show)
+	err = a.conclude(ctx, done, fmt.Sprintf("interrupted after %d of %s", finished, plural(len(runs), "run")), err, o, show)
 	a.nameHistories(jobs, results)
 	return err
 }
@@ -181,9 +181,9 @@ func (a *app) nameHistories(jobs []job, results []*reports.Result) {
 	switch n := len(written); {
 	case len(jobs) == 1 || n == 0:
 	case n == 1:
-		fmt.Fprintln(a.err, "simulate: note: the history of one run is in "+written[0])
+		fmt.Fprintln(a.err, "simulate: note: wrote 1 history file: "+written[0])
 	default:
-		fmt.Fprintf(a.err, "simulate: note: the histories of %d runs are in %s to %s\n", n, written[0], written[n-1])
+		fmt.Fprintf(a.err, "simulate: note: wrote %d history files: %s to %s\n", n, written[0], written[n-1])
 	}
 }
 

@@ -126,7 +126,7 @@ var studies = []checked{
 		}},
 	}},
 	{"backoff", "--spec infinite --protocol 2pl-nowait --mpl 100 --retry fixed,adaptive --backoff 100ms", "", []claim{
-		{"more than twice as much", 2, 3, func(o outcome) float64 {
+		{"more than doubles the throughput", 2, 3, func(o outcome) float64 {
 			return o.rate("2pl-nowait retry=adaptive", "") / o.rate("2pl-nowait retry=fixed", "")
 		}},
 	}},
@@ -139,7 +139,7 @@ var studies = []checked{
 		{"At 200, occ leads", 1, 2, func(o outcome) float64 {
 			return o.peak("occ", "mpl 200") / max(o.peak("2pl", "mpl 200"), o.peak("2pl-nowait", "mpl 200"))
 		}},
-		{"with 55 commits/s", 54.5, 55.5, func(o outcome) float64 { return o.rate("occ", "mpl 200") }},
+		{"with 55 txn/s", 54.5, 55.5, func(o outcome) float64 { return o.rate("occ", "mpl 200") }},
 	}},
 	{"infinite", "--protocol occ --retry immediate", "--mpl 200", []claim{
 		{"it reaches 85", 84.5, 85.5, func(o outcome) float64 { return o.peak("occ", "") }},
@@ -154,13 +154,13 @@ var studies = []checked{
 		{"2pl-nowait with the delay has 3.5", 3.45, 3.55, func(o outcome) float64 { return o.rate("2pl-nowait", "mpl 200") }},
 	}},
 	{"limited", "--protocol 2pl,occ --retry immediate", "--mpl 200", []claim{
-		{"fall below 3 commits/s at 200", 1, 3, func(o outcome) float64 { return max(o.rate("2pl", ""), o.rate("occ", "")) }},
+		{"fall below 3 txn/s at 200", 1, 3, func(o outcome) float64 { return max(o.rate("2pl", ""), o.rate("occ", "")) }},
 	}},
 	{"interactive", "", "--workload-param write-think=1s --workload-param write-think=10s", []claim{
 		{"With 1 s of internal think time blocking has the highest peak", 1, 2, func(o outcome) float64 {
 			return o.peak("2pl", "think=1s") / max(o.peak("occ", "think=1s"), o.peak("2pl-nowait", "think=1s"))
 		}},
-		{"with 10 s occ has", 1, 3, func(o outcome) float64 {
+		{"with 10 s occ leads", 1, 3, func(o outcome) float64 {
 			return o.peak("occ", "think=10s") / max(o.peak("2pl", "think=10s"), o.peak("2pl-nowait", "think=10s"))
 		}},
 	}},
@@ -170,7 +170,7 @@ var studies = []checked{
 		}},
 	}},
 	{"fake-restarts", "", "", []claim{
-		{"2pl-nowait commits five times as much", 4.5, 5.5, func(o outcome) float64 { return o.change("2pl-nowait", "fresh-keys false", "fresh-keys true") }},
+		{"2pl-nowait has five times the throughput", 4.5, 5.5, func(o outcome) float64 { return o.change("2pl-nowait", "fresh-keys false", "fresh-keys true") }},
 		{"occ gains a quarter", 1.2, 1.3, func(o outcome) float64 { return o.change("occ", "fresh-keys false", "fresh-keys true") }},
 		{"2pl a fifth", 1.15, 1.25, func(o outcome) float64 { return o.change("2pl", "fresh-keys false", "fresh-keys true") }},
 	}},
@@ -183,10 +183,10 @@ var studies = []checked{
 		}},
 	}},
 	{"many-clients", "", "--clients 1,64,256", []claim{
-		{"256 cores commit less than 25 times as much as one", 20, 25, func(o outcome) float64 {
+		{"The speedup on 256 cores is below 25", 20, 25, func(o outcome) float64 {
 			return most(func(p string) float64 { return o.change(p, "clients 1", "clients 256") }, manyCore...)
 		}},
-		{"2pl, to and mvto commit less with 256 than with 64", 0, 0.8, func(o outcome) float64 {
+		{"2pl, to and mvto are slower on 256 cores than on 64", 0, 0.8, func(o outcome) float64 {
 			return most(func(p string) float64 { return o.change(p, "clients 64", "clients 256") }, "2pl", "to", "mvto")
 		}},
 	}},
@@ -197,7 +197,7 @@ var studies = []checked{
 		{"every protocol loses about 90% or more", 0.08, 0.11, func(o outcome) float64 {
 			return most(func(p string) float64 { return o.change(p, "zipfian 0", "zipfian 0.9") }, manyCore...)
 		}},
-		{"occ and 2pl-waitdie commit most", 1, 2, func(o outcome) float64 {
+		{"occ and 2pl-waitdie have the highest throughput", 1, 2, func(o outcome) float64 {
 			return min(o.rate("occ", "zipfian 0.9"), o.rate("2pl-waitdie", "zipfian 0.9")) /
 				most(func(p string) float64 { return o.rate(p, "zipfian 0.9") }, "2pl", "2pl-nowait", "to", "mvto")
 		}},
@@ -230,7 +230,7 @@ var studies = []checked{
 		{"2pl-nowait and mvto 35 to 40%", 0.59, 0.66, func(o outcome) float64 { return o.change("2pl-nowait", "zipfian 0", "zipfian 0.9") }},
 		{"2pl-nowait and mvto 35 to 40%", 0.59, 0.66, func(o outcome) float64 { return o.change("mvto", "zipfian 0", "zipfian 0.9") }},
 		{"calvin under 5%", 0.95, 1, func(o outcome) float64 { return o.change("calvin", "zipfian 0", "zipfian 0.9") }},
-		{"mvto still commits more than calvin", 1, 1.3, func(o outcome) float64 { return o.rate("mvto", "zipfian 0.9") / o.rate("calvin", "zipfian 0.9") }},
+		{"mvto still outperforms calvin", 1, 1.3, func(o outcome) float64 { return o.rate("mvto", "zipfian 0.9") / o.rate("calvin", "zipfian 0.9") }},
 	}},
 	{"distributed-writes", "", "--protocol 2pl-nowait,mvto,calvin --rmw 0,0.5", []claim{
 		{"2pl-nowait about 35%", 0.62, 0.68, func(o outcome) float64 { return o.change("2pl-nowait", "rmw 0", "rmw 0.5") }},
@@ -244,7 +244,7 @@ var studies = []checked{
 	}},
 }
 
-// yuPoints are read from the plots of Yu et al. 2014, in thousand commits/s.
+// yuPoints are read from the plots of Yu et al. 2014, in thousand txn/s.
 var yuPoints = []struct {
 	study, protocol, scene string
 	paper                  float64

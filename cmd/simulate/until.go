@@ -75,7 +75,7 @@ func searches(runs []spec.Run) ([]*search, error) {
 			all = append(all, &search{start: min(start, mostLoad), limit: reports.Limit{Load: load}})
 		}
 		if s := all[i]; s.start != min(start, mostLoad) {
-			return nil, badf("until: %s is given several values: want one, from which the search starts", load)
+			return nil, badf("until: %s has several values: want one starting value for the search", load)
 		}
 		all[i].runs = append(all[i].runs, r)
 	}
@@ -171,7 +171,7 @@ func (a *app) findLimits(ctx context.Context, runs []spec.Run, o *outputFlags) e
 	for _, s := range all {
 		tried, limits = append(tried, s.sorted()...), append(limits, s.limit)
 	}
-	return a.conclude(ctx, tried, "the search was cut short after "+plural(len(tried), "run"), err, o, func(results []*reports.Result) error {
+	return a.conclude(ctx, tried, "search interrupted after "+plural(len(tried), "run"), err, o, func(results []*reports.Result) error {
 		switch {
 		case o.format == "answer":
 			var text layout.Styled

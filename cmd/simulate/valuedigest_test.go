@@ -73,7 +73,7 @@ func TestVerifyDirectoryUsesTheValueDigest(t *testing.T) {
 		code         int
 	}{
 		{"", "written values were not compared for 1 run", exitOK},
-		{"0123", "written values differ: the value digest was 0123", exitFailed},
+		{"0123", "written values differ (value digest)\n  stored: 0123", exitFailed},
 	} {
 		t.Chdir(t.TempDir())
 		other := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {

@@ -27,17 +27,19 @@ const maxRepetitions = 100_000
 func (a *app) verifyCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "verify [DIR]",
-		Short: "Repeat a comparison and compare what happened, event by event",
-		Long: `Carry out every run of a comparison several times, each in a process of its own,
-and compare events, written values and all metrics. If all are equal, print the
-combined value digest and digest. Otherwise print the first request, version or
-value that differs, and exit with 1. It takes the settings of run.
+		Short: "Check that runs are deterministic, or reproduce saved results",
+		Long: `Check determinism: repeat each run in separate processes and compare events,
+written values and metrics. If all are identical, print the combined digests.
+Otherwise print the first difference and exit 1. The settings are those of
+"simulate run --help", except --history.
 
-With a directory of simulate run --out, be it from another machine, carry out
-its runs once more, make its files again, and compare all with what is there.
-Changed results and modified files exit with 1. Files that another version only
-rendered differently are listed, and are no failure.`,
-		Example: "  simulate verify --runs 20 --parallel 8\n  simulate verify --protocol 2pl --distribution zipfian --requests 500\n  simulate verify skew   (after simulate run --spec skew --out skew, anywhere)",
+With DIR, reproduce the results that simulate run --out saved there: repeat each
+run once, regenerate the files and compare them with the stored ones. Exit 1 if
+results differ or a file was modified. Files that another version only rendered
+differently are listed, but do not fail the check.`,
+		Example: `  simulate verify --runs 20 --parallel 8
+  simulate verify --protocol 2pl --distribution zipfian --requests 500
+  simulate verify results   # after simulate run --out results`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
 				return noArgs(nil, args[1:])
@@ -48,12 +50,12 @@ rendered differently are listed, and are no failure.`,
 	settings := addSpecFlags(c)
 	_ = c.Flags().MarkHidden("history") // it is refused
 	times, parallel := 5, 2
-	countVar(c.Flags(), &times, "runs", 2, maxRepetitions, "how often each run is carried out")
-	countVar(c.Flags(), &parallel, "parallel", 1, maxProcesses, "processes at a time")
+	countVar(c.Flags(), &times, "runs", 2, maxRepetitions, "number of repetitions of each run")
+	countVar(c.Flags(), &parallel, "parallel", 1, maxProcesses, "number of parallel processes")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		if len(args) == 1 {
 			if settings.file != "" || len(settings.set) > 0 || c.Flags().Changed("runs") {
-				return badf("verify: %s has settings of its own, and each run is made again once: want no others beside it", args[0])
+				return badf("verify: %s is verified once with its stored settings: want no settings, --spec or --runs with a directory", args[0])
 			}
 			return a.verifyExperiment(c.Context(), args[0], parallel)
 		}
@@ -70,7 +72,7 @@ rendered differently are listed, and are no failure.`,
 func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) error {
 	for i := range runs {
 		if h := runs[i].History; h != "" {
-			return badf("history: %s is not written by verify, which compares traces: want it unset, or simulate run", h)
+			return badf("history: verify does not write %s: remove the setting, or use simulate run", h)
 		}
 		for n := range times {
 			r := repetition(&runs[i], n)
@@ -81,7 +83,7 @@ func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) 
 	}
 	dir := filepath.Join(os.TempDir(), "simulate-verify-"+ownPart)
 	if err := makeUnfinished(dir, func(path string) error { return os.Mkdir(path, 0o700) }); err != nil {
-		return fmt.Errorf("verify: a directory for the traces: %w", err)
+		return fmt.Errorf("verify: create the trace directory: %w", err)
 	}
 	defer os.RemoveAll(dir)
 	all, values := sha256.New(), sha256.New()
@@ -103,7 +105,7 @@ func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) 
 		return nil
 	}
 	fmt.Fprintf(a.out, "value digest %x\n", values.Sum(nil))
-	fmt.Fprintf(a.out, "all equal: %d × %d runs, digest\n%s\n", len(runs), times, hex.EncodeToString(all.Sum(nil)))
+	fmt.Fprintf(a.out, "all identical: %s × %d repetitions, digest\n%s\n", plural(len(runs), "run"), times, hex.EncodeToString(all.Sum(nil)))
 	return nil
 }
 
@@ -144,7 +146,7 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 				return nil, err
 			}
 			if difference != "" {
-				fmt.Fprintf(a.out, "%s: runs 1 and %d differ\n%s", r.Command(), from+n+1, difference)
+				fmt.Fprintf(a.out, "%s: repetitions 1 and %d differ\n%s", r.Command(), from+n+1, difference)
 				return nil, nil
 			}
 			if err := os.Remove(round[n].Trace); err != nil {
@@ -156,7 +158,7 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 		a.code = exitFailed
 	}
 	var line layout.Text
-	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d equal, verdict %s, digest %.8s", times, first.Verdict, first.Digest))
+	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d identical, verdict %s, digest %.8s", times, first.Verdict, first.Digest))
 	a.show(line.String())
 	return first, nil
 }
@@ -166,7 +168,7 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 func (a *app) workers(ctx context.Context, jobs []job, parallel int) ([]*reports.Result, error) {
 	results, err := a.performAllBy(ctx, always(performAlone), jobs, parallel)
 	if ctx.Err() != nil {
-		return nil, errInterrupted{"cut short"}
+		return nil, errInterrupted{"interrupted"}
 	}
 	return results, err
 }
@@ -182,7 +184,7 @@ func compareRuns(a, b *reports.Result, traceA, traceB string) (string, error) {
 		return "", err
 	}
 	if !bytes.Equal(x, y) {
-		return "  the digests are equal, but not all figures are:\n" + differingFigures(x, y), nil
+		return "  the digests match, but metrics differ:\n" + differingFigures(x, y), nil
 	}
 	return "", nil
 }
@@ -191,7 +193,7 @@ func compareRuns(a, b *reports.Result, traceA, traceB string) (string, error) {
 func differingFigures(x, y []byte) string {
 	var a, b map[string]json.RawMessage
 	if json.Unmarshal(x, &a) != nil || json.Unmarshal(y, &b) != nil {
-		return "  they are not JSON\n"
+		return "  the results are not valid JSON\n"
 	}
 	var out bytes.Buffer
 	for _, m := range reports.Metrics() {
@@ -215,18 +217,18 @@ func firstDifference(nameA, nameB string) (string, error) {
 	for line := 1; ; line++ {
 		moreX, moreY := x.Scan(), y.Scan()
 		if !moreX && !moreY {
-			return "  the traces are equal, though the digests are not\n", errors.Join(x.Err(), y.Err())
+			return "  the traces match, but the digests differ\n", errors.Join(x.Err(), y.Err())
 		}
 		if moreX && moreY && x.Text() == y.Text() {
 			continue
 		}
-		return fmt.Sprintf("  event %d is\n    %s\n  in one and\n    %s\n  in the other\n", line, textOrEnd(x, moreX), textOrEnd(y, moreY)), nil
+		return fmt.Sprintf("  first difference at event %d:\n    expected: %s\n    actual:   %s\n", line, textOrEnd(x, moreX), textOrEnd(y, moreY)), nil
 	}
 }
 
 func textOrEnd(s *bufio.Scanner, more bool) string {
 	if !more {
-		return "missing"
+		return "(end of trace)"
 	}
 	return s.Text()
 }

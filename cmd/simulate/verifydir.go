@@ -48,7 +48,7 @@ func (a *app) verifyExperiment(ctx context.Context, dir string, parallel int) er
 	}
 	var d difference
 	if errors.As(err, &d) {
-		fmt.Fprintln(a.out, "DIFFERENT  "+strings.TrimSpace(string(d)))
+		a.show(styler.Bad("DIFFERENT") + "  " + strings.TrimSpace(string(d)) + "\n")
 		a.code = exitFailed
 		return nil
 	}
@@ -62,14 +62,14 @@ func (a *app) repeat(ctx context.Context, e *experiment, parallel int) error {
 	}
 	for _, b := range e.builds {
 		if b != build {
-			fmt.Fprintf(a.err, "simulate: note: made by another build, %s; this is %s\n", input.Printable(b), build)
+			fmt.Fprintf(a.err, "simulate: note: stored by another build (%s); this is %s\n", input.Printable(b), build)
 			e.otherSource = e.otherSource || !sameSource(b, build)
 		}
 	}
 	results, err := a.performAll(ctx, e.jobs, parallel)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		if ctx.Err() != nil {
-			return errInterrupted{"cut short"}
+			return errInterrupted{"interrupted"}
 		}
 		return err
 	}
@@ -89,9 +89,9 @@ func (a *app) repeat(ctx context.Context, e *experiment, parallel int) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(a.out, "%s made again: all equal, event by event\n", plural(len(results), "run"))
+	fmt.Fprintf(a.out, "%s reproduced: identical events and metrics\n", plural(len(results), "run"))
 	if changed == nil {
-		fmt.Fprintf(a.out, "%s made again: all equal, byte for byte\n", plural(len(files), "file"))
+		fmt.Fprintf(a.out, "%s regenerated: identical contents\n", plural(len(files), "file"))
 		return nil
 	}
 	fmt.Fprintln(a.out, "results unchanged; all stored files match their checksums")
@@ -134,7 +134,7 @@ func (e *experiment) compareRun(i int, again *reports.Result) error {
 	}
 	there.ValueDigest = cmp.Or(there.ValueDigest, again.ValueDigest)
 	if there.Digest == again.Digest && there.ValueDigest != again.ValueDigest {
-		return differsf("%s: the events are the same, but written values differ: the value digest was %s, and is %s\n  repeat it: %s", name, input.Printable(there.ValueDigest), again.ValueDigest, input.Printable(again.Command))
+		return differsf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(there.ValueDigest), again.ValueDigest, input.Printable(again.Command))
 	}
 	x, errX := json.Marshal(&there)
 	y, errY := json.Marshal(again)
@@ -142,9 +142,9 @@ func (e *experiment) compareRun(i int, again *reports.Result) error {
 		return err
 	}
 	if there.Digest == again.Digest {
-		return differsf("%s: the run is the same event by event, but not all its figures are:\n%s", name, differingFigures(x, y))
+		return differsf("%s: events match, but metrics differ (stored and now):\n%s", name, differingFigures(x, y))
 	}
-	return differsf("%s: the run is another one here: its digest was %s, and is %s\n  repeat it: %s", name, input.Printable(there.Digest), again.Digest, input.Printable(again.Command))
+	return differsf("%s: events differ (digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(there.Digest), again.Digest, input.Printable(again.Command))
 }
 
 // readExperiment reads a directory, whose files must be as they were written.
@@ -168,14 +168,14 @@ func readExperiment(dir string) (*experiment, error) {
 		for i := range strangers {
 			strangers[i] = input.Printable(strangers[i])
 		}
-		return nil, differsf("%s there that %s does not ask for:\n  %s", plural(len(strangers), "run"), specName, strings.Join(strangers, "\n  "))
+		return nil, differsf("found %s not in %s:\n  %s", plural(len(strangers), "run"), specName, strings.Join(strangers, "\n  "))
 	}
 	for i, r := range runs {
 		name := cmp.Or(names[i], keptName(&r))
 		kept, build, err := readKept(filepath.Join(dir, name))
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
-			return nil, differsf("%s is missing\n  its run: %s", name, input.Printable(r.Command()))
+			return nil, differsf("%s is missing\n  reproduce: %s", name, input.Printable(r.Command()))
 		case errors.Is(err, errDamaged):
 			return nil, differsf("%s was changed after it was written", name)
 		case err != nil:

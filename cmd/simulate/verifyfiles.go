@@ -19,7 +19,7 @@ import (
 func readChecksummed(dir string) (map[string]string, error) {
 	sums, err := readStored(filepath.Join(dir, sumsName))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, badf("%s: it has no %s: want a directory of simulate run --out that has ended", dir, sumsName)
+		return nil, badf("%s: %s not found: want the directory of a completed simulate run --out", dir, sumsName)
 	} else if err != nil {
 		return nil, bad(err)
 	}
@@ -27,7 +27,7 @@ func readChecksummed(dir string) (map[string]string, error) {
 	for line := range strings.Lines(string(sums)) {
 		sum, name, ok := parseChecksum(line)
 		if !ok {
-			return nil, differsf("%s was changed after it was written: %.200q is no checksum with its file", sumsName, oneLine(line))
+			return nil, differsf("%s was changed after it was written: invalid checksum line %.200q", sumsName, oneLine(line))
 		}
 		text, err := readStoredBytes(filepath.Join(dir, filepath.FromSlash(name)))
 		if errors.Is(err, fs.ErrNotExist) {
@@ -66,7 +66,7 @@ func (e *experiment) compareFiles(rendered map[string]string) (changed []string,
 			return nil, unlisted(name)
 		case stored == rendered[name], name == sumsName:
 		case !e.otherSource, name == dataName && !sameData(stored, rendered[name]):
-			return nil, differsf("%s: made again from the same runs, it is another file: %s", name, firstOther(stored, rendered[name]))
+			return nil, differsf("%s: the regenerated file differs: %s", name, firstOther(stored, rendered[name]))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.files)) {
@@ -103,8 +103,8 @@ func firstOther(a, b string) string {
 	x, y := strings.Split(a, "\n"), strings.Split(b, "\n")
 	for i := range min(len(x), len(y)) {
 		if x[i] != y[i] {
-			return fmt.Sprintf("line %d is\n    %.200s\n  there, and now\n    %.200s", i+1, input.Printable(x[i]), input.Printable(y[i]))
+			return fmt.Sprintf("line %d\n  stored: %.200s\n  now:    %.200s", i+1, input.Printable(x[i]), input.Printable(y[i]))
 		}
 	}
-	return fmt.Sprintf("it had %d lines, and has %d", len(x), len(y))
+	return fmt.Sprintf("%d lines stored, %d now", len(x), len(y))
 }

@@ -155,7 +155,7 @@ func (w *worker) perform(ctx context.Context, j job, progress func(done, total i
 		// An error of the run's, with its command: no break-down.
 		return nil, errors.New(firstLines(w.stderr.String()))
 	}
-	return nil, fmt.Errorf("a worker process broke down: %w: %s (%s)", err, firstLines(w.stderr.String()), j.Spec.Command())
+	return nil, fmt.Errorf("worker process crashed: %w: %s (%s)", err, firstLines(w.stderr.String()), j.Spec.Command())
 }
 
 // result reads reports up to that with the result, or returns nil when there is none.

@@ -104,7 +104,7 @@ func (n *normalizer) Transform(dst, src []byte, atEOF bool) (written, read int, 
 		}
 		switch {
 		case c == 0:
-			return written, read, fmt.Errorf("line %d has a NUL byte, as binary files and mixed encodings do: want UTF-8 or UTF-16 text", n.lines+1)
+			return written, read, fmt.Errorf("line %d has a NUL byte (binary file or mixed encodings): want UTF-8 or UTF-16 text", n.lines+1)
 		case c == '\n' && n.afterCR, c == '\ufeff' && !n.midLine:
 		case c == '\n' || c == '\r':
 			dst[written] = '\n'

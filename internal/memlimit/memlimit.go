@@ -51,7 +51,7 @@ func (l Limit) Available() Bytes { return l.Held + l.Free }
 // String describes the limit, to follow "more than".
 func (l Limit) String() string {
 	if l.Source == "" {
-		return "what is available"
+		return "the available memory"
 	}
 	return fmt.Sprintf("the %v available (%s)", l.Available(), l.Source)
 }

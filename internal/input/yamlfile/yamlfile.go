@@ -28,11 +28,11 @@ func Parse(name string, data []byte) (ast.Node, error) {
 		return nil, At(name, t, err)
 	}
 	if t := secondDocument(tokens); t != nil {
-		return nil, At(name, t, errors.New("a second document: want one"))
+		return nil, At(name, t, errors.New("multiple YAML documents: want one"))
 	}
 	file, err := parser.Parse(tokens, 0)
 	if err != nil {
-		return nil, oneLine(name, "not YAML: ", err)
+		return nil, oneLine(name, "invalid YAML: ", err)
 	}
 	for _, doc := range file.Docs {
 		if _, directive := doc.Body.(*ast.DirectiveNode); doc.Body != nil && !directive {
@@ -46,7 +46,7 @@ func Parse(name string, data []byte) (ast.Node, error) {
 func Unmarshal[T any](name string, data []byte, into *T) (err error) {
 	defer func() {
 		if recover() != nil { // the decoder panics on a tagged scalar where it expects a list
-			err = fmt.Errorf("%s: a value does not fit its key: want plain values and lists, without tags such as !x", name)
+			err = fmt.Errorf("%s: a value has the wrong type: want plain values and lists, without tags such as !x", name)
 		}
 	}()
 	body, err := Parse(name, data)

@@ -26,7 +26,7 @@ func TestLimits(t *testing.T) {
 		"a: " + strings.Repeat("&t ", 99):  "nested deeper",
 		strings.Repeat("a: 1\n", 5001):     "more keys",
 		strings.Repeat("k", 129) + ": [1]": "a key of 129 bytes",
-		"a: [1]\n---\nb: [1]":              "a second document",
+		"a: [1]\n---\nb: [1]":              "multiple YAML documents",
 	} {
 		var into map[string][]string
 		if err := Unmarshal("f", []byte(text), &into); err == nil || !strings.Contains(err.Error(), want) {

@@ -1,4 +1,4 @@
-question: What does a longer way between the servers cost?
+question: How does network latency between servers affect throughput?
 source: "Harding, Van Aken, Pavlo, Stonebraker: An Evaluation of Distributed Concurrency Control. PVLDB 10(5), 2017"
 setup: >
   Reduced scale: 2 servers, as published. Each has 1 CPU, 80,000 rows and 50 clients instead of 4

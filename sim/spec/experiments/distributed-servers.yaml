@@ -1,4 +1,4 @@
-question: Do more servers commit more?
+question: How does throughput scale with the number of servers?
 source: "Harding, Van Aken, Pavlo, Stonebraker: An Evaluation of Distributed Concurrency Control. PVLDB 10(5), 2017"
 setup: >
   Reduced scale: up to 16 servers instead of 64. Each has 1 CPU, 80,000 rows and 50 clients
@@ -9,10 +9,10 @@ setup: >
   uncalibrated, scheduling differs, and occ replaces MaaT. docs/experiments.md has the results at
   larger scales.
 answer: >
-  Yes, but less than linearly, because a transaction touches more servers. With 50 clients per
-  server, the speedup on 16 servers is 8 for calvin, 10 for 2pl-nowait and 13 for mvto. It is the
-  same on the published cluster with 200 clients per server, where throughput keeps growing up to
-  64 servers. The paper's throughput values have not been compared.
+  Sublinearly, because each transaction touches more servers as the cluster grows. With 50 clients
+  per server, the speedup on 16 servers is 8 for calvin, 10 for 2pl-nowait and 13 for mvto. It is
+  the same on the published cluster with 200 clients per server, where throughput keeps growing up
+  to 64 servers. The paper's throughput values have not been compared.
 figures: [throughput, latency]
 
 protocol: [2pl-nowait, 2pl-waitdie, to, mvto, occ, calvin]

@@ -1,4 +1,4 @@
-question: Which protocol commits most on several servers when transactions want the same few rows?
+question: How does Zipfian skew affect throughput in a distributed database?
 source: "Harding, Van Aken, Pavlo, Stonebraker: An Evaluation of Distributed Concurrency Control. PVLDB 10(5), 2017"
 setup: >
   Reduced scale: 8 servers instead of 16. Each has 1 CPU, 80,000 rows and 50 clients instead of 4
@@ -9,8 +9,8 @@ setup: >
   scheduling differs, and occ replaces MaaT. docs/experiments.md has the results at larger scales.
 answer: >
   It depends on the load. With 50 clients per server, theta 0.9 costs 2pl-nowait and mvto 35 to
-  40% of their throughput without skew, and calvin under 5%; mvto still commits more than calvin.
-  The size of these losses does not hold at the published load: with 10,000 clients on each of 2
+  40% of their throughput without skew, and calvin under 5%; mvto still outperforms calvin. The
+  size of these losses does not hold at the published load: with 10,000 clients on each of 2
   servers, 2pl-nowait collapses and calvin does not. On 16 servers the ranking is not established.
   The paper's throughput values have not been compared.
 figures: [throughput, aborts]

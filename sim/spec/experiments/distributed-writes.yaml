@@ -1,4 +1,4 @@
-question: How much do writes cost on several servers?
+question: How does the write ratio affect throughput in a distributed database?
 source: "Harding, Van Aken, Pavlo, Stonebraker: An Evaluation of Distributed Concurrency Control. PVLDB 10(5), 2017"
 setup: >
   Reduced scale: 8 servers instead of 16. Each has 1 CPU, 80,000 rows and 50 clients instead of 4

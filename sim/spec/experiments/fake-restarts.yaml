@@ -1,5 +1,5 @@
-# Some models replace an aborted transaction by another one, which wants other rows.
-question: What is it worth to restart another transaction instead of the same one?
+# A fake restart replaces an aborted transaction with a new one that accesses different keys.
+question: How much do fake restarts (retrying with new keys) inflate throughput?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
   Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
@@ -7,8 +7,8 @@ setup: >
   unlimited. The restart delay of up to 10 ms is not the paper's, which is adaptive.
 answer: >
   With the paper's delay (--retry adaptive --backoff-max 1000s), fake restarts inflate throughput
-  by 20 to 35%. The paper also finds that they inflate it. With the short delay, 2pl-nowait
-  commits five times as much, because a real restart hits the same locks again; occ gains a
+  by 20 to 35%. The paper also finds that they inflate it. With the short delay, 2pl-nowait has
+  five times the throughput, because a real restart hits the same locks again; occ gains a
   quarter, and 2pl a fifth. The paper's throughput values have not been compared.
 figures: [throughput, aborts]
 
@@ -30,7 +30,7 @@ data-disks: 0
 serve: granted
 page-writes: commit
 
-# Nothing else takes time.
+# All other costs are zero.
 shards: 1
 machines: 1
 replication: none

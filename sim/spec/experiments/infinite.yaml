@@ -1,5 +1,5 @@
-# So many processors and disks that nobody ever waits for one.
-question: Is it better to wait for a lock or to start over, if processors and disks cost nothing?
+# Unlimited resources: transactions never queue for a CPU or a disk.
+question: Does blocking or restarting perform better with unlimited CPUs and disks?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
   Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
@@ -8,9 +8,9 @@ setup: >
   only.
 answer: >
   Blocking is best up to a multiprogramming level of 25, and thrashes beyond 50. 2pl-nowait levels
-  off. At 200, occ leads with 55 commits/s, and without the restart delay (--protocol occ --retry
-  immediate) it reaches 85. The paper also favors optimistic control with unlimited resources. The
-  paper's throughput values have not been compared.
+  off. At 200, occ leads with 55 txn/s, and without the restart delay (--protocol occ --retry
+  immediate) it reaches 85. The paper also favours optimistic control with unlimited resources.
+  The paper's throughput values have not been compared.
 figures: [throughput, aborts]
 
 protocol: [2pl, 2pl-nowait, occ]
@@ -30,7 +30,7 @@ data-disks: 0
 serve: granted
 page-writes: commit
 
-# Nothing else takes time.
+# All other costs are zero.
 shards: 1
 machines: 1
 replication: none

@@ -1,6 +1,6 @@
-# Somebody thinks between reading and writing. Meanwhile the transaction holds its locks and
-# uses no processor or disk, of which there are one and two.
-question: Is it better to wait for a lock or to start over, if people think inside their transactions?
+# One CPU and two disks. During the think time between its reads and writes, a transaction holds
+# its locks but uses no CPU or disk.
+question: Does blocking or restarting perform better with think time inside transactions?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
   Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
@@ -9,7 +9,7 @@ setup: >
   only. Internal think time is constant, and external think time does not grow with it. These two
   choices have not been checked against the paper.
 answer: >
-  With 1 s of internal think time blocking has the highest peak throughput; with 10 s occ has,
+  With 1 s of internal think time blocking has the highest peak throughput; with 10 s occ leads,
   because idle resources absorb its restarts. occ also leads with exponential internal and longer
   external think times (--workload-param write-think=exp:10s --think exp:21s). The paper's
   throughput values have not been compared.
@@ -33,7 +33,7 @@ data-disks: 2
 serve: granted
 page-writes: commit
 
-# Nothing else takes time.
+# All other costs are zero.
 shards: 1
 machines: 1
 replication: none

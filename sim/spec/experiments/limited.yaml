@@ -1,5 +1,5 @@
-# One processor and two disks.
-question: Is it better to wait for a lock or to start over, if processors and disks are scarce?
+# Limited resources: one CPU and two disks.
+question: Does blocking or restarting perform better with limited CPUs and disks?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
   Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
@@ -8,8 +8,8 @@ setup: >
   only.
 answer: >
   Blocking is best at every multiprogramming level, and all protocols lose throughput beyond 25.
-  The paper also favors blocking with limited resources. Without the restart delay (--protocol
-  2pl,occ --retry immediate), 2pl and occ fall below 3 commits/s at 200, where 2pl-nowait with the
+  The paper also favours blocking with limited resources. Without the restart delay (--protocol
+  2pl,occ --retry immediate), 2pl and occ fall below 3 txn/s at 200, where 2pl-nowait with the
   delay has 3.5. The paper's throughput values have not been compared.
 figures: [throughput, aborts]
 
@@ -30,7 +30,7 @@ data-disks: 2
 serve: granted
 page-writes: commit
 
-# Nothing else takes time.
+# All other costs are zero.
 shards: 1
 machines: 1
 replication: none

@@ -1,6 +1,6 @@
-# Of ten transactions, nine are short and one is long. A deadlock is broken by aborting one
-# of its members, or prevented by age.
-question: Who should be aborted in a deadlock, so that long transactions do not starve?
+# 90% of transactions are short and 10% are long. Compares deadlock detection under five victim
+# policies with deadlock prevention (wait-die and wound-wait).
+question: Which deadlock victim policy prevents starvation of long transactions?
 source: "Agrawal, Carey, McVoy: The Performance of Alternative Strategies for Dealing with Deadlocks in Database Management Systems. IEEE TSE 13(12), 1987"
 setup: >
   Not a reproduction: 24 clients on 100,000 rows, in three shards with quorum replication. Nine of

@@ -14,7 +14,7 @@ cpu-op: 3.9us
 cpu-commit: 1us
 cpu-check: 150ns
 
-# One machine without a network or a log.
+# One node without a network or a log.
 shards: 1
 machines: 1
 replication: none
