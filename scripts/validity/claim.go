@@ -45,10 +45,10 @@ type trial struct {
 	fates    []fate
 }
 
-// fate is who waits and who aborts under a protocol: "T2 aborts", or "all commit at once".
+// fate is who waits and who aborts under a protocol: "T2 aborts", or "no wait or abort".
 type fate struct{ protocol, said string }
 
-const undisturbed = "all commit at once"
+const undisturbed = "no wait or abort"
 
 // check measures the claim.
 func (c *claim) check() finding {
@@ -81,7 +81,7 @@ func tried(trials []trial) finding {
 			shown = append(shown, "`"+want.protocol+"`: "+said)
 		}
 	}
-	return finding{shown: strings.Join(shown, "; "), holds: holds}
+	return finding{shown: strings.Join(shown, lineBreak), holds: holds}
 }
 
 // fateIn says who waited and who was aborted, in this order.
@@ -99,13 +99,29 @@ func fateIn(r *stepwise.Result) string {
 	return cmp.Or(strings.Join(said, ", "), undisturbed)
 }
 
+// lineBreak separates the lines of a finding.
+const lineBreak = "\n"
+
+// cell lists values under the name of their metric.
+func cell(metric string, values []string) string {
+	return metric + lineBreak + strings.Join(values, lineBreak)
+}
+
+// labelled prefixes a value with the name of its series, if it has one.
+func (s *series) labelled(value string) string {
+	if s.name == "" {
+		return value
+	}
+	return "`" + s.name + "`: " + value
+}
+
 // list shows a figure of each series.
 func list(f figure, s []series) string {
 	var parts []string
 	for _, x := range s {
-		parts = append(parts, strings.TrimSpace(x.name+" "+f.over(x).String()))
+		parts = append(parts, x.labelled(f.over(x).String()))
 	}
-	return f.unit + ": " + strings.Join(parts, ", ")
+	return cell(f.unit, parts)
 }
 
 // more expects f to be greater in the first series than in each of the others.
@@ -138,7 +154,7 @@ func within(share float64, f figure) judge {
 		for _, other := range s[1:] {
 			r := f.ratio(other, s[0])
 			holds = holds && math.Abs(r.mean-1)+r.half <= share
-			shown += fmt.Sprintf("; %s to %s: %v", other.name, s[0].name, r)
+			shown += fmt.Sprintf(lineBreak+"%s / %s: %v", other.name, s[0].name, r)
 		}
 		return finding{shown: shown, holds: holds}
 	}
@@ -156,9 +172,9 @@ func equal(f figure, theory func(s series) float64) judge {
 		for _, x := range s {
 			want, got := theory(x), f.over(x)
 			holds = holds && math.Abs(got.mean-want) <= got.half && got.half <= widest*want
-			parts = append(parts, fmt.Sprintf("%s %v (%s)", x.name, got, number(want)))
+			parts = append(parts, x.labelled(fmt.Sprintf("%v (%s)", got, number(want))))
 		}
-		return finding{shown: f.unit + " (theory): " + strings.Join(parts, ", "), holds: holds}
+		return finding{shown: cell(f.unit+" (theory)", parts), holds: holds}
 	}
 }
 
@@ -172,7 +188,7 @@ func none(f figure) judge {
 				committed += r.Committed
 			}
 		}
-		return finding{shown: fmt.Sprintf("%s; in %d commits", list(f, s), committed), holds: holds}
+		return finding{shown: list(f, s) + lineBreak + fmt.Sprintf("over %d commits", committed), holds: holds}
 	}
 }
 
@@ -198,5 +214,5 @@ func same(s []series) finding {
 			equal++
 		}
 	}
-	return finding{shown: fmt.Sprintf("%s; equal to the nanosecond with %d of %d seeds", list(throughput, s), equal, seeds), holds: equal == seeds}
+	return finding{shown: list(throughput, s) + lineBreak + fmt.Sprintf("identical for %d of %d seeds", equal, seeds), holds: equal == seeds}
 }

@@ -30,18 +30,18 @@ const (
 var sections = []section{queues, locks, optimism, timestamps, versions, order, replication}
 
 var queues = section{
-	title: "Queues",
-	intro: "A request that reads one row is one job at a processor. So the whole simulator, from the client to the node and back, " +
-		"is a queue of the textbook. A job takes 100 ms on average.",
+	title: "Queueing theory",
+	intro: "A request that reads one row is a single CPU job, so the whole simulator behaves as a textbook queue. " +
+		"The mean service time in rows 1 to 4 is 100 ms.",
 	claims: []claim{
 		{
-			says:   "One processor, Poisson arrivals, exponential service: the mean wait of M/M/1",
+			says:   "Mean wait matches M/M/1",
 			source: "Kleinrock 1975, ch. 3",
 			runs:   []string{poisson + " --cpus 1 --cpu-op exp:100ms --rate 5,7,8"},
 			judge:  equal(cpuWait, erlangC),
 		},
 		{
-			says:   "Several processors: the mean wait of M/M/c",
+			says:   "Mean wait matches M/M/c",
 			source: "Erlang 1917; Kleinrock 1975, ch. 3",
 			runs: []string{
 				poisson + " --cpus 2 --cpu-op exp:100ms --rate 16",
@@ -50,7 +50,7 @@ var queues = section{
 			judge: equal(cpuWait, erlangC),
 		},
 		{
-			says:   "Service times that are constant, uniform, or of two lengths: the mean wait of M/G/1",
+			says:   "Mean wait matches M/G/1 for constant, uniform and two-point service times",
 			source: "Pollaczek 1930; Khinchine 1932",
 			runs: []string{
 				poisson + " --cpus 1 --rate 7 --cpu-op 100ms",
@@ -60,13 +60,13 @@ var queues = section{
 			judge: equal(cpuWait, pollaczekKhinchine),
 		},
 		{
-			says:   "Clients that think for 1 s share one processor: the throughput of a closed loop",
+			says:   "Closed-loop throughput matches mean value analysis (one CPU, 1 s think time)",
 			source: "Reiser, Lavenberg 1980",
 			runs:   []string{station + " --cpus 1 --cpu-op exp:100ms --think exp:1s --clients 5,10,20 --requests 10000"},
 			judge:  equal(throughput, closedLoop),
 		},
 		{
-			says:   "N = X (Z + W), whatever the protocol does: clients are throughput times think time and latency",
+			says:   "Little's law: clients = throughput × (think time + latency)",
 			source: "Little 1961",
 			runs:   []string{"--protocol 2pl,to,occ --theta 0.8 --think exp:20ms --clients 24 --distribution zipfian --replication quorum --requests 2000"},
 			judge:  equal(inSystem, clientsOf),
@@ -75,10 +75,10 @@ var queues = section{
 }
 
 var locks = section{
-	title: "Locks",
+	title: "Locking",
 	claims: []claim{
 		{
-			says:   "Waits grow with the square of a transaction's length, and fall with the number of rows: (n - 1) k² / 2d",
+			says:   "With n clients locking k of d rows, a transaction waits (n - 1) k² / 2d times",
 			source: "Gray, Reuter 1993, ch. 7; Gray, Helland, O'Neil, Shasha 1996",
 			runs: []string{
 				"--protocol 2pl --read 0 --update 1 --clients 20 --cpus 64 --distribution uniform --ops 8,12,20 --keys 20000 --requests 10000" + memory,
@@ -87,45 +87,45 @@ var locks = section{
 			judge: lockWaits,
 		},
 		{
-			says:   "Wound-wait aborts less than wait-die, on uniform keys",
+			says:   "Wound-wait aborts less than wait-die on uniform keys",
 			source: "Rosenkrantz, Stearns, Lewis 1978",
 			runs:   []string{"--protocol 2pl-woundwait,2pl-waitdie --ops 40 --distribution uniform" + quorum},
 			judge:  less(aborts),
 		},
 		{
-			says:   "Wait-die aborts less than no-wait, where aborted transactions try again at once",
-			source: "Rosenkrantz, Stearns, Lewis 1978: the older one waits",
+			says:   "Wait-die aborts less than no-wait with immediate retry",
+			source: "Rosenkrantz, Stearns, Lewis 1978",
 			runs:   []string{"--protocol 2pl-waitdie,2pl-nowait --distribution uniform --keys 300 --retry immediate --requests 1000" + memory},
 			judge:  less(aborts),
 		},
 		{
-			says:   "Wait-die aborts less than no-wait, where the pauses between attempts grow",
-			source: "the same",
+			says:   "Wait-die aborts less than no-wait with exponential backoff",
+			source: "Rosenkrantz, Stearns, Lewis 1978",
 			runs:   []string{"--protocol 2pl-waitdie,2pl-nowait --distribution uniform --keys 300 --requests 1000" + memory},
 			judge:  less(aborts),
-			reason: "Requests under no-wait spend more of their time in these pauses, so fewer of them compete for the locks at any moment. " +
-				"Their throughput is lower for it.",
+			reason: "Under no-wait, requests spend more time in backoff, so fewer compete for locks at any moment. " +
+				"This lowers both aborts and throughput.",
 		},
 		{
-			says:   "With short latencies and medium skew, waiting is ahead of no-wait",
-			source: "Agrawal, Carey, Livny 1987: a restart repeats work",
+			says:   "Blocking outperforms no-wait at low latency and moderate skew",
+			source: "Agrawal, Carey, Livny 1987",
 			runs:   []string{"--protocol 2pl,2pl-nowait --distribution zipfian --theta 0.6 --requests 1000" + memory},
 			judge:  more(throughput),
 		},
 		{
-			says:   "Transactions that read a row and write it later can deadlock, whatever the order of the rows",
+			says:   "Lock upgrades can deadlock even in key order",
 			source: "Gray, Reuter 1993, ch. 7",
 			runs:   []string{bank + " --workload-param access=read"},
 			judge:  some(deadlocks),
 		},
 		{
-			says:   "Transactions that read for update, in the order of the rows, never deadlock",
+			says:   "Reading for update in key order never deadlocks",
 			source: "Havender 1968",
 			runs:   []string{bank + " --workload-param access=for-update"},
 			judge:  none(deadlocks),
 		},
 		{
-			says:   "Releasing locks before the commit gives more throughput under contention",
+			says:   "Releasing locks before commit raises throughput under contention",
 			source: "Bernstein, Hadzilacos, Goodman 1987, ch. 3",
 			runs:   []string{"--protocol 2pl-basic,2pl" + skewed},
 			judge:  more(throughput),
@@ -134,46 +134,46 @@ var locks = section{
 }
 
 var optimism = section{
-	title: "Waiting or trying again",
+	title: "Optimistic concurrency control",
 	claims: []claim{
 		{
-			says:   "With few resources, blocking is ahead",
+			says:   "Blocking outperforms restarting with limited resources",
 			source: "Agrawal, Carey, Livny 1987",
 			runs:   []string{resources + " --cpus 1"},
 			judge:  more(throughput),
 		},
 		{
-			says:   "With unlimited resources, restarting is ahead",
+			says:   "Restarting outperforms blocking with unlimited resources",
 			source: "Agrawal, Carey, Livny 1987",
 			runs:   []string{resources + " --cpus 1000"},
 			judge:  less(throughput),
 		},
 		{
-			says:   "Without conflicts, `occ` and `silo` cost what `2pl` costs",
-			source: "Kung, Robinson 1981: validation then always succeeds",
+			says:   "Without conflicts, `occ` and `silo` are within 3% of `2pl`",
+			source: "Kung, Robinson 1981",
 			runs:   []string{"--protocol 2pl,occ,silo --distribution uniform --keys 1000000" + quorum},
 			judge:  within(0.03, throughput),
 		},
 		{
-			says:   "Where 95 % of the operations read, `occ` and `silo` are ahead of `2pl`: 200 clients",
+			says:   "`occ` and `silo` outperform `2pl` at 95% reads, 200 clients",
 			source: "Kung, Robinson 1981; Yu, Pavlo, Sanchez, Devadas 2016",
 			runs:   []string{"--protocol 2pl,occ,silo --clients 200 --warmup 100ms" + reading},
 			judge:  less(throughput),
 		},
 		{
-			says:   "Where 95 % of the operations read, `occ` and `silo` are ahead of `2pl`: 24 clients",
-			source: "the same",
+			says:   "`occ` and `silo` outperform `2pl` at 95% reads, 24 clients",
+			source: "Kung, Robinson 1981; Yu, Pavlo, Sanchez, Devadas 2016",
 			runs:   []string{"--protocol 2pl,occ,silo --clients 24" + reading},
 			judge:  less(throughput),
-			reason: "With few clients a wait for a lock is short, and costs about as much as the attempts that fail their validation.",
+			reason: "With few clients, lock waits are short and cost about as much as failed validations.",
 		},
 		{
-			says:   "`silo` does what `occ` does, give or take 10 %: both validate what was read",
+			says:   "`silo` is within 10% of `occ`, as both validate the read set",
 			source: "Tu, Zheng, Kohler, Liskov, Madden 2013",
 			runs:   []string{"--protocol occ,silo" + skewed},
 			judge:  within(0.1, throughput),
-			reason: "Under `silo` a read waits while its row is being committed, as the paper has it; under `occ` it goes on, and fails its validation. " +
-				"Before `silo` waited so, both were level.",
+			reason: "Under `silo` a read waits while its row is being committed, as in the paper. " +
+				"Under `occ` the read proceeds and later fails validation.",
 		},
 		{
 			says:   "`tictoc` aborts less than `silo`",
@@ -182,7 +182,7 @@ var optimism = section{
 			judge:  less(aborts),
 		},
 		{
-			says:   "`tictoc` lets a transaction commit in the past which `silo` and `occ` abort",
+			says:   "`tictoc` commits at an earlier timestamp where `silo` and `occ` abort",
 			source: "Yu, Pavlo, Sanchez, Devadas 2016, sec. 3",
 			schedules: []trial{{
 				"r3(x) w3(z) c3 r1(x) w2(x) c2 w1(y) c1",
@@ -190,13 +190,13 @@ var optimism = section{
 			}},
 		},
 		{
-			says:   "Forward validation that aborts the validating transaction never aborts a reader",
+			says:   "Forward validation with `policy=abort` never aborts a reader",
 			source: "Härder 1984",
 			runs:   []string{"--protocol occ-forward --param policy=abort" + classes},
 			judge:  none(readerAborts),
 		},
 		{
-			says:   "Forward validation that kills the running ones instead does",
+			says:   "Forward validation with `policy=kill` aborts readers",
 			source: "Härder 1984",
 			runs:   []string{"--protocol occ-forward --param policy=kill" + classes},
 			judge:  some(readerAborts),
@@ -205,16 +205,16 @@ var optimism = section{
 }
 
 var timestamps = section{
-	title: "Timestamps",
+	title: "Timestamp ordering",
 	claims: []claim{
 		{
-			says:   "Thomas's rule saves aborts where rows are written without being read",
+			says:   "The Thomas write rule reduces aborts with blind writes",
 			source: "Thomas 1979",
 			runs:   []string{"--protocol to-thomas,to --read 0.5 --update 0.5" + skewed},
 			judge:  less(aborts),
 		},
 		{
-			says:   "Thomas's rule changes nothing where every write also reads",
+			says:   "The Thomas write rule has no effect without blind writes",
 			source: "Thomas 1979",
 			runs:   []string{"--protocol to-thomas,to --read 0.5 --rmw 0.5" + skewed},
 			judge:  same,
@@ -229,16 +229,16 @@ var timestamps = section{
 }
 
 var versions = section{
-	title: "Versions",
+	title: "MVCC",
 	claims: []claim{
 		{
-			says:   "Readers never abort",
+			says:   "Read-only transactions never abort",
 			source: "Reed 1983; Berenson et al. 1995; Bernstein, Hadzilacos, Goodman 1987, ch. 5",
 			runs:   []string{"--protocol mvto,si,rc,mv2pl" + classes},
 			judge:  none(readerAborts),
 		},
 		{
-			says:   "A reader waits for a writer's lock under `2pl`, for an older writer under `mvto`, and for neither under `si`, `rc` and `mv2pl`",
+			says:   "An active writer blocks a later reader under `2pl` and `mvto`, but not `si`, `rc` or `mv2pl`",
 			source: "Berenson et al. 1995; Reed 1983",
 			schedules: []trial{{
 				"x=1; w1(x=2) r2(x) c2 c1",
@@ -246,21 +246,21 @@ var versions = section{
 			}},
 		},
 		{
-			says:   "Readers never wait at all under `si`, `rc` and `mv2pl`",
+			says:   "Readers never wait under `si`, `rc` and `mv2pl`",
 			source: "Berenson et al. 1995, for one node",
 			runs:   []string{"--protocol si,rc,mv2pl" + classes},
 			judge:  none(readerWaits),
-			reason: "Readers wait for writers whose commit is under way: over several shards it is not known yet whether that commit comes before the snapshot. " +
+			reason: "Readers wait for writers that are committing: with several shards, it is not yet known whether the commit precedes the snapshot. " +
 				"Clock-SI has the same wait (Du, Elnikety, Zwaenepoel 2013).",
 		},
 		{
-			says:   "Readers of a snapshot are done sooner than those that lock or validate",
+			says:   "Snapshot readers have lower latency than locking or validating readers",
 			source: "Berenson et al. 1995",
 			runs:   []string{"--protocol si,2pl,occ" + classes},
 			judge:  less(readerLatency),
 		},
 		{
-			says:   "`si` aborts no transaction that overwrites nothing",
+			says:   "`si` never aborts transactions that only read and insert",
 			source: "Berenson et al. 1995",
 			runs:   []string{"--protocol si --read 0.5 --insert 0.5" + skewed},
 			judge:  none(aborts),
@@ -274,7 +274,7 @@ var versions = section{
 			}},
 		},
 		{
-			says:   "`ssi` prevents the anomaly of a transaction that only reads",
+			says:   "`ssi` prevents the read-only transaction anomaly",
 			source: "Fekete, O'Neil, O'Neil 2004",
 			schedules: []trial{{
 				"x=0 y=0; r2(x) r2(y) r1(y) w1(y=20) c1 r3(x) r3(y) c3 w2(x=-11) c2",
@@ -282,7 +282,7 @@ var versions = section{
 			}},
 		},
 		{
-			says:   "`ssi` aborts the pivot of a dangerous structure whose last member committed first, also where no cycle would close",
+			says:   "`ssi` aborts the pivot of a dangerous structure if its out-neighbour commits first, even without a cycle",
 			source: "Ports, Grittner 2012, sec. 3",
 			schedules: []trial{{
 				"x=1 y=1 z=1; r2(y) r1(x) w3(y=2) c3 w2(x=2) c2 w1(z=5) c1",
@@ -293,22 +293,22 @@ var versions = section{
 }
 
 var order = section{
-	title: "An order agreed on beforehand",
+	title: "Deterministic execution",
 	claims: []claim{
 		{
-			says:   "`calvin` aborts nobody",
+			says:   "`calvin` never aborts",
 			source: "Thomson et al. 2012",
 			runs:   []string{"--protocol calvin --theta 0.8,1.2" + skewed},
 			judge:  none(aborts),
 		},
 		{
-			says:   "`calvin` leads under contention: 24 clients",
+			says:   "`calvin` has the highest throughput under contention, 24 clients",
 			source: "Thomson et al. 2012, sec. 6",
 			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --clients 24" + skewed},
 			judge:  more(throughput),
 		},
 		{
-			says:   "`calvin` leads under contention: 600 clients",
+			says:   "`calvin` has the highest throughput under contention, 600 clients",
 			source: "Thomson et al. 2012, sec. 6",
 			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --clients 600 --warmup 5s --replication quorum --distribution zipfian --requests 2000"},
 			judge:  more(throughput),
@@ -319,8 +319,8 @@ var order = section{
 var replication = section{
 	title: "Replication",
 	claims: []claim{{
-		says:   "The fast model of replication takes as long as hashicorp/raft itself, give or take 3 %",
-		source: "the library, run in virtual time",
+		says:   "Latency under the `quorum` model is within 3% of `raft`",
+		source: "hashicorp/raft, run in virtual time",
 		runs:   []string{"--protocol 2pl --replication raft,quorum --ops 4 --distribution uniform --keys 1000000 --requests 1000"},
 		judge:  within(0.03, latency),
 	}},

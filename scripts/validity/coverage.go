@@ -98,15 +98,14 @@ func (c *coverage) String() string {
 		100*c.throughput.share(), 100*c.latency.share(), 100*c.p99.share(), c.p99.printed, 100*c.starved.share(), 100*c.p99Bias())
 }
 
+// coverageHeader is the section up to the first row of its table.
+func coverageHeader() string {
+	return coverageTitle + fmt.Sprintf(coverageText, referenceRequests, coverageSeeds, mixedClasses)
+}
+
 // writeCoverage measures all configurations and writes their section of the page.
 func writeCoverage(w io.Writer) error {
-	fmt.Fprintf(w, "%s\nEach row is %d seeds of `simulate run --replication quorum --distribution zipfian` with the default warm-up and run length "+
-		"(`docs/measurement.md`), against one run of %d requests after a warm-up of 30 s. The short/long mix is `--classes '%s'` at theta 0.8.\n\n"+
-		"Coverage is the percentage of the printed 95 %% confidence intervals that contain the long run's value; its standard error is about 1.5. "+
-		"The p99 bias is that of the mean over the seeds. `go run ./scripts/validity -coverage` writes this table, in about an hour of processor time. "+
-		"The slow test suite runs a reduced version.\n\n", coverageTitle, coverageSeeds, referenceRequests, mixedClasses)
-	fmt.Fprint(w, "| workload | protocol | mean requests | runs with intervals, % | coverage: throughput | mean latency | p99 (intervals) | starved share | p99 bias, % |\n"+
-		"|---|---|--:|--:|--:|--:|--:|--:|--:|\n")
+	fmt.Fprint(w, coverageHeader())
 	for _, workload := range coverageWorkloads {
 		for _, protocol := range coverageProtocols {
 			var c coverage

@@ -9,15 +9,15 @@ import (
 
 // The figures that claims are about.
 var (
-	throughput = figure{"commits/s", func(r *reports.Result) float64 { return r.Throughput }}
-	aborts     = figure{"aborts a commit", func(r *reports.Result) float64 { return r.AbortsPerCommit }}
-	waits      = figure{"waits a commit", func(r *reports.Result) float64 { return float64(r.LockWaits) / float64(r.Committed) }}
-	deadlocks  = figure{"deadlocks a run", func(r *reports.Result) float64 { return float64(r.Deadlocks) }}
-	latency    = figure{"mean latency in ms", func(r *reports.Result) float64 { return milliseconds(r.Latency.MeanNS) }}
+	throughput = figure{"throughput, txn/s", func(r *reports.Result) float64 { return r.Throughput }}
+	aborts     = figure{"aborts per commit", func(r *reports.Result) float64 { return r.AbortsPerCommit }}
+	waits      = figure{"lock waits per commit", func(r *reports.Result) float64 { return float64(r.LockWaits) / float64(r.Committed) }}
+	deadlocks  = figure{"deadlocks per run", func(r *reports.Result) float64 { return float64(r.Deadlocks) }}
+	latency    = figure{"mean latency, ms", func(r *reports.Result) float64 { return milliseconds(r.Latency.MeanNS) }}
 
-	readerAborts  = figure{"aborts of readers a run", func(r *reports.Result) float64 { return float64(readers(r).Aborted) }}
-	readerWaits   = figure{"ms that a reader waits", func(r *reports.Result) float64 { return readerPart(r, wire.PartLockWait) }}
-	readerLatency = figure{"mean latency of readers in ms", func(r *reports.Result) float64 { return milliseconds(readers(r).Latency.MeanNS) }}
+	readerAborts  = figure{"reader aborts per run", func(r *reports.Result) float64 { return float64(readers(r).Aborted) }}
+	readerWaits   = figure{"mean reader wait, ms", func(r *reports.Result) float64 { return readerPart(r, wire.PartLockWait) }}
+	readerLatency = figure{"mean reader latency, ms", func(r *reports.Result) float64 { return milliseconds(readers(r).Latency.MeanNS) }}
 )
 
 func milliseconds(ns int64) float64 { return time.Duration(ns).Seconds() * 1000 }

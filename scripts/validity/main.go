@@ -12,7 +12,7 @@
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
 //	coverage.go  the coverage of confidence intervals
-//	page.go      the page
+//	page.go      the page, with its fixed text in text/
 package main
 
 import (
@@ -65,7 +65,7 @@ func run(chosen *regexp.Regexp, write bool) error {
 			if !f.holds {
 				verdict = "DOES NOT HOLD"
 			}
-			fmt.Printf("%s: %s\n  %s\n", verdict, c.says, f.shown)
+			fmt.Printf("%s: %s\n  %s\n", verdict, c.says, strings.ReplaceAll(f.shown, lineBreak, "\n  "))
 		}
 	}
 	if !write {
@@ -98,13 +98,13 @@ func updatePage(claims, coverage string) error {
 // change docs and tests, the page among them, and no figure.
 func measuredCommit() (string, error) {
 	program := []string{"--", "*.go", ":!*_test.go", "go.mod", "go.sum"}
-	commit, err := git(append([]string{"log", "-1", "--abbrev=12", "--format=%h of %cs"}, program...)...)
+	commit, err := git(append([]string{"log", "-1", "--abbrev=12", "--format=%h (%cs)"}, program...)...)
 	if err != nil {
 		return "", err
 	}
 	changes, err := git(append([]string{"status", "--porcelain"}, program...)...)
 	if changes != "" {
-		commit += ", with changes that are not committed"
+		commit += " plus uncommitted changes"
 	}
 	return commit, err
 }

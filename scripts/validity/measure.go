@@ -120,7 +120,7 @@ func measure(lines []string) ([]series, error) {
 			all[at].results = append(all[at].results, results[i])
 		}
 		if len(all)-begin != len(runs)/seeds {
-			panic("validity: settings that differ have one command: " + line)
+			panic("validity: different settings print the same command: " + line)
 		}
 	}
 	name(all)
@@ -143,13 +143,7 @@ func runsOf(flags string) ([]spec.Run, error) {
 }
 
 // seedFlag asks for each of the seeds.
-func seedFlag() string {
-	text := " --seed 1"
-	for seed := 2; seed <= seeds; seed++ {
-		text += fmt.Sprintf(",%d", seed)
-	}
-	return text
-}
+func seedFlag() string { return fmt.Sprintf(" --seed 1..%d", seeds) }
 
 // carryOut returns the results of runs in their order, whichever ends first.
 func carryOut(runs []spec.Run) ([]*reports.Result, error) {

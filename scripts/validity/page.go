@@ -1,41 +1,29 @@
 package main
 
 import (
+	_ "embed"
 	"fmt"
 	"io"
 	"strings"
+
+	"interleave/internal/layout"
 )
 
-const introduction = `# Why to believe the numbers
+// The fixed text of the page. The first two are format strings.
+var (
+	//go:embed text/introduction.txt
+	introduction string
+	//go:embed text/coverage.txt
+	coverageText string
+	//go:embed text/otherchecks.txt
+	otherChecks string
+)
 
-Each row below is something that theory or a publication expects of concurrency control, and what the simulator made of it. %d of %d rows hold. Measured at commit %s; the page is written by
+const pageWidth = 100
 
-` + "```console\n$ go run ./scripts/validity\n```" + `
-
-How to read it:
-
-- Each setting was run with %d seeds. **±** is the half width of a 99.9 %% interval for the mean (Student's t): the tolerance follows from the runs. A right row fails by chance once in a thousand changes of the program.
-- "A is ahead of B" holds when the difference is greater than such an interval. The clients of both do the same work under one seed, and the difference is taken seed by seed.
-- "A is what theory says" holds when theory lies in the interval, and the interval is narrow enough to show something: 15 %% of the value, or less. Theory stands in brackets.
-- A row that does not hold stays, with what is known of the reason. ` + "`.ci/run`" + ` measures all rows, and fails when one stops holding.
-- Every run was also checked for the isolation that its protocol promises. Names of protocols are those of ` + "`simulate list protocols`" + `, other words are in ` + "`docs/glossary.md`" + `. ` + "`simulate` stands for `go run ./cmd/simulate`" + `.
-`
-
-// elsewhere is what other commands check.
-const elsewhere = `
-## Checked elsewhere
-
-| what | command | what it shows |
-|---|---|---|
-| random transactions, and the labs, on real servers beside the protocols named after them | ` + "`scripts/against postgres -generate 100`" + `, and the same for ` + "`mariadb`" + ` and ` + "`sqlite`" + ` | answers, waits, errors and tables are the same, or differ for a reason that is named (` + "`docs/labs.md`" + `) |
-| the built-in studies beside their papers | ` + "`simulate run --spec timeouts`" + `, and the others | ` + "`docs/experiments.md`" + ` has the scale and the error of each |
-| no isolation violation in 2,000 runs with message loss and crashes | ` + "`go test -tags slow ./sim -run RandomFaults -fault-runs 2000`" + ` | passes; ` + "`.ci/run`" + ` runs fewer |
-| the same digests on amd64 and arm64 | ` + "`scripts/cross-arch`" + ` | it fails when a digest or a verdict differs; it needs an emulator, and ` + "`.ci/run`" + ` leaves it out |
-| no promised isolation is broken in 100,000 random transactions under each protocol | ` + "`go test -tags slow ./txnproto/conformance`" + ` | passes: ` + "`.ci/run`" + ` demands it |
-| nothing is lost in 600 random runs in which nodes crash | ` + "`go test -tags slow ./nodes`" + ` | passes: ` + "`.ci/run`" + ` demands it |
-| the judge of isolation agrees with one that tries every order | ` + "`go test -tags slow ./txnproto/history`" + ` | passes: ` + "`.ci/run`" + ` demands it |
-| the judge can fail: protocols with planted faults are caught | ` + "`go test ./sim -run TestBrokenProtocolsAreCaught`" + ` | passes: ` + "`scripts/check`" + ` demands it |
-`
+func paragraph(text string) string {
+	return strings.Join(layout.Hang("", text, pageWidth), "\n") + "\n"
+}
 
 // writePage writes the page from the findings of all claims, in their order.
 func writePage(w io.Writer, commit string, findings []finding) {
@@ -50,9 +38,9 @@ func writePage(w io.Writer, commit string, findings []finding) {
 	for _, s := range sections {
 		fmt.Fprintf(w, "\n## %s\n\n", s.title)
 		if s.intro != "" {
-			fmt.Fprintf(w, "%s\n\n", s.intro)
+			fmt.Fprintln(w, paragraph(s.intro))
 		}
-		fmt.Fprint(w, "| | expected | source | measured | holds |\n|---|---|---|---|---|\n")
+		fmt.Fprint(w, "| Row | Expectation | Source | Result | Holds |\n|---|---|---|---|---|\n")
 		var reasons, commands strings.Builder
 		for i := range s.claims {
 			c, f := &s.claims[i], findings[row]
@@ -62,35 +50,41 @@ func writePage(w io.Writer, commit string, findings []finding) {
 				holds = "**no**"
 			}
 			if !f.holds && !f.failed && c.reason != "" {
-				fmt.Fprintf(&reasons, "\nRow %d does not hold. %s\n", row, c.reason)
+				reasons.WriteString("\n" + paragraph(fmt.Sprintf("**Deviation in row %d.** %s", row, c.reason)))
 			}
-			fmt.Fprintf(w, "| %d | %s | %s | %s | %s |\n", row, c.says, c.source, f.shown, holds)
-			fmt.Fprintf(&commands, "# %d\n%s", row, c.commands())
+			fmt.Fprintf(w, "| %d | %s | %s | %s | %s |\n", row, c.says, c.source, strings.ReplaceAll(f.shown, lineBreak, "<br>"), holds)
+			fmt.Fprintf(&commands, "# Row %d\n%s", row, c.commands())
 		}
-		fmt.Fprintf(w, "%s\n```console\n%s```\n", reasons.String(), commands.String())
+		fmt.Fprintf(w, "%s\n<details><summary>Commands</summary>\n\n```sh\n%s```\n\n</details>\n", reasons.String(), commands.String())
 	}
-	fmt.Fprint(w, elsewhere)
+	fmt.Fprint(w, otherChecks)
 }
 
 // commands are the command lines that repeat the claim's runs.
 func (c *claim) commands() string {
 	var b strings.Builder
 	for _, flags := range c.runs {
-		b.WriteString("$ simulate run")
+		var options []string // each a flag with its value
 		for _, word := range strings.Fields(flags + seedFlag()) {
-			if strings.ContainsAny(word, ";*") {
-				word = "'" + word + "'"
+			switch {
+			case strings.HasPrefix(word, "--"):
+				options = append(options, word)
+			case strings.ContainsAny(word, ";*"):
+				options[len(options)-1] += " '" + word + "'"
+			default:
+				options[len(options)-1] += " " + word
 			}
-			b.WriteString(" " + word)
 		}
-		b.WriteString("\n")
+		const continuation = " \\\n"
+		lines := layout.Fill("simulate run ", "    ", options, pageWidth-len(continuation))
+		b.WriteString(strings.Join(lines, continuation) + "\n")
 	}
 	for _, t := range c.schedules {
 		var protocols []string
 		for _, f := range t.fates {
 			protocols = append(protocols, f.protocol)
 		}
-		fmt.Fprintf(&b, "$ simulate schedule '%s' --protocol %s\n", t.schedule, strings.Join(protocols, ","))
+		fmt.Fprintf(&b, "simulate schedule '%s' --protocol %s\n", t.schedule, strings.Join(protocols, ","))
 	}
 	return b.String()
 }

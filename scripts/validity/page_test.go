@@ -19,9 +19,12 @@ func TestPageNamesEveryRow(t *testing.T) {
 			c := &s.claims[i]
 			rows++
 			if !strings.Contains(page, "| "+c.says+" | "+c.source+" |") || !strings.Contains(page, c.commands()) {
-				t.Errorf("%s lacks %q or its commands: write it anew with go run ./scripts/validity", pageFile, c.says)
+				t.Errorf("%s lacks %q or its commands: regenerate it with go run ./scripts/validity", pageFile, c.says)
 			}
 		}
+	}
+	if !strings.Contains(page, otherChecks+coverageHeader()) {
+		t.Errorf("%s differs from text/otherchecks.txt or text/coverage.txt", pageFile)
 	}
 	if n := strings.Count(page, "| yes |\n") + strings.Count(page, "| **no** |\n"); n != rows {
 		t.Errorf("%s has %d rows, want %d", pageFile, n, rows)

@@ -17,7 +17,7 @@ func TestClaimsHold(t *testing.T) {
 				f := c.check()
 				t.Log(f.shown)
 				if f.failed || !f.holds && c.reason == "" {
-					t.Errorf("does not hold any more; repeat it:\n%s", c.commands())
+					t.Errorf("no longer holds; reproduce with:\n%s", c.commands())
 				}
 			})
 		}

@@ -3,7 +3,6 @@ package main
 import (
 	"math"
 	"strconv"
-	"strings"
 	"time"
 
 	"interleave/reports"
@@ -14,7 +13,7 @@ import (
 // average: beside that the rest of a request is nothing.
 const service = 0.1 // s
 
-var cpuWait = figure{"mean wait in ms", func(r *reports.Result) float64 {
+var cpuWait = figure{"mean wait, ms", func(r *reports.Result) float64 {
 	return 1000 * time.Duration(r.Breakdown[wire.PartCPUQueue]).Seconds() / float64(r.Committed)
 }}
 
@@ -59,7 +58,7 @@ func closedLoop(s series) float64 {
 }
 
 // inSystem is N by Little's law: throughput times the time of a whole round.
-var inSystem = figure{"clients by X (Z + W)", func(r *reports.Result) float64 {
+var inSystem = figure{"implied clients", func(r *reports.Result) float64 {
 	think, err := time.ParseDuration(r.Setting("think")[len("exp:"):])
 	if err != nil {
 		return math.NaN()
@@ -80,7 +79,7 @@ func lockWaits(s []series) finding {
 		d, _ := strconv.ParseFloat(x.spec.Get("keys"), 64)
 		want, got := float64(x.spec.Clients-1)*k*k/(2*d), waits.over(x)
 		holds = holds && math.Abs(got.mean-want) <= got.half+want*want && got.half <= widest*want
-		shown = append(shown, x.name+" "+got.String()+" ("+number(want)+")")
+		shown = append(shown, x.labelled(got.String()+" ("+number(want)+")"))
 	}
-	return finding{shown: waits.unit + " (theory): " + strings.Join(shown, ", "), holds: holds}
+	return finding{shown: cell(waits.unit+" (theory)", shown), holds: holds}
 }
