@@ -2,28 +2,83 @@ package reports
 
 import (
 	"cmp"
+	"io"
 	"slices"
+	"strings"
 
 	"interleave/internal/layout"
 )
 
-// Cure is a change to the transactions of a run, and what came of it.
+// Cure is a candidate fix for the transactions of a run, with its result.
 type Cure struct {
-	Name   string // the first of several is no change
-	Right  bool   // the result is as it must be
+	Name   string // its label in the table
+	Right  bool   // the run was correct
 	Result *Result
 }
 
-// fewer is from which difference on an abort ratio is worth a change.
-const fewer = 0.1
+// A slower fix is preferred if it has similarThroughput of the fastest one's throughput and an
+// abort ratio that is lower by abortRatioMargin.
+const (
+	similarThroughput = 0.95
+	abortRatioMargin  = 0.1
+)
 
-// alike is from which share of another throughput on one is not worth telling from it.
-const alike = 0.95
-
-// CuresText sets the changes side by side, the cheapest that keeps the result right first, and
-// returns its name, too; "" when none does, or none is needed.
+// CuresText returns what WriteCures writes, as plain text, and the name of the recommended fix.
 func CuresText(protocol string, all []Cure, width int) (text, best string) {
-	asIs := all[0].Name
+	var b strings.Builder
+	best, _ = WriteCures(&b, protocol, all, width) // a Builder does not fail
+	return b.String(), best
+}
+
+// WriteCures writes a table of fixes, best first; all[0] must be the baseline. It returns the name
+// of the recommended fix, or "" if none works or none is needed.
+func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best string, err error) {
+	s := layout.StylerFor(w)
+	ranked := rankCures(all)
+	var conclusion string
+	switch first := &ranked[0]; {
+	case first.Right && first.Result.Unstable, !first.Right && slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Verdict.NoProgress() }):
+		conclusion = s.Bad("No fix is both correct and stable:") + " try a lower load or a longer run."
+	case !first.Right:
+		conclusion = s.Bad("No fix gives a correct result.")
+	case first.Name == all[0].Name:
+		conclusion = s.Good("No fix needed:") + " the baseline is correct and ranks first."
+	default:
+		best = first.Name
+		conclusion = "Recommended fix: " + s.Good(best)
+		if all[0].Right {
+			conclusion += " (the baseline is also correct)"
+		}
+	}
+	var notes layout.Text
+	notes.Wrap("correct: ", "the --holds invariant held or, without --holds, the history was serializable. A longer run (--requests) may find rarer anomalies.")
+	notes.Wrap("retry rate: ", "the share of attempts that aborted.")
+	if slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Unsteady != "" }) {
+		notes.Wrap(Doubt+": ", "not in steady state.")
+	}
+	notes.Line("")
+	notes.Wrap("", conclusion)
+	_, err = io.WriteString(w, curesTable(s, protocol, ranked).Text(width)+"\n"+notes.String())
+	return best, err
+}
+
+func curesTable(s layout.Styler, protocol string, ranked []Cure) *layout.Table {
+	t := &layout.Table{Heads: []string{"fix (" + protocol + ")", "correct", "txn/s", "retry rate", "p99 latency"}, Names: 1}
+	for _, c := range ranked {
+		r, correct := c.Result, s.Bad("no")
+		if c.Right {
+			correct = s.Good("yes")
+		} else if r.Verdict.NoProgress() {
+			correct = s.Bad(string(r.Verdict))
+		}
+		t.Add(c.Name, correct, doubted(r.Unsteady != "", formatRate(r.Throughput)), formatShare(r.AbortRatio), ofCommits(r.Committed, formatTime(r.Latency.P99NS)))
+	}
+	return t
+}
+
+// rankCures sorts a copy of all by correctness, stability and throughput, then moves the preferred
+// fix to the front.
+func rankCures(all []Cure) []Cure {
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(x, y Cure) int {
 		if x.Right != y.Right {
@@ -40,41 +95,12 @@ func CuresText(protocol string, all []Cure, width int) (text, best string) {
 		}
 		return cmp.Compare(y.Result.Throughput, x.Result.Throughput)
 	})
-	// Of those that are right and about as fast as the fastest, the one that begins again least.
 	first := 0
 	for i := range all {
-		if x := &all[i]; x.Right && !x.Result.Unstable && x.Result.Throughput > alike*all[0].Result.Throughput && x.Result.AbortRatio < all[first].Result.AbortRatio-fewer {
+		if x := &all[i]; x.Right && !x.Result.Unstable && x.Result.Throughput > similarThroughput*all[0].Result.Throughput && x.Result.AbortRatio < all[first].Result.AbortRatio-abortRatioMargin {
 			first = i
 		}
 	}
 	chosen := all[first]
-	all = slices.Insert(slices.Delete(all, first, first+1), 0, chosen)
-	t := layout.Table{Heads: []string{protocol, "right", "committed", "tried again", "p99"}, Names: 1}
-	for i := range all {
-		r, right := all[i].Result, "no"
-		if all[i].Right {
-			right = "yes"
-		} else if r.Verdict.NoProgress() {
-			right = string(r.Verdict)
-		}
-		t.Add(all[i].Name, right, doubted(r.Unsteady != "", formatRate(r.Throughput))+"/s", formatShare(r.AbortRatio), ofCommits(r.Committed, formatTime(r.Latency.P99NS)))
-	}
-	note := &layout.Text{}
-	note.Line("")
-	note.Wrap("right: ", "what --holds asks for is true or, without it, some serial order of the transactions explains all that was read. A longer run (--requests) may see more.")
-	if slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Unsteady != "" }) {
-		note.Wrap(Doubt+": ", "not in steady state.")
-	}
-	note.Line("")
-	text = t.Text(width) + note.String()
-	switch first := &all[0]; {
-	case first.Right && first.Result.Unstable, !first.Right && slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Verdict.NoProgress() }):
-		return text + "None is both correct and stable: try a lower load or a longer run.\n", ""
-	case !first.Right:
-		return text + "None of these keeps the result right.\n", ""
-	case first.Name == asIs:
-		return text + "The result is right as it is, and nothing is cheaper.\n", ""
-	default:
-		return text + "The cheapest that keeps the result right: " + first.Name + "\n", first.Name
-	}
+	return slices.Insert(slices.Delete(all, first, first+1), 0, chosen)
 }

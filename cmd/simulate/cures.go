@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -22,6 +23,16 @@ import (
 // versionColumn is the protocol that stands for an application which checks by a column of its own
 // whether a row is still what it has read.
 const versionColumn = "occ-version"
+
+// fixLabels maps the names in pgbench.Cure, which are part of the Go API, to display labels.
+var fixLabels = map[string]string{
+	"read and write in one statement":   "atomic UPDATE",
+	"lock what is read: for update":     "SELECT FOR UPDATE",
+	"lock all rows first, in one order": "lock rows in key order",
+	"repeatable read, with retry":       "REPEATABLE READ with retry",
+	"serializable, with retry":          "SERIALIZABLE with retry",
+	"begin immediate":                   "BEGIN IMMEDIATE",
+}
 
 // cure is a change that is tried, and what comes of it.
 type cure struct {
@@ -60,7 +71,7 @@ func (a *app) findCures(ctx context.Context, runs []spec.Run, o *outputFlags) er
 			n++
 		}
 	}
-	return a.conclude(ctx, asked, "the runs were cut short", err, o, func([]*reports.Result) error {
+	return a.conclude(ctx, asked, "the runs were interrupted", err, o, func([]*reports.Result) error {
 		if o.format != "answer" {
 			return a.showResults(o.format, slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil }))
 		}
@@ -85,13 +96,13 @@ func curesOf(r spec.Run) ([]cure, []spec.Run, error) {
 	}
 	own, ok := w.(*pgbench.Workload)
 	if !ok {
-		return nil, nil, badf("cures: the workload is %s: want scripts of SQL, which can be changed, as in --sql transfer.sql --schema bank.sql", r.Workload)
+		return nil, nil, badf("cures: the workload is %s: want SQL scripts, as in --sql transfer.sql --schema bank.sql", r.Workload)
 	}
 	if own.Several() && r.PerClient == 0 { // else it may end in the middle of a script
 		r.PerClient = max(1, r.Requests/r.Clients)
 		r.Requests, r.Warmup = r.PerClient*r.Clients, 0
 	}
-	all, changed := []cure{{name: "as it is", loose: own.Loose()}}, []spec.Run{r}
+	all, changed := []cure{{name: "baseline", loose: own.Loose()}}, []spec.Run{r}
 	for _, c := range own.Cures(r.Protocol) {
 		next := r.Clone()
 		texts := pgbench.Unpack(next.WorkloadParam[pgbench.FilesName])
@@ -103,13 +114,13 @@ func curesOf(r spec.Run) ([]cure, []spec.Run, error) {
 		if err != nil {
 			continue // the change does not fit these scripts
 		}
-		all, changed = append(all, cure{name: c.Name, scripts: c.Scripts, level: c.Level, loose: w.(*pgbench.Workload).Loose()}), append(changed, next)
+		all, changed = append(all, cure{name: cmp.Or(fixLabels[c.Name], c.Name), scripts: c.Scripts, level: c.Level, loose: w.(*pgbench.Workload).Loose()}), append(changed, next)
 	}
 	if r.Protocol != versionColumn && sql.DialectOf(r.Protocol) != sql.SQLite { // which locks the whole database anyway
 		next := r.Clone()
 		if err := next.Set("protocol", versionColumn); err == nil {
 			next.Param = nil
-			all, changed = append(all, cure{name: "check a version column", loose: own.Loose()}), append(changed, next)
+			all, changed = append(all, cure{name: "version column (optimistic)", loose: own.Loose()}), append(changed, next)
 		}
 	}
 	return all, changed, nil
@@ -143,7 +154,7 @@ func harmOf(r *spec.Run) string {
 			return s.Run(p, params, sql.DialectOf(p.Name), order)
 		})
 		if err == nil && worst != nil && worst.Mistake() == nil {
-			return "Two transactions that meet:\n\n" + worst.Text(s) + "\n"
+			return "Conflicting transactions:\n\n" + worst.Text(s) + "\n"
 		}
 	}
 	return ""
@@ -181,12 +192,14 @@ func curesText(r *spec.Run, all []cure, width int) string {
 			rows[i].Right = false
 		}
 	}
-	text, best := reports.CuresText(r.Protocol, rows, width)
+	var table layout.Styled
+	best, _ := reports.WriteCures(&table, r.Protocol, rows, width) // a Builder does not fail
+	text := table.String()
 	for _, c := range all {
 		switch {
 		case c.name != best:
 		case c.scripts == nil:
-			text += "\nAdd a column to each table that every update counts up, and update only where it\nis still what was read. Whoever changes no row begins again.\n"
+			text += "\nAdd a version column to each table. In every UPDATE, increment it and require\nthe version that was read. If no row matches, retry the transaction.\n"
 		default:
 			text += changes(r, c.scripts)
 		}
@@ -247,10 +260,10 @@ func diff(w *strings.Builder, a, b []string) {
 			fmt.Fprintf(w, "    %s\n", a[i])
 			i, j = i+1, j+1
 		case j == len(b) || i < len(a) && common[i+1][j] >= common[i][j+1]:
-			fmt.Fprintf(w, "  - %s\n", a[i])
+			fmt.Fprintf(w, "  %s\n", styler.Bad("- "+a[i]))
 			i++
 		default:
-			fmt.Fprintf(w, "  + %s\n", b[j])
+			fmt.Fprintf(w, "  %s\n", styler.Good("+ "+b[j]))
 			j++
 		}
 	}

@@ -1,0 +1,39 @@
+package reports
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/internal/layout"
+)
+
+func TestCuresConclusion(t *testing.T) {
+	const green, red = "\x1b[32m", "\x1b[31m"
+	for _, c := range []struct {
+		name                        string
+		baselineCorrect, fixCorrect bool
+		fix                         Result
+		best, text, coloured        string
+	}{
+		{"slower but correct", false, true, Result{Throughput: 50}, "locks", "Recommended fix: locks\n", green + "locks"},
+		{"fewer retries", true, true, Result{Throughput: 98}, "locks", "the baseline is also correct", green + "yes"},
+		{"not needed", true, true, Result{Throughput: 50}, "", "No fix needed", green + "needed"},
+		{"incorrect", false, false, Result{Throughput: 200}, "", "No fix gives a correct result", red + "no"},
+		{"unstable", false, true, Result{Unstable: true}, "", "No fix is both correct and stable", red + "stable"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			all := []Cure{{"baseline", c.baselineCorrect, &Result{Throughput: 100, AbortRatio: 0.5}}, {"locks", c.fixCorrect, &c.fix}}
+			text, best := CuresText("postgres", all, layout.ScreenWidth)
+			if best != c.best || !strings.Contains(text, c.text) {
+				t.Errorf("best is %q, want %q and %q in:\n%s", best, c.best, c.text, text)
+			}
+			var styled layout.Styled
+			if _, err := WriteCures(&styled, "postgres", all, layout.ScreenWidth); err != nil {
+				t.Fatal(err)
+			}
+			if got := styled.String(); layout.Plain(got) != text || !strings.Contains(layout.ANSI(got), c.coloured) {
+				t.Errorf("got %q, want the same text with %q", layout.ANSI(got), c.coloured)
+			}
+		})
+	}
+}
