@@ -24,24 +24,24 @@ const (
 
 var accessParam = txnproto.Param{
 	Name: "access", Kind: txnproto.ParamChoice, Default: accessForUpdate, Choices: []string{accessForUpdate, accessRead},
-	Help: "how a transfer reads the balances it will write: for-update says so at once, read leaves it to the write",
+	Help: "how a transfer reads balances: for-update declares the intent to write; read needs a lock upgrade",
 }
 
 var bankInfo = Info{
 	Name: "bank",
-	Help: "transfers between accounts; the sum of all balances never changes and no balance is below 0",
+	Help: "transfers between accounts; invariants: a constant total and no negative balance",
 	Params: slices.Concat(
 		[]txnproto.Param{
 			keysParam(1000, maxAccounts),
-			{Name: "initial", Kind: txnproto.ParamInt, Default: "1000", Min: 0, Max: 1e12, Help: "balance of every account at the start"},
-			{Name: "amount-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e12, Help: "greatest amount of a transfer; the least is 1"},
+			{Name: "initial", Kind: txnproto.ParamInt, Default: "1000", Min: 0, Max: 1e12, Help: "initial balance of each account"},
+			{Name: "amount-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e12, Help: "maximum transfer amount (the minimum is 1)"},
 			accessParam,
 			{
 				Name: "order", Kind: txnproto.ParamChoice, Default: orderDrawn, Choices: []string{orderDrawn, orderByKey},
-				Help: "order in which a transfer touches its accounts: drawn is payer first, by-key prevents deadlocks",
+				Help: "account access order: drawn = payer first; by-key = key order, which prevents lock-order deadlocks",
 			},
-			{Name: "audit", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "share of the transactions that read many balances instead"},
-			{Name: "audit-keys", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps, Help: "accounts that an audit reads one by one; 0 scans all"},
+			{Name: "audit", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that are read-only audits"},
+			{Name: "audit-keys", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps, Help: "number of accounts an audit reads; 0 = scan all"},
 		},
 		keyParams("uniform"),
 		[]txnproto.Param{valueBytesParam(100), opThinkParam("0s")},
@@ -51,12 +51,12 @@ var bankInfo = Info{
 
 var twoTransfersInfo = Info{
 	Name: "two-transfers",
-	Help: "two clients, two accounts of 5,000 and 3,000: one transfers 500 from the first to the second, the other 300 back; a deadlock by the book",
+	Help: "the textbook deadlock: two clients transfer 500 and 300 in opposite directions between accounts holding 5,000 and 3,000",
 	Params: []txnproto.Param{
 		accessParam,
 		{
 			Name: "order", Kind: txnproto.ParamChoice, Default: orderDrawn, Choices: []string{orderDrawn, orderByKey},
-			Help: "order in which a transfer touches its accounts: drawn is payer first, by-key prevents the deadlock",
+			Help: "account access order: drawn = payer first; by-key = key order, which prevents lock-order deadlocks",
 		},
 		valueBytesParam(100), opThinkParam("2ms"),
 	},
@@ -101,13 +101,13 @@ func newBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 		audit: p.Float("audit"), auditKeys: p.Int("audit-keys"),
 	}
 	if hi, lo := bits.Mul64(w.keys, uint64(w.initial)); hi != 0 || lo > math.MaxInt64 {
-		return nil, clashf([]string{"initial", "keys"}, "initial is %d for each of %d accounts: allowed are 0 to %d", w.initial, w.keys, math.MaxInt64/w.keys)
+		return nil, clashf([]string{"initial", "keys"}, "initial is %d for each of %d accounts: want 0 to %d", w.initial, w.keys, math.MaxInt64/w.keys)
 	}
 	if w.keys < 2 {
-		return nil, fmt.Errorf("keys is %d, allowed are whole numbers from 2: a transfer needs two accounts", w.keys)
+		return nil, fmt.Errorf("keys is %d: want at least 2, because a transfer needs two accounts", w.keys)
 	}
 	if uint64(w.auditKeys) > w.keys {
-		return nil, clashf([]string{"audit-keys", "keys"}, "audit-keys is %d, allowed are 0 to the number of accounts, %d", w.auditKeys, w.keys)
+		return nil, clashf([]string{"audit-keys", "keys"}, "audit-keys is %d: want 0 to the number of accounts, %d", w.auditKeys, w.keys)
 	}
 	var err error
 	if w.chooser, err = newChooser(p, w.keys); err != nil {
@@ -164,19 +164,19 @@ func (w *bank) Check(final txnproto.View) error {
 		row := final.Get(k)
 		switch {
 		case !row.Exists:
-			return fmt.Errorf("conserved total: account %d is missing", k)
+			return fmt.Errorf("total balance: account %d is missing", k)
 		case row.Value < 0:
-			return fmt.Errorf("no balance below 0: account %d has %d", k, row.Value)
+			return fmt.Errorf("negative balance: account %d has %d", k, row.Value)
 		}
 		sum += row.Value
 		want += w.Initial(k)
 	}
 	if sum != want {
-		return fmt.Errorf("conserved total: the balances sum to %d, at the start to %d", sum, want)
+		return fmt.Errorf("total balance: the balances sum to %d, expected %d", sum, want)
 	}
 	var extra error
 	final.Inserted(func(r txnproto.Row) {
-		extra = errors.New("conserved total: account " + strconv.FormatUint(uint64(r.Key), 10) + " was opened, and no transaction opens one")
+		extra = errors.New("total balance: account " + strconv.FormatUint(uint64(r.Key), 10) + " exists, but no transaction inserts it")
 	})
 	return extra
 }
@@ -326,7 +326,7 @@ func (p *bankProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 	case classAudit:
 		return p.audit(a)
 	default:
-		panic("workloads: unknown class of a bank")
+		panic("workloads: unknown bank transaction class")
 	}
 }
 

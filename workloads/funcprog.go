@@ -65,7 +65,7 @@ var ErrRollback = errors.New("rolled back by the program")
 
 // ErrProgram is what a workload's check returns when nothing was done for the programs' own mistakes:
 // that says nothing of the protocol.
-var ErrProgram = errors.New("every script has ended with an error")
+var ErrProgram = errors.New("every script execution failed")
 
 // Classes implements txnproto.Workload.
 func (w *FuncWorkload) Classes() []string {
@@ -196,7 +196,7 @@ func (p *funcProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 	p.tx.last = last
 	step, ok := p.next()
 	if !ok {
-		panic("workloads: a program that has ended was asked for more")
+		panic("workloads: Next called on a finished program")
 	}
 	*a = p.tx.action
 	if step == txnproto.StepCommit || step == txnproto.StepRollback {

@@ -36,7 +36,7 @@ func keyParams(distribution string) []txnproto.Param {
 	}
 	params[0] = txnproto.Param{
 		Name: "distribution", Kind: txnproto.ParamChoice, Default: distribution, Choices: choices,
-		Help: "which keys are accessed",
+		Help: "key access distribution",
 	}
 	return params
 }
@@ -87,7 +87,7 @@ func (s *stepper) step(client, n uint64) {
 func keysParam(keys int, most uint64) txnproto.Param {
 	return txnproto.Param{
 		Name: "keys", Kind: txnproto.ParamInt, Default: strconv.Itoa(keys), Min: 1, Max: float64(most),
-		Help: "rows in the database at the start",
+		Help: "initial number of rows",
 	}
 }
 
@@ -95,7 +95,7 @@ func keysParam(keys int, most uint64) txnproto.Param {
 func valueBytesParam(bytes int) txnproto.Param {
 	return txnproto.Param{
 		Name: "value-bytes", Kind: txnproto.ParamInt, Default: strconv.Itoa(bytes), Min: 1, Max: 1 << 20,
-		Help: "what a row weighs in messages and on disk, in bytes",
+		Help: "row size in messages and on disk, in bytes",
 	}
 }
 
@@ -105,7 +105,7 @@ const opThinkName = "op-think"
 func opThinkParam(pause string) txnproto.Param {
 	return txnproto.Param{
 		Name: opThinkName, Kind: txnproto.ParamString, Default: pause,
-		Help: "pause between two operations of a transaction, a distribution such as exp:1ms",
+		Help: "think time between the operations of a transaction, as a distribution such as exp:1ms",
 	}
 }
 
@@ -185,7 +185,7 @@ func (c *pacer) pause(at int, a *txnproto.Action) bool {
 func parseShare(name, text string) (float64, error) {
 	x, err := strconv.ParseFloat(input.Fraction(strings.TrimSpace(text)), 64)
 	if err != nil || !(x >= 0 && x <= 1) {
-		return 0, fmt.Errorf("%s is %q, allowed are numbers from 0 to 1", name, text)
+		return 0, fmt.Errorf("%s is %q: want a number from 0 to 1", name, text)
 	}
 	return math.Abs(x), nil // not -0
 }

@@ -25,13 +25,13 @@ var shareKinds = []txnproto.OpKind{
 }
 
 var shareHelp = map[txnproto.OpKind]string{
-	txnproto.Read:          "read; not given: what the others leave",
-	txnproto.ReadForUpdate: "read with the intention to write",
-	txnproto.Write:         "write a new value without reading",
-	txnproto.Modify:        "read a row, and then write it",
-	txnproto.Insert:        "add a row",
-	txnproto.Delete:        "remove a row",
-	txnproto.Scan:          "read a range",
+	txnproto.Read:          "read a row; if unset, the remainder",
+	txnproto.ReadForUpdate: "read a row for update",
+	txnproto.Write:         "overwrite a row without reading it (blind write)",
+	txnproto.Modify:        "read and then write a row (read-modify-write)",
+	txnproto.Insert:        "insert a row",
+	txnproto.Delete:        "delete a row",
+	txnproto.Scan:          "scan a key range",
 }
 
 // shares are the shares of the operations by kind. They sum to 1.
@@ -92,7 +92,7 @@ func newShares(given map[string]string) (shares, error) {
 		sum = 1
 	}
 	if math.Abs(sum-1) > rounding {
-		return out, clashf(givenNames(given), "the shares of the operations (%s) sum to %.9g, want 1", out, sum)
+		return out, clashf(givenNames(given), "the operation fractions (%s) sum to %.9g: want 1", out, sum)
 	}
 	return out, nil
 }
@@ -184,19 +184,19 @@ func (m *mix) parseClass(text string, base class) error {
 		return fmt.Errorf("%q: want %s", text, ClassForm)
 	}
 	if strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }) {
-		return fmt.Errorf("name %q: allowed are printable characters", name)
+		return fmt.Errorf("name %q: want printable characters", name)
 	}
 	for i := range m.classes {
 		if m.classes[i].name == name {
-			return fmt.Errorf("%q is there twice", name)
+			return fmt.Errorf("%q is defined twice", name)
 		}
 	}
 	if len(m.classes) == maxClasses {
-		return fmt.Errorf("%q is one too many: allowed are %d", name, maxClasses)
+		return fmt.Errorf("%q: too many classes: want at most %d", name, maxClasses)
 	}
 	weight, err := strconv.ParseFloat(strings.TrimSpace(fields[1]), 64)
 	if err != nil || !(weight > 0 && weight <= 1e9) {
-		return fmt.Errorf("%s: weight %q, allowed are numbers above 0 to 1e9", name, fields[1])
+		return fmt.Errorf("%s: weight %q: want a number above 0, up to 1e9", name, fields[1])
 	}
 	c := base
 	c.name = name
@@ -242,7 +242,7 @@ func parseSettings(text string, c class) (class, error) {
 			continue
 		}
 		if !isShare(name) {
-			return c, fmt.Errorf("unknown setting %q: allowed are ops, %s", name, strings.Join(shareNames(), ", "))
+			return c, fmt.Errorf("unknown setting %q: want one of ops, %s", name, strings.Join(shareNames(), ", "))
 		}
 		given[name] = value
 	}
@@ -265,7 +265,7 @@ func parseOps(text string) (least, most int, err error) {
 	least, errA := strconv.Atoi(input.Number(a))
 	most, errB := strconv.Atoi(input.Number(b))
 	if errA != nil || errB != nil || least < 1 || most > maxOps || least > most {
-		return 0, 0, fmt.Errorf("ops is %q, allowed are whole numbers from 1 to %d, or two such as 4-8", text, maxOps)
+		return 0, 0, fmt.Errorf("ops is %q: want a whole number from 1 to %d, or a range such as 4-8", text, maxOps)
 	}
 	return least, most, nil
 }

@@ -13,7 +13,7 @@ type property struct {
 }
 
 func (p property) want(allowed string) error {
-	return fmt.Errorf("%s is %q, allowed are %s", p.name, p.value, allowed)
+	return fmt.Errorf("%s is %q: want %s", p.name, p.value, allowed)
 }
 
 // parseProperties reads Java's property format: name and value separated by =,
@@ -93,11 +93,11 @@ func unescape(s string) (string, error) {
 			b.WriteByte('\f')
 		case 'u':
 			if i+4 >= len(s) {
-				return "", fmt.Errorf(`%q: \u wants four hexadecimal digits`, s)
+				return "", fmt.Errorf(`%q: \u must be followed by four hexadecimal digits`, s)
 			}
 			code, err := strconv.ParseUint(s[i+1:i+5], 16, 16)
 			if err != nil {
-				return "", fmt.Errorf(`%q: \u wants four hexadecimal digits`, s)
+				return "", fmt.Errorf(`%q: \u must be followed by four hexadecimal digits`, s)
 			}
 			b.WriteRune(rune(code))
 			i += 4

@@ -19,7 +19,7 @@ const WaitParam = "wait"
 func waitParam(def string) txnproto.Param {
 	return txnproto.Param{
 		Name: WaitParam, Kind: txnproto.ParamChoice, Default: def, Choices: waitNames,
-		Help: "what an operation does about a locked row: block, nowait (the attempt aborts) or skip-locked (it goes on without); protocols that are not listed with wait clauses know only the first",
+		Help: "action on a locked row: block, nowait (abort the attempt) or skip-locked (skip the row); the last two need a protocol with wait clauses",
 	}
 }
 
@@ -30,7 +30,7 @@ func waitMode(p txnproto.Params) txnproto.WaitMode {
 
 var queueInfo = Info{
 	Name: "queue",
-	Help: "workers take jobs from a queue, each the first that is open and, with wait=skip-locked, that no other holds; no job is done twice",
+	Help: "job queue: each worker takes the first pending job, skipping locked ones with wait=skip-locked; invariant: no job runs twice",
 	Params: []txnproto.Param{
 		keysParam(100, maxOps),
 		waitParam("skip-locked"),
@@ -78,13 +78,13 @@ func (w *queue) Check(final txnproto.View) error {
 	for k := range txnproto.Key(w.jobs) {
 		switch row := final.Get(k); {
 		case !row.Exists:
-			return fmt.Errorf("done once: job %d is missing", k)
+			return fmt.Errorf("job queue: job %d is missing", k)
 		case row.Value < 0 || row.Value > 1:
-			return fmt.Errorf("done once: job %d was done %d times", k, row.Value)
+			return fmt.Errorf("job queue: job %d ran %d times", k, row.Value)
 		}
 	}
 	var extra error
-	final.Inserted(func(txnproto.Row) { extra = errors.New("done once: there is a job that nobody has put there") })
+	final.Inserted(func(txnproto.Row) { extra = errors.New("job queue: found a job that was never enqueued") })
 	return extra
 }
 
@@ -100,7 +100,7 @@ func (w *queue) Left(final txnproto.View) string {
 	if open == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d jobs were left when the run ended", open, w.jobs)
+	return fmt.Sprintf("%d of %d jobs were still pending when the run ended", open, w.jobs)
 }
 
 // Generator implements txnproto.Workload.

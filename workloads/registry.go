@@ -41,7 +41,7 @@ func Find(name string) (Info, error) {
 	for i, w := range registry {
 		names[i] = w.Name
 	}
-	return Info{}, fmt.Errorf("unknown workload %q: allowed are %s", name, strings.Join(names, ", "))
+	return Info{}, fmt.Errorf("unknown workload %q: want one of %s", name, strings.Join(names, ", "))
 }
 
 // Clash is the error for parameters each of which is allowed, and that do not go together.
@@ -68,7 +68,7 @@ func New(name string, given map[string]string, clients int) (txnproto.Workload, 
 		return nil, err
 	}
 	if clients < 1 {
-		return nil, fmt.Errorf("workload %s: clients is %d, allowed are whole numbers from 1", name, clients)
+		return nil, fmt.Errorf("workload %s: clients is %d: want at least 1", name, clients)
 	}
 	p, err := txnproto.NewParams("workload "+name, info.Params, given)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 
 var smallBankInfo = Info{
 	Name: "smallbank",
-	Help: "SmallBank: balances, deposits, checks and transfers; made to show what snapshot isolation lets through",
+	Help: "SmallBank: five banking transactions designed to expose snapshot isolation anomalies",
 	Params: slices.Concat(
 		[]txnproto.Param{keysParam(18_000, rng.MaxKeys/2)},
 		keyParams("uniform"),
@@ -48,7 +48,7 @@ func newSmallBank(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	w := &smallBank{}
 	customers := uint64(p.Int("keys"))
 	if customers < 2 {
-		return nil, fmt.Errorf("keys is %d, allowed are whole numbers from 2: an amalgamation needs two customers", customers)
+		return nil, fmt.Errorf("keys is %d: want at least 2, because Amalgamate needs two customers", customers)
 	}
 	w.FuncWorkload = FuncWorkload{
 		Names: []string{"balance", "deposit-checking", "transact-savings", "amalgamate", "write-check"},
@@ -108,9 +108,9 @@ func (w *smallBank) run(tx *Tx) error {
 		}
 		tx.Add(checking, -amount)
 	case smallBankClasses:
-		panic("workloads: no transaction of SmallBank")
+		panic("workloads: invalid SmallBank transaction")
 	default:
-		panic("workloads: unknown transaction of SmallBank")
+		panic("workloads: unknown SmallBank transaction")
 	}
 	return nil
 }
@@ -131,8 +131,12 @@ func (w *smallBank) otherCustomer(s *rng.Stream, first txnproto.Key) txnproto.Ke
 // one.
 func (w *smallBank) accountsLeft(final txnproto.View) error {
 	var bad error
-	final.Inserted(func(r txnproto.Row) { bad = fmt.Errorf("accounts: there is a new one: key %d", r.Key) })
-	final.Deleted(func(k txnproto.Key) { bad = fmt.Errorf("accounts: one is gone: key %d", k) })
+	final.Inserted(func(r txnproto.Row) {
+		bad = fmt.Errorf("accounts: key %d exists, but no transaction inserts it", r.Key)
+	})
+	final.Deleted(func(k txnproto.Key) {
+		bad = fmt.Errorf("accounts: key %d is missing, but no transaction deletes it", k)
+	})
 	return bad
 }
 

@@ -13,13 +13,13 @@ import (
 
 var tpccInfo = Info{
 	Name: "tpcc",
-	Help: "TPC-C: a wholesaler's orders, payments and deliveries, with the consistency conditions of the standard",
+	Help: "TPC-C: the order-entry benchmark, checked against its consistency conditions",
 	Params: []txnproto.Param{
-		{Name: "warehouses", Kind: txnproto.ParamInt, Default: "4", Min: 1, Max: tpccMostWarehouses, Help: "how large the database is: a warehouse has 10 districts, 30,000 customers and 100,000 items in stock; each is in one shard"},
-		{Name: "transactions", Kind: txnproto.ParamString, Default: tpccMix, Help: "shares of the five transactions, NAME=WEIGHT separated by commas"},
-		{Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Help: "share of order lines that another warehouse supplies"},
-		{Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1, Help: "share of payments by a customer of another warehouse"},
-		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "busy: a client's next transaction follows at once, or after --think; standard: after the keying and think times of clause 5.2.5"},
+		{Name: "warehouses", Kind: txnproto.ParamInt, Default: "4", Min: 1, Max: tpccMostWarehouses, Help: "number of warehouses; each has 10 districts, 30,000 customers and 100,000 stock rows on one shard"},
+		{Name: "transactions", Kind: txnproto.ParamString, Default: tpccMix, Help: "transaction mix, as comma-separated NAME=WEIGHT pairs"},
+		{Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Help: "fraction of order lines supplied by a remote warehouse"},
+		{Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1, Help: "fraction of payments by a customer of a remote warehouse"},
+		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only --think; standard = the keying and think times of clause 5.2.5"},
 		valueBytesParam(100),
 	},
 	make: newTPCC,
@@ -100,7 +100,7 @@ func (w *tpcc) parseMix(text string) error {
 		at := slices.Index(tpccNames, name)
 		x, err := strconv.ParseFloat(value, 64)
 		if at < 0 || err != nil || !(x >= 0 && x <= 1e9) || weights[max(at, 0)] != 0 {
-			return fmt.Errorf("transactions: %q, allowed are %s, each once with a weight, as in %s", part, strings.Join(tpccNames, ", "), tpccMix)
+			return fmt.Errorf("transactions: %q: want %s, each at most once and with a weight, as in %s", part, strings.Join(tpccNames, ", "), tpccMix)
 		}
 		weights[at] = x
 	}
@@ -110,7 +110,7 @@ func (w *tpcc) parseMix(text string) error {
 		w.upto = append(w.upto, sum)
 	}
 	if sum == 0 {
-		return fmt.Errorf("transactions: %q has no weight above 0: want one at least", text)
+		return fmt.Errorf("transactions: %q: want at least one weight above 0", text)
 	}
 	return nil
 }
@@ -173,9 +173,9 @@ func (w *tpcc) Initial(k txnproto.Key) txnproto.Value {
 	case indexLastName, tableItem, tableNewOrder, indexOrders: // there is nothing but the key
 		return 0
 	case tpccTables:
-		panic("workloads: no table of TPC-C")
+		panic("workloads: invalid TPC-C table")
 	default:
-		panic("workloads: unknown table of TPC-C")
+		panic("workloads: unknown TPC-C table")
 	}
 }
 

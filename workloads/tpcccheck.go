@@ -28,7 +28,7 @@ func (w *tpcc) consistent(final txnproto.View) error {
 	}
 	if len(a.broken) > 0 {
 		slices.Sort(a.broken)
-		return fmt.Errorf("%w. Conditions that break: %s", a.err, strings.Trim(fmt.Sprint(a.broken), "[]"))
+		return fmt.Errorf("%w. Violated conditions: %s", a.err, strings.Trim(fmt.Sprint(a.broken), "[]"))
 	}
 	return a.err
 }
@@ -75,7 +75,7 @@ type customerBooks struct {
 // fail records a violation of a numbered condition.
 func (a *tpccAudit) fail(condition int, of place, format string, args ...any) {
 	if a.err == nil {
-		a.err = fmt.Errorf("condition %d of TPC-C: %v: %s", condition, of, fmt.Sprintf(format, args...))
+		a.err = fmt.Errorf("TPC-C consistency condition %d: %v: %s", condition, of, fmt.Sprintf(format, args...))
 	}
 	if !slices.Contains(a.broken, condition) {
 		a.broken = append(a.broken, condition)
@@ -206,13 +206,13 @@ func (a *tpccAudit) checkCustomers(d *districtBooks) {
 		p, b := place{d.warehouse, d.district, id}, d.customers[id]
 		c := a.w.customer.unpack(a.row(p, tableCustomer, id).Value)
 		if want := b.delivered - (tpccInitialPayment + b.paid); c[customerBalance] != want {
-			a.fail(10, p, "C_BALANCE is %d cents: want %d, what was delivered less what was paid", c[customerBalance], want)
+			a.fail(10, p, "C_BALANCE is %d cents: want %d (deliveries minus payments)", c[customerBalance], want)
 		}
 		if got := c[customerBalance] + c[customerYTD]; got != b.delivered {
-			a.fail(12, p, "C_BALANCE + C_YTD_PAYMENT is %d cents, and the delivered order lines sum to %d", got, b.delivered)
+			a.fail(12, p, "C_BALANCE + C_YTD_PAYMENT is %d cents, but the delivered order lines sum to %d", got, b.delivered)
 		}
 		if want := 1 + b.payments; c[customerPayments] != want {
-			a.corrupt(p, "C_PAYMENT_CNT is %d, and HISTORY has %d rows", c[customerPayments], want)
+			a.corrupt(p, "C_PAYMENT_CNT is %d, but HISTORY has %d rows", c[customerPayments], want)
 		}
 	}
 }
@@ -227,7 +227,7 @@ func (a *tpccAudit) checkWarehouse(warehouse int64) {
 		}
 		ytd := a.w.district.unpack(a.row(p, tableDistrict, 0).Value)[districtYTD]
 		if ytd != paid {
-			a.fail(9, p, "D_YTD is %d cents, and the payments sum to %d", ytd, paid)
+			a.fail(9, p, "D_YTD is %d cents, but the payments sum to %d", ytd, paid)
 		}
 		sumYTD += ytd
 		sumPaid += paid
@@ -235,9 +235,9 @@ func (a *tpccAudit) checkWarehouse(warehouse int64) {
 	p := place{warehouse: warehouse}
 	ytd := a.w.warehouse.unpack(a.row(p, tableWarehouse, 0).Value)[warehouseYTD]
 	if ytd != sumYTD {
-		a.fail(1, p, "W_YTD is %d cents, and its districts' D_YTD sum to %d", ytd, sumYTD)
+		a.fail(1, p, "W_YTD is %d cents, but its districts' D_YTD sum to %d", ytd, sumYTD)
 	}
 	if ytd != sumPaid {
-		a.fail(8, p, "W_YTD is %d cents, and the payments sum to %d", ytd, sumPaid)
+		a.fail(8, p, "W_YTD is %d cents, but the payments sum to %d", ytd, sumPaid)
 	}
 }

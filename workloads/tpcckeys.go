@@ -171,7 +171,7 @@ func (p *population) next(warehouse int64, t tpccTable, district, rest int64) (i
 		}
 		return orderOf(customer, firstOrder(customer)), true
 	case tpccTables:
-		panic("workloads: no table of TPC-C")
+		panic("workloads: invalid TPC-C table")
 	default:
 		return 0, false
 	}
@@ -206,7 +206,7 @@ func (w *tpcc) KeyName(k txnproto.Key) string {
 	case tableHistory:
 		return fmt.Sprintf("payment %d in %s", rest, in)
 	case tpccTables:
-		panic("workloads: no table of TPC-C")
+		panic("workloads: invalid TPC-C table")
 	default:
 		return fmt.Sprintf("key %d", k)
 	}

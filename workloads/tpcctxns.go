@@ -32,7 +32,7 @@ func (w *tpcc) run(tx *Tx) error {
 	case classStockLevel:
 		w.stockLevel(tx, home)
 	default:
-		panic("workloads: unknown transaction of TPC-C")
+		panic("workloads: unknown TPC-C transaction")
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (w *tpcc) newOrder(tx *Tx, home int64) error {
 	d := w.district.unpack(tx.ReadForUpdate(at).Value) // D_TAX, D_NEXT_O_ID
 	order := d[districtNextOrder]
 	if order > tpccMostOrders {
-		panic("workloads: a district has more orders than there is room for: want more warehouses, or fewer requests")
+		panic("workloads: a district ran out of order IDs: want more warehouses or fewer requests")
 	}
 	d[districtNextOrder]++
 	tx.Write(at, w.district.pack(d))

@@ -15,50 +15,50 @@ const customMix = "custom"
 
 var ycsbInfo = Info{
 	Name: "ycsb",
-	Help: "operations on single rows in chosen shares: YCSB's core mixes a to f, or a free one, of one or several transaction classes",
+	Help: "YCSB: key-value transactions with a core mix (a to f), a custom mix or several transaction classes",
 	Params: slices.Concat(
 		[]txnproto.Param{
 			keysParam(100_000, rng.MaxKeys),
 			{
 				Name: "ops", Kind: txnproto.ParamInt, Default: "10", Min: 1, Max: maxOps,
-				Help: "operations of one transaction, each on a key of its own (YCSB itself has one); a read-modify-write counts as one, and is a read and then a write",
+				Help: "operations per transaction, on distinct keys (YCSB itself uses 1); a read-modify-write counts as one",
 			},
 			{
 				Name: "mix", Kind: txnproto.ParamChoice, Default: customMix, Choices: []string{customMix, "a", "b", "c", "d", "e", "f"},
-				Help: "shares of the operations as in a core mix of YCSB's, or custom: as given, half reads and half read-modify-writes if none is",
+				Help: "operation mix: a YCSB core workload, or custom for the given fractions (by default 50% read, 50% read-modify-write)",
 			},
 		},
 		shareParams(),
 		[]txnproto.Param{{
 			Name: "classes", Kind: txnproto.ParamString, Default: "",
-			Help: "transaction classes NAME:WEIGHT:SETTINGS, separated by semicolons: short:9:ops=4; long:1:ops=40,read=1",
+			Help: "transaction classes as semicolon-separated NAME:WEIGHT:SETTINGS, such as short:9:ops=4; long:1:ops=40,read=1",
 		}},
 		keyParams("uniform"),
 		[]txnproto.Param{
-			{Name: "scan-length-min", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1e6, Help: "least number of keys that a scan covers"},
-			{Name: "scan-length-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e6, Help: "greatest number of keys that a scan covers"},
-			{Name: "scan-lengths", Kind: txnproto.ParamChoice, Default: "uniform", Choices: []string{"uniform", "zipfian"}, Help: "how scan lengths are distributed; zipfian has the short ones more often"},
+			{Name: "scan-length-min", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1e6, Help: "minimum scan length, in keys"},
+			{Name: "scan-length-max", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1e6, Help: "maximum scan length, in keys"},
+			{Name: "scan-lengths", Kind: txnproto.ParamChoice, Default: "uniform", Choices: []string{"uniform", "zipfian"}, Help: "scan length distribution; zipfian favours short scans"},
 			valueBytesParam(1000),
 			opThinkParam("0s"),
 			{
 				Name: "writes", Kind: txnproto.ParamChoice, Default: writesInTurn, Choices: []string{writesInTurn, writesLast},
-				Help: "when a transaction writes: in-turn, as its operations come, or last, after all reads; then a read-modify-write reads its row without saying that it will write it, so that protocols with locks have to upgrade theirs",
+				Help: "write order: in-turn = interleaved with reads; last = after all reads, so a read-modify-write needs a lock upgrade",
 			},
 			{
 				Name: "write-think", Kind: txnproto.ParamString, Default: "0s",
-				Help: "with writes=last: one pause between the reads and the writes, a distribution such as exp:1s",
+				Help: "with writes=last: think time between the reads and the writes, as a distribution such as exp:1s",
 			},
 			{
 				Name: "txn-shards", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps,
-				Help: "how many shards a transaction touches, its client's own first, or all where there are fewer; keys are then drawn for each shard alone; 0: wherever its keys are",
+				Help: "shards per transaction (at most all), starting with the client's home shard; keys are drawn per shard; 0 = draw from all keys",
 			},
 			{
 				Name: "remote", Kind: txnproto.ParamFloat, Default: "1", Min: 0, Max: 1,
-				Help: "with txn-shards above 1: share of transactions that touch so many; the others stay in their client's own shard",
+				Help: "with txn-shards above 1: fraction of multi-shard transactions; the rest use only the client's home shard",
 			},
 			waitParam("block"),
-			{Name: "undo", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "share of transactions that go back to a savepoint once and do their second half again"},
-			{Name: "rollback", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "share of transactions that roll back by their own logic when all is done, instead of committing"},
+			{Name: "undo", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that roll back to a savepoint once and repeat their second half"},
+			{Name: "rollback", Kind: txnproto.ParamFloat, Default: "0", Min: 0, Max: 1, Help: "fraction of transactions that end in an application rollback instead of a commit"},
 		},
 	),
 	make: newYCSB,
@@ -75,7 +75,7 @@ func shareParams() []txnproto.Param {
 	for i, k := range shareKinds {
 		out[i] = txnproto.Param{
 			Name: k.String(), Kind: txnproto.ParamString, Default: "",
-			Help: "share of operations, 0 to 1, that " + shareHelp[k],
+			Help: "fraction of operations (0 to 1) that " + shareHelp[k],
 		}
 	}
 	return out
@@ -127,7 +127,7 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	}
 	for i := range w.mix.classes {
 		if c := &w.mix.classes[i]; uint64(c.opsMax) > w.keys {
-			return nil, clashf([]string{"ops", "keys", "classes"}, "class %s has up to %d operations, each on a key of its own, and keys is %d: allowed are at least as many keys",
+			return nil, clashf([]string{"ops", "keys", "classes"}, "class %s accesses up to %d distinct keys, but keys is %d: want at least as many keys",
 				c.name, c.opsMax, w.keys)
 		}
 	}
@@ -148,7 +148,7 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	}
 	least, most := p.Int("scan-length-min"), p.Int("scan-length-max")
 	if least > most {
-		return nil, clashf([]string{"scan-length-min", "scan-length-max"}, "scan-length-min is %d, allowed are 1 to scan-length-max, which is %d", least, most)
+		return nil, clashf([]string{"scan-length-min", "scan-length-max"}, "scan-length-min is %d: want 1 to scan-length-max (%d)", least, most)
 	}
 	w.scanMin = uint64(least)
 	theta := lengthThetas[p.Choice("scan-lengths")]
@@ -169,7 +169,7 @@ func ycsbMix(p txnproto.Params) (mix, error) {
 	var err error
 	switch {
 	case letter != customMix && len(given) > 0:
-		return mix{}, clashf(append(givenNames(given), "mix"), "mix is %s, which sets the shares of the operations: allowed with them is %s", letter, customMix)
+		return mix{}, clashf(append(givenNames(given), "mix"), "mix is %s, which fixes the operation fractions: want mix %s to set them", letter, customMix)
 	case letter != customMix:
 		base, err = parseSettings(coreMixes[letter].shares, base)
 	case len(given) == 0:
@@ -231,12 +231,12 @@ func (w *ycsb) Check(final txnproto.View) error {
 	var bad error
 	final.Inserted(func(r txnproto.Row) {
 		if bad == nil && !w.mix.has(txnproto.Insert) {
-			bad = fmt.Errorf("key %d is there, and no transaction inserts", r.Key)
+			bad = fmt.Errorf("key %d exists, but no transaction inserts it", r.Key)
 		}
 	})
 	final.Deleted(func(k txnproto.Key) {
 		if bad == nil && !w.mix.has(txnproto.Delete) {
-			bad = fmt.Errorf("key %d is missing, and no transaction deletes", k)
+			bad = fmt.Errorf("key %d is missing, but no transaction deletes it", k)
 		}
 	})
 	return bad
@@ -369,7 +369,7 @@ func (p *ycsbProgram) drawKeys() {
 		}
 		k, err := w.draws.distinct.Next(w.chooser, s)
 		if err != nil {
-			panic("workloads: a transaction longer than the database has keys: " + err.Error())
+			panic("workloads: more operations than keys: " + err.Error())
 		}
 		if op.Kind == txnproto.Scan {
 			op.End = op.End - op.Key + txnproto.Key(k)

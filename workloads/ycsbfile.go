@@ -72,7 +72,7 @@ func ParseYCSB(name, text string) (*YCSBFile, error) {
 	r := ycsbReader{file: &YCSBFile{Params: map[string]string{"ops": "1"}}, seen: map[string]property{}}
 	for _, p := range props {
 		if old, twice := r.seen[p.name]; twice {
-			r.note(p, fmt.Sprintf("%s was set in line %d; the later value counts", p.name, old.line))
+			r.note(p, fmt.Sprintf("%s is also set on line %d; the last value is used", p.name, old.line))
 		}
 		r.seen[p.name] = p
 	}
@@ -85,7 +85,7 @@ func ParseYCSB(name, text string) (*YCSBFile, error) {
 		}
 	}
 	if len(props) > 0 && !slices.ContainsFunc(props, func(p property) bool { return slices.Contains(ycsbModelled, p.name) }) {
-		return nil, fmt.Errorf("%s: no property describes a workload: want at least one, such as recordcount or readproportion", name)
+		return nil, fmt.Errorf("%s: no workload properties found: want at least one, such as recordcount or readproportion", name)
 	}
 	if line, err := r.finish(); err != nil {
 		return nil, fmt.Errorf("%s:%d: %w", name, line, err)
@@ -135,7 +135,7 @@ func (r *ycsbReader) property(p property) error {
 		return r.whole(p, 0, func(n int) {
 			r.file.Requests = n
 			if n == 0 {
-				r.note(p, "operationcount=0 sets no limit: the run has the default length, or that of --requests or --duration")
+				r.note(p, "operationcount=0 (unlimited) is ignored: --requests, --duration or the default run length applies")
 			}
 		})
 	case "dotransactions":
@@ -148,7 +148,7 @@ func (r *ycsbReader) property(p property) error {
 		return r.whole(p, 0, func(n int) {
 			r.file.Rate = n
 			if n > 0 {
-				r.note(p, "target is the rate at which requests arrive, whether or not the earlier ones are done; YCSB holds its threads back to it")
+				r.note(p, "target sets an open-loop arrival rate; YCSB throttles a closed loop")
 			}
 		})
 	case "requestdistribution":
@@ -187,11 +187,11 @@ func (r *ycsbReader) property(p property) error {
 		}
 	case "insertstart":
 		if p.value != "0" {
-			return p.want("0: the rows at the start are numbered from 0")
+			return p.want("0: initial keys are numbered from 0")
 		}
 	case "insertcount":
 		if p.value != r.seen["recordcount"].value {
-			return p.want("the recordcount: the database is loaded whole")
+			return p.want("the value of recordcount: partial loads are not supported")
 		}
 	default:
 		return r.otherProperty(p)
@@ -204,7 +204,7 @@ func (r *ycsbReader) otherProperty(p property) error {
 	for _, s := range ycsbShares {
 		if s.property == p.name {
 			if x, err := strconv.ParseFloat(p.value, 64); err != nil || !(x >= 0 && x <= 1e9) {
-				return p.want("weights from 0 to 1e9")
+				return p.want("a weight from 0 to 1e9")
 			}
 			return nil // completed in finish
 		}
@@ -215,7 +215,7 @@ func (r *ycsbReader) otherProperty(p property) error {
 func (r *ycsbReader) whole(p property, least int, use func(int)) error {
 	n, err := strconv.Atoi(p.value)
 	if err != nil || n < least {
-		return p.want("whole numbers from " + strconv.Itoa(least))
+		return p.want("a whole number from " + strconv.Itoa(least))
 	}
 	use(n)
 	return nil
@@ -233,7 +233,7 @@ func (r *ycsbReader) chooserParam(p property, chooser, param string) error {
 		}
 		x, err := strconv.ParseFloat(p.value, 64)
 		if err != nil || d.Check(x) != nil {
-			return p.want("numbers in " + d.Range())
+			return p.want("a number in " + d.Range())
 		}
 		r.file.Params[param] = strconv.FormatFloat(x, 'g', -1, 64)
 		return nil
@@ -256,7 +256,7 @@ func (r *ycsbReader) finish() (line int, err error) {
 		sum += x
 	}
 	if sum == 0 {
-		return line, fmt.Errorf("all proportions are 0: want one above")
+		return line, fmt.Errorf("all proportions are 0: want at least one above 0")
 	}
 	for _, s := range ycsbShares {
 		if s.kind != txnproto.Read {
@@ -281,14 +281,14 @@ func (r *ycsbReader) rowSize() (line int, err error) {
 	fields, least, most := r.wholeOr("fieldcount", 10), r.wholeOr("minfieldlength", 1), r.wholeOr("fieldlength", 100)
 	const limit = 1 << 20
 	if bytes := int64(fields) * int64(most); bytes > limit {
-		return max(r.seen["fieldlength"].line, r.seen["fieldcount"].line), fmt.Errorf("fieldcount times fieldlength is %d: allowed are 1 to %d bytes", bytes, limit)
+		return max(r.seen["fieldlength"].line, r.seen["fieldcount"].line), fmt.Errorf("fieldcount times fieldlength is %d: want 1 to %d bytes", bytes, limit)
 	}
 	bytes := fields * most
 	lengths, minimum := r.seen["fieldlengthdistribution"], r.seen["minfieldlength"]
 	theta, varies := lengthThetas[lengths.value]
 	switch {
 	case varies && least > most:
-		return minimum.line, minimum.want("whole numbers up to fieldlength, which is " + strconv.Itoa(most))
+		return minimum.line, minimum.want("a whole number up to fieldlength, which is " + strconv.Itoa(most))
 	case varies:
 		var sum, weights float64
 		for n := least; n <= most; n++ {
@@ -309,7 +309,7 @@ func (r *ycsbReader) rowSize() (line int, err error) {
 func (r *ycsbReader) noteDepartures(proportion shares) {
 	keys := r.wholeOr("recordcount", 0)
 	if keys == 0 {
-		r.note(property{}, "recordcount is not set: the number of keys is the default one")
+		r.note(property{}, "recordcount is not set: --keys applies")
 	}
 	if r.file.Clients == 0 && r.file.Rate == 0 {
 		r.note(property{}, "threadcount is not set: --clients applies, whereas YCSB defaults to 1 thread")
@@ -322,7 +322,7 @@ func (r *ycsbReader) noteDepartures(proportion shares) {
 	case p.value == "zipfian" && inserts:
 		r.note(p, "zipfian draws from the initial keys only; YCSB also draws inserted ones")
 	case p.value == sequentialKeys && r.file.Clients != 1:
-		r.note(p, "sequential deals the keys to the clients round-robin; YCSB's threads share one counter")
+		r.note(p, "sequential assigns keys to clients round-robin; YCSB's threads share one counter")
 	case p.value == "hotspot":
 		share, _ := strconv.ParseFloat(cmp.Or(r.file.Params["hot-data"], "0.2"), 64)
 		// In a large hot set, one key more makes no difference.

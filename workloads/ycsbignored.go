@@ -21,28 +21,28 @@ var ycsbModelled = []string{
 // ycsbNoEffect are properties that choose how YCSB itself runs, or what is
 // inside a row; rows here are numbers with a weight.
 var ycsbNoEffect = map[string]string{
-	"readallfields":                          "a row is read whole",
-	"writeallfields":                         "a row is written whole",
-	"readallfieldsbyname":                    "a row is read whole",
+	"readallfields":                          "reads return the whole row",
+	"writeallfields":                         "writes replace the whole row",
+	"readallfieldsbyname":                    "reads return the whole row",
 	"dataintegrity":                          "values are checked by the history checker",
 	"table":                                  "there is one table",
 	"fieldnameprefix":                        "rows have no fields",
 	"insertorder":                            "new keys follow the existing ones, and --placement spreads them over the shards",
 	"zeropadding":                            "keys are numbers",
 	"maxexecutiontime":                       "use --duration",
-	"measurementtype":                        "metrics are the report's",
-	"histogram.buckets":                      "metrics are the report's",
-	"hdrhistogram.percentiles":               "metrics are the report's",
-	"timeseries.granularity":                 "metrics are the report's",
-	"measurement.interval":                   "metrics are the report's",
-	"exporter":                               "the output is the command's",
-	"exportfile":                             "the output is the command's",
-	"status.interval":                        "the output is the command's",
+	"measurementtype":                        "the simulator collects its own metrics",
+	"histogram.buckets":                      "the simulator collects its own metrics",
+	"hdrhistogram.percentiles":               "the simulator collects its own metrics",
+	"timeseries.granularity":                 "the simulator collects its own metrics",
+	"measurement.interval":                   "the simulator collects its own metrics",
+	"exporter":                               "the simulator has its own output formats (--format)",
+	"exportfile":                             "the simulator has its own output formats (--format)",
+	"status.interval":                        "the simulator has its own output formats (--format)",
 	"maxscanrate":                            "scans are not throttled; maxscanlength sets their length",
 	"fieldlengthhistogram":                   "all rows have the same size",
-	"db":                                     "the database is the simulated one",
-	"core_workload_insertion_retry_limit":    "retries are the session's",
-	"core_workload_insertion_retry_interval": "retries are the session's",
+	"db":                                     "the database is simulated",
+	"core_workload_insertion_retry_limit":    "use --max-attempts, --retry and --backoff",
+	"core_workload_insertion_retry_interval": "use --max-attempts, --retry and --backoff",
 }
 
 var propertyName = regexp.MustCompile(`^[A-Za-z_][\w.-]*$`)
@@ -60,7 +60,7 @@ func (r *ycsbReader) ignore(p property) error {
 		return fmt.Errorf("%.40q is not a property name: want NAME=VALUE, with ASCII letters, digits, '.', '_' or '-' in NAME", p.name)
 	}
 	unknown := func(advice string) error {
-		return fmt.Errorf("unknown property %q, its value is %q: %s", p.name, p.value, advice)
+		return fmt.Errorf("unknown property %q with value %q: %s", p.name, p.value, advice)
 	}
 	x, err := strconv.ParseFloat(p.value, 64)
 	lower := strings.ToLower(p.name)
@@ -72,7 +72,7 @@ func (r *ycsbReader) ignore(p property) error {
 	case nearest != "" && len(p.name) <= len(nearest)+2: // insertretrycount is no typo of insertcount
 		return unknown(fmt.Sprintf("did you mean %q? If not, remove the line", nearest))
 	case strings.HasSuffix(lower, "proportion") && (err != nil || x != 0):
-		return unknown("allowed are the proportions of read, update, insert, scan and readmodifywrite")
+		return unknown("want a proportion for read, update, insert, scan or readmodifywrite")
 	case (strings.Contains(lower, "zipf") || strings.HasPrefix(lower, "skew") || lower == "theta") && x != CoreTheta:
 		return unknown("YCSB's core workload has a fixed skew of 0.99; remove the line and use --theta")
 	}

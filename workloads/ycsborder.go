@@ -19,7 +19,7 @@ func (w *ycsb) setWrites(p txnproto.Params) error {
 		return fmt.Errorf("%s: %w", writeThinkName, err)
 	}
 	if !w.last && !w.writeThink.IsZero() {
-		return clashf([]string{writeThinkName, "writes"}, "%s is %s, and writes come between the reads: want writes=%s", writeThinkName, w.writeThink, writesLast)
+		return clashf([]string{writeThinkName, "writes"}, "%s is %s, but writes are interleaved with reads: want writes=%s", writeThinkName, w.writeThink, writesLast)
 	}
 	return nil
 }

@@ -20,13 +20,13 @@ func (w *ycsb) setShards(p txnproto.Params) error {
 	w.txnShards, w.remote = p.Int("txn-shards"), p.Float("remote")
 	switch {
 	case w.txnShards < 2 && w.remote != 1:
-		return clashf([]string{"remote", "txn-shards"}, "remote is %v, and txn-shards is %d: want txn-shards of 2 or more with it", w.remote, w.txnShards)
+		return clashf([]string{"remote", "txn-shards"}, "remote is %v, but txn-shards is %d: want txn-shards of at least 2", w.remote, w.txnShards)
 	case w.txnShards > 0 && w.grower != nil:
-		return clashf([]string{"txn-shards", "distribution"}, "txn-shards is %d, and the distribution follows new rows, wherever they are: want another one", w.txnShards)
+		return clashf([]string{"txn-shards", "distribution"}, "txn-shards is %d, but the distribution follows inserts across all shards: want txn-shards 0 or another distribution", w.txnShards)
 	case w.txnShards > 0 && w.stepper.sequential:
-		return clashf([]string{"txn-shards", "distribution"}, "txn-shards is %d, and distribution sequential runs through all shards: want txn-shards 0 or another distribution", w.txnShards)
+		return clashf([]string{"txn-shards", "distribution"}, "txn-shards is %d, but distribution sequential spans all shards: want txn-shards 0 or another distribution", w.txnShards)
 	case w.txnShards > 0 && (w.mix.has(txnproto.Insert) || w.mix.has(txnproto.Scan)):
-		return clashf([]string{"txn-shards", "mix", "insert", "scan", "classes"}, "txn-shards is %d, and new rows and ranges may be in any shard: want neither insert nor scan", w.txnShards)
+		return clashf([]string{"txn-shards", "mix", "insert", "scan", "classes"}, "txn-shards is %d, but inserts and scans can access any shard: want txn-shards 0 or a mix without them", w.txnShards)
 	}
 	if w.txnShards > 0 {
 		w.newChooser = func(n uint64) (rng.Chooser, error) { return newChooser(p, n) }
@@ -44,7 +44,7 @@ func (w *ycsb) Divide(shards int, rows func(txnproto.ShardID) (first, step txnpr
 	for s := range w.parts {
 		first, step, n := rows(txnproto.ShardID(s))
 		if n < uint64(most) {
-			return clashf([]string{"txn-shards", "ops", "keys", "classes"}, "keys: %d give shard %v only %d, and with txn-shards a transaction may have all its operations there, up to %d: want more keys",
+			return clashf([]string{"txn-shards", "ops", "keys", "classes"}, "keys is %d, so shard %v has only %d, but with txn-shards a transaction may access %d keys on one shard: want more keys",
 				w.keys, txnproto.ShardID(s), n, most)
 		}
 		at := &w.parts[s]
@@ -88,7 +88,7 @@ func (p *ycsbProgram) drawInShards(s *rng.Stream) {
 		for j := i; j < len(p.ops); j += len(shards) {
 			k, err := w.draws.distinct.Next(part.chooser, s)
 			if err != nil {
-				panic("workloads: a transaction longer than its shard has keys: " + err.Error())
+				panic("workloads: more operations than keys in the shard: " + err.Error())
 			}
 			p.ops[j].Key = part.first + txnproto.Key(k)*part.step
 		}

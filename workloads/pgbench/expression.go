@@ -115,7 +115,7 @@ func (p *parser) take(word string) bool {
 func (p *parser) need(word string) {
 	if !p.take(word) {
 		if len(p.words) == 0 {
-			mistakef("the expression ends where %q is needed", word)
+			mistakef("syntax error at end of expression: want %q", word)
 		}
 		mistakef("syntax error at or near %q: want %q", p.words[0], word)
 	}
@@ -194,7 +194,7 @@ func (p *parser) unary() expression {
 	case p.take("case"):
 		return p.caseOf()
 	case len(p.words) == 0:
-		mistakef("the expression ends too early")
+		mistakef("syntax error at end of expression")
 	}
 	word := p.words[0]
 	p.words = p.words[1:]
@@ -227,7 +227,7 @@ func number(word string) expression {
 	} else if x, err := strconv.ParseFloat(word, 64); err == nil {
 		v = sql.FloatValue(x)
 	} else {
-		mistakef("%q is no number", word)
+		mistakef("%q is not a number", word)
 	}
 	return func(*evaluation) sql.Value { return v }
 }
@@ -273,7 +273,7 @@ func whole(v sql.Value) int64 {
 	}
 	x := math.RoundToEven(v.Float())
 	if v.IsNull() || v.Kind() == sql.Bool || v.Kind() == sql.Text || !(math.Abs(x) < 1<<63) {
-		mistakef("%q is no whole number", v)
+		mistakef("%q is not an integer", v)
 	}
 	return int64(x)
 }
@@ -289,7 +289,7 @@ func operate(op string, a, b sql.Value) sql.Value {
 		return sql.IntValue(map[string]int64{"|": x | y, "#": x ^ y, "&": x & y, "<<": x << uint64(y&63), ">>": x >> uint64(y&63)}[op])
 	}
 	if a.Kind() == sql.Text || b.Kind() == sql.Text {
-		mistakef("operator %s wants numbers, and there is a text", op)
+		mistakef("operator %s requires numbers, not text", op)
 	}
 	if op == "/" && (a.Kind() == sql.Float || b.Kind() == sql.Float) {
 		return sql.FloatValue(a.Float() / b.Float()) // infinite perhaps

@@ -34,10 +34,10 @@ func FindFiles(list string, exists func(name string) bool) ([]File, error) {
 			}
 		}
 		if f.Name == "" {
-			return nil, fmt.Errorf("%q is not a file: want names of files with + between them, and a weight behind @ perhaps, as in transfer.sql@3+report.sql@1", list)
+			return nil, fmt.Errorf("%q is not a file: want FILE[@WEIGHT] joined by +, as in transfer.sql@3+report.sql@1", list)
 		}
 		if slices.ContainsFunc(files, func(g File) bool { return g.Name == f.Name }) {
-			return nil, fmt.Errorf("%q has %s twice: want it once, with a weight", list, f.Name)
+			return nil, fmt.Errorf("%q lists %s twice: want it once, with a weight", list, f.Name)
 		}
 		files = append(files, f)
 	}
@@ -86,7 +86,7 @@ func weighted(entry string) (File, error) {
 	}
 	w, err := strconv.Atoi(name[at+1:])
 	if err != nil || w < 0 || w > 1_000_000 {
-		return File{}, fmt.Errorf("%q: the weight behind @ must be a whole number from 0 to 1000000", entry)
+		return File{}, fmt.Errorf("%q: the weight after @ must be a whole number from 0 to 1000000", entry)
 	}
 	return File{Name: name[:at], Weight: w}, nil
 }

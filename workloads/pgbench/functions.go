@@ -52,7 +52,7 @@ var functions = map[string]function{
 func (p *parser) call(name string) expression {
 	fn, ok := functions[name]
 	if !ok {
-		mistakef("%q is no function of pgbench's that is understood here", name)
+		mistakef("function %q is not supported", name)
 	}
 	p.need("(")
 	var args []expression
@@ -88,7 +88,7 @@ func extreme(a []sql.Value, op string) sql.Value {
 
 func positive(x float64) float64 {
 	if !(x > 0) {
-		mistakef("%v is not above 0", x)
+		mistakef("argument must be greater than zero (not %v)", x)
 	}
 	return x
 }

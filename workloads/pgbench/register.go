@@ -29,14 +29,14 @@ const (
 func init() {
 	workloads.Register(workloads.Info{
 		Name: Name,
-		Help: "scripts of pgbench's, in SQL: yours, or its own tpcb-like, simple-update and select-only",
+		Help: "pgbench scripts: your own SQL, or the built-in tpcb-like, simple-update and select-only",
 		Params: []txnproto.Param{
-			{Name: ScriptsName, Kind: txnproto.ParamString, Default: "tpcb-like", Help: "scripts with their weights, such as transfer.sql@3+report.sql@1"},
-			{Name: SchemaName, Kind: txnproto.ParamString, Default: own, Help: "a file of SQL that makes the tables and their rows; pgbench: those of pgbench -i"},
-			{Name: "scale", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1_000_000, Help: "the variable :scale: how many branches pgbench's tables have, with 100,000 accounts each"},
-			{Name: "holds", Kind: txnproto.ParamString, Default: none, Help: "a query whose one value must be true in the end, such as 'select sum(balance) = 3000 from accounts'"},
-			{Name: FilesName, Kind: txnproto.ParamString, Default: none, Help: "the texts of the files; the command reads them itself"},
-			{Name: "value-bytes", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1 << 20, Help: "what a row weighs in messages and on disk, in bytes"},
+			{Name: ScriptsName, Kind: txnproto.ParamString, Default: "tpcb-like", Help: "scripts with optional weights, such as transfer.sql@3+report.sql@1"},
+			{Name: SchemaName, Kind: txnproto.ParamString, Default: own, Help: "SQL file that creates and loads the tables; pgbench = the tables of pgbench -i"},
+			{Name: "scale", Kind: txnproto.ParamInt, Default: "1", Min: 1, Max: 1_000_000, Help: "scale factor (:scale); the pgbench schema has this many branches of 100,000 accounts"},
+			{Name: "holds", Kind: txnproto.ParamString, Default: none, Help: "invariant: a query that must return true after the run, such as 'select sum(balance) = 3000 from accounts'"},
+			{Name: FilesName, Kind: txnproto.ParamString, Default: none, Help: "contents of the script and schema files; set automatically"},
+			{Name: "value-bytes", Kind: txnproto.ParamInt, Default: "100", Min: 1, Max: 1 << 20, Help: "row size in messages and on disk, in bytes"},
 		},
 	}, create)
 }
@@ -51,7 +51,7 @@ func create(p txnproto.Params, _ int) (txnproto.Workload, error) {
 		if t, ok := texts[name]; ok {
 			return t, nil
 		}
-		return "", fmt.Errorf("%s: its text is not there: want a file, or one of pgbench's own scripts, tpcb-like, simple-update and select-only", name)
+		return "", fmt.Errorf("%s: not found in sql-files: want a file or a built-in script (tpcb-like, simple-update, select-only)", name)
 	}
 	var err error
 	if name := p.String(SchemaName); name != own {

@@ -84,7 +84,7 @@ func parseScript(f File, db *sql.Database, n *names) (s *script, err error) {
 		s.asks = s.asks || c.statement.Level != txnproto.DefaultLevel
 	}
 	if !left {
-		return nil, fmt.Errorf("%s: there is no statement in it", f.Name)
+		return nil, fmt.Errorf("%s: the script has no SQL statement", f.Name)
 	}
 	return s, nil
 }
@@ -147,12 +147,12 @@ func (r *reader) terminate(pending sql.Source, command string) error {
 	}
 	if word := strings.Fields(command)[0]; word == `\gset` || word == `\aset` || word == `\;` {
 		if pending.Text == "" {
-			mistakef("there is no statement before it")
+			mistakef("must follow a SQL statement")
 		}
 		return r.statement(pending, command)
 	}
 	if pending.Text != "" {
-		mistakef("the statement before it does not end with a semicolon")
+		mistakef("missing semicolon after the preceding statement")
 	}
 	r.meta(command)
 	return nil
@@ -182,7 +182,7 @@ func (r *reader) statement(s sql.Source, end string) error {
 	if end != "" {
 		words := strings.Fields(end)
 		if words[0] != `\gset` || len(words) > 2 {
-			mistakef("%s is not understood here: want \\gset, with a prefix perhaps", end)
+			mistakef("%s is not supported: want \\gset [PREFIX]", end)
 		}
 		if c.results = true; len(words) > 1 {
 			c.prefix = words[1]
@@ -194,7 +194,7 @@ func (r *reader) statement(s sql.Source, end string) error {
 	}
 	if c.results {
 		if c.statement.Columns == nil {
-			mistakef("the statement before it has no result")
+			mistakef("the preceding statement returns no result")
 		}
 		for _, name := range c.statement.Columns {
 			r.names.of(c.prefix + name)
@@ -253,7 +253,7 @@ func (r *reader) meta(text string) {
 		}
 		r.ifs = r.ifs[:len(r.ifs)-1]
 	default:
-		mistakef("%s is not understood here: want \\set, \\sleep, \\if, \\elif, \\else, \\endif or \\gset", word)
+		mistakef("%s is not supported: want \\set, \\sleep, \\if, \\elif, \\else, \\endif or \\gset", word)
 	}
 	r.commands = append(r.commands, c)
 }

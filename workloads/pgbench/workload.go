@@ -56,7 +56,7 @@ func New(o Options) (*Workload, error) {
 		w.upto = append(w.upto, sum)
 	}
 	if sum == 0 {
-		return nil, errors.New("no script has a weight above 0: want one at least")
+		return nil, errors.New("all script weights are 0: want at least one above 0")
 	}
 	if o.Holds != "" {
 		if _, err := sqltext.Split(o.Holds, 1, nil); err != nil {
@@ -67,14 +67,14 @@ func New(o Options) (*Workload, error) {
 			return nil, fmt.Errorf("%s: %w", sqltext.Excerpt(o.Holds), err)
 		}
 		if len(q.Columns) != 1 || !q.OnlyReads() {
-			return nil, fmt.Errorf("%q: want a query with one value that is true or false", o.Holds)
+			return nil, fmt.Errorf("%q: want a query that returns one boolean", o.Holds)
 		}
 		a := w.db.AskStart(q, w.constant)
 		if a.Err != nil && a.Err.Code == sql.LimitExceeded {
 			return nil, fmt.Errorf("holds: %w", a.Err)
 		}
 		if a.Err == nil && len(a.Rows) == 1 && !a.Rows[0][0].IsNull() && !a.Rows[0][0].IsBool() {
-			return nil, fmt.Errorf("%q gives %s: want a query that gives true or false, such as 'select sum(n) = 10 from t'", o.Holds, sqltext.Excerpt(a.Rows[0][0].String()))
+			return nil, fmt.Errorf("%q returns %s: want a query that returns one boolean, such as 'select sum(n) = 10 from t'", o.Holds, sqltext.Excerpt(a.Rows[0][0].String()))
 		}
 		w.holds = q
 	}
@@ -375,7 +375,7 @@ func (w *Workload) check(final txnproto.View) error {
 		return w.oversized
 	}
 	if w.done == 0 && w.failed > 0 {
-		return fmt.Errorf("%w, the first one %s", workloads.ErrProgram, w.first)
+		return fmt.Errorf("%w; first error: %s", workloads.ErrProgram, w.first)
 	}
 	if w.holds == nil {
 		return nil
@@ -385,7 +385,7 @@ func (w *Workload) check(final txnproto.View) error {
 		return fmt.Errorf("%s: %w", w.holds.Text, a.Err)
 	}
 	if len(a.Rows) != 1 || !a.Rows[0][0].IsTrue() {
-		return fmt.Errorf("this is not true in the end: %s", w.holds.Text)
+		return fmt.Errorf("the final state does not satisfy: %s", w.holds.Text)
 	}
 	return nil
 }
@@ -403,9 +403,9 @@ func (w *Workload) Left(txnproto.View) string {
 		return ""
 	}
 	if w.failed == 1 {
-		return "an error has ended a script: " + w.first
+		return "1 script execution failed: " + w.first
 	}
-	return fmt.Sprintf("errors have ended %d scripts, the first one %s", w.failed, w.first)
+	return fmt.Sprintf("%d script executions failed; first error: %s", w.failed, w.first)
 }
 
 // Ask runs a query on the final state, and returns its rows with the names of their columns.

@@ -26,7 +26,7 @@ func (c *compiler) aggregate(name string, n *nodes.FuncCall) *expression {
 	case c.aggregates == nil || c.inside:
 		c.fail(GroupingError, name, "aggregate functions are not allowed here")
 	case n.AggFilter != nil || n.AggOrder != nil:
-		c.beyond(name, name+" with filter or order by")
+		c.beyond(name, name+" with FILTER or ORDER BY")
 	case (!n.AggStar || name != "count") && n.Args.Len() != 1:
 		c.fail(UndefinedFunction, name, "function %s does not exist with %d arguments", name, n.Args.Len())
 	}

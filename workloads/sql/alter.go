@@ -34,7 +34,7 @@ func (c *compiler) alter(n *nodes.AlterTableStmt) {
 			col.sequence = c.createSequence(t.name+"_"+col.name+"_seq", c.identityOptions(i))
 			col.sequence.owner = t
 		default:
-			c.beyond("alter", "alter table other than add constraint, set default and add identity")
+			c.beyond("alter", "ALTER TABLE other than ADD CONSTRAINT, SET DEFAULT or ADD GENERATED AS IDENTITY")
 		}
 	}
 }

@@ -128,7 +128,7 @@ func (n *numbering) of(values []Value) uint64 {
 // newIndex gives the index its range of keys.
 func (d *Database) newIndex(t *table, x *index, rows bool) {
 	if len(d.ranges) == mostRanges {
-		raise(NotSupported, "there are more than %d tables and indexes", mostRanges)
+		raise(NotSupported, "more than the limit of %d tables and indexes", mostRanges)
 	}
 	x.number = len(d.ranges)
 	r := keyRange{t, x}
@@ -189,7 +189,7 @@ func (x *index) at(values []Value) interval {
 // whole56 is the place of a whole number in a range of its own.
 func (x *index) whole56(v Value) txnproto.Key {
 	if v.n >= middle || v.n < -middle {
-		raise(TooLarge, "%s: %d is beyond the keys that are kept here, which are below 2^55", x.name, v.n)
+		raise(TooLarge, "%s: key %d is out of range: want -2^55 to 2^55-1", x.name, v.n)
 	}
 	return txnproto.Key(v.n + middle)
 }
@@ -201,7 +201,7 @@ func (x *index) lastOf(v Value) txnproto.Key {
 		return txnproto.Key(x.last.of([]Value{v}))
 	}
 	if v.n >= half || v.n < -half {
-		raise(TooLarge, "%s: %d is beyond what the last of several columns can hold here, which is below 2^27", x.name, v.n)
+		raise(TooLarge, "%s: %d is out of range for the last column of a composite key: want -2^27 to 2^27-1", x.name, v.n)
 	}
 	return txnproto.Key(v.n + half)
 }
@@ -290,7 +290,7 @@ func (d *Database) shortRow(key txnproto.Key) txnproto.Key {
 	t := d.ranges[key>>placeBits].table
 	id := t.short.of([]Value{IntValue(int64(key))})
 	if id >= half {
-		raise(TooLarge, "%s: too many rows for an index that is not unique: there can be 2^23 here", t.name)
+		raise(TooLarge, "%s: more than the limit of 2^23 rows in a non-unique index", t.name)
 	}
 	return half | txnproto.Key(id)
 }

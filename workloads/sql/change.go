@@ -46,7 +46,7 @@ func (c *compiler) returning(l *nodes.List) (*query, []string) {
 
 func (c *compiler) insert(n *nodes.InsertStmt) *changing {
 	if n.WithClause != nil {
-		c.beyond("with", "with")
+		c.beyond("with", "WITH")
 	}
 	t := c.tableNamed(n.Relation)
 	m := &changing{table: t}
@@ -152,7 +152,7 @@ func (c *compiler) assignments(t *table, l *nodes.List) (columns []int, values [
 		if m, ok := v.(*nodes.MultiAssignRef); ok {
 			row, ok := m.Source.(*nodes.RowExpr)
 			if !ok || row.Args.Len() != m.Ncolumns {
-				c.beyond("set", "set (…) = but with a row of as many values")
+				c.beyond("set", "a multiple-column SET without a matching list of values")
 			}
 			v = row.Args.Items[m.Colno-1]
 		}
@@ -167,7 +167,7 @@ func (c *compiler) assignments(t *table, l *nodes.List) (columns []int, values [
 
 func (c *compiler) update(n *nodes.UpdateStmt) *changing {
 	if n.WithClause != nil {
-		c.beyond("with", "with")
+		c.beyond("with", "WITH")
 	}
 	m := &changing{table: c.tableNamed(n.Relation), query: &query{}}
 	c.addTable(n.Relation)
@@ -188,7 +188,7 @@ func (c *compiler) update(n *nodes.UpdateStmt) *changing {
 
 func (c *compiler) delete(n *nodes.DeleteStmt) *changing {
 	if n.WithClause != nil {
-		c.beyond("with", "with")
+		c.beyond("with", "WITH")
 	}
 	m := &changing{table: c.tableNamed(n.Relation), query: &query{locks: map[int]*locking{0: {strength: txnproto.ForUpdate}}}}
 	c.addTable(n.Relation)

@@ -12,7 +12,7 @@ import (
 // starts at offset at of its source.
 func (c *compiler) copyIn(r *running, n *nodes.CopyStmt, data string, at int) {
 	if !n.IsFrom || n.Filename != "" || n.Options.Len() > 0 || n.WhereClause != nil || data == "" {
-		c.beyond("copy", "copy other than from stdin, without options and followed by its rows,")
+		c.beyond("copy", "COPY other than FROM STDIN with inline rows and no options")
 	}
 	m := c.insert(&nodes.InsertStmt{Relation: n.Relation})
 	for i := range m.table.columns {

@@ -28,7 +28,7 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 	name := path[len(path)-1]
 	t, ok := types[name]
 	if n.ArrayBounds.Len() > 0 {
-		c.beyond("[", "an array")
+		c.beyond("[", "an array type")
 	}
 	if !ok {
 		c.beyond(name, "type "+name)
@@ -65,7 +65,7 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 // checkSchema refuses a name that may denote another table than t. Tables share one namespace.
 func (c *compiler) checkSchema(t *table, schema string) {
 	if cmp.Or(schema, "public") != cmp.Or(t.schema, "public") {
-		c.beyond(t.name, "one table name in two schemas")
+		c.beyond(t.name, "using the same table name in two schemas")
 	}
 }
 
@@ -80,7 +80,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 		c.fail(DuplicateTable, name, "relation %q already exists", name)
 	}
 	if n.InhRelations != nil || n.Partspec != nil || n.OfTypename != nil {
-		c.beyond("", "a table that inherits or has partitions")
+		c.beyond("", "table inheritance or partitioning")
 	}
 	t := &table{name: name, schema: n.Relation.Schemaname}
 	type constraint struct {
@@ -110,7 +110,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 				}
 			}
 		default:
-			c.beyond("", "this kind of entry in a table")
+			c.beyond("", "this CREATE TABLE element")
 		}
 	}
 	// The primary key comes first: the rows' own range has to know its columns.
@@ -177,7 +177,7 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 		with = "_" + t.columns[at].name
 	}
 	if k.Deferrable || k.Initdeferred {
-		c.beyond("deferrable", "a constraint that is deferrable")
+		c.beyond("deferrable", "a deferrable constraint")
 	}
 	name := func(suffix string) string {
 		if k.Conname != "" {
@@ -216,7 +216,7 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 // addIndex adds an index, with entries for the rows that are there.
 func (c *compiler) addIndex(t *table, x *index) {
 	if len(x.columns) > 8 {
-		c.beyond("", "an index of more than 8 columns")
+		c.beyond("", "an index on more than 8 columns")
 	}
 	c.db.newIndex(t, x, false)
 	t.indexes = append(t.indexes, x)
@@ -263,10 +263,10 @@ func (c *compiler) refer(t *table, k *nodes.Constraint, at int, name func(string
 	case 'c':
 		f.cascades = true
 	default:
-		c.beyond("delete", "on delete set null and set default")
+		c.beyond("delete", "ON DELETE SET NULL or SET DEFAULT")
 	}
 	if k.FkUpdaction != 'a' && k.FkUpdaction != 'r' && k.FkUpdaction != 0 {
-		c.beyond("update", "on update of a key that others refer to, but no action")
+		c.beyond("update", "ON UPDATE CASCADE, SET NULL or SET DEFAULT")
 	}
 	t.refers = append(t.refers, f)
 	f.to.referred = append(f.to.referred, f)
@@ -277,12 +277,12 @@ func (c *compiler) index(n *nodes.IndexStmt) {
 	t := c.tableNamed(n.Relation)
 	x := &index{name: n.Idxname, unique: n.Unique}
 	if n.WhereClause != nil || n.IndexIncludingParams != nil {
-		c.beyond("where", "an index for some of the rows, or with other columns included")
+		c.beyond("where", "a partial or covering (INCLUDE) index")
 	}
 	for _, p := range n.IndexParams.Items {
 		e := p.(*nodes.IndexElem)
 		if e.Expr != nil {
-			c.beyond("", "an index over an expression")
+			c.beyond("", "an expression index")
 		}
 		x.columns = append(x.columns, c.columnsNamed(t, []string{e.Name})...)
 	}
@@ -295,7 +295,7 @@ func (c *compiler) index(n *nodes.IndexStmt) {
 // drop makes drop table.
 func (c *compiler) drop(n *nodes.DropStmt) {
 	if nodes.ObjectType(n.RemoveType) != nodes.OBJECT_TABLE {
-		c.beyond("drop", "drop but of tables")
+		c.beyond("drop", "DROP other than DROP TABLE")
 	}
 	for _, o := range n.Objects.Items {
 		path := names(o.(*nodes.List))

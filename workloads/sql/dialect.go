@@ -117,9 +117,9 @@ func (d *Dialect) Stricter(protocol string) []Beginning {
 func (d *Dialect) Lacks(s *Statement) string {
 	switch {
 	case d == SQLite && s.query != nil && len(s.query.locks) > 0:
-		return "SQLite has no select for update: here it takes the lock of a write"
+		return "SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead"
 	case d != Postgres && s.Verb == Begins && s.Level != txnproto.DefaultLevel:
-		return "only PostgreSQL's begin names an isolation level: MySQL has set transaction isolation level before it, and SQLite has one level"
+		return "BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level"
 	default:
 		return ""
 	}

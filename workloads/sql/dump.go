@@ -52,11 +52,11 @@ func (c *compiler) checkMetaCommand() {
 		harmless = words[1] == "ON_ERROR_STOP"
 	case `\connect`, `\c`:
 		if harmless = len(c.db.tables) == 0; !harmless {
-			raise(NotSupported, "tables exist already: want the dump of one database")
+			raise(NotSupported, "tables already exist: want a dump of a single database")
 		}
 	}
 	if !harmless || strings.Contains(c.Text[1:], `\`) { // a backslash starts another command
-		raise(SyntaxError, "%s is a command of psql's: want SQL", sqltext.Excerpt(c.Text))
+		raise(SyntaxError, "psql meta-command %s is not supported: want SQL", sqltext.Excerpt(c.Text))
 	}
 }
 

@@ -127,11 +127,11 @@ func (c *compiler) expression(n nodes.Node) *expression {
 	case *nodes.SubLink:
 		return c.subquery(n)
 	case *nodes.SetToDefault:
-		c.beyond("default", "default in this place")
+		c.beyond("default", "DEFAULT in this context")
 	case *nodes.RowExpr:
-		c.beyond("", "a row as a value")
+		c.beyond("", "a row constructor in this context")
 	case nil:
-		panic("sql: an expression that is not there")
+		panic("sql: missing expression")
 	}
 	c.beyond("", "this kind of expression ("+strings.TrimPrefix(nodeName(n), "*nodes.")+")")
 	return nil
@@ -194,7 +194,7 @@ func (c *compiler) constant(n *nodes.A_Const) *expression {
 		e.literal = true
 		return e
 	default:
-		c.beyond("", "a string of bits")
+		c.beyond("", "a bit string")
 		return nil
 	}
 }
@@ -213,7 +213,7 @@ func names(l *nodes.List) []string {
 func (c *compiler) columnRef(n *nodes.ColumnRef) *expression {
 	path := names(n.Fields)
 	if len(path) != n.Fields.Len() {
-		c.beyond("*", "* in this place")
+		c.beyond("*", "* in this context")
 	}
 	name := path[len(path)-1]
 	if len(path) == 1 && strings.HasPrefix(name, ":") {
@@ -400,7 +400,7 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 	if l, ok := n.Lexpr.(*nodes.RowExpr); ok && op == "=" {
 		r, ok := n.Rexpr.(*nodes.RowExpr)
 		if !ok || l.Args.Len() != r.Args.Len() || l.Args.Len() == 0 {
-			c.beyond("=", "a comparison of rows of another kind")
+			c.beyond("=", "this form of row comparison")
 		}
 		var all *expression
 		for i := range l.Args.Items {
@@ -485,7 +485,7 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 	case *nodes.TypeCast: // array[…]::text[], as pg_dump writes IN
 		array, ok := r.Arg.(*nodes.A_ArrayExpr)
 		if !ok || array.Elements == nil {
-			c.beyond("any", "any of something that is no array[…]")
+			c.beyond("any", "ANY or ALL on a value other than ARRAY[...]")
 		}
 		element := *r.TypeName
 		element.ArrayBounds, items = nil, &nodes.List{}
@@ -493,13 +493,13 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 			items.Items = append(items.Items, &nodes.TypeCast{Arg: e, TypeName: &element})
 		}
 	default:
-		c.beyond("any", "any of something that is no array[…]")
+		c.beyond("any", "ANY or ALL on a value other than ARRAY[...]")
 	}
 	if n.Kind == nodes.AEXPR_OP_ALL && op != "<>" {
-		c.beyond("all", "all with operator "+op)
+		c.beyond("all", "ALL with operator "+op)
 	}
 	if op != "=" && op != "<>" || n.Kind == nodes.AEXPR_OP_ANY && op != "=" {
-		c.beyond("any", "any with operator "+op)
+		c.beyond("any", "ANY with operator "+op)
 	}
 	all := typed(append([]*expression{x}, c.list(items)...)...)
 	e := c.over(all, "?column?", func(f *frame) Value {

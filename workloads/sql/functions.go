@@ -45,7 +45,7 @@ func init() {
 		"md5":    {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0]))))) }},
 		"repeat": {2, 2, Text, false, func(_ *running, a []Value) Value {
 			if min(max(a[1].n, 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
-				raise(TooLarge, "repeat makes a text longer than the limit of 1 MiB")
+				raise(TooLarge, "the result of repeat is longer than the limit of 1 MiB")
 			}
 			return TextValue(strings.Repeat(text(a[0]), int(max(a[1].n, 0))))
 		}},
@@ -174,7 +174,7 @@ func (c *compiler) clock(n *nodes.SQLValueFunction) *expression {
 		case nodes.SVFOP_CURRENT_TIMESTAMP, nodes.SVFOP_CURRENT_TIMESTAMP_N, nodes.SVFOP_LOCALTIMESTAMP, nodes.SVFOP_LOCALTIMESTAMP_N:
 			name = "current_timestamp"
 		default:
-			c.beyond("", "a function without parentheses but current_timestamp and current_date")
+			c.beyond("", "a SQL value function other than CURRENT_TIMESTAMP or CURRENT_DATE")
 		}
 	}
 	e := fixed(TextValue(now))

@@ -117,11 +117,11 @@ func (r *running) record(t *table, row []Value) txnproto.Value {
 // computed counts a value that an expression has made, and returns it.
 func (f *frame) computed(v Value) Value {
 	if len(v.s) > maxValue {
-		raise(LimitExceeded, "a text is longer than the limit of %d MiB", maxValue>>20)
+		raise(LimitExceeded, "a string is longer than the limit of %d MiB", maxValue>>20)
 	}
 	const short = 1024 // such texts count only in the rows that keep them
 	if len(v.s) > short && f != nil && f.run != nil {
-		f.run.texts.add("the statement's texts", int64(len(v.s)), 0)
+		f.run.texts.add("the statement's strings", int64(len(v.s)), 0)
 	}
 	return v
 }

@@ -65,7 +65,7 @@ func (m *Memory) Try(op txnproto.Op) *txnproto.Result {
 		}
 	case txnproto.Begin: // there is nobody to lock out
 	default:
-		panic("sql: an operation that statements do not have: " + op.Kind.String())
+		panic("sql: unexpected operation: " + op.Kind.String())
 	}
 	return r
 }

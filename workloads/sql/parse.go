@@ -54,7 +54,7 @@ func (s *Source) fail(c Code, word, format string, args ...any) {
 
 // beyond ends it over something that is not understood here.
 func (s *Source) beyond(word, what string) {
-	s.fail(NotSupported, word, "%s is not understood here (see docs/sql.md)", what)
+	s.fail(NotSupported, word, "%s is not supported (see docs/sql.md)", what)
 }
 
 // variables puts the variables of a script, :name, between quotes, so that they are names of

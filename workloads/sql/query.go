@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/pgplex/pgparser/nodes"
 
@@ -98,7 +99,7 @@ func (c *compiler) from(l *nodes.List) []join {
 
 func (c *compiler) fromItem(n nodes.Node) []join {
 	if len(c.scope.parts) >= maxFromItems {
-		c.beyond("from", fmt.Sprintf("a from clause with more than %d tables", maxFromItems))
+		c.beyond("from", fmt.Sprintf("a FROM clause with more than %d tables", maxFromItems))
 	}
 	switch n := n.(type) {
 	case *nodes.RangeVar:
@@ -109,7 +110,7 @@ func (c *compiler) fromItem(n nodes.Node) []join {
 		return []join{{at: c.addSeries(n)}}
 	case *nodes.RangeSubselect:
 		if n.Lateral || n.Alias == nil {
-			c.beyond("lateral", "a query in the from clause that is lateral or has no name")
+			c.beyond("lateral", "a LATERAL or unaliased subquery in FROM")
 		}
 		inner := &compiler{Source: c.Source, db: c.db, scope: &scope{around: c.scope.around}}
 		q, heads := inner.query(n.Subquery.(*nodes.SelectStmt))
@@ -123,7 +124,7 @@ func (c *compiler) fromItem(n nodes.Node) []join {
 		c.scope.parts = append(c.scope.parts, p)
 		return []join{{at: len(c.scope.parts) - 1}}
 	}
-	c.beyond("from", "this kind of from clause")
+	c.beyond("from", "this kind of FROM clause")
 	return nil
 }
 
@@ -165,7 +166,7 @@ func (c *compiler) addPart(p *part) int {
 func (c *compiler) addSeries(n *nodes.RangeFunction) int {
 	call, ok := n.Functions.Items[0].(*nodes.List).Items[0].(*nodes.FuncCall)
 	if !ok || names(call.Funcname)[call.Funcname.Len()-1] != "generate_series" || call.Args.Len() < 2 || call.Args.Len() > 3 {
-		c.beyond("from", "a function in the from clause but generate_series")
+		c.beyond("from", "a function in FROM other than generate_series")
 	}
 	p := &part{name: "generate_series"}
 	column := "generate_series"
@@ -187,13 +188,13 @@ func (c *compiler) addSeries(n *nodes.RangeFunction) int {
 
 func (c *compiler) joinOf(n *nodes.JoinExpr) []join {
 	if n.IsNatural || n.Alias != nil || n.Jointype != nodes.JOIN_INNER && n.Jointype != nodes.JOIN_LEFT {
-		c.beyond("join", "a join but inner and left ones")
+		c.beyond("join", "a join other than INNER or LEFT")
 	}
 	joins := c.fromItem(n.Larg)
 	before := len(c.scope.parts)
 	right := c.fromItem(n.Rarg)
 	if len(right) > 1 {
-		c.beyond("join", "a join in parentheses")
+		c.beyond("join", "a parenthesized join")
 	}
 	j := &right[0]
 	j.outer = n.Jointype == nodes.JOIN_LEFT
@@ -309,13 +310,13 @@ func (c *compiler) query(n *nodes.SelectStmt) (*query, []string) {
 	switch {
 	case n.Op != nodes.SETOP_NONE:
 		word := map[nodes.SetOperation]string{nodes.SETOP_UNION: "union", nodes.SETOP_INTERSECT: "intersect", nodes.SETOP_EXCEPT: "except"}[n.Op]
-		c.beyond(word, word)
+		c.beyond(word, strings.ToUpper(word))
 	case n.WithClause != nil:
-		c.beyond("with", "with")
+		c.beyond("with", "WITH")
 	case n.WindowClause != nil:
-		c.beyond("window", "a window clause")
+		c.beyond("window", "a WINDOW clause")
 	case n.IntoClause != nil:
-		c.beyond("into", "select into")
+		c.beyond("into", "SELECT INTO")
 	}
 	q := &query{db: c.db}
 	if n.ValuesLists != nil {
@@ -350,7 +351,7 @@ func (c *compiler) query(n *nodes.SelectStmt) (*query, []string) {
 	}
 	if n.DistinctClause != nil {
 		if q.distinct = true; n.DistinctClause.Len() > 0 && n.DistinctClause.Items[0] != nil {
-			c.beyond("distinct", "distinct on")
+			c.beyond("distinct", "DISTINCT ON")
 		}
 	}
 	if n.LimitCount != nil {
@@ -426,7 +427,7 @@ func (c *compiler) targets(q *query, l *nodes.List, groups []nodes.Node) []strin
 					}
 				}
 				if !found {
-					c.fail(SyntaxError, "*", "there is no table for this *")
+					c.fail(SyntaxError, "*", "* does not match any table in the FROM clause")
 				}
 				continue
 			}
@@ -452,7 +453,7 @@ func (c *compiler) inGroups(n nodes.Node, groups []nodes.Node) *expression {
 	loose := c.loose
 	e := c.expression(n)
 	if len(groups) > 0 && c.loose && !loose {
-		c.fail(GroupingError, c.looseName, "column %q must appear in the GROUP BY clause or be used in an aggregate function, by itself", c.looseName)
+		c.fail(GroupingError, c.looseName, "column %q must appear in the GROUP BY clause as a plain column or be used in an aggregate function", c.looseName)
 	}
 	return e
 }
@@ -574,7 +575,7 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 		}
 	case nodes.ANY_SUBLINK:
 		if n.OperName != nil && names(n.OperName)[0] != "=" {
-			c.beyond("any", "any with an operator but =")
+			c.beyond("any", "ANY with an operator other than =")
 		}
 		x := c.expression(n.Testexpr)
 		e.kind, e.parts = Bool, e.parts|x.parts
@@ -593,7 +594,7 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 			return r
 		}
 	default:
-		c.beyond("", "this kind of query in an expression")
+		c.beyond("", "this kind of subquery")
 	}
 	return e
 }

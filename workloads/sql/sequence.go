@@ -79,9 +79,9 @@ func (c *compiler) createSequence(name string, options *nodes.List) *sequence {
 	}
 	switch {
 	case given["cycle"] != 0:
-		c.beyond("cycle", "a sequence that cycles")
+		c.beyond("cycle", "a sequence with CYCLE")
 	case given["cache"] > 1:
-		c.beyond("cache", "a sequence with a cache above 1")
+		c.beyond("cache", "a sequence with CACHE above 1")
 	case q.step == 0 || start < q.low || start > q.high:
 		c.fail(InvalidParameter, name, "sequence %q: want a nonzero increment and a start from %d to %d", name, q.low, q.high)
 	case c.db.sequence(name) != nil:
@@ -118,7 +118,7 @@ func (c *compiler) alterSequence(n *nodes.AlterSeqStmt) {
 		case o.Defname == "restart" && o.Arg != nil:
 			q.restart(c.optionValue(o))
 		default:
-			c.beyond(o.Defname, "alter sequence other than owned by and restart with")
+			c.beyond(o.Defname, "ALTER SEQUENCE other than OWNED BY or RESTART WITH")
 		}
 	}
 }

@@ -334,7 +334,7 @@ func (r *running) execute(st *Statement, a *Answer) {
 		return
 	case st.define != nil:
 		if r.store != Store(&r.db.rows) {
-			raise(NotSupported, "%s while others work is not understood here: want it among the statements before", st.tag)
+			raise(NotSupported, "%s is not supported in a concurrent session: move it to the schema or setup statements", st.tag)
 		}
 		st.define(r.db)
 		return
@@ -376,7 +376,7 @@ func milliseconds(text string) (time.Duration, error) {
 	}
 	d, err := time.ParseDuration(strings.ReplaceAll(strings.ReplaceAll(text, " ", ""), "min", "m"))
 	if err != nil || d < 0 {
-		return 0, fmt.Errorf("%q is no time", text)
+		return 0, fmt.Errorf("%q is not a valid duration", text)
 	}
 	return d, nil
 }

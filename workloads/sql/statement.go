@@ -117,7 +117,7 @@ func (c *compiler) statement(s *Statement, n nodes.Node) {
 		if words := strings.Fields(strings.Replace(strings.ToLower(sqltext.Excerpt(s.Text)), " or replace", "", 1)); len(words) > 1 && (what == "create" || what == "alter") {
 			what += " " + words[1]
 		}
-		c.beyond(word, what+" as a statement")
+		c.beyond(word, strings.ToUpper(what))
 	}
 	if s.change != nil {
 		s.Columns = s.change.heads
@@ -135,7 +135,7 @@ var levels = map[string]txnproto.Level{
 
 func (c *compiler) transaction(s *Statement, n *nodes.TransactionStmt) {
 	if n.Chain {
-		c.beyond("chain", "and chain")
+		c.beyond("chain", "AND CHAIN")
 	}
 	s.name = n.Savepoint
 	switch n.Kind {
@@ -165,7 +165,7 @@ func (c *compiler) modes(s *Statement, l *nodes.List) {
 	for _, i := range l.Items {
 		d, ok := i.(*nodes.DefElem)
 		if !ok {
-			c.beyond("transaction", "this form of set transaction")
+			c.beyond("transaction", "this form of SET TRANSACTION")
 		}
 		value := argument(d.Arg)
 		switch d.Defname {
@@ -234,7 +234,7 @@ func (c *compiler) set(s *Statement, n *nodes.VariableSetStmt) {
 			c.beyond(name, "statement_timeout")
 		}
 	default:
-		c.beyond(n.Name, "set "+n.Name)
+		c.beyond(n.Name, "SET "+n.Name)
 	}
 }
 
@@ -285,7 +285,7 @@ func (d *Database) Exec(file string, t Source, variable func(string) (Value, boo
 		}
 	}
 	if s.open {
-		return all, errors.New(file + ": its last transaction is not committed")
+		return all, errors.New(file + ": the last transaction is not committed")
 	}
 	return all, nil
 }

@@ -151,7 +151,7 @@ func parseNumeric(text string) (Value, bool) {
 	}
 	n, err := strconv.ParseInt(whole+part, 10, 64)
 	if err != nil {
-		raise(TooLarge, "number %s has more digits than are kept here, which are 18", text)
+		raise(TooLarge, "number %s exceeds the limit of 18 digits", text)
 	}
 	return Value{kind: Numeric, n: n, scale: uint8(len(part))}, true
 }
@@ -288,7 +288,7 @@ func quotient(x, y *big.Int, least uint8) Value {
 func numeric(r *big.Int, scale, want int) Value {
 	for scale > want || !r.IsInt64() {
 		if scale == 0 {
-			raise(TooLarge, "a number has more digits than are kept here, which are 18")
+			raise(TooLarge, "numeric value exceeds the limit of 18 digits")
 		}
 		last := new(big.Int)
 		r.QuoRem(r, big.NewInt(10), last)
@@ -392,7 +392,7 @@ func convert(v Value, k Kind, name string) Value {
 		}
 		return IntValue(v.n)
 	}
-	raise(DatatypeMismatch, "%v cannot be taken as %s", v.kind, name)
+	raise(DatatypeMismatch, "cannot cast %v to %s", v.kind, name)
 	return Value{}
 }
 
