@@ -37,7 +37,7 @@ func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best strin
 	ranked := rankCures(all)
 	var conclusion string
 	switch first := &ranked[0]; {
-	case first.Right && first.Result.Unstable, !first.Right && slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Verdict.NoProgress() }):
+	case first.Right && first.Result.Unstable, !first.Right && slices.ContainsFunc(all, func(c Cure) bool { return inconclusiveCure(c.Result.Verdict) != "" }):
 		conclusion = s.Bad("No fix is both correct and stable:") + " try a lower load or a longer run."
 	case !first.Right:
 		conclusion = s.Bad("No fix gives a correct result.")
@@ -68,12 +68,27 @@ func curesTable(s layout.Styler, protocol string, ranked []Cure) *layout.Table {
 		r, correct := c.Result, s.Bad("no")
 		if c.Right {
 			correct = s.Good("yes")
-		} else if r.Verdict.NoProgress() {
-			correct = s.Bad(string(r.Verdict))
+		} else if why := inconclusiveCure(r.Verdict); why != "" {
+			correct = s.Bad(why)
 		}
 		t.Add(c.Name, correct, doubted(r.Unsteady != "", formatRate(r.Throughput)), formatShare(r.AbortRatio), ofCommits(r.Committed, formatTime(r.Latency.P99NS)))
 	}
 	return t
+}
+
+// inconclusiveCure labels a verdict that fails a run without showing it to be incorrect. It
+// returns "" for other verdicts.
+func inconclusiveCure(v Verdict) string {
+	switch {
+	case v.NoProgress():
+		return string(v)
+	case v == VerdictVirtualTimeBound:
+		return "timed out"
+	case v == VerdictCutShort:
+		return "interrupted"
+	default:
+		return ""
+	}
 }
 
 // rankCures sorts a copy of all by correctness, stability and throughput, then moves the preferred

@@ -19,6 +19,7 @@ func TestCuresConclusion(t *testing.T) {
 		{"fewer retries", true, true, Result{Throughput: 98}, "locks", "the baseline is also correct", green + "yes"},
 		{"not needed", true, true, Result{Throughput: 50}, "", "No fix needed", green + "needed"},
 		{"incorrect", false, false, Result{Throughput: 200}, "", "No fix gives a correct result", red + "no"},
+		{"timed out", false, false, Result{Verdict: VerdictVirtualTimeBound}, "", "timed out", red + "stable"},
 		{"unstable", false, true, Result{Unstable: true}, "", "No fix is both correct and stable", red + "stable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
