@@ -53,7 +53,7 @@ func TestCascades(t *testing.T) {
 func TestUnrecoverableLosesMoney(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20",
 		"clients=12", "requests=800", "warmup=10ms", "crash=n1@50ms+1s")[0])
-	if res.Verdict != reports.VerdictInvariant || !strings.Contains(res.Why, "conserved total") {
+	if res.Verdict != reports.VerdictInvariant || !strings.Contains(res.Why, "total balance") {
 		t.Fatalf("verdict %s (%s), want a broken invariant", res.Verdict, res.Why)
 	}
 	if found := fmt.Sprint(res.Isolation.Found); found != "read-uncommitted" {

@@ -45,8 +45,8 @@ func TestWindowEndsWithTheWork(t *testing.T) {
 // TestWorkLeftIsSaid: fewer requests than jobs break no invariant, and are no secret.
 func TestWorkLeftIsSaid(t *testing.T) {
 	for settings, want := range map[string]string{
-		"requests=30": "70 of 100 jobs were left when the run ended",
-		"keys=500":    "380 of 500 jobs were left when the run ended",
+		"requests=30": "70 of 100 jobs were still pending when the run ended",
+		"keys=500":    "380 of 500 jobs were still pending when the run ended",
 	} { // order: each is a test of its own
 		res := runOne(t, specOf(t, "workload=queue", "replication=none", "protocol=2pl", "warmup=0s", settings)[0])
 		mustBeOK(t, res)

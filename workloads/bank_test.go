@@ -81,10 +81,10 @@ func TestBankCheck(t *testing.T) {
 		spoil func(d *database)
 		want  string
 	}{
-		"lost":     {func(d *database) { d.put(3, 999, true) }, "the balances sum to 9999, at the start to 10000"},
-		"negative": {func(d *database) { d.put(3, -1, true); d.put(4, 2001, true) }, "no balance below 0: account 3 has -1"},
+		"lost":     {func(d *database) { d.put(3, 999, true) }, "the balances sum to 9999, expected 10000"},
+		"negative": {func(d *database) { d.put(3, -1, true); d.put(4, 2001, true) }, "negative balance: account 3 has -1"},
 		"missing":  {func(d *database) { d.put(3, 0, false) }, "account 3 is missing"},
-		"extra":    {func(d *database) { d.put(10, 0, true) }, "account 10 was opened"},
+		"extra":    {func(d *database) { d.put(10, 0, true) }, "account 10 exists, but no transaction inserts it"},
 	} {
 		w := mustNew(t, "bank", map[string]string{"keys": "10"}, 1)
 		d := newDatabase(w)

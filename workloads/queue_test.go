@@ -26,7 +26,7 @@ func TestQueue(t *testing.T) {
 		t.Fatal(err)
 	}
 	d.put(1, 2, true)
-	if err := w.Check(d); err == nil || !strings.Contains(err.Error(), "job 1 was done 2 times") {
+	if err := w.Check(d); err == nil || !strings.Contains(err.Error(), "job 1 ran 2 times") {
 		t.Fatalf("error %v", err)
 	}
 }

@@ -113,17 +113,17 @@ func TestTPCCConditions(t *testing.T) {
 		key   txnproto.Key
 		value func(txnproto.Value) txnproto.Value // nil: the row goes
 	}{
-		{"break: 1 8", tpccKey(0, tableWarehouse, 0, 0), set(w.warehouse, warehouseYTD, 1)},
-		{"break: 2", tpccKey(1, tableDistrict, 1, 0), set(w.district, districtNextOrder, 1)},
-		{"break: 4", tpccKey(0, tableOrder, 1, order), nil},
-		{"break: 3 5", tpccKey(0, tableNewOrder, 1, tpccOrders), nil},
-		{"break: 5 7", tpccKey(0, tableOrder, 1, order), set(w.order, orderCarrier, 3)},
-		{"break: 4 6", tpccKey(0, tableOrderLine, 1, lineOf(order, 1)), nil},
-		{"break: 7 10 12", tpccKey(0, tableOrderLine, 1, lineOf(tpccDelivered+1, 1)), set(w.orderLine, lineDelivered, -1)},
-		{"break: 1 9", tpccKey(0, tableDistrict, 1, 0), set(w.district, districtYTD, 1)},
-		{"break: 12", tpccKey(0, tableCustomer, 1, 7), set(w.customer, customerYTD, 1)},
-		{"C_PAYMENT_CNT is 2, and HISTORY has 1 rows", tpccKey(0, tableCustomer, 1, 7), set(w.customer, customerPayments, 1)},
-		{"break: 10 12", tpccKey(0, tableCustomer, 1, firstCustomer(tpccDelivered+1)), set(w.customer, customerBalance, 1)},
+		{"conditions: 1 8", tpccKey(0, tableWarehouse, 0, 0), set(w.warehouse, warehouseYTD, 1)},
+		{"conditions: 2", tpccKey(1, tableDistrict, 1, 0), set(w.district, districtNextOrder, 1)},
+		{"conditions: 4", tpccKey(0, tableOrder, 1, order), nil},
+		{"conditions: 3 5", tpccKey(0, tableNewOrder, 1, tpccOrders), nil},
+		{"conditions: 5 7", tpccKey(0, tableOrder, 1, order), set(w.order, orderCarrier, 3)},
+		{"conditions: 4 6", tpccKey(0, tableOrderLine, 1, lineOf(order, 1)), nil},
+		{"conditions: 7 10 12", tpccKey(0, tableOrderLine, 1, lineOf(tpccDelivered+1, 1)), set(w.orderLine, lineDelivered, -1)},
+		{"conditions: 1 9", tpccKey(0, tableDistrict, 1, 0), set(w.district, districtYTD, 1)},
+		{"conditions: 12", tpccKey(0, tableCustomer, 1, 7), set(w.customer, customerYTD, 1)},
+		{"C_PAYMENT_CNT is 2, but HISTORY has 1 rows", tpccKey(0, tableCustomer, 1, 7), set(w.customer, customerPayments, 1)},
+		{"conditions: 10 12", tpccKey(0, tableCustomer, 1, firstCustomer(tpccDelivered+1)), set(w.customer, customerBalance, 1)},
 	} {
 		old, changed := d.changed[c.key]
 		row := d.Get(c.key)
@@ -151,7 +151,7 @@ func TestTPCCConditions(t *testing.T) {
 			delete(d.changed, k)
 		}
 	}
-	if err := w.Check(d); err == nil || !strings.HasSuffix(err.Error(), "break: 8 9 10") {
+	if err := w.Check(d); err == nil || !strings.HasSuffix(err.Error(), "conditions: 8 9 10") {
 		t.Errorf("without HISTORY: %v, want conditions 8, 9 and 10", err)
 	}
 }

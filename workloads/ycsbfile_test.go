@@ -27,7 +27,7 @@ func TestYCSBFiles(t *testing.T) {
 			Requests: 5000,
 			Notes: []Note{
 				{0, "threadcount is not set: --clients applies, whereas YCSB defaults to 1 thread"},
-				{6, "readallfields has no effect: a row is read whole"},
+				{6, "readallfields has no effect: reads return the whole row"},
 			},
 		}},
 		{"testdata/scans.properties", YCSBFile{
@@ -38,11 +38,11 @@ func TestYCSBFiles(t *testing.T) {
 			},
 			Requests: 1000, Clients: 16, Rate: 500,
 			Notes: []Note{
-				{5, "target is the rate at which requests arrive, whether or not the earlier ones are done; YCSB holds its threads back to it"},
+				{5, "target sets an open-loop arrival rate; YCSB throttles a closed loop"},
 				{8, "inserts are appended, as with insertorder=ordered: they conflict with scans less often than YCSB's hashed inserts"},
-				{16, "maxscanlength was set in line 15; the later value counts"},
+				{16, "maxscanlength is also set on line 15; the last value is used"},
 				{20, "insertorder has no effect: new keys follow the existing ones, and --placement spreads them over the shards"},
-				{21, "measurementtype has no effect: metrics are the report's"},
+				{21, "measurementtype has no effect: the simulator collects its own metrics"},
 			},
 		}},
 	} {
@@ -80,7 +80,7 @@ func TestYCSBDefaults(t *testing.T) {
 	if len(got.Notes) != 2 || got.Notes[0].Line != 0 {
 		t.Errorf("notes %v, want those on the missing recordcount and threadcount", got.Notes)
 	}
-	// Proportions are weights.
+	// Proportions are a weight.
 	got, err = ParseYCSB("weights", "recordcount=10\nreadproportion=30\nupdateproportion=10\nscanproportion=10\n")
 	if err != nil {
 		t.Fatal(err)
@@ -93,33 +93,33 @@ func TestYCSBDefaults(t *testing.T) {
 
 func TestYCSBFileErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"recordcount=10\nrecordcuont=5": `f:2: unknown property "recordcuont", its value is "5"`,
+		"recordcount=10\nrecordcuont=5": `f:2: unknown property "recordcuont" with value "5"`,
 		"deleteproportion=0.2":          `use --workload-param delete=SHARE`,
-		"multigetbatchproportion=0.2":   `allowed are the proportions of read,`,
+		"multigetbatchproportion=0.2":   `want a proportion for read,`,
 		"updateproprtion=0":             `did you mean "updateproportion"`,
 		"zipfianconst=1.2":              `use --theta`,
 		"dotransactions=false":          `the load phase is not simulated`,
-		"db.url=x":                      `f: no property describes a workload`,
+		"db.url=x":                      `f: no workload properties found`,
 		"{recordcount: 1}":              `f:1: "{recordcount" is not a property name`,
 		"a=1\x00":                       `has a NUL byte`,
 		"# CR line ends\rrecordcount=x": `f:2: recordcount is "x"`,
-		"fieldlengthdistribution=uniform\nminfieldlength=101": `f:2: minfieldlength is "101", allowed are whole numbers up to fieldlength`,
-		"recordcount=many":                          `f:1: recordcount is "many", allowed are whole numbers from 1`,
+		"fieldlengthdistribution=uniform\nminfieldlength=101": `f:2: minfieldlength is "101": want a whole number up to fieldlength`,
+		"recordcount=many":                          `f:1: recordcount is "many": want a whole number from 1`,
 		"recordcount=0":                             `f:1: recordcount is "0"`,
-		"\n\nreadproportion=-1":                     `f:3: readproportion is "-1", allowed are weights from 0`,
+		"\n\nreadproportion=-1":                     `f:3: readproportion is "-1": want a weight from 0`,
 		"readproportion=0\nupdateproportion=0":      `f:2: all proportions are 0`,
-		"requestdistribution=pareto":                `f:1: requestdistribution is "pareto", allowed are uniform, zipfian,`,
-		"workload=site.ycsb.workloads.RestWorkload": `f:1: workload is "site.ycsb.workloads.RestWorkload", allowed are`,
-		"fieldlengthdistribution=histogram":         `allowed are constant`,
+		"requestdistribution=pareto":                `f:1: requestdistribution is "pareto": want uniform, zipfian,`,
+		"workload=site.ycsb.workloads.RestWorkload": `f:1: workload is "site.ycsb.workloads.RestWorkload": want`,
+		"fieldlengthdistribution=histogram":         `want constant`,
 		"fieldcount=2000\nfieldlength=1000":         `f:2: fieldcount times fieldlength is 2000000`,
-		"hotspotdatafraction=0":                     `f:1: hotspotdatafraction is "0", allowed are numbers in (0, 1]`,
-		"exponential.percentile=100":                `allowed are numbers in (0, 100)`,
+		"hotspotdatafraction=0":                     `f:1: hotspotdatafraction is "0": want a number in (0, 1]`,
+		"exponential.percentile=100":                `want a number in (0, 100)`,
 		"insertstart=5":                             `f:1: insertstart is "5"`,
 		"recordcount=10\ninsertcount=5":             `f:2: insertcount is "5"`,
-		"scanlengthdistribution=pareto":             `allowed are uniform or zipfian`,
+		"scanlengthdistribution=pareto":             `want uniform or zipfian`,
 		"#c\n=5":                                    `f:2: "=5": want NAME=VALUE`,
-		"a=\\u12":                                   `f:1: "\\u12": \u wants four hexadecimal digits`,
-		"targe = 1 \\\n  2\ntarget=-1":              `f:1: unknown property "targe", its value is "1 2"`,
+		"a=\\u12":                                   `f:1: "\\u12": \u must be followed by four hexadecimal digits`,
+		"targe = 1 \\\n  2\ntarget=-1":              `f:1: unknown property "targe" with value "1 2"`,
 	} {
 		if _, err := ParseYCSB("f", text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: error %v, want %q", text, err, want)
@@ -134,7 +134,7 @@ func TestYCSBFileNotes(t *testing.T) {
 	for text, want := range map[string]string{
 		"maxscanrate=100":                                    "maxscanrate has no effect",
 		"minfieldlength=10":                                  "minfieldlength has no effect",
-		"operationcount=0":                                   "operationcount=0 sets no limit",
+		"operationcount=0":                                   "operationcount=0 (unlimited) is ignored",
 		"db.passwd=secret":                                   "db.passwd has no effect",
 		"insertretrycount=3":                                 "insertretrycount has no effect",
 		"hosts=secret":                                       "hosts has no effect",

@@ -58,7 +58,7 @@ func TestRandomRejectsNonFiniteParameters(t *testing.T) {
 		"random_gaussian(1, 9, sqrt(-1))":    "gaussian parameter must be at least 2 (not NaN)",
 		"random_gaussian(1, 9, exp(1000))":   "gaussian parameter must be finite (not +Inf)",
 		"random_zipfian(1, 9, sqrt(-1))":     "zipfian parameter must be in range [1.001, 1000] (not NaN)",
-		"random_exponential(1, 9, sqrt(-1))": "NaN is not above 0",
+		"random_exponential(1, 9, sqrt(-1))": "greater than zero (not NaN)",
 	} {
 		t.Run(text, func(t *testing.T) {
 			defer func() {
@@ -74,15 +74,15 @@ func TestRandomRejectsNonFiniteParameters(t *testing.T) {
 // TestMistakes: each names file, line and word.
 func TestMistakes(t *testing.T) {
 	for text, want := range map[string]string{
-		"\\set x 1 +\nselect 1;":                      `f:1: \set x 1 +: the expression ends too early`,
+		"\\set x 1 +\nselect 1;":                      `f:1: \set x 1 +: syntax error at end of expression`,
 		"\n\n\\set x 1 ) 2\nselect 1;":                `f:3: \set x 1 ) 2: syntax error at or near ")"`,
-		"select 1;\n\\shell ls":                       `f:2: \shell ls: \shell is not understood here: want \set, \sleep, \if, \elif, \else, \endif or \gset`,
+		"select 1;\n\\shell ls":                       `f:2: \shell ls: \shell is not supported: want \set, \sleep, \if, \elif, \else, \endif or \gset`,
 		"\\if 1\nselect 1;":                           `f: \if without matching \endif`,
 		"select 1;\n\\endif":                          `f:2: \endif: \endif without matching \if`,
-		"select 1\n\\set x 2":                         `f:2: \set x 2: the statement before it does not end with a semicolon`,
-		"\\set x 2":                                   `f: there is no statement in it`,
+		"select 1\n\\set x 2":                         `f:2: \set x 2: missing semicolon after the preceding statement`,
+		"\\set x 2":                                   `f: the script has no SQL statement`,
 		"select 1;\nupdate pgbench_tellers\nset x=1;": `f:3:5: ERROR:  42703: column "x" of relation "pgbench_tellers" does not exist`,
-		"\\set x random_zipf(1, 2, 3)\nselect 1;":     `f:1: \set x random_zipf(1, 2, 3): "random_zipf" is no function of pgbench's that is understood here`,
+		"\\set x random_zipf(1, 2, 3)\nselect 1;":     `f:1: \set x random_zipf(1, 2, 3): function "random_zipf" is not supported`,
 	} {
 		_, err := New(Options{Scripts: []File{{"f", text, 1}}, Schema: File{Text: Tables}, Scale: 1})
 		if err == nil || err.Error() != want {
