@@ -114,6 +114,7 @@ type look struct {
 }
 
 var looks = []look{
+	{class: "heading", size: 15, bold: true},
 	{class: "title", size: 13, bold: true},
 	{class: "mark", size: 11, fill: "faint"},   // a number at an axis
 	{class: "letter", size: 11, fill: "black"}, // on the part of a bar
