@@ -41,6 +41,8 @@ func (s *Step) style() schedule.Kind {
 		return schedule.Abort
 	case StepGranted, StepWaits:
 		switch {
+		case s.onlyWounds():
+			return schedule.Begin // the operation itself runs in a later step
 		case strings.HasPrefix(s.Op, "w"), strings.HasPrefix(s.Op, "i"), strings.HasPrefix(s.Op, "d"):
 			return schedule.Write
 		case strings.HasPrefix(s.Op, "r"), strings.HasPrefix(s.Op, "u"):

@@ -3,12 +3,13 @@ package schedule
 import (
 	"fmt"
 	"math"
+
+	"interleave/reports/draw"
 )
 
 // Measures of the precedence graph's picture, in pixels.
 const (
 	nodeRadius = 24.0
-	labelSize  = 12.0
 	labelLine  = 15.0
 	graphTitle = 34.0 // height of the heading
 	graphPad   = 24.0
@@ -69,7 +70,7 @@ func drawGraph(g *Graph, title string) string {
 	for i := range g.Edges {
 		p.label(i)
 	}
-	return p.draw()
+	return p.svg()
 }
 
 // radiusFor gives every node of the circle room for its neighbours' labels.
@@ -77,7 +78,7 @@ func radiusFor(g *Graph) float64 {
 	widest := 40.0
 	for i := range g.Edges {
 		for _, l := range shortLabels(&g.Edges[i]) {
-			widest = max(widest, textWidthOf(l, labelSize))
+			widest = max(widest, bodyFont.width(l))
 		}
 	}
 	n := float64(len(g.Txns))
@@ -182,7 +183,7 @@ func (p *graphPicture) label(i int) {
 	lines := shortLabels(&p.g.Edges[i])
 	w, h := 0.0, float64(labelLine*float64(len(lines)))
 	for _, l := range lines {
-		w = max(w, textWidthOf(l, labelSize))
+		w = max(w, bodyFont.width(l))
 	}
 	z := p.curves[i]
 	var best area
@@ -220,7 +221,7 @@ func crosses(z bezier, a area) bool {
 	return false
 }
 
-func (p *graphPicture) draw() string {
+func (p *graphPicture) svg() string {
 	all := area{-88, -nodeRadius, 88, nodeRadius} // room for the heading
 	for _, a := range p.taken {
 		all = all.union(a)
@@ -230,46 +231,62 @@ func (p *graphPicture) draw() string {
 			all = all.union(around(z.at(float64(k)/16), 6, 6))
 		}
 	}
-	shift := point{graphPad - all.x1, graphPad + graphTitle - all.y1}
 	width, height := all.x2-all.x1+2*graphPad, all.y2-all.y1+2*graphPad+graphTitle
-	c := &canvas{}
-	c.text(width/2, graphPad+2, 15, ink, "bold", p.title)
-	for i := range p.g.Edges {
-		e, z := &p.g.Edges[i], p.curves[i]
-		colour, stroke := ink, 1.4
-		if p.g.onCycle(e) {
-			colour, stroke = red, 2
-		}
-		c.arrow(bezier{z.a.plus(shift), z.b.plus(shift), z.c.plus(shift)}, colour, stroke)
-	}
-	for i := range p.g.Edges {
-		e, l := &p.g.Edges[i], p.labels[i]
-		colour := ink
-		if p.g.onCycle(e) {
-			colour = red
-		}
-		c.box(l.x1+shift.x, l.y1+shift.y, l.x2-l.x1, l.y2-l.y1, 3, "#ffffff", "none")
-		for k, s := range shortLabels(e) {
-			c.text((l.x1+l.x2)/2+shift.x, l.y1+1+shift.y+float64(labelLine*(float64(k)+0.5)), labelSize, colour, "normal", s)
-		}
-	}
-	for i, t := range p.g.Txns {
-		n := p.at[i].plus(shift)
-		fmt.Fprintf(&c.b, `<circle cx="%s" cy="%s" r="%s" fill="#eef2f7" stroke="%s" stroke-width="1.5"/>`+"\n", num(n.x), num(n.y), num(nodeRadius), ink)
-		c.text(n.x, n.y, 15, ink, "bold", t.String())
-	}
-	return c.wrapSVG(width, height, p.title+" of "+JoinTxns(p.g.Txns, ", "))
+	var c draw.Canvas
+	headingFont.centre(&c, ink, width/2, graphPad+2, p.title)
+	c.Place(p.shapes(), graphPad-all.x1, graphPad+graphTitle-all.y1)
+	return c.PlainSVG(width, height, p.title+" of "+JoinTxns(p.g.Txns, ", "))
 }
 
-// arrow draws a curve with a head at its end.
-func (c *canvas) arrow(z bezier, colour string, stroke float64) {
-	const long, half = 11.0, 4.5
-	back := z.b.minus(z.c).unit()
-	base := z.c.plus(back.times(long))
-	side := back.left().times(half)
-	l, r := base.plus(side), base.minus(side)
-	fmt.Fprintf(&c.b, `<path d="M%s %s Q%s %s %s %s" fill="none" stroke="%s" stroke-width="%s"/>`+"\n",
-		num(z.a.x), num(z.a.y), num(z.b.x), num(z.b.y), num(base.x), num(base.y), colour, num(stroke))
-	fmt.Fprintf(&c.b, `<path d="M%s %s L%s %s L%s %s Z" fill="%s"/>`+"\n",
-		num(z.c.x), num(z.c.y), num(l.x), num(l.y), num(r.x), num(r.y), colour)
+// shapes draws the edges, their labels and the nodes around the origin.
+func (p *graphPicture) shapes() *draw.Canvas {
+	c := &draw.Canvas{}
+	for i, z := range p.curves {
+		colour, class := p.edgeStyle(i)
+		c.Begin(colour, "")
+		drawArrow(c, class, z)
+		c.End()
+	}
+	for i, l := range p.labels {
+		colour, _ := p.edgeStyle(i)
+		c.Box("hollow", l.x1, l.y1, l.x2-l.x1, l.y2-l.y1)
+		for k, s := range shortLabels(&p.g.Edges[i]) {
+			bodyFont.centre(c, colour, (l.x1+l.x2)/2, l.y1+1+float64(labelLine*(float64(k)+0.5)), s)
+		}
+	}
+	for i, n := range p.at {
+		var node draw.Path
+		node.Circle(n.x, n.y, nodeRadius)
+		c.Path("point hollow", node)
+		headingFont.centre(c, ink, n.x, n.y, p.g.Txns[i].String())
+	}
+	return c
+}
+
+// edgeStyle returns the colour and line class of edge i: thick and red on the cycle.
+func (p *graphPicture) edgeStyle(i int) (colour, class string) {
+	if p.g.onCycle(&p.g.Edges[i]) {
+		return red, "line"
+	}
+	return ink, "spread"
+}
+
+// drawArrow draws z as a polyline that ends in an arrowhead.
+func drawArrow(c *draw.Canvas, class string, z bezier) {
+	const headLength, headHalfWidth, segments = 11.0, 4.5, 16
+	tip, back := z.c, z.b.minus(z.c).unit()
+	z.c = tip.plus(back.times(headLength))
+	var shaft, head draw.Path
+	shaft.Move(z.a.x, z.a.y)
+	for k := range segments {
+		q := z.at(float64(k+1) / segments)
+		shaft.Line(q.x, q.y)
+	}
+	side := back.left().times(headHalfWidth)
+	head.Move(tip.x, tip.y)
+	head.Line(z.c.x+side.x, z.c.y+side.y)
+	head.Line(z.c.x-side.x, z.c.y-side.y)
+	head.Close()
+	c.Path(class, shaft)
+	c.Path("fill", head)
 }

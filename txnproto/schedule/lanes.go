@@ -3,13 +3,14 @@ package schedule
 import (
 	"fmt"
 	"slices"
+
+	"interleave/reports/draw"
 )
 
 // Measures of timelines, in pixels.
 const (
 	boxHeight = 28.0
 	boxGap    = 8.0
-	boxText   = 13.0
 	laneName  = 56.0 // width of the column of names, where they are those of transactions
 	bandWidth = 1100 // a longer schedule goes on in a band below
 	bandHead  = 26.0 // the row of step numbers
@@ -21,13 +22,12 @@ const (
 // transaction's lane. A long one goes on in further bands. Who draws one sets the
 // measures and functions, adds the steps, and calls svg.
 type lanes struct {
-	canvas
-	head   float64 // height of what stands above a band's lanes
-	height float64 // of a lane
-	raise  float64 // how far above a lane's middle its steps are
-	names  float64 // width of the column of names
-	margin float64 // between a band's end and the lines that go on in the next
-	anchor func(i int) float64
+	canvas draw.Canvas
+	head   float64                         // height of what stands above a band's lanes
+	height float64                         // of a lane
+	raise  float64                         // how far above a lane's middle its steps are
+	names  float64                         // width of the column of names
+	margin float64                         // between a band's end and the lines that go on in the next
 	name   func(t Txn) string              // of a lane
 	under  func(b band, t Txn, y float64)  // draws what lies under a lane's steps, or nil
 	step   func(i int, y, laneMid float64) // draws step i of a band that begins at y
@@ -75,8 +75,8 @@ func (p *lanes) svg(title, about string, width float64) string {
 		p.band(b, y, width)
 		y += p.head + float64(p.height*float64(len(p.txns)))
 	}
-	p.text(width/2, timePad+2, 15, ink, "bold", title)
-	return p.wrapSVG(width, y+timePad, title+": "+about)
+	headingFont.centre(&p.canvas, ink, width/2, timePad+2, title)
+	return p.canvas.PlainSVG(width, y+timePad, title+": "+about)
 }
 
 func (p *lanes) band(b band, y, width float64) {
@@ -85,15 +85,15 @@ func (p *lanes) band(b band, y, width float64) {
 	}
 	for i, t := range p.txns {
 		if i%2 == 0 {
-			p.box(timePad/2, y+p.head+float64(p.height*float64(i)), width-timePad, p.height, 4, "#f6f8fa", "none")
+			p.box("rule", "fill pale", timePad/2, y+p.head+float64(p.height*float64(i)), width-timePad, p.height)
 		}
-		p.text(timePad+p.names/2-8, middle(i), 14, ink, "bold", p.name(t))
+		nameFont.centre(&p.canvas, ink, timePad+p.names/2-8, middle(i), p.name(t))
 		first, last := slices.Index(p.of, t), len(p.of)-1
 		for p.of[last] != t {
 			last--
 		}
 		if from, to, ok := p.within(b, first, last); ok {
-			p.line(from, middle(i), to, middle(i), faint, 2)
+			p.canvas.Line("axis", from, middle(i), to, middle(i))
 		}
 		if p.under != nil {
 			p.under(b, t, middle(i))
@@ -111,27 +111,44 @@ func (p *lanes) within(b band, i, j int) (from, to float64, ok bool) {
 	}
 	from, to = timePad+p.names-boxGap, b.width-p.margin
 	if i >= b.from {
-		from = p.anchor(i)
+		from = p.centre(i)
 	}
 	if j < b.to {
-		to = p.anchor(j)
+		to = p.centre(j)
 	}
 	return from, to, true
 }
 
-// boxColours tells reads, writes and ends apart by fill and frame.
-func boxColours(k Kind) (fill, stroke string) {
+func (p *lanes) box(colour, class string, x, y, width, height float64) {
+	p.canvas.Begin(colour, "")
+	p.canvas.Box(class, x, y, width, height)
+	p.canvas.End()
+}
+
+// operation draws a box with text, centred on (x, y).
+func (p *lanes) operation(colour, class string, x, y float64, text string) {
+	w := boxWidth(text)
+	p.canvas.Box("hollow", x-w/2, y-boxHeight/2, w, boxHeight) // hides the line under a translucent fill
+	p.box(colour, class, x-w/2, y-boxHeight/2, w, boxHeight)
+	nameFont.centre(&p.canvas, ink, x, y, text)
+}
+
+func boxWidth(text string) float64 { return max(nameFont.width(text)+16, 34) }
+
+// boxStyle returns the colour and shape class for a kind of operation.
+func boxStyle(k Kind) (colour, class string) {
+	const blue, orange = "c0", "c1"
 	switch k {
 	case Read, Scan:
-		return "#ddf4ff", "#0969da"
+		return blue, "bar pale"
 	case Write, Insert, Delete:
-		return "#fff1d6", "#9a6700"
+		return orange, "bar pale"
 	case Commit:
-		return "#dafbe1", green
+		return draw.Work, "bar pale"
 	case Abort, RollbackTo:
-		return "#ffebe9", red
+		return draw.Lost, "bar pale"
 	case Begin, Savepoint, Release:
-		return "#ffffff", faint
+		return faint, "bar hollow"
 	default:
 		panic(fmt.Sprintf("schedule: unknown kind %d", k))
 	}

@@ -27,7 +27,7 @@ func TestPictures(t *testing.T) {
 			t.Fatalf("%v: %d nodes and %d edges drawn as %v", s, len(c.Graph.Txns), len(c.Graph.Edges), g)
 		}
 		line := elements(t, lanes)
-		if line["rect"] < 1+len(s.Ops) || line["text"] < 2*len(s.Ops) {
+		if line["rect"] < 1+2*len(s.Ops) || line["text"] < 2*len(s.Ops) {
 			t.Fatalf("%v: %d operations drawn as %v", s, len(s.Ops), line)
 		}
 		if again := Classify(s, Options{}); lanes != TimelineSVG(s) || graph != again.GraphSVG() {
@@ -55,21 +55,47 @@ func elements(t *testing.T, svg string) map[string]int {
 		if !ok {
 			continue
 		}
-		count[e.Name.Local]++
+		shape := e.Name.Local
 		at := map[string]float64{}
 		for _, a := range e.Attr {
 			if v, err := strconv.ParseFloat(a.Value, 64); err == nil {
 				at[a.Name.Local] = v
 			}
+			if a.Name.Local == "d" {
+				shape, at = shapeOf(a.Value)
+			}
 		}
+		count[shape]++
 		if e.Name.Local == "svg" {
 			width, height = at["width"], at["height"]
 		}
-		x, y := at["x"]+at["cx"]+at["x2"], at["y"]+at["cy"]+at["y2"]
+		x, y := at["x"], at["y"]
 		if !(x >= 0 && y >= 0 && x+at["width"] <= width+0.1 && y+at["height"] <= height+0.1) {
 			t.Fatalf("%v lies outside of\n%s", e, svg)
 		}
 	}
+}
+
+// shapeOf returns whether path data is a rect, a circle or another path, and its bounding box.
+func shapeOf(d string) (shape string, box map[string]float64) {
+	var n []float64
+	for s := range strings.FieldsFuncSeq(d, func(r rune) bool { return r == ' ' || r >= 'A' }) {
+		v, _ := strconv.ParseFloat(s, 64)
+		n = append(n, v)
+	}
+	a := area{n[0], n[1], n[0], n[1]}
+	switch {
+	case strings.Contains(d, "h"):
+		shape, a.x2, a.y2 = "rect", n[0]+n[2], n[1]+n[3]
+	case strings.Contains(d, "a"):
+		shape, a = "circle", around(point{n[0] + n[2], n[1]}, 2*n[2], 2*n[2])
+	default:
+		shape = "path"
+		for i := 2; i < len(n); i += 2 {
+			a = a.union(area{n[i], n[i+1], n[i], n[i+1]})
+		}
+	}
+	return shape, map[string]float64{"x": a.x1, "y": a.y1, "width": a.x2 - a.x1, "height": a.y2 - a.y1}
 }
 
 // TestTurn compares the power series with package math.
@@ -143,7 +169,7 @@ func TestRunTimeline(t *testing.T) {
 			marks = append(marks, m)
 		}
 		svg := RunTimelineSVG("Run under 2pl", marks)
-		if got := elements(t, svg); got["rect"] < 1+len(marks)+waits || got["text"] < 2*len(marks) {
+		if got := elements(t, svg); got["rect"] < 1+2*len(marks)+waits || got["text"] < 2*len(marks) {
 			t.Fatalf("%d steps with %d waits drawn as %v", len(marks), waits, got)
 		}
 	}
@@ -152,6 +178,7 @@ func TestRunTimeline(t *testing.T) {
 // TestWaitsFor: the cycle of a deadlock is found and drawn in red, and a graph without
 // one has none.
 func TestWaitsFor(t *testing.T) {
+	const red = "#b3261e"
 	w := NewWaitsFor([]WaitEdge{{1, 2, "x"}, {2, 3, "y"}, {3, 1, "z"}, {4, 1, "z"}, {1, 2, "q"}})
 	if got := JoinTxns(w.Cycle, " "); got != "T1 T2 T3 T1" {
 		t.Errorf("cycle %s", got)

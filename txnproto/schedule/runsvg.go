@@ -1,5 +1,7 @@
 package schedule
 
+import "interleave/reports/draw"
+
 // RunMark is one step of an executed schedule, as RunTimelineSVG shows it.
 type RunMark struct {
 	Txn  Txn
@@ -13,11 +15,8 @@ type RunMark struct {
 	Caption string // below it: on whom it waits, what it read, why it was aborted
 }
 
-const (
-	captionText = 10.0 // size of the captions
-	runTail     = 24.0 // room at the end, where waits without an end are seen
-	waitColour  = "#8250df"
-)
+// runTail is extra width at the end, which shows waits that never finish.
+const runTail = 24.0
 
 // RunTimelineSVG returns an executed schedule as a picture: one lane a transaction,
 // a column for each step, and a shaded bar for as long as a transaction waits. A long
@@ -30,17 +29,17 @@ func RunTimelineSVG(title string, marks []RunMark) string {
 func NamedTimelineSVG(title, about string, name func(Txn) string, marks []RunMark) string {
 	p := &runTimeline{lanes{head: bandHead, height: 58, names: laneName, name: name, raise: 5, margin: boxGap / 2}, marks}
 	for i := range marks {
-		p.names = max(p.names, textWidthOf(name(marks[i].Txn), 14)+boxGap)
+		p.names = max(p.names, nameFont.width(name(marks[i].Txn))+boxGap)
 	}
 	for i := range marks {
 		m := &marks[i]
-		p.add(m.Txn, max(m.boxOf(), textWidthOf(m.Caption, captionText)+6, textWidthOf(m.Label, 11)+4))
+		p.add(m.Txn, max(boxWidth(m.Text), smallFont.width(m.Caption), smallFont.width(m.Label)+4))
 	}
 	if n := len(p.bands); n > 0 {
 		p.bands[n-1].width += runTail
 	}
-	p.anchor, p.under, p.step = p.centre, p.waits, p.mark
-	return p.svg(title, about, max(220, textWidthOf(title, 15)+2*timePad))
+	p.under, p.step = p.waits, p.mark
+	return p.svg(title, about, max(220, headingFont.width(title)+2*timePad))
 }
 
 type runTimeline struct {
@@ -48,24 +47,20 @@ type runTimeline struct {
 	marks []RunMark
 }
 
-// boxOf is the width of a mark's box, which its caption may exceed.
-func (m *RunMark) boxOf() float64 { return max(textWidthOf(m.Text, boxText)+14, 34) }
-
 // mark draws a mark's box with its label and its caption.
 func (p *runTimeline) mark(i int, y, laneMid float64) {
 	m, at := &p.marks[i], p.centre(i)
-	p.text(at, y+bandHead/2, 11, faint, "normal", m.Label)
-	fill, stroke := boxColours(m.Style)
-	colour := "#57606a"
+	smallFont.centre(&p.canvas, faint, at, y+bandHead/2, m.Label)
+	colour, class := boxStyle(m.Style)
+	captionColour := faint
 	switch {
 	case m.Waiting:
-		fill, stroke, colour = "#ffffff", waitColour, waitColour
+		colour, class, captionColour = draw.Wait, "bar hollow", draw.Wait
 	case m.Style == Abort:
-		colour = red
+		captionColour = red
 	}
-	p.box(at-m.boxOf()/2, laneMid-boxHeight/2, m.boxOf(), boxHeight, 5, fill, stroke)
-	p.text(at, laneMid, boxText, ink, "normal", m.Text)
-	p.text(at, laneMid+boxHeight/2+9, captionText, colour, "normal", m.Caption)
+	p.operation(colour, class, at, laneMid, m.Text)
+	smallFont.centre(&p.canvas, captionColour, at, laneMid+boxHeight/2+9, m.Caption)
 }
 
 // waits shades the time from each mark that waits to the transaction's next.
@@ -79,7 +74,7 @@ func (p *runTimeline) waits(b band, t Txn, y float64) {
 			end++
 		}
 		if from, to, ok := p.within(b, i, end); ok {
-			p.box(from, y-8, max(to-from, 4), 16, 3, "#e8ddfb", "none")
+			p.box(draw.Wait, "fill pale", from, y-8, max(to-from, 4), 16)
 		}
 	}
 }

@@ -16,22 +16,20 @@ func TimelineSVG(s *Schedule) string {
 	// stamped reports whether operation i is the first of its time.
 	stamped := func(i int) bool { return s.Timed && (i == 0 || s.Ops[i-1].At != s.Ops[i].At) }
 	for i, op := range s.Ops {
-		w := max(textWidthOf(short(op), boxText)+14, 34)
+		w := boxWidth(short(op))
 		if stamped(i) {
-			w = max(w, textWidthOf(time.Duration(op.At).String(), 11)+4)
+			w = max(w, smallFont.width(time.Duration(op.At).String())+4)
 		}
 		p.add(op.Txn, w)
 	}
-	p.anchor = func(i int) float64 { return p.x[i] }
 	p.step = func(i int, y, laneMid float64) {
 		op, at := s.Ops[i], p.centre(i)
-		p.text(at, y+bandHead/2, 11, faint, "normal", strconv.Itoa(i+1))
+		smallFont.centre(&p.canvas, faint, at, y+bandHead/2, strconv.Itoa(i+1))
 		if stamped(i) {
-			p.text(at, y+bandHead*1.4, 11, ink, "normal", time.Duration(op.At).String())
+			smallFont.centre(&p.canvas, ink, at, y+bandHead*1.4, time.Duration(op.At).String())
 		}
-		fill, stroke := boxColours(op.Kind)
-		p.box(p.x[i], laneMid-boxHeight/2, p.w[i], boxHeight, 5, fill, stroke)
-		p.text(at, laneMid, boxText, ink, "normal", short(op))
+		colour, class := boxStyle(op.Kind)
+		p.operation(colour, class, at, laneMid, short(op))
 	}
 	name := "Schedule"
 	if s.Name != "" {
