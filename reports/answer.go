@@ -300,7 +300,11 @@ func (a *answer) heading() string {
 	if strings.ContainsAny(network, "0123456789") { // a latency
 		network = "network " + network
 	}
-	parts = append(parts, get("replication"), network)
+	replication := get("replication")
+	if replication == "none" {
+		replication = "unreplicated"
+	}
+	parts = append(parts, replication, network)
 	parts = append(parts, a.changed("workload", "clients", "replication", "network")...)
 	parts = append(parts, a.seeds(), a.missing())
 	text := wrap(listed(parts), a.width, "  ")

@@ -192,7 +192,7 @@ func (a *answer) sweep(order []contestant) summaryBody {
 	overhead := n == len(a.scenes) && a.overheads() != nil && a.tableOf(a.scenes, order, true).OneLine(a.width)
 	if overhead {
 		g, note = a.tableOf(a.scenes, order, true), a.style.Faint(overheadNote(order))
-		title += "; main overhead (% of latency) at " + setting + " " + values[n-1]
+		title += "; main overhead (% of latency) at " + strings.TrimPrefix(setting+" ", "distribution ") + values[n-1]
 	}
 	text := a.wrap(title) + g.Text(a.width) + a.omitted(ofAll(n, len(a.scenes), "columns")) + a.others(order) + note
 	return summaryBody{text: text, hasOverhead: overhead}

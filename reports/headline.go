@@ -206,11 +206,11 @@ func (a *answer) peaks() []string {
 		slices.SortStableFunc(all, func(x, y peak) int { return cmp.Compare(y.throughput.Mean, x.throughput.Mean) })
 		var items []string
 		for _, p := range all[:min(len(all), maxListed)] {
-			items = append(items, quoted(p.name)+" "+p.rate()+"/s at "+a.heads[load]+" "+p.at)
+			items = append(items, p.rate()+"/s"+noBreak+"("+quoted(p.name)+unbroken(", "+a.heads[load]+" "+p.at+")"))
 		}
 		text := strings.TrimSuffix("Peak throughput for "+title, " for ") + ": " + strings.Join(items, ", ")
 		if len(all) > 1 && !all[0].beats(&all[1].contestant) {
-			text += " (no significant lead)"
+			text += "; no significant lead"
 		}
 		out = append(out, text+".")
 	}

@@ -38,7 +38,7 @@ func (a *answer) starvation(brief bool) string {
 	}
 	title += a.className(r, k)
 	if brief {
-		return a.wrap(title + ", " + formatShare(ratio(k.Starved, k.requests())) + " of requests")
+		return a.wrap(title + "; " + unbroken(formatShare(ratio(k.Starved, k.requests()))+" starved"))
 	}
 	row := func(label, value string) string {
 		if value == "" {

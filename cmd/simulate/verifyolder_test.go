@@ -32,7 +32,7 @@ func TestVerifyTellsResultsFromRendering(t *testing.T) {
 		{run, "simulate run", "simulate  run", true, exitOK, "results unchanged"},
 		{run, `"digest": "`, `"digest": "0`, true, exitFailed, "results changed in 1 of 1 run (stored by 0.2.0"},
 		{run, `"throughput": `, `"throughput": 9`, true, exitFailed, "results changed"},
-		{run, `"version": 1`, `"version": 2`, true, exitBadInput, "its format is newer"},
+		{run, `"version": 1`, `"version": 2`, true, exitBadInput, "unsupported result format"},
 		{dataName, "throughput,", "throughput,9", true, exitFailed, "DIFFERENT data.csv"},
 		{reportName, "<html", "<HTML", false, exitFailed, "report.html was changed"},
 		{run, `"throughput": `, `"throughput": 9`, false, exitFailed, run + " was changed"},
