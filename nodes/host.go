@@ -138,10 +138,10 @@ func (h *Host) Stats() *txnproto.ControlStats { return &h.c.control[h.shard] }
 // Resolve implements txnproto.Host.
 func (h *Host) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
 	if v.IsWaiting() {
-		panic("nodes: " + tx.ID.String() + ": a wait cannot be resolved by waiting")
+		panic("nodes: " + tx.ID.String() + ": Resolve called with Waiting")
 	}
 	if tx.ID == 0 {
-		panic("nodes: " + h.shard.String() + ": a transaction that has ended is resolved: Finish must take it out of every queue")
+		panic("nodes: " + h.shard.String() + ": Resolve called for a finished transaction: Finish must remove it from every queue")
 	}
 	h.effects = append(h.effects, effect{b: h.branches[tx.Slot], txn: tx.ID, answer: v})
 }
@@ -224,7 +224,7 @@ func (h *Host) perform() {
 			h.endWait(e.b, e.answer)
 		case e.b.state == branchDead:
 		default:
-			panic(fmt.Sprintf("nodes: at %v: shard %v: %v resolved while it does not wait", h.Now(), h.shard, e.txn))
+			panic(fmt.Sprintf("nodes: at %v: shard %v: Resolve called for %v, which is not waiting", h.Now(), h.shard, e.txn))
 		}
 	}
 	h.effects, h.next, h.inCall = h.effects[:0], 0, false

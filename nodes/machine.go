@@ -252,7 +252,7 @@ func (m *machine) differs(o *machine) string {
 	}
 	a, b := m.encode(nil, false), o.encode(nil, false)
 	if string(a) != string(b) {
-		return fmt.Sprintf("what atomic commit remembers: %d and %d prepared, %d and %d decisions",
+		return fmt.Sprintf("two-phase commit state: %d and %d prepared transactions, %d and %d decisions",
 			m.prepared.n, o.prepared.n, m.decided.n, o.decided.n)
 	}
 	return ""

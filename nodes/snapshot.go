@@ -138,7 +138,7 @@ func (m *machine) decode(r reader, layout uint8) error {
 		n.ahead.put(e.Txn, &ahead{order: n.ran, kind: e.Kind, info: e.info(), puts: e.Puts, coordinator: e.Coordinator, coord: -1})
 	}
 	if r.bad || len(r.b) != 0 {
-		return errors.New("nodes: snapshot is cut short or too long")
+		return errors.New("nodes: snapshot is truncated or has trailing data")
 	}
 	*m = *n
 	return nil

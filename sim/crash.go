@@ -47,7 +47,7 @@ func (r *run) restartsIn() time.Duration {
 func (r *run) noteLateCrashes(now event.Time) {
 	for _, c := range r.crashPlan {
 		if lasted := now.Sub(r.began); c.At > lasted {
-			r.note("the crash of n%d was planned for %s after the clients began, and the run ended after %v: it did not happen",
+			r.note("n%d did not crash: the crash was scheduled %s after the clients started, but the run ended after %v",
 				c.Node+1, units.Duration(c.At), lasted.Round(time.Microsecond))
 		}
 	}

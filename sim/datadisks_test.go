@@ -76,7 +76,7 @@ func TestDataDisksQueue(t *testing.T) {
 func TestTimeMustPass(t *testing.T) {
 	res := runOne(t, specOf(t, append([]string{"cpu-op=0s", "page-io=0s", "retry=immediate", "clients=9", "keys=10"}, "protocol=2pl-nowait", "replication=none",
 		"network=0s", "fsync=1ms", "shards=1", "machines=1", "cpu-commit=0s", "cpu-check=0s", "cpu-step=0s", "distribution=uniform", "requests=50")...)[0])
-	if res.Verdict != reports.VerdictStalled || !strings.Contains(res.Why, "time stands still") {
+	if res.Verdict != reports.VerdictStalled || !strings.Contains(res.Why, "virtual time stopped advancing") {
 		t.Errorf("%s: %s", res.Verdict, res.Why)
 	}
 }

@@ -195,7 +195,7 @@ func TestLateCrashIsSaid(t *testing.T) {
 	for crash, late := range map[string]bool{"n1@1h": true, "n1@30ms+1s": false} {
 		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "requests=100", "crash="+crash)[0])
 		mustBeOK(t, r)
-		if said := len(r.Notes) > 0 && strings.Contains(r.Notes[0], "the crash of n1 was planned for 1h after"); said != late {
+		if said := len(r.Notes) > 0 && strings.Contains(r.Notes[0], "n1 did not crash: the crash was scheduled 1h after"); said != late {
 			t.Errorf("crash=%s: notes %q", crash, r.Notes)
 		}
 	}
@@ -204,7 +204,7 @@ func TestLateCrashIsSaid(t *testing.T) {
 // TestBrokenInvariantIsExplained reads balances without locking them, at a level that
 // lets another transfer come between.
 func TestBrokenInvariantIsExplained(t *testing.T) {
-	for protocol, want := range map[string]string{"rc": "rc promises read-committed", "2pl": ""} {
+	for protocol, want := range map[string]string{"rc": "rc guarantees only read-committed", "2pl": ""} {
 		r := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "workload=bank", "workload-param=access=read", "distribution=uniform", "keys=20", "requests=500")[0])
 		if want == "" {
 			mustBeOK(t, r)
@@ -230,7 +230,7 @@ func TestPlannedRestartIsWaitedFor(t *testing.T) {
 func TestWithoutLeaderIsSaid(t *testing.T) {
 	for setting, want := range map[string]string{
 		"crash=n1@110ms,n2@120ms": "; s1, s2 without a leader",
-		"fsync=1h":                "no client could begin: s1, s2, s3 without a leader after 1m of virtual time",
+		"fsync=1h":                "clients could not start: s1, s2, s3 without a leader after 1m of virtual time",
 	} {
 		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", setting)[0])
 		if r.Verdict != reports.VerdictStalled || !strings.Contains(r.Why, want) {
@@ -286,7 +286,7 @@ func TestRollingBackIsNoWaste(t *testing.T) {
 func TestLivelockIsSaid(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl-timeout", "replication=quorum", "network=three-zones", "distribution=zipfian", "keys=50", "shards=2",
 		"clients=2", "rate=400", "max-open=50", "retry=fixed", "workload-param=undo=0.2", "warmup=10ms", "requests=200", "cpus=1", "cpu-op=300µs")[0])
-	if r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "attempts were aborted, most for lock-timeout") {
+	if r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "attempts were aborted (main reason: lock-timeout)") {
 		t.Errorf("verdict %s: %s", r.Verdict, r.Why)
 	}
 }
@@ -296,7 +296,7 @@ func TestLivelockIsSaid(t *testing.T) {
 func TestNearLivelockIsSaid(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=mvto", "replication=none", "logic=node", "network=5ms", "distribution=zipfian", "theta=0.9", "shards=4", "machines=4",
 		"clients=200", "requests=8000", "max-virtual-time=2m")[0])
-	if r.Verdict != reports.VerdictVirtualTimeBound || !strings.Contains(r.Why, "nearly all attempts were aborted: next to a livelock") {
+	if r.Verdict != reports.VerdictVirtualTimeBound || !strings.Contains(r.Why, "near livelock") {
 		t.Errorf("verdict %s: %s", r.Verdict, r.Why)
 	}
 }
@@ -330,7 +330,7 @@ func TestInterruptedInTheDrain(t *testing.T) {
 	if !errors.Is(err, sim.ErrInterrupted) {
 		t.Fatalf("error %v, want %v", err, sim.ErrInterrupted)
 	}
-	if res.Verdict != reports.VerdictCutShort || !strings.Contains(res.Why, "came to its end") {
+	if res.Verdict != reports.VerdictCutShort || !strings.Contains(res.Why, "waiting for in-flight commits") {
 		t.Errorf("verdict %s: %s", res.Verdict, res.Why)
 	}
 }

@@ -269,11 +269,11 @@ func (r *run) noteTooShort(open []client.OpenRequest) {
 		}
 		r.note("the warm-up of %s is too short, so the results have initialization bias: use %s", text(warmup), advice)
 	case window/shortWindowAges < age:
-		r.note("the window of %s is too short for reliable confidence intervals: use %s", text(window), longer)
+		r.note("the measurement window of %s is too short for reliable confidence intervals: use %s", text(window), longer)
 	case rare >= 0 && len(r.result.Classes) > 1:
-		r.note("the window is too short to measure the effect of class %s, with %d of its requests: use a longer run (--requests, --duration)",
+		r.note("the measurement window is too short for class %s (requests: %d): use a longer run (--requests, --duration)",
 			r.result.Classes[rare].Name, r.monitor.ended[rare])
 	case r.spec.Rate > 0 && c.Batches > 0 && !c.LatencyNS.Known():
-		r.note("latency drifts over the window, so the arrival rate is near or above capacity: a longer run (--requests, --duration) shows which")
+		r.note("latency drifts over the measurement window, so the arrival rate is near or above capacity: a longer run (--requests, --duration) shows which")
 	}
 }

@@ -68,7 +68,7 @@ func TestRareClassIsSampledOrNoted(t *testing.T) {
 	if r := skewed(t, mix); r.Classes[1].Committed < 10 || len(r.Notes) > 0 {
 		t.Errorf("%d rare requests, notes %q", r.Classes[1].Committed, r.Notes)
 	}
-	if r := skewed(t, mix+" requests=1000"); !strings.Contains(strings.Join(r.Notes, ";"), "effect of class rare") {
+	if r := skewed(t, mix+" requests=1000"); !strings.Contains(strings.Join(r.Notes, ";"), "too short for class rare") {
 		t.Errorf("notes %q", r.Notes)
 	}
 }

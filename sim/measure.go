@@ -180,7 +180,7 @@ func (r *run) isolation(h *history.Result) {
 		r.result.Why = strings.TrimSuffix(r.result.Why, r.whyBroken())
 	}
 	if !h.OK {
-		r.fail(reports.VerdictIsolation, "%s promises %v: %s", r.spec.Protocol, h.Broken(), h.Verdict())
+		r.fail(reports.VerdictIsolation, "%s violated its isolation level (%v): %s", r.spec.Protocol, h.Broken(), h.Verdict())
 	}
 }
 

@@ -22,7 +22,7 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 	switch res := r.result; {
 	case res.Verdict == reports.VerdictCutShort:
 	case res.Verdict.Failed():
-		res.MarkUnsteady("the run ended as " + string(res.Verdict))
+		res.MarkUnsteady("the run ended with the verdict " + string(res.Verdict))
 		res.Overloaded = res.Overloaded && res.Committed > 0
 	case r.total > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
 		res.Unsteady, res.Unstable = "", false // finite work and failovers are transients by design
@@ -39,10 +39,10 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 		r.note("no starvation threshold, since the uncontended latency is zero or could not be measured: set --starvation-after")
 	}
 	if p := r.spec.Precision; p > 0 && !r.collector.Precise(r.loop.Now(), p) {
-		r.note("the run ended before its throughput was known to ±%s %%: a longer one (--requests, --duration) may get there", strconv.FormatFloat(float64(100*p), 'g', 3, 64))
+		r.note("the 95%% confidence interval of throughput did not narrow to ±%s%%: use a longer run (--requests, --duration)", strconv.FormatFloat(float64(100*p), 'g', 3, 64))
 	}
 	if most := r.spec.BackoffMax; r.spec.Retry == client.RetryAdaptive && most < mean && r.result.AbortedAttempts > 0 {
-		r.note("waits before a retry no longer follow how long requests take (%s on average): none is longer than %s, which --backoff-max sets",
+		r.note("adaptive backoff is capped: the mean latency of %s exceeds --backoff-max %s",
 			units.Duration(mean), units.Duration(most))
 	}
 }
@@ -61,13 +61,13 @@ func (r *run) noteUnused() {
 	p := r.protocol
 	if !p.WaitClauses {
 		if w := r.spec.WaitClause(); w != "" {
-			r.note("%s has no wait clauses: it waits under wait=%s as under wait=block", p.Name, w)
+			r.note("wait clauses have no effect: %s treats wait=%s as wait=block", p.Name, w)
 		}
 	}
 	if p.Draws == 0 && r.spec.Timestamps != client.FromCounter {
-		r.note("%s uses no timestamps: where they come from changes nothing", p.Name)
+		r.note("%s uses no timestamps, so --timestamps has no effect", p.Name)
 	}
 	if r.cluster.Config().InOrder && r.spec.Commit != nodes.CommitNames[nodes.CommitDefault] {
-		r.note("%s commits without a vote where transactions run at the nodes: commit=%s changes nothing", p.Name, r.spec.Commit)
+		r.note("%s needs no commit protocol with --logic node, so --commit %s has no effect", p.Name, r.spec.Commit)
 	}
 }

@@ -63,7 +63,7 @@ func TestCutWaitsAreSaid(t *testing.T) {
 		all := append([]string{"protocol=occ", "distribution=uniform", "replication=none", "requests=200", "keys=60", "clients=8"}, strings.Fields(settings)...)
 		res := runOne(t, specOf(t, all...)[0])
 		mustBeOK(t, res)
-		if got := strings.Join(res.Notes, "; "); strings.Contains(got, "none is longer than 2ms, which --backoff-max sets") != want {
+		if got := strings.Join(res.Notes, "; "); strings.Contains(got, "exceeds --backoff-max 2ms") != want {
 			t.Errorf("%s: mean latency %d ns, %d attempts aborted, notes %q", settings, res.Latency.MeanNS, res.AbortedAttempts, got)
 		}
 	}

@@ -167,7 +167,7 @@ func (r *run) drain(done func() bool, batch int) bool {
 func (r *run) cutShort() {
 	if r.ended {
 		r.stop = stopInterrupted
-		r.fail(reports.VerdictCutShort, "interrupted after %d requests, while what had been asked to commit came to its end", r.clients.Ended())
+		r.fail(reports.VerdictCutShort, "interrupted after %d requests, while waiting for in-flight commits", r.clients.Ended())
 		return
 	}
 	r.end(stopInterrupted)
@@ -217,7 +217,7 @@ func (r *run) finish() error {
 		if r.stop == stopInterrupted {
 			return nil
 		}
-		r.fail(reports.VerdictStalled, "%s", "after the end of the run, what had been asked to commit did not come to an end: "+r.cluster.Unrest())
+		r.fail(reports.VerdictStalled, "%s", "in-flight commits did not finish after the run: "+r.cluster.Unrest())
 		if r.recorder != nil {
 			r.recorder.MarkUnfinished()
 		}
@@ -227,7 +227,7 @@ func (r *run) finish() error {
 	r.repl.Settle(func() { settled = true })
 	if !r.drain(func() bool { return settled }, 1) {
 		if r.stop != stopInterrupted {
-			r.fail(reports.VerdictStalled, "the replicas did not come to rest after the end of the run")
+			r.fail(reports.VerdictStalled, "the replicas did not converge after the run")
 		}
 		return nil
 	}
@@ -267,7 +267,7 @@ func (r *run) whyBroken() string {
 	case history.Serializable.String(), history.StrictSerializable.String():
 		return ""
 	default:
-		return fmt.Sprintf(". %s promises %s, under which transactions that overlap can break what each of them alone keeps: they would have to lock what they read", r.spec.Protocol, r.promise)
+		return fmt.Sprintf(". %s guarantees only %s, under which concurrent transactions can violate an invariant that each preserves alone: use locking reads or serializable isolation", r.spec.Protocol, r.promise)
 	}
 }
 
@@ -281,30 +281,30 @@ func (r *run) explainStop(open []client.OpenRequest, waiting int) {
 		r.failLivelocked(k.from, k.completed, &k.aborts)
 	case stopDead:
 		if waiting > 0 {
-			r.fail(reports.VerdictDeadlocked, "%d open requests, %d operations wait for each other, and nothing is left to happen: %s",
+			r.fail(reports.VerdictDeadlocked, "unresolved deadlock (outstanding requests: %d, blocked operations: %d): %s",
 				len(open), waiting, r.cluster.WhoWaits(r.loop.Now()))
 			return
 		}
-		r.fail(reports.VerdictStalled, "nothing is left to happen, and requests are open: %d; %s", len(open), r.cluster.Unrest())
+		r.fail(reports.VerdictStalled, "no events left to simulate; outstanding requests: %d; %s", len(open), r.cluster.Unrest())
 	case stopIdle:
 		if m := &r.monitor; r.restarting(open) {
 			r.failLivelocked(m.lastCompleted, 0, &m.abortsSince)
 			return
 		}
-		r.fail(reports.VerdictStalled, "no request, or next to none, completed for %s of virtual time; requests open: %d, operations that wait: %d%s",
+		r.fail(reports.VerdictStalled, "few or no requests completed for %s of virtual time; outstanding requests: %d, blocked operations: %d%s",
 			units.Duration(r.barren), len(open), waiting, r.whyIdle(open))
 	case stopBound:
-		r.fail(reports.VerdictVirtualTimeBound, "%s of virtual time passed before the end; requests open: %d, operations that wait: %d%s%s",
+		r.fail(reports.VerdictVirtualTimeBound, "reached --max-virtual-time %s; outstanding requests: %d, blocked operations: %d%s%s",
 			units.Duration(r.spec.MaxVirtualTime), len(open), waiting, awaited(open), r.nearLivelock())
 	case stopTimeless:
-		r.fail(reports.VerdictStalled, "time stands still after %v: nothing that requests do takes any; requests open: %d%s", r.loop.Now(), len(open), r.livelock())
+		r.fail(reports.VerdictStalled, "virtual time stopped advancing at %v because requests take zero time; outstanding requests: %d%s", r.loop.Now(), len(open), r.livelock())
 	case stopUnled:
-		r.fail(reports.VerdictStalled, "no client could begin: %s after %s of virtual time", r.cluster.Leaderless(), units.Duration(spec.ElectionBound))
+		r.fail(reports.VerdictStalled, "clients could not start: %s after %s of virtual time", r.cluster.Leaderless(), units.Duration(spec.ElectionBound))
 	case stopInterrupted:
 		r.fail(reports.VerdictCutShort, "interrupted after %d requests", r.clients.Ended())
 	case stopNot:
 		// The loop ran dry before the watch looked.
-		r.fail(reports.VerdictStalled, "nothing is left to happen; requests open: %d", len(open))
+		r.fail(reports.VerdictStalled, "no events left to simulate; outstanding requests: %d", len(open))
 	default:
 		panic("sim: unknown reason to stop")
 	}

@@ -32,7 +32,7 @@ func TestPrecisionEndsARun(t *testing.T) {
 	if again := played(t, "precision=2%"); again.Digest != narrow.Digest {
 		t.Error("the same spec ended elsewhere")
 	}
-	if short := played(t, "precision=2%", "requests=500"); short.Committed != 500 || len(short.Notes) != 1 || !strings.Contains(short.Notes[0], "before its throughput was known to ±2 %") {
+	if short := played(t, "precision=2%", "requests=500"); short.Committed != 500 || len(short.Notes) != 1 || !strings.Contains(short.Notes[0], "did not narrow to ±2%") {
 		t.Errorf("%d committed, notes %v", short.Committed, short.Notes)
 	}
 }

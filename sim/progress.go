@@ -87,7 +87,7 @@ func (r *run) failLivelocked(from event.Time, completed uint64, aborts *abortCou
 	if completed > 0 {
 		done = fmt.Sprintf("only %d of the requests", completed)
 	}
-	r.fail(reports.VerdictLivelocked, "%s completed in the last %s of %s of virtual time, while %d attempts were aborted, most for %v: "+
+	r.fail(reports.VerdictLivelocked, "%s completed in the last %s of %s of virtual time, while %d attempts were aborted (main reason: %v): "+
 		"try a longer backoff (--retry exponential, --backoff-max) or less concurrency (--mpl)",
 		done, r.since(from), r.since(r.began), aborts.total, aborts.commonest())
 }
@@ -123,7 +123,7 @@ func (r *run) judgeProgress(open []client.OpenRequest, waiting int) {
 	default:
 		r.barren = gap / 2
 		r.fail(reports.VerdictStalled, "no request completed in the last %s of virtual time (a longer --duration shows whether a timeout or a restart ends the stall); "+
-			"requests open: %d, operations that wait: %d%s",
+			"outstanding requests: %d, blocked operations: %d%s",
 			r.since(m.lastCompleted), len(open), waiting, r.whyIdle(open))
 	}
 }
@@ -190,21 +190,21 @@ func awaited(open []client.OpenRequest) string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", requests that wait for a timestamp: %d", n)
+	return fmt.Sprintf(", requests waiting for a timestamp: %d", n)
 }
 
 // livelock says that no shard can serve, who has waited all the time, or what attempts are
 // aborted for.
 func (r *run) livelock() string {
 	if l := r.cluster.Leaderless(); l != "" {
-		return "; " + l + ": too few of its replicas are up, or hear each other"
+		return "; " + l + ": no quorum of replicas is reachable"
 	}
 	n, most := r.collector.Barren()
 	if who := r.cluster.WhoWaits(r.loop.Now().Add(-r.barren)); who != "" {
 		return fmt.Sprintf("; blocked: %s; meanwhile %d attempts were aborted", who, n)
 	}
 	if n > 0 {
-		return fmt.Sprintf("; meanwhile %d attempts were aborted, most for %v", n, most)
+		return fmt.Sprintf("; meanwhile %d attempts were aborted (main reason: %v)", n, most)
 	}
 	return ""
 }
@@ -214,5 +214,5 @@ func (r *run) nearLivelock() string {
 	if r.result.AbortRatio < 0.95 {
 		return ""
 	}
-	return "; nearly all attempts were aborted: next to a livelock, which fewer clients or longer waits before a retry may end"
+	return "; near livelock (at least 95% of attempts aborted): try fewer clients or a longer backoff"
 }

@@ -19,7 +19,7 @@ import (
 
 // ErrInterrupted is returned with the part of a result that there is when the
 // context of a run ended first.
-var ErrInterrupted = errors.New("the run was cut short")
+var ErrInterrupted = errors.New("the run was interrupted")
 
 // Run carries out one run and judges it. The result's verdict says what failed,
 // if anything did; the error is for a run that could not be carried out, and

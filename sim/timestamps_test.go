@@ -276,8 +276,8 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 // TestWaitForAClockIsAWait: a run that ends while all wait for clocks or for the oracle says so.
 func TestWaitForAClockIsAWait(t *testing.T) {
 	for settings, want := range map[string]string{
-		"protocol=si timestamps=clock clock-skew=40m":      "^1m of virtual time passed before the end; requests open: 24, operations that wait: [1-9][0-9]*$",
-		"protocol=to timestamps=oracle oracle-service=10h": "; requests open: 24, operations that wait: 0, requests that wait for a timestamp: 24$",
+		"protocol=si timestamps=clock clock-skew=40m":      "^reached --max-virtual-time 1m; outstanding requests: 24, blocked operations: [1-9][0-9]*$",
+		"protocol=to timestamps=oracle oracle-service=10h": "; outstanding requests: 24, blocked operations: 0, requests waiting for a timestamp: 24$",
 	} { // order: each is a test of its own
 		res := runOne(t, specOf(t, append(strings.Fields(settings), "replication=quorum", "distribution=uniform", "requests=5000000", "max-virtual-time=1m")...)[0])
 		if ok, _ := regexp.MatchString(want, res.Why); !ok || res.Verdict != reports.VerdictVirtualTimeBound {
@@ -292,14 +292,14 @@ func TestTimestampSettingsAreChecked(t *testing.T) {
 		settings []string
 		want     string
 	}{
-		{[]string{"protocol=ssi", "timestamps=clock"}, "timestamps: clock cannot be used with protocol ssi, whose snapshots need timestamps in order of real time: want counter or oracle"},
-		{[]string{"protocol=to", "clock-skew=1ms"}, "clock-skew: 1ms has no use with timestamps counter: want timestamps clock"},
-		{[]string{"protocol=to", "timestamps=clock", "oracle-service=1ms"}, "oracle-service: 1ms has no use with timestamps clock: want timestamps oracle"},
-		{[]string{"protocol=to", "timestamps=clock", "clock-drift=50"}, "clock-drift: 50 has no use with clock-skew 0s: want a clock-skew above 0s, or all clocks are right"},
-		{[]string{"protocol=to", "timestamps=clock", "clock-catch-up=true,false"}, "clock-catch-up: true,false has no use with clock-skew 0s"},
+		{[]string{"protocol=ssi", "timestamps=clock"}, "timestamps: clock cannot be used with protocol ssi, whose snapshots need timestamps in real-time order: want counter or oracle"},
+		{[]string{"protocol=to", "clock-skew=1ms"}, "clock-skew: 1ms has no effect with timestamps counter: want timestamps clock"},
+		{[]string{"protocol=to", "timestamps=clock", "oracle-service=1ms"}, "oracle-service: 1ms has no effect with timestamps clock: want timestamps oracle"},
+		{[]string{"protocol=to", "timestamps=clock", "clock-drift=50"}, "clock-drift: 50 has no effect with clock-skew 0s: want a clock-skew above 0s"},
+		{[]string{"protocol=to", "timestamps=clock", "clock-catch-up=true,false"}, "clock-catch-up: true,false has no effect with clock-skew 0s"},
 		{[]string{"protocol=to", "timestamps=sundial"}, `timestamps: "sundial" is unknown`},
 		{[]string{"protocol=to", "timestamps=clock", "clock-skew=-1ms"}, `clock-skew: "-1ms" is not allowed`},
-		{[]string{"protocol=to", "timestamps=clock", "clients=10000000"}, "max-virtual-time: 1h is too long for the clock timestamps of 10000000 clients within 0s: want at most 8m9"},
+		{[]string{"protocol=to", "timestamps=clock", "clients=10000000"}, "max-virtual-time: 1h would overflow clock timestamps with 10000000 clients and clock-skew 0s: want at most 8m9"},
 	} {
 		if err := specError(c.settings...); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v: %v, want %s", c.settings, err, c.want)
@@ -325,13 +325,13 @@ func TestTimestampSettingsAreChecked(t *testing.T) {
 // TestSettingsWithoutEffectAreSaid: a protocol that cannot do anything with a setting says so.
 func TestSettingsWithoutEffectAreSaid(t *testing.T) {
 	for settings, want := range map[string]string{
-		"protocol=2pl timestamps=clock clock-skew=1ms":    "2pl uses no timestamps: where they come from changes nothing",
-		"protocol=occ timestamps=oracle":                  "occ uses no timestamps: where they come from changes nothing",
+		"protocol=2pl timestamps=clock clock-skew=1ms":    "2pl uses no timestamps, so --timestamps has no effect",
+		"protocol=occ timestamps=oracle":                  "occ uses no timestamps, so --timestamps has no effect",
 		"protocol=2pl":                                    "",
 		"protocol=to timestamps=clock":                    "",
-		"protocol=calvin workload-param=wait=nowait":      "calvin has no wait clauses: it waits under wait=nowait as under wait=block",
-		"protocol=calvin workload=queue":                  "calvin has no wait clauses: it waits under wait=skip-locked as under wait=block",
-		"protocol=2pl-ordered workload-param=wait=nowait": "2pl-ordered has no wait clauses: it waits under wait=nowait as under wait=block",
+		"protocol=calvin workload-param=wait=nowait":      "wait clauses have no effect: calvin treats wait=nowait as wait=block",
+		"protocol=calvin workload=queue":                  "wait clauses have no effect: calvin treats wait=skip-locked as wait=block",
+		"protocol=2pl-ordered workload-param=wait=nowait": "wait clauses have no effect: 2pl-ordered treats wait=nowait as wait=block",
 		"protocol=calvin":                                 "",
 		"protocol=2pl workload-param=wait=nowait":         "",
 	} { // order: each is a test of its own

@@ -21,7 +21,7 @@ var drawsText = []struct {
 }{
 	{DrawsFirst, "when a request begins"},
 	{DrawsBegin, "when an attempt begins"},
-	{DrawsReader, "when a reader begins"},
+	{DrawsReader, "when a read-only transaction begins"},
 	{DrawsStatement, "before each statement that reads"},
 	{DrawsCommit, "when a commit is decided"},
 }

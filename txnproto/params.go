@@ -132,7 +132,7 @@ func (d Param) Allowed() string {
 	}
 	switch d.Kind {
 	case ParamInt:
-		return "a whole number" + bounds
+		return "an integer" + bounds
 	case ParamFloat:
 		return "a number" + bounds
 	case ParamBool:
@@ -234,9 +234,9 @@ func NewParams(owner string, defs []Param, given map[string]string) (Params, err
 		d, ok := p.def(input.Choice(n, known))
 		if !ok {
 			if len(known) == 0 {
-				return p, fmt.Errorf("%s: unknown parameter %q: it has none", owner, n)
+				return p, fmt.Errorf("%s: unknown parameter %q: it takes no parameters", owner, n)
 			}
-			return p, fmt.Errorf("%s: unknown parameter %q: it has %s", owner, n, strings.Join(known, ", "))
+			return p, fmt.Errorf("%s: unknown parameter %q: want one of %s", owner, n, strings.Join(known, ", "))
 		}
 		value := d.standardForm(given[n])
 		if err := d.check(value); err != nil {
@@ -249,7 +249,7 @@ func NewParams(owner string, defs []Param, given map[string]string) (Params, err
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic("txnproto: a default value breaks its own definition: " + err.Error())
+		panic("txnproto: invalid default value: " + err.Error())
 	}
 	return v
 }

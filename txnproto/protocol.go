@@ -169,11 +169,11 @@ func Register(p *Protocol) {
 		}
 	}
 	if params, _ := NewParams(p.Name, p.Params, nil); p.Promised(params) != p.Promise {
-		panic("txnproto: " + p.Name + " promises " + p.Promised(params) + " with its default parameters, and " + p.Promise)
+		panic("txnproto: " + p.Name + ": PromiseWith returns " + p.Promised(params) + " for the default parameters, but Promise is " + p.Promise)
 	}
 	if p.Sequenced {
 		if d, ok := (Params{defs: p.Params}).def("epoch"); !ok || d.Kind != ParamDuration {
-			panic("txnproto: " + p.Name + " sequences and has no duration named epoch")
+			panic("txnproto: " + p.Name + ": a Sequenced protocol needs a duration parameter named epoch")
 		}
 	}
 	protocols = append(protocols, p)

@@ -318,8 +318,8 @@ func TestPrintedSpecRunsTheSame(t *testing.T) {
 // TestFlagsGoBeforeTheSpec: what had to give way is said, and is not in what is printed.
 func TestFlagsGoBeforeTheSpec(t *testing.T) {
 	spec, errs, code := command(sim.Run, "requests: 2000\ntheta: 0.9\n", "--spec", "-", "--duration", "1s", "--distribution", "uniform", "--print-spec")
-	want := "simulate: note: requests 2000 of the spec file gives way to duration 1s\n" +
-		"simulate: note: theta 0.9 of the spec file gives way to distribution uniform\n"
+	want := "simulate: note: ignoring requests 2000 from the spec file: it conflicts with duration 1s\n" +
+		"simulate: note: ignoring theta 0.9 from the spec file: it conflicts with distribution uniform\n"
 	if code != 0 || errs != want {
 		t.Errorf("exit %d: %s", code, errs)
 	}
@@ -572,7 +572,7 @@ func TestVerifyLooksAtItsDirectoriesFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, errs, code := command(sim.Run, "", args...)
-	want := "simulate: data-dir: " + filepath.Join(dir, "verify-2") + " holds s1-n1.db of another run: want a directory without .db files\n"
+	want := "simulate: data-dir: " + filepath.Join(dir, "verify-2") + " contains s1-n1.db from another run: want a directory without .db files\n"
 	if code != exitBadInput || out != "" || errs != want {
 		t.Errorf("exit %d\n%s%s", code, out, errs)
 	}

@@ -61,7 +61,7 @@ func (c *RaftConfig) validate() error {
 	case c.Shards < 1:
 		return fmt.Errorf("shards: %d: want at least 1", c.Shards)
 	case c.Replicas < 1 || c.Replicas > c.Machines:
-		return fmt.Errorf("replicas: %d: want 1 to the %d machines", c.Replicas, c.Machines)
+		return fmt.Errorf("replicas: %d: want 1 to %d, the number of nodes", c.Replicas, c.Machines)
 	case c.ValueBytes < 0:
 		return fmt.Errorf("value-bytes: %d: want 0 or more", c.ValueBytes)
 	case c.HeartbeatInterval <= 0:
@@ -69,7 +69,7 @@ func (c *RaftConfig) validate() error {
 	case c.ElectionMin <= c.HeartbeatInterval:
 		return fmt.Errorf("election-timeout: %v: want more than the heartbeat interval, %v", c.ElectionMin, c.HeartbeatInterval)
 	case c.ElectionMax < c.ElectionMin:
-		return fmt.Errorf("election-timeout: at most %v: want at least %v", c.ElectionMax, c.ElectionMin)
+		return fmt.Errorf("election-timeout: upper bound %v: want at least %v", c.ElectionMax, c.ElectionMin)
 	case c.CallTimeout <= 0:
 		return fmt.Errorf("call-timeout: %v: want more than 0s", c.CallTimeout)
 	}
@@ -214,7 +214,7 @@ func dataFile(dir string, s txnproto.ShardID, n txnproto.NodeID) string {
 func (r *raftLogs) openFiles() error {
 	dir := r.cfg.DataDir
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("data-dir: %s: cannot be made: %w", dir, err)
+		return fmt.Errorf("data-dir: %s: cannot be created: %w", dir, err)
 	}
 	old, err := os.ReadDir(dir)
 	if err != nil {
@@ -222,7 +222,7 @@ func (r *raftLogs) openFiles() error {
 	}
 	for _, f := range old {
 		if strings.HasSuffix(f.Name(), ".db") {
-			return fmt.Errorf("data-dir: %s: holds %s of another run: want a directory without .db files", dir, f.Name())
+			return fmt.Errorf("data-dir: %s: contains %s from another run: want a directory without .db files", dir, f.Name())
 		}
 	}
 	for i, rep := range r.replicas {

@@ -6,7 +6,7 @@ import "errors"
 
 // errNoFiles is the answer to a data directory in a browser. The library that writes data
 // files maps them into memory, which no browser offers.
-var errNoFiles = errors.New("data-dir: a browser has no files: want none")
+var errNoFiles = errors.New("data-dir: not supported in the browser")
 
 // boltFile stands for the data file that no replica has here.
 type boltFile struct{}

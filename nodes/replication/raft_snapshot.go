@@ -121,11 +121,11 @@ func (s *snapshots) decode(b []byte) error {
 		return nil
 	}
 	if len(b) < 4 || uint64(len(b)) < 4+uint64(binary.LittleEndian.Uint32(b)) {
-		return fmt.Errorf("snapshot of %d bytes is cut short", len(b))
+		return fmt.Errorf("snapshot of %d bytes is truncated", len(b))
 	}
 	n := 4 + binary.LittleEndian.Uint32(b)
 	if err := json.Unmarshal(b[4:n], &s.meta); err != nil {
-		return fmt.Errorf("description of a snapshot: %w", err)
+		return fmt.Errorf("snapshot metadata: %w", err)
 	}
 	s.state, s.has = b[n:], true
 	return nil

@@ -176,12 +176,12 @@ func TestRaftBadConfig(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, change := range map[string]func(*RaftConfig){
-		"replicas: 4: want 1 to the 3 machines":             func(c *RaftConfig) { c.Replicas = 4 },
-		"shards: 0: want at least 1":                        func(c *RaftConfig) { c.Shards = 0 },
-		"election-timeout: 50ms: want more than":            func(c *RaftConfig) { c.ElectionMin = 50e6 },
-		"data-dir: " + dir + ": holds s1-n1.db of another":  func(c *RaftConfig) { c.DataDir = dir },
-		"data-dir: " + file + ": cannot be made":            func(c *RaftConfig) { c.DataDir = file },
-		"data-dir: " + file + "/below: cannot be made: mkd": func(c *RaftConfig) { c.DataDir = file + "/below" },
+		"replicas: 4: want 1 to the 3 machines":                 func(c *RaftConfig) { c.Replicas = 4 },
+		"shards: 0: want at least 1":                            func(c *RaftConfig) { c.Shards = 0 },
+		"election-timeout: 50ms: want more than":                func(c *RaftConfig) { c.ElectionMin = 50e6 },
+		"data-dir: " + dir + ": contains s1-n1.db from another": func(c *RaftConfig) { c.DataDir = dir },
+		"data-dir: " + file + ": cannot be created":             func(c *RaftConfig) { c.DataDir = file },
+		"data-dir: " + file + "/below: cannot be created: mkd":  func(c *RaftConfig) { c.DataDir = file + "/below" },
 	} {
 		if _, err := newTestRaft(nil, change); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("error %q, want %q...", fmt.Sprint(err), want)

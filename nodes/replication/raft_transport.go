@@ -17,7 +17,7 @@ var errNodeDown = errors.New("node is down")
 
 // errDeposed is what entries are refused with that an instance sends when it has
 // ceased to be leader.
-var errDeposed = errors.New("leader no more")
+var errDeposed = errors.New("leadership lost")
 
 // callKind is what a call asks for. The order is that in which calls of one
 // stimulus to one node are sent.

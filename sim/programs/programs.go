@@ -78,7 +78,7 @@ func Time(ctx context.Context, old, new string, args []string, pairs int, progre
 				continue
 			}
 			if results[side], err = reports.ReadJSON(bytes.NewReader(text)); err != nil {
-				return speed, results, fmt.Errorf("%s: its results: %w", program, err)
+				return speed, results, fmt.Errorf("%s: reading results: %w", program, err)
 			}
 		}
 		progress(pair)

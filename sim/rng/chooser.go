@@ -75,7 +75,7 @@ func (p Param) Check(v float64) error {
 	if v > p.Min && v < p.Max || v == p.Min && !p.MinOpen || v == p.Max && !p.MaxOpen && !math.IsInf(v, 0) {
 		return nil
 	}
-	return fmt.Errorf("%s is %g, allowed are numbers in %s", p.Name, v, p.Range())
+	return fmt.Errorf("%s is %g: want a number in %s", p.Name, v, p.Range())
 }
 
 // ChooserInfo is a chooser's entry in the registry.
@@ -90,23 +90,23 @@ func Choosers() []ChooserInfo { return slices.Clone(choosers) }
 
 var (
 	theta = Param{
-		Name: "theta", Help: "skew: rank k is drawn in proportion to 1/k^theta; 0 is uniform",
+		Name: "theta", Help: "Zipfian skew: the key of rank k has probability proportional to 1/k^theta; 0 = uniform",
 		Default: 0.8, Min: 0, Max: math.Inf(1),
 	}
 	hotData = Param{
-		Name: "hot-data", Help: "share of the keys that is hot",
+		Name: "hot-data", Help: "fraction of keys in the hot set",
 		Default: 0.2, Min: 0, Max: 1, MinOpen: true,
 	}
 	hotOps = Param{
-		Name: "hot-ops", Help: "share of the accesses that go to the hot keys",
+		Name: "hot-ops", Help: "fraction of accesses that go to the hot set",
 		Default: 0.8, Min: 0, Max: 1,
 	}
 	percentile = Param{
-		Name: "percentile", Help: "percent of the draws, out-of-range ones included, that fall on the hottest keys",
+		Name: "percentile", Help: "percentage of samples that fall on the hottest keys, before out-of-range samples are redrawn",
 		Default: 95, Min: 0, Max: 100, MinOpen: true, MaxOpen: true,
 	}
 	fraction = Param{
-		Name: "fraction", Help: "share of the keys that percentile refers to",
+		Name: "fraction", Help: "fraction of keys that percentile refers to",
 		Default: 0.8571428571, Min: 0, Max: 1, MinOpen: true,
 	}
 )
@@ -117,40 +117,40 @@ var choosers = []ChooserInfo{
 		make: func(n uint64, _ []float64) Chooser { return NewUniform(n) },
 	},
 	{
-		Name: "zipfian", Help: "key 0 is the hottest, then key 1, and so on", Params: []Param{theta},
+		Name: "zipfian", Help: "Zipfian (power law): key 0 is the hottest, then key 1, and so on", Params: []Param{theta},
 		make: func(n uint64, v []float64) Chooser { return NewZipf(n, v[0]) },
 	},
 	{
-		Name: "scrambled-zipfian", Help: "zipfian, with the hot keys spread over all of them",
+		Name: "scrambled-zipfian", Help: "Zipfian, with the hot keys scattered over the key space",
 		Params: []Param{theta, {
-			Name: "salt", Help: "which spreading", Default: 0, Min: 0, Max: 1 << 32,
+			Name: "salt", Help: "seed of the key permutation", Default: 0, Min: 0, Max: 1 << 32,
 		}},
 		make: func(n uint64, v []float64) Chooser { return NewScrambled(NewZipf(n, v[0]), uint64(v[1])) },
 	},
 	{
-		Name: "hotspot", Help: "a share of the accesses goes to a share of the keys, the first ones; uniform inside and outside",
+		Name: "hotspot", Help: "a fixed fraction of accesses goes to a hot set of the lowest keys; uniform within the hot and cold sets",
 		Params: []Param{hotData, hotOps},
 		make:   func(n uint64, v []float64) Chooser { return NewHotspot(n, v[0], v[1]) },
 	},
 	{
-		Name: "moving-hotspot", Help: "hotspot whose hot keys move on by their own number at times",
+		Name: "moving-hotspot", Help: "hotspot whose hot set periodically shifts by its own size",
 		Params: []Param{hotData, hotOps, {
-			Name: "every", Help: "number of a client's requests after which its hot keys move on",
+			Name: "every", Help: "requests per client between shifts of the hot set",
 			Default: 1000, Min: 1, Max: 1e12,
 		}},
 		make: func(n uint64, v []float64) Chooser { return NewMovingHotspot(n, v[0], v[1], uint64(v[2])) },
 	},
 	{
-		Name: "latest", Help: "zipfian by recency: the key inserted last is the hottest", Params: []Param{theta},
+		Name: "latest", Help: "Zipfian by recency: the most recently inserted key is the hottest", Params: []Param{theta},
 		make: func(n uint64, v []float64) Chooser { return NewLatest(n, v[0]) },
 	},
 	{
-		Name: "exponential", Help: "exponentially less likely by key: key 0 is the hottest; what would fall beyond the last key is drawn again, so that by default 98 % of the accesses go to the first 86 % of the keys",
+		Name: "exponential", Help: "truncated exponential: key 0 is the hottest; by default, 98% of accesses go to the first 86% of keys",
 		Params: []Param{percentile, fraction},
 		make:   func(n uint64, v []float64) Chooser { return NewGeometric(n, v[0]/100, v[1]) },
 	},
 	{
-		Name: "latest-exponential", Help: "YCSB's exponential: the key inserted last is the hottest",
+		Name: "latest-exponential", Help: "YCSB's exponential: the most recently inserted key is the hottest",
 		Params: []Param{percentile, fraction},
 		make:   func(n uint64, v []float64) Chooser { return &latestGeometric{*NewGeometric(n, v[0]/100, v[1])} },
 	},
@@ -173,7 +173,7 @@ func FindChooser(name string) (ChooserInfo, error) {
 		}
 		names[i] = c.Name
 	}
-	return ChooserInfo{}, fmt.Errorf("unknown distribution %q%s: allowed are %s",
+	return ChooserInfo{}, fmt.Errorf("unknown distribution %q%s: want one of %s",
 		name, didYouMean(name, names), strings.Join(names, ", "))
 }
 
@@ -186,7 +186,7 @@ func NewChooser(name string, n uint64, params map[string]float64) (Chooser, erro
 		return nil, err
 	}
 	if n == 0 || n > MaxKeys {
-		return nil, fmt.Errorf("distribution %s over %d keys: allowed are 1 to %d", name, n, MaxKeys)
+		return nil, fmt.Errorf("distribution %s over %d keys: want 1 to %d", name, n, MaxKeys)
 	}
 	values := make([]float64, len(info.Params))
 	known := make([]string, len(info.Params))
@@ -210,19 +210,19 @@ func NewChooser(name string, n uint64, params map[string]float64) (Chooser, erro
 
 func allowedParams(known []string) string {
 	if len(known) == 0 {
-		return "it has none"
+		return "it takes no parameters"
 	}
-	return "allowed are " + strings.Join(known, ", ")
+	return "want one of " + strings.Join(known, ", ")
 }
 
 // didYouMean returns `, did you mean "x"` for the name nearest to got, or
 // nothing when none is near.
 func didYouMean(got string, known []string) string {
 	if n := names.Nearest(got, known); n != "" {
-		return fmt.Sprintf(", did you mean %q", n)
+		return fmt.Sprintf(" (did you mean %q?)", n)
 	}
 	return ""
 }
 
 // ErrExhausted means that more distinct keys were asked for than there are.
-var ErrExhausted = errors.New("no key left to draw")
+var ErrExhausted = errors.New("not enough distinct keys")

@@ -196,7 +196,7 @@ func TestExponentialHelpIsTrue(t *testing.T) {
 	if math.Abs(measured-exact) > 0.002 {
 		t.Errorf("the first keys get %v, want %v", measured, exact)
 	}
-	if want := fmt.Sprintf("%.0f %% of the accesses go to the first %.0f %% of the keys", 100*exact, 100*fraction); !strings.Contains(info.Help, want) {
+	if want := fmt.Sprintf("%.0f%% of accesses go to the first %.0f%% of keys", 100*exact, 100*fraction); !strings.Contains(info.Help, want) {
 		t.Errorf("help %q, want %q in it", info.Help, want)
 	}
 }
@@ -317,17 +317,17 @@ func TestNewChooserErrors(t *testing.T) {
 		params map[string]float64
 		want   string
 	}{
-		{"zipfain", 10, nil, `unknown distribution "zipfain", did you mean "zipfian": allowed are uniform, zipfian,`},
-		{"q", 10, nil, `unknown distribution "q": allowed are`},
-		{"uniform", 0, nil, "over 0 keys: allowed are 1 to 281474976710656"},
-		{"uniform", MaxKeys + 1, nil, "allowed are 1 to"},
-		{"uniform", 10, map[string]float64{"theta": 1}, `unknown parameter "theta": it has none`},
-		{"zipfian", 10, map[string]float64{"tehta": 1}, `unknown parameter "tehta", did you mean "theta": allowed are theta`},
-		{"zipfian", 10, map[string]float64{"theta": -0.5}, "theta is -0.5, allowed are numbers in [0, unbounded)"},
+		{"zipfain", 10, nil, `unknown distribution "zipfain" (did you mean "zipfian"?): want one of uniform, zipfian,`},
+		{"q", 10, nil, `unknown distribution "q": want one of`},
+		{"uniform", 0, nil, "over 0 keys: want 1 to 281474976710656"},
+		{"uniform", MaxKeys + 1, nil, "want 1 to"},
+		{"uniform", 10, map[string]float64{"theta": 1}, `unknown parameter "theta": it takes no parameters`},
+		{"zipfian", 10, map[string]float64{"tehta": 1}, `unknown parameter "tehta" (did you mean "theta"?): want one of theta`},
+		{"zipfian", 10, map[string]float64{"theta": -0.5}, "theta is -0.5: want a number in [0, unbounded)"},
 		{"zipfian", 10, map[string]float64{"theta": math.NaN()}, "theta is NaN"},
 		{"zipfian", 10, map[string]float64{"theta": math.Inf(1)}, "theta is +Inf"},
-		{"hotspot", 10, map[string]float64{"hot-data": 0}, "hot-data is 0, allowed are numbers in (0, 1]"},
-		{"exponential", 10, map[string]float64{"percentile": 100}, "percentile is 100, allowed are numbers in (0, 100)"},
+		{"hotspot", 10, map[string]float64{"hot-data": 0}, "hot-data is 0: want a number in (0, 1]"},
+		{"exponential", 10, map[string]float64{"percentile": 100}, "percentile is 100: want a number in (0, 100)"},
 	} {
 		if _, err := NewChooser(c.name, c.n, c.params); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s over %d with %v: error %v, want %q", c.name, c.n, c.params, err, c.want)

@@ -142,7 +142,7 @@ func (t *empirical) build(total uint64) {
 
 func mustParam(what string, d time.Duration) {
 	if d < 0 || d > LongestParam {
-		panic("rng: " + what + " of a distribution is " + d.String() + ", allowed are 0 to " + LongestParam.String())
+		panic("rng: " + what + " of a distribution is " + d.String() + ", want 0 to " + LongestParam.String())
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 // distForms is what ParseDist reads, for messages and help.
-const distForms = `DURATION, constant:DURATION, exp:MEAN, lognormal:MEDIAN,SIGMA, empirical:DURATION[*WEIGHT],... or uniform:LEAST,GREATEST`
+const distForms = `DURATION, constant:DURATION, exp:MEAN, lognormal:MEDIAN,SIGMA, empirical:DURATION[*WEIGHT],... or uniform:MIN,MAX`
 
 // DistInfo describes one family of distributions for help and reference.
 type DistInfo struct {
@@ -26,11 +26,11 @@ type DistInfo struct {
 // Dists lists the families in the order in which help shows them.
 func Dists() []DistInfo {
 	return []DistInfo{
-		{"constant", "constant:DURATION", "always the same; DURATION alone means this too"},
+		{"constant", "constant:DURATION", "constant; can be written as just DURATION"},
 		{"exp", "exp:MEAN", "exponential"},
-		{"lognormal", "lognormal:MEDIAN,SIGMA", fmt.Sprintf("MEDIAN times e to the power of a normal of mean 0 and deviation SIGMA, from 0 to %g", MaxSigma)},
-		{"uniform", "uniform:LEAST,GREATEST", "all times between are equally likely, ends included"},
-		{"empirical", "empirical:DURATION[*WEIGHT],...", "the durations listed, in proportion to their weights (whole numbers, default 1)"},
+		{"lognormal", "lognormal:MEDIAN,SIGMA", fmt.Sprintf("log-normal; SIGMA is the standard deviation of the logarithm, from 0 to %g", MaxSigma)},
+		{"uniform", "uniform:MIN,MAX", "uniform between MIN and MAX, inclusive"},
+		{"empirical", "empirical:DURATION[*WEIGHT],...", "the listed durations, with probability proportional to their integer weights (default 1)"},
 	}
 }
 
@@ -74,7 +74,7 @@ func parseDist(s string) (Dist, error) {
 			return Dist{}, err
 		}
 		if d[0] > d[1] {
-			return Dist{}, fmt.Errorf("the least, %v, is above the greatest, %v", d[0], d[1])
+			return Dist{}, fmt.Errorf("minimum %v exceeds maximum %v", d[0], d[1])
 		}
 		return Uniform(d[0], d[1]), nil
 	case "empirical":
@@ -104,10 +104,10 @@ func parseDurations(args []string, want int) ([]time.Duration, error) {
 func parseDuration(s string) (time.Duration, error) {
 	d, err := time.ParseDuration(input.Duration(strings.TrimSpace(s)))
 	if err != nil {
-		return 0, fmt.Errorf("%q is no duration: want a number with a unit, such as 250us, 2ms or 1.5s", s)
+		return 0, fmt.Errorf("%q is not a duration: want a number with a unit, such as 250us, 2ms or 1.5s", s)
 	}
 	if d < 0 || d > LongestParam {
-		return 0, fmt.Errorf("%v is out of range: allowed are 0s to %v", d, LongestParam)
+		return 0, fmt.Errorf("%v is out of range: want 0s to %v", d, LongestParam)
 	}
 	return d, nil
 }
@@ -122,7 +122,7 @@ func parseLognormal(args []string) (Dist, error) {
 	}
 	sigma, err := strconv.ParseFloat(strings.TrimSpace(args[1]), 64)
 	if err != nil || !(sigma >= 0 && sigma <= MaxSigma) {
-		return Dist{}, fmt.Errorf("sigma %q: allowed are numbers from 0 to %g", args[1], MaxSigma)
+		return Dist{}, fmt.Errorf("sigma %q: want a number from 0 to %g", args[1], MaxSigma)
 	}
 	// Not -0, so that equal distributions are equal values.
 	return Lognormal(median, math.Abs(sigma)), nil
@@ -141,7 +141,7 @@ func parseEmpirical(args []string) (Dist, error) {
 		if weighted {
 			w, err := strconv.ParseUint(strings.TrimSpace(weight), 10, 62)
 			if err != nil || w == 0 {
-				return Dist{}, fmt.Errorf("weight %q: allowed are whole numbers from 1, their sum below 2^62", weight)
+				return Dist{}, fmt.Errorf("weight %q: want positive integers with a sum below 2^62", weight)
 			}
 			values[i].Weight = w
 		}

@@ -23,12 +23,12 @@ func aboutFields() []Field {
 	}
 	return []Field{
 		about(Field{Name: versionName, Kind: KindText, Default: currentRelease(), Want: "a version such as " + currentRelease(), Help: "the release whose defaults apply"}),
-		about(Field{Name: "question", Kind: KindText, Want: "a question", Help: "what the comparison is to answer; it stands above the answer"}),
-		about(Field{Name: "source", Kind: KindText, Want: "a publication", Help: "who has asked this, or answered it: author, title, year"}),
-		about(Field{Name: "setup", Kind: KindText, Want: "a sentence or two", Help: "where the settings are from, and which are others than in the source"}),
-		about(Field{Name: "answer", Kind: KindText, Want: "a sentence or two", Help: "what came out, and where that differs from the source; runs do not show it, since others may come out differently"}),
-		about(Field{Name: togetherName, Kind: KindChoice, Choices: mayGoTogether, Many: true, Help: "settings whose first values make a run, and their second ones, and so on, instead of every combination"}),
-		about(Field{Name: "figures", Kind: KindChoice, Choices: charts.Kinds, Many: true, Help: "charts that --out draws for a paper"}),
+		about(Field{Name: "question", Kind: KindText, Want: "a question", Help: "question that the experiment answers, printed above the results"}),
+		about(Field{Name: "source", Kind: KindText, Want: "a publication", Help: "publication that the experiment follows: author, title, year"}),
+		about(Field{Name: "setup", Kind: KindText, Want: "a sentence or two", Help: "origin of the settings, and how they differ from the source"}),
+		about(Field{Name: "answer", Kind: KindText, Want: "a sentence or two", Help: "recorded findings, and how they differ from the source; not printed with results, which may differ"}),
+		about(Field{Name: togetherName, Kind: KindChoice, Choices: mayGoTogether, Many: true, Help: "settings to sweep in lockstep (first values together, then second values, and so on) instead of as a cross product"}),
+		about(Field{Name: "figures", Kind: KindChoice, Choices: charts.Kinds, Many: true, Help: "figures that --out writes"}),
 	}
 }
 
@@ -70,12 +70,12 @@ func (s *Spec) together() ([]string, error) {
 	for _, n := range s.given[togetherName].values {
 		switch these := len(s.given[givenUnder(n)].values); {
 		case these == 0:
-			return nil, fmt.Errorf("%s: %s has no values: want some, or leave it out", togetherName, n)
+			return nil, fmt.Errorf("%s: %s has no values: give it values, or remove it from the list", togetherName, n)
 		case these == 1:
 			continue
 		case keys != nil && these != len(s.given[keys[0]].values):
 			first := strings.TrimPrefix(keys[0], "workload-param.")
-			return nil, fmt.Errorf("%s: values of %s: %d, and of %s: %d: want as many of each", togetherName, first, len(s.given[keys[0]].values), n, these)
+			return nil, fmt.Errorf("%s: %s has %d values but %s has %d: want the same number", togetherName, first, len(s.given[keys[0]].values), n, these)
 		}
 		keys = append(keys, givenUnder(n))
 	}

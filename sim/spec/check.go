@@ -47,11 +47,11 @@ func (s *Spec) validate(runs []Run) error {
 func (r *Run) checkSettings() error {
 	switch {
 	case r.Replicas > r.Machines && r.Replication != "none":
-		return clashf([]string{"replicas", "machines"}, "replicas: %d is more than there are machines: want at most %d, or more machines", r.Replicas, r.Machines)
+		return clashf([]string{"replicas", "machines"}, "replicas: %d exceeds the number of nodes: want at most %d, or raise --machines", r.Replicas, r.Machines)
 	case r.Requests == 0 && r.Duration == 0:
 		return errors.New("duration: 0s is not allowed without requests: want one of them above 0")
 	case r.Rate > 0 && r.Rate < leastRate:
-		return fmt.Errorf("rate: %v is not allowed: want 0 for a closed loop, or %v and more", r.Rate, leastRate)
+		return fmt.Errorf("rate: %v is not allowed: want 0 for a closed loop, or at least %v", r.Rate, leastRate)
 	case r.Duration > 0 && r.Duration <= r.Warmup:
 		return clashf([]string{"duration", "warmup"}, "duration: %s is not longer than the warm-up: want more than %s", units.Duration(r.Duration), units.Duration(r.Warmup))
 	case r.MaxVirtualTime <= r.Warmup:
@@ -59,7 +59,7 @@ func (r *Run) checkSettings() error {
 	case r.MaxVirtualTime < r.Duration:
 		return clashf([]string{"max-virtual-time", "duration"}, "max-virtual-time: %s is shorter than the duration: want at least %s", units.Duration(r.MaxVirtualTime), units.Duration(r.Duration))
 	case r.BackoffMax < r.Backoff && (r.Retry == client.RetryExponential || r.Retry == client.RetryAdaptive):
-		return clashf([]string{"backoff", "backoff-max", "retry"}, "backoff-max: %s is shorter than the first wait: want at least %s", units.Duration(r.BackoffMax), units.Duration(r.Backoff))
+		return clashf([]string{"backoff", "backoff-max", "retry"}, "backoff-max: %s is shorter than backoff: want at least %s", units.Duration(r.BackoffMax), units.Duration(r.Backoff))
 	case r.DataDir != "" && r.Replication != "raft":
 		return clashf([]string{"data-dir", "replication"}, "data-dir: %s cannot be used with replication %s: want replication raft", r.DataDir, r.Replication)
 	case r.History != "" && !r.Check:
@@ -83,16 +83,16 @@ func (r *Run) checkProtocol() error {
 	}
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	if ok && p.Exposes() && r.Commit == nodes.CommitNames[nodes.CommitCoordinatorLog] {
-		return clashf([]string{"commit", "protocol"}, "commit: %s cannot be used with protocol %s, whose writes have versions before they are committed: want two-phase", r.Commit, r.Protocol)
+		return clashf([]string{"commit", "protocol"}, "commit: %s cannot be used with protocol %s, which exposes uncommitted writes: want two-phase", r.Commit, r.Protocol)
 	}
 	if given := slices.Index(nodes.CommitNames, r.Commit); given > 0 && nodes.Commit(given) != r.CommitProtocol() {
-		return clashf([]string{"param.commit", "param." + calvinCommit, "commit"}, "commit: %s contradicts the deprecated parameter %s=%s: want commit alone", r.Commit, calvinCommit, r.Param[calvinCommit])
+		return clashf([]string{"param.commit", "param." + calvinCommit, "commit"}, "commit: %s contradicts the deprecated parameter %s=%s: remove the parameter", r.Commit, calvinCommit, r.Param[calvinCommit])
 	}
 	if ok && p.Sequenced {
 		// Half of them, since the clients neither begin at 0 nor end in time.
 		epoch := params.Duration("epoch")
 		if most := epoch * (txnproto.MaxEpoch / 2); r.MaxVirtualTime > most {
-			return clashf([]string{"max-virtual-time", "param.epoch", "param." + p.Name + ".epoch"}, "max-virtual-time: %s is more than epochs of %s can be numbered in: want at most %s, or a longer epoch",
+			return clashf([]string{"max-virtual-time", "param.epoch", "param." + p.Name + ".epoch"}, "max-virtual-time: %s would overflow the epoch counter with epoch %s: want at most %s, or a longer epoch",
 				units.Duration(r.MaxVirtualTime), units.Duration(epoch), units.Duration(most))
 		}
 	}

@@ -19,7 +19,7 @@ type Crash struct {
 	Down time.Duration // until it is restarted; 0: for good
 }
 
-const crashForm = "NODE@TIME+DOWN, such as n1@300ms+2s, or NODE@TIME for good; several separated by commas"
+const crashForm = "NODE@TIME+DOWN, such as n1@300ms+2s, or NODE@TIME for no restart; separate crashes with commas"
 
 // CrashPlan reads the run's plan of crashes.
 func (r *Run) CrashPlan() ([]Crash, error) {
@@ -37,7 +37,7 @@ func (r *Run) CrashPlan() ([]Crash, error) {
 		}
 		for _, before := range plan {
 			if c.overlaps(before) {
-				return nil, fmt.Errorf("crash: %q: n%d is down from %v%s anyhow: want times that are apart", text, c.Node+1, before.At, before.until())
+				return nil, fmt.Errorf("crash: %q: n%d is already down from %v%s: want outages that do not overlap", text, c.Node+1, before.At, before.until())
 			}
 		}
 		plan = append(plan, c)
@@ -53,7 +53,7 @@ func (c Crash) overlaps(d Crash) bool {
 
 func (c Crash) until() string {
 	if c.Down == 0 {
-		return " on"
+		return " onwards"
 	}
 	return " to " + (c.At + c.Down).String()
 }

@@ -69,7 +69,7 @@ func TestHelpOfTheta(t *testing.T) {
 		for i := 1.0; i <= 100_000; i++ {
 			sum += math.Pow(i, -theta)
 		}
-		share := strconv.FormatFloat(100/sum, 'g', 2, 64) + " %"
+		share := strconv.FormatFloat(100/sum, 'g', 2, 64) + "%"
 		if !strings.Contains(help, share) || !strings.Contains(help, strconv.FormatFloat(theta, 'g', -1, 64)+" ") {
 			t.Errorf("the help of theta does not say that under %v the hottest key gets %s: %s", theta, share, help)
 		}

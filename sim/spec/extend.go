@@ -24,7 +24,7 @@ func extendField() Field {
 	f := Field{
 		Name: "extend", Group: groupMeasure, Kind: KindChoice, single: true,
 		Choices: func() []string { return []string{extendBoth, extendWarmup, extendRequests, extendNone} },
-		Help:    "which of warmup and requests are minimums, extended until the run is in steady state; by default, those not given",
+		Help:    "what to extend until the run reaches steady state: warmup, requests, both or none (default: whichever of the two is not given)",
 		get:     func(r *Run) string { return extendName(r.ExtendsWarmup(), r.ExtendsRequests()) },
 	}
 	choices := f.Choices()
@@ -98,7 +98,7 @@ func (s *Spec) chooseExtension(r *Run) {
 // checkExtend refuses an extension that no run can make.
 func (s *Spec) checkExtend(runs []Run) error {
 	if v := s.Get("extend"); v != "" && v != extendNone && !anyRun(runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
-		const format = "extend: %s has no effect: crash plans and finite workloads are never extended, nor is requests with duration or precision: want none"
+		const format = "extend: %s has no effect: want none (runs with crashes or a finite workload are never extended; duration and precision disable extending requests)"
 		return clashf([]string{"extend", "crash", "per-client", "workload", "duration", "precision"}, format, v)
 	}
 	return nil

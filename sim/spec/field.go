@@ -63,12 +63,12 @@ func (f *Field) Allowed() string {
 	}
 	switch f.Kind {
 	case KindWhole, KindNumber:
-		what := "a whole number"
+		what := "an integer"
 		if f.Kind == KindNumber {
 			what = "a number"
 		}
 		if math.IsInf(f.Max, 1) {
-			return what + " from " + number(f.Min) + " up"
+			return what + " of at least " + number(f.Min)
 		}
 		return what + " from " + number(f.Min) + " to " + number(f.Max)
 	case KindBool:
@@ -86,7 +86,7 @@ func (f *Field) Allowed() string {
 	case KindDist:
 		return "a distribution such as 2ms, exp:2ms, lognormal:2ms,0.5 or uniform:1ms,3ms"
 	case KindBytes:
-		return "a whole number of bytes per second, such as 125MB, or 0 for no limit"
+		return "bytes per second as an integer, such as 125MB, or 0 for unlimited"
 	case KindMap:
 		return "name=value"
 	default:
@@ -95,7 +95,7 @@ func (f *Field) Allowed() string {
 }
 
 // orATime ends what is allowed where there is a choice, or a distribution of durations.
-const orATime = ", or a time such as 0s, 2ms or exp:2ms"
+const orATime = ", or a latency such as 0s, 2ms or exp:2ms"
 
 // number writes bounds without an exponent while they are readable.
 func number(x float64) string {

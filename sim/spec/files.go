@@ -40,7 +40,7 @@ func (s *Spec) CheckFiles(runs []Run) error {
 			return err
 		}
 		if _, err := os.Lstat(name); err == nil {
-			return fmt.Errorf("history: %s is there already, and would stay as it is: each of %d runs writes a file of its own, the first %s: want another name",
+			return fmt.Errorf("history: %s already exists and would not be updated, because the %d runs write separate files, starting with %s: want another name",
 				name, len(runs), runs[0].History)
 		}
 	}
@@ -57,10 +57,10 @@ func (s *Spec) CheckFiles(runs []Run) error {
 // nor a device such as /dev/full.
 func mustBeFile(name string) error {
 	if name == "-" {
-		return errors.New("history: - is no file: want one, as standard output has the results")
+		return errors.New("history: - is not allowed, because results go to standard output: want a file name")
 	}
 	if at, err := os.Stat(name); err == nil && !at.Mode().IsRegular() {
-		return fmt.Errorf("history: %s is not a file: want one, or a name that is not taken", name)
+		return fmt.Errorf("history: %s is not a regular file: want a regular file or a new name", name)
 	}
 	return nil
 }
@@ -72,7 +72,7 @@ func mustBeFile(name string) error {
 func (r *Run) CheckFiles() error {
 	if r.DataDir != "" {
 		if err := os.MkdirAll(r.DataDir, 0o755); err != nil {
-			return fmt.Errorf("data-dir: %s cannot be made: %w", r.DataDir, cause(err))
+			return fmt.Errorf("data-dir: %s cannot be created: %w", r.DataDir, cause(err))
 		}
 		if err := tryWrite(r.DataDir); err != nil {
 			return fmt.Errorf("data-dir: %s cannot be written: %w", r.DataDir, cause(err))
@@ -83,7 +83,7 @@ func (r *Run) CheckFiles() error {
 		}
 		for _, f := range files {
 			if filepath.Ext(f.Name()) == ".db" {
-				return fmt.Errorf("data-dir: %s holds %s of another run: want a directory without .db files", r.DataDir, f.Name())
+				return fmt.Errorf("data-dir: %s contains %s from another run: want a directory without .db files", r.DataDir, f.Name())
 			}
 		}
 	}

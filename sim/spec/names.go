@@ -26,6 +26,6 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 // otherNames are what people call the systems that protocols are named after.
 var otherNames = map[string]string{
 	"postgresql": "postgres", "pg": "postgres", "sqlite3": "sqlite", "mariadb": "innodb",
-	"mvcc": "mvto, mv2pl, si or ssi, which all keep versions", "no-wait": "2pl-nowait", "wait-die": "2pl-waitdie", "wound-wait": "2pl-woundwait",
+	"mvcc": "mvto, mv2pl, si or ssi, which all use MVCC", "no-wait": "2pl-nowait", "wait-die": "2pl-waitdie", "wound-wait": "2pl-woundwait",
 	"mysql": "innodb, with --param innodb.innodb_snapshot_isolation=false",
 }

@@ -15,7 +15,7 @@ func Schema() []byte {
 	b, err := json.MarshalIndent(map[string]any{
 		"$schema":              "https://json-schema.org/draft/2020-12/schema",
 		"title":                "Interleave spec",
-		"description":          "All settings of one comparison of concurrency controls. A list of values makes several runs.",
+		"description":          "Settings for a comparison of concurrency control protocols. A list of values sweeps a setting.",
 		"type":                 "object",
 		"additionalProperties": false,
 		"properties":           properties,

@@ -98,7 +98,7 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 			// What an unset variable of a shell leaves: it must not count as not given.
 			return f.bad(text)
 		case strings.ContainsFunc(text, steersTerminals):
-			return fmt.Errorf("%s: %q has control characters: want %s without any", name, text, f.Allowed())
+			return fmt.Errorf("%s: %q has control characters: want %s without them", name, text, f.Allowed())
 		case text == "-" && name == "data-dir":
 			return f.bad(text)
 		case name == versionName:

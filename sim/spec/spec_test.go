@@ -106,17 +106,17 @@ func TestBadSettings(t *testing.T) {
 	for _, c := range []struct{ set, want string }{
 		{"protocol=2lp", `protocol: "2lp" is unknown (did you mean "2pl"?): want one of `},
 		{"protocol=zzzzzz", `protocol: "zzzzzz" is unknown: want one of `},
-		{"protocol=2pl,2pl", `protocol: "2pl" is there twice`},
+		{"protocol=2pl,2pl", `protocol: "2pl" is given twice`},
 		{"protocol=2pl,", `protocol: "2pl," is not allowed`},
 		{"workload=bnak", `workload: "bnak" is unknown (did you mean "bank"?)`},
 		{"distribution=zipfain", `distribution: "zipfain" is unknown (did you mean "zipfian"?)`},
-		{"network=lann", `network: "lann" is unknown (did you mean "lan"?): want one of lan, three-zones, five-regions, or a time such as 0s,`},
-		{"theta=-1", `theta: "-1" is not allowed: want a number from 0 up`},
+		{"network=lann", `network: "lann" is unknown (did you mean "lan"?): want one of lan, three-zones, five-regions, or a latency such as 0s,`},
+		{"theta=-1", `theta: "-1" is not allowed: want a number of at least 0`},
 		{"theta=NaN", `theta: "NaN" is not allowed`},
-		{"clients=0", `clients: "0" is not allowed: want a whole number from 1 to 10000000`},
+		{"clients=0", `clients: "0" is not allowed: want an integer from 1 to 10000000`},
 		{"clients=many", `clients: "many" is not allowed`},
-		{"keys=0", `keys: "0" is not allowed: want a whole number from 1`},
-		{"replicas=5", `replicas: 5 is more than there are machines: want at most 3, or more machines`},
+		{"keys=0", `keys: "0" is not allowed: want an integer from 1`},
+		{"replicas=5", `replicas: 5 exceeds the number of nodes: want at most 3, or raise --machines`},
 		{"duration=50ms", `duration: 50ms is not longer than the warm-up: want more than 100ms`},
 		{"duration=100ms", `duration: 100ms is not longer than the warm-up: want more than 100ms`},
 		{"duration=1s requests=10", `duration: 1s cannot be given with requests (10)`},
@@ -124,24 +124,24 @@ func TestBadSettings(t *testing.T) {
 		{"fsync=", `fsync: "" is not allowed: want a distribution such as`},
 		{"jitter=1.5", `jitter: "1.5" is not allowed: want a number from 0 to 1`},
 		{"check=maybe", `check: "maybe" is not allowed: want true or false`},
-		{"backoff=1s", `backoff-max: 100ms is shorter than the first wait: want at least 1s`},
+		{"backoff=1s", `backoff-max: 100ms is shorter than backoff: want at least 1s`},
 		{"retry=sometimes", `retry: "sometimes" is unknown: want one of immediate, fixed, exponential, adaptive`},
-		{"bandwidth=1Mbit", `bandwidth: "1Mbit" is not allowed: want a whole number of bytes per second`},
+		{"bandwidth=1Mbit", `bandwidth: "1Mbit" is not allowed: want bytes per second as an integer`},
 		{"clinets=4", `unknown field "clinets": did you mean "clients"?`},
 		{"param=victim", `param: "victim" is not allowed: want name=value`},
 		{"param=2pl.victm=oldest", `param: "2pl.victm" is unknown: want one of 2pl.`},
 		{"param=2pl.victim=nobody", `param: 2pl: parameter victim: "nobody" is not one of `},
 		{"param=nosuch.x=1", `param: "nosuch" is unknown: want one of `},
-		{"protocol=occ param=2pl.victim=oldest", `param: "2pl.victim" is of a protocol that does not run: want one of occ`},
-		{"param=to.victim=oldest", `param: "to.victim" is unknown: to has no victim, but 2pl, si has`},
+		{"protocol=occ param=2pl.victim=oldest", `param: "2pl.victim" belongs to a protocol that is not selected: want a parameter of occ`},
+		{"param=to.victim=oldest", `param: "to.victim" is unknown: to has no parameter victim (available in: 2pl, si)`},
 		{"protocol=to,occ param=to.victim=oldest", `param: "to.victim" is unknown: to has no parameters`},
 		{"protocol=to,occ param=victim=oldest", `param: "victim" is unknown: none of to,occ has parameters`},
 		{"param=2pl.lock-timeout=99999999h", `param: 2pl: parameter lock-timeout: "99999999h": want a duration such as 10ms from 0s to 1000h`},
 		{"param=2pl.lock-timeout=1001h", `param: 2pl: parameter lock-timeout: 1001h: want a duration such as 10ms from 0s to 1000h`},
 		{"workload=two-transfers rate=500", `rate: 500 is not allowed with workload two-transfers: want 0, a closed loop`},
 		{"workload-param=nosuch=1", `workload ycsb: unknown parameter "nosuch"`},
-		{"workload=bank ops=3", `ops: workload bank has no such setting: it has keys, `},
-		{"distribution=uniform theta=0.5", `theta: 0.5 has no use for distribution uniform`},
+		{"workload=bank ops=3", `ops: workload bank has no such setting (available: keys, `},
+		{"distribution=uniform theta=0.5", `theta: 0.5 has no effect with distribution uniform`},
 		{"replication=quorum data-dir=x", `data-dir: x cannot be used with replication quorum`},
 		{"check=false history=h", `history: h cannot be written with check=false`},
 		{"workload=two-transfers clients=3", `clients: 3 is not allowed with workload two-transfers: want 2`},
@@ -185,7 +185,7 @@ func TestRunsAreBounded(t *testing.T) {
 	}
 	all := strings.Join(values, ",")
 	_, err := expand("protocol=2pl", "clients="+all, "cpus="+all, "seed="+all)
-	want := "clients, cpus, seed: with their combinations there are more than 100000 runs: want fewer values"
+	want := "clients, cpus, seed: the sweep has more than 100000 runs: want fewer values"
 	if err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}
@@ -259,7 +259,7 @@ func TestBadRanges(t *testing.T) {
 func TestLoadErrorsHaveTheirPlace(t *testing.T) {
 	for _, c := range []struct{ yaml, want string }{
 		{"clients: 4\nprotcol: 2pl\n", `s.yaml:2:1: unknown field "protcol": did you mean "protocol"?`},
-		{"clients: 4\n\ntheta: -1\n", `s.yaml:3:8: theta: "-1" is not allowed: want a number from 0 up`},
+		{"clients: 4\n\ntheta: -1\n", `s.yaml:3:8: theta: "-1" is not allowed: want a number of at least 0`},
 		{"clients: 4\nclients: 5\n", `s.yaml:2:1: `},
 		{"clients:\n", `s.yaml:1:`},
 		{"shards: [1, 2\nclients: 4", `s.yaml:`},
@@ -278,7 +278,7 @@ func TestLoadErrorsHaveTheirPlace(t *testing.T) {
 		{"clients: " + strings.Repeat("{a: [", 20_000), `s.yaml:1:49: nested deeper`},
 		{"clients: " + strings.Repeat("]", 20_000) + strings.Repeat("[", 20_000), `s.yaml:1:20025: nested deeper`},
 		{strings.Repeat("- ", 20_000) + "a", `s.yaml:1:33: nested deeper`},
-		{"clients: [[[1]]]", `s.yaml:1:11: clients: want a plain value`},
+		{"clients: [[[1]]]", `s.yaml:1:11: clients: want a scalar value`},
 		{strings.Repeat("x: 1\n", 20_000), `s.yaml:5001:2: more keys than the limit`},
 		{strings.Repeat("#", MaxSpecBytes) + "\n", `s.yaml: larger than the limit of 1 MiB`},
 	} {
@@ -411,7 +411,7 @@ func TestParametersMeanOneThing(t *testing.T) {
 		if err := s.Add(name, value); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Add(name, param+"="+same); err == nil || !strings.HasSuffix(err.Error(), "is there twice") {
+		if err := s.Add(name, param+"="+same); err == nil || !strings.HasSuffix(err.Error(), "is given twice") {
 			t.Errorf("%s beside %s: %v", value, same, err)
 		}
 	}
@@ -501,7 +501,7 @@ func TestSeveralRunsHaveFilesOfTheirOwn(t *testing.T) {
 	for i := range runs {
 		for _, f := range []string{runs[i].History, runs[i].DataDir} {
 			if seen[f] {
-				t.Errorf("%s is there twice", f)
+				t.Errorf("%s is given twice", f)
 			}
 			seen[f] = true
 		}
@@ -525,9 +525,9 @@ func TestStaleHistoryIsRefused(t *testing.T) {
 	}
 	for _, c := range []struct{ name, protocols, want string }{
 		{stale, "2pl", ""},
-		{stale, "2pl,occ", "history: " + stale + " is there already, and would stay as it is: each of 2 runs writes a file of its own, the first " + filepath.Join(dir, "h-01-2pl-uniform.jsonl") + ": want another name"},
-		{dir, "2pl,occ", "history: " + dir + " is not a file: want one, or a name that is not taken"},
-		{dir + "/", "2pl,occ", "history: " + dir + "/ is not a file: want one, or a name that is not taken"},
+		{stale, "2pl,occ", "history: " + stale + " already exists and would not be updated, because the 2 runs write separate files, starting with " + filepath.Join(dir, "h-01-2pl-uniform.jsonl") + ": want another name"},
+		{dir, "2pl,occ", "history: " + dir + " is not a regular file: want a regular file or a new name"},
+		{dir + "/", "2pl,occ", "history: " + dir + "/ is not a regular file: want a regular file or a new name"},
 		{filepath.Join(dir, "new"), "2pl,occ", ""},
 	} {
 		s := New()
@@ -566,12 +566,12 @@ func TestFilesAreTriedBeforehand(t *testing.T) {
 		t.Fatal(err)
 	}
 	bad = Run{DataDir: used}
-	if err := bad.CheckFiles(); err == nil || !strings.Contains(err.Error(), "holds s1-n1.db of another run") {
+	if err := bad.CheckFiles(); err == nil || !strings.Contains(err.Error(), "contains s1-n1.db from another run") {
 		t.Errorf("a directory with another run's files: %v", err)
 	}
 	for _, name := range []string{dir, os.DevNull} {
 		bad = Run{History: name}
-		if err := bad.CheckFiles(); err == nil || !strings.Contains(err.Error(), "is not a file") {
+		if err := bad.CheckFiles(); err == nil || !strings.Contains(err.Error(), "is not a regular file") {
 			t.Errorf("history %s: %v", name, err)
 		}
 	}
@@ -696,7 +696,7 @@ func TestTogether(t *testing.T) {
 			t.Errorf("%d clients on %d machines", r.Clients, r.Machines)
 		}
 	}
-	for machines, want := range map[string]string{"3": "", "3,5": "together: values of machines: 2, and of clients: 3: want as many of each"} { // order: each is set anew
+	for machines, want := range map[string]string{"3": "", "3,5": "together: machines has 2 values but clients has 3: want the same number"} { // order: each is set anew
 		if err := s.Set("machines", machines); err != nil {
 			t.Fatal(err)
 		}

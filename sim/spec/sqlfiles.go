@@ -41,7 +41,7 @@ func (s *Spec) packSQL(setting, value string, by source) error {
 	for _, name := range names {
 		if text, stored := texts[name]; stored && by == byFile {
 			if sqltext.EndsInComment(text) {
-				return fmt.Errorf("%s: comment not closed in the stored text (version 0.2 cut files at lines that begin with ====): remove %s to read the files again", name, pgbench.FilesName)
+				return fmt.Errorf("%s: unterminated comment in the embedded SQL (version 0.2 truncated files at lines that begin with ====): remove %s to read the files again", name, pgbench.FilesName)
 			}
 			continue
 		}

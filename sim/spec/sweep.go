@@ -158,7 +158,7 @@ func (c *crossing) cross(base Run, depth int) error {
 }
 
 func (c *crossing) tooMany() error {
-	return fmt.Errorf("%s: with their combinations there are more than %d runs: want fewer values", c.several(), maxRuns)
+	return fmt.Errorf("%s: the sweep has more than %d runs: want fewer values", c.several(), maxRuns)
 }
 
 // fewestRuns is a lower bound on the number of runs, from the settings that every run uses. It

@@ -76,71 +76,71 @@ func protocolFields() []Field {
 	return []Field{
 		choice(Field{
 			Name: "protocol", Group: groupProtocol, Default: "2pl,to,occ,si", Choices: protocolNames,
-			Help: "concurrency control, or all (see: simulate list protocols)",
+			Help: "concurrency control protocols, or all (see: simulate list protocols)",
 		}, func(r *Run) *string { return &r.Protocol }),
 		pairs(Field{
 			Name: "param", Group: groupProtocol,
-			Help: "parameter of a protocol, PROTOCOL.NAME=VALUE, or NAME=VALUE for every protocol that has it; may be repeated, with another value for more runs",
+			Help: "protocol parameter: PROTOCOL.NAME=VALUE, or NAME=VALUE for every protocol that has it; repeat with other values to sweep",
 		}, func(r *Run) *map[string]string { return &r.Param }, nil),
 	}
 }
 
 func workloadFields() []Field {
 	share := func(name, what string) Field {
-		return realShort(Field{Name: name, Group: groupWorkload, Max: 1, Help: "share of operations that " + what})
+		return realShort(Field{Name: name, Group: groupWorkload, Max: 1, Help: "fraction of operations that " + what})
 	}
 	return []Field{
 		choice(Field{
 			Name: "workload", Group: groupWorkload, Default: "ycsb", Choices: workloadNames,
-			Help: "what the clients do (see: simulate list workloads)",
+			Help: "workload to run (see: simulate list workloads)",
 		}, func(r *Run) *string { return &r.Workload }),
 		pairs(Field{
 			Name: "workload-param", Group: groupWorkload,
-			Help: "parameter of the workload, NAME=VALUE; may be repeated, with another value for more runs",
+			Help: "workload parameter: NAME=VALUE; repeat with other values to sweep",
 		}, func(r *Run) *map[string]string { return &r.WorkloadParam }, shorthands),
 		ofWorkload(Field{
 			Name: "mix", Group: groupWorkload, Choices: func() []string { return []string{"custom", "a", "b", "c", "d", "e", "f"} },
-			Help: "YCSB core mix, a to f, with its distribution unless another, or theta, is given; or custom",
+			Help: "YCSB core workload a to f, or custom; a core workload also sets the key distribution, unless distribution or theta is given",
 		}, KindChoice, nil),
 		ofWorkload(Field{
 			Name: "distribution", Group: groupWorkload, Default: "uniform,zipfian", Choices: distributionNames,
-			Help: "which keys are accessed (see: simulate list distributions)",
+			Help: "key access distribution (see: simulate list distributions)",
 		}, KindChoice, nil),
 		realShort(Field{
 			Name: "theta", Group: groupWorkload, Max: inf,
-			Help: "skew of the zipfian distributions: 0.5 is low, 0.8 medium, 0.99 high, 1.2 extreme; of 100000 keys, the hottest gets 0.16 %, 2.2 %, 7.8 % and 20 % of the accesses",
+			Help: "Zipfian skew: 0.5 is low, 0.8 medium, 0.99 high, 1.2 extreme (the hottest of 100,000 keys gets 0.16%, 2.2%, 7.8% and 20% of accesses)",
 		}),
-		wholeShort(Field{Name: "keys", Group: groupWorkload, Min: 1, Max: float64(rng.MaxKeys), Help: "rows in the database at the start"}),
-		wholeShort(Field{Name: "ops", Group: groupWorkload, Min: 1, Max: 1e6, Help: "operations of one transaction"}),
-		share("read", "read"),
-		share("update", "write without reading"),
-		share("rmw", "read a row, and then write it; protocols with locks take the exclusive lock at the read"),
-		share("insert", "add a row"),
-		share("scan", "read a range"),
+		wholeShort(Field{Name: "keys", Group: groupWorkload, Min: 1, Max: float64(rng.MaxKeys), Help: "initial number of rows"}),
+		wholeShort(Field{Name: "ops", Group: groupWorkload, Min: 1, Max: 1e6, Help: "operations per transaction"}),
+		share("read", "are reads"),
+		share("update", "are blind writes"),
+		share("rmw", "are read-modify-writes; locking protocols take the exclusive lock at the read"),
+		share("insert", "are inserts"),
+		share("scan", "are range scans"),
 		ofWorkload(Field{
 			Name: "classes", Group: groupWorkload, Want: workloads.ClassForm,
-			Help: "transaction classes with their weights, such as short and long",
+			Help: "weighted transaction classes, such as short and long",
 		}, KindText, nil),
 		carried(ofWorkload(Field{
-			Name: pgbench.FilesName, Group: groupWorkload, Want: "the texts of files",
-			Help: "the texts of the files of SQL that the next two name",
+			Name: pgbench.FilesName, Group: groupWorkload, Want: "file contents",
+			Help: "embedded contents of the SQL scripts and the schema file",
 		}, KindText, nil)),
 		ofWorkload(Field{
-			Name: pgbench.ScriptsName, Group: groupWorkload, Want: "files with + between them",
-			Help: "run these scripts of pgbench's, with their weights: transfer.sql@3+report.sql@1 (see docs/sql.md)",
+			Name: pgbench.ScriptsName, Group: groupWorkload, Want: "file names separated by +",
+			Help: "pgbench scripts to run, with optional weights: transfer.sql@3+report.sql@1 (see docs/sql.md)",
 		}, KindText, nil),
 		ofWorkload(Field{
 			Name: pgbench.SchemaName, Group: groupWorkload, Want: "a file",
-			Help: "with --sql, make the tables and their rows by the SQL in this file; without it they are pgbench's own",
+			Help: "with --sql: file that creates and populates the tables (default: the pgbench tables)",
 		}, KindText, nil),
-		wholeShort(Field{Name: "scale", Group: groupWorkload, Min: 1, Max: 1e6, Help: "the variable :scale of SQL scripts, and how large pgbench's tables are: 100,000 accounts each"}),
+		wholeShort(Field{Name: "scale", Group: groupWorkload, Min: 1, Max: 1e6, Help: "scale factor: sets :scale in SQL scripts; the pgbench tables have 100,000 accounts per unit"}),
 		ofWorkload(Field{
-			Name: "holds", Group: groupWorkload, Want: "a query in SQL",
-			Help: "with --sql, a query whose one value must be true in the end, such as 'select sum(balance) = 3000 from accounts'",
+			Name: "holds", Group: groupWorkload, Want: "an SQL query",
+			Help: "with --sql: invariant to check after the run, as a query that returns true, such as 'select sum(balance) = 3000 from accounts'",
 		}, KindText, nil),
 		{
 			Name: "ycsb-file", Group: groupWorkload, Kind: KindText, Outside: true, Want: "a file",
-			Help: "take the workload from a property file of YCSB's; other settings override it",
+			Help: "read the workload from a YCSB property file; other settings override it",
 			// Its content is laid under the spec when it is set.
 			set: func(*Run, string) error { return nil },
 			get: func(*Run) string { return "" },
@@ -152,40 +152,40 @@ func clientFields() []Field {
 	return []Field{
 		whole(Field{
 			Name: "clients", Group: groupClients, Default: "24", Min: 1, Max: maxClients,
-			Help: "clients, each with one request open at a time; open loop: requests served at a time",
+			Help: "number of clients, each running one request at a time; in an open loop, the maximum number of requests in service",
 		}, func(r *Run) *int { return &r.Clients }),
 		choice(Field{
 			Name: "logic", Group: groupClients, Default: "client", Many: true,
 			Choices: func() []string { return []string{"client", "node"} },
-			Help:    "where transactions run: at the client, with a message for each operation, or at a node, with one for the whole transaction",
+			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction)",
 		}, func(r *Run) *string { return &r.Logic }),
 		boolean(Field{
 			Name: "pipeline", Group: groupClients, Default: "false",
-			Help: "operations of a transaction that do not need each other's results go out together, to all their shards at once",
+			Help: "send a transaction's independent operations to their shards in parallel",
 		}, func(r *Run) *bool { return &r.Pipeline }),
 		only("rate", "rate 0, a closed loop", func(r *Run) bool { return r.Rate == 0 }, dist(Field{
 			Name: "think", Group: groupClients, Default: "0s",
-			Help: "a client's pause between two requests, a distribution",
+			Help: "think time between a client's requests (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.Think })),
 		decimal(Field{
 			Name: "rate", Group: groupClients, Default: "0", Max: 1e9,
-			Help: "open loop: requests that arrive per virtual second (Poisson); 0 is a closed loop",
+			Help: "open-loop Poisson arrival rate, in requests per virtual second; 0 = closed loop",
 		}, func(r *Run) *float64 { return &r.Rate }),
 		only("rate", "a rate above 0", func(r *Run) bool { return r.Rate > 0 }, whole(Field{
 			Name: "max-open", Group: groupClients, Default: "10000", Min: 1, Max: maxClients,
-			Help: "open loop: requests open at a time; those beyond are turned away and counted",
+			Help: "open loop: maximum outstanding requests; further arrivals are rejected and counted",
 		}, func(r *Run) *int { return &r.MaxOpen })),
 		only("rate", "rate 0, a closed loop", func(r *Run) bool { return r.Rate == 0 }, whole(Field{
 			Name: "per-client", Group: groupClients, Default: "0", Max: 1e6,
-			Help: "requests of each client, which then stops; all clients begin at once; 0 is no end",
+			Help: "requests per client, with all clients starting together; 0 = unlimited",
 		}, func(r *Run) *int { return &r.PerClient })),
 		whole(Field{
 			Name: "mpl", Group: groupClients, Default: "0", Max: maxClients,
-			Help: "multiprogramming limit: requests let in at a time; with mpl-keep, the connections that clients share; 0 is no limit",
+			Help: "multiprogramming level: maximum requests admitted concurrently; with --mpl-keep, the connection pool size; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MPL }),
 		only("mpl", "an mpl above 0", func(r *Run) bool { return r.MPL > 0 }, boolean(Field{
 			Name: "mpl-keep", Group: groupClients, Default: "false",
-			Help: "with mpl: a request keeps its place while it waits for its next attempt, instead of queueing again",
+			Help: "with --mpl: a request holds its slot during retry backoff instead of queueing again",
 		}, func(r *Run) *bool { return &r.KeepPlace })),
 	}
 }
@@ -194,7 +194,7 @@ func retryFields() []Field {
 	policy := choice(Field{
 		Name: "retry", Group: groupRetry, Default: "exponential",
 		Choices: func() []string { return client.RetryPolicyNames },
-		Help:    "how an aborted request is tried again; adaptive waits about as long as requests take, at most backoff-max",
+		Help:    "retry policy after an abort: immediate, fixed, exponential or adaptive (backoff follows the mean latency, up to --backoff-max)",
 	}, nil)
 	policy.set = func(r *Run, s string) error {
 		p, err := client.ParseRetryPolicy(s)
@@ -216,23 +216,23 @@ func retryFields() []Field {
 		policy,
 		with(duration(Field{
 			Name: "backoff", Group: groupRetry, Default: "1ms",
-			Help: "wait before the first retry",
+			Help: "delay before the first retry",
 		}, func(r *Run) *time.Duration { return &r.Backoff }), client.RetryFixed, client.RetryExponential, client.RetryAdaptive),
 		with(duration(Field{
 			Name: "backoff-max", Group: groupRetry, Default: "100ms",
-			Help: "longest wait before a retry",
+			Help: "maximum delay before a retry",
 		}, func(r *Run) *time.Duration { return &r.BackoffMax }), client.RetryExponential, client.RetryAdaptive),
 		with(decimal(Field{
 			Name: "jitter", Group: groupRetry, Default: "0.5", Max: 1,
-			Help: "share of the wait that is random",
+			Help: "fraction of the retry delay that is randomized",
 		}, func(r *Run) *float64 { return &r.Jitter }), client.RetryFixed, client.RetryExponential),
 		whole(Field{
 			Name: "max-attempts", Group: groupRetry, Default: "0", Max: math.MaxInt32,
-			Help: "attempts after which a request is given up; 0 is no bound",
+			Help: "maximum attempts per request; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MaxAttempts }),
 		boolean(Field{
 			Name: "fresh-keys", Group: groupRetry, Default: "false",
-			Help: "a retry is another transaction of its class, with other keys, instead of the same one again",
+			Help: "retry with a new transaction of the same class, on newly drawn keys",
 		}, func(r *Run) *bool { return &r.FreshKeys }),
 	}
 }
@@ -244,54 +244,54 @@ func paged(f Field) Field {
 
 func clusterFields() []Field {
 	return []Field{
-		whole(Field{Name: "shards", Group: groupCluster, Default: "3", Min: 1, Max: maxMachines, Help: "partitions of the keys, each a replicated log"}, func(r *Run) *int { return &r.Shards }),
+		whole(Field{Name: "shards", Group: groupCluster, Default: "3", Min: 1, Max: maxMachines, Help: "number of shards, each with its own replicated log"}, func(r *Run) *int { return &r.Shards }),
 		only("replication", "raft or quorum", func(r *Run) bool { return r.Replication != "none" },
-			whole(Field{Name: "replicas", Group: groupCluster, Default: "3", Min: 1, Max: 99, idle: "1", Help: "copies of each shard, on different machines"}, func(r *Run) *int { return &r.Replicas })),
-		whole(Field{Name: "machines", Group: groupCluster, Default: "3", Min: 1, Max: maxMachines, Help: "machines, each with processors and a log disk"}, func(r *Run) *int { return &r.Machines }),
+			whole(Field{Name: "replicas", Group: groupCluster, Default: "3", Min: 1, Max: 99, idle: "1", Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas })),
+		whole(Field{Name: "machines", Group: groupCluster, Default: "3", Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choice(Field{
 			Name: "replication", Group: groupCluster, Default: "raft",
 			Choices: func() []string { return []string{"raft", "quorum", "none"} },
-			Help:    "hashicorp/raft in virtual time, its fast model, or a single copy",
+			Help:    "log replication: raft (hashicorp/raft in virtual time), quorum (a faster model without failures) or none",
 		}, func(r *Run) *string { return &r.Replication }),
 		choice(Field{
 			Name: "placement", Group: groupCluster, Default: "hash",
 			Choices: func() []string { return []string{"hash", "range"} },
-			Help:    "how keys are divided among the shards",
+			Help:    "partitioning of keys across shards: hash or range",
 		}, func(r *Run) *string { return &r.Placement }),
 		choice(Field{
 			Name: "commit", Group: groupCluster, Default: "default",
 			Choices: func() []string { return nodes.CommitNames },
-			Help:    "how several shards commit: two-phase, or by the coordinator's log alone; default is the protocol's own",
+			Help:    "atomic commit protocol: two-phase, coordinator-log, or default (chosen by the concurrency control protocol)",
 		}, func(r *Run) *string { return &r.Commit }),
 		choice(Field{
 			Name: "network", Group: groupCluster, Default: "lan", Choices: networkNames, Times: true,
-			Help: "latencies between the machines (see: simulate list networks), or the time of each message, a distribution",
+			Help: "network preset (see: simulate list networks), or one-way message latency (distribution)",
 		}, func(r *Run) *string { return &r.Network }),
-		decimal(Field{Name: "loss", Group: groupCluster, Default: "0", Max: 0.9, Help: "share of transmissions that are lost and sent again"}, func(r *Run) *float64 { return &r.Loss }),
-		perSecond(Field{Name: "bandwidth", Group: groupCluster, Help: "of a link in one direction, bytes per second; 0 is no limit, and the network's own is the default"}, func(r *Run) *int64 { return &r.Bandwidth }),
-		whole(Field{Name: "cpus", Group: groupCluster, Default: "4", Max: 4096, Help: "processors of a machine; 0 is as many as anybody wants"}, func(r *Run) *int { return &r.CPUs }),
+		decimal(Field{Name: "loss", Group: groupCluster, Default: "0", Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
+		perSecond(Field{Name: "bandwidth", Group: groupCluster, Help: "link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by --network)"}, func(r *Run) *int64 { return &r.Bandwidth }),
+		whole(Field{Name: "cpus", Group: groupCluster, Default: "4", Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
 		choice(Field{
 			Name: "serve", Group: groupCluster, Default: "arrived",
 			Choices: func() []string { return []string{"arrived", "granted"} },
-			Help:    "when processors and data disks serve an operation: when it has arrived, or when its protocol has granted it",
+			Help:    "when an operation uses CPU and data disks: arrived (before concurrency control) or granted (after it)",
 		}, func(r *Run) *string { return &r.Serve }),
-		dist(Field{Name: "cpu-op", Group: groupCluster, Default: "exp:20µs", Help: "processor time of an operation, a distribution"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
-		dist(Field{Name: "cpu-commit", Group: groupCluster, Default: "exp:20µs", Help: "processor time of a commit, prepare or decision, a distribution"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
-		duration(Field{Name: "cpu-check", Group: groupCluster, Default: "3µs", Help: "processor time of each row that the protocol locks, validates or compares by timestamps"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
-		duration(Field{Name: "cpu-step", Group: groupCluster, Default: "100ns", Help: "processor time of each entry that it passes: of a queue, of a row's versions, of a list of conflicts"}, func(r *Run) *time.Duration { return &r.CPUStep }),
-		dist(Field{Name: "fsync", Group: groupCluster, Default: "lognormal:500µs,0.3", Help: "time of a disk sync, a distribution"}, func(r *Run) *rng.Dist { return &r.Fsync }),
-		perSecond(Field{Name: "disk-bandwidth", Group: groupCluster, Default: "500MB", Help: "of a log disk, bytes per second; 0 is no limit"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
-		dist(Field{Name: "page-io", Group: groupCluster, Default: "0s", Help: "time in which a data disk reads or writes a page, a distribution; 0s: all rows are in memory"}, func(r *Run) *rng.Dist { return &r.PageIO }),
-		paged(whole(Field{Name: "data-disks", Group: groupCluster, Default: "1", Max: 4096, Help: "data disks of a machine, each with a queue of its own; 0 is as many as anybody wants"}, func(r *Run) *int { return &r.DataDisks })),
-		paged(decimal(Field{Name: "buffer-hits", Group: groupCluster, Default: "0", Max: 1, Help: "share of page reads that find their page in memory"}, func(r *Run) *float64 { return &r.BufferHits })),
+		dist(Field{Name: "cpu-op", Group: groupCluster, Default: "exp:20µs", Help: "CPU time per operation (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
+		dist(Field{Name: "cpu-commit", Group: groupCluster, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
+		duration(Field{Name: "cpu-check", Group: groupCluster, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
+		duration(Field{Name: "cpu-step", Group: groupCluster, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
+		dist(Field{Name: "fsync", Group: groupCluster, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
+		perSecond(Field{Name: "disk-bandwidth", Group: groupCluster, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
+		dist(Field{Name: "page-io", Group: groupCluster, Default: "0s", Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
+		paged(whole(Field{Name: "data-disks", Group: groupCluster, Default: "1", Max: 4096, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks })),
+		paged(decimal(Field{Name: "buffer-hits", Group: groupCluster, Default: "0", Max: 1, Help: "buffer pool hit ratio"}, func(r *Run) *float64 { return &r.BufferHits })),
 		paged(choice(Field{
 			Name: "page-writes", Group: groupCluster, Default: "later",
 			Choices: func() []string { return []string{"later", "commit"} },
-			Help:    "when changed pages are written: later, when nobody waits for them, or before their transaction is committed",
+			Help:    "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
 		}, func(r *Run) *string { return &r.PageWrites })),
 		text(Field{
 			Name: "crash", Group: groupCluster, Want: crashForm,
-			Help: "stop nodes: NODE@TIME+DOWN, such as n1@300ms+2s (from when the clients begin), or NODE@TIME for good; several separated by commas",
+			Help: "node crashes, comma-separated: NODE@TIME+DOWN (n1@300ms+2s crashes n1 300ms after the clients start, for 2s), or NODE@TIME for no restart",
 		}, func(r *Run) *string { return &r.Crash }),
 	}
 }
@@ -299,17 +299,17 @@ func clusterFields() []Field {
 func measureFields() []Field {
 	requests := whole(Field{
 		Name: "requests", Group: groupMeasure, Default: strconv.Itoa(fewestRequests), Min: 1, Max: maxCount,
-		Help: "requests to measure after the warm-up; unless given, a minimum (at least 40 per client) that the run extends",
+		Help: "requests to measure after the warm-up; the default is a minimum, raised to 40 per client and extended as needed",
 	}, func(r *Run) *int { return &r.Requests })
 	requests.get = unsetIfZero(requests.get, "0")
 	length := duration(Field{
 		Name: "duration", Group: groupMeasure, Min: 1,
-		Help: "end after this virtual time, warm-up included, instead of --requests",
+		Help: "run for this much virtual time, including the warm-up, instead of --requests",
 	}, func(r *Run) *time.Duration { return &r.Duration })
 	length.get = unsetIfZero(length.get, "0s")
 	precision := decimal(Field{
 		Name: "precision", Group: groupMeasure, Default: "0", Max: 0.5,
-		Help: "end as soon as the throughput is known so well: 0.05 or 5% is a 95 % interval of ±5 %; 0 goes on to the end",
+		Help: "stop when the 95% confidence interval of throughput is this narrow: 0.05 or 5% means ±5%; 0 = never stop early",
 	}, func(r *Run) *float64 { return &r.Precision })
 	share := precision.set
 	precision.set = func(r *Run, s string) error {
@@ -321,7 +321,7 @@ func measureFields() []Field {
 	}
 	starvation := duration(Field{
 		Name: "starvation-after", Group: groupMeasure, Min: 1,
-		Help: "response time beyond which a request is starved; by default, 50 times the uncontended latency of its class",
+		Help: "latency above which a request counts as starved (default: 50 times the uncontended latency of its class)",
 	}, func(r *Run) *time.Duration { return &r.StarvationAfter })
 	starvation.get = unsetIfZero(starvation.get, "0s")
 	return []Field{
@@ -330,29 +330,29 @@ func measureFields() []Field {
 		length,
 		duration(Field{
 			Name: "warmup", Group: groupMeasure, Default: units.Duration(shortestWarmup),
-			Help: "virtual time before measurement starts; unless given, a minimum (8ms per client above 24 clients) that the run extends",
+			Help: "virtual time before measurement starts; the default is a minimum, raised to 8ms per client above 24 clients and extended as needed",
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
 		extendField(),
 		duration(Field{
 			Name: "max-virtual-time", Group: groupMeasure, Default: "1h",
-			Help: "end a run that takes longer from when its clients begin, with the verdict virtual-time-bound",
+			Help: "limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound",
 		}, func(r *Run) *time.Duration { return &r.MaxVirtualTime }),
 		whole(Field{
 			Name: "seed", Group: groupMeasure, Default: "1", Max: math.MaxUint64,
-			Help: "root of all randomness: same spec, same seed, same run",
+			Help: "random seed; the same spec and seed reproduce a run exactly",
 		}, func(r *Run) *rng.Seed { return &r.Seed }),
 		starvation,
 		whole(Field{
 			Name: "starvation-attempts", Group: groupMeasure, Default: "10", Min: 1, Max: math.MaxInt32,
-			Help: "a request with more attempts counts in the metric starved_by_attempts",
+			Help: "attempts above which a request counts in the metric starved_by_attempts",
 		}, func(r *Run) *int { return &r.StarvationAttempts }),
 		boolean(Field{
 			Name: "check", Group: groupMeasure, Default: "true",
-			Help: "prove from the history that the promised isolation was kept",
+			Help: "check the history against the isolation level that the protocol guarantees",
 		}, func(r *Run) *bool { return &r.Check }),
 		only("check", "check true", func(r *Run) bool { return r.Check }, whole(Field{
 			Name: "check-window", Group: groupMeasure, Default: "0", Max: maxCount,
-			Help: "check in overlapping windows of so many requests; 0 checks the whole history",
+			Help: "check isolation in overlapping windows of this many requests; 0 = the whole history",
 		}, func(r *Run) *int { return &r.CheckWindow })),
 	}
 }
@@ -361,11 +361,11 @@ func fileFields() []Field {
 	return []Field{
 		text(Field{
 			Name: "data-dir", Group: groupFiles, Outside: true, Want: "a directory",
-			Help: "keep raft's logs in BoltDB files in this directory instead of memory; of several runs, each in a directory of its own in it",
+			Help: "store Raft logs as BoltDB files in this directory instead of in memory; a sweep uses one subdirectory per run",
 		}, func(r *Run) *string { return &r.DataDir }),
 		text(Field{
 			Name: "history", Group: groupFiles, Outside: true, Want: "a file",
-			Help: "write the history to this file (see: simulate check); several runs write one each, FILE-01-2pl-uniform and so on, an extension last",
+			Help: "write the transaction history to this file (see: simulate check); a sweep writes one file per run, such as FILE-01-2pl-uniform.EXT",
 		}, func(r *Run) *string { return &r.History }),
 	}
 }
@@ -407,5 +407,5 @@ func (e *UnknownField) Error() string {
 	if e.Nearest != "" {
 		return "unknown field \"" + e.Name + "\": did you mean \"" + e.Nearest + "\"?"
 	}
-	return "unknown field \"" + e.Name + "\": simulate schema lists those that exist"
+	return "unknown field \"" + e.Name + "\": see simulate schema for the valid fields"
 }

@@ -15,7 +15,7 @@ func timestampFields() []Field {
 	source := choice(Field{
 		Name: "timestamps", Group: groupTimestamps, Default: "counter",
 		Choices: func() []string { return client.TimestampSourceNames },
-		Help:    "where they come from: a counter that costs nothing, each client's own clock, or an oracle that must be asked",
+		Help:    "timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)",
 	}, nil)
 	source.set = func(r *Run, s string) error {
 		t, err := client.ParseTimestampSource(s)
@@ -30,25 +30,25 @@ func timestampFields() []Field {
 		return only("timestamps", "timestamps "+t.String(), func(r *Run) bool { return r.Timestamps == t }, f)
 	}
 	skewed := func(f Field) Field {
-		return with(client.FromClock, only("clock-skew", "a clock-skew above 0s, or all clocks are right", func(r *Run) bool { return r.ClockSkew > 0 }, f))
+		return with(client.FromClock, only("clock-skew", "a clock-skew above 0s", func(r *Run) bool { return r.ClockSkew > 0 }, f))
 	}
 	return []Field{
 		source,
 		with(client.FromClock, duration(Field{
 			Name: "clock-skew", Group: groupTimestamps, Default: "0s",
-			Help: "with timestamps clock: most that a client's clock is ahead or behind; its offset is uniform within",
+			Help: "with --timestamps clock: maximum clock offset; each client's offset is uniform within ± this value",
 		}, func(r *Run) *time.Duration { return &r.ClockSkew })),
 		skewed(decimal(Field{
 			Name: "clock-drift", Group: groupTimestamps, Default: "0", Max: clock.MaxDrift,
-			Help: "with timestamps clock: most that a clock gains or loses, in parts per million, until it turns at the skew's bound",
+			Help: "with --timestamps clock: maximum drift rate, in parts per million; drift reverses at the skew bound",
 		}, func(r *Run) *float64 { return &r.ClockDrift })),
 		skewed(boolean(Field{
 			Name: "clock-catch-up", Group: groupTimestamps, Default: "false",
-			Help: "with timestamps clock: a client that came too late moves its clock on past what the shard has met",
+			Help: "with --timestamps clock: after a timestamp-order abort, a client advances its clock past the shard's highest observed timestamp",
 		}, func(r *Run) *bool { return &r.ClockCatchUp })),
 		with(client.FromOracle, dist(Field{
 			Name: "oracle-service", Group: groupTimestamps, Default: "10µs",
-			Help: "with timestamps oracle: processor time of one request at the oracle, a distribution",
+			Help: "with --timestamps oracle: CPU time per timestamp request (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.OracleService })),
 	}
 }
@@ -61,10 +61,10 @@ func (r *Run) checkTimestamps() error {
 		return nil
 	}
 	if !p.OnClocks() {
-		return strangef("timestamps", "protocol", "timestamps: clock cannot be used with protocol %s, whose snapshots need timestamps in order of real time: want counter or oracle", r.Protocol)
+		return strangef("timestamps", "protocol", "timestamps: clock cannot be used with protocol %s, whose snapshots need timestamps in real-time order: want counter or oracle", r.Protocol)
 	}
 	if span := r.MaxVirtualTime + ElectionBound + 2*r.ClockSkew; span > client.LongestClocked(r.Clients) {
-		return clashf([]string{"max-virtual-time", "clients", "clock-skew"}, "max-virtual-time: %s is too long for the clock timestamps of %d clients within %s: want at most %v",
+		return clashf([]string{"max-virtual-time", "clients", "clock-skew"}, "max-virtual-time: %s would overflow clock timestamps with %d clients and clock-skew %s: want at most %v",
 			units.Duration(r.MaxVirtualTime), r.Clients, units.Duration(r.ClockSkew), client.LongestClocked(r.Clients)-ElectionBound-2*r.ClockSkew)
 	}
 	return nil

@@ -92,7 +92,7 @@ func (s *Spec) checkNeeds(f *Field, runs []Run) error {
 	for i, n := range f.needs {
 		upTo := Field{needs: f.needs[:i+1]}
 		if !anyRun(runs, upTo.usedIn) {
-			return unusedf(f.Name, n.setting, "%s: %s has no use with %s %s: want %s", f.Name, s.Get(f.Name), n.setting, s.Get(n.setting), n.want)
+			return unusedf(f.Name, n.setting, "%s: %s has no effect with %s %s: want %s", f.Name, s.Get(f.Name), n.setting, s.Get(n.setting), n.want)
 		}
 	}
 	return nil
@@ -109,12 +109,12 @@ func (s *Spec) checkWorkloadParam(key, name string, runs []Run) error {
 		if key != name {
 			what = "workload-param: " + name + "=" + value
 		}
-		return unusedf(key, "distribution", "%s has no use for distribution %s: want one of %s",
+		return unusedf(key, "distribution", "%s has no effect with distribution %s: want one of %s",
 			what, s.Get("distribution"), strings.Join(distributionsWith(name), ", "))
 	}
 	workload := runs[0].Workload
 	if key == name {
-		return strangef(key, "workload", "%s: workload %s has no such setting: it has %s", name, s.Get("workload"), paramNames(workloadParams(workload)))
+		return strangef(key, "workload", "%s: workload %s has no such setting (available: %s)", name, s.Get("workload"), paramNames(workloadParams(workload)))
 	}
 	_, err := txnproto.NewParams("workload "+workload, workloadParams(workload), map[string]string{name: value})
 	return strangef(key, "workload", "%w", err)
@@ -151,9 +151,9 @@ func (s *Spec) checkParam(key, name string, runs []Run) error {
 	known = slices.Compact(known)
 	switch {
 	case full && !owned:
-		return strangef(key, "protocol", "param: %q is of a protocol that does not run: want one of %s", name, s.Get("protocol"))
+		return strangef(key, "protocol", "param: %q belongs to a protocol that is not selected: want a parameter of %s", name, s.Get("protocol"))
 	case len(alike) > 0:
-		return strangef(key, "protocol", "param: %q is unknown: %s has no %s, but %s has", name, owner, short, strings.Join(alike, ", "))
+		return strangef(key, "protocol", "param: %q is unknown: %s has no parameter %s (available in: %s)", name, owner, short, strings.Join(alike, ", "))
 	case len(known) == 0 && full:
 		return strangef(key, "protocol", "param: %q is unknown: %s has no parameters", name, owner)
 	case len(known) == 0:
@@ -236,7 +236,7 @@ func (s *Spec) giveWay(err error) bool {
 			if other == key || by <= g.by && !(c.unused && g.by == byProperties) {
 				continue
 			}
-			s.notes = append(s.notes, fmt.Sprintf("%s of the %v gives way to %s", s.describe(key), g.by, s.describe(other)))
+			s.notes = append(s.notes, fmt.Sprintf("ignoring %s from the %v: it conflicts with %s", s.describe(key), g.by, s.describe(other)))
 			s.gone[key] = gaveWay{max(by, g.by), c}
 			delete(s.given, key)
 			return true

@@ -100,7 +100,7 @@ func (f *Field) split(value string) ([]string, error) {
 	}
 	if f.Name == "protocol" && slices.ContainsFunc(values, func(v string) bool { return strings.EqualFold(v, "all") }) {
 		if len(values) > 1 {
-			return nil, fmt.Errorf("protocol: %q names others beside all: want all alone, or names", value)
+			return nil, fmt.Errorf("protocol: %q combines all with other names: want either all or a list of protocols", value)
 		}
 		values = protocolNames()
 	}
@@ -129,10 +129,10 @@ func (f *Field) steps(text string) ([]string, error) {
 	}
 	first, last, by := &numbers[0], &numbers[1], &numbers[2]
 	if ok && !stepped && !new(big.Rat).Sub(last, first).IsInt() {
-		return nil, fmt.Errorf("%s: %q has no step, and steps of 1 do not lead to %s: want one, as in %s:0.1", f.Name, text, to, text)
+		return nil, fmt.Errorf("%s: %q has no step, and the default step of 1 does not reach %s: want a step, as in %s:0.1", f.Name, text, to, text)
 	}
 	if !ok || by.Sign() <= 0 || first.Cmp(last) > 0 {
-		return nil, fmt.Errorf("%s: %q is no range: want the lowest, the highest and the step, as in 1..10 or 0..1.2:0.1", f.Name, text)
+		return nil, fmt.Errorf("%s: %q is not a valid range: want MIN..MAX or MIN..MAX:STEP, as in 1..10 or 0..1.2:0.1", f.Name, text)
 	}
 	var values []string
 	for ; first.Cmp(last) <= 0; first.Add(first, by) {
@@ -156,7 +156,7 @@ func checkDistinct(name string, values []string) error {
 	seen := make(map[string]bool, len(values))
 	for _, v := range values {
 		if seen[v] {
-			return fmt.Errorf("%s: %q is there twice", name, v)
+			return fmt.Errorf("%s: %q is given twice", name, v)
 		}
 		seen[v] = true
 	}

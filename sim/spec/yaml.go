@@ -96,7 +96,7 @@ func (s *Spec) loadBody(name string, body ast.Node, sql string) error {
 			v.Value = sql
 		}
 		if seen[key] {
-			return at(name, e.Key, "%s is there twice", key)
+			return at(name, e.Key, "%s is given twice", key)
 		}
 		seen[key] = true
 		if err := s.loadField(name, key, e); err != nil {
@@ -143,7 +143,7 @@ func (s *Spec) loadField(name, key string, e *ast.MappingValueNode) error {
 
 func (s *Spec) loadPairs(name string, f *Field, n ast.Node, entries []*ast.MappingValueNode) error {
 	if f.Kind != KindMap {
-		return at(name, n, "%s takes no mapping: want %s", f.Name, f.Allowed())
+		return at(name, n, "%s cannot be a mapping: want %s", f.Name, f.Allowed())
 	}
 	for _, e := range entries {
 		key := keyOf(e)
@@ -212,7 +212,7 @@ func scalar(name, field string, n ast.Node) (string, error) {
 	case *ast.NullNode:
 		return "", at(name, n, "%s has no value", field)
 	default:
-		return "", at(name, n, "%s: want a plain value", field)
+		return "", at(name, n, "%s: want a scalar value", field)
 	}
 }
 

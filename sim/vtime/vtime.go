@@ -15,7 +15,7 @@ import (
 
 // ErrBusy is returned by Run while another Run of the process is under way:
 // they would share the one processor.
-var ErrBusy = errors.New("vtime: another run is under way in this process")
+var ErrBusy = errors.New("vtime: another run is in progress in this process")
 
 var errAsyncTimers = errors.New("GODEBUG: raft cannot run in virtual time with asynctimerchan enabled: want asynctimerchan=0 or unset, or replication quorum")
 

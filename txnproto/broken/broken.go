@@ -66,27 +66,27 @@ type variant struct {
 }
 
 var variants = []variant{
-	{name: "broken-2pl-early-release", of: "2pl", help: "gives up each lock when its operation is done", release: true},
-	{name: "broken-2pl-no-read-locks", of: "2pl", help: "reads lock nothing", rewrite: writesOnly},
-	{name: "broken-2pl-no-range-locks", of: "2pl", help: "scans lock rows and no gaps", rows: true},
-	{name: "broken-2pl-basic-one-phase", of: "2pl-basic", help: "releases before it has locked all that it will", shrink: true},
-	{name: "broken-to-no-check", of: "to", help: "who comes too late goes on", ignore: txnproto.TSOrder},
-	{name: "broken-to-no-range-reads", of: "to", help: "scans read the rows found only", rows: true},
+	{name: "broken-2pl-early-release", of: "2pl", help: "releases each lock after its operation", release: true},
+	{name: "broken-2pl-no-read-locks", of: "2pl", help: "takes no read locks", rewrite: writesOnly},
+	{name: "broken-2pl-no-range-locks", of: "2pl", help: "takes no gap locks for scans", rows: true},
+	{name: "broken-2pl-basic-one-phase", of: "2pl-basic", help: "releases locks before the lock point", shrink: true},
+	{name: "broken-to-no-check", of: "to", help: "ignores timestamp-order violations", ignore: txnproto.TSOrder},
+	{name: "broken-to-no-range-reads", of: "to", help: "scans protect only the rows found", rows: true},
 	{name: "broken-to-repeats-timestamps", of: "to", help: "transactions share a timestamp", share: true},
-	{name: "broken-to-thomas-skips", of: "to-thomas", help: "skips writes for younger ones that may yet abort", skip: true},
-	{name: "broken-occ-skips-read-set", of: "occ", help: "validation does not know what was read", rewrite: blindWritesOnly},
-	{name: "broken-occ-no-pending-check", of: "occ", help: "validates each shard by itself", alone: true},
-	{name: "broken-occ-drops-readers", of: "occ", help: "readers drop out when prepared", drop: true},
-	{name: "broken-forward-skips-readers", of: "occ-forward", help: "validation does not know who has read", rewrite: blindWritesOnly},
-	{name: "broken-silo-skips-reads", of: "silo", help: "does not look at what was read", rewrite: blindWritesOnly},
-	{name: "broken-silo-unprotected", of: "silo", help: "what was read can be overwritten before the end", sole: true},
+	{name: "broken-to-thomas-skips", of: "to-thomas", help: "applies the Thomas write rule to uncommitted newer writes", skip: true},
+	{name: "broken-occ-skips-read-set", of: "occ", help: "validation ignores the read set", rewrite: blindWritesOnly},
+	{name: "broken-occ-no-pending-check", of: "occ", help: "validates each shard independently", alone: true},
+	{name: "broken-occ-drops-readers", of: "occ", help: "read-only participants finish at prepare", drop: true},
+	{name: "broken-forward-skips-readers", of: "occ-forward", help: "validation ignores active readers", rewrite: blindWritesOnly},
+	{name: "broken-silo-skips-reads", of: "silo", help: "does not validate reads", rewrite: blindWritesOnly},
+	{name: "broken-silo-unprotected", of: "silo", help: "validated reads can be overwritten before commit", sole: true},
 	{name: "broken-tictoc-skips-reads", of: "tictoc", help: "timestamps come from the writes only", rewrite: blindWritesOnly},
-	{name: "broken-tictoc-no-agreement", of: "tictoc", help: "each shard has a commit timestamp of its own", alone: true, mute: true},
-	{name: "broken-mvto-no-read-check", of: "mvto", help: "writes do not look at who has read", ignore: txnproto.TSOrder},
-	{name: "broken-si-last-updater", of: "si", help: "a write goes over what its snapshot lacks", ignore: txnproto.WriteConflict},
-	{name: "broken-si-no-wait", of: "si", help: "reads do not wait for what is being decided", late: true},
+	{name: "broken-tictoc-no-agreement", of: "tictoc", help: "each shard picks its own commit timestamp", alone: true, mute: true},
+	{name: "broken-mvto-no-read-check", of: "mvto", help: "writes ignore read timestamps", ignore: txnproto.TSOrder},
+	{name: "broken-si-last-updater", of: "si", help: "ignores write-write conflicts", ignore: txnproto.WriteConflict},
+	{name: "broken-si-no-wait", of: "si", help: "reads do not wait for prepared writes", late: true},
 	{name: "broken-ssi-no-pivot", of: "ssi", help: "pivots commit", ignore: txnproto.SSIPivot, mute: true},
-	{name: "broken-calvin-out-of-turn", of: "calvin", help: "operations do not wait for their transaction's turn", hasty: true},
+	{name: "broken-calvin-out-of-turn", of: "calvin", help: "operations ignore the global order", hasty: true},
 }
 
 // writesOnly hides reads.
@@ -111,7 +111,7 @@ func init() {
 	for _, v := range variants {
 		sound := txnproto.MustProtocol(v.of)
 		p := *sound
-		p.Name, p.Help = v.name, "for tests, does not keep its promise: "+v.help
+		p.Name, p.Help = v.name, "deliberately incorrect, for tests: "+v.help
 		p.DropReadOnly = sound.DropReadOnly || v.drop
 		if v.mute {
 			p.Agree = nil

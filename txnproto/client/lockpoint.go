@@ -94,7 +94,7 @@ func (s *session) foretell() {
 	}
 	if s.past {
 		if !s.growth.Covers(&s.op) {
-			panic(fmt.Sprintf("client: %v wants to %v key %d, which its program of %T has not foretold", s.tx.ID, s.op.Kind, s.op.Key, s.prog))
+			panic(fmt.Sprintf("client: %v attempts to %v key %d, which its program %T did not predeclare", s.tx.ID, s.op.Kind, s.op.Key, s.prog))
 		}
 		return
 	}

@@ -77,7 +77,7 @@ func (c *Clients) clockStamp(reading event.Time) txnproto.Timestamp {
 	st := &c.cfg.Stamping
 	ns := uint64(reading.Add(st.Clocks.Bound() + 1))
 	if ns >= 1<<(63-clientBits(len(c.sessions))) {
-		panic(fmt.Sprintf("client: at %v: a clock of %d clients shows %v, for which timestamps have no room", c.loop.Now(), len(c.sessions), reading))
+		panic(fmt.Sprintf("client: at %v: clock timestamp overflow with %d clients at clock value %v", c.loop.Now(), len(c.sessions), reading))
 	}
 	return txnproto.Timestamp(ns << clientBits(len(c.sessions)))
 }

@@ -55,7 +55,7 @@ func Anomalies() []Anomaly {
 			[][]txnproto.Op{ops{read(1), read(2), write(1)}, ops{read(1), read(2), write(2)}},
 		},
 		{
-			"phantom", history.G2, "Berenson et al. 1995, A3, as a skew of two inserts",
+			"phantom", history.G2, "Berenson et al. 1995, A3, as write skew between two inserts",
 			[][]txnproto.Op{ops{scan(3, 5), insert(3)}, ops{scan(3, 5), insert(4)}},
 		},
 	}

@@ -64,7 +64,7 @@ var mixes = []struct {
 	{"short, two hot rows", 8, func(r *rng.Stream, _ int) []txnproto.Op {
 		return draw(r, 2, 2, txnproto.Read, txnproto.Modify, txnproto.Write)
 	}},
-	{"one long among short", 6, func(r *rng.Stream, client int) []txnproto.Op {
+	{"long and short transactions", 6, func(r *rng.Stream, client int) []txnproto.Op {
 		n := 2
 		if client == 0 {
 			n = 9
@@ -74,7 +74,7 @@ var mixes = []struct {
 	{"scans, inserts, deletes", 6, func(r *rng.Stream, _ int) []txnproto.Op {
 		return draw(r, 3, keys, txnproto.Scan, txnproto.Insert, txnproto.Delete, txnproto.Write, txnproto.Read)
 	}},
-	{"readers beside writers", 6, func(r *rng.Stream, client int) []txnproto.Op {
+	{"readers and writers", 6, func(r *rng.Stream, client int) []txnproto.Op {
 		if client%2 == 0 {
 			return draw(r, 4, keys, txnproto.Read, txnproto.Scan)
 		}
@@ -177,7 +177,7 @@ func Hold(t *testing.T, p *txnproto.Protocol) {
 		}
 		if p.Draws != 0 && !p.Draws.InOrder() {
 			for i, m := range mixes {
-				t.Run(fmt.Sprintf("%s, %d shards, timestamps in no order", m.name, shards), func(t *testing.T) {
+				t.Run(fmt.Sprintf("%s, %d shards, skewed timestamps", m.name, shards), func(t *testing.T) {
 					for seed := range rng.Seed(4) {
 						if err := mixed(p, level, shards, i, seed, 3*time.Millisecond); err != nil {
 							t.Fatalf("seed %d: %v", seed, err)
@@ -187,11 +187,11 @@ func Hold(t *testing.T, p *txnproto.Protocol) {
 			}
 		}
 		if shards > 1 && !p.Sequenced { // else nobody is in doubt
-			t.Run("in doubt at a change of leader", func(t *testing.T) { mustPass(t, inDoubt(p, level)) })
+			t.Run("in-doubt transaction at leader change", func(t *testing.T) { mustPass(t, inDoubt(p, level)) })
 		}
-		t.Run(fmt.Sprintf("behind one that gives up, %d shards", shards), func(t *testing.T) { mustPass(t, behind(p, shards)) })
-		t.Run(fmt.Sprintf("no competition, %d shards", shards), func(t *testing.T) { mustPass(t, undisturbed(p, shards)) })
-		t.Run(fmt.Sprintf("own writes, %d shards", shards), func(t *testing.T) { mustPass(t, ownWrites(p, shards)) })
+		t.Run(fmt.Sprintf("cancelled waiter, %d shards", shards), func(t *testing.T) { mustPass(t, behind(p, shards)) })
+		t.Run(fmt.Sprintf("no contention, %d shards", shards), func(t *testing.T) { mustPass(t, undisturbed(p, shards)) })
+		t.Run(fmt.Sprintf("read your writes, %d shards", shards), func(t *testing.T) { mustPass(t, ownWrites(p, shards)) })
 	}
 }
 
@@ -217,10 +217,10 @@ func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.
 		return err
 	}
 	if r.Commits == 0 {
-		return errors.New("nothing was committed")
+		return errors.New("no transaction committed")
 	}
 	if res := r.CheckLevel(level); !res.OK {
-		return fmt.Errorf("promise not kept: %v", res)
+		return fmt.Errorf("isolation check failed: %v", res)
 	}
 	r.Driver.SettleClocks()
 	return noneLeft(r.Driver, seed > 0)
@@ -230,7 +230,7 @@ func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.
 func noneLeft(d *controltest.Driver, newLeaders bool) error {
 	for i, s := range d.Shards {
 		if l, ok := s.Controller().(Leaker); ok && l.Leftover() != "" {
-			return fmt.Errorf("shard %d has kept: %s", i, l.Leftover())
+			return fmt.Errorf("shard %d leaked state: %s", i, l.Leftover())
 		}
 	}
 	// One transaction for each row, as a single one might be excused by what it has done before.
@@ -243,7 +243,7 @@ func noneLeft(d *controltest.Driver, newLeaders bool) error {
 		return err
 	}
 	if d.Open() > 0 || len(d.Stuck()) > 0 || d.Loop.Len() > 0 {
-		return fmt.Errorf("%d branches are open, %v wait, %d timers or messages are left", d.Open(), d.Stuck(), d.Loop.Len())
+		return fmt.Errorf("leak after all transactions finished: %d open branches, waiters %v, %d timers or messages", d.Open(), d.Stuck(), d.Loop.Len())
 	}
 	return nil
 }
@@ -256,7 +256,7 @@ func afterAll(d *controltest.Driver, newLeaders bool, op txnproto.Op) error {
 		_, err = d.Alone(1_000_000, []txnproto.Op{op})
 	}
 	if err != nil {
-		return fmt.Errorf("all have ended, and yet %w", err)
+		return fmt.Errorf("conflict after all other transactions finished (does Finish release everything?): %w", err)
 	}
 	return nil
 }
@@ -297,7 +297,7 @@ func undisturbed(p *txnproto.Protocol, shards int) error {
 		}
 		delete(r.Aborts, txnproto.Constraint)
 		if len(r.Aborts) > 0 || r.Stats().QueueCount > 0 {
-			return fmt.Errorf("nobody is in anybody's way: aborts %v, %d waits", r.Aborts, r.Stats().QueueCount)
+			return fmt.Errorf("unexpected conflict between transactions on disjoint rows (see Protocol.Coarse): aborts %v, %d waits", r.Aborts, r.Stats().QueueCount)
 		}
 	}
 	return nil
@@ -325,7 +325,7 @@ func ownWrites(p *txnproto.Protocol, shards int) error {
 	}
 	for i, x := range programs {
 		if _, err := d.Alone(txnproto.RequestID(i+1), x.ops); err != nil {
-			return fmt.Errorf("program %d, alone: %w", i, err)
+			return fmt.Errorf("program %d, without concurrency: %w", i, err)
 		}
 		if r := d.Row(x.key); r.Exists == x.gone || r.Exists && r.Value != x.value {
 			return fmt.Errorf("program %d leaves %+v, want value %d, deleted %v", i, r, x.value, x.gone)
@@ -352,10 +352,10 @@ func inDoubt(p *txnproto.Protocol, level history.Level) error {
 		plan := []int{0, 0, 0, 0, controltest.NewLeader(0), 1, 1, 1, 2, 2, 2, 2, 2}
 		r := controltest.Follow(controltest.Config{Protocol: p, Shards: 3, Keys: keys, Present: []txnproto.Key{0, 1, 3}}, programs, plan)
 		if res := r.CheckLevel(level); !res.OK {
-			return fmt.Errorf("promise not kept after a change of leader with one transaction in doubt (steps %v): %v", r.Schedule, res)
+			return fmt.Errorf("isolation check failed after a leader change with an in-doubt transaction (see Recoverer; steps %v): %v", r.Schedule, res)
 		}
 		if r.Open() > 0 {
-			return fmt.Errorf("after a change of leader %v wait for ever", r.Stuck())
+			return fmt.Errorf("%v blocked indefinitely after a leader change", r.Stuck())
 		}
 	}
 	return nil
@@ -374,8 +374,8 @@ func behind(p *txnproto.Protocol, shards int) error {
 			}
 			for _, timer := range []bool{false, true} {
 				if forgotten(p, shards, ages, ops, timer) {
-					return fmt.Errorf("%v, %v and %v of one row, begun in order %v: the second has given up (by a timer: %v), "+
-						"the third would not wait but for it, and waits on", ops[0].Kind, ops[1].Kind, ops[2].Kind, ages, timer)
+					return fmt.Errorf("lost wakeup: %v, %v and %v on one row, started in order %v: the second left the queue (timeout: %v), "+
+						"but the third, which only the second blocked, is still waiting", ops[0].Kind, ops[1].Kind, ops[2].Kind, ages, timer)
 				}
 			}
 		}

@@ -58,7 +58,7 @@ func (d *Driver) alone(a *Attempt, ops []txnproto.Op) error {
 		}
 	}
 	if reason := d.judge(a); reason != txnproto.NoReason {
-		return fmt.Errorf("%v is aborted by its votes: %v", a.ID, reason)
+		return fmt.Errorf("%v is aborted by Protocol.Agree: %v", a.ID, reason)
 	}
 	d.decide(a)
 	for _, id := range a.participants() {

@@ -155,7 +155,7 @@ func NoAllocations(t *testing.T, p *txnproto.Protocol) {
 			b.Run()
 		}
 		if n := testing.AllocsPerRun(1000, b.Run); n != 0 {
-			t.Errorf("%s: %v allocations a transaction with a scan of %d rows", p.Name, n, scan)
+			t.Errorf("%s: %v allocations per transaction with a scan of %d rows", p.Name, n, scan)
 		}
 	}
 }

@@ -316,7 +316,7 @@ func (s *Shard) Controller() txnproto.Controller { return s.control }
 // enter runs one controller call and then what the controller asked for in it.
 func (s *Shard) enter(call func()) {
 	if s.inCall {
-		panic("controltest: a controller is called from within its own call")
+		panic("controltest: re-entrant controller call")
 	}
 	s.inCall = true
 	call()
@@ -370,7 +370,7 @@ func (s *Shard) ask(b *branch, call func() txnproto.Answer) {
 			return
 		}
 		if b.resolved {
-			panic(fmt.Sprintf("controltest: %v is resolved, and answered at once", b.tx.ID))
+			panic(fmt.Sprintf("controltest: Resolve called for %v, but the controller did not return Waiting", b.tx.ID))
 		}
 		s.todo = append(s.todo, func() { s.answer(b, v) })
 	})

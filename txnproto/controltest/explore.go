@@ -28,10 +28,10 @@ func Explore(c Config, programs [][]txnproto.Op, visit func(Run) error) (int, er
 		r := Run{e.d, e.attempts(), e.schedule}
 		err := visit(r)
 		if stuck := e.d.Stuck(); err == nil && len(stuck) > 0 {
-			err = fmt.Errorf("%v wait for ever: nobody else has a step to take, and no timer ends a wait", stuck)
+			err = fmt.Errorf("%v blocked indefinitely: no other transaction can run, and no timer ends a wait", stuck)
 		}
 		if err == nil && e.d.Open() > 0 {
-			err = fmt.Errorf("%d branches were left behind", e.d.Open())
+			err = fmt.Errorf("%d branches leaked", e.d.Open())
 		}
 		if err != nil {
 			return runs, fmt.Errorf("schedule %v: %w", e.schedule, err)

@@ -28,7 +28,7 @@ func (s *Shard) see(b *branch, k txnproto.Key) txnproto.Row {
 		}
 	}
 	if r != s.store.Get(k) {
-		panic(fmt.Sprintf("controltest: %v finds %+v, which nobody exposes, and committed is %+v", b.tx.ID, r, s.store.Get(k)))
+		panic(fmt.Sprintf("controltest: %v read %+v, which is neither an exposed write nor the committed row %+v", b.tx.ID, r, s.store.Get(k)))
 	}
 	return r
 }

@@ -83,13 +83,13 @@ func (s *Shard) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
 	s.mustBeInCall("Resolve")
 	b := s.slots[tx.Slot]
 	if b == nil || &b.tx != tx || b.stage == ended {
-		panic(fmt.Sprintf("controltest: %v, which has ended, is resolved", tx.ID))
+		panic(fmt.Sprintf("controltest: Resolve called for %v after it finished", tx.ID))
 	}
 	if v.IsWaiting() {
-		panic("controltest: resolved with waiting")
+		panic("controltest: Resolve called with Waiting")
 	}
 	if b.resolved {
-		panic(fmt.Sprintf("controltest: %v is resolved twice", tx.ID))
+		panic(fmt.Sprintf("controltest: Resolve called twice for %v", tx.ID))
 	}
 	b.resolved = true
 	s.todo = append(s.todo, func() { s.answer(b, v) })
@@ -120,7 +120,7 @@ func (s *Shard) Kill(tx *txnproto.Txn, r txnproto.AbortReason) bool {
 func (s *Shard) Blocked(tx *txnproto.Txn, k txnproto.Key, on []txnproto.TxnID) {
 	s.mustBeInCall("Blocked")
 	if len(on) == 0 || slices.Contains(on, tx.ID) {
-		panic(fmt.Sprintf("controltest: %v waits for %v", tx.ID, on))
+		panic(fmt.Sprintf("controltest: Blocked called for %v with invalid blockers %v", tx.ID, on))
 	}
 	if s.blocked != nil {
 		s.blocked(tx, k, on)
@@ -145,7 +145,7 @@ func (s *Shard) fire(i uint64) {
 // Send sends a message between controllers, in order.
 func (s *Shard) Send(to txnproto.ShardID, m *txnproto.PeerMessage) {
 	if to == s.id {
-		panic("controltest: a controller sends to itself")
+		panic("controltest: Send called with the controller's own shard")
 	}
 	c := *m
 	c.Txns = slices.Clone(m.Txns)

@@ -228,7 +228,7 @@ func (s *script) command(f []string) error {
 		return err
 	}
 	if x.done || x.due > 0 && f[1] != "abort" {
-		return fmt.Errorf("%s has ended or waits", x.name)
+		return fmt.Errorf("%s has finished or is waiting", x.name)
 	}
 	if err := s.act(x, f[1], f[2:]); err != nil {
 		return err

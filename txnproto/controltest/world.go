@@ -83,11 +83,11 @@ func RunWorld(c WorldConfig) (WorldResult, error) {
 	case w.failed != nil:
 		return w.result, w.failed
 	case w.Loop.Len() > 0:
-		return w.result, fmt.Errorf("no end after %d events", c.MaxEvents)
+		return w.result, fmt.Errorf("not finished after %d events", c.MaxEvents)
 	case w.open > 0 || len(w.Stuck()) > 0:
-		return w.result, fmt.Errorf("stuck: %d clients have not ended, %v wait", w.open, w.Stuck())
+		return w.result, fmt.Errorf("stuck: %d clients unfinished, %v waiting", w.open, w.Stuck())
 	case w.Open() > 0:
-		return w.result, fmt.Errorf("%d branches were left behind", w.Open())
+		return w.result, fmt.Errorf("%d branches leaked", w.Open())
 	}
 	return w.result, nil
 }

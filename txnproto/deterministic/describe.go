@@ -36,7 +36,7 @@ func (c *controller) Describe(n *txnproto.Names) string {
 			names = append(names, n.Txn(t.ID))
 		}
 	}
-	list(&b, "going into the log", names)
+	list(&b, "being logged", names)
 	names = nil
 	for _, eid := range c.inOrder() {
 		names = append(names, n.Txn(c.entries[eid].id))
@@ -86,7 +86,7 @@ func (c *controller) describeRows(b *strings.Builder, n *txnproto.Names) {
 				mode = "X"
 			}
 			if q == r.next {
-				sep = " | "
+				sep = " | waiting: "
 			}
 			fmt.Fprintf(b, "%s%s %s", sep, n.Txn(c.entries[t.requests[q].owner].id), mode)
 			sep = ", "
@@ -99,7 +99,7 @@ func (c *controller) describeRows(b *strings.Builder, n *txnproto.Names) {
 			if last != 0 {
 				b.WriteByte('\n')
 			}
-			b.WriteString("ranges of " + n.Txn(c.entries[s.owner].id) + ":")
+			b.WriteString("range locks of " + n.Txn(c.entries[s.owner].id) + ":")
 			last = s.owner
 		}
 		b.WriteString(" " + n.Range(s.lo, s.hi))

@@ -252,7 +252,7 @@ func (t *table) firstMissing(o entryID) requestID {
 			return id
 		}
 	}
-	panic("deterministic: everything is granted to who waits")
+	panic("deterministic: a waiting transaction already holds all its locks")
 }
 
 // appendBlockers appends the owners that a request waits for directly: the nearest

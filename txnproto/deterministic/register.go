@@ -9,16 +9,16 @@ import (
 func init() {
 	txnproto.Register(&txnproto.Protocol{
 		Name: "calvin", Family: "deterministic", Promise: "strict-serializable",
-		Help:         "agrees on the order of transactions before they run, and grants locks in that order: no deadlocks, and no aborts unless rows come or go where a transaction scans",
-		Source:       "Thomson, Diamond, Weng, Ren, Shao, Abadi 2012; its commit, as logic runs at clients: Stamos, Cristian 1990, 1993 (coordinator log)",
+		Help:         "Calvin: orders transactions before execution and grants locks on predeclared read/write sets in that order; deadlock-free, and conflicts abort only if an insert or delete invalidates a reconnaissance scan",
+		Source:       "Thomson, Diamond, Weng, Ren, Shao, Abadi 2012; coordinator-log commit, for client-side logic: Stamos, Cristian 1990, 1993",
 		DropReadOnly: true, Sequenced: true, CoordinatorLog: true, Reads: txnproto.ReadsLocked,
 		Params: []txnproto.Param{{
 			Name: "epoch", Kind: txnproto.ParamDuration, Default: "10ms",
 			Min: float64(100 * time.Microsecond), Max: float64(10 * time.Second),
-			Help: "for how long a sequencer collects transactions into one batch",
+			Help: "interval over which a sequencer batches transactions",
 		}, {
 			Name: "commit", Kind: txnproto.ParamChoice, Default: "default", Choices: []string{"default", "coordinator-log", "two-phase"},
-			Help: "deprecated: --commit, for calvin's runs only",
+			Help: "deprecated: use --commit; sets the commit protocol for calvin runs only",
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newController(h, p.Duration("epoch"))

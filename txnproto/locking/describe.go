@@ -25,7 +25,7 @@ func (c *twoPhase) Describe(n *txnproto.Names) string {
 func (c *twoPhase) describeSpans(n *txnproto.Names) string {
 	var b strings.Builder
 	for _, o := range c.scanners {
-		b.WriteString("ranges of " + n.Txn(c.branches[o].id) + ":")
+		b.WriteString("range locks of " + n.Txn(c.branches[o].id) + ":")
 		for _, s := range c.branches[o].ranges {
 			b.WriteString(" " + n.Range(s.lo, s.hi))
 		}
@@ -64,7 +64,7 @@ func (t *table) describe(name func(owner) string, key func(txnproto.Key) string)
 			fmt.Fprintf(&b, "%s%s %v", sep, name(r.owner), r.held)
 			sep = ", "
 		}
-		sep = " | "
+		sep = " | waiting: "
 		for q := e.queue.head; q != 0; q = t.requests[q].qnext {
 			r := &t.requests[q]
 			fmt.Fprintf(&b, "%s%s %v", sep, name(r.owner), r.want)

@@ -132,7 +132,7 @@ func (e *exposures) describe(name func(owner) string, key func(txnproto.Key) str
 			by = append(by, name(e.pool[id].owner))
 		}
 		slices.Reverse(by)
-		sep := ": exposed by "
+		sep := ": uncommitted write by "
 		text += key(k)
 		for _, n := range by {
 			text += sep + n

@@ -23,25 +23,25 @@ const family = "two-phase locking"
 
 func init() {
 	register("2pl", detection,
-		"strict two-phase locking with fair queues, next-key range locks and deadlock detection",
+		"strict two-phase locking (2PL) with FIFO lock queues, next-key locking and deadlock detection",
 		"Eswaran, Gray, Lorie, Traiger 1976; Gray, Reuter 1993 ch. 7-8; "+
 			"key-range locks: Mohan 1990 (ARIES/KVL), Lomet 1993; probes: Chandy, Misra, Haas 1983",
-		slices.Concat(detectParams, []txnproto.Param{timeoutParam("0s", "a lock waited for longer aborts the transaction; 0s: never")}, victimParams, commonParams))
+		slices.Concat(detectParams, []txnproto.Param{timeoutParam("0s", "abort a transaction after a lock wait this long; 0s = no timeout")}, victimParams, commonParams))
 	register("2pl-timeout", timeoutOnly,
-		"two-phase locking in which a transaction that has waited too long for a lock aborts",
+		"strict 2PL with lock timeouts instead of deadlock detection",
 		"Gray, Reuter 1993 ch. 7",
-		slices.Concat([]txnproto.Param{timeoutParam("50ms", "a lock waited for longer aborts the transaction; 0s: as soon as it waits")}, commonParams))
+		slices.Concat([]txnproto.Param{timeoutParam("50ms", "abort a transaction after a lock wait this long; 0s = abort as soon as it waits")}, commonParams))
 	register("2pl-nowait", noWait,
-		"two-phase locking that aborts where it would have to wait",
+		"no-wait 2PL: a transaction aborts on any lock conflict",
 		"Tay, Suri, Goodman 1985 (the no-waiting case)", commonParams)
 	register("2pl-waitdie", waitDie,
-		"two-phase locking without deadlocks: an older transaction waits for a younger one, and a younger one aborts instead",
+		"2PL with wait-die deadlock prevention: an older requester waits for a younger lock holder; a younger requester aborts",
 		"Rosenkrantz, Stearns, Lewis 1978 (wait-die)", commonParams)
 	register("2pl-woundwait", woundWait,
-		"two-phase locking without deadlocks: an older transaction aborts a younger one that is in its way, and a younger one waits",
+		"2PL with wound-wait deadlock prevention: an older requester aborts (wounds) a younger lock holder that has not prepared; otherwise the requester waits",
 		"Rosenkrantz, Stearns, Lewis 1978 (wound-wait)", commonParams)
 	register("2pl-ordered", ordered,
-		"two-phase locking in which a transaction first locks all that it declares, in the order of shards and keys",
+		"conservative 2PL: locks the predeclared read/write set in shard and key order before execution",
 		"Havender 1968 (ordered allocation); Bernstein, Hadzilacos, Goodman 1987 ch. 3 (conservative 2PL)", nil)
 	registerBasic()
 }
@@ -49,10 +49,10 @@ func init() {
 // registerBasic registers the member that is not strict.
 func registerBasic() {
 	params := slices.Concat([]txnproto.Param{recoverableParam}, detectParams,
-		[]txnproto.Param{timeoutParam("0s", "a lock waited for longer aborts the transaction; 0s: never")}, victimParams)
+		[]txnproto.Param{timeoutParam("0s", "abort a transaction after a lock wait this long; 0s = no timeout")}, victimParams)
 	txnproto.Register(&txnproto.Protocol{
 		Name: "2pl-basic", Family: family, Promise: "read-uncommitted", Anomalies: []string{"aborted read"},
-		Help:   "two-phase locking that releases locks before the commit: others read what may be taken back, and aborts cascade",
+		Help:   "basic (non-strict) 2PL: releases locks before commit, allowing dirty reads and cascading aborts",
 		Source: "Bernstein, Hadzilacos, Goodman 1987 ch. 3.2 (basic 2PL), ch. 1.2 and 2.4 (recoverability)",
 		Params: params, Versioning: txnproto.VersionByExposure, WaitClauses: true,
 		PromiseWith: func(p txnproto.Params) string {
@@ -73,8 +73,8 @@ func registerBasic() {
 
 var recoverableParam = txnproto.Param{
 	Name: "recoverable", Kind: txnproto.ParamBool, Default: "false",
-	Help: "a commit waits for those it has read from, and serializability is promised; " +
-		"otherwise it goes ahead, and if they abort later it has read what never was",
+	Help: "delay a commit until the transactions it read from have committed, which guarantees serializability; " +
+		"if false, a committed transaction may have read aborted data",
 }
 
 func register(name string, s strategy, help, source string, params []txnproto.Param) {
@@ -99,16 +99,16 @@ var detectParams = []txnproto.Param{
 	{
 		Name: "detect", Kind: txnproto.ParamChoice, Default: "immediate",
 		Choices: []string{"immediate", "interval", "wait", "probe", "off"},
-		Help: "when to search for deadlocks: as a wait begins, which across shards one detector is told of, as in TiDB; " +
-			"at intervals; when a wait has lasted; as it begins and across shards by probes (edge chasing); never",
+		Help: "deadlock detection: immediate (on every lock wait, with a central detector across shards, as in TiDB), " +
+			"interval (periodic), wait (after detect-after), probe (on every lock wait, with edge chasing across shards) or off",
 	},
 	{
 		Name: "detect-interval", Kind: txnproto.ParamDuration, Default: "100ms",
-		Help: "time between searches with detect=interval",
+		Help: "with detect=interval: time between deadlock checks",
 	},
 	{
 		Name: "detect-after", Kind: txnproto.ParamDuration, Default: "100ms",
-		Help: "how long a wait lasts before its search with detect=wait",
+		Help: "with detect=wait: lock wait time before a deadlock check",
 	},
 }
 
@@ -118,26 +118,26 @@ func timeoutParam(def, help string) txnproto.Param {
 
 var victimParams = []txnproto.Param{{
 	Name: "victim", Kind: txnproto.ParamChoice, Default: "youngest", Choices: victimNames,
-	Help: "who of a deadlock's members is aborted",
+	Help: "deadlock victim selection; spare-hit picks the transaction that has been a victim least often",
 }}
 
 var commonParams = []txnproto.Param{
 	{
 		Name: "update-lock", Kind: txnproto.ParamChoice, Default: "x", Choices: []string{"x", "u"},
-		Help: "what a read for update takes: an exclusive lock, or an update lock that readers may share",
+		Help: "lock mode of a read for update: x (exclusive) or u (update lock, compatible with shared locks)",
 	},
 	{
 		Name: "granularity", Kind: txnproto.ParamChoice, Default: "row", Choices: []string{"row", "table", "auto"},
-		Help: "what is locked: rows and gaps alone, a shard's rows as one table, or rows under intention locks on the table",
+		Help: "lock granularity: row (row and gap locks), table (one lock per shard) or auto (row locks under table intention locks)",
 	},
 	{
 		Name: "escalate-after", Kind: txnproto.ParamInt, Default: "0", Max: 1e9,
-		Help: "row and range locks of a transaction in a shard that become one table lock, with granularity=auto; " +
-			"0: none. SQL Server documents about 5,000; InnoDB and PostgreSQL never escalate",
+		Help: "with granularity=auto: lock escalation threshold, in row and range locks per transaction and shard; " +
+			"0 = never (SQL Server documents about 5,000; InnoDB and PostgreSQL never escalate)",
 	},
 	{
 		Name: "savepoint-locks", Kind: txnproto.ParamChoice, Default: "release", Choices: []string{"release", "keep"},
-		Help: "what a rollback to a savepoint does with the locks taken since: release as PostgreSQL, or keep as InnoDB",
+		Help: "on rollback to a savepoint, release the locks acquired since (as PostgreSQL does) or keep them (as InnoDB does)",
 	},
 }
 

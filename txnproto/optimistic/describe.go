@@ -15,7 +15,7 @@ func (c *serial) Describe(n *txnproto.Names) string {
 	var b strings.Builder
 	for i := c.records.first; i <= c.records.last; i++ {
 		r := c.records.at(i)
-		state := "pending"
+		state := "validated"
 		switch {
 		case r.aborted:
 			state = "aborted"
@@ -27,11 +27,11 @@ func (c *serial) Describe(n *txnproto.Names) string {
 			keys = append(keys, c.writers.nodes[id].key)
 		}
 		slices.Sort(keys)
-		fmt.Fprintf(&b, "#%d %s %s, wrote %s\n", i, n.Txn(r.txn), state, keyList(n, keys))
+		fmt.Fprintf(&b, "#%d %s %s, write set %s\n", i, n.Txn(r.txn), state, keyList(n, keys))
 	}
 	for s := c.running.oldest(); s != 0; s = c.running.after(s) {
 		t := &c.branches[s-1]
-		fmt.Fprintf(&b, "%s from #%d, read %s", n.Txn(t.id), t.start, keyList(n, t.reads))
+		fmt.Fprintf(&b, "%s active since #%d, read set %s", n.Txn(t.id), t.start, keyList(n, t.reads))
 		for _, r := range t.ranges {
 			b.WriteString(" " + n.Range(r.lo, r.hi))
 		}

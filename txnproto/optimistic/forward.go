@@ -7,11 +7,11 @@ func init() {
 		Name:    "occ-forward",
 		Family:  "optimistic",
 		Promise: "serializable",
-		Help:    "optimistic, forward validation: where a transaction is about to write what another that still runs has read, one of the two aborts",
+		Help:    "OCC with forward validation: checks the write set against the read sets of active transactions, and aborts one side of each conflict",
 		Source:  "Härder 1984",
 		Params: []txnproto.Param{{
 			Name: "policy", Kind: txnproto.ParamChoice, Default: "kill", Choices: []string{"kill", "abort"},
-			Help: "what gives way to a conflict: the readers that still run (kill) or who asks to commit (abort)",
+			Help: "conflict resolution: kill (abort the active readers) or abort (abort the validating transaction)",
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newForward(h, p.Choice("policy") == "kill")
@@ -142,7 +142,7 @@ func (c *forward) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 // Leftover says what is kept though no transaction is open, or "".
 func (c *forward) Leftover() string {
 	if c.current.heads.Len() > 0 || c.scanned > 0 {
-		return "reads of nobody who runs"
+		return "read set entries without an active transaction"
 	}
 	return c.shared.Leftover()
 }

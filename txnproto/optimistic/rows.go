@@ -38,7 +38,7 @@ func (s *rows) describe(b *strings.Builder, n *txnproto.Names) {
 	var keys keymap.Ordered[int32]
 	s.index.Each(func(k txnproto.Key, v int32) { keys.Set(k, v) })
 	for k, i, ok := keys.Ceil(0); ok; k, i, ok = keys.Ceil(k + 1) {
-		fmt.Fprintf(b, "%s valid from %d to %d\n", n.Key(k), s.all[i].written, s.all[i].read)
+		fmt.Fprintf(b, "%s: WTS=%d RTS=%d\n", n.Key(k), s.all[i].written, s.all[i].read)
 	}
 }
 

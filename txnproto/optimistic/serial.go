@@ -13,7 +13,7 @@ func init() {
 		Name:         "occ",
 		Family:       "optimistic",
 		Promise:      "serializable",
-		Help:         "optimistic, serial backward validation: a transaction aborts if what it read has been overwritten since",
+		Help:         "optimistic concurrency control (OCC) with serial backward validation: a transaction aborts if a row in its read set has been overwritten",
 		Source:       "Kung, Robinson 1981",
 		DropReadOnly: false, // see "What several shards force"
 		New:          func(h txnproto.Host, _ txnproto.Params) txnproto.Controller { return newSerial(h) },
@@ -22,7 +22,7 @@ func init() {
 		Name:    "occ-parallel",
 		Family:  "optimistic",
 		Promise: "serializable",
-		Help:    "optimistic, parallel backward validation: a transaction also aborts if another is about to write the same row",
+		Help:    "OCC with parallel backward validation: also aborts on a write-write conflict with a transaction that is still committing",
 		Source:  "Kung, Robinson 1981, sec. 5",
 		New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
 			c := newSerial(h)

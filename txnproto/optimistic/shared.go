@@ -395,19 +395,19 @@ func (c *shared) Describe(n *txnproto.Names) string {
 		for j := range m.tx.Puts {
 			keys = append(keys, m.tx.Puts[j].Key)
 		}
-		fmt.Fprintf(&b, "%s pending, wrote %s", n.Txn(m.id), keyList(n, keys))
+		fmt.Fprintf(&b, "%s validated, write set %s", n.Txn(m.id), keyList(n, keys))
 		m.describeReads(&b, n)
 	}
 	for s := c.running.oldest(); s != 0; s = c.running.after(s) {
 		m := &c.members[s-1]
-		fmt.Fprintf(&b, "%s runs", n.Txn(m.id))
+		fmt.Fprintf(&b, "%s active", n.Txn(m.id))
 		m.describeReads(&b, n)
 	}
 	return b.String()
 }
 
 func (m *member) describeReads(b *strings.Builder, n *txnproto.Names) {
-	b.WriteString(", read")
+	b.WriteString(", read set")
 	for i := range m.reads {
 		fmt.Fprintf(b, " %s@%d", n.Key(m.reads[i].key), m.reads[i].version)
 	}

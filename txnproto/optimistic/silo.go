@@ -7,11 +7,11 @@ func init() {
 		Name:    "silo",
 		Family:  "optimistic",
 		Promise: "serializable",
-		Help:    "optimistic: to commit, a transaction locks what it writes, then checks that what it read is unchanged and unlocked",
+		Help:    "Silo OCC: at commit, locks the write set, then validates that the read set is unchanged and not locked by another transaction",
 		Source:  "Tu, Zheng, Kohler, Liskov, Madden 2013",
 		Params: []txnproto.Param{{
 			Name: "node-keys", Kind: txnproto.ParamInt, Default: "16", Min: 1, Max: 1 << 20,
-			Help: "consecutive keys in a leaf of the index: a row added or taken away there aborts who scanned any of it",
+			Help: "keys per index leaf, for phantom detection: an insert or delete aborts transactions that scanned the leaf",
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newSilo(h, txnproto.Key(p.Int("node-keys")))

@@ -14,7 +14,7 @@ func init() {
 		Name:    "tictoc",
 		Family:  "optimistic",
 		Promise: "serializable",
-		Help:    "optimistic, commit timestamps computed from what was accessed: a transaction that has read old versions may commit as if it had come earlier",
+		Help:    "TicToc OCC: computes the commit timestamp from the read/write set, so a transaction that read an overwritten version may still commit at an earlier timestamp",
 		Source:  "Yu, Pavlo, Sanchez, Devadas 2016",
 		Reads:   txnproto.ReadsTimed,
 		Agree:   agreeTimestamp,
@@ -209,7 +209,7 @@ func (c *tictoc) Describe(n *txnproto.Names) string {
 	b.WriteString(c.shared.Describe(n))
 	c.rows.describe(&b, n)
 	for k, ts := range c.scans.Steps() {
-		fmt.Fprintf(&b, "from %s on scanned until %d\n", n.Key(k), ts)
+		fmt.Fprintf(&b, "scans: from %s RTS=%d\n", n.Key(k), ts)
 	}
 	return b.String()
 }

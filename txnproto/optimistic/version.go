@@ -8,7 +8,7 @@ func init() {
 		Family:       "optimistic",
 		Promise:      "read-committed",
 		Anomalies:    []string{"read skew", "write skew", "phantom"},
-		Help:         "optimistic, with a version column: a transaction aborts if it would overwrite another version than it read; no lost update, but write skew",
+		Help:         "optimistic locking with a version column: validates only rows that are read and then written; prevents lost updates but allows write skew",
 		Source:       "application practice: update … where version = …; Kung, Robinson 1981, for rows written only",
 		DropReadOnly: true, Reads: txnproto.ReadsFinal,
 		New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller { return newVersion(h) },

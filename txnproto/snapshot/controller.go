@@ -136,7 +136,7 @@ func (c *controller) mustLock(tx *txnproto.Txn, op *txnproto.Op) bool {
 	case txnproto.ReadForUpdate, txnproto.Write, txnproto.Modify, txnproto.Insert, txnproto.Delete,
 		txnproto.LockShared, txnproto.LockExclusive:
 		if tx.ReadOnly {
-			panic(fmt.Sprintf("snapshot: %v at %v: %v of key %d by a program that has declared to read only",
+			panic(fmt.Sprintf("snapshot: %v at %v: %v of key %d in a read-only transaction",
 				tx.ID, c.host.Now(), op.Kind, op.Key))
 		}
 		return true
@@ -454,7 +454,7 @@ func (c *controller) Describe(n *txnproto.Names) string {
 	var b strings.Builder
 	b.WriteString(c.locks.describe(n))
 	for k, w, ok := c.prepared.rows.Ceil(0); ok; k, w, ok = c.prepared.rows.Ceil(k + 1) {
-		fmt.Fprintf(&b, "%s: decided by %s\n", n.Key(k), n.Txn(c.branches[w].id))
+		fmt.Fprintf(&b, "%s: prepared write by %s\n", n.Key(k), n.Txn(c.branches[w].id))
 	}
 	if c.conflicts != nil {
 		b.WriteString(c.conflicts.describe(n))

@@ -78,24 +78,24 @@ func init() {
 		Anomalies:   []string{"write skew", "phantom"},
 		PromiseWith: func(p txnproto.Params) string { return innodbPromise(txnproto.DefaultLevel, p) },
 		Levels:      innodbPromise,
-		Help:        "MySQL's and MariaDB's InnoDB: reads of a snapshot beside next-key locks, each transaction at its own isolation level",
+		Help:        "InnoDB (MySQL, MariaDB): MVCC consistent reads and next-key locking, with per-transaction isolation levels",
 		Source:      "MySQL 8.4 manual, ch. 17.7; MariaDB manual, InnoDB system variables",
 		Params: []txnproto.Param{
 			{
 				Name: isolationParam, Kind: txnproto.ParamChoice, Default: innodbLevels[0], Choices: innodbLevels,
-				Help: "the level of transactions that do not ask for one",
+				Help: "default isolation level",
 			},
 			{
 				Name: "innodb_lock_wait_timeout", Kind: txnproto.ParamDuration, Default: "50s",
-				Help: "a lock waited for longer fails the statement",
+				Help: "fail a statement after a lock wait this long",
 			},
 			{
 				Name: "innodb_rollback_on_timeout", Kind: txnproto.ParamBool, Default: "false",
-				Help: "that rolls back the transaction",
+				Help: "roll back the whole transaction on a lock wait timeout",
 			},
 			{
 				Name: snapshotParam, Kind: txnproto.ParamBool, Default: "true",
-				Help: "who would lock a row that has changed since its snapshot is rolled back: true is MariaDB since 11.6.2, false MySQL",
+				Help: "roll back a transaction that locks a row modified since its snapshot: true as in MariaDB since 11.6.2, false as in MySQL",
 			},
 		},
 		Reads: txnproto.ReadsLocked,

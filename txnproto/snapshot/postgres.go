@@ -73,20 +73,20 @@ func init() {
 			return promises[kindNamed(p.Choice(defaultLevel))]
 		},
 		Levels: func(l txnproto.Level, _ txnproto.Params) string { return promises[kindNamed(l.String())] },
-		Help:   "PostgreSQL: each transaction at its own isolation level, and row locks of four strengths",
+		Help:   "PostgreSQL: MVCC with per-transaction isolation levels (SSI for serializable) and four row-level lock modes",
 		Source: "PostgreSQL 17 manual, ch. 13; Ports, Grittner 2012",
 		Params: []txnproto.Param{
 			{
 				Name: defaultLevel, Kind: txnproto.ParamChoice, Default: levels[0], Choices: levels,
-				Help: "the level of transactions that do not ask for one",
+				Help: "default isolation level",
 			},
 			{
 				Name: "deadlock_timeout", Kind: txnproto.ParamDuration, Default: "1s",
-				Help: "how long a wait for a lock lasts before deadlocks are looked for",
+				Help: "lock wait time before a deadlock check",
 			},
 			{
 				Name: "lock_timeout", Kind: txnproto.ParamDuration, Default: "0s",
-				Help: "a lock waited for longer fails the statement; 0s: never",
+				Help: "fail a statement after a lock wait this long; 0s = no timeout",
 			},
 		},
 		TellReadOnly: true,

@@ -115,7 +115,7 @@ func (l *rowLocks) describe(n *txnproto.Names) string {
 	}
 	return d.Describe(&txnproto.Names{Txns: n.Txn, Keys: func(k txnproto.Key) string {
 		if k >= ends {
-			return "end of " + n.Txn(txnproto.TxnID(k-ends))
+			return "transaction lock of " + n.Txn(txnproto.TxnID(k-ends))
 		}
 		return n.Key(k)
 	}})

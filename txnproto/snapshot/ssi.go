@@ -424,14 +424,14 @@ func (c *conflicts) describe(n *txnproto.Names) string {
 		if r.state == recordFree {
 			continue
 		}
-		fmt.Fprintf(&b, "%s at %d", n.Txn(r.txn), r.ts)
+		fmt.Fprintf(&b, "%s (snapshot %d)", n.Txn(r.txn), r.ts)
 		switch r.state {
 		case recordActive:
 		case recordPrepared:
 			b.WriteString(" prepared")
 		case recordCommitted:
 			if r.readOnly {
-				b.WriteString(" committed, read only")
+				b.WriteString(" committed, read-only")
 			} else {
 				fmt.Fprintf(&b, " committed at %d", r.commit)
 			}

@@ -224,7 +224,7 @@ func (c *controller) Describe(n *txnproto.Names) string {
 		if t := &c.branches[i]; t.held != unlocked {
 			fmt.Fprintf(&b, "file: %s %s", n.Txn(t.id), lockNames[t.held])
 			if c.wal {
-				fmt.Fprintf(&b, ", reads commit %d", t.snapshot)
+				fmt.Fprintf(&b, ", snapshot %d", t.snapshot)
 			}
 			b.WriteByte('\n')
 		}

@@ -12,20 +12,20 @@ var begins = []string{"deferred", "immediate", "exclusive"}
 func init() {
 	txnproto.Register(&txnproto.Protocol{
 		Name: "sqlite", Family: "two-phase locking", Promise: "serializable",
-		Help:   "SQLite: one writer for the whole file; with a write-ahead log readers see their snapshot",
+		Help:   "SQLite: database-level locking with a single writer; in WAL mode, readers use snapshots",
 		Source: "sqlite.org: lockingv3.html, wal.html, lang_transaction.html",
 		Params: []txnproto.Param{
 			{
 				Name: "journal_mode", Kind: txnproto.ParamChoice, Default: "delete", Choices: []string{"delete", "wal"},
-				Help: "a rollback journal, where a commit waits for readers, or a write-ahead log, where nobody waits for them",
+				Help: "delete (rollback journal: readers block a commit) or wal (write-ahead log: readers do not block the writer)",
 			},
 			{
 				Name: "busy_timeout", Kind: txnproto.ParamDuration, Default: "0s",
-				Help: "how long to try again for a lock that is taken, before the statement fails",
+				Help: "how long to retry a busy lock before the statement fails",
 			},
 			{
 				Name: "transaction", Kind: txnproto.ParamChoice, Default: begins[0], Choices: begins,
-				Help: "how transactions begin that do not say so and may write: deferred locks with the first read and the first write",
+				Help: "default BEGIN mode of transactions that may write; deferred acquires locks at the first read and the first write",
 			},
 		},
 		Versioning:    txnproto.VersionByCommit,

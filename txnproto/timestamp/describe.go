@@ -24,7 +24,7 @@ func (c *multiversion) Describe(n *txnproto.Names) string {
 func describeRanges(title string, r *keymap.RangeMax, n *txnproto.Names) string {
 	var b strings.Builder
 	for k, ts := range r.Steps() {
-		fmt.Fprintf(&b, " from %s R=%d", n.Key(k), ts)
+		fmt.Fprintf(&b, " from %s RTS=%d", n.Key(k), ts)
 	}
 	if b.Len() == 0 {
 		return ""

@@ -146,8 +146,8 @@ func (s *items) describeNamed(c *basic, n *txnproto.Names) string {
 	var b strings.Builder
 	for k, id, ok := keys.Ceil(0); ok; k, id, ok = keys.Ceil(k + 1) {
 		it := &s.all[id]
-		fmt.Fprintf(&b, "%s: R=%d W=%d", n.Key(k), it.read, s.written(id))
-		sep := " pending "
+		fmt.Fprintf(&b, "%s: RTS=%d WTS=%d", n.Key(k), it.read, s.written(id))
+		sep := " uncommitted: "
 		for p := it.newest; p != 0; p = s.pending[p].next {
 			b.WriteString(sep + n.Txn(c.branches[s.pending[p].owner].id))
 			sep = ", "

@@ -157,13 +157,13 @@ func (s *versions) describe(c *multiversion, names *txnproto.Names) string {
 		b.WriteString(names.Key(k) + ":")
 		for v := s.all[id].newest; v != 0; v = s.nodes[v].next {
 			n := &s.nodes[v]
-			fmt.Fprintf(&b, " v%d R=%d", n.ts, n.read)
+			fmt.Fprintf(&b, " v%d RTS=%d", n.ts, n.read)
 			if n.pending {
-				b.WriteString(" pending " + names.Txn(c.branches[n.owner].id))
+				b.WriteString(" uncommitted: " + names.Txn(c.branches[n.owner].id))
 			}
 			b.WriteByte(',')
 		}
-		fmt.Fprintf(&b, " base R=%d\n", s.all[id].base)
+		fmt.Fprintf(&b, " base RTS=%d\n", s.all[id].base)
 	}
 	return b.String()
 }

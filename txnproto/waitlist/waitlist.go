@@ -71,7 +71,7 @@ func (l *List) Wait(tx *txnproto.Txn, op *txnproto.Op, holder *txnproto.Txn, key
 	}
 	w, h := &l.places[tx.Slot], &l.places[holder.Slot]
 	if w.Tx != nil || w == h {
-		panic(fmt.Sprintf("waitlist: %v at %v: %v cannot wait for %v: it waits already, or would wait for itself",
+		panic(fmt.Sprintf("waitlist: %v at %v: %v cannot wait for %v: it is already waiting, or would wait for itself",
 			l.host.Shard(), l.host.Now(), tx.ID, holder.ID))
 	}
 	w.Waiter, w.holder = Waiter{tx, op}, int32(holder.Slot)+1

@@ -8,7 +8,7 @@ import (
 	"interleave/txnproto"
 )
 
-// What people are told of a cluster that does not get on.
+// Diagnostics for a stalled cluster.
 
 // Leaderless says which shards have no leader; "" when each has one.
 func (c *Cluster) Leaderless() string {
@@ -32,16 +32,16 @@ func (c *Cluster) Unrest() string {
 		}
 		for _, b := range h.branches {
 			if b.state != branchFree {
-				return fmt.Sprintf("%v still has a branch on %v", b.tx.ID, h.shard)
+				return fmt.Sprintf("%v is still active on %v", b.tx.ID, h.shard)
 			}
 		}
 		for _, co := range h.coords {
 			if co.state != coordFree {
-				return fmt.Sprintf("%v still commits on %v", co.info.ID, h.shard)
+				return fmt.Sprintf("%v is still committing on %v", co.info.ID, h.shard)
 			}
 		}
 	}
-	return "nothing"
+	return "no active transactions"
 }
 
 // WhoWaits says which attempts have waited since then or longer, and for which keys; at
@@ -63,7 +63,7 @@ func (c *Cluster) WhoWaits(since event.Time) string {
 			if n > 1 {
 				s += ", "
 			}
-			s += fmt.Sprintf("%v for key %d on %v", b.tx.ID, b.waitKey, h.shard)
+			s += fmt.Sprintf("%v waits for key %d on %v", b.tx.ID, b.waitKey, h.shard)
 		}
 	}
 	return s
