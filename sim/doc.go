@@ -1,11 +1,10 @@
-// Package sim carries out one run and judges it.
+// Package sim runs one simulation and checks its result. Build the settings with package
+// spec, then call [Run] for each spec.Run; see the example. A run has three phases:
 //
-//	spec.Run ─► assemble  a network, machines, a replicated log, clients
-//	            play      leaders, warm-up, window; what was asked to commit comes to its end
-//	            judge     isolation, invariants, equal replicas, laws between the figures
-//	         ─► reports.Result
+//	assemble  build the network, nodes, replicated logs and clients
+//	simulate  elect leaders, warm up, measure, drain in-flight commits
+//	check     isolation, invariants, replica consistency, operational laws
 //
-// It stands above all other packages of the simulator. Those below it in the tree, from
-// sim/event to sim/vtime, are virtual time and what is simulated in it; they know no
-// transactions.
+// The subpackages event, clock, netsim, rng, station and vtime form the discrete-event
+// simulation kernel, which is independent of transactions.
 package sim

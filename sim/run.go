@@ -17,31 +17,28 @@ import (
 	"interleave/sim/vtime"
 )
 
-// ErrInterrupted is returned with the part of a result that there is when the
-// context of a run ended first.
+// ErrInterrupted is returned, with a partial result, when a run's context is cancelled.
 var ErrInterrupted = errors.New("the run was interrupted")
 
-// Run carries out one run and judges it. The result's verdict says what failed,
-// if anything did; the error is for a run that could not be carried out, and
-// ErrInterrupted for one that ctx ended: then the result covers what was done,
-// unchecked, with the verdict cut-short. A run that cannot fit in the available
-// memory fails before it starts (see docs/limits.md).
+// Run simulates s and checks the outcome. A failed check, stall or livelock is reported in
+// the result's Verdict, not as an error. An error means that the simulation could not be
+// completed, for example because s is invalid or would not fit in memory (see
+// docs/limits.md). If ctx is cancelled mid-run, Run returns ErrInterrupted and an unchecked
+// partial result with the verdict cut-short.
 //
-// Run may be called from several goroutines. Runs under quorum or none go side by
-// side. A run on raft works in a bubble of virtual time and has the process to itself:
-// it waits for the others, and they wait for it. When ctx ends while a run waits, there
-// is no result, and the error wraps the cause.
+// Run is safe for concurrent use. Runs with replication quorum or none execute in parallel;
+// a raft run excludes all other runs in the process. If ctx is cancelled while a run is
+// queued, the result is nil and the error wraps the cause.
 //
-// A run changes settings of the Go runtime that the whole program shares, and restores
-// them at its end. Under quorum and none, the garbage collector's percentage is 40. On
-// raft, GOMAXPROCS is 1, there is no memory limit, and garbage is collected between two
-// steps of the run only. The rest of the program is slow meanwhile. What stays is a part of
-// the heap of 64 MB that is never written to, and takes no memory.
+// Run changes process-wide runtime settings and restores them on return, which can slow the
+// rest of the program. With quorum or none, GOGC is 40. With raft, GOMAXPROCS is 1, the
+// memory limit is off, and garbage is collected only between simulation steps. A 64 MB heap
+// ballast stays allocated but uses no physical memory.
 //
-// A broken invariant, of the simulator's or of a protocol's, panics. Goroutines of raft
-// may then stay behind, blocked.
+// Run panics if an internal invariant of the simulator or a protocol is violated. Raft
+// goroutines may then leak.
 //
-// REQUIRES: the caller is not in a bubble of testing/synctest.
+// REQUIRES: the caller is not in a testing/synctest bubble.
 func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) {
 	if err := s.Validate(); err != nil {
 		return nil, err

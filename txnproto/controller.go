@@ -1,39 +1,41 @@
 package txnproto
 
-// Controller is one shard's concurrency control. Its host calls it from the
-// event loop, one call at a time, and never from within a Host method: what a
-// controller asks of its host takes effect after the current call returns.
+// Controller is one shard's concurrency control. The host calls it serially from the event
+// loop, never from within a Host method.
 //
-// The life of a branch is: Access for each operation (after Waiting no further
-// call for the branch until its Resolve, but Finish may come: another shard, a
-// wound or the client can abort it); Prepare once, when the client commits;
-// Finish once. After an Abort, given or resolved, the host calls Finish
-// with Aborted. A branch recovered from the log by a new leader is born
-// prepared: see Recoverer. Under Protocol.Sequenced a branch may see nothing but Finish
-// with Aborted: its attempt has claims here, and has ended without coming.
+// For each branch, the host calls Access once per operation, Prepare once if the client
+// commits, and Finish once. While a branch waits, the only call it can receive is Finish,
+// because its client, another shard or Host.Kill may abort it. An Abort answer, returned or
+// resolved, is followed by Finish with Aborted.
+//
+// A branch recovered by a new leader starts out prepared; see Recoverer. With
+// Protocol.Sequenced, a branch may receive only Finish with Aborted, if its attempt
+// predeclared keys on this shard but ended before accessing them.
 type Controller interface {
-	// Access asks to run op for tx. Granted and Abort are final. After Waiting,
-	// the controller calls Host.Resolve for tx exactly once, later, unless
-	// Finish comes first. On Granted the host reads the newest committed version
-	// of the rows (or the branch's own write) and puts writes in the workspace.
-	// op is valid until it is answered. Its kind is one of Read to Scan; LockShared and
-	// LockExclusive come under Protocol.Declares only, Sequence under Protocol.Sequenced.
+	// Access decides whether tx may execute op. After returning Waiting, the controller must
+	// call Host.Resolve for tx exactly once, unless Finish comes first. On Granted, the host
+	// reads the latest committed version (or the branch's own write) and buffers writes in
+	// tx.Puts.
+	//
+	// op is valid until it is answered. Its kind is Read to Scan, or LockShared and
+	// LockExclusive with Protocol.Declares, or Sequence with Protocol.Sequenced.
 	Access(tx *Txn, op *Op) Answer
-	// Prepare asks whether tx may commit here: validation. Same answers.
-	// After Granted the branch can no longer be killed by the controller.
+	// Prepare validates tx and answers as Access does. Granted is a vote to commit, after which
+	// the controller can no longer kill the branch.
 	Prepare(tx *Txn) Answer
-	// Finish ends tx here and releases what it holds. On Committed the host has
-	// already installed its writes. Under Protocol.DropReadOnly a branch that only read
-	// hears Committed as soon as it has prepared, whatever becomes of the transaction.
+	// Finish releases everything tx holds or waits for. On Committed, its writes are already
+	// installed. With Protocol.DropReadOnly, a read-only branch finishes as Committed as soon as
+	// it has prepared, whatever the outcome of the transaction.
 	Finish(tx *Txn, outcome Outcome)
 }
 
-// Recoverer is implemented by controllers whose prepared transactions need
-// more than nothing to survive a change of leader: the new leader's host calls
-// Recover for each prepared branch in its log, in log order, before any other
-// call. The controller takes back what protects tx.Puts (locks, pending writes). What tx has
-// read needs no protection any more: tx is decided, or will not commit. Branches that were
-// not prepared are aborted by the host.
+// Recoverer restores in-doubt transactions after a leader change. Nearly every controller
+// must implement it to preserve isolation across failures.
+//
+// Before any other call, the new leader calls Recover for each prepared branch, in log
+// order. The controller must reacquire whatever protects tx.Puts, such as write locks. The
+// read set needs no protection: tx is either already decided or will abort. The host aborts
+// branches that had not prepared.
 type Recoverer interface {
 	Recover(tx *Txn)
 }
@@ -55,13 +57,13 @@ const (
 	refused
 )
 
-// Granted lets the operation go on; Waiting promises a later Resolve.
+// Granted lets the operation proceed. Waiting blocks it until Host.Resolve.
 var (
 	Granted = Answer{state: granted}
 	Waiting = Answer{state: waiting}
 )
 
-// Abort is the answer that ends the attempt.
+// Abort returns the answer that aborts the attempt.
 func Abort(r AbortReason) Answer {
 	if r == NoReason || r >= NumReasons {
 		panic("txnproto: an abort needs a reason")
@@ -69,18 +71,17 @@ func Abort(r AbortReason) Answer {
 	return Answer{state: aborted, reason: r}
 }
 
-// Refuse is the answer to an operation that cannot be done, of an attempt that could go on
-// without it: where its program asks to hear of that (Op.Try) it lives on, and is aborted
-// elsewhere. The controller has kept nothing of the operation that was not there before, but
-// perhaps locks.
+// Refuse returns the answer that fails only the operation, like a statement error. The
+// attempt continues if Op.Try is set and aborts otherwise. The controller must retain no
+// state from the operation other than locks.
 func Refuse(r AbortReason) Answer {
 	v := Abort(r)
 	v.state = refused
 	return v
 }
 
-// AbortOver is Abort of an attempt that asked to commit, and in which key it was in
-// conflict with another. (Of an operation the key is known.)
+// AbortOver is Abort for use in Prepare. It names the conflicting key for the hot-key
+// report.
 func AbortOver(r AbortReason, key Key) Answer {
 	v := Abort(r)
 	v.key, v.keyKnown = key, true

@@ -5,9 +5,8 @@ import (
 	"strconv"
 )
 
-// Describer is implemented by controllers that can show what they keep, to people
-// who want to see why they decide as they do: the lock table, timestamps, validation
-// numbers.
+// Describer is implemented by controllers that can print their state, such as a lock table
+// or row timestamps, for simulate schedule --explain.
 type Describer interface {
 	// Describe returns the state in lines that end in newlines, the same for the same
 	// state; "" when there is nothing to show.

@@ -1,27 +1,51 @@
-// Package txnproto is the contract of a concurrency control protocol: what it is asked,
-// what it is told, and what it may ask for. A protocol is a Controller, which looks after
-// one shard, and a registration (docs/write-a-protocol.md shows a whole one):
+// Package txnproto defines the interface between a concurrency control protocol and the
+// simulator. To add a protocol, implement [Controller] and [Recoverer], call [Register] from
+// an init function, and test it with conformance.Run. The guide docs/write-a-protocol.md has
+// a complete example.
 //
-//	Register(&Protocol{Name, Family, Promise, Help, Source, New})
+//	txnproto.Register(&txnproto.Protocol{
+//		Name:    "my-2pl",
+//		Family:  "two-phase locking",
+//		Promise: "serializable", // checked against each run's history
+//		Help:    "one-line description",
+//		Source:  "authors, year",
+//		New:     newController, // func(Host, Params) Controller
+//	})
 //
-// A controller is called one call at a time, for one transaction (Txn) and its operation
-// (Op):
+// # Methods to implement
 //
-//	Access(tx, op)       may tx run op?     Granted, Waiting, or Abort(reason)
-//	Prepare(tx)          may tx commit?     the same
-//	Finish(tx, outcome)  tx has ended: let go of everything
-//	Recover(tx)          tx was prepared under an earlier leader: protect its writes again
+// Each shard's leader has one controller. Calls are serial and must not block. A [Txn] is a
+// branch: one attempt of a transaction on one shard.
 //
-// What it asks of its Host happens after the call:
+//	Access(tx, op)       before each Op: Granted, Waiting or Abort(reason)
+//	Prepare(tx)          validate at commit: the same answers
+//	Finish(tx, outcome)  release everything after commit or abort
+//	Recover(tx)          restore a prepared branch after a leader change
 //
-//	Resolve(tx, answer)   ends a Waiting; package waitlist keeps who waits for whom
-//	Kill(tx, reason)      aborts another transaction
-//	Store()               the committed rows, where the answer depends on them
+// # Calling the host
 //
-// That is all that most protocols need. What few need stands apart: the later fields of
-// Protocol, the optional interfaces of special.go, and the roles that Host is composed of.
+// The [Host] stores rows, buffers writes, and runs two-phase commit and replication.
+// Requests to it take effect after the current controller call returns.
 //
-// Programs and workloads, which say what transactions do, are part of the contract too
-// (program.go), as some protocols ask them what is still to come. Protocols are in the
-// packages below this one. The nodes import this package and know no protocol.
+//	Resolve(tx, answer)  end a wait (package waitlist tracks waiters)
+//	Kill(tx, reason)     abort another transaction
+//	Store()              read committed rows
+//	Stats()              count work, which is charged as CPU time
+//
+// # Determinism
+//
+// A controller must not use goroutines, the wall clock, global randomness or map iteration
+// order. Use Host.Now, [Timers] and [RandHost] instead.
+//
+// # Optional features
+//
+//	MVCC                      Protocol.Versioning, Op.Snapshot
+//	timestamps                Protocol.Draws, Clock
+//	timeouts                  Timed
+//	messages between shards   Messenger
+//	savepoints                Savepointer
+//	schedule --explain        Describer
+//
+// [Workload], [Program] and related types define transactions; most protocols do not use
+// them. The Part, Msg, End, Retry and From constants are deprecated.
 package txnproto

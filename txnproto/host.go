@@ -7,29 +7,27 @@ import (
 	"interleave/sim/rng"
 )
 
-// Host is what a controller may ask for. Methods have no effect inside the controller's
-// current call but to note what shall happen after it.
+// Host provides a shard's services to its controller. Actions take effect after the current
+// controller call returns, so the controller is never re-entered.
 type Host interface {
 	// Resolve ends the Waiting of tx's operation or prepare.
 	Resolve(tx *Txn, v Answer)
-	// Kill aborts another branch with a reason, whatever it is doing: its client is
-	// told, and Finish follows after the current call. It reports false when the
-	// branch is prepared or has ended: then it must be waited for.
+	// Kill aborts another branch: its client is notified, and Finish follows the current call.
+	// It returns false if the branch has prepared or ended; the caller must then wait for it.
 	Kill(tx *Txn, r AbortReason) bool
-	// Blocked reports that tx has begun to wait over key, for the report, and for whom,
-	// for the steps and the waits-for picture of a schedule. on names everybody who is in
-	// the way, also those who wait before tx in a queue. It is never empty, never names tx,
-	// and is read during the call only.
+	// Blocked records that tx has started waiting for key, for reports and the waits-for graph.
+	// on lists all blockers, including those queued ahead of tx. It must be non-empty and
+	// exclude tx, and is not retained.
 	Blocked(tx *Txn, key Key, on []TxnID)
 	// Store is the committed state of the shard.
 	Store() Store
 	// Now is the virtual time.
 	Now() event.Time
-	// Stats are the counters the controller fills in. They stay where they are.
+	// Stats returns the counters that the controller updates. The pointer is stable.
 	Stats() *ControlStats
-	// InTurn counts checks (Work.Checks) for a transaction that may not have come yet.
-	// They are done one transaction after another, in the order of these calls, and no
-	// answer waits for them but those to whom the controller gives the Turn: see Txn.Turn.
+	// InTurn charges checks (Work.Checks) for a transaction that may not have arrived yet. They
+	// execute serially in call order, and delay only the branch whose Txn.Turn is set to the
+	// result.
 	InTurn(checks int) Turn
 
 	Timers
@@ -38,15 +36,14 @@ type Host interface {
 	ShardLog
 }
 
-// Timers are a controller's own; it is Timed then.
+// Timers schedules callbacks in virtual time. The controller must implement Timed.
 type Timers interface {
-	// After asks for Timer(arg) in d; Cancel takes it back. What arg means is up to the controller.
+	// After schedules Timer(arg) after d. arg is opaque to the host.
 	After(d time.Duration, arg uint64) event.Timer
 	Cancel(t event.Timer) bool
 }
 
-// Peers are the controllers of the other shards. A controller that speaks with them is a
-// Messenger.
+// Peers connects the controllers of all shards. Senders must implement Messenger.
 type Peers interface {
 	// Shard is the shard this controller is in charge of; Shards how many there are.
 	Shard() ShardID
@@ -55,8 +52,7 @@ type Peers interface {
 	Send(to ShardID, m *PeerMessage)
 }
 
-// Clock tells how old what runs is, to protocols that compare timestamps or number
-// versions by them.
+// Clock provides timestamp bounds for timestamp ordering and MVCC.
 type Clock interface {
 	// NewestTS is the newest timestamp that any attempt of the run has drawn so far,
 	// 0 before the first: what a controller without memory must reckon with.
@@ -95,8 +91,8 @@ type Store interface {
 	At(k Key, v Version) Row
 }
 
-// Work is what a controller counts of its own doings, for the processor to pay: its host
-// turns it into time, after which the answer of the call leaves.
+// Work counts concurrency control overhead. The host charges it as CPU time before it
+// delivers the answer.
 type Work struct {
 	Checks uint64 // rows locked, validated, or compared by their timestamps
 	Steps  uint64 // entries passed on the way to one, as of a queue or a list of conflicts

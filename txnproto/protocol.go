@@ -2,85 +2,80 @@ package txnproto
 
 import "sort"
 
-// Protocol is a registered concurrency control. The fields up to New are what each needs.
+// Protocol describes a concurrency control protocol. Params and the fields after New are
+// optional.
 type Protocol struct {
 	Name    string
 	Family  string // "two-phase locking", "timestamp ordering", "optimistic", …
-	Promise string // the isolation level, as txnproto/history writes it, with the default parameters
+	Promise string // isolation level guaranteed with default parameters; see history.ParseLevel
 	Help    string // one line
 	Source  string // the publication it follows
 	Params  []Param
-	// New makes the controller of one shard.
+	// New creates the controller of one shard, at startup and after each leader change.
 	New func(h Host, p Params) Controller
 
-	// PromiseWith returns the level promised under p, for a protocol whose parameters
-	// change it; nil: it is Promise under all. Promised tells.
+	// PromiseWith returns the guaranteed isolation level if it depends on the parameters. If
+	// nil, the level is always Promise.
 	PromiseWith func(p Params) string
-	// Levels says which isolation level, as txnproto/history writes it, a transaction is
-	// promised that asks for l; nil: whatever it asks for, it is Promised.
+	// Levels returns the isolation level guaranteed to a transaction that requests l. If nil,
+	// the requested level is ignored.
 	Levels func(l Level, p Params) string
-	// Anomalies names the textbook anomalies that it does not prevent: some of those in
-	// txnproto/conformance, which holds the protocol to showing these and no others.
+	// Anomalies names the anomalies of package conformance that the protocol allows. The tests
+	// require exactly these to occur.
 	Anomalies []string
 
-	// Of the commit:
+	// Commit:
 
-	// Reads says when a transaction that has written nothing is done, and whether one that
-	// has written is prepared where it has only read.
+	// Reads selects when read-only transactions and participants may skip Prepare.
 	Reads ReadRule
-	// DropReadOnly says that a participant which has only read may release everything when
-	// it has prepared: nothing that is acquired after that can come before what it has read.
-	// Without it the branch stays until the decision. A new leader does not know of it; so,
-	// before it serves, it has the other shards give up every commit that it was in and that
-	// is not decided yet.
+	// DropReadOnly enables the read-only optimization of two-phase commit: a participant that
+	// only read finishes at Prepare. This is safe only if no later access can be serialized
+	// before its reads. Otherwise the branch stays until the decision. Since it is not logged, a
+	// new leader first has the other shards abort every undecided commit that involves its
+	// shard.
 	DropReadOnly bool
-	// Agree merges a branch's vote into the sum of those before it, zero at first, and
-	// may end the commit with a reason; nil: votes carry nothing. The order of votes
-	// must not matter.
+	// Agree merges a branch's vote into sum, which starts at zero, and may return a reason to
+	// abort. It must not depend on the order of votes. If nil, votes carry no data.
 	Agree func(sum, vote Vote) (Vote, AbortReason)
-	// CoordinatorLog says that its commits go by the coordinator's log alone where the run
-	// does not ask for another way.
+	// CoordinatorLog makes coordinator-log the default commit protocol.
 	CoordinatorLog bool
 
-	// Of versions and timestamps:
+	// Versions and timestamps:
 
 	// Versioning says how versions are numbered and whether old ones are kept.
 	Versioning Versioning
 	// Draws says when transactions draw timestamps.
 	Draws Draws
-	// ClockCommit lets it run on loose clocks although it draws at commit: a snapshot
-	// is the reading of the client's clock, operations wait until their machine's clock
-	// is as far, each branch prepares at its machine's reading (Host.PrepareTS), and
-	// the greatest of these is the commit's timestamp.
+	// ClockCommit allows loosely synchronized clocks despite commit timestamps. The snapshot is
+	// the client's clock reading, operations wait for their node's clock to reach it, and the
+	// commit timestamp is the maximum Host.PrepareTS of all branches.
 	ClockCommit bool
 
-	// Of locks:
+	// Locking:
 
-	// Coarse returns from how many operations of a transaction in a shard on it can be in
-	// conflict with others over rows that it has not accessed, as where tables are locked; 0,
-	// as nil, says never.
+	// Coarse returns the number of operations on a shard at which a transaction can start to
+	// conflict on rows it has not accessed, as with table locks. 0 or nil means never.
 	Coarse func(p Params) int
-	// WaitClauses says that operations wait, or do not, as their Wait and Timeout have it.
-	// Without it they do whatever the protocol does with an operation that has neither.
+	// WaitClauses declares that the controller honours Op.Wait and Op.Timeout (NOWAIT, SKIP
+	// LOCKED and lock timeouts).
 	WaitClauses bool
 
-	// LocksDatabase says that its controllers lock all that they have at once; see DatabaseLock.
+	// LocksDatabase declares database-level locking; see DatabaseLock.
 	LocksDatabase bool
 
-	// Of what a program tells before it runs:
+	// Predeclared read/write sets:
 
-	// TellReadOnly makes the session tell whether a program declares nothing but
-	// reads (Txn.ReadOnly). One that is no Declarer counts as an updater.
+	// TellReadOnly sets Txn.ReadOnly for programs that predeclare only reads. A program that is
+	// not a Declarer counts as read-write.
 	TellReadOnly bool
-	// Declares makes the session lock what a program declares, shard after shard in order
-	// of key, with LockShared and LockExclusive, before its first operation. The rows that it
-	// reads come with their locks. Unless it scans, the program then runs on them at its
-	// client, and the shards are sent what it has written when it asks to commit.
+	// Declares locks the predeclared read/write set before the first operation, in shard and key
+	// order, with LockShared and LockExclusive. Rows are returned with their locks. Unless it
+	// scans, the program then runs at the client and sends its writes at commit.
 	Declares bool
-	// Sequenced makes the session ask for a place in a global order, with all that the
-	// program declares (Claims), before its first operation: see Sequence, Txn.Place.
-	// Every shard claimed is told when an attempt ends, been to or not. A protocol of
-	// this kind has a parameter epoch, a duration: how long a sequencer collects.
+	// Sequenced requests a position in a global order for the predeclared read/write set
+	// (Claims) before the first operation; see Sequence and Txn.Place. Every claimed shard is
+	// notified when the attempt ends, even if it was not accessed. The protocol must have a
+	// duration parameter named epoch, the batching interval.
 	Sequenced bool
 }
 
@@ -107,24 +102,23 @@ func (p *Protocol) Exposes() bool { return p.Versioning == VersionByExposure }
 // OnClocks reports whether the protocol is right with timestamps from loose clocks.
 func (p *Protocol) OnClocks() bool { return p.ClockCommit || !p.Draws.InOrder() }
 
-// ReadRule says when a transaction is done with what it has only read.
+// ReadRule selects how read-only transactions and participants commit.
 type ReadRule uint8
 
 // The rules.
 const (
-	// ReadsAsked: when the controller of each shard it has read at has let it prepare.
+	// ReadsAsked calls Prepare on every shard that was read.
 	ReadsAsked ReadRule = iota
-	// ReadsTimed: likewise, at one timestamp for all. Each shard says with its answers from
-	// when on what was read there is valid (Txn.ReadsAt), and the latest of these is asked for.
+	// ReadsTimed is ReadsAsked at a common timestamp: the maximum Txn.ReadsAt of all shards.
 	ReadsTimed
-	// ReadsLocked: with its last read, if that and all before it were at one shard, since
-	// all its locks were held at that moment. Several shards are asked, all at once.
+	// ReadsLocked commits a single-shard read-only transaction at its last read, which is its
+	// lock point. Multi-shard transactions prepare on all shards in parallel.
 	ReadsLocked
-	// ReadsFinal: with its last read. What it was given belongs together whatever others do.
-	// Unless votes say more (Agree), that goes for what a writer has read, too: a shard where
-	// it has only read is told that it is over there, and has no part in its commit.
+	// ReadsFinal commits a read-only transaction at its last read, since reads need no
+	// validation. Unless Agree is set, a writer's read-only shards also skip the commit
+	// protocol.
 	ReadsFinal
-	// ReadsDeclared: as ReadsFinal when it was declared to read only, else as ReadsLocked.
+	// ReadsDeclared is ReadsFinal for declared read-only transactions, otherwise ReadsLocked.
 	ReadsDeclared
 )
 
@@ -154,8 +148,8 @@ func (v Versioning) KeepsOld() bool {
 
 var protocols []*Protocol
 
-// Register adds a protocol to the list that the command, its help and the
-// reference are made from. It panics on a name taken twice.
+// Register makes a protocol available by name. Call it from an init function. It panics on a
+// duplicate name or an inconsistent definition.
 func Register(p *Protocol) {
 	if _, ok := ProtocolNamed(p.Name); ok {
 		panic("txnproto: protocol registered twice: " + p.Name)

@@ -1,9 +1,8 @@
 package txnproto
 
-// Beginner is implemented by controllers to which it matters since when a transaction
-// runs. A shard first hears of one at its first operation there, and that is when it
-// begins for the shard; unless its program sends the begin itself (Op Begin), as those of
-// schedules do.
+// Beginner is implemented by controllers that need to know when a transaction starts. A
+// shard normally learns of a transaction at its first operation there, but a program can
+// send an explicit Begin operation, as schedules do.
 type Beginner interface {
 	// Begin is told that tx begins, before all else.
 	Begin(tx *Txn)
@@ -16,8 +15,8 @@ type Keeper interface {
 	OldestRead() Version
 }
 
-// Savepointer is implemented by controllers that let go of something when a
-// transaction rolls back to a savepoint.
+// Savepointer is implemented by controllers that release locks or other state on rollback to
+// a savepoint.
 type Savepointer interface {
 	// RollbackTo is told that tx undoes what it did under savepoint save and later
 	// ones: what was acquired while tx.Save was at least save may be released. The

@@ -28,8 +28,8 @@ type Info struct {
 	Place Place
 }
 
-// Txn is one attempt as one shard sees it: its branch there. The host makes it
-// at the attempt's first operation on the shard and drops it after Finish.
+// Txn is a branch: one attempt's state on one shard. The host creates it at the attempt's
+// first operation on the shard. It is invalid after Finish.
 type Txn struct {
 	Info
 

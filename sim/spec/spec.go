@@ -1,11 +1,13 @@
-// Package spec is what can be set of a run, and the runs that follow from what was set.
+// Package spec parses and validates simulation settings, and expands sweeps into runs.
 //
-// One table of settings (Fields) is the single source of the command's flags, the spec
-// file, its JSON Schema, help and error messages:
+//	flags, YAML, YCSB properties ─► Spec ─ Expand ─► []Run
 //
-//	flags, a YAML file, YCSB's properties ─► Spec ─ Expand ─► []Run, one for each combination of values
+// Create a [Spec] with [New], configure it with [Spec.Set] or [Spec.Load], and call
+// [Spec.Expand] for one [Run] per combination of values. A Run fully determines a
+// simulation; pass it to sim.Run.
 //
-// A Run holds everything that one run depends on. Package sim carries it out.
+// [Fields] is the single definition of the settings, from which the flags, JSON Schema, help
+// and errors are derived.
 package spec
 
 import (

@@ -1,26 +1,19 @@
-// Package conformance is what every protocol is held to, whoever writes it:
-//
-//	conformance.go   Run: the suite; a protocol's own tests call it
-//	anomalies.go     the anomalies of the textbooks, with schedules that show them
-//
-// A protocol's test is
+// Package conformance is the test suite that every protocol must pass:
 //
 //	func TestConformance(t *testing.T) { conformance.Run(t, "my-protocol") }
 //
-// Transactions run on controltest: the protocol's controllers with stand-ins for
-// their hosts, one shard and three, messages delayed at random, leaders changed at
-// random. What is asked:
+// It runs the controllers on the mock hosts of package controltest, on one and three shards,
+// with random message delays and leader changes. It checks:
 //
-//   - every transaction ends, in a bounded number of attempts, under each mix of programs;
-//   - the history keeps the promised level, by the project's checker, and does so whatever
-//     order timestamps come in, where the protocol does not rely on any;
-//   - prepared transactions survive a change of leader, and nothing that conflicts with
-//     them goes on meanwhile;
-//   - who has waited behind one that gives up does not wait on for nobody;
-//   - when all have ended nothing is left: no branch, timer or message, nothing a
-//     Leaker admits, and a transaction that touches everything meets no obstacle;
-//   - a transaction without competition neither waits nor aborts, and is not in its
-//     own way, whatever it does to a row twice.
+//   - Progress: every transaction finishes in a bounded number of attempts.
+//   - Isolation: the history satisfies the guaranteed level, also with skewed timestamps
+//     unless the protocol requires real-time order.
+//   - Recovery: prepared transactions survive a leader change and still exclude conflicting
+//     ones.
+//   - Wakeups: a waiter that aborts or times out unblocks those queued behind it.
+//   - Leaks: no branch, timer, message, lock or [Leaker] state remains at the end.
+//   - No false conflicts: an uncontended transaction neither waits nor aborts, even if it
+//     accesses a row twice.
 package conformance
 
 import (
@@ -36,7 +29,7 @@ import (
 	"interleave/txnproto/history"
 )
 
-// Leaker is implemented by controllers that can tell what they keep.
+// Leaker is implemented by controllers that can report leaked state.
 type Leaker interface {
 	// Leftover describes what is kept although no transaction is open; "" for nothing.
 	Leftover() string
@@ -150,7 +143,7 @@ func With(p *txnproto.Protocol, param, value string, anomalies ...string) *txnpr
 	return &q
 }
 
-// Run holds the protocol of that name to all of it.
+// Run runs the suite against the named protocol.
 func Run(t *testing.T, name string) {
 	p, ok := txnproto.ProtocolNamed(name)
 	if !ok {

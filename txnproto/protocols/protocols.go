@@ -1,6 +1,5 @@
-// Package protocols registers every protocol of the project, for the command and for the
-// tests that all of them must pass. Beside its own package this is the only place where a
-// protocol is entered.
+// Package protocols registers the built-in protocols. To add one, import its package here;
+// see docs/write-a-protocol.md.
 package protocols
 
 import (
