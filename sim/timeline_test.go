@@ -153,7 +153,7 @@ func TestLifeAsPictureAndText(t *testing.T) {
 		last = at
 	}
 	aborts := strings.Split(text, "aborted after ")[1:]
-	drawn := regexp.MustCompile(`>deadlock over (\d+)<`).FindAllStringSubmatch(svg, 3)
+	drawn := regexp.MustCompile(`>deadlock on key (\d+)<`).FindAllStringSubmatch(svg, 3)
 	if len(drawn) < 3 || len(aborts) < 3 {
 		t.Fatalf("%d deadlocks are drawn, and %d aborts told: too few to compare", len(drawn), len(aborts))
 	}

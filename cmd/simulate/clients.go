@@ -28,18 +28,19 @@ func (a *app) writePictures(ctx context.Context, o *outputFlags, results []*repo
 	}
 	if o.svg != "" {
 		if clients == nil {
-			return errors.New("svg: the run ended before its window began: there is nothing to draw")
+			return errors.New("svg: nothing to draw: the run ended during warm-up")
 		}
 		if err := writeFile(o.svg, ownPart, clients.File()); err != nil {
 			return fmt.Errorf("svg: %w", err)
 		}
 	}
-	if kinds := o.spec.Get("figures"); o.figures == "" && experiment && kinds != "" {
+	if kinds := o.spec.Get("figures"); (o.figures == "" || o.charts != nil) && experiment && kinds != "" {
 		a.warnOfGlyphs(results, strings.Split(kinds, ",")...)
-	} else if o.figures != "" {
-		a.warnOfGlyphs(results)
 	}
-	if err := o.view.write(results, clients, aboutOf(o.spec)); err != nil || !experiment {
+	if err := o.writeHTML(results, clients, aboutOf(o.spec)); err != nil {
+		return err
+	}
+	if err := a.writeFigures(&o.view, results); err != nil || !experiment {
 		return err
 	}
 	return a.writeExperiment(o, results, clients)
@@ -56,7 +57,7 @@ func (a *app) drawClients(ctx context.Context, results []*reports.Result) (*time
 	for _, r := range plan.Runs {
 		var run spec.Run
 		if err := json.Unmarshal(r.Spec, &run); err != nil {
-			return nil, fmt.Errorf("the settings of a result: %w", err)
+			return nil, fmt.Errorf("read the settings of a result: %w", err)
 		}
 		s := plan.Stretch()
 		if _, err := a.watch(ctx, run, s); err != nil {

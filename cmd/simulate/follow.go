@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/layout"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -46,7 +47,7 @@ func (r *request) Set(s string) error {
 // Type implements pflag.Value.
 func (r *request) Type() string { return "number" }
 
-func (r *request) wanted() string { return "the number of a request, or worst" }
+func (r *request) wanted() string { return "a request number or worst" }
 
 // checkFiles makes sure that the pictures and the trace can be written, and that each is of
 // what it can show.
@@ -55,7 +56,7 @@ func (o *outputFlags) checkFiles(runs []spec.Run) error {
 		return err
 	}
 	if o.trace != "" && len(runs) > 1 {
-		return badf("trace: %s would be of %d runs: want the settings of one, such as --protocol 2pl --distribution zipfian", o.trace, len(runs))
+		return badf("trace: %s cannot hold %d runs: want a single run, such as --protocol 2pl --distribution zipfian", o.trace, len(runs))
 	}
 	taken := map[string]string{}
 	for _, f := range [][2]string{{"history", historyOf(runs)}, {"html", o.html}, {"svg", o.svg}, {"trace", o.trace}} {
@@ -63,7 +64,7 @@ func (o *outputFlags) checkFiles(runs []spec.Run) error {
 			continue
 		}
 		if other := taken[filepath.Clean(f[1])]; other != "" {
-			return badf("%s: %s is the file of %s, too: want another name", f[0], f[1], other)
+			return badf("%s: %s is also the output of --%s: want a different file", f[0], f[1], other)
 		}
 		taken[filepath.Clean(f[1])] = f[0]
 		if f[0] == "history" || f[0] == "html" { // looked at elsewhere
@@ -90,13 +91,13 @@ func (o *outputFlags) checkFollow(runs []spec.Run) error {
 	case o.follow.String() == "":
 		return nil
 	case o.format != "answer" && o.format != "table", o.html != "", o.figures != "", o.trace != "":
-		return badf("follow: cannot be used with format, html, figures or trace, which are for whole runs: want --svg for a picture")
+		return badf("follow: cannot be used with --format, --html, --figures or --trace: want --svg for a diagram")
 	case historyOf(runs) != "":
-		return badf("follow: cannot be used with history, which is for whole runs: want one of them")
+		return badf("follow: cannot be used with --history: want only one of them")
 	case !o.follow.worst && o.out != "":
-		return badf("follow: request %s makes its run again, and keeps nothing in out: want one of them", &o.follow)
+		return badf("follow: tracing request %s stores no results: want --follow worst, or no --out", &o.follow)
 	case len(runs) > 1 && !o.follow.worst:
-		return badf("follow: request %s is another one in each of %d runs: want the settings of one run, such as --protocol 2pl --distribution zipfian, or --follow worst", &o.follow, len(runs))
+		return badf("follow: request %s is ambiguous across %d runs: want a single run, such as --protocol 2pl --distribution zipfian, or --follow worst", &o.follow, len(runs))
 	default:
 		return nil
 	}
@@ -125,7 +126,7 @@ func (a *app) follow(ctx context.Context, runs []spec.Run, o *outputFlags) error
 		return err
 	}
 	if len(life.Own) == 0 {
-		return badf("follow: request %d did not begin in this run: want one of 1 to %d", number, life.Newest())
+		return badf("follow: request %d did not start in this run: want a number from 1 to %d", number, life.Newest())
 	}
 	title := reports.NameAmong(others, result)
 	if o.svg != "" {
@@ -133,8 +134,10 @@ func (a *app) follow(ctx context.Context, runs []spec.Run, o *outputFlags) error
 			return fmt.Errorf("svg: %w", err)
 		}
 	}
-	a.show(life.Text(title, o.details))
-	return nil
+	var text layout.Styled
+	err = life.WriteText(&text, title, o.details)
+	a.show(text.String())
+	return err
 }
 
 // watch carries out a run again for a keeper, up to where that has enough.

@@ -11,6 +11,6 @@ import (
 func (a *app) warnOfGlyphs(results []*reports.Result, kinds ...string) {
 	if missing := figures.MissingGlyphs(results, kinds...); missing != "" {
 		fmt.Fprintf(a.err, "simulate: warning: the PDF font has no glyph for %.12q:\n"+
-			"  the PDF figures show boxes instead; use the SVG files, or other names\n", missing)
+			"  the PDF figures show boxes instead; use the SVG files or change the names\n", missing)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/reports"
-	"interleave/reports/figures"
+	"interleave/reports/charts"
 	"interleave/reports/page"
 	"interleave/reports/timeline"
 )
@@ -22,26 +22,31 @@ type view struct {
 	details bool
 	html    string // the file of the page; "": none
 	figures string // the directory of files for papers
+	charts  chartsFlag
 }
 
 var formats = []string{"answer", "table", "json", "csv", "csv-wide", "bench"}
 
 func (v *view) add(c *cobra.Command) {
 	v.format = "answer"
-	choiceVar(c, &v.format, "format", formats, "output: answer (one screen), table (everything), json, csv (a row per metric), csv-wide (a row per run) or bench (Go's benchmark format, for benchstat)")
-	c.Flags().BoolVar(&v.details, "details", false, "show everything, as --format table does")
-	textVar(c.Flags(), &v.html, "html", "a file", "also write the comparison with pictures to this file, one page that needs nothing else")
-	textVar(c.Flags(), &v.figures, "figures", "a directory", "also write each chart to this directory, for a paper: as PDF and SVG, with its figures as CSV")
+	choiceVar(c, &v.format, "format", formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
+	c.Flags().BoolVar(&v.details, "details", false, "show all metrics (same as --format table)")
+	textVar(c.Flags(), &v.html, "html", "a file", "write a self-contained HTML report to this file")
+	textVar(c.Flags(), &v.figures, "figures", "a directory", "write each chart to this directory as PDF and SVG, with its data as CSV")
+	c.Flags().Var(&v.charts, "charts", "with --figures, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
+	_ = c.RegisterFlagCompletionFunc("charts", cobra.FixedCompletions(charts.Kinds(), cobra.ShellCompDirectiveNoFileComp))
 }
 
 // settle makes one thing of details and the format, and refuses what does not go together.
 func (v *view) settle() error {
 	switch {
+	case v.charts != nil && v.figures == "":
+		return badf("charts: no output directory: want --figures DIR")
 	case !v.details:
 	case v.format == "answer" || v.format == "table":
 		v.format = "table"
 	default:
-		return badf("details: cannot be used with format %s, which has everything: want answer or table", v.format)
+		return badf("details: cannot be used with --format %s: want --format answer or table", v.format)
 	}
 	return nil
 }
@@ -57,34 +62,22 @@ func (v *view) check() error {
 		return nil
 	}
 	if err := os.MkdirAll(v.figures, 0o777); err != nil {
-		return badf("figures: %w: want a directory that can be written", err)
+		return badf("figures: %w: want a writable directory", err)
 	}
 	return canWrite("figures", filepath.Join(v.figures, "throughput.svg"))
 }
 
-// write draws results, of which there is at least one, where that is asked for. Clients is
-// the picture that the page opens with, nil for none.
-func (v *view) write(results []*reports.Result, clients *timeline.Clients, about page.About) error {
-	if v.html != "" {
-		var text strings.Builder
-		if err := page.Write(&text, results, clients, about); err != nil {
-			return fmt.Errorf("html: %w", err)
-		}
-		if err := writeFile(v.html, ownPart, text.String()); err != nil {
-			return fmt.Errorf("html: %w", err)
-		}
-	}
-	if v.figures == "" {
+// writeHTML writes the HTML report, if requested. Clients is its timeline, or nil.
+func (v *view) writeHTML(results []*reports.Result, clients *timeline.Clients, about page.About) error {
+	if v.html == "" {
 		return nil
 	}
-	files, err := figures.Files(results)
-	if err != nil {
-		return fmt.Errorf("figures: %w", err)
+	var text strings.Builder
+	if err := page.Write(&text, results, clients, about); err != nil {
+		return fmt.Errorf("html: %w", err)
 	}
-	for _, f := range files {
-		if err := writeFile(filepath.Join(v.figures, f.Name), ownPart, f.Text); err != nil {
-			return fmt.Errorf("figures: %w", err)
-		}
+	if err := writeFile(v.html, ownPart, text.String()); err != nil {
+		return fmt.Errorf("html: %w", err)
 	}
 	return nil
 }
@@ -93,15 +86,18 @@ func (a *app) reportCommand() *cobra.Command {
 	v := view{}
 	c := &cobra.Command{
 		Use:   "report PATH...",
-		Short: "Print or draw results that were kept",
-		Long: `Print or draw results without running anything: those that simulate run --out
-has kept in a directory, and files that simulate run --format json wrote.
-Standard input is named -. Several are taken together, as if one command had
-made them; a run that is in two of them counts once.`,
-		Example: "  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep\n  simulate report sweep --html sweep.html --figures figures",
+		Short: "Print or plot stored results",
+		Long: `Print or plot stored results without running a simulation.
+
+PATH is a directory written by simulate run --out, a file written by simulate
+run --format json, or - for standard input. Several paths are merged into one
+comparison; duplicate runs count once.`,
+		Example: `  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep
+  simulate report sweep --html sweep.html
+  simulate report sweep --figures figures --charts throughput,aborts`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return badf("paths: none is given: want directories of simulate run --out, or files of simulate run --format json")
+				return badf("report: missing PATH: want an --out directory or a JSON result file")
 			}
 			return nil
 		},
@@ -135,7 +131,7 @@ func (a *app) reportKept(paths []string, v *view) error {
 		}
 	}
 	if len(all) == 0 {
-		return badf("%s: no runs are in it: want some", strings.Join(paths, ", "))
+		return badf("%s: no runs found: want an --out directory or a JSON result file", strings.Join(paths, ", "))
 	}
 	a.noteMixedBuilds(slices.Compact(sources))
 	if len(paths) > 1 {
@@ -144,9 +140,13 @@ func (a *app) reportKept(paths []string, v *view) error {
 	if err := v.check(); err != nil {
 		return err
 	}
+	labelled, err := labelScripts(all)
+	if err != nil {
+		return err
+	}
 	if n := missing(paths, all); n > 0 {
-		fmt.Fprintf(a.err, "simulate: note: %s missing, which the same simulate run again would add\n", plural(n, "run"))
-		for _, r := range all {
+		fmt.Fprintf(a.err, "simulate: note: %s missing; repeat the simulate run command to resume\n", plural(n, "run"))
+		for _, r := range slices.Concat(all, labelled) {
 			r.MissOthers(n)
 		}
 	}
@@ -154,11 +154,14 @@ func (a *app) reportKept(paths []string, v *view) error {
 	if len(paths) == 1 {
 		about = askedIn(paths[0])
 	}
-	if v.figures != "" {
-		a.warnOfGlyphs(all)
-	}
-	if err := v.write(all, nil, about); err != nil {
+	if err := v.writeHTML(labelled, nil, about); err != nil {
 		return err
+	}
+	if err := a.writeFigures(v, all); err != nil {
+		return err
+	}
+	if v.format == "answer" || v.format == "table" {
+		all = labelled
 	}
 	for _, r := range all {
 		if r.Verdict.Failed() {
@@ -188,7 +191,7 @@ func (a *app) noteMixedBuilds(sources []source) {
 	for _, s := range sources {
 		known.commit, known.build = cmp.Or(known.commit, s.commit), cmp.Or(known.build, s.build)
 		if s.version != known.version || s.commit != "" && s.commit != known.commit || s.build != "" && s.build != known.build {
-			fmt.Fprintf(a.err, "simulate: note: this report mixes builds: %s has runs of a different one\n", s.path)
+			fmt.Fprintf(a.err, "simulate: note: this report mixes builds: %s has runs from a different build\n", s.path)
 			return
 		}
 	}

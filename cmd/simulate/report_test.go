@@ -110,3 +110,28 @@ func TestLongSettingsHaveFigures(t *testing.T) {
 		t.Errorf("exit %d: %s%q %v", code, errs, files, err)
 	}
 }
+
+func TestChartsFlag(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const run = "run --protocol 2pl --distribution uniform --replication none --clients 1 --requests 20 --warmup 0s"
+	wantOutput(t, run+" --out stored --figures a --charts throughput,keys", exitOK, "no keys chart written")
+	wantOutput(t, "report stored --figures b --charts aborts --charts Latency", exitOK, "2pl")
+	if got, _ := filepath.Glob("[ab]/*.pdf"); filepath.ToSlash(strings.Join(got, " ")) != "a/throughput.pdf b/aborts.pdf b/latency.pdf" {
+		t.Errorf("figures: %q", got)
+	}
+	wantOutput(t, "verify stored", exitOK, "1 run")
+	wantOutput(t, "report stored --figures c --charts speed", exitBadInput, "throughput, aborts, latency")
+	wantOutput(t, run+" --charts aborts", exitBadInput, "want --figures DIR")
+}
+
+func TestReportNamesFixes(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.sql", "create table counter (id int primary key, n int); insert into counter values (1, 0);")
+	write(t, "t.sql", "begin;\nselect n from counter where id = 1 \\gset\nupdate counter set n = :n + 1 where id = 1;\ncommit;\n")
+	wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 2 --requests 20 --warmup 0s --cures --out stored --format csv", exitOK, "postgres")
+	out, errs, _ := command(panics, "", "report", "stored")
+	if !strings.Contains(out, "postgres (original SQL)") || strings.Contains(out, "create table") || strings.Contains(out, "SQL version") {
+		t.Errorf("want the names of the fixes, got %s%s", errs, out)
+	}
+	wantOutput(t, "report stored --format json", exitOK, `"sql-files"`)
+}

@@ -71,18 +71,12 @@ func (s *Set) briefly(scene *reports.Scene) *rows {
 }
 
 // axis draws an axis below the rows, with a line for each mark.
-func (r *rows) axis(c *draw.Canvas, x *draw.Scale, mark func(float64) string) (height float64) {
+func (r *rows) axis(c *draw.Canvas, x axis) (height float64) {
 	bottom := top + float64(float64(len(r.names))*r.height)
-	var places []float64
-	var texts []string
 	for _, v := range x.Marks {
-		places, texts = append(places, x.At(v)), append(texts, mark(v))
 		c.Line("grid", x.At(v), top-2, x.At(v), bottom)
 	}
-	each := marksEach(places, texts)
-	for i := 0; i < len(texts); i += each {
-		c.Text("mark", places[i], bottom+14, draw.Middle, texts[i])
-	}
+	x.drawLabels(c, bottom+14)
 	return bottom + foot
 }
 
@@ -103,8 +97,8 @@ func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.h
 func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas, float64) {
 	r := s.briefly(scene)
 	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.room, draw.Width-valueRoom)
-	c.Text("title", 0, 14, draw.Start, m.title())
-	height := r.axis(c, x, m.mark)
+	c.Text("title", 0, 14, draw.Start, m.axis(x).title())
+	height := r.axis(c, m.axis(x))
 	for i := range scene.Entries {
 		e, y := &scene.Entries[i], r.middle(i)
 		v := m.of(e)

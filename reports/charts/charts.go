@@ -25,10 +25,11 @@ type Chart struct {
 	Canvas *draw.Canvas
 	Height float64
 	Legend []Sample // what its colours and marks mean, where nothing in it says so
-	Note   string   // and its thin lines, "" where it has none
+	Note   string   // a footnote, such as what its error bars are; may be empty
 	Data   Table
 
-	namesakes int // earlier charts of the comparison with the same base name
+	weak, unsteady bool // it shows * or ~, which need footnotes
+	namesakes      int  // earlier charts of the comparison with the same base name
 }
 
 // SVG returns the chart as a part of a page.
@@ -63,7 +64,8 @@ type Group struct {
 // Set is a comparison to be drawn.
 type Set struct {
 	Overview  *reports.Overview
-	Protocols []Protocol // in the order of their colours
+	Protocols []Protocol     // in order of first appearance
+	styles    map[string]int // by Protocol.Name; see assignStyles
 	panels    []panel
 	classes   []string // of transactions, where there are several
 	shared    string   // the words that all names of protocols begin with
@@ -86,16 +88,18 @@ func (p *Protocol) Shown() string {
 // New divides a comparison into charts.
 func New(o *reports.Overview) *Set {
 	s := &Set{Overview: o}
-	committed := false
+	committed, protocolOf := false, map[string]string{}
 	for i := range o.Scenes {
 		for j := range o.Scenes[i].Entries {
 			e := &o.Scenes[i].Entries[j]
 			committed = committed || e.Committed() > 0
 			if s.place(e) < 0 {
 				s.Protocols = append(s.Protocols, Protocol{e.Name, e.Serializable})
+				protocolOf[e.Name] = e.Runs[0].Setting("protocol")
 			}
 		}
 	}
+	s.styles = assignStyles(protocolOf)
 	if committed {
 		s.panels = panelsOf(o)
 	}
@@ -123,15 +127,17 @@ func sharedWords(all []Protocol) string {
 // brief is the name of a protocol beside its bar, where there is little room.
 func (s *Set) brief(e *reports.Entry) string { return strings.TrimPrefix(marked(e), s.shared) }
 
-// place is the protocol's in the list: it decides on colour, dashes and mark.
+// place is the entry's index in Protocols.
 func (s *Set) place(e *reports.Entry) int {
 	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == e.Name })
 }
 
 // class is that of whatever belongs to a protocol: its colour, and a name to find it by.
-func (s *Set) class(e *reports.Entry) string { return Class(s.place(e)) }
+func (s *Set) class(e *reports.Entry) string {
+	return draw.Protocol(s.styles[e.Name]) + " " + Tag(s.place(e))
+}
 
-// Class is the classes of all groups that belong to the i-th protocol.
+// Class returns the i-th colour class with Tag(i). A Set chooses colours by protocol name instead.
 func Class(i int) string { return draw.Protocol(i) + " " + Tag(i) }
 
 // Tag is a class of all protocols, and one that only the i-th has.
@@ -164,6 +170,17 @@ func (s *Set) Measures() []Group {
 	return s.compare(s.roomFor(s.panels), s.compared())
 }
 
+// Throughput returns the throughput chart that includes a scene of the overview, or the first
+// one if scene is nil. It returns nil if nothing committed.
+func (s *Set) Throughput(scene *reports.Scene) *Chart {
+	for _, p := range s.panels {
+		if scene == nil || slices.Contains(p.scenes, scene) {
+			return &s.compare([]panel{p}, measures[:1])[0].Charts[0]
+		}
+	}
+	return nil
+}
+
 // compared are the measures of Measures.
 func (s *Set) compared() []measure {
 	if s.classes == nil {
@@ -190,6 +207,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 			m := &by[i]
 			c := p.draw(s, m)
 			c.Of, c.Note = m.class, m.intervals(p.scenes)
+			c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
 			c.Data = s.table(p.scenes, append(p.swept(s), m.columns()...))
 			g.Charts = append(g.Charts, c)
 		}
@@ -257,9 +275,9 @@ func (c *Chart) Alone() (*draw.Canvas, float64) {
 	}
 	out.Place(c.Canvas, 0, y)
 	y += c.Height
-	if c.Note != "" {
-		out.Text("mark", 0, y+12, draw.Start, c.Note)
-		y += lineHeight
+	for _, note := range c.Footnotes() {
+		out.Text("mark", 0, y+11, draw.Start, note)
+		y += 15
 	}
 	return out, y
 }

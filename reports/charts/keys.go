@@ -54,6 +54,7 @@ func (s *Set) Keys() Group {
 			continue
 		}
 		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, Title: "Conflicts by key, " + marked(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
+		c.weak = isWeak(*e)
 		c.Canvas, c.Height = s.keys(e, keys[:min(keysShown, len(keys))], float64(longest))
 		out.Charts = append(out.Charts, c)
 	}
@@ -88,7 +89,7 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.room, draw.Width-valueRoom)
 	c.Begin(Tag(s.place(e)), "")
 	c.Text("title", 0, 14, draw.Start, "Conflicts by key, "+marked(e))
-	height := r.axis(c, x, plainMark)
+	height := r.axis(c, axis{Scale: x})
 	for i, k := range keys {
 		y, from := r.middle(i), x.Start
 		r.write(c, i, plainMark(float64(k.Waits+k.Aborts)))
@@ -114,7 +115,7 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 // keysTable has the hottest keys of a protocol, or of all with nil.
 func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 	t := s.table(nil, []column{
-		{head: plain("key")}, {head: plain("waits")}, {head: Cell{"waited", "wait_ns"}}, {head: plain("aborts")},
+		{head: plain("key")}, {head: plain("waits")}, {head: Cell{"wait time", "wait_ns"}}, {head: plain("aborts")},
 	})
 	for _, scene := range scenes {
 		for i := range scene.Entries {

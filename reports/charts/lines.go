@@ -1,7 +1,7 @@
 package charts
 
 import (
-	"math"
+	"cmp"
 	"slices"
 
 	"interleave/reports"
@@ -10,12 +10,7 @@ import (
 
 // plot is lines over an axis.
 type plot struct {
-	title string
-	axis  string // what is swept
-	xs    []float64
-	ticks []string // at xs
-	x, y  *draw.Scale
-	mark  func(float64) string // at y
+	x, y  axis
 	lines []line
 }
 
@@ -35,60 +30,42 @@ type point struct {
 
 const (
 	plotLeft   = 48.0
+	plotRight  = draw.Width - 16
 	plotBottom = 214.0
 )
 
-// across is a scale for xs, all of which it has room for.
-func across(from, to float64) *draw.Scale {
-	return &draw.Scale{From: from, To: to, Start: plotLeft + 12, End: draw.Width - 16, Logarithmic: from > 0 && to >= 8*from}
-}
-
 func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
 	c := &draw.Canvas{}
-	c.Text("title", 0, 14, draw.Start, p.title)
+	c.Text("title", 0, 14, draw.Start, p.y.title())
 	for _, v := range p.y.Marks {
 		c.Line("grid", plotLeft, p.y.At(v), draw.Width, p.y.At(v))
-		c.Text("mark", plotLeft-5, p.y.At(v)+4, draw.End, p.mark(v))
+		c.Text("mark", plotLeft-5, p.y.At(v)+4, draw.End, p.y.label(v))
 	}
-	places := make([]float64, len(p.xs))
-	for i, x := range p.xs {
-		places[i] = p.x.At(x)
+	var frame draw.Path
+	frame.Move(plotLeft, top)
+	frame.Line(plotLeft, plotBottom)
+	frame.Line(draw.Width, plotBottom)
+	for _, v := range p.x.Marks {
+		frame.Move(p.x.At(v), plotBottom)
+		frame.Line(p.x.At(v), plotBottom+4)
 	}
-	each := marksEach(places, p.ticks)
-	for i := 0; i < len(p.xs); i += each {
-		half := draw.TextWidth(p.ticks[i]) / 2
-		c.Text("mark", min(p.x.At(p.xs[i]), draw.Width-half), plotBottom+16, draw.Middle, p.ticks[i])
-	}
-	c.Text("mark", (plotLeft+draw.Width)/2, plotBottom+32, draw.Middle, p.axis)
+	c.Path("axis", frame)
+	p.x.drawLabels(c, plotBottom+17)
+	c.Text("", (plotLeft+draw.Width)/2, plotBottom+34, draw.Middle, p.x.title())
 	// With these, a script reads values off lines without marks.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	for i := range p.lines {
 		p.line(c, s, &p.lines[i])
 	}
 	c.End()
-	return c, plotBottom + 38
-}
-
-// marksEach returns the least n for which every n-th mark at an axis has room.
-func marksEach(places []float64, texts []string) int {
-	for each := 1; ; each++ {
-		free, fits := math.Inf(-1), true // from where on there is room for the next mark
-		for i := 0; i < len(places); i += each {
-			half, at := draw.TextWidth(texts[i])/2, places[i]
-			fits = fits && at-half >= free
-			free = at + half + 6
-		}
-		if fits || each >= len(places) {
-			return each
-		}
-	}
+	return c, plotBottom + 40
 }
 
 func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 	if len(l.points) == 0 {
 		return
 	}
-	place := s.place(l.entry)
+	style := s.styles[l.entry.Name]
 	var path draw.Path
 	for _, at := range l.points {
 		if x, y := p.x.At(at.x), p.y.At(at.y); at.begins {
@@ -98,7 +75,7 @@ func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 	}
 	c.Begin(s.class(l.entry), marked(l.entry))
-	c.Path("line "+draw.Dash(place), path)
+	c.Path("line "+draw.Dash(style), path)
 	for _, at := range l.points {
 		x, y := p.x.At(at.x), p.y.At(at.y)
 		if at.half > 0 {
@@ -109,7 +86,7 @@ func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 		}
 		if !l.bare {
 			c.Begin("", at.hint)
-			c.Path(pointClass(l.entry.Serializable), draw.Mark(place, x, y))
+			c.Path(pointClass(l.entry.Serializable), draw.Mark(style, x, y))
 			c.End()
 		}
 	}
@@ -125,14 +102,11 @@ func pointClass(serializable bool) string {
 
 // lines compares the protocols over the values of a setting.
 func (p *panel) lines(s *Set, m *measure, e *ends) (*draw.Canvas, float64) {
-	out := plot{
-		title: m.title(), axis: p.axis, xs: p.xs, ticks: p.ticks, mark: m.mark,
-		x: across(p.xs[0], p.xs[len(p.xs)-1]), y: draw.UpTo(e.most, 5, plotBottom, top),
-	}
+	y := draw.UpTo(e.most, 6, plotBottom, top)
 	if m.logarithmic && e.apart {
-		out.y = draw.ByFactors(e.least, e.most, plotBottom, top)
-		out.title += ", logarithmic"
+		y = draw.ByFactors(e.least, e.most, plotBottom, top)
 	}
+	out := plot{x: p.xAxis(), y: m.axis(y)}
 	for _, protocol := range s.Protocols {
 		l := line{}
 		begins := true
@@ -155,21 +129,12 @@ func (p *panel) lines(s *Set, m *measure, e *ends) (*draw.Canvas, float64) {
 // legend shows the line of each protocol that is in one of the scenes.
 func (s *Set) legend(scenes []*reports.Scene) []Sample {
 	var out []Sample
-	for place := range s.Protocols {
-		p := &s.Protocols[place]
-		if slices.ContainsFunc(scenes, func(scene *reports.Scene) bool {
-			return slices.ContainsFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == p.Name })
-		}) {
+	for place, p := range s.Protocols {
+		if anyEntry(func(e reports.Entry) bool { return e.Name == p.Name }, scenes...) {
 			out = append(out, s.Sample(place))
 		}
 	}
-	if slices.ContainsFunc(scenes, func(scene *reports.Scene) bool {
-		return slices.ContainsFunc(scene.Entries, func(e reports.Entry) bool { return e.Unsteady })
-	}) {
-		mark := Sample{Text: doubtful, Width: 10}
-		mark.Canvas.Text("mark", mark.Width/2, SampleHeight/2+4, draw.Middle, reports.Doubt)
-		out = append(out, mark)
-	}
+	slices.SortFunc(out, func(a, b Sample) int { return cmp.Compare(a.Text, b.Text) })
 	return out
 }
 
@@ -177,10 +142,11 @@ func (s *Set) legend(scenes []*reports.Scene) []Sample {
 func (s *Set) Sample(place int) Sample {
 	const width = 34.0
 	p := &s.Protocols[place]
+	style := s.styles[p.Name]
 	out := Sample{Text: p.Shown(), Width: width}
-	out.Canvas.Begin(draw.Protocol(place), "")
-	out.Canvas.Line("line "+draw.Dash(place), 0, SampleHeight/2, width, SampleHeight/2)
-	out.Canvas.Path(pointClass(p.Serializable), draw.Mark(place, width/2, SampleHeight/2))
+	out.Canvas.Begin(draw.Protocol(style), "")
+	out.Canvas.Line("line "+draw.Dash(style), 0, SampleHeight/2, width, SampleHeight/2)
+	out.Canvas.Path(pointClass(p.Serializable), draw.Mark(style, width/2, SampleHeight/2))
 	out.Canvas.End()
 	return out
 }

@@ -2,50 +2,47 @@ package charts
 
 import (
 	"math"
-	"strconv"
 
 	"interleave/reports"
+	"interleave/reports/draw"
 )
 
 // measure is a figure that protocols are compared by.
 type measure struct {
-	name, unit  string // no unit: its marks have one
+	name, unit  string // no unit: a duration
 	file        string // a name for files
 	column      string // and one for columns
 	of          func(*reports.Entry) reports.Interval
 	text        func(float64) string
-	mark        func(float64) string // at an axis
-	logarithmic bool                 // as lines: it differs by powers of ten
-	share       bool                 // none is greater than 1
-	class       string               // of transactions, "" for all of them
+	logarithmic bool   // as lines: it differs by powers of ten
+	share       bool   // none is greater than 1
+	class       string // of transactions, "" for all of them
 }
 
 var measures = []measure{
 	{
-		name: "Throughput", unit: "commits/s", file: "throughput", column: "throughput",
-		of: func(e *reports.Entry) reports.Interval { return e.Throughput }, text: reports.FormatRate, mark: plainMark,
+		name: "Throughput", unit: "txn/s", file: "throughput", column: "throughput",
+		of: func(e *reports.Entry) reports.Interval { return e.Throughput }, text: reports.FormatRate,
 	},
 	{
-		name: "Abort ratio", unit: "% of attempts", file: "aborts", column: "abort_ratio",
+		name: "Abort rate", unit: "% of attempts", file: "aborts", column: "abort_ratio",
 		of: func(e *reports.Entry) reports.Interval { return e.AbortRatio }, text: reports.FormatShare, share: true,
-		mark: func(x float64) string { return plainMark(x * 100) },
 	},
 	{
 		name: "p99 latency", file: "latency", column: "latency_p99_ns",
-		of: func(e *reports.Entry) reports.Interval { return e.P99NS }, text: reports.FormatTime, mark: timeMark, logarithmic: true,
+		of: func(e *reports.Entry) reports.Interval { return e.P99NS }, text: reports.FormatTime, logarithmic: true,
 	},
 }
 
 var starved = measure{
 	name: "Starved requests", unit: "%", file: "starvation", column: "starved",
 	of: func(e *reports.Entry) reports.Interval { return e.Starved }, text: reports.FormatShare, share: true,
-	mark: func(x float64) string { return plainMark(x * 100) },
 }
 
 // in is the measure of one class of transactions.
 func (m measure) in(class string, of func(*reports.ClassEntry) reports.Interval) measure {
 	m.class = class
-	m.name += " of class " + class
+	m.name += ", class " + class
 	m.column += "_" + class
 	m.of = func(e *reports.Entry) reports.Interval {
 		if k := e.Class(class); k != nil {
@@ -100,15 +97,19 @@ func (m *measure) value(e *reports.Entry) string {
 	return text
 }
 
-func (m *measure) title() string {
-	if m.unit == "" {
-		return m.name
-	}
-	return m.name + ", " + m.unit
-}
+func (m *measure) title() string { return withUnit(m.name, m.unit) }
 
-// doubtful is what reports.Doubt means.
-const doubtful = "too short a run to know"
+// axis labels a scale of the measure's values.
+func (m *measure) axis(s *draw.Scale) axis {
+	switch {
+	case m.unit == "":
+		return timeAxis(m.name, s)
+	case m.share:
+		return axis{s, m.name, m.unit, 0.01}
+	default:
+		return axis{s, m.name, m.unit, 1}
+	}
+}
 
 // hint says all of one point.
 func (m *measure) hint(e *reports.Entry, under string) string {
@@ -121,36 +122,12 @@ func (m *measure) hint(e *reports.Entry, under string) string {
 		text += " ± " + m.text(v.Half)
 	}
 	if e.Unsteady {
-		text += " (" + doubtful + ")"
+		text += " (" + unsteadyNote + ")"
 	}
 	return text
 }
 
-// plainMark is short enough for the room beside an axis: 2.5 M for 2,500,000.
-func plainMark(x float64) string {
-	if x >= 1e5 {
-		return plainMark(x/1e6) + " M"
-	}
-	if x >= 1000 {
-		return reports.FormatRate(x)
-	}
-	return strconv.FormatFloat(math.Round(x*1e4)/1e4, 'f', -1, 64)
-}
-
-func timeMark(ns float64) string {
-	switch {
-	case ns == 0:
-		return "0"
-	case ns < 1e6:
-		return plainMark(ns/1e3) + " µs"
-	case ns < 1e9:
-		return plainMark(ns/1e6) + " ms"
-	default:
-		return plainMark(ns/1e9) + " s"
-	}
-}
-
-// intervals says what the thin lines of a picture are, "" where it has none.
+// intervals says what the error bars of a chart are, "" where it has none.
 func (m *measure) intervals(scenes []*reports.Scene) string {
 	least, most := math.MaxInt, 0 // seeds
 	for _, s := range scenes {
@@ -160,12 +137,12 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 			}
 		}
 	}
-	const lines = "Thin lines: 95 % intervals"
+	const lines = "Error bars: 95% confidence intervals"
 	switch {
 	case most == 0:
 		return ""
 	case most == 1: // a run has judged its own figures
-		return lines + " of single runs"
+		return lines + " within one run"
 	case least < most:
 		return lines + " over " + itoa(least) + " to " + itoa(most) + " seeds"
 	default:

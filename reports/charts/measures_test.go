@@ -8,16 +8,16 @@ import (
 	"interleave/reports/draw"
 )
 
-// TestIntervalsAreNamed: a figure in a paper says what its thin lines are.
+// TestIntervalsAreNamed: a figure in a paper says what its error bars are.
 func TestIntervalsAreNamed(t *testing.T) {
 	entry := func(half float64, seeds int) reports.Entry {
 		return reports.Entry{Throughput: reports.Interval{Mean: 9, Half: half}, Runs: make([]*reports.Result, seeds)}
 	}
 	for want, entries := range map[string][]reports.Entry{
 		"": {entry(-1, 3), entry(0, 3)},
-		"Thin lines: 95 % intervals of single runs":     {entry(1, 1)},
-		"Thin lines: 95 % intervals over 3 seeds":       {entry(1, 3), entry(-1, 2)},
-		"Thin lines: 95 % intervals over 6 to 10 seeds": {entry(1, 10), entry(1, 6)},
+		"Error bars: 95% confidence intervals within one run":     {entry(1, 1)},
+		"Error bars: 95% confidence intervals over 3 seeds":       {entry(1, 3), entry(-1, 2)},
+		"Error bars: 95% confidence intervals over 6 to 10 seeds": {entry(1, 10), entry(1, 6)},
 	} {
 		if got := measures[0].intervals([]*reports.Scene{{Entries: entries}}); got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -26,10 +26,10 @@ func (s *Set) OverTime() []Group {
 		}
 		seed := ""
 		if e := &scene.Entries[0]; len(e.Runs) > 1 {
-			seed = ", seed " + e.Runs[0].Setting("seed") + " alone"
+			seed = ", seed " + e.Runs[0].Setting("seed")
 		}
-		commits := s.overTime(scene, "Commits/s"+seed, func(o *reports.OverTime) []uint64 { return o.Commits })
-		aborts := s.overTime(scene, "Aborted attempts/s"+seed, func(o *reports.OverTime) []uint64 { return o.Aborts })
+		commits := s.overTime(scene, "Throughput (txn/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Commits })
+		aborts := s.overTime(scene, "Aborts (attempts/s)"+seed, func(o *reports.OverTime) []uint64 { return o.Aborts })
 		commits.Of, aborts.Of = "commits", "aborts"
 		for _, c := range []Chart{commits, aborts} {
 			c.Kind, c.Under, c.Legend, c.Data = "over-time", g.Title, s.legend([]*reports.Scene{scene}), g.Data
@@ -41,7 +41,7 @@ func (s *Set) OverTime() []Group {
 }
 
 func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.OverTime) []uint64) Chart {
-	p := plot{title: title, axis: "time since the warm-up", mark: plainMark}
+	var p plot
 	last, most := 0.0, 0.0
 	for i := range scene.Entries {
 		e := &scene.Entries[i]
@@ -55,12 +55,9 @@ func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.
 		}
 		p.lines = append(p.lines, l)
 	}
-	p.x, p.y = draw.Between(0, last, 5, plotLeft, draw.Width-10), draw.UpTo(most, 5, plotBottom, top)
-	p.xs = p.x.Marks
-	for _, v := range p.xs {
-		p.ticks = append(p.ticks, timeMark(v))
-	}
-	c := Chart{Title: title}
+	p.x = timeAxis("Time after warm-up", draw.UpTo(last, 6, plotLeft, plotRight))
+	p.y = axis{Scale: draw.UpTo(most, 6, plotBottom, top), name: title}
+	c := Chart{Title: title, weak: anyEntry(isWeak, scene)}
 	c.Canvas, c.Height = p.draw(s)
 	return c
 }
@@ -71,7 +68,7 @@ func (s *Set) timeTable(scenes []*reports.Scene) Table {
 	for _, h := range s.Overview.Heads {
 		t.Heads = append(t.Heads, plain(h))
 	}
-	t.Heads = append(t.Heads, Cell{"from", "from_ns"})
+	t.Heads = append(t.Heads, Cell{"interval start", "from_ns"})
 	var protocols []Protocol
 	for _, p := range s.Protocols {
 		if slices.ContainsFunc(scenes, func(scene *reports.Scene) bool {

@@ -2,10 +2,10 @@ package charts
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/internal/label"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -22,6 +22,7 @@ type stacks struct {
 	name, title string
 	whole       column
 	parts       []part
+	note        string
 }
 
 // Time shows where the time of committed requests went.
@@ -42,7 +43,7 @@ func (s *Set) Time() Group {
 	var parts []part
 	for p := range wire.NumParts {
 		parts = append(parts, part{
-			strings.ReplaceAll(p.String(), "_", " "), "breakdown_" + p.String(), class(p),
+			label.Part(p), "breakdown_" + p.String(), class(p),
 			func(e *reports.Entry) float64 {
 				all := e.Parts()
 				return float64(all[p]) / float64(max(1, all.Sum()))
@@ -56,7 +57,7 @@ func (s *Set) Time() Group {
 		all := e.Parts()
 		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
 	}}
-	return s.stack(&stacks{"time", "Time of a committed request, %", mean, parts})
+	return s.stack(&stacks{"time", "Latency breakdown (%)", mean, parts, "Aborted attempts include the lock waits within them"})
 }
 
 // Reasons shows why attempts were aborted.
@@ -64,14 +65,14 @@ func (s *Set) Reasons() Group {
 	var parts []part
 	for r := txnproto.AbortReason(1); r < txnproto.NumReasons; r++ {
 		parts = append(parts, part{
-			strings.ReplaceAll(r.String(), "_", " "), "aborts_" + r.String(), "",
+			label.Reason(r), "aborts_" + r.String(), "",
 			func(e *reports.Entry) float64 { return e.Aborted(r.String()) },
 		})
 	}
-	all := column{Cell{"aborted", "abort_ratio"}, func(e *reports.Entry) Cell {
+	all := column{Cell{"abort rate", "abort_ratio"}, func(e *reports.Entry) Cell {
 		return Cell{reports.FormatShare(e.AbortRatio.Mean), ftoa(e.AbortRatio.Mean)}
 	}}
-	return s.stack(&stacks{"reasons", "Aborted attempts, % of all", all, parts})
+	return s.stack(&stacks{"reasons", "Aborts by reason (% of attempts)", all, parts, ""})
 }
 
 // stack draws a bar for each protocol in each scene, divided into those parts that occur.
@@ -117,6 +118,7 @@ func (s *Set) stack(k *stacks) Group {
 		if len(s.Overview.Scenes) > 1 {
 			c.Under = scene.Title
 		}
+		c.Note, c.weak = k.note, anyEntry(isWeak, scene)
 		c.Canvas, c.Height = s.divided(scene, k, min(most, 1))
 		out.Charts = append(out.Charts, c)
 	}
@@ -130,7 +132,7 @@ func (s *Set) divided(scene *reports.Scene, k *stacks, most float64) (*draw.Canv
 	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.room, draw.Width-valueRoom)
 	c.Text("title", 0, 14, draw.Start, k.title)
 	c.Text("mark", draw.Width, 14, draw.End, k.whole.head.Shown)
-	height := r.axis(c, x, func(v float64) string { return plainMark(v * 100) })
+	height := r.axis(c, axis{Scale: x, perUnit: 0.01})
 	for i := range scene.Entries {
 		e, sum, y := &scene.Entries[i], 0.0, r.middle(i)
 		c.Begin(Tag(s.place(e)), "")

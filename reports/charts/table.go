@@ -101,7 +101,7 @@ func (m *measure) columns() []column {
 			}
 			return Cell{m.value(e), ftoa(m.of(e).Mean)}
 		}},
-		{Cell{"± 95 %", m.column + "_half_width"}, func(e *reports.Entry) Cell {
+		{Cell{"± 95% CI", m.column + "_half_width"}, func(e *reports.Entry) Cell {
 			if v := m.of(e); v.Known() && !m.absent(e) {
 				return Cell{m.text(v.Half), ftoa(v.Half)}
 			}

@@ -3,7 +3,7 @@
 //
 //	var c draw.Canvas
 //	x := draw.UpTo(3600, 4, 60, 340)                    // 0 to 4,000, between these places
-//	c.Text("title", 0, 14, draw.Start, "Throughput, commits/s")
+//	c.Text("title", 0, 14, draw.Start, "Throughput (txn/s)")
 //	c.Begin(draw.Protocol(0), "2pl: 3,600/s")           // a colour, and what hovering reads
 //	c.Box("bar", x.Start, 30, x.At(3600)-x.Start, 14)
 //	c.End()

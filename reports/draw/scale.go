@@ -40,6 +40,20 @@ func Between(from, to, steps, start, end float64) *Scale {
 	return s
 }
 
+// Covering makes a linear scale that includes both values, with about the given number of round
+// steps and a tick at each end.
+func Covering(from, to, steps, start, end float64) *Scale {
+	if to <= from {
+		to = from + 1
+	}
+	step := roundUp(max((to-from)/steps, math.Abs(to)/1e9)) // a finer step would be lost in rounding
+	first := math.Floor(from/step + 1e-9)
+	last := max(math.Ceil(to/step-1e-9), first+1)
+	s := &Scale{From: float64(first * step), To: float64(last * step), Start: start, End: end}
+	s.mark(step)
+	return s
+}
+
 // mark puts marks at the multiples of step.
 func (s *Scale) mark(step float64) {
 	last := math.Floor(s.To/step + 1e-9)
@@ -55,15 +69,15 @@ func ByFactors(least, most, start, end float64) *Scale {
 	if s.From == s.To {
 		s.To = roundUp(s.To * 1.1)
 	}
-	var powers []float64
 	for m := s.From; m <= s.To*1.0001; m = roundUp(m * 1.1) {
 		s.Marks = append(s.Marks, m)
-		if exponent := math.Log10(m); math.Abs(exponent-math.Round(exponent)) < 1e-6 {
-			powers = append(powers, m)
-		}
 	}
 	if len(s.Marks) > 9 {
-		s.Marks = powers
+		s.Marks = nil
+		for e := math.Floor(math.Log10(s.From * 1.0001)); e <= math.Ceil(math.Log10(s.To/1.0001)); e++ {
+			s.Marks = append(s.Marks, math.Pow(10, e))
+		}
+		s.From, s.To = s.Marks[0], s.Marks[len(s.Marks)-1]
 	}
 	return s
 }
@@ -81,11 +95,11 @@ func roundUp(x float64) float64 {
 
 // roundDown returns the last number that is 1, 2 or 5 times a power of ten.
 func roundDown(x float64) float64 {
-	up := roundUp(x)
-	for _, part := range []float64{1, 2, 2.5, 5, 10} {
-		if up/part <= x*1.0001 {
-			return up / part
+	power := math.Pow(10, math.Floor(math.Log10(x)))
+	for _, n := range []float64{10, 5, 2} {
+		if n*power <= x*1.0001 {
+			return n * power
 		}
 	}
-	return x
+	return power
 }

@@ -50,20 +50,24 @@ var colours = []colour{
 	{"lost5", "#f5c6d0", "#f5c6d0"},
 }
 
+// The numbers of distinct results of Protocol and Mark. They are coprime, so the first
+// Colours*Markers indices all differ in colour or marker.
 const (
-	protocolColours = 8
-	dashes          = 4
+	Colours = 8
+	Markers = 7
 )
 
+const dashes = 4
+
 // Protocol is the class of the i-th protocol's group.
-func Protocol(i int) string { return "c" + strconv.Itoa(i%protocolColours) }
+func Protocol(i int) string { return "c" + strconv.Itoa(i%Colours) }
 
 // Dash is a class for the i-th protocol's line. With Mark, it tells 28 protocols apart on grey
 // paper.
 func Dash(i int) string { return "d" + strconv.Itoa((i%len(marks)+i/len(marks))%dashes) }
 
 // marks are polygons around a point.
-var marks = [][][2]float64{
+var marks = [Markers][][2]float64{
 	nil, // a circle
 	{{-3.5, -3.5}, {3.5, -3.5}, {3.5, 3.5}, {-3.5, 3.5}},
 	{{0, -4.5}, {4.5, 3.5}, {-4.5, 3.5}},

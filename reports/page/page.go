@@ -45,9 +45,12 @@ type content struct {
 	About
 	Style      template.CSS
 	Script     template.JS
-	Answer     template.HTML
-	Clients    *lines // what they did
-	Weak       bool   // there are protocols that promise less than serializable
+	Opening    *charts.Chart // throughput; nil if nothing committed
+	Focus      string        // the setting of Headline and Clients, if there are several
+	Headline   template.HTML
+	Summary    template.HTML // of all settings, if Headline covers only one
+	Clients    *lines        // what they did
+	Weak       bool          // there are protocols that promise less than serializable
 	Protocols  []protocol
 	Comparison []charts.Group
 	Runs       charts.Table
@@ -64,16 +67,24 @@ type protocol struct {
 	Shown charts.Sample
 }
 
-// Write writes the page of results, of which there is at least one. Clients is the picture
-// that it opens with, nil for none.
+// Write writes the page of results, of which there is at least one. Clients is the timeline,
+// or nil.
 func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About) error {
 	overview := reports.NewOverview(results)
 	set := charts.New(overview)
 	c := content{
 		About: about,
-		Set:   set, Script: template.JS(script), Answer: sentences(overview.Answer),
+		Set:   set, Script: template.JS(script), Headline: sentences(overview.Answer),
 		Comparison: set.Measures(), Runs: runs(results),
 		Weak: slices.ContainsFunc(set.Protocols, func(p charts.Protocol) bool { return !p.Serializable }),
+	}
+	focus := timeline.Focus(overview)
+	c.Opening = set.Throughput(focus)
+	if focus != nil && len(overview.Scenes) > 1 {
+		c.Focus, c.Headline, c.Summary = focus.Title, headline(focus), c.Headline
+	}
+	if len(c.Comparison) == 1 { // its throughput chart is Opening
+		c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
 	}
 	if clients != nil {
 		c.Clients = &lines{Title: clients.Title, Picture: template.HTML(clients.SVG())}
@@ -91,6 +102,15 @@ func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, ab
 	}
 	c.Style = template.CSS(css)
 	return layoutOfPage.Execute(w, c)
+}
+
+// headline summarizes one scene.
+func headline(scene *reports.Scene) template.HTML {
+	var results []*reports.Result
+	for i := range scene.Entries {
+		results = append(results, scene.Entries[i].Runs...)
+	}
+	return sentences(reports.NewOverview(results).Answer)
 }
 
 func sample(s charts.Sample) template.HTML {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"interleave/reports"
+	"interleave/reports/timeline"
 	"interleave/txnproto/wire"
 )
 
@@ -81,7 +82,7 @@ func TestBars(t *testing.T) {
 		t.Error("the same results make two pages")
 	}
 	all := slices.DeleteFunc(pictures(t, page), func(p string) bool { return strings.Contains(p, `aria-hidden`) }) // of legends
-	if want := 2*3 + 2 + 2; len(all) != want {                                                                     // three measures, the time and the reasons
+	if want := 1 + 2*3 + 2 + 2; len(all) != want {                                                                 // the opening chart, three measures, the time and the reasons
 		t.Errorf("%d pictures, want %d", len(all), want)
 	}
 	for _, p := range all {
@@ -113,7 +114,7 @@ func TestLines(t *testing.T) {
 		all := pictures(t, write(t, results))
 		var lines []string
 		for _, p := range all {
-			if strings.Contains(p, `aria-label="Throughput, commits/s`) {
+			if strings.Contains(p, `aria-label="Throughput (txn/s)`) {
 				lines = append(lines, p)
 			}
 		}
@@ -150,5 +151,26 @@ func TestNothingCommitted(t *testing.T) {
 	pictures(t, page)
 	if !strings.Contains(page, "all wait") {
 		t.Error("why the run failed is missing")
+	}
+}
+
+// TestOpening: the first chart is throughput, and it and the headline show the timeline's setting.
+func TestOpening(t *testing.T) {
+	uniform := map[string]any{"distribution": "uniform"}
+	results := []*reports.Result{
+		result("2pl", "serializable", 990, uniform), result("occ", "serializable", 900, uniform),
+		result("2pl", "serializable", 100, nil), result("occ", "serializable", 777, nil),
+	}
+	for _, r := range results {
+		r.WindowNS = 1e9
+	}
+	if plan := timeline.NewPlan(reports.NewOverview(results)); plan.Runs[0] != results[3] {
+		t.Errorf("the timeline starts with %s", plan.Runs[0].Spec)
+	}
+	_, body, _ := strings.Cut(write(t, results), "<main>")
+	chart, rest, _ := strings.Cut(body, `<div class="answer">`)
+	headline, _, _ := strings.Cut(rest, "</div>")
+	if !strings.Contains(chart, "Throughput 777") || !strings.Contains(headline, "777") || strings.Contains(headline, "990") {
+		t.Errorf("headline %s follows %s", headline, chart)
 	}
 }

@@ -3,26 +3,27 @@ package timeline
 import (
 	"fmt"
 
+	"interleave/reports/internal/label"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
 
 // cause says why the attempt was aborted, and who was in its way.
 func (l *Life) cause(a *Attempt) string {
-	text, at := words(a.Reason), a.stopped()
+	text, at := label.Reason(a.Reason), a.stopped()
 	last := a.lastWait(at)
 	switch a.Reason {
 	case txnproto.Deadlock:
 		if last != nil && last.Refused {
-			text += fmt.Sprintf(" instead of waiting for %s over %s", last.For[0].client(), l.key(last.Key))
+			text += fmt.Sprintf(" requesting %s, blocked by %s", l.key(last.Key), last.For[0].client())
 		}
 		if o, w := l.wanted(a, at); o != nil {
-			text += fmt.Sprintf(" (%s waited for it over %s)", o.client(), l.key(w.Key))
+			text += fmt.Sprintf(" (was blocking %s on %s)", o.client(), l.key(w.Key))
 		}
 		return text
 	case txnproto.Wounded:
 		if o, w := l.wanted(a, at); o != nil {
-			text += fmt.Sprintf(" by %s, which wanted %s", o.client(), l.key(w.Key))
+			text += fmt.Sprintf(" by %s, which requested %s", o.client(), l.key(w.Key))
 		}
 		return text
 	case txnproto.LockTimeout:
@@ -30,7 +31,7 @@ func (l *Life) cause(a *Attempt) string {
 	case txnproto.Validation:
 		if !a.asked() { // somebody else's commit has ended it: its last operation has nothing to do with that
 			if o, key := l.overwriter(a, at); o != nil {
-				text += fmt.Sprintf(", as %s committed %s", o.client(), l.key(key))
+				text += fmt.Sprintf(" when %s committed a write to %s", o.client(), l.key(key))
 			}
 			return text
 		}
@@ -39,23 +40,23 @@ func (l *Life) cause(a *Attempt) string {
 	if last != nil {
 		for _, who := range last.For {
 			if o := l.attempt(who.Txn); o != nil && o.decided() != 0 && o.decided() <= at {
-				return text + ", as " + who.client() + " committed"
+				return text + " after " + who.client() + " committed"
 			}
 		}
 	}
 	if !a.KeyKnown {
 		return text
 	}
-	text += " over " + l.key(a.Key)
+	text += " on " + l.key(a.Key)
 	o := l.culprit(a)
 	if o == nil {
 		return text
 	}
 	if done := o.decided(); done != 0 && done <= at {
-		return text + fmt.Sprintf(" (%s committed it %s before)", o.client(), short(at.Sub(done)))
+		return text + fmt.Sprintf(" (%s committed %s earlier)", o.client(), short(at.Sub(done)))
 	}
 	s := o.access(a.Key, at)
-	return text + fmt.Sprintf(" (%s by %s, %s before)", s.deed(), o.client(), short(at.Sub(s.Reached)))
+	return text + fmt.Sprintf(" (%s by %s, %s earlier)", s.deed(), o.client(), short(at.Sub(s.Reached)))
 }
 
 // Quarrel returns the key over which the attempt was aborted, the first that cause names, and who

@@ -79,7 +79,7 @@ func (p *Clients) about() string {
 	for i := range p.Runs {
 		runs = append(runs, p.Runs[i].Name+" "+p.Runs[i].Note)
 	}
-	return "a line for each client, by what it does; " + strings.Join(runs, ", ")
+	return "timeline with one row per client; " + strings.Join(runs, ", ")
 }
 
 // Key is what a colour means.
@@ -91,7 +91,7 @@ type Key struct {
 
 // Keys are the meanings of the picture's colours.
 func Keys() []Key {
-	return []Key{{"commits", draw.Work, workHeight}, {"thrown away", draw.Lost, workHeight}, {"waits for another", draw.Wait, waitHeight}}
+	return []Key{{"useful work", draw.Work, workHeight}, {"wasted work (aborted)", draw.Lost, workHeight}, {"lock wait", draw.Wait, waitHeight}}
 }
 
 // Sample returns a piece of a line in the key's colour.

@@ -25,7 +25,7 @@ func TestClientsPicture(t *testing.T) {
 		{Who: Who{32, 1432, 8, 1}, Begin: 195 * ms, End: 260 * ms, Ending: Committed},
 		{Who: Who{33, 1433, 8, 1}, Begin: 270 * ms, End: 280 * ms, Ending: Committed}, // later
 	}
-	p := Clients{Title: "T & T", From: 100 * ms, To: 200 * ms, Runs: []Lines{{Name: "occ", Note: "9 commits/s", Clients: 10, Attempts: attempts}}}
+	p := Clients{Title: "T & T", From: 100 * ms, To: 200 * ms, Runs: []Lines{{Name: "occ", Note: "9 txn/s", Clients: 10, Attempts: attempts}}}
 	svg := p.SVG()
 	hints := regexp.MustCompile(`<g class="(\w+)"><title>([^<]*)</title>`).FindAllStringSubmatch(svg, -1)
 	var got []string
@@ -33,8 +33,8 @@ func TestClientsPicture(t *testing.T) {
 		got = append(got, h[1]+": "+strings.ReplaceAll(h[2], noBreak, " "))
 	}
 	want := []string{
-		"lost: client 7, request 1430, attempt 3: aborted after 30 ms, validation over key 17",
-		"wait: client 7, request 1430, attempt 3 waited 12 ms for client 2 over key 17",
+		"lost: client 7, request 1430, attempt 3: aborted after 30 ms, validation failure on key 17",
+		"wait: client 7, request 1430, attempt 3 waited 12 ms for client 2 on key 17",
 		"work: client 7, request 1430, attempt 4: committed after 10 ms",
 		"work: client 8, request 1432: committed after 65 ms",
 	}

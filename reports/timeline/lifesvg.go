@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"interleave/internal/layout"
+	"interleave/reports/internal/label"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"
@@ -51,10 +54,10 @@ func (l *Life) SVG(title string) string {
 		if t == ownLane {
 			return l.Own[0].client()
 		}
-		return "in its way"
+		return "conflicting"
 	}
 	title = fmt.Sprintf("Request %d of client %d, %s", l.Request, l.Own[0].Client, title)
-	return schedule.NamedTimelineSVG(title, l.summary(), name, all)
+	return schedule.NamedTimelineSVG(title, strings.Join(l.summary(layout.Styler{}), "; "), name, all)
 }
 
 // drawn returns the marks of one attempt and of those in its way.
@@ -90,14 +93,14 @@ func (l *Life) drawn(a *Attempt) []deedMark {
 	switch a.Ending {
 	case Committed:
 	case Aborted:
-		end.Text, end.Style, end.Caption, end.Label = "abort", schedule.Abort, words(a.Reason), clock(at)
+		end.Text, end.Style, end.Caption, end.Label = "abort", schedule.Abort, label.Reason(a.Reason), clock(at)
 		if known {
-			end.Caption += fmt.Sprintf(" over %d", key)
+			end.Caption += fmt.Sprintf(" on key %d", key)
 		}
 	case RolledBack:
 		end.Text, end.Style = "rollback", schedule.Abort
 	case Unfinished:
-		end.Text, end.Style = "still open", schedule.Begin
+		end.Text, end.Style = "active", schedule.Begin
 	default:
 		panic("timeline: unknown ending")
 	}

@@ -2,12 +2,14 @@ package timeline
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"interleave/internal/layout"
 	"interleave/reports"
+	"interleave/reports/internal/label"
 	"interleave/txnproto"
 )
 
@@ -16,32 +18,42 @@ const (
 	screenLines = 24
 )
 
-// Text tells the request's life on one screen, or with everything if all is set. Title says
-// under which protocol and settings it ran. REQUIRES: the request began.
-func (l *Life) Text(title string, all bool) string {
+// Text traces the request through its attempts, abridged to one screen unless all is set. Title
+// names the protocol and settings. REQUIRES: the request began.
+func (l *Life) Text(title string, all bool) string { return l.text(layout.Styler{}, title, all) }
+
+// WriteText writes Text to w.
+func (l *Life) WriteText(w io.Writer, title string, all bool) error {
+	_, err := io.WriteString(w, l.text(layout.StylerFor(w), title, all))
+	return err
+}
+
+func (l *Life) text(s layout.Styler, title string, all bool) string {
 	var b strings.Builder
 	write := func(lines []string) { b.WriteString(strings.Join(lines, "\n") + "\n") }
 	first := l.Own[0]
 	write(fill("", "  ", fmt.Sprintf("request %d of client %d, %s", l.Request, first.Client, title)))
-	write(fill("", "  ", l.summary()))
-	b.WriteString("\n   began  attempt\n")
+	for _, line := range l.summary(s) {
+		write(fill("", "  ", line))
+	}
+	b.WriteString("\n   start   # events of each attempt\n")
 	told := make([][]string, len(l.Own))
 	lines := 0
 	for i, a := range l.Own {
-		told[i] = l.tell(a, all)
+		told[i] = l.tell(s, a, all)
 		lines += len(told[i])
 	}
-	room := screenLines - strings.Count(b.String(), "\n") - 2 // what is left out, and the prompt
+	room := screenLines - strings.Count(b.String(), "\n") - 1 // the prompt
 	from, to := 0, 0                                          // are left out
-	if lines > room && !all {
-		from, to = leaveOut(told, room)
+	if lines > room && len(told) > 2 && !all {
+		from, to = leaveOut(told, room-len(omitted(l.Own[1:len(told)-1])))
 	}
 	for i, t := range told {
 		switch {
 		case i < from || i >= to:
 			write(t)
 		case i == from:
-			write([]string{strings.Repeat(" ", hang) + l.left(from, to)})
+			write(omitted(l.Own[from:to]))
 		}
 	}
 	return b.String()
@@ -70,35 +82,36 @@ func leaveOut(told [][]string, room int) (from, to int) {
 	return from, to
 }
 
-// left counts attempts that are left out by why they were aborted.
-func (l *Life) left(from, to int) string {
+// omitted summarizes the omitted attempts by abort reason.
+func omitted(attempts []*Attempt) []string {
 	var counts [txnproto.NumReasons]int
-	for _, a := range l.Own[from:to] {
+	for _, a := range attempts {
 		counts[a.Reason]++
 	}
 	var parts []string
 	for r, n := range counts {
 		if n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, words(txnproto.AbortReason(r))))
+			parts = append(parts, fmt.Sprintf("%s"+noBreak+"×%d", label.Reason(txnproto.AbortReason(r)), n))
 		}
 	}
-	return fmt.Sprintf("… %d more (%s): --details", to-from, strings.Join(parts, ", "))
+	indent := strings.Repeat(" ", hang)
+	return fill(indent, indent+"  ", fmt.Sprintf("… %d more (see --details): %s", len(attempts), strings.Join(parts, ", ")))
 }
 
 // summary says how the request ended and where its time went.
-func (l *Life) summary() string {
+func (l *Life) summary(s layout.Styler) []string {
 	last := l.Own[len(l.Own)-1]
-	text := "committed"
+	text := s.Good("committed")
 	switch {
 	case last.Ending == RolledBack:
-		text = "rolled back by its program"
+		text = "rolled back by the application"
 	case last.Ending == Unfinished, last.Ending == Aborted && !l.over:
 		text = "unfinished"
 	case last.Ending == Aborted:
-		text = "given up"
+		text = s.Bad("given up")
 	}
 	if len(l.Own) == 1 {
-		return text + " after 1 attempt and " + short(l.lasted())
+		return []string{text + " after 1 attempt in " + short(l.lasted())}
 	}
 	var waited, lost time.Duration
 	paused := l.lasted()
@@ -111,9 +124,12 @@ func (l *Life) summary() string {
 		}
 	}
 	share := func(d time.Duration) string {
-		return fmt.Sprintf("%.0f"+noBreak+"%%", 100*float64(d)/float64(max(l.lasted(), 1)))
+		return fmt.Sprintf("%.0f%%", 100*float64(d)/float64(max(l.lasted(), 1)))
 	}
-	return text + fmt.Sprintf(" after %d attempts and %s (pauses %s, waits %s, lost work %s)", len(l.Own), short(l.lasted()), share(paused), share(waited), share(lost))
+	return []string{
+		fmt.Sprintf("%s after %d attempts in %s", text, len(l.Own), short(l.lasted())),
+		fmt.Sprintf("time: backoff %s, lock wait %s, wasted work %s", share(paused), share(waited), share(lost)),
+	}
 }
 
 // waited is for how long the attempt waited, at one shard or several.
@@ -131,7 +147,7 @@ func (a *Attempt) waited() time.Duration {
 const hang = 13
 
 // tell returns the lines of one attempt: what it waited for, and how it ended.
-func (l *Life) tell(a *Attempt, all bool) []string {
+func (l *Life) tell(s layout.Styler, a *Attempt, all bool) []string {
 	var parts []string
 	least, more, rest := a.worthTelling(all), 0, time.Duration(0)
 	for i := range a.Waits {
@@ -139,25 +155,25 @@ func (l *Life) tell(a *Attempt, all bool) []string {
 		switch {
 		case w.Refused:
 		case w.Lasted() >= least:
-			parts = append(parts, l.wait(a, w))
+			parts = append(parts, s.Wait("waited")+" "+l.wait(a, w))
 		default:
 			more++
 			rest += w.Lasted()
 		}
 	}
 	if rest > a.End.Sub(a.Begin)/10 {
-		parts = append(parts, fmt.Sprintf("waited %d times more, %s in all", more, short(rest)))
+		parts = append(parts, fmt.Sprintf("%s %s in shorter waits (%d)", s.Wait("waited"), short(rest), more))
 	}
 	lasted := short(a.End.Sub(a.Begin))
 	switch a.Ending {
 	case Committed:
-		parts = append(parts, "committed after "+lasted)
+		parts = append(parts, s.Good("committed")+" after "+lasted)
 	case RolledBack:
-		parts = append(parts, "rolled back by its program after "+lasted)
+		parts = append(parts, "rolled back by the application after "+lasted)
 	case Unfinished:
-		parts = append(parts, "still open after "+lasted)
+		parts = append(parts, "still active after "+lasted)
 	case Aborted:
-		parts = append(parts, "aborted after "+lasted+": "+l.cause(a))
+		parts = append(parts, s.Bad("aborted")+" after "+lasted+": "+l.cause(a))
 	default:
 		panic("timeline: unknown ending")
 	}
@@ -188,7 +204,7 @@ func (a *Attempt) worthTelling(all bool) time.Duration {
 
 // wait tells of a wait, and what the one in the way did.
 func (l *Life) wait(a *Attempt, w *Wait) string {
-	text := w.over(l.key(w.Key))
+	text := w.describe(l.key(w.Key))
 	if len(w.For) == 0 {
 		return text
 	}
@@ -197,12 +213,12 @@ func (l *Life) wait(a *Attempt, w *Wait) string {
 		return text
 	}
 	if s := o.access(w.Key, w.Begin); s != nil {
-		text += " (" + s.deed() + " " + short(w.Begin.Sub(s.Reached)) + " before)"
+		text += " (" + s.deed() + " " + short(w.Begin.Sub(s.Reached)) + " earlier)"
 	}
 	for i := range o.Waits {
 		x := &o.Waits[i]
 		if both := min(w.End, x.End).Sub(max(w.Begin, x.Begin)); both > w.Lasted()/2 && len(x.For) > 0 && x.For[0].Txn != a.Txn {
-			return text + ", which waited for " + x.For[0].client()
+			return text + ", itself blocked by " + x.For[0].client()
 		}
 	}
 	return text

@@ -33,18 +33,11 @@ const (
 // is nothing to see.
 func NewPlan(o *reports.Overview) *Plan {
 	p := &Plan{}
-	scene, most := 0, 0.0
-	for i := range o.Scenes {
-		if d := difference(&o.Scenes[i]); d > most {
-			scene, most = i, d
-		}
-	}
-	if most > 0 {
-		s := &o.Scenes[scene]
+	if s := Focus(o); s != nil {
 		for _, e := range layout.Sampled(s.Entries, mostRuns) {
 			name := e.Name
 			if !e.Serializable && s.Entries[0].Serializable {
-				name += " (promises less than serializable)"
+				name += " (weaker than serializable)"
 			}
 			p.add(name, &e)
 		}
@@ -63,6 +56,19 @@ func NewPlan(o *reports.Overview) *Plan {
 	}
 	p.choose()
 	return p
+}
+
+// Focus returns the scene that the timeline shows: the one with the largest relative difference
+// in throughput between protocols. It is nil if no scene has protocols to compare.
+func Focus(o *reports.Overview) *reports.Scene {
+	var scene *reports.Scene
+	most := 0.0
+	for i := range o.Scenes {
+		if d := difference(&o.Scenes[i]); d > most {
+			scene, most = &o.Scenes[i], d
+		}
+	}
+	return scene
 }
 
 // difference is how far the throughputs of a scene's protocols are apart: 0 where there is
@@ -121,19 +127,16 @@ func (p *Plan) Picture(kept []*Stretch) *Clients {
 	c := &Clients{From: p.From, To: p.To}
 	for i, r := range p.Runs {
 		n := clientsOf(r)
-		note := reports.FormatRate(r.Throughput) + " commits/s"
+		note := reports.FormatRate(r.Throughput) + " txn/s"
 		if p.several {
-			note += " with seed " + r.Setting("seed")
+			note += ", seed " + r.Setting("seed")
 		}
 		if n > mostLines {
 			note = fmt.Sprintf("%d of %d clients, ", mostLines, n) + note
 		}
 		c.Runs = append(c.Runs, Lines{Name: p.names[i], Note: note, Clients: n, Attempts: kept[i].Attempts})
 	}
-	c.Title = "What the clients did in the same " + plain(p.To.Sub(p.From))
-	if len(p.Runs) == 1 {
-		c.Title = "What the clients did in " + plain(p.To.Sub(p.From))
-	}
+	c.Title = "Client timeline (" + plain(p.To.Sub(p.From)) + ")"
 	if p.title != "" {
 		c.Title += ", " + p.title
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/reports"
+	"interleave/reports/internal/label"
 	"interleave/txnproto"
 )
 
@@ -40,13 +41,13 @@ func (a *Attempt) String() string {
 	case Committed:
 		return s + ": committed after " + lasted
 	case RolledBack:
-		return s + ": rolled back by its program after " + lasted
+		return s + ": rolled back by the application after " + lasted
 	case Unfinished:
-		return s + ": open for " + lasted
+		return s + ": still active after " + lasted
 	case Aborted:
-		s += ": aborted after " + lasted + ", " + strings.ReplaceAll(a.Reason.String(), "_", " ")
+		s += ": aborted after " + lasted + ", " + label.Reason(a.Reason)
 		if a.KeyKnown {
-			s += fmt.Sprintf(" over key %d", a.Key)
+			s += fmt.Sprintf(" on key %d", a.Key)
 		}
 		return s
 	default:
@@ -55,14 +56,14 @@ func (a *Attempt) String() string {
 }
 
 // String says for how long, for whom and over what somebody waited.
-func (w *Wait) String() string { return w.over(numbered(w.Key)) }
+func (w *Wait) String() string { return "waited " + w.describe(numbered(w.Key)) }
 
 // numbered is how a key is called that has no name.
 func numbered(k txnproto.Key) string { return fmt.Sprintf("key %d", k) }
 
-// over is String with what the key is called.
-func (w *Wait) over(key string) string {
-	s := "waited " + short(w.Lasted())
+// describe gives the duration of the wait, the blocker and the key.
+func (w *Wait) describe(key string) string {
+	s := short(w.Lasted())
 	switch n := len(w.For); {
 	case n == 0:
 		return s + " for the end of the epoch"
@@ -74,7 +75,7 @@ func (w *Wait) over(key string) string {
 	if n := len(w.For) - 1; n > 0 {
 		s += fmt.Sprintf(" and %d more", n)
 	}
-	return s + " over " + key
+	return s + " on " + key
 }
 
 // client is the one who made the attempt.
@@ -84,8 +85,6 @@ func (w Who) client() string {
 	}
 	return fmt.Sprintf("client %d", w.Client)
 }
-
-func words(r txnproto.AbortReason) string { return strings.ReplaceAll(r.String(), "_", " ") }
 
 // noBreak keeps a number with its unit in one line.
 const noBreak = "\u00a0"

@@ -1,0 +1,34 @@
+package charts
+
+import (
+	"slices"
+
+	"interleave/reports"
+)
+
+const (
+	weakNote     = "* weaker than serializable"
+	unsteadyNote = "run too short or not in steady state"
+)
+
+// Footnotes returns the lines to print below the chart: its Note and the meaning of its symbols.
+func (c *Chart) Footnotes() []string {
+	var lines []string
+	if c.weak {
+		lines = append(lines, weakNote)
+	}
+	if c.unsteady {
+		lines = append(lines, reports.Doubt+" "+unsteadyNote)
+	}
+	if c.Note != "" {
+		lines = append(lines, c.Note)
+	}
+	return lines
+}
+
+func isWeak(e reports.Entry) bool     { return !e.Serializable }
+func isUnsteady(e reports.Entry) bool { return e.Unsteady }
+
+func anyEntry(match func(reports.Entry) bool, scenes ...*reports.Scene) bool {
+	return slices.ContainsFunc(scenes, func(s *reports.Scene) bool { return slices.ContainsFunc(s.Entries, match) })
+}

@@ -1,0 +1,79 @@
+package charts
+
+import (
+	"hash/crc32"
+	"maps"
+	"slices"
+
+	"interleave/reports/draw"
+)
+
+// reservedStyles fixes the style of each built-in protocol: its index here is the argument of
+// draw.Protocol, draw.Mark and draw.Dash. Protocols that are often compared differ in colour.
+// Published figures depend on these positions, so entries must not move.
+var reservedStyles = [draw.Colours * draw.Markers]string{
+	"2pl", "to", "occ", "si", "2pl-nowait", "2pl-waitdie", "mvto", "calvin",
+	"silo", "2pl-woundwait", "sqlite", "tictoc", "ssi", "rc", "occ-version", "occ-forward",
+	"postgres", "occ-parallel", "2pl-basic", "to-thomas", "mv2pl", "to-strict", "2pl-timeout", "",
+	"", "innodb", "", "2pl-ordered",
+}
+
+// assignStyles maps series names to styles, given the protocol of each series.
+//
+// A built-in protocol gets its reserved style and any other protocol a spare one derived from its
+// name. Of several variants of a protocol, the first by name gets that style; the rest get the
+// spare styles that differ most from those in use.
+func assignStyles(protocolOf map[string]string) map[string]int {
+	styles, seen := map[string]int{}, map[string]bool{}
+	var used []int
+	var variants []string
+	for _, name := range slices.Sorted(maps.Keys(protocolOf)) {
+		protocol := protocolOf[name]
+		if seen[protocol] {
+			variants = append(variants, name)
+			continue
+		}
+		seen[protocol] = true
+		style := slices.Index(reservedStyles[:], protocol)
+		if style < 0 {
+			spare := spareStyles(protocol)
+			style = spare[max(0, slices.IndexFunc(spare, func(s int) bool { return !slices.Contains(used, s) }))]
+		}
+		styles[name], used = style, append(used, style)
+	}
+	for _, name := range variants {
+		style := slices.MinFunc(spareStyles(name), func(a, b int) int { return similarity(a, used) - similarity(b, used) })
+		styles[name], used = style, append(used, style)
+	}
+	return styles
+}
+
+// spareStyles returns the unreserved styles, starting at one that depends only on name.
+func spareStyles(name string) []int {
+	var spare []int
+	for style, protocol := range reservedStyles {
+		if protocol == "" {
+			spare = append(spare, style)
+		}
+	}
+	first := crc32.ChecksumIEEE([]byte(name)) % uint32(len(spare))
+	return slices.Concat(spare[first:], spare[:first])
+}
+
+// similarity scores how easily a style is confused with those in use.
+func similarity(style int, used []int) (score int) {
+	for _, other := range used {
+		sameMarker := style%draw.Markers == other%draw.Markers
+		switch {
+		case style == other:
+			score += 1000
+		case sameMarker && draw.Dash(style) == draw.Dash(other): // identical in greyscale
+			score += 10
+		case draw.Protocol(style) == draw.Protocol(other):
+			score += 3
+		case sameMarker:
+			score++
+		}
+	}
+	return score
+}

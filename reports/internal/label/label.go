@@ -1,0 +1,45 @@
+// Package label has the display names that charts and timelines use for enumerated values.
+package label
+
+import (
+	"cmp"
+
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+var reasons = [txnproto.NumReasons]string{
+	txnproto.NoWait:            "lock conflict (no-wait)",
+	txnproto.LockTimeout:       "lock timeout",
+	txnproto.TSOrder:           "timestamp-order violation",
+	txnproto.Validation:        "validation failure",
+	txnproto.WriteConflict:     "write-write conflict",
+	txnproto.SSIPivot:          "SSI dangerous structure",
+	txnproto.Cascade:           "cascading abort",
+	txnproto.LeaderChange:      "leader change",
+	txnproto.RPCTimeout:        "RPC timeout",
+	txnproto.CannotLock:        "lock not available",
+	txnproto.Constraint:        "constraint violation",
+	txnproto.Reconnaissance:    "stale reconnaissance",
+	txnproto.Pending:           "pending-commit conflict",
+	txnproto.ForwardValidation: "forward validation failure",
+}
+
+// Reason returns the display name of an abort reason.
+func Reason(r txnproto.AbortReason) string { return cmp.Or(reasons[r], r.String()) }
+
+var parts = [wire.NumParts]string{
+	wire.PartCPUQueue:     "CPU queue",
+	wire.PartCPUService:   "CPU service",
+	wire.PartLockWait:     "lock wait",
+	wire.PartDisk:         "log write",
+	wire.PartCommit:       "two-phase commit",
+	wire.PartAdmission:    "admission queue",
+	wire.PartThink:        "think time",
+	wire.PartLostAttempts: "aborted attempts",
+	wire.PartTimestamp:    "timestamp wait",
+	wire.PartDataDisk:     "data disk",
+}
+
+// Part returns the display name of a component of latency.
+func Part(p wire.Part) string { return cmp.Or(parts[p], p.String()) }
