@@ -145,6 +145,7 @@ func (l *Life) culprit(a *Attempt) *Attempt {
 		}
 		switch done := o.decided(); {
 		case done == 0 && o.End <= at: // aborted before
+		case o.End < a.Begin && (a.Reason == txnproto.NoWait || a.Reason == txnproto.WaitDie): // no longer holds the lock
 		case done == 0 || done > at:
 			open = o
 		case committed == nil || done > committed.decided():

@@ -238,6 +238,7 @@ func (s *Step) deed() string {
 
 // fill is layout.Fill for a text with noBreak in it.
 func fill(lead, indent, text string) []string {
+	text = strings.NewReplacer("client ", "client"+noBreak, "key ", "key"+noBreak).Replace(text)
 	lines := layout.Fill(lead, indent, strings.Split(text, " "), screenWidth)
 	for i := range lines {
 		lines[i] = strings.ReplaceAll(lines[i], noBreak, " ")
