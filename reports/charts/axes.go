@@ -24,7 +24,7 @@ func timeAxis(name string, s *draw.Scale) axis {
 	switch {
 	case s.To < 1e6:
 		return axis{s, name, "µs", 1e3}
-	case s.To < 1e10:
+	case s.To < 2e9, s.Logarithmic && s.To <= 1e10:
 		return axis{s, name, "ms", 1e6}
 	default:
 		return axis{s, name, "s", 1e9}

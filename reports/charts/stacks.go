@@ -129,7 +129,7 @@ func letter(i int) string { return string(rune('a' + i)) }
 
 func (s *Set) divided(scene *reports.Scene, k *stacks, most float64) (*draw.Canvas, float64) {
 	r := s.briefly(scene)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.room, draw.Width-valueRoom)
+	c, x := &draw.Canvas{}, draw.UpTo(most, 5, r.room, draw.Width-valueRoom)
 	c.Text("title", 0, 14, draw.Start, k.title)
 	c.Text("mark", draw.Width, 14, draw.End, k.whole.head.Shown)
 	height := r.axis(c, axis{Scale: x, perUnit: 0.01})

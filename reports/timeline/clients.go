@@ -91,7 +91,7 @@ type Key struct {
 
 // Keys are the meanings of the picture's colours.
 func Keys() []Key {
-	return []Key{{"useful work", draw.Work, workHeight}, {"wasted work (aborted)", draw.Lost, workHeight}, {"lock wait", draw.Wait, waitHeight}}
+	return []Key{{"useful work", draw.Work, workHeight}, {"wasted work (aborted)", draw.Lost, workHeight}, {"blocked", draw.Wait, waitHeight}}
 }
 
 // Sample returns a piece of a line in the key's colour.

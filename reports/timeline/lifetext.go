@@ -128,7 +128,7 @@ func (l *Life) summary(s layout.Styler) []string {
 	}
 	return []string{
 		fmt.Sprintf("%s after %d attempts in %s", text, len(l.Own), short(l.lasted())),
-		fmt.Sprintf("time: backoff %s, lock wait %s, wasted work %s", share(paused), share(waited), share(lost)),
+		fmt.Sprintf("time: backoff %s, blocked %s, wasted work %s", share(paused), share(waited), share(lost)),
 	}
 }
 
