@@ -48,7 +48,7 @@ func TestUnstableIsNeverBest(t *testing.T) {
 	if err := reports.WriteAnswer(&text, []*reports.Result{over, under}, 80); err != nil {
 		t.Fatal(err)
 	}
-	_, rest, _ := strings.Cut(text.String(), " best ")
+	_, rest, _ := strings.Cut(text.String(), "  best ")
 	_, rest, _ = strings.Cut(rest, "\n")
 	if line, _, _ := strings.Cut(rest, "\n"); !strings.HasPrefix(line, "2pl ") || !strings.Contains(line, " unstable ") {
 		t.Error(text.String())

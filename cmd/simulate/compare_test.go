@@ -30,7 +30,7 @@ func TestCompareResults(t *testing.T) {
 		"old same --exact":             {exitOK, ""},
 		"old slower":                   {exitFailed, "REGRESSION  2pl under uniform keys: throughput, mean latency\n  Mean latency +1"},
 		"slower old":                   {exitOK, "No statistically significant regression"},
-		"slower old --exact":           {exitFailed, "better"},
+		"slower old --exact":           {exitFailed, "improvement"},
 		"old slower --format markdown": {exitFailed, "**REGRESSION** 2pl under uniform keys: throughput, mean latency\n"},
 		"old slower --format junit":    {exitFailed, `<failure message="REGRESSION: throughput, mean latency" type="WORSE">`},
 		"old slower --tolerance 10000": {exitBadInput, "tolerance: \"10000\" is not allowed: want a whole number from 0 to 1000"},
