@@ -5,6 +5,7 @@ import (
 
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/internal/label"
 )
 
 const (
@@ -102,7 +103,7 @@ func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas
 	for i := range scene.Entries {
 		e, y := &scene.Entries[i], r.middle(i)
 		v := m.of(e)
-		c.Begin(s.class(e), m.hint(e, scene.Title))
+		c.Begin(s.class(e), m.hint(e, label.Setting(scene.Title)))
 		r.write(c, i, m.value(e))
 		class := "bar"
 		if !e.Serializable {

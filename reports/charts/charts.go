@@ -9,6 +9,7 @@ import (
 	"interleave/internal/layout"
 	"interleave/reports"
 	"interleave/reports/draw"
+	"interleave/reports/internal/label"
 )
 
 // Kinds names what can be drawn, in order.
@@ -40,7 +41,7 @@ func (c *Chart) Label() string {
 	if c.Under == "" {
 		return c.Title
 	}
-	return c.Title + ", " + c.Under
+	return c.Title + ", " + label.Setting(c.Under)
 }
 
 // Sample is one entry of a legend.

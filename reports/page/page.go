@@ -17,6 +17,7 @@ import (
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
+	"interleave/reports/internal/label"
 	"interleave/reports/timeline"
 )
 
@@ -30,10 +31,11 @@ var style string
 var script string
 
 var layoutOfPage = template.Must(template.New("page").Funcs(template.FuncMap{
-	"svg":    func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
-	"sample": sample,
-	"table":  newTable,
-	"short":  func(digest string) string { return digest[:min(12, len(digest))] },
+	"svg":     func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
+	"setting": label.Setting,
+	"sample":  sample,
+	"table":   newTable,
+	"short":   func(digest string) string { return digest[:min(12, len(digest))] },
 }).Parse(source))
 
 // About is what a comparison is for. Without a question the page has a title of its own.

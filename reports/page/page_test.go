@@ -169,6 +169,9 @@ func TestOpening(t *testing.T) {
 	}
 	_, body, _ := strings.Cut(write(t, results), "<main>")
 	chart, rest, _ := strings.Cut(body, `<div class="answer">`)
+	if !strings.Contains(chart, "Results for zipfian keys (theta 0.8)") {
+		t.Error("the heading does not name the setting")
+	}
 	headline, _, _ := strings.Cut(rest, "</div>")
 	if !strings.Contains(chart, "Throughput 777") || !strings.Contains(headline, "777") || strings.Contains(headline, "990") {
 		t.Errorf("headline %s follows %s", headline, chart)

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/layout"
 	"interleave/reports"
+	"interleave/reports/internal/label"
 	"interleave/sim/event"
 )
 
@@ -41,12 +42,12 @@ func NewPlan(o *reports.Overview) *Plan {
 			}
 			p.add(name, &e)
 		}
-		p.title = cmp.Or(s.Title, reports.Keys(s.Entries[0].Runs[0]))
+		p.title = cmp.Or(label.Setting(s.Title), reports.Keys(s.Entries[0].Runs[0]))
 	} else {
 		for _, s := range layout.Sampled(o.Scenes, mostRuns) {
 			name := s.Entries[0].Name
 			if s.Title != "" && len(o.Scenes) > 1 {
-				name += ", " + s.Title
+				name += ", " + label.Setting(s.Title)
 			}
 			p.add(name, &s.Entries[0])
 		}

@@ -3,6 +3,7 @@ package label
 
 import (
 	"cmp"
+	"regexp"
 
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -30,11 +31,11 @@ func Reason(r txnproto.AbortReason) string { return cmp.Or(reasons[r], r.String(
 
 var parts = [wire.NumParts]string{
 	wire.PartCPUQueue:     "CPU queue",
-	wire.PartCPUService:   "CPU service",
+	wire.PartCPUService:   "CPU",
 	wire.PartLockWait:     "lock wait",
-	wire.PartDisk:         "log write",
-	wire.PartCommit:       "two-phase commit",
-	wire.PartAdmission:    "admission queue",
+	wire.PartDisk:         "log disk",
+	wire.PartCommit:       "2PC",
+	wire.PartBackoff:      "retry backoff",
 	wire.PartThink:        "think time",
 	wire.PartLostAttempts: "aborted attempts",
 	wire.PartTimestamp:    "timestamp wait",
@@ -43,3 +44,9 @@ var parts = [wire.NumParts]string{
 
 // Part returns the display name of a component of latency.
 func Part(p wire.Part) string { return cmp.Or(parts[p], p.String()) }
+
+var skewedKeys = regexp.MustCompile(`^(\S+) ([0-9][0-9.e-]*) keys`)
+
+// Setting returns the display form of a scene's title: "zipfian keys (theta 0.8)" for
+// "zipfian 0.8 keys". The title itself is stable, because file names derive from it.
+func Setting(title string) string { return skewedKeys.ReplaceAllString(title, "$1 keys (theta $2)") }
