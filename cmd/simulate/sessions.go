@@ -16,7 +16,7 @@ import (
 // usualSystem is the protocol under which sessions are shown where none is asked for.
 const usualSystem = "postgres"
 
-// sessions runs statements that several people type.
+// sessions runs interleaved SQL sessions.
 func (a *app) sessions(f *scheduleFlags, file, text string) error {
 	for _, x := range []struct {
 		flag  string
@@ -30,7 +30,7 @@ func (a *app) sessions(f *scheduleFlags, file, text string) error {
 		{"waits", f.waits != ""},
 	} {
 		if x.given {
-			return badf("%s: is for schedules such as 'r1(x) w2(x)': not for statements in SQL", x.flag)
+			return badf("%s: not supported for SQL sessions: want a schedule such as 'r1(x) w2(x)'", x.flag)
 		}
 	}
 	script, err := sessions.Parse(file, text)
@@ -89,7 +89,7 @@ func (f *scheduleFlags) sessionProtocols() ([]string, error) {
 				return nil, bad(err)
 			}
 			if slices.Contains(names[:i], names[i]) {
-				return nil, badf("protocol: %q is there twice", names[i])
+				return nil, badf("protocol: %q is listed twice", names[i])
 			}
 		}
 		return names, nil
@@ -115,7 +115,7 @@ func protocolWith(name string, given map[string]string) (*txnproto.Protocol, txn
 // sessionsText shows one order step by step, and of several how they end. Protocols beside the one
 // that is shown have a line each.
 func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result) string {
-	var b strings.Builder
+	var b layout.Styled
 	several := len(all[0]) > 1
 	shown := len(all)
 	if f.protocols == "" || f.protocols == "all" {
@@ -127,14 +127,16 @@ func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result
 		}
 		r := runs[0]
 		if !several {
-			fmt.Fprintf(&b, "%s\n\n%s", r.Protocol, r.Text(s))
+			fmt.Fprintf(&b, "%s\n\n", r.Protocol)
+			_ = r.WriteText(&b, s) // writes to memory
 			continue
 		}
-		fmt.Fprintf(&b, "%s: how %d orders of the steps end\n\n%s", r.Protocol, len(runs), sessions.OutcomesText(runs))
+		fmt.Fprintf(&b, "%s: outcomes of %d interleavings\n\n%s", r.Protocol, len(runs), sessions.OutcomesText(runs))
 		outcomes, _ := sessions.Outcomes(runs)
 		for _, o := range outcomes {
 			if f.explain {
-				fmt.Fprintf(&b, "\n%s\n\n%s", s.OrderText(o.First.Order), o.First.Text(s))
+				fmt.Fprintf(&b, "\nInterleaving: %s\n\n", s.OrderText(o.First.Order))
+				_ = o.First.WriteText(&b, s) // writes to memory
 			}
 		}
 	}
@@ -145,12 +147,12 @@ func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result
 	t := &layout.Text{}
 	for _, runs := range all {
 		outcomes, _ := sessions.Outcomes(runs)
-		words := "the order cannot happen: a session would have to type while it waits"
+		words := runs[0].Describe()
 		if len(outcomes) > 0 {
-			words = outcomes[0].First.Summary()
+			words = outcomes[0].First.Describe()
 		}
 		if len(outcomes) > 1 {
-			words = fmt.Sprintf("%d ways to end, mostly %s", len(outcomes), words)
+			words = fmt.Sprintf("%d outcomes; most frequent: %s", len(outcomes), words)
 		}
 		t.Wrap(layout.Pad("  "+runs[0].Protocol, 17), words)
 	}

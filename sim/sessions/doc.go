@@ -1,11 +1,11 @@
-// Package sessions runs what several people type into a database, statement by statement, and
-// tells who got which answer, who waits for whom, and what is there in the end.
+// Package sessions runs interleaved SQL sessions statement by statement, and reports each
+// statement's result, the lock waits, the final state and any anomalies.
 //
-// A Script is read from two forms: lines such as "A: begin", and the specifications of
-// PostgreSQL's isolation tester (src/test/isolation in its sources). Run carries out its steps in
-// one order, Orders names those that there are.
+// Parse reads labelled statements such as "A: begin", or a spec for PostgreSQL's isolation tester
+// (src/test/isolation in its source). Script.Run executes one interleaving, called an order in
+// this API, and Script.AllOrders enumerates them.
 //
-// Each session is a client of the simulator, whose programs pause until the next statement is
-// there. Clients, host and controller are those of any run, on one machine without replication. A
-// statement that waits does so until somebody lets it go on; meanwhile the others get their turns.
+// Each session is a simulator client that pauses between statements. It runs against the same
+// controller as a full simulation, on one node without replication. While one session is
+// blocked, the others continue.
 package sessions

@@ -13,7 +13,7 @@ func (s *Script) AllOrders() ([][]int, error) {
 		own[x.Session] = append(own[x.Session], i)
 	}
 	if count(own) > MaxOrders {
-		return nil, fmt.Errorf("%s: there are more than %d orders of its %d steps: want fewer steps, or permutations that are named", s.File, MaxOrders, len(s.Steps))
+		return nil, fmt.Errorf("%s: more than %d interleavings of %d steps: want fewer steps, or explicit permutations", s.File, MaxOrders, len(s.Steps))
 	}
 	var all [][]int
 	order := make([]int, 0, len(s.Steps))
@@ -51,7 +51,7 @@ func (s *Script) CheckRuns(sample *Result, runs int) error {
 		rows += len(t.Rows)
 	}
 	if rows*runs > limit {
-		return fmt.Errorf("%s: %d runs with %d statements and result rows each exceed the limit of %d: want fewer protocols, orders or rows", s.File, runs, rows, limit)
+		return fmt.Errorf("%s: %d runs with %d statements and result rows each exceed the limit of %d: want fewer protocols, interleavings or rows", s.File, runs, rows, limit)
 	}
 	return nil
 }

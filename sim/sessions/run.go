@@ -63,7 +63,13 @@ type Result struct {
 	Cycles    [][]string `json:"cycles,omitempty"`    // of each anomaly, a line an edge
 	Lost      []string   `json:"lost,omitempty"`      // whose updates are lost
 	Notes     []string   `json:"notes,omitempty"`     // what the system does not have
-	Held      bool       `json:"-"`                   // somebody could not type when it was his turn
+	Held      bool       `json:"-"`                   // a blocked session's statement was deferred
+
+	// QueryResult is the result of Script.FinalQuery.
+	QueryResult Table `json:"-"`
+	// OldVersions is the largest number of superseded row versions that the store retained after
+	// any step. Versions loaded by the setup are not counted.
+	OldVersions uint64 `json:"-"`
 }
 
 const (
@@ -78,7 +84,7 @@ const (
 // Run carries out the steps of s in one order under a protocol.
 func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialect *sql.Dialect, order []int) (*Result, error) {
 	if protocol.Declares || protocol.Sequenced {
-		return nil, fmt.Errorf("protocol: %s has to know beforehand what a transaction does: want one under which somebody can type", protocol.Name)
+		return nil, fmt.Errorf("protocol: %s needs predeclared read/write sets: want a protocol that supports interactive transactions", protocol.Name)
 	}
 	r := &run{
 		Script: s, loop: event.New(), owner: map[txnproto.TxnID]*session{},
@@ -90,7 +96,7 @@ func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialec
 			return nil, err
 		}
 		if r.db.InitialRows() > maxRows {
-			return nil, fmt.Errorf("%s:%d: the setup has more than the limit of %d rows and index entries", s.File, x.Line, maxRows)
+			return nil, fmt.Errorf("%s:%d: the setup exceeds the limit of %d rows and index entries", s.File, x.Line, maxRows)
 		}
 	}
 	for i := range s.Sessions {
@@ -218,6 +224,7 @@ func (r *run) play() error {
 		x.goOn()
 		r.pass(stepwise.StepTime, func() bool { return false })
 		r.note()
+		r.out.OldVersions = max(r.out.OldVersions, r.Cluster.Control().Extra["old-versions"])
 	}
 	r.pass(patience, func() bool {
 		for _, x := range r.sessions {
@@ -289,6 +296,19 @@ func (r *run) end() error {
 		}
 		r.out.Cycles = append(r.out.Cycles, strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n"))
 	}
+	return r.queryFinalState()
+}
+
+func (r *run) queryFinalState() error {
+	if r.FinalQuery == "" {
+		return nil
+	}
+	x := r.db.NewSession(nil)
+	s, a := x.Ask(r.db.Final(r.Cluster.View()), sql.Source{Text: r.FinalQuery}, r.sessions[0].variable)
+	if a.Err != nil {
+		return fmt.Errorf("%s: %w", sqltext.Excerpt(r.FinalQuery), a.Err)
+	}
+	r.out.QueryResult = Table{Columns: s.Columns, Rows: texts(r.sessions[0].sql.Dialect, a.Rows)}
 	return nil
 }
 

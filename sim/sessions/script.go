@@ -16,6 +16,9 @@ type Script struct {
 	// Orders are those that the script names, as places in Steps; none: all that there are.
 	Orders [][]int
 	typed  bool // as lines, one after another: who cannot type yet does so later
+
+	// FinalQuery, if set, is run on the final state. See Result.QueryResult.
+	FinalQuery string
 }
 
 // Session is somebody who types.
@@ -64,7 +67,7 @@ func Parse(file, text string) (*Script, error) {
 		err = s.lines(text)
 	}
 	if err == nil && len(s.Steps) == 0 {
-		err = fmt.Errorf("%s: nobody does anything in it: want lines such as 'A: begin', or sessions with steps", file)
+		err = fmt.Errorf("%s: no session statements: want lines such as 'A: begin', or an isolation tester spec with steps", file)
 	}
 	return s, err
 }

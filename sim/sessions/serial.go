@@ -11,6 +11,9 @@ import (
 	"interleave/workloads/sql"
 )
 
+// staleRead is the JSON name of an anomaly that affects query results but not the final state.
+const staleRead = "a read that was out of date"
+
 // mostSerial bounds how many sessions are tried in all serial orders.
 const mostSerial = 4
 
@@ -56,7 +59,7 @@ func (s *Script) compareSerial(r *Result, protocol *txnproto.Protocol, params tx
 		r.Lost = nil
 		for i, a := range r.Anomalies {
 			if spoilsTables(a) {
-				r.Anomalies[i] = "a read that was out of date"
+				r.Anomalies[i] = staleRead
 			}
 		}
 	}

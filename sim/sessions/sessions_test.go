@@ -78,7 +78,7 @@ A: select * from t; B: rollback; A: commit;`
 		}
 		return r.Text(s)
 	}
-	if first, again := run(), run(); first != again || !strings.Contains(first, "t: (1, 1)") {
+	if first, again := run(), run(); first != again || !strings.Contains(first, "t: id = 1, v = 1") {
 		t.Errorf("first\n%s\nthen\n%s", first, again)
 	}
 }

@@ -44,7 +44,7 @@ func (s *Script) specification(text string) error {
 		case "step":
 			step := Step{Name: r.word(), Session: len(s.Sessions) - 1}
 			if step.Session < 0 {
-				err = errors.New("a step before the first session")
+				err = errors.New("step outside a session: want a session line first")
 				break
 			}
 			step.Text, err = r.block()
@@ -73,7 +73,7 @@ func (s *Script) permutation(r *reader) error {
 		}
 		at := slices.IndexFunc(s.Steps, func(x Step) bool { return x.Name == name })
 		if at < 0 {
-			return fmt.Errorf("permutation: %q is no step", name)
+			return fmt.Errorf("permutation: unknown step %q", name)
 		}
 		order = append(order, at)
 		r.bracket()
@@ -156,5 +156,5 @@ func (r *reader) block() ([]sql.Source, error) {
 			return sql.Split(block), nil
 		}
 	}
-	return nil, errors.New("the } is missing")
+	return nil, errors.New("missing closing }")
 }

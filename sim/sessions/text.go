@@ -1,7 +1,9 @@
 package sessions
 
 import (
+	"cmp"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -9,83 +11,131 @@ import (
 	"interleave/internal/layout"
 )
 
-// answerAt is the column in which answers stand that have room beside their statement.
-const answerAt = 46
+const infeasible = "infeasible: the next statement belongs to a blocked session"
 
-// Text tells what happened, and what is there in the end.
-func (r *Result) Text(s *Script) string {
-	t := &layout.Text{}
-	t.Line("")
-	for _, x := range r.Open {
-		t.Wrap("", x+" has not ended its transaction: it is rolled back.")
-	}
-	for _, f := range r.Final {
-		t.Wrap("In the end  ", input.Printable(f.Name+": "+f.text()))
-	}
-	t.Wrap("            ", r.verdict())
-	for _, n := range r.Notes {
-		t.Wrap("note: ", n)
-	}
-	return r.Story(s) + t.String()
+// Text returns the transcript, the final state and the result of the isolation check.
+func (r *Result) Text(s *Script) string { return r.text(s, layout.Styler{}) }
+
+// WriteText writes Text to w.
+func (r *Result) WriteText(w io.Writer, s *Script) error {
+	_, err := io.WriteString(w, r.text(s, layout.StylerFor(w)))
+	return err
 }
 
-// Story tells what happened, a line for each statement with its answer.
-func (r *Result) Story(s *Script) string {
-	t := &text{}
-	for _, x := range s.Sessions {
-		t.names = max(t.names, layout.Width(x.Name)+2)
+// Story returns the transcript: each statement with its result.
+func (r *Result) Story(s *Script) string { return r.transcript(s, layout.Styler{}) }
+
+// WriteStory writes Story to w.
+func (r *Result) WriteStory(w io.Writer, s *Script) error {
+	_, err := io.WriteString(w, r.transcript(s, layout.StylerFor(w)))
+	return err
+}
+
+func (r *Result) text(s *Script, style layout.Styler) string {
+	t := &layout.Text{}
+	field := func(label, value string) { t.Wrap(layout.Pad(label, len("final state  ")), value) }
+	t.Line("")
+	if len(r.Open) > 0 {
+		field("rolled back", strings.Join(r.Open, ", ")+" (transaction still open at the end of the script)")
 	}
+	label := "final state"
+	for _, table := range r.FinalState() {
+		field(label, table)
+		label = ""
+	}
+	switch found := strings.Join(r.AnomalyNames(), ", "); {
+	case !r.Kept:
+		field("anomalies", fmt.Sprintf("%s (%s: %s guarantees %s)", found, style.Bad("isolation check failed"), r.Protocol, r.Promised))
+	case found == "":
+		field("anomalies", "none (equivalent to a serial execution)")
+	default:
+		field("anomalies", fmt.Sprintf("%s (allowed by %s at this isolation level)", style.Bad(found), r.Protocol))
+	}
+	if len(r.Lost) > 0 {
+		field("overwritten", "the update by "+strings.Join(unique(r.Lost), " and "))
+	}
+	for _, n := range r.Notes {
+		field("note", n)
+	}
+	return r.transcript(s, style) + t.String()
+}
+
+// transcriptLine is a statement and its result. The session's name is padded.
+type transcriptLine struct{ session, statement, result string }
+
+// fits reports whether the result can start at column on the statement's line.
+func (l transcriptLine) fits(column int) bool {
+	return layout.Width(l.session+l.statement)+2 <= column && column+layout.Width(l.result) <= layout.ScreenWidth
+}
+
+// resultColumn returns the leftmost column at which the most results fit.
+func resultColumn(lines []transcriptLine) int {
+	const leftmost = 46
+	best, most := leftmost, 0
+	for column := leftmost; column < layout.ScreenWidth; column++ {
+		n := 0
+		for _, l := range lines {
+			if l.result != "" && l.fits(column) {
+				n++
+			}
+		}
+		if n > most {
+			best, most = column, n
+		}
+	}
+	return best
+}
+
+func (r *Result) transcript(s *Script, style layout.Styler) string {
+	indent := 0
+	for _, x := range s.Sessions {
+		indent = max(indent, layout.Width(x.Name)+2)
+	}
+	lines := make([]transcriptLine, len(r.Events))
 	for i := range r.Events {
 		e := &r.Events[i]
-		statement := oneLine(e.Text)
+		statement, result := strings.Join(strings.Fields(e.Text), " "), e.answer()
 		if e.Late {
-			statement = "… goes on"
+			statement = "(wait ends)"
 		}
-		t.line(e.Session, input.Printable(statement), input.Printable(e.answer()))
+		if e.Waits {
+			result = style.Wait(result)
+		} else if e.Error != "" {
+			result = style.Bad(result)
+		}
+		lines[i] = transcriptLine{layout.Pad(e.Session, indent), input.Printable(statement), result}
+	}
+	t, column := &layout.Text{}, resultColumn(lines)
+	for _, l := range lines {
+		if l.fits(column) {
+			t.Line(layout.Pad(l.session+l.statement, column) + l.result)
+			continue
+		}
+		t.Wrap(l.session, l.statement)
+		if l.result != "" {
+			t.Wrap(strings.Repeat(" ", indent+2)+"→ ", l.result)
+		}
 	}
 	if r.Impossible {
-		t.Line("This order ends here: the next statement is of a session that still waits.")
+		t.Line("Interleaving " + infeasible + ".")
 	}
 	return t.String()
 }
 
-// oneLine is a statement without the breaks that its file has.
-func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
-
-// text is a report under way.
-type text struct {
-	layout.Text
-	names int // how wide the column of names is
-}
-
-// line sets an answer beside its statement or, where both are too long for that, below.
-func (t *text) line(name, statement, answer string) {
-	lead := layout.Pad(name, t.names)
-	one := layout.Pad(lead+statement+" ", answerAt)
-	if layout.Width(one) == answerAt && layout.Width(answer) <= layout.ScreenWidth-answerAt {
-		t.Line(one + answer)
-		return
-	}
-	t.Wrap(lead, statement)
-	if answer != "" {
-		t.Wrap(strings.Repeat(" ", t.names+2), answer)
-	}
-}
-
-// answer is an answer in one line.
+// answer is the statement's result in one printable line.
 func (e *Event) answer() string {
 	switch {
 	case e.Waits && len(e.For) > 0 && e.Over == "":
 		return "waits for " + strings.Join(unique(e.For), " and ")
 	case e.Waits && len(e.For) > 0:
-		return fmt.Sprintf("waits for %s, over %s", strings.Join(unique(e.For), " and "), e.Over)
+		return fmt.Sprintf("waits for %s on %s", strings.Join(unique(e.For), " and "), e.Over)
 	case e.Waits:
 		return "waits"
 	case e.Error != "":
-		return fmt.Sprintf("ERROR %s: %s", e.Code, e.Error)
+		return fmt.Sprintf("ERROR %s: %s", e.Code, input.Printable(e.Error))
 	case e.Columns != nil:
 		t := Table{Columns: e.Columns, Rows: e.Rows}
-		return t.text()
+		return t.Text()
 	case e.Tag == "ROLLBACK" && !strings.HasPrefix(strings.ToLower(strings.TrimSpace(e.Text)), "rollback"):
 		return "rolled back"
 	case strings.HasPrefix(e.Tag, "UPDATE "), strings.HasPrefix(e.Tag, "DELETE "), strings.HasPrefix(e.Tag, "INSERT "):
@@ -108,167 +158,110 @@ func unique(names []string) []string {
 // mostRows is how many rows of a table are shown.
 const mostRows = 12
 
-// text is a table in one line: the value alone where there is one, else rows in brackets.
-func (t *Table) text() string {
-	switch {
-	case len(t.Rows) == 0:
-		return "no row"
-	case len(t.Rows) == 1 && len(t.Columns) == 1:
-		return t.Columns[0] + " = " + t.Rows[0][0]
+// Text returns the rows in one line with their column names: "id = 1, v = 2" for one row,
+// "id = 1, 2" for one column, and otherwise "(id, v) = (1, 2), (2, 5)".
+func (t *Table) Text() string {
+	if len(t.Rows) == 0 {
+		return "no rows"
 	}
-	var rows []string
-	for i, row := range t.Rows {
-		if i == mostRows {
-			rows = append(rows, fmt.Sprintf("… %d rows in all", len(t.Rows)))
-			break
+	const equals = layout.NoBreak + "=" + layout.NoBreak
+	var parts []string
+	if len(t.Rows) == 1 && len(t.Rows[0]) == len(t.Columns) {
+		for i, v := range t.Rows[0] {
+			parts = append(parts, input.Printable(t.Columns[i])+equals+input.Printable(v))
 		}
-		rows = append(rows, "("+strings.Join(row, ", ")+")")
+		return strings.Join(parts, ", ")
 	}
-	return strings.Join(rows, " ")
+	for _, row := range t.Rows[:min(len(t.Rows), mostRows)] {
+		parts = append(parts, tuple(row))
+	}
+	if len(t.Rows) > mostRows {
+		parts = append(parts, fmt.Sprintf("… (%d rows)", len(t.Rows)))
+	}
+	return tuple(t.Columns) + " = " + strings.Join(parts, ", ")
 }
 
-// verdict says which isolation was kept, and what no serial order would have allowed.
-func (r *Result) verdict() string {
-	found := unique(r.Anomalies)
-	switch {
-	case !r.Kept:
-		return fmt.Sprintf("NOT KEPT: %s promises %s, and there is %s\n", r.Protocol, r.Promised, strings.Join(found, ", "))
-	case len(found) == 0:
-		return "as if they had come one after another"
+// tuple formats a row. A short one is not broken across lines.
+func tuple(values []string) string {
+	const short = 24
+	text := input.Printable(strings.Join(values, ", "))
+	if layout.Width(text) <= short {
+		text = strings.ReplaceAll(text, " ", layout.NoBreak)
 	}
-	text := fmt.Sprintf("%s, which %s allows at this level", strings.Join(found, ", "), r.Protocol)
-	if len(r.Lost) > 0 {
-		text += ": what " + strings.Join(unique(r.Lost), " and ") + " wrote is overwritten by somebody who had not seen it"
+	if len(values) == 1 {
+		return text
 	}
-	return text
+	return "(" + text + ")"
 }
 
-// Outcome is what several orders have in common: how they end.
-type Outcome struct {
-	Orders int     `json:"orders"`
-	First  *Result `json:"first"` // of them
+// Describe lists the final tables, errors and anomalies in one labelled line.
+func (r *Result) Describe() string {
+	if r.Impossible {
+		return infeasible
+	}
+	parts := slices.Concat(r.FinalState(), r.Errors())
+	if names := r.AnomalyNames(); len(names) > 0 {
+		parts = append(parts, "anomaly: "+strings.Join(names, ", "))
+	}
+	return strings.Join(parts, "; ")
 }
 
-// Outcomes groups results by what is there in the end, the errors and the anomalies, the most
-// frequent first. impossible is how many orders nobody can type.
-func Outcomes(all []*Result) (outcomes []Outcome, impossible int) {
-	places := map[string]int{}
-	for _, r := range all {
-		if r.Impossible {
-			impossible++
+// FinalState returns a line for each table.
+func (r *Result) FinalState() []string {
+	var lines []string
+	for _, t := range r.Final {
+		lines = append(lines, input.Printable(t.Name)+": "+t.Text())
+	}
+	return lines
+}
+
+// anomalyLabels maps values of Result.Anomalies, which are fixed in JSON, to standard terms.
+var anomalyLabels = map[string]string{
+	staleRead:                        "stale read",
+	"the history contradicts itself": "inconsistent history",
+	"no snapshot explains the reads": "snapshot violation",
+	"order of real time broken":      "real-time order violation",
+}
+
+// AnomalyNames returns the distinct anomalies under their display names.
+func (r *Result) AnomalyNames() []string {
+	var names []string
+	for _, a := range r.Anomalies {
+		names = append(names, cmp.Or(anomalyLabels[a], a))
+	}
+	return unique(names)
+}
+
+// conditions names the common SQLSTATEs and MariaDB error numbers.
+var conditions = map[string]string{
+	"23502": "not-null violation",
+	"23503": "foreign-key violation",
+	"23505": "unique violation",
+	"23514": "check violation",
+	"3B001": "no such savepoint",
+	"40001": "serialization failure",
+	"40P01": "deadlock",
+	"55P03": "lock not available",
+	"1020":  "write conflict",
+	"1062":  "unique violation",
+	"1205":  "lock timeout",
+	"1213":  "deadlock",
+}
+
+// Errors lists the failed statements, such as "B: deadlock (40P01)". It omits those
+// that fail only because their transaction has already failed.
+func (r *Result) Errors() []string {
+	var all []string
+	for i := range r.Events {
+		e := &r.Events[i]
+		if e.Error == "" || e.Code == "25P02" {
 			continue
 		}
-		k := r.Summary()
-		at, ok := places[k]
-		if !ok {
-			at = len(outcomes)
-			places[k] = at
-			outcomes = append(outcomes, Outcome{First: r})
+		text := "error " + e.Code
+		if name := conditions[e.Code]; name != "" {
+			text = name + " (" + e.Code + ")"
 		}
-		outcomes[at].Orders++
+		all = append(all, e.Session+": "+text)
 	}
-	slices.SortStableFunc(outcomes, func(a, b Outcome) int { return b.Orders - a.Orders })
-	return outcomes, impossible
-}
-
-// Summary is how an order ends, in a line.
-func (r *Result) Summary() string {
-	var parts []string
-	for _, t := range r.Final {
-		parts = append(parts, t.Name+" "+t.text())
-	}
-	parts = append(parts, r.failures()...)
-	parts = append(parts, unique(r.Anomalies)...)
-	return input.Printable(strings.Join(parts, "; "))
-}
-
-// Brief says whether a mistake happens, is prevented, or ends in an error.
-func (r *Result) Brief() string {
-	for i := range r.Events {
-		if e := &r.Events[i]; e.Error != "" {
-			return "error " + e.Code
-		}
-	}
-	if len(r.Anomalies) > 0 {
-		return "happens"
-	}
-	return "prevented"
-}
-
-// mistakes are the codes of statements that no state of the tables would make right.
-var mistakes = []string{"42601", "42703", "42P01", "1064", "1054", "1146"}
-
-// Mistake is the first statement that is wrong in itself, by its words or names; nil: there is none.
-func (r *Result) Mistake() *Event {
-	for i := range r.Events {
-		if e := &r.Events[i]; slices.Contains(mistakes, e.Code) {
-			return e
-		}
-	}
-	return nil
-}
-
-// Waited says who had to wait for whom: "B waits for A".
-func (r *Result) Waited() []string {
-	var all []string
-	for i := range r.Events {
-		if e := &r.Events[i]; e.Waits && len(e.For) > 0 {
-			all = append(all, e.Session+" waits for "+strings.Join(unique(e.For), " and "))
-		}
-	}
-	return unique(all)
-}
-
-// Saw lists what the queries of a session have found, in their order.
-func (r *Result) Saw(session string) string {
-	var all []string
-	for i := range r.Events {
-		if e := &r.Events[i]; e.Session == session && e.Columns != nil && !e.Waits && e.Error == "" {
-			t := Table{Columns: e.Columns, Rows: e.Rows}
-			text := t.text()
-			if len(e.Rows) == 1 && len(e.Columns) == 1 {
-				text = e.Rows[0][0]
-			}
-			all = append(all, text)
-		}
-	}
-	return session + " sees " + input.Printable(strings.Join(all, ", then "))
-}
-
-// failures are the first errors of the sessions' transactions, in order of their codes.
-func (r *Result) failures() []string {
-	var codes []string
-	for i := range r.Events {
-		if e := &r.Events[i]; e.Error != "" && e.Code != "25P02" {
-			codes = append(codes, fmt.Sprintf("error %s for %s", e.Code, e.Session))
-		}
-	}
-	slices.Sort(codes)
-	return codes
-}
-
-// OutcomesText is a table of how the orders end.
-func OutcomesText(all []*Result) string {
-	t := &layout.Text{}
-	outcomes, impossible := Outcomes(all)
-	for _, o := range outcomes {
-		t.Wrap(fmt.Sprintf("%6d  ", o.Orders), o.First.Summary())
-	}
-	if impossible > 0 {
-		t.Wrap(fmt.Sprintf("%6d  ", impossible), "cannot happen: a session would have to type while it waits")
-	}
-	return t.String()
-}
-
-// OrderText is an order in words: the steps' names or, where they have none, who types.
-func (s *Script) OrderText(order []int) string {
-	var names []string
-	for _, at := range order {
-		name := s.Steps[at].Name
-		if name == "" {
-			name = s.Sessions[s.Steps[at].Session].Name
-		}
-		names = append(names, name)
-	}
-	return strings.Join(names, " ")
+	return all
 }
