@@ -15,11 +15,11 @@ func (a *app) labCommand() *cobra.Command {
 	var copyTo string
 	format := "text"
 	c := &cobra.Command{
-		Use:   "lab [NAME | FOLDER]",
-		Short: "What textbooks on transactions describe, run and explained",
-		Long: `Each lab asks a question and shows what happens, on one screen. Without a name,
-all are listed. A lab is a folder of SQL and a lab.yaml: --copy gives you one to
-change, and its name then runs it.`,
+		Use:   "lab [NAME | DIR]",
+		Short: "Run a textbook experiment on transactions",
+		Long: `Each lab answers one question about transactions by running a few cases. Without
+an argument, list the labs. A lab is a directory with a lab.yaml and SQL files:
+use --copy to get an editable copy, then pass the directory to run it.`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: completeList(labs.Names()),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -34,13 +34,14 @@ change, and its name then runs it.`,
 				if err := l.Copy(copyTo); err != nil {
 					return bad(err)
 				}
-				a.show(fmt.Sprintf("%s holds the lab now. Change it, and run it: simulate lab %s\n", copyTo, copyTo))
+				a.show(fmt.Sprintf("Copied to %s. Run it with: simulate lab %s\n", copyTo, copyTo))
 				return nil
 			}
 			all, err := l.Play(c.Context())
 			if err != nil {
 				return bad(err)
 			}
+			var text layout.Styled
 			switch {
 			case format == "json":
 				out, err := json.MarshalIndent(map[string]any{"lab": l.Name, "question": l.Question, "cases": all}, "", "  ")
@@ -50,16 +51,17 @@ change, and its name then runs it.`,
 				_, err = fmt.Fprintf(a.out, "%s\n", out)
 				return err
 			case details:
-				a.show(l.Details(all))
+				err = l.WriteDetails(&text, all)
 			default:
-				a.show(l.Text(all, layout.ScreenWidth))
+				err = l.WriteText(&text, all, layout.ScreenWidth)
 			}
-			return nil
+			a.show(text.String())
+			return err
 		},
 	}
 	fl := c.Flags()
 	fl.BoolVar(&details, "details", false, "show each case step by step")
-	textVar(fl, &copyTo, "copy", "a folder that is not there", "write the lab's files into this `folder`, to be changed")
+	textVar(fl, &copyTo, "copy", "a new directory", "copy the lab's files to a new `directory` for editing")
 	choiceVar(c, &format, "format", []string{"text", "json"}, "output `format`: text or json")
 	return c
 }

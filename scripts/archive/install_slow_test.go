@@ -88,7 +88,7 @@ func useLibrary(t *testing.T, dir string) {
 func useCommand(t *testing.T, simulate string) {
 	empty := t.TempDir()
 	expect(t, `"verdict": "ok"`, run(t, empty, simulate, "run", "--protocol", "2pl", "--requests", "50", "--format", "json"))
-	expect(t, `for update +n = 100`, run(t, empty, simulate, "lab", "lost-update"))
+	expect(t, `for update +100 `, run(t, empty, simulate, "lab", "lost-update"))
 
 	server := exec.CommandContext(t.Context(), simulate, "serve", "--listen", "127.0.0.1:0")
 	server.Dir, server.Stderr = empty, t.Output()

@@ -1,17 +1,12 @@
-// Package labs carries out what textbooks on transactions describe, and shows what comes of it.
+// Package labs runs textbook experiments on transactions.
 //
-// A lab is a folder: lab.yaml asks the question and names the cases, and files of SQL are what is
-// run. No text of a lab contains a result, so that whoever changes a number sees what is true then.
+// A lab is a directory with a lab.yaml and SQL files. It asks a question and answers it with
+// cases of three kinds:
 //
-//	question  what the reader shall find out
-//	why       the rule behind it, in a sentence
-//	source    where the figures under measured come from
-//	columns   the same cases under several protocols, or with several parameters
-//	cases     each with a name, and one of
-//	          steps     a file of statements that several people type (package sessions)
-//	          schedule  a schedule as textbooks write it (package stepwise)
-//	          run       settings of a whole run, by the names of the command's flags
+//	steps     interleaved SQL sessions (package sessions)
+//	schedule  a schedule in textbook notation (package stepwise)
+//	run       a full simulation (package sim)
 //
-// A case may say protocol and param where that of its column, or the usual one, is not meant; show,
-// a query on the final state of a run; saw, the session whose answers matter; and measured, what a real system has given.
+// Open loads a lab, Lab.Play runs every case under every column, and Lab.Text tabulates the
+// results. docs/labs.md describes the file format.
 package labs

@@ -1,6 +1,7 @@
 package labs
 
 import (
+	"cmp"
 	"embed"
 	"errors"
 	"fmt"
@@ -29,11 +30,24 @@ type Lab struct {
 	Columns  []Column `yaml:"columns"`
 	// Run are settings that all cases with a run share.
 	Run map[string]string `yaml:"run"`
-	// Brief has each case of typed statements say only whether its mistake happens.
+	// Brief has each case with steps report only whether an anomaly happens.
 	Brief bool   `yaml:"brief"`
 	Cases []Case `yaml:"cases"`
+	// Show is the default for Case.Show.
+	Show string `yaml:"show"`
+	// Tables selects the results to print. The default is one table with a summary of each case.
+	Tables []Table `yaml:"tables"`
+	// LockMatrix adds the lock manager's compatibility matrix to the output.
+	LockMatrix bool `yaml:"lock-matrix"`
 
 	files fs.FS
+}
+
+// Table is a table of results, with a row for each case to which one of its values applies.
+type Table struct {
+	Title string `yaml:"title"`
+	// Values has an entry "VALUE [ARGUMENT] [as HEADING]" for each column of the table.
+	Values []string `yaml:"values"`
 }
 
 // Column is a protocol, or its parameters, under which all cases are run.
@@ -83,7 +97,7 @@ func Open(name string) (*Lab, error) {
 			return nil, err
 		}
 	case err != nil:
-		return nil, fmt.Errorf("lab %q: there is none of that name, and no folder with a %s: want one of %s", name, fileName, strings.Join(Names(), ", "))
+		return nil, fmt.Errorf("lab %q: not found: want a directory with a %s, or one of %s", name, fileName, strings.Join(Names(), ", "))
 	}
 	l := &Lab{Name: name, files: files}
 	if err := l.read(); err != nil {
@@ -117,6 +131,7 @@ func (l *Lab) check() error {
 	}
 	for i := range l.Cases {
 		c := &l.Cases[i]
+		c.Show = cmp.Or(c.Show, l.Show)
 		kinds := 0
 		for _, given := range []bool{c.Steps != "", c.Schedule != "", c.Run != nil} {
 			if given {
@@ -124,19 +139,24 @@ func (l *Lab) check() error {
 			}
 		}
 		if c.Name == "" || kinds != 1 {
-			return fmt.Errorf("case %d: want a name and one of steps, schedule and run", i+1)
+			return fmt.Errorf("case %d: want a name and one of steps, schedule or run", i+1)
 		}
 		if n := len(c.Measured); n > 0 && n != len(l.Columns) {
 			return fmt.Errorf("case %s: measured has %d values: want one for each of %d columns", c.Name, n, len(l.Columns))
 		}
 	}
+	for i, t := range l.Tables {
+		if _, err := t.selectors(); err != nil {
+			return fmt.Errorf("table %d: %w", i+1, err)
+		}
+	}
 	return nil
 }
 
-// Copy writes the lab's files into a folder, which must not be there, for somebody to change.
+// Copy writes the lab's files into a new directory.
 func (l *Lab) Copy(folder string) error {
 	if _, err := os.Stat(folder); err == nil {
-		return fmt.Errorf("copy: %s is there already: want a name that is not taken", folder)
+		return fmt.Errorf("copy: %s already exists: want a new directory", folder)
 	}
 	return os.CopyFS(folder, l.files)
 }

@@ -6,30 +6,95 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
+	"interleave/internal/layout"
 	_ "interleave/txnproto/protocols"
 )
 
-// TestLabs plays all of them: none fails, and each fits the screen.
+func mustOpen(t *testing.T, name string) *Lab {
+	t.Helper()
+	l, err := Open(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
+
+func mustPlay(t *testing.T, l *Lab) []Outcome {
+	t.Helper()
+	all, err := l.Play(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+// TestLabs checks every lab's outcomes against its expectations, and its screen against
+// testdata. The flag -rewrite updates only the screens.
 func TestLabs(t *testing.T) {
 	for _, name := range Names() {
-		l, err := Open(name)
-		if err != nil {
-			t.Error(err)
-			continue
-		}
-		all, err := l.Play(t.Context())
-		if err != nil {
-			t.Error(err)
-			continue
-		}
-		text := l.Text(all, 80)
-		if n := strings.Count(text, "\n"); n > 40 {
-			t.Errorf("%s: %d lines\n%s", name, n, text)
-		}
-		for i := range all {
-			if l.Brief && all[i].Text != all[i].Measured {
-				t.Errorf("%s: %s: %s, measured was %s", name, all[i].title(), all[i].Text, all[i].Measured)
+		t.Run(name, func(t *testing.T) {
+			l := mustOpen(t, name)
+			all := mustPlay(t, l)
+			for _, v := range violations(name, all) {
+				t.Error(v)
 			}
+			text := l.Text(all, layout.ScreenWidth)
+			if n := strings.Count(text, "\n"); n > 40 {
+				t.Errorf("the screen has %d lines, want at most 40", n)
+			}
+			for line := range strings.SplitSeq(text+l.Details(all), "\n") {
+				if layout.Width(line) > layout.ScreenWidth {
+					t.Errorf("line too wide: %s", line)
+				}
+			}
+			datadriven.RunTest(t, filepath.Join("testdata", "screens", name), func(*testing.T, *datadriven.TestData) string { return text })
+		})
+	}
+}
+
+// A lab without tables, as version 0.2.0 wrote them, gets a summary of each case.
+func TestDefaultTable(t *testing.T) {
+	for name, want := range map[string]string{
+		"early-release":       "B reads 1000, then 2100; accounts: (id, balance) = (1, 900), (2, 2100); anomaly: read skew",
+		"conversion-deadlock": "T1 waits for T2; committed: T3, T1; aborted: T2 (deadlock victim)",
+		"one-in-stock":        "qty = 0, sold = 1; 20 committed, 0 aborted",
+	} {
+		l := mustOpen(t, name)
+		l.Tables = nil
+		if got := l.Text(mustPlay(t, l), 200); !strings.Contains(got, want) {
+			t.Errorf("%s: want %q in\n%s", name, want, got)
+		}
+	}
+}
+
+func TestColour(t *testing.T) {
+	l := mustOpen(t, "two-transfers")
+	all := mustPlay(t, l)
+	var b layout.Styled
+	if err := l.WriteText(&b, all, layout.ScreenWidth); err != nil {
+		t.Fatal(err)
+	}
+	style := layout.StylerFor(&b)
+	for _, want := range []string{style.Bad("ERROR 40P01:"), style.Bad("(40P01)"), style.Wait("B waits for A")} {
+		if !strings.Contains(b.String(), want) {
+			t.Errorf("%q is not marked", layout.Plain(want))
+		}
+	}
+	if layout.Plain(b.String()) != l.Text(all, layout.ScreenWidth) {
+		t.Error("colour changes the layout")
+	}
+}
+
+func TestValuesAreDocumented(t *testing.T) {
+	doc, err := os.ReadFile("../../docs/labs.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, v := range values { // order: each is checked alone
+		if usage := strings.TrimSpace(name + " " + v.argument); !strings.Contains(string(doc), "`"+usage+"`") {
+			t.Errorf("docs/labs.md does not describe %q", usage)
 		}
 	}
 }
@@ -44,7 +109,7 @@ func TestOwnLab(t *testing.T) {
 	if err := l.Copy(folder); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.Copy(folder); err == nil || !strings.Contains(err.Error(), "is there already") {
+	if err := l.Copy(folder); err == nil || !strings.Contains(err.Error(), "already exists") {
 		t.Errorf("a second copy: %v", err)
 	}
 	file := filepath.Join(folder, "slip.sql")
@@ -69,9 +134,14 @@ func TestOwnLab(t *testing.T) {
 
 // TestBadLabs: errors name the lab and what is wrong.
 func TestBadLabs(t *testing.T) {
+	const tables = "question: Why?\ncases: [{name: a, schedule: r1(x)}]\ntables: "
 	for text, want := range map[string]string{
+		tables + "[{title: t}]":                                  "table 1: no values",
+		tables + "[{values: [wait]}]":                            `value "wait": want one of aborts,`,
+		tables + "[{values: [states]}]":                          "want states TRANSACTION",
+		tables + "[{values: [states T9]}]":                       `"states T9" applies to no case`,
 		"question: Why?":                                         "want a question and cases",
-		"question: Why?\ncases: [{name: a}]":                     "want a name and one of steps, schedule and run",
+		"question: Why?\ncases: [{name: a}]":                     "want a name and one of steps, schedule or run",
 		"question: Why?\ncases: [{name: a, step: x}]":            `unknown field "step"`,
 		"question: Why?\ncases: [{name: a, steps: x}]":           "no such file",
 		"question: Why?\ncases: [{name: a, schedule: 'q1(x)'}]":  `unknown operation "q1"`,

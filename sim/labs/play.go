@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/input"
 	"interleave/internal/sqltext"
+	"interleave/reports"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/sim/stepwise"
@@ -25,10 +26,23 @@ type Outcome struct {
 	Case     string `json:"case"`
 	Column   string `json:"column,omitempty"`
 	Protocol string `json:"protocol"`
-	Text     string `json:"outcome"`
+	Text     string `json:"outcome"` // its format is fixed; the screen uses result
 	Measured string `json:"measured,omitempty"`
 	Story    string `json:"-"` // what happened, step by step; "" of a run
 	Steps    string `json:"-"` // and what was there in the end
+
+	result *result
+}
+
+// result is the structured outcome of a case. Only the fields for its kind are set.
+type result struct {
+	script   *sessions.Script
+	sessions *sessions.Result // nil if the script has several interleavings
+	saw      string
+	schedule *stepwise.Result
+	run      *reports.Result
+	log      []string       // commit records of a run, if a table needs them
+	shown    sessions.Table // result of Case.Show
 }
 
 // Play carries out all cases in all columns.
@@ -46,11 +60,14 @@ func (l *Lab) Play(ctx context.Context) ([]Outcome, error) {
 			all = append(all, *o)
 		}
 	}
+	if err := l.checkValues(all); err != nil {
+		return nil, fmt.Errorf("lab %s: %s: %w", l.Name, fileName, err)
+	}
 	return all, nil
 }
 
 func (l *Lab) play(ctx context.Context, c *Case, column *Column) (*Outcome, error) {
-	o := &Outcome{Case: c.Name, Column: column.Name, Protocol: usual}
+	o := &Outcome{Case: c.Name, Column: column.Name, Protocol: usual, result: &result{saw: c.Saw}}
 	given := map[string]string{}
 	if column.Protocol != "" {
 		o.Protocol = column.Protocol
@@ -93,6 +110,9 @@ func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.P
 	if err != nil {
 		return err
 	}
+	if len(l.Tables) > 0 { // only tables can print it
+		s.FinalQuery = c.Show
+	}
 	orders := s.Orders
 	if len(orders) == 0 {
 		if orders, err = s.AllOrders(); err != nil {
@@ -101,7 +121,7 @@ func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.P
 	}
 	var all []*sessions.Result
 	if c.Saw != "" && !slices.ContainsFunc(s.Sessions, func(x sessions.Session) bool { return x.Name == c.Saw }) {
-		return fmt.Errorf("saw: %q is none of the sessions in %s", c.Saw, c.Steps)
+		return fmt.Errorf("saw: no session %q in %s", c.Saw, c.Steps)
 	}
 	for _, order := range orders {
 		r, err := s.Run(p, params, sql.DialectOf(p.Name), order)
@@ -121,6 +141,7 @@ func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.P
 		return nil
 	}
 	r := all[0]
+	o.result.script, o.result.sessions, o.result.shown = s, r, r.QueryResult
 	parts := r.Waited()
 	if c.Saw != "" {
 		parts = append(parts, r.Saw(c.Saw))
@@ -143,6 +164,7 @@ func typed(o *Outcome, c *Case, given map[string]string) error {
 	if err != nil {
 		return err
 	}
+	o.result.schedule = r
 	var ends []string
 	for _, t := range r.Transactions {
 		end := fmt.Sprintf("%v %s", t.Txn, t.Outcome)

@@ -1,6 +1,7 @@
 package labs
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"interleave/internal/units"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads/pgbench"
@@ -42,35 +44,43 @@ func (l *Lab) Setup(c *Case, protocol string, given map[string]string) (spec.Run
 		return spec.Run{}, err
 	}
 	if len(runs) != 1 {
-		return spec.Run{}, fmt.Errorf("its settings make %d runs: want one", len(runs))
+		return spec.Run{}, fmt.Errorf("run: the settings expand to %d runs: want one", len(runs))
 	}
 	return runs[0], nil
 }
 
-// run carries out a whole run, and asks what is there in the end.
+// run runs a full simulation and queries its final state.
 func (l *Lab) run(ctx context.Context, o *Outcome, c *Case, given map[string]string) error {
 	config, err := l.Setup(c, o.Protocol, given)
 	if err != nil {
 		return err
 	}
-	var answer string
+	var workload *pgbench.Workload
 	var failed error
-	res, err := sim.Run(ctx, config, sim.Options{Final: func(w txnproto.Workload, v txnproto.View) {
-		if w, ok := w.(*pgbench.Workload); ok && c.Show != "" {
-			answer, failed = ask(w, c.Show, v)
+	options := sim.Options{Final: func(w txnproto.Workload, v txnproto.View) {
+		if workload, _ = w.(*pgbench.Workload); workload != nil && c.Show != "" {
+			o.result.shown, failed = ask(workload, c.Show, v)
 		}
-	}})
+	}}
+	var recorded bytes.Buffer
+	if l.selects("log") {
+		options.History = &recorded
+	}
+	res, err := sim.Run(ctx, config, options)
 	if err = cmp.Or(err, failed); err != nil {
 		return err
 	}
-	o.Text = ofRun(res)
-	if answer != "" {
+	o.result.run, o.Text = res, ofRun(res)
+	if answer := assignments(o.result.shown); answer != "" {
 		o.Text = answer + "; " + o.Text
 	}
-	return nil
+	if workload != nil && recorded.Len() > 0 {
+		o.result.log, err = commitRecords(&recorded, workload)
+	}
+	return err
 }
 
-// ofRun is a run in a line.
+// ofRun summarizes a run for Outcome.Text.
 func ofRun(r *reports.Result) string {
 	parts := []string{fmt.Sprintf("%d committed", r.Committed)}
 	if r.AbortedAttempts > 0 {
@@ -83,17 +93,25 @@ func ofRun(r *reports.Result) string {
 	return strings.Join(parts, ", ")
 }
 
-// ask is the answer to a query, each value with its column's name.
-func ask(w *pgbench.Workload, query string, v txnproto.View) (string, error) {
+// ask runs a query on the final state.
+func ask(w *pgbench.Workload, query string, v txnproto.View) (sessions.Table, error) {
 	columns, rows, err := w.Ask(query, v)
-	if err != nil {
-		return "", err
-	}
-	var parts []string
-	for _, row := range rows {
-		for i, v := range row {
-			parts = append(parts, strings.ReplaceAll(columns[i], "_", " ")+" = "+v.String())
+	t := sessions.Table{Columns: columns, Rows: make([][]string, len(rows))}
+	for i, row := range rows {
+		for _, v := range row {
+			t.Rows[i] = append(t.Rows[i], v.String())
 		}
 	}
-	return strings.Join(parts, ", "), nil
+	return t, err
+}
+
+// assignments lists each value with its column's name.
+func assignments(t sessions.Table) string {
+	var parts []string
+	for _, row := range t.Rows {
+		for i, v := range row {
+			parts = append(parts, strings.ReplaceAll(t.Columns[i], "_", " ")+" = "+v)
+		}
+	}
+	return strings.Join(parts, ", ")
 }

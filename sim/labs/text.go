@@ -1,29 +1,74 @@
 package labs
 
 import (
+	"cmp"
+	"io"
+	"slices"
 	"strings"
 
 	"interleave/internal/layout"
+	"interleave/reports"
 )
 
-// mostSteps is how many lines the steps of the first case may take on the first screen.
-const mostSteps = 14
+// maxTranscriptLines is the longest transcript that Text includes.
+const maxTranscriptLines = 18
 
-// Text shows what has come of the lab on one screen: the question, what happens in the first case,
-// a table of all, and the rule.
+const notation = "(r1(x): T1 reads x; w: write; u: read for update; b: begin; c: commit; a: abort)"
+
+// Text returns the lab's screen: the question, the first case's transcript or the schedules, the
+// result tables and the explanation.
 func (l *Lab) Text(all []Outcome, width int) string {
-	t := &layout.Text{}
-	t.Wrap("", l.Question)
-	t.Line("")
-	text, more := t.String(), ""
-	switch first := all[0].Story; {
-	case first == "" || l.Brief:
-	case strings.Count(first, "\n") <= mostSteps:
-		text += all[0].title() + ":\n" + first + "\n"
-	default:
-		more = "step by step: --details\n"
+	var b strings.Builder
+	_ = l.WriteText(&b, all, width) // writes to memory
+	return b.String()
+}
+
+// WriteText writes Text to w.
+func (l *Lab) WriteText(w io.Writer, all []Outcome, width int) error {
+	style := layout.StylerFor(w)
+	blocks := []string{paragraphs(l.Question)}
+	if t := l.scheduleTable(); len(t.Rows) > 0 {
+		blocks = append(blocks, t.Text(width)+style.Faint(notation)+"\n")
 	}
-	return text + l.table(all).Text(width) + "\n" + l.end(all) + more
+	if l.Brief {
+		blocks = append(blocks, l.briefTable(all).Text(width))
+	} else {
+		blocks = append(blocks, all[0].transcript())
+	}
+	for _, t := range l.tables(all) {
+		selectors, _ := t.selectors() // validated by Open
+		blocks = append(blocks, paragraphs(t.Title)+resultTable(all, selectors, style).Text(width))
+	}
+	for i := range all {
+		blocks = append(blocks, all[i].warning())
+	}
+	if l.LockMatrix {
+		blocks = append(blocks, lockMatrix().Text(width))
+	}
+	blocks = append(blocks, paragraphs(l.Why), paragraphs(l.provenance(all)))
+	return write(w, strings.Join(slices.DeleteFunc(blocks, func(b string) bool { return b == "" }), "\n"))
+}
+
+// write writes marked text, without the marks unless w accepts them.
+func write(w io.Writer, text string) error {
+	if _, styled := w.(*layout.Styled); !styled {
+		text = layout.Plain(text)
+	}
+	_, err := io.WriteString(w, text)
+	return err
+}
+
+// paragraphs wraps text in which blank lines separate paragraphs.
+func paragraphs(text string) string {
+	var wrapped []string
+	for p := range strings.SplitSeq(text, "\n\n") {
+		if words := strings.Fields(p); len(words) > 0 {
+			t := &layout.Text{}
+			t.Wrap("", strings.Join(words, " "))
+			wrapped = append(wrapped, t.String())
+		}
+	}
+	return strings.Join(wrapped, "\n")
 }
 
 func (o *Outcome) title() string {
@@ -33,91 +78,57 @@ func (o *Outcome) title() string {
 	return o.Case + ", " + o.Column
 }
 
-// table has a row for each case. Where there are several columns, and short words in them, they
-// stand beside each other; else below.
-func (l *Lab) table(all []Outcome) *layout.Table {
-	measured := false
-	for i := range all {
-		measured = measured || all[i].Measured != ""
+func (o *Outcome) transcript() string {
+	if o.result == nil || o.result.sessions == nil {
+		return o.Story
 	}
-	n := len(l.Columns)
-	t := &layout.Table{Names: 1, Prose: 1, Heads: []string{"case"}}
-	if l.Brief {
-		t.Prose = n
-		for _, c := range l.Columns {
-			t.Heads = append(t.Heads, c.Name)
-		}
-		for i := 0; i < len(all); i += n {
-			row := []string{all[i].Case}
-			for _, o := range all[i : i+n] {
-				text := o.Text
-				if o.Measured != "" && o.Measured != text {
-					text += " (measured: " + o.Measured + ")"
-				}
-				row = append(row, text)
-			}
-			t.Add(row...)
-		}
-		return t
+	if strings.Count(o.Story, "\n") > maxTranscriptLines {
+		return "Use --details to see the statements.\n"
 	}
-	if n > 1 {
-		t.Heads, t.Names = append(t.Heads, "with"), 2
-	}
-	t.Heads = append(t.Heads, "in the end")
-	if measured {
-		t.Heads, t.Prose = append(t.Heads, "measured"), 2
-	}
-	for i, o := range all {
-		row := []string{o.Case}
-		if n > 1 {
-			if i%n > 0 {
-				row[0] = ""
-			}
-			row = append(row, o.Column)
-		}
-		row = append(row, o.Text)
-		if measured {
-			row = append(row, strings.ReplaceAll(o.Measured, " ", layout.NoBreak))
-		}
-		t.Add(row...)
-	}
-	return t
+	var b layout.Styled
+	_ = o.result.sessions.WriteStory(&b, o.result.script) // writes to memory
+	return paragraphs("First case ("+o.title()+"):") + b.String()
 }
 
-// end is the rule, and where the figures of others come from.
-func (l *Lab) end(all []Outcome) string {
-	t := &layout.Text{}
-	if l.Why != "" {
-		t.Wrap("", l.Why)
+// warning reports a run that did not end normally, which its table row may not reveal.
+func (o *Outcome) warning() string {
+	if r := o.result; r != nil && r.run != nil && r.run.Verdict != reports.VerdictOK {
+		return paragraphs("Warning (" + o.title() + "): " + r.run.Why)
 	}
-	same := l.Brief
-	for i := range all {
-		same = same && all[i].Text == all[i].Measured
-	}
+	return ""
+}
+
+// provenance says where the measured values come from.
+func (l *Lab) provenance(all []Outcome) string {
 	switch {
 	case l.Source == "":
-	case same:
-		t.Wrap("", "The same was measured on "+l.Source+".")
+		return ""
+	case l.Brief && !slices.ContainsFunc(all, func(o Outcome) bool { return o.Text != o.Measured }):
+		return "All results match " + l.Source + "."
 	default:
-		t.Wrap("", "Measured on "+l.Source+".")
+		return "Measured on " + l.Source + "."
 	}
-	return t.String()
 }
 
 // Details shows each case step by step.
 func (l *Lab) Details(all []Outcome) string {
-	t := &layout.Text{}
+	var b strings.Builder
+	_ = l.WriteDetails(&b, all) // writes to memory
+	return b.String()
+}
+
+// WriteDetails writes Details to w.
+func (l *Lab) WriteDetails(w io.Writer, all []Outcome) error {
+	var b layout.Styled
 	for i := range all {
 		o := &all[i]
-		t.Line(o.title() + " (" + o.Protocol + ")")
-		text := o.Steps
-		if text == "" {
-			text = o.Text + "\n"
+		b.WriteString(paragraphs(o.title() + " (" + o.Protocol + ")"))
+		if r := o.result; r != nil && r.sessions != nil {
+			_ = r.sessions.WriteText(&b, r.script) // writes to memory
+		} else {
+			b.WriteString(cmp.Or(o.Steps, paragraphs(summary(o, ""))))
 		}
-		for line := range strings.Lines(text) {
-			t.Line(strings.TrimSuffix(line, "\n"))
-		}
-		t.Line("")
+		b.WriteString(o.warning() + "\n")
 	}
-	return t.String()
+	return write(w, b.String())
 }

@@ -3,6 +3,7 @@ insert into t values (1, 1);
 
 A: begin;
 A: update t set v = 2 where id = 1;
+A: select v from t where id = 1;
 B: begin;
 B: select v from t where id = 1;
 A: rollback;

@@ -1,6 +1,13 @@
-question: Which of five mistakes does each isolation level let through?
-why: A level is a list of mistakes that cannot happen. What it lets through has to be kept out by the program.
-source: PostgreSQL 17
+question: Which anomalies does each PostgreSQL isolation level allow?
+why: |-
+  A dirty read sees uncommitted data. A non-repeatable read sees a row change between two reads,
+  and a phantom sees the set of matching rows change. A lost update overwrites a concurrent write.
+  In write skew, two transactions each update a different row that the other has read.
+
+  Error 40001 (serialization failure) prevents the anomaly by aborting one transaction, which the
+  application must retry. PostgreSQL's repeatable read is snapshot isolation, so it also prevents
+  phantom reads.
+source: PostgreSQL 17 (scripts/against; see docs/labs.md)
 columns:
   - {name: read committed, protocol: postgres, param: {default_transaction_isolation: read committed}}
   - {name: repeatable read, protocol: postgres, param: {default_transaction_isolation: repeatable read}}

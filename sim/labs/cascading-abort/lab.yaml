@@ -1,8 +1,19 @@
-question: One reads what another has written and not yet committed. What becomes of him when the other rolls back?
-why: Locks that go before the commit show what may never be; whoever has read it has to go, too.
+question: T2 reads a row that T1 has written but not committed. What happens to T2 if T1 aborts?
+why: |-
+  Basic two-phase locking (2PL) releases locks before commit, so T2 can read T1's uncommitted
+  write. If T1 aborts, so must T2 and its own readers: a cascading abort. To keep the schedule
+  recoverable, T2's commit waits for T1. Strict 2PL holds write locks until the end, so T2 waits
+  at its read and nothing cascades.
+
+  A transaction is active while it runs, partially committed once it requests commit, and
+  committed when that is durable. It is failed when it cannot continue, and aborted once it is
+  rolled back.
 columns:
-  - {name: locks go early, protocol: 2pl-basic}
-  - {name: locks stay, protocol: 2pl}
+  - {name: basic 2PL, protocol: 2pl-basic, param: {recoverable: "true"}}
+  - {name: strict 2PL, protocol: 2pl}
 cases:
-  - {name: one reader, schedule: "w1(x) r1(y) r2(x) w2(z) a1 c2"}
-  - {name: a chain of readers, schedule: "w1(x) r1(y) r2(x) w2(z) r2(y) r3(z) a1 c2 c3"}
+  - {name: T1 commits, schedule: "w1(x) r1(y) r2(x) w2(z) c2 c1"}
+  - {name: T1 aborts, schedule: "w1(x) r1(y) r2(x) w2(z) c2 a1"}
+  - {name: chain, schedule: "w1(x) r1(y) r2(x) w2(z) r2(y) r3(z) a1 c2 c3"}
+tables:
+  - values: [aborts as forced aborts, states T2 as states of T2]

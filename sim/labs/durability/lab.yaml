@@ -1,7 +1,23 @@
-question: Each commit waits until the disk has it. What does that cost, and what does a group of commits share?
-why: Who waits for a disk may as well wait with others, whose commits go there in the same write.
-run: {replication: none, shards: "1", machines: "1", replicas: "1", distribution: uniform, requests: "500", warmup: 0s, protocol: 2pl}
+question: >-
+  A commit must wait until its log record is flushed to disk (fsync). What does that cost, and how
+  much does group commit help?
+why: >-
+  A single client pays for one fsync per transaction, so the disk limits its throughput. With many
+  clients, commits that arrive during one fsync share the next (group commit). Throughput rises,
+  but each commit still waits for the disk.
+run:
+  replication: none
+  shards: "1"
+  machines: "1"
+  replicas: "1"
+  warmup: 0s
+  distribution: uniform
+  update: "1"
+  ops: "4"
+  requests: "500"
 cases:
-  - {name: "a fast disk, one client", protocol: 2pl, run: {fsync: 100us, clients: "1"}}
-  - {name: "a slow disk, one client", protocol: 2pl, run: {fsync: 5ms, clients: "1"}}
-  - {name: "a slow disk, 50 clients", protocol: 2pl, run: {fsync: 5ms, clients: "50"}}
+  - {name: "0.1 ms fsync, 1 client", protocol: 2pl, run: {fsync: 100us, clients: "1"}}
+  - {name: "5 ms fsync, 1 client", protocol: 2pl, run: {fsync: 5ms, clients: "1"}}
+  - {name: "5 ms fsync, 50 clients", protocol: 2pl, run: {fsync: 5ms, clients: "50"}}
+tables:
+  - values: [commits, fsyncs, throughput as throughput (txn/s), latency as mean latency (ms)]

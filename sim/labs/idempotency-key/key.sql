@@ -7,7 +7,7 @@ A: insert into payments values ('order 17');
 A: update wallets set balance = balance - 100 where owner = 'ann';
 A: update wallets set balance = balance + 100 where owner = 'bob';
 A: commit;
--- the answer is lost: the client sends the same again
+-- The reply is lost, so the client repeats the request.
 A: begin;
 A: insert into payments values ('order 17');
 A: update wallets set balance = balance - 100 where owner = 'ann';

@@ -1,5 +1,13 @@
-question: A payment was made, its answer was lost, and the client sends it again. Is it paid twice?
-why: The key of the request is written in the same transaction as its effect, and can be there once only.
+question: >-
+  A payment of 100 commits, the reply is lost, and the client sends the request again. Is it paid
+  twice?
+why: >-
+  An idempotency key identifies the request. It is inserted under a unique constraint in the same
+  transaction as the payment, so a duplicate request fails and rolls back. The client treats that
+  error as confirmation of the payment.
+show: select 5000 - balance as paid from wallets where owner = 'ann'
 cases:
-  - {name: with a key, steps: key.sql}
-  - {name: without, steps: plain.sql}
+  - {name: idempotency key, steps: key.sql}
+  - {name: no key, steps: plain.sql}
+tables:
+  - values: [show paid as amount paid, errors]

@@ -5,7 +5,7 @@ A: begin;
 A: update wallets set balance = balance - 100 where owner = 'ann';
 A: update wallets set balance = balance + 100 where owner = 'bob';
 A: commit;
--- the answer is lost: the client sends the same again
+-- The reply is lost, so the client repeats the request.
 A: begin;
 A: update wallets set balance = balance - 100 where owner = 'ann';
 A: update wallets set balance = balance + 100 where owner = 'bob';

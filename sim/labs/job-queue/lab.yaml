@@ -1,5 +1,10 @@
-question: Three workers each want the next job that is open. Do they wait for each other?
-why: Skip locked passes over what another has taken, and so each finds a job of its own.
+question: Three workers each claim the next unassigned job. Do they block each other?
+why: >-
+  With FOR UPDATE, each worker tries to lock the job that the previous one still holds, so they
+  run one at a time. SKIP LOCKED ignores locked rows, so each worker gets a different job without
+  waiting.
 cases:
-  - {name: for update skip locked, steps: skip.sql}
   - {name: for update, steps: wait.sql}
+  - {name: for update skip locked, steps: skip.sql}
+tables:
+  - values: [reads A as A's job, reads B as B's job, reads C as C's job, waits]

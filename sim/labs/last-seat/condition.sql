@@ -8,5 +8,5 @@ A: update flight set seats = seats - 1 where id = 1 and seats > 0;
 B: update flight set seats = seats - 1 where id = 1 and seats > 0;
 A: insert into tickets values ('ann');
 A: commit;
--- B's clerk looks at how many rows his update has changed
+-- B's update changed no row, so B sells no ticket.
 B: commit;

@@ -1,6 +1,17 @@
-question: Two clerks look for a free seat at the same time, and one is left. Is it sold twice?
-why: A check holds only as long as what it has read; so check and write in one statement, or lock what the check reads.
+question: Two clerks try to sell the last seat on a flight at the same time. Is it sold twice?
+why: >-
+  At read committed, the result of a plain SELECT can be stale by the time of the write (a
+  check-then-act race). SELECT FOR UPDATE makes B wait and then read 0 seats. A conditional UPDATE
+  (WHERE seats > 0) rechecks its condition after the wait and changes no row. In both cases B
+  knows not to sell.
+show: select count(*) as sold from tickets
 cases:
   - {name: "read, then write", steps: read.sql}
-  - {name: read for update, steps: lock.sql}
-  - {name: one statement with the condition, steps: condition.sql}
+  - {name: select for update, steps: lock.sql}
+  - {name: conditional update, steps: condition.sql}
+tables:
+  - values:
+      - show sold as tickets sold
+      - reads B as seats B sees
+      - updated B as rows B updates
+      - waits

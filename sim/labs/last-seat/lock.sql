@@ -9,5 +9,5 @@ B: select seats from flight where id = 1 for update;
 A: update flight set seats = 0 where id = 1;
 A: insert into tickets values ('ann');
 A: commit;
--- B now reads what A has left
+-- B's select returns 0 seats, so B sells no ticket.
 B: commit;

@@ -6,7 +6,7 @@ A: begin;
 B: begin;
 A: select seats from flight where id = 1;
 B: select seats from flight where id = 1;
--- each has seen a seat, and sells it
+-- Both sessions saw a free seat, so both sell it.
 A: update flight set seats = 0 where id = 1;
 A: insert into tickets values ('ann');
 A: commit;

@@ -1,10 +1,22 @@
-question: An operation comes after a younger transaction has been at the row. Is it too late?
-why: A write that a younger one has overtaken may be left out if nobody was to read it; a read cannot be.
+question: T1 accesses a row after the younger T2 has. Which protocols abort T1?
+why: >-
+  Timestamp ordering (TO) rejects any conflicting operation that arrives out of timestamp order.
+  The Thomas write rule skips an obsolete write instead. Multiversion TO also serves a late read
+  from an older version. Optimistic concurrency control (OCC) checks only at commit: validation
+  fails if T1 read a row written by a transaction that committed after T1 began.
 columns:
-  - {name: timestamp ordering, protocol: to}
-  - {name: Thomas's rule, protocol: to-thomas}
-  - {name: several versions, protocol: mvto}
+  - {name: basic TO, protocol: to}
+  - {name: Thomas write rule, protocol: to-thomas}
+  - {name: multiversion TO, protocol: mvto}
+  - {name: OCC, protocol: occ}
 cases:
-  - {name: a read after a younger write, schedule: "b1 b2 w2(x) c2 r1(x) c1"}
-  - {name: a write after a younger read, schedule: "b1 b2 r2(x) c2 w1(x) c1"}
-  - {name: a write after a younger write, schedule: "b1 b2 w2(x) c2 w1(x) c1"}
+  - {name: read after write, schedule: "b1 b2 w2(x) c2 r1(x) c1"}
+  - {name: write after read, schedule: "b1 b2 r2(x) c2 w1(x) c1"}
+  - {name: write after write, schedule: "b1 b2 w2(x) c2 w1(x) c1"}
+tables:
+  - values: [aborts]
+  - title: "The three phases of T1 under OCC:"
+    values:
+      - read-phase T1 as 1. read phase
+      - validation-phase T1 as 2. validation
+      - write-phase T1 as 3. write phase

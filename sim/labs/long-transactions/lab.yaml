@@ -1,8 +1,17 @@
-question: One transaction stays open while others work. Whom does it hold up, and what must be kept for it?
-why: What it has locked others wait for; and where it reads a snapshot, versions that nobody else needs stay until it is over.
+question: >-
+  Session A leaves a transaction open. Which sessions does it block, and how many old row versions
+  must be retained?
+why: >-
+  Under two-phase locking (2PL), a long reader blocks writers. Under multiversion concurrency
+  control (MVCC) it blocks no one, but every version replaced since its snapshot is retained. If
+  the reader commits first, each update garbage-collects the previous old version. A long writer
+  blocks other writers (C) under both, and readers (B) only under 2PL.
 columns:
-  - {name: locks, protocol: 2pl}
-  - {name: snapshots, protocol: si}
+  - {name: MVCC, protocol: si}
+  - {name: 2PL, protocol: 2pl}
 cases:
-  - {name: it has read, steps: read.sql, saw: C}
-  - {name: it has written, steps: write.sql, saw: B}
+  - {name: long reader, steps: read.sql, saw: A}
+  - {name: short reader, steps: short.sql, saw: A}
+  - {name: long writer, steps: write.sql, saw: B}
+tables:
+  - values: [old-versions as old versions (peak), waits]

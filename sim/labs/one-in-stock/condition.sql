@@ -1,1 +1,1 @@
-update stock set pieces = pieces - 1, sold = sold + 1 where id = 1 and pieces > 0;
+update stock set qty = qty - 1, sold = sold + 1 where id = 1 and qty > 0;

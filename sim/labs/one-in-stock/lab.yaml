@@ -1,6 +1,21 @@
-question: Twenty want to buy the one piece that is left, at the same time. Who gets it?
-why: The condition is part of the update, which looks again when it has waited; so it is true for one.
-run: {replication: none, shards: "1", machines: "1", replicas: "1", logic: node, clients: "20", per-client: "1", warmup: 0s, schema: shop.sql}
+question: 20 customers try to buy the last item in stock at the same time. How many succeed?
+why: >-
+  If the application checks the stock with a SELECT, every customer can see the item before the
+  first one buys it. A conditional UPDATE (WHERE qty > 0) locks the row and rechecks the condition
+  after any wait, so exactly one succeeds.
+run:
+  replication: none
+  shards: "1"
+  machines: "1"
+  replicas: "1"
+  warmup: 0s
+  schema: shop.sql
+  logic: node
+  clients: "20"
+  per-client: "1"
+show: select qty, sold from stock
 cases:
-  - {name: one statement with the condition, run: {sql: condition.sql}, show: "select pieces, sold from stock"}
-  - {name: "read, then write", run: {sql: read.sql}, show: "select pieces, sold from stock"}
+  - {name: "read, then write", run: {sql: read.sql}}
+  - {name: conditional update, run: {sql: condition.sql}}
+tables:
+  - values: [commits as customers, show sold as items sold, show qty as stock left]

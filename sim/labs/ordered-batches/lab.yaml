@@ -1,6 +1,12 @@
-question: One batch changes the articles 3, 1 and 2, another 3 and 2. Who must wait, and can they block each other?
-why: Each locks all that it will change in one order, whatever the order of the request. Who has locked something before that breaks the rule.
+question: Two batches update overlapping sets of rows. Can they deadlock?
+why: >-
+  Batches that first lock all their rows in key order (ORDER BY id FOR UPDATE) cannot deadlock. A
+  lock taken before that statement breaks the order. A missing row is not locked, so check what
+  the query returns: in the last case A requests rows 3 and 7, but B can still insert row 7 and
+  waits only for row 3.
 cases:
-  - {name: locked in order, steps: ordered.sql}
-  - {name: an article is missing, steps: missing.sql}
-  - {name: another article locked before, steps: broken.sql}
+  - {name: locks in key order, steps: ordered.sql}
+  - {name: B locks row 3 first, steps: broken.sql}
+  - {name: row 7 is missing, steps: missing.sql}
+tables:
+  - values: [reads A as ids A selects, waits, errors]

@@ -1,9 +1,17 @@
-question: Somebody reads the numbers from 15 to 25 twice, and meanwhile another inserts 18. Does he see it?
-why: Locks on rows do not cover rows that are not there yet; a lock on the gap between two keys does, or a snapshot.
+question: >-
+  A table holds 10, 20 and 30. A reads the range 15 to 25 twice, and B inserts a row in between.
+  Does A see it?
+why: >-
+  A row that appears in a repeated range query is a phantom. Row locks cannot prevent it, because
+  the row did not exist at the first read. Snapshot isolation hides the new row. Next-key locking
+  also locks the gaps between the keys scanned, so an insert there waits, while an insert
+  elsewhere proceeds.
 columns:
   - {name: read committed, protocol: rc}
-  - {name: a snapshot, protocol: si}
-  - {name: next-key locks, protocol: 2pl}
+  - {name: snapshot isolation, protocol: si}
+  - {name: next-key locking, protocol: 2pl}
 cases:
-  - {name: an insert into the range, steps: inside.sql, saw: A}
-  - {name: an insert beyond it, steps: outside.sql, saw: A}
+  - {name: insert 18, steps: inside.sql, saw: A}
+  - {name: insert 5, steps: outside.sql, saw: A}
+tables:
+  - values: [reads A as A reads, waits, anomalies]

@@ -1,6 +1,13 @@
-question: How much of a transaction does a rollback to a savepoint undo, and what does a release?
-why: Savepoints lie on each other like plates; to go back to one removes those above it and not the one itself, and to release one is no commit.
+question: What does ROLLBACK TO a savepoint undo, and does RELEASE commit anything?
+why: >-
+  ROLLBACK TO undoes everything after the savepoint, including later savepoints. The savepoint
+  itself remains and can be used again. RELEASE removes a savepoint but commits nothing, so a
+  later ROLLBACK still undoes all the work. After an error, ROLLBACK TO lets the transaction
+  continue and commit.
+show: select n from t order by n
 cases:
-  - {name: back to the first, steps: back.sql}
-  - {name: "release, then roll back all", steps: release.sql}
-  - {name: an error behind a savepoint, steps: error.sql}
+  - {name: rollback to savepoint, steps: back.sql}
+  - {name: "release, then rollback", steps: release.sql}
+  - {name: "error, then rollback to", steps: error.sql}
+tables:
+  - values: [show n as values committed, errors]

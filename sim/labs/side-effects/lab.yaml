@@ -1,5 +1,26 @@
-question: A transaction is tried several times before it commits. How many mails does it send?
-why: A mail cannot be taken back. Written down in the transaction, it is sent once, when that has committed.
-run: {replication: none, shards: "1", machines: "1", replicas: "1", logic: node, clients: "8", per-client: "5", warmup: 0s, schema: shop.sql}
+question: >-
+  Each order sends a confirmation email, and its transaction is retried after a serialization
+  failure. How many emails are sent?
+why: >-
+  A rollback cannot undo an external side effect, so a transaction that sends the email directly
+  sends one per attempt. A test with one client hides the bug. A transactional outbox inserts the
+  email as a row, for another process to send after commit. Aborted attempts leave no row, so
+  there is one email per order.
+run:
+  replication: none
+  shards: "1"
+  machines: "1"
+  replicas: "1"
+  warmup: 0s
+  schema: shop.sql
+  logic: node
+show: select n as orders, (select count(*) from outbox) as emails from counter
 cases:
-  - {name: "a mail with each attempt, or from the outbox", run: {sql: order.sql}, show: "select (select count(*) from outbox) as mails_in_the_outbox, n as orders from counter"}
+  - {name: 8 concurrent clients, run: {sql: order.sql, clients: "8", per-client: "5"}}
+  - {name: 1 client, run: {sql: order.sql, clients: "1", per-client: "40"}}
+tables:
+  - values:
+      - show orders as orders
+      - aborts as retries
+      - attempts as emails sent directly
+      - show emails as emails via outbox

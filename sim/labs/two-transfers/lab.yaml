@@ -1,5 +1,13 @@
-question: 500 go from the first account to the second, and 300 back, at the same time. Do both arrive?
-why: Each holds what the other wants. One has to be undone and tried again, or all take their locks in the same order.
+question: >-
+  Accounts 1 and 2 hold 5000 and 3000. A transfers 500 from 1 to 2 while B transfers 300 from 2 to
+  1. Do both commit?
+why: >-
+  In opposite order, each transaction holds the row lock that the other needs: a deadlock. The
+  database aborts one (the victim), which the application must retry. If both update the accounts
+  in the same order, one waits and both commit.
+show: select balance from accounts order by id
 cases:
-  - {name: each in its own order, steps: opposite.sql}
-  - {name: both in the same order, steps: ordered.sql}
+  - {name: opposite order, steps: opposite.sql}
+  - {name: same order, steps: ordered.sql}
+tables:
+  - values: [show balance as final balances, waits, errors]

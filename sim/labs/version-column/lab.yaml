@@ -1,5 +1,13 @@
-question: Two take goods from a stock of 10, one 2 and one 5, and nobody holds a lock while he thinks. What is left?
-why: The update says which version it has seen. Where that is gone it changes nothing, and its client reads again.
+question: >-
+  From a stock of 10, A takes 2 and B takes 5. Neither holds a lock between its read and its
+  write. Are 3 left?
+why: >-
+  With a version column (optimistic locking), each UPDATE requires the version that the client
+  read, and increments it. B's stale update matches no row, so B reads again and retries. Without
+  the check, B overwrites A's change: a lost update.
+show: select qty from stock
 cases:
-  - {name: with the version seen, steps: version.sql}
-  - {name: without, steps: plain.sql}
+  - {name: version check, steps: version.sql}
+  - {name: no check, steps: plain.sql}
+tables:
+  - values: [show qty as stock left, updated B as rows B updates]

@@ -1,7 +1,21 @@
-question: At least one administrator must stay on duty. Two look, see each other, and go. Is anybody left?
-why: Neither has written what the other has read, so no lock is in the way. Something has to stand for the rule.
+question: >-
+  At least one administrator must stay on duty. Two each check that the other is on duty, then
+  sign off. Is anyone left?
+why: |-
+  Each transaction writes a row that the other has read, but they write different rows. Snapshot
+  isolation (PostgreSQL's repeatable read) checks only for write-write conflicts, so both commit:
+  write skew.
+
+  Serializable detects the read-write dependencies and aborts one. At read committed, either lock
+  the rows read, so that B sees A's change and stays, or materialize the conflict in a counter row
+  with a CHECK constraint.
+show: select count(*) as on_duty from admins where active
 cases:
-  - {name: repeatable read, steps: plain.sql, param: {default_transaction_isolation: repeatable read}}
+  - name: repeatable read
+    steps: plain.sql
+    param: {default_transaction_isolation: repeatable read}
   - {name: serializable, steps: plain.sql, param: {default_transaction_isolation: serializable}}
-  - {name: the rows read are locked, steps: lock.sql}
-  - {name: a row stands for the rule, steps: rule.sql}
+  - {name: select for update, steps: lock.sql}
+  - {name: counter row, steps: rule.sql}
+tables:
+  - values: [show on_duty as on duty, waits, errors]

@@ -7,5 +7,5 @@ A: select name from admins where active order by name for update;
 B: select name from admins where active order by name for update;
 A: update admins set active = false where name = 'ann';
 A: commit;
--- B now sees that he is the last
+-- B's select returns only bob, so bob stays on duty.
 B: rollback;

@@ -1,0 +1,73 @@
+package labs
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// selector is a parsed entry of Table.Values.
+type selector struct{ name, argument, heading string }
+
+func (t Table) selectors() ([]selector, error) {
+	if len(t.Values) == 0 {
+		return nil, errors.New("no values: want a list such as [waits, errors]")
+	}
+	var all []selector
+	for _, text := range t.Values {
+		source, heading, _ := strings.Cut(text, " as ")
+		name, argument, _ := strings.Cut(source, " ")
+		v, ok := values[name]
+		if !ok {
+			return nil, fmt.Errorf("value %q: want one of %s", text, strings.Join(slices.Sorted(maps.Keys(values)), ", "))
+		}
+		if (argument == "") != (v.argument == "") {
+			return nil, fmt.Errorf("value %q: want %s [as HEADING]", text, strings.TrimSpace(name+" "+v.argument))
+		}
+		all = append(all, selector{name, argument, cmp.Or(heading, source)})
+	}
+	return all, nil
+}
+
+// cell returns the selected value, or "" if it does not apply to the case.
+func (s selector) cell(o *Outcome) string {
+	v, r := values[s.name], o.result
+	switch {
+	case v.outcome != nil:
+		return v.outcome(o, s.argument)
+	case r == nil:
+		return ""
+	case r.sessions != nil && v.sessions != nil:
+		return v.sessions(r.sessions, s.argument)
+	case r.schedule != nil && v.schedule != nil:
+		return v.schedule(r.schedule, s.argument)
+	case r.run != nil && v.run != nil:
+		return v.run(r.run)
+	default:
+		return ""
+	}
+}
+
+// selects reports whether any table has the named value.
+func (l *Lab) selects(name string) bool {
+	return slices.ContainsFunc(l.Tables, func(t Table) bool {
+		all, _ := t.selectors() // validated by Open
+		return slices.ContainsFunc(all, func(s selector) bool { return s.name == name })
+	})
+}
+
+// checkValues rejects a value that applies to no case, which usually has a misspelt argument.
+func (l *Lab) checkValues(all []Outcome) error {
+	for i, t := range l.Tables {
+		selectors, _ := t.selectors() // validated by Open
+		for j, s := range selectors {
+			if !slices.ContainsFunc(all, func(o Outcome) bool { return s.cell(&o) != "" }) {
+				return fmt.Errorf("table %d: value %q applies to no case: want it corrected or removed (see docs/labs.md)", i+1, t.Values[j])
+			}
+		}
+	}
+	return nil
+}

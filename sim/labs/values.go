@@ -1,0 +1,181 @@
+package labs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/input"
+	"interleave/internal/layout"
+	"interleave/reports"
+	"interleave/sim/sessions"
+	"interleave/sim/stepwise"
+)
+
+// value computes a table cell, with one function for each kind of case that it applies to.
+type value struct {
+	argument string // placeholder for the required argument, if any
+	style    func(layout.Styler, string) string
+
+	outcome  func(o *Outcome, argument string) string // all kinds
+	sessions func(r *sessions.Result, argument string) string
+	schedule func(r *stepwise.Result, argument string) string
+	run      func(r *reports.Result) string
+}
+
+// values are the names allowed in Table.Values. docs/labs.md describes them.
+var values = map[string]value{
+	"outcome":  {outcome: summary},
+	"measured": {outcome: func(o *Outcome, _ string) string { return o.Measured }},
+	"show":     {argument: "COLUMN", outcome: shownColumn},
+	"log":      {outcome: logRecords},
+
+	"waits": {
+		style:    layout.Styler.Wait,
+		sessions: func(r *sessions.Result, _ string) string { return lines(r.Waited()) },
+		schedule: func(r *stepwise.Result, _ string) string { return lines(scheduleWaits(r)) },
+		run:      func(r *reports.Result) string { return fmt.Sprint(r.LockWaits) },
+	},
+	"aborts": {
+		style:    layout.Styler.Bad,
+		schedule: func(r *stepwise.Result, _ string) string { return lines(scheduleAborts(r)) },
+		run:      func(r *reports.Result) string { return fmt.Sprint(r.AbortedAttempts) },
+	},
+	"commits": {
+		schedule: func(r *stepwise.Result, _ string) string { return list(commitOrder(r)) },
+		run:      func(r *reports.Result) string { return fmt.Sprint(r.Committed) },
+	},
+
+	"reads":        {argument: "SESSION", sessions: queryResults},
+	"updated":      {argument: "SESSION", sessions: updatedRows},
+	"failed":       {sessions: failedStatements},
+	"errors":       {style: layout.Styler.Bad, sessions: func(r *sessions.Result, _ string) string { return lines(r.Errors()) }},
+	"anomalies":    {style: layout.Styler.Bad, sessions: func(r *sessions.Result, _ string) string { return list(r.AnomalyNames()) }},
+	"old-versions": {sessions: func(r *sessions.Result, _ string) string { return fmt.Sprint(r.OldVersions) }},
+
+	"states":           {argument: "TRANSACTION", schedule: func(r *stepwise.Result, txn string) string { return strings.Join(states(r, txn), " → ") }},
+	"read-phase":       {argument: "TRANSACTION", schedule: func(r *stepwise.Result, txn string) string { return occPhases(r, txn).read }},
+	"validation-phase": {argument: "TRANSACTION", schedule: func(r *stepwise.Result, txn string) string { return occPhases(r, txn).validation }},
+	"write-phase":      {argument: "TRANSACTION", schedule: func(r *stepwise.Result, txn string) string { return occPhases(r, txn).write }},
+
+	"attempts":    {run: func(r *reports.Result) string { return fmt.Sprint(r.FinishedAttempts()) }},
+	"throughput":  {run: func(r *reports.Result) string { return fmt.Sprintf("%.0f", r.Throughput) }},
+	"latency":     {run: func(r *reports.Result) string { return fmt.Sprintf("%.1f", float64(r.Latency.MeanNS)/1e6) }},
+	"fsyncs":      {run: func(r *reports.Result) string { return fmt.Sprint(r.Resources.Fsyncs) }},
+	"escalations": {run: func(r *reports.Result) string { return fmt.Sprint(r.ProtocolExtra["escalations"]) }},
+}
+
+const (
+	none          = "none"
+	notApplicable = "n/a"
+)
+
+func list(items []string) string  { return cmp.Or(strings.Join(items, ", "), none) }
+func lines(items []string) string { return cmp.Or(strings.Join(items, "\n"), none) }
+
+// summary describes a case of any kind in one cell.
+func summary(o *Outcome, _ string) string {
+	var parts []string
+	switch r := o.result; {
+	case r == nil:
+		return o.Text
+	case r.sessions != nil:
+		parts = r.sessions.Waited()
+		if r.saw != "" {
+			parts = append(parts, r.saw+" reads "+queryResults(r.sessions, r.saw))
+		}
+		parts = append(parts, r.sessions.Describe())
+	case r.schedule != nil:
+		parts = append(scheduleWaits(r.schedule), "committed: "+list(commitOrder(r.schedule)), "aborted: "+list(scheduleAborts(r.schedule)))
+	case r.run != nil:
+		if r.shown.Columns != nil {
+			parts = append(parts, r.shown.Text())
+		}
+		parts = append(parts, fmt.Sprintf("%d committed, %d aborted, %.0f txn/s", r.run.Committed, r.run.AbortedAttempts, r.run.Throughput))
+	default:
+		return "several interleavings (see --details)"
+	}
+	return strings.Join(parts, "; ")
+}
+
+func shownColumn(o *Outcome, name string) string {
+	if o.result == nil {
+		return ""
+	}
+	at := slices.Index(o.result.shown.Columns, name)
+	if at < 0 {
+		return ""
+	}
+	var cells []string
+	for _, row := range o.result.shown.Rows {
+		cells = append(cells, input.Printable(row[at]))
+	}
+	return list(cells)
+}
+
+func logRecords(o *Outcome, _ string) string {
+	const limit = 12
+	if o.result == nil || o.result.log == nil {
+		return ""
+	}
+	var records []string
+	for i, rows := range o.result.log {
+		if i == limit {
+			records = append(records, fmt.Sprintf("… (%d records)", len(o.result.log)))
+			break
+		}
+		records = append(records, fmt.Sprintf("%d. commit %s", i+1, rows))
+	}
+	return lines(records)
+}
+
+// perStatement joins the non-empty texts of a session's statements. It returns "" if there is no
+// such session.
+func perStatement(r *sessions.Result, session string, text func(*sessions.Event) string) string {
+	var all []string
+	for i := range r.Events {
+		if e := &r.Events[i]; e.Session == session {
+			all = append(all, text(e))
+		}
+	}
+	if all == nil {
+		return ""
+	}
+	return cmp.Or(strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), ", then "), notApplicable)
+}
+
+func queryResults(r *sessions.Result, session string) string {
+	return perStatement(r, session, func(e *sessions.Event) string {
+		switch {
+		case e.Columns == nil || e.Error != "":
+			return ""
+		case len(e.Columns) > 1 || len(e.Rows) == 0:
+			return (&sessions.Table{Columns: e.Columns, Rows: e.Rows}).Text()
+		case len(e.Rows) == 1:
+			return input.Printable(e.Rows[0][0])
+		default:
+			return "{" + input.Printable(list(slices.Concat(e.Rows...))) + "}"
+		}
+	})
+}
+
+func updatedRows(r *sessions.Result, session string) string {
+	return perStatement(r, session, func(e *sessions.Event) string {
+		if count, ok := strings.CutPrefix(e.Tag, "UPDATE "); ok {
+			return count
+		}
+		return ""
+	})
+}
+
+// failedStatements lists the first keyword of each statement that returned an error.
+func failedStatements(r *sessions.Result, _ string) string {
+	var verbs []string
+	for i := range r.Events {
+		if words := strings.Fields(r.Events[i].Text); r.Events[i].Error != "" && len(words) > 0 {
+			verbs = append(verbs, input.Printable(strings.ToUpper(words[0])))
+		}
+	}
+	return list(verbs)
+}
