@@ -125,6 +125,8 @@ func (l *Lab) WriteDetails(w io.Writer, all []Outcome) error {
 		b.WriteString(paragraphs(o.title() + " (" + o.Protocol + ")"))
 		if r := o.result; r != nil && r.sessions != nil {
 			_ = r.sessions.WriteText(&b, r.script) // writes to memory
+		} else if r != nil && r.schedule != nil {
+			_ = r.schedule.WriteReport(&b) // writes to memory
 		} else {
 			b.WriteString(cmp.Or(o.Steps, paragraphs(summary(o, ""))))
 		}

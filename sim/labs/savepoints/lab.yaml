@@ -1,9 +1,9 @@
 question: What does ROLLBACK TO a savepoint undo, and does RELEASE commit anything?
 why: >-
   ROLLBACK TO undoes everything after the savepoint, including later savepoints. The savepoint
-  itself remains and can be used again. RELEASE removes a savepoint but commits nothing, so a
-  later ROLLBACK still undoes all the work. After an error, ROLLBACK TO lets the transaction
-  continue and commit.
+  itself remains and can be used again. RELEASE removes it, so ROLLBACK TO then fails, but commits
+  nothing: a full ROLLBACK still undoes all the work. After an error, ROLLBACK TO lets the
+  transaction continue and commit.
 show: select n from t order by n
 cases:
   - {name: rollback to savepoint, steps: back.sql}
