@@ -143,7 +143,7 @@ func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result
 	if shown == len(all) {
 		return b.String()
 	}
-	b.WriteString("\nUnder each protocol (step by step: --protocol NAME)\n")
+	b.WriteString("\nOutcome by protocol (--protocol NAME shows each step)\n")
 	t := &layout.Text{}
 	for _, runs := range all {
 		outcomes, _ := sessions.Outcomes(runs)

@@ -250,6 +250,26 @@ var claims = map[string]func(o []Outcome, claim func(bool, string)){
 		claim(shown(&o[0]) == "40:40" && shown(&o[1]) == "40:40", "the outbox has one email per order")
 		claim(o[0].result.run.FinishedAttempts() > 40, "sending directly duplicates emails")
 	},
+	"invariant":      writes(2, 1),
+	"savepoints":     writes(4, 2, 2),
+	"sqlite-modes":   writes(1, 1, 2, 2, 1, 1),
+	"version-column": writes(2, 2),
+}
+
+// writes claims the number of single-row writes in each case. The final state does not reveal
+// those that were rolled back or overwritten.
+func writes(want ...int) func([]Outcome, func(bool, string)) {
+	return func(o []Outcome, claim func(bool, string)) {
+		for i := range o {
+			n := 0
+			for _, e := range o[i].result.sessions.Events {
+				if e.Columns == nil && strings.HasSuffix(e.Tag, " 1") {
+					n++
+				}
+			}
+			claim(n == want[i], o[i].title()+" writes "+strconv.Itoa(want[i])+" rows")
+		}
+	}
 }
 
 func shown(o *Outcome) string { return encodeRows(o.result.shown.Rows) }

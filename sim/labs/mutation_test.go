@@ -43,6 +43,7 @@ var mutations = []mutation{
 	{"sqlite-modes", "immediate.sql", " immediate", ""},
 	{"sqlite-modes", "lab.yaml", "journal_mode: wal", "journal_mode: delete"},
 	{"two-transfers", "ordered.sql", "+ 300 where id = 1", "+ 300 where id = 2"},
+	{"version-column", "plain.sql", "A: update stock set qty = 8 where id = 1;", ""},
 	{"version-column", "version.sql", " and version = 3", ""},
 	{"write-skew", "lock.sql", " for update", ""},
 	{"write-skew", "rule.sql", " check (admins >= 1)", ""},

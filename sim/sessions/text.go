@@ -33,7 +33,12 @@ func (r *Result) WriteStory(w io.Writer, s *Script) error {
 
 func (r *Result) text(s *Script, style layout.Styler) string {
 	t := &layout.Text{}
-	field := func(label, value string) { t.Wrap(layout.Pad(label, len("final state  ")), value) }
+	field := func(label, value string) {
+		const indent = len("final state  ")
+		for _, line := range layout.Fill(layout.Pad(label, indent), layout.Pad("", indent), strings.Split(value, " "), layout.ScreenWidth) {
+			t.Line(line)
+		}
+	}
 	t.Line("")
 	if len(r.Open) > 0 {
 		field("rolled back", strings.Join(r.Open, ", ")+" (transaction still open at the end of the script)")
