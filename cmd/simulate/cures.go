@@ -154,7 +154,9 @@ func harmOf(r *spec.Run) string {
 			return s.Run(p, params, sql.DialectOf(p.Name), order)
 		})
 		if err == nil && worst != nil && worst.Mistake() == nil {
-			return "Conflicting transactions:\n\n" + worst.Text(s) + "\n"
+			var steps layout.Styled
+			_ = worst.WriteText(&steps, s) // a Builder does not fail
+			return "Conflicting transactions:\n\n" + steps.String() + "\n"
 		}
 	}
 	return ""
