@@ -350,7 +350,7 @@ func (a *app) showSchedule(class *schedule.Classification, runs []*stepwise.Resu
 			}
 		}
 	} else {
-		_ = class.WriteReport(&text)
+		text.WriteString(class.Report())
 		if len(runs) > 0 {
 			text.WriteString("\nOutcome by protocol (--protocol NAME shows each step)\n")
 		}

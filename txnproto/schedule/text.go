@@ -3,7 +3,6 @@ package schedule
 import (
 	"encoding/json"
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 	"time"
@@ -24,16 +23,8 @@ func (c *Classification) JSON() ([]byte, error) {
 // schedule in columns, each finding with its reason, the precedence graph, equivalent
 // orders, anomalies and final values. It fits a terminal of 80 columns, but for words that
 // are longer.
-func (c *Classification) Report() string { return c.report(layout.Styler{}) }
-
-// WriteReport writes Report to w.
-func (c *Classification) WriteReport(w io.Writer) error {
-	_, err := io.WriteString(w, c.report(layout.StylerFor(w)))
-	return err
-}
-
-func (c *Classification) report(style layout.Styler) string {
-	t := &report{style: style}
+func (c *Classification) Report() string {
+	t := &report{}
 	t.schedule(c)
 	t.findings(c)
 	t.graph(c)
@@ -49,10 +40,7 @@ func (c *Classification) report(style layout.Styler) string {
 	return t.String()
 }
 
-type report struct {
-	layout.Text
-	style layout.Styler
-}
+type report struct{ layout.Text }
 
 func (t *report) section(title string) {
 	t.Line("")
@@ -107,12 +95,11 @@ func (t *report) findings(c *Classification) {
 		{"Recoverability", []Class{Recoverable, Cascadeless, Strict, Rigorous, CommitOrdered}},
 		{"Allowed by protocol (without blocking or aborting)", []Class{TwoPhaseLocking, StrictTwoPhaseLocking, RigorousTwoPhaseLocking, TimestampOrdering, ThomasWriteRule}},
 	}
-	mark := [...]func(string) string{No: t.style.Bad, Yes: t.style.Good, Unknown: t.style.Faint}
 	for _, g := range groups {
 		t.section(g.title)
 		for _, class := range g.of {
 			v := c.Finding(class)
-			t.Wrap("  "+layout.Pad(mark[v.Holds](v.Holds.String())+" ", 5), class.Title()+": "+v.Because)
+			t.Wrap("  "+layout.Pad(v.Holds.String()+" ", 5), class.Title()+": "+v.Because)
 		}
 	}
 }
