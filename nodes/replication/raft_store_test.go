@@ -176,7 +176,7 @@ func TestRaftBadConfig(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, change := range map[string]func(*RaftConfig){
-		"replicas: 4: want 1 to the 3 machines":                 func(c *RaftConfig) { c.Replicas = 4 },
+		"replicas: 4: want 1 to 3, the number of nodes":         func(c *RaftConfig) { c.Replicas = 4 },
 		"shards: 0: want at least 1":                            func(c *RaftConfig) { c.Shards = 0 },
 		"election-timeout: 50ms: want more than":                func(c *RaftConfig) { c.ElectionMin = 50e6 },
 		"data-dir: " + dir + ": contains s1-n1.db from another": func(c *RaftConfig) { c.DataDir = dir },

@@ -213,7 +213,7 @@ func mixed(p *txnproto.Protocol, level history.Level, shards, mix int, seed rng.
 		return errors.New("no transaction committed")
 	}
 	if res := r.CheckLevel(level); !res.OK {
-		return fmt.Errorf("isolation check failed: %v", res)
+		return fmt.Errorf("random schedule: %v", res)
 	}
 	r.Driver.SettleClocks()
 	return noneLeft(r.Driver, seed > 0)
@@ -345,7 +345,7 @@ func inDoubt(p *txnproto.Protocol, level history.Level) error {
 		plan := []int{0, 0, 0, 0, controltest.NewLeader(0), 1, 1, 1, 2, 2, 2, 2, 2}
 		r := controltest.Follow(controltest.Config{Protocol: p, Shards: 3, Keys: keys, Present: []txnproto.Key{0, 1, 3}}, programs, plan)
 		if res := r.CheckLevel(level); !res.OK {
-			return fmt.Errorf("isolation check failed after a leader change with an in-doubt transaction (see Recoverer; steps %v): %v", r.Schedule, res)
+			return fmt.Errorf("after a leader change with an in-doubt transaction (see Recoverer; steps %v): %v", r.Schedule, res)
 		}
 		if r.Open() > 0 {
 			return fmt.Errorf("%v blocked indefinitely after a leader change", r.Stuck())

@@ -408,6 +408,9 @@ func (c *shared) Describe(n *txnproto.Names) string {
 
 func (m *member) describeReads(b *strings.Builder, n *txnproto.Names) {
 	b.WriteString(", read set")
+	if len(m.reads)+len(m.ranges) == 0 {
+		b.WriteString(" []")
+	}
 	for i := range m.reads {
 		fmt.Fprintf(b, " %s@%d", n.Key(m.reads[i].key), m.reads[i].version)
 	}
