@@ -106,7 +106,7 @@ func TestWhoWaits(t *testing.T) {
 	}})
 	w.clients.Start()
 	w.loop.RunUntil(event.Time(time.Second))
-	for ago, want := range map[time.Duration]string{0: "T1 for key ", 900 * time.Millisecond: "T1 for key ", time.Second: ""} {
+	for ago, want := range map[time.Duration]string{0: "T1 waits for key ", 900 * time.Millisecond: "T1 waits for key ", time.Second: ""} {
 		if got := w.cluster.WhoWaits(w.loop.Now().Add(-ago)); !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("for %v: %q, want %q", ago, got, want)
 		}
@@ -135,7 +135,7 @@ func TestWhoHasEndedCannotBeResolved(t *testing.T) {
 	}})
 	defer func() {
 		r := fmt.Sprint(recover())
-		if !strings.Contains(r, "has ended") {
+		if !strings.Contains(r, "Resolve called for a finished transaction") {
 			t.Errorf("%s", r)
 		}
 	}()
