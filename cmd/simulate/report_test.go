@@ -130,7 +130,7 @@ func TestReportNamesFixes(t *testing.T) {
 	write(t, "t.sql", "begin;\nselect n from counter where id = 1 \\gset\nupdate counter set n = :n + 1 where id = 1;\ncommit;\n")
 	wantOutput(t, "run --sql t.sql --schema s.sql --protocol postgres --clients 2 --requests 20 --warmup 0s --cures --out stored --format csv", exitOK, "postgres")
 	out, errs, _ := command(panics, "", "report", "stored")
-	if !strings.Contains(out, "postgres (original SQL)") || strings.Contains(out, "create table") || strings.Contains(out, "SQL version") {
+	if !strings.Contains(out, "postgres + atomic UPDATE") || strings.Contains(out, "create table") || strings.Contains(out, "SQL version") {
 		t.Errorf("want the names of the fixes, got %s%s", errs, out)
 	}
 	wantOutput(t, "report stored --format json", exitOK, `"sql-files"`)

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -50,12 +49,12 @@ func labelScripts(results []*reports.Result) ([]*reports.Result, error) {
 
 func sqlText(r *reports.Result) string { return r.Setting(pgbench.FilesName) }
 
-// versionNames names each SQL text. The original is the one whose fixes account for most of the
-// others; unrelated texts are numbered.
+// versionNames gives each SQL text a suffix for the protocol's name. The original, whose fixes
+// account for most of the others, gets none; unrelated texts are numbered.
 func versionNames(versions []*reports.Result) map[string]string {
 	best, byOriginal := map[string]string{}, map[string]map[string]string{}
 	for _, r := range versions {
-		names := map[string]string{sqlText(r): "original SQL"}
+		names := map[string]string{sqlText(r): ""}
 		maps.Copy(names, byOriginal[sqlText(r)]) // fixes depend on the protocol
 		fixes := fixNames(r)
 		for _, other := range versions {
@@ -68,12 +67,14 @@ func versionNames(versions []*reports.Result) map[string]string {
 		}
 	}
 	for _, r := range versions {
-		best[sqlText(r)] = cmp.Or(best[sqlText(r)], fmt.Sprintf("SQL version %d", len(best)+1))
+		if _, named := best[sqlText(r)]; !named {
+			best[sqlText(r)] = fmt.Sprintf(" with SQL version %d", len(best)+1)
+		}
 	}
 	return best
 }
 
-// fixNames maps the SQL text of each fix that --cures would try on r to its name. It is empty if
+// fixNames maps the SQL text of each fix that --cures would try on r to its suffix. It is empty if
 // this build cannot load the workload.
 func fixNames(r *reports.Result) map[string]string {
 	var run spec.Run
@@ -91,13 +92,13 @@ func fixNames(r *reports.Result) map[string]string {
 		for _, f := range fix.Scripts {
 			texts[f.Name] = f.Text
 		}
-		names[pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)] = fix.Name
+		names[pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)] = " + " + cmp.Or(fixLabels[fix.Name], fix.Name)
 	}
 	return names
 }
 
-// asVariant returns a copy of r whose settings have name in place of the SQL text.
-func asVariant(r *reports.Result, name string) (*reports.Result, error) {
+// asVariant returns a copy of r without the SQL text and with suffix appended to its protocol.
+func asVariant(r *reports.Result, suffix string) (*reports.Result, error) {
 	if r.Setting("workload") != "sql" {
 		return r, nil
 	}
@@ -107,8 +108,8 @@ func asVariant(r *reports.Result, name string) (*reports.Result, error) {
 	}
 	delete(settings, pgbench.FilesName)
 	variant := *r
-	settings["param"], _ = json.Marshal(strings.TrimSpace(r.Setting("param") + " (" + name + ")")) // a string cannot fail
-	variant.Spec, _ = json.Marshal(settings)                                                       // it was decoded above
+	settings["protocol"], _ = json.Marshal(r.Setting("protocol") + suffix) // a string cannot fail
+	variant.Spec, _ = json.Marshal(settings)                               // it was decoded above
 	// A Result caches its settings, so the copy is decoded afresh.
 	var encoded bytes.Buffer
 	if err := reports.WriteJSON(&encoded, []*reports.Result{&variant}, r.Commit()); err != nil {

@@ -96,7 +96,7 @@ func New(o *reports.Overview) *Set {
 			committed = committed || e.Committed() > 0
 			if s.place(e) < 0 {
 				s.Protocols = append(s.Protocols, Protocol{e.Name, e.Serializable})
-				protocolOf[e.Name] = e.Runs[0].Setting("protocol")
+				protocolOf[e.Name], _, _ = strings.Cut(e.Name, " ") // the rest names a variant
 			}
 		}
 	}

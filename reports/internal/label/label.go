@@ -38,7 +38,6 @@ var parts = [wire.NumParts]string{
 	wire.PartBackoff:      "retry backoff",
 	wire.PartThink:        "think time",
 	wire.PartLostAttempts: "aborted attempts",
-	wire.PartTimestamp:    "timestamp wait",
 	wire.PartDataDisk:     "data disk",
 }
 
