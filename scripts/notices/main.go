@@ -146,5 +146,5 @@ func nameOf(text string) (string, error) {
 			return l.name, nil
 		}
 	}
-	return "", errors.New("its licence is none that is known here: read it, and add it")
+	return "", errors.New("unrecognised licence: review it and add it to scripts/notices")
 }

@@ -53,9 +53,9 @@ func (l *load) one() string {
 func (l *load) String() string {
 	answers := l.one()
 	if answers == "" {
-		answers = "varies, such as " + strings.Join(l.answers[:3], " | ")
+		answers = "varies, for example " + strings.Join(l.answers[:3], " | ")
 	}
-	return fmt.Sprintf("%s; %.0f to %.0f %% of the attempts failed", answers, 100*l.least, 100*l.most)
+	return fmt.Sprintf("%s; abort rate %.0f–%.0f%%", answers, 100*l.least, 100*l.most)
 }
 
 // compareLab carries out those cases of a lab that are whole runs, several times on both sides. How
@@ -77,7 +77,7 @@ func (s *system) compareLab(ctx context.Context, source, folder string, given ma
 		ours, theirs, err := s.loads(ctx, source, l, c, given)
 		if f := (*failure)(nil); errors.As(err, &f) && f.code == s.unknown {
 			marks["n"]++
-			fmt.Printf("n  %s: %s: %s does not know a statement: %s\n", folder, c.Name, s.name, err)
+			fmt.Printf("n  %s: %s: %s does not support a statement: %s\n", folder, c.Name, s.name, err)
 			continue
 		}
 		if err != nil {
@@ -93,14 +93,14 @@ func (s *system) compareLab(ctx context.Context, source, folder string, given ma
 			mark = "!"
 		}
 		marks[mark]++
-		fmt.Printf("%s  %s: %s\n   here   %v\n   there  %v\n", mark, folder, c.Name, ours, theirs)
+		fmt.Printf("%s  %s: %s\n   simulated  %v\n   real       %v\n", mark, folder, c.Name, ours, theirs)
 	}
 	for _, name := range slices.Sorted(maps.Keys(varied)) {
 		end := varied[name]
 		if safe[end] {
 			marks["="]--
 			marks["!"]++
-			fmt.Printf("!  %s: %s: nothing is lost here, and something there\n", folder, name)
+			fmt.Printf("!  %s: %s: updates are lost only on the real database\n", folder, name)
 		}
 	}
 	return marks, nil

@@ -19,11 +19,11 @@ import (
 
 func main() {
 	system := flag.String("system", "sqlite", "postgres, mariadb or sqlite")
-	source := flag.String("source", "", "how the driver reaches the server; sqlite: none")
+	source := flag.String("source", "", "connection string; unused for sqlite")
 	var params paramList
-	flag.Var(&params, "param", "a parameter of the protocol here, `name=value`, which the system has, too; may be repeated")
-	more := flag.Uint64("generate", 0, "how many random scripts to compare, too")
-	seed := flag.Uint64("seed", 1, "of the random scripts")
+	flag.Var(&params, "param", "set `name=value` on both the protocol and the database; repeatable")
+	more := flag.Uint64("generate", 0, "number of random scripts to add")
+	seed := flag.Uint64("seed", 1, "seed of the random scripts")
 	flag.Parse()
 	var all []comparison
 	var folders []string
@@ -109,7 +109,7 @@ func run(system, source string, given map[string]string, all []comparison, folde
 			marks[mark] += n
 		}
 	}
-	fmt.Printf("%s and %s: %d the same, %d different for a named reason, %d not explained\n", system, p.Name, marks["="], marks["n"], marks["!"])
+	fmt.Printf("%s versus protocol %s: %d identical, %d known differences, %d unexplained\n", system, p.Name, marks["="], marks["n"], marks["!"])
 	return marks, nil
 }
 
@@ -166,25 +166,25 @@ func (s *system) compare(source string, given map[string]string, c *comparison, 
 		possible++
 		theirs, err := s.play(context.Background(), source, given, script, order)
 		if err != nil && s.code(err) == s.unknown {
-			return "n", fmt.Sprintf("%s does not know a statement: %s", s.name, err), nil
+			return "n", fmt.Sprintf("%s does not support a statement: %s", s.name, err), nil
 		}
 		if err != nil {
-			return "", "", fmt.Errorf("in the order %s: %w", script.OrderText(order), err)
+			return "", "", fmt.Errorf("interleaving %s: %w", script.OrderText(order), err)
 		}
 		for i := range theirs.Events {
 			if e := &theirs.Events[i]; e.Code == s.unknown && reason == "" {
-				reason = fmt.Sprintf("%s does not know this statement: %s", s.name, e.Text)
+				reason = fmt.Sprintf("%s does not support this statement: %s", s.name, e.Text)
 			}
 		}
 		if a, b := victim(ours), victim(theirs); a != b && a != "" && b != "" && reason == "" {
-			reason = fmt.Sprintf("of a deadlock %s is the victim, and not %s: %s counts locks by the page, not by the row", b, a, s.name)
+			reason = fmt.Sprintf("the deadlock victim is %s, not %s: %s counts locks per page, not per row", b, a, s.name)
 		}
 		if reason == "" && strings.Contains(codes(ours), "1205") && strings.Count(codes(theirs), "1020") > strings.Count(codes(ours), "1020") {
-			reason = s.name + " compares each row of a range with the snapshot before it waits for the next; here that comes when all are locked"
+			reason = s.name + " compares each row of a range with the snapshot before it waits for the next; the simulator locks the whole range first"
 		}
 		if d := beside(ours, theirs); d != "" {
 			if differs++; differs <= shownOrders {
-				shown += fmt.Sprintf("\n%s, in the order %s\n%s\n", c.name, script.OrderText(order), d)
+				shown += fmt.Sprintf("\n%s, interleaving %s\n%s\n", c.name, script.OrderText(order), d)
 			}
 		}
 	}
@@ -192,14 +192,14 @@ func (s *system) compare(source string, given map[string]string, c *comparison, 
 	case possible == 0:
 		return "", "", nil
 	case differs == 0 && reason == "":
-		return "=", "the same in " + count(possible, "order"), nil
+		return "=", "identical in " + count(possible, "interleaving"), nil
 	case differs > 0 && reason != "":
-		return "n", fmt.Sprintf("differs in %d of %s: %s", differs, count(possible, "order"), reason), nil
+		return "n", fmt.Sprintf("differs in %d of %s: %s", differs, count(possible, "interleaving"), reason), nil
 	case differs > 0:
 		fmt.Print(shown)
-		return "!", fmt.Sprintf("differs in %d of %s", differs, count(possible, "order")), nil
+		return "!", fmt.Sprintf("differs in %d of %s", differs, count(possible, "interleaving")), nil
 	default:
-		return "!", "is the same, and names a difference: " + reason, nil
+		return "!", "identical, but declares a difference: " + reason, nil
 	}
 }
 
@@ -248,7 +248,7 @@ func beside(ours, theirs *sessions.Result) string {
 		}
 		fmt.Fprintf(&out, "%s%-60.60s  %s\n", mark, x, y)
 	}
-	return fmt.Sprintf("  %-60s  %s\n", "here", "there") + out.String()
+	return fmt.Sprintf("  %-60s  %s\n", "simulated", "real") + out.String()
 }
 
 // lines are the answers and the tables in the end, in words that both sides share. Rows of tables
