@@ -17,6 +17,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -57,7 +58,8 @@ func pack(archive, program string, checkout fs.FS) error {
 	entries := []entry{{dir + "/" + command, 0o755, data}}
 	pages, _ := fs.Glob(checkout, "docs/*.md")
 	pictures, _ := fs.Glob(checkout, "docs/*.svg")
-	for _, name := range append(append(pages, pictures...), "README.md", "CHANGELOG.md", "CITATION.cff", "LICENSE", "THIRD_PARTY_NOTICES") {
+	examples, _ := fs.Glob(checkout, "examples/*.*")
+	for _, name := range append(slices.Concat(pages, pictures, examples), "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "CITATION.cff", "LICENSE", "THIRD_PARTY_NOTICES") {
 		if data, err = fs.ReadFile(checkout, name); err != nil {
 			return err
 		}

@@ -42,4 +42,6 @@ func TestZipHasAnExe(t *testing.T) {
 	if got, err := fs.ReadFile(r, "a/simulate.exe"); string(got) != "code" {
 		t.Errorf("a/simulate.exe: %q, %v", got, err)
 	}
+	_, err = fs.Stat(r, "a/examples/deadlock-victims.yaml")
+	check(t, err)
 }
