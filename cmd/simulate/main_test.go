@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 	if os.Args[0] != "simulate" {
 		os.Exit(m.Run())
 	}
-	engines := map[string]engine{"": sim.Run, "panic": panics, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
+	engines := map[string]engine{"": sim.Run, "brief": brief, "panic": panics, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
 	ctx, stop := interruptible()
 	defer stop()
 	a := &app{run: engines[os.Getenv(engineVariable)], in: os.Stdin, out: os.Stdout, err: os.Stderr}
@@ -49,6 +49,22 @@ func result(r spec.Run, v reports.Verdict) *reports.Result {
 		panic(err)
 	}
 	return &reports.Result{Spec: spec, Command: r.Command(), Digest: "d1", Verdict: v, Classes: []reports.Class{{Name: "all"}}}
+}
+
+// brief simulates a short version of r, for tests that do not depend on the measurements.
+func brief(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+	short := r.Clone()
+	if short.FiniteRequests() == 0 {
+		if err := short.Set("extend", "none"); err != nil {
+			return nil, err
+		}
+		short.Requests, short.Duration, short.Warmup, short.Precision = 100, 0, 0, 0
+	}
+	res, err := sim.Run(ctx, short, o)
+	if res != nil {
+		res.Spec, res.Command = result(r, res.Verdict).Spec, r.Command()
+	}
+	return res, err
 }
 
 func panics(context.Context, spec.Run, sim.Options) (*reports.Result, error) {
