@@ -11,7 +11,7 @@ import (
 //
 //go:embed go.mod go.sum sim/spec/experiments cmd/live/*.go cmd/webworker/*.go
 //go:embed internal/*/*.go internal/input/*/*.go
-//go:embed nodes/*.go nodes/*/*.go reports/*.go reports/*/*.go sim/*.go sim/*/*.go
+//go:embed nodes/*.go nodes/*/*.go reports/*.go reports/*/*.go reports/internal/*/*.go sim/*.go sim/*/*.go
 //go:embed txnproto/*.go txnproto/*/*.go workloads/*.go workloads/*/*.go
 var source embed.FS
 
