@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/reports/internal/label"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -29,7 +30,7 @@ func cause(old, new *Entry) string {
 	var parts []part
 	for p := range wire.NumParts {
 		if grown := is[p] - was[p]; more > 0 && float64(grown) >= minCause*float64(more) {
-			parts = append(parts, part{partLabels[p], grown})
+			parts = append(parts, part{label.Part(p), grown})
 		}
 	}
 	slices.SortStableFunc(parts, func(a, b part) int { return int(b.more - a.more) })

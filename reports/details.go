@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/reports/internal/label"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -204,9 +205,9 @@ func (c *comparison) breakdown() string {
 	}
 	var heads, notes []string
 	for _, p := range parts {
-		heads = append(heads, partLabels[p])
+		heads = append(heads, label.Part(p))
 		if partNotes[p] != "" {
-			notes = append(notes, partLabels[p]+": "+partNotes[p])
+			notes = append(notes, label.Part(p)+": "+partNotes[p])
 		}
 	}
 	g := c.grid(append([]string{"mean latency"}, heads...)...)

@@ -3,16 +3,9 @@ package reports
 import (
 	"cmp"
 	"strings"
-
-	"interleave/txnproto/wire"
 )
 
 // Display labels for values whose JSON spelling is fixed.
-
-var partLabels = [wire.NumParts]string{
-	"network", "CPU queue", "CPU", "lock wait", "log disk", "replication", "2PC", "retry backoff", "admission", "think time",
-	"aborted attempts", "timestamp", "data disk",
-}
 
 var verdictLabels = map[Verdict]string{
 	VerdictIsolation:        "isolation check failed",

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
+	"interleave/reports/internal/label"
 	"interleave/txnproto/wire"
 )
 
@@ -33,7 +34,7 @@ func (c *contestant) overhead() (part wire.Part, share float64) {
 // overheadCell is for example "lock wait 72%", or "".
 func (c *contestant) overheadCell(style layout.Styler) string {
 	part, share := c.overhead()
-	text := partLabels[part] + " " + formatShare(share)
+	text := label.Part(part) + " " + formatShare(share)
 	switch {
 	case share == 0:
 		return ""

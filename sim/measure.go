@@ -132,7 +132,7 @@ func share(part, whole time.Duration) float64 {
 func (r *run) judge() error {
 	for _, l := range r.result.Laws {
 		if !l.OK {
-			r.fail(reports.VerdictLaw, "%s: expected %v, measured %v", l.Name, l.Expected, l.Measured)
+			r.fail(reports.VerdictLaw, "%s: expected %v, measured %v", l.Label(), l.Expected, l.Measured)
 		}
 	}
 	if r.recorder == nil {

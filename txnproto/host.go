@@ -40,6 +40,7 @@ type Host interface {
 type Timers interface {
 	// After schedules Timer(arg) after d. arg is opaque to the host.
 	After(d time.Duration, arg uint64) event.Timer
+	// Cancel stops t and reports whether it was still pending.
 	Cancel(t event.Timer) bool
 }
 

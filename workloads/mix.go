@@ -265,7 +265,7 @@ func parseOps(text string) (least, most int, err error) {
 	least, errA := strconv.Atoi(input.Number(a))
 	most, errB := strconv.Atoi(input.Number(b))
 	if errA != nil || errB != nil || least < 1 || most > maxOps || least > most {
-		return 0, 0, fmt.Errorf("ops is %q: want a whole number from 1 to %d, or a range such as 4-8", text, maxOps)
+		return 0, 0, fmt.Errorf("ops is %q: want an integer from 1 to %d, or a range such as 4-8", text, maxOps)
 	}
 	return least, most, nil
 }

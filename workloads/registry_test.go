@@ -199,7 +199,7 @@ func TestNewErrors(t *testing.T) {
 		{"ycsb", map[string]string{"classes": "a:1:ops=4;a:1"}, 1, `"a" is defined twice`},
 		{"ycsb", map[string]string{"classes": "a\nb:1:ops=4"}, 1, `name "a\nb": want printable characters`},
 		{"ycsb", map[string]string{"classes": "a:0"}, 1, `a: weight "0": want a number above 0`},
-		{"ycsb", map[string]string{"classes": "a:1:ops=0"}, 1, `a: ops is "0": want a whole number from 1`},
+		{"ycsb", map[string]string{"classes": "a:1:ops=0"}, 1, `a: ops is "0": want an integer from 1`},
 		{"ycsb", map[string]string{"classes": "a:1:ops=8-4"}, 1, `ops is "8-4"`},
 		{"ycsb", map[string]string{"classes": "a:1:opps=4"}, 1, `unknown setting "opps": want one of ops, read,`},
 		{"ycsb", map[string]string{"classes": "a:1:read=0.5,read=0.5"}, 1, "read is set twice"},

@@ -10,7 +10,7 @@ import (
 
 var smallBankInfo = Info{
 	Name: "smallbank",
-	Help: "SmallBank: five banking transactions designed to expose snapshot isolation anomalies",
+	Help: "the SmallBank benchmark: five banking transactions designed to expose snapshot isolation anomalies",
 	Params: slices.Concat(
 		[]txnproto.Param{keysParam(18_000, rng.MaxKeys/2)},
 		keyParams("uniform"),

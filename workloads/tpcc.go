@@ -13,7 +13,7 @@ import (
 
 var tpccInfo = Info{
 	Name: "tpcc",
-	Help: "TPC-C: the order-entry benchmark, checked against its consistency conditions",
+	Help: "the TPC-C order-entry benchmark, checked against its consistency conditions",
 	Params: []txnproto.Param{
 		{Name: "warehouses", Kind: txnproto.ParamInt, Default: "4", Min: 1, Max: tpccMostWarehouses, Help: "number of warehouses; each has 10 districts, 30,000 customers and 100,000 stock rows on one shard"},
 		{Name: "transactions", Kind: txnproto.ParamString, Default: tpccMix, Help: "transaction mix, as comma-separated NAME=WEIGHT pairs"},

@@ -15,7 +15,7 @@ const customMix = "custom"
 
 var ycsbInfo = Info{
 	Name: "ycsb",
-	Help: "YCSB: key-value transactions with a core mix (a to f), a custom mix or several transaction classes",
+	Help: "YCSB key-value transactions: a core mix (a to f), a custom mix or several transaction classes",
 	Params: slices.Concat(
 		[]txnproto.Param{
 			keysParam(100_000, rng.MaxKeys),

@@ -215,7 +215,7 @@ func (r *ycsbReader) otherProperty(p property) error {
 func (r *ycsbReader) whole(p property, least int, use func(int)) error {
 	n, err := strconv.Atoi(p.value)
 	if err != nil || n < least {
-		return p.want("a whole number from " + strconv.Itoa(least))
+		return p.want("an integer from " + strconv.Itoa(least))
 	}
 	use(n)
 	return nil
@@ -288,7 +288,7 @@ func (r *ycsbReader) rowSize() (line int, err error) {
 	theta, varies := lengthThetas[lengths.value]
 	switch {
 	case varies && least > most:
-		return minimum.line, minimum.want("a whole number up to fieldlength, which is " + strconv.Itoa(most))
+		return minimum.line, minimum.want("an integer up to fieldlength, which is " + strconv.Itoa(most))
 	case varies:
 		var sum, weights float64
 		for n := least; n <= most; n++ {

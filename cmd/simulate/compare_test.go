@@ -33,7 +33,7 @@ func TestCompareResults(t *testing.T) {
 		"slower old --exact":           {exitFailed, "improvement"},
 		"old slower --format markdown": {exitFailed, "**REGRESSION** 2pl under uniform keys: throughput, mean latency\n"},
 		"old slower --format junit":    {exitFailed, `<failure message="REGRESSION: throughput, mean latency" type="WORSE">`},
-		"old slower --tolerance 10000": {exitBadInput, "tolerance: \"10000\" is not allowed: want a whole number from 0 to 1000"},
+		"old slower --tolerance 10000": {exitBadInput, "tolerance: \"10000\" is not allowed: want an integer from 0 to 1000"},
 		"old slower --tolerance 1000":  {exitOK, "small"},
 	} {
 		out, errs, code := command(sim.Run, "", strings.Fields("compare "+line)...)

@@ -73,7 +73,14 @@ func (a *app) findCures(ctx context.Context, runs []spec.Run, o *outputFlags) er
 	}
 	return a.conclude(ctx, asked, "the runs were interrupted", err, o, func([]*reports.Result) error {
 		if o.format != "answer" {
-			return a.showResults(o.format, slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil }))
+			done := slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil })
+			if o.format == "table" {
+				var err error
+				if done, err = labelScripts(done); err != nil {
+					return err
+				}
+			}
+			return a.showResults(o.format, done)
 		}
 		for i, g := range groups {
 			if slices.ContainsFunc(g, func(c cure) bool { return c.result == nil }) {

@@ -101,7 +101,7 @@ func (f *countFlag) Set(s string) error {
 func (f *countFlag) Type() string { return "int" }
 
 func (f *countFlag) wanted() string {
-	return fmt.Sprintf("a whole number from %d to %d", f.least, f.most)
+	return fmt.Sprintf("an integer from %d to %d", f.least, f.most)
 }
 
 // allowed says in words what a flag takes.

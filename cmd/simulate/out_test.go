@@ -179,7 +179,7 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, errs, code := command(unlucky, "", sixRuns("--out", "kept")...)
-	if code != exitBadInput || out != "" || errs != "simulate: out: "+path+" is not a file: want one, or a name that is not taken\n" {
+	if code != exitBadInput || out != "" || errs != "simulate: out: "+path+" is not a regular file: want a regular file or a new name\n" {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 }

@@ -60,7 +60,7 @@ func asSentence(s string) string {
 }
 
 // shortenValues drops the examples that error messages need and a table would repeat.
-var shortenValues = strings.NewReplacer("one of ", "", "a duration such as 10ms or 1.5s, from ", "", "a whole number from ", "", "an integer from ", "", "a number from ", "").Replace
+var shortenValues = strings.NewReplacer("one of ", "", "a duration such as 10ms or 1.5s, from ", "", "an integer from ", "", "a number from ", "").Replace
 
 // parameterTables describes each parameter once, in the first section that has it.
 type parameterTables []parameterTable

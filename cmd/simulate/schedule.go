@@ -220,7 +220,7 @@ func (f *scheduleFlags) canDraw() error {
 func canWrite(flag, file string) error {
 	if at, err := os.Stat(file); err == nil {
 		if !at.Mode().IsRegular() {
-			return badf("%s: %s exists and is not a regular file", flag, file)
+			return badf("%s: %s is not a regular file: want a regular file or a new name", flag, file)
 		}
 		w, err := os.OpenFile(file, os.O_WRONLY, 0)
 		if err != nil {

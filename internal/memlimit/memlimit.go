@@ -82,7 +82,7 @@ func Configured() (Bytes, error) {
 	}
 	n, err := strconv.ParseInt(text, 10, 32)
 	if err != nil || n < 1 {
-		return 0, fmt.Errorf("%s: %q is not allowed: want a whole number from 1 to %d", Variable, text, math.MaxInt32)
+		return 0, fmt.Errorf("%s: %q is not allowed: want an integer from 1 to %d", Variable, text, math.MaxInt32)
 	}
 	return Bytes(n) * MB, nil
 }

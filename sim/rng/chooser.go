@@ -117,7 +117,7 @@ var choosers = []ChooserInfo{
 		make: func(n uint64, _ []float64) Chooser { return NewUniform(n) },
 	},
 	{
-		Name: "zipfian", Help: "Zipfian (power law): key 0 is the hottest, then key 1, and so on", Params: []Param{theta},
+		Name: "zipfian", Help: "power law with skew theta: key 0 is the hottest, then key 1, and so on", Params: []Param{theta},
 		make: func(n uint64, v []float64) Chooser { return NewZipf(n, v[0]) },
 	},
 	{
@@ -128,7 +128,7 @@ var choosers = []ChooserInfo{
 		make: func(n uint64, v []float64) Chooser { return NewScrambled(NewZipf(n, v[0]), uint64(v[1])) },
 	},
 	{
-		Name: "hotspot", Help: "a fixed fraction of accesses goes to a hot set of the lowest keys; uniform within the hot and cold sets",
+		Name: "hotspot", Help: "a fixed fraction of accesses goes to a hot set (the lowest keys); uniform within the hot and cold sets",
 		Params: []Param{hotData, hotOps},
 		make:   func(n uint64, v []float64) Chooser { return NewHotspot(n, v[0], v[1]) },
 	},
@@ -150,16 +150,16 @@ var choosers = []ChooserInfo{
 		make:   func(n uint64, v []float64) Chooser { return NewGeometric(n, v[0]/100, v[1]) },
 	},
 	{
-		Name: "latest-exponential", Help: "YCSB's exponential: the most recently inserted key is the hottest",
+		Name: "latest-exponential", Help: "exponential by recency, as in YCSB: the most recently inserted key is the hottest",
 		Params: []Param{percentile, fraction},
 		make:   func(n uint64, v []float64) Chooser { return &latestGeometric{*NewGeometric(n, v[0]/100, v[1])} },
 	},
 	{
-		Name: "ycsb-zipfian", Help: "YCSB's zipfian: 10^10 items at theta 0.99, hashed onto the keys; the hottest key gets about 3.8% of the accesses",
+		Name: "ycsb-zipfian", Help: "YCSB's own Zipfian generator: 10^10 items at theta 0.99, hashed onto the keys; the hottest key gets about 3.8% of the accesses",
 		make: func(n uint64, _ []float64) Chooser { return newHashedZipf(n) },
 	},
 	{
-		Name: "sequential", Help: "YCSB's sequential: keys in ascending order, wrapping around",
+		Name: "sequential", Help: "keys in ascending order, wrapping around, as in YCSB",
 		make: func(n uint64, _ []float64) Chooser { return &sequential{n: n} },
 	},
 }

@@ -86,7 +86,7 @@ func weighted(entry string) (File, error) {
 	}
 	w, err := strconv.Atoi(name[at+1:])
 	if err != nil || w < 0 || w > 1_000_000 {
-		return File{}, fmt.Errorf("%q: the weight after @ must be a whole number from 0 to 1000000", entry)
+		return File{}, fmt.Errorf("%q: the weight after @ must be an integer from 0 to 1000000", entry)
 	}
 	return File{Name: name[:at], Weight: w}, nil
 }

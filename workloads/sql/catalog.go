@@ -88,7 +88,7 @@ type index struct {
 	prefix  numbering // of all columns but the last, or of all of an index that is not unique
 	last    numbering // of the last column, where that is no whole number
 	direct  bool      // the place is the one column's value
-	whole   bool      // the last of several columns is a whole number
+	whole   bool      // the last of several columns is an integer
 	ordered bool      // not unique: by the value of its one column
 }
 

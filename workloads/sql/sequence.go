@@ -95,7 +95,7 @@ func (c *compiler) createSequence(name string, options *nodes.List) *sequence {
 func (c *compiler) optionValue(o *nodes.DefElem) int64 {
 	v := c.constant(&nodes.A_Const{Val: o.Arg}).eval(nil)
 	if v.kind != Int && v.kind != Bool {
-		c.fail(InvalidParameter, o.Defname, "%s %v: want a whole number", o.Defname, v)
+		c.fail(InvalidParameter, o.Defname, "%s %v: want an integer", o.Defname, v)
 	}
 	return v.n
 }

@@ -1,4 +1,4 @@
-// Package label has the display names that charts and timelines use for enumerated values.
+// Package label has the display names that reports, charts and timelines use for enumerated values.
 package label
 
 import (
