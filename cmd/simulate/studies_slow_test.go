@@ -136,7 +136,7 @@ var studies = []checked{
 		}},
 		{"thrashes beyond 50", 0, 0.8, func(o outcome) float64 { return o.change("2pl", "mpl 50", "mpl 100") }},
 		{"2pl-nowait levels off", 0.95, 1.05, func(o outcome) float64 { return o.change("2pl-nowait", "mpl 50", "mpl 200") }},
-		{"At 200, occ leads", 1, 2, func(o outcome) float64 {
+		{"At level 200, occ leads", 1, 2, func(o outcome) float64 {
 			return o.peak("occ", "mpl 200") / max(o.peak("2pl", "mpl 200"), o.peak("2pl-nowait", "mpl 200"))
 		}},
 		{"with 55 txn/s", 54.5, 55.5, func(o outcome) float64 { return o.rate("occ", "mpl 200") }},
@@ -154,7 +154,7 @@ var studies = []checked{
 		{"2pl-nowait with the delay has 3.5", 3.45, 3.55, func(o outcome) float64 { return o.rate("2pl-nowait", "mpl 200") }},
 	}},
 	{"limited", "--protocol 2pl,occ --retry immediate", "--mpl 200", []claim{
-		{"fall below 3 txn/s at 200", 1, 3, func(o outcome) float64 { return max(o.rate("2pl", ""), o.rate("occ", "")) }},
+		{"fall below 3 txn/s at level 200", 1, 3, func(o outcome) float64 { return max(o.rate("2pl", ""), o.rate("occ", "")) }},
 	}},
 	{"interactive", "", "--workload-param write-think=1s --workload-param write-think=10s", []claim{
 		{"With 1 s of internal think time blocking has the highest peak", 1, 2, func(o outcome) float64 {

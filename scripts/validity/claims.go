@@ -282,7 +282,7 @@ var versions = section{
 			}},
 		},
 		{
-			says:   "`ssi` aborts the pivot of a dangerous structure if its out-neighbour commits first, even without a cycle",
+			says:   "Given anti-dependencies T1 → T2 → T3, `ssi` aborts T2 if T3 commits first, even without a cycle",
 			source: "Ports, Grittner 2012, sec. 3",
 			schedules: []trial{{
 				"x=1 y=1 z=1; r2(y) r1(x) w3(y=2) c3 w2(x=2) c2 w1(z=5) c1",
@@ -296,19 +296,19 @@ var order = section{
 	title: "Deterministic execution",
 	claims: []claim{
 		{
-			says:   "`calvin` never aborts",
+			says:   "`calvin` never aborts if read/write sets are known",
 			source: "Thomson et al. 2012",
 			runs:   []string{"--protocol calvin --theta 0.8,1.2" + skewed},
 			judge:  none(aborts),
 		},
 		{
-			says:   "`calvin` has the highest throughput under contention, 24 clients",
+			says:   "`calvin` outperforms 2PL and OCC under contention, 24 clients",
 			source: "Thomson et al. 2012, sec. 6",
 			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --clients 24" + skewed},
 			judge:  more(throughput),
 		},
 		{
-			says:   "`calvin` has the highest throughput under contention, 600 clients",
+			says:   "`calvin` outperforms 2PL and OCC under contention, 600 clients",
 			source: "Thomson et al. 2012, sec. 6",
 			runs:   []string{"--protocol calvin,2pl,2pl-nowait,occ --clients 600 --warmup 5s --replication quorum --distribution zipfian --requests 2000"},
 			judge:  more(throughput),

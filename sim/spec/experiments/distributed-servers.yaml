@@ -3,11 +3,11 @@ source: "Harding, Van Aken, Pavlo, Stonebraker: An Evaluation of Distributed Con
 setup: >
   Reduced scale: up to 16 servers instead of 64. Each has 1 CPU, 80,000 rows and 50 clients
   instead of 4 threads, 16.8 million rows and 10,000 open transactions. The workload follows the
-  authors' Deneva scripts: 10 accesses, theta 0.6; half of the transactions are read-only, and the
-  others write half of their rows. Keys are Zipfian within each partition. Backoff is 10 to 500
-  ms, epochs last 5 ms, and nothing is logged or replicated. Not a reproduction: CPU costs are
-  uncalibrated, scheduling differs, and occ replaces MaaT. docs/experiments.md has the results at
-  larger scales.
+  scripts of the authors' testbed, Deneva: 10 accesses, theta 0.6; half of the transactions are
+  read-only, and the others write half of their rows. Keys are Zipfian within each partition.
+  Backoff is 10 to 500 ms, epochs last 5 ms, and nothing is logged or replicated. Not a
+  reproduction: CPU costs are uncalibrated, scheduling differs, and occ replaces the paper's
+  optimistic protocol, MaaT. docs/experiments.md has the results at larger scales.
 answer: >
   Sublinearly, because each transaction touches more servers as the cluster grows. With 50 clients
   per server, the speedup on 16 servers is 8 for calvin, 10 for 2pl-nowait and 13 for mvto. It is

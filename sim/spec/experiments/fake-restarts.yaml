@@ -2,9 +2,9 @@
 question: How much do fake restarts (retrying with new keys) inflate throughput?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
-  Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
-  ext_think_time 1 s, obj_io 35 ms, obj_cpu 15 ms. Writes upgrade read locks. Resources are
-  unlimited. The restart delay of up to 10 ms is not the paper's, which is adaptive.
+  Published scale: 1,000 rows, 4 to 12 rows per transaction, write probability 0.25, 200 clients
+  with 1 s of think time, and 35 ms of I/O and 15 ms of CPU per access. Writes upgrade read locks.
+  Resources are unlimited. The restart delay of up to 10 ms is not the paper's, which is adaptive.
 answer: >
   With the paper's delay (--retry adaptive --backoff-max 1000s), fake restarts inflate throughput
   by 20 to 35%. The paper also finds that they inflate it. With the short delay, 2pl-nowait has

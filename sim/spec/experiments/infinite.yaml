@@ -2,15 +2,15 @@
 question: Does blocking or restarting perform better with unlimited CPUs and disks?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
-  Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
-  ext_think_time 1 s, obj_io 35 ms, obj_cpu 15 ms. Writes upgrade read locks. All three protocols
-  have an adaptive restart delay; the paper's baseline gives it to immediate restart (2pl-nowait)
-  only.
+  Published scale: 1,000 rows, 4 to 12 rows per transaction, write probability 0.25, 200 clients
+  with 1 s of think time, and 35 ms of I/O and 15 ms of CPU per access. Writes upgrade read locks.
+  All three protocols have an adaptive restart delay; the paper's baseline gives it to immediate
+  restart (2pl-nowait) only.
 answer: >
-  Blocking is best up to a multiprogramming level of 25, and thrashes beyond 50. 2pl-nowait levels
-  off. At 200, occ leads with 55 txn/s, and without the restart delay (--protocol occ --retry
-  immediate) it reaches 85. The paper also favours optimistic control with unlimited resources.
-  The paper's throughput values have not been compared.
+  Blocking is best up to a multiprogramming level of 25, and thrashes beyond 50. 2pl-nowait
+  levels off. At level 200, occ leads with 55 txn/s, and without the restart delay (--protocol occ
+  --retry immediate) it reaches 85. The paper also favours OCC with unlimited resources. The
+  paper's throughput values have not been compared.
 figures: [throughput, aborts]
 
 protocol: [2pl, 2pl-nowait, occ]

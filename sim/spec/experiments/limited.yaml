@@ -2,15 +2,15 @@
 question: Does blocking or restarting perform better with limited CPUs and disks?
 source: "Agrawal, Carey, Livny: Concurrency Control Performance Modeling: Alternatives and Implications. ACM TODS 12(4), 1987"
 setup: >
-  Published scale: db_size 1000, tran_size 8 (4 to 12), write_prob 0.25, num_terms 200,
-  ext_think_time 1 s, obj_io 35 ms, obj_cpu 15 ms. Writes upgrade read locks. All three protocols
-  have an adaptive restart delay; the paper's baseline gives it to immediate restart (2pl-nowait)
-  only.
+  Published scale: 1,000 rows, 4 to 12 rows per transaction, write probability 0.25, 200 clients
+  with 1 s of think time, and 35 ms of I/O and 15 ms of CPU per access. Writes upgrade read locks.
+  All three protocols have an adaptive restart delay; the paper's baseline gives it to immediate
+  restart (2pl-nowait) only.
 answer: >
-  Blocking is best at every multiprogramming level, and all protocols lose throughput beyond 25.
-  The paper also favours blocking with limited resources. Without the restart delay (--protocol
-  2pl,occ --retry immediate), 2pl and occ fall below 3 txn/s at 200, where 2pl-nowait with the
-  delay has 3.5. The paper's throughput values have not been compared.
+  Blocking is best at every multiprogramming level, and all protocols lose throughput beyond
+  25. The paper also favours blocking with limited resources. Without the restart delay
+  (--protocol 2pl,occ --retry immediate), 2pl and occ fall below 3 txn/s at level 200, where
+  2pl-nowait with the delay has 3.5. The paper's throughput values have not been compared.
 figures: [throughput, aborts]
 
 protocol: [2pl, 2pl-nowait, occ]

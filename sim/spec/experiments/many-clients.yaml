@@ -3,9 +3,9 @@ source: "Yu, Bezerra, Pavlo, Devadas, Stonebraker: Staring into the Abyss: An Ev
 setup: >
   Up to 256 cores instead of 1,024, otherwise the published scale: theta 0.8, 20 million rows, 16
   accesses per transaction, half of them writes, and a restart delay of up to 100 us. 2pl combines
-  deadlock detection with a 100 us lock timeout, as DL_DETECT does. cpu-op is calibrated on one
-  point, DL_DETECT without skew on 64 cores. Latches, cache coherence and timestamp allocation are
-  not modelled.
+  deadlock detection with a 100 us lock timeout, like the paper's DL_DETECT. cpu-op is calibrated
+  on one point, DL_DETECT without skew on 64 cores. Latches, cache coherence and timestamp
+  allocation are not modelled.
 answer: >
   No. The speedup on 256 cores is below 25, and 2pl, to and mvto are slower on 256 cores than on
   64. Throughput is still falling in several runs, so read it as an upper bound. The conclusion

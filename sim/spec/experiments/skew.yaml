@@ -3,8 +3,8 @@ source: "Yu, Bezerra, Pavlo, Devadas, Stonebraker: Staring into the Abyss: An Ev
 setup: >
   Published scale (Fig. 11): 64 cores, 20 million rows, 16 accesses per transaction, half of them
   writes, and a restart delay of up to 100 us. 2pl combines deadlock detection with a 100 us lock
-  timeout, as DL_DETECT does. cpu-op is calibrated on one point, DL_DETECT without skew on 64
-  cores. Latches, cache coherence and timestamp allocation are not modelled.
+  timeout, like the paper's DL_DETECT. cpu-op is calibrated on one point, DL_DETECT without skew
+  on 64 cores. Latches, cache coherence and timestamp allocation are not modelled.
 answer: >
   Up to theta 0.6, skew costs under 3% of the throughput. At 0.9 every protocol loses about 90% or
   more, and occ and 2pl-waitdie have the highest throughput. From 0.8 on, to and mvto do not reach

@@ -3,8 +3,8 @@ source: "Yu, Bezerra, Pavlo, Devadas, Stonebraker: Staring into the Abyss: An Ev
 setup: >
   Published scale (Fig. 5): 64 cores, theta 0.8, 20 million rows, 16 accesses per transaction,
   half of them writes, and a restart delay of up to 100 us. 2pl combines deadlock detection with a
-  lock timeout, as DL_DETECT does. cpu-op is calibrated on one point, DL_DETECT without skew on 64
-  cores. Latches, cache coherence and timestamp allocation are not modelled.
+  lock timeout, like the paper's DL_DETECT. cpu-op is calibrated on one point, DL_DETECT without
+  skew on 64 cores. Latches, cache coherence and timestamp allocation are not modelled.
 answer: >
   The paper's optimum at 100 us is not reproduced. Here, timeouts of 0 and 10 us are within 10% of
   each other. Relative to 10 us, 100 us costs about a sixth of the throughput, and 1 ms about 40%.
