@@ -17,6 +17,7 @@ import (
 //	B!40001@commit  B's commit fails with error 40001
 //	B:unmatched     B's update changes no row
 //	B:open          B's transaction never ends
+//	B:no-begin      B commits without having begun a transaction
 //	[1:2]           a table's final rows, followed by any anomalies
 //
 //	r2(x)=T1        T2 reads T1's write; reads of initial values are omitted
@@ -150,7 +151,7 @@ var expected = map[string]map[string]string{
 	"ordered-batches": {
 		"locks in key order":  "A=1,2,3 B>A B=2,3 [1:1,2:2,3:2]",
 		"B locks row 3 first": "A>B B>A A!40P01@select B=1,3 [1:0,2:0,3:1]",
-		"row 7 is missing":    "A=3 B>A [1:0,2:0,3:1,7:0]",
+		"row 7 is missing":    "A=3 [1:0,2:0,3:0]",
 	},
 	"phantom": {
 		"insert 18, read committed":     "A=20 A=18,20 [10,18,20,30] phantom",

@@ -142,7 +142,7 @@ func (l *Lab) check() error {
 			return fmt.Errorf("case %d: want a name and one of steps, schedule or run", i+1)
 		}
 		if n := len(c.Measured); n > 0 && n != len(l.Columns) {
-			return fmt.Errorf("case %s: measured has %d values: want one for each of %d columns", c.Name, n, len(l.Columns))
+			return fmt.Errorf("case %s: measured has %d values: want %d, one per column", c.Name, n, len(l.Columns))
 		}
 	}
 	for i, t := range l.Tables {

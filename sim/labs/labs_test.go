@@ -69,6 +69,16 @@ func TestDefaultTable(t *testing.T) {
 	}
 }
 
+func TestRunDetailsShowInputs(t *testing.T) {
+	l := mustOpen(t, "one-in-stock")
+	got := l.Details(mustPlay(t, l))
+	for _, want := range []string{"clients=20", "where id = 1 and qty > 0;"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("want %q in\n%s", want, got)
+		}
+	}
+}
+
 func TestColour(t *testing.T) {
 	l := mustOpen(t, "two-transfers")
 	all := mustPlay(t, l)
@@ -136,16 +146,21 @@ func TestOwnLab(t *testing.T) {
 func TestBadLabs(t *testing.T) {
 	const tables = "question: Why?\ncases: [{name: a, schedule: r1(x)}]\ntables: "
 	for text, want := range map[string]string{
-		tables + "[{title: t}]":                                  "table 1: no values",
-		tables + "[{values: [wait]}]":                            `value "wait": want one of aborts,`,
-		tables + "[{values: [states]}]":                          "want states TRANSACTION",
-		tables + "[{values: [states T9]}]":                       `"states T9" applies to no case`,
-		"question: Why?":                                         "want a question and cases",
-		"question: Why?\ncases: [{name: a}]":                     "want a name and one of steps, schedule or run",
-		"question: Why?\ncases: [{name: a, step: x}]":            `unknown field "step"`,
-		"question: Why?\ncases: [{name: a, steps: x}]":           "no such file",
-		"question: Why?\ncases: [{name: a, schedule: 'q1(x)'}]":  `unknown operation "q1"`,
-		"question: Why?\ncases: [{name: a, run: {clients: -1}}]": "clients",
+		tables + "[{title: t}]":                                     "table 1: no values",
+		tables + "[{values: [wait]}]":                               `value "wait": want one of aborts,`,
+		tables + "[{values: [states]}]":                             "want states TRANSACTION",
+		tables + "[{values: [states T9]}]":                          `"states T9" applies to no case: want a schedule with transaction "T9"`,
+		tables + "[{values: [show n]}]":                             `want a show query with a column "n"`,
+		tables + "[{values: [fsyncs]}]":                             "want a run case",
+		tables + "[{values: [read-phase T1]}]":                      "under an optimistic protocol",
+		"question: Why?\ncases: [{name: a, run: {clients: 4}}]":     "single value for distribution (now uniform,zipfian)",
+		"question: Why?\ncases: [{name: a, run: {clients: '2,4'}}]": "single value for clients (now 2,4)",
+		"question: Why?":                                            "want a question and cases",
+		"question: Why?\ncases: [{name: a}]":                        "want a name and one of steps, schedule or run",
+		"question: Why?\ncases: [{name: a, step: x}]":               `unknown field "step"`,
+		"question: Why?\ncases: [{name: a, steps: x}]":              "no such file",
+		"question: Why?\ncases: [{name: a, schedule: 'q1(x)'}]":     `unknown operation "q1"`,
+		"question: Why?\ncases: [{name: a, run: {clients: -1}}]":    "clients",
 	} {
 		folder := t.TempDir()
 		if err := os.WriteFile(filepath.Join(folder, fileName), []byte(text), 0o666); err != nil {

@@ -42,6 +42,7 @@ var mutations = []mutation{
 	{"side-effects", "order.sql", " isolation level serializable", ""},
 	{"sqlite-modes", "immediate.sql", " immediate", ""},
 	{"sqlite-modes", "lab.yaml", "journal_mode: wal", "journal_mode: delete"},
+	{"two-transfers", "ordered.sql", "B: begin;", ""},
 	{"two-transfers", "ordered.sql", "+ 300 where id = 1", "+ 300 where id = 2"},
 	{"version-column", "plain.sql", "A: update stock set qty = 8 where id = 1;", ""},
 	{"version-column", "version.sql", " and version = 3", ""},

@@ -57,6 +57,7 @@ func encodeRows(rows [][]string) string {
 
 func observeSessions(r *sessions.Result) []string {
 	var facts []string
+	begun := map[string]bool{}
 	for i := range r.Events {
 		switch e := &r.Events[i]; {
 		case e.Waits:
@@ -67,6 +68,10 @@ func observeSessions(r *sessions.Result) []string {
 			facts = append(facts, e.Session+"="+encodeRows(e.Rows))
 		case e.Tag == "UPDATE 0":
 			facts = append(facts, e.Session+":unmatched")
+		case strings.HasPrefix(e.Text, "begin"):
+			begun[e.Session] = true
+		case e.Text == "commit" && !begun[e.Session]:
+			facts = append(facts, e.Session+":no-begin")
 		}
 	}
 	for _, session := range r.Open {

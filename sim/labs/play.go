@@ -41,6 +41,7 @@ type result struct {
 	saw      string
 	schedule *stepwise.Result
 	run      *reports.Result
+	inputs   string         // settings and SQL scripts of a run
 	log      []string       // commit records of a run, if a table needs them
 	shown    sessions.Table // result of Case.Show
 }

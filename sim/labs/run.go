@@ -5,11 +5,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io/fs"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"interleave/internal/input"
 	"interleave/internal/units"
 	"interleave/reports"
 	"interleave/sim"
@@ -31,9 +33,7 @@ func (l *Lab) Setup(c *Case, protocol string, given map[string]string) (spec.Run
 			return spec.Run{}, err
 		}
 	}
-	own := map[string]string{}
-	maps.Copy(own, l.Run)
-	maps.Copy(own, c.Run)
+	own := l.settings(c)
 	for _, k := range slices.Sorted(maps.Keys(own)) {
 		if err := settings.Set(k, own[k]); err != nil {
 			return spec.Run{}, err
@@ -44,9 +44,50 @@ func (l *Lab) Setup(c *Case, protocol string, given map[string]string) (spec.Run
 		return spec.Run{}, err
 	}
 	if len(runs) != 1 {
-		return spec.Run{}, fmt.Errorf("run: the settings expand to %d runs: want one", len(runs))
+		return spec.Run{}, fmt.Errorf("run: the settings expand to %d runs: want a single value for %s", len(runs), sweptSetting(settings, own))
 	}
 	return runs[0], nil
+}
+
+// settings merges the case's run settings over the lab's.
+func (l *Lab) settings(c *Case) map[string]string {
+	own := map[string]string{}
+	maps.Copy(own, l.Run)
+	maps.Copy(own, c.Run)
+	return own
+}
+
+// sweptSetting names the first setting that differs between runs. The distribution does by default.
+func sweptSetting(s *spec.Spec, own map[string]string) string {
+	for _, name := range append(slices.Sorted(maps.Keys(own)), "distribution") {
+		// Duration distributions, crash plans and queries have commas within one value.
+		if value := s.Get(name); strings.Contains(value, ",") && !strings.ContainsAny(value, ":@ ") {
+			return name + " (now " + value + ")"
+		}
+	}
+	return "each setting"
+}
+
+// inputs lists a run's settings, parameters and SQL scripts.
+func (l *Lab) inputs(c *Case, params map[string]string) string {
+	own := l.settings(c)
+	var pairs []string
+	for _, m := range []map[string]string{own, params} {
+		for _, name := range slices.Sorted(maps.Keys(m)) {
+			pairs = append(pairs, input.Printable(name+"="+m[name]))
+		}
+	}
+	var b strings.Builder
+	b.WriteString(paragraphs("settings: " + list(pairs)))
+	for script := range strings.SplitSeq(own["sql"], "+") {
+		name, _, _ := strings.Cut(script, "@")
+		text, _ := fs.ReadFile(l.files, name) // a built-in workload or script has no file
+		for line := range strings.Lines(string(text)) {
+			line = strings.ReplaceAll(strings.TrimRight(line, "\r\n"), "\t", "  ")
+			b.WriteString("  " + input.Printable(line) + "\n")
+		}
+	}
+	return b.String()
 }
 
 // run runs a full simulation and queries its final state.
@@ -70,7 +111,7 @@ func (l *Lab) run(ctx context.Context, o *Outcome, c *Case, given map[string]str
 	if err = cmp.Or(err, failed); err != nil {
 		return err
 	}
-	o.result.run, o.Text = res, ofRun(res)
+	o.result.run, o.result.inputs, o.Text = res, l.inputs(c, given), ofRun(res)
 	if answer := assignments(o.result.shown); answer != "" {
 		o.Text = answer + "; " + o.Text
 	}

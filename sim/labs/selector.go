@@ -65,9 +65,33 @@ func (l *Lab) checkValues(all []Outcome) error {
 		selectors, _ := t.selectors() // validated by Open
 		for j, s := range selectors {
 			if !slices.ContainsFunc(all, func(o Outcome) bool { return s.cell(&o) != "" }) {
-				return fmt.Errorf("table %d: value %q applies to no case: want it corrected or removed (see docs/labs.md)", i+1, t.Values[j])
+				return fmt.Errorf("table %d: value %q applies to no case: want %s", i+1, t.Values[j], s.requirement())
 			}
 		}
 	}
 	return nil
+}
+
+// requirement describes a case to which the value applies.
+func (s selector) requirement() string {
+	switch v := values[s.name]; {
+	case s.name == "show":
+		return fmt.Sprintf("a show query with a column %q", s.argument)
+	case s.name == "measured":
+		return "a case with measured values"
+	case s.name == "log":
+		return "a run case with sql"
+	case strings.HasSuffix(s.name, "-phase"):
+		return fmt.Sprintf("a schedule with transaction %q, under an optimistic protocol", s.argument)
+	case v.argument == "TRANSACTION":
+		return fmt.Sprintf("a schedule with transaction %q", s.argument)
+	case v.argument == "SESSION":
+		return fmt.Sprintf("a steps case with session %q and one interleaving", s.argument)
+	case v.sessions != nil:
+		return "a steps case with one interleaving"
+	case v.schedule != nil:
+		return "a schedule or run case"
+	default:
+		return "a run case"
+	}
 }

@@ -69,7 +69,7 @@ func addLines(t *layout.Table, rest []string) {
 func (l *Lab) briefTable(all []Outcome) *layout.Table {
 	t := &layout.Table{Heads: []string{"case"}, Names: 1, Prose: len(l.Columns)}
 	for _, c := range l.Columns {
-		t.Heads = append(t.Heads, c.Name)
+		t.Heads = append(t.Heads, cmp.Or(c.Name, "outcome"))
 	}
 	for outcomes := range slices.Chunk(all, len(l.Columns)) {
 		row := []string{outcomes[0].Case}

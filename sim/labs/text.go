@@ -106,7 +106,7 @@ func (l *Lab) provenance(all []Outcome) string {
 	case l.Brief && !slices.ContainsFunc(all, func(o Outcome) bool { return o.Text != o.Measured }):
 		return "All results match " + l.Source + "."
 	default:
-		return "Measured on " + l.Source + "."
+		return "Results are simulated, except for the reference values measured on " + l.Source + "."
 	}
 }
 
@@ -128,6 +128,9 @@ func (l *Lab) WriteDetails(w io.Writer, all []Outcome) error {
 		} else if r != nil && r.schedule != nil {
 			_ = r.schedule.WriteReport(&b) // writes to memory
 		} else {
+			if r != nil {
+				b.WriteString(r.inputs)
+			}
 			b.WriteString(cmp.Or(o.Steps, paragraphs(summary(o, ""))))
 		}
 		b.WriteString(o.warning() + "\n")

@@ -1,8 +1,9 @@
 question: Which anomalies does each PostgreSQL isolation level allow?
 why: |-
-  A dirty read sees uncommitted data. A non-repeatable read sees a row change between two reads,
-  and a phantom sees the set of matching rows change. A lost update overwrites a concurrent write.
-  In write skew, two transactions each update a different row that the other has read.
+  A dirty read sees uncommitted data. A non-repeatable read (the one-row case of read skew) sees a
+  row change between two reads, and a phantom sees the set of matching rows change. A lost update
+  overwrites a concurrent write. In write skew, two transactions each update a different row that
+  the other has read.
 
   Error 40001 (serialization failure) prevents the anomaly by aborting one transaction, which the
   application must retry. PostgreSQL's repeatable read is snapshot isolation, so it also prevents

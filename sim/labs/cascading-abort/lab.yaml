@@ -16,4 +16,4 @@ cases:
   - {name: T1 aborts, schedule: "w1(x) r1(y) r2(x) w2(z) c2 a1"}
   - {name: chain, schedule: "w1(x) r1(y) r2(x) w2(z) r2(y) r3(z) a1 c2 c3"}
 tables:
-  - values: [aborts, states T2 as states of T2]
+  - values: [aborts as victims, states T2 as states of T2]
