@@ -72,8 +72,11 @@ func (a axis) drawLabels(c *draw.Canvas, y float64) {
 
 // plainMark formats a tick value compactly: 2.5 M for 2,500,000.
 func plainMark(x float64) string {
-	if x >= 1e5 {
+	if x >= 1e6 {
 		return plainMark(x/1e6) + " M"
+	}
+	if x >= 1e5 {
+		return plainMark(x/1e3) + " k"
 	}
 	if x >= 1000 {
 		return reports.FormatRate(x)
@@ -146,8 +149,8 @@ func (p *panel) xScales() []*draw.Scale {
 	from, median, to := p.xs[0], (p.xs[(n-1)/2]+p.xs[n/2])/2, p.xs[n-1]
 	var scales []*draw.Scale
 	if p.axis != "theta" && from > 0 && to >= 8*from && median-from < (to-from)/3 {
-		if geometric(p.xs) {
-			scales = append(scales, &draw.Scale{From: from, To: to, Start: start, End: end, Marks: p.xs, Logarithmic: true})
+		if marks := logTicks(p.xs); marks != nil {
+			scales = append(scales, &draw.Scale{From: from, To: to, Start: start, End: end, Marks: marks, Logarithmic: true})
 		}
 		return append(scales, draw.ByFactors(from, to, start, end))
 	}
@@ -159,6 +162,24 @@ func (p *panel) xScales() []*draw.Scale {
 		scales = append(scales, draw.Covering(from, to, steps, start, end))
 	}
 	return scales
+}
+
+// logTicks returns ticks with a constant ratio that include all values: the values themselves or
+// doublings of the first. It returns nil if neither does. REQUIRES: xs is ascending and positive.
+func logTicks(xs []float64) []float64 {
+	if geometric(xs) {
+		return xs
+	}
+	ticks := []float64{xs[0]}
+	for _, x := range xs {
+		for ticks[len(ticks)-1] < x {
+			ticks = append(ticks, 2*ticks[len(ticks)-1])
+		}
+		if ticks[len(ticks)-1] != x {
+			return nil
+		}
+	}
+	return ticks
 }
 
 // geometric reports whether consecutive values have a constant ratio.

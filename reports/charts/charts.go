@@ -30,6 +30,7 @@ type Chart struct {
 	Data   Table
 
 	weak, unsteady bool // it shows * or ~, which need footnotes
+	failed         int  // failed runs among those compared
 	namesakes      int  // earlier charts of the comparison with the same base name
 }
 
@@ -209,6 +210,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 			c := p.draw(s, m)
 			c.Of, c.Note = m.class, m.intervals(p.scenes)
 			c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
+			c.failed = failedRuns(p.scenes)
 			c.Data = s.table(p.scenes, append(p.swept(s), m.columns()...))
 			g.Charts = append(g.Charts, c)
 		}

@@ -20,6 +20,9 @@ func (c *Chart) Footnotes() []string {
 	if c.unsteady {
 		lines = append(lines, reports.Doubt+" "+unsteadyNote)
 	}
+	if c.failed > 0 {
+		lines = append(lines, "Failed runs in this comparison: "+itoa(c.failed))
+	}
 	if c.Note != "" {
 		lines = append(lines, c.Note)
 	}
@@ -31,4 +34,17 @@ func isUnsteady(e reports.Entry) bool { return e.Unsteady }
 
 func anyEntry(match func(reports.Entry) bool, scenes ...*reports.Scene) bool {
 	return slices.ContainsFunc(scenes, func(s *reports.Scene) bool { return slices.ContainsFunc(s.Entries, match) })
+}
+
+func failedRuns(scenes []*reports.Scene) (n int) {
+	for _, s := range scenes {
+		for i := range s.Entries {
+			for _, r := range s.Entries[i].Runs {
+				if r.Verdict.Failed() {
+					n++
+				}
+			}
+		}
+	}
+	return n
 }

@@ -111,3 +111,11 @@ func TestStylesAreDistinct(t *testing.T) {
 		t.Errorf("%d styles for %d series", n, len(series))
 	}
 }
+
+func TestFailedRunsHaveAFootnote(t *testing.T) {
+	s := sweep([]string{"2pl", "to"}, "theta", []string{"0", "1"})
+	s.Overview.Scenes[1].Entries[0].Runs[0].Verdict = reports.VerdictDeadlocked
+	if got := s.Throughput(nil).Footnotes(); !slices.Contains(got, "Failed runs in this comparison: 1") {
+		t.Errorf("footnotes: %q", got)
+	}
+}

@@ -50,7 +50,7 @@ func TestAxesHoldIntervals(t *testing.T) {
 
 // TestMarksHaveRoom: what stands at an axis is never longer than the room beside it.
 func TestMarksHaveRoom(t *testing.T) {
-	for x, want := range map[float64]string{0: "0", 0.25: "0.25", 1500: "1,500", 500_000: "0.5 M", 99_000: "99,000", 2_500_000: "2.5 M", 40e6: "40 M"} {
+	for x, want := range map[float64]string{0: "0", 0.25: "0.25", 1500: "1,500", 500_000: "500 k", 99_000: "99,000", 2_500_000: "2.5 M", 40e6: "40 M"} {
 		if got := plainMark(x); got != want {
 			t.Errorf("%g is marked %q, want %q", x, got, want)
 		}

@@ -3,6 +3,7 @@ package timeline
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -60,12 +61,18 @@ func NewPlan(o *reports.Overview) *Plan {
 }
 
 // Focus returns the scene that the timeline shows: the one with the largest relative difference
-// in throughput between protocols. It is nil if no scene has protocols to compare.
+// in throughput between protocols, preferring scenes with a run in steady state.
+// It is nil if no scene has protocols to compare.
 func Focus(o *reports.Overview) *reports.Scene {
+	const steadyBonus = 2 // the largest possible difference
 	var scene *reports.Scene
 	most := 0.0
 	for i := range o.Scenes {
-		if d := difference(&o.Scenes[i]); d > most {
+		d := difference(&o.Scenes[i])
+		if d > 0 && slices.ContainsFunc(o.Scenes[i].Entries, func(e reports.Entry) bool { return !e.Unsteady }) {
+			d += steadyBonus
+		}
+		if d > most {
 			scene, most = &o.Scenes[i], d
 		}
 	}
