@@ -99,6 +99,8 @@ export const words = {
 }
 
 const common = 'replication=quorum&requests=1000&distribution=zipfian&'
+// The fastest runs need more requests to fill their 200 ms timeline.
+const longer = 'replication=quorum&requests=1500&distribution=zipfian&'
 
 // tour lists the questions. The runs of link decide each answer: the one with the highest
 // throughput, or the highest metric named in by. choices are protocols, or values of the setting
@@ -118,7 +120,7 @@ export const tour = [
 	{
 		ask: 'In a deadlock, transactions wait for each other in a cycle. Locking can detect the cycle (2pl), lock keys in a fixed order (2pl-ordered) or abort instead of waiting (2pl-nowait). Which has the highest throughput?',
 		choices: ['2pl', '2pl-ordered', '2pl-nowait'], link: common + 'protocol=2pl,2pl-ordered,2pl-nowait&theta=0.9', expected: 1,
-		why: 'A fixed lock order makes cycles impossible, so no work is wasted. But each transaction must predeclare its read/write set: the keys it will access.',
+		why: 'A fixed lock order makes cycles impossible, so no work is wasted. But each transaction must predeclare its read/write set: the keys it will access. Blank gaps are pauses before a retry.',
 	},
 	{
 		ask: 'Wound-wait prevents deadlocks: an older transaction aborts a younger one that holds a lock it needs. A lock timeout instead aborts any transaction that waits too long. Which has the higher throughput?',
@@ -127,7 +129,7 @@ export const tour = [
 	},
 	{
 		ask: 'Now 90% of operations are reads. Multiversion concurrency control (MVCC) retains old versions of each key; mvto is timestamp ordering with MVCC. Which has the highest throughput?',
-		choices: ['2pl', 'to', 'mvto'], link: common + 'protocol=2pl,to,mvto&theta=0.9&read=0.9&update=0.1&rmw=0', expected: 2,
+		choices: ['2pl', 'to', 'mvto'], link: longer + 'protocol=2pl,to,mvto&theta=0.9&read=0.9&update=0.1&rmw=0', expected: 2,
 		why: 'If a newer transaction has overwritten a key, the reader gets the older version instead of aborting. Reads take no locks, so writers do not wait for them.',
 	},
 	{
@@ -137,7 +139,7 @@ export const tour = [
 	},
 	{
 		ask: 'A shard is a partition of the keys with its own log. These runs of 2pl split the same keys into one, two or three shards on the same nodes. Which has the highest throughput?',
-		choices: ['1', '2', '3'], differs: 'shards', link: common + 'protocol=2pl&theta=0.6&shards=1,2,3', expected: 0,
+		choices: ['1', '2', '3'], differs: 'shards', link: longer + 'protocol=2pl&theta=0.6&shards=1,2,3', expected: 0,
 		why: 'A transaction that spans shards needs two-phase commit: each shard votes before any commits. It holds its locks during the extra messages and log writes.',
 	},
 	{
