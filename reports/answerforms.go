@@ -13,6 +13,9 @@ import (
 
 const weakerHeading = "weaker than serializable"
 
+// tie is the cell of a scene in which no protocol has a significant lead.
+const tie = "tie"
+
 // leastColumn is how much room a column of a table takes at least, with the gap before it.
 const leastColumn = 3
 
@@ -335,7 +338,7 @@ func (a *answer) mapped() (title string, cell func(*scene) string, ranking bool)
 	best := func(s *scene) string {
 		rivals := s.rivals()
 		if name := winner(rivals); name != "" || !rivals[0].unsteady() {
-			return cmp.Or(name, "=")
+			return cmp.Or(name, tie)
 		}
 		return Doubt
 	}
@@ -343,9 +346,9 @@ func (a *answer) mapped() (title string, cell func(*scene) string, ranking bool)
 	one := a.scenes[0].rivals()[0].name
 	switch {
 	case several && weak:
-		return "Highest throughput, all weaker than serializable (= no significant lead)", best, true
+		return "Highest throughput, all weaker than serializable", best, true
 	case several:
-		return "Highest throughput among serializable protocols (= no significant lead)", best, true
+		return "Highest throughput among serializable protocols", best, true
 	case len(a.scenes[0].contestants) > 1:
 		return "Throughput (txn/s) of " + one + " (the others are weaker than serializable)", rate, false
 	default:
@@ -355,7 +358,10 @@ func (a *answer) mapped() (title string, cell func(*scene) string, ranking bool)
 
 // crossTable is a map over the two settings that take several values.
 func (a *answer) crossTable(room int) string {
-	title, cell, _ := a.mapped()
+	title, cell, ranking := a.mapped()
+	if ranking {
+		title += " (" + tie + ": no significant lead)"
+	}
 	cells := map[[2]string]string{}
 	var rows, cols []string
 	for i := range a.scenes {
@@ -411,8 +417,9 @@ func (a *answer) count() string {
 	}
 	slices.SortStableFunc(names, func(x, y string) int { return wins[y] - wins[x] })
 	g := &layout.Table{Heads: []string{"protocol", "configurations (of " + itoa(int64(len(a.scenes))) + ")"}, Names: 1}
+	labels := map[string]string{tie: "no significant lead", Doubt: "not in steady state"}
 	for _, p := range names {
-		g.Add(p, itoa(int64(wins[p])))
+		g.Add(cmp.Or(labels[p], p), itoa(int64(wins[p])))
 	}
 	return a.wrap(title) + g.Text(a.width)
 }

@@ -74,8 +74,7 @@ func (a *answer) stretches() []stretch {
 		return len(few) > 1 && !slices.ContainsFunc(few, func(n string) bool { return !slices.Contains(many, n) })
 	}
 	var all []stretch
-	for i := range a.scenes {
-		s := &a.scenes[i]
+	for i, s := range a.ascending() {
 		leaders := s.leaders()
 		if i > 0 {
 			last := &all[len(all)-1]
@@ -95,7 +94,7 @@ func (a *answer) stretches() []stretch {
 // outcome is the sentence on a stretch.
 func (a *answer) outcome(t *stretch) string {
 	last := t.of[len(t.of)-1]
-	scope, strong := a.scope(t.of[0], last), last.byRate(true)
+	scope, strong := a.scope(t.of...), last.byRate(true)
 	switch {
 	case len(t.leaders) > 1:
 		return "Protocols " + both(t.leaders) + " have " + highestThroughput + scope + ", with no statistically significant difference between them."
@@ -113,23 +112,6 @@ func (a *answer) outcome(t *stretch) string {
 	}
 }
 
-// scope names the scenes from first to last, as in " for theta 0.6–1.2". It is "" if there are no others.
-func (a *answer) scope(first, last *scene) string {
-	if len(a.scenes) == 1 {
-		return ""
-	}
-	if len(a.heads) == 1 {
-		setting, ends := a.axisOf([]scene{*first, *last})
-		if numeric := strings.IndexAny(ends[0], "0123456789") == 0; numeric {
-			return " for " + setting + " " + strings.Join(slices.Compact(ends), "–")
-		}
-	}
-	if first == last {
-		return " for " + a.title(first)
-	}
-	return " from " + a.title(first) + " to " + a.title(last)
-}
-
 // leadCounts says in how many scenes each protocol leads.
 func (a *answer) leadCounts(all []stretch) string {
 	wins := map[string]int{}
@@ -142,9 +124,9 @@ func (a *answer) leadCounts(all []stretch) string {
 		wins[name] += len(all[i].of)
 	}
 	for _, n := range names {
-		items = append(items, n+" in "+itoa(int64(wins[n])))
+		items = append(items, n+" ("+itoa(int64(wins[n]))+" of "+itoa(int64(len(a.scenes)))+")")
 	}
-	return "Fastest serializable protocol in " + itoa(int64(len(a.scenes))) + " configurations: " + strings.Join(items, "; ") + "."
+	return "Fastest serializable protocol, by number of configurations: " + strings.Join(items, "; ") + "."
 }
 
 // both lists names: a, b and c.
@@ -153,6 +135,10 @@ func both(names []string) string {
 	for _, n := range names {
 		all = append(all, quoted(n))
 	}
+	return joinAnd(all)
+}
+
+func joinAnd(all []string) string {
 	if len(all) < 2 {
 		return strings.Join(all, "")
 	}
@@ -208,7 +194,7 @@ func (a *answer) peaks() []string {
 		for _, p := range all[:min(len(all), maxListed)] {
 			items = append(items, p.rate()+"/s"+noBreak+"("+quoted(p.name)+unbroken(", "+a.heads[load]+" "+p.at+")"))
 		}
-		text := strings.TrimSuffix("Peak throughput for "+title, " for ") + ": " + strings.Join(items, ", ")
+		text := strings.TrimSuffix("Peak serializable throughput for "+title, " for ") + ": " + strings.Join(items, ", ")
 		if len(all) > 1 && !all[0].beats(&all[1].contestant) {
 			text += "; no significant lead"
 		}
@@ -262,7 +248,7 @@ func (a *answer) classStarvation() []string {
 	describe := func(f *fate) string {
 		return quoted(f.name) + " (" + formatShare(f.Starved.Mean) + ", p99 " + FormatTime(f.P99NS.Mean) + ")"
 	}
-	text := "Starvation in class " + quoted(class) + a.scope(in, in) + ": best with " + describe(best) + ", worst with " + describe(worst) + "."
+	text := "Starvation in class " + quoted(class) + a.scope(in) + ": best with " + describe(best) + ", worst with " + describe(worst) + "."
 	if level > 1 {
 		text += " The lowest " + itoa(int64(level)) + " rates do not differ significantly; p99 latency breaks the tie."
 	}

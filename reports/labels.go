@@ -12,7 +12,7 @@ var verdictLabels = map[Verdict]string{
 	VerdictInvariant:        "invariant violated",
 	VerdictReplicasDiffer:   "replicas diverged",
 	VerdictLaw:              "internal consistency check failed",
-	VerdictVirtualTimeBound: "simulated time limit reached",
+	VerdictVirtualTimeBound: "timed out",
 	VerdictCutShort:         "incomplete",
 }
 

@@ -71,5 +71,5 @@ func (a *answer) overheads() []string {
 	if items == nil {
 		return nil
 	}
-	return []string{strings.TrimSpace("Main overhead" + a.scope(last, last) + ", as a share of latency: " + strings.Join(items, ", ") + ". " + overheadNote(shown))}
+	return []string{strings.TrimSpace("Main overhead" + a.scope(last) + ", as a share of latency: " + strings.Join(items, ", ") + ". " + overheadNote(shown))}
 }

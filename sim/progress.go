@@ -79,7 +79,7 @@ func (r *run) recovering() bool {
 // failLivelocked gives the verdict of a run that spent the time since from on aborts.
 func (r *run) failLivelocked(from event.Time, completed uint64, aborts *abortCounts) {
 	if who := r.cluster.WhoWaits(from); who != "" && completed == 0 {
-		r.fail(reports.VerdictStalled, "no request completed in the last %s of virtual time; blocked throughout: %s; meanwhile %d attempts were aborted",
+		r.fail(reports.VerdictStalled, "no request completed in the last %s of virtual time; blocked throughout: %s; aborts in that time: %d",
 			r.since(from), who, aborts.total)
 		return
 	}
@@ -201,10 +201,10 @@ func (r *run) livelock() string {
 	}
 	n, most := r.collector.Barren()
 	if who := r.cluster.WhoWaits(r.loop.Now().Add(-r.barren)); who != "" {
-		return fmt.Sprintf("; blocked: %s; meanwhile %d attempts were aborted", who, n)
+		return fmt.Sprintf("; blocked: %s; aborts in that time: %d", who, n)
 	}
 	if n > 0 {
-		return fmt.Sprintf("; meanwhile %d attempts were aborted (main reason: %v)", n, most)
+		return fmt.Sprintf("; aborts in that time: %d (main reason: %v)", n, most)
 	}
 	return ""
 }
@@ -213,6 +213,9 @@ func (r *run) livelock() string {
 func (r *run) nearLivelock() string {
 	if r.result.AbortRatio < 0.95 {
 		return ""
+	}
+	if l := r.cluster.Leaderless(); l != "" {
+		return "; " + l // the outage explains the aborts
 	}
 	return "; near livelock (at least 95% of attempts aborted): try fewer clients or a longer backoff"
 }

@@ -70,3 +70,10 @@ func TestOutageOverTheWholeWindow(t *testing.T) {
 		t.Errorf("verdict %s, overloaded %v", r.Verdict, r.Overloaded)
 	}
 }
+
+func TestOutageIsNotReportedAsLivelock(t *testing.T) {
+	r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "crash=n1@100ms,n2@100ms", "max-virtual-time=3s")[0])
+	if !strings.Contains(r.Why, "without a leader") || strings.Contains(r.Why, "livelock") {
+		t.Errorf("verdict %s: %s", r.Verdict, r.Why)
+	}
+}

@@ -138,7 +138,7 @@ func (d Param) Allowed() string {
 	case ParamBool:
 		return "true or false"
 	case ParamDuration:
-		return "a duration such as 10ms from " + units.Duration(time.Duration(least)) + " to " + units.Duration(time.Duration(most))
+		return "a duration from " + units.Duration(time.Duration(least)) + " to " + units.Duration(time.Duration(most))
 	case ParamChoice:
 		return "one of " + strings.Join(d.Choices, ", ")
 	case ParamString:

@@ -112,7 +112,7 @@ func TestDurationBounds(t *testing.T) {
 	if _, err := NewParams("p", defs, map[string]string{"wait": "1h"}); err != nil {
 		t.Error(err)
 	}
-	if got, want := defs[0].Allowed(), "a duration such as 10ms from 100µs to 10s"; got != want {
+	if got, want := defs[0].Allowed(), "a duration from 100µs to 10s"; got != want {
 		t.Errorf("allowed: %q, want %q", got, want)
 	}
 }

@@ -183,7 +183,7 @@ func TestNewErrors(t *testing.T) {
 		{"ycsb", nil, 0, "clients is 0: want at least 1"},
 		{"ycsb", map[string]string{"kyes": "1"}, 1, `unknown parameter "kyes"`},
 		{"ycsb", map[string]string{"keys": "0"}, 1, "keys: 0: want an integer from 1"},
-		{"ycsb", map[string]string{"keys": "5"}, 1, "class all accesses up to 10 distinct keys, but keys is 5"},
+		{"ycsb", map[string]string{"keys": "5"}, 1, `transaction class "all" accesses up to 10 distinct keys, but keys is 5`},
 		{"ycsb", map[string]string{"distribution": "zipfain"}, 1, `"zipfain" is not one of uniform, zipfian,`},
 		{"ycsb", map[string]string{"distribution": "zipfian", "theta": "-1"}, 1, "theta is -1: want a number in [0, unbounded)"},
 		{"ycsb", map[string]string{"read-for-update": ""}, 1, `parameter read-for-update: "": want text`},

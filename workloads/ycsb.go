@@ -127,7 +127,7 @@ func newYCSB(p txnproto.Params, clients int) (txnproto.Workload, error) {
 	}
 	for i := range w.mix.classes {
 		if c := &w.mix.classes[i]; uint64(c.opsMax) > w.keys {
-			return nil, clashf([]string{"ops", "keys", "classes"}, "class %s accesses up to %d distinct keys, but keys is %d: want at least as many keys",
+			return nil, clashf([]string{"ops", "keys", "classes"}, "transaction class %q accesses up to %d distinct keys, but keys is %d: want at least as many keys",
 				c.name, c.opsMax, w.keys)
 		}
 	}

@@ -131,6 +131,9 @@ func (a *app) writeChanges(c *reports.Changes, o *compareFlags) error {
 		}
 		a.show(text.String())
 	}
+	if !c.Worse && o.exact && c.Different > 0 {
+		fmt.Fprintln(a.err, "simulate: --exact: the results are not identical to the baseline")
+	}
 	if c.Worse || o.exact && c.Different > 0 {
 		a.code = exitFailed
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/internal/layout"
 	"interleave/reports"
@@ -32,7 +33,11 @@ func (f *conditionFlag) Set(text string) error {
 func (f *conditionFlag) Type() string { return "condition" }
 
 func (f *conditionFlag) wanted() string {
-	return "METRIC > VALUE or METRIC < VALUE, such as 'p99 > 50ms' (" + f.why.Error() + ")"
+	const form = "METRIC > VALUE or METRIC < VALUE, such as 'p99 > 50ms'"
+	if strings.HasSuffix(f.why.Error(), form) {
+		return form
+	}
+	return form + " (" + f.why.Error() + ")"
 }
 
 // The highest loads that a search tries, and how closely it finds a limit.

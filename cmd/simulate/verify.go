@@ -158,7 +158,7 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 		a.code = exitFailed
 	}
 	var line layout.Text
-	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d identical, verdict %s, digest %.8s", times, first.Verdict, first.Digest))
+	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d repetitions match, verdict %s, digest %.8s", times, first.Verdict, first.Digest))
 	a.show(line.String())
 	return first, nil
 }

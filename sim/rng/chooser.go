@@ -64,7 +64,7 @@ func (p Param) Range() string {
 		right = ")"
 	}
 	if !math.IsInf(p.Max, 1) {
-		end = strconv.FormatFloat(p.Max, 'g', -1, 64)
+		end = strconv.FormatFloat(p.Max, 'f', -1, 64)
 	}
 	return left + strconv.FormatFloat(p.Min, 'g', -1, 64) + ", " + end + right
 }

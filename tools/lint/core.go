@@ -33,8 +33,8 @@ func coreFiles(m *Module) func(yield func(*Package, *File) bool) {
 const (
 	useStreams = "draw from a named stream of sim/rng"
 	useLoop    = "schedule an event on the loop"
-	useCaller  = "take what it says as an argument; files and sockets are opened by sim or the command"
-	useEvents  = "be a state machine that the loop calls: no two calls are ever at once"
+	useCaller  = "pass the data as an argument; files and sockets are opened by sim or the command"
+	useEvents  = "use a state machine on the event loop, which is single-threaded"
 )
 
 // bannedImports maps an import path to what to use instead. A path stands for
@@ -47,7 +47,7 @@ var bannedImports = map[string]string{
 	"net":          useCaller,
 	"io":           useCaller,
 	"bufio":        useCaller,
-	"log":          "return what is worth saying, or panic with virtual time, node and transaction",
+	"log":          "return the information, or panic with virtual time, node and transaction",
 	"syscall":      useCaller,
 	"sync":         useEvents,
 	"context":      useEvents,
@@ -75,7 +75,7 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{"workloads/ycsb", "io", "YCSB property files are read"},
 	{"workloads/ycsb", "bufio", "YCSB property files are read"},
 	{"workloads/sql/", "github.com/pgplex/pgparser", "PostgreSQL's grammar"},
-	{"workloads/sql/", "github.com/tidwall/btree", "the rows of the start in key order"},
+	{"workloads/sql/", "github.com/tidwall/btree", "initial rows in key order"},
 	{"sim/event/", "runtime/debug", "a panic in a handler carries its stack"},
 	{"nodes/", "io", "snapshots are written and read"},
 	{"nodes/", "github.com/tidwall/btree", "the ordered store"},
@@ -131,7 +131,7 @@ func checkCoreImports(m *Module) []Finding {
 
 // bannedCalls maps package path and function to what to use instead.
 var bannedCalls = map[string]string{
-	"time.Now":       "ask the loop: Loop.Now",
+	"time.Now":       "use Loop.Now",
 	"time.Since":     "subtract event.Time values",
 	"time.Until":     "subtract event.Time values",
 	"time.Sleep":     useLoop,
@@ -140,8 +140,8 @@ var bannedCalls = map[string]string{
 	"time.Tick":      useLoop,
 	"time.NewTimer":  useLoop,
 	"time.NewTicker": useLoop,
-	"iter.Pull":      "be a state machine; programs as plain functions stay in workloads/func*.go",
-	"iter.Pull2":     "be a state machine; programs as plain functions stay in workloads/func*.go",
+	"iter.Pull":      "use a state machine; programs as plain functions stay in workloads/func*.go",
+	"iter.Pull2":     "use a state machine; programs as plain functions stay in workloads/func*.go",
 }
 
 func checkCoreCalls(m *Module) []Finding {

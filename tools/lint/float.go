@@ -26,7 +26,7 @@ func checkFMA(m *Module) []Finding {
 				switch n := n.(type) {
 				case *ast.BinaryExpr:
 					if n.Op == token.MUL && floatExpr(p, n) && !exactFactor(p, n.X) && !exactFactor(p, n.Y) && !rounded(p, parents) {
-						out = append(out, m.at(n.OpPos, "a floating-point product that may be fused with an addition", "convert it where it is made: float64(x*y)"))
+						out = append(out, m.at(n.OpPos, "a floating-point product that may be fused with an addition", "round it explicitly: float64(x*y)"))
 					}
 				case *ast.AssignStmt:
 					if n.Tok == token.MUL_ASSIGN && floatExpr(p, n.Lhs[0]) && !exactFactor(p, n.Rhs[0]) {

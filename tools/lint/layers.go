@@ -125,17 +125,17 @@ func mayImport(from, to string) (objection string) {
 		}
 		return ""
 	case fromPlace == judge && toLayer > layerBase && toPlace != judge:
-		return "the judge does not know the judged: it imports only sim/event and sim/rng"
+		return "the history checker must stay independent: it may import only sim/event and sim/rng"
 	case toLayer < fromLayer, fromPlace == toPlace:
 		return ""
 	case toLayer > fromLayer:
-		return toPlace + " stands above " + fromPlace
+		return toPlace + " is in a higher layer than " + fromPlace
 	case protocolFamily(fromPlace) && protocolFamily(toPlace):
 		return "" // a whole system is composed of families: locking under snapshots
 	case slices.Contains(trials, fromPlace) && (toPlace == judge || toPlace == clients):
 		return ""
 	default:
-		return fromPlace + " and " + toPlace + " stand side by side and do not know each other"
+		return fromPlace + " and " + toPlace + " are in the same layer and must not import each other"
 	}
 }
 
@@ -148,7 +148,7 @@ func checkLayers(m *Module) []Finding {
 	for _, p := range m.Packages {
 		if _, _, ok := placeOf(p.Dir); !ok && len(p.Files) > 0 {
 			f := p.Files[0]
-			out = append(out, m.at(f.AST.Package, "package "+p.Dir+" has no place in the layers", "give it one in tools/lint/layers.go, or move it"))
+			out = append(out, m.at(f.AST.Package, "package "+p.Dir+" has no layer", "give it one in tools/lint/layers.go, or move it"))
 			continue
 		}
 		for _, f := range p.Files {

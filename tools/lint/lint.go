@@ -31,16 +31,16 @@ type Rule struct {
 func Rules() []Rule {
 	return []Rule{
 		{"compile", "every package type-checks, so that the other rules see all of it", checkCompile},
-		{"layers", "imports point one way, and the judge imports nobody it judges", checkLayers},
+		{"layers", "imports follow the layers, and the history checker imports no protocol", checkLayers},
 		{"core-import", "the deterministic core imports no clock, randomness, I/O or foreign code", checkCoreImports},
 		{"core-call", "the deterministic core reads no clock and starts no coroutine", checkCoreCalls},
 		{"core-concurrency", "the deterministic core has no goroutine and no channel", checkConcurrency},
-		{"map-order", "the order of a map does not escape, and the reason is written down", checkMapOrder},
-		{"float-fma", "a floating-point product is rounded where it is made", checkFMA},
+		{"map-order", "each map iteration explains why its order cannot affect the result", checkMapOrder},
+		{"float-fma", "a floating-point product is rounded explicitly", checkFMA},
 		{"float-math", "floating-point functions are those that agree on every processor", checkMath},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
 		{"skip-reason", "a skipped test says why", checkSkips},
-		{"text", "committed text names no machine path and leaves no work marked undone", checkText},
+		{"text", "committed text has no machine-specific paths or unfinished-work markers", checkText},
 	}
 }
 

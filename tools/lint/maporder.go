@@ -39,7 +39,7 @@ func checkMapOrder(m *Module) []Finding {
 		for _, f := range p.Files {
 			reasons, empty := orderMarks(m, f)
 			for _, pos := range empty {
-				out = append(out, m.at(pos, "an order mark without a reason", "say why the order does not escape"))
+				out = append(out, m.at(pos, "an order comment without a reason", "explain why iteration order cannot affect the result"))
 			}
 			for _, w := range mapWalks(p, f) {
 				line := m.Fset.Position(w.pos).Line
@@ -47,7 +47,7 @@ func checkMapOrder(m *Module) []Finding {
 					continue
 				}
 				out = append(out, m.at(w.pos, w.what,
-					"walk a slice or slices.Sorted(maps.Keys(…)), or write `"+orderMark+" reason` on this line or the one above"))
+					"iterate over a slice or slices.Sorted(maps.Keys(…)), or write `"+orderMark+" reason` on this line or the one above"))
 			}
 		}
 	}
@@ -98,11 +98,11 @@ func mapWalks(p *Package, f *File) []mapWalk {
 			name := fullName(p.Info.Uses[n.Sel])
 			if fn, ok := p.Info.Uses[n.Sel].(*types.Func); ok && fn.Pkg() != nil && fn.Pkg().Path() == "reflect" {
 				if fn.Name() == "MapKeys" || fn.Name() == "MapRange" {
-					walks = append(walks, mapWalk{n.Pos(), "a walk of a map by reflect." + fn.Name()})
+					walks = append(walks, mapWalk{n.Pos(), "map iteration with reflect." + fn.Name()})
 				}
 			}
 			if visitsMap[name] && !sorted[n] {
-				walks = append(walks, mapWalk{n.Pos(), "a walk of a map by " + name})
+				walks = append(walks, mapWalk{n.Pos(), "map iteration with " + name})
 			}
 		}
 		return true

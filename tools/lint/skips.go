@@ -28,7 +28,7 @@ func checkSkips(m *Module) []Finding {
 			}
 			recv, ok := sel.X.(*ast.Ident)
 			if ok && names[recv.Name] && mute(sel.Sel.Name, call.Args) {
-				out = append(out, m.at(call.Pos(), "a test skipped without a reason", "say what is missing and how to have it: t.Skip(\"…\")"))
+				out = append(out, m.at(call.Pos(), "a test skipped without a reason", "name the missing dependency and how to install it: t.Skip(\"…\")"))
 			}
 			return true
 		})

@@ -14,7 +14,7 @@ var textRules = []struct {
 }{
 	{
 		regexp.MustCompile(`(?:^|[^\w.\-/*$}])/(?:work|root|tmp/hw|home/\w+|Users/\w+)(?:/|\b)`),
-		"a path of one machine", "use a path from the checkout's root, or a flag",
+		"machine-specific path", "use a path from the checkout's root, or a flag",
 	},
 	{
 		regexp.MustCompile(`(?i)\b(?:proxy\.golang\.org|sum\.golang\.org|deb\.debian\.org|registry\.npmjs\.org)\b`),
@@ -22,11 +22,11 @@ var textRules = []struct {
 	},
 	{
 		regexp.MustCompile(`(?i)\b(?:sub-?agents?|(?:helper|agent) sessions?|(?:see )?issues? #\d+|see issue \d+)\b`),
-		"talk of how the text came about", "say what holds and why",
+		"reference to the development process", "describe the current behaviour",
 	},
 	{
 		regexp.MustCompile(`\b(?:TODO|FIXME|XXX)\b|(?i)panic\("(?:todo|not (?:yet )?implemented|unimplemented)`),
-		"work marked undone", "do it, or leave it out and say so in the docs",
+		"unfinished-work marker", "do it, or leave it out and say so in the docs",
 	},
 }
 

@@ -107,7 +107,7 @@ func (t *report) findings(c *Classification) {
 func (t *report) graph(c *Classification) {
 	t.section("Precedence graph")
 	if len(c.Graph.Edges) == 0 {
-		t.Line("  no edges: no two operations conflict")
+		t.Line("  no edges: no conflicts between non-aborted transactions")
 		return
 	}
 	for i := range c.Graph.Edges {
