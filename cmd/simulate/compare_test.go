@@ -31,6 +31,7 @@ func TestCompareResults(t *testing.T) {
 		"old slower":                   {exitFailed, "REGRESSION  2pl under uniform keys: throughput, mean latency\n  Mean latency +1"},
 		"slower old":                   {exitOK, "No statistically significant regression"},
 		"slower old --exact":           {exitFailed, "improvement"},
+		"--exact slower old":           {exitFailed, "--exact: the results are not identical to the baseline"},
 		"old slower --format markdown": {exitFailed, "**REGRESSION** 2pl under uniform keys: throughput, mean latency\n"},
 		"old slower --format junit":    {exitFailed, `<failure message="REGRESSION: throughput, mean latency" type="WORSE">`},
 		"old slower --tolerance 10000": {exitBadInput, "tolerance: \"10000\" is not allowed: want an integer from 0 to 1000"},
