@@ -104,7 +104,7 @@ func (a *answer) outcome(t *stretch) string {
 		}
 		return protocolLabel(t.leaders[0]) + " has " + highestThroughput + scope + "."
 	case len(t.of) == 1 && len(strong) > 0 && !strong[0].ranked():
-		return "No serializable protocol is stable" + scope + "."
+		return "Protocols are not ranked" + scope + ": every serializable run has a growing backlog or stopped making progress."
 	case len(t.of) == 1 && len(strong) > 0 && !strong[0].throughput.Known():
 		return "Protocols are not ranked" + scope + ": the fastest run is too short or too variable for a confidence interval."
 	default:

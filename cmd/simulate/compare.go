@@ -24,11 +24,13 @@ func (a *app) compareCommand() *cobra.Command {
 run --format json, a directory written by --out, or - for standard input.
 
 Runs are matched by their settings. Equal digests mean identical events. Other
-runs are compared on throughput, mean latency, abort rate and, with several
-seeds, p99 latency. A regression is a change for the worse that exceeds the
-tolerance and is statistically significant. The test uses each run's confidence
-intervals or, more reliably, the variation between seeds (--seed 1..5). It is
-corrected for multiple comparisons, with a family-wise error rate of 1%.
+runs are compared on throughput, mean latency, abort rate, starvation and, with
+several seeds, p99 latency.
+
+A regression is a change for the worse that exceeds the tolerance and is
+statistically significant. The test uses each run's confidence intervals or,
+more reliably, the variation between seeds (--seed 1..5). It is corrected for
+multiple comparisons, with a family-wise error rate of 1%.
 
 OLD and NEW can also be two simulate executables. They run alternately with the
 settings after --, and their CPU time is compared too. A statistically

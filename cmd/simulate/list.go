@@ -169,7 +169,11 @@ func writeParams(w io.Writer, params []txnproto.Param) {
 		if def == "" {
 			def = "none"
 		}
-		describe(w, "  %-20s ", p.Name, fmt.Sprintf("%s; %s (default %s)", p.Help, p.Allowed(), def))
+		help := p.Help
+		if p.Kind != txnproto.ParamString { // whose help gives the syntax
+			help += "; " + p.Allowed()
+		}
+		describe(w, "  %-20s ", p.Name, fmt.Sprintf("%s (default %s)", help, def))
 	}
 }
 

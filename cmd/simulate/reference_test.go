@@ -90,7 +90,11 @@ func (tables *parameterTables) write(w io.Writer, section string, params []txnpr
 		markdownHeader(w, "Parameter", "Default", "Values", "Description")
 	}
 	for _, p := range params {
-		markdownRow(w, markdownCode(p.Name), markdownCode(p.Default), shortenValues(p.Allowed()), p.Help)
+		values := shortenValues(p.Allowed())
+		if p.Kind == txnproto.ParamString {
+			values = "see description"
+		}
+		markdownRow(w, markdownCode(p.Name), markdownCode(p.Default), values, p.Help)
 	}
 }
 
@@ -105,6 +109,9 @@ func protocolReference(w io.Writer) {
 		fmt.Fprintf(w, "\n## %s\n\n%s\n\nSource: %s\n", p.Name, asSentence(p.Help), asSentence(p.Source))
 		if len(p.Anomalies) > 0 {
 			fmt.Fprintf(w, "\nAllows: %s.\n", strings.Join(p.Anomalies, ", "))
+		}
+		if p.WaitClauses {
+			fmt.Fprint(w, "\nSupports `NOWAIT` and `SKIP LOCKED`.\n")
 		}
 		tables.write(w, p.Name, p.Params)
 	}
@@ -145,9 +152,9 @@ func commandReference(w io.Writer) {
 
 func settingReference(w io.Writer) {
 	var groups []string
-	isSetting := map[string]bool{}
+	settingDefaults := map[string]string{}
 	for _, f := range spec.Fields() {
-		isSetting[f.Name] = true
+		settingDefaults[f.Name] = f.Default
 		if !slices.Contains(groups, f.Group) {
 			groups = append(groups, f.Group)
 		}
@@ -175,9 +182,9 @@ func settingReference(w io.Writer) {
 		var own []txnproto.Param
 		var defaults []string
 		for _, p := range k.Params {
-			if !isSetting[p.Name] {
+			if override, isSetting := settingDefaults[p.Name]; !isSetting {
 				own = append(own, p)
-			} else if p.Default != "" {
+			} else if p.Default != "" && override == "" {
 				defaults = append(defaults, markdownCode(p.Name+": "+p.Default))
 			}
 		}

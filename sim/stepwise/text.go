@@ -134,7 +134,7 @@ func (r *Result) finalText() string {
 		case "known":
 			out = append(out, fmt.Sprintf("%s=%d", v.Item, v.Value))
 		case "unknown":
-			out = append(out, string(v.Item)+"=?")
+			out = append(out, string(v.Item)+"=unknown")
 		default:
 			out = append(out, string(v.Item)+" absent")
 		}

@@ -13,7 +13,7 @@ func init() {
 	txnproto.Register(&txnproto.Protocol{
 		Name: "sqlite", Family: "two-phase locking", Promise: "serializable",
 		Help:   "SQLite: database-level locking with a single writer; in WAL mode, readers use snapshots",
-		Source: "sqlite.org: lockingv3.html, wal.html, lang_transaction.html",
+		Source: "SQLite documentation: lockingv3.html, wal.html, lang_transaction.html",
 		Params: []txnproto.Param{
 			{
 				Name: "journal_mode", Kind: txnproto.ParamChoice, Default: "delete", Choices: []string{"delete", "wal"},
