@@ -28,8 +28,6 @@ type Database struct {
 	records records
 	rows    Memory // at the start
 	made    []generated
-	// changes says of which tables statements delete rows or change keys, that others refer to.
-	changes map[*table]bool
 
 	sequences map[string]*sequence
 	stored    usage // of the initial rows

@@ -178,7 +178,6 @@ func (c *compiler) update(n *nodes.UpdateStmt) *changing {
 	for _, x := range append([]*index{&m.table.key}, m.table.indexes...) {
 		if x.unique && slices.ContainsFunc(m.columns, func(at int) bool { return slices.Contains(x.columns, at) }) {
 			lock.strength = txnproto.ForUpdate
-			c.db.rekeys(m.table)
 		}
 	}
 	m.query.locks = map[int]*locking{0: lock}
@@ -194,17 +193,8 @@ func (c *compiler) delete(n *nodes.DeleteStmt) *changing {
 	c.addTable(n.Relation)
 	joins := append([]join{{at: 0}}, c.from(n.UsingClause)...)
 	c.plan(m.query, joins, n.WhereClause)
-	c.db.rekeys(m.table)
 	m.returning, m.heads = c.returning(n.ReturningList)
 	return m
-}
-
-// rekeys notes that rows which others refer to can go away.
-func (d *Database) rekeys(t *table) {
-	if d.changes == nil {
-		d.changes = map[*table]bool{}
-	}
-	d.changes[t] = true
 }
 
 // found calls do with each row that an update or a delete is about, locked.
@@ -504,8 +494,7 @@ func (r *running) remove(t *table, key txnproto.Key, row []Value) {
 	}
 }
 
-// mustExist looks for the row that a new one refers to. It is locked where statements may take
-// it away.
+// mustExist locks the parent of a row.
 func (r *running) mustExist(f *reference, row []Value) {
 	values := make([]Value, len(f.columns))
 	for i, at := range f.columns {
@@ -514,10 +503,7 @@ func (r *running) mustExist(f *reference, row []Value) {
 		}
 		values[i] = f.to.columns[f.index.columns[i]].typ.take(row[at])
 	}
-	var lock *locking
-	if r.db.changes[f.to] {
-		lock = &locking{strength: txnproto.ForKeyShare}
-	}
+	lock := &locking{strength: txnproto.ForKeyShare}
 	r.newest = true
 	defer func() { r.newest = false }()
 	there := false
