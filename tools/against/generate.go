@@ -18,6 +18,9 @@ type generator struct {
 
 // generate returns a random script for a system.
 func generate(system string, seed, at uint64) string {
+	if system == "mysql" {
+		system = "mariadb" // the same syntax
+	}
 	g := &generator{Rand: rand.New(rand.NewPCG(seed, at)), system: system, value: 100}
 	var out strings.Builder
 	out.WriteString("create table t (k int primary key, v int not null);\ninsert into t values (1, 10), (2, 20), (3, 30), (5, 50);\n\n")

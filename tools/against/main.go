@@ -1,55 +1,118 @@
-// Command against runs what several people type in SQL on a real system and here, and sets the
-// answers side by side. scripts/against starts the server for it. It is a module of its own, so that
-// nobody else compiles the drivers.
+// Command against runs SQL sessions on a real database and in the simulator, and compares the results.
+// scripts/against starts the server; see docs/differential-testing.md. It is a separate module, so that
+// the simulator does not depend on the drivers.
 package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
-	"maps"
 	"os"
-	"slices"
+	"path/filepath"
 	"strings"
 
-	"interleave/sim/sessions"
-	"interleave/txnproto"
 	_ "interleave/txnproto/protocols"
 )
 
+// options are the command line.
+type options struct {
+	system, source, shrinkDir string
+	params                    paramList
+	generate, schemas, seed   uint64
+	replay, defaultPlanner    bool
+	files                     []string
+}
+
+func (o *options) surveys() bool { return o.schemas > 0 || o.replay }
+
 func main() {
-	system := flag.String("system", "sqlite", "postgres, mariadb or sqlite")
-	source := flag.String("source", "", "connection string; unused for sqlite")
-	var params paramList
-	flag.Var(&params, "param", "set `name=value` on both the protocol and the database; repeatable")
-	more := flag.Uint64("generate", 0, "number of random scripts to add")
-	seed := flag.Uint64("seed", 1, "seed of the random scripts")
+	var o options
+	flag.StringVar(&o.system, "system", "sqlite", "postgres, mariadb, mysql or sqlite")
+	flag.StringVar(&o.source, "source", "", "connection string; unused for sqlite")
+	flag.Var(&o.params, "param", "set `name=value` on both the protocol and the database; repeatable")
+	flag.Uint64Var(&o.generate, "generate", 0, "add `N` random scripts on one table that avoid known differences")
+	flag.Uint64Var(&o.schemas, "schemas", 0, "compare `N` random schedules, each on its own random schema")
+	flag.Uint64Var(&o.seed, "seed", 1, "seed of -generate and -schemas")
+	flag.BoolVar(&o.replay, "replay", false, "compare the files by the method of -schemas")
+	flag.StringVar(&o.shrinkDir, "shrink", "", "shrink each difference of -schemas or -replay to a file in `DIR`")
+	flag.BoolVar(&o.defaultPlanner, "default-planner", false, "leave PostgreSQL's sequential and bitmap scans enabled")
 	flag.Parse()
+	o.files = flag.Args()
+	passed, err := run(context.Background(), &o)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "against:", err)
+		os.Exit(2)
+	}
+	if !passed {
+		os.Exit(1)
+	}
+}
+
+func run(ctx context.Context, o *options) (passed bool, err error) {
+	switch {
+	case o.surveys() && o.generate > 0:
+		return false, errors.New("-generate cannot be combined with -schemas or -replay")
+	case o.surveys() && o.replay != (len(o.files) > 0):
+		return false, errors.New("want -schemas N, -replay FILE..., or both")
+	case !o.surveys() && o.shrinkDir != "":
+		return false, errors.New("-shrink needs -schemas or -replay")
+	}
+	t, err := connect(ctx, o)
+	if err != nil {
+		return false, err
+	}
+	if o.surveys() {
+		return runSurvey(ctx, t, o)
+	}
+	return runScripts(t, o)
+}
+
+func runScripts(t *target, o *options) (passed bool, err error) {
 	var all []comparison
 	var folders []string
-	for _, file := range flag.Args() {
+	for _, file := range o.files {
 		if info, err := os.Stat(file); err == nil && info.IsDir() {
 			folders = append(folders, file)
 			continue
 		}
 		text, err := os.ReadFile(file)
 		if err != nil {
-			fmt.Fprintln(os.Stderr, "against:", err)
-			os.Exit(2)
+			return false, err
 		}
 		all = append(all, comparison{file, string(text)})
 	}
-	for i := range *more {
-		all = append(all, comparison{fmt.Sprintf("random script %d of seed %d", i+1, *seed), generate(*system, *seed, i)})
+	for i := range o.generate {
+		all = append(all, comparison{fmt.Sprintf("random script %d of seed %d", i+1, o.seed), generate(o.system, o.seed, i)})
 	}
-	marks, err := run(*system, *source, params, all, folders)
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "against:", err)
-		os.Exit(2)
+	marks, err := t.compareAll(all, folders)
+	return marks["!"]+marks["r"] == 0, err
+}
+
+func runSurvey(ctx context.Context, t *target, o *options) (passed bool, err error) {
+	s := &survey{target: t, shrinkDir: o.shrinkDir}
+	if o.shrinkDir != "" {
+		if err := os.MkdirAll(o.shrinkDir, 0o777); err != nil {
+			return false, err
+		}
 	}
-	if marks["!"] > 0 {
-		os.Exit(1)
+	for _, file := range o.files {
+		c, err := readSchedule(file)
+		if err != nil {
+			return false, err
+		}
+		if err := s.check(ctx, strings.TrimSuffix(filepath.Base(file), ".sql"), c); err != nil {
+			return false, err
+		}
 	}
+	for i := range o.schemas {
+		name := fmt.Sprintf("%s-%d-%d", o.system, o.seed, i+1)
+		if err := s.check(ctx, name, generateSchedule(o.system, o.seed, i)); err != nil {
+			return false, err
+		}
+	}
+	t.summarize(&s.tally)
+	return s.tally.different+s.tally.refused == 0, nil
 }
 
 // paramList collects name=value.
@@ -69,222 +132,4 @@ func (p *paramList) Set(text string) error {
 	}
 	(*p)[name] = value
 	return nil
-}
-
-// comparison is a script to compare.
-type comparison struct{ name, text string }
-
-// run compares all, and returns how many have each mark of compare.
-func run(system, source string, given map[string]string, all []comparison, folders []string) (map[string]int, error) {
-	s, ok := systems[system]
-	if !ok {
-		return nil, fmt.Errorf("system %q: want postgres, mariadb or sqlite", system)
-	}
-	given = merged(s.given, given)
-	p := txnproto.MustProtocol(s.protocol)
-	params, err := txnproto.NewParams(p.Name, p.Params, given)
-	if err != nil {
-		return nil, err
-	}
-	marks := map[string]int{}
-	for _, c := range all {
-		mark, line, err := s.compare(source, given, &c, func(script *sessions.Script, order []int) (*sessions.Result, error) {
-			return script.Run(p, params, s.dialect(), order)
-		})
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", c.name, err)
-		}
-		if mark == "" {
-			continue
-		}
-		marks[mark]++
-		fmt.Printf("%s  %s: %s\n", mark, c.name, line)
-	}
-	for _, folder := range folders {
-		more, err := s.compareLab(context.Background(), source, folder, given)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", folder, err)
-		}
-		for mark, n := range more { // order: sums
-			marks[mark] += n
-		}
-	}
-	fmt.Printf("%s versus protocol %s: %d identical, %d known differences, %d unexplained\n", system, p.Name, marks["="], marks["n"], marks["!"])
-	return marks, nil
-}
-
-// codes are those of all errors, in their order.
-func codes(r *sessions.Result) string {
-	var all []string
-	for i := range r.Events {
-		all = append(all, r.Events[i].Code)
-	}
-	return strings.Join(all, " ")
-}
-
-// victim is who was rolled back in MariaDB's first deadlock.
-func victim(r *sessions.Result) string {
-	for i := range r.Events {
-		if r.Events[i].Code == "1213" {
-			return r.Events[i].Session
-		}
-	}
-	return ""
-}
-
-func merged(usual, given map[string]string) map[string]string {
-	all := map[string]string{}
-	maps.Copy(all, usual)
-	maps.Copy(all, given)
-	return all
-}
-
-// compare plays a script on both sides in each of its orders, and prints the orders that differ. It
-// returns = where none does, n where the reason is known, and ! otherwise; "" when no order is
-// possible, as somebody would have to type while his last statement waits.
-func (s *system) compare(source string, given map[string]string, c *comparison, here func(*sessions.Script, []int) (*sessions.Result, error)) (mark, line string, err error) {
-	script, err := sessions.Parse(c.name, c.text)
-	if err != nil {
-		return "", "", err
-	}
-	orders := script.Orders
-	if len(orders) == 0 {
-		if orders, err = script.AllOrders(); err != nil {
-			return "", "", err
-		}
-	}
-	reason := known(c.text, s.name)
-	differs, possible, shown := 0, 0, ""
-	for _, order := range orders {
-		ours, err := here(script, order)
-		if err != nil {
-			return "", "", err
-		}
-		if ours.Impossible || ours.Held {
-			continue
-		}
-		possible++
-		theirs, err := s.play(context.Background(), source, given, script, order)
-		if err != nil && s.code(err) == s.unknown {
-			return "n", fmt.Sprintf("%s does not support a statement: %s", s.name, err), nil
-		}
-		if err != nil {
-			return "", "", fmt.Errorf("interleaving %s: %w", script.OrderText(order), err)
-		}
-		for i := range theirs.Events {
-			if e := &theirs.Events[i]; e.Code == s.unknown && reason == "" {
-				reason = fmt.Sprintf("%s does not support this statement: %s", s.name, e.Text)
-			}
-		}
-		if a, b := victim(ours), victim(theirs); a != b && a != "" && b != "" && reason == "" {
-			reason = fmt.Sprintf("the deadlock victim is %s, not %s: %s counts locks per page, not per row", b, a, s.name)
-		}
-		if reason == "" && strings.Contains(codes(ours), "1205") && strings.Count(codes(theirs), "1020") > strings.Count(codes(ours), "1020") {
-			reason = s.name + " compares each row of a range with the snapshot before it waits for the next; the simulator locks the whole range first"
-		}
-		if d := beside(ours, theirs); d != "" {
-			if differs++; differs <= shownOrders {
-				shown += fmt.Sprintf("\n%s, interleaving %s\n%s\n", c.name, script.OrderText(order), d)
-			}
-		}
-	}
-	switch {
-	case possible == 0:
-		return "", "", nil
-	case differs == 0 && reason == "":
-		return "=", "identical in " + count(possible, "interleaving"), nil
-	case differs > 0 && reason != "":
-		return "n", fmt.Sprintf("differs in %d of %s: %s", differs, count(possible, "interleaving"), reason), nil
-	case differs > 0:
-		fmt.Print(shown)
-		return "!", fmt.Sprintf("differs in %d of %s", differs, count(possible, "interleaving")), nil
-	default:
-		return "!", "identical, but declares a difference: " + reason, nil
-	}
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
-
-// shownOrders is how many orders of a script are shown that differ.
-const shownOrders = 2
-
-// known is the reason that a script gives for a difference, in a line such as
-//
-//	-- differs on postgres: the reason
-func known(text, system string) string {
-	for line := range strings.Lines(text) {
-		for _, mark := range []string{"--", "#"} {
-			if reason, ok := strings.CutPrefix(strings.TrimSpace(line), mark+" differs on "+system+": "); ok {
-				return reason
-			}
-		}
-	}
-	return ""
-}
-
-// beside sets two results side by side, and returns "" where they are the same: who waits, what
-// each statement answers, and what is there in the end.
-func beside(ours, theirs *sessions.Result) string {
-	a, b := lines(ours), lines(theirs)
-	if slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))) {
-		return "" // of two whose waits end at one moment, either may be first
-	}
-	var out strings.Builder
-	for i := range max(len(a), len(b)) {
-		x, y, mark := "", "", "  "
-		if i < len(a) {
-			x = a[i]
-		}
-		if i < len(b) {
-			y = b[i]
-		}
-		if x != y {
-			mark = "! "
-		}
-		fmt.Fprintf(&out, "%s%-60.60s  %s\n", mark, x, y)
-	}
-	return fmt.Sprintf("  %-60s  %s\n", "simulated", "real") + out.String()
-}
-
-// lines are the answers and the tables in the end, in words that both sides share. Rows of tables
-// have no order.
-func lines(r *sessions.Result) []string {
-	var all []string
-	for i := range r.Events {
-		e := &r.Events[i]
-		text := strings.Join(strings.Fields(e.Text), " ")
-		if len(text) > 30 {
-			text = text[:30]
-		}
-		what := strings.Join(bracketed(e.Rows), " ")
-		switch {
-		case e.Waits:
-			what = "waits"
-		case e.Error != "":
-			what = "error " + e.Code
-		}
-		if e.Late {
-			text += " …"
-		}
-		all = append(all, strings.TrimSpace(e.Session+" "+text+" "+what))
-	}
-	for _, t := range r.Final {
-		rows := bracketed(t.Rows)
-		slices.Sort(rows)
-		all = append(all, t.Name+": "+strings.Join(rows, " "))
-	}
-	return all
-}
-
-func bracketed(rows [][]string) []string {
-	var all []string
-	for _, row := range rows {
-		all = append(all, "("+strings.Join(row, ", ")+")")
-	}
-	return all
 }

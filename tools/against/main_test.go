@@ -12,7 +12,7 @@ func TestSQLite(t *testing.T) {
 			for i := range uint64(50) {
 				all = append(all, comparison{"random script", generate("sqlite", 1, i)})
 			}
-			marks, err := run("sqlite", "", map[string]string{"journal_mode": mode}, all, nil)
+			marks, err := sqliteTarget(t, paramList{"journal_mode": mode}).compareAll(all, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -35,11 +35,20 @@ func TestDifferencesAreSeen(t *testing.T) {
 	for i := range uint64(20) {
 		all = append(all, comparison{"random script", generate("sqlite", 1, i)})
 	}
-	marks, err := run("sqlite", "", nil, all, nil)
+	marks, err := sqliteTarget(t, nil).compareAll(all, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if marks["!"] == 0 {
 		t.Error("one who waits an hour for a lock gives the same as one who does not wait")
 	}
+}
+
+func sqliteTarget(t *testing.T, params paramList) *target {
+	t.Helper()
+	s, err := connect(t.Context(), &options{system: "sqlite", params: params})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }

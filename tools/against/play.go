@@ -1,17 +1,17 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"database/sql/driver"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"interleave/sim/sessions"
+	here "interleave/workloads/sql"
 )
 
 const (
@@ -27,7 +27,6 @@ type conn struct {
 	name    string
 	c       *sql.Conn
 	id      int64
-	answer  chan sessions.Event // of the statement under way
 	busy    bool
 	closed  bool
 	waits   bool
@@ -37,6 +36,67 @@ type conn struct {
 
 // play carries out the steps in one order, as package sessions does here.
 func (s *system) play(ctx context.Context, source string, given map[string]string, script *sessions.Script, order []int) (*sessions.Result, error) {
+	var names []string
+	for _, x := range script.Sessions {
+		names = append(names, x.Name)
+	}
+	return s.withSessions(ctx, source, given, statements(script.Setup), names, func(r *game) error {
+		for i, x := range script.Sessions {
+			for _, text := range x.Setup {
+				if err := r.step(ctx, r.conns[i], []string{text.Text}); err != nil {
+					return err
+				}
+			}
+		}
+		for _, at := range order {
+			step := &script.Steps[at]
+			if err := r.step(ctx, r.conns[step.Session], statements(step.Text)); err != nil || r.out.Impossible {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// playSchedule always runs the first remaining step whose session is not blocked, and returns the
+// resulting order. The simulator has no influence on it.
+func (s *system) playSchedule(ctx context.Context, source string, given map[string]string, c schedule) (schedule, *sessions.Result, error) {
+	names := c.sessions()
+	played, left := schedule{setup: c.setup}, slices.Clone(c.steps)
+	result, err := s.withSessions(ctx, source, given, c.setup, names, func(r *game) error {
+		connOf := func(x step) *conn { return r.conns[slices.Index(names, x.session)] }
+		ready := func(x step) bool { return !connOf(x).busy }
+		for len(left) > 0 {
+			if r.take(ctx, patience, func() bool { return slices.ContainsFunc(left, ready) }) { // a deadlock was resolved
+				if err := r.settle(ctx); err != nil {
+					return err
+				}
+			}
+			i := slices.IndexFunc(left, ready)
+			if i < 0 {
+				return fmt.Errorf("session %s is still blocked after %v: want every transaction to end", left[0].session, patience)
+			}
+			if err := r.step(ctx, connOf(left[i]), []string{left[i].text}); err != nil {
+				return err
+			}
+			played.steps = append(played.steps, left[i])
+			left = slices.Delete(left, i, i+1)
+		}
+		return nil
+	})
+	return played, result, err
+}
+
+func statements(sources []here.Source) []string {
+	var all []string
+	for _, x := range sources {
+		all = append(all, x.Text)
+	}
+	return all
+}
+
+// withSessions runs the setup, opens the named sessions, calls body and reads the final tables.
+func (s *system) withSessions(ctx context.Context, source string, given map[string]string, setup, names []string, body func(*game) error) (_ *sessions.Result, err error) {
 	db, done, err := s.database(source)
 	if err != nil {
 		return nil, err
@@ -47,39 +107,28 @@ func (s *system) play(ctx context.Context, source string, given map[string]strin
 		return nil, err
 	}
 	defer control.c.Close()
-	tables, err := s.fill(ctx, control.c, script)
-	if err != nil {
-		return nil, err
+	tables := tableNames(setup)
+	defer func() { err = cmp.Or(err, dropTables(ctx, control.c, tables)) }()
+	for _, text := range setup {
+		if _, err := control.c.ExecContext(ctx, s.texts.Replace(text)); err != nil {
+			return nil, fmt.Errorf("%s: %w", text, err)
+		}
 	}
-	r := &game{system: s, control: control.c, out: &sessions.Result{}}
+	r := &game{system: s, control: control.c, out: &sessions.Result{}, answers: make(chan answer, len(names)), silence: patience}
+	if given["busy_timeout"] != "" {
+		r.silence = settled
+	}
 	defer r.close()
-	for _, x := range script.Sessions {
+	for _, name := range names {
 		c, err := s.open(ctx, db, given)
 		if err != nil {
 			return nil, err
 		}
-		c.name = x.Name
+		c.name = name
 		r.conns = append(r.conns, c)
 	}
-	for i, x := range script.Sessions {
-		for _, text := range x.Setup {
-			if err := r.step(ctx, r.conns[i], []string{text.Text}); err != nil {
-				return nil, err
-			}
-		}
-	}
-	for _, at := range order {
-		step := &script.Steps[at]
-		var texts []string
-		for _, t := range step.Text {
-			texts = append(texts, t.Text)
-		}
-		if err := r.step(ctx, r.conns[step.Session], texts); err != nil {
-			return nil, err
-		}
-		if r.out.Impossible { // who would type next still waits; here he does not
-			break
-		}
+	if err := body(r); err != nil {
+		return nil, err
 	}
 	r.take(ctx, patience, func() bool { return !r.busy() })
 	r.close()
@@ -90,65 +139,10 @@ func (s *system) play(ctx context.Context, source string, given map[string]strin
 	return r.out, nil
 }
 
-// database opens the one at source, or a new file where the system has no server. done closes it.
-func (s *system) database(source string) (db *sql.DB, done func(), err error) {
-	dir := ""
-	if s.driver == "sqlite" {
-		if dir, err = os.MkdirTemp("", "against"); err != nil {
-			return nil, nil, err
-		}
-		source = filepath.Join(dir, "db")
-	}
-	if db, err = sql.Open(s.driver, source); err != nil {
-		return nil, nil, err
-	}
-	return db, func() {
-		db.Close()
-		if dir != "" {
-			os.RemoveAll(dir)
-		}
-	}, nil
-}
-
-// open begins a session with the settings that both sides have.
-func (s *system) open(ctx context.Context, db *sql.DB, given map[string]string) (*conn, error) {
-	c, err := db.Conn(ctx)
-	if err != nil {
-		return nil, err
-	}
-	for _, x := range s.setup(given) {
-		if _, err := c.ExecContext(ctx, x); err != nil {
-			return nil, fmt.Errorf("%s: %w", x, err)
-		}
-	}
-	out := &conn{c: c}
-	if s.id != "" {
-		err = c.QueryRowContext(ctx, s.id).Scan(&out.id)
-	}
-	return out, err
-}
-
-// fill makes the tables anew, and returns their names.
-func (s *system) fill(ctx context.Context, c *sql.Conn, script *sessions.Script) ([]string, error) {
-	var tables []string
-	for _, x := range script.Setup {
-		words := strings.Fields(strings.ToLower(x.Text))
-		if len(words) > 2 && words[0] == "create" && words[1] == "table" {
-			name, _, _ := strings.Cut(words[2], "(")
-			tables = append(tables, name)
-		}
-	}
-	for i := len(tables) - 1; i >= 0; i-- {
-		if _, err := c.ExecContext(ctx, "drop table if exists "+tables[i]); err != nil {
-			return nil, err
-		}
-	}
-	for _, x := range script.Setup {
-		if _, err := c.ExecContext(ctx, s.texts.Replace(x.Text)); err != nil {
-			return nil, fmt.Errorf("%s: %w", x.Text, err)
-		}
-	}
-	return tables, nil
+// answer is the result of a session's statement.
+type answer struct {
+	from *conn
+	sessions.Event
 }
 
 // game is an order under way on the real system.
@@ -157,6 +151,9 @@ type game struct {
 	control *sql.Conn
 	conns   []*conn
 	out     *sessions.Result
+	answers chan answer
+	// silence is how long a statement may take before it counts as blocked, if waiters is nil.
+	silence time.Duration
 }
 
 // step types statements, and waits until all are answered or wait.
@@ -191,77 +188,65 @@ func (r *game) next(ctx context.Context, c *conn) {
 	c.pending = c.pending[1:]
 	c.busy, c.waits, c.event = true, false, len(r.out.Events)
 	r.out.Events = append(r.out.Events, sessions.Event{Session: c.name, Text: text})
-	c.answer = make(chan sessions.Event, 1)
-	go func(to chan<- sessions.Event) { to <- ask(ctx, c.c, text, r.code) }(c.answer)
+	if strings.Contains(strings.ToLower(text), "busy_timeout") {
+		r.silence = settled
+	}
+	go func() { r.answers <- answer{c, ask(ctx, c.c, text, r.code)} }()
 }
 
 func (r *game) busy() bool {
 	return slices.ContainsFunc(r.conns, func(c *conn) bool { return c.busy })
 }
 
-// settle returns when all who have no answer wait for a lock.
+// settle returns when every unanswered statement waits for a lock. It must see that twice in a row,
+// because InnoDB lists a wait before it checks it for a deadlock.
 func (r *game) settle(ctx context.Context) error {
-	if r.waiting == "" {
-		r.take(ctx, settled, func() bool { return !r.busy() })
+	idle := func() bool { return !r.busy() }
+	if r.waiters == nil {
+		r.take(ctx, r.silence, idle)
 		return nil
 	}
-	for until := time.Now().Add(patience); r.busy() && time.Now().Before(until); {
-		if r.take(ctx, r.every, func() bool { return !r.busy() }) {
-			continue // who has just got an answer may have let others go on
+	for seen, until := 0, time.Now().Add(patience); seen < 2 && r.busy() && time.Now().Before(until); {
+		if r.take(ctx, r.every, idle) {
+			seen = 0 // the finished statement may have released locks
+			continue
 		}
-		wait, err := r.blocked(ctx)
+		waiters, err := r.waiters(ctx, r.control)
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(r.conns, func(c *conn) bool { return c.busy && !wait[c.id] }) {
-			return nil
+		seen++
+		if slices.ContainsFunc(r.conns, func(c *conn) bool { return c.busy && !slices.Contains(waiters, c.id) }) {
+			seen = 0
 		}
 	}
 	return nil
 }
 
-// blocked are the numbers of the sessions that wait for a lock.
-func (r *game) blocked(ctx context.Context) (map[int64]bool, error) {
-	rows, err := r.control.QueryContext(ctx, r.waiting)
-	if err != nil {
-		return nil, err
-	}
-	defer rows.Close()
-	all := map[int64]bool{}
-	for rows.Next() {
-		var id int64
-		if err := rows.Scan(&id); err != nil {
-			return nil, err
-		}
-		all[id] = true
-	}
-	return all, rows.Err()
-}
-
-// take takes answers until something is done, for at most d, and reports whether there were any.
+// take records answers until done, for at most d, and reports whether there were any.
 func (r *game) take(ctx context.Context, d time.Duration, done func() bool) (some bool) {
-	for until := time.Now().Add(d); !done() && time.Now().Before(until); time.Sleep(100 * time.Microsecond) {
-		for _, c := range r.conns {
-			if !c.busy {
-				continue
-			}
-			select {
-			case a := <-c.answer:
-				some, c.busy = true, false
-				if c.waits {
-					r.out.Events = append(r.out.Events, sessions.Event{Session: c.name, Text: r.out.Events[c.event].Text, Late: true})
-					c.event = len(r.out.Events) - 1
-				}
-				e := &r.out.Events[c.event]
-				e.Rows, e.Columns, e.Code, e.Error = a.Rows, a.Columns, a.Code, a.Error
-				if len(c.pending) > 0 {
-					r.next(ctx, c)
-				}
-			default:
-			}
+	for timeout := time.After(d); !done(); some = true {
+		select {
+		case a := <-r.answers:
+			r.record(ctx, a.from, &a.Event)
+		case <-timeout:
+			return some
 		}
 	}
 	return some
+}
+
+func (r *game) record(ctx context.Context, c *conn, a *sessions.Event) {
+	c.busy = false
+	if c.waits {
+		r.out.Events = append(r.out.Events, sessions.Event{Session: c.name, Text: r.out.Events[c.event].Text, Late: true})
+		c.event = len(r.out.Events) - 1
+	}
+	e := &r.out.Events[c.event]
+	e.Rows, e.Columns, e.Tag, e.Code, e.Error = a.Rows, a.Columns, a.Tag, a.Code, a.Error
+	if len(c.pending) > 0 {
+		r.next(ctx, c)
+	}
 }
 
 // close ends the sessions, and their transactions with them.
@@ -280,56 +265,4 @@ func (r *game) close() {
 		c.c.Close()
 	}
 	r.conns = nil
-}
-
-// ask runs a statement and reads its rows.
-func ask(ctx context.Context, c *sql.Conn, text string, code func(error) string) sessions.Event {
-	fail := func(err error) sessions.Event { return sessions.Event{Code: code(err), Error: err.Error()} }
-	rows, err := c.QueryContext(ctx, text)
-	if err != nil {
-		return fail(err)
-	}
-	defer rows.Close()
-	var e sessions.Event
-	if e.Columns, err = rows.Columns(); err != nil {
-		return fail(err)
-	}
-	for rows.Next() {
-		values := make([]any, len(e.Columns))
-		to := make([]any, len(e.Columns))
-		for i := range values {
-			to[i] = &values[i]
-		}
-		if err := rows.Scan(to...); err != nil {
-			return fail(err)
-		}
-		var row []string
-		for _, v := range values {
-			row = append(row, word(v))
-		}
-		e.Rows = append(e.Rows, row)
-	}
-	if err := rows.Err(); err != nil {
-		return fail(err)
-	}
-	return e
-}
-
-// word is a value as it is shown here.
-func word(v any) string {
-	switch v := v.(type) {
-	case nil:
-		return "null"
-	case bool:
-		if v {
-			return "t"
-		}
-		return "f"
-	case []byte:
-		return string(v)
-	case time.Time:
-		return strings.TrimSuffix(v.Format(time.DateTime), " 00:00:00")
-	default:
-		return fmt.Sprint(v)
-	}
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,25 +14,28 @@ import (
 	"github.com/go-sql-driver/mysql"
 	"github.com/lib/pq"
 	"modernc.org/sqlite"
-
-	here "interleave/workloads/sql"
 )
 
 // system is a real database and the protocol that stands for it.
 type system struct {
 	name, protocol, driver string
-	dialect                func() *here.Dialect
+	versionQuery           string
 	// given are parameters that hold unless others are asked for.
 	given map[string]string
+	// shortTimeouts are added to given for scripts whose order may require a lock wait to time out.
+	shortTimeouts map[string]string
+	// planner are statements that steer the server to the access paths that the simulator assumes.
+	planner []string
 	// texts are types that it has another name for.
 	texts *strings.Replacer
 	// setup is what each connection says first.
 	setup func(given map[string]string) []string
-	// id asks for a session's number; waiting for the numbers of those that wait for a lock. The
-	// answer is at most as old as the time between two questions. "": nobody can be asked.
-	id, waiting string
-	every       time.Duration
-	code        func(error) string
+	// id is the query for a session's ID. waiters returns the IDs of the sessions that wait for a
+	// lock, and is polled at the interval every; it is nil if the system cannot tell.
+	id      string
+	waiters func(context.Context, *sql.Conn) ([]int64, error)
+	every   time.Duration
+	code    func(error) string
 	// unknown is the code of a statement that is not in the system's language.
 	unknown string
 	again   string // codes of errors after which pgbench tries a transaction again
@@ -38,14 +43,12 @@ type system struct {
 
 var systems = map[string]*system{
 	"postgres": {
-		name: "postgres", texts: strings.NewReplacer(), protocol: "postgres", driver: "postgres", dialect: func() *here.Dialect { return here.Postgres },
-		setup: func(given map[string]string) []string {
-			// Without sequential scans the serializable level remembers the rows and ranges that were
-			// read, not the whole of so small a table.
-			return append(settings("set %s = '%s'", given, 0), "set enable_seqscan = off", "set enable_bitmapscan = off")
-		},
-		id: "select pg_backend_pid()", every: 2 * time.Millisecond, unknown: "42601", again: "40001 40P01",
-		waiting: "select pid from pg_stat_activity where cardinality(pg_blocking_pids(pid)) > 0",
+		name: "postgres", texts: strings.NewReplacer(), protocol: "postgres", driver: "postgres", versionQuery: "show server_version",
+		setup: func(given map[string]string) []string { return settings("set %s = '%s'", given, 0) },
+		// At serializable, a sequential scan takes a predicate lock on the whole table.
+		planner: []string{"set enable_seqscan = off", "set enable_bitmapscan = off"},
+		id:      "select pg_backend_pid()", every: 2 * time.Millisecond, unknown: "42601", again: "40001 40P01",
+		waiters: postgresWaiters,
 		code: func(err error) string {
 			if e := (*pq.Error)(nil); errors.As(err, &e) {
 				return string(e.Code)
@@ -53,23 +56,13 @@ var systems = map[string]*system{
 			return err.Error()
 		},
 	},
-	"mariadb": {
-		name: "mariadb", texts: strings.NewReplacer(" text ", " varchar(200) "), protocol: "innodb", driver: "mysql", dialect: func() *here.Dialect { return here.DialectOf("innodb") },
-		given: map[string]string{"innodb_lock_wait_timeout": "2s", "innodb_snapshot_isolation": "true"}, // nobody waits for the usual 50 s here
-		setup: func(given map[string]string) []string { return settings("set session %s = %s", given, time.Second) },
-		// The table is made anew when 100 ms have passed since it was last read.
-		id: "select connection_id()", every: 110 * time.Millisecond, unknown: "1064", again: "1020 1213",
-		waiting: "select trx_mysql_thread_id from information_schema.innodb_trx where trx_state = 'LOCK WAIT'",
-		code: func(err error) string {
-			if e := (*mysql.MySQLError)(nil); errors.As(err, &e) {
-				return strconv.Itoa(int(e.Number))
-			}
-			return err.Error()
-		},
-	},
+	"mariadb": innodb("mariadb", true),
+	"mysql":   innodb("mysql", false),
 	"sqlite": {
-		name: "sqlite", texts: strings.NewReplacer(), protocol: "sqlite", driver: "sqlite", dialect: func() *here.Dialect { return here.DialectOf("sqlite") },
-		setup:   func(given map[string]string) []string { return settings("pragma %s = %s", given, time.Millisecond) },
+		name: "sqlite", texts: strings.NewReplacer(), protocol: "sqlite", driver: "sqlite", versionQuery: "select sqlite_version()",
+		setup: func(given map[string]string) []string {
+			return append(settings("pragma %s = %s", given, time.Millisecond), "pragma foreign_keys = on")
+		},
 		unknown: sqliteSyntax, again: "SQLITE_BUSY SQLITE_BUSY_SNAPSHOT",
 		code: func(err error) string {
 			if e := (*sqlite.Error)(nil); errors.As(err, &e) {
@@ -81,6 +74,30 @@ var systems = map[string]*system{
 			return err.Error()
 		},
 	},
+}
+
+// innodb describes MariaDB or MySQL. MySQL lacks innodb_snapshot_isolation and behaves as if it were off.
+func innodb(name string, hasSnapshotIsolation bool) *system {
+	const snapshotIsolation = "innodb_snapshot_isolation"
+	return &system{
+		name: name, texts: strings.NewReplacer(" text ", " varchar(200) "), protocol: "innodb", driver: "mysql", versionQuery: "select version()",
+		given:         map[string]string{snapshotIsolation: strconv.FormatBool(hasSnapshotIsolation)},
+		shortTimeouts: map[string]string{"innodb_lock_wait_timeout": "2s"},
+		setup: func(given map[string]string) []string {
+			if !hasSnapshotIsolation && given[snapshotIsolation] == "false" {
+				given = maps.Clone(given)
+				delete(given, snapshotIsolation)
+			}
+			return settings("set session %s = %s", given, time.Second)
+		},
+		id: "select connection_id()", waiters: innodbWaiters, every: 15 * time.Millisecond, unknown: "1064", again: "1020 1213",
+		code: func(err error) string {
+			if e := (*mysql.MySQLError)(nil); errors.As(err, &e) {
+				return strconv.Itoa(int(e.Number))
+			}
+			return err.Error()
+		},
+	}
 }
 
 // settings are a protocol's parameters as the system's own statements, which say durations in a

@@ -1,0 +1,139 @@
+package main
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/sim/sessions"
+)
+
+// database opens the one at source, or a new file where the system has no server. done closes it.
+func (s *system) database(source string) (db *sql.DB, done func(), err error) {
+	dir := ""
+	if s.driver == "sqlite" {
+		if dir, err = os.MkdirTemp("", "against"); err != nil {
+			return nil, nil, err
+		}
+		source = filepath.Join(dir, "db") + "?_pragma=synchronous(off)"
+	}
+	if db, err = sql.Open(s.driver, source); err != nil {
+		return nil, nil, err
+	}
+	return db, func() {
+		db.Close()
+		if dir != "" {
+			os.RemoveAll(dir)
+		}
+	}, nil
+}
+
+// open begins a session with the settings that both sides have.
+func (s *system) open(ctx context.Context, db *sql.DB, given map[string]string) (*conn, error) {
+	c, err := db.Conn(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, x := range slices.Concat(s.setup(given), s.planner) {
+		if _, err := c.ExecContext(ctx, x); err != nil {
+			return nil, fmt.Errorf("%s: %w", x, err)
+		}
+	}
+	out := &conn{c: c}
+	if s.id != "" {
+		err = c.QueryRowContext(ctx, s.id).Scan(&out.id)
+	}
+	return out, err
+}
+
+// tableNames returns the tables that a setup creates.
+func tableNames(setup []string) []string {
+	var tables []string
+	for _, text := range setup {
+		words := strings.Fields(strings.Replace(strings.ToLower(text), "if not exists", "", 1))
+		if len(words) > 2 && words[0] == "create" && words[1] == "table" {
+			name, _, _ := strings.Cut(words[2], "(")
+			tables = append(tables, name)
+		}
+	}
+	return tables
+}
+
+// dropTables goes backwards, so that referencing tables are dropped first.
+func dropTables(ctx context.Context, c *sql.Conn, tables []string) error {
+	for _, name := range slices.Backward(tables) {
+		if _, err := c.ExecContext(ctx, "drop table if exists "+name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ask runs a statement and reads its rows, or puts the number of rows affected in Tag.
+func ask(ctx context.Context, c *sql.Conn, text string, code func(error) string) sessions.Event {
+	fail := func(err error) sessions.Event { return sessions.Event{Code: code(err), Error: err.Error()} }
+	if countsRows(text) {
+		result, err := c.ExecContext(ctx, text)
+		if err != nil {
+			return fail(err)
+		}
+		n, err := result.RowsAffected()
+		if err != nil {
+			return fail(err)
+		}
+		return sessions.Event{Tag: strconv.FormatInt(n, 10)}
+	}
+	rows, err := c.QueryContext(ctx, text)
+	if err != nil {
+		return fail(err)
+	}
+	defer rows.Close()
+	var e sessions.Event
+	if e.Columns, err = rows.Columns(); err != nil {
+		return fail(err)
+	}
+	for rows.Next() {
+		values := make([]any, len(e.Columns))
+		to := make([]any, len(e.Columns))
+		for i := range values {
+			to[i] = &values[i]
+		}
+		if err := rows.Scan(to...); err != nil {
+			return fail(err)
+		}
+		var row []string
+		for _, v := range values {
+			row = append(row, word(v))
+		}
+		e.Rows = append(e.Rows, row)
+	}
+	if err := rows.Err(); err != nil {
+		return fail(err)
+	}
+	return e
+}
+
+// word is a value as it is shown here.
+func word(v any) string {
+	switch v := v.(type) {
+	case nil:
+		return "null"
+	case bool:
+		if v {
+			return "t"
+		}
+		return "f"
+	case []byte:
+		return string(v)
+	case time.Time:
+		return strings.TrimSuffix(v.Format(time.DateTime), " 00:00:00")
+	default:
+		return fmt.Sprint(v)
+	}
+}
