@@ -257,7 +257,7 @@ func (p *funcProgram) run(yield func(txnproto.Step) bool) {
 }
 
 // Tx is a transaction as its function sees it. Each operation returns when it is
-// granted.
+// granted. A client recycles its program, so all its requests see the same *Tx.
 type Tx struct {
 	program *funcProgram
 	rand    rng.Stream

@@ -3,7 +3,7 @@ package pgbench
 import (
 	"fmt"
 	"math"
-	"slices"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -21,16 +21,19 @@ type evaluation struct {
 	rand      *rng.Stream
 }
 
-// variable is one of a script's; one that was never set has no value.
-type variable struct {
-	value sql.Value
-	set   bool
-}
-
 // mistake is why a script cannot go on; see Script.
 type mistake string
 
 func mistakef(format string, args ...any) { panic(mistake(fmt.Sprintf(format, args...))) }
+
+// asMistake converts the result of recover, and resumes any other panic.
+func asMistake(recovered any) mistake {
+	m, ok := recovered.(mistake)
+	if !ok && recovered != nil {
+		panic(recovered)
+	}
+	return m
+}
 
 // parser reads an expression of pgbench's: C's operators with SQL's words.
 type parser struct {
@@ -38,48 +41,22 @@ type parser struct {
 	names *names
 }
 
-const maxVariables = 10_000
+var numberPattern = regexp.MustCompile(`^(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?`)
 
-// names gives variables their places.
-type names struct{ list []string }
-
-func (n *names) of(name string) int {
-	at := slices.Index(n.list, name)
-	if at < 0 {
-		if len(n.list) == maxVariables {
-			mistakef("more than the limit of %d variables", maxVariables)
-		}
-		n.list = append(n.list, name)
-		at = len(n.list) - 1
-	}
-	return at
-}
-
-// wordsOf divides the text of an expression.
+// wordsOf splits an expression into tokens. Expressions have no comments: 5 -- 3 is 8.
 func wordsOf(text string) []string {
 	var words []string
-	letter := func(c byte) bool {
-		return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
-	}
-	for i := 0; i < len(text); {
-		n := 1
-		switch c := text[i]; {
-		case c == ' ' || c == '\t' || c == '\n' || c == '\r':
-			i++
-			continue
-		case c >= '0' && c <= '9' || c == '.':
-			for i+n < len(text) && (letter(text[i+n]) || text[i+n] == '.' || (text[i+n] == '-' || text[i+n] == '+') && strings.ContainsRune("eE", rune(text[i+n-1]))) {
-				n++
-			}
-		case letter(c) || c == ':':
-			for i+n < len(text) && letter(text[i+n]) {
-				n++
-			}
-		case i+1 < len(text) && slices.Contains([]string{"<=", ">=", "<>", "!=", "<<", ">>"}, text[i:i+2]):
+	for text = strings.TrimSpace(text); text != ""; {
+		n := max(1, nameLength(text))
+		switch c := text[0]; {
+		case isDigit(c) || c == '.':
+			n = max(1, len(numberPattern.FindString(text)))
+		case c == ':':
+			n += nameLength(text[1:])
+		case len(text) > 1 && binding[text[:2]] > bindIs:
 			n = 2
 		}
-		words = append(words, text[i:i+n])
-		i += n
+		words, text = append(words, text[:n]), strings.TrimSpace(text[n:])
 	}
 	return words
 }
@@ -89,12 +66,21 @@ func parseExpression(text string, n *names) expression {
 	if err := sqltext.CheckSize(strings.ReplaceAll(text, "-", "+")); err != nil { // -- is no comment here
 		mistakef("%v", err)
 	}
+	if strings.Contains(text, "--") || strings.Contains(text, "/*") {
+		defer hintAtComment()
+	}
 	p := &parser{words: wordsOf(text), names: n}
 	e := p.binary(0)
 	if len(p.words) > 0 {
 		mistakef("syntax error at or near %q", p.words[0])
 	}
 	return e
+}
+
+func hintAtComment() {
+	if m := asMistake(recover()); m != "" {
+		mistakef("%s (an expression cannot contain a comment: put it on its own line)", m)
+	}
 }
 
 func (p *parser) peek() string {
@@ -121,72 +107,77 @@ func (p *parser) need(word string) {
 	}
 }
 
-// precedence is that of operators, the loosest first.
-var precedence = [][]string{
-	{"or"}, {"and"}, {"not"}, {"is", "isnull", "notnull"}, {"<", ">", "<=", ">=", "=", "<>", "!="}, {"|", "#", "&", "<<", ">>"}, {"+", "-"}, {"*", "/", "%"},
+// Precedence levels, the loosest first.
+const (
+	bindOr = iota + 1
+	bindAnd
+	bindNot
+	bindIs
+	bindComparison
+	bindBitwise // also the prefix ~
+	bindSum
+	bindProduct
+)
+
+// binding is the precedence of the infix and postfix operators.
+var binding = map[string]int{
+	"or": bindOr, "and": bindAnd, "is": bindIs, "isnull": bindIs, "notnull": bindIs,
+	"<": bindComparison, ">": bindComparison, "<=": bindComparison, ">=": bindComparison,
+	"=": bindComparison, "<>": bindComparison, "!=": bindComparison,
+	"|": bindBitwise, "#": bindBitwise, "&": bindBitwise, "<<": bindBitwise, ">>": bindBitwise,
+	"+": bindSum, "-": bindSum, "*": bindProduct, "/": bindProduct, "%": bindProduct,
 }
 
-const levelOfNot = 2
-
-// binary reads operators from a level of precedence on.
-func (p *parser) binary(level int) expression {
-	if level == len(precedence) {
-		return p.unary()
-	}
-	if level == levelOfNot {
-		if p.take("not") {
-			x := p.binary(level)
-			return func(v *evaluation) sql.Value { return sql.BoolValue(!truth(x(v))) }
-		}
-		return p.binary(level + 1)
-	}
-	a := p.binary(level + 1)
-	for slices.Contains(precedence[level], p.peek()) {
-		op := p.peek()
-		p.words = p.words[1:]
-		if op == "is" || op == "isnull" || op == "notnull" {
-			a = p.test(op, a)
+// binary reads an operand and the following operators that bind tighter than a level.
+func (p *parser) binary(above int) expression {
+	e := p.unary()
+	for op := p.peek(); binding[op] > above; op = p.peek() {
+		p.need(op)
+		level := binding[op]
+		if level == bindIs {
+			e = p.test(op, e)
 			continue
 		}
-		x, y := a, p.binary(level+1)
-		switch op {
-		case "or":
-			a = func(v *evaluation) sql.Value { return sql.BoolValue(truth(x(v)) || truth(y(v))) }
-		case "and":
-			a = func(v *evaluation) sql.Value { return sql.BoolValue(truth(x(v)) && truth(y(v))) }
-		default:
-			a = func(v *evaluation) sql.Value { return operate(op, x(v), y(v)) }
+		e = infix(op, e, p.binary(level))
+		if level == bindComparison && binding[p.peek()] == level {
+			mistakef("syntax error at or near %q: comparisons cannot be chained", p.peek())
 		}
 	}
-	return a
+	return e
 }
 
-// test reads is null and its like.
+// test reads IS NULL, IS TRUE and their variants. They do not convert: 1 IS TRUE is false.
 func (p *parser) test(op string, x expression) expression {
-	want := op != "notnull"
+	want, target := op != "notnull", sql.Value{}
 	if op == "is" {
 		want = !p.take("not")
 		switch {
 		case p.take("true"):
-			return func(v *evaluation) sql.Value { a := x(v); return sql.BoolValue((!a.IsNull() && truth(a)) == want) }
+			target = sql.BoolValue(true)
 		case p.take("false"):
-			return func(v *evaluation) sql.Value { a := x(v); return sql.BoolValue((!a.IsNull() && !truth(a)) == want) }
+			target = sql.BoolValue(false)
+		default:
+			p.need("null")
 		}
-		p.need("null")
 	}
-	return func(v *evaluation) sql.Value { return sql.BoolValue(x(v).IsNull() == want) }
+	return func(v *evaluation) sql.Value { return sql.BoolValue((x(v) == target) == want) }
 }
+
+func literal(v sql.Value) expression { return func(*evaluation) sql.Value { return v } }
 
 func (p *parser) unary() expression {
 	switch {
 	case p.take("-"):
-		x := p.unary()
-		return func(v *evaluation) sql.Value { return operate("-", sql.IntValue(0), x(v)) }
+		if p.take("9223372036854775808") {
+			return literal(sql.IntValue(math.MinInt64))
+		}
+		return infix("-", literal(sql.IntValue(0)), p.unary())
 	case p.take("+"):
 		return p.unary()
 	case p.take("~"):
-		x := p.unary()
-		return func(v *evaluation) sql.Value { return sql.IntValue(^whole(x(v))) }
+		return infix("#", literal(sql.IntValue(-1)), p.binary(bindBitwise))
+	case p.take("not"):
+		return negation(p.binary(bindNot))
 	case p.take("("):
 		e := p.binary(0)
 		p.need(")")
@@ -199,37 +190,48 @@ func (p *parser) unary() expression {
 	word := p.words[0]
 	p.words = p.words[1:]
 	switch c := word[0]; {
-	case c >= '0' && c <= '9' || c == '.':
-		return number(word)
+	case isDigit(c) || c == '.':
+		return literal(number(word))
 	case c == ':' && len(word) > 1:
-		at := p.names.of(word[1:])
-		return func(v *evaluation) sql.Value {
-			if !v.variables[at].set {
-				mistakef("undefined variable %q", word[1:])
-			}
-			return v.variables[at].value
-		}
+		return p.variable(word[1:])
 	}
-	switch name := strings.ToLower(word); name {
-	case "true", "false":
-		return func(*evaluation) sql.Value { return sql.BoolValue(name == "true") }
-	case "null":
-		return func(*evaluation) sql.Value { return sql.Value{} }
+	switch name := strings.ToLower(word); {
+	case name == "true" || name == "false":
+		return literal(sql.BoolValue(name == "true"))
+	case name == "null":
+		return literal(sql.Value{})
 	default:
+		if nameLength(name) == 0 || !p.take("(") {
+			mistakef("syntax error at or near %q: want a number, a :variable or a function call", word)
+		}
 		return p.call(name)
 	}
 }
 
-func number(word string) expression {
-	var v sql.Value
-	if n, err := strconv.ParseInt(word, 10, 64); err == nil {
-		v = sql.IntValue(n)
-	} else if x, err := strconv.ParseFloat(word, 64); err == nil {
-		v = sql.FloatValue(x)
-	} else {
-		mistakef("%q is not a number", word)
+func (p *parser) variable(name string) expression {
+	at := p.names.of(name)
+	return func(v *evaluation) sql.Value {
+		if !v.variables[at].set {
+			mistakef("undefined variable %q", name)
+		}
+		return operand(name, v.variables[at].value)
 	}
-	return func(*evaluation) sql.Value { return v }
+}
+
+func number(word string) sql.Value {
+	if !strings.ContainsAny(word, ".eE") {
+		n, err := strconv.ParseInt(word, 10, 64)
+		if err != nil {
+			mistakef("%s is out of range: want a 64-bit integer", sqltext.Excerpt(word))
+		}
+		return sql.IntValue(n)
+	}
+	x, err := strconv.ParseFloat(word, 64)
+	mantissa, _, _ := strings.Cut(strings.ToLower(word), "e")
+	if err != nil || x < minNormal && strings.Trim(mantissa, "0.") != "" {
+		mistakef("%q is not a number in the range of a double", sqltext.Excerpt(word))
+	}
+	return sql.FloatValue(x)
 }
 
 func (p *parser) caseOf() expression {
@@ -257,46 +259,4 @@ func (p *parser) caseOf() expression {
 		}
 		return otherwise(v)
 	}
-}
-
-// truth is what a value says as a condition.
-func truth(v sql.Value) bool {
-	if v.Kind() == sql.Int {
-		return v.Int() != 0
-	}
-	return v.IsTrue()
-}
-
-func whole(v sql.Value) int64 {
-	if v.Kind() == sql.Int {
-		return v.Int()
-	}
-	x := math.RoundToEven(v.Float())
-	if v.IsNull() || v.Kind() == sql.Bool || v.Kind() == sql.Text || !(math.Abs(x) < 1<<63) {
-		mistakef("%q is not an integer", v)
-	}
-	return int64(x)
-}
-
-// operate carries out an operator on two values.
-func operate(op string, a, b sql.Value) sql.Value {
-	if a.IsNull() || b.IsNull() {
-		return sql.Value{}
-	}
-	switch op {
-	case "|", "#", "&", "<<", ">>":
-		x, y := whole(a), whole(b)
-		return sql.IntValue(map[string]int64{"|": x | y, "#": x ^ y, "&": x & y, "<<": x << uint64(y&63), ">>": x >> uint64(y&63)}[op])
-	}
-	if a.Kind() == sql.Text || b.Kind() == sql.Text {
-		mistakef("operator %s requires numbers, not text", op)
-	}
-	if op == "/" && (a.Kind() == sql.Float || b.Kind() == sql.Float) {
-		return sql.FloatValue(a.Float() / b.Float()) // infinite perhaps
-	}
-	v, err := sql.Operate(op, a, b)
-	if err != nil {
-		mistakef("%s", err.Text)
-	}
-	return v
 }

@@ -2,10 +2,15 @@ package pgbench
 
 import (
 	"math"
+	"slices"
+	"strings"
 
 	"interleave/sim/rng"
 	"interleave/workloads/sql"
 )
+
+// maxArguments is pgbench's limit.
+const maxArguments = 16
 
 // function is one of those that expressions can call.
 type function struct {
@@ -14,10 +19,10 @@ type function struct {
 }
 
 func floating(f func(float64) float64) function {
-	return function{1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return sql.FloatValue(f(a[0].Float())) }}
+	return function{1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return sql.FloatValue(f(double(a[0]))) }}
 }
 
-// functions are pgbench's, but for permute.
+// functions are pgbench's. They return null if an argument is null.
 var functions = map[string]function{
 	"random": {2, 2, func(v *evaluation, a []sql.Value) sql.Value {
 		least, n := between(a)
@@ -27,26 +32,31 @@ var functions = map[string]function{
 	"random_gaussian":    {3, 3, randomGaussian},
 	"random_zipfian":     {3, 3, randomZipfian},
 	"abs": {1, 1, func(_ *evaluation, a []sql.Value) sql.Value {
-		if a[0].Float() < 0 {
-			return operate("-", sql.IntValue(0), a[0])
+		switch {
+		case a[0].Kind() == sql.Int:
+			return sql.IntValue(max(a[0].Int(), -a[0].Int())) // pgbench does not check for overflow
+		case double(a[0]) < 0:
+			return sql.FloatValue(-double(a[0]))
+		default:
+			return a[0]
 		}
-		return a[0]
 	}},
-	"mod":          {2, 2, func(_ *evaluation, a []sql.Value) sql.Value { return operate("%", a[0], a[1]) }},
-	"greatest":     {1, 99, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, ">") }},
-	"least":        {1, 99, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, "<") }},
+	"mod":          {2, 2, func(_ *evaluation, a []sql.Value) sql.Value { return arithmetic("%", a[0], a[1]) }},
+	"greatest":     {1, maxArguments, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, ">") }},
+	"least":        {1, maxArguments, func(_ *evaluation, a []sql.Value) sql.Value { return extreme(a, "<") }},
 	"int":          {1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return sql.IntValue(whole(a[0])) }},
 	"double":       floating(func(x float64) float64 { return x }),
 	"debug":        {1, 1, func(_ *evaluation, a []sql.Value) sql.Value { return a[0] }},
 	"sqrt":         floating(math.Sqrt),
-	"ln":           floating(func(x float64) float64 { return rng.Ln(positive(x)) }),
-	"exp":          floating(rng.Exp),
+	"ln":           floating(logarithm),
+	"exp":          floating(exponential),
 	"pi":           {0, 0, func(*evaluation, []sql.Value) sql.Value { return sql.FloatValue(math.Pi) }},
 	"pow":          {2, 2, power},
 	"power":        {2, 2, power},
 	"hash":         {1, 2, murmur},
 	"hash_murmur2": {1, 2, murmur},
 	"hash_fnv1a":   {1, 2, fnv},
+	"permute":      {2, 3, permute},
 }
 
 func (p *parser) call(name string) expression {
@@ -54,7 +64,6 @@ func (p *parser) call(name string) expression {
 	if !ok {
 		mistakef("function %q is not supported", name)
 	}
-	p.need("(")
 	var args []expression
 	for !p.take(")") {
 		if len(args) > 0 {
@@ -65,23 +74,31 @@ func (p *parser) call(name string) expression {
 	if len(args) < fn.least || len(args) > fn.most {
 		mistakef("unexpected number of arguments: %s has %d", name, len(args))
 	}
+	if len(args) < fn.most && (name == "permute" || strings.HasPrefix(name, "hash")) {
+		args = append(args, p.variable("default_seed"))
+	}
 	return func(v *evaluation) sql.Value {
 		values := make([]sql.Value, len(args))
 		for i, a := range args {
-			if values[i] = a(v); values[i].IsNull() {
-				return sql.Value{}
-			}
+			values[i] = a(v)
+		}
+		if slices.ContainsFunc(values, sql.Value.IsNull) {
+			return sql.Value{}
 		}
 		return fn.apply(v, values)
 	}
 }
 
+// extreme returns a double if any argument is one.
 func extreme(a []sql.Value, op string) sql.Value {
 	best := a[0]
-	for _, v := range a[1:] {
-		if truth(operate(op, v, best)) {
+	for _, v := range a {
+		if !comparison(op, best, v).IsTrue() {
 			best = v
 		}
+	}
+	if slices.ContainsFunc(a, isDouble) {
+		return sql.FloatValue(double(best))
 	}
 	return best
 }
@@ -94,21 +111,7 @@ func positive(x float64) float64 {
 }
 
 func power(_ *evaluation, a []sql.Value) sql.Value {
-	x, y := a[0].Float(), a[1].Float()
-	if n := math.Abs(y); n == math.Floor(n) && n <= 64 {
-		r := 1.0
-		for range int(n) {
-			r = float64(r * x)
-		}
-		if y < 0 {
-			r = 1 / r
-		}
-		return sql.FloatValue(r)
-	}
-	if x == 0 {
-		return sql.FloatValue(0)
-	}
-	return sql.FloatValue(rng.Exp(float64(y * rng.Ln(positive(x)))))
+	return sql.FloatValue(raised(double(a[0]), double(a[1])))
 }
 
 // between are the bounds of a random number: the least, and how many there are.
@@ -118,7 +121,7 @@ func between(a []sql.Value) (least int64, n uint64) {
 		mistakef("empty range given to random: %d to %d", least, most)
 	}
 	n = uint64(most) - uint64(least) + 1
-	if n == 0 {
+	if n == 0 || n > math.MaxInt64 {
 		mistakef("random range is too large")
 	}
 	return least, n
@@ -135,7 +138,7 @@ func at(least int64, n uint64, share float64) sql.Value {
 // randomExponential makes the lowest numbers the likeliest.
 func randomExponential(v *evaluation, a []sql.Value) sql.Value {
 	least, n := between(a)
-	by := positive(a[2].Float())
+	by := positive(double(a[2]))
 	cut := rng.Exp(-by)
 	return at(least, n, -rng.Ln(cut+float64((1-cut)*unit(v.rand)))/by)
 }
@@ -148,7 +151,7 @@ const maxRejections = 100_000
 // deviations there are from the middle to the ends.
 func randomGaussian(v *evaluation, a []sql.Value) sql.Value {
 	least, n := between(a)
-	by := a[2].Float()
+	by := double(a[2])
 	if !(by >= 2) {
 		mistakef("gaussian parameter must be at least 2 (not %v)", by)
 	}
@@ -167,7 +170,7 @@ func randomGaussian(v *evaluation, a []sql.Value) sql.Value {
 // for s above 1 in Devroye, "Non-uniform random variate generation" (1986), p. 550.
 func randomZipfian(v *evaluation, a []sql.Value) sql.Value {
 	least, n := between(a)
-	s := a[2].Float()
+	s := double(a[2])
 	if !(s >= 1.001 && s <= 1000) {
 		mistakef("zipfian parameter must be in range [1.001, 1000] (not %v)", s)
 	}
@@ -188,37 +191,4 @@ func randomZipfian(v *evaluation, a []sql.Value) sql.Value {
 		}
 	}
 	return sql.IntValue(least)
-}
-
-// defaultSeed of the hash functions; in pgbench it is random, unless it is given.
-const defaultSeed = 5432
-
-func hashed(a []sql.Value) (value, seed uint64) {
-	seed = defaultSeed
-	if len(a) > 1 {
-		seed = uint64(whole(a[1]))
-	}
-	return uint64(whole(a[0])), seed
-}
-
-// fnv is FNV-1a over the bytes of the value, the lowest first.
-func fnv(_ *evaluation, a []sql.Value) sql.Value {
-	value, seed := hashed(a)
-	h := uint64(0xcbf29ce484222325) ^ seed
-	for range 8 {
-		h = (h ^ value&0xff) * 0x100000001b3
-		value >>= 8
-	}
-	return sql.IntValue(int64(h))
-}
-
-// murmur is MurmurHash2 of the value.
-func murmur(_ *evaluation, a []sql.Value) sql.Value {
-	const m = 0xc6a4a7935bd1e995
-	value, seed := hashed(a)
-	k := value * m
-	k = (k ^ k>>47) * m
-	h := (seed ^ 0x35253c9ade8f4ca8 ^ k) * m // the constant is 8 times m
-	h = (h ^ h>>47) * m
-	return sql.IntValue(int64(h ^ h>>47))
 }

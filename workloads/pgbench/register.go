@@ -4,9 +4,9 @@
 //
 //	script ── parseScript ──> commands ── run ──> one transaction ── after ──> the next, or the end
 //
-// A request is one run of a script, and can be several transactions. What it knows between them,
-// its variables and its place in the script, is kept with the request, and an attempt begins with
-// what there was at the begin of its transaction.
+// A request is one execution of a script, and can be several transactions. Variables and session
+// settings pass from each request to the client's next one. Unlike pgbench, a retry repeats only the
+// aborted transaction, and a client continues after a failed script.
 package pgbench
 
 import (

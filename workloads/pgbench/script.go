@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"time"
+	"unicode"
 
 	"interleave/internal/input"
 	"interleave/internal/sqltext"
@@ -32,8 +33,12 @@ type command struct {
 	does   verb
 
 	statement *sql.Statement
-	results   bool          // \gset: its row sets variables …
-	prefix    string        // … whose names begin so
+	results   bool          // \gset or \aset: the result sets variables
+	anyRows   bool          // \aset: the last row does, if there is one
+	prefix    string        // of the names of those variables
+	continues bool          // \; joins the next statement to this one
+	joined    bool          // \; joins this statement to the previous one
+	quoted    bool          // a string literal contains a variable
 	value     expression    // \set, \if, \elif; of \sleep, how many units
 	unit      time.Duration // of \sleep
 	variable  int           // \set
@@ -92,10 +97,11 @@ func parseScript(f File, db *sql.Database, n *names) (s *script, err error) {
 // reader divides a script into its commands.
 type reader struct {
 	*script
-	db    *sql.Database
-	names *names
-	at    sql.Source // what is being read, for messages
-	ifs   []block
+	db      *sql.Database
+	names   *names
+	at      sql.Source // what is being read, for messages
+	ifs     []block
+	joining bool // the last terminator was \;
 }
 
 // block is an \if whose \endif is still to come.
@@ -115,10 +121,12 @@ func (r *reader) read() error {
 			return fmt.Errorf("%s:%d: %s", r.Name, line, t.Problem())
 		case t.Text == ";" || t.Text == `\`:
 			command := ""
-			if t.Text != ";" {
+			if strings.HasPrefix(r.Text[at:], `\;`) {
+				command, n = `\;`, 2
+			} else if t.Text != ";" {
 				command, n = lineOf(r.Text[at:])
-				r.at = sql.Source{Text: command, Line: line}
 			}
+			r.at = sql.Source{Text: command, Line: line}
 			if err := r.terminate(pending, command); err != nil {
 				return err
 			}
@@ -131,7 +139,7 @@ func (r *reader) read() error {
 		line += strings.Count(r.Text[at:at+n], "\n")
 		at += n
 	}
-	if err := r.statement(pending, ""); err != nil {
+	if err := r.statement(pending); err != nil {
 		return err
 	}
 	if len(r.ifs) > 0 {
@@ -142,20 +150,31 @@ func (r *reader) read() error {
 
 // terminate handles a \command, or a semicolon if command is empty, after the pending statement.
 func (r *reader) terminate(pending sql.Source, command string) error {
-	if command == "" {
-		return r.statement(pending, "")
+	if err := r.statement(pending); err != nil {
+		return err
 	}
-	if word := strings.Fields(command)[0]; word == `\gset` || word == `\aset` || word == `\;` {
-		if pending.Text == "" {
-			mistakef("must follow a SQL statement")
+	r.joining = command == `\;` && (r.joining || pending.Text != "")
+	switch word, rest := cutWord(command); strings.ToLower(word) {
+	case "", `\;`:
+	case `\gset`:
+		r.capture(rest, false)
+	case `\aset`:
+		r.capture(rest, true)
+	default:
+		if pending.Text != "" {
+			mistakef("missing semicolon after the preceding statement")
 		}
-		return r.statement(pending, command)
+		r.meta(strings.ToLower(word), rest)
 	}
-	if pending.Text != "" {
-		mistakef("missing semicolon after the preceding statement")
-	}
-	r.meta(command)
 	return nil
+}
+
+// cutWord splits text at its first white space.
+func cutWord(text string) (word, rest string) {
+	if at := strings.IndexFunc(text, unicode.IsSpace); at >= 0 {
+		return text[:at], strings.TrimSpace(text[at:])
+	}
+	return text, ""
 }
 
 // lineOf returns the \command that text begins with, and how long it is there: a backslash at
@@ -172,109 +191,20 @@ func lineOf(text string) (command string, n int) {
 	return cmp.Or(strings.TrimSpace(strings.Join(parts, " ")), `\`), n
 }
 
-// statement adds a statement that ends with a semicolon, or with \gset.
-func (r *reader) statement(s sql.Source, end string) error {
+// statement adds a SQL statement, unless it is empty.
+func (r *reader) statement(s sql.Source) error {
 	s.Text = strings.TrimRight(s.Text, " \t\r\n")
 	if s.Text == "" {
 		return nil
 	}
 	c := command{source: s}
-	if end != "" {
-		words := strings.Fields(end)
-		if words[0] != `\gset` || len(words) > 2 {
-			mistakef("%s is not supported: want \\gset [PREFIX]", end)
-		}
-		if c.results = true; len(words) > 1 {
-			c.prefix = words[1]
-		}
-	}
 	var err *sql.Error
 	if c.statement, err = r.db.Prepare(s); err != nil {
 		return s.Explain(r.Name, err)
 	}
-	if c.results {
-		if c.statement.Columns == nil {
-			mistakef("the preceding statement returns no result")
-		}
-		for _, name := range c.statement.Columns {
-			r.names.of(c.prefix + name)
-		}
+	if r.joining {
+		r.join(&c)
 	}
 	r.commands = append(r.commands, c)
 	return nil
-}
-
-// meta adds a \command.
-func (r *reader) meta(text string) {
-	word, rest, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
-	rest = strings.TrimSpace(rest)
-	c := command{source: r.at}
-	here := len(r.commands)
-	var b *block
-	if word == `\elif` || word == `\else` || word == `\endif` {
-		if len(r.ifs) == 0 {
-			mistakef(`%s without matching \if`, word)
-		}
-		b = &r.ifs[len(r.ifs)-1]
-		if b.open < 0 && word != `\endif` {
-			mistakef(`%s after \else`, word)
-		}
-	}
-	switch word {
-	case `\set`:
-		name, value, _ := strings.Cut(rest, " ")
-		if name == "" || strings.TrimSpace(value) == "" {
-			mistakef("want a name and an expression")
-		}
-		c.does, c.value, c.variable = sets, parseExpression(value, r.names), r.names.of(name)
-	case `\sleep`:
-		c.does = sleeps
-		c.value, c.unit = r.pause(strings.Fields(rest))
-	case `\if`:
-		c.does, c.value = asksIf, parseExpression(rest, r.names)
-		r.ifs = append(r.ifs, block{open: here})
-	case `\elif`:
-		r.commands = append(r.commands, command{does: jumps, source: r.at})
-		b.jumps = append(b.jumps, here)
-		r.commands[b.open].next = here + 1
-		c.does, c.value, b.open = asksIf, parseExpression(rest, r.names), here+1
-	case `\else`:
-		c.does = jumps
-		b.jumps = append(b.jumps, here)
-		r.commands[b.open].next = here + 1
-		b.open = -1
-	case `\endif`:
-		c.does = nothing
-		if b.open >= 0 {
-			r.commands[b.open].next = here
-		}
-		for _, j := range b.jumps {
-			r.commands[j].next = here
-		}
-		r.ifs = r.ifs[:len(r.ifs)-1]
-	default:
-		mistakef("%s is not supported: want \\set, \\sleep, \\if, \\elif, \\else, \\endif or \\gset", word)
-	}
-	r.commands = append(r.commands, c)
-}
-
-// pause reads what \sleep says: a number or a variable, and a unit.
-func (r *reader) pause(words []string) (expression, time.Duration) {
-	unit := time.Second
-	if len(words) == 2 {
-		units := map[string]time.Duration{"us": time.Microsecond, "ms": time.Millisecond, "s": time.Second}
-		if unit = units[strings.ToLower(words[1])]; unit == 0 {
-			mistakef("unrecognized time unit %q, must be us, ms or s", words[1])
-		}
-	}
-	if len(words) == 1 { // 10ms
-		digits := strings.TrimRight(words[0], "mus")
-		if units := map[string]time.Duration{"us": time.Microsecond, "ms": time.Millisecond, "s": time.Second}; digits != "" && digits[0] != ':' && units[words[0][len(digits):]] > 0 {
-			words, unit = []string{digits}, units[words[0][len(digits):]]
-		}
-	}
-	if len(words) == 0 || len(words) > 2 {
-		mistakef("want a number and a unit: us, ms or s")
-	}
-	return parseExpression(words[0], r.names), unit
 }

@@ -4,11 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
-	"interleave/internal/input"
 	"interleave/internal/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -34,6 +32,8 @@ func New(o Options) (*Workload, error) {
 	for _, name := range given {
 		w.names.of(name)
 	}
+	w.builtinStatements = prepareBuiltins()
+	w.clients, w.sharing = map[*workloads.Tx]*request{}, map[txnproto.ClientID]int{}
 	answers, err := w.db.Exec(o.Schema.Name, sql.Source{Text: o.Schema.Text, Line: 1}, w.constant)
 	if err != nil {
 		return nil, err
@@ -55,6 +55,7 @@ func New(o Options) (*Workload, error) {
 		sum += f.Weight
 		w.upto = append(w.upto, sum)
 	}
+	w.inspect()
 	if sum == 0 {
 		return nil, errors.New("all script weights are 0: want at least one above 0")
 	}
@@ -100,6 +101,12 @@ type Workload struct {
 	scale   sql.Value
 	holds   *sql.Statement
 	dialect *sql.Dialect
+	builtinStatements
+
+	settings bool // some script changes session settings
+	seed     rng.Seed
+	clients  map[*workloads.Tx]*request // the latest request of each
+	sharing  map[txnproto.ClientID]int  // how many clients use each generator
 
 	done   int    // transactions
 	failed int    // requests that a mistake or an error has ended
@@ -111,21 +118,6 @@ type Workload struct {
 // RunOn says under which protocol the scripts run: one that is named after a system has its rules
 // for statements.
 func (w *Workload) RunOn(protocol string) { w.dialect = sql.DialectOf(protocol) }
-
-// given are the variables that every script has, at the places that names gives them.
-var given = []string{"scale", "client_id", "random_seed", "default_seed"}
-
-const (
-	scaleAt = iota
-	clientAt
-)
-
-// atBegin are the variables of a client's script as it begins.
-func (w *Workload) atBegin(client int64) []variable {
-	all := make([]variable, len(w.names.list))
-	all[scaleAt], all[clientAt] = variable{w.scale, true}, variable{sql.IntValue(client), true}
-	return all
-}
 
 func (w *Workload) constant(name string) (sql.Value, bool) { return w.scale, name == "scale" }
 
@@ -155,43 +147,6 @@ func (w *Workload) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte 
 	return w.db.AppendRow(b, k, v)
 }
 
-// request is one run of a script.
-type request struct {
-	*script
-	before state // at the begin of the transaction under way: an attempt begins there
-	now    state
-	err    error // that has ended it
-}
-
-// state is how far a script has come.
-type state struct {
-	session   sql.Session
-	variables []variable
-	at        int // the next command
-}
-
-func (w *Workload) request(tx *workloads.Tx) *request {
-	kept := tx.Kept()
-	if r, ok := (*kept).(*request); ok {
-		return r
-	}
-	r := &request{script: w.scripts[tx.Class()]}
-	r.before = state{session: w.db.NewSession(nil), variables: w.atBegin(int64(tx.Client()))}
-	r.before.session.Dialect = w.dialect
-	r.now.variables = make([]variable, len(w.names.list))
-	*kept = r
-	return r
-}
-
-// restore goes back to the begin of the transaction.
-func (r *request) restore(rand *rng.Stream) {
-	variables := r.now.variables
-	copy(variables, r.before.variables)
-	r.now, r.err = r.before, nil
-	r.now.variables = variables
-	r.now.session.Seed(rng.StreamOf(rand.Uint64(), 0))
-}
-
 // run carries out a script to the end of its next transaction.
 func (w *Workload) run(tx *workloads.Tx) (err error) {
 	r := w.request(tx)
@@ -204,8 +159,7 @@ func (w *Workload) run(tx *workloads.Tx) (err error) {
 	variable := w.variable(s)
 	defer func() {
 		if m, ok := recover().(mistake); ok {
-			c := &r.commands[s.at]
-			r.err = fmt.Errorf("%s:%d: %s: %s", r.Name, c.source.Line, sqltext.Excerpt(c.source.Text), input.Printable(string(m)))
+			r.fail(m)
 			err = r.err
 		}
 	}()
@@ -214,11 +168,11 @@ func (w *Workload) run(tx *workloads.Tx) (err error) {
 		c := &r.commands[s.at]
 		switch c.does {
 		case runs:
-			if said { // the answer goes to the client, and the next statement comes from there
+			if said && !c.joined { // the answer goes to the client, and the next statement comes from there
 				tx.Talk()
 			}
 			said = true
-			a := s.session.Run(store{tx}, c.statement, variable)
+			a := w.execute(store{tx}, c, s, variable)
 			if a.Err != nil {
 				r.err = c.source.Explain(r.Name, a.Err)
 				if a.Err.Code == sql.LimitExceeded {
@@ -296,31 +250,10 @@ func (s *state) step(c *command, rand *rng.Stream) {
 	s.at++
 }
 
-// variable returns the value that a statement's :name has.
-func (w *Workload) variable(s *state) func(string) (sql.Value, bool) {
-	return func(name string) (sql.Value, bool) {
-		at := slices.Index(w.names.list, name)
-		if at < 0 {
-			return sql.Value{}, false
-		}
-		return s.variables[at].value, s.variables[at].set
-	}
-}
-
-// keep sets the variables of \gset.
-func (w *Workload) keep(c *command, s *state, rows [][]sql.Value) {
-	if len(rows) != 1 {
-		mistakef("expected one row, got %d", len(rows))
-	}
-	for i, name := range c.statement.Columns {
-		s.variables[w.names.of(c.prefix+name)] = variable{rows[0][i], true}
-	}
-}
-
 // level is what the next transaction's begin will ask for.
 func (w *Workload) level(tx *workloads.Tx) (l txnproto.Level) {
 	r := w.request(tx)
-	if !r.asks {
+	if !r.asks && !w.settings {
 		return txnproto.DefaultLevel
 	}
 	rand := *tx.Rand() // which the attempt draws from again
@@ -337,9 +270,12 @@ func (w *Workload) level(tx *workloads.Tx) (l txnproto.Level) {
 		c := &r.commands[s.at]
 		switch {
 		case c.does == runs && c.statement.Verb.ConcernsSession():
-			s.session.Run(nil, c.statement, w.variable(s))
+			if w.execute(nil, c, s, w.variable(s)).Ends != sql.GoesOn && c.joined {
+				return txnproto.DefaultLevel
+			}
 			s.at++
 		case c.does == runs || c.does == sleeps:
+			w.beginImplicit(nil, c, s)
 			return s.session.Level(c.statement)
 		default:
 			s.step(c, &rand)
@@ -352,18 +288,20 @@ func (w *Workload) level(tx *workloads.Tx) (l txnproto.Level) {
 // and an error ends the script.
 func (w *Workload) after(tx *workloads.Tx, e txnproto.End) txnproto.After {
 	r := w.request(tx)
-	switch {
-	case e.Reason != txnproto.NoReason:
+	if e.Reason != txnproto.NoReason {
+		r.retry()
 		return txnproto.AfterRetry
-	case r.err != nil:
+	}
+	r.finish(tx.Rand())
+	if r.err != nil {
 		if w.failed++; w.failed == 1 {
 			w.first = r.err.Error()
 		}
 		return txnproto.AfterEnd
 	}
 	w.done++
-	r.before, r.now = r.now, r.before
-	if r.before.at < len(r.commands) && r.commands[r.before.at].left {
+	if r.now.at < len(r.commands) {
+		r.before.copy(&r.now)
 		return txnproto.AfterAnother
 	}
 	return txnproto.AfterEnd
