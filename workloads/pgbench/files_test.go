@@ -64,6 +64,7 @@ func FuzzFiles(f *testing.F) {
 	f.Add("/* open", "*/\n==== schema\n\x1b\xff")
 	f.Add("/* open", "*/")
 	f.Add("create table e (); select (select), (select from e); insert into e select", "select 1 in (select)")
+	f.Add(table, "\\SET a permute(~1 + 2, 9) is not null\nselect 1 as b \\; select ':a' as c; \\aset p\n\\sleep :pb us")
 	f.Fuzz(func(t *testing.T, schema, script string) {
 		files := map[string]string{"schema": schema + "\n", "script": script + "\n"}
 		if got := Unpack(Pack([]string{"schema", "script"}, files)); !maps.Equal(got, files) {

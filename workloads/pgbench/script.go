@@ -197,6 +197,10 @@ func (r *reader) statement(s sql.Source) error {
 	if s.Text == "" {
 		return nil
 	}
+	if name := splicedVariable(s.Text); name != "" {
+		r.at = s
+		mistakef(":%s is part of a name or number, which is not supported: want a whole value", name)
+	}
 	c := command{source: s}
 	var err *sql.Error
 	if c.statement, err = r.db.Prepare(s); err != nil {

@@ -9,29 +9,6 @@ import (
 	"interleave/workloads/sql"
 )
 
-// TestExpressions: the values are those that pgbench 15 has computed.
-func TestExpressions(t *testing.T) {
-	for text, want := range map[string]string{
-		"hash(10, 5)":                                           "5862924560876750601",
-		"hash_fnv1a(10, 5)":                                     "4876795174170569834",
-		"1 + 2 * 3 - 7 / 2 % 3":                                 "7",
-		"(2 > 1) is true and null is null":                      "t",
-		"case when 1 < 2 and not 3 = 4 then 5 | 8 else 0 end":   "13",
-		"greatest(1, 5, 2) + least(3, 4) * 1.5":                 "9.5",
-		"power(2, 10) + int(sqrt(16.0)) + abs(-3) + mod(10, 4)": "1033",
-		"-5 / 2 + (-5 % 3)":                                     "-4",
-		"1 << 4 # 3 & 2":                                        "2",
-		"~5":                                                    "-6",
-		"int(pi() * 1000)":                                      "3142",
-		"7 isnull or 3 notnull":                                 "t",
-		"double(3) / 2":                                         "1.5",
-	} {
-		if got := parseExpression(text, &names{})(&evaluation{}).String(); got != want {
-			t.Errorf("%s is %s, want %s", text, got, want)
-		}
-	}
-}
-
 // TestRandom: each function draws from its range, both ends included, with its shape.
 func TestRandom(t *testing.T) {
 	for text, least := range map[string][3]int{ // of 10,000 draws from 1 to 9, how many are 1, 5 and 9

@@ -158,6 +158,17 @@ func variableText(v sql.Value) string {
 	}
 }
 
+// splicedVariable finds a variable that continues a word, as in accounts:n. The grammar would read
+// it as an alias.
+func splicedVariable(text string) string {
+	for at, t := range sqltext.Tokens(text) {
+		if rest, ok := strings.CutPrefix(text[at+len(t.Text):], ":"); ok && t.Kind == sqltext.Word && nameLength(rest) > 0 {
+			return rest[:nameLength(rest)]
+		}
+	}
+	return ""
+}
+
 // substitute replaces each defined :name. Like pgbench, it ignores quoting.
 func substitute(text string, lookup func(name string) (string, bool)) string {
 	parts := strings.Split(text, ":")
