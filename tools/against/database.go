@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"database/sql"
+	"database/sql/driver"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -32,6 +33,38 @@ func (s *system) database(source string) (db *sql.DB, done func(), err error) {
 			os.RemoveAll(dir)
 		}
 	}, nil
+}
+
+// sharedDatabase is like database, but keeps connections that can be reset until the process exits.
+// Starting a PostgreSQL backend costs more than running a schedule.
+func (s *system) sharedDatabase(source string) (db *sql.DB, done func(), err error) {
+	if s.reset == nil {
+		return s.database(source)
+	}
+	if s.pool == nil {
+		if s.pool, err = sql.Open(s.driver, source); err != nil {
+			return nil, nil, err
+		}
+		s.pool.SetMaxIdleConns(5) // four sessions and the control connection
+	}
+	return s.pool, func() {}, nil
+}
+
+// release ends a session and its transaction.
+func (s *system) release(c *conn) {
+	if c.closed {
+		return
+	}
+	c.closed = true
+	reusable := s.reset != nil && !c.busy
+	for i := 0; reusable && i < len(s.reset); i++ {
+		_, err := c.c.ExecContext(context.Background(), s.reset[i])
+		reusable = err == nil
+	}
+	if !reusable {
+		_ = c.c.Raw(func(any) error { return driver.ErrBadConn }) // keeps it out of the pool
+	}
+	c.c.Close()
 }
 
 // open begins a session with the settings that both sides have.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
-	"database/sql/driver"
 	"fmt"
 	"slices"
 	"strings"
@@ -97,7 +96,7 @@ func statements(sources []here.Source) []string {
 
 // withSessions runs the setup, opens the named sessions, calls body and reads the final tables.
 func (s *system) withSessions(ctx context.Context, source string, given map[string]string, setup, names []string, body func(*game) error) (_ *sessions.Result, err error) {
-	db, done, err := s.database(source)
+	db, done, err := s.sharedDatabase(source)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +105,7 @@ func (s *system) withSessions(ctx context.Context, source string, given map[stri
 	if err != nil {
 		return nil, err
 	}
-	defer control.c.Close()
+	defer s.release(control)
 	tables := tableNames(setup)
 	defer func() { err = cmp.Or(err, dropTables(ctx, control.c, tables)) }()
 	for _, text := range setup {
@@ -253,16 +252,14 @@ func (r *game) record(ctx context.Context, c *conn, a *sessions.Event) {
 func (r *game) close() {
 	for until := time.Now().Add(patience); r.busy() && time.Now().Before(until); { // the idle ones hold them up
 		for _, c := range r.conns {
-			if !c.busy && !c.closed {
-				c.closed = true
-				_ = c.c.Raw(func(any) error { return driver.ErrBadConn })
+			if !c.busy {
+				r.release(c)
 			}
 		}
 		r.take(context.Background(), 10*time.Millisecond, func() bool { return !r.busy() })
 	}
 	for _, c := range r.conns {
-		_ = c.c.Raw(func(any) error { return driver.ErrBadConn }) // it is closed for good
-		c.c.Close()
+		r.release(c)
 	}
 	r.conns = nil
 }

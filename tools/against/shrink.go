@@ -3,6 +3,7 @@ package main
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // optionalClauses match the parts of a statement that shrink tries to remove.
@@ -18,12 +19,12 @@ var optionalClauses = []*regexp.Regexp{
 	regexp.MustCompile(` and \w+ [<>=]+ \d+`),
 }
 
-// shrink returns a schedule that still differs, but does not once any single session, statement or
+// shrink returns a schedule that still differs, but does not once any single table, session, statement or
 // optional clause is removed.
 func shrink(s schedule, differs func(schedule) bool) schedule {
 	for progress := true; progress; {
 		progress = false
-		for _, reductions := range []func(schedule) []schedule{withoutSession, withoutStep, withoutSetup, withoutClause} {
+		for _, reductions := range []func(schedule) []schedule{withoutTable, withoutSession, withoutStep, withoutSetup, withoutClause} {
 			candidates := reductions(s)
 			for i := 0; i < len(candidates); {
 				if c := candidates[i]; c.complete() && differs(c) {
@@ -35,6 +36,18 @@ func shrink(s schedule, differs func(schedule) bool) schedule {
 		}
 	}
 	return s
+}
+
+// withoutTable removes a table with every statement that names it.
+func withoutTable(s schedule) (all []schedule) {
+	for _, name := range slices.Backward(tableNames(s.setup)) {
+		names := func(text string) bool { return slices.Contains(strings.Fields(text), name) }
+		all = append(all, schedule{
+			slices.DeleteFunc(slices.Clone(s.setup), names),
+			slices.DeleteFunc(slices.Clone(s.steps), func(x step) bool { return names(x.text) }),
+		})
+	}
+	return all
 }
 
 func withoutSession(s schedule) (all []schedule) {

@@ -30,6 +30,10 @@ type system struct {
 	texts *strings.Replacer
 	// setup is what each connection says first.
 	setup func(given map[string]string) []string
+	// reset returns a connection to its initial state, so that the next script can reuse it from
+	// pool. Without it, every script has new connections.
+	reset []string
+	pool  *sql.DB
 	// id is the query for a session's ID. waiters returns the IDs of the sessions that wait for a
 	// lock, and is polled at the interval every; it is nil if the system cannot tell.
 	id      string
@@ -48,7 +52,7 @@ var systems = map[string]*system{
 		// At serializable, a sequential scan takes a predicate lock on the whole table.
 		planner: []string{"set enable_seqscan = off", "set enable_bitmapscan = off"},
 		id:      "select pg_backend_pid()", every: 2 * time.Millisecond, unknown: "42601", again: "40001 40P01",
-		waiters: postgresWaiters,
+		waiters: postgresWaiters, reset: []string{"rollback", "discard all"},
 		code: func(err error) string {
 			if e := (*pq.Error)(nil); errors.As(err, &e) {
 				return string(e.Code)
