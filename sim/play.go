@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"interleave/internal/units"
@@ -236,7 +237,7 @@ func (r *run) finish() error {
 		r.fail(reports.VerdictReplicasDiffer, "%v", err)
 	}
 	if err := r.workload.Check(r.cluster.View()); err != nil {
-		if e, ok := errors.AsType[*sql.Error](err); ok && e.Code == sql.LimitExceeded {
+		if e, ok := errors.AsType[*sql.Error](err); ok && (e.Code == sql.LimitExceeded || e.Code == sql.NotSupported) {
 			return err // a limit of the simulator says nothing about the protocol
 		}
 		why := r.whyBroken()
@@ -251,8 +252,8 @@ func (r *run) finish() error {
 	if w, ok := r.workload.(interface {
 		Left(final txnproto.View) string
 	}); ok {
-		if left := w.Left(r.cluster.View()); left != "" {
-			r.note("%s", left)
+		for line := range strings.Lines(w.Left(r.cluster.View())) {
+			r.note("%s", strings.TrimSpace(line))
 		}
 	}
 	// The digest also covers what ended and was installed after the window.

@@ -90,7 +90,7 @@ func runError(err error, command string) error {
 	if _, ok := errors.AsType[*footprint.TooLargeError](err); ok {
 		return bad(err)
 	}
-	if e, ok := errors.AsType[*sql.Error](err); ok && e.Code == sql.LimitExceeded {
+	if e, ok := errors.AsType[*sql.Error](err); ok && (e.Code == sql.LimitExceeded || e.Code == sql.NotSupported) {
 		return bad(err)
 	}
 	return fmt.Errorf("%w (%s)", err, command)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,31 +52,49 @@ func (a *app) sessions(f *scheduleFlags, file, text string) error {
 	if err != nil {
 		return err
 	}
-	byProtocol := make([][]*sessions.Result, len(names))
+	var byProtocol [][]*sessions.Result
 	for i, name := range names {
-		p, params, err := protocolWith(name, given[name])
+		runs, err := runOrders(script, name, given[name], orders, len(names))
+		if e, ok := errors.AsType[*sql.Error](err); ok && e.Code == sql.NotSupported && i > 0 && f.protocols == "" {
+			// The script is valid in PostgreSQL's dialect, and this protocol was not asked for.
+			note := &layout.Text{}
+			note.Wrap("simulate: ", fmt.Sprintf("note: %s is omitted: %v", name, err))
+			fmt.Fprint(a.err, note.String())
+			continue
+		}
 		if err != nil {
 			return bad(err)
 		}
-		for _, order := range orders {
-			r, err := script.Run(p, params, sql.DialectOf(name), order)
-			if err != nil {
-				return bad(err)
-			}
-			if err := script.CheckRuns(r, len(names)*len(orders)); err != nil {
-				return bad(err)
-			}
-			if !r.Kept {
-				a.code = exitFailed
-			}
-			byProtocol[i] = append(byProtocol[i], r)
+		if slices.ContainsFunc(runs, func(r *sessions.Result) bool { return !r.Kept }) {
+			a.code = exitFailed
 		}
+		byProtocol = append(byProtocol, runs)
 	}
 	if f.format == "json" {
 		return writeSessionsJSON(a, script, byProtocol)
 	}
 	a.show(sessionsText(f, script, byProtocol))
 	return nil
+}
+
+// runOrders runs the interleavings under one protocol, out of the given number of protocols.
+func runOrders(s *sessions.Script, name string, given map[string]string, orders [][]int, protocols int) ([]*sessions.Result, error) {
+	p, params, err := protocolWith(name, given)
+	if err != nil {
+		return nil, err
+	}
+	var runs []*sessions.Result
+	for _, order := range orders {
+		r, err := s.Run(p, params, sql.DialectOf(name), order)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.CheckRuns(r, protocols*len(orders)); err != nil {
+			return nil, err
+		}
+		runs = append(runs, r)
+	}
+	return runs, nil
 }
 
 // sessionProtocols are those asked for; where none is, all that somebody can type under, the usual
@@ -155,6 +174,11 @@ func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result
 			words = fmt.Sprintf("%d outcomes; most frequent: %s", len(outcomes), words)
 		}
 		t.Wrap(layout.Pad("  "+runs[0].Protocol, 17), words)
+		for _, n := range runs[0].Notes {
+			if !slices.Contains(all[0][0].Notes, n) {
+				t.Wrap(layout.Pad("", 17), "note: "+n)
+			}
+		}
 	}
 	b.WriteString(t.String())
 	return b.String()

@@ -46,7 +46,13 @@ func OutcomesText(all []*Result) string {
 	if impossible > 0 {
 		t.Add(strconv.Itoa(impossible), infeasible)
 	}
-	return t.Text(layout.ScreenWidth)
+	notes := &layout.Text{}
+	if len(all) > 0 {
+		for _, n := range all[0].Notes {
+			notes.Wrap("note  ", n)
+		}
+	}
+	return t.Text(layout.ScreenWidth) + notes.String()
 }
 
 // OrderText lists the steps of an interleaving by name, or by session if they are unnamed.

@@ -62,7 +62,7 @@ type Result struct {
 	Anomalies []string   `json:"anomalies,omitempty"` // by name
 	Cycles    [][]string `json:"cycles,omitempty"`    // of each anomaly, a line an edge
 	Lost      []string   `json:"lost,omitempty"`      // whose updates are lost
-	Notes     []string   `json:"notes,omitempty"`     // what the system does not have
+	Notes     []string   `json:"notes,omitempty"`     // caveats: what is accepted but not modelled
 	Held      bool       `json:"-"`                   // a blocked session's statement was deferred
 
 	// QueryResult is the result of Script.FinalQuery.
@@ -93,11 +93,14 @@ func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialec
 	}
 	for _, x := range s.Setup {
 		if _, err := r.db.Exec(s.File, x, nil); err != nil {
-			return nil, err
+			return nil, s.locateSetup(x, err)
 		}
 		if r.db.InitialRows() > maxRows {
 			return nil, fmt.Errorf("%s:%d: the setup exceeds the limit of %d rows and index entries", s.File, x.Line, maxRows)
 		}
+	}
+	if err := r.validate(dialect); err != nil {
+		return nil, err
 	}
 	for i := range s.Sessions {
 		x := &session{run: r, id: txnproto.ClientID(i), name: s.Sessions[i].Name, sql: r.db.NewSession(nil), answered: true}
@@ -160,7 +163,7 @@ type run struct {
 	out      *Result
 	locks    bool // the database as a whole: begin immediate means something
 
-	oversized error // of the first statement that exceeds a limit of the simulator
+	refused error // of the first statement that is unsupported or exceeds a limit of the simulator
 }
 
 // session is one of those who type.
@@ -198,7 +201,7 @@ func (r *run) play() error {
 		}
 	}
 	for _, at := range r.out.Order {
-		if r.oversized != nil {
+		if r.refused != nil {
 			break
 		}
 		step := &r.Steps[at]
@@ -276,8 +279,8 @@ func (r *run) end() error {
 	r.Clients.Close()
 	for n := 0; n < 1_000_000 && !(r.Cluster.Quiet() && !r.Clients.Busy()) && r.loop.Step(); n++ {
 	}
-	if r.oversized != nil {
-		return r.oversized
+	if r.refused != nil {
+		return r.refused
 	}
 	for _, t := range r.db.Tables(r.db.Final(r.Cluster.View())) {
 		r.out.Final = append(r.out.Final, Table{t.Name, t.Columns, texts(r.sessions[0].sql.Dialect, t.Rows)})
@@ -357,11 +360,6 @@ func (x *session) ask(text sql.Source) {
 // answer takes what the database says.
 func (x *session) answer(s *sql.Statement, a sql.Answer) {
 	x.answered = true
-	if s != nil {
-		if lacks := x.sql.Dialect.Lacks(s); lacks != "" && !slices.Contains(x.run.out.Notes, lacks) {
-			x.run.out.Notes = append(x.run.out.Notes, lacks)
-		}
-	}
 	events := &x.run.out.Events
 	if x.waits {
 		*events = append(*events, Event{Session: x.name, Step: x.step, Text: x.text.Text, Late: true})
@@ -382,8 +380,8 @@ func (x *session) answer(s *sql.Statement, a sql.Answer) {
 	}
 	if a.Err != nil {
 		e.Code, e.Error = string(a.Err.Code), a.Err.Text
-		if x.run.oversized == nil && (a.Err.Code == sql.LimitExceeded || a.Err.Code == sql.TooLarge) {
-			x.run.oversized = x.text.Explain(x.run.File, a.Err)
+		if x.run.refused == nil && isRefusal(a.Err) {
+			x.run.refused = x.run.locate(x.text, a.Err)
 		}
 	}
 }

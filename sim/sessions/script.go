@@ -15,7 +15,8 @@ type Script struct {
 	Steps    []Step
 	// Orders are those that the script names, as places in Steps; none: all that there are.
 	Orders [][]int
-	typed  bool // as lines, one after another: who cannot type yet does so later
+	typed  bool   // as lines, one after another: who cannot type yet does so later
+	source string // the file, for the columns of errors
 
 	// FinalQuery, if set, is run on the final state. See Result.QueryResult.
 	FinalQuery string
@@ -61,7 +62,8 @@ func Parse(file, text string) (*Script, error) {
 	if err != nil {
 		return s, err
 	}
-	if text = string(decoded); isSpecification(text) {
+	text = string(decoded)
+	if s.source = text; isSpecification(text) {
 		err = s.specification(text)
 	} else {
 		err = s.lines(text)

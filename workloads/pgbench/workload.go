@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -112,7 +113,7 @@ type Workload struct {
 	failed int    // requests that a mistake or an error has ended
 	first  string // of the errors
 
-	oversized error // a statement has exceeded a resource limit, which invalidates the run
+	oversized error // a statement is unsupported or has exceeded a resource limit, which invalidates the run
 }
 
 // RunOn says under which protocol the scripts run: one that is named after a system has its rules
@@ -175,7 +176,7 @@ func (w *Workload) run(tx *workloads.Tx) (err error) {
 			a := w.execute(store{tx}, c, s, variable)
 			if a.Err != nil {
 				r.err = c.source.Explain(r.Name, a.Err)
-				if a.Err.Code == sql.LimitExceeded {
+				if a.Err.Code == sql.LimitExceeded || a.Err.Code == sql.NotSupported {
 					w.oversized = r.err
 				}
 				return r.err
@@ -328,22 +329,27 @@ func (w *Workload) check(final txnproto.View) error {
 	return nil
 }
 
-// Left says how many scripts an error has ended.
+// Left returns the run's notes, one per line: failed scripts, then the statements' caveats.
 func (w *Workload) Left(txnproto.View) string {
-	if w.failed == 0 {
-		for _, s := range w.scripts {
-			for i := range s.commands {
-				if c := &s.commands[i]; c.does == runs && w.dialect.Lacks(c.statement) != "" {
-					return w.dialect.Lacks(c.statement)
+	var notes []string
+	if w.failed == 1 {
+		notes = append(notes, "1 script execution failed: "+w.first)
+	} else if w.failed > 1 {
+		notes = append(notes, fmt.Sprintf("%d script executions failed; first error: %s", w.failed, w.first))
+	}
+	for _, s := range w.scripts {
+		for i := range s.commands {
+			if s.commands[i].does != runs {
+				continue
+			}
+			for note := range strings.SplitSeq(w.dialect.Lacks(s.commands[i].statement), "\n") {
+				if note != "" && !slices.Contains(notes, note) {
+					notes = append(notes, note)
 				}
 			}
 		}
-		return ""
 	}
-	if w.failed == 1 {
-		return "1 script execution failed: " + w.first
-	}
-	return fmt.Sprintf("%d script executions failed; first error: %s", w.failed, w.first)
+	return strings.Join(notes, "\n")
 }
 
 // Ask runs a query on the final state, and returns its rows with the names of their columns.

@@ -32,6 +32,9 @@ type Database struct {
 	sequences map[string]*sequence
 	stored    usage // of the initial rows
 	compiled  int   // expressions of the statement being prepared
+
+	// deviations are those of the statement being prepared, which start with those of the schema.
+	deviations, schemaDeviations []deviation
 }
 
 // keyRange is a table's rows, or an index's entries.
@@ -69,6 +72,8 @@ type column struct {
 	notNull  bool
 	fallback *expression // the default; nil: null
 	sequence *sequence   // of a serial column, or one that is generated as identity
+
+	generatedAlways bool
 }
 
 type check struct {
@@ -107,7 +112,7 @@ func (n *numbering) of(values []Value) uint64 {
 	for i := range values {
 		v := &values[i]
 		text := v.String()
-		if v.kind == Numeric {
+		if v.kind == Numeric && v.scale > 0 {
 			text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
 		}
 		fmt.Fprintf(&b, "%d:%s", len(text), text)

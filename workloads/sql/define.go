@@ -52,9 +52,6 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 			if t.scale = 0; len(limits) > 1 {
 				t.scale = limits[1]
 			}
-			if t.most > 18 {
-				t.most = 18
-			}
 		}
 	} else if t.pads {
 		t.most = 1
@@ -193,6 +190,12 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 		t.columns[at].fallback = (&compiler{Source: c.Source, db: c.db, scope: &scope{}}).expression(k.RawExpr)
 	case nodes.CONSTR_IDENTITY:
 		t.columns[at].sequence, t.columns[at].notNull = &sequence{}, true
+		t.columns[at].generatedAlways = k.GeneratedWhen == 'a'
+		if k.Options.Len() > 0 {
+			t.columns[at].sequence = c.createSequence(t.name+with+"_seq", k.Options)
+		}
+	case nodes.CONSTR_GENERATED:
+		c.beyond("generated", "a generated column")
 	case nodes.CONSTR_CHECK:
 		s := &scope{}
 		inner := &compiler{Source: c.Source, db: c.db, scope: s}

@@ -75,6 +75,10 @@ var InnoDB = &Dialect{
 		SyntaxError:         {Code: "1064"},
 		UndefinedTable:      {Code: "1146"},
 		UndefinedColumn:     {Code: "1054"},
+		CardinalityWrong:    {Code: "1242"},
+		NoSavepoint:         {Code: "1305"},
+		NoTransaction:       {Code: "1305"},
+		ReadOnlyTransaction: {Code: "1792"},
 	},
 }
 
@@ -113,18 +117,6 @@ func (d *Dialect) Stricter(protocol string) []Beginning {
 	}
 }
 
-// Lacks says what the system does not have of a statement, and what stands for it here; "": it has all.
-func (d *Dialect) Lacks(s *Statement) string {
-	switch {
-	case d == SQLite && s.query != nil && len(s.query.locks) > 0:
-		return "SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead"
-	case d != Postgres && s.Verb == Begins && s.Level != txnproto.DefaultLevel:
-		return "BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level"
-	default:
-		return ""
-	}
-}
-
 // Text is a value as the system shows it.
 func (d *Dialect) Text(v Value) string {
 	switch {
@@ -143,6 +135,9 @@ func (d *Dialect) say(err *Error) *Error {
 		return nil
 	}
 	own, ok := d.errors[err.Code]
+	if !ok && d.system() != onPostgres && err.Code.dependsOnTyping() {
+		return d.uncertain(err)
+	}
 	if !ok {
 		return err
 	}

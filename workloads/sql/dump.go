@@ -13,6 +13,7 @@ import (
 // prepareSetup is Prepare for a statement of a schema, which may be the output of pg_dump.
 // A statement that cannot affect transactions does nothing and has an empty tag.
 func (d *Database) prepareSetup(t Source) (s *Statement, err *Error) {
+	defer d.reclassify(t, &err)
 	defer catch(&err)
 	s = &Statement{Source: t}
 	c := d.newCompiler(s)
@@ -26,6 +27,9 @@ func (d *Database) prepareSetup(t Source) (s *Statement, err *Error) {
 	n := s.parse(s)
 	if c.irrelevant(n) {
 		return skipped, nil
+	}
+	if set, ok := n.(*nodes.VariableSetStmt); ok {
+		c.noteSetupSetting(set)
 	}
 	if load, ok := n.(*nodes.CopyStmt); ok {
 		s.Verb, s.tag = Defines, "COPY"

@@ -2,6 +2,7 @@ package sql
 
 import (
 	"math/bits"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,6 +23,10 @@ type expression struct {
 	// Of a whole number from generate_series, or a fixed distance from it: the distance.
 	follows  bool
 	distance int64
+
+	origin  *column // that it reads; of a cast or the clock, only the type is set
+	narrow  bool    // an integer of at most 32 bits
+	widened bool    // an integer here, but numeric or double precision in PostgreSQL
 }
 
 // frame is what expressions are evaluated in: a row of each part of the from clause.
@@ -80,6 +85,8 @@ type compiler struct {
 	inside     bool // an aggregate's arguments
 	loose      bool // columns outside of aggregates have been used, the first of them loosely
 	looseName  string
+
+	unaggregated []*expression // the columns used outside aggregates
 }
 
 func fixed(v Value) *expression {
@@ -118,8 +125,7 @@ func (c *compiler) expression(n nodes.Node) *expression {
 			}
 			return Value{}
 		})
-		e.kind = common(args)
-		return e
+		return c.unify(e, args)
 	case *nodes.MinMaxExpr:
 		return c.extreme(n)
 	case *nodes.SQLValueFunction:
@@ -128,6 +134,16 @@ func (c *compiler) expression(n nodes.Node) *expression {
 		return c.subquery(n)
 	case *nodes.SetToDefault:
 		c.beyond("default", "DEFAULT in this context")
+	case *nodes.ParamRef:
+		c.beyond("$", "a parameter placeholder")
+	case *nodes.A_ArrayExpr, *nodes.A_Indirection:
+		c.beyond("[", "an array or field selection")
+	case *nodes.CollateClause:
+		c.beyond("collate", "COLLATE")
+	case *nodes.GroupingSet:
+		c.beyond("group", "ROLLUP, CUBE or GROUPING SETS")
+	case *nodes.CurrentOfExpr:
+		c.beyond("current", "WHERE CURRENT OF")
 	case *nodes.RowExpr:
 		c.beyond("", "a row constructor in this context")
 	case nil:
@@ -174,22 +190,29 @@ func (c *compiler) constant(n *nodes.A_Const) *expression {
 	}
 	switch v := n.Val.(type) {
 	case *nodes.Integer:
-		return fixed(IntValue(v.Ival))
+		e := fixed(IntValue(v.Ival))
+		e.narrow = v.Ival == int64(int32(v.Ival))
+		return e
 	case *nodes.Float:
 		if i, err := strconv.ParseInt(v.Fval, 10, 64); err == nil {
 			return fixed(IntValue(i))
 		}
 		if x, ok := parseNumeric(v.Fval); ok {
+			c.caveat(onSQLite, precisionCaveat)
 			return fixed(x)
 		}
 		x, err := strconv.ParseFloat(v.Fval, 64)
 		if err != nil {
 			c.fail(OutOfRange, v.Fval, "%s is out of range", v.Fval)
 		}
+		c.caveat(onSQLite, precisionCaveat)
 		return fixed(FloatValue(x))
 	case *nodes.Boolean:
 		return fixed(BoolValue(v.Boolval))
 	case *nodes.String:
+		if strings.Contains(v.Str, `\`) {
+			c.refuseOn(onInnoDB, `\`, "a backslash in a string")
+		}
 		e := fixed(TextValue(v.Str))
 		e.literal = true
 		return e
@@ -241,6 +264,11 @@ func (c *compiler) columnRef(n *nodes.ColumnRef) *expression {
 			return c.column(s, depth, at, column)
 		}
 	}
+	c.refuseIf(of == "" && c.hasPart(name), name, "a whole-row reference")
+	c.refuseIf(of != "" && !c.hasPart(of) && (of == "old" || of == "new"), of, "OLD or NEW")
+	if of != "" && !c.hasPart(of) {
+		c.fail(UndefinedTable, of, missingFrom+" %q", of)
+	}
 	if of != "" {
 		c.fail(UndefinedColumn, name, "column %s.%s does not exist", of, name)
 	}
@@ -248,11 +276,21 @@ func (c *compiler) columnRef(n *nodes.ColumnRef) *expression {
 	return nil
 }
 
+const missingFrom = "missing FROM-clause entry for table"
+
+func (s *scope) hasPart(name string) bool {
+	return s != nil && (slices.ContainsFunc(s.parts, func(p *part) bool { return p.name == name }) || s.around.hasPart(name))
+}
+
 // column is the value of one column, depth queries further out.
 func (c *compiler) column(s *scope, depth, at, column int) *expression {
 	c.countExpression() // a * expands to many
 	p := s.parts[at]
 	e := &expression{name: p.columns[column].name, kind: p.columns[column].kind, certain: true}
+	if p.table != nil {
+		e.origin = &p.table.columns[column]
+		e.narrow = e.kind == Int && e.origin.typ.bits <= 32
+	}
 	if depth > 0 {
 		e.outside, e.certain = true, false
 		e.eval = func(f *frame) Value {
@@ -265,6 +303,9 @@ func (c *compiler) column(s *scope, depth, at, column int) *expression {
 	}
 	if c.aggregates != nil && !c.inside && !c.loose {
 		c.loose, c.looseName = true, p.name+"."+e.name
+	}
+	if c.aggregates != nil && !c.inside {
+		c.unaggregated = append(c.unaggregated, e)
 	}
 	e.parts = 1 << at
 	e.follows = p.series != nil
@@ -329,6 +370,7 @@ func (c *compiler) comparison(op string, a, b *expression) *expression {
 		(a.kind == Text) != (b.kind == Text) && a.kind != Null && b.kind != Null {
 		c.fail(UndefinedFunction, op, "operator does not exist: %v %s %v", a.kind, op, b.kind)
 	}
+	c.checkComparison(op, a, b)
 	holds := comparisons[op]
 	e := c.over(both, "?column?", func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
@@ -363,6 +405,7 @@ func (c *compiler) operator(n *nodes.A_Expr) *expression {
 		return e
 	case nodes.AEXPR_DISTINCT, nodes.AEXPR_NOT_DISTINCT:
 		both := typed(c.expression(n.Lexpr), c.expression(n.Rexpr))
+		c.checkComparison("distinct", both...)
 		same := n.Kind == nodes.AEXPR_NOT_DISTINCT
 		e := c.over(both, "?column?", func(f *frame) Value {
 			return BoolValue(equal(alike(both[0].eval(f), both[1].eval(f))) == same)
@@ -383,16 +426,16 @@ func (c *compiler) operator(n *nodes.A_Expr) *expression {
 	case nodes.AEXPR_LIKE, nodes.AEXPR_ILIKE:
 		return c.like(n, op)
 	}
+	c.refuseIf(n.Kind == nodes.AEXPR_SIMILAR, "similar", "SIMILAR TO")
 	c.beyond(op, "operator "+op+" in this form")
 	return nil
 }
 
 func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 	if n.Lexpr == nil {
+		c.refuseIf(op[0] == '@', op, "operator or variable prefix "+op)
+		c.refuseIf(op != "-", op, "operator "+op)
 		x := c.expression(n.Rexpr)
-		if op != "-" {
-			c.beyond(op, "operator "+op)
-		}
 		e := c.over([]*expression{x}, "?column?", func(f *frame) Value { return arithmetic('-', IntValue(0), x.eval(f)) })
 		e.kind = x.kind
 		return e
@@ -421,6 +464,11 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 	case "+", "-", "*", "/", "%":
 		return c.arithmetic(op, a, b)
 	case "||":
+		c.refuseOn(onInnoDB, op, "operator || (a logical OR there)")
+		c.refuseIf(a.textType() == "jsonb" || b.textType() == "jsonb", op, "operator || on jsonb")
+		if a.kind.isNumber() && b.kind.isNumber() {
+			c.refuseOn(onPostgres, op, "operator || on two numbers")
+		}
 		e := c.over([]*expression{a, b}, "?column?", func(f *frame) Value {
 			x, y := a.eval(f), b.eval(f)
 			if x.IsNull() || y.IsNull() {
@@ -436,6 +484,7 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 }
 
 func (c *compiler) arithmetic(op string, a, b *expression) *expression {
+	c.checkArithmetic(op, a, b)
 	both := typed(a, b)
 	a, b = both[0], both[1]
 	for _, x := range both {
@@ -443,14 +492,19 @@ func (c *compiler) arithmetic(op string, a, b *expression) *expression {
 			c.fail(UndefinedFunction, op, "operator does not exist: %v %s %v", a.kind, op, b.kind)
 		}
 	}
-	sign := op[0]
+	sign, narrow := op[0], a.narrow && b.narrow
 	e := c.over(both, "?column?", func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
 		if x.kind == Text || y.kind == Text {
 			x, y = alike(x, y)
 		}
-		return arithmetic(sign, x, y)
+		v := arithmetic(sign, x, y)
+		if v.kind == Int {
+			f.checkInteger(sign, x.n, y.n, v.n, narrow, a.widened || b.widened)
+		}
+		return v
 	})
+	e.narrow, e.widened = narrow, a.widened || b.widened
 	if a.kind != Null && b.kind != Null {
 		e.kind = max(a.kind, b.kind)
 	}
@@ -502,6 +556,7 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 		c.beyond("any", "ANY with operator "+op)
 	}
 	all := typed(append([]*expression{x}, c.list(items)...)...)
+	c.checkComparison("in", all...)
 	e := c.over(all, "?column?", func(f *frame) Value {
 		v := all[0].eval(f)
 		if v.IsNull() {
@@ -527,6 +582,9 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 
 func (c *compiler) like(n *nodes.A_Expr, op string) *expression {
 	a, b := c.expression(n.Lexpr), c.expression(n.Rexpr)
+	c.refuseIf(a.kind != Text && a.kind != Null, "like", "LIKE on "+a.kind.String())
+	c.caveat(onInnoDB, collationCaveat)
+	c.caveat(onSQLite, "LIKE is case-sensitive and escapes with a backslash, unlike SQLite's")
 	fold := n.Kind == nodes.AEXPR_ILIKE || strings.HasSuffix(op, "*")
 	e := c.over([]*expression{a, b}, "?column?", func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
@@ -667,8 +725,15 @@ func (c *compiler) booleanTest(n *nodes.BooleanTest) *expression {
 func (c *compiler) cast(n *nodes.TypeCast) *expression {
 	x := c.expression(n.Arg)
 	t := c.typeOf(n.TypeName)
-	e := c.over([]*expression{x}, t.name, func(f *frame) Value { return t.take(x.eval(f)) })
-	e.kind = t.kind
+	c.checkConversion(&column{name: "cast", typ: t}, x)
+	if t.kind == Text && t.most > 0 {
+		c.refuseOn(onInnoDB|onSQLite, "cast", "a cast to char or varchar(n)")
+	}
+	e := c.over([]*expression{x}, t.name, func(f *frame) Value { return t.cast(x.eval(f)) })
+	e.kind, e.narrow = t.kind, t.kind == Int && t.bits <= 32
+	if t.kind == Text && t.name != "text" {
+		e.origin = &column{typ: t}
+	}
 	e.certain = e.certain && (t.kind == Text && t.most == 0 || t.kind == x.kind && t.bits == 64)
 	if x.name != "?column?" {
 		e.name = x.name
@@ -708,8 +773,8 @@ func (c *compiler) caseOf(n *nodes.CaseExpr) *expression {
 		}
 		return otherwise.eval(f)
 	})
-	e.kind, e.certain = common(results), false
-	return e
+	e.certain = false
+	return c.unify(e, results)
 }
 
 func (c *compiler) extreme(n *nodes.MinMaxExpr) *expression {
@@ -721,12 +786,17 @@ func (c *compiler) extreme(n *nodes.MinMaxExpr) *expression {
 	e := c.over(args, name, func(f *frame) Value {
 		var best Value
 		for _, a := range args {
-			if v := a.eval(f); !v.IsNull() && (best.IsNull() || order(v, best) == want) {
+			v := a.eval(f)
+			if v.IsNull() && f.under(onInnoDB) {
+				return v
+			}
+			if !v.IsNull() && (best.IsNull() || order(v, best) == want) {
 				best = v
 			}
 		}
 		return best
 	})
-	e.kind, e.certain = common(args), false
-	return e
+	e.certain = false
+	c.checkComparison(name, args...)
+	return c.unify(e, args)
 }

@@ -34,15 +34,20 @@ func init() {
 			}
 			return a[0]
 		}},
-		"mod":    {2, 2, Null, false, func(_ *running, a []Value) Value { return arithmetic('%', a[0], a[1]) }},
-		"div":    {2, 2, Null, false, func(_ *running, a []Value) Value { return arithmetic('/', a[0], a[1]) }},
-		"floor":  {1, 1, Null, false, rounding(math.Floor)},
-		"ceil":   {1, 1, Null, false, rounding(math.Ceil)},
-		"round":  {1, 2, Null, false, round},
-		"length": {1, 1, Int, true, func(_ *running, a []Value) Value { return IntValue(int64(utf8.RuneCountInString(text(a[0])))) }},
-		"lower":  {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToLower(text(a[0]))) }},
-		"upper":  {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToUpper(text(a[0]))) }},
-		"md5":    {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0]))))) }},
+		"mod":   {2, 2, Null, false, func(_ *running, a []Value) Value { return arithmetic('%', a[0], a[1]) }},
+		"div":   {2, 2, Null, false, func(_ *running, a []Value) Value { return arithmetic('/', a[0], a[1]) }},
+		"floor": {1, 1, Null, false, rounding(math.Floor)},
+		"ceil":  {1, 1, Null, false, rounding(math.Ceil)},
+		"round": {1, 2, Null, false, round},
+		"length": {1, 1, Int, true, func(r *running, a []Value) Value {
+			if (&frame{run: r}).under(onInnoDB) { // in bytes
+				return IntValue(int64(len(text(a[0]))))
+			}
+			return IntValue(int64(utf8.RuneCountInString(text(a[0]))))
+		}},
+		"lower": {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToLower(text(a[0]))) }},
+		"upper": {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToUpper(text(a[0]))) }},
+		"md5":   {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0]))))) }},
 		"repeat": {2, 2, Text, false, func(_ *running, a []Value) Value {
 			if min(max(a[1].n, 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
 				raise(TooLarge, "the result of repeat is longer than the limit of 1 MiB")
@@ -80,8 +85,12 @@ func rounding(f func(float64) float64) func(*running, []Value) Value {
 	}
 }
 
-func round(_ *running, a []Value) Value {
+func round(r *running, a []Value) Value {
 	switch v := a[0]; {
+	case len(a) == 2 && a[1].n < 0:
+		panic(refusal(-1, "round with a negative number of places"))
+	case v.kind == Int && len(a) == 2 && (&frame{run: r}).under(onPostgres):
+		return rescale(v, int(min(a[1].n, 17)))
 	case v.kind == Numeric && len(a) == 2:
 		return rescale(v, int(min(max(a[1].n, 0), 17)))
 	case v.kind == Numeric:
@@ -109,9 +118,13 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 	if n.Over != nil {
 		c.beyond("over", "a window function")
 	}
+	c.refuseIf(len(path) > 1 && path[0] != "pg_catalog", path[0], "stored function "+strings.Join(path, "."))
+	c.refuseIf(n.FuncVariadic, "variadic", "VARIADIC")
 	if e := c.aggregate(name, n); e != nil {
 		return e
 	}
+	c.refuseIf(n.AggStar || n.AggDistinct || n.AggFilter != nil || n.AggOrder != nil, name, "aggregate function "+name)
+	c.refuseIf(name == "like_escape", "escape", "LIKE … ESCAPE")
 	if name == "nextval" && n.Args.Len() == 1 {
 		return c.nextval(n)
 	}
@@ -120,7 +133,11 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 		e := c.over(args, name, func(f *frame) Value {
 			var b strings.Builder
 			for _, a := range args {
-				if b.WriteString(a.eval(f).String()); b.Len() > maxValue {
+				v := a.eval(f)
+				if v.IsNull() && f.under(onInnoDB) {
+					return v
+				}
+				if b.WriteString(v.String()); b.Len() > maxValue {
 					break
 				}
 			}
@@ -130,6 +147,9 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 		return e
 	}
 	if name == "now" || name == "clock_timestamp" || name == "statement_timestamp" || name == "transaction_timestamp" {
+		if n.Args.Len() > 0 {
+			c.refuseOn(onPostgres, name, name+" with an argument")
+		}
 		return c.clock(nil)
 	}
 	fn, ok := functions[name]
@@ -140,11 +160,7 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 	if len(args) < fn.least || len(args) > fn.most {
 		c.fail(UndefinedFunction, name, "function %s does not exist with %d arguments", name, len(args))
 	}
-	for i, a := range args {
-		if a.literal && fn.kind != Text && name != "length" {
-			args[i] = typed(a, fixed(FloatValue(0)))[0]
-		}
-	}
+	c.typeArguments(name, args)
 	e := c.over(args, name, func(f *frame) Value {
 		values := make([]Value, len(args))
 		for i, a := range args {
@@ -158,7 +174,31 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 	if e.kind == Null && len(args) > 0 {
 		e.kind = args[0].kind
 	}
+	e.widened = e.kind == Int && (name == "floor" || name == "ceil" || name == "round" || name == "div")
 	return e
+}
+
+// typeArguments converts a function's literal arguments, and refuses those of another type.
+func (c *compiler) typeArguments(name string, args []*expression) {
+	if name == "round" || name == "mod" {
+		c.caveat(onSQLite, precisionCaveat)
+	}
+	onText := name == "length" || functions[name].kind == Text && name != "pg_sleep"
+	for i, a := range args {
+		wantsText := onText && i != 1
+		switch feature := "function " + name + " on " + a.kind.String(); {
+		case a.kind == Null:
+		case wantsText && a.kind != Text:
+			c.refuseOn(onPostgres, name, feature)
+		case wantsText:
+		case a.literal && (i == 1 || name == "mod" || name == "div"):
+			args[i] = typed(a, fixed(IntValue(0)))[0]
+		case a.literal:
+			args[i] = typed(a, fixed(FloatValue(0)))[0]
+		default:
+			c.refuseIf(!a.kind.isNumber() || (name == "div" || onText) && a.kind != Int, name, feature)
+		}
+	}
 }
 
 // stillness is what every clock shows. A transaction must not see when it runs: it would do
@@ -178,6 +218,10 @@ func (c *compiler) clock(n *nodes.SQLValueFunction) *expression {
 		}
 	}
 	e := fixed(TextValue(now))
-	e.name = name
+	e.name, e.origin = name, &column{typ: types["timestamp"]}
+	if name == "current_date" {
+		e.origin.typ = types["date"]
+	}
+	c.schemaCaveat(onAll, "the current time is always "+stillness)
 	return e
 }

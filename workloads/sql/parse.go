@@ -54,7 +54,7 @@ func (s *Source) fail(c Code, word, format string, args ...any) {
 
 // beyond ends it over something that is not understood here.
 func (s *Source) beyond(word, what string) {
-	s.fail(NotSupported, word, "%s is not supported (see docs/sql.md)", what)
+	s.fail(NotSupported, word, "%s", refusal(-1, what).Text)
 }
 
 // variables puts the variables of a script, :name, between quotes, so that they are names of
@@ -155,6 +155,9 @@ func (s *Source) parse(st *Statement) nodes.Node {
 		raise(LimitExceeded, "%v", err)
 	}
 	for at, t := range sqltext.Tokens(s.Text) {
+		if t.Text == "`" {
+			panic(refusal(at, "an identifier in backticks"))
+		}
 		if t.Unclosed {
 			panic(&Error{SyntaxError, t.Problem(), at})
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/internal/sqltext"
 	"interleave/txnproto"
 )
 
@@ -361,6 +362,7 @@ func (c *compiler) query(n *nodes.SelectStmt) (*query, []string) {
 		q.offset = c.expression(n.LimitOffset)
 	}
 	c.lockingOf(q, n)
+	c.checkQuery(q)
 	return q, heads
 }
 
@@ -499,7 +501,7 @@ func (c *compiler) lockingOf(q *query, n *nodes.SelectStmt) {
 		return
 	}
 	if q.grouped || q.distinct {
-		c.fail(NotSupported, "for", "FOR UPDATE is not allowed with aggregate functions, GROUP BY or DISTINCT")
+		c.fail(NotSupported, "for", sqltext.LockWithAggregate)
 	}
 	q.locks = map[int]*locking{}
 	for _, i := range n.LockingClause.Items {

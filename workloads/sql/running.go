@@ -82,6 +82,9 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 func (r *running) bounds(q *query, f *frame) (skip, most int) {
 	number := func(e *expression, what string) int {
 		v := convert(e.eval(f), Int, "bigint")
+		if v.n < 0 && e == q.offset {
+			raise("2201X", "OFFSET must not be negative")
+		}
 		if !v.IsNull() && v.n < 0 {
 			raise(InvalidLimit, "%s must not be negative", what)
 		}

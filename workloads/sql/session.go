@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -15,25 +16,26 @@ import (
 type Session struct {
 	Dialect *Dialect
 
-	db          *Database
-	open        bool // begin has been said
-	failed      bool // after an error
-	worked      bool // the transaction has read or written
-	readOnly    bool
-	rowLimit    int64          // replaces maxExamined if higher
-	unlimited   bool           // exempt from the row limits
-	level       txnproto.Level // of this transaction
-	next        txnproto.Level // of this or the next, where it does not say
-	usual       txnproto.Level // of those that do not say
-	lockTimeout time.Duration
-	database    txnproto.DatabaseLock // that of begin immediate
-	written     txnproto.Key          // a row that the transaction has changed, if it wrote any
-	wrote       bool
-	saves       []string // savepoints, the oldest first
-	bySave      bool     // the first of them has begun the transaction, and ends it
-	rand        rng.Stream
-	drawn       int
-	draws       *[]drawn
+	db           *Database
+	open         bool // begin has been said
+	failed       bool // after an error
+	worked       bool // the transaction has read or written
+	readOnly     bool
+	rowLimit     int64          // replaces maxExamined if higher
+	unlimited    bool           // exempt from the row limits
+	level        txnproto.Level // of this transaction
+	next         txnproto.Level // of this or the next, where it does not say
+	usual        txnproto.Level // of those that do not say
+	lockTimeout  time.Duration
+	usualTimeout time.Duration         // lockTimeout without SET LOCAL
+	database     txnproto.DatabaseLock // that of begin immediate
+	written      txnproto.Key          // a row that the transaction has changed, if it wrote any
+	wrote        bool
+	saves        []string // savepoints, the oldest first
+	bySave       bool     // the first of them has begun the transaction, and ends it
+	rand         rng.Stream
+	drawn        int
+	draws        *[]drawn
 }
 
 // drawn is a number that the session has taken from a sequence. A transaction that is run again
@@ -99,6 +101,9 @@ func (s *Session) Run(store Store, st *Statement, variable func(string) (Value, 
 	if s.failed && st.Verb != RollsBack && st.Verb != Commits && st.Verb != RollsBackTo {
 		return Answer{Err: s.Dialect.say(failedTransaction())}
 	}
+	if err := s.Dialect.refuses(st); err != nil {
+		return Answer{Err: err}
+	}
 	r := &running{Session: s, store: store, variable: variable}
 	a := Answer{Tag: st.tag}
 	switch st.Verb {
@@ -124,10 +129,13 @@ func (s *Session) Run(store Store, st *Statement, variable func(string) (Value, 
 // statement is nil where it could not be prepared.
 func (s *Session) Ask(store Store, text Source, variable func(string) (Value, bool)) (*Statement, Answer) {
 	st, err := s.db.Prepare(text)
+	if _, dry := store.(validator); dry && err == nil && st.Verb != Defines {
+		return st, Answer{Err: s.Dialect.refuses(st)}
+	}
 	if err == nil {
 		return st, s.Run(store, st, variable)
 	}
-	a := Answer{Err: err}
+	a := Answer{Err: s.Dialect.unprepared(text, err)}
 	switch {
 	case s.failed && err.Code != SyntaxError:
 		a.Err = failedTransaction()
@@ -160,7 +168,8 @@ func (s *Session) begin(r *running, st *Statement, a *Answer) {
 	case s.Dialect.BeginCommits:
 		a.Ends = Commit
 		s.over()
-	default:
+	default: // PostgreSQL warns, and applies the modes
+		s.setLevel(st, a)
 		return
 	}
 	s.open, s.level = true, st.Level
@@ -212,7 +221,7 @@ func (s *Session) setLevel(st *Statement, a *Answer) {
 	case !s.open:
 		return // likewise
 	}
-	if s.worked && st.Level != txnproto.DefaultLevel {
+	if s.worked && st.Level != txnproto.DefaultLevel && st.Level != cmp.Or(s.Level(nil), txnproto.ReadCommitted) {
 		a.Err = errorf(ActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query")
 		return
 	}
@@ -248,6 +257,7 @@ func (s *Session) end(r *running, st *Statement, a *Answer) {
 
 // over forgets the transaction.
 func (s *Session) over() {
+	s.lockTimeout = s.usualTimeout
 	s.open, s.failed, s.worked, s.readOnly, s.level, s.saves = false, false, false, false, txnproto.DefaultLevel, nil
 	s.database, s.wrote, s.bySave, s.next = txnproto.DatabaseAsNeeded, false, false, txnproto.DefaultLevel
 }
@@ -324,6 +334,9 @@ func (r *running) execute(st *Statement, a *Answer) {
 	if r.readOnly && st.change != nil {
 		raise(ReadOnlyTransaction, "cannot execute %s in a read-only transaction", strings.Fields(st.tag)[0])
 	}
+	if r.readOnly && st.query != nil {
+		r.checkReadOnly(st.query)
+	}
 	if st.change != nil {
 		r.writes = true
 	}
@@ -334,7 +347,7 @@ func (r *running) execute(st *Statement, a *Answer) {
 		return
 	case st.define != nil:
 		if r.store != Store(&r.db.rows) {
-			raise(NotSupported, "%s is not supported in a concurrent session: move it to the schema or setup statements", st.tag)
+			raise(NotSupported, "concurrent DDL (%s) is not supported: move it to the schema or setup statements", st.tag)
 		}
 		st.define(r.db)
 		return
@@ -358,6 +371,9 @@ func (r *running) execute(st *Statement, a *Answer) {
 // draw returns the next number of a sequence. Numbers are not given back, and a transaction that
 // is run again has those that it had.
 func (s *Session) draw(q *sequence) int64 {
+	if s.readOnly {
+		raise(ReadOnlyTransaction, "cannot execute nextval() in a read-only transaction")
+	}
 	if s.drawn < len(*s.draws) && (*s.draws)[s.drawn].from == q {
 		s.drawn++
 		return (*s.draws)[s.drawn-1].n

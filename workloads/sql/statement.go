@@ -1,8 +1,10 @@
 package sql
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/pgplex/pgparser/nodes"
@@ -30,6 +32,8 @@ type Statement struct {
 	readOnly *bool            // what begin or set transaction says of it
 	name     string           // of a savepoint
 	define   func(*Database)
+
+	deviations []deviation
 }
 
 // Verb is what a statement does to its transaction.
@@ -51,9 +55,11 @@ const (
 
 // Prepare makes one statement ready, against the tables there are. The error names the place.
 func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
+	defer d.reclassify(t, &err)
 	defer catch(&err)
 	s = &Statement{Source: t}
 	d.newCompiler(s).statement(s, s.parse(s))
+	s.deviations = d.deviations
 	s.query.checkSeries()
 	if s.change != nil {
 		s.change.query.checkSeries()
@@ -62,11 +68,12 @@ func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
 }
 
 func (d *Database) newCompiler(s *Statement) *compiler {
-	d.compiled = 0
+	d.compiled, d.deviations = 0, slices.Clone(d.schemaDeviations)
 	return &compiler{Source: &s.Source, db: d, scope: &scope{}}
 }
 
 func (c *compiler) statement(s *Statement, n nodes.Node) {
+	c.checkClauses(n)
 	switch n := n.(type) {
 	case *nodes.SelectStmt:
 		s.query, s.Columns = c.query(n)
@@ -106,20 +113,25 @@ func (c *compiler) statement(s *Statement, n nodes.Node) {
 				c.db.empty(c.tableNamed(r.(*nodes.RangeVar)))
 			}
 		})
-	case *nodes.VacuumStmt: // there is nothing to clean up
-		s.Verb, s.tag, s.do = Sets, "VACUUM", func(*running) {}
+	case *nodes.VacuumStmt:
+		c.vacuum(s, n)
+	case *nodes.LockStmt:
+		c.beyond("lock", "LOCK TABLE")
+	case *nodes.CreateTableAsStmt:
+		c.beyond("as", "CREATE TABLE AS or a materialized view")
 	default:
 		word := s.Text
 		if i := strings.IndexAny(word, " \t\r\n("); i > 0 {
 			word = word[:i]
 		}
 		what := strings.ToLower(word)
-		if words := strings.Fields(strings.Replace(strings.ToLower(sqltext.Excerpt(s.Text)), " or replace", "", 1)); len(words) > 1 && (what == "create" || what == "alter") {
+		if words := strings.Fields(strings.Replace(strings.ToLower(sqltext.Excerpt(s.Text)), " or replace", "", 1)); len(words) > 1 && (what == "create" || what == "alter" || what == "set") {
 			what += " " + words[1]
 		}
-		c.beyond(word, strings.ToUpper(what))
+		c.beyond(word, cmp.Or(outOfScope(sqltext.OutlineOf(c.Text)), strings.ToUpper(what)))
 	}
 	if s.change != nil {
+		c.checkChange(s.change)
 		s.Columns = s.change.heads
 	}
 }
@@ -137,6 +149,7 @@ func (c *compiler) transaction(s *Statement, n *nodes.TransactionStmt) {
 	if n.Chain {
 		c.beyond("chain", "AND CHAIN")
 	}
+	c.refuseIf(s.Mode == "concurrent", "concurrent", "BEGIN CONCURRENT")
 	s.name = n.Savepoint
 	switch n.Kind {
 	case nodes.TRANS_STMT_BEGIN, nodes.TRANS_STMT_START:
@@ -170,7 +183,7 @@ func (c *compiler) modes(s *Statement, l *nodes.List) {
 		value := argument(d.Arg)
 		switch d.Defname {
 		case "transaction_isolation":
-			s.Level = levels[strings.ToLower(value)]
+			s.Level = c.levelNamed(d.Defname, value)
 		case "transaction_read_only":
 			only := value == "1" || value == "true" || value == "t"
 			s.readOnly = &only
@@ -195,46 +208,6 @@ func argument(n nodes.Node) string {
 		return fmt.Sprint(v.Boolval)
 	default:
 		return ""
-	}
-}
-
-func (c *compiler) set(s *Statement, n *nodes.VariableSetStmt) {
-	s.Verb, s.tag, s.do = Sets, "SET", func(*running) {}
-	value := ""
-	if n.Args != nil && len(n.Args.Items) > 0 {
-		value = argument(n.Args.Items[0])
-	}
-	switch name := strings.ToLower(n.Name); name {
-	case "transaction":
-		s.Verb = SetsLevel
-		c.modes(s, n.Args)
-	case "session characteristics":
-		m := &Statement{}
-		c.modes(m, n.Args)
-		s.do = func(r *running) { r.usual = m.Level }
-	case "default_transaction_isolation":
-		l, ok := levels[strings.ToLower(value)]
-		if !ok {
-			c.fail(InvalidParameter, name, "invalid value for parameter %q: %q", name, value)
-		}
-		s.do = func(r *running) { r.usual = l }
-	case "transaction_isolation":
-		s.Verb, s.Level = SetsLevel, levels[strings.ToLower(value)]
-	case "lock_timeout", "innodb_lock_wait_timeout":
-		if name != "lock_timeout" {
-			value += "s"
-		}
-		d, err := milliseconds(value)
-		if err != nil {
-			c.fail(InvalidParameter, name, "invalid value for parameter %q: %q", name, value)
-		}
-		s.do = func(r *running) { r.lockTimeout = d }
-	case "deadlock_timeout", "statement_timeout", "idle_in_transaction_session_timeout", "client_min_messages", "synchronous_commit", "search_path", "application_name":
-		if name == "statement_timeout" && value != "0" {
-			c.beyond(name, "statement_timeout")
-		}
-	default:
-		c.beyond(n.Name, "SET "+n.Name)
 	}
 }
 
@@ -277,6 +250,7 @@ func (d *Database) Exec(file string, t Source, variable func(string) (Value, boo
 		}
 		a := s.Run(&d.rows, st, variable)
 		all = append(all, a)
+		d.keepSchemaDeviations()
 		if a.Ends != GoesOn {
 			d.rows.End(a.Ends == Commit)
 		}

@@ -292,6 +292,9 @@ func numeric(r *big.Int, scale, want int) Value {
 		}
 		last := new(big.Int)
 		r.QuoRem(r, big.NewInt(10), last)
+		if scale-1 > want { // only the first dropped digit decides
+			last.SetInt64(0)
+		}
 		if d := last.Int64(); d >= 5 {
 			r.Add(r, big.NewInt(1))
 		} else if d <= -5 {
@@ -420,6 +423,7 @@ func parseValue(s string, k Kind, name string) Value {
 		}
 	default:
 	}
+	refuseUnreadInput(s, k)
 	raise(InvalidText, "invalid input syntax for type %s: %q", name, s)
 	return Value{}
 }

@@ -1,0 +1,121 @@
+package sql
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/input"
+	"interleave/internal/sqltext"
+	"interleave/txnproto"
+)
+
+// systems is a set of dialects.
+type systems uint8
+
+const (
+	onPostgres systems = 1 << iota
+	onInnoDB
+	onSQLite
+	onAll = onPostgres | onInnoDB | onSQLite
+)
+
+func (d *Dialect) system() systems {
+	switch d {
+	case InnoDB:
+		return onInnoDB
+	case SQLite:
+		return onSQLite
+	default:
+		return onPostgres
+	}
+}
+
+// deviation is a known difference from some real systems. Statements are prepared before their
+// dialect is known, so they carry the deviations of all dialects.
+type deviation struct {
+	on      systems
+	text    string // the caveat, or the refused feature
+	word    string // that a refusal points at; "" for a caveat
+	lasting bool   // if found in the schema, it applies to all later statements
+}
+
+func (c *compiler) deviate(v deviation) {
+	if !slices.Contains(c.db.deviations, v) {
+		c.db.deviations = append(c.db.deviations, v)
+	}
+}
+
+func (c *compiler) caveat(on systems, text string) { c.deviate(deviation{on: on, text: text}) }
+
+func (c *compiler) schemaCaveat(on systems, text string) {
+	c.deviate(deviation{on: on, text: text, lasting: true})
+}
+
+func (c *compiler) refuseOn(on systems, word, feature string) {
+	c.deviate(deviation{on: on, text: feature, word: word})
+}
+
+// keepSchemaDeviations is called after each statement of a schema.
+func (d *Database) keepSchemaDeviations() {
+	const limit = 20
+	kept := slices.DeleteFunc(slices.Clone(d.deviations), func(v deviation) bool { return !v.lasting })
+	d.schemaDeviations = kept[:min(len(kept), limit)]
+}
+
+// refuses returns the error for a statement that this dialect would simulate wrongly, or nil.
+func (d *Dialect) refuses(s *Statement) *Error {
+	for _, v := range s.deviations {
+		if v.word != "" && v.on&d.system() != 0 {
+			return refusal(s.find(v.word), "under "+d.Name+", "+v.text)
+		}
+	}
+	return nil
+}
+
+// borrowedSyntax is accepted in every dialect, so that one script can compare protocols.
+var borrowedSyntax = []struct {
+	missing systems
+	phrases []string
+}{
+	{onPostgres | onInnoDB, []string{"^ begin immediate", "^ begin exclusive", "^ begin deferred", "^ pragma"}},
+	{onPostgres | onSQLite, []string{"lock in share mode", "with consistent snapshot", "innodb_lock_wait_timeout"}},
+	{onInnoDB | onSQLite, []string{
+		"::", "ilike", "array", "generate_series (", "nextval (", "pg_sleep (", "div (", "limit all", "limit null", "from only",
+		"for read only", "^ abort", "^ table", "^ begin read",
+	}},
+	{onInnoDB, []string{
+		"on conflict", "for key share", "for no key update", "nulls first", "nulls last", "distinct from", "default values",
+		"random (", "lock_timeout", "session characteristics", "default_transaction_isolation", "^ end", "^ begin transaction",
+	}},
+	{onSQLite, []string{"^ set", "^ start transaction", "fetch first", "now (", "greatest (", "least (", "repeat (", "lpad (", "md5 ("}},
+}
+
+// Lacks returns the caveats of a statement and its schema, one per line: what the system does not
+// have, and what the simulator accepts but does not model. It returns "" if there are none.
+func (d *Dialect) Lacks(s *Statement) string {
+	var all []string
+	switch {
+	case d == SQLite && s.query != nil && len(s.query.locks) > 0:
+		all = append(all, "SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead")
+	case d != Postgres && s.Verb == Begins && s.Level != txnproto.DefaultLevel:
+		all = append(all, "BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level")
+	}
+	o := sqltext.OutlineOf(s.Text)
+	for _, b := range borrowedSyntax {
+		if b.missing&d.system() == 0 {
+			continue
+		}
+		if name, at := o.Find(b.phrases...); at >= 0 {
+			all = append(all, name+" is accepted here, but is not valid in the "+d.Name+" dialect")
+		}
+	}
+	if d == InnoDB && o.Has(`"`) {
+		all = append(all, "double quotes enclose identifiers, as with sql_mode ANSI_QUOTES")
+	}
+	for _, v := range s.deviations {
+		if v.word == "" && v.on&d.system() != 0 {
+			all = append(all, input.Printable(v.text))
+		}
+	}
+	return strings.Join(all, "\n")
+}

@@ -1,0 +1,161 @@
+package sql
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/sqltext"
+)
+
+// An error is reported as the server's only if a real server would raise it too. If the statement
+// may be valid there, the error becomes a refusal, which ends the run without a verdict.
+
+// validator is a store in which Session.Ask runs nothing, and only reports errors.
+type validator interface{ ValidateOnly() }
+
+func refusal(at int, feature string) *Error {
+	return &Error{Code: NotSupported, Text: feature + " is not supported (see docs/sql.md)", At: at}
+}
+
+// foreignSyntax is MySQL and SQLite syntax that PostgreSQL's grammar rejects.
+var foreignSyntax = []string{
+	"on duplicate key update", "^ insert ignore", "^ insert or replace", "^ insert or ignore", "^ insert or", "^ update or",
+	"^ replace", "^ lock tables", "^ unlock tables", "^ set global", "^ set names", "auto_increment", "autoincrement",
+	"unsigned", "engine =", "without rowid", "force index", "use index", "ignore index", "indexed by", "straight_join",
+	"for update wait", "lock in share mode", "div", "regexp", "rlike", "glob", "xor", "interval",
+}
+
+// otherCommands start statements of which the parser knows only some forms, or none.
+var otherCommands = strings.Fields(`alter analyze attach call check checksum create deallocate declare delimiter desc
+	describe detach do drop execute explain flush get grant handler help kill load lock merge optimize pragma prepare reindex
+	rename repair reset revoke set show signal truncate unlock use vacuum with xa`)
+
+// systemColumns includes the MySQL keywords that PostgreSQL's grammar reads as columns.
+var systemColumns = strings.Fields(`ctid xmin xmax cmin cmax tableoid oid rowid _rowid _rowid_ utc_timestamp utc_date
+	utc_time sql_no_cache sql_cache sql_calc_found_rows high_priority straight_join distinctrow`)
+
+// reclassify replaces an error of Prepare with a refusal where a server may accept the statement.
+func (d *Database) reclassify(t Source, err **Error) {
+	e := *err
+	if e == nil {
+		return
+	}
+	t.Text = sqltext.Plain(t.Text)
+	o := sqltext.OutlineOf(t.Text)
+	at, feature := e.At, ""
+	switch word := t.wordAt(e.At); e.Code {
+	case SyntaxError:
+		if strings.HasPrefix(e.Text, "syntax error") {
+			at, feature = unparsedFeature(t, o, e.At)
+		}
+	case UndefinedTable:
+		switch {
+		case strings.HasPrefix(word, "pg_"), strings.HasPrefix(word, "sqlite_"), word == "dual":
+			feature = "system table " + word
+		case word == "ignore", word == "low_priority":
+			feature = "UPDATE " + strings.ToUpper(word)
+		case d.sequence(word) != nil:
+			feature = "reading sequence " + word + " as a table"
+		}
+	case UndefinedColumn:
+		if slices.Contains(systemColumns, word) {
+			feature = "system column or keyword " + word
+		}
+	case AmbiguousColumn:
+		if o.Has("using (") {
+			feature = "an unqualified column of JOIN … USING"
+		}
+	case InvalidText:
+		if o.Has("generate_series (") {
+			feature = "generate_series with a non-integer value"
+		}
+	case GroupingError:
+		if o.Has("group by") && strings.HasPrefix(e.Text, "column") {
+			feature = "an output expression that is neither an aggregate nor repeated exactly in GROUP BY"
+		}
+	default:
+	}
+	if feature != "" {
+		*err = refusal(at, feature)
+	}
+}
+
+// wordAt returns the token at an offset in lower case, or "".
+func (s *Source) wordAt(at int) string {
+	if at < 0 || at >= len(s.Text) {
+		return ""
+	}
+	return strings.ToLower(sqltext.Next(s.Text[at:]).Text)
+}
+
+// unparsedFeature names the feature behind a syntax error at an offset, or returns "".
+func unparsedFeature(t Source, o sqltext.Outline, failed int) (at int, feature string) {
+	if feature := outOfScope(o); feature != "" {
+		return 0, feature
+	}
+	if name, at := o.Find(foreignSyntax...); at >= 0 {
+		return at, "the MySQL or SQLite syntax " + name
+	}
+	switch verb, word := t.wordAt(0), t.wordAt(failed); {
+	case (verb == "update" || verb == "delete") && (word == "limit" || word == "order"):
+		return failed, strings.ToUpper(verb) + " with ORDER BY or LIMIT"
+	case o.Has(`\`):
+		_, at := o.Find(`\`)
+		return at, "psql meta-command " + sqltext.Excerpt(t.Text[at:])
+	case o.Has("?"):
+		return failed, "the parameter placeholder ?"
+	case verb == "create" && o.Has("^ create table"): // never part of a run, and the error is more precise
+		return 0, ""
+	case slices.Contains(otherCommands, verb):
+		return failed, `the statement "` + sqltext.Excerpt(t.Text) + `"`
+	}
+	return 0, ""
+}
+
+// outOfScope names a feature that is deliberately not modelled, in any dialect's syntax.
+func outOfScope(o sqltext.Outline) string {
+	switch {
+	case !o.Has("^ create", "^ alter"):
+		return ""
+	case o.Has("partition by", "partition of", "attach partition", "detach partition") && !o.Has("over"):
+		return "table partitioning"
+	case o.Has("^ create table", "^ alter"):
+		return ""
+	}
+	if name, at := o.Find("create function", "replace function", "trigger", "function", "procedure"); at >= 0 {
+		return "CREATE " + name[strings.LastIndexByte(name, ' ')+1:]
+	}
+	return ""
+}
+
+// unprepared returns the error of a statement that Prepare rejects under PostgreSQL's rules.
+func (d *Dialect) unprepared(t Source, err *Error) *Error {
+	if d.system() == onPostgres {
+		return err
+	}
+	o, word := sqltext.OutlineOf(t.Text), t.wordAt(err.At)
+	switch {
+	case err.Text == sqltext.LockWithAggregate:
+		return refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
+	case strings.HasPrefix(err.Text, missingFrom):
+		return &Error{UndefinedColumn, err.Text, err.At}
+	case err.Code == SyntaxError && (err.At != 0 || word == "" || !isWord(word[0])): // else an unknown command
+		return d.uncertain(err)
+	case err.Code == UndefinedColumn && strings.HasPrefix(word, `"`):
+		return refusal(err.At, "a string in double quotes")
+	case err.Code == UndefinedColumn && o.Has("select") && o.Count(word) > 1: // perhaps an output alias
+		return d.uncertain(err)
+	}
+	return err
+}
+
+// uncertain refuses a statement that fails in PostgreSQL, but may succeed in this dialect.
+func (d *Dialect) uncertain(err *Error) *Error {
+	return refusal(err.At, "under "+d.Name+", SQL that PostgreSQL rejects ("+err.Text+")")
+}
+
+// dependsOnTyping reports whether an error follows from PostgreSQL's rules for types and names.
+// MySQL and SQLite often convert the value or return null instead.
+func (c Code) dependsOnTyping() bool {
+	return len(c) == 5 && c != UndefinedParameter && (c[:2] == "21" || c[:2] == "22" || c[:2] == "42")
+}

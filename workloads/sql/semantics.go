@@ -1,0 +1,110 @@
+package sql
+
+import (
+	"math/bits"
+	"slices"
+)
+
+// These checks find where a compiled statement means something else on a real system.
+
+// comparesText adds the collation caveat if any of the compared values is text.
+func (c *compiler) comparesText(values ...*expression) {
+	if slices.ContainsFunc(values, func(e *expression) bool { return e.kind == Text && e.textType() == "" && !e.literal }) {
+		c.caveat(onInnoDB, collationCaveat)
+	}
+}
+
+const collationCaveat = "text comparisons are case-sensitive; MySQL's default collation ignores case"
+
+// checkQuery records the deviations of a compiled query.
+func (c *compiler) checkQuery(q *query) {
+	c.comparesText(q.groups...)
+	c.checkGrouping(q)
+	if q.distinct {
+		c.comparesText(q.output...)
+	}
+	for _, s := range q.sort {
+		c.comparesText(s.by)
+		if q.distinct && s.by.origin != nil && !hasColumn(q.output, s.by.origin) && s.by.origin.name != "" {
+			c.refuseOn(onPostgres, "order", "DISTINCT with a sort key outside the select list")
+		}
+		if s.nullFirst == s.down && (s.by.origin == nil || !s.by.origin.notNull) {
+			c.caveat(onInnoDB|onSQLite, "nulls sort last, as in PostgreSQL; MySQL and SQLite sort them first")
+		}
+	}
+	for _, a := range q.aggregates {
+		if a.distinct || a.name != "count" {
+			c.comparesText(a.args...)
+		}
+		if a.name == "avg" {
+			c.caveat(onInnoDB|onSQLite, precisionCaveat)
+		}
+		for _, x := range a.args {
+			c.refuseIf(x.outside && x.parts == 0, a.name, "an aggregate over an outer query's columns")
+			if x.kind == Bool && a.name != "count" {
+				c.refuseOn(onPostgres, a.name, a.name+" of a boolean")
+			}
+		}
+	}
+	for _, p := range q.parts {
+		for _, e := range p.series {
+			c.refuseIf(e.kind != Int && e.kind != Null, "generate_series", "generate_series over non-integers")
+		}
+	}
+}
+
+func hasColumn(list []*expression, col *column) bool {
+	return slices.ContainsFunc(list, func(e *expression) bool { return e.origin == col })
+}
+
+// checkGrouping refuses a column of * or HAVING that has no single value in its group.
+func (c *compiler) checkGrouping(q *query) {
+	if len(q.groups) == 0 || hasColumn(q.groups, nil) {
+		return
+	}
+	for _, e := range c.unaggregated {
+		t := q.parts[bits.TrailingZeros64(e.parts)].table
+		if t == nil || hasColumn(q.groups, e.origin) {
+			continue
+		}
+		ungrouped := func(at int) bool { return !hasColumn(q.groups, &t.columns[at]) }
+		c.refuseIf(len(t.key.columns) == 0 || slices.ContainsFunc(t.key.columns, ungrouped), "group", "the ungrouped column "+e.name)
+	}
+}
+
+const precisionCaveat = "fractions are computed and printed as in PostgreSQL"
+
+// checkChange records the deviations of a compiled INSERT or UPDATE.
+func (c *compiler) checkChange(m *changing) {
+	t := m.table
+	for i, at := range m.columns {
+		col := &t.columns[at]
+		if slices.Contains(m.columns[:i], at) {
+			c.fail(DuplicateColumn, col.name, "column %q specified more than once", col.name)
+		}
+		given := slices.ContainsFunc(m.rows, func(row []*expression) bool { return row[i] != nil }) ||
+			m.rows == nil && (m.values == nil || m.values[i] != nil)
+		if col.generatedAlways && given && c.find("overriding") < 0 {
+			c.refuseOn(onAll, col.name, "a value for the GENERATED ALWAYS column "+col.name)
+		}
+		unique := slices.Contains(t.key.columns, at) ||
+			slices.ContainsFunc(t.indexes, func(x *index) bool { return x.unique && slices.Contains(x.columns, at) })
+		if unique {
+			c.comparesText(&expression{kind: col.typ.kind, origin: col})
+		}
+		for _, row := range m.rows {
+			c.checkAssignment(col, row[i])
+		}
+		if m.values != nil {
+			c.checkAssignment(col, m.values[i])
+		} else if m.query != nil {
+			c.checkAssignment(col, m.query.output[i])
+		}
+	}
+	for i, at := range m.conflict.columns {
+		c.checkAssignment(&t.columns[at], m.conflict.values[i])
+	}
+	if len(t.refers)+len(t.referred) > 0 {
+		c.caveat(onSQLite, "foreign keys are enforced, as after PRAGMA foreign_keys = on")
+	}
+}

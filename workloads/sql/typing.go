@@ -1,0 +1,174 @@
+package sql
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Values have fewer kinds than SQL has types. This file finds the places where that matters.
+
+// textType returns the type of a value that is represented as text but is not a string, or "".
+func (e *expression) textType() string {
+	if e.origin == nil || e.kind != Text {
+		return ""
+	}
+	if name := e.origin.typ.name; name != "text" && !strings.HasPrefix(name, "character") {
+		name, _, _ = strings.Cut(name, " ")
+		return name
+	}
+	return ""
+}
+
+var (
+	timeLayouts = map[string]string{"date": time.DateOnly, "time": "15:04:05.999999", "timestamp": "2006-01-02 15:04:05.999999"}
+	uuidForm    = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+)
+
+// canonical reports whether text is the form in which a server prints a value of the type.
+func canonical(typ, text string) bool {
+	if layout, ok := timeLayouts[typ]; ok {
+		t, err := time.Parse(layout, text)
+		return err == nil && t.Format(layout) == text
+	}
+	return typ == "uuid" && uuidForm.MatchString(text)
+}
+
+// needsConversion reports whether a server may change e's text when it converts it to typ.
+func (e *expression) needsConversion(typ string) bool {
+	if e.literal {
+		return !canonical(typ, e.eval(nil).s)
+	}
+	return e.kind != Null && e.textType() != typ
+}
+
+func (c *compiler) keptAsText(typ string) {
+	c.schemaCaveat(onPostgres|onInnoDB, typ+" values are stored and compared as written, without validation or conversion")
+}
+
+// checkComparison examines values that are compared with each other.
+func (c *compiler) checkComparison(op string, values ...*expression) {
+	c.comparesText(values...)
+	at := slices.IndexFunc(values, func(e *expression) bool { return e.origin != nil })
+	if at < 0 {
+		return
+	}
+	column := values[at]
+	typ := column.textType()
+	for _, e := range values {
+		switch {
+		case typ != "" && e.needsConversion(typ):
+			c.keptAsText(typ)
+		case column.origin.typ.pads && e.literal && strings.HasSuffix(e.eval(nil).s, " "):
+			c.refuseOn(onPostgres|onInnoDB, op, "comparing char(n) with trailing spaces")
+		case column.origin.typ.name == "real":
+			c.caveat(onPostgres, "real values are compared in double precision")
+		case column.kind == Text && e.kind.isNumber():
+			c.beyond(op, "comparing text with a number")
+		}
+	}
+}
+
+func (c *compiler) checkArithmetic(op string, a, b *expression) {
+	for _, x := range []*expression{a, b} {
+		c.refuseIf(x.textType() != "", op, "operator "+op+" on "+x.textType())
+		// Such a value may be a date from a subquery or an aggregate.
+		c.refuseIf(x.kind == Text && x.origin == nil && !x.literal, op, "operator "+op+" on a computed date, time or text")
+		if x.kind == Numeric {
+			c.caveat(onSQLite, precisionCaveat)
+		}
+		if x.kind == Numeric && op == "/" {
+			c.caveat(onAll, "a decimal quotient has up to 16 decimal places; a server may keep more or fewer")
+		}
+	}
+	c.refuseIf(a.literal && b.literal, op, "operator "+op+" on two strings")
+}
+
+// cast is take for an explicit cast, which truncates a string that is too long.
+func (t *Type) cast(v Value) Value {
+	if t.kind == Text && t.most > 0 && !v.IsNull() {
+		text := []rune(convert(v, Text, t.name).s)
+		v = TextValue(string(text[:min(len(text), t.most)]))
+	}
+	return t.take(v)
+}
+
+// checkConversion examines a value that is cast to, or stored in, the type of col.
+func (c *compiler) checkConversion(col *column, e *expression) {
+	if typ := (&expression{kind: col.typ.kind, origin: col}).textType(); typ != "" && e.needsConversion(typ) {
+		c.keptAsText(typ)
+	}
+	if col.typ.kind == Int && (e.kind == Numeric || e.kind == Float) {
+		c.refuseOn(onSQLite, col.name, "converting a fraction to an integer")
+	}
+}
+
+// checkAssignment examines a value for a column; nil is its default.
+func (c *compiler) checkAssignment(col *column, e *expression) {
+	if e == nil {
+		return
+	}
+	c.checkConversion(col, e)
+	if col.sequence != nil {
+		c.schemaCaveat(onInnoDB, "explicit values do not advance a serial column, unlike AUTO_INCREMENT; 0 and null do not generate one")
+	}
+	to := col.typ.kind
+	if !e.literal && e.kind != Null && to != Text && to != e.kind && !(to.isNumber() && e.kind.isNumber()) {
+		c.refuseOn(onPostgres, col.name, "assigning "+e.kind.String()+" to the "+col.typ.name+" column "+col.name)
+	}
+}
+
+// unify gives the result of CASE, COALESCE, GREATEST or LEAST the common kind of its branches.
+func (c *compiler) unify(e *expression, branches []*expression) *expression {
+	e.kind = common(branches)
+	mixed := false
+	for _, b := range branches {
+		if b.kind == Null || e.kind == Null || b.kind == e.kind {
+			if b.textType() != "" {
+				e.origin = &column{typ: b.origin.typ}
+			}
+			continue
+		}
+		mixed = true
+		if !b.kind.isNumber() || !e.kind.isNumber() {
+			c.refuseIf(!b.literal, e.name, strings.ToUpper(e.name)+" with values of different types")
+			c.refuseOn(onInnoDB|onSQLite, e.name, strings.ToUpper(e.name)+" with values of different types")
+		}
+	}
+	if eval, kind := e.eval, e.kind; mixed {
+		e.eval = func(f *frame) Value { return convert(eval(f), kind, kind.String()) }
+		e.certain = false
+	}
+	return e
+}
+
+// under reports whether the frame belongs to a session of one of these dialects. Constant folding
+// and generated rows have no session.
+func (f *frame) under(on systems) bool {
+	return f != nil && f.run != nil && f.run.Session != nil && f.run.Dialect.system()&on != 0
+}
+
+// checkInteger examines the integer result v of x op y. See expression for the flags.
+func (f *frame) checkInteger(op byte, x, y, v int64, narrow, widened bool) {
+	if narrow && (v > math.MaxInt32 || v < math.MinInt32) && f.under(onPostgres) {
+		raise(OutOfRange, "integer out of range")
+	}
+	if op == '/' && widened && x%y != 0 && f.under(onPostgres) {
+		panic(refusal(-1, "inexact division of an uncast floor, ceil, round, div or sum(bigint)"))
+	}
+	if op == '/' && x%y != 0 && f.under(onInnoDB) {
+		panic(refusal(-1, "under innodb, integer division with a remainder"))
+	}
+}
+
+var specialNumber = regexp.MustCompile(`(?i)^[+-]?(nan|inf(inity)?|[\d.]+e[+-]?\d+|0[xob][\da-f_]+|\d+(_\d+)+|\d{19,})$`)
+
+// refuseUnreadInput refuses text that parseValue cannot read, but PostgreSQL may.
+func refuseUnreadInput(text string, k Kind) {
+	abbreviated := slices.Contains([]string{"tr", "tru", "fa", "fal", "fals", "ye", "of"}, strings.ToLower(text))
+	if k == Bool && abbreviated || k.isNumber() && specialNumber.MatchString(text) {
+		panic(refusal(-1, "the "+k.String()+" input '"+text+"'"))
+	}
+}
