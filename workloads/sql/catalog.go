@@ -60,10 +60,11 @@ type table struct {
 	key      index // the rows themselves, by their primary key
 	indexes  []*index
 	checks   []check
-	refers   []*reference // to other tables
-	referred []*reference // by others
-	numbers  sequence     // of rows without a primary key
-	short    numbering    // of rows whose place is no small number, for indexes that are not unique
+	refers   []*reference   // to other tables
+	referred []*reference   // by others
+	written  []txnproto.Key // rows that clients have tried to write; see noteWrite
+	numbers  sequence       // of rows without a primary key
+	short    numbering      // of rows whose place is no small number, for indexes that are not unique
 }
 
 type column struct {
@@ -93,15 +94,6 @@ type index struct {
 	direct  bool      // the place is the one column's value
 	whole   bool      // the last of several columns is an integer
 	ordered bool      // not unique: by the value of its one column
-}
-
-// reference is a foreign key.
-type reference struct {
-	name     string
-	from, to *table
-	columns  []int
-	index    *index // of the columns that it refers to
-	cascades bool
 }
 
 // numbering gives numbers from 0 up to values, in the order in which they come up first.

@@ -173,8 +173,12 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 	if at >= 0 {
 		with = "_" + t.columns[at].name
 	}
-	if k.Deferrable || k.Initdeferred {
-		c.beyond("deferrable", "a deferrable constraint")
+	if (k.Deferrable || k.Initdeferred) && k.Contype != nodes.CONSTR_FOREIGN ||
+		k.Contype == nodes.CONSTR_ATTR_DEFERRABLE || k.Contype == nodes.CONSTR_ATTR_DEFERRED {
+		c.beyond("deferrable", "a deferrable constraint other than a foreign key")
+	}
+	if k.NullsNotDistinct {
+		c.beyond("nulls", "NULLS NOT DISTINCT")
 	}
 	name := func(suffix string) string {
 		if k.Conname != "" {
@@ -200,7 +204,11 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 		s := &scope{}
 		inner := &compiler{Source: c.Source, db: c.db, scope: s}
 		inner.addTable(&nodes.RangeVar{Relname: t.name})
-		t.checks = append(t.checks, check{name("_check"), inner.condition(k.RawExpr)})
+		added := check{name("_check"), inner.condition(k.RawExpr)}
+		if !k.SkipValidation {
+			c.db.validateCheck(t, added)
+		}
+		t.checks = append(t.checks, added)
 	case nodes.CONSTR_UNIQUE:
 		columns := c.keyColumns(t, k, at)
 		if with == "" {
@@ -236,43 +244,6 @@ func (c *compiler) addIndex(t *table, x *index) {
 			s.set(entry, int64Word(k), true)
 		}
 	}
-}
-
-func (c *compiler) refer(t *table, k *nodes.Constraint, at int, name func(string) string) {
-	f := &reference{from: t, to: c.tableNamed(k.Pktable)}
-	f.columns = []int{at}
-	if at < 0 {
-		f.columns = c.columnsNamed(t, names(k.FkAttrs))
-	}
-	f.name = name("_fkey")
-	if at < 0 && k.Conname == "" {
-		f.name = t.name + "_" + t.columns[f.columns[0]].name + "_fkey"
-	}
-	to := f.to.key.columns
-	if k.PkAttrs != nil {
-		to = c.columnsNamed(f.to, names(k.PkAttrs))
-	}
-	for _, x := range append([]*index{&f.to.key}, f.to.indexes...) {
-		if x.unique && slices.Equal(x.columns, to) && len(to) > 0 {
-			f.index = x
-			break
-		}
-	}
-	if f.index == nil || len(to) != len(f.columns) {
-		c.fail(InvalidForeignKey, f.to.name, "there is no unique constraint matching given keys for referenced table %q", f.to.name)
-	}
-	switch k.FkDelaction {
-	case 'a', 'r', 0:
-	case 'c':
-		f.cascades = true
-	default:
-		c.beyond("delete", "ON DELETE SET NULL or SET DEFAULT")
-	}
-	if k.FkUpdaction != 'a' && k.FkUpdaction != 'r' && k.FkUpdaction != 0 {
-		c.beyond("update", "ON UPDATE CASCADE, SET NULL or SET DEFAULT")
-	}
-	t.refers = append(t.refers, f)
-	f.to.referred = append(f.to.referred, f)
 }
 
 // index makes create index.

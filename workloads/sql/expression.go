@@ -45,6 +45,7 @@ type found struct {
 	key    txnproto.Key
 	word   txnproto.Value
 	locked bool
+	own    bool // written by this transaction
 }
 
 func newFrame(r *running, parts int, around *frame) *frame {

@@ -164,7 +164,7 @@ func (s *Source) parse(st *Statement) nodes.Node {
 	}
 	here, mode := translate(s.Text)
 	st.Mode = mode
-	text := variables(here)
+	text := variables(hoistNotNull(here))
 	list, err := parser.Parse(text + " ") // so that the end of the last word is not that of the text
 	var at *parser.ParseError
 	switch {

@@ -18,6 +18,11 @@ type running struct {
 	examined              int64 // rows so far
 	scanned               int64 // rows that the latest range scan returned
 	result, stored, texts usage
+
+	pending  []keyEvent            // foreign-key work for the end of the statement
+	cascaded bool                  // a referential action has written a row
+	depth    int                   // of nested referential actions
+	upserted map[txnproto.Key]bool // rows written by ON CONFLICT DO UPDATE
 }
 
 // do runs an operation. One that is refused ends the statement.
@@ -30,7 +35,7 @@ func (r *running) do(op txnproto.Op) *txnproto.Result {
 }
 
 func (r *running) try(op txnproto.Op) *txnproto.Result {
-	op.Timeout, op.Database, op.Newest = r.lockTimeout, max(op.Database, r.database), r.newest
+	op.Timeout, op.Database, op.Newest = r.lockTimeout, max(op.Database, r.database), op.Newest || r.newest
 	if r.writes {
 		op.Database = max(op.Database, txnproto.DatabaseToWrite)
 	}
@@ -38,6 +43,20 @@ func (r *running) try(op txnproto.Op) *txnproto.Result {
 		r.written, r.wrote = op.Key, true
 	}
 	return r.store.Try(op)
+}
+
+// readNewest reads the latest committed version of a key, regardless of the snapshot.
+func (r *running) readNewest(k txnproto.Key) txnproto.Row {
+	return r.do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true}).Row
+}
+
+// lockNewest locks a key as a new statement would. A transaction-level snapshot still applies.
+func (r *running) lockNewest(k txnproto.Key, s txnproto.Strength) txnproto.Row {
+	return r.do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: k, Strength: s, Newest: true}).Row
+}
+
+func foundAt(row *txnproto.Row, locked bool) found {
+	return found{key: row.Key, word: row.Value, locked: locked, own: row.Own}
 }
 
 // query yields the rows of a query's result, and what they were made of. wanted is how many rows
@@ -292,7 +311,7 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(ro
 	}
 	var rows int64
 	return r.each(s.path, f, wanted, lock, func(row *txnproto.Row) bool {
-		f.found[s.part] = found{row.Key, row.Value, locked}
+		f.found[s.part] = foundAt(row, locked)
 		f.rows[s.part] = r.db.columnsOf(p.table, row)
 		if rows == 0 && len(s.path.equal) == 0 && s.path.low == nil && s.path.high == nil {
 			rows = r.scanned
@@ -318,7 +337,7 @@ func (r *running) secure(q *query, f *frame) bool {
 		if row.Value != was.word {
 			f.rows[at], changed = r.db.columnsOf(p.table, &row), true
 		}
-		*was = found{row.Key, row.Value, true}
+		*was = foundAt(&row, true)
 	}
 	return !changed || holds(q.all, f)
 }

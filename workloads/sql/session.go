@@ -3,6 +3,7 @@ package sql
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -31,11 +32,17 @@ type Session struct {
 	database     txnproto.DatabaseLock // that of begin immediate
 	written      txnproto.Key          // a row that the transaction has changed, if it wrote any
 	wrote        bool
-	saves        []string // savepoints, the oldest first
-	bySave       bool     // the first of them has begun the transaction, and ends it
+	deferred     []keyEvent  // foreign-key checks for the commit
+	saves        []savepoint // the oldest first
+	bySave       bool        // the first of them has begun the transaction, and ends it
 	rand         rng.Stream
 	drawn        int
 	draws        *[]drawn
+}
+
+type savepoint struct {
+	name     string
+	deferred int // length of Session.deferred when it was set
 }
 
 // drawn is a number that the session has taken from a sequence. A transaction that is run again
@@ -240,23 +247,35 @@ func (s *Session) end(r *running, st *Statement, a *Answer) {
 		}
 		return
 	}
-	if st.Verb == Commits {
-		if a.Err = r.lockToCommit(); a.Err != nil {
-			a.Tag = ""
-			return
-		}
-	}
-	a.Ends = Rollback
 	if st.Verb == Commits && !s.failed {
+		s.commit(r, a)
+		return
+	}
+	a.Ends, a.Tag = Rollback, "ROLLBACK"
+	s.over()
+}
+
+// commit runs the deferred checks. A failed commit ends the transaction, except in SQLite.
+func (s *Session) commit(r *running, a *Answer) {
+	s.open = s.Dialect.CommitsLock // set first, because an abort during the checks does not return
+	if a.Err = r.enforceDeferred(s.deferred); a.Err == nil {
+		a.Err = r.lockToCommit()
+	}
+	switch {
+	case a.Err == nil:
 		a.Ends = Commit
-	} else {
-		a.Tag = "ROLLBACK"
+	case s.open:
+		a.Tag = ""
+		return
+	default:
+		a.Ends, a.Tag = Rollback, ""
 	}
 	s.over()
 }
 
 // over forgets the transaction.
 func (s *Session) over() {
+	s.deferred = nil
 	s.lockTimeout = s.usualTimeout
 	s.open, s.failed, s.worked, s.readOnly, s.level, s.saves = false, false, false, false, txnproto.DefaultLevel, nil
 	s.database, s.wrote, s.bySave, s.next = txnproto.DatabaseAsNeeded, false, false, txnproto.DefaultLevel
@@ -275,11 +294,11 @@ func (s *Session) savepoint(r *running, st *Statement, a *Answer) {
 	}
 	if st.Verb == Saves {
 		r.store.Savepoint(savepointsOfSession + len(s.saves))
-		s.saves = append(s.saves[:len(s.saves):len(s.saves)], st.name)
+		s.saves = append(s.saves[:len(s.saves):len(s.saves)], savepoint{st.name, len(s.deferred)})
 		return
 	}
 	at := len(s.saves) - 1
-	for at >= 0 && s.saves[at] != st.name {
+	for at >= 0 && s.saves[at].name != st.name {
 		at--
 	}
 	if at < 0 {
@@ -288,10 +307,7 @@ func (s *Session) savepoint(r *running, st *Statement, a *Answer) {
 	}
 	if st.Verb == Releases {
 		if at == 0 && s.bySave {
-			if a.Err = r.lockToCommit(); a.Err == nil {
-				a.Ends = Commit
-				s.over()
-			}
+			s.commit(r, a)
 			return
 		}
 		s.saves = s.saves[:at]
@@ -299,6 +315,7 @@ func (s *Session) savepoint(r *running, st *Statement, a *Answer) {
 	}
 	r.store.RollbackTo(savepointsOfSession + at)
 	s.saves, s.failed = s.saves[:at+1], false
+	s.deferred = slices.Clip(s.deferred[:s.saves[at].deferred])
 }
 
 // work runs a statement that reads or writes, or defines.
@@ -344,6 +361,7 @@ func (r *running) execute(st *Statement, a *Answer) {
 	switch m := st.change; {
 	case st.do != nil:
 		st.do(r)
+		r.enforcePending()
 		return
 	case st.define != nil:
 		if r.store != Store(&r.db.rows) {
@@ -365,6 +383,7 @@ func (r *running) execute(st *Statement, a *Answer) {
 	default:
 		a.Rows, n = r.insert(m)
 	}
+	r.enforcePending()
 	a.Tag += " " + strconv.Itoa(n)
 }
 

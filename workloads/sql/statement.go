@@ -115,6 +115,8 @@ func (c *compiler) statement(s *Statement, n nodes.Node) {
 		})
 	case *nodes.VacuumStmt:
 		c.vacuum(s, n)
+	case *nodes.ConstraintsSetStmt:
+		c.beyond("constraints", "SET CONSTRAINTS")
 	case *nodes.LockStmt:
 		c.beyond("lock", "LOCK TABLE")
 	case *nodes.CreateTableAsStmt:

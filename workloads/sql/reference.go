@@ -1,0 +1,168 @@
+package sql
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sqltext"
+	"interleave/txnproto"
+)
+
+// reference is a foreign key from a child table to a parent table.
+type reference struct {
+	name               string
+	from, to           *table
+	columns            []int
+	index              *index // of the referenced columns
+	onDelete, onUpdate action
+	deferred           bool // INITIALLY DEFERRED
+}
+
+// action is a referential action, encoded as in the parse tree.
+type action byte
+
+const (
+	noAction   action = 'a'
+	restrict   action = 'r'
+	cascade    action = 'c'
+	setNull    action = 'n'
+	setDefault action = 'd'
+)
+
+func (a action) writes() bool { return a != noAction && a != restrict }
+
+func (c *compiler) refer(t *table, k *nodes.Constraint, at int, name func(string) string) {
+	f := &reference{from: t, to: c.tableNamed(k.Pktable)}
+	f.columns = []int{at}
+	if at < 0 {
+		f.columns = c.columnsNamed(t, names(k.FkAttrs))
+	}
+	f.name = name("_fkey")
+	if at < 0 && k.Conname == "" {
+		f.name = t.name + "_" + t.columns[f.columns[0]].name + "_fkey"
+	}
+	to := f.to.key.columns
+	if k.PkAttrs != nil {
+		to = c.columnsNamed(f.to, names(k.PkAttrs))
+	}
+	for _, x := range append([]*index{&f.to.key}, f.to.indexes...) {
+		if x.unique && slices.Equal(x.columns, to) && len(to) > 0 {
+			f.index = x
+			break
+		}
+	}
+	if f.index == nil || len(to) != len(f.columns) {
+		c.fail(InvalidForeignKey, f.to.name, "there is no unique constraint matching given keys for referenced table %q", f.to.name)
+	}
+	c.referenceOptions(f, k)
+	if !k.SkipValidation {
+		c.db.validateReference(f)
+	}
+	t.refers = append(t.refers, f)
+	f.to.referred = append(f.to.referred, f)
+}
+
+func (c *compiler) referenceOptions(f *reference, k *nodes.Constraint) {
+	switch {
+	case k.FkMatchtype == 'p':
+		c.beyond("match", "MATCH PARTIAL")
+	case k.FkDelsetcols.Len() > 0:
+		c.beyond("set", "ON DELETE SET with a column list")
+	}
+	f.onDelete, f.onUpdate = cmp.Or(action(k.FkDelaction), noAction), cmp.Or(action(k.FkUpdaction), noAction)
+	f.deferred = k.Initdeferred
+}
+
+// exempt reports whether a child has a null in the foreign key, and so needs no parent.
+func (f *reference) exempt(child []Value) bool {
+	return slices.ContainsFunc(f.columns, func(at int) bool { return child[at].IsNull() })
+}
+
+// target returns the key in f.index that a child references, or false if no parent can match.
+func (f *reference) target(child []Value) (txnproto.Key, bool) {
+	p := path{table: f.to, index: f.index}
+	values := make([]Value, len(f.columns))
+	for i, at := range f.columns {
+		var ok bool
+		if values[i], ok = p.fit(i, child[at]); !ok {
+			return 0, false
+		}
+	}
+	return f.index.at(values).first, true
+}
+
+// links reports whether child references parent.
+func (f *reference) links(child, parent []Value) bool {
+	for i, at := range f.columns {
+		if child[at].IsNull() || !equal(child[at], parent[f.index.columns[i]]) {
+			return false
+		}
+	}
+	return true
+}
+
+func (f *reference) missingParent(d *Dialect) *Error {
+	code := ForeignKeyViolation
+	if d.is(InnoDB) {
+		code = "1452"
+	}
+	return errorf(code, "insert or update on table %q violates foreign key constraint %q", f.from.name, f.name)
+}
+
+func (f *reference) stillReferenced(d *Dialect) *Error {
+	code := ForeignKeyViolation
+	if d.is(InnoDB) {
+		code = "1451"
+	}
+	return errorf(code, "update or delete on table %q violates foreign key constraint %q on table %q", f.to.name, f.name, f.from.name)
+}
+
+// hoistNotNull rewrites a column's REFERENCES … NOT NULL as NOT NULL REFERENCES …, because the
+// parser accepts only NOT DEFERRABLE and NOT VALID there.
+func hoistNotNull(text string) string {
+	start, not, depth := -1, -1, 0 // offsets of the clause and of a directly preceding NOT
+	var b strings.Builder
+	copied := 0
+	var words []string
+	var offsets []int
+	for at, t := range sqltext.Tokens(text) {
+		if t.Blank() {
+			continue
+		}
+		word := strings.ToLower(t.Text)
+		words, offsets = append(words, word), append(offsets, at)
+		if words[0] != "create" && words[0] != "alter" {
+			break
+		}
+		switch word {
+		case "references":
+			start, depth = at, 0
+			if n := len(words) - 3; n > 0 && words[n] == "constraint" {
+				start = offsets[n]
+			}
+		case "(":
+			depth++
+		case ")":
+			depth--
+		case ",", "constraint", "check":
+			if depth <= 0 {
+				start = -1
+			}
+		case "not":
+			not = at
+			continue
+		case "null":
+			if start >= 0 && not >= 0 && depth == 0 {
+				end := at + len(word)
+				clause := strings.TrimSuffix(text[start:not], " ")
+				b.WriteString(text[copied:start] + text[not:end] + " " + clause)
+				copied, start = end, -1
+			}
+		}
+		not = -1
+	}
+	return b.String() + text[copied:]
+}
