@@ -61,6 +61,8 @@ type Op struct {
 	Kind OpKind
 	// Strength is how much a ReadForUpdate keeps others from doing, as SQL's locking clauses
 	// have it. Protocols without such a lock take the next stronger one that they have.
+	// SQL also sets it on Insert and Delete, to ask for the system's rules on duplicates and row
+	// identity: ForShare for an insert with ON CONFLICT, and otherwise ForUpdate.
 	Strength Strength
 	// Database is what it locks of the whole database beside its rows.
 	Database DatabaseLock

@@ -160,10 +160,10 @@ func (s *session) refused(m *wire.Message) {
 	s.found(&s.c.scratch)
 }
 
-// noteRead keeps which version an operation has read. What a constraint has looked at, without a
-// lock, is no part of what the transaction sees.
+// noteRead keeps which version an operation has read. Constraint checks are left out: they
+// depend on the existence of a key, not on the version of its row.
 func (s *session) noteRead(op *txnproto.Op, row *txnproto.Row) {
-	if op.Kind.Reads() && !row.Own && !row.Skipped && !(op.Newest && op.Kind == txnproto.Read) {
+	if op.Kind.Reads() && !row.Own && !row.Skipped && !(op.Newest && (op.Kind == txnproto.Read || op.Strength == txnproto.ForKeyShare)) {
 		s.reads = append(s.reads, ReadVersion{row.Key, row.Version})
 	}
 }

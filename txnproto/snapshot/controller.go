@@ -23,6 +23,7 @@ type controller struct {
 	locks     *rowLocks
 	prepared  preparedRows
 	conflicts *conflicts    // ssi and postgres only
+	deletions deletions     // postgres only
 	branches  []txnState    // by Txn.Slot
 	ends      waitlist.List // waits for the end of a prepared transaction; those for locks are the lock table's
 }
@@ -39,6 +40,7 @@ type txnState struct {
 	prepared  bool
 	bound     txnproto.Timestamp // when prepared: it commits at no earlier timestamp
 	record    recordID           // ssi: what is remembered of it
+	sql       *sqlState          // postgres: nil until it is needed
 }
 
 var (
@@ -67,6 +69,7 @@ func newController(h txnproto.Host, k kind, p txnproto.Params) *controller {
 	}
 	if k == serializableSnapshot || k == postgres {
 		c.conflicts = newConflicts(h)
+		c.conflicts.eager = k == postgres
 	}
 	return c
 }
@@ -116,14 +119,25 @@ func (c *controller) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 	if c.strict && b.kind == lockingUpdaters {
 		c.snapshot(b) // that of the first statement, from before it waits
 	}
-	if c.kind != innodb && c.overtaken(b) { // there is no point in waiting for the lock
-		return c.conflict(op)
+	var v txnproto.Answer
+	if c.followsSQL(op) {
+		v = c.accessSQL(b)
+	} else {
+		v = c.lock(b)
 	}
-	v := c.locks.control.Access(tx, op)
+	c.pass()
+	return v
+}
+
+// lock acquires the lock for b's operation and checks the operation.
+func (c *controller) lock(b *txnState) txnproto.Answer {
+	if c.kind != innodb && c.overtaken(b) { // there is no point in waiting for the lock
+		return c.conflict(b)
+	}
+	v := c.locks.control.Access(b.tx, b.op)
 	if v.IsGranted() {
 		v = c.change(b)
 	}
-	c.pass()
 	return v
 }
 
@@ -196,7 +210,7 @@ func (c *controller) read(b *txnState) txnproto.Answer {
 // unlessPivot is v, the answer to b's operation, unless b is known as a pivot by now: whoever
 // overtook it has committed, so that nothing but its own abort is left to wait for.
 func (c *controller) unlessPivot(b *txnState, v txnproto.Answer) txnproto.Answer {
-	if !v.IsGranted() || !c.conflicts.between(b.record) {
+	if !v.IsGranted() || !c.conflicts.between(b.record) && !c.conflicts.records[b.record].doomed {
 		return v
 	}
 	if _, r := agree(txnproto.Vote{}, c.conflicts.vote(b.record, b.tx)); r != txnproto.NoReason {
@@ -212,14 +226,14 @@ func (c *controller) overtaken(b *txnState) bool {
 	switch b.kind {
 	case snapshotIsolation, serializableSnapshot:
 		if b.op.Strength == txnproto.ForKeyShare && c.host.Store().Present(b.op.Key) {
-			return false // the row has been changed, but it is still the one that others refer to
+			return c.deletions.since(b.op.Key, sees) // an update leaves the referenced key in place
 		}
 	case repeatableRead, lockingUpdaters:
 		if sees = b.view; !c.strict || sees == 0 {
 			return false
 		}
 		if b.op.Kind == txnproto.Scan {
-			return c.changedIn(b.op.Key, b.op.End, sees)
+			return !b.op.Newest && c.changedIn(b.op.Key, b.op.End, sees)
 		}
 	default:
 		return false
@@ -238,9 +252,14 @@ func (c *controller) changedIn(lo, hi txnproto.Key, v txnproto.Version) bool {
 }
 
 // conflict is the answer to an operation on a row that has been overtaken. Under postgres an
-// insert finds the row that is there, which its transaction cannot see otherwise.
-func (c *controller) conflict(op *txnproto.Op) txnproto.Answer {
-	if c.kind == postgres && op.Kind == txnproto.Insert && c.host.Store().Present(op.Key) {
+// insert finds the row that is there, which its transaction cannot see otherwise. ON CONFLICT
+// must not act on such a row, and fails.
+func (c *controller) conflict(b *txnState) txnproto.Answer {
+	op := b.op
+	if c.kind == postgres && op.Kind == txnproto.Insert && op.Strength != txnproto.ForShare && c.host.Store().Present(op.Key) {
+		if v := c.checkDuplicate(b); !v.IsGranted() {
+			return v
+		}
 		return txnproto.Refuse(txnproto.Constraint)
 	}
 	if c.kind == innodb {
@@ -256,6 +275,9 @@ func (c *controller) change(b *txnState) txnproto.Answer {
 	if op.Skip {
 		return txnproto.Granted
 	}
+	if c.followsSQL(op) {
+		c.trackIdentity(b)
+	}
 	switch b.kind {
 	case readCommitted:
 		// The newest version is committed, and nobody can be about to install another.
@@ -263,16 +285,16 @@ func (c *controller) change(b *txnState) txnproto.Answer {
 		return txnproto.Granted
 	case repeatableRead, lockingUpdaters:
 		if c.overtaken(b) {
-			return c.conflict(op)
+			return c.conflict(b)
 		}
 		op.Snapshot = 0
-		if c.strict && op.Kind == txnproto.Scan && b.kind == repeatableRead {
+		if c.strict && op.Kind == txnproto.Scan && b.kind == repeatableRead && !op.Newest {
 			op.Snapshot = b.view // rows that are gone since are there, until somebody goes on to them
 		}
 		return txnproto.Granted
 	case snapshotIsolation, serializableSnapshot:
 		if c.overtaken(b) {
-			return c.conflict(op)
+			return c.conflict(b)
 		}
 		op.Snapshot = txnproto.Version(b.tx.TS)
 	default:
@@ -316,6 +338,10 @@ func (c *controller) pass() {
 		b := &c.branches[a.tx.Slot]
 		reason, refused := v.Refused()
 		switch {
+		case b.sql != nil && b.sql.probing:
+			if b.endProbe(c.locks, v); v.IsGranted() {
+				v = c.accessSQL(b)
+			}
 		case v.IsGranted() && b.preparing:
 			v = c.prepare(b)
 		case v.IsGranted():
@@ -387,6 +413,9 @@ func (c *controller) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 	if b.record != 0 {
 		c.conflicts.finish(b.record, tx, o)
 	}
+	if b.sql != nil && o == txnproto.Committed {
+		c.deletions.add(b.sql.deleted, tx.CommitTS, c.host.OldestTS())
+	}
 	*b = txnState{}
 	for _, w := range c.ends.Release(tx) {
 		b := &c.branches[w.Tx.Slot]
@@ -421,6 +450,9 @@ func (c *controller) Recover(tx *txnproto.Txn) {
 
 // RollbackTo tells the lock table.
 func (c *controller) RollbackTo(tx *txnproto.Txn, save int) {
+	if tx.Slot < len(c.branches) && c.branches[tx.Slot].sql != nil {
+		c.branches[tx.Slot].sql.rollbackTo(save)
+	}
 	if s, ok := c.locks.control.(txnproto.Savepointer); ok {
 		s.RollbackTo(tx, save)
 		c.pass()

@@ -17,6 +17,7 @@ type record struct {
 	state    recordState
 	readOnly bool               // it has declared, or turned out, to write nothing
 	fragile  bool               // it must not write: see conflicts.read
+	doomed   bool               // it must abort: see conflicts.doom
 	turn     uint64             // its place among those that have come to prepare here; 0: it has not
 	alone    bool               // prepared: and so committed, for it is on no other shard
 	bound    txnproto.Timestamp // prepared: it commits at a later timestamp

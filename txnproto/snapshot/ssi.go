@@ -76,6 +76,7 @@ type conflicts struct {
 	turns    uint64     // how many have come to prepare
 	done     []recordID // committed, in order of their end; from doneAt on
 	doneAt   int
+	eager    bool // postgres: see doom
 }
 
 const never = txnproto.Timestamp(math.MaxUint64)
@@ -175,6 +176,9 @@ func (c *conflicts) missRow(r recordID, tx *txnproto.Txn, k txnproto.Key) bool {
 func (c *conflicts) miss(r recordID, tx *txnproto.Txn, w recordID, k txnproto.Key) bool {
 	me, o := &c.records[r], &c.records[w]
 	c.conflict(r, w, k)
+	if c.eager {
+		c.doom(w)
+	}
 	if o.state != recordCommitted || o.firstOut >= o.commit {
 		return true
 	}
@@ -202,6 +206,21 @@ func (c *conflicts) write(r recordID, tx *txnproto.Txn, k txnproto.Key) (v txnpr
 	}
 	c.work.Checks++
 	newest := txnproto.Timestamp(c.host.Store().Get(k).Version)
+	if v, on = c.overwrite(r, k, newest); v.IsWaiting() {
+		return v, on
+	}
+	for t := c.writes.first(k); t != 0; t = c.writes.all[t].next {
+		if c.writes.all[t].record == r {
+			return txnproto.Granted, 0
+		}
+	}
+	me.writes = c.writes.add(k, r, me.writes)
+	return txnproto.Granted, 0
+}
+
+// overwrite adds a conflict to r from each reader of k whose snapshot is not before newest. It stops
+// at a prepared reader and returns its slot.
+func (c *conflicts) overwrite(r recordID, k txnproto.Key, newest txnproto.Timestamp) (v txnproto.Answer, on int32) {
 	for t := c.reads.first(k); t != 0; t = c.reads.all[t].next {
 		c.work.Steps++
 		if c.readBefore(c.reads.all[t].record, r, k, newest) {
@@ -218,12 +237,6 @@ func (c *conflicts) write(r recordID, tx *txnproto.Txn, k txnproto.Key) (v txnpr
 			}
 		}
 	}
-	for t := c.writes.first(k); t != 0; t = c.writes.all[t].next {
-		if c.writes.all[t].record == r {
-			return txnproto.Granted, 0
-		}
-	}
-	me.writes = c.writes.add(k, r, me.writes)
 	return txnproto.Granted, 0
 }
 
@@ -314,6 +327,23 @@ func (c *conflicts) vote(r recordID, tx *txnproto.Txn) txnproto.Vote {
 	if me.fragile {
 		v[voteFlags] |= flagFragile
 	}
+	if me.doomed {
+		v[voteFlags] |= flagWrote | flagFragile
+	}
+	return c.withBounds(me, v)
+}
+
+// doom marks an active pivot for abort as soon as its dangerous structure is complete, as PostgreSQL
+// does. The mark stays even if the reader later aborts, or commits without writing.
+func (c *conflicts) doom(r recordID) {
+	if me := &c.records[r]; me.state == recordActive && !me.doomed && c.between(r) {
+		_, reason := agree(txnproto.Vote{}, c.withBounds(me, txnproto.Vote{}))
+		me.doomed = reason != txnproto.NoReason
+	}
+}
+
+// withBounds adds the timestamps out and in to a vote.
+func (c *conflicts) withBounds(me *record, v txnproto.Vote) txnproto.Vote {
 	for e := me.out; e != 0; e = c.edges.all[e].nextOut {
 		if out := c.decided(c.edges.all[e].to); out != never {
 			v[voteOut] = max(v[voteOut], ^uint64(out))
@@ -351,6 +381,8 @@ func (c *conflicts) decided(w recordID) txnproto.Timestamp {
 func (c *conflicts) latest(reader recordID) txnproto.Timestamp {
 	o := &c.records[reader]
 	switch {
+	case o.doomed:
+		return 0
 	case o.readOnly:
 		return o.ts
 	case o.state == recordCommitted:
@@ -398,6 +430,9 @@ func (c *conflicts) finish(id recordID, tx *txnproto.Txn, o txnproto.Outcome) {
 		r.firstOut = 0 // lost with the coordinator's leader
 	default:
 		r.firstOut = txnproto.Timestamp(^tx.Agreed[voteOut])
+	}
+	for e := r.in; c.eager && e != 0; e = c.edges.all[e].nextIn {
+		c.doom(c.edges.all[e].from)
 	}
 	c.done = append(c.done, id)
 	c.prune()
