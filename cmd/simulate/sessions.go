@@ -65,7 +65,7 @@ func (a *app) sessions(f *scheduleFlags, file, text string) error {
 		if err != nil {
 			return bad(err)
 		}
-		if slices.ContainsFunc(runs, func(r *sessions.Result) bool { return !r.Kept }) {
+		if slices.ContainsFunc(runs, func(r *sessions.Result) bool { return !r.Kept || r.Violation != "" }) {
 			a.code = exitFailed
 		}
 		byProtocol = append(byProtocol, runs)

@@ -65,6 +65,9 @@ type Result struct {
 	Notes     []string   `json:"notes,omitempty"`     // caveats: what is accepted but not modelled
 	Held      bool       `json:"-"`                   // a blocked session's statement was deferred
 
+	// Violation describes a declared constraint that the final state violates.
+	Violation string `json:"violation,omitempty"`
+
 	// QueryResult is the result of Script.FinalQuery.
 	QueryResult Table `json:"-"`
 	// OldVersions is the largest number of superseded row versions that the store retained after
@@ -91,6 +94,7 @@ func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialec
 		out:   &Result{Protocol: protocol.Name, Order: order, Promised: protocol.Promised(params)},
 		locks: protocol.LocksDatabase,
 	}
+	r.db.SetDialect(dialect)
 	for _, x := range s.Setup {
 		if _, err := r.db.Exec(s.File, x, nil); err != nil {
 			return nil, s.locateSetup(x, err)
@@ -98,6 +102,9 @@ func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialec
 		if r.db.InitialRows() > maxRows {
 			return nil, fmt.Errorf("%s:%d: the setup exceeds the limit of %d rows and index entries", s.File, x.Line, maxRows)
 		}
+	}
+	if err := r.db.FinishSchema(dialect); err != nil {
+		return nil, fmt.Errorf("%s: %w", s.File, err)
 	}
 	if err := r.validate(dialect); err != nil {
 		return nil, err
@@ -284,6 +291,9 @@ func (r *run) end() error {
 	}
 	for _, t := range r.db.Tables(r.db.Final(r.Cluster.View())) {
 		r.out.Final = append(r.out.Final, Table{t.Name, t.Columns, texts(r.sessions[0].sql.Dialect, t.Rows)})
+	}
+	if err := r.db.CheckConstraints(r.Cluster.View()); err != nil {
+		r.out.Violation = err.Text
 	}
 	res := r.recorder.Check()
 	r.out.Found, r.out.Kept = res.Found.String(), res.OK

@@ -56,6 +56,9 @@ func (r *Result) text(s *Script, style layout.Styler) string {
 	default:
 		field("anomalies", fmt.Sprintf("%s (allowed by %s at this isolation level)", style.Bad(found), r.Protocol))
 	}
+	if r.Violation != "" {
+		field("constraints", r.Violation)
+	}
 	if len(r.Lost) > 0 {
 		field("overwritten", "the update by "+strings.Join(unique(r.Lost), " and "))
 	}

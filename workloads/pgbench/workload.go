@@ -118,7 +118,29 @@ type Workload struct {
 
 // RunOn says under which protocol the scripts run: one that is named after a system has its rules
 // for statements.
-func (w *Workload) RunOn(protocol string) { w.dialect = sql.DialectOf(protocol) }
+func (w *Workload) RunOn(protocol string) {
+	w.dialect = sql.DialectOf(protocol)
+	keys := w.db.InitialKeys()
+	if err := w.db.FinishSchema(w.dialect); err != nil {
+		w.oversized = fmt.Errorf("%s: %w", w.schema.Name, err)
+	}
+	if w.db.InitialKeys() != keys {
+		w.replan()
+	}
+}
+
+// replan prepares the statements again, so that they use indexes added since.
+func (w *Workload) replan() {
+	for _, s := range w.scripts {
+		for i := range s.commands {
+			if c := &s.commands[i]; c.statement != nil {
+				if again, err := w.db.Prepare(c.statement.Source); err == nil {
+					c.statement = again
+				}
+			}
+		}
+	}
+}
 
 func (w *Workload) constant(name string) (sql.Value, bool) { return w.scale, name == "scale" }
 
@@ -315,6 +337,9 @@ func (w *Workload) check(final txnproto.View) error {
 	}
 	if w.done == 0 && w.failed > 0 {
 		return fmt.Errorf("%w; first error: %s", workloads.ErrProgram, w.first)
+	}
+	if err := w.db.CheckConstraints(final); err != nil {
+		return fmt.Errorf("the final state violates a constraint: %w", err)
 	}
 	if w.holds == nil {
 		return nil

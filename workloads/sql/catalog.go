@@ -29,6 +29,7 @@ type Database struct {
 	rows    Memory // at the start
 	made    []generated
 
+	dialect   *Dialect // of the schema; nil: PostgreSQL
 	sequences map[string]*sequence
 	stored    usage // of the initial rows
 	compiled  int   // expressions of the statement being prepared
@@ -63,8 +64,9 @@ type table struct {
 	refers   []*reference   // to other tables
 	referred []*reference   // by others
 	written  []txnproto.Key // rows that clients have tried to write; see noteWrite
-	numbers  sequence       // of rows without a primary key
-	short    numbering      // of rows whose place is no small number, for indexes that are not unique
+	rowid    rowid
+	numbers  sequence  // of rows without a primary key
+	short    numbering // of rows whose place is no small number, for indexes that are not unique
 }
 
 type column struct {
@@ -85,15 +87,16 @@ type check struct {
 // index leads from the values of some columns to rows. Of the table's rows themselves it is
 // the primary key; without one they are numbered.
 type index struct {
-	name    string
-	columns []int
-	unique  bool
-	number  int       // of its range
-	prefix  numbering // of all columns but the last, or of all of an index that is not unique
-	last    numbering // of the last column, where that is no whole number
-	direct  bool      // the place is the one column's value
-	whole   bool      // the last of several columns is an integer
-	ordered bool      // not unique: by the value of its one column
+	name     string
+	columns  []int
+	unique   bool
+	number   int       // of its range
+	prefix   numbering // of all columns but the last, or of all of an index that is not unique
+	last     numbering // of the last column, where that is no whole number
+	direct   bool      // the place is the one column's value
+	whole    bool      // the last of several columns is an integer
+	hasNulls bool      // some row has had no entry because of a null
+	ordered  bool      // not unique: by the value of its one column
 }
 
 // numbering gives numbers from 0 up to values, in the order in which they come up first.
@@ -267,6 +270,7 @@ func (x *index) values(row []Value) ([]Value, bool) {
 func (x *index) entry(d *Database, row []Value, key txnproto.Key) (txnproto.Key, bool) {
 	values, ok := x.values(row)
 	if !ok {
+		x.hasNulls = true
 		return 0, false
 	}
 	k := x.at(values).first

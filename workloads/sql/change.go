@@ -141,7 +141,7 @@ func (r *running) update(m *changing) (rows [][]Value, n int) {
 		m.returned(f, row, &rows)
 		n++
 	}
-	if len(m.table.referred) > 0 && r.Dialect.is(Postgres) && m.query.locks[0].strength == txnproto.ForUpdate {
+	if len(m.table.referred) > 0 && r.Dialect == Postgres && m.query.locks[0].strength == txnproto.ForUpdate {
 		r.updateParents(m, write)
 	} else {
 		r.found(m.query, func(f *frame) { write(f, r.assigned(m.table, f, m.columns, m.values)) })
@@ -174,7 +174,7 @@ func (r *running) updateParents(m *changing, write func(*frame, []Value)) {
 func (r *running) assigned(t *table, f *frame, columns []int, values []*expression) []Value {
 	old := f.rows[0]
 	row := slices.Clone(old)
-	if r.Dialect.is(InnoDB) && len(f.rows) == 1 { // an assignment sees those to its left
+	if r.Dialect == InnoDB && len(f.rows) == 1 { // an assignment sees those to its left
 		f.rows[0] = row
 		defer func() { f.rows[0] = old }()
 	}

@@ -124,6 +124,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 		}
 	}
 	t.key.unique = true
+	t.rowid.aliased = len(t.key.columns) == 1 && c.declaredInteger(t.columns[t.key.columns[0]].name)
 	if t.key.name == "" {
 		t.key.name = name + "_pkey"
 	}

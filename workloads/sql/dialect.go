@@ -93,9 +93,6 @@ func DialectOf(protocol string) *Dialect {
 	return Postgres
 }
 
-// is reports whether d is other or a copy of it.
-func (d *Dialect) is(other *Dialect) bool { return d.Name == other.Name }
-
 // Beginning is another way to begin a transaction.
 type Beginning struct {
 	Name, Words string

@@ -59,7 +59,7 @@ func (t *table) parentEvents(old, row []Value) []keyEvent {
 // restrictsFirst reports whether children forbid the write before it happens. InnoDB also treats
 // a self-referential ON UPDATE action as RESTRICT.
 func (r *running) restrictsFirst(e keyEvent) bool {
-	return r.Dialect.is(InnoDB) && (!e.action().writes() || e.action() == setDefault || e.row != nil && e.from == e.to)
+	return r.Dialect == InnoDB && (!e.action().writes() || e.action() == setDefault || e.row != nil && e.from == e.to)
 }
 
 func (r *running) beforeParentChange(t *table, old, row []Value) {
@@ -80,7 +80,7 @@ func (r *running) afterParentChange(t *table, old, row []Value) {
 
 func (r *running) schedule(e keyEvent) {
 	switch {
-	case r.Dialect.is(InnoDB), r.Dialect.is(SQLite) && e.action() != noAction:
+	case r.Dialect == InnoDB, r.Dialect == SQLite && e.action() != noAction:
 		r.enforce(e, false)
 	default:
 		r.pending = append(r.pending, e)
@@ -94,7 +94,7 @@ func (r *running) enforcePending() {
 		if e := r.pending[i]; e.deferred && e.action() == noAction {
 			deferred = append(deferred, e)
 		} else {
-			r.enforce(e, r.cascaded || r.Dialect.is(SQLite))
+			r.enforce(e, r.cascaded || r.Dialect == SQLite)
 		}
 	}
 	if r.open {
@@ -144,7 +144,7 @@ func (r *running) parentReplaced(e keyEvent) bool {
 // lockParent locks the parent with the given key in f.index, and reports whether it exists.
 func (r *running) lockParent(f *reference, target txnproto.Key) bool {
 	// InnoDB locks only the index entry. Elsewhere the row comes first, as it does for writers.
-	if f.index != &f.to.key && !r.Dialect.is(InnoDB) {
+	if f.index != &f.to.key && r.Dialect != InnoDB {
 		if entry := r.readNewest(target); entry.Exists && !r.lockNewest(txnproto.Key(entry.Value), txnproto.ForKeyShare).Exists {
 			return false
 		}
@@ -154,15 +154,14 @@ func (r *running) lockParent(f *reference, target txnproto.Key) bool {
 
 // children finds the latest committed rows that reference the event's parent.
 func (r *running) children(e keyEvent) []txnproto.Row {
-	var bounds []bound
-	for i, at := range e.columns {
-		bounds = append(bounds, bound{0, at, "=", []*expression{fixed(e.old[e.index.columns[i]])}})
+	var lock *locking
+	if r.Dialect.LocksRanges {
+		lock = &locking{strength: txnproto.ForKeyShare}
 	}
-	p, _ := pathTo(&part{table: e.from}, 0, bounds, 0)
 	var all []txnproto.Row
 	r.newest = true
 	defer func() { r.newest = false }()
-	r.each(p, newFrame(r, 1, nil), 0, nil, func(row *txnproto.Row) bool {
+	r.each(e.childPath(e.old), newFrame(r, 1, nil), 0, lock, func(row *txnproto.Row) bool {
 		if e.links(r.db.columnsOf(e.from, row), e.old) {
 			all = append(all, *row)
 		}
@@ -185,7 +184,24 @@ func (r *running) lockChild(e keyEvent, child *txnproto.Row, s txnproto.Strength
 	return nil
 }
 
+// lockFirstEntry locks the first index entry on a path, but not its row, and reports whether there
+// is one.
+func (r *running) lockFirstEntry(p *path) bool {
+	r.newest = true
+	defer func() { r.newest = false }()
+	lock := &locking{strength: txnproto.ForKeyShare}
+	return slices.ContainsFunc(p.intervals(newFrame(r, 1, nil)), func(keys interval) bool {
+		return !r.rows(keys, 1, lock, func(entry *txnproto.Row) bool { return !r.do(lock.op(entry.Key)).Row.Exists })
+	})
+}
+
 func (r *running) requireNoChildren(e keyEvent) {
+	if p := e.childPath(e.old); r.Dialect == InnoDB && len(p.equal) == len(e.columns) && !p.missesNulls() {
+		if r.lockFirstEntry(p) {
+			panic(e.stillReferenced(r.Dialect))
+		}
+		return
+	}
 	for _, child := range r.children(e) {
 		if r.lockChild(e, &child, txnproto.ForKeyShare) != nil {
 			panic(e.stillReferenced(r.Dialect))
@@ -208,7 +224,7 @@ func (r *running) propagate(e keyEvent) {
 	}
 	r.depth++
 	for _, child := range r.children(e) {
-		if r.depth == sqliteCascadeDepth || r.depth == innodbCascadeDepth && r.Dialect.is(InnoDB) {
+		if r.depth == sqliteCascadeDepth || r.depth == innodbCascadeDepth && r.Dialect == InnoDB {
 			raise(LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.name, r.depth-1)
 		}
 		old := r.lockChild(e, &child, strength)

@@ -167,6 +167,7 @@ const maxUpsertTries = 100
 // add inserts a row or applies ON CONFLICT. It reports whether it wrote a row, which is then in f.
 func (r *running) add(m *changing, f *frame, row []Value) bool {
 	t := m.table
+	r.assignRowid(t, row)
 	r.check(t, row)
 	f.rows[0] = row
 	for range maxUpsertTries {
@@ -233,7 +234,7 @@ func (r *running) updateConflicting(m *changing, f *frame) bool {
 
 // noteUpsert records a row that PostgreSQL does not let the same statement update again.
 func (r *running) noteUpsert(m *changing, key txnproto.Key) {
-	if m.conflict.values == nil || len(m.rows) == 1 || !r.Dialect.is(Postgres) {
+	if m.conflict.values == nil || len(m.rows) == 1 || r.Dialect != Postgres {
 		return
 	}
 	if r.upserted == nil {

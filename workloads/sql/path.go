@@ -149,6 +149,13 @@ func (p *path) exact() bool {
 	return p.index.unique && len(p.equal) == len(p.index.columns) && len(p.equal) > 0
 }
 
+// missesNulls reports whether the path uses a prefix of an index that lacks matching rows: those
+// with a null in the last column.
+func (p *path) missesNulls() bool {
+	n := len(p.equal)
+	return p.index.hasNulls && n < len(p.index.columns) && p.low == nil && p.high == nil && !p.table.columns[p.index.columns[n]].notNull
+}
+
 // intervals returns the keys to read, in their order.
 func (p *path) intervals(f *frame) []interval {
 	if len(p.equal) == 0 {
@@ -253,6 +260,9 @@ func (r *running) each(p *path, f *frame, wanted int, lock *locking, yield func(
 	if p.single() {
 		keys, ok := p.key(f)
 		return !ok || r.by(p.index, keys, 0, lock, yield)
+	}
+	if p.missesNulls() {
+		p = &path{table: p.table, index: &p.table.key}
 	}
 	lookups := int64(1)
 	for _, values := range p.equal {

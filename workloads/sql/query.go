@@ -73,6 +73,11 @@ type query struct {
 	values     [][]*expression // values (…), (…)
 }
 
+// skipsLocked reports whether the query has SKIP LOCKED.
+func (q *query) skipsLocked() bool {
+	return slices.ContainsFunc(q.steps, func(s step) bool { return q.locks[s.part] != nil && q.locks[s.part].wait == txnproto.WaitSkip })
+}
+
 type sorting struct {
 	by        *expression
 	output    int // or by this column of the result; -1: by the expression

@@ -76,6 +76,37 @@ func (c *compiler) referenceOptions(f *reference, k *nodes.Constraint) {
 	f.deferred = k.Initdeferred
 }
 
+// FinishSchema applies a dialect's rules to the complete schema: InnoDB indexes every foreign key
+// and cannot defer one. Statements prepared earlier do not use the new indexes.
+func (d *Database) FinishSchema(dialect *Dialect) (err *Error) {
+	defer catch(&err)
+	if dialect != InnoDB {
+		return nil
+	}
+	c := d.newCompiler(&Statement{})
+	for _, t := range d.tables {
+		for _, f := range t.refers {
+			if f.deferred {
+				raise(NotSupported, "foreign key %q is INITIALLY DEFERRED: InnoDB has only immediate constraints", f.name)
+			}
+			if p := f.childPath(make([]Value, len(f.to.columns))); len(p.equal) < len(f.columns) {
+				c.addIndex(t, &index{name: f.name, columns: f.columns})
+			}
+		}
+	}
+	return nil
+}
+
+// childPath is the access path to the rows that may reference parent.
+func (f *reference) childPath(parent []Value) *path {
+	var bounds []bound
+	for i, at := range f.columns {
+		bounds = append(bounds, bound{0, at, "=", []*expression{fixed(parent[f.index.columns[i]])}})
+	}
+	p, _ := pathTo(&part{table: f.from}, 0, bounds, 0)
+	return p
+}
+
 // exempt reports whether a child has a null in the foreign key, and so needs no parent.
 func (f *reference) exempt(child []Value) bool {
 	return slices.ContainsFunc(f.columns, func(at int) bool { return child[at].IsNull() })
@@ -106,7 +137,7 @@ func (f *reference) links(child, parent []Value) bool {
 
 func (f *reference) missingParent(d *Dialect) *Error {
 	code := ForeignKeyViolation
-	if d.is(InnoDB) {
+	if d == InnoDB {
 		code = "1452"
 	}
 	return errorf(code, "insert or update on table %q violates foreign key constraint %q", f.from.name, f.name)
@@ -114,7 +145,7 @@ func (f *reference) missingParent(d *Dialect) *Error {
 
 func (f *reference) stillReferenced(d *Dialect) *Error {
 	code := ForeignKeyViolation
-	if d.is(InnoDB) {
+	if d == InnoDB {
 		code = "1451"
 	}
 	return errorf(code, "update or delete on table %q violates foreign key constraint %q on table %q", f.to.name, f.name, f.from.name)

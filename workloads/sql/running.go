@@ -81,7 +81,12 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 		r.groups(q, f, func(f *frame) { out.keep(f) })
 		out.sort()
 	case len(q.sort) > 0 && !q.sorted:
-		r.join(q, f, 0, func() bool { out.keep(f); return true })
+		r.join(q, f, 0, func() bool {
+			if !r.Dialect.LocksRanges || !q.skipsLocked() || r.secure(q, f) { // InnoDB locks before it sorts
+				out.keep(f)
+			}
+			return true
+		})
 		out.sort()
 	default:
 		if most > 0 && !q.distinct {

@@ -6,6 +6,10 @@ import (
 	"interleave/txnproto"
 )
 
+// SetDialect names the system that the schema is for. Exec follows PostgreSQL's rules regardless,
+// except that it assigns rowids under SQLite.
+func (d *Database) SetDialect(dialect *Dialect) { d.dialect = dialect }
+
 // InitialKeys is the bound of all keys that rows of the start can have.
 func (d *Database) InitialKeys() uint64 { return uint64(len(d.ranges)) << placeBits }
 

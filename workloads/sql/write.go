@@ -106,7 +106,7 @@ func (r *running) replace(t *table, at found, old, row []Value) txnproto.Key {
 	// Unchanged foreign keys are checked again by PostgreSQL if the transaction wrote the old
 	// version, and by InnoDB if the primary key changes.
 	recheck := key != at.key
-	if r.Dialect.is(Postgres) {
+	if r.Dialect == Postgres {
 		recheck = at.own
 	}
 	if recheck {

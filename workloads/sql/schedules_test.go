@@ -1,0 +1,55 @@
+package sql_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"interleave/sim/sessions"
+	"interleave/txnproto"
+	_ "interleave/txnproto/protocols"
+	"interleave/workloads/sql"
+)
+
+// TestSchedules runs testdata/schedules/PROTOCOL/NAME.sql. Before rewriting the expected results,
+// compare the files with a real server: scripts/against SYSTEM -replay FILE...
+func TestSchedules(t *testing.T) {
+	datadriven.RunTest(t, "testdata/schedules/results", func(t *testing.T, d *datadriven.TestData) string {
+		file := filepath.Join("testdata/schedules", d.Cmd, d.CmdArgs[0].Key+".sql")
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := sessions.Parse(file, string(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := txnproto.MustProtocol(d.Cmd)
+		params, err := txnproto.NewParams(p.Name, p.Params, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := s.Run(p, params, sql.DialectOf(p.Name), s.Orders[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !r.Kept || r.Violation != "" || len(r.Lost) > 0 {
+			t.Errorf("%s:\n%s", file, r.Text(s))
+		}
+		var b strings.Builder
+		for _, e := range r.Events {
+			result := e.Tag + e.Code
+			if e.Waits {
+				result = "waits"
+			} else if len(e.Rows) > 0 {
+				result = fmt.Sprint(e.Rows)
+			}
+			fmt.Fprintf(&b, "%s: %s => %s\n", e.Session, e.Text, result)
+		}
+		return b.String() + fmt.Sprintln(r.Final)
+	})
+}

@@ -1,0 +1,24 @@
+-- A deferred foreign key is checked at commit.
+create table p (id int primary key, u int unique, n int);
+create table c (id int primary key, p int, foreign key (p) references p (id) deferrable initially deferred);
+insert into p values (1, 1, 0), (2, 2, 0), (3, 3, 0);
+insert into c values (1, 1);
+A: begin;
+A: insert into c values (5, 5), (6, 6);
+A: insert into p values (5, 5, 0);
+A: delete from c where id = 6;
+A: delete from p where id = 1;
+A: insert into p values (1, 1, 1);
+A: commit;
+A: insert into c values (7, 7);
+A: begin;
+A: insert into c values (2, 2);
+B: begin;
+B: delete from p where id = 2;
+A: commit;
+B: commit;
+A: begin;
+A: delete from p where id = 1;
+A: commit;
+A: select count(*) from p;
+A: rollback;

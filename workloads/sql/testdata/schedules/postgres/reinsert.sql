@@ -1,0 +1,23 @@
+-- A reinserted row is a new row, unless the delete was rolled back.
+create table p (id int primary key, u int unique, n int);
+create table c (id int primary key, p int, foreign key (p) references p (id));
+insert into p values (1, 1, 0), (2, 2, 0), (3, 3, 0);
+insert into c values (1, 1);
+A: begin;
+A: delete from p where id = 2;
+A: insert into p values (2, 2, 5);
+B: update p set n = n + 1 where id = 2;
+A: commit;
+A: begin;
+A: savepoint s;
+A: delete from p where id = 2;
+A: rollback to s;
+A: update p set n = 7 where id = 2;
+B: update p set n = n + 1 where id = 2;
+A: commit;
+B: begin isolation level repeatable read;
+B: select count(*) from p;
+A: delete from p where id = 3;
+A: insert into p values (3, 3, 1);
+B: insert into c values (3, 3);
+B: commit;

@@ -1,0 +1,61 @@
+package sql
+
+import (
+	"testing"
+
+	"interleave/txnproto"
+)
+
+// memoryView is a final state of which only Get is used.
+type memoryView struct {
+	txnproto.View
+	rows *Memory
+}
+
+func (v memoryView) Get(k txnproto.Key) txnproto.Row { return v.rows.Get(k) }
+
+// TestCheckConstraints merges the writes of statements that ran without concurrency control.
+func TestCheckConstraints(t *testing.T) {
+	const schema = `create table big (id int primary key, n int not null);
+insert into big select i, 0 from generate_series(1, 5000000) i;
+create table p (id int primary key, u int unique);
+create table c (id int primary key, big int references big, u int, n int);
+insert into p values (1, 1), (2, 2);
+insert into c values (1, 1, 1, 0), (9, 1, 9, 0);
+alter table c add foreign key (u) references p (u) on delete cascade not valid;`
+	for _, c := range []struct {
+		first, second string
+		want          Code
+	}{
+		{"update c set n = 1", "delete from big where id = 2", ""},
+		{"update p set id = 5 where id = 1", "insert into c values (2, 2, 1)", ""},
+		{"insert into c values (2, 2)", "delete from big where id = 2", ForeignKeyViolation},
+		{"update c set u = 2", "update p set u = 3 where id = 2", ForeignKeyViolation},
+		{"delete from p where id = 1", "update c set n = 1", ForeignKeyViolation},
+		{"insert into p values (3, 3)", "insert into p values (4, 3)", UniqueViolation},
+	} {
+		d := &Database{}
+		if _, err := d.Exec("schema", Source{Text: schema}, nil); err != nil {
+			t.Fatal(err)
+		}
+		initial := func() *Memory { return &Memory{rows: *d.rows.rows.Copy(), series: d.rows.series} }
+		final := initial()
+		for _, text := range []string{c.first, c.second} {
+			s, own := d.NewSession(nil), initial()
+			if _, a := s.Ask(own, Source{Text: text}, nil); a.Err != nil {
+				t.Fatal(a.Err)
+			}
+			for _, w := range own.undo {
+				row := own.Get(w.key)
+				final.set(w.key, row.Value, row.Exists)
+			}
+		}
+		var got Code
+		if err := d.CheckConstraints(memoryView{rows: final}); err != nil {
+			got = err.Code
+		}
+		if got != c.want || len(d.rows.series) != 1 {
+			t.Errorf("%s; %s: got %q and %d generated tables, want %q and 1", c.first, c.second, got, len(d.rows.series), c.want)
+		}
+	}
+}
