@@ -141,9 +141,6 @@ func (a *app) schedule(f *scheduleFlags, args []string) error {
 	if sessions.Recognises(text) {
 		return a.sessions(f, file, text)
 	}
-	if sessions.IsSQL(text) {
-		return badf("schedule: SQL without session names: want a name before each session's statements, as in\n  A: begin;\n  B: begin;\n  A: select …")
-	}
 	if f.allOrders {
 		return badf("all-orders: applies only to SQL schedules")
 	}

@@ -23,24 +23,36 @@ var (
 	labelledLine = regexp.MustCompile(`^` + namePattern + `(?:[ \t]*:(?:\s|$)|:` + verbPattern + `)`)
 	// "B> commit", "[B] commit" and "T-1:commit"
 	otherLabel = regexp.MustCompile(`^(\S+\s+|[^'"\n]+[:>]\s*)` + verbPattern)
-	sqlStart   = regexp.MustCompile(`^(?:[(\\]|` + verbPattern + `|(?i:values|create|alter|drop|copy|comment|explain|grant|revoke|release|truncate|lock|vacuum|analyze)\b)`)
+	sqlStart   = regexp.MustCompile(`^(?:[(\\]|` + verbPattern + `|(?i:values|create|alter|drop|copy|comment|explain|grant|revoke|release|truncate|lock|vacuum|analyze|prepare|declare|do|xa)\b)`)
 )
 
 // lines reads statements with session labels: A: begin. Those before the first label are the
 // setup. A later statement without a label belongs to the session of the previous one.
+// For a script without labels, see impliedSessions.
 func (s *Script) lines(text string) error {
 	parts, err := sqltext.Split(text, 1, func(line string) bool { return labelledLine.MatchString(sqltext.Plain(line)) })
 	if err != nil {
 		return fmt.Errorf("%s:%w", s.File, err)
 	}
+	var implied []string
+	if !slices.ContainsFunc(parts, hasLabel) {
+		if implied, err = impliedSessions(text, parts); err != nil {
+			return fmt.Errorf("%s:%w", s.File, err)
+		}
+	}
 	var order []int
 	at := -1
-	for _, p := range parts {
+	for i, p := range parts {
 		plain, _, _ := sqltext.Cut(p.Text, ";") // without COPY data
 		name, statement := cutLabel(sqltext.Plain(plain))
 		if bad, offset := malformedLabel(statement); bad != "" {
 			return fmt.Errorf("%s:%d: %.60q is not a session label: want a letter, then letters, digits or underscores, and a colon, at the start of a line or after a semicolon",
 				s.File, p.Line+strings.Count(statement[:offset], "\n"), bad)
+		}
+		if implied != nil {
+			name, statement = implied[i], withoutTrailingComments(statement)
+		} else if name != "" { // the statement may start on a later line than its label
+			p.Line += strings.Count(plain, "\n") - strings.Count(statement, "\n")
 		}
 		if name != "" {
 			at = s.session(name)
@@ -60,6 +72,11 @@ func (s *Script) lines(text string) error {
 		s.Orders, s.typed = [][]int{order}, true
 	}
 	return nil
+}
+
+func hasLabel(p sqltext.Statement) bool {
+	name, _ := cutLabel(sqltext.Plain(p.Text))
+	return name != ""
 }
 
 // cutLabel separates a statement from its label, if it has one. Composed and decomposed accents

@@ -9,6 +9,13 @@ import (
 
 // scripts maps a script to its steps, or to the start of its error.
 var scripts = map[string]string{
+	"create table t (); -- A table\nbegin; select '-- T3'; -- T1, waits\nselect\n1; /* t2 */\r\nend -- Either. Done": "T1<begin>T1<select '-- T3'>T2<select\n1>EITHER<end>",
+	"A: begin; -- T2": "A<begin>",
+	"create table t (n int); insert into t values (1); begin; end": "A<begin>A<end>",
+	"begin; -- T1\ncommit;":        `f:2: "commit" names no session`,
+	"begin -- T1\nbegin -- T2":     "f:1: session T1 is named inside",
+	"-- Session 1\nbegin;":         "f:1: a session is named on a line of its own",
+	"begin; -- ann\nbegin; -- bob": "f:2: overlapping transactions",
 	"Ann: begin; José: select 1\nМария : commit\n会话1：commit；Jose\u0301:commit": "Ann<begin>José<select 1>Мария<commit>会话1<commit>José<commit>",
 	"A: select 'x;\nB: y \\gset\n' /*\nC: z; /* */\nsession d\n*/":             "A<select 'x;\nB: y \\gset\n' /*\nC: z; /* */\nsession d\n*/>",
 	"A: select 1 n \\gset\nselect :n,\nn::int\nlimit :start":                   "A<select 1 n \\gset>A<select :n,\nn::int\nlimit :start>",
