@@ -57,7 +57,7 @@ func commentNames(text string, parts []sqltext.Statement) (names []string, stray
 func withoutTrailingComments(statement string) string {
 	end := 0
 	for at, t := range sqltext.Tokens(statement) {
-		if !t.Blank() {
+		if !t.Blank() || strings.HasPrefix(t.Text, "/*!") { // which is code in MySQL
 			end = at + len(t.Text)
 		}
 	}

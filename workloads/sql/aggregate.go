@@ -41,6 +41,7 @@ func (c *compiler) aggregate(name string, n *nodes.FuncCall) *expression {
 	e := &expression{name: name, kind: Int, eval: func(f *frame) Value { return f.sums[at] }}
 	if name != "count" {
 		e.kind = a.args[0].kind
+		e.inheritType(a.args[0])
 		e.widened = name == "sum" && a.args[0].origin != nil && a.args[0].origin.typ.bits == 64
 	}
 	if name == "avg" && e.kind == Int {

@@ -62,6 +62,19 @@ func (d *Database) keepSchemaDeviations() {
 	d.schemaDeviations = kept[:min(len(kept), limit)]
 }
 
+// checkComments refuses what is a comment in PostgreSQL but code in MySQL.
+func (c *compiler) checkComments() {
+	for at, t := range sqltext.Tokens(c.Text) {
+		switch {
+		case t.Kind != sqltext.Comment:
+		case strings.HasPrefix(t.Text, "/*!"):
+			c.refuseOn(onInnoDB, "/*!", "an executable comment")
+		case at > 0 && len(t.Text) > 2 && t.Text[0] == '-' && isWord(t.Text[2]):
+			c.refuseOn(onInnoDB, "--", "-- without a following space")
+		}
+	}
+}
+
 // refuses returns the error for a statement that this dialect would simulate wrongly, or nil.
 func (d *Dialect) refuses(s *Statement) *Error {
 	for _, v := range s.deviations {
@@ -81,13 +94,17 @@ var borrowedSyntax = []struct {
 	{onPostgres | onSQLite, []string{"lock in share mode", "with consistent snapshot", "innodb_lock_wait_timeout"}},
 	{onInnoDB | onSQLite, []string{
 		"::", "ilike", "array", "generate_series (", "nextval (", "pg_sleep (", "div (", "limit all", "limit null", "from only",
-		"for read only", "^ abort", "^ table", "^ begin read",
+		"for read only", "^ abort", "^ table", "^ begin read", "update only", "select from", "operator (",
 	}},
 	{onInnoDB, []string{
 		"on conflict", "for key share", "for no key update", "nulls first", "nulls last", "distinct from", "default values",
 		"random (", "lock_timeout", "session characteristics", "default_transaction_isolation", "^ end", "^ begin transaction",
+		"notnull", "isnull", "rollback transaction",
 	}},
-	{onSQLite, []string{"^ set", "^ start transaction", "fetch first", "now (", "greatest (", "least (", "repeat (", "lpad (", "md5 ("}},
+	{onSQLite, []string{
+		"^ set", "^ start transaction", "fetch first", "fetch next", "^ begin work", "on constraint",
+		"any (", "some (", "now (", "greatest (", "least (", "repeat (", "lpad (", "md5 (",
+	}},
 }
 
 // Lacks returns the caveats of a statement and its schema, one per line: what the system does not

@@ -84,9 +84,9 @@ func (c *compiler) checkQueryNode(n nodes.Node) {
 		c.refuseIf(n.JoinUsing != nil, "using", "an alias of JOIN … USING")
 	case *nodes.RangeVar:
 		c.checkRelation(n)
-	case *nodes.SubLink:
-		if s, ok := n.Subselect.(*nodes.SelectStmt); ok && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
-			c.refuseIf(s.TargetList.Len() > 1, "(", "a subquery expression with several columns")
+	case *nodes.UpdateStmt:
+		if n.FromClause != nil || n.ReturningList != nil {
+			c.caveat(onInnoDB, "UPDATE with FROM or RETURNING is accepted here, but is not valid in the innodb dialect")
 		}
 	}
 }

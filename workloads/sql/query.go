@@ -333,6 +333,7 @@ func (c *compiler) query(n *nodes.SelectStmt) (*query, []string) {
 				c.fail(SyntaxError, "values", "VALUES lists must all be the same length")
 			}
 		}
+		c.checkValues(q.values)
 		for i := range q.values[0] {
 			heads = append(heads, "column"+strconv.Itoa(i+1))
 		}
@@ -545,6 +546,10 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 	if q.values == nil && len(q.output) == 0 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
 		c.fail(SyntaxError, "select", "subquery has too few columns")
 	}
+	if len(q.output) > 1 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
+		c.refuseIf(n.Testexpr != nil, "in", "IN with a subquery of several columns")
+		c.fail(SyntaxError, "(", "subquery must return only one column")
+	}
 	e := &expression{name: "?column?", outside: true}
 	// It may depend on every part around it: it is decided when all are known.
 	for at := range c.scope.parts {
@@ -565,6 +570,9 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 			return BoolValue(found)
 		}
 	case nodes.EXPR_SUBLINK:
+		if q.values == nil {
+			e.inheritType(q.output[0])
+		}
 		if q.kind(0) != Null {
 			e.kind = q.kind(0)
 		}
@@ -609,6 +617,12 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 // reachesOut reports whether a query uses columns of the one around it.
 func (c *compiler) reachesOut(q *query) bool {
 	all := slices.Concat(q.all, q.output, q.groups)
+	all = append(append(all, q.having, q.limit, q.offset), slices.Concat(q.values...)...)
+	for _, p := range q.parts {
+		if all = append(all, p.series...); p.query != nil && c.reachesOut(p.query) {
+			return true
+		}
+	}
 	for _, s := range q.steps {
 		all = append(all, s.on...)
 	}
@@ -618,5 +632,5 @@ func (c *compiler) reachesOut(q *query) bool {
 	for _, a := range q.aggregates {
 		all = append(all, a.args...)
 	}
-	return slices.ContainsFunc(all, func(e *expression) bool { return e.outside })
+	return slices.ContainsFunc(all, func(e *expression) bool { return e != nil && e.outside })
 }

@@ -1,8 +1,11 @@
 package sql
 
 import (
+	"errors"
 	"slices"
 	"strings"
+
+	"github.com/pgplex/pgparser/parser"
 
 	"interleave/internal/sqltext"
 )
@@ -108,8 +111,20 @@ func unparsedFeature(t Source, o sqltext.Outline, failed int) (at int, feature s
 		return 0, ""
 	case slices.Contains(otherCommands, verb):
 		return failed, `the statement "` + sqltext.Excerpt(t.Text) + `"`
+	case word != "" && isWord(word[0]) && parsesAsAlias(t.Text, failed, len(word)):
+		return failed, "the keyword " + word + " as an alias without AS"
 	}
 	return 0, ""
+}
+
+// parsesAsAlias reports whether AS before a word removes the syntax error there. PostgreSQL accepts
+// most keywords as bare column aliases, but the parser does not.
+func parsesAsAlias(text string, at, length int) bool {
+	head := variables(text[:at] + "as " + text[at:min(at+length, len(text))])
+	rest := text[min(at+length, len(text)):]
+	_, err := parser.Parse(head + variables(rest) + " ")
+	e, ok := errors.AsType[*parser.ParseError](err)
+	return err == nil || ok && e.Position > len(head) && sqltext.OutlineOf(rest).Has("^ ,", "^ from")
 }
 
 // outOfScope names a feature that is deliberately not modelled, in any dialect's syntax.
@@ -137,6 +152,8 @@ func (d *Dialect) unprepared(t Source, err *Error) *Error {
 	switch {
 	case err.Text == sqltext.LockWithAggregate:
 		return refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
+	case o.Has("#"):
+		return refusal(t.find("#"), "a # comment")
 	case strings.HasPrefix(err.Text, missingFrom):
 		return &Error{UndefinedColumn, err.Text, err.At}
 	case err.Code == SyntaxError && (err.At != 0 || word == "" || !isWord(word[0])): // else an unknown command

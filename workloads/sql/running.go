@@ -62,6 +62,9 @@ func foundAt(row *txnproto.Row, locked bool) found {
 // query yields the rows of a query's result, and what they were made of. wanted is how many rows
 // will do; 0: all.
 func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, []Value) bool) {
+	if r.readOnly {
+		r.checkReadOnly(q)
+	}
 	f := newFrame(r, len(q.parts), around)
 	if q.values != nil {
 		for _, l := range q.values {

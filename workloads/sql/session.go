@@ -232,6 +232,10 @@ func (s *Session) setLevel(st *Statement, a *Answer) {
 		a.Err = errorf(ActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query")
 		return
 	}
+	if s.worked && s.readOnly && st.readOnly != nil && !*st.readOnly {
+		a.Err = errorf(ActiveTransaction, "transaction read-write mode must be set before any query")
+		return
+	}
 	if st.Level != txnproto.DefaultLevel {
 		s.level = st.Level
 	}
@@ -350,9 +354,6 @@ func (r *running) execute(st *Statement, a *Answer) {
 	defer catch(&a.Err)
 	if r.readOnly && st.change != nil {
 		raise(ReadOnlyTransaction, "cannot execute %s in a read-only transaction", strings.Fields(st.tag)[0])
-	}
-	if r.readOnly && st.query != nil {
-		r.checkReadOnly(st.query)
 	}
 	if st.change != nil {
 		r.writes = true

@@ -19,6 +19,7 @@ func settingValue(n *nodes.VariableSetStmt) string {
 
 func (c *compiler) set(s *Statement, n *nodes.VariableSetStmt) {
 	s.Verb, s.tag, s.do = Sets, "SET", func(*running) {}
+	c.refuseIf(n.Kind == nodes.VAR_RESET_ALL, "reset", "RESET ALL")
 	name, value := strings.ToLower(n.Name), settingValue(n)
 	switch name {
 	case "transaction":
@@ -68,7 +69,7 @@ func (c *compiler) levelNamed(setting, value string) txnproto.Level {
 }
 
 func (c *compiler) timeout(n *nodes.VariableSetStmt, name, value string) time.Duration {
-	if n.Kind == nodes.VAR_SET_DEFAULT {
+	if n.Kind == nodes.VAR_SET_DEFAULT || n.Kind == nodes.VAR_RESET {
 		return 0
 	}
 	unit := ""

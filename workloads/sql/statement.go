@@ -58,7 +58,9 @@ func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
 	defer d.reclassify(t, &err)
 	defer catch(&err)
 	s = &Statement{Source: t}
-	d.newCompiler(s).statement(s, s.parse(s))
+	c := d.newCompiler(s)
+	c.statement(s, s.parse(s))
+	c.checkComments()
 	s.deviations = d.deviations
 	s.query.checkSeries()
 	if s.change != nil {

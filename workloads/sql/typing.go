@@ -22,6 +22,13 @@ func (e *expression) textType() string {
 	return ""
 }
 
+// inheritType gives e the textType of a value that it passes on.
+func (e *expression) inheritType(from *expression) {
+	if from.textType() != "" {
+		e.origin = &column{typ: from.origin.typ}
+	}
+}
+
 var (
 	timeLayouts = map[string]string{"date": time.DateOnly, "time": "15:04:05.999999", "timestamp": "2006-01-02 15:04:05.999999"}
 	uuidForm    = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
@@ -74,7 +81,7 @@ func (c *compiler) checkComparison(op string, values ...*expression) {
 func (c *compiler) checkArithmetic(op string, a, b *expression) {
 	for _, x := range []*expression{a, b} {
 		c.refuseIf(x.textType() != "", op, "operator "+op+" on "+x.textType())
-		// Such a value may be a date from a subquery or an aggregate.
+		// Such a value may be a date from a subquery in FROM.
 		c.refuseIf(x.kind == Text && x.origin == nil && !x.literal, op, "operator "+op+" on a computed date, time or text")
 		if x.kind == Numeric {
 			c.caveat(onSQLite, precisionCaveat)
@@ -126,9 +133,7 @@ func (c *compiler) unify(e *expression, branches []*expression) *expression {
 	mixed := false
 	for _, b := range branches {
 		if b.kind == Null || e.kind == Null || b.kind == e.kind {
-			if b.textType() != "" {
-				e.origin = &column{typ: b.origin.typ}
-			}
+			e.inheritType(b)
 			continue
 		}
 		mixed = true
@@ -142,6 +147,21 @@ func (c *compiler) unify(e *expression, branches []*expression) *expression {
 		e.certain = false
 	}
 	return e
+}
+
+// checkValues refuses a VALUES list whose column a server would convert to one type.
+func (c *compiler) checkValues(rows [][]*expression) {
+	for i := range rows[0] {
+		kind := Null
+		for _, row := range rows {
+			if k := row[i].kind; k != Null {
+				if kind != Null && k != kind {
+					c.refuseOn(onAll, "values", "a VALUES column of mixed types")
+				}
+				kind = k
+			}
+		}
+	}
 }
 
 // under reports whether the frame belongs to a session of one of these dialects. Constant folding

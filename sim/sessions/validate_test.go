@@ -1,0 +1,118 @@
+package sessions
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/txnproto"
+	"interleave/workloads/sql"
+)
+
+// outcomeOf runs a script from line 2, after a small schema. It returns the refusal, or the last
+// statement's result and the notes.
+func outcomeOf(t *testing.T, protocol, text string) string {
+	t.Helper()
+	s, err := Parse("f", "create table t (id int primary key, n int, s text, d date); insert into t values (1, 10, 'a', null);\n"+text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := txnproto.MustProtocol(protocol)
+	params, err := txnproto.NewParams(protocol, p.Params, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := s.Run(p, params, sql.DialectOf(protocol), s.Orders[0])
+	if err != nil {
+		return strings.Replace(err.Error(), "ERROR:  0A000: ", "", 1)
+	}
+	e := r.Events[len(r.Events)-1]
+	return fmt.Sprintf("%s%v %s", e.Code, e.Rows, strings.Join(r.Notes, "; "))
+}
+
+func TestRefusals(t *testing.T) {
+	for _, c := range [][3]string{
+		{"postgres", "A: begin; select 1/0; with x as (select 1) table x", "f:2:23: WITH"},
+		{"postgres", "A:\n  select ctid from t", "f:3:10: system column"},
+		{"postgres", "A: select now() - interval '1 day'", "f:2:19: type interval"},
+		{"postgres", "A: select pg_try_advisory_xact_lock(1)", "f:2:11: function pg_try"},
+		{"postgres", "A: select * from pg_locks", "f:2:18: system table"},
+		{"postgres", "A: select d + 1 from t", "f:2:13: operator + on date"},
+		{"postgres", "A: select n value from t", "f:2:13: the keyword value"},
+		{"postgres", "A: select round(n, -1) from t", "f:2:4: round with"},
+		{"postgres", "A: table t order by n fetch first row with ties", "f:2:44: FETCH"},
+		{"postgres", "A: select * from (table t) x for update", "f:2:30: a locking clause"},
+		{"postgres", "A: drop table t", "f:2:4: concurrent DDL"},
+		{"postgres", " create table z (a int) partition by hash (a); A: end", "f:2:25: table partitioning"},
+		{"postgres", "create table z (a int unique nulls not distinct); A: end", "f:2:30: NULLS NOT"},
+		{"postgres", "create function f() returns int as 'x'; A: end", "f:2:1: CREATE FUNCTION"},
+		{"sqlite", "create trigger g after insert on t begin select 1; end; A: end", "f:2:1: CREATE TRIGGER"},
+		{"sqlite", "A: select n / 0 from t", "f:2:4: under sqlite"},
+		{"innodb", "A: set autocommit = 0", "f:2:8: SET autocommit"},
+		{"innodb", "A: insert ignore into t values (1)", "f:2:4: the MySQL or SQLite syntax INSERT IGNORE"},
+		{"innodb", "A: update t set n = 0 limit 1", "f:2:23: UPDATE with"},
+		{"innodb", "A: select `n` from t", "f:2:11: an identifier in backticks"},
+		{"innodb", "A: select max(id) from t for update", "f:2:26: a locking read"},
+		{"innodb", "A: select n / 3 from t", "f:2:4: under innodb, integer division"},
+	} {
+		if got := outcomeOf(t, c[0], c[1]); !strings.HasPrefix(got, c[2]) {
+			t.Errorf("%s: %s: got %q, want %q", c[0], c[1], got, c[2])
+		}
+	}
+}
+
+func TestUnusedStepIsValidated(t *testing.T) {
+	s, err := Parse("f", "session a\nstep x { select 1 }\nstep y { listen c }\npermutation x")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &run{Script: s, out: &Result{}}
+	if err := r.validate(sql.Postgres); err == nil || !strings.HasPrefix(err.Error(), "f:3:10:") {
+		t.Errorf("got %v", err)
+	}
+}
+
+// The results are those of PostgreSQL 15.
+func TestServerResultsStayInTheRun(t *testing.T) {
+	for text, want := range map[string]string{
+		"create table marker (); A: select count(*) from marker": "[[0]]",
+		"A: selec 1":                                               "42601[]",
+		"A: select x.id from t":                                    "42P01[]",
+		"A: select max(id) from t for update":                      "0A000[]",
+		"A: select n * 1000000000 from t":                          "22003[]",
+		"A: begin; vacuum t":                                       "25001[]",
+		"A: begin read only; select (select id from t for update)": "25006[]",
+		"A: select 'abcd'::varchar(3), 1.4449::numeric(5,2), repeat('a', '2')":      "[[abc 1.44 aa]]",
+		"A: select n from t where exists (select from (select where id = 1) x)":     "[[10]]",
+		"create table z (a numeric primary key); A: insert into z values (1), (10)": "[]",
+	} {
+		if got := outcomeOf(t, "postgres", text); !strings.HasPrefix(got, want+" ") {
+			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestSetLocalEndsWithItsTransaction(t *testing.T) {
+	const text = `A: begin; set local lock_timeout = 1; commit;
+B: begin; delete from t; A: delete from t; B: select pg_sleep(1); rollback; A: select count(*) from t`
+	if got := outcomeOf(t, "postgres", text); got != "[[0]] " {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestCaveats(t *testing.T) {
+	for _, c := range [][3]string{
+		{"postgres", "A: select now()", "always 2000-01-01"},
+		{"postgres", "create table z (a date default current_date); A: table z", "always 2000-01-01"},
+		{"postgres", "A: set deadlock_timeout = 5", "is ignored"},
+		{"postgres", "set lock_timeout = 5; A: select 1", "does not affect other sessions"},
+		{"postgres", "A: select d = '2024-1-5' from t", "compared as written"},
+		{"innodb", "A: set transaction isolation level read uncommitted", "dirty reads"},
+		{"innodb", "A: select n from t where s = 'A'", "case-sensitive"},
+		{"sqlite", "A: select n from t order by n", "nulls sort last"},
+	} {
+		if got := outcomeOf(t, c[0], c[1]); !strings.Contains(got, c[2]) {
+			t.Errorf("%s: %s: got %q, want %q", c[0], c[1], got, c[2])
+		}
+	}
+}
