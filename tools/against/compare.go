@@ -13,21 +13,17 @@ import (
 // comparison is a script to compare.
 type comparison struct{ name, text string }
 
-// compareAll compares scripts and labs, and returns how many have each mark of compare, or r for a
-// script that the simulator refuses.
+// compareAll compares scripts and labs, and returns how many have each mark: those of compare,
+// r (refused by the simulator) or - (skipped).
 func (t *target) compareAll(all []comparison, folders []string) (map[string]int, error) {
 	marks := map[string]int{}
 	for _, c := range all {
-		mark, line, err := t.compare(t.source, t.given, &c, t.simulate)
-		if isRefusal(err) {
-			mark, line, err = "r", err.Error(), nil
-		}
+		mark, line, err := t.compareWithReplay(&c)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c.name, err)
 		}
 		if mark == "" {
-			fmt.Printf("-  %s: skipped, as a blocked session is due\n", c.name)
-			continue
+			mark, line = "-", "skipped, as a blocked session is due"
 		}
 		marks[mark]++
 		fmt.Printf("%s  %s: %s\n", mark, c.name, line)
@@ -42,10 +38,27 @@ func (t *target) compareAll(all []comparison, folders []string) (map[string]int,
 		}
 	}
 	t.summarize(&tally{
-		identical: marks["="], different: marks["n"] + marks["!"], refused: marks["r"],
+		identical: marks["="], different: marks["n"] + marks["!"], refused: marks["r"], skipped: marks["-"],
 		symptoms: map[string]int{"with a named reason": marks["n"], "unexplained": marks["!"]},
 	})
 	return marks, nil
+}
+
+// compareWithReplay repeats an unexplained difference, because on a busy machine the server's lock
+// timers can fire out of order. One that does not recur is a difference with that reason.
+func (t *target) compareWithReplay(c *comparison) (mark, line string, err error) {
+	for attempt := range 1 + replays {
+		mark, line, err = t.compare(t.source, t.given, c, t.simulate)
+		switch {
+		case isRefusal(err):
+			return "r", err.Error(), nil
+		case mark == "=" && attempt > 0:
+			return "n", serverVaries, nil
+		case mark != "!":
+			return mark, line, err
+		}
+	}
+	return mark, line, nil
 }
 
 // codes are those of all errors, in their order.

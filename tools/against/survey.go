@@ -16,6 +16,8 @@ import (
 // a race on the server. It counts as a difference either way.
 const replays = 2
 
+const serverVaries = "the server's result varies between runs"
+
 // survey compares schedules, each in the order in which the server can run it.
 type survey struct {
 	*target
@@ -103,7 +105,7 @@ func (s *survey) report(ctx context.Context, name string, t trial) error {
 		return true
 	}
 	if !recurs(t.played) {
-		symptom = "the server's result varies between runs"
+		symptom = serverVaries
 	} else if s.shrinkDir != "" {
 		shrink(t.played, func(c schedule) bool { return s.valid(c) && recurs(c) })
 	}

@@ -11,6 +11,7 @@ import (
 // tally counts the results of comparisons.
 type tally struct {
 	identical, different, refused int
+	skipped                       int            // not compared
 	withWaits                     int            // schedules in which the server blocked a session
 	symptoms                      map[string]int // of the differences
 }
@@ -29,6 +30,9 @@ func (t *tally) String() string {
 	var out strings.Builder
 	total := t.identical + t.different + t.refused
 	fmt.Fprintf(&out, "%6d compared", total)
+	if t.skipped > 0 {
+		fmt.Fprintf(&out, ", %d more skipped", t.skipped)
+	}
 	if t.withWaits > 0 {
 		fmt.Fprintf(&out, ", %d with a lock wait", t.withWaits)
 	}
