@@ -21,7 +21,7 @@ type Elsewhere interface {
 }
 
 // Play runs one of the scripts on another database, each transaction until it succeeds, and returns
-// how many attempts have failed.
+// how many attempts have failed. Each call starts from the predefined variables.
 func (w *Workload) Play(on Elsewhere, client int, rand *rng.Stream) (failed int, err error) {
 	s := w.scripts[w.pick(rand)]
 	now := state{variables: w.atBegin(int64(client))}
@@ -39,9 +39,12 @@ func (w *Workload) Play(on Elsewhere, client int, rand *rng.Stream) (failed int,
 			now.step(c, rand)
 			continue
 		}
-		rows, again, err := on.Send(sql.Fill(c.source.Text, func(name string) string {
-			v, _ := w.variable(&now)(name)
-			return v.String()
+		if c.continues {
+			return failed, fmt.Errorf(`%s:%d: \; is not supported on another database: want BEGIN and COMMIT`, s.Name, c.source.Line)
+		}
+		rows, again, err := on.Send(substitute(c.source.Text, func(name string) (string, bool) {
+			v, ok := w.variable(&now)(name)
+			return variableText(v), ok
 		}))
 		if err != nil {
 			if open {
