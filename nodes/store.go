@@ -138,6 +138,14 @@ func (s *Store) At(k txnproto.Key, v txnproto.Version) txnproto.Row {
 	return row
 }
 
+// PresentAt is At(k, v).Exists, without charging CPU time for the versions that it passes.
+func (s *Store) PresentAt(k txnproto.Key, v txnproto.Version) bool {
+	passed := s.passed
+	exists := s.At(k, v).Exists
+	s.passed = passed
+	return exists
+}
+
 // read is At for the key of row, which is empty but for that.
 func (s *Store) read(row *txnproto.Row, v txnproto.Version) {
 	at, ok := s.rows.find(row.Key)

@@ -53,11 +53,23 @@ func (c *controller) accessSQL(b *txnState) txnproto.Answer {
 		}
 		_, writer, prepared := c.prepared.within(op.Key, op.Key+1)
 		undecided := prepared && (op.Snapshot > txnproto.Version(c.branches[writer].bound))
-		if !undecided && !c.host.Store().At(op.Key, op.Snapshot).Exists {
+		if !undecided && !c.visible(op) {
 			return c.read(b)
 		}
 	}
 	return c.lock(b)
+}
+
+// visible reports whether op's snapshot has its row. The cost of the operation covers this test, so
+// it avoids At, which is charged separately.
+func (c *controller) visible(op *txnproto.Op) bool {
+	type uncharged interface {
+		PresentAt(txnproto.Key, txnproto.Version) bool
+	}
+	if s, ok := c.host.Store().(uncharged); ok {
+		return s.PresentAt(op.Key, op.Snapshot)
+	}
+	return c.host.Store().At(op.Key, op.Snapshot).Exists
 }
 
 func (c *controller) insertSQL(b *txnState) txnproto.Answer {
