@@ -410,7 +410,10 @@ func (a *answer) remarks(notes bool, level detail) string {
 	if s := a.manyAttempts(); s != "" {
 		b.WriteString(a.wrap(s))
 	}
-	if all := a.notes(); len(all) > 0 && notes {
+	if notes {
+		b.WriteString(a.prose(caveats(a.notes())))
+	}
+	if all := slices.DeleteFunc(a.notes(), isCaveat); len(all) > 0 && notes {
 		b.WriteString(a.wrap(a.firstNote(all, level == briefAll)))
 	}
 	b.WriteString(a.style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")

@@ -145,7 +145,7 @@ func (c *comparison) notes() []string {
 			if n == r.Unsteady {
 				list = &serious
 			}
-			if !strings.HasPrefix(n, r.Setting("protocol")+" ") { // else it is of all runs of the protocol
+			if !isCaveat(n) && !strings.HasPrefix(n, r.Setting("protocol")+" ") { // else it is of all runs of the protocol
 				n = c.name(r) + ": " + n
 			}
 			if !slices.Contains(*list, n) {

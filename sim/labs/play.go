@@ -39,6 +39,7 @@ type result struct {
 	script   *sessions.Script
 	sessions *sessions.Result // nil if the script has several interleavings
 	saw      string
+	caveats  []string // of the script
 	schedule *stepwise.Result
 	run      *reports.Result
 	inputs   string         // settings and SQL scripts of a run
@@ -137,6 +138,7 @@ func (l *Lab) steps(o *Outcome, c *Case, p *txnproto.Protocol, params txnproto.P
 		}
 		all = append(all, r)
 	}
+	o.result.caveats = all[0].Notes
 	if len(all) > 1 {
 		o.Text, o.Steps = fmt.Sprintf("%d orders", len(all)), sessions.OutcomesText(all)
 		return nil

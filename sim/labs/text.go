@@ -42,6 +42,7 @@ func (l *Lab) WriteText(w io.Writer, all []Outcome, width int) error {
 	for i := range all {
 		blocks = append(blocks, all[i].warning())
 	}
+	blocks = append(blocks, caveats(all))
 	if l.LockMatrix {
 		blocks = append(blocks, lockMatrix().Text(width))
 	}
@@ -96,6 +97,21 @@ func (o *Outcome) warning() string {
 		return paragraphs("Warning (" + o.title() + "): " + r.run.Why)
 	}
 	return ""
+}
+
+// caveats lists what the cases' SQL uses but the simulator does not model.
+func caveats(all []Outcome) string {
+	var lines []string
+	for i := range all {
+		if r := all[i].result; r != nil {
+			for _, c := range r.caveats {
+				if line := paragraphs("Note: " + c + "."); !slices.Contains(lines, line) {
+					lines = append(lines, line)
+				}
+			}
+		}
+	}
+	return strings.Join(lines, "")
 }
 
 // provenance says where the measured values come from.

@@ -368,8 +368,8 @@ func (w *Workload) Left(txnproto.View) string {
 				continue
 			}
 			for note := range strings.SplitSeq(w.dialect.Lacks(s.commands[i].statement), "\n") {
-				if note != "" && !slices.Contains(notes, note) {
-					notes = append(notes, note)
+				if note != "" && !slices.Contains(notes, "caveat: "+note) {
+					notes = append(notes, "caveat: "+note)
 				}
 			}
 		}

@@ -62,10 +62,12 @@ func (d *Database) keepSchemaDeviations() {
 	d.schemaDeviations = kept[:min(len(kept), limit)]
 }
 
-// checkComments refuses what is a comment in PostgreSQL but code in MySQL.
-func (c *compiler) checkComments() {
+// checkTokens refuses the tokens that MySQL reads differently.
+func (c *compiler) checkTokens() {
 	for at, t := range sqltext.Tokens(c.Text) {
 		switch {
+		case strings.HasPrefix(t.Text, "0x"):
+			c.refuseOn(onInnoDB, t.Text, "a hexadecimal literal")
 		case t.Kind != sqltext.Comment:
 		case strings.HasPrefix(t.Text, "/*!"):
 			c.refuseOn(onInnoDB, "/*!", "an executable comment")
@@ -102,7 +104,7 @@ var borrowedSyntax = []struct {
 		"notnull", "isnull", "rollback transaction",
 	}},
 	{onSQLite, []string{
-		"^ set", "^ start transaction", "fetch first", "fetch next", "^ begin work", "on constraint",
+		"^ set", "^ reset", "^ start transaction", "fetch first", "fetch next", "^ begin work", "on constraint",
 		"any (", "some (", "now (", "greatest (", "least (", "repeat (", "lpad (", "md5 (",
 	}},
 }

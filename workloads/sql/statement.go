@@ -60,7 +60,7 @@ func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
 	s = &Statement{Source: t}
 	c := d.newCompiler(s)
 	c.statement(s, s.parse(s))
-	c.checkComments()
+	c.checkTokens()
 	s.deviations = d.deviations
 	s.query.checkSeries()
 	if s.change != nil {

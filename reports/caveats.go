@@ -1,0 +1,14 @@
+package reports
+
+import (
+	"slices"
+	"strings"
+)
+
+// isCaveat reports whether a note names something that a workload accepts but does not model.
+func isCaveat(note string) bool { return strings.HasPrefix(note, "caveat: ") }
+
+// caveats returns the caveats among the notes. Unlike other notes, a summary shows them all.
+func caveats(notes []string) []string {
+	return slices.DeleteFunc(slices.Clone(notes), func(n string) bool { return !isCaveat(n) })
+}
