@@ -9,6 +9,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"strings"
 
@@ -105,14 +106,18 @@ func runSurvey(ctx context.Context, t *target, o *options) (passed bool, err err
 			return false, err
 		}
 	}
-	for i := range o.schemas {
+	// The first interrupt ends the run after the current schedule, with a summary.
+	interrupt, stop := signal.NotifyContext(ctx, os.Interrupt)
+	defer stop()
+	context.AfterFunc(interrupt, stop)
+	for i := uint64(0); i < o.schemas && interrupt.Err() == nil; i++ {
 		name := fmt.Sprintf("%s-%d-%d", o.system, o.seed, i+1)
 		if err := s.check(ctx, name, generateSchedule(o.system, o.seed, i)); err != nil {
 			return false, err
 		}
 	}
 	t.summarize(&s.tally)
-	return s.tally.different+s.tally.refused == 0, nil
+	return s.tally.different+s.tally.refused == 0, context.Cause(interrupt)
 }
 
 // paramList collects name=value.
