@@ -1,11 +1,9 @@
 package sessions
 
 import (
-	"regexp"
 	"slices"
-	"strings"
-	"unicode"
 
+	"interleave/internal/sqlshape"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/workloads/sql"
@@ -71,21 +69,28 @@ func spoilsTables(anomaly string) bool {
 	return anomaly == history.LostUpdate.Title() || anomaly == history.G2Item.Title()
 }
 
-// assignment is the first one of an update: set n = n + 1.
-var assignment = regexp.MustCompile(`(?is)^\s*update\s.*?\sset\s+(\w+)\s*=(.*)$`)
-
-// computes reports whether all updates set a column to something that depends on it. What others
-// set may come from an earlier query, by way of who types.
+// computes reports whether every update derives a column from its current value, as in
+// set n = n + 1, and assigns no other column from a query. A literal counts as such a result if a
+// query returns that column, because the script's author may have copied it.
 func (s *Script) computes() bool {
-	for _, x := range s.Steps {
-		for _, t := range x.Text {
-			m := assignment.FindStringSubmatch(t.Text)
-			if m != nil && !slices.Contains(strings.FieldsFunc(m[2], func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }), m[1]) {
-				return false
+	var updates []sqlshape.Statement
+	var queried []string
+	for _, step := range s.Steps {
+		for _, t := range step.Text {
+			shape := sqlshape.Parse(withoutGset(t).Text)
+			queried = append(queried, shape.Queried...)
+			if shape.Assignments != nil {
+				updates = append(updates, shape)
 			}
 		}
 	}
-	return true
+	inPlace := func(a sqlshape.Assignment) bool { return slices.Contains(a.Reads, a.Column) }
+	fromQuery := func(a sqlshape.Assignment) bool {
+		return !inPlace(a) && (a.Variables != nil || a.Subquery || slices.Contains(queried, a.Column) || slices.Contains(queried, "*"))
+	}
+	return !slices.ContainsFunc(updates, func(u sqlshape.Statement) bool {
+		return !slices.ContainsFunc(u.Assignments, inPlace) || slices.ContainsFunc(u.Assignments, fromQuery)
+	})
 }
 
 func sameRows(a, b Table) bool {

@@ -63,6 +63,8 @@ var places = []struct {
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},
 	{"internal/input", layerAid},
+	{"internal/scriptnote", layerAid},
+	{"internal/sqlshape", layerBase},
 	{"internal/sqltext", layerBase},
 	{"internal/names", layerAid},
 	{"internal/layout", layerAid},
