@@ -64,7 +64,7 @@ var places = []struct {
 	{"internal/freelist", layerAid},
 	{"internal/input", layerAid},
 	{"internal/scriptnote", layerAid},
-	{"internal/sqlshape", layerBase},
+	{"internal/sqlshape", layerContract},
 	{"internal/sqltext", layerBase},
 	{"internal/names", layerAid},
 	{"internal/layout", layerAid},

@@ -5,33 +5,45 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/sim/rng"
+	"interleave/txnproto"
 	"interleave/workloads/sql"
 )
 
-// mostRows bounds how many rows of a table stand in a collision.
-const mostRows = 5
+// Example is a pair of script executions that may conflict.
+type Example struct {
+	// Text is a script for package sessions: the setup, then the statements of A, then those of B.
+	Text string
+	// Assumed holds, by the index of a session statement, the rows on which later \set or \if
+	// commands depended. The scripts cannot produce an interleaving that returns other rows.
+	Assumed map[int][][]sql.Value
+}
 
-// Collisions are pairs of scripts as statements that two people type: A: begin. The second one draws
-// other values for its variables than the first, or the same ones, or has the first two of these
-// the other way round. Package sessions finds out what can come of them.
+// Collisions returns the texts of Examples for PostgreSQL.
 func (w *Workload) Collisions() []string {
-	const maxRead = 5_000_000 // startWith reads every row into memory
-	if w.db.InitialRows() > maxRead {
+	var texts []string
+	for _, e := range w.Examples(sql.Postgres.Name) {
+		texts = append(texts, e.Text)
+	}
+	return texts
+}
+
+// Examples pairs executions of the scripts, each recorded alone on the initial rows.
+func (w *Workload) Examples(protocol string) []Example {
+	w, err := w.reload(w.files(), protocol)
+	if err != nil {
 		return nil
 	}
-	var all []string
+	var first, second [][]trace
+	for i := range w.scripts {
+		first, second = append(first, w.traces(i, 0)), append(second, w.traces(i, 1))
+	}
+	var all []Example
 	for i := range w.scripts {
 		for j := i; j < len(w.scripts); j++ {
-			for _, second := range []struct {
-				seed    uint64
-				swapped bool
-			}{{2, false}, {1, false}, {1, true}} {
-				drawn := map[string]bool{}
-				a := w.typed("A", w.scripts[i], rng.StreamOf(1, 1), false, drawn)
-				b := w.typed("B", w.scripts[j], rng.StreamOf(second.seed, 1), second.swapped, drawn)
-				if text := w.startWith(drawn) + "\n" + a + b; a != "" && b != "" && !slices.Contains(all, text) {
-					all = append(all, text)
+			for _, conflict := range []func(a, b *trace) bool{sameLocks, crossedReads, oppositeLockOrder, overlap, anyPair} {
+				e, ok := w.firstExample(first[i], second[j], conflict)
+				if ok && !slices.ContainsFunc(all, func(o Example) bool { return o.Text == e.Text }) {
+					all = append(all, e)
 				}
 			}
 		}
@@ -39,113 +51,113 @@ func (w *Workload) Collisions() []string {
 	return all
 }
 
-// typed are the statements of a script with values for its variables, and the names of those that a
-// query sets. Where it depends on one of these how the script goes on, its condition is taken as true.
-func (w *Workload) typed(name string, s *script, rand rng.Stream, swapped bool, drawn map[string]bool) string {
-	now := state{variables: w.atBegin(1)}
-	var b strings.Builder
-	var set []int                // variables, as they come
-	later := map[string]string{} // those that depend on a query, as what they are computed from
-	value := func(name string) string {
-		if text, ok := later[name]; ok {
-			return text
-		}
-		if v, ok := w.variable(&now)(name); ok {
-			return v.String()
-		}
-		return ":" + name
-	}
-	for now.at < len(s.commands) {
-		c := &s.commands[now.at]
-		if c.does == runs {
-			if swapped && len(set) > 1 {
-				x, y := &now.variables[set[0]], &now.variables[set[1]]
-				x.value, y.value = y.value, x.value
-				swapped = false
-			}
-			text := sql.Fill(c.source.Text, value)
-			if c.results {
-				text += ` \gset ` + c.prefix
-			}
-			fmt.Fprintf(&b, "%s: %s;\n", name, strings.TrimSpace(text))
-			now.at++
-			continue
-		}
-		if !now.known(c, &rand) {
-			now.at++
-			if c.does == sets {
-				_, text, _ := strings.Cut(strings.TrimSpace(strings.TrimPrefix(c.source.Text, `\set`)), " ")
-				later[w.names.list[c.variable]] = "(" + sql.Fill(strings.TrimSpace(text), value) + ")"
-			}
-		}
-		if v := c.variable; c.does == sets && now.variables[v].set && !slices.Contains(set, v) {
-			set = append(set, v)
-			drawn[now.variables[v].value.String()] = true
-		}
-	}
-	return b.String()
+// trace is one successful execution of a script.
+type trace struct {
+	statements   []string
+	assumed      map[int][][]sql.Value
+	read, locked []txnproto.Key // read is sorted and includes locked
 }
 
-// known carries out a command, and reports false where it needs what only a query would tell.
-func (s *state) known(c *command, rand *rng.Stream) (ok bool) {
-	if c.does == sleeps {
-		return false
+const tracesPerScript = 40
+
+func (w *Workload) traces(script, client int) (all []trace) {
+	e := newEditor(w.scripts[script], w.names)
+	if w.scripts[script].Weight == 0 || e.joinsStatements() {
+		return nil
 	}
-	defer func() {
-		if m := recover(); m != nil {
-			if _, ok = m.(mistake); !ok {
-				panic(m)
+	for seed, work := 1, 0; seed <= tracesPerScript && work < maxSerialWork; seed++ {
+		t := trace{assumed: map[int][][]sql.Value{}}
+		var symbolic []string // variables that the session's own \gset assigns
+		run := w.newSerialRun()
+		run.observe = func(s *state, rows [][]sql.Value) {
+			p := e.parts[s.at]
+			text := substitute(p.body, func(name string) (string, bool) {
+				v, ok := w.variable(s)(name)
+				return variableText(v), ok && !slices.Contains(symbolic, name)
+			})
+			if p.results && e.needsValues(p) {
+				t.assumed[len(t.statements)] = rows
+				symbolic = slices.DeleteFunc(symbolic, func(name string) bool { return slices.Contains(p.defines, name) })
+			} else if p.results {
+				text += ` \gset ` + p.prefix
+				symbolic = append(symbolic, p.defines...)
 			}
-			ok = false
+			t.statements = append(t.statements, strings.TrimSpace(text))
 		}
-	}()
-	s.step(c, rand)
-	return true
+		ok := run.execute(script, client, seed)
+		work += run.store.work
+		t.read, t.locked = slices.Compact(slices.Sorted(slices.Values(run.store.read))), run.store.locked
+		if ok && len(t.read) <= maxExampleRows {
+			all = append(all, t)
+		}
+	}
+	return all
 }
 
-// startWith are the tables with few rows: those that hold a value which was drawn, and what these
-// refer to.
-func (w *Workload) startWith(drawn map[string]bool) string {
-	create, tables := w.Start()
-	kept := make([][]bool, len(tables))
-	for i := range tables {
-		kept[i] = make([]bool, len(tables[i].Rows))
-	}
-	for range 2 { // those that they refer to come with the second look
-		for i := len(tables) - 1; i >= 0; i-- {
-			n := 0
-			for j, row := range tables[i].Rows {
-				if n >= mostRows {
-					break
-				}
-				if kept[i][j] = kept[i][j] || len(tables[i].Rows) <= mostRows || slices.ContainsFunc(row[:1], func(v sql.Value) bool { return drawn[v.String()] }); !kept[i][j] {
-					continue
-				}
-				n++
-				for _, v := range row[1:] {
-					drawn[v.String()] = true
-				}
+// needsValues reports whether a query's results are used in a way that a session cannot express.
+func (e *editor) needsValues(query *part) bool {
+	return query.anyRows || slices.ContainsFunc(e.parts[query.index+1:], func(p *part) bool {
+		return (p.does != runs || p.quoted) && p.uses(query.defines) || p.does == sets && slices.Contains(query.defines, p.defines[0])
+	})
+}
+
+func (t *trace) reads(k txnproto.Key) bool {
+	_, found := slices.BinarySearch(t.read, k)
+	return found
+}
+
+// sameLocks suggests a lost update.
+func sameLocks(a, b *trace) bool { return len(a.locked) > 0 && slices.Equal(a.locked, b.locked) }
+
+// crossedReads suggests write skew.
+func crossedReads(a, b *trace) bool {
+	return !sameLocks(a, b) && slices.ContainsFunc(a.locked, b.reads) && slices.ContainsFunc(b.locked, a.reads)
+}
+
+// oppositeLockOrder suggests a deadlock.
+func oppositeLockOrder(a, b *trace) bool {
+	last := -1
+	for i, k := range a.locked {
+		if at := slices.Index(b.locked, k); at >= 0 && slices.Index(a.locked, k) == i {
+			if at < last {
+				return true
 			}
-			for j := range min(mostRows, len(kept[i])) { // a script may look for any row
-				kept[i][j] = kept[i][j] || n == 0
+			last = at
+		}
+	}
+	return false
+}
+
+func overlap(a, b *trace) bool {
+	return slices.ContainsFunc(a.locked, b.reads) || slices.ContainsFunc(b.locked, a.reads)
+}
+
+// anyPair allows for phantoms, which involve no common key.
+func anyPair(_, _ *trace) bool { return true }
+
+func (w *Workload) firstExample(first, second []trace, conflict func(a, b *trace) bool) (Example, bool) {
+	for i := range first {
+		for j := range second {
+			if conflict(&first[i], &second[j]) {
+				return w.example(&first[i], &second[j]), true
 			}
 		}
 	}
-	var b strings.Builder
-	for _, c := range create {
-		b.WriteString(c + ";\n")
-	}
-	for i, t := range tables {
-		for j, row := range t.Rows {
-			if !kept[i][j] {
-				continue
+	return Example{}, false
+}
+
+func (w *Workload) example(a, b *trace) Example {
+	var text strings.Builder
+	text.WriteString(w.exampleSetup(slices.Concat(a.read, b.read)))
+	assumed, step := map[int][][]sql.Value{}, 0
+	for session, t := range []*trace{a, b} {
+		for i, statement := range t.statements {
+			if rows, ok := t.assumed[i]; ok {
+				assumed[step] = rows
 			}
-			var cells []string
-			for _, v := range row {
-				cells = append(cells, v.Literal())
-			}
-			fmt.Fprintf(&b, "insert into \"%s\" values (%s);\n", t.Name, strings.Join(cells, ", "))
+			fmt.Fprintf(&text, "%c: %s;\n", 'A'+session, statement)
+			step++
 		}
 	}
-	return b.String()
+	return Example{text.String(), assumed}
 }

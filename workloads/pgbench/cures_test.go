@@ -110,6 +110,8 @@ update accounts set balance = balance - :s where id = :id;
 // TestLoose: no isolation helps a write that follows from a query of another transaction.
 func TestLoose(t *testing.T) {
 	for script, want := range map[string]bool{
+		"select balance from accounts where id = 1 \\gset\n\\set n :balance\nupdate accounts set balance = :n + 1;":                 true,
+		"select balance from accounts where id = 1 \\gset\n\\if :balance > 0\ndelete from accounts;\n\\endif":                       true,
 		"select balance from accounts where id = 1 \\gset\nupdate accounts set balance = :balance + 1 where id = 1;":                true,
 		"begin; select balance from accounts where id = 1 \\gset\nupdate accounts set balance = :balance + 1 where id = 1; commit;": false,
 		"begin; select balance from accounts where id = 1 \\gset\ncommit; update accounts set balance = :balance + 1 where id = 1;": true,

@@ -2,10 +2,10 @@ package pgbench
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
+	"interleave/internal/sqlshape"
 	"interleave/sim/rng"
 	"interleave/workloads/sql"
 )
@@ -76,16 +76,22 @@ func (w *Workload) Play(on Elsewhere, client int, rand *rng.Stream) (failed int,
 	return failed, nil
 }
 
-// A foreign key that is added later may refer to a table that is loaded later.
-var addsForeignKey = regexp.MustCompile(`(?is)^alter\b.*\bforeign\s+key\b`)
-
-// Start are the statements that make the tables, and the tables with their rows.
+// Start returns the statements that create the tables, and the tables with their rows.
 func (w *Workload) Start() (create []string, tables []sql.Table) {
+	create, _ = w.definitions()
+	return create, w.db.Start()
+}
+
+// definitions returns the schema's DDL. Foreign keys added by ALTER TABLE are separate, because
+// they may refer to a table that is loaded later.
+func (w *Workload) definitions() (create, foreignKeys []string) {
 	parts := sql.Split(sql.Source{Text: w.schema.Text})
 	for _, i := range w.ddl {
-		if !addsForeignKey.MatchString(parts[i].Text) {
-			create = append(create, parts[i].Text)
+		if text := parts[i].Text; sqlshape.Parse(text).Kind == sqlshape.AddForeignKey {
+			foreignKeys = append(foreignKeys, text)
+		} else {
+			create = append(create, text)
 		}
 	}
-	return create, w.db.Start()
+	return create, foreignKeys
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/scriptnote"
 	"interleave/internal/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -357,10 +358,8 @@ func (w *Workload) check(final txnproto.View) error {
 // Left returns the run's notes, one per line: failed scripts, then the statements' caveats.
 func (w *Workload) Left(txnproto.View) string {
 	var notes []string
-	if w.failed == 1 {
-		notes = append(notes, "1 script execution failed: "+w.first)
-	} else if w.failed > 1 {
-		notes = append(notes, fmt.Sprintf("%d script executions failed; first error: %s", w.failed, w.first))
+	if w.failed > 0 {
+		notes = append(notes, scriptnote.Format(w.failed, w.first))
 	}
 	for _, s := range w.scripts {
 		for i := range s.commands {

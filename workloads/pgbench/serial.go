@@ -1,0 +1,149 @@
+package pgbench
+
+import (
+	"slices"
+
+	"interleave/sim/rng"
+	"interleave/workloads/sql"
+)
+
+// serialRun executes scripts one after another, without a protocol.
+type serialRun struct {
+	w       *Workload
+	store   serialStore
+	clients map[int][]variable
+	// observe, if set, sees each successful statement before its results are assigned.
+	observe func(s *state, rows [][]sql.Value)
+}
+
+// reload returns a workload with the same schema and other scripts. Serial runs need their own,
+// because they advance its sequences.
+func (w *Workload) reload(scripts []File, protocol string) (*Workload, error) {
+	fresh, err := New(Options{Scripts: scripts, Schema: w.schema, Scale: int(w.scale.Int())})
+	if err == nil {
+		fresh.RunOn(protocol)
+	}
+	return fresh, err
+}
+
+func (w *Workload) newSerialRun() *serialRun {
+	return &serialRun{w: w, store: serialStore{db: &w.db}, clients: map[int][]variable{}}
+}
+
+// execute runs a script on the random inputs that seed determines, and reports whether it succeeded.
+func (r *serialRun) execute(script, client, seed int) (ok bool) {
+	if r.clients[client] == nil {
+		r.clients[client] = r.w.atBegin(int64(client))
+	}
+	rand, sqlRand := rng.StreamOf(uint64(seed), 1), rng.StreamOf(uint64(seed), 2)
+	s := &state{session: r.w.db.NewSession(&sqlRand), variables: r.clients[client]}
+	s.session.Dialect = r.w.dialect
+	r.store.track()
+	defer func() {
+		ok = asMistake(recover()) == "" && ok
+		r.store.end(false)
+	}()
+	for commands := r.w.scripts[script].commands; s.at < len(commands); {
+		c := &commands[s.at]
+		if c.does == runs && !r.statement(c, s) {
+			return false
+		}
+		s.step(c, &rand)
+	}
+	return !s.session.Open()
+}
+
+func (r *serialRun) statement(c *command, s *state) bool {
+	a := r.w.execute(&r.store, c, s, r.w.variable(s))
+	if a.Ends != sql.GoesOn {
+		r.store.end(a.Ends == sql.Commit)
+	}
+	if a.Err != nil {
+		return false
+	}
+	if r.observe != nil {
+		r.observe(s, a.Rows)
+	}
+	if c.results {
+		r.w.keep(c, s, a.Rows)
+	}
+	return true
+}
+
+// SerialFailures counts the scripts that fail when the clients take turns for a number of
+// executions. Such failures are not caused by concurrency.
+func (w *Workload) SerialFailures(protocol string, clients, executions int) (int, error) {
+	fresh, err := w.reload(w.files(), protocol)
+	if err != nil {
+		return 0, err
+	}
+	run, choice, failed := fresh.newSerialRun(), rng.StreamOf(0, 3), 0
+	for i := range executions {
+		if !run.execute(int(w.pick(&choice)), i%max(clients, 1), i) {
+			failed++
+		}
+	}
+	return failed, nil
+}
+
+const (
+	serialRounds  = 200 // executions of each script in the equivalence test
+	serialClients = 4
+	maxSerialWork = 500_000 // row accesses after which no further round starts
+)
+
+// effect is the outcome of one execution.
+type effect struct {
+	ok      bool
+	changes []string
+}
+
+// equivalence tests rewritten scripts against the originals.
+type equivalence struct {
+	original *Workload
+	protocol string
+	want     []effect // computed on first use
+}
+
+// effect runs the i-th execution of the test. It ignores weights, so that rare scripts are covered.
+func (r *serialRun) effect(i int) effect {
+	scripts := len(r.w.scripts)
+	ok := r.execute(i%scripts, i/scripts%serialClients, i)
+	return effect{ok, r.store.changes()}
+}
+
+func (q *equivalence) runOriginal() error {
+	w, err := q.original.reload(q.original.files(), q.protocol)
+	if err != nil {
+		return err
+	}
+	run := w.newSerialRun()
+	for round := 0; round < serialRounds && run.store.work < maxSerialWork; round++ {
+		for range w.scripts {
+			q.want = append(q.want, run.effect(len(q.want)))
+		}
+	}
+	return nil
+}
+
+// difference says how scripts differ from the originals when both run serially on the same random
+// inputs. It returns "" if every execution has the same effect.
+func (q *equivalence) difference(scripts []File) string {
+	w, err := q.original.reload(scripts, q.protocol)
+	if err == nil && q.want == nil {
+		err = q.runOriginal()
+	}
+	if err != nil {
+		return "the rewrite cannot run: " + err.Error()
+	}
+	run := w.newSerialRun()
+	for i, want := range q.want {
+		switch got := run.effect(i); {
+		case got.ok != want.ok:
+			return "it changes which scripts fail in a serial run"
+		case !slices.Equal(got.changes, want.changes):
+			return "it writes different data in a serial run"
+		}
+	}
+	return ""
+}

@@ -1,0 +1,114 @@
+package pgbench
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/txnproto"
+	"interleave/workloads/sql"
+)
+
+// serialStore runs one transaction at a time. It copies initial rows on first access, so its cost
+// does not depend on the size of the database.
+type serialStore struct {
+	db           *sql.Database
+	rows, copied sql.Memory // they roll back together
+	work         int        // operations and scanned rows
+
+	// Since the last call of track:
+	read     []txnproto.Key
+	locked   []txnproto.Key // written or locked, in order
+	replaced []txnproto.Row // the before-image of each write
+}
+
+func (s *serialStore) track() { s.read, s.locked, s.replaced = nil, nil, nil }
+
+// Try implements sql.Store.
+func (s *serialStore) Try(op txnproto.Op) *txnproto.Result {
+	switch op.Kind {
+	case txnproto.Begin:
+	case txnproto.Scan:
+		found := 0
+		for k, ok := s.db.From(op.Key); ok && k < op.End && (op.Limit == 0 || found < int(op.Limit)); k, ok = s.db.From(k + 1) {
+			if s.load(k).Exists {
+				found++
+			}
+		}
+	case txnproto.Read:
+		s.load(op.Key)
+	case txnproto.ReadForUpdate:
+		s.load(op.Key)
+		s.locked = append(s.locked, op.Key)
+	default:
+		s.replaced, s.locked = append(s.replaced, s.load(op.Key)), append(s.locked, op.Key)
+	}
+	return s.rows.Try(op)
+}
+
+func (s *serialStore) load(k txnproto.Key) txnproto.Row {
+	s.work++
+	s.read = append(s.read, k)
+	if !s.copied.Get(k).Exists {
+		put(&s.copied, txnproto.Row{Key: k, Exists: true})
+		if at, ok := s.db.From(k); ok && at == k {
+			put(&s.rows, txnproto.Row{Key: k, Value: s.db.Initial(k), Exists: true})
+		}
+	}
+	return s.rows.Get(k)
+}
+
+func put(m *sql.Memory, row txnproto.Row) {
+	if row.Exists {
+		m.Try(txnproto.Op{Kind: txnproto.Write, Key: row.Key, Value: row.Value})
+	}
+}
+
+// Savepoint implements sql.Store.
+func (s *serialStore) Savepoint(name int) {
+	s.rows.Savepoint(name)
+	s.copied.Savepoint(name)
+}
+
+// RollbackTo implements sql.Store.
+func (s *serialStore) RollbackTo(name int) {
+	s.rows.RollbackTo(name)
+	s.copied.RollbackTo(name)
+}
+
+func (s *serialStore) end(commit bool) {
+	s.rows.End(commit)
+	s.copied.End(commit)
+}
+
+// changes describes the tracked writes by the old and new contents of their rows. Keys are not
+// comparable between databases, because text values are numbered in order of first use.
+func (s *serialStore) changes() []string {
+	var before, after sql.Memory
+	seen := map[txnproto.Key]bool{}
+	for _, old := range s.replaced {
+		if now := s.load(old.Key); !seen[old.Key] && (now.Exists != old.Exists || now.Value != old.Value) {
+			put(&before, old)
+			put(&after, now)
+		}
+		seen[old.Key] = true
+	}
+	return append(s.describe("-", &before), s.describe("+", &after)...)
+}
+
+func (s *serialStore) describe(sign string, rows *sql.Memory) (lines []string) {
+	for _, t := range s.db.Tables(rows) {
+		for _, row := range t.Rows {
+			lines = append(lines, sign+t.Name+tuple(row))
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+func tuple(row []sql.Value) string {
+	var cells []string
+	for _, v := range row {
+		cells = append(cells, v.Literal())
+	}
+	return "(" + strings.Join(cells, ", ") + ")"
+}
