@@ -1,12 +1,14 @@
 package reports
 
 import (
-	"cmp"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
+	"interleave/internal/input"
 	"interleave/internal/layout"
+	"interleave/internal/scriptnote"
 )
 
 // Cure is a candidate fix for the transactions of a run, with its result.
@@ -15,13 +17,6 @@ type Cure struct {
 	Right  bool   // the run was correct
 	Result *Result
 }
-
-// A slower fix is preferred if it has similarThroughput of the fastest one's throughput and an
-// abort ratio that is lower by abortRatioMargin.
-const (
-	similarThroughput = 0.95
-	abortRatioMargin  = 0.1
-)
 
 // CuresText returns what WriteCures writes, as plain text, and the name of the recommended fix.
 func CuresText(protocol string, all []Cure, width int) (text, best string) {
@@ -42,7 +37,7 @@ func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best strin
 	case !first.Right:
 		conclusion = s.Bad("No fix gives a correct result.")
 	case first.Name == all[0].Name:
-		conclusion = s.Good("No fix needed:") + " the baseline is correct and ranks first."
+		conclusion = s.Good("No fix needed:") + " the baseline is correct and no fix is significantly better."
 	default:
 		best = first.Name
 		conclusion = "Recommended fix: " + s.Good(best)
@@ -53,6 +48,14 @@ func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best strin
 	var notes layout.Text
 	notes.Wrap("correct: ", "the --holds invariant held or, without --holds, the history was serializable. A longer run (--requests) may find rarer anomalies.")
 	notes.Wrap("retry rate: ", "the share of attempts that aborted.")
+	if first := firstScriptError(all); first != "" {
+		notes.Wrap("failed: ", "scripts ended by a non-retryable error, including the warm-up. More than a serial run explains is incorrect. First error: "+input.Printable(first))
+	}
+	for _, c := range all {
+		if c.approximates(all[0]) {
+			notes.Wrap("", c.Name+": approximated by protocol "+c.Result.Setting("protocol")+", so it ranks last among the correct results.")
+		}
+	}
 	if slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Unsteady != "" }) {
 		notes.Wrap(Doubt+": ", "not in steady state.")
 	}
@@ -64,6 +67,10 @@ func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best strin
 
 func curesTable(s layout.Styler, protocol string, ranked []Cure) *layout.Table {
 	t := &layout.Table{Heads: []string{"fix (" + protocol + ")", "correct", "txn/s", "retry rate", "p99 latency"}, Names: 1}
+	failures := firstScriptError(ranked) != ""
+	if failures {
+		t.Heads = append(t.Heads, "failed")
+	}
 	for _, c := range ranked {
 		r, correct := c.Result, s.Bad("no")
 		if c.Right {
@@ -71,7 +78,12 @@ func curesTable(s layout.Styler, protocol string, ranked []Cure) *layout.Table {
 		} else if why := inconclusiveCure(r.Verdict); why != "" {
 			correct = s.Bad(why)
 		}
-		t.Add(c.Name, correct, doubted(r.Unsteady != "", formatRate(r.Throughput)), formatShare(r.AbortRatio), ofCommits(r.Committed, formatTime(r.Latency.P99NS)))
+		cells := []string{c.Name, correct, doubted(r.Unsteady != "", formatRate(r.Throughput)), formatShare(r.AbortRatio), ofCommits(r.Committed, formatTime(r.Latency.P99NS))}
+		if failures {
+			failed, _ := scriptnote.Parse(r.Notes)
+			cells = append(cells, strconv.Itoa(failed))
+		}
+		t.Add(cells...)
 	}
 	return t
 }
@@ -91,31 +103,11 @@ func inconclusiveCure(v Verdict) string {
 	}
 }
 
-// rankCures sorts a copy of all by correctness, stability and throughput, then moves the preferred
-// fix to the front.
-func rankCures(all []Cure) []Cure {
-	all = slices.Clone(all)
-	slices.SortStableFunc(all, func(x, y Cure) int {
-		if x.Right != y.Right {
-			if x.Right {
-				return -1
-			}
-			return 1
-		}
-		if x.Result.Unstable != y.Result.Unstable {
-			if y.Result.Unstable {
-				return -1
-			}
-			return 1
-		}
-		return cmp.Compare(y.Result.Throughput, x.Result.Throughput)
-	})
-	first := 0
-	for i := range all {
-		if x := &all[i]; x.Right && !x.Result.Unstable && x.Result.Throughput > similarThroughput*all[0].Result.Throughput && x.Result.AbortRatio < all[first].Result.AbortRatio-abortRatioMargin {
-			first = i
+func firstScriptError(all []Cure) string {
+	for _, c := range all {
+		if failed, first := scriptnote.Parse(c.Result.Notes); failed > 0 {
+			return first
 		}
 	}
-	chosen := all[first]
-	return slices.Insert(slices.Delete(all, first, first+1), 0, chosen)
+	return ""
 }

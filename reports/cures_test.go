@@ -38,3 +38,18 @@ func TestCuresConclusion(t *testing.T) {
 		})
 	}
 }
+
+func TestCuresIgnoreNoise(t *testing.T) {
+	result := func(throughput, half float64) *Result {
+		return &Result{Throughput: throughput, Confidence: Confidence{Batches: 10, Throughput: Interval{throughput, half}}}
+	}
+	for _, c := range []struct {
+		throughput, half float64
+		want             string
+	}{{102, 0, ""}, {115, 20, ""}, {115, noInterval, ""}, {115, 2, "fix"}, {300, noInterval, "fix"}} {
+		all := []Cure{{"baseline", true, result(100, 1)}, {"fix", true, result(c.throughput, c.half)}}
+		if _, best := CuresText("postgres", all, layout.ScreenWidth); best != c.want {
+			t.Errorf("%v ± %v: recommended %q, want %q", c.throughput, c.half, best, c.want)
+		}
+	}
+}

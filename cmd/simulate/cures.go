@@ -3,277 +3,230 @@ package main
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
+	"math"
 	"slices"
-	"strings"
 
 	"interleave/internal/input"
 	"interleave/internal/layout"
-	"interleave/internal/sqltext"
+	"interleave/internal/scriptnote"
 	"interleave/reports"
-	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/workloads/pgbench"
-	"interleave/workloads/sql"
 )
 
-// versionColumn is the protocol that stands for an application which checks by a column of its own
-// whether a row is still what it has read.
-const versionColumn = "occ-version"
+// Optimistic locking with a version column is simulated by a protocol instead of a rewrite.
+const (
+	versionColumn    = "occ-version"
+	versionColumnFix = "version column"
+)
 
 // fixLabels maps the names in pgbench.Cure, which are part of the Go API, to display labels.
 var fixLabels = map[string]string{
-	"read and write in one statement":   "atomic UPDATE",
-	"lock what is read: for update":     "SELECT FOR UPDATE",
-	"lock all rows first, in one order": "lock rows in key order",
-	"repeatable read, with retry":       "REPEATABLE READ with retry",
-	"serializable, with retry":          "SERIALIZABLE with retry",
-	"begin immediate":                   "BEGIN IMMEDIATE",
+	"read and write in one statement":      "atomic UPDATE",
+	"lock what is read: for update":        "SELECT FOR UPDATE",
+	"lock what is read: for no key update": "SELECT FOR NO KEY UPDATE",
+	versionColumnFix:                       "version column (optimistic)",
+	"lock all rows first, in one order":    "lock rows in key order",
+	"repeatable read, with retry":          "REPEATABLE READ with retry",
+	"serializable, with retry":             "SERIALIZABLE with retry",
+	"begin immediate":                      "BEGIN IMMEDIATE",
 }
 
-// cure is a change that is tried, and what comes of it.
+func fixLabel(name string) string { return cmp.Or(fixLabels[name], name) }
+
+// cure is a candidate fix and its result.
 type cure struct {
 	name    string
-	scripts []pgbench.File
-	level   txnproto.Level // that it asks for; DefaultLevel: the usual one
-	loose   bool           // a write follows a query of another transaction
+	run     spec.Run
+	scripts []pgbench.File // nil: unchanged
+	level   txnproto.Level // that it requests; DefaultLevel: unchanged
+	loose   bool           // a write depends on a query of another transaction
 	result  *reports.Result
 }
 
-// findCures carries out each run as it is, and with each of the usual changes.
+// cureTrial is the comparison of fixes for one run.
+type cureTrial struct {
+	workload *pgbench.Workload
+	cures    []cure // the baseline is first
+	rejected []pgbench.RejectedCure
+}
+
+// findCures performs each run unchanged and with each applicable fix.
 func (a *app) findCures(ctx context.Context, runs []spec.Run, o *outputFlags) error {
 	var jobs []job
-	var groups [][]cure
+	var trials []*cureTrial
 	for _, r := range runs {
-		all, changed, err := curesOf(r)
+		t, err := curesOf(r)
 		if err != nil {
 			return err
 		}
-		for _, c := range changed {
-			jobs = append(jobs, jobOf(c, o))
+		for i := range t.cures {
+			jobs = append(jobs, jobOf(t.cures[i].run, o))
 		}
-		groups = append(groups, all)
+		trials = append(trials, t)
 	}
 	results, err := a.performMissing(ctx, jobs, o)
-	if results == nil { // none was begun
+	if results == nil { // none was started
 		return err
 	}
-	var asked []*reports.Result
+	var baselines []*reports.Result
 	n := 0
-	for _, g := range groups {
-		for i := range g {
-			if g[i].result = results[n]; i == 0 && g[i].result != nil {
-				asked = append(asked, g[i].result)
+	for _, t := range trials {
+		for i := range t.cures {
+			if t.cures[i].result = results[n]; i == 0 && results[n] != nil {
+				baselines = append(baselines, results[n])
 			}
 			n++
 		}
 	}
-	return a.conclude(ctx, asked, "the runs were interrupted", err, o, func([]*reports.Result) error {
-		if o.format != "answer" {
-			done := slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil })
-			if o.format == "table" {
-				var err error
-				if done, err = labelScripts(done); err != nil {
-					return err
-				}
-			}
-			return a.showResults(o.format, done)
+	return a.conclude(ctx, baselines, "the runs were interrupted", err, o, func([]*reports.Result) error {
+		if o.format == "answer" {
+			a.showTrials(trials)
+			return nil
 		}
-		for i, g := range groups {
-			if slices.ContainsFunc(g, func(c cure) bool { return c.result == nil }) {
-				continue
+		done := slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil })
+		if o.format == "table" {
+			var err error
+			if done, err = labelScripts(done); err != nil {
+				return err
 			}
-			if i > 0 {
-				a.show("\n")
-			}
-			a.show(harmOf(&runs[i]) + curesText(&runs[i], g, a.screen.width))
 		}
-		return nil
+		return a.showResults(o.format, done)
 	})
 }
 
-// curesOf returns the changes to try on a run, of which the first is none, with the run of each.
-func curesOf(r spec.Run) ([]cure, []spec.Run, error) {
+func (a *app) showTrials(trials []*cureTrial) {
+	for i, t := range trials {
+		if slices.ContainsFunc(t.cures, func(c cure) bool { return c.result == nil }) {
+			continue
+		}
+		if i > 0 {
+			a.show("\n")
+		}
+		a.show(conflictText(&t.cures[0].run, t.workload) + t.curesText(a.screen.width) + t.rejectedText())
+	}
+}
+
+// curesOf prepares the fixes to try on a run.
+func curesOf(r spec.Run) (*cureTrial, error) {
 	w, err := r.NewWorkload()
 	if err != nil {
-		return nil, nil, bad(err)
+		return nil, bad(err)
 	}
 	own, ok := w.(*pgbench.Workload)
 	if !ok {
-		return nil, nil, badf("cures: the workload is %s: want SQL scripts, as in --sql transfer.sql --schema bank.sql", r.Workload)
+		return nil, badf("cures: the workload is %s: want SQL scripts, as in --sql transfer.sql --schema bank.sql", r.Workload)
 	}
 	if own.Several() && r.PerClient == 0 { // else it may end in the middle of a script
 		r.PerClient = max(1, r.Requests/r.Clients)
 		r.Requests, r.Warmup = r.PerClient*r.Clients, 0
 	}
-	all, changed := []cure{{name: "baseline", loose: own.Loose()}}, []spec.Run{r}
-	for _, c := range own.Cures(r.Protocol) {
+	fixes, rejected := own.ReviewCures(r.Protocol)
+	t := &cureTrial{own, []cure{{name: "baseline", run: r, loose: own.Loose()}}, rejected}
+	for _, c := range fixes {
 		next := r.Clone()
-		texts := pgbench.Unpack(next.WorkloadParam[pgbench.FilesName])
-		for _, f := range c.Scripts {
-			texts[f.Name] = f.Text
-		}
-		next.WorkloadParam[pgbench.FilesName] = pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)
+		next.WorkloadParam[pgbench.FilesName] = packWith(r.WorkloadParam[pgbench.FilesName], c.Scripts)
 		w, err := next.NewWorkload()
 		if err != nil {
-			continue // the change does not fit these scripts
+			t.rejected = append(t.rejected, pgbench.RejectedCure{Name: c.Name, Reason: err.Error()})
+			continue
 		}
-		all, changed = append(all, cure{name: cmp.Or(fixLabels[c.Name], c.Name), scripts: c.Scripts, level: c.Level, loose: w.(*pgbench.Workload).Loose()}), append(changed, next)
+		t.cures = append(t.cures, cure{name: fixLabel(c.Name), run: next, scripts: c.Scripts, level: c.Level, loose: w.(*pgbench.Workload).Loose()})
 	}
-	if r.Protocol != versionColumn && sql.DialectOf(r.Protocol) != sql.SQLite { // which locks the whole database anyway
+	if r.Protocol != versionColumn && !slices.ContainsFunc(rejected, func(c pgbench.RejectedCure) bool { return c.Name == versionColumnFix }) {
 		next := r.Clone()
 		if err := next.Set("protocol", versionColumn); err == nil {
 			next.Param = nil
-			all, changed = append(all, cure{name: "version column (optimistic)", loose: own.Loose()}), append(changed, next)
+			t.cures = append(t.cures, cure{name: fixLabel(versionColumnFix), run: next, loose: t.cures[0].loose})
 		}
 	}
-	return all, changed, nil
+	return t, nil
 }
 
-// mostOrders bounds how many orders of two scripts' statements are tried.
-const mostOrders = 1000
-
-// harmOf shows two transactions of the scripts that spoil each other's work, step by step; "" when
-// no two are found that do.
-func harmOf(r *spec.Run) string {
-	p := txnproto.MustProtocol(r.Protocol)
-	params, err := r.ProtocolParams()
-	if err != nil || p.Declares || p.Sequenced {
-		return ""
+// packWith returns a pack of SQL files with some scripts replaced.
+func packWith(pack string, scripts []pgbench.File) string {
+	texts := pgbench.Unpack(pack)
+	for _, f := range scripts {
+		texts[f.Name] = f.Text
 	}
-	w, err := r.NewWorkload()
-	if err != nil {
-		return ""
-	}
-	for _, text := range w.(*pgbench.Workload).Collisions() {
-		s, err := sessions.Parse("two transactions", text)
-		if err != nil {
-			continue
-		}
-		orders, err := s.AllOrders()
-		if err != nil {
-			continue // there are too many
-		}
-		worst, err := s.Worst(layout.Sampled(orders, mostOrders), func(order []int) (*sessions.Result, error) {
-			return s.Run(p, params, sql.DialectOf(p.Name), order)
-		})
-		if err == nil && worst != nil && worst.Mistake() == nil {
-			var steps layout.Styled
-			_ = worst.WriteText(&steps, s) // a Builder does not fail
-			return "Conflicting transactions:\n\n" + steps.String() + "\n"
-		}
-	}
-	return ""
+	return pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)
 }
 
-// right reports whether the result is what some order of the transactions gives, or keeps the rule
-// that the run has.
-func (c *cure) right(r *spec.Run) bool {
-	if c.result.Verdict.Failed() {
+// anomalous reports whether the run violated its invariant or, without one, serializability. A run
+// that did not finish shows neither.
+func (c *cure) anomalous() bool {
+	if v := c.result.Verdict; v.Failed() {
+		return v == reports.VerdictInvariant || v == reports.VerdictIsolation
+	}
+	if rule := c.run.WorkloadParam["holds"]; rule != "" && rule != "none" {
 		return false
 	}
-	if rule := r.WorkloadParam["holds"]; rule != "" && rule != "none" {
-		return true
-	}
 	found := c.result.Isolation.Found
-	return !c.loose && (found == history.Serializable.String() || found == history.StrictSerializable.String())
+	return c.loose || found != history.Serializable.String() && found != history.StrictSerializable.String()
 }
 
-// curesText is a table of the changes, the cheapest that keeps the result right first, and what is
-// changed for that.
-func curesText(r *spec.Run, all []cure, width int) string {
+// failsConcurrently reports whether more scripts failed than serial execution explains.
+func (t *cureTrial) failsConcurrently(c *cure) bool {
+	r := c.result
+	failed, _ := scriptnote.Parse(r.Notes)
+	if failed == 0 {
+		return false
+	}
+	// Failures are counted over the whole run, but requests only after the warm-up.
+	const margin, deviations = 1.25, 4
+	executions := float64(r.Committed+r.RolledBack+r.GivenUp) * float64(r.WarmupNS+r.WindowNS) / float64(max(r.WindowNS, 1))
+	serial, err := t.workload.SerialFailures(t.cures[0].run.Protocol, c.run.Clients, int(margin*max(executions, float64(failed)))+c.run.Clients)
+	return err != nil || float64(failed-serial) > deviations*math.Sqrt(float64(serial))
+}
+
+// judge decides which fixes are correct.
+func (t *cureTrial) judge() []reports.Cure {
+	// An anomaly at one isolation level is possible at the weaker ones, even if it did not occur.
+	broken := txnproto.DefaultLevel
+	for i := range t.cures {
+		if c := &t.cures[i]; c.anomalous() {
+			broken = max(broken, c.level)
+		}
+	}
 	var rows []reports.Cure
-	for i := range all {
-		rows = append(rows, reports.Cure{Name: all[i].name, Right: all[i].right(r), Result: all[i].result})
+	for i := range t.cures {
+		c := &t.cures[i]
+		weaker := (i == 0 || c.level != txnproto.DefaultLevel) && c.level < broken
+		correct := !weaker && !c.result.Verdict.Failed() && !c.anomalous() && !t.failsConcurrently(c)
+		rows = append(rows, reports.Cure{Name: c.name, Right: correct, Result: c.result})
 	}
-	// What goes wrong at a stricter level can go wrong at a weaker one, seen or not.
-	broken := txnproto.DefaultLevel // the strictest level at which it does
-	for i := range all {
-		if !rows[i].Right && !all[i].result.Verdict.NoProgress() {
-			broken = max(broken, all[i].level)
-		}
-	}
-	for i := range all {
-		if leveled := i == 0 || all[i].level != txnproto.DefaultLevel; leveled && all[i].level < broken {
-			rows[i].Right = false
-		}
-	}
+	return rows
+}
+
+// curesText is the table of fixes, followed by the recommended change.
+func (t *cureTrial) curesText(width int) string {
+	baseline := &t.cures[0].run
 	var table layout.Styled
-	best, _ := reports.WriteCures(&table, r.Protocol, rows, width) // a Builder does not fail
-	text := table.String()
-	for _, c := range all {
-		switch {
-		case c.name != best:
-		case c.scripts == nil:
-			text += "\nAdd a version column to each table. In every UPDATE, increment it and require\nthe version that was read. If no row matches, retry the transaction.\n"
-		default:
-			text += changes(r, c.scripts)
-		}
+	best, _ := reports.WriteCures(&table, baseline.Protocol, t.judge(), width) // a Builder does not fail
+	switch at := slices.IndexFunc(t.cures, func(c cure) bool { return c.name == best }); {
+	case at < 0:
+		return table.String()
+	case t.cures[at].scripts == nil:
+		return table.String() + "\nAdd a version column to each table. In every UPDATE, increment it and require\nthe version that was read. If no row matches, retry the transaction.\n"
+	default:
+		return table.String() + changes(baseline, t.cures[at].scripts)
 	}
-	return text
 }
 
-// changes are the lines of scripts that differ, the old ones after -, the new ones after +.
-func changes(r *spec.Run, scripts []pgbench.File) string {
-	var b strings.Builder
-	texts := pgbench.Unpack(r.WorkloadParam[pgbench.FilesName])
-	for _, f := range scripts {
-		old, ok := texts[f.Name]
-		if !ok {
-			old, _ = pgbench.Builtin(f.Name)
-		}
-		if decoded, err := input.Decode(f.Name, []byte(old), sqltext.MaxBytes); err == nil {
-			old = sqltext.Plain(string(decoded)) // the form that the cure has edited
-		}
-		if old == f.Text {
-			continue
-		}
-		fmt.Fprintf(&b, "\n  %s\n", f.Name)
-		diff(&b, printableLines(old), printableLines(f.Text))
+func (t *cureTrial) rejectedText() string {
+	if len(t.rejected) == 0 {
+		return ""
 	}
-	return b.String()
-}
-
-func printableLines(text string) []string {
-	lines := strings.Split(strings.TrimSpace(text), "\n")
-	for i, line := range lines {
-		lines[i] = input.Printable(strings.ReplaceAll(line, "\t", "    "))
+	width := 0
+	for _, c := range t.rejected {
+		width = max(width, len(fixLabel(c.Name)))
 	}
-	return lines
-}
-
-// diff writes the lines of b, those that a lacks after +, and those of a that are gone after -.
-func diff(w *strings.Builder, a, b []string) {
-	const maxLines = 5000 // the table below is quadratic
-	if max(len(a), len(b)) > maxLines {
-		fmt.Fprintf(w, "    (changes are not shown for scripts of more than %d lines)\n", maxLines)
-		return
+	var text layout.Text
+	for _, c := range t.rejected {
+		text.Wrap("  "+layout.Pad(fixLabel(c.Name), width+2), input.Printable(c.Reason))
 	}
-	common := make([][]int, len(a)+1) // by how many lines of a and b are left, the longest in both
-	for i := range common {
-		common[i] = make([]int, len(b)+1)
-	}
-	for i := len(a) - 1; i >= 0; i-- {
-		for j := len(b) - 1; j >= 0; j-- {
-			if common[i][j] = max(common[i+1][j], common[i][j+1]); a[i] == b[j] {
-				common[i][j] = common[i+1][j+1] + 1
-			}
-		}
-	}
-	for i, j := 0, 0; i < len(a) || j < len(b); {
-		switch {
-		case i < len(a) && j < len(b) && a[i] == b[j]:
-			fmt.Fprintf(w, "    %s\n", a[i])
-			i, j = i+1, j+1
-		case j == len(b) || i < len(a) && common[i+1][j] >= common[i][j+1]:
-			fmt.Fprintf(w, "  %s\n", styler.Bad("- "+a[i]))
-			i++
-		default:
-			fmt.Fprintf(w, "  %s\n", styler.Good("+ "+b[j]))
-			j++
-		}
-	}
+	return "\nNot applicable:\n" + text.String()
 }

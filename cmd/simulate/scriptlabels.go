@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -88,11 +87,7 @@ func fixNames(r *reports.Result) map[string]string {
 	}
 	names := map[string]string{}
 	for _, fix := range scripts.Cures(run.Protocol) {
-		texts := pgbench.Unpack(sqlText(r))
-		for _, f := range fix.Scripts {
-			texts[f.Name] = f.Text
-		}
-		names[pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)] = " + " + cmp.Or(fixLabels[fix.Name], fix.Name)
+		names[packWith(sqlText(r), fix.Scripts)] = " + " + fixLabel(fix.Name)
 	}
 	return names
 }

@@ -1,0 +1,87 @@
+package reports
+
+import (
+	"cmp"
+	"math"
+	"slices"
+)
+
+// Smaller differences between fixes do not matter, even if they are statistically significant.
+const (
+	similarThroughput = 0.95
+	abortRatioMargin  = 0.1
+)
+
+// rankCures sorts a copy of all, whose first is the baseline, by tier and throughput. It then moves
+// the preferred fix to the front.
+func rankCures(all []Cure) []Cure {
+	baseline, listed := all[0], all
+	all = slices.Clone(all)
+	slices.SortStableFunc(all, func(x, y Cure) int {
+		return cmp.Or(cmp.Compare(x.tier(baseline), y.tier(baseline)), cmp.Compare(y.Result.Throughput, x.Result.Throughput))
+	})
+	if !all[0].Right {
+		return all
+	}
+	top := all[0].tier(baseline)
+	candidates := slices.DeleteFunc(slices.Clone(all), func(c Cure) bool {
+		return c.tier(baseline) != top || baseline.tier(baseline) == top && !improves(c.Result, baseline.Result)
+	})
+	chosen := baseline
+	if len(candidates) > 0 {
+		// Of the fixes that match the fastest, take the first listed, unless another retries less.
+		fastest := candidates[0].Result
+		chosen = listed[slices.IndexFunc(listed, func(c Cure) bool {
+			return slices.Contains(candidates, c) && c.Result.Throughput >= similarThroughput*fastest.Throughput
+		})]
+		for _, c := range candidates {
+			if !clearlyFaster(fastest, c.Result) && retriesLess(c.Result, chosen.Result) {
+				chosen = c
+			}
+		}
+	}
+	at := slices.Index(all, chosen)
+	return slices.Insert(slices.Delete(all, at, at+1), 0, chosen)
+}
+
+// tier orders fixes by how far their results can be trusted; 0 is best.
+func (c Cure) tier(baseline Cure) int {
+	switch {
+	case !c.Right:
+		return 3
+	case c.Result.Unstable:
+		return 2
+	case c.approximates(baseline):
+		return 1
+	default:
+		return 0
+	}
+}
+
+// approximates reports whether another protocol stands in for the fix. Its result then lacks the
+// lock waits and deadlocks of the baseline's system.
+func (c Cure) approximates(baseline Cure) bool {
+	return c.Result.Setting("protocol") != baseline.Result.Setting("protocol")
+}
+
+func improves(fix, baseline *Result) bool {
+	return clearlyFaster(fix, baseline) || fix.Throughput > similarThroughput*baseline.Throughput && retriesLess(fix, baseline)
+}
+
+func clearlyFaster(a, b *Result) bool {
+	return similarThroughput*a.Throughput > b.Throughput && a.Throughput-b.Throughput > math.Hypot(throughputNoise(a), throughputNoise(b))
+}
+
+// throughputNoise is the half-width of the 95% confidence interval, or a cautious substitute.
+func throughputNoise(r *Result) float64 {
+	const withoutInterval = 0.2
+	if c := &r.Confidence; c.Batches > 0 && c.Throughput.Half != noInterval {
+		return c.Throughput.Half
+	}
+	return withoutInterval * r.Throughput
+}
+
+func retriesLess(a, b *Result) bool {
+	noise := math.Hypot(max(a.Confidence.AbortRatio.Half, 0), max(b.Confidence.AbortRatio.Half, 0))
+	return b.AbortRatio-a.AbortRatio > max(abortRatioMargin, noise)
+}
