@@ -70,7 +70,7 @@ update cards set n = :other where id = :c;
 		t.Fatal("no examples")
 	}
 	for _, e := range examples {
-		if strings.Contains(e.Text, "delete") || strings.Count(e.Text, "where id = 10") != 4 || !strings.Contains(e.Text, "accounts values (2, 100)") || len(e.Assumed) != 2 {
+		if strings.Contains(e.Text, "delete") || strings.Count(e.Text, "where id = 10") != 4 || !strings.Contains(e.Text, "accounts values ('2', '100')") || len(e.Assumed) != 2 {
 			t.Errorf("assumed %v in:\n%s", e.Assumed, e.Text)
 		}
 	}

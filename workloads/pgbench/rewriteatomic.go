@@ -54,9 +54,9 @@ func (e *editor) updateInPlace() {
 // checks that.
 func (e *editor) inlineQuery(q *part) (inlined []*part) {
 	formulas := q.columnFormulas()
-	var assigned, stillRead []string // columns
-	moved := false                   // the query's condition now selects another row
-	forget := func(stale func(string, formula) bool) { maps.DeleteFunc(formulas, stale) }
+	var assigned, stillRead []string                                                      // columns
+	moved := false                                                                        // the query's condition now selects another row
+	forget := func(stale func(string, formula) bool) { maps.DeleteFunc(formulas, stale) } // order: entries are independent
 	for _, p := range e.parts[q.index+1 : q.branchEnd] {
 		forget(func(_ string, f formula) bool { return f.validTo <= p.index })
 		if p.shape.Kind == sqlshape.Update && !moved && sameRow(q, p) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/sqlshape"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )
@@ -12,8 +13,9 @@ import (
 // does not depend on the size of the database.
 type serialStore struct {
 	db           *sql.Database
-	rows, copied sql.Memory // they roll back together
-	work         int        // operations and scanned rows
+	rows, copied sql.Memory       // they roll back together
+	work         int              // operations and scanned rows
+	scans        []*sql.Statement // one per table, prepared on first use
 
 	// Since the last call of track:
 	read     []txnproto.Key
@@ -96,9 +98,15 @@ func (s *serialStore) changes() []string {
 }
 
 func (s *serialStore) describe(sign string, rows *sql.Memory) (lines []string) {
-	for _, t := range s.db.Tables(rows) {
-		for _, row := range t.Rows {
-			lines = append(lines, sign+t.Name+tuple(row))
+	if s.scans == nil {
+		for _, t := range s.db.Tables(&sql.Memory{}) {
+			scan, _ := s.db.Prepare(sql.Source{Text: "select * from " + sqlshape.Identifier(t.Name)}) // Tables has just run it
+			s.scans = append(s.scans, scan)
+		}
+	}
+	for _, scan := range s.scans {
+		for _, row := range s.db.Audit(rows, scan, nil).Rows {
+			lines = append(lines, sign+scan.Text+tuple(row))
 		}
 	}
 	slices.Sort(lines)
