@@ -40,10 +40,10 @@ func (w *Workload) ReviewCures(protocol string) (cures []Cure, rejected []Reject
 	check := equivalence{original: w, protocol: protocol}
 	for _, r := range w.rewrites(protocol) {
 		files, reason := w.rewritten(r)
-		if !slices.Equal(files, w.files()) {
-			if reason = `a script joins statements with \;`; !w.anyScript((*editor).joinsStatements) {
-				reason = check.difference(files)
-			}
+		if r.apply != nil && w.anyScript((*editor).joinsStatements) {
+			reason = `scripts that use \; are not rewritten`
+		} else if !slices.Equal(files, w.files()) {
+			reason = check.difference(files)
 		}
 		if reason == "" {
 			cures = append(cures, Cure{r.name, files, r.level})
