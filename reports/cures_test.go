@@ -53,3 +53,11 @@ func TestCuresIgnoreNoise(t *testing.T) {
 		}
 	}
 }
+
+func TestCuresShowCaveats(t *testing.T) {
+	const caveat = "caveat: the clock is fixed"
+	all := []Cure{{"baseline", true, &Result{Notes: []string{caveat}}}}
+	if text, _ := CuresText("postgres", all, layout.ScreenWidth); !strings.Contains(text, caveat) {
+		t.Errorf("no caveat in:\n%s", text)
+	}
+}
