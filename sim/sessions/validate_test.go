@@ -53,6 +53,8 @@ func TestRefusals(t *testing.T) {
 		{"innodb", "A: update t set n = 0 limit 1", "f:2:23: UPDATE with"},
 		{"innodb", "A: select `n` from t", "f:2:11: an identifier in backticks"},
 		{"innodb", "A: select max(id) from t for update", "f:2:26: a locking read"},
+		{"innodb", "A: select floor(-n / 3) from t", "f:2:4: under innodb, integer division"},
+		{"sqlite", "A: select cast(n as char) from t", "f:2:4: under sqlite, a cast"},
 		{"innodb", "A: select n / 3 from t", "f:2:4: under innodb, integer division"},
 	} {
 		if got := outcomeOf(t, c[0], c[1]); !strings.HasPrefix(got, c[2]) {
@@ -88,6 +90,22 @@ func TestServerResultsStayInTheRun(t *testing.T) {
 	} {
 		if got := outcomeOf(t, "postgres", text); !strings.HasPrefix(got, want+" ") {
 			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestPortableExpressionsAreAccepted(t *testing.T) {
+	for text, want := range map[string]string{
+		"A: select floor(n / 3) from t":                        "[[3]]",
+		"A: update t set n = round(n * 1.26); select n from t": "[[13]]",
+		"A: select cast(n as char(2)) from t":                  "[[10]]",
+		`A: select count(*) from t where s like 'a\_%'`:        "[[0]]",
+		"A: select sum(p) from (values (10), (9.5)) v(p)":      "[[19.5]]",
+	} {
+		for _, protocol := range []string{"postgres", "innodb", "sqlite"} {
+			if got := outcomeOf(t, protocol, text); !strings.HasPrefix(got, want+" ") {
+				t.Errorf("%s: %s: got %q, want %q", protocol, text, got, want)
+			}
 		}
 	}
 }

@@ -207,7 +207,7 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 		inner.addTable(&nodes.RangeVar{Relname: t.name})
 		added := check{name("_check"), inner.condition(k.RawExpr)}
 		if !k.SkipValidation {
-			c.db.validateCheck(t, added)
+			c.validateCheck(t, added)
 		}
 		t.checks = append(t.checks, added)
 	case nodes.CONSTR_UNIQUE:

@@ -27,6 +27,8 @@ type expression struct {
 	origin  *column // that it reads; of a cast or the clock, only the type is set
 	narrow  bool    // an integer of at most 32 bits
 	widened bool    // an integer here, but numeric or double precision in PostgreSQL
+	rounded bool    // it has no fractional part, whatever its kind
+	floored bool    // it is the argument of floor
 }
 
 // frame is what expressions are evaluated in: a row of each part of the from clause.
@@ -211,7 +213,7 @@ func (c *compiler) constant(n *nodes.A_Const) *expression {
 	case *nodes.Boolean:
 		return fixed(BoolValue(v.Boolval))
 	case *nodes.String:
-		if strings.Contains(v.Str, `\`) {
+		if strings.Count(v.Str, `\`) > strings.Count(v.Str, `\_`)+strings.Count(v.Str, `\%`) {
 			c.refuseOn(onInnoDB, `\`, "a backslash in a string")
 		}
 		e := fixed(TextValue(v.Str))
@@ -494,17 +496,19 @@ func (c *compiler) arithmetic(op string, a, b *expression) *expression {
 		}
 	}
 	sign, narrow := op[0], a.narrow && b.narrow
-	e := c.over(both, "?column?", func(f *frame) Value {
+	e := c.over(both, "?column?", nil)
+	e.eval = func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
 		if x.kind == Text || y.kind == Text {
 			x, y = alike(x, y)
 		}
 		v := arithmetic(sign, x, y)
-		if v.kind == Int {
+		// The floor of a positive quotient is the same whether or not the division truncates.
+		if v.kind == Int && !(e.floored && sign == '/' && x.n > 0 && y.n > 0) {
 			f.checkInteger(sign, x.n, y.n, v.n, narrow, a.widened || b.widened)
 		}
 		return v
-	})
+	}
 	e.narrow, e.widened = narrow, a.widened || b.widened
 	if a.kind != Null && b.kind != Null {
 		e.kind = max(a.kind, b.kind)
@@ -727,10 +731,7 @@ func (c *compiler) cast(n *nodes.TypeCast) *expression {
 	x := c.expression(n.Arg)
 	t := c.typeOf(n.TypeName)
 	c.checkConversion(&column{name: "cast", typ: t}, x)
-	if t.kind == Text && t.most > 0 {
-		c.refuseOn(onInnoDB|onSQLite, "cast", "a cast to char or varchar(n)")
-	}
-	e := c.over([]*expression{x}, t.name, func(f *frame) Value { return t.cast(x.eval(f)) })
+	e := c.over([]*expression{x}, t.name, func(f *frame) Value { return t.cast(f, x.eval(f)) })
 	e.kind, e.narrow = t.kind, t.kind == Int && t.bits <= 32
 	if t.kind == Text && t.name != "text" {
 		e.origin = &column{typ: t}

@@ -174,6 +174,10 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 	if e.kind == Null && len(args) > 0 {
 		e.kind = args[0].kind
 	}
+	e.rounded = name == "floor" || name == "ceil" || name == "round" && len(args) == 1
+	if name == "floor" {
+		args[0].floored = true
+	}
 	e.widened = e.kind == Int && (name == "floor" || name == "ceil" || name == "round" || name == "div")
 	return e
 }

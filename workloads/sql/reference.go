@@ -59,7 +59,7 @@ func (c *compiler) refer(t *table, k *nodes.Constraint, at int, name func(string
 	}
 	c.referenceOptions(f, k)
 	if !k.SkipValidation {
-		c.db.validateReference(f)
+		c.validateReference(f)
 	}
 	t.refers = append(t.refers, f)
 	f.to.referred = append(f.to.referred, f)

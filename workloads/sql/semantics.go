@@ -72,7 +72,7 @@ func (c *compiler) checkGrouping(q *query) {
 	}
 }
 
-const precisionCaveat = "fractions are computed and printed as in PostgreSQL"
+const precisionCaveat = "fractions are computed and printed as in PostgreSQL, not as in MySQL or SQLite"
 
 // checkChange records the deviations of a compiled INSERT or UPDATE.
 func (c *compiler) checkChange(m *changing) {
@@ -105,6 +105,6 @@ func (c *compiler) checkChange(m *changing) {
 		c.checkAssignment(&t.columns[at], m.conflict.values[i])
 	}
 	if len(t.refers)+len(t.referred) > 0 {
-		c.caveat(onSQLite, "foreign keys are enforced, as after PRAGMA foreign_keys = on")
+		c.caveat(onSQLite, "SQLite enforces foreign keys here, as after PRAGMA foreign_keys = on")
 	}
 }

@@ -94,9 +94,12 @@ func (c *compiler) checkArithmetic(op string, a, b *expression) {
 }
 
 // cast is take for an explicit cast, which truncates a string that is too long.
-func (t *Type) cast(v Value) Value {
+func (t *Type) cast(f *frame, v Value) Value {
 	if t.kind == Text && t.most > 0 && !v.IsNull() {
 		text := []rune(convert(v, Text, t.name).s)
+		if (len(text) > t.most || t.pads && strings.HasSuffix(v.s, " ")) && f.under(onInnoDB|onSQLite) {
+			panic(refusal(-1, "under "+f.run.Dialect.Name+", a cast to char or varchar(n) that shortens its value"))
+		}
 		v = TextValue(string(text[:min(len(text), t.most)]))
 	}
 	return t.take(v)
@@ -107,7 +110,7 @@ func (c *compiler) checkConversion(col *column, e *expression) {
 	if typ := (&expression{kind: col.typ.kind, origin: col}).textType(); typ != "" && e.needsConversion(typ) {
 		c.keptAsText(typ)
 	}
-	if col.typ.kind == Int && (e.kind == Numeric || e.kind == Float) {
+	if col.typ.kind == Int && (e.kind == Numeric || e.kind == Float) && !e.rounded {
 		c.refuseOn(onSQLite, col.name, "converting a fraction to an integer")
 	}
 }
@@ -119,7 +122,7 @@ func (c *compiler) checkAssignment(col *column, e *expression) {
 	}
 	c.checkConversion(col, e)
 	if col.sequence != nil {
-		c.schemaCaveat(onInnoDB, "explicit values do not advance a serial column, unlike AUTO_INCREMENT; 0 and null do not generate one")
+		c.schemaCaveat(onInnoDB, "explicit values do not advance a serial column, unlike MySQL's AUTO_INCREMENT; 0 and null do not generate one")
 	}
 	to := col.typ.kind
 	if !e.literal && e.kind != Null && to != Text && to != e.kind && !(to.isNumber() && e.kind.isNumber()) {
@@ -149,16 +152,27 @@ func (c *compiler) unify(e *expression, branches []*expression) *expression {
 	return e
 }
 
-// checkValues refuses a VALUES list whose column a server would convert to one type.
+// checkValues gives the numbers in a VALUES column their common kind, and refuses other mixtures.
 func (c *compiler) checkValues(rows [][]*expression) {
 	for i := range rows[0] {
 		kind := Null
 		for _, row := range rows {
 			if k := row[i].kind; k != Null {
-				if kind != Null && k != kind {
+				if kind != Null && k != kind && !(k.isNumber() && kind.isNumber()) {
 					c.refuseOn(onAll, "values", "a VALUES column of mixed types")
 				}
-				kind = k
+				kind = max(kind, k)
+			}
+		}
+		for _, row := range rows {
+			if e := row[i]; e.kind.isNumber() && e.kind != kind {
+				row[i] = c.over(row[i:i+1], e.name, func(f *frame) Value {
+					if f.under(onSQLite) { // where each value has its own type
+						return e.eval(f)
+					}
+					return convert(e.eval(f), kind, kind.String())
+				})
+				row[i].kind = kind
 			}
 		}
 	}
@@ -176,10 +190,10 @@ func (f *frame) checkInteger(op byte, x, y, v int64, narrow, widened bool) {
 		raise(OutOfRange, "integer out of range")
 	}
 	if op == '/' && widened && x%y != 0 && f.under(onPostgres) {
-		panic(refusal(-1, "inexact division of an uncast floor, ceil, round, div or sum(bigint)"))
+		panic(refusal(-1, "dividing the result of floor, ceil, round, div or sum(bigint) with a remainder, without a cast to numeric or bigint,"))
 	}
 	if op == '/' && x%y != 0 && f.under(onInnoDB) {
-		panic(refusal(-1, "under innodb, integer division with a remainder"))
+		panic(refusal(-1, "under innodb, integer division with a remainder, except in floor(a / b) of positive numbers,"))
 	}
 }
 

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"fmt"
 	"iter"
 	"slices"
 
@@ -19,6 +20,35 @@ func (d *Database) initialRows(t *table) iter.Seq2[txnproto.Key, []Value] {
 	}
 }
 
+// maxValidated bounds the generated rows of one insert that a new constraint is tested on. They
+// cost nothing to create, so there can be billions.
+const maxValidated = 20_000
+
+// rowsToValidate yields all stored rows of a table, and both ends of each generated series.
+func (c *compiler) rowsToValidate(t *table) iter.Seq2[txnproto.Key, []Value] {
+	return func(yield func(txnproto.Key, []Value) bool) {
+		rows, more := &c.db.rows, true
+		visit := func(k txnproto.Key) bool {
+			row := rows.Get(k)
+			more = !row.Exists || yield(k, c.db.columnsOf(t, &row))
+			return more
+		}
+		rows.rows.Ascend(t.key.start(), func(k txnproto.Key, _ txnproto.Value) bool { return k < t.key.end() && visit(k) })
+		for _, s := range rows.series {
+			if c.db.ranges[s.first>>placeBits].table != t {
+				continue
+			}
+			for k := s.first; more && k < s.end; k++ {
+				if k == s.first+maxValidated/2 && s.end-s.first > maxValidated {
+					c.schemaCaveat(onAll, fmt.Sprintf("constraints added to %s are validated on only the first and last %d rows from generate_series", t.name, maxValidated/2))
+					k = s.end - maxValidated/2
+				}
+				visit(k)
+			}
+		}
+	}
+}
+
 // auditor evaluates constraints outside the simulated transactions.
 func (d *Database) auditor() *running {
 	s := d.NewSession(nil)
@@ -27,9 +57,10 @@ func (d *Database) auditor() *running {
 }
 
 // validateCheck tests a new check constraint against the existing rows.
-func (d *Database) validateCheck(t *table, k check) {
+func (c *compiler) validateCheck(t *table, k check) {
+	d := c.db
 	f := newFrame(d.auditor(), 1, nil)
-	for key, row := range d.initialRows(t) {
+	for key, row := range c.rowsToValidate(t) {
 		f.rows[0] = row
 		if v := k.cond.eval(f); !v.IsNull() && !v.IsTrue() {
 			raise(CheckViolation, "row %s violates check constraint %q", d.keyName(key), k.name)
@@ -38,8 +69,9 @@ func (d *Database) validateCheck(t *table, k check) {
 }
 
 // validateReference tests a new foreign key against the existing rows.
-func (d *Database) validateReference(f *reference) {
-	for key, row := range d.initialRows(f.from) {
+func (c *compiler) validateReference(f *reference) {
+	d := c.db
+	for key, row := range c.rowsToValidate(f.from) {
 		if target, ok := f.target(row); !f.exempt(row) && (!ok || !d.rows.Get(target).Exists) {
 			panic(d.orphan(f, key))
 		}

@@ -59,3 +59,15 @@ alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 		}
 	}
 }
+
+func TestConstraintOnLargeGeneratedTable(t *testing.T) {
+	const schema = `create table t (id int primary key, n int);
+insert into t select i, i from generate_series(1, 1000000000) i;
+update t set n = 0 where id = 500000;
+alter table t add check `
+	for check, valid := range map[string]bool{"(n >= 0)": true, "(n > 0)": false, "(n < 1000000000)": false} {
+		if _, err := new(Database).Exec("f", Source{Text: schema + check}, nil); (err == nil) != valid {
+			t.Errorf("check %s: got error %v, want valid = %t", check, err, valid)
+		}
+	}
+}
