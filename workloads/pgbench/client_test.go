@@ -66,3 +66,20 @@ func TestRefusedCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlySQLiteKeepsDatesAsWritten(t *testing.T) {
+	for protocol, want := range map[string]string{"postgres": "2024-01-05", "sqlite": "2024-1-5"} {
+		w, err := New(Options{
+			Schema:  File{Text: "create table t (d date primary key); insert into t values ('2024-1-5')"},
+			Scripts: []File{{Text: "table t", Weight: 1}},
+			Holds:   "select d::text = '" + want + "' from t where d = '2024-1-5'",
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.RunOn(protocol)
+		if a := w.db.AskStart(w.holds, nil); w.oversized != nil || len(a.Rows) != 1 || !a.Rows[0][0].IsTrue() {
+			t.Errorf("%s: got %v, %v, want the date %s", protocol, a, w.oversized, want)
+		}
+	}
+}

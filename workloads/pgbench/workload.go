@@ -122,12 +122,30 @@ type Workload struct {
 func (w *Workload) RunOn(protocol string) {
 	w.dialect = sql.DialectOf(protocol)
 	keys := w.db.InitialKeys()
-	if err := w.db.FinishSchema(w.dialect); err != nil {
+	if err := w.db.FinishSchema(w.dialect); err != nil && w.dialect == sql.SQLite {
+		w.oversized = w.reloadSchema()
+	} else if err != nil {
 		w.oversized = fmt.Errorf("%s: %w", w.schema.Name, err)
 	}
 	if w.db.InitialKeys() != keys {
 		w.replan()
 	}
+}
+
+// reloadSchema runs the schema again, now that its dialect is known.
+func (w *Workload) reloadSchema() error {
+	loaded := w.db
+	w.db = sql.Database{}
+	w.db.SetDialect(w.dialect)
+	if _, err := w.db.Exec(w.schema.Name, sql.Source{Text: w.schema.Text, Line: 1}, w.constant); err != nil {
+		w.db = loaded // which the statements refer to
+		return err
+	}
+	w.replan()
+	if w.holds != nil {
+		w.holds, _ = w.db.Prepare(w.holds.Source) // New has prepared it on the same tables
+	}
+	return nil
 }
 
 // replan prepares the statements again, so that they use indexes added since.

@@ -29,7 +29,9 @@ type Database struct {
 	rows    Memory // at the start
 	made    []generated
 
-	dialect   *Dialect // of the schema; nil: PostgreSQL
+	dialect        *Dialect // of the schema; nil: PostgreSQL
+	convertedTimes bool     // a date or time has been rewritten, which SQLite would not do
+
 	sequences map[string]*sequence
 	stored    usage // of the initial rows
 	compiled  int   // expressions of the statement being prepared

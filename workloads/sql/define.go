@@ -34,7 +34,7 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 		c.beyond(name, "type "+name)
 	}
 	var limits []int
-	if n.Typmods != nil && t.name != "timestamp without time zone" && t.name != "timestamp with time zone" {
+	if n.Typmods != nil {
 		for _, m := range n.Typmods.Items {
 			switch m := m.(type) {
 			case *nodes.Integer:
@@ -46,7 +46,9 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 			}
 		}
 	}
-	if len(limits) > 0 {
+	if kind, ok := timeKinds[name]; ok {
+		t.time = c.timeType(kind, limits)
+	} else if len(limits) > 0 {
 		t.most = limits[0]
 		if t.kind == Numeric {
 			if t.scale = 0; len(limits) > 1 {

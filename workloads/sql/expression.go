@@ -293,6 +293,8 @@ func (c *compiler) column(s *scope, depth, at, column int) *expression {
 	if p.table != nil {
 		e.origin = &p.table.columns[column]
 		e.narrow = e.kind == Int && e.origin.typ.bits <= 32
+	} else if from := p.columns[column].from; from != nil {
+		e.inheritType(from)
 	}
 	if depth > 0 {
 		e.outside, e.certain = true, false
@@ -336,10 +338,10 @@ func (c *compiler) variable(name string) *expression {
 
 // typed gives literals the kind of what they stand beside.
 func typed(args ...*expression) []*expression {
-	k := common(args)
+	k, widest := common(args), widestTime(args...)
 	out := make([]*expression, len(args))
 	for i, a := range args {
-		out[i] = a
+		out[i] = a.asTimeOf(widest)
 		if a.literal && k != Null && k != Text {
 			e := fixed(convert(a.eval(nil), k, k.String()))
 			e.certain = true
@@ -425,6 +427,7 @@ func (c *compiler) operator(n *nodes.A_Expr) *expression {
 			return x
 		})
 		e.kind, e.certain = both[0].kind, false
+		e.inheritType(both[0])
 		return e
 	case nodes.AEXPR_LIKE, nodes.AEXPR_ILIKE:
 		return c.like(n, op)
@@ -737,6 +740,7 @@ func (c *compiler) cast(n *nodes.TypeCast) *expression {
 		e.origin = &column{typ: t}
 	}
 	e.certain = e.certain && (t.kind == Text && t.most == 0 || t.kind == x.kind && t.bits == 64)
+	e.certain = e.certain && (t.time.kind == notTime || x.parts == 0)
 	if x.name != "?column?" {
 		e.name = x.name
 	}

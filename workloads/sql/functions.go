@@ -222,10 +222,12 @@ func (c *compiler) clock(n *nodes.SQLValueFunction) *expression {
 		}
 	}
 	e := fixed(TextValue(now))
-	e.name, e.origin = name, &column{typ: types["timestamp"]}
+	typ := "timestamp"
 	if name == "current_date" {
-		e.origin.typ = types["date"]
+		typ = "date"
 	}
+	e.name, e.origin = name, &column{typ: types[typ]}
+	e.origin.typ.time = c.timeType(timeKinds[typ], nil)
 	c.schemaCaveat(onAll, "the current time is always "+stillness)
 	return e
 }

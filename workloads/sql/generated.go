@@ -37,6 +37,9 @@ func (d *Database) generate(m *changing) *generated {
 		if e != nil && !e.certain || e == nil && col.notNull || col.sequence != nil && g.values[at] == nil {
 			return nil
 		}
+		if e != nil && e.parts != 0 && col.typ.time.kind != notTime { // the conversion may fail
+			return nil
+		}
 		g.values[at] = e
 	}
 	key := g.values[t.key.columns[0]]

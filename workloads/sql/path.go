@@ -209,6 +209,7 @@ func (p *path) fit(i int, v Value) (Value, bool) {
 	if v.kind != t.kind {
 		w = convert(v, t.kind, t.name)
 	}
+	w = t.time.exact().convert(w)
 	if t.pads {
 		w.s = trimBlanks(w.s)
 	}

@@ -26,6 +26,7 @@ type part struct {
 type partColumn struct {
 	name string
 	kind Kind
+	from *expression // in a subquery, or nil
 }
 
 func (p *part) column(name string) int {
@@ -125,7 +126,7 @@ func (c *compiler) fromItem(n nodes.Node) []join {
 			if n.Alias.Colnames.Len() > i {
 				h = names(n.Alias.Colnames)[i]
 			}
-			p.columns = append(p.columns, partColumn{h, q.kind(i)})
+			p.columns = append(p.columns, partColumn{h, q.kind(i), q.column(i)})
 		}
 		c.scope.parts = append(c.scope.parts, p)
 		return []join{{at: len(c.scope.parts) - 1}}
@@ -134,11 +135,13 @@ func (c *compiler) fromItem(n nodes.Node) []join {
 	return nil
 }
 
-func (q *query) kind(i int) Kind {
+func (q *query) kind(i int) Kind { return q.column(i).kind }
+
+func (q *query) column(i int) *expression {
 	if q.values != nil {
-		return q.values[0][i].kind
+		return q.values[0][i]
 	}
-	return q.output[i].kind
+	return q.output[i]
 }
 
 func (c *compiler) tableNamed(n *nodes.RangeVar) *table {
@@ -156,7 +159,7 @@ func (c *compiler) addTable(n *nodes.RangeVar) int {
 		p.name = n.Alias.Aliasname
 	}
 	for i := range t.columns {
-		p.columns = append(p.columns, partColumn{t.columns[i].name, t.columns[i].typ.kind})
+		p.columns = append(p.columns, partColumn{t.columns[i].name, t.columns[i].typ.kind, nil})
 	}
 	return c.addPart(p)
 }
@@ -188,7 +191,7 @@ func (c *compiler) addSeries(n *nodes.RangeFunction) int {
 		}
 		p.series = append(p.series, typed(a, fixed(IntValue(0)))[0])
 	}
-	p.columns = []partColumn{{column, Int}}
+	p.columns = []partColumn{{column, Int, nil}}
 	return c.addPart(p)
 }
 
@@ -570,9 +573,7 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 			return BoolValue(found)
 		}
 	case nodes.EXPR_SUBLINK:
-		if q.values == nil {
-			e.inheritType(q.output[0])
-		}
+		e.inheritType(q.column(0))
 		if q.kind(0) != Null {
 			e.kind = q.kind(0)
 		}
@@ -593,6 +594,7 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 			c.beyond("any", "ANY with an operator other than =")
 		}
 		x := c.expression(n.Testexpr)
+		x = x.asTimeOf(widestTime(x, q.column(0)))
 		e.kind, e.parts = Bool, e.parts|x.parts
 		e.eval = func(f *frame) Value {
 			v, r := x.eval(f), BoolValue(false)
@@ -600,7 +602,7 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 				switch {
 				case v.IsNull() || row[0].IsNull():
 					r = Value{}
-				case equal(alike(v, row[0])):
+				case equal(alike(v, x.timeType().convert(row[0]))):
 					r = BoolValue(true)
 					return false
 				}

@@ -80,6 +80,12 @@ func (c *compiler) referenceOptions(f *reference, k *nodes.Constraint) {
 // and cannot defer one. Statements prepared earlier do not use the new indexes.
 func (d *Database) FinishSchema(dialect *Dialect) (err *Error) {
 	defer catch(&err)
+	if dialect == SQLite {
+		if d.convertedTimes {
+			raise(NotSupported, "the schema's dates were converted, but SQLite keeps them as written: want SetDialect before Exec")
+		}
+		d.dialect = dialect
+	}
 	if dialect != InnoDB {
 		return nil
 	}

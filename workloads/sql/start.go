@@ -7,7 +7,7 @@ import (
 )
 
 // SetDialect names the system that the schema is for. Exec follows PostgreSQL's rules regardless,
-// except that it assigns rowids under SQLite.
+// except that it assigns rowids and keeps dates as written under SQLite.
 func (d *Database) SetDialect(dialect *Dialect) { d.dialect = dialect }
 
 // InitialKeys is the bound of all keys that rows of the start can have.

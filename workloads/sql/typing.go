@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 )
 
 // Values have fewer kinds than SQL has types. This file finds the places where that matters.
@@ -29,24 +28,19 @@ func (e *expression) inheritType(from *expression) {
 	}
 }
 
-var (
-	timeLayouts = map[string]string{"date": time.DateOnly, "time": "15:04:05.999999", "timestamp": "2006-01-02 15:04:05.999999"}
-	uuidForm    = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
-)
-
-// canonical reports whether text is the form in which a server prints a value of the type.
-func canonical(typ, text string) bool {
-	if layout, ok := timeLayouts[typ]; ok {
-		t, err := time.Parse(layout, text)
-		return err == nil && t.Format(layout) == text
-	}
-	return typ == "uuid" && uuidForm.MatchString(text)
-}
+var uuidForm = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
 // needsConversion reports whether a server may change e's text when it converts it to typ.
 func (e *expression) needsConversion(typ string) bool {
+	if timeKinds[typ] != notTime { // converted here too
+		return false
+	}
 	if e.literal {
-		return !canonical(typ, e.eval(nil).s)
+		text := e.eval(nil).s
+		if typ == "uuid" {
+			return !uuidForm.MatchString(text)
+		}
+		return text != "{}" && text != "[]"
 	}
 	return e.kind != Null && e.textType() != typ
 }
@@ -149,14 +143,19 @@ func (c *compiler) unify(e *expression, branches []*expression) *expression {
 		e.eval = func(f *frame) Value { return convert(eval(f), kind, kind.String()) }
 		e.certain = false
 	}
+	if widest := widestTime(branches...); widest.timeType().kind != notTime {
+		e.origin = nil // the branches may have different types
+		return e.asTimeOf(widest)
+	}
 	return e
 }
 
 // checkValues gives the numbers in a VALUES column their common kind, and refuses other mixtures.
 func (c *compiler) checkValues(rows [][]*expression) {
 	for i := range rows[0] {
-		kind := Null
+		kind, widest := Null, rows[0][i]
 		for _, row := range rows {
+			widest = widestTime(widest, row[i])
 			if k := row[i].kind; k != Null {
 				if kind != Null && k != kind && !(k.isNumber() && kind.isNumber()) {
 					c.refuseOn(onAll, "values", "a VALUES column of mixed types")
@@ -165,6 +164,7 @@ func (c *compiler) checkValues(rows [][]*expression) {
 			}
 		}
 		for _, row := range rows {
+			row[i] = row[i].asTimeOf(widest)
 			if e := row[i]; e.kind.isNumber() && e.kind != kind {
 				row[i] = c.over(row[i:i+1], e.name, func(f *frame) Value {
 					if f.under(onSQLite) { // where each value has its own type
@@ -193,7 +193,7 @@ func (f *frame) checkInteger(op byte, x, y, v int64, narrow, widened bool) {
 		panic(refusal(-1, "dividing the result of floor, ceil, round, div or sum(bigint) with a remainder, without a cast to numeric or bigint,"))
 	}
 	if op == '/' && x%y != 0 && f.under(onInnoDB) {
-		panic(refusal(-1, "under innodb, integer division with a remainder, except in floor(a / b) of positive numbers,"))
+		panic(refusal(-1, "under innodb, integer division with a remainder"))
 	}
 }
 

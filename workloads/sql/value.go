@@ -313,6 +313,7 @@ type Type struct {
 	most  int    // characters of a Text, digits of a Numeric; 0: any number
 	scale int    // of a Numeric; -1: as given
 	pads  bool   // char(n)
+	time  timeType
 }
 
 // take returns v as the type holds it.
@@ -334,6 +335,7 @@ func (t *Type) take(v Value) Value {
 			}
 		}
 	case Text:
+		v = t.time.convert(v)
 		if t.most > 0 && len([]rune(v.s)) > t.most {
 			if cut := []rune(v.s); strings.TrimRight(string(cut[t.most:]), " ") != "" {
 				raise(TooLong, "value too long for type %s(%d)", t.name, t.most)
