@@ -49,8 +49,9 @@ var systems = map[string]*system{
 	"postgres": {
 		name: "postgres", texts: strings.NewReplacer(), protocol: "postgres", driver: "postgres", versionQuery: "show server_version",
 		setup: func(given map[string]string) []string { return settings("set %s = '%s'", given, 0) },
-		// At serializable, a sequential scan takes a predicate lock on the whole table.
-		planner: []string{"set enable_seqscan = off", "set enable_bitmapscan = off"},
+		// At serializable, a sequential scan takes a predicate lock on the whole table. The cost
+		// penalty of a disabled but unavoidable scan would trigger JIT compilation.
+		planner: []string{"set enable_seqscan = off", "set enable_bitmapscan = off", "set jit = off"},
 		id:      "select pg_backend_pid()", every: 2 * time.Millisecond, unknown: "42601", again: "40001 40P01",
 		waiters: postgresWaiters, reset: []string{"rollback", "discard all"},
 		code: func(err error) string {
