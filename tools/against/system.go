@@ -61,8 +61,8 @@ var systems = map[string]*system{
 			return err.Error()
 		},
 	},
-	"mariadb": innodb("mariadb", true),
-	"mysql":   innodb("mysql", false),
+	"mariadb": innodb("mariadb", mariadbWaiters, true),
+	"mysql":   innodb("mysql", mysqlWaiters, false),
 	"sqlite": {
 		name: "sqlite", texts: strings.NewReplacer(), protocol: "sqlite", driver: "sqlite", versionQuery: "select sqlite_version()",
 		setup: func(given map[string]string) []string {
@@ -82,7 +82,7 @@ var systems = map[string]*system{
 }
 
 // innodb describes MariaDB or MySQL. MySQL lacks innodb_snapshot_isolation and behaves as if it were off.
-func innodb(name string, hasSnapshotIsolation bool) *system {
+func innodb(name string, waiters func(context.Context, *sql.Conn) ([]int64, error), hasSnapshotIsolation bool) *system {
 	const snapshotIsolation = "innodb_snapshot_isolation"
 	return &system{
 		name: name, texts: strings.NewReplacer(" text ", " varchar(200) "), protocol: "innodb", driver: "mysql", versionQuery: "select version()",
@@ -95,7 +95,7 @@ func innodb(name string, hasSnapshotIsolation bool) *system {
 			}
 			return settings("set session %s = %s", given, time.Second)
 		},
-		id: "select connection_id()", waiters: innodbWaiters, every: 15 * time.Millisecond, unknown: "1064", again: "1020 1213",
+		id: "select connection_id()", waiters: waiters, every: 15 * time.Millisecond, unknown: "1064", again: "1020 1213",
 		code: func(err error) string {
 			if e := (*mysql.MySQLError)(nil); errors.As(err, &e) {
 				return strconv.Itoa(int(e.Number))

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"regexp"
 	"strconv"
 	"strings"
@@ -16,9 +17,23 @@ func postgresWaiters(ctx context.Context, c *sql.Conn) ([]int64, error) {
 	return ids, err
 }
 
-// innodbWaiters reads the monitor output, because information_schema.innodb_trx is a cache that is
+// mysqlWaiters avoids the monitor output, in which MySQL 9.6 omits some waiting transactions.
+func mysqlWaiters(ctx context.Context, c *sql.Conn) ([]int64, error) {
+	var list []byte
+	err := c.QueryRowContext(ctx, `select coalesce(json_arrayagg(processlist_id), '[]')
+		from performance_schema.data_lock_waits
+		join performance_schema.threads on thread_id = requesting_thread_id`).Scan(&list)
+	if err != nil {
+		return nil, err
+	}
+	var ids []int64
+	err = json.Unmarshal(list, &ids)
+	return ids, err
+}
+
+// mariadbWaiters reads the monitor output, because information_schema.innodb_trx is a cache that is
 // refreshed only after 100 ms without a read.
-func innodbWaiters(ctx context.Context, c *sql.Conn) ([]int64, error) {
+func mariadbWaiters(ctx context.Context, c *sql.Conn) ([]int64, error) {
 	var engine, name, status string
 	err := c.QueryRowContext(ctx, "show engine innodb status").Scan(&engine, &name, &status)
 	return parseInnoDBWaiters(status), err
