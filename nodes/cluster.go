@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/fault"
 	"interleave/internal/freelist"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -70,6 +71,8 @@ type Config struct {
 	// ClientSite is where a client stands in the network.
 	ClientSite func(txnproto.ClientID) netsim.Site
 	RPCTimeout time.Duration
+	// Faults are the faults in effect; nil: none but crashes.
+	Faults *fault.Conditions
 
 	Installs    InstallRecorder // nil: none
 	Waits       WaitObserver    // nil: none

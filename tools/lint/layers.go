@@ -42,7 +42,7 @@ var places = []struct {
 	{"sim/netsim", layerDevice},
 	{"sim/station", layerDevice},
 	{"sim/vtime", layerDevice},
-	{"sim/fault", layerDevice},
+	{"internal/fault", layerContract},
 	{"txnproto", layerContract},
 	{"txnproto/wire", layerMessages},
 	{"txnproto/*", layerParts},
@@ -190,7 +190,7 @@ func (z zone) holds(dir string) bool {
 
 var (
 	// core is what the event loop calls: single-threaded state machines.
-	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "sim/fault", "txnproto", "nodes", "workloads", "reports"}
+	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/fault", "txnproto", "nodes", "workloads", "reports"}
 	// floatCore is where a floating-point result reaches the simulation.
 	floatCore = zone{"sim", "txnproto", "nodes", "workloads"}
 )

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"slices"
 	"time"
 
 	"interleave/sim/event"
@@ -42,6 +43,21 @@ const (
 	NumMsgKinds
 )
 
+// The messages of failure detection, which only runs with faults send. They follow NumMsgKinds
+// because its value is part of the released API.
+const (
+	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: I am alive; do you lead this shard?
+	MsgKeepaliveReply                              // node → client
+	MsgProbe                                       // leader → replicas of another shard: I lead mine; do you lead yours?
+	MsgProbeReply                                  // leader → leader
+	MsgHeartbeat                                   // replication: leader → follower, and the reply
+)
+
+var detectionKindNames = []string{"keepalive", "keepalive-reply", "probe", "probe-reply", "heartbeat"}
+
+// AllKindNames returns MsgKindNames followed by the names of the failure detection messages.
+func AllKindNames() []string { return slices.Concat(MsgKindNames[:], detectionKindNames) }
+
 // MsgKindNames are the kinds' names in reports, indexed by MsgKind.
 var MsgKindNames = [NumMsgKinds]string{
 	"op", "reply", "commit", "outcome", "abort", "status", "killed", "prepare", "vote",
@@ -51,7 +67,12 @@ var MsgKindNames = [NumMsgKinds]string{
 }
 
 // String returns the kind's name in reports.
-func (k MsgKind) String() string { return MsgKindNames[k] }
+func (k MsgKind) String() string {
+	if k >= NumMsgKinds {
+		return detectionKindNames[k-NumMsgKinds]
+	}
+	return MsgKindNames[k]
+}
 
 // Participant is one shard's share in an attempt, as its client knows it.
 type Participant struct {
