@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"interleave/internal/fault"
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -22,6 +23,8 @@ type Config struct {
 	// Release, when set, takes back an entry that was given to Propose and is no longer
 	// needed.
 	Release func(*nodes.Entry)
+	// Faults are the faults in effect; nil means none. Only Raft is subject to them.
+	Faults *fault.Conditions
 }
 
 // Under returns the configuration of a replication under c.
@@ -29,6 +32,6 @@ func Under(c *nodes.Cluster) Config {
 	n := c.Config()
 	return Config{
 		Loop: n.Loop, Net: n.Net, Seed: n.Seed, Shards: n.Shards, Replicas: n.Replicas, Machines: n.Machines,
-		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release,
+		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release, Faults: n.Faults,
 	}
 }

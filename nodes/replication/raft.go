@@ -29,6 +29,9 @@ type RaftConfig struct {
 	HeartbeatInterval time.Duration
 	// ElectionMin and ElectionMax bound an election timeout; default 1s and 2s.
 	ElectionMin, ElectionMax time.Duration
+	// Lease is how long a leader may serve after it sent a heartbeat that a majority
+	// acknowledged. It must be below ElectionMin; default half of it.
+	Lease time.Duration
 	// CallTimeout is after how long a leader gives up its stream of messages to
 	// a node that does not answer; default 500ms.
 	CallTimeout time.Duration
@@ -48,6 +51,7 @@ func (c *RaftConfig) defaults() {
 	set(&c.HeartbeatInterval, 100*time.Millisecond)
 	set(&c.ElectionMin, time.Second)
 	set(&c.ElectionMax, max(2*time.Second, 2*c.ElectionMin))
+	set(&c.Lease, c.ElectionMin/2)
 	set(&c.CallTimeout, 500*time.Millisecond)
 	if c.TrailingLogs == 0 {
 		c.TrailingLogs = 1024
