@@ -13,66 +13,80 @@ type branchState uint8
 
 const (
 	branchFree           branchState = iota
-	branchServing                    // its operation waits for the processor or is served by it
+	branchServing                    // its operation is queued for the CPU or being served
 	branchIdle                       // its last operation is answered
-	branchWaitingOp                  // the controller lets its operation wait
-	branchWaitingPrepare             // the controller lets its prepare wait
-	branchPrepared                   // may commit: only the decision ends it
-	branchDead                       // the controller aborted it; its client has yet to hear
+	branchWaitingOp                  // the controller has blocked its operation
+	branchWaitingPrepare             // the controller has blocked its prepare
+	branchPrepared                   // only the decision can end it
+	branchDead                       // aborted by the controller; its client does not know yet
 	numBranchStates
 )
 
-// branch is an attempt's share in a shard, at the shard's leader.
+// branch is the part of an attempt at one shard's leader.
 type branch struct {
 	tx txnproto.Txn
 	branchRecord
 }
 
-// branchRecord is what the host remembers of a branch, beside what its controller sees.
+// branchRecord is the state of a branch that the controller does not see.
 type branchRecord struct {
 	state     branchState
-	proposed  event.Time    // when the batch that it is sequenced in was given to the log
-	synced    event.Time    // when the leader's disk had that
-	key       uint64        // of the last message about it: what it says in turn is drawn from that
-	msg       *wire.Message // the operation that waits
+	proposed  event.Time    // when its sequencer batch was proposed
+	synced    event.Time    // when that batch was durable on the leader
+	key       uint64        // of the last message about it; seeds the keys of its own messages
+	msg       *wire.Message // the blocked operation
 	waitSince event.Time
 	waitKey   txnproto.Key
-	clockAt   event.Time           // when its machine's clock shows its attempt's timestamp: its operation waits until then
-	reason    txnproto.AbortReason // branchDead: why
+	clockAt   event.Time           // when the node's clock reaches the attempt's timestamp
+	reason    txnproto.AbortReason // for branchDead
 
-	// As a participant of a two-phase commit.
+	// Atomic commit.
 	coordinator txnproto.ShardID
-	coord       int32              // the commit's index there
-	own         bool               // this shard coordinates it
-	prepareTS   txnproto.Timestamp // under ClockCommit: its machine's clock when it prepared
-	readOnly    bool               // the whole transaction wrote nowhere
-	wrote       int32              // rows written when it asked to commit
+	coord       int32              // index of the coordinator's commitRecord
+	local       bool               // this shard coordinates it
+	prepareTS   txnproto.Timestamp // under ClockCommit: the node's clock when it prepared
+	readOnly    bool               // the whole transaction is read-only
+	wrote       int32              // rows written when it was asked to prepare
 
-	accessed []span // by operations on single rows
-	ranges   bool   // it scanned, inserted or deleted
+	accessed []span // by single-row operations
+	ranges   bool   // it has scanned, inserted or deleted
 
-	before int32  // the slot + 1 of the same client's next older live branch, 0: none
-	held   []held // operations of the same client's next attempts: see Host.hold
+	older    int32        // slot + 1 of the client's next older live branch; 0: none
+	deferred []deferredOp // of the client's later attempts; see executor.deferBehindOlder
 
-	undo []undoPut // what to put back when it rolls back to a savepoint, newest last
+	undo []undoPut // for rollback to a savepoint, newest last
 
-	rolledBack bool // its program ended it: a completion, no abort
+	rolledBack bool // its program rolled it back, which does not count as an abort
 
-	cpu  time.Duration // processor time spent on it here
-	disk time.Duration // disk time spent on it here
+	cpu  time.Duration // CPU time spent on it here
+	disk time.Duration // log disk time
 
-	pages   time.Duration // data disks' time likewise
-	flushed bool          // its pages are written, or are being
+	pages   time.Duration // data disk time
+	flushed bool          // its page writes have started
+}
+
+// deferredOp is an operation that waits for an older branch of its client. A client can have
+// several: one of an attempt that has since been killed, and one of its retry.
+type deferredOp struct {
+	m     *wire.Message
+	since event.Time
 }
 
 // undoPut is the workspace's row before a write under a savepoint.
 type undoPut struct {
-	save int // the newest savepoint when it was written
+	save int // the newest savepoint at the time of the write
 	had  bool
 	old  txnproto.Put // if had
 }
 
-// put writes to the workspace; under a savepoint it notes what was there.
+// reset empties r. Its slices keep their memory.
+func (r *branchRecord) reset() {
+	accessed, deferred, undo := r.accessed[:0], r.deferred[:0], r.undo[:0]
+	*r = branchRecord{} // in place: a literal with these fields would be built elsewhere and copied
+	r.accessed, r.deferred, r.undo = accessed, deferred, undo
+}
+
+// put writes to the workspace, with an undo record if there is a savepoint.
 func (b *branch) put(p txnproto.Put) {
 	if b.tx.Save > 0 {
 		u := undoPut{save: b.tx.Save}
@@ -84,7 +98,23 @@ func (b *branch) put(p txnproto.Put) {
 	b.tx.SetPut(p)
 }
 
-// killable reports whether a controller may still abort the branch.
+// rollbackTo undoes the writes since a savepoint.
+func (b *branch) rollbackTo(save int) {
+	for n := len(b.undo); n > 0 && b.undo[n-1].save >= save; n-- {
+		u := &b.undo[n-1]
+		if u.had {
+			b.tx.SetPut(u.old)
+		} else {
+			b.tx.DropLastPut()
+		}
+		b.undo = b.undo[:n-1]
+	}
+}
+
+// alive reports whether the result of a lookup is a branch that has not been aborted.
+func (b *branch) alive() bool { return b != nil && b.state != branchDead }
+
+// killable reports whether the controller may still abort the branch.
 func (b *branch) killable() bool {
 	switch b.state {
 	case branchServing, branchIdle, branchWaitingOp, branchWaitingPrepare:
@@ -96,144 +126,37 @@ func (b *branch) killable() bool {
 	}
 }
 
-// reset empties r, whose slices keep their memory.
-func (r *branchRecord) reset() {
-	accessed, held, undo := r.accessed[:0], r.held[:0], r.undo[:0]
-	*r = branchRecord{} // in place: a literal with these fields would be built elsewhere and copied
-	r.accessed, r.held, r.undo = accessed, held, undo
-}
-
-// newBranch takes a slot for tx.
-func (h *Host) newBranch(i *txnproto.Info) *branch {
-	var b *branch
-	if n := len(h.freeSlots); n > 0 {
-		b = h.branches[h.freeSlots[n-1]]
-		h.freeSlots = h.freeSlots[:n-1]
-	} else {
-		b = &branch{}
-		b.tx.Slot = len(h.branches)
-		h.branches = append(h.branches, b)
-	}
-	b.reset()
-	b.state = branchIdle
-	b.tx.Reset()
-	b.tx.Info = *i
-	b.cpu = h.scouted(i)
-	c := int(i.Client)
-	for c >= len(h.newestOf) {
-		h.newestOf = append(h.newestOf, 0)
-	}
-	b.before = h.newestOf[c]
-	h.newestOf[c] = int32(b.tx.Slot) + 1
-	h.live++
-	return b
-}
-
-// freeBranch gives the slot back and books the branch's cost by its outcome.
-func (h *Host) freeBranch(b *branch, o txnproto.Outcome) {
-	work := &h.node.work
-	switch {
-	case o == txnproto.Committed:
-		work.UsefulCPU += b.cpu
-		work.UsefulDisk += b.disk
-		work.UsefulPages += b.pages
-	case b.rolledBack:
-		work.RolledBackCPU += b.cpu
-		work.RolledBackDisk += b.disk
-		work.RolledBackPages += b.pages
-	default:
-		work.WastedCPU += b.cpu
-		work.WastedDisk += b.disk
-		work.WastedPages += b.pages
-	}
-	h.letGo(b)
-	for at := &h.newestOf[b.tx.Client]; *at != 0; at = &h.branches[*at-1].before {
-		if *at == int32(b.tx.Slot)+1 {
-			*at = b.before
-			break
-		}
-	}
-	b.state = branchFree
-	b.tx.ID = 0
-	h.freeSlots = append(h.freeSlots, int32(b.tx.Slot))
-	h.live--
-}
-
-// charge books m's processor time to b or, where b is gone, as spent in vain.
-func (h *Host) charge(b *branch, m *wire.Message) {
-	if b == nil {
-		h.node.work.WastedCPU += m.Bill()
-		return
-	}
-	b.cpu += m.Bill()
-}
-
-// hold reports whether operation m is held back because an earlier attempt of its
-// client, whose outcome the client knows, has yet to be carried out here and has
-// accessed the same rows: the decision to commit it is on its way, or the word that it is
-// aborted, which m has overtaken. A client so finds its own writes in place or gone,
-// and never waits for or aborts because of itself.
-func (h *Host) hold(m *wire.Message) bool {
-	c := int(m.Tx.Client)
-	if c >= len(h.newestOf) {
-		return false
-	}
-	for at := h.newestOf[c]; at != 0; {
-		b := h.branches[at-1]
-		if b.tx.ID < m.Tx.ID && b.state != branchDead && (h.c.commitment.votesCarryWrites() || h.coarse(b, m) || b.meetsAny(m)) {
-			b.held = append(b.held, held{m, h.Now()})
-			return true
-		}
-		at = b.before
-	}
-	return false
-}
-
-// coarse reports whether b, or the attempt that m is of, has run so many operations here
-// that other rows than theirs can be in their way.
-func (h *Host) coarse(b *branch, m *wire.Message) bool {
-	if h.c.coarse == 0 {
-		return false
-	}
-	most := b.tx.Ops
-	if m.Slot >= 0 {
-		ops := 1
-		if m.Several {
-			ops = len(m.Ops)
-		}
-		most = max(most, h.branches[m.Slot].tx.Ops+ops)
-	}
-	return most >= h.c.coarse
-}
-
-// awaitsClock reports whether an operation of the branch waits for its machine's clock
-// until after the given time.
+// awaitsClock reports whether the branch's operation waits for the node's clock beyond the
+// given time.
 func (b *branch) awaitsClock(until event.Time) bool {
 	return b.state == branchServing && b.clockAt > until
 }
 
-// held is an operation that is held back. One client can have several: of an
-// attempt that was killed meanwhile, and of the next.
-type held struct {
-	m     *wire.Message
-	since event.Time
-}
-
-// span is the keys that an operation accessed.
+// span is the key range [lo, hi) that an operation accessed.
 type span struct{ lo, hi txnproto.Key }
 
 func spanOf(op *txnproto.Op) span {
-	if op.End > op.Key { // a scan, or a lock on a range
+	if op.End > op.Key { // a scan or a range lock
 		return span{op.Key, op.End}
 	}
 	return span{op.Key, op.Key + 1}
 }
 
-// meets reports whether op may touch what the branch has touched. Where rows come
-// and go, or ranges are read, neighbours count too: then it says yes.
-func (b *branch) meets(op *txnproto.Op) bool {
+// recordAccess remembers what a granted operation accessed.
+func (b *branch) recordAccess(op *txnproto.Op) {
+	switch op.Kind {
+	case txnproto.Insert, txnproto.Delete, txnproto.Scan:
+		b.ranges = true
+	default:
+		b.accessed = append(b.accessed, spanOf(op))
+	}
+}
+
+// mayOverlap reports whether op may access what the branch has accessed. Inserts, deletes and
+// scans also affect neighbouring rows, so they always count as overlapping.
+func (b *branch) mayOverlap(op *txnproto.Op) bool {
 	if b.state == branchServing || b.state == branchWaitingOp {
-		return true // what it is at has not been noted
+		return true // its current operation is not recorded yet
 	}
 	switch op.Kind {
 	case txnproto.Insert, txnproto.Delete, txnproto.Scan, txnproto.Reconnoitre:
@@ -252,74 +175,15 @@ func (b *branch) meets(op *txnproto.Op) bool {
 	return false
 }
 
-// meetsAny reports whether an operation of m may touch what the branch has touched.
-func (b *branch) meetsAny(m *wire.Message) bool {
+// mayOverlapAny is mayOverlap for all operations of m.
+func (b *branch) mayOverlapAny(m *wire.Message) bool {
 	if !m.Several {
-		return b.meets(&m.Op)
+		return b.mayOverlap(&m.Op)
 	}
 	for i := range m.Ops {
-		if b.meets(&m.Ops[i]) {
+		if b.mayOverlap(&m.Ops[i]) {
 			return true
 		}
 	}
 	return false
-}
-
-// note remembers what a granted operation has accessed.
-func (b *branch) note(op *txnproto.Op) {
-	switch op.Kind {
-	case txnproto.Insert, txnproto.Delete, txnproto.Scan:
-		b.ranges = true
-	default:
-		b.accessed = append(b.accessed, spanOf(op))
-	}
-}
-
-// letGo ends what b holds back. The time counts to the commit protocol or, where it was
-// spent until the word of an abort arrived, to the network.
-func (h *Host) letGo(b *branch) {
-	part := wire.PartNetwork
-	if b.state == branchPrepared {
-		part = wire.PartCommit
-	}
-	for _, o := range b.held {
-		o.m.Parts[part] += h.Now().Sub(o.since)
-		h.c.loop.After(0, h.c.hServed, o.m.Index())
-	}
-	b.held = b.held[:0]
-}
-
-// seek returns the branch that m is about, or nil. Its client may not know the
-// slot yet; then it is one of the client's few here.
-func (h *Host) seek(m *wire.Message) *branch {
-	if m.Slot >= 0 {
-		return h.find(m.Tx.ID, m.Slot)
-	}
-	c := int(m.Tx.Client)
-	if c >= len(h.newestOf) {
-		return nil
-	}
-	for at := h.newestOf[c]; at != 0; at = h.branches[at-1].before {
-		if b := h.branches[at-1]; b.tx.ID == m.Tx.ID {
-			return b
-		}
-	}
-	return nil
-}
-
-// find returns the live branch of txn, or nil. slot is where its client last
-// saw it; without one (-1) all are searched.
-func (h *Host) find(txn txnproto.TxnID, slot int32) *branch {
-	if slot >= 0 {
-		if int(slot) < len(h.branches) && h.branches[slot].tx.ID == txn {
-			return h.branches[slot]
-		}
-		return nil
-	}
-	for _, b := range h.branches {
-		if b.tx.ID == txn {
-			return b
-		}
-	}
-	return nil
 }

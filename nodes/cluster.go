@@ -100,10 +100,10 @@ type Cluster struct {
 	valueBytes int // of the workload's rows
 	nodes      []*Node
 	hosts      []*Host // by shard; nil: no leader
-	commitment commitment
+	strategy   commitStrategy
 	coarse     int         // see txnproto.Protocol.Coarse
-	inputs     *inputs     // nil: programs do not run at their shards
-	recovering []*recovery // by shard: the leaders that do not serve yet
+	inputs     inputTable  // empty unless Config.InOrder
+	handovers  []*handover // by shard: the leaders that do not serve yet
 	led        []bool      // by shard: it has had a leader
 	repl       Replication
 	machines   [][]*machine       // by shard, by node; nil: no replica there
@@ -120,7 +120,7 @@ type Cluster struct {
 
 	entries    []*Entry // free
 	control    []txnproto.ControlStats
-	paid       []txnproto.Work // by shard: what of the controller's work the processor has been given
+	charged    []txnproto.Work // by shard: what of the controller's work the processor has been given
 	decided    uint64          // see Decided
 	controlKey uint64
 	serviceKey uint64 // see serviceDraw
@@ -151,7 +151,7 @@ func NewCluster(cfg Config) *Cluster {
 	c.hPeerLost = c.loop.Handle("node.peer-lost", func(shard uint64) {
 		for _, h := range c.hosts {
 			if h != nil {
-				h.peerLost(txnproto.ShardID(shard))
+				h.recovery.onPeerLost(txnproto.ShardID(shard))
 			}
 		}
 	})
@@ -170,30 +170,29 @@ func NewCluster(cfg Config) *Cluster {
 	for i := range cfg.Machines {
 		d := cfg.Disk
 		d.Key = cfg.Seed.Key(fmt.Sprintf("disk/n%d", i+1))
-		c.nodes = append(c.nodes, &Node{
+		n := &Node{
 			c: c, id: txnproto.NodeID(i),
 			cpu: station.NewCPU(c.loop, cfg.CPUs), disk: station.NewDisk(c.loop, d),
 			data: newDataDisks(c.loop, &cfg.Pages),
-		})
+		}
+		n.router = router{c: c, node: n}
+		c.nodes = append(c.nodes, n)
 	}
 	if cfg.Oracle != nil {
 		c.oracle = newOracle(c, *cfg.Oracle)
 	}
 	c.hosts = make([]*Host, cfg.Shards)
-	c.recovering = make([]*recovery, cfg.Shards)
+	c.handovers = make([]*handover, cfg.Shards)
 	if cfg.Protocol.Coarse != nil {
 		c.coarse = cfg.Protocol.Coarse(cfg.Params)
 	}
 	c.led = make([]bool, cfg.Shards)
-	c.commitment = cfg.Commit.commitment(cfg.Protocol)
-	if cfg.InOrder {
-		c.inputs, c.commitment = &inputs{}, twoPhase{} // nothing is committed by vote
-	}
+	c.strategy = newCommitStrategy(&cfg)
 	c.machines = make([][]*machine, cfg.Shards)
 	c.recorded = make([]uint64, cfg.Shards)
 	c.exposed = make([]txnproto.Version, cfg.Shards)
 	c.control = make([]txnproto.ControlStats, cfg.Shards)
-	c.paid = make([]txnproto.Work, cfg.Shards)
+	c.charged = make([]txnproto.Work, cfg.Shards)
 	for s := range c.machines {
 		c.machines[s] = make([]*machine, cfg.Machines)
 		c.control[s].Extra = map[string]uint64{}
@@ -270,7 +269,7 @@ func (c *Cluster) ResetStats() {
 	for i := range c.control {
 		c.control[i] = txnproto.ControlStats{Extra: c.control[i].Extra}
 		clear(c.control[i].Extra)
-		c.paid[i] = txnproto.Work{}
+		c.charged[i] = txnproto.Work{}
 	}
 	c.decided = 0
 	c.repl.ResetStats()
@@ -289,7 +288,7 @@ func (c *Cluster) Waiting() int {
 		if h == nil {
 			continue
 		}
-		for _, b := range h.branches {
+		for _, b := range h.branches.slots {
 			if b.state == branchWaitingOp || b.state == branchWaitingPrepare || b.awaitsClock(c.loop.Now()) {
 				n++
 			}
@@ -317,7 +316,7 @@ func (c *Cluster) Delayed(d time.Duration) bool {
 		if h == nil {
 			continue
 		}
-		for _, b := range h.branches {
+		for _, b := range h.branches.slots {
 			if b.awaitsClock(c.loop.Now().Add(d - 1)) {
 				return true
 			}
@@ -383,38 +382,15 @@ func (c *Cluster) Place(client txnproto.ClientID, n txnproto.NodeID) {
 func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 	from := m.Node
 	c.Place(client, -1)
-	c.toClient(from, m)
+	c.nodes[from].router.toClient(m)
 }
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
-	if c.inputs != nil && m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence {
-		m.Term = c.hosts[m.Shard].term // of the leader that the client has just looked up; see fence.go
+	if m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence && c.hosts[m.Shard] != nil {
+		m.Term = c.hosts[m.Shard].term // of the leader that the client has just looked up; see sequencer.fenced
 	}
 	return c.send(m, 0, c.sites[client], netsim.Site(m.Node), c.hAtNode, false)
-}
-
-// toClient sends m from a node to the client of its attempt.
-func (c *Cluster) toClient(from txnproto.NodeID, m *wire.Message) {
-	c.toClientAt(c.loop.Now().Add(c.nodes[from].delay()), from, m)
-}
-
-// toClientAt is toClient for what leaves at the given time.
-func (c *Cluster) toClientAt(at event.Time, from txnproto.NodeID, m *wire.Message) {
-	m.Node = from
-	c.send(m, at.Sub(c.loop.Now()), netsim.Site(from), c.sites[m.Tx.Client], c.hAtClient, false)
-}
-
-// toShard sends m from a node to the leader of m's shard. Without a leader it is
-// lost: recovery asks again.
-func (c *Cluster) toShard(from txnproto.NodeID, shard txnproto.ShardID, m *wire.Message) {
-	node, ok := c.Leader(shard)
-	if !ok {
-		c.pool.Free(m)
-		return
-	}
-	m.Node, m.Peer = node, from
-	c.send(m, c.nodes[from].delay(), netsim.Site(from), netsim.Site(node), c.hAtNode, m.Kind == wire.MsgControl)
 }
 
 // send sends m, which leaves after delay.
@@ -489,11 +465,9 @@ func (c *Cluster) Applied(a Applied) {
 			installs = e.Outcome == txnproto.Committed
 		case EntryRan:
 			installs = true
-			c.inputs.checkpointed(a.Shard, e.Txn)
+			c.inputs.onCheckpoint(a.Shard, e.Txn)
 		case EntryBatch:
-			if c.inputs != nil {
-				c.inputs.logged(&e.Batch)
-			}
+			c.inputs.onBatchLogged(&e.Batch)
 		case EntryNoop, EntryPrepare:
 		default:
 			panic("nodes: unknown entry kind")
@@ -502,69 +476,51 @@ func (c *Cluster) Applied(a Applied) {
 			c.cfg.Installs.Installed(a.Shard, a.Index, e.Txn, e.Puts)
 		}
 		if installs && len(c.lost) > 0 {
-			c.found(a.Shard, e.Txn)
+			c.removeLost(a.Shard, e.Txn)
 		}
 	}
 	if h := c.hosts[a.Shard]; a.Leader && h != nil && h.node.id == a.Node {
-		h.applied(&a)
+		h.onApplied(&a)
 	}
 }
 
 // Lead implements ReplicationHost.
 func (c *Cluster) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
-	if c.hosts[s] != nil || c.recovering[s] != nil {
+	if c.hosts[s] != nil || c.handovers[s] != nil {
 		panic(fmt.Sprintf("nodes: at %v: %v leads %v while another does", c.loop.Now(), n, s))
 	}
 	first := !c.led[s]
 	c.led[s] = true
-	promises := c.commitment.votesCarryWrites() || !c.cfg.Protocol.DropReadOnly
+	promises := c.strategy.votesCarryWrites() || !c.cfg.Protocol.DropReadOnly
 	if promises && !first && c.cfg.Shards > 1 {
-		c.startRecovery(s, n, term)
+		c.startHandover(s, n, term)
 		return
 	}
 	c.lead(s, n, term, nil)
 }
 
-// lead begins a leadership; rec, when not nil, knows what other shards know of it.
-func (c *Cluster) lead(s txnproto.ShardID, n txnproto.NodeID, term uint64, rec *recovery) {
-	h := &Host{c: c, node: c.nodes[n], shard: s, term: term, since: c.loop.Now(), machine: c.machines[s][n], met: c.clients.NewestTS()}
-	h.work, h.paid = &c.control[s].Work, &c.paid[s]
-	h.hTimer = c.loop.Handle(fmt.Sprintf("controller.timer/s%d/%d", s+1, term), h.timer)
-	h.hEntry = c.loop.Handle(fmt.Sprintf("log.propose/s%d/%d", s+1, term), h.entryPaid)
-	if c.cfg.Pages.AtCommit {
-		h.hFlush = c.loop.Handle(fmt.Sprintf("pages.flush/s%d/%d", s+1, term), h.flush)
-	}
-	h.ctl = c.cfg.Protocol.New(h, c.cfg.Params)
-	if c.cfg.Protocol.Exposes() {
-		h.exposer = h.ctl.(txnproto.Exposer)
-	}
+// lead starts a host. pending are the commits that other shards reported in its handover.
+func (c *Cluster) lead(s txnproto.ShardID, n txnproto.NodeID, term uint64, pending []pendingCommit) {
+	h := newHost(c, s, c.nodes[n], term)
 	c.hosts[s] = h
-	h.takeOver(rec)
-	if c.inputs != nil {
-		h.askForRows()
-	}
-	for _, r := range c.recovering {
-		if r != nil && !r.peers[s].told {
-			r.ask(s)
+	h.recovery.takeOver(pending)
+	for _, ho := range c.handovers {
+		if ho != nil {
+			ho.query(s)
 		}
 	}
 	for _, o := range c.hosts {
-		if o == nil || o == h {
-			continue
+		if o != nil && o != h {
+			o.recovery.onPeerServing(s)
 		}
-		if p, ok := o.ctl.(txnproto.Messenger); ok {
-			p.PeerReset(s)
-			o.settle()
-		}
-		o.chase(s)
 	}
-	h.chase(-1)
+	h.recovery.resolveInDoubt(allShards)
 }
 
 // Lost implements ReplicationHost.
 func (c *Cluster) Lost(s txnproto.ShardID, n txnproto.NodeID) {
-	if r := c.recovering[s]; r != nil && r.node.id == n {
-		c.recovering[s] = nil
+	if ho := c.handovers[s]; ho != nil && ho.node.id == n {
+		c.handovers[s] = nil
 		return
 	}
 	h := c.hosts[s]
@@ -616,10 +572,7 @@ func (c *Cluster) Led() bool {
 // Quiet reports whether nothing is under way at any shard: no branch, no commit.
 func (c *Cluster) Quiet() bool {
 	for _, h := range c.hosts {
-		if h == nil {
-			return false
-		}
-		if h.live > 0 || len(h.freeCoords) < len(h.coords) || len(h.unpaid) > 0 {
+		if h == nil || !h.idle() {
 			return false
 		}
 	}

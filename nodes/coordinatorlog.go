@@ -7,82 +7,58 @@ import (
 	"interleave/txnproto"
 )
 
-// Commit by the coordinator's log alone
+// coordinatorLog is the coordinator log protocol of Stamos and Cristian (1990, 1993). A
+// participant logs nothing when it votes. Its vote carries its writes, the coordinator's single
+// entry holds the writes of all shards, and each participant logs its own when it receives the
+// decision. That saves one entry, and one log write before the decision.
 //
-// This is the coordinator log protocol of Stamos and Cristian (1990, 1993): a
-// participant writes nothing to its log when it votes. Its vote carries its writes, the
-// coordinator's one entry holds those of all shards, and each participant logs its own
-// when it is told of the decision. That saves a write of the log before the decision, and
-// an entry.
-//
-//	coordinator ─ prepare ──────► participant         asks its controller; nothing is logged
+//	coordinator ─ prepare ──────► participant         validates; nothing is logged
 //	coordinator ◄─ yes, writes ── participant         in doubt
-//	coordinator ─► log                                EntryCommitAll: decided; its own are installed
-//	coordinator ─ decision ─────► participant         its writes are installed, its locks go
+//	coordinator ─► log                                EntryCommitAll: decided; installs its own writes
+//	coordinator ─ decision ─────► participant         installs its writes, releases its locks
 //	                              participant ─► log  EntryInstall
-//	coordinator ◄─ done ───────── participant         the decision can be forgotten
+//	coordinator ◄─ ack ────────── participant         the decision can be forgotten
 //
-// For each participant that has written: four messages and one entry. The client waits for
-// one write of a log.
+// Each participant with writes costs four messages and one log entry. The client waits for one
+// log write.
 //
-// The price is at a change of leader. A participant's new leader does not know of
-// the branches that its predecessor had prepared, nor of commits that it had carried out
-// and not yet logged. So the other shards tell it, before it serves (handover.go), of the
-// commits that it is in and has not logged, with its writes in them. It carries out those
-// that are decided, and takes up the others as prepared branches.
+// The cost moves to leader changes. A participant's new leader knows neither the branches that
+// its predecessor prepared nor the commits that it applied but had not logged. Before it serves,
+// the other shards send it those commits with its writes (handover.go). It applies the decided
+// ones and restores the others as prepared branches.
 //
-// Of two that are decided, one can have built on the other: the predecessor let go of a
-// row's lock with the decision, and the next one wrote the row. So a participant numbers
-// its writes as it votes, the coordinators log the numbers, and the new leader goes by
-// them. What is not decided yet comes last: nobody was let at its rows.
+// One decided commit can depend on another: the predecessor released a row's lock at the first
+// decision, and the second transaction then wrote the row. So a participant numbers its writes
+// when it votes, the coordinators log the numbers, and the new leader applies them in that
+// order. Undecided commits come last, since they still held their locks.
 //
-// Two leaders can tell a participant of one commit, and a decision can be carried out
-// by an entry of an earlier leader here that the new one finds in its log. A machine
-// therefore knows each client's newest commit that was carried out; for that to be
-// enough, the operations of a client's next attempt wait for the one before it
-// (Host.hold), so that a client's commits come to a shard in their order.
-type coordinatorLog struct{}
+// A participant can learn of one commit from two leaders, or find it already applied by an
+// earlier leader's entry. To apply it only once, the state machine records each client's newest
+// installed commit. That suffices because a client's commits reach a shard in order: its next
+// attempt's operations wait for the previous attempt (executor.deferBehindOlder).
+type coordinatorLog struct{ voting }
 
-func (coordinatorLog) ready(h *Host, b *branch) {
-	h.vote(b, txnproto.Committed, false, txnproto.NoReason)
+var _ votingStrategy = coordinatorLog{}
+
+func (coordinatorLog) prepare(h *Host, b *branch) {
+	h.participant.sendVote(b, txnproto.Committed, false, txnproto.NoReason)
 }
 
-func (coordinatorLog) decided(e *Entry, co *coord, i int) {
+func (coordinatorLog) addToDecision(e *Entry, co *commitRecord, i int) {
 	e.Kind = EntryCommitAll
 	e.Remote, e.Remotes = append(e.Remote, co.puts[i]...), append(e.Remotes, int32(len(co.puts[i])))
 }
 
-func (coordinatorLog) finish(h *Host, b *branch) *Entry {
-	e := h.entry(EntryInstall, &b.tx.Info)
+func (coordinatorLog) commitEntry(h *Host, b *branch) *Entry {
+	e := h.proposer.newEntry(EntryInstall, &b.tx.Info)
 	e.Outcome = txnproto.Committed
 	e.Puts = append(e.Puts, b.tx.Puts...)
 	return e
 }
 
-func (coordinatorLog) aborted(*Host, *branch) {} // its log has nothing of it
+func (coordinatorLog) onAbort(*Host, *branch) {} // the participant has logged nothing
 
 func (coordinatorLog) votesCarryWrites() bool { return true }
-
-// number gives a branch's writes their place in the order of this shard's votes.
-func (h *Host) number(puts []txnproto.Put) {
-	place := h.NewVersion()
-	for i := range puts {
-		puts[i].Version = place
-	}
-}
-
-// setPuts keeps what participant i has written.
-func (co *coord) setPuts(i int, puts []txnproto.Put) {
-	for i >= len(co.puts) {
-		if len(co.puts) < cap(co.puts) {
-			co.puts = co.puts[:len(co.puts)+1] // with the memory of an earlier commit's
-			co.puts[len(co.puts)-1] = co.puts[len(co.puts)-1][:0]
-		} else {
-			co.puts = append(co.puts, nil)
-		}
-	}
-	co.puts[i] = append(co.puts[i][:0], puts...)
-}
 
 // carry installs a participant's writes of a commit, once.
 func (m *machine) carry(e *Entry) {

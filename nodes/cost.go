@@ -113,7 +113,7 @@ func (c *Cluster) serviceDraw(m *wire.Message) uint64 {
 }
 
 // opService is the processor time of one operation, which is drawn by draw. A lock alone is
-// paid for as what it is, a row that the controller checks; see work.go.
+// paid for as what it is, a row that the controller checks; see cpuAccount.
 func (c *Cluster) opService(s txnproto.ShardID, op *txnproto.Op, draw uint64) time.Duration {
 	if op.OnlyLocks() {
 		return 0

@@ -30,13 +30,13 @@ func (c *Cluster) Unrest() string {
 		if h == nil {
 			return c.Leaderless()
 		}
-		for _, b := range h.branches {
+		for _, b := range h.branches.slots {
 			if b.state != branchFree {
 				return fmt.Sprintf("%v is still active on %v", b.tx.ID, h.shard)
 			}
 		}
-		for _, co := range h.coords {
-			if co.state != coordFree {
+		for _, co := range h.coordinator.records {
+			if co.state != commitFree {
 				return fmt.Sprintf("%v is still committing on %v", co.info.ID, h.shard)
 			}
 		}
@@ -53,7 +53,7 @@ func (c *Cluster) WhoWaits(since event.Time) string {
 		if h == nil {
 			continue
 		}
-		for _, b := range h.branches {
+		for _, b := range h.branches.slots {
 			if b.state != branchWaitingOp && b.state != branchWaitingPrepare || b.waitSince > since {
 				continue
 			}

@@ -1,6 +1,23 @@
-// Package nodes is the storage nodes: machines with a processor and a log disk
-// that hold replicas of shards. On a shard's leader a host runs the shard's
-// concurrency controller and commits transactions, alone or in two phases; a
-// Replication keeps the shard's log on its replicas; on each of these a state
-// machine, the versioned store with what atomic commit must remember, applies it.
+// Package nodes simulates the storage nodes: machines with CPUs and a log disk that hold
+// replicas of shards. A Replication keeps each shard's log on its replicas, and each replica
+// applies it to a state machine: the versioned store and the durable state of atomic commit.
+//
+// On a shard's leader, a Host runs the shard's concurrency controller for one term. It consists
+// of roles. Each is a type in a file named after it, and only its own methods change its fields:
+//
+//	message ─► Node ─► Host ─► executor                   operations and aborts
+//	                        ├► commitStrategy
+//	                        │    ├► coordinator           collects votes, logs the decision
+//	                        │    ├► participant, flusher  prepares, votes, applies the decision
+//	                        │    └► sequencer, runner     Calvin's in-order execution
+//	                        └► recovery                   takeover and in-doubt transactions
+//
+// The roles share these services:
+//
+//	branchTable  the attempts that are active at the shard; a branch passes from role to role
+//	effectQueue  grants and aborts that the controller requested during a call
+//	cpuAccount   charges CPU time to attempts
+//	hostClock    the highest timestamp seen, and waits for the node's clock
+//	proposer     the only way to the shard's log
+//	router       the only way to the network and to other shards' leaders; one per node
 package nodes

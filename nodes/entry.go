@@ -52,7 +52,7 @@ type Entry struct {
 	// their places.
 	Batch txnproto.Batch
 	// Remote are the participants' writes (EntryCommitAll), those of the first first, and
-	// Remotes how many each has. Their versions are their places: see Host.number.
+	// Remotes how many each has. Their versions are their places: see coordinatorLog.
 	Remote  []txnproto.Put
 	Remotes []int32
 

@@ -13,7 +13,7 @@ import (
 func TestInputFenceSurvivesLeaderChange(t *testing.T) {
 	w := newWorld(t, setup{seed: 1, shards: 1, scripted: true})
 	c := w.cluster
-	c.inputs = &inputs{}
+	c.strategy = inOrder{}
 	wait := func() { w.loop.RunUntil(w.loop.Now().Add(time.Second)) }
 	wait()
 	first := c.hosts[0]
@@ -23,19 +23,19 @@ func TestInputFenceSurvivesLeaderChange(t *testing.T) {
 		return m
 	}
 	delayed := message(wire.MsgOp, 7, first.term)
-	if first.inputFenced(delayed) {
+	if first.sequencer.isFenced(delayed) {
 		t.Fatal("fenced before any status query")
 	}
-	first.status(message(wire.MsgStatus, 7, 0))
-	first.status(message(wire.MsgStatus, 3, 0)) // a stale query must not lower the fence
-	if !first.inputFenced(delayed) || first.inputFenced(message(wire.MsgOp, 8, first.term)) {
+	first.handle(message(wire.MsgStatus, 7, 0))
+	first.handle(message(wire.MsgStatus, 3, 0)) // a stale query must not lower the fence
+	if !first.sequencer.isFenced(delayed) || first.sequencer.isFenced(message(wire.MsgOp, 8, first.term)) {
 		t.Error("want T7 fenced and its retry T8 accepted")
 	}
 	w.script.groups[0].prefer = int(first.node.id)
 	w.script.depose(0)
 	wait()
 	next := c.hosts[0]
-	if next == first || !next.inputFenced(delayed) || next.inputFenced(message(wire.MsgOp, 8, next.term)) {
+	if next == first || !next.sequencer.isFenced(delayed) || next.sequencer.isFenced(message(wire.MsgOp, 8, next.term)) {
 		t.Error("in the next term: want T7 fenced and its retry T8 accepted")
 	}
 }

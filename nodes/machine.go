@@ -59,7 +59,7 @@ type machine struct {
 	ahead    txnTable[ahead]
 	last     []lastCommit // by client
 	// carried is, by client, the newest commit whose writes an EntryInstall has brought. A
-	// client's commits come to a shard in order: see Host.hold.
+	// client's commits come to a shard in order: see executor.deferBehindOlder.
 	carried []txnproto.TxnID
 	index   uint64 // applied up to
 

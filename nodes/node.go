@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"fmt"
 	"time"
 
 	"interleave/sim/station"
@@ -19,8 +18,10 @@ type Node struct {
 	down  bool
 	epoch uint32 // counts crashes: what was being served before one is void
 	work  Work
-	toil  toil
-	bills []bill
+
+	router         router
+	eventCPU       eventCPU // see senddelay.go
+	controllerJobs []cpuJob
 
 	pendingFrom time.Duration // pendingCPU when the counters were started
 }
@@ -35,7 +36,7 @@ func (n *Node) receive(m *wire.Message) {
 	m.Epoch = n.epoch
 	if m.Kind == wire.MsgOp {
 		if h := n.leads(m.Shard); h != nil {
-			h.arriveOp(m)
+			h.executor.onArrival(m)
 			h.machine.store.prefetch(m.Op.Key)
 		}
 		if n.c.cfg.ServeGranted && m.Op.Kind != txnproto.Reconnoitre {
@@ -84,56 +85,18 @@ func (n *Node) served(m *wire.Message) {
 	}
 	h := n.leads(m.Shard)
 	if h == nil {
-		if r := n.c.recovering[m.Shard]; r != nil && r.node == n && r.takes(m) {
+		if ho := n.c.handovers[m.Shard]; ho != nil && ho.node == n && ho.handle(m) {
 			return
 		}
 		n.notLeader(m)
 		return
 	}
-	switch m.Kind {
-	case wire.MsgOp:
-		if m.Granted {
-			h.leave(m)
-			return
-		}
-		h.op(m)
-	case wire.MsgCommit:
-		h.commit(m)
-	case wire.MsgAbort:
-		h.abort(m)
-		n.c.pool.Free(m)
-	case wire.MsgEnd:
-		h.end(m)
-		n.c.pool.Free(m)
-	case wire.MsgRelease:
-		h.release(m)
-		n.c.pool.Free(m)
-	case wire.MsgRows:
-		h.rows(m)
-	case wire.MsgStatus:
-		h.status(m)
-	case wire.MsgPrepare:
-		h.prepare(m)
-	case wire.MsgVote:
-		h.voteMsg(m)
-	case wire.MsgDecide:
-		h.decide(m)
-	case wire.MsgAck:
-		h.acked(m)
-	case wire.MsgInquire:
-		h.answerInquiry(m)
-	case wire.MsgRecover:
-		h.tellPending(m)
-	case wire.MsgPending, wire.MsgRecovered:
-		n.c.pool.Free(m) // for an earlier leader
-	case wire.MsgTimestampReply:
-		h.stamped(m)
-	case wire.MsgControl:
-		h.control(m)
-		n.c.pool.Free(m)
-	default:
-		panic(fmt.Sprintf("nodes: at %v: %v: message of kind %v", n.c.loop.Now(), n.id, m.Kind))
-	}
+	h.handle(m)
+}
+
+// redeliver passes m to served again after d, without using the CPU.
+func (n *Node) redeliver(d time.Duration, m *wire.Message) {
+	n.c.loop.After(d, n.c.hServed, m.Index())
 }
 
 // notLeader answers what reaches a node that does not lead the shard (any more).
@@ -142,11 +105,11 @@ func (n *Node) notLeader(m *wire.Message) {
 	switch m.Kind {
 	case wire.MsgOp:
 		m.Kind, m.Reason = wire.MsgReply, txnproto.LeaderChange
-		n.c.toClient(n.id, m)
+		n.router.toClient(m)
 	case wire.MsgCommit, wire.MsgStatus:
 		// Whether an earlier leader has committed it is not known here: ask on.
 		m.Kind, m.Outcome = wire.MsgOutcome, txnproto.Undecided
-		n.c.toClient(n.id, m)
+		n.router.toClient(m)
 	default:
 		n.c.pool.Free(m) // recovery asks again
 	}

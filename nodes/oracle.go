@@ -73,29 +73,3 @@ func (c *Cluster) Oracle() *station.CPU {
 	}
 	return c.oracle.cpu
 }
-
-// asksOracle reports whether commits get their timestamps from the oracle.
-func (h *Host) asksOracle() bool {
-	return h.c.oracle != nil && h.c.cfg.Protocol.Versioning == txnproto.VersionByCommit
-}
-
-// askOracle asks for the timestamp of a commit that is decided.
-func (h *Host) askOracle(co *coord) {
-	co.state = coordStamping
-	m := h.about(wire.MsgTimestamp, co, h.shard)
-	m.Node = h.node.id
-	h.c.send(m, h.node.delay(), netsim.Site(h.node.id), h.c.oracle.cfg.Site, h.c.oracle.hArrive, false)
-}
-
-// stamped takes the timestamp of a commit. Of one that an earlier leader decided
-// nothing is known, as it was not in the log: it has aborted.
-func (h *Host) stamped(m *wire.Message) {
-	co := h.coordOf(m.Tx.ID, m.Coord)
-	if co != nil && co.state == coordStamping {
-		co.parts[wire.PartTimestamp] = h.Now().Sub(co.decided)
-		co.decided = h.Now()
-		h.setCommitTS(co, m.Tx.CommitTS)
-		h.logDecision(co)
-	}
-	h.c.pool.Free(m)
-}

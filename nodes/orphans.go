@@ -33,10 +33,7 @@ func (n *Node) inService(m *wire.Message) *inService {
 	if h == nil {
 		return nil
 	}
-	for int(m.Tx.Client) >= len(h.inService) {
-		h.inService = append(h.inService, inService{})
-	}
-	return &h.inService[m.Tx.Client]
+	return h.executor.inServiceOf(m.Tx.Client)
 }
 
 // occupy records that m is queued or being served until the given time.
@@ -61,7 +58,7 @@ func (n *Node) deferBehindOrphan(m *wire.Message) bool {
 // resume serves a postponed operation if its attempt is still alive.
 func (n *Node) resume(m *wire.Message) {
 	if h := n.leads(m.Shard); h != nil && m.Epoch == n.epoch {
-		if b := h.find(m.Tx.ID, m.Slot); b != nil && b.state != branchDead {
+		if h.branches.find(m.Tx.ID, m.Slot).alive() {
 			n.begin(m)
 			return
 		}

@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"slices"
 	"time"
 
 	"interleave/sim/event"
@@ -73,7 +72,7 @@ func (n *Node) readPages(m *wire.Message) event.Time {
 	done := n.c.loop.Now()
 	var b *branch
 	if h := n.leads(m.Shard); h != nil {
-		b = h.find(m.Tx.ID, max(m.Slot, 0))
+		b = h.branches.find(m.Tx.ID, max(m.Slot, 0))
 	}
 	draw := rng.Hash(n.c.pageKey, m.Key)
 	if !m.Several {
@@ -102,20 +101,6 @@ func (n *Node) readPage(b *branch, s txnproto.ShardID, op *txnproto.Op, draw uin
 		return 0
 	}
 	return n.io(b, op.Key, pages, draw)
-}
-
-// readClaimed returns when the pages of all rows are in memory that a transaction has claimed
-// here, which runs at its shards.
-func (h *Host) readClaimed(b *branch, p *inputPart) event.Time {
-	done := h.Now()
-	if h.node.data == nil {
-		return done
-	}
-	for i := range p.claims {
-		op := txnproto.Op{Kind: txnproto.Read, Key: p.claims[i].Key}
-		done = max(done, h.node.readPage(b, h.shard, &op, rng.Hash(h.c.pageKey^b.key, uint64(i))))
-	}
-	return done
 }
 
 // chance makes a number from 0 to 1 of a draw.
@@ -156,117 +141,9 @@ func (n *Node) read(m *wire.Message) {
 	n.serve(m, n.c.service(m))
 }
 
-// leave answers an operation that was granted, and served then. Whoever was aborted meanwhile
-// hears that instead.
-func (h *Host) leave(m *wire.Message) {
-	b := h.find(m.Tx.ID, m.Slot)
-	h.charge(b, m)
-	if b == nil || b.state == branchDead {
-		reason := txnproto.LeaderChange
-		if b != nil {
-			reason = b.reason
-			h.freeBranch(b, txnproto.Aborted)
-		}
-		h.refuse(m, reason)
-		return
-	}
-	b.state = branchIdle
-	m.Kind = wire.MsgReply
-	h.c.toClient(h.node.id, m)
-}
-
-// flush is a branch that writes its pages before it is committed.
-type flush struct {
-	b     *branch
-	txn   txnproto.TxnID // guards against a reused slot
-	since event.Time
-	next  int // of its writes
-
-	order   uint64   // in which the controller agreed to the commits
-	waiters []uint64 // later flushes that must not overtake this one
-}
-
-// active reports whether the branch is still flushing. It is not once another shard has voted no.
-func (f *flush) active() bool {
-	return f.b != nil && f.b.tx.ID == f.txn && f.b.state == branchPrepared
-}
-
-// mustFlush reports whether b has pages to write before its shard votes.
-func (h *Host) mustFlush(b *branch) bool {
-	return h.node.data != nil && h.c.cfg.Pages.AtCommit && !b.flushed && len(b.tx.Puts) > 0
-}
-
-// earlierWriter returns an earlier flush that writes one of f's rows, or nil. Optimistic
-// protocols let two validated transactions write the same row and rely on the log to keep their
-// order, so the one with fewer pages to write must not vote first.
-func (h *Host) earlierWriter(f *flush) *flush {
-	shared := func(p txnproto.Put) bool { return f.b.tx.Put(p.Key) != nil }
-	for i := range h.flushing {
-		if o := &h.flushing[i]; o.order < f.order && o.active() && slices.ContainsFunc(o.b.tx.Puts, shared) {
-			return o
-		}
-	}
-	return nil
-}
-
-// flushes reports whether b has pages to write before its shard votes, and begins with them.
-func (h *Host) flushes(b *branch) bool {
-	if !h.mustFlush(b) {
-		return false
-	}
-	b.flushed = true
-	h.flushOrder++
-	f := flush{b: b, order: h.flushOrder, txn: b.tx.ID, since: h.Now().Add(h.node.delay())}
-	if b.own {
-		f.since = h.node.book(&h.coords[b.coord].parts, h.Now())
-	}
-	at := len(h.flushing)
-	if n := len(h.freeFlushes); n > 0 {
-		at = h.freeFlushes[n-1]
-		h.freeFlushes = h.freeFlushes[:n-1]
-		h.flushing[at] = f
-	} else {
-		h.flushing = append(h.flushing, f)
-	}
-	h.c.loop.At(f.since, h.hFlush, uint64(at))
-	return true
-}
-
-// flush writes the next page of a branch, and has its shard vote after the last.
-func (h *Host) flush(i uint64) {
-	f := &h.flushing[i]
-	b := f.b
-	over := h.stopped || !f.active()
-	if !over && f.next < len(b.tx.Puts) {
-		k := b.tx.Puts[f.next].Key
-		f.next++
-		h.c.loop.At(h.node.io(b, k, 1, rng.Hash(h.c.pageKey^b.key, uint64(f.next))), h.hFlush, i)
-		return
-	}
-	if !over {
-		if o := h.earlierWriter(f); o != nil {
-			o.waiters = append(o.waiters, i)
-			return
-		}
-	}
-	for _, w := range f.waiters {
-		h.c.loop.After(0, h.hFlush, w)
-	}
-	f.b = nil
-	h.freeFlushes = append(h.freeFlushes, int(i))
-	if over {
-		return
-	}
-	if b.own {
-		h.coords[b.coord].parts[wire.PartDataDisk] += h.Now().Sub(f.since)
-	}
-	h.prepared(b, txnproto.Granted, 0)
-	h.settle()
-}
-
-// writeBehind writes the pages of a branch that has committed. Nobody waits for them.
-func (h *Host) writeBehind(b *branch) {
+// writeBehind writes the pages of a committed branch in the background.
+func (n *Node) writeBehind(b *branch) {
 	for i := range b.tx.Puts {
-		h.node.io(b, b.tx.Puts[i].Key, 1, rng.Hash(h.c.pageKey^b.key, uint64(i)))
+		n.io(b, b.tx.Puts[i].Key, 1, rng.Hash(n.c.pageKey^b.key, uint64(i)))
 	}
 }

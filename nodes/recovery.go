@@ -1,102 +1,114 @@
 package nodes
 
 import (
+	"cmp"
+	"slices"
+
+	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// What survives a leader is in the log: prepared branches, decisions not yet
-// carried out everywhere, and each client's newest commit. A new leader's host
-// starts from these. A participant in doubt asks its coordinator; the
-// coordinator answers from its log, and what its log does not know was aborted.
-// That is safe because a host leads only after every entry of its predecessors
-// that can ever be committed has been applied.
+// recovery restores a new leader's state and resolves the transactions that a failure left in
+// doubt.
+//
+// The log holds what survives a leader: prepared branches, unacknowledged decisions, and each
+// client's newest commit. An in-doubt participant asks its coordinator, which answers from its
+// log and presumes abort if it has no record. That is safe because a host starts only after
+// every entry of its predecessors that can ever commit has been applied.
+type recovery struct {
+	h     *Host
+	since event.Time // when this host took over
+}
 
-// takeOver prepares a new host from its machine.
-func (h *Host) takeOver(rec *recovery) {
+// allShards selects every peer.
+const allShards txnproto.ShardID = -1
+
+// tookOverAfter reports whether this host became the leader after t.
+func (r *recovery) tookOverAfter(t event.Time) bool { return r.since > t }
+
+// takeOver restores the roles from the state machine and from the commits that other shards
+// reported during the handover.
+func (r *recovery) takeOver(pending []pendingCommit) {
+	h := r.h
 	for _, p := range h.machine.inDoubt() {
-		b := h.newBranch(&p.info)
-		b.state = branchPrepared
-		b.ranges = true // what it read is not known: it may meet anything
-		b.coordinator, b.coord, b.key = p.coordinator, -1, rng.Hash(uint64(p.info.ID), h.term)
-		b.tx.Puts = append(b.tx.Puts, p.puts...)
-		if r, ok := h.ctl.(txnproto.Recoverer); ok {
-			r.Recover(&b.tx)
-		}
+		h.participant.restore(&p.info, p.coordinator, -1, p.puts)
 	}
-	for _, a := range h.machine.ranAhead() { // the log lost these with an earlier leader
-		e := h.entry(a.kind, &a.info)
+	for _, a := range h.machine.ranAhead() { // applied in an earlier term, but lost from the log
+		e := h.proposer.newEntry(a.kind, &a.info)
 		e.Outcome = txnproto.Committed
 		if a.kind != EntryFinish {
 			e.Puts = append(e.Puts, a.puts...)
 		}
 		a.coord = -1
-		h.propose(e)
+		h.proposer.propose(e)
 	}
-	if rec != nil {
-		h.recoverPending(rec)
-	}
+	r.restorePending(pending)
 	for _, d := range h.machine.decisions() {
-		co := h.newCoord()
-		co.state, co.info, co.key = coordDecided, d.info, rng.Hash(uint64(d.info.ID), h.term)
-		co.participants = append(co.participants, wire.Participant{Shard: h.shard, Slot: -1})
-		co.voted = append(co.voted, voteDropped)
-		at := int32(0)
-		for i, s := range d.participants {
-			if len(d.remotes) > 0 {
-				co.setPuts(i+1, d.remote[at:at+d.remotes[i]])
-				at += d.remotes[i]
-			}
-			co.participants = append(co.participants, wire.Participant{Shard: s, Slot: -1})
-			co.voted = append(co.voted, voteYes)
-			co.unacked++
-		}
+		h.coordinator.restore(d)
 	}
-	h.settle()
+	h.effects.drain()
+	h.c.strategy.resume(h)
 }
 
-// chase asks about every branch in doubt and repeats every decision that is
-// not carried out, as far as the other side is shard peer (all when peer is -1).
-func (h *Host) chase(peer txnproto.ShardID) {
-	for _, b := range h.branches {
-		if b.state == branchPrepared && !b.own && (peer < 0 || b.coordinator == peer) {
-			h.inquire(b)
+// restorePending applies the decided commits in the order of this shard's votes, and restores
+// the others as prepared branches.
+func (r *recovery) restorePending(pending []pendingCommit) {
+	h := r.h
+	slices.SortFunc(pending, func(a, b pendingCommit) int {
+		return cmp.Compare(a.puts[0].Version, b.puts[0].Version)
+	})
+	for i := range pending {
+		if p := &pending[i]; p.decided && !h.machine.hasCarried(p.info.Client, p.info.ID) {
+			e := h.proposer.newEntry(EntryInstall, &p.info)
+			e.Outcome = txnproto.Committed
+			e.Puts = append(e.Puts, p.puts...)
+			h.proposer.applyAndPropose(e, p.coordinator, p.coord)
 		}
 	}
-	for _, co := range h.coords {
-		if co.state != coordDecided {
-			continue
-		}
-		for i := 1; i < len(co.participants); i++ {
-			if co.voted[i] == voteYes && (peer < 0 || co.participants[i].Shard == peer) {
-				co.participants[i].Slot = -1
-				h.sendDecide(co, i, txnproto.Committed)
-			}
+	for i := range pending {
+		if p := &pending[i]; !h.machine.hasCarried(p.info.Client, p.info.ID) {
+			h.participant.restore(&p.info, p.coordinator, p.coord, p.puts)
 		}
 	}
 }
 
-// inquire asks the coordinator how a prepared branch shall end.
-func (h *Host) inquire(b *branch) {
-	m := h.c.pool.New(wire.MsgInquire)
-	m.Tx, m.Coord, m.Slot = b.tx.Info, -1, int32(b.tx.Slot)
-	m.Shard, m.From = b.coordinator, h.shard
-	m.Key = rng.Hash(b.key, uint64(wire.MsgInquire)<<32|uint64(h.shard))
-	h.c.toShard(h.node.id, m.Shard, m)
+// resolveInDoubt inquires about the in-doubt branches that peer coordinates, and repeats the
+// decisions that it has not acknowledged. The peer may be allShards.
+func (r *recovery) resolveInDoubt(peer txnproto.ShardID) {
+	h := r.h
+	for _, b := range h.branches.slots {
+		if b.state == branchPrepared && !b.local && (peer == allShards || b.coordinator == peer) {
+			h.participant.inquire(b)
+		}
+	}
+	h.coordinator.resendDecisions(peer)
 }
 
-// answerInquiry tells a participant in doubt the outcome, if there is one.
-func (h *Host) answerInquiry(m *wire.Message) {
-	if h.c.inputs != nil {
-		h.answerForRows(m)
-		return
+// onPeerLost is called one RPC timeout after peer lost its leader.
+func (r *recovery) onPeerLost(peer txnproto.ShardID) {
+	r.h.coordinator.abortAwaiting(peer)
+	r.h.effects.drain()
+}
+
+// onPeerServing is called when a new leader of peer starts to serve.
+func (r *recovery) onPeerServing(peer txnproto.ShardID) {
+	if p, ok := r.h.ctl.(txnproto.Messenger); ok {
+		p.PeerReset(peer)
+		r.h.effects.drain()
 	}
-	co := h.coordOf(m.Tx.ID, -1)
+	r.resolveInDoubt(peer)
+}
+
+// onInquiry sends the outcome, if there is one yet, to an in-doubt participant.
+func (r *recovery) onInquiry(m *wire.Message) {
+	h := r.h
+	co := h.coordinator.find(m.Tx.ID, -1)
 	outcome := txnproto.Aborted
 	switch {
-	case co != nil && co.state != coordDecided:
-		h.c.pool.Free(m) // it will hear
+	case co != nil && co.state != commitDecided:
+		h.c.pool.Free(m) // the decision will be sent
 		return
 	case co != nil:
 		outcome, m.Tx = txnproto.Committed, co.info
@@ -107,110 +119,79 @@ func (h *Host) answerInquiry(m *wire.Message) {
 	m.Coord = -1
 	m.Shard, m.From = m.From, h.shard
 	m.Key = rng.Hash(m.Key, uint64(wire.MsgDecide))
-	h.c.toShard(h.node.id, m.Shard, m)
+	h.router.toShard(m)
 }
 
-// status answers a client that has not heard how its commit ended.
-func (h *Host) status(m *wire.Message) {
-	if h.c.inputs != nil {
-		h.inputStatus(m)
-		return
-	}
-	co := h.coordOf(m.Tx.ID, -1)
+// onStatus answers a client whose commit request has timed out.
+func (r *recovery) onStatus(m *wire.Message) {
+	h := r.h
+	co := h.coordinator.find(m.Tx.ID, -1)
 	switch {
-	case h.machine.committed(m.Tx.Client, m.Tx.Request, m.Tx.ID) || co != nil && co.state == coordDecided:
-		m.Outcome, m.Wrote = txnproto.Committed, -1 // how much is no longer known
+	case h.machine.committed(m.Tx.Client, m.Tx.Request, m.Tx.ID) || co != nil && co.state == commitDecided:
+		m.Outcome, m.Wrote = txnproto.Committed, -1 // the row count is no longer known
 	case co != nil:
 		m.Outcome = txnproto.Undecided
 	default:
 		m.Outcome, m.Reason = txnproto.Aborted, txnproto.LeaderChange
-		h.fenceCommit(m)
-		h.dropBranches(m)
+		r.fenceCommit(m)
+		r.abortRemoteBranches(m)
 	}
-	m.Kind = wire.MsgOutcome
-	m.Key = rng.Hash(m.Key, uint64(wire.MsgOutcome))
-	h.c.toClient(h.node.id, m)
+	h.router.replyOutcome(m)
 }
 
-// dropBranches aborts what an attempt, whose coordinator was lost before it
-// decided, still holds at the other shards.
-func (h *Host) dropBranches(m *wire.Message) {
-	for i := range m.Participants {
-		br := &m.Participants[i]
-		if br.Shard == h.shard {
+// fenceCommit ensures that the attempt of status query m never commits. The query can overtake
+// the request that it asks about:
+//
+//	client sends commit(T1), which is lost and waits for retransmission
+//	client times out and sends status(T1); the shard has no record and answers "aborted"
+//	commit(T1) arrives, but the client has already retried
+//
+// The fence needs no log entry. A commit needs the attempt's branch at the coordinator: this
+// leader aborts that branch, and a later leader never has it.
+//
+// REQUIRES: no commit of the attempt is in progress here.
+func (r *recovery) fenceCommit(m *wire.Message) {
+	r.h.branches.close(r.h.branches.findForClient(m), txnproto.Aborted)
+}
+
+// abortRemoteBranches aborts, at the other shards, an attempt that its coordinator never decided.
+func (r *recovery) abortRemoteBranches(status *wire.Message) {
+	h := r.h
+	for i := range status.Participants {
+		p := &status.Participants[i]
+		if p.Shard == h.shard {
 			continue
 		}
-		d := h.c.pool.New(wire.MsgDecide)
-		d.Tx, d.Coord, d.Shard, d.From, d.Slot, d.Outcome = m.Tx, -1, br.Shard, h.shard, br.Slot, txnproto.Aborted
-		d.Key = rng.Hash(m.Key, uint64(wire.MsgDecide)<<32|uint64(br.Shard))
-		h.c.toShard(h.node.id, br.Shard, d)
+		m := h.c.pool.New(wire.MsgDecide)
+		m.Tx, m.Coord, m.Shard, m.From, m.Slot, m.Outcome = status.Tx, -1, p.Shard, h.shard, p.Slot, txnproto.Aborted
+		m.Key = rng.Hash(status.Key, uint64(wire.MsgDecide)<<32|uint64(p.Shard))
+		h.router.toShard(m)
 	}
 }
 
-// peerLost is called a while after shard lost its leader: commits that still
-// wait for its vote are given up.
-func (h *Host) peerLost(shard txnproto.ShardID) {
-	for _, co := range h.coords {
-		if co.state != coordVoting {
+// onRecover answers the handover query of another shard's new leader. Undecided commits that
+// involve that shard are aborted, and the others are reported if it needs their writes.
+func (r *recovery) onRecover(query *wire.Message) {
+	h := r.h
+	var n int32
+	for _, co := range h.coordinator.records {
+		i := co.indexOf(query.From)
+		if i < 1 {
 			continue
 		}
-		for i := 1; i < len(co.participants); i++ {
-			if co.participants[i].Shard == shard && co.voted[i] == voteNone {
-				// Its new leader may have recovered the branch: it must be told too.
-				h.decideAbort(co, txnproto.LeaderChange)
-				break
+		switch co.state {
+		case commitVoting, commitStamping:
+			h.coordinator.decideAbort(co, txnproto.LeaderChange)
+		case commitLogging, commitDecided:
+			if co.votes[i] == voteYes && h.c.strategy.votesCarryWrites() {
+				n++
+				sendPending(h.router, query, &pendingCommit{co.info, h.shard, co.index, co.state == commitDecided, co.puts[i]})
 			}
+		case commitFree:
+		default:
+			panic("nodes: unknown state of a commit")
 		}
 	}
-	h.settle()
-}
-
-// drop gives up an operation that waits while the leadership ends.
-func (h *Host) drop(m *wire.Message) {
-	if h.node.down || m.Kind == wire.MsgRows {
-		h.c.pool.Free(m)
-		return
-	}
-	h.node.work.LostCPU += m.Bill()
-	if h.c.inputs != nil && m.Op.Kind == txnproto.Sequence { // it may be in the log
-		m.Kind, m.Outcome = wire.MsgOutcome, txnproto.Undecided
-		h.c.toClient(h.node.id, m)
-		return
-	}
-	h.refuse(m, txnproto.LeaderChange)
-}
-
-// stop ends the leadership: nothing more is done here. When the node lives on,
-// clients that wait for it are told; those of a node that is down find out by
-// their timeout.
-func (h *Host) stop() {
-	h.stopped = true
-	for i := range h.scouts {
-		h.node.work.WastedCPU += h.scouts[i].cpu
-	}
-	for _, b := range h.branches {
-		if b.state != branchFree && b.state != branchDead && h.exposer != nil {
-			h.lose(b)
-		}
-		if b.state != branchFree {
-			h.node.work.WastedCPU += b.cpu
-			h.node.work.WastedDisk += b.disk
-		}
-		if b.msg != nil {
-			h.drop(b.msg)
-			b.msg = nil
-		}
-		for _, o := range b.held {
-			h.drop(o.m)
-		}
-		b.held = b.held[:0]
-	}
-	if h.node.down {
-		return
-	}
-	for _, co := range h.coords {
-		if co.state == coordVoting || co.state == coordStamping || co.state == coordLogging {
-			h.tellClient(co, txnproto.Undecided, txnproto.NoReason)
-		}
-	}
+	sendPendingCount(h.router, query, n)
+	h.effects.drain()
 }

@@ -113,12 +113,12 @@ func runCrashes(t *testing.T, seed uint64, p *txnproto.Protocol) *world {
 		if n := h.machine.prepared.n; n > 0 {
 			t.Errorf("%v: %d branches are still prepared", txnproto.ShardID(s), n)
 		}
-		if n := h.machine.decided.n - len(h.forget); n > 0 {
+		if n := h.machine.decided.n - len(h.proposer.forget); n > 0 {
 			t.Errorf("%v: %d decisions are not forgotten", txnproto.ShardID(s), n)
 		}
 	}
-	if in := w.cluster.inputs; in != nil && len(in.inOrder()) > 0 {
-		t.Errorf("%d transactions are in a log and not in that of a shard that they have written at", len(in.inOrder()))
+	if in := &w.cluster.inputs; len(in.unfinished()) > 0 {
+		t.Errorf("%d transactions are in a log and not in that of a shard that they have written at", len(in.unfinished()))
 	}
 	return w
 }

@@ -97,11 +97,11 @@ func (s *scenario) command(t *testing.T, d *datadriven.TestData) string {
 	case "resolve":
 		h := s.w.cluster.hosts[a.shard("shard")]
 		s.hosts[h.shard].Resolve(s.txn(h, a), a.verdict())
-		h.settle()
+		h.effects.drain()
 	case "kill":
 		h := s.w.cluster.hosts[a.shard("shard")]
 		s.logf("killed: %v", s.hosts[h.shard].Kill(s.txn(h, a), a.reason(a.str("reason"))))
-		h.settle()
+		h.effects.drain()
 	case "decide":
 		s.decide(a)
 	case "crash":
@@ -183,7 +183,7 @@ func (s *scenario) start() {
 var entryNames = map[EntryKind]string{EntryNoop: "no-op", EntryCommit: "commit", EntryPrepare: "prepare", EntryFinish: "finish", EntryBatch: "batch", EntryCommitAll: "commit-all", EntryInstall: "install", EntryRan: "ran"}
 
 func (s *scenario) txn(h *Host, a args) *txnproto.Txn {
-	b := h.find(txnproto.TxnID(a.num("txn", 0)), -1)
+	b := h.branches.find(txnproto.TxnID(a.num("txn", 0)), -1)
 	if b == nil {
 		a.d.Fatalf(s.t, "no such branch")
 	}
@@ -193,10 +193,10 @@ func (s *scenario) txn(h *Host, a args) *txnproto.Txn {
 // decide sends an abort decision to a participant, as its coordinator would.
 func (s *scenario) decide(a args) {
 	c, from := s.w.cluster, a.shard("from")
-	b := c.hosts[a.shard("shard")].find(txnproto.TxnID(a.num("txn", 0)), -1)
+	b := c.hosts[a.shard("shard")].branches.find(txnproto.TxnID(a.num("txn", 0)), -1)
 	m := c.pool.New(wire.MsgDecide)
 	m.Tx, m.Shard, m.From, m.Slot, m.Coord, m.Outcome = b.tx.Info, a.shard("shard"), from, int32(b.tx.Slot), -1, txnproto.Aborted
-	c.toShard(c.hosts[from].node.id, m.Shard, m)
+	c.hosts[from].router.toShard(m)
 }
 
 func (s *scenario) state() {
@@ -204,19 +204,19 @@ func (s *scenario) state() {
 		branchServing: "served", branchIdle: "idle", branchWaitingOp: "waits", branchWaitingPrepare: "waits to prepare",
 		branchPrepared: "prepared", branchDead: "dead",
 	}
-	coords := map[coordState]string{coordVoting: "voting", coordLogging: "logging", coordDecided: "decided"}
+	coords := map[commitState]string{commitVoting: "voting", commitLogging: "logging", commitDecided: "decided"}
 	for sh, h := range s.w.cluster.hosts {
 		if h == nil {
 			s.logf("%v: no leader", txnproto.ShardID(sh))
 			continue
 		}
-		for _, b := range h.branches {
+		for _, b := range h.branches.slots {
 			if b.state != branchFree {
 				s.logf("%v: branch %v %s, %d puts", h.shard, b.tx.ID, names[b.state], len(b.tx.Puts))
 			}
 		}
-		for _, co := range h.coords {
-			if co.state != coordFree {
+		for _, co := range h.coordinator.records {
+			if co.state != commitFree {
 				s.logf("%v: commit of %v: %s, %d votes and %d acks missing", h.shard, co.info.ID, coords[co.state], co.waiting, co.unacked)
 			}
 		}

@@ -3,180 +3,74 @@ package nodes
 import (
 	"time"
 
-	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// What controllers cost
+// Work is what a node's processor and disk time was spent on.
+type Work struct {
+	// By what became of the attempt: it committed, it was aborted, or its program rolled
+	// it back.
+	UsefulCPU, WastedCPU, UsefulDisk, WastedDisk time.Duration
+	RolledBackCPU, RolledBackDisk                time.Duration
+	UsefulPages, WastedPages, RolledBackPages    time.Duration // of data disks
+	// LostCPU went to messages that were lost with the node or reached it when it no
+	// longer led their shard.
+	LostCPU time.Duration
+	// SharedCPU was for no attempt alone: what controllers do between them.
+	SharedCPU time.Duration
+	// PendingCPU is by how much the time spent on what is not over has grown; below 0
+	// where it has shrunk.
+	PendingCPU time.Duration
+}
+
+// CPU is all the processor time.
 //
-// A controller counts the rows that it checks and the entries that it passes
-// (txnproto.Work). The node's processor is given that, in fixed times, when a call is over.
-// What follows from the call is known at once, and leaves when it is paid:
-//
-//	operation ─► processor ─► controller ─► processor ─► reply, vote or log entry
-//
-// The processor that has served the operation goes on with this at once. The station does
-// not know of it beforehand, so the time is taken from its queue's end: what leaves is not
-// held up by others, and as much is done for them as if they had waited.
-//
-// Only its messages to other controllers, which it sends during the call, do not wait for
-// what it has counted in that.
-//
-// A controller that does much at once for many transactions, as the scheduler of calvin when
-// an epoch's batches are there, counts it for each in turn (txnproto.Host.InTurn). One
-// processor does this, one transaction after another. Each is answered when its own
-// part is done: the parts before it are a queue that it has waited in.
-
-// toil is what the controllers of a node have done in one event. What others ask for in the same
-// instant is another event: clients that begin together would pay for each other.
-type toil struct {
-	event uint64
-	work  time.Duration
-	paid  event.Time // when the processor will have done it
+// Invariant: it is how long the processors were busy.
+func (w *Work) CPU() time.Duration {
+	return w.UsefulCPU + w.WastedCPU + w.RolledBackCPU + w.LostCPU + w.SharedCPU + w.PendingCPU
 }
 
-// pay gives the processor what the controller has counted since the last time, on account
-// of b. Where b is nil it was for nobody alone.
-func (h *Host) pay(b *branch) {
-	if h.turnWork != 0 {
-		h.payTurns()
+// Work is what a node's time was spent on since the last ResetStats.
+func (c *Cluster) Work(n txnproto.NodeID) Work {
+	w := c.nodes[n].work
+	w.PendingCPU = c.nodes[n].pendingCPU() - c.nodes[n].pendingFrom
+	return w
+}
+
+// pendingCPU is the processor time spent so far on branches that are open and on messages
+// that are being served or held back, less what is booked already and still to be done. It
+// looks at all there are.
+func (n *Node) pendingCPU() time.Duration {
+	sum := -n.pendingControllerCPU()
+	for _, m := range n.c.pool.All() {
+		sum += n.servedSoFar(m)
 	}
-	w, paid := h.work, h.paid
-	w.Steps += h.machine.store.passed
-	h.machine.store.passed = 0
-	if *w == *paid {
-		return
-	}
-	d := time.Duration(w.Checks-paid.Checks)*h.c.cfg.CPUCheck + time.Duration(w.Steps-paid.Steps)*h.c.cfg.CPUStep
-	*paid = *w
-	if d == 0 {
-		return
-	}
-	if b != nil {
-		b.cpu += d
-	} else {
-		h.node.work.SharedCPU += d
-	}
-	_, done := h.node.cpu.Submit(d)
-	h.node.submit(d, done)
-	h.node.hold(h.Now().Add(h.node.delay() + d))
-	h.node.toil.work += d
-}
-
-// InTurn implements txnproto.Host.
-func (h *Host) InTurn(checks int) txnproto.Turn {
-	h.work.Checks += uint64(checks)
-	h.paid.Checks += uint64(checks)
-	d := time.Duration(checks) * h.c.cfg.CPUCheck
-	h.turns = max(h.turns, h.Now().Add(h.node.delay())).Add(d)
-	h.turnWork += d
-	return txnproto.Turn{Done: h.turns, Work: d}
-}
-
-// payTurns gives the processor what the controller has counted in turn since the last time.
-func (h *Host) payTurns() {
-	h.node.work.SharedCPU += h.turnWork
-	_, done := h.node.cpu.Submit(h.turnWork)
-	h.node.submit(h.turnWork, done)
-	h.turnWork = 0
-}
-
-// bookTurn adds the time from when an answer could leave until its transaction's turn is
-// over to the parts of a latency, and returns when the answer leaves.
-func bookTurn(p *wire.Parts, leaves event.Time, t txnproto.Turn) event.Time {
-	d := t.Done.Sub(leaves)
-	if d <= 0 {
-		return leaves
-	}
-	service := min(d, t.Work)
-	p[wire.PartCPUService] += service
-	p[wire.PartCPUQueue] += d - service
-	return t.Done
-}
-
-// bill is controllers' work that a processor has been given.
-type bill struct {
-	work time.Duration
-	done event.Time
-}
-
-// submit remembers work until it is done. It is booked already.
-func (n *Node) submit(work time.Duration, done event.Time) {
-	for len(n.bills) > 0 && n.bills[0].done <= n.c.loop.Now() {
-		n.bills = n.bills[:copy(n.bills, n.bills[1:])]
-	}
-	n.bills = append(n.bills, bill{work, done})
-}
-
-// unpaidToil is how much of the controllers' work the processors still have to do.
-func (n *Node) unpaidToil() time.Duration {
-	sum := time.Duration(0)
-	for _, b := range n.bills {
-		sum += min(max(b.done.Sub(n.c.loop.Now()), 0), b.work)
+	for _, h := range n.c.hosts {
+		if h != nil && h.node == n {
+			cpu, _ := h.cpu.pending()
+			sum += cpu
+		}
 	}
 	return sum
 }
 
-// hold lets nothing leave before the given time that is sent in this instant.
-func (n *Node) hold(until event.Time) {
-	if ran := n.c.loop.Processed(); n.toil.event != ran {
-		n.toil = toil{event: ran, paid: n.c.loop.Now()}
+// servedSoFar is how much of the processor time that m takes here it has had.
+func (n *Node) servedSoFar(m *wire.Message) time.Duration {
+	if m.Node != n.id || m.Service == 0 {
+		return 0
 	}
-	n.toil.paid = max(n.toil.paid, until)
+	return m.Service - min(max(m.Served.Sub(n.c.loop.Now()), 0), m.Service)
 }
 
-// delay is how long it takes until what is sent now leaves.
-func (n *Node) delay() time.Duration {
-	if n.toil.event == n.c.loop.Processed() {
-		return max(0, n.toil.paid.Sub(n.c.loop.Now()))
-	}
-	return 0
-}
-
-// book adds the time from then until what is sent now leaves to the parts of a latency,
-// and returns when that is.
-func (n *Node) book(p *wire.Parts, then event.Time) event.Time {
-	leaves := n.c.loop.Now().Add(n.delay())
-	if d := leaves.Sub(then); d > 0 {
-		service := min(d, n.toil.work)
-		p[wire.PartCPUService] += service
-		p[wire.PartCPUQueue] += d - service
-	}
-	return leaves
-}
-
-// nextEntry is when an entry that is proposed now is given to the log. Entries keep their
-// order: under optimistic protocols it is that of validation.
-func (h *Host) nextEntry() event.Time {
-	h.entryAt = max(h.entryAt, h.Now().Add(h.node.delay()))
-	return h.entryAt
-}
-
-// propose hands e to the log, with the decisions that may be forgotten.
-func (h *Host) propose(e *Entry) {
-	if h.c.cfg.Protocol.Versioning.KeepsOld() {
-		e.Watermark = h.c.oldestTS()
-		if k, ok := h.ctl.(txnproto.Keeper); ok {
-			e.Watermark = min(e.Watermark, txnproto.Timestamp(k.OldestRead()))
+// loseMessages books what the processors did for messages that a crash makes void.
+func (n *Node) loseMessages() {
+	n.work.LostCPU -= n.pendingControllerCPU() // booked, and never to be done
+	n.controllerJobs = n.controllerJobs[:0]
+	for _, m := range n.c.pool.All() {
+		if d := n.servedSoFar(m); m.Node == n.id {
+			n.work.LostCPU += d
+			m.Service = 0
 		}
 	}
-	e.Forget = append(e.Forget, h.forget...)
-	h.forget = h.forget[:0]
-	if at := h.nextEntry(); at > h.Now() || len(h.unpaid) > 0 {
-		h.unpaid = append(h.unpaid, e)
-		h.c.loop.At(at, h.hEntry, 0)
-		return
-	}
-	h.c.repl.Propose(h.shard, h.node.id, e)
-}
-
-// entryPaid gives the log the oldest entry that has waited for the processor.
-func (h *Host) entryPaid(uint64) {
-	if h.stopped {
-		return // it is lost, as one that the log had not synced
-	}
-	e := h.unpaid[0]
-	h.unpaid = append(h.unpaid[:0], h.unpaid[1:]...)
-	h.c.repl.Propose(h.shard, h.node.id, e)
 }

@@ -1,0 +1,68 @@
+package nodes
+
+import (
+	"encoding/binary"
+
+	"interleave/txnproto"
+)
+
+// The encoding of an EntryBatch.
+
+// batchHead is the encoded size of an empty batch.
+const batchHead = 8
+
+func appendBatch(b []byte, batch *txnproto.Batch) []byte {
+	le := binary.LittleEndian
+	b = le.AppendUint32(b, uint32(len(batch.Txns)))
+	b = le.AppendUint32(b, uint32(len(batch.Claims)))
+	for i := range batch.Txns {
+		t := &batch.Txns[i]
+		b = le.AppendUint64(b, uint64(t.ID))
+		b = le.AppendUint64(b, uint64(t.Place))
+		b = le.AppendUint32(b, uint32(t.Slot))
+		b = le.AppendUint32(b, uint32(t.Claims))
+	}
+	for i := range batch.Claims {
+		c := &batch.Claims[i]
+		b = le.AppendUint64(b, uint64(c.Key))
+		b = le.AppendUint64(b, uint64(c.End))
+		b = le.AppendUint32(b, uint32(c.Shard))
+		b = le.AppendUint32(b, uint32(c.Rows))
+		bits := byte(0)
+		if c.Exclusive {
+			bits = 1
+		}
+		if c.InRange {
+			bits |= 2
+		}
+		b = append(b, bits)
+	}
+	return b
+}
+
+// batch reads a batch that ends the buffer, and reports whether it is well formed.
+func (r *reader) batch(batch *txnproto.Batch) bool {
+	txns, claims := r.u32(), r.u32()
+	size := uint64(txns)*txnproto.BatchTxnBytes + uint64(claims)*txnproto.ClaimBytes
+	if r.bad || size != uint64(len(r.b)) {
+		return false
+	}
+	sum := uint64(0)
+	for range txns {
+		t := txnproto.BatchTxn{
+			ID: txnproto.TxnID(r.u64()), Place: txnproto.Place(r.u64()), Slot: int32(r.u32()), Claims: int32(r.u32()),
+		}
+		sum += uint64(uint32(t.Claims))
+		batch.Txns = append(batch.Txns, t)
+	}
+	for range claims {
+		c := txnproto.Claim{
+			Key: txnproto.Key(r.u64()), End: txnproto.Key(r.u64()), Shard: txnproto.ShardID(r.u32()), Rows: int32(r.u32()),
+		}
+		bits := r.u8()
+		c.Exclusive, c.InRange = bits&1 != 0, bits&2 != 0
+		r.bad = r.bad || bits > 3
+		batch.Claims = append(batch.Claims, c)
+	}
+	return !r.bad && sum == uint64(claims)
+}

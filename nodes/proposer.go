@@ -1,0 +1,72 @@
+package nodes
+
+import (
+	"interleave/sim/event"
+	"interleave/txnproto"
+)
+
+// proposer submits a host's entries to the shard's log. An entry waits for the node's send
+// delay, and entries keep their order: under optimistic protocols it is the validation order.
+type proposer struct {
+	h       *Host
+	forget  []txnproto.TxnID // finished transactions; piggybacked on the next entry
+	delayed []*Entry         // oldest first
+	lastAt  event.Time       // when the newest entry is submitted
+	hDue    event.HandlerID
+}
+
+// newEntry returns an entry about an attempt.
+func (p *proposer) newEntry(k EntryKind, i *txnproto.Info) *Entry {
+	e := p.h.c.newEntry(k)
+	e.setInfo(i)
+	e.Versioned = p.h.exposer != nil
+	return e
+}
+
+// forgetLater has the next entry remove txn's decision or prepare record.
+func (p *proposer) forgetLater(txn txnproto.TxnID) { p.forget = append(p.forget, txn) }
+
+// nextProposalTime returns when an entry that is proposed now is submitted.
+func (p *proposer) nextProposalTime() event.Time {
+	p.lastAt = max(p.lastAt, p.h.Now().Add(p.h.node.sendDelay()))
+	return p.lastAt
+}
+
+// propose submits e, now or after the send delay.
+func (p *proposer) propose(e *Entry) {
+	h := p.h
+	if h.c.cfg.Protocol.Versioning.KeepsOld() {
+		e.Watermark = h.c.oldestTS()
+		if k, ok := h.ctl.(txnproto.Keeper); ok {
+			e.Watermark = min(e.Watermark, txnproto.Timestamp(k.OldestRead()))
+		}
+	}
+	e.Forget = append(e.Forget, p.forget...)
+	p.forget = p.forget[:0]
+	if at := p.nextProposalTime(); at > h.Now() || len(p.delayed) > 0 {
+		p.delayed = append(p.delayed, e)
+		h.c.loop.At(at, p.hDue, 0)
+		return
+	}
+	h.c.repl.Propose(h.shard, h.node.id, e)
+}
+
+// applyAndPropose applies a commit that another log has already made durable, and then proposes
+// it. The coordinator, if not -1, awaits an acknowledgement for its record coord.
+func (p *proposer) applyAndPropose(e *Entry, coordinator txnproto.ShardID, coord int32) {
+	p.h.machine.runAhead(e, coordinator, coord)
+	p.propose(e)
+}
+
+// onDue submits the oldest delayed entry.
+func (p *proposer) onDue(uint64) {
+	h := p.h
+	if h.stopped {
+		return // lost, like an entry that was not synced
+	}
+	e := p.delayed[0]
+	p.delayed = append(p.delayed[:0], p.delayed[1:]...)
+	h.c.repl.Propose(h.shard, h.node.id, e)
+}
+
+func (p *proposer) idle() bool { return len(p.delayed) == 0 }
