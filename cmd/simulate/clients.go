@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"interleave/internal/atomicfile"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
@@ -30,7 +31,7 @@ func (a *app) writePictures(ctx context.Context, o *outputFlags, results []*repo
 		if clients == nil {
 			return errors.New("svg: nothing to draw: the run ended during warm-up")
 		}
-		if err := writeFile(o.svg, ownPart, clients.File()); err != nil {
+		if err := atomicfile.Write(o.svg, atomicfile.OwnPart, clients.File()); err != nil {
 			return fmt.Errorf("svg: %w", err)
 		}
 	}

@@ -10,7 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/exit"
 	"interleave/internal/layout"
+	"interleave/internal/pool"
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/sim/programs"
 )
@@ -103,13 +106,13 @@ func (a *app) changes(ctx context.Context, before, after string, o *compareFlags
 }
 
 func (a *app) comparePrograms(ctx context.Context, before, after string, tolerance float64, o *compareFlags) (*reports.Changes, error) {
-	a.patience.Store(int64(grace)) // to end the processes
-	meter := newMeter(a.err, o.pairs)
-	defer meter.stop()
-	c, err := programs.Compare(ctx, before, after, o.settings, tolerance, o.pairs, func(pair int) { meter.progress(pair, 1, 1) })
+	a.patience.Store(int64(pool.Grace)) // to end the processes
+	meter := pool.NewMeter(a.err, o.pairs)
+	defer meter.Stop()
+	c, err := programs.Compare(ctx, before, after, o.settings, tolerance, o.pairs, func(pair int) { meter.Progress(pair, 1, 1) })
 	switch {
 	case ctx.Err() != nil:
-		return nil, errInterrupted{"interrupted"}
+		return nil, exit.Interrupted("interrupted")
 	case err != nil:
 		return nil, bad(err)
 	}
@@ -147,7 +150,7 @@ func (a *app) results(file string) ([]*reports.Result, error) {
 	if at, err := os.Stat(file); err == nil && at.IsDir() {
 		return a.keptResults(file)
 	}
-	if strings.HasSuffix(file, keptEnding) {
+	if strings.HasSuffix(file, store.RunSuffix) {
 		r, _, err := keptResult(file)
 		return []*reports.Result{r}, err
 	}
@@ -166,10 +169,10 @@ func (a *app) results(file string) ([]*reports.Result, error) {
 	return results, nil
 }
 
-// keptResult is readKept for commands to which a damaged file is bad input.
+// keptResult is store.ReadRun for commands to which a damaged file is bad input.
 func keptResult(file string) (*reports.Result, string, error) {
-	r, build, err := readKept(file)
-	if errors.Is(err, errDamaged) {
+	r, build, err := store.ReadRun(file)
+	if errors.Is(err, store.ErrDamaged) {
 		err = fmt.Errorf("%w: restore the file, or repeat the simulate run command that wrote it", err)
 	}
 	return r, build, bad(err)
@@ -178,7 +181,7 @@ func keptResult(file string) (*reports.Result, string, error) {
 // keptResults reads the runs of a directory. Those of several builds of the program are no
 // one experiment: a difference between two of them may be the program's.
 func (a *app) keptResults(dir string) ([]*reports.Result, error) {
-	files, planned, err := a.runFiles(dir)
+	files, planned, err := store.RunFiles(dir, a.err)
 	if err != nil {
 		return nil, err
 	}
@@ -198,7 +201,7 @@ func (a *app) keptResults(dir string) ([]*reports.Result, error) {
 		all = append(all, r)
 	}
 	if !planned {
-		inOrder(all)
+		store.Sort(all)
 	}
 	if len(all) == 0 {
 		return nil, badf("%s: no runs found: want a directory written by simulate run --out", dir)

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/input"
 	"interleave/internal/layout"
+	"interleave/internal/pool"
 	"interleave/internal/scriptnote"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -57,7 +58,7 @@ type cureTrial struct {
 
 // findCures performs each run unchanged and with each applicable fix.
 func (a *app) findCures(ctx context.Context, runs []spec.Run, o *outputFlags) error {
-	var jobs []job
+	var jobs []pool.Job
 	var trials []*cureTrial
 	for _, r := range runs {
 		t, err := curesOf(r)

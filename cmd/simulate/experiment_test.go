@@ -10,6 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -50,7 +52,7 @@ func TestExperimentIsTheSameElsewhere(t *testing.T) {
 		t.Error(d)
 	}
 	for name, text := range contents(t, "c") { // order: each is changed alone
-		if strings.HasSuffix(name, keptEnding) {
+		if strings.HasSuffix(name, store.RunSuffix) {
 			write(t, filepath.Join("c", name), forged(text, `"build": "`, `"build": "on a moon, `))
 		}
 	}
@@ -67,7 +69,7 @@ func TestExperimentIsTheSameElsewhere(t *testing.T) {
 // forged is the text of a kept run as another program had written it.
 func forged(text, old, new string) string {
 	other := []byte(strings.Replace(text, old, new, 1))
-	seal(other)
+	store.Seal(other)
 	return string(other)
 }
 
@@ -88,7 +90,7 @@ func TestVerifyAcrossVersions(t *testing.T) {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
 	for name, text := range contents(t, "kept") { // order: any one will do
-		if strings.HasSuffix(name, keptEnding) {
+		if strings.HasSuffix(name, store.RunSuffix) {
 			write(t, filepath.Join("kept", name), forged(text, `"throughput": `, `"throughput": 9`))
 			break
 		}
@@ -105,17 +107,17 @@ func TestChecksumsFitOrAreNotThere(t *testing.T) {
 	dir := t.TempDir()
 	files := func(text string) map[string]string {
 		f := map[string]string{"data.csv": text, "figures/a.svg": text}
-		f[sumsName] = checksums(f)
+		f[store.SumsFile] = store.Checksums(f)
 		return f
 	}
-	if err := replaceAll(dir, files("old")); err != nil {
+	if err := store.ReplaceAll(dir, files("old")); err != nil {
 		t.Fatal(err)
 	}
 	figures := filepath.Join(dir, "figures")
 	if err := errors.Join(os.RemoveAll(figures), os.Symlink("nowhere", figures)); err != nil { // no file can be made there
 		t.Fatal(err)
 	}
-	if err := replaceAll(dir, files("new")); err == nil {
+	if err := store.ReplaceAll(dir, files("new")); err == nil {
 		t.Fatal("written behind a link to nowhere")
 	}
 	if err := os.Remove(figures); err != nil {
@@ -124,18 +126,18 @@ func TestChecksumsFitOrAreNotThere(t *testing.T) {
 	if d := cmp.Diff(map[string]string{"data.csv": "new"}, contents(t, dir)); d != "" {
 		t.Error(d)
 	}
-	if err := replaceAll(dir, files("new")); err != nil {
+	if err := store.ReplaceAll(dir, files("new")); err != nil {
 		t.Fatal(err)
 	}
 	if d := cmp.Diff(files("new"), contents(t, dir)); d != "" {
 		t.Error(d)
 	}
-	held := hold(dir)
+	held := atomicfile.Lock(dir)
 	if held == nil {
 		t.Skip("this system has no locks")
 	}
 	defer held.Close()
-	if other := tryHold(dir); other != nil {
+	if other := atomicfile.TryLock(dir); other != nil {
 		t.Error("two commands may write there at once")
 	}
 }
@@ -157,7 +159,7 @@ func TestVerifyNamesWhatWasChanged(t *testing.T) {
 			"DIFFERENT  " + name + " was changed after it was written": text[1:],
 			"DIFFERENT  " + name + " is missing":                       "",
 		}
-		if name == sumsName { // without it there is nothing to compare with
+		if name == store.SumsFile { // without it there is nothing to compare with
 			changes = map[string]string{"DIFFERENT  data.csv was changed after it was written": text[1:]}
 		}
 		for want, changed := range changes { // order: any

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/atomicfile"
 	"interleave/internal/input"
 	"interleave/reports"
 	"interleave/reports/charts"
@@ -49,7 +50,7 @@ func (a *app) writeFigures(v *view, results []*reports.Result) error {
 		}
 	}
 	for _, f := range files {
-		if err := writeFile(filepath.Join(v.figures, f.Name), ownPart, f.Text); err != nil {
+		if err := atomicfile.Write(filepath.Join(v.figures, f.Name), atomicfile.OwnPart, f.Text); err != nil {
 			return fmt.Errorf("figures: %w", err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/store"
 	"interleave/sim"
 )
 
@@ -56,7 +57,7 @@ func TestStoredSpecs(t *testing.T) {
 }
 
 func TestStoredDirectories(t *testing.T) {
-	eachRelease(t, "out*/*"+keptEnding, func(t *testing.T, path string) {
+	eachRelease(t, "out*/*"+store.RunSuffix, func(t *testing.T, path string) {
 		dir := filepath.Dir(path)
 		out, errs, code := command(nil, "", "report", dir, "--format", "json")
 		if code != exitOK || errs != "" {

@@ -10,7 +10,10 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/exit"
 	"interleave/internal/layout"
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -70,7 +73,7 @@ func (o *outputFlags) checkFiles(runs []spec.Run) error {
 		if f[0] == "history" || f[0] == "html" { // looked at elsewhere
 			continue
 		}
-		if err := canWrite(f[0], f[1]); err != nil {
+		if err := atomicfile.CheckWritable(f[0], f[1]); err != nil {
 			return err
 		}
 	}
@@ -130,7 +133,7 @@ func (a *app) follow(ctx context.Context, runs []spec.Run, o *outputFlags) error
 	}
 	title := reports.NameAmong(others, result)
 	if o.svg != "" {
-		if err := writeFile(o.svg, ownPart, life.SVG(title)); err != nil {
+		if err := atomicfile.Write(o.svg, atomicfile.OwnPart, life.SVG(title)); err != nil {
 			return fmt.Errorf("svg: %w", err)
 		}
 	}
@@ -143,15 +146,15 @@ func (a *app) follow(ctx context.Context, runs []spec.Run, o *outputFlags) error
 // watch carries out a run again for a keeper, up to where that has enough.
 func (a *app) watch(ctx context.Context, run spec.Run, k timeline.Keeper) (*reports.Result, error) {
 	run.DataDir, run.History, run.Check = "", "", false
-	meter := newMeter(a.err, 1)
-	defer meter.stop()
-	progress := func(done, total int64) { meter.progress(0, done, total) }
+	meter := pool.NewMeter(a.err, 1)
+	defer meter.Stop()
+	progress := func(done, total int64) { meter.Progress(0, done, total) }
 	result, err := a.run(ctx, run, sim.Options{Progress: progress, Timeline: timeline.New(k)})
 	switch {
 	case ctx.Err() != nil:
-		return nil, errInterrupted{"interrupted"}
+		return nil, exit.Interrupted("interrupted")
 	case err != nil && !errors.Is(err, sim.ErrInterrupted):
-		return nil, runError(err, run.Command())
+		return nil, pool.RunError(err, run.Command())
 	}
 	return result, nil
 }
@@ -159,13 +162,13 @@ func (a *app) watch(ctx context.Context, run spec.Run, k timeline.Keeper) (*repo
 // worst finds the request that fared worst in the run in which most starved. It returns the
 // results of all runs too.
 func (a *app) worst(ctx context.Context, runs []spec.Run, o *outputFlags) (spec.Run, txnproto.RequestID, []*reports.Result, error) {
-	jobs := make([]job, len(runs))
+	jobs := make([]pool.Job, len(runs))
 	for i, r := range runs {
-		jobs[i] = newJob(r)
+		jobs[i] = pool.NewJob(r)
 	}
 	results, err := a.performMissing(ctx, jobs, o)
 	if ctx.Err() != nil {
-		return runs[0], 0, nil, errInterrupted{"interrupted"}
+		return runs[0], 0, nil, exit.Interrupted("interrupted")
 	}
 	if err != nil {
 		return runs[0], 0, nil, err

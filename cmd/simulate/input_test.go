@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/store"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -75,7 +76,7 @@ func TestOutKeepsUserFiles(t *testing.T) {
 		return errs
 	}
 	for _, to := range []string{"previous/edited/", "previous/edited-2/"} { // a new directory, then a finished one
-		names := []string{specName, dataName}
+		names := []string{store.SpecFile, store.DataFile}
 		for _, name := range names {
 			if err := os.WriteFile(name, []byte("# "+to), 0o600); err != nil {
 				t.Fatal(err)

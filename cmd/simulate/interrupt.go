@@ -2,21 +2,19 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"syscall"
 	"time"
+
+	"interleave/internal/pool"
 )
 
 const (
-	// grace is how long runs have to hand over what they have after a signal.
-	grace = 900 * time.Millisecond
-	// workerGrace is shorter: a worker must end by itself, or its files stay behind.
-	workerGrace = grace * 2 / 3
+	// workerGrace is shorter than the pool's: a worker must end by itself, or its files stay behind.
+	workerGrace = pool.Grace * 2 / 3
 	// reportGrace is longer: what the runs have handed over is still to be printed.
-	reportGrace = grace * 2
+	reportGrace = pool.Grace * 2
 )
 
 // interruptible returns a context that ends with the first SIGINT, SIGTERM or
@@ -47,34 +45,6 @@ func interruptible() (context.Context, context.CancelFunc) {
 // the end itself, and has that long to hand over what it has.
 func (a *app) attend(ctx context.Context, command func() error) error {
 	ended := make(chan error, 1)
-	go func() { ended <- unbroken(command) }()
-	return awaitEnd(ctx, ended, func() time.Duration { return time.Duration(a.patience.Load()) })
-}
-
-// unbroken carries out f, and makes an error of a panic. The exit code of a panic is that
-// of bad input, which git bisect run, for one, takes for a commit that cannot be judged.
-func unbroken(f func() error) (err error) {
-	defer func() {
-		if v := recover(); v != nil {
-			err = fmt.Errorf("internal error: %v\n\n%s", v, debug.Stack())
-		}
-	}()
-	return f()
-}
-
-// awaitEnd returns what comes from ended or, when nothing does within patience
-// of the end of ctx, removes the files that are being written.
-func awaitEnd(ctx context.Context, ended <-chan error, patience func() time.Duration) error {
-	select {
-	case err := <-ended:
-		return err
-	case <-ctx.Done():
-	}
-	select {
-	case err := <-ended:
-		return err
-	case <-time.After(patience()):
-		discardUnfinished()
-		return errInterrupted{"interrupted"}
-	}
+	go func() { ended <- pool.CatchPanic(command) }()
+	return pool.AwaitEnd(ctx, ended, func() time.Duration { return time.Duration(a.patience.Load()) })
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -23,7 +24,7 @@ func TestAnotherBuildsFilesArePreserved(t *testing.T) {
 	wantOutput(t, again+" --until 'p99 > 1s'", exitBadInput, "old already contains a different experiment")
 	intact("old")
 
-	previous := "old/previous/" + archiveName(buildIn([]byte(files[run])))
+	previous := "old/previous/" + store.ArchiveName(store.BuildIn([]byte(files[run])))
 	wantOutput(t, again+" --part 1/2", exitOK, "moved 1 run of another build to "+previous)
 	wantOutput(t, "compare --exact old "+previous, exitOK, "identical to the baseline")
 
@@ -41,14 +42,14 @@ func TestRunStoredConcurrentlyIsPreserved(t *testing.T) {
 	const other = `{"build": "9.0.0", "version": 2}`
 	name := ""
 	racing := func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
-		name = keptName(&r)
+		name = store.FileName(&r)
 		write(t, "kept/"+name, other)
 		return sim.Run(ctx, r, o)
 	}
 	if _, errs, code := command(racing, "", sixRuns("--out", "kept", "--part", "1/6")...); code != exitOK {
 		t.Fatal(errs)
 	}
-	if got := fileText(t, "kept/previous/"+archiveName("9.0.0")+"/"+name); got != other {
+	if got := fileText(t, "kept/previous/"+store.ArchiveName("9.0.0")+"/"+name); got != other {
 		t.Errorf("got %s", got)
 	}
 }

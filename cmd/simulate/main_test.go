@@ -21,6 +21,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -36,7 +37,7 @@ func TestMain(m *testing.M) {
 	if os.Args[0] != "simulate" {
 		os.Exit(m.Run())
 	}
-	engines := map[string]engine{"": sim.Run, "brief": brief, "panic": panics, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
+	engines := map[string]pool.Engine{"": sim.Run, "brief": brief, "panic": panics, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
 	ctx, stop := interruptible()
 	defer stop()
 	a := &app{run: engines[os.Getenv(engineVariable)], in: os.Stdin, out: os.Stdout, err: os.Stderr}
@@ -126,7 +127,7 @@ func drifts(_ context.Context, r spec.Run, o sim.Options) (*reports.Result, erro
 }
 
 // command runs the command in this process.
-func command(e engine, stdin string, args ...string) (stdout, stderr string, code int) {
+func command(e pool.Engine, stdin string, args ...string) (stdout, stderr string, code int) {
 	var out, errs bytes.Buffer
 	a := &app{run: e, in: strings.NewReader(stdin), out: &out, err: &errs}
 	code = a.execute(context.Background(), args)

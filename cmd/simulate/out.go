@@ -1,93 +1,46 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"sync"
 
+	"interleave/internal/pool"
+	"interleave/internal/store"
 	"interleave/reports"
 )
 
-// performMissing is performAll with a directory, if one is asked for, that keeps finished
-// runs: those that are there are not carried out again. Runs of another build and damaged
-// files are never reused: they move to previousDir, and their runs are repeated.
-func (a *app) performMissing(ctx context.Context, jobs []job, o *outputFlags) ([]*reports.Result, error) {
+// workerPool returns a pool that executes up to parallel runs at a time. From then on the command
+// outlives a signal for long enough to print what the pool has finished.
+func (a *app) workerPool(parallel int) pool.Pool {
+	a.patience.Store(int64(reportGrace))
+	return pool.Pool{Engine: a.run, Parallel: parallel, Log: a.err}
+}
+
+// sweep returns the store that --out names.
+func (a *app) sweep(o *outputFlags) *store.Sweep {
+	return &store.Sweep{Dir: o.out, Spec: o.spec, Runs: o.asked, Variants: o.cures, Log: a.err}
+}
+
+// performMissing executes the jobs. With --out, it reuses stored results and stores new ones.
+func (a *app) performMissing(ctx context.Context, jobs []pool.Job, o *outputFlags) ([]*reports.Result, error) {
 	if o.out == "" || len(jobs) == 0 {
-		return a.performAll(ctx, jobs, o.jobs)
-	}
-	if jobs[0].History != "" || jobs[0].DataDir != "" || jobs[0].Events != "" {
-		return nil, badf("out: cannot be used with --history, --trace or --data-dir: stored runs are reused and would not write these files")
+		return a.workerPool(o.jobs).Run(ctx, jobs)
 	}
 	build, err := thisBuild()
 	if err != nil {
 		return nil, err
 	}
-	if err := os.MkdirAll(o.out, 0o777); err != nil {
-		return nil, badf("out: %w: want a writable directory", err)
-	}
-	removeAbandoned(o.out)
-	// A search is refused below if the directory has a comparison, which then stays in place.
-	if o.asked != nil || !existsIn(o.out, specName) {
-		moved, err := a.archiveOtherBuilds(o.out, build)
-		if err == nil && !moved && o.asked != nil {
-			err = a.archiveUserFiles(o)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	results := make([]*reports.Result, len(jobs))
-	var missing []job
-	for i, j := range jobs {
-		j.Kept, j.Build = filepath.Join(o.out, keptName(&j.Spec)), build
-		kept, by, err := readKept(j.Kept)
-		var unreadable *fs.PathError
-		switch {
-		case errors.Is(err, fs.ErrNotExist), err == nil && by != build:
-		case errors.As(err, &unreadable):
-			return nil, cmp.Or(canWrite("out", j.Kept), badf("out: %w", err))
-		case err != nil || kept.Command != j.Spec.Command():
-			fmt.Fprintf(a.err, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", j.Kept, filepath.Join(o.out, previousDir))
-		default:
-			results[i] = kept
-			continue
-		}
-		if err := canWrite("out", j.Kept); err != nil {
-			return nil, err
-		}
-		missing = append(missing, j)
-	}
-	if len(missing) > 0 {
-		if err := o.refuseStrangers(); err != nil {
-			return nil, err
-		}
-		if err := o.plan(); err != nil {
-			return nil, err
-		}
-	}
-	if there := len(jobs) - len(missing); there > 0 && len(missing) > 0 && o.asked != nil { // a search takes what it finds
-		fmt.Fprintf(a.err, "simulate: note: resuming %s: %d of %s stored, %d remaining\n", o.out, there, plural(len(jobs), "run"), len(missing))
-	}
-	done, err := a.performAll(ctx, missing, o.jobs)
-	for i := range results {
-		if results[i] == nil {
-			results[i], done = done[0], done[1:]
-		}
-	}
-	return results, err
+	return a.workerPool(o.jobs).Resume(ctx, jobs, a.sweep(o), build)
 }
 
 // thisBuild tells this program from every other. The version and the commit alone do not:
 // a protocol may have been changed since, and go run records no commit.
 var thisBuild = sync.OnceValues(func() (string, error) {
-	name, err := executable()
+	name, err := pool.Executable()
 	if err != nil {
 		return "", err
 	}

@@ -15,6 +15,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/pool"
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/rng"
@@ -22,7 +24,7 @@ import (
 )
 
 // stuckAfter carries out the runs of the first seeds, and never ends those of others.
-func stuckAfter(last rng.Seed) engine {
+func stuckAfter(last rng.Seed) pool.Engine {
 	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		if r.Seed > last {
 			return slow(ctx, r, o)
@@ -56,7 +58,7 @@ func contents(t *testing.T, dir string) map[string]string {
 }
 
 // counted is sim.Run, and counts the runs. Those whose beginning is only drawn do not count.
-func counted(n *atomic.Int64) engine {
+func counted(n *atomic.Int64) pool.Engine {
 	return func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
 		if o.Timeline == nil {
 			n.Add(1)
@@ -138,7 +140,7 @@ func TestKeptRunsThatDoNotCount(t *testing.T) {
 	want := contents(t, "kept")
 	var name, other string
 	for n := range want { // order: any two do
-		if strings.HasSuffix(n, keptEnding) {
+		if strings.HasSuffix(n, store.RunSuffix) {
 			name, other = n, name
 		}
 	}
@@ -191,13 +193,13 @@ func TestWhichRunsAreKept(t *testing.T) {
 	command(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 		return result(r, reports.VerdictCutShort), sim.ErrInterrupted
 	}, "", args...)
-	if files, err := filepath.Glob("kept/*" + keptEnding); err != nil || len(files) > 0 {
+	if files, err := filepath.Glob("kept/*" + store.RunSuffix); err != nil || len(files) > 0 {
 		t.Errorf("a run that was cut short has left %v, %v", files, err)
 	}
 	broken := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 		return result(r, reports.VerdictInvariant), nil
 	}
-	for _, e := range []engine{broken, unlucky} {
+	for _, e := range []pool.Engine{broken, unlucky} {
 		out, errs, code := command(e, "", args...)
 		if code != exitFailed || errs != "" || !strings.Contains(out, "FAILED  2pl: invariant") {
 			t.Errorf("exit %d: %s%s", code, out, errs)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/exit"
 	"interleave/sim/spec"
 )
 
@@ -93,7 +94,7 @@ func (s *share) settle(getenv func(string) string) error {
 	if count := getenv(found.count); found.count != "" && err == nil {
 		n, err = strconv.Atoi(count)
 	}
-	var said errBadInput
+	var said exit.InputError
 	switch {
 	case errors.As(err, &said):
 		return said

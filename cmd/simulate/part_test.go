@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/store"
 	"interleave/sim"
 )
 
@@ -100,7 +102,7 @@ func TestStrangersAreRefused(t *testing.T) {
 	if code != exitBadInput || !strings.HasPrefix(errs, "simulate: out: kept contains 6 runs outside this sweep, such as 2pl-uniform-") {
 		t.Errorf("exit %d: %s", code, errs)
 	}
-	files, err := filepath.Glob("kept/*" + keptEnding)
+	files, err := filepath.Glob("kept/*" + store.RunSuffix)
 	if err != nil || len(files) != 6 {
 		t.Fatal(files, err)
 	}
@@ -122,7 +124,7 @@ func TestAbandonedFilesGo(t *testing.T) {
 	dir := t.TempDir()
 	cmd, _, _ := start(t, "deaf", dir, "--protocol", "2pl", "--distribution", "uniform", "--history", "h")
 	waitForFiles(t, dir, 1)
-	removeAbandoned(dir)
+	atomicfile.RemoveAbandoned(dir)
 	if n := len(contents(t, dir)); n != 1 {
 		t.Errorf("%d files while one is being written", n)
 	}
@@ -135,7 +137,7 @@ func TestAbandonedFilesGo(t *testing.T) {
 	if n := len(contents(t, dir)); n != 1 {
 		t.Errorf("%d files after a kill", n)
 	}
-	removeAbandoned(dir)
+	atomicfile.RemoveAbandoned(dir)
 	if left := contents(t, dir); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
 	}

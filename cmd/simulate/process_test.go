@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -320,7 +321,7 @@ func TestWorkerOutlivesTwoSignals(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	input, err := json.Marshal(job{Spec: r, History: filepath.Join(dir, "h")})
+	input, err := json.Marshal(pool.Job{Spec: r, History: filepath.Join(dir, "h")})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -330,7 +331,7 @@ func TestWorkerOutlivesTwoSignals(t *testing.T) {
 	}
 	var out bytes.Buffer
 	cmd := exec.Command(exe)
-	cmd.Args = []string{"simulate", workerName}
+	cmd.Args = []string{"simulate", pool.WorkerCommand}
 	cmd.Env = append(os.Environ(), engineVariable+"=slow")
 	cmd.Stdout = &out
 	stdin, err := cmd.StdinPipe()

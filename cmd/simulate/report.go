@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/page"
@@ -54,7 +56,7 @@ func (v *view) settle() error {
 // check refuses, before any work, what could not be written after it.
 func (v *view) check() error {
 	if v.html != "" {
-		if err := canWrite("html", v.html); err != nil {
+		if err := atomicfile.CheckWritable("html", v.html); err != nil {
 			return err
 		}
 	}
@@ -64,7 +66,7 @@ func (v *view) check() error {
 	if err := os.MkdirAll(v.figures, 0o777); err != nil {
 		return badf("figures: %w: want a writable directory", err)
 	}
-	return canWrite("figures", filepath.Join(v.figures, "throughput.svg"))
+	return atomicfile.CheckWritable("figures", filepath.Join(v.figures, "throughput.svg"))
 }
 
 // writeHTML writes the HTML report, if requested. Clients is its timeline, or nil.
@@ -76,7 +78,7 @@ func (v *view) writeHTML(results []*reports.Result, clients *timeline.Clients, a
 	if err := page.Write(&text, results, clients, about); err != nil {
 		return fmt.Errorf("html: %w", err)
 	}
-	if err := writeFile(v.html, ownPart, text.String()); err != nil {
+	if err := atomicfile.Write(v.html, atomicfile.OwnPart, text.String()); err != nil {
 		return fmt.Errorf("html: %w", err)
 	}
 	return nil
@@ -135,7 +137,7 @@ func (a *app) reportKept(paths []string, v *view) error {
 	}
 	a.noteMixedBuilds(slices.Compact(sources))
 	if len(paths) > 1 {
-		inOrder(all)
+		store.Sort(all)
 	}
 	if err := v.check(); err != nil {
 		return err
@@ -144,7 +146,7 @@ func (a *app) reportKept(paths []string, v *view) error {
 	if err != nil {
 		return err
 	}
-	if n := missing(paths, all); n > 0 {
+	if n := store.Missing(paths, all); n > 0 {
 		fmt.Fprintf(a.err, "simulate: note: %s missing; repeat the simulate run command to resume\n", plural(n, "run"))
 		for _, r := range slices.Concat(all, labelled) {
 			r.MissOthers(n)
@@ -179,10 +181,10 @@ type source struct{ path, version, commit, build string }
 
 // buildAt returns the build of a run file or of a directory's runs.
 func buildAt(path string) string {
-	if _, runs, _ := sortOut(path, nil); runs != nil {
+	if _, runs, _ := store.SplitRuns(path, nil); runs != nil {
 		path = filepath.Join(path, runs[0])
 	}
-	return buildOf(path)
+	return store.BuildOf(path)
 }
 
 // noteMixedBuilds warns that differences between runs may come from the programs that made them.
@@ -207,7 +209,7 @@ func commitFor(results []*reports.Result) string {
 
 // askedIn is the question of the experiment in a directory, if there is one.
 func askedIn(path string) page.About {
-	if s := specIn(path); s != nil {
+	if s := store.SpecIn(path); s != nil {
 		return aboutOf(s)
 	}
 	return page.About{}

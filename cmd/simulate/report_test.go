@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/store"
 	"interleave/sim"
 )
 
@@ -61,7 +62,7 @@ func TestReportKeepsTheOrder(t *testing.T) {
 		}
 	}
 	report(run("2,16,4", "2,10,1", "--details", "--out", "kept"), "kept")
-	if err := os.Remove("kept/" + specName); err != nil {
+	if err := os.Remove("kept/" + store.SpecFile); err != nil {
 		t.Fatal(err)
 	}
 	sorted := run("2,4,16", "1,2,10", "--details")
@@ -81,7 +82,7 @@ func TestRunsOfAnotherExperiment(t *testing.T) {
 	keepExperiment(t, "other", "--fsync", "1ms")
 	stranger := ""
 	for name, text := range contents(t, "other") { // order: any will do
-		if strings.HasSuffix(name, keptEnding) {
+		if strings.HasSuffix(name, store.RunSuffix) {
 			stranger = name
 			write(t, "kept/"+name, text)
 			break

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/reports/page"
 )
@@ -36,7 +37,7 @@ func TestBadResultFilesNameTheCause(t *testing.T) {
 		write(t, "r.json", text)
 		wantOutput(t, "report r.json", exitBadInput, want)
 	}
-	for name, want := range map[string]string{"r.json": "has a NUL byte", "r" + keptEnding: "larger than the limit"} {
+	for name, want := range map[string]string{"r.json": "has a NUL byte", "r" + store.RunSuffix: "larger than the limit"} {
 		write(t, name, "{")
 		if err := os.Truncate(name, 513<<20); err != nil {
 			t.Fatal(err)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"unicode/utf8"
@@ -14,30 +13,27 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"interleave/internal/exit"
 	"interleave/internal/input"
 	"interleave/internal/names"
-	"interleave/reports"
+	"interleave/internal/pool"
+	"interleave/internal/units"
 	"interleave/sim"
-	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"
 )
 
 // Exit codes.
 const (
-	exitOK        = 0
-	exitFailed    = 1   // a check failed, or a run broke down
-	exitBadInput  = 2   // what was asked for makes no sense
-	exitInterrupt = 130 // stopped by a signal, as shells have it
+	exitOK        = exit.OK
+	exitFailed    = exit.Failed
+	exitBadInput  = exit.BadInput
+	exitInterrupt = exit.Interrupt
 )
-
-// engine carries out one run: sim.Run, or a substitute in tests. When ctx is
-// done it returns what there is so far, with the verdict cut-short.
-type engine func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error)
 
 // app is one invocation of the command.
 type app struct {
-	run      engine
+	run      pool.Engine
 	in       io.Reader
 	out, err io.Writer
 	screen   screen // what out is
@@ -47,22 +43,9 @@ type app struct {
 	patience  atomic.Int64       // nanoseconds that the command may go on after that
 }
 
-// errBadInput marks errors of the user's.
-type errBadInput struct{ error }
+func bad(err error) error { return exit.Bad(err) }
 
-// errInterrupted says how far a command was when a signal came.
-type errInterrupted struct{ what string }
-
-func (e errInterrupted) Error() string { return e.what }
-
-func bad(err error) error {
-	if err == nil {
-		return nil
-	}
-	return errBadInput{err}
-}
-
-func badf(format string, args ...any) error { return errBadInput{fmt.Errorf(format, args...)} }
+func badf(format string, args ...any) error { return exit.Badf(format, args...) }
 
 // execute runs the command line args and returns the exit code. An error is
 // one line on a.err.
@@ -80,8 +63,8 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	if err == nil && out.err != nil {
 		err = fmt.Errorf("write the output: %w", out.err)
 	}
-	var badInput errBadInput
-	var interrupted errInterrupted
+	var badInput exit.InputError
+	var interrupted exit.Interrupted
 	var syntax *schedule.SyntaxError
 	switch {
 	case err == nil:
@@ -93,7 +76,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		fmt.Fprintln(a.err, "simulate: "+oneLine(err.Error()))
 		return exitBadInput
 	case errors.As(err, &interrupted):
-		fmt.Fprintln(a.err, "simulate: "+interrupted.what)
+		fmt.Fprintln(a.err, "simulate: "+interrupted.Error())
 		return exitInterrupt
 	default:
 		fmt.Fprintln(a.err, "simulate: "+err.Error())
@@ -127,12 +110,7 @@ func suggestion(word string, known []string) string {
 	return ""
 }
 
-func plural(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return strconv.Itoa(n) + " " + noun
-}
+func plural(n int, noun string) string { return units.Plural(n, noun) }
 
 // oneLine collapses white space and escapes control characters.
 func oneLine(s string) string { return input.Printable(strings.Join(strings.Fields(s), " ")) }

@@ -7,12 +7,13 @@ import (
 	"io"
 	"path/filepath"
 	"slices"
-	"sync"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/live"
+	"interleave/internal/atomicfile"
+	"interleave/internal/exit"
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -110,10 +111,10 @@ func (a *app) expand(flags *specFlags) (*spec.Spec, []spec.Run, error) {
 
 // compare carries out the runs and prints them in order.
 func (a *app) compare(ctx context.Context, runs []spec.Run, o *outputFlags) error {
-	jobs := make([]job, len(runs))
+	jobs := make([]pool.Job, len(runs))
 	for i, r := range runs {
 		if r.History != "" && (i == 0 || filepath.Dir(r.History) != filepath.Dir(runs[i-1].History)) {
-			removeAbandoned(filepath.Dir(r.History))
+			atomicfile.RemoveAbandoned(filepath.Dir(r.History))
 		}
 		jobs[i] = jobOf(r, o)
 	}
@@ -147,8 +148,8 @@ func (a *app) compare(ctx context.Context, runs []spec.Run, o *outputFlags) erro
 }
 
 // jobOf is the job of a run whose output is as the flags say.
-func jobOf(r spec.Run, o *outputFlags) job {
-	j := newJob(r)
+func jobOf(r spec.Run, o *outputFlags) pool.Job {
+	j := pool.NewJob(r)
 	j.Wall, j.Events = o.wall, o.trace
 	return j
 }
@@ -162,7 +163,7 @@ func (a *app) conclude(ctx context.Context, done []*reports.Result, cut string, 
 	}
 	// Before anything is printed: head, for one, ends the command when it has read enough.
 	// An experiment is whole, and the spec alone makes its runs again.
-	experiment := o.out != "" && o.part.n == 0 && o.until.c == nil && err == nil && ctx.Err() == nil && a.whole(o)
+	experiment := o.out != "" && o.part.n == 0 && o.until.c == nil && err == nil && ctx.Err() == nil && a.sweep(o).Whole()
 	drawn := a.writePictures(ctx, o, done, experiment)
 	linked := err == nil && ctx.Err() == nil && a.tellLink(o, done)
 	if !linked && (len(done) > 0 || err == nil) {
@@ -172,14 +173,14 @@ func (a *app) conclude(ctx context.Context, done []*reports.Result, cut string, 
 		}
 	}
 	if ctx.Err() != nil {
-		return errInterrupted{cut}
+		return exit.Interrupted(cut)
 	}
 	return cmp.Or(err, drawn)
 }
 
 // nameHistories says where the histories of several runs are: not in the file that was
 // asked for.
-func (a *app) nameHistories(jobs []job, results []*reports.Result) {
+func (a *app) nameHistories(jobs []pool.Job, results []*reports.Result) {
 	var written []string
 	for i, r := range results {
 		if jobs[i].History != "" && r != nil && r.Verdict != reports.VerdictCutShort {
@@ -193,77 +194,4 @@ func (a *app) nameHistories(jobs []job, results []*reports.Result) {
 	default:
 		fmt.Fprintf(a.err, "simulate: note: wrote %d history files: %s to %s\n", n, written[0], written[n-1])
 	}
-}
-
-// performAll carries out jobs, several at a time in worker processes, or one
-// after another in this one. It returns their results in order, nil for one that
-// did not end. The first error stops what has not begun. After ctx is done it
-// returns within grace.
-func (a *app) performAll(ctx context.Context, jobs []job, parallel int) ([]*reports.Result, error) {
-	switch {
-	case len(jobs) == 1 || parallel == 1:
-		return a.performAllBy(ctx, always(a.perform), jobs, 1)
-	case len(jobs) > 0 && jobs[0].Wall: // its memory is that of its process
-		return a.performAllBy(ctx, always(performAlone), jobs, parallel)
-	}
-	return a.performAllBy(ctx, func() (performer, func()) {
-		w := &worker{}
-		return w.perform, func() { _ = w.end() }
-	}, jobs, parallel)
-}
-
-// performer carries out one job.
-type performer func(context.Context, job, func(done, total int64)) (*reports.Result, error)
-
-// always is for performAllBy: p may carry out several jobs at a time.
-func always(p performer) func() (performer, func()) {
-	return func() (performer, func()) { return p, func() {} }
-}
-
-// performAllBy is performAll by those whom hire returns: each carries out one job at a time,
-// and is dismissed when there is none left for it.
-func (a *app) performAllBy(ctx context.Context, hire func() (p performer, dismiss func()), jobs []job, parallel int) ([]*reports.Result, error) {
-	parallel, err := a.fitInMemory(jobs, parallel)
-	if err != nil {
-		return make([]*reports.Result, len(jobs)), err
-	}
-	a.patience.Store(int64(reportGrace))
-	meter := newMeter(a.err, len(jobs))
-	defer meter.stop()
-	var mu sync.Mutex // guards results, failed and next
-	results := make([]*reports.Result, len(jobs))
-	var failed error
-	next := 0
-	take := func() (int, bool) {
-		mu.Lock()
-		defer mu.Unlock()
-		if next == len(jobs) || failed != nil || ctx.Err() != nil {
-			return 0, false
-		}
-		next++
-		return next - 1, true
-	}
-	var wg sync.WaitGroup
-	for range min(parallel, len(jobs)) {
-		wg.Go(func() {
-			perform, dismiss := hire()
-			defer dismiss()
-			for i, ok := take(); ok; i, ok = take() {
-				r, err := perform(ctx, jobs[i], func(done, total int64) { meter.progress(i, done, total) })
-				mu.Lock()
-				results[i] = r
-				if err != nil && failed == nil {
-					failed = err
-				}
-				mu.Unlock()
-				meter.progress(i, 1, 1)
-			}
-		})
-	}
-	ended := make(chan error, 1)
-	go func() { wg.Wait(); ended <- nil }()
-	_ = awaitEnd(ctx, ended, func() time.Duration { return grace })
-	mu.Lock()
-	defer mu.Unlock()
-	return append([]*reports.Result(nil), results...), failed
 }

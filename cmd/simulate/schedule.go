@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/atomicfile"
 	"interleave/internal/input"
 	"interleave/internal/layout"
 	"interleave/sim/sessions"
@@ -225,7 +226,7 @@ func (f *scheduleFlags) files() []pictureFile {
 func (f *scheduleFlags) canDraw() error {
 	for _, p := range f.files() {
 		if p.file != "" {
-			if err := canWrite(p.flag, p.file); err != nil {
+			if err := atomicfile.CheckWritable(p.flag, p.file); err != nil {
 				return err
 			}
 		}
@@ -236,28 +237,7 @@ func (f *scheduleFlags) canDraw() error {
 	if err := os.MkdirAll(f.dir, 0o777); err != nil {
 		return badf("svg: %w", err)
 	}
-	return canWrite("svg", filepath.Join(f.dir, "timeline.svg"))
-}
-
-// canWrite reports whether file, which flag asks for, can be written. What is there
-// must be a file: the picture takes its place.
-func canWrite(flag, file string) error {
-	if at, err := os.Stat(file); err == nil {
-		if !at.Mode().IsRegular() {
-			return badf("%s: %s is not a regular file: want a regular file or a new name", flag, file)
-		}
-		w, err := os.OpenFile(file, os.O_WRONLY, 0)
-		if err != nil {
-			return badf("%s: %w: want a writable path", flag, err)
-		}
-		w.Close()
-	}
-	w, err := createFile(file, ownPart)
-	if err != nil {
-		return badf("%s: %w: want a writable path", flag, err)
-	}
-	w.discard()
-	return nil
+	return atomicfile.CheckWritable("svg", filepath.Join(f.dir, "timeline.svg"))
 }
 
 // scheduleText reads the schedule's text from the arguments or the file, whose name comes first.
@@ -451,7 +431,7 @@ func (f *scheduleFlags) all(class *schedule.Classification, runs []*stepwise.Res
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if err := writeFile(filepath.Join(f.dir, name), ownPart, files[name]); err != nil {
+		if err := atomicfile.Write(filepath.Join(f.dir, name), atomicfile.OwnPart, files[name]); err != nil {
 			return fmt.Errorf("svg: %w", err)
 		}
 	}
@@ -464,7 +444,7 @@ func writePicture(flag, file string, svg, dot func() string) error {
 	if filepath.Ext(file) == ".dot" {
 		draw = dot
 	}
-	if err := writeFile(file, ownPart, draw()); err != nil {
+	if err := atomicfile.Write(file, atomicfile.OwnPart, draw()); err != nil {
 		return fmt.Errorf("%s: %w", flag, err)
 	}
 	return nil

@@ -18,6 +18,9 @@ import (
 	"golang.org/x/term"
 
 	"interleave/cmd/site"
+	"interleave/internal/atomicfile"
+	"interleave/internal/exit"
+	"interleave/internal/pool"
 )
 
 // pageAddress is where the page is on this machine, and what links begin with that are
@@ -49,7 +52,7 @@ func (a *app) serveCommand() *cobra.Command {
 }
 
 func (a *app) siteFiles(ctx context.Context) (map[string][]byte, error) {
-	a.patience.Store(int64(grace)) // an interrupted build removes its temporary files
+	a.patience.Store(int64(pool.Grace)) // an interrupted build removes its temporary files
 	if a.interactive() {
 		note := time.AfterFunc(3*time.Second, func() {
 			fmt.Fprintln(a.err, "simulate: building the web UI; the first build takes a minute or two")
@@ -58,7 +61,7 @@ func (a *app) siteFiles(ctx context.Context) (map[string][]byte, error) {
 	}
 	files, err := site.Files(ctx)
 	if ctx.Err() != nil {
-		return nil, errInterrupted{"interrupted"}
+		return nil, exit.Interrupted("interrupted")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("serve: %w", err)
@@ -78,7 +81,7 @@ func (a *app) writeSite(ctx context.Context, dir string) error {
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return name == "index.html" })
 	size := 0
 	for _, name := range append(names, "index.html") {
-		if err := writeFile(filepath.Join(dir, name), ownPart, string(files[name])); err != nil {
+		if err := atomicfile.Write(filepath.Join(dir, name), atomicfile.OwnPart, string(files[name])); err != nil {
 			return fmt.Errorf("out: %w", err)
 		}
 		size += len(files[name])

@@ -10,7 +10,9 @@ import (
 	"strconv"
 	"syscall"
 
+	"interleave/internal/atomicfile"
 	"interleave/internal/memlimit"
+	"interleave/internal/pool"
 )
 
 const (
@@ -35,6 +37,7 @@ func supervise() {
 		_ = os.Unsetenv(stderrVariable)
 		syscall.CloseOnExec(fd)
 		supervisor, os.Stderr = os.Stderr, os.NewFile(uintptr(fd), os.Stderr.Name())
+		atomicfile.Observe = tellSupervisor
 		limit := memlimit.Tightest()
 		fmt.Fprintf(supervisor, limitLine, limit.Source, limit.Available())
 		return
@@ -59,7 +62,7 @@ func supervise() {
 	if exhausted {
 		_ = child.Process.Kill() // see crashLog
 		_ = child.Wait()
-		exitBad(outOfMemory(limit))
+		exitBad(pool.OutOfMemory(limit))
 	}
 	_ = child.Wait() // its status is passed on
 	if status, ok := child.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {
@@ -102,7 +105,7 @@ func forwardSignals(to *os.Process) {
 func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) {
 	for lines := bufio.NewReader(from); ; {
 		line, readErr := lines.ReadString('\n')
-		if allocationFailed(line) {
+		if pool.AllocationFailed(line) {
 			return limit, true
 		}
 		if _, err := fmt.Sscanf(line, limitLine, &limit.Source, &limit.Free); err == nil {
@@ -112,9 +115,9 @@ func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) 
 		var open bool
 		switch _, err := fmt.Sscanf(line, unfinishedLine, &path, &open); {
 		case err == nil && open:
-			_ = makeUnfinished(path, func(string) error { return nil })
+			_ = atomicfile.MakeUnfinished(path, func(string) error { return nil })
 		case err == nil:
-			finished(path)
+			atomicfile.Finish(path)
 		default:
 			_, _ = io.WriteString(to, line)
 		}
@@ -126,7 +129,5 @@ func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) 
 
 // tellSupervisor says whether path must be removed if this process runs out of memory.
 func tellSupervisor(path string, unfinished bool) {
-	if supervisor != nil {
-		fmt.Fprintf(supervisor, unfinishedLine, path, unfinished)
-	}
+	fmt.Fprintf(supervisor, unfinishedLine, path, unfinished)
 }

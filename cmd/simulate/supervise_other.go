@@ -4,5 +4,3 @@ package main
 
 // supervise does nothing: resource limits on memory are read on Linux only.
 func supervise() {}
-
-func tellSupervisor(string, bool) {}

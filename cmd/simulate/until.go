@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -140,7 +141,7 @@ func (a *app) findLimits(ctx context.Context, runs []spec.Run, o *outputFlags) e
 	}
 	o.asked = nil // the runs are chosen as they come: others of the same search may be there
 	for err == nil && ctx.Err() == nil {
-		var jobs []job
+		var jobs []pool.Job
 		var loads []int // by search
 		for _, s := range all {
 			load := s.next()

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -13,7 +14,7 @@ import (
 
 // loaded has a p99 latency that follows the load: as many milliseconds as there are clients,
 // three times as many under to; in an open loop a commit for each arrival, up to 700/s.
-func loaded(n *atomic.Int64) engine {
+func loaded(n *atomic.Int64) pool.Engine {
 	return func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 		n.Add(1)
 		out := result(r, reports.VerdictOK)

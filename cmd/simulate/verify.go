@@ -16,7 +16,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/exit"
 	"interleave/internal/layout"
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -81,8 +84,8 @@ func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) 
 			}
 		}
 	}
-	dir := filepath.Join(os.TempDir(), "simulate-verify-"+ownPart)
-	if err := makeUnfinished(dir, func(path string) error { return os.Mkdir(path, 0o700) }); err != nil {
+	dir := filepath.Join(os.TempDir(), "simulate-verify-"+atomicfile.OwnPart)
+	if err := atomicfile.MakeUnfinished(dir, func(path string) error { return os.Mkdir(path, 0o700) }); err != nil {
 		return fmt.Errorf("verify: create the trace directory: %w", err)
 	}
 	defer os.RemoveAll(dir)
@@ -124,9 +127,9 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return nil, err
 	}
-	jobs := make([]job, times)
+	jobs := make([]pool.Job, times)
 	for n := range jobs {
-		jobs[n] = newJob(repetition(r, n))
+		jobs[n] = pool.NewJob(repetition(r, n))
 		jobs[n].Trace = filepath.Join(dir, strconv.Itoa(n))
 	}
 	var first *reports.Result
@@ -163,12 +166,13 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 	return first, nil
 }
 
-// workers is performAll with processes for every job, be it one, and every
-// result there.
-func (a *app) workers(ctx context.Context, jobs []job, parallel int) ([]*reports.Result, error) {
-	results, err := a.performAllBy(ctx, always(performAlone), jobs, parallel)
+// workers executes each job in a process of its own.
+func (a *app) workers(ctx context.Context, jobs []pool.Job, parallel int) ([]*reports.Result, error) {
+	p := a.workerPool(parallel)
+	p.Isolate = true
+	results, err := p.Run(ctx, jobs)
 	if ctx.Err() != nil {
-		return nil, errInterrupted{"interrupted"}
+		return nil, exit.Interrupted("interrupted")
 	}
 	return results, err
 }

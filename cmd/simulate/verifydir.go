@@ -12,7 +12,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/exit"
 	"interleave/internal/input"
+	"interleave/internal/pool"
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -22,7 +25,7 @@ type experiment struct {
 	dir    string
 	files  map[string]string // those of its checksums, and these
 	spec   *spec.Spec
-	jobs   []job             // its runs, to be carried out again
+	jobs   []pool.Job        // its runs, to be carried out again
 	names  []string          // of their files
 	kept   []*reports.Result // what these hold
 	builds []string          // of the program that has made them
@@ -66,10 +69,10 @@ func (a *app) repeat(ctx context.Context, e *experiment, parallel int) error {
 			e.otherSource = e.otherSource || !sameSource(b, build)
 		}
 	}
-	results, err := a.performAll(ctx, e.jobs, parallel)
+	results, err := a.workerPool(parallel).Run(ctx, e.jobs)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		if ctx.Err() != nil {
-			return errInterrupted{"interrupted"}
+			return exit.Interrupted("interrupted")
 		}
 		return err
 	}
@@ -149,7 +152,7 @@ func (e *experiment) compareRun(i int, again *reports.Result) error {
 
 // unreadableRun reports a damaged run file as a difference, and any other read error as bad input.
 func unreadableRun(name string, err error) error {
-	if errors.Is(err, errDamaged) {
+	if errors.Is(err, store.ErrDamaged) {
 		return differsf("%s was changed after it was written", input.Printable(name))
 	}
 	return bad(err)
@@ -162,38 +165,38 @@ func readExperiment(dir string) (*experiment, error) {
 		return nil, err
 	}
 	e := &experiment{dir: dir, files: files, spec: spec.New()}
-	if err := e.spec.Load(filepath.Join(dir, specName), []byte(e.files[specName])); err != nil {
+	if err := e.spec.Load(filepath.Join(dir, store.SpecFile), []byte(e.files[store.SpecFile])); err != nil {
 		return nil, bad(err)
 	}
 	runs, err := e.spec.Expand()
 	if err != nil {
 		return nil, bad(err)
 	}
-	names, strangers, err := locateRuns(dir, runs)
+	names, strangers, err := store.LocateRuns(dir, runs)
 	if err != nil {
 		return nil, err
 	} else if len(strangers) > 0 {
 		for i, name := range strangers {
 			// A run that another version named differently is matched only if it can be read.
 			if slices.Contains(names, "") {
-				if _, _, err := readKept(filepath.Join(dir, name)); err != nil {
+				if _, _, err := store.ReadRun(filepath.Join(dir, name)); err != nil {
 					return nil, unreadableRun(name, err)
 				}
 			}
 			strangers[i] = input.Printable(name)
 		}
-		return nil, differsf("found %s not in %s:\n  %s", plural(len(strangers), "run"), specName, strings.Join(strangers, "\n  "))
+		return nil, differsf("found %s not in %s:\n  %s", plural(len(strangers), "run"), store.SpecFile, strings.Join(strangers, "\n  "))
 	}
 	for i, r := range runs {
-		name := cmp.Or(names[i], keptName(&r))
-		kept, build, err := readKept(filepath.Join(dir, name))
+		name := cmp.Or(names[i], store.FileName(&r))
+		kept, build, err := store.ReadRun(filepath.Join(dir, name))
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil, differsf("%s is missing\n  reproduce: %s", name, input.Printable(r.Command()))
 		case err != nil:
 			return nil, unreadableRun(name, err)
 		}
-		e.jobs, e.names, e.kept = append(e.jobs, newJob(r)), append(e.names, name), append(e.kept, kept)
+		e.jobs, e.names, e.kept = append(e.jobs, pool.NewJob(r)), append(e.names, name), append(e.kept, kept)
 		if !slices.Contains(e.builds, build) {
 			e.builds = append(e.builds, build)
 		}

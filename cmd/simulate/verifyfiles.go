@@ -13,23 +13,24 @@ import (
 	"strings"
 
 	"interleave/internal/input"
+	"interleave/internal/store"
 )
 
 // readChecksummed returns the files that the checksums in dir list, as they were written.
 func readChecksummed(dir string) (map[string]string, error) {
-	sums, err := readStored(filepath.Join(dir, sumsName))
+	sums, err := store.ReadText(filepath.Join(dir, store.SumsFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, badf("%s: %s not found: want the directory of a completed simulate run --out", dir, sumsName)
+		return nil, badf("%s: %s not found: want the directory of a completed simulate run --out", dir, store.SumsFile)
 	} else if err != nil {
 		return nil, bad(err)
 	}
-	files := map[string]string{sumsName: string(sums)}
+	files := map[string]string{store.SumsFile: string(sums)}
 	for line := range strings.Lines(string(sums)) {
-		sum, name, ok := parseChecksum(line)
+		sum, name, ok := store.ParseChecksum(line)
 		if !ok {
-			return nil, differsf("%s was changed after it was written: invalid checksum line %.200q", sumsName, oneLine(line))
+			return nil, differsf("%s was changed after it was written: invalid checksum line %.200q", store.SumsFile, oneLine(line))
 		}
-		text, err := readStoredBytes(filepath.Join(dir, filepath.FromSlash(name)))
+		text, err := store.ReadBytes(filepath.Join(dir, filepath.FromSlash(name)))
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, differsf("%s is missing", name)
 		} else if err != nil {
@@ -44,7 +45,7 @@ func readChecksummed(dir string) (map[string]string, error) {
 		}
 		files[name] = string(text)
 	}
-	for _, name := range []string{specName, dataName, reportName} {
+	for _, name := range []string{store.SpecFile, store.DataFile, store.ReportFile} {
 		if _, listed := files[name]; !listed {
 			return nil, unlisted(name)
 		}
@@ -53,7 +54,7 @@ func readChecksummed(dir string) (map[string]string, error) {
 }
 
 func unlisted(name string) error {
-	return differsf("%s was changed after it was written: it omits %s", sumsName, name)
+	return differsf("%s was changed after it was written: it omits %s", store.SumsFile, name)
 }
 
 // compareFiles compares the stored files with those that this build renders from the stored
@@ -62,10 +63,10 @@ func (e *experiment) compareFiles(rendered map[string]string) (changed []string,
 	for _, name := range slices.Sorted(maps.Keys(rendered)) {
 		stored, listed := e.files[name]
 		switch {
-		case !listed && (!e.otherSource || existsIn(e.dir, name)):
+		case !listed && (!e.otherSource || store.Exists(e.dir, name)):
 			return nil, unlisted(name)
-		case stored == rendered[name], name == sumsName:
-		case !e.otherSource, name == dataName && !sameData(stored, rendered[name]):
+		case stored == rendered[name], name == store.SumsFile:
+		case !e.otherSource, name == store.DataFile && !sameData(stored, rendered[name]):
 			return nil, differsf("%s: the regenerated file differs: %s", name, firstOther(stored, rendered[name]))
 		}
 	}
@@ -75,7 +76,7 @@ func (e *experiment) compareFiles(rendered map[string]string) (changed []string,
 		}
 	}
 	if changed != nil && !e.otherSource {
-		return nil, differsf("%s was changed after it was written", sumsName)
+		return nil, differsf("%s was changed after it was written", store.SumsFile)
 	}
 	return changed, nil
 }

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/internal/store"
 )
 
 // olderDirectory copies a directory of 0.2.0 to "old" in a new working directory. It returns the
@@ -16,7 +18,7 @@ func olderDirectory(t *testing.T) (files map[string]string, run string) {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
-	runs, _ := filepath.Glob("old/*" + keptEnding)
+	runs, _ := filepath.Glob("old/*" + store.RunSuffix)
 	return contents(t, "old"), filepath.Base(runs[0])
 }
 
@@ -28,27 +30,27 @@ func TestVerifyTellsResultsFromRendering(t *testing.T) {
 		code           int
 		want           string
 	}{
-		{reportName, "<html", "<HTML", true, exitOK, "only the rendering differs"},
+		{store.ReportFile, "<html", "<HTML", true, exitOK, "only the rendering differs"},
 		{run, "simulate run", "simulate  run", true, exitOK, "results unchanged"},
 		{run, `"digest": "`, `"digest": "0`, true, exitFailed, "results changed in 1 of 1 run (stored by 0.2.0"},
 		{run, `"throughput": `, `"throughput": 9`, true, exitFailed, "results changed"},
 		{run, `"version": 1`, `"version": 2`, true, exitBadInput, "unsupported result format"},
-		{dataName, "throughput,", "throughput,9", true, exitFailed, "DIFFERENT data.csv"},
-		{reportName, "<html", "<HTML", false, exitFailed, "report.html was changed"},
+		{store.DataFile, "throughput,", "throughput,9", true, exitFailed, "DIFFERENT data.csv"},
+		{store.ReportFile, "<html", "<HTML", false, exitFailed, "report.html was changed"},
 		{run, `"throughput": `, `"throughput": 9`, false, exitFailed, run + " was changed"},
-		{sumsName, splitLines(files[sumsName])[1] + "\n", "", false, exitFailed, "omits report.html"},
+		{store.SumsFile, splitLines(files[store.SumsFile])[1] + "\n", "", false, exitFailed, "omits report.html"},
 	} {
 		text := strings.Replace(files[c.file], c.old, c.new, 1)
 		if c.resum && c.file == run {
 			text = forged(files[run], c.old, c.new)
 		} else if c.resum {
-			sum := func(text string) string { return checksums(map[string]string{c.file: text}) }
-			write(t, "old/"+sumsName, strings.Replace(files[sumsName], sum(files[c.file]), sum(text), 1))
+			sum := func(text string) string { return store.Checksums(map[string]string{c.file: text}) }
+			write(t, "old/"+store.SumsFile, strings.Replace(files[store.SumsFile], sum(files[c.file]), sum(text), 1))
 		}
 		write(t, "old/"+c.file, text)
 		wantOutput(t, "verify old", c.code, c.want)
 		write(t, "old/"+c.file, files[c.file])
-		write(t, "old/"+sumsName, files[sumsName])
+		write(t, "old/"+store.SumsFile, files[store.SumsFile])
 	}
 }
 
@@ -88,7 +90,7 @@ func TestSameSourceNeedsACleanCommit(t *testing.T) {
 // Version 0.2.0 named a run after its SQL with CRLF, and saved the spec with LF.
 func TestOlderRunsAreFoundByTheirSettings(t *testing.T) {
 	_, run := olderDirectory(t)
-	if err := os.Rename("old/"+run, "old/2pl-sql-0"+keptEnding); err != nil {
+	if err := os.Rename("old/"+run, "old/2pl-sql-0"+store.RunSuffix); err != nil {
 		t.Fatal(err)
 	}
 	wantOutput(t, "verify old", exitOK, "results unchanged")

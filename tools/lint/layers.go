@@ -25,6 +25,8 @@ const (
 	layerEstimate              // what a run will need, from its settings
 	layerRun                   // assembles a cluster and runs it
 	layerSessions              // what several people type, on the machine that schedules are run on
+	layerStore                 // stored runs
+	layerPool                  // executes runs in parallel
 	layerLabs                  // questions that all of these answer
 	layerCommand               // the command line
 	layerHabits                // checks and scripts: nobody imports them, and they import no part of the simulator
@@ -59,6 +61,10 @@ var places = []struct {
 	{"cmd", layerCommand},
 	{".", layerLabs}, // the embedded source, for commands only
 	{"internal/footprint", layerEstimate},
+	{"internal/exit", layerAid},
+	{"internal/atomicfile", layerBase},
+	{"internal/store", layerStore},
+	{"internal/pool", layerPool},
 	{"internal/memlimit", layerAid},
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},

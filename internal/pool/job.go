@@ -1,4 +1,4 @@
-package main
+package pool
 
 import (
 	"context"
@@ -7,33 +7,43 @@ import (
 	"io"
 	"os"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
 
-// job is one run with where its files go, as it is given to a worker process.
-type job struct {
+// Job is one run with where its files go, as it is given to a worker process.
+type Job struct {
 	Spec    spec.Run `json:"spec"`
 	DataDir string   `json:"data-dir,omitempty"`
 	History string   `json:"history,omitempty"`
 	Trace   string   `json:"trace,omitempty"`  // what the digest covers, in lines
 	Events  string   `json:"events,omitempty"` // who did what when; see timeline.Trace
-	Part    string   `json:"part"`             // see partName
+	Part    string   `json:"part"`             // see atomicfile.PartName
 	Wall    bool     `json:"wall,omitempty"`
 	Kept    string   `json:"kept,omitempty"`  // file that keeps the result, with the build that made it
-	Build   string   `json:"build,omitempty"` // see thisBuild
+	Build   string   `json:"build,omitempty"` // the build that Kept names
 }
 
-func newJob(r spec.Run) job {
-	return job{Spec: r, DataDir: r.DataDir, History: r.History, Part: ownPart}
+// NewJob returns the job of r, with the files that r names.
+func NewJob(r spec.Run) Job {
+	return Job{Spec: r, DataDir: r.DataDir, History: r.History, Part: atomicfile.OwnPart}
 }
 
-// perform carries out a job in this process.
-func (a *app) perform(ctx context.Context, j job, progress func(done, total int64)) (r *reports.Result, err error) {
-	broken := unbroken(func() error {
-		r, err = a.attempt(ctx, j, progress)
+// Engine executes one run: sim.Run, or a substitute in tests. As an Executor it runs jobs in this
+// process.
+type Engine func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error)
+
+// Close implements Executor.
+func (Engine) Close() {}
+
+// Execute implements Executor. A panic becomes an error.
+func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total int64)) (r *reports.Result, err error) {
+	broken := CatchPanic(func() error {
+		r, err = e.attempt(ctx, j, progress)
 		return nil
 	})
 	if broken != nil {
@@ -42,10 +52,10 @@ func (a *app) perform(ctx context.Context, j job, progress func(done, total int6
 	return r, err
 }
 
-func (a *app) attempt(ctx context.Context, j job, progress func(done, total int64)) (*reports.Result, error) {
+func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total int64)) (*reports.Result, error) {
 	j.Spec.DataDir, j.Spec.History = j.DataDir, j.History
 	opt := sim.Options{Progress: progress, Wall: j.Wall}
-	var files []*newFile
+	var files []*atomicfile.File
 	for _, wanted := range []struct {
 		name string
 		to   *io.Writer
@@ -53,31 +63,31 @@ func (a *app) attempt(ctx context.Context, j job, progress func(done, total int6
 		if wanted.name == "" {
 			continue
 		}
-		f, err := createFile(wanted.name, j.Part)
+		f, err := atomicfile.Create(wanted.name, j.Part)
 		if err != nil {
 			return nil, err
 		}
-		defer f.discard()
-		*wanted.to = f.w
+		defer f.Discard()
+		*wanted.to = f.Writer()
 		files = append(files, f)
 	}
 	var events *timeline.Trace
 	if j.Events != "" {
-		f, err := createFile(j.Events, j.Part)
+		f, err := atomicfile.Create(j.Events, j.Part)
 		if err != nil {
 			return nil, err
 		}
-		defer f.discard()
-		events = timeline.NewTrace(f.w)
+		defer f.Discard()
+		events = timeline.NewTrace(f.Writer())
 		opt.Timeline = timeline.New(events)
 		files = append(files, f)
 	}
-	r, err := a.run(ctx, j.Spec, opt)
+	r, err := e(ctx, j.Spec, opt)
 	switch {
 	case errors.Is(err, sim.ErrInterrupted):
 		return r, nil
 	case err != nil:
-		return nil, runError(err, j.Spec.Command())
+		return nil, RunError(err, j.Spec.Command())
 	}
 	if events != nil {
 		if err := events.Close(); err != nil {
@@ -85,12 +95,12 @@ func (a *app) attempt(ctx context.Context, j job, progress func(done, total int6
 		}
 	}
 	for _, f := range files {
-		if err := f.commit(); err != nil {
+		if err := f.Commit(); err != nil {
 			return nil, err
 		}
 	}
 	if j.Kept != "" {
-		if err := j.keep(r); err != nil {
+		if err := store.Save(j.Kept, j.Build, j.Part, r); err != nil {
 			return nil, err
 		}
 	}
@@ -98,10 +108,10 @@ func (a *app) attempt(ctx context.Context, j job, progress func(done, total int6
 }
 
 // removeParts removes what a worker process that was killed has left of its files.
-func (j *job) removeParts() {
+func (j *Job) removeParts() {
 	for _, name := range []string{j.History, j.Trace, j.Events, j.Kept} {
 		if name != "" {
-			_ = os.Remove(partName(name, j.Part)) // mostly, there is none
+			_ = os.Remove(atomicfile.PartName(name, j.Part)) // mostly, there is none
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package main
+package store
 
 import (
 	"bytes"
@@ -16,39 +16,39 @@ import (
 	"interleave/sim/spec"
 )
 
-// keptRun is what the file of a finished run holds: its result as --format json has it, which
+// runFile is what the file of a finished run holds: its result as --format json has it, which
 // build of the program made it, and a checksum. A result that somebody has changed since, or
 // a disk, must not pass for one that was measured.
-type keptRun struct {
-	Build   string            `json:"build"` // first: see buildIn
-	Sum     string            `json:"sum"`   // see seal
+type runFile struct {
+	Build   string            `json:"build"` // first: see BuildIn
+	Sum     string            `json:"sum"`   // see Seal
 	Version int               `json:"version"`
 	Runs    []*reports.Result `json:"runs"` // one
 }
 
-// keptEnding tells the files of runs from others in their directory.
-const keptEnding = ".run.json"
+// RunSuffix tells the files of runs from others in their directory.
+const RunSuffix = ".run.json"
 
-// keptName is the name of the run's file. It depends on the run alone: another command
+// FileName is the name of the run's file. It depends on the run alone: another command
 // that asks for the same run finds it.
-func keptName(r *spec.Run) string {
+func FileName(r *spec.Run) string {
 	sum := sha256.Sum256([]byte(r.Identity()))
-	return fmt.Sprintf("%s-%x%s", r.Slug(), sum[:6], keptEnding)
+	return fmt.Sprintf("%s-%x%s", r.Slug(), sum[:6], RunSuffix)
 }
 
-// keep writes the file of the job's run.
-func (j *job) keep(r *reports.Result) error {
-	text, err := json.MarshalIndent(keptRun{j.Build, strings.Repeat("0", sumDigits), reports.FormatVersion, []*reports.Result{r}}, "", "  ")
+// Save writes the run file path. part identifies the writer; see atomicfile.Create.
+func Save(path, build, part string, r *reports.Result) error {
+	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), reports.FormatVersion, []*reports.Result{r}}, "", "  ")
 	if err != nil {
 		return err
 	}
 	text = append(text, '\n')
-	seal(text)
-	return j.writeRunFile(text)
+	Seal(text)
+	return writeRunFile(path, build, part, text)
 }
 
-// buildIn returns the build that made the run in a file, "" where that does not say.
-func buildIn(text []byte) string {
+// BuildIn returns the build that made the run in a file, "" where that does not say.
+func BuildIn(text []byte) string {
 	d := json.NewDecoder(bytes.NewReader(text))
 	for range 2 { // { and the first name
 		t, err := d.Token()
@@ -61,11 +61,12 @@ func buildIn(text []byte) string {
 	return name
 }
 
-var errDamaged = errors.New("was changed after it was written")
+// ErrDamaged reports a run file whose checksum does not match.
+var ErrDamaged = errors.New("was changed after it was written")
 
-// readKept returns the run in a file and the build that made it.
-func readKept(name string) (*reports.Result, string, error) {
-	text, err := readStored(name)
+// ReadRun returns the run in a file and the build that made it.
+func ReadRun(name string) (*reports.Result, string, error) {
+	text, err := ReadText(name)
 	var unreadable *fs.PathError
 	if errors.As(err, &unreadable) {
 		return nil, "", err
@@ -74,9 +75,9 @@ func readKept(name string) (*reports.Result, string, error) {
 	if intact := sealed(text); err != nil && (intact || errors.Is(err, reports.ErrNewerFormat)) {
 		return nil, "", fmt.Errorf("%s: %w", name, err)
 	} else if !intact || len(runs) != 1 {
-		return nil, "", fmt.Errorf("%s %w", name, errDamaged)
+		return nil, "", fmt.Errorf("%s %w", name, ErrDamaged)
 	}
-	return runs[0], buildIn(text), nil
+	return runs[0], BuildIn(text), nil
 }
 
 // Size limits in an --out directory.
@@ -101,17 +102,17 @@ func statStored(name string, limit int64) error {
 	return &fs.PathError{Op: "read", Path: name, Err: err}
 }
 
-// readStoredBytes returns the exact content of a file in an --out directory.
-func readStoredBytes(name string) ([]byte, error) {
+// ReadBytes returns the exact content of a file in an --out directory.
+func ReadBytes(name string) ([]byte, error) {
 	if err := statStored(name, maxStoredBytes); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(name)
 }
 
-// readStored returns a text file of an --out directory as this program writes it, whatever git or
+// ReadText returns a text file of an --out directory as this program writes it, whatever git or
 // an editor did to its encoding and line endings.
-func readStored(name string) ([]byte, error) {
+func ReadText(name string) ([]byte, error) {
 	if err := statStored(name, maxStoredText); err != nil {
 		return nil, err
 	}
@@ -138,8 +139,8 @@ func sumIn(text []byte) (at int, sum string) {
 	return at, hex.EncodeToString(h.Sum(nil))
 }
 
-// seal writes the checksum into the text of a file, which has room for it.
-func seal(text []byte) {
+// Seal writes the checksum into the text of a file, which has room for it.
+func Seal(text []byte) {
 	at, sum := sumIn(text)
 	copy(text[at:], sum)
 }

@@ -1,4 +1,4 @@
-package main
+package store
 
 import (
 	"bytes"
@@ -14,7 +14,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/atomicfile"
+	"interleave/internal/exit"
 	"interleave/internal/input"
+	"interleave/internal/units"
 )
 
 // previousDir is the subdirectory of --out that receives what a command would otherwise replace.
@@ -23,32 +26,33 @@ const previousDir = "previous"
 
 // archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them,
 // and reports whether there were any.
-func (a *app) archiveOtherBuilds(dir, build string) (bool, error) {
-	held := hold(dir)
+func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
+	dir := s.Dir
+	held := atomicfile.Lock(dir)
 	defer held.Close()
-	_, names, err := sortOut(dir, nil)
+	_, names, err := SplitRuns(dir, nil)
 	if err != nil {
 		return false, err
 	}
 	runs := map[string][]string{}
 	for _, name := range names {
-		if by := buildOf(filepath.Join(dir, name)); by != "" && by != build {
+		if by := BuildOf(filepath.Join(dir, name)); by != "" && by != build {
 			runs[by] = append(runs[by], name)
 		}
 	}
 	for _, by := range slices.Sorted(maps.Keys(runs)) {
 		// Runs move last, so the next command completes an interrupted move.
-		to, err := archive(dir, archiveName(by), append(derivedFiles(dir), runs[by]...))
+		to, err := archive(dir, ArchiveName(by), append(derivedFiles(dir), runs[by]...))
 		if err != nil {
-			return false, badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
+			return false, exit.Badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
 		}
-		fmt.Fprintf(a.err, "simulate: note: moved %s of another build to %s\n", plural(len(runs[by]), "run"), to)
+		fmt.Fprintf(s.Log, "simulate: note: moved %s of another build to %s\n", units.Plural(len(runs[by]), "run"), to)
 	}
 	return len(runs) > 0, nil
 }
 
-// buildOf returns the build that a run file names in its first lines, or "".
-func buildOf(name string) string {
+// BuildOf returns the build that a run file names in its first lines, or "".
+func BuildOf(name string) string {
 	if statStored(name, maxStoredBytes) != nil {
 		return ""
 	}
@@ -58,30 +62,31 @@ func buildOf(name string) string {
 	}
 	defer f.Close()
 	head, _ := io.ReadAll(io.LimitReader(input.NewReader(f), 1024)) // damage may follow the build
-	return buildIn(head)
+	return BuildIn(head)
 }
 
 // derivedFiles lists the data, report, figures and checksums that dir has.
 func derivedFiles(dir string) []string {
-	names := []string{dataName, reportName}
-	sums, _ := readStored(filepath.Join(dir, sumsName)) // an unfinished directory has none
+	names := []string{DataFile, ReportFile}
+	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
 	for line := range strings.Lines(string(sums)) {
-		if _, name, ok := parseChecksum(line); ok && filepath.Dir(name) == "figures" {
+		if _, name, ok := ParseChecksum(line); ok && filepath.Dir(name) == "figures" {
 			names = append(names, name)
 		}
 	}
-	return slices.DeleteFunc(append(names, sumsName), func(name string) bool { return !existsIn(dir, name) })
+	return slices.DeleteFunc(append(names, SumsFile), func(name string) bool { return !Exists(dir, name) })
 }
 
-func existsIn(dir, name string) bool {
+// Exists reports whether dir has an entry of that name.
+func Exists(dir, name string) bool {
 	_, err := os.Lstat(filepath.Join(dir, name))
 	return err == nil
 }
 
 var leadingVersion = regexp.MustCompile(`^\d{1,9}\.\d{1,9}\.\d{1,9}`)
 
-// archiveName names the directory for a build's files; build is "" for damaged files.
-func archiveName(build string) string {
+// ArchiveName names the directory for a build's files; build is "" for damaged files.
+func ArchiveName(build string) string {
 	if build == "" {
 		return "damaged"
 	}
@@ -92,13 +97,13 @@ func archiveName(build string) string {
 // archive moves files of dir into a directory where they replace nothing, and returns it. The spec
 // is copied instead, since other commands may be reading it. REQUIRES: the lock of dir.
 func archive(dir, label string, names []string) (string, error) {
-	spec, err := readStoredBytes(filepath.Join(dir, specName))
+	spec, err := ReadBytes(filepath.Join(dir, SpecFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", err
 	}
 	taken := func(to string) bool {
-		other, err := readStoredBytes(filepath.Join(to, specName))
-		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return existsIn(to, name) })
+		other, err := ReadBytes(filepath.Join(to, SpecFile))
+		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return Exists(to, name) })
 	}
 	base := filepath.Join(dir, previousDir, label)
 	to := base
@@ -111,7 +116,7 @@ func archive(dir, label string, names []string) (string, error) {
 		}
 	}
 	if spec != nil {
-		if err := writeFile(filepath.Join(to, specName), ownPart, string(spec)); err != nil {
+		if err := atomicfile.Write(filepath.Join(to, SpecFile), atomicfile.OwnPart, string(spec)); err != nil {
 			return "", err
 		}
 	}
@@ -124,20 +129,20 @@ func archive(dir, label string, names []string) (string, error) {
 	return to, nil
 }
 
-// writeRunFile writes the job's run file. A different file of that name is archived first: it is
+// writeRunFile writes a run file. A different file of that name is archived first: it is
 // damaged, or another build has written it since this command began.
-func (j *job) writeRunFile(text []byte) error {
-	dir, name := filepath.Dir(j.Kept), filepath.Base(j.Kept)
-	held := hold(dir)
+func writeRunFile(path, build, part string, text []byte) error {
+	dir, name := filepath.Dir(path), filepath.Base(path)
+	held := atomicfile.Lock(dir)
 	defer held.Close()
-	if old, err := readStored(j.Kept); !errors.Is(err, fs.ErrNotExist) && !bytes.Equal(old, text) {
-		by := buildIn(old)
-		if by == j.Build {
+	if old, err := ReadText(path); !errors.Is(err, fs.ErrNotExist) && !bytes.Equal(old, text) {
+		by := BuildIn(old)
+		if by == build {
 			by = ""
 		}
-		if _, err := archive(dir, archiveName(by), []string{name}); err != nil {
+		if _, err := archive(dir, ArchiveName(by), []string{name}); err != nil {
 			return err
 		}
 	}
-	return writeFile(j.Kept, j.Part, string(text))
+	return atomicfile.Write(path, part, string(text))
 }

@@ -1,4 +1,4 @@
-package main
+package pool
 
 import (
 	"io"
@@ -15,8 +15,8 @@ const (
 	meterSteps = 1000        // of one run
 )
 
-// meter shows how far several runs are, on a terminal only.
-type meter struct {
+// Meter shows how far several runs are, on a terminal only.
+type Meter struct {
 	mu    sync.Mutex
 	start time.Time
 	w     io.Writer
@@ -25,13 +25,14 @@ type meter struct {
 	off   bool
 }
 
-func newMeter(w io.Writer, runs int) *meter {
+// NewMeter returns a meter for that many runs.
+func NewMeter(w io.Writer, runs int) *Meter {
 	f, ok := w.(*os.File)
-	return &meter{start: time.Now(), w: w, steps: make([]int, runs), off: !ok || !term.IsTerminal(int(f.Fd()))}
+	return &Meter{start: time.Now(), w: w, steps: make([]int, runs), off: !ok || !term.IsTerminal(int(f.Fd()))}
 }
 
-// progress notes that run i has done so much of total.
-func (m *meter) progress(i int, done, total int64) {
+// Progress notes that run i has done so much of total.
+func (m *Meter) Progress(i int, done, total int64) {
 	if m.off || total <= 0 {
 		return
 	}
@@ -54,8 +55,8 @@ func (m *meter) progress(i int, done, total int64) {
 	_ = m.bar.Set(sum)
 }
 
-// stop removes the bar.
-func (m *meter) stop() {
+// Stop removes the bar.
+func (m *Meter) Stop() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.bar != nil {
