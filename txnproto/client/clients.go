@@ -2,6 +2,7 @@ package client
 
 import (
 	"sort"
+	"strconv"
 	"time"
 
 	"interleave/sim/event"
@@ -87,7 +88,7 @@ type Config struct {
 	AtOnce     bool          // closed loop: all clients begin at the same moment, without thinking first
 	Total      int           // closed loop: requests of all clients together after which none begins; 0: no limit
 	OneByOne   bool          // every operation of a program goes to its shard when it comes, also where its row is known; for who shows each
-	AtNodes    bool          // transactions run at the nodes; see away.go
+	AtNodes    bool          // transactions run at the nodes; see remote.go
 	Pipeline   bool          // operations that do not need each other's results go to all their shards at once
 	Protocol   *txnproto.Protocol
 	Stamping   Stamping
@@ -114,14 +115,12 @@ type Clients struct {
 	newest     txnproto.Timestamp // drawn from a clock
 	ended      uint64             // requests ended so far
 	open       int
-	running    int        // admitted requests
-	admission  []*session // FIFO, by admissionHead
-	admHead    int
+	admission  admission
+	wakes      []event.Time // closed loop: by client, the end of its latest pause between requests
 	thinkKey   uint64
 	arrivals   *rng.Stream
 	gap        rng.Dist
-	backlog    []event.Time // open loop: arrivals that no session is free for, by backHead
-	backHead   int
+	backlog    fifo[event.Time]    // open loop: arrivals waiting for a free session
 	idle       []txnproto.ClientID // open loop: sessions without a request, last in first out
 	turnedAway uint64
 	closing    bool
@@ -137,40 +136,42 @@ type Clients struct {
 	// OnTurnedAway, when set, is called for each arrival that is refused.
 	OnTurnedAway func()
 
-	scratch txnproto.Result
-	attempt AttemptRecord
-	request RequestRecord
-	commit  CommitRecord
-
-	declared []txnproto.Op // scratch
+	// Buffers shared by all sessions, each valid until its next use.
+	scratch       txnproto.Result
+	declared      []txnproto.Op
+	attemptRecord AttemptRecord
+	requestRecord RequestRecord
+	commitRecord  CommitRecord
 }
 
 // New makes the clients of workload w. Call Start to set them going.
 func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, cfg Config) *Clients {
 	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed}
+	c.admission.c = c
 	c.backoffKey = seed.Key("clients/backoff")
 	c.thinkKey = seed.Key("clients/think")
-	c.hThought = loop.Handle("client.thought", func(i uint64) { c.sessions[i].advance(nil) })
+	c.hThought = loop.Handle("client.thought", func(i uint64) { c.sessions[i].attempt.advance(nil) })
 	c.hRetry = loop.Handle("client.retry", func(i uint64) {
 		if !c.closing {
-			c.sessions[i].retry()
+			c.sessions[i].request.retry()
 		}
 	})
 	c.hAdmitted = loop.Handle("client.admitted", func(i uint64) {
 		if !c.closing {
-			c.sessions[i].startAttempt()
+			c.sessions[i].request.startAttempt()
 		}
 	})
 	c.hStart = loop.Handle("client.start", c.start)
 	c.hArrive = loop.Handle("client.arrive", c.arrive)
-	c.hNoLeader = loop.Handle("client.no-leader", func(i uint64) { c.sessions[i].noLeader() })
+	c.hNoLeader = loop.Handle("client.no-leader", func(i uint64) { c.sessions[i].router.onLeaderPoll() })
 	c.hSendLate = loop.Handle("client.send-late", func(i uint64) {
 		m := c.pool.At(i)
-		cluster.FromClient(m.Tx.Client, m)
+		c.sessions[m.Tx.Client].router.send(m)
 	})
-	c.hTimeout = loop.Handle("client.timeout", c.timedOut)
+	c.hTimeout = loop.Handle("client.timeout", func(token uint64) { c.sessions[token>>32].router.onTimeout(token) })
 	c.hCutOff = loop.Handle("client.cut-off", c.cutOff)
 	c.sessions = make([]*session, cfg.Clients)
+	c.wakes = make([]event.Time, cfg.Clients)
 	backing := make([]session, cfg.Clients)
 	open := cfg.Rate > 0
 	var shared txnproto.Generator
@@ -180,14 +181,12 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 		shared = w.Generator(seed, "arrivals", 0)
 	}
 	for i := range c.sessions {
-		s := &backing[i]
-		s.c, s.id, s.waitNode, s.at = c, txnproto.ClientID(i), -1, nowhere
-		if open {
-			s.gen = shared
-		} else {
-			s.gen = w.Generator(seed, "client/"+itoa(i), txnproto.ClientID(i))
+		id, gen := txnproto.ClientID(i), shared
+		if !open {
+			gen = w.Generator(seed, "client/"+strconv.Itoa(i), id)
 		}
-		c.sessions[i] = s
+		c.sessions[i] = &backing[i]
+		c.sessions[i].init(c, id, gen)
 	}
 	return c
 }
@@ -224,16 +223,16 @@ func (c *Clients) Start() {
 // pause has a client of a closed loop begin its next request after d.
 func (c *Clients) pause(s *session, d time.Duration) {
 	now := c.loop.Now()
-	s.wakes = now + min(event.Time(d), event.Never-now)
-	c.pauses += s.wakes.Sub(now)
-	c.loop.At(s.wakes, c.hStart, uint64(s.id))
+	c.wakes[s.id] = now + min(event.Time(d), event.Never-now)
+	c.pauses += c.wakes[s.id].Sub(now)
+	c.loop.At(c.wakes[s.id], c.hStart, uint64(s.id))
 }
 
 // Paused is how long the clients of a closed loop have paused between requests, together.
 func (c *Clients) Paused() time.Duration {
 	sum := c.pauses
-	for _, s := range c.sessions {
-		sum -= max(s.wakes.Sub(c.loop.Now()), 0)
+	for _, wake := range c.wakes {
+		sum -= max(wake.Sub(c.loop.Now()), 0)
 	}
 	return sum
 }
@@ -243,10 +242,10 @@ func (c *Clients) Paused() time.Duration {
 func (c *Clients) StartClient(id txnproto.ClientID) { c.start(uint64(id)) }
 
 func (c *Clients) start(i uint64) {
-	done := c.cfg.PerClient > 0 && c.sessions[i].reqSeq >= uint64(c.cfg.PerClient) ||
+	done := c.cfg.PerClient > 0 && c.sessions[i].request.seq >= uint64(c.cfg.PerClient) ||
 		c.cfg.Total > 0 && c.requests >= uint64(c.cfg.Total)
 	if !c.closing && !done {
-		c.sessions[i].startRequest(c.loop.Now())
+		c.sessions[i].request.open(c.loop.Now())
 	}
 }
 
@@ -257,7 +256,7 @@ func (c *Clients) arrive(uint64) {
 	}
 	now := c.loop.Now()
 	c.loop.After(c.gap.Draw(c.arrivals), c.hArrive, 0)
-	if c.cfg.MaxOpen > 0 && c.open+len(c.backlog)-c.backHead >= c.cfg.MaxOpen {
+	if c.cfg.MaxOpen > 0 && c.open+c.backlog.len() >= c.cfg.MaxOpen {
 		c.turnedAway++
 		if c.OnTurnedAway != nil {
 			c.OnTurnedAway()
@@ -267,67 +266,57 @@ func (c *Clients) arrive(uint64) {
 	if n := len(c.idle); n > 0 {
 		i := c.idle[n-1]
 		c.idle = c.idle[:n-1]
-		c.sessions[i].startRequest(now)
+		c.sessions[i].request.open(now)
 		return
 	}
-	c.backlog = append(c.backlog, now)
+	c.backlog.push(now)
 }
 
-// admit lets s execute, now or when the multiprogramming limit allows.
-func (c *Clients) admit(s *session) {
-	if c.cfg.MPL > 0 && c.running >= c.cfg.MPL {
-		s.state = stateAdmission
-		c.admission = append(c.admission, s)
-		return
-	}
-	c.running++
-	s.startAttempt()
-}
-
-// leave is called when s has ended a request.
-func (c *Clients) leave(s *session) {
-	c.vacate()
-	if c.closing {
-		return
-	}
-	if c.cfg.Rate == 0 {
-		d := c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(s.id)<<40|s.reqSeq))
-		if p, ok := s.prog.(txnproto.Pauser); ok {
+// scheduleNext arranges the next request of a session that has ended one.
+func (c *Clients) scheduleNext(s *session) {
+	switch {
+	case c.closing:
+	case c.cfg.Rate == 0:
+		d := c.cfg.Think.At(rng.Hash(c.thinkKey, s.request.key()))
+		if p, ok := s.request.prog.(txnproto.Pauser); ok {
 			d += p.PauseAfter()
 		}
 		c.pause(s, d)
-		return
-	}
-	if c.backHead < len(c.backlog) {
-		at := c.backlog[c.backHead]
-		c.backHead++
-		if c.backHead > 1024 && 2*c.backHead > len(c.backlog) {
-			c.backlog = append(c.backlog[:0], c.backlog[c.backHead:]...)
-			c.backHead = 0
-		}
-		s.startRequest(at)
-		return
-	}
-	c.idle = append(c.idle, s.id)
-}
-
-// vacate gives the place of a request that was executing to who has waited longest.
-func (c *Clients) vacate() {
-	c.running--
-	if c.admHead < len(c.admission) && !c.closing {
-		next := c.admission[c.admHead]
-		c.admHead++
-		if c.admHead > 1024 && 2*c.admHead > len(c.admission) {
-			c.admission = append(c.admission[:0], c.admission[c.admHead:]...)
-			c.admHead = 0
-		}
-		c.running++
-		// As an event of its own: requests that end without any event would nest.
-		c.loop.After(0, c.hAdmitted, uint64(next.id))
+	case c.backlog.len() > 0:
+		s.request.open(c.backlog.pop())
+	default:
+		c.idle = append(c.idle, s.id)
 	}
 }
 
+// requestOpened counts a new request and returns its ID.
+func (c *Clients) requestOpened() txnproto.RequestID {
+	c.requests++
+	c.open++
+	return txnproto.RequestID(c.requests)
+}
+
+// newTxnID returns the ID of a new attempt. IDs and timestamps share the counter.
+func (c *Clients) newTxnID() txnproto.TxnID { return txnproto.TxnID(c.NewTS()) }
+
+// result returns r in a shared buffer, so that passing it to a program does not allocate.
+func (c *Clients) result(r txnproto.Result) *txnproto.Result {
+	c.scratch = r
+	return &c.scratch
+}
+
+// declare returns the operations that p declares, in a shared buffer.
+func (c *Clients) declare(p txnproto.Declarer) []txnproto.Op {
+	c.declared = p.Declare(c.declared[:0])
+	return c.declared
+}
+
+// requestEnded counts and reports a request. After Close, only commits are reported.
 func (c *Clients) requestEnded(r *RequestRecord) {
+	c.open--
+	if c.closing && r.Ending != EndCommitted {
+		return
+	}
 	c.ended++
 	c.slowest = max(c.slowest, r.End.Sub(r.Arrival))
 	if r.Ending == EndCommitted {
@@ -349,65 +338,21 @@ func (c *Clients) meanLatency() time.Duration {
 
 // Deliver takes a message that has reached its client, and frees it.
 func (c *Clients) Deliver(m *wire.Message) {
-	s := c.sessions[m.Tx.Client]
-	switch m.Kind {
-	case wire.MsgReply:
-		s.reply(m)
-	case wire.MsgOutcome:
-		s.outcome(m)
-	case wire.MsgKilled:
-		s.killed(m)
-	case wire.MsgTimestampReply:
-		s.stamped(m)
-	case wire.MsgRequest:
-		s.arrived(m)
-	case wire.MsgResult:
-		s.back(m)
-	default:
-		panic("client: message to a client of kind " + m.Kind.String())
-	}
+	c.sessions[m.Tx.Client].router.receive(m)
 	c.pool.Free(m)
 }
 
 // NodeDown says that node answers nothing that has been asked of it so far.
 func (c *Clients) NodeDown(node txnproto.NodeID) {
 	for _, s := range c.sessions {
-		switch {
-		case s.runsAt(node):
-			s.strand()
-		case s.awaits(node):
-			s.expectTimeout()
-		}
+		s.router.onNodeDown(node)
 	}
 }
 
 // Unanswered says that m, a client's question or the answer to it, does not
 // arrive. If the client still waits for that, it waits for its timeout and then
 // goes on without. The caller keeps m.
-func (c *Clients) Unanswered(m *wire.Message) {
-	s := c.sessions[m.Tx.Client]
-	if s.waitNode >= 0 && s.tx.ID == m.Tx.ID && s.opSeq == m.OpSeq {
-		s.expectTimeout()
-	}
-}
-
-// expectTimeout lets what the session waits for time out.
-func (s *session) expectTimeout() {
-	c := s.c
-	at := max(s.sentAt.Add(c.cfg.RPCTimeout), c.loop.Now())
-	c.loop.At(at, c.hTimeout, uint64(s.id)<<32|uint64(uint32(s.opSeq))&0xffff<<16|s.tx16())
-}
-
-// tx16 marks the attempt in a timeout's argument.
-func (s *session) tx16() uint64 { return uint64(s.tx.ID) & 0xffff }
-
-func (c *Clients) timedOut(arg uint64) {
-	s := c.sessions[arg>>32]
-	if s.waitNode < 0 || s.tx16() != arg&0xffff || uint64(uint32(s.opSeq))&0xffff != arg>>16&0xffff {
-		return
-	}
-	s.unanswered()
-}
+func (c *Clients) Unanswered(m *wire.Message) { c.sessions[m.Tx.Client].router.onLost(m) }
 
 // Requests is how many requests have been opened; Ended how many have ended.
 func (c *Clients) Requests() uint64 { return c.requests }
@@ -445,46 +390,18 @@ func (c *Clients) Open() []OpenRequest {
 		if s.state == stateIdle {
 			continue
 		}
-		blocked, restarting := s.delays()
+		blocked, restarting := s.request.delays()
 		open = append(open, OpenRequest{
-			Request: s.tx.Request, Client: s.id, Class: s.tx.Class, Arrival: s.arrival,
-			Attempt: s.tx.Attempt, Reason: s.reason, Doing: s.doing(),
-			Blocked: blocked, Restarting: restarting, Pending: s.pending(),
+			Request: s.tx.Request, Client: s.id, Class: s.tx.Class, Arrival: s.request.arrival,
+			Attempt: s.tx.Attempt, Reason: s.request.lastAbort, Doing: s.activity(),
+			Blocked: blocked, Restarting: restarting, Pending: s.router.pending(),
 		})
 	}
-	for _, at := range c.backlog[c.backHead:] {
+	for _, at := range c.backlog.all() {
 		open = append(open, OpenRequest{Client: -1, Arrival: at, Doing: "queued"})
 	}
 	sort.SliceStable(open, func(i, j int) bool { return open[i].Arrival < open[j].Arrival })
 	return open
-}
-
-// DoingTimestamp is OpenRequest.Doing of an attempt that has asked the oracle.
-const DoingTimestamp = "waiting for a timestamp"
-
-func (s *session) doing() string {
-	switch s.state {
-	case stateIdle:
-		return "idle"
-	case stateAdmission:
-		return "waiting for admission"
-	case stateTimestamp:
-		return DoingTimestamp
-	case stateOp:
-		return s.op.Kind.String()
-	case stateThink:
-		return "thinking"
-	case stateTalk:
-		return "between two statements"
-	case stateCommit:
-		return "committing"
-	case stateBackoff:
-		return "backing off"
-	case stateAway:
-		return "on its way"
-	default:
-		panic("client: unknown session state")
-	}
 }
 
 // Close ends the run for the clients: no request and no attempt begins any
@@ -507,26 +424,7 @@ const (
 func (c *Clients) cutOff(from uint64) {
 	c.cut = min(int(from)+closeAtOnce, len(c.sessions))
 	for _, s := range c.sessions[from:c.cut] {
-		if s.goesOn() {
-			continue
-		}
-		switch s.state {
-		case stateTimestamp, stateOp, stateThink, stateTalk, stateBackoff:
-			c.loop.Cancel(s.timer)
-			s.abortBranches(txnproto.NoReason)
-			s.state = stateIdle
-			s.waitNode = -1
-		case stateAdmission:
-			s.state = stateIdle
-		case stateAway:
-			if !s.returning() {
-				s.c.loop.Cancel(s.timer)
-				s.state = stateIdle
-			}
-		case stateIdle, stateCommit:
-		default:
-			panic("client: unknown session state")
-		}
+		s.close()
 	}
 	if c.cut < len(c.sessions) {
 		c.loop.Schedule(c.loop.Now().Add(closeEvery), c.hCutOff, uint64(c.cut))
@@ -539,39 +437,17 @@ func (c *Clients) cutOff(from uint64) {
 // REQUIRES: Close was called.
 func (c *Clients) Busy() bool {
 	for ; c.rested < c.cut; c.rested++ {
-		if s := c.sessions[c.rested]; s.state == stateCommit || s.goesOn() || s.returning() {
+		if c.sessions[c.rested].mustFinish() {
 			return true
 		}
 	}
 	return c.cut < len(c.sessions)
 }
 
-// goesOn reports whether the attempt is not cut off by the end of the run.
-func (s *session) goesOn() bool {
-	return s.past && (s.state == stateOp || s.state == stateThink)
-}
-
-func sortRows(rows []txnproto.Row) {
-	sort.Slice(rows, func(i, j int) bool { return rows[i].Key < rows[j].Key })
-}
-
-func itoa(i int) string {
-	var b [20]byte
-	n := len(b)
-	for {
-		n--
-		b[n] = byte('0' + i%10)
-		i /= 10
-		if i == 0 {
-			return string(b[n:])
-		}
-	}
-}
-
 // Pausing reports whether a program pauses inside its transaction, for at least d.
 func (c *Clients) Pausing(d time.Duration) bool {
 	for _, s := range c.sessions {
-		if s.state == stateThink && s.act.Think >= d {
+		if s.state == stateThink && s.attempt.act.Think >= d {
 			return true
 		}
 	}
@@ -583,19 +459,15 @@ func (c *Clients) Pausing(d time.Duration) bool {
 func (c *Clients) Furthest() int {
 	most := 0
 	for _, s := range c.sessions {
-		switch s.state {
-		case stateTimestamp, stateOp, stateThink, stateTalk, stateCommit:
-			most = max(most, s.opsDone)
-		case stateIdle, stateAdmission, stateBackoff, stateAway:
-		default:
-			panic("client: unknown session state")
+		if s.state.inAttempt() {
+			most = max(most, s.attempt.opsDone)
 		}
 	}
 	return most
 }
 
 // AnyOpen reports whether a request is open.
-func (c *Clients) AnyOpen() bool { return c.open > 0 || c.backHead < len(c.backlog) }
+func (c *Clients) AnyOpen() bool { return c.open > 0 || c.backlog.len() > 0 }
 
 // Wake ends the pause that a client's program makes inside its transaction. It reports false
 // where there is none.
@@ -604,7 +476,7 @@ func (c *Clients) Wake(id txnproto.ClientID) bool {
 	if s.state != stateThink {
 		return false
 	}
-	c.loop.Cancel(s.timer)
-	s.advance(nil)
+	s.router.cancelTimer()
+	s.attempt.advance(nil)
 	return true
 }

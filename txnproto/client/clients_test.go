@@ -16,8 +16,8 @@ func TestAdmission(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(writeKey(0), toCommit), Config{Clients: 8, PerClient: 6, MPL: 2, Think: rng.Exponential(ms)})
 	for f.loop.Step() {
-		if f.clients.running > 2 {
-			t.Fatalf("%d execute at once", f.clients.running)
+		if f.clients.admission.running > 2 {
+			t.Fatalf("%d execute at once", f.clients.admission.running)
 		}
 	}
 	f.finish()
@@ -127,7 +127,7 @@ func TestOpenLoopTurnsAway(t *testing.T) {
 	if n := f.clients.TurnedAway(); n < 500 || n != refused {
 		t.Errorf("%d turned away, %d told", n, refused)
 	}
-	came := f.clients.Requests() + f.clients.TurnedAway() + uint64(len(f.clients.backlog)-f.clients.backHead)
+	came := f.clients.Requests() + f.clients.TurnedAway() + uint64(f.clients.backlog.len())
 	if came < 850 || came > 1150 {
 		t.Errorf("%d arrivals in a second", came)
 	}

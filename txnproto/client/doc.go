@@ -1,15 +1,17 @@
-// Package client is the clients of a run. Each has a session, which runs one request at
-// a time: it drives the request's program, sends its operations to the leaders of their
-// shards, asks a coordinator to commit, and tries again after an abort.
+// Package client implements the clients of a run. Each client has a session, which runs one
+// request at a time: it drives the request's program, sends its operations to the shard
+// leaders, commits, and retries after an abort.
 //
-//	Generator → Program              what a request does
+//	Generator → Program
 //	               ↕ Result, Action
-//	session: idle → admission → op ⇄ think → commit → idle
-//	               ↕ wire.Msg       └ aborted → backoff → op …
-//	             nodes
+//	request ──→ attempt ──→ committer      request:   admission and retry
+//	   ↕           ↕            ↕          attempt:   execution of the program
+//	remote ←──→ router ←────────┘          committer: one commitStrategy per attempt
+//	               ↕ wire.Message          remote:    requests that run at a node
+//	             nodes                     router:    messages, leaders and timers
 //
 // Invariants: an attempt has one outcome, whoever asks and however often. The parts of a
-// committed request's latency sum to it. What a request's first attempt sends does not
-// depend on the protocol: a message's Key says what it is by client, count of requests,
-// attempt and operation, so that two protocols are compared on the same draws.
+// committed request's latency sum to it. The messages of a request's first attempt do not
+// depend on the protocol: a message's Key is derived from the client, request count, attempt
+// and operation, so that protocols are compared on the same random draws.
 package client

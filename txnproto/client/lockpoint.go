@@ -79,73 +79,85 @@ func (g *Growth) CoversAll(ops []txnproto.Op) bool {
 	return true
 }
 
-// Of a session whose controllers let go of rows early:
+// lockPoint detects an attempt's lock point and announces it to the branches, for protocols
+// that release locks early.
+type lockPoint struct {
+	s           *session
+	held        Growth
+	ahead       []txnproto.Op // operations that may follow the current one
+	reached     bool          // with the current operation or earlier
+	unannounced bool          // reached, but the other branches do not know yet
+}
 
-// foretell looks, before the operation under way is sent, whether it is the attempt's
-// last that needs a lock.
-func (s *session) foretell() {
-	p, ok := s.prog.(txnproto.Foreteller)
+func (l *lockPoint) reset() {
+	l.held.Reset()
+	l.reached, l.unannounced = false, false
+}
+
+// undoTo forgets the locks acquired since mark.
+func (l *lockPoint) undoTo(mark int) { l.held.Undo(mark) }
+
+// beforeOp determines whether op is the last operation that needs a lock.
+func (l *lockPoint) beforeOp(op *txnproto.Op) {
+	s := l.s
+	p, ok := s.request.prog.(txnproto.Foreteller)
 	if !ok {
 		return
 	}
-	s.ahead = p.Ahead(s.ahead[:0])
-	for _, i := range s.several.left {
-		s.ahead = append(s.ahead, s.several.ops[i])
+	l.ahead = p.Ahead(l.ahead[:0])
+	for _, i := range s.batch.unsent {
+		l.ahead = append(l.ahead, s.batch.ops[i])
 	}
-	if s.past {
-		if !s.growth.Covers(&s.op) {
-			panic(fmt.Sprintf("client: %v attempts to %v key %d, which its program %T did not predeclare", s.tx.ID, s.op.Kind, s.op.Key, s.prog))
+	if l.reached {
+		if !l.held.Covers(op) {
+			panic(fmt.Sprintf("client: %v attempts to %v key %d, which its program %T did not predeclare", s.tx.ID, op.Kind, op.Key, p))
 		}
 		return
 	}
-	if s.op.Try {
-		return // it may bring no lock, and the next one will tell
+	if op.Try {
+		return // it may not obtain its lock; the next operation decides
 	}
-	mark := s.growth.Mark()
-	// Whether a read for update finds a row is not known yet.
-	s.growth.Note(&s.op, false)
-	s.past = s.growth.CoversAll(s.ahead)
-	s.growth.Undo(mark)
-	s.untold = s.past
+	mark := l.held.Mark()
+	l.held.Note(op, false) // whether a read for update finds a row is not known yet
+	l.reached = l.held.CoversAll(l.ahead)
+	l.held.Undo(mark)
+	l.unannounced = l.reached
 }
 
-// tellLockPoint writes into an operation's message what foretell has found. A scan over
-// several shards is the last with its last part.
-func (s *session) tellLockPoint(m *wire.Message) {
-	if !s.past || s.op.Kind == txnproto.Scan && s.untold && s.nextCovered() >= 0 {
+// annotate marks the current operation's message as at or past the lock point. A scan reaches
+// it at its last shard. REQUIRES: reached.
+func (l *lockPoint) annotate(m *wire.Message) {
+	if op := &l.s.attempt.op; op.Kind == txnproto.Scan && l.unannounced && nextShard(l.s.c.cluster, op, m.Shard) >= 0 {
 		return
 	}
+	l.announceIn(m)
+}
+
+// announceIn marks m and adds the operations that may still come at its shard.
+func (l *lockPoint) announceIn(m *wire.Message) {
 	m.LockPoint = true
-	s.addAhead(m)
-}
-
-// addAhead adds the operations that may still come at m's shard.
-func (s *session) addAhead(m *wire.Message) {
-	for i := range s.ahead {
-		if s.c.cluster.ShardOf(s.ahead[i].Key) == m.Shard {
-			m.Ahead = append(m.Ahead, s.ahead[i])
+	for i := range l.ahead {
+		if l.s.c.cluster.ShardOf(l.ahead[i].Key) == m.Shard {
+			m.Ahead = append(m.Ahead, l.ahead[i])
 		}
 	}
 }
 
-// grown takes the answer to an operation of the program: the locks it has brought, and,
-// when it was the last that needed one, the news for the other branches.
-func (s *session) grown(r *txnproto.Row) {
-	if !r.Skipped {
-		s.growth.Note(&s.op, r.Exists)
+// afterOp records the lock that op has obtained. At the lock point, it tells the other branches.
+func (l *lockPoint) afterOp(op *txnproto.Op, row *txnproto.Row) {
+	if !row.Skipped {
+		l.held.Note(op, row.Exists)
 	}
-	if !s.untold {
+	if !l.unannounced {
 		return
 	}
-	s.untold = false
-	for i := range s.visited {
-		b := &s.visited[i]
-		if b.Shard == s.opShard {
-			continue // it was told with the operation
+	l.unannounced = false
+	s := l.s
+	for i := range s.branches.list {
+		if b := &s.branches.list[i]; b.Shard != s.attempt.shard {
+			m := s.branches.newMessage(wire.MsgRelease, b)
+			l.announceIn(m)
+			s.router.send(m)
 		}
-		m := s.msg(wire.MsgRelease, b.Shard, b.node)
-		m.Slot, m.LockPoint = b.Slot, true
-		s.addAhead(m)
-		s.c.cluster.FromClient(s.id, m)
 	}
 }

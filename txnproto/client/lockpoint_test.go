@@ -116,7 +116,7 @@ func TestNobodyForetells(t *testing.T) {
 func TestForetoldWrongly(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(toCommit), Config{Clients: 1, PerClient: 1, Protocol: &txnproto.Protocol{Versioning: txnproto.VersionByExposure}})
-	f.clients.sessions[0].gen = liars{}
+	f.clients.sessions[0].request.gen = liars{}
 	defer func() {
 		if recover() == nil {
 			t.Error("no panic")

@@ -83,7 +83,7 @@ func TestCommitRecord(t *testing.T) {
 	})
 	f.start(w, Config{Clients: 1, PerClient: 1})
 	f.run(time.Second)
-	program = f.clients.sessions[0].prog.(*stepProgram)
+	program = f.clients.sessions[0].request.prog.(*stepProgram)
 	f.finish()
 	if len(f.commits) != 1 {
 		t.Fatalf("%d commits", len(f.commits))
@@ -154,7 +154,7 @@ func TestRetryBounds(t *testing.T) {
 		f.answer = func(m *wire.Message) bool { return refuse(m, c.reason) }
 		f.start(always(writeKey(0), toCommit), Config{Clients: 1, PerClient: 1, Retry: c.retry})
 		f.run(time.Second)
-		fresh := f.clients.sessions[0].prog.(*stepProgram).fresh
+		fresh := f.clients.sessions[0].request.prog.(*stepProgram).fresh
 		f.finish()
 		if len(f.requests) != 1 || f.requests[0].Ending != EndGivenUp || f.requests[0].Attempts != c.want {
 			t.Errorf("%s: %+v", c.name, f.requests)

@@ -57,7 +57,7 @@ func TestDeclared(t *testing.T) {
 		readKey(1), toCommit,
 	), Config{Clients: 1, PerClient: 1, Protocol: declares})
 	f.run(time.Second)
-	program := f.clients.sessions[0].prog.(*stepProgram)
+	program := f.clients.sessions[0].request.prog.(*stepProgram)
 	f.finish()
 	compareText(t, f.messagesOf(1), `
 0s op s1, lock-shared 0, lock-shared 3

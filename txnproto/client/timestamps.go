@@ -10,7 +10,6 @@ import (
 	"interleave/sim/clock"
 	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/wire"
 )
 
 // TimestampSource is where timestamps come from.
@@ -82,10 +81,9 @@ func (c *Clients) clockStamp(reading event.Time) txnproto.Timestamp {
 	return txnproto.Timestamp(ns << clientBits(len(c.sessions)))
 }
 
-// readClock draws the session's next timestamp from its clock.
-func (c *Clients) readClock(s *session) txnproto.Timestamp {
-	s.reading = max(c.cfg.Stamping.Clocks.Read(int(s.id), c.loop.Now()), s.reading+1)
-	ts := c.clockStamp(s.reading) + txnproto.Timestamp(s.id)
+// newClockTS draws the timestamp for a reading of a client's clock.
+func (c *Clients) newClockTS(id txnproto.ClientID, reading event.Time) txnproto.Timestamp {
+	ts := c.clockStamp(reading) + txnproto.Timestamp(id)
 	c.newest = max(c.newest, ts)
 	return ts
 }
@@ -108,18 +106,6 @@ func (c *Clients) NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.
 // when it drew ts; 0 when it is past that.
 func (c *Clients) Behind(n txnproto.NodeID, ts txnproto.Timestamp) time.Duration {
 	return max(c.readingOf(ts).Sub(c.cfg.Stamping.NodeClocks.Read(int(n), c.loop.Now())), 0)
-}
-
-// seen makes the session's next timestamp newer than that of its own commit.
-func (s *session) seen(commit txnproto.Timestamp) {
-	if s.c.fromClock() && commit != 0 {
-		s.reading = max(s.reading, s.c.readingOf(commit))
-	}
-}
-
-// moveOn sets the session's clock past a timestamp that the session was too late for.
-func (c *Clients) moveOn(s *session, met txnproto.Timestamp) {
-	c.cfg.Stamping.Clocks.MoveOn(int(s.id), c.loop.Now(), c.readingOf(met)+1)
 }
 
 // NewTS draws a timestamp from the counter: newer than all drawn from it before.
@@ -145,99 +131,9 @@ func (c *Clients) OldestTS() txnproto.Timestamp {
 		oldest = c.clockStamp(c.loop.Now().Add(-c.cfg.Stamping.Clocks.Bound()))
 	}
 	for _, s := range c.sessions {
-		if s.state == stateTimestamp || s.state == stateOp || s.state == stateThink || s.state == stateTalk || s.state == stateCommit {
+		if s.state.inAttempt() {
 			oldest = min(oldest, s.tx.TS)
 		}
 	}
 	return oldest
-}
-
-// stampAttempt gives the attempt its timestamp. It reports false when that has to be
-// asked for; until it is there, TS is one that it is sure to be newer than.
-func (s *session) stampAttempt() bool {
-	draws := s.c.cfg.Protocol.Draws
-	s.tx.TS = txnproto.Timestamp(s.tx.ID)
-	first := s.tx.Attempt == 1
-	switch s.c.cfg.Stamping.Source {
-	case FromCounter:
-	case FromClock:
-		if draws != 0 {
-			s.tx.TS = s.c.readClock(s)
-		}
-	case FromOracle:
-		if draws&txnproto.DrawsBegin != 0 || draws&txnproto.DrawsFirst != 0 && first || draws&txnproto.DrawsReader != 0 && s.tx.ReadOnly {
-			s.askTimestamp()
-			return false
-		}
-	default:
-		panic("client: unknown source of timestamps")
-	}
-	if first {
-		s.tx.FirstTS = s.tx.TS
-	}
-	return true
-}
-
-// stampStatement reports false when the operation under way has to wait for a
-// timestamp of its own, its snapshot, which it asks for.
-func (s *session) stampStatement() bool {
-	cfg := &s.c.cfg
-	if s.op.Named.OnTable() {
-		s.beforeTableLock()
-		return true
-	}
-	if s.openStatement(); s.statement != 0 {
-		if s.op.Snapshot = s.statement; s.op.Newest {
-			s.op.Snapshot = txnproto.Version(s.c.NewestTS())
-		}
-		return true
-	}
-	if cfg.Stamping.Source != FromOracle || cfg.Protocol.Draws&txnproto.DrawsStatement == 0 || s.op.Kind != txnproto.Read && s.op.Kind != txnproto.Scan {
-		return true
-	}
-	s.askTimestamp()
-	return false
-}
-
-// beforeTableLock follows PostgreSQL: a statement's snapshot is taken once it has its table locks,
-// and the transaction's before its first statement other than LOCK TABLE.
-func (s *session) beforeTableLock() {
-	if s.op.Newest {
-		s.lockedOnly = s.lockedOnly || len(s.visited) == 0
-		return
-	}
-	open := s.statement
-	s.openStatement()
-	s.statement = open
-}
-
-// askTimestamp asks the oracle.
-func (s *session) askTimestamp() {
-	s.state = stateTimestamp
-	s.waitNode = -1 // the oracle does not fail
-	s.sentAt = s.now()
-	m := s.msg(wire.MsgTimestamp, -1, -1)
-	m.Coord = -1
-	s.c.cluster.AskOracle(s.id, m)
-}
-
-// stamped takes the oracle's answer and goes on with what needed it.
-func (s *session) stamped(m *wire.Message) {
-	if s.state != stateTimestamp || m.Tx.ID != s.tx.ID || m.OpSeq != s.opSeq {
-		return // of an attempt that is over
-	}
-	s.cur[wire.PartTimestamp] += s.now().Sub(s.sentAt)
-	if s.begun {
-		s.op.Snapshot = txnproto.Version(m.Tx.TS)
-		if s.conductor != nil {
-			s.statement = s.op.Snapshot
-		}
-		s.runOp()
-		return
-	}
-	s.tx.TS = m.Tx.TS
-	if s.tx.Attempt == 1 {
-		s.tx.FirstTS = s.tx.TS
-	}
-	s.goOn()
 }

@@ -30,7 +30,7 @@ func TestSeveral(t *testing.T) {
 2.1ms op s1, read 0, update 2=0
 4.2ms commit s1
 `)
-	program := f.clients.sessions[0].prog.(*stepProgram)
+	program := f.clients.sessions[0].request.prog.(*stepProgram)
 	var keys []txnproto.Key
 	for _, r := range program.last[0].Rows {
 		keys = append(keys, r.Key)
@@ -123,7 +123,7 @@ func TestPipeline(t *testing.T) {
 4.2ms commit s2
 `)
 	var keys []txnproto.Key
-	for _, r := range f.clients.sessions[0].prog.(*stepProgram).last[0].Rows {
+	for _, r := range f.clients.sessions[0].request.prog.(*stepProgram).last[0].Rows {
 		keys = append(keys, r.Key)
 	}
 	if d := cmp.Diff([]txnproto.Key{3, 0, 5}, keys); d != "" {
@@ -179,7 +179,7 @@ func TestSeveralOneByOne(t *testing.T) {
 	f.run(time.Second)
 	f.finish()
 	var keys []txnproto.Key
-	for _, r := range f.clients.sessions[0].prog.(*stepProgram).last[0].Rows {
+	for _, r := range f.clients.sessions[0].request.prog.(*stepProgram).last[0].Rows {
 		keys = append(keys, r.Key)
 	}
 	if d := cmp.Diff([]txnproto.Key{3, 0, 5}, keys); d != "" {

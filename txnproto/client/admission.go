@@ -1,0 +1,49 @@
+package client
+
+// admission enforces the multiprogramming limit (Config.MPL) across all sessions.
+type admission struct {
+	c       *Clients
+	running int // requests that hold a slot
+	queue   fifo[*session]
+}
+
+// acquire starts the session's next attempt as soon as a slot is free.
+func (a *admission) acquire(s *session) {
+	if limit := a.c.cfg.MPL; limit > 0 && a.running >= limit {
+		s.state = stateAdmission
+		a.queue.push(s)
+		return
+	}
+	a.running++
+	s.request.startAttempt()
+}
+
+// release passes a slot to the request that has waited longest.
+func (a *admission) release() {
+	if a.queue.len() == 0 || a.c.closing {
+		a.running--
+		return
+	}
+	// Use a separate event: requests that end without any event would otherwise recurse.
+	a.c.loop.After(0, a.c.hAdmitted, uint64(a.queue.pop().id))
+}
+
+// fifo is a queue that reuses its memory.
+type fifo[T any] struct {
+	items []T
+	head  int
+}
+
+func (q *fifo[T]) len() int { return len(q.items) - q.head }
+func (q *fifo[T]) all() []T { return q.items[q.head:] }
+func (q *fifo[T]) push(v T) { q.items = append(q.items, v) }
+
+// pop removes the oldest item. REQUIRES: there is one.
+func (q *fifo[T]) pop() T {
+	v := q.items[q.head]
+	q.head++
+	if q.head > 1024 && 2*q.head > len(q.items) {
+		q.items, q.head = append(q.items[:0], q.all()...), 0
+	}
+	return v
+}

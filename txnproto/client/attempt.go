@@ -1,0 +1,441 @@
+package client
+
+import (
+	"time"
+
+	"interleave/sim/event"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// opPhase says which component has issued the current operation, and so receives its reply.
+type opPhase uint8
+
+const (
+	phaseProgram        opPhase = iota // a single-row operation of the program
+	phaseScan                          // a scan, one shard at a time
+	phaseBatch                         // independent operations of the program
+	phaseLocking                       // acquiring predeclared locks
+	phaseFetching                      // reading a row that was locked without its value
+	phaseFlushing                      // sending buffered writes before the commit
+	phaseRollingBack                   // rolling back to a savepoint, one branch at a time
+	phaseDryRun                        // discovering the program's read and write set
+	phaseReconnaissance                // discovering the rows in declared ranges
+	phaseSequencing                    // obtaining a position in the global order
+	phaseSubmitting                    // submitting the whole attempt; see deterministicCommit
+)
+
+// attempt executes the program once, up to its commit or abort. It sends the operations, both
+// the program's and those of the components in session, and hands out the replies.
+type attempt struct {
+	s *session
+
+	begin   event.Time
+	parts   wire.Parts // latency so far
+	opsDone int
+
+	phase   opPhase
+	act     txnproto.Action  // the program's latest step
+	op      txnproto.Op      // the current operation
+	shard   txnproto.ShardID // of op
+	carried []txnproto.Op    // operations of the next message, if it carries several
+
+	scanRows []txnproto.Row // of the shards that the current scan has visited
+}
+
+// start begins the attempt that session.tx describes.
+func (a *attempt) start() {
+	s := a.s
+	a.begin, a.parts, a.opsDone = s.now(), wire.Parts{}, 0
+	a.phase, a.carried = phaseProgram, a.carried[:0]
+	s.router.reset()
+	s.commit.reset()
+	s.branches.clear()
+	s.reads.reset()
+	s.batch.reset()
+	s.savepoints.reset()
+	s.lockPoint.reset()
+	s.dryRun.reset()
+	a.startProgram()
+	s.tx.ReadOnly = s.c.cfg.Protocol.TellReadOnly && a.declaresReadOnly()
+	s.tx.Place = 0
+	if s.timestamps.stampAttempt() {
+		a.execute()
+	}
+}
+
+// startProgram rewinds the program.
+func (a *attempt) startProgram() {
+	s := a.s
+	s.request.prog.Start(s.tx.Attempt, s.c.cfg.Retry.FreshKeys && s.tx.Attempt > 1)
+	if c := s.request.conductor; c != nil {
+		s.tx.Level = c.Level()
+	}
+}
+
+// declaresReadOnly reports whether the program declares that it writes nothing.
+func (a *attempt) declaresReadOnly() bool {
+	prog := a.s.request.prog
+	p, ok := prog.(txnproto.Declarer)
+	if !ok {
+		r, ok := prog.(txnproto.Reader)
+		return ok && r.OnlyReads()
+	}
+	ops := a.s.c.declare(p)
+	for i := range ops {
+		if k := ops[i].Kind; k != txnproto.Read && k != txnproto.Scan {
+			return false
+		}
+	}
+	return true
+}
+
+// execute runs the program, after whatever the protocol must do with its read and write set.
+// REQUIRES: the attempt has its timestamp.
+func (a *attempt) execute() {
+	s := a.s
+	protocol := s.c.cfg.Protocol
+	if !protocol.Declares && !protocol.Sequenced {
+		a.advance(nil)
+		return
+	}
+	declared := s.dryRun.ops
+	if p, ok := s.request.prog.(txnproto.Declarer); ok {
+		declared = s.c.declare(p)
+	} else if !s.dryRun.done {
+		s.dryRun.start() // calls execute again
+		return
+	}
+	if protocol.Declares {
+		s.locks.acquire(declared)
+		return
+	}
+	s.sequencer.start(declared)
+}
+
+// nextStep asks the program for its next step, whose arguments it leaves in act.
+func (a *attempt) nextStep(last *txnproto.Result) txnproto.Step {
+	return a.s.request.prog.Next(last, &a.act)
+}
+
+// advance performs the program's next step.
+func (a *attempt) advance(last *txnproto.Result) {
+	s := a.s
+	a.phase = phaseProgram
+	switch a.nextStep(last) {
+	case txnproto.StepOp:
+		a.beginOp()
+	case txnproto.StepOps:
+		s.batch.start(a.act.Ops)
+	case txnproto.StepThink:
+		if s.dryRun.active {
+			a.advance(nil)
+			return
+		}
+		s.state = stateThink
+		a.parts[wire.PartThink] += a.act.Think
+		s.router.setTimer(a.act.Think, s.c.hThought)
+	case txnproto.StepCommit:
+		switch {
+		case s.dryRun.active:
+			s.dryRun.finish()
+		case s.cache.dirty():
+			s.locks.flushWrites()
+		default:
+			s.commit.start()
+		}
+	case txnproto.StepRollback:
+		if s.dryRun.active {
+			s.dryRun.finish()
+			return
+		}
+		s.branches.abortAll(txnproto.NoReason)
+		s.request.onFinished(EndRolledBack)
+	case txnproto.StepSavepoint:
+		s.savepoints.set(a.act.Savepoint)
+		a.advance(nil)
+	case txnproto.StepRollbackTo:
+		s.savepoints.rollBackTo(a.act.Savepoint)
+	case txnproto.StepTalk:
+		s.timestamps.endStatement()
+		if s.remote.active() && !s.dryRun.active {
+			s.remote.sendStatementResult()
+			return
+		}
+		a.advance(nil)
+	default:
+		panic("client: unknown step")
+	}
+}
+
+// beginOp begins the program's operation, act.Op.
+func (a *attempt) beginOp() {
+	s := a.s
+	a.op = a.act.Op
+	if s.dryRun.active {
+		s.dryRun.run(&a.act.Op)
+		return
+	}
+	if s.c.cfg.Protocol.Exposes() {
+		s.lockPoint.beforeOp(&a.op)
+	}
+	if snapshot, ok := s.timestamps.snapshotFor(&a.op); ok {
+		a.runAt(snapshot)
+	}
+}
+
+// beginSingle begins an operation of a batch as if the program had issued it alone.
+func (a *attempt) beginSingle(op *txnproto.Op) {
+	a.act.Op = *op
+	a.beginOp()
+}
+
+// runAt runs the current operation on the given snapshot.
+func (a *attempt) runAt(snapshot txnproto.Version) {
+	a.op.Snapshot = snapshot
+	a.run()
+}
+
+// run runs the current operation, at the client if its row is cached.
+func (a *attempt) run() {
+	switch s := a.s; {
+	case s.cache.active() && s.locks.runLocally(&a.op):
+	case a.op.Kind == txnproto.Scan:
+		a.startScan()
+	default:
+		a.send(s.c.cluster.ShardOf(a.op.Key))
+	}
+}
+
+// complete passes the result of an operation to the program, or to the batch that it is part of.
+func (a *attempt) complete(r *txnproto.Result) {
+	a.phase = phaseProgram
+	if a.s.batch.active() {
+		a.s.batch.onResult(r)
+		return
+	}
+	a.advance(r)
+}
+
+// setOp replaces the current operation.
+func (a *attempt) setOp(phase opPhase, op *txnproto.Op) { a.phase, a.op = phase, *op }
+
+// countOps counts completed operations of the program.
+func (a *attempt) countOps(n int) { a.opsDone += n }
+
+// issue sends a component's operation to shard.
+func (a *attempt) issue(phase opPhase, shard txnproto.ShardID, op *txnproto.Op) {
+	a.setOp(phase, op)
+	a.send(shard)
+}
+
+// carry adds op to the next message.
+func (a *attempt) carry(op *txnproto.Op) { a.carried = append(a.carried, *op) }
+
+// issueCarried sends the carried operations to shard. REQUIRES: there is one.
+func (a *attempt) issueCarried(phase opPhase, shard txnproto.ShardID) {
+	a.issue(phase, shard, &a.carried[0])
+}
+
+// issueParallel is issueCarried for one of several messages in the same call.
+// REQUIRES: shard has a leader.
+func (a *attempt) issueParallel(phase opPhase, shard txnproto.ShardID) {
+	a.setOp(phase, &a.carried[0])
+	a.shard = shard
+	a.s.router.addParallel()
+	a.transmit()
+}
+
+// send sends the current operation to shard, as a new call.
+func (a *attempt) send(shard txnproto.ShardID) {
+	a.shard = shard
+	a.s.router.nextCall()
+	a.transmit()
+}
+
+// transmit sends the current operation to its shard's leader, or waits until there is one.
+func (a *attempt) transmit() {
+	s := a.s
+	node, ok := s.router.leader(a.shard)
+	if !ok {
+		a.awaitLeader(a.phase)
+		return
+	}
+	s.state = stateOp
+	m := s.router.newMessage(wire.MsgOp, a.shard, node)
+	m.Op = a.op
+	if a.op.Kind == txnproto.Reconnoitre { // creates no branch
+		s.router.call(m)
+		return
+	}
+	if a.op.Kind == txnproto.Sequence {
+		s.sequencer.attachClaims(m)
+	}
+	if len(a.carried) > 0 {
+		m.Carry(a.carried)
+		a.carried = a.carried[:0]
+	}
+	if s.lockPoint.reached {
+		s.lockPoint.annotate(m)
+	}
+	s.branches.callOp(m)
+}
+
+// awaitLeader postpones the operation of the given phase; resend continues it.
+func (a *attempt) awaitLeader(phase opPhase) {
+	a.phase, a.s.state = phase, stateOp
+	a.s.router.pollLeader()
+}
+
+// resend retries what awaitLeader postponed.
+func (a *attempt) resend() {
+	switch {
+	case a.phase == phaseBatch && len(a.carried) == 0:
+		a.s.batch.sendParallel()
+	case a.phase == phaseSubmitting:
+		a.s.commit.restart()
+	default:
+		a.transmit()
+	}
+}
+
+// onPartialReply handles a successful reply to parallel calls that is not the last. Only the
+// last counts towards latency, since the others overlap with it.
+func (a *attempt) onPartialReply(m *wire.Message) {
+	if a.phase == phaseBatch {
+		a.s.batch.collect(m)
+	}
+}
+
+// onReply handles the reply that ends the current call.
+func (a *attempt) onReply(m *wire.Message) {
+	s := a.s
+	a.chargeCall(m)
+	switch {
+	case m.Reason != txnproto.NoReason && !m.Refused:
+		a.op = m.Op // in a batch, the operation that failed
+		s.branches.remove(m.Shard)
+		s.timestamps.catchUp(m)
+		a.abort(m.Reason)
+	case a.phase == phaseReconnaissance:
+		s.sequencer.onReconnaissanceReply(m)
+	case a.phase == phaseDryRun:
+		s.dryRun.onReply(m)
+	default:
+		b := s.branches.noteReply(m)
+		s.reads.noteValidAt(m.Met)
+		if m.Refused {
+			a.onRefused(b, m)
+			return
+		}
+		b.noteOp(a.op.Kind)
+		a.onGranted(m)
+	}
+}
+
+// onGranted passes a successful reply to the component that issued the operation.
+func (a *attempt) onGranted(m *wire.Message) {
+	switch s := a.s; a.phase {
+	case phaseProgram:
+		s.reads.noteSQL(&m.Op, &m.Result.Row, s.c.cluster)
+		s.reads.noteRead(&a.op, &m.Result.Row)
+		a.opsDone++
+		if s.c.cfg.Protocol.Exposes() {
+			s.lockPoint.afterOp(&a.op, &m.Result.Row)
+		}
+		s.c.scratch = m.Result
+		a.complete(&s.c.scratch)
+	case phaseScan:
+		a.onScanReply(m)
+	case phaseBatch:
+		s.batch.onReply(m)
+	case phaseLocking:
+		s.locks.onLockReply(m)
+	case phaseFetching:
+		s.locks.onFetchReply(m)
+		a.setOp(phaseProgram, &a.act.Op)
+		a.run()
+	case phaseFlushing:
+		a.phase = phaseProgram
+		s.router.endParallel()
+		s.commit.start()
+	case phaseRollingBack:
+		s.savepoints.rollBackNextBranch()
+	case phaseSequencing:
+		s.tx.Place = txnproto.Place(m.Op.Value)
+		a.advance(nil)
+	default:
+		panic("client: unknown phase of a session")
+	}
+}
+
+// onRefused tells the program that an operation failed without aborting the attempt. The row
+// that caused a constraint violation counts as read.
+func (a *attempt) onRefused(b *branch, m *wire.Message) {
+	s := a.s
+	if a.phase == phaseBatch {
+		s.batch.collect(m)
+		b.markWritten() // conservatively
+	}
+	if m.Reason == txnproto.Constraint && !m.Op.SQL.Has(txnproto.FromSQL) { // see txnproto.LeftSnapshot
+		s.reads.noteRead(&m.Op, &m.Result.Row)
+	}
+	a.complete(s.c.result(txnproto.Result{Row: m.Result.Row, Refused: m.Reason}))
+}
+
+// onKilled handles the notice that a shard's controller has aborted the attempt.
+func (a *attempt) onKilled(reason txnproto.AbortReason) {
+	s := a.s
+	if !s.state.inAttempt() || s.state == stateCommit {
+		return // it has ended, or the commit's outcome will report the abort
+	}
+	if s.state == stateStatement {
+		s.remote.detach() // the notice reaches the client
+	}
+	s.router.cancelTimer()
+	s.request.chargeLostWait(s.router.pending()) // no reply accounts for a victim's wait
+	a.abort(reason)
+}
+
+// abort ends the attempt at all its branches.
+func (a *attempt) abort(reason txnproto.AbortReason) {
+	a.s.branches.abortAll(reason)
+	a.s.request.onAborted(reason)
+}
+
+// abortOp aborts the attempt because the current operation has failed at the client.
+func (a *attempt) abortOp(reason txnproto.AbortReason) {
+	a.s.state = stateOp
+	a.abort(reason)
+}
+
+// charge adds d to one part of the attempt's latency.
+func (a *attempt) charge(p wire.Part, d time.Duration) { a.parts[p] += d }
+
+// chargeCall adds the latency of the call that m answers.
+func (a *attempt) chargeCall(m *wire.Message) { a.s.router.addLatency(&a.parts, m) }
+
+// chargeRemainder makes the parts of a finished attempt sum to its duration. They already do
+// without faults; time lost on a crashed node counts as replication.
+func (a *attempt) chargeRemainder() {
+	a.parts[wire.PartReplication] += a.s.now().Sub(a.begin) - a.parts.Sum()
+}
+
+// report passes the ended attempt to the observer. more says that its request continues with
+// another transaction.
+func (a *attempt) report(o txnproto.Outcome, reason txnproto.AbortReason, more bool) {
+	s := a.s
+	if s.c.closing && o != txnproto.Committed {
+		return // cancelled by the end of the run, not aborted
+	}
+	rec := &s.c.attemptRecord
+	*rec = AttemptRecord{
+		Txn: s.tx.ID, Request: s.tx.Request, Client: s.id, Class: s.tx.Class, Attempt: s.tx.Attempt,
+		Begin: a.begin, End: s.now(), Outcome: o, Reason: reason, GoesOn: more, Ops: a.opsDone,
+	}
+	onRow := a.phase == phaseProgram || a.phase == phaseLocking || a.phase == phaseBatch
+	if o == txnproto.Aborted && reason != txnproto.NoReason && s.state == stateOp && onRow {
+		rec.Key, rec.KeyKnown = a.op.Key, true
+	}
+	s.c.cfg.Observer.AttemptEnded(rec)
+}

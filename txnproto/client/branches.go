@@ -1,0 +1,174 @@
+package client
+
+import (
+	"slices"
+
+	"interleave/sim/event"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// branch is the part of an attempt at one shard.
+type branch struct {
+	wire.Participant
+	node     txnproto.NodeID // the leader at the latest operation; noNode if none has been sent
+	arriveAt event.Time      // arrival time of the latest operation
+	locked   bool            // it has read rows for update, and so may hold locks
+}
+
+// noteOp records a successful operation.
+func (b *branch) noteOp(kind txnproto.OpKind) {
+	b.Wrote = b.Wrote || kind.Writes()
+	b.locked = b.locked || kind == txnproto.ReadForUpdate
+}
+
+func (b *branch) markWritten() { b.Wrote = true }
+
+// branchSet tracks the shards that must learn how the attempt ends, in order of first access.
+type branchSet struct {
+	s    *session
+	list []branch
+}
+
+func (bs *branchSet) clear() { bs.list = bs.list[:0] }
+
+// find returns the branch at shard, or nil.
+func (bs *branchSet) find(shard txnproto.ShardID) *branch {
+	for i := range bs.list {
+		if bs.list[i].Shard == shard {
+			return &bs.list[i]
+		}
+	}
+	return nil
+}
+
+// add returns the branch at shard, creating it if necessary.
+func (bs *branchSet) add(shard txnproto.ShardID) *branch {
+	if b := bs.find(shard); b != nil {
+		return b
+	}
+	bs.list = append(bs.list, branch{Participant: wire.Participant{Shard: shard, Slot: -1}, node: noNode})
+	return &bs.list[len(bs.list)-1]
+}
+
+// remove forgets a branch that has ended at its shard.
+func (bs *branchSet) remove(shard txnproto.ShardID) {
+	bs.list = slices.DeleteFunc(bs.list, func(b branch) bool { return b.Shard == shard })
+}
+
+// anyAt reports whether a branch is at node.
+func (bs *branchSet) anyAt(node txnproto.NodeID) bool {
+	return slices.ContainsFunc(bs.list, func(b branch) bool { return b.node == node })
+}
+
+// firstWriter returns the index of the first branch that has written, or -1.
+func (bs *branchSet) firstWriter() int {
+	return slices.IndexFunc(bs.list, func(b branch) bool { return b.Wrote })
+}
+
+// callOp sends the operation m within the branch at its shard.
+func (bs *branchSet) callOp(m *wire.Message) {
+	b := bs.add(m.Shard)
+	b.node, m.Slot = m.Node, b.Slot
+	b.arriveAt = bs.s.router.call(m)
+}
+
+// noteReply records the slot that the shard has assigned, and returns the branch.
+func (bs *branchSet) noteReply(m *wire.Message) *branch {
+	b := bs.find(m.Shard)
+	b.Slot = m.Slot
+	return b
+}
+
+// newMessage returns a message addressed to b.
+func (bs *branchSet) newMessage(k wire.MsgKind, b *branch) *wire.Message {
+	m := bs.s.router.newMessage(k, b.Shard, b.node)
+	m.Slot = b.Slot
+	return m
+}
+
+// attachParticipants lists all branches in m.
+func (bs *branchSet) attachParticipants(m *wire.Message) {
+	for i := range bs.list {
+		m.Participants = append(m.Participants, bs.list[i].Participant)
+	}
+}
+
+// chooseCoordinator moves the coordinator's branch to the front and returns it: the first that
+// has written, or else the first.
+func (bs *branchSet) chooseCoordinator() *branch {
+	if i := bs.firstWriter(); i > 0 {
+		b := bs.list[i]
+		copy(bs.list[1:i+1], bs.list[:i])
+		bs.list[0] = b
+	}
+	return &bs.list[0]
+}
+
+// endAll tells every branch that the attempt has committed, without waiting for replies.
+func (bs *branchSet) endAll() {
+	for i := range bs.list {
+		bs.s.router.send(bs.newMessage(wire.MsgEnd, &bs.list[i]))
+	}
+	bs.clear()
+}
+
+// endReadOnly ends and removes the branches that have neither written nor locked. A branch
+// with locks must keep them until it is prepared.
+func (bs *branchSet) endReadOnly() {
+	kept := bs.list[:0]
+	for i := range bs.list {
+		if b := &bs.list[i]; b.Wrote || b.locked {
+			kept = append(kept, *b)
+		} else {
+			bs.s.router.send(bs.newMessage(wire.MsgEnd, b))
+		}
+	}
+	bs.list = kept
+}
+
+// abortAll aborts every branch. NoReason means a rollback by the program.
+func (bs *branchSet) abortAll(reason txnproto.AbortReason) {
+	for i := range bs.list {
+		b := &bs.list[i]
+		if b.node == noNode {
+			bs.releaseClaims(b.Shard, reason)
+			continue
+		}
+		m := bs.newMessage(wire.MsgAbort, b)
+		m.Reason = reason
+		bs.s.router.sendAfter(b.arriveAt, m) // the abort must not overtake an operation
+	}
+	bs.clear()
+}
+
+// releaseUnused removes the branches that were claimed but never accessed. They take no part in
+// the commit.
+func (bs *branchSet) releaseUnused() {
+	kept := bs.list[:0]
+	for i := range bs.list {
+		if b := &bs.list[i]; b.node != noNode {
+			kept = append(kept, *b)
+		} else {
+			bs.releaseClaims(b.Shard, txnproto.NoReason)
+		}
+	}
+	bs.list = kept
+}
+
+// releaseClaims tells a shard that the attempt will not access it. A shard without a leader
+// needs no message, because its next leader does not know the claims.
+func (bs *branchSet) releaseClaims(shard txnproto.ShardID, reason txnproto.AbortReason) {
+	rt := &bs.s.router
+	if node, ok := rt.leader(shard); ok {
+		m := rt.newMessage(wire.MsgAbort, shard, node)
+		m.Reason = reason
+		rt.send(m)
+	}
+}
+
+// replaceWith makes the shard that reports a submitted attempt's outcome its only branch.
+func (bs *branchSet) replaceWith(shard txnproto.ShardID, node txnproto.NodeID) {
+	bs.clear()
+	bs.add(shard).node = node
+}

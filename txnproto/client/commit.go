@@ -1,0 +1,93 @@
+package client
+
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// commitStrategy is one way of obtaining an attempt's outcome:
+//
+//	localCommit          read-only, and the reads cannot be invalidated: no round trip
+//	readValidation       read-only on several shards: one parallel round
+//	coordinatedCommit    single-shard commit, two-phase commit or coordinator log
+//	deterministicCommit  Calvin: the shards execute the whole attempt in a global order
+//
+// Strategies have no state of their own. Each ends in request.onFinished or attempt.abort.
+type commitStrategy interface {
+	// start sends the commit request.
+	start(s *session)
+	// onReply handles a reply that belongs to the attempt.
+	onReply(s *session, m *wire.Message)
+	// resolve continues when no outcome has arrived, after a timeout or a leader poll.
+	resolve(s *session)
+}
+
+// committer chooses an attempt's commit strategy, runs it, and records the commit.
+type committer struct {
+	s           *session
+	strategy    commitStrategy // valid in stateCommit and phaseSubmitting
+	rowsWritten int32          // as reported with the outcome; -1: unknown
+}
+
+func (c *committer) reset() { c.rowsWritten = 0 }
+
+// start commits an attempt whose program has run to its end.
+func (c *committer) start() {
+	if c.s.c.cfg.Protocol.Sequenced {
+		c.s.branches.releaseUnused()
+	}
+	c.startWith(c.choose())
+}
+
+// choose returns the cheapest strategy that is correct for the attempt.
+func (c *committer) choose() commitStrategy {
+	s := c.s
+	p, shards := s.c.cfg.Protocol, len(s.branches.list)
+	switch {
+	case s.branches.firstWriter() >= 0:
+		return coordinatedCommit{}
+	case shards == 0 || readsAreFinal(p.Reads, shards, s.tx.ReadOnly):
+		return localCommit{}
+	case shards == 1 || p.Agree != nil && p.Reads != txnproto.ReadsTimed:
+		return coordinatedCommit{} // one shard validates alone, or the protocol needs votes
+	default:
+		return readValidation{}
+	}
+}
+
+// startWith commits with the given strategy.
+func (c *committer) startWith(strategy commitStrategy) {
+	c.strategy = strategy
+	c.restart()
+}
+
+// restart starts the chosen strategy, which has sent nothing so far.
+func (c *committer) restart() {
+	c.s.state = stateCommit
+	c.strategy.start(c.s)
+}
+
+func (c *committer) onReply(m *wire.Message) { c.strategy.onReply(c.s, m) }
+func (c *committer) resolve()                { c.strategy.resolve(c.s) }
+
+// onCommitted handles a shard's report that the attempt has committed.
+func (c *committer) onCommitted(m *wire.Message) {
+	c.rowsWritten = m.Wrote
+	c.s.timestamps.observeCommit(m.Tx.CommitTS)
+	c.s.request.onFinished(EndCommitted)
+}
+
+// record adds the committed attempt to the history.
+func (c *committer) record() {
+	s := c.s
+	recorder := s.c.cfg.Recorder
+	if recorder == nil {
+		return
+	}
+	s.c.commitRecord = CommitRecord{
+		Txn: s.tx.ID, Request: s.tx.Request, Client: s.id, Class: s.tx.Class,
+		Begin: s.attempt.begin, End: s.now(), Wrote: int(c.rowsWritten), Reads: s.reads.rows, Scans: s.reads.scans,
+		Level: s.tx.Level, Earlier: s.request.finishedTxns, LeftSnapshot: s.reads.leftSnapshot, DirtyReads: s.reads.dirty,
+	}
+	recorder.Committed(&s.c.commitRecord)
+}

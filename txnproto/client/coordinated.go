@@ -1,0 +1,60 @@
+package client
+
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// coordinatedCommit asks one branch's shard to coordinate the commit. The client's side is the
+// same for single-shard commit, two-phase commit and coordinator log: the coordinator chooses.
+type coordinatedCommit struct{}
+
+func (coordinatedCommit) start(s *session) {
+	// Where reads cannot be invalidated, only updated partitions are prepared (Du, Elnikety and
+	// Zwaenepoel 2013).
+	if p := s.c.cfg.Protocol; p.Reads == txnproto.ReadsFinal && p.Agree == nil {
+		s.branches.endReadOnly()
+	}
+	s.router.nextCall()
+	m := s.branches.newMessage(wire.MsgCommit, s.branches.chooseCoordinator())
+	s.branches.attachParticipants(m)
+	s.router.call(m)
+}
+
+// onReply handles the answer to the commit request or to a status query.
+func (coordinatedCommit) onReply(s *session, m *wire.Message) {
+	s.router.stopWaiting()
+	s.router.cancelTimer() // a status query may be waiting for a leader
+	if s.router.isCurrent(m) {
+		s.attempt.chargeCall(m)
+	}
+	switch m.Outcome {
+	case txnproto.Committed:
+		s.commit.onCommitted(m)
+	case txnproto.Aborted:
+		s.branches.clear() // the coordinator has told them
+		if m.Reason == txnproto.NoReason {
+			s.request.onFinished(EndRolledBack) // by a program that ran at the shards
+			return
+		}
+		s.attempt.abort(m.Reason)
+	case txnproto.Undecided:
+		s.router.pollLeader() // query again later
+	default:
+		panic("client: unknown outcome")
+	}
+}
+
+// resolve queries the current leader of the coordinator's shard for the outcome.
+func (coordinatedCommit) resolve(s *session) {
+	shard := s.branches.list[0].Shard
+	node, ok := s.router.leader(shard)
+	if !ok {
+		s.router.pollLeader()
+		return
+	}
+	s.router.nextCall()
+	m := s.router.newMessage(wire.MsgStatus, shard, node)
+	s.branches.attachParticipants(m)
+	s.router.call(m)
+}

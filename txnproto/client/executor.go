@@ -1,0 +1,164 @@
+package client
+
+import (
+	"fmt"
+
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// Run executes an attempt's program on the rows that its shards have read, sorted by key. An
+// operation outside the attempt's claims aborts it, at every shard alike: the rows have changed
+// since the reconnaissance.
+func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran {
+	s := c.sessions[tx.Client]
+	if s.tx.ID != tx.ID || s.state != stateCommit {
+		panic(fmt.Sprintf("client: at %v: %v is run, and its client has gone on to %v", s.now(), tx.ID, s.tx.ID))
+	}
+	if refused {
+		return wire.Ran{Outcome: txnproto.Aborted, Reason: txnproto.Reconnaissance}
+	}
+	s.cache.load(rows)
+	ran := s.executor.runProgram()
+	s.cache.load(nil)
+	for i := range rows {
+		if r := &rows[i]; r.Own && ran.Outcome == txnproto.Committed {
+			ran.Puts = append(ran.Puts, txnproto.Put{Key: r.Key, Value: r.Value, Deleted: !r.Exists})
+		}
+	}
+	return ran
+}
+
+// deterministicExecutor runs a submitted attempt's program on the row cache, on behalf of its
+// shards. It sends no messages; see deterministicCommit.
+type deterministicExecutor struct {
+	s                   *session
+	batchRows, scanRows []txnproto.Row // reused for results
+}
+
+// runProgram runs the program from start to end.
+func (e *deterministicExecutor) runProgram() wire.Ran {
+	s, a := e.s, &e.s.attempt
+	ran := wire.Ran{Outcome: txnproto.Aborted}
+	a.startProgram()
+	var last *txnproto.Result
+	for ran.Reason == txnproto.NoReason {
+		step := a.nextStep(last)
+		last = nil
+		switch step {
+		case txnproto.StepOp:
+			last, ran.Reason = e.runOp(&a.act.Op)
+		case txnproto.StepOps:
+			last, ran.Reason = e.runBatch(a.act.Ops)
+		case txnproto.StepThink:
+			ran.Pause += a.act.Think
+		case txnproto.StepCommit:
+			ran.Outcome = txnproto.Committed
+			return ran
+		case txnproto.StepRollback:
+			return ran
+		case txnproto.StepSavepoint:
+			s.savepoints.set(a.act.Savepoint)
+		case txnproto.StepRollbackTo:
+			s.cache.undoTo(s.savepoints.rewind(a.act.Savepoint).cachedWrites)
+		case txnproto.StepTalk:
+		default:
+			panic("client: unknown step")
+		}
+	}
+	return ran
+}
+
+// runBatch runs independent operations, up to the first that is refused.
+func (e *deterministicExecutor) runBatch(ops []txnproto.Op) (*txnproto.Result, txnproto.AbortReason) {
+	rows := e.batchRows[:0]
+	var refused txnproto.Result
+	for i := range ops {
+		r, reason := e.runOp(&ops[i])
+		if reason != txnproto.NoReason {
+			return nil, reason
+		}
+		if rows = append(rows, r.Row); r.Refused != txnproto.NoReason {
+			refused = *r
+			break
+		}
+	}
+	for len(rows) < len(ops) {
+		rows = append(rows, txnproto.Row{})
+	}
+	e.batchRows = rows
+	return e.s.c.result(txnproto.Result{Row: refused.Row, Rows: rows, Refused: refused.Refused}), txnproto.NoReason
+}
+
+// runOp returns an operation's result, or the reason why it aborts the attempt.
+func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnproto.AbortReason) {
+	s := e.s
+	s.attempt.setOp(phaseSubmitting, op)
+	if op.Kind == txnproto.Scan {
+		return e.runScan(op)
+	}
+	claim := s.sequencer.claimOf(op.Key)
+	writes := op.Kind.Writes() || op.Kind == txnproto.ReadForUpdate
+	if claim == nil || writes && !claim.Exclusive {
+		return nil, txnproto.Reconnaissance
+	}
+	at, found := s.cache.search(op.Key)
+	if !found { // a gap in a range
+		s.attempt.countOps(1)
+		s.reads.add(op.Key, 0)
+		return s.c.result(txnproto.Result{Row: txnproto.Row{Key: op.Key}}), txnproto.NoReason
+	}
+	return s.cache.apply(op, at)
+}
+
+// runScan runs a scan. With a limit, the claim may cover only the part of the range that the
+// dry run needed.
+func (e *deterministicExecutor) runScan(op *txnproto.Op) (*txnproto.Result, txnproto.AbortReason) {
+	s := e.s
+	e.scanRows = e.scanRows[:0]
+	if op.Key < op.End {
+		claim := s.sequencer.rangeOver(op.Key)
+		if claim == nil {
+			return nil, txnproto.Reconnaissance
+		}
+		end := min(op.End, claim.End)
+		from, _ := s.cache.search(op.Key)
+		present := uint32(0)
+		for i := from; i < len(s.cache.rows) && s.cache.rows[i].Key < end; i++ {
+			r := s.cache.rows[i]
+			if r.Exists {
+				present++
+			}
+			if r.Exists || r.Version != 0 || r.Own {
+				e.scanRows = append(e.scanRows, r)
+			}
+			if op.Limit > 0 && present == op.Limit {
+				end = r.Key + 1
+			}
+		}
+		if end < op.End && (op.Limit == 0 || present < op.Limit) {
+			return nil, txnproto.Reconnaissance
+		}
+		e.recordScan(op, end)
+	}
+	s.attempt.countOps(1)
+	return s.c.result(txnproto.Result{Rows: e.scanRows}), txnproto.NoReason
+}
+
+// recordScan adds the scan's rows up to end to the read set, shard by shard.
+func (e *deterministicExecutor) recordScan(op *txnproto.Op, end txnproto.Key) {
+	cluster := e.s.c.cluster
+	var rows []txnproto.Row
+	for shard := range txnproto.ShardID(cluster.Shards()) {
+		if !cluster.Covers(shard, op.Key, end) {
+			continue
+		}
+		rows = rows[:0]
+		for _, r := range e.scanRows {
+			if cluster.ShardOf(r.Key) == shard {
+				rows = append(rows, r)
+			}
+		}
+		e.s.reads.noteScan(op, &txnproto.Op{End: end}, shard, rows)
+	}
+}

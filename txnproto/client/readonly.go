@@ -1,0 +1,85 @@
+package client
+
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// A read-only attempt has nothing to make durable and needs no atomic commit. At most, the
+// client must learn that its reads are still valid.
+
+// readsAreFinal reports whether a read-only attempt on so many shards is complete with its
+// last read. declared says that it began as read-only.
+func readsAreFinal(rule txnproto.ReadRule, shards int, declared bool) bool {
+	switch rule {
+	case txnproto.ReadsAsked, txnproto.ReadsTimed:
+		return false
+	case txnproto.ReadsLocked:
+		return shards == 1
+	case txnproto.ReadsFinal:
+		return true
+	case txnproto.ReadsDeclared:
+		return declared || shards == 1
+	default:
+		panic("client: unknown rule of reads")
+	}
+}
+
+// localCommit commits at once, and notifies the shards without waiting for replies.
+type localCommit struct{}
+
+func (localCommit) start(s *session) {
+	s.branches.endAll()
+	s.request.onFinished(EndCommitted)
+}
+
+func (localCommit) onReply(*session, *wire.Message) { panic("client: reply to a local commit") }
+func (localCommit) resolve(*session)                { panic("client: timeout of a local commit") }
+
+// readValidation asks all shards in parallel to validate the reads. Each ends its branch when it
+// replies. If all succeed, every read was current at the time of the first reply, since each
+// shard confirms that its rows were unchanged from the read until then or later. Under
+// txnproto.ReadsTimed, all shards validate at the same timestamp.
+type readValidation struct{}
+
+func (readValidation) start(s *session) {
+	s.router.nextCall()
+	for i := range s.branches.list {
+		b := &s.branches.list[i]
+		m := s.branches.newMessage(wire.MsgCommit, b)
+		m.Met = s.reads.validAt
+		m.Participants = append(m.Participants, b.Participant)
+		s.router.addParallel()
+		s.router.call(m)
+	}
+}
+
+func (readValidation) onReply(s *session, m *wire.Message) {
+	if !s.router.isCurrent(m) {
+		return
+	}
+	if m.Outcome == txnproto.Committed && s.router.outstanding > 1 {
+		s.branches.remove(m.From)
+		s.router.countParallel(s.branches.list[0].node)
+		return
+	}
+	s.router.stopWaiting()
+	s.router.endParallel()
+	s.attempt.chargeCall(m) // the other calls overlap with this one
+	s.branches.clear()      // each ends by itself
+	switch m.Outcome {
+	case txnproto.Committed:
+		s.request.onFinished(EndCommitted)
+	case txnproto.Undecided: // the node is no longer the leader
+		s.attempt.abort(txnproto.LeaderChange)
+	default:
+		s.attempt.abort(m.Reason)
+	}
+}
+
+// resolve aborts: no shard keeps the result of a validation.
+func (readValidation) resolve(s *session) {
+	s.router.endParallel()
+	s.branches.clear()
+	s.attempt.abort(txnproto.RPCTimeout)
+}

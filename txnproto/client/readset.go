@@ -1,0 +1,102 @@
+package client
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/txnproto"
+)
+
+// readSet records what an attempt has read, for the history.
+type readSet struct {
+	rows         []ReadVersion
+	scans        []ScanRecord
+	validAt      txnproto.Timestamp // a timestamp at which all reads are valid, according to their shards
+	leftSnapshot bool               // see CommitRecord.LeftSnapshot
+	dirty        bool               // see CommitRecord.DirtyReads
+}
+
+func (rs *readSet) reset() { *rs = readSet{rows: rs.rows[:0], scans: rs.scans[:0]} }
+
+// truncate keeps only the first rows and scans.
+func (rs *readSet) truncate(rows, scans int) { rs.rows, rs.scans = rs.rows[:rows], rs.scans[:scans] }
+
+func (rs *readSet) add(k txnproto.Key, v txnproto.Version) {
+	rs.rows = append(rs.rows, ReadVersion{k, v})
+}
+
+// noteValidAt records the timestamp from which a shard's reads are valid.
+func (rs *readSet) noteValidAt(ts txnproto.Timestamp) { rs.validAt = max(rs.validAt, ts) }
+
+// noteRead records the version that op has read. Constraint checks are left out: they
+// depend on the existence of a key, not on the version of its row.
+func (rs *readSet) noteRead(op *txnproto.Op, row *txnproto.Row) {
+	rs.dirty = rs.dirty || row.Dirty
+	if op.Kind.Reads() && !row.Own && !row.Dirty && !row.Skipped && !(op.Newest && (op.Kind == txnproto.Read || op.Strength == txnproto.ForKeyShare)) {
+		rs.add(row.Key, row.Version)
+	}
+}
+
+// noteScan records one shard's part of the scan op. ran is the scan as the shard executed it,
+// which a limit may have shortened. The attempt's own writes are not reads, so they leave gaps.
+func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows []txnproto.Row) {
+	if op.Newest {
+		return // a constraint check; see noteRead
+	}
+	scan := rs.addScan(op.Key, shard)
+	if ran.Index.Table != 0 { // InnoDB resumes at the record that it has waited for
+		scan.Lo = ran.Key
+	}
+	for i := range rows {
+		switch r := &rows[i]; {
+		case r.Own || r.Dirty:
+			rs.dirty = rs.dirty || r.Dirty
+			scan.Hi = r.Key
+			scan = rs.addScan(r.Key+1, shard)
+		case r.Version != 0:
+			scan.Seen = append(scan.Seen, ReadVersion{r.Key, r.Version})
+		}
+	}
+	scan.Hi = ran.End
+}
+
+// addScan appends a record that starts at lo, reusing the memory of an earlier one.
+func (rs *readSet) addScan(lo txnproto.Key, shard txnproto.ShardID) *ScanRecord {
+	n := len(rs.scans)
+	rs.scans = slices.Grow(rs.scans, 1)[:n+1]
+	scan := &rs.scans[n]
+	*scan = ScanRecord{Lo: lo, Shard: shard, Seen: scan.Seen[:0]}
+	return scan
+}
+
+// noteSQL records what an operation's SQL flags mean for the history.
+func (rs *readSet) noteSQL(op *txnproto.Op, row *txnproto.Row, cluster Cluster) {
+	if op.SQL.Has(txnproto.LeftSnapshot) {
+		rs.leftSnapshot = true
+	}
+	if op.SQL.Has(txnproto.Recheck) && !row.Own && !row.Skipped && (!row.Exists || row.Value != op.Value) {
+		rs.replaceRead(ReadVersion{row.Key, row.Version}, cluster.ShardOf(row.Key))
+	}
+}
+
+// replaceRead replaces one recorded read of a key. If the transaction has read the key more than
+// once, a stale read remains.
+func (rs *readSet) replaceRead(read ReadVersion, shard txnproto.ShardID) {
+	for i := len(rs.rows) - 1; i >= 0; i-- {
+		if rs.rows[i].Key == read.Key {
+			rs.rows[i] = read
+			return
+		}
+	}
+	for i := len(rs.scans) - 1; i >= 0; i-- {
+		if scan := &rs.scans[i]; scan.Shard == shard && scan.Lo <= read.Key && read.Key < scan.Hi {
+			at, seen := slices.BinarySearchFunc(scan.Seen, read.Key, func(r ReadVersion, k txnproto.Key) int { return cmp.Compare(r.Key, k) })
+			if seen {
+				scan.Seen[at] = read
+			} else {
+				scan.Seen = slices.Insert(scan.Seen, at, read)
+			}
+			return
+		}
+	}
+}

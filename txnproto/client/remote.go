@@ -1,0 +1,114 @@
+package client
+
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// remote executes a request at a node, as a stored procedure (Config.AtNodes):
+//
+//	client ── request ──> node: all attempts, as a client there would run them ── result ──> client
+//
+// The node uses the client's session; only the endpoint of its messages moves. If the node
+// crashes, its transactions are lost. The client times out, queries the outcome of a commit in
+// progress, and otherwise retries at another node. Its abort messages release what the
+// transaction held at the other shards.
+type remote struct {
+	s         *session
+	node      txnproto.NodeID // the executing node; noNode while the request is at the client
+	hasResult bool            // a result is in transit to the client
+	result    Ending
+}
+
+// active reports whether the request is at a node.
+func (r *remote) active() bool { return r.node != noNode }
+
+// runsAt reports whether the request is at the given node.
+func (r *remote) runsAt(node txnproto.NodeID) bool { return r.active() && r.node == node }
+
+// returning reports whether a result is in transit to the client.
+func (r *remote) returning() bool { return r.s.state == stateInTransit && r.hasResult }
+
+// detach records that the request is back at the client.
+func (r *remote) detach() { r.node = noNode }
+
+// submit sends the request to a node, or waits until one is up.
+func (r *remote) submit() {
+	s := r.s
+	s.state = stateInTransit
+	node, ok := s.router.host()
+	if !ok {
+		s.router.pollLeader()
+		return
+	}
+	r.callNode(node)
+}
+
+// callNode sends the request, or its next statement, to node.
+func (r *remote) callNode(node txnproto.NodeID) {
+	rt := &r.s.router
+	rt.nextCall()
+	rt.call(rt.newMessage(wire.MsgRequest, 0, node))
+}
+
+// onRequest begins the request's attempts at the node.
+func (r *remote) onRequest(m *wire.Message) {
+	r.node = m.Node
+	r.s.router.moveTo(r.node)
+	r.s.request.chargeTransit(m)
+	r.s.request.startNow()
+}
+
+// sendResult sends a transaction's result to the client.
+func (r *remote) sendResult(e Ending) {
+	from := r.node
+	r.node, r.result, r.hasResult = noNode, e, true
+	r.s.state = stateInTransit
+	r.s.router.sendToClient(from)
+}
+
+// onResult handles the result at the client.
+func (r *remote) onResult(m *wire.Message) {
+	s := r.s
+	r.hasResult = false
+	if r.result == EndGivenUp { // the attempt has already ended at the node
+		s.request.chargeTransit(m)
+		s.request.onRemoteAbort()
+		return
+	}
+	s.attempt.charge(wire.PartNetwork, s.router.elapsed())
+	s.request.onFinished(r.result)
+}
+
+// sendStatementResult starts the round trip to the client between two statements.
+func (r *remote) sendStatementResult() {
+	r.s.state = stateStatement
+	r.s.router.sendToClient(r.node)
+}
+
+// onStatementResult sends the next statement from the client.
+func (r *remote) onStatementResult() {
+	r.s.attempt.charge(wire.PartNetwork, r.s.router.elapsed())
+	r.callNode(r.node)
+}
+
+// onStatement continues the transaction at the node.
+func (r *remote) onStatement(m *wire.Message) {
+	r.s.router.moveTo(r.node)
+	r.s.attempt.chargeCall(m)
+	r.s.attempt.advance(nil)
+}
+
+// onHostDown handles the crash of the executing node.
+func (r *remote) onHostDown() {
+	s, host := r.s, r.node
+	r.detach()
+	s.router.moveTo(noNode)
+	if !s.state.inAttempt() {
+		return // the next attempt begins elsewhere
+	}
+	if s.state != stateCommit {
+		s.state = stateOp // so that the timeout aborts the attempt
+	}
+	s.router.abandonCalls(host)
+}

@@ -1,0 +1,254 @@
+package client
+
+import (
+	"time"
+
+	"interleave/sim/event"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// request takes a session's open request through admission and retries, and reports its end.
+//
+// A request is one transaction, unless its program is a txnproto.Conductor, which decides
+// itself what follows each transaction. It decides at the client, so under Config.AtNodes
+// every outcome travels there first.
+type request struct {
+	s         *session
+	gen       txnproto.Generator
+	prog      txnproto.Program
+	conductor txnproto.Conductor // prog, if it is one
+	seq       uint64             // the client's count of requests, which is the same under every protocol
+
+	arrival  event.Time
+	begin    event.Time    // of the first attempt
+	queuedAt event.Time    // start of the current wait for admission
+	parts    wire.Parts    // latency so far, without the current attempt
+	lostWait time.Duration // lock waits of aborted attempts
+
+	attempts     int                  // attempts begun, over all transactions
+	finishedTxns int                  // transactions committed, or rolled back by the program
+	lastAbort    txnproto.AbortReason // of the latest aborted attempt
+	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation; 0: none
+}
+
+// key identifies the request in random draws.
+func (r *request) key() uint64 { return uint64(r.s.id)<<40 | r.seq }
+
+// open starts the next request, whose latency counts from arrival.
+func (r *request) open(arrival event.Time) {
+	s := r.s
+	id := s.c.requestOpened()
+	r.seq++
+	r.prog = r.gen.Next(r.prog)
+	r.conductor, _ = r.prog.(txnproto.Conductor)
+	r.arrival, r.queuedAt = arrival, arrival
+	r.parts, r.lostWait = wire.Parts{}, 0
+	r.attempts, r.finishedTxns = 0, 0
+	r.lastAbort, r.violatedKey = txnproto.NoReason, 0
+	s.tx = txnproto.Info{Request: id, Client: s.id, Class: r.prog.Class()}
+	s.state = stateAdmission
+	s.router.reset()
+	s.c.admission.acquire(s)
+}
+
+// startAttempt begins the next attempt, or first sends the request to the node that executes
+// it. REQUIRES: the request is admitted.
+func (r *request) startAttempt() {
+	s := r.s
+	now := s.now()
+	r.parts[wire.PartAdmission] += now.Sub(r.queuedAt)
+	if s.c.cfg.AtNodes && !s.remote.active() {
+		s.remote.submit()
+		return
+	}
+	if r.attempts++; r.attempts == 1 {
+		r.begin = now
+	}
+	s.tx.Attempt++
+	s.tx.ID = s.c.newTxnID()
+	s.attempt.start()
+}
+
+// startNow begins the next attempt of a request that has kept its slot.
+func (r *request) startNow() {
+	r.queuedAt = r.s.now()
+	r.startAttempt()
+}
+
+// retry ends the backoff. Under a multiprogramming limit the request queues for a new slot
+// (Agrawal, Carey and Livny 1987), unless Config.KeepPlace is set.
+func (r *request) retry() {
+	if r.s.c.cfg.KeepPlace {
+		r.startNow()
+		return
+	}
+	r.queuedAt = r.s.now()
+	r.s.c.admission.acquire(r.s)
+}
+
+// onFinished handles a transaction that has committed, or that its program has rolled back.
+func (r *request) onFinished(e Ending) {
+	s := r.s
+	if s.remote.active() {
+		s.remote.sendResult(e)
+		return
+	}
+	outcome := txnproto.Aborted
+	if e == EndCommitted {
+		outcome = txnproto.Committed
+	}
+	s.attempt.chargeRemainder()
+	more := r.conductor != nil && r.conductor.Ended(txnproto.End{Outcome: outcome}) == txnproto.AfterAnother
+	s.attempt.report(outcome, txnproto.NoReason, more)
+	if e == EndCommitted {
+		s.commit.record()
+	}
+	if !more {
+		r.end(e)
+		return
+	}
+	r.addAttemptParts()
+	r.finishedTxns++
+	r.nextTransaction()
+}
+
+// onAborted handles an aborted attempt: it retries or gives up.
+func (r *request) onAborted(reason txnproto.AbortReason) {
+	s := r.s
+	r.lastAbort = reason
+	if reason == txnproto.Deadlock {
+		s.tx.Hits++
+	}
+	s.attempt.report(txnproto.Aborted, reason, false)
+	r.parts[wire.PartLostAttempts] += s.now().Sub(s.attempt.begin)
+	r.lostWait += s.attempt.parts[wire.PartLockWait]
+	switch {
+	case r.conductor != nil && s.remote.active():
+		s.remote.sendResult(EndGivenUp)
+	case r.conductor != nil:
+		r.askConductor()
+	case s.c.closing || r.outOfAttempts() || reason == txnproto.Constraint && r.violationRepeats(s.attempt.op.Key):
+		r.end(EndGivenUp)
+	default:
+		r.backOff()
+	}
+}
+
+// onRemoteAbort handles an abort that the executing node has passed on to the client.
+func (r *request) onRemoteAbort() {
+	if r.conductor != nil {
+		r.askConductor()
+		return
+	}
+	r.end(EndGivenUp)
+}
+
+// askConductor lets the program decide what follows an abort.
+func (r *request) askConductor() {
+	end := txnproto.End{Outcome: txnproto.Aborted, Reason: r.lastAbort, Last: r.outOfAttempts()}
+	switch after := r.conductor.Ended(end); {
+	case r.s.c.closing:
+		r.end(EndGivenUp)
+	case after == txnproto.AfterAnother:
+		r.nextTransaction()
+	case after == txnproto.AfterRetry && !end.Last:
+		r.backOff()
+	default:
+		r.end(EndGivenUp)
+	}
+}
+
+// nextTransaction begins a conductor's next transaction, unless the run has ended.
+func (r *request) nextTransaction() {
+	s := r.s
+	if s.c.closing {
+		s.state = stateIdle
+		s.router.stopWaiting()
+		return
+	}
+	s.tx.Attempt, s.tx.Hits = 0, 0
+	r.startNow()
+}
+
+// outOfAttempts reports whether the retry limit is reached.
+func (r *request) outOfAttempts() bool {
+	limit := r.s.c.cfg.Retry.MaxAttempts
+	return limit > 0 && r.s.tx.Attempt >= limit
+}
+
+// violationRepeats records a constraint violation and reports whether retrying is futile: the
+// previous one was on the same key. A single violation may be due to a stale read, from which
+// the program derived the key.
+func (r *request) violationRepeats(key txnproto.Key) bool {
+	again := r.violatedKey == key+1
+	r.violatedKey = key + 1
+	return again && !r.s.c.cfg.Retry.FreshKeys
+}
+
+// backOff schedules the next attempt.
+func (r *request) backOff() {
+	s, c := r.s, r.s.c
+	policy := &c.cfg.Retry
+	mean := c.meanLatency()
+	if mean == 0 { // nothing has committed yet, so this request's age is the best estimate
+		mean = max(policy.Base, s.now().Sub(r.begin))
+	}
+	d := policy.Delay(s.tx.Attempt+1, mean, rng.Hash(c.backoffKey, rng.Hash(r.key(), uint64(r.attempts))))
+	r.parts[wire.PartBackoff] += d
+	s.state = stateBackoff
+	if !c.cfg.KeepPlace {
+		c.admission.release()
+	}
+	s.router.setTimer(d, c.hRetry)
+}
+
+// end reports the request and frees the session.
+func (r *request) end(e Ending) {
+	s, c := r.s, r.s.c
+	if s.remote.active() {
+		s.remote.sendResult(e)
+		return
+	}
+	s.state = stateIdle
+	s.router.stopWaiting()
+	if e == EndCommitted || e == EndRolledBack {
+		r.addAttemptParts()
+	}
+	rec := &c.requestRecord
+	*rec = RequestRecord{
+		Request: s.tx.Request, Txn: s.tx.ID, Client: s.id, Class: s.tx.Class, Ending: e,
+		Attempts: r.attempts - r.finishedTxns, Ops: s.attempt.opsDone, Arrival: r.arrival, Begin: r.begin,
+		LastTry: s.attempt.begin, End: s.now(), Parts: r.parts, Reason: r.lastAbort,
+	}
+	rec.Blocked, rec.Restarting = r.delays()
+	c.requestEnded(rec)
+	c.admission.release()
+	c.scheduleNext(s)
+}
+
+// charge adds d to one part of the request's latency.
+func (r *request) charge(p wire.Part, d time.Duration) { r.parts[p] += d }
+
+// chargeTransit adds the latency of m, a request or a result.
+func (r *request) chargeTransit(m *wire.Message) { r.s.router.addLatency(&r.parts, m) }
+
+// chargeLostWait counts d as lock wait of an aborted attempt.
+func (r *request) chargeLostWait(d time.Duration) { r.lostWait += d }
+
+// addAttemptParts adds the latency of a finished attempt.
+func (r *request) addAttemptParts() {
+	for p, d := range &r.s.attempt.parts {
+		r.parts[p] += d
+	}
+}
+
+// delays returns the request's lock waits, and the remaining cost of its restarts.
+func (r *request) delays() (blocked, restarting time.Duration) {
+	blocked = r.parts[wire.PartLockWait] + r.lostWait
+	if st := r.s.state; st.inAttempt() && st != stateTimestamp {
+		blocked += r.s.attempt.parts[wire.PartLockWait]
+	}
+	return blocked, max(r.parts[wire.PartLostAttempts]-r.lostWait, 0) + r.parts[wire.PartBackoff]
+}

@@ -1,0 +1,345 @@
+package client
+
+import (
+	"time"
+
+	"interleave/sim/event"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// leaderPoll is the interval at which a client looks for a shard's leader while there is none.
+const leaderPoll = 5 * time.Millisecond
+
+// router is a session's only connection to the network. It looks up leaders, sends every
+// message, discards stale replies, dispatches the others to the roles, and owns the timers.
+//
+// A session has one call in flight, or several parallel calls that share a sequence number.
+type router struct {
+	s *session
+
+	opSeq         int32           // sequence number of the current call; restarts with each attempt
+	minValidOpSeq int32           // outcomes of earlier calls were addressed to a node that has crashed
+	waitNode      txnproto.NodeID // the node that owes a reply, or noNode
+	sentAt        event.Time      // when the current call was sent
+	outstanding   int             // replies still due from parallel calls; 0 for a single call
+	timer         event.Timer     // the latest think, backoff or leader-poll timer
+}
+
+// reset restarts the sequence numbers, for a new request or attempt.
+func (r *router) reset() { r.opSeq, r.minValidOpSeq, r.outstanding = 0, 0, 0 }
+
+// Routing.
+
+// leader returns the node that leads shard, or false if there is none.
+func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) {
+	return r.s.c.cluster.Leader(shard)
+}
+
+// host returns the node that should execute the request under Config.AtNodes, or false if
+// none is up.
+func (r *router) host() (txnproto.NodeID, bool) { return r.s.c.cluster.HostOf(r.s.id) }
+
+// moveTo makes node the endpoint of the session's messages; noNode means the client.
+func (r *router) moveTo(node txnproto.NodeID) { r.s.c.cluster.Place(r.s.id, node) }
+
+// Sending.
+
+// nextCall starts a new call. Replies to earlier calls are stale from now on.
+func (r *router) nextCall() { r.opSeq++ }
+
+// newMessage returns a message of the current attempt and call.
+func (r *router) newMessage(k wire.MsgKind, shard txnproto.ShardID, node txnproto.NodeID) *wire.Message {
+	s := r.s
+	m := s.c.pool.New(k)
+	m.Tx = s.tx
+	m.Shard = shard
+	m.Node = node
+	m.OpSeq = r.opSeq
+	m.Save = s.savepoints.seq
+	m.Slot = -1
+	m.Key = rng.Hash(s.request.key(), uint64(s.request.attempts)<<32|uint64(r.opSeq)<<8|uint64(shard)&0xff)
+	return m
+}
+
+// call sends m, which expects a reply, and returns its arrival time.
+func (r *router) call(m *wire.Message) event.Time {
+	r.waitNode, r.sentAt = m.Node, r.s.now()
+	if r.s.c.cfg.Watcher != nil {
+		return r.sendWatched(m)
+	}
+	return r.send(m)
+}
+
+// send sends m without waiting for a reply, and returns its arrival time. The cluster owns m
+// afterwards.
+func (r *router) send(m *wire.Message) event.Time { return r.s.c.cluster.FromClient(r.s.id, m) }
+
+// sendWatched is separate from call because its copy of the message escapes to the heap.
+func (r *router) sendWatched(m *wire.Message) event.Time {
+	sent := *m
+	at := r.send(m)
+	r.s.c.cfg.Watcher.Sent(&sent, r.sentAt, at)
+	return at
+}
+
+// sendAfter sends m, but not before an earlier message has arrived at the given time.
+func (r *router) sendAfter(arrival event.Time, m *wire.Message) {
+	if c := r.s.c; c.loop.Now() < arrival && arrival != event.Never {
+		c.loop.At(arrival, c.hSendLate, m.Index())
+		return
+	}
+	r.send(m)
+}
+
+// callOracle requests a timestamp. The oracle does not fail, so there is no timeout.
+func (r *router) callOracle() {
+	r.waitNode, r.sentAt = noNode, r.s.now()
+	m := r.newMessage(wire.MsgTimestamp, -1, noNode)
+	m.Coord = -1
+	r.s.c.cluster.AskOracle(r.s.id, m)
+}
+
+// sendToClient sends a result from the executing node to the client.
+func (r *router) sendToClient(from txnproto.NodeID) {
+	r.nextCall()
+	r.waitNode, r.sentAt = noNode, r.s.now()
+	r.s.c.cluster.ToClient(r.s.id, r.newMessage(wire.MsgResult, 0, from))
+}
+
+// Waiting for replies.
+
+// addParallel counts the next message as one of several parallel calls.
+func (r *router) addParallel() { r.outstanding++ }
+
+// countParallel counts a reply that is not the last. The node next still owes one.
+func (r *router) countParallel(next txnproto.NodeID) {
+	r.outstanding--
+	r.waitNode = next
+}
+
+// endParallel ends a round of parallel calls.
+func (r *router) endParallel() { r.outstanding = 0 }
+
+// stopWaiting ends the current call, which then cannot time out.
+func (r *router) stopWaiting() { r.waitNode = noNode }
+
+// waiting reports whether a node owes a reply.
+func (r *router) waiting() bool { return r.waitNode >= 0 }
+
+// waitsFor reports whether node may owe a reply.
+func (r *router) waitsFor(node txnproto.NodeID) bool {
+	return r.waitNode == node || r.outstanding > 0 && r.s.branches.anyAt(node)
+}
+
+// elapsed is the time since the current call was sent.
+func (r *router) elapsed() time.Duration { return r.s.now().Sub(r.sentAt) }
+
+// pending is how long the operation or commit in flight has been unanswered, 0 without one.
+func (r *router) pending() time.Duration {
+	if !r.waiting() || r.s.state != stateOp && r.s.state != stateCommit {
+		return 0
+	}
+	return r.elapsed()
+}
+
+// addLatency adds the current call's latency to parts: the time that m reports for its node,
+// and the remainder as network time.
+func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
+	network := r.elapsed()
+	for p := range m.Parts {
+		parts[p] += m.Parts[p]
+		network -= m.Parts[p]
+	}
+	parts[wire.PartNetwork] += network
+}
+
+// Receiving.
+
+// receive dispatches m to the role that waits for it, unless it is stale. The caller keeps m.
+func (r *router) receive(m *wire.Message) {
+	s := r.s
+	switch m.Kind {
+	case wire.MsgReply:
+		r.receiveReply(m)
+	case wire.MsgOutcome:
+		// The reply to an earlier call counts too: an attempt has only one outcome.
+		if s.state == stateCommit && m.Tx.ID == s.tx.ID && m.OpSeq >= r.minValidOpSeq {
+			r.watch(m)
+			s.commit.onReply(m)
+		}
+	case wire.MsgKilled:
+		if m.Tx.ID == s.tx.ID {
+			s.attempt.onKilled(m.Reason)
+		}
+	case wire.MsgTimestampReply:
+		if s.state == stateTimestamp && r.isCurrent(m) {
+			s.timestamps.onReply(m.Tx.TS)
+		}
+	case wire.MsgRequest, wire.MsgResult:
+		r.receiveRemote(m)
+	default:
+		panic("client: message to a client of kind " + m.Kind.String())
+	}
+}
+
+// receiveReply dispatches the reply to an operation.
+func (r *router) receiveReply(m *wire.Message) {
+	s := r.s
+	switch {
+	case !r.isCurrent(m):
+	case s.state == stateOp:
+		r.watch(m)
+		if r.outstanding > 1 && m.Reason == txnproto.NoReason {
+			r.outstanding--
+			s.attempt.onPartialReply(m)
+			return
+		}
+		r.stopWaiting()
+		s.attempt.onReply(m)
+	case s.state == stateCommit && m.Op.Kind == txnproto.Sequence:
+		s.commit.onReply(m)
+	}
+}
+
+// receiveRemote dispatches a message between the client and the node that executes its request.
+func (r *router) receiveRemote(m *wire.Message) {
+	s := r.s
+	switch {
+	case s.state == stateStatement && m.Tx.ID == s.tx.ID:
+		if m.Kind == wire.MsgResult {
+			s.remote.onStatementResult()
+			return
+		}
+		r.stopWaiting()
+		s.remote.onStatement(m)
+	case s.state != stateInTransit || !r.isCurrent(m) || m.Tx.Request != s.tx.Request:
+		// Stale. Requests that have not begun an attempt differ only in Tx.Request.
+	case m.Kind == wire.MsgResult:
+		if s.remote.returning() {
+			s.remote.onResult(m)
+		}
+	case r.waiting() && !s.c.closing:
+		r.stopWaiting()
+		s.remote.onRequest(m)
+	}
+}
+
+// isCurrent reports whether m belongs to the current call.
+func (r *router) isCurrent(m *wire.Message) bool { return m.Tx.ID == r.s.tx.ID && m.OpSeq == r.opSeq }
+
+// watch reports an accepted reply to the watcher.
+func (r *router) watch(m *wire.Message) {
+	if w := r.s.c.cfg.Watcher; w != nil {
+		w.Answered(m, r.s.now())
+	}
+}
+
+// Timers and failures.
+
+// setTimer runs handler h for the session after d. It does not cancel an earlier timer.
+func (r *router) setTimer(d time.Duration, h event.HandlerID) {
+	r.timer = r.s.c.loop.Schedule(r.s.now().Add(d), h, uint64(r.s.id))
+}
+
+// cancelTimer cancels the latest timer, if it is still pending.
+func (r *router) cancelTimer() { r.s.c.loop.Cancel(r.timer) }
+
+// pollLeader postpones a call that has no destination yet. The delay counts as replication
+// time: it is the client's cost of an election.
+func (r *router) pollLeader() {
+	r.stopWaiting()
+	r.chargeFailover(leaderPoll)
+	r.setTimer(leaderPoll, r.s.c.hNoLeader)
+}
+
+// onLeaderPoll retries the call that pollLeader postponed.
+func (r *router) onLeaderPoll() {
+	s := r.s
+	switch s.state {
+	case stateOp:
+		if s.now().Sub(s.attempt.begin) > s.c.cfg.RPCTimeout {
+			s.attempt.abort(txnproto.RPCTimeout)
+			return
+		}
+		s.attempt.resend()
+	case stateCommit:
+		s.commit.resolve()
+	case stateInTransit:
+		s.remote.submit()
+	case stateIdle, stateAdmission, stateTimestamp, stateThink, stateStatement, stateBackoff:
+	default:
+		panic("client: unknown session state")
+	}
+}
+
+// chargeFailover counts d as replication time of the attempt or, outside one, of the request.
+func (r *router) chargeFailover(d time.Duration) {
+	if r.s.state == stateInTransit {
+		r.s.request.charge(wire.PartReplication, d)
+		return
+	}
+	r.s.attempt.charge(wire.PartReplication, d)
+}
+
+// onNodeDown handles the crash of any node.
+func (r *router) onNodeDown(node txnproto.NodeID) {
+	switch {
+	case r.s.remote.runsAt(node):
+		r.s.remote.onHostDown()
+	case r.waitsFor(node):
+		r.armTimeout()
+	}
+}
+
+// onLost handles a call or reply that will not arrive.
+func (r *router) onLost(m *wire.Message) {
+	if r.waiting() && r.isCurrent(m) {
+		r.armTimeout()
+	}
+}
+
+// abandonCalls invalidates all calls made from the crashed node that executed the request, and
+// makes the client time out on that node.
+func (r *router) abandonCalls(host txnproto.NodeID) {
+	r.cancelTimer()
+	r.nextCall()
+	r.minValidOpSeq = r.opSeq
+	r.waitNode, r.sentAt = host, r.s.now()
+	r.armTimeout()
+}
+
+// armTimeout schedules the timeout of the current call.
+func (r *router) armTimeout() {
+	c := r.s.c
+	c.loop.At(max(r.sentAt.Add(c.cfg.RPCTimeout), c.loop.Now()), c.hTimeout, r.timeoutToken())
+}
+
+// timeoutToken identifies the current call in a timeout event: the client in the high 32 bits,
+// then 16 bits each of the sequence number and the attempt.
+func (r *router) timeoutToken() uint64 {
+	return uint64(r.s.id)<<32 | uint64(uint16(r.opSeq))<<16 | uint64(uint16(r.s.tx.ID))
+}
+
+// onTimeout gives up on the call that token identifies, if it is still unanswered.
+func (r *router) onTimeout(token uint64) {
+	if !r.waiting() || token != r.timeoutToken() {
+		return
+	}
+	r.stopWaiting()
+	switch s := r.s; s.state {
+	case stateOp:
+		r.chargeFailover(r.elapsed())
+		s.attempt.abort(txnproto.RPCTimeout)
+	case stateCommit:
+		r.chargeFailover(r.elapsed())
+		s.commit.resolve()
+	case stateInTransit:
+		r.chargeFailover(r.elapsed())
+		s.remote.submit()
+	case stateIdle, stateAdmission, stateTimestamp, stateThink, stateStatement, stateBackoff:
+	default:
+		panic("client: unknown session state")
+	}
+}

@@ -1,0 +1,87 @@
+package client
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/txnproto"
+)
+
+// rowCache holds locked rows, on which the program runs without messages. Writes are applied in
+// place and logged for rollbacks to savepoints.
+type rowCache struct {
+	s    *session
+	rows []txnproto.Row
+	undo []undoRecord // oldest first
+}
+
+// undoRecord is the before-image of rows[at].
+type undoRecord struct {
+	at  int
+	row txnproto.Row
+}
+
+// active reports whether the program runs on cached rows.
+func (c *rowCache) active() bool { return len(c.rows) > 0 }
+
+// dirty reports whether the program has written a cached row.
+func (c *rowCache) dirty() bool { return len(c.undo) > 0 }
+
+// load replaces the contents with rows, which are not copied.
+func (c *rowCache) load(rows []txnproto.Row) { c.rows, c.undo = rows, c.undo[:0] }
+
+func (c *rowCache) clear()                        { c.load(c.rows[:0]) }
+func (c *rowCache) add(row *txnproto.Row)         { c.rows = append(c.rows, *row) }
+func (c *rowCache) set(at int, row *txnproto.Row) { c.rows[at] = *row }
+
+// search returns the index of key k. REQUIRES: the rows are sorted by key.
+func (c *rowCache) search(k txnproto.Key) (int, bool) {
+	return slices.BinarySearchFunc(c.rows, k, func(r txnproto.Row, k txnproto.Key) int { return cmp.Compare(r.Key, k) })
+}
+
+// undoTo undoes all writes but the first n.
+func (c *rowCache) undoTo(n int) {
+	for i := len(c.undo) - 1; i >= n; i-- {
+		c.rows[c.undo[i].at] = c.undo[i].row
+	}
+	c.undo = c.undo[:n]
+}
+
+// apply runs op on rows[at]. It returns the result, or the reason why op aborts the attempt.
+func (c *rowCache) apply(op *txnproto.Op, at int) (*txnproto.Result, txnproto.AbortReason) {
+	s, row := c.s, c.rows[at]
+	duplicate := op.Kind == txnproto.Insert && row.Exists
+	if duplicate && !op.Try {
+		return nil, txnproto.Constraint
+	}
+	if op.Kind.Reads() && !row.Own {
+		s.reads.add(row.Key, row.Version)
+	}
+	if duplicate {
+		return s.c.result(txnproto.Result{Row: row, Refused: txnproto.Constraint}), txnproto.NoReason
+	}
+	if op.Kind.Writes() {
+		c.undo = append(c.undo, undoRecord{at, row})
+		c.rows[at] = afterWrite(op, row.Value)
+	}
+	if !op.Kind.Reads() {
+		row = txnproto.Row{Key: op.Key}
+	}
+	s.attempt.countOps(1)
+	return s.c.result(txnproto.Result{Row: row}), txnproto.NoReason
+}
+
+// afterWrite returns the row that op produces from the value before.
+func afterWrite(op *txnproto.Op, before txnproto.Value) txnproto.Row {
+	r := txnproto.Row{Key: op.Key, Value: op.Value, Exists: true, Own: true}
+	switch op.Kind {
+	case txnproto.Write, txnproto.Insert:
+	case txnproto.Modify:
+		r.Value += before
+	case txnproto.Delete:
+		r.Value, r.Exists = 0, false
+	default:
+		panic("client: not a write: " + op.Kind.String())
+	}
+	return r
+}

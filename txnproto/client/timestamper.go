@@ -1,0 +1,137 @@
+package client
+
+import (
+	"interleave/sim/event"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// timestamper gives a session's attempts their timestamps, and statements their snapshots.
+type timestamper struct {
+	s              *session
+	lastReading    event.Time       // of the client's clock, at its latest timestamp
+	stamped        bool             // the attempt has its timestamp
+	tableLocksOnly bool             // the attempt has run only LOCK TABLE, and has no snapshot yet
+	statement      txnproto.Version // snapshot of a conductor's current statement; 0: none
+}
+
+// stampAttempt gives a new attempt its timestamp. It reports false if it has asked the oracle;
+// until the reply, tx.TS is a lower bound.
+func (t *timestamper) stampAttempt() bool {
+	s := t.s
+	t.stamped, t.tableLocksOnly, t.statement = false, false, 0
+	draws := s.c.cfg.Protocol.Draws
+	ts := txnproto.Timestamp(s.tx.ID)
+	switch s.c.cfg.Stamping.Source {
+	case FromCounter:
+	case FromClock:
+		if draws != 0 {
+			t.lastReading = max(s.c.cfg.Stamping.Clocks.Read(int(s.id), s.now()), t.lastReading+1)
+			ts = s.c.newClockTS(s.id, t.lastReading)
+		}
+	case FromOracle:
+		if draws&txnproto.DrawsBegin != 0 || draws&txnproto.DrawsFirst != 0 && s.tx.Attempt == 1 || draws&txnproto.DrawsReader != 0 && s.tx.ReadOnly {
+			s.tx.TS = ts
+			t.askOracle()
+			return false
+		}
+	default:
+		panic("client: unknown source of timestamps")
+	}
+	t.assign(ts)
+	return true
+}
+
+// assign makes ts the attempt's timestamp.
+func (t *timestamper) assign(ts txnproto.Timestamp) {
+	tx := &t.s.tx
+	t.stamped, tx.TS = true, ts
+	if tx.Attempt == 1 {
+		tx.FirstTS = ts
+	}
+}
+
+// snapshotFor returns the snapshot that op reads. It reports false if it has asked the oracle.
+func (t *timestamper) snapshotFor(op *txnproto.Op) (txnproto.Version, bool) {
+	c := t.s.c
+	if op.Named.OnTable() {
+		t.beforeTableLock(op)
+		return op.Snapshot, true
+	}
+	if t.beginStatement(); t.statement != 0 {
+		if op.Newest {
+			return txnproto.Version(c.NewestTS()), true
+		}
+		return t.statement, true
+	}
+	if c.cfg.Stamping.Source != FromOracle || c.cfg.Protocol.Draws&txnproto.DrawsStatement == 0 || op.Kind != txnproto.Read && op.Kind != txnproto.Scan {
+		return op.Snapshot, true
+	}
+	t.askOracle()
+	return 0, false
+}
+
+// beginStatement takes the snapshot of a conductor's statement at its first operation, if the
+// protocol has one per statement. It applies to all shards. The first statement's snapshot is
+// also the transaction's: as in PostgreSQL, BEGIN takes none.
+func (t *timestamper) beginStatement() {
+	s, c := t.s, t.s.c
+	if s.request.conductor == nil || t.statement != 0 || c.cfg.Protocol.Draws&txnproto.DrawsStatement == 0 || c.cfg.Stamping.Source != FromCounter {
+		return
+	}
+	if (len(s.branches.list) == 0 || t.tableLocksOnly) && c.NewestTS() != s.tx.TS {
+		s.tx.TS = c.NewTS()
+	}
+	t.tableLocksOnly = false
+	t.statement = txnproto.Version(c.NewestTS())
+}
+
+func (t *timestamper) endStatement() { t.statement = 0 }
+
+// beforeTableLock follows PostgreSQL: a statement's snapshot is taken once it has its table locks,
+// and the transaction's before its first statement other than LOCK TABLE.
+func (t *timestamper) beforeTableLock(op *txnproto.Op) {
+	if op.Newest {
+		t.tableLocksOnly = t.tableLocksOnly || len(t.s.branches.list) == 0
+		return
+	}
+	open := t.statement
+	t.beginStatement()
+	t.statement = open
+}
+
+func (t *timestamper) askOracle() {
+	t.s.state = stateTimestamp
+	t.s.router.callOracle()
+}
+
+// onReply resumes the attempt or operation that has waited for the oracle.
+func (t *timestamper) onReply(ts txnproto.Timestamp) {
+	s := t.s
+	s.attempt.charge(wire.PartTimestamp, s.router.elapsed())
+	if !t.stamped {
+		t.assign(ts)
+		s.attempt.execute()
+		return
+	}
+	if s.request.conductor != nil {
+		t.statement = txnproto.Version(ts)
+	}
+	s.attempt.runAt(txnproto.Version(ts))
+}
+
+// observeCommit makes the session's next timestamp newer than that of its own commit.
+func (t *timestamper) observeCommit(ts txnproto.Timestamp) {
+	if c := t.s.c; c.fromClock() && ts != 0 {
+		t.lastReading = max(t.lastReading, c.readingOf(ts))
+	}
+}
+
+// catchUp advances the client's clock past the highest timestamp seen by the shard that has
+// aborted the attempt with m; see Stamping.CatchUp.
+func (t *timestamper) catchUp(m *wire.Message) {
+	s := t.s
+	if st := &s.c.cfg.Stamping; st.CatchUp && (m.Reason == txnproto.TSOrder || m.Reason == txnproto.WriteConflict || m.Reason == txnproto.LeaderChange) {
+		st.Clocks.MoveOn(int(s.id), s.now(), s.c.readingOf(m.Met)+1)
+	}
+}
