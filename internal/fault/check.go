@@ -1,0 +1,112 @@
+package fault
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Shape is the size of a cluster.
+type Shape struct {
+	Nodes, Shards, Replicas, Clients int
+}
+
+// ShapeError reports a fault that a cluster is too small for.
+type ShapeError struct {
+	Fault   Fault
+	Setting string // that would have to grow: machines, shards, replicas or clients
+	Reason  string
+}
+
+// Error implements error.
+func (e *ShapeError) Error() string { return fmt.Sprintf("%q: %s", e.Fault, e.Reason) }
+
+// Check returns a *ShapeError for the first fault that is meaningless in a cluster of shape s.
+func (p Plan) Check(s Shape) error {
+	for _, f := range p {
+		if setting, reason := f.misfit(s); reason != "" {
+			return &ShapeError{f, setting, reason}
+		}
+	}
+	return nil
+}
+
+func (f Fault) misfit(s Shape) (setting, reason string) {
+	for _, t := range slices.Concat(f.A, f.B) {
+		switch {
+		case t.Role == RoleNode && t.Index >= s.Nodes:
+			return "machines", fmt.Sprintf("there is no node %v: want %s", t, upTo(RoleNode, s.Nodes))
+		case t.Role == RoleClient && t.Index >= s.Clients:
+			return "clients", fmt.Sprintf("there is no client %v: want %s", t, upTo(RoleClient, s.Clients))
+		case (t.Role == RoleLeader || t.Role == RoleFollower) && t.Index >= s.Shards:
+			return "shards", fmt.Sprintf("there is no shard %d, since targets number shards from 0: want %s", t.Index, upTo(t.Role, s.Shards))
+		case t.Role == RoleFollower && s.Replicas < 2:
+			return "replicas", "a shard with one replica has no follower: want at least 2 replicas"
+		}
+	}
+	switch scope := f.Kind.Scope; {
+	case scope == ScopeBridge && s.Nodes < 3:
+		return "machines", fmt.Sprintf("a bridge needs a node on each side: want at least 3 machines, not %d", s.Nodes)
+	case scope == ScopeCut && f.A.covers(f.other(), s):
+		return "machines", fmt.Sprintf("the other side is empty: want a node or the clients outside %v", f.A)
+	case scope == ScopeLinks && f.B != nil && isOneNode(slices.Concat(f.A, f.B), s):
+		return "machines", "both sides are the same node: want a link between different sites"
+	}
+	return "", ""
+}
+
+func upTo(r Role, n int) string {
+	if n == 1 {
+		return Target{r, 0}.String()
+	}
+	return fmt.Sprintf("%v to %v", Target{r, 0}, Target{r, n - 1})
+}
+
+// other returns side B, which defaults to everything.
+func (f Fault) other() Side {
+	if f.B == nil {
+		return Side{{Role: RoleAll}}
+	}
+	return f.B
+}
+
+// covers reports whether s contains b whichever nodes lead.
+func (s Side) covers(b Side, shape Shape) bool {
+	named := 0
+	for _, t := range s {
+		if t.Role == RoleNode {
+			named++
+		}
+	}
+	clients := s.has(RoleAll) || s.has(RoleClients)
+	nodes := s.has(RoleAll) || s.has(RoleNodes) || named == shape.Nodes || shape.Nodes == 1 && s.has(RoleLeader)
+	return !slices.ContainsFunc(b, func(t Target) bool {
+		switch t.Role {
+		case RoleAll:
+			return !nodes || !clients
+		case RoleClients:
+			return !clients
+		default:
+			return !nodes && !slices.Contains(s, t)
+		}
+	})
+}
+
+func isOneNode(side Side, s Shape) bool {
+	if side.has(RoleAll) || side.has(RoleClients) {
+		return false
+	}
+	return s.Nodes == 1 || side[0].Role.indexed() && side[:1].covers(side, s)
+}
+
+// KillsAllClients reports whether faults without a duration leave no client alive.
+func (p Plan) KillsAllClients(s Shape) bool {
+	dead := map[Target]bool{}
+	for _, f := range p {
+		if f.Kind == ClientDeath && f.Duration == 0 {
+			for _, t := range f.A {
+				dead[t] = true
+			}
+		}
+	}
+	return dead[Target{Role: RoleClients}] || len(dead) == s.Clients
+}

@@ -1,0 +1,79 @@
+package fault
+
+import (
+	"slices"
+	"time"
+)
+
+// Each effect returns the function that undoes it.
+
+func forEach(ids []int, apply, undo func(id int)) (heal func()) {
+	for _, id := range ids {
+		apply(id)
+	}
+	return func() {
+		for _, id := range ids {
+			undo(id)
+		}
+	}
+}
+
+func (in *Injector) crash(_ float64, on *resolved) func() {
+	return forEach(on.nodes, func(n int) {
+		if in.crashes[n]++; in.crashes[n] == 1 {
+			in.cfg.Cluster.Crash(n)
+		}
+	}, func(n int) {
+		if in.crashes[n]--; in.crashes[n] == 0 {
+			in.cfg.Cluster.Restart(n)
+		}
+	})
+}
+
+func (in *Injector) killClients(_ float64, on *resolved) func() {
+	return forEach(on.clients, func(c int) {
+		if in.deaths[c]++; in.deaths[c] == 1 {
+			in.cfg.Clients.Kill(c)
+		}
+	}, func(c int) {
+		if in.deaths[c]--; in.deaths[c] == 0 {
+			in.cfg.Clients.Revive(c)
+		}
+	})
+}
+
+func (in *Injector) pause(_ float64, on *resolved) func() {
+	return forEach(on.nodes, in.cfg.Conditions.Pause, in.cfg.Conditions.Resume)
+}
+
+func (in *Injector) jumpClocks(offset float64, on *resolved) func() {
+	by := time.Duration(offset)
+	return forEach(on.nodes, func(n int) { in.cfg.Conditions.JumpClock(n, by) }, func(n int) { in.cfg.Conditions.JumpClock(n, -by) })
+}
+
+// slowDisks recomputes the product of a node's factors, since dividing would leave rounding errors.
+func (in *Injector) slowDisks(factor float64, on *resolved) func() {
+	set := func(n int, factors []float64) {
+		in.slowdowns[n] = factors
+		product := 1.0
+		for _, f := range factors {
+			product = min(product*f, maxSlowdown)
+		}
+		in.cfg.Cluster.SlowDisk(n, product)
+	}
+	return forEach(on.nodes, func(n int) { set(n, append(in.slowdowns[n], factor)) }, func(n int) {
+		i := slices.Index(in.slowdowns[n], factor)
+		set(n, slices.Delete(in.slowdowns[n], i, i+1))
+	})
+}
+
+func (in *Injector) addLinkFaults(links ...LinkFault) func() {
+	for i := range links {
+		in.cfg.Conditions.AddLinkFault(&links[i])
+	}
+	return func() {
+		for i := range links {
+			in.cfg.Conditions.RemoveLinkFault(&links[i])
+		}
+	}
+}

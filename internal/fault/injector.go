@@ -1,0 +1,155 @@
+package fault
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"interleave/sim/event"
+)
+
+// Cluster is what the injector does to nodes, beyond changing their Conditions.
+type Cluster interface {
+	// Leader returns the node that leads a shard or, if none does, the one that led it last.
+	Leader(shard int) (node int)
+	// Replica returns the node of a shard's i-th replica.
+	Replica(shard, i int) (node int)
+	Crash(node int)
+	Restart(node int)
+	// SlowDisk sets the slowdown of a node's log disk; 1 is normal speed.
+	SlowDisk(node int, factor float64)
+}
+
+// Clients is what the injector does to clients.
+type Clients interface {
+	Kill(client int)
+	Revive(client int)
+}
+
+// Config connects an injector to a run.
+type Config struct {
+	Loop        *event.Loop
+	Conditions  *Conditions
+	Shape       Shape
+	ClientSites int // they follow the nodes' sites; later sites are never affected
+	Cluster     Cluster
+	Clients     Clients // if nil, plans with client-death are refused
+}
+
+// Injector starts and heals the faults of a plan. Overlapping faults are reference-counted: a
+// node restarts when the last crash that covers it ends. A nil *Injector has an empty plan.
+type Injector struct {
+	cfg     Config
+	plan    Plan
+	origin  event.Time
+	state   []faultState // by index in the plan
+	log     []Record
+	stopped bool
+
+	crashes   []int       // in effect, by node
+	slowdowns [][]float64 // in effect, by node
+	deaths    map[int]int // in effect, by client
+}
+
+type faultState struct {
+	started bool
+	record  int    // index in the log
+	heal    func() // nil unless the fault is in effect
+}
+
+// Inject schedules a plan, whose times count from now.
+func Inject(plan Plan, cfg Config) (*Injector, error) {
+	if err := plan.Check(cfg.Shape); err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(plan, func(f Fault) bool { return f.Kind == ClientDeath }); i >= 0 && cfg.Clients == nil {
+		return nil, fmt.Errorf("%q: the clients of this run cannot be killed", plan[i])
+	}
+	in := &Injector{
+		cfg: cfg, plan: plan, origin: cfg.Loop.Now(), state: make([]faultState, len(plan)),
+		crashes: make([]int, cfg.Shape.Nodes), slowdowns: make([][]float64, cfg.Shape.Nodes), deaths: map[int]int{},
+	}
+	// Ends are scheduled first, so that at equal times they precede starts in any order of the plan.
+	hStart, hEnd := cfg.Loop.Handle("fault.start", in.start), cfg.Loop.Handle("fault.end", in.end)
+	for i, f := range plan {
+		if f.Duration > 0 {
+			cfg.Loop.At(in.origin.Add(f.At+f.Duration), hEnd, uint64(i))
+		}
+	}
+	for i, f := range plan {
+		cfg.Loop.At(in.origin.Add(f.At), hStart, uint64(i))
+	}
+	return in, nil
+}
+
+func (in *Injector) elapsed() time.Duration { return in.cfg.Loop.Now().Sub(in.origin) }
+
+func (in *Injector) start(i uint64) {
+	if in.stopped {
+		return
+	}
+	f := in.plan[i]
+	on := in.resolve(f)
+	in.log = append(in.log, Record{Fault: f, Targets: on.text, Nodes: on.nodes, NoEffect: on.empty, Start: in.elapsed()})
+	in.state[i] = faultState{started: true, record: len(in.log) - 1, heal: f.Kind.apply(in, f.Value, on)}
+}
+
+func (in *Injector) end(i uint64) {
+	s := &in.state[i]
+	if heal := s.heal; heal != nil {
+		s.heal = nil
+		in.log[s.record].End, in.log[s.record].Healed = in.elapsed(), true
+		heal()
+	}
+}
+
+// Stop cancels the faults that have not started and heals the others, except crashes without a
+// duration.
+func (in *Injector) Stop() {
+	if in == nil {
+		return
+	}
+	in.stopped = true
+	for i, f := range in.plan {
+		if f.Kind != Crash || f.Duration > 0 {
+			in.end(uint64(i))
+		}
+	}
+}
+
+// Log returns the faults that have started, in that order.
+func (in *Injector) Log() []Record {
+	if in == nil {
+		return nil
+	}
+	log := slices.Clone(in.log)
+	for i := range log {
+		if !log[i].Healed {
+			log[i].End = in.elapsed()
+		}
+	}
+	return log
+}
+
+// NotStarted returns the faults that have not started.
+func (in *Injector) NotStarted() Plan {
+	return in.filter(func(s faultState) bool { return !s.started })
+}
+
+// Active returns the faults in effect.
+func (in *Injector) Active() Plan {
+	return in.filter(func(s faultState) bool { return s.heal != nil })
+}
+
+func (in *Injector) filter(keep func(faultState) bool) Plan {
+	if in == nil {
+		return nil
+	}
+	var kept Plan
+	for i, f := range in.plan {
+		if keep(in.state[i]) {
+			kept = append(kept, f)
+		}
+	}
+	return kept
+}

@@ -1,0 +1,129 @@
+package fault
+
+import (
+	"slices"
+	"time"
+)
+
+// Kind is one kind of fault. The parser, the injector, the fuzzer and the help all derive from
+// the registry of kinds.
+type Kind struct {
+	Name  string
+	Help  string
+	Scope Scope
+	Value *Value // nil: it takes none
+	// Example is a fault of this kind that the default cluster accepts.
+	Example string
+
+	// apply puts the fault into effect and returns the function that heals it.
+	apply func(in *Injector, value float64, on *resolved) (heal func())
+}
+
+// The kinds that other code treats specially.
+var (
+	Crash = &Kind{
+		Name: "crash", Scope: ScopeNodes, Example: "crash:leader0@1s+2s",
+		Help:  "nodes stop and lose their memory and unsynced writes; they restart after DURATION, or never without one",
+		apply: (*Injector).crash,
+	}
+	ClockJump = &Kind{
+		Name: "clock-jump", Scope: ScopeNodes, Example: "clock-jump=-200ms:leader0@1s+2s",
+		Help: "node clocks jump by OFFSET, and jump back at the end",
+		Value: &Value{
+			Name: "OFFSET", unit: unitDuration, signed: true,
+			byDefault: float64(200 * time.Millisecond), least: float64(time.Microsecond), most: float64(time.Minute),
+			drawn: [2]float64{float64(time.Millisecond), float64(time.Minute)},
+		},
+		apply: (*Injector).jumpClocks,
+	}
+	ClientDeath = &Kind{
+		Name: "client-death", Scope: ScopeClients, Example: "client-death:c1+c2@1s+2s",
+		Help:  "clients die without releasing their locks; they restart at the end",
+		apply: (*Injector).killClients,
+	}
+)
+
+var kinds = []*Kind{
+	Crash,
+	{
+		Name: "partition", Scope: ScopeCut, Example: "partition:leader0@1s+2s",
+		Help: "all messages between two sides are dropped",
+		apply: func(in *Injector, _ float64, on *resolved) func() {
+			return in.addLinkFaults(bothWays(LinkFault{Loss: 1}, on.a, on.b)...)
+		},
+	},
+	{
+		Name: "one-way", Scope: ScopeCut, Example: "one-way:leader0/nodes@1s+2s",
+		Help: "messages from side A to side B are dropped; those from B to A arrive",
+		apply: func(in *Injector, _ float64, on *resolved) func() {
+			return in.addLinkFaults(LinkFault{From: on.a, To: on.b, Loss: 1})
+		},
+	},
+	{
+		Name: "bridge", Scope: ScopeBridge, Example: "bridge:follower0@1s+2s",
+		Help: "the other nodes split into two halves, which both still reach the target and the clients",
+		apply: func(in *Injector, _ float64, on *resolved) func() {
+			return in.addLinkFaults(bothWays(LinkFault{Loss: 1}, on.a, on.b)...)
+		},
+	},
+	{
+		Name: "pause", Scope: ScopeNodes, Example: "pause:leader0@1s+2s",
+		Help:  "nodes freeze, as in a long garbage collection; their clocks keep running",
+		apply: (*Injector).pause,
+	},
+	{
+		Name: "loss", Scope: ScopeLinks, Example: "loss=0.1:all@1s+2s",
+		Help:  "messages are dropped with probability P; unlike with --loss, the transport does not retransmit them",
+		Value: probability(0.5),
+		apply: func(in *Injector, p float64, on *resolved) func() {
+			return in.addLinkFaults(bothWays(LinkFault{Loss: p}, on.a, on.b)...)
+		},
+	},
+	{
+		Name: "delay", Scope: ScopeLinks, Example: "delay=50ms:n2@1s+2s",
+		Help: "messages are delayed by up to D, uniformly at random, which reorders them",
+		Value: &Value{
+			Name: "D", unit: unitDuration,
+			byDefault: float64(50 * time.Millisecond), least: float64(time.Microsecond), most: float64(time.Minute),
+			drawn: [2]float64{float64(100 * time.Microsecond), float64(time.Second)},
+		},
+		apply: func(in *Injector, d float64, on *resolved) func() {
+			return in.addLinkFaults(bothWays(LinkFault{Delay: time.Duration(d)}, on.a, on.b)...)
+		},
+	},
+	{
+		Name: "duplicate", Scope: ScopeLinks, Example: "duplicate=0.1:all@1s+2s",
+		Help:  "messages arrive twice with probability P",
+		Value: probability(1),
+		apply: func(in *Injector, p float64, on *resolved) func() {
+			return in.addLinkFaults(bothWays(LinkFault{Duplicate: p}, on.a, on.b)...)
+		},
+	},
+	{
+		Name: "slow-disk", Scope: ScopeNodes, Example: "slow-disk=100:leader0@1s+2s",
+		Help:  "log disk syncs take FACTOR times as long",
+		Value: &Value{Name: "FACTOR", unit: unitFactor, byDefault: 100, least: 1.1, most: maxSlowdown, drawn: [2]float64{2, 1000}},
+		apply: (*Injector).slowDisks,
+	},
+	ClockJump,
+	ClientDeath,
+}
+
+// maxSlowdown bounds a disk's slowdown, including the product of overlapping faults.
+const maxSlowdown = 10_000
+
+func probability(mostDrawn float64) *Value {
+	return &Value{Name: "P", unit: unitProbability, byDefault: 0.1, least: 1e-6, most: 1, drawn: [2]float64{0.01, mostDrawn}}
+}
+
+// Kinds returns the registry, in the order of the help.
+func Kinds() []*Kind { return slices.Clone(kinds) }
+
+// Form returns the kind's syntax.
+func (k *Kind) Form() string {
+	form := k.Name
+	if k.Value != nil {
+		form += "[=" + k.Value.Name + "]"
+	}
+	return form + ":TARGET@TIME[+DURATION]"
+}

@@ -1,0 +1,149 @@
+package fault
+
+import "slices"
+
+// resolved is a fault's target at the moment it starts.
+type resolved struct {
+	nodes   []int  // in side A, ascending
+	clients []int  // ScopeClients only
+	a, b    []bool // the sites at the two ends of the affected links
+	text    string
+	empty   bool // it affects no link
+}
+
+func (in *Injector) resolve(f Fault) *resolved {
+	if f.Kind.Scope == ScopeClients {
+		return in.resolveClients(f.A)
+	}
+	on := &resolved{a: in.sites(f.A)}
+	for n, included := range on.a[:in.cfg.Shape.Nodes] {
+		if included {
+			on.nodes = append(on.nodes, n)
+		}
+	}
+	on.text = in.describe(on.a)
+	switch scope := f.Kind.Scope; {
+	case scope == ScopeBridge:
+		on.a, on.b = in.halves(on.nodes[0])
+	case scope.hasSides():
+		on.b = in.sites(f.other())
+		if scope == ScopeCut {
+			on.b = without(on.b, on.a)
+		}
+		first := slices.Index(on.a, true)
+		on.empty = !slices.Contains(on.b, true) || slices.Equal(on.a, on.b) && !slices.Contains(on.a[first+1:], true)
+		if f.B != nil && !on.empty {
+			on.text += "/" + in.describe(on.b)
+		}
+	}
+	return on
+}
+
+func (in *Injector) resolveClients(side Side) *resolved {
+	on := &resolved{text: side.String()}
+	if side.has(RoleClients) {
+		for c := range in.cfg.Shape.Clients {
+			on.clients = append(on.clients, c)
+		}
+		return on
+	}
+	for _, t := range side {
+		on.clients = append(on.clients, t.Index)
+	}
+	return on
+}
+
+// sites returns the sites of a side, as a set.
+func (in *Injector) sites(side Side) []bool {
+	nodes := in.cfg.Shape.Nodes
+	set := make([]bool, nodes+in.cfg.ClientSites)
+	for _, t := range side {
+		switch t.Role {
+		case RoleNode:
+			set[t.Index] = true
+		case RoleLeader:
+			set[in.cfg.Cluster.Leader(t.Index)] = true
+		case RoleFollower:
+			set[in.follower(t.Index)] = true
+		case RoleNodes, RoleClients, RoleAll:
+			for site := range set {
+				set[site] = set[site] || t.Role == RoleAll || (site < nodes) == (t.Role == RoleNodes)
+			}
+		default:
+			panic("fault: a single client has no site")
+		}
+	}
+	return set
+}
+
+// follower returns the first replica of a shard that does not lead it, preferring one that is up.
+func (in *Injector) follower(shard int) int {
+	leader, first := in.cfg.Cluster.Leader(shard), -1
+	for i := range in.cfg.Shape.Replicas {
+		switch n := in.cfg.Cluster.Replica(shard, i); {
+		case n == leader:
+		case in.crashes[n] == 0:
+			return n
+		case first < 0:
+			first = n
+		}
+	}
+	return first
+}
+
+// halves splits the nodes other than bridge, in ascending order.
+func (in *Injector) halves(bridge int) (low, high []bool) {
+	nodes := in.cfg.Shape.Nodes
+	low, high = make([]bool, nodes), make([]bool, nodes)
+	for i := range nodes - 1 {
+		n := i
+		if i >= bridge {
+			n++
+		}
+		low[n], high[n] = i < (nodes-1)/2, i >= (nodes-1)/2
+	}
+	return low, high
+}
+
+// describe writes a set of sites as a side without roles.
+func (in *Injector) describe(set []bool) string {
+	nodes := in.cfg.Shape.Nodes
+	if !slices.Contains(set, false) {
+		return roleNames[RoleAll]
+	}
+	var side Side
+	for n, included := range set[:nodes] {
+		if included {
+			side = append(side, Target{RoleNode, n})
+		}
+	}
+	if len(side) == nodes && nodes > 1 {
+		side = Side{{Role: RoleNodes}}
+	}
+	if slices.Contains(set[nodes:], true) {
+		side = append(side, Target{Role: RoleClients})
+	}
+	return side.String()
+}
+
+func without(a, b []bool) []bool {
+	rest := make([]bool, len(a))
+	for i := range a {
+		rest[i] = a[i] && !b[i]
+	}
+	return rest
+}
+
+// bothWays applies effect to the links from a to b and from b to a. No link is covered twice,
+// even if a and b overlap.
+func bothWays(effect LinkFault, a, b []bool) []LinkFault {
+	onlyA := without(a, b)
+	var links []LinkFault
+	for _, ends := range [][2][]bool{{a, b}, {without(b, a), a}, {without(a, onlyA), onlyA}} {
+		if slices.Contains(ends[0], true) && slices.Contains(ends[1], true) {
+			effect.From, effect.To = ends[0], ends[1]
+			links = append(links, effect)
+		}
+	}
+	return links
+}
