@@ -22,9 +22,6 @@ import (
 	"interleave/workloads/sql"
 )
 
-// rpcTimeout is how long a client or a coordinator waits for a node that has died.
-const rpcTimeout = 200 * time.Millisecond
-
 // rowCPU is the processor time of each row that a scan covers.
 const rowCPU = time.Microsecond
 
@@ -53,7 +50,8 @@ type run struct {
 
 	madeData bool // the data files there are this run's
 
-	crashPlan []spec.Crash
+	faults   faults
+	timeouts spec.Timeouts
 
 	pilot              *pilot          // nil unless this is a pilot run
 	uncontended        []time.Duration // mean latency with a single client, by class
@@ -61,7 +59,7 @@ type run struct {
 	monitor            monitor
 	length             length
 
-	began      event.Time // when the clients did; the warm-up and the crash plan count from here
+	began      event.Time // when the clients did; the warm-up and the fault plan count from here
 	windowFrom event.Time
 	inWindow   bool
 	before     uint64        // requests ended before the window
@@ -108,7 +106,7 @@ func (r *run) assemble() error {
 	if err != nil {
 		return err
 	}
-	r.loop = event.New()
+	r.loop, r.timeouts = event.New(), s.Timeouts()
 	if w, ok := r.workload.(sqlWorkload); ok {
 		params = w.Params(protocol, params)
 		w.SetProtocol(protocol, params)
@@ -125,6 +123,9 @@ func (r *run) assemble() error {
 	netCfg.Loss, netCfg.Kinds, netCfg.NeverCut = s.Loss, wire.MsgKindNames[:], true
 	if s.Bandwidth != spec.Unset {
 		netCfg.BytesPerSecond = s.Bandwidth
+	}
+	if err := r.planFaults(&netCfg); err != nil {
+		return err
 	}
 	oracle := r.placeOracle(&netCfg)
 	if r.net, err = netsim.New(r.loop, s.Seed, netCfg); err != nil {
@@ -157,8 +158,8 @@ func (r *run) assemble() error {
 		ClientSite: func(c txnproto.ClientID) netsim.Site {
 			return netCfg.Client(netsim.Zone(int(c) % len(netCfg.Zones)))
 		},
-		RPCTimeout: rpcTimeout,
-		Installs:   r, Waits: r.collector,
+		RPCTimeout: r.timeouts.RPC, Faults: r.faults.conditions,
+		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil,
 		InOrder: s.Logic == "node" && protocol.Sequenced,
 	}
@@ -189,9 +190,7 @@ func (r *run) generators() int {
 func (r *run) replicate() error {
 	s := &r.spec
 	if s.Replication == "raft" {
-		repl, err := replication.NewRaft(replication.RaftConfig{
-			Config: replication.Under(r.cluster), Bubble: r.bubble, DataDir: s.DataDir, SnapshotEvery: snapshotEvery,
-		})
+		repl, err := replication.NewRaft(r.raftConfig())
 		if err != nil {
 			return err
 		}
@@ -212,7 +211,7 @@ func (r *run) makeClients(info workloads.Info) {
 	r.total = uint64(total)
 	cfg := client.Config{
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
-		Retry: s.RetryPolicy(), RPCTimeout: rpcTimeout, Observer: r.collector,
+		Retry: s.RetryPolicy(), RPCTimeout: r.timeouts.RPC, Observer: r.collector,
 		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // each an equal part
 		AtOnce:  s.PerClient > 0,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline,

@@ -195,7 +195,7 @@ func TestLateCrashIsSaid(t *testing.T) {
 	for crash, late := range map[string]bool{"n1@1h": true, "n1@30ms+1s": false} {
 		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "requests=100", "crash="+crash)[0])
 		mustBeOK(t, r)
-		if said := len(r.Notes) > 0 && strings.Contains(r.Notes[0], "n1 did not crash: the crash was scheduled 1h after"); said != late {
+		if said := len(r.Notes) > 0 && strings.Contains(r.Notes[0], "crash:n1@1h did not start: it was scheduled 1h after"); said != late {
 			t.Errorf("crash=%s: notes %q", crash, r.Notes)
 		}
 	}

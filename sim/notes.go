@@ -24,8 +24,8 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 	case res.Verdict.Failed():
 		res.MarkUnsteady("the run ended with the verdict " + string(res.Verdict))
 		res.Overloaded = res.Overloaded && res.Committed > 0
-	case r.total > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
-		res.Unsteady, res.Unstable = "", false // finite work and failovers are transients by design
+	case r.total > 0, len(r.faults.injector.Log()) > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
+		res.Unsteady, res.Unstable = "", false // finite work, faults and failovers are transients by design
 	case res.Unsteady != "":
 		r.note("%s", res.Unsteady)
 	case res.Committed > 0 && res.WindowNS > 0:

@@ -43,7 +43,7 @@ const (
 	// watchEvery is how often the run looks whether anything still completes. Time
 	// before a look does not count to stallBound when a program is in a pause as long as
 	// that, when a message, the oracle, a processor, a disk or somebody's clock still takes
-	// as long, or when a node is down and will be back: it is slow on purpose, and comes;
+	// as long, or when a fault is in effect and will heal: it is slow on purpose, and comes;
 	// nor when an attempt has come further than any before since the last completion, as
 	// in a livelock none does for long.
 	watchEvery = 5 * time.Second
@@ -91,7 +91,7 @@ func (r *run) play() (err error) {
 	hBound := r.loop.Handle("run.bound", func(uint64) { r.end(stopBound) })
 	r.loop.Schedule(from.Add(r.spec.MaxVirtualTime), hBound, 0)
 	r.watch()
-	if err := r.planCrashes(); err != nil {
+	if err := r.startFaults(); err != nil {
 		return err
 	}
 	if r.opt.Timeline != nil {
@@ -156,12 +156,7 @@ func (r *run) drive(done func() bool, batch int, bound time.Duration) bool {
 // drain is drive after the end of the run, for as long as there is hope.
 func (r *run) drain(done func() bool, batch int) bool {
 	bound := max(drainBound, patience*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)), patience*r.net.LongestRetransmission())
-	for !r.drive(done, batch, r.restartsIn()+bound) {
-		if r.stop == stopInterrupted || r.restartsIn() == 0 {
-			return false
-		}
-	}
-	return true
+	return r.drive(done, batch, bound+r.healingTime())
 }
 
 // cutShort ends the run for a reason from outside, be it in its drain.
@@ -204,7 +199,7 @@ func (r *run) finish() error {
 		return err
 	}
 	r.explainStop(open, waiting)
-	r.noteLateCrashes(now)
+	r.noteFaults()
 	r.noteUnused()
 	r.noteOutgrown(open)
 	if r.stop == stopTimeless && r.recorder != nil {
@@ -214,6 +209,7 @@ func (r *run) finish() error {
 		return nil // nothing to wait for, or no time
 	}
 	r.clients.Close()
+	r.faults.injector.Stop()
 	if !r.drain(func() bool { return !r.clients.Busy() && r.cluster.Quiet() }, drainBatch) {
 		if r.stop == stopInterrupted {
 			return nil

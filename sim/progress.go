@@ -2,11 +2,14 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
+	"interleave/internal/fault"
 	"interleave/internal/units"
 	"interleave/reports"
 	"interleave/sim/event"
+	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
 
@@ -27,9 +30,6 @@ const (
 	// livelockAborts for each open request, since the last completion, tell a livelock from a
 	// stall at the end of a run.
 	livelockAborts = 10
-	// recoveryTime is how long a cluster may take to elect leaders and resolve in-doubt
-	// transactions after a crash or a restart.
-	recoveryTime = 10 * time.Second
 )
 
 // round is a stretch of a run over which the work per completion is judged.
@@ -64,16 +64,6 @@ func (r *run) attemptAborted() {
 		r.resetStats() // if the run ends here, its results describe the livelock and not its start
 	}
 	*k = next
-}
-
-// recovering reports whether a planned outage explains a lack of progress.
-func (r *run) recovering() bool {
-	for _, c := range r.crashPlan {
-		if c.At <= r.elapsed() && r.elapsed() < c.At+c.Down+recoveryTime {
-			return true
-		}
-	}
-	return false
 }
 
 // failLivelocked gives the verdict of a run that spent the time since from on aborts.
@@ -133,6 +123,7 @@ func (r *run) judgeProgress(open []client.OpenRequest, waiting int) {
 func (r *run) watch() {
 	var seen, attempts uint64
 	furthest := 0
+	var still time.Duration // for how long no attempt has started or advanced
 	var h event.HandlerID
 	h = r.loop.Handle("run.watch", func(uint64) {
 		done, txns := r.clients.Ended(), r.clients.Txns()
@@ -140,19 +131,23 @@ func (r *run) watch() {
 		if completed {
 			furthest = 0
 		}
+		started := txns != attempts
 		seen, attempts = done, txns
 		ops := r.clients.Furthest()
-		if completed || ops > furthest || r.clients.Pausing(watchEvery) || r.cluster.Delayed(watchEvery) || r.restartsIn() > 0 {
+		if completed || ops > furthest || r.clients.Pausing(watchEvery) || r.cluster.Delayed(watchEvery) || r.faults.plan.HealsIn(r.elapsed()) > 0 {
 			r.barren = 0
 		} else {
 			r.barren += watchEvery
 		}
+		if still = min(still+watchEvery, r.barren); started {
+			still = 0
+		}
 		furthest = max(furthest, ops)
-		idle := r.loop.Len() <= r.ownEvents()
+		idle := r.loop.Len() <= r.ownEvents() || r.blockedForGood(still)
 		switch {
 		case idle && r.clients.AnyOpen():
 			r.end(stopDead)
-		case r.barren >= max(stallBound, patience*r.clients.Slowest()) && r.clients.AnyOpen():
+		case r.barren >= max(stallBound, patience*r.clients.Slowest(), r.healingTime()) && r.clients.AnyOpen():
 			r.end(stopIdle)
 		}
 		if !r.ended {
@@ -160,6 +155,32 @@ func (r *run) watch() {
 		}
 	})
 	r.loop.After(watchEvery, h, 0)
+}
+
+// blockedForGood recognizes a deadlock in a run with faults, whose heartbeats keep the event loop
+// from ever running dry: operations are blocked, no fault explains it or is yet to come, and
+// nothing has moved for longer than any timer that could end the wait.
+func (r *run) blockedForGood(still time.Duration) bool {
+	f := &r.faults
+	if len(f.plan) == 0 || still < r.recoveryTime()+2*r.longestLockTimer() || r.elapsed() < f.plan.End()+r.recoveryTime() {
+		return false
+	}
+	disturbed := slices.ContainsFunc(f.injector.Active(), func(a fault.Fault) bool { return a.Kind != fault.Crash })
+	return !disturbed && r.cluster.Led() && r.cluster.Waiting() > 0
+}
+
+// longestLockTimer bounds the lock timeouts and detection intervals of the run.
+func (r *run) longestLockTimer() time.Duration {
+	var longest time.Duration
+	if _, ok := r.workload.(sqlWorkload); ok || r.spec.WaitClause() != "" {
+		longest = stallBound // programs set their own, so a stall is all that can be told
+	}
+	for _, p := range r.protocol.Params {
+		if p.Kind == txnproto.ParamDuration {
+			longest = max(longest, r.params.Duration(p.Name))
+		}
+	}
+	return longest
 }
 
 // ownEvents is how many of the pending events belong to the run itself.
@@ -176,7 +197,7 @@ func (r *run) ownEvents() int {
 
 // whyIdle says what went on while no request completed.
 func (r *run) whyIdle(open []client.OpenRequest) string {
-	return awaited(open) + r.livelock()
+	return awaited(open) + r.livelock() + r.activeFaults()
 }
 
 // awaited says how many of the open requests wait for a timestamp, if any does.

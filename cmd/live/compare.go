@@ -20,8 +20,8 @@ const (
 	mostRuns = 50
 	// mostSpan is the stretch of time that the picture shows, unless the runs are shorter.
 	mostSpan = 200 * time.Millisecond
-	// crashSpan is as much of runs in which a node crashes: an election takes a second or two.
-	crashSpan = 2500 * time.Millisecond
+	// faultSpan is as much of runs with faults: an election takes a second or two.
+	faultSpan = 2500 * time.Millisecond
 )
 
 // A Comparison is what the page shows of some runs.
@@ -91,8 +91,8 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 	differ := differences(runs)
 	c := &Comparison{Version: sim.Version}
 	longest := mostSpan
-	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Crash != "" }) {
-		longest = crashSpan
+	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }) {
+		longest = faultSpan
 	}
 	var results []*reports.Result
 	var kept []played

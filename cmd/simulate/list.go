@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/fault"
 	"interleave/internal/input"
 	"interleave/internal/layout"
 	"interleave/reports"
@@ -29,6 +30,7 @@ var listings = []struct {
 	{"workloads", "--workload ycsb", workloadItems, writeBriefly},
 	{"distributions", "--distribution zipfian (key access)", distributionItems, writeBriefly},
 	{"networks", "--network lan", networkItems, writeBriefly},
+	{"faults", "--fault partition:leader0@1s+2s", faultItems, writeNames},
 	{"durations", "--think exp:2ms (also other randomly sampled times)", durationItems, writeNames},
 	{"experiments", "--spec skew", experimentItems, writeNames},
 	{"metrics", "see simulate list metrics", metricItems, func(io.Writer, []item) {}},
@@ -53,9 +55,9 @@ func (a *app) listCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "list [KIND [NAME]]",
 		Short: "List protocols, workloads, metrics, experiments and more",
-		Long: `List protocols, workloads, distributions, networks, durations, experiments and
-metrics. With KIND, describe each entry of that kind. With NAME, show one entry
-in full, including its parameters, their ranges and their defaults.`,
+		Long: `List protocols, workloads, distributions, networks, faults, durations,
+experiments and metrics. With KIND, describe each entry of that kind. With NAME,
+show one entry in full, including its parameters, ranges and defaults.`,
 		Example:   "  simulate list\n  simulate list protocols\n  simulate list protocol 2pl",
 		ValidArgs: listingNames(),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -233,6 +235,21 @@ func networkItems() []item {
 	var items []item
 	for _, p := range netsim.Presets() {
 		items = append(items, item{p.Name, p.Help, "", func(w io.Writer) { describe(w, "%s: ", "zones", strings.Join(p.Zones, ", ")) }})
+	}
+	return items
+}
+
+func faultItems() []item {
+	var items []item
+	for _, k := range fault.Kinds() {
+		items = append(items, item{k.Name, k.Help, "", func(w io.Writer) {
+			describe(w, "%s: ", "syntax", k.Form())
+			if v := k.Value; v != nil {
+				describe(w, "%s: ", v.Name, fmt.Sprintf("%s (default %s)", v.Allowed(), v.Default()))
+			}
+			describe(w, "%s: ", "TARGET", k.Scope.Allowed())
+			describe(w, "%s: ", "example", "simulate run --fault "+k.Example)
+		}})
 	}
 	return items
 }

@@ -38,7 +38,7 @@ const togetherName = "together"
 // that only workloads have.
 func mayGoTogether() []string {
 	var names []string
-	for _, f := range withSeveral(timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), measureFields()) {
+	for _, f := range withSeveral(timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields()) {
 		if f.Many && !f.carried && f.Name != "seed" {
 			names = append(names, f.Name)
 		}

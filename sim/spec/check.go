@@ -65,7 +65,7 @@ func (r *Run) checkSettings() error {
 	case r.History != "" && !r.Check:
 		return clashf([]string{"history", "check"}, "history: %s cannot be written with check=false: want check=true", r.History)
 	}
-	if _, err := r.CrashPlan(); err != nil {
+	if err := r.checkFaults(); err != nil {
 		return err
 	}
 	if err := r.checkProtocol(); err != nil {

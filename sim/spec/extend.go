@@ -74,14 +74,14 @@ func (r *Run) ExtendsRequests() bool {
 	return r.extension.requests && r.extension.minRequests == r.Requests && r.canExtend(extendRequests)
 }
 
-// canExtend reports whether the run could extend a setting. Finite work and crash plans have
+// canExtend reports whether the run could extend a setting. Finite work and fault plans have
 // no steady state to wait for, and duration and precision end a run by rules of their own.
 func (r *Run) canExtend(setting string) bool {
 	if setting != extendWarmup && setting != extendRequests {
 		return false
 	}
 	finite := r.PerClient > 0 || workloadInfo(r.Workload).Requests > 0
-	return !finite && r.Crash == "" && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
+	return !finite && !r.HasFaults() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
 }
 
 // chooseExtension sets extend in a run whose other settings are chosen.
@@ -89,7 +89,7 @@ func (s *Spec) chooseExtension(r *Run) {
 	warmup, requests := !s.isGiven("warmup"), !s.isGiven("requests")
 	if s.isGiven("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
-	} else if s.formerDefault("extend", r) == extendNone {
+	} else if s.formerDefault("extend", r) == extendNone || s.hasPlans() { // the plan none is measured like the others
 		warmup, requests = false, false
 	}
 	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))
@@ -98,8 +98,8 @@ func (s *Spec) chooseExtension(r *Run) {
 // checkExtend refuses an extension that no run can make.
 func (s *Spec) checkExtend(runs []Run) error {
 	if v := s.Get("extend"); v != "" && v != extendNone && !anyRun(runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
-		const format = "extend: %s has no effect: want none (runs with crashes or a finite workload are never extended; duration and precision disable extending requests)"
-		return clashf([]string{"extend", "crash", "per-client", "workload", "duration", "precision"}, format, v)
+		const format = "extend: %s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
+		return clashf([]string{"extend", "crash", "fault", "per-client", "workload", "duration", "precision"}, format, v)
 	}
 	return nil
 }

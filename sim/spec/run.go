@@ -65,6 +65,11 @@ type Run struct {
 	PageWrites    string   // later or commit
 	Crash         string   // plan of crashes; "": none
 
+	Fault           string        // fault plan; "" or "none": no faults. See FaultPlan
+	ElectionTimeout time.Duration // 0: the default. See Timeouts
+	Lease           time.Duration // 0: the default
+	RPCTimeout      time.Duration // 0: the default
+
 	Retry       client.RetryPolicy
 	Backoff     time.Duration
 	BackoffMax  time.Duration
@@ -227,7 +232,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 
 // Command returns the command line that repeats the run: it names what differs
 // from the defaults.
-func (r *Run) Command() string { return r.baseCommand() + r.extendFlags() }
+func (r *Run) Command() string { return r.baseCommand() + r.extendFlags() + r.planFlags() }
 
 // baseCommand is Command without regard to the setting extend.
 func (r *Run) baseCommand() string {

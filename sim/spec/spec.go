@@ -253,6 +253,11 @@ func (s *Spec) valuesIn(f *Field, r *Run) []string {
 	if d := s.formerDefault(f.Name, r); d != "" {
 		return f.list(d)
 	}
+	if f.Name == "duration" {
+		if d := s.durationOfPlans(r); d != "" {
+			return []string{d}
+		}
+	}
 	if one, ok := oneServer[f.Name]; ok && r.Workload == pgbench.Name && !s.asksForMore() {
 		return []string{one}
 	}

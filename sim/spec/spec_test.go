@@ -351,13 +351,15 @@ func TestSeveralValuesRoundTrip(t *testing.T) {
 	}
 	several := map[FieldKind][]string{
 		KindDist: {"uniform:1ms,3ms", "2ms", "lognormal:2ms,0.5"}, KindBytes: {"1MB", "2MB"},
-		KindDuration: {"1ms", "2s"}, KindBool: {"true", "false"}, KindText: {"a, b", "c"},
+		KindDuration: {"10ms", "2s"}, KindBool: {"true", "false"}, KindText: {"a, b", "c"},
 	}
 	for _, f := range fieldTable {
 		values := several[f.Kind]
 		switch {
 		case !f.Many:
 			continue
+		case f.Name == "fault":
+			values = []string{"none", "loss:all@1s,pause:n1+n2@1s+2s"}
 		case f.Kind == KindChoice:
 			if values = f.Choices()[:min(2, len(f.Choices()))]; f.Times {
 				values = append([]string{"uniform:1ms,3ms"}, values...)

@@ -26,6 +26,7 @@ const (
 	groupClients    = "Clients"
 	groupRetry      = "Retry"
 	groupCluster    = "Cluster"
+	groupFaults     = "Faults"
 	groupMeasure    = "Measurement"
 	groupFiles      = "Files"
 )
@@ -50,7 +51,7 @@ func Fields() []Field {
 }
 
 // fieldTable is the one list of settings and defaults.
-var fieldTable = withSeveral(aboutFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), measureFields(), fileFields())
+var fieldTable = withSeveral(aboutFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
 
 // withSeveral joins lists of fields, and has those take several values that change a run.
 func withSeveral(lists ...[]Field) []Field {
@@ -294,11 +295,17 @@ func clusterFields() []Field {
 			Choices: func() []string { return []string{"later", "commit"} },
 			Help:    "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
 		}, func(r *Run) *string { return &r.PageWrites })),
+	}
+}
+
+func faultFields() []Field {
+	return append([]Field{
+		faultField(),
 		text(Field{
-			Name: "crash", Group: groupCluster, Want: crashForm,
+			Name: "crash", Group: groupFaults, Want: crashForm,
 			Help: "node crashes, comma-separated: NODE@TIME+DOWN (n1@300ms+2s crashes n1 300ms after the clients start, for 2s), or NODE@TIME for no restart",
 		}, func(r *Run) *string { return &r.Crash }),
-	}
+	}, timeoutFields()...)
 }
 
 func measureFields() []Field {
@@ -309,7 +316,7 @@ func measureFields() []Field {
 	requests.get = unsetIfZero(requests.get, "0")
 	length := duration(Field{
 		Name: "duration", Group: groupMeasure, Min: 1,
-		Help: "run for this much virtual time, including the warm-up, instead of --requests",
+		Help: "run for this much virtual time, including the warm-up, instead of --requests (default with --fault: until the last fault has healed, plus time to recover)",
 	}, func(r *Run) *time.Duration { return &r.Duration })
 	length.get = unsetIfZero(length.get, "0s")
 	precision := decimal(Field{

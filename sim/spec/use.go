@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -92,7 +93,7 @@ func (s *Spec) checkNeeds(f *Field, runs []Run) error {
 	for i, n := range f.needs {
 		upTo := Field{needs: f.needs[:i+1]}
 		if !anyRun(runs, upTo.usedIn) {
-			return unusedf(f.Name, n.setting, "%s: %s has no effect with %s %s: want %s", f.Name, s.Get(f.Name), n.setting, s.Get(n.setting), n.want)
+			return unusedf(f.Name, n.setting, "%s: %s has no effect with %s %s: want %s", f.Name, s.Get(f.Name), n.setting, cmp.Or(s.Get(n.setting), "none"), n.want)
 		}
 	}
 	return nil

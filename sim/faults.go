@@ -1,0 +1,154 @@
+package sim
+
+import (
+	"fmt"
+	"time"
+
+	"interleave/internal/fault"
+	"interleave/internal/units"
+	"interleave/nodes"
+	"interleave/nodes/replication"
+	"interleave/sim/netsim"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// faults is the fault injection of a run. Without a plan, the pointers are nil.
+type faults struct {
+	plan       fault.Plan
+	conditions *fault.Conditions
+	target     *faultTarget
+	injector   *fault.Injector
+}
+
+// planFaults reads the plan and prepares the network for it.
+func (r *run) planFaults(net *netsim.Config) (err error) {
+	if r.faults.plan, err = r.spec.FaultPlan(); len(r.faults.plan) > 0 {
+		r.faults.conditions = fault.NewConditions(r.loop, r.spec.Seed, r.spec.Machines)
+		net.Kinds = wire.AllKindNames()
+	}
+	return err
+}
+
+// raftConfig returns the configuration of the run's Raft groups.
+func (r *run) raftConfig() replication.RaftConfig {
+	t := r.timeouts
+	cfg := replication.RaftConfig{
+		Config: replication.Under(r.cluster), Bubble: r.bubble, DataDir: r.spec.DataDir, SnapshotEvery: snapshotEvery,
+		HeartbeatInterval: t.Heartbeat, ElectionMin: t.Election, ElectionMax: 2 * t.Election, Lease: t.Lease,
+	}
+	if len(r.faults.plan) > 0 {
+		r.faults.target = &faultTarget{r.cluster, make([]txnproto.NodeID, r.spec.Shards)}
+		cfg.Host = leaderRecorder{r.cluster, r.faults.target.lastLeader}
+	}
+	return cfg
+}
+
+// startFaults schedules the plan. Its times count from now.
+func (r *run) startFaults() (err error) {
+	f := &r.faults
+	if len(f.plan) == 0 {
+		return nil
+	}
+	f.injector, err = fault.Inject(f.plan, fault.Config{
+		Loop: r.loop, Conditions: f.conditions, Shape: r.spec.FaultShape(), ClientSites: len(r.net.Config().Zones),
+		Cluster: f.target,
+	})
+	if err != nil {
+		return fmt.Errorf("fault: %w", err)
+	}
+	return nil
+}
+
+// leaderRecorder remembers the last leader of each shard, for the time when it has none.
+type leaderRecorder struct {
+	*nodes.Cluster
+	last []txnproto.NodeID
+}
+
+// Lead implements nodes.ReplicationHost.
+func (l leaderRecorder) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
+	l.last[s] = n
+	l.Cluster.Lead(s, n, term)
+}
+
+// faultTarget implements fault.Cluster.
+type faultTarget struct {
+	cluster    *nodes.Cluster
+	lastLeader []txnproto.NodeID // by shard
+}
+
+func (t *faultTarget) Leader(shard int) int {
+	if n, ok := t.cluster.Leader(txnproto.ShardID(shard)); ok {
+		return int(n)
+	}
+	return int(t.lastLeader[shard])
+}
+
+func (t *faultTarget) Replica(shard, i int) int {
+	c := t.cluster.Config()
+	return int(nodes.ReplicaNode(shard, i, c.Shards, c.Machines))
+}
+
+func (t *faultTarget) Crash(node int) { t.cluster.Crash(txnproto.NodeID(node)) }
+
+func (t *faultTarget) Restart(node int) {
+	if err := t.cluster.Restart(txnproto.NodeID(node)); err != nil {
+		panic(err) // a store that the run created cannot be reopened
+	}
+}
+
+func (t *faultTarget) SlowDisk(node int, factor float64) {
+	t.cluster.Disk(txnproto.NodeID(node)).SlowBy(factor)
+}
+
+// recoveryTime is how long a lack of progress is tolerated after a fault. It is generous, since
+// exceeding it fails the run.
+func (r *run) recoveryTime() time.Duration {
+	return max(10*time.Second, 2*r.timeouts.Recovery()) + r.faults.plan.Lag()
+}
+
+// recovering reports whether a planned fault explains a lack of progress.
+func (r *run) recovering() bool { return r.faults.plan.Disrupts(r.elapsed(), r.recoveryTime()) }
+
+// healingTime bounds how long the effects of the faults outlast their healing.
+func (r *run) healingTime() time.Duration {
+	if len(r.faults.plan) == 0 {
+		return 0
+	}
+	var sync time.Duration // a slowed one may still be in progress
+	for n := range r.spec.Machines {
+		sync = max(sync, r.cluster.Disk(txnproto.NodeID(n)).Backlog())
+	}
+	return r.recoveryTime() + sync
+}
+
+// activeFaults names the faults in effect, for the explanation of a stall.
+func (r *run) activeFaults() string {
+	if active := r.faults.injector.Active(); len(active) > 0 {
+		return "; faults in effect: " + active.String()
+	}
+	return ""
+}
+
+// noteFaults notes the faults that did not act as planned, and clock jumps that leases do not survive.
+func (r *run) noteFaults() {
+	in := r.faults.injector
+	for _, f := range in.NotStarted() {
+		r.note("%v did not start: it was scheduled %s after the clients started, but the run ended after %v",
+			f, units.Duration(f.At), r.elapsed().Round(time.Microsecond))
+	}
+	log := in.Log()
+	for _, applied := range log {
+		switch {
+		case applied.NoEffect:
+			r.note("%v had no effect: both sides were %s", applied.Fault, applied.Targets)
+		case applied.Start < r.spec.Warmup && r.spec.Fault != "":
+			r.note("%v started during the warm-up of %s, which is not measured: start it later, or shorten --warmup", applied.Fault, units.Duration(r.spec.Warmup))
+		}
+	}
+	if node, setback := fault.LargestSetback(log, r.timeouts.Lease); setback >= r.timeouts.ClockMargin() {
+		r.note("the clock of %v jumped back by %s, but leases are safe only below %s (--election-timeout minus --lease): stale reads are possible",
+			txnproto.NodeID(node), units.Duration(setback), units.Duration(r.timeouts.ClockMargin()))
+	}
+}

@@ -1,0 +1,134 @@
+package spec
+
+import (
+	"cmp"
+	"time"
+
+	"interleave/internal/units"
+	"interleave/sim/netsim"
+)
+
+// Timeouts are the failure detection parameters of a run, with defaults applied.
+type Timeouts struct {
+	Election  time.Duration // each timeout is drawn from 1 to 2 times this
+	Lease     time.Duration
+	Heartbeat time.Duration
+	RPC       time.Duration
+}
+
+// Recovery is how long a healthy cluster needs to resume service: two elections, since one may
+// split the vote, and a few RPC timeouts to find the leaders and resolve in-doubt transactions.
+func (t Timeouts) Recovery() time.Duration { return 4*t.Election + 5*t.RPC }
+
+// ClockMargin is how far a clock must move backward within one lease to make the lease unsafe.
+func (t Timeouts) ClockMargin() time.Duration { return t.Election - t.Lease }
+
+const (
+	defaultElectionTimeout = time.Second
+	defaultRPCTimeout      = 200 * time.Millisecond
+
+	// Defaults and minimums in round trips. A vote also waits for an fsync.
+	defaultElectionTrips, leastElectionTrips = 10, 4
+	defaultRPCTrips, leastRPCTrips           = 4, 2
+	leastLeaseTrips                          = 2
+
+	// These minimums keep timers from dominating the events of a run on a fast network.
+	leastElectionTimeout = 10 * time.Millisecond
+	leastLease           = leastElectionTimeout / 2
+	leastRPCTimeout      = time.Millisecond
+)
+
+func timeoutFields() []Field {
+	timeout := func(name string, least time.Duration, help string, p func(*Run) *time.Duration) Field {
+		f := duration(Field{Name: name, Group: groupFaults, Min: float64(least), Help: "with faults: " + help}, p)
+		set := f.set
+		f.get = unsetIfZero(f.get, "0s")
+		f.set = func(r *Run, s string) error {
+			if s == "" {
+				*p(r) = 0
+				return nil
+			}
+			return set(r, s)
+		}
+		return only("fault", "a fault plan or a crash", (*Run).HasFaults, f)
+	}
+	return []Field{
+		timeout("election-timeout", leastElectionTimeout,
+			"a follower starts an election after 1 to 2 times this long without a heartbeat (default: 1s, more on slow networks)",
+			func(r *Run) *time.Duration { return &r.ElectionTimeout }),
+		timeout("lease", leastLease,
+			"how long a leader serves after a majority last acknowledged it; below the election timeout (default: half of it)",
+			func(r *Run) *time.Duration { return &r.Lease }),
+		timeout("rpc-timeout", leastRPCTimeout,
+			"how long a client or coordinator waits for a silent node (default: 200ms, more on slow networks)",
+			func(r *Run) *time.Duration { return &r.RPCTimeout }),
+	}
+}
+
+// Timeouts returns the timeouts in effect. A run without faults detects no failures, so its
+// timeouts depend on no setting.
+func (r *Run) Timeouts() Timeouts {
+	if !r.HasFaults() {
+		return newTimeouts(defaultElectionTimeout, 0, defaultRPCTimeout)
+	}
+	return r.detectionTimeouts()
+}
+
+func (r *Run) detectionTimeouts() Timeouts {
+	const step = 100 * time.Millisecond
+	roundUp := func(d time.Duration) time.Duration { return (d + step - 1).Truncate(step) }
+	trip := r.roundTrip()
+	return newTimeouts(
+		cmp.Or(r.ElectionTimeout, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(trip+r.Fsync.Mean())))),
+		r.Lease,
+		cmp.Or(r.RPCTimeout, max(defaultRPCTimeout, roundUp(defaultRPCTrips*trip))))
+}
+
+func newTimeouts(election, lease, rpc time.Duration) Timeouts {
+	lease = cmp.Or(lease, election/2)
+	return Timeouts{Election: election, Lease: lease, Heartbeat: min(election/10, lease/4), RPC: rpc}
+}
+
+// roundTrip returns the longest mean round trip between a node and any other site.
+func (r *Run) roundTrip() time.Duration {
+	net, err := netsim.Preset(r.Network, r.Machines)
+	if err != nil {
+		return 0 // the run fails with this error when it builds the network
+	}
+	var longest time.Duration
+	for node := range min(r.Machines, len(net.Zones)) {
+		for zone := range net.Zones {
+			longest = max(longest, net.Latency[node][zone].Mean()+net.Latency[zone][node].Mean())
+		}
+	}
+	return longest.Round(time.Microsecond)
+}
+
+func (r *Run) checkTimeouts() error {
+	if !r.HasFaults() {
+		return nil
+	}
+	t, trip := r.Timeouts(), r.roundTrip()
+	vote := trip + r.Fsync.Mean().Round(time.Microsecond)
+	const network = "the network's round trip"
+	for _, c := range []struct {
+		setting      string
+		value, least time.Duration
+		cause        string
+		takes        time.Duration
+	}{
+		{"election-timeout", t.Election, max(leastElectionTimeout, leastElectionTrips*vote), "a round trip and an fsync", vote},
+		{"lease", t.Lease, max(leastLease, leastLeaseTrips*trip), network, trip},
+		{"rpc-timeout", t.RPC, max(leastRPCTimeout, leastRPCTrips*trip), network, trip},
+	} {
+		if c.value < c.least {
+			return clashf([]string{c.setting, "network", "fsync"}, "%s: %s is too short for %s (%s): want at least %s",
+				c.setting, units.Duration(c.value), c.cause, units.Duration(c.takes), units.Duration(c.least))
+		}
+	}
+	if t.Lease >= t.Election {
+		return clashf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",
+			units.Duration(t.Lease), units.Duration(t.Election))
+	}
+	return nil
+}
