@@ -6,79 +6,11 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"interleave/nodes"
 	"interleave/sim/event"
-	"interleave/sim/rng"
-	"interleave/sim/vtime"
 	"interleave/txnproto"
 )
-
-// RaftConfig is what a replication on hashicorp/raft needs. Fields without
-// "default" are required.
-type RaftConfig struct {
-	Config
-	Bubble *vtime.Bubble // the run's; every method is to be called from its driver
-
-	// DataDir is where each replica has a raft-boltdb file, s1-n2.db for the
-	// replica of shard s1 on node n2; "" keeps logs and votes in memory.
-	DataDir string
-
-	// HeartbeatInterval is how often a leader is heard of at the least; default 100ms.
-	HeartbeatInterval time.Duration
-	// ElectionMin and ElectionMax bound an election timeout; default 1s and 2s.
-	ElectionMin, ElectionMax time.Duration
-	// Lease is how long a leader may serve after it sent a heartbeat that a majority
-	// acknowledged. It must be below ElectionMin; default half of it.
-	Lease time.Duration
-	// CallTimeout is after how long a leader gives up its stream of messages to
-	// a node that does not answer; default 500ms.
-	CallTimeout time.Duration
-
-	// SnapshotEvery is after how many applied entries a replica writes a
-	// snapshot and shortens its log; 0 is never. TrailingLogs is how many
-	// entries stay in the log then; default 1024.
-	SnapshotEvery, TrailingLogs uint64
-}
-
-func (c *RaftConfig) defaults() {
-	set := func(d *time.Duration, to time.Duration) {
-		if *d == 0 {
-			*d = to
-		}
-	}
-	set(&c.HeartbeatInterval, 100*time.Millisecond)
-	set(&c.ElectionMin, time.Second)
-	set(&c.ElectionMax, max(2*time.Second, 2*c.ElectionMin))
-	set(&c.Lease, c.ElectionMin/2)
-	set(&c.CallTimeout, 500*time.Millisecond)
-	if c.TrailingLogs == 0 {
-		c.TrailingLogs = 1024
-	}
-}
-
-func (c *RaftConfig) validate() error {
-	switch {
-	case c.Machines < 1:
-		return fmt.Errorf("machines: %d: want at least 1", c.Machines)
-	case c.Shards < 1:
-		return fmt.Errorf("shards: %d: want at least 1", c.Shards)
-	case c.Replicas < 1 || c.Replicas > c.Machines:
-		return fmt.Errorf("replicas: %d: want 1 to %d, the number of nodes", c.Replicas, c.Machines)
-	case c.ValueBytes < 0:
-		return fmt.Errorf("value-bytes: %d: want 0 or more", c.ValueBytes)
-	case c.HeartbeatInterval <= 0:
-		return fmt.Errorf("heartbeat-interval: %v: want more than 0s", c.HeartbeatInterval)
-	case c.ElectionMin <= c.HeartbeatInterval:
-		return fmt.Errorf("election-timeout: %v: want more than the heartbeat interval, %v", c.ElectionMin, c.HeartbeatInterval)
-	case c.ElectionMax < c.ElectionMin:
-		return fmt.Errorf("election-timeout: upper bound %v: want at least %v", c.ElectionMax, c.ElectionMin)
-	case c.CallTimeout <= 0:
-		return fmt.Errorf("call-timeout: %v: want more than 0s", c.CallTimeout)
-	}
-	return nil
-}
 
 // raftLogs is a Replication on hashicorp/raft, unmodified: one group a shard,
 // with a real instance a replica. The library runs as goroutines in a bubble of
@@ -101,12 +33,13 @@ func (c *RaftConfig) validate() error {
 // snapshot is not told of the entries in it, nor, after a restart, again of
 // those it applied before.
 //
-// Time. Every timer of the library is set beyond the run. Heartbeats and
-// election timeouts are events here (raft_election.go) and act by the library's
-// TimeoutNow call; votes, terms, replication, commitment, snapshots and restart
-// from a store are the library's own. Of its timers only the pause before it
-// calls a failed peer again matters, and only after a restart: then, and at no
-// other time, the bubble's clock is moved to the loop's (raft_crash.go).
+// Time. The bubble's clock stands still, so no timer of the library fires. Election timeouts
+// (raft_election.go), heartbeats and leases (raft_leader.go) and call deadlines (raft_call.go)
+// are events, which DetectFailures starts. Votes, terms, replication, commitment, snapshots and
+// restart from a store are the library's own.
+//
+// Knowledge. A replica acts on its own state and on the messages it receives. Only statistics
+// and Settle look at a whole shard.
 //
 // Disks. What an instance says rests on what it has written. So what it sends
 // and answers after a write leaves when the node's disk has synced the write,
@@ -122,13 +55,12 @@ type raftLogs struct {
 	onNode   [][]*replica
 	up       []bool
 
-	calls     []*call // under way; nil: free
-	gens      []uint32
-	freeCalls []uint32
+	net       *raftNetwork
+	detecting bool // DetectFailures was called
 
-	hSynced, hBatch, hRequest, hAnswer event.HandlerID
-	hElection, hBreak, hKick, hSettle  event.HandlerID
-	hStart                             event.HandlerID
+	hStart, hSettle event.HandlerID
+	// These take replica.eventArg.
+	hCampaign, hTimer, hSynced, hBatchWritten, hBatch event.HandlerID
 
 	settled func() // Settle's, until it is called
 	stats   nodes.ReplicationStats
@@ -141,14 +73,11 @@ type raftLogs struct {
 type raftShard struct {
 	id       txnproto.ShardID
 	replicas []*replica
-	// leader is the replica whose instance is in the leader state, nil when
-	// there is none.
-	leader     *replica
-	terms      int        // leaders announced so far
-	phase      event.Time // of the heartbeats
-	ledSince   event.Time
-	leaderless event.Time // since when no leader is announced; Never when there is one
-	kicking    bool       // raft_crash.go
+
+	// For statistics and Settle only.
+	newest     *replica   // the leader announced in term; nil once it has stepped down
+	term       uint64     // the latest with an announced leader
+	leaderless event.Time // since when newest is nil; Never otherwise
 	settleAt   uint64     // Settle: what every replica is to apply; 0: not known
 }
 
@@ -167,8 +96,6 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 	for s := range r.shards {
 		sh := &r.shards[s]
 		*sh = raftShard{id: txnproto.ShardID(s), leaderless: event.Never}
-		key := cfg.Seed.Key(fmt.Sprintf("raft/%v/heartbeat", sh.id))
-		sh.phase = event.Time(rng.Hash(key, 0) % uint64(cfg.HeartbeatInterval))
 		for j := range cfg.Replicas {
 			rep := newReplica(r, sh, nodes.ReplicaNode(s, j, cfg.Shards, cfg.Machines), len(r.replicas))
 			sh.replicas = append(sh.replicas, rep)
@@ -181,20 +108,40 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 			return nil, err
 		}
 	}
+	cfg.Faults.OnTimeSkip(r.checkLeases)
 	return r, nil
 }
 
 func (r *raftLogs) handle() {
-	on := r.loop.Handle
-	r.hStart = on("raft.start", func(uint64) { r.firstElections() })
-	r.hSynced = on("raft.synced", func(i uint64) { r.replicas[i].synced() })
-	r.hBatch = on("raft.batch-synced", func(i uint64) { r.replicas[i].batchSynced() })
-	r.hRequest = on("raft.request", r.requestArrived)
-	r.hAnswer = on("raft.answer", r.answerArrived)
-	r.hElection = on("raft.election-timeout", func(i uint64) { r.replicas[i].electionTimeout() })
-	r.hBreak = on("raft.call-timeout", r.callTimeout)
-	r.hKick = on("raft.catch-up", func(s uint64) { r.kick(&r.shards[s]) })
-	r.hSettle = on("raft.settle", func(s uint64) { r.settleStep(&r.shards[s]) })
+	r.net = newRaftNetwork(&r.cfg)
+	r.hStart = r.loop.Handle("raft.start", func(uint64) {
+		for i := range r.shards {
+			r.loop.Call(r.hCampaign, uint64(r.shards[i].replicas[0].index)) // in its first epoch
+		}
+	})
+	r.hSettle = r.loop.Handle("raft.settle", func(s uint64) { r.settleStep(&r.shards[s]) })
+	r.hCampaign = r.handleOnReplica("raft.first-election", (*replica).campaign)
+	r.hTimer = r.handleOnReplica("raft.timer", (*replica).tick)
+	r.hSynced = r.handleOnReplica("raft.synced", (*replica).synced)
+	r.hBatch = r.handleOnReplica("raft.batch-synced", (*replica).batchSynced)
+	r.hBatchWritten = r.loop.Handle("raft.batch-written", func(arg uint64) {
+		// The disk reports its share only now, even if the node is paused.
+		rep := r.replicas[uint32(arg)]
+		rep.lead.batchShare = r.cfg.Disk(rep.node).LastShare()
+		r.loop.Call(r.hBatch, arg)
+	})
+}
+
+// handleOnReplica registers an event of a replica. The event waits while the node is paused, and
+// is dropped if the node has crashed since it was scheduled.
+func (r *raftLogs) handleOnReplica(name string, f func(*replica)) (h event.HandlerID) {
+	h = r.loop.Handle(name, func(arg uint64) {
+		rep := r.replicas[uint32(arg)]
+		if arg == rep.eventArg() && !r.cfg.Faults.Defer(int(rep.node), h, arg) {
+			f(rep)
+		}
+	})
+	return h
 }
 
 // RemoveRaftFiles removes the data files of a run from its data directory.
@@ -250,7 +197,8 @@ func (r *raftLogs) Start() error {
 		if err := rep.open(true); err != nil {
 			return err
 		}
-		rep.written()
+		rep.syncAll()
+		rep.resetElectionTimer(0)
 	}
 	r.loop.After(0, r.hStart, 0)
 	return nil
@@ -263,9 +211,8 @@ func (r *raftLogs) Close() error {
 	}
 	r.closed = true
 	for _, rep := range r.replicas {
-		rep.disarm()
 		if rep.inst != nil {
-			rep.stop()
+			rep.halt()
 		}
 	}
 	for _, rep := range r.replicas {

@@ -1,149 +1,162 @@
 package replication
 
 import (
-	"bytes"
-	"fmt"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
-	"interleave/sim/netsim"
-	"interleave/txnproto/wire"
+	"interleave/sim/event"
+	"interleave/sim/rng"
 )
 
-// letter is a message of a replica that is to leave once the replica's disk has
-// synced its write number after: a call of its own, or its answer to another's.
-type letter struct {
-	call   *call
-	arg    uint64 // names the call
-	answer bool
-	after  uint64
+// The calling side of RPCs. After a failed call the library backs off for up to ten seconds on
+// the bubble's clock, which stands still. So no call of a leader fails while it leads:
+//
+//   - When a pipelined call misses its deadline, the pipeline is closed. The library then falls
+//     back to single calls, without a backoff.
+//   - When a single call misses its deadline, it is sent again as soon as a heartbeat reply shows
+//     that the follower is reachable. A response to any of its copies completes it.
+
+// connection is an instance's outstanding calls to one peer.
+type connection struct {
+	appends []*call // AppendEntries and InstallSnapshot, oldest first
+	vote    *call
 }
 
-// place gives c a slot.
-func (r *raftLogs) place(c *call) {
-	var i uint32
-	if n := len(r.freeCalls); n > 0 {
-		i = r.freeCalls[n-1]
-		r.freeCalls = r.freeCalls[:n-1]
-		r.calls[i] = c
+// start registers a call that the instance has made and sends it.
+func (rep *replica) start(c *call) {
+	c.complete()
+	c.identify()
+	if conn := &rep.inst.conns[c.to.place]; c.kind >= callAppend {
+		conn.appends = append(conn.appends, c)
 	} else {
-		i = uint32(len(r.calls))
-		r.calls = append(r.calls, c)
-		r.gens = append(r.gens, 0)
+		conn.vote = c
 	}
-	c.slot = i
+	c.sent, c.deadline = rep.sendTime(), event.Never
+	rep.post(packet{kind: packetRequest, from: rep, to: c.to, call: c, key: c.key})
 }
 
-// arg is by what events name c.
-func (r *raftLogs) arg(c *call) uint64 { return uint64(r.gens[c.slot])<<32 | uint64(c.slot) }
-
-// lookup returns the call that arg names, or nil when it is over.
-func (r *raftLogs) lookup(arg uint64) *call {
-	if i := uint32(arg); r.gens[i] == uint32(arg>>32) {
-		return r.calls[i]
-	}
-	return nil
-}
-
-// end forgets c: messages about it that are still under way mean nothing.
-func (r *raftLogs) end(c *call) {
-	r.calls[c.slot] = nil
-	r.gens[c.slot]++
-	r.freeCalls = append(r.freeCalls, c.slot)
-}
-
-// send puts a letter on the network, unless the call it is about has ended.
-func (r *raftLogs) send(l letter) {
-	c := l.call
-	if r.lookup(l.arg) != c {
-		return
-	}
-	m := netsim.Parcel{FIFO: true, Arg: l.arg}
-	if l.answer {
-		m.From, m.To = netsim.Site(c.to.node), netsim.Site(c.from.node)
-		m.Kind, m.Bytes, m.Key, m.Handler = messageKind(c.kind, true), appendHeaderBytes, c.key+1, r.hAnswer
-	} else {
-		m.From, m.To = netsim.Site(c.from.node), netsim.Site(c.to.node)
-		m.Kind, m.Bytes, m.Key, m.Handler = messageKind(c.kind, false), c.bytes, c.key, r.hRequest
-	}
-	r.cfg.Net.SendReliably(&m)
-}
-
-func messageKind(k callKind, answer bool) netsim.Kind {
-	switch k {
-	case callVote, callPreVote, callTimeoutNow:
-		return netsim.Kind(wire.MsgElection)
-	case callSnapshot:
-		return netsim.Kind(wire.MsgSnapshot)
-	case callAppend:
-		if answer {
-			return netsim.Kind(wire.MsgAppendReply)
+// send puts a request or a response on the network, and arms a request's deadline.
+func (rep *replica) send(p *packet) {
+	r, c := rep.logs, p.call
+	if p.kind == packetRequest {
+		if c.ended {
+			return
 		}
-		return netsim.Kind(wire.MsgAppend)
-	default:
-		panic("nodes: unknown call")
+		transfer := event.TransferTime(int64(c.bytes), r.cfg.Net.Config().BytesPerSecond)
+		c.deadline = r.loop.Now().Add(r.cfg.CallTimeout + transfer)
 	}
+	r.net.sendRPC(p)
 }
 
-// requestArrived gives a request to the instance it is for.
-func (r *raftLogs) requestArrived(arg uint64) {
-	c := r.lookup(arg)
-	if c == nil {
+// onResponse completes a call, unless it has ended.
+func (rep *replica) onResponse(c *call, a raft.RPCResponse) {
+	if c.ended {
 		return
 	}
-	rep := c.to
-	if rep.inst == nil {
-		return // it hears nothing; see raft_crash.go for what becomes of the call
-	}
-	rpc := raft.RPC{Command: c.request, RespChan: c.answers}
-	if c.state != nil {
-		rpc.Reader = bytes.NewReader(c.state)
-	}
-	rep.inst.trans.consumer <- rpc
-	rep.settle()
-	select {
-	case c.answer = <-c.answers:
-	default:
-		panic(fmt.Sprintf("nodes: at %v: %v has not answered %T of term %d, index %d", r.loop.Now(), rep, c.request, c.term, c.index))
-	}
-	rep.answered(c)
-	rep.collect(letter{call: c, arg: arg, answer: true})
-}
-
-// answerArrived gives an answer to the instance that asked.
-func (r *raftLogs) answerArrived(arg uint64) {
-	c := r.lookup(arg)
-	if c == nil {
+	conn := &rep.inst.conns[c.to.place]
+	if c.kind < callAppend {
+		conn.vote = nil
+		rep.finish(c, a)
+		rep.collect()
 		return
 	}
-	r.conclude(c, c.answer)
-}
-
-// conclude ends c with an answer. The instance that asked is alive: a crash ends
-// its calls.
-func (r *raftLogs) conclude(c *call, a raft.RPCResponse) {
-	r.end(c)
-	rep := c.from
+	term, success := appendResult(a)
+	if term > c.term {
+		rep.observeTerm(term)
+		return
+	}
+	i := slices.Index(conn.appends, c)
+	conn.appends = slices.Delete(conn.appends, i, i+1)
 	if c.pipe != nil && c.pipe.isClosed() {
+		c.ended = true
 		return
 	}
-	c.finish(a)
-	rep.settle()
+	if f := &rep.lead.followers[c.to.place]; success {
+		f.match = max(f.match, c.index)
+	}
+	rep.acknowledged(c.to, c.sent)
+	rep.finish(c, a)
 	rep.collect()
 }
 
-// finish wakes who waits for c.
-func (c *call) finish(a raft.RPCResponse) {
+func appendResult(a raft.RPCResponse) (term uint64, success bool) {
+	if r, ok := a.Response.(*raft.InstallSnapshotResponse); ok {
+		return r.Term, r.Success
+	}
+	r := a.Response.(*raft.AppendEntriesResponse)
+	return r.Term, r.Success
+}
+
+// finish ends c and gives its response to the library.
+func (rep *replica) finish(c *call, a raft.RPCResponse) {
+	c.ended = true
 	if c.pipe == nil {
 		c.done <- a
+	} else {
+		// The library ignores a future's error, and closes the pipeline on any response
+		// without success.
+		c.err = a.Error
+		if a.Error == nil {
+			*c.resp = *a.Response.(*raft.AppendEntriesResponse)
+		}
+		c.over.Done()
+		c.pipe.out <- c
+	}
+	rep.settle()
+}
+
+// expirePipeline closes the pipeline to a follower if its oldest call has missed its deadline.
+func (rep *replica) expirePipeline(to *replica) {
+	conn := &rep.inst.conns[to.place]
+	if len(conn.appends) == 0 {
 		return
 	}
-	// The library does not look at a future's error. It takes an answer that is
-	// no success for the end of the pipeline, which is what it is.
-	c.err = a.Error
-	if resp, ok := a.Response.(*raft.AppendEntriesResponse); ok && a.Error == nil {
-		*c.resp = *resp
+	oldest := conn.appends[0]
+	if oldest.pipe == nil || rep.logs.loop.Now() < oldest.deadline {
+		return
 	}
-	c.over.Done()
-	c.pipe.out <- c
+	conn.appends = slices.DeleteFunc(conn.appends, func(c *call) bool {
+		c.ended = c.pipe == oldest.pipe
+		return c.ended
+	})
+	if !oldest.pipe.isClosed() {
+		rep.finish(oldest, raft.RPCResponse{Error: errCallAbandoned})
+		rep.collect()
+	}
+}
+
+// catchUp resumes replication to a follower that has replied to a heartbeat.
+func (rep *replica) catchUp(to *replica, commitIndex uint64) {
+	if calls := rep.inst.conns[to.place].appends; len(calls) > 0 {
+		if c := calls[len(calls)-1]; c.pipe == nil && rep.logs.loop.Now() >= c.deadline {
+			key := rng.Hash(c.key, uint64(c.deadline))
+			rep.send(&packet{kind: packetRequest, from: rep, to: to, call: c, key: key})
+		}
+		return
+	}
+	// The library sends only when its log grows. A follower that has restarted needs an
+	// AppendEntries even if its log is complete, to learn the commit index.
+	behind := rep.lead.followers[to.place].match < rep.inst.raft.LastIndex() || commitIndex == 0
+	if behind && !rep.lead.writing {
+		rep.proposeNoop()
+	}
+}
+
+// abandonCalls ends the outstanding calls of inst, one stimulus each. Requests that are already
+// on the network still arrive.
+func (rep *replica) abandonCalls(inst *instance) {
+	for i := range inst.conns {
+		conn := &inst.conns[i]
+		if conn.vote != nil {
+			conn.appends = append(conn.appends, conn.vote)
+		}
+		for _, c := range conn.appends {
+			c.ended = true
+			if c.pipe == nil {
+				rep.finish(c, raft.RPCResponse{Error: errCallAbandoned})
+			}
+		}
+		*conn = connection{}
+	}
 }

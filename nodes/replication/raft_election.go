@@ -1,174 +1,181 @@
 package replication
 
 import (
-	"fmt"
+	"time"
 
 	"github.com/hashicorp/raft"
 
 	"interleave/sim/event"
+	"interleave/sim/rng"
 )
 
-// Elections. A follower that has not heard of its leader for its election
-// timeout starts one. Heartbeats are not sent one by one: as long as a leader
-// lives they do nothing but put off the timeouts. Instead, when a leader is
-// lost, each follower's timeout is counted from the last heartbeat before that.
-//
-// A timeout starts a candidacy by the library's TimeoutNow call, which passes
-// over the library's pre-vote. What the pre-vote is for is asked here: no
-// candidacy is started while the shard has a leader, or no majority is up.
+// Elections. The library's timers never fire, so the election timeout is an event here, and it
+// starts a candidacy with the library's TimeoutNow RPC. That RPC bypasses the library's pre-vote
+// and leader stickiness, so both are implemented here (Ongaro 2014, sections 9.6 and 4.2.3).
+// Election timers use virtual time, as a monotonic clock would.
 
-// firstElections makes replica 0 of each shard a candidate.
-func (r *raftLogs) firstElections() {
-	for i := range r.shards {
-		sh := &r.shards[i]
-		r.armAll(sh, r.loop.Now()) // in case it crashes
-		if first := sh.replicas[0]; first.inst != nil {
-			first.campaign()
-		}
+// election is a replica's state as a follower or candidate.
+type election struct {
+	timeouts *rng.Stream
+	timeout  time.Duration // the latest one drawn
+	deadline event.Time
+
+	// stickyUntil is when the replica may vote again after hearing from a leader. Leases rest
+	// on it.
+	stickyUntil event.Time
+
+	round    uint64 // counts pre-votes
+	preVotes []bool // granted in this round, by place; nil outside a pre-vote
+
+	voteWrite uint64 // the disk write that holds the latest vote
+	votedAt   event.Time
+}
+
+// logPosition identifies a log entry.
+type logPosition struct{ term, index uint64 }
+
+// before reports whether a log that ends at p is less up-to-date than one that ends at q.
+func (p logPosition) before(q logPosition) bool {
+	return p.term < q.term || p.term == q.term && p.index < q.index
+}
+
+func (rep *replica) term() uint64 { return rep.inst.raft.CurrentTerm() }
+
+func (rep *replica) lastEntry() logPosition {
+	log, snapshot := rep.store.last(), rep.snaps.last()
+	if log.index < snapshot.index {
+		return snapshot
 	}
+	return log
 }
 
-// armAll starts the election timeouts of a shard's live replicas, counted from base.
-func (r *raftLogs) armAll(sh *raftShard, base event.Time) {
-	for _, rep := range sh.replicas {
-		if rep.inst != nil {
-			rep.arm(base)
-		}
-	}
-}
+// quorum is the size of a majority.
+func (rep *replica) quorum() int { return len(rep.shard.replicas)/2 + 1 }
 
-// lastHeartbeat is when the shard's leader was last heard of, if it is lost now.
-func (r *raftLogs) lastHeartbeat(sh *raftShard) event.Time {
-	now, every := r.loop.Now(), event.Time(r.cfg.HeartbeatInterval)
-	return max(sh.ledSince, now-(now+every-sh.phase)%every)
-}
-
-// arm starts the replica's election timeout anew.
-func (rep *replica) arm(base event.Time) {
-	rep.disarm()
-	c := &rep.logs.cfg
-	d := c.ElectionMin
-	if spread := uint64(c.ElectionMax - c.ElectionMin); spread > 0 {
-		d += asDuration(rep.timeouts.Uint64n(spread + 1))
-	}
-	rep.timer = rep.logs.loop.Schedule(max(base.Add(d), rep.logs.loop.Now()), rep.logs.hElection, uint64(rep.index))
-	rep.armed = true
-}
-
-func (rep *replica) disarm() {
-	if rep.armed {
-		rep.logs.loop.Cancel(rep.timer)
-		rep.armed = false
-	}
-}
-
-// electionTimeout is called when the replica's election timeout is over.
-func (rep *replica) electionTimeout() {
-	rep.armed = false
-	if rep.inst == nil || rep.shard.leader != nil {
+// resetElectionTimer ends any pre-vote and starts a new election timeout, extended by extra.
+func (rep *replica) resetElectionTimer(extra time.Duration) {
+	r, e := rep.logs, &rep.election
+	if !r.detecting || rep.lead.on {
 		return
 	}
-	rep.arm(rep.logs.loop.Now())
-	if rep.shard.live() <= len(rep.shard.replicas)/2 {
+	e.timeout = r.cfg.ElectionMin + time.Duration(e.timeouts.Uint64n(uint64(r.cfg.ElectionMax-r.cfg.ElectionMin)+1))
+	e.deadline, e.preVotes = r.loop.Now().Add(e.timeout+extra), nil
+	rep.setTimer(r.loop.Now().Add(e.timeout))
+}
+
+// heardFromLeader handles any message from a leader of the current or a later term.
+func (rep *replica) heardFromLeader() {
+	r, e := rep.logs, &rep.election
+	if !r.detecting {
 		return
 	}
-	if rep.inst.raft.State() == raft.Candidate {
-		// It lost its election, or nobody won. Of itself the library's
-		// candidate tries again only by a timer, which is beyond the run, and
-		// TimeoutNow means nothing to it. A new instance on the same stores
-		// is a follower of the same term.
-		rep.reopen()
+	if rep.lead.on {
+		rep.stepDown()
 	}
-	rep.campaign()
+	// The timer is not moved: when it fires, it finds the later deadline.
+	e.deadline, e.preVotes = r.loop.Now().Add(e.timeout), nil
+	rep.stick()
 }
 
-// live is the number of replicas that are up.
-func (sh *raftShard) live() int {
-	n := 0
-	for _, rep := range sh.replicas {
-		if rep.inst != nil {
-			n++
-		}
-	}
-	return n
+// stick makes the replica refuse votes for the minimum election timeout.
+func (rep *replica) stick() {
+	rep.election.stickyUntil = rep.logs.loop.Now().Add(rep.logs.cfg.ElectionMin)
 }
 
-// campaign makes the instance a candidate.
-func (rep *replica) campaign() {
-	name := []byte(rep.name)
-	rep.inst.trans.consumer <- raft.RPC{
-		Command: &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{
-			// Without it the library refuses the message, silently.
-			ProtocolVersion: raft.ProtocolVersionMax, ID: name, Addr: name,
-		}},
-		RespChan: make(chan raft.RPCResponse, 1),
+// hasLeader reports whether the replica leads, or may be part of a leader's lease.
+func (rep *replica) hasLeader() bool {
+	return rep.lead.on || rep.logs.loop.Now() < rep.election.stickyUntil
+}
+
+// observeTerm makes the replica a follower in term, if that is later than its own.
+func (rep *replica) observeTerm(term uint64) {
+	if term <= rep.term() {
+		return
 	}
-	rep.settle()
+	if rep.lead.on {
+		rep.stepDown()
+	}
+	rep.serve(raft.RPC{Command: &raft.AppendEntriesRequest{RPCHeader: rep.header(), Term: term}})
 	rep.collect()
 }
 
-// answered is called with an answer the instance has given: who gives its vote
-// waits anew.
-func (rep *replica) answered(c *call) {
-	if v, ok := c.answer.Response.(*raft.RequestVoteResponse); ok && v.Granted && rep.armed {
-		rep.arm(rep.logs.loop.Now())
-	}
-}
-
-// watchState notices that the instance has become leader, or is it no more.
-func (rep *replica) watchState() {
-	l := &rep.lead
-	if rep.inst.raft.State() != raft.Leader {
-		rep.loseLead()
-		return
-	}
-	term := rep.inst.raft.CurrentTerm()
-	if l.on && l.term == term {
-		return
-	}
-	rep.loseLead() // it leads again, in a later term
-	if o := rep.shard.leader; o != nil && o.lead.term >= term {
-		if o.lead.term == term {
-			panic(fmt.Sprintf("nodes: at %v: %v and %v both lead in term %d", rep.logs.loop.Now(), o, rep, term))
+// followerTick starts a pre-vote when the election timeout has passed, and repeats its requests
+// at the heartbeat interval.
+func (rep *replica) followerTick() {
+	r, e := rep.logs, &rep.election
+	now := r.loop.Now()
+	if now >= e.deadline {
+		rep.resetElectionTimer(0)
+		if !rep.syncingVote() {
+			e.round++
+			e.preVotes = make([]bool, len(rep.shard.replicas))
+			rep.countPreVote(rep)
 		}
-		// Its last vote came when another had been elected in a later term. It
-		// will hear of that, and can commit nothing.
-		return
 	}
-	rep.takeLead(term)
-}
-
-// takeLead makes the replica its shard's leader. The host hears when an entry
-// of the leader's own term is applied: then so is all that was committed before.
-func (rep *replica) takeLead(term uint64) {
-	r, sh := rep.logs, rep.shard
-	if o := sh.leader; o != nil {
-		o.loseLead() // it has not heard yet
-	}
-	sh.leader, sh.ledSince = rep, r.loop.Now()
-	rep.lead = leading{on: true, term: term, writing: rep.lead.writing}
-	for _, p := range sh.replicas {
-		p.disarm()
-	}
-	rep.proposeNoop()
-}
-
-// loseLead ends the replica's leadership, if it has it.
-func (rep *replica) loseLead() {
-	r, sh := rep.logs, rep.shard
-	if !rep.lead.on {
-		return
-	}
-	announced := rep.lead.announced
-	rep.lead = leading{writing: rep.lead.writing}
-	if sh.leader == rep {
-		sh.leader = nil
-		if sh.leaderless == event.Never && sh.terms > 0 {
-			sh.leaderless = r.loop.Now()
+	switch {
+	case rep.lead.on: // it is the only replica
+	case e.preVotes == nil:
+		rep.setTimer(min(e.deadline, now.Add(e.timeout)))
+	default:
+		for _, to := range rep.shard.replicas {
+			if !e.preVotes[to.place] {
+				r.net.sendDatagram(&packet{kind: packetPreVote, from: rep, to: to, term: rep.term() + 1, round: e.round, last: rep.lastEntry()})
+			}
 		}
-		r.armAll(sh, r.lastHeartbeat(sh))
+		rep.setTimer(min(e.deadline, now.Add(r.cfg.HeartbeatInterval)))
 	}
-	if announced {
-		r.cfg.Host.Lost(sh.id, rep.node)
+}
+
+func (rep *replica) onPreVote(p *packet) {
+	granted := p.term > rep.term() && !p.last.before(rep.lastEntry()) && !rep.hasLeader() && !rep.syncingVote()
+	rep.logs.net.sendDatagram(&packet{kind: packetPreVoteReply, from: rep, to: p.from, term: rep.term(), round: p.round, granted: granted})
+}
+
+func (rep *replica) onPreVoteReply(p *packet) {
+	rep.observeTerm(p.term)
+	if e := &rep.election; p.granted && e.preVotes != nil && p.round == e.round {
+		rep.countPreVote(p.from)
 	}
+}
+
+func (rep *replica) countPreVote(from *replica) {
+	rep.election.preVotes[from.place] = true
+	n := 0
+	for _, granted := range rep.election.preVotes {
+		if granted {
+			n++
+		}
+	}
+	if n >= rep.quorum() {
+		rep.campaign()
+	}
+}
+
+// campaign makes the instance a candidate in a new term.
+func (rep *replica) campaign() {
+	rep.election.preVotes = nil
+	if rep.inst.raft.State() == raft.Candidate {
+		// A candidate ignores TimeoutNow, and only a later term makes it a follower again.
+		rep.observeTerm(rep.term() + 1)
+	}
+	rep.abandonCalls(rep.inst)
+	rep.serve(raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: rep.header()}})
+	rep.collect()
+	rep.voted()
+}
+
+// voted restarts the election timeout after a vote for any candidate, including the replica itself.
+func (rep *replica) voted() {
+	rep.election.voteWrite, rep.election.votedAt = rep.writes, rep.logs.loop.Now()
+	rep.resetElectionTimer(0)
+}
+
+// syncingVote reports whether the replica's vote is still waiting for its disk. It then supports
+// no new election: on disks slower than the election timeout, none would ever finish.
+func (rep *replica) syncingVote() bool { return rep.syncs < rep.election.voteWrite }
+
+// voteSynced gives the other voters time for their own syncs, assuming that their disks are as
+// slow and have one sync in progress.
+func (rep *replica) voteSynced() {
+	rep.resetElectionTimer(2 * rep.logs.loop.Now().Sub(rep.election.votedAt))
 }

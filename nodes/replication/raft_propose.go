@@ -2,6 +2,7 @@ package replication
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -15,12 +16,18 @@ import (
 type leading struct {
 	on        bool
 	announced bool // the host was told
+	upToDate  bool // it has applied an entry of its own term
 	term      uint64
 
-	pending [][]byte // proposed, waiting for the previous batch's sync
-	batch   [][]byte // on its way to the disk
-	writing bool
-	prepaid bool // what the instance writes now is on the disk already
+	electedAt     event.Time // by its own clock
+	nextHeartbeat event.Time
+	followers     []follower // by place
+
+	pending    [][]byte // proposed, waiting for the previous batch's sync
+	batch      [][]byte // on its way to the disk
+	writing    bool
+	batchShare time.Duration // disk time of the batch just written
+	prepaid    bool          // what the instance writes now is on the disk already
 
 	// Batches that the instance has and not yet applied, oldest first.
 	synced []syncedBatch
@@ -28,9 +35,6 @@ type leading struct {
 
 // idle reports whether nothing the leader proposed is under way.
 func (l *leading) idle() bool { return !l.writing && len(l.pending) == 0 && len(l.synced) == 0 }
-
-// begun reports whether the instance has had a batch in this term.
-func (l *leading) begun() bool { return l.announced || len(l.synced) > 0 }
 
 // syncedBatch is a batch on the leader's disk.
 type syncedBatch struct {
@@ -41,11 +45,12 @@ type syncedBatch struct {
 
 // Propose implements Replication.
 func (r *raftLogs) Propose(shard txnproto.ShardID, node txnproto.NodeID, e *nodes.Entry) {
-	rep := r.shards[shard].leader
-	if rep == nil || rep.node != node || !rep.lead.announced {
+	replicas := r.shards[shard].replicas
+	i := slices.IndexFunc(replicas, func(rep *replica) bool { return rep.node == node })
+	if i < 0 || !replicas[i].lead.announced {
 		panic(fmt.Sprintf("nodes: at %v: proposal for %v at %v, which does not lead it", r.loop.Now(), shard, node))
 	}
-	rep.propose(encodeCommand(e))
+	replicas[i].propose(encodeCommand(e))
 	r.shards[shard].settleAt = 0 // a late message can bring this after Settle: it has to reach all
 	if r.cfg.Release != nil {
 		r.cfg.Release(e)
@@ -79,7 +84,7 @@ func (rep *replica) startBatch() {
 	for _, b := range l.batch {
 		bytes += commandBytes(b, rep.logs.cfg.ValueBytes)
 	}
-	rep.logs.cfg.Disk(rep.node).Write(bytes, rep.logs.hBatch, uint64(rep.index))
+	rep.logs.cfg.Disk(rep.node).Write(bytes, rep.logs.hBatchWritten, rep.eventArg())
 }
 
 // batchSynced gives the batch, which is on the disk, to the instance, and goes
@@ -95,7 +100,7 @@ func (rep *replica) batchSynced() {
 		return
 	}
 	r := rep.logs
-	share := r.cfg.Disk(rep.node).LastShare() / time.Duration(len(l.batch))
+	share := l.batchShare / time.Duration(len(l.batch))
 	l.synced = append(l.synced, syncedBatch{len(l.batch), r.loop.Now(), share})
 	r.stats.Batches++
 	l.prepaid = true
@@ -161,18 +166,8 @@ func (rep *replica) applied(n *note) {
 // the first, so is everything that was committed before it led.
 func (rep *replica) noopApplied(index uint64) {
 	r, sh, l := rep.logs, rep.shard, &rep.lead
-	if !l.announced {
-		l.announced = true
-		if sh.terms > 0 {
-			r.stats.Elections++
-		}
-		sh.terms++
-		if sh.leaderless != event.Never {
-			r.stats.Leaderless += r.loop.Now().Sub(max(sh.leaderless, r.since))
-			sh.leaderless = event.Never
-		}
-		r.cfg.Host.Lead(sh.id, rep.node, l.term)
-	}
+	l.upToDate = true
+	rep.announce()
 	// A no-op from before Settle can have entries behind it that have not been applied.
 	if r.settled != nil && sh.settleAt == 0 && !l.writing && len(l.pending) == 0 && rep.inst.raft.LastIndex() == index {
 		sh.settleAt = index

@@ -3,13 +3,13 @@ package replication
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"interleave/sim/event"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 
@@ -24,11 +24,12 @@ const raftMaxBatch = quorumBatch
 
 // instance is one life of a replica: the library's instance and what it was given.
 type instance struct {
-	raft  *raft.Raft
-	trans *transport
-	fsm   *raftFSM
-	pipes []*pipeline           // the latest to each peer, by place
-	gate  chan raft.RPCResponse // unbuffered; see apply
+	raft      *raft.Raft
+	trans     *transport
+	fsm       *raftFSM
+	conns     []connection          // by place of the peer
+	gate      chan raft.RPCResponse // unbuffered; see apply
+	responses chan raft.RPCResponse // see serve
 }
 
 // replica is one replica of a shard: its stores, and its instance while its
@@ -44,25 +45,28 @@ type replica struct {
 	store *raftStore
 	snaps *snapshots
 	inst  *instance // nil: down
+	epoch uint32    // counts crashes
 
 	// Disk writes of the instance, and what waits for them, in order.
 	writes   uint64 // given to the disk
 	syncs    uint64 // synced
 	writeOps []int  // of each write under way: how many ops it makes durable
-	letters  []letter
+	unsent   []unsentPacket
 
 	spareNotes []note
 	reported   uint64 // highest index that Applied was told
 	snapAfter  uint64 // entries until the next snapshot
 	lastSent   []sent // by place of the peer
 
-	lead leading // raft_propose.go
+	lead     leading
+	election election
+	timer    event.Timer // of tick
+}
 
-	timer     event.Timer // election timeout
-	armed     bool
-	timeouts  *rng.Stream
-	catchUpTo uint64 // restarted: applied up to here it has caught up; 0: not known yet
-	behind    bool   // restarted, and has not caught up
+// unsentPacket is a request or response that leaves when disk write number after is synced.
+type unsentPacket struct {
+	packet
+	after uint64
 }
 
 func newReplica(r *raftLogs, sh *raftShard, node txnproto.NodeID, index int) *replica {
@@ -71,12 +75,30 @@ func newReplica(r *raftLogs, sh *raftShard, node txnproto.NodeID, index int) *re
 		logs: r, shard: sh, node: node, index: index, place: len(sh.replicas), name: name,
 		store: newRaftStore(r.cfg.ValueBytes), snaps: &snapshots{},
 		lastSent: make([]sent, r.cfg.Replicas),
-		timeouts: r.cfg.Seed.Stream("raft/" + name + "/election"),
+		election: election{timeouts: r.cfg.Seed.Stream("raft/" + name + "/election")},
 	}
 }
 
 // String names the replica in messages and is its address: s1-n2.
 func (rep *replica) String() string { return rep.name }
+
+// eventArg names the replica, until its next crash, in an event.
+func (rep *replica) eventArg() uint64 { return uint64(rep.epoch)<<32 | uint64(rep.index) }
+
+// setTimer schedules the next tick. A tick that comes early does nothing but set the timer again.
+func (rep *replica) setTimer(at event.Time) {
+	loop := rep.logs.loop
+	loop.Cancel(rep.timer)
+	rep.timer = loop.Schedule(at, rep.logs.hTimer, rep.eventArg())
+}
+
+func (rep *replica) tick() {
+	if rep.lead.on {
+		rep.leaderTick()
+	} else {
+		rep.followerTick()
+	}
+}
 
 // peer returns the replica of the same shard at an address.
 func (rep *replica) peer(addr raft.ServerAddress) *replica {
@@ -104,7 +126,10 @@ func (rep *replica) config() *raft.Config {
 // open starts an instance on the replica's stores; the very first writes the
 // group's configuration to them.
 func (rep *replica) open(first bool) error {
-	inst := &instance{pipes: make([]*pipeline, len(rep.shard.replicas)), gate: make(chan raft.RPCResponse)}
+	inst := &instance{
+		conns: make([]connection, len(rep.shard.replicas)),
+		gate:  make(chan raft.RPCResponse), responses: make(chan raft.RPCResponse, 1),
+	}
 	inst.trans = newTransport(rep, inst)
 	inst.fsm = &raftFSM{rep: rep, machine: rep.logs.cfg.Host.Machine(rep.shard.id, rep.node)}
 	conf := rep.config()
@@ -117,9 +142,6 @@ func (rep *replica) open(first bool) error {
 			return fmt.Errorf("replica %v: %w", rep, err)
 		}
 	}
-	if err := rep.store.fitTo(rep.snaps.index()); err != nil {
-		return fmt.Errorf("replica %v: %w", rep, err)
-	}
 	r, err := raft.NewRaft(conf, inst.fsm, rep.store, rep.store, rep.snaps, inst.trans)
 	rep.settle()
 	if err != nil {
@@ -130,19 +152,12 @@ func (rep *replica) open(first bool) error {
 	return nil
 }
 
-// written makes durable what a start has written: it was on the disk before the
-// node counts as up.
-func (rep *replica) written() {
-	_, ops, _ := rep.store.pending()
-	rep.logs.fail(rep.store.sync(ops))
-}
-
 // settle lets the instance go as far as it can after a stimulus. It comes to the
 // same in whatever order the instance's goroutines run:
 //
 //   - A request: the main goroutine stores what there is to store and answers, and
 //     hands what is committed, or a snapshot, to the goroutine of the state machine.
-//     Those of a leader that steps down end, and send nothing.
+//     A leader is never deposed this way: stepDown replaces its instance first.
 //   - Proposals: the main goroutine finds all of them (see apply). It stores them,
 //     then tells each peer's goroutine, and what these send is put in order by take.
 //   - An answer to a leader: the peer's goroutine may send more before or after the
@@ -150,31 +165,27 @@ func (rep *replica) written() {
 //     afterwards by complete.
 //   - A vote that makes a leader: the peers' goroutines start before the main one has
 //     stored the first entry of the term. Their first calls are made to hold it by
-//     complete. They may also be asked once more to send it: a stream sends nothing
-//     then, and after a call that failed it makes no difference, as advance waits
-//     until they have been asked again for the first batch.
-//   - The end of a call that failed, and of the pause after it: each concerns one
-//     peer's goroutine.
+//     complete. They may also be asked once more to send it: a pipeline sends nothing then.
+//   - The end of a pipeline, or of a call that is abandoned: each concerns one peer's goroutine.
 //   - The start of an instance and its end: nothing is said.
 func (rep *replica) settle() { rep.logs.cfg.Bubble.Settle() }
 
 // collect takes up what came of a stimulus: what was written goes to the disk,
 // what is said goes to the network or waits for the disk, what was applied goes
-// to the host. extra are letters beside the instance's own calls.
-func (rep *replica) collect(extra ...letter) {
+// to the host. extra are responses to send beside the instance's own calls.
+func (rep *replica) collect(extra ...packet) {
 	rep.write()
-	for _, l := range extra {
-		rep.post(l)
+	for _, p := range extra {
+		rep.post(p)
 	}
 	for _, c := range rep.inst.trans.take() {
-		rep.logs.place(c)
-		c.complete()
-		c.identify()
-		rep.post(letter{call: c, arg: rep.logs.arg(c)})
+		rep.start(c)
 	}
 	rep.saveSnapshot()
 	n := rep.takeApplied()
-	rep.watchState()
+	if !rep.lead.on && rep.inst.raft.State() == raft.Leader {
+		rep.becomeLeader()
+	}
 	rep.maybeSnapshot(n)
 }
 
@@ -182,7 +193,7 @@ func (rep *replica) collect(extra ...letter) {
 func (rep *replica) write() {
 	bytes, ops, dirty := rep.store.pending()
 	if rep.lead.prepaid {
-		rep.logs.fail(rep.store.sync(ops))
+		rep.syncAll()
 		return
 	}
 	if !dirty {
@@ -193,7 +204,14 @@ func (rep *replica) write() {
 	}
 	rep.writeOps = append(rep.writeOps, ops)
 	rep.writes++
-	rep.logs.cfg.Disk(rep.node).Write(bytes, rep.logs.hSynced, uint64(rep.index))
+	rep.logs.cfg.Disk(rep.node).Write(bytes, rep.logs.hSynced, rep.eventArg())
+}
+
+// syncAll makes everything written durable at once. Writes under way still take their time.
+func (rep *replica) syncAll() {
+	_, ops, _ := rep.store.pending()
+	rep.logs.fail(rep.store.sync(ops))
+	clear(rep.writeOps)
 }
 
 // synced is called when the disk has synced the oldest write under way.
@@ -203,21 +221,23 @@ func (rep *replica) synced() {
 	rep.syncs++
 	rep.logs.fail(rep.store.sync(n))
 	k := 0
-	for k < len(rep.letters) && rep.letters[k].after <= rep.syncs {
-		rep.logs.send(rep.letters[k])
+	for k < len(rep.unsent) && rep.unsent[k].after <= rep.syncs {
+		rep.send(&rep.unsent[k].packet)
 		k++
 	}
-	rep.letters = append(rep.letters[:0], rep.letters[k:]...)
+	rep.unsent = slices.Delete(rep.unsent, 0, k)
+	if rep.syncs == rep.election.voteWrite {
+		rep.voteSynced()
+	}
 }
 
-// post sends l as soon as all that the replica has written is synced.
-func (rep *replica) post(l letter) {
+// post sends p as soon as all that the replica has written is synced.
+func (rep *replica) post(p packet) {
 	if rep.syncs == rep.writes {
-		rep.logs.send(l)
+		rep.send(&p)
 		return
 	}
-	l.after = rep.writes
-	rep.letters = append(rep.letters, l)
+	rep.unsent = append(rep.unsent, unsentPacket{p, rep.writes})
 }
 
 // takeApplied tells the host what the instance has applied and returns how many
@@ -260,14 +280,18 @@ func (rep *replica) maybeSnapshot(n int) {
 	rep.collect()
 }
 
-// saveSnapshot puts a new snapshot into the data file, if there is one.
+// saveSnapshot makes a new snapshot durable, along with the term and the log that it rests on.
 func (rep *replica) saveSnapshot() {
 	s := rep.snaps
 	s.mu.Lock()
 	unsaved := s.unsaved
 	s.unsaved = false
 	s.mu.Unlock()
-	if !unsaved || rep.store.file == nil {
+	if !unsaved {
+		return
+	}
+	rep.syncAll()
+	if rep.store.file == nil {
 		return
 	}
 	b, err := s.encode()

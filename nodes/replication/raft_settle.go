@@ -25,15 +25,16 @@ func (r *raftLogs) settleStep(sh *raftShard) {
 	if r.settled == nil {
 		return
 	}
-	if rep := sh.leader; rep != nil && rep.lead.announced && rep.lead.idle() && !sh.settledNow() {
+	if rep := sh.newest; rep != nil && rep.lead.idle() && !r.cfg.Faults.Paused(int(rep.node)) && !sh.settledNow() {
 		rep.proposeNoop()
 	}
 	r.loop.After(settleEvery, r.hSettle, uint64(sh.id))
+	r.checkSettled() // a replica that catches up by snapshot applies no entry
 }
 
 // settledNow reports whether every live replica has applied what it is to.
 func (sh *raftShard) settledNow() bool {
-	if sh.settleAt == 0 || sh.leader == nil || !sh.leader.lead.announced {
+	if sh.settleAt == 0 || sh.newest == nil {
 		return false
 	}
 	for _, rep := range sh.replicas {

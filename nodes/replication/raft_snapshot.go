@@ -58,11 +58,11 @@ func (s *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return &meta, io.NopCloser(bytes.NewReader(s.state)), nil
 }
 
-// index returns up to where the newest snapshot goes, or 0.
-func (s *snapshots) index() uint64 {
+// last returns the last entry that the newest snapshot covers, or zero.
+func (s *snapshots) last() logPosition {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.meta.Index
+	return logPosition{s.meta.Term, s.meta.Index}
 }
 
 // snapshotSink takes one snapshot.

@@ -155,6 +155,34 @@ func (s *raftStore) after(index uint64) []*raft.Log {
 	return logs
 }
 
+// last returns the last entry, or zero.
+func (s *raftStore) last() logPosition {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.head == len(s.log) {
+		return logPosition{}
+	}
+	l := &s.log[len(s.log)-1]
+	return logPosition{l.Term, l.Index}
+}
+
+func (s *raftStore) contains(p logPosition) bool {
+	var l raft.Log
+	return s.GetLog(p.index, &l) == nil && l.Term == p.term
+}
+
+// beforeTermOf returns the last index before the term of the entry at index, but at least floor.
+func (s *raftStore) beforeTermOf(index, floor uint64) uint64 {
+	var l raft.Log
+	if s.GetLog(index, &l) != nil {
+		return floor
+	}
+	for index > floor && s.contains(logPosition{l.Term, index}) {
+		index--
+	}
+	return index
+}
+
 // StoreLog implements raft.LogStore.
 func (s *raftStore) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
@@ -328,14 +356,4 @@ func (s *raftStore) crash() {
 		}
 	}
 	s.ops, s.bytes, s.dirty = s.ops[:0], 0, false
-}
-
-// fitTo clears a log that a snapshot up to index has overtaken: entries were
-// applied and covered by the snapshot, and lost before they were synced.
-func (s *raftStore) fitTo(index uint64) error {
-	first, last := func() (uint64, uint64) { s.mu.Lock(); defer s.mu.Unlock(); return s.span() }()
-	if first == 0 || last >= index {
-		return nil
-	}
-	return s.DeleteRange(first, last)
 }

@@ -176,12 +176,13 @@ func TestRaftBadConfig(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, change := range map[string]func(*RaftConfig){
-		"replicas: 4: want 1 to 3, the number of nodes":         func(c *RaftConfig) { c.Replicas = 4 },
-		"shards: 0: want at least 1":                            func(c *RaftConfig) { c.Shards = 0 },
-		"election-timeout: 50ms: want more than":                func(c *RaftConfig) { c.ElectionMin = 50e6 },
-		"data-dir: " + dir + ": contains s1-n1.db from another": func(c *RaftConfig) { c.DataDir = dir },
-		"data-dir: " + file + ": cannot be created":             func(c *RaftConfig) { c.DataDir = file },
-		"data-dir: " + file + "/below: cannot be created: mkd":  func(c *RaftConfig) { c.DataDir = file + "/below" },
+		"replicas: 4: want 1 to 3, the number of nodes": func(c *RaftConfig) { c.Replicas = 4 },
+		"shards: 0: want at least 1":                    func(c *RaftConfig) { c.Shards = 0 },
+		"election-timeout: 50ms: want more than":        func(c *RaftConfig) { c.ElectionMin, c.HeartbeatInterval = 50e6, 1e8 },
+		"lease: 1s: want more than the heartbeat interval, 100ms, and less than the election timeout, 1s": func(c *RaftConfig) { c.Lease = 1e9 },
+		"data-dir: " + dir + ": contains s1-n1.db from another":                                           func(c *RaftConfig) { c.DataDir = dir },
+		"data-dir: " + file + ": cannot be created":                                                       func(c *RaftConfig) { c.DataDir = file },
+		"data-dir: " + file + "/below: cannot be created: mkd":                                            func(c *RaftConfig) { c.DataDir = file + "/below" },
 	} {
 		if _, err := newTestRaft(nil, change); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("error %q, want %q...", fmt.Sprint(err), want)

@@ -9,11 +9,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"interleave/sim/event"
 	"interleave/sim/rng"
 )
 
-// errNodeDown is what a call to, or from, a node that crashed ends with.
-var errNodeDown = errors.New("node is down")
+// errCallAbandoned ends a call whose response is no longer awaited.
+var errCallAbandoned = errors.New("call abandoned")
 
 // errDeposed is what entries are refused with that an instance sends when it has
 // ceased to be leader.
@@ -41,13 +42,14 @@ type call struct {
 	index    uint64 // of the last entry; of the one before when there is none
 	bytes    int
 	key      uint64 // what the message is, for the network
-	slot     uint32 // in raftLogs.calls
 
 	request any
 	state   []byte // callSnapshot: the snapshot
 
-	answers chan raft.RPCResponse // from the instance asked
-	answer  raft.RPCResponse
+	// Only the caller uses the rest.
+	sent     sendTime   // no later than its first transmission
+	deadline event.Time // Never until it is sent
+	ended    bool
 
 	done chan raft.RPCResponse // to the goroutine that waits; nil in a pipeline
 	pipe *pipeline             // nil: a goroutine waits
@@ -101,14 +103,13 @@ func (t *transport) file(target raft.ServerAddress, c *call) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
-		return errNodeDown
+		return errCallAbandoned
 	}
 	if (c.kind == callAppend || c.kind == callSnapshot) && !t.leads(c.term) {
 		return errDeposed
 	}
 	c.from, c.inst = t.rep, t.inst
 	c.to = t.rep.peer(target)
-	c.answers = make(chan raft.RPCResponse, 1)
 	t.out = append(t.out, c)
 	return nil
 }
@@ -255,11 +256,9 @@ func (t *transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
-		return nil, errNodeDown
+		return nil, errCallAbandoned
 	}
-	p := &pipeline{t: t, target: target, out: make(chan raft.AppendFuture, 4)}
-	t.inst.pipes[t.rep.peer(target).place] = p
-	return p, nil
+	return &pipeline{t: t, target: target, out: make(chan raft.AppendFuture, 4)}, nil
 }
 
 // pipeline is a stream of AppendEntries calls to one peer whose answers come in order.
@@ -268,6 +267,8 @@ type pipeline struct {
 	target raft.ServerAddress
 	out    chan raft.AppendFuture
 	closed bool // guarded by t.mu
+
+	requests, responses stream
 }
 
 // AppendEntries implements raft.AppendPipeline.
@@ -282,6 +283,11 @@ func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.Appe
 		// The message before took along what this one was asked for. Whether the
 		// library asks a second time depends on which goroutine ran first.
 		return c, nil
+	}
+	if p.t.rep.logs.detecting {
+		// The library limits a message to one batch and sends the rest of a backlog only as
+		// the log grows. It continues after the last entry that it finds in the request.
+		c.addRemainingEntries(p.t.rep.store)
 	}
 	if err := p.t.file(p.target, c); err != nil {
 		return nil, err
@@ -332,10 +338,18 @@ func (c *call) complete() {
 	if c.pipe != nil {
 		return // nobody waits, and the next message begins where this one ended
 	}
-	for _, l := range c.from.store.after(c.index) {
+	c.addRemainingEntries(c.from.store)
+	// The library reuses the request while copies of it may still be on the network.
+	frozen := *req
+	c.request = &frozen
+}
+
+func (c *call) addRemainingEntries(s *raftStore) {
+	req := c.Request()
+	for _, l := range s.after(c.index) {
 		req.Entries = append(req.Entries, l)
 		c.index = l.Index
-		c.bytes += logBytes(l, c.from.store.valueBytes)
+		c.bytes += logBytes(l, s.valueBytes)
 	}
 }
 

@@ -1,0 +1,216 @@
+package replication
+
+import (
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"interleave/internal/freelist"
+	"interleave/sim/event"
+	"interleave/sim/netsim"
+	"interleave/sim/rng"
+	"interleave/txnproto/wire"
+)
+
+// Heartbeats and pre-votes are datagrams: they can be lost, reordered and duplicated. RPCs
+// travel over TCP: a lost packet is retransmitted until the call timeout, and the packets of a
+// pipeline are delivered once and in order.
+
+type packetKind uint8
+
+const (
+	packetRequest packetKind = iota
+	packetResponse
+	packetHeartbeat
+	packetHeartbeatReply
+	packetPreVote
+	packetPreVoteReply
+)
+
+// packet is one message between two replicas of a shard.
+type packet struct {
+	kind     packetKind
+	from, to *replica
+	key      uint64 // determines its latency
+
+	// RPCs.
+	call     *call
+	response raft.RPCResponse
+	seq      uint64     // position in its direction of the pipeline
+	epoch    uint32     // of the sender
+	expires  event.Time // when retransmission stops
+
+	// Datagrams.
+	term    uint64
+	sent    sendTime    // heartbeat; echoed by the reply
+	commit  uint64      // heartbeat reply: the follower's commit index
+	round   uint64      // pre-vote; echoed by the reply
+	last    logPosition // pre-vote: the end of the candidate's log
+	granted bool        // replies
+}
+
+// stream returns the ordered stream that p belongs to, or nil.
+func (p *packet) stream() *stream {
+	switch {
+	case p.call == nil || p.call.pipe == nil:
+		return nil
+	case p.kind == packetRequest:
+		return &p.call.pipe.requests
+	default:
+		return &p.call.pipe.responses
+	}
+}
+
+func (p *packet) messageKind() wire.MsgKind {
+	switch {
+	case p.kind == packetHeartbeat || p.kind == packetHeartbeatReply:
+		return wire.MsgHeartbeat
+	case p.call == nil || p.call.kind < callAppend:
+		return wire.MsgElection
+	case p.call.kind == callSnapshot:
+		return wire.MsgSnapshot
+	case p.kind == packetResponse:
+		return wire.MsgAppendReply
+	default:
+		return wire.MsgAppend
+	}
+}
+
+// stream is one direction of a TCP connection.
+type stream struct {
+	sent, delivered uint64
+	early           map[uint64]packet // arrived before a predecessor, by seq
+}
+
+// raftNetwork carries packets over the simulated network, subject to the faults in effect.
+type raftNetwork struct {
+	cfg     *RaftConfig
+	packets []packet // in flight or awaiting retransmission
+	free    []uint32
+
+	hArrive, hRetransmit event.HandlerID
+}
+
+func newRaftNetwork(cfg *RaftConfig) *raftNetwork {
+	n := &raftNetwork{cfg: cfg}
+	n.hArrive = cfg.Loop.Handle("raft.receive", n.arrive)
+	n.hRetransmit = cfg.Loop.Handle("raft.retransmit", n.retransmit)
+	return n
+}
+
+// hold stores a copy of p and returns the event argument that names it.
+func (n *raftNetwork) hold(p *packet) uint64 {
+	i := freelist.Index(&n.packets, &n.free)
+	n.packets[i] = *p
+	return uint64(i)
+}
+
+func (n *raftNetwork) release(i uint64) packet {
+	p := n.packets[i]
+	n.packets[i] = packet{}
+	n.free = append(n.free, uint32(i))
+	return p
+}
+
+// sendDatagram sends p once.
+func (n *raftNetwork) sendDatagram(p *packet) {
+	p.key = rng.Hash(uint64(p.from.index)<<8|uint64(p.kind), uint64(n.cfg.Loop.Now()))
+	n.transmit(p)
+}
+
+// sendRPC sends a request or a response.
+func (n *raftNetwork) sendRPC(p *packet) {
+	if s := p.stream(); s != nil {
+		p.seq = s.sent
+		s.sent++
+	}
+	p.epoch, p.expires = p.from.epoch, n.cfg.Loop.Now().Add(n.cfg.CallTimeout)
+	n.transmit(p)
+}
+
+func (n *raftNetwork) transmit(p *packet) {
+	from, to := netsim.Site(p.from.node), netsim.Site(p.to.node)
+	fate := n.cfg.Faults.Transmit(from, to)
+	if fate.Lost {
+		if p.call != nil {
+			n.cfg.Loop.After(n.retransmitTimeout(from, to), n.hRetransmit, n.hold(p))
+		}
+		return
+	}
+	m := netsim.Parcel{
+		From: from, To: to, Kind: netsim.Kind(p.messageKind()), Bytes: appendHeaderBytes, Key: p.key,
+		// A delayed packet must not hold up the link's other connections.
+		FIFO: p.call != nil && fate.Delay == 0, Delay: fate.Delay,
+		Handler: n.hArrive, Arg: n.hold(p),
+	}
+	if p.kind == packetRequest {
+		m.Bytes = p.call.bytes
+	}
+	at := n.cfg.Net.SendReliably(&m)
+	if fate.Echo > 0 && at != event.Never {
+		n.cfg.Loop.At(at.Add(fate.Echo), n.hArrive, n.hold(p))
+	}
+}
+
+// retransmitTimeout is the mean round trip plus a margin that scales with the other timeouts.
+func (n *raftNetwork) retransmitTimeout(from, to netsim.Site) time.Duration {
+	latency, a, b := n.cfg.Net.Config().Latency, n.cfg.Net.Zone(from), n.cfg.Net.Zone(to)
+	return latency[a][b].Mean() + latency[b][a].Mean() + max(n.cfg.HeartbeatInterval/4, 1)
+}
+
+func (n *raftNetwork) retransmit(i uint64) {
+	if n.cfg.Faults.Defer(int(n.packets[i].from.node), n.hRetransmit, i) {
+		return
+	}
+	p := n.release(i)
+	abandoned := p.epoch != p.from.epoch || p.kind == packetRequest && p.call.ended
+	if !abandoned && n.cfg.Loop.Now() < p.expires {
+		n.transmit(&p)
+	}
+}
+
+func (n *raftNetwork) arrive(i uint64) {
+	if to := n.packets[i].to; to.inst != nil && n.cfg.Faults.Defer(int(to.node), n.hArrive, i) {
+		return
+	}
+	p := n.release(i)
+	s := p.stream()
+	switch {
+	case s == nil:
+		p.to.receive(&p)
+	case p.seq > s.delivered:
+		if s.early == nil {
+			s.early = map[uint64]packet{}
+		}
+		s.early[p.seq] = p
+	case p.seq == s.delivered:
+		for ok := true; ok; p, ok = s.early[s.delivered] {
+			delete(s.early, s.delivered)
+			s.delivered++
+			p.to.receive(&p)
+		}
+	}
+}
+
+// receive handles a packet. A replica that is down drops it.
+func (rep *replica) receive(p *packet) {
+	if rep.inst == nil {
+		return
+	}
+	switch p.kind {
+	case packetRequest:
+		rep.onRequest(p.call)
+	case packetResponse:
+		rep.onResponse(p.call, p.response)
+	case packetHeartbeat:
+		rep.onHeartbeat(p)
+	case packetHeartbeatReply:
+		rep.onHeartbeatReply(p)
+	case packetPreVote:
+		rep.onPreVote(p)
+	case packetPreVoteReply:
+		rep.onPreVoteReply(p)
+	default:
+		panic("nodes: unknown packet")
+	}
+}
