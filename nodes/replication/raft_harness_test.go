@@ -2,6 +2,7 @@ package replication
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/fault"
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -21,7 +23,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// raftScenario is a run of closed-loop clients on a replication, with crashes.
+// raftScenario is a run of closed-loop clients on a replication, with faults.
 type raftScenario struct {
 	shards, replicas, nodes int
 	clients                 int
@@ -32,11 +34,13 @@ type raftScenario struct {
 	dir                     string
 	seed                    rng.Seed
 	snapshotEvery, trailing uint64
-	election                time.Duration // least timeout; the greatest is twice that, a heartbeat a fifth; 0: the default
+	election                time.Duration // ElectionMin, which the other timeouts follow; 0: the default
 	shuffle                 bool          // package vtime's
 	faults                  []raftFault
-	until                   event.Time // run at least so long, for the faults
-	quorum                  bool       // the model instead of hashicorp/raft
+	windows                 []faultWindow
+	stopAt                  time.Duration // if set, the clients stop then and not after requests
+	until                   event.Time    // run at least so long, for the faults
+	quorum                  bool          // the model instead of hashicorp/raft
 }
 
 // raftFault crashes or restarts a node: a given one, or the one that leads or
@@ -64,7 +68,16 @@ type raftResult struct {
 	stats     nodes.ReplicationStats
 	end       event.Time
 	transfers uint64 // messages of state transfer, and their answers
-	messages  uint64
+	messages  uint64 // other than heartbeats
+	changes   []leaderChange
+	acks      [][]event.Time // by shard
+}
+
+// leaderChange is a call of Lead or, with term 0, of Lost.
+type leaderChange struct {
+	at          event.Time
+	shard, node int
+	term        uint64
 }
 
 // raftBed is a scenario under way. It is the ReplicationHost and the clients.
@@ -79,7 +92,11 @@ type raftBed struct {
 	hash     hash.Hash
 	machines map[[2]int]*fakeMachine
 	applied  map[[2]int]uint64
-	leads    []int // by shard: the node, -1
+	leads    []int                        // by shard: the node that leads the latest term, or -1
+	terms    []uint64                     // by shard: the latest
+	leading  [][]bool                     // by shard and node: between Lead and Lost
+	entries  map[[2]uint64]txnproto.TxnID // by shard and index
+	faults   *fault.Conditions
 	down     []bool
 	hNext    event.HandlerID
 	hFault   event.HandlerID
@@ -95,6 +112,7 @@ type raftBed struct {
 
 type fakeClient struct {
 	shard   txnproto.ShardID
+	node    int    // where it proposed
 	txn     uint64 // open request, 0: none
 	at      event.Time
 	pending bool // proposed, and its leader not lost
@@ -102,14 +120,18 @@ type fakeClient struct {
 
 // fakeMachine remembers in which order it applied what.
 type fakeMachine struct {
-	chain [32]byte
-	index uint64
-	txns  map[uint64]uint64 // txn to index
+	chain   [32]byte
+	index   uint64
+	txns    map[uint64]uint64 // txn to index
+	deposed bool              // its leader stepped down, and may have left it ahead of the log
 }
 
 func (m *fakeMachine) Apply(index uint64, e *nodes.Entry) {
 	if e.Kind == nodes.EntryNoop {
 		return
+	}
+	if m.deposed {
+		panic("the state machine of a former leader is still in use")
 	}
 	if index <= m.index {
 		panic(fmt.Sprintf("index %d applied after %d", index, m.index))
@@ -172,6 +194,12 @@ func (b *raftBed) Applied(a nodes.Applied) {
 	if a.Entry.Kind == nodes.EntryNoop {
 		return // the model reports them
 	}
+	at := [2]uint64{uint64(a.Shard), a.Index}
+	if txn, ok := b.entries[at]; ok && txn != a.Entry.Txn {
+		b.t.Errorf("at %v: %v on %v: index %d is %v, elsewhere %v", b.loop.Now(), a.Shard, a.Node, a.Index, a.Entry.Txn, txn)
+	}
+	b.entries[at] = a.Entry.Txn
+	b.checkRunning(a.Node)
 	if !b.sc.quorum && a.Leader != (a.SyncedAt != 0) {
 		b.t.Errorf("leader %v but synced at %v", a.Leader, a.SyncedAt)
 	}
@@ -184,6 +212,7 @@ func (b *raftBed) Applied(a nodes.Applied) {
 	}
 	b.res.latencies = append(b.res.latencies, b.loop.Now().Sub(c.at))
 	b.res.acked++
+	b.res.acks[a.Shard] = append(b.res.acks[a.Shard], b.loop.Now())
 	b.acked[a.Shard] = append(b.acked[a.Shard], c.txn)
 	*c = fakeClient{shard: c.shard}
 	b.loop.After(b.sc.think+time.Duration(a.Entry.Client), b.hNext, uint64(a.Entry.Client))
@@ -191,10 +220,13 @@ func (b *raftBed) Applied(a nodes.Applied) {
 
 func (b *raftBed) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
 	b.log("lead %v %v %d", s, n, term)
-	if b.leads[s] >= 0 {
-		b.t.Errorf("%v leads %v while node %d does", n, s, b.leads[s])
+	b.res.changes = append(b.res.changes, leaderChange{b.loop.Now(), int(s), int(n), term})
+	if term <= b.terms[s] || b.leading[s][n] {
+		b.t.Errorf("at %v: %v leads %v in term %d, after term %d or without Lost", b.loop.Now(), n, s, term, b.terms[s])
 	}
-	b.leads[s] = int(n)
+	b.leads[s], b.terms[s], b.leading[s][n] = int(n), term, true
+	b.checkRunning(n)
+	b.checkLeases()
 	// Whatever was acknowledged must be in the new leader's state.
 	m := b.machines[[2]int{int(s), int(n)}]
 	for _, t := range b.acked[s] {
@@ -212,23 +244,58 @@ func (b *raftBed) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
 
 func (b *raftBed) Lost(s txnproto.ShardID, n txnproto.NodeID) {
 	b.log("lost %v %v", s, n)
-	if b.leads[s] != int(n) {
-		b.t.Errorf("%v lost by node %d, led by %d", s, n, b.leads[s])
+	b.res.changes = append(b.res.changes, leaderChange{b.loop.Now(), int(s), int(n), 0})
+	if !b.leading[s][n] {
+		b.t.Errorf("%v lost by %v, which does not lead it", s, n)
 	}
-	b.leads[s] = -1
+	b.leading[s][n] = false
+	b.machines[[2]int{int(s), int(n)}].deposed = true
+	if b.leads[s] == int(n) {
+		b.leads[s] = -1
+	}
 	for i := range b.clients {
-		if c := &b.clients[i]; c.shard == s && c.txn != 0 {
+		if c := &b.clients[i]; c.shard == s && c.txn != 0 && c.node == int(n) {
 			b.res.doubtful++
 			*c = fakeClient{shard: s}
+			b.loop.After(0, b.hNext, uint64(i))
 		}
 	}
+}
+
+// checkLeases fails the test if a node that can act still leads a shard that has a later leader.
+func (b *raftBed) checkLeases() {
+	for s, leading := range b.leading {
+		for n, leads := range leading {
+			if leads && n != b.leads[s] && !b.faults.Paused(n) {
+				b.t.Errorf("at %v: node %d holds a lease on shard %d after term %d began", b.loop.Now(), n, s, b.terms[s])
+			}
+		}
+	}
+}
+
+func (b *raftBed) checkRunning(n txnproto.NodeID) {
+	if b.down[n] || b.faults.Paused(int(n)) {
+		b.t.Errorf("at %v: %v acts while it is down or paused", b.loop.Now(), n)
+	}
+}
+
+// stopped reports whether the clients have issued their last request.
+func (b *raftBed) stopped() bool {
+	if b.sc.stopAt > 0 {
+		return b.loop.Now() >= event.Time(b.sc.stopAt)
+	}
+	return b.issued >= b.sc.requests
 }
 
 // next lets a client propose its next entry.
 func (b *raftBed) next(i uint64) {
 	c := &b.clients[i]
-	if c.txn != 0 || b.leads[c.shard] < 0 || b.issued >= b.sc.requests {
+	if c.txn != 0 || b.leads[c.shard] < 0 || b.stopped() {
 		b.maybeEnd()
+		return
+	}
+	c.node = b.leads[c.shard]
+	if b.faults.Defer(c.node, b.hNext, i) {
 		return
 	}
 	b.issued++
@@ -242,7 +309,7 @@ func (b *raftBed) next(i uint64) {
 
 // maybeEnd settles the logs when all is done.
 func (b *raftBed) maybeEnd() {
-	if b.ended || b.issued < b.sc.requests || b.loop.Now() < b.sc.until {
+	if b.ended || !b.stopped() || b.loop.Now() < b.sc.until {
 		return
 	}
 	for i := range b.clients {
@@ -289,8 +356,11 @@ func (sc raftScenario) run(t testing.TB, record func(string)) raftResult {
 		t: t, sc: sc, loop: event.New(), hash: sha256.New(), record: record,
 		machines: map[[2]int]*fakeMachine{}, applied: map[[2]int]uint64{},
 		leads: make([]int, sc.shards), down: make([]bool, sc.nodes),
+		terms: make([]uint64, sc.shards), entries: map[[2]uint64]txnproto.TxnID{},
 		clients: make([]fakeClient, sc.clients), acked: make([][]uint64, sc.shards),
 	}
+	b.res.acks = make([][]event.Time, sc.shards)
+	b.faults = fault.NewConditions(b.loop, sc.seed, sc.nodes)
 	err := vtime.Run(func(bubble *vtime.Bubble) error {
 		b.bubble = bubble
 		if sc.shuffle {
@@ -310,7 +380,7 @@ func (b *raftBed) drive() error {
 	var err error
 	zones := netsim.Config{
 		Zones: []string{"z"}, Sites: make([]netsim.Zone, sc.nodes), Machines: sc.nodes,
-		Latency: [][]rng.Dist{{sc.latency}}, Kinds: wire.MsgKindNames[:],
+		Latency: [][]rng.Dist{{sc.latency}}, Kinds: wire.AllKindNames(),
 	}
 	if b.net, err = netsim.New(b.loop, sc.seed, zones); err != nil {
 		return err
@@ -325,6 +395,7 @@ func (b *raftBed) drive() error {
 	}
 	for s := range b.leads {
 		b.leads[s] = -1
+		b.leading = append(b.leading, make([]bool, sc.nodes))
 	}
 	for i := range b.clients {
 		b.clients[i].shard = txnproto.ShardID(i % sc.shards)
@@ -335,11 +406,12 @@ func (b *raftBed) drive() error {
 	for i, f := range sc.faults {
 		b.loop.At(event.Time(f.at), b.hFault, uint64(i))
 	}
-	b.loop.At(sc.until, b.hEnd, 0)
+	b.scheduleWindows()
+	b.loop.At(max(sc.until, event.Time(sc.stopAt)), b.hEnd, 0)
 	if err := b.repl.Start(); err != nil {
 		return err
 	}
-	b.loop.RunUntil(event.Time(10 * time.Minute))
+	b.loop.RunUntil(event.Time(cmp.Or(3*sc.stopAt, 10*time.Minute)))
 	b.res.end = b.loop.Now()
 	b.check()
 	b.res.stats = b.repl.Stats()
@@ -351,6 +423,7 @@ func (b *raftBed) makeReplication() (err error) {
 	cfg := Config{
 		Loop: b.loop, Net: b.net, Seed: sc.seed, Shards: sc.shards, Replicas: sc.replicas, Machines: sc.nodes,
 		ValueBytes: 100, Disk: func(n txnproto.NodeID) *station.Disk { return b.disks[n] }, Host: b,
+		Faults: b.faults,
 	}
 	if sc.quorum {
 		b.repl = NewQuorum(cfg)
@@ -359,7 +432,7 @@ func (b *raftBed) makeReplication() (err error) {
 	b.repl, err = NewRaft(RaftConfig{
 		Config: cfg, Bubble: b.bubble, DataDir: sc.dir,
 		SnapshotEvery: sc.snapshotEvery, TrailingLogs: sc.trailing,
-		ElectionMin: sc.election, ElectionMax: 2 * sc.election, HeartbeatInterval: sc.election / 5, CallTimeout: sc.election / 2,
+		ElectionMin: sc.election,
 	})
 	return err
 }
@@ -393,7 +466,9 @@ func (b *raftBed) check() {
 	}
 	for _, k := range b.net.Stats().Kinds {
 		fmt.Fprintf(b.hash, "%s %d %d\n", k.Name, k.Messages, k.Bytes)
-		b.res.messages += k.Messages
+		if k.Name != "heartbeat" {
+			b.res.messages += k.Messages
+		}
 	}
 	b.res.transfers = b.net.Stats().Kinds[wire.MsgSnapshot].Messages
 }
