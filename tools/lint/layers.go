@@ -47,6 +47,7 @@ var places = []struct {
 	{"internal/fault", layerContract},
 	{"txnproto", layerContract},
 	{"txnproto/wire", layerMessages},
+	{"internal/audit", layerMessages}, // independent of protocols, clients and nodes
 	{"txnproto/*", layerParts},
 	{"nodes", layerParts},
 	{"workloads", layerParts},
@@ -196,7 +197,7 @@ func (z zone) holds(dir string) bool {
 
 var (
 	// core is what the event loop calls: single-threaded state machines.
-	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/fault", "txnproto", "nodes", "workloads", "reports"}
+	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/audit", "internal/fault", "txnproto", "nodes", "workloads", "reports"}
 	// floatCore is where a floating-point result reaches the simulation.
 	floatCore = zone{"sim", "txnproto", "nodes", "workloads"}
 )
