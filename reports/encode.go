@@ -25,7 +25,7 @@ func WriteJSON(w io.Writer, results []*Result, commit string) error {
 	if results == nil {
 		results = []*Result{}
 	}
-	b, err := json.MarshalIndent(resultFile{FormatVersion, commit, MeansOverSeeds(results), results}, "", "  ")
+	b, err := json.MarshalIndent(resultFile{FormatVersion, commit, MeansOverSeeds(results), withLosses(results)}, "", "  ")
 	if err != nil {
 		return err
 	}

@@ -138,6 +138,9 @@ func (m *measureList) ofRun(r *Result) {
 	m.count("log_batches", r.Resources.LogBatches)
 	m.count("fsyncs", r.Resources.Fsyncs)
 	m.count("elections", r.Resources.Elections)
+	if r.Faulted() {
+		m.ofAvailability(r.Availability)
+	}
 }
 
 // reasonsIn returns the reasons for which attempts of any of the runs were aborted, in
@@ -178,7 +181,7 @@ type SeedFigure struct {
 // MeansOverSeeds returns the means of all runs of which there are several seeds. Those that
 // were cut short are in none.
 func MeansOverSeeds(results []*Result) []SeedMeans {
-	results, _ = Finished(results)
+	results, _ = Finished(withLosses(results))
 	c := newComparison(results)
 	groups, reasons, columns := c.seedGroups(), reasonsIn(results), c.columns()
 	var out []SeedMeans

@@ -21,6 +21,10 @@ const (
 	VerdictIsolation        Verdict = "isolation"          // the promised isolation was broken
 	VerdictInvariant        Verdict = "invariant"          // the final state breaks the workload's invariant
 	VerdictReplicasDiffer   Verdict = "replicas-differ"    // two replicas of a shard ended unequal
+	VerdictDurability       Verdict = "durability"         // an acknowledged or installed write was lost
+	VerdictExactlyOnce      Verdict = "exactly-once"       // a transaction was applied twice
+	VerdictAtomicity        Verdict = "atomicity"          // a transaction was applied in part, or despite its abort
+	VerdictUnrecovered      Verdict = "unrecovered"        // requests stayed stuck after all faults had healed
 	VerdictLaw              Verdict = "law"                // the figures contradict each other
 	VerdictDeadlocked       Verdict = "deadlocked"         // every open request waits, and nothing will end it
 	VerdictStalled          Verdict = "stalled"            // nothing is scheduled any more, or nothing completes
@@ -34,7 +38,7 @@ func (v Verdict) Failed() bool { return v != VerdictOK }
 
 // NoProgress reports whether the run failed because it stopped completing requests.
 func (v Verdict) NoProgress() bool {
-	return v == VerdictLivelocked || v == VerdictStalled || v == VerdictDeadlocked
+	return v == VerdictLivelocked || v == VerdictStalled || v == VerdictDeadlocked || v == VerdictUnrecovered
 }
 
 // Result is everything measured in one run.
@@ -50,6 +54,9 @@ type Result struct {
 	Why       string    `json:"why,omitempty"`
 	Notes     []string  `json:"notes,omitempty"`
 	Isolation Isolation `json:"isolation"`
+	// Checks and Availability are nil in a run without a fault plan.
+	Checks       []Check       `json:"checks,omitempty"`
+	Availability *Availability `json:"availability,omitempty"`
 
 	WarmupNS  int64 `json:"warmup_ns"`  // length of the warm-up, as given or as extended; 0 before version 0.3
 	WindowNS  int64 `json:"window_ns"`  // length of the window

@@ -47,7 +47,7 @@ func WriteCSV(w io.Writer, results []*Result) error {
 		out.Write(append(row, verdict, kind, class, metric, plainNumber(value), width))
 	}
 	reasons := reasonsIn(results)
-	for _, r := range results {
+	for _, r := range withLosses(results) {
 		for _, f := range r.measures(reasons) {
 			write(r, r.Setting("seed"), string(r.Verdict), rowRun, f.class, f.metric, f.value, f.half)
 		}

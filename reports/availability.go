@@ -1,0 +1,158 @@
+package reports
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+)
+
+// Check is the outcome of one check of a run with faults.
+type Check struct {
+	Name   string      `json:"name"`
+	Status CheckStatus `json:"status"`
+	Detail string      `json:"detail,omitempty"` // why it failed or was skipped
+}
+
+// CheckStatus says whether a check ran, and with what result.
+type CheckStatus string
+
+// The statuses.
+const (
+	CheckPassed  CheckStatus = "passed"
+	CheckFailed  CheckStatus = "failed"
+	CheckSkipped CheckStatus = "skipped"
+)
+
+// Availability is what the faults of a run cost its clients. Times count from the start of the
+// clients, as in a fault plan. docs/results.md has the definitions.
+type Availability struct {
+	Faults []Fault `json:"faults"` // those that started, in order
+
+	UnavailableNS int64    `json:"unavailable_ns"` // total length of Outages
+	Outages       []Outage `json:"outages"`
+	MinOutageNS   int64    `json:"min_outage_ns"` // shorter gaps between commits are not outages
+
+	// RecoveryNS is the time to recover. It is nil if throughput did not recover, or if Baseline is 0.
+	RecoveryNS *int64 `json:"recovery_ns"`
+	// Baseline is the completed transactions per second before the first fault; 0: too few to tell.
+	Baseline float64 `json:"baseline_throughput"`
+
+	Failovers []Failover `json:"failovers"`
+
+	// ThroughputLost is 1 minus the ratio of the throughput to that of the same run without faults.
+	// It depends on another run, so only this package's writers set it, in their output.
+	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
+}
+
+// Fault is one fault that was injected.
+type Fault struct {
+	Name    string `json:"name"`    // kind and target, as in the plan
+	Targets string `json:"targets"` // with roles such as leader0 resolved
+	FromNS  int64  `json:"from_ns"`
+	ToNS    int64  `json:"to_ns"` // when it healed, or the end of the window
+}
+
+// Outage is a period in which clients waited for a shard that completed no transaction.
+type Outage struct {
+	FromNS int64 `json:"from_ns"`
+	ToNS   int64 `json:"to_ns"`
+}
+
+// Failover is one leader change.
+type Failover struct {
+	Shard      string `json:"shard"`
+	From       string `json:"from"` // the old leader
+	To         string `json:"to"`
+	ElectedNS  int64  `json:"elected_ns"`
+	DurationNS int64  `json:"duration_ns"` // since the old leader stopped committing
+}
+
+// SetAvailability marks r as a run with faults. Such a run is not stationary by design, so it
+// has no batch-means intervals, and is neither unsteady nor overloaded.
+func (r *Result) SetAvailability(a *Availability) {
+	r.Availability = a
+	if r.Faulted() {
+		r.Unsteady, r.Unstable, r.Overloaded = "", false, false
+		r.Confidence.withdraw()
+	}
+}
+
+// Faulted reports whether a fault was injected during the run.
+func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
+
+// longestFailover returns the duration of the slowest leader change, 0 if there was none.
+func (a *Availability) longestFailover() (ns int64) {
+	for _, f := range a.Failovers {
+		ns = max(ns, f.DurationNS)
+	}
+	return ns
+}
+
+var (
+	// planSettings hold a run's fault plan.
+	planSettings = []string{"fault", "crash"}
+	// faultSettings have no effect on a run without faults.
+	faultSettings = slices.Concat(planSettings, []string{"election-timeout", "lease", "rpc-timeout"})
+)
+
+// baselineKey is equal for runs that would be the same without their faults.
+func (r *Result) baselineKey() string {
+	var settings map[string]json.RawMessage
+	if json.Unmarshal(r.Spec, &settings) != nil {
+		return string(r.Spec)
+	}
+	for _, name := range faultSettings {
+		delete(settings, name)
+	}
+	key, _ := json.Marshal(settings) // it was decoded from JSON
+	return string(key)
+}
+
+// withLosses returns the results with ThroughputLost set, on copies, where the run without faults
+// is among them and both runs passed their checks.
+func withLosses(results []*Result) []*Result {
+	if !slices.ContainsFunc(results, (*Result).Faulted) {
+		return results
+	}
+	baselines := map[string]*Result{}
+	for _, r := range results {
+		if r.Availability == nil && !r.Verdict.Failed() && r.Throughput > 0 {
+			baselines[r.baselineKey()] = r
+		}
+	}
+	results = slices.Clone(results)
+	for i, r := range results {
+		if base := baselines[r.baselineKey()]; base != nil && r.Faulted() && !r.Verdict.Failed() {
+			run, a, lost := *r, *r.Availability, 1-r.Throughput/base.Throughput
+			a.ThroughputLost, run.Availability, results[i] = &lost, &a, &run
+		}
+	}
+	return results
+}
+
+// ofAvailability adds the metrics of a run with faults.
+func (m *measureList) ofAvailability(a *Availability) {
+	m.time("unavailable", a.UnavailableNS)
+	m.count("outages", uint64(len(a.Outages)))
+	if a.RecoveryNS != nil {
+		m.time("recovery", *a.RecoveryNS)
+	}
+	m.count("failovers", uint64(len(a.Failovers)))
+	if len(a.Failovers) > 0 {
+		m.time("failover_max", a.longestFailover())
+	}
+	if a.ThroughputLost != nil {
+		m.add("throughput_lost", *a.ThroughputLost, noInterval)
+	}
+}
+
+// checksWith returns the names of the checks that have the status.
+func (r *Result) checksWith(status CheckStatus) string {
+	var names []string
+	for _, c := range r.Checks {
+		if c.Status == status {
+			names = append(names, c.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
