@@ -51,6 +51,7 @@ type run struct {
 	madeData bool // the data files there are this run's
 
 	faults   faults
+	checks   checks
 	timeouts spec.Timeouts
 
 	pilot              *pilot          // nil unless this is a pilot run
@@ -112,7 +113,7 @@ func (r *run) assemble() error {
 		w.SetProtocol(protocol, params)
 		w.SetClock(protocol, func() time.Duration { return r.loop.Now().Sub(r.began) })
 	}
-	r.params, r.promise = params, protocol.Promised(params)
+	r.params, r.promise = params, r.checkedProtocol().Promised(params)
 	if r.placement, err = nodes.Place(r.workload, s.Placement, s.Shards); err != nil {
 		return err
 	}
@@ -223,6 +224,7 @@ func (r *run) makeClients(info workloads.Info) {
 	if t := r.opt.Timeline; t != nil {
 		cfg.Observer, cfg.Watcher = &watched{r.collector, t, r.loop}, t
 	}
+	r.startAudit(&cfg)
 	if r.recorder != nil {
 		cfg.Recorder = r.recorder
 	}
@@ -235,7 +237,7 @@ func (r *run) makeClients(info workloads.Info) {
 		r.clients = client.New(r.loop, s.Seed, r.workload, r.cluster, cfg)
 		r.clients.OnTurnedAway, r.clients.OnRequestEnd = r.collector.TurnedAway, r.requestEnded
 	}
-	r.cluster.SetClients(r.clients)
+	r.cluster.SetClients(r.clientsOfCluster())
 }
 
 // Installed implements nodes.InstallRecorder: versions go to the digests and to the history.
@@ -246,6 +248,9 @@ func (r *run) Installed(shard txnproto.ShardID, index uint64, txn txnproto.TxnID
 	}
 	if r.recorder != nil {
 		r.recorder.Installed(shard, txn, puts)
+	}
+	if a := r.checks.auditor; a != nil {
+		a.ledger.Installed(shard, txn, puts)
 	}
 }
 
@@ -279,7 +284,7 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 	case r.spec.CheckWindow > 0:
 		opt.WindowBytes = int64(r.spec.CheckWindow) * windowBytesPerRequest
 	}
-	return recording.New(opt, r.protocol, params)
+	return recording.New(opt, r.checkedProtocol(), params)
 }
 
 // windowBytesPerRequest turns a checking window in requests into the recorder's

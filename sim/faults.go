@@ -17,7 +17,7 @@ import (
 type faults struct {
 	plan       fault.Plan
 	conditions *fault.Conditions
-	target     *faultTarget
+	leaders    *leaderRecorder
 	injector   *fault.Injector
 }
 
@@ -38,8 +38,8 @@ func (r *run) raftConfig() replication.RaftConfig {
 		HeartbeatInterval: t.Heartbeat, ElectionMin: t.Election, ElectionMax: 2 * t.Election, Lease: t.Lease,
 	}
 	if len(r.faults.plan) > 0 {
-		r.faults.target = &faultTarget{r.cluster, make([]txnproto.NodeID, r.spec.Shards)}
-		cfg.Host = leaderRecorder{r.cluster, r.faults.target.lastLeader}
+		r.faults.leaders = newLeaderRecorder(r.cluster)
+		cfg.Host = r.faults.leaders
 	}
 	return cfg
 }
@@ -52,24 +52,12 @@ func (r *run) startFaults() (err error) {
 	}
 	f.injector, err = fault.Inject(f.plan, fault.Config{
 		Loop: r.loop, Conditions: f.conditions, Shape: r.spec.FaultShape(), ClientSites: len(r.net.Config().Zones),
-		Cluster: f.target,
+		Cluster: &faultTarget{r.cluster, f.leaders.last},
 	})
 	if err != nil {
 		return fmt.Errorf("fault: %w", err)
 	}
 	return nil
-}
-
-// leaderRecorder remembers the last leader of each shard, for the time when it has none.
-type leaderRecorder struct {
-	*nodes.Cluster
-	last []txnproto.NodeID
-}
-
-// Lead implements nodes.ReplicationHost.
-func (l leaderRecorder) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
-	l.last[s] = n
-	l.Cluster.Lead(s, n, term)
 }
 
 // faultTarget implements fault.Cluster.

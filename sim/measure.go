@@ -36,7 +36,7 @@ func (r *run) snapshot(now event.Time, open []client.OpenRequest, waiting int) {
 	res.Laws = append(res.Laws, reports.UtilisationLaw(busy, work))
 	res.Isolation = reports.Isolation{Promised: r.promise, Found: reports.Unchecked, Anomalies: []reports.Anomaly{}}
 	if w, ok := r.workload.(sqlWorkload); ok {
-		res.Isolation.Promised = recording.Weakest(r.protocol, r.params, w.Levels())
+		res.Isolation.Promised = recording.Weakest(r.checkedProtocol(), r.params, w.Levels())
 	}
 	r.entries = res.Resources.LogEntries
 	if w, ok := r.workload.(txnproto.KeyNamer); ok {
@@ -134,6 +134,9 @@ func share(part, whole time.Duration) float64 {
 
 // judge checks the laws and the history, and writes the history where it is wanted.
 func (r *run) judge() error {
+	if a := r.checks.auditor; a != nil {
+		r.failFindings(a.ledger.Findings()) // of a run without a final state, too
+	}
 	for _, l := range r.result.Laws {
 		if !l.OK {
 			r.fail(reports.VerdictLaw, "%s: expected %v, measured %v", l.Label(), l.Expected, l.Measured)

@@ -195,6 +195,7 @@ func (r *run) finish() error {
 	open := r.clients.Open()
 	waiting := r.cluster.Waiting()
 	r.snapshot(now, open, waiting)
+	r.measureAvailability(now)
 	if err := r.describe(); err != nil {
 		return err
 	}
@@ -208,13 +209,16 @@ func (r *run) finish() error {
 	if r.stop == stopInterrupted || r.stop == stopUnled || r.stop == stopTimeless {
 		return nil // nothing to wait for, or no time
 	}
-	r.clients.Close()
 	r.faults.injector.Stop()
+	if r.checkRecovery(); r.stop == stopInterrupted {
+		return nil
+	}
+	r.clients.Close()
 	if !r.drain(func() bool { return !r.clients.Busy() && r.cluster.Quiet() }, drainBatch) {
 		if r.stop == stopInterrupted {
 			return nil
 		}
-		r.fail(reports.VerdictStalled, "%s", "in-flight commits did not finish after the run: "+r.cluster.Unrest())
+		r.fail(r.drainVerdict(), "%s", "in-flight commits did not finish after the run: "+r.cluster.Unrest())
 		if r.recorder != nil {
 			r.recorder.MarkUnfinished()
 		}
@@ -224,11 +228,12 @@ func (r *run) finish() error {
 	r.repl.Settle(func() { settled = true })
 	if !r.drain(func() bool { return settled }, 1) {
 		if r.stop != stopInterrupted {
-			r.fail(reports.VerdictStalled, "the replicas did not converge after the run")
+			r.fail(r.drainVerdict(), "the replicas did not converge after the run")
 		}
 		return nil
 	}
 	r.cluster.TakeBackLost()
+	r.checkFinalState()
 	if err := r.cluster.CompareReplicas(); err != nil {
 		r.fail(reports.VerdictReplicasDiffer, "%v", err)
 	}
@@ -313,10 +318,11 @@ func (r *run) explainStop(open []client.OpenRequest, waiting int) {
 }
 
 // fail sets the verdict, unless one is set: the first fault is the one to look at. Only an
-// isolation violation goes before a lack of progress.
+// isolation violation goes before a lack of progress; runs with faults also go by severity.
 func (r *run) fail(v reports.Verdict, format string, args ...any) {
-	if r.verdict() == reports.VerdictOK || r.verdict().NoProgress() && v == reports.VerdictIsolation {
-		r.result.Verdict, r.result.Why = v, fmt.Sprintf(format, args...)
+	why := fmt.Sprintf(format, args...)
+	if r.overrides(v, why) || r.verdict() == reports.VerdictOK || r.verdict().NoProgress() && v == reports.VerdictIsolation {
+		r.result.Verdict, r.result.Why = v, why
 	}
 }
 

@@ -171,10 +171,15 @@ func (r *run) blockedForGood(still time.Duration) bool {
 
 // longestLockTimer bounds the lock timeouts and detection intervals of the run.
 func (r *run) longestLockTimer() time.Duration {
-	var longest time.Duration
 	if _, ok := r.workload.(sqlWorkload); ok || r.spec.WaitClause() != "" {
-		longest = stallBound // programs set their own, so a stall is all that can be told
+		return max(stallBound, r.longestProtocolTimer()) // programs set their own, so a stall is all that can be told
 	}
+	return r.longestProtocolTimer()
+}
+
+// longestProtocolTimer is the longest duration among the protocol's parameters.
+func (r *run) longestProtocolTimer() time.Duration {
+	var longest time.Duration
 	for _, p := range r.protocol.Params {
 		if p.Kind == txnproto.ParamDuration {
 			longest = max(longest, r.params.Duration(p.Name))

@@ -75,6 +75,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if err := r.judge(); err != nil {
 		return nil, cmp.Or(err, r.removeData())
 	}
+	r.listChecks()
 	if opt.Wall {
 		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan))
 	}

@@ -20,6 +20,9 @@ type Protocol struct {
 	// Levels returns the isolation level guaranteed to a transaction that requests l. If nil,
 	// the requested level is ignored.
 	Levels func(l Level, p Params) string
+	// RealTime declares that serializable transactions are also ordered in real time, unless they
+	// draw begin timestamps from loose clocks. Runs with faults check this, to detect stale reads.
+	RealTime bool
 	// Anomalies names the anomalies of package conformance that the protocol allows. The tests
 	// require exactly these to occur.
 	Anomalies []string

@@ -87,7 +87,7 @@ func register(name string, s strategy, help, source string, params []txnproto.Pa
 		coarse = nil // it has row locks only
 	}
 	txnproto.Register(&txnproto.Protocol{
-		Name: name, Family: family, Promise: "serializable", Help: help, Source: source,
+		Name: name, Family: family, Promise: "serializable", RealTime: true, Help: help, Source: source,
 		Params: params, DropReadOnly: true, Reads: txnproto.ReadsLocked, Declares: s == ordered, Draws: draws, WaitClauses: s != ordered, Coarse: coarse,
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newTwoPhase(h, configOf(s, p))

@@ -4,11 +4,12 @@ import "interleave/txnproto"
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
-		Name:    "occ-forward",
-		Family:  "optimistic",
-		Promise: "serializable",
-		Help:    "OCC with forward validation: checks the write set against the read sets of active transactions, and aborts one side of each conflict",
-		Source:  "Härder 1984",
+		Name:     "occ-forward",
+		Family:   "optimistic",
+		Promise:  "serializable",
+		RealTime: true,
+		Help:     "OCC with forward validation: checks the write set against the read sets of active transactions, and aborts one side of each conflict",
+		Source:   "Härder 1984",
 		Params: []txnproto.Param{{
 			Name: "policy", Kind: txnproto.ParamChoice, Default: "kill", Choices: []string{"kill", "abort"},
 			Help: "conflict resolution: kill (abort the active readers) or abort (abort the validating transaction)",

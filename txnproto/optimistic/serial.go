@@ -13,17 +13,19 @@ func init() {
 		Name:         "occ",
 		Family:       "optimistic",
 		Promise:      "serializable",
+		RealTime:     true,
 		Help:         "optimistic concurrency control (OCC) with serial backward validation: a transaction aborts if a row in its read set has been overwritten",
 		Source:       "Kung, Robinson 1981",
 		DropReadOnly: false, // see "What several shards force"
 		New:          func(h txnproto.Host, _ txnproto.Params) txnproto.Controller { return newSerial(h) },
 	})
 	txnproto.Register(&txnproto.Protocol{
-		Name:    "occ-parallel",
-		Family:  "optimistic",
-		Promise: "serializable",
-		Help:    "OCC with parallel backward validation: also aborts on a write-write conflict with a transaction that is still committing",
-		Source:  "Kung, Robinson 1981, sec. 5",
+		Name:     "occ-parallel",
+		Family:   "optimistic",
+		Promise:  "serializable",
+		RealTime: true,
+		Help:     "OCC with parallel backward validation: also aborts on a write-write conflict with a transaction that is still committing",
+		Source:   "Kung, Robinson 1981, sec. 5",
 		New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
 			c := newSerial(h)
 			c.parallel = true

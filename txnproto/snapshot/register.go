@@ -88,6 +88,7 @@ func init() {
 		Name:         "mv2pl",
 		Draws:        txnproto.DrawsReader | txnproto.DrawsCommit,
 		Promise:      "serializable",
+		RealTime:     true,
 		Help:         "multiversion 2PL: declared read-only transactions read an MVCC snapshot without locks; all others use strict 2PL",
 		Source:       "Bernstein, Hadzilacos, Goodman 1987 (sec. 5.5)",
 		Params:       lockManager().Params,

@@ -21,12 +21,13 @@ import (
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
-		Name:    "to",
-		Family:  "timestamp ordering",
-		Draws:   txnproto.DrawsBegin,
-		Promise: "serializable",
-		Help:    "basic timestamp ordering (TO): an operation that violates timestamp order aborts; for recoverability, reads wait for older uncommitted writes",
-		Source:  "Bernstein, Goodman 1981 (sec. 4); Bernstein, Hadzilacos, Goodman 1987 ch. 4",
+		Name:     "to",
+		Family:   "timestamp ordering",
+		Draws:    txnproto.DrawsBegin,
+		Promise:  "serializable",
+		RealTime: true,
+		Help:     "basic timestamp ordering (TO): an operation that violates timestamp order aborts; for recoverability, reads wait for older uncommitted writes",
+		Source:   "Bernstein, Goodman 1981 (sec. 4); Bernstein, Hadzilacos, Goodman 1987 ch. 4",
 		// A reader's trace is the read timestamp, and that stays when it is gone.
 		DropReadOnly: true, Reads: txnproto.ReadsFinal,
 		New: func(h txnproto.Host, _ txnproto.Params) txnproto.Controller { return newBasic(h, ruleBasic) },
@@ -36,6 +37,7 @@ func init() {
 		Family:       "timestamp ordering",
 		Draws:        txnproto.DrawsBegin,
 		Promise:      "serializable",
+		RealTime:     true,
 		Help:         "timestamp ordering with the Thomas write rule: obsolete writes are skipped (counted as skipped-writes)",
 		Source:       "Thomas 1979; Bernstein, Goodman 1981 (sec. 4.2)",
 		Versioning:   txnproto.VersionByAge,
@@ -47,6 +49,7 @@ func init() {
 		Family:       "timestamp ordering",
 		Draws:        txnproto.DrawsBegin,
 		Promise:      "serializable",
+		RealTime:     true,
 		Help:         "strict timestamp ordering: reads and writes wait until the row's last writer commits or aborts",
 		Source:       "Bernstein, Hadzilacos, Goodman 1987 (sec. 4.2)",
 		DropReadOnly: true, Reads: txnproto.ReadsFinal,

@@ -13,6 +13,7 @@ func init() {
 		Name:         "mvto",
 		Family:       "timestamp ordering",
 		Promise:      "serializable",
+		RealTime:     true,
 		Help:         "multiversion timestamp ordering (MVCC): a read returns the version current at its timestamp, waiting if that is uncommitted; only writes can violate timestamp order",
 		Source:       "Reed 1978, 1983; Bernstein, Goodman 1983",
 		Versioning:   txnproto.VersionByBegin,
