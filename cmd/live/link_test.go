@@ -8,7 +8,10 @@ import (
 )
 
 func TestLinkKeepsTheRunsOfItsSpec(t *testing.T) {
-	for _, text := range []string{"version: 0.1.0", "version: 0.1.0\ncpu-check: 3us", "version: 0.2.0\nmix: a,d", "mix: a\ndistribution: uniform,zipfian"} {
+	for _, text := range []string{
+		"version: 0.1.0", "version: 0.1.0\ncpu-check: 3us", "version: 0.2.0\nmix: a,d", "mix: a\ndistribution: uniform,zipfian",
+		`fault: [none, "loss=5%:n1+n2/nodes@1s+1s,clock-jump=-1ms:n3@2s"]`, "fault: pause:n1@1s\nrequests: 2000\nlease: 100ms",
+	} {
 		s := spec.New()
 		if err := s.Load("s.yaml", []byte(text)); err != nil {
 			t.Fatal(err)

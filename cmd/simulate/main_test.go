@@ -396,6 +396,7 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		"duration": {"1s", "2s"}, "max-virtual-time": {"1m", "2m"},
 		"sql": {"tpcb-like", "select-only"}, "schema": {"a.sql", "b.sql"}, "holds": {"select true", "select 1 = 1"},
 		"start-time": {"2024-01-01", "2025-01-01"},
+		"fault":      {"none", "pause:n1@1s+1s,crash:leader0@2s"}, "election-timeout": {"1s", "2s"}, "lease": {"100ms", "200ms"},
 	}
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"a.sql", "b.sql"} {
@@ -409,6 +410,7 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		"machines": "--replicas 1", "theta": "--distribution zipfian", "keys": "--ops 1", "mpl-keep": "--mpl 2",
 		"data-disks": "--page-io 1ms", "buffer-hits": "--page-io 1ms", "page-writes": "--page-io 1ms",
 		"schema": "--sql a.sql", "holds": "--sql tpcb-like", "start-time": "--sql tpcb-like", "scale": "--sql tpcb-like",
+		"election-timeout": "--crash n1@1s", "lease": "--fault pause:n1@1s", "rpc-timeout": "--fault pause:n1@1s",
 	}
 	for _, f := range spec.Fields() {
 		if !f.Many || f.Group == "Workload" && f.Kind == spec.KindNumber && f.Name != "theta" { // shares must sum to 1

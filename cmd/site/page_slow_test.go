@@ -80,6 +80,16 @@ func TestRaftLikeNative(t *testing.T) {
 	})
 }
 
+func TestFaultPlansLikeNative(t *testing.T) {
+	address := serve(t)
+	link := native(t, "protocol=2pl&distribution=uniform&think=200ms&fault=none&fault=crash:leader0@200ms%2B1s,slow-disk=10:n2@1s")
+	browser.Each(t, browser.Look{}, func(t *testing.T, p *browser.Page) {
+		p.Open(address + "#" + link)
+		p.Wait(says(sameRun))
+		p.Wait(`document.querySelector('#set-fault').value === 'none\ncrash:leader0@200ms+1s,slow-disk=10:n2@1s'`)
+	})
+}
+
 // What one browser has run, another one repeats.
 func TestLinkBetweenBrowsers(t *testing.T) {
 	address := serve(t)

@@ -84,6 +84,7 @@ type setting struct {
 	Choices []string `json:"choices,omitempty"`
 	Many    bool     `json:"many"`
 	Pairs   bool     `json:"pairs"`
+	Lines   bool     `json:"lines"` // a value can contain commas, so a sweep has one per line
 }
 
 type protocol struct {
@@ -115,6 +116,7 @@ func complete(ctx context.Context, page []byte) ([]byte, error) {
 		}
 		s := setting{
 			Name: f.Name, Group: f.Group, Help: f.Help, Default: f.Default, Allowed: f.Allowed(), Many: f.Many, Pairs: f.Kind == spec.KindMap,
+			Lines: f.Many && f.Kind == spec.KindText,
 		}
 		if f.Choices != nil {
 			s.Choices = f.Choices()

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/fault"
 	"interleave/internal/units"
+	"interleave/sim/rng"
 )
 
 func faultField() Field {
@@ -115,7 +116,7 @@ func (s *Spec) durationOfPlans(r *Run) string {
 	}
 	slowest := *r
 	slowest.ElectionTimeout, slowest.RPCTimeout = longest("election-timeout"), longest("rpc-timeout")
-	return units.Duration(end + slowest.detectionTimeouts().Recovery())
+	return units.Duration(min(end+slowest.detectionTimeouts().Recovery(), rng.LongestParam))
 }
 
 // planFlags returns the flag that keeps a run of the default number of requests from getting

@@ -43,6 +43,8 @@ func TestFaultSettingsAreRefused(t *testing.T) {
 		"fault=client-death:clients@1s requests=100":           "would wait forever",
 		"fault=client-death:c0+c1@1s clients=2 requests=100":   "would wait forever",
 		"fault=client-death:c0@1s per-client=5":                "would wait forever",
+		"fault=pause:n1@1000h+1000h":                           "max-virtual-time: 1h is shorter",
+		"crash=n1@1s network=lognormal:1000h,5":                "election-timeout: 1000h is too short",
 		"lease=100ms":                                          "lease: 100ms has no effect with fault none: want a fault plan or a crash",
 		"fault=none rpc-timeout=1s":                            "rpc-timeout: 1s has no effect with fault none",
 		pause + "lease=1s":                                     "lease: 1s is not below the election timeout",

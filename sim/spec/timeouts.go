@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/units"
 	"interleave/sim/netsim"
+	"interleave/sim/rng"
 )
 
 // Timeouts are the failure detection parameters of a run, with defaults applied.
@@ -76,10 +77,10 @@ func (r *Run) Timeouts() Timeouts {
 
 func (r *Run) detectionTimeouts() Timeouts {
 	const step = 100 * time.Millisecond
-	roundUp := func(d time.Duration) time.Duration { return (d + step - 1).Truncate(step) }
+	roundUp := func(d time.Duration) time.Duration { return min((d + step - 1).Truncate(step), rng.LongestParam) }
 	trip := r.roundTrip()
 	return newTimeouts(
-		cmp.Or(r.ElectionTimeout, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(trip+r.Fsync.Mean())))),
+		cmp.Or(r.ElectionTimeout, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(trip+boundedMean(r.Fsync))))),
 		r.Lease,
 		cmp.Or(r.RPCTimeout, max(defaultRPCTimeout, roundUp(defaultRPCTrips*trip))))
 }
@@ -98,18 +99,21 @@ func (r *Run) roundTrip() time.Duration {
 	var longest time.Duration
 	for node := range min(r.Machines, len(net.Zones)) {
 		for zone := range net.Zones {
-			longest = max(longest, net.Latency[node][zone].Mean()+net.Latency[zone][node].Mean())
+			longest = max(longest, boundedMean(net.Latency[node][zone])+boundedMean(net.Latency[zone][node]))
 		}
 	}
 	return longest.Round(time.Microsecond)
 }
+
+// boundedMean keeps multiples of a heavy-tailed mean from overflowing.
+func boundedMean(d rng.Dist) time.Duration { return min(d.Mean(), rng.LongestParam) }
 
 func (r *Run) checkTimeouts() error {
 	if !r.HasFaults() {
 		return nil
 	}
 	t, trip := r.Timeouts(), r.roundTrip()
-	vote := trip + r.Fsync.Mean().Round(time.Microsecond)
+	vote := trip + boundedMean(r.Fsync).Round(time.Microsecond)
 	const network = "the network's round trip"
 	for _, c := range []struct {
 		setting      string

@@ -63,7 +63,7 @@ function protocols(all, controls, change) {
 function field(setting, controls, change) {
 	const holder = document.createElement('div'), label = document.createElement('label'), help = document.createElement('small')
 	const choice = setting.choices && !setting.many
-	const control = document.createElement(choice ? 'select' : setting.pairs ? 'textarea' : 'input')
+	const control = document.createElement(choice ? 'select' : setting.pairs || setting.lines ? 'textarea' : 'input')
 	control.id = 'set-' + setting.name
 	control.title = setting.allowed
 	label.htmlFor = control.id
@@ -74,7 +74,7 @@ function field(setting, controls, change) {
 	if (choice) {
 		control.append(new Option(setting.default, ''), ...setting.choices.filter(c => c !== setting.default).map(c => new Option(c)))
 	} else {
-		control.placeholder = setting.pairs ? 'name=value' : setting.default
+		control.placeholder = setting.pairs ? 'name=value' : setting.lines ? 'one value per line' : setting.default
 		control.autocapitalize = 'off'
 		control.spellcheck = false
 	}
