@@ -620,6 +620,8 @@ func TestListHasEveryRegistry(t *testing.T) {
 		"list protocol 2pl":                     "victim",
 		"list workloads ycsb":                   "scan-length-max",
 		"list distributions hotspot":            "hot-data",
+		"list faults":                           "crash partition bridge client-death",
+		"list fault clock-jump":                 "OFFSET negative 200ms leader0 example:",
 		"list networks five-regions":            "zones:",
 		"list metrics abort_ratio":              "abort_ratio: ",
 		"list durations lognormal:MEDIAN,SIGMA": "deviation",

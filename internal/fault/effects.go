@@ -67,6 +67,10 @@ func (in *Injector) slowDisks(factor float64, on *resolved) func() {
 	})
 }
 
+func (in *Injector) cut(_ float64, on *resolved) func() {
+	return in.addLinkFaults(bothWays(LinkFault{Loss: 1}, on.a, on.b)...)
+}
+
 func (in *Injector) addLinkFaults(links ...LinkFault) func() {
 	for i := range links {
 		in.cfg.Conditions.AddLinkFault(&links[i])

@@ -14,7 +14,9 @@ type Cluster interface {
 	Leader(shard int) (node int)
 	// Replica returns the node of a shard's i-th replica.
 	Replica(shard, i int) (node int)
+	// Crash stops a node that is up.
 	Crash(node int)
+	// Restart recovers a crashed node from its stores.
 	Restart(node int)
 	// SlowDisk sets the slowdown of a node's log disk; 1 is normal speed.
 	SlowDisk(node int, factor float64)
@@ -22,7 +24,9 @@ type Cluster interface {
 
 // Clients is what the injector does to clients.
 type Clients interface {
+	// Kill stops a live client without notice to the nodes.
 	Kill(client int)
+	// Revive restarts a dead client.
 	Revive(client int)
 }
 

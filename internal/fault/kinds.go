@@ -47,10 +47,8 @@ var kinds = []*Kind{
 	Crash,
 	{
 		Name: "partition", Scope: ScopeCut, Example: "partition:leader0@1s+2s",
-		Help: "all messages between two sides are dropped",
-		apply: func(in *Injector, _ float64, on *resolved) func() {
-			return in.addLinkFaults(bothWays(LinkFault{Loss: 1}, on.a, on.b)...)
-		},
+		Help:  "all messages between two sides are dropped",
+		apply: (*Injector).cut,
 	},
 	{
 		Name: "one-way", Scope: ScopeCut, Example: "one-way:leader0/nodes@1s+2s",
@@ -61,10 +59,8 @@ var kinds = []*Kind{
 	},
 	{
 		Name: "bridge", Scope: ScopeBridge, Example: "bridge:follower0@1s+2s",
-		Help: "the other nodes split into two halves, which both still reach the target and the clients",
-		apply: func(in *Injector, _ float64, on *resolved) func() {
-			return in.addLinkFaults(bothWays(LinkFault{Loss: 1}, on.a, on.b)...)
-		},
+		Help:  "the other nodes split into two halves, which both still reach the target and the clients",
+		apply: (*Injector).cut,
 	},
 	{
 		Name: "pause", Scope: ScopeNodes, Example: "pause:leader0@1s+2s",
