@@ -6,7 +6,7 @@ import (
 )
 
 // TestRecoveryRaces replays runs in which a retransmitted message races with recovery.
-// TestRandomFaults, in the slow suite, searches for more.
+// The fuzzer searches for more.
 func TestRecoveryRaces(t *testing.T) {
 	const scans = " ops=3 update=0.2 insert=0.1 scan=0.2 workload-param=delete=0.1 workload-param=scan-length-max=5"
 	for _, c := range []struct{ name, settings string }{

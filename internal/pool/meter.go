@@ -2,12 +2,10 @@ package pool
 
 import (
 	"io"
-	"os"
 	"sync"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
-	"golang.org/x/term"
 )
 
 const (
@@ -27,8 +25,7 @@ type Meter struct {
 
 // NewMeter returns a meter for that many runs.
 func NewMeter(w io.Writer, runs int) *Meter {
-	f, ok := w.(*os.File)
-	return &Meter{start: time.Now(), w: w, steps: make([]int, runs), off: !ok || !term.IsTerminal(int(f.Fd()))}
+	return &Meter{start: time.Now(), w: w, steps: make([]int, runs), off: !isTerminal(w)}
 }
 
 // Progress notes that run i has done so much of total.

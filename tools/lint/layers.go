@@ -27,6 +27,7 @@ const (
 	layerSessions              // what several people type, on the machine that schedules are run on
 	layerStore                 // stored runs
 	layerPool                  // executes runs in parallel
+	layerFuzzer                // draws, judges and shrinks random cases
 	layerLabs                  // questions that all of these answer
 	layerCommand               // the command line
 	layerHabits                // checks and scripts: nobody imports them, and they import no part of the simulator
@@ -66,6 +67,8 @@ var places = []struct {
 	{"internal/atomicfile", layerBase},
 	{"internal/store", layerStore},
 	{"internal/pool", layerPool},
+	{"internal/fuzzer", layerFuzzer},
+	{"sim/fuzz", layerLabs},
 	{"internal/memlimit", layerAid},
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},

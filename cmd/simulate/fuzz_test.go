@@ -1,0 +1,61 @@
+package main
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/internal/fuzzer"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+// TestFuzzCommandsReproduce: the printed command is the run that was executed.
+func TestFuzzCommandsReproduce(t *testing.T) {
+	space := fuzzer.Space{Seed: 3, Protocols: strings.Split(everyProtocol(), ", ")}
+	for n := 1; n <= 50; n++ {
+		c, err := space.Case(n)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want, err := c.Run()
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		record := func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
+			got = append(got, string(result(r, reports.VerdictOK).Spec))
+			return result(r, reports.VerdictOK), nil
+		}
+		_, errs, _ := command(record, "", append(words(t, want.Command())[1:], "--format", "json", "--jobs", "1")...)
+		if d := cmp.Diff([]string{string(result(want, reports.VerdictOK).Spec)}, got); d != "" {
+			t.Errorf("%s\n%s%s", want.Command(), errs, d)
+		}
+	}
+}
+
+func TestFuzzSurvivesItsWorkers(t *testing.T) {
+	t.Setenv(engineVariable, "panic")
+	out, errs, code := command(nil, "", "fuzz", "--runs", "7", "--part", "2/3", "--keep-going", "--jobs", "2")
+	for _, want := range []string{"2 runs · 2 failures", "FAILED  panic: 2 runs", "  the engine broke\n  at simulate/main_test.go:", "cases: 2 5\n"} {
+		if code != exitFailed || !strings.Contains(out, want) {
+			t.Errorf("exit %d, want %q in\n%s%s", code, want, errs, out)
+		}
+	}
+}
+
+func TestFuzzRefusesBadInput(t *testing.T) {
+	for args, want := range map[string]string{
+		"--runs 0":            `runs: "0" is not allowed`,
+		"--minutes NaN":       `minutes: "NaN" is not allowed`,
+		"--seed x":            `seed: "x" is not allowed`,
+		"--protocol 2pk":      `"2pk"`,
+		"--fault-kinds crush": `did you mean "crash"`,
+		"--case 3 --part 1/2": "case: cannot be used with --part",
+	} {
+		wantOutput(t, "fuzz "+args, exitBadInput, want)
+	}
+}

@@ -1,0 +1,279 @@
+package fuzzer
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/internal/fault"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+	"interleave/workloads"
+)
+
+// Space is the set of cases of one seed.
+type Space struct {
+	Seed      rng.Seed
+	Protocols []string          // at least one
+	Kinds     []*fault.Kind     // of faults; nil: all
+	Params    map[string]string // protocol parameters that are fixed instead of drawn
+}
+
+var (
+	// horizons are the times by which a case's faults have healed, in election timeouts.
+	horizons = []time.Duration{4, 8, 8, 12}
+	// densities are the probabilities that a case changes a setting from its default.
+	densities = []float64{0.05, 0.2, 0.5}
+	// requestBudgets bound the requests of a case, and with them its CPU time.
+	requestBudgets = []int{100, 200, 300}
+)
+
+const (
+	maxFaults   = 6
+	redraws     = 4 // of a value that validation refuses
+	caseRedraws = 20
+	// recoveries is the initial patience of a case.
+	recoveries = 1
+)
+
+// Case returns case number n, from 1. It depends on nothing but s and n.
+func (s Space) Case(n int) (c Case, err error) {
+	// Each round has every protocol once. Rotating the rounds spreads them over the parts too.
+	protocol, err := spec.ProtocolNamed(s.Protocols[(n-1+(n-1)/len(s.Protocols))%len(s.Protocols)])
+	if err != nil {
+		return Case{}, err
+	}
+	if s.Kinds == nil {
+		s.Kinds = fault.Kinds()
+	}
+	random := s.Seed.Stream(fmt.Sprint("fuzz case ", n))
+	for range caseRedraws {
+		d := drawer{Space: s, random: random, density: pick(random, densities)}
+		if err = d.drawCase(protocol); err == nil {
+			return d.c, nil
+		}
+	}
+	return Case{}, err
+}
+
+func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
+	d.c = Case{
+		settings: []setting{{"protocol", protocol.Name, true}},
+		seed:     rng.Seed(1 + intn(d.random, 1_000_000)),
+		patience: recoveries,
+	}
+	for _, name := range slices.Sorted(maps.Keys(d.Params)) {
+		d.c = d.c.with(setting{"param", name + "=" + d.Params[name], true})
+	}
+	if err := d.rebuild(); err != nil {
+		return err
+	}
+	timeouts := d.drawTiming()
+	for _, p := range protocol.Params {
+		if _, fixed := d.Params[p.Name]; !fixed {
+			d.draw("param", p.Name+"=", ruleOfParam(p, protocolRules))
+		}
+	}
+	if err := d.drawWorkload(); err != nil {
+		return err
+	}
+	for _, f := range fields {
+		if !isTiming(f) {
+			d.draw(f.Name, "", ruleOfSetting(f))
+		}
+	}
+	d.drawWorkloadParams()
+	d.drawPlan(timeouts)
+	if err := d.rebuild(); err != nil {
+		return err
+	}
+	d.drawLoad()
+	return nil
+}
+
+// timing lists the settings that the timeouts must fit, in the order of drawing.
+var timing = []string{"election-timeout", "machines", "network", "fsync"}
+
+func isTiming(f spec.Field) bool { return f.Group == timeoutGroup || slices.Contains(timing, f.Name) }
+
+// drawTiming draws the timeouts and the hardware that limits them. They come first, since other
+// times are multiples of the election timeout.
+func (d *drawer) drawTiming() spec.Timeouts {
+	d.run.Crash = "n1@0s+1s" // timeouts have an effect only with faults
+	defer func() { d.run.Crash = "" }()
+	for _, name := range timing {
+		f, _ := fieldNamed(name)
+		d.draw(name, "", ruleOfSetting(f))
+		d.election = d.run.Timeouts().Election
+	}
+	for _, f := range fields {
+		if f.Group == timeoutGroup && !slices.Contains(timing, f.Name) {
+			d.draw(f.Name, "", ruleOfSetting(f))
+		}
+	}
+	return d.run.Timeouts()
+}
+
+// drawer builds a case one valid step at a time.
+type drawer struct {
+	Space
+	random   *rng.Stream
+	density  float64
+	c        Case
+	run      spec.Run      // of c
+	election time.Duration // the timeout that other times are multiples of
+}
+
+// rebuild makes the run of the case anew, with the defaults that depend on other settings.
+func (d *drawer) rebuild() (err error) {
+	d.run, err = d.c.Run()
+	return err
+}
+
+// try adds s if it has an effect and is valid. This is much cheaper than rebuild.
+func (d *drawer) try(s setting) bool {
+	r, value := d.run.Clone(), s.value
+	if s.name == "param" {
+		value = r.Protocol + "." + value
+	}
+	if r.Set(s.name, value) != nil || !hasEffect(&r, s) || r.Validate() != nil || checkSound(&r) != nil {
+		return false
+	}
+	d.c, d.run = d.c.with(s), r
+	return true
+}
+
+// hasEffect relies on the JSON form of a run omitting settings without effect.
+func hasEffect(r *spec.Run, s setting) bool {
+	if param, ok := strings.CutPrefix(s.key(), "workload-param."); ok {
+		var owners []string
+		for _, c := range rng.Choosers() {
+			for _, p := range c.Params {
+				if p.Name == param {
+					owners = append(owners, c.Name)
+				}
+			}
+		}
+		return owners == nil || slices.Contains(owners, r.Get("distribution"))
+	}
+	text, err := r.MarshalJSON()
+	return err == nil && bytes.Contains(text, []byte(`"`+s.name+`":`))
+}
+
+var timeoutMultiple = regexp.MustCompile(`[0-9.]+T\b`)
+
+// draw sets a flag to prefix and one of the rule's values, or leaves it at its default.
+func (d *drawer) draw(flag, prefix string, r rule) {
+	if len(r.values) == 0 || d.random.Float64() >= cmp.Or(r.chance, d.density) {
+		return
+	}
+	for range redraws {
+		value := timeoutMultiple.ReplaceAllStringFunc(pick(d.random, r.values), func(s string) string {
+			x, _ := strconv.ParseFloat(s[:len(s)-1], 64)
+			return brief(time.Duration(x * float64(d.election)))
+		})
+		// Without its election timeout, a case's other times would be out of proportion.
+		if d.try(setting{flag, prefix + value, r.chance == 1 || flag == "election-timeout"}) {
+			return
+		}
+	}
+}
+
+func (d *drawer) drawWorkload() error {
+	var names []string
+	for _, w := range workloads.Workloads() {
+		weight, ok := workloadWeights[w.Name]
+		if !ok {
+			weight = 2
+		}
+		r := d.run
+		if r.Workload = w.Name; checkSound(&r) == nil {
+			names = append(names, slices.Repeat([]string{w.Name}, weight)...)
+		}
+	}
+	d.c = d.c.with(setting{"workload", pick(d.random, names), true})
+	return d.rebuild()
+}
+
+func (d *drawer) drawWorkloadParams() {
+	w, _ := workloads.Find(d.run.Workload) // the run is valid
+	for _, p := range ownParams(w) {
+		d.draw("workload-param", p.Name+"=", ruleOfParam(p, workloadRules))
+	}
+}
+
+// ownParams returns the parameters of w that have no row in the settings table.
+func ownParams(w workloads.Info) []txnproto.Param {
+	return slices.DeleteFunc(slices.Clone(w.Params), func(p txnproto.Param) bool {
+		_, isSetting := fieldNamed(p.Name)
+		return isSetting
+	})
+}
+
+// drawPlan uses a random subset of the fault kinds. Such swarm testing (Groce et al., ISSTA 2012)
+// makes plans that repeat a few kinds as likely as plans that mix many.
+func (d *drawer) drawPlan(timeouts spec.Timeouts) {
+	shape := d.run.FaultShape()
+	bounds := fault.Bounds{Horizon: pick(d.random, horizons) * timeouts.Election, ClockJump: timeouts.ClockMargin()}
+	for {
+		kinds := slices.DeleteFunc(slices.Clone(d.Kinds), func(k *fault.Kind) bool {
+			if k == fault.Crash { // recovery from the log has the most code to test
+				return intn(d.random, 3) == 0
+			}
+			return intn(d.random, 3) > 0
+		})
+		plan := fault.Draw(d.random, kinds, 1+max(intn(d.random, maxFaults), intn(d.random, maxFaults)), shape, bounds)
+		for i := range plan {
+			d.scale(&plan[i])
+		}
+		d.makePermanent(plan, shape)
+		if len(plan) > 0 {
+			d.c.plan = plan
+			return
+		}
+	}
+}
+
+// scale limits delays to a few election timeouts, since they continue after the fault has healed.
+func (d *drawer) scale(f *fault.Fault) {
+	longest := 2 * d.election
+	if f.Kind.Name == "slow-disk" {
+		f.Value = min(f.Value, float64(max(2, longest/max(1, d.run.Fsync.Mean()))))
+	} else if (fault.Plan{*f}).Lag() > longest {
+		f.Value = float64(longest / time.Duration(1+3*intn(d.random, 2)))
+	}
+}
+
+// makePermanent sometimes removes the end of one fault that the cluster must be able to live with.
+func (d *drawer) makePermanent(plan fault.Plan, shape fault.Shape) {
+	if len(plan) == 0 || intn(d.random, 4) > 0 {
+		return
+	}
+	f := &plan[intn(d.random, len(plan))]
+	single := len(f.A) == 1 && f.A[0].Role != fault.RoleNodes && f.A[0].Role != fault.RoleClients
+	if single && (f.Kind == fault.Crash && shape.Replicas >= 3 || f.Kind == fault.ClientDeath) {
+		f.Duration = 0
+	}
+}
+
+// drawLoad spreads a budget of requests over the run, in a closed or an open loop.
+func (d *drawer) drawLoad() {
+	requests := cmp.Or(d.run.FiniteRequests(), pick(d.random, requestBudgets))
+	gap := d.run.Duration / time.Duration(requests)
+	if intn(d.random, 8) == 0 && d.try(setting{"rate", fmt.Sprint(int(time.Second/gap) + 1), true}) {
+		d.draw("max-open", "", settingRules["max-open"])
+		return
+	}
+	d.try(setting{"think", "exp:" + brief(gap*time.Duration(d.run.Clients)), true})
+}
+
+func intn(r *rng.Stream, n int) int { return int(r.Uint64n(uint64(n))) }
+
+func pick[T any](r *rng.Stream, from []T) T { return from[intn(r, len(from))] }

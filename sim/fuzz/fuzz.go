@@ -1,0 +1,67 @@
+// Package fuzz tests a protocol under random workloads, settings and faults, from a Go test. It
+// draws the same cases as simulate fuzz --protocol NAME; see docs/fuzzing.md.
+package fuzz
+
+import (
+	"cmp"
+	"context"
+	"testing"
+
+	"interleave/internal/fuzzer"
+	"interleave/internal/pool"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/rng"
+)
+
+// Options selects the cases. The zero value is usable.
+type Options struct {
+	Runs int      // number of cases; 0 means 200
+	Seed rng.Seed // 0 means 1
+	// Params fixes parameters of the protocol by name. The others are drawn at random.
+	Params map[string]string
+}
+
+// Run simulates random cases of a registered protocol, one at a time, and logs their coverage. At
+// the first failed check, failure to recover, panic or hang, it shrinks the case and fails t with
+// a command that reproduces it.
+//
+// The simulations run in this process, with the side effects described at sim.Run.
+func Run(t testing.TB, protocol string, o Options) {
+	t.Helper()
+	if o.Runs < 0 {
+		t.Fatalf("fuzz: Runs: %d is not allowed: want at least 0", o.Runs)
+	}
+	report, err := fuzzer.Search{
+		Space: fuzzer.Space{Seed: cmp.Or(o.Seed, 1), Protocols: []string{protocol}, Params: o.Params},
+		First: 1, Step: 1, Last: cmp.Or(o.Runs, 200),
+		Parallel: 1, NewExecutor: func() pool.Executor { return abandoning{sim.Run} },
+	}.Run(t.Context())
+	switch {
+	case err != nil:
+		t.Fatalf("fuzz: %v", err)
+	case len(report.Failures) > 0:
+		t.Errorf("\n%v", report)
+	default:
+		t.Logf("\n%v", report)
+	}
+}
+
+// abandoning returns when its context ends, even if the protocol is in an endless loop.
+type abandoning struct{ pool.Engine }
+
+func (a abandoning) Execute(ctx context.Context, j pool.Job, progress func(done, total int64)) (*reports.Result, error) {
+	var result *reports.Result
+	ended := make(chan error, 1)
+	go func() {
+		var err error
+		result, err = a.Engine.Execute(ctx, j, progress)
+		ended <- err
+	}()
+	select {
+	case err := <-ended:
+		return result, err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
