@@ -104,15 +104,23 @@ type Message struct {
 	Several   bool // it carries several operations, Op being the one whose turn it is; see Carry
 	Granted   bool // of an operation: it is granted, and is being served; see nodes.PageConfig
 	Refused   bool // of a reply: the operation was not done, for Reason, and the attempt goes on
-	Tx        txnproto.Info
-	Key       uint64 // what the message is: its latency and service time are drawn from it
-	Op        txnproto.Op
-	Result    txnproto.Result
-	Met       txnproto.Timestamp // of a refusal: the newest timestamp that the shard has met; else see txnproto.Txn.ReadsAt
-	Parts     Parts              // latency spent at the node
-	Served    event.Time         // when the node's processor is done with it
-	Service   time.Duration      // processor time that it takes and nothing has been charged with; see Bill
-	*Extra                       // never nil
+	// Redirect marks an answer from a node that does not lead Shard in the term addressed. Peer
+	// and LeaderTerm are the leader that it knows of; LeaderTerm is 0 if there is none.
+	Redirect bool
+	// Busy, in a keepalive reply, says that the client's request OpSeq is still being processed.
+	Busy bool
+	// LeaderTerm is the leadership that the message is addressed to; any other rejects it, so a
+	// delayed or duplicated message never takes effect under a later leader. 0: any.
+	LeaderTerm uint32
+	Tx         txnproto.Info
+	Key        uint64 // what the message is: its latency and service time are drawn from it
+	Op         txnproto.Op
+	Result     txnproto.Result
+	Met        txnproto.Timestamp // of a refusal: the newest timestamp that the shard has met; else see txnproto.Txn.ReadsAt
+	Parts      Parts              // latency spent at the node
+	Served     event.Time         // when the node's processor is done with it
+	Service    time.Duration      // processor time that it takes and nothing has been charged with; see Bill
+	*Extra                        // never nil
 }
 
 // Extra is what few messages carry. It is kept apart so that the many, operations
@@ -125,13 +133,22 @@ type Extra struct {
 	Participants []Participant
 	Puts         []txnproto.Put // of a vote or a pending commit, where the coordinator's log has all writes
 	Term         uint64         // of the leader that recovers: recover, pending, recovered; or that a sequencer's input is sent to
+	Link         Link           // of probes and control messages, under failure detection
 	Control      txnproto.PeerMessage
 	Batch        *txnproto.Batch // of a control message that has one; of Sequence: the attempt and its claims; kept for reuse
 }
 
+// Link is the header of a message between the leaders of two shards.
+type Link struct {
+	Term    uint32 // the sender's
+	Serving bool   // the sender has finished its handover
+	// Seq numbers a control message from 1. In a probe reply it acknowledges all up to there.
+	Seq uint64
+}
+
 // reset empties x, whose slices and batch keep their memory.
 func (x *Extra) reset() {
-	x.Vote, x.Term = txnproto.Vote{}, 0
+	x.Vote, x.Term, x.Link = txnproto.Vote{}, 0, Link{}
 	x.Ops, x.Results = x.Ops[:0], x.Results[:0]
 	x.Ahead, x.Participants, x.Puts = x.Ahead[:0], x.Participants[:0], x.Puts[:0]
 	txns := x.Control.Txns[:0]
