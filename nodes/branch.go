@@ -47,6 +47,13 @@ type branchRecord struct {
 	prepareTS   txnproto.Timestamp // under ClockCommit: the node's clock when it prepared
 	readOnly    bool               // the whole transaction is read-only
 	wrote       int32              // rows written when it was asked to prepare
+	voted       bool               // it has voted yes under this leader
+	restored    bool               // it was prepared under an earlier leader
+	installed   bool               // its exposed writes are in the log
+
+	// ticks is its age in ticks of failure detection, counted from its client's latest message
+	// or, once it is asked to prepare, from then.
+	ticks int32
 
 	accessed []span // by single-row operations
 	ranges   bool   // it has scanned, inserted or deleted
@@ -186,4 +193,12 @@ func (b *branch) mayOverlapAny(m *wire.Message) bool {
 		}
 	}
 	return false
+}
+
+// expires reports whether b is aborted when its client falls silent.
+func (b *branch) expires() bool { return b.state != branchFree && !b.committing() }
+
+// committing reports whether b has been asked to prepare.
+func (b *branch) committing() bool {
+	return b.state == branchPrepared || b.state == branchWaitingPrepare
 }

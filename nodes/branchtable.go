@@ -41,6 +41,7 @@ func (t *branchTable) open(i *txnproto.Info) *branch {
 	newest := byClient(&t.newest, i.Client)
 	b.older, *newest = *newest, int32(b.tx.Slot)+1
 	t.live++
+	t.h.lead.wake()
 	return b
 }
 
@@ -135,6 +136,9 @@ func (t *branchTable) finish(b *branch, o txnproto.Outcome) {
 	if h.exposer != nil && o == txnproto.Aborted {
 		h.c.retractExposed(h.shard, b, h.exposer.Seen(&b.tx))
 	}
+	if !h.sessions.idle() {
+		h.sessions.onFinished(b.tx.ID)
+	}
 	h.ctl.Finish(&b.tx, o)
 	h.cpu.chargeController(b)
 }
@@ -169,11 +173,18 @@ func (t *branchTable) resumeDeferred(b *branch) {
 	b.deferred = b.deferred[:0]
 }
 
+// tick ages the branches.
+func (t *branchTable) tick() {
+	for _, b := range t.slots {
+		b.ticks++
+	}
+}
+
 // abandonAll gives up every branch and its waiting operations at the end of the leadership.
 func (t *branchTable) abandonAll() {
 	h := t.h
 	for _, b := range t.slots {
-		if b.state != branchFree && b.state != branchDead && h.exposer != nil && h.exposer.Seen(&b.tx) {
+		if b.state != branchFree && b.state != branchDead && !b.installed && h.exposer != nil && h.exposer.Seen(&b.tx) {
 			h.c.recordLost(h.shard, b)
 		}
 		if b.msg != nil {

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/fault"
 	"interleave/internal/freelist"
+	"interleave/internal/topology"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -21,7 +22,7 @@ type Clients interface {
 	Len() int
 	// Deliver takes a message that has reached its client, and frees it.
 	Deliver(m *wire.Message)
-	// NodeDown says that node answers nothing that has been asked of it so far.
+	// NodeDown says that node has crashed, and with it the requests that it was executing.
 	NodeDown(node txnproto.NodeID)
 	// Unanswered says that m, a client's question or the answer to it, does not arrive.
 	Unanswered(m *wire.Message)
@@ -99,12 +100,12 @@ type Cluster struct {
 	pool       wire.Pool
 	valueBytes int // of the workload's rows
 	nodes      []*Node
-	hosts      []*Host // by shard; nil: no leader
+	hosts      []*Host // by shard: the newest leader that serves, or nil; for observers, and for routing without failures
 	strategy   commitStrategy
-	coarse     int         // see txnproto.Protocol.Coarse
-	inputs     inputTable  // empty unless Config.InOrder
-	handovers  []*handover // by shard: the leaders that do not serve yet
-	led        []bool      // by shard: it has had a leader
+	coarse     int                 // see txnproto.Protocol.Coarse
+	inputs     inputTable          // empty unless Config.InOrder
+	replicas   [][]txnproto.NodeID // by shard
+	led        []bool              // by shard: it has had a leader
 	repl       Replication
 	machines   [][]*machine       // by shard, by node; nil: no replica there
 	recorded   []uint64           // by shard: the highest index whose installs are recorded
@@ -114,9 +115,12 @@ type Cluster struct {
 	sites      []netsim.Site // by client: where it stands
 	oracle     *oracle       // nil: none
 
-	hAtNode, hServed, hAtClient, hPeerLost event.HandlerID
-	hResume                                event.HandlerID // see orphans.go
-	hGranted, hRead                        event.HandlerID // where they are wanted; see pages.go
+	// See detection.go.
+	detecting, keepalives bool
+	detectingClients      detectingClients // nil: the clients cannot detect failures
+
+	// See network.go.
+	hAtNode, hServed, hAtClient, hResume, hGranted, hRead, hCall, hResult event.HandlerID
 
 	entries    []*Entry // free
 	control    []txnproto.ControlStats
@@ -138,42 +142,15 @@ func NewCluster(cfg Config) *Cluster {
 		cfg: cfg, loop: cfg.Loop, valueBytes: cfg.Workload.ValueBytes(),
 		controlKey: cfg.Seed.Key("control"), serviceKey: cfg.Seed.Key("service"), pageKey: cfg.Seed.Key("pages"),
 	}
-	c.hAtNode = c.loop.Handle("node.arrive", c.atNode)
-	c.hServed = c.loop.Handle("node.served", func(i uint64) {
-		m := c.pool.At(i)
-		c.nodes[m.Node].served(m)
-	})
-	c.hResume = c.loop.Handle("node.resume", func(i uint64) {
-		m := c.pool.At(i)
-		c.nodes[m.Node].resume(m)
-	})
-	c.hAtClient = c.loop.Handle("client.deliver", func(i uint64) { c.clients.Deliver(c.pool.At(i)) })
-	c.hPeerLost = c.loop.Handle("node.peer-lost", func(shard uint64) {
-		for _, h := range c.hosts {
-			if h != nil {
-				h.recovery.onPeerLost(txnproto.ShardID(shard))
-			}
-		}
-	})
-	if cfg.ServeGranted {
-		c.hGranted = c.loop.Handle("node.granted", func(i uint64) {
-			m := c.pool.At(i)
-			c.nodes[m.Node].beginGranted(m)
-		})
-	}
-	if !cfg.Pages.IO.IsZero() {
-		c.hRead = c.loop.Handle("node.read", func(i uint64) {
-			m := c.pool.At(i)
-			c.nodes[m.Node].read(m)
-		})
-	}
+	c.registerHandlers()
 	for i := range cfg.Machines {
 		d := cfg.Disk
 		d.Key = cfg.Seed.Key(fmt.Sprintf("disk/n%d", i+1))
 		n := &Node{
 			c: c, id: txnproto.NodeID(i),
 			cpu: station.NewCPU(c.loop, cfg.CPUs), disk: station.NewDisk(c.loop, d),
-			data: newDataDisks(c.loop, &cfg.Pages),
+			data:        newDataDisks(c.loop, &cfg.Pages),
+			leaderships: make([]*leadership, cfg.Shards), hints: make([]topology.Leader, cfg.Shards),
 		}
 		n.router = router{c: c, node: n}
 		c.nodes = append(c.nodes, n)
@@ -182,7 +159,7 @@ func NewCluster(cfg Config) *Cluster {
 		c.oracle = newOracle(c, *cfg.Oracle)
 	}
 	c.hosts = make([]*Host, cfg.Shards)
-	c.handovers = make([]*handover, cfg.Shards)
+	c.replicas = make([][]txnproto.NodeID, cfg.Shards)
 	if cfg.Protocol.Coarse != nil {
 		c.coarse = cfg.Protocol.Coarse(cfg.Params)
 	}
@@ -196,6 +173,9 @@ func NewCluster(cfg Config) *Cluster {
 	for s := range c.machines {
 		c.machines[s] = make([]*machine, cfg.Machines)
 		c.control[s].Extra = map[string]uint64{}
+		for j := range cfg.Replicas {
+			c.replicas[s] = append(c.replicas[s], ReplicaNode(s, j, cfg.Shards, cfg.Machines))
+		}
 	}
 	return c
 }
@@ -206,6 +186,7 @@ func (c *Cluster) SetReplication(r Replication) { c.repl = r }
 // SetClients gives the cluster its clients.
 func (c *Cluster) SetClients(cl Clients) {
 	c.clients = c.cfg.overrideTimestamps(cl)
+	c.detectingClients, _ = cl.(detectingClients)
 	c.sites = make([]netsim.Site, cl.Len())
 	for i := range c.sites {
 		c.sites[i] = c.cfg.ClientSite(txnproto.ClientID(i))
@@ -342,7 +323,8 @@ func (c *Cluster) Covers(s txnproto.ShardID, lo, hi txnproto.Key) bool {
 	return c.cfg.Placement.Covers(s, lo, hi)
 }
 
-// Leader implements client.Cluster.
+// Leader returns the newest leader of s that serves. Under failure detection this is global
+// knowledge, for metrics and fault injection only.
 func (c *Cluster) Leader(s txnproto.ShardID) (txnproto.NodeID, bool) {
 	if h := c.hosts[s]; h != nil {
 		return h.node.id, true
@@ -352,75 +334,6 @@ func (c *Cluster) Leader(s txnproto.ShardID) (txnproto.NodeID, bool) {
 
 // Pool implements client.Cluster.
 func (c *Cluster) Pool() *wire.Pool { return &c.pool }
-
-// HostOf implements client.Cluster: clients without a home are spread over the nodes that are up.
-func (c *Cluster) HostOf(client txnproto.ClientID) (txnproto.NodeID, bool) {
-	if c.cfg.Home != nil {
-		if row, ok := c.cfg.Home(client); ok {
-			if n, ok := c.Leader(c.ShardOf(row)); ok && !c.nodes[n].down {
-				return n, true
-			}
-		}
-	}
-	for i := range c.nodes {
-		if n := c.nodes[(int(client)+i)%len(c.nodes)]; !n.down {
-			return n.id, true
-		}
-	}
-	return 0, false
-}
-
-// Place implements client.Cluster.
-func (c *Cluster) Place(client txnproto.ClientID, n txnproto.NodeID) {
-	c.sites[client] = netsim.Site(n)
-	if n < 0 {
-		c.sites[client] = c.cfg.ClientSite(client)
-	}
-}
-
-// ToClient implements client.Cluster.
-func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
-	from := m.Node
-	c.Place(client, -1)
-	c.nodes[from].router.toClient(m)
-}
-
-// FromClient implements client.Cluster.
-func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
-	if m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence && c.hosts[m.Shard] != nil {
-		m.Term = c.hosts[m.Shard].term // of the leader that the client has just looked up; see sequencer.fenced
-	}
-	return c.send(m, 0, c.sites[client], netsim.Site(m.Node), c.hAtNode, false)
-}
-
-// send sends m, which leaves after delay.
-func (c *Cluster) send(m *wire.Message, delay time.Duration, from, to netsim.Site, h event.HandlerID, fifo bool) event.Time {
-	var nm netsim.Parcel // field by field: a literal would be built elsewhere and copied
-	nm.From, nm.To, nm.Delay, nm.FIFO = from, to, delay, fifo
-	nm.Kind, nm.Bytes, nm.Key = netsim.Kind(m.Kind), c.bytes(m), m.Key
-	nm.Handler, nm.Arg = h, m.Index()
-	at := c.cfg.Net.SendReliably(&nm)
-	if at == event.Never {
-		c.undelivered(m)
-	}
-	return at
-}
-
-// undelivered drops a message that cannot reach its end. A client that waits
-// for an answer finds out by its timeout.
-func (c *Cluster) undelivered(m *wire.Message) {
-	switch m.Kind {
-	case wire.MsgOp, wire.MsgCommit, wire.MsgStatus, wire.MsgReply, wire.MsgOutcome, wire.MsgRequest:
-		c.clients.Unanswered(m)
-	default:
-	}
-	c.pool.Free(m)
-}
-
-func (c *Cluster) atNode(i uint64) {
-	m := c.pool.At(i)
-	c.nodes[m.Node].receive(m)
-}
 
 // oldestTS is Clients.OldestTS, asked anew only once in a while: it looks at every
 // client, and a watermark may lag.
@@ -475,61 +388,13 @@ func (c *Cluster) Applied(a Applied) {
 		if installs && len(e.Puts) > 0 && c.cfg.Installs != nil {
 			c.cfg.Installs.Installed(a.Shard, a.Index, e.Txn, e.Puts)
 		}
-		if installs && len(c.lost) > 0 {
-			c.removeLost(a.Shard, e.Txn)
+		if installs && c.detecting && c.cfg.Protocol.Exposes() {
+			c.onExposedInstalled(a.Shard, e.Txn)
 		}
 	}
-	if h := c.hosts[a.Shard]; a.Leader && h != nil && h.node.id == a.Node {
+	if h := c.nodes[a.Node].leads(a.Shard); a.Leader && h != nil {
 		h.onApplied(&a)
 	}
-}
-
-// Lead implements ReplicationHost.
-func (c *Cluster) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
-	if c.hosts[s] != nil || c.handovers[s] != nil {
-		panic(fmt.Sprintf("nodes: at %v: %v leads %v while another does", c.loop.Now(), n, s))
-	}
-	first := !c.led[s]
-	c.led[s] = true
-	promises := c.strategy.votesCarryWrites() || !c.cfg.Protocol.DropReadOnly
-	if promises && !first && c.cfg.Shards > 1 {
-		c.startHandover(s, n, term)
-		return
-	}
-	c.lead(s, n, term, nil)
-}
-
-// lead starts a host. pending are the commits that other shards reported in its handover.
-func (c *Cluster) lead(s txnproto.ShardID, n txnproto.NodeID, term uint64, pending []pendingCommit) {
-	h := newHost(c, s, c.nodes[n], term)
-	c.hosts[s] = h
-	h.recovery.takeOver(pending)
-	for _, ho := range c.handovers {
-		if ho != nil {
-			ho.query(s)
-		}
-	}
-	for _, o := range c.hosts {
-		if o != nil && o != h {
-			o.recovery.onPeerServing(s)
-		}
-	}
-	h.recovery.resolveInDoubt(allShards)
-}
-
-// Lost implements ReplicationHost.
-func (c *Cluster) Lost(s txnproto.ShardID, n txnproto.NodeID) {
-	if ho := c.handovers[s]; ho != nil && ho.node.id == n {
-		c.handovers[s] = nil
-		return
-	}
-	h := c.hosts[s]
-	if h == nil || h.node.id != n {
-		return
-	}
-	c.hosts[s] = nil
-	h.stop()
-	c.loop.After(c.cfg.RPCTimeout, c.hPeerLost, uint64(s))
 }
 
 // Crash stops a node. What it served is lost; its shards get other leaders
@@ -539,7 +404,9 @@ func (c *Cluster) Crash(n txnproto.NodeID) {
 	if node.down {
 		return
 	}
+	c.DetectFailures()
 	node.down = true
+	clear(node.hints)
 	node.epoch++
 	node.loseMessages()
 	node.cpu.Clear()

@@ -22,7 +22,7 @@ type vote uint8
 
 const (
 	voteNone     vote = iota // outstanding
-	voteYes                  // prepared, with writes
+	voteYes                  // prepared, and must acknowledge a commit
 	voteReadOnly             // prepared, read-only; still protects its reads
 	voteDropped              // read-only, and already released
 	voteNo                   // aborted
@@ -42,6 +42,7 @@ type commitRecord struct {
 	puts         [][]txnproto.Put   // by participant, if votes carry writes
 	waiting      int                // votes outstanding
 	unacked      int
+	ticks        int32 // of failure detection, since its prepares or decisions were first sent
 	readOnly     bool  // no participant has writes
 	wrote        int32 // rows written by all participants
 	agreed       txnproto.Vote
@@ -66,6 +67,11 @@ func (co *commitRecord) indexOf(s txnproto.ShardID) int {
 		}
 	}
 	return -1
+}
+
+// awaits reports whether participant i owes a vote or an acknowledgement.
+func (co *commitRecord) awaits(i int) bool {
+	return co.state == commitVoting && co.votes[i] == voteNone || co.state == commitDecided && co.votes[i] == voteYes
 }
 
 // setPuts stores a copy of participant i's writes.

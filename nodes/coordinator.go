@@ -92,21 +92,24 @@ func (c *coordinator) onCommit(m *wire.Message) {
 	}
 }
 
-// sendPrepares asks the other participants to vote. A shard without a leader has lost its
-// branch and would never answer, so it counts as a no.
+// sendPrepares asks the other participants to vote. One that is known to be unreachable counts
+// as a no.
 func (c *coordinator) sendPrepares(co *commitRecord) {
-	for i := 1; i < len(co.participants); i++ {
-		if _, ok := c.h.router.leader(co.participants[i].Shard); !ok {
-			c.countVote(co, i, voteNo, txnproto.LeaderChange)
+	for i := 1; i < len(co.participants) && c.h.c.detecting; i++ {
+		if !c.h.lead.peers.reachable(co.participants[i].Shard) {
+			c.countVote(co, i, voteNo, txnproto.RPCTimeout)
 			return
 		}
 	}
 	for i := 1; i < len(co.participants); i++ {
-		m := c.newMessage(wire.MsgPrepare, co, co.participants[i].Shard)
-		m.ReadOnly = co.readOnly
-		m.Slot = co.participants[i].Slot
-		c.h.router.toShard(m)
+		c.sendPrepare(co, i)
 	}
+}
+
+func (c *coordinator) sendPrepare(co *commitRecord, i int) {
+	m := c.newMessage(wire.MsgPrepare, co, co.participants[i].Shard)
+	m.Slot, m.ReadOnly = co.participants[i].Slot, co.readOnly
+	c.h.router.toShard(m)
 }
 
 // newMessage returns a message about co, addressed to a shard.
@@ -160,15 +163,24 @@ func (c *coordinator) onVote(m *wire.Message) {
 	if i < 0 {
 		panic(fmt.Sprintf("nodes: at %v: %v votes on %v without a part in it", h.Now(), m.From, co.info.ID))
 	}
+	if co.votes[i] != voteNone { // a duplicate, or the answer to a repeated prepare
+		h.c.pool.Free(m)
+		return
+	}
+	if v == voteReadOnly && !co.readOnly && h.c.detecting {
+		// If its decision were lost and forgotten, it would presume abort and stop protecting
+		// the reads of a committed transaction.
+		v = voteYes
+	}
 	co.participants[i].Slot = m.Slot
 	co.wrote += m.Wrote
-	if len(m.Puts) > 0 {
+	if v == voteYes && c.strategy.votesCarryWrites() {
 		co.setPuts(i, m.Puts)
 	}
 	co.maxPrepareTS = max(co.maxPrepareTS, m.Tx.CommitTS)
 	reason, payload := m.Reason, m.Vote
 	h.c.pool.Free(m)
-	if v != voteNo && co.votes[i] == voteNone {
+	if v != voteNo {
 		if r := c.mergeVote(co, payload); r != txnproto.NoReason {
 			c.decideAbort(co, r) // not counted as a no: this participant needs the decision too
 			h.effects.drain()
@@ -291,7 +303,7 @@ func (c *coordinator) announceCommit(co *commitRecord) {
 	h.node.bookSendDelay(&co.parts, max(h.Now(), co.decided))
 	c.sendOutcome(co, txnproto.Committed, txnproto.NoReason)
 	co.state = commitDecided
-	co.unacked = 0
+	co.unacked, co.ticks = 0, 0
 	for i := 1; i < len(co.participants); i++ {
 		switch co.votes[i] {
 		case voteYes:
@@ -350,7 +362,6 @@ func (c *coordinator) onAck(m *wire.Message) {
 		co = c.find(m.Tx.ID, -1)
 	}
 	if co != nil && co.state == commitDecided {
-		// No acknowledgement is due from a read-only participant, and a restored record omits it.
 		if i := co.indexOf(m.From); i >= 0 && co.votes[i] == voteYes {
 			co.votes[i] = voteAcked
 			co.unacked--
@@ -367,6 +378,7 @@ func (c *coordinator) onAck(m *wire.Message) {
 func (c *coordinator) restore(d *decision) {
 	co := c.newRecord()
 	co.state, co.info, co.key = commitDecided, d.info, rng.Hash(uint64(d.info.ID), c.h.term)
+	c.h.lead.wake()
 	co.participants = append(co.participants, wire.Participant{Shard: c.h.shard, Slot: -1})
 	co.votes = append(co.votes, voteDropped)
 	at := int32(0)
@@ -381,30 +393,45 @@ func (c *coordinator) restore(d *decision) {
 	}
 }
 
-// resendDecisions repeats the decisions that peer, which may be allShards, has not acknowledged.
-func (c *coordinator) resendDecisions(peer txnproto.ShardID) {
+// resend repeats the prepares and decisions that peer has not answered.
+func (c *coordinator) resend(peer txnproto.ShardID) {
 	for _, co := range c.records {
-		if co.state != commitDecided {
-			continue
-		}
-		for i := 1; i < len(co.participants); i++ {
-			if co.votes[i] == voteYes && (peer == allShards || co.participants[i].Shard == peer) {
-				co.participants[i].Slot = -1
-				c.sendDecision(co, i, txnproto.Committed)
-			}
+		if i := co.indexOf(peer); i > 0 && co.awaits(i) {
+			c.repeat(co, i)
 		}
 	}
 }
 
-// abortAwaiting aborts the commits that still wait for peer's vote. The peer is sent the
-// decision too, because its new leader may have restored the branch.
-func (c *coordinator) abortAwaiting(peer txnproto.ShardID) {
+// repeat sends participant i its prepare or decision again. REQUIRES: co.awaits(i).
+func (c *coordinator) repeat(co *commitRecord, i int) {
+	if co.state == commitVoting {
+		c.sendPrepare(co, i)
+		return
+	}
+	co.participants[i].Slot = -1 // a new leader has restored the branch in another slot
+	c.sendDecision(co, i, txnproto.Committed)
+}
+
+// tick repeats overdue prepares and decisions. A vote may take any time, because the prepare can
+// be blocked, so a commit is aborted only if the participant stops answering probes. A decision
+// is repeated until it is acknowledged.
+func (c *coordinator) tick() {
+	peers := &c.h.lead.peers
 	for _, co := range c.records {
-		if co.state != commitVoting {
-			continue
-		}
-		if i := co.indexOf(peer); i > 0 && co.votes[i] == voteNone {
-			c.decideAbort(co, txnproto.LeaderChange)
+		co.ticks++
+		for i := 1; i < len(co.participants) && co.ticks > 1; i++ {
+			if !co.awaits(i) {
+				continue
+			}
+			peer := co.participants[i].Shard
+			peers.want(peer)
+			switch {
+			case co.state == commitVoting && !peers.reachable(peer):
+				c.decideAbort(co, txnproto.RPCTimeout)
+				c.h.effects.drain()
+			case co.ticks > retryTicks:
+				c.repeat(co, i)
+			}
 		}
 	}
 }

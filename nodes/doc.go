@@ -19,5 +19,9 @@
 //	cpuAccount   charges CPU time to attempts
 //	hostClock    the highest timestamp seen, and waits for the node's clock
 //	proposer     the only way to the shard's log
-//	router       the only way to the network and to other shards' leaders; one per node
+//	sessionTable filters clients' duplicates and expires silent clients
+//	router       the only way to the network and to other shards' leaders
+//
+// A Host belongs to a leadership, which owns the router and the peerTable. See detection.go for
+// how failures are detected.
 package nodes

@@ -292,6 +292,12 @@ func (x *executor) onAbort(m *wire.Message) {
 		b.cpu += m.Bill()
 	}
 	b.rolledBack = m.Reason == txnproto.NoReason
+	x.abort(b)
+}
+
+// abort ends a branch whose client has given it up.
+func (x *executor) abort(b *branch) {
+	h := x.h
 	switch b.state {
 	case branchServing:
 		h.branches.markDead(b, txnproto.LeaderChange)
@@ -305,7 +311,7 @@ func (x *executor) onAbort(m *wire.Message) {
 	case branchDead:
 		h.branches.free(b, txnproto.Aborted)
 	case branchWaitingPrepare, branchPrepared, branchFree:
-		panic(fmt.Sprintf("nodes: at %v: %v: client aborts %v in commit", h.Now(), h.shard, m.Tx.ID))
+		panic(fmt.Sprintf("nodes: at %v: %v: client aborts %v in commit", h.Now(), h.shard, b.tx.ID))
 	default:
 		panic("nodes: unknown branch state")
 	}
@@ -341,6 +347,12 @@ func (x *executor) onRelease(m *wire.Message) {
 func (x *executor) onControl(m *wire.Message) {
 	h := x.h
 	h.node.work.SharedCPU += m.Service
+	if h.lead.peers.isStale(m) {
+		return
+	}
+	if m.Control.Batch != nil {
+		h.sessions.onClaims(m.Control.Batch)
+	}
 	x.controlLatency = m.Parts
 	h.ctl.(txnproto.Messenger).Receive(m.From, &m.Control)
 	x.controlLatency = wire.Parts{}

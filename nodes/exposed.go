@@ -51,3 +51,16 @@ func (c *Cluster) TakeBackLost() {
 	}
 	c.lost = nil
 }
+
+// onExposedInstalled records that txn's writes at s are committed, so that they are not retracted:
+// neither those already lost with a leader, nor those that a paused leader still holds.
+func (c *Cluster) onExposedInstalled(s txnproto.ShardID, txn txnproto.TxnID) {
+	c.removeLost(s, txn)
+	for _, n := range c.nodes {
+		if h := n.leads(s); h != nil {
+			if b := h.branches.find(txn, -1); b != nil {
+				b.installed = true
+			}
+		}
+	}
+}

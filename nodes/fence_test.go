@@ -19,7 +19,7 @@ func TestInputFenceSurvivesLeaderChange(t *testing.T) {
 	first := c.hosts[0]
 	message := func(kind wire.MsgKind, txn txnproto.TxnID, term uint64) *wire.Message {
 		m := c.pool.New(kind)
-		m.Tx.ID, m.Term = txn, term
+		m.Tx.ID, m.LeaderTerm = txn, uint32(term)
 		return m
 	}
 	delayed := message(wire.MsgOp, 7, first.term)
@@ -35,7 +35,7 @@ func TestInputFenceSurvivesLeaderChange(t *testing.T) {
 	w.script.depose(0)
 	wait()
 	next := c.hosts[0]
-	if next == first || !next.sequencer.isFenced(delayed) || next.sequencer.isFenced(message(wire.MsgOp, 8, next.term)) {
+	if next == first || next.node.addressee(delayed) != nil || next.node.addressee(message(wire.MsgOp, 8, next.term)) != next {
 		t.Error("in the next term: want T7 fenced and its retry T8 accepted")
 	}
 }

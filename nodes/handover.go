@@ -26,23 +26,15 @@ import (
 // decided. None of this costs anything without a leader change, and a shard's first leader
 // skips it.
 type handover struct {
-	c       *Cluster
-	node    *Node
-	shard   txnproto.ShardID
-	term    uint64
-	peers   []handoverPeer   // by shard
-	answers []handoverAnswer // by query; messages carry the index in OpSeq
-	pending []pendingCommit  // from one complete answer per shard
+	l        *leadership
+	answered []bool           // by shard
+	answers  []handoverAnswer // by query; messages carry the index in OpSeq
+	pending  []pendingCommit  // from one complete answer per shard
+	ticks    int
 }
 
-// handoverPeer is the progress of one shard's answer.
-type handoverPeer struct {
-	reached  bool // a query has reached it, so a whole answer will arrive
-	complete bool
-}
-
-// handoverAnswer is what has arrived of the answer to one query. A shard is asked again when
-// its leader changes or starts to serve, so it may answer twice. The answers must be counted
+// handoverAnswer is what has arrived of the answer to one query. A shard is asked until an
+// answer is complete, so it may answer twice. The answers must be counted
 // separately: otherwise a duplicate stands in for a delayed commit, whose writes are then lost.
 type handoverAnswer struct {
 	total   int // commits in the whole answer; -1: not known yet
@@ -58,30 +50,33 @@ type pendingCommit struct {
 	puts        []txnproto.Put
 }
 
-// startHandover makes n the leader of s, to serve once all other shards have answered.
-func (c *Cluster) startHandover(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
-	ho := &handover{c: c, node: c.nodes[n], shard: s, term: term, peers: make([]handoverPeer, c.cfg.Shards)}
-	c.handovers[s] = ho
-	ho.peers[s] = handoverPeer{reached: true, complete: true}
-	for i, other := range c.handovers {
-		ho.query(txnproto.ShardID(i))
-		if other != nil {
-			other.query(s)
-		}
-	}
+func newHandover(l *leadership) *handover {
+	ho := &handover{l: l, answered: make([]bool, l.c.cfg.Shards)}
+	ho.answered[l.shard] = true
+	return ho
 }
 
-// query asks peer for its pending commits, unless an earlier query has reached it.
+// query asks peer for its pending commits, unless it has answered.
 func (ho *handover) query(peer txnproto.ShardID) {
-	if ho.peers[peer].reached {
+	if ho.answered[peer] {
 		return
 	}
-	m := ho.c.pool.New(wire.MsgRecover)
-	m.Shard, m.From, m.Term = peer, ho.shard, ho.term
+	l := ho.l
+	m := l.c.pool.New(wire.MsgRecover)
+	m.Shard, m.From, m.Term = peer, l.shard, l.term
 	m.OpSeq = int32(len(ho.answers))
 	ho.answers = append(ho.answers, handoverAnswer{total: -1})
-	m.Key = rng.Hash(ho.term, uint64(wire.MsgRecover)<<32|uint64(ho.shard)<<16|uint64(peer))
-	ho.node.router.toElected(m)
+	m.Key = rng.Hash(l.term<<32|uint64(m.OpSeq), uint64(wire.MsgRecover)<<32|uint64(l.shard)<<16|uint64(peer))
+	l.router.toShard(m)
+}
+
+// tick repeats the unanswered queries.
+func (ho *handover) tick() {
+	if ho.ticks++; ho.ticks%retryTicks == 0 {
+		for peer := range txnproto.ShardID(len(ho.answered)) {
+			ho.query(peer)
+		}
+	}
 }
 
 // handle consumes m and reports true if it is a handover message.
@@ -90,11 +85,13 @@ func (ho *handover) handle(m *wire.Message) bool {
 	case wire.MsgRecover:
 		ho.onRecover(m)
 	case wire.MsgPending, wire.MsgRecovered:
-		if m.Term == ho.term {
+		if m.Term == ho.l.term {
 			ho.record(m)
 		}
-		ho.c.pool.Free(m)
-		ho.serveIfReady()
+		ho.l.c.pool.Free(m)
+		if !slices.Contains(ho.answered, false) {
+			ho.l.serve(ho.pending)
+		}
 	default:
 		return false
 	}
@@ -103,47 +100,34 @@ func (ho *handover) handle(m *wire.Message) bool {
 
 // record adds a message to the answer that it is part of.
 func (ho *handover) record(m *wire.Message) {
-	peer, a := &ho.peers[m.From], &ho.answers[m.OpSeq]
+	a := &ho.answers[m.OpSeq]
 	if m.Kind == wire.MsgRecovered {
-		peer.reached, a.total = true, int(m.Wrote)
-	} else {
+		a.total = int(m.Wrote)
+	} else if !slices.ContainsFunc(a.commits, func(p pendingCommit) bool { return p.info.ID == m.Tx.ID }) {
 		a.commits = append(a.commits, pendingCommit{m.Tx, m.From, m.Coord, m.Outcome == txnproto.Committed, slices.Clone(m.Puts)})
 	}
-	if !peer.complete && len(a.commits) == a.total {
-		peer.complete = true
+	if !ho.answered[m.From] && len(a.commits) == a.total {
+		ho.answered[m.From] = true
 		ho.pending = append(ho.pending, a.commits...)
 	}
 }
 
-// serveIfReady starts the host once every shard has answered.
-func (ho *handover) serveIfReady() {
-	for _, peer := range ho.peers {
-		if !peer.complete {
-			return
-		}
-	}
-	if ho.c.handovers[ho.shard] != ho {
-		return
-	}
-	ho.c.handovers[ho.shard] = nil
-	ho.c.lead(ho.shard, ho.node.id, ho.term, ho.pending)
-}
-
 // onRecover answers another shard's query from the log.
 func (ho *handover) onRecover(query *wire.Message) {
+	l := ho.l
 	var n int32
-	for _, d := range ho.c.machines[ho.shard][ho.node.id].decisions() {
+	for _, d := range l.c.machines[l.shard][l.node.id].decisions() {
 		at := int32(0)
 		for i, s := range d.participants[:len(d.remotes)] {
 			puts := d.remote[at : at+d.remotes[i]]
 			at += d.remotes[i]
-			if s == query.From {
+			if s == query.From && len(puts) > 0 {
 				n++
-				sendPending(&ho.node.router, query, &pendingCommit{d.info, ho.shard, -1, true, puts})
+				sendPending(&l.router, query, &pendingCommit{d.info, l.shard, -1, true, puts})
 			}
 		}
 	}
-	sendPendingCount(&ho.node.router, query, n)
+	sendPendingCount(&l.router, query, n)
 }
 
 // sendPending sends one commit of the answer to a handover query.
@@ -156,7 +140,7 @@ func sendPending(r *router, query *wire.Message, p *pendingCommit) {
 	}
 	m.Puts = append(m.Puts[:0], p.puts...)
 	m.Key = rng.Hash(query.Key, uint64(p.info.ID))
-	r.toElected(m)
+	r.toShard(m)
 }
 
 // sendPendingCount reuses a handover query as the last message of its answer.
@@ -164,5 +148,5 @@ func sendPendingCount(r *router, m *wire.Message, commits int32) {
 	m.Kind, m.Wrote = wire.MsgRecovered, commits
 	m.Shard, m.From = m.From, m.Shard
 	m.Key = rng.Hash(m.Key, uint64(wire.MsgRecovered))
-	r.toElected(m)
+	r.toShard(m)
 }

@@ -16,7 +16,8 @@ import (
 type Host struct {
 	c       *Cluster
 	node    *Node
-	router  *router // the node's
+	lead    *leadership
+	router  *router // the leadership's
 	shard   txnproto.ShardID
 	term    uint64
 	stopped bool // the leadership has ended
@@ -25,9 +26,10 @@ type Host struct {
 	ctl     txnproto.Controller
 	exposer txnproto.Exposer // ctl, if it exposes uncommitted writes; else nil
 	rand    *rng.Stream      // nil until Rand is called
-	hTimer  event.HandlerID
 
 	branches    branchTable
+	sessions    sessionTable
+	timers      controllerTimers
 	effects     effectQueue
 	cpu         cpuAccount
 	clock       hostClock
@@ -45,21 +47,23 @@ var (
 	_ txnproto.Runner = (*Host)(nil)
 )
 
-// newHost creates the roles and the controller for a term of shard s on node n.
-func newHost(c *Cluster, s txnproto.ShardID, n *Node, term uint64) *Host {
-	h := &Host{c: c, node: n, router: &n.router, shard: s, term: term, machine: c.machines[s][n.id]}
+// newHost creates the roles and the controller for a leadership.
+func newHost(l *leadership) *Host {
+	c, s := l.c, l.shard
+	h := &Host{c: c, node: l.node, lead: l, router: &l.router, shard: s, term: l.term, machine: c.machines[s][l.node.id]}
 	votes, _ := c.strategy.(votingStrategy)
-	h.hTimer = h.register("controller.timer", h.onTimer)
+	h.timers.init(h)
+	h.sessions = sessionTable{h: h}
 	h.branches = branchTable{h: h}
 	h.effects = effectQueue{h: h}
 	h.cpu = cpuAccount{h: h, counted: &c.control[s].Work, charged: &c.charged[s]}
 	h.clock = hostClock{h: h, maxSeen: c.clients.NewestTS()}
 	h.executor = executor{h: h}
 	h.coordinator = coordinator{h: h, strategy: votes}
-	h.proposer = proposer{h: h, hDue: h.register("log.propose", h.proposer.onDue)}
+	h.proposer = proposer{h: h, hDue: l.register("log.propose", h.proposer.onDue)}
 	h.participant = participant{h: h, strategy: votes, flusher: flusher{h: h}}
 	if c.cfg.Pages.AtCommit {
-		h.participant.flusher.hStep = h.register("pages.flush", h.participant.flusher.step)
+		h.participant.flusher.hStep = l.register("pages.flush", h.participant.flusher.step)
 	}
 	h.sequencer = sequencer{h: h}
 	h.runner = runner{h: h, inputs: &c.inputs}
@@ -69,11 +73,6 @@ func newHost(c *Cluster, s txnproto.ShardID, n *Node, term uint64) *Host {
 		h.exposer = h.ctl.(txnproto.Exposer)
 	}
 	return h
-}
-
-// register adds an event handler, named after the shard and the term.
-func (h *Host) register(name string, fn func(uint64)) event.HandlerID {
-	return h.c.loop.Handle(fmt.Sprintf("%s/s%d/%d", name, h.shard+1, h.term), fn)
 }
 
 // handle passes a message that the CPU has served to its role, which frees or reuses it.
@@ -125,12 +124,11 @@ func (h *Host) onApplied(a *Applied) {
 	h.effects.drain()
 }
 
-// onTimer fires a timer of the controller.
-func (h *Host) onTimer(arg uint64) {
-	if h.stopped {
-		return
-	}
-	h.ctl.(txnproto.Timed).Timer(arg)
+// tick drives the host's timeouts under failure detection.
+func (h *Host) tick() {
+	h.branches.tick()
+	h.sessions.tick()
+	h.c.strategy.tick(h)
 	h.effects.drain()
 }
 
@@ -210,11 +208,11 @@ func (h *Host) Blocked(tx *txnproto.Txn, key txnproto.Key, on []txnproto.TxnID) 
 
 // After implements txnproto.Host.
 func (h *Host) After(d time.Duration, arg uint64) event.Timer {
-	return h.c.loop.Schedule(h.Now().Add(d), h.hTimer, arg)
+	return h.timers.set(d, arg)
 }
 
 // Cancel implements txnproto.Host.
-func (h *Host) Cancel(t event.Timer) bool { return h.c.loop.Cancel(t) }
+func (h *Host) Cancel(t event.Timer) bool { return h.timers.cancel(t) }
 
 // Send implements txnproto.Host.
 func (h *Host) Send(to txnproto.ShardID, msg *txnproto.PeerMessage) {

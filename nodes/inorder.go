@@ -56,7 +56,9 @@ func (inOrder) handle(h *Host, m *wire.Message) bool {
 	return true
 }
 
-func (inOrder) resume(h *Host) { h.runner.requestRows() }
+func (inOrder) resend(h *Host, peer txnproto.ShardID) { h.runner.requestRows(peer) }
+
+func (inOrder) tick(h *Host) { h.runner.tick() }
 
 func (inOrder) abandon(h *Host, m *wire.Message) {
 	if m.Op.Kind != txnproto.Sequence {

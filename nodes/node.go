@@ -3,6 +3,7 @@ package nodes
 import (
 	"time"
 
+	"interleave/internal/topology"
 	"interleave/sim/station"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -19,6 +20,9 @@ type Node struct {
 	epoch uint32 // counts crashes: what was being served before one is void
 	work  Work
 
+	leaderships []*leadership     // by shard; nil: it does not lead
+	hints       []topology.Leader // by shard: where it redirects clients
+
 	router         router
 	eventCPU       eventCPU // see senddelay.go
 	controllerJobs []cpuJob
@@ -34,6 +38,9 @@ func (n *Node) receive(m *wire.Message) {
 		return
 	}
 	m.Epoch = n.epoch
+	if n.c.detecting && n.intercept(m) {
+		return
+	}
 	if m.Kind == wire.MsgOp {
 		if h := n.leads(m.Shard); h != nil {
 			h.executor.onArrival(m)
@@ -66,7 +73,15 @@ func (n *Node) serve(m *wire.Message, d time.Duration) {
 
 // leads returns this node's host of shard, or nil.
 func (n *Node) leads(s txnproto.ShardID) *Host {
-	if h := n.c.hosts[s]; h != nil && h.node == n {
+	if l := n.leaderships[s]; l != nil {
+		return l.host
+	}
+	return nil
+}
+
+// addressee returns the host that m is for, or nil if the node does not serve that term.
+func (n *Node) addressee(m *wire.Message) *Host {
+	if h := n.leads(m.Shard); h != nil && (m.LeaderTerm == 0 || m.LeaderTerm == uint32(h.term)) {
 		return h
 	}
 	return nil
@@ -75,7 +90,7 @@ func (n *Node) leads(s txnproto.ShardID) *Host {
 // served handles a message that the processor is done with.
 func (n *Node) served(m *wire.Message) {
 	if m.Epoch != n.epoch || n.down {
-		n.c.pool.Free(m) // the node crashed meanwhile; its clients have been told
+		n.c.pool.Free(m) // the node crashed meanwhile
 		return
 	}
 	if m.Kind == wire.MsgRequest {
@@ -83,9 +98,9 @@ func (n *Node) served(m *wire.Message) {
 		n.c.clients.Deliver(m)
 		return
 	}
-	h := n.leads(m.Shard)
+	h := n.addressee(m)
 	if h == nil {
-		if ho := n.c.handovers[m.Shard]; ho != nil && ho.node == n && ho.handle(m) {
+		if l := n.leaderships[m.Shard]; l != nil && l.handover != nil && l.handover.handle(m) {
 			return
 		}
 		n.notLeader(m)
@@ -99,18 +114,21 @@ func (n *Node) redeliver(d time.Duration, m *wire.Message) {
 	n.c.loop.After(d, n.c.hServed, m.Index())
 }
 
-// notLeader answers what reaches a node that does not lead the shard (any more).
+// notLeader redirects a client's request that is not for a leader on this node. Other messages
+// are dropped, and their senders repeat them.
 func (n *Node) notLeader(m *wire.Message) {
 	n.work.LostCPU += m.Bill()
-	switch m.Kind {
-	case wire.MsgOp:
-		m.Kind, m.Reason = wire.MsgReply, txnproto.LeaderChange
-		n.router.toClient(m)
-	case wire.MsgCommit, wire.MsgStatus:
-		// Whether an earlier leader has committed it is not known here: ask on.
+	input := m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence && n.c.cfg.InOrder
+	switch {
+	case input, m.Kind == wire.MsgCommit, m.Kind == wire.MsgStatus:
+		// This may be a duplicate of a request that an earlier leader has committed.
 		m.Kind, m.Outcome = wire.MsgOutcome, txnproto.Undecided
-		n.router.toClient(m)
+	case m.Kind == wire.MsgOp:
+		m.Kind, m.Reason = wire.MsgReply, txnproto.LeaderChange
 	default:
-		n.c.pool.Free(m) // recovery asks again
+		n.c.pool.Free(m)
+		return
 	}
+	n.redirect(m)
+	n.router.toClient(m)
 }

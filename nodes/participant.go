@@ -17,20 +17,30 @@ type participant struct {
 	flusher  flusher
 }
 
-// onPrepare handles a coordinator's request for a vote.
+// onPrepare handles a coordinator's request for a vote, which may be a repetition.
 func (p *participant) onPrepare(m *wire.Message) {
 	h := p.h
 	b := h.branches.find(m.Tx.ID, m.Slot)
 	h.cpu.chargeMessage(b, m)
-	if !b.alive() {
-		m.Kind, m.Outcome, m.Reason = wire.MsgVote, txnproto.Aborted, h.branches.reap(b)
+	if !b.alive() || b.restored { // the payload of a restored branch's vote is lost
+		m.Kind, m.Outcome, m.Reason = wire.MsgVote, txnproto.Aborted, txnproto.LeaderChange
+		if !b.alive() {
+			m.Reason = h.branches.reap(b)
+		}
 		m.Shard, m.From, m.Slot = m.From, m.Shard, -1
 		m.Key = rng.Hash(m.Key, 1)
 		h.router.toShard(m)
 		return
 	}
+	if b.committing() {
+		h.c.pool.Free(m)
+		if b.voted {
+			p.sendVote(b, txnproto.Committed, len(b.tx.Puts) == 0, txnproto.NoReason)
+		}
+		return
+	}
 	b.coordinator, b.coord, b.key = m.From, m.Coord, m.Key
-	b.readOnly = m.ReadOnly
+	b.readOnly, b.ticks = m.ReadOnly, 0
 	h.c.pool.Free(m)
 	p.validate(b)
 	h.effects.drain()
@@ -102,6 +112,7 @@ func (p *participant) sendVote(b *branch, o txnproto.Outcome, readOnly bool, rea
 	m.Shard, m.From = b.coordinator, h.shard
 	m.Outcome, m.ReadOnly, m.Reason = o, readOnly, reason
 	m.Wrote, m.Vote = b.wrote, b.tx.Vote
+	b.voted = o == txnproto.Committed
 	if o == txnproto.Committed && p.strategy.votesCarryWrites() {
 		m.Puts = append(m.Puts[:0], b.tx.Puts...)
 		order := h.NewVersion() // of this shard's votes; see coordinatorLog
@@ -130,9 +141,19 @@ func (p *participant) onDecision(m *wire.Message) {
 	b.tx.Agreed = m.Vote
 	b.coord, b.key = m.Coord, m.Key // the acknowledgement goes to the coordinator's current leader
 	b.cpu += m.Bill()
-	h.c.pool.Free(m)
+	presumed := m.Coord < 0
+	if h.c.detecting && outcome == txnproto.Committed && len(b.tx.Puts) == 0 && !b.readOnly {
+		p.acknowledge(m) // it has nothing to log
+	} else {
+		h.c.pool.Free(m)
+	}
 	switch b.state {
 	case branchPrepared:
+		if b.readOnly && presumed && h.c.detecting {
+			// A read-only transaction is in no log, so it may have committed. Presuming that is
+			// safe, because it only keeps its reads protected.
+			outcome = txnproto.Committed
+		}
 		p.applyDecision(b, outcome)
 	case branchWaitingPrepare:
 		h.executor.endWait(b)
@@ -206,12 +227,32 @@ func (p *participant) acknowledge(m *wire.Message) {
 func (p *participant) restore(info *txnproto.Info, coordinator txnproto.ShardID, coord int32, puts []txnproto.Put) {
 	h := p.h
 	b := h.branches.open(info)
-	b.state = branchPrepared
+	b.state, b.restored = branchPrepared, true
 	b.ranges = true // its read set is unknown, so it may overlap anything
 	b.coordinator, b.coord, b.key = coordinator, coord, rng.Hash(uint64(info.ID), h.term)
 	b.tx.Puts = append(b.tx.Puts, puts...)
 	if r, ok := h.ctl.(txnproto.Recoverer); ok {
 		r.Recover(&b.tx)
+	}
+}
+
+// resolveInDoubt inquires about the branches that peer coordinates.
+func (p *participant) resolveInDoubt(peer txnproto.ShardID) {
+	for _, b := range p.h.branches.slots {
+		if b.committing() && !b.local && b.coordinator == peer {
+			p.inquire(b)
+		}
+	}
+}
+
+// tick inquires about the branches whose decision is overdue. They stay in doubt for as long as
+// the coordinator is unreachable.
+func (p *participant) tick() {
+	for _, b := range p.h.branches.slots {
+		if b.committing() && !b.local && b.ticks > retryTicks {
+			p.inquire(b)
+			p.h.lead.peers.want(b.coordinator)
+		}
 	}
 }
 

@@ -22,9 +22,6 @@ type recovery struct {
 	since event.Time // when this host took over
 }
 
-// allShards selects every peer.
-const allShards txnproto.ShardID = -1
-
 // tookOverAfter reports whether this host became the leader after t.
 func (r *recovery) tookOverAfter(t event.Time) bool { return r.since > t }
 
@@ -49,7 +46,6 @@ func (r *recovery) takeOver(pending []pendingCommit) {
 		h.coordinator.restore(d)
 	}
 	h.effects.drain()
-	h.c.strategy.resume(h)
 }
 
 // restorePending applies the decided commits in the order of this shard's votes, and restores
@@ -74,31 +70,12 @@ func (r *recovery) restorePending(pending []pendingCommit) {
 	}
 }
 
-// resolveInDoubt inquires about the in-doubt branches that peer coordinates, and repeats the
-// decisions that it has not acknowledged. The peer may be allShards.
-func (r *recovery) resolveInDoubt(peer txnproto.ShardID) {
-	h := r.h
-	for _, b := range h.branches.slots {
-		if b.state == branchPrepared && !b.local && (peer == allShards || b.coordinator == peer) {
-			h.participant.inquire(b)
-		}
-	}
-	h.coordinator.resendDecisions(peer)
-}
-
-// onPeerLost is called one RPC timeout after peer lost its leader.
-func (r *recovery) onPeerLost(peer txnproto.ShardID) {
-	r.h.coordinator.abortAwaiting(peer)
-	r.h.effects.drain()
-}
-
-// onPeerServing is called when a new leader of peer starts to serve.
-func (r *recovery) onPeerServing(peer txnproto.ShardID) {
+// resetPeer tells the controller that peer's controller starts empty.
+func (r *recovery) resetPeer(peer txnproto.ShardID) {
 	if p, ok := r.h.ctl.(txnproto.Messenger); ok {
 		p.PeerReset(peer)
 		r.h.effects.drain()
 	}
-	r.resolveInDoubt(peer)
 }
 
 // onInquiry sends the outcome, if there is one yet, to an in-doubt participant.
@@ -106,12 +83,13 @@ func (r *recovery) onInquiry(m *wire.Message) {
 	h := r.h
 	co := h.coordinator.find(m.Tx.ID, -1)
 	outcome := txnproto.Aborted
+	m.Vote = txnproto.Vote{} // m may be a vote
 	switch {
 	case co != nil && co.state != commitDecided:
 		h.c.pool.Free(m) // the decision will be sent
 		return
 	case co != nil:
-		outcome, m.Tx = txnproto.Committed, co.info
+		outcome, m.Tx, m.Vote = txnproto.Committed, co.info, co.agreed
 	case h.machine.committed(m.Tx.Client, m.Tx.Request, m.Tx.ID):
 		outcome = txnproto.Committed
 	}
@@ -183,7 +161,7 @@ func (r *recovery) onRecover(query *wire.Message) {
 		case commitVoting, commitStamping:
 			h.coordinator.decideAbort(co, txnproto.LeaderChange)
 		case commitLogging, commitDecided:
-			if co.votes[i] == voteYes && h.c.strategy.votesCarryWrites() {
+			if co.votes[i] == voteYes && h.c.strategy.votesCarryWrites() && len(co.puts[i]) > 0 {
 				n++
 				sendPending(h.router, query, &pendingCommit{co.info, h.shard, co.index, co.state == commitDecided, co.puts[i]})
 			}

@@ -10,15 +10,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// router sends all of a node's messages, and is the only part of the node that looks up the
-// leader of another shard. A message leaves after the node's send delay; see senddelay.go.
+// router sends all of a node's messages. Each leadership has its own, which routes by that
+// leadership's peer table. A message leaves after the node's send delay; see senddelay.go.
 type router struct {
 	c    *Cluster
 	node *Node
+	lead *leadership // nil for what a node sends without leading
 }
-
-// leader returns the node that serves shard s.
-func (r *router) leader(s txnproto.ShardID) (txnproto.NodeID, bool) { return r.c.Leader(s) }
 
 // toClient sends m to the client of its attempt.
 func (r *router) toClient(m *wire.Message) {
@@ -28,7 +26,10 @@ func (r *router) toClient(m *wire.Message) {
 // toClientAt is toClient with an explicit departure time.
 func (r *router) toClientAt(at event.Time, m *wire.Message) {
 	m.Node = r.node.id
-	r.send(m, at.Sub(r.c.loop.Now()), r.c.sites[m.Tx.Client], r.c.hAtClient)
+	if r.c.detecting && r.lead != nil && (m.Kind == wire.MsgReply || m.Kind == wire.MsgOutcome) {
+		r.lead.host.sessions.onReply(m, at)
+	}
+	r.send(m, at.Sub(r.c.loop.Now()), r.c.siteOf(m.Tx.Client, m), r.c.hAtClient)
 }
 
 // replyOutcome reuses m, whose Outcome is set, as the reply to its client.
@@ -38,23 +39,25 @@ func (r *router) replyOutcome(m *wire.Message) {
 	r.toClient(m)
 }
 
-// toShard sends m to the node that serves m.Shard. If there is none, m is dropped, and
-// recovery repeats it.
+// toShard sends m to the leader of m.Shard. If none is known, m is dropped. Except for a control
+// message, it may also be lost or duplicated, so its sender repeats it until it is answered.
 func (r *router) toShard(m *wire.Message) {
-	if to, ok := r.leader(m.Shard); ok {
-		r.toNode(to, m)
+	to, known := txnproto.NodeID(0), false
+	switch {
+	case !r.c.detecting:
+		to, known = r.c.Leader(m.Shard)
+	case m.Kind == wire.MsgControl && m.Shard != r.lead.shard:
+		r.lead.peers.sendControl(m)
+		return
+	default:
+		leader := r.lead.peers.peers[m.Shard].leader
+		to, known = leader.Node, leader.Term != 0
+	}
+	if !known {
+		r.c.pool.Free(m)
 		return
 	}
-	r.c.pool.Free(m)
-}
-
-// toElected is like toShard, but also reaches a leader that is still in its handover.
-func (r *router) toElected(m *wire.Message) {
-	if ho := r.c.handovers[m.Shard]; ho != nil {
-		r.toNode(ho.node.id, m)
-		return
-	}
-	r.toShard(m)
+	r.toNode(to, m)
 }
 
 func (r *router) toNode(to txnproto.NodeID, m *wire.Message) {
@@ -68,7 +71,8 @@ func (r *router) toOracle(m *wire.Message) {
 	r.send(m, r.node.sendDelay(), r.c.oracle.cfg.Site, r.c.oracle.hArrive)
 }
 
-// send puts m on the network. Only messages between controllers keep their order.
+// send puts m on the network. Only messages between controllers keep their order, and the
+// probes that ask whether they have arrived.
 func (r *router) send(m *wire.Message, delay time.Duration, to netsim.Site, arrive event.HandlerID) {
-	r.c.send(m, delay, netsim.Site(r.node.id), to, arrive, m.Kind == wire.MsgControl)
+	r.c.send(m, delay, netsim.Site(r.node.id), to, arrive, m.Kind == wire.MsgControl || m.Kind == wire.MsgProbe)
 }

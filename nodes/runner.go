@@ -328,21 +328,36 @@ func (r *runner) sendResult(in *input, m *wire.Message) {
 	r.h.router.replyOutcome(m)
 }
 
-// requestRows asks the other shards to resend their rows for the transactions that an earlier
-// leader of this shard did not finish.
-func (r *runner) requestRows() {
+// tick asks again for rows if a transaction has waited too long for them.
+func (r *runner) tick() {
+	overdue := func(b *branch) bool { return b.state == branchPrepared && b.msg != nil && b.ticks > retryTicks }
+	if slices.ContainsFunc(r.h.branches.slots, overdue) {
+		r.requestRows(allShards)
+	}
+}
+
+// allShards selects every peer.
+const allShards txnproto.ShardID = -1
+
+// requestRows asks peer, which may be allShards, for the rows that have not arrived. They were
+// lost, or sent to an earlier leader.
+func (r *runner) requestRows(peer txnproto.ShardID) {
 	h := r.h
 	for _, in := range r.inputs.unfinished() {
-		if p := in.part(h.shard); p == nil || !p.active || p.done {
+		p := in.part(h.shard)
+		if p == nil || !p.active || p.done {
 			continue
 		}
 		for i := range in.parts {
-			if o := &in.parts[i]; o.shard != h.shard {
-				m := h.c.pool.New(wire.MsgInquire)
-				m.Tx, m.Shard, m.From, m.Slot = in.info, o.shard, h.shard, -1
-				m.Key = rng.Hash(in.key, uint64(wire.MsgInquire)<<32|uint64(h.shard)<<16|uint64(o.shard))
-				h.router.toShard(m)
+			from := in.parts[i].shard
+			if from == h.shard || peer != allShards && from != peer || slices.Contains(p.inTerm(h.term).received, from) {
+				continue
 			}
+			m := h.c.pool.New(wire.MsgInquire)
+			m.Tx, m.Shard, m.From, m.Slot = in.info, from, h.shard, -1
+			m.Key = rng.Hash(in.key, uint64(wire.MsgInquire)<<32|uint64(h.shard)<<16|uint64(from))
+			h.router.toShard(m)
+			h.lead.peers.want(from)
 		}
 	}
 }

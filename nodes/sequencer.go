@@ -14,7 +14,7 @@ type sequencer struct {
 	h *Host
 	// fenced is, by client, the newest attempt reported as aborted. A status query can overtake
 	// its input (see recovery.fenceCommit), and an input needs no prior state here. So this
-	// leader remembers the attempt, and later leaders reject inputs sent in another term.
+	// leader remembers the attempt, and later leaders reject it by its LeaderTerm.
 	fenced []txnproto.TxnID
 }
 
@@ -50,6 +50,7 @@ func (s *sequencer) onBatchLogged(a *Applied) {
 			b.disk += a.DiskShare / time.Duration(len(batch.Txns))
 		}
 	}
+	s.h.sessions.onClaims(batch)
 	s.h.ctl.(txnproto.Logger).Logged()
 }
 
@@ -83,6 +84,9 @@ func (s *sequencer) onSequenced(b *branch, m *wire.Message) {
 	h := s.h
 	in := h.c.inputs.newestOf(b.tx.Client)
 	in.spent, in.sent, in.unsent = m.Parts, h.Now(), false
+	if h.c.detecting {
+		h.sessions.onReply(m, h.Now()) // another shard may send the result, so the client must ask if it is late
+	}
 	h.c.pool.Free(m)
 	h.branches.free(b, txnproto.Committed) // the controller now tracks it by its claims
 }
@@ -108,5 +112,5 @@ func (s *sequencer) onStatus(m *wire.Message) {
 // isFenced reports whether the client of input m may have been told that it aborted.
 func (s *sequencer) isFenced(m *wire.Message) bool {
 	c := int(m.Tx.Client)
-	return m.Term != s.h.term || c < len(s.fenced) && m.Tx.ID <= s.fenced[c]
+	return c < len(s.fenced) && m.Tx.ID <= s.fenced[c]
 }

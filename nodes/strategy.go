@@ -29,8 +29,10 @@ type commitStrategy interface {
 	onAnswer(h *Host, b *branch, m *wire.Message, v txnproto.Answer)
 	// handle consumes m and reports true if it is a message of this commit protocol.
 	handle(h *Host, m *wire.Message) bool
-	// resume is called on a new leader after it has restored its state from the log.
-	resume(h *Host)
+	// resend repeats every unanswered message to peer, whose leader is new to this host.
+	resend(h *Host, peer txnproto.ShardID)
+	// tick repeats the messages that are overdue, and gives up on unreachable peers if it may.
+	tick(h *Host)
 	// abandon replies to operation m, which was waiting when the leadership ended.
 	abandon(h *Host, m *wire.Message)
 	// votesCarryWrites reports whether participants' writes are logged by the coordinator, and
@@ -100,6 +102,14 @@ func (voting) handle(h *Host, m *wire.Message) bool {
 	return true
 }
 
-func (voting) resume(*Host) {} // recovery.resolveInDoubt completes what the log holds
+func (voting) resend(h *Host, peer txnproto.ShardID) {
+	h.participant.resolveInDoubt(peer)
+	h.coordinator.resend(peer)
+}
+
+func (voting) tick(h *Host) {
+	h.participant.tick()
+	h.coordinator.tick()
+}
 
 func (voting) abandon(h *Host, m *wire.Message) { h.executor.reject(m, txnproto.LeaderChange) }

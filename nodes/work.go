@@ -46,8 +46,8 @@ func (n *Node) pendingCPU() time.Duration {
 	for _, m := range n.c.pool.All() {
 		sum += n.servedSoFar(m)
 	}
-	for _, h := range n.c.hosts {
-		if h != nil && h.node == n {
+	for s := range txnproto.ShardID(len(n.leaderships)) {
+		if h := n.leads(s); h != nil {
 			cpu, _ := h.cpu.pending()
 			sum += cpu
 		}

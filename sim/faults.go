@@ -10,6 +10,7 @@ import (
 	"interleave/nodes/replication"
 	"interleave/sim/netsim"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 	"interleave/txnproto/wire"
 )
 
@@ -50,9 +51,10 @@ func (r *run) startFaults() (err error) {
 	if len(f.plan) == 0 {
 		return nil
 	}
+	r.cluster.DetectFailures()
 	f.injector, err = fault.Inject(f.plan, fault.Config{
 		Loop: r.loop, Conditions: f.conditions, Shape: r.spec.FaultShape(), ClientSites: len(r.net.Config().Zones),
-		Cluster: &faultTarget{r.cluster, f.leaders.last},
+		Clients: faultClients{r.clients}, Cluster: &faultTarget{r.cluster, f.leaders.last},
 	})
 	if err != nil {
 		return fmt.Errorf("fault: %w", err)
@@ -89,6 +91,12 @@ func (t *faultTarget) Restart(node int) {
 func (t *faultTarget) SlowDisk(node int, factor float64) {
 	t.cluster.Disk(txnproto.NodeID(node)).SlowBy(factor)
 }
+
+// faultClients implements fault.Clients.
+type faultClients struct{ clients *client.Clients }
+
+func (c faultClients) Kill(id int)   { c.clients.Kill(txnproto.ClientID(id)) }
+func (c faultClients) Revive(id int) { c.clients.Revive(txnproto.ClientID(id)) }
 
 // recoveryTime is how long a lack of progress is tolerated after a fault. It is generous, since
 // exceeding it fails the run.

@@ -46,6 +46,7 @@ var places = []struct {
 	{"sim/station", layerDevice},
 	{"sim/vtime", layerDevice},
 	{"internal/fault", layerContract},
+	{"internal/topology", layerMessages},
 	{"txnproto", layerContract},
 	{"txnproto/wire", layerMessages},
 	{"internal/audit", layerMessages}, // independent of protocols, clients and nodes

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -56,7 +57,7 @@ type Cluster interface {
 	Shards() int
 	// Covers reports whether shard may hold keys of [lo, hi).
 	Covers(shard txnproto.ShardID, lo, hi txnproto.Key) bool
-	// Leader is the node that leads shard, as a client would find out.
+	// Leader is the node that leads shard. It is not called after Clients.DetectFailures.
 	Leader(shard txnproto.ShardID) (txnproto.NodeID, bool)
 	// Pool is where messages come from.
 	Pool() *wire.Pool
@@ -83,7 +84,7 @@ type Config struct {
 	MPL        int      // requests that may be executing at once; 0: no limit
 	KeepPlace  bool     // a request that waits for its next attempt counts as executing
 	Retry      Retry
-	RPCTimeout time.Duration // how long a client waits for a node that is down
+	RPCTimeout time.Duration // how long a client waits for a silent node
 	PerClient  int           // closed loop: requests after which a client stops; 0: none
 	AtOnce     bool          // closed loop: all clients begin at the same moment, without thinking first
 	Total      int           // closed loop: requests of all clients together after which none begins; 0: no limit
@@ -107,8 +108,9 @@ type Clients struct {
 	seed       rng.Seed
 	sessions   []*session
 	backoffKey uint64
+	topology   topology.Cluster // set by DetectFailures
 
-	hThought, hRetry, hAdmitted, hStart, hArrive, hNoLeader, hSendLate, hTimeout, hCutOff event.HandlerID
+	hThought, hRetry, hAdmitted, hStart, hArrive, hNoLeader, hSendLate, hTimeout, hCutOff, hTick event.HandlerID
 
 	requests   uint64             // opened so far
 	txns       uint64             // attempts begun so far, and timestamps drawn from the counter beside
@@ -342,7 +344,8 @@ func (c *Clients) Deliver(m *wire.Message) {
 	c.pool.Free(m)
 }
 
-// NodeDown says that node answers nothing that has been asked of it so far.
+// NodeDown says that node has crashed, and with it the requests that it was executing. Without
+// DetectFailures, it also makes the calls to that node time out.
 func (c *Clients) NodeDown(node txnproto.NodeID) {
 	for _, s := range c.sessions {
 		s.router.onNodeDown(node)
@@ -351,7 +354,7 @@ func (c *Clients) NodeDown(node txnproto.NodeID) {
 
 // Unanswered says that m, a client's question or the answer to it, does not
 // arrive. If the client still waits for that, it waits for its timeout and then
-// goes on without. The caller keeps m.
+// goes on without. The caller keeps m. It has no effect after DetectFailures.
 func (c *Clients) Unanswered(m *wire.Message) { c.sessions[m.Tx.Client].router.onLost(m) }
 
 // Requests is how many requests have been opened; Ended how many have ended.

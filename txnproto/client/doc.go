@@ -9,6 +9,7 @@
 //	remote ←──→ router ←────────┘          committer: one commitStrategy per attempt
 //	               ↕ wire.Message          remote:    requests that run at a node
 //	             nodes                     router:    messages, leaders and timers
+//	                                       detector:  deadlines and keepalives, with faults
 //
 // Invariants: an attempt has one outcome, whoever asks and however often. The parts of a
 // committed request's latency sum to it. The messages of a request's first attempt do not

@@ -55,12 +55,13 @@ func (readValidation) start(s *session) {
 }
 
 func (readValidation) onReply(s *session, m *wire.Message) {
-	if !s.router.isCurrent(m) {
+	duplicate := s.detector != nil && m.Outcome == txnproto.Committed && s.branches.find(m.From) == nil
+	if !s.router.isCurrent(m) || duplicate {
 		return
 	}
 	if m.Outcome == txnproto.Committed && s.router.outstanding > 1 {
 		s.branches.remove(m.From)
-		s.router.countParallel(s.branches.list[0].node)
+		s.router.countParallel(m.From, s.branches.list[0].node)
 		return
 	}
 	s.router.stopWaiting()

@@ -10,7 +10,7 @@ import (
 //	client ── request ──> node: all attempts, as a client there would run them ── result ──> client
 //
 // The node uses the client's session; only the endpoint of its messages moves. If the node
-// crashes, its transactions are lost. The client times out, queries the outcome of a commit in
+// crashes or is cut off, its transactions are lost. The client times out, queries the outcome of a commit in
 // progress, and otherwise retries at another node. Its abort messages release what the
 // transaction held at the other shards.
 type remote struct {
@@ -55,6 +55,7 @@ func (r *remote) callNode(node txnproto.NodeID) {
 func (r *remote) onRequest(m *wire.Message) {
 	r.node = m.Node
 	r.s.router.moveTo(r.node)
+	r.s.detector.onHosted()
 	r.s.request.chargeTransit(m)
 	r.s.request.startNow()
 }
@@ -95,11 +96,12 @@ func (r *remote) onStatementResult() {
 // onStatement continues the transaction at the node.
 func (r *remote) onStatement(m *wire.Message) {
 	r.s.router.moveTo(r.node)
+	r.s.detector.onHosted()
 	r.s.attempt.chargeCall(m)
 	r.s.attempt.advance(nil)
 }
 
-// onHostDown handles the crash of the executing node.
+// onHostDown handles the loss of the executing node.
 func (r *remote) onHostDown() {
 	s, host := r.s, r.node
 	r.detach()

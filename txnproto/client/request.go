@@ -31,6 +31,7 @@ type request struct {
 	finishedTxns int                  // transactions committed, or rolled back by the program
 	lastAbort    txnproto.AbortReason // of the latest aborted attempt
 	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation; 0: none
+	parked       bool                 // its next attempt waits for the client's restart
 }
 
 // key identifies the request in random draws.
@@ -57,6 +58,10 @@ func (r *request) open(arrival event.Time) {
 // it. REQUIRES: the request is admitted.
 func (r *request) startAttempt() {
 	s := r.s
+	if s.detector.isDown() {
+		s.state, r.parked = stateAdmission, true
+		return
+	}
 	now := s.now()
 	r.parts[wire.PartAdmission] += now.Sub(r.queuedAt)
 	if s.c.cfg.AtNodes && !s.remote.active() {
@@ -69,6 +74,14 @@ func (r *request) startAttempt() {
 	s.tx.Attempt++
 	s.tx.ID = s.c.newTxnID()
 	s.attempt.start()
+}
+
+// unpark begins the attempt that was due while the client was dead.
+func (r *request) unpark() {
+	if r.parked && !r.s.c.closing {
+		r.parked = false
+		r.startAttempt()
+	}
 }
 
 // startNow begins the next attempt of a request that has kept its slot.

@@ -14,6 +14,7 @@ const leaderPoll = 5 * time.Millisecond
 
 // router is a session's only connection to the network. It looks up leaders, sends every
 // message, discards stale replies, dispatches the others to the roles, and owns the timers.
+// Under failure detection, the detector supplies its leaders and deadlines.
 //
 // A session has one call in flight, or several parallel calls that share a sequence number.
 type router struct {
@@ -28,18 +29,29 @@ type router struct {
 }
 
 // reset restarts the sequence numbers, for a new request or attempt.
-func (r *router) reset() { r.opSeq, r.minValidOpSeq, r.outstanding = 0, 0, 0 }
+func (r *router) reset() {
+	r.opSeq, r.minValidOpSeq, r.outstanding = 0, 0, 0
+	r.s.detector.cancelCalls()
+}
 
 // Routing.
 
-// leader returns the node that leads shard, or false if there is none.
+// leader returns the node that leads shard, or false if none is known.
 func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) {
+	if d := r.s.detector; d != nil {
+		return d.leaders.lookup(shard)
+	}
 	return r.s.c.cluster.Leader(shard)
 }
 
 // host returns the node that should execute the request under Config.AtNodes, or false if
 // none is up.
-func (r *router) host() (txnproto.NodeID, bool) { return r.s.c.cluster.HostOf(r.s.id) }
+func (r *router) host() (txnproto.NodeID, bool) {
+	if d := r.s.detector; d != nil {
+		return d.host(), true
+	}
+	return r.s.c.cluster.HostOf(r.s.id)
+}
 
 // moveTo makes node the endpoint of the session's messages; noNode means the client.
 func (r *router) moveTo(node txnproto.NodeID) { r.s.c.cluster.Place(r.s.id, node) }
@@ -47,7 +59,10 @@ func (r *router) moveTo(node txnproto.NodeID) { r.s.c.cluster.Place(r.s.id, node
 // Sending.
 
 // nextCall starts a new call. Replies to earlier calls are stale from now on.
-func (r *router) nextCall() { r.opSeq++ }
+func (r *router) nextCall() {
+	r.opSeq++
+	r.s.detector.cancelCalls()
+}
 
 // newMessage returns a message of the current attempt and call.
 func (r *router) newMessage(k wire.MsgKind, shard txnproto.ShardID, node txnproto.NodeID) *wire.Message {
@@ -66,6 +81,11 @@ func (r *router) newMessage(k wire.MsgKind, shard txnproto.ShardID, node txnprot
 // call sends m, which expects a reply, and returns its arrival time.
 func (r *router) call(m *wire.Message) event.Time {
 	r.waitNode, r.sentAt = m.Node, r.s.now()
+	if d := r.s.detector; d != nil && m.Kind == wire.MsgRequest {
+		d.expect(noShard)
+	} else if d != nil {
+		d.expect(m.Shard)
+	}
 	if r.s.c.cfg.Watcher != nil {
 		return r.sendWatched(m)
 	}
@@ -74,7 +94,20 @@ func (r *router) call(m *wire.Message) event.Time {
 
 // send sends m without waiting for a reply, and returns its arrival time. The cluster owns m
 // afterwards.
-func (r *router) send(m *wire.Message) event.Time { return r.s.c.cluster.FromClient(r.s.id, m) }
+func (r *router) send(m *wire.Message) event.Time {
+	s := r.s
+	if d := s.detector; d != nil {
+		toHost := m.Kind == wire.MsgRequest || m.Shard == noShard
+		if d.isDown() || d.dead && toHost {
+			s.c.pool.Free(m)
+			return event.Never
+		}
+		if !toHost {
+			m.LeaderTerm = d.leaders.entries[m.Shard].Term
+		}
+	}
+	return s.c.cluster.FromClient(s.id, m)
+}
 
 // sendWatched is separate from call because its copy of the message escapes to the heap.
 func (r *router) sendWatched(m *wire.Message) event.Time {
@@ -105,6 +138,13 @@ func (r *router) callOracle() {
 func (r *router) sendToClient(from txnproto.NodeID) {
 	r.nextCall()
 	r.waitNode, r.sentAt = noNode, r.s.now()
+	if d := r.s.detector; d != nil {
+		d.expect(noShard)
+	}
+	r.sendResult(from)
+}
+
+func (r *router) sendResult(from txnproto.NodeID) {
 	r.s.c.cluster.ToClient(r.s.id, r.newMessage(wire.MsgResult, 0, from))
 }
 
@@ -113,8 +153,11 @@ func (r *router) sendToClient(from txnproto.NodeID) {
 // addParallel counts the next message as one of several parallel calls.
 func (r *router) addParallel() { r.outstanding++ }
 
-// countParallel counts a reply that is not the last. The node next still owes one.
-func (r *router) countParallel(next txnproto.NodeID) {
+// countParallel counts the reply of shard, which is not the last. The node next still owes one.
+func (r *router) countParallel(shard txnproto.ShardID, next txnproto.NodeID) {
+	if d := r.s.detector; d != nil {
+		d.answered(shard)
+	}
 	r.outstanding--
 	r.waitNode = next
 }
@@ -123,7 +166,10 @@ func (r *router) countParallel(next txnproto.NodeID) {
 func (r *router) endParallel() { r.outstanding = 0 }
 
 // stopWaiting ends the current call, which then cannot time out.
-func (r *router) stopWaiting() { r.waitNode = noNode }
+func (r *router) stopWaiting() {
+	r.waitNode = noNode
+	r.s.detector.cancelCalls()
+}
 
 // waiting reports whether a node owes a reply.
 func (r *router) waiting() bool { return r.waitNode >= 0 }
@@ -160,6 +206,9 @@ func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
 // receive dispatches m to the role that waits for it, unless it is stale. The caller keeps m.
 func (r *router) receive(m *wire.Message) {
 	s := r.s
+	if s.detector != nil && !s.detector.accept(m) {
+		return
+	}
 	switch m.Kind {
 	case wire.MsgReply:
 		r.receiveReply(m)
@@ -189,6 +238,7 @@ func (r *router) receiveReply(m *wire.Message) {
 	s := r.s
 	switch {
 	case !r.isCurrent(m):
+	case s.detector != nil && !s.detector.answered(m.Shard):
 	case s.state == stateOp:
 		r.watch(m)
 		if r.outstanding > 1 && m.Reason == txnproto.NoReason {
@@ -207,7 +257,7 @@ func (r *router) receiveReply(m *wire.Message) {
 func (r *router) receiveRemote(m *wire.Message) {
 	s := r.s
 	switch {
-	case s.state == stateStatement && m.Tx.ID == s.tx.ID:
+	case s.state == stateStatement && r.isCurrent(m):
 		if m.Kind == wire.MsgResult {
 			s.remote.onStatementResult()
 			return
@@ -218,8 +268,11 @@ func (r *router) receiveRemote(m *wire.Message) {
 		// Stale. Requests that have not begun an attempt differ only in Tx.Request.
 	case m.Kind == wire.MsgResult:
 		if s.remote.returning() {
+			r.stopWaiting()
 			s.remote.onResult(m)
 		}
+	case s.remote.returning(): // the result was lost, and the client asks again
+		r.sendResult(m.Node)
 	case r.waiting() && !s.c.closing:
 		r.stopWaiting()
 		s.remote.onRequest(m)
@@ -288,14 +341,14 @@ func (r *router) onNodeDown(node txnproto.NodeID) {
 	switch {
 	case r.s.remote.runsAt(node):
 		r.s.remote.onHostDown()
-	case r.waitsFor(node):
+	case r.s.detector == nil && r.waitsFor(node):
 		r.armTimeout()
 	}
 }
 
 // onLost handles a call or reply that will not arrive.
 func (r *router) onLost(m *wire.Message) {
-	if r.waiting() && r.isCurrent(m) {
+	if r.s.detector == nil && r.waiting() && r.isCurrent(m) {
 		r.armTimeout()
 	}
 }
@@ -307,10 +360,15 @@ func (r *router) abandonCalls(host txnproto.NodeID) {
 	r.nextCall()
 	r.minValidOpSeq = r.opSeq
 	r.waitNode, r.sentAt = host, r.s.now()
+	if d := r.s.detector; d != nil {
+		d.orphan()
+		return
+	}
 	r.armTimeout()
 }
 
-// armTimeout schedules the timeout of the current call.
+// armTimeout schedules the timeout of the current call, for a Cluster that reports losses
+// instead of calling Clients.DetectFailures.
 func (r *router) armTimeout() {
 	c := r.s.c
 	c.loop.At(max(r.sentAt.Add(c.cfg.RPCTimeout), c.loop.Now()), c.hTimeout, r.timeoutToken())
@@ -324,9 +382,13 @@ func (r *router) timeoutToken() uint64 {
 
 // onTimeout gives up on the call that token identifies, if it is still unanswered.
 func (r *router) onTimeout(token uint64) {
-	if !r.waiting() || token != r.timeoutToken() {
-		return
+	if r.waiting() && token == r.timeoutToken() {
+		r.giveUp()
 	}
+}
+
+// giveUp handles the timeout of the current call.
+func (r *router) giveUp() {
 	r.stopWaiting()
 	switch s := r.s; s.state {
 	case stateOp:

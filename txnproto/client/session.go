@@ -54,6 +54,8 @@ type session struct {
 	commit  committer
 	remote  remote
 
+	detector *detector // nil without failure detection
+
 	// Components of attempt execution.
 	branches   branchSet
 	reads      readSet

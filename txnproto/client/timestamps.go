@@ -93,9 +93,16 @@ func (c *Clients) readingOf(ts txnproto.Timestamp) event.Time {
 	return event.Time(ts >> clientBits(len(c.sessions))).Add(-c.cfg.Stamping.Clocks.Bound() - 1)
 }
 
+// nodeClock reads a node's clock. A jump cannot take it below the earliest timestamp.
+func (c *Clients) nodeClock(n txnproto.NodeID) event.Time {
+	clocks := c.cfg.Stamping.NodeClocks
+	reading := clocks.Read(int(n), c.loop.Now()).Add(c.topology.Faults.ClockOffset(int(n)))
+	return max(reading, event.Time(-clocks.Bound()))
+}
+
 // NodeStamp draws a timestamp from a machine's clock, newer than met.
 func (c *Clients) NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.Timestamp {
-	reading := c.cfg.Stamping.NodeClocks.Read(int(n), c.loop.Now())
+	reading := c.nodeClock(n)
 	if met != 0 {
 		reading = max(reading, c.readingOf(met)+1)
 	}
@@ -105,7 +112,7 @@ func (c *Clients) NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.
 // Behind is about how long a machine's clock takes until it shows what a client's did
 // when it drew ts; 0 when it is past that.
 func (c *Clients) Behind(n txnproto.NodeID, ts txnproto.Timestamp) time.Duration {
-	return max(c.readingOf(ts).Sub(c.cfg.Stamping.NodeClocks.Read(int(n), c.loop.Now())), 0)
+	return max(c.readingOf(ts).Sub(c.nodeClock(n)), 0)
 }
 
 // NewTS draws a timestamp from the counter: newer than all drawn from it before.

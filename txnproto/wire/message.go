@@ -132,7 +132,7 @@ type Extra struct {
 	Ahead        []txnproto.Op     // at the lock point: the operations ahead whose locks are kept; see Growth
 	Participants []Participant
 	Puts         []txnproto.Put // of a vote or a pending commit, where the coordinator's log has all writes
-	Term         uint64         // of the leader that recovers: recover, pending, recovered; or that a sequencer's input is sent to
+	Term         uint64         // of the leader that recovers: recover, pending, recovered
 	Link         Link           // of probes and control messages, under failure detection
 	Control      txnproto.PeerMessage
 	Batch        *txnproto.Batch // of a control message that has one; of Sequence: the attempt and its claims; kept for reuse
@@ -142,8 +142,10 @@ type Extra struct {
 type Link struct {
 	Term    uint32 // the sender's
 	Serving bool   // the sender has finished its handover
-	// Seq numbers a control message from 1. In a probe reply it acknowledges all up to there.
+	Greeted bool   // in a probe reply: the sender knows that the receiver serves
+	// Seq numbers a control message from 1. A probe carries the highest sent, and its reply echoes it.
 	Seq uint64
+	Ack uint64 // in a probe reply: all control messages up to here have arrived
 }
 
 // reset empties x, whose slices and batch keep their memory.

@@ -1,0 +1,101 @@
+package nodes
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/sim/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// channel carries controllers' messages between two leaders, once and in order, over a network
+// that drops, duplicates and reorders them. It lasts as long as both terms; when either ends,
+// the surviving controller is told by txnproto.Messenger.PeerReset. So a deadlock detector or a
+// sequencer never sees a gap that it is not told about.
+//
+// Probes carry the highest sequence number sent, and their replies the highest received without
+// a gap. The messages in between are retransmitted.
+type channel struct {
+	term uint32 // the peer's; 0: no serving leader is known yet, and messages wait for one
+	node txnproto.NodeID
+
+	sent    uint64
+	unacked []*wire.Message // by Link.Seq
+	copies  uint64          // transmissions so far; seeds their keys
+
+	received uint64
+	early    []*wire.Message // beyond a gap, by Link.Seq
+}
+
+// connect binds the channel to a leader of the peer, and reports whether it replaces one.
+func (ch *channel) connect(r *router, term uint32, node txnproto.NodeID) (replaces bool) {
+	if replaces = ch.term != 0; replaces {
+		ch.reset(&r.c.pool)
+	}
+	ch.term, ch.node = term, node
+	ch.retransmit(r, ch.sent)
+	return replaces
+}
+
+func (ch *channel) reset(pool *wire.Pool) {
+	for _, m := range slices.Concat(ch.unacked, ch.early) {
+		pool.Free(m)
+	}
+	*ch = channel{}
+}
+
+// send keeps m until it is acknowledged.
+func (ch *channel) send(r *router, m *wire.Message) {
+	ch.sent++
+	m.Link.Seq = ch.sent
+	ch.unacked = append(ch.unacked, m)
+	if ch.term != 0 {
+		ch.transmit(r, m)
+	}
+}
+
+func (ch *channel) transmit(r *router, m *wire.Message) {
+	ch.copies++
+	m = r.c.pool.Clone(m)
+	m.LeaderTerm, m.Key = ch.term, rng.Hash(m.Key, ch.copies)
+	r.toNode(ch.node, m)
+}
+
+// retransmit sends the unacknowledged messages up to seq.
+func (ch *channel) retransmit(r *router, seq uint64) {
+	for _, m := range ch.unacked {
+		if m.Link.Seq > seq {
+			return
+		}
+		ch.transmit(r, m)
+	}
+}
+
+// onAck handles the reply to a probe that was sent after message seq.
+func (ch *channel) onAck(r *router, ack, seq uint64) {
+	n := 0
+	for ; n < len(ch.unacked) && ch.unacked[n].Link.Seq <= ack; n++ {
+		r.c.pool.Free(ch.unacked[n])
+	}
+	ch.unacked = slices.Delete(ch.unacked, 0, n)
+	ch.retransmit(r, seq)
+}
+
+// receive queues m for the node's CPU once all earlier messages are.
+func (ch *channel) receive(n *Node, m *wire.Message) {
+	at, duplicate := slices.BinarySearchFunc(ch.early, m.Link.Seq, func(e *wire.Message, seq uint64) int {
+		return cmp.Compare(e.Link.Seq, seq)
+	})
+	if duplicate || m.Link.Seq <= ch.received {
+		n.c.pool.Free(m)
+		return
+	}
+	ch.early = slices.Insert(ch.early, at, m)
+	next := 0
+	for ; next < len(ch.early) && ch.early[next].Link.Seq == ch.received+1; next++ {
+		ch.received++
+		n.begin(ch.early[next])
+	}
+	ch.early = slices.Delete(ch.early, 0, next)
+}

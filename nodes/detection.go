@@ -1,0 +1,120 @@
+package nodes
+
+import (
+	"interleave/internal/topology"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// Failure detection. Without it leaders never change, so everyone routes by the initial
+// configuration and no timer runs. With it, nodes and clients know only what messages tell them:
+//
+//	client ── keepalive ──► leader    sessionTable: duplicates, progress, expiry
+//	leader ──── probe ────► leader    peerTable: routing, timeouts, reliable channels
+//	leader ── heartbeat ──► follower  the replication: elections and leases
+//
+// A crash is not announced to anyone. It is detected like a partition.
+
+// detectingClients are Clients that can detect failures by themselves.
+type detectingClients interface {
+	DetectFailures(topology.Cluster)
+}
+
+// DetectFailures starts heartbeats, keepalives and timeouts, and keeps them on. Call it before
+// injecting a fault; Crash does so itself.
+func (c *Cluster) DetectFailures() {
+	if c.detecting {
+		return
+	}
+	c.detecting = true
+	leaders := make([]topology.Leader, c.cfg.Shards)
+	for s, h := range c.hosts {
+		if h != nil {
+			leaders[s] = h.lead.name()
+		}
+	}
+	for _, h := range c.hosts {
+		if h == nil {
+			continue
+		}
+		for s, leader := range leaders {
+			if leader.Term != 0 {
+				h.lead.peers.configure(txnproto.ShardID(s), leader)
+			}
+		}
+		h.lead.wake()
+	}
+	if r, ok := c.repl.(interface{ DetectFailures() }); ok {
+		r.DetectFailures()
+	}
+	if c.keepalives = c.detectingClients != nil; c.keepalives {
+		c.detectingClients.DetectFailures(topology.Cluster{
+			Nodes: len(c.nodes), Replicas: c.replicas, Leaders: leaders, Home: c.homeShard, Faults: c.cfg.Faults,
+		})
+	}
+}
+
+// intercept handles the messages of failure detection, which use no CPU, and filters the others.
+// It reports whether it has consumed m.
+func (n *Node) intercept(m *wire.Message) bool {
+	switch {
+	case m.Kind == wire.MsgKeepalive:
+		n.onKeepalive(m)
+	case m.Kind == wire.MsgProbe || m.Kind == wire.MsgProbeReply:
+		n.onProbe(m)
+	case m.LeaderTerm == 0: // between shards, and idempotent
+		return false
+	case n.addressee(m) == nil:
+		n.notLeader(m)
+	case m.Kind == wire.MsgControl:
+		n.leaderships[m.Shard].peers.onControl(m)
+	case n.leads(m.Shard).sessions.admit(m):
+		return false
+	default:
+		n.c.pool.Free(m)
+	}
+	return true
+}
+
+// onKeepalive reuses m as its reply. A keepalive without a shard only asks whether the node is up.
+func (n *Node) onKeepalive(m *wire.Message) {
+	m.Kind = wire.MsgKeepaliveReply
+	if m.Shard >= 0 {
+		if h := n.leads(m.Shard); h != nil {
+			m.Busy, m.LeaderTerm = h.sessions.onKeepalive(m), uint32(h.term)
+		} else {
+			n.redirect(m)
+		}
+	}
+	n.router.toClient(m)
+}
+
+func (n *Node) onProbe(m *wire.Message) {
+	switch l := n.leaderships[m.Shard]; {
+	case m.From == m.Shard:
+		if m.Link.Term > n.hints[m.Shard].Term {
+			n.hints[m.Shard] = topology.Leader{Node: m.Peer, Term: m.Link.Term}
+		}
+	case l == nil:
+	case m.Kind == wire.MsgProbe:
+		l.peers.onProbe(m)
+		return
+	default:
+		l.peers.onProbeReply(m)
+	}
+	n.c.pool.Free(m)
+}
+
+// announce tells the shard's replicas where to redirect clients. It is not repeated: a client
+// without a hint asks all replicas.
+func (n *Node) announce(l *leadership) {
+	for _, to := range n.c.replicas[l.shard] {
+		n.router.toNode(to, l.peers.newProbe(l.shard))
+	}
+}
+
+// redirect adds the newest leader that this node knows of to an answer.
+func (n *Node) redirect(m *wire.Message) {
+	hint := n.hints[m.Shard]
+	m.Redirect, m.Peer, m.LeaderTerm = true, hint.Node, hint.Term
+}

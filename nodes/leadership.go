@@ -1,0 +1,155 @@
+package nodes
+
+import (
+	"fmt"
+
+	"interleave/internal/topology"
+	"interleave/sim/event"
+	"interleave/txnproto"
+)
+
+// leadership is one term of a shard at one node, from its election until it steps down:
+//
+//	elected ─► handover (if needed) ─► host serves ─► lease expires, higher term or crash
+//
+// The replication ends it when its lease expires, so a host only runs under a valid lease. Two
+// nodes can both believe that they lead a shard: a paused one finds out only when it resumes.
+type leadership struct {
+	c     *Cluster
+	node  *Node
+	shard txnproto.ShardID
+	term  uint64
+
+	router   router
+	peers    peerTable
+	handover *handover // nil once it serves
+	host     *Host     // nil until then
+
+	hTick   event.HandlerID
+	ticking bool
+	ended   bool
+}
+
+// Intervals, in ticks of a quarter of the RPC timeout. Counting ticks instead of reading a clock
+// keeps a paused node from blaming its own pause on others.
+const (
+	// retryTicks is the age at which an unanswered prepare, decision or query is repeated.
+	retryTicks = 2
+	// timeoutTicks of unanswered probes make a peer unreachable.
+	timeoutTicks = topology.TicksPerTimeout
+	// expiryTicks without a message from its client abort an unprepared branch. A client that
+	// is merely cut off has given up by then.
+	expiryTicks = 2 * timeoutTicks
+)
+
+// Lead implements ReplicationHost.
+func (c *Cluster) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
+	node := c.nodes[n]
+	if node.leaderships[s] != nil {
+		panic(fmt.Sprintf("nodes: at %v: %v leads %v twice", c.loop.Now(), n, s))
+	}
+	l := &leadership{c: c, node: node, shard: s, term: term}
+	l.router = router{c: c, node: node, lead: l}
+	l.peers = newPeerTable(l)
+	l.hTick = l.register("leader.tick", l.tick)
+	node.leaderships[s] = l
+
+	first := !c.led[s]
+	c.led[s] = true
+	promises := c.strategy.votesCarryWrites() || !c.cfg.Protocol.DropReadOnly
+	if promises && !first && c.cfg.Shards > 1 {
+		l.handover = newHandover(l)
+		l.peers.greetAll()
+		return
+	}
+	l.serve(nil)
+}
+
+// Lost implements ReplicationHost.
+func (c *Cluster) Lost(s txnproto.ShardID, n txnproto.NodeID) {
+	l := c.nodes[n].leaderships[s]
+	if l == nil {
+		return
+	}
+	c.DetectFailures()
+	c.nodes[n].leaderships[s], l.ended = nil, true
+	l.peers.close()
+	if l.host == nil {
+		return
+	}
+	if c.hosts[s] == l.host {
+		c.hosts[s] = nil
+	}
+	l.host.stop()
+}
+
+// serve starts the host. pending are the commits that other shards reported in the handover.
+func (l *leadership) serve(pending []pendingCommit) {
+	c := l.c
+	h := newHost(l)
+	l.handover, l.host = nil, h
+	if old := c.hosts[l.shard]; old == nil || old.term < l.term {
+		c.hosts[l.shard] = h
+	}
+	h.recovery.takeOver(pending)
+	if c.detecting {
+		l.node.announce(l)
+		l.peers.greetAll()
+		return
+	}
+	// The first leaders know each other from the cluster's configuration.
+	for _, o := range c.hosts {
+		if o != nil && o != h {
+			o.recovery.resetPeer(l.shard)
+		}
+	}
+}
+
+// register adds an event handler, named after the shard and the term, that waits while the node
+// is paused.
+func (l *leadership) register(name string, fn func(uint64)) event.HandlerID {
+	return l.c.handleAt(fmt.Sprintf("%s/s%d/%d", name, l.shard+1, l.term), func(uint64) txnproto.NodeID { return l.node.id }, fn)
+}
+
+// wake starts the ticks. They stop when nothing awaits an answer, so an idle cluster is silent.
+func (l *leadership) wake() {
+	if l.c.detecting && !l.ticking {
+		l.ticking = true
+		l.c.loop.After(topology.Tick(l.c.cfg.RPCTimeout), l.hTick, 0)
+	}
+}
+
+// tick repeats what is overdue and expires what is abandoned.
+func (l *leadership) tick(uint64) {
+	if l.ended {
+		return
+	}
+	if l.host != nil {
+		l.host.tick()
+	} else {
+		l.handover.tick()
+	}
+	l.ticking = false
+	if probing := l.peers.tick(); probing || l.host == nil || !l.host.idle() || !l.host.sessions.idle() {
+		l.wake()
+	}
+}
+
+// onPeerElected is called when peer has a leader that was not known before.
+func (l *leadership) onPeerElected(peer txnproto.ShardID) {
+	if l.handover != nil {
+		l.handover.query(peer)
+	}
+}
+
+// onPeerServing is called when a leader of peer is first known to serve. replaces says that
+// messages were exchanged with an earlier one.
+func (l *leadership) onPeerServing(peer txnproto.ShardID, replaces bool) {
+	if l.host == nil {
+		return
+	}
+	if replaces {
+		l.host.recovery.resetPeer(peer)
+	}
+	l.c.strategy.resend(l.host, peer)
+}

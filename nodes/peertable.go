@@ -1,0 +1,169 @@
+package nodes
+
+import (
+	"interleave/internal/topology"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// peerTable is what a leader knows about the leaders of the other shards. It learns only from
+// probes and their replies. A leader probes a peer until the peer knows of it, and whenever an
+// answer from that peer is overdue. If the cached leader is silent, probes go to all of the
+// shard's replicas.
+type peerTable struct {
+	l      *leadership
+	peers  []peer // by shard
+	probes uint64 // sent so far; seeds their keys
+}
+
+type peer struct {
+	leader  topology.Leader // the newest known, which may still be in its handover
+	channel channel         // to the newest leader known to serve
+	greeted bool            // that leader knows that this one serves
+	wanted  bool            // an answer is overdue
+	silence int             // probes since the last reply
+}
+
+func newPeerTable(l *leadership) peerTable {
+	t := peerTable{l: l, peers: make([]peer, l.c.cfg.Shards)}
+	t.configure(l.shard, l.name())
+	return t
+}
+
+// name identifies l in messages.
+func (l *leadership) name() topology.Leader {
+	return topology.Leader{Node: l.node.id, Term: uint32(l.term)}
+}
+
+// configure records a leader that is known without a probe.
+func (t *peerTable) configure(s txnproto.ShardID, leader topology.Leader) {
+	t.peers[s] = peer{leader: leader, channel: channel{term: leader.Term, node: leader.Node}, greeted: true}
+}
+
+// reachable reports whether s has answered within the RPC timeout, if it was probed.
+func (t *peerTable) reachable(s txnproto.ShardID) bool { return t.peers[s].silence <= timeoutTicks }
+
+// want has s probed with the current tick.
+func (t *peerTable) want(s txnproto.ShardID) { t.peers[s].wanted = true }
+
+// greetAll announces a leader that was elected, or has begun to serve.
+func (t *peerTable) greetAll() {
+	for s := range txnproto.ShardID(len(t.peers)) {
+		if s == t.l.shard {
+			continue
+		}
+		t.peers[s].greeted = false
+		t.probe(s)
+		if t.peers[s].channel.term != 0 { // learned during the handover
+			t.l.onPeerServing(s, false)
+		}
+	}
+	t.l.wake()
+}
+
+// tick probes the peers that owe an answer, and reports whether there are any.
+func (t *peerTable) tick() (probing bool) {
+	for s := range t.peers {
+		p := &t.peers[s]
+		if p.wanted || !p.greeted || p.silence > 0 || len(p.channel.unacked) > 0 {
+			t.probe(txnproto.ShardID(s))
+			probing = true
+		}
+		p.wanted = false
+	}
+	return probing
+}
+
+func (t *peerTable) probe(s txnproto.ShardID) {
+	p := &t.peers[s]
+	for _, to := range t.l.c.replicas[s] {
+		if p.leader.Term == 0 || p.silence >= retryTicks || to == p.leader.Node {
+			m := t.newProbe(s)
+			m.Link.Seq = p.channel.sent
+			t.l.router.toNode(to, m)
+		}
+	}
+	p.silence++
+}
+
+// newProbe returns a probe for the leader of s.
+func (t *peerTable) newProbe(s txnproto.ShardID) *wire.Message {
+	l := t.l
+	m := l.c.pool.New(wire.MsgProbe)
+	t.probes++
+	m.Shard, m.From, m.Link = s, l.shard, t.header()
+	m.Key = rng.Hash(l.term<<16|uint64(l.shard), t.probes)
+	return m
+}
+
+func (t *peerTable) header() wire.Link {
+	return wire.Link{Term: uint32(t.l.term), Serving: t.l.host != nil}
+}
+
+// learn updates the table from the header of a peer's message.
+func (t *peerTable) learn(m *wire.Message) *peer {
+	p := &t.peers[m.From]
+	if m.Link.Term > p.leader.Term {
+		p.leader, p.greeted = topology.Leader{Node: m.Peer, Term: m.Link.Term}, false
+		t.l.wake()
+		t.l.onPeerElected(m.From)
+	}
+	if m.Link.Serving && m.Link.Term == p.leader.Term && m.Link.Term > p.channel.term {
+		replaces := p.channel.connect(&t.l.router, m.Link.Term, p.leader.Node)
+		t.l.onPeerServing(m.From, replaces)
+	}
+	return p
+}
+
+// onProbe reuses a probe as its reply.
+func (t *peerTable) onProbe(m *wire.Message) {
+	p, asked := t.learn(m), m.Link
+	m.Kind, m.Shard, m.From, m.LeaderTerm = wire.MsgProbeReply, m.From, m.Shard, asked.Term
+	m.Link = t.header()
+	if p.channel.term == asked.Term {
+		m.Link.Greeted, m.Link.Seq, m.Link.Ack = true, asked.Seq, p.channel.received
+	}
+	t.l.router.toNode(m.Peer, m)
+}
+
+func (t *peerTable) onProbeReply(m *wire.Message) {
+	p := t.learn(m)
+	if m.Link.Term != p.leader.Term || m.LeaderTerm != uint32(t.l.term) {
+		return
+	}
+	p.silence = 0
+	p.greeted = p.greeted || m.Link.Greeted
+	if m.Link.Greeted && m.Link.Term == p.channel.term {
+		p.channel.onAck(&t.l.router, m.Link.Ack, m.Link.Seq)
+	}
+}
+
+// sendControl sends a controller's message, which must arrive once and in order.
+func (t *peerTable) sendControl(m *wire.Message) {
+	m.Link = wire.Link{Term: uint32(t.l.term), Serving: true} // even from the controller's constructor
+	t.peers[m.Shard].channel.send(&t.l.router, m)
+	t.l.wake()
+}
+
+// onControl takes a controller's message off the network.
+func (t *peerTable) onControl(m *wire.Message) {
+	if p := t.learn(m); m.Link.Term == p.channel.term {
+		p.channel.receive(t.l.node, m)
+		return
+	}
+	t.l.c.pool.Free(m)
+}
+
+// isStale reports whether control message m is from a leader that was replaced while m waited
+// for the CPU.
+func (t *peerTable) isStale(m *wire.Message) bool {
+	return m.Link.Seq != 0 && m.Link.Term != t.peers[m.From].channel.term
+}
+
+// close releases the buffered messages at the end of the leadership.
+func (t *peerTable) close() {
+	for s := range t.peers {
+		t.peers[s].channel.reset(&t.l.c.pool)
+	}
+}

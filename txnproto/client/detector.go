@@ -1,0 +1,279 @@
+package client
+
+import (
+	"slices"
+
+	"interleave/internal/topology"
+	"interleave/sim/event"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// detector is a session's failure detector. Every call has a deadline, one RPC timeout after it
+// is sent. A call may also be blocked on a lock for much longer, so the session sends keepalives
+// to the shards of its attempt. They keep its branches from expiring, and a leader that replies
+// that the call is in progress extends the deadline. A lost operation or reply is not repeated:
+// it aborts the attempt, like a broken connection.
+//
+// Under Config.AtNodes the client also watches the node that executes its request, and takes
+// the request back when that node is silent.
+type detector struct {
+	s       *session
+	leaders leaderCache
+
+	calls      []pendingCall // of the current sequence number
+	ticking    bool
+	keepalives uint64 // sent so far; seeds their keys
+	orphaned   bool   // the node that executed the attempt is gone, so no keepalives are sent
+
+	hostDeadline event.Time // for a reply from the executing node
+	skippedHosts int        // nodes passed over, from the preferred one, because they were silent
+
+	dead bool // the client's process is down
+}
+
+// pendingCall is an unanswered message to a shard, or to noShard for the executing node.
+type pendingCall struct {
+	shard    txnproto.ShardID
+	deadline event.Time
+}
+
+const noShard txnproto.ShardID = -1
+
+// DetectFailures makes the clients rely on messages and timeouts instead of Cluster.Leader,
+// Cluster.HostOf and Unanswered. A nodes.Cluster calls it.
+func (c *Clients) DetectFailures(t topology.Cluster) {
+	c.topology = t
+	c.hTick = c.loop.Handle("client.tick", func(i uint64) { c.sessions[i].detector.tick() })
+	for _, s := range c.sessions {
+		s.detector = &detector{s: s, leaders: newLeaderCache(s, t.Leaders)}
+		s.detector.adoptCalls()
+	}
+}
+
+// Kill stops a client's process until Revive. It forgets its attempt without telling the shards,
+// unless it has asked to commit: then it queries the outcome after the restart, as a client with
+// a durable request log does. A request that executes at a node continues there.
+// REQUIRES: DetectFailures was called.
+func (c *Clients) Kill(id txnproto.ClientID) {
+	s := c.sessions[id]
+	s.detector.dead = true
+	if !s.remote.active() {
+		s.attempt.onKilled(txnproto.RPCTimeout)
+	}
+}
+
+// Revive restarts a client that Kill has stopped.
+func (c *Clients) Revive(id txnproto.ClientID) {
+	c.sessions[id].detector.dead = false
+	c.sessions[id].request.unpark()
+}
+
+// adoptCalls gives deadlines to the calls that are in flight when detection starts.
+func (d *detector) adoptCalls() {
+	s := d.s
+	switch {
+	case s.state == stateInTransit || s.state == stateStatement:
+		d.expect(noShard)
+	case !s.router.waiting():
+	case s.router.outstanding > 0:
+		for i := range s.branches.list {
+			d.expect(s.branches.list[i].Shard)
+		}
+	case s.state == stateCommit:
+		d.expect(s.branches.list[0].Shard)
+	default:
+		d.expect(s.attempt.shard)
+	}
+	d.hostDeadline = d.deadline()
+	d.wake()
+}
+
+func (d *detector) deadline() event.Time { return d.s.now().Add(d.s.c.cfg.RPCTimeout) }
+
+// expect arms the deadline of a call that is sent now.
+func (d *detector) expect(shard txnproto.ShardID) {
+	d.calls = append(d.calls, pendingCall{shard, d.deadline()})
+	d.orphaned = false
+	d.wake()
+}
+
+// answered removes the call to shard and reports whether it was pending, which it is not for a
+// duplicate reply.
+func (d *detector) answered(shard txnproto.ShardID) bool {
+	n := len(d.calls)
+	d.calls = slices.DeleteFunc(d.calls, func(c pendingCall) bool { return c.shard == shard })
+	return len(d.calls) < n
+}
+
+// cancelCalls removes all deadlines. d may be nil.
+func (d *detector) cancelCalls() {
+	if d != nil {
+		d.calls = d.calls[:0]
+	}
+}
+
+// isDown reports whether the session is at a client that is dead. d may be nil.
+func (d *detector) isDown() bool { return d != nil && d.dead && !d.s.remote.active() }
+
+// wake schedules a tick, unless one is pending or the session needs none.
+func (d *detector) wake() {
+	s := d.s
+	active := s.state.inAttempt() || s.state == stateInTransit || s.state != stateIdle && s.remote.active()
+	if d.ticking || !active {
+		return
+	}
+	at := s.now().Add(topology.Tick(s.c.cfg.RPCTimeout))
+	for _, c := range d.calls {
+		at = max(min(at, c.deadline), s.now())
+	}
+	d.ticking = true
+	s.c.loop.At(at, s.c.hTick, uint64(s.id))
+}
+
+func (d *detector) tick() {
+	s := d.s
+	if d.dead {
+		d.hostDeadline = d.deadline()
+	}
+	switch {
+	case s.state == stateIdle:
+		d.cancelCalls()
+	case s.remote.active() && s.now() >= d.hostDeadline:
+		d.takeOver()
+	case slices.ContainsFunc(d.calls, func(c pendingCall) bool { return c.deadline <= s.now() }):
+		d.expire()
+	default:
+		d.sendKeepalives()
+	}
+	d.ticking = false
+	d.wake()
+}
+
+// expire handles a missed deadline.
+func (d *detector) expire() {
+	s := d.s
+	switch s.state {
+	case stateStatement:
+		d.takeOver()
+	case stateInTransit:
+		// The same sequence number: whichever copy arrives first executes, or fetches the result.
+		d.skippedHosts++
+		d.cancelCalls()
+		d.expect(noShard)
+		s.router.send(s.router.newMessage(wire.MsgRequest, 0, d.host()))
+	default:
+		for _, c := range d.calls {
+			if c.shard == noShard {
+				d.skippedHosts++
+			} else if c.deadline <= s.now() {
+				d.leaders.suspect(c.shard)
+			}
+		}
+		s.router.giveUp()
+	}
+}
+
+// takeOver moves the request from a silent node back to the client. It is assumed that the node,
+// which has not heard from the client either, stops executing it by then.
+func (d *detector) takeOver() {
+	d.skippedHosts++
+	d.s.remote.onHostDown()
+	d.s.router.giveUp()
+}
+
+// orphan makes the client time out on the node that was executing its attempt.
+func (d *detector) orphan() {
+	d.expect(noShard)
+	d.orphaned = true
+}
+
+func (d *detector) sendKeepalives() {
+	s := d.s
+	young := func(since event.Time) bool { return s.now().Sub(since) < topology.Tick(s.c.cfg.RPCTimeout)/2 }
+	if s.remote.active() && !young(s.request.arrival) {
+		s.router.send(d.newKeepalive(noShard, s.remote.node))
+	}
+	if !s.state.inAttempt() || d.orphaned || young(s.attempt.begin) {
+		return
+	}
+	for i := range s.branches.list {
+		d.keepAlive(s.branches.list[i].Shard)
+	}
+	for _, c := range d.calls {
+		if c.shard != noShard && s.branches.find(c.shard) == nil { // reconnaissance has no branch
+			d.keepAlive(c.shard)
+		}
+	}
+}
+
+func (d *detector) keepAlive(shard txnproto.ShardID) {
+	node, _ := d.leaders.lookup(shard)
+	d.s.router.send(d.newKeepalive(shard, node))
+}
+
+func (d *detector) newKeepalive(shard txnproto.ShardID, node txnproto.NodeID) *wire.Message {
+	m := d.s.router.newMessage(wire.MsgKeepalive, shard, node)
+	d.keepalives++
+	m.Key = rng.Hash(uint64(d.s.id), d.keepalives)
+	return m
+}
+
+// accept learns from m, and reports whether the router should dispatch it.
+func (d *detector) accept(m *wire.Message) bool {
+	s := d.s
+	fromHost := m.Kind == wire.MsgResult || m.Kind == wire.MsgKeepaliveReply && m.Shard == noShard
+	switch {
+	case m.Kind == wire.MsgRequest: // arrives at a node
+		return true
+	case d.isDown() || d.dead && fromHost:
+		return false
+	case m.Kind != wire.MsgKeepaliveReply:
+		if m.Redirect {
+			d.leaders.learn(m)
+		}
+		return true
+	case fromHost:
+		if s.remote.runsAt(m.Node) {
+			d.hostDeadline = d.deadline()
+		}
+		if m.Node == d.preferredHost() {
+			d.skippedHosts = 0
+		}
+		return false
+	}
+	d.leaders.learn(m)
+	for i := range d.calls {
+		if d.calls[i].shard == m.Shard && m.Busy && s.router.isCurrent(m) {
+			d.calls[i].deadline = d.deadline()
+		}
+	}
+	return false
+}
+
+// preferredHost is the leader of the client's home shard, or else a node chosen by its number.
+func (d *detector) preferredHost() txnproto.NodeID {
+	s := d.s
+	if shard, ok := s.c.topology.Home(s.id); ok {
+		return d.leaders.entries[shard].Node
+	}
+	return txnproto.NodeID(int(s.id) % s.c.topology.Nodes)
+}
+
+// host returns the node to submit the request to. If that is not the preferred node, it also
+// asks whether that one is back.
+func (d *detector) host() txnproto.NodeID {
+	s, preferred := d.s, d.preferredHost()
+	if d.skippedHosts %= s.c.topology.Nodes; d.skippedHosts > 0 {
+		s.router.send(d.newKeepalive(noShard, preferred))
+	}
+	return txnproto.NodeID((int(preferred) + d.skippedHosts) % s.c.topology.Nodes)
+}
+
+// onHosted is called when the request or a statement has reached its executing node.
+func (d *detector) onHosted() {
+	if d != nil {
+		d.hostDeadline = d.deadline()
+	}
+}
