@@ -64,6 +64,8 @@ var values = map[string]value{
 	"latency":     {run: func(r *reports.Result) string { return fmt.Sprintf("%.1f", float64(r.Latency.MeanNS)/1e6) }},
 	"fsyncs":      {run: func(r *reports.Result) string { return fmt.Sprint(r.Resources.Fsyncs) }},
 	"escalations": {run: func(r *reports.Result) string { return fmt.Sprint(r.ProtocolExtra["escalations"]) }},
+	"unavailable": {run: unavailableTime},
+	"failover":    {run: failoverTimes},
 }
 
 const (
@@ -73,6 +75,26 @@ const (
 
 func list(items []string) string  { return cmp.Or(strings.Join(items, ", "), none) }
 func lines(items []string) string { return cmp.Or(strings.Join(items, "\n"), none) }
+
+func milliseconds(ns int64) string { return fmt.Sprintf("%.0f", float64(ns)/1e6) }
+
+func unavailableTime(r *reports.Result) string {
+	if !r.Faulted() {
+		return notApplicable
+	}
+	return milliseconds(r.Availability.UnavailableNS)
+}
+
+func failoverTimes(r *reports.Result) string {
+	if !r.Faulted() {
+		return notApplicable
+	}
+	var times []string
+	for _, f := range r.Availability.Failovers {
+		times = append(times, milliseconds(f.DurationNS))
+	}
+	return list(times)
+}
 
 // summary describes a case of any kind in one cell.
 func summary(o *Outcome, _ string) string {
