@@ -28,6 +28,10 @@ func WriteAnswer(w io.Writer, results []*Result, width int) error {
 	results = printable(results)
 	a := newAnswer(results)
 	a.width, a.style = max(width, Width), layout.StylerFor(w)
+	if slices.ContainsFunc(a.scenes, scene.faulted) {
+		_, err := io.WriteString(w, a.faultSummary())
+		return err
+	}
 	heading, failures := a.heading(), a.failures()
 	remarks := func(level detail) string { return a.remarks(failures == "", level) }
 	body := a.body(answerLines - strings.Count(heading+remarks(briefAll), "\n") - 2) // blank lines
@@ -90,6 +94,7 @@ type contestant struct {
 var tuning = []string{"param", "retry"}
 
 func newAnswer(results []*Result) *answer {
+	results = withLosses(results)
 	a := &answer{comparison: *newComparison(results)}
 	if finished, cut := Finished(results); len(finished) > 0 {
 		a.results, a.cut = finished, cut
@@ -286,8 +291,9 @@ func winner(all []contestant) string {
 	return all[0].name
 }
 
-// heading says which settings the runs share, and whether the isolation check passed.
-func (a *answer) heading() string {
+// heading says which settings the runs share, and whether the isolation check passed. It
+// leaves out the settings that are shown elsewhere.
+func (a *answer) heading(elsewhere ...string) string {
 	get := func(name string) string { v, _ := a.shared(name); return v }
 	parts := []string{get("workload")}
 	if d := distributionLabel(a.results[0]); !a.skews && d != "" {
@@ -305,7 +311,7 @@ func (a *answer) heading() string {
 		replication = "unreplicated"
 	}
 	parts = append(parts, replication, network)
-	parts = append(parts, a.changed("workload", "clients", "replication", "network")...)
+	parts = append(parts, a.changed(append(elsewhere, "workload", "clients", "replication", "network")...)...)
 	parts = append(parts, a.seeds(), a.missing())
 	text := wrap(listed(parts), a.width, "  ")
 	if !a.kept() {
@@ -410,6 +416,12 @@ func (a *answer) remarks(notes bool, level detail) string {
 	if s := a.manyAttempts(); s != "" {
 		b.WriteString(a.wrap(s))
 	}
+	return b.String() + a.closingRemarks(notes, level)
+}
+
+// closingRemarks are the caveats, the first note and the ways to see more.
+func (a *answer) closingRemarks(notes bool, level detail) string {
+	var b strings.Builder
 	if notes {
 		b.WriteString(a.prose(caveats(a.notes())))
 	}

@@ -38,10 +38,13 @@ type Availability struct {
 	Baseline float64 `json:"baseline_throughput"`
 
 	Failovers []Failover `json:"failovers"`
+	// ElectionTimeoutNS is the setting in effect. Each timeout is drawn from 1 to 2 times this.
+	ElectionTimeoutNS int64 `json:"election_timeout_ns"`
 
 	// ThroughputLost is 1 minus the ratio of the throughput to that of the same run without faults.
 	// It depends on another run, so only this package's writers set it, in their output.
 	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
+	faultFree      float64  // the throughput of that run
 }
 
 // Fault is one fault that was injected.
@@ -50,6 +53,14 @@ type Fault struct {
 	Targets string `json:"targets"` // with roles such as leader0 resolved
 	FromNS  int64  `json:"from_ns"`
 	ToNS    int64  `json:"to_ns"` // when it healed, or the end of the window
+}
+
+// label is the name, with the resolved targets if they add to it.
+func (f *Fault) label() string {
+	if strings.HasSuffix(f.Name, ":"+f.Targets) {
+		return f.Name
+	}
+	return f.Name + " (" + f.Targets + ")"
 }
 
 // Outage is a period in which clients waited for a shard that completed no transaction.
@@ -80,20 +91,8 @@ func (r *Result) SetAvailability(a *Availability) {
 // Faulted reports whether a fault was injected during the run.
 func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
 
-// longestFailover returns the duration of the slowest leader change, 0 if there was none.
-func (a *Availability) longestFailover() (ns int64) {
-	for _, f := range a.Failovers {
-		ns = max(ns, f.DurationNS)
-	}
-	return ns
-}
-
-var (
-	// planSettings hold a run's fault plan.
-	planSettings = []string{"fault", "crash"}
-	// faultSettings have no effect on a run without faults.
-	faultSettings = slices.Concat(planSettings, []string{"election-timeout", "lease", "rpc-timeout"})
-)
+// faultSettings are the fault plan, and the settings that have no effect without one.
+var faultSettings = []string{"fault", "crash", "election-timeout", "lease", "rpc-timeout"}
 
 // baselineKey is equal for runs that would be the same without their faults.
 func (r *Result) baselineKey() string {
@@ -122,28 +121,17 @@ func withLosses(results []*Result) []*Result {
 	}
 	results = slices.Clone(results)
 	for i, r := range results {
-		if base := baselines[r.baselineKey()]; base != nil && r.Faulted() && !r.Verdict.Failed() {
-			run, a, lost := *r, *r.Availability, 1-r.Throughput/base.Throughput
-			a.ThroughputLost, run.Availability, results[i] = &lost, &a, &run
+		if !r.Faulted() {
+			continue
 		}
+		run, a := *r, *r.Availability
+		a.ThroughputLost, a.faultFree = nil, 0
+		if base := baselines[r.baselineKey()]; base != nil && !r.Verdict.Failed() {
+			a.ThroughputLost, a.faultFree = new(1-r.Throughput/base.Throughput), base.Throughput
+		}
+		run.Availability, results[i] = &a, &run
 	}
 	return results
-}
-
-// ofAvailability adds the metrics of a run with faults.
-func (m *measureList) ofAvailability(a *Availability) {
-	m.time("unavailable", a.UnavailableNS)
-	m.count("outages", uint64(len(a.Outages)))
-	if a.RecoveryNS != nil {
-		m.time("recovery", *a.RecoveryNS)
-	}
-	m.count("failovers", uint64(len(a.Failovers)))
-	if len(a.Failovers) > 0 {
-		m.time("failover_max", a.longestFailover())
-	}
-	if a.ThroughputLost != nil {
-		m.add("throughput_lost", *a.ThroughputLost, noInterval)
-	}
 }
 
 // checksWith returns the names of the checks that have the status.

@@ -80,10 +80,14 @@ func NewOverview(results []*Result) *Overview {
 		}
 		o.Scenes = append(o.Scenes, scene)
 	}
-	o.Answer = slices.Concat(a.classStarvation(), a.ranking(), a.overheads())
+	// Outages distort the latency breakdown and leave a single run without an interval to rank by.
+	if o.Answer = a.faultSentences(); o.Answer == nil {
+		o.Answer = slices.Concat(a.classStarvation(), a.ranking(), a.overheads())
+	}
 	if worst, class := a.worstStarvation(); worst != nil {
 		o.Starved = append(o.Starved, "Starvation is worst with "+a.explainClass(worst, class))
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *Result) int { return cmp.Compare(y.Starved, x.Starved) })
+		byShare = slices.DeleteFunc(byShare, (*Result).Faulted)
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {
 			o.Starved = append(o.Starved, a.explain(r)...)
 		}

@@ -11,11 +11,11 @@ import (
 )
 
 // worstStarvation returns the run with the largest starved share and its class with the most
-// starved requests, or nil.
+// starved requests, or nil. Runs with faults are left out: an outage starves every open request.
 func (a *answer) worstStarvation() (*Result, *Class) {
 	var worst *Result
 	for _, r := range a.results {
-		if r.StarvedCount > 0 && (worst == nil || r.Starved > worst.Starved) {
+		if r.StarvedCount > 0 && !r.Faulted() && (worst == nil || r.Starved > worst.Starved) {
 			worst = r
 		}
 	}

@@ -20,7 +20,7 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
-	results = printable(results)
+	results = withLosses(printable(results))
 	c := newComparison(results)
 	c.width, c.style = max(width, Width), layout.StylerFor(w)
 	heading, verdicts := c.heading(), c.verdicts()
@@ -29,7 +29,7 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 		return err
 	}
 	_, err := io.WriteString(w, sections(
-		heading, c.summary(), verdicts, c.overSeeds(), c.intervals(), c.endings(), c.breakdown(), c.aborts(),
+		heading, c.summary(), verdicts, c.availability(), c.faultEvents(), c.checkTable(), c.overSeeds(), c.intervals(), c.endings(), c.breakdown(), c.aborts(),
 		c.classes(), c.standards(), c.clientGroups(), c.leaders(), c.resources(), c.oracles(), c.counters(),
 		c.accessPaths(), c.hottest(), c.starvationTable(), c.starvedAborts(), c.slowestStarved(),
 	))

@@ -280,7 +280,7 @@ func (r *run) listChecks() {
 	add("durability", unsettled, reports.VerdictDurability)
 	add("exactly-once", "", reports.VerdictExactlyOnce)
 	add("atomicity", unsettled, reports.VerdictAtomicity)
-	add("replica-equality", unsettled, reports.VerdictReplicasDiffer)
+	add("replicas", unsettled, reports.VerdictReplicasDiffer)
 	add("invariant", unsettled, reports.VerdictInvariant)
 	add("progress", c.noProgressCheck, reports.VerdictUnrecovered, reports.VerdictLivelocked)
 }

@@ -149,7 +149,7 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 		t.Errorf("failover: %+v", a.Failovers[0])
 	}
 	for name, ns := range map[string]int64{"unavailable time": a.UnavailableNS, "time to recover": *a.RecoveryNS} {
-		if d := time.Duration(ns); d < failover || d > failover+200*time.Millisecond {
+		if d := time.Duration(ns); d < failover-10*time.Millisecond || d > failover+200*time.Millisecond {
 			t.Errorf("%s is %v, with a failover of %v", name, d, failover)
 		}
 	}

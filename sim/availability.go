@@ -60,6 +60,7 @@ func (r *run) measureAvailability(now event.Time) {
 		return
 	}
 	a := &reports.Availability{Faults: []reports.Fault{}, Outages: []reports.Outage{}, Failovers: []reports.Failover{}}
+	a.ElectionTimeoutNS = int64(r.timeouts.Election)
 	var starts []event.Time
 	log := r.faults.injector.Log()
 	for _, f := range log {

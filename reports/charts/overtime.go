@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/layout"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -15,7 +14,7 @@ import (
 func (s *Set) OverTime() []Group {
 	const most, protocols = 4, 8
 	var groups []Group
-	for _, whole := range layout.Sampled(shown(s, s.scenes()), most) {
+	for _, whole := range s.timeScenes(most) {
 		scene := &reports.Scene{Title: whole.Title, Values: whole.Values, Entries: whole.Entries[:min(protocols, len(whole.Entries))]}
 		g := Group{Data: s.timeTable([]*reports.Scene{scene})}
 		if len(g.Data.Rows) == 0 { // results of an older version have none, and runs without a commit
@@ -47,18 +46,28 @@ func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.
 		e := &scene.Entries[i]
 		o := &e.Runs[0].OverTime
 		l := line{entry: e, bare: true}
-		step := float64(o.StepNS)
+		step, origin := float64(o.StepNS), float64(timeOrigin(e.Runs[0]))
 		for j, n := range counts(o) {
 			rate := float64(n) / (step / 1e9)
-			l.points = append(l.points, point{x: float64((float64(j) + 0.5) * step), y: rate, begins: j == 0})
-			last, most = max(last, float64(float64(j+1)*step)), max(most, rate)
+			l.points = append(l.points, point{x: origin + float64((float64(j)+0.5)*step), y: rate, begins: j == 0})
+			last, most = max(last, origin+float64(float64(j+1)*step)), max(most, rate)
 		}
 		p.lines = append(p.lines, l)
 	}
-	p.x = timeAxis("Time after warm-up", draw.UpTo(last, 6, plotLeft, plotRight))
+	name, faults := "Time after warm-up", faultsOf(scene)
+	if scene.Entries[0].Runs[0].Availability != nil {
+		name = "Time since clients started"
+	}
+	for _, f := range faults {
+		last = max(last, float64(f.ToNS))
+	}
+	p.x = timeAxis(name, draw.UpTo(last, 6, plotLeft, plotRight))
 	p.y = axis{Scale: draw.UpTo(most, 6, plotBottom, top), name: title}
 	c := Chart{Title: title, weak: anyEntry(isWeak, scene)}
 	c.Canvas, c.Height = p.draw(s)
+	if faults != nil {
+		c.Canvas, c.Height = shadeFaults(c.Canvas, c.Height, p.x.Scale, faults)
+	}
 	return c
 }
 
@@ -104,7 +113,7 @@ func timeRows(scene *reports.Scene, protocols []Protocol, step int64) []Row {
 		for _, v := range scene.Values {
 			r.Cells = append(r.Cells, plain(v))
 		}
-		from := int64(j) * step
+		from := timeOrigin(scene.Entries[0].Runs[0]) + int64(j)*step
 		r.Cells = append(r.Cells, Cell{reports.FormatTime(float64(from)), strconv.FormatInt(from, 10)})
 		for _, p := range protocols {
 			at := slices.IndexFunc(scene.Entries, func(e reports.Entry) bool { return e.Name == p.Name })

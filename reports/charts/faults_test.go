@@ -1,0 +1,29 @@
+package charts
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/reports"
+)
+
+func TestOverTimeShadesFaults(t *testing.T) {
+	s := sweep([]string{"2pl"}, "fault", []string{"none", "pause:n2@15ms+10ms"})
+	r := s.Overview.Scenes[1].Entries[0].Runs[0]
+	r.WarmupNS = 1e7
+	r.SetAvailability(&reports.Availability{Faults: []reports.Fault{{Name: "pause:n2", FromNS: 15e6, ToNS: 25e6}}})
+	groups := s.OverTime()
+	// The axis runs from 0 to 30 ms over 296 units from 48, so 15 ms is at 196.
+	faulted := groups[0].Charts[0].SVG()
+	for _, want := range []string{`class="fill pale"`, `x="196"`, ">pause:n2<", "Time since clients started"} {
+		if !strings.Contains(faulted, want) {
+			t.Errorf("no %s in %s", want, faulted)
+		}
+	}
+	if first := groups[0].Data.Rows[0].Cells[1].Raw; first != "10000000" {
+		t.Errorf("the first interval starts at %s ns, want the end of the warm-up", first)
+	}
+	if plain := groups[1].Charts[0].SVG(); strings.Contains(plain, "pale") {
+		t.Errorf("shading without faults: %s", plain)
+	}
+}
