@@ -71,8 +71,8 @@ func (r *router) toOracle(m *wire.Message) {
 	r.send(m, r.node.sendDelay(), r.c.oracle.cfg.Site, r.c.oracle.hArrive)
 }
 
-// send puts m on the network. Only messages between controllers keep their order, and the
-// probes that ask whether they have arrived.
+// send puts m on the network. Only messages between controllers keep their order; the
+// network ensures that unless a channel does.
 func (r *router) send(m *wire.Message, delay time.Duration, to netsim.Site, arrive event.HandlerID) {
-	r.c.send(m, delay, netsim.Site(r.node.id), to, arrive, m.Kind == wire.MsgControl || m.Kind == wire.MsgProbe)
+	r.c.send(m, delay, netsim.Site(r.node.id), to, arrive, m.Kind == wire.MsgControl && m.Link.Seq == 0)
 }

@@ -66,11 +66,11 @@ func timeoutFields() []Field {
 	}
 }
 
-// Timeouts returns the timeouts in effect. A run without faults detects no failures, so its
-// timeouts depend on no setting.
+// Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. It needs
+// the RPC timeout only if a first leader is deposed by a rival on a very slow network.
 func (r *Run) Timeouts() Timeouts {
 	if !r.HasFaults() {
-		return newTimeouts(defaultElectionTimeout, 0, defaultRPCTimeout)
+		return newTimeouts(defaultElectionTimeout, 0, r.detectionTimeouts().RPC)
 	}
 	return r.detectionTimeouts()
 }
