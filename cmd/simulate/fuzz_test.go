@@ -2,16 +2,38 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/internal/fuzzer"
+	"interleave/internal/layout"
+	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
+	"interleave/txnproto"
 )
+
+func TestFuzzEveryProtocol(t *testing.T) {
+	out, errs, code := command(nil, "", "fuzz", "--runs", fmt.Sprint(len(txnproto.Protocols())), "--jobs", "2")
+	if code != exitOK {
+		t.Fatalf("exit %d: %s%s", code, errs, out)
+	}
+	for _, p := range txnproto.Protocols() {
+		if !strings.Contains(out, " "+p.Name+" 1") {
+			t.Errorf("%s is missing from\n%s", p.Name, out)
+		}
+	}
+	for line := range strings.Lines(out) {
+		if layout.Width(strings.TrimSuffix(line, "\n")) > layout.ScreenWidth {
+			t.Errorf("too wide: %s", line)
+		}
+	}
+}
 
 // TestFuzzCommandsReproduce: the printed command is the run that was executed.
 func TestFuzzCommandsReproduce(t *testing.T) {
@@ -44,6 +66,17 @@ func TestFuzzSurvivesItsWorkers(t *testing.T) {
 		if code != exitFailed || !strings.Contains(out, want) {
 			t.Errorf("exit %d, want %q in\n%s%s", code, want, errs, out)
 		}
+	}
+}
+
+func TestFuzzStopsAWorkerThatHangs(t *testing.T) {
+	t.Setenv(engineVariable, "deaf")
+	r, err := fuzzer.Search{
+		Space: fuzzer.Space{Seed: 1, Protocols: []string{"occ"}}, First: 1, Step: 1, Last: 1,
+		Parallel: 1, NewExecutor: pool.NewWorker, Timeout: 200 * time.Millisecond,
+	}.Run(t.Context())
+	if err != nil || len(r.Failures) != 1 || r.Failures[0].Kind != "hang" {
+		t.Errorf("%v\n%v", err, r)
 	}
 }
 

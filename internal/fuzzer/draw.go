@@ -3,6 +3,7 @@ package fuzzer
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -32,12 +33,13 @@ var (
 	// densities are the probabilities that a case changes a setting from its default.
 	densities = []float64{0.05, 0.2, 0.5}
 	// requestBudgets bound the requests of a case, and with them its CPU time.
-	requestBudgets = []int{100, 200, 300}
+	requestBudgets = []int{150, 300, 600}
 )
 
 const (
 	maxFaults   = 6
-	redraws     = 4 // of a value that validation refuses
+	redraws     = 4  // of a value that validation refuses
+	planRedraws = 50 // of a subset of kinds that is empty or does not fit
 	caseRedraws = 20
 	// recoveries is the initial patience of a case.
 	recoveries = 1
@@ -90,7 +92,9 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 		}
 	}
 	d.drawWorkloadParams()
-	d.drawPlan(timeouts)
+	if !d.drawPlan(timeouts) {
+		return errors.New("no kind of fault fits the cluster")
+	}
 	if err := d.rebuild(); err != nil {
 		return err
 	}
@@ -219,15 +223,15 @@ func ownParams(w workloads.Info) []txnproto.Param {
 
 // drawPlan uses a random subset of the fault kinds. Such swarm testing (Groce et al., ISSTA 2012)
 // makes plans that repeat a few kinds as likely as plans that mix many.
-func (d *drawer) drawPlan(timeouts spec.Timeouts) {
+func (d *drawer) drawPlan(timeouts spec.Timeouts) bool {
 	shape := d.run.FaultShape()
 	bounds := fault.Bounds{Horizon: pick(d.random, horizons) * timeouts.Election, ClockJump: timeouts.ClockMargin()}
-	for {
+	for range planRedraws {
 		kinds := slices.DeleteFunc(slices.Clone(d.Kinds), func(k *fault.Kind) bool {
-			if k == fault.Crash { // recovery from the log has the most code to test
-				return intn(d.random, 3) == 0
+			if k == fault.Crash || k.Scope == fault.ScopeCut || k.Name == "pause" { // these cause failovers
+				return intn(d.random, 2) > 0
 			}
-			return intn(d.random, 3) > 0
+			return intn(d.random, 4) > 0
 		})
 		plan := fault.Draw(d.random, kinds, 1+max(intn(d.random, maxFaults), intn(d.random, maxFaults)), shape, bounds)
 		for i := range plan {
@@ -236,9 +240,10 @@ func (d *drawer) drawPlan(timeouts spec.Timeouts) {
 		d.makePermanent(plan, shape)
 		if len(plan) > 0 {
 			d.c.plan = plan
-			return
+			return true
 		}
 	}
+	return false
 }
 
 // scale limits delays to a few election timeouts, since they continue after the fault has healed.

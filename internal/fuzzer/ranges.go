@@ -75,7 +75,7 @@ var settingRules = map[string]rule{
 	"machines": sometimes("4 5 5").withChance(0.4),
 	"replicas": sometimes("1 2 5 5"),
 
-	"clients":     always("2 3 4 4 6 6 8 12"),
+	"clients":     always("2 3 4 6 6 8 8 12"),
 	"logic":       often("client node"),
 	"commit":      sometimes("two-phase coordinator-log coordinator-log").withChance(0.4),
 	"max-open":    always("5 20"),
@@ -87,9 +87,14 @@ var settingRules = map[string]rule{
 	"ops":          always("1 2 2 3 3 4"),
 	"theta":        sometimes("0.5 0.99 1.2"),
 	"mix":          sometimes("a b d e f").withChance(0.1),
-	"classes":      sometimes("short:4:ops=1;long:1:ops=4 writer:1:ops=2,rmw=1;reader:1:ops=3,read=1").withChance(0.1),
-	"read":         excluded("the remainder of the other fractions"),
-	"update":       fraction, "rmw": fraction.withChance(0.6), "insert": fraction.withChance(0.2), "scan": fraction.withChance(0.2),
+	"classes": sometimes(`
+		short:4:ops=1;long:1:ops=4
+		writer:1:ops=2,rmw=1;reader:1:ops=3,read=1
+		write-skew:1:ops=3,read=0.6,update=0.4
+		phantoms:1:ops=4,scan=0.4,insert=0.4,update=0.2
+		deletes:1:ops=4,scan=0.4,insert=0.2,delete=0.3,update=0.1`).withChance(0.45),
+	"read":   excluded("the remainder of the other fractions"),
+	"update": fraction, "rmw": fraction.withChance(0.6), "insert": fraction.withChance(0.2), "scan": fraction.withChance(0.2),
 	"sql":   often("simple-update+tpcb-like tpcb-like+select-only"),
 	"scale": often("2 4"),
 }
@@ -110,7 +115,7 @@ var workloadRules = map[string]rule{
 	"remote-lines":    always("0.1 0.3"),
 	"read-for-update": fraction.withChance(0.2),
 	"delete":          fraction.withChance(0.2),
-	"scan-length-max": always("2 5"),
+	"scan-length-max": sometimes("2 5").withChance(0.5),
 	"op-think":        sometimes("exp:0.02T 0.1T"),
 	"write-think":     sometimes("exp:0.05T"),
 	"audit":           often("0.1 0.3"),
