@@ -63,7 +63,7 @@ var settingRules = map[string]rule{
 	// Slow hardware keeps commits in flight for long enough that faults hit them.
 	"network":        sometimes("three-zones five-regions 0.005T exp:0.005T exp:0.02T uniform:0s,0.04T").withChance(0.7),
 	"fsync":          sometimes("0s 0.02T exp:0.02T exp:0.05T 0.08T uniform:0s,0.15T").withChance(0.85),
-	"loss":           sometimes("0.005 0.02 0.05").withChance(0.1),
+	"loss":           sometimes("0.005 0.02 0.05 0.1").withChance(0.4),
 	"bandwidth":      sometimes("0 20MB"),
 	"page-io":        sometimes("0.005T exp:0.02T"),
 	"cpu-commit":     sometimes("0s exp:0.01T exp:0.03T"),

@@ -33,6 +33,10 @@ const (
 	defaultRPCTrips, leastRPCTrips           = 4, 2
 	leastLeaseTrips                          = 2
 
+	// Raft repeats a call after half an election timeout. If the transport is slower to
+	// retransmit, the repetitions pile up behind it and the link never clears.
+	leastElectionRetransmissions = 4
+
 	// These minimums keep timers from dominating the events of a run on a fast network.
 	leastElectionTimeout = 10 * time.Millisecond
 	leastLease           = leastElectionTimeout / 2
@@ -129,6 +133,11 @@ func (r *Run) checkTimeouts() error {
 			return clashf([]string{c.setting, "network", "fsync"}, "%s: %s is too short for %s (%s): want at least %s",
 				c.setting, units.Duration(c.value), c.cause, units.Duration(c.takes), units.Duration(c.least))
 		}
+	}
+	if net, err := netsim.Preset(r.Network, r.Machines); err == nil && r.Loss > 0 && t.Election < leastElectionRetransmissions*net.RetransmitTimeout {
+		return clashf([]string{"election-timeout", "loss"},
+			"election-timeout: %s is too short for --loss, which retransmits after %s: want at least %s, or the fault kind loss instead",
+			units.Duration(t.Election), units.Duration(net.RetransmitTimeout), units.Duration(leastElectionRetransmissions*net.RetransmitTimeout))
 	}
 	if t.Lease >= t.Election {
 		return clashf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",
