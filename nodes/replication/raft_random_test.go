@@ -33,9 +33,12 @@ func randomScenario(seed int) (sc raftScenario, healed time.Duration) {
 	sc.nodes, sc.shards = sc.replicas+d.below(2), 1+d.below(2)
 	sc.clients = sc.shards * (1 + d.below(4))
 	sc.think = timeout/20 + d.upTo(timeout/2)
+	if d.below(16) == 0 { // backlogs of more than one batch
+		sc.clients, sc.think = 2*raftMaxBatch, timeout
+	}
 	sc.latency, sc.sync = rng.Exponential(d.upTo(timeout/50)), rng.Exponential(d.upTo(timeout/50))
 	if d.below(3) > 0 {
-		sc.snapshotEvery, sc.trailing = uint64(2+d.below(30)), uint64(1+d.below(10))
+		sc.snapshotEvery, sc.trailing = uint64(2+d.below(8*sc.clients)), uint64(1+d.below(10))
 	}
 	at, rewind := oneOf(d, 0, d.upTo(timeout/10), d.upTo(timeout)), timeout/2-1
 	for range 1 + d.below(12) {
