@@ -120,3 +120,24 @@ func TestRaftCatchesUpAfterLongPartition(t *testing.T) {
 		t.Errorf("caught up %v after healing, with %d snapshot messages", took, res.transfers)
 	}
 }
+
+func TestRaftLeaseCountsFromSending(t *testing.T) {
+	const latency, cutAt = testHeartbeat, 2 * testTimeout
+	sc := oneShard(
+		faultWindow{kind: slowDisk, factor: 1}, // starts the heartbeats
+		faultWindow{kind: linkBoth, nodes: []int{0}, link: cut, at: cutAt})
+	sc.latency = rng.Constant(latency)
+	res := sc.run(t, nil)
+	// The last acknowledgement left before the cut, so its message was sent a latency earlier.
+	if got, latest := res.change(t, true), cutAt-latency+testLease; got > latest || got < latest-testHeartbeat {
+		t.Errorf("stepped down after %v, want within one heartbeat before %v", got, latest)
+	}
+}
+
+func TestRaftRestartedFollowerOfIdleShardRecoversState(t *testing.T) {
+	sc := oneShard(faultWindow{kind: crash, nodes: []int{1}, length: testTimeout})
+	sc.think = time.Hour
+	if res := sc.run(t, nil); res.empty[1] {
+		t.Error("the follower applied nothing after its restart")
+	}
+}

@@ -71,6 +71,7 @@ type raftResult struct {
 	messages  uint64 // other than heartbeats
 	changes   []leaderChange
 	acks      [][]event.Time // by shard
+	empty     []bool         // by node: its state machine of shard 0 was empty before Settle
 }
 
 // leaderChange is a call of Lead or, with term 0, of Lost.
@@ -318,6 +319,10 @@ func (b *raftBed) maybeEnd() {
 		}
 	}
 	b.ended = true
+	for n := range b.sc.nodes {
+		m := b.machines[[2]int{0, n}]
+		b.res.empty = append(b.res.empty, m == nil || m.index == 0)
+	}
 	b.repl.Settle(func() {
 		b.settled = true
 		b.loop.Stop()
