@@ -122,15 +122,15 @@ func TestRaftCatchesUpAfterLongPartition(t *testing.T) {
 }
 
 func TestRaftLeaseCountsFromSending(t *testing.T) {
-	const latency, cutAt = testHeartbeat, 2 * testTimeout
+	const latency, cutAt = testHeartbeat, 2*testTimeout + time.Millisecond
 	sc := oneShard(
 		faultWindow{kind: slowDisk, factor: 1}, // starts the heartbeats
 		faultWindow{kind: linkBoth, nodes: []int{0}, link: cut, at: cutAt})
-	sc.latency = rng.Constant(latency)
+	sc.latency, sc.think = rng.Constant(latency), time.Hour
 	res := sc.run(t, nil)
-	// The last acknowledgement left before the cut, so its message was sent a latency earlier.
-	if got, latest := res.change(t, true), cutAt-latency+testLease; got > latest || got < latest-testHeartbeat {
-		t.Errorf("stepped down after %v, want within one heartbeat before %v", got, latest)
+	// The last acknowledgement left before the cut, so its heartbeat was sent a latency earlier.
+	if got, want := res.change(t, true), (cutAt-latency).Truncate(testHeartbeat)+testLease; got != want {
+		t.Errorf("stepped down after %v, want %v", got, want)
 	}
 }
 
@@ -139,5 +139,17 @@ func TestRaftRestartedFollowerOfIdleShardRecoversState(t *testing.T) {
 	sc.think = time.Hour
 	if res := sc.run(t, nil); res.empty[1] {
 		t.Error("the follower applied nothing after its restart")
+	}
+}
+
+// A power failure on slow disks loses whatever was acknowledged before it was synced.
+func TestRaftAcknowledgedEntriesSurvivePowerFailure(t *testing.T) {
+	res := oneShard(
+		faultWindow{kind: slowDisk, nodes: []int{1, 2}, factor: 300},
+		faultWindow{kind: crash, nodes: []int{0}, at: 2 * testTimeout, length: 8 * testTimeout},
+		faultWindow{kind: crash, nodes: []int{1, 2}, at: 2 * testTimeout, length: time.Millisecond},
+	).run(t, nil)
+	if got := res.change(t, false); got > faultLasts {
+		t.Errorf("new leader after %v, want one before the old leader restarts", got)
 	}
 }
