@@ -153,6 +153,12 @@ var expected = map[string]map[string]string{
 		"B locks row 3 first": "A>B B>A A!40P01@select B=1,3 [1:0,2:0,3:1]",
 		"row 7 is missing":    "A=3 [1:0,2:0,3:0]",
 	},
+	"partition": {
+		"follower cut off":               "ok commits=200",
+		"leader cut off":                 "ok commits=200 aborts",
+		"leader cut off, 400 ms timeout": "ok commits=200 aborts",
+		"no majority":                    "ok commits=200 aborts",
+	},
 	"phantom": {
 		"insert 18, read committed":     "A=20 A=18,20 [10,18,20,30] phantom",
 		"insert 18, snapshot isolation": "A=20 A=20 [10,18,20,30]",
@@ -219,6 +225,19 @@ var claims = map[string]func(o []Outcome, claim func(bool, string)){
 		claim(fast.Throughput > 5*slow.Throughput, "a faster disk raises throughput")
 		claim(group.Resources.Fsyncs < 50 && group.Throughput > 10*slow.Throughput, "commits share fsyncs")
 		claim(group.Latency.MeanNS > 5e6, "a group commit still waits for the disk")
+	},
+	"partition": func(o []Outcome, claim func(bool, string)) {
+		unavailable := func(i int, fromMS, toMS int64) bool {
+			ns := o[i].result.run.Availability.UnavailableNS
+			return fromMS*1e6 <= ns && ns <= toMS*1e6
+		}
+		for i := range o {
+			claim(shown(&o[i]) == "200", "every increment is applied once")
+		}
+		claim(unavailable(0, 0, 0), "a follower is not needed")
+		claim(unavailable(1, 70, 300), "a new leader serves after 1 to 2 election timeouts")
+		claim(unavailable(2, 330, 900), "a longer timeout delays it")
+		claim(unavailable(3, 950, 1400), "nothing commits without a majority")
 	},
 	"granularity": func(o []Outcome, claim func(bool, string)) {
 		for i, want := range []uint64{0, 0, 0, 0, 0, 200} {

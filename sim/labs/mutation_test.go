@@ -36,6 +36,8 @@ var mutations = []mutation{
 	{"one-in-stock", "condition.sql", " and qty > 0", ""},
 	{"ordered-batches", "ordered.sql", " for update", ""},
 	{"ordered-batches", "ordered.sql", "(3, 2) order by id", "(3, 2) order by id desc"},
+	{"partition", "lab.yaml", ",partition:n2/n3@300ms+1s", ""},
+	{"partition", "lab.yaml", "election-timeout: 400ms", "election-timeout: 100ms"},
 	{"phantom", "lab.yaml", "protocol: 2pl", "protocol: si"},
 	{"savepoints", "back.sql", "rollback to one", "rollback to two"},
 	{"savepoints", "release.sql", "A: release one;", ""},
