@@ -233,13 +233,6 @@ func (r *run) checkFinalState() {
 	}
 	r.checks.settled = true
 	r.failFindings(a.ledger.Close(r.cluster.View().Get))
-	if r.recorder != nil {
-		// Others may have read the writes of a commit whose client died. Its reads are unknown, and
-		// these times give it no real-time edges.
-		for _, txn := range a.ledger.Unacknowledged() {
-			r.recorder.Committed(&client.CommitRecord{Txn: txn, End: r.loop.Now(), Wrote: -1})
-		}
-	}
 }
 
 // failFindings fails the run with the most specific finding first.

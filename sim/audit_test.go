@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -35,6 +36,7 @@ func TestChecksPassOnEveryWritePath(t *testing.T) {
 		"protocol=calvin logic=node workload=bank",
 		"protocol=to-thomas keys=20 ops=3 update=1",
 		"protocol=si pipeline=true logic=node keys=100 ops=4 insert=0.2 workload-param=delete=0.3",
+		"protocol=2pl keys=50 ops=4 update=1 workload-param=undo=0.5",
 		"protocol=postgres sql=tpcb-like",
 	} {
 		r := runFaulty(t, fastFailover+settings)
@@ -155,5 +157,29 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	}
 	if r.Confidence.Throughput.Known() || r.Unsteady != "" {
 		t.Errorf("confidence interval %+v, unsteady %q", r.Confidence.Throughput, r.Unsteady)
+	}
+}
+
+// TestStaleReadAtDeposedLeader breaks the clock assumption of leases, so that two nodes serve
+// reads. A brief partition from the clients sends some of them to the new leader.
+func TestStaleReadAtDeposedLeader(t *testing.T) {
+	const settings = "protocol=2pl shards=1 clients=24 think=40ms distribution=uniform keys=20 ops=1 update=0.1 warmup=0s duration=1s " +
+		"election-timeout=100ms rpc-timeout=20ms fault=partition:leader0/nodes@200ms+700ms,partition:n1/clients@380ms+25ms"
+	for seed := 1; seed <= 40; seed++ {
+		r := runFaulty(t, fmt.Sprint(settings, ",clock-jump=-1s:leader0@210ms seed=", seed))
+		if r.Verdict == reports.VerdictIsolation && strings.Contains(r.Why, "G-realtime") {
+			mustBeOK(t, runFaulty(t, fmt.Sprint(settings, " seed=", seed)))
+			return
+		}
+	}
+	t.Error("no stale read was detected")
+}
+
+func TestOutageIsNoLivelock(t *testing.T) {
+	for _, logic := range []string{"client", "node"} {
+		r := runFaulty(t, "protocol=2pl clients=4 warmup=0s duration=1s election-timeout=100ms rpc-timeout=20ms fault=partition:nodes@0s logic="+logic)
+		if ns := r.Availability.UnavailableNS; r.Verdict != reports.VerdictStalled || ns < 99e7 || statuses(r) != "" {
+			t.Errorf("logic %s: %s (%s), unavailable for %v: %s", logic, r.Verdict, statuses(r), time.Duration(ns), r.Why)
+		}
 	}
 }

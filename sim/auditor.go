@@ -22,8 +22,12 @@ type auditor struct {
 
 // Sent implements client.Watcher.
 func (a *auditor) Sent(m *wire.Message, now, reaches event.Time) {
-	if m.Kind == wire.MsgOp {
+	switch m.Kind {
+	case wire.MsgOp:
 		a.service.Asked(&m.Tx, m.Shard, m.Op.Key, now)
+	case wire.MsgRequest:
+		a.service.Submitted(&m.Tx, now)
+	default:
 	}
 	if a.watcher != nil {
 		a.watcher.Sent(m, now, reaches)

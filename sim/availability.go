@@ -15,7 +15,7 @@ import (
 // minOutage is the shortest gap between commits that can be an outage.
 func (r *run) minOutage() time.Duration {
 	const latencies = 10
-	return max(latencies*r.slowestUncontended, time.Millisecond)
+	return max(latencies*r.slowestUncontended, 10*time.Millisecond)
 }
 
 // leaderRecorder records leader changes on their way from the replication to the cluster.

@@ -86,6 +86,9 @@ func (r *run) since(t event.Time) string { return units.Duration(threeDigits(r.l
 
 // restarting reports whether the open requests have kept aborting since the last completion.
 func (r *run) restarting(open []client.OpenRequest) bool {
+	if reason := r.monitor.abortsSince.commonest(); r.recovering() && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange) {
+		return false // an outage, not contention
+	}
 	active := max(1, min(len(open), r.spec.Clients))
 	return r.monitor.abortsSince.total >= livelockAborts*uint64(active) && r.cluster.Leaderless() == ""
 }

@@ -11,6 +11,8 @@ import (
 const (
 	// recoveredShare of the throughput before the first fault counts as recovered.
 	recoveredShare = 0.7
+	// An outage is at least gapFactor times as long as any gap before the first fault.
+	gapFactor = 2
 	// minBaseline is the number of completions needed to estimate a throughput.
 	minBaseline = 30
 )
@@ -26,7 +28,7 @@ func (s *Service) Outages(firstFault, now event.Time) (outages []Interval, thres
 	threshold = s.minOutage
 	for _, g := range gaps {
 		if g.To <= firstFault {
-			threshold = max(threshold, 2*g.Length())
+			threshold = max(threshold, gapFactor*g.Length())
 		}
 	}
 	slices.SortFunc(gaps, func(a, b Interval) int { return cmp.Compare(a.From, b.From) })

@@ -199,17 +199,6 @@ func (l *Ledger) Close(final func(txnproto.Key) txnproto.Row) Findings {
 	return l.findings
 }
 
-// Unacknowledged returns the attempts that were installed although no client learned their outcome.
-func (l *Ledger) Unacknowledged() []txnproto.TxnID {
-	var txns []txnproto.TxnID
-	for i := range l.attempts {
-		if a := &l.attempts[i]; !a.ended && a.first(true) != nil {
-			txns = append(txns, txnproto.TxnID(i))
-		}
-	}
-	return txns
-}
-
 func describe(p txnproto.Put) string {
 	if p.Deleted {
 		return fmt.Sprintf("version %d (absent)", p.Version)

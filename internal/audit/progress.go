@@ -63,7 +63,7 @@ func (s *Service) CheckProgress(healed Interval, limit time.Duration, open []Ope
 			continue
 		}
 		where := ""
-		if len(r.visits) > 0 {
+		if r.asked {
 			where = fmt.Sprintf("; %v last asked %v for %s", r.txn, r.last, keyName(r.key))
 		}
 		return Unrecovered, Violation(fmt.Sprintf("%srequest %d of client %d is stuck (state: %s%s)", after, o.Request, o.Client+1, o.State, where))
@@ -72,7 +72,11 @@ func (s *Service) CheckProgress(healed Interval, limit time.Duration, open []Ope
 		sh := &s.shards[i]
 		gap := sh.openGap(now)
 		if gap.From = max(gap.From, sh.lastConflict); overdue(gap) {
-			return Unrecovered, Violation(fmt.Sprintf("%sno transaction that uses %v completes", after, txnproto.ShardID(i)))
+			what := "no transaction completes"
+			if id := txnproto.ShardID(i); id != s.wholeCluster() {
+				what = fmt.Sprintf("no transaction that uses %v completes", id)
+			}
+			return Unrecovered, Violation(after + what)
 		}
 	}
 	last := event.Time(0)

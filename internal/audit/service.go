@@ -14,10 +14,11 @@ import (
 type Service struct {
 	minOutage time.Duration
 	requests  []request // by client
-	shards    []shard
+	// shards ends with one for the cluster as a whole, which every completion serves.
+	shards []shard
 
 	completions []event.Time
-	gaps        []Interval // of any shard, at least minOutage long
+	gaps        []Interval // of any shard, if long enough to matter to Outages
 	waits       []Interval // after which a request advanced
 	conflicts   int        // aborts for a conflict since the last completion
 }
@@ -33,6 +34,7 @@ type request struct {
 	id     txnproto.RequestID // 0: none
 	txn    txnproto.TxnID     // its latest attempt
 	visits []visit
+	asked  bool             // last and key are set
 	last   txnproto.ShardID // asked most recently
 	key    txnproto.Key     // of its latest operation
 
@@ -58,9 +60,9 @@ type shard struct {
 	lastConflict event.Time
 }
 
-// NewService returns an empty record. Gaps shorter than minOutage are not kept.
+// NewService returns an empty record. Gaps shorter than minOutage are never outages.
 func NewService(shards int, minOutage time.Duration) *Service {
-	return &Service{shards: make([]shard, shards), minOutage: minOutage}
+	return &Service{shards: make([]shard, shards+1), minOutage: minOutage}
 }
 
 // request returns the record of a client's request. A new id replaces a request that never
@@ -80,12 +82,20 @@ func (s *Service) request(client txnproto.ClientID, id txnproto.RequestID, now e
 // Asked records that an attempt needs an answer from a shard about key.
 func (s *Service) Asked(tx *txnproto.Info, id txnproto.ShardID, key txnproto.Key, now event.Time) {
 	r := s.request(tx.Client, tx.Request, now)
-	r.txn, r.last, r.key = tx.ID, id, key
+	r.txn, r.asked, r.last, r.key = tx.ID, true, id, key
 	if r.retrying {
 		r.advanced, r.retrying = now, false
 	}
 	s.Used(tx, id, now)
 }
+
+// Submitted records that a client has sent its whole request to a node.
+func (s *Service) Submitted(tx *txnproto.Info, now event.Time) {
+	s.request(tx.Client, tx.Request, now)
+	s.Used(tx, s.wholeCluster(), now)
+}
+
+func (s *Service) wholeCluster() txnproto.ShardID { return txnproto.ShardID(len(s.shards) - 1) }
 
 // Used records that an attempt depends on a shard. It ignores one whose client has moved on.
 func (s *Service) Used(tx *txnproto.Info, id txnproto.ShardID, now event.Time) {
@@ -145,7 +155,7 @@ func (s *Service) AttemptEnded(tx *txnproto.Info, reason txnproto.AbortReason, n
 	}
 	s.completions, s.conflicts = append(s.completions, now), 0
 	for _, v := range r.visits {
-		if sh := &s.shards[v.shard]; v.txn == tx.ID {
+		if sh := &s.shards[v.shard]; v.txn == tx.ID || v.shard == s.wholeCluster() {
 			s.endGap(sh, now)
 			sh.inGap, sh.gapFrom = sh.users > 1, now
 		}
@@ -173,7 +183,7 @@ func (s *Service) leave(r *request, now event.Time) {
 }
 
 func (s *Service) endGap(sh *shard, at event.Time) {
-	if gap := (Interval{sh.gapFrom, at}); sh.inGap && gap.Length() >= s.minOutage {
+	if gap := (Interval{sh.gapFrom, at}); sh.inGap && gap.Length() >= s.minOutage/gapFactor {
 		s.gaps = append(s.gaps, gap)
 	}
 	sh.inGap = false

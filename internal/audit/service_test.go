@@ -138,6 +138,12 @@ func TestOutages(t *testing.T) {
 			s.begin(1, 0, 1, 1500)
 			s.end(tx, txnproto.NoReason, 2000)
 		}, []Interval{{ms(1200), ms(3000)}}, 50 * time.Millisecond},
+		{"a stored procedure reaches no node", func(s *script) {
+			tx := &txnproto.Info{Request: 1}
+			s.Submitted(tx, ms(1100))
+			tx.ID = 1
+			s.end(tx, txnproto.NoReason, 1900)
+		}, []Interval{{ms(1100), ms(1900)}}, 50 * time.Millisecond},
 		{"think time is no outage", func(s *script) {
 			s.steady(0, 0, 1000, 1010, 10)
 			s.steady(0, 0, 2000, 2010, 10)
