@@ -92,12 +92,12 @@ func (c *coordinator) onCommit(m *wire.Message) {
 	}
 }
 
-// sendPrepares asks the other participants to vote. One that is known to be unreachable counts
-// as a no.
+// sendPrepares asks the other participants to vote. If one is known to be unreachable, it
+// aborts at once.
 func (c *coordinator) sendPrepares(co *commitRecord) {
 	for i := 1; i < len(co.participants) && c.h.c.detecting; i++ {
 		if !c.h.lead.peers.reachable(co.participants[i].Shard) {
-			c.countVote(co, i, voteNo, txnproto.RPCTimeout)
+			c.decideAbort(co, txnproto.RPCTimeout)
 			return
 		}
 	}

@@ -105,7 +105,7 @@ func (t *peerTable) header() wire.Link {
 func (t *peerTable) learn(m *wire.Message) *peer {
 	p := &t.peers[m.From]
 	if m.Link.Term > p.leader.Term {
-		p.leader, p.greeted = topology.Leader{Node: m.Peer, Term: m.Link.Term}, false
+		p.leader, p.greeted, p.silence = topology.Leader{Node: m.Peer, Term: m.Link.Term}, false, 0
 		t.l.wake()
 		t.l.onPeerElected(m.From)
 	}

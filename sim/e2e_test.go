@@ -229,7 +229,7 @@ func TestPlannedRestartIsWaitedFor(t *testing.T) {
 // that too is a result, with its row in a comparison, and not an error.
 func TestWithoutLeaderIsSaid(t *testing.T) {
 	for setting, want := range map[string]string{
-		"crash=n1@110ms,n2@120ms": "; s1, s2 without a leader",
+		"crash=n1@110ms,n2@120ms": "; s1, s2, s3 without a leader",
 		"fsync=1h":                "clients could not start: s1, s2, s3 without a leader after 1m of virtual time",
 	} {
 		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", setting)[0])

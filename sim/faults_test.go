@@ -3,6 +3,7 @@ package sim_test
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 // TestRecoveryRaces replays runs in which a retransmitted message races with recovery.
@@ -10,6 +11,11 @@ import (
 func TestRecoveryRaces(t *testing.T) {
 	const scans = " ops=3 update=0.2 insert=0.1 scan=0.2 workload-param=delete=0.1 workload-param=scan-length-max=5"
 	for _, c := range []struct{ name, settings string }{
+		{
+			"request lost while the next node is down for good",
+			"protocol=occ-forward workload=queue keys=16 clients=5 logic=node think=exp:23ms backoff-max=10ms shards=1 machines=5 " +
+				"fault=crash:leader0@130ms,crash:n5@181ms+1ms election-timeout=50ms rpc-timeout=10ms duration=432ms seed=77258",
+		},
 		{
 			"status query overtakes commit",
 			"protocol=2pl distribution=uniform keys=1000 ops=2 logic=node shards=1 loss=0.05 crash=n2@1s+1s duration=10s seed=16",
@@ -50,5 +56,21 @@ func TestRecoveryRaces(t *testing.T) {
 				t.Error("nothing committed")
 			}
 		})
+	}
+}
+
+// TestServiceResumesWithTheElection: once a new leader is elected, no lock is left to expire. A
+// coordinator once aborted commits without telling the participant that it thought unreachable.
+func TestServiceResumesWithTheElection(t *testing.T) {
+	r := runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform warmup=0s duration=1s "+
+		"fault=partition:leader0@100ms election-timeout=300ms rpc-timeout=100ms backoff-max=10ms")...)[0])
+	mustBeOK(t, r)
+	a := r.Availability
+	if len(a.Failovers) != 1 || a.RecoveryNS == nil {
+		t.Fatalf("%+v", a)
+	}
+	// A client searches for the leader every quarter of the RPC timeout; expiry takes two timeouts.
+	if lag := time.Duration(*a.RecoveryNS - a.Failovers[0].DurationNS); lag > 100*time.Millisecond {
+		t.Errorf("throughput recovered %v after the election", lag)
 	}
 }

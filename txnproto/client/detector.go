@@ -27,8 +27,9 @@ type detector struct {
 	keepalives uint64 // sent so far; seeds their keys
 	orphaned   bool   // the node that executed the attempt is gone, so no keepalives are sent
 
-	hostDeadline event.Time // for a reply from the executing node
-	skippedHosts int        // nodes passed over, from the preferred one, because they were silent
+	host txnproto.NodeID // the latest node chosen to execute a request
+	hostDeadline event.Time // for a reply from it
+	diverted bool // the preferred node was silent, so host is another
 
 	dead bool // the client's process is down
 }
@@ -159,14 +160,14 @@ func (d *detector) expire() {
 		d.takeOver()
 	case stateInTransit:
 		// The same sequence number: whichever copy arrives first executes, or fetches the result.
-		d.skippedHosts++
+		d.nextHost()
 		d.cancelCalls()
 		d.expect(noShard)
-		s.router.send(s.router.newMessage(wire.MsgRequest, 0, d.host()))
+		s.router.send(s.router.newMessage(wire.MsgRequest, 0, d.host))
 	default:
 		for _, c := range d.calls {
 			if c.shard == noShard {
-				d.skippedHosts++
+				d.nextHost()
 			} else if c.deadline <= s.now() {
 				d.leaders.suspect(c.shard)
 			}
@@ -178,7 +179,7 @@ func (d *detector) expire() {
 // takeOver moves the request from a silent node back to the client. It is assumed that the node,
 // which has not heard from the client either, stops executing it by then.
 func (d *detector) takeOver() {
-	d.skippedHosts++
+	d.nextHost()
 	d.s.remote.onHostDown()
 	d.s.router.giveUp()
 }
@@ -239,7 +240,7 @@ func (d *detector) accept(m *wire.Message) bool {
 			d.hostDeadline = d.deadline()
 		}
 		if m.Node == d.preferredHost() {
-			d.skippedHosts = 0
+			d.diverted = false
 		}
 		return false
 	}
@@ -261,14 +262,20 @@ func (d *detector) preferredHost() txnproto.NodeID {
 	return txnproto.NodeID(int(s.id) % s.c.topology.Nodes)
 }
 
-// host returns the node to submit the request to. If that is not the preferred node, it also
+// chooseHost returns the node to submit a request to. If that is not the preferred node, it also
 // asks whether that one is back.
-func (d *detector) host() txnproto.NodeID {
-	s, preferred := d.s, d.preferredHost()
-	if d.skippedHosts %= s.c.topology.Nodes; d.skippedHosts > 0 {
-		s.router.send(d.newKeepalive(noShard, preferred))
+func (d *detector) chooseHost() txnproto.NodeID {
+	if preferred := d.preferredHost(); d.diverted && d.host != preferred {
+		d.s.router.send(d.newKeepalive(noShard, preferred))
+	} else {
+		d.host, d.diverted = preferred, false
 	}
-	return txnproto.NodeID((int(preferred) + d.skippedHosts) % s.c.topology.Nodes)
+	return d.host
+}
+
+// nextHost passes over a silent node.
+func (d *detector) nextHost() {
+	d.host, d.diverted = (d.host+1)%txnproto.NodeID(d.s.c.topology.Nodes), true
 }
 
 // onHosted is called when the request or a statement has reached its executing node.

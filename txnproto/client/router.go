@@ -48,7 +48,7 @@ func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) {
 // none is up.
 func (r *router) host() (txnproto.NodeID, bool) {
 	if d := r.s.detector; d != nil {
-		return d.host(), true
+		return d.chooseHost(), true
 	}
 	return r.s.c.cluster.HostOf(r.s.id)
 }
