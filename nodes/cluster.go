@@ -117,6 +117,7 @@ type Cluster struct {
 
 	// See detection.go.
 	detecting, keepalives bool
+	drainedAt             event.Time       // when the messages that were in flight at its start have arrived
 	detectingClients      detectingClients // nil: the clients cannot detect failures
 
 	// See network.go.

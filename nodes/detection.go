@@ -26,7 +26,7 @@ func (c *Cluster) DetectFailures() {
 	if c.detecting {
 		return
 	}
-	c.detecting = true
+	c.detecting, c.drainedAt = true, c.loop.Now().Add(c.cfg.Net.Backlog())
 	leaders := make([]topology.Leader, c.cfg.Shards)
 	for s, h := range c.hosts {
 		if h != nil {

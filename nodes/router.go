@@ -71,8 +71,9 @@ func (r *router) toOracle(m *wire.Message) {
 	r.send(m, r.node.sendDelay(), r.c.oracle.cfg.Site, r.c.oracle.hArrive)
 }
 
-// send puts m on the network. Only messages between controllers keep their order; the
-// network ensures that unless a channel does.
+// send puts m on the network. Only messages between controllers keep their order. A channel
+// restores that by itself, but must not overtake what was sent before failure detection began.
 func (r *router) send(m *wire.Message, delay time.Duration, to netsim.Site, arrive event.HandlerID) {
-	r.c.send(m, delay, netsim.Site(r.node.id), to, arrive, m.Kind == wire.MsgControl && m.Link.Seq == 0)
+	fifo := m.Kind == wire.MsgControl && (m.Link.Seq == 0 || r.c.loop.Now() <= r.c.drainedAt)
+	r.c.send(m, delay, netsim.Site(r.node.id), to, arrive, fifo)
 }

@@ -27,9 +27,9 @@ type detector struct {
 	keepalives uint64 // sent so far; seeds their keys
 	orphaned   bool   // the node that executed the attempt is gone, so no keepalives are sent
 
-	host txnproto.NodeID // the latest node chosen to execute a request
-	hostDeadline event.Time // for a reply from it
-	diverted bool // the preferred node was silent, so host is another
+	host         txnproto.NodeID // the latest node chosen to execute a request
+	hostDeadline event.Time      // for a reply from it
+	diverted     bool            // the preferred node was silent, so host is another
 
 	dead bool // the client's process is down
 }
