@@ -1,6 +1,9 @@
 package reports
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func FuzzParseCondition(f *testing.F) {
 	for _, text := range []string{"P99 > 50 ms", "abort ratio>10%", "“throughput < 1.5k/s”"} {
@@ -14,7 +17,7 @@ func FuzzParseCondition(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if again, err := ParseCondition(c.Text); err != nil || *again != *c {
+		if again, err := ParseCondition(c.Text); err != nil || !slices.Equal(*again.all, *c.all) {
 			t.Fatalf("%+v is read back as %+v, %v", c, again, err)
 		}
 	})

@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -9,37 +8,14 @@ import (
 	"time"
 
 	"interleave/internal/layout"
+	"interleave/internal/units"
 )
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-// formatCount writes 1234567 as 1,234,567.
-func formatCount(n uint64) string {
-	s := strconv.FormatUint(n, 10)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
+func formatCount(n uint64) string { return units.Count(n) }
 
-// formatTime writes a duration with three significant digits and its unit.
-func formatTime(ns int64) string {
-	d := time.Duration(ns)
-	switch {
-	case d == 0:
-		return "0"
-	case d < time.Microsecond:
-		return strconv.FormatInt(ns, 10) + " ns"
-	case d < time.Millisecond:
-		return digits(float64(ns)/1e3) + " µs"
-	case d < time.Second:
-		return digits(float64(ns)/1e6) + " ms"
-	case d < time.Hour:
-		return digits(float64(ns)/1e9) + " s"
-	default:
-		return digits(float64(ns)/3.6e12) + " h"
-	}
-}
+func formatTime(ns int64) string { return units.Time(ns) }
 
 // formatOffset writes by how much something is ahead, with its sign: behind is minus.
 func formatOffset(d time.Duration) string {
@@ -58,26 +34,9 @@ func signed(x float64, text string) string {
 	}
 }
 
-// digits writes x with three significant digits, all of them before the point
-// when there are more.
-func digits(x float64) string {
-	switch a := math.Abs(x); {
-	case a >= 99.95:
-		return strconv.FormatFloat(x, 'f', 0, 64)
-	case a >= 9.995:
-		return strconv.FormatFloat(x, 'f', 1, 64)
-	default:
-		return strconv.FormatFloat(x, 'f', 2, 64)
-	}
-}
+func digits(x float64) string { return units.Digits(x) }
 
-// formatRate writes a rate per second.
-func formatRate(x float64) string {
-	if x >= 1000 {
-		return formatCount(uint64(math.Floor(x + 0.5)))
-	}
-	return digits(x)
-}
+func formatRate(x float64) string { return units.Rate(x) }
 
 // formatRatio writes a number between 0 and 1.
 func formatRatio(x float64) string {
@@ -91,27 +50,9 @@ func formatRatio(x float64) string {
 	}
 }
 
-// formatShare writes a share in percent.
-func formatShare(x float64) string {
-	switch {
-	case x == 0:
-		return "0%"
-	case x < 0.001:
-		return "<0.1%"
-	case x < 0.0995:
-		return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
-	default:
-		return strconv.FormatFloat(x*100, 'f', 0, 64) + "%"
-	}
-}
+func formatShare(x float64) string { return units.Share(x) }
 
-// formatPercent is formatShare with one decimal for large shares too.
-func formatPercent(x float64) string {
-	if x < 0.001 {
-		return formatShare(x)
-	}
-	return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
-}
+func formatPercent(x float64) string { return units.Percent(x) }
 
 // plural writes a count with its noun.
 func plural(n uint64, one, many string) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
+	"interleave/internal/metric"
 )
 
 // Limit is the highest load at which a condition does not hold, for one protocol and one
@@ -80,13 +81,13 @@ func (c *Condition) describe(runs []*Result) string {
 			return why
 		}
 	}
-	v := c.value(runs)
-	text := formatRate(v)
-	switch {
-	case strings.HasSuffix(c.metric, "_ns"):
-		text = formatTime(int64(v))
-	case c.bound < 1:
-		text = formatShare(v)
+	var values []string
+	for _, x := range c.comparisons() {
+		text := "undefined"
+		if v, defined := metric.Mean(x.Metric, runs); defined {
+			text = unbroken(x.Metric.Format(v))
+		}
+		values = append(values, strings.ReplaceAll(x.Name, "_", " ")+" is "+text)
 	}
-	return strings.ReplaceAll(c.name, "_", " ") + " is " + unbroken(text)
+	return strings.Join(values, ", ")
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/metric"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -53,8 +54,8 @@ func (l *Link) ask(goal string, fixed, free []string) error {
 			return fmt.Errorf("free: %q is not allowed: want setting names, such as protocol,mpl", name)
 		}
 	}
-	if _, err := parseGoal(goal); err != nil {
-		return err
+	if _, err := metric.Goal.Parse(goal); err != nil {
+		return fmt.Errorf("goal: %q is not allowed: %w", goal, err)
 	}
 	l.Goal, l.Free = goal, free
 	s, err := l.Spec()
@@ -138,7 +139,7 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	if l.Goal == "" {
 		return nil
 	}
-	goal, err := parseGoal(l.Goal)
+	goal, err := metric.Goal.Parse(l.Goal)
 	if err != nil {
 		panic("live: " + err.Error()) // ParseLink has read it
 	}
@@ -149,7 +150,7 @@ func (l Link) Judge(s *spec.Spec, results []*reports.Result) *Exercise {
 	asked := sha256.Sum256([]byte(task.String()))
 	e := &Exercise{Code: hex.EncodeToString(asked[:4]), Goal: l.Goal, Fixed: []Fixed{}}
 	for _, r := range results {
-		reached := met(goal, r) && !r.Verdict.Failed() && !r.Unstable
+		reached := goal.MetBy(r) && !r.Verdict.Failed() && !r.Unstable
 		e.Reached, e.Solved = append(e.Reached, reached), e.Solved || reached
 	}
 	fixed := slices.Clone(l.Fixed)

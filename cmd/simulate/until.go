@@ -33,12 +33,14 @@ func (f *conditionFlag) Set(text string) error {
 // Type implements pflag.Value.
 func (f *conditionFlag) Type() string { return "condition" }
 
-func (f *conditionFlag) wanted() string {
-	const form = "METRIC > VALUE or METRIC < VALUE, such as 'p99 > 50ms'"
-	if strings.HasSuffix(f.why.Error(), form) {
+func (f *conditionFlag) wanted() string { return wantedExpression(f.why) }
+
+// wantedExpression completes a flag's "is not allowed: want" for an error of package metric.
+func wantedExpression(err error) string {
+	if form, ok := strings.CutPrefix(err.Error(), "want "); ok {
 		return form
 	}
-	return form + " (" + f.why.Error() + ")"
+	return "a valid metric expression; " + err.Error()
 }
 
 // The highest loads that a search tries, and how closely it finds a limit.

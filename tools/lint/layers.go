@@ -64,6 +64,7 @@ var places = []struct {
 	{"cmd", layerCommand},
 	{".", layerLabs}, // the embedded source, for commands only
 	{"internal/footprint", layerEstimate},
+	{"internal/metric", layerParts}, // names abort reasons and latency parts
 	{"internal/exit", layerAid},
 	{"internal/atomicfile", layerBase},
 	{"internal/store", layerStore},

@@ -1,0 +1,78 @@
+package units
+
+import (
+	"math"
+	"strconv"
+	"time"
+)
+
+// Count writes 1234567 as 1,234,567.
+func Count(n uint64) string {
+	s := strconv.FormatUint(n, 10)
+	for i := len(s) - 3; i > 0; i -= 3 {
+		s = s[:i] + "," + s[i:]
+	}
+	return s
+}
+
+// Time writes a duration with three significant digits and its unit.
+func Time(ns int64) string {
+	d := time.Duration(ns)
+	switch {
+	case d == 0:
+		return "0"
+	case d < time.Microsecond:
+		return strconv.FormatInt(ns, 10) + " ns"
+	case d < time.Millisecond:
+		return Digits(float64(ns)/1e3) + " µs"
+	case d < time.Second:
+		return Digits(float64(ns)/1e6) + " ms"
+	case d < time.Hour:
+		return Digits(float64(ns)/1e9) + " s"
+	default:
+		return Digits(float64(ns)/3.6e12) + " h"
+	}
+}
+
+// Digits writes x with three significant digits, all of them before the point
+// when there are more.
+func Digits(x float64) string {
+	switch a := math.Abs(x); {
+	case a >= 99.95:
+		return strconv.FormatFloat(x, 'f', 0, 64)
+	case a >= 9.995:
+		return strconv.FormatFloat(x, 'f', 1, 64)
+	default:
+		return strconv.FormatFloat(x, 'f', 2, 64)
+	}
+}
+
+// Rate writes a rate per second.
+func Rate(x float64) string {
+	if x >= 1000 {
+		return Count(uint64(math.Floor(x + 0.5)))
+	}
+	return Digits(x)
+}
+
+// Share writes a share in percent.
+func Share(x float64) string {
+	switch {
+	case x == 0:
+		return "0%"
+	case x < 0.001:
+		return "<0.1%"
+	case x < 0.0995:
+		return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
+	default:
+		return strconv.FormatFloat(x*100, 'f', 0, 64) + "%"
+	}
+}
+
+// Percent is Share with one decimal for large shares too.
+func Percent(x float64) string {
+	if x < 0.001 {
+		return Share(x)
+	}
+	return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
+}
