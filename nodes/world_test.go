@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/fault"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -16,6 +17,7 @@ import (
 
 // world is a whole run in a test: clients, network, nodes and replication.
 type world struct {
+	faults  *fault.Conditions // nil unless setup.faults
 	tb      testing.TB
 	loop    *event.Loop
 	net     *netsim.Net
@@ -33,6 +35,7 @@ var QuorumUnder func(*Cluster) Replication
 
 // setup is what a world is made of. The zero value of a field takes a default.
 type setup struct {
+	faults   bool
 	seed     uint64
 	shards   int
 	replicas int
@@ -68,7 +71,10 @@ func newWorld(tb testing.TB, s setup) *world {
 	if s.latency > 0 {
 		nc.Latency[0][0], nc.Loopback, nc.BytesPerSecond = rng.Constant(s.latency), rng.Constant(s.latency), 0
 	}
-	nc.Kinds = wire.MsgKindNames[:]
+	nc.Kinds = wire.AllKindNames()
+	if s.faults {
+		w.faults = fault.NewConditions(w.loop, seed, s.machines)
+	}
 	if w.net, err = netsim.New(w.loop, seed, nc); err != nil {
 		tb.Fatal(err)
 	}
@@ -89,7 +95,7 @@ func newWorld(tb testing.TB, s setup) *world {
 		Shards: s.shards, Replicas: s.replicas, Machines: s.machines, Protocol: s.protocol, Params: params,
 		CPUs: 4, CPUOp: service, CPURow: time.Microsecond, CPUCommit: service, Disk: station.DiskConfig{Sync: s.sync},
 		ClientSite: func(txnproto.ClientID) netsim.Site { return nc.Client(0) },
-		RPCTimeout: testRPCTimeout, Installs: w.seen, InOrder: s.clients.AtNodes && s.protocol.Sequenced,
+		RPCTimeout: testRPCTimeout, Faults: w.faults, Installs: w.seen, InOrder: s.clients.AtNodes && s.protocol.Sequenced,
 	})
 	if s.scripted {
 		w.script = newScripted(w.loop, w.cluster, s.shards, s.machines, seed)

@@ -23,11 +23,11 @@ func (coordinatedCommit) start(s *session) {
 
 // onReply handles the answer to the commit request or to a status query.
 func (coordinatedCommit) onReply(s *session, m *wire.Message) {
-	s.router.stopWaiting()
-	s.router.cancelTimer() // a status query may be waiting for a leader
-	if s.router.isCurrent(m) {
+	if s.router.waiting() && s.router.isCurrent(m) { // not for a duplicate
 		s.attempt.chargeCall(m)
 	}
+	s.router.stopWaiting()
+	s.router.cancelTimer() // a status query may be waiting for a leader
 	switch m.Outcome {
 	case txnproto.Committed:
 		s.commit.onCommitted(m)
