@@ -17,6 +17,15 @@ func TestRecoveryRaces(t *testing.T) {
 				"fault=crash:leader0@130ms,crash:n5@181ms+1ms election-timeout=50ms rpc-timeout=10ms duration=432ms seed=77258",
 		},
 		{
+			"first attempt lost before its timestamp",
+			"protocol=2pl-woundwait timestamps=oracle oracle-service=1ms workload=bank distribution=uniform keys=4 clients=8 " +
+				"fault=client-death:clients@2ms+2ms election-timeout=20ms rpc-timeout=4ms duration=200ms",
+		},
+		{
+			"dead client holds the only admission slot",
+			"protocol=2pl distribution=uniform clients=2 mpl=1 mpl-keep=true fault=client-death:c0@20ms election-timeout=20ms rpc-timeout=4ms duration=500ms",
+		},
+		{
 			"status query overtakes commit",
 			"protocol=2pl distribution=uniform keys=1000 ops=2 logic=node shards=1 loss=0.05 crash=n2@1s+1s duration=10s seed=16",
 		},

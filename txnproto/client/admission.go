@@ -15,17 +15,25 @@ func (a *admission) acquire(s *session) {
 		return
 	}
 	a.running++
+	s.admitted = true
 	s.request.startAttempt()
 }
 
-// release passes a slot to the request that has waited longest.
-func (a *admission) release() {
+// release passes the session's slot to the request that has waited longest. A client that has
+// been dead may hold none.
+func (a *admission) release(s *session) {
+	if !s.admitted {
+		return
+	}
+	s.admitted = false
 	if a.queue.len() == 0 || a.c.closing {
 		a.running--
 		return
 	}
+	next := a.queue.pop()
+	next.admitted = true
 	// Use a separate event: requests that end without any event would otherwise recurse.
-	a.c.loop.After(0, a.c.hAdmitted, uint64(a.queue.pop().id))
+	a.c.loop.After(0, a.c.hAdmitted, uint64(next.id))
 }
 
 // fifo is a queue that reuses its memory.

@@ -138,6 +138,9 @@ func (d *detector) tick() {
 	if d.dead {
 		d.hostDeadline = d.deadline()
 	}
+	if d.isDown() {
+		s.c.admission.release(s) // or a dead client could keep all others out
+	}
 	switch {
 	case s.state == stateIdle:
 		d.cancelCalls()

@@ -60,6 +60,7 @@ func (r *request) startAttempt() {
 	s := r.s
 	if s.detector.isDown() {
 		s.state, r.parked = stateAdmission, true
+		s.c.admission.release(s)
 		return
 	}
 	now := s.now()
@@ -80,7 +81,7 @@ func (r *request) startAttempt() {
 func (r *request) unpark() {
 	if r.parked && !r.s.c.closing {
 		r.parked = false
-		r.startAttempt()
+		r.s.c.admission.acquire(r.s)
 	}
 }
 
@@ -93,7 +94,7 @@ func (r *request) startNow() {
 // retry ends the backoff. Under a multiprogramming limit the request queues for a new slot
 // (Agrawal, Carey and Livny 1987), unless Config.KeepPlace is set.
 func (r *request) retry() {
-	if r.s.c.cfg.KeepPlace {
+	if r.s.admitted {
 		r.startNow()
 		return
 	}
@@ -181,7 +182,7 @@ func (r *request) nextTransaction() {
 		s.router.stopWaiting()
 		return
 	}
-	s.tx.Attempt, s.tx.Hits = 0, 0
+	s.tx.Attempt, s.tx.Hits, s.tx.FirstTS = 0, 0, 0
 	r.startNow()
 }
 
@@ -212,7 +213,7 @@ func (r *request) backOff() {
 	r.parts[wire.PartBackoff] += d
 	s.state = stateBackoff
 	if !c.cfg.KeepPlace {
-		c.admission.release()
+		c.admission.release(s)
 	}
 	s.router.setTimer(d, c.hRetry)
 }
@@ -237,7 +238,7 @@ func (r *request) end(e Ending) {
 	}
 	rec.Blocked, rec.Restarting = r.delays()
 	c.requestEnded(rec)
-	c.admission.release()
+	c.admission.release(s)
 	c.scheduleNext(s)
 }
 

@@ -43,10 +43,11 @@ const noNode txnproto.NodeID = -1
 // The roles share state and tx. They may read each other's fields, but only a role's own
 // methods change them.
 type session struct {
-	c     *Clients
-	id    txnproto.ClientID
-	state sessionState
-	tx    txnproto.Info // the current attempt, as its messages describe it
+	c        *Clients
+	id       txnproto.ClientID
+	state    sessionState
+	admitted bool          // it holds a slot; see admission
+	tx       txnproto.Info // the current attempt, as its messages describe it
 
 	request request
 	router  router

@@ -30,7 +30,7 @@ func (t *timestamper) stampAttempt() bool {
 			ts = s.c.newClockTS(s.id, t.lastReading)
 		}
 	case FromOracle:
-		if draws&txnproto.DrawsBegin != 0 || draws&txnproto.DrawsFirst != 0 && s.tx.Attempt == 1 || draws&txnproto.DrawsReader != 0 && s.tx.ReadOnly {
+		if draws&txnproto.DrawsBegin != 0 || draws&txnproto.DrawsFirst != 0 && s.tx.FirstTS == 0 || draws&txnproto.DrawsReader != 0 && s.tx.ReadOnly {
 			s.tx.TS = ts
 			t.askOracle()
 			return false
@@ -46,7 +46,7 @@ func (t *timestamper) stampAttempt() bool {
 func (t *timestamper) assign(ts txnproto.Timestamp) {
 	tx := &t.s.tx
 	t.stamped, tx.TS = true, ts
-	if tx.Attempt == 1 {
+	if tx.FirstTS == 0 { // also if the first attempt was lost while it waited for the oracle
 		tx.FirstTS = ts
 	}
 }
