@@ -153,12 +153,13 @@ type pair struct{ old, new *Result }
 // factor of collapse is worse without further proof. A metric that no single run has an
 // interval of is judged with several seeds only.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
+	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = printable(old), printable(new)
 	settings := settingsOf(slices.Concat(old, new))
 	apart := tellApart(settings, old, new)
 	c := &Changes{bound: tolerance, table: layout.Table{Heads: []string{"metric", "baseline", "new", "change", ciHead, "assessment"}, Names: 1, Prose: 1}}
 	groups, added := matchUp(apart, old, new)
-	names := c.nameRuns(settings, apart, groups)
+	names := c.nameRuns(settings, apart, groups, files)
 	c.added = len(added)
 	c.commits = [2]string{old[0].commit, new[0].commit}
 	matched := 0

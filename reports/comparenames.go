@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"interleave/workloads/pgbench"
 )
 
 // runNames names the runs of a comparison by the settings that tell them apart. A setting
@@ -16,7 +18,7 @@ type runNames struct {
 }
 
 // nameRuns notes in which settings the runs of each pair differ, and returns the names.
-func (c *Changes) nameRuns(settings, apart []string, groups []runGroup) *runNames {
+func (c *Changes) nameRuns(settings, apart []string, groups []runGroup, files sqlFiles) *runNames {
 	names := &runNames{apart: apart}
 	for _, g := range groups {
 		for _, p := range g.pairs {
@@ -30,8 +32,14 @@ func (c *Changes) nameRuns(settings, apart []string, groups []runGroup) *runName
 					names.protocol = change
 				}
 				names.changed = append(names.changed, n)
-				if text := n + " " + change; !slices.Contains(c.settings, text) {
-					c.settings = append(c.settings, text)
+				texts := []string{n + " " + change}
+				if n == pgbench.FilesName {
+					texts = files.changes(was, is)
+				}
+				for _, text := range texts {
+					if !slices.Contains(c.settings, text) {
+						c.settings = append(c.settings, text)
+					}
 				}
 			}
 		}
@@ -57,6 +65,9 @@ func (n *runNames) format(r *Result, label func(string) string) string {
 	}
 	for _, s := range n.apart {
 		if v := r.Setting(s); v != "" && s != "protocol" && s != "distribution" && s != "theta" && s != "seed" {
+			if s == pgbench.FilesName {
+				v = sqlChecksum(v)
+			}
 			name += ", " + s + " " + v
 		}
 	}
