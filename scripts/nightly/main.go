@@ -1,38 +1,35 @@
-// Command nightly detects regressions in Interleave's simulated metrics and in its CPU time:
+// Command nightly builds simulate from the working directory and runs simulate nightly with it:
 //
 //	go run ./scripts/nightly
 //
-// It builds simulate, runs matrix.yaml, and compares the results with a fixed baseline, which
-// reveals gradual drift, and with the previous night. It also benchmarks the new build against
-// the baseline build. The exit status is 1 on a regression. See docs/nightly.md.
-//
-//	night.go      one job, from build to verdict
-//	keeper.go     crash-safe storage of results and history
-//	report.go     the text and Markdown reports
-//	commits.go    suspect commits and the git bisect commands
-//	trend.go      the HTML trend report
-//	cron          wrapper for cron that sends mail
+// The exit code is 1 on a regression and 2 if the job did not complete. The script cron runs it
+// from cron and sends mail. See docs/nightly.md.
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"os/signal"
+	"path/filepath"
+	"strconv"
 	"syscall"
 	"time"
 
+	"interleave/internal/exit"
+	"interleave/internal/nightly"
 	"interleave/sim/programs"
 )
 
 func main() {
-	n := night{out: os.Stdout, now: time.Now}
-	flag.StringVar(&n.dir, "dir", "nightly", "store results, history and reports in this `directory`")
-	flag.StringVar(&n.matrix, "matrix", "scripts/nightly/matrix.yaml", "spec `file` of the runs to compare")
-	flag.StringVar(&n.speed, "speed", "scripts/nightly/speed.yaml", "spec `file` for the CPU time benchmark")
-	flag.IntVar(&n.pairs, "pairs", programs.Pairs, "`number` of paired timings of the baseline build and the new build")
+	dir := flag.String("dir", nightly.DefaultDir, "store results, history and reports in this `directory`")
+	matrix := flag.String("matrix", "scripts/nightly/matrix.yaml", "spec `file` of the runs to compare")
+	speed := flag.String("speed", "scripts/nightly/speed.yaml", "spec `file` for the CPU time benchmark")
+	pairs := flag.Int("pairs", programs.Pairs, "`number` of paired timings of the baseline build and the new build")
 	accept := flag.String("accept", "", "make the latest results the baseline and record this `reason` in the history")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -43,19 +40,41 @@ func main() {
 	switch {
 	case flag.NArg() > 0:
 		err = fmt.Errorf("argument: %q is not expected: want only flags", flag.Arg(0))
-	case accepting:
-		err = n.accept(*accept)
+	case accepting: // needs no build
+		err = nightly.Accept(*dir, *accept, time.Now(), os.Stdout)
+	case *pairs < 1:
+		err = fmt.Errorf("pairs: %d is not allowed: want 1 or more", *pairs)
 	default:
-		err = n.run(ctx)
+		err = buildAndRun(ctx, filepath.Clean(*dir), "--spec", *matrix, "--speed", *speed, "--pairs", strconv.Itoa(*pairs))
 	}
+	var status *exec.ExitError
 	switch {
-	case errors.Is(err, errWorse):
-		os.Exit(1)
+	case err == nil:
+	case errors.As(err, &status) && status.Exited(): // simulate has printed the reason
+		os.Exit(status.ExitCode())
 	case ctx.Err() != nil:
 		fmt.Fprintln(os.Stderr, "nightly: interrupted: run again to resume")
-		os.Exit(130)
-	case err != nil:
+		os.Exit(exit.Interrupt)
+	default:
 		fmt.Fprintln(os.Stderr, "nightly:", err)
-		os.Exit(2)
+		os.Exit(exit.BadInput)
 	}
+}
+
+// buildAndRun returns an *exec.ExitError only for simulate, never for the build.
+func buildAndRun(ctx context.Context, dir string, args ...string) error {
+	if err := nightly.MarkStarted(dir); err != nil {
+		return err
+	}
+	simulate, err := filepath.Abs(filepath.Join(dir, ".build", "simulate"))
+	if err != nil {
+		return err
+	}
+	if text, err := exec.CommandContext(ctx, "go", "build", "-buildvcs=auto", "-o", simulate, "./cmd/simulate").CombinedOutput(); err != nil {
+		return nightly.ReportFailure(dir, fmt.Errorf("build: %v: %s", err, bytes.TrimSpace(text)))
+	}
+	c := exec.CommandContext(ctx, simulate, append([]string{"nightly", "--git", "--dir", dir}, args...)...)
+	c.Stdout, c.Stderr = os.Stdout, os.Stderr
+	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // it keeps its finished runs
+	return c.Run()
 }

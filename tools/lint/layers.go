@@ -70,6 +70,7 @@ var places = []struct {
 	{"internal/store", layerStore},
 	{"internal/pool", layerPool},
 	{"internal/fuzzer", layerFuzzer},
+	{"internal/nightly", layerFuzzer},
 	{"sim/fuzz", layerLabs},
 	{"internal/memlimit", layerAid},
 	{"internal/memory", layerAid},

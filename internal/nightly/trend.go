@@ -1,4 +1,4 @@
-package main
+package nightly
 
 import (
 	"bytes"
@@ -15,27 +15,28 @@ import (
 )
 
 //go:embed trend.html
-var source string
+var trendSource string
 
-var layoutOfPage = template.Must(template.New("trend").Parse(source))
+var trendTemplate = template.Must(template.New("trend").Parse(trendSource))
 
 const (
-	trendFile  = "trend.html"
-	mostNights = 90 // in the pictures and the table
+	trendFile = "trend.html"
+	maxNights = 90 // in the charts and the table
 )
 
-// measure is what is drawn of each night.
-type measure struct {
-	title string
-	of    func(*figure) float64
+// metric is a quantity that has a chart per scenario.
+type metric struct {
+	title  string
+	of     func(*summary) float64
+	format func(float64) string
 }
 
-var measures = []measure{
-	{"Throughput", func(f *figure) float64 { return f.Throughput }},
-	{"p99 latency", func(f *figure) float64 { return f.P99NS }},
+var metrics = []metric{
+	{"Throughput", func(f *summary) float64 { return f.Throughput }, func(v float64) string { return reports.FormatRate(v) + " txn/s" }},
+	{"p99 latency", func(f *summary) float64 { return f.P99NS }, reports.FormatTime},
 }
 
-// line is the values of one protocol, night by night; 0: it did not run.
+// line is the values of one protocol, night by night. A night without a value has no hint.
 type line struct {
 	name   string
 	look   int // see draw.Protocol
@@ -55,14 +56,14 @@ type page struct {
 // row is a night, or an accepted baseline, in the table.
 type row struct {
 	entry
-	Day, Short string
+	Day, Build string
 }
 
-// draw writes the page of all nights.
-func (k *keeper) draw() error {
+// writeTrend writes the trend page.
+func (d *directory) writeTrend() error {
 	var nights []entry
 	marks := map[string][]string{} // reasons why a night became the baseline
-	for _, e := range k.history {
+	for _, e := range d.entries {
 		if e.Accepted == "" {
 			nights = append(nights, e)
 		} else {
@@ -72,9 +73,9 @@ func (k *keeper) draw() error {
 	if len(nights) == 0 {
 		return nil
 	}
-	p := page{Style: template.CSS(draw.CSS()), Older: max(0, len(nights)-mostNights)}
+	p := page{Style: template.CSS(draw.CSS()), Older: max(0, len(nights)-maxNights)}
 	nights = nights[p.Older:]
-	names, unders := protocols(nights)
+	names, scenarios := protocols(nights)
 	for i, name := range names {
 		var c draw.Canvas
 		c.Begin(draw.Protocol(i), "")
@@ -83,58 +84,57 @@ func (k *keeper) draw() error {
 		c.End()
 		p.Legend += template.HTML("<li>" + c.SVG(40, 14, "") + template.HTMLEscapeString(name) + "</li>")
 	}
-	for _, under := range unders {
-		for i := range measures {
-			m := &measures[i]
-			p.Charts = append(p.Charts, chart(strings.TrimSuffix(m.title+", "+under, ", "), nights, marks, lines(m, under, names, nights)))
+	for _, scenario := range scenarios {
+		for i := range metrics {
+			m := &metrics[i]
+			p.Charts = append(p.Charts, chart(strings.TrimSuffix(m.title+", "+scenario, ", "), nights, marks, lines(m, scenario, names, nights)))
 		}
 	}
 	speed := line{name: "CPU time", look: len(names), values: make([]float64, len(nights)), hints: make([]string, len(nights))}
 	for i := range nights {
-		if s := nights[i].Speed; s > 0 {
+		if s := nights[i].CPURatio; s > 0 {
 			speed.values[i], speed.hints[i] = s, strconv.FormatFloat(s, 'f', 2, 64)+" × baseline"
 		}
 	}
 	if slices.Max(speed.values) > 0 {
 		p.Charts = append(p.Charts, chart("CPU time, baseline = 100%", nights, marks, []line{speed}))
 	}
-	for _, e := range slices.Backward(k.history) {
-		if len(p.Rows) < mostNights {
-			p.Rows = append(p.Rows, row{entry: e, Day: strings.Replace(e.Time[:min(16, len(e.Time))], "T", " ", 1), Short: named(e.Commit)})
+	for _, e := range slices.Backward(d.entries) {
+		if len(p.Rows) < maxNights {
+			p.Rows = append(p.Rows, row{entry: e, Day: strings.Replace(e.Time[:min(16, len(e.Time))], "T", " ", 1), Build: strings.TrimSpace(e.Simulator + " " + shortCommit(e.Commit))})
 		}
 	}
 	var text bytes.Buffer
-	if err := layoutOfPage.Execute(&text, p); err != nil {
+	if err := trendTemplate.Execute(&text, p); err != nil {
 		return err
 	}
-	return k.write(trendFile, text.Bytes())
+	return d.write(trendFile, text.Bytes())
 }
 
-// protocols returns those that ran in some night by name, and under what: what the matrix has
-// now comes first.
-func protocols(nights []entry) (names, unders []string) {
+// protocols returns the protocols and scenarios of all nights, the latest scenarios first.
+func protocols(nights []entry) (names, scenarios []string) {
 	for _, e := range slices.Backward(nights) {
 		for _, f := range e.Runs {
 			if !slices.Contains(names, f.Protocol) {
 				names = append(names, f.Protocol)
 			}
-			if !slices.Contains(unders, f.Under) {
-				unders = append(unders, f.Under)
+			if !slices.Contains(scenarios, f.Scenario) {
+				scenarios = append(scenarios, f.Scenario)
 			}
 		}
 	}
 	slices.Sort(names) // so that each keeps its colour, whoever is the fastest
-	return names, unders
+	return names, scenarios
 }
 
-// lines returns a measure's, as multiples of each one's first value.
-func lines(m *measure, under string, names []string, nights []entry) []line {
+// lines returns a metric's line for each protocol, relative to its first value.
+func lines(m *metric, scenario string, names []string, nights []entry) []line {
 	all := make([]line, len(names))
 	for i, name := range names {
 		l := line{name: name, look: i, values: make([]float64, len(nights)), hints: make([]string, len(nights))}
 		first := 0.0
 		for n := range nights {
-			at := slices.IndexFunc(nights[n].Runs, func(f figure) bool { return f.Under == under && f.Protocol == name })
+			at := slices.IndexFunc(nights[n].Runs, func(f summary) bool { return f.Scenario == scenario && f.Protocol == name })
 			if at < 0 {
 				continue
 			}
@@ -143,10 +143,7 @@ func lines(m *measure, under string, names []string, nights []entry) []line {
 				first = v
 			}
 			if first > 0 {
-				l.values[n], l.hints[n] = v/first, reports.FormatRate(v)+" txn/s"
-			}
-			if m.title != measures[0].title {
-				l.hints[n] = reports.FormatTime(v)
+				l.values[n], l.hints[n] = v/first, m.format(v)
 			}
 		}
 		all[i] = l
@@ -159,8 +156,8 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 	const left, right, top, bottom = 48.0, 8.0, 30.0, 190.0
 	least, most := 0.9, 1.1
 	for _, l := range lines {
-		for _, v := range l.values {
-			if v > 0 {
+		for n, v := range l.values {
+			if l.hints[n] != "" {
 				least, most = min(least, v), max(most, v)
 			}
 		}
@@ -178,7 +175,7 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 		places[i] = i
 	}
 	for _, i := range layout.Sampled(places, 4) {
-		day := strings.TrimPrefix(nights[i].day(), nights[i].Time[:min(5, len(nights[i].Time))])
+		day := nights[i].day()[len("2026-"):]
 		half := draw.TextWidth(day) / 2
 		c.Text("mark", min(x.At(float64(i)), draw.Width-half), bottom+16, draw.Middle, day)
 	}
@@ -194,7 +191,7 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 		var points draw.Canvas
 		begun := false
 		for n, v := range l.values {
-			if v == 0 {
+			if l.hints[n] == "" {
 				begun = false
 				continue
 			}
@@ -207,9 +204,9 @@ func chart(title string, nights []entry, marks map[string][]string, lines []line
 			changed := !begun || v != l.values[n-1]
 			begun = true
 			if !changed {
-				continue // marks are where something has happened
+				continue // only changes get a marker
 			}
-			hint := l.name + ": " + l.hints[n] + ", " + nights[n].day() + " " + named(nights[n].Commit)
+			hint := l.name + ": " + l.hints[n] + ", " + nights[n].day() + " " + shortCommit(nights[n].Commit)
 			if new := nights[n].Commits; len(new) > 0 {
 				hint += "\n" + strings.Join(new[:min(len(new), 8)], "\n")
 			}

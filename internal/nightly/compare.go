@@ -1,0 +1,183 @@
+package nightly
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+
+	"interleave/internal/input"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/programs"
+)
+
+// tolerance is the fraction by which a metric may get worse.
+const tolerance = 0.05
+
+// night compares tonight's results with earlier ones. It writes no files.
+type night struct {
+	job     *Job
+	dir     *directory
+	results []*reports.Result
+
+	entry  entry
+	report report
+	added  map[string][]*reports.Result // the new content of added.json, by night
+}
+
+// compare completes the entry and the report.
+func (n *night) compare(ctx context.Context) {
+	r, d := &n.report, n.dir
+	r.failures(n.results)
+	base, last := d.baseline(), d.latest()
+	switch {
+	case d.damage != "":
+		r.paragraph("Baseline", "The baseline is unknown: "+d.path(historyFile)+" "+d.damage+".")
+		r.noBaseline()
+	case base == nil:
+		r.paragraph("Baseline", "No earlier results: these become the baseline.")
+	default:
+		n.entry.Baseline = base.ID
+		n.compareWithBaseline(ctx, base)
+		if last.ID != base.ID {
+			n.compareWith("the previous night", last)
+		}
+		if n.job.Git {
+			commits := commitsBetween(last.Commit, n.entry.Commit)
+			n.entry.Commits = commits[:min(maxCommits, len(commits))]
+		}
+	}
+	n.entry.Verdict, n.entry.Findings = r.verdict(), r.findings
+	r.finish(n.job, last)
+}
+
+// compareWithBaseline compares metrics and CPU time. An unusable baseline is a finding.
+func (n *night) compareWithBaseline(ctx context.Context, base *entry) {
+	r := &n.report
+	switch n.compareWith("the baseline", base) {
+	case unreadable:
+		r.noBaseline()
+	case otherVersion:
+		r.needsDecision("the baseline is from an incompatible version", "Regressions cannot be detected against this baseline.")
+	case otherSpec:
+		r.needsDecision("the spec has no runs in common with the baseline", "Changes to the simulator cannot be told from changes to the spec.")
+	case compared:
+		n.benchmark(ctx, base)
+	}
+}
+
+// outcome says whether an earlier night could serve as a reference.
+type outcome int
+
+const (
+	compared outcome = iota
+	unreadable
+	otherVersion // of the simulator, with other costs or defaults
+	otherSpec
+)
+
+// compareWith compares tonight's results with those of the night e. Runs are matched by their
+// commands. Runs that left the spec are ignored, and new runs are added to e.
+func (n *night) compareWith(which string, e *entry) outcome {
+	isBaseline := e.ID == n.entry.Baseline
+	r, title := &n.report, comparedWith+e.label(which)
+	own, addedBefore, err := n.dir.results(e.ID)
+	if err != nil {
+		r.paragraph(title, "Cannot read the stored results: "+err.Error())
+		return unreadable
+	}
+	old := slices.Concat(own, addedBefore)
+	added, common := split(n.results, old)
+	// Without runs in common, all would be new and the night would pass unchecked.
+	if len(common) == 0 || !sameSeries(old[0], n.results[0]) {
+		return n.compareUnmatched(title, old, isBaseline)
+	}
+	if len(added) > 0 {
+		r.paragraph(title, fmt.Sprintf("%d of %d runs are new in the spec: these results become their baseline.", len(added), len(n.results)))
+		n.added[e.ID] = append(addedBefore, added...)
+	}
+	removed, old := split(old, n.results)
+	if len(removed) > 0 {
+		r.paragraph(title, fmt.Sprintf("Stored runs that are no longer in the spec, and are ignored: %d.", len(removed)))
+	}
+	changes, err := reports.Compare(append(old, added...), n.results, tolerance)
+	if err != nil {
+		r.paragraph(title, err.Error())
+		return unreadable
+	}
+	r.comparison(title, e, changes)
+	return compared
+}
+
+// compareUnmatched reports a night of another version or spec. For the baseline it also shows the
+// changes that accepting would approve, as far as simulate compare can pair the runs.
+func (n *night) compareUnmatched(title string, old []*reports.Result, isBaseline bool) outcome {
+	r, result := &n.report, otherSpec
+	if sameSeries(old[0], n.results[0]) {
+		r.paragraph(title, "The stored results have no runs in common with the current spec.")
+	} else {
+		result = otherVersion
+		r.paragraph(title, "The stored results are from version "+input.Printable(cmp.Or(old[0].Version, "0.1"))+"; this is version "+sim.Version+".")
+	}
+	if changes, err := reports.Compare(old, n.results, tolerance); err == nil && isBaseline {
+		r.table(title, changes)
+	}
+	return result
+}
+
+// sameSeries reports whether two results come from versions with the same costs and defaults.
+func sameSeries(a, b *reports.Result) bool {
+	changes, err := reports.Compare([]*reports.Result{a}, []*reports.Result{b}, tolerance)
+	return err == nil && changes.Comparable()
+}
+
+// split divides results by whether others has a run with the same command.
+func split(results, others []*reports.Result) (only, both []*reports.Result) {
+	commands := map[string]bool{}
+	for _, r := range others {
+		commands[r.Command] = true
+	}
+	for _, r := range results {
+		if commands[r.Command] {
+			both = append(both, r)
+		} else {
+			only = append(only, r)
+		}
+	}
+	return only, both
+}
+
+// benchmark compares the CPU time of the baseline's executable and tonight's.
+func (n *night) benchmark(ctx context.Context, base *entry) {
+	const title = "CPU time compared with the baseline"
+	r, arguments := &n.report, shellWords(n.job.Benchmark...)
+	old, new := n.dir.path(nightsDir, base.ID, executableFile), n.dir.path(stagingDir, executableFile)
+	if sameContent(old, new) {
+		r.paragraph(title, "The binaries are identical.")
+		n.entry.CPURatio = 1
+		return
+	}
+	speed, _, err := programs.Time(ctx, old, new, n.job.Benchmark, n.job.Pairs, func(int) {})
+	if err != nil {
+		r.paragraph(title, err.Error())
+		r.needsDecision("CPU time benchmark failed", "Both builds must be able to execute: simulate run "+arguments)
+		return
+	}
+	n.entry.CPURatio = speed.Factor
+	r.paragraph(title, speed.String())
+	if speed.Slower() {
+		r.findings = append(r.findings, title+": SLOWER  "+speed.String())
+		if r.suspect == nil {
+			r.suspect = &suspectRange{since: base, title: base.label("the baseline"), settings: arguments, cpuTime: true}
+		}
+	}
+}
+
+func sameContent(a, b string) bool {
+	x, errX := os.ReadFile(a)
+	y, errY := os.ReadFile(b)
+	return errX == nil && errY == nil && bytes.Equal(x, y)
+}

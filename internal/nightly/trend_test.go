@@ -1,0 +1,63 @@
+package nightly
+
+import (
+	"encoding/xml"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/reports"
+)
+
+func TestTrendChartsAreWellFormed(t *testing.T) {
+	for _, count := range []int{1, 2, 40, 200} {
+		d := mustOpen(t, t.TempDir())
+		for i := range count {
+			e := entry{Time: time.Date(2026, 1, 1+i, 2, 0, 0, 0, time.UTC).Format(time.RFC3339), ID: fmt.Sprint(i), Verdict: "ok", Commit: fmt.Sprintf("%07x", i*7919), CPURatio: 1 + float64(i%3)/100}
+			for j, protocol := range []string{"2pl", "to", "occ", "si"} {
+				for _, under := range []string{"uniform keys", "zipfian 0.8 keys"} {
+					e.Runs = append(e.Runs, summary{under, protocol, 3600 * (1 - float64(i*j)/1000), 0.1, 9e6 * (1 + float64(i%(j+2))/50)})
+				}
+			}
+			if i%13 == 12 {
+				e.Commits = []string{"abc1234 Grant <locks> faster", "def5678 Count what it costs"}
+				e.Verdict, e.Findings = "worse", []string{"Compared with the baseline: REGRESSION  occ under uniform keys: throughput"}
+			}
+			d.entries = append(d.entries, e)
+			if i == 20 {
+				d.entries = append(d.entries, entry{Time: e.Time, ID: e.ID, Commit: e.Commit, Accepted: "locks cost what they cost"})
+			}
+		}
+		if err := d.writeTrend(); err != nil {
+			t.Fatal(err)
+		}
+		page, err := os.ReadFile(d.path(trendFile))
+		if err != nil {
+			t.Fatal(err)
+		}
+		charts := regexp.MustCompile(`(?s)<svg.*?</svg>`).FindAllString(string(page), -1)
+		if len(charts) != 9 { // four in the legend
+			t.Errorf("%d nights: %d charts", count, len(charts))
+		}
+		for _, p := range charts {
+			if err := xml.Unmarshal([]byte(p), new(struct{})); err != nil || strings.Contains(p, "NaN") || strings.Contains(p, "Inf") {
+				t.Errorf("%d nights: %v: %s", count, err, p)
+			}
+		}
+		if len(page) > 600_000 {
+			t.Errorf("%d nights: the page has %d bytes", count, len(page))
+		}
+	}
+}
+
+func TestTrendShowsZeroThroughput(t *testing.T) {
+	d := mustOpen(t, t.TempDir())
+	for i, throughput := range []float64{1000, 0} {
+		d.add(entry{Time: "2026-01-01T02:00:00Z", ID: fmt.Sprint(i), Runs: []summary{{Protocol: "2pl", Throughput: throughput}}})
+	}
+	must(t, d.writeTrend())
+	wantText(t, readFile(t, d.path(trendFile)), "2pl: "+reports.FormatRate(0)+" txn/s", ">0%<")
+}
