@@ -35,7 +35,10 @@ func (t *Table) CSV() string {
 		for _, c := range cells {
 			raw = append(raw, c.Raw)
 		}
-		w.Write(append(raw, more...))
+		if len(t.Rows) == 0 || t.Rows[0].Runs != nil { // the rows of a tuning have no runs
+			raw = append(raw, more...)
+		}
+		w.Write(raw)
 	}
 	write(t.Heads, "digests", "commands")
 	for _, r := range t.Rows {

@@ -33,8 +33,12 @@ type File struct{ Name, Text string }
 
 // Files draws results, of which there is at least one. Without kinds it draws all.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
+	return filesOf(selected(results, kinds))
+}
+
+func filesOf(all []charts.Chart) ([]File, error) {
 	var out []File
-	for _, c := range selected(results, kinds) {
+	for _, c := range all {
 		canvas, height := c.Alone()
 		printed, err := pdf(canvas, height, c.Label())
 		if err != nil {

@@ -70,6 +70,10 @@ var places = []struct {
 	{"internal/store", layerStore},
 	{"internal/pool", layerPool},
 	{"internal/fuzzer", layerFuzzer},
+	{"internal/tune", layerFuzzer},
+	{"internal/racing", layerDevice},
+	{"internal/tunereport", layerBase},
+	{"internal/stats", layerAid},
 	{"internal/nightly", layerFuzzer},
 	{"sim/fuzz", layerLabs},
 	{"internal/memlimit", layerAid},
@@ -91,6 +95,7 @@ var places = []struct {
 	{"tools/against", layerCommand},    // it runs the simulator beside a real system
 	{"scripts/validity", layerCommand}, // it runs the simulator as the command does
 	{"scripts/digestdiff", layerCommand},
+	{"scripts/tunecheck", layerCommand},
 	{"scripts/nightly", layerCommand},
 }
 

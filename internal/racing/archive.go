@@ -1,0 +1,122 @@
+package racing
+
+import (
+	"slices"
+
+	"interleave/sim/rng"
+)
+
+// search is the state of Run: every sample so far, and the budget that they took.
+type search struct {
+	Problem
+	evaluate Evaluator
+	random   *rng.Stream
+
+	all        []*candidate // in order of creation
+	byKey      map[string]*candidate
+	base       *candidate   // the default
+	references []*candidate // by constraint; nil for Absolute, and for OfBest before its search
+	seeds      [Fresh]int   // used so far, by stage
+	spent      int
+	err        error // once set, nothing more is evaluated
+}
+
+// candidate is a point with its samples.
+type candidate struct {
+	point   Point
+	seeds   []Seed // in order of evaluation
+	samples map[Seed]Sample
+}
+
+func (s *search) candidate(p Point) *candidate {
+	c := s.byKey[p.key()]
+	if c == nil {
+		c = &candidate{point: p, samples: map[Seed]Sample{}}
+		s.byKey[p.key()], s.all = c, append(s.all, c)
+	}
+	return c
+}
+
+// newSeeds returns seeds that no trial has used.
+func (s *search) newSeeds(stage Stage, n int) []Seed {
+	var seeds []Seed
+	for ; n > 0 && s.seeds[stage] < MaxSeeds; n-- {
+		seeds = append(seeds, Seed{stage, s.seeds[stage]})
+		s.seeds[stage]++
+	}
+	return seeds
+}
+
+// missing returns the trials that the candidates lack on the seeds.
+func missing(candidates []*candidate, seeds []Seed) []Trial {
+	var trials []Trial
+	for _, c := range distinct(candidates) {
+		for _, seed := range seeds {
+			if _, done := c.samples[seed]; !done {
+				trials = append(trials, Trial{c.point, seed})
+			}
+		}
+	}
+	return trials
+}
+
+// measure evaluates the candidates on the seeds. It evaluates nothing and returns false if that
+// would bring the number of trials above limit.
+func (s *search) measure(candidates []*candidate, seeds []Seed, limit int) bool {
+	trials := missing(candidates, seeds)
+	if s.err != nil || s.spent+len(trials) > limit {
+		return false
+	}
+	if len(trials) == 0 {
+		return true
+	}
+	var samples []Sample
+	if samples, s.err = s.evaluate(trials); s.err != nil {
+		return false
+	}
+	s.spent += len(trials)
+	for i, t := range trials {
+		c := s.byKey[t.Point.key()]
+		c.seeds, c.samples[t.Seed] = append(c.seeds, t.Seed), samples[i]
+	}
+	return true
+}
+
+func distinct(candidates []*candidate) []*candidate {
+	var out []*candidate
+	for _, c := range candidates {
+		if c != nil && !slices.Contains(out, c) {
+			out = append(out, c)
+		}
+	}
+	return out
+}
+
+// values returns a metric on those of the seeds that c has.
+func (c *candidate) values(metric int, seeds []Seed) []float64 {
+	var values []float64
+	for _, seed := range seeds {
+		if sample, ok := c.samples[seed]; ok {
+			values = append(values, sample.Values[metric])
+		}
+	}
+	return values
+}
+
+// rejection says why the samples on the seeds make c unacceptable, or is empty.
+func (c *candidate) rejection(seeds []Seed) string {
+	suspects, why := 0, ""
+	for _, seed := range seeds {
+		switch sample := c.samples[seed]; {
+		case sample.Rejected != "":
+			return sample.Rejected
+		case sample.Suspect != "":
+			suspects, why = suspects+1, sample.Suspect
+		}
+	}
+	// One suspect sample of two is too little evidence: sound points produce a few.
+	if 2*suspects > len(seeds) || 2*suspects == len(seeds) && suspects > 1 {
+		return why
+	}
+	return ""
+}

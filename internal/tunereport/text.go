@@ -1,0 +1,246 @@
+package tunereport
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/internal/layout"
+	"interleave/internal/stats"
+	"interleave/internal/units"
+)
+
+// Title states the problem.
+func (r *Report) Title() string {
+	title := "Minimize " + r.Objective
+	if r.Metrics[0].Maximize {
+		title = "Maximize " + r.Objective
+	}
+	if len(r.Constraints) > 0 {
+		title += " subject to " + strings.Join(r.Constraints, " and ")
+	}
+	return title
+}
+
+// Text returns the report in lines of at most width columns.
+func (r *Report) Text(style layout.Styler, width int) string {
+	wrap := func(lead, text string) string { return strings.Join(layout.Hang(lead, text, width), "\n") + "\n" }
+	out := wrap("", r.Title())
+	for _, group := range r.Scenarios() {
+		if out += "\n"; group[0].Scenario != "" {
+			out += wrap("", group[0].Scenario)
+		}
+		out += r.Summary(group, style).Text(width)
+		if lead := r.Lead(group[0].Scenario); lead != "" {
+			out += wrap("", lead)
+		}
+		for _, b := range group {
+			out += "\n" + wrap("", b.Name()+": "+b.Search())
+			for _, line := range r.Findings(b) {
+				out += wrap("  ", line)
+			}
+			if t := r.Details(b); len(t.Rows) > 0 {
+				out += indent(t.Text(width - 2))
+			}
+			out += wrapCommand(b.Command, width)
+			for _, f := range b.Failures[:min(1, len(b.Failures))] {
+				out += wrap("  ", style.Bad("FAILED")+" "+b.FailureText()) + wrapCommand(f.Command, width)
+			}
+		}
+	}
+	out += "\n"
+	for _, note := range r.Notes() {
+		out += wrap("", note)
+	}
+	return out
+}
+
+func indent(text string) string {
+	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
+}
+
+// wrapCommand breaks a command before flags, never within quotes, so that a shell reads it whole.
+func wrapCommand(command string, width int) string {
+	out, line, start, quoted := "", " ", 0, false
+	for i := range len(command) + 1 {
+		if i < len(command) && command[i] == '\'' && (quoted || i == 0 || command[i-1] != '\\') {
+			quoted = !quoted
+		}
+		if i < len(command) && (quoted || !strings.HasPrefix(command[i:], " --")) {
+			continue
+		}
+		flag := command[start:i]
+		if start > 0 && layout.Width(line+" "+flag+` \`) > width {
+			out, line = out+line+" \\\n", "   "
+		}
+		line, start = line+" "+flag, i+1
+	}
+	return out + line + "\n"
+}
+
+var statusTexts = map[Status]string{
+	Improved: "improved", Feasible: "now feasible", NotSignificant: "not significant", Unchanged: "default is best",
+	Inconclusive: "inconclusive", Infeasible: "infeasible", Unstable: "unstable",
+}
+
+// Summary tabulates the objective of the default and the tuned configurations.
+func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
+	t := &layout.Table{Heads: []string{"protocol", "default", "tuned", "change", "result"}, Names: 1, Prose: 1}
+	m := &r.Metrics[0]
+	for _, b := range group {
+		change, result := "–", statusTexts[b.Status]
+		if b.Change != nil && b.Tuned.Settings != "" {
+			change = m.Difference(*b.Change)
+		}
+		if b.Status == Improved || b.Status == Feasible {
+			result = style.Good(result)
+		} else if b.Status == Infeasible || b.Status == Unstable {
+			result = style.Bad(result)
+		}
+		t.Add(b.Name(), m.Of(&b.Default), m.Of(&b.Tuned), change, result)
+	}
+	return t
+}
+
+// Of writes the metric's value in a configuration, or why it has none.
+func (m *Metric) Of(c *Configuration) string {
+	if c.Rejected != "" {
+		return "rejected"
+	}
+	return m.interval(c.Metrics[m.Name])
+}
+
+func (m *Metric) interval(i stats.Interval) string {
+	return strings.ReplaceAll(strings.TrimSuffix(m.Format(i.Mean), "/s")+" ± "+m.Format(i.Half), " ", layout.NoBreak)
+}
+
+// Difference writes an interval with its sign.
+func (m *Metric) Difference(i stats.Interval) string {
+	if i.Mean > 0 {
+		return "+" + m.interval(i)
+	}
+	return m.interval(i)
+}
+
+// Lead says which tuned protocol is best in a scenario, or is empty.
+func (r *Report) Lead(scenario string) string {
+	at := slices.IndexFunc(r.Leads, func(l Lead) bool { return l.Scenario == scenario })
+	if at < 0 {
+		return ""
+	}
+	l := r.Leads[at]
+	if !l.Significant {
+		return fmt.Sprintf("Tuned, %s and %s do not differ significantly.", l.First, l.Second)
+	}
+	return fmt.Sprintf("Tuned, %s leads %s by %s.", l.First, l.Second, r.Metrics[0].interval(stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}))
+}
+
+// Search says how much was searched, and what was rejected.
+func (b *Best) Search() string {
+	if len(b.Varied) == 0 {
+		return "no setting is left to vary"
+	}
+	reasons, rejected := map[string]bool{}, 0
+	for _, p := range b.Explored {
+		if p.Rejected != "" {
+			reasons[p.Rejected] = true
+			rejected++
+		}
+	}
+	text := units.Plural(len(b.Explored), "configuration") + " in " + units.Plural(b.Runs, "run")
+	if rejected > 0 {
+		text += fmt.Sprintf("; %d rejected (%s)", rejected, strings.Join(slices.Sorted(maps.Keys(reasons)), ", "))
+	}
+	return text
+}
+
+// FailureText describes the runs that failed a check. REQUIRES: there is one.
+func (b *Best) FailureText() string {
+	return units.Plural(len(b.Failures), "run") + " failed a correctness check, the first with the verdict " + b.Failures[0].Verdict + ":"
+}
+
+// Findings explains the status, and gives the outcome of each constraint.
+func (r *Report) Findings(b *Best) []string {
+	var lines []string
+	switch {
+	case b.Status == Unstable:
+		lines = append(lines, "No stable configuration was found. The command shows one that is rejected: "+b.Tuned.Rejected+".")
+	case b.Status == Infeasible:
+		lines = append(lines, "No configuration that was tried meets the constraints. The closest follows.")
+	case b.Status == Inconclusive:
+		lines = append(lines, "The constraints were not confirmed on fresh seeds; try a larger --budget.")
+	case b.Discarded != nil:
+		lines = append(lines, "The search chose "+b.Discarded.Settings+", which lost to the default on fresh seeds.")
+	}
+	if b.Default.Rejected != "" && b.Tuned.Settings != "" {
+		lines = append(lines, "The default is rejected: "+b.Default.Rejected+".")
+	}
+	for i, c := range b.Tuned.Checks {
+		outcome := map[bool]string{true: "met", false: "missed"}[c.Met]
+		if !c.Significant {
+			outcome += ", within the noise"
+		}
+		line := fmt.Sprintf("%s: %s (%s, bound %s)", c.Constraint, outcome, c.Format(c.Value), c.Format(c.Bound))
+		if c.Met && i < len(b.Default.Checks) && !b.Default.Checks[i].Met {
+			line += "; the default misses it"
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// Details tabulates the effect of each tuned setting on the first two metrics.
+func (r *Report) Details(b *Best) *layout.Table {
+	metrics := r.Metrics[:2]
+	t := &layout.Table{Heads: []string{"setting", "default", "tuned", metrics[0].Name + " effect", metrics[1].Name + " effect"}, Names: 1}
+	for _, e := range b.Effects {
+		row := []string{e.Setting, e.Default, e.Tuned}
+		for _, m := range metrics {
+			row = append(row, m.Effect(&e))
+		}
+		t.Add(row...)
+	}
+	return t
+}
+
+// Effect writes the change of the metric that a setting causes, in brackets unless it is significant.
+func (m *Metric) Effect(e *Effect) string {
+	change, measured := e.Change[m.Name]
+	switch {
+	case e.RejectedWithout != "":
+		return "required"
+	case !measured:
+		return "–"
+	case math.Abs(change.Mean) > change.Half:
+		return m.Difference(change)
+	default:
+		return "(" + m.Difference(change) + ")"
+	}
+}
+
+// Notes says how the values were measured.
+func (r *Report) Notes() []string {
+	notes := []string{fmt.Sprintf("Means over %d fresh seeds with 95%% confidence intervals; each command reproduces them. Changes are paired by seed", r.Best[0].Seeds)}
+	if len(r.Best) > 1 {
+		notes[0] += fmt.Sprintf(" and corrected for %d searches", len(r.Best))
+	}
+	notes[0] += "."
+	add := func(applies bool, note string) {
+		if applies && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	for i := range r.Best {
+		add(len(r.Best[i].Effects) > 0, "Effect: tuned, minus tuned with that one setting at its default; in brackets if not significant.")
+	}
+	for i := range r.Best {
+		b := &r.Best[i]
+		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.RejectedWithout != "" }), "required: the configuration is rejected without that setting.")
+		add(b.Replication == "quorum", "Replication: the quorum model. Add --replication raft to measure on Raft.")
+		add(b.Replication != b.SearchReplication, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
+		add(!b.Serializable(), "* weaker than serializable")
+	}
+	return notes
+}

@@ -1,0 +1,119 @@
+package charts
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+
+	"interleave/internal/tunereport"
+	"interleave/reports/draw"
+)
+
+// pareto plots every accepted configuration by two metrics, with the front of each protocol. The
+// default and the tuned configurations have their values from the fresh seeds.
+func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
+	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Dots and fronts are noisy search estimates; markers have 95% CI"}
+	c.Data = Table{Heads: plainRow("protocol", "kind", "settings", "on_front", "runs", mx.Name, my.Name).Cells, Left: 4}
+	p := plot{x: metricAxis(mx.Title, mx, t.scale(mx, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, plotBottom, top))}
+	c.Canvas, c.Height = p.draw(nil)
+	for _, b := range t.searches {
+		style := t.styles[b.Protocol]
+		front := frontOf(b.Explored, mx, my)
+		c.Canvas.Begin(draw.Protocol(style), "")
+		for _, e := range b.Explored {
+			if e.Means == nil {
+				continue
+			}
+			x, y := e.Means[mx.Name], e.Means[my.Name]
+			var dot draw.Path
+			dot.Circle(p.x.At(x), p.y.At(y), 2)
+			c.Canvas.Begin("", b.Protocol+" "+cmp.Or(e.Settings, "default")+": "+mx.Format(x)+", "+my.Format(y))
+			c.Canvas.Path("fill pale", dot)
+			c.Canvas.End()
+			onFront := slices.ContainsFunc(front, func(f tunereport.Point) bool { return f.Settings == e.Settings })
+			c.Data.Rows = append(c.Data.Rows, plainRow(b.Protocol, "search", e.Settings, strconv.FormatBool(onFront), itoa(e.Runs), ftoa(x), ftoa(y)))
+		}
+		var line draw.Path
+		for i, e := range front {
+			if x, y := p.x.At(e.Means[mx.Name]), p.y.At(e.Means[my.Name]); i == 0 {
+				line.Move(x, y)
+			} else {
+				line.Line(x, y)
+			}
+		}
+		if len(front) > 1 {
+			c.Canvas.Path("spread "+draw.Dash(style), line)
+		}
+		c.Canvas.End()
+	}
+	for _, b := range t.searches {
+		t.markers(c, &p, b, mx, my)
+	}
+	return c
+}
+
+// markers draws the default and the tuned configuration, with their intervals and legend entries.
+func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunereport.Metric) {
+	style := t.styles[b.Protocol]
+	for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
+		if config.Metrics == nil {
+			continue
+		}
+		kind, class := []string{"default", tunedLabel(b)}[i], pointClass(i == 1)
+		vx, vy := config.Metrics[mx.Name], config.Metrics[my.Name]
+		x, y := p.x.At(vx.Mean), p.y.At(vy.Mean)
+		c.Canvas.Begin(draw.Protocol(style), b.Protocol+" "+kind+": "+mx.Of(config)+", "+my.Of(config))
+		c.Canvas.Line("range", p.x.At(vx.Mean-vx.Half), y, p.x.At(vx.Mean+vx.Half), y)
+		c.Canvas.Line("range", x, p.y.At(vy.Mean-vy.Half), x, p.y.At(vy.Mean+vy.Half))
+		c.Canvas.Path(class, draw.Mark(style, x, y))
+		c.Canvas.End()
+		c.Data.Rows = append(c.Data.Rows, plainRow(b.Protocol, kind, config.Settings, "", itoa(b.Seeds), ftoa(vx.Mean), ftoa(vy.Mean)))
+
+		sample := Sample{Text: b.Name() + " " + kind, Width: SampleHeight}
+		sample.Canvas.Begin(draw.Protocol(style), "")
+		sample.Canvas.Path(class, draw.Mark(style, SampleHeight/2, SampleHeight/2))
+		sample.Canvas.End()
+		c.Legend = append(c.Legend, sample)
+	}
+}
+
+// scale covers a metric in all configurations. Times that span a wide range get a log scale.
+func (t *tuning) scale(m *tunereport.Metric, start, end float64) *draw.Scale {
+	least, most := math.Inf(1), 0.0
+	for _, b := range t.searches {
+		for _, e := range b.Explored {
+			if v, ok := e.Means[m.Name]; ok {
+				least, most = min(least, v), max(most, v)
+			}
+		}
+		for _, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
+			if v, ok := config.Metrics[m.Name]; ok {
+				least, most = min(least, v.Mean), max(most, v.Mean+v.Half)
+			}
+		}
+	}
+	if m.Unit == tunereport.Time && least > 0 && most > 10*least {
+		return draw.ByFactors(least, most, start, end)
+	}
+	return draw.UpTo(most, 6, start, end)
+}
+
+// frontOf returns the accepted points that no other dominates, from the best x to the best y.
+func frontOf(points []tunereport.Point, mx, my *tunereport.Metric) []tunereport.Point {
+	loss := func(p tunereport.Point, m *tunereport.Metric) float64 {
+		if m.Maximize {
+			return -p.Means[m.Name]
+		}
+		return p.Means[m.Name]
+	}
+	var front []tunereport.Point
+	for _, p := range slices.SortedStableFunc(slices.Values(points), func(a, b tunereport.Point) int {
+		return cmp.Or(cmp.Compare(loss(a, mx), loss(b, mx)), cmp.Compare(loss(a, my), loss(b, my)))
+	}) {
+		if p.Means != nil && (front == nil || loss(p, my) < loss(front[len(front)-1], my)) {
+			front = append(front, p)
+		}
+	}
+	return front
+}

@@ -1,0 +1,166 @@
+package charts
+
+import (
+	"math"
+	"strings"
+
+	"interleave/internal/layout"
+	"interleave/internal/stats"
+	"interleave/internal/tunereport"
+	"interleave/reports/draw"
+)
+
+// Tuning draws the result of simulate tune, with a group for each scenario: default against tuned,
+// the Pareto front, and the effect of each setting.
+func Tuning(r *tunereport.Report) []Group {
+	protocolOf := map[string]string{}
+	for i := range r.Best {
+		protocolOf[r.Best[i].Protocol] = r.Best[i].Protocol
+	}
+	var groups []Group
+	var all []Chart
+	for _, searches := range r.Scenarios() {
+		t := tuning{searches, assignStyles(protocolOf)}
+		objective, other := &r.Metrics[0], &r.Metrics[1]
+		g := Group{Title: searches[0].Scenario}
+		for _, c := range []*Chart{t.gains(objective), t.gains(other), t.pareto(other, objective), t.effects(objective), t.effects(other)} {
+			if len(c.Data.Rows) == 0 {
+				continue
+			}
+			for _, b := range searches {
+				c.weak = c.weak || !b.Serializable()
+			}
+			c.Under = g.Title
+			all = append(all, *c)
+			countNamesakes(all)
+			g.Charts = append(g.Charts, all[len(all)-1])
+		}
+		groups = append(groups, g)
+	}
+	return groups
+}
+
+// tuning is the searches of one scenario.
+type tuning struct {
+	searches []*tunereport.Best
+	styles   map[string]int
+}
+
+func metricAxis(name string, m *tunereport.Metric, s *draw.Scale) axis {
+	name = strings.ToUpper(name[:1]) + name[1:]
+	if strings.HasPrefix(m.Title, "p") && m.Unit == tunereport.Time && strings.HasPrefix(name, "P") {
+		name = "p" + name[1:] // p99
+	}
+	switch m.Unit {
+	case tunereport.Time:
+		a := timeAxis(name, &draw.Scale{To: max(s.To, -s.From), Logarithmic: s.Logarithmic})
+		a.Scale = s
+		return a
+	case tunereport.Share:
+		return axis{s, name, "%", 0.01}
+	default:
+		return axis{s, name, m.Unit, 0}
+	}
+}
+
+func plainRow(texts ...string) Row {
+	var r Row
+	for _, text := range texts {
+		r.Cells = append(r.Cells, plain(text))
+	}
+	return r
+}
+
+// intervalBar is a row of a bar chart. Without a value it shows only its texts.
+type intervalBar struct {
+	name, text string
+	search     *tunereport.Best
+	value      *stats.Interval
+	pale       bool
+}
+
+// bars draws bars from zero, with their intervals.
+func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, signed bool) (*draw.Canvas, float64) {
+	var names []string
+	least, most, room := 0.0, 0.0, 0.0
+	for _, b := range bars {
+		names, room = append(names, b.name), max(room, draw.TextWidth(b.text)+12)
+		if b.value != nil {
+			least, most = min(least, b.value.Mean-b.value.Half), max(most, b.value.Mean+b.value.Half)
+		}
+	}
+	r := rowsOf(names)
+	scale := draw.UpTo(most, 4, r.room, draw.Width-room)
+	if signed && least < 0 {
+		scale = draw.Covering(least, most, 4, r.room+8, draw.Width-room)
+	}
+	c, x := &draw.Canvas{}, metricAxis(title, m, scale)
+	c.Text("title", 0, 14, draw.Start, draw.Shortened(x.title(), draw.Width-30))
+	height := r.axis(c, x)
+	for i, b := range bars {
+		y := r.middle(i)
+		c.Begin(draw.Protocol(t.styles[b.search.Protocol]), b.name+": "+b.text)
+		r.write(c, i, b.text)
+		if v := b.value; v != nil {
+			class := "bar"
+			if b.pale {
+				class += " pale"
+			}
+			c.Box(class, min(x.At(0), x.At(v.Mean)), y-barHeight/2, max(math.Abs(x.At(v.Mean)-x.At(0)), 0.5), barHeight)
+			c.Line("range", x.At(v.Mean-v.Half), y, x.At(v.Mean+v.Half), y)
+			for _, end := range []float64{v.Mean - v.Half, v.Mean + v.Half} {
+				c.Line("range", x.At(end), y-3, x.At(end), y+3)
+			}
+		}
+		c.End()
+	}
+	return c, height
+}
+
+// gains compares the default and the tuned configuration of each protocol.
+func (t *tuning) gains(m *tunereport.Metric) *Chart {
+	c := &Chart{Kind: "tuned", Of: m.Name, Title: "Default and tuned " + m.Title, Note: "Error bars: 95% CI over " + itoa(t.searches[0].Seeds) + " fresh seeds"}
+	c.Data = Table{Heads: plainRow("protocol", "configuration", "status", "settings", m.Name, "half_width", "command").Cells, Left: 4}
+	var bars []intervalBar
+	for _, b := range t.searches {
+		for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
+			kind := []string{"default", tunedLabel(b)}[i]
+			bar, mean, half := intervalBar{name: b.Name() + " " + kind, text: "rejected", search: b, pale: i == 0}, "", ""
+			if v, ok := config.Metrics[m.Name]; ok {
+				bar.value, bar.text, mean, half = &v, m.Format(v.Mean), ftoa(v.Mean), ftoa(v.Half)
+			}
+			bars = append(bars, bar)
+			c.Data.Rows = append(c.Data.Rows, plainRow(b.Protocol, kind, string(b.Status), config.Settings, mean, half, config.Command))
+		}
+	}
+	c.Canvas, c.Height = t.bars(m.Title, m, bars, false)
+	return c
+}
+
+// tunedLabel does not call a configuration tuned that misses a constraint.
+func tunedLabel(b *tunereport.Best) string {
+	if b.Status == tunereport.Infeasible || b.Status == tunereport.Inconclusive {
+		return string(b.Status)
+	}
+	return "tuned"
+}
+
+// effects shows how much each tuned setting changes a metric.
+func (t *tuning) effects(m *tunereport.Metric) *Chart {
+	c := &Chart{Kind: "effects", Of: m.Name, Title: "Effect of each setting on " + m.Title, Note: "Against the setting's default; 95% CI; pale: not significant"}
+	c.Data = Table{Heads: plainRow("protocol", "setting", "default", "tuned", "seeds", m.Name+"_change", "half_width", "rejected_without").Cells, Left: 4}
+	var bars []intervalBar
+	for _, b := range t.searches {
+		for _, e := range b.Effects {
+			bar, mean, half := intervalBar{name: b.Name() + " " + e.Setting + "=" + e.Tuned, text: m.Effect(&e), search: b}, "", ""
+			if v, ok := e.Change[m.Name]; ok {
+				bar.text, _, _ = strings.Cut(m.Difference(v), layout.NoBreak+"±")
+				bar.value, bar.pale, mean, half = &v, math.Abs(v.Mean) <= v.Half, ftoa(v.Mean), ftoa(v.Half)
+			}
+			bars = append(bars, bar)
+			c.Data.Rows = append(c.Data.Rows, plainRow(b.Protocol, e.Setting, e.Default, e.Tuned, itoa(e.Seeds), mean, half, e.RejectedWithout))
+		}
+	}
+	c.Canvas, c.Height = t.bars("effect on "+m.Title, m, bars, true)
+	return c
+}

@@ -1,0 +1,39 @@
+package page
+
+import (
+	_ "embed" // for the template
+	"html/template"
+	"io"
+
+	"interleave/internal/layout"
+	"interleave/internal/tunereport"
+	"interleave/reports/charts"
+	"interleave/reports/draw"
+)
+
+//go:embed tuning.html
+var tuningSource string
+
+var tuningPage = template.Must(template.New("tuning").Funcs(template.FuncMap{
+	"svg":    func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
+	"sample": sample,
+}).Parse(tuningSource))
+
+// WriteTuning writes the page of a result of simulate tune.
+func WriteTuning(w io.Writer, r *tunereport.Report) error {
+	type scenario struct {
+		charts.Group
+		Summary  *layout.Table
+		Searches []*tunereport.Best
+	}
+	var scenarios []scenario
+	groups := charts.Tuning(r)
+	for i, searches := range r.Scenarios() {
+		scenarios = append(scenarios, scenario{groups[i], r.Summary(searches, layout.Styler{}), searches})
+	}
+	return tuningPage.Execute(w, struct {
+		Report    *tunereport.Report
+		Scenarios []scenario
+		Style     template.CSS
+	}{r, scenarios, template.CSS(draw.CSS() + style)})
+}
