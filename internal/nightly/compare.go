@@ -152,9 +152,14 @@ func split(results, others []*reports.Result) (only, both []*reports.Result) {
 
 // benchmark compares the CPU time of the baseline's executable and tonight's.
 func (n *night) benchmark(ctx context.Context, base *entry) {
-	const title = "CPU time compared with the baseline"
+	const title, benchmarkFailed = "CPU time compared with the baseline", "CPU time benchmark failed"
 	r, arguments := &n.report, shellWords(n.job.Benchmark...)
 	old, new := n.dir.path(nightsDir, base.ID, executableFile), n.dir.path(stagingDir, executableFile)
+	if _, err := os.Stat(old); err != nil {
+		r.paragraph(title, "Cannot read the baseline's binary: "+err.Error())
+		r.needsDecision(benchmarkFailed, "CPU time cannot be compared without it.")
+		return
+	}
 	if sameContent(old, new) {
 		r.paragraph(title, "The binaries are identical.")
 		n.entry.CPURatio = 1
@@ -163,7 +168,7 @@ func (n *night) benchmark(ctx context.Context, base *entry) {
 	speed, _, err := programs.Time(ctx, old, new, n.job.Benchmark, n.job.Pairs, func(int) {})
 	if err != nil {
 		r.paragraph(title, err.Error())
-		r.needsDecision("CPU time benchmark failed", "Both builds must be able to execute: simulate run "+arguments)
+		r.needsDecision(benchmarkFailed, "Both builds must be able to execute: simulate run "+arguments)
 		return
 	}
 	n.entry.CPURatio = speed.Factor

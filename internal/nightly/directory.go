@@ -80,8 +80,7 @@ func (d *directory) load() error {
 		}
 	}
 	text, err := d.historyText()
-	// The trend is written after the first entry, so this is not a first night.
-	if err == nil && len(bytes.TrimSpace(text)) == 0 && store.Exists(d.root, trendFile) {
+	if err == nil && len(bytes.TrimSpace(text)) == 0 && d.hadHistory() {
 		text = []byte(deletedMarker + "\n")
 		err = d.write(historyFile, text)
 	}
@@ -92,6 +91,13 @@ func (d *directory) load() error {
 		return fmt.Errorf("%s: %w", d.path(historyFile), err)
 	}
 	return nil
+}
+
+// hadHistory reports whether a night was ever recorded here. A first job that was killed just
+// before its entry also leaves a night's files, but with its unfinished runs and without a trend.
+func (d *directory) hadHistory() bool {
+	nights, _ := fs.Glob(os.DirFS(d.root), nightsDir+"/*/"+resultsFile)
+	return store.Exists(d.root, trendFile) || len(nights) > 0 && !store.Exists(d.root, unfinishedDir)
 }
 
 func (d *directory) historyText() ([]byte, error) {

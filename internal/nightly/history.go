@@ -64,10 +64,13 @@ func (e *entry) label(which string) string {
 	return strings.TrimSpace(which + ", " + e.day() + " " + shortCommit(e.Commit))
 }
 
-// valid reports whether the entry has a time, and an ID that is a plain file name.
-func (e *entry) valid() bool {
-	_, err := time.Parse(time.RFC3339, e.Time)
-	return err == nil && filepath.IsLocal(e.ID) && filepath.Base(e.ID) == e.ID && e.ID == input.Printable(e.ID)
+// normalize prepares a stored entry for display, and reports whether it is valid: a night or an
+// acceptance, with a time and an ID that is a plain file name.
+func (e *entry) normalize() bool {
+	t, err := time.Parse(time.RFC3339, e.Time)
+	e.Time, e.Commit, e.Simulator = timestamp(t), input.Printable(e.Commit), input.Printable(e.Simulator)
+	plainID := filepath.IsLocal(e.ID) && filepath.Base(e.ID) == e.ID && e.ID == input.Printable(e.ID)
+	return err == nil && plainID && (e.Accepted != "" || e.Verdict != "" || len(e.Runs) > 0)
 }
 
 // history is the content of history.jsonl.
@@ -94,10 +97,9 @@ func parseHistory(text []byte) (history, error) {
 			return h, fmt.Errorf("line %d: unsupported history format: version %d: want at most %d; upgrade Interleave to read it", number, e.Version, historyVersion)
 		case string(bytes.TrimSpace(line)) == deletedMarker:
 			h.damage = "was deleted or emptied"
-		case err != nil || !e.valid():
+		case err != nil || !e.normalize():
 			h.damage = fmt.Sprintf("is corrupt at line %d", number)
 		default:
-			e.Commit, e.Simulator = input.Printable(e.Commit), input.Printable(e.Simulator)
 			h.add(e)
 		}
 	}

@@ -64,6 +64,13 @@ func TestEarlierHistoriesContinue(t *testing.T) {
 	}
 }
 
+func TestTimesAreShownInUTC(t *testing.T) {
+	h, err := parseHistory([]byte(`{"time":"2026-12-26T03:44:18+05:30","id":"a","verdict":"ok"}`))
+	if err != nil || h.latest().Time != "2026-12-25T22:14:18Z" {
+		t.Errorf("%+v, %v", h, err)
+	}
+}
+
 func TestNewerHistoryIsRefused(t *testing.T) {
 	f := newFixture(t)
 	const line = `{"time":{"unix":1},"version":2}` + "\n"

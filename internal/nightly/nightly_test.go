@@ -292,6 +292,13 @@ func TestLeftoversOfAKilledJob(t *testing.T) {
 	}
 }
 
+func TestFirstJobKilledBeforeItsEntry(t *testing.T) {
+	f := newFixture(t)
+	writeFile(t, filepath.Join(f.dir, nightsDir, "first", resultsFile), "")
+	must(t, os.Mkdir(filepath.Join(f.dir, unfinishedDir), 0o700))
+	f.expect(nil, "these become the baseline")
+}
+
 func TestConcurrentJobIsRefused(t *testing.T) {
 	f := newFixture(t)
 	f.expect(nil)
@@ -323,10 +330,16 @@ func TestLostBaselineFailsUntilAccepted(t *testing.T) {
 		{rewrite(func(s string) string { return s[strings.Index(s, "\n")+1:] }), "has no entry for the night 2027-01-02"},
 		{rewrite(func(string) string { return "" }), "was deleted or emptied"},
 		{remove(historyFile), "was deleted or emptied"},
+		{func(f *fixture) { remove(historyFile)(f); remove(trendFile)(f) }, "was deleted or emptied"},
+		{func(f *fixture) {
+			f.accept("why")
+			rewrite(func(s string) string { return strings.Replace(s, `"why"`, `""`, 1) })(f)
+		}, "is corrupt at line 3"},
+		{remove("nights/2027-01-02T020000-unknown/" + executableFile), "Cannot read the baseline's binary"},
 		{remove(nightsDir), "Cannot read the stored results"},
 	} {
 		f := newFixture(t)
-		f.spec = smallSpec + "protocol: 2pl\n"
+		f.spec = "protocol: 2pl\ndistribution: uniform\nreplication: quorum\nrequests: 20\n"
 		f.expect(nil)
 		f.expect(nil)
 		c.lose(f)
