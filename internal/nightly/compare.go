@@ -12,6 +12,7 @@ import (
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/programs"
+	"interleave/workloads/pgbench"
 )
 
 // tolerance is the fraction by which a metric may get worse.
@@ -103,13 +104,33 @@ func (n *night) compareWith(which string, e *entry) outcome {
 	if len(removed) > 0 {
 		r.paragraph(title, fmt.Sprintf("Stored runs that are no longer in the spec, and are ignored: %d.", len(removed)))
 	}
-	changes, err := reports.Compare(append(old, added...), n.results, tolerance)
-	if err != nil {
-		r.paragraph(title, err.Error())
-		return unreadable
+	for _, group := range groupBySQL(own, append(old, added...)) {
+		_, tonight := split(n.results, group)
+		changes, err := reports.Compare(group, tonight, tolerance)
+		if err != nil {
+			r.paragraph(title, err.Error())
+			return unreadable
+		}
+		r.comparison(title, e, changes)
 	}
-	r.comparison(title, e, changes)
 	return compared
+}
+
+// groupBySQL separates the results that were added to a night's own after its SQL was edited.
+// Compared together, the SQL text would tell runs apart, and the older ones would count as missing.
+func groupBySQL(own, results []*reports.Result) [][]*reports.Result {
+	groups, index := make([][]*reports.Result, 1), map[string]int{}
+	for _, r := range own {
+		index[r.Setting(pgbench.FilesName)] = 0
+	}
+	for _, r := range results {
+		sql := r.Setting(pgbench.FilesName)
+		if _, ok := index[sql]; !ok {
+			index[sql], groups = len(groups), append(groups, nil)
+		}
+		groups[index[sql]] = append(groups[index[sql]], r)
+	}
+	return slices.DeleteFunc(groups, func(g []*reports.Result) bool { return g == nil })
 }
 
 // compareUnmatched reports a night of another version or spec. For the baseline it also shows the

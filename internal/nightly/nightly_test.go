@@ -272,6 +272,10 @@ func TestSQLEditedAfterInterruption(t *testing.T) {
 	if kept, _ := filepath.Glob(f.dir + "/nights/*/interrupted/runs-*/*.run.json"); len(kept) != 1 {
 		t.Errorf("want the interrupted job's run to be kept: %v", kept)
 	}
+	// The baseline now gets a run with the edited SQL beside those with the original.
+	f.spec = strings.Replace(f.spec, "1..2", "1..3", 1)
+	f.expect(nil, "1 of 3 runs are new in the spec")
+	f.expect(nil, "pay.sql changed", "1 run, identical to the baseline")
 }
 
 func TestLeftoversOfAKilledJob(t *testing.T) {
