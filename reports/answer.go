@@ -22,18 +22,25 @@ const answerLines = 24
 // several values. A scene has a line for each protocol. Where that is too long, one
 // setting makes a table, two make a map of who is best, and more are counted.
 func WriteAnswer(w io.Writer, results []*Result, width int) error {
+	return Ranking{}.WriteAnswer(w, results, width)
+}
+
+// WriteAnswer is the function WriteAnswer with this ranking.
+func (by Ranking) WriteAnswer(w io.Writer, results []*Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
-	results = printable(results)
-	a := newAnswer(results)
-	a.width, a.style = max(width, Width), layout.StylerFor(w)
-	if slices.ContainsFunc(a.scenes, scene.faulted) {
-		_, err := io.WriteString(w, a.faultSummary())
+	all := by.newAnswer(printable(results))
+	all.width, all.style = max(width, Width), layout.StylerFor(w)
+	if all.faulted() && by.Default() {
+		_, err := io.WriteString(w, all.faultSummary())
 		return err
 	}
-	heading, failures := a.heading(), a.failures()
-	remarks := func(level detail) string { return a.remarks(failures == "", level) }
+	a := all.applicable()
+	a.crossings = a.crossovers()
+	heading, failures := all.heading()+all.rankingHeading(a), all.failures()
+	findings := a.prose(append(crossoverSentences(a.crossings), a.rankingCaveats()...))
+	remarks := func(level detail) string { return sections(findings, a.remarks(failures == "", level)) }
 	body := a.body(answerLines - strings.Count(heading+remarks(briefAll), "\n") - 2) // blank lines
 	headline := a.classStarvation()
 	if !body.hasRanking && a.unrivalled() == "" {
@@ -73,6 +80,9 @@ type answer struct {
 	cut    []*Result // runs that were cut short: they have no figures to compare
 	heads  []string  // the settings that take several values, but for the protocol's and the seed
 	scenes []scene
+
+	by        Ranking
+	crossings []crossover // whose columns the summary keeps
 }
 
 // scene is the contestants under one combination of those settings.
@@ -84,18 +94,24 @@ type scene struct {
 // contestant is one protocol in a scene, over all seeds. With other parameters it is
 // another one.
 type contestant struct {
-	name       string
-	runs       []*Result
-	throughput Interval
+	name string
+	runs []*Result
+
+	by        Ranking
+	value     Interval   // of the ranking's metric
+	samples   []Interval // of the metric, by run
+	undefined bool       // in at least one run
 }
 
 // tuning is the settings that are a choice like that of the protocol, not circumstances under
 // which protocols are compared. Who runs with another one is another contestant.
 var tuning = []string{"param", "retry"}
 
-func newAnswer(results []*Result) *answer {
-	results = withLosses(results)
-	a := &answer{comparison: *newComparison(results)}
+func (by Ranking) newAnswer(results []*Result) *answer { return by.group(withLosses(results)) }
+
+// group divides results into scenes and contestants.
+func (by Ranking) group(results []*Result) *answer {
+	a := &answer{comparison: *newComparison(results), by: by}
 	if finished, cut := Finished(results); len(finished) > 0 {
 		a.results, a.cut = finished, cut
 	} else {
@@ -122,7 +138,8 @@ func newAnswer(results []*Result) *answer {
 			a.scenes = append(a.scenes, scene{label: label})
 		}
 		s := &a.scenes[at[key]]
-		c := contestantOf(g)
+		c := contestant{name: g.label[0], runs: g.results()}
+		c.evaluate(by)
 		protocol := c.name
 		for _, t := range tuning {
 			i := slices.Index(heads, t)
@@ -138,15 +155,6 @@ func newAnswer(results []*Result) *answer {
 		s.contestants = append(s.contestants, c)
 	}
 	return a
-}
-
-func contestantOf(g *seedGroup) contestant {
-	c := contestant{name: g.label[0]}
-	for _, s := range g.seeds {
-		c.runs = append(c.runs, g.runs[s])
-	}
-	c.throughput = c.interval(func(r *Result) float64 { return r.Throughput }, func(c *Confidence) Interval { return c.Throughput })
-	return c
 }
 
 // interval is the mean of a figure over c's runs, with what may be chance. A single run may
@@ -168,13 +176,7 @@ func (c *contestant) interval(of func(*Result) float64, own func(*Confidence) In
 }
 
 // unsteady reports whether the figures are no sample of what would go on.
-func (c *contestant) unsteady() bool { return mostlyUnsteady(c.runs) || !c.ranked() }
-
-// ranked reports whether c can be the best: none of its runs is unstable or stopped making progress.
-func (c *contestant) ranked() bool { return unranked(c.runs) == "" }
-
-// rate is what c commits a second, marked where that is not what would go on.
-func (c *contestant) rate() string { return doubted(c.unsteady(), formatRate(c.throughput.Mean)) }
+func (c *contestant) unsteady() bool { return mostlyUnsteady(c.runs) || unranked(c.runs) != "" }
 
 // Doubt marks a figure of runs that are too short, or too unsteady, to know it.
 const Doubt = "~"
@@ -197,45 +199,6 @@ func (c *contestant) serializable() bool {
 	}
 }
 
-// surelyMore is how many times as much must be committed as in a run that does not know its
-// throughput, being too short or too unsteady: that may be another one, but not by so much.
-const surelyMore = 2
-
-// beats reports whether c commits more than o by more than chance explains. On the same seed,
-// clients issue the same programs. So with several seeds, the differences seed by seed decide:
-// they vary less than the throughputs themselves.
-func (c *contestant) beats(o *contestant) bool {
-	if !c.throughput.Known() || !c.ranked() {
-		return false
-	}
-	if !o.ranked() {
-		return true
-	}
-	if !o.throughput.Known() {
-		return c.throughput.Mean > surelyMore*o.throughput.Mean
-	}
-	if d, ok := c.lead(o); ok {
-		return d.Mean-d.Half > 0
-	}
-	return c.throughput.Mean-c.throughput.Half > o.throughput.Mean+o.throughput.Half
-}
-
-// lead is by how much c commits more than o on the seeds that both have, if there are several.
-func (c *contestant) lead(o *contestant) (d Interval, ok bool) {
-	var all []float64
-	for _, r := range c.runs {
-		for _, other := range o.runs {
-			if r.Setting("seed") == other.Setting("seed") {
-				all = append(all, r.Throughput-other.Throughput)
-			}
-		}
-	}
-	if len(all) < 2 {
-		return d, false
-	}
-	return intervalOf(all), true
-}
-
 // mean is the mean of a figure over c's runs.
 func (c *contestant) mean(of func(*Result) float64) float64 { return c.interval(of, nil).Mean }
 
@@ -244,9 +207,9 @@ func (s scene) unsteady() bool {
 	return slices.ContainsFunc(s.contestants, func(c contestant) bool { return c.unsteady() })
 }
 
-// byRate returns the scene's contestants that promise serializable, or those that promise
-// less, the one with most commits first and those that are not ranked last.
-func (s *scene) byRate(serializable bool) []contestant {
+// byRank returns the scene's contestants that promise serializable, or those that promise
+// less, the best first and those that are not ranked last.
+func (s *scene) byRank(serializable bool) []contestant {
 	var out []contestant
 	for _, c := range s.contestants {
 		if c.serializable() == serializable {
@@ -256,7 +219,7 @@ func (s *scene) byRate(serializable bool) []contestant {
 	slices.SortStableFunc(out, func(x, y contestant) int {
 		switch {
 		case x.ranked() == y.ranked():
-			return cmp.Compare(y.throughput.Mean, x.throughput.Mean)
+			return cmp.Compare(x.by.sign()*y.value.Mean, x.by.sign()*x.value.Mean)
 		case x.ranked():
 			return -1
 		default:
@@ -269,14 +232,14 @@ func (s *scene) byRate(serializable bool) []contestant {
 // rivals are those that are set against each other where there is no room for all: who
 // promises serializable or, where nobody does, everybody.
 func (s *scene) rivals() []contestant {
-	if strong := s.byRate(true); len(strong) > 0 {
+	if strong := s.byRank(true); len(strong) > 0 {
 		return strong
 	}
-	return s.byRate(false)
+	return s.byRank(false)
 }
 
 // best names the one of those that promise serializable that beats all others, or "".
-func (s *scene) best() string { return winner(s.byRate(true)) }
+func (s *scene) best() string { return winner(s.byRank(true)) }
 
 // winner names the first, if there are others and it beats them all.
 func winner(all []contestant) string {
@@ -323,6 +286,18 @@ func (a *answer) heading(elsewhere ...string) string {
 		return text + strings.Repeat(" ", room) + passed + "\n"
 	}
 	return text + "\n" + passed + "\n"
+}
+
+// rankingHeading names a ranking that is not the default, and a fault plan that all ranked runs share.
+func (a *answer) rankingHeading(ranked *answer) string {
+	if a.by.Default() {
+		return ""
+	}
+	text := a.wrap(a.by.title())
+	if plan, one := ranked.shared("fault"); one && plan != "" && slices.Contains(a.heads, "fault") {
+		text += a.wrap("Fault plan: " + breakable(plan))
+	}
+	return text
 }
 
 // seeds says over how many seeds the figures are means, "" for one. Where runs are missing,
@@ -411,6 +386,9 @@ func (a *answer) remarks(notes bool, level detail) string {
 	var b strings.Builder
 	if s := a.standard(); s != "" {
 		b.WriteString(a.wrap(s))
+	}
+	if a.faulted() {
+		b.WriteString(a.checkLines())
 	}
 	b.WriteString(a.starvation(level >= briefStarvation))
 	if s := a.manyAttempts(); s != "" {

@@ -10,7 +10,7 @@ import (
 func contender(name, promised string, mean, half float64) contestant {
 	r := &Result{}
 	r.Isolation.Promised = promised
-	return contestant{name: name, runs: []*Result{r}, throughput: Interval{Mean: mean, Half: half}}
+	return contestant{name: name, runs: []*Result{r}, value: Interval{Mean: mean, Half: half}}
 }
 
 // The best is who commits most of those that promise serializable, and only where the

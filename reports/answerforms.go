@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
+	"interleave/internal/metric"
 )
 
 // The forms in which an answer compares protocols.
@@ -16,11 +17,14 @@ const weakerHeading = "weaker than serializable"
 // tie is the cell of a scene in which no protocol has a significant lead.
 const tie = "tie"
 
+// untested is the cell of a scene whose best value has no confidence interval.
+const untested = "untested"
+
 // leastColumn is how much room a column of a table takes at least, with the gap before it.
 const leastColumn = 3
 
 // bars shows each scene by itself, with a line for each protocol. What has no room is
-// named behind the others with its throughput.
+// named behind the others with its value.
 func (a *answer) bars(room int) string {
 	rows := a.columns()
 	var listed []contestant
@@ -35,7 +39,7 @@ func (a *answer) bars(room int) string {
 		if len(a.scenes) > 1 {
 			b.WriteString(a.title(s) + "\n")
 		}
-		strong, weak, best := s.byRate(true), s.byRate(false), s.best()
+		strong, weak, best := s.byRank(true), s.byRank(false), s.best()
 		shown, also, top := strong, "", &s.rivals()[0]
 		if len(strong)+len(weak)+4 > room {
 			shown = strong[:min(len(strong), max(1, room-9))] // the heads and the rest take up to nine lines
@@ -64,14 +68,14 @@ func (a *answer) bars(room int) string {
 	return b.String()
 }
 
-// rates names contestants with their throughput.
+// rates names contestants with their values.
 func (a *answer) rates(lead string, all []contestant) string {
 	if len(all) == 0 {
 		return ""
 	}
 	var parts []string
 	for i := range all {
-		parts = append(parts, all[i].name+noBreak+all[i].rate()+"/s")
+		parts = append(parts, all[i].name+noBreak+all[i].text())
 	}
 	return a.wrap(lead + ": " + strings.Join(parts, ", "))
 }
@@ -94,10 +98,40 @@ func (a *answer) titleWithout(s *scene, left int, keys func(string) string) stri
 	return strings.Join(parts, ", ")
 }
 
+// contextColumn shows a metric beside the one that is ranked.
+type contextColumn struct {
+	heads [2]string
+	width int
+	cell  func(*contestant) string
+}
+
+var (
+	abortColumn = contextColumn{[2]string{"abort", "rate"}, 5, func(c *contestant) string {
+		return formatShare(c.mean(func(r *Result) float64 { return r.AbortRatio }))
+	}}
+	p99Column = contextColumn{[2]string{"p99", "latency"}, 8, func(c *contestant) string {
+		return ofCommits(c.runs[0].Committed, FormatTime(c.mean(func(r *Result) float64 { return float64(r.Latency.P99NS) })))
+	}}
+	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(c *contestant) string { return formatRate(c.throughput().Mean) }}
+)
+
+func (by Ranking) contextColumns() [2]contextColumn {
+	switch {
+	case by.Default():
+		return [2]contextColumn{abortColumn, p99Column}
+	case by.Metric().String() == "abort_ratio":
+		return [2]contextColumn{throughputColumn, p99Column}
+	default:
+		return [2]contextColumn{throughputColumn, abortColumn}
+	}
+}
+
 // columns are the widths of the summary's cells. A bar or overhead of 0 is left out.
 type columns struct {
 	name, rate, ratio, bar, overhead int
-	most                             float64 // throughput of the longest bar
+	most                             float64 // value of the longest bar
+	by                               Ranking
+	context                          [2]contextColumn
 	style                            layout.Styler
 }
 
@@ -109,18 +143,18 @@ const (
 
 // columns fits all contestants. If room is short, the bars go first, then the overhead.
 func (a *answer) columns() *columns {
-	w := &columns{ratio: len(ratioHead), style: a.style}
+	w := &columns{ratio: len(ratioHead), style: a.style, by: a.by, context: a.by.contextColumns()}
 	for _, s := range a.scenes {
 		for i := range s.contestants {
 			c := &s.contestants[i]
-			w.name, w.rate = max(w.name, layout.Width(c.name)), max(w.rate, layout.Width(c.rate()+"/s"))
-			w.ratio, w.most = max(w.ratio, len(unranked(c.runs))), max(w.most, c.throughput.Mean)
-			if cell := c.overheadCell(a.style); cell != "" {
+			w.name, w.rate = max(w.name, layout.Width(c.name)), max(w.rate, layout.Width(c.text()))
+			w.ratio, w.most = max(w.ratio, len(c.unranked())), max(w.most, c.value.Mean)
+			if cell := c.overheadCell(a.style); cell != "" && !a.faulted() {
 				w.overhead = max(w.overhead, len(overheadUnit), layout.Width(cell))
 			}
 		}
 	}
-	w.rate = max(w.rate, len("throughput")-w.name)
+	w.rate = max(w.rate, layout.Width(a.by.Metric().String())-w.name)
 	room := a.width - layout.Width(w.row("", "", "", "", "", "", ""))
 	if w.overhead > room {
 		w.overhead = 0
@@ -136,39 +170,40 @@ func (w *columns) heads() string {
 	if w.overhead > 0 {
 		overhead, unit = "main overhead", overheadUnit
 	}
-	return endLine(w.row("", "", "", "", "abort", "p99", overhead)) + endLine(w.row("throughput", "95% CI", ratioHead, "", "rate", "latency", unit))
+	x, y := w.context[0].heads, w.context[1].heads
+	return endLine(w.row("", "", "", "", x[0], y[0], overhead)) + endLine(w.row(w.by.Metric().String(), "95% CI", ratioHead, "", x[1], y[1], unit))
 }
 
 func endLine(line string) string { return strings.TrimRight(line, " ") + "\n" }
 
-func (w *columns) row(nameAndRate, half, ratio, bar, aborts, p99, overhead string) string {
+func (w *columns) row(nameAndRate, half, ratio, bar, x, y, overhead string) string {
 	return strings.Join([]string{
 		layout.PadLeft(nameAndRate, w.name+1+w.rate), layout.PadLeft(half, 7), layout.PadLeft(ratio, w.ratio+1),
-		layout.Pad(bar, w.bar), layout.PadLeft(aborts, 5), layout.PadLeft(p99, 8), "", overhead,
+		layout.Pad(bar, w.bar), layout.PadLeft(x, w.context[0].width), layout.PadLeft(y, w.context[1].width), "", overhead,
 	}, " ")
 }
 
-// line is one protocol, with its throughput relative to that of top.
+// line is one protocol, with its value relative to that of top.
 func (w *columns) line(c, top *contestant, best bool) string {
 	half, relative, overhead := "–", "–", ""
-	if t := c.throughput; t.Known() && t.Mean > 0 {
+	if t := c.value; t.Known() && w.by.Metric().Unit == metric.Share { // a percentage of a percentage would mislead
+		half = "±" + formatPercent(max(t.Half, 0.001))
+	} else if t.Known() && t.Mean > 0 {
 		half = "±" + formatShare(max(t.Half/t.Mean, 0.001))
 	}
 	switch {
 	case !c.ranked():
-		relative = w.style.Bad(unranked(c.runs))
+		relative = w.style.Bad(c.unranked())
 	case best:
 		relative = w.style.Good("best")
-	case top.ranked() && top.throughput.Mean > 0:
-		relative = doubted(c.unsteady() || top.unsteady(), digits(c.throughput.Mean/top.throughput.Mean)+"×")
+	case top.ranked() && top.value.Mean > 0 && c.value.Mean >= 0:
+		relative = doubted(c.unsteady() || top.unsteady(), digits(c.value.Mean/top.value.Mean)+"×")
 	}
 	if w.overhead > 0 {
 		overhead = c.overheadCell(w.style)
 	}
-	bar := w.style.Good(blocks(c.throughput.Mean / max(w.most, 1e-9) * float64(w.bar)))
-	aborts := formatShare(c.mean(func(r *Result) float64 { return r.AbortRatio }))
-	p99 := ofCommits(c.runs[0].Committed, formatTime(int64(c.mean(func(r *Result) float64 { return float64(r.Latency.P99NS) }))))
-	return endLine(w.row(layout.Pad(c.name, w.name+1)+layout.PadLeft(c.rate()+"/s", w.rate), half, relative, bar, aborts, p99, overhead))
+	bar := w.style.Good(blocks(max(c.value.Mean, 0) / max(w.most, 1e-9) * float64(w.bar)))
+	return endLine(w.row(layout.Pad(c.name, w.name+1)+layout.PadLeft(c.text(), w.rate), half, relative, bar, w.context[0].cell(c), w.context[1].cell(c), overhead))
 }
 
 // blocks draws a length in eighths of a column.
@@ -177,7 +212,7 @@ func blocks(length float64) string {
 	return strings.Repeat("█", eighths/8) + []string{"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"}[eighths%8]
 }
 
-// table has the throughputs, with a row for each protocol and a column for each scene, or for
+// table has the values, with a row for each protocol and a column for each scene, or for
 // some of them where room is short.
 func (a *answer) table(room int) summaryBody {
 	for rows := max(1, room); ; rows-- {
@@ -190,7 +225,7 @@ func (a *answer) table(room int) summaryBody {
 // sweep is the table for the protocols of order, with an overhead column if that fits.
 func (a *answer) sweep(order []contestant) summaryBody {
 	setting, values := a.axisOf(a.scenes)
-	title, note := "Throughput (txn/s) by "+setting, ""
+	title, note := a.by.heading()+" by "+setting, ""
 	g, n := a.fitting(order)
 	overhead := n == len(a.scenes) && a.overheads() != nil && a.tableOf(a.scenes, order, true).OneLine(a.width)
 	if overhead {
@@ -203,8 +238,9 @@ func (a *answer) sweep(order []contestant) summaryBody {
 
 // fitting is tableOf with as many scenes as there is room for, and their number.
 func (a *answer) fitting(order []contestant) (*layout.Table, int) {
+	value := func(s scene) string { return s.label[0] }
 	for n := min(len(a.scenes), a.width/leastColumn); ; n-- {
-		if g := a.tableOf(layout.Sampled(a.scenes, n), order, false); n <= 2 || g.OneLine(a.width) {
+		if g := a.tableOf(sampledAround(a.scenes, n, a.crossings, 0, value), order, false); n <= 2 || g.OneLine(a.width) {
 			return g, n
 		}
 	}
@@ -227,12 +263,12 @@ func (a *answer) omitted(parts ...string) string {
 	return a.wrap("Showing " + strings.Join(parts, ", ") + "; see --details for all.")
 }
 
-// inOrder returns at most that many contestants of the last scene, the one with most commits
+// inOrder returns at most that many contestants of the last scene, the best
 // first, and who is best in some scene rather than others. Those that promise less come last,
 // if there is room for all.
 func (a *answer) inOrder(most int) []contestant {
 	last := &a.scenes[len(a.scenes)-1]
-	strong, weak := last.byRate(true), last.byRate(false)
+	strong, weak := last.byRank(true), last.byRank(false)
 	if len(strong)+len(weak) <= most {
 		return append(strong, weak...)
 	}
@@ -256,7 +292,7 @@ func (a *answer) others(shown []contestant) string {
 	last := &a.scenes[len(a.scenes)-1]
 	text := ""
 	for _, serializable := range []bool{true, false} {
-		rest := slices.DeleteFunc(last.byRate(serializable), func(c contestant) bool {
+		rest := slices.DeleteFunc(last.byRank(serializable), func(c contestant) bool {
 			return slices.ContainsFunc(shown, func(o contestant) bool { return o.name == c.name })
 		})
 		lead := "others"
@@ -303,7 +339,10 @@ func (a *answer) tableOf(scenes []scene, order []contestant, overhead bool) *lay
 		}
 		cells := []string{p.name}
 		for j := range scenes {
-			cell := scenes[j].rate(p.name)
+			cell := "–"
+			if c := scenes[j].contestant(p.name); c != nil {
+				cell = c.cell()
+			}
 			if scenes[j].best() == p.name {
 				cell = a.style.Good("best " + cell)
 			}
@@ -317,18 +356,18 @@ func (a *answer) tableOf(scenes []scene, order []contestant, overhead bool) *lay
 	return g
 }
 
-// rate is a protocol's throughput in the scene.
-func (s *scene) rate(protocol string) string {
+// contestant returns the one with this name, or nil.
+func (s *scene) contestant(name string) *contestant {
 	for i := range s.contestants {
-		if s.contestants[i].name == protocol {
-			return s.contestants[i].rate()
+		if s.contestants[i].name == name {
+			return &s.contestants[i]
 		}
 	}
-	return "–"
+	return nil
 }
 
 // mapped says what a map of scenes shows, and gives each scene's cell: who is best or, where
-// only one protocol is in question, what it commits.
+// only one protocol is in question, its value.
 func (a *answer) mapped() (title string, cell func(*scene) string, ranking bool) {
 	several, weak := false, false
 	for i := range a.scenes {
@@ -337,22 +376,31 @@ func (a *answer) mapped() (title string, cell func(*scene) string, ranking bool)
 	}
 	best := func(s *scene) string {
 		rivals := s.rivals()
+		if rivals[0].undefined {
+			return "–"
+		}
+		if !a.by.Default() && !s.testable() && !rivals[0].unsteady() {
+			return untested
+		}
 		if name := winner(rivals); name != "" || !rivals[0].unsteady() {
 			return cmp.Or(name, tie)
 		}
 		return Doubt
 	}
-	rate := func(s *scene) string { return s.rivals()[0].rate() }
-	one := a.scenes[0].rivals()[0].name
+	rate := func(s *scene) string { return s.rivals()[0].cell() }
+	one, of := a.scenes[0].rivals()[0].name, " of "
+	if a.by.Metric().Class != wholeRun { // the heading ends in "of CLASS"
+		of = " with "
+	}
 	switch {
 	case several && weak:
-		return "Highest throughput, all weaker than serializable", best, true
+		return capitalized(a.by.best()) + ", all weaker than serializable", best, true
 	case several:
-		return "Highest throughput among serializable protocols", best, true
+		return capitalized(a.by.best()) + " among serializable protocols", best, true
 	case len(a.scenes[0].contestants) > 1:
-		return "Throughput (txn/s) of " + one + " (the others are weaker than serializable)", rate, false
+		return a.by.heading() + of + one + " (the others are weaker than serializable)", rate, false
 	default:
-		return "Throughput (txn/s) of " + one, rate, false
+		return a.by.heading() + of + one, rate, false
 	}
 }
 
@@ -376,10 +424,11 @@ func (a *answer) crossTable(room int) string {
 		cells[[2]string{row, col}] = cell(s)
 	}
 	all := len(rows)
-	rows = layout.Sampled(rows, max(2, room-5))
+	same := func(value string) string { return value }
+	rows = sampledAround(rows, max(2, room-5), a.crossings, 0, same)
 	down, labels := axis(a.heads[0], rows)
 	for n := min(len(cols), a.width/leastColumn); ; n-- {
-		shown := layout.Sampled(cols, n)
+		shown := sampledAround(cols, n, a.crossings, 1, same)
 		across, heads := axis(a.heads[1], shown)
 		g := &layout.Table{Heads: append([]string{down + ` \ ` + across}, heads...), Names: 1}
 		for i, row := range rows {
@@ -395,7 +444,7 @@ func (a *answer) crossTable(room int) string {
 	}
 }
 
-// count says in how many scenes each protocol is best, or between what one commits.
+// count says in how many scenes each protocol is best, or the range of the values of a single one.
 func (a *answer) count() string {
 	title, cell, ranking := a.mapped()
 	wins := map[string]int{}
@@ -406,9 +455,15 @@ func (a *answer) count() string {
 		if wins[cell(s)]++; wins[cell(s)] == 1 {
 			names = append(names, cell(s))
 		}
-		if rate := s.rivals()[0].throughput.Mean; rate < least.rivals()[0].throughput.Mean {
+		if s.rivals()[0].undefined {
+			continue
+		}
+		if least.rivals()[0].undefined {
+			least, most = s, s
+		}
+		if rate := s.rivals()[0].value.Mean; rate < least.rivals()[0].value.Mean {
 			least = s
-		} else if rate > most.rivals()[0].throughput.Mean {
+		} else if rate > most.rivals()[0].value.Mean {
 			most = s
 		}
 	}
@@ -417,7 +472,7 @@ func (a *answer) count() string {
 	}
 	slices.SortStableFunc(names, func(x, y string) int { return wins[y] - wins[x] })
 	g := &layout.Table{Heads: []string{"protocol", "configurations (of " + itoa(int64(len(a.scenes))) + ")"}, Names: 1}
-	labels := map[string]string{tie: "no significant lead", Doubt: "not in steady state"}
+	labels := map[string]string{tie: "no significant lead", Doubt: "not in steady state", "–": "undefined"}
 	for _, p := range names {
 		g.Add(cmp.Or(labels[p], p), itoa(int64(wins[p])))
 	}

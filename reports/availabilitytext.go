@@ -19,6 +19,8 @@ func (s scene) faulted() bool {
 	return slices.ContainsFunc(s.contestants, func(c contestant) bool { return c.faulted() })
 }
 
+func (a *answer) faulted() bool { return slices.ContainsFunc(a.scenes, scene.faulted) }
+
 // faultSummary is the first screen of a comparison in which faults were injected. The runs
 // without faults appear only as baselines.
 func (a *answer) faultSummary() string {
@@ -42,10 +44,10 @@ func (a *answer) faultSummary() string {
 		if name := a.titleWithout(s, plan, keysLabel); name != "" {
 			g.Add(breakable(name))
 		}
-		for _, c := range s.byRate(true) {
+		for _, c := range s.byRank(true) {
 			g.Add(a.faultRow(&c, compared, metrics)...)
 		}
-		for j, c := range s.byRate(false) {
+		for j, c := range s.byRank(false) {
 			if j == 0 {
 				g.Add(a.style.Faint(weakerHeading))
 			}
@@ -60,7 +62,7 @@ func (a *answer) faultSummary() string {
 	if n := len(a.notes()) - len(planned.notes()); n > 0 && failures == "" {
 		remarks += plural(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
-	return sections(a.heading("fault"), failures, table, remarks+planned.closingRemarks(failures == "", fullDetail))
+	return sections(a.heading("fault"), failures, table, a.prose(crossoverSentences(planned.crossovers())), remarks+planned.closingRemarks(failures == "", fullDetail))
 }
 
 // breakable lets a line break between the faults of a plan.
@@ -73,7 +75,7 @@ func (a *answer) faultRow(c *contestant, compared bool, metrics []AvailabilityMe
 	if compared {
 		row = append(row, cellsOf(c.runs, faultFreeThroughput)...)
 	}
-	rate := formatRate(c.throughput.Mean)
+	rate := formatRate(c.value.Mean)
 	if slices.ContainsFunc(c.runs, func(r *Result) bool { return r.Verdict.Failed() }) {
 		rate = a.style.Bad("FAILED")
 	}
@@ -108,6 +110,11 @@ func (a *answer) faultRemarks(compared bool) string {
 	if !compared && !slices.ContainsFunc(a.results, func(r *Result) bool { return r.Availability == nil || r.Setting("crash") != "" }) {
 		text += a.style.Faint("To see the throughput lost, add --fault none.") + "\n"
 	}
+	return text + a.checkLines()
+}
+
+// checkLines names the checks that passed and those that were skipped.
+func (a *answer) checkLines() (text string) {
 	for _, status := range []CheckStatus{CheckPassed, CheckSkipped} {
 		if names := a.checks(status); names != "" {
 			text += a.wrap(names)

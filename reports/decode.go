@@ -89,8 +89,8 @@ func (d *resultDecoder) readFile() error {
 			return inField(name, d.json.Decode(&d.file.Commit))
 		case "runs":
 			return d.each('[', "runs is not a list", d.readRun)
-		case "over_seeds": // recomputed from the runs
-			return d.each('[', "over_seeds is not a list", d.skip)
+		case "over_seeds", "crossovers": // recomputed from the runs
+			return d.each('[', name+" is not a list", d.skip)
 		default:
 			return d.skip()
 		}

@@ -12,20 +12,26 @@ const FormatVersion = 1
 
 // resultFile is what WriteJSON writes. What may differ between builds stands before the runs.
 type resultFile struct {
-	Version   int         `json:"version"` // of the format
-	Commit    string      `json:"commit"`  // of the program that wrote it; "": its build does not know
-	OverSeeds []SeedMeans `json:"over_seeds,omitempty"`
-	Runs      []*Result   `json:"runs"`
+	Version    int         `json:"version"` // of the format
+	Commit     string      `json:"commit"`  // of the program that wrote it; "": its build does not know
+	OverSeeds  []SeedMeans `json:"over_seeds,omitempty"`
+	Crossovers []Crossover `json:"crossovers,omitempty"`
+	Runs       []*Result   `json:"runs"`
 }
 
 // WriteJSON writes {"version": 1, "commit": "...", "runs": [...]}, indented, with the means
 // over the seeds where there are several. Equal runs of one commit give equal bytes; those of
 // several commits differ in that line alone.
 func WriteJSON(w io.Writer, results []*Result, commit string) error {
+	return Ranking{}.WriteJSON(w, results, commit)
+}
+
+// WriteJSON is the function WriteJSON with the crossovers of this ranking.
+func (by Ranking) WriteJSON(w io.Writer, results []*Result, commit string) error {
 	if results == nil {
 		results = []*Result{}
 	}
-	b, err := json.MarshalIndent(resultFile{FormatVersion, commit, MeansOverSeeds(results), withLosses(results)}, "", "  ")
+	b, err := json.MarshalIndent(resultFile{FormatVersion, commit, MeansOverSeeds(results), by.Crossovers(results), withLosses(results)}, "", "  ")
 	if err != nil {
 		return err
 	}

@@ -19,8 +19,6 @@ type stretch struct {
 // maxListed is how many protocols a list in the headline names.
 const maxListed = 4
 
-const highestThroughput = "the highest throughput among serializable protocols"
-
 // ranking says which serializable protocols lead, and where. Names are in backquotes.
 func (a *answer) ranking() []string {
 	if len(a.scenes) == 0 {
@@ -50,8 +48,8 @@ func (a *answer) ranking() []string {
 // leaders names those that promise serializable and that nobody beats, by more than chance
 // explains, in the order of their names. It is nil where that is everybody, or not known.
 func (s *scene) leaders() []string {
-	all := s.byRate(true)
-	if len(all) < 2 || !all[0].throughput.Known() {
+	all := s.byRank(true)
+	if len(all) < 2 || !all[0].value.Known() {
 		return nil
 	}
 	var names []string
@@ -66,6 +64,9 @@ func (s *scene) leaders() []string {
 	slices.Sort(names)
 	return names
 }
+
+// testable reports whether the best value has a confidence interval.
+func (s *scene) testable() bool { return s.rivals()[0].value.Known() }
 
 // stretches divides the scenes. Where a group leads, others may be level with it in some
 // scenes of the stretch.
@@ -94,18 +95,21 @@ func (a *answer) stretches() []stretch {
 // outcome is the sentence on a stretch.
 func (a *answer) outcome(t *stretch) string {
 	last := t.of[len(t.of)-1]
-	scope, strong := a.scope(t.of...), last.byRate(true)
+	best := "the " + a.by.best() + " among serializable protocols"
+	scope, strong := a.scope(t.of...), last.byRank(true)
 	switch {
 	case len(t.leaders) > 1:
-		return "Protocols " + both(t.leaders) + " have " + highestThroughput + scope + ", with no statistically significant difference between them."
+		return "Protocols " + both(t.leaders) + " have " + best + scope + ", with no statistically significant difference between them."
 	case len(t.leaders) == 1:
 		if len(t.of) == 1 {
-			scope += ": " + formatRate(strong[0].throughput.Mean) + " txn/s"
+			scope += ": " + a.by.prose(strong[0].value.Mean)
 		}
-		return protocolLabel(t.leaders[0]) + " has " + highestThroughput + scope + "."
+		return protocolLabel(t.leaders[0]) + " has " + best + scope + "."
+	case len(strong) > 0 && !a.by.Default() && !slices.ContainsFunc(t.of, (*scene).testable):
+		return "Differences in " + a.by.Metric().Title() + " are not tested" + scope + ": the best value has no confidence interval."
 	case len(t.of) == 1 && len(strong) > 0 && !strong[0].ranked():
 		return "Protocols are not ranked" + scope + ": every serializable run has a growing backlog or stopped making progress."
-	case len(t.of) == 1 && len(strong) > 0 && !strong[0].throughput.Known():
+	case len(t.of) == 1 && len(strong) > 0 && !strong[0].value.Known():
 		return "Protocols are not ranked" + scope + ": the fastest run is too short or too variable for a confidence interval."
 	default:
 		return "No serializable protocol has a statistically significant lead" + scope + "."
@@ -126,7 +130,11 @@ func (a *answer) leadCounts(all []stretch) string {
 	for _, n := range names {
 		items = append(items, n+" ("+itoa(int64(wins[n]))+" of "+itoa(int64(len(a.scenes)))+")")
 	}
-	return "Fastest serializable protocol, by number of configurations: " + strings.Join(items, "; ") + "."
+	lead := "Fastest serializable protocol"
+	if !a.by.Default() {
+		lead = "Serializable protocol with the " + a.by.best()
+	}
+	return lead + ", by number of configurations: " + strings.Join(items, "; ") + "."
 }
 
 // both lists names: a, b and c.
@@ -158,7 +166,7 @@ type peak struct {
 // It is nil where no load takes several values, or there are too many combinations.
 func (a *answer) peaks() []string {
 	load := slices.IndexFunc(a.heads, func(h string) bool { return slices.Contains(loads, h) })
-	if load < 0 {
+	if load < 0 || !a.by.Default() {
 		return nil
 	}
 	var titles []string
@@ -169,13 +177,13 @@ func (a *answer) peaks() []string {
 		if !slices.Contains(titles, title) {
 			titles = append(titles, title)
 		}
-		for _, c := range s.byRate(true) {
+		for _, c := range s.byRank(true) {
 			at := slices.IndexFunc(peaks[title], func(p peak) bool { return p.name == c.name })
 			switch {
 			case !c.ranked():
 			case at < 0:
 				peaks[title] = append(peaks[title], peak{c, s.label[load]})
-			case c.throughput.Mean > peaks[title][at].throughput.Mean:
+			case c.value.Mean > peaks[title][at].value.Mean:
 				peaks[title][at] = peak{c, s.label[load]}
 			}
 		}
@@ -189,10 +197,10 @@ func (a *answer) peaks() []string {
 		if len(all) == 0 {
 			continue
 		}
-		slices.SortStableFunc(all, func(x, y peak) int { return cmp.Compare(y.throughput.Mean, x.throughput.Mean) })
+		slices.SortStableFunc(all, func(x, y peak) int { return cmp.Compare(y.value.Mean, x.value.Mean) })
 		var items []string
 		for _, p := range all[:min(len(all), maxListed)] {
-			items = append(items, p.rate()+"/s"+noBreak+"("+quoted(p.name)+unbroken(", "+a.heads[load]+" "+p.at+")"))
+			items = append(items, p.text()+noBreak+"("+quoted(p.name)+unbroken(", "+a.heads[load]+" "+p.at+")"))
 		}
 		text := strings.TrimSuffix("Peak serializable throughput for "+title, " for ") + ": " + strings.Join(items, ", ")
 		if len(all) > 1 && !all[0].beats(&all[1].contestant) {
@@ -221,7 +229,7 @@ func (a *answer) classStarvation() []string {
 			}
 		}
 	}
-	if in == nil {
+	if in == nil || !a.by.Default() {
 		return nil
 	}
 	var all []fate
@@ -257,10 +265,10 @@ func (a *answer) classStarvation() []string {
 
 // unrivalled is the headline if no scene has two serializable protocols to rank, and "" otherwise.
 func (a *answer) unrivalled() string {
-	least, most, name, text := math.Inf(1), 0.0, "", ""
+	least, most, name, text := math.Inf(1), math.Inf(-1), "", ""
 	for i := range a.scenes {
 		s := &a.scenes[i]
-		those := s.byRate(true)
+		those := s.byRank(true)
 		switch {
 		case len(those) > 1:
 			return ""
@@ -272,8 +280,16 @@ func (a *answer) unrivalled() string {
 			text = "; the other protocols are weaker than serializable"
 		}
 		name = those[0].name
-		rate := those[0].throughput.Mean
-		least, most = min(least, rate), max(most, rate)
+		if !those[0].undefined {
+			least, most = min(least, those[0].value.Mean), max(most, those[0].value.Mean)
+		}
+	}
+	if !a.by.Default() {
+		values := "undefined"
+		if least <= most {
+			values = strings.Join(slices.Compact([]string{a.by.prose(least), a.by.prose(most)}), " to ")
+		}
+		return protocolLabel(name) + ": " + a.by.Metric().Title() + " is " + values + text + "."
 	}
 	rates := formatRate(most) + " txn/s"
 	if least < most {

@@ -33,7 +33,7 @@ func limitsText(style layout.Styler, c *Condition, limits []Limit, results []*Re
 	if len(results) == 0 {
 		return ""
 	}
-	a := newAnswer(results)
+	a := Ranking{}.newAnswer(results)
 	a.width, a.style = width, style
 	return sections(a.heading(), a.failures(), LimitLines(c, limits, results, width), style.Faint("All runs: --details    JSON: --format json")+"\n")
 }

@@ -80,7 +80,7 @@ func overheadNote(shown []contestant) string {
 // overheads lists the overhead of the fastest protocols in the last scene, for output that has no
 // such column.
 func (a *answer) overheads() []string {
-	if len(a.scenes) == 0 || len(a.heads) > 1 {
+	if len(a.scenes) == 0 || len(a.heads) > 1 || a.faulted() {
 		return nil
 	}
 	last := &a.scenes[len(a.scenes)-1]

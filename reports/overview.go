@@ -20,6 +20,7 @@ type Overview struct {
 	Starved  []string // who starved, and why; the first sentence is on the worst
 	Heads    []string // the settings that tell scenes apart
 	Scenes   []Scene
+	Ranking  Ranking
 }
 
 // starvedShown is of how many runs Overview.Starved tells, the worst ones.
@@ -29,7 +30,7 @@ const starvedShown = 20
 type Scene struct {
 	Title   string
 	Values  []string // of the settings in Overview.Heads
-	Entries []Entry  // those that promise serializable come first, each time the fastest first
+	Entries []Entry  // those that promise serializable come first, each time the best first
 }
 
 // Entry is a protocol in a scene, over all seeds.
@@ -41,6 +42,10 @@ type Entry struct {
 
 	Throughput, AbortRatio, P99NS, Starved Interval
 	Classes                                []ClassEntry // of transactions, where there are several
+
+	// Value is the metric of the overview's ranking, unless that is Undefined in one of the runs.
+	Value     Interval
+	Undefined bool
 }
 
 // ClassEntry is what became of one class of transactions.
@@ -61,9 +66,13 @@ func (e *Entry) Class(name string) *ClassEntry {
 }
 
 // NewOverview compares results, of which there is at least one.
-func NewOverview(results []*Result) *Overview {
-	a := newAnswer(results)
+func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(results) }
+
+// NewOverview is the function NewOverview with this ranking.
+func (by Ranking) NewOverview(results []*Result) *Overview {
+	a := by.newAnswer(results)
 	o := &Overview{
+		Ranking:  by,
 		Settings: strings.Join(strings.Fields(a.comparison.heading()), " "),
 		Kept:     a.kept(), Failures: a.failures(), Notes: a.notes(), Heads: a.heads,
 	}
@@ -75,14 +84,18 @@ func NewOverview(results []*Result) *Overview {
 	for i := range a.scenes {
 		s := &a.scenes[i]
 		scene := Scene{Title: a.titleWithout(s, -1, keysID), Values: s.label}
-		for _, c := range append(s.byRate(true), s.byRate(false)...) {
+		for _, c := range append(s.byRank(true), s.byRank(false)...) {
 			scene.Entries = append(scene.Entries, c.entry())
 		}
 		o.Scenes = append(o.Scenes, scene)
 	}
 	// Outages distort the latency breakdown and leave a single run without an interval to rank by.
-	if o.Answer = a.faultSentences(); o.Answer == nil {
-		o.Answer = slices.Concat(a.classStarvation(), a.ranking(), a.overheads())
+	ranked := a.applicable()
+	crossovers := crossoverSentences(ranked.crossovers())
+	if a.faulted() && by.Default() {
+		o.Answer = append(a.faultSentences(), crossovers...)
+	} else {
+		o.Answer = slices.Concat(ranked.classStarvation(), ranked.ranking(), crossovers, ranked.rankingCaveats(), ranked.overheads())
 	}
 	if worst, class := a.worstStarvation(); worst != nil {
 		o.Starved = append(o.Starved, "Starvation is worst with "+a.explainClass(worst, class))
@@ -102,7 +115,8 @@ func NewOverview(results []*Result) *Overview {
 
 func (c *contestant) entry() Entry {
 	e := Entry{
-		Name: c.name, Serializable: c.serializable(), Runs: c.runs, Unsteady: c.unsteady(), Throughput: c.throughput,
+		Name: c.name, Serializable: c.serializable(), Runs: c.runs, Unsteady: c.unsteady(), Throughput: c.throughput(),
+		Value: c.value, Undefined: c.undefined,
 		AbortRatio: c.interval(func(r *Result) float64 { return r.AbortRatio }, func(c *Confidence) Interval { return c.AbortRatio }),
 		P99NS:      c.interval(func(r *Result) float64 { return float64(r.Latency.P99NS) }, (*Confidence).p99),
 		Starved:    c.interval(func(r *Result) float64 { return r.Starved }, (*Confidence).starved),

@@ -3,8 +3,6 @@ package reports
 import (
 	"slices"
 	"strings"
-
-	"interleave/internal/layout"
 )
 
 // seedGroup is the runs that differ in nothing but their seed.
@@ -25,7 +23,7 @@ func (c *comparison) overSeeds() string {
 	}
 	heads := c.labelHeads()
 	names := without(heads, heads, "seed")
-	g := &layout.Table{Heads: append(names, "seeds", "throughput (txn/s)", "difference", "abort rate", "p99 latency"), Names: len(names)}
+	g := labelledTable(names, "seeds", "throughput (txn/s)", "difference", "abort rate", "p99 latency")
 	for i := range groups {
 		x := &groups[i]
 		throughput := x.interval(func(r *Result) float64 { return r.Throughput })

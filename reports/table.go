@@ -17,6 +17,11 @@ const Width = layout.ScreenWidth
 // with what matters most, then where time went, why attempts aborted, which
 // keys were hot and who starved. Tables that are wider than width columns are divided.
 func WriteTable(w io.Writer, results []*Result, width int) error {
+	return Ranking{}.WriteTable(w, results, width)
+}
+
+// WriteTable is the function WriteTable with this ranking.
+func (by Ranking) WriteTable(w io.Writer, results []*Result, width int) error {
 	if len(results) == 0 {
 		return nil
 	}
@@ -28,8 +33,10 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 		_, err := io.WriteString(w, heading+"\n"+verdicts)
 		return err
 	}
+	a := by.group(results).applicable()
+	a.width, a.style = c.width, c.style
 	_, err := io.WriteString(w, sections(
-		heading, c.summary(), verdicts, c.availability(), c.faultEvents(), c.checkTable(), c.overSeeds(), c.intervals(), c.endings(), c.breakdown(), c.aborts(),
+		heading, a.rankingTable(), c.summary(), verdicts, a.crossoverTable(), c.availability(), c.faultEvents(), c.checkTable(), c.overSeeds(), c.intervals(), c.endings(), c.breakdown(), c.aborts(),
 		c.classes(), c.standards(), c.clientGroups(), c.leaders(), c.resources(), c.oracles(), c.counters(),
 		c.accessPaths(), c.hottest(), c.starvationTable(), c.starvedAborts(), c.slowestStarved(),
 	))
@@ -400,8 +407,19 @@ func (c *comparison) name(r *Result) string {
 
 // grid starts a table whose first columns tell the runs apart.
 func (c *comparison) grid(heads ...string) *layout.Table {
-	labels := c.labelHeads()
-	return &layout.Table{Heads: append(labels, heads...), Names: len(labels)}
+	return labelledTable(c.labelHeads(), heads...)
+}
+
+// labelledTable starts a table whose rows are named by the values of settings.
+func labelledTable(settings []string, heads ...string) *layout.Table {
+	g := &layout.Table{Heads: slices.Concat(settings, heads), Names: len(settings)}
+	for _, name := range settings {
+		if slices.Contains([]string{"protocol", "distribution", "param", "workload-param"}, name) {
+			name = "" // the value explains itself
+		}
+		g.Labels = append(g.Labels, name)
+	}
+	return g
 }
 
 // mostProse is how wide lines of prose are at most: longer ones are hard to read.

@@ -40,7 +40,7 @@ func (a *app) writeFigures(v *view, results []*reports.Result) error {
 		return nil
 	}
 	a.warnOfGlyphs(results, v.charts...)
-	files, err := figures.Files(results, v.charts...)
+	files, err := figures.RankedFiles(results, v.rank.by, v.charts...)
 	if err != nil {
 		return fmt.Errorf("figures: %w", err)
 	}

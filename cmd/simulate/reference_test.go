@@ -210,6 +210,7 @@ func TestReferenceOfResultJSON(t *testing.T) {
 	actual := map[string][]string{}
 	jsonFields(t, reflect.TypeFor[reports.Result](), actual)
 	jsonFields(t, reflect.TypeFor[reports.SeedMeans](), actual)
+	jsonFields(t, reflect.TypeFor[reports.Crossover](), actual)
 	for object, fields := range actual {
 		slices.Sort(fields)
 		slices.Sort(documented[object])

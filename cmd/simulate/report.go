@@ -25,12 +25,14 @@ type view struct {
 	html    string // the file of the page; "": none
 	figures string // the directory of files for papers
 	charts  chartsFlag
+	metricFlags
 }
 
 var formats = []string{"answer", "table", "json", "csv", "csv-wide", "bench"}
 
 func (v *view) add(c *cobra.Command) {
 	v.format = "answer"
+	v.metricFlags.add(c)
 	choiceVar(c, &v.format, "format", formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
 	c.Flags().BoolVar(&v.details, "details", false, "show all metrics (same as --format table)")
 	textVar(c.Flags(), &v.html, "html", "a file", "write a self-contained HTML report to this file")
@@ -75,7 +77,7 @@ func (v *view) writeHTML(results []*reports.Result, clients *timeline.Clients, a
 		return nil
 	}
 	var text strings.Builder
-	if err := page.Write(&text, results, clients, about); err != nil {
+	if err := page.WriteRanked(&text, results, clients, about, v.rank.by); err != nil {
 		return fmt.Errorf("html: %w", err)
 	}
 	if err := atomicfile.Write(v.html, atomicfile.OwnPart, text.String()); err != nil {
@@ -95,6 +97,7 @@ PATH is a directory written by simulate run --out, a file written by simulate
 run --format json, or - for standard input. Several paths are merged into one
 comparison; duplicate runs count once.`,
 		Example: `  simulate run --theta 0..1.2:0.1 --seed 1..5 --out sweep
+  simulate report sweep --metric p99 --require 'abort_ratio < 50%'
   simulate report sweep --html sweep.html
   simulate report sweep --figures figures --charts throughput,aborts`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -139,9 +142,13 @@ func (a *app) reportKept(paths []string, v *view) error {
 	if len(paths) > 1 {
 		store.Sort(all)
 	}
+	if err := v.checkMetrics(measuredInResults(all)); err != nil {
+		return err
+	}
 	if err := v.check(); err != nil {
 		return err
 	}
+	a.noteUnusedMetric(v)
 	labelled, err := labelScripts(all)
 	if err != nil {
 		return err
@@ -170,9 +177,10 @@ func (a *app) reportKept(paths []string, v *view) error {
 			a.code = exitFailed
 		}
 	}
-	if err := a.showResults(v.format, all); err != nil {
+	if err := a.showRanked(v.format, v.rank.by, all); err != nil {
 		return fmt.Errorf("write the results: %w", err)
 	}
+	a.checkThresholds(v, labelled)
 	return nil
 }
 

@@ -41,7 +41,7 @@ func (a *app) runCommand() *cobra.Command {
 			return err
 		}
 		if *printSpec {
-			for _, name := range []string{"until", "cures", "follow", "out", "html", "figures", "svg", "trace"} {
+			for _, name := range []string{"metric", "require", "until", "cures", "follow", "out", "html", "figures", "svg", "trace"} {
 				if c.Flags().Changed(name) {
 					a.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
 				}
@@ -52,6 +52,10 @@ func (a *app) runCommand() *cobra.Command {
 		if err := s.CheckFiles(runs); err != nil {
 			return bad(err)
 		}
+		if err := output.checkMetricsOfRuns(c, runs); err != nil {
+			return err
+		}
+		a.noteUnusedMetric(&output.view)
 		output.asked = runs
 		runs = a.shareOf(runs, &output.part)
 		if err := output.checkFiles(runs); err != nil {
@@ -140,10 +144,13 @@ func (a *app) compare(ctx context.Context, runs []spec.Run, o *outputFlags) erro
 		if incomplete && (o.format == "answer" || o.format == "table") {
 			a.show(fmt.Sprintf("%s  %d of %s finished: stopped after an error\n\n", styler.Bad("INCOMPLETE"), len(done), plural(len(runs), "run")))
 		}
-		return a.showResults(o.format, results)
+		return a.showRanked(o.format, o.rank.by, results)
 	}
 	err = a.conclude(ctx, done, fmt.Sprintf("interrupted after %d of %s", finished, plural(len(runs), "run")), err, o, show)
 	a.nameHistories(jobs, results)
+	if ctx.Err() == nil {
+		a.checkThresholds(&o.view, done)
+	}
 	return err
 }
 

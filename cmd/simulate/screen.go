@@ -53,11 +53,16 @@ func (a *app) show(text string) {
 
 // showResults prints results in a format of formats.
 func (a *app) showResults(format string, results []*reports.Result) error {
+	return a.showRanked(format, reports.Ranking{}, results)
+}
+
+// showRanked is showResults with a ranking.
+func (a *app) showRanked(format string, by reports.Ranking, results []*reports.Result) error {
 	var text layout.Styled
 	var err error
 	switch format {
 	case "json":
-		return reports.WriteJSON(a.out, results, commitFor(results))
+		return by.WriteJSON(a.out, results, commitFor(results))
 	case "bench":
 		return reports.WriteBenchmark(a.out, results)
 	case "csv":
@@ -65,9 +70,9 @@ func (a *app) showResults(format string, results []*reports.Result) error {
 	case "csv-wide":
 		return reports.WriteWideCSV(a.out, results)
 	case "table":
-		err = reports.WriteTable(&text, results, a.screen.width)
+		err = by.WriteTable(&text, results, a.screen.width)
 	default:
-		err = reports.WriteAnswer(&text, results, a.screen.width)
+		err = by.WriteAnswer(&text, results, a.screen.width)
 	}
 	a.show(text.String())
 	return err

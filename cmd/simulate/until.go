@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/internal/layout"
+	"interleave/internal/metric"
 	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -15,7 +15,8 @@ import (
 // conditionFlag is a flag that takes a condition.
 type conditionFlag struct {
 	c   *reports.Condition
-	why error // that the last value was refused
+	all metric.Conjunction // the comparisons of c
+	why error              // that the last value was refused
 }
 
 func (f *conditionFlag) String() string {
@@ -27,6 +28,7 @@ func (f *conditionFlag) String() string {
 
 func (f *conditionFlag) Set(text string) error {
 	f.c, f.why = reports.ParseCondition(text)
+	f.all, _ = metric.Until.Parse(text) // the same error
 	return f.why
 }
 
@@ -34,14 +36,6 @@ func (f *conditionFlag) Set(text string) error {
 func (f *conditionFlag) Type() string { return "condition" }
 
 func (f *conditionFlag) wanted() string { return wantedExpression(f.why) }
-
-// wantedExpression completes a flag's "is not allowed: want" for an error of package metric.
-func wantedExpression(err error) string {
-	if form, ok := strings.CutPrefix(err.Error(), "want "); ok {
-		return form
-	}
-	return "a valid metric expression; " + err.Error()
-}
 
 // The highest loads that a search tries, and how closely it finds a limit.
 const (

@@ -19,6 +19,9 @@ type Table struct {
 	Names int        // the first columns: text that names the row
 	Prose int        // the last columns: text that may take several lines
 	Rows  [][]string // a row of one cell, where there are more columns, is a line of its own
+
+	// Labels precede the names of the first columns where these stand above their rows, without heads.
+	Labels []string
 }
 
 // Add adds a row.
@@ -149,7 +152,15 @@ func (t *Table) unnamed() *Table {
 			u.Add(cells...)
 			continue
 		}
-		name := slices.DeleteFunc(slices.Clone(cells[:t.Names]), func(c string) bool { return c == "" })
+		var name []string
+		for i, c := range cells[:t.Names] {
+			if c != "" && i < len(t.Labels) && t.Labels[i] != "" {
+				c = t.Labels[i] + NoBreak + c
+			}
+			if c != "" {
+				name = append(name, c)
+			}
+		}
 		if len(name) > 0 {
 			u.Add(strings.Join(name, ", "))
 		}
@@ -180,7 +191,7 @@ func (t *Table) divide(widths []int, width int) []*Table {
 			}
 			return slices.Concat(cells[:t.Names], cells[from:to])
 		}
-		part := &Table{Heads: pick(t.Heads), Names: t.Names, Prose: max(0, min(to-from, t.Prose-len(t.Heads)+to))}
+		part := &Table{Heads: pick(t.Heads), Names: t.Names, Labels: t.Labels, Prose: max(0, min(to-from, t.Prose-len(t.Heads)+to))}
 		for _, cells := range t.Rows {
 			part.Add(pick(cells)...)
 		}

@@ -188,6 +188,14 @@ func (all Conjunction) MetBy(r Run) bool {
 	})
 }
 
+// Metrics returns the metric of each comparison.
+func (all Conjunction) Metrics() (metrics []Metric) {
+	for _, c := range all {
+		metrics = append(metrics, c.Metric)
+	}
+	return metrics
+}
+
 // CheckClass is Metric.CheckClass for every comparison.
 func (all Conjunction) CheckClass(classes []string) error {
 	for _, c := range all {

@@ -156,9 +156,9 @@ func (m Metric) CheckClass(classes []string) error {
 	if m.Class == All || slices.Contains(classes, m.Class) {
 		return nil
 	}
-	valid := slices.Clone(classes)
-	if !slices.Contains(valid, All) {
-		valid = append(valid, All)
+	valid := append(slices.DeleteFunc(slices.Clone(classes), func(c string) bool { return c == All }), All)
+	if len(valid) == 1 {
+		return fmt.Errorf("class %q in %q is unknown: want %s, since the workload has no classes", m.Class, m.String(), m.short)
 	}
 	return fmt.Errorf("class %q in %q is unknown: want one of %s", m.Class, m.String(), input.Printable(strings.Join(valid, ", ")))
 }
@@ -178,6 +178,9 @@ func (m Metric) Title() string {
 	}
 	return m.title + " of " + input.Printable(m.Class)
 }
+
+// NeedsBaseline reports whether the metric compares a run with the same run without faults.
+func (m Metric) NeedsBaseline() bool { return m.Name == "throughput_lost" }
 
 // Of returns the value in a run. It is undefined if the run lacks the metric or the class.
 func (m Metric) Of(r Run) (value float64, defined bool) { return r.Measure(m.Class, m.Name) }

@@ -19,7 +19,7 @@ func Kinds() []string {
 
 // Chart is one picture.
 type Chart struct {
-	Kind   string // one of Kinds
+	Kind   string // one of Kinds, or "metric NAME" for a ranking that is not the default
 	Under  string // the settings it holds for, "" where there is one setting only
 	Of     string // what it shows alone of its kind, "" where that is everything
 	Title  string
@@ -169,15 +169,17 @@ func (s *Set) Omitted() bool {
 // Measures compares the protocols by throughput, abort ratio and latency: as lines over the
 // numeric setting that takes most values, or as bars.
 func (s *Set) Measures() []Group {
-	return s.compare(s.roomFor(s.panels), s.compared())
+	return s.compare(s.roomFor(s.panels), s.rankedFirst(s.compared()))
 }
 
 // Throughput returns the throughput chart that includes a scene of the overview, or the first
 // one if scene is nil. It returns nil if nothing committed.
-func (s *Set) Throughput(scene *reports.Scene) *Chart {
+func (s *Set) Throughput(scene *reports.Scene) *Chart { return s.chartOf(scene, measures[:1]) }
+
+func (s *Set) chartOf(scene *reports.Scene, by []measure) *Chart {
 	for _, p := range s.panels {
 		if scene == nil || slices.Contains(p.scenes, scene) {
-			return &s.compare([]panel{p}, measures[:1])[0].Charts[0]
+			return &s.compare([]panel{p}, by)[0].Charts[0]
 		}
 	}
 	return nil
@@ -207,6 +209,9 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 		g := Group{Title: p.title}
 		for i := range by {
 			m := &by[i]
+			if m.ranked && len(by) > 1 && !anyEntry(func(e reports.Entry) bool { return !e.Undefined }, p.scenes...) {
+				continue // such as an availability metric without faults
+			}
 			c := p.draw(s, m)
 			c.Of, c.Note = m.class, m.intervals(p.scenes)
 			c.weak, c.unsteady = anyEntry(isWeak, p.scenes...), anyEntry(isUnsteady, p.scenes...)
@@ -228,6 +233,7 @@ func (s *Set) Figures() Table {
 	if s.classes != nil {
 		all = append(append(all, s.latencies()...), s.starvation()...)
 	}
+	all = s.rankedFirst(all)
 	var columns []column
 	for i := range all {
 		columns = append(columns, all[i].columns()...)
@@ -247,7 +253,7 @@ func (s *Set) scenes() []*reports.Scene {
 // a page has.
 func (s *Set) All() []Chart {
 	var all []Chart
-	groups := append(s.compare(s.panels, s.compared()), s.compare(s.panels, s.starvation())...)
+	groups := append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
 	groups = append(groups, s.Time(), s.Reasons(), s.Keys())
 	for _, g := range append(groups, s.OverTime()...) {
 		all = append(all, g.Charts...)

@@ -105,6 +105,8 @@ func (p *panel) lines(s *Set, m *measure, e *ends) (*draw.Canvas, float64) {
 	y := draw.UpTo(e.most, 6, plotBottom, top)
 	if m.logarithmic && e.apart {
 		y = draw.ByFactors(e.least, e.most, plotBottom, top)
+	} else if e.negative < 0 {
+		y = draw.Covering(e.negative, e.most, 6, plotBottom, top)
 	}
 	out := plot{x: p.xAxis(), y: m.axis(y)}
 	for _, protocol := range s.Protocols {

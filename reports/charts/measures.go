@@ -17,6 +17,7 @@ type measure struct {
 	logarithmic bool   // as lines: it differs by powers of ten
 	share       bool   // none is greater than 1
 	class       string // of transactions, "" for all of them
+	ranked      bool   // it is Entry.Value
 }
 
 var measures = []measure{
@@ -78,6 +79,9 @@ func (s *Set) starvation() []measure {
 
 // absent reports whether there is no such figure: without a commit there is no latency.
 func (m *measure) absent(e *reports.Entry) bool {
+	if m.ranked {
+		return e.Undefined
+	}
 	if m.class != "" {
 		k := e.Class(m.class)
 		return k == nil || m.logarithmic && k.Committed == 0
@@ -153,6 +157,7 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 // ends are what an axis has to hold.
 type ends struct {
 	least, most float64 // intervals included
+	negative    float64 // the lowest mean if it is below 0, as the throughput lost can be
 	apart       bool    // the means differ so much that lines need a logarithmic axis
 }
 
@@ -170,6 +175,7 @@ func (m *measure) ends(panels []panel, lines bool) ends {
 				v := m.of(&s.Entries[j])
 				half := max(v.Half, 0)
 				highest, out.most = max(highest, v.Mean), max(out.most, v.Mean+half)
+				out.negative = min(out.negative, v.Mean)
 				if v.Mean > 0 {
 					// An interval may reach down to 0, which no logarithmic axis has: a tenth
 					// of the mean has to do.

@@ -33,7 +33,13 @@ type File struct{ Name, Text string }
 
 // Files draws results, of which there is at least one. Without kinds it draws all.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
-	return filesOf(selected(results, kinds))
+	return RankedFiles(results, reports.Ranking{}, kinds...)
+}
+
+// RankedFiles is Files with protocols in the order of a ranking. Unless that is the default, it adds
+// the charts of its metric.
+func RankedFiles(results []*reports.Result, by reports.Ranking, kinds ...string) ([]File, error) {
+	return filesOf(selected(results, by, kinds))
 }
 
 func filesOf(all []charts.Chart) ([]File, error) {
@@ -51,9 +57,9 @@ func filesOf(all []charts.Chart) ([]File, error) {
 	return out, nil
 }
 
-func selected(results []*reports.Result, kinds []string) []charts.Chart {
-	return slices.DeleteFunc(charts.New(reports.NewOverview(results)).All(), func(c charts.Chart) bool {
-		return len(kinds) > 0 && !slices.Contains(kinds, c.Kind)
+func selected(results []*reports.Result, by reports.Ranking, kinds []string) []charts.Chart {
+	return slices.DeleteFunc(charts.New(by.NewOverview(results)).All(), func(c charts.Chart) bool {
+		return len(kinds) > 0 && !slices.Contains(kinds, c.Kind) && slices.Contains(charts.Kinds(), c.Kind)
 	})
 }
 

@@ -49,7 +49,7 @@ func textString(text string) string {
 // font covers Latin, Greek and Cyrillic.
 func MissingGlyphs(results []*reports.Result, kinds ...string) string {
 	var check glyphCheck
-	for _, c := range selected(results, kinds) {
+	for _, c := range selected(results, reports.Ranking{}, kinds) {
 		canvas, _ := c.Alone()
 		canvas.Print(&check)
 	}

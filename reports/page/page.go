@@ -47,7 +47,7 @@ type content struct {
 	About
 	Style      template.CSS
 	Script     template.JS
-	Opening    *charts.Chart // throughput; nil if nothing committed
+	Opening    *charts.Chart // of the ranked metric; nil if nothing committed
 	Focus      string        // the setting of Headline and Clients, if there are several
 	Headline   template.HTML
 	Summary    template.HTML // of all settings, if Headline covers only one
@@ -72,7 +72,12 @@ type protocol struct {
 // Write writes the page of results, of which there is at least one. Clients is the timeline,
 // or nil.
 func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About) error {
-	overview := reports.NewOverview(results)
+	return WriteRanked(w, results, clients, about, reports.Ranking{})
+}
+
+// WriteRanked is Write with a ranking, whose metric opens the page.
+func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking) error {
+	overview := by.NewOverview(results)
 	set := charts.New(overview)
 	c := content{
 		About: about,
@@ -81,11 +86,11 @@ func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, ab
 		Weak: slices.ContainsFunc(set.Protocols, func(p charts.Protocol) bool { return !p.Serializable }),
 	}
 	focus := timeline.Focus(overview)
-	c.Opening = set.Throughput(focus)
-	if focus != nil && len(overview.Scenes) > 1 {
+	c.Opening = set.Ranked(focus)
+	if focus != nil && len(overview.Scenes) > 1 && by.Default() {
 		c.Focus, c.Headline, c.Summary = focus.Title, headline(focus), c.Headline
 	}
-	if len(c.Comparison) == 1 { // its throughput chart is Opening
+	if len(c.Comparison) == 1 { // its first chart is Opening
 		c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
 	}
 	if clients != nil {

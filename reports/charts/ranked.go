@@ -1,0 +1,51 @@
+package charts
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/metric"
+	"interleave/reports"
+)
+
+// ranked returns the measure of the overview's ranking, or none for the default.
+func (s *Set) ranked() []measure {
+	if s.Overview.Ranking.Default() {
+		return nil
+	}
+	m := s.Overview.Ranking.Metric()
+	out := measure{
+		name: m.Title(), file: "metric " + m.String(), column: m.Name,
+		unit:        [...]string{metric.Rate: "txn/s", metric.Time: "", metric.Share: "%", metric.Number: "ratio", metric.Count: "count"}[m.Unit],
+		of:          func(e *reports.Entry) reports.Interval { return e.Value },
+		text:        func(v float64) string { return strings.TrimSuffix(m.Format(v), "/s") },
+		logarithmic: strings.HasPrefix(m.Name, "latency_"), share: m.Unit == metric.Share, ranked: true,
+	}
+	if !strings.HasPrefix(out.name, "p") { // as in p99
+		out.name = strings.ToUpper(out.name[:1]) + out.name[1:]
+	}
+	if m.Class != metric.All {
+		out.column += "_" + m.Class
+	}
+	return []measure{out}
+}
+
+// rankedFirst puts the measure of the ranking before the others, in place of an equal one.
+func (s *Set) rankedFirst(others []measure) []measure {
+	first := s.ranked()
+	return append(first, slices.DeleteFunc(slices.Clone(others), func(m measure) bool {
+		return first != nil && m.column == first[0].column
+	})...)
+}
+
+// Ranked is Throughput for the metric of the overview's ranking. It prefers a chart with values.
+func (s *Set) Ranked(scene *reports.Scene) *Chart {
+	defined := func(e reports.Entry) bool { return !e.Undefined }
+	if scene == nil || !anyEntry(defined, scene) {
+		all := s.scenes()
+		if at := slices.IndexFunc(all, func(x *reports.Scene) bool { return anyEntry(defined, x) }); at >= 0 {
+			scene = all[at]
+		}
+	}
+	return s.chartOf(scene, s.rankedFirst(measures)[:1])
+}
