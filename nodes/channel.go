@@ -72,14 +72,13 @@ func (ch *channel) retransmit(r *router, seq uint64) {
 	}
 }
 
-// onAck handles the reply to a probe that was sent after message seq.
-func (ch *channel) onAck(r *router, ack, seq uint64) {
+// onAck releases the messages up to ack.
+func (ch *channel) onAck(pool *wire.Pool, ack uint64) {
 	n := 0
 	for ; n < len(ch.unacked) && ch.unacked[n].Link.Seq <= ack; n++ {
-		r.c.pool.Free(ch.unacked[n])
+		pool.Free(ch.unacked[n])
 	}
 	ch.unacked = slices.Delete(ch.unacked, 0, n)
-	ch.retransmit(r, seq)
 }
 
 // receive queues m for the node's CPU once all earlier messages are.

@@ -429,7 +429,7 @@ func (c *coordinator) tick() {
 			case co.state == commitVoting && !peers.reachable(peer):
 				c.decideAbort(co, txnproto.RPCTimeout)
 				c.h.effects.drain()
-			case co.ticks > retryTicks:
+			case co.ticks > retryTicks && peers.mayRepeat(peer):
 				c.repeat(co, i)
 			}
 		}

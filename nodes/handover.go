@@ -74,7 +74,9 @@ func (ho *handover) query(peer txnproto.ShardID) {
 func (ho *handover) tick() {
 	if ho.ticks++; ho.ticks%retryTicks == 0 {
 		for peer := range txnproto.ShardID(len(ho.answered)) {
-			ho.query(peer)
+			if !ho.answered[peer] && ho.l.peers.mayRepeat(peer) {
+				ho.query(peer)
+			}
 		}
 	}
 }

@@ -249,9 +249,8 @@ func (p *participant) resolveInDoubt(peer txnproto.ShardID) {
 // the coordinator is unreachable.
 func (p *participant) tick() {
 	for _, b := range p.h.branches.slots {
-		if b.committing() && !b.local && b.ticks > retryTicks {
+		if b.committing() && !b.local && b.ticks > retryTicks && p.h.lead.peers.mayRepeat(b.coordinator) {
 			p.inquire(b)
-			p.h.lead.peers.want(b.coordinator)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"interleave/internal/topology"
+	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -14,7 +15,7 @@ import (
 type peerTable struct {
 	l      *leadership
 	peers  []peer // by shard
-	probes uint64 // sent so far; seeds their keys
+	probes int32  // sent so far; a probe and its reply carry its number in OpSeq
 }
 
 type peer struct {
@@ -23,6 +24,9 @@ type peer struct {
 	greeted bool            // that leader knows that this one serves
 	wanted  bool            // an answer is overdue
 	silence int             // probes since the last reply
+
+	repeatedAt        event.Time // when messages were last repeated
+	awaited, answered int32      // the first probe after that, and the newest probe answered
 }
 
 func newPeerTable(l *leadership) peerTable {
@@ -46,6 +50,18 @@ func (t *peerTable) reachable(s txnproto.ShardID) bool { return t.peers[s].silen
 
 // want has s probed with the current tick.
 func (t *peerTable) want(s txnproto.ShardID) { t.peers[s].wanted = true }
+
+// mayRepeat has s probed, and reports whether overdue messages may be sent to it again now. They
+// may once a probe that followed the previous repetition is answered. On a congested link that
+// probe queues behind them, so repetitions cannot pile up.
+func (t *peerTable) mayRepeat(s txnproto.ShardID) bool {
+	p, now := &t.peers[s], t.l.c.loop.Now()
+	p.wanted = true
+	if p.repeatedAt != now && p.answered >= p.awaited {
+		p.repeatedAt, p.awaited = now, t.probes+1
+	}
+	return p.repeatedAt == now
+}
 
 // greetAll announces a leader that was elected, or has begun to serve.
 func (t *peerTable) greetAll() {
@@ -92,8 +108,8 @@ func (t *peerTable) newProbe(s txnproto.ShardID) *wire.Message {
 	l := t.l
 	m := l.c.pool.New(wire.MsgProbe)
 	t.probes++
-	m.Shard, m.From, m.Link = s, l.shard, t.header()
-	m.Key = rng.Hash(l.term<<16|uint64(l.shard), t.probes)
+	m.Shard, m.From, m.OpSeq, m.Link = s, l.shard, t.probes, t.header()
+	m.Key = rng.Hash(l.term<<16|uint64(l.shard), uint64(t.probes))
 	return m
 }
 
@@ -132,10 +148,14 @@ func (t *peerTable) onProbeReply(m *wire.Message) {
 	if m.Link.Term != p.leader.Term || m.LeaderTerm != uint32(t.l.term) {
 		return
 	}
-	p.silence = 0
+	p.silence, p.answered = 0, max(p.answered, m.OpSeq)
 	p.greeted = p.greeted || m.Link.Greeted
-	if m.Link.Greeted && m.Link.Term == p.channel.term {
-		p.channel.onAck(&t.l.router, m.Link.Ack, m.Link.Seq)
+	if !m.Link.Greeted || m.Link.Term != p.channel.term {
+		return
+	}
+	p.channel.onAck(&t.l.c.pool, m.Link.Ack)
+	if m.Link.Ack < m.Link.Seq && t.mayRepeat(m.From) {
+		p.channel.retransmit(&t.l.router, m.Link.Seq)
 	}
 }
 

@@ -350,14 +350,16 @@ func (r *runner) requestRows(peer txnproto.ShardID) {
 		}
 		for i := range in.parts {
 			from := in.parts[i].shard
-			if from == h.shard || peer != allShards && from != peer || slices.Contains(p.inTerm(h.term).received, from) {
+			if from == h.shard || slices.Contains(p.inTerm(h.term).received, from) {
+				continue
+			}
+			if from != peer && (peer != allShards || !h.lead.peers.mayRepeat(from)) {
 				continue
 			}
 			m := h.c.pool.New(wire.MsgInquire)
 			m.Tx, m.Shard, m.From, m.Slot = in.info, from, h.shard, -1
 			m.Key = rng.Hash(in.key, uint64(wire.MsgInquire)<<32|uint64(h.shard)<<16|uint64(from))
 			h.router.toShard(m)
-			h.lead.peers.want(from)
 		}
 	}
 }

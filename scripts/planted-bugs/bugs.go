@@ -39,8 +39,8 @@ var bugs = []bug{
 	},
 	{ // an in-doubt participant aborts when its coordinator is silent
 		"heuristic-abort", "nodes/participant.go",
-		"			p.h.lead.peers.want(b.coordinator)\n",
-		"			p.h.lead.peers.want(b.coordinator)\n			if b.voted && !p.h.lead.peers.reachable(b.coordinator) {\n				p.applyDecision(b, txnproto.Aborted)\n			}\n",
+		"		if b.committing() && !b.local && b.ticks",
+		"		if b.state == branchPrepared && b.voted && !p.h.lead.peers.reachable(b.coordinator) {\n			p.applyDecision(b, txnproto.Aborted)\n		}\n		if b.committing() && !b.local && b.ticks",
 	},
 	{ // a new leader serves without asking the other shards for its pending commits
 		"no-handover", "nodes/leadership.go",
@@ -60,7 +60,7 @@ var bugs = []bug{
 		"b.expires() && b.ticks > expiryTicks", "b.expires() && b.ticks < 0",
 	},
 	{ // lost messages between controllers are not repeated
-		"no-retransmission", "nodes/channel.go",
-		"	ch.retransmit(r, seq)\n", "",
+		"no-retransmission", "nodes/peertable.go",
+		"		p.channel.retransmit(&t.l.router, m.Link.Seq)\n", "",
 	},
 }
