@@ -74,6 +74,7 @@ func (s Search) shrink(ctx context.Context, r *Report) {
 		s.Progress(fmt.Sprintf("shrinking case %d (%s): %s left after %s", best.Number, best.Kind, units.Plural(best.Faults, "fault"), units.Plural(tried, "run")))
 	}}
 	k.shrink(ctx)
+	k.blameProtocol(ctx, k.best)
 	r.Shrunk, r.shrinkRuns = k.best, k.tried
 }
 

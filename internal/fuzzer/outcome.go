@@ -21,6 +21,8 @@ type Failure struct {
 	Message string // may have several lines
 	Command string // reproduces the failure
 	Faults  int    // in Command
+	// FaultFree, if set, is a command that makes no progress even without faults.
+	FaultFree string
 
 	c Case
 }
@@ -78,22 +80,39 @@ func (j judge) try(ctx context.Context, c Case) (outcome, error) {
 		return o, err
 	case longer.failure == nil:
 		longer.excuse = slowRecovery
-	case longer.result != nil && longer.result.Verdict == reports.VerdictLivelocked && j.livelocksWithoutFaults(ctx, &o.run):
+	case longer.result != nil && longer.result.Verdict == reports.VerdictLivelocked && j.withoutFaults(ctx, &o.run).Verdict == reports.VerdictLivelocked:
 		longer.failure, longer.excuse = nil, contention
 	}
 	return longer, ctx.Err()
 }
 
-// livelocksWithoutFaults runs r with every client busy, as they all are after an outage.
-func (j judge) livelocksWithoutFaults(ctx context.Context, r *spec.Run) bool {
+// withoutFaults runs r with every client busy, as they all are after an outage. The result is
+// empty if that run gives none.
+func (j judge) withoutFaults(ctx context.Context, r *spec.Run) *reports.Result {
 	control := r.Clone()
 	control.Fault, control.Replication = "", "quorum"
+	control.ElectionTimeout, control.Lease, control.RPCTimeout = 0, 0, 0
 	control.Think, control.Rate = rng.Dist{}, 0
 	control.Duration, control.Requests = 0, controlRequests
 	ctx, cancel := context.WithTimeout(ctx, j.timeout)
 	defer cancel()
 	result, err := j.executor.Execute(ctx, pool.NewJob(control), nil)
-	return err == nil && result.Verdict == reports.VerdictLivelocked
+	if err != nil {
+		return &reports.Result{}
+	}
+	return result
+}
+
+// blameProtocol adds to a lack of progress that it also occurs without faults, if it does: the
+// cause is then starvation or a deadlock in the protocol, and not recovery.
+func (j judge) blameProtocol(ctx context.Context, f *Failure) {
+	r, err := f.c.Run()
+	if err != nil || !reports.Verdict(f.Kind).NoProgress() {
+		return
+	}
+	if control := j.withoutFaults(ctx, &r); control.Verdict.NoProgress() {
+		f.FaultFree = control.Command
+	}
 }
 
 func (j judge) execute(ctx context.Context, c Case) (outcome, error) {

@@ -170,4 +170,8 @@ func (f *Failure) write(t *layout.Text, which string) {
 	t.Wrap("FAILED  ", f.Kind+": "+which)
 	t.Lines("  ", f.Message)
 	t.Line("  " + f.Command)
+	if f.FaultFree != "" {
+		t.Lines("  ", "Recovery is not the cause. With all clients busy, it also stops without faults:")
+		t.Line("  " + f.FaultFree)
+	}
 }
