@@ -55,6 +55,15 @@ func (m AvailabilityMetric) Mean(runs []*Result) (text, raw string) {
 	if n == 0 {
 		return "–", ""
 	}
+	if m.Name == unavailableTime.Name && sum == 0 {
+		var resolution int64 // shorter outages cannot be told from normal gaps
+		for _, r := range runs {
+			if r.Faulted() {
+				resolution = max(resolution, r.Availability.MinOutageNS)
+			}
+		}
+		return "< " + formatTime(resolution), plainNumber(0)
+	}
 	return m.format(sum / n), plainNumber(sum / n)
 }
 

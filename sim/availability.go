@@ -14,7 +14,7 @@ import (
 
 // minOutage is the shortest gap between commits that can be an outage.
 func (r *run) minOutage() time.Duration {
-	const latencies = 10
+	const latencies = 3
 	return max(latencies*r.slowestUncontended, 10*time.Millisecond)
 }
 
@@ -75,7 +75,7 @@ func (r *run) measureAvailability(now event.Time) {
 			a.Outages = append(a.Outages, reports.Outage{FromNS: int64(o.From.Sub(r.began)), ToNS: int64(o.To.Sub(r.began))})
 			a.UnavailableNS += int64(o.Length())
 		}
-		recovery := service.Recovery(audit.Interval{From: r.began, To: now}, starts, outages)
+		recovery := service.Recovery(audit.Interval{From: r.began, To: now}, starts, outages, threshold)
 		a.MinOutageNS, a.Baseline = int64(threshold), recovery.Baseline
 		if recovery.Recovered {
 			a.RecoveryNS = new(int64(recovery.Time))

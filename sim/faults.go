@@ -20,6 +20,8 @@ type faults struct {
 	conditions *fault.Conditions
 	leaders    *leaderRecorder
 	injector   *fault.Injector
+
+	falseTimeouts int // attempts that timed out although no fault explains it
 }
 
 // planFaults reads the plan and prepares the network for it.
@@ -107,6 +109,13 @@ func (r *run) recoveryTime() time.Duration {
 // recovering reports whether a planned fault explains a lack of progress.
 func (r *run) recovering() bool { return r.faults.plan.Disrupts(r.elapsed(), r.recoveryTime()) }
 
+// countTimeout records an attempt that has timed out.
+func (r *run) countTimeout() {
+	if plan := r.faults.plan; !plan.Disrupts(r.elapsed(), r.timeouts.Recovery()+plan.Lag()) {
+		r.faults.falseTimeouts++
+	}
+}
+
 // healingTime bounds how long the effects of the faults outlast their healing.
 func (r *run) healingTime() time.Duration {
 	if len(r.faults.plan) == 0 {
@@ -133,6 +142,10 @@ func (r *run) noteFaults() {
 	for _, f := range in.NotStarted() {
 		r.note("%v did not start: it was scheduled %s after the clients started, but the run ended after %v",
 			f, units.Duration(f.At), r.elapsed().Round(time.Microsecond))
+	}
+	if n := r.faults.falseTimeouts; n > 0 {
+		r.note("%s timed out while no fault was in effect, and the results include that cost: raise --rpc-timeout above %s for this network",
+			units.Plural(n, "attempt"), units.Duration(r.timeouts.RPC))
 	}
 	log := in.Log()
 	for _, applied := range log {

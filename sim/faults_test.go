@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"interleave/reports"
 )
 
 // TestRecoveryRaces replays runs in which a retransmitted message races with recovery.
@@ -24,6 +26,16 @@ func TestRecoveryRaces(t *testing.T) {
 		{
 			"dead client holds the only admission slot",
 			"protocol=2pl distribution=uniform clients=2 mpl=1 mpl-keep=true fault=client-death:c0@20ms election-timeout=20ms rpc-timeout=4ms duration=500ms",
+		},
+		{
+			"repeated rows on a congested link",
+			"protocol=calvin param=calvin.epoch=4ms workload-param=op-think=2ms workload-param=rollback=0.1 workload-param=scan-length-min=1 " +
+				"distribution=uniform keys=100 ops=3 update=0.3 rmw=0.3 scan=0.2 classes=phantoms:1:ops=4,scan=0.4,insert=0.4,update=0.2 clients=12 " +
+				"logic=node rate=10021 max-open=5 backoff=200us backoff-max=4ms fresh-keys=true shards=4 machines=5 network=uniform:0s,800us " +
+				"bandwidth=20MB cpus=8 serve=granted cpu-op=5us cpu-commit=exp:200us cpu-step=400ns fsync=uniform:0s,3ms " +
+				"fault=pause:follower3+n3@97ms+30ms,partition:clients/leader3@136ms+1ms,partition:n1+clients/n5@193ms+24ms," +
+				"delay=100us:leader0@218ms+90ms,delay=7ms:follower1@238ms+7ms,partition:clients/n1@280ms+70ms,delay=700us:n3+n2+clients@386ms+5ms " +
+				"election-timeout=20ms lease=5ms rpc-timeout=4ms duration=499ms seed=570507",
 		},
 		{
 			"status query overtakes commit",
@@ -59,7 +71,11 @@ func TestRecoveryRaces(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := runOne(t, specOf(t, strings.Fields("replication=raft warmup=0s "+c.settings)...)[0])
+			timeout := ""
+			if strings.Contains(c.settings, "loss=") {
+				timeout = "rpc-timeout=200ms " // as long as a retransmission, so that the two race
+			}
+			r := runOne(t, specOf(t, strings.Fields("replication=raft warmup=0s "+timeout+c.settings)...)[0])
 			mustBeOK(t, r)
 			if r.Committed == 0 {
 				t.Error("nothing committed")
@@ -81,5 +97,45 @@ func TestServiceResumesWithTheElection(t *testing.T) {
 	// A client searches for the leader every quarter of the RPC timeout; expiry takes two timeouts.
 	if lag := time.Duration(*a.RecoveryNS - a.Failovers[0].DurationNS); lag > 100*time.Millisecond {
 		t.Errorf("throughput recovered %v after the election", lag)
+	}
+}
+
+func runSettings(t *testing.T, settings string) *reports.Result {
+	return runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform clients=4 warmup=0s "+settings)...)[0])
+}
+
+// TestSeparateFaultsRecoverSeparately: each cut lasts 100 ms, and a client retries within its
+// timeout and backoff.
+func TestSeparateFaultsRecoverSeparately(t *testing.T) {
+	r := runSettings(t, "duration=1500ms election-timeout=100ms rpc-timeout=20ms backoff-max=10ms fault=partition:clients@200ms+100ms,partition:clients@1s+100ms")
+	a := r.Availability
+	if a.RecoveryNS == nil || len(a.Outages) != 2 {
+		t.Fatalf("%+v", a)
+	}
+	if d := time.Duration(*a.RecoveryNS); d < 100*time.Millisecond || d > 160*time.Millisecond {
+		t.Errorf("time to recover %v, want 100 to 160 ms", d)
+	}
+}
+
+func TestOutageOnSlowNetwork(t *testing.T) {
+	r := runSettings(t, "network=five-regions duration=40s fault=partition:clients@10s+8s")
+	if d := time.Duration(r.Availability.UnavailableNS); d < 8*time.Second || d > 14*time.Second {
+		t.Errorf("unavailable for %v of an 8 s partition", d)
+	}
+}
+
+func TestFalseTimeoutsAreNoted(t *testing.T) {
+	for timeout, want := range map[string]bool{"100ms": true, "20s": false} {
+		r := runSettings(t, "loss=0.05 duration=5s fault=duplicate:all@4s+1ms rpc-timeout="+timeout)
+		if got := strings.Contains(strings.Join(r.Notes, "\n"), "while no fault was in effect"); got != want {
+			t.Errorf("rpc-timeout %s: notes %q", timeout, r.Notes)
+		}
+	}
+}
+
+func TestPermanentPartitionIsNoLivelock(t *testing.T) {
+	r := runSettings(t, "requests=300 fault=partition:clients@50ms")
+	if r.Verdict != reports.VerdictStalled || !strings.Contains(r.Why, "faults in effect: partition:clients@50ms") {
+		t.Errorf("%s: %s", r.Verdict, r.Why)
 	}
 }

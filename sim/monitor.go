@@ -13,7 +13,7 @@ import (
 // the warm-up (length.go) and detect livelock (progress.go). It passes every record on.
 type monitor struct {
 	client.Observer
-	onAbort func()
+	onAbort func(txnproto.AbortReason)
 
 	work         uint64 // operations of finished attempts, plus one for each attempt
 	mostAttempts int    // of any request
@@ -60,7 +60,7 @@ func (m *monitor) AttemptEnded(a *client.AttemptRecord) {
 	if a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason {
 		m.abortsSince.add(a.Reason)
 		m.round.aborts.add(a.Reason)
-		m.onAbort()
+		m.onAbort(a.Reason)
 	}
 }
 

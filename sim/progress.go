@@ -45,7 +45,10 @@ type round struct {
 func (r *run) longWait() time.Duration { return starvationFactor * r.slowestUncontended }
 
 // attemptAborted ends a round that is due, and the run if it is livelocked.
-func (r *run) attemptAborted() {
+func (r *run) attemptAborted(reason txnproto.AbortReason) {
+	if reason == txnproto.RPCTimeout {
+		r.countTimeout()
+	}
 	k := &r.monitor.round
 	lasted := r.loop.Now().Sub(k.from)
 	if k.aborts.total < uint64(max(roundAborts, roundAbortsPerClient*r.spec.Clients)) || lasted <= r.longWait() || r.ended {
@@ -53,7 +56,7 @@ func (r *run) attemptAborted() {
 	}
 	next := round{from: r.loop.Now()}
 	if k.aborts.total >= futileAborts*k.completed && lasted >= time.Duration(futileSlowdown*k.completed)*r.slowestUncontended &&
-		k.useful < lasted/futileSlowdown && !r.recovering() && r.cluster.Leaderless() == "" && !r.clients.Pausing(lasted/futileSlowdown) {
+		k.useful < lasted/futileSlowdown && !r.recovering() && !r.isOutage(&k.aborts) && r.cluster.Leaderless() == "" && !r.clients.Pausing(lasted/futileSlowdown) {
 		next.futile = k.futile + 1
 	}
 	if next.futile == futileRounds {
@@ -84,10 +87,16 @@ func (r *run) failLivelocked(from event.Time, completed uint64, aborts *abortCou
 
 func (r *run) since(t event.Time) string { return units.Duration(threeDigits(r.loop.Now().Sub(t))) }
 
+// isOutage reports whether the aborts are mainly due to failures, and not to contention.
+func (r *run) isOutage(aborts *abortCounts) bool {
+	reason := aborts.commonest()
+	return len(r.faults.plan) > 0 && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange)
+}
+
 // restarting reports whether the open requests have kept aborting since the last completion.
 func (r *run) restarting(open []client.OpenRequest) bool {
-	if reason := r.monitor.abortsSince.commonest(); r.recovering() && (reason == txnproto.RPCTimeout || reason == txnproto.LeaderChange) {
-		return false // an outage, not contention
+	if r.isOutage(&r.monitor.abortsSince) {
+		return false
 	}
 	active := max(1, min(len(open), r.spec.Clients))
 	return r.monitor.abortsSince.total >= livelockAborts*uint64(active) && r.cluster.Leaderless() == ""

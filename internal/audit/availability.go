@@ -52,8 +52,8 @@ type Recovery struct {
 }
 
 // Recovery measures the time to recover from faults that start at the given times, in order,
-// within the run. A fault that starts before the recovery from an earlier one prolongs that one.
-func (s *Service) Recovery(run Interval, starts []event.Time, outages []Interval) Recovery {
+// within the run. outages and threshold are those of Outages. A fault that starts before the recovery from an earlier one prolongs that one.
+func (s *Service) Recovery(run Interval, starts []event.Time, outages []Interval, threshold time.Duration) Recovery {
 	before, _ := slices.BinarySearch(s.completions, starts[0])
 	if before < minBaseline || starts[0] == run.From {
 		return Recovery{}
@@ -62,7 +62,7 @@ func (s *Service) Recovery(run Interval, starts []event.Time, outages []Interval
 	from := starts[0]
 	for _, to := range append(slices.Clone(starts[1:]), run.To) {
 		var at event.Time
-		if at, r.Recovered = s.recoveredAt(Interval{from, to}, float64(recoveredShare*r.Baseline), outages); r.Recovered {
+		if at, r.Recovered = s.recoveredAt(Interval{from, to}, float64(recoveredShare*r.Baseline), outages, threshold); r.Recovered {
 			r.Time, from = max(r.Time, at.Sub(from)), to
 		}
 	}
@@ -76,7 +76,7 @@ func (s *Service) Recovery(run Interval, starts []event.Time, outages []Interval
 // as in a CUSUM estimate of a change point. From then on, mean throughput up to any later time
 // is at least rate, so a random dip after the recovery does not move it. An outage does. It
 // reports false unless minBaseline completions follow within the period.
-func (s *Service) recoveredAt(period Interval, rate float64, outages []Interval) (event.Time, bool) {
+func (s *Service) recoveredAt(period Interval, rate float64, outages []Interval, threshold time.Duration) (event.Time, bool) {
 	first, _ := slices.BinarySearch(s.completions, period.From)
 	end, _ := slices.BinarySearch(s.completions, period.To)
 	at, peak := period.From, 1.0 // one completion is always outstanding
@@ -86,7 +86,7 @@ func (s *Service) recoveredAt(period Interval, rate float64, outages []Interval)
 		}
 	}
 	for _, o := range outages {
-		if o.From < period.To {
+		if o.From.Add(threshold) <= period.To { // a later one is the next fault's: it starts at the last commit before it
 			at = max(at, o.To)
 		}
 	}

@@ -66,7 +66,7 @@ func (s *Service) CheckProgress(healed Interval, limit time.Duration, open []Ope
 		if r.asked {
 			where = fmt.Sprintf("; %v last asked %v for %s", r.txn, r.last, keyName(r.key))
 		}
-		return Unrecovered, Violation(fmt.Sprintf("%srequest %d of client %d is stuck (state: %s%s)", after, o.Request, o.Client+1, o.State, where))
+		return Unrecovered, Violation(fmt.Sprintf("%srequest %d of client %d is stuck (state: %s%s)", after, o.Request, o.Client, o.State, where))
 	}
 	for i := range s.shards {
 		sh := &s.shards[i]

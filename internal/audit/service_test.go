@@ -77,7 +77,7 @@ func TestCheckProgress(t *testing.T) {
 		{"still waiting within the limit", 2900, blocked, Inconclusive, ""},
 		{
 			"one request is stuck while others commit", 3000, blocked, Unrecovered,
-			"2s after the last fault healed, request 1 of client 1 is stuck (state: read; T1 last asked s2 for key 7)",
+			"2s after the last fault healed, request 1 of client 0 is stuck (state: read; T1 last asked s2 for key 7)",
 		},
 		{"other requests wait almost as long", 3000, func(s *script, end int) []OpenRequest {
 			open := blocked(s, 1100)
@@ -87,7 +87,7 @@ func TestCheckProgress(t *testing.T) {
 		{
 			"every attempt times out at the same point", 4000,
 			func(s *script, end int) []OpenRequest { return s.retry(txnproto.RPCTimeout, 500, end) }, Unrecovered,
-			"3s after the last fault healed, request 1 of client 1 is stuck (state: backoff; T35 last asked s2 for key 7)",
+			"3s after the last fault healed, request 1 of client 0 is stuck (state: backoff; T35 last asked s2 for key 7)",
 		},
 		{
 			"every attempt loses a conflict", 4000,
@@ -187,15 +187,15 @@ func TestRecovery(t *testing.T) {
 		for _, at := range c.starts {
 			starts = append(starts, ms(at))
 		}
-		outages, _ := s.Outages(starts[0], ms(8000))
-		got := s.Recovery(Interval{0, ms(8000)}, starts, outages)
+		outages, threshold := s.Outages(starts[0], ms(8000))
+		got := s.Recovery(Interval{0, ms(8000)}, starts, outages, threshold)
 		if got.Baseline != 99 || got.Recovered != c.recovered || got.Time != ms(c.time).Sub(0) {
 			t.Errorf("%s: %+v, want recovered %v after %d ms", c.name, got, c.recovered, c.time)
 		}
 	}
 	s := newScript()
 	s.steady(0, 0, 0, 8000, 10)
-	if got := s.Recovery(Interval{0, ms(8000)}, []event.Time{ms(100)}, nil); got != (Recovery{}) {
+	if got := s.Recovery(Interval{0, ms(8000)}, []event.Time{ms(100)}, nil, 0); got != (Recovery{}) {
 		t.Errorf("with 9 completions before the fault: %+v", got)
 	}
 }

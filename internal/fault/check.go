@@ -46,9 +46,7 @@ func (f Fault) misfit(s Shape) (setting, reason string) {
 	switch scope := f.Kind.Scope; {
 	case scope == ScopeBridge && s.Nodes < 3:
 		return "machines", fmt.Sprintf("a bridge needs a node on each side: want at least 3 machines, not %d", s.Nodes)
-	case scope == ScopeCut && f.A.covers(f.other(), s):
-		return "machines", fmt.Sprintf("the other side is empty: want a node or the clients outside %v", f.A)
-	case scope == ScopeLinks && f.B != nil && isOneNode(slices.Concat(f.A, f.B), s):
+	case scope.hasSides() && f.B != nil && isOneNode(slices.Concat(f.A, f.B), s):
 		return "machines", "both sides are the same node: want a link between different sites"
 	}
 	return "", ""
@@ -69,33 +67,11 @@ func (f Fault) other() Side {
 	return f.B
 }
 
-// covers reports whether s contains b whichever nodes lead.
-func (s Side) covers(b Side, shape Shape) bool {
-	named := 0
-	for _, t := range s {
-		if t.Role == RoleNode {
-			named++
-		}
-	}
-	clients := s.has(RoleAll) || s.has(RoleClients)
-	nodes := s.has(RoleAll) || s.has(RoleNodes) || named == shape.Nodes || shape.Nodes == 1 && s.has(RoleLeader)
-	return !slices.ContainsFunc(b, func(t Target) bool {
-		switch t.Role {
-		case RoleAll:
-			return !nodes || !clients
-		case RoleClients:
-			return !clients
-		default:
-			return !nodes && !slices.Contains(s, t)
-		}
-	})
-}
-
 func isOneNode(side Side, s Shape) bool {
 	if side.has(RoleAll) || side.has(RoleClients) {
 		return false
 	}
-	return s.Nodes == 1 || side[0].Role.indexed() && side[:1].covers(side, s)
+	return s.Nodes == 1 || side[0].Role.indexed() && !slices.ContainsFunc(side, func(t Target) bool { return t != side[0] })
 }
 
 // KillsAllClients reports whether faults without a duration leave no client alive.

@@ -74,6 +74,8 @@ func TestLinksOfTargets(t *testing.T) {
 		{3, "partition:n1+n2", "n1+n2", "13 1c 23 2c 31 32 c1 c2"},
 		{3, "partition:clients", "clients", "1c 2c 3c c1 c2 c3"},
 		{3, "partition:leader0/n1+n2", "n1/n2", "12 21"},
+		{3, "one-way:nodes/n1", "n2+n3/n1", "21 31"},
+		{3, "partition:nodes/nodes", "nodes/nodes", "12 13 21 23 31 32"},
 		{3, "one-way:follower0", "n2", "21 23 2c"},
 		{3, "one-way:clients/leader0", "clients/n1", "c1"},
 		{3, "bridge:n2", "n2", "13 31"},

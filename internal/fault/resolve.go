@@ -28,7 +28,8 @@ func (in *Injector) resolve(f Fault) *resolved {
 	case scope.hasSides():
 		on.b = in.sites(f.other())
 		if scope == ScopeCut {
-			on.b = without(on.b, on.a)
+			on.a, on.b = separate(on.a, on.b)
+			on.text = in.describe(on.a)
 		}
 		first := slices.Index(on.a, true)
 		on.empty = !slices.Contains(on.b, true) || slices.Equal(on.a, on.b) && !slices.Contains(on.a[first+1:], true)
@@ -124,6 +125,18 @@ func (in *Injector) describe(set []bool) string {
 		side = append(side, Target{Role: RoleClients})
 	}
 	return side.String()
+}
+
+// separate removes the sites of both sides from b or, if that would empty b, from a. Equal sides
+// stay, so that every link among their sites is cut.
+func separate(a, b []bool) ([]bool, []bool) {
+	if rest := without(b, a); slices.Contains(rest, true) {
+		return a, rest
+	}
+	if rest := without(a, b); slices.Contains(rest, true) {
+		return rest, b
+	}
+	return a, b
 }
 
 func without(a, b []bool) []bool {

@@ -94,9 +94,10 @@ func TestLengthOfRunsWithFaults(t *testing.T) {
 func TestTimeouts(t *testing.T) {
 	const ms = time.Millisecond
 	for settings, want := range map[string]Timeouts{
-		"network=50ms":                       {1000 * ms, 500 * ms, 100 * ms, 400 * ms},
-		"crash=n1@1s":                        {1000 * ms, 500 * ms, 100 * ms, 200 * ms},
-		"crash=n1@1s election-timeout=300ms": {300 * ms, 150 * ms, 30 * ms, 200 * ms},
+		"network=50ms":                                  {1000 * ms, 500 * ms, 100 * ms, 400 * ms},
+		"crash=n1@1s loss=0.01":                         {1000 * ms, 500 * ms, 100 * ms, 900 * ms},
+		"crash=n1@1s":                                   {1000 * ms, 500 * ms, 100 * ms, 200 * ms},
+		"crash=n1@1s election-timeout=300ms":            {300 * ms, 150 * ms, 30 * ms, 200 * ms},
 		"fault=pause:n1@1s lease=100ms rpc-timeout=5ms": {1000 * ms, 100 * ms, 25 * ms, 5 * ms},
 		"fault=pause:n1@1s network=100ms":               {2100 * ms, 1050 * ms, 210 * ms, 800 * ms},
 	} {

@@ -65,7 +65,7 @@ func timeoutFields() []Field {
 			"how long a leader serves after a majority last acknowledged it; below the election timeout (default: half of it)",
 			func(r *Run) *time.Duration { return &r.Lease }),
 		timeout("rpc-timeout", leastRPCTimeout,
-			"how long a client or coordinator waits for a silent node (default: 200ms, more on slow networks)",
+			"how long a client or coordinator waits for a silent node (default: 200ms, more on slow or lossy networks)",
 			func(r *Run) *time.Duration { return &r.RPCTimeout }),
 	}
 }
@@ -86,12 +86,20 @@ func (r *Run) detectionTimeouts() Timeouts {
 	return newTimeouts(
 		cmp.Or(r.ElectionTimeout, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(trip+boundedMean(r.Fsync))))),
 		r.Lease,
-		cmp.Or(r.RPCTimeout, max(defaultRPCTimeout, roundUp(defaultRPCTrips*trip))))
+		cmp.Or(r.RPCTimeout, max(defaultRPCTimeout, roundUp(defaultRPCTrips*(trip+r.retransmitTimeout())))))
 }
 
 func newTimeouts(election, lease, rpc time.Duration) Timeouts {
 	lease = cmp.Or(lease, election/2)
 	return Timeouts{Election: election, Lease: lease, Heartbeat: min(election/10, lease/4), RPC: rpc}
+}
+
+// retransmitTimeout is how much --loss delays a message at least, or 0 without it.
+func (r *Run) retransmitTimeout() time.Duration {
+	if net, err := netsim.Preset(r.Network, r.Machines); err == nil && r.Loss > 0 {
+		return net.RetransmitTimeout
+	}
+	return 0
 }
 
 // roundTrip returns the longest mean round trip between a node and any other site.
@@ -134,10 +142,10 @@ func (r *Run) checkTimeouts() error {
 				c.setting, units.Duration(c.value), c.cause, units.Duration(c.takes), units.Duration(c.least))
 		}
 	}
-	if net, err := netsim.Preset(r.Network, r.Machines); err == nil && r.Loss > 0 && t.Election < leastElectionRetransmissions*net.RetransmitTimeout {
+	if again := r.retransmitTimeout(); t.Election < leastElectionRetransmissions*again {
 		return clashf([]string{"election-timeout", "loss"},
 			"election-timeout: %s is too short for --loss, which retransmits after %s: want at least %s, or the fault kind loss instead",
-			units.Duration(t.Election), units.Duration(net.RetransmitTimeout), units.Duration(leastElectionRetransmissions*net.RetransmitTimeout))
+			units.Duration(t.Election), units.Duration(again), units.Duration(leastElectionRetransmissions*again))
 	}
 	if t.Lease >= t.Election {
 		return clashf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",
