@@ -41,7 +41,7 @@ func clientSettings(clients int) []setting {
 	}
 	return []setting{
 		{name: "mpl", values: append(limits, "0"), ordered: true, weight: 1},
-		{name: "mpl-keep", values: []string{"false", "true"}, weight: 0.3, needs: "mpl", when: func(v string) bool { return v != "0" }},
+		{name: "mpl-keep", values: []string{"false", "true"}, weight: 1, needs: "mpl", when: func(v string) bool { return v != "0" }},
 		{name: "retry", values: []string{"immediate", "fixed", "exponential", "adaptive"}, weight: 0.8},
 		{
 			name: "backoff", values: strings.Fields("100µs 300µs 1ms 3ms 10ms 30ms 100ms"), ordered: true, weight: 1,

@@ -3,6 +3,7 @@ package tune
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/internal/racing"
 	"interleave/sim/spec"
@@ -52,7 +53,27 @@ func newSpace(s *spec.Spec, base spec.Run, vary []variation) (*space, error) {
 		sp.Dimensions = append(sp.Dimensions, racing.Dimension{Size: len(one.values), Default: usual, Ordered: one.ordered, Weight: one.weight})
 	}
 	sp.Normalize = sp.normalize
-	return sp, nil
+	return sp, sp.checkBackoff(vary)
+}
+
+// checkBackoff refuses a listed backoff that no configuration could use.
+func (sp *space) checkBackoff(vary []variation) error {
+	choices := func(name string) []string {
+		if at := slices.IndexFunc(sp.settings, func(s setting) bool { return s.name == name && !s.param }); at >= 0 {
+			return sp.settings[at].values
+		}
+		return []string{sp.base.Get(name)}
+	}
+	at, limits := slices.IndexFunc(vary, func(v variation) bool { return v.name == "backoff" && v.values != nil }), choices("backoff-max")
+	if at < 0 || slices.Contains(choices("retry"), "fixed") {
+		return nil
+	}
+	for _, v := range vary[at].values {
+		if !slices.ContainsFunc(limits, func(limit string) bool { return magnitude(v) <= magnitude(limit) }) {
+			return fmt.Errorf("vary: backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer --backoff-max", v, strings.Join(limits, ","))
+		}
+	}
+	return nil
 }
 
 // add adds a setting that has an alternative to its default, and reports whether it has one.

@@ -1,6 +1,7 @@
 package tunereport
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -109,19 +110,22 @@ func (m *Metric) Of(c *Configuration) string {
 	if c.Rejected != "" {
 		return "rejected"
 	}
-	return m.interval(c.Metrics[m.Name])
+	return m.interval(c.Metrics[m.Name], "%")
 }
 
-func (m *Metric) interval(i stats.Interval) string {
-	return strings.ReplaceAll(strings.TrimSuffix(m.Format(i.Mean), "/s")+" ± "+m.Format(i.Half), " ", layout.NoBreak)
-}
-
-// Difference writes an interval with its sign.
-func (m *Metric) Difference(i stats.Interval) string {
-	if i.Mean > 0 {
-		return "+" + m.interval(i)
+// interval writes a mean that is not negative. A share gets the unit percent.
+func (m *Metric) interval(i stats.Interval, percent string) string {
+	text := strings.TrimSuffix(m.Format(i.Mean), "/s") + " ± " + m.Format(i.Half)
+	if m.Unit == Share {
+		text = fmt.Sprintf("%.2f ± %.2f%s", 100*i.Mean, 100*i.Half, percent)
 	}
-	return m.interval(i)
+	return strings.ReplaceAll(text, " ", layout.NoBreak)
+}
+
+// Difference writes an interval with its sign; that of shares is in percentage points.
+func (m *Metric) Difference(i stats.Interval) string {
+	text := m.interval(stats.Interval{Mean: math.Abs(i.Mean), Half: i.Half}, " pp")
+	return []string{"−", "", "+"}[1+cmp.Compare(i.Mean, 0)] + text
 }
 
 // Lead says which tuned protocol is best in a scenario, or is empty.
@@ -134,7 +138,7 @@ func (r *Report) Lead(scenario string) string {
 	if !l.Significant {
 		return fmt.Sprintf("Tuned, %s and %s do not differ significantly.", l.First, l.Second)
 	}
-	return fmt.Sprintf("Tuned, %s leads %s by %s.", l.First, l.Second, r.Metrics[0].interval(stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}))
+	return fmt.Sprintf("Tuned, %s leads %s by %s.", l.First, l.Second, r.Metrics[0].interval(stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}, " percentage points"))
 }
 
 // Search says how much was searched, and what was rejected.
@@ -238,7 +242,7 @@ func (r *Report) Notes() []string {
 	for i := range r.Best {
 		b := &r.Best[i]
 		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.RejectedWithout != "" }), "required: the configuration is rejected without that setting.")
-		add(b.Replication == "quorum", "Replication: the quorum model. Add --replication raft to measure on Raft.")
+		add(b.Replication == "quorum", "Replication: the quorum model; tune --replication raft measures on Raft.")
 		add(b.Replication != b.SearchReplication, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
 		add(!b.Serializable(), "* weaker than serializable")
 	}

@@ -13,9 +13,9 @@ import (
 // pareto plots every accepted configuration by two metrics, with the front of each protocol. The
 // default and the tuned configurations have their values from the fresh seeds.
 func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
-	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Dots and fronts are noisy search estimates; markers have 95% CI"}
+	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Dots and Pareto fronts: search estimates. Markers: 95% CI"}
 	c.Data = Table{Heads: plainRow("protocol", "kind", "settings", "on_front", "runs", mx.Name, my.Name).Cells, Left: 4}
-	p := plot{x: metricAxis(mx.Title, mx, t.scale(mx, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, plotBottom, top))}
+	p := plot{x: metricAxis(mx.Title, mx, t.scale(mx, my, plotLeft+10, plotRight)), y: metricAxis(my.Title, my, t.scale(my, mx, plotBottom, top))}
 	c.Canvas, c.Height = p.draw(nil)
 	for _, b := range t.searches {
 		style := t.styles[b.Protocol]
@@ -26,13 +26,16 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 				continue
 			}
 			x, y := e.Means[mx.Name], e.Means[my.Name]
+			onFront := slices.ContainsFunc(front, func(f tunereport.Point) bool { return f.Settings == e.Settings })
+			c.Data.Rows = append(c.Data.Rows, plainRow(b.Protocol, "search", e.Settings, strconv.FormatBool(onFront), itoa(e.Runs), ftoa(x), ftoa(y)))
+			if !covers(p.x, x) || !covers(p.y, y) {
+				continue
+			}
 			var dot draw.Path
 			dot.Circle(p.x.At(x), p.y.At(y), 2)
 			c.Canvas.Begin("", b.Protocol+" "+cmp.Or(e.Settings, "default")+": "+mx.Format(x)+", "+my.Format(y))
 			c.Canvas.Path("fill pale", dot)
 			c.Canvas.End()
-			onFront := slices.ContainsFunc(front, func(f tunereport.Point) bool { return f.Settings == e.Settings })
-			c.Data.Rows = append(c.Data.Rows, plainRow(b.Protocol, "search", e.Settings, strconv.FormatBool(onFront), itoa(e.Runs), ftoa(x), ftoa(y)))
 		}
 		var line draw.Path
 		for i, e := range front {
@@ -78,14 +81,13 @@ func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunerepo
 	}
 }
 
-// scale covers a metric in all configurations. Times that span a wide range get a log scale.
-func (t *tuning) scale(m *tunereport.Metric, start, end float64) *draw.Scale {
+// scale covers a metric on the fronts and at the markers, and leaves out dominated outliers. Times
+// that span a wide range get a log scale.
+func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Scale {
 	least, most := math.Inf(1), 0.0
 	for _, b := range t.searches {
-		for _, e := range b.Explored {
-			if v, ok := e.Means[m.Name]; ok {
-				least, most = min(least, v), max(most, v)
-			}
+		for _, e := range frontOf(b.Explored, m, other) {
+			least, most = min(least, e.Means[m.Name]), max(most, e.Means[m.Name])
 		}
 		for _, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
 			if v, ok := config.Metrics[m.Name]; ok {
@@ -96,8 +98,10 @@ func (t *tuning) scale(m *tunereport.Metric, start, end float64) *draw.Scale {
 	if m.Unit == tunereport.Time && least > 0 && most > 10*least {
 		return draw.ByFactors(least, most, start, end)
 	}
-	return draw.UpTo(most, 6, start, end)
+	return draw.UpTo(most, 7, start, end)
 }
+
+func covers(a axis, v float64) bool { return a.From <= v && v <= a.To }
 
 // frontOf returns the accepted points that no other dominates, from the best x to the best y.
 func frontOf(points []tunereport.Point, mx, my *tunereport.Metric) []tunereport.Point {

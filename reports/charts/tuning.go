@@ -90,11 +90,15 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 		}
 	}
 	r := rowsOf(names)
+	r.room += 8 // a setting's name has more wide letters than TextWidth assumes
 	scale := draw.UpTo(most, 4, r.room, draw.Width-room)
 	if signed && least < 0 {
 		scale = draw.Covering(least, most, 4, r.room+8, draw.Width-room)
 	}
 	c, x := &draw.Canvas{}, metricAxis(title, m, scale)
+	if signed && m.Unit == tunereport.Share {
+		x.unit = "pp"
+	}
 	c.Text("title", 0, 14, draw.Start, draw.Shortened(x.title(), draw.Width-30))
 	height := r.axis(c, x)
 	for i, b := range bars {
