@@ -95,6 +95,7 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 	if !d.drawPlan(timeouts) {
 		return errors.New("no kind of fault fits the cluster")
 	}
+	d.aimAtSplitBrain(timeouts)
 	if err := d.rebuild(); err != nil {
 		return err
 	}

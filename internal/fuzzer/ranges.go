@@ -101,9 +101,10 @@ var settingRules = map[string]rule{
 
 // protocolRules has the exceptions among protocol parameters, by name.
 var protocolRules = map[string]rule{
-	"detect": sometimes("interval wait probe").withChance(0.5), // off leaves deadlocks unresolved
-	"commit": excluded("deprecated"),
-	"epoch":  always("0.05T 0.1T 0.2T"),
+	"detect":           sometimes("interval wait probe").withChance(0.5), // off leaves deadlocks unresolved
+	"commit":           excluded("deprecated"),
+	"enable_indexscan": excluded("full scans of the pgbench tables take minutes"),
+	"epoch":            always("0.05T 0.1T 0.2T"),
 }
 
 // workloadRules has the exceptions among workload parameters that have no row of their own.
