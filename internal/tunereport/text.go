@@ -95,6 +95,9 @@ func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
 		if b.Change != nil && b.Tuned.Settings != "" {
 			change = m.Difference(*b.Change)
 		}
+		if b.Status == Feasible && b.Default.Rejected != "" {
+			result = "now stable"
+		}
 		if b.Status == Improved || b.Status == Feasible {
 			result = style.Good(result)
 		} else if b.Status == Infeasible || b.Status == Unstable {
@@ -242,6 +245,7 @@ func (r *Report) Notes() []string {
 	for i := range r.Best {
 		b := &r.Best[i]
 		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.RejectedWithout != "" }), "required: the configuration is rejected without that setting.")
+		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.Seeds == 0 }), "An effect of – was not measured: --budget ran out, or that setting cannot be reset alone.")
 		add(b.Replication == "quorum", "Replication: the quorum model; tune --replication raft measures on Raft.")
 		add(b.Replication != b.SearchReplication, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
 		add(!b.Serializable(), "* weaker than serializable")

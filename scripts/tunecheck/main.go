@@ -5,7 +5,7 @@
 //	go run ./scripts/tunecheck grid [N...]   against an exhaustive grid and random search
 //	go run ./scripts/tunecheck null          false claims where no setting has an effect
 //
-// N selects scenarios, from 1. All five take about five CPU minutes.
+// N selects scenarios, from 1. All five take about ten CPU minutes.
 package main
 
 import (
