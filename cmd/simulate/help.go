@@ -19,8 +19,6 @@ Usage: simulate [COMMAND] [flags]
 Examples:
   simulate                                  run the default comparison
   simulate --protocol 2pl,occ --distribution zipfian --theta 0.5,0.9,1.2
-  simulate --workload bank --keys 20 --clients 50
-  simulate --replication quorum --requests 100000 --format csv
   simulate run --print-spec > mine.yaml     save the settings as a spec file
   simulate --spec mine.yaml --out results   run a spec and save its results
 `

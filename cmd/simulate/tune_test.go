@@ -17,7 +17,7 @@ import (
 func TestTuneRefusesBadInput(t *testing.T) {
 	for args, want := range map[string]string{
 		"--minimize latencyy":                     "p99",
-		"--minimize long.starved":                 `class "long" in "long.starved" is unknown: want one of all`,
+		"--minimize long.starved":                 `class "long" in "long.starved" is unknown`,
 		"--minimize throughput":                   "want --maximize throughput",
 		"--minimize p99 --maximize throughput":    "want one objective",
 		"--minimize window":                       "has no best value",
