@@ -95,7 +95,7 @@ func (t *branchTable) olderThan(b *branch) *branch {
 func (t *branchTable) end(b *branch, o txnproto.Outcome) {
 	h := t.h
 	if h.node.data != nil && o == txnproto.Committed && !h.c.cfg.Pages.AtCommit {
-		h.node.writeBehind(b)
+		h.node.writeBehind(b, b.tx.Puts)
 	}
 	t.finish(b, o)
 	t.free(b, o)

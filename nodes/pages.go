@@ -142,8 +142,8 @@ func (n *Node) read(m *wire.Message) {
 }
 
 // writeBehind writes the pages of a committed branch in the background.
-func (n *Node) writeBehind(b *branch) {
-	for i := range b.tx.Puts {
-		n.io(b, b.tx.Puts[i].Key, 1, rng.Hash(n.c.pageKey^b.key, uint64(i)))
+func (n *Node) writeBehind(b *branch, puts []txnproto.Put) {
+	for i := range puts {
+		n.io(b, puts[i].Key, 1, rng.Hash(n.c.pageKey^b.key, uint64(i)))
 	}
 }

@@ -305,6 +305,9 @@ func (r *runner) write(in *input, p *inputPart, b *branch, m *wire.Message) {
 	case p.done || h.machine.ahead.get(in.info.ID) != nil: // written in an earlier term of this node
 		h.c.Release(e)
 	default:
+		if h.node.data != nil {
+			h.node.writeBehind(b, e.Puts)
+		}
 		h.proposer.applyAndPropose(e, -1, -1)
 	}
 	b.rolledBack = in.result.Outcome == txnproto.Aborted && in.result.Reason == txnproto.NoReason

@@ -42,6 +42,18 @@ func TestDataDisks(t *testing.T) {
 	}
 }
 
+// TestCalvinWritesPages: one disk that takes 10 ms a page, read and written for each of four
+// rows, allows 12.5 transactions per second wherever they execute.
+func TestCalvinWritesPages(t *testing.T) {
+	for _, logic := range []string{"client", "node"} {
+		res := runOne(t, specOf(t, strings.Fields("protocol=calvin replication=none shards=1 machines=1 clients=4 distribution=uniform "+
+			"ops=4 rmw=1 page-io=10ms data-disks=1 warmup=1s requests=100 logic="+logic)...)[0])
+		if res.Throughput < 12 || res.Throughput > 13 {
+			t.Errorf("logic %s: %.1f transactions per second, want 12.5", logic, res.Throughput)
+		}
+	}
+}
+
 // TestServeWhenGranted: who is refused a lock has cost nothing, where operations are served
 // when they are granted.
 func TestServeWhenGranted(t *testing.T) {
