@@ -47,6 +47,7 @@ func (s *search) report(g *goal) tunereport.Best {
 		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
 	}
+	b.Lost = s.lost(g)
 	for _, one := range s.settings {
 		b.Varied[one.name] = one.values
 	}
@@ -77,6 +78,9 @@ func (s *search) report(g *goal) tunereport.Best {
 	}
 	return b
 }
+
+// lost is the winner's lostShare on the fresh seeds.
+func (s *search) lost(g *goal) float64 { return s.outcome.Winner.Values[len(g.metrics)].Mean }
 
 func status(o *racing.Outcome, untuned bool) tunereport.Status {
 	switch {
@@ -148,12 +152,15 @@ func (s *search) command(p racing.Point) string {
 }
 
 // lead compares the two best tuned protocols of a scenario, if there are two. Because the data
-// choose the pair, the interval is corrected for every pair in the report.
+// choose the pair, the interval is corrected for every pair in the report. Protocols are compared
+// only if they do the same work: at the same isolation and, unless the objective is throughput,
+// losing the same share of requests.
 func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 	var field []*search
 	pairs := 0
+	serializable := slices.ContainsFunc(r.Best, func(b tunereport.Best) bool { return b.Scenario == scenario && b.Serializable() })
 	for i, s := range p.searches {
-		if s.scenario == scenario && s.outcome.Winner.Feasible() {
+		if s.scenario == scenario && s.outcome.Winner.Feasible() && r.Best[i].Serializable() == serializable {
 			field = append(field, s)
 		}
 		for j := range i {
@@ -170,6 +177,11 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 	slices.SortStableFunc(field, func(a, b *search) int {
 		return cmp.Compare(sign*b.outcome.Winner.Values[0].Mean, sign*a.outcome.Winner.Values[0].Mean)
 	})
+	first, second := field[0], field[1]
+	if !serializable && guarantees(&first.base)[0] != guarantees(&second.base)[0] ||
+		objective != metric.Throughput() && first.lost(p.goal) > second.lost(p.goal)+mostExtraLoss {
+		return nil
+	}
 	var values [2][]float64
 	for i, s := range field[:2] {
 		for seed := range s.outcome.Seeds {

@@ -36,12 +36,15 @@ func newSpace(s *spec.Spec, base spec.Run, vary []variation) (*space, error) {
 		case given && one.activeIn(&base):
 			sp.fixed = append(sp.fixed, one)
 		case given:
+		case sp.selectsIsolation(&one):
+			if at >= 0 {
+				return nil, fmt.Errorf("vary: %s changes the isolation that %s guarantees: want --param %[1]s=VALUES, for a search of each", one.name, base.Protocol)
+			}
 		case at >= 0:
 			if err := sp.addChosen(one, vary[at]); err != nil {
 				return nil, err
 			}
 		case vary == nil:
-			one.values = slices.DeleteFunc(one.values, func(v string) bool { return !sp.keepsIsolation(&one, v) })
 			sp.add(one)
 		}
 	}
@@ -101,11 +104,23 @@ func (sp *space) addChosen(one setting, v variation) error {
 			return fmt.Errorf("vary: %s=%s changes the isolation that %s guarantees: want --param %s=%[2]s, for a search of its own", one.name, value, r.Protocol, one.name)
 		}
 	}
-	one.values = slices.DeleteFunc(slices.Clone(one.values), func(v string) bool { return !sp.keepsIsolation(&one, v) })
+	if one.name == "mpl" && !one.param { // a limit that no client ever meets is no limit
+		one.values = slices.DeleteFunc(slices.Clone(one.values), func(v string) bool { return magnitude(v) >= float64(sp.base.Clients) })
+	}
 	if one.weight = 1; !sp.add(one) {
-		return fmt.Errorf("vary: %s has no other value to try under %s: want %[1]s=VALUES that keep the isolation level", one.name, sp.base.Protocol)
+		return fmt.Errorf("vary: %s has no other value to try under %s: want %[1]s=VALUES that differ in effect from the default", one.name, sp.base.Protocol)
 	}
 	return nil
+}
+
+// selectsIsolation reports whether any usual value of a parameter changes the declared level. Then
+// none may vary: a declared level is only a lower bound, so two values can share it and still
+// allow different anomalies, as MySQL's repeatable read and read committed do.
+func (sp *space) selectsIsolation(one *setting) bool {
+	return one.param && slices.ContainsFunc(one.values, func(v string) bool {
+		r := sp.base.Clone()
+		return one.set(&r, v) == nil && guarantees(&r) != nil && !sp.keepsIsolation(one, v)
+	})
 }
 
 func (sp *space) keepsIsolation(one *setting, value string) bool {

@@ -224,7 +224,9 @@ func (s *search) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if t.Seed.Stage == racing.Fresh {
 		s.results[fmt.Sprint(t)] = r
 	}
-	if r.Verdict.Failed() && !r.Verdict.NoProgress() && r.Verdict != reports.VerdictVirtualTimeBound {
+	// Timeouts that fail every SQL script give the verdict invariant, but are only a bad choice.
+	noProgress := r.Verdict.NoProgress() || r.Verdict == reports.VerdictVirtualTimeBound || r.Verdict == reports.VerdictInvariant && r.Committed == 0
+	if r.Verdict.Failed() && !noProgress {
 		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: r.Command})
 	}
 	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0)

@@ -206,3 +206,47 @@ func TestEachScenarioGetsASearchAndWiderIntervals(t *testing.T) {
 		t.Errorf("%d searches, leads %q", len(four.Best), leads)
 	}
 }
+
+// TestIsolationParameterNeverVaries: under MySQL's rules, repeatable read and read committed both
+// declare read committed, but only the former locks gaps.
+func TestIsolationParameterNeverVaries(t *testing.T) {
+	const flags = "--protocol innodb --param server=mysql"
+	report, _ := tuned(t, flags, Options{Budget: 40}, func(*spec.Run, *reports.Result) {})
+	if values := report.Best[0].Varied["transaction_isolation"]; values != nil {
+		t.Errorf("the isolation level varies over %v", values)
+	}
+	s, runs := specOf(t, flags)
+	if _, err := New(s, runs, Options{Budget: 40, Vary: []string{"transaction_isolation"}}); err == nil || !strings.Contains(err.Error(), "changes the isolation") {
+		t.Errorf("--vary transaction_isolation: %v", err)
+	}
+}
+
+func TestOnlyLikeIsComparedWithLike(t *testing.T) {
+	for flags, want := range map[string]string{
+		"--protocol 2pl,occ":        "occ",
+		"--protocol 2pl,occ,si":     "occ", // si is fastest, but weaker
+		"--protocol 2pl,2pl-nowait": "",    // it loses requests
+		"--protocol si,rc":          "",
+	} {
+		report, _ := tuned(t, flags, Options{Minimize: "p99", Budget: 40}, func(r *spec.Run, result *reports.Result) {
+			result.Latency.P99NS = map[string]int64{"2pl": 4e7, "occ": 3e7, "si": 2e7, "rc": 1e7, "2pl-nowait": 1e6}[r.Protocol]
+			if r.Protocol == "2pl-nowait" {
+				result.GivenUp = 9000
+			}
+		})
+		got := ""
+		if len(report.Leads) > 0 {
+			got = report.Leads[0].First
+		}
+		if got != want {
+			t.Errorf("%s: %q leads, want %q", flags, got, want)
+		}
+	}
+}
+
+func TestLimitsBeyondTheClientsAreNotSearched(t *testing.T) {
+	report, _ := tuned(t, "--protocol occ --clients 4", Options{Budget: 40, Vary: []string{"mpl=1..1000"}}, func(*spec.Run, *reports.Result) {})
+	if got, want := report.Best[0].Varied["mpl"], []string{"1", "2", "3", "0"}; !slices.Equal(got, want) {
+		t.Errorf("mpl varies over %v, want %v", got, want)
+	}
+}

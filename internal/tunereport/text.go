@@ -184,6 +184,15 @@ func (r *Report) Findings(b *Best) []string {
 	if b.Default.Rejected != "" && b.Tuned.Settings != "" {
 		lines = append(lines, "The default is rejected: "+b.Default.Rejected+".")
 	}
+	if b.Lost >= 0.01 {
+		lines = append(lines, "It gives up or turns away "+units.Percent(b.Lost)+" of the requests, which its latencies leave out.")
+	}
+	for _, e := range b.Effects {
+		m := &r.Metrics[0]
+		if c, measured := e.Change[m.Name]; measured && len(r.Constraints) == 0 && math.Abs(c.Mean) > c.Half && (c.Mean < 0) == m.Maximize {
+			lines = append(lines, "On the fresh seeds, "+e.Setting+"="+e.Tuned+" made the objective worse: leave it at "+e.Default+", or raise --budget.")
+		}
+	}
 	for i, c := range b.Tuned.Checks {
 		outcome := map[bool]string{true: "met", false: "missed"}[c.Met]
 		if !c.Significant {

@@ -64,6 +64,8 @@ type Best struct {
 	SearchReplication string `json:"search_replication"`
 	Seeds             int    `json:"seeds"` // fresh ones
 	Runs              int    `json:"runs"`
+	// Lost is the share of requests that Tuned gives up (in the worst class) or turns away.
+	Lost float64 `json:"lost_share"`
 
 	Default Configuration `json:"default"`
 	Tuned   Configuration `json:"tuned"`
