@@ -157,12 +157,13 @@ func (a *answer) rankingCaveats() []string {
 	if a.by.Default() {
 		return nil
 	}
-	var undefined, single, unequal bool
+	var undefined, single, unequal, lossy bool
 	for i := range a.scenes {
 		first := a.scenes[i].contestants[0].runs[0]
 		for _, c := range a.scenes[i].contestants {
 			undefined = undefined || c.undefined
 			single = single || len(c.runs) == 1 && c.ranked() && !c.unsteady() && !c.value.Known()
+			lossy = lossy || slices.ContainsFunc(c.runs, func(r *Result) bool { return 100*(r.GivenUp+r.TurnedAway) > r.Committed })
 			unequal = unequal || slices.ContainsFunc(c.runs, func(r *Result) bool {
 				return r.WindowNS != first.WindowNS && r.Committed+r.RolledBack+r.GivenUp != first.Committed+first.RolledBack+first.GivenUp
 			})
@@ -175,6 +176,9 @@ func (a *answer) rankingCaveats() []string {
 	}
 	if single {
 		all = append(all, "One run gives no confidence interval for "+quoted(m.String())+"; to test differences, use several seeds "+unbroken("(--seed 1..5)."))
+	}
+	if lossy && m.Unit == metric.Time {
+		all = append(all, "Some runs gave up or turned away over 1% of their requests. Latencies leave these out, which favours such runs; see --details.")
 	}
 	if unequal && m.Total {
 		all = append(all, "Totals such as "+quoted(m.String())+" are not comparable between runs of different lengths; set --requests or --duration.")

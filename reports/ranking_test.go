@@ -23,6 +23,16 @@ func TestRankingDirection(t *testing.T) {
 	}
 }
 
+func TestLatencyRankingWarnsOfLostRequests(t *testing.T) {
+	results := twoProtocols("ops", 20)
+	for _, givenUp := range []uint64{0, results[0].Committed} {
+		results[0].GivenUp = givenUp
+		if got := rankedSummary(t, rankedBy(t, "p99"), results); strings.Contains(got, "gave up or") != (givenUp > 0) {
+			t.Errorf("with %d requests given up:\n%s", givenUp, got)
+		}
+	}
+}
+
 func TestEqualCountsNeedSixSeeds(t *testing.T) {
 	var all []*Result
 	for seed := 1; seed <= 6; seed++ {

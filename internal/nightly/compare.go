@@ -97,7 +97,7 @@ func (n *night) compareWith(which string, e *entry) outcome {
 		return n.compareUnmatched(title, old, isBaseline)
 	}
 	if len(added) > 0 {
-		r.paragraph(title, fmt.Sprintf("%d of %d runs are new in the spec: these results become their baseline.", len(added), len(n.results)))
+		r.paragraph(title, fmt.Sprintf("%d of %d runs are new in the spec: these results become their baseline. They count as identical below.", len(added), len(n.results)))
 		n.added[e.ID] = append(addedBefore, added...)
 	}
 	removed, old := split(old, n.results)
