@@ -63,6 +63,8 @@ Examples:
   simulate run --protocol all --distribution zipfian --theta 0.9
   simulate run --clients 8,16,32,64 --protocol 2pl --distribution zipfian
   simulate run --param 2pl.victim=oldest --workload-param scan-length-max=10
+  simulate run --fault none --fault partition:leader0@1s+3s
+  simulate run --protocol 2pl,occ --metric p99 --seed 1..5
   simulate run --rate 500 --think 0s --duration 10s --warmup 1s
 `
 
