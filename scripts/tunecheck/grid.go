@@ -32,7 +32,8 @@ var (
 )
 
 const (
-	gridSeeds     = 3 // also the number of repetitions of tune and of random search
+	budget        = 140 // runs of tune and of random search; the default of 200 can exceed a fifth of a grid's CPU time
+	gridSeeds     = 3   // also the number of repetitions of tune and of random search
 	shortlist     = 10
 	shortlistFrom = 101 // the grid's best ten are compared again on seeds from here
 	shortlistRuns = 10
@@ -94,7 +95,7 @@ func (s scenario) compare() {
 	var tuned, random, seconds []float64
 	for seed := 1; seed <= gridSeeds; seed++ {
 		start := cpuTime()
-		found := search(specOf(append(settings, "seed="+strconv.Itoa(seed))...), tune.Options{Vary: vary, Budget: tune.DefaultBudget}, simulate)
+		found := search(specOf(append(settings, "seed="+strconv.Itoa(seed))...), tune.Options{Vary: vary, Budget: budget}, simulate)
 		seconds = append(seconds, (cpuTime() - start).Seconds())
 		tuned = append(tuned, fresh(found.Tuned.Settings)/best)
 		random = append(random, ranked(drawn(grid, seed), seed, 1)[0].mean(freshFrom, freshRuns)/best)
@@ -114,11 +115,11 @@ func key(r spec.Run) string {
 // drawn is random search: as many distinct points as tune has runs.
 func drawn(grid []*point, seed int) []*point {
 	points, random := slices.Clone(grid), rng.Seed(seed).Stream("random search")
-	for i := range tune.DefaultBudget {
+	for i := range budget {
 		j := i + int(random.Uint64n(uint64(len(points)-i)))
 		points[i], points[j] = points[j], points[i]
 	}
-	return points[:tune.DefaultBudget]
+	return points[:budget]
 }
 
 func shares(values []float64) string {
