@@ -83,6 +83,11 @@ func (t *branchTable) newestOf(c txnproto.ClientID) *branch {
 	return t.slots[t.newest[c]-1]
 }
 
+// isOnly reports whether b is its client's only live branch.
+func (t *branchTable) isOnly(b *branch) bool {
+	return b.older == 0 && t.newest[b.tx.Client] == int32(b.tx.Slot)+1
+}
+
 // olderThan returns the next older live branch of b's client, or nil.
 func (t *branchTable) olderThan(b *branch) *branch {
 	if b.older == 0 {

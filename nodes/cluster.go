@@ -112,7 +112,8 @@ type Cluster struct {
 	exposed    []txnproto.Version // by shard: the newest number given to writes before they are committed; see Host.NewVersion
 	lost       []lostWrites       // exposed and seen, and lost with a leader
 	clients    Clients
-	sites      []netsim.Site // by client: where it stands
+	sites      []netsim.Site // by client: where its request executes
+	homes      []netsim.Site // by client: its own site
 	oracle     *oracle       // nil: none
 
 	// See detection.go.
@@ -192,6 +193,7 @@ func (c *Cluster) SetClients(cl Clients) {
 	for i := range c.sites {
 		c.sites[i] = c.cfg.ClientSite(txnproto.ClientID(i))
 	}
+	c.homes = slices.Clone(c.sites)
 }
 
 // Config is what the cluster was made of. It is not to be changed.

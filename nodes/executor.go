@@ -61,7 +61,7 @@ func (x *executor) onOp(m *wire.Message) {
 			b.tx.Claims = m.Batch.Claims
 			x.start(b, m)
 		}
-	case !h.clock.waitForClock(b, m) && !x.deferBehindOlder(m):
+	case !h.clock.waitForClock(b, m) && (h.branches.isOnly(b) || !x.deferBehindOlder(m)):
 		x.start(b, m)
 	}
 }

@@ -40,7 +40,7 @@ func (c *Cluster) homeShard(client txnproto.ClientID) (txnproto.ShardID, bool) {
 func (c *Cluster) Place(client txnproto.ClientID, n txnproto.NodeID) {
 	c.sites[client] = netsim.Site(n)
 	if n < 0 {
-		c.sites[client] = c.cfg.ClientSite(client)
+		c.sites[client] = c.homes[client]
 	}
 }
 
@@ -70,7 +70,7 @@ func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Ti
 // the keepalives between the client and that node.
 func (c *Cluster) siteOf(client txnproto.ClientID, m *wire.Message) netsim.Site {
 	if m.Shard < 0 && (m.Kind == wire.MsgKeepalive || m.Kind == wire.MsgKeepaliveReply) {
-		return c.cfg.ClientSite(client)
+		return c.homes[client]
 	}
 	return c.sites[client]
 }
@@ -99,14 +99,12 @@ func (c *Cluster) send(m *wire.Message, delay time.Duration, from, to netsim.Sit
 		if fate.Echo > 0 {
 			echo, duplicate := p, c.pool.Clone(m)
 			echo.Delay, echo.FIFO, echo.Arg = p.Delay+fate.Echo, false, duplicate.Index()
-			c.transmit(duplicate, &echo)
+			if c.cfg.Net.SendReliably(&echo) == event.Never {
+				c.undelivered(duplicate)
+			}
 		}
 	}
-	return c.transmit(m, &p)
-}
-
-func (c *Cluster) transmit(m *wire.Message, p *netsim.Parcel) event.Time {
-	at := c.cfg.Net.SendReliably(p)
+	at := c.cfg.Net.SendReliably(&p)
 	if at == event.Never {
 		c.undelivered(m)
 	}

@@ -29,6 +29,11 @@ func (n *Node) inService(m *wire.Message) *inService {
 	if !m.Op.Beside {
 		return nil
 	}
+	return n.pipelinedInService(m)
+}
+
+// pipelinedInService is separate so that inService is inlined.
+func (n *Node) pipelinedInService(m *wire.Message) *inService {
 	h := n.leads(m.Shard)
 	if h == nil {
 		return nil

@@ -108,7 +108,7 @@ func chance(draw uint64) float64 { return float64(draw>>11) / (1 << 53) }
 
 // begin has m served: its pages are read, and then it is a processor's turn.
 func (n *Node) begin(m *wire.Message) {
-	if n.deferBehindOrphan(m) {
+	if m.Op.Beside && n.deferBehindOrphan(m) {
 		return
 	}
 	if n.data != nil && m.Kind == wire.MsgOp {

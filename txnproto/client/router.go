@@ -193,12 +193,17 @@ func (r *router) pending() time.Duration {
 // addLatency adds the current call's latency to parts: the time that m reports for its node,
 // and the remainder as network time.
 func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
-	network := r.elapsed()
-	for p := range m.Parts {
-		parts[p] += m.Parts[p]
-		network -= m.Parts[p]
+	// This runs for every reply, and the compiler does not unroll loops. The conversion fails to
+	// compile if the number of parts changes.
+	from := (*[13]time.Duration)(&m.Parts)
+	add := func(p wire.Part) time.Duration {
+		d := from[p]
+		parts[p] += d
+		return d
 	}
-	parts[wire.PartNetwork] += network
+	reported := add(0) + add(1) + add(2) + add(3) + add(4) + add(5) + add(6) +
+		add(7) + add(8) + add(9) + add(10) + add(11) + add(12)
+	parts[wire.PartNetwork] += r.elapsed() - reported
 }
 
 // Receiving.
