@@ -49,8 +49,12 @@ func (a *app) writeFigures(v *view, results []*reports.Result) error {
 			fmt.Fprintf(a.err, "simulate: note: no %s chart written: these runs have no data for it\n", kind)
 		}
 	}
+	return saveFigures(v.figures, files)
+}
+
+func saveFigures(dir string, files []figures.File) error {
 	for _, f := range files {
-		if err := atomicfile.Write(filepath.Join(v.figures, f.Name), atomicfile.OwnPart, f.Text); err != nil {
+		if err := atomicfile.Write(filepath.Join(dir, f.Name), atomicfile.OwnPart, f.Text); err != nil {
 			return fmt.Errorf("figures: %w", err)
 		}
 	}

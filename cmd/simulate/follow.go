@@ -162,10 +162,7 @@ func (a *app) watch(ctx context.Context, run spec.Run, k timeline.Keeper) (*repo
 // worst finds the request that fared worst in the run in which most starved. It returns the
 // results of all runs too.
 func (a *app) worst(ctx context.Context, runs []spec.Run, o *outputFlags) (spec.Run, txnproto.RequestID, []*reports.Result, error) {
-	jobs := make([]pool.Job, len(runs))
-	for i, r := range runs {
-		jobs[i] = pool.NewJob(r)
-	}
+	jobs := pool.NewJobs(runs)
 	results, err := a.performMissing(ctx, jobs, o)
 	if ctx.Err() != nil {
 		return runs[0], 0, nil, exit.Interrupted("interrupted")

@@ -103,12 +103,7 @@ func (o *output) Write(p []byte) (int, error) {
 }
 
 // suggestion names the one of known that word may have been meant for, if there is one.
-func suggestion(word string, known []string) string {
-	if n := names.Nearest(word, known); n != "" {
-		return fmt.Sprintf(" (did you mean %q?)", n)
-	}
-	return ""
-}
+func suggestion(word string, known []string) string { return names.Suggestion(word, known) }
 
 func plural(n int, noun string) string { return units.Plural(n, noun) }
 

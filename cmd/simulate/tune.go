@@ -91,11 +91,7 @@ func (a *app) runTuning(ctx context.Context, s *spec.Spec, plan *tune.Plan, f *t
 	}
 	done := 0
 	return plan.Run(func(runs []spec.Run) ([]*reports.Result, error) {
-		jobs := make([]pool.Job, len(runs))
-		for i, r := range runs {
-			jobs[i] = pool.NewJob(r)
-		}
-		results, err := execute(ctx, jobs)
+		results, err := execute(ctx, pool.NewJobs(runs))
 		if ctx.Err() != nil {
 			advice := "use --out to make it resumable"
 			if f.out != "" {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"path/filepath"
 	"strings"
 
 	"interleave/internal/atomicfile"
@@ -27,11 +26,8 @@ func writeTuningFiles(r *tunereport.Report, v *view) error {
 		return nil
 	}
 	files, err := figures.Tuning(r)
-	for i := 0; err == nil && i < len(files); i++ {
-		err = atomicfile.Write(filepath.Join(v.figures, files[i].Name), atomicfile.OwnPart, files[i].Text)
-	}
 	if err != nil {
 		return fmt.Errorf("figures: %w", err)
 	}
-	return nil
+	return saveFigures(v.figures, files)
 }

@@ -32,7 +32,7 @@ func Draw(r *rng.Stream, from []*Kind, n int, s Shape, b Bounds) Plan {
 		}
 		plan = append(plan, f)
 	}
-	slices.SortStableFunc(plan, func(f, g Fault) int { return int((f.At - g.At) / time.Millisecond) })
+	plan.Sort()
 	return plan
 }
 

@@ -1,11 +1,13 @@
 package fault
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"interleave/internal/names"
 	"interleave/internal/units"
 	"interleave/sim/rng"
 )
@@ -54,6 +56,11 @@ func (p Plan) String() string {
 		return None
 	}
 	return join(p, ",")
+}
+
+// Sort orders the faults by start time, keeping the order of simultaneous ones.
+func (p Plan) Sort() {
+	slices.SortStableFunc(p, func(f, g Fault) int { return cmp.Compare(f.At, g.At) })
 }
 
 // End returns the time of the plan's last event: a fault that heals, or one without a duration
@@ -154,7 +161,7 @@ func (f *Fault) parseKind(text string) error {
 	i := slices.Index(known, strings.ToLower(name))
 	if i < 0 {
 		return fmt.Errorf("kind %q is unknown%s: want %s, where KIND is one of %s",
-			name, suggestion(name, append(known, None)), Form, strings.Join(known, ", "))
+			name, names.Suggestion(name, append(known, None)), Form, strings.Join(known, ", "))
 	}
 	f.Kind = kinds[i]
 	switch v := f.Kind.Value; {

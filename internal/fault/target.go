@@ -154,12 +154,5 @@ func suggestTarget(name, digits string, s Scope) string {
 			known = append(known, Target{Role: r}.String())
 		}
 	}
-	return suggestion(name+digits, known)
-}
-
-func suggestion(name string, known []string) string {
-	if n := names.Nearest(name, known); n != "" && n != name {
-		return fmt.Sprintf(" (did you mean %q?)", n)
-	}
-	return ""
+	return names.Suggestion(name+digits, known)
 }

@@ -35,5 +35,5 @@ func (d *drawer) aimAtSplitBrain(t spec.Timeouts) {
 		panic(err) // both faults are well formed
 	}
 	d.c.plan = append(plan, d.c.plan[:min(len(d.c.plan), 2)]...)
-	slices.SortStableFunc(d.c.plan, func(f, g fault.Fault) int { return int((f.At - g.At) / time.Millisecond) })
+	d.c.plan.Sort()
 }

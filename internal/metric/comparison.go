@@ -196,16 +196,6 @@ func (all Conjunction) Metrics() (metrics []Metric) {
 	return metrics
 }
 
-// CheckClass is Metric.CheckClass for every comparison.
-func (all Conjunction) CheckClass(classes []string) error {
-	for _, c := range all {
-		if err := c.Metric.CheckClass(classes); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // String joins the comparisons with "and".
 func (all Conjunction) String() string {
 	parts := make([]string, len(all))

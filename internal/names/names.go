@@ -1,7 +1,18 @@
 // Package names finds what somebody meant who wrote a name that does not exist.
 package names
 
-import "strings"
+import (
+	"fmt"
+	"strings"
+)
+
+// Suggestion returns ` (did you mean "x"?)` for the nearest other known name, or "".
+func Suggestion(name string, known []string) string {
+	if n := Nearest(name, known); n != "" && n != name {
+		return fmt.Sprintf(" (did you mean %q?)", n)
+	}
+	return ""
+}
 
 // Nearest returns the known name that name was most likely meant to be, whatever
 // its case, or "" when none is near: at most a third of the longer one's letters

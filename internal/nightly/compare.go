@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"interleave/internal/input"
+	"interleave/internal/shell"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/programs"
@@ -174,7 +175,7 @@ func split(results, others []*reports.Result) (only, both []*reports.Result) {
 // benchmark compares the CPU time of the baseline's executable and tonight's.
 func (n *night) benchmark(ctx context.Context, base *entry) {
 	const title, benchmarkFailed = "CPU time compared with the baseline", "CPU time benchmark failed"
-	r, arguments := &n.report, shellWords(n.job.Benchmark...)
+	r, arguments := &n.report, shell.Join(n.job.Benchmark...)
 	old, new := n.dir.path(nightsDir, base.ID, executableFile), n.dir.path(stagingDir, executableFile)
 	if _, err := os.Stat(old); err != nil {
 		r.paragraph(title, "Cannot read the baseline's binary: "+err.Error())

@@ -3,9 +3,9 @@ package nightly
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"strings"
 
+	"interleave/internal/shell"
 	"interleave/reports"
 )
 
@@ -130,20 +130,7 @@ func acceptCommand(j *Job) string {
 		command, dash = "go run ./scripts/nightly ", "-"
 	}
 	if j.Dir != DefaultDir {
-		command += shellWords(dash+"dir", j.Dir) + " "
+		command += shell.Join(dash+"dir", j.Dir) + " "
 	}
 	return command + dash + "accept 'REASON'"
-}
-
-var plainWord = regexp.MustCompile(`^[\w.=:,/+@%-]+$`)
-
-// shellWords joins words, quoted for a POSIX shell where necessary.
-func shellWords(words ...string) string {
-	quoted := make([]string, len(words))
-	for i, w := range words {
-		if quoted[i] = w; !plainWord.MatchString(w) {
-			quoted[i] = "'" + strings.ReplaceAll(w, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(quoted, " ")
 }

@@ -33,6 +33,15 @@ func NewJob(r spec.Run) Job {
 	return Job{Spec: r, DataDir: r.DataDir, History: r.History, Part: atomicfile.OwnPart}
 }
 
+// NewJobs returns the job of each run.
+func NewJobs(runs []spec.Run) []Job {
+	jobs := make([]Job, len(runs))
+	for i, r := range runs {
+		jobs[i] = NewJob(r)
+	}
+	return jobs
+}
+
 // Engine executes one run: sim.Run, or a substitute in tests. As an Executor it runs jobs in this
 // process.
 type Engine func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error)

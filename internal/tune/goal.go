@@ -131,7 +131,7 @@ func (g *goal) check(r *spec.Run) error {
 		switch err := m.CheckClass(workload.Classes()); {
 		case err != nil:
 			return err
-		case m.Name == "throughput_lost":
+		case m.NeedsBaseline():
 			return errors.New("metric throughput_lost compares two runs and cannot be tuned: want throughput")
 		case m.Faults && !r.HasFaults():
 			return fmt.Errorf("metric %s is measured only under faults: want --fault", m)

@@ -82,10 +82,7 @@ func variationNamed(name string, known []string) (variation, error) {
 		return variation{}, fmt.Errorf("vary: %s cannot be tuned, because it defines the workload, the system or the measurement: %s; "+
 			"or list values with --%[1]s, for one search each", name, want)
 	}
-	if near := names.Nearest(name, known); near != "" {
-		return variation{}, fmt.Errorf("vary: %q is unknown (did you mean %q?): %s", name, near, want)
-	}
-	return variation{}, fmt.Errorf("vary: %q is unknown: %s", name, want)
+	return variation{}, fmt.Errorf("vary: %q is unknown%s: %s", name, names.Suggestion(name, known), want)
 }
 
 // parseValues reads a list or range as a sweep does.

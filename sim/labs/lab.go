@@ -98,10 +98,7 @@ func Open(name string) (*Lab, error) {
 			return nil, err
 		}
 	case err != nil:
-		hint := ""
-		if nearest := names.Nearest(name, Names()); nearest != "" {
-			hint = fmt.Sprintf(" (did you mean %q?)", nearest)
-		}
+		hint := names.Suggestion(name, Names())
 		return nil, fmt.Errorf("lab %q: not found%s: want a directory with a %s, or one of %s", name, hint, fileName, strings.Join(Names(), ", "))
 	}
 	l := &Lab{Name: name, files: files}

@@ -117,10 +117,7 @@ func Preset(name string, machines int) (Config, error) {
 	for i := range presets {
 		known[i] = presets[i].Name
 	}
-	hint := ""
-	if n := names.Nearest(name, known); n != "" {
-		hint = fmt.Sprintf(" (did you mean %q?)", n)
-	}
+	hint := names.Suggestion(name, known)
 	return Config{}, fmt.Errorf("network: %q is unknown%s: want one of %s", name, hint, strings.Join(known, ", "))
 }
 

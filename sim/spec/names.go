@@ -14,10 +14,7 @@ func unknownName(field, name string, known []string) error {
 	if known, ok := otherNames[strings.ToLower(name)]; ok && field == "protocol" {
 		return fmt.Errorf("protocol: %q is unknown: want %s", name, known)
 	}
-	hint := ""
-	if n := names.Nearest(name, known); n != "" {
-		hint = fmt.Sprintf(" (did you mean %q?)", n)
-	}
+	hint := names.Suggestion(name, known)
 	return fmt.Errorf("%s: %q is unknown%s: want one of %s", field, name, hint, strings.Join(known, ", "))
 }
 

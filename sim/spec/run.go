@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/shell"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -255,7 +256,7 @@ func (r *Run) baseCommand() string {
 		}
 		if f.Kind == KindMap {
 			for _, kv := range strings.Split(text, "\n") {
-				b.WriteString(" --" + f.Name + " " + shellQuote(kv))
+				b.WriteString(" --" + f.Name + " " + shell.Quote(kv))
 			}
 			continue
 		}
@@ -263,7 +264,7 @@ func (r *Run) baseCommand() string {
 			b.WriteString(" --" + f.Name + "=" + text)
 			continue
 		}
-		b.WriteString(" --" + f.Name + " " + shellQuote(text))
+		b.WriteString(" --" + f.Name + " " + shell.Quote(text))
 	}
 	return b.String()
 }
@@ -285,19 +286,6 @@ func (r *Run) Identity() string {
 		}
 	}
 	return id
-}
-
-func shellQuote(s string) string {
-	plain := s != ""
-	for _, c := range s {
-		if !strings.ContainsRune("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-=:,/+@%", c) {
-			plain = false
-		}
-	}
-	if plain {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
 // Slug names the run among the others of one comparison, for files.

@@ -86,6 +86,7 @@ var places = []struct {
 	{"internal/sqlshape", layerContract},
 	{"internal/sqltext", layerBase},
 	{"internal/names", layerAid},
+	{"internal/shell", layerAid},
 	{"internal/layout", layerAid},
 	{"internal/safecsv", layerAid},
 	{"internal/units", layerAid},
