@@ -22,6 +22,7 @@ type process struct {
 	percent int  // the garbage collector's, as it was before the others
 
 	ballast []byte // see ballastBytes
+	grown   bool   // growHeap was called
 }
 
 var shared = newProcess()
@@ -57,12 +58,17 @@ func (p *process) enter(ctx context.Context, raft bool) (leave func(), err error
 	}
 	if raft {
 		p.onRaft = true
+		if !p.grown {
+			p.growHeap()
+		}
 		return p.leaveRaft, nil
 	}
 	if p.others == 0 {
 		p.percent = debug.SetGCPercent(gcPercent)
 	}
 	if p.ballast == nil {
+		p.ballast = make([]byte, ballastBytes)
+		runtime.GC() // from now on the ballast counts, and what is free next stays with the process
 		p.growHeap()
 	}
 	p.others++
@@ -98,11 +104,10 @@ const ballastBytes = 64 << 20
 // firstHeapBytes is about what a process uses before it collects garbage for the first time.
 const firstHeapBytes = 32 << 20
 
-// growHeap makes the ballast, and then room for the runs on huge pages, where the system
+// growHeap makes room for the runs on huge pages, where the system
 // offers them: on small ones, a short run waits for thousands of them to be made.
 func (p *process) growHeap() {
-	p.ballast = make([]byte, ballastBytes)
-	runtime.GC() // from now on the ballast counts, and what is free next stays with the process
+	p.grown = true
 	_ = memory.Make[byte](firstHeapBytes)
 	runtime.GC()
 }

@@ -28,7 +28,7 @@
 //
 // GOMAXPROCS is 1 for the run: goroutines that wake each other in turn gain nothing
 // from a second processor, and lose time by moving to it. Garbage is collected
-// between stimuli, and only when there is much of it.
+// between stimuli, along with the timers that no goroutine waits for any more.
 //
 // # The two clocks
 //

@@ -205,6 +205,42 @@ func TestGarbageIsCollected(t *testing.T) {
 	}
 }
 
+// Like a leader of hashicorp/raft, each goroutine abandons a timer at every stimulus.
+func TestAbandonedTimersAreFreed(t *testing.T) {
+	const stimuli = 20 * collectEvery
+	var before, after runtime.MemStats
+	err := Run(func(b *Bubble) error {
+		defer time.AfterFunc(time.Minute, func() {}).Stop() // the runtime does free the earliest timer
+		in := make(chan bool)
+		defer close(in)
+		for range 8 {
+			go func() {
+				for open := true; open; {
+					select {
+					case _, open = <-in:
+					case <-time.After(time.Hour):
+					}
+				}
+			}()
+		}
+		runtime.GC()
+		runtime.ReadMemStats(&before)
+		for range stimuli {
+			in <- true
+			b.Settle()
+		}
+		b.collector.collect()
+		runtime.ReadMemStats(&after)
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if kept := int64(after.HeapObjects - before.HeapObjects); kept > stimuli/10 {
+		t.Errorf("%d objects are live after %d abandoned timers", kept, stimuli)
+	}
+}
+
 func TestShuffleEndsWithTheRun(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
 	err := Run(func(b *Bubble) error {
