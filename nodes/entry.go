@@ -70,6 +70,7 @@ func (e *Entry) reset() {
 }
 
 const (
+	entryHead    = 82 // the fixed fields and the lengths of the lists
 	putBytes     = 17
 	versionBytes = 8 // more, in an entry that is Versioned
 
@@ -86,7 +87,7 @@ func (e *Entry) perPut() int {
 
 // Size is the entry's encoded size plus the rows' payload, in bytes.
 func (e *Entry) Size(valueBytes int) int {
-	n := 82 + 4*len(e.Participants) + 8*len(e.Forget) + len(e.Puts)*(e.perPut()+valueBytes)
+	n := entryHead + 4*len(e.Participants) + 8*len(e.Forget) + len(e.Puts)*(e.perPut()+valueBytes)
 	if e.Kind == EntryBatch {
 		n += batchHead + e.Batch.Bytes()
 	}
@@ -151,24 +152,30 @@ func appendPut(b []byte, p *txnproto.Put) []byte {
 
 // Decode reads an encoded entry into e.
 func (e *Entry) Decode(b []byte) error {
-	r := reader{b: b}
-	kind := r.u8()
-	*e = Entry{
-		Kind:        EntryKind(kind &^ versionedBit),
-		Versioned:   kind&versionedBit != 0,
-		Outcome:     txnproto.Outcome(r.u8()),
-		Attempt:     int32(r.u32()),
-		Client:      txnproto.ClientID(r.u32()),
-		Request:     txnproto.RequestID(r.u64()),
-		Txn:         txnproto.TxnID(r.u64()),
-		TS:          txnproto.Timestamp(r.u64()),
-		FirstTS:     txnproto.Timestamp(r.u64()),
-		CommitTS:    txnproto.Timestamp(r.u64()),
-		Watermark:   txnproto.Timestamp(r.u64()),
-		Coordinator: txnproto.ShardID(r.u32()),
-		Tag:         r.u64(),
+	*e = Entry{}
+	return e.DecodeInPlace(b)
+}
+
+// DecodeInPlace is like Decode, but reuses the memory of e's slices.
+func (e *Entry) DecodeInPlace(b []byte) error {
+	if len(b) < entryHead {
+		return fmt.Errorf("nodes: log entry of %d bytes is malformed", len(b))
 	}
-	np, nw, nf := r.u32(), r.u32(), r.u32()
+	le := binary.LittleEndian
+	e.Kind, e.Versioned = EntryKind(b[0]&^versionedBit), b[0]&versionedBit != 0
+	e.Outcome = txnproto.Outcome(b[1])
+	e.Attempt = int32(le.Uint32(b[2:]))
+	e.Client = txnproto.ClientID(le.Uint32(b[6:]))
+	e.Request = txnproto.RequestID(le.Uint64(b[10:]))
+	e.Txn = txnproto.TxnID(le.Uint64(b[18:]))
+	e.TS = txnproto.Timestamp(le.Uint64(b[26:]))
+	e.FirstTS = txnproto.Timestamp(le.Uint64(b[34:]))
+	e.CommitTS = txnproto.Timestamp(le.Uint64(b[42:]))
+	e.Watermark = txnproto.Timestamp(le.Uint64(b[50:]))
+	e.Coordinator = txnproto.ShardID(le.Uint32(b[58:]))
+	e.Tag = le.Uint64(b[62:])
+	np, nw, nf := le.Uint32(b[70:]), le.Uint32(b[74:]), le.Uint32(b[78:])
+	r := reader{b: b[entryHead:]}
 	last := e.Kind == EntryBatch || e.Kind == EntryCommitAll // more follows the lists
 	if lists := uint64(np)*4 + uint64(nw)*uint64(e.perPut()) + uint64(nf)*8; lists > uint64(len(r.b)) || !last && lists < uint64(len(r.b)) {
 		r.bad = true
@@ -176,26 +183,20 @@ func (e *Entry) Decode(b []byte) error {
 	if r.bad || e.Kind > EntryRan || e.Outcome > txnproto.Aborted {
 		return fmt.Errorf("nodes: log entry of %d bytes is malformed", len(b))
 	}
-	if np > 0 {
-		e.Participants = make([]txnproto.ShardID, np)
-		for i := range e.Participants {
-			e.Participants[i] = txnproto.ShardID(r.u32())
+	e.Participants, e.Puts, e.Forget = e.Participants[:0], e.Puts[:0], e.Forget[:0]
+	e.Remote, e.Remotes = e.Remote[:0], e.Remotes[:0]
+	e.Batch.Reset()
+	for range np {
+		e.Participants = append(e.Participants, txnproto.ShardID(r.u32()))
+	}
+	for i := range nw {
+		e.Puts = append(e.Puts, r.put())
+		if e.Versioned {
+			e.Puts[i].Version = txnproto.Version(r.u64())
 		}
 	}
-	if nw > 0 {
-		e.Puts = make([]txnproto.Put, nw)
-		for i := range e.Puts {
-			e.Puts[i] = r.put()
-			if e.Versioned {
-				e.Puts[i].Version = txnproto.Version(r.u64())
-			}
-		}
-	}
-	if nf > 0 {
-		e.Forget = make([]txnproto.TxnID, nf)
-		for i := range e.Forget {
-			e.Forget[i] = txnproto.TxnID(r.u64())
-		}
+	for range nf {
+		e.Forget = append(e.Forget, txnproto.TxnID(r.u64()))
 	}
 	if e.Kind == EntryCommitAll && !r.remote(e) {
 		return fmt.Errorf("nodes: log entry of %d bytes has malformed writes of participants", len(b))
@@ -227,5 +228,6 @@ func (r *reader) u32() uint32 { return binary.LittleEndian.Uint32(r.take(4)) }
 func (r *reader) u64() uint64 { return binary.LittleEndian.Uint64(r.take(8)) }
 
 func (r *reader) put() txnproto.Put {
-	return txnproto.Put{Key: txnproto.Key(r.u64()), Value: txnproto.Value(r.u64()), Deleted: r.u8() != 0}
+	le, b := binary.LittleEndian, r.take(putBytes)
+	return txnproto.Put{Key: txnproto.Key(le.Uint64(b)), Value: txnproto.Value(le.Uint64(b[8:])), Deleted: b[16] != 0}
 }

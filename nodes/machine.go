@@ -63,6 +63,8 @@ type machine struct {
 	carried []txnproto.TxnID
 	index   uint64 // applied up to
 
+	deferred *deferredSnapshot // the newest, or nil
+
 	freePrepared []*prepared
 	freeDecided  []*decision
 	freeAhead    []*ahead
@@ -118,6 +120,9 @@ func (m *machine) Apply(index uint64, e *Entry) {
 		p.info, p.coordinator, p.index = e.info(), e.Coordinator, index
 		p.puts = append(p.puts[:0], e.Puts...)
 		m.prepared.put(e.Txn, p)
+		for i := range e.Puts {
+			m.store.prefetch(e.Puts[i].Key) // for the EntryFinish
+		}
 	case EntryFinish:
 		m.finish(e)
 		m.collect(e)
@@ -173,6 +178,9 @@ func (m *machine) finish(e *Entry) {
 
 // install makes puts committed rows, with the versions that e's protocol numbers them by.
 func (m *machine) install(puts []txnproto.Put, e *Entry) {
+	if m.deferred != nil {
+		m.deferred.saveRows(puts)
+	}
 	var v txnproto.Version
 	switch m.store.versioning {
 	case txnproto.VersionLatest:
@@ -250,7 +258,7 @@ func (m *machine) differs(o *machine) string {
 	if k, ok := m.store.differs(o.store); ok {
 		return fmt.Sprintf("key %d is %+v and %+v", k, m.store.Get(k), o.store.Get(k))
 	}
-	a, b := m.encode(nil, false), o.encode(nil, false)
+	a, b := m.appendProtocolState(nil), o.appendProtocolState(nil)
 	if string(a) != string(b) {
 		return fmt.Sprintf("two-phase commit state: %d and %d prepared transactions, %d and %d decisions",
 			m.prepared.n, o.prepared.n, m.decided.n, o.decided.n)

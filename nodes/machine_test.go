@@ -295,3 +295,16 @@ func FuzzDecode(f *testing.F) {
 		}
 	})
 }
+
+func TestDecodeInPlaceLeavesNothingOfTheLastEntry(t *testing.T) {
+	var reused Entry
+	for _, e := range randomEntries(rng.Seed(1).Stream("machine"), 300) {
+		want := e.AppendTo(nil)
+		if err := reused.DecodeInPlace(want); err != nil {
+			t.Fatal(err)
+		}
+		if !bytes.Equal(reused.AppendTo(nil), want) || len(reused.Remote) != len(e.Remote) || len(reused.Batch.Txns) != len(e.Batch.Txns) {
+			t.Fatalf("decoded %+v, want %+v", reused, e)
+		}
+	}
+}

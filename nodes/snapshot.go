@@ -21,21 +21,23 @@ const (
 	snapshotFormat = layoutAhead
 )
 
-// encode appends the state to b, with the rows when rows is set.
-func (m *machine) encode(b []byte, rows bool) []byte {
+// encodeRows returns the start of a snapshot at index, up to the end of rows.
+func (s *Store) encodeRows(index uint64, rows []writtenRow) []byte {
 	le := binary.LittleEndian
-	b = append(b, snapshotFormat)
-	if rows {
-		b = le.AppendUint64(b, m.index)
-		written := m.store.inKeyOrder()
-		b = le.AppendUint64(b, uint64(len(written)))
-		for i := range written {
-			r := &written[i]
-			b = appendPut(b, &txnproto.Put{Key: r.key, Value: r.value, Deleted: r.deleted()})
-			b = m.store.appendVersion(b, r.version())
-		}
-		b = m.store.appendOld(b)
+	b := append(make([]byte, 0, 17+len(rows)*(putBytes+versionBytes)), snapshotFormat)
+	b = le.AppendUint64(b, index)
+	b = le.AppendUint64(b, uint64(len(rows)))
+	for i := range rows {
+		r := &rows[i]
+		b = appendPut(b, &txnproto.Put{Key: r.key, Value: r.value, Deleted: r.deleted()})
+		b = s.appendVersion(b, r.version())
 	}
+	return b
+}
+
+// appendProtocolState appends the end of a snapshot: the state of atomic commit.
+func (m *machine) appendProtocolState(b []byte) []byte {
+	le := binary.LittleEndian
 	b = le.AppendUint64(b, uint64(m.prepared.n))
 	for _, p := range m.inDoubt() {
 		e := Entry{Kind: EntryPrepare, Coordinator: p.coordinator, Puts: p.puts}
@@ -81,7 +83,8 @@ func appendSized(b []byte, e *Entry) []byte {
 
 // Snapshot writes the whole state.
 func (m *machine) Snapshot(w io.Writer) error {
-	_, err := w.Write(m.encode(nil, true))
+	b := m.store.encodeRows(m.index, m.store.inKeyOrder())
+	_, err := w.Write(m.appendProtocolState(m.store.appendOld(b)))
 	return err
 }
 

@@ -3,6 +3,7 @@ package nodes
 import (
 	"encoding/binary"
 	"math"
+	"slices"
 
 	"interleave/txnproto"
 )
@@ -13,9 +14,15 @@ func (s *Store) appendOld(b []byte) []byte {
 	live := s.garbage[s.garbageAt:]
 	b = le.AppendUint64(b, uint64(s.watermark))
 	b = le.AppendUint64(b, uint64(s.old))
-	for _, r := range s.inKeyOrder() {
-		for _, o := range s.older(r.at) {
-			b = appendPut(b, &txnproto.Put{Key: r.key, Value: o.value, Deleted: o.deleted})
+	keys := make([]txnproto.Key, len(live)) // every older version has an element of live
+	for i := range live {
+		keys[i] = live[i].key
+	}
+	slices.Sort(keys)
+	for _, k := range slices.Compact(keys) {
+		at, _ := s.rows.find(k)
+		for _, o := range s.older(at) {
+			b = appendPut(b, &txnproto.Put{Key: k, Value: o.value, Deleted: o.deleted})
 			b = s.appendVersion(b, o.version)
 		}
 	}
