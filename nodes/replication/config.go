@@ -21,7 +21,7 @@ type Config struct {
 	Disk func(txnproto.NodeID) *station.Disk
 	Host nodes.ReplicationHost
 	// Release, when set, takes back an entry that was given to Propose and is no longer
-	// needed.
+	// needed. The entries passed to the host and its state machines are then reused too.
 	Release func(*nodes.Entry)
 	// Faults are the faults in effect; nil means none. Only Raft is subject to them.
 	Faults *fault.Conditions

@@ -153,7 +153,7 @@ func (s *raftStore) reload() (snapshot []byte, err error) {
 		if err := f.store.GetLog(i, &l); err != nil {
 			return nil, fmt.Errorf("%s: entry %d: %w", path, i, err)
 		}
-		s.log = append(s.log, l)
+		s.log.add(&l)
 	}
 	for _, k := range append([]string{keySnapshot}, knownKeys...) {
 		v, err := f.store.Get([]byte(k))

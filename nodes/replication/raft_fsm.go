@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"runtime/debug"
+	"slices"
 	"sync"
 
 	"github.com/hashicorp/raft"
@@ -27,6 +28,7 @@ type raftFSM struct {
 
 	mu       sync.Mutex
 	notes    []note
+	results  []any // all nil: Propose does not wait for any
 	panicked error // the machine did; the loop panics with it
 }
 
@@ -34,9 +36,10 @@ var _ raft.BatchingFSM = (*raftFSM)(nil)
 
 // ApplyBatch implements raft.BatchingFSM.
 func (f *raftFSM) ApplyBatch(logs []*raft.Log) (results []any) {
-	results = make([]any, len(logs)) // none: Propose does not wait for any
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	f.results = slices.Grow(f.results[:0], len(logs))
+	results = f.results[:len(logs)]
 	defer f.catch()
 	for _, l := range logs {
 		if l.Type == raft.LogCommand && f.panicked == nil {
@@ -53,7 +56,7 @@ func (f *raftFSM) Apply(l *raft.Log) any {
 }
 
 func (f *raftFSM) apply(l *raft.Log) {
-	e := new(nodes.Entry)
+	e := f.nextEntry()
 	if err := decodeCommand(l.Data, e); err != nil {
 		panic(fmt.Sprintf("nodes: %v applies entry %d: %v", f.rep, l.Index, err))
 	}
@@ -65,6 +68,15 @@ func (f *raftFSM) apply(l *raft.Log) {
 	f.notes = append(f.notes, note{l.Index, l.Term, e})
 }
 
+// nextEntry returns the entry for the next note: that of the note's previous use, if the host
+// lets entries be reused.
+func (f *raftFSM) nextEntry() *nodes.Entry {
+	if spare := f.notes[len(f.notes):cap(f.notes)]; len(spare) > 0 && spare[0].entry != nil && f.rep.logs.cfg.Release != nil {
+		return spare[0].entry
+	}
+	return new(nodes.Entry)
+}
+
 // catch keeps a panic of the state machine for the loop: on this goroutine it
 // would end the process without a word about the run.
 func (f *raftFSM) catch() {
@@ -73,14 +85,27 @@ func (f *raftFSM) catch() {
 	}
 }
 
-// Snapshot implements raft.FSM. The whole state is written at once: the
-// simulation stands still meanwhile, so there is nothing to gain by waiting.
+// snapshotDeferrer is a state machine that can put off encoding a snapshot until it is read. The
+// function that it returns is valid until its next snapshot.
+type snapshotDeferrer interface {
+	DeferSnapshot() (encode func() []byte)
+}
+
+// Snapshot implements raft.FSM.
 func (f *raftFSM) Snapshot() (raft.FSMSnapshot, error) {
+	if m, ok := f.machine.(snapshotDeferrer); ok {
+		encode := m.DeferSnapshot()
+		return fsmSnapshot(func() []byte {
+			f.mu.Lock() // a leader may apply entries while it sends the snapshot
+			defer f.mu.Unlock()
+			return encode()
+		}), nil
+	}
 	var b bytes.Buffer
 	if err := f.machine.Snapshot(&b); err != nil {
 		return nil, err
 	}
-	return fsmSnapshot(b.Bytes()), nil
+	return fsmSnapshot(b.Bytes), nil
 }
 
 // Restore implements raft.FSM.
@@ -93,16 +118,19 @@ func (f *raftFSM) take(spare []note) ([]note, error) {
 	defer f.mu.Unlock()
 	notes := f.notes
 	f.notes = spare[:0]
+	if cap(spare) > 4*raftMaxBatch { // grown by a log replay
+		f.notes = nil
+	}
 	return notes, f.panicked
 }
 
-// fsmSnapshot is a state that was written by a state machine.
-type fsmSnapshot []byte
+// fsmSnapshot returns the encoded state of a state machine.
+type fsmSnapshot func() []byte
 
 // Persist implements raft.FSMSnapshot. The library closes the sink.
 func (s fsmSnapshot) Persist(sink raft.SnapshotSink) error {
-	_, err := sink.Write(s)
-	return err
+	sink.(*snapshotSink).source = s
+	return nil
 }
 
 // Release implements raft.FSMSnapshot.

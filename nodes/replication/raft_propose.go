@@ -23,6 +23,7 @@ type leading struct {
 	nextHeartbeat event.Time
 	followers     []follower // by place
 
+	commands   commandBuffer
 	pending    [][]byte // proposed, waiting for the previous batch's sync
 	batch      [][]byte // on its way to the disk
 	writing    bool
@@ -50,7 +51,7 @@ func (r *raftLogs) Propose(shard txnproto.ShardID, node txnproto.NodeID, e *node
 	if i < 0 || !replicas[i].lead.announced {
 		panic(fmt.Sprintf("nodes: at %v: proposal for %v at %v, which does not lead it", r.loop.Now(), shard, node))
 	}
-	replicas[i].propose(encodeCommand(e))
+	replicas[i].propose(e)
 	r.shards[shard].settleAt = 0 // a late message can bring this after Settle: it has to reach all
 	if r.cfg.Release != nil {
 		r.cfg.Release(e)
@@ -60,11 +61,11 @@ func (r *raftLogs) Propose(shard txnproto.ShardID, node txnproto.NodeID, e *node
 // proposeNoop appends an entry that does nothing, as the way to make the
 // instance send: it carries the commit index, and calls a peer that failed.
 func (rep *replica) proposeNoop() {
-	rep.propose(encodeCommand(&nodes.Entry{Kind: nodes.EntryNoop}))
+	rep.propose(&nodes.Entry{Kind: nodes.EntryNoop})
 }
 
-func (rep *replica) propose(b []byte) {
-	rep.lead.pending = append(rep.lead.pending, b)
+func (rep *replica) propose(e *nodes.Entry) {
+	rep.lead.pending = append(rep.lead.pending, rep.lead.commands.encode(e))
 	if !rep.lead.writing {
 		rep.startBatch()
 	}
@@ -123,8 +124,8 @@ func (rep *replica) apply(batch [][]byte) {
 	inst := rep.inst
 	held := len(batch) > 1
 	if held {
+		// The goroutine is blocked in its select, so the send commits it to this case.
 		inst.trans.consumer <- raft.RPC{RespChan: inst.gate} // it has no command: refused
-		rep.settle()
 	}
 	for _, b := range batch {
 		// The future is not needed: the state machine says what was applied.

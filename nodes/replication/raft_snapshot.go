@@ -17,11 +17,20 @@ type snapshots struct {
 	mu      sync.Mutex
 	meta    raft.SnapshotMeta
 	state   []byte
+	source  fsmSnapshot // if set, state and meta.Size are still to be loaded from it
 	has     bool
 	unsaved bool // newer than what the data file holds
 }
 
 var _ raft.SnapshotStore = (*snapshots)(nil)
+
+// load encodes the snapshot if that has been deferred. REQUIRES: s.mu is held.
+func (s *snapshots) load() {
+	if s.source != nil {
+		s.state, s.source = s.source(), nil
+		s.meta.Size = int64(len(s.state))
+	}
+}
 
 // Create implements raft.SnapshotStore.
 func (s *snapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration,
@@ -43,6 +52,7 @@ func (s *snapshots) List() ([]*raft.SnapshotMeta, error) {
 	if !s.has {
 		return nil, nil
 	}
+	s.load()
 	meta := s.meta
 	return []*raft.SnapshotMeta{&meta}, nil
 }
@@ -54,6 +64,7 @@ func (s *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	if !s.has || s.meta.ID != id {
 		return nil, nil, fmt.Errorf("nodes: no snapshot %s", id)
 	}
+	s.load()
 	meta := s.meta
 	return &meta, io.NopCloser(bytes.NewReader(s.state)), nil
 }
@@ -67,10 +78,11 @@ func (s *snapshots) last() logPosition {
 
 // snapshotSink takes one snapshot.
 type snapshotSink struct {
-	store *snapshots
-	meta  raft.SnapshotMeta
-	state bytes.Buffer
-	over  bool
+	store  *snapshots
+	meta   raft.SnapshotMeta
+	state  bytes.Buffer // a leader's snapshot, written by the library
+	source fsmSnapshot  // or the replica's own
+	over   bool
 }
 
 // Write implements io.Writer.
@@ -95,7 +107,7 @@ func (k *snapshotSink) Close() error {
 	s := k.store
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.meta, s.state, s.has, s.unsaved = k.meta, k.state.Bytes(), true, true
+	s.meta, s.state, s.source, s.has, s.unsaved = k.meta, k.state.Bytes(), k.source, true, true
 	return nil
 }
 
@@ -104,6 +116,7 @@ func (k *snapshotSink) Close() error {
 func (s *snapshots) encode() ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.load()
 	meta, err := json.Marshal(s.meta)
 	if err != nil {
 		return nil, fmt.Errorf("snapshot %s: %w", s.meta.ID, err)
@@ -116,7 +129,7 @@ func (s *snapshots) encode() ([]byte, error) {
 func (s *snapshots) decode(b []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.meta, s.state, s.has, s.unsaved = raft.SnapshotMeta{}, nil, false, false
+	s.meta, s.state, s.source, s.has, s.unsaved = raft.SnapshotMeta{}, nil, nil, false, false
 	if len(b) == 0 {
 		return nil
 	}

@@ -8,8 +8,6 @@ import (
 	"sync"
 
 	"github.com/hashicorp/raft"
-
-	"interleave/nodes"
 )
 
 // raftStore is a replica's log and stable store. It keeps what the library has
@@ -26,8 +24,7 @@ import (
 // overtake.
 type raftStore struct {
 	mu   sync.Mutex
-	log  []raft.Log // log[head:] are the entries, consecutive
-	head int
+	log  raftLog
 	vars map[string][]byte
 
 	valueBytes int // payload of a row
@@ -44,7 +41,8 @@ type storeOp struct {
 	kind  storeOpKind
 	index uint64     // append: of the first entry; delete: from, and to below
 	to    uint64     // append, delete: of the last entry
-	logs  []raft.Log // append: the entries, with a file; delete: the deleted entries
+	logs  []raft.Log // append: the entries, with a file
+	cut   raftLog    // delete: the deleted entries
 	key   string     // set
 	old   []byte     // set: nil when there was none
 	value []byte
@@ -85,22 +83,6 @@ func logBytes(l *raft.Log, valueBytes int) int {
 	return ownEntryBytes + len(l.Data)
 }
 
-// commandBytes is Entry.Size of an encoded command.
-func commandBytes(b []byte, valueBytes int) int {
-	return len(b) - commandHead + int(binary.LittleEndian.Uint32(b))*valueBytes
-}
-
-// A command is the data of a log entry: the number of rows that the Entry
-// writes, which is what its size depends on beside its encoding, and the Entry.
-const commandHead = 4
-
-func encodeCommand(e *nodes.Entry) []byte {
-	b := make([]byte, 0, commandHead+e.Size(0))
-	return e.AppendTo(binary.LittleEndian.AppendUint32(b, uint32(len(e.Puts)+len(e.Remote))))
-}
-
-func decodeCommand(b []byte, e *nodes.Entry) error { return e.Decode(b[commandHead:]) }
-
 // IsMonotonic implements raft.MonotonicLogStore: a log has no gaps.
 func (s *raftStore) IsMonotonic() bool { return true }
 
@@ -108,7 +90,7 @@ func (s *raftStore) IsMonotonic() bool { return true }
 func (s *raftStore) FirstIndex() (uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	first, _ := s.span()
+	first, _ := s.log.span()
 	return first, nil
 }
 
@@ -116,41 +98,30 @@ func (s *raftStore) FirstIndex() (uint64, error) {
 func (s *raftStore) LastIndex() (uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	_, last := s.span()
+	_, last := s.log.span()
 	return last, nil
-}
-
-// span returns the indexes of the first and the last entry, 0 and 0 without any.
-func (s *raftStore) span() (first, last uint64) {
-	if s.head == len(s.log) {
-		return 0, 0
-	}
-	return s.log[s.head].Index, s.log[len(s.log)-1].Index
 }
 
 // GetLog implements raft.LogStore.
 func (s *raftStore) GetLog(index uint64, l *raft.Log) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	first, last := s.span()
-	if first == 0 || index < first || index > last {
+	if !s.log.get(index, l) {
 		return raft.ErrLogNotFound
 	}
-	*l = s.log[s.head+int(index-first)]
 	return nil
 }
 
 // after returns copies of the entries after an index.
-func (s *raftStore) after(index uint64) []*raft.Log {
+func (s *raftStore) after(index uint64) (logs []*raft.Log) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	_, last := s.span()
-	if last <= index {
-		return nil
-	}
-	logs := make([]*raft.Log, 0, last-index)
-	for _, l := range s.log[len(s.log)-int(last-index):] {
-		logs = append(logs, &l)
+	for _, last := s.log.span(); index < last; index++ {
+		l := new(raft.Log)
+		if !s.log.get(index+1, l) {
+			panic(fmt.Sprintf("nodes: entry %d is needed after it was compacted", index+1))
+		}
+		logs = append(logs, l)
 	}
 	return logs
 }
@@ -159,11 +130,11 @@ func (s *raftStore) after(index uint64) []*raft.Log {
 func (s *raftStore) last() logPosition {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.head == len(s.log) {
+	if len(s.log) == 0 {
 		return logPosition{}
 	}
-	l := &s.log[len(s.log)-1]
-	return logPosition{l.Term, l.Index}
+	tail := &s.log[len(s.log)-1]
+	return logPosition{tail.first.Term, tail.lastIndex()}
 }
 
 func (s *raftStore) contains(p logPosition) bool {
@@ -191,15 +162,17 @@ func (s *raftStore) StoreLogs(logs []*raft.Log) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, l := range logs {
-		if _, last := s.span(); last != 0 && l.Index != last+1 {
+		if _, last := s.log.span(); last != 0 && l.Index != last+1 {
 			return fmt.Errorf("nodes: entry %d stored after %d", l.Index, last)
 		}
-		s.log = append(s.log, *l)
+		s.log.add(l)
 		s.bytes += logBytes(l, s.valueBytes)
 	}
 	op := storeOp{kind: opAppend, index: logs[0].Index, to: logs[len(logs)-1].Index}
 	if s.file != nil {
-		op.logs = slices.Clone(s.log[len(s.log)-len(logs):])
+		for _, l := range logs {
+			op.logs = append(op.logs, *l)
+		}
 	}
 	s.ops = append(s.ops, op)
 	s.dirty = true
@@ -210,7 +183,7 @@ func (s *raftStore) StoreLogs(logs []*raft.Log) error {
 func (s *raftStore) DeleteRange(lo, hi uint64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	first, last := s.span()
+	first, last := s.log.span()
 	if first == 0 {
 		return nil
 	}
@@ -221,46 +194,19 @@ func (s *raftStore) DeleteRange(lo, hi uint64) error {
 	case lo == first:
 		// A snapshot made these needless. Nothing rests on their being gone, so
 		// no sync is asked for: the next one takes it along.
-		s.ops = append(s.ops, storeOp{kind: opDeleteHead, index: lo, to: hi, logs: s.cutHead(hi)})
+		op := storeOp{kind: opDeleteHead, index: lo, to: hi}
+		op.cut, s.log = s.log.split(hi + 1)
+		s.ops = append(s.ops, op)
 	case hi == last:
-		s.ops = append(s.ops, storeOp{kind: opDeleteTail, index: lo, to: hi, logs: s.cutTail(lo)})
+		op := storeOp{kind: opDeleteTail, index: lo, to: hi}
+		s.log, op.cut = s.log.split(lo)
+		s.ops = append(s.ops, op)
 		s.bytes += ownEntryBytes
 		s.dirty = true
 	default:
 		return fmt.Errorf("nodes: entries %d to %d deleted from the middle of %d to %d", lo, hi, first, last)
 	}
 	return nil
-}
-
-// cutHead removes the entries up to index hi and returns them.
-func (s *raftStore) cutHead(hi uint64) []raft.Log {
-	first, _ := s.span()
-	n := int(hi - first + 1)
-	cut := slices.Clone(s.log[s.head : s.head+n])
-	clear(s.log[s.head : s.head+n])
-	s.head += n
-	if s.head > len(s.log)/2 {
-		k := copy(s.log, s.log[s.head:])
-		clear(s.log[k:])
-		s.log, s.head = s.log[:k], 0
-	}
-	return cut
-}
-
-// cutTail removes the entries from index lo on and returns them.
-func (s *raftStore) cutTail(lo uint64) []raft.Log {
-	first, _ := s.span()
-	if first == 0 {
-		return nil
-	}
-	k := s.head
-	if lo > first {
-		k = min(s.head+int(lo-first), len(s.log))
-	}
-	cut := slices.Clone(s.log[k:])
-	clear(s.log[k:])
-	s.log = s.log[:k]
-	return cut
 }
 
 // Set implements raft.StableStore.
@@ -339,12 +285,11 @@ func (s *raftStore) crash() {
 	for _, op := range slices.Backward(s.ops) {
 		switch op.kind {
 		case opAppend:
-			s.cutTail(op.index)
+			s.log, _ = s.log.split(op.index)
 		case opDeleteTail:
-			s.log = append(s.log, op.logs...)
+			s.log = append(s.log, op.cut...)
 		case opDeleteHead:
-			s.log = append(slices.Clone(op.logs), s.log[s.head:]...)
-			s.head = 0
+			s.log = append(op.cut, s.log...)
 		case opSet:
 			if op.old == nil {
 				delete(s.vars, op.key)

@@ -1,0 +1,34 @@
+package replication
+
+import (
+	"encoding/binary"
+
+	"interleave/nodes"
+)
+
+// A command is the data of a log entry: the number of rows that the Entry
+// writes, which is what its size depends on beside its encoding, and the Entry.
+const commandHead = 4
+
+// commandBytes is Entry.Size of an encoded command.
+func commandBytes(b []byte, valueBytes int) int {
+	return len(b) - commandHead + int(binary.LittleEndian.Uint32(b))*valueBytes
+}
+
+// commandBuffer is the unused rest of the block of memory that commands are encoded into, back to
+// back. A command's capacity extends over its successors, which lets raftLog join them: it must
+// not be appended to.
+type commandBuffer []byte
+
+const commandBlockBytes = 16 << 10
+
+func (c *commandBuffer) encode(e *nodes.Entry) []byte {
+	if size := commandHead + e.Size(0); size > cap(*c) {
+		*c = make([]byte, 0, max(size, commandBlockBytes))
+	}
+	b := e.AppendTo(binary.LittleEndian.AppendUint32(*c, uint32(len(e.Puts)+len(e.Remote))))
+	*c = b[len(b):]
+	return b
+}
+
+func decodeCommand(b []byte, e *nodes.Entry) error { return e.DecodeInPlace(b[commandHead:]) }
