@@ -36,6 +36,7 @@ type run struct {
 	loop      *event.Loop
 	net       *netsim.Net
 	workload  txnproto.Workload
+	indexed   indexedWorkload // workload, if it is one
 	protocol  *txnproto.Protocol
 	params    txnproto.Params
 	promise   string // the level that it promises with its parameters
@@ -82,6 +83,9 @@ type sqlWorkload interface {
 	Levels() []txnproto.Level
 }
 
+// indexedWorkload is a workload that maintains an index of the committed rows.
+type indexedWorkload interface{ Committed(puts []txnproto.Put) }
+
 // assemble makes the cluster and its clients.
 func (r *run) assemble() error {
 	s := &r.spec
@@ -92,6 +96,7 @@ func (r *run) assemble() error {
 	if r.workload, err = workloads.New(s.Workload, s.WorkloadParam, r.generators()); err != nil {
 		return err
 	}
+	r.indexed, _ = r.workload.(indexedWorkload)
 	if w, ok := r.workload.(interface{ RunOn(protocol string) }); ok {
 		w.RunOn(s.Protocol)
 	}
@@ -248,6 +253,9 @@ func (r *run) Installed(shard txnproto.ShardID, index uint64, txn txnproto.TxnID
 	}
 	if r.recorder != nil {
 		r.recorder.Installed(shard, txn, puts)
+	}
+	if r.indexed != nil {
+		r.indexed.Committed(puts)
 	}
 	if a := r.checks.auditor; a != nil {
 		a.ledger.Installed(shard, txn, puts)

@@ -87,3 +87,27 @@ func TestEachClientItsRequests(t *testing.T) {
 		t.Errorf("%v of the time is spent on waiting for connections, and the longest request takes %v", waited, longest)
 	}
 }
+
+// TestQueueCostPerJob: the messages that a job takes do not depend on the length of the queue, and
+// the protocols that declare their rows take every job without an abort.
+func TestQueueCostPerJob(t *testing.T) {
+	for _, settings := range []string{
+		"protocol=2pl", "protocol=2pl workload-param=wait=block", "protocol=2pl workload-param=wait=nowait",
+		"protocol=2pl-basic", "protocol=si", "protocol=occ", "protocol=2pl-ordered", "protocol=calvin", "protocol=calvin logic=node",
+	} {
+		bytesPerJob := func(jobs int) float64 {
+			n := strconv.Itoa(jobs)
+			r := specOf(t, append(strings.Fields(settings), "workload=queue", "replication=quorum", "clients=6", "keys="+n, "requests="+n)...)[0]
+			res := runOne(t, r)
+			mustBeOK(t, res)
+			declares := strings.Contains(settings, "ordered") || strings.Contains(settings, "calvin")
+			if declares && (res.AbortedAttempts != 0 || res.RolledBack != 0) {
+				t.Errorf("%s: %d aborts, and %d requests found no job", settings, res.AbortedAttempts, res.RolledBack)
+			}
+			return float64(res.Resources.MessageBytes) / float64(jobs)
+		}
+		if short, long := bytesPerJob(60), bytesPerJob(600); long > 1.5*short {
+			t.Errorf("%s: %.0f message bytes per job of 60, %.0f per job of 600", settings, short, long)
+		}
+	}
+}

@@ -14,6 +14,7 @@
 // comparison runs the same programs. Each program has streams of its own, one
 // for its shape (class, operations, values) and one for its keys; a retry with
 // fresh keys draws them from a third, so the programs after it stay the same.
+// The queue's requests are all alike; where their search starts is database state.
 //
 // Programs are state machines filled in beforehand and reused; a draw allocates
 // nothing once they have grown to their length. FuncWorkload is a convenience

@@ -44,18 +44,30 @@ var queueInfo = Info{
 // left. A warm-up would take them before they are counted.
 const queueRequests = 120
 
-// queue is the workload of jobs: row k is job k, 0 while it is open and then how often
-// it was done. A transaction reads jobs for update from the first on until it finds
-// one that is open, and does it. One that finds none rolls back.
+// queue is a job queue: row k is job k, and its value is how often the job has run. A
+// transaction reads jobs for update until it finds a pending one, and runs it. One that
+// finds none rolls back.
+//
+// As with a partial index on pending jobs, the search starts at the first job that was pending
+// in the committed state when the attempt began. That is only a starting point: whether a job
+// is taken depends on the row that the protocol returns.
 type queue struct {
 	jobs       uint64
 	wait       txnproto.WaitMode
 	valueBytes int
 	think      rng.Dist
+
+	head     txnproto.Key          // the first pending job
+	finished map[txnproto.Key]bool // finished jobs after head
+	clients  int
+	programs int // created so far, which is the most requests that were open at once
 }
 
-func newQueue(p txnproto.Params, _ int) (txnproto.Workload, error) {
-	w := &queue{jobs: uint64(p.Int("keys")), wait: waitMode(p), valueBytes: p.Int("value-bytes")}
+func newQueue(p txnproto.Params, clients int) (txnproto.Workload, error) {
+	w := &queue{
+		jobs: uint64(p.Int("keys")), wait: waitMode(p), valueBytes: p.Int("value-bytes"),
+		finished: map[txnproto.Key]bool{}, clients: clients,
+	}
 	var err error
 	w.think, err = opThink(p)
 	return w, err
@@ -72,6 +84,18 @@ func (w *queue) Initial(txnproto.Key) txnproto.Value { return 0 }
 
 // ValueBytes implements txnproto.Workload.
 func (w *queue) ValueBytes() int { return w.valueBytes }
+
+// Committed removes the jobs that a committed transaction has written from the index.
+func (w *queue) Committed(puts []txnproto.Put) {
+	for i := range puts {
+		if k := puts[i].Key; k >= w.head {
+			w.finished[k] = true
+		}
+	}
+	for ; w.finished[w.head]; w.head++ {
+		delete(w.finished, w.head)
+	}
+}
 
 // Check implements txnproto.Workload: every job is there and none was done twice.
 func (w *queue) Check(final txnproto.View) error {
@@ -120,36 +144,56 @@ func (g *queueGenerator) Next(recycled txnproto.Program) txnproto.Program {
 	p, ok := recycled.(*queueProgram)
 	if !ok {
 		p = &queueProgram{}
+		g.w.programs++
 	}
-	p.gen, p.n = g, g.next
+	p.gen, p.n, p.attempt = g, g.next, 0
 	g.next++
 	return p
 }
 
 // queueProgram takes one job.
 type queueProgram struct {
-	gen   *queueGenerator
-	n     uint64
-	ops   int
-	job   txnproto.Key // asked for
-	asked bool
-	found bool
-	done  bool
-	pacer pacer
+	gen     *queueGenerator
+	n       uint64
+	attempt int
+	first   txnproto.Key // where the attempt's search starts
+	ops     int
+	job     txnproto.Key // asked for
+	asked   bool
+	found   bool
+	done    bool
+	pacer   pacer
 }
 
 // Class implements txnproto.Program.
 func (p *queueProgram) Class() txnproto.ClassID { return 0 }
 
 // Start implements txnproto.Program.
-func (p *queueProgram) Start(int, bool) {
-	p.ops, p.job, p.asked, p.found, p.done = 0, 0, false, false, false
+func (p *queueProgram) Start(attempt int, _ bool) {
+	// Deterministic execution starts an attempt a second time, and must stay within what it declared.
+	if w := p.gen.w; attempt != p.attempt {
+		// Polling an empty queue still takes a round trip: it reads the last job.
+		p.attempt, p.first = attempt, min(w.head, txnproto.Key(w.jobs-1))
+	}
+	p.ops, p.job, p.asked, p.found, p.done = 0, p.first, false, false, false
 	p.pacer.start(p.gen.w.think, &p.gen.streams, p.n)
 }
 
-// Declare implements txnproto.Declarer: which job it will be is not known, so all.
+// declaredPerWorker is how many jobs an attempt declares for each worker. Before its turn,
+// a worker may have finished one that the index still lists, be taking a second, and
+// overtake it for a third.
+const declaredPerWorker = 3
+
+// Declare implements txnproto.Declarer. The job is not known in advance, so it declares those
+// that it may reach. If other workers take them all, the protocol aborts the attempt.
 func (p *queueProgram) Declare(ops []txnproto.Op) []txnproto.Op {
-	for k := range txnproto.Key(p.gen.w.jobs) {
+	w := p.gen.w
+	end := min(p.first+txnproto.Key(declaredPerWorker*max(w.clients, w.programs)), txnproto.Key(w.jobs))
+	if p.first > 0 {
+		// Ordered locking serves attempts in turn only if all begin with the same lock.
+		ops = append(ops, txnproto.Op{Kind: txnproto.Write, Key: 0})
+	}
+	for k := p.first; k < end; k++ {
 		ops = append(ops, txnproto.Op{Kind: txnproto.Write, Key: k})
 	}
 	return ops

@@ -31,6 +31,33 @@ func TestQueue(t *testing.T) {
 	}
 }
 
+// An attempt starts at the first pending job, and keeps that start when it is started again.
+func TestQueueIndex(t *testing.T) {
+	w := mustNew(t, "queue", map[string]string{"keys": "4"}, 2)
+	p := w.Generator(1, "client/0", 0).Next(nil)
+	for _, step := range []struct {
+		finished txnproto.Key
+		attempt  int
+		want     txnproto.Key
+	}{
+		{finished: 1, attempt: 1, want: 0},
+		{finished: 0, attempt: 1, want: 0},
+		{finished: 0, attempt: 2, want: 2}, // a faulty protocol has run job 0 twice
+		{finished: 2, attempt: 3, want: 3},
+		{finished: 3, attempt: 4, want: 3}, // empty
+	} {
+		w.(*queue).Committed([]txnproto.Put{{Key: step.finished, Value: 1}})
+		p.Start(step.attempt, false)
+		var a txnproto.Action
+		if p.Next(nil, &a); a.Op.Key != step.want {
+			t.Errorf("%+v: starts at job %d", step, a.Op.Key)
+		}
+	}
+	if left := w.(*queue).finished; len(left) != 0 {
+		t.Errorf("the index still holds %v", left)
+	}
+}
+
 func TestQueueSkips(t *testing.T) {
 	w := mustNew(t, "queue", map[string]string{"keys": "3"}, 2)
 	p := w.Generator(1, "client/0", 0).Next(nil)
