@@ -195,25 +195,24 @@ func (r *Result) shown() string {
 	return b.String()
 }
 
-// checkChunks checks one window and adds what it shows to f.
-func checkChunks(chunks []chunk, f *found, opt Options, sc scope) stats {
-	c := &resolver{columns: &columns{chunks: chunks}, opt: &opt, scope: sc}
-	before := f.broken
-	f.broken = 0
-	c.load(f, sc)
-	c.resolveReads(f)
+// judgeCycles adds the cycles of the graph to f, with those that need real-time edges.
+func (c *resolver) judgeCycles(f *found) {
 	cyclic := c.judge(f)
 	if slices.Contains(c.levels, StrictSerializable) && !f.betrayed.has(StrictSerializable) {
-		c.strictOnly = true
+		strict := *c
+		strict.among = func(node uint32) bool {
+			return c.levels[node] == StrictSerializable && (c.among == nil || c.among(node))
+		}
+		strict.judgeRealTime(f)
+	}
+	if c.opt.RealTime && !cyclic {
 		c.judgeRealTime(f)
-		c.strictOnly = false
 	}
-	if opt.RealTime && !cyclic {
-		c.judgeRealTime(f)
+}
+
+// blameAll counts a broken level against all transactions, if none has a level of its own.
+func (c *resolver) blameAll(f *found) {
+	if c.levels == nil && f.broken.has(c.opt.Promised) {
+		f.betrayed |= levels(c.opt.Promised)
 	}
-	if c.levels == nil && f.broken.has(opt.Promised) {
-		f.betrayed |= levels(opt.Promised)
-	}
-	f.broken |= before
-	return c.stats
 }

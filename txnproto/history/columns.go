@@ -42,7 +42,7 @@ func sumStats(chunks []chunk) stats {
 // in order of their commit records, then all others.
 const (
 	superseded = 1 << 31   // flag: the same transaction overwrote the version
-	initialTxn = 1<<31 - 1 // wrote the initial version, the first entry of each key
+	initialTxn = 1<<31 - 1 // the first entry of each key: its initial version, or the latest discarded one
 	none       = ^uint32(0)
 )
 
@@ -53,6 +53,14 @@ const outside = 1 << 31
 // unknownWrites marks a transaction that did not say how many versions it
 // installs. Far from zero: installs are subtracted from it.
 const unknownWrites = math.MinInt32 / 2
+
+// expectedWrites converts Commit.Writes to the initial value of columns.missing.
+func expectedWrites(writes int) int32 {
+	if writes == WritesUnknown {
+		return unknownWrites
+	}
+	return int32(min(writes, math.MaxInt32/2))
+}
 
 // columns is a history laid out for checking: transactions as dense nodes, and the
 // versions of each key as a chain of entries in version order.
@@ -134,12 +142,7 @@ func (c *columns) load(f *found, sc scope) {
 	if !sc.partial && !sc.cut {
 		for n, m := range c.missing {
 			if m != 0 && m > unknownWrites/2 {
-				t := f.txn(c.ids[n])
-				text := fmt.Sprintf("%s has lost writes: installed versions are %d short of the count in its commit record", t, m)
-				if m < 0 {
-					text = fmt.Sprintf("%s has extra writes: installed versions exceed the count in its commit record by %d", t, -m)
-				}
-				f.inconsistent(c.ids[n], text)
+				f.wrongWriteCount(c.ids[n], m)
 			}
 		}
 	}
@@ -193,24 +196,15 @@ func (c *columns) loadTxns(f *found) {
 		func(cur *cursor, _ int, h *commitHead) {
 			c.countReads(cur, h)
 			if !c.txns.put(uint64(h.Txn), uint32(len(c.ids))) {
-				f.inconsistent(h.Txn, fmt.Sprintf("%s committed twice", f.txn(h.Txn)))
+				f.committedTwice(h.Txn)
 			}
-			if h.Request != 0 && !requests.add(uint64(h.Request)) {
-				f.inconsistent(h.Txn, fmt.Sprintf("request %d committed again as %s", h.Request, f.txn(h.Txn)))
-			}
-			if h.End < h.Begin {
-				f.inconsistent(h.Txn, fmt.Sprintf("%s ended at %d ns, before it began at %d ns", f.txn(h.Txn), h.End, h.Begin))
-			}
+			f.checkCommit(&h.Commit, h.Request != 0 && !requests.add(uint64(h.Request)))
 			// A second commit of one transaction still gets a node: slots count on it.
 			c.ids = append(c.ids, h.Txn)
 			if c.levels != nil {
 				c.levels = append(c.levels, cmp.Or(h.Level, f.opt.Promised))
 			}
-			m := int32(unknownWrites)
-			if h.Writes != WritesUnknown {
-				m = int32(min(h.Writes, math.MaxInt32/2))
-			}
-			c.missing = append(c.missing, m)
+			c.missing = append(c.missing, expectedWrites(h.Writes))
 		},
 		func(t TxnID) { others = append(others, t) },
 		func(cur *cursor, _ TxnID, n int) {
@@ -223,12 +217,19 @@ func (c *columns) loadTxns(f *found) {
 		})
 	c.nCommit = uint32(len(c.ids))
 	for _, t := range others {
-		if n, ok := c.txns.get(uint64(t)); ok && n < c.nCommit {
-			f.inconsistent(t, fmt.Sprintf("%s both committed and aborted", f.txn(t)))
-			continue
-		}
-		c.aborted[c.other(t)-c.nCommit] = true
+		c.abort(t, f)
 	}
+}
+
+// abort marks a transaction as aborted and returns its node.
+func (c *columns) abort(t TxnID, f *found) uint32 {
+	n := c.other(t)
+	if n < c.nCommit {
+		f.committedAndAborted(t)
+	} else {
+		c.aborted[n-c.nCommit] = true
+	}
+	return n
 }
 
 func (c *columns) countReads(cur *cursor, h *commitHead) {
@@ -277,11 +278,7 @@ func (c *columns) loadChains(f *found) {
 				w := cur.write(key)
 				key = w.Key
 				at, _ := c.keys.place(key)
-				v := uint64(w.Version) << 1
-				if w.Tombstone {
-					v |= 1
-				}
-				c.writesBy.put(all, access{version: v, at: at, node: node})
+				c.writesBy.put(all, access{version: w.packed(), at: at, node: node})
 			}
 		})
 	n := uint32(c.keys.n)
@@ -296,6 +293,15 @@ func (c *columns) loadChains(f *found) {
 	}
 	c.start[n] = next
 	c.orderChains(f)
+}
+
+// packed returns the write as an element of columns.ver.
+func (w *Write) packed() uint64 {
+	v := uint64(w.Version) << 1
+	if w.Tombstone {
+		v |= 1
+	}
+	return v
 }
 
 // placeBucket lays out the chains of the keys from lo to hi from entry next on, and
@@ -387,11 +393,13 @@ func (o chainOrder) Swap(i, j int) {
 
 // find returns the entry of the key with the greatest version not above v, and
 // whether it is v's own.
+//
+// REQUIRES: v is not below the version of the key's first entry.
 func (c *columns) find(id uint32, v Version) (uint32, bool) {
 	lo, hi := c.start[id], c.start[id+1]
-	// Versions mostly count installs, so an entry's place is its version.
-	if uint64(v) < uint64(hi-lo) {
-		if p := lo + uint32(v); c.ver[p]>>1 == uint64(v) {
+	// Versions mostly count installs, so an entry's place follows from its version.
+	if d := uint64(v) - c.ver[lo]>>1; d < uint64(hi-lo) {
+		if p := lo + uint32(d); c.ver[p]>>1 == uint64(v) {
 			return p, true
 		}
 	}

@@ -3,7 +3,6 @@ package history
 import (
 	"cmp"
 	"fmt"
-	"slices"
 )
 
 // EdgeKind is what makes one transaction come before another.
@@ -62,80 +61,25 @@ type edge struct {
 	next     uint32 // the entry that overwrote it; for wr, seen again
 }
 
-// resolver turns recorded reads into slots.
+// resolver turns recorded reads into slots, and slots into edges.
 type resolver struct {
 	*columns
 	opt *Options
 	scope
-	shown Scan // decoded scan, reused
-	// strictOnly leaves out edges of transactions that were not promised strict-serializable.
-	strictOnly bool
+	source source
+	// among, if not nil, restricts the graph to the committed nodes that it accepts.
+	among func(node uint32) bool
 }
 
-// resolveReads fills the columns of reads. Reads that no good history has go to f.
-func (c *resolver) resolveReads(f *found) {
-	all := c.buffer
-	c.scans = make([]scanRef, 0, c.stats.scans)
-	node, placed := uint32(0), uint32(0)
-	c.eachRecord(
-		func(cur *cursor, chunk int, h *commitHead) {
-			var key Key
-			for range h.reads {
-				r := cur.read(key)
-				key = r.Key
-				if at, ok := c.keys.place(key); ok {
-					c.readsBy.put(all, access{version: uint64(r.Version), at: at, node: node})
-					placed++
-				} else {
-					c.resolveUnwritten(node, r, f)
-				}
-			}
-			for range h.scans {
-				c.resolveScan(cur, scanRef{node: node, chunk: uint32(chunk), off: uint32(cur.off)}, f)
-			}
-			node++
-		},
-		func(TxnID) {},
-		func(cur *cursor, _ TxnID, n int) { skipWrites(cur, n) })
-	kept := 0
-	for i := range all[:placed] {
-		r := all[i]
-		id, ok := c.keys.number(r.at)
-		if !ok {
-			c.resolveUnwritten(r.node, Read{c.keys.base + Key(r.at), Version(r.version)}, f)
-			continue
-		}
-		if slot, ok := c.resolve(r.node, id, Version(r.version), f); ok {
-			all[kept] = access{at: slot, node: r.node}
-			kept++
-		}
-	}
-	c.reads = all[:kept]
-}
-
-// resolveScan notes a scan and reports what is wrong with it.
-func (c *resolver) resolveScan(cur *cursor, ref scanRef, f *found) {
-	c.scans = append(c.scans, ref)
-	s := &c.shown
-	cur.scan(s)
-	for _, r := range s.Seen {
-		if id, ok := c.keys.id(r.Key); ok {
-			c.resolve(ref.node, id, r.Version, f)
-		} else {
-			c.resolveUnwritten(ref.node, r, f)
-		}
-	}
-	if s.Shard != AllShards && c.opt.ShardOf == nil {
-		t := c.ids[ref.node]
-		f.inconsistent(t, fmt.Sprintf("%s scanned a single shard, but the key placement is unknown", f.txn(t)))
-	}
-}
-
-// resolveUnwritten judges a read of a key that nobody wrote.
-func (c *resolver) resolveUnwritten(node uint32, r Read, f *found) {
-	if r.Version != 0 && !c.partial {
-		f.unknownVersion(c.ids[node], r)
-	}
+// source supplies the parts of a history that the columns do not hold.
+type source interface {
+	// eachScanned visits every written key that a scan covers, with the slot that it saw.
+	eachScanned(visit func(node, slot uint32, key Key))
+	// slotsRead sets the value of each node in readers to the slots of its item reads, in
+	// program order.
+	slotsRead(readers map[uint32][]uint32)
+	// times returns when each committed node began and ended.
+	times() (begin, end []Time)
 }
 
 // resolve returns the entry that a read of node saw. It is false when the read
@@ -180,10 +124,10 @@ func (c *resolver) resolve(node, id uint32, v Version, f *found) (uint32, bool) 
 // edges yields every edge, in an order that depends on the history alone. An edge
 // may come several times, for several keys.
 func (c *resolver) edges(yield func(e edge)) {
-	if c.strictOnly {
+	if c.among != nil {
 		all := yield
 		yield = func(e edge) {
-			if c.levels[e.from] == StrictSerializable && c.levels[e.to] == StrictSerializable {
+			if c.among(e.from) && c.among(e.to) {
 				all(e)
 			}
 		}
@@ -192,9 +136,7 @@ func (c *resolver) edges(yield func(e edge)) {
 	for _, r := range c.reads {
 		c.readEdges(r.node, r.at, yield)
 	}
-	for _, ref := range c.scans {
-		c.scanEdges(ref, yield)
-	}
+	c.source.eachScanned(func(node, slot uint32, key Key) { c.scannedEdges(node, slot, key, yield) })
 }
 
 // versionEdges yields the ww edges.
@@ -223,46 +165,6 @@ func (c *resolver) readEdges(node, slot uint32, yield func(e edge)) {
 	}
 }
 
-// scanEdges yields the edges of one piece of a scan. Only keys that have versions
-// make any.
-func (c *resolver) scanEdges(ref scanRef, yield func(e edge)) {
-	cur := cursor{b: c.chunks[ref.chunk].data, off: int(ref.off)}
-	s := &c.shown
-	cur.scan(s)
-	if s.Shard != AllShards && c.opt.ShardOf == nil {
-		return // reported when reads were resolved
-	}
-	if !slices.IsSortedFunc(s.Seen, byKey) {
-		slices.SortFunc(s.Seen, byKey)
-	}
-	if s.Lo >= s.Hi {
-		return
-	}
-	seen := s.Seen
-	for id, end := c.keys.lower(s.Lo), c.keys.lower(s.Hi); id < end; id++ {
-		head := c.start[id]
-		if c.start[id+1]-head == 1 {
-			continue
-		}
-		key := c.keys.key(id)
-		if s.Shard != AllShards && c.opt.ShardOf(key) != s.Shard {
-			continue
-		}
-		for len(seen) > 0 && seen[0].Key < key {
-			seen = seen[1:]
-		}
-		slot := head
-		if len(seen) > 0 && seen[0].Key == key {
-			p, ok := c.resolve(ref.node, id, seen[0].Version, nil)
-			if !ok {
-				continue
-			}
-			slot = p
-		}
-		c.scannedEdges(ref.node, slot, key, yield)
-	}
-}
-
 func byKey(a, b Read) int { return cmp.Compare(a.Key, b.Key) }
 
 // scannedEdges yields the edges of one key of a scan.
@@ -286,7 +188,7 @@ func (c *resolver) scannedEdges(node, slot uint32, key Key, yield func(e edge)) 
 
 // present reports whether the row exists at that entry.
 func (c *resolver) present(p uint32, key Key) bool {
-	if c.writer[p] == initialTxn {
+	if c.writer[p] == initialTxn && c.ver[p] == 0 {
 		return c.opt.Present != nil && c.opt.Present(key)
 	}
 	return c.ver[p]&1 == 0

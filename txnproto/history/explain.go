@@ -15,9 +15,9 @@ type reason struct {
 // reasons is what is known about a set of cycles.
 type reasons struct {
 	edges map[link]*reason
-	// reads are those of the readers in cycles that may be vanishing transactions, in
+	// reads are the slots read by the readers in cycles that may be vanishing transactions, in
 	// program order.
-	reads map[uint32][]Read
+	reads map[uint32][]uint32
 	// realTime explains a real-time edge; nil where there are none.
 	realTime func(link) string
 }
@@ -62,36 +62,16 @@ func mayVanish(cycle []link) (reader uint32, ok bool) {
 }
 
 // readsOf returns the reads of the transactions that may have seen one vanish.
-func (c *resolver) readsOf(cycles [][]link) map[uint32][]Read {
-	reads := make(map[uint32][]Read)
+func (c *resolver) readsOf(cycles [][]link) map[uint32][]uint32 {
+	reads := make(map[uint32][]uint32)
 	for _, cycle := range cycles {
 		if n, ok := mayVanish(cycle); ok {
 			reads[n] = nil
 		}
 	}
-	if len(reads) == 0 {
-		return reads
+	if len(reads) > 0 {
+		c.source.slotsRead(reads)
 	}
-	node := uint32(0)
-	c.eachRecord(
-		func(cur *cursor, _ int, h *commitHead) {
-			if _, ok := reads[node]; !ok {
-				skipReads(cur, h)
-			} else {
-				var key Key
-				for range h.reads {
-					r := cur.read(key)
-					key = r.Key
-					reads[node] = append(reads[node], r)
-				}
-				for range h.scans {
-					cur.skipScan()
-				}
-			}
-			node++
-		},
-		func(TxnID) {},
-		func(cur *cursor, _ TxnID, n int) { skipWrites(cur, n) })
 	return reads
 }
 
@@ -168,17 +148,9 @@ func (c *resolver) single(cycle []link, w *reasons, shown []edge, s shape) Kind 
 
 // vanished looks for a read that saw a version of writer and a later one of a
 // version that writer overwrote.
-func (c *resolver) vanished(reader, writer uint32, reads []Read) (saw, missed edge, ok bool) {
+func (c *resolver) vanished(reader, writer uint32, reads []uint32) (saw, missed edge, ok bool) {
 	seen := false
-	for _, r := range reads {
-		id, ok := c.keys.id(r.Key)
-		if !ok {
-			continue
-		}
-		slot, ok := c.resolve(reader, id, r.Version, nil)
-		if !ok {
-			continue
-		}
+	for _, slot := range reads {
 		c.readEdges(reader, slot, func(e edge) {
 			switch {
 			case e.kind == WR && e.from == writer && !seen:

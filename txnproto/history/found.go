@@ -114,6 +114,42 @@ func (f *found) unknownVersion(reader TxnID, r Read) {
 	f.inconsistent(reader, fmt.Sprintf("%s read %s at version %d, which was never installed", f.txn(reader), f.key(r.Key), r.Version))
 }
 
+// unknownPlacement reports a piece of a scan whose keys cannot be determined.
+func (f *found) unknownPlacement(t TxnID) {
+	f.inconsistent(t, fmt.Sprintf("%s scanned a single shard, but the key placement is unknown", f.txn(t)))
+}
+
+// wrongWriteCount reports a committed transaction that installed fewer versions than its
+// commit record says, or more if missing is negative.
+func (f *found) wrongWriteCount(t TxnID, missing int32) {
+	text := fmt.Sprintf("%s has lost writes: installed versions are %d short of the count in its commit record", f.txn(t), missing)
+	if missing < 0 {
+		text = fmt.Sprintf("%s has extra writes: installed versions exceed the count in its commit record by %d", f.txn(t), -missing)
+	}
+	f.inconsistent(t, text)
+}
+
+// committedTwice reports a second commit record of one transaction.
+func (f *found) committedTwice(t TxnID) {
+	f.inconsistent(t, fmt.Sprintf("%s committed twice", f.txn(t)))
+}
+
+// committedAndAborted reports a transaction with both kinds of record.
+func (f *found) committedAndAborted(t TxnID) {
+	f.inconsistent(t, fmt.Sprintf("%s both committed and aborted", f.txn(t)))
+}
+
+// checkCommit reports what is wrong with a commit record itself. repeated says that its request
+// has committed before.
+func (f *found) checkCommit(c *Commit, repeated bool) {
+	if repeated {
+		f.inconsistent(c.Txn, fmt.Sprintf("request %d committed again as %s", c.Request, f.txn(c.Txn)))
+	}
+	if c.End < c.Begin {
+		f.inconsistent(c.Txn, fmt.Sprintf("%s ended at %d ns, before it began at %d ns", f.txn(c.Txn), c.End, c.Begin))
+	}
+}
+
 // abortedRead reports a G1a.
 func (f *found) abortedRead(reader TxnID, r Read, writer TxnID, aborted bool, against []Party) {
 	f.broken |= fromCommitted

@@ -14,15 +14,8 @@ type timeline struct {
 }
 
 func (c *resolver) loadTimeline() *timeline {
-	t := &timeline{begin: make([]Time, 0, c.nCommit), end: make([]Time, 0, c.nCommit)}
-	c.eachRecord(
-		func(cur *cursor, _ int, h *commitHead) {
-			skipReads(cur, h)
-			t.begin = append(t.begin, h.Begin)
-			t.end = append(t.end, h.End)
-		},
-		func(TxnID) {},
-		func(cur *cursor, _ TxnID, n int) { skipWrites(cur, n) })
+	t := &timeline{}
+	t.begin, t.end = c.source.times()
 	if slices.IsSorted(t.end) {
 		return t
 	}
