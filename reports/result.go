@@ -136,7 +136,7 @@ type Result struct {
 type Isolation struct {
 	Promised     string    `json:"promised"`
 	Found        string    `json:"found"` // the strongest level kept; "unchecked" without a check
-	Exact        bool      `json:"exact"` // the whole history was checked at once
+	Exact        bool      `json:"exact"` // the check covered the whole history
 	Note         string    `json:"note,omitempty"`
 	Transactions uint64    `json:"transactions"`
 	Anomalies    []Anomaly `json:"anomalies"`

@@ -16,7 +16,6 @@ import (
 	"interleave/sim/vtime"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
-	"interleave/txnproto/history"
 	"interleave/txnproto/wire"
 	"interleave/workloads"
 	"interleave/workloads/sql"
@@ -48,6 +47,7 @@ type run struct {
 	values    *valueDigest
 	stamping  client.Stamping
 	recorder  *recording.Recorder // nil: the history is not wanted
+	retain    int                 // in a replay for the isolation check: the transactions to retain; otherwise 0
 
 	madeData bool // the data files there are this run's
 
@@ -276,28 +276,6 @@ func (r *run) tracer() func([]byte) {
 	}
 	return func(line []byte) { _, _ = r.trace.Write(line) } // a failure is seen at the end
 }
-
-// newRecorder returns the recorder of the run's history.
-func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
-	opt := history.Options{
-		ShardOf: func(k history.Key) history.ShardID { return history.ShardID(r.placement.ShardOf(txnproto.Key(k))) },
-		Present: func(k history.Key) bool { return txnproto.HoldsAtStart(r.workload, txnproto.Key(k)) },
-	}
-	if w, ok := r.workload.(txnproto.KeyNamer); ok {
-		opt.KeyName = func(k history.Key) string { return w.KeyName(txnproto.Key(k)) }
-	}
-	switch {
-	case r.opt.History != nil:
-		opt.WindowBytes = 1 << 50 // a file needs the whole
-	case r.spec.CheckWindow > 0:
-		opt.WindowBytes = int64(r.spec.CheckWindow) * windowBytesPerRequest
-	}
-	return recording.New(opt, r.checkedProtocol(), params)
-}
-
-// windowBytesPerRequest turns a checking window in requests into the recorder's
-// bytes: about what a request of ten operations takes.
-const windowBytesPerRequest = 100
 
 // homeOf is where a workload's clients have most of their rows, as stored procedures are sent there.
 func homeOf(w txnproto.Workload) func(txnproto.ClientID) (txnproto.Key, bool) {

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"strconv"
-	"strings"
 	"time"
 
 	"interleave/nodes"
@@ -149,7 +148,11 @@ func (r *run) judge() error {
 	r.cluster.Forget()
 	r.repl, r.net = nil, nil
 	if r.spec.Check {
-		r.isolation(r.recorder.Check())
+		res, err := r.checkHistory()
+		if err != nil {
+			return err
+		}
+		r.isolation(res)
 	}
 	if r.opt.History != nil {
 		level, err := history.ParseLevel(r.promise)
@@ -162,33 +165,6 @@ func (r *run) judge() error {
 		})
 	}
 	return nil
-}
-
-// isolation takes the checker's judgement into the result.
-func (r *run) isolation(h *history.Result) {
-	iso := &r.result.Isolation
-	iso.Found, iso.Exact, iso.Note, iso.Transactions = h.Found.String(), h.Exact, h.Note, uint64(h.Transactions)
-	counts, more := map[history.Kind]int{}, map[history.Kind]bool{}
-	for _, c := range h.Counts {
-		counts[c.Kind], more[c.Kind] = c.N, c.AtLeast
-	}
-	shown := map[history.Kind]bool{}
-	for i := range h.Anomalies {
-		a := &h.Anomalies[i]
-		if shown[a.Kind] {
-			continue // the smallest of a kind is enough here
-		}
-		shown[a.Kind] = true
-		lines := strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n")
-		iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind]), Cycle: lines, AtLeast: more[a.Kind]})
-	}
-	if counts[history.Inconsistent] > 0 {
-		// Writes are lost, or from nowhere: that is no matter of what the protocol promises.
-		r.result.Why = strings.TrimSuffix(r.result.Why, r.whyBroken())
-	}
-	if !h.OK {
-		r.fail(reports.VerdictIsolation, "%s violated its isolation level (%v): %s", r.spec.Protocol, h.Broken(), h.Verdict())
-	}
 }
 
 var _ nodes.InstallRecorder = (*run)(nil)

@@ -182,7 +182,7 @@ func (r *run) interrupted() bool {
 			r.opt.Progress(done, max(int64(r.spec.Requests), int64(r.length.requests)))
 		}
 	}
-	return r.ctx.Err() != nil || r.opt.Timeline != nil && r.opt.Timeline.Enough(r.loop.Now())
+	return r.ctx.Err() != nil || r.replayFailed() || r.opt.Timeline != nil && r.opt.Timeline.Enough(r.loop.Now())
 }
 
 // finish closes the window, lets what was asked to commit come to its end, and

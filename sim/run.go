@@ -72,7 +72,10 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 		return r.result, cmp.Or(r.removeData(), ErrInterrupted)
 	}
 	checkBegan := time.Now()
-	if err := r.judge(); err != nil {
+	if err := r.judge(); errors.Is(err, ErrInterrupted) {
+		r.result.Verdict, r.result.Why = reports.VerdictCutShort, "interrupted during the isolation check"
+		return r.result, cmp.Or(r.removeData(), err)
+	} else if err != nil {
 		return nil, cmp.Or(err, r.removeData())
 	}
 	r.listChecks()
@@ -90,6 +93,7 @@ func (r *run) playInItsTime() error {
 	if r.opt.Progress != nil {
 		tell, stop := fromOutside(r.opt.Progress)
 		defer stop()
+		defer func(original func(done, total int64)) { r.opt.Progress = original }(r.opt.Progress)
 		r.opt.Progress = tell
 	}
 	return vtime.Run(func(b *vtime.Bubble) error {

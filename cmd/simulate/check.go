@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -57,18 +58,41 @@ func (a *app) open(file string) (io.ReadCloser, error) {
 	return in, nil
 }
 
+// wholeHistoryBytes is the size in memory up to which a history file is checked as a whole.
+var wholeHistoryBytes int64 = history.DefaultWindowBytes
+
+// judgeFile checks a history file. It reads the file again if the online check is undecided.
+func (a *app) judgeFile(file, level string) (*history.Result, *history.Header, error) {
+	online := &history.Online{}
+	for {
+		in, err := a.open(file)
+		if err != nil {
+			return nil, nil, err
+		}
+		res, h, err := a.judge(in, level, online)
+		_ = in.Close() // it was only read
+		switch {
+		case errors.Is(err, history.ErrNoHeader):
+			return nil, nil, badf("%s: %w: want a history written by simulate run --history FILE", file, err)
+		case err != nil:
+			return nil, nil, badf("%s: %w", file, err)
+		case !online.Retry(res):
+			return res, h, nil
+		}
+		if info, err := os.Stat(file); file != "-" && err == nil && info.Mode().IsRegular() {
+			continue
+		}
+		if !res.OK {
+			return res, h, nil
+		}
+		return nil, nil, badf("%s: %s; the history must be read again: want a regular file, not a pipe", file, res.Note)
+	}
+}
+
 func (a *app) check(file, level string) error {
-	in, err := a.open(file)
+	res, h, err := a.judgeFile(file, level)
 	if err != nil {
 		return err
-	}
-	defer in.Close()
-	res, h, err := a.judge(in, level)
-	switch {
-	case errors.Is(err, history.ErrNoHeader):
-		return badf("%s: %w: want a history written by simulate run --history FILE", file, err)
-	case err != nil:
-		return badf("%s: %w", file, err)
 	}
 	var text layout.Styled
 	if h.Protocol != "" {
@@ -90,7 +114,7 @@ func (a *app) check(file, level string) error {
 }
 
 // judge reads a history and checks it. Its errors are the file's or the level's.
-func (a *app) judge(in io.Reader, level string) (*history.Result, *history.Header, error) {
+func (a *app) judge(in io.Reader, level string, online *history.Online) (*history.Result, *history.Header, error) {
 	r, err := history.NewReader(in)
 	if err != nil {
 		return nil, nil, err
@@ -110,6 +134,7 @@ func (a *app) judge(in io.Reader, level string) (*history.Result, *history.Heade
 	}
 	opt.OneLevel = level != ""
 	opt.Promised, opt.RealTime = promised, promised == history.StrictSerializable
+	opt.WindowBytes, opt.Online = wholeHistoryBytes, online
 	rec := history.NewRecorder(opt)
 	if err := r.ReadAll(rec); err != nil {
 		return nil, nil, err
@@ -118,7 +143,7 @@ func (a *app) judge(in io.Reader, level string) (*history.Result, *history.Heade
 	if specNeeded {
 		return nil, nil, fmt.Errorf("history file: header: scans cannot be checked without the spec: %w", specErr)
 	}
-	if specErr != nil {
+	if specErr != nil && !res.Undecided {
 		var note layout.Text
 		note.Wrap("simulate: note: ", "invalid spec in the header ignored (this check does not need it): "+specErr.Error())
 		fmt.Fprint(a.err, note.String())

@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -67,4 +69,28 @@ func checkFacts(t *testing.T, out string) string {
 		facts = append(facts, m[1])
 	}
 	return strings.Join(facts, " ")
+}
+
+// A long history is checked online. Its last transaction reads a discarded version, which takes a
+// second pass over the file.
+func TestCheckLongHistory(t *testing.T) {
+	defer func(old int64) { wholeHistoryBytes = old }(wholeHistoryBytes)
+	wholeHistoryBytes = 1 << 10
+	const n = 1000
+	var text strings.Builder
+	text.WriteString(`{"history":1,"level":"serializable"}` + "\n")
+	for i := 1; i <= n; i++ {
+		fmt.Fprintf(&text, `{"commit":%d,"begin_ns":%[1]d,"end_ns":%[1]d,"writes":1}`+"\n"+`{"install":%[1]d,"writes":[[0,%[1]d,0]]}`+"\n", i)
+	}
+	fmt.Fprintf(&text, `{"commit":%d,"begin_ns":%[1]d,"end_ns":%[1]d,"writes":0,"reads":[[0,%d],[0,1]]}`+"\n"+`{"records":%d}`, n+1, n, 2*n+1)
+	file := filepath.Join(t.TempDir(), "long.jsonl")
+	if err := os.WriteFile(file, []byte(text.String()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, errs, code := command(nil, "", "check", file); code != exitFailed || !strings.Contains(out, "G-single") {
+		t.Errorf("file: exit %d: %.500s%s", code, out, errs)
+	}
+	if out, errs, code := command(nil, text.String(), "check", "-"); code != exitBadInput || !strings.Contains(errs, "T1001 read key 0") {
+		t.Errorf("pipe: exit %d: %.500s%s", code, out, errs)
+	}
 }

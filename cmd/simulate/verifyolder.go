@@ -2,7 +2,6 @@ package main
 
 import (
 	"regexp"
-	"slices"
 
 	"interleave/reports"
 )
@@ -17,7 +16,7 @@ func sameSource(a, b string) bool {
 }
 
 // adoptWording gives a copy of a stored result this version's text for settings and explanations,
-// which versions may word differently. Numbers, digests and verdicts are still compared.
+// which versions may word differently. Metrics, digests and verdicts are still compared.
 func adoptWording(stored, again *reports.Result) {
 	stored.Spec, stored.Command, stored.Why, stored.Notes = again.Spec, again.Command, again.Why, again.Notes
 	stored.Isolation.Note = again.Isolation.Note
@@ -27,9 +26,11 @@ func adoptWording(stored, again *reports.Result) {
 	if stored.Unsteady != "" && again.Unsteady != "" {
 		stored.Unsteady = again.Unsteady
 	}
-	stored.Isolation.Anomalies = slices.Clone(stored.Isolation.Anomalies)
-	for i := range min(len(stored.Isolation.Anomalies), len(again.Isolation.Anomalies)) {
-		stored.Isolation.Anomalies[i].Cycle = again.Isolation.Anomalies[i].Cycle
+	// Which cycles are shown and counted is a bounded search, and older versions checked long
+	// histories in windows. The observed level must be the same.
+	stored.Isolation.Exact = again.Isolation.Exact
+	if len(stored.Isolation.Anomalies) > 0 && len(again.Isolation.Anomalies) > 0 {
+		stored.Isolation.Anomalies = again.Isolation.Anomalies
 	}
 }
 

@@ -86,7 +86,7 @@ type Run struct {
 	StarvationAfter    time.Duration // 0: a multiple of the uncontended latency
 	StarvationAttempts int
 	Check              bool
-	CheckWindow        int // requests; 0: the whole history
+	CheckWindow        int // transactions that the isolation check retains at least; 0: automatic
 	Seed               rng.Seed
 
 	// DataDir and History are where the run leaves its files. They change nothing

@@ -364,7 +364,7 @@ func measureFields() []Field {
 		}, func(r *Run) *bool { return &r.Check }),
 		only("check", "check true", func(r *Run) bool { return r.Check }, whole(Field{
 			Name: "check-window", Group: groupMeasure, Default: "0", Max: maxCount,
-			Help: "check isolation in overlapping windows of this many requests; 0 = the whole history",
+			Help: "minimum number of recent transactions that the isolation check retains; the verdict does not depend on it; 0 = automatic",
 		}, func(r *Run) *int { return &r.CheckWindow })),
 	}
 }

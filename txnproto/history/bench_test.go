@@ -119,6 +119,17 @@ func BenchmarkRecord(b *testing.B) {
 }
 
 // BenchmarkWindows records and checks in windows, making the history included.
+func BenchmarkOnline(b *testing.B) {
+	for range b.N {
+		r := NewRecorder(Options{Promised: Serializable, Online: &Online{}})
+		benchHistory{n: benchRequests, hold: 8}.feed(r)
+		if res := r.Check(); !res.OK || !res.Exact {
+			b.Fatal(res)
+		}
+	}
+	perRequest(b)
+}
+
 func BenchmarkWindows(b *testing.B) {
 	for b.Loop() {
 		r := NewRecorder(Options{Promised: Serializable, WindowBytes: 16 << 20})

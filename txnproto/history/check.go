@@ -39,9 +39,12 @@ type Options struct {
 	// of the five kinds of search (default 20 million). It never stops before the
 	// first find.
 	SearchEdges int
-	// WindowBytes is the size of a recording beyond which it is checked in windows
-	// (default DefaultWindowBytes).
+	// WindowBytes is the size of a recording beyond which it is no longer kept whole, but checked
+	// online (default 4 MiB) or in windows (default DefaultWindowBytes).
 	WindowBytes int64
+	// Online, if not nil, selects the online check, which is exact at any length. Otherwise a
+	// long history is checked in overlapping windows, which can miss anomalies.
+	Online *Online
 }
 
 // Defaults of Options.
@@ -66,6 +69,9 @@ func (o *Options) fill() {
 	}
 	if o.WindowBytes <= 0 {
 		o.WindowBytes = DefaultWindowBytes
+		if o.Online != nil {
+			o.WindowBytes = onlineAfterBytes
+		}
 	}
 }
 
@@ -109,11 +115,15 @@ type Result struct {
 	Transactions int
 	// Edges is how many edges were examined; those that lie in two windows, twice.
 	Edges int
-	// Exact says that the history was checked as a whole; if not, Windows is in how
-	// many windows, and Note says so in words.
+	// Exact says that no violation can have been missed. If the history was checked in
+	// overlapping windows instead, Windows is their number, and Note says so in words.
 	Exact   bool
 	Windows int
 	Note    string
+	// Undecided says that an online check stopped at a record that refers to a discarded
+	// transaction, which Note names. The result covers only the history before it. To decide,
+	// record the history again; see Online.Retry.
+	Undecided bool
 
 	broken levelSet
 	strict bool

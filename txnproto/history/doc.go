@@ -101,4 +101,30 @@
 // edge goes forward in one of them the graph has no cycle and is never stored.
 // Otherwise only the stretches of the order that backward edges span are built
 // and searched, since a cycle cannot leave them.
+//
+// # The online check
+//
+// With Options.Online, a long history is checked in rounds of about a thousand transactions.
+// A round builds the graph of the retained transactions by the rules above, and divides them:
+//
+//   - held: recent ones, those with a pending outcome or pending versions, and those whose
+//     edges depend on a pending one;
+//   - settled: all others.
+//
+// Invariant: a settled transaction gains no incoming edge. Every future cycle has a new edge,
+// which enters a held or future transaction, so it cannot pass through a transaction that no
+// held one reaches. The round reports the cycles among such transactions and discards them,
+// keeping only the latest discarded version of each key.
+//
+// The invariant is verified, not assumed. A read or scan of a discarded version, a version
+// installed below a settled one, or another record of a settled transaction makes the result
+// Undecided. The caller then records the history again and retains more (Online.Retry).
+//
+// Under weak levels, cycles can overlap without end, and then held transactions reach all
+// others. When that happens, or a count reaches its bound, counting stops (Count.AtLeast). From
+// then on only the subgraphs that are still acyclic decide what is retained, one for each level
+// not yet broken. Which levels the history satisfies stays exact.
+//
+// Memory is proportional to the keys written and the transactions retained. A transaction that
+// stays pending, as after a lost write, retains all that depend on it.
 package history

@@ -7,14 +7,13 @@ type table struct {
 	hashed map[uint64]uint32
 }
 
-// size prepares the table for about n ids between lo and hi.
+// size empties the table and prepares it for about n ids between lo and hi.
 func (t *table) size(lo, hi uint64, n int) {
 	if n > 0 && hi-lo < uint64(8*n)+1024 {
-		t.base = lo
-		t.direct = make([]uint32, hi-lo+1)
+		*t = table{base: lo, direct: zeroed(t.direct, int(hi-lo+1))}
 		return
 	}
-	t.hashed = make(map[uint64]uint32, n)
+	*t = table{hashed: make(map[uint64]uint32, n)}
 }
 
 // put sets the value of an id and reports whether the id was new; if not, the old

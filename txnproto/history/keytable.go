@@ -17,7 +17,7 @@ type keyTable struct {
 	words  []uint64 // bit per key from base on
 	before []uint32 // by word: bits set in the words before it
 
-	sorted []Key
+	listed []Key
 	slots  []uint32 // 1 + number, at the key's hash or soon after; 0: free
 	shift  uint     // of the hash
 }
@@ -60,38 +60,48 @@ func (t *keyTable) marked() {
 
 // list numbers the keys of a sorted list, which it keeps.
 func (t *keyTable) list(sorted []Key) {
-	t.n, t.span, t.sorted = len(sorted), len(sorted), sorted
-	size := 1
-	t.shift = 64
-	for size < 2*len(sorted) {
-		size *= 2
-		t.shift--
-	}
-	t.slots = make([]uint32, size)
-	for i, k := range sorted {
-		h := t.hash(k)
-		for t.slots[h] != 0 {
-			h = (h + 1) & (size - 1)
-		}
-		t.slots[h] = uint32(i) + 1
+	t.startList(sorted[:0], 2*len(sorted))
+	for _, k := range sorted {
+		t.add(k)
 	}
 }
 
-// hash spreads keys by multiplication with 2^64 over the golden ratio (Knuth, The Art of
-// Computer Programming, volume 3, 6.4).
-func (t *keyTable) hash(k Key) int { return int(uint64(k) * 0x9e3779b97f4a7c15 >> t.shift) }
+// startList empties the table and prepares for add, with at least that many hash slots. It
+// overwrites the capacity of buffer.
+func (t *keyTable) startList(buffer []Key, slots int) {
+	width := bits.Len(uint(max(slots, 2) - 1))
+	*t = keyTable{listed: buffer[:0], slots: zeroed(t.slots, 1<<width), shift: uint(64 - width)}
+}
+
+// add returns the number of k, which is the next one if k is new. Unless keys are added in
+// order, lower must not be used.
+func (t *keyTable) add(k Key) uint32 {
+	h := fibonacci(uint64(k), t.shift)
+	for ; t.slots[h] != 0; h = (h + 1) & (len(t.slots) - 1) {
+		if id := t.slots[h] - 1; t.listed[id] == k {
+			return id
+		}
+	}
+	t.listed = append(t.listed, k)
+	t.n, t.span, t.slots[h] = len(t.listed), len(t.listed), uint32(len(t.listed))
+	return uint32(t.n - 1)
+}
+
+// fibonacci hashes to 64 - shift bits, by multiplication with 2^64 over the golden ratio (Knuth,
+// The Art of Computer Programming, volume 3, 6.4).
+func fibonacci(key uint64, shift uint) int { return int(key * 0x9e3779b97f4a7c15 >> (shift & 63)) }
 
 // place returns where a key stands in key order, below span: its number, or its
 // distance from the first. It is false where the key is known to have no number.
 // Where many keys are asked for, sorting places first and asking for numbers then
 // keeps to the cache.
 func (t *keyTable) place(k Key) (uint32, bool) {
-	if t.sorted == nil {
+	if t.slots == nil {
 		d := uint64(k - t.base)
 		return uint32(d), d < uint64(t.span)
 	}
-	for h := t.hash(k); t.slots[h] != 0; h = (h + 1) & (len(t.slots) - 1) {
-		if id := t.slots[h] - 1; t.sorted[id] == k {
+	for h := fibonacci(uint64(k), t.shift); t.slots[h] != 0; h = (h + 1) & (len(t.slots) - 1) {
+		if id := t.slots[h] - 1; t.listed[id] == k {
 			return id, true
 		}
 	}
@@ -127,17 +137,17 @@ func (t *keyTable) key(id uint32) Key {
 			w &= w - 1
 		}
 		return t.base + Key(64*i+bits.TrailingZeros64(w))
-	case t.sorted == nil:
+	case t.slots == nil:
 		return t.base + Key(id)
 	default:
-		return t.sorted[id]
+		return t.listed[id]
 	}
 }
 
 // lower returns the number of the first numbered key that is not below k, or n.
 func (t *keyTable) lower(k Key) uint32 {
-	if t.sorted != nil {
-		return uint32(sort.Search(t.n, func(i int) bool { return t.sorted[i] >= k }))
+	if t.slots != nil {
+		return uint32(sort.Search(t.n, func(i int) bool { return t.listed[i] >= k }))
 	}
 	if k <= t.base {
 		return 0

@@ -42,9 +42,10 @@ func (c *chunk) sawTxn(t TxnID) {
 // Recorder keeps a history in memory, encoded, and has it checked. It belongs to
 // one goroutine. It is a Sink. Recording allocates only a new chunk now and then.
 //
-// When the recording reaches Options.WindowBytes, what is there is checked and the
-// older half is let go; so a longer history is checked in windows that overlap by
-// about half, and the result says so.
+// When the recording reaches Options.WindowBytes, the online check takes over if
+// Options.Online is set. Otherwise the recording is checked and its older half is
+// discarded, so a longer history is checked in windows that overlap by about half, and
+// the result says so.
 type Recorder struct {
 	opt      Options
 	nextSize int // of the next chunk
@@ -63,6 +64,9 @@ type Recorder struct {
 	lapSum   int            // transactions kept for the next window, summed
 	released bool           // chunks were let go
 	found    found          // what the windows so far have shown
+
+	online  *onlineChecker // not nil once it has taken over
+	longest Time           // duration of a transaction in chunks
 }
 
 var _ Sink = (*Recorder)(nil)
@@ -87,7 +91,7 @@ func (r *Recorder) room(n int) *chunk {
 			return c
 		}
 	}
-	if r.bytes >= r.window && len(r.chunks) > 1 {
+	if r.opt.Online == nil && r.bytes >= r.window && len(r.chunks) > 1 {
 		r.slide()
 	}
 	r.chunks = append(r.chunks, chunk{
@@ -118,6 +122,31 @@ func (r *Recorder) slide() {
 	r.released = true
 }
 
+// isOnline reports whether the next record goes to the online check, which it starts when the
+// recording is full.
+func (r *Recorder) isOnline() bool {
+	if r.online == nil && r.opt.Online != nil && r.bytes >= r.window {
+		for online := *r.opt.Online; r.online == nil || r.Undecided(); online.widen() {
+			r.startOnline(online)
+		}
+		r.chunks, r.bytes, r.released = nil, 0, true
+	}
+	return r.online != nil
+}
+
+// startOnline gives the recording to a new online check.
+func (r *Recorder) startOnline(online Online) {
+	r.found = found{}
+	r.found.init(&r.opt)
+	r.online = newOnlineChecker(&r.opt, online, &r.found)
+	r.online.longest, r.online.catchingUp = r.longest, true
+	var p player
+	for i := range r.chunks {
+		p.play(&r.chunks[i], r.online)
+	}
+	r.online.catchingUp = false
+}
+
 // Commit records that an attempt committed, with what it read. The record and its
 // slices may be reused after the call.
 //
@@ -126,24 +155,33 @@ func (r *Recorder) Commit(c *Commit) {
 	if c.Writes < WritesUnknown {
 		panic(fmt.Sprintf("history: %v commits with %d writes", c.Txn, c.Writes))
 	}
+	r.commits++
+	if c.Level != NoLevel {
+		r.leveled[c.Level]++
+	}
+	if r.isOnline() {
+		r.online.Commit(c)
+		return
+	}
 	ch := r.room(commitBound(c))
 	before := len(ch.data)
 	ch.data = appendCommit(ch.data, &r.d, c)
 	r.bytes += int64(len(ch.data) - before)
-	if c.Level != NoLevel {
-		ch.leveled = true
-		r.leveled[c.Level]++
-	}
+	ch.leveled = ch.leveled || c.Level != NoLevel
+	r.longest = max(r.longest, c.End-c.Begin)
 	ch.commits++
 	ch.reads += len(c.Reads)
 	ch.scans += len(c.Scans)
 	ch.sawTxn(c.Txn)
-	r.commits++
 }
 
 // Abort records that an attempt aborted. It is needed only for attempts that had
 // installed versions others could read.
 func (r *Recorder) Abort(txn TxnID) {
+	if r.isOnline() {
+		r.online.Abort(txn)
+		return
+	}
 	ch := r.room(1 + maxVarint)
 	before := len(ch.data)
 	ch.data = appendAbort(ch.data, &r.d, txn)
@@ -157,13 +195,18 @@ func (r *Recorder) Abort(txn TxnID) {
 //
 // It panics when a version is not below 2^63.
 func (r *Recorder) Install(txn TxnID, shard ShardID, writes []Write) {
-	ch := r.room(maxInstallHead + len(writes)*maxWriteBytes)
 	for i := range writes {
-		w := &writes[i]
-		if w.Version >= 1<<63 {
+		if w := &writes[i]; w.Version >= 1<<63 {
 			panic(fmt.Sprintf("history: %v installs key %d at version %d, which is not below 2^63", txn, w.Key, w.Version))
 		}
-		ch.minKey, ch.maxKey = min(ch.minKey, w.Key), max(ch.maxKey, w.Key)
+	}
+	if r.isOnline() {
+		r.online.Install(txn, shard, writes)
+		return
+	}
+	ch := r.room(maxInstallHead + len(writes)*maxWriteBytes)
+	for i := range writes {
+		ch.minKey, ch.maxKey = min(ch.minKey, writes[i].Key), max(ch.maxKey, writes[i].Key)
 	}
 	before := len(ch.data)
 	ch.data = appendInstall(ch.data, &r.d, txn, shard, writes)
@@ -178,25 +221,37 @@ func (r *Recorder) Install(txn TxnID, shard ShardID, writes []Write) {
 // whose versions were installed and read. Neither is then a fault.
 func (r *Recorder) MarkUnfinished() { r.cut = true }
 
-// Bytes returns the encoded size of the history held in memory.
+// Bytes returns the encoded size of the history held in memory; 0 during an online check.
 func (r *Recorder) Bytes() int64 { return r.bytes }
 
 // Commits returns the number of committed attempts recorded.
 func (r *Recorder) Commits() int { return r.commits }
 
+// Undecided reports whether the result of Check will be Undecided, whatever is recorded next.
+func (r *Recorder) Undecided() bool { return r.online != nil && r.online.late != "" }
+
 // Check judges what has been recorded. The recording stays, and may go on.
 func (r *Recorder) Check() *Result {
 	f := r.found.clone()
-	st := checkChunks(r.chunks, &f, r.opt, scope{partial: r.released, cut: r.cut})
+	var st stats
+	if r.online != nil {
+		r.online.check(&f, r.cut)
+	} else {
+		st = checkChunks(r.chunks, &f, r.opt, scope{partial: r.released, cut: r.cut})
+	}
 	res := f.result(&r.opt)
 	res.Transactions = r.commits
 	if !r.opt.OneLevel {
 		res.judgeEach(&f, r.leveled)
 	}
 	res.Edges = f.edges
-	res.Exact = !r.released
+	res.Undecided = r.Undecided()
+	res.Exact = r.windows == 0 && !res.Undecided
 	res.Windows = r.windows + 1
-	if r.released {
+	if res.Undecided {
+		res.note(fmt.Sprintf("the check stopped after %d transactions: %s", r.online.commits, r.online.late))
+	}
+	if r.windows > 0 {
 		res.note(fmt.Sprintf("checked in %d windows of about %d transactions, overlapping by about %d; "+
 			"anomalies that span more than the overlap may have been missed",
 			res.Windows, (r.spanSum+st.commits)/res.Windows, r.lapSum/r.windows))

@@ -1,0 +1,107 @@
+package sim
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/reports"
+	"interleave/sim/recording"
+	"interleave/txnproto"
+	"interleave/txnproto/history"
+)
+
+const (
+	// historyBytesPerRequest converts --check-window to bytes of recorded history: the size of a
+	// request of ten operations.
+	historyBytesPerRequest = 100
+	// Finding the oldest attempt is skipped for one round of the check per this many clients.
+	clientsPerRound = 1 << 14
+)
+
+// newRecorder returns the recorder of the run's history.
+func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
+	opt := history.Options{
+		ShardOf: func(k history.Key) history.ShardID { return history.ShardID(r.placement.ShardOf(txnproto.Key(k))) },
+		Present: func(k history.Key) bool { return txnproto.HoldsAtStart(r.workload, txnproto.Key(k)) },
+	}
+	if w, ok := r.workload.(txnproto.KeyNamer); ok {
+		opt.KeyName = func(k history.Key) string { return w.KeyName(txnproto.Key(k)) }
+	}
+	if r.opt.History != nil {
+		opt.WindowBytes = 1 << 50 // a file needs the whole
+	} else {
+		opt.WindowBytes = int64(r.spec.CheckWindow) * historyBytesPerRequest
+		opt.Online = &history.Online{Retain: max(r.spec.CheckWindow, r.retain), OldestBegin: r.oldestBegin()}
+	}
+	return recording.New(opt, r.checkedProtocol(), params)
+}
+
+// oldestBegin returns history.Online.OldestBegin. An earlier answer remains a lower bound.
+func (r *run) oldestBegin() func() history.Time {
+	var oldest history.Time
+	skip := 0
+	return func() history.Time {
+		if skip--; skip < 0 {
+			oldest, skip = history.Time(r.clients.OldestAttempt()), r.spec.Clients/clientsPerRound
+		}
+		return oldest
+	}
+}
+
+// checkHistory returns the result of the isolation check. If the online check has discarded a
+// transaction too early, it replays the run and retains more.
+func (r *run) checkHistory() (*history.Result, error) {
+	res, online := r.recorder.Check(), history.Online{Retain: r.spec.CheckWindow}
+	for online.Retry(res) {
+		replay := &run{
+			ctx: r.ctx, spec: r.spec, opt: Options{Progress: r.opt.Progress}, retain: online.Retain,
+			uncontended: r.uncontended, slowestUncontended: r.slowestUncontended,
+		}
+		replay.spec.DataDir = ""
+		if err := replay.playInItsTime(); err != nil {
+			return nil, err
+		}
+		if r.ctx.Err() != nil {
+			return nil, ErrInterrupted
+		}
+		if !replay.recorder.Undecided() && replay.result.Digest != r.result.Digest {
+			return nil, fmt.Errorf("isolation check: %s is not deterministic: a replay of the run has digest %s, not %s",
+				r.spec.Protocol, replay.result.Digest, r.result.Digest)
+		}
+		res = replay.recorder.Check()
+	}
+	return res, nil
+}
+
+// replayFailed reports whether the run is a replay that cannot decide the isolation check.
+func (r *run) replayFailed() bool { return r.retain > 0 && r.recorder.Undecided() }
+
+// isolation takes the checker's judgement into the result.
+func (r *run) isolation(h *history.Result) {
+	iso := &r.result.Isolation
+	iso.Found, iso.Exact, iso.Note, iso.Transactions = h.Found.String(), h.Exact, h.Note, uint64(h.Transactions)
+	if n := r.spec.CheckWindow; n > 0 && h.Exact && h.Note == "" {
+		iso.Note = fmt.Sprintf("the isolation check covered the whole history; --check-window %d only sets how much it retains", n)
+	}
+	counts, more := map[history.Kind]int{}, map[history.Kind]bool{}
+	for _, c := range h.Counts {
+		counts[c.Kind], more[c.Kind] = c.N, c.AtLeast
+	}
+	shown := map[history.Kind]bool{}
+	for i := range h.Anomalies {
+		a := &h.Anomalies[i]
+		if shown[a.Kind] {
+			continue // the smallest of a kind is enough here
+		}
+		shown[a.Kind] = true
+		lines := strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n")
+		iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind]), Cycle: lines, AtLeast: more[a.Kind]})
+	}
+	if counts[history.Inconsistent] > 0 {
+		// Writes are lost, or from nowhere: that is no matter of what the protocol promises.
+		r.result.Why = strings.TrimSuffix(r.result.Why, r.whyBroken())
+	}
+	if !h.OK {
+		r.fail(reports.VerdictIsolation, "%s violated its isolation level (%v): %s", r.spec.Protocol, h.Broken(), h.Verdict())
+	}
+}

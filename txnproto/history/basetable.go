@@ -1,0 +1,88 @@
+package history
+
+import (
+	"math/bits"
+
+	"interleave/internal/memory"
+)
+
+// baseTable maps each key to its latest discarded version, packed as in columns.ver; 0 if none.
+// Small keys index an array while it is dense enough, and the others are hashed.
+type baseTable struct {
+	dense  []uint64
+	sparse wordMap
+	byBits [65]int // the number of keys of each bit length
+}
+
+// maxSlotsPerKey bounds the array's length per key stored in it.
+const maxSlotsPerKey = 16
+
+func (t *baseTable) get(k Key) uint64 {
+	if uint64(k) < uint64(len(t.dense)) {
+		return t.dense[k]
+	}
+	return t.sparse.get(uint64(k))
+}
+
+func (t *baseTable) prefetch(k Key) {
+	if uint64(k) < uint64(len(t.dense)) {
+		memory.Prefetch(&t.dense[k])
+	} else {
+		t.sparse.prefetch(uint64(k))
+	}
+}
+
+// set changes the version of k from old to ver, which is not 0.
+func (t *baseTable) set(k Key, old, ver uint64) {
+	if old == 0 {
+		t.byBits[bits.Len64(uint64(k))]++
+	}
+	if uint64(k) >= uint64(len(t.dense)) && t.sparse.full() {
+		t.growDense()
+	}
+	if uint64(k) < uint64(len(t.dense)) {
+		t.dense[k] = ver
+	} else {
+		*t.sparse.ref(uint64(k)) = ver
+	}
+}
+
+// growDense extends the array as far as maxSlotsPerKey allows.
+func (t *baseTable) growDense() {
+	size, keys, inside := 0, 0, 0
+	for b, n := range t.byBits {
+		if keys += n; n > 0 && b < bits.UintSize-1 && 1<<b/maxSlotsPerKey <= keys {
+			size, inside = 1<<b, keys
+		}
+	}
+	if size <= len(t.dense) {
+		return
+	}
+	old := *t
+	t.dense, t.sparse = memory.Make[uint64](size), wordMap{}
+	t.sparse.reserve(keys - inside) // growing while keys arrive in hash order would be quadratic
+	copy(t.dense, old.dense)
+	for _, s := range old.sparse.slots {
+		switch {
+		case s.value == 0:
+		case s.key < uint64(size):
+			t.dense[s.key] = s.value
+		default:
+			*t.sparse.ref(s.key) = s.value
+		}
+	}
+}
+
+// eachKey visits the keys that have a version, in no particular order.
+func (t *baseTable) eachKey(visit func(Key)) {
+	for k, ver := range t.dense {
+		if ver != 0 {
+			visit(Key(k))
+		}
+	}
+	for _, s := range t.sparse.slots {
+		if s.value != 0 {
+			visit(Key(s.key))
+		}
+	}
+}
