@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"fmt"
-	"iter"
 	"sort"
 
 	"github.com/tidwall/btree"
@@ -47,6 +46,7 @@ type Store struct {
 	passed    uint64           // versions that reads have gone by on the way to an older one; whoever pays for that sets it to 0
 
 	tombstones int // rows whose newest version is a deletion
+	deadRuns   deadRuns
 }
 
 // NewStore returns the shard's store in its initial state.
@@ -175,12 +175,26 @@ func (s *Store) read(row *txnproto.Row, v txnproto.Version) {
 func (s *Store) Install(p *txnproto.Put, v txnproto.Version) txnproto.Version {
 	at := s.rows.claim(p.Key)
 	r := s.rows.at(at)
+	isNew, wasDeleted := false, r.deleted()
 	if r.empty() {
 		s.written++
-		if !s.hasFirst(p.Key) {
+		if isNew = !s.hasFirst(p.Key); isNew {
 			s.beyond.Insert(p.Key)
 		}
 	}
+	v = s.installAt(at, p, v)
+	switch {
+	case r.deleted() && !wasDeleted:
+		s.noteDeleted(p.Key)
+	case !r.deleted() && (wasDeleted || isNew):
+		s.deadRuns.split(p.Key)
+	}
+	return v
+}
+
+// installAt is Install for the row at a place, without the upkeep of the key order.
+func (s *Store) installAt(at int, p *txnproto.Put, v txnproto.Version) txnproto.Version {
+	r := s.rows.at(at)
 	if s.versioning == txnproto.VersionLatest {
 		v = r.version() + 1
 		s.set(r, oldVersion{p.Value, v, p.Deleted})
@@ -292,73 +306,6 @@ func (s *Store) Collect(watermark txnproto.Version) {
 	if s.garbageAt > 1024 && 2*s.garbageAt > len(s.garbage) {
 		n := copy(s.garbage, s.garbage[s.garbageAt:])
 		s.garbage, s.garbageAt = s.garbage[:n], 0
-	}
-}
-
-// NextKey returns the smallest present key >= k of the shard.
-func (s *Store) NextKey(k txnproto.Key) (found txnproto.Key, ok bool) {
-	for found, ok = s.firstFrom(k); ok && s.find(found).deleted(); {
-		found, ok = s.firstFrom(found + 1)
-	}
-	if ok && s.sparse == nil {
-		return found, true // all others come later
-	}
-	s.beyond.Ascend(k, func(b txnproto.Key) bool {
-		switch {
-		case ok && b > found:
-			return false
-		case s.find(b).deleted():
-			return true
-		default:
-			found, ok = b, true
-			return false
-		}
-	})
-	return found, ok
-}
-
-// Scan appends the shard's rows of [lo, hi) in key order, as At finds them:
-// those present, and those known to be absent by a version.
-func (s *Store) Scan(lo, hi txnproto.Key, v txnproto.Version, rows []txnproto.Row) []txnproto.Row {
-	for k := range s.keys(lo, hi) {
-		if row := s.At(k, v); row.Exists || row.Version != 0 {
-			rows = append(rows, row)
-		}
-	}
-	return rows
-}
-
-// rowsIn returns how many keys of [lo, hi) hold a row of the shard, or have held one; it
-// counts no further than most.
-func (s *Store) rowsIn(lo, hi txnproto.Key, most uint64) (n uint64) {
-	for range s.keys(lo, hi) {
-		if n++; n >= most {
-			break
-		}
-	}
-	return n
-}
-
-// keys yields the shard's keys of [lo, hi) that have held a row at any time, in order.
-func (s *Store) keys(lo, hi txnproto.Key) iter.Seq[txnproto.Key] {
-	return func(yield func(txnproto.Key) bool) {
-		next, more := s.firstFrom(lo)
-		goesOn := true
-		initial := func(end txnproto.Key) { // those of the start that come before end
-			for ; goesOn && more && next < end; next, more = s.firstFrom(next + 1) {
-				goesOn = yield(next)
-			}
-		}
-		if s.beyond.Len() > 0 {
-			s.beyond.Ascend(lo, func(b txnproto.Key) bool {
-				if b < hi {
-					initial(b)
-					goesOn = goesOn && yield(b)
-				}
-				return goesOn && b < hi
-			})
-		}
-		initial(hi)
 	}
 }
 

@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"math"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -58,5 +59,39 @@ func TestStoreWithHoles(t *testing.T) {
 	}
 	if d := cmp.Diff([]txnproto.Key{4}, s.appendDeleted(nil)); d != "" {
 		t.Errorf("deleted: key 3 held no row at the start, and has none again:\n%s", d)
+	}
+}
+
+// countedThirds counts the lookups of initial keys.
+type countedThirds struct {
+	thirds
+	lookups *int
+}
+
+func (w countedThirds) From(k txnproto.Key) (txnproto.Key, bool) {
+	*w.lookups++
+	return w.thirds.From(k)
+}
+
+// TestNextKeySkipsTombstones: deleting the first row and finding the next one takes the same
+// work however many rows were deleted before, and leaves a single run.
+func TestNextKeySkipsTombstones(t *testing.T) {
+	const rows = 2000
+	lookups := 0
+	s := NewStore(0, striped{1}, countedThirds{thirds{flat{3 * rows}}, &lookups}, txnproto.VersionLatest)
+	for i := range txnproto.Key(rows) {
+		lookups = 0
+		k, ok := s.NextKey(0)
+		if !ok || k != 3*i {
+			t.Fatalf("after %d deletions the first key is %d, %t", i, k, ok)
+		}
+		s.Install(&txnproto.Put{Key: k, Deleted: true}, 0)
+		if lookups > 8 {
+			t.Fatalf("deletion %d took %d lookups", i, lookups)
+		}
+	}
+	s.Install(&txnproto.Put{Key: math.MaxUint64, Deleted: true}, 0)
+	if k, ok := s.NextKey(0); ok || s.deadRuns.firstByLast.Len() != 1 {
+		t.Errorf("all rows are deleted: first key %d, %t; %d runs", k, ok, s.deadRuns.firstByLast.Len())
 	}
 }

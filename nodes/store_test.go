@@ -24,16 +24,24 @@ func (flat) Generator(rng.Seed, string, txnproto.ClientID) txnproto.Generator {
 	panic("flat has no programs")
 }
 
+// thirds is flat with rows at every third key only.
+type thirds struct{ flat }
+
+func (w thirds) From(k txnproto.Key) (txnproto.Key, bool) {
+	k = (k + 2) / 3 * 3
+	return k, uint64(k) < w.keys
+}
+
 // plainStore is the model that a Store is compared with: every row in a map.
 type plainStore struct {
 	rows  map[txnproto.Key]txnproto.Row // all that ever were
 	order []txnproto.Key
 }
 
-func newPlainStore(shard txnproto.ShardID, place Placement, f flat) *plainStore {
+func newPlainStore(shard txnproto.ShardID, place Placement, f txnproto.Workload) *plainStore {
 	m := &plainStore{rows: map[txnproto.Key]txnproto.Row{}}
-	for k := range txnproto.Key(f.keys) {
-		if place.ShardOf(k) == shard {
+	for k := range txnproto.Key(f.InitialKeys()) {
+		if place.ShardOf(k) == shard && txnproto.HoldsAtStart(f, k) {
 			m.put(txnproto.Row{Key: k, Value: f.Initial(k), Exists: true})
 		}
 	}
@@ -93,7 +101,11 @@ func TestStoreAgainstMap(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, m := NewStore(shard, place, f, txnproto.VersionLatest), newPlainStore(shard, place, f)
+		var base txnproto.Workload = f
+		if rapid.Bool().Draw(t, "sparse") {
+			base = thirds{f}
+		}
+		s, m := NewStore(shard, place, base, txnproto.VersionLatest), newPlainStore(shard, place, base)
 		key := rapid.Custom(func(t *rapid.T) txnproto.Key { return txnproto.Key(rapid.Uint64Range(0, 70).Draw(t, "k")) })
 		t.Repeat(map[string]func(*rapid.T){
 			"install": func(t *rapid.T) {
