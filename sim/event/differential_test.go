@@ -165,7 +165,7 @@ func (p *pair) runUntil(at Time) {
 }
 
 // compare checks that both have run the same events and say the same, and that
-// the ladder's invariants hold.
+// the invariants hold.
 func (p *pair) compare(t fataler) {
 	t.Helper()
 	for i := range min(len(p.ran[0]), len(p.ran[1])) {
@@ -188,10 +188,36 @@ func (p *pair) compare(t fataler) {
 	}
 }
 
-// check verifies what the ladder's comment claims.
+// check verifies the wheel's invariants and returns the number of its events.
+func (w *wheel) check(now Time) (n int, err error) {
+	for slot, ref := range &w.heads {
+		word := w.usedSlots[slot/64]
+		if word>>(slot%64)&1 != oneIf(ref != 0) || w.usedWords>>(slot/64)&1 != oneIf(word != 0) {
+			return 0, fmt.Errorf("the bitmap is wrong about slot %d", slot)
+		}
+		for last := now; ref != 0; ref = w.nodes[ref].next {
+			at := w.nodes[ref].at
+			if at < last || at-now >= wheelSpan || slotOf(at) != uint(slot) {
+				return 0, fmt.Errorf("event at %v in slot %d after %v, at %v", at, slot, last, now)
+			}
+			last = at
+			n++
+		}
+	}
+	return n, nil
+}
+
+// check verifies the invariants of the wheel and the ladder.
 func (l *Loop) check() error {
-	q := &l.q
-	inQueue := len(q.bottom) - q.head + len(l.never)
+	inWheel, err := l.near.check(l.now)
+	if err != nil {
+		return err
+	}
+	if l.crowded && inWheel > 0 {
+		return fmt.Errorf("%d events in the wheel of a crowded loop, want none", inWheel)
+	}
+	q := &l.far
+	inQueue := inWheel + len(q.bottom) - q.head + len(l.never)
 	for i := q.head + 1; i < len(q.bottom); i++ {
 		if q.bottom[i-1].at > q.bottom[i].at {
 			return fmt.Errorf("bottom[%d] at %v is after its successor at %v", i-1, q.bottom[i-1].at, q.bottom[i].at)
@@ -265,7 +291,7 @@ func (p *pair) when(c chooser) Time {
 	case 3:
 		d = Time(c.below(1000))
 	case 4:
-		d = Time(1_000_000)
+		d = []Time{1_000_000, wheelSpan - 1, wheelSpan}[c.below(3)]
 	case 5:
 		d = Time(c.bits() >> (1 + c.below(62)))
 	case 6:
@@ -352,6 +378,33 @@ func TestLoopAgreesWithHeap(t *testing.T) {
 	}
 }
 
+// With few events pending, the wheel turns many times, overflows now and then, and has ties with
+// events that went to the ladder while they were far off.
+func TestWheelAgreesWithHeap(t *testing.T) {
+	p := newPair()
+	r := rand.New(rand.NewPCG(1, 7))
+	const grid = wheelSpan / 16
+	overflows := 0
+	for round := range 600 {
+		n := r.IntN(20)
+		if round%100 == 50 {
+			n = 2 * wheelEvents
+		}
+		for range n {
+			p.at((p.l.Now()/grid+1+Time(r.IntN(20)))*grid-Time(r.IntN(2)), r.IntN(4) == 0)
+		}
+		overflows += int(oneIf(p.l.crowded))
+		if len(p.timers) > 0 {
+			p.cancel(t, len(p.timers)-1)
+		}
+		p.runUntil(p.l.Now() + Time(r.Int64N(2*grid)))
+		p.compare(t)
+	}
+	if overflows == 0 || p.l.crowded {
+		t.Errorf("crowded in %d rounds and %v at the end, want some and false", overflows, p.l.crowded)
+	}
+}
+
 type rapidChooser struct{ *rapid.T }
 
 func (r rapidChooser) below(n int) int { return rapid.IntRange(0, n-1).Draw(r.T, "below") }
@@ -391,7 +444,7 @@ func TestLoopManyRungs(t *testing.T) {
 		if got, want := p.l.NextAt(), p.ref.nextAt(); got != want {
 			t.Fatalf("NextAt: got %v, want %v", got, want)
 		}
-		deepest = max(deepest, p.l.q.depth)
+		deepest = max(deepest, p.l.far.depth)
 		p.compare(t)
 		at -= shiftMax + 10
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// ladder is the set of pending events, taken out in order of time and, within
+// ladder is a set of pending events of any size, taken out in order of time and, within
 // one instant, in the order in which they were put in. It is a ladder queue
 // after Tang, Goh and Thng, "Ladder queue: an O(1) priority queue structure for
 // large-scale discrete event simulation", ACM TOMACS 15(3), 2005:
@@ -71,7 +71,7 @@ const (
 	// sortMax is the longest bucket that is sorted rather than divided.
 	sortMax = 32
 	// smallMax is the number pending up to which bottom alone holds them: what a
-	// run of some tens of clients has.
+	// run of some tens of clients on a WAN has.
 	smallMax = 96
 	// shiftMax is how many places an insertion into bottom may shift, towards its
 	// nearer end, before bottom is turned into a rung: about where the shifting
@@ -94,6 +94,10 @@ const (
 func newLadder() ladder {
 	return ladder{bottomMax: -1, rungs: make([]rung, maxRungs)}
 }
+
+// first returns the earliest event, and pop removes it. REQUIRES: bottom is not empty; see refill.
+func (q *ladder) first() *item { return &q.bottom[q.head] }
+func (q *ladder) pop()         { q.head++ }
 
 // push adds it. REQUIRES: it.at >= now, and it.at > q.bottomMax.
 func (q *ladder) push(now Time, it item) {
@@ -126,8 +130,7 @@ func (q *ladder) pushTop(it item) {
 // up, or those behind it down, whichever are fewer. It reports false, and changes
 // nothing, when these are too many or bottom has no room; then insertFar will do.
 //
-// Nearly every event of a small simulation passes here: it calls nothing, so all that
-// it works with stays in registers.
+// It calls nothing, so all that it works with stays in registers.
 func (q *ladder) insert(it item) bool {
 	b, head := q.bottom, q.head
 	n := len(b)

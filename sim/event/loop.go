@@ -10,7 +10,13 @@ import (
 // Loop holds the pending events and the clock. The zero Loop is not ready; use New.
 type Loop struct {
 	now Time
-	q   ladder
+
+	// Pending events are in near if they are few and due soon, and otherwise in far.
+	//
+	// Invariant: of two events of one instant, one in each, that in far was scheduled first.
+	far     ladder
+	farFrom Time // no event in far is earlier
+	crowded bool // near has overflowed, and stays empty until few events are pending
 	// never holds the events scheduled at Never, which do not run.
 	never []item
 
@@ -23,17 +29,23 @@ type Loop struct {
 	free []uint32
 
 	live int // pending events, cancelled ones not counted
-	dead int // cancelled events still in q or never
+	dead int // cancelled events still in near, far or never
 	ran  uint64
 
 	stopped bool
 	// The event that runs, or ran last.
 	handler HandlerID
 	arg     uint64
+
+	near wheel
 }
 
 // New returns an empty loop at time 0.
-func New() *Loop { return &Loop{q: newLadder(), gens: make([]uint32, 1)} }
+func New() *Loop {
+	l := &Loop{far: newLadder(), gens: make([]uint32, 1)}
+	l.near.init()
+	return l
+}
 
 // Now returns the current virtual time.
 func (l *Loop) Now() Time { return l.now }
@@ -111,7 +123,8 @@ const sweepMin = 1024
 // sweep drops the cancelled events. Each costs, over time, a constant: a sweep
 // looks at fewer than two events for each one it drops.
 func (l *Loop) sweep() {
-	l.q.sweep(l.reap)
+	l.emptyNear()
+	l.far.sweep(l.reap)
 	k := 0
 	for _, it := range l.never {
 		if !l.reap(it) {
@@ -151,16 +164,32 @@ func (l *Loop) Stop() { l.stopped = true }
 
 // NextAt returns the time of the earliest pending event, or Never.
 func (l *Loop) NextAt() Time {
-	q := &l.q
 	for {
-		if q.head == len(q.bottom) && !q.refill() {
-			return Never
+		slot := l.near.firstSlot(l.now)
+		it := l.near.head(slot)
+		far := l.farIsFirst(it.at)
+		if far {
+			it = l.far.first()
 		}
-		if it := &q.bottom[q.head]; it.slot == 0 || !l.reap(*it) {
+		if !l.reap(*it) {
 			return it.at
 		}
-		q.head++
+		if far {
+			l.far.pop()
+		} else {
+			l.near.pop(slot)
+		}
 	}
+}
+
+// farIsFirst reports whether far has an event that runs before near's first, at the given time.
+func (l *Loop) farIsFirst(near Time) bool {
+	if l.far.head == len(l.far.bottom) && !l.far.refill() {
+		l.farFrom = Never
+		return false
+	}
+	l.farFrom = l.far.first().at
+	return l.farFrom <= near
 }
 
 // Step runs the earliest event. It reports false when none is pending.
@@ -184,16 +213,21 @@ func (l *Loop) RunUntil(t Time) {
 func (l *Loop) RunEvents(n int, limit Time) (ran int) {
 	defer l.annotate()
 	l.stopped = false
-	q := &l.q
+	limit = min(limit, Never-1)
 	for ran < n && !l.stopped {
-		if q.head == len(q.bottom) && !q.refill() {
-			break
+		slot := l.near.firstSlot(l.now)
+		it := l.near.head(slot)
+		if it.at >= l.farFrom && l.farIsFirst(it.at) {
+			if it = l.far.first(); it.at > limit {
+				break
+			}
+			l.far.pop()
+		} else {
+			if it.at > limit {
+				break
+			}
+			l.near.pop(slot)
 		}
-		it := &q.bottom[q.head]
-		if it.at > limit {
-			break
-		}
-		q.head++
 		if it.slot != 0 && !l.expire(it.slot) {
 			continue
 		}
@@ -219,19 +253,47 @@ func (l *Loop) expire(slot uint32) bool {
 }
 
 func (l *Loop) push(it item) {
-	if it.at < l.now {
-		l.panicPast(it)
-	}
 	l.live++
+	if it.at < l.now || it.at-l.now >= wheelSpan || it.at == Never || l.crowded || l.near.full() {
+		l.pushOther(it)
+		return
+	}
+	l.near.add(it)
+}
+
+// pushOther is push for an event that near does not take.
+func (l *Loop) pushOther(it item) {
 	switch {
-	case it.at <= l.q.bottomMax: // most are, in a small simulation
-		if !l.q.insert(it) {
-			l.q.insertFar(l.now, it)
-		}
+	case it.at < l.now:
+		l.live--
+		l.panicPast(it)
 	case it.at == Never:
 		l.never = append(l.never, it)
-	default:
-		l.q.push(l.now, it)
+		return
+	case l.crowded:
+		l.crowded = l.live > wheelEvents/2
+	case l.near.full():
+		l.crowded = true
+		l.emptyNear()
+	}
+	l.pushFar(it)
+}
+
+func (l *Loop) pushFar(it item) {
+	l.farFrom = min(l.farFrom, it.at)
+	if it.at > l.far.bottomMax {
+		l.far.push(l.now, it)
+	} else if !l.far.insert(it) {
+		l.far.insertFar(l.now, it)
+	}
+}
+
+// emptyNear moves the events of near to far, in order.
+func (l *Loop) emptyNear() {
+	for l.near.usedWords != 0 {
+		slot := l.near.firstSlot(l.now)
+		l.pushFar(*l.near.head(slot))
+		l.near.pop(slot)
 	}
 }
 
