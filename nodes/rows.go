@@ -10,7 +10,7 @@ import (
 // rows holds the newest versions of the rows of one shard that have been written
 // since the start, at one of its replicas.
 //
-// It is a hash table with open addressing and linear probing. Probing goes by the tags,
+// It is a hash table with open addressing and a fixed probe step. Probing goes by the tags,
 // a byte of each slot's hash, of which sixty-four share a line: a lookup looks at one
 // slot, or at none. Once a part of the initial rows has been written, these move to
 // cells by their number, which a lookup knows from the key.
@@ -100,13 +100,21 @@ func (t *rows) olderAt(place int) *uint32 {
 	return &t.older[place]
 }
 
-// home returns the slot where a search for k starts, and k's tag. The hash is
-// Fibonacci's (Knuth, The Art of Computer Programming vol. 3, 6.4): consecutive
-// keys, and those at equal distances, fall far apart and evenly, so where most of
-// a range has been written most rows are at home.
+const (
+	// blockKeys consecutive keys have consecutive home slots, so that a scan reads adjacent memory.
+	blockKeys = 16
+	// probeStep moves a key past the block that it has collided with, and keeps it next to its
+	// neighbours. It is odd, so a search can reach every slot.
+	probeStep = blockKeys + 1
+)
+
+// home returns the slot where a search for k starts, and k's tag. Blocks are placed by
+// Fibonacci hashing (Knuth, The Art of Computer Programming vol. 3, 6.4), which spreads
+// consecutive ones evenly.
 func (t *rows) home(k txnproto.Key) (slot uint64, tag uint8) {
-	h := uint64(k) * 0x9e3779b97f4a7c15 // 2^64 over the golden ratio
-	return h >> t.shift, uint8(h>>(t.shift-8)) | 1
+	h := uint64(k/blockKeys) * 0x9e3779b97f4a7c15 // 2^64 over the golden ratio
+	offset := uint64(k % blockKeys)
+	return (h>>t.shift + offset) & t.mask, uint8(h>>(t.shift-8)+2*offset) | 1
 }
 
 // numbered returns the place of k by its number, if it has one: rows that are no initial
@@ -126,7 +134,7 @@ func (t *rows) find(k txnproto.Key) (int, bool) {
 		return place, !t.direct[place].empty()
 	}
 	i, tag := t.home(k)
-	for ; ; i = (i + 1) & t.mask {
+	for ; ; i = (i + probeStep) & t.mask {
 		switch t.tags[i] {
 		case 0:
 			return len(t.direct) + int(i), false
