@@ -14,7 +14,8 @@
 // comparison runs the same programs. Each program has streams of its own, one
 // for its shape (class, operations, values) and one for its keys; a retry with
 // fresh keys draws them from a third, so the programs after it stay the same.
-// The queue's requests are all alike; where their search starts is database state.
+// Where the search for the queue's first job or TPC-C's oldest order starts is
+// database state, like the rows that it finds.
 //
 // Programs are state machines filled in beforehand and reused; a draw allocates
 // nothing once they have grown to their length. FuncWorkload is a convenience

@@ -57,17 +57,13 @@ type queue struct {
 	valueBytes int
 	think      rng.Dist
 
-	head     txnproto.Key          // the first pending job
-	finished map[txnproto.Key]bool // finished jobs after head
+	finished frontier // the index: finished.next is the first pending job
 	clients  int
 	programs int // created so far, which is the most requests that were open at once
 }
 
 func newQueue(p txnproto.Params, clients int) (txnproto.Workload, error) {
-	w := &queue{
-		jobs: uint64(p.Int("keys")), wait: waitMode(p), valueBytes: p.Int("value-bytes"),
-		finished: map[txnproto.Key]bool{}, clients: clients,
-	}
+	w := &queue{jobs: uint64(p.Int("keys")), wait: waitMode(p), valueBytes: p.Int("value-bytes"), clients: clients}
 	var err error
 	w.think, err = opThink(p)
 	return w, err
@@ -88,12 +84,7 @@ func (w *queue) ValueBytes() int { return w.valueBytes }
 // Committed removes the jobs that a committed transaction has written from the index.
 func (w *queue) Committed(puts []txnproto.Put) {
 	for i := range puts {
-		if k := puts[i].Key; k >= w.head {
-			w.finished[k] = true
-		}
-	}
-	for ; w.finished[w.head]; w.head++ {
-		delete(w.finished, w.head)
+		w.finished.finish(puts[i].Key)
 	}
 }
 
@@ -173,7 +164,7 @@ func (p *queueProgram) Start(attempt int, _ bool) {
 	// Deterministic execution starts an attempt a second time, and must stay within what it declared.
 	if w := p.gen.w; attempt != p.attempt {
 		// Polling an empty queue still takes a round trip: it reads the last job.
-		p.attempt, p.first = attempt, min(w.head, txnproto.Key(w.jobs-1))
+		p.attempt, p.first = attempt, min(w.finished.next, txnproto.Key(w.jobs-1))
 	}
 	p.ops, p.job, p.asked, p.found, p.done = 0, p.first, false, false, false
 	p.pacer.start(p.gen.w.think, &p.gen.streams, p.n)

@@ -53,7 +53,7 @@ func TestQueueIndex(t *testing.T) {
 			t.Errorf("%+v: starts at job %d", step, a.Op.Key)
 		}
 	}
-	if left := w.(*queue).finished; len(left) != 0 {
+	if left := w.(*queue).finished.ahead; len(left) != 0 {
 		t.Errorf("the index still holds %v", left)
 	}
 }

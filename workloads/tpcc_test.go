@@ -207,3 +207,32 @@ func TestTPCCOpenLoopStockLevel(t *testing.T) {
 		t.Errorf("Stock-Level reads %d districts, want all %d", len(districts), tpccDistricts)
 	}
 }
+
+// TestTPCCPurge: a Delivery scans a bounded number of deleted orders, and never starts beyond an
+// order that is still waiting.
+func TestTPCCPurge(t *testing.T) {
+	w := newTestTPCC(t, 1, map[string]string{"warehouses": "1", "transactions": "delivery=1"})
+	order := func(n int64) txnproto.Key { return tpccKey(0, tableNewOrder, 1, tpccDelivered+n) }
+	deliver := func(first, last int64) {
+		for n := first; n <= last; n++ {
+			w.Committed([]txnproto.Put{{Key: order(n), Deleted: true}, {Key: order(n + 1)}})
+		}
+	}
+	wantStart := func(want txnproto.Key) {
+		t.Helper()
+		p := w.Generator(1, "client/0", 0).Next(nil)
+		p.Start(1, false)
+		var a txnproto.Action
+		if p.Next(nil, &a); a.Op.Kind != txnproto.Scan || a.Op.Key != want {
+			t.Errorf("%v from %s, want a scan from %s", a.Op.Kind, w.KeyName(a.Op.Key), w.KeyName(want))
+		}
+	}
+	deliver(1, 400)
+	wantStart(tpccKey(0, tableNewOrder, 1, 0))
+	deliver(401, 450)
+	wantStart(order(51))
+	deliver(452, 2000)
+	wantStart(order(51))
+	deliver(451, 451)
+	wantStart(order(1601))
+}

@@ -163,7 +163,7 @@ func (w *tpcc) orderStatus(tx *Tx, home int64) {
 func (w *tpcc) delivery(tx *Tx, home int64) {
 	carrier := between(tx.Rand(), 1, 10)
 	for district := int64(1); district <= tpccDistricts; district++ {
-		oldest, ok := tx.First(tpccKey(home, tableNewOrder, district, 0), tpccKey(home, tableNewOrder, district+1, 0))
+		oldest, ok := tx.First(w.newOrdersFrom(home, district), tpccKey(home, tableNewOrder, district+1, 0))
 		if !ok {
 			continue // the standard has it so
 		}
