@@ -146,8 +146,7 @@ func (r *Result) Verdict() string {
 	}
 	for i := range r.Anomalies {
 		a := &r.Anomalies[i]
-		everybody := r.Promises == nil || a.Kind == Inconsistent
-		if len(a.Against) > 0 || everybody && slices.Contains(a.Breaks, r.Promised) {
+		if len(a.Against) > 0 || a.Kind == Inconsistent || r.Promises == nil && slices.Contains(a.Breaks, r.Promised) {
 			return a.Kind.String()
 		}
 	}

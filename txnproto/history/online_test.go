@@ -44,7 +44,10 @@ func sameVerdict(got, want *Result) error {
 		return fmt.Errorf("online:\n%vwhole:\n%v", got, want)
 	}
 	if slices.ContainsFunc(got.Counts, func(c Count) bool { return c.AtLeast }) {
-		return witnessed(got)
+		if strings.HasPrefix(got.Verdict(), "not ") && !strings.HasPrefix(want.Verdict(), "not ") {
+			return fmt.Errorf("no anomaly explains the verdict:\n%v", got)
+		}
+		return nil
 	}
 	for _, k := range []Kind{G0, G1a, G1b} {
 		count := func(r *Result) int {
@@ -82,213 +85,17 @@ func TestOnlineOnShuffledHistories(t *testing.T) {
 	}
 }
 
-// database generates the history of concurrent clients on a multi-version store, with a chosen
-// concurrency control and rare faults.
-type database struct {
-	seed                uint64
-	txns, keys, clients int
-	control             string // serial, occ, snapshot, committed or none
-	fault               string
-	faultRate           int // one in this many transactions
-	delay               int // installs and commit records arrive up to this many steps late
-	mixed, unknown, cut bool
-}
-
-var (
-	controls = []string{"serial", "occ", "snapshot", "committed"}
-	faults   = []string{
-		"", "", "stale read", "ancient read", "missed key", "aborted write", "dirty read", "intermediate read",
-		"overtaken write", "lost write", "invented version", "second commit", "second request", "early end", "no validation",
-	}
-)
-
-const databaseShards = 2
-
-func (d *database) options(promised Level) Options {
-	return Options{
-		Promised: promised,
-		ShardOf:  func(k Key) ShardID { return ShardID(k % databaseShards) },
-		Present:  func(k Key) bool { return k%3 != 0 },
-	}
-}
-
-// databaseRun is the state of database.feed.
-type databaseRun struct {
-	*database
-	*rand.Rand
-	sink     Sink
-	now      Time
-	versions [][]storedVersion // by key, ascending
-	delayed  map[Time][]func()
-}
-
-type storedVersion struct {
-	version Version
-	at      Time
-	hidden  bool // aborted or intermediate
-}
-
-func (d *database) feed(s Sink) {
-	r := &databaseRun{
-		database: d, Rand: rand.New(rand.NewPCG(d.seed, 6)), sink: s,
-		versions: make([][]storedVersion, d.keys), delayed: map[Time][]func(){},
-	}
-	begins := make([]Time, d.clients)
-	for id := 1; id <= d.txns || len(r.delayed) > 0 && !d.cut; id++ {
-		r.now++
-		if client := r.IntN(d.clients); id <= d.txns {
-			r.execute(TxnID(id), begins[client])
-			begins[client] = r.now
-		}
-		for _, f := range r.delayed[r.now] {
-			f()
-		}
-		delete(r.delayed, r.now)
-	}
-	if d.cut {
-		s.MarkUnfinished()
-	}
-}
-
-func (r *databaseRun) later(f func()) {
-	at := r.now + Time(r.IntN(r.delay+1))
-	r.delayed[at] = append(r.delayed[at], f)
-}
-
-// visible returns the latest version of k at a time.
-func (r *databaseRun) visible(k Key, at Time, hidden bool) Version {
-	for _, v := range slices.Backward(r.versions[k]) {
-		if v.at <= at && (hidden || !v.hidden) {
-			return v.version
-		}
-	}
-	return 0
-}
-
-// execute runs a transaction that began at begin and ends now.
-func (r *databaseRun) execute(id TxnID, begin Time) {
-	fault := ""
-	if r.IntN(r.faultRate) == 0 {
-		fault = r.fault
-	}
-	c := &Commit{Txn: id, Request: RequestID(id), Begin: begin, End: r.now}
-	if r.mixed && r.IntN(2) == 0 {
-		c.Level = Levels()[r.IntN(len(Levels()))]
-	}
-	valid := r.read(c, fault)
-	var keys []Key
-	for range r.IntN(3) {
-		k := Key(r.IntN(r.keys))
-		if len(c.Reads) > 0 && r.IntN(2) == 0 {
-			k = c.Reads[0].Key
-		}
-		if r.control == "snapshot" && r.visible(k, begin, false) != r.visible(k, r.now, false) {
-			valid = false
-		}
-		if !slices.Contains(keys, k) {
-			keys = append(keys, k)
-		}
-	}
-	if !valid && fault != "no validation" {
-		return
-	}
-	aborts := fault == "aborted write" || r.fault == "dirty read" && fault == "" && r.IntN(10) == 0
-	for _, k := range keys {
-		if r.fault == "intermediate read" && r.IntN(10) == 0 {
-			r.write(c, k, true, "")
-		}
-		r.write(c, k, aborts, fault)
-	}
-	if r.unknown {
-		c.Writes = WritesUnknown
-	}
-	switch fault {
-	case "second commit":
-		c.Txn = TxnID(1 + r.IntN(int(id)))
-	case "second request":
-		c.Request = RequestID(1 + r.IntN(int(id)))
-	case "early end":
-		c.Begin = Time(r.IntN(int(r.now)))
-		c.End = c.Begin
-	}
-	if aborts {
-		r.later(func() { r.sink.Abort(id) })
-	} else {
-		r.later(func() { r.sink.Commit(c) })
-	}
-}
-
-// read fills in the reads and scans of c, and reports whether they pass validation.
-func (r *databaseRun) read(c *Commit, fault string) (valid bool) {
-	valid = true
-	see := func(k Key) Read {
-		at := r.now
-		switch {
-		case fault == "stale read":
-			at = c.Begin - Time(r.IntN(20))
-		case fault == "ancient read":
-			at = Time(r.IntN(int(r.now)))
-		case r.control == "snapshot":
-			at = c.Begin
-		case r.control != "serial":
-			at = c.Begin + Time(r.IntN(int(r.now-c.Begin)))
-		}
-		v := r.visible(k, at, fault == "dirty read")
-		if n := len(r.versions[k]); fault == "intermediate read" && n > 1 {
-			v = r.versions[k][n-2].version
-		}
-		if fault == "invented version" {
-			v = Version(r.IntN(int(v) + 20))
-		}
-		if r.control == "occ" && v != r.visible(k, r.now, false) && (fault == "" || fault == "no validation") {
-			valid = false
-		}
-		return Read{k, v}
-	}
-	for range r.IntN(3) {
-		c.Reads = append(c.Reads, see(Key(r.IntN(r.keys))))
-	}
-	if r.IntN(5) > 0 {
-		return valid
-	}
-	s := Scan{Lo: Key(r.IntN(r.keys)), Shard: ShardID(r.IntN(databaseShards+1) - 1)}
-	s.Hi = s.Lo + Key(r.IntN(8))
-	for k := s.Lo; k < min(s.Hi, Key(r.keys)); k++ {
-		if s.Shard == AllShards || ShardID(k%databaseShards) == s.Shard {
-			if read := see(k); read.Version > 0 && (fault != "missed key" || r.IntN(2) == 0) {
-				s.Seen = append(s.Seen, read)
-			}
-		}
-	}
-	c.Scans = append(c.Scans, s)
-	return valid
-}
-
-func (r *databaseRun) write(c *Commit, k Key, hidden bool, fault string) {
-	const stride = 4 // leaves room for overtaken writes
-	w := Write{Key: k, Version: r.visible(k, r.now, true) + stride, Tombstone: r.IntN(5) == 0}
-	if fault == "overtaken write" {
-		w.Version = Version(r.IntN(int(w.Version/stride))*stride + 1 + r.IntN(stride-1))
-	} else {
-		r.versions[k] = append(r.versions[k], storedVersion{w.Version, r.now, hidden})
-	}
-	c.Writes++
-	if id := c.Txn; fault != "lost write" {
-		r.later(func() { r.sink.Install(id, ShardID(k%databaseShards), []Write{w}) })
-	}
-}
-
 func randomDatabase(seed uint64) (*database, Options) {
 	g := rand.New(rand.NewPCG(seed, 7))
 	d := &database{
-		seed: seed, txns: 100 + g.IntN(500), keys: 4 << g.IntN(8), clients: 1 + g.IntN(6),
-		control: controls[g.IntN(len(controls))], fault: faults[g.IntN(len(faults))], faultRate: 20 << g.IntN(6),
-		delay: g.IntN(3) * g.IntN(6), mixed: g.IntN(4) == 0, unknown: g.IntN(8) == 0, cut: g.IntN(6) == 0,
+		seed: seed, txns: 100 + g.IntN(500), keys: 4 << g.IntN(6), clients: 1 + g.IntN(8), stragglers: g.IntN(2) * g.IntN(10),
+		control: controls[g.IntN(len(controls))], fault: faults[g.IntN(len(faults))], faultRate: 10 << g.IntN(5),
+		delay: g.IntN(3) * g.IntN(6), mixed: Level(g.IntN(2) * g.IntN(int(numLevels))), unknown: g.IntN(8) == 0, cut: g.IntN(6) == 0,
 	}
 	d.cut = d.cut && d.fault != "second commit" // the whole check overlooks extra writes in a cut history
 	opt := d.options(Level(g.IntN(int(numLevels))))
 	opt.RealTime = g.IntN(3) == 0
-	opt.MaxCount = []int{2, 1000}[g.IntN(2)]
+	opt.MaxCount = []int{1, 1, 1000}[g.IntN(3)]
 	return d, opt
 }
 
@@ -296,7 +103,7 @@ func compareOnline(t *testing.T, from, to uint64) {
 	found, discarded, replayed, reduced := map[Level]int{}, 0, 0, 0
 	for seed := from; seed < to; seed++ {
 		d, opt := randomDatabase(seed)
-		got, st := checkOnline(opt, 1+int64(seed%5)*400, 1, d.feed)
+		got, st := checkOnline(opt, 1+int64(seed%5)*100, 1, d.feed)
 		if err := sameVerdict(got, checkWhole(opt, d.feed)); err != nil {
 			t.Fatalf("%+v, %+v, promised %v: %v", *d, st, opt.Promised, err)
 		}
@@ -391,6 +198,50 @@ func TestOnlineDetectsLateRecords(t *testing.T) {
 	}
 }
 
+// A transaction whose outcome is slow to arrive holds those that depend on it, without a replay.
+func TestOnlineWaitsForPendingTransactions(t *testing.T) {
+	const n, slow, key = 3000, TxnID(9000), Key(1_000_000)
+	write := func(s Sink, txn TxnID, versions ...Version) {
+		for _, v := range versions {
+			s.Install(txn, 0, []Write{{Key: key, Version: v}})
+		}
+	}
+	commit := func(s Sink, txn TxnID, writes int, reads ...Read) {
+		s.Commit(&Commit{Txn: txn, Begin: n / 2, End: n / 2, Writes: writes, Reads: reads})
+	}
+	for name, tc := range map[string]struct{ first, last func(Sink) }{
+		"later version": {
+			func(s Sink) { write(s, slow, 1); write(s, slow+1, 3); commit(s, slow+1, 1) },
+			func(s Sink) { write(s, slow, 2); s.Abort(slow) },
+		},
+		"read before the install": {
+			func(s Sink) { commit(s, slow+2, 0, Read{key, 1}); write(s, slow+1, 2); commit(s, slow+1, 1) },
+			func(s Sink) { write(s, slow, 1); commit(s, slow, 1) },
+		},
+		"own earlier version discarded": {
+			func(s Sink) {
+				write(s, slow, 1, 3)
+				write(s, slow+1, 2)
+				commit(s, slow+1, 1)
+				commit(s, slow, 2, Read{key + 1, 1})
+			},
+			func(s Sink) { s.Install(slow+2, 0, []Write{{Key: key + 1, Version: 1}}); commit(s, slow+2, 1) },
+		},
+	} {
+		r := NewRecorder(Options{Promised: Serializable, WindowBytes: 1 << 10, Online: &Online{}})
+		for i := TxnID(1); i <= n; i++ {
+			r.Commit(&Commit{Txn: i, Begin: Time(i), End: Time(i)})
+			if i == n/2 {
+				tc.first(r)
+			}
+		}
+		tc.last(r)
+		if res := r.Check(); !res.OK || !res.Exact || len(r.online.window.commits) > 200 {
+			t.Errorf("%s: %d transactions retained\n%v", name, len(r.online.window.commits), res)
+		}
+	}
+}
+
 // OldestBegin keeps what a long transaction read, without a replay.
 func TestOnlineWaitsForOpenTransactions(t *testing.T) {
 	const n = 5000
@@ -441,6 +292,38 @@ func TestOrderedKeysAgreeWithSortedList(t *testing.T) {
 		want := slices.DeleteFunc(slices.Clone(all), func(k Key) bool { return k < lo || k >= hi })
 		if !slices.Equal(got, want) {
 			t.Fatalf("[%d, %d): got %v, want %v", lo, hi, got, want)
+		}
+	}
+}
+
+// A transaction that read an unknown version is retained until the end, where that is reported.
+func TestOnlineReportsVersionsNeverInstalled(t *testing.T) {
+	r := NewRecorder(Options{Promised: ReadCommitted, WindowBytes: 1 << 10, Online: &Online{}})
+	r.Commit(&Commit{Txn: 1, Reads: []Read{{7, 1}}})
+	for i := TxnID(2); i <= 1000; i++ {
+		r.Commit(&Commit{Txn: i, Begin: Time(i), End: Time(i)})
+	}
+	if res := r.Check(); res.Verdict() != "inconsistent" || !res.Exact {
+		t.Error(res)
+	}
+}
+
+// After the cycles of read-committed transactions have ended the counting, one write skew between
+// serializable transactions still fails the check.
+func TestOnlineChecksOwnLevelsAfterCountingStops(t *testing.T) {
+	const pairs = 1000
+	for _, level := range []Level{NoLevel, Serializable} {
+		r := NewRecorder(Options{Promised: ReadCommitted, MaxCount: 1, WindowBytes: 1 << 10, Online: &Online{}})
+		for i := range 2 * pairs {
+			c := Commit{Txn: TxnID(i), Begin: Time(i / 2), End: Time(i / 2), Writes: 1, Reads: []Read{{Key(i ^ 1), 0}}}
+			if i/2 == pairs/2 {
+				c.Level = level
+			}
+			r.Install(c.Txn, 0, []Write{{Key: Key(i), Version: 1}})
+			r.Commit(&c)
+		}
+		if res := r.Check(); res.OK != (level == NoLevel) || !res.Exact || r.online.concerns == nil {
+			t.Errorf("one pair at %v: %v", level, res)
 		}
 	}
 }
