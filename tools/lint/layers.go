@@ -97,6 +97,7 @@ var places = []struct {
 	{"scripts/validity", layerCommand}, // it runs the simulator as the command does
 	{"scripts/digestdiff", layerCommand},
 	{"scripts/tunecheck", layerCommand},
+	{"scripts/speed", layerCommand},
 	{"scripts/nightly", layerCommand},
 }
 

@@ -1,0 +1,78 @@
+//go:build unix
+
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os/exec"
+	"runtime"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// sample is the cost of one run.
+type sample struct {
+	cpu       time.Duration // user and system
+	peakBytes int64         // resident set size
+	timedOut  bool
+	failed    bool // its verdict is not ok, as when it reached the bound on virtual time
+}
+
+// complete reports whether the run did all its work.
+func (s sample) complete() bool { return !s.timedOut && !s.failed }
+
+// measure runs a benchmark on both sides alternately.
+func measure(ctx context.Context, programs [sides]string, b benchmark, opt options) (row, error) {
+	r, pairs, timeout := row{benchmark: b}, 1, time.Duration(0)
+	if b.repeated {
+		pairs = opt.pairs
+	}
+	if b.scaling {
+		timeout = opt.timeout
+	}
+	for pair := range pairs {
+		for turn := range sides {
+			side := (pair + turn) % sides // neither side always runs first
+			if side == baseline && b.long {
+				continue
+			}
+			s, err := runOnce(ctx, programs[side], b.flags, timeout)
+			if err != nil {
+				return r, err
+			}
+			r.samples[side] = append(r.samples[side], s)
+		}
+	}
+	return r, nil
+}
+
+// runOnce runs a simulation in one process. A timeout of 0 is unlimited.
+func runOnce(ctx context.Context, program, flags string, timeout time.Duration) (sample, error) {
+	limited := ctx
+	if timeout > 0 {
+		var cancel context.CancelFunc
+		limited, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
+	c := exec.CommandContext(limited, program, strings.Fields("run --jobs 1 --format json "+flags)...)
+	var stderr bytes.Buffer
+	c.Stderr = &stderr
+	err := c.Run()
+	if ctx.Err() != nil {
+		return sample{}, context.Cause(ctx)
+	}
+	state := c.ProcessState
+	if state == nil || err != nil && limited.Err() == nil && state.ExitCode() != 1 {
+		return sample{}, fmt.Errorf("simulate run %s: %w\n%s", flags, err, &stderr)
+	}
+	s := sample{cpu: state.UserTime() + state.SystemTime(), timedOut: err != nil && limited.Err() != nil, failed: state.ExitCode() == 1}
+	if usage, ok := state.SysUsage().(*syscall.Rusage); ok {
+		if s.peakBytes = int64(usage.Maxrss); runtime.GOOS != "darwin" {
+			s.peakBytes *= 1024
+		}
+	}
+	return s, nil
+}
