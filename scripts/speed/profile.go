@@ -46,7 +46,7 @@ func writeProfile(ctx context.Context) error {
 		}
 	}
 	pprof.StopCPUProfile()
-	return atomicfile.Write(releaseProfile, "", profile.String())
+	return atomicfile.Write(releaseProfile, atomicfile.OwnPart, profile.String())
 }
 
 // expand returns the runs of a command line in which every flag has a value.
