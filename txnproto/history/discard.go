@@ -145,9 +145,6 @@ func (r *round) judgeWithout(omit []bool) {
 // It keeps aborted transactions with a version above the base, which someone may still read.
 func (r *round) advanceBase(keep []bool) {
 	for id, key := range r.keys.listed {
-		if id+prefetchAhead < len(r.keys.listed) {
-			r.o.base.prefetch(r.keys.listed[id+prefetchAhead])
-		}
 		head, p := r.start[id], r.start[id+1]-1
 		for ; p > head && (r.writer[p] >= r.nCommit || keep[r.writer[p]]); p-- {
 			if w := r.writer[p] &^ superseded; w >= r.nCommit {
