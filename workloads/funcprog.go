@@ -2,7 +2,6 @@ package workloads
 
 import (
 	"errors"
-	"iter"
 	"slices"
 	"time"
 
@@ -26,8 +25,7 @@ import (
 //	defer w.Close()
 //
 // It is a convenience. Each operation switches between two coroutines (iter.Pull),
-// at some 0.3 to 0.8 µs and a few kilobytes for each open transaction, and each
-// attempt makes a coroutine anew; the built-in workloads are state machines.
+// at some 0.3 to 0.8 µs and a few kilobytes for each open transaction.
 //
 // The function is called once for each attempt, and in the middle of one that
 // aborts it is unwound by a panic that passes through it: its defers run, a
@@ -54,10 +52,10 @@ type FuncWorkload struct {
 	ReadOnly func(txnproto.ClassID) bool
 	// Pause is how long a client pauses after a request, beside its think time; nil is not at all.
 	Pause func(c txnproto.ClassID, s *rng.Stream) time.Duration
-	open  map[*funcProgram]struct{}
 
-	together bool // see Pipeline
-	draws    draws
+	together   bool // see Pipeline
+	draws      draws
+	coroutines coroutinePool
 }
 
 // ErrRollback is what a program returns when its own logic says no.
@@ -108,11 +106,7 @@ func (w *FuncWorkload) Pipeline() { w.together = true }
 
 // Close unwinds the programs that were left open when the run ended, so that no
 // coroutine stays behind. The workload can be used again.
-func (w *FuncWorkload) Close() {
-	for p := range w.open { // order: each is only unwound
-		p.abandon()
-	}
-}
+func (w *FuncWorkload) Close() { w.coroutines.close() }
 
 // funcGenerator makes one client's programs.
 type funcGenerator struct {
@@ -154,8 +148,9 @@ type funcProgram struct {
 	earlier int // transactions of the request that have ended
 	kept    any // see Tx.Kept
 	tx      Tx
-	next    func() (txnproto.Step, bool)
-	stop    func()
+
+	coroutine *coroutine // from the attempt's first step to its last
+	finished  bool
 }
 
 // Class implements txnproto.Program.
@@ -183,24 +178,28 @@ func (p *funcProgram) Start(attempt int, fresh bool) {
 		keysOf = attempt
 	}
 	keysOf |= p.earlier << 32
-	p.tx = Tx{program: p, rand: *p.gen.w.draws.keysOf(&p.gen.streams, p.n, keysOf)}
-	p.next, p.stop = iter.Pull(p.run)
-	if p.gen.w.open == nil {
-		p.gen.w.open = map[*funcProgram]struct{}{}
-	}
-	p.gen.w.open[p] = struct{}{}
+	p.tx = Tx{program: p, rand: *p.gen.w.draws.keysOf(&p.gen.streams, p.n, keysOf), rows: p.tx.rows, ops: p.tx.ops}
+	p.finished = false
 }
 
 // Next implements txnproto.Program.
 func (p *funcProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.Step {
-	p.tx.last = last
-	step, ok := p.next()
-	if !ok {
+	pool := &p.gen.w.coroutines
+	if p.finished {
 		panic("workloads: Next called on a finished program")
+	}
+	if p.coroutine == nil {
+		p.coroutine = pool.get(p)
+	}
+	p.tx.last = last
+	step, ok := p.coroutine.resume()
+	if !ok {
+		panic("workloads: Next called on a program that has panicked")
 	}
 	*a = p.tx.action
 	if step == txnproto.StepCommit || step == txnproto.StepRollback {
-		p.abandon()
+		pool.put(p.coroutine)
+		p.finished = true
 	}
 	return step
 }
@@ -226,34 +225,15 @@ func (p conductedProgram) Ended(e txnproto.End) txnproto.After {
 	return after
 }
 
-// abandon ends the coroutine, unwinding the function if it is in the middle.
+// abandon ends the attempt, unwinding the function if it is in the middle.
 func (p *funcProgram) abandon() {
-	if p.stop != nil {
-		p.stop()
-		p.next, p.stop = nil, nil
-		delete(p.gen.w.open, p)
-	}
-}
-
-// abandoned is the panic that unwinds a function.
-type abandoned struct{}
-
-// run is the coroutine: the function, then its end.
-func (p *funcProgram) run(yield func(txnproto.Step) bool) {
-	defer func() {
-		if r := recover(); r != nil {
-			if _, ok := r.(abandoned); !ok {
-				panic(r)
-			}
+	p.finished = true
+	if c := p.coroutine; c != nil {
+		p.tx.dead = true
+		if _, ok := c.resume(); ok { // else the function has panicked
+			p.gen.w.coroutines.put(c)
 		}
-	}()
-	p.tx.yield = yield
-	if err := p.gen.w.Body(&p.tx); err != nil {
-		yield(txnproto.StepRollback)
-		return
 	}
-	p.tx.flush()
-	yield(txnproto.StepCommit)
 }
 
 // Tx is a transaction as its function sees it. Each operation returns when it is
@@ -265,6 +245,7 @@ type Tx struct {
 	last    *txnproto.Result
 	action  txnproto.Action
 	rows    []txnproto.Row // of Each
+	ops     []txnproto.Op  // a buffer in which built-in workloads collect the arguments of Do
 	held    []txnproto.Op  // writes that go out with the next operation; see Pipeline
 	fetched []txnproto.Row // see Fetch
 	dead    bool
@@ -296,7 +277,7 @@ func (tx *Tx) step(s txnproto.Step, a txnproto.Action) *txnproto.Result {
 		tx.flush()
 	}
 	tx.action = a
-	if tx.dead || !tx.yield(s) {
+	if tx.dead || !tx.yield(s) || tx.dead { // abandon sets dead during the yield
 		tx.dead = true
 		panic(abandoned{})
 	}

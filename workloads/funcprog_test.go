@@ -116,14 +116,42 @@ func TestFuncProgramAbandoned(t *testing.T) {
 	p.Next(nil, &a)
 	w.Generator(1, "d", 1).Next(nil).Start(1, false) // never driven
 	w.Close()
-	if unwound != 4 || finished != 0 || len(w.open) != 0 {
-		t.Errorf("%d unwound, %d finished, %d open, want 4, 0 and 0", unwound, finished, len(w.open))
+	if unwound != 4 || finished != 0 || len(w.coroutines.all) != 0 {
+		t.Errorf("%d unwound, %d finished, %d open, want 4, 0 and 0", unwound, finished, len(w.coroutines.all))
 	}
 	p.Start(1, false)
 	for p.Next(&txnproto.Result{}, &a) != txnproto.StepCommit {
 	}
 	if finished != 1 {
 		t.Error("after Close the program does not run again")
+	}
+}
+
+// TestFuncProgramReusesCoroutines: while another attempt is open, neither a finished nor an
+// abandoned attempt allocates, and neither disturbs the open one.
+func TestFuncProgramReusesCoroutines(t *testing.T) {
+	defer goleak.VerifyNone(t)
+	w := &FuncWorkload{Keys: 2, Body: func(tx *Tx) error {
+		tx.Write(txnproto.Key(tx.Client()), tx.Read(0).Value)
+		return nil
+	}}
+	var a txnproto.Action
+	open, p := w.Generator(1, "c", 1).Next(nil), w.Generator(1, "d", 0).Next(nil)
+	open.Start(1, false)
+	open.Next(nil, &a)
+	result := &txnproto.Result{Row: txnproto.Row{Value: 7}}
+	allocs := testing.AllocsPerRun(10, func() {
+		p.Start(1, false)
+		p.Next(nil, &a)
+		p.Start(2, false)
+		for p.Next(result, &a) != txnproto.StepCommit {
+		}
+	})
+	if allocs != 0 {
+		t.Errorf("%v allocations for two attempts", allocs)
+	}
+	if open.Next(result, &a); a.Op.Key != 1 || a.Op.Value != 7 || open.Next(result, &a) != txnproto.StepCommit {
+		t.Errorf("the open attempt continues with %+v", a.Op)
 	}
 }
 

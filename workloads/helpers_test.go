@@ -14,6 +14,9 @@ func mustNew(t testing.TB, name string, given map[string]string, clients int) tx
 	if err != nil {
 		t.Fatal(err)
 	}
+	if w, ok := w.(interface{ Close() }); ok {
+		t.Cleanup(w.Close)
+	}
 	return w
 }
 

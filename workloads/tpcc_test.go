@@ -11,9 +11,7 @@ import (
 
 func newTestTPCC(t *testing.T, clients int, given map[string]string) *tpcc {
 	t.Helper()
-	w := mustNew(t, "tpcc", given, clients).(*tpcc)
-	t.Cleanup(w.Close)
-	return w
+	return mustNew(t, "tpcc", given, clients).(*tpcc)
 }
 
 // TestTPCCStart counts the rows at the start and holds them to the consistency conditions

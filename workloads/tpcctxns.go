@@ -187,7 +187,7 @@ func (w *tpcc) delivery(tx *Tx, home int64) {
 // deliverLines sets OL_DELIVERY_D and returns the sum of OL_AMOUNT.
 func (w *tpcc) deliverLines(tx *Tx, home, district, order int64) (amount int64) {
 	lines := tx.Scan(tpccKey(home, tableOrderLine, district, lineOf(order, 0)), tpccKey(home, tableOrderLine, district, lineOf(order+1, 0)))
-	var set []txnproto.Op
+	tx.ops = tx.ops[:0]
 	for _, row := range lines {
 		if !row.Exists {
 			continue
@@ -195,9 +195,9 @@ func (w *tpcc) deliverLines(tx *Tx, home, district, order int64) (amount int64) 
 		l := w.orderLine.unpack(row.Value)
 		amount += l[lineAmount]
 		l[lineDelivered] = 1
-		set = append(set, txnproto.Op{Kind: txnproto.Write, Key: row.Key, Value: w.orderLine.pack(l)})
+		tx.ops = append(tx.ops, txnproto.Op{Kind: txnproto.Write, Key: row.Key, Value: w.orderLine.pack(l)})
 	}
-	tx.Do(set...)
+	tx.Do(tx.ops...)
 	return amount
 }
 
@@ -210,19 +210,19 @@ func (w *tpcc) stockLevel(tx *Tx, home int64) {
 	}
 	next := w.district.unpack(tx.Read(tpccKey(home, tableDistrict, district, 0)).Value)[districtNextOrder]
 	lines := tx.Scan(tpccKey(home, tableOrderLine, district, lineOf(next-20, 0)), tpccKey(home, tableOrderLine, district, lineOf(next, 0)))
-	var items []int64
+	items := make([]int64, 0, len(lines))
 	for _, row := range lines {
 		if row.Exists {
 			items = append(items, w.orderLine.unpack(row.Value)[lineItem])
 		}
 	}
 	slices.Sort(items)
-	var look []txnproto.Op
+	tx.ops = tx.ops[:0]
 	for _, item := range slices.Compact(items) {
-		look = append(look, txnproto.Op{Kind: txnproto.Read, Key: tpccKey(home, tableStock, 0, item)})
+		tx.ops = append(tx.ops, txnproto.Op{Kind: txnproto.Read, Key: tpccKey(home, tableStock, 0, item)})
 	}
 	low := 0
-	for _, row := range tx.Do(look...) {
+	for _, row := range tx.Do(tx.ops...) {
 		if w.stock.unpack(row.Value)[stockQuantity] < threshold {
 			low++ // what the terminal shows
 		}
