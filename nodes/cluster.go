@@ -121,6 +121,10 @@ type Cluster struct {
 	drainedAt             event.Time       // when the messages that were in flight at its start have arrived
 	detectingClients      detectingClients // nil: the clients cannot detect failures
 
+	// See fastpath.go.
+	fastPath                  bool // until failure detection begins
+	hArriveRowOp, hServeRowOp event.HandlerID
+
 	// See network.go.
 	hAtNode, hServed, hAtClient, hResume, hGranted, hRead, hCall, hResult event.HandlerID
 
@@ -141,7 +145,7 @@ var _ ReplicationHost = (*Cluster)(nil)
 // NewCluster makes the nodes. Use SetReplication and SetClients before the loop runs.
 func NewCluster(cfg Config) *Cluster {
 	c := &Cluster{
-		cfg: cfg, loop: cfg.Loop, valueBytes: cfg.Workload.ValueBytes(),
+		cfg: cfg, loop: cfg.Loop, valueBytes: cfg.Workload.ValueBytes(), fastPath: cfg.allowsFastPath(),
 		controlKey: cfg.Seed.Key("control"), serviceKey: cfg.Seed.Key("service"), pageKey: cfg.Seed.Key("pages"),
 	}
 	c.registerHandlers()

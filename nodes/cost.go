@@ -83,8 +83,11 @@ func (c *Cluster) resultWeight(op *txnproto.Op, r *txnproto.Result) int {
 	case op.Kind.Reads() && !op.OnlyLocks():
 		rows = 1
 	}
-	return rows * (8 + c.valueBytes)
+	return rows * c.rowWeight()
 }
+
+// rowWeight is what a row adds to a reply, in bytes.
+func (c *Cluster) rowWeight() int { return 8 + c.valueBytes }
 
 // scanned is about how many rows a shard has in the range of the scan op: as many as
 // an even spread gives it, and no more than there are. Where keys have gaps, they are counted.

@@ -26,6 +26,7 @@ func (c *Cluster) DetectFailures() {
 	if c.detecting {
 		return
 	}
+	c.fastPath = false
 	c.detecting, c.drainedAt = true, c.loop.Now().Add(c.cfg.Net.Backlog())
 	leaders := make([]topology.Leader, c.cfg.Shards)
 	for s, h := range c.hosts {

@@ -69,15 +69,10 @@ func (x *executor) onOp(m *wire.Message) {
 // start begins an operation that is ready for the controller.
 func (x *executor) start(b *branch, m *wire.Message) {
 	h := x.h
-	b.state = branchIdle
-	b.cpu += m.Bill()
 	if m.Op.Limit != 0 {
 		limitScan(h.machine.store, m)
 	}
-	b.waitKey = m.Op.Key
-	b.tx.Save = int(m.Save)
-	b.tx.TS = max(b.tx.TS, m.Tx.TS) // the snapshot may follow a LOCK TABLE
-	h.clock.observe(m.Tx.TS)
+	x.adopt(b, m)
 	switch m.Op.Kind {
 	case txnproto.RollbackTo:
 		b.rollbackTo(int(m.Op.Value))
@@ -97,14 +92,23 @@ func (x *executor) start(b *branch, m *wire.Message) {
 		}
 	default:
 	}
-	x.access(b, m)
+	x.onAccess(b, m, h.ctl.Access(&b.tx, &m.Op))
 	h.effects.drain()
 }
 
-// access submits an operation to the controller, which answers or blocks it.
-func (x *executor) access(b *branch, m *wire.Message) {
+// adopt makes m the current operation of b.
+func (x *executor) adopt(b *branch, m *wire.Message) {
+	b.state = branchIdle
+	b.cpu += m.Bill()
+	b.waitKey = m.Op.Key
+	b.tx.Save = int(m.Save)
+	b.tx.TS = max(b.tx.TS, m.Tx.TS) // the snapshot may follow a LOCK TABLE
+	x.h.clock.observe(m.Tx.TS)
+}
+
+// onAccess acts on the controller's first answer to an operation, which may block it.
+func (x *executor) onAccess(b *branch, m *wire.Message, v txnproto.Answer) {
 	h := x.h
-	v := h.ctl.Access(&b.tx, &m.Op)
 	if v.IsWaiting() {
 		h.cpu.chargeController(b)
 		b.state, b.msg, b.waitSince = branchWaitingOp, m, h.Now()

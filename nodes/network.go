@@ -54,6 +54,9 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
+	if c.fastPath && isRowOp(m) {
+		return c.sendRowOp(client, m)
+	}
 	if m.Op.Kind == txnproto.Sequence && !c.keepalives && c.hosts[m.Shard] != nil {
 		m.LeaderTerm = uint32(c.hosts[m.Shard].term) // the client has just looked it up; see sequencer.fenced
 	}
@@ -146,6 +149,8 @@ func (c *Cluster) registerHandlers() {
 	}
 	c.hAtNode = atNode("node.arrive", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].receive(m) })
 	c.hServed = atNode("node.served", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].served(m) })
+	c.hArriveRowOp = c.loop.Handle("node.arrive", c.arriveRowOp)
+	c.hServeRowOp = c.loop.Handle("node.served", c.serveRowOp)
 	c.hResume = atNode("node.resume", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].resume(m) })
 	c.hGranted = atNode("node.granted", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].beginGranted(m) })
 	c.hRead = atNode("node.read", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].read(m) })

@@ -136,7 +136,7 @@ func (r *runner) begin(in *input, m *wire.Message) {
 	if in.unsent || h.recovery.tookOverAfter(in.sent) {
 		m.Parts = wire.Parts{wire.PartReplication: h.Now().Sub(in.sent)}
 	}
-	h.executor.access(b, m)
+	h.executor.onAccess(b, m, h.ctl.Access(&b.tx, &m.Op))
 }
 
 // onLocked continues a transaction that holds all its locks here, or whose claimed ranges have

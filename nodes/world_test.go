@@ -104,7 +104,9 @@ func newWorld(tb testing.TB, s setup) *world {
 		w.repl = QuorumUnder(w.cluster)
 	}
 	w.cluster.SetReplication(w.repl)
-	s.clients.Observer, s.clients.Recorder = w.seen, w.seen
+	if s.clients.Observer == nil {
+		s.clients.Observer, s.clients.Recorder = w.seen, w.seen
+	}
 	s.clients.RPCTimeout, s.clients.Protocol = testRPCTimeout, s.protocol
 	w.clients = client.New(w.loop, seed, s.workload, w.cluster, s.clients)
 	w.cluster.SetClients(w.clients)

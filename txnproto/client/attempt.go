@@ -172,6 +172,9 @@ func (a *attempt) advance(last *txnproto.Result) {
 func (a *attempt) beginOp() {
 	s := a.s
 	a.op = a.act.Op
+	if a.sendRowOp() {
+		return
+	}
 	if s.dryRun.active {
 		s.dryRun.run(&a.act.Op)
 		return
@@ -343,8 +346,7 @@ func (a *attempt) onGranted(m *wire.Message) {
 		if s.c.cfg.Protocol.Exposes() {
 			s.lockPoint.afterOp(&a.op, &m.Result.Row)
 		}
-		s.c.scratch = m.Result
-		a.complete(&s.c.scratch)
+		a.complete(&m.Result)
 	case phaseScan:
 		a.onScanReply(m)
 	case phaseBatch:

@@ -45,6 +45,7 @@ const noShard txnproto.ShardID = -1
 // DetectFailures makes the clients rely on messages and timeouts instead of Cluster.Leader,
 // Cluster.HostOf and Unanswered. A nodes.Cluster calls it.
 func (c *Clients) DetectFailures(t topology.Cluster) {
+	c.fastPath = false
 	c.topology = t
 	c.hTick = c.loop.Handle("client.tick", func(i uint64) { c.sessions[i].detector.tick() })
 	for _, s := range c.sessions {

@@ -1,0 +1,98 @@
+package nodes
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"interleave/sim/event"
+	"interleave/sim/netsim"
+	"interleave/sim/station"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+	_ "interleave/txnproto/protocols"
+	"interleave/txnproto/wire"
+	"interleave/workloads"
+)
+
+// idleWatcher keeps the clients on their general path.
+type idleWatcher struct{}
+
+func (idleWatcher) Sent(*wire.Message, event.Time, event.Time) {}
+func (idleWatcher) Answered(*wire.Message, event.Time)         {}
+
+// observed is what a run shows of itself.
+type observed struct {
+	Events, Decided uint64
+	Attempts        []client.AttemptRecord
+	Requests        []client.RequestRecord
+	Reads           []client.ReadVersion
+	Puts            []txnproto.Put
+	Net             netsim.Stats
+	Control         txnproto.ControlStats
+	Work            []Work
+	CPUs            []station.CPUStats
+}
+
+func (o *observed) AttemptEnded(a *client.AttemptRecord) { o.Attempts = append(o.Attempts, *a) }
+func (o *observed) RequestEnded(r *client.RequestRecord) { o.Requests = append(o.Requests, *r) }
+func (o *observed) Committed(c *client.CommitRecord)     { o.Reads = append(o.Reads, c.Reads...) }
+
+func (o *observed) Installed(_ txnproto.ShardID, _ uint64, _ txnproto.TxnID, puts []txnproto.Put) {
+	o.Puts = append(o.Puts, puts...)
+}
+
+func (o *observed) TakenBack(s txnproto.ShardID, txn txnproto.TxnID, puts []txnproto.Put) {
+	o.Installed(s, 0, txn, puts)
+}
+
+// observe runs contended YCSB with every kind of operation. Failure detection begins two thirds in,
+// while operations of the fast path are in flight.
+func observe(t *testing.T, p *txnproto.Protocol, atNodes, fast bool) *observed {
+	t.Helper()
+	const clients = 8
+	workload, err := workloads.New("ycsb", map[string]string{
+		"keys": "100", "ops": "4", "undo": "0.1", "rollback": "0.1", "scan-length-max": "3",
+		"read": "0.3", "update": "0.2", "rmw": "0.25", "insert": "0.1", "delete": "0.05", "scan": "0.1",
+	}, clients)
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := &observed{}
+	s := setup{protocol: p, workload: workload, clients: client.Config{Clients: clients, AtNodes: atNodes, Observer: o, Recorder: o}}
+	if !fast {
+		s.clients.Watcher = idleWatcher{}
+	}
+	w := newWorld(t, s)
+	c := w.cluster
+	c.fastPath = c.fastPath && fast
+	c.cfg.Installs, c.cfg.CPUCheck, c.cfg.CPUStep = o, 3*time.Microsecond, 100*time.Nanosecond
+	w.clients.Start()
+	w.loop.RunUntil(event.Time(40 * time.Millisecond))
+	c.DetectFailures()
+	w.loop.RunUntil(event.Time(60 * time.Millisecond))
+	o.Events, o.Decided, o.Net, o.Control = w.loop.Processed(), c.Decided(), w.net.Stats(), c.Control()
+	for _, n := range c.nodes {
+		o.Work, o.CPUs = append(o.Work, c.Work(n.id)), append(o.CPUs, n.cpu.Stats())
+	}
+	return o
+}
+
+func TestFastPathChangesNothing(t *testing.T) {
+	for _, p := range txnproto.Protocols() {
+		t.Run(p.Name, func(t *testing.T) {
+			for _, atNodes := range []bool{false, true} {
+				general, fast := observe(t, p, atNodes, false), observe(t, p, atNodes, true)
+				if len(general.Puts) == 0 {
+					t.Fatalf("at nodes %v: nothing was written", atNodes)
+				}
+				want, got := reflect.ValueOf(*general), reflect.ValueOf(*fast)
+				for i := range want.NumField() {
+					if !reflect.DeepEqual(got.Field(i).Interface(), want.Field(i).Interface()) {
+						t.Errorf("at nodes %v: %s differ on the fast path", atNodes, want.Type().Field(i).Name)
+					}
+				}
+			}
+		})
+	}
+}
