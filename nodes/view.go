@@ -27,32 +27,19 @@ func (v view) Deleted(f func(txnproto.Key)) {
 }
 
 func (v view) Inserted(f func(txnproto.Row)) {
-	type cursor struct {
-		rows []txnproto.Row
-	}
-	var cs []cursor
+	var keys []txnproto.Key
 	for _, h := range v.c.hosts {
-		st := h.machine.store
-		var rows []txnproto.Row
-		st.beyond.Scan(func(k txnproto.Key) bool {
-			if r := st.Get(k); r.Exists {
-				rows = append(rows, r)
-			}
+		beyond := &h.machine.store.beyond
+		keys = slices.Grow(keys, beyond.Len())
+		beyond.Scan(func(k txnproto.Key) bool {
+			keys = append(keys, k)
 			return true
 		})
-		cs = append(cs, cursor{rows})
 	}
-	for {
-		best := -1
-		for i := range cs {
-			if len(cs[i].rows) > 0 && (best < 0 || cs[i].rows[0].Key < cs[best].rows[0].Key) {
-				best = i
-			}
+	slices.Sort(keys)
+	for _, k := range keys {
+		if r := v.Get(k); r.Exists {
+			f(r)
 		}
-		if best < 0 {
-			return
-		}
-		f(cs[best].rows[0])
-		cs[best].rows = cs[best].rows[1:]
 	}
 }
