@@ -116,6 +116,8 @@ type Cluster struct {
 	homes      []netsim.Site // by client: its own site
 	oracle     *oracle       // nil: none
 
+	purges purgeLog
+
 	// See detection.go.
 	detecting, keepalives bool
 	drainedAt             event.Time       // when the messages that were in flight at its start have arrived

@@ -79,7 +79,9 @@ func (c *Cluster) resultWeight(op *txnproto.Op, r *txnproto.Result) int {
 	rows := 0
 	switch {
 	case op.Kind == txnproto.Scan, op.Kind == txnproto.Reconnoitre:
-		rows = len(r.Rows)
+		if rows = len(r.Rows); op.SQL.Has(txnproto.OmitPurged) {
+			rows = int(countExisting(r.Rows))
+		}
 	case op.Kind.Reads() && !op.OnlyLocks():
 		rows = 1
 	}
@@ -99,6 +101,8 @@ func (c *Cluster) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 	most := uint64(math.MaxUint64)
 	if op.Limit > 0 {
 		most = uint64(op.Limit)
+	} else if op.SQL.Has(txnproto.Backward) {
+		most = uint64(max(op.Value, 1))
 	}
 	if h.machine.store.sparse != nil {
 		return h.machine.store.rowsIn(op.Key, op.End, most)

@@ -71,6 +71,8 @@ func (x *executor) start(b *branch, m *wire.Message) {
 	h := x.h
 	if m.Op.Limit != 0 {
 		limitScan(h.machine.store, m)
+	} else if m.Op.SQL.Has(txnproto.Backward) {
+		limitBackward(h.machine.store, m)
 	}
 	x.adopt(b, m)
 	switch m.Op.Kind {
@@ -222,7 +224,7 @@ func (x *executor) reconnoitre(m *wire.Message) {
 	if m.Op.Limit != 0 {
 		limitScan(h.machine.store, m)
 	}
-	m.Result.Rows = h.machine.store.Scan(m.Op.Key, m.Op.End, 0, m.Result.Rows)
+	m.Result.Rows, _ = scanStore(h.machine.store, &m.Op, m.Result.Rows)
 	h.cpu.chargeReconnaissance(m)
 	m.Kind = wire.MsgReply
 	h.router.toClient(m)

@@ -51,6 +51,7 @@ var (
 func newHost(l *leadership) *Host {
 	c, s := l.c, l.shard
 	h := &Host{c: c, node: l.node, lead: l, router: &l.router, shard: s, term: l.term, machine: c.machines[s][l.node.id]}
+	h.machine.store.purged.log = &c.purges
 	votes, _ := c.strategy.(votingStrategy)
 	h.timers.init(h)
 	h.sessions = sessionTable{h: h}

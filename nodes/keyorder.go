@@ -88,7 +88,7 @@ type deadRun struct{ first, last txnproto.Key }
 
 // deadRuns lets NextKey skip any number of tombstones in one step.
 //
-// Invariant: every tombstone is in a run, and there is a present row between any two runs.
+// Invariant of Store.deadRuns: every tombstone is in a run, and there is a present row between any two runs.
 type deadRuns struct {
 	firstByLast btree.Map[txnproto.Key, txnproto.Key]
 }
@@ -111,10 +111,10 @@ func (d *deadRuns) upTo(k txnproto.Key) (run deadRun, ok bool) {
 	return run, ok
 }
 
-// noteDeleted adds the new tombstone of k to the runs.
-func (s *Store) noteDeleted(k txnproto.Key) {
+// addDead adds the tombstone of k to the runs of d.
+func (s *Store) addDead(d *deadRuns, k txnproto.Key) {
 	run := deadRun{k, k}
-	if next, ok := s.deadRuns.from(k); ok {
+	if next, ok := d.from(k); ok {
 		if next.first <= k {
 			return
 		}
@@ -122,11 +122,11 @@ func (s *Store) noteDeleted(k txnproto.Key) {
 			run.last = next.last
 		}
 	}
-	if prev, ok := s.deadRuns.upTo(k); ok && s.noneHeld(prev.last+1, k) {
+	if prev, ok := d.upTo(k); ok && s.noneHeld(prev.last+1, k) {
 		run.first = prev.first
-		s.deadRuns.firstByLast.Delete(prev.last)
+		d.firstByLast.Delete(prev.last)
 	}
-	s.deadRuns.firstByLast.Set(run.last, run.first)
+	d.firstByLast.Set(run.last, run.first)
 }
 
 // noneHeld reports whether [lo, hi) has neither rows nor tombstones.
@@ -135,11 +135,11 @@ func (s *Store) noneHeld(lo, hi txnproto.Key) bool {
 	return !ok || k >= hi
 }
 
-// split takes k, which now holds a row, out of its run, if it is in one.
-func (d *deadRuns) split(k txnproto.Key) {
+// split takes k, which now holds a row, out of its run, and reports whether it was in one.
+func (d *deadRuns) split(k txnproto.Key) bool {
 	run, ok := d.from(k)
 	if !ok || run.first > k {
-		return
+		return false
 	}
 	if k < run.last {
 		d.firstByLast.Set(run.last, k+1)
@@ -149,4 +149,5 @@ func (d *deadRuns) split(k txnproto.Key) {
 	if run.first < k {
 		d.firstByLast.Set(k-1, run.first)
 	}
+	return true
 }

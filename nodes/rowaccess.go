@@ -75,6 +75,30 @@ func limitScan(store *Store, m *wire.Message) {
 	}
 }
 
+// limitBackward shortens a backward scan's range to its last Op.Value rows. The store searches only
+// forwards, so it bisects for each.
+func limitBackward(store *Store, m *wire.Message) {
+	op := &m.Op
+	first, ok := store.NextKey(op.Key)
+	start := op.End
+	for n := op.Value; ok && n > 0 && first < start; n-- {
+		low, high := first, start // low is present, and nothing is from high up to start
+		for step := txnproto.Key(1); low+1 < high; step = min(16*step, 1<<txnproto.RelationBits) {
+			probe := high - min(step, (high-low)/2)
+			if k, found := store.NextKey(probe); found && k < high {
+				low = k
+			} else {
+				high = probe
+			}
+		}
+		start = low
+	}
+	if ok && first < start && start < op.End {
+		op.Key = start
+		m.Result.Rows = append(m.Result.Rows, txnproto.Row{Key: start - 1, Skipped: true})
+	}
+}
+
 // continueScan advances a scan to the rest of its range and reports true, if the range has a
 // rest and the limit is not reached.
 func continueScan(m *wire.Message) bool {
@@ -99,7 +123,7 @@ func countExisting(rows []txnproto.Row) (n uint32) {
 func (x *executor) scan(b *branch, m *wire.Message) {
 	h := x.h
 	from := len(m.Result.Rows) // a continued scan already has rows
-	all := h.machine.store.Scan(m.Op.Key, m.Op.End, m.Op.Snapshot, m.Result.Rows)
+	all, omitted := scanStore(h.machine.store, &m.Op, m.Result.Rows)
 	rows := all[from:]
 	if h.exposer != nil {
 		rows = h.exposer.SeeRange(&b.tx, m.Op.Key, m.Op.End, rows)
@@ -110,22 +134,36 @@ func (x *executor) scan(b *branch, m *wire.Message) {
 			continue
 		}
 		own := txnproto.Row{Key: p.Key, Value: p.Value, Exists: !p.Deleted, Own: true}
-		at := len(rows)
-		for j := range rows {
-			if rows[j].Key >= p.Key {
-				at = j
-				break
-			}
-		}
-		if at < len(rows) && rows[at].Key == p.Key {
-			rows[at] = own
-			continue
-		}
-		rows = append(rows, txnproto.Row{})
-		copy(rows[at+1:], rows[at:])
-		rows[at] = own
+		rows = overlay(rows, own)
+	}
+	for _, run := range omitted {
+		h.c.purges.omitted = true
+		at, _ := searchRows(rows, run.Key)
+		rows = slices.Insert(rows, at, run)
 	}
 	m.Result.Rows = append(all[:from], rows...)
+}
+
+// scanStore appends the committed rows of a scan, and returns the placeholders of those it omits.
+func scanStore(store *Store, op *txnproto.Op, rows []txnproto.Row) (_, omitted []txnproto.Row) {
+	if !op.SQL.Has(txnproto.OmitPurged) {
+		return store.Scan(op.Key, op.End, op.Snapshot, rows), nil
+	}
+	return store.scanUnpurged(op.Key, op.End, op.Snapshot, rows, nil)
+}
+
+func searchRows(rows []txnproto.Row, k txnproto.Key) (int, bool) {
+	return slices.BinarySearchFunc(rows, k, func(r txnproto.Row, k txnproto.Key) int { return cmp.Compare(r.Key, k) })
+}
+
+// overlay puts an uncommitted row among sorted ones, in place of its committed version.
+func overlay(rows []txnproto.Row, row txnproto.Row) []txnproto.Row {
+	at, found := searchRows(rows, row.Key)
+	if !found || rows[at].Purged {
+		return slices.Insert(rows, at, row)
+	}
+	rows[at] = row
+	return rows
 }
 
 // readDirty lays the other branches' uncommitted writes over the result of a read or scan. Their
@@ -143,12 +181,7 @@ func (x *executor) readDirty(reader *branch, op *txnproto.Op, result *txnproto.R
 					result.Row = row
 				}
 			case op.Key <= p.Key && p.Key < op.End:
-				at, found := slices.BinarySearchFunc(result.Rows, p.Key, func(r txnproto.Row, k txnproto.Key) int { return cmp.Compare(r.Key, k) })
-				if found {
-					result.Rows[at] = row
-				} else {
-					result.Rows = slices.Insert(result.Rows, at, row)
-				}
+				result.Rows = overlay(result.Rows, row)
 			}
 		}
 	}

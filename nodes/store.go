@@ -47,6 +47,7 @@ type Store struct {
 
 	tombstones int // rows whose newest version is a deletion
 	deadRuns   deadRuns
+	purged     purged
 }
 
 // NewStore returns the shard's store in its initial state.
@@ -185,9 +186,12 @@ func (s *Store) Install(p *txnproto.Put, v txnproto.Version) txnproto.Version {
 	v = s.installAt(at, p, v)
 	switch {
 	case r.deleted() && !wasDeleted:
-		s.noteDeleted(p.Key)
+		s.addDead(&s.deadRuns, p.Key)
 	case !r.deleted() && (wasDeleted || isNew):
 		s.deadRuns.split(p.Key)
+	}
+	if r.deleted() || wasDeleted || isNew {
+		s.updatePurged(p.Key, r)
 	}
 	return v
 }

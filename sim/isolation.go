@@ -80,7 +80,11 @@ func (r *run) replayFailed() bool { return r.retain > 0 && r.recorder.Undecided(
 func (r *run) isolation(h *history.Result) {
 	iso := &r.result.Isolation
 	iso.Found, iso.Exact, iso.Note, iso.Transactions = h.Found.String(), h.Exact, h.Note, uint64(h.Transactions)
-	if n := r.spec.CheckWindow; n > 0 && h.Exact && h.Note == "" {
+	if r.cluster.InsertedAmongPurged() {
+		const note = "rows were inserted among long-deleted ones that scans with a limit omit, so the isolation check may miss a phantom there"
+		iso.Exact, iso.Note = false, strings.TrimPrefix(iso.Note+"; "+note, "; ")
+	}
+	if n := r.spec.CheckWindow; n > 0 && iso.Exact && h.Note == "" {
 		iso.Note = fmt.Sprintf("the isolation check covered the whole history; --check-window %d only sets how much it retains", n)
 	}
 	counts, more := map[history.Kind]int{}, map[history.Kind]bool{}

@@ -165,6 +165,9 @@ type Row struct {
 	Own     bool // the transaction's own uncommitted write
 	Dirty   bool // another transaction's uncommitted write
 	Skipped bool // left out by WaitSkip: nothing is known about it
+	// Purged marks a placeholder in the result of a scan with OmitPurged. It stands for the keys from Key
+	// up to the key Value, whose rows were deleted long ago.
+	Purged bool
 }
 
 // Result is what an operation found.

@@ -36,6 +36,15 @@ const (
 	DirtyPages
 	// Dirty is set by a controller that lets a read, from SQL or not, see uncommitted writes.
 	Dirty
+	// Candidate says that a read only finds rows for SKIP LOCKED, which will lock and recheck those
+	// that it returns. A controller that would lock them grants the read without, and sets Op.Newest.
+	Candidate
+	// Backward says that the last Op.Value rows of a scan will do. A shard that omits the keys before
+	// them returns a Skipped row in their place, with the last omitted key.
+	Backward
+	// OmitPurged lets a scan omit rows that were deleted long ago; see Row.Purged. Its deleted rows
+	// add nothing to the size of the reply.
+	OmitPurged
 )
 
 // Has reports whether any of the given flags is set.

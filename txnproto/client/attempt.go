@@ -341,7 +341,7 @@ func (a *attempt) onGranted(m *wire.Message) {
 	switch s := a.s; a.phase {
 	case phaseProgram:
 		s.reads.noteSQL(&m.Op, &m.Result.Row, s.c.cluster)
-		s.reads.noteRead(&a.op, &m.Result.Row)
+		s.reads.noteRead(&m.Op, &m.Result.Row)
 		a.opsDone++
 		if s.c.cfg.Protocol.Exposes() {
 			s.lockPoint.afterOp(&a.op, &m.Result.Row)

@@ -57,7 +57,7 @@ func (d *dryRun) run(op *txnproto.Op) {
 
 // read reads a shard's rows from op.Key up to end.
 func (d *dryRun) read(op *txnproto.Op, shard txnproto.ShardID, end txnproto.Key) {
-	d.s.attempt.issue(phaseDryRun, shard, &txnproto.Op{Kind: txnproto.Reconnoitre, Key: op.Key, End: end, Limit: d.shardLimit(op)})
+	d.s.attempt.issue(phaseDryRun, shard, &txnproto.Op{Kind: txnproto.Reconnoitre, Key: op.Key, End: end, Limit: d.shardLimit(op), SQL: op.SQL & txnproto.OmitPurged})
 }
 
 // onReply handles the rows that read has requested.

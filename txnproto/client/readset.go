@@ -38,21 +38,28 @@ func (rs *readSet) noteRead(op *txnproto.Op, row *txnproto.Row) {
 }
 
 // noteScan records one shard's part of the scan op. ran is the scan as the shard executed it,
-// which a limit may have shortened. The attempt's own writes are not reads, so they leave gaps.
+// which a limit may have shortened. The attempt's own writes are not reads, so they leave gaps, as
+// do purged rows.
 func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows []txnproto.Row) {
-	if op.Newest {
-		return // a constraint check; see noteRead
+	if op.Newest || ran.Newest {
+		return // a constraint check (see noteRead), or a search for txnproto.Candidate rows
 	}
 	scan := rs.addScan(op.Key, shard)
-	if ran.Index.Table != 0 { // InnoDB resumes at the record that it has waited for
+	if ran.Index.Table != 0 || ran.SQL.Has(txnproto.Backward) { // InnoDB resumes at the record that it has waited for
 		scan.Lo = ran.Key
 	}
 	for i := range rows {
 		switch r := &rows[i]; {
+		case r.Purged:
+			scan.Hi = max(scan.Lo, r.Key)
+			scan = rs.addScan(txnproto.Key(r.Value), shard)
 		case r.Own || r.Dirty:
-			rs.dirty = rs.dirty || r.Dirty
-			scan.Hi = r.Key
-			scan = rs.addScan(r.Key+1, shard)
+			if rs.dirty = rs.dirty || r.Dirty; r.Key >= scan.Lo {
+				scan.Hi = r.Key
+				scan = rs.addScan(r.Key+1, shard)
+			}
+		case r.Version != 0 && r.Key < scan.Lo: // an exposed write among purged rows
+			rs.add(r.Key, r.Version)
 		case r.Version != 0:
 			scan.Seen = append(scan.Seen, ReadVersion{r.Key, r.Version})
 		}

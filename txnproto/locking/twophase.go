@@ -224,6 +224,10 @@ func (c *twoPhase) advance(o owner) bool {
 	if op.Named != txnproto.NotNamed {
 		return c.lockNamed(o, op)
 	}
+	if op.SQL.Has(txnproto.Candidate) && c.config.granularity != granularityTable {
+		op.Newest = true // shared locks would make all other workers skip these rows
+		return true
+	}
 	switch op.Kind {
 	case txnproto.Read, txnproto.LockShared:
 		return c.lockRow(o, op.Key, S)

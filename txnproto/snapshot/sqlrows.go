@@ -100,7 +100,7 @@ func (c *controller) readSQL(b *txnState, lo, hi txnproto.Key) txnproto.Answer {
 		return c.unlessPivot(b, txnproto.Granted)
 	}
 	me := &c.conflicts.records[b.record]
-	if me.sees = txnproto.Timestamp(op.Snapshot); op.Newest && op.SQL == txnproto.FromSQL {
+	if me.sees = txnproto.Timestamp(op.Snapshot); op.Newest && op.SQL&^txnproto.OmitPurged == txnproto.FromSQL {
 		me.sees = c.host.NewestTS() // the statement has found this row among the latest
 	}
 	c.lockPredicate(b, lo, hi)

@@ -154,7 +154,7 @@ func (r *running) children(e keyEvent) []txnproto.Row {
 	if r.noteAccess(p); r.postgres() {
 		r.scanPostgres(p, newFrame(r, 1, nil), 0, true, collect)
 	} else {
-		r.each(p, newFrame(r, 1, nil), 0, nil, collect)
+		r.each(p, newFrame(r, 1, nil), 0, nil, 0, collect)
 	}
 	return all
 }

@@ -36,6 +36,7 @@ type index struct {
 	labels         labels
 	fold           folder       // for columns with foldCase
 	lastSeen       txnproto.Key // where lastRecord starts its search
+	nulls          uint64       // the set of the table's columns, as in part.used, in which an entry has had a null
 	tiedLowest     bool         // narrow: the lowest value, which shares the place of the next, has been used
 }
 
@@ -228,6 +229,11 @@ func (x *index) entry(d *Database, row []Value, key txnproto.Key) (txnproto.Key,
 		return 0, false
 	}
 	values, complete := x.values(row)
+	for i := 0; !complete && i < len(values); i++ {
+		if values[i].IsNull() {
+			x.nulls |= 1 << min(x.columns[i], maxUsedColumn)
+		}
+	}
 	switch {
 	case !x.unique:
 		x.tiedLowest = x.tiedLowest || x.narrow && values[0].n == math.MinInt32

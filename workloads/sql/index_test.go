@@ -104,10 +104,11 @@ func TestLabelsKeepOrderWhenTheyRunOut(t *testing.T) {
 func TestLabelsLastForCommonInsertionOrders(t *testing.T) {
 	const n = 20_000
 	for name, tuple := range map[string]func(i int64) []Value{
-		"ascending":  func(i int64) []Value { return []Value{IntValue(i)} },
-		"descending": func(i int64) []Value { return []Value{IntValue(-i)} },
-		"lines":      func(i int64) []Value { return []Value{IntValue(i / 10), IntValue(i % 10)} },
-		"queues":     func(i int64) []Value { return []Value{IntValue(i % 10), IntValue(i)} },
+		"ascending":    func(i int64) []Value { return []Value{IntValue(i)} },
+		"descending":   func(i int64) []Value { return []Value{IntValue(-i)} },
+		"lines":        func(i int64) []Value { return []Value{IntValue(i / 10), IntValue(i % 10)} },
+		"queues":       func(i int64) []Value { return []Value{IntValue(i % 10), IntValue(i)} },
+		"out of order": func(i int64) []Value { return []Value{IntValue(i - i%8 + i*5%8)} },
 		"loaded, then appended": func(i int64) []Value {
 			if i < n/2 {
 				return []Value{IntValue(i / 1000), IntValue(i)}
@@ -122,6 +123,18 @@ func TestLabelsLastForCommonInsertionOrders(t *testing.T) {
 		if len(l.counts) > 0 {
 			t.Errorf("%s: %d labels are shared", name, len(l.counts))
 		}
+	}
+}
+
+func TestLabelsLastBelowTheBoundOfAPoll(t *testing.T) {
+	var l labels
+	for i := range int64(20_000) {
+		if l.of([]Value{IntValue(0), IntValue(i - i%8 + i*5%8)}, exactly, 1<<32); i == 5_000 {
+			l.of([]Value{IntValue(0)}, above, 1<<32)
+		}
+	}
+	if len(l.counts) > 0 {
+		t.Errorf("%d labels are shared", len(l.counts))
 	}
 }
 

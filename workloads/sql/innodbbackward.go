@@ -50,6 +50,8 @@ func (c *cursor) scanBackward(keys interval) bool {
 	}
 	if op.Index = c.index.access(indexop.Lookup, 0); op.Wait == txnproto.WaitSkip {
 		op.Limit, op.Newest = 1, true
+	} else {
+		op.SQL = txnproto.Backward // without a count: lastRecord finds the start
 	}
 	for ; keys.first < keys.end; keys.end = op.Key {
 		op.Key, op.End = c.lastRecord(keys), keys.end

@@ -123,7 +123,7 @@ func (a *label) place(lower, upper *label, limit uint64) (shares bool) {
 		from, direction = upper, -1
 	}
 	run := int32(0)
-	if from != nil {
+	if from != nil && !a.arrivesLate(lower, upper) {
 		if from.run*direction > 0 {
 			a.run, a.groups = from.run, from.groups
 		}
@@ -131,6 +131,8 @@ func (a *label) place(lower, upper *label, limit uint64) (shares bool) {
 		run = a.run
 		if a.commonColumns(from) < len(a.tuple)-1 {
 			a.groups += direction
+			run = a.groups
+		} else if len(a.tuple) < len(from.tuple) { // a bound must leave room for the rest of its group
 			run = a.groups
 		}
 	}
@@ -150,6 +152,13 @@ func (a *label) place(lower, upper *label, limit uint64) (shares bool) {
 		a.value = end - 1 - step
 	}
 	return false
+}
+
+// arrivesLate reports whether a falls between two steps of an ascending run, as when concurrent
+// clients insert slightly out of order. That gap is too small to continue the run in.
+func (a *label) arrivesLate(lower, upper *label) bool {
+	return lower != nil && upper != nil && lower.run >= longRun && upper.age > lower.age &&
+		len(upper.tuple) == len(a.tuple) && a.commonColumns(upper) >= len(a.tuple)-1
 }
 
 // longRun is the length from which a run of insertions is expected to continue.

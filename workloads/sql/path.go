@@ -21,6 +21,7 @@ type path struct {
 	equal     [][]*expression
 	low, high *bound
 	ordered   bool // the query relies on the order of the index
+	backward  bool // in descending order
 	noted     bool // see noteAccess
 }
 
@@ -312,8 +313,18 @@ func (p *path) limit(b *bound, f *frame) (limit, bool) {
 
 // each yields the rows that a path leads to, and reports whether it came to the end. wanted is how many rows will do,
 // as far as is known; 0: all. With lock, they are locked as they are read.
-func (r *running) each(p *path, f *frame, wanted int, lock *locking, yield func(*txnproto.Row) bool) bool {
-	return r.eachInterval(p, f, wanted, func(keys interval, wanted int) bool { return r.by(p.index, keys, wanted, lock, yield) })
+func (r *running) each(p *path, f *frame, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	return r.eachInterval(p, f, wanted, func(keys interval, wanted int) bool {
+		return r.by(p.index, keys, wanted, lock, flags|p.direction(), yield)
+	})
+}
+
+// direction is the flag that the path's scans have for their order.
+func (p *path) direction() txnproto.SQLFlags {
+	if p.backward {
+		return txnproto.Backward
+	}
+	return 0
 }
 
 // eachInterval calls read for each interval of a path, until it reports false.
@@ -327,7 +338,11 @@ func (r *running) eachInterval(p *path, f *frame, wanted int, read func(keys int
 		lookups *= int64(len(values))
 		r.checkExamined(lookups)
 	}
-	for _, keys := range p.intervals(f) {
+	all := p.intervals(f)
+	if p.backward {
+		slices.Reverse(all)
+	}
+	for _, keys := range all {
 		if !read(keys, wanted) {
 			return false
 		}
@@ -336,33 +351,36 @@ func (r *running) eachInterval(p *path, f *frame, wanted int, read func(keys int
 }
 
 // by yields the rows that entries of an index with those keys lead to.
-func (r *running) by(x *index, keys interval, wanted int, lock *locking, yield func(*txnproto.Row) bool) bool {
+func (r *running) by(x *index, keys interval, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	if r.db.ranges[x.number].index == nil { // they are the rows themselves
-		return r.rows(keys, wanted, lock, yield)
+		return r.rows(keys, wanted, lock, flags, yield)
 	}
-	return r.rows(keys, wanted, nil, func(entry *txnproto.Row) bool {
+	return r.rows(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
 		row := txnproto.Key(entry.Value)
-		return r.rows(interval{row, row + 1}, 0, lock, yield)
+		return r.rows(interval{row, row + 1}, 0, lock, flags, yield)
 	})
 }
 
 // rows yields the rows there are with those keys.
-func (r *running) rows(keys interval, wanted int, lock *locking, yield func(*txnproto.Row) bool) bool {
+func (r *running) rows(keys interval, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	if keys.one() {
-		op := txnproto.Op{Kind: txnproto.Read, Key: keys.first}
+		op := txnproto.Op{Kind: txnproto.Read, Key: keys.first, SQL: flags &^ txnproto.Backward}
 		if lock != nil {
 			op = lock.op(keys.first)
 		}
 		row := r.do(op).Row
 		return !row.Exists || row.Skipped || yield(&row)
 	}
-	return r.scan(txnproto.Op{Kind: txnproto.Scan}, keys, wanted, nil, yield)
+	return r.scan(txnproto.Op{Kind: txnproto.Scan, SQL: flags}, keys, wanted, nil, yield)
 }
 
 // scan yields the rows of an interval in growing batches, each sorted by order unless that is nil.
 func (r *running) scan(op txnproto.Op, keys interval, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
 	if wanted == 0 || wanted > maxExamined {
 		r.checkExamined(r.db.rows.generatedIn(keys))
+	}
+	if op.SQL.Has(txnproto.Backward) {
+		return r.scanFromEnd(op, keys, wanted, yield)
 	}
 	for keys.first < keys.end {
 		op.Key, op.End, op.Limit = keys.first, keys.end, uint32(wanted)
@@ -384,6 +402,26 @@ func (r *running) scan(op txnproto.Op, keys interval, wanted int, order func(a, 
 			break
 		}
 		wanted = min(4*wanted, 1<<16)
+	}
+	return true
+}
+
+// scanFromEnd is scan in descending order.
+func (r *running) scanFromEnd(op txnproto.Op, keys interval, wanted int, yield func(*txnproto.Row) bool) bool {
+	for wanted = max(wanted, 1); keys.first < keys.end; wanted = min(4*wanted, maxBatch) {
+		op.Key, op.End, op.Value = keys.first, keys.end, txnproto.Value(wanted)
+		rows := r.withHidden(slices.Clone(r.do(op).Rows))
+		keys.end = keys.first
+		for _, row := range rows {
+			if row.Skipped { // of several shards, the last counts
+				keys.end = row.Key + 1
+			}
+		}
+		for i := len(rows) - 1; i >= 0 && rows[i].Key >= keys.end; i-- {
+			if rows[i].Exists && !yield(&rows[i]) {
+				return false
+			}
+		}
 	}
 	return true
 }

@@ -93,7 +93,9 @@ func (r *running) scanPostgres(p *path, f *frame, wanted int, physical bool, yie
 	}
 	return r.eachInterval(p, f, wanted, func(keys interval, wanted int) bool {
 		if !keys.one() {
-			return r.scan(op, keys, wanted, order, each)
+			scan := op
+			scan.SQL |= p.direction()
+			return r.scan(scan, keys, wanted, order, each)
 		}
 		row := r.do(txnproto.Op{Kind: txnproto.Read, Key: keys.first, SQL: op.SQL}).Row
 		if hidden, ok := r.hiddenBy(&row); ok && !each(&hidden) {

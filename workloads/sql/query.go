@@ -79,6 +79,7 @@ type query struct {
 	backward      bool // likewise: the path is read in descending order
 	extreme       bool // likewise: the first value on the path is its MIN or MAX
 	sorted        bool // rows come in order
+	topN          *topN
 	distinct      bool
 	folders       []folder // of the output, with distinct
 	limit         *expression
@@ -549,6 +550,9 @@ func (c *compiler) order(q *query, n *nodes.SelectStmt, heads []string, groups [
 		}
 	}
 	q.useIndexOrder(n.LimitCount != nil)
+	if n.LimitCount != nil && !q.sorted {
+		q.findTopN()
+	}
 }
 
 // lockingOf makes for update and its like ready.

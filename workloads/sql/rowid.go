@@ -98,7 +98,7 @@ func (r *running) assignRowid(t *table, row []Value) {
 // readCounter returns t's row of sqlite_sequence, or nil.
 func (r *running) readCounter(t *table) (key txnproto.Key, counter []Value) {
 	if counters := t.rowid.counters; counters != nil {
-		r.rows(interval{counters.key.start(), counters.key.end()}, 0, nil, func(row *txnproto.Row) bool {
+		r.rows(interval{counters.key.start(), counters.key.end()}, 0, nil, 0, func(row *txnproto.Row) bool {
 			if values := r.db.columnsOf(counters, row); strings.EqualFold(values[0].s, t.name) {
 				key, counter = row.Key, values
 			}
@@ -113,7 +113,7 @@ func (r *running) largestRowid(t *table) int64 {
 	for back := int64(1); ; back *= 16 {
 		keys := t.key.within(nil, limit{value: IntValue(t.rowid.hint - back)}, limit{})
 		largest, found := int64(0), false
-		r.rows(keys, 0, nil, func(row *txnproto.Row) bool {
+		r.rows(keys, 0, nil, 0, func(row *txnproto.Row) bool {
 			largest, found = int64(row.Key&placeMask)-middle, true
 			return true
 		})

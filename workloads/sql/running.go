@@ -45,6 +45,9 @@ func (r *running) try(op txnproto.Op) *txnproto.Result {
 	if op.Kind.Writes() || op.Database != txnproto.DatabaseAsNeeded && !r.wrote {
 		r.written, r.wrote = op.Key, true
 	}
+	if op.Limit != 0 || op.SQL.Has(txnproto.Backward) {
+		op.SQL |= txnproto.OmitPurged
+	}
 	if r.postgres() {
 		op.SQL |= r.postgresFlags(&op)
 	} else if op.Database == txnproto.DatabaseToCommit && r.engine.dirtyPages {
@@ -85,6 +88,9 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 			}
 		}
 		return
+	}
+	if q.topN != nil {
+		q = r.planTopN(q)
 	}
 	if r.checkRead(q); r.Dialect.LocksRanges {
 		q = r.innodbPlan(q, f)
@@ -337,11 +343,15 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(ro
 		return r.postgresRows(q, s, path, f, wanted, next)
 	}
 	locked := lock != nil && path.exact() && !(r.Dialect.ReadsFirst && len(s.filters) > len(path.equal))
+	var flags txnproto.SQLFlags
 	if !locked {
+		if lock != nil && lock.wait == txnproto.WaitSkip {
+			flags = txnproto.Candidate
+		}
 		lock = nil
 	}
 	var rows int64
-	return r.each(path, f, wanted, lock, func(row *txnproto.Row) bool {
+	return r.each(path, f, wanted, lock, flags, func(row *txnproto.Row) bool {
 		f.found[s.part] = foundAt(row, locked)
 		f.rows[s.part] = r.db.columnsOf(p.table, row)
 		if rows == 0 && path.unbounded() {

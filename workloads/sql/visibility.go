@@ -98,7 +98,7 @@ func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
 
 // scan replaces the written rows of a range with their old versions.
 func (s *visibilityStore) scan(op txnproto.Op, hidden []txnproto.Row) *txnproto.Result {
-	op.Limit = 0 // which would count inserted rows
+	op.Limit, op.SQL = 0, op.SQL&^(txnproto.Backward|txnproto.OmitPurged) // which would count inserted rows
 	result := *s.Store.Try(op)
 	result.Rows = slices.Concat(hidden, result.Rows)
 	slices.SortStableFunc(result.Rows, func(a, b txnproto.Row) int { return cmp.Compare(a.Key, b.Key) })

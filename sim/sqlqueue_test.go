@@ -1,0 +1,70 @@
+package sim_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/reports"
+)
+
+// jobQueue runs a worker script for that many requests on a table of 1,000 pending jobs.
+func jobQueue(t *testing.T, index, script, holds string, settings ...string) []*reports.Result {
+	t.Helper()
+	withFiles(t, map[string]string{
+		"schema.sql": "create table jobs (id serial primary key, status varchar(9) not null, priority int);\n" + index +
+			"\ninsert into jobs (status, priority) select 'pending', i % 3 from generate_series(1, 1000) i;",
+		"script.sql": script,
+	})
+	var results []*reports.Result
+	for _, run := range specOf(t, append(settings, "sql=script.sql", "schema=schema.sql", "holds=select "+holds, "warmup=0s", "extend=none")...) {
+		r := runOne(t, run)
+		mustBeOK(t, r)
+		results = append(results, r)
+	}
+	return results
+}
+
+func claimJob(where, order, finish string) string {
+	return fmt.Sprintf("begin;\nselect id from jobs where %s order by %s limit 1 for update skip locked \\gset\n%s where id = :id;\ncommit;", where, order, finish)
+}
+
+// Each request uses a few operations and rows, however many jobs are waiting or done.
+func TestPollingAJobQueueHasConstantCost(t *testing.T) {
+	const pending, done = "status = 'pending'", "update jobs set status = 'done'"
+	for _, c := range []struct{ name, index, script string }{
+		{"primary key", "", claimJob("true", "id", "delete from jobs")},
+		{"descending", "", claimJob("true", "id desc", "delete from jobs")},
+		{"nullable column", "create index i on jobs (status, priority, id);", claimJob(pending, "priority, id", done)},
+		{"producer", "create index i on jobs (status, id);", "insert into jobs (status) values ('pending');\n" + claimJob(pending, "id", done)},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			for _, r := range jobQueue(t, c.index, c.script, "true", "protocol=2pl,postgres,innodb", "clients=4", "requests=300") {
+				if !r.Isolation.Exact {
+					t.Errorf("the check is not exact: %s", r.Isolation.Note)
+				}
+				// Reading all rows, or all deleted ones, takes over 10 ms of CPU time or 15 kB.
+				if bytes := float64(r.Resources.MessageBytes) / 300; r.Committed < 300 || r.Throughput < 1000 || bytes > 12_000 {
+					t.Errorf("%d commits, %.0f a second, %.0f bytes each\nrepeat it: %s", r.Committed, r.Throughput, bytes, r.Command)
+				}
+			}
+		})
+	}
+}
+
+// One client takes the jobs in order, also one that it has put back among purged rows.
+func TestJobsAreTakenInOrder(t *testing.T) {
+	for order, holds := range map[string]string{"id": "min(id) = 121", "id desc": "max(id) = 880"} {
+		script := "begin;\nselect id as last from jobs order by " + order + " limit 1 \\gset\n" +
+			"\\if :last in_range\ninsert into jobs values (:old, 'pending', 0);\n" +
+			"delete from jobs where id = (select id from jobs order by " + order + " limit 1);\n\\endif\n" +
+			"delete from jobs where id = (select id from jobs order by " + order + " limit 1 for update skip locked);\ncommit;"
+		old := map[string]string{"id": ":last - 80", "id desc": ":last + 80"}[order]
+		script = strings.NewReplacer("in_range", "> 110 and :last < 890", ":old", old).Replace(script)
+		results := jobQueue(t, "", script, holds+" and count(*) = 880 from jobs",
+			"protocol=2pl,2pl-basic,si,occ,postgres", "shards=1,3", "clients=1", "requests=120")
+		if i := results[0].Isolation; i.Exact || !strings.Contains(i.Note, "phantom") {
+			t.Errorf("order by %s: the check claims to be exact (%t), with the note %q", order, i.Exact, i.Note)
+		}
+	}
+}
