@@ -200,6 +200,9 @@ func (w *wheel) check(now Time) (n int, err error) {
 			if at < last || at-now >= wheelSpan || slotOf(at) != uint(slot) {
 				return 0, fmt.Errorf("event at %v in slot %d after %v, at %v", at, slot, last, now)
 			}
+			if at < w.head().at {
+				return 0, fmt.Errorf("event at %v is before the head, at %v", at, w.head().at)
+			}
 			last = at
 			n++
 		}

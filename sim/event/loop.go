@@ -165,8 +165,7 @@ func (l *Loop) Stop() { l.stopped = true }
 // NextAt returns the time of the earliest pending event, or Never.
 func (l *Loop) NextAt() Time {
 	for {
-		slot := l.near.firstSlot(l.now)
-		it := l.near.head(slot)
+		it := l.near.head()
 		far := l.farIsFirst(it.at)
 		if far {
 			it = l.far.first()
@@ -177,7 +176,7 @@ func (l *Loop) NextAt() Time {
 		if far {
 			l.far.pop()
 		} else {
-			l.near.pop(slot)
+			l.near.pop()
 		}
 	}
 }
@@ -215,8 +214,7 @@ func (l *Loop) RunEvents(n int, limit Time) (ran int) {
 	l.stopped = false
 	limit = min(limit, Never-1)
 	for ran < n && !l.stopped {
-		slot := l.near.firstSlot(l.now)
-		it := l.near.head(slot)
+		it := l.near.head()
 		if it.at >= l.farFrom && l.farIsFirst(it.at) {
 			if it = l.far.first(); it.at > limit {
 				break
@@ -226,7 +224,7 @@ func (l *Loop) RunEvents(n int, limit Time) (ran int) {
 			if it.at > limit {
 				break
 			}
-			l.near.pop(slot)
+			l.near.pop()
 		}
 		if it.slot != 0 && !l.expire(it.slot) {
 			continue
@@ -290,10 +288,9 @@ func (l *Loop) pushFar(it item) {
 
 // emptyNear moves the events of near to far, in order.
 func (l *Loop) emptyNear() {
-	for l.near.usedWords != 0 {
-		slot := l.near.firstSlot(l.now)
-		l.pushFar(*l.near.head(slot))
-		l.near.pop(slot)
+	for l.near.first != 0 {
+		l.pushFar(*l.near.head())
+		l.near.pop()
 	}
 }
 

@@ -12,11 +12,14 @@ import "math/bits"
 //
 // Invariant: every event is at or after the loop's now, and less than wheelSpan ahead of it.
 type wheel struct {
+	// first is the earliest event, or 0. It is looked up when the one before it is removed, so that
+	// the CPU can dispatch it while it still computes the time of the event that was added last.
+	first     wheelRef
+	free      wheelRef
 	usedWords uint64                  // bit i: usedSlots[i] is not 0
 	usedSlots [wheelSlots / 64]uint64 // bit i: heads[i] is not 0
 	heads     [wheelSlots]wheelRef
 	nodes     [wheelEvents + 1]wheelNode // nodes[0] ends every list, at Never
-	free      wheelRef
 }
 
 // wheelRef is an index into wheel.nodes.
@@ -59,26 +62,25 @@ func (w *wheel) add(it item) {
 	n.item, n.next, *link = it, *link, ref
 	w.usedSlots[slot/64] |= 1 << (slot % 64)
 	w.usedWords |= 1 << (slot / 64)
+	if it.at < w.head().at {
+		w.first = ref
+	}
 }
 
-// firstSlot returns the slot of the earliest event, or any slot if w is empty.
-func (w *wheel) firstSlot(now Time) uint {
-	word := slotOf(now) / 64
+// head returns the earliest event. That of an empty wheel is at Never.
+func (w *wheel) head() *item { return &w.nodes[w.first].item }
+
+// pop removes the head, which stays readable until the next add. REQUIRES: w is not empty.
+func (w *wheel) pop() {
+	n := &w.nodes[w.first]
+	slot, next := slotOf(n.at), n.next
+	w.heads[slot], n.next, w.free = next, w.free, w.first
+	word := slot / 64
+	w.usedSlots[word] &^= oneIf(next == 0) << (slot % 64)
+	w.usedWords &^= oneIf(w.usedSlots[word] == 0) << word
+
 	word = (word + uint(bits.TrailingZeros64(bits.RotateLeft64(w.usedWords, -int(word))))) % 64
-	return word*64 + uint(bits.TrailingZeros64(w.usedSlots[word]))%64
-}
-
-// head returns the earliest event of a slot. That of an empty slot is at Never.
-func (w *wheel) head(slot uint) *item { return &w.nodes[w.heads[slot]].item }
-
-// pop removes the head of a slot, which stays readable until the next add.
-func (w *wheel) pop(slot uint) {
-	ref := w.heads[slot]
-	n := &w.nodes[ref]
-	next := n.next
-	w.heads[slot], n.next, w.free = next, w.free, ref
-	w.usedSlots[slot/64] &^= oneIf(next == 0) << (slot % 64)
-	w.usedWords &^= oneIf(w.usedSlots[slot/64] == 0) << (slot / 64)
+	w.first = w.heads[word*64+uint(bits.TrailingZeros64(w.usedSlots[word]))%64]
 }
 
 // oneIf compiles to no branch.
