@@ -226,7 +226,7 @@ func (n *Net) Zone(s Site) Zone { return n.cfg.Sites[s] }
 // lost. Send does not keep m.
 func (n *Net) Send(m *Parcel) event.Time {
 	if m.Bytes < 0 || int(m.Kind) >= MaxKinds {
-		n.panicMessage(m)
+		panic(n.invalidParcel(m))
 	}
 	k := &n.kinds[m.Kind]
 	k.Messages++
@@ -281,9 +281,9 @@ func (n *Net) SendReliably(m *Parcel) event.Time {
 	return at
 }
 
-func (n *Net) panicMessage(m *Parcel) {
-	panic(fmt.Sprintf("netsim: message of kind %d with %d bytes from %d to %d at %v, want a kind below %d and bytes of at least 0",
-		m.Kind, m.Bytes, m.From, m.To, n.loop.Now(), MaxKinds))
+func (n *Net) invalidParcel(m *Parcel) string {
+	return fmt.Sprintf("netsim: message of kind %d with %d bytes from %d to %d at %v, want a kind below %d and bytes of at least 0",
+		m.Kind, m.Bytes, m.From, m.To, n.loop.Now(), MaxKinds)
 }
 
 // retransmit returns how long the lost transmissions of a message delay it. It

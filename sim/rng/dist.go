@@ -187,12 +187,15 @@ func (d Dist) Mean() time.Duration {
 // Exponential and lognormal values are within a millionth of the exact ones.
 func (d *Dist) At(u uint64) time.Duration {
 	if d.quick != nil {
-		x := d.quick.at(u)
-		if x < 0 {
-			x = d.exact(u)
+		if x := d.quick.at(u); x >= 0 {
+			return nanoseconds(float64(float64(d.a) * x))
 		}
-		return nanoseconds(float64(float64(d.a) * x))
 	}
+	return d.exact(u)
+}
+
+// exact is At without the table of quantiles.
+func (d *Dist) exact(u uint64) time.Duration {
 	switch d.shape {
 	case ShapeConstant:
 		return d.a
@@ -201,20 +204,13 @@ func (d *Dist) At(u uint64) time.Duration {
 		return d.a + time.Duration(hi)
 	case ShapeEmpirical:
 		return d.table.at(u)
-	case ShapeExponential, ShapeLognormal: // have a table
-		fallthrough
+	case ShapeExponential:
+		return nanoseconds(float64(float64(d.a) * exactExponential(u)))
+	case ShapeLognormal:
+		return nanoseconds(float64(float64(d.a) * exactLognormal(math.Float64frombits(d.b), u)))
 	default:
 		panic("rng: unknown shape of a distribution")
 	}
-}
-
-// exact returns the value for u of an exponential or lognormal distribution whose
-// mean or median is 1.
-func (d *Dist) exact(u uint64) float64 {
-	if d.shape == ShapeExponential {
-		return exactExponential(u)
-	}
-	return exactLognormal(math.Float64frombits(d.b), u)
 }
 
 // Draw returns the next value of d from s.

@@ -11,9 +11,11 @@ type quantiles struct {
 	cells [1 << quantileBits]cubic
 }
 
-// cubic is c[0] + c[1]·t + c[2]·t² + c[3]·t³ for t from 0 to 1; c[0] < 0 says that
-// there is none.
+// cubic is c[0] + c[1]·t + c[2]·t² + c[3]·t³ for t from 0 to 1.
 type cubic [4]float64
+
+// noCubic marks a cell that is left to the exact function: it is negative everywhere.
+var noCubic = cubic{-1}
 
 const (
 	quantileBits = 7
@@ -35,13 +37,13 @@ func tabulate(exact func(u uint64) float64) *quantiles {
 		for k := uint64(1); k < 12; k++ {
 			want := at(k, 12)
 			if off := math.Abs(c.at(float64(k)/12) - want); !(off <= float64(quantileError*want)) {
-				c[0] = -1
+				c = noCubic
 				break
 			}
 		}
 		q.cells[i] = c
 	}
-	q.cells[len(q.cells)-1][0] = -1 // its end is infinite
+	q.cells[len(q.cells)-1] = noCubic // its end is infinite
 	return q
 }
 
@@ -63,11 +65,7 @@ func (c *cubic) at(t float64) float64 {
 // at returns the quantile of the random word u, or a negative number where only
 // the exact function will do.
 func (q *quantiles) at(u uint64) float64 {
-	c := &q.cells[u>>(64-quantileBits)]
-	if c[0] < 0 {
-		return -1
-	}
-	return c.at(float64(float64(u<<quantileBits>>12) * (1. / (1 << 52))))
+	return q.cells[u>>(64-quantileBits)].at(float64(float64(int64(u<<quantileBits>>12)) * (1. / (1 << 52))))
 }
 
 // unitExponential is the table of the exponential distribution of mean 1.
