@@ -55,15 +55,17 @@ type (
 // entry is a key with at least one request.
 type entry struct {
 	key     txnproto.Key
+	granted list
+	queue   list  // conversions, then newcomers, each in order of arrival
 	held    tally // what is granted
 	waited  tally // what is waited for
-	granted list
-	queue   list // conversions, then newcomers, each in order of arrival
 
 	// During one search for cycles: the newcomer asking for a row's X whose
 	// blockers here were looked at; see table.blockersSeen.
 	mark    uint64
 	markSeq uint64
+
+	_ [24]byte // to three cache lines, so that an uncontended row lock touches one
 }
 
 // idle reports whether nobody has a request here.
@@ -107,8 +109,8 @@ func (t *table) stance(r *request) stance {
 
 // tally counts locks by mode.
 type tally struct {
-	rows, gaps       [NumModes]int32
 	rowModes, gapped modeSet // the modes counted, None left out
+	rows, gaps       [NumModes]int32
 }
 
 func (t *tally) add(l Lock) {
@@ -205,6 +207,32 @@ func (t *table) acquire(o owner, k txnproto.Key, l Lock) (requestID, bool) {
 	}
 	t.noteChanged(e, id, old, l)
 	return id, ok
+}
+
+// acquireIdle is acquire for a row that nobody has a request for. It reports false otherwise.
+func (t *table) acquireIdle(o owner, k txnproto.Key, m Mode) bool {
+	ref := t.index.Ref(k)
+	if *ref != 0 {
+		return false
+	}
+	eid := freelist.Index(&t.entries, &t.freeEnt)
+	id := t.newRequest(o, eid)
+	*ref, t.requests[id].held.Row = int32(eid), m
+	e := &t.entries[eid]
+	e.key, e.granted = k, list{id, id, 1}
+	e.held.rows[m], e.held.rowModes = 1, 1<<m
+	t.work.Checks++
+	return true
+}
+
+// lastIsExclusive reports whether o's latest request holds X on row k.
+func (t *table) lastIsExclusive(o owner, k txnproto.Key) bool {
+	ids := t.owned[o]
+	if len(ids) == 0 {
+		return false
+	}
+	r := &t.requests[ids[len(ids)-1]]
+	return r.held.Row == X && t.entries[r.entry].key == k
 }
 
 // free reports whether o would be granted l at k at once, and asks for nothing.
@@ -309,6 +337,20 @@ func (t *table) take(id requestID) entryID {
 	t.ungrant(&t.entries[eid], id)
 	t.freeRequest(id)
 	return eid
+}
+
+// takeOnly is take and dropIfIdle for the only request at its entry, and reports whether id is.
+func (t *table) takeOnly(id requestID) bool {
+	r := &t.requests[id]
+	e := &t.entries[r.entry]
+	if e.granted.n != 1 || e.queue.n != 0 {
+		return false
+	}
+	e.held.rows[r.held.Row], e.held.gaps[r.held.Gap], e.held.rowModes, e.held.gapped = 0, 0, 0, 0
+	e.granted, r.held = list{}, Lock{}
+	t.freeRequest(id)
+	t.dropIfIdle(r.entry)
+	return true
 }
 
 // walk grants what can be granted at an entry.
@@ -424,8 +466,8 @@ func (t *table) ensure(k txnproto.Key) entryID {
 	}
 	eid := freelist.Index(&t.entries, &t.freeEnt)
 	e := &t.entries[eid]
-	// Idle entries have empty lists and tallies; only the key differs.
-	e.key, e.mark = k, 0
+	// Idle entries have empty lists and tallies; only the key differs. Search numbers are not reused.
+	e.key = k
 	*ref = int32(eid)
 	if t.ordered != nil {
 		t.ordered.add(k)

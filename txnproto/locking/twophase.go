@@ -9,6 +9,7 @@ import (
 type twoPhase struct {
 	host     txnproto.Host
 	config   config
+	rowsOnly bool // strict locking of rows, without order, hierarchy or strengths
 	table    *table
 	branches []txnState // by Txn.Slot
 
@@ -39,6 +40,9 @@ type txnState struct {
 	doomed  txnproto.AbortReason // its last operation was ended by us for this; see verdict
 	wounded bool                 // Host.Kill was asked for it
 
+	// An insert's granted right to enter a gap, while it is being used.
+	entering requestID
+
 	saved      []savedLock // see savepoint.go
 	ranges     []span      // see ordered.go
 	escalateAt int         // locks below the table when escalation is tried again
@@ -51,9 +55,6 @@ type txnState struct {
 	probe     uint64 // number of its last probe
 	detectAt  event.Timer
 	timeoutAt event.Timer
-
-	// An insert's granted right to enter a gap, while it is being used.
-	entering requestID
 
 	// During a search:
 	mark uint64
@@ -69,20 +70,32 @@ func newTwoPhase(h txnproto.Host, c config) *twoPhase {
 	if c.basic {
 		t.basic = newBasic(c.recoverable)
 	}
+	t.rowsOnly = c.granularity == granularityRow && c.escalateAfter == 0 && c.strategy != ordered && !c.basic && !c.strengths
 	t.startDeadlocks()
 	return t
 }
 
 func (c *twoPhase) branch(tx *txnproto.Txn) owner {
 	o := owner(tx.Slot)
-	for int(o) >= len(c.branches) {
-		c.branches = append(c.branches, txnState{})
-	}
-	if b := &c.branches[o]; b.id != tx.ID {
-		*b = txnState{id: tx.ID, tx: tx, saved: b.saved[:0], ranges: b.ranges[:0]}
-		c.table.grow(o)
+	if int(o) >= len(c.branches) || c.branches[o].id != tx.ID {
+		c.begin(tx)
 	}
 	return o
+}
+
+// begin makes the state of a transaction that is new here.
+func (c *twoPhase) begin(tx *txnproto.Txn) {
+	b := txnproto.BySlot(&c.branches, tx)
+	b.reset()
+	b.id, b.tx = tx.ID, tx
+	c.table.grow(owner(tx.Slot))
+}
+
+// reset empties b. Its slices keep their memory.
+func (b *txnState) reset() {
+	saved, ranges := b.saved[:0], b.ranges[:0]
+	*b = txnState{} // in place: a literal with these fields would be built elsewhere and copied
+	b.saved, b.ranges = saved, ranges
 }
 
 // Access locks what op touches.
@@ -90,6 +103,9 @@ func (c *twoPhase) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 	o := c.branch(tx)
 	b := &c.branches[o]
 	b.op, b.cursor = op, op.Key
+	if c.rowsOnly && c.grantAtOnce(o, b, op) {
+		return txnproto.Granted
+	}
 	if b.doomed != txnproto.NoReason { // its attempt has lived on
 		b.doomed, b.entering = txnproto.NoReason, 0
 	}
@@ -108,6 +124,24 @@ func (c *twoPhase) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 		return txnproto.Granted
 	default:
 		return txnproto.Waiting
+	}
+}
+
+// grantAtOnce is a fast path of Access. It grants a read of a row that nobody has locked, or an
+// update of a row that o has locked exclusively, and otherwise does nothing.
+func (c *twoPhase) grantAtOnce(o owner, b *txnState, op *txnproto.Op) bool {
+	if b.doomed != txnproto.NoReason || b.entering != 0 || b.tx.Save > 0 || op.Named != txnproto.NotNamed || !c.quiet() {
+		return false
+	}
+	switch {
+	case op.Kind == txnproto.Read:
+		return c.table.acquireIdle(o, op.Key, S)
+	case op.Kind == txnproto.ReadForUpdate && op.Strength == txnproto.ForAnyUpdate:
+		return c.table.acquireIdle(o, op.Key, c.config.forUpdate)
+	case op.Kind == txnproto.Write:
+		return c.table.lastIsExclusive(o, op.Key) && c.present(op.Key)
+	default:
+		return false
 	}
 }
 
@@ -134,8 +168,7 @@ func (c *twoPhase) Finish(tx *txnproto.Txn, outcome txnproto.Outcome) {
 		c.finishBasic(o, outcome)
 	}
 	c.releaseAll(o)
-	b := &c.branches[o]
-	*b = txnState{saved: b.saved[:0], ranges: b.ranges[:0]}
+	c.branches[o].reset()
 	if !c.quiet() {
 		c.settle()
 	}
@@ -163,6 +196,9 @@ func (c *twoPhase) releaseAll(o owner) {
 func (c *twoPhase) release(id requestID) {
 	t := c.table
 	r := &t.requests[id]
+	if !r.indexed && t.takeOnly(id) { // the usual case
+		return
+	}
 	wrote, indexed := r.held.Row == X, r.indexed
 	eid := t.take(id)
 	k := t.entries[eid].key
