@@ -24,52 +24,50 @@ const (
 
 // branch is the part of an attempt at one shard's leader.
 type branch struct {
-	tx txnproto.Txn
 	branchRecord
+	tx txnproto.Txn
 }
 
 // branchRecord is the state of a branch that the controller does not see.
 type branchRecord struct {
-	state     branchState
 	proposed  event.Time    // when its sequencer batch was proposed
 	synced    event.Time    // when that batch was durable on the leader
-	key       uint64        // of the last message about it; seeds the keys of its own messages
 	msg       *wire.Message // the blocked operation
 	waitSince event.Time
-	waitKey   txnproto.Key
 	clockAt   event.Time           // when the node's clock reaches the attempt's timestamp
 	reason    txnproto.AbortReason // for branchDead
+
+	deferred []deferredOp // of the client's later attempts; see executor.deferBehindOlder
+	undo     []undoPut    // for rollback to a savepoint, newest last
+
+	disk  time.Duration // log disk time
+	pages time.Duration // data disk time
 
 	// Atomic commit.
 	coordinator txnproto.ShardID
 	coord       int32              // index of the coordinator's commitRecord
-	local       bool               // this shard coordinates it
 	prepareTS   txnproto.Timestamp // under ClockCommit: the node's clock when it prepared
-	readOnly    bool               // the whole transaction is read-only
 	wrote       int32              // rows written when it was asked to prepare
+	local       bool               // this shard coordinates it
+	readOnly    bool               // the whole transaction is read-only
 	voted       bool               // it has voted yes under this leader
 	restored    bool               // it was prepared under an earlier leader
 	installed   bool               // its exposed writes are in the log
+	flushed     bool               // its page writes have started
+	rolledBack  bool               // its program rolled it back, which does not count as an abort
 
 	// ticks is its age in ticks of failure detection, counted from its client's latest message
 	// or, once it is asked to prepare, from then.
 	ticks int32
 
-	accessed []span // by single-row operations
+	// What every operation touches comes last, next to branch.tx, to share cache lines.
+	state    branchState
 	ranges   bool   // it has scanned, inserted or deleted
-
-	older    int32        // slot + 1 of the client's next older live branch; 0: none
-	deferred []deferredOp // of the client's later attempts; see executor.deferBehindOlder
-
-	undo []undoPut // for rollback to a savepoint, newest last
-
-	rolledBack bool // its program rolled it back, which does not count as an abort
-
-	cpu  time.Duration // CPU time spent on it here
-	disk time.Duration // log disk time
-
-	pages   time.Duration // data disk time
-	flushed bool          // its page writes have started
+	older    int32  // slot + 1 of the client's next older live branch; 0: none
+	accessed []span // by single-row operations
+	key      uint64 // of the last message about it; seeds the keys of its own messages
+	waitKey  txnproto.Key
+	cpu      time.Duration // CPU time spent on it here
 }
 
 // deferredOp is an operation that waits for an older branch of its client. A client can have

@@ -47,9 +47,9 @@ func (c *Cluster) arriveRowOp(index uint64) {
 		n.receive(m)
 		return
 	}
-	h.executor.onArrival(m)
 	h.machine.store.prefetch(m.Op.Key)
 	m.Epoch, m.Service = n.epoch, c.cfg.CPUOp.At(c.serviceDraw(m))
+	h.executor.onArrival(m)
 	if m.Service == 0 {
 		n.served(m)
 		return

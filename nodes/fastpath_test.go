@@ -53,7 +53,7 @@ func observe(t *testing.T, p *txnproto.Protocol, atNodes, fast bool) *observed {
 	const clients = 8
 	workload, err := workloads.New("ycsb", map[string]string{
 		"keys": "100", "ops": "4", "undo": "0.1", "rollback": "0.1", "scan-length-max": "3",
-		"read": "0.3", "update": "0.2", "rmw": "0.25", "insert": "0.1", "delete": "0.05", "scan": "0.1",
+		"classes": "mixed:2:read=0.3,update=0.2,rmw=0.25,insert=0.1,delete=0.05,scan=0.1; reader:1:read=1",
 	}, clients)
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"slices"
 	"time"
 
 	"interleave/sim/event"
@@ -29,10 +30,17 @@ type cpuJob struct {
 // submitControllerCPU submits controller work to the CPU and tracks it until it is done.
 func (n *Node) submitControllerCPU(work time.Duration) {
 	_, done := n.cpu.Submit(work)
-	for len(n.controllerJobs) > 0 && n.controllerJobs[0].done <= n.c.loop.Now() {
-		n.controllerJobs = n.controllerJobs[:copy(n.controllerJobs, n.controllerJobs[1:])]
+	if len(n.controllerJobs) == cap(n.controllerJobs) {
+		n.pruneControllerJobs()
 	}
 	n.controllerJobs = append(n.controllerJobs, cpuJob{work, done})
+}
+
+// pruneControllerJobs drops the jobs that are done, and leaves room for many more.
+func (n *Node) pruneControllerJobs() {
+	now := n.c.loop.Now()
+	pending := slices.DeleteFunc(n.controllerJobs, func(j cpuJob) bool { return j.done <= now })
+	n.controllerJobs = slices.Grow(pending, max(len(pending), 16))
 }
 
 // pendingControllerCPU returns the controller work that the CPU has yet to do.

@@ -33,19 +33,7 @@ type Info struct {
 type Txn struct {
 	Info
 
-	// Claims are what the attempt will want, in the order of SortClaims, while its
-	// Sequence is being answered.
-	Claims []Claim
-
-	// Alone says, from Prepare on, that the attempt has no branch but this one, and is
-	// decided by its Prepare: no timestamp of its commit has to be asked for first, and no
-	// page has to be written.
-	Alone bool
-
-	// Vote is filled in by the controller in Prepare for the coordinator, which
-	// merges the votes of all branches with Protocol.Agree. Agreed is what they came
-	// to, set before Finish with Committed; zero when it was lost with a leader.
-	Vote, Agreed Vote
+	// The fields that every operation touches come first, to share cache lines.
 
 	// ReadsAt is, under ReadsTimed, the first timestamp at which all is valid that the branch
 	// has read. The controller sets it when it grants an operation. In the Prepare of an
@@ -72,6 +60,20 @@ type Txn struct {
 	// order of first write. The host fills it in when a write is granted.
 	Puts []Put
 	idx  map[Key]int // places in Puts; used from 16 puts on, else empty
+
+	// Claims are what the attempt will want, in the order of SortClaims, while its
+	// Sequence is being answered.
+	Claims []Claim
+
+	// Alone says, from Prepare on, that the attempt has no branch but this one, and is
+	// decided by its Prepare: no timestamp of its commit has to be asked for first, and no
+	// page has to be written.
+	Alone bool
+
+	// Vote is filled in by the controller in Prepare for the coordinator, which
+	// merges the votes of all branches with Protocol.Agree. Agreed is what they came
+	// to, set before Finish with Committed; zero when it was lost with a leader.
+	Vote, Agreed Vote
 }
 
 // Put returns the branch's own uncommitted write of k, or nil.

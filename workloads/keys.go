@@ -161,9 +161,9 @@ func (d *draws) keysOf(st *streams, n uint64, fresh int) *rng.Stream {
 // pacer inserts the pauses between a program's operations. The pause before an
 // operation is the same in every attempt.
 type pacer struct {
+	paused bool // the pause before the coming operation is over
 	think  rng.Dist
 	key    uint64
-	paused bool // the pause before the coming operation is over
 }
 
 func (c *pacer) start(think rng.Dist, st *streams, n uint64) {

@@ -262,7 +262,7 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 	if !ok {
 		p = &ycsbProgram{}
 	}
-	p.gen, p.n, p.inserted = g, g.next, g.inserted
+	p.gen, p.n, p.inserted, p.together = g, g.next, g.inserted, g.w.together
 	g.inserted += p.draw()
 	g.next++
 	return p
@@ -270,23 +270,26 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 
 // ycsbProgram is one request: its operations, drawn beforehand.
 type ycsbProgram struct {
-	gen       *ycsbGenerator
-	n         uint64
-	inserted  uint64 // rows that the generator's programs before this one insert
-	fresh     int    // the attempt whose keys these are; 0: those of the first
-	at        int
-	from      int  // of those handed out together, the first; the last is before at
-	modifying bool // operation at, or some of those, have read their rows and are to write them
-	class     txnproto.ClassID
-	ops       []txnproto.Op
+	// What every step looks at comes first, to share a cache line.
 	steps     []txnproto.Op // what it does in turn: ops, unless writes come last
-	reads     int           // with writes last: so many steps come before them; else -1
-	thought   bool          // the pause before the writes is over
-	sorted    []txnproto.Op // steps, where they are not ops
-	undoes    bool          // goes back to its middle once
-	rollsBack bool          // in the end, instead of committing
-	stage     uint8         // of going back: how many of its two steps are done
+	at        int
+	reads     int   // with writes last: so many steps come before them; else -1
+	modifying bool  // operation at, or some of those, have read their rows and are to write them
+	together  bool  // see ycsb.Pipeline
+	thought   bool  // the pause before the writes is over
+	undoes    bool  // goes back to its middle once
+	rollsBack bool  // in the end, instead of committing
+	stage     uint8 // of going back: how many of its two steps are done
+	class     txnproto.ClassID
 	pacer     pacer
+
+	gen      *ycsbGenerator
+	n        uint64
+	inserted uint64 // rows that the generator's programs before this one insert
+	fresh    int    // the attempt whose keys these are; 0: those of the first
+	from     int    // of those handed out together, the first; the last is before at
+	ops      []txnproto.Op
+	sorted   []txnproto.Op // steps, where they are not ops
 }
 
 // draw makes the program's operations anew and returns how many are inserts.
@@ -406,7 +409,7 @@ func (p *ycsbProgram) Declare(ops []txnproto.Op) []txnproto.Op { return append(o
 
 // Ahead implements txnproto.Foreteller.
 func (p *ycsbProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
-	if p.modifying && p.gen.w.together {
+	if p.modifying && p.together {
 		for _, op := range p.steps[p.from:p.at] {
 			if op.Kind == txnproto.Modify {
 				ops = append(ops, txnproto.Op{Kind: txnproto.Write, Key: op.Key})
@@ -415,7 +418,7 @@ func (p *ycsbProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
 	}
 	for i, op := range p.steps[p.at:] {
 		if op.Kind == txnproto.Modify {
-			if i > 0 || !p.modifying || p.gen.w.together {
+			if i > 0 || !p.modifying || p.together {
 				ops = append(ops, txnproto.Op{Kind: txnproto.ReadForUpdate, Key: op.Key})
 			}
 			op.Kind = txnproto.Write
@@ -430,7 +433,7 @@ func (p *ycsbProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
 
 // Next implements txnproto.Program.
 func (p *ycsbProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.Step {
-	if p.modifying && p.gen.w.together {
+	if p.modifying && p.together {
 		p.modifying = false
 		if p.writeBack(last, a) {
 			return txnproto.StepOps
@@ -463,7 +466,7 @@ func (p *ycsbProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 		return txnproto.StepThink
 	}
 	a.Op = p.steps[p.at]
-	if p.gen.w.together && a.Op.Kind != txnproto.Scan {
+	if p.together && a.Op.Kind != txnproto.Scan {
 		p.handOut(a)
 		return txnproto.StepOps
 	}

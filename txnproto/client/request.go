@@ -20,6 +20,7 @@ type request struct {
 	prog      txnproto.Program
 	conductor txnproto.Conductor // prog, if it is one
 	seq       uint64             // the client's count of requests, which is the same under every protocol
+	attempts  int                // attempts begun, over all transactions
 
 	arrival  event.Time
 	begin    event.Time    // of the first attempt
@@ -27,7 +28,6 @@ type request struct {
 	parts    wire.Parts    // latency so far, without the current attempt
 	lostWait time.Duration // lock waits of aborted attempts
 
-	attempts     int                  // attempts begun, over all transactions
 	finishedTxns int                  // transactions committed, or rolled back by the program
 	lastAbort    txnproto.AbortReason // of the latest aborted attempt
 	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation; 0: none

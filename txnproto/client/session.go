@@ -49,20 +49,22 @@ type session struct {
 	admitted bool          // it holds a slot; see admission
 	tx       txnproto.Info // the current attempt, as its messages describe it
 
-	request request
-	router  router
-	attempt attempt
-	commit  committer
-	remote  remote
+	// What every operation touches comes first, to share cache lines.
+	router     router
+	branches   branchSet
+	reads      readSet
+	savepoints savepoints
+	attempt    attempt
+	request    request
+	batch      batch
+
+	commit committer
+	remote remote
 
 	detector *detector // nil without failure detection
 
-	// Components of attempt execution.
-	branches   branchSet
-	reads      readSet
+	// Further components of attempt execution.
 	timestamps timestamper
-	batch      batch
-	savepoints savepoints
 	lockPoint  lockPoint
 	dryRun     dryRun
 	locks      predeclaredLocks
