@@ -94,12 +94,16 @@ func TestQueueCostPerJob(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl", "protocol=2pl workload-param=wait=block", "protocol=2pl workload-param=wait=nowait",
 		"protocol=2pl-basic", "protocol=si", "protocol=occ", "protocol=2pl-ordered", "protocol=calvin", "protocol=calvin logic=node",
+		"protocol=calvin logic=node workload-param=wait=block", "protocol=2pl-ordered workload-param=wait=block",
 	} {
 		bytesPerJob := func(jobs int) float64 {
 			n := strconv.Itoa(jobs)
 			r := specOf(t, append(strings.Fields(settings), "workload=queue", "replication=quorum", "clients=6", "keys="+n, "requests="+n)...)[0]
 			res := runOne(t, r)
 			mustBeOK(t, res)
+			if l := res.Latency; strings.Contains(settings, "block") && l.MaxNS > 3*l.P50NS {
+				t.Errorf("%s: a worker starved: the longest request took %d ns, the median %d", settings, l.MaxNS, l.P50NS)
+			}
 			declares := strings.Contains(settings, "ordered") || strings.Contains(settings, "calvin")
 			if declares && (res.AbortedAttempts != 0 || res.RolledBack != 0) {
 				t.Errorf("%s: %d aborts, and %d requests found no job", settings, res.AbortedAttempts, res.RolledBack)

@@ -48,9 +48,9 @@ const queueRequests = 120
 // transaction reads jobs for update until it finds a pending one, and runs it. One that
 // finds none rolls back.
 //
-// As with a partial index on pending jobs, the search starts at the first job that was pending
-// in the committed state when the attempt began. That is only a starting point: whether a job
-// is taken depends on the row that the protocol returns.
+// As with a partial index on pending jobs, the search skips all jobs before the first one that
+// is pending in the committed state. The index only chooses what to read: whether a job is taken
+// depends on the row that the protocol returns.
 type queue struct {
 	jobs       uint64
 	wait       txnproto.WaitMode
@@ -144,16 +144,17 @@ func (g *queueGenerator) Next(recycled txnproto.Program) txnproto.Program {
 
 // queueProgram takes one job.
 type queueProgram struct {
-	gen     *queueGenerator
-	n       uint64
-	attempt int
-	first   txnproto.Key // where the attempt's search starts
-	ops     int
-	job     txnproto.Key // asked for
-	asked   bool
-	found   bool
-	done    bool
-	pacer   pacer
+	gen       *queueGenerator
+	n         uint64
+	attempt   int
+	first     txnproto.Key // the first pending job when the attempt began
+	ops       int
+	job       txnproto.Key // asked for
+	following txnproto.Key // to ask for if job is finished or locked
+	asked     bool
+	found     bool
+	done      bool
+	pacer     pacer
 }
 
 // Class implements txnproto.Program.
@@ -167,6 +168,11 @@ func (p *queueProgram) Start(attempt int, _ bool) {
 		p.attempt, p.first = attempt, min(w.finished.next, txnproto.Key(w.jobs-1))
 	}
 	p.ops, p.job, p.asked, p.found, p.done = 0, p.first, false, false, false
+	if p.gen.w.wait == txnproto.WaitBlock {
+		// All queue for the same lock. Otherwise a worker that wakes up at a finished job, a round
+		// trip away from the next one, would lose that to a newcomer every time.
+		p.job = 0
+	}
 	p.pacer.start(p.gen.w.think, &p.gen.streams, p.n)
 }
 
@@ -196,8 +202,8 @@ func (p *queueProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
 		return ops
 	}
 	ops = append(ops, txnproto.Op{Kind: txnproto.Modify, Key: p.job})
-	if next := p.job + 1; uint64(next) < p.gen.w.jobs {
-		ops = append(ops, txnproto.Op{Kind: txnproto.ReadForUpdate, Key: next})
+	if uint64(p.following) < p.gen.w.jobs {
+		ops = append(ops, txnproto.Op{Kind: txnproto.ReadForUpdate, Key: p.following})
 	}
 	return ops
 }
@@ -209,7 +215,7 @@ func (p *queueProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.
 		p.asked = false
 		p.found = !last.Row.Skipped && last.Row.Value == 0
 		if !p.found {
-			p.job++
+			p.job = p.following
 		}
 	}
 	switch {
@@ -225,7 +231,7 @@ func (p *queueProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.
 		p.done = true
 	} else {
 		a.Op = txnproto.Op{Kind: txnproto.ReadForUpdate, Key: p.job, Wait: w.wait}
-		p.asked = true
+		p.asked, p.following = true, max(p.job+1, w.finished.next)
 	}
 	p.ops++
 	return txnproto.StepOp

@@ -58,6 +58,23 @@ func TestQueueIndex(t *testing.T) {
 	}
 }
 
+// A worker that has waited for a lock does not read all the jobs that were finished meanwhile.
+func TestQueueCatchesUp(t *testing.T) {
+	w := mustNew(t, "queue", map[string]string{"keys": "100", "wait": "block"}, 2)
+	p := w.Generator(1, "client/0", 0).Next(nil)
+	p.Start(1, false)
+	var a txnproto.Action
+	p.Next(nil, &a)
+	for k := range txnproto.Key(50) {
+		w.(*queue).Committed([]txnproto.Put{{Key: k, Value: 1}})
+	}
+	for _, want := range []txnproto.Key{1, 50, 51} { // job 1 was foretold before the wait
+		if p.Next(&txnproto.Result{Row: txnproto.Row{Value: 1, Exists: true}}, &a); a.Op.Key != want {
+			t.Fatalf("reads job %d, want %d", a.Op.Key, want)
+		}
+	}
+}
+
 func TestQueueSkips(t *testing.T) {
 	w := mustNew(t, "queue", map[string]string{"keys": "3"}, 2)
 	p := w.Generator(1, "client/0", 0).Next(nil)
