@@ -100,7 +100,6 @@ func (rep *replica) finish(c *call, a raft.RPCResponse) {
 		if a.Error == nil {
 			*c.resp = *a.Response.(*raft.AppendEntriesResponse)
 		}
-		c.over.Done()
 		c.pipe.out <- c
 	}
 	rep.settle()

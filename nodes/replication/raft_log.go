@@ -35,7 +35,7 @@ func (s *segment) continuesWith(l *raft.Log) bool {
 	f := &s.first
 	spare := f.Data[len(f.Data):cap(f.Data)]
 	return len(l.Data) > 0 && len(l.Data) <= len(spare) && &l.Data[0] == &spare[0] &&
-		l.Term == f.Term && l.Type == f.Type && l.AppendedAt.Equal(f.AppendedAt) && l.Extensions == nil && f.Extensions == nil
+		l.Term == f.Term && l.Type == f.Type && l.AppendedAt == f.AppendedAt && l.Extensions == nil && f.Extensions == nil
 }
 
 // span returns the indexes of the first and the last entry, 0 and 0 without any.

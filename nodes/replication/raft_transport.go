@@ -55,15 +55,12 @@ type call struct {
 	pipe *pipeline             // nil: a goroutine waits
 	resp *raft.AppendEntriesResponse
 	at   time.Time
-	over sync.WaitGroup // pipeline: until answered
 	err  error
 }
 
-// Error implements raft.Future.
-func (c *call) Error() error {
-	c.over.Wait()
-	return c.err
-}
+// Error implements raft.Future. It need not wait: the library uses only the futures that it
+// receives from the pipeline's consumer channel, which are complete.
+func (c *call) Error() error { return c.err }
 
 // Start implements raft.AppendFuture.
 func (c *call) Start() time.Time { return c.at }
@@ -278,7 +275,6 @@ func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.Appe
 	}
 	c := p.t.appendCall(req)
 	c.pipe, c.resp, c.at = p, resp, time.Now()
-	c.over.Add(1)
 	if len(req.Entries) == 0 {
 		// The message before took along what this one was asked for. Whether the
 		// library asks a second time depends on which goroutine ran first.
