@@ -55,8 +55,9 @@ type raftLogs struct {
 	onNode   [][]*replica
 	up       []bool
 
-	net       *raftNetwork
-	detecting bool // DetectFailures was called
+	net        *raftNetwork
+	detecting  bool // DetectFailures was called
+	commitsLag bool // see raft_commitlag.go
 
 	hStart, hSettle event.HandlerID
 	// These take replica.eventArg.
@@ -91,6 +92,7 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 		return nil, err
 	}
 	r := &raftLogs{cfg: cfg, loop: cfg.Loop, onNode: make([][]*replica, cfg.Machines), up: make([]bool, cfg.Machines)}
+	r.commitsLag = true
 	r.handle()
 	r.shards = make([]raftShard, cfg.Shards)
 	for s := range r.shards {

@@ -12,6 +12,7 @@ func (r *raftLogs) DetectFailures() {
 	if r.detecting {
 		return
 	}
+	r.endCommitLag()
 	r.detecting = true
 	for _, rep := range r.replicas {
 		if rep.inst != nil {
@@ -48,8 +49,8 @@ func (r *raftLogs) Crash(node txnproto.NodeID) {
 	if !r.up[node] {
 		return
 	}
-	r.DetectFailures()
 	r.up[node] = false
+	r.DetectFailures()
 	r.cfg.Disk(node).Crash()
 	for _, rep := range r.onNode[node] {
 		rep.halt()

@@ -36,6 +36,7 @@ type raftScenario struct {
 	snapshotEvery, trailing uint64
 	election                time.Duration // ElectionMin, which the other timeouts follow; 0: the default
 	shuffle                 bool          // package vtime's
+	noCommitLag             bool
 	faults                  []raftFault
 	windows                 []faultWindow
 	stopAt                  time.Duration // if set, the clients stop then and not after requests
@@ -439,6 +440,9 @@ func (b *raftBed) makeReplication() (err error) {
 		SnapshotEvery: sc.snapshotEvery, TrailingLogs: sc.trailing,
 		ElectionMin: sc.election,
 	})
+	if err == nil && sc.noCommitLag {
+		b.repl.(*raftLogs).endCommitLag()
+	}
 	return err
 }
 

@@ -58,6 +58,8 @@ type replica struct {
 	snapAfter  uint64 // entries until the next snapshot
 	lastSent   []sent // by place of the peer
 
+	withheld raft.AppendEntriesRequest // carries the commit index that serveAppend withheld
+
 	lead     leading
 	election election
 	timer    event.Timer // of tick

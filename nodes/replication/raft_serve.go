@@ -23,6 +23,7 @@ func (rep *replica) onRequest(c *call) {
 	case *raft.AppendEntriesRequest:
 		a = rep.appendEntries(req)
 	case *raft.InstallSnapshotRequest:
+		rep.releaseCommit()
 		a = rep.installSnapshot(req, c.state)
 	default:
 		panic(fmt.Sprintf("nodes: at %v: %v received a %T", rep.logs.loop.Now(), rep, req))
@@ -73,7 +74,7 @@ func (rep *replica) appendEntries(req *raft.AppendEntriesRequest) raft.RPCRespon
 		rest.PrevLogEntry, rest.PrevLogTerm = 0, 0
 		req = &rest
 	}
-	a := rep.serve(raft.RPC{Command: req})
+	a := rep.serveAppend(req)
 	if resp := a.Response.(*raft.AppendEntriesResponse); !resp.Success {
 		resp.NoRetryBackoff = true
 		if req.PrevLogEntry <= resp.LastLog {

@@ -13,6 +13,7 @@ func (r *raftLogs) Settle(done func()) {
 	if r.settled != nil {
 		panic("nodes: Settle called twice")
 	}
+	r.endCommitLag()
 	r.settled = done
 	for i := range r.shards {
 		r.shards[i].settleAt = 0
