@@ -122,11 +122,21 @@ func (r *Result) doubt() float64 {
 // notes are what a reader should know of the runs. First comes what makes figures wrong.
 func (c *comparison) notes() []string {
 	var serious, notes []string
+	type entry struct {
+		list *[]string
+		note string
+	}
+	seen := map[entry]bool{}
+	addOnce := func(list *[]string, note string) {
+		if e := (entry{list, note}); !seen[e] {
+			seen[e], *list = true, append(*list, note)
+		}
+	}
 	results, _ := Finished(c.results)
 	slices.SortStableFunc(results, func(x, y *Result) int { return cmp.Compare(y.doubt(), x.doubt()) })
 	for _, r := range results {
-		if n := r.Isolation.Note; n != "" && !slices.Contains(notes, n) {
-			notes = append(notes, n)
+		if n := r.Isolation.Note; n != "" {
+			addOnce(&notes, n)
 		}
 		if r.Verdict == VerdictOK && r.Committed == 0 {
 			why := "no request committed in the window, so latency is not reported"
@@ -148,9 +158,7 @@ func (c *comparison) notes() []string {
 			if !isCaveat(n) && !strings.HasPrefix(n, r.Setting("protocol")+" ") { // else it is of all runs of the protocol
 				n = c.name(r) + ": " + n
 			}
-			if !slices.Contains(*list, n) {
-				*list = append(*list, n)
-			}
+			addOnce(list, n)
 		}
 	}
 	return append(serious, notes...)

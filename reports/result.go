@@ -126,10 +126,11 @@ type Result struct {
 
 	missing int // see MissOthers
 
-	fromFile bool                // see printable
-	commit   string              // of the program, as the file has it that the result was read from
-	settings map[string]string   // see readSettings
-	paramsOf map[string][]string // by the setting that holds them
+	fromFile     bool                // see printable
+	commit       string              // of the program, as the file has it that the result was read from
+	settings     map[string]string   // see readSettings
+	paramsOf     map[string][]string // by the setting that holds them
+	settingOrder []string            // see settingNames
 }
 
 // Isolation is the checker's judgement.
@@ -423,6 +424,7 @@ func (r *Result) readSettings() {
 		return
 	}
 	r.settings, r.paramsOf = map[string]string{}, map[string][]string{}
+	r.settingOrder = settingNames(r.Spec)
 	var raw map[string]json.RawMessage
 	if json.Unmarshal(r.Spec, &raw) != nil {
 		return

@@ -165,10 +165,12 @@ func (c *comparison) shared(name string) (value string, one bool) {
 // settingsOf returns the names of the settings that any of the results has, in order.
 func settingsOf(results []*Result) []string {
 	var names []string
+	seen := map[string]bool{}
 	for _, r := range results {
-		for _, n := range settingNames(r.Spec) {
-			if !slices.Contains(names, n) {
-				names = append(names, n)
+		r.readSettings()
+		for _, n := range r.settingOrder {
+			if !seen[n] {
+				seen[n], names = true, append(names, n)
 			}
 		}
 	}

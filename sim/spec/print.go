@@ -79,6 +79,9 @@ func (f *Field) paramDefaults(runs []Run) map[string][]string {
 	}
 	for i := range runs {
 		r := &runs[i]
+		if f.Name != "param" && i > 0 && r.sameWorkload(&runs[i-1]) {
+			continue
+		}
 		if f.Name == "param" {
 			p, _ := txnproto.ProtocolNamed(r.Protocol)
 			for _, d := range p.Params {
@@ -98,9 +101,10 @@ func (f *Field) paramDefaults(runs []Run) map[string][]string {
 // valuesOf returns what the runs that have a use for f have.
 func (f *Field) valuesOf(runs []Run) []string {
 	var values []string
+	seen := map[string]bool{"": true}
 	for i := range runs {
-		if v := f.get(&runs[i]); v != "" && f.usedIn(&runs[i]) && !slices.Contains(values, v) {
-			values = append(values, v)
+		if v := f.get(&runs[i]); !seen[v] && f.usedIn(&runs[i]) {
+			seen[v], values = true, append(values, v)
 		}
 	}
 	return values

@@ -224,9 +224,11 @@ func (s *Spec) runs() ([]Run, error) {
 		return nil, err
 	}
 	c := crossing{spec: s, fields: varying(), together: together}
-	if s.fewestRuns(together) > maxRuns {
+	fewest := s.fewestRuns(together)
+	if fewest > maxRuns {
 		return nil, c.tooMany()
 	}
+	c.runs = make([]Run, 0, fewest)
 	bases := s.bases(together)
 	if len(bases) > 1 {
 		c.seen = map[string]bool{}
@@ -378,5 +380,10 @@ var distributionsBy = func() map[string][]string {
 }()
 
 func hasParam(defs []txnproto.Param, name string) bool {
-	return slices.ContainsFunc(defs, func(p txnproto.Param) bool { return p.Name == name })
+	for i := range defs { // ContainsFunc would copy each, which is slow for a large sweep
+		if defs[i].Name == name {
+			return true
+		}
+	}
+	return false
 }

@@ -126,6 +126,9 @@ func (c *crossing) cross(base Run, depth int) error {
 			}
 			c.seen[command] = true
 		}
+		if len(c.runs) == cap(c.runs) { // append grows by a quarter, and a Run is large
+			c.runs = slices.Grow(c.runs, len(c.runs))
+		}
 		c.runs = append(c.runs, base)
 		return nil
 	}
