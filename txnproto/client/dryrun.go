@@ -1,7 +1,10 @@
 package client
 
 import (
+	"slices"
+
 	"interleave/txnproto"
+	"interleave/txnproto/keymap"
 	"interleave/txnproto/wire"
 )
 
@@ -16,6 +19,7 @@ type dryRun struct {
 	active, done bool
 	ops          []txnproto.Op  // the program's operations so far
 	writes       []txnproto.Row // oldest first
+	latest       keymap.Map     // key -> the number of writes up to its latest
 	scanRows     []txnproto.Row // of the shards that the current scan has visited
 }
 
@@ -24,7 +28,8 @@ func (d *dryRun) reset() { d.active, d.done = false, false }
 // start begins the dry run.
 func (d *dryRun) start() {
 	d.active = true
-	d.ops, d.writes = d.ops[:0], d.writes[:0]
+	d.ops = d.ops[:0]
+	d.undoTo(0)
 	d.s.attempt.advance(nil)
 }
 
@@ -37,7 +42,18 @@ func (d *dryRun) finish() {
 }
 
 // undoTo undoes all writes but the first n.
-func (d *dryRun) undoTo(n int) { d.writes = d.writes[:n] }
+func (d *dryRun) undoTo(n int) {
+	if n == len(d.writes) {
+		return
+	}
+	for i := range d.writes {
+		d.latest.Delete(d.writes[i].Key)
+	}
+	d.writes = d.writes[:n]
+	for i := range d.writes {
+		*d.latest.Ref(d.writes[i].Key) = int32(i + 1)
+	}
+}
 
 // run runs the program's operation without concurrency control.
 func (d *dryRun) run(op *txnproto.Op) {
@@ -86,6 +102,7 @@ func (d *dryRun) completeRow(op *txnproto.Op, row txnproto.Row) {
 		result.Refused = txnproto.Constraint
 	case op.Kind.Writes():
 		d.writes = append(d.writes, afterWrite(op, row.Value))
+		*d.latest.Ref(op.Key) = int32(len(d.writes))
 	}
 	d.s.attempt.complete(d.s.c.result(result))
 }
@@ -96,9 +113,10 @@ func (d *dryRun) continueScan(op *txnproto.Op, after txnproto.ShardID) {
 		d.read(op, shard, op.End)
 		return
 	}
+	d.scanRows = slices.DeleteFunc(d.scanRows, func(r txnproto.Row) bool { return d.latest.Get(r.Key) > 0 })
 	for i := range d.writes {
-		if k := d.writes[i].Key; k >= op.Key && k < op.End {
-			d.scanRows = overlay(d.scanRows, d.writes[i])
+		if k := d.writes[i].Key; k >= op.Key && k < op.End && int(d.latest.Get(k)) == i+1 {
+			d.scanRows = append(d.scanRows, d.writes[i])
 		}
 	}
 	sortRows(d.scanRows)
@@ -111,10 +129,8 @@ func (d *dryRun) continueScan(op *txnproto.Op, after txnproto.ShardID) {
 
 // lastWrite returns the program's latest write to key k.
 func (d *dryRun) lastWrite(k txnproto.Key) (txnproto.Row, bool) {
-	for i := len(d.writes) - 1; i >= 0; i-- {
-		if d.writes[i].Key == k {
-			return d.writes[i], true
-		}
+	if n := d.latest.Get(k); n > 0 {
+		return d.writes[n-1], true
 	}
 	return txnproto.Row{}, false
 }
@@ -147,15 +163,4 @@ func (d *dryRun) shardLimit(op *txnproto.Op) uint32 {
 		}
 	}
 	return limit
-}
-
-// overlay adds own to rows, replacing a row with the same key.
-func overlay(rows []txnproto.Row, own txnproto.Row) []txnproto.Row {
-	for i := range rows {
-		if rows[i].Key == own.Key {
-			rows[i] = own
-			return rows
-		}
-	}
-	return append(rows, own)
 }

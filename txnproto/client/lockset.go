@@ -69,33 +69,28 @@ func compareLocks(a, b ShardLock) int {
 
 // cutRanges takes the keys that are locked exclusively out of the ranges.
 func cutRanges(d []ShardLock) []ShardLock {
+	var exclusive []ShardLock
+	for i := range d {
+		if d[i].Op.Kind == txnproto.LockExclusive {
+			exclusive = append(exclusive, d[i])
+		}
+	}
+	slices.SortFunc(exclusive, compareLocks)
 	for i := 0; i < len(d); i++ { // d grows by what is cut off
 		if d[i].Op.End == 0 {
 			continue
 		}
-		for j := 0; j < len(d); j++ {
-			k := d[j].Op.Key
-			if d[j].Op.Kind != txnproto.LockExclusive || d[j].Shard != d[i].Shard || k < d[i].Op.Key || k >= d[i].Op.End {
-				continue
-			}
-			if k == d[i].Op.Key {
+		j, _ := slices.BinarySearchFunc(exclusive, d[i], compareLocks)
+		for ; j < len(exclusive) && exclusive[j].Shard == d[i].Shard && exclusive[j].Op.Key < d[i].Op.End; j++ {
+			switch k := exclusive[j].Op.Key; {
+			case k == d[i].Op.Key:
 				d[i].Op.Key++
-				j = -1 // the next key may have been passed
-				continue
+			case k > d[i].Op.Key:
+				rest := d[i]
+				rest.Op.Key, d[i].Op.End = k+1, k
+				d = append(d, rest)
 			}
-			rest := d[i]
-			rest.Op.Key = k + 1
-			d = append(d, rest)
-			d[i].Op.End = k
 		}
 	}
-	n := 0
-	for i := range d {
-		if d[i].Op.End != 0 && d[i].Op.Key >= d[i].Op.End {
-			continue
-		}
-		d[n] = d[i]
-		n++
-	}
-	return d[:n]
+	return slices.DeleteFunc(d, func(l ShardLock) bool { return l.Op.End != 0 && l.Op.Key >= l.Op.End })
 }

@@ -18,6 +18,7 @@ type waits struct {
 	woken    []*recordTxn
 	suspects []*recordTxn // waiters with a new blocker
 	epoch    uint64       // of the latest wait
+	listings uint64       // calls of appendBlockers
 	link     detectorLink
 
 	// Scratch space.
@@ -35,6 +36,7 @@ type waiter struct {
 	timeout    event.Timer
 	told       []txnproto.TxnID // the blockers that the detector of several shards knows
 	dependents int              // see countDependents
+	listed     uint64           // the latest of waits.listings that has it
 }
 
 // A timer's argument is purgeTimer, or the epoch of a wait above the slot.
@@ -71,9 +73,10 @@ func (c *recordLocks) beginWait(t *recordTxn) {
 // appendBlockers appends the transactions whose locks, or earlier requests, conflict with t's request.
 func (c *recordLocks) appendBlockers(all []txnproto.TxnID, t *recordTxn) []txnproto.TxnID {
 	q, r := c.queue(t.request.key), t.request
+	c.listings++
 	for _, l := range q {
-		if l.blocks(r) && (!l.waiting || l.order < r.order && !c.bypasses(q, r, l)) && !slices.Contains(all, l.txn.id) {
-			all = append(all, l.txn.id)
+		if l.txn.listed != c.listings && l.blocks(r) && (!l.waiting || l.order < r.order && !c.bypasses(q, r, l)) {
+			all, l.txn.listed = append(all, l.txn.id), c.listings
 		}
 	}
 	return all

@@ -258,6 +258,9 @@ func (c *basic) scan(b *txnState) txnproto.Answer {
 		if v := c.readable(b, id, k); !v.IsGranted() {
 			return v
 		}
+		if it := &c.items.all[id]; b.op.SQL.Has(txnproto.OmitPurged) && it.newest == 0 && it.committed < c.host.OldestTS() {
+			c.items.irregular.Delete(k) // no scan can come too late for this delete any more
+		}
 	}
 	c.ranges.Raise(b.op.Key, end, b.tx.TS)
 	return txnproto.Granted
