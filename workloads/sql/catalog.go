@@ -20,6 +20,7 @@ type Database struct {
 	rows    Memory // at the start
 	made    []generated
 	system  systemState
+	idle    []*running // for reuse
 
 	dialect        *Dialect // of the schema; nil: PostgreSQL
 	convertedTimes bool     // a date or time has been rewritten, which SQLite would not do

@@ -218,8 +218,15 @@ func (p *path) single() bool {
 
 // key returns the key of the one row, or entry, of a path that is single; false: there is none.
 func (p *path) key(f *frame) (interval, bool) {
-	var few [4]Value
-	values := few[:0]
+	if x := p.index; x.direct { // the usual case, without the allocation that a label needs
+		v, ok := p.fit(0, p.equal[0][0].eval(f))
+		if !ok {
+			return interval{}, false
+		}
+		k := x.start() | x.whole56(v)
+		return interval{k, k + 1}, true
+	}
+	values := make([]Value, 0, len(p.equal))
 	for i, e := range p.equal {
 		v, ok := p.fit(i, e[0].eval(f))
 		if !ok {

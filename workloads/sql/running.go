@@ -13,6 +13,7 @@ type running struct {
 	store     Store
 	statement *Statement // nil outside of Session.Run
 	variable  func(name string) (Value, bool)
+	answer    Answer
 	innodbState
 	writes bool // it will, or may
 	newest bool // it looks at what is committed now, not at its snapshot: constraints hold for all

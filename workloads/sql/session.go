@@ -8,6 +8,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/internal/freelist"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -139,28 +140,30 @@ func (s *Session) Run(store Store, st *Statement, variable func(string) (Value, 
 		s.transactionTime, s.inherited, s.initial = s.statementTime, s.usual, s.settings()
 		s.open = s.manual && (st.Verb == Saves || st.Verb == Works && len(st.tables) > 0)
 	}
-	r := &running{Session: s, store: store, variable: variable, statement: st}
-	a := Answer{Tag: st.tag}
+	r := freelist.Record(&s.db.idle)
+	*r = running{Session: s, store: store, variable: variable, statement: st, answer: Answer{Tag: st.tag}}
+	a := &r.answer
 	switch st.Verb {
 	case Begins:
-		s.begin(r, st, &a)
+		s.begin(r, st, a)
 	case SetsLevel:
-		s.setLevel(st, &a)
+		s.setLevel(st, a)
 	case Commits, RollsBack:
-		s.end(r, st, &a)
+		s.end(r, st, a)
 	case Saves, Releases, RollsBackTo:
-		s.savepoint(r, st, &a)
+		s.savepoint(r, st, a)
 	default:
-		s.work(r, st, &a)
+		s.work(r, st, a)
 	}
 	if st.autocommit != nil {
-		s.setAutocommit(r, *st.autocommit, &a)
+		s.setAutocommit(r, *st.autocommit, a)
 	}
 	if a.Err != nil && a.Ends == GoesOn && s.open {
 		s.fail(store)
 	}
 	a.Err = s.Dialect.say(a.Err)
-	return a
+	s.db.idle = append(s.db.idle, r)
+	return *a
 }
 
 // Ask prepares a statement and runs it, as a server does with one that it is sent as text. The
