@@ -68,3 +68,11 @@ func TestJobsAreTakenInOrder(t *testing.T) {
 		}
 	}
 }
+
+// Timestamp ordering checks deleted rows only while a transaction could come too late for them.
+func TestTimestampOrderingForgetsFinishedJobs(t *testing.T) {
+	r := jobQueue(t, "", claimJob("true", "id", "delete from jobs"), "true", "protocol=to", "clients=1", "requests=100,900")
+	if short, long := r[0].Throughput, r[1].Throughput; long < 0.95*short {
+		t.Errorf("%.0f commits a second over 100 jobs, and %.0f over 900", short, long)
+	}
+}
