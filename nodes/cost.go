@@ -103,6 +103,8 @@ func (c *Cluster) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 		most = uint64(op.Limit)
 	} else if op.SQL.Has(txnproto.Backward) {
 		most = uint64(max(op.Value, 1))
+	} else if op.SQL.Has(txnproto.OmitPurged) { // the reconnaissance of a scan with a limit
+		return h.machine.store.presentIn(op.Key, op.End)
 	}
 	if h.machine.store.sparse != nil {
 		return h.machine.store.rowsIn(op.Key, op.End, most)

@@ -33,6 +33,7 @@ type input struct {
 	unsent    bool             // stays true if the accepting leader was lost first
 
 	rows        []txnproto.Row // read by its shards
+	omitted     []txnproto.Row // placeholders of the purged rows among them
 	refused     bool           // a claimed range has changed since reconnaissance
 	locked      event.Time     // when the last shard acquired its locks
 	lockWait    time.Duration  // how long that shard waited for them

@@ -60,6 +60,14 @@ func (s *Store) rowsIn(lo, hi txnproto.Key, most uint64) (n uint64) {
 	return n
 }
 
+// presentIn returns how many keys of [lo, hi) hold a row of the shard.
+func (s *Store) presentIn(lo, hi txnproto.Key) (n uint64) {
+	for k, ok := s.NextKey(lo); ok && k < hi; k, ok = s.NextKey(k + 1) {
+		n++
+	}
+	return n
+}
+
 // keys yields the shard's keys of [lo, hi) that have held a row at any time, in order.
 func (s *Store) keys(lo, hi txnproto.Key) iter.Seq[txnproto.Key] {
 	return func(yield func(txnproto.Key) bool) {

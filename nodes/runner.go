@@ -165,8 +165,10 @@ func (r *runner) read(in *input, p *inputPart) {
 		switch c := &p.claims[i]; {
 		case c.Ranged():
 			at := len(in.rows)
-			in.rows = store.Scan(c.Key, c.End, 0, in.rows)
+			rows, omitted := scanStore(store, &txnproto.Op{Key: c.Key, End: c.End, SQL: c.SQL}, in.rows)
+			in.rows, in.omitted = rows, append(in.omitted, omitted...)
 			p.ranges += len(in.rows) - at
+			r.h.c.purges.omitted = r.h.c.purges.omitted || omitted != nil
 		case !c.InRange:
 			in.rows = append(in.rows, store.Get(c.Key))
 		}
@@ -247,7 +249,7 @@ func (r *runner) runIfReady(in *input, p *inputPart) {
 	if !in.ran {
 		slices.SortFunc(in.rows, func(a, b txnproto.Row) int { return cmp.Compare(a.Key, b.Key) })
 		in.rows = slices.CompactFunc(in.rows, func(a, b txnproto.Row) bool { return a.Key == b.Key })
-		in.ran, in.result = true, r.h.c.clients.Run(&in.info, in.rows, in.refused)
+		in.ran, in.result = true, r.h.c.clients.Run(&in.info, append(in.rows, in.omitted...), in.refused)
 	}
 	if d := in.result.Pause; d > 0 {
 		m.Parts[wire.PartThink] += d

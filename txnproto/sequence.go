@@ -55,6 +55,8 @@ type Claim struct {
 	Rows      int32 // of a range: how many rows the reconnaissance found in it
 	Exclusive bool
 	InRange   bool // the row comes with a range that is claimed as well
+	// SQL is OmitPurged if the scan of a range has that flag.
+	SQL SQLFlags
 }
 
 // Ranged reports whether c claims a range.
@@ -84,7 +86,7 @@ func Claims(dst []Claim, declared []Op, at Sharding) []Claim {
 		case Scan:
 			for sh := ShardID(0); int(sh) < at.Shards(); sh++ {
 				if op.Key < op.End && at.Covers(sh, op.Key, op.End) {
-					d = append(d, Claim{Key: op.Key, End: op.End, Shard: sh})
+					d = append(d, Claim{Key: op.Key, End: op.End, Shard: sh, SQL: op.SQL & OmitPurged})
 				}
 			}
 		case RollbackTo: // asks for nothing

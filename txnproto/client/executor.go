@@ -2,13 +2,15 @@ package client
 
 import (
 	"fmt"
+	"slices"
+	"sort"
 
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// Run executes an attempt's program on the rows that its shards have read, sorted by key. An
-// operation outside the attempt's claims aborts it, at every shard alike: the rows have changed
+// Run executes an attempt's program on the rows that its shards have read, sorted by key and
+// followed by any Purged placeholders. An operation outside the attempt's claims aborts it, at every shard alike: the rows have changed
 // since the reconnaissance.
 func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran {
 	s := c.sessions[tx.Client]
@@ -18,6 +20,11 @@ func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire
 	if refused {
 		return wire.Ran{Outcome: txnproto.Aborted, Reason: txnproto.Reconnaissance}
 	}
+	n := len(rows)
+	for n > 0 && rows[n-1].Purged {
+		n--
+	}
+	rows, s.executor.purged = rows[:n], rows[n:]
 	s.cache.load(rows)
 	ran := s.executor.runProgram()
 	s.cache.load(nil)
@@ -34,6 +41,7 @@ func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire
 type deterministicExecutor struct {
 	s                   *session
 	batchRows, scanRows []txnproto.Row // reused for results
+	purged              []txnproto.Row // placeholders of what the shards have omitted from the claimed ranges
 }
 
 // runProgram runs the program from start to end.
@@ -105,7 +113,9 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 	at, found := s.cache.search(op.Key)
 	if !found { // a gap in a range
 		s.attempt.countOps(1)
-		s.reads.add(op.Key, 0)
+		if !slices.ContainsFunc(e.purged, func(run txnproto.Row) bool { return run.Key <= op.Key && op.Key < txnproto.Key(run.Value) }) {
+			s.reads.add(op.Key, 0)
+		}
 		return s.c.result(txnproto.Result{Row: txnproto.Row{Key: op.Key}}), txnproto.NoReason
 	}
 	return s.cache.apply(op, at)
@@ -157,6 +167,13 @@ func (e *deterministicExecutor) recordScan(op *txnproto.Op, end txnproto.Key) {
 		for _, r := range e.scanRows {
 			if cluster.ShardOf(r.Key) == shard {
 				rows = append(rows, r)
+			}
+		}
+		for _, run := range e.purged {
+			if cluster.ShardOf(run.Key) == shard && run.Key < end && op.Key < txnproto.Key(run.Value) {
+				run.Value = txnproto.Value(min(txnproto.Key(run.Value), end))
+				at := sort.Search(len(rows), func(i int) bool { return rows[i].Key >= run.Key })
+				rows = slices.Insert(rows, at, run)
 			}
 		}
 		e.s.reads.noteScan(op, &txnproto.Op{End: end}, shard, rows)

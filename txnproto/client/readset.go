@@ -52,13 +52,13 @@ func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows [
 		switch r := &rows[i]; {
 		case r.Purged:
 			scan.Hi = max(scan.Lo, r.Key)
-			scan = rs.addScan(txnproto.Key(r.Value), shard)
+			scan = rs.addScan(max(scan.Lo, txnproto.Key(r.Value)), shard)
 		case r.Own || r.Dirty:
 			if rs.dirty = rs.dirty || r.Dirty; r.Key >= scan.Lo {
 				scan.Hi = r.Key
 				scan = rs.addScan(r.Key+1, shard)
 			}
-		case r.Version != 0 && r.Key < scan.Lo: // an exposed write among purged rows
+		case r.Version != 0 && r.Key < scan.Lo: // among purged rows, such as an exposed write
 			rs.add(r.Key, r.Version)
 		case r.Version != 0:
 			scan.Seen = append(scan.Seen, ReadVersion{r.Key, r.Version})

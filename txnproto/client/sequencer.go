@@ -33,7 +33,7 @@ func (q *sequencerClient) start(declared []txnproto.Op) {
 func (q *sequencerClient) reconnoitre() {
 	for ; q.next < q.declared; q.next++ {
 		if c := &q.claims[q.next]; c.Ranged() {
-			q.s.attempt.issue(phaseReconnaissance, c.Shard, &txnproto.Op{Kind: txnproto.Reconnoitre, Key: c.Key, End: c.End})
+			q.s.attempt.issue(phaseReconnaissance, c.Shard, &txnproto.Op{Kind: txnproto.Reconnoitre, Key: c.Key, End: c.End, SQL: c.SQL})
 			return
 		}
 	}
