@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/txnproto"
-	"interleave/txnproto/keymap"
 	"interleave/txnproto/wire"
 )
 
@@ -17,10 +16,10 @@ import (
 type dryRun struct {
 	s            *session
 	active, done bool
-	ops          []txnproto.Op  // the program's operations so far
-	writes       []txnproto.Row // oldest first
-	latest       keymap.Map     // key -> the number of writes up to its latest
-	scanRows     []txnproto.Row // of the shards that the current scan has visited
+	ops          []txnproto.Op        // the program's operations so far
+	writes       []txnproto.Row       // oldest first
+	latest       map[txnproto.Key]int // key -> the number of writes up to its latest
+	scanRows     []txnproto.Row       // of the shards that the current scan has visited
 }
 
 func (d *dryRun) reset() { d.active, d.done = false, false }
@@ -43,15 +42,13 @@ func (d *dryRun) finish() {
 
 // undoTo undoes all writes but the first n.
 func (d *dryRun) undoTo(n int) {
-	if n == len(d.writes) {
-		return
+	if d.latest == nil {
+		d.latest = map[txnproto.Key]int{}
 	}
-	for i := range d.writes {
-		d.latest.Delete(d.writes[i].Key)
-	}
+	clear(d.latest)
 	d.writes = d.writes[:n]
 	for i := range d.writes {
-		*d.latest.Ref(d.writes[i].Key) = int32(i + 1)
+		d.latest[d.writes[i].Key] = i + 1
 	}
 }
 
@@ -102,7 +99,7 @@ func (d *dryRun) completeRow(op *txnproto.Op, row txnproto.Row) {
 		result.Refused = txnproto.Constraint
 	case op.Kind.Writes():
 		d.writes = append(d.writes, afterWrite(op, row.Value))
-		*d.latest.Ref(op.Key) = int32(len(d.writes))
+		d.latest[op.Key] = len(d.writes)
 	}
 	d.s.attempt.complete(d.s.c.result(result))
 }
@@ -113,9 +110,9 @@ func (d *dryRun) continueScan(op *txnproto.Op, after txnproto.ShardID) {
 		d.read(op, shard, op.End)
 		return
 	}
-	d.scanRows = slices.DeleteFunc(d.scanRows, func(r txnproto.Row) bool { return d.latest.Get(r.Key) > 0 })
+	d.scanRows = slices.DeleteFunc(d.scanRows, func(r txnproto.Row) bool { return d.latest[r.Key] > 0 })
 	for i := range d.writes {
-		if k := d.writes[i].Key; k >= op.Key && k < op.End && int(d.latest.Get(k)) == i+1 {
+		if k := d.writes[i].Key; k >= op.Key && k < op.End && d.latest[k] == i+1 {
 			d.scanRows = append(d.scanRows, d.writes[i])
 		}
 	}
@@ -129,7 +126,7 @@ func (d *dryRun) continueScan(op *txnproto.Op, after txnproto.ShardID) {
 
 // lastWrite returns the program's latest write to key k.
 func (d *dryRun) lastWrite(k txnproto.Key) (txnproto.Row, bool) {
-	if n := d.latest.Get(k); n > 0 {
+	if n := d.latest[k]; n > 0 {
 		return d.writes[n-1], true
 	}
 	return txnproto.Row{}, false
