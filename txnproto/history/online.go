@@ -39,6 +39,10 @@ const (
 	// second-level cache; or after one for every bytesPerRoundItem of a smaller WindowBytes.
 	maxRoundItems     = 1 << 14
 	bytesPerRoundItem = 32
+	// Each round examines the retained records again. To make that a small part of its work, it
+	// waits for newPerKept times as many new ones, up to maxNewFactor times the usual number.
+	newPerKept   = 6
+	maxNewFactor = 16
 	// maxWaitCommits bounds what is retained for the sake of one old attempt, which may never commit.
 	maxWaitCommits = 1 << 18
 	// minIDWords sizes the sets of recent ids: they hold at least 64 times as many dense ids.
@@ -156,7 +160,7 @@ func (o *onlineChecker) advance() {
 		o.window, o.round, o.base, o.written = window{}, round{}, baseTable{}, nil
 	}
 	kept := o.window.size()
-	o.nextRound = kept + max(kept, o.roundItems)
+	o.nextRound = kept + max(o.roundItems, min(newPerKept*kept, maxNewFactor*o.roundItems), kept)
 	if o.largest = max(o.largest, size); o.largest > 4*o.nextRound {
 		o.window.shrink()
 		o.round, o.largest = round{}, 0

@@ -131,7 +131,7 @@ func TestOnlineWindowIsBounded(t *testing.T) {
 			r := NewRecorder(opt)
 			d.feed(r)
 			res, held := r.Check(), len(r.online.window.commits)
-			if !res.OK || !res.Exact || !res.Keeps(want) || held > 600 {
+			if !res.OK || !res.Exact || !res.Keeps(want) || held > d.txns/10 {
 				t.Errorf("%s on %d keys: %d transactions retained\n%v", d.control, keys, held, res)
 			}
 		}
@@ -236,7 +236,7 @@ func TestOnlineWaitsForPendingTransactions(t *testing.T) {
 			}
 		}
 		tc.last(r)
-		if res := r.Check(); !res.OK || !res.Exact || len(r.online.window.commits) > 200 {
+		if res := r.Check(); !res.OK || !res.Exact || len(r.online.window.commits) > n/4 {
 			t.Errorf("%s: %d transactions retained\n%v", name, len(r.online.window.commits), res)
 		}
 	}
