@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"sync"
 
 	"interleave/internal/memory"
@@ -21,8 +22,10 @@ type process struct {
 	waiting int  // runs on raft that wait; they go before others, or might wait for ever
 	percent int  // the garbage collector's, as it was before the others
 
-	ballast []byte // see ballastBytes
-	grown   bool   // growHeap was called
+	// ballast has the capacity ballastBytes. A Builder does not zero its memory, whereas make does
+	// if the allocation overlaps freed pages, which makes all of it resident.
+	ballast strings.Builder
+	grown   bool // growHeap was called
 }
 
 var shared = newProcess()
@@ -66,8 +69,8 @@ func (p *process) enter(ctx context.Context, raft bool) (leave func(), err error
 	if p.others == 0 {
 		p.percent = debug.SetGCPercent(gcPercent)
 	}
-	if p.ballast == nil {
-		p.ballast = make([]byte, ballastBytes)
+	if p.ballast.Cap() == 0 {
+		p.ballast.Grow(ballastBytes)
 		runtime.GC() // from now on the ballast counts, and what is free next stays with the process
 		p.growHeap()
 	}

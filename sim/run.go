@@ -141,7 +141,7 @@ func (r *run) wall(elapsed, check time.Duration) *reports.Wall {
 		EntriesPS:  float64(r.entries) / elapsed.Seconds(),
 		Events:     r.loop.Processed(),
 		CheckNS:    check.Nanoseconds(),
-		HeapBytes:  m.HeapSys - uint64(len(shared.ballast)),
+		HeapBytes:  m.HeapSys - uint64(shared.ballast.Cap()),
 	}
 }
 
