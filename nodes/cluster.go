@@ -118,6 +118,8 @@ type Cluster struct {
 
 	purges purgeLog
 
+	searchedUnlocked bool // see SearchedUnlocked
+
 	// See detection.go.
 	detecting, keepalives bool
 	drainedAt             event.Time       // when the messages that were in flight at its start have arrived

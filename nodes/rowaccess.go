@@ -123,6 +123,9 @@ func countExisting(rows []txnproto.Row) (n uint32) {
 func (x *executor) scan(b *branch, m *wire.Message) {
 	h := x.h
 	from := len(m.Result.Rows) // a continued scan already has rows
+	if m.Op.Newest && m.Op.SQL.Has(txnproto.Candidate) {
+		h.c.searchedUnlocked = true
+	}
 	all, omitted := scanStore(h.machine.store, &m.Op, m.Result.Rows)
 	rows := all[from:]
 	if h.exposer != nil {
@@ -143,6 +146,10 @@ func (x *executor) scan(b *branch, m *wire.Message) {
 	}
 	m.Result.Rows = append(all[:from], rows...)
 }
+
+// SearchedUnlocked reports whether a controller has let a search for SKIP LOCKED run without its
+// usual locks. Such a search is not in the history.
+func (c *Cluster) SearchedUnlocked() bool { return c.searchedUnlocked }
 
 // scanStore appends the committed rows of a scan, and returns the placeholders of those it omits.
 func scanStore(store *Store, op *txnproto.Op, rows []txnproto.Row) (_, omitted []txnproto.Row) {

@@ -80,12 +80,16 @@ func (r *run) replayFailed() bool { return r.retain > 0 && r.recorder.Undecided(
 func (r *run) isolation(h *history.Result) {
 	iso := &r.result.Isolation
 	iso.Found, iso.Exact, iso.Note, iso.Transactions = h.Found.String(), h.Exact, h.Note, uint64(h.Transactions)
+	note := func(text string) { iso.Note = strings.TrimPrefix(iso.Note+"; "+text, "; ") }
 	if r.cluster.InsertedAmongPurged() {
-		const note = "rows were inserted among long-deleted ones that scans with a limit omit, so the isolation check may miss a phantom there"
-		iso.Exact, iso.Note = false, strings.TrimPrefix(iso.Note+"; "+note, "; ")
+		iso.Exact = false
+		note("rows were inserted among long-deleted ones that scans with a limit omit, so the isolation check may miss a phantom there")
 	}
-	if n := r.spec.CheckWindow; n > 0 && iso.Exact && h.Note == "" {
-		iso.Note = fmt.Sprintf("the isolation check covered the whole history; --check-window %d only sets how much it retains", n)
+	if r.cluster.SearchedUnlocked() {
+		note("two-phase locking searches for SKIP LOCKED rows without locks, so the isolation check covers only the rows that it then locks")
+	}
+	if n := r.spec.CheckWindow; n > 0 && iso.Exact {
+		note(fmt.Sprintf("the isolation check covered the whole history; --check-window %d only sets how much it retains", n))
 	}
 	counts, more := map[history.Kind]int{}, map[history.Kind]bool{}
 	for _, c := range h.Counts {

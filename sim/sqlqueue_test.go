@@ -40,6 +40,9 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			for _, r := range jobQueue(t, c.index, c.script, "true", "protocol=2pl,postgres,innodb", "clients=4", "requests=300") {
+				if noted := strings.Contains(r.Isolation.Note, "SKIP LOCKED"); noted != strings.Contains(r.Command, "--protocol 2pl") {
+					t.Errorf("%s: note %q", r.Command, r.Isolation.Note)
+				}
 				if !r.Isolation.Exact {
 					t.Errorf("the check is not exact: %s", r.Isolation.Note)
 				}
