@@ -35,6 +35,7 @@ func TestPollingAJobQueueHasConstantCost(t *testing.T) {
 	for _, c := range []struct{ name, index, script string }{
 		{"primary key", "", claimJob("true", "id", "delete from jobs")},
 		{"descending", "", claimJob("true", "id desc", "delete from jobs")},
+		{"descending composite", "create index i on jobs (status, id);", claimJob(pending, "id desc", done)},
 		{"nullable column", "create index i on jobs (status, priority, id);", claimJob(pending, "priority, id", done)},
 		{"producer", "create index i on jobs (status, id);", "insert into jobs (status) values ('pending');\n" + claimJob(pending, "id", done)},
 	} {

@@ -3,11 +3,13 @@ package sql
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/pgplex/pgparser/nodes"
 
 	"interleave/internal/sqlgrammar"
+	"interleave/txnproto"
 )
 
 // addIndex adds an index, with entries for the rows that are there.
@@ -29,6 +31,30 @@ func (c *compiler) addIndex(t *table, x *index) {
 			c.db.stored.add("stored rows", entryBytes, 0)
 			s.set(entry, int64Word(k), true)
 		}
+	}
+}
+
+// rebuildIndex inserts a secondary index's entries again in sorted order. Rows that were loaded
+// in another order can exhaust its labels.
+func (d *Database) rebuildIndex(x *index) {
+	type indexed struct {
+		label
+		key txnproto.Key
+		row []Value
+	}
+	var all []indexed
+	for k, ok := d.rows.From(x.start()); ok && k < x.end(); k, ok = d.rows.From(k + 1) {
+		stored := d.rows.Get(txnproto.Key(d.rows.Get(k).Value))
+		row := slices.Clone(d.columnsOf(x.table, &stored))
+		values, _ := x.values(row)
+		all = append(all, indexed{label{tuple: x.folded(values)}, stored.Key, row})
+		d.rows.rows.Delete(k)
+	}
+	sort.SliceStable(all, func(i, j int) bool { return all[i].less(&all[j].label) })
+	x.labels, x.lastSeen = labels{}, 0
+	for i := range all {
+		entry, _ := x.entry(d, all[i].row, all[i].key)
+		d.rows.rows.Set(entry, int64Word(all[i].key))
 	}
 }
 

@@ -97,13 +97,18 @@ func (x *index) lowBits() int {
 }
 
 func (x *index) label(values []Value, s side) *label {
+	return x.labels.of(x.folded(values), s, 1<<(placeBits-x.lowBits()))
+}
+
+// folded returns values as the index compares them.
+func (x *index) folded(values []Value) []Value {
 	for i, at := range x.columns[:min(len(values), len(x.columns))] {
 		if x.table.columns[at].foldCase && values[i].kind == Text {
 			values = slices.Clone(values)
 			values[i] = x.fold.apply(values[i])
 		}
 	}
-	return x.labels.of(values, s, 1<<(placeBits-x.lowBits()))
+	return values
 }
 
 // span returns the keys that have one label or narrow value.

@@ -126,6 +126,23 @@ func TestLabelsLastForCommonInsertionOrders(t *testing.T) {
 	}
 }
 
+func TestScatteredLoadKeepsIndexOrder(t *testing.T) {
+	var d Database
+	mustExec(t, &d, `create table t (id int primary key, s text, n bigint); create index on t (s, n);
+		insert into t select g, 'new', g * 7919 % 10000 from generate_series(1, 10000) g`)
+	x := d.ranges[len(d.ranges)-1].index
+	if x.ordered() {
+		t.Fatal("the load does not exhaust the labels")
+	}
+	if err := d.FinishSchema(Postgres); err != nil || !x.ordered() {
+		t.Fatalf("ordered: %v, error %v", x.ordered(), err)
+	}
+	got := mustExec(t, &d, "select count(*), sum(n) from t where s = 'new' and n >= 5000")[0]
+	if got[0].n != 5000 || Postgres.Text(got[1]) != "37497500" {
+		t.Errorf("count and sum of 5000 to 9999: %v", got)
+	}
+}
+
 func TestLabelsLastBelowTheBoundOfAPoll(t *testing.T) {
 	var l labels
 	for i := range int64(20_000) {

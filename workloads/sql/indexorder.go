@@ -54,7 +54,7 @@ func (p *path) sortedBy(sort []sorting, at int) bool {
 
 // inOrder reports whether the rows of a query need no sort. That can end during a run, if an index
 // runs out of keys in the order of its values.
-func (q *query) inOrder() bool {
+func (q *query) inOrder(f *frame) bool {
 	if !q.sorted {
 		return false
 	}
@@ -63,5 +63,20 @@ func (q *query) inOrder() bool {
 	if !x.unique && len(x.table.short) > 0 && len(x.table.key.columns) > 0 && slices.ContainsFunc(q.sort, byRow) {
 		return false
 	}
-	return x.ordered()
+	if x.ordered() || q.steps[0].path.avoidsTies(f) {
+		return true
+	}
+	f.run.caveatIf(q.limit != nil, "index "+x.name+" no longer keeps all its keys in order, so ORDER BY … LIMIT "+
+		"reads and sorts its whole range; a real server does not, and is faster")
+	return false
+}
+
+// avoidsTies reports whether the path fixes the index's first column at a value whose entries are
+// still in order, as the pending jobs of a queue often are when the finished ones are not.
+func (p *path) avoidsTies(f *frame) bool {
+	if p.index.narrow || len(p.equal) == 0 || len(p.equal[0]) != 1 || !p.equal[0][0].certain {
+		return false
+	}
+	v, ok := p.fit(0, p.equal[0][0].eval(f))
+	return ok && !p.index.labels.mayTie(p.index.folded([]Value{v})[0])
 }

@@ -2,6 +2,7 @@ package sql
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 
 	"github.com/tidwall/btree"
@@ -17,6 +18,14 @@ type labels struct {
 	tree   *btree.BTreeG[*label]
 	hint   btree.PathHint
 	counts map[uint64]uint64 // of the entries that share a label, beyond the first
+	tied   []Value           // the first columns of those entries; beyond maxTied, the list is incomplete
+}
+
+const maxTied = 16
+
+// mayTie reports whether entries with that first column may share a label.
+func (l *labels) mayTie(first Value) bool {
+	return len(l.tied) > maxTied || slices.ContainsFunc(l.tied, func(v Value) bool { return compareNullsFirst(&v, &first) == 0 })
 }
 
 // label is the position of an entry's tuple, or of a bound.
@@ -178,6 +187,9 @@ func (l *labels) rank(a *label) {
 	}
 	if l.counts == nil {
 		l.counts = map[uint64]uint64{}
+	}
+	if !l.mayTie(a.tuple[0]) {
+		l.tied = append(l.tied, a.tuple[0])
 	}
 	l.counts[a.value]++
 	a.rank = l.counts[a.value]

@@ -146,6 +146,11 @@ func (d *Database) FinishSchema(dialect *Dialect) (err *Error) {
 	if dialect == InnoDB {
 		d.indexForeignKeys()
 	}
+	for _, r := range d.ranges {
+		if r.index != nil && len(r.index.labels.counts) > 0 {
+			d.rebuildIndex(r.index)
+		}
+	}
 	return nil
 }
 

@@ -91,7 +91,7 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 		return
 	}
 	if q.topN != nil {
-		q = r.planTopN(q)
+		q = r.planTopN(q, f)
 	}
 	if r.checkRead(q); r.Dialect.LocksRanges {
 		q = r.innodbPlan(q, f)
@@ -105,7 +105,7 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 	case q.grouped:
 		r.groups(q, f, func(f *frame) { out.keep(f) })
 		out.sort()
-	case len(q.sort) > 0 && (!q.inOrder() || r.scansSequentially()):
+	case len(q.sort) > 0 && (r.scansSequentially() || !q.inOrder(f)):
 		r.join(q, f, 0, func() bool {
 			out.keep(f)
 			return true

@@ -46,7 +46,7 @@ func (q *query) findTopN() {
 
 // planTopN returns q with the path of q.topN, if that can be used at present. InnoDB's locking reads
 // have their own plans.
-func (r *running) planTopN(q *query) *query {
+func (r *running) planTopN(q *query, f *frame) *query {
 	top := q.topN
 	if r.scansSequentially() || r.Dialect.LocksRanges && r.innodbLock(q, q.steps[0].part) != nil ||
 		top.columns&top.path.index.nulls != 0 || top.path.backward && !r.scansBackward() {
@@ -54,7 +54,7 @@ func (r *running) planTopN(q *query) *query {
 	}
 	planned := *q
 	planned.steps, planned.sorted, planned.needsIndexEnd = slices.Clone(q.steps), true, false
-	if planned.steps[0].path = top.path; !planned.inOrder() {
+	if planned.steps[0].path = top.path; !planned.inOrder(f) {
 		return q
 	}
 	return &planned
