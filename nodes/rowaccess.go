@@ -147,6 +147,10 @@ func (x *executor) scan(b *branch, m *wire.Message) {
 	m.Result.Rows = append(all[:from], rows...)
 }
 
+// UnlockedSearchNote is the caveat for a result if SearchedUnlocked is true.
+const UnlockedSearchNote = "two-phase locking searches for LIMIT … SKIP LOCKED rows without locks, " +
+	"so the isolation check covers only the rows that it then locks"
+
 // SearchedUnlocked reports whether a controller has let a search for SKIP LOCKED run without its
 // usual locks. Such a search is not in the history.
 func (c *Cluster) SearchedUnlocked() bool { return c.searchedUnlocked }

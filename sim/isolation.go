@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/recording"
 	"interleave/txnproto"
@@ -86,7 +87,7 @@ func (r *run) isolation(h *history.Result) {
 		note("rows were inserted among long-deleted ones that scans with a limit omit, so the isolation check may miss a phantom there")
 	}
 	if r.cluster.SearchedUnlocked() {
-		note("two-phase locking searches for SKIP LOCKED rows without locks, so the isolation check covers only the rows that it then locks")
+		note(nodes.UnlockedSearchNote)
 	}
 	if n := r.spec.CheckWindow; n > 0 && iso.Exact {
 		note(fmt.Sprintf("the isolation check covered the whole history; --check-window %d only sets how much it retains", n))

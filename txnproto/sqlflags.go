@@ -36,7 +36,7 @@ const (
 	DirtyPages
 	// Dirty is set by a controller that lets a read, from SQL or not, see uncommitted writes.
 	Dirty
-	// Candidate says that a read only finds rows for SKIP LOCKED, which will lock and recheck those
+	// Candidate says that a read only finds rows for LIMIT with SKIP LOCKED, which will lock and recheck those
 	// that it returns. A controller that would lock them grants the read without, and sets Op.Newest.
 	Candidate
 	// Backward says that the last Op.Value rows of a scan will do. A shard that omits the keys before

@@ -28,6 +28,7 @@ func TestNotesWhereServersDiffer(t *testing.T) {
 			"postgres", "A: select id from t where n in (select n from t for update) limit 1", "outer LIMIT",
 			"A: select id from t where n in (select n from t) limit 1",
 		},
+		{"2pl", "A: select n from t limit 1 for update skip locked", "without locks", "A: select n from t for update skip locked"},
 		{"postgres", serializable + "select max(id) from t", "one end of the index", "A: select max(id) from t"},
 	} {
 		if got := outcomeOf(t, c.protocol, c.noted); !strings.Contains(got, c.note) {
@@ -36,5 +37,15 @@ func TestNotesWhereServersDiffer(t *testing.T) {
 		if got := outcomeOf(t, c.protocol, c.plain); !strings.HasPrefix(got, "[") || strings.Contains(got, c.note) {
 			t.Errorf("%s: got %q, want success without %q", c.plain, got, c.note)
 		}
+	}
+}
+
+// No serial order lets both transactions find the range empty, so one must not insert into it.
+func TestSkipLockedProtectsAnEmptyRangeUnder2PL(t *testing.T) {
+	const poll = "begin; select id from t where id > 100 limit 1 for update skip locked\n"
+	script := "A: " + poll + "B: " + poll + "A: insert into t values (101, 0)\nB: insert into t values (102, 0)\n" +
+		"A: commit\nB: commit\nA: select count(*) from t where id > 100"
+	if got := outcomeOf(t, "2pl", script); got != "[[1]] " {
+		t.Errorf("got %q, want one row and no note", got)
 	}
 }

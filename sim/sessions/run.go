@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/sqltext"
+	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/recording"
 	"interleave/sim/rng"
@@ -313,6 +314,9 @@ func (r *run) end() error {
 	}
 	r.out.AccessPaths, r.out.PlanCaveat = r.db.AccessPaths(), r.db.PlanCaveat()
 	r.out.Notes = append(r.out.Notes, r.db.RuntimeCaveats()...)
+	if r.Cluster.SearchedUnlocked() {
+		r.out.Notes = append(r.out.Notes, nodes.UnlockedSearchNote)
+	}
 	res := r.recorder.Check()
 	r.out.Found, r.out.Kept = res.Found.String(), res.OK
 	if r.recorder.DirtyReaders() > 0 {

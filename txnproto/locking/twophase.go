@@ -260,7 +260,7 @@ func (c *twoPhase) advance(o owner) bool {
 	if op.Named != txnproto.NotNamed {
 		return c.lockNamed(o, op)
 	}
-	if op.SQL.Has(txnproto.Candidate) && c.config.granularity != granularityTable {
+	if op.SQL.Has(txnproto.Candidate) && c.config.granularity != granularityTable && c.findsCandidates(op) {
 		op.Newest = true // shared locks would make all other workers skip these rows
 		return true
 	}
@@ -280,6 +280,16 @@ func (c *twoPhase) advance(o owner) bool {
 	default:
 		panic("locking: unknown operation")
 	}
+}
+
+// findsCandidates reports whether op reads a committed row. A scan of an empty range has no rows to
+// hide from other workers, and needs its gap lock against phantoms.
+func (c *twoPhase) findsCandidates(op *txnproto.Op) bool {
+	if op.Kind != txnproto.Scan {
+		return c.present(op.Key)
+	}
+	first, ok := c.storedNext(op.Key)
+	return ok && first < op.End
 }
 
 // lock asks for l at k. When it is not granted it reports what mustWait does.

@@ -346,7 +346,7 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(ro
 	locked := lock != nil && path.exact() && !(r.Dialect.ReadsFirst && len(s.filters) > len(path.equal))
 	var flags txnproto.SQLFlags
 	if !locked {
-		if lock != nil && lock.wait == txnproto.WaitSkip {
+		if lock != nil && lock.wait == txnproto.WaitSkip && q.limit != nil {
 			flags = txnproto.Candidate
 		}
 		lock = nil
