@@ -76,7 +76,8 @@ func (c *Cluster) serveRowOp(index uint64) {
 	x := &h.executor
 	x.adopt(b, m)
 	v := h.ctl.Access(&b.tx, &m.Op)
-	if !v.IsGranted() || m.Op.Kind == txnproto.Insert { // which may violate a constraint
+	// An insert may violate a constraint, and the controller may have asked for a dirty read.
+	if !v.IsGranted() || m.Op.Kind == txnproto.Insert || m.Op.SQL.Has(txnproto.Dirty) {
 		x.onAccess(b, m, v)
 		h.effects.drain()
 		return

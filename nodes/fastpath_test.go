@@ -27,6 +27,7 @@ type observed struct {
 	Attempts        []client.AttemptRecord
 	Requests        []client.RequestRecord
 	Reads           []client.ReadVersion
+	WeakerLevel     [][2]bool
 	Puts            []txnproto.Put
 	Net             netsim.Stats
 	Control         txnproto.ControlStats
@@ -36,7 +37,11 @@ type observed struct {
 
 func (o *observed) AttemptEnded(a *client.AttemptRecord) { o.Attempts = append(o.Attempts, *a) }
 func (o *observed) RequestEnded(r *client.RequestRecord) { o.Requests = append(o.Requests, *r) }
-func (o *observed) Committed(c *client.CommitRecord)     { o.Reads = append(o.Reads, c.Reads...) }
+
+func (o *observed) Committed(c *client.CommitRecord) {
+	o.Reads = append(o.Reads, c.Reads...)
+	o.WeakerLevel = append(o.WeakerLevel, [2]bool{c.DirtyReads, c.LeftSnapshot})
+}
 
 func (o *observed) Installed(_ txnproto.ShardID, _ uint64, _ txnproto.TxnID, puts []txnproto.Put) {
 	o.Puts = append(o.Puts, puts...)
@@ -48,7 +53,7 @@ func (o *observed) TakenBack(s txnproto.ShardID, txn txnproto.TxnID, puts []txnp
 
 // observe runs contended YCSB with every kind of operation. Failure detection begins two thirds in,
 // while operations of the fast path are in flight.
-func observe(t *testing.T, p *txnproto.Protocol, atNodes, fast bool) *observed {
+func observe(t *testing.T, p *txnproto.Protocol, params map[string]string, atNodes, fast bool) *observed {
 	t.Helper()
 	const clients = 8
 	workload, err := workloads.New("ycsb", map[string]string{
@@ -59,7 +64,7 @@ func observe(t *testing.T, p *txnproto.Protocol, atNodes, fast bool) *observed {
 		t.Fatal(err)
 	}
 	o := &observed{}
-	s := setup{protocol: p, workload: workload, clients: client.Config{Clients: clients, AtNodes: atNodes, Observer: o, Recorder: o}}
+	s := setup{protocol: p, params: params, workload: workload, clients: client.Config{Clients: clients, AtNodes: atNodes, Observer: o, Recorder: o}}
 	if !fast {
 		s.clients.Watcher = idleWatcher{}
 	}
@@ -78,18 +83,30 @@ func observe(t *testing.T, p *txnproto.Protocol, atNodes, fast bool) *observed {
 	return o
 }
 
+func comparePaths(t *testing.T, p *txnproto.Protocol, params map[string]string, atNodes bool) {
+	t.Helper()
+	general, fast := observe(t, p, params, atNodes, false), observe(t, p, params, atNodes, true)
+	if len(general.Puts) == 0 && params == nil {
+		t.Fatalf("at nodes %v: nothing was written", atNodes)
+	}
+	want, got := reflect.ValueOf(*general), reflect.ValueOf(*fast)
+	for i := range want.NumField() {
+		if !reflect.DeepEqual(got.Field(i).Interface(), want.Field(i).Interface()) {
+			t.Errorf("%v, at nodes %v: %s differ on the fast path", params, atNodes, want.Type().Field(i).Name)
+		}
+	}
+}
+
+// It covers every protocol with its defaults, and with each other choice of each parameter.
 func TestFastPathChangesNothing(t *testing.T) {
 	for _, p := range txnproto.Protocols() {
 		t.Run(p.Name, func(t *testing.T) {
-			for _, atNodes := range []bool{false, true} {
-				general, fast := observe(t, p, atNodes, false), observe(t, p, atNodes, true)
-				if len(general.Puts) == 0 {
-					t.Fatalf("at nodes %v: nothing was written", atNodes)
-				}
-				want, got := reflect.ValueOf(*general), reflect.ValueOf(*fast)
-				for i := range want.NumField() {
-					if !reflect.DeepEqual(got.Field(i).Interface(), want.Field(i).Interface()) {
-						t.Errorf("at nodes %v: %s differ on the fast path", atNodes, want.Type().Field(i).Name)
+			comparePaths(t, p, nil, false)
+			comparePaths(t, p, nil, true)
+			for _, param := range p.Params {
+				for _, choice := range param.Choices {
+					if choice != param.Default {
+						comparePaths(t, p, map[string]string{param.Name: choice}, false)
 					}
 				}
 			}

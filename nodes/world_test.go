@@ -44,6 +44,7 @@ type setup struct {
 	audits   uint64 // one request in this many is an audit
 	scripted bool
 	protocol *txnproto.Protocol
+	params   map[string]string
 	workload txnproto.Workload
 	clients  client.Config
 	sync     rng.Dist
@@ -82,7 +83,7 @@ func newWorld(tb testing.TB, s setup) *world {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	params, err := txnproto.NewParams(s.protocol.Name, s.protocol.Params, nil)
+	params, err := txnproto.NewParams(s.protocol.Name, s.protocol.Params, s.params)
 	if err != nil {
 		tb.Fatal(err)
 	}

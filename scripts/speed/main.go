@@ -37,6 +37,10 @@ func main() {
 	flag.BoolVar(&opt.pgo, "pgo", true, "build with profile-guided optimization")
 	flag.DurationVar(&opt.timeout, "timeout", time.Minute, "stop a run of a scaling benchmark after this time")
 	profile := flag.Bool("profile", false, "rewrite "+releaseProfile+" instead of comparing")
+	flag.Usage = func() {
+		fmt.Fprintln(flag.CommandLine.Output(), "usage: go run ./scripts/speed [flags] BASELINE-COMMIT")
+		flag.PrintDefaults()
+	}
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
