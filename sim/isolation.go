@@ -15,8 +15,8 @@ const (
 	// historyBytesPerRequest converts --check-window to bytes of recorded history: the size of a
 	// request of ten operations.
 	historyBytesPerRequest = 100
-	// Finding the oldest attempt is skipped for one round of the check per this many clients.
-	clientsPerRound = 1 << 14
+	// The search for the oldest attempt visits every client, but at most this many per commit.
+	clientsPerCommit = 16
 )
 
 // newRecorder returns the recorder of the run's history.
@@ -40,10 +40,10 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 // oldestBegin returns history.Online.OldestBegin. An earlier answer remains a lower bound.
 func (r *run) oldestBegin() func() history.Time {
 	var oldest history.Time
-	skip := 0
+	due := 0
 	return func() history.Time {
-		if skip--; skip < 0 {
-			oldest, skip = history.Time(r.clients.OldestAttempt()), r.spec.Clients/clientsPerRound
+		if commits := r.recorder.Commits(); commits >= due {
+			oldest, due = history.Time(r.clients.OldestAttempt()), commits+r.spec.Clients/clientsPerCommit
 		}
 		return oldest
 	}

@@ -14,8 +14,14 @@ type baseTable struct {
 	byBits [65]int // the number of keys of each bit length
 }
 
-// maxSlotsPerKey bounds the array's length per key stored in it.
-const maxSlotsPerKey = 16
+// denseEnough reports whether an array of 2^width slots is worth its memory for that many keys. At
+// four slots per key it takes about as much as the hash table; up to 16 MB, speed matters more.
+func denseEnough(width, keys int) bool {
+	if width <= 21 {
+		return 1<<width/16 <= keys
+	}
+	return width < bits.UintSize-1 && 1<<width/4 <= keys
+}
 
 func (t *baseTable) get(k Key) uint64 {
 	if uint64(k) < uint64(len(t.dense)) {
@@ -47,11 +53,11 @@ func (t *baseTable) set(k Key, old, ver uint64) {
 	}
 }
 
-// growDense extends the array as far as maxSlotsPerKey allows.
+// growDense extends the array as far as it stays dense enough.
 func (t *baseTable) growDense() {
 	size, keys, inside := 0, 0, 0
 	for b, n := range t.byBits {
-		if keys += n; n > 0 && b < bits.UintSize-1 && 1<<b/maxSlotsPerKey <= keys {
+		if keys += n; n > 0 && denseEnough(b, keys) {
 			size, inside = 1<<b, keys
 		}
 	}

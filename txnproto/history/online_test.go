@@ -327,3 +327,26 @@ func TestOnlineChecksOwnLevelsAfterCountingStops(t *testing.T) {
 		}
 	}
 }
+
+func TestBaseTableAgreesWithMap(t *testing.T) {
+	g := rand.New(rand.NewPCG(1, 9))
+	var table baseTable
+	want := map[Key]uint64{}
+	for ver := uint64(1); ver <= 20_000; ver++ {
+		k := Key(g.Uint64() >> (48 * g.IntN(2))) // half of them below 2^16
+		table.set(k, table.get(k), ver)
+		want[k] = ver
+	}
+	if len(table.dense) == 0 || table.sparse.n == 0 {
+		t.Errorf("%d dense slots and %d hashed keys, want both", len(table.dense), table.sparse.n)
+	}
+	table.eachKey(func(k Key) {
+		if table.get(k) != want[k] {
+			t.Fatalf("key %d: got %d, want %d", k, table.get(k), want[k])
+		}
+		delete(want, k)
+	})
+	if len(want) > 0 {
+		t.Errorf("%d keys are lost", len(want))
+	}
+}
