@@ -221,15 +221,13 @@ func (c *columns) loadTxns(f *found) {
 	}
 }
 
-// abort marks a transaction as aborted and returns its node.
-func (c *columns) abort(t TxnID, f *found) uint32 {
-	n := c.other(t)
-	if n < c.nCommit {
+// abort marks a transaction as aborted.
+func (c *columns) abort(t TxnID, f *found) {
+	if n := c.other(t); n < c.nCommit {
 		f.committedAndAborted(t)
 	} else {
 		c.aborted[n-c.nCommit] = true
 	}
-	return n
 }
 
 func (c *columns) countReads(cur *cursor, h *commitHead) {

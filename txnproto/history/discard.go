@@ -10,15 +10,15 @@ func (o *onlineChecker) discard(r *round) {
 		return
 	}
 	cutoff := o.cutoff(r)
-	if r.hold(cutoff); o.late != "" {
+	if r.hold(cutoff); o.undecided != "" {
 		return
 	}
 	g := r.graph()
 	keep := make([]bool, len(r.ids))
-	if o.concerns == nil && !o.countCycles(g, keep) {
-		o.concerns = concernsOf(o.opt)
+	if o.acyclic == nil && !o.countCycles(g, keep) {
+		o.acyclic = levelSubgraphs(o.opt)
 	}
-	if o.concerns != nil {
+	if o.acyclic != nil {
 		clear(keep)
 		o.findBrokenLevels(g, keep)
 	}
@@ -101,7 +101,7 @@ func (r *round) hold(cutoff int) {
 // It returns false if counting should stop: a count has reached its bound, or overlapping cycles
 // form one component that would be retained for ever.
 func (o *onlineChecker) countCycles(g *roundGraph, keep []bool) bool {
-	r, all := g.r, concern{kinds: allEdges, realTime: true}
+	r, all := g.r, subgraph{kinds: allEdges, realTime: true}
 	g.reach(all, r.held, keep)
 	if !g.cyclic(all, r.held) {
 		return true
@@ -119,20 +119,20 @@ func (o *onlineChecker) countCycles(g *roundGraph, keep []bool) bool {
 	return true
 }
 
-// findBrokenLevels reports the concerns that have become cyclic and drops them. It keeps what a
+// findBrokenLevels reports the subgraphs that have become cyclic and drops them. It keeps what a
 // held transaction reaches within one of the others.
 func (o *onlineChecker) findBrokenLevels(g *roundGraph, keep []bool) {
-	r, before := g.r, len(o.concerns)
-	o.concerns = slices.DeleteFunc(o.concerns, func(c concern) bool { return g.cyclic(c, r.held) })
-	if len(o.concerns) < before {
+	r, before := g.r, len(o.acyclic)
+	o.acyclic = slices.DeleteFunc(o.acyclic, func(c subgraph) bool { return g.cyclic(c, r.held) })
+	if len(o.acyclic) < before {
 		r.judgeWithout(r.held)
 	}
 	o.stopped = o.found.broken == everyLevel && !o.leveled
-	for _, c := range o.concerns {
+	for _, c := range o.acyclic {
 		g.reach(c, r.held, keep)
 	}
 	// The versions of a key must be discarded in order.
-	g.reach(concern{kinds: onlyWW}, keep, keep)
+	g.reach(subgraph{kinds: onlyWW}, keep, keep)
 }
 
 // judgeWithout reports the cycles that have none of the nodes in omit.

@@ -76,10 +76,10 @@ type onlineChecker struct {
 	settledBegin Time // the latest Begin of a settled transaction
 	anySettled   bool
 
-	// concerns are the graphs that are still acyclic; nil while all cycles are counted.
-	concerns []concern
-	stopped  bool   // every level is broken, so records are ignored
-	late     string // why the check is undecided; empty if it is not
+	// acyclic holds the subgraphs that have no cycle yet; nil while all cycles are counted.
+	acyclic   []subgraph
+	stopped   bool   // every level is broken, so records are ignored
+	undecided string // why the check is undecided; empty if it is not
 }
 
 func newOnlineChecker(opt *Options, online Online, f *found) *onlineChecker {
@@ -96,12 +96,12 @@ func newOnlineChecker(opt *Options, online Online, f *found) *onlineChecker {
 
 // giveUp ends the check as undecided, because of a record of txn.
 func (o *onlineChecker) giveUp(txn TxnID, what string) {
-	if o.late == "" {
-		o.late = fmt.Sprintf("%s %s", o.found.txn(txn), what)
+	if o.undecided == "" {
+		o.undecided = fmt.Sprintf("%s %s", o.found.txn(txn), what)
 	}
 }
 
-func (o *onlineChecker) checking() bool { return !o.stopped && o.late == "" }
+func (o *onlineChecker) checking() bool { return !o.stopped && o.undecided == "" }
 
 // Commit implements Sink.
 func (o *onlineChecker) Commit(c *Commit) {
@@ -152,7 +152,7 @@ func (o *onlineChecker) advance() {
 	}
 	size := o.window.size()
 	r := o.load(o.found, scope{partial: true})
-	if o.late == "" {
+	if o.undecided == "" {
 		o.discard(r)
 		r.blameAll(o.found)
 	}
@@ -170,13 +170,13 @@ func (o *onlineChecker) advance() {
 // check adds the anomalies of the retained transactions to f. It discards nothing.
 func (o *onlineChecker) check(f *found, cut bool) {
 	if o.checking() {
-		if r := o.load(f, scope{cut: cut}); o.late == "" {
+		if r := o.load(f, scope{cut: cut}); o.undecided == "" {
 			r.judgeCycles(f)
 			r.blameAll(f)
 		}
 	}
 	for k := range numKinds {
 		isCycle := k != Inconsistent && k != G1a && k != G1b
-		f.more[k] = f.more[k] || !o.checking() || o.concerns != nil && isCycle
+		f.more[k] = f.more[k] || !o.checking() || o.acyclic != nil && isCycle
 	}
 }

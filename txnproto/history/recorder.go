@@ -228,7 +228,7 @@ func (r *Recorder) Bytes() int64 { return r.bytes }
 func (r *Recorder) Commits() int { return r.commits }
 
 // Undecided reports whether the result of Check will be Undecided, whatever is recorded next.
-func (r *Recorder) Undecided() bool { return r.online != nil && r.online.late != "" }
+func (r *Recorder) Undecided() bool { return r.online != nil && r.online.undecided != "" }
 
 // Check judges what has been recorded. The recording stays, and may go on.
 func (r *Recorder) Check() *Result {
@@ -249,7 +249,7 @@ func (r *Recorder) Check() *Result {
 	res.Exact = r.windows == 0 && !res.Undecided
 	res.Windows = r.windows + 1
 	if res.Undecided {
-		res.note(fmt.Sprintf("the check stopped after %d transactions: %s", r.online.commits, r.online.late))
+		res.note(fmt.Sprintf("the check stopped after %d transactions: %s", r.online.commits, r.online.undecided))
 	}
 	if r.windows > 0 {
 		res.note(fmt.Sprintf("checked in %d windows of about %d transactions, overlapping by about %d; "+

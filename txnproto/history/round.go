@@ -54,7 +54,7 @@ func (o *onlineChecker) load(f *found, sc scope) *round {
 	r.o, r.opt, r.scope, r.source, r.among = o, o.opt, sc, r, nil
 	r.loadNodes(f)
 	r.numberKeys()
-	if r.placeWrites(); o.late != "" {
+	if r.placeWrites(); o.undecided != "" {
 		return r
 	}
 	r.orderChains(f)
@@ -180,7 +180,8 @@ func (r *round) countWrites(f *found) {
 	r.pending, r.held = zeroed(r.pending, len(r.ids)), zeroed(r.held, len(r.ids))
 	for n, m := range r.missing {
 		r.pending[n] = m > 0
-		if m < 0 && m > unknownWrites/2 && !r.cut || m > 0 && !r.partial && !r.cut {
+		extra, lost := m < 0 && m > unknownWrites/2, m > 0 && !r.partial
+		if (extra || lost) && !r.cut {
 			f.wrongWriteCount(r.ids[n], m)
 		}
 	}

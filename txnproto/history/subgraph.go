@@ -2,35 +2,35 @@ package history
 
 import "slices"
 
-// concern is a subgraph whose cycles an online check must not miss.
-type concern struct {
+// subgraph selects the edges of a graph whose cycles an online check must not miss.
+type subgraph struct {
 	kinds    kindSet
 	layered  bool
 	realTime bool                                  // with real-time edges
 	counts   func(from, to Level, k EdgeKind) bool // the edges that belong to it; nil: all
 }
 
-// concernsOf returns the subgraphs that decide which isolation levels a history satisfies.
-func concernsOf(opt *Options) []concern {
-	var all []concern
+// levelSubgraphs returns the subgraphs that decide which isolation levels a history satisfies.
+func levelSubgraphs(opt *Options) []subgraph {
+	var all []subgraph
 	for _, h := range hunts {
-		all = append(all, concern{kinds: h.kinds, layered: h.layered})
+		all = append(all, subgraph{kinds: h.kinds, layered: h.layered})
 	}
 	if opt.RealTime {
-		all = append(all, concern{kinds: allEdges, realTime: true})
+		all = append(all, subgraph{kinds: allEdges, realTime: true})
 	}
 	if opt.OneLevel {
 		return all
 	}
 	for _, r := range rules {
 		for _, h := range r.hunts {
-			all = append(all, concern{kinds: h.kinds, layered: h.layered, counts: r.counts})
+			all = append(all, subgraph{kinds: h.kinds, layered: h.layered, counts: r.counts})
 		}
 	}
 	bothStrict := func(from, to Level, _ EdgeKind) bool {
 		return from == StrictSerializable && to == StrictSerializable
 	}
-	return append(all, concern{kinds: allEdges, realTime: true, counts: bothStrict})
+	return append(all, subgraph{kinds: allEdges, realTime: true, counts: bothStrict})
 }
 
 // roundGraph is the serialization graph of a round. Where real time may matter, its nodes are in
@@ -65,8 +65,8 @@ func (r *round) graph() *roundGraph {
 	return g
 }
 
-// view returns the subgraph of a concern; without the edges of the nodes in omit, if not nil.
-func (g *roundGraph) view(c concern, omit []bool) *view {
+// view returns the edges that c selects; without the edges of the nodes in omit, if not nil.
+func (g *roundGraph) view(c subgraph, omit []bool) *view {
 	v := &view{graph: g.graph, kinds: c.kinds, layered: c.layered}
 	if c.counts != nil || omit != nil {
 		v.graph = g.only(func(from, to uint32, k EdgeKind) bool {
@@ -86,15 +86,15 @@ func (g *roundGraph) level(node uint32) Level {
 	return g.r.levels[node]
 }
 
-// cyclic reports whether a concern has a cycle without the nodes in omit.
-func (g *roundGraph) cyclic(c concern, omit []bool) bool {
+// cyclic reports whether a subgraph has a cycle without the nodes in omit.
+func (g *roundGraph) cyclic(c subgraph, omit []bool) bool {
 	_, cyclic := g.view(c, omit).components()
 	return cyclic
 }
 
-// reach sets the elements of reached for the nodes that a concern's edges lead to from those in
+// reach sets the elements of reached for the nodes that a subgraph's edges lead to from those in
 // roots, and for the roots. Both are indexed by node of the history.
-func (g *roundGraph) reach(c concern, roots, reached []bool) {
+func (g *roundGraph) reach(c subgraph, roots, reached []bool) {
 	v := g.view(c, nil)
 	seen := make([]bool, v.size())
 	var stack []uint32
