@@ -46,12 +46,12 @@ type WriteRule uint8
 const (
 	// WritesImmediate, the default, does not support buffered writes.
 	WritesImmediate WriteRule = iota
-	// WritesDeferrable allows buffered writes, although Access may block or abort them. A prepared
-	// branch can then belong to a transaction that waits at another shard (Txn.Buffered), so it is safe
-	// only if waits for such a branch cannot cause an undetected deadlock. Wait-die and timestamp
-	// ordering meet that condition. A deadlock detector must see these waits, and wound-wait needs
-	// [Wounder]. DropReadOnly is ignored in such a run, because a prepared transaction may not have
-	// reached its lock point.
+	// WritesDeferrable allows buffered writes, although Access may block or abort them. Each shard gets
+	// its writes just before Prepare, so one branch can be prepared while another still waits for a write
+	// (Txn.Buffered). That is safe only if waits for a prepared branch cannot cause an undetected
+	// deadlock. Wait-die and timestamp ordering meet that condition. A deadlock detector must see these
+	// waits, and wound-wait needs [Wounder]. DropReadOnly is ignored in such a run, because a prepared
+	// transaction may not have reached its lock point.
 	WritesDeferrable
 	// WritesAtPrepare allows buffered writes. It is safe if Access grants every Write and Delete without
 	// looking at it. The round trip of an immediate write is then pure overhead.

@@ -29,7 +29,7 @@ type sequencer struct {
 	incarnation uint64 // identifies this leader; higher than that of any earlier one
 
 	open      txnproto.Batch // the batch being collected
-	openEpoch uint64         // its epoch, if it is not empty
+	openEpoch uint64         // the epoch of open; valid only while open has transactions
 	callers   []caller       // by Txn.Slot
 
 	lastInUse  uint64 // the last epoch that any sequencer has announced; this one must close all up to it
@@ -125,7 +125,8 @@ func (s *sequencer) markInUse(epoch uint64) {
 	s.host.After(end.Sub(s.host.Now()), 0)
 }
 
-// endEpoch closes the epochs that have ended, and sets the timer again if a later one is in use.
+// endEpoch closes the epochs that have ended, and sets the timer again if any sequencer has announced
+// a later epoch.
 func (s *sequencer) endEpoch() {
 	s.timerSet = false
 	s.closeThrough(s.currentEpoch() - 1)
@@ -217,7 +218,7 @@ func (s *sequencer) sendEpoch(e closedEpoch) {
 	s.freeBatches = append(s.freeBatches, e.batch)
 }
 
-// partFor returns the transactions of b that involve a shard, with their claims on that shard. The
+// partFor returns the transactions of b that involve a shard, with their read/write sets there. The
 // result is nil if b is, and is valid until the next call.
 func (s *sequencer) partFor(shard txnproto.ShardID, b *txnproto.Batch) *txnproto.Batch {
 	if b == nil {

@@ -31,7 +31,7 @@ const (
 	argEpoch   = iota // of the wait
 	argSlot           // of the waiter
 	argFirstTS        // msgWait: Candidate.FirstTS
-	argCost           // msgWait: see Candidate.packCost
+	argCost           // msgWait: the waiter's costs for victim selection, packed by Candidate.packCost
 	argKey            // msgWait: the key waited for
 	argFlags          // msgWait: WaitFlags
 )

@@ -50,7 +50,7 @@ const (
 	probeVictim   // its ID
 	probeEpoch    // the epoch of its wait
 	probeLocation // hops (8 bits), the initiator's shard (12), and the victim's shard (12) and slot (32)
-	probeCost     // see Candidate.packCost
+	probeCost     // its costs for victim selection, packed by Candidate.packCost
 )
 
 // Further indexes in the Args of a msgAbort that a probe causes. A msgReprobe has only argProbe.

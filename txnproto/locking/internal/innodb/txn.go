@@ -35,7 +35,7 @@ type waiter struct {
 	epoch      uint64      // identifies the wait on its shard
 	timeout    event.Timer
 	reported   []txnproto.TxnID // the blockers sent to the central detector
-	lastMatch  int              // where blockerReported last found the blocker in reported
+	lastMatch  int              // the index in reported of the previous blocker, where the next search starts
 	dependents int              // transactions that wait for it; see lockManager.countDependents
 	visited    uint64           // the last call of appendBlockers that listed it
 }
