@@ -23,7 +23,6 @@ type Cluster struct {
 	costs  costModel
 	net    transport
 	events handlers
-	fast   fastPath
 	shared *host.Shared
 
 	nodes    []*Node

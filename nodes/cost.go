@@ -187,15 +187,12 @@ func (c *costModel) service(m *wire.Message) time.Duration {
 	switch m.Kind {
 	case wire.MsgOp:
 		draw := c.serviceDraw(m)
-		first := &m.Op
-		if m.Several {
-			first = &m.Ops[0]
+		if !m.Several {
+			return c.opService(m, &m.Op, draw)
 		}
-		d := c.opService(m, first, draw)
-		if m.Several {
-			for i := range m.Ops[1:] {
-				d += c.opService(m, &m.Ops[i+1], rng.Hash(draw, uint64(i)))
-			}
+		d := c.opService(m, &m.Ops[0], draw)
+		for i := range m.Ops[1:] {
+			d += c.opService(m, &m.Ops[i+1], rng.Hash(draw, uint64(i)))
 		}
 		return d
 	case wire.MsgRequest: // the node begins a transaction

@@ -27,7 +27,6 @@ func (c *Cluster) DetectFailures() {
 	if c.shared.Detecting {
 		return
 	}
-	c.fast.on = false
 	c.shared.Detecting, c.drainedAt = true, c.loop.Now().Add(c.cfg.Net.Backlog())
 	leaders := make([]topology.Leader, c.cfg.Shards)
 	for s, h := range c.serving {

@@ -102,7 +102,7 @@ func (f *followerReads) served(n *Node, m *wire.Message) {
 	case f.covers(n, m):
 		f.stats.AtFollowers += ops
 		departs := f.c.shared.ReadSnapshot(&n.hw, f.c.machines[m.Shard][n.hw.ID].Store, m)
-		n.toClientAfter(departs.Sub(f.c.loop.Now()), m)
+		n.toClientAt(departs, m)
 	default:
 		f.redirect(n, m)
 	}

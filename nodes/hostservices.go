@@ -31,9 +31,7 @@ func (l *leadership) ToShard(m *wire.Message) {
 	l.node.toNode(to, m)
 }
 
-func (l *leadership) ToClientAt(at event.Time, m *wire.Message) {
-	l.node.toClientAfter(at.Sub(l.c.loop.Now()), m)
-}
+func (l *leadership) ToClientAt(at event.Time, m *wire.Message) { l.node.toClientAt(at, m) }
 
 func (l *leadership) ToOracle(m *wire.Message) {
 	m.Shard = l.c.oracle.address

@@ -59,9 +59,6 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
-	if c.fast.on && isRowOp(m) {
-		return c.fast.send(client, m)
-	}
 	if (m.Op.Kind == txnproto.Sequence || host.CarriesWrites(m)) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
 		m.LeaderTerm = uint32(c.serving[m.Shard].term) // the client has just looked it up; see commit.Intake
 	}
@@ -96,7 +93,6 @@ func (c *Cluster) registerHandlers() {
 		}
 	})
 	c.events.served = atNode("node.served", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].served(m) })
-	c.fast.init(c)
 	c.events.resume = atNode("node.resume", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].resume(m) })
 	c.events.granted = atNode("node.granted", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].beginGranted(m) })
 	c.events.read = atNode("node.read", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].read(m) })

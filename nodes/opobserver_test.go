@@ -3,9 +3,14 @@ package nodes
 import (
 	"slices"
 	"testing"
+	"time"
 
+	"interleave/sim/event"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 	"interleave/txnproto/controltest"
+	_ "interleave/txnproto/protocols"
+	"interleave/workloads"
 )
 
 // latching wraps no-wait locking in a shard-wide latch. Access takes it for an operation that will
@@ -67,11 +72,26 @@ func (c *latching) RollbackTo(tx *txnproto.Txn, save int) {
 	c.Controller.(txnproto.Savepointer).RollbackTo(tx, save)
 }
 
+// runContended runs contended YCSB with every kind of operation.
+func runContended(t *testing.T, p *txnproto.Protocol) {
+	t.Helper()
+	const clients = 8
+	workload, err := workloads.New("ycsb", map[string]string{
+		"keys": "100", "ops": "4", "undo": "0.1", "rollback": "0.1", "scan-length-max": "3",
+		"classes": "mixed:2:read=0.3,update=0.2,rmw=0.25,insert=0.1,delete=0.05,scan=0.1; reader:1:read=1",
+	}, clients)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := newWorld(t, setup{protocol: p, workload: workload, clients: client.Config{Clients: clients}})
+	w.clients.Start()
+	w.loop.RunUntil(event.Time(60 * time.Millisecond))
+}
+
 // Every host reports each granted operation once, with its write and its rows.
 func TestOpObserver(t *testing.T) {
 	for host, run := range map[string]func(*txnproto.Protocol){ // order: independent cases
-		"general path": func(p *txnproto.Protocol) { observe(t, p, nil, false, false) },
-		"fast path":    func(p *txnproto.Protocol) { observe(t, p, nil, false, true) },
+		"cluster": func(p *txnproto.Protocol) { runContended(t, p) },
 		"controltest": func(p *txnproto.Protocol) {
 			config := controltest.Config{Protocol: p, Shards: 2, Keys: 20, Present: []txnproto.Key{0, 2, 3, 5, 8, 13}}
 			if _, err := controltest.RunWorld(controltest.WorldConfig{Config: config, Clients: 2, Requests: 30, Ops: 4}); err != nil {

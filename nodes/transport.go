@@ -48,20 +48,8 @@ func (t *transport) send(m *wire.Message, delay time.Duration, from, to netsim.S
 	p.From, p.To, p.Delay, p.FIFO = from, to, delay, fifo
 	p.Kind, p.Bytes, p.Key = netsim.Kind(m.Kind), t.costs.bytes(m), m.Key
 	p.Handler, p.Arg = h, m.Index()
-	if t.faults != nil {
-		fate := t.faults.Transmit(from, to)
-		if fate.Lost {
-			t.pool.Free(m)
-			return event.Never
-		}
-		p.Delay += fate.Delay
-		if fate.Echo > 0 {
-			echo, duplicate := p, t.pool.Clone(m)
-			echo.Delay, echo.FIFO, echo.Arg = p.Delay+fate.Echo, false, duplicate.Index()
-			if t.net.SendReliably(&echo) == event.Never {
-				t.undelivered(duplicate)
-			}
-		}
+	if t.faults != nil && !t.applyFaults(&p, m) {
+		return event.Never
 	}
 	if t.tracer != nil {
 		t.tracer.onSend(m, delay, from, to, h)
@@ -71,6 +59,24 @@ func (t *transport) send(m *wire.Message, delay time.Duration, from, to netsim.S
 		t.undelivered(m)
 	}
 	return at
+}
+
+// applyFaults delays or duplicates m, whose parcel is p. If m is lost, it frees it and reports false.
+func (t *transport) applyFaults(p *netsim.Parcel, m *wire.Message) bool {
+	fate := t.faults.Transmit(p.From, p.To)
+	if fate.Lost {
+		t.pool.Free(m)
+		return false
+	}
+	p.Delay += fate.Delay
+	if fate.Echo > 0 {
+		echo, duplicate := *p, t.pool.Clone(m)
+		echo.Delay, echo.FIFO, echo.Arg = p.Delay+fate.Echo, false, duplicate.Index()
+		if t.net.SendReliably(&echo) == event.Never {
+			t.undelivered(duplicate)
+		}
+	}
+	return true
 }
 
 // undelivered drops a message that cannot reach its destination. Clients that do not detect
@@ -96,17 +102,4 @@ func (t *transport) handleAt(name string, node func(arg uint64) txnproto.NodeID,
 		}
 	})
 	return h
-}
-
-// sendIntact is send without faults, for a message whose size is known.
-func (t *transport) sendIntact(m *wire.Message, bytes int, delay time.Duration, from, to netsim.Site, h event.HandlerID) event.Time {
-	var p netsim.Parcel
-	p.From, p.To, p.Delay = from, to, delay
-	p.Kind, p.Bytes, p.Key = netsim.Kind(m.Kind), bytes, m.Key
-	p.Handler, p.Arg = h, m.Index()
-	at := t.net.SendReliably(&p)
-	if at == event.Never {
-		t.undelivered(m)
-	}
-	return at
 }

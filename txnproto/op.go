@@ -35,29 +35,17 @@ var opNames = [NumOpKinds]string{
 // String returns the operation's name in reports.
 func (k OpKind) String() string { return opNames[k] }
 
+// Sets of kinds, with a bit for each. A switch would compile to an unpredictable indirect jump.
+const (
+	readKinds  = 1<<Read | 1<<ReadForUpdate | 1<<Modify | 1<<Insert | 1<<Scan | 1<<LockShared | 1<<LockExclusive | 1<<Reconnoitre
+	writeKinds = 1<<Write | 1<<Modify | 1<<Insert | 1<<Delete
+)
+
 // Reads reports whether the operation's effect depends on the row's old state.
-func (k OpKind) Reads() bool {
-	switch k {
-	case Read, ReadForUpdate, Modify, Insert, Scan, LockShared, LockExclusive, Reconnoitre:
-		return true
-	case Write, Delete, RollbackTo, Sequence, Begin:
-		return false
-	default:
-		panic("txnproto: unknown operation")
-	}
-}
+func (k OpKind) Reads() bool { return uint32(readKinds)>>k&1 != 0 }
 
 // Writes reports whether the operation installs a new version at commit.
-func (k OpKind) Writes() bool {
-	switch k {
-	case Write, Modify, Insert, Delete:
-		return true
-	case Read, ReadForUpdate, Scan, LockShared, LockExclusive, RollbackTo, Sequence, Reconnoitre, Begin:
-		return false
-	default:
-		panic("txnproto: unknown operation")
-	}
-}
+func (k OpKind) Writes() bool { return uint32(writeKinds)>>k&1 != 0 }
 
 // Op is one operation of a transaction. Most controllers need only Kind, Key and End; the other
 // fields serve SQL and optional features. A scan over several shards reaches the controller of each,

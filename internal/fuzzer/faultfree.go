@@ -8,7 +8,7 @@ import (
 	"interleave/internal/registry"
 )
 
-// Cases without faults test concurrency control itself, on the fast path that most runs take.
+// Cases without faults test concurrency control itself.
 // They send no heartbeats and wait for no recovery, so they spend their CPU time on conflicts.
 
 // faultFreeEvery is one case in how many has no faults, for each protocol.
@@ -31,7 +31,7 @@ var faultFreeRules = map[string]rule{
 	"mpl":         sometimes("2 3 4").withChance(0.1),
 	"loss":        sometimes("0.005 0.02").withChance(0.1),
 
-	// These leave the fast path.
+	// Few runs use these.
 	"page-io": sometimes("0.005T exp:0.02T").withChance(0.1),
 	"serve":   sometimes("granted").withChance(0.1),
 }

@@ -105,10 +105,10 @@ var bugs = []bug{
 		"		case own != nil:\n",
 		"		case own != nil && op.Kind == txnproto.Insert:\n",
 	},
-	{ // the fast path takes no read locks
-		"fast-path-unlocked", "nodes/internal/host/fastpath.go",
-		"	v := h.ctl.Access(&b.tx, &m.Op)\n",
-		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = h.ctl.Access(&b.tx, &m.Op)\n	}\n",
+	{ // the host does not ask the controller about reads
+		"reads-unlocked", "nodes/internal/host/executor.go",
+		"	v := x.h.ctl.Access(&b.tx, &m.Op)\n",
+		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = x.h.ctl.Access(&b.tx, &m.Op)\n	}\n",
 	},
 	{ // one shard omits one shared lock in a hundred
 		"rare-missing-lock", "txnproto/locking/twophase.go",

@@ -254,7 +254,14 @@ func (n *Net) IdleAt(from, to Site) event.Time {
 // message, when an end is cut off or every retransmission is lost. A message
 // from a site to itself takes the loopback latency, no transmitter, and is not
 // lost. Send does not keep m.
-func (n *Net) Send(m *Parcel) event.Time {
+func (n *Net) Send(m *Parcel) event.Time { return n.send(m, false) }
+
+// SendReliably sends m as Send does and, where the transport gives up after having lost
+// every transmission, again over a new connection. It returns event.Never, and nothing
+// will arrive, only when an end is cut off.
+func (n *Net) SendReliably(m *Parcel) event.Time { return n.send(m, true) }
+
+func (n *Net) send(m *Parcel, reconnect bool) event.Time {
 	if m.Bytes < 0 {
 		panic(n.invalidParcel(m))
 	}
@@ -280,8 +287,11 @@ func (n *Net) Send(m *Parcel) event.Time {
 		if n.loss > 0 {
 			delay, ok := n.retransmit(l, what, k)
 			if !ok {
-				k.Dropped++
-				return event.Never
+				if k.Dropped++; !reconnect {
+					return event.Never
+				}
+				m.Key = rng.Hash(m.Key, 1)
+				return n.send(m, true)
 			}
 			at = at.Add(delay)
 		}
@@ -298,18 +308,6 @@ func (n *Net) Send(m *Parcel) event.Time {
 	}
 	from, to := &n.sites[m.From], &n.sites[m.To]
 	n.loop.At(at, n.arrive, uint64(n.fly(flight{m.From, m.To, from.cuts, to.cuts, m.Handler, m.Kind, m.Arg})))
-	return at
-}
-
-// SendReliably sends m as Send does and, where the transport gives up after having lost
-// every transmission, again over a new connection. It returns event.Never, and nothing
-// will arrive, only when an end is cut off.
-func (n *Net) SendReliably(m *Parcel) event.Time {
-	at := n.Send(m)
-	for at == event.Never && !n.IsCut(m.From) && !n.IsCut(m.To) {
-		m.Key = rng.Hash(m.Key, 1)
-		at = n.Send(m)
-	}
 	return at
 }
 

@@ -200,9 +200,6 @@ func (a *attempt) advance(last *txnproto.Result) {
 func (a *attempt) beginOp() {
 	s := a.s
 	a.op = a.act.Op
-	if a.sendRowOp() {
-		return
-	}
 	if s.dryRun.active {
 		s.dryRun.run(&a.act.Op)
 		return
@@ -213,8 +210,8 @@ func (a *attempt) beginOp() {
 	if s.c.cfg.Protocol.Exposes() {
 		s.lockPoint.beforeOp(&a.op)
 	}
-	if snapshot, ok := s.timestamps.snapshotFor(&a.op); ok {
-		a.runAt(snapshot)
+	if !s.timestamps.setsSnapshots() || s.timestamps.setSnapshot(&a.op) {
+		a.run()
 	}
 }
 
@@ -237,7 +234,9 @@ func (a *attempt) run() {
 	case a.op.Kind == txnproto.Scan:
 		a.startScan()
 	default:
-		a.send(s.c.cluster.ShardOf(a.op.Key))
+		a.shard = s.c.cluster.ShardOf(a.op.Key)
+		s.router.nextCall()
+		a.transmit()
 	}
 }
 
@@ -349,46 +348,45 @@ func (a *attempt) onPartialReply(m *wire.Message) {
 	}
 }
 
-// onReply handles the reply that ends the current call.
+// onReply passes the reply that ends the current call to the component that issued the operation.
 func (a *attempt) onReply(m *wire.Message) {
 	s := a.s
 	a.chargeCall(m)
-	switch {
-	case m.Reason != txnproto.NoReason && !m.Refused:
-		a.op = m.Op // in a batch, the operation that failed
-		s.branches.remove(m.Shard)
-		s.timestamps.catchUp(m)
-		a.abort(m.Reason)
-	case a.phase == phaseReconnaissance:
-		s.sequencer.onReconnaissanceReply(m)
-	case a.phase == phaseDryRun:
-		s.dryRun.onReply(m)
-	default:
+	if m.Reason != txnproto.NoReason && !m.Refused {
+		a.onAborted(m)
+		return
+	}
+	if a.phase != phaseReconnaissance && a.phase != phaseDryRun { // these create no branch
 		s.branches.noteReply(m)
 		s.reads.noteValidAt(m.Met)
 		if m.Refused {
 			a.onRefused(m)
 			return
 		}
-		a.onGranted(m)
 	}
+	if a.phase != phaseProgram {
+		a.onComponentReply(m)
+		return
+	}
+	row := &m.Result.Row
+	if m.Op.SQL != 0 {
+		s.reads.noteSQL(&m.Op, row, s.c.cluster)
+	}
+	s.reads.noteRead(&a.op, &m.Op, row)
+	a.opsDone++
+	if s.c.cfg.Protocol.Exposes() {
+		s.lockPoint.afterOp(&a.op, row)
+	}
+	if s.buffer != nil && a.act.Op.Kind.Writes() {
+		s.buffer.complete(&a.act.Op, *row)
+		return
+	}
+	a.complete(&m.Result)
 }
 
-// onGranted passes a successful reply to the component that issued the operation.
-func (a *attempt) onGranted(m *wire.Message) {
+// onComponentReply handles a successful reply in any phase but phaseProgram.
+func (a *attempt) onComponentReply(m *wire.Message) {
 	switch s := a.s; a.phase {
-	case phaseProgram:
-		s.reads.noteSQL(&m.Op, &m.Result.Row, s.c.cluster)
-		s.reads.noteRead(&a.op, &m.Op, &m.Result.Row)
-		a.opsDone++
-		if s.c.cfg.Protocol.Exposes() {
-			s.lockPoint.afterOp(&a.op, &m.Result.Row)
-		}
-		if s.buffer != nil && a.act.Op.Kind.Writes() {
-			s.buffer.complete(&a.act.Op, m.Result.Row)
-			return
-		}
-		a.complete(&m.Result)
 	case phaseScan:
 		a.onScanReply(m)
 	case phaseBatch:
@@ -405,12 +403,24 @@ func (a *attempt) onGranted(m *wire.Message) {
 		s.commit.start()
 	case phaseRollingBack:
 		s.savepoints.rollBackNextBranch()
+	case phaseDryRun:
+		s.dryRun.onReply(m)
+	case phaseReconnaissance:
+		s.sequencer.onReconnaissanceReply(m)
 	case phaseSequencing:
 		s.tx.Place = txnproto.Place(m.Op.Value)
 		a.advance(nil)
 	default:
 		panic("client: unknown phase of a session")
 	}
+}
+
+// onAborted handles the reply of a shard that has aborted the attempt.
+func (a *attempt) onAborted(m *wire.Message) {
+	a.op = m.Op // in a batch, the operation that failed
+	a.s.branches.remove(m.Shard)
+	a.s.timestamps.catchUp(m)
+	a.abort(m.Reason)
 }
 
 // onRefused tells the program that an operation failed without aborting the attempt. The row

@@ -27,12 +27,16 @@ func (b *branch) noteOp(kind txnproto.OpKind, row *txnproto.Row) {
 type branchSet struct {
 	s    *session
 	list []branch
+	last int // the index that add returned last, which a reply is usually for; it may be stale
 }
 
 func (bs *branchSet) clear() { bs.list = bs.list[:0] }
 
 // find returns the branch at shard, or nil.
 func (bs *branchSet) find(shard txnproto.ShardID) *branch {
+	if bs.last < len(bs.list) && bs.list[bs.last].Shard == shard {
+		return &bs.list[bs.last]
+	}
 	for i := range bs.list {
 		if bs.list[i].Shard == shard {
 			return &bs.list[i]
@@ -43,11 +47,14 @@ func (bs *branchSet) find(shard txnproto.ShardID) *branch {
 
 // add returns the branch at shard, creating it if necessary.
 func (bs *branchSet) add(shard txnproto.ShardID) *branch {
-	if b := bs.find(shard); b != nil {
-		return b
+	i := 0
+	for i < len(bs.list) && bs.list[i].Shard != shard {
+		i++
 	}
-	bs.list = append(bs.list, branch{Participant: wire.Participant{Shard: shard, Slot: -1}, node: noNode})
-	return &bs.list[len(bs.list)-1]
+	if bs.last = i; i == len(bs.list) {
+		bs.list = append(bs.list, branch{Participant: wire.Participant{Shard: shard, Slot: -1}, node: noNode})
+	}
+	return &bs.list[i]
 }
 
 // remove forgets a branch that has ended at its shard.

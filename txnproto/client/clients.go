@@ -119,7 +119,6 @@ type Clients struct {
 	loop       *event.Loop
 	cluster    Cluster
 	pool       *wire.Pool // the cluster's
-	fastPath   bool       // until failure detection begins; see fastpath.go
 	cfg        Config
 	seed       rng.Seed
 	sessions   []*session
@@ -157,6 +156,8 @@ type Clients struct {
 	// OnTurnedAway, when set, is called for each arrival that is refused.
 	OnTurnedAway func()
 
+	noLookahead lookahead
+
 	// Buffers shared by all sessions, each valid until its next use.
 	scratch       txnproto.Result
 	declared      []txnproto.Op
@@ -167,7 +168,7 @@ type Clients struct {
 
 // New makes the clients of workload w. Call Start to set them going.
 func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, cfg Config) *Clients {
-	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed, fastPath: cfg.allowsFastPath()}
+	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed}
 	c.admission.c = c
 	c.backoffKey = seed.Key("clients/backoff")
 	c.thinkKey = seed.Key("clients/think")
@@ -360,9 +361,7 @@ func (c *Clients) meanLatency() time.Duration {
 
 // Deliver takes a message that has reached its client, and frees it.
 func (c *Clients) Deliver(m *wire.Message) {
-	if s := c.sessions[m.Tx.Client]; !s.attempt.receiveRowOp(m) {
-		s.router.receive(m)
-	}
+	c.sessions[m.Tx.Client].router.receive(m)
 	c.pool.Free(m)
 }
 

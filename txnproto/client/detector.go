@@ -52,7 +52,6 @@ const noShard txnproto.ShardID = -1
 // DetectFailures makes the clients rely on messages and timeouts instead of Cluster.Leader,
 // Cluster.HostOf and Unanswered. A nodes.Cluster calls it.
 func (c *Clients) DetectFailures(t topology.Cluster) {
-	c.fastPath = false
 	c.topology = t
 	c.hTick = c.loop.Handle("client.tick", func(i uint64) { c.sessions[i].detector.tick() })
 	for _, s := range c.sessions {
@@ -122,6 +121,28 @@ func (d *detector) expect(shard txnproto.ShardID, node txnproto.NodeID) {
 	d.calls = append(d.calls, pendingCall{shard, node, d.deadline()})
 	d.orphaned = false
 	d.wake()
+}
+
+// expectReplyTo is expect for the call m.
+func (d *detector) expectReplyTo(m *wire.Message) {
+	if m.Kind == wire.MsgRequest {
+		d.expect(noShard, m.Node)
+	} else {
+		d.expect(m.Shard, m.Node)
+	}
+}
+
+// address sets the term that m is for. If the sender is dead, it frees m and reports false.
+func (d *detector) address(m *wire.Message) bool {
+	toHost := m.Kind == wire.MsgRequest || m.Shard == noShard
+	if d.isDown() || d.dead && toHost {
+		d.s.c.pool.Free(m)
+		return false
+	}
+	if !toHost {
+		m.LeaderTerm = d.leaders.entries[m.Shard].Term
+	}
+	return true
 }
 
 // answered removes the call to shard and reports whether it was pending, which it is not for a

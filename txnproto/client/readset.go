@@ -37,8 +37,9 @@ func unrecorded(op, ran *txnproto.Op) bool {
 
 // noteRead records the version that op has read.
 func (rs *readSet) noteRead(op, ran *txnproto.Op, row *txnproto.Row) {
-	rs.dirty = rs.dirty || row.Dirty
-	if op.Kind.Reads() && !row.Own && !row.Dirty && !row.Skipped && !(unrecorded(op, ran) && (op.Kind == txnproto.Read || op.Strength == txnproto.ForKeyShare)) {
+	if row.Dirty {
+		rs.dirty = true
+	} else if op.Kind.Reads() && !row.Own && !row.Skipped && !(unrecorded(op, ran) && (op.Kind == txnproto.Read || op.Strength == txnproto.ForKeyShare)) {
 		rs.add(row.Key, row.Version)
 	}
 }

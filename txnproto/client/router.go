@@ -80,13 +80,12 @@ func (r *router) newMessage(k wire.MsgKind, shard txnproto.ShardID, node txnprot
 
 // call sends m, which expects a reply, and returns its arrival time.
 func (r *router) call(m *wire.Message) event.Time {
-	r.waitNode, r.sentAt = m.Node, r.s.now()
-	if d := r.s.detector; d != nil && m.Kind == wire.MsgRequest {
-		d.expect(noShard, m.Node)
-	} else if d != nil {
-		d.expect(m.Shard, m.Node)
+	s := r.s
+	r.waitNode, r.sentAt = m.Node, s.now()
+	if s.detector != nil {
+		s.detector.expectReplyTo(m)
 	}
-	if r.s.c.cfg.Watcher != nil {
+	if s.c.cfg.Watcher != nil {
 		return r.sendWatched(m)
 	}
 	return r.send(m)
@@ -96,15 +95,8 @@ func (r *router) call(m *wire.Message) event.Time {
 // afterwards.
 func (r *router) send(m *wire.Message) event.Time {
 	s := r.s
-	if d := s.detector; d != nil {
-		toHost := m.Kind == wire.MsgRequest || m.Shard == noShard
-		if d.isDown() || d.dead && toHost {
-			s.c.pool.Free(m)
-			return event.Never
-		}
-		if !toHost {
-			m.LeaderTerm = d.leaders.entries[m.Shard].Term
-		}
+	if s.detector != nil && !s.detector.address(m) {
+		return event.Never
 	}
 	return s.c.cluster.FromClient(s.id, m)
 }
@@ -327,8 +319,8 @@ func (r *router) isCurrent(m *wire.Message) bool { return m.Tx.ID == r.s.tx.ID &
 
 // watch reports an accepted reply to the watcher.
 func (r *router) watch(m *wire.Message) {
-	if w := r.s.c.cfg.Watcher; w != nil {
-		w.Answered(m, r.s.now())
+	if c := r.s.c; c.cfg.Watcher != nil {
+		c.cfg.Watcher.Answered(m, c.loop.Now())
 	}
 }
 

@@ -51,28 +51,41 @@ type session struct {
 	tx       txnproto.Info // the current attempt, as its messages describe it
 
 	// What every operation touches comes first, to share cache lines.
+	detector *detector    // nil without failure detection
+	buffer   *writeBuffer // nil without Config.BufferWrites
+	*lookahead
 	router     router
 	branches   branchSet
 	reads      readSet
-	savepoints savepoints
 	attempt    attempt
-	request    request
+	savepoints savepoints
 	batch      batch
+	commit     committer
+	request    request
 
-	commit committer
-	remote remote
-
-	detector *detector    // nil without failure detection
-	buffer   *writeBuffer // nil without Config.BufferWrites
-
-	// Further components of attempt execution.
+	remote     remote
 	timestamps timestamper
-	lockPoint  lockPoint
-	dryRun     dryRun
-	locks      predeclaredLocks
-	cache      rowCache
-	sequencer  sequencerClient
-	executor   deterministicExecutor
+}
+
+// lookahead has the components for protocols that need an attempt's operations in advance. Under
+// any other protocol they stay inactive, and all sessions share one.
+type lookahead struct {
+	lockPoint lockPoint
+	dryRun    dryRun
+	cache     rowCache
+	locks     predeclaredLocks
+	sequencer sequencerClient
+	executor  deterministicExecutor
+}
+
+func newLookahead(s *session) *lookahead {
+	if p := s.c.cfg.Protocol; !p.Declares && !p.Sequenced && !p.Exposes() {
+		return &s.c.noLookahead
+	}
+	return &lookahead{
+		lockPoint: lockPoint{s: s}, dryRun: dryRun{s: s}, cache: rowCache{s: s},
+		locks: predeclaredLocks{s: s}, sequencer: sequencerClient{s: s}, executor: deterministicExecutor{s: s},
+	}
 }
 
 // init connects the roles. The session must not be copied afterwards.
@@ -89,13 +102,8 @@ func (s *session) init(c *Clients, id txnproto.ClientID, gen txnproto.Generator)
 		timestamps: timestamper{s: s},
 		batch:      batch{s: s},
 		savepoints: savepoints{s: s},
-		lockPoint:  lockPoint{s: s},
-		dryRun:     dryRun{s: s},
-		locks:      predeclaredLocks{s: s},
-		cache:      rowCache{s: s},
-		sequencer:  sequencerClient{s: s},
-		executor:   deterministicExecutor{s: s},
 	}
+	s.lookahead = newLookahead(s)
 	if c.cfg.BufferWrites {
 		s.buffer = &writeBuffer{s: s, index: map[txnproto.Key]int32{}}
 	}

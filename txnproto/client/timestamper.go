@@ -68,24 +68,30 @@ func (t *timestamper) assign(ts txnproto.Timestamp) {
 	}
 }
 
-// snapshotFor returns the snapshot that op reads. It reports false if it has asked the oracle.
-func (t *timestamper) snapshotFor(op *txnproto.Op) (txnproto.Version, bool) {
+// setsSnapshots reports whether operations get their snapshots from the client: in a follower
+// read, or under a protocol with one for each statement.
+func (t *timestamper) setsSnapshots() bool {
+	return t.s.readsStale() || t.s.c.cfg.Protocol.Draws&txnproto.DrawsStatement != 0
+}
+
+// setSnapshot sets the snapshot that op reads, or reports false if it has asked the oracle.
+// REQUIRES: setsSnapshots.
+func (t *timestamper) setSnapshot(op *txnproto.Op) bool {
 	c := t.s.c
 	if op.Named.OnTable() {
 		t.beforeTableLock(op)
-		return op.Snapshot, true
+		return true
 	}
-	if t.beginStatement(); t.statement != 0 {
-		if op.Newest {
-			return txnproto.Version(c.NewestTS()), true
-		}
-		return t.statement, true
+	switch t.beginStatement(); {
+	case t.statement != 0 && op.Newest:
+		op.Snapshot = txnproto.Version(c.NewestTS())
+	case t.statement != 0:
+		op.Snapshot = t.statement
+	case c.cfg.Stamping.Source == FromOracle && c.cfg.Protocol.Draws&txnproto.DrawsStatement != 0 && (op.Kind == txnproto.Read || op.Kind == txnproto.Scan):
+		t.askOracle()
+		return false
 	}
-	if c.cfg.Stamping.Source != FromOracle || c.cfg.Protocol.Draws&txnproto.DrawsStatement == 0 || op.Kind != txnproto.Read && op.Kind != txnproto.Scan {
-		return op.Snapshot, true
-	}
-	t.askOracle()
-	return 0, false
+	return true
 }
 
 // beginStatement takes the snapshot of a conductor's statement at its first operation, if the

@@ -58,16 +58,22 @@ func (s *Server) PendingControllerCPU() time.Duration {
 
 // ExtendSendDelay adds controller work to the current event.
 func (s *Server) ExtendSendDelay(work time.Duration) {
-	s.DelaySendsUntil(s.loop.Now().Add(s.SendDelay() + work))
-	s.eventCPU.work += work
+	e := s.currentEvent()
+	e.done, e.work = max(e.done, s.loop.Now()).Add(work), e.work+work
 }
 
 // DelaySendsUntil holds back what the current event sends until the given time.
 func (s *Server) DelaySendsUntil(until event.Time) {
+	e := s.currentEvent()
+	e.done = max(e.done, until)
+}
+
+// currentEvent returns the work of the event that is running.
+func (s *Server) currentEvent() *eventCPU {
 	if current := s.loop.Processed(); s.eventCPU.event != current {
 		s.eventCPU = eventCPU{event: current, done: s.loop.Now()}
 	}
-	s.eventCPU.done = max(s.eventCPU.done, until)
+	return &s.eventCPU
 }
 
 // SendDelay returns how long a message that is sent now waits before it leaves.

@@ -144,14 +144,20 @@ func spanOf(op *txnproto.Op) span {
 	return span{op.Key, op.Key + 1}
 }
 
-// recordAccess remembers what a granted operation accessed.
-func (b *branch) recordAccess(op *txnproto.Op) {
+// recordOp counts an operation that has run, and remembers what it accessed.
+func (b *branch) recordOp(op *txnproto.Op) {
 	switch op.Kind {
+	case txnproto.Sequence:
+		b.tx.Claims, b.tx.Place = nil, txnproto.Place(op.Value)
+		return
 	case txnproto.Insert, txnproto.Delete, txnproto.Scan:
 		b.ranges = true
 	default:
-		b.accessed = append(b.accessed, spanOf(op))
+		if s, n := spanOf(op), len(b.accessed); n == 0 || b.accessed[n-1] != s {
+			b.accessed = append(b.accessed, s)
+		}
 	}
+	b.tx.Ops++
 }
 
 // mayOverlap reports whether op may access what the branch has accessed. Inserts, deletes and

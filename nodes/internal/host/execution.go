@@ -105,7 +105,7 @@ func (x *execution) Lock(claims []txnproto.Claim) {
 	h, m := x.r.h, x.busy()
 	m.Op = txnproto.Op{Kind: txnproto.Begin, Key: claims[0].Key}
 	x.b.waitKey = m.Op.Key
-	h.executor.onAccess(x.b, m, h.ctl.Access(&x.b.tx, &m.Op))
+	h.executor.access(x.b, m)
 }
 
 // Read implements commit.Execution.

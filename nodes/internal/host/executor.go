@@ -20,6 +20,9 @@ type executor struct {
 // onArrival is called when an operation reaches the node, before it is served. Its branch must
 // exist from then on, so that an abort can find it.
 func (x *executor) onArrival(m *wire.Message) {
+	if m.Op.Kind.Reads() {
+		x.h.machine.Store.Prefetch(m.Op.Key)
+	}
 	if m.Op.Kind == txnproto.Reconnoitre {
 		return // not part of the attempt
 	}
@@ -62,12 +65,13 @@ func (x *executor) onOp(m *wire.Message) {
 			b.tx.Claims = m.Batch.Claims
 			x.start(b, m)
 		}
-	case !h.clock.waitForClock(b, m) && (h.branches.isOnly(b) || !x.deferBehindOlder(m)):
+	case h.c.cfg.ClockCommit && h.clock.waitForClock(b, m):
+	case h.branches.isOnly(b) || !x.deferBehindOlder(m):
 		x.start(b, m)
 	}
 }
 
-// start begins an operation that is ready for the controller.
+// start makes m the current operation of b, and submits it to the controller.
 func (x *executor) start(b *branch, m *wire.Message) {
 	h := x.h
 	if m.Op.Limit != 0 {
@@ -80,7 +84,27 @@ func (x *executor) start(b *branch, m *wire.Message) {
 		h.ops.Request(&b.handle, m.Payload)
 		m.SetPayload(nil)
 	}
-	switch m.Op.Kind {
+	if (m.Op.Kind == txnproto.RollbackTo || m.Op.Kind == txnproto.Begin) && x.bypassAccess(b, m) {
+		return
+	}
+	x.access(b, m)
+	h.effects.drain()
+}
+
+// access asks the controller for operation m, which it may block.
+func (x *executor) access(b *branch, m *wire.Message) {
+	v := x.h.ctl.Access(&b.tx, &m.Op)
+	if v.IsWaiting() {
+		x.block(b, m)
+		return
+	}
+	x.h.c.decided++
+	x.onAnswer(b, m, v)
+}
+
+// bypassAccess runs an operation that is not for Controller.Access, and reports whether m is one.
+func (x *executor) bypassAccess(b *branch, m *wire.Message) bool {
+	switch h := x.h; m.Op.Kind {
 	case txnproto.RollbackTo:
 		for i := 0; h.exposer != nil && i < len(b.tx.Puts); i++ {
 			h.reportSuperseded(b, &b.tx.Puts[i])
@@ -91,19 +115,18 @@ func (x *executor) start(b *branch, m *wire.Message) {
 		}
 		x.onAnswer(b, m, txnproto.Granted)
 		h.effects.drain()
-		return
+		return true
 	case txnproto.Begin:
 		if c, ok := h.ctl.(txnproto.Beginner); ok {
 			c.Begin(&b.tx)
 		}
 		if m.Op.Database == txnproto.DatabaseAsNeeded || !h.c.cfg.Protocol.LocksDatabase {
 			x.onAnswer(b, m, txnproto.Granted)
-			return
+			return true
 		}
 	default:
 	}
-	x.onAccess(b, m, h.ctl.Access(&b.tx, &m.Op))
-	h.effects.drain()
+	return false
 }
 
 // adopt makes m the current operation of b.
@@ -116,28 +139,76 @@ func (x *executor) adopt(b *branch, m *wire.Message) {
 	x.h.clock.observe(m.Tx.TS)
 }
 
-// onAccess acts on the controller's first answer to an operation, which may block it.
-func (x *executor) onAccess(b *branch, m *wire.Message, v txnproto.Answer) {
-	h := x.h
-	if v.IsWaiting() {
-		h.cpu.chargeController(b)
-		b.state, b.msg, b.waitSince = branchWaitingOp, m, h.Now()
-		return
-	}
-	h.c.decided++
-	x.onAnswer(b, m, v)
+// block makes operation m wait until onUnblocked.
+func (x *executor) block(b *branch, m *wire.Message) {
+	x.h.cpu.chargeController(b)
+	b.state, b.msg, b.waitSince = branchWaitingOp, m, x.h.Now()
 }
 
-// onAnswer acts on the controller's final answer to operation m.
+// onAnswer acts on the controller's final answer to operation m: it performs the operation or
+// fails it. It then replies, unless m has more operations.
 func (x *executor) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
-	switch h := x.h; {
-	case h.runner == nil:
-		x.complete(b, m, v)
-	case m.Kind == wire.MsgRows:
+	h := x.h
+	switch {
+	case h.runner != nil && m.Kind == wire.MsgRows:
 		h.runner.executions[m.Slot].idle().Locked(v.IsGranted())
-	default:
+	case h.runner != nil:
 		h.sequencer.onSequenced(b, m)
+	case !v.IsGranted():
+		reason, refused := v.Refused()
+		if refused {
+			m.Result.Row = txnproto.Row{Key: m.Op.Key, Skipped: true} // the row was not read
+		}
+		x.fail(b, m, reason, refused && m.Op.Try)
+	case !x.perform(b, m):
+		x.fail(b, m, txnproto.Constraint, m.Op.Try)
+	default:
+		if m.Op.SQL.Has(txnproto.Dirty) {
+			x.readDirty(b, &m.Op, &m.Result)
+		}
+		b.recordOp(&m.Op)
+		if m.Op.Limit != 0 && storage.ContinueScan(m) || m.Several && m.Turn() {
+			// A separate event, so that the controller's pending effects, which may abort b, come first.
+			b.state, m.Service = branchServing, 0
+			h.lead.Redeliver(0, m)
+			return
+		}
+		x.finish(b, m)
 	}
+}
+
+// fail ends an operation that was not performed. It aborts b, unless the program handles the failure.
+func (x *executor) fail(b *branch, m *wire.Message, reason txnproto.AbortReason, handled bool) {
+	switch h := x.h; {
+	case handled:
+		b.recordOp(&m.Op)
+		m.Refused, m.Reason = true, reason
+		x.finish(b, m)
+	case m.Kind != wire.MsgOp:
+		h.buffered.finish(b, m, reason)
+	default:
+		h.branches.end(b, txnproto.Aborted)
+		x.reject(m, reason)
+	}
+}
+
+// finish follows the last operation of m. It replies, unless the commit protocol holds the reply.
+func (x *executor) finish(b *branch, m *wire.Message) {
+	h := x.h
+	if m.Kind != wire.MsgOp {
+		h.buffered.finish(b, m, txnproto.NoReason)
+		return
+	}
+	if m.LockPoint {
+		h.exposer.Shrink(&b.tx, m.Ahead)
+	}
+	if h.ops != nil {
+		if m.SetPayload(h.ops.Response(&b.handle)); b.replyHeld {
+			x.block(b, m)
+			return
+		}
+	}
+	x.reply(b, m)
 }
 
 // onUnblocked continues a blocked operation with the controller's answer.
@@ -172,63 +243,6 @@ func (x *executor) endWait(b *branch) time.Duration {
 		waits.Waited(h.shard, b.tx.ID, b.waitKey, d)
 	}
 	return d
-}
-
-// complete performs a granted operation or aborts the branch. It then replies, unless m has
-// more operations.
-func (x *executor) complete(b *branch, m *wire.Message, v txnproto.Answer) {
-	h := x.h
-	reason, aborted := v.Aborted()
-	refusal, refused := v.Refused()
-	if refused {
-		m.Result.Row = txnproto.Row{Key: m.Op.Key, Skipped: true} // the row was not read
-	}
-	if !aborted && !refused && !x.perform(b, m) {
-		refusal, refused = txnproto.Constraint, true
-	}
-	if m.Op.SQL.Has(txnproto.Dirty) && !aborted && !refused {
-		x.readDirty(b, &m.Op, &m.Result)
-	}
-	if refused && !m.Op.Try {
-		reason, aborted = refusal, true
-	}
-	if aborted && m.Kind != wire.MsgOp {
-		h.buffered.finish(b, m, reason)
-		return
-	}
-	if aborted {
-		h.branches.end(b, txnproto.Aborted)
-		x.reject(m, reason)
-		return
-	}
-	if m.Op.Kind == txnproto.Sequence {
-		b.tx.Claims, b.tx.Place = nil, txnproto.Place(m.Op.Value)
-	} else {
-		b.tx.Ops++
-		b.recordAccess(&m.Op)
-	}
-	if refused {
-		m.Refused, m.Reason = true, refusal
-	} else if m.Op.Limit != 0 && storage.ContinueScan(m) || m.Several && m.Turn() {
-		// A separate event, so that the controller's pending effects, which may abort b, come first.
-		b.state, m.Service = branchServing, 0
-		h.lead.Redeliver(0, m)
-		return
-	}
-	if m.Kind != wire.MsgOp {
-		h.buffered.finish(b, m, txnproto.NoReason)
-		return
-	}
-	if m.LockPoint {
-		h.exposer.Shrink(&b.tx, m.Ahead)
-	}
-	if h.ops != nil {
-		if m.SetPayload(h.ops.Response(&b.handle)); b.replyHeld {
-			x.onAccess(b, m, txnproto.Waiting)
-			return
-		}
-	}
-	x.reply(b, m)
 }
 
 // reply answers the operations of m, which have been performed.

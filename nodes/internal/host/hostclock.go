@@ -33,11 +33,9 @@ func (c *hostClock) prepareTS(b *branch) txnproto.Timestamp {
 // waitForClock postpones operation m and reports true if the node's clock is behind the
 // attempt's timestamp. A transaction that prepares here in the meantime could otherwise belong
 // in its snapshot (Du, Elnikety, Zwaenepoel 2013, the first of the two read delays).
+// REQUIRES: Config.ClockCommit.
 func (c *hostClock) waitForClock(b *branch, m *wire.Message) bool {
 	h := c.h
-	if !h.c.cfg.ClockCommit {
-		return false
-	}
 	d := h.c.clients.Behind(h.node.ID, m.Tx.TS)
 	if d == 0 {
 		return false

@@ -15,6 +15,9 @@ import (
 // Host returns the controller's view of the leader.
 func (l *Leader) Host() *Host { return &l.host }
 
+// ApplyEffects applies the answers and kills that a test has requested through Host.
+func (l *Leader) ApplyEffects() { l.host.effects.drain() }
+
 // Controller returns the shard's concurrency controller.
 func (l *Leader) Controller() txnproto.Controller { return l.host.ctl }
 

@@ -50,10 +50,7 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 }
 
 // OnArrival is called when an operation reaches the node, before it waits for the CPU.
-func (l *Leader) OnArrival(m *wire.Message) {
-	l.host.machine.Store.Prefetch(m.Op.Key)
-	l.host.executor.onArrival(m)
-}
+func (l *Leader) OnArrival(m *wire.Message) { l.host.executor.onArrival(m) }
 
 // Admit reports false for a client's message that is a duplicate or has been overtaken.
 func (l *Leader) Admit(m *wire.Message) bool { return l.host.sessions.admit(m) }
