@@ -183,7 +183,7 @@ func (e *serviceEnv) Send(out commit.Message) {
 	m.From, m.Shard, m.Node, m.Peer = e.address, out.To, e.hw.ID, e.hw.ID
 	commitwire.Pack(m, &out)
 	if out.To == commit.Client {
-		if !out.Aside { // the oracle's reply
+		if !out.OutOfBand { // the oracle's reply
 			m.OpSeq = e.call
 		}
 		c.net.send(m, e.hw.SendDelay(), e.cfg.Site, c.net.siteOf(m.Tx.Client, m), c.events.atClient, false)

@@ -14,8 +14,8 @@ func Pack(m *wire.Message, out *commit.Message) {
 	m.Tx = out.Tx
 	m.Key = out.Seed
 	m.Wrote, m.Met, m.Vote = out.Ballot.Wrote, out.Ballot.PrepareTS, out.Ballot.Vote
-	if len(out.Shards)+len(out.Puts) > 0 || out.Payload != nil || out.Aside { // few have any
-		m.Aside = out.Aside
+	if len(out.Shards)+len(out.Puts) > 0 || out.Payload != nil || out.OutOfBand { // few have any
+		m.OutOfBand = out.OutOfBand
 		m.Shards, m.Puts, m.Payload = append(m.Shards, out.Shards...), append(m.Puts, out.Puts...), out.Payload
 	}
 }
@@ -28,7 +28,7 @@ func Unpack(in *commit.Message, m *wire.Message) {
 	in.Ballot.Wrote, in.Ballot.PrepareTS, in.Ballot.Vote = m.Wrote, m.Met, m.Vote
 	in.Shards = m.Shards
 	in.Puts = m.Puts
-	in.Payload, in.Aside = m.Payload, m.Aside
+	in.Payload, in.OutOfBand = m.Payload, m.OutOfBand
 }
 
 // Merge adds b to sum, and returns a reason if the controller's votes rule out a commit.

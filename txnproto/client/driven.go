@@ -70,7 +70,7 @@ func (d *drivenCommit) onReply(s *session, m *wire.Message) {
 		d.interrupt(m.Reason)
 		return
 	case m.Kind != wire.MsgTimestampReply:
-		if d.heardFrom(m.From); s.router.isCurrent(m) && !m.Aside && d.unanswered > 0 {
+		if d.heardFrom(m.From); s.router.isCurrent(m) && !m.OutOfBand && d.unanswered > 0 {
 			d.reply = m
 			s.router.watch(m)
 		}
@@ -135,17 +135,17 @@ func (d *drivenCommit) Join(shard txnproto.ShardID) int {
 	return len(d.participants) - 1
 }
 
-// SendAside adds services to driverSession.SendAside. They have neither leaders nor terms.
-func (d *drivenCommit) SendAside(out commit.Message) {
+// SendOutOfBand adds services to driverSession.SendOutOfBand. They have neither leaders nor terms.
+func (d *drivenCommit) SendOutOfBand(out commit.Message) {
 	switch s := d.s; {
 	case out.To >= commit.Client:
-		d.driverSession.SendAside(out)
+		d.driverSession.SendOutOfBand(out)
 	case !s.detector.isDown():
 		m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, noNode)
-		if d.asides++; out.Seed == 0 {
-			out.Seed = rng.Hash(m.Key, d.asides)
+		if d.outOfBandSent++; out.Seed == 0 {
+			out.Seed = rng.Hash(m.Key, d.outOfBandSent)
 		}
-		out.Tx, out.Aside = s.tx, true
+		out.Tx, out.OutOfBand = s.tx, true
 		commitwire.Pack(m, &out)
 		m.From = commit.Client
 		if w := s.c.cfg.Watcher; w != nil && d.MayFail() && d.active() {

@@ -18,10 +18,10 @@ type driverSession struct {
 	s           *session
 	interceptor commit.Interceptor // nil if the driver is none
 
-	beginning bool       // it has yet to call Proceed
-	began     event.Time // when it was told to begin
-	asides    uint64     // sent so far; seeds their keys
-	// silentSince is, by shard, when the oldest unanswered aside was sent; 0 if there is none.
+	beginning     bool       // it has yet to call Proceed
+	began         event.Time // when it was told to begin
+	outOfBandSent uint64     // sent so far; seeds their keys
+	// silentSince is, by shard, when the oldest unanswered out-of-band message was sent; 0 if there is none.
 	silentSince []event.Time
 
 	timers    []driverTimer // pending, of the current attempt
@@ -107,7 +107,7 @@ func (d *driverSession) ShardOf(k txnproto.Key) txnproto.ShardID { return d.s.c.
 
 func (d *driverSession) LocalClock() commit.LocalClock { return clientClock{clockUnits{d.s.c}, d.s.id} }
 
-func (d *driverSession) SendAside(out commit.Message) {
+func (d *driverSession) SendOutOfBand(out commit.Message) {
 	s := d.s
 	d.watchLeader(out.To)
 	node, ok := s.router.leader(out.To)
@@ -115,16 +115,17 @@ func (d *driverSession) SendAside(out commit.Message) {
 		return
 	}
 	m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, node)
-	if d.asides++; out.Seed == 0 {
-		out.Seed = rng.Hash(commit.Seed(m.Key, out.Kind, out.To), d.asides)
+	if d.outOfBandSent++; out.Seed == 0 {
+		out.Seed = rng.Hash(commit.Seed(m.Key, out.Kind, out.To), d.outOfBandSent)
 	}
-	out.Tx, out.Aside = s.tx, true
+	out.Tx, out.OutOfBand = s.tx, true
 	commitwire.Pack(m, &out)
 	m.From, m.OpSeq, m.Slot = commit.Client, 0, 0
 	s.router.send(m)
 }
 
-// watchLeader starts a search for a shard's leader if it has not answered an aside for an RPC timeout.
+// watchLeader starts a search for a shard's leader if it has not answered an out-of-band message for
+// an RPC timeout.
 func (d *driverSession) watchLeader(shard txnproto.ShardID) {
 	s := d.s
 	if s.detector == nil {
@@ -139,7 +140,7 @@ func (d *driverSession) watchLeader(shard txnproto.ShardID) {
 	case s.now().Sub(*since) >= s.c.cfg.RPCTimeout:
 		s.detector.leaders.suspect(shard)
 		*since = s.now()
-	default: // a node that no longer leads drops the aside, but redirects this
+	default: // a node that no longer leads drops the out-of-band message, but redirects this
 		s.detector.keepAlive(shard)
 	}
 }

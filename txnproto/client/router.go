@@ -259,7 +259,7 @@ func (r *router) receive(m *wire.Message) {
 // receiveForDriver dispatches a message to the commit driver, if that is active for its attempt.
 func (r *router) receiveForDriver(m *wire.Message) {
 	s := r.s
-	if d := s.commit.driven; d != nil && m.Tx.ID == s.tx.ID && d.active() && (m.Aside || s.state == stateCommit) {
+	if d := s.commit.driven; d != nil && m.Tx.ID == s.tx.ID && d.active() && (m.OutOfBand || s.state == stateCommit) {
 		d.onReply(s, m)
 	}
 }

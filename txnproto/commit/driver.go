@@ -54,9 +54,10 @@ type Session interface {
 	// SingleShard reports whether the attempt is known to access only one shard; see txnproto.Declarer.
 	SingleShard() bool
 
-	// SendAside sends m once to a service or the leader of m.To, as Message.Aside, and fills in its Tx. It is dropped if
-	// no leader is known. If MayFail, repeat it until it is answered: that also finds a new leader.
-	SendAside(m Message)
+	// SendOutOfBand sends m once to a service or the leader of m.To, and fills in its Tx and OutOfBand.
+	// It is dropped if no leader is known. If MayFail, repeat it until it is answered: that also finds a
+	// new leader.
+	SendOutOfBand(m Message)
 	// MayFail and Timeout are as in Network.
 	MayFail() bool
 	Timeout() time.Duration

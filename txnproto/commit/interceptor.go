@@ -3,14 +3,14 @@ package commit
 import "interleave/txnproto"
 
 // Interceptor is a Driver that also takes part in an attempt's execution. It can add payloads to
-// operations, and exchange Aside messages with any shard while they are in progress.
+// operations, and exchange out-of-band messages with any shard while they are in progress.
 //
 // That is how a client helps an operation that cannot proceed:
 //
 //	client ── read ──► shard       the controller finds a lock, and answers Waiting
-//	client ◄── aside ── shard      "locked by T"
-//	client ◄── aside ──► T's shard "T has committed"
-//	client ── aside ──► shard      the role ends T's branch, and the controller grants the read
+//	client ◄────────── shard       out of band: "locked by T"
+//	client ◄─────────► T's shard   out of band: "T has committed"
+//	client ──────────► shard       out of band: the role ends T's branch, and the controller grants the read
 //
 // Driver.Reply and Timed.Timer can be called at any time from Begin on. Before Driver.Start, the
 // driver may abort the attempt with Finish, but must not use its Round.

@@ -37,15 +37,15 @@ type Message struct {
 	Reason   txnproto.AbortReason
 	ReadOnly bool // in two-phase commit: the transaction (Prepare) or the branch (Vote) has no writes
 	Presumed bool // the outcome follows from the absence of a record
-	// Aside marks a message that is neither a driver's call nor its answer. The engine only delivers
+	// OutOfBand marks a message that is neither a driver's call nor its answer. The engine only delivers
 	// it, and does not take it for a step of the commit. The Tx of one for a Client names the receiver.
-	Aside    bool
-	From, To txnproto.ShardID
-	Tx       txnproto.Info
-	Ballot   Ballot
-	Shards   []txnproto.ShardID
-	Puts     []txnproto.Put
-	Payload  Payload
+	OutOfBand bool
+	From, To  txnproto.ShardID
+	Tx        txnproto.Info
+	Ballot    Ballot
+	Shards    []txnproto.ShardID
+	Puts      []txnproto.Put
+	Payload   Payload
 	// Seed determines the message's latency and CPU time, so that protocols that send the same
 	// message are compared on the same draws. If it is 0, the engine derives it.
 	Seed uint64
@@ -60,7 +60,7 @@ type Payload = interface {
 
 // Reply returns a message to the sender of m, about the same attempt.
 func (m *Message) Reply(k Kind) Message {
-	return Message{Kind: k, To: m.From, Tx: m.Tx, Aside: m.Aside, Seed: Seed(m.Seed, k, m.To)}
+	return Message{Kind: k, To: m.From, Tx: m.Tx, OutOfBand: m.OutOfBand, Seed: Seed(m.Seed, k, m.To)}
 }
 
 // Seed derives a message's seed from that of its cause, its kind and a shard.

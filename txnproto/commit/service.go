@@ -40,7 +40,7 @@ func ServiceNames(types []ServiceType) []string {
 }
 
 // ServiceAddress returns Message.To for the i-th instance of all of a protocol's services, counted from 0
-// in the order of their declaration. Roles reach it with Network.Send, and drivers with Session.SendAside.
+// in the order of their declaration. Roles reach it with Network.Send, and drivers with Session.SendOutOfBand.
 func ServiceAddress(i int) txnproto.ShardID { return Client - 1 - txnproto.ShardID(i) }
 
 // ServiceIndex is the inverse of ServiceAddress. It is negative for a shard and for Client.
@@ -86,7 +86,7 @@ type ServiceEnv interface {
 type ServiceNetwork interface {
 	// Address is the service's own.
 	Address() txnproto.ShardID
-	// Send sends m once. A message for a Client must have its Tx, and be an Aside. One for a shard goes to
+	// Send sends m once. A message for a Client must have its Tx, and be OutOfBand. One for a shard goes to
 	// the node that has last sent one from that shard, so a new leader must speak first; each of its Puts
 	// costs that node the CPU time of an operation.
 	Send(m Message)

@@ -78,7 +78,7 @@ func (d *registrarDriver) Begin(a commit.Attempt) {
 
 func (d *registrarDriver) Timer(uint64) {
 	if d.waiting {
-		d.a.SendAside(commit.Message{Kind: register, To: commit.ServiceAddress(0)})
+		d.a.SendOutOfBand(commit.Message{Kind: register, To: commit.ServiceAddress(0)})
 		d.a.After(d.a.Timeout()/2, 0)
 	}
 }

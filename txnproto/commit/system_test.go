@@ -14,7 +14,8 @@ import (
 )
 
 // The system greeter is 2pl-nowait under the protocol primary. Before its program runs, an attempt reads
-// the clock of shard 1 with an aside. Each operation then carries a number, which its reply must echo.
+// the clock of shard 1 with an out-of-band message. Each operation then carries a number, which its
+// reply must echo.
 func init() {
 	p := *txnproto.BuiltinProtocol("2pl-nowait")
 	p.Name, p.Draws, p.RealTime = "greeter", txnproto.DrawsBegin, false
@@ -53,7 +54,7 @@ func (d *greeterDriver) Begin(a commit.Attempt) {
 
 func (d *greeterDriver) Timer(uint64) {
 	if d.waiting {
-		d.a.SendAside(commit.Message{Kind: greet})
+		d.a.SendOutOfBand(commit.Message{Kind: greet})
 		d.a.After(d.a.Timeout()/2, 0)
 	}
 }
@@ -169,7 +170,8 @@ func TestInterceptor(t *testing.T) {
 	}
 }
 
-// The aside before the program takes one round trip, which counts as waiting for a timestamp.
+// The out-of-band message before the program takes one round trip, which counts as waiting for a
+// timestamp.
 func TestBeginCountsAsTimestamp(t *testing.T) {
 	runs, err := expand("protocol=greeter clients=1 requests=20 warmup=0s replication=none network=10ms bandwidth=0")
 	if err != nil {

@@ -121,8 +121,8 @@ type Message struct {
 	Busy bool
 	// Annotated says that an operation or its reply has an Extra.Payload; see SetPayload.
 	Annotated bool
-	// Aside is commit.Message.Aside.
-	Aside bool
+	// OutOfBand is commit.Message.OutOfBand.
+	OutOfBand bool
 	// LeaderTerm is the leadership that the message is addressed to; any other rejects it, so a
 	// delayed or duplicated message never takes effect under a later leader. 0: any.
 	LeaderTerm uint32

@@ -66,7 +66,7 @@ func (w *bufferedWrites) stateOf(b *branch) *bufferedBranch {
 
 // intercept reports whether it has consumed m, which the CPU has served.
 func (w *bufferedWrites) intercept(m *wire.Message) bool {
-	if !forCommitProtocol(m.Kind) || m.Aside {
+	if !forCommitProtocol(m.Kind) || m.OutOfBand {
 		return false
 	}
 	h, b := w.h, w.h.branches.of(&m.Tx)

@@ -45,7 +45,7 @@ func (c *clientCalls) isAbandoned(m *wire.Message) bool {
 func (c *clientCalls) send(m *wire.Message) {
 	h := c.h
 	at := h.Now().Add(h.node.SendDelay())
-	if call := byClient(&c.latest, m.Tx.Client); call.txn == m.Tx.ID && m.Kind != wire.MsgWound && !m.Aside {
+	if call := byClient(&c.latest, m.Tx.Client); call.txn == m.Tx.ID && m.Kind != wire.MsgWound && !m.OutOfBand {
 		m.OpSeq, m.Parts = call.opSeq, call.parts
 		m.Parts[wire.PartCommit] += at.Sub(call.since)
 		if h.c.Detecting {

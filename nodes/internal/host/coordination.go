@@ -21,13 +21,13 @@ type coordination struct {
 // call is a message that is repeated until it is answered. It has only the fields that pack does not
 // fill in, since there is one for each participant of each commit in progress.
 type call struct {
-	unanswered                bool
-	kind                      commit.Kind
-	outcome                   txnproto.Outcome
-	reason                    txnproto.AbortReason
-	readOnly, presumed, aside bool
-	seed                      uint64
-	content                   *callContent // nil: none
+	unanswered                    bool
+	kind                          commit.Kind
+	outcome                       txnproto.Outcome
+	reason                        txnproto.AbortReason
+	readOnly, presumed, outOfBand bool
+	seed                          uint64
+	content                       *callContent // nil: none
 }
 
 type callContent struct {
@@ -40,7 +40,7 @@ type callContent struct {
 func newCall(m *commit.Message) call {
 	c := call{
 		unanswered: true, kind: m.Kind, outcome: m.Outcome, reason: m.Reason,
-		readOnly: m.ReadOnly, presumed: m.Presumed, aside: m.Aside, seed: m.Seed,
+		readOnly: m.ReadOnly, presumed: m.Presumed, outOfBand: m.OutOfBand, seed: m.Seed,
 	}
 	if len(m.Shards)+len(m.Puts) > 0 || m.Payload != nil {
 		c.content = &callContent{slices.Clone(m.Shards), slices.Clone(m.Puts), m.Payload}
@@ -52,7 +52,7 @@ func newCall(m *commit.Message) call {
 func (c *call) message() commit.Message {
 	m := commit.Message{
 		Kind: c.kind, Outcome: c.outcome, Reason: c.reason,
-		ReadOnly: c.readOnly, Presumed: c.presumed, Aside: c.aside, Seed: c.seed,
+		ReadOnly: c.readOnly, Presumed: c.presumed, OutOfBand: c.outOfBand, Seed: c.seed,
 	}
 	if x := c.content; x != nil {
 		m.Shards, m.Puts, m.Payload = x.shards, x.puts, x.payload

@@ -16,7 +16,7 @@ func (p payload) Bytes() int { return int(p) }
 // A repeated call is the message that was first sent, also after commit.Message gains a field.
 func TestCallKeepsItsMessage(t *testing.T) {
 	m := commit.Message{
-		Kind: commit.Decide, Outcome: txnproto.Aborted, Reason: txnproto.Deadlock, ReadOnly: true, Presumed: true, Aside: true,
+		Kind: commit.Decide, Outcome: txnproto.Aborted, Reason: txnproto.Deadlock, ReadOnly: true, Presumed: true, OutOfBand: true,
 		Shards: []txnproto.ShardID{1, 2}, Puts: []txnproto.Put{{Key: 3}}, Payload: payload(4), Seed: 5,
 	}
 	setByPack := []string{"From", "To", "Tx", "Ballot"}

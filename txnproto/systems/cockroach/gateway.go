@@ -103,13 +103,13 @@ func (g *gateway) Response(_ commit.Attempt, from txnproto.ShardID, _ []txnproto
 
 // Timer sends a heartbeat.
 func (g *gateway) Timer(uint64) {
-	g.a.SendAside(commit.Message{Kind: heartbeat, To: g.anchor})
+	g.a.SendOutOfBand(commit.Message{Kind: heartbeat, To: g.anchor})
 	g.a.After(g.heartbeat, 0)
 }
 
 func (g *gateway) Reply(_ commit.Attempt, m *commit.Message) {
 	switch {
-	case !m.Aside:
+	case !m.OutOfBand:
 		g.committer.onReply(m)
 	case m.Kind == retryAt:
 		g.onRetry(m)
@@ -140,7 +140,7 @@ func (g *gateway) resumeOrRefresh() {
 			g.target = max(g.target, v.wanted, g.writeTS)
 		} else if v.wanted != 0 {
 			v.wanted = 0
-			g.a.SendAside(commit.Message{Kind: resume, To: txnproto.ShardID(s), Payload: at(g.readTS)})
+			g.a.SendOutOfBand(commit.Message{Kind: resume, To: txnproto.ShardID(s), Payload: at(g.readTS)})
 		}
 	}
 	for s := range g.visits {
@@ -154,7 +154,7 @@ func (g *gateway) sendRefreshes() {
 		if v := &g.visits[s]; v.refreshing {
 			m := v.refreshTo(g.target)
 			m.To = txnproto.ShardID(s)
-			g.a.SendAside(m)
+			g.a.SendOutOfBand(m)
 		}
 	}
 }

@@ -269,7 +269,7 @@ func (lh *leaseholder) remind(t *txn) {
 	t.timer = lh.env.After(lh.env.Timeout()/2, uint64(t.tx.ID)<<timerBits|waiterTimer)
 	if t.wait == forRefresh {
 		h := &header{clock: lh.clock.now(), readTS: t.wanted, observed: t.observed}
-		lh.send(commit.Message{Kind: retryAt, To: commit.Client, Aside: true, Tx: t.tx.Info, Reason: t.reason, Payload: h})
+		lh.send(commit.Message{Kind: retryAt, To: commit.Client, OutOfBand: true, Tx: t.tx.Info, Reason: t.reason, Payload: h})
 		return
 	}
 	p := &push{pusher: t.tx.Info, anchor: t.anchor, clock: lh.clock.now()}

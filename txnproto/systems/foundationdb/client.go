@@ -89,7 +89,7 @@ func (c *client) onGeneration(g generationReply) {
 	switch c.gen = g.generation; {
 	case c.request.Kind == getReadVersion:
 		c.request = c.readVersionRequest()
-		c.a.SendAside(c.request)
+		c.a.SendOutOfBand(c.request)
 	case c.request.Kind != commitTxn:
 	case g.committed == c.a.Tx().ID:
 		c.a.Finish(txnproto.Committed, txnproto.NoReason)
@@ -101,7 +101,7 @@ func (c *client) onGeneration(g generationReply) {
 // call sends m until it is answered, or its epoch is known to have ended.
 func (c *client) call(m commit.Message) {
 	c.request, c.patience = m, c.a.Timeout()/2
-	c.a.SendAside(m)
+	c.a.SendOutOfBand(m)
 	if c.a.MayFail() {
 		c.a.After(c.patience, uint64(m.Kind))
 	}
@@ -111,8 +111,8 @@ func (c *client) Timer(kind uint64) {
 	if kind != uint64(c.request.Kind) {
 		return
 	}
-	c.a.SendAside(c.request)
-	c.a.SendAside(commit.Message{Kind: getGeneration, To: controllerAddress})
+	c.a.SendOutOfBand(c.request)
+	c.a.SendOutOfBand(commit.Message{Kind: getGeneration, To: controllerAddress})
 	c.patience = min(2*c.patience, 2*c.a.Timeout())
 	c.a.After(c.patience, kind)
 }

@@ -190,7 +190,7 @@ func (l *logServer) stream(shard txnproto.ShardID) {
 		return
 	}
 	c := &chunk{l.terms[shard], l.epoch, after, l.knownCommitted, l.queues[shard][l.upTo(shard, after):l.upTo(shard, l.knownCommitted)]}
-	m := commit.Message{Kind: peeked, To: shard, Outcome: txnproto.Committed, Aside: true, Payload: c}
+	m := commit.Message{Kind: peeked, To: shard, Outcome: txnproto.Committed, OutOfBand: true, Payload: c}
 	for i := range c.txns {
 		m.Puts = append(m.Puts, c.txns[i].puts...)
 	}

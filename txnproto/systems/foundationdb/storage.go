@@ -98,7 +98,7 @@ func (p *puller) TakeOver([]commit.Pending) {
 
 func (p *puller) send(kind commit.Kind, to txnproto.ShardID, v version) {
 	seed := commit.Seed(uint64(p.env.Now()), kind, p.env.Shard())
-	p.env.Send(commit.Message{Kind: kind, To: to, Aside: true, Seed: seed, Payload: cursor{p.term, v}})
+	p.env.Send(commit.Message{Kind: kind, To: to, OutOfBand: true, Seed: seed, Payload: cursor{p.term, v}})
 }
 
 func (p *puller) peek() {

@@ -54,7 +54,7 @@ func (c *committer) Start(a commit.Attempt) {
 
 // Timer renews the primary's TTL.
 func (c *committer) Timer(uint64) {
-	c.a.SendAside(commit.Message{Kind: heartbeat, To: c.plan.shards[0]})
+	c.a.SendOutOfBand(commit.Message{Kind: heartbeat, To: c.plan.shards[0]})
 	c.a.After(c.ttl/2, 0)
 }
 
@@ -88,8 +88,8 @@ func (c *committer) commitPrimary() {
 }
 
 func (c *committer) Reply(a commit.Attempt, m *commit.Message) {
-	if m.Aside {
-		resolver{client: a.Tx(), send: a.SendAside}.receive(m)
+	if m.OutOfBand {
+		resolver{client: a.Tx(), send: a.SendOutOfBand}.receive(m)
 		return
 	}
 	if c.call == commitPrimary && m.Kind != commit.Ack { // a duplicate answer to the prewrite

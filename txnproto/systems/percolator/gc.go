@@ -46,7 +46,7 @@ func (g *collector) onRecord() {
 	}
 	for s, txns := range byShard {
 		if len(txns) > 0 {
-			g.env.Send(commit.Message{Kind: scanLocks, To: txnproto.ShardID(s), Aside: true, Payload: txns, Seed: uint64(txns[len(txns)-1])})
+			g.env.Send(commit.Message{Kind: scanLocks, To: txnproto.ShardID(s), OutOfBand: true, Payload: txns, Seed: uint64(txns[len(txns)-1])})
 		}
 	}
 }

@@ -212,7 +212,7 @@ func (s *store) commit(c *command) {
 func (s *store) rollBack(c *command) {
 	if c.locked() {
 		s.env.Forget(c.tx.ID)
-		if c.Aside {
+		if c.OutOfBand {
 			rolledBack.Add(s.env.Stats(), 1)
 		}
 	} else if c.branch != nil {
@@ -293,7 +293,7 @@ func (s *store) newQuery(l *lock) *query {
 // send sends m to a client or to any shard, including this one.
 func (s *store) send(m commit.Message) {
 	if q, ok := m.Payload.(*query); ok {
-		if m.Aside = true; m.To != commit.Client {
+		if m.OutOfBand = true; m.To != commit.Client {
 			m.Tx = q.owner
 		}
 	}

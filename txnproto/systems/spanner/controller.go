@@ -256,5 +256,5 @@ func (h lockHost) Wound(tx *txnproto.Txn, reason txnproto.AbortReason) {
 	}
 	b.wounded = true
 	preparedWounds.Add(h.Stats(), 1)
-	h.c.env.Send(commit.Message{Kind: requestAbort, To: b.coordinator, Tx: tx.Info, Reason: reason, Aside: true})
+	h.c.env.Send(commit.Message{Kind: requestAbort, To: b.coordinator, Tx: tx.Info, Reason: reason, OutOfBand: true})
 }

@@ -65,7 +65,7 @@ func (co *coordinator) Commit(c commit.Coordination) {
 		return
 	}
 	for i := 1; i < len(c.Participants()); i++ {
-		c.Expect(i, commit.Message{Kind: queryVote, Aside: true})
+		c.Expect(i, commit.Message{Kind: queryVote, OutOfBand: true})
 	}
 	for _, v := range early.yes {
 		co.countYes(c, v)
@@ -204,7 +204,7 @@ func (co *coordinator) onInquiry(m *commit.Message) {
 	}
 	co.abortEarly(&m.Tx, cmp.Or(m.Reason, txnproto.RPCTimeout))
 	abort := m.Reply(commit.Decide)
-	abort.Outcome, abort.Aside = txnproto.Aborted, false
+	abort.Outcome, abort.OutOfBand = txnproto.Aborted, false
 	co.env.Send(abort)
 }
 

@@ -70,12 +70,12 @@ func (p *participant) onPrepareLogged(r *commit.Record) {
 func (p *participant) voteYes(b commit.Branch) {
 	tx := b.Txn()
 	ballot := commit.Ballot{Wrote: int32(len(tx.Puts)), PrepareTS: p.ctl.branch(tx).earliest}
-	b.Send(commit.Message{Kind: commit.Vote, Outcome: txnproto.Committed, Ballot: ballot, Aside: true})
+	b.Send(commit.Message{Kind: commit.Vote, Outcome: txnproto.Committed, Ballot: ballot, OutOfBand: true})
 }
 
 func (p *participant) voteNo(request *commit.Message, reason txnproto.AbortReason) {
 	no := request.Reply(commit.Vote)
-	no.Outcome, no.Reason, no.Aside = txnproto.Aborted, reason, true
+	no.Outcome, no.Reason, no.OutOfBand = txnproto.Aborted, reason, true
 	p.env.Send(no)
 }
 
@@ -128,7 +128,7 @@ func (p *participant) onOutcomeLogged(r *commit.Record) {
 
 // InDoubt asks the coordinator, and repeats a wound.
 func (p *participant) InDoubt(b commit.Branch) {
-	m := commit.Message{Kind: commit.Inquire, Aside: true}
+	m := commit.Message{Kind: commit.Inquire, OutOfBand: true}
 	if p.ctl.branch(b.Txn()).wounded {
 		m.Kind, m.Reason = requestAbort, txnproto.Wounded
 	}

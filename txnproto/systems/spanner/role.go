@@ -7,7 +7,7 @@ import (
 
 // role is a leader's transaction manager: the coordinator of some commits and a participant in others.
 //
-// Votes, queries and wounds are Aside messages. Any other would abort a branch whose writes are still
+// Votes, queries and wounds are out-of-band messages. Any other would abort a branch whose writes are still
 // waiting for their locks.
 type role struct {
 	coordinator
