@@ -157,7 +157,7 @@ func (c *Cluster) ResetStats() {
 		s.env.stats = txnproto.ControlStats{}
 	}
 	if c.followerReads != nil {
-		c.followerReads.stats = FollowerReadStats{}
+		c.followerReads.stats = followerReadStats{}
 	}
 	c.shared.ResetStats()
 	c.repl.ResetStats()

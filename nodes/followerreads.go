@@ -32,17 +32,17 @@ type snapshotClients interface {
 	OldestSnapshot() (txnproto.Timestamp, bool)
 }
 
-// FollowerReadStats counts the operations of declared read-only transactions under ReadFollower.
-type FollowerReadStats struct {
-	AtFollowers, AtLeaders uint64 // served
-	Redirected             uint64 // by a replica that was behind the snapshot
+// followerReadStats counts the operations of declared read-only transactions under ReadFollower.
+type followerReadStats struct {
+	atFollowers, atLeaders uint64 // served
+	redirected             uint64 // by a replica that was behind the snapshot
 }
 
 // followerReads serves snapshot reads, and has the leaders close timestamps.
 type followerReads struct {
 	c       *Cluster
 	clients snapshotClients
-	stats   FollowerReadStats
+	stats   followerReadStats
 }
 
 // A follower learns that an entry is committed from the next one, so without other writes its closed
@@ -97,10 +97,10 @@ func (f *followerReads) served(n *Node, m *wire.Message) {
 	switch leader := n.addressee(m); {
 	case leader != nil:
 		if leader.ServeSnapshotRead(m) {
-			f.stats.AtLeaders += ops
+			f.stats.atLeaders += ops
 		}
 	case f.covers(n, m):
-		f.stats.AtFollowers += ops
+		f.stats.atFollowers += ops
 		departs := f.c.shared.ReadSnapshot(&n.hw, f.c.machines[m.Shard][n.hw.ID].Store, m)
 		n.toClientAt(departs, m)
 	default:
@@ -109,7 +109,7 @@ func (f *followerReads) served(n *Node, m *wire.Message) {
 }
 
 func (f *followerReads) redirect(n *Node, m *wire.Message) {
-	f.stats.Redirected += operations(m)
+	f.stats.redirected += operations(m)
 	n.notLeader(m)
 }
 
@@ -120,8 +120,12 @@ func operations(m *wire.Message) uint64 {
 	return 1
 }
 
-// FollowerReadsOf returns the counts since the last ResetStats. REQUIRES: the read path is ReadFollower.
-func FollowerReadsOf(c *Cluster) FollowerReadStats { return c.followerReads.stats }
+// FollowerReadsOf counts the operations of declared read-only transactions since the last ResetStats.
+// REQUIRES: the read path is ReadFollower.
+func FollowerReadsOf(c *Cluster) (atFollowers, atLeaders, redirected uint64) {
+	s := c.followerReads.stats
+	return s.atFollowers, s.atLeaders, s.redirected
+}
 
 // NearestReplica returns the replica of a shard that is nearest to where a client's request
 // executes, or false if all are to be avoided. Clients spread over equally near ones.

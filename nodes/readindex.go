@@ -20,8 +20,8 @@ const (
 	ReadFollower                 // as ReadLease, but any replica serves read-only transactions; see followerreads.go
 )
 
-// LeaderConfirmer is implemented by a Replication that supports ReadIndex.
-type LeaderConfirmer interface {
+// leaderConfirmer is implemented by a Replication that supports ReadIndex.
+type leaderConfirmer interface {
 	// ConfirmLeader starts a round of heartbeats, which writes nothing to disk. It calls done from
 	// the loop once a majority has acknowledged it, unless the leadership ends first.
 	//
@@ -37,7 +37,7 @@ type LeaderConfirmer interface {
 // entry of its own term, and no writer learns of a commit before the leader has applied it.
 type readBarrier struct {
 	lead      *leadership
-	confirmer LeaderConfirmer
+	confirmer leaderConfirmer
 	current   []heldRead // covered by the round in progress; empty if there is none
 	next      []heldRead // arrived after it began
 	confirmed func()     // onConfirmed, allocated once
@@ -57,9 +57,9 @@ func newReadBarrier(l *leadership) *readBarrier {
 	if !l.c.cfg.confirmsReads() {
 		return nil
 	}
-	confirmer, ok := l.c.repl.(LeaderConfirmer)
+	confirmer, ok := l.c.repl.(leaderConfirmer)
 	if !ok {
-		panic("nodes: ReadIndex needs a Replication that implements LeaderConfirmer")
+		panic("nodes: ReadIndex needs a Replication with the method ConfirmLeader")
 	}
 	r := &readBarrier{lead: l, confirmer: confirmer}
 	r.confirmed, r.hRelease = r.onConfirmed, l.Register("read-index.release", r.release)

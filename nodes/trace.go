@@ -112,13 +112,13 @@ func (t *tracer) onPropose(l *leadership, e *Entry) {
 // tracedConfirmer reports each round of heartbeats.
 type tracedConfirmer struct {
 	t *tracer
-	LeaderConfirmer
+	leaderConfirmer
 }
 
-// ConfirmLeader implements LeaderConfirmer.
+// ConfirmLeader implements leaderConfirmer.
 func (c tracedConfirmer) ConfirmLeader(s txnproto.ShardID, n txnproto.NodeID, done func()) {
 	c.t.Begin(s, c.t.replica(s, n), causality.Heartbeats, "", false)
-	c.LeaderConfirmer.ConfirmLeader(s, n, func() {
+	c.leaderConfirmer.ConfirmLeader(s, n, func() {
 		c.t.End(s, causality.Heartbeats)
 		done()
 	})

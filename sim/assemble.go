@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/audit"
 	"interleave/internal/commitpath"
+	"interleave/internal/commitwire"
 	"interleave/internal/zones"
 	"interleave/nodes"
 	"interleave/nodes/replication"
@@ -133,7 +134,7 @@ func (r *run) assemble() error {
 		return err
 	}
 	atomicCommit := s.AtomicCommit()
-	netCfg.Loss, netCfg.Kinds, netCfg.NeverCut = s.Loss, atomicCommit.KindNames(), true
+	netCfg.Loss, netCfg.Kinds, netCfg.NeverCut = s.Loss, commitwire.KindNames(atomicCommit), true
 	if s.Bandwidth != spec.Unset {
 		netCfg.BytesPerSecond = s.Bandwidth
 	}
@@ -235,7 +236,7 @@ func (r *run) makeClients(info workloads.Info) {
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
 	}
-	setting := commit.NewSetting(r.protocol, r.stamping.NodeClocks != nil, s.Timestamps == client.FromOracle)
+	setting := commitwire.NewSetting(r.protocol, r.stamping.NodeClocks != nil, s.Timestamps == client.FromOracle)
 	setting.Params, cfg.Setting = r.params, &setting
 	if s.Rate == 0 {
 		cfg.MaxOpen = 0

@@ -35,9 +35,10 @@ func (r *run) followerReads() *reports.FollowerReads {
 	if r.spec.MaxStaleness() == 0 || r.ledger == nil {
 		return nil
 	}
-	served, observed := nodes.FollowerReadsOf(r.cluster), r.ledger.TakeStaleness()
+	atFollowers, atLeaders, redirected := nodes.FollowerReadsOf(r.cluster)
+	observed := r.ledger.TakeStaleness()
 	return &reports.FollowerReads{
-		AtFollowers: served.AtFollowers, AtLeaders: served.AtLeaders, Redirected: served.Redirected,
+		AtFollowers: atFollowers, AtLeaders: atLeaders, Redirected: redirected,
 		Transactions: observed.Transactions, Stale: observed.Stale,
 		StalenessMeanNS: int64(observed.Sum) / int64(max(observed.Transactions, 1)), StalenessMaxNS: int64(observed.Max),
 	}

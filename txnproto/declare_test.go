@@ -73,7 +73,7 @@ func TestCountersCombine(t *testing.T) {
 	if want := map[string]uint64{"sum": 27, "busiest": 14, "peak": 9, "by-name": 3, "undeclared": 5}; !maps.Equal(all.Extra, want) {
 		t.Errorf("got %v, want %v", all.Extra, want)
 	}
-	if !slices.Equal(all.Declared, []*Counter{sum, busiest, peak}) || all.Declaration("undeclared") != nil {
-		t.Errorf("declarations: %v", all.Declared)
+	if !slices.Equal(all.declared, []*Counter{sum, busiest, peak}) || all.Declaration("undeclared") != nil {
+		t.Errorf("declarations: %v", all.declared)
 	}
 }

@@ -1,5 +1,5 @@
 // Package commitwire has what nodes and clients both do for a commit protocol: convert its messages
-// to and from their form on the network, and merge its ballots.
+// to and from their form on the network, merge its ballots, and derive its setting.
 package commitwire
 
 import (
@@ -38,4 +38,29 @@ func Merge(sum *commit.Ballot, b commit.Ballot, controller *txnproto.Protocol) (
 		sum.Vote, reason = controller.Agree(sum.Vote, b.Vote)
 	}
 	return reason
+}
+
+// NewSetting returns the setting of a controller in a cluster whose nodes draw timestamps from their
+// clocks, or that has an oracle, or neither.
+func NewSetting(controller *txnproto.Protocol, clocks, oracle bool) commit.Setting {
+	s := commit.Setting{Controller: controller}
+	switch byCommit := controller.Versioning == txnproto.VersionByCommit; {
+	case byCommit && oracle:
+		s.Timestamps = commit.Oracle
+	case clocks:
+		s.Timestamps = commit.Clocks
+	case byCommit:
+		s.Timestamps = commit.Counter
+	}
+	return s
+}
+
+// KindNames returns the names of all kinds of messages in a run of p, indexed by kind.
+func KindNames(p *commit.Protocol) []string {
+	names := make([]string, commit.FirstKind)
+	copy(names, wire.AllKindNames())
+	for _, t := range p.Messages {
+		names = append(names, t.Name)
+	}
+	return names
 }

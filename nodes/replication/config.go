@@ -17,30 +17,29 @@ type Config struct {
 	Seed                       rng.Seed
 	Shards, Replicas, Machines int
 	ValueBytes                 int // payload of a row, in messages and on disk
-	// ReplicaNodes is as in nodes.Config.
-	ReplicaNodes [][]txnproto.NodeID
 	// Disk is the log disk of a machine.
 	Disk func(txnproto.NodeID) *station.Disk
 	Host nodes.ReplicationHost
 	// Release, when set, takes back an entry that was given to Propose and is no longer
 	// needed. The entries passed to the host and its state machines are then reused too.
 	Release func(*nodes.Entry)
-	// FollowerReads has followers apply each entry as soon as they know that it is committed.
-	FollowerReads bool
 	// Faults are the faults in effect; nil means none. Only Raft is subject to them.
 	Faults *fault.Conditions
+
+	replicaNodes  [][]txnproto.NodeID // as in nodes.Config
+	followerReads bool                // followers apply each entry as soon as they know that it is committed
 }
 
 // Under returns the configuration of a replication under c.
 func Under(c *nodes.Cluster) Config {
 	n := c.Config()
 	return Config{
-		Loop: n.Loop, Net: n.Net, Seed: n.Seed, Shards: n.Shards, Replicas: n.Replicas, Machines: n.Machines, ReplicaNodes: n.ReplicaNodes,
+		Loop: n.Loop, Net: n.Net, Seed: n.Seed, Shards: n.Shards, Replicas: n.Replicas, Machines: n.Machines, replicaNodes: n.ReplicaNodes,
 		ValueBytes: n.Workload.ValueBytes(), Disk: c.Disk, Host: c, Release: c.Release, Faults: n.Faults,
-		FollowerReads: n.ReadPath == nodes.ReadFollower,
+		followerReads: n.ReadPath == nodes.ReadFollower,
 	}
 }
 
 func (c *Config) replicaNode(shard, j int) txnproto.NodeID {
-	return (&nodes.Config{Shards: c.Shards, Machines: c.Machines, ReplicaNodes: c.ReplicaNodes}).ReplicaNode(shard, j)
+	return (&nodes.Config{Shards: c.Shards, Machines: c.Machines, ReplicaNodes: c.replicaNodes}).ReplicaNode(shard, j)
 }

@@ -95,7 +95,7 @@ func (q *Quorum) Start() error {
 			g.disks = append(g.disks, followerDisk{disk: q.cfg.Disk(g.nodes[r]), hResume: q.hResume, arg: uint64(s)<<32 | uint64(r)})
 		}
 		for r, node := range g.nodes {
-			if r == 0 || q.cfg.FollowerReads {
+			if r == 0 || q.cfg.followerReads {
 				g.machines = append(g.machines, q.cfg.Host.Machine(g.shard, node))
 			}
 		}

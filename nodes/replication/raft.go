@@ -94,7 +94,7 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 		return nil, err
 	}
 	r := &raftLogs{cfg: cfg, loop: cfg.Loop, onNode: make([][]*replica, cfg.Machines), up: make([]bool, cfg.Machines)}
-	r.commitsLag = !cfg.FollowerReads
+	r.commitsLag = !cfg.followerReads
 	r.handle()
 	r.shards = make([]raftShard, cfg.Shards)
 	for s := range r.shards {

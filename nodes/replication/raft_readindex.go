@@ -3,13 +3,10 @@
 package replication
 
 import (
-	"interleave/nodes"
 	"interleave/txnproto"
 )
 
-var _ nodes.LeaderConfirmer = (*raftLogs)(nil)
-
-// ConfirmLeader implements nodes.LeaderConfirmer. The periodic heartbeats also carry the round's
+// ConfirmLeader starts a round for nodes.ReadIndex. The periodic heartbeats also carry the round's
 // number, which makes up for lost ones.
 func (r *raftLogs) ConfirmLeader(s txnproto.ShardID, node txnproto.NodeID, done func()) {
 	for _, rep := range r.shards[s].replicas {

@@ -2,7 +2,6 @@ package replication
 
 import (
 	"interleave/internal/freelist"
-	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
@@ -10,9 +9,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Rounds of heartbeats that confirm a leadership for reads; see nodes.LeaderConfirmer.
-
-var _ nodes.LeaderConfirmer = (*Quorum)(nil)
+// Rounds of heartbeats that confirm a leadership for reads; see nodes.ReadIndex.
 
 // readRound is a leader's latest round.
 type readRound struct {
@@ -69,7 +66,7 @@ func newQuorumReads(q *Quorum) *quorumReads {
 	return r
 }
 
-// ConfirmLeader implements nodes.LeaderConfirmer.
+// ConfirmLeader starts a round for nodes.ReadIndex.
 func (q *Quorum) ConfirmLeader(s txnproto.ShardID, _ txnproto.NodeID, done func()) {
 	if q.reads == nil {
 		q.reads = newQuorumReads(q)

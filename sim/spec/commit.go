@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/commitpath"
+	"interleave/internal/commitwire"
 	"interleave/internal/registry"
 	"interleave/nodes"
 	"interleave/txnproto"
@@ -71,7 +72,7 @@ func (r *Run) checkCommit(p *txnproto.Protocol) error {
 		return nil
 	}
 	p = r.controller(p)
-	setting := commit.NewSetting(p, r.Timestamps == client.FromClock && p.ClockCommit, r.Timestamps == client.FromOracle)
+	setting := commitwire.NewSetting(p, r.Timestamps == client.FromClock && p.ClockCommit, r.Timestamps == client.FromOracle)
 	reason := c.Refuses(setting)
 	if reason == "" {
 		return nil

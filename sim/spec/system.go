@@ -27,7 +27,8 @@ const systemClockSkew = 4 * time.Millisecond
 // system returns the run's system, or nil if its protocol is only a controller.
 func (r *Run) system() *commit.System {
 	if p, ok := txnproto.ProtocolNamed(r.Protocol); ok {
-		return commit.SystemOf(p)
+		s, _ := p.System.(*commit.System)
+		return s
 	}
 	return nil
 }

@@ -25,7 +25,7 @@ const (
 )
 
 // stamps gives attempts their timestamps, and explains what these decide. It implements
-// client.Stamper.
+// clienthook.Stamper.
 type stamps struct {
 	r        *execution
 	use      TimestampUse
@@ -70,7 +70,7 @@ func (s *stamps) begin(p *program) uint64 {
 	return s.of[p.id]
 }
 
-// Stamp implements client.Stamper.
+// Stamp implements clienthook.Stamper.
 func (s *stamps) Stamp(tx *txnproto.Info) {
 	if !s.declared {
 		return
@@ -81,7 +81,7 @@ func (s *stamps) Stamp(tx *txnproto.Info) {
 	}
 }
 
-// Oldest implements client.Stamper. No version is collected, since an older transaction may yet begin.
+// Oldest implements clienthook.Stamper. No version is collected, since an older transaction may yet begin.
 func (s *stamps) Oldest(drawn txnproto.Timestamp) txnproto.Timestamp {
 	if s.declared && s.use == TimestampsOrder {
 		return 0

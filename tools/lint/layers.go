@@ -54,6 +54,7 @@ var places = []struct {
 	{"txnproto/wire", layerMessages},
 	{"internal/tally", layerMessages},
 	{"internal/causality", layerMessages},
+	{"internal/clienthook", layerMessages},
 	{"internal/commitpath", layerMessages},
 	{"internal/innodbserver", layerMessages},
 	{"internal/audit", layerMessages}, // independent of protocols, clients and nodes

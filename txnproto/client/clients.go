@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/clienthook"
 	"interleave/internal/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
@@ -95,11 +96,11 @@ type Config struct {
 	Protocol   *txnproto.Protocol
 	Stamping   Stamping
 	Observer   Observer
-	Recorder   Recorder             // nil: none
-	Watcher    Watcher              // nil: none
-	Programs   ProgramObserver      // nil: none
-	Priorities txnproto.Prioritized // nil: all are 0
-	Stamper    Stamper              // nil: none
+	Recorder   Recorder                   // nil: none
+	Watcher    Watcher                    // nil: none
+	Programs   clienthook.ProgramObserver // nil: none
+	Priorities txnproto.Prioritized       // nil: all are 0
+	Stamper    clienthook.Stamper         // nil: none
 
 	// BufferWrites sends an attempt's writes with its commit request. The nodes need the same setting,
 	// and Protocol must allow it; see txnproto.WriteRule.

@@ -103,8 +103,6 @@ func (d *driverSession) Now() event.Time         { return d.s.now() }
 func (d *driverSession) MayFail() bool           { return d.s.detector != nil }
 func (d *driverSession) Timeout() time.Duration  { return d.s.c.cfg.RPCTimeout }
 
-func (d *driverSession) ShardOf(k txnproto.Key) txnproto.ShardID { return d.s.c.cluster.ShardOf(k) }
-
 func (d *driverSession) LocalClock() commit.LocalClock { return clientClock{clockUnits{d.s.c}, d.s.id} }
 
 func (d *driverSession) SendOutOfBand(out commit.Message) {

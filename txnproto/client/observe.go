@@ -81,20 +81,6 @@ type Watcher interface {
 	Answered(m *wire.Message, now event.Time)
 }
 
-// ProgramObserver sees each program at its interface: the steps that it takes and the results that
-// it gets, however they were obtained. Dry runs are left out. Arguments are valid during the call.
-type ProgramObserver interface {
-	// Started is called when the program starts from its beginning, at least once in each attempt.
-	Started(tx *txnproto.Info)
-	// Stepped is called with each step but StepOp and StepOps.
-	Stepped(tx *txnproto.Info, step txnproto.Step, act *txnproto.Action)
-	// Returned is called with the result of one of these two, before the program gets it.
-	Returned(tx *txnproto.Info, step txnproto.Step, act *txnproto.Action, res *txnproto.Result)
-	// Ended is called with the attempt's outcome. more says that its request continues with another
-	// transaction.
-	Ended(tx *txnproto.Info, o txnproto.Outcome, more bool)
-}
-
 // Observer hears of everything the clients finish. Records are valid during the call.
 type Observer interface {
 	// AttemptEnded takes an attempt when its client knows how it ended; what the

@@ -6,14 +6,6 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// A Stamper replaces the timestamps that attempts draw, as an exercise that declares them requires.
-type Stamper interface {
-	// Stamp may change tx.TS and tx.FirstTS of an attempt that has just drawn its timestamp.
-	Stamp(tx *txnproto.Info)
-	// Oldest returns what Clients.OldestTS reports, given its value without the Stamper.
-	Oldest(drawn txnproto.Timestamp) txnproto.Timestamp
-}
-
 // timestamper gives a session's attempts their timestamps, and statements their snapshots.
 type timestamper struct {
 	s              *session

@@ -49,8 +49,6 @@ type Session interface {
 	Tx() *txnproto.Info
 	// Setting returns the controller and the source of timestamps.
 	Setting() Setting
-	// ShardOf returns the shard that holds k.
-	ShardOf(k txnproto.Key) txnproto.ShardID
 	// SingleShard reports whether the attempt is known to access only one shard; see txnproto.Declarer.
 	SingleShard() bool
 

@@ -48,21 +48,6 @@ type Setting struct {
 	Timestamps TimestampSource
 }
 
-// NewSetting returns the setting of a controller in a cluster whose nodes draw timestamps from their
-// clocks, or that has an oracle, or neither.
-func NewSetting(controller *txnproto.Protocol, clocks, oracle bool) Setting {
-	s := Setting{Controller: controller}
-	switch byCommit := controller.Versioning == txnproto.VersionByCommit; {
-	case byCommit && oracle:
-		s.Timestamps = Oracle
-	case clocks:
-		s.Timestamps = Clocks
-	case byCommit:
-		s.Timestamps = Counter
-	}
-	return s
-}
-
 // TimestampSource is where commit timestamps come from.
 type TimestampSource uint8
 
@@ -118,13 +103,3 @@ func Protocols() []*Protocol { return protocols }
 
 // Named returns the protocol of that name.
 func Named(name string) (*Protocol, bool) { return registered.Find(name) }
-
-// KindNames returns the names of all kinds of messages in a run of p, indexed by kind.
-func (p *Protocol) KindNames() []string {
-	names := make([]string, FirstKind)
-	copy(names, wire.AllKindNames())
-	for _, t := range p.Messages {
-		names = append(names, t.Name)
-	}
-	return names
-}

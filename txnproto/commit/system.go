@@ -33,12 +33,6 @@ func (s *System) Check() error {
 	return s.Commit.check()
 }
 
-// SystemOf returns the system that p is the controller of, or nil.
-func SystemOf(p *txnproto.Protocol) *System {
-	s, _ := p.System.(*System)
-	return s
-}
-
 // LocalClock is the physical clock of a client or a node. It exists if Setting.Timestamps is Clocks.
 // Clock-jump faults move the clocks of nodes.
 //

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/causality"
+	"interleave/internal/commitwire"
 	"interleave/internal/freelist"
 	"interleave/nodes/internal/programs"
 	"interleave/nodes/internal/shardlog"
@@ -99,7 +100,7 @@ type Shared struct {
 func NewShared(cfg Config, loop *event.Loop, pool *wire.Pool) *Shared {
 	c := &Shared{
 		cfg: cfg, loop: loop, pool: pool, controlKey: cfg.Seed.Key("control"),
-		commit:  commitProtocol{cfg.Commit, commit.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle), cfg.Shards},
+		commit:  commitProtocol{cfg.Commit, commitwire.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle), cfg.Shards},
 		control: make([]txnproto.ControlStats, cfg.Shards), charged: make([]txnproto.Work, cfg.Shards),
 		exposed: make([]txnproto.Version, cfg.Shards),
 	}

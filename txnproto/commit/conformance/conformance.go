@@ -29,8 +29,6 @@ import (
 type Options struct {
 	// Short runs only the first controller that the protocol accepts, and only crashes of s1.
 	Short bool
-	// KeepsRecords allows records that are never forgotten.
-	KeepsRecords bool
 }
 
 // Run tests the registered commit protocol of that name, and skips the settings that it refuses. At
@@ -144,7 +142,7 @@ func (s *suite) judge(r *reports.Result) error {
 		return fmt.Errorf("%s: %s", r.Verdict, r.Why)
 	}
 	for _, note := range r.Notes {
-		if strings.HasPrefix(note, runnote.Leak) && !s.KeepsRecords {
+		if strings.HasPrefix(note, runnote.Leak) {
 			return errors.New(note)
 		}
 	}
