@@ -3,6 +3,7 @@ package locking
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/deadlock"
@@ -30,25 +31,26 @@ func (c *twoPhase) check() error {
 	if !m.Settled() {
 		return errors.New("work is left after the call")
 	}
-	entries := m.Table.Entries()
+	entries, keys := m.Table.Entries(), map[*lockmgr.Txn][]txnproto.Key{}
 	for _, e := range entries {
 		if err := checkEntry(&m.Table, e); err != nil {
 			return fmt.Errorf("key %d: %w\n%v", e.Key, err, c)
+		}
+		for _, r := range slices.AppendSeq(slices.Collect(e.Holders()), e.Waiters()) {
+			if err := c.checkIntention(r); err != nil {
+				return err
+			}
+			keys[r.Txn] = append(keys[r.Txn], e.Key)
 		}
 	}
 	if len(entries) != m.Table.Len() {
 		return fmt.Errorf("%d entries, %d in the index", len(entries), m.Table.Len())
 	}
-	for _, t := range m.Txns {
-		for _, r := range t.Requests {
-			if err := c.checkIntention(r); err != nil {
-				return err
-			}
-			if r.Txn != t || r.Held == (Lock{}) && !r.Waiting() {
-				return fmt.Errorf("%v has a request that is not its own, or is unused", t.ID)
-			}
+	for _, t := range m.Table.Txns {
+		if !slices.Equal(slices.Sorted(slices.Values(t.Keys)), slices.Compact(slices.Sorted(slices.Values(keys[t])))) {
+			return fmt.Errorf("%v lists the keys %v, but has requests on %v", t.ID, t.Keys, keys[t])
 		}
-		if t.Wait.Request != nil && !t.Waiting() {
+		if t.HasWait() && !t.Waiting() {
 			return fmt.Errorf("%v waits for a lock that it holds", t.ID)
 		}
 	}
@@ -73,7 +75,7 @@ func checkEntry(table *lockmgr.Table, e *lockmgr.Entry) error {
 				return fmt.Errorf("%v and %v hold %v and %v", r.Txn.ID, h.Txn.ID, r.Held, h.Held)
 			}
 		}
-		if table.Find(r.Txn, e.Key) != r {
+		if table.Held(r.Txn, e.Key) != r.Held {
 			return fmt.Errorf("the lock of %v is not found", r.Txn.ID)
 		}
 	}

@@ -122,7 +122,7 @@ func runMember(t *testing.T, m member, shards int, seed rng.Seed) controltest.Wo
 
 // checkPrevention verifies that a protocol that prevents deadlocks has no forbidden wait and no cycle.
 func (c *twoPhase) checkPrevention() error {
-	for _, t := range c.locks.Txns {
+	for _, t := range c.locks.Table.Txns {
 		if !t.Waiting() {
 			continue
 		}

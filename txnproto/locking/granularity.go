@@ -97,7 +97,7 @@ func (h *hierarchy) finish(t *lockmgr.Txn) {
 		h.locks.Release.All(t)
 		return
 	}
-	h.locks.Release.InReverse(t, nil)
+	h.locks.Release.InReverse(t)
 	*txnproto.BySlot(&h.retryAt, t.Tx) = 0
 }
 
@@ -106,7 +106,7 @@ func (h *hierarchy) finish(t *lockmgr.Txn) {
 // released the table lock.
 func (h *hierarchy) afterPartialRollback(t *lockmgr.Txn) {
 	if h.granularity == granularityAuto && h.tableMode(t) == None {
-		h.locks.Release.InReverse(t, nil)
+		h.locks.Release.InReverse(t)
 	}
 }
 
@@ -131,7 +131,7 @@ func (h *hierarchy) escalateIfDue(t *lockmgr.Txn) bool {
 	if h.escalateAfter == 0 || t.Inserting() {
 		return false
 	}
-	retryAt, rowLocks := txnproto.BySlot(&h.retryAt, t.Tx), len(t.Requests)-1
+	retryAt, rowLocks := txnproto.BySlot(&h.retryAt, t.Tx), len(t.Keys)-1
 	if rowLocks < max(h.escalateAfter, *retryAt) {
 		return false
 	}
@@ -147,16 +147,16 @@ func (h *hierarchy) escalateIfDue(t *lockmgr.Txn) bool {
 // returns false on a conflict. A rollback to a savepoint does not undo it.
 func (h *hierarchy) escalate(t *lockmgr.Txn) bool {
 	m, want := h.locks, Lock{Row: S}
-	for _, r := range t.Requests {
-		if r.Entry.Key != lockmgr.TableKey && (r.Held.Row == U || r.Held.Row == X) {
+	for _, k := range t.Keys {
+		if held := m.Table.Held(t, k).Row; k != lockmgr.TableKey && (held == U || held == X) {
 			want.Row = X
 		}
 	}
 	if !m.Table.CanAcquire(t, lockmgr.TableKey, want) {
 		return false
 	}
-	tableLock, _ := m.Table.Acquire(t, lockmgr.TableKey, want)
-	m.Release.InReverse(t, tableLock)
+	m.Table.Acquire(t, lockmgr.TableKey, want)
+	m.Release.InReverse(t, lockmgr.TableKey)
 	t.DiscardUndo()
 	escalations.Add(m.Host.Stats(), 1)
 	return true

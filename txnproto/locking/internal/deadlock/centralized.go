@@ -32,7 +32,7 @@ func (c *Centralized) Search(t *lockmgr.Txn) {
 	*txnproto.BySlot(&c.reported, t.Tx) = true
 	r := t.Wait.Request
 	c.link.SendWait(Wait{
-		Waiter: CandidateOf(t), Slot: t.Slot, Epoch: t.Wait.Epoch,
+		Waiter: CandidateOf(t), Slot: t.Tx.Slot, Epoch: t.Wait.Epoch,
 		Blockers: c.locks.WaitsFor.BlockerIDs(r), Key: r.Entry.Key, Flags: flagsOf(r),
 	})
 }
@@ -53,7 +53,7 @@ func (c *Centralized) OnWaitEnd(t *lockmgr.Txn) {
 }
 
 func (c *Centralized) isReported(t *lockmgr.Txn) bool {
-	return t.Slot < len(c.reported) && c.reported[t.Slot]
+	return int(t.Slot) < len(c.reported) && c.reported[t.Slot]
 }
 
 // Receive implements txnproto.Messenger.
@@ -67,7 +67,7 @@ func (c *Centralized) PeerReset(s txnproto.ShardID) {
 	if s != DetectorShard {
 		return
 	}
-	for _, t := range c.locks.Txns {
+	for _, t := range c.locks.Table.Txns {
 		if t.Waiting() {
 			c.Refresh(t)
 		}

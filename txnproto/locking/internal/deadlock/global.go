@@ -38,8 +38,8 @@ const (
 
 // abortVictim handles a msgAbort.
 func abortVictim(locks *lockmgr.Manager, m *txnproto.PeerMessage) {
-	if slot, epoch := VictimOf(m); slot < len(locks.Txns) {
-		if t := locks.Txns[slot]; t.ID == m.Txn && t.Waiting() && t.Wait.Epoch == epoch {
+	if slot, epoch := VictimOf(m); slot < len(locks.Table.Txns) {
+		if t := locks.Table.Txns[slot]; t.ID == m.Txn && t.Waiting() && t.Wait.Epoch == epoch {
 			locks.Abort(t, txnproto.Deadlock)
 			return
 		}

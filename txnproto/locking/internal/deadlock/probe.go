@@ -91,7 +91,7 @@ func NewEdgeChasing(locks *lockmgr.Manager, victim VictimPolicy) *EdgeChasing {
 
 // OnWait implements Global.
 func (c *EdgeChasing) OnWait(t *lockmgr.Txn) {
-	*c.waiters.Ref(txnproto.Key(t.ID)) = int32(t.Slot) + 1
+	*c.waiters.Ref(txnproto.Key(t.ID)) = t.Slot + 1
 }
 
 // OnWaitEnd implements Global.
@@ -100,7 +100,7 @@ func (c *EdgeChasing) OnWaitEnd(t *lockmgr.Txn) { c.waiters.Delete(txnproto.Key(
 // waiter returns the state of txn if it has a wait here, and otherwise nil.
 func (c *EdgeChasing) waiter(txn txnproto.TxnID) *lockmgr.Txn {
 	if slot := c.waiters.Get(txnproto.Key(txn)) - 1; slot >= 0 {
-		return c.locks.Txns[slot]
+		return c.locks.Table.Txns[slot]
 	}
 	return nil
 }
@@ -256,7 +256,7 @@ func (c *EdgeChasing) onReprobe(m *txnproto.PeerMessage) {
 
 // PeerReset checks every wait again, because a msgAbort or msgReprobe may have been lost.
 func (c *EdgeChasing) PeerReset(txnproto.ShardID) {
-	for _, t := range c.locks.Txns {
+	for _, t := range c.locks.Table.Txns {
 		if t.Waiting() {
 			c.locks.Scheduler.CheckNow(t)
 		}

@@ -18,7 +18,7 @@ func (c *Centralized) Verify(shards map[txnproto.ShardID]*lockmgr.Manager) (node
 	}
 	if err = d.verifyNodes(); err == nil && shards != nil {
 		err = d.verifyAcyclic(func(w *wait, blocker txnproto.TxnID) bool {
-			t := shards[w.shard].Txns[w.slot]
+			t := shards[w.shard].Table.Txns[w.slot]
 			return t.Waiting() && t.Wait.Epoch == w.epoch &&
 				slices.ContainsFunc(t.Wait.Request.AppendBlockers(nil), func(b *lockmgr.Txn) bool { return b.ID == blocker })
 		})

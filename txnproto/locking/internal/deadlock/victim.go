@@ -17,7 +17,7 @@ type Candidate struct {
 
 // CandidateOf describes t.
 func CandidateOf(t *lockmgr.Txn) Candidate {
-	return Candidate{t.ID, t.Tx.FirstTS, len(t.Requests), t.Tx.Ops, t.Tx.Hits, t.Tx.Priority}
+	return Candidate{t.ID, t.Tx.FirstTS, len(t.Keys), t.Tx.Ops, t.Tx.Hits, t.Tx.Priority}
 }
 
 // VictimPolicy reports whether a should be aborted rather than b. Each policy is a total order, so

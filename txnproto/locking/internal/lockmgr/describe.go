@@ -9,9 +9,19 @@ import (
 	"interleave/txnproto"
 )
 
-// Entries returns the entries of the locked keys, in no particular order.
-func (tab *Table) Entries() []*Entry {
-	return slices.DeleteFunc(slices.Clone(tab.entries[1:]), func(e *Entry) bool { return tab.entry(e.Key) != e })
+// Entries returns the entries of the locked keys, in no particular order. A thin lock stays thin, and is
+// represented by a temporary entry.
+func (tab *Table) Entries() (entries []*Entry) {
+	tab.index.Each(func(k txnproto.Key, id int32) {
+		if !isThin(id) {
+			entries = append(entries, tab.entries[id])
+			return
+		}
+		e, l := &Entry{Key: k}, thinLock(id)
+		e.addHolder(&Request{Txn: tab.Txns[l.slot()], Entry: e}, l.held())
+		entries = append(entries, e)
+	})
+	return entries
 }
 
 // Describe formats the table, one line per key in key order. A gap is listed under the key at its

@@ -12,7 +12,8 @@
 //	KeySpace         keyspace.go   the keys that delimit gaps; splits and merges gap locks
 //	Table            locktable.go  the rules for granting, upgrading and queueing
 //	Entry, Request   entry.go      the holders of one key; queue.go has its waiters
-//	Txn              txn.go        a transaction's requests and its current wait
+//	thinLock         thinlock.go   the compact form of a lock that only one transaction has requested
+//	Txn              txn.go        a transaction's locked keys and its current wait
 //	Mode, Lock       modes.go      the compatibility and conversion matrices
 //
 // Nothing blocks the caller. A request that must wait stays in its queue, and the controller answers

@@ -6,11 +6,11 @@ import (
 	"interleave/txnproto"
 )
 
-// Entry is the lock state of one key: its holders and its wait queue.
+// Entry is the lock state of one key: its holders and its wait queue. A key with a thinLock has none.
 type Entry struct {
 	Key         txnproto.Key
 	firstHolder *Request   // holders are in order of grant; the first one's prevHolder is the last
-	queue       *waitQueue // nil if no request waits, as for most keys
+	queue       *waitQueue // nil if no request waits
 	Held        Group      // the locks of the holders
 	numHolders  int32
 	id          int32 // index in Table.entries
@@ -29,6 +29,7 @@ type Request struct {
 	// blocked by them. Only PostgreSQL's model sets it.
 	SkipsQueue bool
 	pinsKey    bool   // the key is being inserted or deleted under this lock; see KeySpace.pin
+	index      int32  // in Txn.requests
 	arrival    uint64 // its sequence number in order of arrival in the wait queue
 
 	nextHolder, prevHolder *Request
@@ -91,7 +92,10 @@ func (e *Entry) unused() bool { return e.numHolders == 0 && e.queue == nil }
 
 // find returns t's request, or nil. It searches the holders or t's requests, whichever are fewer.
 func (e *Entry) find(t *Txn) *Request {
-	if int(e.numHolders) <= len(t.Requests) {
+	if t.coldState == nil {
+		return nil
+	}
+	if int(e.numHolders) <= len(t.requests) {
 		for r := e.firstHolder; r != nil; r = r.nextHolder {
 			if r.Txn == t {
 				return r
@@ -101,7 +105,7 @@ func (e *Entry) find(t *Txn) *Request {
 			return nil
 		}
 	}
-	for _, r := range t.Requests {
+	for _, r := range t.requests {
 		if r.Entry == e {
 			return r
 		}

@@ -83,12 +83,12 @@ func (ks *KeySpace) successor(k txnproto.Key) txnproto.Key {
 	return ks.nextPresent(k + 1)
 }
 
-// pin makes the key of write lock r count as present, and so as a gap boundary, until r is released.
+// pin makes k count as present, and so as a gap boundary, until t releases its write lock on k.
 // Uncommitted inserts and deletes need that.
-func (ks *KeySpace) pin(r *Request) {
-	if !r.pinsKey {
+func (ks *KeySpace) pin(t *Txn, k txnproto.Key) {
+	if r := ks.table.Find(t, k); !r.pinsKey {
 		r.pinsKey = true
-		ks.uncommitted.Add(r.Entry.Key)
+		ks.uncommitted.Add(k)
 	}
 }
 
@@ -101,7 +101,7 @@ func (ks *KeySpace) unpin(r *Request) {
 // also gets S on the gap before k. No other transaction can hold S there, since that would have blocked
 // the insert. REQUIRES: t holds X on k.
 func (ks *KeySpace) insert(t *Txn, k, next txnproto.Key) {
-	ks.pin(ks.table.Find(t, k))
+	ks.pin(t, k)
 	if blocksInserts(ks.table.Held(t, next)) {
 		ks.inheritGap(t, k)
 	}

@@ -39,13 +39,14 @@ type Table struct {
 	Barging bool
 	// Work counts lock requests (Checks) and visited waiters (Steps), which the host charges as CPU time.
 	Work *txnproto.Work
+	Txns []*Txn // by slot
 
-	index        keymap.Map // key -> index in entries
+	index        keymap.Map // key -> index in entries, or a thinLock
+	sorted       *KeySet    // the locked keys; nil unless KeepSorted was called
 	entries      []*Entry   // entries[0] is nil
 	freeEntries  []*Entry
 	freeQueues   []*waitQueue
 	freeRequests []*Request
-	sorted       *KeySet // the locked keys; nil unless KeepSorted was called
 
 	// Events that Manager.Settle consumes.
 	granted   []*Txn     // transactions whose waiting requests were granted
@@ -60,7 +61,7 @@ type KeySet struct{ keymap.Ordered[struct{}] }
 func (s *KeySet) Add(k txnproto.Key) { s.Set(k, struct{}{}) }
 
 // KeepSorted returns a set in which the table maintains its locked keys from now on.
-// REQUIRES: the table is empty, and Manager.TryFastPath is not used.
+// REQUIRES: the table is empty.
 func (tab *Table) KeepSorted() *KeySet {
 	tab.sorted = &KeySet{}
 	return tab.sorted
@@ -69,7 +70,20 @@ func (tab *Table) KeepSorted() *KeySet {
 // Len returns the number of keys with a holder or a waiter.
 func (tab *Table) Len() int { return tab.index.Len() }
 
-func (tab *Table) entry(k txnproto.Key) *Entry { return tab.entries[tab.index.Get(k)] }
+// entry returns the entry of k, or nil if k is unlocked. It inflates a thin lock.
+func (tab *Table) entry(k txnproto.Key) *Entry {
+	id := tab.index.Get(k)
+	if isThin(id) {
+		return tab.inflate(k, thinLock(id))
+	}
+	return tab.entries[id]
+}
+
+// HasWaiters reports whether a request is waiting for k.
+func (tab *Table) HasWaiters(k txnproto.Key) bool {
+	id := tab.index.Get(k)
+	return id > 0 && tab.entries[id].queue != nil
+}
 
 // Find returns t's request on k, or nil.
 func (tab *Table) Find(t *Txn, k txnproto.Key) *Request {
@@ -81,21 +95,31 @@ func (tab *Table) Find(t *Txn, k txnproto.Key) *Request {
 
 // Held returns the lock that t holds on k.
 func (tab *Table) Held(t *Txn, k txnproto.Key) Lock {
+	if id := tab.index.Get(k); isThin(id) && thinLock(id).slot() == t.Slot {
+		return thinLock(id).held()
+	}
 	if r := tab.Find(t, k); r != nil {
 		return r.Held
 	}
 	return Lock{}
 }
 
-// Acquire requests l on k for t, under rules 1 and 2. If the request is not granted, it is in the
-// wait queue. REQUIRES: t is not waiting.
-func (tab *Table) Acquire(t *Txn, k txnproto.Key, l Lock) (r *Request, granted bool) {
-	e := tab.ensureEntry(k)
-	if r = e.find(t); r != nil {
-		return r, Covers(r.Held, l) || tab.upgrade(r, JoinLocks(r.Held, l))
+// Acquire requests l on k for t, under rules 1 and 2. It returns nil if l is granted, and otherwise
+// the request, which is in the wait queue. REQUIRES: t is not waiting.
+func (tab *Table) Acquire(t *Txn, k txnproto.Key, l Lock) (waiting *Request) {
+	if tab.acquireThin(t, k, l) {
+		return nil
+	}
+	e := tab.entry(k)
+	r := e.find(t)
+	if r != nil {
+		if Covers(r.Held, l) || tab.upgrade(r, JoinLocks(r.Held, l)) {
+			return nil
+		}
+		return r
 	}
 	tab.Work.Checks++
-	r = tab.newRequest(t, e)
+	r, t.Keys = tab.newRequest(t, e), append(t.Keys, k)
 	switch {
 	case e.Held.Allows(l) && e.WaitersAllow(l):
 		e.addHolder(r, l)
@@ -104,9 +128,9 @@ func (tab *Table) Acquire(t *Txn, k txnproto.Key, l Lock) (r *Request, granted b
 		tab.NoteNewBlocker(r, Lock{}, l)
 	default:
 		tab.enqueue(r, l)
-		return r, false
+		return r
 	}
-	return r, true
+	return nil
 }
 
 // upgrade applies rule 2 to holder r, and reports whether l was granted.
@@ -211,12 +235,16 @@ func (tab *Table) CanAcquire(t *Txn, k txnproto.Key, l Lock) bool {
 // Force grants l on k to t without checking for conflicts. It records a lock that t logically holds
 // already, such as an inherited gap lock. t may be waiting, even for k.
 func (tab *Table) Force(t *Txn, k txnproto.Key, l Lock) {
-	e := tab.ensureEntry(k)
+	e := tab.entry(k)
+	if e == nil {
+		e = tab.newEntry(k)
+		tab.addSorted(k)
+	}
 	r := e.find(t)
 	var old Lock
 	switch {
 	case r == nil:
-		r = tab.newRequest(t, e)
+		r, t.Keys = tab.newRequest(t, e), append(t.Keys, k)
 		e.addHolder(r, l)
 	case r.Held == Lock{}: // its waiting request becomes an upgrade
 		want := r.Want
@@ -259,66 +287,69 @@ func (tab *Table) cancel(r *Request) {
 	e := r.Entry
 	tab.dequeue(r)
 	if r.Held == (Lock{}) {
-		r.Txn.forget(r)
-		tab.freeRequests = append(tab.freeRequests, r)
+		r.Txn.forget(e.Key)
+		tab.freeRequest(r)
 	}
 	tab.afterRelease(e)
 }
 
-// remove removes a granted request from its entry. The caller must remove it from Txn.Requests, and
-// call afterRelease.
+// remove removes a granted request from its entry. The caller must remove its key from Txn.Keys,
+// and call afterRelease.
 func (tab *Table) remove(r *Request) {
 	if r.Waiting() {
 		panic(fmt.Sprintf("locking: %v releases key %d while it waits for it", r.Txn.ID, r.Entry.Key))
 	}
 	r.Entry.removeHolder(r)
-	tab.freeRequests = append(tab.freeRequests, r)
+	tab.freeRequest(r)
 }
 
 // afterRelease grants the waiters of e that are no longer blocked, and frees e if it is unused.
 func (tab *Table) afterRelease(e *Entry) {
 	tab.grantWaiters(e)
 	if e.unused() {
-		tab.freeEntry(e)
+		tab.unlock(e.Key)
+		tab.freeEntries = append(tab.freeEntries, e)
 	}
 }
 
-func (tab *Table) ensureEntry(k txnproto.Key) *Entry {
-	id := tab.index.Ref(k)
-	if *id != 0 {
-		return tab.entries[*id]
-	}
-	e := tab.newEntry(k)
-	*id = e.id
+func (tab *Table) addSorted(k txnproto.Key) {
 	if tab.sorted != nil {
 		tab.sorted.Add(k)
 	}
-	return e
 }
 
-// newEntry takes an entry from the pool. A freed entry has no holders or waiters, so it needs no reset.
+// unlock removes k, which has a thin lock or an unused entry.
+func (tab *Table) unlock(k txnproto.Key) {
+	tab.index.Delete(k)
+	if tab.sorted != nil {
+		tab.sorted.Delete(k)
+	}
+}
+
+// newEntry takes an entry for k from the pool. A freed entry has no holders or waiters, so it needs no reset.
 func (tab *Table) newEntry(k txnproto.Key) *Entry {
 	e := freelist.Record(&tab.freeEntries)
 	if e.id == 0 {
 		e.id = int32(len(tab.entries))
 		tab.entries = append(tab.entries, e)
 	}
-	e.Key = k
+	e.Key, *tab.index.Ref(k) = k, e.id
 	return e
-}
-
-func (tab *Table) freeEntry(e *Entry) {
-	tab.index.Delete(e.Key)
-	if tab.sorted != nil {
-		tab.sorted.Delete(e.Key)
-	}
-	tab.freeEntries = append(tab.freeEntries, e)
 }
 
 // newRequest takes a request from the pool. A freed request neither holds nor wants a lock, and pins no key.
 func (tab *Table) newRequest(t *Txn, e *Entry) *Request {
+	t.ensureColdState()
 	r := freelist.Record(&tab.freeRequests)
-	r.Txn, r.Entry = t, e
-	t.Requests = append(t.Requests, r)
+	r.Txn, r.Entry, r.index = t, e, int32(len(t.requests))
+	t.requests = append(t.requests, r)
 	return r
+}
+
+func (tab *Table) freeRequest(r *Request) {
+	t := r.Txn
+	last := t.requests[len(t.requests)-1]
+	t.requests[r.index], last.index = last, r.index
+	t.requests = t.requests[:len(t.requests)-1]
+	tab.freeRequests = append(tab.freeRequests, r)
 }

@@ -26,7 +26,6 @@ type Manager struct {
 	Release   Release
 	WaitsFor  WaitsFor
 	Scheduler Scheduler
-	Txns      []*Txn // by slot
 
 	current        *Txn // the transaction in Run, which gets its answer as the return value, not by Host.Resolve
 	currentGranted bool
@@ -49,28 +48,47 @@ func New(h txnproto.Host) *Manager {
 
 // Lookup returns the state of tx, or nil if it has none here.
 func (m *Manager) Lookup(tx *txnproto.Txn) *Txn {
-	if tx.Slot < len(m.Txns) && m.Txns[tx.Slot].ID == tx.ID {
-		return m.Txns[tx.Slot]
+	if txns := m.Table.Txns; tx.Slot < len(txns) && txns[tx.Slot].ID == tx.ID {
+		return txns[tx.Slot]
 	}
 	return nil
 }
 
 // Txn returns the state of tx, and creates it if necessary.
 func (m *Manager) Txn(tx *txnproto.Txn) *Txn {
-	for tx.Slot >= len(m.Txns) {
-		m.Txns = append(m.Txns, &Txn{Slot: len(m.Txns)})
+	for tx.Slot >= len(m.Table.Txns) {
+		m.Table.Txns = append(m.Table.Txns, newTxn(len(m.Table.Txns)))
 	}
-	t := m.Txns[tx.Slot]
+	t := m.Table.Txns[tx.Slot]
 	if t.ID != tx.ID {
 		t.begin(tx)
 	}
 	return t
 }
 
+// TryFastPath grants a plain read or update of a row if a thin lock suffices. Otherwise it returns false,
+// and the caller must call Run. forUpdate is the mode of a read for update.
+// REQUIRES: the protocol takes only row locks for these operations.
+func (m *Manager) TryFastPath(t *Txn, op *txnproto.Op, forUpdate Mode) bool {
+	switch {
+	case t.failure != txnproto.NoReason || t.Tx.Save > 0 || op.Named != txnproto.NotNamed:
+		return false
+	case op.Kind == txnproto.Read && !op.SQL.Has(txnproto.Candidate): // a SKIP LOCKED search may need no lock
+		return m.Table.acquireThin(t, op.Key, Lock{Row: S})
+	case op.Kind == txnproto.ReadForUpdate && op.Strength == txnproto.ForAnyUpdate:
+		return m.Table.acquireThin(t, op.Key, Lock{Row: forUpdate})
+	case op.Kind == txnproto.Write:
+		return m.Table.acquireThin(t, op.Key, Lock{Row: X}) && m.Keys.Present(op.Key) // an insert also locks a gap
+	default:
+		return false
+	}
+}
+
 // Run acquires the locks for op, and returns the answer to Controller.Access.
 func (m *Manager) Run(t *Txn, op *txnproto.Op) txnproto.Answer {
 	t.Op, t.Cursor = op, op.Key
 	if t.failure != txnproto.NoReason { // t continues after a statement error
+		t.ensureColdState()
 		t.failure, t.insertIntention = txnproto.NoReason, nil
 	}
 	m.current = t
@@ -93,17 +111,15 @@ func (m *Manager) Lock(t *Txn, k txnproto.Key, l Lock) bool {
 	if t.Tx.Save > 0 {
 		t.RecordUndo(k, m.Table.Held(t, k), l)
 	}
-	r, granted := m.Table.Acquire(t, k, l)
-	return granted || m.ResolveConflict(r)
+	r := m.Table.Acquire(t, k, l)
+	return r == nil || m.ResolveConflict(r)
 }
 
 // RecoverLock locks row k for a prepared transaction after a leader change.
-func (m *Manager) RecoverLock(t *Txn, k txnproto.Key, mode Mode) *Request {
-	r, granted := m.Table.Acquire(t, k, Lock{Row: mode})
-	if !granted {
+func (m *Manager) RecoverLock(t *Txn, k txnproto.Key, mode Mode) {
+	if m.Table.Acquire(t, k, Lock{Row: mode}) != nil {
 		panic("locking: two prepared transactions wrote one key: " + t.ID.String())
 	}
-	return r
 }
 
 // ResolveConflict decides what happens to r, which has just been enqueued: first by the operation's
@@ -159,7 +175,8 @@ func (m *Manager) endWait(t *Txn) {
 
 // CancelWait withdraws t's waiting request, if it has one, without answering the operation.
 func (m *Manager) CancelWait(t *Txn) {
-	if r := t.Wait.Request; r != nil {
+	if t.HasWait() {
+		r := t.Wait.Request
 		m.endWait(t)
 		m.Table.cancel(r)
 	}
@@ -191,7 +208,7 @@ func (m *Manager) answerTo(reason txnproto.AbortReason) txnproto.Answer {
 
 // Timer handles a timer of the Scheduler.
 func (m *Manager) Timer(arg uint64) {
-	m.Scheduler.fire(arg, m.Txns, func(t *Txn) { m.Abort(t, txnproto.LockTimeout) })
+	m.Scheduler.fire(arg, m.Table.Txns, func(t *Txn) { m.Abort(t, txnproto.LockTimeout) })
 	m.Settle()
 }
 

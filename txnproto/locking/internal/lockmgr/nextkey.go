@@ -48,7 +48,7 @@ func (n NextKeyLocking) LockRange(t *Txn, rows Mode, covered func(*Txn) bool) bo
 // an insert intention lock on the gap, and then splits the gap. LockGapForWrite returns false if t must
 // wait or has failed. REQUIRES: t has locked the row.
 func (n NextKeyLocking) LockGapForWrite(t *Txn) bool {
-	if t.insertIntention != nil {
+	if t.Inserting() {
 		return n.resumeInsert(t)
 	}
 	m, k := n.Locks, t.Op.Key
@@ -57,7 +57,7 @@ func (n NextKeyLocking) LockGapForWrite(t *Txn) bool {
 		// vanish earlier: when this delete is applied to the store, or when another transaction's
 		// uncommitted insert of it is rolled back.
 		if t.Op.Kind == txnproto.Delete || m.Keys.Dirty != nil && m.Keys.Dirty.Has(k) {
-			m.Keys.pin(m.Table.Find(t, k))
+			m.Keys.pin(t, k)
 		}
 		return true
 	}
@@ -66,8 +66,8 @@ func (n NextKeyLocking) LockGapForWrite(t *Txn) bool {
 		m.Keys.insert(t, k, next)
 		return true
 	}
-	r, granted := m.Table.Acquire(t, next, Lock{Gap: IX})
-	if granted {
+	r := m.Table.Acquire(t, next, Lock{Gap: IX})
+	if r == nil {
 		panic("locking: a conflicting insert intention lock was granted to " + t.ID.String())
 	}
 	if m.ResolveConflict(r) {
@@ -111,7 +111,7 @@ func (n NextKeyLocking) dropInsertIntention(r *Request) {
 		r.Entry.SetHeld(r, rest)
 		return
 	}
-	r.Txn.forget(r)
+	r.Txn.forget(r.Entry.Key)
 	n.Locks.Table.remove(r)
 }
 
@@ -120,8 +120,8 @@ func (n NextKeyLocking) RecoverWrites(t *Txn) {
 	m := n.Locks
 	for i := range t.Tx.Puts {
 		p := &t.Tx.Puts[i]
-		if r := m.RecoverLock(t, p.Key, X); p.Deleted || !m.Keys.Present(p.Key) {
-			m.Keys.pin(r)
+		if m.RecoverLock(t, p.Key, X); p.Deleted || !m.Keys.Present(p.Key) {
+			m.Keys.pin(t, p.Key)
 		}
 	}
 }

@@ -18,35 +18,33 @@ type Release struct {
 
 // All releases t's locks in order of acquisition.
 func (rel *Release) All(t *Txn) {
-	for _, r := range t.Requests {
-		rel.release(r)
+	for _, k := range t.Keys {
+		rel.release(t, k)
 	}
-	t.Requests = t.Requests[:0]
+	t.Keys = t.Keys[:0]
 }
 
-// InReverse releases t's locks in reverse order of acquisition, except for keep, which may be nil.
-func (rel *Release) InReverse(t *Txn, keep *Request) {
-	for _, r := range slices.Backward(t.Requests) {
-		if r != keep {
-			rel.release(r)
+// InReverse releases t's locks in reverse order of acquisition, except for those on the keys in keep.
+func (rel *Release) InReverse(t *Txn, keep ...txnproto.Key) {
+	for _, k := range slices.Backward(t.Keys) {
+		if !slices.Contains(keep, k) {
+			rel.release(t, k)
 		}
 	}
-	if t.Requests = t.Requests[:0]; keep != nil {
-		t.Requests = append(t.Requests, keep)
-	}
+	t.Keys = append(t.Keys[:0], keep...)
 }
 
 // If calls done for each key that t has locked, and then releases the lock if it returned true.
 func (rel *Release) If(t *Txn, done func(txnproto.Key) bool) {
-	kept := t.Requests[:0]
-	for _, r := range t.Requests {
-		if done(r.Entry.Key) {
-			rel.release(r)
+	kept := t.Keys[:0]
+	for _, k := range t.Keys {
+		if done(k) {
+			rel.release(t, k)
 		} else {
-			kept = append(kept, r)
+			kept = append(kept, k)
 		}
 	}
-	t.Requests = kept
+	t.Keys = kept
 }
 
 // Downgrade weakens t's lock on k to l, or releases it if l is zero.
@@ -55,8 +53,8 @@ func (rel *Release) Downgrade(t *Txn, k txnproto.Key, l Lock) {
 	switch {
 	case r == nil || r.Held == l: // nothing to undo: t does not hold a stronger lock
 	case l == Lock{}:
-		t.forget(r)
-		rel.release(r)
+		t.forget(k)
+		rel.release(t, k)
 	default:
 		e := r.Entry
 		e.SetHeld(r, l)
@@ -68,11 +66,13 @@ func (rel *Release) Downgrade(t *Txn, k txnproto.Key, l Lock) {
 	}
 }
 
-// release releases a granted request. The caller removes it from Txn.Requests.
-func (rel *Release) release(r *Request) {
-	if !r.pinsKey && rel.table.releaseUncontended(r) {
+// release releases t's lock on k. The caller removes k from t.Keys.
+func (rel *Release) release(t *Txn, k txnproto.Key) {
+	if isThin(rel.table.index.Get(k)) {
+		rel.table.unlock(k)
 		return
 	}
+	r := rel.table.Find(t, k)
 	e, exclusive := r.Entry, r.Held.Row == X
 	if r.pinsKey {
 		rel.keys.unpin(r)

@@ -19,12 +19,17 @@ type lockUndo struct {
 // savepoint can restore it.
 func (t *Txn) RecordUndo(k txnproto.Key, held, want Lock) {
 	if !Covers(held, want) {
+		t.ensureColdState()
 		t.undo = append(t.undo, lockUndo{k, t.Tx.Save, held})
 	}
 }
 
 // DiscardUndo makes t's current locks survive any rollback to a savepoint.
-func (t *Txn) DiscardUndo() { t.undo = t.undo[:0] }
+func (t *Txn) DiscardUndo() {
+	if t.coldState != nil {
+		t.undo = t.undo[:0]
+	}
+}
 
 // keepOnRollback makes t's lock l on k survive any rollback to a savepoint.
 func (t *Txn) keepOnRollback(k txnproto.Key, l Lock) {
@@ -37,6 +42,7 @@ func (t *Txn) keepOnRollback(k txnproto.Key, l Lock) {
 
 // ToSavepoint restores the locks that t held when it set the given savepoint.
 func (rel *Release) ToSavepoint(t *Txn, savepoint int) {
+	t.ensureColdState()
 	for n := len(t.undo); n > 0 && t.undo[n-1].savepoint >= savepoint; n-- {
 		u := t.undo[n-1]
 		t.undo = t.undo[:n-1]

@@ -105,10 +105,13 @@ func (p *rowWaits) nextHolder(r *lockmgr.Request) (first *lockmgr.Txn) {
 // followUpdates moves the waiters of the rows that tx has written on to the new row versions. Call it
 // when tx commits, before its locks are released.
 func (p *rowWaits) followUpdates(t *lockmgr.Txn, tx *txnproto.Txn) {
-	for _, own := range t.Requests {
-		e := own.Entry
-		first := e.FirstWaiter()
-		if e.QueueLen() < 2 || tx.Put(e.Key) == nil || !e.Held.AllowsExcept(own.Held, first.Want) {
+	for _, k := range t.Keys {
+		if !p.table.HasWaiters(k) {
+			continue
+		}
+		own := p.table.Find(t, k)
+		e, first := own.Entry, own.Entry.FirstWaiter()
+		if e.QueueLen() < 2 || tx.Put(k) == nil || !e.Held.AllowsExcept(own.Held, first.Want) {
 			continue
 		}
 		winner := p.backend(first.Txn)
