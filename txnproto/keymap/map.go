@@ -3,7 +3,11 @@
 // grow.
 package keymap
 
-import "interleave/txnproto"
+import (
+	"math/bits"
+
+	"interleave/txnproto"
+)
 
 // Map maps keys to nonzero 32-bit values, usually indices into the caller's own
 // pool. It is a hash table with linear probing, and deletion moves later
@@ -13,6 +17,7 @@ import "interleave/txnproto"
 type Map struct {
 	slots []slot // length a power of two
 	n     int
+	limit int   // the n at which it grows
 	shift uint8 // 64 - log2(len(slots))
 }
 
@@ -21,12 +26,17 @@ type slot struct {
 	val int32 // 0: free
 }
 
-const minSlots = 64
+// A table of up to sparseSlots is at most a quarter full. That costs little memory, and most searches
+// end at their first slot, which makes their branches predictable. A larger one fills to three quarters.
+const (
+	minSlots    = 64
+	sparseSlots = 1024
+)
 
 // home is where k's run starts. The multiplier is 2^64 over the golden ratio:
 // consecutive keys, the usual ones, fall far apart and evenly.
 func (m *Map) home(k txnproto.Key) int {
-	return int(uint64(k) * 0x9e3779b97f4a7c15 >> m.shift)
+	return int(uint64(k) * 0x9e3779b97f4a7c15 >> (m.shift & 63))
 }
 
 // Len returns the number of keys.
@@ -49,7 +59,7 @@ func (m *Map) Get(k txnproto.Key) int32 {
 // Ref returns where k's value is, to be read or changed; 0 means that k was
 // absent. The caller must leave a nonzero value there before it uses the map again.
 func (m *Map) Ref(k txnproto.Key) *int32 {
-	if 4*(m.n+1) > 3*len(m.slots) {
+	if m.n >= m.limit {
 		m.grow()
 	}
 	mask := len(m.slots) - 1
@@ -94,9 +104,9 @@ func (m *Map) grow() {
 	old := m.slots
 	size := max(minSlots, 2*len(old))
 	m.slots = make([]slot, size)
-	m.shift = 64
-	for ; size > 1; size >>= 1 {
-		m.shift--
+	m.shift = uint8(64 - bits.TrailingZeros(uint(size)))
+	if m.limit = size / 4; size > sparseSlots {
+		m.limit *= 3
 	}
 	mask := len(m.slots) - 1
 	for _, s := range old {
