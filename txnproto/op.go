@@ -42,10 +42,10 @@ const (
 )
 
 // Reads reports whether the operation's effect depends on the row's old state.
-func (k OpKind) Reads() bool { return uint32(readKinds)>>k&1 != 0 }
+func (k OpKind) Reads() bool { return uint32(readKinds)&(1<<(k%32)) != 0 }
 
 // Writes reports whether the operation installs a new version at commit.
-func (k OpKind) Writes() bool { return uint32(writeKinds)>>k&1 != 0 }
+func (k OpKind) Writes() bool { return uint32(writeKinds)&(1<<(k%32)) != 0 }
 
 // Op is one operation of a transaction. Most controllers need only Kind, Key and End; the other
 // fields serve SQL and optional features. A scan over several shards reaches the controller of each,

@@ -19,23 +19,26 @@ type branch struct {
 
 // noteOp records a successful operation and the row that it returned.
 func (b *branch) noteOp(kind txnproto.OpKind, row *txnproto.Row) {
-	b.Wrote = b.Wrote || kind.Writes() && !row.Skipped
-	b.locked = b.locked || commitpath.Locks(kind)
+	if commitpath.Locks(kind) {
+		b.locked = true
+	} else if kind.Writes() && !row.Skipped {
+		b.Wrote = true
+	}
 }
 
 // branchSet tracks the shards that must learn how the attempt ends, in order of first access.
 type branchSet struct {
-	s    *session
-	list []branch
-	last int // the index that add returned last, which a reply is usually for; it may be stale
+	s     *session
+	list  []branch
+	hints [8]uint8 // by shard, modulo 8: its likely index in list, which saves an unpredictable search
 }
 
 func (bs *branchSet) clear() { bs.list = bs.list[:0] }
 
 // find returns the branch at shard, or nil.
 func (bs *branchSet) find(shard txnproto.ShardID) *branch {
-	if bs.last < len(bs.list) && bs.list[bs.last].Shard == shard {
-		return &bs.list[bs.last]
+	if i := int(bs.hints[uint32(shard)%8]); i < len(bs.list) && bs.list[i].Shard == shard {
+		return &bs.list[i]
 	}
 	for i := range bs.list {
 		if bs.list[i].Shard == shard {
@@ -47,14 +50,12 @@ func (bs *branchSet) find(shard txnproto.ShardID) *branch {
 
 // add returns the branch at shard, creating it if necessary.
 func (bs *branchSet) add(shard txnproto.ShardID) *branch {
-	i := 0
-	for i < len(bs.list) && bs.list[i].Shard != shard {
-		i++
+	if b := bs.find(shard); b != nil {
+		return b
 	}
-	if bs.last = i; i == len(bs.list) {
-		bs.list = append(bs.list, branch{Participant: wire.Participant{Shard: shard, Slot: -1}, node: noNode})
-	}
-	return &bs.list[i]
+	bs.hints[uint32(shard)%8] = uint8(len(bs.list))
+	bs.list = append(bs.list, branch{Participant: wire.Participant{Shard: shard, Slot: -1}, node: noNode})
+	return &bs.list[len(bs.list)-1]
 }
 
 // remove forgets a branch that has ended at its shard.

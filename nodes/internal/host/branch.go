@@ -1,6 +1,7 @@
 package host
 
 import (
+	"slices"
 	"time"
 
 	"interleave/sim/event"
@@ -31,15 +32,9 @@ type branch struct {
 
 // branchRecord is the state of a branch that the controller does not see.
 type branchRecord struct {
-	proposed  event.Time    // when its sequencer batch was proposed
-	synced    event.Time    // when that batch was durable on the leader
 	msg       *wire.Message // the blocked operation
 	waitSince event.Time
-	clockAt   event.Time           // when the node's clock reaches the attempt's timestamp
-	reason    txnproto.AbortReason // for branchDead, or if wounded
-
-	deferred []deferredOp // of the client's later attempts; see executor.deferBehindOlder
-	undo     []undoPut    // for rollback to a savepoint, newest last
+	extra     *branchExtra // nil until a branch in this slot needs it; see extras
 
 	disk  time.Duration // log disk time
 	pages time.Duration // data disk time
@@ -48,7 +43,6 @@ type branchRecord struct {
 	coordinator  txnproto.ShardID
 	coordination *coordination      // if local
 	prepareTS    txnproto.Timestamp // under ClockCommit: the node's clock when it prepared
-	floor        txnproto.Timestamp // under follower reads: below its commit timestamp; 0 if restored
 	wrote        int32              // rows written when it was asked to prepare
 	local        bool               // this shard coordinates it
 	wounded      bool               // its coordinator has been asked to abort it
@@ -65,12 +59,33 @@ type branchRecord struct {
 
 	// What every operation touches comes last, next to branch.tx, to share cache lines.
 	state    branchState
-	ranges   bool   // it has scanned, inserted or deleted
-	older    int32  // slot + 1 of the client's next older live branch; 0: none
-	accessed []span // by single-row operations
-	key      uint64 // of the last message about it; seeds the keys of its own messages
+	reason   txnproto.AbortReason // for branchDead, or if wounded
+	ranges   bool                 // it has scanned, inserted or deleted
+	older    int32                // slot + 1 of the client's next older live branch; 0: none
+	accessed []txnproto.Key       // by single-row operations
+	key      uint64               // of the last message about it; seeds the keys of its own messages
 	waitKey  txnproto.Key
 	cpu      time.Duration // CPU time spent on it here
+}
+
+// branchExtra is the state that most branches never need.
+type branchExtra struct {
+	proposed event.Time         // when its sequencer batch was proposed
+	synced   event.Time         // when that batch was durable on the leader
+	clockAt  event.Time         // when the node's clock reaches the attempt's timestamp
+	floor    txnproto.Timestamp // under follower reads: below its commit timestamp; 0 if restored
+
+	deferred     []deferredOp // of the client's later attempts; see executor.deferBehindOlder
+	undo         []undoPut    // for rollback to a savepoint, newest last
+	lockedRanges []span
+}
+
+// extras returns r.extra, and allocates it if necessary.
+func (r *branchRecord) extras() *branchExtra {
+	if r.extra == nil {
+		r.extra = new(branchExtra)
+	}
+	return r.extra
 }
 
 // deferredOp is an operation that waits for an older branch of its client. A client can have
@@ -89,9 +104,28 @@ type undoPut struct {
 
 // reset empties r. Its slices keep their memory.
 func (r *branchRecord) reset() {
-	accessed, deferred, undo := r.accessed[:0], r.deferred[:0], r.undo[:0]
+	accessed, x := r.accessed[:0], r.extra
 	*r = branchRecord{} // in place: a literal with these fields would be built elsewhere and copied
-	r.accessed, r.deferred, r.undo = accessed, deferred, undo
+	r.accessed, r.extra = accessed, x
+	if x != nil {
+		*x = branchExtra{deferred: x.deferred[:0], undo: x.undo[:0], lockedRanges: x.lockedRanges[:0]}
+	}
+}
+
+// deferOp makes operation m wait until b has ended.
+func (b *branch) deferOp(m *wire.Message, now event.Time) {
+	x := b.extras()
+	x.deferred = append(x.deferred, deferredOp{m, now})
+}
+
+// takeDeferred removes and returns the operations that wait for b.
+func (b *branch) takeDeferred() []deferredOp {
+	if b.extra == nil {
+		return nil
+	}
+	ops := b.extra.deferred
+	b.extra.deferred = ops[:0]
+	return ops
 }
 
 // put writes to the workspace, with an undo record if there is a savepoint.
@@ -101,21 +135,23 @@ func (b *branch) put(p txnproto.Put) {
 		if old := b.tx.Put(p.Key); old != nil {
 			u.had, u.old = true, *old
 		}
-		b.undo = append(b.undo, u)
+		x := b.extras()
+		x.undo = append(x.undo, u)
 	}
 	b.tx.SetPut(p)
 }
 
 // rollbackTo undoes the writes since a savepoint.
 func (b *branch) rollbackTo(save int) {
-	for n := len(b.undo); n > 0 && b.undo[n-1].save >= save; n-- {
-		u := &b.undo[n-1]
+	x := b.extras()
+	for n := len(x.undo); n > 0 && x.undo[n-1].save >= save; n-- {
+		u := &x.undo[n-1]
 		if u.had {
 			b.tx.SetPut(u.old)
 		} else {
 			b.tx.DropLastPut()
 		}
-		b.undo = b.undo[:n-1]
+		x.undo = x.undo[:n-1]
 	}
 }
 
@@ -137,6 +173,9 @@ func (b *branch) killable() bool {
 // span is the key range [lo, hi) that an operation accessed.
 type span struct{ lo, hi txnproto.Key }
 
+func (s span) contains(k txnproto.Key) bool { return s.lo <= k && k < s.hi }
+func (s span) overlaps(t span) bool         { return s.lo < t.hi && t.lo < s.hi }
+
 func spanOf(op *txnproto.Op) span {
 	if op.End > op.Key { // a scan or a range lock
 		return span{op.Key, op.End}
@@ -153,8 +192,11 @@ func (b *branch) recordOp(op *txnproto.Op) {
 	case txnproto.Insert, txnproto.Delete, txnproto.Scan:
 		b.ranges = true
 	default:
-		if s, n := spanOf(op), len(b.accessed); n == 0 || b.accessed[n-1] != s {
-			b.accessed = append(b.accessed, s)
+		if op.End > op.Key {
+			x := b.extras()
+			x.lockedRanges = append(x.lockedRanges, spanOf(op))
+		} else {
+			b.accessed = append(b.accessed, op.Key)
 		}
 	}
 	b.tx.Ops++
@@ -175,12 +217,7 @@ func (b *branch) mayOverlap(op *txnproto.Op) bool {
 		return true
 	}
 	s := spanOf(op)
-	for _, t := range b.accessed {
-		if s.lo < t.hi && t.lo < s.hi {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(b.accessed, s.contains) || b.extra != nil && slices.ContainsFunc(b.extra.lockedRanges, s.overlaps)
 }
 
 // mayOverlapAny is mayOverlap for all operations of m.

@@ -178,11 +178,10 @@ func (t *branchTable) resumeDeferred(b *branch) {
 	if b.state == branchPrepared {
 		part = wire.PartCommit
 	}
-	for _, o := range b.deferred {
+	for _, o := range b.takeDeferred() {
 		o.m.Parts[part] += t.h.Now().Sub(o.since)
 		t.h.lead.Redeliver(0, o.m)
 	}
-	b.deferred = b.deferred[:0]
 }
 
 // tick ages the branches.
@@ -203,9 +202,8 @@ func (t *branchTable) abandonAll() {
 			h.executor.abandon(b.msg)
 			b.msg = nil
 		}
-		for _, o := range b.deferred {
+		for _, o := range b.takeDeferred() {
 			h.executor.abandon(o.m)
 		}
-		b.deferred = b.deferred[:0]
 	}
 }

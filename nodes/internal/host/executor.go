@@ -306,7 +306,7 @@ func (x *executor) deferBehindOlder(m *wire.Message) bool {
 	h := x.h
 	for b := h.branches.newestOf(m.Tx.Client); b != nil; b = h.branches.olderThan(b) {
 		if b.tx.ID < m.Tx.ID && b.state != branchDead && !b.retained && (h.c.commit.UnloggedWrites || x.mayEscalate(b, m) || b.mayOverlapAny(m)) {
-			b.deferred = append(b.deferred, deferredOp{m, h.Now()})
+			b.deferOp(m, h.Now())
 			return true
 		}
 	}

@@ -41,7 +41,7 @@ func (c *hostClock) waitForClock(b *branch, m *wire.Message) bool {
 		return false
 	}
 	m.Parts[wire.PartTimestamp] += d
-	b.clockAt = h.Now().Add(d)
+	b.extras().clockAt = h.Now().Add(d)
 	h.c.Recorder.Describe(causality.Wait, "clock skew")
 	h.lead.Redeliver(d, m)
 	return true

@@ -73,8 +73,8 @@ func (l *Leader) Branches(yield func(BranchInfo) bool) {
 			Tx: &b.tx, State: branchStateNames[b.state], Blocked: b.state == branchWaitingOp || b.state == branchWaitingPrepare,
 			WaitSince: b.waitSince, WaitKey: b.waitKey,
 		}
-		if b.state == branchServing {
-			info.ClockAt = b.clockAt
+		if b.state == branchServing && b.extra != nil {
+			info.ClockAt = b.extra.clockAt
 		}
 		if !yield(info) {
 			return

@@ -36,7 +36,7 @@ func (s *sequencer) logBatch(batch *txnproto.Batch) {
 	e.Batch.Set(batch)
 	for i := range batch.Txns {
 		if b := s.waiting(&batch.Txns[i]); b != nil {
-			b.proposed = h.proposer.nextProposalTime()
+			b.extras().proposed = h.proposer.nextProposalTime()
 		}
 	}
 	if h.runner != nil && len(batch.Txns) > 0 {
@@ -76,7 +76,7 @@ func (s *sequencer) onBatchLogged(a *shardlog.Applied) {
 	h, batch := s.h, &a.Entry.Batch
 	for i := range batch.Txns {
 		if b := s.waiting(&batch.Txns[i]); b != nil {
-			b.synced = min(a.SyncedAt, h.Now())
+			b.extras().synced = min(a.SyncedAt, h.Now())
 			b.disk += a.DiskShare / time.Duration(len(batch.Txns))
 		}
 	}
@@ -90,10 +90,11 @@ func (s *sequencer) onBatchLogged(a *shardlog.Applied) {
 // bookLogWait adds to parts the log's share of b's wait d for a place, which ends now. It returns
 // the remainder: the wait for the end of the epoch.
 func (s *sequencer) bookLogWait(b *branch, parts *wire.Parts, d time.Duration) time.Duration {
-	if b.synced == 0 {
+	x := b.extras()
+	if x.synced == 0 {
 		return d // its batch is not logged
 	}
-	disk, replication := b.synced.Sub(b.proposed), s.h.Now().Sub(b.synced)
+	disk, replication := x.synced.Sub(x.proposed), s.h.Now().Sub(x.synced)
 	parts[wire.PartDisk] += disk
 	parts[wire.PartReplication] += replication
 	return d - disk - replication

@@ -36,7 +36,7 @@ func (h *Host) commitFloor(atLeast txnproto.Timestamp) txnproto.Timestamp {
 
 // mayCommitAt reports whether b has writes that may yet get a timestamp of at most ts.
 func (b *branch) mayCommitAt(ts txnproto.Timestamp) bool {
-	return b.committing() && len(b.tx.Puts) > 0 && b.floor < ts
+	return b.committing() && len(b.tx.Puts) > 0 && b.extras().floor < ts
 }
 
 // CloseTimestamp logs that no later entry installs a version at or below a timestamp. That is the
@@ -50,7 +50,7 @@ func (l *Leader) CloseTimestamp() {
 	h.commitFloor(max(e.CommitTS, h.machine.Closed())) // an earlier leader's clock may have been ahead
 	for _, b := range h.branches.slots {
 		if b.mayCommitAt(e.CommitTS) {
-			e.CommitTS = b.floor
+			e.CommitTS = b.extras().floor
 		}
 	}
 	h.proposer.propose(e)
@@ -64,7 +64,7 @@ func (l *Leader) ServeSnapshotRead(m *wire.Message) bool {
 	if snapshot > h.machine.Closed() {
 		for _, b := range h.branches.slots {
 			if b.mayCommitAt(snapshot) && b.wroteInto(m) {
-				b.deferred = append(b.deferred, deferredOp{m, h.Now()})
+				b.deferOp(m, h.Now())
 				return false
 			}
 		}

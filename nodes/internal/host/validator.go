@@ -19,7 +19,7 @@ func (v *validator) validate(b *branch) {
 	h := v.h
 	b.wrote = int32(len(b.tx.Puts)) // counted first, so that the checker detects a controller that drops writes
 	if h.c.OldestSnapshot != 0 {
-		b.floor = h.commitFloor(0)
+		b.extras().floor = h.commitFloor(0)
 	}
 	answer := h.ctl.Prepare(&b.tx)
 	h.cpu.chargeController(b)
