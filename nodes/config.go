@@ -121,7 +121,7 @@ func (cfg *Config) forHosts(costs *costModel) host.Config {
 		Seed: cfg.Seed, Shards: cfg.Shards, Placement: cfg.Placement, Protocol: cfg.Protocol, Params: cfg.Params, Commit: commitProtocol,
 		Oracle: cfg.Oracle != nil, ClockCommit: cfg.ClockCommit, InOrder: cfg.InOrder, BufferedWrites: cfg.BufferedWrites,
 		ServeGranted: cfg.ServeGranted, NodeClock: cfg.NodeClock, RPCTimeout: cfg.RPCTimeout, PagesAtCommit: cfg.Pages.AtCommit, MayPause: cfg.Faults != nil,
-		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, RowBytes: costs.rowWeight(),
+		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, RowBytes: costs.rowBytes(),
 		Installs: cfg.Installs, Waits: cfg.Waits, Blocks: cfg.Blocks,
 	}
 }

@@ -22,48 +22,62 @@ type costModel struct {
 }
 
 const (
-	headerBytes = 64 // addresses, ids, checksums
-	opBytes     = 24
+	headerBytes   = 64 // addresses, ids, checksums
+	opHeaderBytes = 24
 )
 
-// bytes is what m weighs on the wire.
+// bytes returns the size of m on the wire.
 func (c *costModel) bytes(m *wire.Message) int {
-	value := c.valueBytes
-	switch m.Kind {
-	case wire.MsgOp:
-		if m.Op.Kind == txnproto.Sequence {
-			return headerBytes + m.Batch.Bytes()
-		}
-		b := headerBytes + c.opWeight(&m.Op)
-		if m.Several {
-			for i := range m.Ops[1:] {
-				b += c.opWeight(&m.Ops[i+1])
-			}
-		}
-		if m.LockPoint {
-			b += 8 * len(m.Ahead)
-		}
-		return b + annotationBytes(m)
-	case wire.MsgRelease:
-		return headerBytes + 8*len(m.Ahead)
-	case wire.MsgReply:
-		switch {
-		case m.Reason != txnproto.NoReason:
-			return headerBytes
-		case m.Several:
-			b := headerBytes + annotationBytes(m)
-			for i := range m.Ops {
-				b += c.resultWeight(&m.Ops[i], &m.Results[i])
-			}
-			return b
-		}
-		return headerBytes + annotationBytes(m) + c.resultWeight(&m.Op, &m.Result)
-	case wire.MsgResult:
-		return headerBytes + value
-	case wire.MsgCommit, wire.MsgStatus:
-		return headerBytes + 8*len(m.Participants) + c.bufferedBytes(m)
+	n := headerBytes
+	switch {
+	case m.Kind != wire.MsgOp && m.Kind != wire.MsgReply:
+		return n + c.bodyBytes(m)
+	case m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence:
+		return n + m.Batch.Bytes()
+	case m.Kind == wire.MsgReply && m.Reason != txnproto.NoReason:
+		return n
+	case m.Several:
+		n += c.batchBytes(m)
+	case m.Kind == wire.MsgOp:
+		n += c.opBytes(&m.Op)
 	default:
-		n := headerBytes + 8*len(m.Shards) + len(m.Puts)*(opBytes+value)
+		n += c.resultBytes(&m.Op, &m.Result)
+	}
+	if m.LockPoint && m.Kind == wire.MsgOp {
+		n += 8 * len(m.Ahead)
+	}
+	if m.Annotated {
+		n += m.Payload.Bytes()
+	}
+	return n
+}
+
+// batchBytes returns the size of the several operations that m carries, or of their results.
+func (c *costModel) batchBytes(m *wire.Message) (n int) {
+	if m.Kind == wire.MsgOp {
+		n = c.opBytes(&m.Op)
+		for i := range m.Ops[1:] {
+			n += c.opBytes(&m.Ops[i+1])
+		}
+		return n
+	}
+	for i := range m.Ops {
+		n += c.resultBytes(&m.Ops[i], &m.Results[i])
+	}
+	return n
+}
+
+// bodyBytes returns the size, without its header, of a message that is neither an operation nor its reply.
+func (c *costModel) bodyBytes(m *wire.Message) int {
+	switch m.Kind {
+	case wire.MsgRelease:
+		return 8 * len(m.Ahead)
+	case wire.MsgResult:
+		return c.valueBytes
+	case wire.MsgCommit, wire.MsgStatus:
+		return 8*len(m.Participants) + c.bufferedBytes(m)
+	default:
+		n := 8*len(m.Shards) + len(m.Puts)*(opHeaderBytes+c.valueBytes)
 		if host.CarriesWrites(m) {
 			n += c.bufferedBytes(m)
 		}
@@ -77,24 +91,16 @@ func (c *costModel) bytes(m *wire.Message) int {
 	}
 }
 
-// annotationBytes is the size of the payload of an operation or its reply.
-func annotationBytes(m *wire.Message) int {
-	if m.Annotated {
-		return m.Payload.Bytes()
-	}
-	return 0
-}
-
-// opWeight is what an operation adds to its message, in bytes.
-func (c *costModel) opWeight(op *txnproto.Op) int {
+// opBytes returns what an operation adds to the size of its message.
+func (c *costModel) opBytes(op *txnproto.Op) int {
 	if op.Kind == txnproto.Write || op.Kind == txnproto.Insert {
-		return opBytes + c.valueBytes
+		return opHeaderBytes + c.valueBytes
 	}
-	return opBytes
+	return opHeaderBytes
 }
 
-// resultWeight is what an operation's result adds to the answer, in bytes.
-func (c *costModel) resultWeight(op *txnproto.Op, r *txnproto.Result) int {
+// resultBytes returns what an operation's result adds to the size of the reply.
+func (c *costModel) resultBytes(op *txnproto.Op, r *txnproto.Result) int {
 	rows := 0
 	switch {
 	case op.Kind == txnproto.Scan, op.Kind == txnproto.Reconnoitre:
@@ -104,11 +110,11 @@ func (c *costModel) resultWeight(op *txnproto.Op, r *txnproto.Result) int {
 	case op.Kind.Reads() && !op.OnlyLocks():
 		rows = 1
 	}
-	return rows * c.rowWeight()
+	return rows * c.rowBytes()
 }
 
-// rowWeight is what a row adds to a reply, in bytes.
-func (c *costModel) rowWeight() int { return 8 + c.valueBytes }
+// rowBytes returns what a row adds to the size of a reply.
+func (c *costModel) rowBytes() int { return 8 + c.valueBytes }
 
 // scanned is about how many rows a shard has in the range of the scan op: as many as
 // an even spread gives it, and no more than there are. Where keys have gaps, they are counted.
@@ -182,11 +188,11 @@ func (c *costModel) usesCommitCPU(k wire.MsgKind) bool {
 	return k == wire.MsgPrepare || k == wire.MsgDecide || i >= 0 && c.cfg.CommitProtocol.Messages[i].CPU
 }
 
-// service is the processor time that m costs at its node.
+// service returns the CPU time that m costs at its node.
 func (c *costModel) service(m *wire.Message) time.Duration {
+	draw := c.serviceDraw(m)
 	switch m.Kind {
 	case wire.MsgOp:
-		draw := c.serviceDraw(m)
 		if !m.Several {
 			return c.opService(m, &m.Op, draw)
 		}
@@ -196,19 +202,19 @@ func (c *costModel) service(m *wire.Message) time.Duration {
 		}
 		return d
 	case wire.MsgRequest: // the node begins a transaction
-		return c.cpuOp(&m.Tx).At(c.serviceDraw(m))
+		return c.cpuOp(&m.Tx).At(draw)
 	case wire.MsgCommit:
-		return c.cfg.CPUCommit.At(c.serviceDraw(m))
+		return c.cfg.CPUCommit.At(draw)
 	case wire.MsgControl, wire.MsgRows:
-		return c.cfg.CPUCommit.Mean() // the same for all: those of one way keep their order
+		return c.cfg.CPUCommit.Mean() // constant, so that those of one link keep their order
 	default:
 		var d time.Duration
 		if c.usesCommitCPU(m.Kind) {
-			d = c.cfg.CPUCommit.At(c.serviceDraw(m))
+			d = c.cfg.CPUCommit.At(draw)
 		}
 		if m.From < commit.Client && m.Shard >= 0 { // the shard has not executed a service's writes
 			for i := range m.Puts {
-				d += c.cfg.CPUOp.At(rng.Hash(c.serviceDraw(m), uint64(i)))
+				d += c.cfg.CPUOp.At(rng.Hash(draw, uint64(i)))
 			}
 		}
 		return d
@@ -218,7 +224,7 @@ func (c *costModel) service(m *wire.Message) time.Duration {
 // bufferedBytes is what the writes in a message of the commit protocol add to its size.
 func (c *costModel) bufferedBytes(m *wire.Message) (n int) {
 	for i := range m.Ops {
-		n += c.opWeight(&m.Ops[i])
+		n += c.opBytes(&m.Ops[i])
 	}
 	return n
 }

@@ -258,4 +258,4 @@ func (e *serviceEnv) Now() event.Time                         { return e.c.loop.
 func (e *serviceEnv) Stats() *txnproto.ControlStats           { return &e.stats }
 func (e *serviceEnv) Shards() int                             { return e.c.cfg.Shards }
 func (e *serviceEnv) ShardOf(k txnproto.Key) txnproto.ShardID { return e.c.ShardOf(k) }
-func (e *serviceEnv) PutBytes() int                           { return opBytes + e.c.costs.valueBytes }
+func (e *serviceEnv) PutBytes() int                           { return opHeaderBytes + e.c.costs.valueBytes }

@@ -46,8 +46,8 @@ func (t *transport) nodeAt(s netsim.Site) txnproto.NodeID {
 func (t *transport) send(m *wire.Message, delay time.Duration, from, to netsim.Site, h event.HandlerID, fifo bool) event.Time {
 	var p netsim.Parcel // field by field: a literal would be built elsewhere and copied
 	p.From, p.To, p.Delay, p.FIFO = from, to, delay, fifo
-	p.Kind, p.Bytes, p.Key = netsim.Kind(m.Kind), t.costs.bytes(m), m.Key
-	p.Handler, p.Arg = h, m.Index()
+	p.Kind, p.Key, p.Handler, p.Arg = netsim.Kind(m.Kind), m.Key, h, m.Index()
+	p.Bytes = t.costs.bytes(m)
 	if t.faults != nil && !t.applyFaults(&p, m) {
 		return event.Never
 	}

@@ -1,7 +1,8 @@
 package client
 
 import (
-	"sort"
+	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -410,7 +411,7 @@ type OpenRequest struct {
 
 // Open returns the open requests in order of arrival.
 func (c *Clients) Open() []OpenRequest {
-	var open []OpenRequest
+	open := slices.Grow([]OpenRequest(nil), c.open+c.backlog.len())
 	for _, s := range c.sessions {
 		if s.state == stateIdle {
 			continue
@@ -425,7 +426,7 @@ func (c *Clients) Open() []OpenRequest {
 	for _, at := range c.backlog.all() {
 		open = append(open, OpenRequest{Client: -1, Arrival: at, Doing: "queued"})
 	}
-	sort.SliceStable(open, func(i, j int) bool { return open[i].Arrival < open[j].Arrival })
+	slices.SortStableFunc(open, func(a, b OpenRequest) int { return cmp.Compare(a.Arrival, b.Arrival) })
 	return open
 }
 

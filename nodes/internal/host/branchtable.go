@@ -30,6 +30,7 @@ func (t *branchTable) open(i *txnproto.Info) *branch {
 		t.freeSlots = t.freeSlots[:n-1]
 	} else {
 		b = &branch{}
+		b.accessed = make([]txnproto.Key, 0, 8) // growing from nil would leave as much garbage
 		b.tx.Slot, b.handle = len(t.slots), branchHandle{t.h, b}
 		t.slots = append(t.slots, b)
 	}
