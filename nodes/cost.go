@@ -190,9 +190,9 @@ func (c *costModel) usesCommitCPU(k wire.MsgKind) bool {
 
 // service returns the CPU time that m costs at its node.
 func (c *costModel) service(m *wire.Message) time.Duration {
-	draw := c.serviceDraw(m)
 	switch m.Kind {
 	case wire.MsgOp:
+		draw := c.serviceDraw(m)
 		if !m.Several {
 			return c.opService(m, &m.Op, draw)
 		}
@@ -202,19 +202,19 @@ func (c *costModel) service(m *wire.Message) time.Duration {
 		}
 		return d
 	case wire.MsgRequest: // the node begins a transaction
-		return c.cpuOp(&m.Tx).At(draw)
+		return c.cpuOp(&m.Tx).At(c.serviceDraw(m))
 	case wire.MsgCommit:
-		return c.cfg.CPUCommit.At(draw)
+		return c.cfg.CPUCommit.At(c.serviceDraw(m))
 	case wire.MsgControl, wire.MsgRows:
 		return c.cfg.CPUCommit.Mean() // constant, so that those of one link keep their order
 	default:
 		var d time.Duration
 		if c.usesCommitCPU(m.Kind) {
-			d = c.cfg.CPUCommit.At(draw)
+			d = c.cfg.CPUCommit.At(c.serviceDraw(m))
 		}
 		if m.From < commit.Client && m.Shard >= 0 { // the shard has not executed a service's writes
 			for i := range m.Puts {
-				d += c.cfg.CPUOp.At(rng.Hash(draw, uint64(i)))
+				d += c.cfg.CPUOp.At(rng.Hash(c.serviceDraw(m), uint64(i)))
 			}
 		}
 		return d

@@ -289,7 +289,7 @@ func (a *attempt) send(shard txnproto.ShardID) {
 // transmit sends the current operation to its shard's leader, or waits until there is one.
 func (a *attempt) transmit() {
 	s := a.s
-	node, ok := s.router.route(a.shard)
+	node, ok := s.router.route(a.shard, s.readsStale())
 	if !ok {
 		a.awaitLeader(a.phase)
 		return
@@ -377,11 +377,14 @@ func (a *attempt) onReply(m *wire.Message) {
 	if s.c.cfg.Protocol.Exposes() {
 		s.lockPoint.afterOp(&a.op, row)
 	}
-	if s.buffer != nil && a.act.Op.Kind.Writes() {
+	switch {
+	case s.buffer != nil && a.act.Op.Kind.Writes():
 		s.buffer.complete(&a.act.Op, *row)
-		return
+	case s.batch.active():
+		s.batch.onResult(&m.Result)
+	default:
+		a.advance(&m.Result)
 	}
-	a.complete(&m.Result)
 }
 
 // onComponentReply handles a successful reply in any phase but phaseProgram.

@@ -57,7 +57,7 @@ func (b *batch) runsSingly() bool {
 func (b *batch) sendParallel() {
 	s := b.s
 	for i := range b.ops {
-		if _, ok := s.router.route(s.c.cluster.ShardOf(b.ops[i].Key)); !ok {
+		if _, ok := s.router.route(s.c.cluster.ShardOf(b.ops[i].Key), s.readsStale()); !ok {
 			s.attempt.setOp(phaseBatch, &b.ops[i])
 			s.attempt.awaitLeader(phaseBatch)
 			return

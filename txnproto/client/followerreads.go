@@ -70,12 +70,9 @@ type replicaChooser struct {
 	probeAt event.Time
 }
 
-// route returns the node for the current attempt's operation on shard, or false if none is known.
-func (r *router) route(shard txnproto.ShardID) (txnproto.NodeID, bool) {
+// nearestReplica returns the node for a follower read on shard, or false if none is known.
+func (r *router) nearestReplica(shard txnproto.ShardID) (txnproto.NodeID, bool) {
 	s := r.s
-	if !s.readsStale() {
-		return r.leader(shard)
-	}
 	var avoided []txnproto.NodeID
 	if d := s.detector; d != nil {
 		d.replicas.probe(d, shard)

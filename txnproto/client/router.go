@@ -37,11 +37,18 @@ func (r *router) reset() {
 // Routing.
 
 // leader returns the node that leads shard, or false if none is known.
-func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) {
-	if d := r.s.detector; d != nil {
-		return d.leaders.lookup(shard)
+func (r *router) leader(shard txnproto.ShardID) (txnproto.NodeID, bool) { return r.route(shard, false) }
+
+// route returns the node for an operation on shard, or false if none is known.
+func (r *router) route(shard txnproto.ShardID, followerRead bool) (txnproto.NodeID, bool) {
+	switch s := r.s; {
+	case followerRead:
+		return r.nearestReplica(shard)
+	case s.detector != nil:
+		return s.detector.leaders.lookup(shard)
+	default:
+		return s.c.cluster.Leader(shard)
 	}
-	return r.s.c.cluster.Leader(shard)
 }
 
 // host returns the node that should execute the request under Config.AtNodes, or false if
@@ -223,13 +230,33 @@ func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
 
 // receive dispatches m to the role that waits for it, unless it is stale. The caller keeps m.
 func (r *router) receive(m *wire.Message) {
-	s := r.s
-	if s.detector != nil && !s.detector.accept(m) {
-		return
+	switch s := r.s; {
+	case s.detector != nil && !s.detector.accept(m):
+	case m.Kind != wire.MsgReply:
+		r.receiveOther(m)
+	case !r.isCurrent(m):
+	case s.detector != nil && !s.detector.answered(m.Shard):
+	case s.state == stateOp && m.Redirect && s.readsStale() && r.redirectRead(m):
+	case s.state == stateOp:
+		r.watch(m)
+		if s.intercepts() && (m.Reason == txnproto.NoReason || m.Refused) {
+			s.commit.driven.onResponse(m)
+		}
+		if r.outstanding > 1 && m.Reason == txnproto.NoReason {
+			r.outstanding--
+			s.attempt.onPartialReply(m)
+			return
+		}
+		r.stopWaiting()
+		s.attempt.onReply(m)
+	case s.state == stateCommit && m.Op.Kind == txnproto.Sequence:
+		s.commit.onReply(m)
 	}
-	switch m.Kind {
-	case wire.MsgReply:
-		r.receiveReply(m)
+}
+
+// receiveOther dispatches a message that is not the reply to an operation.
+func (r *router) receiveOther(m *wire.Message) {
+	switch s := r.s; m.Kind {
 	case wire.MsgOutcome:
 		// The reply to an earlier call counts too: an attempt has only one outcome.
 		if s.state == stateCommit && m.Tx.ID == s.tx.ID && m.OpSeq >= r.minValidOpSeq {
@@ -264,30 +291,6 @@ func (r *router) receiveForDriver(m *wire.Message) {
 	}
 }
 
-// receiveReply dispatches the reply to an operation.
-func (r *router) receiveReply(m *wire.Message) {
-	s := r.s
-	switch {
-	case !r.isCurrent(m):
-	case s.detector != nil && !s.detector.answered(m.Shard):
-	case s.state == stateOp && m.Redirect && s.readsStale() && r.redirectRead(m):
-	case s.state == stateOp:
-		r.watch(m)
-		if s.intercepts() && (m.Reason == txnproto.NoReason || m.Refused) {
-			s.commit.driven.onResponse(m)
-		}
-		if r.outstanding > 1 && m.Reason == txnproto.NoReason {
-			r.outstanding--
-			s.attempt.onPartialReply(m)
-			return
-		}
-		r.stopWaiting()
-		s.attempt.onReply(m)
-	case s.state == stateCommit && m.Op.Kind == txnproto.Sequence:
-		s.commit.onReply(m)
-	}
-}
-
 // receiveRemote dispatches a message between the client and the node that executes its request.
 func (r *router) receiveRemote(m *wire.Message) {
 	s := r.s
@@ -319,10 +322,12 @@ func (r *router) isCurrent(m *wire.Message) bool { return m.Tx.ID == r.s.tx.ID &
 
 // watch reports an accepted reply to the watcher.
 func (r *router) watch(m *wire.Message) {
-	if c := r.s.c; c.cfg.Watcher != nil {
-		c.cfg.Watcher.Answered(m, c.loop.Now())
+	if r.s.c.cfg.Watcher != nil {
+		r.s.c.reportAnswer(m) // a function of its own, so that watch is inlined
 	}
 }
+
+func (c *Clients) reportAnswer(m *wire.Message) { c.cfg.Watcher.Answered(m, c.loop.Now()) }
 
 // Timers and failures.
 

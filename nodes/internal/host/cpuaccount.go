@@ -44,14 +44,13 @@ type reconnaissanceCost struct {
 // chargeController gives the CPU the controller's work since the last charge, on behalf of b.
 // If b is nil, it counts as shared work.
 func (a *cpuAccount) chargeController(b *branch) {
+	if !a.collectWork() {
+		return
+	}
 	if a.turnWork != 0 {
 		a.chargeTurns()
 	}
 	h, counted, charged := a.h, a.counted, a.charged
-	counted.Steps += h.machine.Store.TakeSteps()
-	if *counted == *charged {
-		return
-	}
 	d := time.Duration(counted.Checks-charged.Checks)*h.c.cfg.CPUCheck + time.Duration(counted.Steps-charged.Steps)*h.c.cfg.CPUStep
 	*charged = *counted
 	if d == 0 {
@@ -64,6 +63,12 @@ func (a *cpuAccount) chargeController(b *branch) {
 	}
 	h.node.SubmitControllerCPU(d)
 	h.node.ExtendSendDelay(d)
+}
+
+// collectWork adds the store's work to the controller's, and reports whether any is not yet charged.
+func (a *cpuAccount) collectWork() bool {
+	a.counted.Steps += a.h.machine.Store.TakeSteps()
+	return *a.counted != *a.charged || a.turnWork != 0
 }
 
 // inTurn appends a turn of the given number of checks.

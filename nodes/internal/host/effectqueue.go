@@ -53,7 +53,9 @@ func (q *effectQueue) addWound(tx *txnproto.Txn, r txnproto.AbortReason) {
 // drain charges the controller's work and applies its effects until none is left. It follows
 // every call into the controller.
 func (q *effectQueue) drain() {
-	q.h.cpu.chargeController(nil)
+	if cpu := &q.h.cpu; cpu.collectWork() {
+		cpu.chargeController(nil)
+	}
 	if len(q.queue) > 0 && !q.applying { // a nested call leaves the work to the outermost
 		q.applyAll()
 	}

@@ -105,7 +105,7 @@ func (x *execution) Lock(claims []txnproto.Claim) {
 	h, m := x.r.h, x.busy()
 	m.Op = txnproto.Op{Kind: txnproto.Begin, Key: claims[0].Key}
 	x.b.waitKey = m.Op.Key
-	h.executor.access(x.b, m)
+	h.executor.onAnswer(x.b, m, h.executor.count(h.ctl.Access(&x.b.tx, &m.Op)))
 }
 
 // Read implements commit.Execution.

@@ -37,43 +37,26 @@ func (x *executor) onArrival(m *wire.Message) {
 	}
 }
 
-// onOp handles an operation that the CPU has served.
+// onOp handles an operation that the CPU has served, and submits it to the controller if it is ready.
 func (x *executor) onOp(m *wire.Message) {
 	h := x.h
 	if m.Op.Kind == txnproto.Reconnoitre {
-		if !x.deferBehindOlder(m) {
-			x.reconnoitre(m)
-		}
+		x.reconnoitre(m)
 		return
 	}
 	b := h.branches.find(m.Tx.ID, m.Slot)
 	switch {
-	case !b.alive():
-		h.cpu.chargeMessage(b, m)
-		x.reject(m, h.branches.reap(b))
-	case m.Granted: // under Config.ServeGranted, only the reply is left
-		h.cpu.chargeMessage(b, m)
-		b.state, m.Kind = branchIdle, wire.MsgReply
-		h.router.toClient(m)
-	case b.restored: // its reads were lost with the leader that logged its writes
-		h.cpu.chargeMessage(b, m)
-		x.reject(m, txnproto.LeaderChange)
-	case b.state != branchServing:
-		panic(fmt.Sprintf("nodes: at %v: %v: operation of %v out of turn", h.Now(), h.shard, m.Tx.ID))
+	case b == nil || b.state != branchServing || b.restored || m.Granted:
+		x.replyWithoutAccess(b, m)
+		return
 	case m.Op.Kind == txnproto.Sequence:
-		if h.sequencer.admit(b, m) {
-			b.tx.Claims = m.Batch.Claims
-			x.start(b, m)
+		if !h.sequencer.admit(b, m) {
+			return
 		}
-	case h.c.cfg.ClockCommit && h.clock.waitForClock(b, m):
-	case h.branches.isOnly(b) || !x.deferBehindOlder(m):
-		x.start(b, m)
+		b.tx.Claims = m.Batch.Claims
+	case h.c.cfg.ClockCommit && h.clock.waitForClock(b, m), !h.branches.isOnly(b) && x.deferBehindOlder(m):
+		return
 	}
-}
-
-// start makes m the current operation of b, and submits it to the controller.
-func (x *executor) start(b *branch, m *wire.Message) {
-	h := x.h
 	if m.Op.Limit != 0 {
 		storage.LimitScan(h.machine.Store, m)
 	} else if m.Op.SQL.Has(txnproto.Backward) {
@@ -87,19 +70,33 @@ func (x *executor) start(b *branch, m *wire.Message) {
 	if (m.Op.Kind == txnproto.RollbackTo || m.Op.Kind == txnproto.Begin) && x.bypassAccess(b, m) {
 		return
 	}
-	x.access(b, m)
+	x.onAnswer(b, m, x.count(h.ctl.Access(&b.tx, &m.Op)))
 	h.effects.drain()
 }
 
-// access asks the controller for operation m, which it may block.
-func (x *executor) access(b *branch, m *wire.Message) {
-	v := x.h.ctl.Access(&b.tx, &m.Op)
-	if v.IsWaiting() {
-		x.block(b, m)
-		return
+// replyWithoutAccess answers an operation whose branch has ended, or that has already run.
+func (x *executor) replyWithoutAccess(b *branch, m *wire.Message) {
+	h := x.h
+	h.cpu.chargeMessage(b, m)
+	switch {
+	case !b.alive():
+		x.reject(m, h.branches.reap(b))
+	case m.Granted: // under Config.ServeGranted, only the reply is left
+		b.state, m.Kind = branchIdle, wire.MsgReply
+		h.router.toClient(m)
+	case b.restored: // its reads were lost with the leader that logged its writes
+		x.reject(m, txnproto.LeaderChange)
+	default:
+		panic(fmt.Sprintf("nodes: at %v: %v: operation of %v out of turn", h.Now(), h.shard, m.Tx.ID))
 	}
-	x.h.c.decided++
-	x.onAnswer(b, m, v)
+}
+
+// count counts the controller's first answer to an operation if it is final, and returns it.
+func (x *executor) count(v txnproto.Answer) txnproto.Answer {
+	if !v.IsWaiting() {
+		x.h.c.decided++
+	}
+	return v
 }
 
 // bypassAccess runs an operation that is not for Controller.Access, and reports whether m is one.
@@ -145,23 +142,21 @@ func (x *executor) block(b *branch, m *wire.Message) {
 	b.state, b.msg, b.waitSince = branchWaitingOp, m, x.h.Now()
 }
 
-// onAnswer acts on the controller's final answer to operation m: it performs the operation or
-// fails it. It then replies, unless m has more operations.
+// onAnswer acts on the controller's answer to operation m: it blocks, performs or fails the operation.
+// It then replies, unless m has more operations or the commit protocol holds the reply.
 func (x *executor) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
 	h := x.h
 	switch {
-	case h.runner != nil && m.Kind == wire.MsgRows:
-		h.runner.executions[m.Slot].idle().Locked(v.IsGranted())
+	case v.IsWaiting():
+		x.block(b, m)
+		return
 	case h.runner != nil:
-		h.sequencer.onSequenced(b, m)
-	case !v.IsGranted():
-		reason, refused := v.Refused()
-		if refused {
-			m.Result.Row = txnproto.Row{Key: m.Op.Key, Skipped: true} // the row was not read
+		h.runner.onAnswer(b, m, v)
+		return
+	case !v.IsGranted() || !x.perform(b, m):
+		if !x.fail(b, m, v) {
+			return
 		}
-		x.fail(b, m, reason, refused && m.Op.Try)
-	case !x.perform(b, m):
-		x.fail(b, m, txnproto.Constraint, m.Op.Try)
 	default:
 		if m.Op.SQL.Has(txnproto.Dirty) {
 			x.readDirty(b, &m.Op, &m.Result)
@@ -173,28 +168,7 @@ func (x *executor) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
 			h.lead.Redeliver(0, m)
 			return
 		}
-		x.finish(b, m)
 	}
-}
-
-// fail ends an operation that was not performed. It aborts b, unless the program handles the failure.
-func (x *executor) fail(b *branch, m *wire.Message, reason txnproto.AbortReason, handled bool) {
-	switch h := x.h; {
-	case handled:
-		b.recordOp(&m.Op)
-		m.Refused, m.Reason = true, reason
-		x.finish(b, m)
-	case m.Kind != wire.MsgOp:
-		h.buffered.finish(b, m, reason)
-	default:
-		h.branches.end(b, txnproto.Aborted)
-		x.reject(m, reason)
-	}
-}
-
-// finish follows the last operation of m. It replies, unless the commit protocol holds the reply.
-func (x *executor) finish(b *branch, m *wire.Message) {
-	h := x.h
 	if m.Kind != wire.MsgOp {
 		h.buffered.finish(b, m, txnproto.NoReason)
 		return
@@ -209,6 +183,29 @@ func (x *executor) finish(b *branch, m *wire.Message) {
 		}
 	}
 	x.reply(b, m)
+}
+
+// fail ends an operation that the controller has denied or, if v grants it, that violates a constraint.
+// It aborts b, unless the program handles the failure, and reports whether b continues.
+func (x *executor) fail(b *branch, m *wire.Message, v txnproto.Answer) bool {
+	reason, refused := v.Refused()
+	if refused {
+		m.Result.Row = txnproto.Row{Key: m.Op.Key, Skipped: true} // the row was not read
+	} else if v.IsGranted() {
+		reason, refused = txnproto.Constraint, true
+	}
+	switch h := x.h; {
+	case refused && m.Op.Try:
+		b.recordOp(&m.Op)
+		m.Refused, m.Reason = true, reason
+		return true
+	case m.Kind != wire.MsgOp:
+		h.buffered.finish(b, m, reason)
+	default:
+		h.branches.end(b, txnproto.Aborted)
+		x.reject(m, reason)
+	}
+	return false
 }
 
 // onUnblocked continues a blocked operation with the controller's answer.
@@ -289,6 +286,9 @@ func (x *executor) abandon(m *wire.Message) {
 // reconnoitre scans a range, without concurrency control, for a client that needs its keys.
 func (x *executor) reconnoitre(m *wire.Message) {
 	h := x.h
+	if x.deferBehindOlder(m) {
+		return
+	}
 	if m.Op.Limit != 0 {
 		storage.LimitScan(h.machine.Store, m)
 	}

@@ -100,3 +100,13 @@ func (r *runner) ShardOf(k txnproto.Key) txnproto.ShardID { return r.h.c.cfg.Pla
 
 // RowBytes implements commit.ExecutorEnv.
 func (r *runner) RowBytes() int { return r.h.c.cfg.RowBytes }
+
+// onAnswer passes on the controller's final answer to m: an execution's request for locks, or an input
+// that asks for its place.
+func (r *runner) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
+	if m.Kind == wire.MsgRows {
+		r.executions[m.Slot].idle().Locked(v.IsGranted())
+		return
+	}
+	r.h.sequencer.onSequenced(b, m)
+}
