@@ -76,3 +76,21 @@ func TestMovedTypes(t *testing.T) {
 		t.Errorf("error %v, want a removed method in both releases", err)
 	}
 }
+
+func TestListAdded(t *testing.T) {
+	dir, snapshot := t.TempDir(), filepath.Join(t.TempDir(), "1"+snapshotExt)
+	write(t, dir, "go.mod", "module example\ngo 1.26\n")
+	write(t, dir+"/nodes", "a.go", "package nodes; type Entry struct{ Kind int }")
+	if err := record(dir, snapshot); err != nil {
+		t.Fatal(err)
+	}
+	write(t, dir+"/nodes", "a.go", `package nodes; import "example/internal/log"; type Entry = log.Entry; func hidden() {}`)
+	write(t, dir+"/internal/log", "a.go", `package log; func Open() {}
+		type Entry struct{ Kind, Term, size int; *base }; type base struct{}; func (*base) Reset() {}`)
+	write(t, dir+"/user", "a.go", "package user; type Host interface{ Now() int }")
+	var got strings.Builder
+	const want = "nodes.Entry.Reset\nnodes.Entry.Term\nuser\nuser.Host\nuser.Host.Now\n"
+	if err := listAdded(&got, dir, snapshot); err != nil || got.String() != want {
+		t.Errorf("got %q, %v; want %q", got.String(), err, want)
+	}
+}

@@ -3,6 +3,7 @@
 //
 //	go -C tools run ./apicheck                # check against every release
 //	go -C tools run ./apicheck -record 0.3.0  # record the API of a new release
+//	go -C tools run ./apicheck -since 0.3.0   # list the names exported since a release
 //
 // Each release has a snapshot, released/VERSION.txtar, so the check needs no git
 // history. released/VERSION.except lists its accepted incompatibilities.
@@ -19,11 +20,15 @@ func main() {
 	module := flag.String("module", "..", "root `directory` of the module")
 	released := flag.String("released", "apicheck/released", "`directory` of the snapshots")
 	version := flag.String("record", "", "record the module's API as this `version` instead of checking it")
+	since := flag.String("since", "", "list the names exported since this `version` instead of checking")
 	flag.Parse()
 	var err error
-	if *version != "" {
+	switch {
+	case *version != "":
 		err = record(*module, filepath.Join(*released, *version+snapshotExt))
-	} else {
+	case *since != "":
+		err = listAdded(os.Stdout, *module, filepath.Join(*released, *since+snapshotExt))
+	default:
 		// apidiff prints a debugging note when it has two messages for one name.
 		out := os.Stdout
 		os.Stdout = nil

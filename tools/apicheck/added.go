@@ -1,0 +1,104 @@
+package main
+
+import (
+	"fmt"
+	"go/types"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"golang.org/x/exp/apidiff"
+)
+
+// listAdded prints the names that the module in dir exports and the snapshot does not, one per line.
+func listAdded(w io.Writer, dir, snapshot string) error {
+	data, err := os.ReadFile(snapshot)
+	if err != nil {
+		return err
+	}
+	current, err := loadModule(dir)
+	if err != nil {
+		return err
+	}
+	old, err := loadSnapshot(dir, current.Path, data)
+	if err != nil {
+		return fmt.Errorf("%s: %w", snapshot, err)
+	}
+	released := exportedNames(old)
+	for _, name := range exportedNames(current) {
+		if _, found := slices.BinarySearch(released, name); !found {
+			fmt.Fprintln(w, name)
+		}
+	}
+	return nil
+}
+
+// exportedNames returns the importable packages of m, their names and the members of their types, sorted.
+func exportedNames(m *apidiff.Module) (names []string) {
+	for _, p := range importable(m).Packages {
+		path := strings.TrimPrefix(p.Path(), m.Path+"/")
+		names = append(names, path)
+		for _, name := range p.Scope().Names() {
+			obj := p.Scope().Lookup(name)
+			if !obj.Exported() {
+				continue
+			}
+			names = append(names, path+"."+name)
+			if t, ok := obj.(*types.TypeName); ok && (!t.IsAlias() || isHidden(t.Type())) {
+				for _, member := range members(t.Type()) {
+					names = append(names, path+"."+name+"."+member)
+				}
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// members returns the exported fields and methods of t, with those promoted from hidden types.
+func members(t types.Type) (names []string) {
+	add := func(obj types.Object) {
+		if obj.Exported() {
+			names = append(names, obj.Name())
+		}
+	}
+	if named := namedType(t); named != nil {
+		t = named
+		for m := range named.Methods() {
+			add(m)
+		}
+	}
+	switch u := t.Underlying().(type) {
+	case *types.Struct:
+		for f := range u.Fields() {
+			if add(f); f.Embedded() && isHidden(f.Type()) {
+				names = append(names, members(f.Type())...)
+			}
+		}
+	case *types.Interface:
+		for m := range u.ExplicitMethods() {
+			add(m)
+		}
+		for embedded := range u.EmbeddedTypes() {
+			if isHidden(embedded) {
+				names = append(names, members(embedded)...)
+			}
+		}
+	}
+	return names
+}
+
+// isHidden reports whether t, or the type that it points to, is unexported or internal.
+func isHidden(t types.Type) bool {
+	named := namedType(t)
+	return named != nil && named.Obj().Pkg() != nil && (!named.Obj().Exported() || isInternal(named.Obj().Pkg()))
+}
+
+func namedType(t types.Type) *types.Named {
+	if p, ok := types.Unalias(t).(*types.Pointer); ok {
+		t = p.Elem()
+	}
+	named, _ := types.Unalias(t).(*types.Named)
+	return named
+}
