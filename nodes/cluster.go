@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/servicenode"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
@@ -70,7 +71,7 @@ func NewCluster(cfg Config) *Cluster {
 	}
 	cfg.Faults.OnKill(func(n int) { c.nodes[n].resetConnections() })
 	if cfg.Oracle != nil {
-		c.StartServices([]ServiceConfig{cfg.Oracle.service()})
+		c.StartServices([]servicenode.Config{cfg.Oracle.service()})
 		c.oracle, c.shared.OracleMayFail = &c.services[0].env, cfg.Oracle.MayFail
 	}
 	for s := range c.machines {
@@ -192,7 +193,7 @@ func (c *Cluster) Delayed(d time.Duration) bool {
 			return true
 		}
 	}
-	if slices.ContainsFunc(c.services, func(s *Service) bool { return s.env.hw.Backlog() >= d }) {
+	if slices.ContainsFunc(c.services, func(s *serviceMachine) bool { return s.env.hw.Backlog() >= d }) {
 		return true
 	}
 	for _, b := range c.branches {

@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"interleave/internal/fault"
+	"interleave/internal/servicenode"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 	"interleave/sim/station"
@@ -34,8 +35,8 @@ type rangeEnd struct{}
 
 func (rangeEnd) Bytes() int { return 8 }
 
-func (cfg *OracleConfig) service() ServiceConfig {
-	return ServiceConfig{Name: fault.Oracle, Site: cfg.Site, Type: &commit.ServiceType{
+func (cfg *OracleConfig) service() servicenode.Config {
+	return servicenode.Config{Name: fault.Oracle, Site: cfg.Site, Type: &commit.ServiceType{
 		CPU: &cfg.Service, New: func(env commit.ServiceEnv) commit.Service { return &oracle{env: env.(*serviceEnv)} },
 	}}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/commitwire"
+	"interleave/internal/servicenode"
 	"interleave/nodes/internal/hardware"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -16,33 +17,20 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// ServiceConfig is one instance of a service.
-type ServiceConfig struct {
-	Name string
-	Site netsim.Site // of its machine, which is its own
-	Type *commit.ServiceType
-}
-
-// Service is the machine of a commit.Service. Messages and faults know it by its site, in place of a
-// node's number.
-type Service struct {
+// serviceMachine implements servicenode.Machine.
+type serviceMachine struct {
 	env serviceEnv
 }
 
-// Name is the service's name in reports.
-func (s *Service) Name() string { return s.env.cfg.Name }
+func (s *serviceMachine) Name() string { return s.env.cfg.Name }
 
-// Site is its machine's.
-func (s *Service) Site() netsim.Site { return s.env.cfg.Site }
+func (s *serviceMachine) Site() netsim.Site { return s.env.cfg.Site }
 
-// CPU is its processor.
-func (s *Service) CPU() *station.CPU { return s.env.hw.CPU }
+func (s *serviceMachine) CPU() *station.CPU { return s.env.hw.CPU }
 
-// Disk is its log disk.
-func (s *Service) Disk() *station.Disk { return s.env.hw.Disk }
+func (s *serviceMachine) Disk() *station.Disk { return s.env.hw.Disk }
 
-// Crash stops the service. Only its synced records remain.
-func (s *Service) Crash() {
+func (s *serviceMachine) Crash() {
 	e := &s.env
 	e.hw.Crash()
 	e.hw.Disk.Crash()
@@ -51,8 +39,7 @@ func (s *Service) Crash() {
 	clear(e.leaders)
 }
 
-// Restart creates the service anew from its records.
-func (s *Service) Restart() {
+func (s *serviceMachine) Restart() {
 	e := &s.env
 	e.hw.Down = false
 	e.process = e.cfg.Type.New(e)
@@ -60,7 +47,7 @@ func (s *Service) Restart() {
 }
 
 // serviceSet is a cluster's services, in the order of commit.ServiceAddress.
-type serviceSet []*Service
+type serviceSet []*serviceMachine
 
 // at returns the service with an address.
 func (set serviceSet) at(address txnproto.ShardID) *serviceEnv {
@@ -72,7 +59,7 @@ func (set serviceSet) at(address txnproto.ShardID) *serviceEnv {
 }
 
 // undrained returns a service that holds writes for the shards, or nil.
-func (set serviceSet) undrained() *Service {
+func (set serviceSet) undrained() *serviceMachine {
 	for _, s := range set {
 		if d, ok := s.env.process.(commit.Drainer); ok && !d.Drained() {
 			return s
@@ -84,7 +71,7 @@ func (set serviceSet) undrained() *Service {
 // serviceEnv runs a commit.Service, and implements commit.ServiceEnv for it.
 type serviceEnv struct {
 	c       *Cluster
-	cfg     ServiceConfig
+	cfg     servicenode.Config
 	address txnproto.ShardID
 	hw      hardware.Server
 	process commit.Service // nil while it is down
@@ -111,9 +98,9 @@ type serviceRecord struct {
 
 var _ commit.ServiceEnv = (*serviceEnv)(nil)
 
-func newService(c *Cluster, cfg ServiceConfig) *Service {
+func newService(c *Cluster, cfg servicenode.Config) *serviceMachine {
 	id := txnproto.NodeID(cfg.Site)
-	s := &Service{serviceEnv{
+	s := &serviceMachine{serviceEnv{
 		c: c, cfg: cfg, hw: hardware.NewServer(c.loop, c.cfg.Seed, id, 1, c.cfg.Disk, PageConfig{}),
 		leaders: map[txnproto.ShardID]txnproto.NodeID{}, timers: map[uint64]uint64{},
 	}}
@@ -128,7 +115,7 @@ func newService(c *Cluster, cfg ServiceConfig) *Service {
 func (e *serviceEnv) Setting() commit.Setting { return e.c.shared.Setting() }
 
 // StartServices creates the services, in the order of commit.ServiceAddress. Call it before the loop runs.
-func (c *Cluster) StartServices(configs []ServiceConfig) {
+func (c *Cluster) StartServices(configs []servicenode.Config) {
 	for i, cfg := range configs {
 		c.services = slices.Insert(c.services, i, newService(c, cfg)) // before the oracle
 	}
@@ -139,7 +126,12 @@ func (c *Cluster) StartServices(configs []ServiceConfig) {
 }
 
 // Services returns the services, in the order of commit.ServiceAddress.
-func (c *Cluster) Services() []*Service { return c.services }
+func (c *Cluster) Services() (all []servicenode.Machine) {
+	for _, s := range c.services {
+		all = append(all, s)
+	}
+	return all
+}
 
 func (l *leadership) ToService(m *wire.Message) { l.node.toNode(l.c.services.at(m.Shard).hw.ID, m) }
 

@@ -6,32 +6,12 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
-	"interleave/internal/parts"
+	"interleave/internal/namedrows"
 )
-
-// NamedRow is an experiment's name for a protocol with certain parameters, parts or retry policy.
-type NamedRow struct {
-	Name    string
-	Variant string // such as "2pl victim=oldest retry=fixed"
-}
-
-// Matches reports whether a run with the given settings belongs to the row.
-func (r NamedRow) Matches(setting func(name string) string) bool {
-	words := strings.Fields(r.Variant)
-	if len(words) == 0 || words[0] != setting("protocol") {
-		return false
-	}
-	params := strings.Fields(strings.ReplaceAll(setting("param"), ",", " "))
-	return !slices.ContainsFunc(words[1:], func(w string) bool {
-		name, value, _ := strings.Cut(w, "=")
-		isSetting := (name == "retry" || parts.Is(name)) && setting(name) == value
-		return !isSetting && !slices.Contains(params, words[0]+"."+w)
-	})
-}
 
 // WriteTables is WriteAnswer without the limit of one screen. The last swept setting makes the
 // columns, and each combination of the others has its own table. Named rows come first, in order.
-func (by Ranking) WriteTables(w io.Writer, results []*Result, width int, named []NamedRow) error {
+func (by Ranking) WriteTables(w io.Writer, results []*Result, width int, named []namedrows.Row) error {
 	a := by.newAnswer(printable(results))
 	heading, tables := a.namedTables(named)
 	if tables == nil {
@@ -48,23 +28,16 @@ func (by Ranking) WriteTables(w io.Writer, results []*Result, width int, named [
 	return err
 }
 
-// NamedTable is a table of WriteTables. Each row starts with its name and its protocol.
-type NamedTable struct {
-	Title string
-	Heads []string
-	Rows  [][]string
-}
-
 // NamedTables returns the tables of WriteTables and their common heading. There are none without
 // named rows, or with faults.
-func (by Ranking) NamedTables(results []*Result, named []NamedRow) (heading string, tables []NamedTable) {
+func (by Ranking) NamedTables(results []*Result, named []namedrows.Row) (heading string, tables []namedrows.Table) {
 	if len(named) == 0 {
 		return "", nil
 	}
 	return by.newAnswer(results).namedTables(named)
 }
 
-func (a *answer) namedTables(named []NamedRow) (heading string, tables []NamedTable) {
+func (a *answer) namedTables(named []namedrows.Row) (heading string, tables []namedrows.Table) {
 	if a.faulted() {
 		return "", nil
 	}
@@ -77,21 +50,21 @@ func (a *answer) namedTables(named []NamedRow) (heading string, tables []NamedTa
 
 // tableRow is a contestant with the cells that introduce it.
 type tableRow struct {
-	NamedRow
+	namedrows.Row
 	contestant string
 	order      int
 }
 
-func tableRows(scenes []scene, named []NamedRow) []tableRow {
+func tableRows(scenes []scene, named []namedrows.Row) []tableRow {
 	var rows []tableRow
 	for _, s := range scenes {
 		for _, c := range s.contestants {
 			if slices.ContainsFunc(rows, func(r tableRow) bool { return r.contestant == c.name }) {
 				continue
 			}
-			row := tableRow{NamedRow{Variant: c.name}, c.name, len(named)}
-			matches := func(c contestant, n NamedRow) bool { return n.Matches(c.runs[0].Setting) }
-			if i := slices.IndexFunc(named, func(n NamedRow) bool { return matches(c, n) }); i >= 0 {
+			row := tableRow{namedrows.Row{Variant: c.name}, c.name, len(named)}
+			matches := func(c contestant, n namedrows.Row) bool { return n.Matches(c.runs[0].Setting) }
+			if i := slices.IndexFunc(named, func(n namedrows.Row) bool { return matches(c, n) }); i >= 0 {
 				row.Name, row.order = named[i].Name, i
 				if !slices.ContainsFunc(s.contestants, func(o contestant) bool { return o.name != c.name && matches(o, named[i]) }) {
 					row.Variant = named[i].Variant // it identifies the contestant
@@ -150,8 +123,8 @@ func (s *scene) settings(heads []string) []string {
 	return all
 }
 
-func (t *sceneTable) fill(rows []tableRow) NamedTable {
-	g := NamedTable{Title: t.title, Heads: append([]string{"name", "protocol"}, t.values...)}
+func (t *sceneTable) fill(rows []tableRow) namedrows.Table {
+	g := namedrows.Table{Title: t.title, Heads: append([]string{"name", "protocol"}, t.values...)}
 	for _, row := range rows {
 		cells := []string{row.Name, row.Variant}
 		for _, s := range t.scenes {

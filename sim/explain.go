@@ -9,8 +9,8 @@ import (
 
 	"interleave/internal/causality"
 	"interleave/internal/footprint"
+	"interleave/internal/sequence"
 	"interleave/nodes"
-	"interleave/reports/sequence"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 	"interleave/sim/vtime"
@@ -27,12 +27,24 @@ const (
 	maxExplainedEvents = 1_000_000
 )
 
-// Explain runs the first request of s.Uncontended() on an idle cluster, and returns its message
-// sequence chart. The network, CPUs and disks take their mean times, so that one sample is enough to
-// compare protocols. The run is not checked. See spec.Run.Example for a short request.
+// ExplainCounts summarizes one transaction: its latency, the round trips, log writes and waits on its
+// critical path, and how long it holds locks.
+type ExplainCounts = sequence.Counts
+
+// Explain runs the first request of s.Uncontended() on an idle cluster, and returns its counts.
+// The network, CPUs and disks take their mean times, so that one sample is enough to compare
+// protocols. The run is not checked. See spec.Examples for a short request.
 //
 // Its effects on the process, and its requirements, are those of Run.
-func Explain(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
+func Explain(ctx context.Context, s spec.Run) (ExplainCounts, error) {
+	chart, err := sequenceChart(ctx, s)
+	if err != nil {
+		return ExplainCounts{}, err
+	}
+	return chart.Counts(), nil
+}
+
+func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 	s = s.Uncontended()
 	s.PerClient, s.Check = 1, false
 	for _, d := range []*rng.Dist{&s.CPUOp, &s.CPUCommit, &s.Fsync, &s.PageIO, &s.OracleService} {
@@ -61,11 +73,11 @@ func Explain(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 	return e.chart, err
 }
 
-// ExplainAll explains each run, and gives the charts distinct titles.
+// ExplainAll is Explain for simulate explain. It returns each run's sequence chart, with a distinct title.
 func ExplainAll(ctx context.Context, runs []spec.Run) ([]*sequence.Chart, error) {
 	charts := make([]*sequence.Chart, len(runs))
 	for i, title := range spec.Titles(runs) {
-		chart, err := Explain(ctx, runs[i])
+		chart, err := sequenceChart(ctx, runs[i])
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", title, err)
 		}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/layout"
-	"interleave/reports/sequence"
+	"interleave/internal/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -63,7 +63,11 @@ func TestExplainCountsOfParts(t *testing.T) {
 		t.Fatalf("%d runs, want 12", len(runs))
 	}
 	for i, run := range runs {
-		n, commit := charts[i].Counts(), commits[run.Commit]
+		n, err := sim.Explain(t.Context(), run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		commit := commits[run.Commit]
 		want := delays[run.WritePath+" "+run.ReadPath][commit.column]
 		if n.Latency != time.Duration(want)*delay || int(2*n.RoundTrips)+2*n.LogWrites != want || n.Waits != 0 {
 			t.Errorf("want %d message delays and no wait:\n%s", want, textOf(charts[i]))

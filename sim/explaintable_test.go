@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"testing"
 
-	"interleave/reports/sequence"
+	"interleave/internal/sequence"
 )
 
 func TestExplainTableNamesTheClassAndLabelsMatrices(t *testing.T) {

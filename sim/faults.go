@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/audit"
 	"interleave/internal/fault"
+	"interleave/internal/servicenode"
 	"interleave/internal/units"
 	"interleave/nodes"
 	"interleave/nodes/replication"
@@ -101,7 +102,7 @@ func (t *faultTarget) Crash(node int) {
 }
 
 // service returns the service at a site, or nil.
-func (t *faultTarget) service(site int) *nodes.Service {
+func (t *faultTarget) service(site int) servicenode.Machine {
 	for _, s := range t.cluster.Services() {
 		if int(s.Site()) == site {
 			return s

@@ -2,29 +2,33 @@ package sim
 
 import (
 	"interleave/internal/fault"
-	"interleave/nodes"
+	"interleave/internal/servicenode"
 	"interleave/reports"
 	"interleave/sim/netsim"
 	"interleave/txnproto/commit"
 )
 
-// placeServices adds the machines of the commit protocol's services to the network.
-func (r *run) placeServices(n *netsim.Config) []nodes.ServiceConfig {
+// placeServices adds the machines of the commit protocol's services to the network. Those that spread
+// start at the primary zone, and go on through the zones that have nodes.
+func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
 	types := r.spec.Services()
-	names, zones := commit.ServiceNames(types), r.spec.ServiceZones()
-	var services []nodes.ServiceConfig
+	names := commit.ServiceNames(types)
+	var services []servicenode.Config
 	for t := range types {
-		for range types[t].Count {
-			i := len(services)
-			services = append(services, nodes.ServiceConfig{Name: names[i], Site: netsim.Site(len(n.Sites)), Type: &types[t]})
-			n.Sites = append(n.Sites, netsim.Zone(zones[i]))
+		for i := range types[t].Count {
+			zone := r.zones.Primary()
+			if types[t].Spread {
+				zone = (zone + i) % min(len(r.zones.Names), r.spec.Machines)
+			}
+			services = append(services, servicenode.Config{Name: names[len(services)], Site: netsim.Site(len(n.Sites)), Type: &types[t]})
+			n.Sites = append(n.Sites, netsim.Zone(zone))
 		}
 	}
 	return services
 }
 
 // addServices adds the services' CPUs to res, and the disks that were used.
-func addServices(res *reports.Resources, services []*nodes.Service) {
+func addServices(res *reports.Resources, services []servicenode.Machine) {
 	for _, s := range services {
 		cpu, disk := s.CPU().Stats(), s.Disk().Stats()
 		name := s.Name() + " cpu"

@@ -10,6 +10,7 @@ import (
 
 	"interleave/internal/layout"
 	"interleave/internal/repcrec"
+	"interleave/internal/webtext"
 	"interleave/sim/stepwise"
 	"interleave/txnproto/schedule"
 )
@@ -52,7 +53,7 @@ func (p *Page) Answer(ctx context.Context, question string, progress func(done, 
 		}
 	}
 	if err != nil {
-		answer = map[string]string{"error": ForBrowser(err.Error())}
+		answer = map[string]string{"error": webtext.ForBrowser(err.Error())}
 	}
 	text, err := json.Marshal(answer)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/webtext"
 	"interleave/internal/zones"
 	"interleave/reports"
 	"interleave/reports/timeline"
@@ -99,7 +100,7 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 	differ := differences(runs)
 	c := &Comparison{Version: sim.Version}
 	for _, note := range s.Notes() {
-		c.Notes = append(c.Notes, ForBrowser(note))
+		c.Notes = append(c.Notes, webtext.ForBrowser(note))
 	}
 	longest := mostSpan
 	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }) {
@@ -143,7 +144,7 @@ func describe(run *spec.Run, differs []Setting, r *reports.Result) Run {
 		Starved: r.StarvedCount, Digest: r.Digest, Promise: r.Isolation.Promised, Notes: []string{},
 	}
 	for _, note := range r.Notes {
-		d.Notes = append(d.Notes, ForBrowser(note))
+		d.Notes = append(d.Notes, webtext.ForBrowser(note))
 	}
 	if r.Unsteady != "" {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
@@ -158,7 +159,7 @@ func describe(run *spec.Run, differs []Setting, r *reports.Result) Run {
 		d.Help = protocol.Help
 	}
 	if r.Verdict.Failed() {
-		d.Failed = string(r.Verdict) + ": " + ForBrowser(r.Why)
+		d.Failed = string(r.Verdict) + ": " + webtext.ForBrowser(r.Why)
 	}
 	return d
 }

@@ -3,7 +3,7 @@ package live
 import (
 	"context"
 
-	"interleave/reports/sequence"
+	"interleave/internal/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

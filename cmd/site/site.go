@@ -25,6 +25,7 @@ import (
 	"interleave/cmd/live"
 	"interleave/internal/registry"
 	"interleave/internal/webcore"
+	"interleave/internal/webtext"
 	"interleave/reports/draw"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"
@@ -122,7 +123,7 @@ func complete(ctx context.Context, page []byte, fullBytes int) ([]byte, error) {
 			continue
 		}
 		s := setting{
-			Name: f.Name, Group: f.Group, Help: live.ForBrowser(f.Help), Default: f.Default, Allowed: live.ForBrowser(f.Allowed()), Many: f.Many, Pairs: f.Kind == spec.KindMap,
+			Name: f.Name, Group: f.Group, Help: webtext.ForBrowser(f.Help), Default: f.Default, Allowed: webtext.ForBrowser(f.Allowed()), Many: f.Many, Pairs: f.Kind == spec.KindMap,
 			Lines: f.Many && f.Kind == spec.KindText,
 		}
 		if f.Choices != nil {

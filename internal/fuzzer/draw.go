@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"interleave/internal/fault"
+	"interleave/internal/parts"
 	"interleave/internal/registry"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -245,7 +246,7 @@ func (d *drawer) drawWorkload() error {
 			weight = 2
 		}
 		r := d.run
-		var incompatible *spec.IncompatibleError
+		var incompatible *parts.IncompatibleError
 		if r.Workload = w.Name; checkSound(&r) == nil && (len(d.Parts) == 0 || !errors.As(r.Validate(), &incompatible)) {
 			names = append(names, slices.Repeat([]string{w.Name}, weight)...)
 		}

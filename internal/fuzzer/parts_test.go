@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/fault"
-	"interleave/sim/spec"
+	"interleave/internal/parts"
 )
 
 func TestPinnedParts(t *testing.T) {
@@ -37,7 +37,7 @@ func TestPinnedParts(t *testing.T) {
 		t.Errorf("of %d cases, %d have several shards and %d begin by losing a leader", cases, distributed, failovers)
 	}
 
-	var incompatible *spec.IncompatibleError
+	var incompatible *parts.IncompatibleError
 	if _, _, err := (Space{Protocols: []string{"calvin"}, Parts: pinned}).Compatible(); !errors.As(err, &incompatible) {
 		t.Errorf("with no protocol left, the error is %v", err)
 	}

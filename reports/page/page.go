@@ -14,6 +14,8 @@ import (
 	"strings"
 
 	"interleave/internal/layout"
+	"interleave/internal/namedrows"
+	"interleave/internal/sequence"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
@@ -59,7 +61,7 @@ type content struct {
 	Runs       charts.Table
 
 	NamedHeading string
-	Named        []reports.NamedTable
+	Named        []namedrows.Table
 }
 
 // lines are the picture of what the clients did, with what its colours mean.
@@ -81,16 +83,11 @@ func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, ab
 
 // WriteRanked is Write with a ranking, whose metric opens the page.
 func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking) error {
-	return WriteNamed(w, results, clients, about, by, nil)
+	return WriteWith(w, results, clients, about, by, nil, sequence.Examples{})
 }
 
-// WriteNamed is WriteRanked with an experiment's named rows, whose tables come first.
-func WriteNamed(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking, rows []reports.NamedRow) error {
-	return WriteWith(w, results, Pictures{Clients: clients}, about, by, rows)
-}
-
-// WriteWith is WriteNamed with further pictures.
-func WriteWith(w io.Writer, results []*reports.Result, pictures Pictures, about About, by reports.Ranking, rows []reports.NamedRow) error {
+// WriteWith is WriteRanked with an experiment's named rows, whose tables come first, and with sequence charts.
+func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking, rows []namedrows.Row, examples sequence.Examples) error {
 	overview := by.NewOverview(results)
 	set := charts.New(overview)
 	c := content{
@@ -108,8 +105,8 @@ func WriteWith(w io.Writer, results []*reports.Result, pictures Pictures, about 
 	if len(c.Comparison) == 1 { // its first chart is Opening
 		c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
 	}
-	c.Sequences = newSequences(&pictures)
-	if clients := pictures.Clients; clients != nil {
+	c.Sequences = newSequences(examples)
+	if clients != nil {
 		c.Clients = &lines{Title: clients.Title, Picture: template.HTML(clients.SVG())}
 		for _, k := range timeline.Keys() {
 			c.Clients.Legend += template.HTML("<li>" + k.Sample() + html.EscapeString(k.Text) + "</li>")

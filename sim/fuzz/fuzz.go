@@ -6,15 +6,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"testing"
 
 	"interleave/internal/fuzzer"
+	"interleave/internal/parts"
 	"interleave/internal/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/rng"
-	"interleave/sim/spec"
 )
 
 // Options selects the cases. The zero value is usable.
@@ -23,10 +22,9 @@ type Options struct {
 	Seed rng.Seed // 0 means 1
 	// Params fixes parameters of the protocol by name. The others are drawn at random.
 	Params map[string]string
-	// Commit, WritePath and ReadPath fix these settings, each to a value or a comma-separated list.
-	// Those that are empty are drawn at random. With Commit, nearly all cases have several shards,
-	// and most lose a leader while commits are in flight.
-	Commit, WritePath, ReadPath string
+	// Commit fixes the commit protocol, to a name or a comma-separated list; "" draws it at random.
+	// With it, nearly all cases have several shards, and most lose a leader while commits are in flight.
+	Commit string
 }
 
 // Run simulates random cases of a registered protocol, one at a time, and logs their coverage. At
@@ -39,10 +37,12 @@ func Run(t testing.TB, protocol string, o Options) {
 	if o.Runs < 0 {
 		t.Fatalf("fuzz: Runs: %d is not allowed: want at least 0", o.Runs)
 	}
-	pinned := map[string]string{"commit": o.Commit, "write-path": o.WritePath, "read-path": o.ReadPath}
-	maps.DeleteFunc(pinned, func(_, value string) bool { return value == "" }) // order: each is tested alone
+	pinned := map[string]string{}
+	if o.Commit != "" {
+		pinned["commit"] = o.Commit
+	}
 	space, _, err := fuzzer.Space{Seed: cmp.Or(o.Seed, 1), Protocols: []string{protocol}, Params: o.Params, Parts: pinned}.Compatible()
-	if _, refused := errors.AsType[*spec.IncompatibleError](err); refused {
+	if _, refused := errors.AsType[*parts.IncompatibleError](err); refused {
 		t.Skipf("fuzz: %v", err)
 	}
 	if err != nil {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/parts"
 )
 
 // 2pl-basic exposes uncommitted writes, which coordinator-log cannot recover.
@@ -32,7 +34,7 @@ func TestIncompatibleParts(t *testing.T) {
 
 	_, notes, err = expand("2pl-basic", "coordinator-log")
 	const want = "commit: coordinator-log cannot be used with protocol 2pl-basic, which exposes uncommitted writes: want parallel or two-phase"
-	var e *IncompatibleError
+	var e *parts.IncompatibleError
 	if !errors.As(err, &e) || err.Error() != want || notes != nil {
 		t.Errorf("the combination alone has error %v and notes %q: want %s", err, notes, want)
 	}

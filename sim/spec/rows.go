@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/namedrows"
 	"interleave/internal/parts"
-	"interleave/reports"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
@@ -21,9 +21,9 @@ func rowsField() Field {
 	}
 }
 
-func parseRow(text string) (reports.NamedRow, error) {
+func parseRow(text string) (namedrows.Row, error) {
 	name, variant, _ := strings.Cut(text, " = ")
-	row, words := reports.NamedRow{Name: name, Variant: variant}, strings.Fields(variant)
+	row, words := namedrows.Row{Name: name, Variant: variant}, strings.Fields(variant)
 	if len(words) == 0 {
 		f := rowsField()
 		return row, f.bad(text)
@@ -43,8 +43,8 @@ func parseRow(text string) (reports.NamedRow, error) {
 }
 
 // Rows returns the named rows of the experiment's tables, or nil.
-func (s *Spec) Rows() []reports.NamedRow {
-	var rows []reports.NamedRow
+func (s *Spec) Rows() []namedrows.Row {
+	var rows []namedrows.Row
 	for _, text := range s.given[rowsName].values {
 		row, _ := parseRow(text) // it has been checked
 		rows = append(rows, row)
@@ -75,7 +75,7 @@ func (s *Spec) selectRows(runs []Run) []Run {
 		return runs
 	}
 	named := func(r Run) bool {
-		return slices.ContainsFunc(rows, func(row reports.NamedRow) bool { return row.Matches(r.Get) })
+		return slices.ContainsFunc(rows, func(row namedrows.Row) bool { return row.Matches(r.Get) })
 	}
 	hasRow := map[string]bool{}
 	for _, r := range runs {

@@ -199,7 +199,7 @@ func (s *Spec) AtDefault(name string) bool {
 // Expand validates the spec and returns its runs in the order in which they are
 // reported: protocols beside each other for every other setting. Where what a file
 // says cannot stand beside what was set later, it gives way, and Notes says so, as it
-// does of runs that are skipped (see [IncompatibleError]). The error names the setting, the
+// does of runs that are skipped as incompatible. The error names the setting, the
 // value and what is allowed.
 func (s *Spec) Expand() ([]Run, error) {
 	s.resolveYCSBSkew()

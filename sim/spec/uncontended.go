@@ -104,8 +104,8 @@ func (r *Run) reset(selected func(*Field) bool) {
 	}
 }
 
-// Example returns the run with the example transaction of ExpandUncontended instead of its workload.
-func (r *Run) Example() Run {
+// example returns the run with the example transaction of ExpandUncontended instead of its workload.
+func (r *Run) example() Run {
 	e := r.Uncontended()
 	e.reset(func(f *Field) bool { return f.Group == groupWorkload })
 	e.WorkloadParam = map[string]string{"distribution": "uniform"}
@@ -114,8 +114,9 @@ func (r *Run) Example() Run {
 	return e
 }
 
-// Examples returns the Example of each run, without those that differ from an earlier one only in their
-// seed. It omits SQL workloads, of which the example says nothing.
+// Examples returns each run with the transaction of ExpandUncontended instead of its workload, without those
+// that differ from an earlier one only in their seed. It omits SQL workloads, of which the example
+// says nothing.
 func Examples(runs []Run) []Run {
 	var examples []Run
 	seen := map[string]bool{}
@@ -123,7 +124,7 @@ func Examples(runs []Run) []Run {
 		if runs[i].runsSQL() {
 			continue
 		}
-		e := runs[i].Example()
+		e := runs[i].example()
 		e.Seed = runs[0].Seed
 		if id := e.Identity(); !seen[id] {
 			seen[id], examples = true, append(examples, e)

@@ -3,6 +3,8 @@ package spec
 import (
 	"errors"
 	"testing"
+
+	"interleave/internal/parts"
 )
 
 func TestBufferedWritesAreRefused(t *testing.T) {
@@ -21,7 +23,7 @@ func TestBufferedWritesAreRefused(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, err := s.Expand()
-		var e *IncompatibleError
+		var e *parts.IncompatibleError
 		if c.reason == "" && err != nil || c.reason != "" && (!errors.As(err, &e) || e.Reason != c.reason) {
 			t.Errorf("%s on %s: error %v, want the reason %q", c.protocol, c.workload, err, c.reason)
 		}

@@ -61,6 +61,7 @@ var bannedImports = map[string]string{
 // what is below them.
 var allowedImports = []struct{ file, importPath, why string }{
 	{"reports/", "io", "tables are written to an io.Writer"},
+	{"internal/sequence/", "io", "charts are written to an io.Writer"},
 	{"reports/", "bufio", "tables are written to an io.Writer"},
 	{"reports/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
 	{"reports/", "gonum.org/v1", "statistics and plots"},

@@ -21,6 +21,7 @@ const (
 	layerCommit                  // the interface of commit protocols, and the built-in ones
 	layerCommitWire              // what clients and nodes both do for a commit protocol
 	layerParts                   // protocols, clients, nodes, workloads
+	layerSequence                // sequence charts
 	layerReports                 // metrics and tables
 	layerSettings                // what can be set, and how a run is recorded
 	layerStepwise                // runs a schedule on one node
@@ -60,14 +61,17 @@ var places = []struct {
 	{"internal/audit", layerMessages}, // independent of protocols, clients and nodes
 	{"txnproto/commit", layerCommit},
 	{"internal/commitwire", layerCommitWire},
+	{"internal/servicenode", layerCommitWire},
 	{"txnproto/*", layerParts},
 	{"nodes", layerParts},
 	{"workloads", layerParts},
 	{"reports", layerReports},
 	{"reports/draw", layerBase}, // whatever can be seen may be drawn
+	{"internal/sequence", layerSequence},
 	{"sim/spec", layerSettings},
 	{"sim/recording", layerSettings},
 	{"sim/stepwise", layerStepwise},
+	{"internal/webtext", layerStepwise},
 	{"internal/repcrec", layerStepwise},
 	{"sim", layerRun},
 	{"sim/sessions", layerSessions},
@@ -77,6 +81,7 @@ var places = []struct {
 	{".", layerLabs}, // the embedded source, for commands only
 	{"internal/footprint", layerEstimate},
 	{"internal/metric", layerBase},
+	{"internal/namedrows", layerBase},
 	{"internal/zones", layerBase},
 	{"internal/exit", layerAid},
 	{"internal/atomicfile", layerBase},
@@ -242,7 +247,7 @@ func (z zone) holds(dir string) bool {
 
 var (
 	// core is what the event loop calls: single-threaded state machines.
-	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/audit", "internal/fault", "internal/repcrec", "txnproto", "nodes", "workloads", "reports"}
+	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/audit", "internal/fault", "internal/repcrec", "internal/sequence", "txnproto", "nodes", "workloads", "reports"}
 	// floatCore is where a floating-point result reaches the simulation.
 	floatCore = zone{"sim", "txnproto", "nodes", "workloads"}
 )

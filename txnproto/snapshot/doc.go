@@ -103,6 +103,6 @@
 package snapshot
 
 import (
-	_ "interleave/txnproto/snapshot/innodb"   // registers innodb
-	_ "interleave/txnproto/snapshot/postgres" // registers postgres
+	_ "interleave/txnproto/snapshot/internal/innodb"   // registers innodb
+	_ "interleave/txnproto/snapshot/internal/postgres" // registers postgres
 )

@@ -7,12 +7,18 @@ import (
 	"fmt"
 
 	"interleave/internal/atomicfile"
+	"interleave/internal/sequence"
 	"interleave/reports"
-	"interleave/reports/page"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
+
+// pagePictures are the parts of the HTML report that need simulations of their own. Each is optional.
+type pagePictures struct {
+	clients   *timeline.Clients
+	sequences sequence.Examples
+}
 
 // writePictures writes what is drawn of those runs that finished, where it was asked for and any
 // did. With experiment, that includes the files of the directory that keeps them.
@@ -21,21 +27,21 @@ func (a *app) writePictures(ctx context.Context, o *outputFlags, results []*repo
 	if len(results) == 0 {
 		return nil
 	}
-	var drawn page.Pictures
+	var drawn pagePictures
 	var err error
 	if o.html != "" || experiment {
 		drawn, err = a.drawForPage(ctx, results)
 	} else if o.svg != "" {
-		drawn.Clients, err = a.drawClients(ctx, results)
+		drawn.clients, err = a.drawClients(ctx, results)
 	}
 	if err != nil {
 		return err
 	}
 	if o.svg != "" {
-		if drawn.Clients == nil {
+		if drawn.clients == nil {
 			return errors.New("svg: nothing to draw: the run ended during warm-up")
 		}
-		if err := atomicfile.Write(o.svg, atomicfile.OwnPart, drawn.Clients.File()); err != nil {
+		if err := atomicfile.Write(o.svg, atomicfile.OwnPart, drawn.clients.File()); err != nil {
 			return fmt.Errorf("svg: %w", err)
 		}
 	}
@@ -54,16 +60,16 @@ func (a *app) writePictures(ctx context.Context, o *outputFlags, results []*repo
 // maxReportedSequences keeps the HTML report small.
 const maxReportedSequences = 8
 
-// drawForPage makes the pictures of the HTML report that need simulations of their own.
-func (a *app) drawForPage(ctx context.Context, results []*reports.Result) (page.Pictures, error) {
+// drawForPage runs the simulations for the pictures of the HTML report.
+func (a *app) drawForPage(ctx context.Context, results []*reports.Result) (pagePictures, error) {
 	clients, err := a.drawClients(ctx, results)
 	if err != nil || ctx.Err() != nil {
-		return page.Pictures{}, err
+		return pagePictures{}, err
 	}
 	runs := make([]spec.Run, len(results))
 	for i, r := range results {
 		if err := json.Unmarshal(r.Spec, &runs[i]); err != nil {
-			return page.Pictures{}, fmt.Errorf("read the settings of a result: %w", err)
+			return pagePictures{}, fmt.Errorf("read the settings of a result: %w", err)
 		}
 	}
 	examples := spec.Examples(runs)
@@ -72,7 +78,7 @@ func (a *app) drawForPage(ctx context.Context, results []*reports.Result) (page.
 	if err != nil && ctx.Err() == nil { // an external protocol may need its own workload
 		a.note("the report has no sequence charts: " + err.Error())
 	}
-	return page.Pictures{Clients: clients, Sequences: charts, SequencesOmitted: len(examples) - len(shown)}, nil
+	return pagePictures{clients, sequence.Examples{Charts: charts, Omitted: len(examples) - len(shown)}}, nil
 }
 
 // drawClients makes the picture of what the clients did in a comparison. It has the beginnings of

@@ -19,7 +19,7 @@ import (
 // the spec and the results alone: whoever makes them again, elsewhere and later, gets the
 // same bytes. The files of the runs are not among them, since these name the build that
 // made them.
-func experimentFiles(s *spec.Spec, results []*reports.Result, drawn page.Pictures) (map[string]string, error) {
+func experimentFiles(s *spec.Spec, results []*reports.Result, drawn pagePictures) (map[string]string, error) {
 	files := map[string]string{store.SpecFile: s.YAML()}
 	if kinds := s.Figures(); len(kinds) > 0 {
 		charts, err := figures.Files(results, kinds...)
@@ -45,11 +45,11 @@ func experimentFiles(s *spec.Spec, results []*reports.Result, drawn page.Picture
 }
 
 // writePage writes the HTML report, with the question and the named rows of s, which may be nil.
-func writePage(w io.Writer, results []*reports.Result, drawn page.Pictures, s *spec.Spec, by reports.Ranking) error {
+func writePage(w io.Writer, results []*reports.Result, drawn pagePictures, s *spec.Spec, by reports.Ranking) error {
 	if s == nil {
 		s = spec.New()
 	}
-	return page.WriteWith(w, results, drawn, page.About{Question: s.Get("question"), Source: s.Get("source")}, by, s.Rows())
+	return page.WriteWith(w, results, drawn.clients, page.About{Question: s.Get("question"), Source: s.Get("source")}, by, s.Rows(), drawn.sequences)
 }
 
 // ask puts the question above the answer, where people read it.
@@ -73,7 +73,7 @@ func (a *app) showExperiment(s *spec.Spec, v *view, results []*reports.Result) e
 
 // writeExperiment writes the files of a finished experiment. Who can read the directory
 // alone still has the answer.
-func (a *app) writeExperiment(o *outputFlags, results []*reports.Result, drawn page.Pictures) error {
+func (a *app) writeExperiment(o *outputFlags, results []*reports.Result, drawn pagePictures) error {
 	files, err := experimentFiles(o.spec, results, drawn)
 	if err == nil {
 		err = store.ReplaceAll(o.out, files)

@@ -8,7 +8,7 @@ import (
 	"interleave/internal/atomicfile"
 	"interleave/internal/exit"
 	"interleave/internal/layout"
-	"interleave/reports/sequence"
+	"interleave/internal/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/parts"
 	"interleave/internal/registry"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -33,7 +34,7 @@ func refusalsOf(c *atomiccommit.Protocol) []string {
 	var reasons, texts []string
 	protocols := map[string][]string{}
 	for _, p := range txnproto.Protocols() {
-		var e *spec.IncompatibleError
+		var e *parts.IncompatibleError
 		r, err := spec.DefaultRun(p.Name)
 		if r.Commit = c.Name; err != nil || !errors.As(r.Validate(), &e) {
 			continue

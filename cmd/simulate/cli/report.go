@@ -14,7 +14,6 @@ import (
 	"interleave/internal/store"
 	"interleave/reports"
 	"interleave/reports/charts"
-	"interleave/reports/page"
 	"interleave/sim/spec"
 )
 
@@ -72,7 +71,7 @@ func (v *view) check() error {
 }
 
 // writeHTML writes the HTML report, if requested.
-func (v *view) writeHTML(results []*reports.Result, drawn page.Pictures, s *spec.Spec) error {
+func (v *view) writeHTML(results []*reports.Result, drawn pagePictures, s *spec.Spec) error {
 	if v.html == "" {
 		return nil
 	}
@@ -169,7 +168,7 @@ func (a *app) reportKept(paths []string, v *view) error {
 	if len(paths) == 1 {
 		experiment = store.SpecIn(paths[0])
 	}
-	if err := v.writeHTML(labelled, page.Pictures{}, experiment); err != nil {
+	if err := v.writeHTML(labelled, pagePictures{}, experiment); err != nil {
 		return err
 	}
 	if err := a.writeFigures(v, all); err != nil {

@@ -19,6 +19,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/parts"
 	"interleave/internal/runnote"
 	"interleave/reports"
 	"interleave/sim"
@@ -60,7 +61,7 @@ func (s *suite) run(ctx context.Context) error {
 			break
 		}
 		err := s.sweep(ctx, setting)
-		if refusal, ok := errors.AsType[*spec.IncompatibleError](err); ok {
+		if refusal, ok := errors.AsType[*parts.IncompatibleError](err); ok {
 			s.skipped = append(s.skipped, refusal.Error())
 			continue
 		}

@@ -1,5 +1,5 @@
 // Package sequence draws the message sequence chart of one uncontended transaction, and counts what is on
-// its critical path: the chain of causes that ends with the client's reply. sim.Explain returns a Chart.
+// its critical path: the chain of causes that ends with the client's reply. sim.ExplainAll returns charts.
 //
 // A round of replication is one step, at the shard's leader. The chart continues after the reply, until
 // the locks are released and the last log entry is written.
@@ -16,6 +16,12 @@ import (
 	"interleave/sim/netsim"
 	"interleave/txnproto/client"
 )
+
+// Examples are the charts of a report's configurations.
+type Examples struct {
+	Charts  []*Chart
+	Omitted int // further configurations, which have no chart
+}
 
 // Chart is the message sequence chart of one transaction.
 type Chart struct {

@@ -1,4 +1,5 @@
-package live
+// Package webtext adapts the simulator's messages to the web UI.
+package webtext
 
 import (
 	"regexp"

@@ -12,7 +12,7 @@ import (
 	"interleave/internal/units"
 )
 
-// Counts summarizes a chart.
+// Counts summarizes a chart. It is public, as sim.ExplainCounts.
 type Counts struct {
 	Latency time.Duration
 

@@ -1,0 +1,18 @@
+package parts
+
+import "fmt"
+
+// IncompatibleError is the error for parts of a system that do not work together, such as a commit
+// protocol that is unsafe with a concurrency control protocol. spec.Run.Validate returns it.
+// spec.Spec.Expand skips such runs with a note, and returns it only if no run remains.
+type IncompatibleError struct {
+	Setting, Value    string // the part that is refused: commit, coordinator-log
+	Other, OtherValue string // the part that rules it out: protocol, bamboo
+	Reason            string // a predicate of the other part: "exposes uncommitted writes"
+	Want              string // a value of Setting that works
+}
+
+// Error implements error.
+func (e *IncompatibleError) Error() string {
+	return fmt.Sprintf("%s: %s cannot be used with %s %s, which %s: want %s", e.Setting, e.Value, e.Other, e.OtherValue, e.Reason, e.Want)
+}
