@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -26,6 +27,14 @@ func completeList(choices []string) cobra.CompletionFunc {
 		}
 		return words, cobra.ShellCompDirectiveNoFileComp
 	}
+}
+
+func completeMetric(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var names []cobra.Completion
+	for _, m := range rankable() {
+		names = append(names, m.String())
+	}
+	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
 // completeParam completes NAME=VALUE of the parameters that defs returns.
@@ -70,6 +79,20 @@ func paramsOf(protocols string) []txnproto.Param {
 		}
 	}
 	return defs
+}
+
+// completeSettings registers the completions of the settings' flags. Only a completion request
+// calls it, because cobra keeps registered flags in a global map and never frees them.
+func completeSettings(root *cobra.Command) {
+	for _, c := range root.Commands() {
+		c.Flags().VisitAll(func(flag *pflag.Flag) {
+			if f, ok := flag.Value.(*fieldFlag); ok {
+				if complete := f.flags.completion(&f.field); complete != nil {
+					_ = c.RegisterFlagCompletionFunc(flag.Name, complete)
+				}
+			}
+		})
+	}
 }
 
 // completion is how the value of a setting is completed.

@@ -22,6 +22,7 @@ func TestCompletion(t *testing.T) {
 		{"schedule --protocol 2pl --param ", "\n2pl.victim=\t", "calvin", noSpace},
 		{"run --workload queue --workload-param ", "\nwait=\t", "scan", noSpace},
 		{"run --workload queue --workload-param wait=", "\nwait=nowait\n", "\t", noFiles},
+		{"report --metric ", "\nthroughput\n", "\t", noFiles},
 		{"run --keys ", "\n", "0", noFiles},
 		{"run --history ", "\n", "h", ":0\n"},
 	} {

@@ -95,9 +95,6 @@ func addSpecFlags(c *cobra.Command) *specFlags {
 		if f.Kind == spec.KindBool {
 			flag.NoOptDefVal = "true"
 		}
-		if complete := s.completion(&f); complete != nil {
-			_ = c.RegisterFlagCompletionFunc(f.Name, complete)
-		}
 	}
 	return s
 }

@@ -24,11 +24,7 @@ type metricFlags struct {
 func (f *metricFlags) add(c *cobra.Command) {
 	c.Flags().Var(&f.rank, "metric", "rank and tabulate protocols by this metric instead of throughput, such as p99, abort_ratio or CLASS.starved")
 	c.Flags().Var(&f.require, "require", "exit with 1 unless every run meets a threshold such as 'p99 < 50ms'; repeatable")
-	var names []string
-	for _, m := range rankable() {
-		names = append(names, m.String())
-	}
-	_ = c.RegisterFlagCompletionFunc("metric", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+	_ = c.RegisterFlagCompletionFunc("metric", completeMetric)
 }
 
 // forFiles postpones abort reasons and counters until resolve, since result files define their own.

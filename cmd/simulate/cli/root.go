@@ -58,6 +58,9 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	stdin := &headRecorder{Reader: a.in}
 	a.in, a.out = stdin, out
 	root := a.root()
+	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+		completeSettings(root)
+	}
 	root.SetArgs(plainDashes(root, args))
 	root.SetIn(a.in)
 	root.SetErr(a.err)
