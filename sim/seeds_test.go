@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"gonum.org/v1/gonum/stat"
-
 	"interleave/reports"
 	"interleave/txnproto/wire"
 )
@@ -42,7 +40,7 @@ func TestSeedsDrawAnew(t *testing.T) {
 		{setting: "oracle-service=exp:1ms", draws: 1, spent: part(wire.PartTimestamp), more: []string{"timestamps=oracle"}, besides: 2 * 50e3},
 	} {
 		t.Run(c.setting, func(t *testing.T) {
-			means := make([]float64, 0, seeds)
+			var sum, squares float64
 			for seed := range seeds {
 				spec := specOf(t, append([]string{
 					"protocol=to", "replication=none", "distribution=uniform", "clients=1", "shards=1", "machines=1", "replicas=1", "ops=2", "update=1", "read=0",
@@ -51,9 +49,11 @@ func TestSeedsDrawAnew(t *testing.T) {
 				}, c.more...)...)[0]
 				r := runOne(t, spec)
 				mustBeOK(t, r)
-				means = append(means, c.spent(r)-c.besides)
+				spent := c.spent(r) - c.besides
+				sum, squares = sum+spent, squares+spent*spent
 			}
-			m, sd := stat.MeanStdDev(means, nil)
+			m := sum / seeds
+			sd := math.Sqrt(max(0, squares-m*sum) / (seeds - 1))
 			want := mean * math.Sqrt(c.draws/requests)
 			// Of 40 seeds, the estimate of a standard deviation has one of 11 %.
 			if sd < 0.55*want || sd > 1.45*want {

@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"testing"
 
-	"gonum.org/v1/gonum/stat/distuv"
+	"gonum.org/v1/gonum/mathext"
 )
 
 // significance is the probability with which a right generator fails one of the
@@ -44,7 +44,8 @@ func chiSquare(t *testing.T, counts []int, expected []float64) {
 	if cells < 2 {
 		return
 	}
-	if p := (distuv.ChiSquared{K: float64(cells - 1)}).Survival(sum); p < significance {
+	// The survival function of chi-square is the regularized upper incomplete gamma function.
+	if p := mathext.GammaIncRegComp(float64(cells-1)/2, sum/2); p < significance {
 		t.Errorf("chi-square is %.1f over %d cells: probability %.2g", sum, cells, p)
 	}
 }
