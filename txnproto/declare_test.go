@@ -1,4 +1,4 @@
-package txnproto
+package txnproto_test
 
 import (
 	"fmt"
@@ -6,29 +6,31 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/txnproto"
 )
 
 // Registered in the opposite order of their names.
 var (
-	zulu  = RegisterReason("zulu", "the last reason")
-	alpha = RegisterReason("alpha", "the first reason")
+	zulu  = txnproto.RegisterReason("zulu", "the last reason")
+	alpha = txnproto.RegisterReason("alpha", "the first reason")
 )
 
 func TestRegisteredReasons(t *testing.T) {
-	if r, _ := Abort(zulu).Aborted(); r.String() != "zulu" || r.Help() != "the last reason" {
+	if r, _ := txnproto.Abort(zulu).Aborted(); r.String() != "zulu" || r.Help() != "the last reason" {
 		t.Errorf("Abort(zulu) has the reason %v: %s", r, r.Help())
 	}
-	if r := RegisterReason("deadlock", "a cycle"); r != Deadlock {
+	if r := txnproto.RegisterReason("deadlock", "a cycle"); r != txnproto.Deadlock {
 		t.Errorf("a predefined name gives reason %d", r)
 	}
-	if r := RegisterReason("alpha", "the first reason"); r != alpha {
+	if r := txnproto.RegisterReason("alpha", "the first reason"); r != alpha {
 		t.Errorf("an equal declaration gives reason %d, not %d", r, alpha)
 	}
-	if twin := RegisterReason("zulu", "with another meaning"); twin.Help() != "with another meaning" || zulu.Help() != "the last reason" {
+	if twin := txnproto.RegisterReason("zulu", "with another meaning"); twin.Help() != "with another meaning" || zulu.Help() != "the last reason" {
 		t.Errorf("two packages that use one name do not keep their help: %q, %q", twin.Help(), zulu.Help())
 	}
-	all := slices.DeleteFunc(Reasons(), func(r AbortReason) bool { return r.String() == "shard-busy" }) // an example's
-	if got := fmt.Sprint(all[:1], all[NumReasons-2:]); got != "[deadlock] [forward-validation alpha zulu]" {
+	all := slices.DeleteFunc(txnproto.Reasons(), func(r txnproto.AbortReason) bool { return r.String() == "shard-busy" }) // an example's
+	if got := fmt.Sprint(all[:1], all[txnproto.NumReasons-2:]); got != "[deadlock] [forward-validation alpha zulu]" {
 		t.Errorf("Reasons begins and ends with %s", got)
 	}
 }
@@ -43,24 +45,24 @@ func TestInvalidDeclarations(t *testing.T) {
 		declare()
 	}
 	for _, name := range []string{"", "none", "Late", "too late", "a_b", "a.b", "a/b", "-a", "a-", "a--b", "2pc", strings.Repeat("a", 41)} {
-		refused(fmt.Sprintf("reason name %q", name), func() { RegisterReason(name, "help") })
+		refused(fmt.Sprintf("reason name %q", name), func() { txnproto.RegisterReason(name, "help") })
 	}
-	refused(`help ""`, func() { RegisterCounter(Counter{Name: "a"}) })
-	refused(`Better "less"`, func() { RegisterCounter(Counter{Name: "a", Help: "b", Better: "less"}) })
-	for _, r := range []AbortReason{NoReason, NumReasons, 255} {
-		refused("an abort needs a reason", func() { Abort(r) })
+	refused(`help ""`, func() { txnproto.RegisterCounter(txnproto.Counter{Name: "a"}) })
+	refused(`Better "less"`, func() { txnproto.RegisterCounter(txnproto.Counter{Name: "a", Help: "b", Better: "less"}) })
+	for _, r := range []txnproto.AbortReason{txnproto.NoReason, txnproto.NumReasons, 255} {
+		refused("an abort needs a reason", func() { txnproto.Abort(r) })
 	}
 }
 
 func TestCountersCombine(t *testing.T) {
-	sum := RegisterCounter(Counter{Name: "sum", Help: "a total"})
-	busiest := RegisterCounter(Counter{Name: "busiest", Help: "the largest total", Combine: MaxOfShards})
-	RegisterCounter(Counter{Name: "peak", Help: "another package's counter, a sum"})
-	peak := RegisterCounter(Counter{Name: "peak", Help: "the highest level", Combine: MaxOfShards, Gauge: true})
-	RegisterCounter(Counter{Name: "by-name", Help: "written to Extra directly", Combine: MaxOfShards})
-	var all ControlStats
+	sum := txnproto.RegisterCounter(txnproto.Counter{Name: "sum", Help: "a total"})
+	busiest := txnproto.RegisterCounter(txnproto.Counter{Name: "busiest", Help: "the largest total", Combine: txnproto.MaxOfShards})
+	txnproto.RegisterCounter(txnproto.Counter{Name: "peak", Help: "another package's counter, a sum"})
+	peak := txnproto.RegisterCounter(txnproto.Counter{Name: "peak", Help: "the highest level", Combine: txnproto.MaxOfShards, Gauge: true})
+	txnproto.RegisterCounter(txnproto.Counter{Name: "by-name", Help: "written to Extra directly", Combine: txnproto.MaxOfShards})
+	var all txnproto.ControlStats
 	for _, values := range [][]uint64{{3, 9, 1}, {7, 7}} {
-		var shard ControlStats
+		var shard txnproto.ControlStats
 		for _, v := range values {
 			sum.Add(&shard, v)
 			busiest.Add(&shard, v)
@@ -73,7 +75,9 @@ func TestCountersCombine(t *testing.T) {
 	if want := map[string]uint64{"sum": 27, "busiest": 14, "peak": 9, "by-name": 3, "undeclared": 5}; !maps.Equal(all.Extra, want) {
 		t.Errorf("got %v, want %v", all.Extra, want)
 	}
-	if !slices.Equal(all.declared, []*Counter{sum, busiest, peak}) || all.Declaration("undeclared") != nil {
-		t.Errorf("declarations: %v", all.declared)
+	for name, want := range map[string]*txnproto.Counter{"sum": sum, "busiest": busiest, "peak": peak, "undeclared": nil} {
+		if got := all.Declaration(name); got != want {
+			t.Errorf("declaration of %s: %v, want %v", name, got, want)
+		}
 	}
 }

@@ -1,4 +1,4 @@
-package txnproto
+package txnproto_test
 
 import (
 	"reflect"
@@ -7,18 +7,20 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"interleave/txnproto"
 )
 
 // TestWorkspace compares a branch's writes with a map, over several lives of
 // the branch, on both sides of the size from which they are indexed.
 func TestWorkspace(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		tx := Txn{Slot: 3}
+		tx := txnproto.Txn{Slot: 3}
 		for range rapid.IntRange(1, 4).Draw(t, "lives") {
-			model := map[Key]Put{}
-			var order []Key
+			model := map[txnproto.Key]txnproto.Put{}
+			var order []txnproto.Key
 			for range rapid.IntRange(0, 60).Draw(t, "writes") {
-				p := Put{Key: Key(rapid.IntRange(0, 30).Draw(t, "k")), Value: Value(rapid.IntRange(0, 9).Draw(t, "v")), Deleted: rapid.Bool().Draw(t, "d")}
+				p := txnproto.Put{Key: txnproto.Key(rapid.IntRange(0, 30).Draw(t, "k")), Value: txnproto.Value(rapid.IntRange(0, 9).Draw(t, "v")), Deleted: rapid.Bool().Draw(t, "d")}
 				if _, ok := model[p.Key]; !ok {
 					order = append(order, p.Key)
 				}
@@ -34,7 +36,7 @@ func TestWorkspace(t *testing.T) {
 				order = order[:n]
 				tx.DropLastPut()
 			}
-			for k := range Key(32) {
+			for k := range txnproto.Key(32) {
 				got := tx.Put(k)
 				want, ok := model[k]
 				if (got != nil) != ok || ok && *got != want {
@@ -59,11 +61,11 @@ func TestWorkspace(t *testing.T) {
 }
 
 func TestWorkspaceAllocatesNothingTwice(t *testing.T) {
-	var tx Txn
+	var tx txnproto.Txn
 	fill := func() {
 		tx.Reset()
-		for k := range Key(100) {
-			tx.SetPut(Put{Key: k})
+		for k := range txnproto.Key(100) {
+			tx.SetPut(txnproto.Put{Key: k})
 		}
 	}
 	fill()
@@ -73,15 +75,15 @@ func TestWorkspaceAllocatesNothingTwice(t *testing.T) {
 }
 
 func TestParams(t *testing.T) {
-	defs := []Param{
-		{Name: "n", Kind: ParamInt, Default: "3", Min: 1, Max: 9},
-		{Name: "x", Kind: ParamFloat, Default: "0.5", Min: 0, Max: 1},
-		{Name: "on", Kind: ParamBool, Default: "true"},
-		{Name: "wait", Kind: ParamDuration, Default: "10ms"},
-		{Name: "how", Kind: ParamChoice, Default: "a", Choices: []string{"a", "b"}},
-		{Name: "text", Kind: ParamString, Default: "t"},
+	defs := []txnproto.Param{
+		{Name: "n", Kind: txnproto.ParamInt, Default: "3", Min: 1, Max: 9},
+		{Name: "x", Kind: txnproto.ParamFloat, Default: "0.5", Min: 0, Max: 1},
+		{Name: "on", Kind: txnproto.ParamBool, Default: "true"},
+		{Name: "wait", Kind: txnproto.ParamDuration, Default: "10ms"},
+		{Name: "how", Kind: txnproto.ParamChoice, Default: "a", Choices: []string{"a", "b"}},
+		{Name: "text", Kind: txnproto.ParamString, Default: "t"},
 	}
-	p, err := NewParams("test", defs, map[string]string{"n": "4", "how": "b"})
+	p, err := txnproto.NewParams("test", defs, map[string]string{"n": "4", "how": "b"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,19 +91,19 @@ func TestParams(t *testing.T) {
 		t.Errorf("%+v", p)
 	}
 	for name, bad := range map[string]string{"n": "10", "x": "1.5", "on": "maybe", "wait": "-1s", "how": "c", "none": "1"} { // order: each by itself
-		_, err := NewParams("test", defs, map[string]string{name: bad})
+		_, err := txnproto.NewParams("test", defs, map[string]string{name: bad})
 		if err == nil || !strings.Contains(err.Error(), name) || name != "none" && !strings.Contains(err.Error(), strings.TrimPrefix(bad, "-1")) {
 			t.Errorf("%s = %s: error %v", name, bad, err)
 		}
 	}
-	if _, err := NewParams("test", defs, map[string]string{"x": "NaN"}); err == nil {
+	if _, err := txnproto.NewParams("test", defs, map[string]string{"x": "NaN"}); err == nil {
 		t.Error("x may be NaN")
 	}
 }
 
 // Every message carries an Info, so its size affects the speed of every run.
 func TestInfoSize(t *testing.T) {
-	if size := reflect.TypeFor[Info]().Size(); size > 72 {
+	if size := reflect.TypeFor[txnproto.Info]().Size(); size > 72 {
 		t.Errorf("Info has %d bytes, want at most 72", size)
 	}
 }

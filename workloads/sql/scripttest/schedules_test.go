@@ -1,4 +1,6 @@
-package sql_test
+// Package scripttest tests package sql with multi-session scripts. As external tests of sql, these
+// would make go test compile every package between sql and sessions a second time.
+package scripttest
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package sql_test
+package scripttest
 
 import (
 	"fmt"
