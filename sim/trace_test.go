@@ -35,9 +35,9 @@ func (e *traceEvent) end() int64 { return e.ns() + int64(math.Round(*e.Lasts*100
 func TestTraceIsWellFormed(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "occ-forward", "tictoc", "calvin"} {
 		t.Run(protocol, func(t *testing.T) {
-			run := specOf(t, "protocol="+protocol, "replication=quorum", "distribution=zipfian", "keys=200", "scan=0.05", "requests=400")[0]
+			run := specOf(t, "protocol="+protocol, "replication=quorum", "distribution=zipfian", "keys=200", "update=0.3", "scan=0.05", "clients=8", "per-client=15", "warmup=0s")[0]
 			if protocol == "2pl" {
-				run.Replication, run.Crash = "raft", "n1@150ms+100ms"
+				run.Replication, run.Crash = "raft", "n1@50ms+100ms"
 			}
 			var file bytes.Buffer
 			trace := timeline.NewTrace(&file)
@@ -49,7 +49,7 @@ func TestTraceIsWellFormed(t *testing.T) {
 				t.Fatal(err)
 			}
 			arrows := checkTrace(t, file.Bytes())
-			if result.LockWaits > 50 && protocol != "calvin" && arrows < 25 {
+			if arrows < 25 {
 				t.Errorf("%d arrows for %d waits", arrows, result.LockWaits)
 			}
 		})
