@@ -40,9 +40,7 @@ func TestCascades(t *testing.T) {
 				if !recoverable && (late == 0 || !g1a || res.Isolation.Promised != "read-uncommitted") {
 					t.Errorf("%d commits are unrecoverable, aborted reads %v, promised %s", late, g1a, res.Isolation.Promised)
 				}
-				if again := runOne(t, spec); again.Digest != res.Digest {
-					t.Errorf("digests differ: %s and %s\nrepeat it: %s", res.Digest, again.Digest, res.Command)
-				}
+				mustRepeat(t, spec, res)
 			})
 		}
 	}

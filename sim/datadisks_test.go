@@ -107,7 +107,9 @@ func TestDataDisksAndCrashes(t *testing.T) {
 
 // TestPageWritesAtCommitKeepIsolation: page writes delay a commit after its validation by a
 // varying time, so transactions become ready for the log in another order than they validated.
-func TestPageWritesAtCommitKeepIsolation(t *testing.T) {
+func TestPageWritesAtCommitKeepIsolation(t *testing.T) { pageWritesKeepIsolation(t, mainProtocols) }
+
+func pageWritesKeepIsolation(t *testing.T, protocols []string) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			for _, shards := range []string{"1", "2"} {

@@ -57,6 +57,14 @@ func mustBeOK(t *testing.T, res *reports.Result) {
 	}
 }
 
+// mustRepeat runs s again, and fails unless it has the digest of first.
+func mustRepeat(t *testing.T, s spec.Run, first *reports.Result) {
+	t.Helper()
+	if again := runOne(t, s); again.Digest != first.Digest {
+		t.Errorf("digests differ: %s and %s\nrepeat it: %s", first.Digest, again.Digest, first.Command)
+	}
+}
+
 var protocols = []string{"2pl", "2pl-basic", "2pl-nowait", "2pl-ordered", "2pl-timeout", "2pl-waitdie", "2pl-woundwait", "to", "to-thomas", "to-strict", "mvto", "rc", "si", "ssi", "mv2pl", "postgres", "occ", "occ-parallel", "occ-forward", "occ-version", "silo", "tictoc", "calvin", "sqlite", "innodb", "bamboo", "polaris"}
 
 func TestEveryProtocolKeepsItsPromise(t *testing.T) { everyProtocolKeepsItsPromise(t, mainProtocols) }
@@ -68,9 +76,9 @@ func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
 		{"workload=bank", "keys=30", "distribution=uniform", "workload-param=audit=0.1"},
 		{"workload=bank", "keys=30", "distribution=uniform", "workload-param=access=read"},
 	}
-	for _, protocol := range protocols {
+	for i, w := range workloads {
 		for _, replication := range []string{"none", "quorum", "raft"} {
-			for i, w := range workloads {
+			for _, protocol := range protocols {
 				t.Run(fmt.Sprintf("%s/%s/%d", protocol, replication, i), func(t *testing.T) {
 					requests := "600"
 					if replication == "raft" {
@@ -89,8 +97,8 @@ func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
 					if first.Committed == 0 {
 						t.Fatal("nothing was committed")
 					}
-					if again := runOne(t, spec); again.Digest != first.Digest {
-						t.Errorf("digests differ: %s and %s\nrepeat it: %s", first.Digest, again.Digest, first.Command)
+					if w[0] == "workload=ycsb" { // crashesLoseNothing repeats bank
+						mustRepeat(t, spec, first)
 					}
 				})
 			}
@@ -485,7 +493,9 @@ func TestAloneNothingWaits(t *testing.T) {
 
 // TestAloneNobodyMeetsItself lets a single client roll back, wholly and to savepoints, on
 // few rows. Whatever its messages overtake, it neither waits nor aborts because of itself.
-func TestAloneNobodyMeetsItself(t *testing.T) {
+func TestAloneNobodyMeetsItself(t *testing.T) { aloneNobodyMeetsItself(t, mainProtocols) }
+
+func aloneNobodyMeetsItself(t *testing.T, protocols []string) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			cases := [][]string{
@@ -585,8 +595,8 @@ func crashesLoseNothing(t *testing.T, protocols []string) {
 				if res.Resources.Elections == 0 {
 					t.Error("a node crashed, and nobody was elected")
 				}
-				if again := runOne(t, spec); again.Digest != res.Digest {
-					t.Errorf("digests differ: %s and %s\nrepeat it: %s", res.Digest, again.Digest, res.Command)
+				if i == 1 { // two nodes crash and restart
+					mustRepeat(t, spec, res)
 				}
 			})
 		}

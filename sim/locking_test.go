@@ -32,9 +32,7 @@ func TestLockingParameters(t *testing.T) {
 			if first.Committed == 0 {
 				t.Errorf("nothing was committed\nrepeat it: %s", first.Command)
 			}
-			if again := runOne(t, spec); again.Digest != first.Digest {
-				t.Errorf("digests differ: %s and %s", first.Digest, again.Digest)
-			}
+			mustRepeat(t, spec, first)
 		})
 	}
 }

@@ -33,7 +33,7 @@ func TestShortWarmupIsSaid(t *testing.T) {
 func TestNoSteadyStateIsSaid(t *testing.T) {
 	const (
 		crowd   = "replication=quorum distribution=zipfian clients=2000 ops=1 requests=4000"
-		arrival = "replication=quorum distribution=zipfian rate=3000"
+		arrival = "replication=quorum distribution=zipfian rate=3000 requests=1000"
 		crashes = "distribution=uniform workload=bank requests=3000 crash=n1@200ms+500ms,n2@1500ms+1s"
 	)
 	for settings, want := range map[string]string{

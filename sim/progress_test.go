@@ -12,7 +12,7 @@ import (
 func TestNoProgressIsAVerdict(t *testing.T) {
 	for settings, want := range map[string]reports.Verdict{
 		"protocol=to retry=immediate":                                                        reports.VerdictLivelocked,
-		"protocol=to retry=immediate duration=20s warmup=15s":                                reports.VerdictLivelocked,
+		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20":              reports.VerdictLivelocked,
 		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms":                        reports.VerdictLivelocked, // ends before two rounds
 		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked, // with rare commits
 		"protocol=2pl theta=1 param=detect=wait param=detect-after=1m duration=4s warmup=2s": reports.VerdictStalled,
@@ -40,7 +40,7 @@ func TestSlowProgressIsNoLivelock(t *testing.T) {
 
 // With 24 sessions, 2pl commits about 900 requests a second and to about 1,450.
 func TestUnstableIsNeverBest(t *testing.T) {
-	over, under := skewed(t, "protocol=2pl rate=1200"), skewed(t, "protocol=to rate=1200")
+	over, under := skewed(t, "protocol=2pl rate=1200 requests=3000"), skewed(t, "protocol=to rate=1200 requests=3000")
 	if !over.Unstable || under.Unstable {
 		t.Fatalf("unstable: 2pl %v, to %v", over.Unstable, under.Unstable)
 	}

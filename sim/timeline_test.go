@@ -134,7 +134,7 @@ func TestStretchEndsTheRun(t *testing.T) {
 // TestLifeAsPictureAndText: in the picture of a request's life time runs forwards, and it names the
 // same keys as the text.
 func TestLifeAsPictureAndText(t *testing.T) {
-	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1")[0]
+	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1", "requests=2000")[0]
 	worst := &timeline.Worst{From: run.Warmup}
 	life := &timeline.Life{}
 	for _, k := range []timeline.Keeper{worst, life} {

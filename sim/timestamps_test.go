@@ -19,7 +19,7 @@ import (
 
 // drawing returns the protocols that draw timestamps, those that cannot have them from
 // clocks only when inOrder.
-func drawing(t *testing.T, inOrder bool) []string {
+func drawing(t *testing.T, protocols []string, inOrder bool) []string {
 	t.Helper()
 	var names []string
 	for _, name := range protocols {
@@ -42,51 +42,54 @@ var clocked = [][]string{
 }
 
 // TestSkewedClocksKeepThePromise: loose clocks cost aborts, never the isolation.
-func TestSkewedClocksKeepThePromise(t *testing.T) {
-	for _, protocol := range drawing(t, false) {
-		for _, replication := range []string{"none", "quorum", "raft"} {
-			clocks := clocked
-			if replication == "raft" {
-				clocks = clocked[:1] // one kind is enough where runs take longer
-			}
-			for i, c := range clocks {
-				t.Run(fmt.Sprintf("%s/%s/%d", protocol, replication, i), func(t *testing.T) {
-					mixedTwice(t, append([]string{"protocol=" + protocol, "replication=" + replication, "timestamps=clock"}, c...))
-				})
-			}
+func TestSkewedClocksKeepThePromise(t *testing.T) { skewedClocksKeepThePromise(t, mainProtocols) }
+
+func skewedClocksKeepThePromise(t *testing.T, protocols []string) {
+	for _, replication := range []string{"none", "quorum", "raft"} {
+		clocks := clocked
+		if replication == "raft" {
+			clocks = clocked[:1] // one kind is enough where runs take longer
+		}
+		for i, c := range clocks {
+			t.Run(fmt.Sprintf("%s/%d", replication, i), func(t *testing.T) {
+				mixedWorkloads(t, drawing(t, protocols, false), append([]string{"replication=" + replication, "timestamps=clock"}, c...))
+			})
 		}
 	}
 }
 
 // TestOracleKeepsThePromise, with one that is slow, so that commits are decided long
 // before they have their timestamps, and overtake each other.
-func TestOracleKeepsThePromise(t *testing.T) {
-	for _, protocol := range drawing(t, true) {
-		for _, replication := range []string{"none", "quorum", "raft"} {
-			t.Run(protocol+"/"+replication, func(t *testing.T) {
-				mixedTwice(t, []string{"protocol=" + protocol, "replication=" + replication, "timestamps=oracle", "oracle-service=exp:300us"})
-			})
-		}
+func TestOracleKeepsThePromise(t *testing.T) { oracleKeepsThePromise(t, mainProtocols) }
+
+func oracleKeepsThePromise(t *testing.T, protocols []string) {
+	for _, replication := range []string{"none", "quorum", "raft"} {
+		t.Run(replication, func(t *testing.T) {
+			mixedWorkloads(t, drawing(t, protocols, true), []string{"replication=" + replication, "timestamps=oracle", "oracle-service=exp:300us"})
+		})
 	}
 }
 
-// mixedTwice runs two workloads, the first of them twice.
-func mixedTwice(t *testing.T, settings []string) {
+// mixedWorkloads runs two workloads under each protocol, the first of them twice.
+func mixedWorkloads(t *testing.T, protocols, settings []string) {
 	t.Helper()
-	settings = append(settings, "clients=8", "requests=150", "warmup=10ms", "distribution=uniform")
-	spec := specOf(t, append(settings, "workload=ycsb", "keys=60", "ops=4", "scan=0.2", "insert=0.1", "update=0.4")...)[0]
-	first := runOne(t, spec)
-	mustBeOK(t, first)
-	if again := runOne(t, spec); again.Digest != first.Digest {
-		t.Errorf("digests differ: %s and %s\nrepeat it: %s", first.Digest, again.Digest, first.Command)
+	settings = append(settings, "protocol="+strings.Join(protocols, ","), "clients=8", "requests=150", "warmup=10ms", "distribution=uniform")
+	for _, s := range specOf(t, append(settings, "workload=ycsb", "keys=60", "ops=4", "scan=0.2", "insert=0.1", "update=0.4")...) {
+		first := runOne(t, s)
+		mustBeOK(t, first)
+		mustRepeat(t, s, first)
 	}
-	mustBeOK(t, runOne(t, specOf(t, append(settings, "workload=bank", "keys=40", "workload-param=audit=0.1")...)[0]))
+	for _, s := range specOf(t, append(settings, "workload=bank", "keys=40", "workload-param=audit=0.1")...) {
+		mustBeOK(t, runOne(t, s))
+	}
 }
 
 // TestTimestampsSurviveCrashes loses leaders under clocks and under an oracle.
-func TestTimestampsSurviveCrashes(t *testing.T) {
+func TestTimestampsSurviveCrashes(t *testing.T) { timestampsSurviveCrashes(t, mainProtocols) }
+
+func timestampsSurviveCrashes(t *testing.T, protocols []string) {
 	for _, source := range []string{"clock", "oracle"} {
-		for _, protocol := range drawing(t, source == "oracle") {
+		for _, protocol := range drawing(t, protocols, source == "oracle") {
 			t.Run(source+"/"+protocol, func(t *testing.T) {
 				spec := specOf(t, "protocol="+protocol, "workload=bank", "distribution=uniform", "keys=60", "workload-param=audit=0.05",
 					"workload-param=audit-keys=5", "clients=8", "requests=600", "warmup=10ms", "crash=n1@50ms+1s,n2@3s+1s", "timestamps="+source)[0]
