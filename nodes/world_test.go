@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	_ "interleave/internal/ballast"
 	"interleave/internal/fault"
 	"interleave/sim/event"
 	"interleave/sim/netsim"

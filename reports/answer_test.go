@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/txnproto"
 )
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

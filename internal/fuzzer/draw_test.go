@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/internal/fault"
 	"interleave/txnproto"
 	"interleave/workloads"

@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
+	_ "interleave/internal/ballast"
 	"interleave/txnproto"
 	"interleave/workloads"
 )

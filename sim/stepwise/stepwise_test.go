@@ -8,6 +8,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	_ "interleave/internal/ballast"
 	"interleave/internal/layout"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"

@@ -114,6 +114,7 @@ var places = []struct {
 	{"internal/lazyregexp", layerAid},
 	{"internal/safecsv", layerAid},
 	{"internal/units", layerAid},
+	{"internal/ballast", layerAid},
 	{"internal/browser", layerAid},
 	{"internal/chartkind", layerAid},
 	{"internal/webcore", layerAid},

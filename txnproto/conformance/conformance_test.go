@@ -1,10 +1,10 @@
 package conformance
 
 import (
-	"runtime/debug"
 	"strings"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/broken"
@@ -12,12 +12,6 @@ import (
 
 	_ "interleave/txnproto/protocols"
 )
-
-// TestMain relaxes the garbage collector: the suite builds many short-lived drivers on a small heap.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(1000)
-	m.Run()
-}
 
 // eachSound runs a test for each protocol that is not meant to be broken, and for those whose
 // promise depends on a parameter under its other values.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"
 	"interleave/txnproto/controltest"

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 	"testing"
+
+	_ "interleave/internal/ballast"
 )
 
 // The brute force knows nothing of graphs: it looks for a serial order, or an order

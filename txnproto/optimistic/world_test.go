@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	_ "interleave/internal/ballast"
 )
 
 // The tests of this file decide small schedules by trying everything the definitions

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "interleave/internal/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	_ "interleave/internal/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
