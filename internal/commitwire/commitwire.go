@@ -9,26 +9,26 @@ import (
 )
 
 // Pack copies the content of out to m. The caller sets m's kind, sender and receiver.
-func Pack(m *wire.Message, out *commit.Message) {
-	m.Outcome, m.Reason, m.ReadOnly, m.Presumed = out.Outcome, out.Reason, out.ReadOnly, out.Presumed
-	m.Tx = out.Tx
-	m.Key = out.Seed
-	m.Wrote, m.Met, m.Vote = out.Ballot.Wrote, out.Ballot.PrepareTS, out.Ballot.Vote
-	if len(out.Shards)+len(out.Puts) > 0 || out.Payload != nil || out.OutOfBand { // few have any
-		m.OutOfBand = out.OutOfBand
+func Pack(m *wire.Message, out *commit.Message) { PackAs(m, out, &out.Tx, &out.Ballot) }
+
+// PackAs is Pack with tx and b in place of out's own.
+func PackAs(m *wire.Message, out *commit.Message, tx *txnproto.Info, b *commit.Ballot) {
+	m.Tx = *tx // alone: a tuple assignment copies it twice
+	m.Vote = b.Vote
+	m.Outcome, m.Reason, m.ReadOnly, m.Presumed, m.OutOfBand = out.Outcome, out.Reason, out.ReadOnly, out.Presumed, out.OutOfBand
+	m.Key, m.Wrote, m.Met = out.Seed, b.Wrote, b.PrepareTS
+	if len(out.Shards)+len(out.Puts) > 0 || out.Payload != nil { // few have any
 		m.Shards, m.Puts, m.Payload = append(m.Shards, out.Shards...), append(m.Puts, out.Puts...), out.Payload
 	}
 }
 
 // Unpack makes in a view of m, which is valid until m is freed.
 func Unpack(in *commit.Message, m *wire.Message) {
-	in.Kind, in.Outcome, in.Reason, in.ReadOnly, in.Presumed = commit.Kind(m.Kind), m.Outcome, m.Reason, m.ReadOnly, m.Presumed
-	in.From, in.To, in.Seed = m.From, m.Shard, m.Key
-	in.Tx = m.Tx // alone: a tuple assignment copies it twice
-	in.Ballot.Wrote, in.Ballot.PrepareTS, in.Ballot.Vote = m.Wrote, m.Met, m.Vote
-	in.Shards = m.Shards
-	in.Puts = m.Puts
-	in.Payload, in.OutOfBand = m.Payload, m.OutOfBand
+	in.Tx = m.Tx
+	in.Ballot.Vote = m.Vote
+	in.Kind, in.Outcome, in.Reason, in.ReadOnly, in.Presumed, in.OutOfBand = commit.Kind(m.Kind), m.Outcome, m.Reason, m.ReadOnly, m.Presumed, m.OutOfBand
+	in.From, in.To, in.Seed, in.Ballot.Wrote, in.Ballot.PrepareTS = m.From, m.Shard, m.Key, m.Wrote, m.Met
+	in.Shards, in.Puts, in.Payload = m.Shards, m.Puts, m.Payload
 }
 
 // Merge adds b to sum, and returns a reason if the controller's votes rule out a commit.

@@ -29,32 +29,41 @@ type followerWrite struct {
 }
 
 func (d *followerDisk) write(w followerWrite) {
-	d.held = append(d.held, w)
-	d.resume()
+	if d.resume(); len(d.held) > 0 || !d.submit(&w) {
+		d.held = append(d.held, w)
+	}
 }
 
 // resume fills the disk's next sync.
 func (d *followerDisk) resume() {
 	n := 0
-	for n < len(d.held) {
+	for n < len(d.held) && d.submit(&d.held[n]) {
+		n++
+	}
+	if n > 0 {
+		d.held = dropFront(d.held, n)
+	}
+}
+
+// submit passes as much of w to the disk as its next sync has room for, and reports whether that is all.
+func (d *followerDisk) submit(w *followerWrite) bool {
+	for {
 		if next := d.disk.NextSync(); next != d.sync {
 			d.sync, d.used = next, 0
 		}
-		w, room := &d.held[n], quorumBatch-d.used
+		room := quorumBatch - d.used
 		if w.entries <= room {
 			d.used += w.entries
 			d.disk.Write(w.bytes, w.h, w.arg)
-			n++
-			continue
+			return true
 		}
 		if room == 0 {
-			break
+			return false
 		}
 		part := w.bytes / w.entries * room
 		w.entries, w.bytes, d.used = w.entries-room, w.bytes-part, quorumBatch
 		d.disk.Write(part, d.hResume, d.arg)
 	}
-	d.held = dropFront(d.held, n)
 }
 
 // dropFront removes the first n elements of a queue. A short queue keeps its memory, and a long

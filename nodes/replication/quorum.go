@@ -23,6 +23,7 @@ type Quorum struct {
 	groups  []quorumGroup
 	appends []quorumAppend // in flight, by index
 	free    []uint32
+	spare   []*nodes.Entry // to decode a backlog into
 	stats   nodes.ReplicationStats
 	settled func()
 	reads   *quorumReads // nil until ConfirmLeader is called
@@ -37,17 +38,19 @@ type quorumGroup struct {
 	machines []nodes.StateMachine // by replica: the leader's alone, unless followers serve reads
 	disks    []followerDisk       // by replica
 
-	// log holds the entries after base, up to last; pending ones have no index yet.
-	log      []quorumEntry
-	head     int // log[:head] is released
-	base     uint64
-	pending  []*nodes.Entry
-	writing  bool // the leader's disk is at a batch
-	writeTo  uint64
-	writeMax int      // bytes of that batch
-	matched  []uint64 // by replica: on its disk up to
-	applied  []uint64 // by replica: applied up to; a follower has heard that so much is committed
-	commit   uint64
+	// log is a ring, whose size is a power of two, of the entries after base and up to last. Those
+	// after writeTo are the next batch, and the backlog follows them.
+	log        []quorumEntry
+	base, last uint64
+	backlog    backlog
+	nextBytes  int  // of the next batch
+	writing    bool // the leader's disk is at a batch
+	writeTo    uint64
+	writeBytes int // of that batch
+
+	matched []uint64 // by replica: on its disk up to
+	applied []uint64 // by replica: applied up to; a follower has heard that so much is committed
+	commit  uint64
 
 	settleTo uint64 // entries to be applied everywhere
 	noops    int    // no-ops still to be proposed by Settle
@@ -58,6 +61,7 @@ type quorumEntry struct {
 	*nodes.Entry
 	syncedAt  event.Time    // when the leader's disk had it
 	diskShare time.Duration // its share of that sync
+	decoded   bool          // from the backlog, so the host has had its own entry back
 }
 
 // quorumAppend is one batch on its way to one follower and back.
@@ -89,7 +93,7 @@ func (q *Quorum) Start() error {
 	q.groups = make([]quorumGroup, q.cfg.Shards)
 	for s := range q.groups {
 		g := &q.groups[s]
-		g.shard = txnproto.ShardID(s)
+		g.shard, g.log = txnproto.ShardID(s), make([]quorumEntry, 8)
 		for r := range q.cfg.Replicas {
 			g.nodes = append(g.nodes, q.cfg.replicaNode(s, r))
 			g.disks = append(g.disks, followerDisk{disk: q.cfg.Disk(g.nodes[r]), hResume: q.hResume, arg: uint64(s)<<32 | uint64(r)})
@@ -109,54 +113,76 @@ func (q *Quorum) Start() error {
 // Propose implements Replication.
 func (q *Quorum) Propose(s txnproto.ShardID, _ txnproto.NodeID, e *nodes.Entry) {
 	g := &q.groups[s]
-	if g.pending = append(g.pending, e); !e.More {
+	more := e.More
+	if g.backlog.len == 0 && g.last-g.writeTo < quorumBatch {
+		q.addToBatch(g, e, false)
+	} else {
+		g.backlog.push(e)
+		q.release(e, false)
+	}
+	if !more && !g.writing {
 		q.write(g)
 	}
 }
 
-func (g *quorumGroup) last() uint64 { return g.base + uint64(len(g.log)-g.head) }
+func (g *quorumGroup) entry(index uint64) *quorumEntry { return &g.log[index&uint64(len(g.log)-1)] }
 
-func (g *quorumGroup) entry(index uint64) *quorumEntry { return &g.log[g.head+int(index-g.base)-1] }
+// addToBatch appends e to the log.
+func (q *Quorum) addToBatch(g *quorumGroup, e *nodes.Entry, decoded bool) {
+	if int(g.last-g.base) == len(g.log) {
+		g.log = slices.Repeat(g.log, 2) // each index finds its entry in one of the halves
+	}
+	g.last++
+	slot := g.entry(g.last)
+	slot.Entry, slot.decoded = e, decoded
+	g.nextBytes += e.Size(q.cfg.ValueBytes)
+}
 
-// write starts the leader's next batch if its disk is not at one.
+// release lets e be reused, if the host allows that.
+func (q *Quorum) release(e *nodes.Entry, decoded bool) {
+	switch {
+	case q.cfg.Release == nil:
+	case decoded:
+		q.spare = append(q.spare, e)
+	default:
+		q.cfg.Release(e)
+	}
+}
+
+// write starts the leader's next batch, if there is one. REQUIRES: its disk is not at one.
 func (q *Quorum) write(g *quorumGroup) {
-	n := min(len(g.pending), quorumBatch)
-	if g.writing || n == 0 {
+	for g.backlog.len > 0 && g.last-g.writeTo < quorumBatch {
+		e := freelist.Record(&q.spare)
+		g.backlog.pop(e)
+		q.addToBatch(g, e, true)
+	}
+	if g.last == g.writeTo {
 		return
 	}
-	bytes := 0
-	for _, e := range g.pending[:n] {
-		bytes += e.Size(q.cfg.ValueBytes)
-		g.log = append(g.log, quorumEntry{Entry: e})
-	}
-	if len(g.pending) > 4*quorumBatch { // copying a long backlog for each batch would be quadratic
-		g.pending = g.pending[n:]
-	} else {
-		g.pending = append(g.pending[:0], g.pending[n:]...)
-	}
-	g.writing, g.writeTo, g.writeMax = true, g.last(), bytes
+	g.writing, g.writeTo, g.writeBytes, g.nextBytes = true, g.last, g.nextBytes, 0
 	q.stats.Batches++
-	q.cfg.Disk(g.nodes[0]).Write(bytes, q.hLeaderSynced, uint64(g.shard))
+	g.disks[0].disk.Write(g.writeBytes, q.hLeaderSynced, uint64(g.shard))
 }
 
 // leaderSynced sends the batch that the leader's disk now has to the followers.
 func (q *Quorum) leaderSynced(s uint64) {
 	g := &q.groups[s]
 	from, now := g.matched[0], q.cfg.Loop.Now()
-	share := q.cfg.Disk(g.nodes[0]).LastShare() / time.Duration(g.writeTo-from)
+	share := g.disks[0].disk.LastShare() / time.Duration(g.writeTo-from)
 	for i := from + 1; i <= g.writeTo; i++ {
 		e := g.entry(i)
 		e.syncedAt, e.diskShare = now, share
 	}
-	g.matched[0] = g.writeTo
 	g.writing = false
 	for r := 1; r < len(g.nodes); r++ {
 		i := freelist.Index(&q.appends, &q.free)
-		q.appends[i] = quorumAppend{int32(s), int32(r), g.writeTo, g.commit, int32(g.writeTo - from), int32(g.writeMax)}
-		q.send(g, r, wire.MsgAppend, g.writeMax+appendHeaderBytes, q.hArrive, uint64(i))
+		q.appends[i] = quorumAppend{int32(s), int32(r), g.writeTo, g.commit, int32(g.writeTo - from), int32(g.writeBytes)}
+		q.send(g, r, wire.MsgAppend, g.writeBytes+appendHeaderBytes, q.hArrive, uint64(i))
 	}
-	q.advance(g)
-	q.write(g)
+	q.advance(g, 0, g.writeTo)
+	if !g.writing { // the host may have proposed more
+		q.write(g)
+	}
 }
 
 // send sends a batch to follower r, or its answer back.
@@ -195,36 +221,28 @@ func (q *Quorum) followerSynced(i uint64) {
 
 // acked is a follower's answer reaching the leader.
 func (q *Quorum) acked(i uint64) {
-	a := q.appends[i]
+	a := &q.appends[i]
 	q.free = append(q.free, uint32(i))
-	g := &q.groups[a.group]
-	g.matched[a.replica] = max(g.matched[a.replica], a.last)
-	q.advance(g)
+	q.advance(&q.groups[a.group], int(a.replica), a.last)
 }
 
-// advance commits what a majority has on disk.
-func (q *Quorum) advance(g *quorumGroup) {
-	commit := g.commit
-	for _, candidate := range g.matched {
-		if candidate <= commit {
-			continue
-		}
-		have := 0
-		for _, m := range g.matched {
-			if m >= candidate {
-				have++
-			}
-		}
-		if 2*have > len(g.matched) {
-			commit = candidate
-		}
-	}
-	if commit == g.commit {
+// advance records that replica r has the log on disk up to index, and commits that if a majority has.
+// No lower index needs a check, because each replica syncs the batches in order.
+func (q *Quorum) advance(g *quorumGroup, r int, index uint64) {
+	if g.matched[r] = index; index <= g.commit {
 		return
 	}
-	q.stats.Entries += commit - g.commit
-	g.commit = commit
-	q.apply(g)
+	have := 0
+	for _, m := range g.matched {
+		if m >= index {
+			have++
+		}
+	}
+	if 2*have > len(g.matched) {
+		q.stats.Entries += index - g.commit
+		g.commit = index
+		q.apply(g)
+	}
 }
 
 // apply applies what is committed at the leader, and gives back the entries that every state
@@ -241,16 +259,9 @@ func (q *Quorum) apply(g *quorumGroup) {
 		})
 	}
 	for applied := slices.Min(g.applied[:len(g.machines)]); g.base < applied; {
-		if q.cfg.Release != nil {
-			q.cfg.Release(g.log[g.head].Entry)
-		}
-		g.log[g.head] = quorumEntry{}
-		g.head++
 		g.base++
-	}
-	if g.head > 256 && 2*g.head > len(g.log) {
-		n := copy(g.log, g.log[g.head:])
-		g.log, g.head = g.log[:n], 0
+		e := g.entry(g.base)
+		q.release(e.Entry, e.decoded)
 	}
 	q.settle(g)
 }
@@ -261,7 +272,7 @@ func (q *Quorum) Settle(done func()) {
 	q.settled = done
 	for s := range q.groups {
 		g := &q.groups[s]
-		g.settleTo = g.last() + uint64(len(g.pending))
+		g.settleTo = g.last + uint64(g.backlog.len)
 		g.noops = 2
 		q.settle(g)
 	}
@@ -271,7 +282,7 @@ func (q *Quorum) settle(g *quorumGroup) {
 	if q.settled == nil {
 		return
 	}
-	if g.noops > 0 && !g.writing && len(g.pending) == 0 && g.commit == g.last() {
+	if g.noops > 0 && !g.writing && g.backlog.len == 0 && g.commit == g.last {
 		g.noops--
 		q.Propose(g.shard, g.nodes[0], &nodes.Entry{Kind: nodes.EntryNoop})
 	}

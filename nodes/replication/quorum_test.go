@@ -2,6 +2,8 @@ package replication
 
 import (
 	"io"
+	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -30,6 +32,7 @@ type quorumBench struct {
 // countingMachine remembers which entries it has applied.
 type countingMachine struct {
 	txns  []txnproto.TxnID
+	puts  [][]txnproto.Put
 	index uint64
 	light bool
 }
@@ -40,7 +43,7 @@ func (m *countingMachine) Apply(index uint64, e *nodes.Entry) {
 	}
 	m.index = index
 	if !m.light {
-		m.txns = append(m.txns, e.Txn)
+		m.txns, m.puts = append(m.txns, e.Txn), append(m.puts, slices.Clone(e.Puts))
 	}
 }
 func (*countingMachine) Snapshot(io.Writer) error { return nil }
@@ -248,5 +251,34 @@ func TestQuorumAllocates(t *testing.T) {
 	}
 	if a := testing.AllocsPerRun(20, load); a > 2 {
 		t.Errorf("%v allocations for 500 entries", a)
+	}
+}
+
+// The entries behind a saturated disk are applied as they were proposed, although the host has reused
+// their memory. Each one that it has made is released once.
+func TestQuorumBacklog(t *testing.T) {
+	b := newQuorumBench(t, 3, false)
+	const n = 2000 // several blocks
+	var want [][]txnproto.Put
+	for round := range 2 {
+		for i := range n {
+			e := b.entry(txnproto.TxnID(1 + len(want)))
+			size := 1 + i%3
+			if i == n/2 {
+				size = backlogBlock // longer than a block
+			}
+			for k := range size {
+				e.Puts = append(e.Puts, txnproto.Put{Key: txnproto.Key(k), Value: txnproto.Value(len(want))})
+			}
+			want = append(want, slices.Clone(e.Puts))
+			b.q.Propose(0, 0, e)
+		}
+		b.loop.Run()
+		if b.made > 2*quorumBatch || len(b.free) != b.made {
+			t.Errorf("round %d: %d entries were made, and %d are free", round, b.made, len(b.free))
+		}
+	}
+	if !reflect.DeepEqual(b.machine.puts, want) {
+		t.Errorf("the %d applied entries differ from the %d proposed", len(b.machine.puts), len(want))
 	}
 }

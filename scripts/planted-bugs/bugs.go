@@ -26,7 +26,7 @@ var bugs = []bug{
 	},
 	{ // a participant votes yes before its prepare record is durable
 		"vote-before-fsync", "txnproto/commit/twophase/twophase.go",
-		"	v.Env.Append(&v.record)\n	return false\n", "	v.Env.Append(&v.record)\n	return true\n",
+		"b.Txn().Puts))\n	return false\n", "b.Txn().Puts))\n	return true\n",
 	},
 	{ // a delayed commit request succeeds after its client was told "aborted"
 		"unfenced-status", "nodes/internal/host/coordinationtable.go",

@@ -19,6 +19,11 @@ type Coordination interface {
 	// Expect is Call for an answer that normally comes unasked: m is sent only once it is overdue.
 	Expect(i int, m Message)
 
+	// SetWrites keeps a copy of participant i's writes, for its next leader; see Protocol.UnloggedWrites.
+	// Writes returns that copy.
+	SetWrites(i int, puts []txnproto.Put)
+	Writes(i int) []txnproto.Put
+
 	// WaitedForClock ends a wait on a timer, such as a commit wait. The time since the last log write counts
 	// as waiting for a timestamp.
 	WaitedForClock()
@@ -70,9 +75,6 @@ type Calls interface {
 type Participant struct {
 	Shard txnproto.ShardID
 	Wrote bool // according to the client
-	// Puts are its writes, while the coordinator holds them; see Protocol.UnloggedWrites. The role
-	// appends to it.
-	Puts []txnproto.Put
 }
 
 // BySlot returns c's element of a role's list, which grows as needed. The element holds what was

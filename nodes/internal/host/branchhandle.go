@@ -50,12 +50,10 @@ func (x *branchHandle) Ballot() commit.Ballot {
 
 func (x *branchHandle) Send(m commit.Message) {
 	h, b := x.h, x.b
-	m.Tx = b.tx.Info
-	m.To = b.coordinator
 	if m.Seed == 0 {
 		m.Seed = commit.Seed(b.key, m.Kind, h.shard)
 	}
-	h.env.transmit(h.env.pack(&m))
+	h.env.transmit(h.env.packAs(&m, b.coordinator, &b.tx.Info, &m.Ballot))
 }
 
 func (x *branchHandle) Learn(m *commit.Message) {

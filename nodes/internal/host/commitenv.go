@@ -18,7 +18,6 @@ type commitEnv struct {
 	commitLog
 	h      *Host
 	timers timers
-	inbox  commit.Message // the one being delivered
 }
 
 var _ commit.Env = (*commitEnv)(nil)
@@ -43,17 +42,23 @@ func (e *commitEnv) receive(m *wire.Message) {
 
 // unpack returns m as the role sees it, until m is freed or the next is unpacked.
 func (e *commitEnv) unpack(m *wire.Message) *commit.Message {
-	commitwire.Unpack(&e.inbox, m)
-	return &e.inbox
+	in := &e.h.c.commit.received
+	commitwire.Unpack(in, m)
+	return in
 }
 
 // pack returns a role's message in its form for the network.
 func (e *commitEnv) pack(out *commit.Message) *wire.Message {
+	return e.packAs(out, out.To, &out.Tx, &out.Ballot)
+}
+
+// packAs is pack with the given values in place of out's To, Tx and Ballot.
+func (e *commitEnv) packAs(out *commit.Message, to txnproto.ShardID, tx *txnproto.Info, b *commit.Ballot) *wire.Message {
 	h := e.h
-	h.c.commit.checkMessage(out, h.shard)
 	m := h.c.pool.New(wire.MsgKind(out.Kind))
-	m.From, m.Shard = h.shard, out.To
-	commitwire.Pack(m, out)
+	m.From, m.Shard = h.shard, to
+	commitwire.PackAs(m, out, tx, b)
+	h.c.commit.checkMessage(m)
 	return m
 }
 

@@ -10,12 +10,12 @@ import (
 // commit protocol. Each event books the time since the previous one, so overlapping waits count
 // once, for whichever ends first.
 type commitLatency struct {
-	parts  wire.Parts
-	booked event.Time // parts covers the time up to here, which the send delay may put in the future
+	parts  *wire.Parts // of the client's request
+	booked event.Time  // parts covers the time up to here, which the send delay may put in the future
 }
 
 // onValidated follows the local validation, which books its own waits.
-func (l *commitLatency) onValidated(h *Host) { l.booked = h.node.BookSendDelay(&l.parts, h.Now()) }
+func (l *commitLatency) onValidated(h *Host) { l.booked = h.node.BookSendDelay(l.parts, h.Now()) }
 
 // catchUp books the wait for other shards. What follows cannot leave before the local validation's
 // CPU time is over.
@@ -38,7 +38,7 @@ func (l *commitLatency) onLogged(h *Host, a *shardlog.Applied) {
 
 func (l *commitLatency) onCommitted(h *Host) {
 	l.catchUp(h)
-	l.booked = h.node.BookSendDelay(&l.parts, l.booked)
+	l.booked = h.node.BookSendDelay(l.parts, l.booked)
 }
 
 func (l *commitLatency) bookUntil(t event.Time, p wire.Part) {

@@ -10,10 +10,7 @@ import (
 
 // commitLog translates between a commit protocol's records and the shard's log entries. It
 // implements commit.Log and commit.State.
-type commitLog struct {
-	h      *Host
-	logged commit.Record // the one being reported
-}
+type commitLog struct{ h *Host }
 
 // entryKinds is indexed by commit.Effect.
 var entryKinds = [...]shardlog.EntryKind{
@@ -41,9 +38,11 @@ func (l *commitLog) entry(r *commit.Record) *shardlog.Entry {
 	e := h.proposer.newEntry(entryKinds[r.Effect], &r.Tx)
 	e.Outcome, e.Coordinator, e.Extends = r.Outcome, r.Coordinator, r.Extends
 	e.Puts = append(e.Puts, r.Puts...)
-	if len(r.Shards)+len(r.Data)+len(r.Guards) > 0 {
-		e.Participants, e.Data = append(e.Participants, r.Shards...), append(e.Data, r.Data...)
-		e.Guards = append(e.Guards, r.Guards...)
+	if len(r.Shards) > 0 {
+		e.Participants = append(e.Participants, r.Shards...)
+	}
+	if len(r.Data)+len(r.Guards) > 0 {
+		e.Data, e.Guards = append(e.Data, r.Data...), append(e.Guards, r.Guards...)
 	}
 	for _, puts := range r.Remote {
 		e.Kind = shardlog.EntryCommitAll
@@ -88,8 +87,8 @@ func (l *commitLog) Forget(txn txnproto.TxnID) { l.h.proposer.forgetLater(txn) }
 
 // onApplied accounts for a record's log write and reports it to the role.
 func (l *commitLog) onApplied(a *shardlog.Applied) {
-	h, e, r := l.h, a.Entry, &l.logged
-	r.Tx = e.Info()
+	h, e, r := l.h, a.Entry, &l.h.c.commit.logged
+	e.CopyInfo(&r.Tx)
 	r.Effect, r.Outcome, r.Coordinator, r.Data = effects[e.Kind], e.Outcome, e.Coordinator, e.Data
 	if co := h.coordinations.awaitedByClient(e.Txn); co != nil {
 		co.latency.onLogged(h, a)
@@ -142,7 +141,7 @@ func (l *commitLog) Record(e commit.Effect, txn txnproto.TxnID) (commit.Record, 
 func keptRecord(e commit.Effect, r *shardlog.Record) commit.Record {
 	return commit.Record{
 		Effect: e, Outcome: r.Outcome, Tx: r.Info, Coordinator: r.Coordinator,
-		Shards: r.Participants, Puts: r.Puts, Remote: r.RemotePuts(), Data: r.Data,
+		Shards: r.Participants, Puts: r.Puts, Remote: r.RemotePuts(), Data: r.Data(),
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/wire"
 )
 
 // commitProtocol is a cluster's commit protocol. It checks what the protocol's roles pass to the
@@ -13,6 +14,10 @@ type commitProtocol struct {
 	*commit.Protocol
 	setting commit.Setting
 	shards  int
+
+	// What a role is being called with. All hosts use the same memory, so that it stays in the cache.
+	received commit.Message
+	logged   commit.Record
 }
 
 // misuse returns the message of a panic for a role that breaks the contract of package commit.
@@ -20,15 +25,13 @@ func (p *commitProtocol) misuse(tx *txnproto.Info, format string, args ...any) s
 	return fmt.Sprintf("nodes: commit protocol %s: %v: %s", p.Name, tx.ID, fmt.Sprintf(format, args...))
 }
 
-func (p *commitProtocol) checkMessage(m *commit.Message, from txnproto.ShardID) {
-	if shared := m.Kind >= commit.Prepare && m.Kind <= commit.Inquire || m.Kind == commit.Rows; !shared && (m.Kind < commit.FirstKind || int(m.Kind-commit.FirstKind) >= len(p.Messages)) {
-		panic(p.misuse(new(m.Tx), "message of kind %d: want Prepare, Vote, Decide, Ack, Inquire or one declared in Protocol.Messages", m.Kind))
+func (p *commitProtocol) checkMessage(m *wire.Message) {
+	k, to := commit.Kind(m.Kind), m.Shard
+	if shared := k >= commit.Prepare && k <= commit.Inquire || k == commit.Rows; !shared && (k < commit.FirstKind || int(k-commit.FirstKind) >= len(p.Messages)) {
+		panic(p.misuse(&m.Tx, "message of kind %d: want Prepare, Vote, Decide, Ack, Inquire or one declared in Protocol.Messages", k))
 	}
-	if m.To == commit.Client && p.NewDriver != nil || m.To < commit.Client && p.Services != nil {
-		return
-	}
-	if m.To == from || m.To < 0 || int(m.To) >= p.shards {
-		panic(p.misuse(new(m.Tx), "message from %v to %v: want another of the %d shards", from, m.To, p.shards))
+	if to == m.From || int(to) >= p.shards || to < 0 && !(to == commit.Client && p.NewDriver != nil || to < commit.Client && p.Services != nil) {
+		panic(p.misuse(&m.Tx, "message from %v to %v: want another of the %d shards", m.From, to, p.shards))
 	}
 }
 

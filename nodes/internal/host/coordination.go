@@ -12,79 +12,56 @@ import (
 // coordination is one commit at its coordinator. It implements commit.Coordination.
 type coordination struct {
 	h            *Host
-	slot         int
 	participants []commit.Participant // this shard first
 	calls        []call               // by participant
+	extra        []participantExtra   // by participant; empty unless one has any
+	slot         int32
 	coordinationState
 }
 
-// call is a message that is repeated until it is answered. It has only the fields that pack does not
-// fill in, since there is one for each participant of each commit in progress.
+// call is a message that is repeated until it is answered, without the fields that send fills in.
 type call struct {
 	unanswered                    bool
 	kind                          commit.Kind
 	outcome                       txnproto.Outcome
 	reason                        txnproto.AbortReason
 	readOnly, presumed, outOfBand bool
-	seed                          uint64
-	content                       *callContent // nil: none
+	hasContent                    bool // the rest is in participantExtra
 }
 
-type callContent struct {
+// participantExtra is what two-phase commit does not need.
+type participantExtra struct {
+	writes []txnproto.Put // see commit.Coordination.Writes
+
+	// The content of its call.
+	seed    uint64
 	shards  []txnproto.ShardID
 	puts    []txnproto.Put
 	payload commit.Payload
 }
 
-// newCall returns the unanswered call of m.
-func newCall(m *commit.Message) call {
-	c := call{
-		unanswered: true, kind: m.Kind, outcome: m.Outcome, reason: m.Reason,
-		readOnly: m.ReadOnly, presumed: m.Presumed, outOfBand: m.OutOfBand, seed: m.Seed,
-	}
-	if len(m.Shards)+len(m.Puts) > 0 || m.Payload != nil {
-		c.content = &callContent{slices.Clone(m.Shards), slices.Clone(m.Puts), m.Payload}
-	}
-	return c
-}
-
-// message is the inverse of newCall.
-func (c *call) message() commit.Message {
-	m := commit.Message{
-		Kind: c.kind, Outcome: c.outcome, Reason: c.reason,
-		ReadOnly: c.readOnly, Presumed: c.presumed, OutOfBand: c.outOfBand, Seed: c.seed,
-	}
-	if x := c.content; x != nil {
-		m.Shards, m.Puts, m.Payload = x.shards, x.puts, x.payload
-	}
-	return m
-}
-
 // coordinationState is the part of a coordination that starts as zero.
 type coordinationState struct {
+	unanswered int32
+	ticks      int32 // of failure detection, since its latest call
+	stampTicks int32 // since it last asked the oracle
+	stamping   bool  // it waits for the oracle
+	outcome    txnproto.Outcome
+
 	tx      txnproto.Info // ID is 0 while the slot is free
 	seed    uint64        // of its messages
 	local   *branch
-	readsAt txnproto.Timestamp // see txnproto.Txn.ReadsAt
 	merged  commit.Ballot
-	outcome txnproto.Outcome
-
-	unanswered int
-	ticks      int32 // of failure detection, since its latest call
-	stamping   bool  // it waits for the oracle
-	stampTicks int32 // since it last asked
-
-	clientWaits bool
-	opSeq       int32 // of the client's request
-	latency     commitLatency
+	request *wire.Message // the client's, while it waits for the outcome; else nil
+	latency commitLatency
 }
 
 func (co *coordination) Tx() *txnproto.Info                 { return &co.tx }
 func (co *coordination) Participants() []commit.Participant { return co.participants }
-func (co *coordination) Slot() int                          { return co.slot }
+func (co *coordination) Slot() int                          { return int(co.slot) }
 func (co *coordination) Outcome() txnproto.Outcome          { return co.outcome }
 func (co *coordination) Merged() commit.Ballot              { return co.merged }
-func (co *coordination) Unanswered() int                    { return co.unanswered }
+func (co *coordination) Unanswered() int                    { return int(co.unanswered) }
 
 func (co *coordination) Local() commit.Branch {
 	if co.local != nil {
@@ -94,21 +71,39 @@ func (co *coordination) Local() commit.Branch {
 	return b
 }
 
-// reserve makes room for n participants. REQUIRES: there are none yet.
-func (co *coordination) reserve(n int) {
+// setParticipants makes room for n participants without calls, and returns them.
+func (co *coordination) setParticipants(n int) []commit.Participant {
 	if n > len(co.calls) {
-		co.participants = slices.Grow(co.participants, n)
-		co.calls = make([]call, n)
+		co.participants, co.calls = make([]commit.Participant, n), make([]call, n)
 	}
+	co.participants = co.participants[:n]
+	co.extra = co.extra[:0]
+	return co.participants
 }
 
-// addParticipant appends a participant, reusing the memory of an earlier one's writes.
-// REQUIRES: reserve has made room.
-func (co *coordination) addParticipant(s txnproto.ShardID, wrote bool) {
-	n := len(co.participants)
-	co.participants = co.participants[:n+1]
-	p := &co.participants[n]
-	p.Shard, p.Wrote, p.Puts = s, wrote, p.Puts[:0]
+// extraOf returns the participantExtra of participant i, and allocates it if necessary.
+func (co *coordination) extraOf(i int) *participantExtra {
+	if n := len(co.participants); len(co.extra) == 0 {
+		co.extra = slices.Grow(co.extra, n)[:n]
+		for j := range co.extra {
+			co.extra[j].writes = co.extra[j].writes[:0]
+		}
+	}
+	return &co.extra[i]
+}
+
+func (co *coordination) Writes(i int) []txnproto.Put {
+	if len(co.extra) == 0 {
+		return nil
+	}
+	return co.extra[i].writes
+}
+
+func (co *coordination) SetWrites(i int, puts []txnproto.Put) {
+	if len(puts)+len(co.extra) > 0 {
+		x := co.extraOf(i)
+		x.writes = append(x.writes[:0], puts...)
+	}
 }
 
 // indexOf returns the index of shard s among the participants, or -1.
@@ -130,7 +125,7 @@ func (co *coordination) attachLocal(b *branch) {
 func (co *coordination) detachLocal(o txnproto.Outcome) {
 	if o == txnproto.Committed {
 		co.local.tx.CommitTS, co.local.tx.Agreed = co.tx.CommitTS, co.merged.Vote
-		if co.clientWaits {
+		if co.request != nil {
 			co.latency.catchUp(co.h)
 		}
 	}
@@ -149,7 +144,9 @@ func (co *coordination) Prepare() bool {
 	}
 	co.attachLocal(b)
 	b.tx.Alone = len(co.participants) == 1 && h.c.commit.setting.Timestamps != commit.Oracle && !h.validator.flusher.needed(b)
-	b.tx.ReadsAt = max(b.tx.ReadsAt, co.readsAt)
+	if co.request != nil {
+		b.tx.ReadsAt = max(b.tx.ReadsAt, co.request.Met)
+	}
 	h.validator.validate(b)
 	return co.tx.ID == txn
 }
@@ -194,36 +191,52 @@ func (co *coordination) onStamped(ts txnproto.Timestamp) {
 	co.h.role.Stamped(co)
 }
 
-// pack returns m addressed to participant i.
-func (co *coordination) pack(i int, m *commit.Message) *wire.Message {
-	m.Tx = co.tx
-	m.Ballot = co.merged
-	m.To = co.participants[i].Shard
-	if m.Seed == 0 {
-		m.Seed = commit.Seed(co.seed, m.Kind, m.To)
+// send sends out to participant i.
+func (co *coordination) send(i int, out *commit.Message) {
+	h := co.h
+	m := h.env.packAs(out, co.participants[i].Shard, &co.tx, &co.merged)
+	if m.Key == 0 {
+		m.Key = commit.Seed(co.seed, out.Kind, m.Shard)
 	}
-	packed := co.h.env.pack(m)
-	if co.h.c.cfg.BufferedWrites && co.outcome == txnproto.Undecided {
-		co.h.buffered.attach(packed)
+	if h.c.cfg.BufferedWrites && co.outcome == txnproto.Undecided {
+		h.buffered.attach(m)
 	}
-	return packed
+	h.lead.ToShard(m)
 }
 
-func (co *coordination) Send(i int, m commit.Message) { co.h.lead.ToShard(co.pack(i, &m)) }
+func (co *coordination) Send(i int, m commit.Message) { co.send(i, &m) }
 
 func (co *coordination) Call(i int, m commit.Message) {
 	co.expect(i, &m)
 	if co.h.serving { // otherwise when the participant's leader is known
-		co.h.lead.ToShard(co.pack(i, &m))
+		co.send(i, &m)
 	}
 }
 
 func (co *coordination) Expect(i int, m commit.Message) { co.expect(i, &m) }
 
+// expect makes m the unanswered call to participant i.
 func (co *coordination) expect(i int, m *commit.Message) {
 	co.endCall(i)
-	co.calls[i] = newCall(m)
 	co.unanswered, co.ticks = co.unanswered+1, 0
+	c := &co.calls[i]
+	c.unanswered, c.kind, c.outcome, c.reason = true, m.Kind, m.Outcome, m.Reason
+	c.readOnly, c.presumed, c.outOfBand = m.ReadOnly, m.Presumed, m.OutOfBand
+	if c.hasContent = m.Seed != 0 || len(m.Shards)+len(m.Puts) > 0 || m.Payload != nil; c.hasContent {
+		x := co.extraOf(i)
+		x.seed, x.shards, x.puts, x.payload = m.Seed, append(x.shards[:0], m.Shards...), append(x.puts[:0], m.Puts...), m.Payload
+	}
+}
+
+// expected is the inverse of expect.
+func (co *coordination) expected(i int) commit.Message {
+	c := &co.calls[i]
+	m := commit.Message{Kind: c.kind, Outcome: c.outcome, Reason: c.reason, ReadOnly: c.readOnly, Presumed: c.presumed, OutOfBand: c.outOfBand}
+	if c.hasContent {
+		x := &co.extra[i]
+		m.Seed, m.Shards, m.Puts, m.Payload = x.seed, x.shards, x.puts, x.payload
+	}
+	return m
 }
 
 // awaits reports whether the call to participant i, who may not exist, is unanswered.
@@ -232,7 +245,7 @@ func (co *coordination) awaits(i int) bool {
 }
 
 // repeat sends the call to participant i again.
-func (co *coordination) repeat(i int) { co.Send(i, co.calls[i].message()) }
+func (co *coordination) repeat(i int) { co.Send(i, co.expected(i)) }
 
 func (co *coordination) endCall(i int) {
 	if c := &co.calls[i]; c.unanswered {
@@ -263,7 +276,7 @@ func (co *coordination) Reply(o txnproto.Outcome, reason txnproto.AbortReason) {
 		panic(h.c.commit.misuse(&co.tx, "Reply(%v, %v) while %v: want one call, committed or aborted with a reason", o, reason, co.outcome))
 	}
 	co.outcome, co.stamping = o, false
-	if o == txnproto.Committed && co.clientWaits {
+	if o == txnproto.Committed && co.request != nil {
 		co.latency.onCommitted(h)
 	}
 	co.tellClient(reason)
@@ -271,15 +284,25 @@ func (co *coordination) Reply(o txnproto.Outcome, reason txnproto.AbortReason) {
 
 // tellClient sends the current outcome to the client, if it waits for one.
 func (co *coordination) tellClient(reason txnproto.AbortReason) {
-	if !co.clientWaits {
+	if co.request == nil {
 		return
 	}
-	co.clientWaits = false
-	m := co.h.c.pool.New(wire.MsgOutcome)
-	m.Tx, m.OpSeq, m.Parts, m.Outcome, m.Reason, m.From = co.tx, co.opSeq, co.latency.parts, co.outcome, reason, co.h.shard
-	m.Wrote, m.Key = co.merged.Wrote, co.seed
-	m.Met = co.h.clock.maxSeen // for a client whose buffered write came too late
-	co.h.router.replyOutcome(m)
+	h := co.h
+	m := h.c.pool.New(wire.MsgOutcome)
+	m.Tx = co.tx // alone: a tuple assignment copies it twice
+	m.Parts = co.request.Parts
+	m.OpSeq, m.Outcome, m.Reason, m.From, m.Wrote, m.Key = co.request.OpSeq, co.outcome, reason, h.shard, co.merged.Wrote, co.seed
+	m.Met = h.clock.maxSeen // for a client whose buffered write came too late
+	co.dropRequest()
+	h.router.replyOutcome(m)
+}
+
+// dropRequest frees the client's request, if there is one.
+func (co *coordination) dropRequest() {
+	if co.request != nil {
+		co.h.c.pool.Free(co.request)
+	}
+	co.request, co.latency.parts = nil, &co.h.coordinations.unreported
 }
 
 func (co *coordination) Close() {

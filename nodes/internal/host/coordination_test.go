@@ -19,17 +19,19 @@ func TestCallKeepsItsMessage(t *testing.T) {
 		Kind: commit.Decide, Outcome: txnproto.Aborted, Reason: txnproto.Deadlock, ReadOnly: true, Presumed: true, OutOfBand: true,
 		Shards: []txnproto.ShardID{1, 2}, Puts: []txnproto.Put{{Key: 3}}, Payload: payload(4), Seed: 5,
 	}
-	setByPack := []string{"From", "To", "Tx", "Ballot"}
+	setBySend := []string{"From", "To", "Tx", "Ballot"}
 	for field, value := range reflect.ValueOf(m).Fields() {
-		if value.IsZero() != slices.Contains(setByPack, field.Name) {
-			t.Errorf("commit.Message.%s must be kept by call or set by pack", field.Name)
+		if value.IsZero() != slices.Contains(setBySend, field.Name) {
+			t.Errorf("commit.Message.%s must be kept by call or set by send", field.Name)
 		}
 	}
-	c := newCall(&m)
-	if got := c.message(); !reflect.DeepEqual(got, m) {
+	var co coordination
+	co.setParticipants(2)
+	co.Expect(1, m)
+	if got := co.expected(1); !reflect.DeepEqual(got, m) {
 		t.Errorf("got %+v, want %+v", got, m)
 	}
-	if m.Shards[0], m.Puts[0].Key = 0, 0; c.message().Shards[0] != 1 || c.message().Puts[0].Key != 3 {
+	if m.Shards[0], m.Puts[0].Key = 0, 0; co.expected(1).Shards[0] != 1 || co.expected(1).Puts[0].Key != 3 {
 		t.Error("the call shares memory with its message")
 	}
 }

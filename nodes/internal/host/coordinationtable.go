@@ -4,6 +4,7 @@ import (
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/rng"
 	"interleave/txnproto"
+	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
 )
 
@@ -12,8 +13,10 @@ import (
 type coordinationTable struct {
 	h         *Host
 	slots     []*coordination
-	freeSlots []int
+	freeSlots []int32
 	byTxn     shardlog.TxnTable[coordination]
+	// unreported takes the latency of commits for which no client waits.
+	unreported wire.Parts
 }
 
 func (t *coordinationTable) open(tx *txnproto.Info, seed uint64) *coordination {
@@ -21,20 +24,21 @@ func (t *coordinationTable) open(tx *txnproto.Info, seed uint64) *coordination {
 		panic(t.h.c.commit.misuse(tx, "it already has a coordination at %v", t.h.shard))
 	}
 	if len(t.freeSlots) == 0 {
-		t.freeSlots = append(t.freeSlots, len(t.slots))
-		t.slots = append(t.slots, &coordination{h: t.h, slot: len(t.slots)})
+		t.freeSlots = append(t.freeSlots, int32(len(t.slots)))
+		t.slots = append(t.slots, &coordination{h: t.h, slot: int32(len(t.slots))})
 	}
 	last := len(t.freeSlots) - 1
 	co := t.slots[t.freeSlots[last]]
 	t.freeSlots = t.freeSlots[:last]
 	co.coordinationState = coordinationState{}
-	co.tx, co.seed, co.latency.booked = *tx, seed, t.h.Now()
+	co.tx = *tx
+	co.seed, co.latency = seed, commitLatency{&t.unreported, t.h.Now()}
 	t.byTxn.Put(tx.ID, co)
 	return co
 }
 
 func (t *coordinationTable) free(co *coordination) {
-	t.byTxn.Del(co.tx.ID)
+	t.byTxn.Remove(co.tx.ID)
 	co.tx.ID, co.participants = 0, co.participants[:0]
 	t.freeSlots = append(t.freeSlots, co.slot)
 }
@@ -43,7 +47,7 @@ func (t *coordinationTable) idle() bool { return t.byTxn.Len() == 0 }
 
 // awaitedByClient returns the coordination of txn if its client waits for the outcome, or nil.
 func (t *coordinationTable) awaitedByClient(txn txnproto.TxnID) *coordination {
-	if co := t.byTxn.Get(txn); co != nil && co.clientWaits {
+	if co := t.byTxn.Get(txn); co != nil && co.request != nil {
 		return co
 	}
 	return nil
@@ -53,13 +57,12 @@ func (t *coordinationTable) awaitedByClient(txn txnproto.TxnID) *coordination {
 func (t *coordinationTable) onCommit(m *wire.Message) {
 	h := t.h
 	co := t.open(&m.Tx, m.Key)
-	co.clientWaits, co.opSeq, co.readsAt, co.latency.parts = true, m.OpSeq, m.Met, m.Parts
-	co.reserve(len(m.Participants))
-	for _, p := range m.Participants {
-		co.addParticipant(p.Shard, p.Wrote)
+	co.request, co.latency.parts = m, &m.Parts
+	participants := co.setParticipants(len(m.Participants))
+	for i, p := range m.Participants {
+		participants[i] = commit.Participant{Shard: p.Shard, Wrote: p.Wrote}
 	}
 	h.cpu.chargeMessage(h.branches.of(&m.Tx), m)
-	h.c.pool.Free(m)
 	h.role.Commit(co)
 	h.effects.drain()
 }
@@ -70,10 +73,10 @@ func (t *coordinationTable) resume(tx *txnproto.Info, others []txnproto.ShardID)
 	co := t.open(tx, rng.Hash(uint64(tx.ID), h.term))
 	h.lead.Wake()
 	b := h.branches.of(tx)
-	co.reserve(1 + len(others))
-	co.addParticipant(h.shard, b != nil && len(b.tx.Puts) > 0)
-	for _, s := range others {
-		co.addParticipant(s, true)
+	participants := co.setParticipants(1 + len(others))
+	participants[0] = commit.Participant{Shard: h.shard, Wrote: b != nil && len(b.tx.Puts) > 0}
+	for i, s := range others {
+		participants[1+i] = commit.Participant{Shard: s, Wrote: true}
 	}
 	if b != nil && b.restored {
 		co.attachLocal(b)
@@ -174,5 +177,6 @@ func (t *coordinationTable) abandonAll() {
 		if !t.h.node.Down {
 			co.tellClient(txnproto.NoReason)
 		}
+		co.dropRequest()
 	}
 }

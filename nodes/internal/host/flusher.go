@@ -47,7 +47,7 @@ func (fl *flusher) start(b *branch) {
 	fl.lastOrder++
 	f := flush{b: b, order: fl.lastOrder, txn: b.tx.ID, since: h.Now().Add(h.node.SendDelay())}
 	if co := b.coordination; co != nil {
-		f.since = h.node.BookSendDelay(&co.latency.parts, h.Now())
+		f.since = h.node.BookSendDelay(co.latency.parts, h.Now())
 	}
 	i := freelist.Index(&fl.flushes, &fl.freeFlushes)
 	fl.flushes[i] = f

@@ -16,9 +16,9 @@ func answerHandover(h *Host, query *wire.Message) {
 		if co.indexOf(query.From) > 0 {
 			h.coordinations.abort(co.tx.ID, txnproto.LeaderChange)
 		}
-		if i := co.indexOf(query.From); i > 0 && co.outcome != txnproto.Aborted && len(co.participants[i].Puts) > 0 {
+		if i := co.indexOf(query.From); i > 0 && co.outcome != txnproto.Aborted && len(co.Writes(i)) > 0 {
 			n++
-			sendPending(h.c.pool, h.lead, query, &co.tx, co.outcome, co.participants[i].Puts)
+			sendPending(h.c.pool, h.lead, query, &co.tx, co.outcome, co.Writes(i))
 		}
 	}
 	if o, ok := h.role.(commit.PeerObserver); ok {

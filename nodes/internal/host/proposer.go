@@ -89,8 +89,10 @@ func (p *proposer) complete(e *shardlog.Entry) {
 	if h.c.OldestSnapshot != 0 {
 		e.Watermark = min(e.Watermark, h.c.OldestSnapshot)
 	}
-	e.Forget = append(e.Forget, p.forget...)
-	p.forget = p.forget[:0]
+	if len(p.forget) > 0 {
+		e.Forget = append(e.Forget, p.forget...)
+		p.forget = p.forget[:0]
+	}
 }
 
 // submit passes e to the log, now or after the send delay.
@@ -115,7 +117,7 @@ func (p *proposer) applyAndPropose(e *shardlog.Entry) {
 func (p *proposer) proposeLost() {
 	for _, a := range p.h.machine.RanAhead() {
 		e := p.newEntry(a.Kind, &a.Info)
-		e.Outcome, e.Coordinator, e.Data = txnproto.Committed, a.Coordinator, append(e.Data, a.Data...)
+		e.Outcome, e.Coordinator, e.Data = txnproto.Committed, a.Coordinator, append(e.Data, a.Note()...)
 		if a.Kind != shardlog.EntryFinish {
 			e.Puts = append(e.Puts, a.Puts...)
 		}

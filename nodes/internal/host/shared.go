@@ -100,10 +100,11 @@ type Shared struct {
 func NewShared(cfg Config, loop *event.Loop, pool *wire.Pool) *Shared {
 	c := &Shared{
 		cfg: cfg, loop: loop, pool: pool, controlKey: cfg.Seed.Key("control"),
-		commit:  commitProtocol{cfg.Commit, commitwire.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle), cfg.Shards},
+		commit:  commitProtocol{Protocol: cfg.Commit, shards: cfg.Shards},
 		control: make([]txnproto.ControlStats, cfg.Shards), charged: make([]txnproto.Work, cfg.Shards),
 		exposed: make([]txnproto.Version, cfg.Shards),
 	}
+	c.commit.setting = commitwire.NewSetting(cfg.Protocol, cfg.ClockCommit || cfg.NodeClock != nil, cfg.Oracle)
 	c.commit.setting.Params = cfg.Params
 	if cfg.Protocol.Coarse != nil {
 		c.coarse = cfg.Protocol.Coarse(cfg.Params)
@@ -155,8 +156,7 @@ func (c *Shared) oldestTS() txnproto.Timestamp {
 // newEntry returns an empty log entry.
 func (c *Shared) newEntry(k shardlog.EntryKind) *shardlog.Entry {
 	e := freelist.Record(&c.entries)
-	e.Reset()
-	e.Kind = k
+	e.Reset(k)
 	return e
 }
 

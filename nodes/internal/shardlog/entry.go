@@ -26,10 +26,21 @@ const (
 	EntryClose                      // no later entry installs a version at or below CommitTS
 )
 
-// Entry is one entry of a shard's log.
+// Entry is one entry of a shard's log. The fields that only one kind uses come last, so that most
+// entries occupy three cache lines.
 type Entry struct {
 	Kind    EntryKind
 	Outcome txnproto.Outcome // EntryFinish
+	// Versioned says that Puts have had their versions since they were exposed.
+	Versioned bool
+	// Extends makes an EntryPrepare keep the other writes of the one that it replaces.
+	Extends bool
+	// More tells the replication that another entry follows at once, so that one log write can take
+	// both. It is not encoded.
+	More bool
+	// Coordinator is the shard that decides (EntryPrepare).
+	Coordinator txnproto.ShardID
+
 	Attempt int32
 	Client  txnproto.ClientID
 	Request txnproto.RequestID
@@ -42,18 +53,21 @@ type Entry struct {
 	// Watermark is the oldest timestamp that a snapshot may still read at: older
 	// versions may go. 0: none may.
 	Watermark txnproto.Timestamp
-	// Coordinator is the shard that decides (EntryPrepare).
-	Coordinator txnproto.ShardID
+	// Tag is the proposer's own mark, meaningful at the node and term that proposed it.
+	Tag uint64
+
 	// Participants are the other shards that wait for the decision (EntryCommit).
 	Participants []txnproto.ShardID
-	// Puts are the shard's writes. Apply sets their versions, but for those of an entry
-	// that is Versioned: they have theirs from when they were exposed.
-	Puts      []txnproto.Put
-	Versioned bool
-	// Extends makes an EntryPrepare keep the other writes of the one that it replaces.
-	Extends bool
+	// Puts are the shard's writes. Apply sets their versions, unless the entry is Versioned.
+	Puts []txnproto.Put
 	// Forget are decisions that every participant has carried out.
 	Forget []txnproto.TxnID
+	// Data is the commit protocol's own content, or a note; see journal.
+	Data []byte
+	// Guards are the conditions of an EntryCommit. If one fails, Apply sets Outcome to Aborted and
+	// empties Puts.
+	Guards []commit.Guard
+
 	// Batch is what an EntryBatch records: transactions, the locks they will want, and
 	// their places.
 	Batch txnproto.Batch
@@ -61,30 +75,21 @@ type Entry struct {
 	// Remotes how many each has. Their versions are their places: see package coordinatorlog.
 	Remote  []txnproto.Put
 	Remotes []int32
-
-	// Guards are the conditions of an EntryCommit. If one fails, Apply sets Outcome to Aborted and
-	// empties Puts.
-	Guards []commit.Guard
-
-	// Data is the commit protocol's own content, or a note; see journal.
-	Data []byte
-
-	// More tells the replication that another entry follows at once, so that one log write can take
-	// both. It is not encoded.
-	More bool
-
-	// Tag is the proposer's own mark, meaningful at the node and term that proposed it.
-	Tag uint64
 }
 
-// Reset empties e, whose slices keep their memory.
-func (e *Entry) Reset() {
-	participants, puts, forget, batch := e.Participants[:0], e.Puts[:0], e.Forget[:0], e.Batch
-	remote, remotes, data, guards := e.Remote[:0], e.Remotes[:0], e.Data[:0], e.Guards[:0]
-	*e = Entry{} // in place: a literal with these fields would be built elsewhere and copied
-	e.Participants, e.Puts, e.Forget, e.Batch, e.Remote, e.Remotes = participants, puts, forget, batch, remote, remotes
-	e.Data, e.Guards = data, guards
-	e.Batch.Reset()
+// Reset makes e an empty entry of kind k. Its slices keep their memory.
+func (e *Entry) Reset(k EntryKind) {
+	if e.Kind == EntryBatch || e.Kind == EntryCommitAll {
+		e.Batch.Reset()
+		e.Remote, e.Remotes = e.Remote[:0], e.Remotes[:0]
+	}
+	e.Kind, e.Outcome, e.Versioned, e.Extends, e.More, e.Coordinator = k, 0, false, false, false, 0
+	e.Attempt, e.Client, e.Request, e.Txn, e.TS, e.FirstTS, e.CommitTS, e.Watermark, e.Tag = 0, 0, 0, 0, 0, 0, 0, 0, 0
+	e.Participants = e.Participants[:0] // one by one: only then is just the length stored
+	e.Puts = e.Puts[:0]
+	e.Forget = e.Forget[:0]
+	e.Data = e.Data[:0]
+	e.Guards = e.Guards[:0]
 }
 
 const (
@@ -282,12 +287,12 @@ func readRemote(r *codec.Reader, e *Entry) bool {
 	return true
 }
 
-// Info returns the attempt that e belongs to.
-func (e *Entry) Info() txnproto.Info {
-	return txnproto.Info{ID: e.Txn, Request: e.Request, Client: e.Client, Attempt: int(e.Attempt), TS: e.TS, FirstTS: e.FirstTS, CommitTS: e.CommitTS}
+// CopyInfo sets the fields of i that the log keeps. It leaves the others unchanged.
+func (e *Entry) CopyInfo(i *txnproto.Info) {
+	i.ID, i.Request, i.Client, i.Attempt, i.TS, i.FirstTS, i.CommitTS = e.Txn, e.Request, e.Client, int(e.Attempt), e.TS, e.FirstTS, e.CommitTS
 }
 
-// SetInfo is the inverse of Info.
+// SetInfo is the inverse of CopyInfo.
 func (e *Entry) SetInfo(i *txnproto.Info) {
 	e.Txn, e.Request, e.Client, e.Attempt, e.TS, e.FirstTS, e.CommitTS = i.ID, i.Request, i.Client, int32(i.Attempt), i.TS, i.FirstTS, i.CommitTS
 }

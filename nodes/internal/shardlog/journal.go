@@ -40,18 +40,18 @@ func NoteBytes(encoded []byte) int {
 	return 4 + int(binary.LittleEndian.Uint32(encoded[entryHead:]))
 }
 
-// apply keeps e's note, if it has one.
+// apply keeps e's note, if it has one. REQUIRES: e has Data.
 func (j *journal) apply(e *Entry) {
-	switch {
-	case len(e.Data) == 0:
-	case e.Kind == EntryBatch:
+	switch e.Kind {
+	case EntryBatch:
 		j.batches.push(e.Data)
-	case e.Kind == EntryRan:
+	case EntryRan:
 		j.writes.push(e.Data)
 		for int(e.Client) >= len(j.written) {
 			j.written = append(j.written, 0)
 		}
 		j.written[e.Client] = max(j.written[e.Client], e.Txn) // shards do not follow a client's order
+	default:
 	}
 }
 
@@ -129,8 +129,8 @@ func (m *Machine) Notes() (batches, writes []commit.Note) {
 	batches, _ = m.journal.batches.notes()
 	writes, _ = m.journal.writes.notes()
 	for _, a := range m.RanAhead() {
-		if len(a.Data) > 0 {
-			writes = append(writes, decodeNote(a.Data))
+		if len(a.Note()) > 0 {
+			writes = append(writes, decodeNote(a.Note()))
 		}
 	}
 	return batches, writes
@@ -149,8 +149,8 @@ func (m *Machine) Applying(txn txnproto.TxnID) bool { return m.Ahead.Get(txn) !=
 func (m *Machine) NoteBytes() int {
 	n := m.journal.size()
 	for _, a := range m.RanAhead() {
-		if len(a.Data) > 0 {
-			n += 4 + len(a.Data)
+		if len(a.Note()) > 0 {
+			n += 4 + len(a.Note())
 		}
 	}
 	return n

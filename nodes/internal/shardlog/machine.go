@@ -3,26 +3,11 @@ package shardlog
 import (
 	"fmt"
 	"slices"
-	"sort"
 
 	"interleave/internal/freelist"
 	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 )
-
-// Ahead is the commit of a participant's branch that the leader has carried out as soon as
-// it heard of the decision, although the entry which says so is still on its way to the log.
-// The leader's rows are ahead of its log by these. That is safe: the decision is in the
-// coordinator's log, and who builds on the writes has its own entries behind this one.
-type Ahead struct {
-	order uint64 // of its being carried out
-	Kind  EntryKind
-	Info  txnproto.Info
-	Puts  []txnproto.Put // with their versions
-	Data  []byte         // the note of an EntryRan
-
-	Coordinator txnproto.ShardID // waits to hear that it is in the log
-}
 
 // lastCommit is a client's newest committed request that wrote here: what a
 // repeated question is answered from. A client has one request open at a time,
@@ -41,8 +26,9 @@ type Machine struct {
 	Prepared TxnTable[Record] // of EntryPrepare
 	Decided  TxnTable[Record] // of EntryCommit and EntryCommitAll with participants
 	Kept     TxnTable[Record] // of EntryKeep
-	Ahead    TxnTable[Ahead]
-	last     []lastCommit // by client
+	// Ahead holds the commits that the leader has applied before their entries are durable; see RunAhead.
+	Ahead TxnTable[Record]
+	last  []lastCommit // by client
 	// carried is, by client, the newest commit whose writes an EntryInstall has brought. A
 	// client's commits come to a shard in order: see executor.deferBehindOlder.
 	carried []txnproto.TxnID
@@ -53,7 +39,6 @@ type Machine struct {
 	deferred *deferredSnapshot // the newest, or nil
 
 	freeRecords []*Record
-	freeAhead   []*Ahead
 	ran         uint64 // commits carried out ahead of the log so far
 }
 
@@ -72,17 +57,12 @@ func (m *Machine) Apply(index uint64, e *Entry) {
 	}
 	m.index = index
 	for _, t := range e.Forget {
-		m.drop(&m.Decided, t)
-		m.drop(&m.Prepared, t)
-		m.drop(&m.Kept, t)
+		m.free(m.Decided.Remove(t))
+		m.free(m.Prepared.Remove(t))
+		m.free(m.Kept.Remove(t))
 	}
-	m.journal.apply(e)
-	if a := m.Ahead.Get(e.Txn); a != nil && (e.Kind == EntryFinish || e.Kind == EntryInstall || e.Kind == EntryRan) {
-		e.Puts = append(e.Puts[:0], a.Puts...)
-		m.Ahead.Del(e.Txn)
-		m.freeAhead = append(m.freeAhead, a)
-		m.collect(e)
-		return
+	if len(e.Data) > 0 {
+		m.journal.apply(e)
 	}
 	switch e.Kind {
 	case EntryNoop, EntryBatch:
@@ -91,20 +71,19 @@ func (m *Machine) Apply(index uint64, e *Entry) {
 	case EntryCommit, EntryCommitAll:
 		m.commit(e)
 	case EntryKeep:
-		m.keep(&m.Kept, e)
+		m.keep(&m.Kept, e, e.Puts)
 	case EntryPrepare:
 		m.stage(e)
 		for i := range e.Puts {
 			m.Store.Prefetch(e.Puts[i].Key) // for the EntryFinish
 		}
-	case EntryFinish:
-		m.finish(e)
+	case EntryFinish, EntryInstall, EntryRan:
+		r := m.Ahead.Remove(e.Txn)
+		if r == nil {
+			r = m.finish(e)
+		}
+		m.release(r, e)
 		m.collect(e)
-	case EntryInstall:
-		m.carry(e)
-		m.collect(e)
-	case EntryRan:
-		m.install(e.Puts, e)
 	default:
 		panic("nodes: unknown entry kind")
 	}
@@ -117,10 +96,10 @@ func (m *Machine) Closed() txnproto.Timestamp { return max(m.closed, 1) }
 // stage keeps an EntryPrepare.
 func (m *Machine) stage(e *Entry) {
 	if !e.Extends {
-		m.keep(&m.Prepared, e)
+		m.keep(&m.Prepared, e, e.Puts)
 		return
 	}
-	earlier, r := m.Prepared.Get(e.Txn), m.keep(&m.Prepared, e)
+	earlier, r := m.Prepared.Get(e.Txn), m.keep(&m.Prepared, e, e.Puts)
 	if earlier == nil {
 		return
 	}
@@ -129,7 +108,7 @@ func (m *Machine) stage(e *Entry) {
 			r.Puts = append(r.Puts, p)
 		}
 	}
-	m.freeRecords = append(m.freeRecords, earlier)
+	m.free(earlier)
 }
 
 // commit applies a coordinator's decision. Its writes are in e, unless it has prepared them.
@@ -138,58 +117,50 @@ func (m *Machine) commit(e *Entry) {
 		e.Outcome, e.Puts = txnproto.Aborted, e.Puts[:0]
 		return
 	}
-	if p := m.Prepared.Get(e.Txn); p != nil {
-		e.Puts = append(e.Puts[:0], p.Puts...)
-		m.drop(&m.Prepared, e.Txn)
+	if r := m.Prepared.Remove(e.Txn); r != nil {
+		m.release(r, e)
 	}
 	m.install(e.Puts, e)
 	m.collect(e)
 	m.setLast(e.Client, lastCommit{e.Request, e.Txn})
 	if len(e.Participants) > 0 {
-		m.keep(&m.Decided, e)
+		m.keep(&m.Decided, e, nil)
 	}
 }
 
-// RunAhead carries out e, a participant's commit, which is on its way to the log.
+// RunAhead applies e, a participant's commit, at the leader before it is durable. That is safe: the
+// decision is in the coordinator's log, and the entries of transactions that depend on it follow e.
 func (m *Machine) RunAhead(e *Entry) {
+	r := m.finish(e)
+	m.ran++
+	r.set(e, m.ran)
+	m.Ahead.Put(e.Txn, r)
+}
+
+// finish ends a participant's branch, and returns a record, in no table, whose Puts are what it has
+// installed.
+func (m *Machine) finish(e *Entry) *Record {
 	switch e.Kind {
 	case EntryFinish:
-		m.finish(e)
+		e.Puts = e.Puts[:0]                          // every replica has them
+		if r := m.Prepared.Remove(e.Txn); r != nil { // otherwise e is a duplicate
+			if e.Outcome == txnproto.Committed {
+				m.install(r.Puts, e)
+			} else {
+				r.Puts = r.Puts[:0]
+			}
+			return r
+		}
 	case EntryInstall:
 		m.carry(e)
 	case EntryRan:
 		m.install(e.Puts, e)
-	case EntryNoop, EntryCommit, EntryPrepare, EntryBatch, EntryCommitAll, EntryKeep, EntryClose:
-		panic("nodes: not the entry of a participant's commit")
 	default:
-		panic("nodes: unknown entry kind")
+		panic("nodes: not the entry of a participant's commit")
 	}
-	a := freelist.Record(&m.freeAhead)
-	m.ran++
-	a.order, a.Kind, a.Info, a.Coordinator = m.ran, e.Kind, e.Info(), e.Coordinator
-	a.Puts, a.Data = append(a.Puts[:0], e.Puts...), a.Data[:0]
-	if e.Kind.hasNote() {
-		a.Data = append(a.Data, e.Data...)
-	}
-	m.Ahead.Put(e.Txn, a)
-	if e.Kind == EntryFinish {
-		e.Puts = e.Puts[:0] // every replica has them
-	}
-}
-
-// finish ends a prepared branch. One that is not there has been ended by an
-// earlier entry of the same decision.
-func (m *Machine) finish(e *Entry) {
-	p := m.Prepared.Get(e.Txn)
-	e.Puts = e.Puts[:0]
-	if p == nil {
-		return
-	}
-	if e.Outcome == txnproto.Committed {
-		m.install(p.Puts, e)
-		e.Puts = append(e.Puts, p.Puts...)
-	}
-	m.drop(&m.Prepared, e.Txn)
+	r := freelist.Record(&m.freeRecords)
+	r.Puts = append(r.Puts[:0], e.Puts...)
+	return r
 }
 
 // install makes puts committed rows, with the versions that e's protocol numbers them by.
@@ -234,21 +205,10 @@ func (m *Machine) setLast(c txnproto.ClientID, l lastCommit) {
 }
 
 // InDoubt returns the prepared branches in log order.
-func (m *Machine) InDoubt() []*Record {
-	records := ByTxn(&m.Prepared)
-	sort.Slice(records, func(i, j int) bool { return records[i].index < records[j].index })
-	return records
-}
+func (m *Machine) InDoubt() []*Record { return inOrder(&m.Prepared) }
 
-// RanAhead returns the commits carried out that the log does not have yet, in their order.
-func (m *Machine) RanAhead() []*Ahead {
-	as := make([]*Ahead, 0, m.Ahead.Len())
-	for _, a := range m.Ahead.All { // order: sorted below
-		as = append(as, a)
-	}
-	sort.Slice(as, func(i, j int) bool { return as[i].order < as[j].order })
-	return as
-}
+// RanAhead returns the commits that are applied but not durable, in the order of their application.
+func (m *Machine) RanAhead() []*Record { return inOrder(&m.Ahead) }
 
 // Committed reports whether the log holds the decision to commit txn of request.
 func (m *Machine) Committed(client txnproto.ClientID, request txnproto.RequestID, txn txnproto.TxnID) bool {

@@ -13,44 +13,72 @@ import (
 type Record struct {
 	Kind         EntryKind
 	Outcome      txnproto.Outcome
-	Info         txnproto.Info
 	Coordinator  txnproto.ShardID
+	Info         txnproto.Info
 	Participants []txnproto.ShardID
 	Puts         []txnproto.Put // none in a decision, which has installed them
-	Remote       []txnproto.Put
-	Remotes      []int32
-	Data         []byte
 
-	index uint64 // of an EntryPrepare: recovery keeps log order
+	// order is the log index of a record in Machine.Prepared, and the sequence number of one in
+	// Machine.Ahead. Recovery follows it.
+	order uint64
+	extra *recordExtra // nil until an entry needs it
 }
 
-// set makes r a copy of e.
-func (r *Record) set(e *Entry, index uint64) {
-	r.Info = e.Info()
-	r.Kind, r.Outcome, r.Coordinator, r.index = e.Kind, e.Outcome, e.Coordinator, index
-	r.Participants = append(r.Participants[:0], e.Participants...)
-	if len(r.Data)+len(e.Data)+len(r.Remotes)+len(e.Remotes) > 0 { // few have any
-		r.Data, r.Remote, r.Remotes = append(r.Data[:0], e.Data...), append(r.Remote[:0], e.Remote...), append(r.Remotes[:0], e.Remotes...)
+// recordExtra is the content that two-phase commit does not need.
+type recordExtra struct {
+	remote  []txnproto.Put
+	remotes []int32
+	data    []byte
+}
+
+// set copies e to r, except for its Puts.
+func (r *Record) set(e *Entry, order uint64) {
+	r.Kind, r.Outcome, r.Coordinator, r.order = e.Kind, e.Outcome, e.Coordinator, order
+	e.CopyInfo(&r.Info)
+	if r.Participants = r.Participants[:0]; len(e.Participants) > 0 {
+		r.Participants = append(r.Participants, e.Participants...)
 	}
-	if r.Puts = r.Puts[:0]; e.Kind == EntryPrepare || e.Kind == EntryKeep {
-		r.Puts = append(r.Puts, e.Puts...)
+	if r.extra == nil && (len(e.Data) > 0 || e.Kind == EntryCommitAll) {
+		r.extra = new(recordExtra)
+	}
+	if x := r.extra; x != nil {
+		x.data, x.remote, x.remotes = append(x.data[:0], e.Data...), append(x.remote[:0], e.Remote...), append(x.remotes[:0], e.Remotes...)
 	}
 }
 
 // entry returns r as an entry that shares its memory.
 func (r *Record) entry() Entry {
-	e := Entry{
-		Kind: r.Kind, Outcome: r.Outcome, Coordinator: r.Coordinator, Participants: r.Participants,
-		Puts: r.Puts, Remote: r.Remote, Remotes: r.Remotes, Data: r.Data,
+	e := Entry{Kind: r.Kind, Outcome: r.Outcome, Coordinator: r.Coordinator, Participants: r.Participants, Puts: r.Puts}
+	if x := r.extra; x != nil {
+		e.Remote, e.Remotes, e.Data = x.remote, x.remotes, x.data
 	}
 	e.SetInfo(&r.Info)
 	return e
 }
 
+// Data returns the entry's Data.
+func (r *Record) Data() []byte {
+	if r.extra == nil {
+		return nil
+	}
+	return r.extra.data
+}
+
+// Note returns the encoded note of an EntryRan, or nil.
+func (r *Record) Note() []byte {
+	if !r.Kind.hasNote() {
+		return nil
+	}
+	return r.Data()
+}
+
 // RemotePuts returns the writes of each participant, or nil unless r is of an EntryCommitAll.
 func (r *Record) RemotePuts() (puts [][]txnproto.Put) {
-	rest := r.Remote
-	for _, n := range r.Remotes {
+	if r.extra == nil {
+		return nil
+	}
+	rest := r.extra.remote
+	for _, n := range r.extra.remotes {
 		puts, rest = append(puts, rest[:n:n]), rest[n:]
 	}
 	return puts
@@ -66,18 +94,31 @@ func ByTxn(t *TxnTable[Record]) []*Record {
 	return records
 }
 
-// keep adds e to a table, in place of its transaction's earlier record.
-func (m *Machine) keep(t *TxnTable[Record], e *Entry) *Record {
+// inOrder returns a table's records by Record.order.
+func inOrder(t *TxnTable[Record]) []*Record {
+	records := ByTxn(t)
+	slices.SortFunc(records, func(a, b *Record) int { return cmp.Compare(a.order, b.order) })
+	return records
+}
+
+// keep adds a record of e with the given writes to a table, in place of its transaction's earlier one.
+func (m *Machine) keep(t *TxnTable[Record], e *Entry, puts []txnproto.Put) *Record {
 	r := freelist.Record(&m.freeRecords)
 	r.set(e, m.index)
+	r.Puts = append(r.Puts[:0], puts...)
 	t.Put(e.Txn, r)
 	return r
 }
 
-// drop removes txn's record, if any, from a table.
-func (m *Machine) drop(t *TxnTable[Record], txn txnproto.TxnID) {
-	if r := t.Get(txn); r != nil {
-		t.Del(txn)
+// free recycles r, which may be nil.
+func (m *Machine) free(r *Record) {
+	if r != nil {
 		m.freeRecords = append(m.freeRecords, r)
 	}
+}
+
+// release passes the writes of r to the entry that ends it, and recycles r.
+func (m *Machine) release(r *Record, e *Entry) {
+	e.Puts = append(e.Puts[:0], r.Puts...)
+	m.free(r)
 }

@@ -27,10 +27,10 @@ func TestKeptRecordsSurviveSnapshots(t *testing.T) {
 	if err := restored.Restore(&b); err != nil {
 		t.Fatal(err)
 	}
-	if r := restored.Kept.Get(1); restored.Kept.Len() != 1 || string(r.Data) != "kept" || r.Outcome != txnproto.Aborted || !slices.Equal(r.Participants, shards) {
+	if r := restored.Kept.Get(1); restored.Kept.Len() != 1 || string(r.Data()) != "kept" || r.Outcome != txnproto.Aborted || !slices.Equal(r.Participants, shards) {
 		t.Errorf("%d kept records, T1 has %+v", restored.Kept.Len(), r)
 	}
-	if r := restored.Prepared.Get(3); r.Info.CommitTS != 9 || !bytes.Equal(r.Data, []byte{1, 0}) || !slices.Equal(r.Participants, shards) {
+	if r := restored.Prepared.Get(3); r.Info.CommitTS != 9 || !bytes.Equal(r.Data(), []byte{1, 0}) || !slices.Equal(r.Participants, shards) {
 		t.Errorf("T3 has %+v", r)
 	}
 	if got := restored.Store.Get(3).Value; got != 30 {

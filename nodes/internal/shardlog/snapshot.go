@@ -44,7 +44,7 @@ func (m *Machine) appendProtocolState(b []byte) []byte {
 	le := binary.LittleEndian
 	b = le.AppendUint64(b, uint64(m.Prepared.Len()))
 	for _, p := range m.InDoubt() {
-		b = le.AppendUint64(m.appendRecord(b, p), p.index)
+		b = le.AppendUint64(m.appendRecord(b, p), p.order)
 	}
 	b = le.AppendUint64(b, uint64(m.Decided.Len()+m.Kept.Len()))
 	for _, r := range slices.Concat(ByTxn(&m.Decided), ByTxn(&m.Kept)) {
@@ -61,9 +61,9 @@ func (m *Machine) appendProtocolState(b []byte) []byte {
 	}
 	b = le.AppendUint64(b, uint64(m.Ahead.Len()))
 	for _, a := range m.RanAhead() {
-		e := Entry{Kind: a.Kind, Outcome: txnproto.Committed, Coordinator: a.Coordinator, Puts: a.Puts, Versioned: true, Data: a.Data}
+		e := Entry{Kind: a.Kind, Outcome: txnproto.Committed, Coordinator: a.Coordinator, Puts: a.Puts, Versioned: true, Data: a.Note()}
 		e.SetInfo(&a.Info)
-		b = appendSized(b, &e)
+		b = AppendSized(b, &e)
 	}
 	if m.closed != 0 {
 		b = le.AppendUint64(b, uint64(m.closed))
@@ -74,10 +74,11 @@ func (m *Machine) appendProtocolState(b []byte) []byte {
 func (m *Machine) appendRecord(b []byte, r *Record) []byte {
 	e := r.entry()
 	e.Versioned = len(e.Puts) > 0 && m.Store.Versioning() == txnproto.VersionByExposure
-	return appendSized(b, &e)
+	return AppendSized(b, &e)
 }
 
-func appendSized(b []byte, e *Entry) []byte {
+// AppendSized appends the length of the encoded entry, in four bytes, and then the entry.
+func AppendSized(b []byte, e *Entry) []byte {
 	at := len(b)
 	b = append(b, 0, 0, 0, 0)
 	b = e.AppendTo(b)
@@ -90,7 +91,8 @@ func appendSized(b []byte, e *Entry) []byte {
 func (m *Machine) Values() int {
 	n := m.rows().Values()
 	for _, r := range slices.Concat(ByTxn(&m.Prepared), ByTxn(&m.Decided), ByTxn(&m.Kept)) {
-		n += len(r.Puts) + len(r.Remote)
+		e := r.entry()
+		n += len(e.Puts) + len(e.Remote)
 	}
 	for _, a := range m.RanAhead() {
 		n += len(a.Puts)
@@ -136,13 +138,13 @@ func (m *Machine) decode(r codec.Reader, layout uint8) error {
 	}
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
 		e := readEntry(&r, layout)
-		n.keep(&n.Prepared, &e).index = r.U64()
+		n.keep(&n.Prepared, &e, e.Puts).order = r.U64()
 	}
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
 		if e := readEntry(&r, layout); e.Kind == EntryKeep {
-			n.keep(&n.Kept, &e)
+			n.keep(&n.Kept, &e, e.Puts)
 		} else {
-			n.keep(&n.Decided, &e)
+			n.keep(&n.Decided, &e, nil)
 		}
 	}
 	for i := r.U64(); i > 0 && !r.Bad; i-- {
@@ -154,7 +156,7 @@ func (m *Machine) decode(r codec.Reader, layout uint8) error {
 	for i := readCountIf(&r, layout >= layoutAhead); i > 0 && !r.Bad; i-- {
 		e := readEntry(&r, layout)
 		n.ran++
-		n.Ahead.Put(e.Txn, &Ahead{order: n.ran, Kind: e.Kind, Info: e.Info(), Puts: e.Puts, Data: e.Data, Coordinator: e.Coordinator})
+		n.keep(&n.Ahead, &e, e.Puts).order = n.ran
 	}
 	if layout >= layoutClosed {
 		n.closed = txnproto.Timestamp(r.U64())

@@ -61,18 +61,19 @@ func (t *TxnTable[V]) Put(txn txnproto.TxnID, v *V) {
 	}
 }
 
-// Del removes txn, which may be absent.
-func (t *TxnTable[V]) Del(txn txnproto.TxnID) {
+// Remove removes and returns txn's record, or nil.
+func (t *TxnTable[V]) Remove(txn txnproto.TxnID) *V {
 	if t.n == 0 {
-		return
+		return nil
 	}
 	mask := len(t.slots) - 1
 	hole := t.home(txn)
 	for ; t.slots[hole].txn != txn || t.slots[hole].v == nil; hole = (hole + 1) & mask {
 		if t.slots[hole].v == nil {
-			return
+			return nil
 		}
 	}
+	removed := t.slots[hole].v
 	t.n--
 	for i := (hole + 1) & mask; t.slots[i].v != nil; i = (i + 1) & mask {
 		if home := t.home(t.slots[i].txn); (i-home)&mask >= (i-hole)&mask {
@@ -81,6 +82,7 @@ func (t *TxnTable[V]) Del(txn txnproto.TxnID) {
 		}
 	}
 	t.slots[hole] = txnSlot[V]{}
+	return removed
 }
 
 // All yields the records in an order of no meaning: who uses them sorts.

@@ -23,7 +23,9 @@ func TestTxnTable(t *testing.T) {
 				table.Put(txn, v)
 				model[txn] = v
 			} else {
-				table.Del(txn)
+				if got := table.Remove(txn); got != model[txn] {
+					t.Fatalf("removed %p for %v, want %p", got, txn, model[txn])
+				}
 				delete(model, txn)
 			}
 			if other := id.Draw(t, "other"); table.Get(other) != model[other] || table.Len() != len(model) {

@@ -96,9 +96,9 @@ func (v *variant) Writes(b commit.Branch) []txnproto.Put {
 }
 
 func (v *variant) Decide(c commit.Coordination, r *commit.Record) {
-	for _, p := range c.Participants() {
+	for i, p := range c.Participants() {
 		if slices.Contains(r.Shards, p.Shard) {
-			r.Remote = append(r.Remote, p.Puts)
+			r.Remote = append(r.Remote, c.Writes(i))
 		}
 	}
 	v.env.Append(r)

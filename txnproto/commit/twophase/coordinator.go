@@ -21,7 +21,7 @@ type coordinator struct {
 // tally is the state of one commit.
 type tally struct {
 	votes    []vote // by participant
-	missing  int    // votes
+	missing  int32  // votes
 	readOnly bool   // no participant has writes
 	deciding bool   // the variant has the decision, so Abort has no effect
 	durable  bool   // the decision to commit is, so participants may learn of it
@@ -44,7 +44,8 @@ func (co *coordinator) tally(c commit.Coordination) *tally { return commit.BySlo
 func (co *coordinator) Commit(c commit.Coordination) {
 	participants := c.Participants()
 	t := co.tally(c)
-	*t = tally{votes: t.votes[:0], missing: len(participants), readOnly: true}
+	t.votes = t.votes[:0]
+	t.missing, t.readOnly, t.deciding, t.durable = int32(len(participants)), true, false, false
 	for i := range participants {
 		t.votes = append(t.votes, voteNone)
 		t.readOnly = t.readOnly && !participants[i].Wrote
@@ -65,12 +66,13 @@ func (co *coordinator) Commit(c commit.Coordination) {
 
 // onLocalVote counts the controller's answer for the coordinator's own branch.
 func (co *coordinator) onLocalVote(c commit.Coordination, v txnproto.Answer) {
+	b := c.Local()
 	if reason, aborted := v.Aborted(); aborted {
-		c.Local().End(txnproto.Aborted)
+		b.End(txnproto.Aborted)
 		co.Abort(c, reason)
 		return
 	}
-	co.countYes(c, 0, voteYes, c.Local().Ballot())
+	co.countYes(c, co.tally(c), 0, voteYes, b.Ballot())
 }
 
 func (co *coordinator) onVote(m *commit.Message) {
@@ -83,8 +85,12 @@ func (co *coordinator) onVote(m *commit.Message) {
 	case m.ReadOnly:
 		v = voteReadOnly
 	}
+	var t *tally
 	c := co.env.Coordination(m.Tx.ID)
-	if c == nil || co.tally(c).missing == 0 { // already decided, or started by an earlier leader
+	if c != nil {
+		t = co.tally(c)
+	}
+	if t == nil || t.missing == 0 { // already decided, or started by an earlier leader
 		if v == voteYes || v == voteReadOnly {
 			co.onInquiry(m) // the participant is in doubt
 		}
@@ -94,7 +100,6 @@ func (co *coordinator) onVote(m *commit.Message) {
 	if !first {
 		return
 	}
-	t := co.tally(c)
 	if v == voteNo {
 		t.votes[i] = v
 		co.Abort(c, m.Reason)
@@ -105,19 +110,17 @@ func (co *coordinator) onVote(m *commit.Message) {
 		// the reads of a committed transaction.
 		v = voteYes
 	}
-	p := &c.Participants()[i]
-	p.Puts = append(p.Puts, m.Puts...)
-	co.countYes(c, i, v, m.Ballot)
+	c.SetWrites(i, m.Puts)
+	co.countYes(c, t, i, v, m.Ballot)
 }
 
 // countYes records participant i's vote. The last one leads to the decision, for which a read-only
 // transaction needs neither a timestamp nor a record.
-func (co *coordinator) countYes(c commit.Coordination, i int, v vote, ballot commit.Ballot) {
+func (co *coordinator) countYes(c commit.Coordination, t *tally, i int, v vote, ballot commit.Ballot) {
 	if reason := c.Merge(ballot); reason != txnproto.NoReason {
 		co.Abort(c, reason)
 		return
 	}
-	t := co.tally(c)
 	t.votes[i] = v
 	switch t.missing--; {
 	case t.missing > 0:
@@ -132,7 +135,8 @@ func (co *coordinator) countYes(c commit.Coordination, i int, v vote, ballot com
 func (co *coordinator) Stamped(c commit.Coordination) {
 	t, r, participants := co.tally(c), &co.record, c.Participants()
 	t.deciding = true
-	r.Effect, r.Tx, r.Puts, r.Shards, r.Remote = commit.Commit, *c.Tx(), c.Local().Txn().Puts, r.Shards[:0], r.Remote[:0]
+	r.Tx = *c.Tx()
+	r.Effect, r.Puts, r.Shards, r.Remote = commit.Commit, c.Local().Txn().Puts, r.Shards[:0], r.Remote[:0]
 	for i := 1; i < len(participants); i++ {
 		if t.votes[i] == voteYes {
 			r.Shards = append(r.Shards, participants[i].Shard)
@@ -204,8 +208,7 @@ func (co *coordinator) onAck(m *commit.Message) {
 	if !first {
 		return
 	}
-	p := &c.Participants()[i]
-	p.Puts = p.Puts[:0]
+	c.SetWrites(i, nil)
 	if c.Unanswered() == 0 {
 		co.env.Forget(m.Tx.ID)
 		c.Close()
@@ -225,8 +228,7 @@ func (co *coordinator) Resume(r *commit.Record) commit.Coordination {
 	c := co.env.Resume(&r.Tx, r.Shards)
 	*co.tally(c) = tally{votes: slices.Repeat([]vote{voteYes}, 1+len(r.Shards)), deciding: true}
 	for i, puts := range r.Remote {
-		p := &c.Participants()[1+i]
-		p.Puts = append(p.Puts, puts...)
+		c.SetWrites(1+i, puts)
 	}
 	return c
 }

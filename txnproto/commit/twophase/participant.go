@@ -77,11 +77,12 @@ func (p *participant) onStaged(r *commit.Record) {
 }
 
 func (p *participant) voteYes(b commit.Branch) {
-	p.state(b).voted = true
-	b.Send(commit.Message{
-		Kind: commit.Vote, Outcome: txnproto.Committed, ReadOnly: len(b.Txn().Puts) == 0,
-		Ballot: b.Ballot(), Puts: p.variant.Writes(b),
-	})
+	tx := b.Txn()
+	txnproto.BySlot(&p.branches, tx).voted = true
+	yes := commit.Message{Kind: commit.Vote, Outcome: txnproto.Committed, ReadOnly: len(tx.Puts) == 0}
+	yes.Ballot = b.Ballot()
+	yes.Puts = p.variant.Writes(b)
+	b.Send(yes)
 }
 
 // onDecision ends the branch at once. The decision is logged here afterwards.

@@ -110,11 +110,17 @@ type Standard struct {
 	record commit.Record // reused
 }
 
+// recordOf returns a record about b, which is valid until the next call.
+func (v *Standard) recordOf(b commit.Branch, e commit.Effect, o txnproto.Outcome, puts []txnproto.Put) *commit.Record {
+	r := &v.record
+	r.Tx = b.Txn().Info
+	r.Effect, r.Outcome, r.Coordinator, r.Puts = e, o, b.Coordinator(), puts
+	return r
+}
+
 // Prepare implements Variant.
 func (v *Standard) Prepare(b commit.Branch) bool {
-	tx := b.Txn()
-	v.record = commit.Record{Effect: commit.Stage, Tx: tx.Info, Coordinator: b.Coordinator(), Puts: tx.Puts}
-	v.Env.Append(&v.record)
+	v.Env.Append(v.recordOf(b, commit.Stage, txnproto.Undecided, b.Txn().Puts))
 	return false
 }
 
@@ -130,6 +136,5 @@ func (v *Standard) Finish(b commit.Branch, o txnproto.Outcome) {
 		v.Env.Forget(b.Txn().ID)
 		return
 	}
-	v.record = commit.Record{Effect: commit.Finish, Outcome: o, Tx: b.Txn().Info, Coordinator: b.Coordinator()}
-	v.Env.Apply(&v.record)
+	v.Env.Apply(v.recordOf(b, commit.Finish, o, nil))
 }
