@@ -57,6 +57,9 @@ type raftLogs struct {
 	onNode   [][]*replica
 	up       []bool
 
+	// spareNotes and their entries are reused by the next replica that applies any.
+	spareNotes []note
+
 	net        *raftNetwork
 	detecting  bool // DetectFailures was called
 	commitsLag bool // see raft_commitlag.go

@@ -75,7 +75,7 @@ func (rep *replica) onResponse(c *call, a raft.RPCResponse) {
 	i := slices.Index(conn.appends, c)
 	copy(conn.appends[1:], conn.appends[:i])
 	conn.appends = dropFront(conn.appends, 1)
-	if c.pipe != nil && c.pipe.isClosed() {
+	if c.pipe != nil && c.pipe.closed {
 		c.ended = true
 		return
 	}
@@ -110,17 +110,27 @@ func appendResult(a raft.RPCResponse) (term uint64, success bool) {
 // finish ends c and gives its response to the library.
 func (rep *replica) finish(c *call, a raft.RPCResponse) {
 	c.ended = true
-	if c.pipe == nil {
+	p := c.pipe
+	if p == nil {
 		c.done <- a
-	} else {
-		// The library ignores a future's error, and closes the pipeline on any response
-		// without success.
-		c.err = a.Error
-		if a.Error == nil {
-			*c.resp = *a.Response.(*raft.AppendEntriesResponse)
-		}
-		c.pipe.out <- c
+		rep.settle()
+		return
 	}
+	// The library ignores a future's error, and closes the pipeline on any response without success.
+	if a.Error == nil {
+		c.resp = a.Response.(*raft.AppendEntriesResponse)
+	}
+	// An acknowledgement of committed entries only moves the index from which the library resumes
+	// when the pipeline closes. So it can wait until then, and the next one replaces it.
+	if c.resp.Success && c.index <= rep.inst.raft.CommitIndex() {
+		p.deferred = c
+		return
+	}
+	if !c.resp.Success && p.deferred != nil {
+		p.out <- p.deferred
+	}
+	p.deferred = nil
+	p.out <- c
 	rep.settle()
 }
 
@@ -138,7 +148,7 @@ func (rep *replica) expirePipeline(to *replica) {
 		c.ended = c.pipe == oldest.pipe
 		return c.ended
 	})
-	if !oldest.pipe.isClosed() {
+	if !oldest.pipe.closed {
 		rep.finish(oldest, raft.RPCResponse{Error: errCallAbandoned})
 		rep.collect()
 	}

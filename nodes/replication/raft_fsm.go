@@ -70,10 +70,12 @@ func (f *raftFSM) apply(l *raft.Log) {
 	f.notes = append(f.notes, note{l.Index, l.Term, e})
 }
 
-// nextEntry returns the entry for the next note: that of the note's previous use, if the host
-// lets entries be reused.
+// nextEntry returns the entry for the next note: that of the note's previous use, if any.
 func (f *raftFSM) nextEntry() *nodes.Entry {
-	if spare := f.notes[len(f.notes):cap(f.notes)]; len(spare) > 0 && spare[0].entry != nil && f.rep.logs.cfg.Release != nil {
+	if r := f.rep.logs; f.notes == nil {
+		f.notes, r.spareNotes = r.spareNotes[:0], nil
+	}
+	if spare := f.notes[len(f.notes):cap(f.notes)]; len(spare) > 0 && spare[0].entry != nil {
 		return spare[0].entry
 	}
 	return new(nodes.Entry)
@@ -131,19 +133,6 @@ func (f *raftFSM) Snapshot() (raft.FSMSnapshot, error) {
 func (f *raftFSM) Restore(rc io.ReadCloser) error {
 	defer f.recordPayload()
 	return f.machine.Restore(rc)
-}
-
-// take returns the notes since the last call; they are valid until the next
-// but one stimulus.
-func (f *raftFSM) take(spare []note) ([]note, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	notes := f.notes
-	f.notes = spare[:0]
-	if cap(spare) > 4*raftMaxBatch { // grown by a log replay
-		f.notes = nil
-	}
-	return notes, f.panicked
 }
 
 // fsmSnapshot returns the encoded state of a state machine.

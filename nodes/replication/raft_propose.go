@@ -122,17 +122,19 @@ func (rep *replica) batchSynced() {
 	}
 }
 
+// refusedRequest has an unsupported protocol version.
+var refusedRequest raft.AppendEntriesRequest
+
 // apply gives a batch to the instance as one stimulus, which must find it whole
 // to write and send it as one. A proposal more than one would find its way there
 // while others are still being made, if the loop were preempted between them. So
-// the instance's main goroutine is held meanwhile, by a message that it cannot
-// answer.
+// the instance's main goroutine is held meanwhile, by a request whose response channel is full.
 func (rep *replica) apply(batch [][]byte) {
 	inst := rep.inst
 	held := len(batch) > 1
 	if held {
 		// The goroutine is blocked in its select, so the send commits it to this case.
-		inst.trans.consumer <- raft.RPC{RespChan: inst.gate} // it has no command: refused
+		inst.trans.consumer <- raft.RPC{Command: &refusedRequest, RespChan: inst.gate}
 	}
 	for _, b := range batch {
 		// The future is not needed: the state machine says what was applied.

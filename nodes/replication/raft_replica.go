@@ -29,7 +29,7 @@ type instance struct {
 	trans     *transport
 	fsm       *raftFSM
 	conns     []connection          // by place of the peer
-	gate      chan raft.RPCResponse // unbuffered; see apply
+	gate      chan raft.RPCResponse // full between stimuli; see apply
 	responses chan raft.RPCResponse // see serve
 }
 
@@ -56,10 +56,9 @@ type replica struct {
 	opsQueued int    // their sum
 	unsent    []unsentPacket
 
-	spareNotes []note
-	reported   uint64 // highest index that Applied was told
-	snapAfter  uint64 // entries until the next snapshot
-	lastSent   []sent // by place of the peer
+	reported  uint64 // highest index that Applied was told
+	snapAfter uint64 // entries until the next snapshot
+	lastSent  []sent // by place of the peer
 
 	withheld raft.AppendEntriesRequest // carries the commit index that serveAppend withheld
 
@@ -134,11 +133,12 @@ func (rep *replica) config() *raft.Config {
 func (rep *replica) open(first bool) error {
 	inst := &instance{
 		conns: make([]connection, len(rep.shard.replicas)),
-		gate:  make(chan raft.RPCResponse), responses: make(chan raft.RPCResponse, 1),
+		gate:  make(chan raft.RPCResponse, 1), responses: make(chan raft.RPCResponse, 1),
 	}
-	inst.trans = newTransport(rep, inst)
-	inst.fsm = &raftFSM{rep: rep, machine: rep.logs.cfg.Host.Machine(rep.shard.id, rep.node)}
+	inst.gate <- raft.RPCResponse{}
 	conf := rep.config()
+	inst.trans = newTransport(rep, inst, conf)
+	inst.fsm = &raftFSM{rep: rep, machine: rep.logs.cfg.Host.Machine(rep.shard.id, rep.node)}
 	if first {
 		var group raft.Configuration
 		for _, p := range rep.shard.replicas {
@@ -260,16 +260,23 @@ func (rep *replica) release(p *packet) {
 // takeApplied tells the host what the instance has applied and returns how many
 // entries that were.
 func (rep *replica) takeApplied() int {
-	notes, err := rep.inst.fsm.take(rep.spareNotes)
-	if err != nil {
-		panic(fmt.Errorf("nodes: at %v: state machine of %v: %w", rep.logs.loop.Now(), rep, err))
+	r, fsm := rep.logs, rep.inst.fsm
+	if fsm.panicked != nil {
+		panic(fmt.Errorf("nodes: at %v: state machine of %v: %w", r.loop.Now(), rep, fsm.panicked))
 	}
-	rep.spareNotes = notes
+	notes := fsm.notes
+	if len(notes) == 0 {
+		return 0
+	}
+	fsm.notes = nil
 	for i := range notes {
 		rep.applied(&notes[i])
 	}
-	if len(notes) > 0 && rep.logs.settled != nil {
-		rep.logs.checkSettled()
+	if r.cfg.Release != nil && len(notes) <= 4*raftMaxBatch { // more are a log replay
+		r.spareNotes = notes
+	}
+	if r.settled != nil {
+		r.checkSettled()
 	}
 	return len(notes)
 }
@@ -300,13 +307,10 @@ func (rep *replica) maybeSnapshot(n int) {
 // saveSnapshot makes a new snapshot durable, along with the term and the log that it rests on.
 func (rep *replica) saveSnapshot() {
 	s := rep.snaps
-	s.mu.Lock()
-	unsaved := s.unsaved
-	s.unsaved = false
-	s.mu.Unlock()
-	if !unsaved {
+	if !s.unsaved {
 		return
 	}
+	s.unsaved = false
 	rep.syncAll()
 	if rep.store.file == nil {
 		return

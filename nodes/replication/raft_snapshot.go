@@ -81,8 +81,6 @@ func (s *snapshots) payloadBytes() int {
 
 // last returns the last entry that the newest snapshot covers, or zero.
 func (s *snapshots) last() logPosition {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	return logPosition{s.meta.Term, s.meta.Index}
 }
 

@@ -25,7 +25,7 @@ import (
 // stimuli: a system call within one would let other goroutines of the library
 // overtake.
 type raftStore struct {
-	mu   sync.Mutex
+	mu   sync.Mutex // among the instance's goroutines
 	log  raftLog
 	vars map[string][]byte
 
@@ -261,8 +261,6 @@ func (s *raftStore) GetUint64(key []byte) (uint64, error) {
 // pending returns the entries and bytes written since the last call and how many ops there
 // are now, or false when nothing was written that a sync is needed for.
 func (s *raftStore) pending() (entries, bytes, ops int, dirty bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	entries, bytes, dirty = s.entries, s.bytes, s.dirty
 	s.entries, s.bytes, s.dirty = 0, 0, false
 	s.totalEntries, s.totalBytes = s.totalEntries+int64(entries), s.totalBytes+int64(bytes)
@@ -272,8 +270,6 @@ func (s *raftStore) pending() (entries, bytes, ops int, dirty bool) {
 // sync makes the n oldest ops durable. A failure of the data file is returned;
 // in memory they are durable all the same.
 func (s *raftStore) sync(n int) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	var err error
 	if s.file != nil {
 		err = s.file.write(s.ops[:n])
@@ -284,8 +280,6 @@ func (s *raftStore) sync(n int) error {
 
 // crash takes back the ops that were not synced, newest first.
 func (s *raftStore) crash() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	for _, op := range slices.Backward(s.ops) {
 		switch op.kind {
 		case opAppend:

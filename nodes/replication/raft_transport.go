@@ -3,6 +3,7 @@
 package replication
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"slices"
@@ -39,7 +40,6 @@ const (
 type call struct {
 	kind     callKind
 	from, to *replica
-	inst     *instance // who asked
 	term     uint64
 	index    uint64 // of the last entry; of the one before when there is none
 	bytes    int
@@ -58,16 +58,13 @@ type call struct {
 	done chan raft.RPCResponse // to the goroutine that waits; nil in a pipeline
 	pipe *pipeline             // nil: a goroutine waits
 	resp *raft.AppendEntriesResponse
-	at   time.Time
-	err  error
 }
 
-// Error implements raft.Future. It need not wait: the library uses only the futures that it
-// receives from the pipeline's consumer channel, which are complete.
-func (c *call) Error() error { return c.err }
+// Error implements raft.Future. The library reads only the response of a pipeline's future.
+func (c *call) Error() error { return nil }
 
-// Start implements raft.AppendFuture.
-func (c *call) Start() time.Time { return c.at }
+// Start implements raft.AppendFuture. The bubble's clock stands still.
+func (c *call) Start() time.Time { return c.pipe.opened }
 
 // Request implements raft.AppendFuture.
 func (c *call) Request() *raft.AppendEntriesRequest { return c.request.(*raft.AppendEntriesRequest) }
@@ -80,10 +77,11 @@ func (c *call) Response() *raft.AppendEntriesResponse { return c.resp }
 type transport struct {
 	rep      *replica
 	inst     *instance
-	addr     raft.ServerAddress
+	addr     []byte
+	conf     *raft.Config
 	consumer chan raft.RPC
 
-	mu     sync.Mutex
+	mu     sync.Mutex // among the instance's goroutines; the loop runs only while they are blocked
 	out    []*call
 	closed bool
 }
@@ -93,10 +91,10 @@ var (
 	_ raft.WithPreVote = (*transport)(nil)
 )
 
-func newTransport(rep *replica, inst *instance) *transport {
+func newTransport(rep *replica, inst *instance, conf *raft.Config) *transport {
 	// One message is delivered at a time; the buffer lets the loop do it
 	// without waiting for the instance.
-	return &transport{rep: rep, inst: inst, addr: raft.ServerAddress(rep.name), consumer: make(chan raft.RPC, 4)}
+	return &transport{rep: rep, inst: inst, addr: []byte(rep.name), conf: conf, consumer: make(chan raft.RPC, 4)}
 }
 
 // file takes c for the loop to send.
@@ -109,8 +107,7 @@ func (t *transport) file(target raft.ServerAddress, c *call) error {
 	if (c.kind == callAppend || c.kind == callSnapshot) && !t.leads(c.term) {
 		return errDeposed
 	}
-	c.from, c.inst = t.rep, t.inst
-	c.to = t.rep.peer(target)
+	c.from, c.to = t.rep, t.rep.peer(target)
 	t.out = append(t.out, c)
 	return nil
 }
@@ -135,56 +132,49 @@ func (t *transport) ask(target raft.ServerAddress, c *call) (any, error) {
 }
 
 // take returns what was filed since the last call, in an order that depends on
-// what it is: the instance's goroutines may have run in any.
+// what it is: the instance's goroutines may have run in any. The result is valid until the next stimulus.
 func (t *transport) take() []*call {
-	t.mu.Lock()
-	defer t.mu.Unlock()
 	out := t.out
-	t.out = nil
-	slices.SortStableFunc(out, func(a, b *call) int {
-		for _, d := range [...]int{
-			a.to.index - b.to.index, int(a.kind) - int(b.kind),
-			cmpUint64(a.term, b.term), cmpUint64(a.index, b.index), a.bytes - b.bytes,
-		} {
-			if d != 0 {
-				return d
-			}
-		}
-		return 0
-	})
+	t.out = out[:0]
+	if len(out) > 1 {
+		slices.SortStableFunc(out, func(a, b *call) int {
+			return cmp.Or(a.to.index-b.to.index, int(a.kind)-int(b.kind), cmp.Compare(a.term, b.term), cmp.Compare(a.index, b.index), a.bytes-b.bytes)
+		})
+	}
 	return out
 }
 
-func cmpUint64(a, b uint64) int {
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
-	default:
-		return 0
-	}
-}
-
 // close makes every later call fail at once.
-func (t *transport) close() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.closed = true
-	t.out = nil
-}
+func (t *transport) close() { t.closed, t.out = true, nil }
 
-// Consumer implements raft.Transport.
-func (t *transport) Consumer() <-chan raft.RPC { return t.consumer }
+// Consumer implements raft.Transport. NewRaft calls it after validating the configuration and before
+// copying it, which is the only moment at which timeouts can be set to zero. The library then
+// creates no timer for them, instead of one for each message that would never fire.
+func (t *transport) Consumer() <-chan raft.RPC {
+	t.conf.HeartbeatTimeout, t.conf.CommitTimeout = 0, 0
+	return t.consumer
+}
 
 // LocalAddr implements raft.Transport.
-func (t *transport) LocalAddr() raft.ServerAddress { return t.addr }
+func (t *transport) LocalAddr() raft.ServerAddress { return raft.ServerAddress(t.rep.name) }
 
 // EncodePeer implements raft.Transport.
-func (t *transport) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte { return []byte(addr) }
+func (t *transport) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte {
+	if addr == t.LocalAddr() { // in every message
+		return t.addr
+	}
+	return []byte(addr)
+}
 
 // DecodePeer implements raft.Transport.
-func (t *transport) DecodePeer(b []byte) raft.ServerAddress { return raft.ServerAddress(b) }
+func (t *transport) DecodePeer(b []byte) raft.ServerAddress {
+	for _, p := range t.rep.shard.replicas {
+		if p.name == string(b) {
+			return raft.ServerAddress(p.name) // without allocating
+		}
+	}
+	return raft.ServerAddress(b)
+}
 
 // SetHeartbeatHandler implements raft.Transport. The library's heartbeats are
 // beyond the run, so there is nothing to hand to it.
@@ -267,22 +257,24 @@ func (t *transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	if resent && t.rep.store.last().index > t.rep.lead.followers[peer].match+raftMaxBatch {
 		return nil, raft.ErrPipelineReplicationNotSupported
 	}
-	return &pipeline{t: t, target: target, out: make(chan raft.AppendFuture, 4)}, nil
+	return &pipeline{t: t, target: target, opened: time.Now(), out: make(chan raft.AppendFuture, 4)}, nil
 }
 
 // pipeline is a stream of AppendEntries calls to one peer whose answers come in order.
 type pipeline struct {
-	t      *transport
-	target raft.ServerAddress
-	out    chan raft.AppendFuture
-	closed bool // guarded by t.mu
+	t        *transport
+	target   raft.ServerAddress
+	out      chan raft.AppendFuture
+	opened   time.Time
+	closed   bool  // set by the goroutine that sends
+	deferred *call // the latest response, if the library has not been given it; see finish
 
 	requests, responses stream
 }
 
 // AppendEntries implements raft.AppendPipeline.
 func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if p.isClosed() {
+	if p.closed {
 		return nil, raft.ErrPipelineShutdown
 	}
 	if len(req.Entries) == 0 {
@@ -311,7 +303,7 @@ func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.Appe
 
 func (p *pipeline) newCall(req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) *call {
 	c := p.t.appendCall(req)
-	c.pipe, c.resp, c.at = p, resp, time.Now()
+	c.pipe, c.resp = p, resp
 	return c
 }
 
@@ -320,16 +312,8 @@ func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.out }
 
 // Close implements raft.AppendPipeline.
 func (p *pipeline) Close() error {
-	p.t.mu.Lock()
-	defer p.t.mu.Unlock()
 	p.closed = true
 	return nil
-}
-
-func (p *pipeline) isClosed() bool {
-	p.t.mu.Lock()
-	defer p.t.mu.Unlock()
-	return p.closed
 }
 
 // identify sets c's key: the shard, what is asked for, term and index, and how
@@ -351,10 +335,11 @@ func (c *call) identify() {
 // waits for the answer reads from the request what the peer has then.
 func (c *call) complete() {
 	req, ok := c.request.(*raft.AppendEntriesRequest)
-	if !ok || !c.inst.trans.leads(req.Term) {
+	inst := c.from.inst
+	if !ok || !inst.trans.leads(req.Term) {
 		return
 	}
-	req.LeaderCommitIndex = c.inst.raft.CommitIndex()
+	req.LeaderCommitIndex = inst.raft.CommitIndex()
 	if c.pipe != nil {
 		return // nobody waits, and the next message begins where this one ended
 	}
