@@ -8,6 +8,7 @@ import (
 	"interleave/internal/servicenode"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/station"
@@ -140,7 +141,7 @@ func (c *Cluster) Control() txnproto.ControlStats {
 func (c *Cluster) countOldVersions(sum *txnproto.ControlStats) {
 	for _, h := range c.serving {
 		if h != nil {
-			now, peak := h.machine.Store.OldVersions()
+			now, peak := storage.OldVersions(h.machine.Store)
 			oldVersions.Add(sum, uint64(now))
 			oldVersionsMax.Add(sum, uint64(peak))
 		}

@@ -129,9 +129,9 @@ func (c *costModel) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 	} else if op.SQL.Has(txnproto.Backward) {
 		most = uint64(max(op.Value, 1))
 	} else if op.SQL.Has(txnproto.OmitPurged) { // the reconnaissance of a scan with a limit
-		return store.PresentIn(op.Key, op.End)
+		return storage.PresentIn(store, op.Key, op.End)
 	}
-	return store.EstimateRows(op.Key, op.End, uint64(c.cfg.Shards), most)
+	return storage.EstimateRows(store, op.Key, op.End, uint64(c.cfg.Shards), most)
 }
 
 // serviceDraw is the draw that m's processor time is made of. Like a latency it comes

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 )
 
@@ -14,7 +15,7 @@ func (c *Cluster) View() txnproto.View { return view{c} }
 func WrittenRows(c *Cluster) iter.Seq[txnproto.Row] {
 	return func(yield func(txnproto.Row) bool) {
 		for _, h := range c.serving {
-			for r := range h.machine.Store.Written {
+			for r := range storage.Written(h.machine.Store) {
 				if !yield(r) {
 					return
 				}
@@ -32,7 +33,7 @@ func (v view) Get(k txnproto.Key) txnproto.Row {
 func (v view) Deleted(f func(txnproto.Key)) {
 	var keys []txnproto.Key
 	for _, h := range v.c.serving {
-		keys = h.machine.Store.AppendDeleted(keys)
+		keys = storage.AppendDeleted(h.machine.Store, keys)
 	}
 	slices.Sort(keys)
 	for _, k := range keys {
@@ -43,7 +44,7 @@ func (v view) Deleted(f func(txnproto.Key)) {
 func (v view) Inserted(f func(txnproto.Row)) {
 	var keys []txnproto.Key
 	for _, h := range v.c.serving {
-		keys = h.machine.Store.AppendInserted(keys)
+		keys = storage.AppendInserted(h.machine.Store, keys)
 	}
 	slices.Sort(keys)
 	for _, k := range keys {

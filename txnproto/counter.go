@@ -115,7 +115,7 @@ func (c *Counter) Add(s *ControlStats, n uint64) {
 	names := len(s.Extra)
 	s.Extra[c.Name] += n
 	if len(s.Extra) > names {
-		s.declared = append(s.declared, c)
+		s.Declared = append(s.Declared, c)
 	}
 }
 
@@ -128,7 +128,7 @@ func (c *Counter) Observe(s *ControlStats, v uint64) {
 
 // Declaration returns the Counter that defines a name in s.Extra, or nil if there is none.
 func (s *ControlStats) Declaration(name string) *Counter {
-	for _, list := range [][]*Counter{s.declared, extensionCounters, builtinCounters} {
+	for _, list := range [][]*Counter{s.Declared, extensionCounters, builtinCounters} {
 		if at := slices.IndexFunc(list, func(c *Counter) bool { return c.Name == name }); at >= 0 {
 			return list[at]
 		}

@@ -32,7 +32,7 @@ type ControlStats struct {
 	QueueCount     uint64            // operations that blocked
 	QueueMax       int               // longest wait queue
 	Extra          map[string]uint64 // the protocol's own counters by name; see Counter
-	declared       []*Counter        // declarations of the counters in Extra; maintained by Counter.Add
+	Declared       []*Counter        // declarations of the counters in Extra; maintained by Counter.Add
 }
 
 // Merge combines another shard's counters into s, except for Work.
@@ -48,7 +48,7 @@ func (s *ControlStats) Merge(shard *ControlStats) {
 	if s.Extra == nil {
 		s.Extra = map[string]uint64{}
 	}
-	for _, c := range shard.declared {
+	for _, c := range shard.Declared {
 		c.Add(s, 0)
 	}
 	for name, n := range shard.Extra { // order: combines by name

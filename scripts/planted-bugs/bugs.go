@@ -92,8 +92,8 @@ var bugs = []bug{
 	},
 	{ // a read has the right version but the initial value
 		"initial-value", "nodes/internal/host/rowaccess.go",
-		"			h.machine.Store.Read(row, op.Snapshot)\n",
-		"			h.machine.Store.Read(row, op.Snapshot)\n			row.Value = h.machine.Store.Empty().Get(op.Key).Value\n",
+		"			storage.Read(h.machine.Store, row, op.Snapshot)\n",
+		"			storage.Read(h.machine.Store, row, op.Snapshot)\n			row.Value = storage.Empty(h.machine.Store).Get(op.Key).Value\n",
 	},
 	{ // an install keeps the old value
 		"install-old-value", "nodes/internal/storage/store.go",

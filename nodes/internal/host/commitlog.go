@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -88,7 +89,7 @@ func (l *commitLog) Forget(txn txnproto.TxnID) { l.h.proposer.forgetLater(txn) }
 // onApplied accounts for a record's log write and reports it to the role.
 func (l *commitLog) onApplied(a *shardlog.Applied) {
 	h, e, r := l.h, a.Entry, &l.h.c.commit.logged
-	e.CopyInfo(&r.Tx)
+	shardlog.CopyInfo(e, &r.Tx)
 	r.Effect, r.Outcome, r.Coordinator, r.Data = effects[e.Kind], e.Outcome, e.Coordinator, e.Data
 	if co := h.coordinations.awaitedByClient(e.Txn); co != nil {
 		co.latency.onLogged(h, a)
@@ -165,7 +166,7 @@ func (l *commitLog) Installed(tx *txnproto.Info) bool {
 }
 
 // Watermark implements commit.State.
-func (l *commitLog) Watermark() txnproto.Version { return l.h.machine.Store.Watermark() }
+func (l *commitLog) Watermark() txnproto.Version { return storage.Watermark(l.h.machine.Store) }
 
 // Applying implements commit.State.
 func (l *commitLog) Applying(txn txnproto.TxnID) bool { return l.h.machine.Ahead.Get(txn) != nil }

@@ -3,6 +3,7 @@ package host
 import (
 	"time"
 
+	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -67,7 +68,7 @@ func (a *cpuAccount) chargeController(b *branch) {
 
 // collectWork adds the store's work to the controller's, and reports whether any is not yet charged.
 func (a *cpuAccount) collectWork() bool {
-	a.counted.Steps += a.h.machine.Store.TakeSteps()
+	a.counted.Steps += storage.TakeSteps(a.h.machine.Store)
 	return *a.counted != *a.charged || a.turnWork != 0
 }
 

@@ -220,7 +220,7 @@ func (x *execution) Write(puts []txnproto.Put, n commit.Note) {
 	h := x.r.h
 	e := h.proposer.newEntry(shardlog.EntryRan, &x.in.Tx)
 	e.Puts = append(e.Puts, puts...)
-	e.SetNote(n)
+	shardlog.SetNote(e, n)
 	if h.node.Data != nil {
 		h.node.WriteBehind(puts, x.b.key, &x.b.pages)
 	}

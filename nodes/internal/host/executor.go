@@ -21,7 +21,7 @@ type executor struct {
 // exist from then on, so that an abort can find it.
 func (x *executor) onArrival(m *wire.Message) {
 	if m.Op.Kind.Reads() {
-		x.h.machine.Store.Prefetch(m.Op.Key)
+		storage.Prefetch(x.h.machine.Store, m.Op.Key)
 	}
 	if m.Op.Kind == txnproto.Reconnoitre {
 		return // not part of the attempt

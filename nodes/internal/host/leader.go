@@ -4,6 +4,7 @@ import (
 	"interleave/internal/causality"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
+	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
@@ -17,7 +18,7 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	leader := &Leader{Host{c: c, node: node, lead: l, shard: s, term: term, machine: m}}
 	h := &leader.host
 	h.router = router{h}
-	h.machine.Store.SetPurgeLog(&c.Purges)
+	storage.SetPurgeLog(h.machine.Store, &c.Purges)
 	h.since = c.loop.Now()
 	h.timers.init(h, "controller.timer", func(arg uint64) { h.ctl.(txnproto.Timed).Timer(arg) })
 	h.sessions = sessionTable{h: h}

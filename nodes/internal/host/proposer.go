@@ -28,7 +28,7 @@ const unforcedDelay = 200 * time.Millisecond
 // newEntry returns an entry about an attempt.
 func (p *proposer) newEntry(k shardlog.EntryKind, i *txnproto.Info) *shardlog.Entry {
 	e := p.h.c.newEntry(k)
-	e.SetInfo(i)
+	shardlog.SetInfo(e, i)
 	e.Versioned = p.h.exposer != nil
 	return e
 }

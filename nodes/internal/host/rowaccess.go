@@ -40,7 +40,7 @@ func (x *executor) perform(b *branch, m *wire.Message) bool {
 		case h.exposer != nil:
 			*row = h.exposer.See(&b.tx, op.Key)
 		default:
-			h.machine.Store.Read(row, op.Snapshot)
+			storage.Read(h.machine.Store, row, op.Snapshot)
 		}
 	}
 	if h.exposer != nil && op.Kind.Writes() {

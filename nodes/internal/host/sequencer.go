@@ -40,7 +40,7 @@ func (s *sequencer) logBatch(batch *txnproto.Batch) {
 		}
 	}
 	if h.runner != nil && len(batch.Txns) > 0 {
-		e.SetNote(h.runner.executor.LogBatch(batch, s.inputs(batch)))
+		shardlog.SetNote(e, h.runner.executor.LogBatch(batch, s.inputs(batch)))
 	}
 	h.proposer.propose(e)
 }

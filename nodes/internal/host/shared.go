@@ -156,7 +156,7 @@ func (c *Shared) oldestTS() txnproto.Timestamp {
 // newEntry returns an empty log entry.
 func (c *Shared) newEntry(k shardlog.EntryKind) *shardlog.Entry {
 	e := freelist.Record(&c.entries)
-	e.Reset(k)
+	shardlog.ResetEntry(e, k)
 	return e
 }
 

@@ -107,7 +107,7 @@ func (c *Shared) ReadSnapshot(node *hardware.Server, store *storage.Store, m *wi
 		}
 	}
 	node.Work.UsefulCPU += m.Bill()
-	if d := time.Duration(store.TakeSteps()) * c.cfg.CPUStep; d > 0 {
+	if d := time.Duration(storage.TakeSteps(store)) * c.cfg.CPUStep; d > 0 {
 		node.Work.UsefulCPU += d
 		node.SubmitControllerCPU(d)
 		node.ExtendSendDelay(d)

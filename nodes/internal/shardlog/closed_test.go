@@ -3,6 +3,8 @@ package shardlog
 import (
 	"bytes"
 	"testing"
+
+	"interleave/nodes/internal/storage"
 )
 
 // A new leader must not commit below what its predecessors have closed, even if it has only a snapshot.
@@ -14,7 +16,7 @@ func TestClosedTimestampSurvivesSnapshots(t *testing.T) {
 	if err := m.Snapshot(&b); err != nil {
 		t.Fatal(err)
 	}
-	restored := NewMachine(m.Store.Empty())
+	restored := NewMachine(storage.Empty(m.Store))
 	if err := restored.Restore(&b); err != nil || restored.Closed() != 40 {
 		t.Errorf("closed timestamp %d, error %v; want 40", restored.Closed(), err)
 	}

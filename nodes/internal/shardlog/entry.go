@@ -27,7 +27,7 @@ const (
 )
 
 // Entry is one entry of a shard's log. The fields that only one kind uses come last, so that most
-// entries occupy three cache lines.
+// entries occupy three cache lines. Its methods are public API, as those of nodes.Entry.
 type Entry struct {
 	Kind    EntryKind
 	Outcome txnproto.Outcome // EntryFinish
@@ -77,8 +77,8 @@ type Entry struct {
 	Remotes []int32
 }
 
-// Reset makes e an empty entry of kind k. Its slices keep their memory.
-func (e *Entry) Reset(k EntryKind) {
+// ResetEntry makes e an empty entry of kind k. Its slices keep their memory.
+func ResetEntry(e *Entry, k EntryKind) {
 	if e.Kind == EntryBatch || e.Kind == EntryCommitAll {
 		e.Batch.Reset()
 		e.Remote, e.Remotes = e.Remote[:0], e.Remotes[:0]
@@ -288,12 +288,12 @@ func readRemote(r *codec.Reader, e *Entry) bool {
 }
 
 // CopyInfo sets the fields of i that the log keeps. It leaves the others unchanged.
-func (e *Entry) CopyInfo(i *txnproto.Info) {
+func CopyInfo(e *Entry, i *txnproto.Info) {
 	i.ID, i.Request, i.Client, i.Attempt, i.TS, i.FirstTS, i.CommitTS = e.Txn, e.Request, e.Client, int(e.Attempt), e.TS, e.FirstTS, e.CommitTS
 }
 
 // SetInfo is the inverse of CopyInfo.
-func (e *Entry) SetInfo(i *txnproto.Info) {
+func SetInfo(e *Entry, i *txnproto.Info) {
 	e.Txn, e.Request, e.Client, e.Attempt, e.TS, e.FirstTS, e.CommitTS = i.ID, i.Request, i.Client, int32(i.Attempt), i.TS, i.FirstTS, i.CommitTS
 }
 

@@ -24,7 +24,7 @@ func TestResetEmptiesEveryField(t *testing.T) {
 			t.Errorf("the test does not set %s", field.Name)
 		}
 	}
-	e.Reset(EntryNoop)
+	ResetEntry(&e, EntryNoop)
 	if diff := cmp.Diff(Entry{}, e, cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("after Reset (-want +got):\n%s", diff)
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"interleave/nodes/internal/codec"
+	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -11,7 +12,7 @@ import (
 // Violation returns a key at which one of the guards fails.
 func (m *Machine) Violation(guards []commit.Guard) (txnproto.Key, bool) {
 	for _, g := range guards {
-		if k, ok := m.Store.WrittenAfter(g.Key, g.End, g.Version); ok {
+		if k, ok := storage.WrittenAfter(m.Store, g.Key, g.End, g.Version); ok {
 			return k, true
 		}
 	}

@@ -20,7 +20,7 @@ type journal struct {
 const noteHead = 16
 
 // SetNote makes n the content of an EntryBatch or an EntryRan.
-func (e *Entry) SetNote(n commit.Note) {
+func SetNote(e *Entry, n commit.Note) {
 	le := binary.LittleEndian
 	e.Data = append(le.AppendUint64(le.AppendUint64(e.Data[:0], uint64(n.Place)), uint64(n.Floor)), n.Data...)
 }

@@ -15,7 +15,7 @@ func TestNotesAreKeptAndWeighNothing(t *testing.T) {
 		plain := Entry{Kind: EntryRan, Txn: txnproto.TxnID(n.Place), Puts: []txnproto.Put{{Key: 1}}}
 		noted := plain
 		n.Data = []byte{byte(n.Place)}
-		noted.SetNote(n)
+		SetNote(&noted, n)
 		encoded := noted.AppendTo(nil)
 		if want := plain.Size(0); noted.Size(0) != want || len(encoded)-NoteBytes(encoded) != want {
 			t.Errorf("an entry with a note weighs %d, and %d encoded; want %d", noted.Size(0), len(encoded)-NoteBytes(encoded), want)

@@ -53,7 +53,7 @@ func NewMachine(s *storage.Store) *Machine {
 // installs; for an EntryFinish that commits, e.Puts becomes what was prepared.
 func (m *Machine) Apply(index uint64, e *Entry) {
 	if index <= m.index {
-		panic(fmt.Sprintf("nodes: shard %v applies entry %d after %d", m.Store.Shard(), index, m.index))
+		panic(fmt.Sprintf("nodes: shard %v applies entry %d after %d", storage.Shard(m.Store), index, m.index))
 	}
 	m.index = index
 	for _, t := range e.Forget {
@@ -75,7 +75,7 @@ func (m *Machine) Apply(index uint64, e *Entry) {
 	case EntryPrepare:
 		m.stage(e)
 		for i := range e.Puts {
-			m.Store.Prefetch(e.Puts[i].Key) // for the EntryFinish
+			storage.Prefetch(m.Store, e.Puts[i].Key) // for the EntryFinish
 		}
 	case EntryFinish, EntryInstall, EntryRan:
 		r := m.Ahead.Remove(e.Txn)
@@ -169,7 +169,7 @@ func (m *Machine) install(puts []txnproto.Put, e *Entry) {
 		m.deferred.undo.Save(puts)
 	}
 	var v txnproto.Version
-	switch m.Store.Versioning() {
+	switch storage.Versioning(m.Store) {
 	case txnproto.VersionLatest:
 	case txnproto.VersionByCommit:
 		v = txnproto.Version(e.CommitTS)
@@ -190,7 +190,7 @@ func (m *Machine) install(puts []txnproto.Put, e *Entry) {
 
 // collect lets go of versions that nobody will read any more, as e says.
 func (m *Machine) collect(e *Entry) {
-	if m.Store.Versioning().KeepsOld() {
+	if storage.Versioning(m.Store).KeepsOld() {
 		m.Store.Collect(txnproto.Version(e.Watermark))
 	}
 }
@@ -220,7 +220,7 @@ func (m *Machine) Committed(client txnproto.ClientID, request txnproto.RequestID
 
 // Differs says in words how m and o differ, or "".
 func (m *Machine) Differs(o *Machine) string {
-	if k, ok := m.Store.Differs(o.Store); ok {
+	if k, ok := storage.Differs(m.Store, o.Store); ok {
 		return fmt.Sprintf("key %d is %+v and %+v", k, m.Store.Get(k), o.Store.Get(k))
 	}
 	a, b := m.appendProtocolState(nil), o.appendProtocolState(nil)

@@ -34,7 +34,7 @@ type recordExtra struct {
 // set copies e to r, except for its Puts.
 func (r *Record) set(e *Entry, order uint64) {
 	r.Kind, r.Outcome, r.Coordinator, r.order = e.Kind, e.Outcome, e.Coordinator, order
-	e.CopyInfo(&r.Info)
+	CopyInfo(e, &r.Info)
 	if r.Participants = r.Participants[:0]; len(e.Participants) > 0 {
 		r.Participants = append(r.Participants, e.Participants...)
 	}
@@ -52,7 +52,7 @@ func (r *Record) entry() Entry {
 	if x := r.extra; x != nil {
 		e.Remote, e.Remotes, e.Data = x.remote, x.remotes, x.data
 	}
-	e.SetInfo(&r.Info)
+	SetInfo(&e, &r.Info)
 	return e
 }
 

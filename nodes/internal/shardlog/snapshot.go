@@ -62,7 +62,7 @@ func (m *Machine) appendProtocolState(b []byte) []byte {
 	b = le.AppendUint64(b, uint64(m.Ahead.Len()))
 	for _, a := range m.RanAhead() {
 		e := Entry{Kind: a.Kind, Outcome: txnproto.Committed, Coordinator: a.Coordinator, Puts: a.Puts, Versioned: true, Data: a.Note()}
-		e.SetInfo(&a.Info)
+		SetInfo(&e, &a.Info)
 		b = AppendSized(b, &e)
 	}
 	if m.closed != 0 {
@@ -73,7 +73,7 @@ func (m *Machine) appendProtocolState(b []byte) []byte {
 
 func (m *Machine) appendRecord(b []byte, r *Record) []byte {
 	e := r.entry()
-	e.Versioned = len(e.Puts) > 0 && m.Store.Versioning() == txnproto.VersionByExposure
+	e.Versioned = len(e.Puts) > 0 && storage.Versioning(m.Store) == txnproto.VersionByExposure
 	return AppendSized(b, &e)
 }
 
@@ -127,7 +127,7 @@ func (m *Machine) Restore(rd io.Reader) error {
 
 // decode replaces the state only if r holds exactly one snapshot of the given layout.
 func (m *Machine) decode(r codec.Reader, layout uint8) error {
-	n := NewMachine(m.Store.Empty())
+	n := NewMachine(storage.Empty(m.Store))
 	n.index = r.U64()
 	n.rows().ReadRows(&r)
 	if layout >= layoutAhead {

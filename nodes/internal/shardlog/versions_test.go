@@ -44,7 +44,7 @@ func TestVersionsAgainstModel(t *testing.T) {
 			vs := model[k]
 			sort.Slice(vs, func(i, j int) bool { return vs[i].Version < vs[j].Version })
 			for at := max(watermark, 1); at < watermark+35; at++ {
-				want := m.Store.Empty().Get(k)
+				want := storage.Empty(m.Store).Get(k)
 				for _, p := range vs {
 					if p.Version <= at {
 						want = txnproto.Row{Key: k, Value: p.Value, Version: p.Version, Exists: !p.Deleted}
@@ -67,7 +67,7 @@ func TestVersionsAgainstModel(t *testing.T) {
 			t.Fatalf("restored differs: %s", d)
 		}
 		m.Store.Collect(1 << 63)
-		if old, _ := m.Store.OldVersions(); old != 0 {
+		if old, _ := storage.OldVersions(m.Store); old != 0 {
 			t.Fatalf("%d old versions are left when nothing may be read any more", old)
 		}
 	})

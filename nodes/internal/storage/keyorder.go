@@ -50,7 +50,7 @@ func (s *Store) Scan(lo, hi txnproto.Key, v txnproto.Version, rows []txnproto.Ro
 }
 
 // WrittenAfter returns the first key of [lo, hi), present or deleted, whose newest version is above v.
-func (s *Store) WrittenAfter(lo, hi txnproto.Key, v txnproto.Version) (txnproto.Key, bool) {
+func WrittenAfter(s *Store, lo, hi txnproto.Key, v txnproto.Version) (txnproto.Key, bool) {
 	if hi == lo+1 { // needs no search in key order
 		return lo, s.find(lo).version() > v
 	}
@@ -64,7 +64,7 @@ func (s *Store) WrittenAfter(lo, hi txnproto.Key, v txnproto.Version) (txnproto.
 
 // EstimateRows returns how many rows a scan of [lo, hi) visits, up to limit. Dense keys are assumed
 // to be spread evenly over the shards; sparse ones are counted.
-func (s *Store) EstimateRows(lo, hi txnproto.Key, shards, limit uint64) uint64 {
+func EstimateRows(s *Store, lo, hi txnproto.Key, shards, limit uint64) uint64 {
 	if s.sparse != nil {
 		return s.rowsIn(lo, hi, limit)
 	}
@@ -82,7 +82,7 @@ func (s *Store) rowsIn(lo, hi txnproto.Key, limit uint64) (n uint64) {
 }
 
 // PresentIn returns how many keys of [lo, hi) hold a row of the shard.
-func (s *Store) PresentIn(lo, hi txnproto.Key) (n uint64) {
+func PresentIn(s *Store, lo, hi txnproto.Key) (n uint64) {
 	for k, ok := s.NextKey(lo); ok && k < hi; k, ok = s.NextKey(k + 1) {
 		n++
 	}

@@ -84,7 +84,7 @@ func (s *Store) scanUnpurged(lo, hi txnproto.Key, v txnproto.Version, rows, omit
 }
 
 // Watermark is the highest that was passed to Collect.
-func (s *Store) Watermark() txnproto.Version { return s.watermark }
+func Watermark(s *Store) txnproto.Version { return s.watermark }
 
 // SetPurgeLog makes s record in log when a purged range is written.
-func (s *Store) SetPurgeLog(log *PurgeLog) { s.purged.log = log }
+func SetPurgeLog(s *Store, log *PurgeLog) { s.purged.log = log }

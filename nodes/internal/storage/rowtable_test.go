@@ -32,7 +32,7 @@ func testRows(t *testing.T, placement string, v txnproto.Versioning) {
 		hashed.rows.initial.n = 0
 		rows := map[txnproto.Key]txnproto.Value{} // what is not deleted
 		compare := func() {
-			if k, ok := store.Differs(hashed); ok {
+			if k, ok := Differs(store, hashed); ok {
 				t.Fatalf("shard %d: key %d is not the same by hash alone", shard, k)
 			}
 			if d := cmp.Diff(keysOf(hashed), keysOf(store)); d != "" {
@@ -51,7 +51,7 @@ func testRows(t *testing.T, placement string, v txnproto.Versioning) {
 				version = txnproto.Version(step + 1)
 			}
 			a := store.Install(&put, version)
-			if _, ok := store.Differs(hashed); step%1000 == 50 && !ok {
+			if _, ok := Differs(store, hashed); step%1000 == 50 && !ok {
 				t.Fatalf("shard %d: a store that lacks a version of key %d is said to be the same", shard, k)
 			}
 			if b := hashed.Install(&put, version); a != b {
@@ -65,7 +65,7 @@ func testRows(t *testing.T, placement string, v txnproto.Versioning) {
 				byHash++
 			}
 			k = txnproto.Key(s.Uint64n(keys)) // maybe of another shard
-			store.Prefetch(k)
+			Prefetch(store, k)
 			got := store.Get(k)
 			if d := cmp.Diff(hashed.Get(k), got); d != "" {
 				t.Fatalf("shard %d, key %d:\n%s", shard, k, d)

@@ -2,6 +2,7 @@ package storage
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"sort"
 
@@ -135,7 +136,7 @@ func (s *Store) nextInitial(k txnproto.Key) (txnproto.Key, bool) {
 // newest of all.
 func (s *Store) At(k txnproto.Key, v txnproto.Version) txnproto.Row {
 	row := txnproto.Row{Key: k}
-	s.Read(&row, v)
+	Read(s, &row, v)
 	return row
 }
 
@@ -148,7 +149,7 @@ func (s *Store) PresentAt(k txnproto.Key, v txnproto.Version) bool {
 }
 
 // Read is At for row.Key, without copying. REQUIRES: the other fields of row are zero.
-func (s *Store) Read(row *txnproto.Row, v txnproto.Version) {
+func Read(s *Store, row *txnproto.Row, v txnproto.Version) {
 	at, ok := s.rows.find(row.Key)
 	if ok {
 		r := s.rows.at(at)
@@ -217,7 +218,7 @@ func (s *Store) installAt(at int, p *txnproto.Put, v txnproto.Version) txnproto.
 }
 
 // Prefetch loads the row of k into the processor cache.
-func (s *Store) Prefetch(k txnproto.Key) { s.rows.prefetch(k) }
+func Prefetch(s *Store, k txnproto.Key) { s.rows.prefetch(k) }
 
 // installVersion adds a version to a row that keeps its older ones.
 func (s *Store) installVersion(at int, p *txnproto.Put, v txnproto.Version) {
@@ -339,7 +340,7 @@ func (s *Store) sortedRows() []writtenRow {
 }
 
 // AppendDeleted appends the keys of the deleted initial rows, in no particular order.
-func (s *Store) AppendDeleted(keys []txnproto.Key) []txnproto.Key {
+func AppendDeleted(s *Store, keys []txnproto.Key) []txnproto.Key {
 	if s.tombstones == 0 {
 		return keys
 	}
@@ -352,7 +353,7 @@ func (s *Store) AppendDeleted(keys []txnproto.Key) []txnproto.Key {
 }
 
 // Differs returns a key whose row is not the same in s and o.
-func (s *Store) Differs(o *Store) (txnproto.Key, bool) {
+func Differs(s, o *Store) (txnproto.Key, bool) {
 	k, ok := s.findMismatch(o)
 	if !ok {
 		k, ok = o.findMismatch(s)
@@ -398,35 +399,37 @@ func (s *Store) visibleOld(at int) []oldVersion {
 }
 
 // Empty returns a store of the same shard in its initial state.
-func (s *Store) Empty() *Store { return NewStore(s.shard, s.place, s.base, s.versioning) }
+func Empty(s *Store) *Store { return NewStore(s.shard, s.place, s.base, s.versioning) }
 
 // Shard is the shard whose rows s holds.
-func (s *Store) Shard() txnproto.ShardID { return s.shard }
+func Shard(s *Store) txnproto.ShardID { return s.shard }
 
 // Versioning is how s numbers versions.
-func (s *Store) Versioning() txnproto.Versioning { return s.versioning }
+func Versioning(s *Store) txnproto.Versioning { return s.versioning }
 
 // OldVersions returns the current and the peak number of superseded versions.
-func (s *Store) OldVersions() (now, peak int) { return s.old, s.peakOld }
+func OldVersions(s *Store) (now, peak int) { return s.old, s.peakOld }
 
 // TakeSteps returns how many versions reads have skipped since the last call.
-func (s *Store) TakeSteps() uint64 {
+func TakeSteps(s *Store) uint64 {
 	n := s.skipped
 	s.skipped = 0
 	return n
 }
 
 // Written yields the rows written since the start, deleted ones included, in no particular order.
-func (s *Store) Written(yield func(txnproto.Row) bool) {
-	for r := range s.all {
-		if !yield(r.row(r.key)) {
-			return
+func Written(s *Store) iter.Seq[txnproto.Row] {
+	return func(yield func(txnproto.Row) bool) {
+		for r := range s.all {
+			if !yield(r.row(r.key)) {
+				return
+			}
 		}
 	}
 }
 
 // AppendInserted appends the written keys that had no initial row, deleted ones included.
-func (s *Store) AppendInserted(keys []txnproto.Key) []txnproto.Key {
+func AppendInserted(s *Store, keys []txnproto.Key) []txnproto.Key {
 	keys = slices.Grow(keys, s.inserted.Len())
 	s.inserted.Scan(func(k txnproto.Key) bool {
 		keys = append(keys, k)

@@ -52,7 +52,7 @@ func benchInstall(b *testing.B, ahead bool) {
 		for _, st := range stores {
 			if ahead {
 				for i := range puts {
-					st.Prefetch(puts[i].Key)
+					Prefetch(st, puts[i].Key)
 				}
 			}
 			for i := range puts {
