@@ -10,6 +10,7 @@ import (
 
 // attempt is what a Ledger knows of one execution of a transaction.
 type attempt struct {
+	writeSet
 	txn          txnproto.TxnID
 	request      txnproto.RequestID
 	level        txnproto.Level
@@ -18,7 +19,6 @@ type attempt struct {
 	installed    int         // of writes
 	next         *attempt    // in an attemptTable
 	reads        []readRange // only for the staleness check
-	writeSet
 }
 
 // attemptTable is a chained hash table of attempts by their IDs, which are nearly consecutive.

@@ -58,24 +58,24 @@ func newVersionChecker(r *reporter, horizon func() event.Time) *versionChecker {
 }
 
 func (c *versionChecker) read(reader txnproto.TxnID, k txnproto.Key, number txnproto.Version, got content) {
-	if c.queue = append(c.queue, access{k, number, reader, got, true}); len(c.queue) == queueLen {
-		c.flush()
-	}
+	c.enqueue(reader, k, number, got, true)
 }
 
 func (c *versionChecker) installed(writer txnproto.TxnID, p *txnproto.Put) {
-	if c.queue = append(c.queue, access{p.Key, p.Version, writer, contentOfPut(p), false}); len(c.queue) == queueLen {
+	c.enqueue(writer, p.Key, p.Version, contentOfPut(p), false)
+}
+
+func (c *versionChecker) enqueue(txn txnproto.TxnID, k txnproto.Key, number txnproto.Version, what content, isRead bool) {
+	c.queue = c.queue[:len(c.queue)+1]
+	a := &c.queue[len(c.queue)-1]
+	a.key, a.number, a.txn, a.content, a.isRead = k, number, txn, what, isRead
+	if len(c.queue) == queueLen {
 		c.flush()
 	}
 }
 
 func (c *versionChecker) flush() {
-	for i := range c.queue {
-		c.newest.prefetch(c.queue[i].key)
-	}
-	for i := 0; c.newest.hashed > 0 && i < len(c.queue); i++ {
-		c.newest.prefetchEntry(c.queue[i].key)
-	}
+	c.newest.prefetch(c.queue)
 	segments := len(c.superseded.segments)
 	for i := range c.queue {
 		a := &c.queue[i]

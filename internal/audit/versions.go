@@ -1,9 +1,8 @@
 package audit
 
 import (
-	"math/bits"
-
 	"interleave/internal/freelist"
+	"interleave/internal/hashtable"
 	"interleave/internal/memory"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -51,63 +50,24 @@ func (v *version) content() content         { return content{v.value, v.state&1 
 // versionTable holds the newest version of each written key. Keys are hashed, until so many of
 // the initial ones are written that an array of them all is not much larger.
 type versionTable struct {
-	direct    []version // by key
-	directLen int       // the length that direct may take; 0 if the initial keys are too many
-
-	pages  []*[pageLen]entry // the other keys, in order of their first write
-	hashed int
-	slots  []slot // open addressing; the length is a power of two
-	shift  uint8
+	direct    []version                              // by key
+	directLen int                                    // the length that direct may take; 0 if the initial keys are too many
+	hashed    hashtable.Table[txnproto.Key, version] // the other keys
 
 	keys int
 	none version
 }
 
-type entry struct {
-	key txnproto.Key
-	version
-}
-
-// slot refers to an entry. The low bits of its key spare most visits to other entries.
-type slot struct {
-	low   uint32
-	entry uint32 // its index plus 1; 0: free
-}
-
 const (
-	pageLen     = 256
-	minSlots    = 256
 	maxDirect   = 4 << 20
 	directShare = 16 // direct is allocated when one initial key in so many is written
-	// blockKeys consecutive keys have adjacent slots. A probe skips the block that it has hit.
-	blockKeys = 4
 )
 
-func newVersionTable(initialKeys uint64) versionTable {
-	var t versionTable
+func newVersionTable(initialKeys uint64) (t versionTable) {
 	if initialKeys <= maxDirect {
 		t.directLen = int(initialKeys)
 	}
-	t.rehash(minSlots)
 	return t
-}
-
-func (t *versionTable) entry(i int) *entry { return &t.pages[i/pageLen][i%pageLen] }
-
-// home is the first slot to probe, by Fibonacci hashing of the key's block.
-func (t *versionTable) home(k txnproto.Key) int {
-	return int(uint64(k/blockKeys)*0x9e3779b97f4a7c15>>t.shift+uint64(k%blockKeys)) & (len(t.slots) - 1)
-}
-
-func (t *versionTable) next(slot int) int { return (slot + blockKeys + 1) & (len(t.slots) - 1) }
-
-// probe returns the slot of k, or the free one that it would take.
-func (t *versionTable) probe(k txnproto.Key) *slot {
-	for i := t.home(k); ; i = t.next(i) {
-		if s := &t.slots[i]; s.entry == 0 || s.low == uint32(k) && t.entry(int(s.entry-1)).key == k {
-			return s
-		}
-	}
 }
 
 // get returns the newest version of k. If k was never written, it is zero and must not be changed.
@@ -115,30 +75,24 @@ func (t *versionTable) get(k txnproto.Key) *version {
 	if uint64(k) < uint64(len(t.direct)) {
 		return &t.direct[k]
 	}
-	if s := t.probe(k); s.entry != 0 {
-		return &t.entry(int(s.entry - 1)).version
+	if i, ok := t.hashed.Find(k); ok {
+		return &t.hashed.At(i).Value
 	}
 	return &t.none
 }
 
-// prefetch asks for the memory that get(k) reads first.
-func (t *versionTable) prefetch(k txnproto.Key) {
-	if uint64(k) < uint64(len(t.direct)) {
-		memory.Prefetch(&t.direct[k].state)
-	} else {
-		memory.Prefetch(&t.slots[t.home(k)].low)
+// prefetch loads the newest versions of the keys into the processor cache.
+func (t *versionTable) prefetch(queue []access) {
+	for i := range queue {
+		if k := queue[i].key; uint64(k) < uint64(len(t.direct)) {
+			memory.Prefetch(&t.direct[k])
+		} else {
+			t.hashed.PrefetchSlot(k)
+		}
 	}
-}
-
-// prefetchEntry asks for what get(k) probably reads next. It should follow prefetch(k) at a distance.
-func (t *versionTable) prefetchEntry(k txnproto.Key) {
-	if uint64(k) < uint64(len(t.direct)) {
-		return
-	}
-	for i := t.home(k); t.slots[i].entry != 0; i = t.next(i) {
-		if s := t.slots[i]; s.low == uint32(k) {
-			memory.Prefetch(t.entry(int(s.entry - 1)))
-			return
+	for i := 0; t.hashed.Len() > 0 && i < len(queue); i++ {
+		if k := queue[i].key; uint64(k) >= uint64(len(t.direct)) {
+			t.hashed.PrefetchEntry(k)
 		}
 	}
 }
@@ -146,38 +100,17 @@ func (t *versionTable) prefetchEntry(k txnproto.Key) {
 // add stores the first version of k.
 func (t *versionTable) add(k txnproto.Key, v version) {
 	t.keys++
-	t.place(k, v)
-	if t.direct == nil && t.directLen > 0 && directShare*t.hashed >= t.directLen {
-		old := *t
-		t.direct, t.pages, t.hashed = memory.Make[version](t.directLen), nil, 0
-		t.rehash(minSlots)
-		for k, v := range old.all {
-			t.place(k, *v)
-		}
-	}
-}
-
-func (t *versionTable) place(k txnproto.Key, v version) {
 	if uint64(k) < uint64(len(t.direct)) {
 		t.direct[k] = v
 		return
 	}
-	if 4*t.hashed >= 3*len(t.slots) {
-		t.rehash(2 * len(t.slots))
-	}
-	if t.hashed%pageLen == 0 {
-		t.pages = append(t.pages, new([pageLen]entry))
-	}
-	*t.entry(t.hashed) = entry{k, v}
-	t.hashed++
-	*t.probe(k) = slot{uint32(k), uint32(t.hashed)}
-}
-
-func (t *versionTable) rehash(slots int) {
-	t.slots, t.shift = memory.Make[slot](slots), uint8(64-bits.TrailingZeros(uint(slots)))
-	for i := range t.hashed {
-		k := t.entry(i).key
-		*t.probe(k) = slot{uint32(k), uint32(i + 1)}
+	t.hashed.At(t.hashed.Add(k)).Value = v
+	if t.direct == nil && t.directLen > 0 && directShare*t.keys >= t.directLen {
+		old := *t
+		*t = versionTable{direct: make([]version, t.directLen)}
+		for k, v := range old.all {
+			t.add(k, *v)
+		}
 	}
 }
 
@@ -188,8 +121,8 @@ func (t *versionTable) all(yield func(txnproto.Key, *version) bool) {
 			return
 		}
 	}
-	for i := range t.hashed {
-		if e := t.entry(i); !yield(e.key, &e.version) {
+	for i := range t.hashed.Len() {
+		if e := t.hashed.At(i); !yield(e.Key, &e.Value) {
 			return
 		}
 	}

@@ -10,8 +10,8 @@ import (
 type writeSet struct {
 	writes     []write              // in order of the first write to each key
 	filter     [filterWords]uint64  // a bit for the hash of each key, which spares most searches
-	index      map[txnproto.Key]int // into writes, once they are too many to search
 	found      int                  // where the latest search ended; the next key is often that one or its successor
+	index      map[txnproto.Key]int // into writes, once they are too many to search
 	savepoints []savepoint
 	undo       []undoRecord
 }
@@ -35,6 +35,7 @@ type undoRecord struct {
 }
 
 const (
+	minWrites   = 8 // the initial capacity
 	maxSearched = 256
 	filterWords = 4
 )
@@ -46,7 +47,7 @@ func (s *writeSet) filterBit(k txnproto.Key) (*uint64, uint64) {
 }
 
 func (s *writeSet) reset() {
-	s.writes, s.savepoints, s.undo = s.writes[:0], s.savepoints[:0], s.undo[:0]
+	s.writes, s.savepoints, s.undo = slices.Grow(s.writes[:0], minWrites), s.savepoints[:0], s.undo[:0]
 	s.filter, s.index, s.found = [filterWords]uint64{}, nil, 0
 }
 

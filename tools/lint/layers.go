@@ -99,6 +99,7 @@ var places = []struct {
 	{"internal/memlimit", layerAid},
 	{"internal/memory", layerAid},
 	{"internal/freelist", layerAid},
+	{"internal/hashtable", layerBase},
 	{"internal/indexop", layerBase},
 	{"internal/input", layerAid},
 	{"internal/registry", layerAid},

@@ -36,7 +36,7 @@ type Store struct {
 	sparse     txnproto.Sparse // nil: every key below initial has an initial row
 	versioning txnproto.Versioning
 	initial    txnproto.Key // all initial rows are below it
-	rows       *rowTable
+	rows       rowTable
 	written    int                     // rows written since the start
 	inserted   btree.Set[txnproto.Key] // written keys without an initial row, tombstones included
 
@@ -374,7 +374,7 @@ func (s *Store) findMismatch(o *Store) (txnproto.Key, bool) {
 
 // chainAt returns the old versions of the row at an index, oldest first.
 func (s *Store) chainAt(at int) []oldVersion {
-	if s.rows.older == nil || s.rows.older[at] == 0 {
+	if at >= len(s.rows.older) || s.rows.older[at] == 0 {
 		return nil
 	}
 	return s.chains[s.rows.older[at]-1]

@@ -174,8 +174,8 @@ func TestStoreGrows(t *testing.T) {
 	if w := s.sortedRows(); len(w) != n {
 		t.Errorf("%d rows are written, want %d", len(w), n)
 	}
-	if slots := len(s.rows.tags); slots > 4*n {
-		t.Errorf("%d slots for %d rows: memory is to follow the rows written", slots, n)
+	if cells := len(s.rows.direct) + s.rows.hashed.Len(); cells > n {
+		t.Errorf("%d cells for %d rows: memory is to follow the rows written", cells, n)
 	}
 	// A million of millions of declared rows take nothing until they are written.
 	if r := s.Get(1 << 39); !r.Exists || r.Version != 0 {
