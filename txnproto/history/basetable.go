@@ -65,7 +65,7 @@ func (t *baseTable) growDense() {
 		return
 	}
 	old := *t
-	t.dense, t.sparse = memory.Make[uint64](size), wordMap{}
+	t.dense, t.sparse = make([]uint64, size), wordMap{}
 	t.sparse.reserve(keys - inside) // growing while keys arrive in hash order would be quadratic
 	copy(t.dense, old.dense)
 	for _, s := range old.sparse.slots {

@@ -26,20 +26,20 @@ func checkChunks(chunks []chunk, f *found, opt Options, sc scope) stats {
 func (c *chunkSource) resolveReads(f *found) {
 	all := c.buffer
 	c.scans = make([]scanRef, 0, c.stats.scans)
-	node, placed := uint32(0), uint32(0)
+	node := uint32(0)
 	c.eachRecord(
 		func(cur *cursor, chunk int, h *commitHead) {
 			var key Key
-			for range h.reads {
+			for _, at := range c.readPlaces[:h.reads] {
 				r := cur.read(key)
 				key = r.Key
-				if at, ok := c.keys.place(key); ok {
+				if at != none {
 					c.readsBy.put(all, access{version: uint64(r.Version), at: at, node: node})
-					placed++
 				} else {
 					c.resolveUnwritten(node, r, f)
 				}
 			}
+			c.readPlaces = c.readPlaces[h.reads:]
 			for range h.scans {
 				c.resolveScan(cur, scanRef{node: node, chunk: uint32(chunk), off: uint32(cur.off)}, f)
 			}
@@ -47,8 +47,9 @@ func (c *chunkSource) resolveReads(f *found) {
 		},
 		func(TxnID) {},
 		func(cur *cursor, _ TxnID, n int) { skipWrites(cur, n) })
+	c.readPlaces = nil
 	kept := 0
-	for i := range all[:placed] {
+	for i := range all[:c.readsBy.total] {
 		r := all[i]
 		id, ok := c.keys.number(r.at)
 		if !ok {
@@ -159,9 +160,7 @@ func (c *chunkSource) decodeSlots(cur *cursor, h *commitHead, node uint32) (slot
 			}
 		}
 	}
-	for range h.scans {
-		cur.skipScan()
-	}
+	skipScans(cur, h)
 	return slots
 }
 

@@ -143,10 +143,11 @@ func (c *cursor) uvarint() uint64 {
 
 // skip passes over n varints, each of which ends with a byte below 0x80.
 func (c *cursor) skip(n int) {
-	for n > 0 {
-		n -= int(^c.b[c.off] >> 7)
-		c.off++
+	off := c.off
+	for ; n > 0; off++ {
+		n -= int(^c.b[off] >> 7)
 	}
+	c.off = off
 }
 
 func (c *cursor) signed() int64 { return unzigzag(c.uvarint()) }
@@ -191,6 +192,16 @@ func (c *cursor) commitHead(tag byte, h *commitHead) {
 func (c *cursor) read(prev Key) Read {
 	k := Key(uint64(prev) + uint64(c.signed()))
 	return Read{Key: k, Version: Version(c.uvarint())}
+}
+
+// eachKey visits the keys of n reads or writes, and skips the numbers that follow each key.
+func (c *cursor) eachKey(n, numbers int, visit func(Key)) {
+	var key Key
+	for range n {
+		key += Key(c.signed())
+		c.skip(numbers)
+		visit(key)
+	}
 }
 
 // scanHead decodes a scan up to its list and returns the list's length.

@@ -80,10 +80,11 @@ type columns struct {
 	ver    []uint64 // by entry: version·2 + tombstone, ascending within a key
 	writer []uint32 // by entry: node, perhaps superseded, or initialTxn
 
-	writesBy, readsBy partition
-	buffer            []access // of the writes, then of the reads
-	reads             []access // resolved: at is the slot
-	scans             []scanRef
+	writePlaces, readPlaces []uint32 // of the keys, in recorded order; only while loading
+	writesBy, readsBy       partition
+	buffer                  []access // of the writes, then of the reads
+	reads                   []access // resolved: at is the slot
+	scans                   []scanRef
 }
 
 // scanRef is where a scan is encoded.
@@ -119,6 +120,10 @@ func (c *columns) eachRecord(commit func(cur *cursor, chunk int, h *commitHead),
 
 func skipReads(cur *cursor, h *commitHead) {
 	cur.skip(2 * h.reads)
+	skipScans(cur, h)
+}
+
+func skipScans(cur *cursor, h *commitHead) {
 	for range h.scans {
 		cur.skipScan()
 	}
@@ -173,28 +178,23 @@ func (c *columns) eachWrittenKey(visit func(Key)) {
 	c.eachRecord(
 		func(cur *cursor, _ int, h *commitHead) { skipReads(cur, h) },
 		func(TxnID) {},
-		func(cur *cursor, _ TxnID, n int) {
-			var key Key
-			for range n {
-				key = cur.write(key).Key
-				visit(key)
-			}
-		})
+		func(cur *cursor, _ TxnID, n int) { cur.eachKey(n, 2, visit) })
 }
 
-// loadTxns numbers the transactions, committed ones first, and sizes the partitions.
+// loadTxns numbers the transactions, committed ones first, and looks up the keys.
 func (c *columns) loadTxns(f *found) {
 	st := &c.stats
 	c.txns.size(uint64(st.minTxn), uint64(st.maxTxn), st.commits+st.others)
 	c.ids = make([]TxnID, 0, st.commits)
 	c.missing = make([]int32, 0, st.commits)
-	c.writesBy, c.readsBy = newPartition(c.keys.span), newPartition(c.keys.span)
+	writes, reads := c.keys.newPlaceList(st.writes), c.keys.newPlaceList(st.reads)
 	var requests bitset
 	requests.size(st.commits)
 	var others []TxnID // aborted
 	c.eachRecord(
 		func(cur *cursor, _ int, h *commitHead) {
-			c.countReads(cur, h)
+			cur.eachKey(h.reads, 1, reads.add)
+			skipScans(cur, h)
 			if !c.txns.put(uint64(h.Txn), uint32(len(c.ids))) {
 				f.committedTwice(h.Txn)
 			}
@@ -207,14 +207,8 @@ func (c *columns) loadTxns(f *found) {
 			c.missing = append(c.missing, expectedWrites(h.Writes))
 		},
 		func(t TxnID) { others = append(others, t) },
-		func(cur *cursor, _ TxnID, n int) {
-			var key Key
-			for range n {
-				key = cur.write(key).Key
-				at, _ := c.keys.place(key)
-				c.writesBy.count(at)
-			}
-		})
+		func(cur *cursor, _ TxnID, n int) { cur.eachKey(n, 2, writes.add) })
+	c.writePlaces, c.readPlaces = writes.flush(), reads.flush()
 	c.nCommit = uint32(len(c.ids))
 	for _, t := range others {
 		c.abort(t, f)
@@ -227,19 +221,6 @@ func (c *columns) abort(t TxnID, f *found) {
 		f.committedAndAborted(t)
 	} else {
 		c.aborted[n-c.nCommit] = true
-	}
-}
-
-func (c *columns) countReads(cur *cursor, h *commitHead) {
-	var key Key
-	for range h.reads {
-		key = cur.read(key).Key
-		if at, ok := c.keys.place(key); ok {
-			c.readsBy.count(at)
-		}
-	}
-	for range h.scans {
-		cur.skipScan()
 	}
 }
 
@@ -260,8 +241,9 @@ func (c *columns) other(t TxnID) uint32 {
 
 // loadChains places the versions of each key in order.
 func (c *columns) loadChains(f *found) {
-	total := c.writesBy.open()
-	c.buffer = make([]access, max(total, c.readsBy.open()))
+	c.writesBy, c.readsBy = newPartition(c.keys.span, c.writePlaces), newPartition(c.keys.span, c.readPlaces)
+	total := c.writesBy.total
+	c.buffer = make([]access, max(total, c.readsBy.total))
 	all := c.buffer[:total]
 	c.eachRecord(
 		func(cur *cursor, _ int, h *commitHead) { skipReads(cur, h) },
@@ -271,14 +253,13 @@ func (c *columns) loadChains(f *found) {
 			if node < c.nCommit {
 				c.missing[node] -= int32(n)
 			}
-			var key Key
-			for range n {
-				w := cur.write(key)
-				key = w.Key
-				at, _ := c.keys.place(key)
+			for _, at := range c.writePlaces[:n] {
+				w := cur.write(0)
 				c.writesBy.put(all, access{version: w.packed(), at: at, node: node})
 			}
+			c.writePlaces = c.writePlaces[n:]
 		})
+	c.writePlaces = nil
 	n := uint32(c.keys.n)
 	c.start = make([]uint32, n+1)
 	c.ver = make([]uint64, total+n)

@@ -3,6 +3,8 @@ package history
 import (
 	"math/bits"
 	"sort"
+
+	"interleave/internal/memory"
 )
 
 // keyTable numbers the written keys from 0 in key order. Its memory follows the
@@ -106,6 +108,45 @@ func (t *keyTable) place(k Key) (uint32, bool) {
 		}
 	}
 	return 0, false
+}
+
+// placeList collects the places of a sequence of keys. It looks them up in batches, so that their
+// cache misses overlap.
+type placeList struct {
+	keys   *keyTable
+	batch  []Key
+	places []uint32 // none for a key without a place
+}
+
+func (t *keyTable) newPlaceList(n int) placeList {
+	return placeList{keys: t, batch: make([]Key, 0, 128), places: make([]uint32, 0, n)}
+}
+
+func (l *placeList) add(k Key) {
+	if l.batch = append(l.batch, k); len(l.batch) == cap(l.batch) {
+		l.flush()
+	}
+}
+
+// flush returns the places of all keys added so far.
+func (l *placeList) flush() []uint32 {
+	if t := l.keys; t.slots != nil {
+		for _, k := range l.batch {
+			memory.Prefetch(&t.slots[fibonacci(uint64(k), t.shift)])
+		}
+		for _, k := range l.batch {
+			memory.Prefetch(&t.listed[max(t.slots[fibonacci(uint64(k), t.shift)], 1)-1])
+		}
+	}
+	for _, k := range l.batch {
+		at, ok := l.keys.place(k)
+		if !ok {
+			at = none
+		}
+		l.places = append(l.places, at)
+	}
+	l.batch = l.batch[:0]
+	return l.places
 }
 
 // number returns the number of the key at a place below span, if it has one; if not,

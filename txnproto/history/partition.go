@@ -19,27 +19,27 @@ const (
 // is a counting sort over buckets of neighbouring places, stable within each.
 type partition struct {
 	shift uint
-	fill  []uint32 // by bucket: how many it gets, then where the next goes
+	fill  []uint32 // by bucket: where its next access goes
+	total uint32
 }
 
-func newPartition(span int) partition {
+// newPartition returns the partition of accesses to those places, which are below span or none.
+func newPartition(span int, places []uint32) partition {
 	shift := uint(0)
 	for 1<<shift < bucketPlaces || span>>shift >= maxBuckets {
 		shift++
 	}
-	return partition{shift: shift, fill: make([]uint32, span>>shift+1)}
-}
-
-func (p *partition) count(at uint32) { p.fill[at>>p.shift]++ }
-
-// open turns counts into places and returns their sum.
-func (p *partition) open() uint32 {
-	total := uint32(0)
-	for i, n := range p.fill {
-		p.fill[i] = total
-		total += n
+	p := partition{shift: shift, fill: make([]uint32, span>>shift+1)}
+	for _, at := range places {
+		if at != none {
+			p.fill[at>>shift]++
+		}
 	}
-	return total
+	for i, n := range p.fill {
+		p.fill[i] = p.total
+		p.total += n
+	}
+	return p
 }
 
 // put places an access.

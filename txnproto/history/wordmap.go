@@ -68,7 +68,7 @@ func (m *wordMap) reserve(n int) {
 		return
 	}
 	old := m.slots
-	m.slots, m.shift = memory.Make[wordSlot](size), uint(64-bits.TrailingZeros(uint(size)))
+	m.slots, m.shift = make([]wordSlot, size), uint(64-bits.TrailingZeros(uint(size)))
 	for _, s := range old {
 		if s.value != 0 {
 			*m.slot(s.key) = s
