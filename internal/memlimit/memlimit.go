@@ -110,6 +110,8 @@ func AwaitExhaustion() Limit {
 		settling = 5 * time.Second
 		// A process of this size is not the cause of a shortage.
 		small = 150 * MB
+		// Reading the limit takes many system calls, so it is read less often while much is free.
+		perInterval, maxIntervals = 256 * MB, 25
 	)
 	var before Bytes
 	var grew time.Time
@@ -122,8 +124,10 @@ func AwaitExhaustion() Limit {
 		if time.Since(grew) > settling {
 			continue
 		}
-		if l := Shared(); l.Free < l.Available()/32 {
+		l := Shared()
+		if l.Free < l.Available()/32 {
 			return l
 		}
+		time.Sleep(interval * time.Duration(min((l.Free-l.Available()/32)/perInterval, maxIntervals)))
 	}
 }
