@@ -53,10 +53,11 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate()); err != nil {
 		return nil, err
 	}
-	if err := footprint.Of(&s).Check(); err != nil {
+	estimate := footprint.Of(&s)
+	if err := estimate.Check(); err != nil {
 		return nil, err
 	}
-	leave, err := shared.enter(ctx, s.Replication == "raft")
+	leave, err := shared.enter(ctx, s.Replication == "raft", estimate.Bytes)
 	if err != nil {
 		return nil, err
 	}

@@ -25,8 +25,8 @@ type process struct {
 
 	// ballast has the capacity ballastBytes. A Builder does not zero its memory, whereas make does
 	// if the allocation overlaps freed pages, which makes all of it resident.
-	ballast strings.Builder
-	grown   bool // growHeap was called
+	ballast  strings.Builder
+	reserved memlimit.Bytes // the most that reserveHeap has asked for
 }
 
 var shared = newProcess()
@@ -39,7 +39,7 @@ func newProcess() *process {
 
 // enter waits until a run may begin, and returns what to call after it. It fails when
 // ctx ends while it waits.
-func (p *process) enter(ctx context.Context, raft bool) (leave func(), err error) {
+func (p *process) enter(ctx context.Context, raft bool, estimate memlimit.Bytes) (leave func(), err error) {
 	defer context.AfterFunc(ctx, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -60,11 +60,9 @@ func (p *process) enter(ctx context.Context, raft bool) (leave func(), err error
 		}
 		p.changed.Wait()
 	}
+	p.reserveHeap(estimate)
 	if raft {
 		p.onRaft = true
-		if !p.grown {
-			p.growHeap()
-		}
 		return p.leaveRaft, nil
 	}
 	if p.others == 0 {
@@ -72,8 +70,7 @@ func (p *process) enter(ctx context.Context, raft bool) (leave func(), err error
 	}
 	if p.ballast.Cap() == 0 {
 		p.ballast.Grow(ballastBytes)
-		runtime.GC() // from now on the ballast counts, and what is free next stays with the process
-		p.growHeap()
+		runtime.GC() // so that the ballast counts as live
 	}
 	p.others++
 	return p.leaveOthers, nil
@@ -105,24 +102,15 @@ const gcPercent = 40
 // ballast, 25 MB are allocated first.
 const ballastBytes = 64 << 20
 
-// firstHeapBytes is about what a process uses before it collects garbage for the first time.
-const firstHeapBytes = 32 << 20
-
 // largeRun is the footprint.Estimate from which a run's state far exceeds the CPU's caches.
 const largeRun = 8 * memlimit.MB
 
-// reserveHeap puts the heap of a large run on huge pages, or most accesses would also miss the TLB.
-func reserveHeap(estimate memlimit.Bytes) {
-	const heapPerEstimate, most = 8, 1500 * memlimit.MB
-	if estimate >= largeRun {
-		memory.Reserve(int(max(min(heapPerEstimate*estimate, most, memlimit.Tightest().Available()/2), 1)))
+// reserveHeap puts the heap on huge pages. On small ones, a short run would wait for thousands of page
+// faults, and most accesses of a long run to its tables would miss the TLB.
+func (p *process) reserveHeap(estimate memlimit.Bytes) {
+	const heapPerEstimate, least, most = 8, 256 * memlimit.MB, 1500 * memlimit.MB
+	if want := ballastBytes + min(max(heapPerEstimate*estimate, least), most); want > p.reserved {
+		p.reserved = want
+		memory.Reserve(int(max(min(want, memlimit.Tightest().Available()/2), 1)))
 	}
-}
-
-// growHeap makes room for the runs on huge pages, where the system
-// offers them: on small ones, a short run waits for thousands of them to be made.
-func (p *process) growHeap() {
-	p.grown = true
-	_ = memory.Make[byte](firstHeapBytes)
-	runtime.GC()
 }

@@ -47,12 +47,11 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if err := estimate.Check(); err != nil {
 		return nil, err
 	}
-	leave, err := shared.enter(ctx, s.Replication == "raft")
+	leave, err := shared.enter(ctx, s.Replication == "raft", estimate.Bytes)
 	if err != nil {
 		return nil, err
 	}
 	defer leave()
-	reserveHeap(estimate.Bytes)
 	began := time.Now()
 	r := &run{ctx: ctx, spec: s, opt: opt}
 	if err := r.measureUncontended(); err != nil {
@@ -144,7 +143,7 @@ func (r *run) wall(elapsed, check time.Duration) *reports.Wall {
 		EntriesPS:  float64(r.result.Resources.LogEntries) / elapsed.Seconds(),
 		Events:     r.loop.Processed(),
 		CheckNS:    check.Nanoseconds(),
-		HeapBytes:  m.HeapSys - uint64(shared.ballast.Cap()),
+		HeapBytes:  m.HeapSys - m.HeapReleased - uint64(shared.ballast.Cap()),
 	}
 }
 

@@ -2,8 +2,5 @@
 
 package memory
 
-// onHugePages does nothing: here the system decides alone.
-func onHugePages([]byte) {}
-
-// Reserve does nothing.
+// Reserve does nothing: the system alone decides on huge pages.
 func Reserve(int) {}

@@ -5,28 +5,6 @@ import (
 	"unsafe"
 )
 
-// TestMake: the elements are there, zero and writable, on huge pages or not.
-func TestMake(t *testing.T) {
-	for _, n := range []int{0, 1, 1000, 2*hugePageBytes/8 - 1, 2 * hugePageBytes / 8, 5*hugePageBytes/8 + 3} {
-		s := Make[uint64](n)
-		if len(s) != n {
-			t.Fatalf("Make(%d) has %d elements", n, len(s))
-		}
-		for i := range s {
-			if s[i] != 0 {
-				t.Fatalf("Make(%d): element %d is %d", n, i, s[i])
-			}
-			s[i] = uint64(i)
-		}
-		for i := range s {
-			Prefetch(&s[i])
-			if s[i] != uint64(i) {
-				t.Fatalf("Make(%d): element %d reads %d", n, i, s[i])
-			}
-		}
-	}
-}
-
 // TestWholePages: what is asked for begins and ends at pages, lies inside, and
 // leaves out less than a page at either end.
 func TestWholePages(t *testing.T) {
