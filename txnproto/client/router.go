@@ -323,11 +323,11 @@ func (r *router) isCurrent(m *wire.Message) bool { return m.Tx.ID == r.s.tx.ID &
 // watch reports an accepted reply to the watcher.
 func (r *router) watch(m *wire.Message) {
 	if r.s.c.cfg.Watcher != nil {
-		r.s.c.reportAnswer(m) // a function of its own, so that watch is inlined
+		r.reportAnswer(m) // a function of its own, so that watch is inlined
 	}
 }
 
-func (c *Clients) reportAnswer(m *wire.Message) { c.cfg.Watcher.Answered(m, c.loop.Now()) }
+func (r *router) reportAnswer(m *wire.Message) { r.s.c.cfg.Watcher.Answered(m, r.s.now()) }
 
 // Timers and failures.
 
