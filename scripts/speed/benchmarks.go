@@ -8,14 +8,15 @@ import (
 	"strings"
 )
 
-// benchmark is one command line, which every release accepts.
+// benchmark is one command line.
 type benchmark struct {
-	name     string
-	flags    string
-	repeated bool   // it has a speed target, so it runs -pairs times
-	scaling  bool   // it may take too long, so -timeout applies
-	tenTimes string // the benchmark of a tenth of its size, if any
-	long     bool   // it needs -long, and skips the baseline
+	name       string
+	flags      string
+	repeated   bool   // it has a speed target, so it runs -pairs times
+	scaling    bool   // it may take too long, so -timeout applies
+	reference  string // the benchmark that its cost is divided by, if any
+	perMessage bool   // that ratio is of the CPU time per simulated message; it skips the baseline
+	long       bool   // it needs -long, and skips the baseline
 }
 
 const (
@@ -38,22 +39,42 @@ func hotRow(clients, shards int) string {
 	return fmt.Sprintf("--protocol 2pl --replication quorum --distribution uniform --keys 1 --ops 1 --rmw 1 --clients %d --shards %d", clients, shards)
 }
 
+// manyClients has enough keys and CPUs that the clients rarely wait for either.
+func manyClients(n int) string {
+	return fmt.Sprintf("%s--replication quorum --keys 100000000 --cpus 4000 --requests 100000 --clients %d", uniform, n)
+}
+
+// system has no warm-up, so that the result counts the messages of the whole run.
+func system(name string) benchmark {
+	b := benchmark{
+		name: name, repeated: true, perMessage: true,
+		flags: "--replication quorum --distribution uniform --keys 1000000 --warmup 0s --extend none --requests 50000 --protocol " + name,
+	}
+	if name != "2pl" {
+		b.reference = "2pl"
+	}
+	return b
+}
+
 var benchmarks = []benchmark{
 	{name: "quorum", flags: quorum1M + "--requests 200000", repeated: true},
-	{name: "raft", flags: uniform + "--requests 200000", repeated: true},
+	{name: "raft", flags: uniform + "--requests 100000", repeated: true},
 	{name: "tpcc", flags: "--protocol 2pl --replication quorum --workload tpcc --clients 40 --warmup 100ms --requests 50000", repeated: true},
 	{name: "quorum-2M", flags: quorum1M + "--requests 2000000"},
-	{name: "quorum-20M", flags: quorum1M + "--requests 20000000 --max-virtual-time 10h", tenTimes: "quorum-2M", long: true},
+	{name: "quorum-20M", flags: quorum1M + "--requests 20000000 --max-virtual-time 10h", reference: "quorum-2M", long: true},
+	{name: "clients-24", flags: manyClients(24), repeated: true},
+	{name: "clients-24k", flags: manyClients(24_000), repeated: true, reference: "clients-24"},
+	system("2pl"), system("spanner"), system("percolator"), system("cockroach"), system("foundationdb"), system("etcd"),
 	{name: "queue-1k", flags: queue(1000), scaling: true},
-	{name: "queue-10k", flags: queue(10_000), scaling: true, tenTimes: "queue-1k"},
-	{name: "queue-100k", flags: queue(100_000), scaling: true, tenTimes: "queue-10k"},
+	{name: "queue-10k", flags: queue(10_000), scaling: true, reference: "queue-1k"},
+	{name: "queue-100k", flags: queue(100_000), scaling: true, reference: "queue-10k"},
 	{name: "waiters-200", flags: hotRow(200, 3), scaling: true},
-	{name: "waiters-2k", flags: hotRow(2000, 3), scaling: true, tenTimes: "waiters-200"},
-	{name: "waiters-local-200", flags: hotRow(200, 1), scaling: true},
-	{name: "waiters-local-2k", flags: hotRow(2000, 1), scaling: true, tenTimes: "waiters-local-200"},
+	{name: "waiters-2k", flags: hotRow(2000, 3), scaling: true, reference: "waiters-200"},
+	{name: "one-shard-200", flags: hotRow(200, 1), scaling: true},
+	{name: "one-shard-2k", flags: hotRow(2000, 1), scaling: true, reference: "one-shard-200"},
 	{name: "sql-1k", flags: sqlQueue(1), scaling: true},
-	{name: "sql-10k", flags: sqlQueue(10), scaling: true, tenTimes: "sql-1k"},
-	{name: "sql-100k", flags: sqlQueue(100), scaling: true, tenTimes: "sql-10k"},
+	{name: "sql-10k", flags: sqlQueue(10), scaling: true, reference: "sql-1k"},
+	{name: "sql-100k", flags: sqlQueue(100), scaling: true, reference: "sql-10k"},
 }
 
 func selectBenchmarks(only *regexp.Regexp, long bool) ([]benchmark, error) {

@@ -92,6 +92,6 @@ func compare(ctx context.Context, commit string, opt options) error {
 		fmt.Println(r)
 		rows = append(rows, r)
 	}
-	fmt.Print(growth(rows))
+	fmt.Print(relativeCosts(rows))
 	return nil
 }

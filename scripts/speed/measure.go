@@ -5,6 +5,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"os/exec"
 	"runtime"
@@ -17,6 +18,7 @@ import (
 type sample struct {
 	cpu       time.Duration // user and system
 	peakBytes int64         // resident set size
+	messages  uint64        // simulated, in the measurement window
 	timedOut  bool
 	failed    bool // its verdict is not ok, as when it reached the bound on virtual time
 }
@@ -36,7 +38,7 @@ func measure(ctx context.Context, programs [sides]string, b benchmark, opt optio
 	for pair := range pairs {
 		for turn := range sides {
 			side := (pair + turn) % sides // neither side always runs first
-			if side == baseline && b.long {
+			if side == baseline && (b.long || b.perMessage) {
 				continue
 			}
 			s, err := runOnce(ctx, programs[side], b.flags, timeout)
@@ -58,8 +60,8 @@ func runOnce(ctx context.Context, program, flags string, timeout time.Duration) 
 		defer cancel()
 	}
 	c := exec.CommandContext(limited, program, strings.Fields("run --jobs 1 --format json "+flags)...)
-	var stderr bytes.Buffer
-	c.Stderr = &stderr
+	var stdout, stderr bytes.Buffer
+	c.Stdout, c.Stderr = &stdout, &stderr
 	err := c.Run()
 	if ctx.Err() != nil {
 		return sample{}, context.Cause(ctx)
@@ -74,5 +76,25 @@ func runOnce(ctx context.Context, program, flags string, timeout time.Duration) 
 			s.peakBytes *= 1024
 		}
 	}
+	if s.complete() {
+		s.messages, err = countMessages(stdout.Bytes())
+		return s, err
+	}
 	return s, nil
+}
+
+// countMessages returns the number of messages in a result.
+func countMessages(result []byte) (n uint64, err error) {
+	var decoded struct {
+		Runs []struct {
+			Resources struct {
+				Messages uint64 `json:"message_count"`
+			}
+		}
+	}
+	err = json.Unmarshal(result, &decoded)
+	for _, r := range decoded.Runs {
+		n += r.Resources.Messages
+	}
+	return n, err
 }

@@ -18,23 +18,28 @@ func samples(megabytes int64, seconds ...int) []sample {
 func TestTable(t *testing.T) {
 	rows := []row{
 		{benchmark{name: "small"}, [sides][]sample{samples(100, 6, 8, 3), samples(25, 2, 4, 2)}},
-		{benchmark{name: "large", tenTimes: "small"}, [sides][]sample{{{cpu: time.Minute, timedOut: true}}, samples(50, 22)}},
+		{benchmark{name: "large", reference: "small"}, [sides][]sample{{{cpu: time.Minute, timedOut: true}}, samples(50, 22)}},
 		{benchmark{name: "broken"}, [sides][]sample{nil, {{cpu: time.Second, failed: true}}}},
+		{benchmark{name: "2pl", perMessage: true}, [sides][]sample{nil, {{cpu: time.Second, peakBytes: 1e7, messages: 100}}}},
+		{benchmark{name: "chatty", reference: "2pl", perMessage: true}, [sides][]sample{nil, {{cpu: 6 * time.Second, peakBytes: 2e7, messages: 400}}}},
 	}
 	got := header("v1")
 	for _, r := range rows {
 		got += r.String() + "\n"
 	}
-	got += growth(rows)
+	got += relativeCosts(rows)
 	const want = `
-                            v1       working tree            ratio
-benchmark         CPU     peak       CPU     peak    speed    peak  speed range
-small          6.00 s   100 MB    2.00 s    25 MB    2.00×   0.25×  1.50–3.00
-large          > 60 s            22.00 s    50 MB
-broken        not run             failed
+                              v1       working tree            ratio
+benchmark           CPU     peak       CPU     peak    speed    peak  range
+small            6.00 s   100 MB    2.00 s    25 MB    2.00×   0.25×  1.50–3.00
+large            > 60 s            22.00 s    50 MB
+broken          not run             failed
+2pl             not run             1.00 s    10 MB
+chatty          not run             6.00 s    20 MB
 
-ratio to a tenth of the size
-large                              11.0×    2.00×
+cost relative to another benchmark
+large                                11.0×    2.00×  of small
+chatty                                1.5×    2.00×  of 2pl, per message
 `
 	if "\n"+got != want {
 		t.Errorf("got\n%swant%s", got, want)

@@ -14,11 +14,11 @@ type row struct {
 	samples [sides][]sample
 }
 
-const rowFormat = "%-11s%10s%9s%10s%9s%9s%8s  %s"
+const rowFormat = "%-13s%10s%9s%10s%9s%9s%8s  %s"
 
 func header(commit string) string {
-	return fmt.Sprintf("%-11s%19.17s%19s%17s\n"+rowFormat+"\n", "", commit, "working tree", "ratio",
-		"benchmark", "CPU", "peak", "CPU", "peak", "speed", "peak", "speed range")
+	return fmt.Sprintf("%-13s%19.17s%19s%17s\n"+rowFormat+"\n", "", commit, "working tree", "ratio",
+		"benchmark", "CPU", "peak", "CPU", "peak", "speed", "peak", "range")
 }
 
 func median(values []float64) float64 {
@@ -71,27 +71,33 @@ func (r row) String() string {
 	return strings.TrimRight(fmt.Sprintf(rowFormat, append(cells, speed, memory, spread)...), " ")
 }
 
-// growth formats what ten times the size costs on each side.
-func growth(rows []row) string {
+// relativeCosts formats each side's cost of the benchmarks that have a reference, divided by that of the reference.
+func relativeCosts(rows []row) string {
 	var b strings.Builder
-	for _, large := range rows {
-		i := slices.IndexFunc(rows, func(r row) bool { return r.name == large.tenTimes })
+	for _, r := range rows {
+		i := slices.IndexFunc(rows, func(o row) bool { return o.name == r.reference })
 		if i < 0 {
 			continue
 		}
 		if b.Len() == 0 {
-			b.WriteString("\nratio to a tenth of the size\n")
+			b.WriteString("\ncost relative to another benchmark\n")
 		}
-		line := fmt.Sprintf("%-11s", large.name)
+		line := fmt.Sprintf("%-13s", r.name)
 		for side := range sides {
 			cpu, peak := "", ""
-			smallCPU, smallPeak, smallComplete := rows[i].cost(side)
-			if seconds, megabytes, complete := large.cost(side); complete && smallComplete {
-				cpu, peak = fmt.Sprintf("%.1f×", seconds/smallCPU), fmt.Sprintf("%.2f×", megabytes/smallPeak)
+			refCPU, refPeak, refComplete := rows[i].cost(side)
+			if seconds, megabytes, complete := r.cost(side); complete && refComplete {
+				if r.perMessage {
+					seconds *= float64(rows[i].samples[side][0].messages) / float64(r.samples[side][0].messages)
+				}
+				cpu, peak = fmt.Sprintf("%.1f×", seconds/refCPU), fmt.Sprintf("%.2f×", megabytes/refPeak)
 			}
 			line += fmt.Sprintf("%10s%9s", cpu, peak)
 		}
-		b.WriteString(strings.TrimRight(line, " ") + "\n")
+		if line += "  of " + r.reference; r.perMessage {
+			line += ", per message"
+		}
+		b.WriteString(line + "\n")
 	}
 	return b.String()
 }
