@@ -34,26 +34,29 @@ type Quorum struct {
 // quorumGroup is one shard's log and replicas; replica 0 leads.
 type quorumGroup struct {
 	shard    txnproto.ShardID
-	nodes    []txnproto.NodeID
-	machines []nodes.StateMachine // by replica: the leader's alone, unless followers serve reads
-	disks    []followerDisk       // by replica
+	replicas []quorumReplica
 
 	// log is a ring, whose size is a power of two, of the entries after base and up to last. Those
 	// after writeTo are the next batch, and the backlog follows them.
-	log        []quorumEntry
-	base, last uint64
-	backlog    backlog
-	nextBytes  int  // of the next batch
-	writing    bool // the leader's disk is at a batch
-	writeTo    uint64
-	writeBytes int // of that batch
-
-	matched []uint64 // by replica: on its disk up to
-	applied []uint64 // by replica: applied up to; a follower has heard that so much is committed
-	commit  uint64
+	log                []quorumEntry
+	base, commit, last uint64
+	backlog            backlog
+	nextBytes          int  // of the next batch
+	writing            bool // the leader's disk is at a batch
+	writeTo            uint64
+	writeBytes         int // of that batch
 
 	settleTo uint64 // entries to be applied everywhere
 	noops    int    // no-ops still to be proposed by Settle
+}
+
+// quorumReplica is one replica of a shard.
+type quorumReplica struct {
+	node    txnproto.NodeID
+	matched uint64             // on its disk up to
+	applied uint64             // applied up to; a follower has heard that so much is committed
+	machine nodes.StateMachine // nil at a follower, unless followers serve reads
+	followerDisk
 }
 
 // quorumEntry is an entry of the log, with what is known of it.
@@ -79,11 +82,11 @@ const appendHeaderBytes = 96
 // NewQuorum returns the model. It implements Replication.
 func NewQuorum(cfg Config) *Quorum {
 	q := &Quorum{cfg: cfg}
-	q.hLead = cfg.Loop.Handle("quorum.lead", func(s uint64) { q.cfg.Host.Lead(txnproto.ShardID(s), q.groups[s].nodes[0], 1) })
+	q.hLead = cfg.Loop.Handle("quorum.lead", func(s uint64) { q.cfg.Host.Lead(txnproto.ShardID(s), q.groups[s].replicas[0].node, 1) })
 	q.hLeaderSynced = cfg.Loop.Handle("quorum.leader-synced", q.leaderSynced)
 	q.hArrive = cfg.Loop.Handle("quorum.arrive", q.arrive)
 	q.hFollowerSynced = cfg.Loop.Handle("quorum.follower-synced", q.followerSynced)
-	q.hResume = cfg.Loop.Handle("quorum.follower-resume", func(arg uint64) { q.groups[arg>>32].disks[uint32(arg)].resume() })
+	q.hResume = cfg.Loop.Handle("quorum.follower-resume", func(arg uint64) { q.groups[arg>>32].replicas[uint32(arg)].resume() })
 	q.hAck = cfg.Loop.Handle("quorum.ack", q.acked)
 	return q
 }
@@ -94,17 +97,15 @@ func (q *Quorum) Start() error {
 	for s := range q.groups {
 		g := &q.groups[s]
 		g.shard, g.log = txnproto.ShardID(s), make([]quorumEntry, 8)
-		for r := range q.cfg.Replicas {
-			g.nodes = append(g.nodes, q.cfg.replicaNode(s, r))
-			g.disks = append(g.disks, followerDisk{disk: q.cfg.Disk(g.nodes[r]), hResume: q.hResume, arg: uint64(s)<<32 | uint64(r)})
-		}
-		for r, node := range g.nodes {
-			if r == 0 || q.cfg.followerReads {
-				g.machines = append(g.machines, q.cfg.Host.Machine(g.shard, node))
+		g.replicas = make([]quorumReplica, q.cfg.Replicas)
+		for i := range g.replicas {
+			r := &g.replicas[i]
+			r.node = q.cfg.replicaNode(s, i)
+			r.followerDisk = followerDisk{disk: q.cfg.Disk(r.node), hResume: q.hResume, arg: uint64(s)<<32 | uint64(i)}
+			if i == 0 || q.cfg.followerReads {
+				r.machine = q.cfg.Host.Machine(g.shard, r.node)
 			}
 		}
-		g.matched = make([]uint64, q.cfg.Replicas)
-		g.applied = make([]uint64, q.cfg.Replicas)
 		q.cfg.Loop.After(0, q.hLead, uint64(s))
 	}
 	return nil
@@ -161,20 +162,20 @@ func (q *Quorum) write(g *quorumGroup) {
 	}
 	g.writing, g.writeTo, g.writeBytes, g.nextBytes = true, g.last, g.nextBytes, 0
 	q.stats.Batches++
-	g.disks[0].disk.Write(g.writeBytes, q.hLeaderSynced, uint64(g.shard))
+	g.replicas[0].disk.Write(g.writeBytes, q.hLeaderSynced, uint64(g.shard))
 }
 
 // leaderSynced sends the batch that the leader's disk now has to the followers.
 func (q *Quorum) leaderSynced(s uint64) {
 	g := &q.groups[s]
-	from, now := g.matched[0], q.cfg.Loop.Now()
-	share := g.disks[0].disk.LastShare() / time.Duration(g.writeTo-from)
+	from, now := g.replicas[0].matched, q.cfg.Loop.Now()
+	share := g.replicas[0].disk.LastShare() / time.Duration(g.writeTo-from)
 	for i := from + 1; i <= g.writeTo; i++ {
 		e := g.entry(i)
 		e.syncedAt, e.diskShare = now, share
 	}
 	g.writing = false
-	for r := 1; r < len(g.nodes); r++ {
+	for r := 1; r < len(g.replicas); r++ {
 		i := freelist.Index(&q.appends, &q.free)
 		q.appends[i] = quorumAppend{int32(s), int32(r), g.writeTo, g.commit, int32(g.writeTo - from), int32(g.writeBytes)}
 		q.send(g, r, wire.MsgAppend, g.writeBytes+appendHeaderBytes, q.hArrive, uint64(i))
@@ -187,7 +188,7 @@ func (q *Quorum) leaderSynced(s uint64) {
 
 // send sends a batch to follower r, or its answer back.
 func (q *Quorum) send(g *quorumGroup, r int, k wire.MsgKind, bytes int, h event.HandlerID, arg uint64) {
-	from, to := g.nodes[0], g.nodes[r]
+	from, to := g.replicas[0].node, g.replicas[r].node
 	if k == wire.MsgAppendReply {
 		from, to = to, from
 	}
@@ -202,20 +203,23 @@ func (q *Quorum) send(g *quorumGroup, r int, k wire.MsgKind, bytes int, h event.
 // committed, and writes the batch.
 func (q *Quorum) arrive(i uint64) {
 	a := &q.appends[i]
-	g, r, w := &q.groups[a.group], int(a.replica), followerWrite{int(a.entries), int(a.bytes), q.hFollowerSynced, i}
-	for r < len(g.machines) && g.applied[r] < a.commit {
-		g.applied[r]++
-		g.machines[r].Apply(g.applied[r], g.entry(g.applied[r]).Entry)
+	g, w := &q.groups[a.group], followerWrite{int(a.entries), int(a.bytes), q.hFollowerSynced, i}
+	r := &g.replicas[a.replica]
+	for r.machine != nil && r.applied < a.commit {
+		r.applied++
+		r.machine.Apply(r.applied, g.entry(r.applied).Entry)
 	}
-	g.applied[r] = max(g.applied[r], a.commit)
-	q.settle(g)
-	g.disks[r].write(w)
+	r.applied = max(r.applied, a.commit)
+	if q.settled != nil {
+		q.settle(g)
+	}
+	r.write(w)
 }
 
 func (q *Quorum) followerSynced(i uint64) {
 	a := &q.appends[i]
 	g := &q.groups[a.group]
-	g.disks[a.replica].resume()
+	g.replicas[a.replica].resume()
 	q.send(g, int(a.replica), wire.MsgAppendReply, appendHeaderBytes, q.hAck, i)
 }
 
@@ -229,16 +233,16 @@ func (q *Quorum) acked(i uint64) {
 // advance records that replica r has the log on disk up to index, and commits that if a majority has.
 // No lower index needs a check, because each replica syncs the batches in order.
 func (q *Quorum) advance(g *quorumGroup, r int, index uint64) {
-	if g.matched[r] = index; index <= g.commit {
+	if g.replicas[r].matched = max(g.replicas[r].matched, index); index <= g.commit {
 		return
 	}
 	have := 0
-	for _, m := range g.matched {
-		if m >= index {
+	for i := range g.replicas {
+		if g.replicas[i].matched >= index {
 			have++
 		}
 	}
-	if 2*have > len(g.matched) {
+	if 2*have > len(g.replicas) {
 		q.stats.Entries += index - g.commit
 		g.commit = index
 		q.apply(g)
@@ -248,22 +252,28 @@ func (q *Quorum) advance(g *quorumGroup, r int, index uint64) {
 // apply applies what is committed at the leader, and gives back the entries that every state
 // machine has.
 func (q *Quorum) apply(g *quorumGroup) {
-	for g.applied[0] < g.commit {
-		g.applied[0]++
-		i := g.applied[0]
-		e := *g.entry(i) // the host may propose more, and the log move
-		g.machines[0].Apply(i, e.Entry)
+	leader := &g.replicas[0]
+	for leader.applied < g.commit {
+		leader.applied++
+		e := g.entry(leader.applied)
+		leader.machine.Apply(leader.applied, e.Entry)
 		q.cfg.Host.Applied(nodes.Applied{
-			Shard: g.shard, Node: g.nodes[0], Leader: true, Index: i, Entry: e.Entry,
+			Shard: g.shard, Node: leader.node, Leader: true, Index: leader.applied, Entry: e.Entry,
 			SyncedAt: e.syncedAt, DiskShare: e.diskShare,
 		})
 	}
-	for applied := slices.Min(g.applied[:len(g.machines)]); g.base < applied; {
+	applied := leader.applied
+	for i := 1; q.cfg.followerReads && i < len(g.replicas); i++ {
+		applied = min(applied, g.replicas[i].applied)
+	}
+	for g.base < applied {
 		g.base++
 		e := g.entry(g.base)
 		q.release(e.Entry, e.decoded)
 	}
-	q.settle(g)
+	if q.settled != nil {
+		q.settle(g)
+	}
 }
 
 // Settle implements Replication: a follower learns of a commit with the next
@@ -273,23 +283,22 @@ func (q *Quorum) Settle(done func()) {
 	for s := range q.groups {
 		g := &q.groups[s]
 		g.settleTo = g.last + uint64(g.backlog.len)
-		g.noops = 2
-		q.settle(g)
+		if g.noops = 2; q.settled != nil {
+			q.settle(g)
+		}
 	}
 }
 
+// settle continues Settle. REQUIRES: that is in progress.
 func (q *Quorum) settle(g *quorumGroup) {
-	if q.settled == nil {
-		return
-	}
 	if g.noops > 0 && !g.writing && g.backlog.len == 0 && g.commit == g.last {
 		g.noops--
-		q.Propose(g.shard, g.nodes[0], &nodes.Entry{Kind: nodes.EntryNoop})
+		q.Propose(g.shard, g.replicas[0].node, &nodes.Entry{Kind: nodes.EntryNoop})
 	}
 	for s := range q.groups {
 		o := &q.groups[s]
-		for _, a := range o.applied {
-			if o.noops > 0 || a < o.settleTo {
+		for i := range o.replicas {
+			if o.noops > 0 || o.replicas[i].applied < o.settleTo {
 				return
 			}
 		}

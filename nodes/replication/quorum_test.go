@@ -211,8 +211,8 @@ func TestQuorumSettles(t *testing.T) {
 		settled := 0
 		b.q.Settle(func() {
 			settled++
-			for r, known := range b.q.groups[0].applied {
-				if known < n {
+			for r, replica := range b.q.groups[0].replicas {
+				if known := replica.applied; known < n {
 					t.Errorf("replica %d of %d knows of %d of %d entries", r, replicas, known, n)
 				}
 			}

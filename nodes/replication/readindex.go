@@ -83,9 +83,9 @@ func (q *Quorum) ConfirmLeader(s txnproto.ShardID, _ txnproto.NodeID, done func(
 // send sends heartbeat i or its reply.
 func (r *quorumReads) send(i uint64, reply bool) {
 	b := r.heartbeats[i]
-	replicas := r.q.groups[b.shard].nodes
+	replicas := r.q.groups[b.shard].replicas
 	p := netsim.Parcel{
-		From: netsim.Site(replicas[0]), To: netsim.Site(replicas[b.replica]), Kind: netsim.Kind(wire.MsgHeartbeat),
+		From: netsim.Site(replicas[0].node), To: netsim.Site(replicas[b.replica].node), Kind: netsim.Kind(wire.MsgHeartbeat),
 		Bytes: appendHeaderBytes, Key: rng.Hash(uint64(b.shard), b.round), Handler: r.hArrive, Arg: i,
 	}
 	if reply {

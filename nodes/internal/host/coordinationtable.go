@@ -1,6 +1,7 @@
 package host
 
 import (
+	"interleave/internal/freelist"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -11,10 +12,10 @@ import (
 // coordinationTable holds the commits that a host coordinates. It takes the clients' requests and
 // queries to the commit protocol, and repeats its unanswered calls.
 type coordinationTable struct {
-	h         *Host
-	slots     []*coordination
-	freeSlots []int32
-	byTxn     shardlog.TxnTable[coordination]
+	h      *Host
+	slots  []*coordination
+	unused []*coordination
+	byTxn  shardlog.TxnTable[coordination]
 	// unreported takes the latency of commits for which no client waits.
 	unreported wire.Parts
 }
@@ -23,13 +24,11 @@ func (t *coordinationTable) open(tx *txnproto.Info, seed uint64) *coordination {
 	if t.byTxn.Get(tx.ID) != nil {
 		panic(t.h.c.commit.misuse(tx, "it already has a coordination at %v", t.h.shard))
 	}
-	if len(t.freeSlots) == 0 {
-		t.freeSlots = append(t.freeSlots, int32(len(t.slots)))
-		t.slots = append(t.slots, &coordination{h: t.h, slot: int32(len(t.slots))})
+	co := freelist.Record(&t.unused)
+	if co.h == nil {
+		co.h, co.slot = t.h, int32(len(t.slots))
+		t.slots = append(t.slots, co)
 	}
-	last := len(t.freeSlots) - 1
-	co := t.slots[t.freeSlots[last]]
-	t.freeSlots = t.freeSlots[:last]
 	co.coordinationState = coordinationState{}
 	co.tx = *tx
 	co.seed, co.latency = seed, commitLatency{&t.unreported, t.h.Now()}
@@ -40,7 +39,7 @@ func (t *coordinationTable) open(tx *txnproto.Info, seed uint64) *coordination {
 func (t *coordinationTable) free(co *coordination) {
 	t.byTxn.Remove(co.tx.ID)
 	co.tx.ID, co.participants = 0, co.participants[:0]
-	t.freeSlots = append(t.freeSlots, co.slot)
+	t.unused = append(t.unused, co)
 }
 
 func (t *coordinationTable) idle() bool { return t.byTxn.Len() == 0 }

@@ -23,23 +23,23 @@ type lastCommit struct {
 // Invariant: it depends on the entries applied and on nothing else.
 type Machine struct {
 	Store    *storage.Store
+	index    uint64            // applied up to
+	deferred *deferredSnapshot // the newest, or nil
+
 	Prepared TxnTable[Record] // of EntryPrepare
 	Decided  TxnTable[Record] // of EntryCommit and EntryCommitAll with participants
 	Kept     TxnTable[Record] // of EntryKeep
 	// Ahead holds the commits that the leader has applied before their entries are durable; see RunAhead.
-	Ahead TxnTable[Record]
-	last  []lastCommit // by client
+	Ahead       TxnTable[Record]
+	ran         uint64 // number of those so far
+	freeRecords []*Record
+
+	last []lastCommit // by client
 	// carried is, by client, the newest commit whose writes an EntryInstall has brought. A
 	// client's commits come to a shard in order: see executor.deferBehindOlder.
 	carried []txnproto.TxnID
 	journal journal
-	index   uint64             // applied up to
 	closed  txnproto.Timestamp // the highest of an EntryClose
-
-	deferred *deferredSnapshot // the newest, or nil
-
-	freeRecords []*Record
-	ran         uint64 // commits carried out ahead of the log so far
 }
 
 // NewMachine returns the state machine of an empty log over s.
