@@ -195,8 +195,8 @@ func (w *wheel) check(now Time) (n int, err error) {
 		if word>>(slot%64)&1 != oneIf(ref != 0) || w.usedWords>>(slot/64)&1 != oneIf(word != 0) {
 			return 0, fmt.Errorf("the bitmap is wrong about slot %d", slot)
 		}
-		for last := now; ref != 0; ref = w.nodes[ref].next {
-			at := w.nodes[ref].at
+		for last := now; ref != 0; ref = w.next[ref] {
+			at := w.items[ref].at
 			if at < last || at-now >= wheelSpan || slotOf(at) != uint(slot) {
 				return 0, fmt.Errorf("event at %v in slot %d after %v, at %v", at, slot, last, now)
 			}

@@ -9,37 +9,36 @@ import (
 
 // Loop holds the pending events and the clock. The zero Loop is not ready; use New.
 type Loop struct {
-	now Time
+	// The fields that every event uses come first, to share cache lines.
+	now      Time
+	live     int // pending events, cancelled ones not counted
+	ran      uint64
+	handlers []func(uint64)
+
+	// The event that runs, or ran last.
+	arg     uint64
+	handler HandlerID
+
+	stopped bool
 
 	// Pending events are in near if they are few and due soon, and otherwise in far.
 	//
 	// Invariant: of two events of one instant, one in each, that in far was scheduled first.
-	far     ladder
-	farFrom Time // no event in far is earlier
 	crowded bool // near has overflowed, and stays empty until few events are pending
+	farFrom Time // no event in far is earlier
+	near    wheel
+	far     ladder
 	// never holds the events scheduled at Never, which do not run.
 	never []item
-
-	handlers []func(uint64)
-	names    []string
 
 	// gens has a generation per timer slot: odd while its event is pending,
 	// even when it was cancelled or has run. Slot 0 is no timer.
 	gens []uint32
 	free []uint32
-
-	live int // pending events, cancelled ones not counted
 	dead int // cancelled events still in near, far or never
-	ran  uint64
 
-	stopped bool
-	// The event that runs, or ran last.
-	handler HandlerID
-	arg     uint64
-
+	names     []string                                    // of handlers
 	intercept func(HandlerID, uint64) (HandlerID, uint64) // see Intercept
-
-	near wheel
 }
 
 // New returns an empty loop at time 0.
@@ -82,11 +81,7 @@ func (l *Loop) At(at Time, h HandlerID, arg uint64) {
 // After schedules h(arg) d from now. REQUIRES: d >= 0. A time that cannot be
 // represented is Never.
 func (l *Loop) After(d time.Duration, h HandlerID, arg uint64) {
-	at := l.now + Time(d)
-	if at < l.now && d >= 0 {
-		at = Never
-	}
-	l.push(item{at: at, arg: arg, h: h})
+	l.push(item{at: l.now + min(Time(d), Never-l.now), arg: arg, h: h})
 }
 
 // Schedule is At with a handle to cancel it.

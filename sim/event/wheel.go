@@ -19,16 +19,12 @@ type wheel struct {
 	usedWords uint64                  // bit i: usedSlots[i] is not 0
 	usedSlots [wheelSlots / 64]uint64 // bit i: heads[i] is not 0
 	heads     [wheelSlots]wheelRef
-	nodes     [wheelEvents + 1]wheelNode // nodes[0] ends every list, at Never
+	next      [wheelEvents + 1]wheelRef // in the list of a slot, or in the free list
+	items     [wheelEvents + 1]item     // items[0] ends every list, at Never
 }
 
-// wheelRef is an index into wheel.nodes.
+// wheelRef is an index into wheel.items and wheel.next.
 type wheelRef uint8
-
-type wheelNode struct {
-	item
-	next wheelRef
-}
 
 const (
 	wheelEvents = 255 // capacity
@@ -40,9 +36,9 @@ const (
 )
 
 func (w *wheel) init() {
-	w.nodes[0].at = Never
+	w.items[0].at = Never
 	for i := wheelEvents; i > 0; i-- {
-		w.nodes[i].next, w.free = w.free, wheelRef(i)
+		w.next[i], w.free = w.free, wheelRef(i)
 	}
 }
 
@@ -54,12 +50,11 @@ func (w *wheel) full() bool { return w.free == 0 }
 func (w *wheel) add(it item) {
 	ref, slot := w.free, slotOf(it.at)
 	link := &w.heads[slot]
-	for w.nodes[*link].at <= it.at {
-		link = &w.nodes[*link].next
+	for w.items[*link].at <= it.at {
+		link = &w.next[*link]
 	}
-	n := &w.nodes[ref]
-	w.free = n.next
-	n.item, n.next, *link = it, *link, ref
+	w.free = w.next[ref]
+	w.items[ref], w.next[ref], *link = it, *link, ref
 	w.usedSlots[slot/64] |= 1 << (slot % 64)
 	w.usedWords |= 1 << (slot / 64)
 	if it.at < w.head().at {
@@ -68,19 +63,22 @@ func (w *wheel) add(it item) {
 }
 
 // head returns the earliest event. That of an empty wheel is at Never.
-func (w *wheel) head() *item { return &w.nodes[w.first].item }
+func (w *wheel) head() *item { return &w.items[w.first] }
 
 // pop removes the head, which stays readable until the next add. REQUIRES: w is not empty.
 func (w *wheel) pop() {
-	n := &w.nodes[w.first]
-	slot, next := slotOf(n.at), n.next
-	w.heads[slot], n.next, w.free = next, w.free, w.first
+	ref := w.first
+	slot, next := slotOf(w.items[ref].at), w.next[ref]
+	w.heads[slot], w.next[ref], w.free = next, w.free, ref
 	word := slot / 64
-	w.usedSlots[word] &^= oneIf(next == 0) << (slot % 64)
-	w.usedWords &^= oneIf(w.usedSlots[word] == 0) << word
-
-	word = (word + uint(bits.TrailingZeros64(bits.RotateLeft64(w.usedWords, -int(word))))) % 64
-	w.first = w.heads[word*64+uint(bits.TrailingZeros64(w.usedSlots[word]))%64]
+	used := w.usedSlots[word] ^ oneIf(next == 0)<<(slot%64)
+	w.usedSlots[word] = used
+	if used == 0 {
+		w.usedWords &^= 1 << word
+		word = (word + uint(bits.TrailingZeros64(bits.RotateLeft64(w.usedWords, -int(word))))) % 64
+		used = w.usedSlots[word]
+	}
+	w.first = w.heads[word*64+uint(bits.TrailingZeros64(used))%64]
 }
 
 // oneIf compiles to no branch.
