@@ -4,8 +4,8 @@ import "interleave/sim/rng"
 
 // RemoveJitter gives every message from now on the mean latency of its link.
 func (n *Net) RemoveJitter() {
-	for i := range n.links {
-		l := &n.links[i]
-		l.latency = rng.Constant(min(l.latency.Mean(), rng.LongestParam))
+	for i := range n.routes {
+		r := &n.routes[i]
+		r.latency = rng.Constant(min(r.latency.Mean(), rng.LongestParam))
 	}
 }

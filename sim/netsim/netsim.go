@@ -161,30 +161,41 @@ const (
 // Net is the network of one run.
 type Net struct {
 	loop   *event.Loop
-	cfg    Config
-	loss   uint64 // a transmission whose 53 random bits are below is lost
 	links  []link // from*sites + to
 	sites  []siteState
-	arrive event.HandlerID
+	loss   uint64     // a transmission whose 53 random bits are below is lost
+	latest event.Time // arrival of the message under way that takes longest
+	cfg    Config
+	routes []route // from*zones + to, and last the loopback
 
+	arrive  event.HandlerID
 	flights []flight
 	free    []uint32
 
-	latest event.Time // arrival of the message under way that takes longest
-
 	from  event.Time // of the window
-	kinds [numKinds]KindStats
+	kinds [numKinds]kindCounts
 }
 
 // link is one directed link.
 type link struct {
-	key      uint64
-	latency  rng.Dist
-	timeout  time.Duration // before the first retransmission
+	key uint64
+	*route
 	idleAt   event.Time    // from when on the transmitter is idle
 	busy     time.Duration // transmitting what was sent in the window
 	bytes    int64         // sent in the window
 	lastFIFO event.Time    // arrival of the latest FIFO message
+}
+
+// route is what the links from one zone to another have in common.
+type route struct {
+	latency rng.Dist
+	timeout time.Duration // before the first retransmission
+}
+
+// kindCounts is KindStats without the name.
+type kindCounts struct {
+	messages, dropped, retransmissions uint64
+	bytes                              int64
 }
 
 // siteState says whether a site is cut off, and how often it has been: what was
@@ -217,22 +228,21 @@ func New(loop *event.Loop, seed rng.Seed, cfg Config) (*Net, error) {
 		sites: make([]siteState, len(cfg.Sites)),
 		from:  loop.Now(),
 	}
+	for from, row := range cfg.Latency {
+		for to, latency := range row {
+			n.routes = append(n.routes, route{latency, cfg.RetransmitTimeout + latency.Mean() + cfg.Latency[to][from].Mean()})
+		}
+	}
+	n.routes = append(n.routes, route{latency: cfg.Loopback})
 	key := seed.Key("netsim")
 	for from, zf := range cfg.Sites {
 		for to, zt := range cfg.Sites {
-			l := &n.links[from*len(cfg.Sites)+to]
-			l.key = rng.Hash(key, uint64(from)<<32|uint64(to))
-			l.lastFIFO = -1
+			r := int(zf)*len(cfg.Zones) + int(zt)
 			if from == to {
-				l.latency = cfg.Loopback
-				continue
+				r = len(n.routes) - 1
 			}
-			l.latency = cfg.Latency[zf][zt]
-			l.timeout = cfg.RetransmitTimeout + l.latency.Mean() + cfg.Latency[zt][zf].Mean()
+			n.links[from*len(cfg.Sites)+to] = link{key: rng.Hash(key, uint64(from)<<32|uint64(to)), route: &n.routes[r], lastFIFO: -1}
 		}
-	}
-	for i, name := range cfg.Kinds {
-		n.kinds[i].Name = name
 	}
 	n.arrive = loop.Handle("netsim.arrive", n.arrived)
 	return n, nil
@@ -261,15 +271,15 @@ func (n *Net) Send(m *Parcel) event.Time { return n.send(m, false) }
 // will arrive, only when an end is cut off.
 func (n *Net) SendReliably(m *Parcel) event.Time { return n.send(m, true) }
 
-func (n *Net) send(m *Parcel, reconnect bool) event.Time {
+func (n *Net) send(m *Parcel, reliably bool) event.Time {
 	if m.Bytes < 0 {
 		panic(n.invalidParcel(m))
 	}
 	k := &n.kinds[m.Kind]
-	k.Messages++
-	k.Bytes += int64(m.Bytes)
+	k.messages++
+	k.bytes += int64(m.Bytes)
 	if !n.cfg.NeverCut && (n.sites[m.From].cut || n.sites[m.To].cut) {
-		k.Dropped++
+		k.dropped++
 		return event.Never
 	}
 	l := &n.links[int(m.From)*len(n.sites)+int(m.To)]
@@ -287,11 +297,11 @@ func (n *Net) send(m *Parcel, reconnect bool) event.Time {
 		if n.loss > 0 {
 			delay, ok := n.retransmit(l, what, k)
 			if !ok {
-				if k.Dropped++; !reconnect {
-					return event.Never
+				k.dropped++
+				if reliably {
+					return n.resend(m)
 				}
-				m.Key = rng.Hash(m.Key, 1)
-				return n.send(m, true)
+				return event.Never
 			}
 			at = at.Add(delay)
 		}
@@ -311,6 +321,16 @@ func (n *Net) send(m *Parcel, reconnect bool) event.Time {
 	return at
 }
 
+// resend sends m over new connections until one does not lose it. REQUIRES: neither end is cut off.
+func (n *Net) resend(m *Parcel) event.Time {
+	for {
+		m.Key = rng.Hash(m.Key, 1)
+		if at := n.Send(m); at != event.Never {
+			return at
+		}
+	}
+}
+
 func (n *Net) invalidParcel(m *Parcel) string {
 	return fmt.Sprintf("netsim: message of kind %d with %d bytes from %d to %d at %v, want bytes of at least 0",
 		m.Kind, m.Bytes, m.From, m.To, n.loop.Now())
@@ -319,13 +339,13 @@ func (n *Net) invalidParcel(m *Parcel) string {
 // retransmit returns how long the lost transmissions of a message delay it. It
 // reports false when all were lost. Transmission i is lost by the hash of the
 // message and i: whoever sends it again under the same key loses it again.
-func (n *Net) retransmit(l *link, what uint64, k *KindStats) (delay time.Duration, ok bool) {
+func (n *Net) retransmit(l *link, what uint64, k *kindCounts) (delay time.Duration, ok bool) {
 	for i := uint64(0); rng.Hash(what, i+1)>>11 < n.loss; i++ {
 		if i == maxRetransmissions {
 			return 0, false
 		}
 		delay += l.timeout << min(i, maxBackoff)
-		k.Retransmissions++
+		k.retransmissions++
 	}
 	return delay, true
 }
@@ -359,7 +379,7 @@ func (n *Net) arrived(i uint64) {
 	n.free = append(n.free, uint32(i))
 	from, to := &n.sites[f.from], &n.sites[f.to]
 	if from.cuts != f.fromCuts || to.cuts != f.toCuts {
-		n.kinds[f.kind].Dropped++
+		n.kinds[f.kind].dropped++
 		return
 	}
 	n.loop.Call(f.h, f.arg)
@@ -425,9 +445,7 @@ func (s Stats) Total() KindStats {
 // ResetStats starts a new window now.
 func (n *Net) ResetStats() {
 	n.from = n.loop.Now()
-	for i := range n.kinds {
-		n.kinds[i] = KindStats{Name: n.kinds[i].Name}
-	}
+	clear(n.kinds[:])
 	for i := range n.links {
 		n.links[i].busy, n.links[i].bytes = 0, 0
 	}
@@ -458,8 +476,10 @@ func (n *Net) ZoneBytes() [][]int64 {
 
 // Stats returns the traffic of the window that ends now.
 func (n *Net) Stats() Stats {
-	return Stats{
-		Window: n.loop.Now().Sub(n.from),
-		Kinds:  append([]KindStats(nil), n.kinds[:len(n.cfg.Kinds)]...),
+	s := Stats{Window: n.loop.Now().Sub(n.from)}
+	for i, name := range n.cfg.Kinds {
+		k := &n.kinds[i]
+		s.Kinds = append(s.Kinds, KindStats{Name: name, Messages: k.messages, Bytes: k.bytes, Dropped: k.dropped, Retransmissions: k.retransmissions})
 	}
+	return s
 }
