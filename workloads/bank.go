@@ -294,7 +294,7 @@ func (p *bankProgram) Start(attempt int, fresh bool) {
 	}
 	p.at, p.asked = 0, -1
 	p.balance = [2]txnproto.Value{}
-	p.pacer.start(p.gen.w.think, &p.gen.streams, p.n)
+	p.pacer.start(&p.gen.w.think, &p.gen.streams, p.n)
 }
 
 // Declare implements txnproto.Declarer.

@@ -41,11 +41,11 @@ func newHotRow(p txnproto.Params, clients int) (txnproto.Workload, error) {
 }
 
 // updateHotRow turns one of a transaction's reads into the update of the hot row. Keys stay distinct.
-func updateHotRow(ops []txnproto.Op, at int, s *rng.Stream) {
+func updateHotRow(ops []ycsbOp, at int, s *rng.Stream) {
 	for i := range ops {
-		if ops[i].Key == hotRowKey {
-			ops[i].Key = ops[at].Key
+		if ops[i].key == hotRowKey {
+			ops[i].key = ops[at].key
 		}
 	}
-	ops[at].Kind, ops[at].Key, ops[at].Value = txnproto.Modify, hotRowKey, txnproto.Value(s.Uint64()>>1)
+	ops[at].kind, ops[at].key, ops[at].value = txnproto.Modify, hotRowKey, txnproto.Value(s.Uint64()>>1)
 }

@@ -166,24 +166,28 @@ func (d *draws) keysOf(st *streams, n uint64, fresh int) *rng.Stream {
 // pacer inserts the pauses between a program's operations. The pause before an
 // operation is the same in every attempt.
 type pacer struct {
-	paused bool // the pause before the coming operation is over
-	think  rng.Dist
+	think  *rng.Dist // nil: no pauses
 	key    uint64
+	paused bool // the pause before the coming operation is over
 }
 
-func (c *pacer) start(think rng.Dist, st *streams, n uint64) {
+func (c *pacer) start(think *rng.Dist, st *streams, n uint64) {
+	if think.IsZero() {
+		think = nil
+	}
 	*c = pacer{think: think, key: rng.Hash(st.think, n)}
 }
 
 // pause fills in a pause due before operation at, counted from 0, if any.
-func (c *pacer) pause(at int, a *txnproto.Action) bool {
-	if at == 0 || c.paused || c.think.IsZero() {
-		c.paused = false
-		return false
+func (c *pacer) pause(at int, a *txnproto.Action) bool { return c.think != nil && c.alternate(at, a) }
+
+// alternate pauses in the first of the two calls before each operation but the first.
+func (c *pacer) alternate(at int, a *txnproto.Action) bool {
+	c.paused = at > 0 && !c.paused
+	if c.paused {
+		a.Think = c.think.At(rng.Hash(c.key, uint64(at)))
 	}
-	c.paused = true
-	a.Think = c.think.At(rng.Hash(c.key, uint64(at)))
-	return true
+	return c.paused
 }
 
 // parseShare reads a share, a number from 0 to 1.

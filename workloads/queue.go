@@ -173,7 +173,7 @@ func (p *queueProgram) Start(attempt int, _ bool) {
 		// trip away from the next one, would lose that to a newcomer every time.
 		p.job = 0
 	}
-	p.pacer.start(p.gen.w.think, &p.gen.streams, p.n)
+	p.pacer.start(&p.gen.w.think, &p.gen.streams, p.n)
 }
 
 // declaredPerWorker is how many jobs an attempt declares for each worker. Before its turn,

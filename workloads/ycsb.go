@@ -271,7 +271,7 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 	if !ok {
 		p = &ycsbProgram{}
 	}
-	p.gen, p.n, p.inserted = g, g.next, g.inserted
+	p.gen, p.n, p.inserted, p.wait = g, g.next, g.inserted, g.w.wait
 	g.inserted += p.draw()
 	p.together = g.w.together && g.w.mix.classes[p.class].think.IsZero()
 	g.next++
@@ -281,7 +281,7 @@ func (g *ycsbGenerator) Next(recycled txnproto.Program) txnproto.Program {
 // ycsbProgram is one request: its operations, drawn beforehand.
 type ycsbProgram struct {
 	// What every step looks at comes first, to share a cache line.
-	steps     []txnproto.Op // what it does in turn: ops, unless writes come last
+	steps     []ycsbOp // what it does in turn: ops, unless writes come last
 	at        int
 	reads     int   // with writes last: so many steps come before them; else -1
 	modifying bool  // operation at, or some of those, have read their rows and are to write them
@@ -290,6 +290,7 @@ type ycsbProgram struct {
 	undoes    bool  // goes back to its middle once
 	rollsBack bool  // in the end, instead of committing
 	stage     uint8 // of going back: how many of its two steps are done
+	wait      txnproto.WaitMode
 	class     txnproto.ClassID
 	pacer     pacer
 
@@ -298,8 +299,32 @@ type ycsbProgram struct {
 	inserted uint64 // rows that the generator's programs before this one insert
 	fresh    int    // the attempt whose keys these are; 0: those of the first
 	from     int    // of those handed out together, the first; the last is before at
-	ops      []txnproto.Op
-	sorted   []txnproto.Op // steps, where they are not ops
+	ops      []ycsbOp
+	sorted   []ycsbOp // steps, where they are not ops
+}
+
+// ycsbOp is the part of a txnproto.Op that a program draws.
+type ycsbOp struct {
+	kind   txnproto.OpKind
+	length uint32 // of a scan
+	key    txnproto.Key
+	value  txnproto.Value
+}
+
+// expand fills in op from o, in place: a returned Op would be copied.
+func (p *ycsbProgram) expand(op *txnproto.Op, o ycsbOp) {
+	*op = txnproto.Op{}
+	op.Kind, op.Wait, op.Key, op.Value = o.kind, p.wait, o.key, o.value
+	if o.kind == txnproto.Scan {
+		op.End = o.key + txnproto.Key(o.length)
+	}
+}
+
+// appendOp appends the expansion of o to ops.
+func (p *ycsbProgram) appendOp(ops []txnproto.Op, o ycsbOp) []txnproto.Op {
+	ops = append(ops, txnproto.Op{})
+	p.expand(&ops[len(ops)-1], o)
+	return ops
 }
 
 // draw makes the program's operations anew and returns how many are inserts.
@@ -324,20 +349,20 @@ func (p *ycsbProgram) drawShape() (inserts uint64) {
 	p.ops = slices.Grow(p.ops[:0], n)[:n]
 	for i := range p.ops {
 		op := &p.ops[i]
-		*op = txnproto.Op{Kind: c.kind(s.Uint64()), Wait: w.wait}
-		switch op.Kind {
+		*op = ycsbOp{kind: c.kind(s.Uint64())}
+		switch op.kind {
 		case txnproto.Read, txnproto.ReadForUpdate, txnproto.Delete:
 		case txnproto.Write, txnproto.Modify:
-			op.Value = txnproto.Value(s.Uint64() >> 1)
+			op.value = txnproto.Value(s.Uint64() >> 1)
 		case txnproto.Insert:
-			op.Value = txnproto.Value(s.Uint64() >> 1)
-			op.Key = w.newKey(p.inserted+inserts, p.gen.client)
+			op.value = txnproto.Value(s.Uint64() >> 1)
+			op.key = w.newKey(p.inserted+inserts, p.gen.client)
 			inserts++
 			if w.upserts {
-				op.Kind = txnproto.Write
+				op.kind = txnproto.Write
 			}
 		case txnproto.Scan:
-			op.End = txnproto.Key(w.scanMin + w.scans.Next(s)) // the length, until the key is drawn
+			op.length = uint32(w.scanMin + w.scans.Next(s))
 		case txnproto.NumOpKinds:
 			panic("workloads: no such operation")
 		default:
@@ -372,22 +397,19 @@ func (p *ycsbProgram) drawKeys() {
 	}
 	s := w.draws.keysOf(&p.gen.streams, p.n, p.fresh)
 	if w.byShard.parts != nil {
-		w.byShard.draw(s, p.gen.client, p.n, len(p.ops), func(i int, in *part, row uint64) { p.ops[i].Key = in.row(row) })
+		w.byShard.draw(s, p.gen.client, p.n, len(p.ops), func(i int, in *part, row uint64) { p.ops[i].key = in.row(row) })
 		return
 	}
 	for i := range p.ops {
 		op := &p.ops[i]
-		if uint64(op.Key) >= firstNew { // an insert, though with upserts its kind is Write
+		if uint64(op.key) >= firstNew { // an insert, though with upserts its kind is Write
 			continue
 		}
 		k, err := w.draws.distinct.Next(w.chooser, s)
 		if err != nil {
 			panic("workloads: more operations than keys: " + err.Error())
 		}
-		if op.Kind == txnproto.Scan {
-			op.End = op.End - op.Key + txnproto.Key(k)
-		}
-		op.Key = txnproto.Key(k)
+		op.key = txnproto.Key(k)
 	}
 	if w.hotOp > 0 {
 		updateHotRow(p.ops, w.hotOp-1, s)
@@ -414,29 +436,35 @@ func (p *ycsbProgram) Start(attempt int, fresh bool) {
 		p.order()
 	}
 	p.at, p.stage, p.modifying, p.thought = 0, 0, false, false
-	p.pacer.start(p.gen.w.mix.classes[p.class].think, &p.gen.streams, p.n)
+	p.pacer.start(&p.gen.w.mix.classes[p.class].think, &p.gen.streams, p.n)
 }
 
 // Declare implements txnproto.Declarer.
-func (p *ycsbProgram) Declare(ops []txnproto.Op) []txnproto.Op { return append(ops, p.ops...) }
+func (p *ycsbProgram) Declare(ops []txnproto.Op) []txnproto.Op {
+	ops = slices.Grow(ops, len(p.ops))
+	for _, op := range p.ops {
+		ops = p.appendOp(ops, op)
+	}
+	return ops
+}
 
 // Ahead implements txnproto.Foreteller.
 func (p *ycsbProgram) Ahead(ops []txnproto.Op) []txnproto.Op {
 	if p.modifying && p.together {
 		for _, op := range p.steps[p.from:p.at] {
-			if op.Kind == txnproto.Modify {
-				ops = append(ops, txnproto.Op{Kind: txnproto.Write, Key: op.Key})
+			if op.kind == txnproto.Modify {
+				ops = append(ops, txnproto.Op{Kind: txnproto.Write, Key: op.key})
 			}
 		}
 	}
 	for i, op := range p.steps[p.at:] {
-		if op.Kind == txnproto.Modify {
+		if op.kind == txnproto.Modify {
 			if i > 0 || !p.modifying || p.together {
-				ops = append(ops, txnproto.Op{Kind: txnproto.ReadForUpdate, Key: op.Key})
+				ops = append(ops, txnproto.Op{Kind: txnproto.ReadForUpdate, Key: op.key})
 			}
-			op.Kind = txnproto.Write
+			op.kind = txnproto.Write
 		}
-		ops = append(ops, op)
+		ops = p.appendOp(ops, op)
 	}
 	if p.undoes && p.stage < 2 {
 		ops = append(ops, txnproto.Op{Kind: txnproto.RollbackTo})
@@ -454,7 +482,7 @@ func (p *ycsbProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 	}
 	if p.modifying {
 		p.modifying = false
-		a.Op = p.steps[p.at]
+		p.expand(&a.Op, p.steps[p.at])
 		p.at++
 		if !last.Row.Skipped {
 			a.Op.Kind = txnproto.Write
@@ -478,7 +506,7 @@ func (p *ycsbProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 	case p.at == p.reads && p.thinkOfWrites(a), p.pacer.pause(p.at, a):
 		return txnproto.StepThink
 	}
-	a.Op = p.steps[p.at]
+	p.expand(&a.Op, p.steps[p.at])
 	if p.together && a.Op.Kind != txnproto.Scan {
 		p.handOut(a)
 		return txnproto.StepOps
@@ -501,13 +529,13 @@ func (p *ycsbProgram) handOut(a *txnproto.Action) {
 	a.Ops = a.Ops[:0]
 	for p.from = p.at; p.at < len(p.steps); p.at++ {
 		op := p.steps[p.at]
-		if op.Kind == txnproto.Scan || p.undoes && p.stage == 0 && p.at == len(p.steps)/2 || p.at == p.reads && p.at > p.from {
+		if op.kind == txnproto.Scan || p.undoes && p.stage == 0 && p.at == len(p.steps)/2 || p.at == p.reads && p.at > p.from {
 			return
 		}
-		if op.Kind == txnproto.Modify {
-			op.Kind, op.Value, p.modifying = txnproto.ReadForUpdate, 0, true
+		if op.kind == txnproto.Modify {
+			op.kind, op.value, p.modifying = txnproto.ReadForUpdate, 0, true
 		}
-		a.Ops = append(a.Ops, op)
+		a.Ops = p.appendOp(a.Ops, op)
 	}
 }
 
@@ -516,9 +544,9 @@ func (p *ycsbProgram) handOut(a *txnproto.Action) {
 func (p *ycsbProgram) writeBack(last *txnproto.Result, a *txnproto.Action) bool {
 	a.Ops = a.Ops[:0]
 	for i, op := range p.steps[p.from:p.at] {
-		if op.Kind == txnproto.Modify && !last.Rows[i].Skipped {
-			op.Kind = txnproto.Write
-			a.Ops = append(a.Ops, op)
+		if op.kind == txnproto.Modify && !last.Rows[i].Skipped {
+			op.kind = txnproto.Write
+			a.Ops = p.appendOp(a.Ops, op)
 		}
 	}
 	return len(a.Ops) > 0

@@ -308,8 +308,8 @@ func TestLatestWithNoRoomToGrow(t *testing.T) {
 	for range 20 {
 		p = g.Next(p)
 		for _, op := range p.(*ycsbProgram).ops {
-			if op.Kind != txnproto.Insert && uint64(op.Key) >= rng.MaxKeys {
-				t.Fatalf("%v of key %d", op.Kind, op.Key)
+			if op.kind != txnproto.Insert && uint64(op.key) >= rng.MaxKeys {
+				t.Fatalf("%v of key %d", op.kind, op.key)
 			}
 		}
 	}

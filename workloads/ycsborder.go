@@ -30,19 +30,19 @@ func (p *ycsbProgram) order() {
 	}
 	p.sorted = p.sorted[:0]
 	for _, op := range p.ops {
-		if op.Kind == txnproto.Modify {
-			op.Kind, op.Value = txnproto.Read, 0
+		if op.kind == txnproto.Modify {
+			op.kind, op.value = txnproto.Read, 0
 		}
-		if !op.Kind.Writes() {
+		if !op.kind.Writes() {
 			p.sorted = append(p.sorted, op)
 		}
 	}
 	p.reads = len(p.sorted)
 	for _, op := range p.ops {
-		if op.Kind == txnproto.Modify {
-			op.Kind = txnproto.Write
+		if op.kind == txnproto.Modify {
+			op.kind = txnproto.Write
 		}
-		if op.Kind.Writes() {
+		if op.kind.Writes() {
 			p.sorted = append(p.sorted, op)
 		}
 	}
