@@ -31,7 +31,7 @@ type lockRequest struct {
 }
 
 func (q *lockQueues) requestShared(r *rerun, s span) {
-	for _, tail := range entriesIn(&q.rows, s) {
+	for _, tail := range q.rows.Range(s.lo, s.hi) {
 		r.queueBehind(tail.writer)
 	}
 	if !s.isRow() {

@@ -1,7 +1,6 @@
 package aria
 
 import (
-	"iter"
 	"math"
 
 	"interleave/txnproto"
@@ -47,7 +46,7 @@ func keepSmallest(m *keymap.Ordered[tid], k txnproto.Key, t tid) {
 
 // earlierWriter looks for a write reservation in s with a TID below t.
 func (r *reservations) earlierWriter(s span, t tid) dependency {
-	for k, holder := range entriesIn(&r.writes, s) {
+	for k, holder := range r.writes.Range(s.lo, s.hi) {
 		if holder.compare(t) < 0 {
 			return dependency{true, k}
 		}
@@ -73,19 +72,6 @@ func (r *reservations) clear() {
 	deleteAll(&r.reads)
 	deleteAll(&r.writes)
 	r.scans = r.scans[:0]
-}
-
-// entriesIn yields the entries of m whose keys are in s, in key order.
-func entriesIn[V any](m *keymap.Ordered[V], s span) iter.Seq2[txnproto.Key, V] {
-	return func(yield func(txnproto.Key, V) bool) {
-		for from := s.lo; from < s.hi; {
-			k, v, ok := m.Ceil(from)
-			if !ok || k >= s.hi || !yield(k, v) {
-				return
-			}
-			from = k + 1
-		}
-	}
 }
 
 // deleteAll empties m, which keeps its memory.

@@ -48,12 +48,19 @@ func TestOrderedAgreesWithModel(t *testing.T) {
 		var model []txnproto.Key
 		vals := map[txnproto.Key]int{}
 		rising := rapid.Bool().Draw(t, "rising")
+		sortAt := rapid.IntRange(0, 1500).Draw(t, "sortAt")
 		for step := range rapid.IntRange(0, 1500).Draw(t, "steps") {
+			if step == sortAt {
+				o.Ceil(0)
+			}
 			k := txnproto.Key(rapid.Uint64Range(0, 2000).Draw(t, "key"))
 			if rising {
 				k = txnproto.Key(step)
 			}
 			i, found := slices.BinarySearch(model, k)
+			if v, ok := o.Get(k); ok != found || ok && v != vals[k] {
+				t.Fatalf("Get(%d) = %d %v", k, v, ok)
+			}
 			if rapid.IntRange(0, 2).Draw(t, "op") > 0 {
 				o.Set(k, step)
 				vals[k] = step
@@ -71,6 +78,16 @@ func TestOrderedAgreesWithModel(t *testing.T) {
 		}
 		if o.Len() != len(model) {
 			t.Fatalf("Len %d, want %d", o.Len(), len(model))
+		}
+		lo := txnproto.Key(rapid.Uint64Range(0, 2000).Draw(t, "lo"))
+		for _, hi := range []txnproto.Key{lo, lo + 1, lo + 2, lo + 700} {
+			var got []txnproto.Key
+			for k := range o.Range(lo, hi) {
+				got = append(got, k)
+			}
+			if want := slices.DeleteFunc(slices.Clone(model), func(k txnproto.Key) bool { return k < lo || k >= hi }); !slices.Equal(got, want) {
+				t.Fatalf("Range(%d, %d) = %v, want %v", lo, hi, got, want)
+			}
 		}
 		for k := txnproto.Key(0); k <= 2001; k++ {
 			i, found := slices.BinarySearch(model, k)

@@ -1,16 +1,22 @@
 package keymap
 
 import (
+	"iter"
 	"slices"
 
 	"interleave/internal/freelist"
 	"interleave/txnproto"
 )
 
-// Ordered is a map in key order. It keeps sorted runs of at most chunkMax keys,
-// so a change moves one run's tail and a look-up is two binary searches. The
-// zero Ordered is empty.
+// Ordered is a map in key order. The zero Ordered is empty.
+//
+// Many workloads have no scans, so it is a hash table until its order is first needed. From then on
+// it keeps sorted runs of at most chunkMax keys: a change moves one run's tail, and a look-up is two
+// binary searches.
 type Ordered[V any] struct {
+	hashed hashed[V]
+	sorted bool
+
 	chunks []*chunk[V] // none empty, in key order
 	free   []*chunk[V]
 	n      int
@@ -24,11 +30,21 @@ type chunk[V any] struct {
 const chunkMax = 256
 
 // Len returns the number of keys.
-func (o *Ordered[V]) Len() int { return o.n }
+func (o *Ordered[V]) Len() int { return o.n + o.hashed.index.Len() }
+
+// sort moves the entries from the hash table to the chunks.
+func (o *Ordered[V]) sort() {
+	h := o.hashed
+	o.hashed, o.sorted = hashed[V]{}, true
+	h.index.Each(func(k txnproto.Key, i int32) { o.Set(k, h.vals[i-1]) })
+}
 
 // seek returns the place of the smallest key >= k: a chunk and an index in it,
 // or len(chunks) when there is none.
 func (o *Ordered[V]) seek(k txnproto.Key) (c, i int) {
+	if !o.sorted {
+		o.sort()
+	}
 	lo, hi := 0, len(o.chunks)
 	for lo < hi {
 		mid := (lo + hi) / 2
@@ -48,6 +64,9 @@ func (o *Ordered[V]) seek(k txnproto.Key) (c, i int) {
 
 // Get returns k's value and whether it has one.
 func (o *Ordered[V]) Get(k txnproto.Key) (v V, ok bool) {
+	if !o.sorted {
+		return o.hashed.get(k)
+	}
 	if c, i := o.seek(k); c < len(o.chunks) && o.chunks[c].keys[i] == k {
 		return o.chunks[c].vals[i], true
 	}
@@ -79,8 +98,35 @@ func (o *Ordered[V]) Floor(k txnproto.Key) (key txnproto.Key, v V, ok bool) {
 	return o.chunks[c].keys[i-1], o.chunks[c].vals[i-1], true
 }
 
+// Range yields the entries with keys in [lo, hi), in key order. The map may change meanwhile.
+func (o *Ordered[V]) Range(lo, hi txnproto.Key) iter.Seq2[txnproto.Key, V] {
+	return func(yield func(txnproto.Key, V) bool) {
+		for from := lo; from < hi; {
+			k, v, ok := o.first(from, hi)
+			if !ok || !yield(k, v) {
+				return
+			}
+			from = k + 1
+		}
+	}
+}
+
+// first returns the first entry in [lo, hi). A range of one key needs no order.
+func (o *Ordered[V]) first(lo, hi txnproto.Key) (txnproto.Key, V, bool) {
+	if hi == lo+1 {
+		v, ok := o.Get(lo)
+		return lo, v, ok
+	}
+	k, v, ok := o.Ceil(lo)
+	return k, v, ok && k < hi
+}
+
 // Set gives k the value v.
 func (o *Ordered[V]) Set(k txnproto.Key, v V) {
+	if !o.sorted {
+		o.hashed.set(k, v)
+		return
+	}
 	c, i := o.seek(k)
 	if c == len(o.chunks) {
 		if c == 0 {
@@ -134,6 +180,9 @@ func (o *Ordered[V]) insertChunk(at int) *chunk[V] {
 
 // Delete removes k and reports whether it was there.
 func (o *Ordered[V]) Delete(k txnproto.Key) bool {
+	if !o.sorted {
+		return o.hashed.delete(k)
+	}
 	c, i := o.seek(k)
 	if c == len(o.chunks) || o.chunks[c].keys[i] != k {
 		return false

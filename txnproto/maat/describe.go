@@ -18,7 +18,7 @@ func (c *controller) Describe(n *txnproto.Names) string {
 			t.describe(&b, n)
 		}
 	}
-	for k, row := range entriesIn(&c.timestamps.rows, span{0, math.MaxUint64}) {
+	for k, row := range c.timestamps.rows.Range(0, math.MaxUint64) {
 		fmt.Fprintf(&b, "%s: WTS=%d RTS=%d\n", n.Key(k), row.write, row.read)
 	}
 	var lo txnproto.Key

@@ -150,7 +150,7 @@ func (l *softLocks) readers(k txnproto.Key, self *txn) iter.Seq[*txn] {
 // writers yields the soft write locks in s, other than those of self.
 func (l *softLocks) writers(s span, self *txn) iter.Seq2[txnproto.Key, *txn] {
 	return func(yield func(txnproto.Key, *txn) bool) {
-		for k, r := range entriesIn(&l.rows, s) {
+		for k, r := range l.rows.Range(s.lo, s.hi) {
 			l.work.Steps += uint64(len(r.writers))
 			for _, w := range r.writers {
 				if w.holder != self && !yield(k, w.holder) {
@@ -175,7 +175,7 @@ func (l *softLocks) expectVersions(t *txn, store txnproto.Store) {
 // installedWriter returns a transaction whose write in s is already in the store, and that row, or
 // nil. The log can apply several commits before the controller learns their timestamps.
 func (l *softLocks) installedWriter(s span, store txnproto.Store) (*txn, txnproto.Key) {
-	for k, r := range entriesIn(&l.rows, s) {
+	for k, r := range l.rows.Range(s.lo, s.hi) {
 		for _, w := range r.writers {
 			if w.version != 0 && w.version <= store.Get(k).Version {
 				return w.holder, k
@@ -183,17 +183,4 @@ func (l *softLocks) installedWriter(s span, store txnproto.Store) (*txn, txnprot
 		}
 	}
 	return nil, 0
-}
-
-// entriesIn yields the entries of m whose keys are in s, in key order.
-func entriesIn[V any](m *keymap.Ordered[V], s span) iter.Seq2[txnproto.Key, V] {
-	return func(yield func(txnproto.Key, V) bool) {
-		for from := s.lo; from < s.hi; {
-			k, v, ok := m.Ceil(from)
-			if !ok || k >= s.hi || !yield(k, v) {
-				return
-			}
-			from = k + 1
-		}
-	}
 }

@@ -18,7 +18,7 @@ type stamps struct{ read, write txnproto.Timestamp }
 // lastWriteIn returns the highest write timestamp in s.
 func (r *rowTimestamps) lastWriteIn(s span) txnproto.Timestamp {
 	last := r.floor
-	for _, row := range entriesIn(&r.rows, s) {
+	for _, row := range r.rows.Range(s.lo, s.hi) {
 		last = max(last, row.write)
 	}
 	return last
