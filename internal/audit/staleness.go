@@ -7,6 +7,7 @@ import (
 
 	"github.com/tidwall/btree"
 
+	"interleave/internal/hashtable"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
@@ -27,9 +28,8 @@ type stalenessChecker struct {
 	*reporter
 	openHorizon func() event.Time // see Ledger.horizon
 
-	// acknowledged has the writes of each key. Both their versions and their times increase: a
-	// write is left out if a later version was acknowledged no later.
-	acknowledged btree.Map[txnproto.Key, []acknowledgedWrite]
+	acknowledged hashtable.Table[txnproto.Key, keyWrites]
+	keys         btree.Set[txnproto.Key]    // of acknowledged, as of the latest scan
 	writers      map[txnproto.TxnID]*writer // installed or acknowledged, but not both
 	uninstalled  []*writer                  // in order of acknowledgement
 	readers      []reader                   // not checked yet, in order of commit
@@ -37,6 +37,13 @@ type stalenessChecker struct {
 	horizon      event.Time // a read that misses a write acknowledged before it is a violation
 	untilHorizon int        // writes until it is computed again
 	observed     Staleness
+}
+
+// keyWrites are the acknowledged writes of a key. Both their versions and their times increase: a
+// write is left out if a later version was acknowledged no later.
+type keyWrites struct {
+	writes []acknowledgedWrite
+	newest txnproto.Version // of the last
 }
 
 type acknowledgedWrite struct {
@@ -91,6 +98,12 @@ func (c *stalenessChecker) committed(tx *txnproto.Info, a *attempt, client *clie
 			began = client.first
 		}
 		c.readers = append(c.readers, reader{a.txn, began, bound, slices.Clone(a.reads)})
+		for _, read := range a.reads {
+			c.acknowledged.PrefetchSlot(read.lo)
+		}
+		for _, read := range a.reads {
+			c.acknowledged.PrefetchEntry(read.lo)
+		}
 	}
 	if len(a.writes) > 0 {
 		w := c.writer(a.txn)
@@ -121,7 +134,12 @@ func firstAfter(writes []acknowledgedWrite, v txnproto.Version) int {
 
 // add records a write that is both installed and acknowledged.
 func (c *stalenessChecker) add(id versionID, txn txnproto.TxnID, at event.Time) {
-	writes, _ := c.acknowledged.Get(id.key)
+	i, ok := c.acknowledged.Find(id.key)
+	if !ok {
+		i = c.acknowledged.Add(id.key)
+	}
+	key := &c.acknowledged.At(i).Value
+	writes := key.writes
 	end := firstAfter(writes, id.number)
 	if end < len(writes) && writes[end].at <= at {
 		return
@@ -140,7 +158,7 @@ func (c *stalenessChecker) add(id versionID, txn txnproto.TxnID, at event.Time) 
 	for len(writes) > 1 && writes[1].at < c.horizon {
 		writes = writes[1:]
 	}
-	c.acknowledged.Set(id.key, writes)
+	*key = keyWrites{writes, writes[len(writes)-1].version}
 }
 
 // checkReaders checks the readers, up to the first that began after the given time.
@@ -150,13 +168,15 @@ func (c *stalenessChecker) checkReaders(began event.Time) {
 		var worst time.Duration
 		for _, read := range r.reads {
 			if read.hi == read.lo+1 {
-				writes, _ := c.acknowledged.Get(read.lo)
-				worst = max(worst, c.check(r, versionID{read.lo, read.version}, writes))
+				worst = max(worst, c.check(r, versionID{read.lo, read.version}))
 				continue
 			}
-			c.acknowledged.Ascend(read.lo, func(k txnproto.Key, writes []acknowledgedWrite) bool {
+			for i := c.keys.Len(); i < c.acknowledged.Len(); i++ {
+				c.keys.Insert(c.acknowledged.At(i).Key)
+			}
+			c.keys.Ascend(read.lo, func(k txnproto.Key) bool {
 				if k < read.hi {
-					worst = max(worst, c.check(r, versionID{k, read.version}, writes))
+					worst = max(worst, c.check(r, versionID{k, read.version}))
 				}
 				return k < read.hi-1
 			})
@@ -171,12 +191,13 @@ func (c *stalenessChecker) checkReaders(began event.Time) {
 }
 
 // check returns the staleness of one read, which is not positive if the read was fresh.
-func (c *stalenessChecker) check(r *reader, read versionID, writes []acknowledgedWrite) time.Duration {
-	i := firstAfter(writes, read.number)
-	if i == len(writes) {
+func (c *stalenessChecker) check(r *reader, read versionID) time.Duration {
+	i, ok := c.acknowledged.Find(read.key)
+	if !ok || c.acknowledged.At(i).Value.newest <= read.number {
 		return 0
 	}
-	missed := writes[i]
+	writes := c.acknowledged.At(i).Value.writes
+	missed := writes[firstAfter(writes, read.number)]
 	staleness := r.began.Sub(missed.at)
 	if staleness > r.bound {
 		c.report(&c.findings.Staleness, "%v read version %d of %s, but %v, which wrote version %d, was acknowledged %v before %v began; the bound is %v",
