@@ -14,16 +14,19 @@ type controller struct {
 	host   txnproto.Host
 	lh     *leaseholder
 	txns   map[txnproto.TxnID]*txn
+	bySlot []*txn // the same, and finished ones for reuse
 	locks  keymap.Ordered[*lock]
 	cache  timestampCache
 	recent recentVersions
+
+	freeLocks []*lock
 }
 
 // txn is a transaction at this shard.
 type txn struct {
 	header
 	branch commit.Branch
-	tx     *txnproto.Txn
+	tx     *txnproto.Txn // nil once it has finished
 	reads  []span
 	locked []txnproto.Key
 
@@ -80,7 +83,7 @@ func newController(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
 }
 
 func (c *controller) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
-	t := c.txns[tx.ID]
+	t := c.bySlot[tx.Slot]
 	if t.op = op; t.anchor == c.host.Shard() && !c.lh.records.open(&tx.Info) {
 		return txnproto.Abort(abandoned)
 	}
@@ -90,7 +93,7 @@ func (c *controller) Access(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 func (c *controller) evaluate(t *txn) txnproto.Answer {
 	op, s := t.op, spanOf(t.op)
 	c.host.Stats().Checks++
-	for k, l := range within(&c.locks, s) {
+	for k, l := range c.locks.Range(s.lo, s.hi) {
 		switch {
 		case l.holder != t && (isLocking(op) || l.current().ts <= t.readTS):
 			return c.block(t, l.holder, k)
@@ -127,7 +130,12 @@ func (c *controller) evaluate(t *txn) txnproto.Answer {
 func (c *controller) acquire(t *txn, k txnproto.Key) *lock {
 	l, held := c.locks.Get(k)
 	if !held {
-		l = &lock{holder: t, version: version{ts: t.writeTS}}
+		if n := len(c.freeLocks); n > 0 {
+			l, c.freeLocks = c.freeLocks[n-1], c.freeLocks[:n-1]
+		} else {
+			l = new(lock)
+		}
+		*l = lock{holder: t, version: version{ts: t.writeTS}}
 		c.locks.Set(k, l)
 		t.locked = append(t.locked, k)
 	}
@@ -161,7 +169,7 @@ func (c *controller) newerWrite(t *txn, s span) (timestamp, txnproto.AbortReason
 	for v := range c.recent.above(s, t.readTS) {
 		consider(v)
 	}
-	for _, l := range within(&c.locks, s) {
+	for _, l := range c.locks.Range(s.lo, s.hi) {
 		if l.holder != t && l.seq > 0 {
 			consider(l.current())
 		}
@@ -214,7 +222,7 @@ func (c *controller) changed(t *txn, s span, ts timestamp) bool {
 			return true
 		}
 	}
-	for _, l := range within(&c.locks, s) {
+	for _, l := range c.locks.Range(s.lo, s.hi) {
 		if l.holder != t && l.seq > 0 && l.current().ts <= ts {
 			return true
 		}
@@ -273,10 +281,14 @@ func (c *controller) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 			c.recent.add(p.Key, version{tx.CommitTS, l.current().local})
 		}
 		c.recent.prune(c.host.OldestTS())
+		c.cache.prune(c.recent.since) // no write goes below that anyway
 	}
 	for _, k := range t.locked {
+		l, _ := c.locks.Get(k)
 		c.locks.Delete(k)
+		c.freeLocks = append(c.freeLocks, l)
 	}
 	c.lh.onFinished(t)
 	c.wake(t)
+	t.tx = nil
 }

@@ -2,6 +2,7 @@ package cockroach
 
 import (
 	"iter"
+	"maps"
 
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
@@ -12,19 +13,12 @@ type span struct{ lo, hi txnproto.Key }
 
 func spanOf(op *txnproto.Op) span { return span{op.Key, max(op.End, op.Key+1)} }
 
-// within yields the entries of m in s.
-func within[V any](m *keymap.Ordered[V], s span) iter.Seq2[txnproto.Key, V] {
-	return func(yield func(txnproto.Key, V) bool) {
-		for k, v, ok := m.Ceil(s.lo); ok && k < s.hi && yield(k, v) && k+1 < s.hi; k, v, ok = m.Ceil(k + 1) {
-		}
-	}
-}
-
 // timestampCache has the latest read of each key. No write may go below it.
 type timestampCache struct {
 	lowWater timestamp // covers the reads under earlier leaseholders
 	points   map[txnproto.Key]timestamp
 	ranges   keymap.RangeMax
+	pruneAt  int // the number of points at which prune does its work
 }
 
 func (c *timestampCache) get(k txnproto.Key) timestamp {
@@ -36,6 +30,14 @@ func (c *timestampCache) add(s span, ts timestamp) {
 		c.points[s.lo] = max(c.points[s.lo], ts)
 	} else {
 		c.ranges.Raise(s.lo, s.hi, ts)
+	}
+}
+
+// prune may drop the reads up to floor, at an amortized constant cost for each.
+func (c *timestampCache) prune(floor timestamp) {
+	if len(c.points) >= c.pruneAt {
+		maps.DeleteFunc(c.points, func(_ txnproto.Key, ts timestamp) bool { return ts <= floor })
+		c.pruneAt = 2*len(c.points) + 512
 	}
 }
 
@@ -72,7 +74,7 @@ func (r *recentVersions) newest(k txnproto.Key) timestamp {
 // above yields the versions in s that are newer than ts. REQUIRES: ts >= r.since.
 func (r *recentVersions) above(s span, ts timestamp) iter.Seq[version] {
 	return func(yield func(version) bool) {
-		for _, versions := range within(&r.byKey, s) {
+		for _, versions := range r.byKey.Range(s.lo, s.hi) {
 			for i := len(versions) - 1; i >= 0 && versions[i].ts > ts; i-- {
 				if !yield(versions[i]) {
 					return

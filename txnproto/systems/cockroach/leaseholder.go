@@ -18,6 +18,7 @@ type leaseholder struct {
 	clock      hlc
 	leaseStart timestamp
 	loopback   []commit.Message // to this shard
+	intents    commit.Record    // reused by propose
 }
 
 // The low bits of a timer's argument are its kind, and the others a transaction.
@@ -32,7 +33,7 @@ func newLeaseholder(env commit.Env) commit.Role {
 	ctl := env.Controller().(*controller)
 	lh := &leaseholder{config: newConfig(env.Setting().Params), env: env, ctl: ctl, leaseStart: ctl.cache.lowWater}
 	lh.clock = hlc{physical: env.LocalClock(), last: lh.leaseStart}
-	lh.records = records{lh: lh, env: env, byTxn: map[txnproto.TxnID]*record{}, newest: map[txnproto.ClientID]txnproto.TxnID{}}
+	lh.records = records{lh: lh, env: env, byTxn: map[txnproto.TxnID]*record{}}
 	ctl.lh = lh
 	return lh
 }
@@ -56,10 +57,15 @@ func (lh *leaseholder) TakeOver([]commit.Pending) {
 func sequenceOf(r *commit.Record) sequence { return sequence(binary.LittleEndian.Uint32(r.Data)) }
 
 func (lh *leaseholder) txnOf(b commit.Branch) *txn {
-	t := lh.ctl.txns[b.Txn().ID]
-	if t == nil {
-		t = &txn{branch: b, tx: b.Txn()}
-		lh.ctl.txns[t.tx.ID] = t
+	tx := b.Txn()
+	slot := txnproto.BySlot(&lh.ctl.bySlot, tx)
+	if *slot == nil {
+		*slot = new(txn)
+	}
+	t := *slot
+	if t.tx == nil {
+		*t = txn{branch: b, tx: tx, reads: t.reads[:0], locked: t.locked[:0], dirty: t.dirty[:0]}
+		lh.ctl.txns[tx.ID] = t
 	}
 	return t
 }
@@ -94,12 +100,11 @@ func (lh *leaseholder) propose(t *txn) {
 	if t.seq++; t.seq == 1 {
 		t.wroteAt = lh.env.Now()
 	}
-	r := commit.Record{
-		Effect: commit.Stage, Extends: !t.undone, Tx: t.tx.Info, Coordinator: commit.Client,
-		Shards: []txnproto.ShardID{t.anchor}, Data: binary.LittleEndian.AppendUint32(nil, uint32(t.seq)),
-	}
-	if t.undone {
-		r.Puts = t.tx.Puts
+	r := &lh.intents
+	r.Effect, r.Extends, r.Tx, r.Coordinator = commit.Stage, !t.undone, t.tx.Info, commit.Client
+	r.Shards, r.Data = append(r.Shards[:0], t.anchor), binary.LittleEndian.AppendUint32(r.Data[:0], uint32(t.seq))
+	if r.Puts = r.Puts[:0]; t.undone {
+		r.Puts = append(r.Puts, t.tx.Puts...)
 	}
 	for _, k := range t.dirty {
 		if p := t.tx.Put(k); p != nil { // or it has violated a constraint
@@ -108,7 +113,7 @@ func (lh *leaseholder) propose(t *txn) {
 	}
 	t.dirty, t.undone = t.dirty[:0], false
 	t.branch.Retain()
-	lh.env.Append(&r)
+	lh.env.Append(r)
 }
 
 func (lh *leaseholder) Logged(r *commit.Record) {
@@ -283,9 +288,9 @@ func (lh *leaseholder) remind(t *txn) {
 func (lh *leaseholder) Timer(arg uint64) {
 	switch id := txnproto.TxnID(arg >> timerBits); arg & (1<<timerBits - 1) {
 	case loopbackTimer:
-		m := lh.loopback[0]
+		m := &lh.loopback[0]
 		lh.loopback = lh.loopback[1:]
-		lh.Receive(&m)
+		lh.Receive(m)
 	case waiterTimer:
 		lh.remind(lh.ctl.txns[id])
 	case recordTimer:

@@ -16,7 +16,7 @@ type records struct {
 	env   commit.Env
 	byTxn map[txnproto.TxnID]*record
 	// newest is a bound for each client: its attempts below it have ended.
-	newest map[txnproto.ClientID]txnproto.TxnID
+	newest []txnproto.TxnID
 }
 
 type record struct {
@@ -45,6 +45,9 @@ const (
 
 // supersede notes that a client's attempts below id have ended.
 func (rs *records) supersede(c txnproto.ClientID, id txnproto.TxnID) {
+	for int(c) >= len(rs.newest) {
+		rs.newest = append(rs.newest, 0)
+	}
 	rs.newest[c] = max(rs.newest[c], id)
 }
 

@@ -58,10 +58,11 @@ func (c *client) Response(_ commit.Attempt, _ txnproto.ShardID, ops []txnproto.O
 func (c *client) Start(a commit.Attempt) {
 	a.Release() // storage servers take no part in a commit
 	r := &commitRequest{header{epoch: c.gen.epoch}, conflictRanges{readVersion: c.readVersion, reads: slices.Compact(slices.Clone(c.reads))}}
-	var puts []txnproto.Put
-	for _, op := range a.Writes() {
-		r.writes = append(r.writes, op.Key)
-		puts = append(puts, txnproto.Put{Key: op.Key, Value: op.Value, Deleted: op.Kind == txnproto.Delete})
+	writes := a.Writes()
+	r.writes = make([]txnproto.Key, len(writes))
+	puts := make([]txnproto.Put, len(writes))
+	for i, op := range writes {
+		r.writes[i], puts[i] = op.Key, txnproto.Put{Key: op.Key, Value: op.Value, Deleted: op.Kind == txnproto.Delete}
 	}
 	proxy := c.gen.commitProxies[int(a.Tx().Client)%len(c.gen.commitProxies)]
 	c.call(commit.Message{Kind: commitTxn, To: proxy, Puts: puts, Payload: r})

@@ -120,7 +120,7 @@ func (p *commitProxy) onReply(m *commit.Message, h header) {
 func (p *commitProxy) resolve(b *batch) {
 	for i, to := range p.gen.resolvers {
 		foreign := func(k txnproto.Key) bool { return int(k%txnproto.Key(len(p.gen.resolvers))) != i }
-		r := &resolveRequest{header: b.header, committed: p.committed}
+		r := &resolveRequest{header: b.header, committed: p.committed, txns: make([]conflictRanges, 0, len(b.txns))}
 		for _, t := range b.txns {
 			c := t.conflictRanges
 			if len(p.gen.resolvers) > 1 {
@@ -135,7 +135,7 @@ func (p *commitProxy) resolve(b *batch) {
 
 // push tags the mutations of the transactions that all resolvers have accepted, and sends them to the logs.
 func (p *commitProxy) push(b *batch) {
-	logged := &logBatch{header: b.header, proxy: p.Address()}
+	logged := &logBatch{header: b.header, proxy: p.Address(), txns: make([]mutations, 0, len(b.txns)*min(p.Shards(), 4))}
 	for i, t := range b.txns {
 		if t.reply.Outcome = txnproto.Aborted; t.reply.Reason != txnproto.NoReason {
 			continue
@@ -146,7 +146,7 @@ func (p *commitProxy) push(b *batch) {
 			shard := p.ShardOf(put.Key)
 			at := slices.IndexFunc(logged.txns[first:], func(m mutations) bool { return m.shard == shard })
 			if at < 0 {
-				at, logged.txns = len(logged.txns)-first, append(logged.txns, mutations{tx: t.reply.Tx, shard: shard})
+				at, logged.txns = len(logged.txns)-first, append(logged.txns, mutations{tx: t.reply.Tx, shard: shard, puts: make([]txnproto.Put, 0, min(len(t.puts), 4))})
 			}
 			m := &logged.txns[first+at]
 			m.puts, m.bytes = append(m.puts, put), m.bytes+p.PutBytes()

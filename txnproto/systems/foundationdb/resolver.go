@@ -16,8 +16,17 @@ type resolver struct {
 	early    map[version]earlyResolution // by the version that they wait for
 	replies  []*resolveReply             // that a proxy may ask for again, oldest first
 
-	writes    []write // within the lifetime, oldest first
-	lastWrite map[txnproto.Key]version
+	// The writes within the lifetime, oldest first, are numbered from expired+1. Those whose keys
+	// hash alike are chained, newest first, so a search ends at the read version.
+	writes  []write
+	expired int
+	chains  [1 << chainBits]int // the number of the newest write
+}
+
+const chainBits = 14
+
+func (r *resolver) chain(k txnproto.Key) *int {
+	return &r.chains[uint64(k)*0x9e3779b97f4a7c15>>(64-chainBits)]
 }
 
 type earlyResolution struct {
@@ -28,13 +37,11 @@ type earlyResolution struct {
 type write struct {
 	key     txnproto.Key
 	version version
+	older   int // the next number in its chain
 }
 
 func newResolver(w *worker) *resolver {
-	return &resolver{
-		worker: w, lifetime: lifetime(w.Setting().Params), version: w.gen.start,
-		early: map[version]earlyResolution{}, lastWrite: map[txnproto.Key]version{},
-	}
+	return &resolver{worker: w, lifetime: lifetime(w.Setting().Params), version: w.gen.start, early: map[version]earlyResolution{}}
 }
 
 func (r *resolver) onRequest(m *commit.Message) {
@@ -58,10 +65,8 @@ func (r *resolver) onRequest(m *commit.Message) {
 
 func (r *resolver) resolve(b *resolveRequest) *resolveReply {
 	horizon := oldest(b.version, r.lifetime)
-	for ; len(r.writes) > 0 && r.writes[0].version <= horizon; r.writes = r.writes[1:] {
-		if w := r.writes[0]; r.lastWrite[w.key] == w.version {
-			delete(r.lastWrite, w.key)
-		}
+	for len(r.writes) > 0 && r.writes[0].version <= horizon {
+		r.writes, r.expired = r.writes[1:], r.expired+1
 	}
 	reply := &resolveReply{b.header, make([]txnproto.AbortReason, len(b.txns))}
 	for i, t := range b.txns {
@@ -73,7 +78,8 @@ func (r *resolver) resolve(b *resolveRequest) *resolveReply {
 			reply.verdicts[i] = txnproto.Validation
 		default:
 			for _, k := range t.writes {
-				r.writes, r.lastWrite[k] = append(r.writes, write{k, b.versionOf(i)}), b.versionOf(i)
+				r.writes = append(r.writes, write{k, b.versionOf(i), *r.chain(k)})
+				*r.chain(k) = r.expired + len(r.writes)
 			}
 		}
 	}
@@ -83,7 +89,12 @@ func (r *resolver) resolve(b *resolveRequest) *resolveReply {
 
 func (r *resolver) writtenSince(v version, read keyRange) bool {
 	if read.hi == read.lo+1 {
-		return r.lastWrite[read.lo] > v
+		for i := *r.chain(read.lo) - r.expired - 1; i >= 0 && r.writes[i].version > v; i = r.writes[i].older - r.expired - 1 {
+			if r.writes[i].key == read.lo {
+				return true
+			}
+		}
+		return false
 	}
 	for i := len(r.writes) - 1; i >= 0 && r.writes[i].version > v; i-- {
 		if k := r.writes[i].key; read.lo <= k && k < read.hi {

@@ -82,6 +82,7 @@ type puller struct {
 	early        []*chunk
 	applied      []txnproto.Info // not yet popped, oldest first
 	seen, popped version         // as of the last tick
+	record       commit.Record   // reused
 }
 
 func newPuller(env commit.Env) commit.Role {
@@ -128,12 +129,14 @@ func (p *puller) applyInOrder() {
 		}
 		c := p.early[i]
 		p.early = slices.Delete(p.early, i, i+1)
-		for _, m := range c.txns {
+		for j := range c.txns {
+			m := &c.txns[j]
 			if m.tx.CommitTS <= p.server.version {
 				continue
 			}
 			if p.applied = append(p.applied, m.tx); !p.env.Installed(&m.tx) {
-				p.env.Apply(&commit.Record{Effect: commit.Install, Outcome: txnproto.Committed, Tx: m.tx, Puts: m.puts, Unforced: true})
+				p.record = commit.Record{Effect: commit.Install, Outcome: txnproto.Committed, Tx: m.tx, Puts: m.puts, Unforced: true}
+				p.env.Apply(&p.record)
 			}
 		}
 		p.server.advance(max(p.server.version, c.through))

@@ -34,7 +34,7 @@ func (*committer) Request(commit.Attempt, txnproto.ShardID, []txnproto.Op) commi
 func (*committer) Response(commit.Attempt, txnproto.ShardID, []txnproto.Op, commit.Payload) {}
 
 func (c *committer) Start(a commit.Attempt) {
-	c.plan, c.prewritten = &plan{}, c.prewritten[:0]
+	c.plan, c.prewritten = &plan{shards: make([]txnproto.ShardID, 0, len(a.Participants()))}, c.prewritten[:0]
 	for _, p := range a.Participants() {
 		c.plan.shards, c.prewritten = append(c.plan.shards, p.Shard), append(c.prewritten, false)
 	}

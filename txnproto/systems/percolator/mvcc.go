@@ -123,7 +123,7 @@ func (c *mvcc) get(tx *txnproto.Txn, op *txnproto.Op) txnproto.Answer {
 		end = op.End
 	}
 	c.Stats().Checks++
-	for k, l, ok := c.locks.Ceil(op.Key); ok && k < end; k, l, ok = c.locks.Ceil(k + 1) {
+	for k, l := range c.locks.Range(op.Key, end) {
 		if l.blocks(k, tx.TS) {
 			return c.waits.Wait(tx, op, l.tx, k)
 		}

@@ -22,7 +22,12 @@ type store struct {
 	gc                 collector
 	ttl                time.Duration
 	// latches has the transactions whose record is being written, with the commands that wait for it.
-	latches map[txnproto.TxnID][]commit.Message
+	latches    map[txnproto.TxnID][]commit.Message
+	freeQueues [][]commit.Message
+
+	// Arguments for env, which would otherwise escape to the heap.
+	info   txnproto.Info
+	record commit.Record
 }
 
 func newStore(env commit.Env) commit.Role {
@@ -71,24 +76,34 @@ func (s *store) load(m *commit.Message) (c command, ok bool) {
 	if q, ok := m.Payload.(*query); ok {
 		c.tx = q.owner
 	}
-	if queue, latched := s.latches[c.tx.ID]; latched {
-		s.latches[c.tx.ID] = append(queue, *m)
+	if _, latched := s.latches[c.tx.ID]; latched {
+		s.enqueue(c.tx.ID, m)
 		return c, false
 	}
-	if c.branch, c.reason = s.env.Branch(&c.tx); c.branch != nil {
+	s.info = c.tx
+	if c.branch, c.reason = s.env.Branch(&s.info); c.branch != nil {
 		c.lock = s.mvcc.lockOf(c.branch.Txn())
 	}
 	if r, ok := s.env.Record(commit.Commit, c.tx.ID); ok {
 		c.outcome, c.tx.CommitTS = txnproto.Committed, r.Tx.CommitTS
-	} else if s.env.Committed(&c.tx) || c.lock != nil && c.lock.committed { // no other shard needs the timestamp
+	} else if s.env.Committed(&s.info) || c.lock != nil && c.lock.committed { // no other shard needs the timestamp
 		c.outcome = txnproto.Committed
 	} else if _, ok := s.env.Record(commit.Keep, c.tx.ID); ok {
 		c.outcome, c.reason = txnproto.Aborted, lockExpired
 	} else if c.lock != nil && c.lock.held && !c.lock.durable { // its pages are being written
-		s.latches[c.tx.ID] = []commit.Message{*m}
+		s.enqueue(c.tx.ID, m)
 		return c, false
 	}
 	return c, true
+}
+
+// enqueue latches txn, and has m executed when the latch is released.
+func (s *store) enqueue(txn txnproto.TxnID, m *commit.Message) {
+	queue := s.latches[txn]
+	if n := len(s.freeQueues); queue == nil && n > 0 {
+		queue, s.freeQueues = s.freeQueues[n-1], s.freeQueues[:n-1]
+	}
+	s.latches[txn] = append(queue, *m)
 }
 
 func (s *store) execute(c *command) {
@@ -223,14 +238,15 @@ func (s *store) rollBack(c *command) {
 
 // write appends r, and has m executed again when it is durable.
 func (s *store) write(r *commit.Record, m *commit.Message) {
-	s.latches[r.Tx.ID] = append(s.latches[r.Tx.ID], *m)
-	s.env.Append(r)
+	s.enqueue(r.Tx.ID, m)
+	s.record = *r
+	s.env.Append(&s.record)
 }
 
 func (s *store) Logged(r *commit.Record) {
 	tx, effect := r.Tx, r.Effect
 	var l *lock
-	b, _ := s.env.Branch(&tx)
+	b, _ := s.env.Branch(&r.Tx)
 	if b != nil {
 		l = s.mvcc.lockOf(b.Txn())
 	}
@@ -243,6 +259,7 @@ func (s *store) Logged(r *commit.Record) {
 	for i := range queue {
 		s.Receive(&queue[i])
 	}
+	s.freeQueues = append(s.freeQueues, queue[:0])
 	switch {
 	case effect == commit.Stage:
 		return
@@ -298,7 +315,7 @@ func (s *store) send(m commit.Message) {
 		}
 	}
 	if m.From = s.env.Shard(); m.To == m.From {
-		s.Receive(&m)
+		s.Receive(new(m))
 		return
 	}
 	s.env.Send(m)
