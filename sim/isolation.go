@@ -2,7 +2,7 @@ package sim
 
 import (
 	"fmt"
-	"runtime"
+	"runtime/debug"
 	"strings"
 
 	"interleave/internal/footprint"
@@ -128,7 +128,7 @@ func (r *run) checkIsolation() error {
 	r.cluster.Forget()
 	r.repl, r.net, r.faults.logs = nil, nil, nil
 	if footprint.Of(&r.spec).Bytes >= largeRun {
-		runtime.GC()
+		debug.FreeOSMemory() // the freed pages are too scattered for the checker's arrays
 	}
 	if r.spec.Check {
 		res, err := r.checkHistory()
