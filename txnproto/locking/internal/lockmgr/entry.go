@@ -26,11 +26,16 @@ type Request struct {
 
 	Upgrade bool // the request is a waiting upgrade of Held
 	// SkipsQueue exempts a waiting request from FIFO order: it neither blocks other waiters nor is
-	// blocked by them. Only PostgreSQL's model sets it.
+	// blocked by them. Only PostgreSQL's model sets it, with SetSkipsQueue.
 	SkipsQueue bool
-	pinsKey    bool   // the key is being inserted or deleted under this lock; see KeySpace.pin
-	index      int32  // in Txn.requests
-	arrival    uint64 // its sequence number in order of arrival in the wait queue
+	pinsKey    bool  // the key is being inserted or deleted under this lock; see KeySpace.pin
+	index      int32 // in Txn.requests
+
+	// numBlockers is the number of the request's blockers, which WaitsFor.Expand caches. It is valid
+	// only during the graph search whose number is countedIn.
+	numBlockers int32
+	countedIn   uint64
+	arrival     uint64 // its sequence number in order of arrival in the wait queue
 
 	nextHolder, prevHolder *Request
 	nextWaiter, prevWaiter *Request
@@ -38,6 +43,16 @@ type Request struct {
 
 // Waiting reports whether the request is in its wait queue.
 func (r *Request) Waiting() bool { return r.Want != Lock{} }
+
+// SetSkipsQueue sets SkipsQueue. REQUIRES: r is waiting.
+func (r *Request) SetSkipsQueue(skips bool) {
+	if r.SkipsQueue {
+		r.Entry.queue.skipping--
+	}
+	if r.SkipsQueue = skips; skips {
+		r.Entry.queue.skipping++
+	}
+}
 
 // Holders yields the granted requests in order of grant.
 func (e *Entry) Holders() iter.Seq[*Request] {

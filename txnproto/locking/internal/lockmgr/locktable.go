@@ -166,6 +166,7 @@ func (tab *Table) EnqueueAfter(r *Request, want Lock, after *Request) {
 	e := r.Entry
 	if e.queue == nil {
 		e.queue = freelist.Record(&tab.freeQueues)
+		e.queue.reordered = false
 	}
 	e.queue.insert(r, want, after)
 }
@@ -193,8 +194,11 @@ func (tab *Table) grantWaiters(e *Entry) {
 		} else if !r.SkipsQueue {
 			ahead.Add(want)
 			upgradesLeft := next != nil && next.Upgrade
-			if !upgradesLeft && ahead.rowModes.has(X) && behind.gapModes == 0 && !tab.Barging {
-				return // a waiting X blocks all the remaining requests
+			if q := e.queue; !upgradesLeft && ahead.rowModes.has(X) && behind.gapModes == 0 && q.fifo() {
+				if tab.Barging { // is charged for the whole queue
+					tab.Work.Steps += uint64(len(q.ids) - 1 - q.position(r))
+				}
+				break // a waiting X blocks all the remaining requests
 			}
 		}
 		r = next
@@ -256,9 +260,7 @@ func (tab *Table) Force(t *Txn, k txnproto.Key, l Lock) {
 		old = r.Held
 		e.SetHeld(r, JoinLocks(old, l))
 		if r.Waiting() {
-			e.queue.wanted.remove(r.Want)
-			r.Want = JoinLocks(r.Want, l)
-			e.queue.wanted.Add(r.Want)
+			e.queue.setWant(r, JoinLocks(r.Want, l))
 		}
 	}
 	tab.NoteNewBlocker(r, old, JoinLocks(r.Held, r.Want))

@@ -11,8 +11,12 @@ type waitQueue struct {
 	head, tail *Request
 	wanted     Group
 	arrivals   uint64 // requests ever inserted
-	// ids has the transactions in queue order, so that a list of blockers can be copied from it.
-	ids []txnproto.TxnID
+	skipping   int    // waiters with SkipsQueue
+	reordered  bool   // since it was last empty
+	// The waiters' transactions and wanted row modes, in queue order. Scanning these is several times
+	// as fast as following the links of a long queue.
+	ids   []txnproto.TxnID
+	modes []Mode
 
 	// These let a cycle search skip requests whose blockers it has reached; see
 	// Request.alreadyExpanded.
@@ -20,18 +24,26 @@ type waitQueue struct {
 	expandedTo uint64 // the highest Request.arrival among those requests
 }
 
+// fifo reports whether the new requests are in order of arrival, and none of them skips the queue.
+func (q *waitQueue) fifo() bool { return q.skipping == 0 && !q.reordered }
+
+// plain reports whether the queue is FIFO and has only new requests for the row, as is usual for a hot
+// row. The row modes of the waiters then determine which of them block each other.
+func (q *waitQueue) plain() bool { return q.fifo() && q.wanted.gapModes == 0 && !q.head.Upgrade }
+
 // insert makes r wait for want behind after, or at the head if after is nil.
 func (q *waitQueue) insert(r *Request, want Lock, after *Request) {
 	q.arrivals++
 	r.Want, r.arrival = want, q.arrivals
 	q.wanted.Add(want)
+	i := 0
 	if r.prevWaiter = after; after != nil {
-		q.ids = slices.Insert(q.ids, q.position(after)+1, r.Txn.ID)
+		i = q.position(after) + 1
 		r.nextWaiter, after.nextWaiter = after.nextWaiter, r
 	} else {
-		q.ids = slices.Insert(q.ids, 0, r.Txn.ID)
 		r.nextWaiter, q.head = q.head, r
 	}
+	q.ids, q.modes = slices.Insert(q.ids, i, r.Txn.ID), slices.Insert(q.modes, i, want.Row)
 	if r.nextWaiter != nil {
 		r.nextWaiter.prevWaiter = r
 	} else {
@@ -41,9 +53,10 @@ func (q *waitQueue) insert(r *Request, want Lock, after *Request) {
 
 func (q *waitQueue) remove(r *Request) {
 	i := q.position(r)
-	q.ids = slices.Delete(q.ids, i, i+1)
+	q.ids, q.modes = slices.Delete(q.ids, i, i+1), slices.Delete(q.modes, i, i+1)
 	q.wanted.remove(r.Want)
-	r.Want, r.Upgrade, r.SkipsQueue = Lock{}, false, false
+	r.SetSkipsQueue(false)
+	r.Want, r.Upgrade = Lock{}, false
 	if r.prevWaiter != nil {
 		r.prevWaiter.nextWaiter = r.nextWaiter
 	} else {
@@ -55,6 +68,28 @@ func (q *waitQueue) remove(r *Request) {
 		q.tail = r.prevWaiter
 	}
 	r.nextWaiter, r.prevWaiter = nil, nil
+}
+
+// setWant changes the lock that r waits for.
+func (q *waitQueue) setWant(r *Request, want Lock) {
+	q.wanted.remove(r.Want)
+	q.wanted.Add(want)
+	r.Want, q.modes[q.position(r)] = want, want.Row
+}
+
+// appendConflicting appends the transactions ahead of r whose row modes conflict with r's.
+func (q *waitQueue) appendConflicting(dst []txnproto.TxnID, r *Request) []txnproto.TxnID {
+	ids, conflicting := q.ids[:q.position(r)], conflicts[r.Want.Row]
+	n := len(dst)
+	dst = append(dst, ids...)
+	if r.Want.Row == X {
+		return dst
+	}
+	for i, m := range q.modes[:len(ids)] { // without a branch, which mixed modes would make unpredictable
+		dst[n] = ids[i]
+		n += int(conflicting >> m & 1)
+	}
+	return dst[:n]
 }
 
 // position returns the number of requests ahead of r. It takes constant time at either end.
@@ -69,12 +104,12 @@ func (q *waitQueue) position(r *Request) int {
 func (q *waitQueue) reorder(order []*Request) {
 	var previous *Request
 	for i, r := range order {
-		q.ids[i] = r.Txn.ID
+		q.ids[i], q.modes[i] = r.Txn.ID, r.Want.Row
 		r.prevWaiter, r.nextWaiter = previous, nil
 		if previous != nil {
 			previous.nextWaiter = r
 		}
 		previous = r
 	}
-	q.head, q.tail = order[0], previous
+	q.head, q.tail, q.reordered = order[0], previous, true
 }

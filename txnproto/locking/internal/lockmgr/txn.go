@@ -42,11 +42,6 @@ type Wait struct {
 	Epoch   uint64   // identifies the wait on its shard, so that stale timers and messages are ignored
 	Checked bool     // Policy.Check has run for it
 
-	// numBlockers is the number of the request's blockers, which WaitsFor.Expand caches. It is valid
-	// only during the graph search whose number is countedIn.
-	numBlockers int32
-	countedIn   uint64
-
 	checkTimer, timeoutTimer event.Timer
 }
 

@@ -53,13 +53,6 @@ func (r *Request) appendBlockingHolders(dst []*Txn) []*Txn {
 	return dst
 }
 
-// blockedByWholeQueue reports whether r is the last request of its queue, conflicts with all the
-// others, and none of them is an upgrade. That is the usual state of a new request for a hot row.
-func (g *WaitsFor) blockedByWholeQueue(r *Request) bool {
-	q := r.Entry.queue
-	return r == q.tail && r.Want.Row == X && q.wanted.gapModes == 0 && !q.head.Upgrade && !g.table.Barging
-}
-
 // Blockers returns the blockers of r, and charges a step of CPU time for each.
 func (g *WaitsFor) Blockers(r *Request) []*Txn {
 	g.blockers = r.AppendBlockers(g.blockers[:0])
@@ -69,21 +62,23 @@ func (g *WaitsFor) Blockers(r *Request) []*Txn {
 
 // BlockerIDs returns the distinct blockers of r, for messages and reports. It charges no CPU time.
 func (g *WaitsFor) BlockerIDs(r *Request) []txnproto.TxnID {
-	var waiters []txnproto.TxnID
-	if q := r.Entry.queue; g.blockedByWholeQueue(r) {
-		g.blockers, waiters = r.appendBlockingHolders(g.blockers[:0]), q.ids[:len(q.ids)-1]
-	} else {
-		g.blockers = r.AppendBlockers(g.blockers[:0])
-	}
-	search := g.NewSearch()
 	g.ids = g.ids[:0]
-	for _, b := range g.blockers {
-		if b.Visited != search {
-			b.Visited = search
-			g.ids = append(g.ids, b.ID)
+	for h := range r.Entry.Holders() {
+		if h != r && Conflict(h.Held, r.Want) {
+			g.ids = append(g.ids, h.Txn.ID)
 		}
 	}
-	g.ids = append(g.ids, waiters...)
+	switch q := r.Entry.queue; {
+	case r.Upgrade || r.SkipsQueue:
+	case q.plain():
+		g.ids = q.appendConflicting(g.ids, r)
+	default:
+		for i, w := 0, q.head; w != r; i, w = i+1, w.nextWaiter {
+			if !w.SkipsQueue && Conflict(w.Want, r.Want) && !Conflict(w.Held, r.Want) {
+				g.ids = append(g.ids, q.ids[i])
+			}
+		}
+	}
 	return g.ids
 }
 
@@ -102,18 +97,18 @@ func (g *WaitsFor) Expand(r *Request) []*Txn {
 	}
 	// Resume at the nearest earlier request for the same mode whose blockers have been returned.
 	w := r
-	for w != nil && (!w.queuesFor(r.Want) || w.Txn.Wait.countedIn != g.search) {
+	for w != nil && (!w.queuesFor(r.Want) || w.countedIn != g.search) {
 		w = w.prevWaiter
 	}
 	omitted := 0
 	if g.blockers = g.blockers[:0]; w != nil {
-		omitted = int(w.Txn.Wait.numBlockers)
+		omitted = int(w.numBlockers)
 	} else {
 		g.blockers, w = r.appendBlockingHolders(g.blockers), r.Entry.queue.head
 	}
 	for ; ; w = w.nextWaiter {
 		if w.queuesFor(r.Want) {
-			w.Txn.Wait.numBlockers, w.Txn.Wait.countedIn = int32(omitted+len(g.blockers)), g.search
+			w.numBlockers, w.countedIn = int32(omitted+len(g.blockers)), g.search
 		}
 		if w == r {
 			break
@@ -132,8 +127,12 @@ func (r *Request) queuesFor(l Lock) bool { return r.Want == l && r.Held == Lock{
 
 // FindCycle returns the transactions on a cycle through start, or nil. The search is breadth first,
 // so the cycle is a shortest one: it has no transaction that is merely queued between two members,
-// whose abort would not resolve the deadlock.
+// whose abort would not resolve the deadlock. REQUIRES: start is waiting.
 func (g *WaitsFor) FindCycle(start *Txn) []*Txn {
+	if steps, ok := start.Wait.Request.stepsBehindWriters(); ok {
+		g.table.Work.Steps += uint64(steps)
+		return nil
+	}
 	search := g.NewSearch()
 	start.Visited = search
 	g.frontier = append(g.frontier[:0], searchNode{start, -1})
@@ -143,11 +142,11 @@ func (g *WaitsFor) FindCycle(start *Txn) []*Txn {
 			continue
 		}
 		var blockers []*Txn
-		if r := t.Wait.Request; t == start && g.blockedByWholeQueue(r) {
+		if r := t.Wait.Request; t == start && r.Want.Row == X && r.Entry.queue.plain() {
 			// The waiters ahead of r have no blockers beyond r's own, so only the holders can lead to a
 			// cycle.
 			g.blockers = r.appendBlockingHolders(g.blockers[:0])
-			g.table.Work.Steps += uint64(len(g.blockers) + r.Entry.QueueLen() - 1)
+			g.table.Work.Steps += uint64(len(g.blockers) + r.Entry.queue.position(r))
 			blockers = g.blockers
 		} else {
 			blockers = g.Expand(r)
@@ -167,6 +166,34 @@ func (g *WaitsFor) FindCycle(start *Txn) []*Txn {
 		}
 	}
 	return nil
+}
+
+// stepsBehindWriters returns the number of edges that FindCycle would examine for a reader r of a hot
+// row: its own, and those of each writer ahead of it. It returns false unless the only waiters that can
+// block r want X, and no holder is waiting. No path then leaves the key, so there is no cycle.
+func (r *Request) stepsBehindWriters() (steps int, ok bool) {
+	q := r.Entry.queue
+	if !q.plain() || r.Want.Row == X || conflicts[r.Want.Row]&q.wanted.rowModes != setOf(X) {
+		return 0, false
+	}
+	rowHolders := 0
+	for h := range r.Entry.Holders() {
+		if h.Txn.Waiting() {
+			return 0, false
+		}
+		if h.Held.Row != None {
+			rowHolders++
+		}
+		if Conflict(h.Held, r.Want) {
+			steps++
+		}
+	}
+	for ahead, m := range q.modes[:q.position(r)] {
+		if m == X {
+			steps += 1 + rowHolders + ahead
+		}
+	}
+	return steps, true
 }
 
 // alreadyExpanded reports whether the search has already reached all blockers of r. If not, the

@@ -54,6 +54,33 @@ func TestNewExclusiveWaiterVisitsOnlyTheHolder(t *testing.T) {
 	}
 }
 
+// In a plain queue FindCycle counts edges instead of following them. A queue that is marked as reordered
+// gets the full search, which must charge the same.
+func TestPlainQueueIsChargedAsIfSearched(t *testing.T) {
+	for seed := range uint64(100) {
+		rng, h := rand.New(rand.NewPCG(seed, 1)), newHotRow()
+		modes := [][]Mode{{S, X}, {S, S, S, X}, {S, U, X}, {IS, IX, S, SIX, X}}[seed%4]
+		for range 40 {
+			h.arrive(modes[rng.IntN(len(modes))])
+		}
+		for _, txn := range h.txns {
+			if !txn.Waiting() {
+				continue
+			}
+			var steps []uint64
+			for _, reordered := range []bool{false, true} {
+				txn.Wait.Request.Entry.queue.reordered, h.graph.table.Work.Steps = reordered, 0
+				checkBlockerIDs(t, &h.graph, txn.Wait.Request)
+				h.graph.FindCycle(txn)
+				steps = append(steps, h.graph.table.Work.Steps)
+			}
+			if steps[0] != steps[1] {
+				t.Fatalf("seed %d: %v is charged %d steps, but the search takes %d", seed, txn.ID, steps[0], steps[1])
+			}
+		}
+	}
+}
+
 // Expand must charge for all edges and reach all blockers, but return each waiter once per mode.
 func TestExpandAgreesWithBlockers(t *testing.T) {
 	modes := []Mode{S, S, U, X}

@@ -68,7 +68,7 @@ func (p *rowWaits) startWait(r *lockmgr.Request) {
 	if isNamed(r.Want) {
 		return
 	}
-	r.SkipsQueue = r.Upgrade || op.Kind == txnproto.Insert || op.SQL.Has(txnproto.AwaitWriter)
+	r.SetSkipsQueue(r.Upgrade || op.Kind == txnproto.Insert || op.SQL.Has(txnproto.AwaitWriter))
 	for ahead := range r.Entry.Waiters() {
 		if ahead == r || r.SkipsQueue {
 			break
@@ -126,7 +126,7 @@ func (p *rowWaits) followUpdates(t *lockmgr.Txn, tx *txnproto.Txn) {
 			if b.followsUpdate = !winner.lockingSelect && !winner.followsUpdate; r.SkipsQueue && !b.followsUpdate {
 				p.table.NoteNewBlocker(r, lockmgr.Lock{}, r.Want) // r competes for the tuple lock again
 			}
-			r.SkipsQueue = b.followsUpdate
+			r.SetSkipsQueue(b.followsUpdate)
 		}
 	}
 }
