@@ -68,11 +68,16 @@ type probe struct {
 	number    uint64           // increases with each probe from the origin
 }
 
-// hop is a local waiter that a probe has reached.
+// hop is a local waiter that a probe has reached from EdgeChasing.frontier[parent].
 type hop struct {
 	txn    *lockmgr.Txn
-	victim victimWait // the preferred victim among the waiters on the path, including txn
-	hops   int        // waiters on the path
+	parent int
+}
+
+// path summarizes the waiters through which a probe has passed.
+type path struct {
+	victim victimWait // the preferred victim among them
+	hops   int        // their number
 }
 
 // victimWait is a possible deadlock victim, with the lock wait that the probe found it in. It is
@@ -109,28 +114,27 @@ func (c *EdgeChasing) waiter(txn txnproto.TxnID) *lockmgr.Txn {
 func (c *EdgeChasing) Search(t *lockmgr.Txn) {
 	p := probe{t.ID, c.locks.Host.Shard(), c.locks.Scheduler.NextEpoch()}
 	*txnproto.BySlot(&c.latest, t.Tx) = p.number
-	c.chase(p, hop{t, c.victimWaitOf(t), 1})
+	c.chase(p, t, path{c.victimWaitOf(t), 1})
 }
 
 // chase follows the local edges from start, forwards p for the blockers that may wait elsewhere
-// (step 2), and stops if it reaches the initiator (step 3).
-func (c *EdgeChasing) chase(p probe, start hop) {
+// (step 2), and stops if it reaches the initiator (step 3). toStart includes start.
+func (c *EdgeChasing) chase(p probe, start *lockmgr.Txn, toStart path) {
 	graph := &c.locks.WaitsFor
 	search := graph.NewSearch()
-	start.txn.Visited = search
-	c.frontier = append(c.frontier[:0], start)
+	start.Visited = search
+	c.frontier = append(c.frontier[:0], hop{start, -1})
 	for i := 0; i < len(c.frontier); i++ {
-		h := c.frontier[i]
 		c.targets = c.targets[:0]
 		cycle := false
-		for _, b := range graph.Expand(h.txn.Wait.Request) {
+		for _, b := range graph.Expand(c.frontier[i].txn.Wait.Request) {
 			switch {
 			case b.ID == p.initiator:
-				cycle = b.ID != start.txn.ID // a cycle within one shard is left to local deadlock detection
+				cycle = b.ID != start.ID // a cycle within one shard is left to local deadlock detection
 			case b.Visited == search:
 			case b.Waiting():
 				b.Visited = search
-				c.frontier = append(c.frontier, hop{b, c.betterVictim(h.victim, b), h.hops + 1})
+				c.frontier = append(c.frontier, hop{b, i})
 				if mayWaitElsewhere(b.Op) && c.history.firstVisit(p, b.ID) {
 					c.targets = append(c.targets, b.ID)
 				}
@@ -138,6 +142,13 @@ func (c *EdgeChasing) chase(p probe, start hop) {
 				b.Visited = search
 				c.targets = append(c.targets, b.ID)
 			}
+		}
+		if len(c.targets) == 0 && !cycle {
+			continue
+		}
+		h := toStart
+		for at := i; at > 0; at = c.frontier[at].parent {
+			h = c.extend(h, c.frontier[at].txn)
 		}
 		if len(c.targets) > 0 && h.hops < maxHops {
 			c.broadcast(p, h)
@@ -160,15 +171,17 @@ func (c *EdgeChasing) victimWaitOf(t *lockmgr.Txn) victimWait {
 	return victimWait{CandidateOf(t), c.locks.Host.Shard(), uint64(t.Slot), t.Wait.Epoch}
 }
 
-func (c *EdgeChasing) betterVictim(best victimWait, t *lockmgr.Txn) victimWait {
-	if v := c.victimWaitOf(t); c.victim(v.Candidate, best.Candidate) {
-		return v
+// extend adds waiter t to h.
+func (c *EdgeChasing) extend(h path, t *lockmgr.Txn) path {
+	if v := c.victimWaitOf(t); c.victim(v.Candidate, h.victim.Candidate) {
+		h.victim = v
 	}
-	return best
+	h.hops++
+	return h
 }
 
-// broadcast sends p to all other shards, for c.targets, which are blockers of h.
-func (c *EdgeChasing) broadcast(p probe, h hop) {
+// broadcast sends p to all other shards, for c.targets, which are blockers of the last waiter of h.
+func (c *EdgeChasing) broadcast(p probe, h path) {
 	host, v := c.locks.Host, h.victim
 	c.message = txnproto.PeerMessage{Kind: msgProbe, Txn: p.initiator, Txns: c.targets}
 	c.message.Args = [6]uint64{
@@ -208,14 +221,14 @@ func (c *EdgeChasing) onProbe(m *txnproto.PeerMessage) {
 	}
 	for _, txn := range m.Txns {
 		if t := c.waiter(txn); t != nil && t.Waiting() && c.history.firstVisit(p, txn) {
-			c.chase(p, hop{t, c.betterVictim(v, t), int(location>>56) + 1})
+			c.chase(p, t, c.extend(path{v, int(location >> 56)}, t))
 		}
 	}
 }
 
-// breakCycle aborts the victim of the cycle that p has found. h is the last waiter on it, which waits
-// for the initiator.
-func (c *EdgeChasing) breakCycle(p probe, h hop) {
+// breakCycle aborts the victim of the cycle that p has found. The last waiter of h waits for the
+// initiator.
+func (c *EdgeChasing) breakCycle(p probe, h path) {
 	host := c.locks.Host
 	c.history.finish(p)
 	CountCycle(host.Stats(), h.hops)
