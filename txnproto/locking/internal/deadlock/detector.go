@@ -17,9 +17,11 @@ type detector struct {
 
 	index     keymap.Map // transaction -> nodeID, for every waiter and blocker
 	nodes     []node
+	txns      []txnproto.TxnID // by nodeID: node.Txn, packed densely for overlap
 	free      []nodeID
 	freeLists []*edgeList
-	reports   uint64 // the number of msgWait reports received
+	latest    [256]struct{ reader, writer *edgeList } // by hash of the key: the lists that its next waits may extend
+	reports   uint64                                  // the number of msgWait reports received
 
 	// The state of the latest cycle search.
 	search   uint64
@@ -73,19 +75,25 @@ type cycleStep struct {
 }
 
 func newDetector(work *txnproto.Work, victim VictimPolicy) *detector {
-	return &detector{work: work, victim: victim, nodes: make([]node, 1)}
+	return &detector{work: work, victim: victim, nodes: make([]node, 1), txns: make([]txnproto.TxnID, 1)}
 }
 
 // addWait replaces the edges of m.Txn on shard from with those of a msgWait, and returns its node.
 func (d *detector) addWait(from txnproto.ShardID, m *txnproto.PeerMessage) nodeID {
 	id := d.ensureNode(m.Txn)
-	blockers := d.addEdges(from, m.Txns)
+	key, flags := txnproto.Key(m.Args[argKey]), WaitFlags(m.Args[argFlags])
+	latest := &d.latest[hashKey(key)].reader
+	if flags&blockedByAll != 0 {
+		latest = &d.latest[hashKey(key)].writer
+	}
+	blockers := d.addEdges(m.Txns, *latest)
+	*latest = blockers
 	n := &d.nodes[id]
 	n.Candidate = unpackCandidate(m.Txn, m.Args[argFirstTS], m.Args[argCost])
 	w := n.ensureWait(from)
 	w.slot, w.epoch, w.aborting = m.Args[argSlot], m.Args[argEpoch], false
 	d.reports++
-	w.key, w.flags, w.report = txnproto.Key(m.Args[argKey]), WaitFlags(m.Args[argFlags]), d.reports
+	w.key, w.flags, w.report = key, flags, d.reports
 	if w.blockers != nil {
 		d.removeEdges(w.blockers)
 	}
@@ -93,44 +101,54 @@ func (d *detector) addWait(from txnproto.ShardID, m *txnproto.PeerMessage) nodeI
 	return id
 }
 
-// addEdges returns a list of edges to the blockers of a wait on shard s.
-func (d *detector) addEdges(s txnproto.ShardID, blockers []txnproto.TxnID) *edgeList {
+// addEdges returns a list of edges to blockers. If they overlap enough with last, which may be any list
+// or nil, the two share memory; see edgeList.
+func (d *detector) addEdges(blockers []txnproto.TxnID, last *edgeList) *edgeList {
 	l := freelist.Record(&d.freeLists)
-	if ahead := d.listToExtend(s, blockers); ahead != nil {
-		l.follow(ahead, len(blockers)-1)
+	if from, to := d.overlap(blockers, last); to-from >= minSharedEdges && from <= maxPrefix {
+		l.follow(last, to-from)
+		l.prefix, blockers = d.appendEdges(l.prefix, blockers[:from]), blockers[to:]
 	}
-	for _, txn := range blockers[len(l.nodes):] {
-		b := d.ensureNode(txn)
-		d.nodes[b].refs++
-		l.nodes = append(l.nodes, b)
-	}
+	l.nodes = d.appendEdges(l.nodes, blockers)
 	return l
 }
 
-// listToExtend returns the edge list whose memory a new wait with these blockers can share, or nil; see
-// edgeList. The candidate is the list of the last blocker, which is normally directly ahead in the lock
-// queue. That list must end with all the other blockers, and no other list may have extended it yet.
-func (d *detector) listToExtend(s txnproto.ShardID, blockers []txnproto.TxnID) *edgeList {
-	n := len(blockers) - 1
-	if n < minSharedEdges {
-		return nil
+// overlap returns the range of blockers with which the window of last ends. It is empty if last cannot
+// be extended.
+func (d *detector) overlap(blockers []txnproto.TxnID, last *edgeList) (from, to int) {
+	if last == nil || last.next != nil || len(last.nodes) < minSharedEdges {
+		return 0, 0
 	}
-	w := d.nodes[d.index.Get(txnproto.Key(blockers[n]))].waitOn(s) // node 0 has no waits
-	if w == nil || w.blockers.next != nil || len(w.blockers.nodes) < n {
-		return nil
+	txns, window := d.txns, last.nodes
+	to = len(blockers)
+	for to > 0 && blockers[to-1] != txns[window[len(window)-1]] {
+		to--
 	}
-	for i, b := range w.blockers.nodes[len(w.blockers.nodes)-n:] {
-		if d.nodes[b].Txn != blockers[i] {
-			return nil
+	n := min(to, len(window))
+	window, blockers = window[len(window)-n:], blockers[to-n:to]
+	for i := len(window) - 1; i >= 0; i-- {
+		if txns[window[i]] != blockers[i] {
+			return to - n + i + 1, to
 		}
 	}
-	return w.blockers
+	return to - n, to
+}
+
+func (d *detector) appendEdges(edges []nodeID, blockers []txnproto.TxnID) []nodeID {
+	for _, txn := range blockers {
+		b := d.ensureNode(txn)
+		d.nodes[b].refs++
+		edges = append(edges, b)
+	}
+	return edges
 }
 
 func (d *detector) removeEdges(l *edgeList) {
-	for _, b := range l.unshared() {
-		d.nodes[b].refs--
-		d.freeIfIsolated(b)
+	for _, part := range [...][]nodeID{l.prefix, l.unshared()} {
+		for _, b := range part {
+			d.nodes[b].refs--
+			d.freeIfIsolated(b)
+		}
 	}
 	l.reset()
 	d.freeLists = append(d.freeLists, l)
@@ -143,7 +161,10 @@ func (d *detector) ensureNode(txn txnproto.TxnID) nodeID {
 	}
 	id := freelist.Index(&d.nodes, &d.free)
 	*ref = int32(id)
-	d.nodes[id].Txn = txn
+	if int(id) == len(d.txns) {
+		d.txns = append(d.txns, 0)
+	}
+	d.nodes[id].Txn, d.txns[id] = txn, txn
 	return id
 }
 
@@ -242,8 +263,8 @@ func (d *detector) findCycle(start nodeID) bool {
 			if w.aborting || d.alreadyExpanded(w) {
 				continue
 			}
-			d.work.Steps += uint64(len(w.blockers.nodes))
-			for _, b := range w.blockers.nodes {
+			d.work.Steps += uint64(w.blockers.len())
+			for b := range w.blockers.all() {
 				if b == start {
 					d.traceCycle(start, cycleStep{v, int32(wi)})
 					return true
@@ -274,7 +295,7 @@ func (d *detector) alreadyExpanded(w *wait) bool {
 	return false
 }
 
-// hashKey is Fibonacci hashing to an index in detector.expanded.
+// hashKey is Fibonacci hashing to an index in detector.expanded and detector.latest.
 func hashKey(k txnproto.Key) uint8 { return uint8(uint64(k) * 0x9E3779B97F4A7C15 >> 56) }
 
 // traceCycle stores in d.cycle the search path from start to last, in reverse order.

@@ -53,12 +53,63 @@ func TestDetectorStoresAQueueInLinearSpace(t *testing.T) {
 		q.leave(0)
 		q.arrive()
 	}
-	stored := 0
-	for _, n := range q.d.nodes {
+	if stored := storedEdges(q.d); stored > 2*waiters { // the waiters, and the blockers of the first that have ended since
+		t.Errorf("%d edges are stored for %d waiters", stored, waiters)
+	}
+}
+
+// Readers wait only for writers, and release their locks in any order.
+func TestDetectorStoresAMixedQueueInLinearSpace(t *testing.T) {
+	const waiters = 500
+	type request struct {
+		txn      txnproto.TxnID
+		writer   bool
+		blockers []txnproto.TxnID
+	}
+	rng, d := rand.New(rand.NewPCG(1, 1)), newDetector(new(txnproto.Work), Youngest)
+	var queue []request // the holders, then the waiters
+	for txn := txnproto.TxnID(1); txn < 4*waiters; txn++ {
+		r := request{txn: txn, writer: rng.IntN(3) == 0}
+		for _, ahead := range queue {
+			if r.writer || ahead.writer {
+				r.blockers = append(r.blockers, ahead.txn)
+			}
+		}
+		m := txnproto.PeerMessage{Kind: msgWait, Txn: txn, Txns: r.blockers}
+		if r.writer {
+			m.Args[argFlags] = uint64(blockedByAll)
+		}
+		d.addWait(1, &m)
+		if queue = append(queue, r); len(queue) > waiters {
+			holder := rng.IntN(max(slices.IndexFunc(queue, func(r request) bool { return r.writer }), 1))
+			d.endWait(1, queue[holder].txn, 0)
+			queue = slices.Delete(queue, holder, holder+1)
+		}
+	}
+	for _, r := range queue {
+		checkEdges(t, d, r.txn, r.blockers)
+	}
+	if stored := storedEdges(d); stored > 6*waiters { // two sequences, and short prefixes
+		t.Errorf("%d edges are stored for %d waiters", stored, waiters)
+	}
+	if err := d.verifyNodes(); err != nil {
+		t.Error(err)
+	}
+}
+
+func storedEdges(d *detector) (stored int) {
+	for _, n := range d.nodes {
 		stored += int(n.refs)
 	}
-	if stored > 2*waiters { // the waiters, and the blockers of the first that have ended since
-		t.Errorf("%d edges are stored for %d waiters", stored, waiters)
+	return stored
+}
+
+// checkEdges verifies that the edges of txn on shard 1 are those that it has reported.
+func checkEdges(t *testing.T, d *detector, txn txnproto.TxnID, want []txnproto.TxnID) {
+	t.Helper()
+	edges := slices.Collect(d.nodes[d.index.Get(txnproto.Key(txn))].waitOn(1).blockers.all())
+	if !slices.EqualFunc(edges, want, func(b nodeID, id txnproto.TxnID) bool { return d.nodes[b].Txn == id }) {
+		t.Fatalf("the edges of %v differ from its report", txn)
 	}
 }
 
@@ -82,10 +133,7 @@ func TestSharedEdgeListsKeepTheirReports(t *testing.T) {
 				t.Fatalf("seed %d, step %d: %v", seed, step, err)
 			}
 			for _, txn := range q.txns[1:] {
-				edges := q.d.nodes[q.d.index.Get(txnproto.Key(txn))].waitOn(1).blockers.nodes
-				if !slices.EqualFunc(edges, q.reported[txn], func(b nodeID, id txnproto.TxnID) bool { return q.d.nodes[b].Txn == id }) {
-					t.Fatalf("seed %d, step %d: the edges of %v differ from its report", seed, step, txn)
-				}
+				checkEdges(t, q.d, txn, q.reported[txn])
 			}
 		}
 		if n := q.d.index.Len(); n != 0 {

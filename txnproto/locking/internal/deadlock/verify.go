@@ -35,7 +35,7 @@ func (d *detector) verifyNodes() error {
 			if prev := w.blockers.prev; prev != nil {
 				shared = max(prev.end()-w.blockers.start, 0)
 			}
-			for _, b := range w.blockers.nodes[shared:] {
+			for _, b := range slices.Concat(w.blockers.prefix, w.blockers.nodes[shared:]) {
 				refs[b]++
 			}
 		}
@@ -69,7 +69,7 @@ func (d *detector) verifyAcyclic(current func(w *wait, blocker txnproto.TxnID) b
 		state[v] = onPath
 		for i := range d.nodes[v].waits {
 			w := &d.nodes[v].waits[i]
-			for _, b := range w.blockers.nodes {
+			for b := range w.blockers.all() {
 				if w.aborting || state[b] == done || !current(w, d.nodes[b].Txn) {
 					continue
 				}
