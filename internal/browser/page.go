@@ -46,7 +46,12 @@ func (p *Page) Resize(width, height int) {
 	p.wire.call("browsingContext.setViewport", object{
 		"context": p.context, "viewport": object{"width": width, "height": height},
 	}, nil)
+	p.Eval(drawn, nil)
 }
+
+// drawn is a promise that the current layout is on the screen. Until then, pointer input may go to
+// what the previous frame showed.
+const drawn = "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
 
 // Eval evaluates a JavaScript expression in the page, waits for it if it is a promise,
 // and reads its value into into as JSON. Into may be nil.
@@ -210,9 +215,10 @@ func (p *Page) act(source object) {
 func (p *Page) point(selector string, place float64) (x, y int) {
 	p.t.Helper()
 	var at [2]float64
-	p.Eval(`(() => {
+	p.Eval(`(async () => {
 		const e = `+element(selector)+`
 		e.scrollIntoView({block: 'center', behavior: 'instant'})
+		await `+drawn+`
 		const r = e.getBoundingClientRect()
 		return [r.left + r.width * `+string(mustJSON(place))+`, r.top + r.height / 2]
 	})()`, &at)

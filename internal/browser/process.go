@@ -25,6 +25,9 @@ func startChromium(t testing.TB, look Look) *wire {
 	binary := program(t, "CHROMIUM", "chromium", "chromium-browser", "google-chrome")
 	driver := program(t, "CHROMEDRIVER", "chromedriver")
 	args := []string{"--headless=new", "--disable-gpu", "--hide-scrollbars", "--user-data-dir=" + t.TempDir()}
+	// The pages are local, so the browser has no reason to contact other hosts.
+	args = append(args, "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic", "--no-first-run",
+		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
 	if os.Getuid() == 0 {
 		args = append(args, "--no-sandbox") // the sandbox refuses to work for root
 	}
@@ -73,6 +76,8 @@ user_pref("ui.prefersReducedMotion", %d);
 user_pref("ui.useOverlayScrollbars", 1);
 user_pref("datareporting.policy.dataSubmissionEnabled", false);
 user_pref("app.update.enabled", false);
+user_pref("network.dns.disabled", true);
+user_pref("dom.ipc.processPrelaunch.enabled", false);
 user_pref("browser.shell.checkDefaultBrowser", false);
 `, pick(look.Dark, 0, 1), pick(look.Still, 1, 0))
 	if err := os.WriteFile(filepath.Join(profile, "user.js"), []byte(settings), 0o600); err != nil {
