@@ -66,14 +66,21 @@ func says(text string) string {
 
 const sameRun = "Reproduced exactly"
 
-// The page shows a recorded run at once. The simulator makes it again, with the same digest.
+// The page shows a recorded run at once. The simulator makes it again, with the same digest,
+// after a download of at most 4 MB.
 func TestFirstComparison(t *testing.T) {
 	t.Parallel()
-	address := serve(t)
+	m, address := serveMetered(t)
 	browser.Each(t, browser.Look{Width: 390}, func(t *testing.T, p *browser.Page) {
+		_, sent := m.bytes(fullFile)
 		p.Open(address)
 		p.Wait("document.querySelectorAll('#runs svg').length == 3")
 		p.Wait(says(sameRun))
+		full, all := m.bytes(fullFile)
+		t.Logf("%d bytes before the first result", all-sent)
+		if full > 0 || all-sent > 4e6 {
+			t.Errorf("%d bytes before the first result, %d of the full build: want at most 4 MB, and none", all-sent, full)
+		}
 		inspectConflicts(p)
 
 		p.Resize(1280, 900)
@@ -206,8 +213,8 @@ func answers(t *testing.T, picture, question, protocol string) bool {
 func TestTour(t *testing.T) {
 	t.Parallel()
 	comparisons := json.RawMessage("{}")
-	t.Run("wide", func(t *testing.T) { walk(t, browser.Look{Width: 1280, Height: 720}, &comparisons) })
-	t.Run("narrow", func(t *testing.T) { walk(t, browser.Look{Width: 390, Height: 664}, &comparisons) })
+	t.Run("wide", func(t *testing.T) { walk(t, "", browser.Look{Width: 1280, Height: 720}, &comparisons) })
+	t.Run("narrow", func(t *testing.T) { walk(t, native(t, short), browser.Look{Width: 390, Height: 664}, &comparisons) })
 }
 
 // memoize makes the page keep its comparisons in window.comparisons, by link, and reuse them.
@@ -262,13 +269,13 @@ func commandsOf(t *testing.T, text string) (commands []string) {
 	return commands
 }
 
-// walk takes the tour. Runs do not depend on the window's size, so it reuses the comparisons of
-// an earlier walk, and adds its own.
-func walk(t *testing.T, look browser.Look, comparisons *json.RawMessage) {
+// walk takes the tour from the link start. Runs do not depend on the window's size, so it reuses the
+// comparisons of an earlier walk, and adds its own.
+func walk(t *testing.T, start string, look browser.Look, comparisons *json.RawMessage) {
 	t.Helper()
 	const noQuestion = "!document.querySelector('#question').checkVisibility()"
 	p := browser.Start(t, browser.Chromium, look)
-	p.Open(serve(t))
+	p.Open(serve(t) + "#" + start)
 	p.Wait(says(sameRun) + " && " + noQuestion)
 	p.Eval("void (window.comparisons = "+string(*comparisons)+")", nil)
 	p.Eval(memoize, nil)
