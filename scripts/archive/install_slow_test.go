@@ -16,8 +16,8 @@ import (
 	"testing"
 )
 
-// TestInstallations follows docs/install.md. Unlike scripts/release it builds without
-// -trimpath, so that dependencies come from the build cache.
+// TestInstallations follows docs/install.md. Unlike scripts/release it builds with the
+// user's GOFLAGS, so that dependencies come from the build cache.
 func TestInstallations(t *testing.T) {
 	home := t.TempDir()
 	checkout := filepath.Join(home, "interleave")
@@ -27,7 +27,11 @@ func TestInstallations(t *testing.T) {
 	}
 	copyFiles(t, checkout, "go.mod", "go.sum", "source.go")
 	t.Setenv("GOBIN", home)
-	t.Setenv("GOFLAGS", "-ldflags=-s -gcflags=interleave/...=-l") // for build time only
+	flags := strings.TrimSpace(run(t, checkout, "go", "env", "GOFLAGS")) + " -ldflags=-s"
+	if !strings.Contains(flags, "-trimpath") { // the copy misses the cache, and compiles faster without inlining
+		flags += " -gcflags=interleave/...=-l"
+	}
+	t.Setenv("GOFLAGS", flags)
 	run(t, checkout, "go", "install", "./cmd/simulate")
 	t.Run("library", func(t *testing.T) { useLibrary(t, filepath.Join(home, "study")) })
 
