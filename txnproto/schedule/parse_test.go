@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -22,8 +23,8 @@ func TestPrintParse(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s\n%v", s, err)
 		}
-		if d := cmp.Diff(s, back); d != "" {
-			t.Fatalf("%s\n%s", s, d)
+		if !reflect.DeepEqual(s, back) {
+			t.Fatalf("%s\n%s", s, cmp.Diff(s, back))
 		}
 	}
 }

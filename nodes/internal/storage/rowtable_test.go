@@ -2,6 +2,7 @@ package storage
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -35,8 +36,8 @@ func testRows(t *testing.T, placement string, v txnproto.Versioning) {
 			if k, ok := Differs(store, hashed); ok {
 				t.Fatalf("shard %d: key %d is not the same by hash alone", shard, k)
 			}
-			if d := cmp.Diff(keysOf(hashed), keysOf(store)); d != "" {
-				t.Fatalf("shard %d: rows written:\n%s", shard, d)
+			if want, got := keysOf(hashed), keysOf(store); !slices.Equal(want, got) {
+				t.Fatalf("shard %d: rows written:\n%s", shard, cmp.Diff(want, got))
 			}
 		}
 		s := rng.Seed(3).Stream("rows")
@@ -67,8 +68,8 @@ func testRows(t *testing.T, placement string, v txnproto.Versioning) {
 			k = txnproto.Key(s.Uint64n(keys)) // maybe of another shard
 			Prefetch(store, k)
 			got := store.Get(k)
-			if d := cmp.Diff(hashed.Get(k), got); d != "" {
-				t.Fatalf("shard %d, key %d:\n%s", shard, k, d)
+			if want := hashed.Get(k); got != want {
+				t.Fatalf("shard %d, key %d: %+v, but %+v by hash alone", shard, k, got, want)
 			}
 			if want, there := rows[k]; there && (!got.Exists || got.Value != want) {
 				t.Fatalf("shard %d, key %d: %+v, want %d", shard, k, got, want)
