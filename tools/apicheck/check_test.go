@@ -88,6 +88,7 @@ func TestListAdded(t *testing.T) {
 	write(t, dir+"/internal/log", "a.go", `package log; func Open() {}
 		type Entry struct{ Kind, Term, size int; *base }; type base struct{}; func (*base) Reset() {}`)
 	write(t, dir+"/user", "a.go", "package user; type Host interface{ Now() int }")
+	write(t, dir+"/usertest", "a_test.go", "package usertest")
 	var got strings.Builder
 	const want = "nodes.Entry.Reset\nnodes.Entry.Term\nuser\nuser.Host\nuser.Host.Now\n"
 	if err := listAdded(&got, dir, snapshot); err != nil || got.String() != want {

@@ -15,7 +15,7 @@ import (
 
 // load reads types from the compiler's export data, which the tests need anyway.
 func load(dir string, patterns ...string) ([]*packages.Package, error) {
-	list, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedTypes | packages.NeedModule}, patterns...)
+	list, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedFiles | packages.NeedTypes | packages.NeedModule}, patterns...)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,9 @@ func loadModule(dir string) (*apidiff.Module, error) {
 	}
 	m := &apidiff.Module{}
 	for _, p := range list {
-		m.Path, m.Packages = p.Module.Path, append(m.Packages, p.Types)
+		if len(p.GoFiles) > 0 { // a package of tests alone cannot be imported
+			m.Path, m.Packages = p.Module.Path, append(m.Packages, p.Types)
+		}
 	}
 	return m, nil
 }
