@@ -12,7 +12,7 @@ import (
 
 // Table maps keys to values. The zero value is empty.
 type Table[K ~uint64, V any] struct {
-	pages []*[pageLen]Entry[K, V]
+	pages [][]Entry[K, V] // not pointers to arrays, whose nil check would be another cache miss
 	len   int
 	// slots is the index, with open addressing. Its length is a power of two. The bits of a slot
 	// below that length are 1 + the number of an entry. The others are a tag from the hash of
@@ -75,7 +75,7 @@ func (t *Table[K, V]) Add(k K) int {
 		}
 	}
 	if n%pageLen == 0 {
-		t.pages = append(t.pages, new([pageLen]Entry[K, V]))
+		t.pages = append(t.pages, make([]Entry[K, V], pageLen))
 	}
 	t.len++
 	t.At(n).Key = k
