@@ -31,7 +31,8 @@ func (c *controller) unlatch(t *txn) {
 	if !t.prepared {
 		return
 	}
-	c.prepared = without(c.prepared, t)
+	at := slices.Index(c.prepared, t)
+	c.prepared = slices.Delete(c.prepared, at, at+1)
 	for i := range t.Puts {
 		c.records.get(t.Puts[i].Key).latch = nil
 		c.records.dropIfUnused(t.Puts[i].Key)

@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"slices"
+
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
@@ -9,10 +11,11 @@ import (
 // clients may still read from being compacted. Nothing ever waits.
 type store struct {
 	host      txnproto.Host
-	revision  txnproto.Version // of the latest applied txn
-	compacted txnproto.Version // older revisions may be incomplete
-	gets      []*getResponse   // in progress, by slot
-	readers   []reader         // by client
+	revision  txnproto.Version   // of the latest applied txn
+	compacted txnproto.Version   // older revisions may be incomplete
+	gets      []*getResponse     // in progress, by slot
+	readers   []reader           // by client
+	retained  []txnproto.Version // the nonzero revisions of readers, sorted
 }
 
 // reader is the revision that a client was last given. It is 0 once the attempt has ended.
@@ -98,18 +101,24 @@ func (s *store) retain(tx *txnproto.Info, revision txnproto.Version) {
 	for int(tx.Client) >= len(s.readers) {
 		s.readers = append(s.readers, reader{})
 	}
-	if r := &s.readers[tx.Client]; tx.ID >= r.txn {
-		*r = reader{tx.ID, revision}
+	r := &s.readers[tx.Client]
+	if tx.ID < r.txn || *r == (reader{tx.ID, revision}) {
+		return
 	}
+	if i, ok := slices.BinarySearch(s.retained, r.revision); ok {
+		s.retained = slices.Delete(s.retained, i, i+1)
+	}
+	if i, _ := slices.BinarySearch(s.retained, revision); revision != 0 {
+		s.retained = slices.Insert(s.retained, i, revision)
+	}
+	*r = reader{tx.ID, revision}
 }
 
 // OldestRead implements txnproto.Keeper.
 func (s *store) OldestRead() txnproto.Version {
 	oldest := s.revision
-	for _, r := range s.readers {
-		if r.revision != 0 {
-			oldest = min(oldest, r.revision)
-		}
+	if len(s.retained) > 0 {
+		oldest = min(oldest, s.retained[0])
 	}
 	s.compacted = max(s.compacted, oldest)
 	return oldest

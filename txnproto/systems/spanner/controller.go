@@ -6,6 +6,7 @@ import (
 
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
+	"interleave/txnproto/keymap"
 	_ "interleave/txnproto/locking" // registers 2pl-woundwait
 	"interleave/txnproto/waitlist"
 )
@@ -19,9 +20,11 @@ type controller struct {
 	sharedReads bool
 	ts          timestamps
 
-	branches []branch        // by slot
-	prepared []*txnproto.Txn // from Prepare to Finish
-	waits    waitlist.List   // of readers, for prepared writers
+	branches  []branch           // by slot
+	prepared  []*txnproto.Txn    // from Prepare to Finish
+	written   keymap.Map         // for each key, how many of prepared write it
+	snapshots []txnproto.Version // of the branches, sorted
+	waits     waitlist.List      // of readers, for prepared writers
 
 	takingOver bool
 	held       []waitlist.Waiter // operations that arrive while takingOver
@@ -42,6 +45,7 @@ type branch struct {
 	reads    []keyRange       // under read locks
 	// committing is set by the first write, since writes arrive with the client's commit message.
 	committing bool
+	prepared   bool // it is in controller.prepared
 	// earliest is the prepare timestamp or, at the coordinator, the commit timestamp. While it is 0, the
 	// transaction will commit above every read so far.
 	earliest txnproto.Timestamp
@@ -99,9 +103,15 @@ func (c *controller) snapshotRead(tx *txnproto.Txn, op *txnproto.Op) txnproto.An
 			b.snapshot = txnproto.Version(c.readTimestamp())
 		}
 		c.ts.readAt(txnproto.Timestamp(b.snapshot))
+		if i, _ := slices.BinarySearch(c.snapshots, b.snapshot); b.snapshot != 0 {
+			c.snapshots = slices.Insert(c.snapshots, i, b.snapshot)
+		}
 	}
 	op.Snapshot = b.snapshot
 	c.host.Stats().Checks++
+	if op.Kind != txnproto.Scan && c.written.Get(op.Key) == 0 {
+		return txnproto.Granted
+	}
 	for _, writer := range c.prepared {
 		if ts := c.branch(writer).earliest; ts == 0 || ts > txnproto.Timestamp(op.Snapshot) {
 			continue
@@ -168,8 +178,27 @@ func (c *controller) awaitsWriteLocks(txn txnproto.TxnID) bool {
 
 // Prepare implements txnproto.Controller. The transaction has all its locks at this group.
 func (c *controller) Prepare(tx *txnproto.Txn) txnproto.Answer {
-	c.prepared = append(c.prepared, tx)
+	c.addPrepared(tx)
 	return c.locks.Prepare(tx)
+}
+
+func (c *controller) addPrepared(tx *txnproto.Txn) {
+	c.branch(tx).prepared, c.prepared = true, append(c.prepared, tx)
+	for i := range tx.Puts {
+		*c.written.Ref(tx.Puts[i].Key)++
+	}
+}
+
+func (c *controller) removePrepared(tx *txnproto.Txn) {
+	at := slices.Index(c.prepared, tx)
+	c.prepared = slices.Delete(c.prepared, at, at+1)
+	for i := range tx.Puts {
+		if n := c.written.Ref(tx.Puts[i].Key); *n > 1 {
+			*n--
+		} else {
+			c.written.Delete(tx.Puts[i].Key)
+		}
+	}
 }
 
 // Finish implements txnproto.Controller.
@@ -178,8 +207,13 @@ func (c *controller) Finish(tx *txnproto.Txn, o txnproto.Outcome) {
 		c.ts.applied(tx.CommitTS)
 	}
 	b := c.branch(tx)
-	b.snapshot, b.committing = 0, false
-	c.prepared = slices.DeleteFunc(c.prepared, func(p *txnproto.Txn) bool { return p == tx })
+	if i, ok := slices.BinarySearch(c.snapshots, b.snapshot); ok {
+		c.snapshots = slices.Delete(c.snapshots, i, i+1)
+	}
+	if b.prepared {
+		c.removePrepared(tx)
+	}
+	b.snapshot, b.committing, b.prepared = 0, false, false
 	c.held = slices.DeleteFunc(c.held, func(w waitlist.Waiter) bool { return w.Tx == tx })
 	c.locks.Finish(tx, o)
 	c.retry(c.waits.Release(tx))
@@ -203,7 +237,7 @@ func (c *controller) serve() {
 // Recover restores the write locks of a prepared transaction, which may still wait for locks elsewhere.
 func (c *controller) Recover(tx *txnproto.Txn) {
 	tx.Buffered = true
-	c.prepared = append(c.prepared, tx)
+	c.addPrepared(tx)
 	c.locks.Recover(tx)
 }
 
@@ -222,13 +256,10 @@ func (c *controller) recoverReads(tx *txnproto.Txn, reads []keyRange) {
 
 // OldestRead implements txnproto.Keeper: LastTS can be older than any transaction.
 func (c *controller) OldestRead() txnproto.Version {
-	oldest := txnproto.Version(c.ts.last)
-	for i := range c.branches {
-		if snapshot := c.branches[i].snapshot; snapshot != 0 {
-			oldest = min(oldest, snapshot)
-		}
+	if len(c.snapshots) == 0 {
+		return txnproto.Version(c.ts.last)
 	}
-	return oldest
+	return min(txnproto.Version(c.ts.last), c.snapshots[0])
 }
 
 // HoldsLocks implements txnproto.LockReporter.
