@@ -2,6 +2,7 @@ package host
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
@@ -124,7 +125,7 @@ func (l *commitLog) kept(e commit.Effect) *shardlog.TxnTable[shardlog.Record] {
 
 // Records implements commit.State.
 func (l *commitLog) Records(e commit.Effect) []commit.Record {
-	var records []commit.Record
+	records := slices.Grow([]commit.Record(nil), l.kept(e).Len())
 	for _, r := range shardlog.ByTxn(l.kept(e)) {
 		records = append(records, keptRecord(e, r))
 	}

@@ -18,7 +18,10 @@ type leaseholder struct {
 	clock      hlc
 	leaseStart timestamp
 	loopback   []commit.Message // to this shard
-	intents    commit.Record    // reused by propose
+
+	// Arguments for env, which would otherwise escape to the heap.
+	intents, record commit.Record
+	prepare         commit.Message
 }
 
 // The low bits of a timer's argument are its kind, and the others a transaction.
@@ -208,7 +211,8 @@ func (lh *leaseholder) onResolve(t *txn, m *commit.Message) {
 	case t.outcome != txnproto.Undecided:
 	case m.Outcome == txnproto.Committed:
 		if t.seq > 0 {
-			lh.env.Apply(&commit.Record{Effect: commit.Finish, Outcome: m.Outcome, Tx: m.Tx, Coordinator: t.anchor})
+			lh.record = commit.Record{Effect: commit.Finish, Outcome: m.Outcome, Tx: m.Tx, Coordinator: t.anchor}
+			lh.env.Apply(&lh.record)
 		}
 		lh.release(t, m)
 	case m.From == commit.Client:
@@ -226,7 +230,8 @@ func (lh *leaseholder) release(t *txn, m *commit.Message) {
 		t.branch.End(txnproto.Committed)
 		return
 	}
-	t.branch.Prepare(&commit.Message{From: commit.Client, Tx: m.Tx, Seed: m.Seed})
+	lh.prepare = commit.Message{From: commit.Client, Tx: m.Tx, Seed: m.Seed}
+	t.branch.Prepare(&lh.prepare)
 }
 
 func (lh *leaseholder) Validated(b commit.Branch, _ txnproto.Answer) { b.End(txnproto.Committed) }

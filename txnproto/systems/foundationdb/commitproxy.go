@@ -135,7 +135,7 @@ func (p *commitProxy) resolve(b *batch) {
 
 // push tags the mutations of the transactions that all resolvers have accepted, and sends them to the logs.
 func (p *commitProxy) push(b *batch) {
-	logged := &logBatch{header: b.header, proxy: p.Address(), txns: make([]mutations, 0, len(b.txns)*min(p.Shards(), 4))}
+	logged := &logBatch{header: b.header, proxy: p.Address()}
 	for i, t := range b.txns {
 		if t.reply.Outcome = txnproto.Aborted; t.reply.Reason != txnproto.NoReason {
 			continue
@@ -144,11 +144,11 @@ func (p *commitProxy) push(b *batch) {
 		first := len(logged.txns)
 		for _, put := range t.puts {
 			shard := p.ShardOf(put.Key)
-			at := slices.IndexFunc(logged.txns[first:], func(m mutations) bool { return m.shard == shard })
+			at := slices.IndexFunc(logged.txns[first:], func(m *mutations) bool { return m.shard == shard })
 			if at < 0 {
-				at, logged.txns = len(logged.txns)-first, append(logged.txns, mutations{tx: t.reply.Tx, shard: shard, puts: make([]txnproto.Put, 0, min(len(t.puts), 4))})
+				at, logged.txns = len(logged.txns)-first, append(logged.txns, &mutations{tx: t.reply.Tx, shard: shard, puts: make([]txnproto.Put, 0, min(len(t.puts), 4))})
 			}
-			m := &logged.txns[first+at]
+			m := logged.txns[first+at]
 			m.puts, m.bytes = append(m.puts, put), m.bytes+p.PutBytes()
 		}
 	}

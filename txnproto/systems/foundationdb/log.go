@@ -12,7 +12,7 @@ import (
 type logState struct {
 	header // epoch and version
 	// By storage server: the mutations that it has not popped, and its newest leader.
-	queues    [][]mutations
+	queues    [][]*mutations
 	terms     []txnproto.Version
 	committed []txnproto.TxnID // each client's latest
 	onDisk    bool             // the mutations need not be written again
@@ -68,6 +68,7 @@ type logServer struct {
 
 	knownCommitted version
 	streamed       map[txnproto.ShardID]version // how far each storage server that peeks here has been sent
+	puts           []txnproto.Put               // reused by stream
 }
 
 func newLogServer(env commit.ServiceEnv) commit.Service { return &logServer{ServiceEnv: env} }
@@ -75,7 +76,7 @@ func newLogServer(env commit.ServiceEnv) commit.Service { return &logServer{Serv
 func (l *logServer) Start(records []commit.Payload) {
 	first := firstGeneration(l.Setting().Params)
 	l.adopt(&logState{
-		header: header{epoch: first.epoch, version: first.start}, queues: make([][]mutations, l.Shards()), terms: make([]txnproto.Version, l.Shards()),
+		header: header{epoch: first.epoch, version: first.start}, queues: make([][]*mutations, l.Shards()), terms: make([]txnproto.Version, l.Shards()),
 	})
 	for _, r := range records {
 		if b, ok := r.(*logBatch); ok {
@@ -190,14 +191,14 @@ func (l *logServer) stream(shard txnproto.ShardID) {
 		return
 	}
 	c := &chunk{l.terms[shard], l.epoch, after, l.knownCommitted, l.queues[shard][l.upTo(shard, after):l.upTo(shard, l.knownCommitted)]}
-	m := commit.Message{Kind: peeked, To: shard, Outcome: txnproto.Committed, OutOfBand: true, Payload: c}
-	for i := range c.txns {
-		m.Puts = append(m.Puts, c.txns[i].puts...)
+	m := commit.Message{Kind: peeked, To: shard, Outcome: txnproto.Committed, OutOfBand: true, Payload: c, Puts: l.puts[:0]}
+	for _, t := range c.txns {
+		m.Puts = append(m.Puts, t.puts...)
 	}
-	l.streamed[shard] = c.through
+	l.streamed[shard], l.puts = c.through, m.Puts
 	l.Send(m)
 }
 
 func (l *logServer) Drained() bool {
-	return !slices.ContainsFunc(l.queues, func(q []mutations) bool { return len(q) > 0 })
+	return !slices.ContainsFunc(l.queues, func(q []*mutations) bool { return len(q) > 0 })
 }

@@ -142,7 +142,7 @@ type mutations struct {
 	bytes int
 }
 
-func bytesOf(list []mutations) (n int) {
+func bytesOf(list []*mutations) (n int) {
 	for i := range list {
 		n += list[i].bytes
 	}
@@ -153,7 +153,7 @@ func bytesOf(list []mutations) (n int) {
 type logBatch struct {
 	header
 	proxy txnproto.ShardID
-	txns  []mutations
+	txns  []*mutations
 }
 
 func (b *logBatch) Bytes() int { return headerBytes + bytesOf(b.txns) }
@@ -172,7 +172,7 @@ type chunk struct {
 	term           txnproto.Version
 	epoch          int // of the log
 	after, through version
-	txns           []mutations
+	txns           []*mutations
 }
 
 func (c *chunk) Bytes() int { return headerBytes + 16*len(c.txns) }

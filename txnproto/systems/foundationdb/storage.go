@@ -129,8 +129,7 @@ func (p *puller) applyInOrder() {
 		}
 		c := p.early[i]
 		p.early = slices.Delete(p.early, i, i+1)
-		for j := range c.txns {
-			m := &c.txns[j]
+		for _, m := range c.txns {
 			if m.tx.CommitTS <= p.server.version {
 				continue
 			}
