@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"interleave/internal/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -38,10 +39,7 @@ func (n *Node) pipelinedInService(m *wire.Message) *inService {
 	if l == nil || l.host == nil {
 		return nil
 	}
-	for int(m.Tx.Client) >= len(l.inService) {
-		l.inService = append(l.inService, inService{})
-	}
-	return &l.inService[m.Tx.Client]
+	return freelist.At(&l.inService, int(m.Tx.Client))
 }
 
 // occupy records that m is queued or being served until the given time.

@@ -3,6 +3,7 @@ package reports
 import (
 	"time"
 
+	"interleave/internal/freelist"
 	"interleave/internal/tally"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -274,10 +275,7 @@ func (s *classStats) requestEnded(r *client.RequestRecord) {
 
 // client is what is kept of a client.
 func (c *Collector) client(id txnproto.ClientID) *clientStats {
-	for int(id) >= len(c.clients) {
-		c.clients = append(c.clients, clientStats{})
-	}
-	return &c.clients[id]
+	return freelist.At(&c.clients, int(id))
 }
 
 // OpenTime is how long there were requests open in the window, all of them together.

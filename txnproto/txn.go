@@ -1,5 +1,7 @@
 package txnproto
 
+import "interleave/internal/freelist"
+
 // Vote is protocol-defined data that a branch attaches to its yes vote; see Protocol.Agree.
 type Vote [3]uint64
 
@@ -105,6 +107,9 @@ func (t *Txn) SetPut(p Put) {
 		*old = p
 		return
 	}
+	if t.Puts == nil {
+		t.Puts = make([]Put, 0, 4) // growing from nil would leave almost as much garbage
+	}
 	t.Puts = append(t.Puts, p)
 	if len(t.idx) > 0 {
 		t.idx[p.Key] = len(t.Puts) - 1
@@ -142,11 +147,7 @@ func (t *Txn) Reset() {
 // BySlot returns the element of list at index tx.Slot, and grows the list if necessary. The element
 // may still hold the state of an earlier branch. The pointer is valid until the next call.
 func BySlot[T any](list *[]T, tx *Txn) *T {
-	for tx.Slot >= len(*list) {
-		var empty T
-		*list = append(*list, empty)
-	}
-	return &(*list)[tx.Slot]
+	return freelist.At(list, tx.Slot)
 }
 
 const putIndexFrom = 16

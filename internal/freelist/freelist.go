@@ -24,3 +24,22 @@ func Record[T any](free *[]*T) *T {
 	}
 	return new(T)
 }
+
+// At returns element i of a list that is indexed by slot or by client, and extends the list with zeros
+// if it is too short. The pointer is valid until the list grows.
+func At[T any](list *[]T, i int) *T {
+	if i >= len(*list) {
+		*list = extend(*list, i+1)
+	}
+	return &(*list)[i]
+}
+
+// extend doubles the capacity. append adds only a quarter to a long list, which leaves four times its
+// size as garbage.
+func extend[T any](list []T, n int) []T {
+	if n > cap(list) {
+		list = append(make([]T, 0, max(n, 2*cap(list))), list...)
+	}
+	clear(list[len(list):n])
+	return list[:n]
+}

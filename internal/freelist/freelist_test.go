@@ -1,6 +1,9 @@
 package freelist
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestIndex(t *testing.T) {
 	var all []string
@@ -28,5 +31,14 @@ func TestRecord(t *testing.T) {
 	}
 	if got := Record(&free); got == a || *got != "" {
 		t.Error("a record in use was handed out")
+	}
+}
+
+func TestAtExtendsWithZeros(t *testing.T) {
+	list := []int{1, 2, 3}[:1] // the spare capacity is not zero
+	*At(&list, 2) += 10
+	*At(&list, 5) = 20
+	if want := []int{1, 0, 10, 0, 0, 20}; *At(&list, 0) != 1 || !slices.Equal(list, want) {
+		t.Errorf("got %v, want %v", list, want)
 	}
 }

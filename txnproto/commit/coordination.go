@@ -1,6 +1,9 @@
 package commit
 
-import "interleave/txnproto"
+import (
+	"interleave/internal/freelist"
+	"interleave/txnproto"
+)
 
 // Coordination is one commit at its coordinator. The engine attributes the client's latency to
 // what the coordination waits for. It is invalid after Close.
@@ -80,9 +83,5 @@ type Participant struct {
 // BySlot returns c's element of a role's list, which grows as needed. The element holds what was
 // left there, and is valid until the list grows.
 func BySlot[T any](list *[]T, c Coordination) *T {
-	slot := c.Slot()
-	for slot >= len(*list) {
-		*list = append(*list, *new(T))
-	}
-	return &(*list)[slot]
+	return freelist.At(list, c.Slot())
 }

@@ -195,7 +195,7 @@ func (b *branch) recordOp(op *txnproto.Op) {
 		if op.End > op.Key {
 			x := b.extras()
 			x.lockedRanges = append(x.lockedRanges, spanOf(op))
-		} else {
+		} else if n := len(b.accessed); n == 0 || b.accessed[n-1] != op.Key {
 			b.accessed = append(b.accessed, op.Key)
 		}
 	}

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"interleave/internal/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -12,14 +13,6 @@ type branchTable struct {
 	freeSlots []int32
 	newest    []int32 // by client: slot + 1 of its newest live branch, 0: none; see branch.older
 	live      int
-}
-
-// byClient returns client c's element of a slice, which grows as needed.
-func byClient[T any](s *[]T, c txnproto.ClientID) *T {
-	for int(c) >= len(*s) {
-		*s = append(*s, *new(T))
-	}
-	return &(*s)[c]
 }
 
 // open creates an idle branch for an attempt.
@@ -39,7 +32,7 @@ func (t *branchTable) open(i *txnproto.Info) *branch {
 	b.tx.Reset()
 	b.tx.Info = *i
 	b.cpu = t.h.cpu.takeReconnaissance(i)
-	newest := byClient(&t.newest, i.Client)
+	newest := freelist.At(&t.newest, int(i.Client))
 	b.older, *newest = *newest, int32(b.tx.Slot)+1
 	t.live++
 	if t.h.c.Detecting {

@@ -3,6 +3,7 @@ package host
 import (
 	"slices"
 
+	"interleave/internal/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
@@ -77,7 +78,7 @@ func (w *bufferedWrites) intercept(m *wire.Message) bool {
 	if b == nil && w.mayOpen(m) {
 		b = h.branches.open(&m.Tx)
 	}
-	closed := byClient(&w.closed, m.Tx.Client)
+	closed := freelist.At(&w.closed, int(m.Tx.Client))
 	*closed = max(*closed, m.Tx.ID)
 	switch state := w.stateOf(b); {
 	case !b.alive():
@@ -100,7 +101,7 @@ func (w *bufferedWrites) intercept(m *wire.Message) bool {
 // mayOpen reports whether m may open a branch.
 func (w *bufferedWrites) mayOpen(m *wire.Message) bool {
 	h := w.h
-	if !CarriesWrites(m) || m.Tx.ID <= *byClient(&w.closed, m.Tx.Client) {
+	if !CarriesWrites(m) || m.Tx.ID <= *freelist.At(&w.closed, int(m.Tx.Client)) {
 		return false
 	}
 	if h.c.Detecting && m.Tx.TS < h.c.oldestTS() { // it was so late that its timestamp no longer counts

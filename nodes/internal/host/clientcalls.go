@@ -1,6 +1,7 @@
 package host
 
 import (
+	"interleave/internal/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -26,7 +27,7 @@ func IsDriverCall(m *wire.Message) bool { return m.From == commit.Client && m.Op
 
 // onCall is called when the role receives m.
 func (c *clientCalls) onCall(m *wire.Message) {
-	if call := byClient(&c.latest, m.Tx.Client); m.Tx.ID > call.txn || m.Tx.ID == call.txn && m.OpSeq > call.opSeq {
+	if call := freelist.At(&c.latest, int(m.Tx.Client)); m.Tx.ID > call.txn || m.Tx.ID == call.txn && m.OpSeq > call.opSeq {
 		*call = clientCall{m.Tx.ID, m.OpSeq, c.h.Now(), m.Parts}
 	}
 }
@@ -45,7 +46,7 @@ func (c *clientCalls) isAbandoned(m *wire.Message) bool {
 func (c *clientCalls) send(m *wire.Message) {
 	h := c.h
 	at := h.Now().Add(h.node.SendDelay())
-	if call := byClient(&c.latest, m.Tx.Client); call.txn == m.Tx.ID && m.Kind != wire.MsgWound && !m.OutOfBand {
+	if call := freelist.At(&c.latest, int(m.Tx.Client)); call.txn == m.Tx.ID && m.Kind != wire.MsgWound && !m.OutOfBand {
 		m.OpSeq, m.Parts = call.opSeq, call.parts
 		m.Parts[wire.PartCommit] += at.Sub(call.since)
 		if h.c.Detecting {

@@ -3,6 +3,7 @@ package host
 import (
 	"time"
 
+	"interleave/internal/freelist"
 	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -114,7 +115,7 @@ func (a *cpuAccount) chargeMessage(b *branch, m *wire.Message) {
 
 // chargeReconnaissance keeps m's service time until its attempt opens a branch.
 func (a *cpuAccount) chargeReconnaissance(m *wire.Message) {
-	r := byClient(&a.reconnaissance, m.Tx.Client)
+	r := freelist.At(&a.reconnaissance, int(m.Tx.Client))
 	if r.txn != m.Tx.ID {
 		a.h.node.Work.WastedCPU += r.cpu // that attempt never opened a branch
 		*r = reconnaissanceCost{txn: m.Tx.ID}

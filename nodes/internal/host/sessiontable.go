@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"interleave/internal/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -38,7 +39,7 @@ type claim struct {
 
 // admit reports whether a client's message is to be processed.
 func (t *sessionTable) admit(m *wire.Message) bool {
-	last := byClient(&t.latest, m.Tx.Client)
+	last := freelist.At(&t.latest, int(m.Tx.Client))
 	switch m.Kind {
 	case wire.MsgOp, wire.MsgCommit:
 		if m.Tx.ID < last.txn || m.Tx.ID == last.txn && m.OpSeq <= last.opSeq {
@@ -60,14 +61,14 @@ func (t *sessionTable) admit(m *wire.Message) bool {
 }
 
 func (t *sessionTable) endAttempt(tx *txnproto.Info) {
-	if last := byClient(&t.latest, tx.Client); tx.ID >= last.txn {
+	if last := freelist.At(&t.latest, int(tx.Client)); tx.ID >= last.txn {
 		*last = lastRequest{txn: tx.ID, opSeq: attemptOver}
 	}
 }
 
 // onReply records when the reply to a request leaves.
 func (t *sessionTable) onReply(m *wire.Message, at event.Time) {
-	if last := byClient(&t.latest, m.Tx.Client); last.txn == m.Tx.ID && last.opSeq == m.OpSeq {
+	if last := freelist.At(&t.latest, int(m.Tx.Client)); last.txn == m.Tx.ID && last.opSeq == m.OpSeq {
 		last.replyAt = at
 	}
 }
@@ -83,7 +84,7 @@ func (t *sessionTable) onKeepalive(m *wire.Message) (busy bool) {
 			t.claims[i].silence = 0
 		}
 	}
-	last := byClient(&t.latest, m.Tx.Client)
+	last := freelist.At(&t.latest, int(m.Tx.Client))
 	return last.txn == m.Tx.ID && last.opSeq == m.OpSeq && t.h.Now() < last.replyAt && !t.h.clientCalls.isAbandoned(m)
 }
 

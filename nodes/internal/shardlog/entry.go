@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
+	"interleave/internal/freelist"
 	"interleave/nodes/internal/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -303,10 +304,7 @@ func (m *Machine) carry(e *Entry) {
 		e.Puts = e.Puts[:0]
 		return
 	}
-	for int(e.Client) >= len(m.carried) {
-		m.carried = append(m.carried, 0)
-	}
-	m.carried[e.Client] = e.Txn
+	*freelist.At(&m.carried, int(e.Client)) = e.Txn
 	m.install(e.Puts, e)
 }
 

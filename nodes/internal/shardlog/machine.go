@@ -196,11 +196,8 @@ func (m *Machine) collect(e *Entry) {
 }
 
 func (m *Machine) setLast(c txnproto.ClientID, l lastCommit) {
-	for int(c) >= len(m.last) {
-		m.last = append(m.last, lastCommit{})
-	}
-	if l.txn > m.last[c].txn { // a commit that was acknowledged before it was logged may come late
-		m.last[c] = l
+	if last := freelist.At(&m.last, int(c)); l.txn > last.txn { // a commit that was acknowledged before it was logged may come late
+		*last = l
 	}
 }
 
