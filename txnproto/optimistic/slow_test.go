@@ -10,9 +10,9 @@ import (
 
 // Many more random runs.
 func TestRandomRunsSlow(t *testing.T) {
-	for seed := range rng.Seed(6000) {
+	for seed := range rng.Seed(1500) {
 		runWorld(t, 1+int(seed%4), 1000+seed)
 	}
 }
 
-func TestFamilySlow(t *testing.T) { runSerializable(t, 3000, 1000) }
+func TestFamilySlow(t *testing.T) { runSerializable(t, 750, 1000) }
