@@ -77,7 +77,7 @@ func newController(h txnproto.Host, _ txnproto.Params) txnproto.Controller {
 	leaseStart := h.NewestTS()
 	return &controller{
 		host: h, txns: map[txnproto.TxnID]*txn{},
-		cache:  timestampCache{lowWater: leaseStart, points: map[txnproto.Key]timestamp{}},
+		cache:  timestampCache{lowWater: leaseStart},
 		recent: recentVersions{since: leaseStart},
 	}
 }

@@ -2,7 +2,6 @@ package cockroach
 
 import (
 	"iter"
-	"maps"
 
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
@@ -16,28 +15,41 @@ func spanOf(op *txnproto.Op) span { return span{op.Key, max(op.End, op.Key+1)} }
 // timestampCache has the latest read of each key. No write may go below it.
 type timestampCache struct {
 	lowWater timestamp // covers the reads under earlier leaseholders
-	points   map[txnproto.Key]timestamp
+	points   keymap.Ordered[timestamp]
+	queue    []pointRead // one for each of points, in order of eviction
 	ranges   keymap.RangeMax
-	pruneAt  int // the number of points at which prune does its work
+}
+
+type pointRead struct {
+	key txnproto.Key
+	ts  timestamp
 }
 
 func (c *timestampCache) get(k txnproto.Key) timestamp {
-	return max(c.lowWater, c.points[k], c.ranges.At(k))
+	ts, _ := c.points.Get(k)
+	return max(c.lowWater, ts, c.ranges.At(k))
 }
 
 func (c *timestampCache) add(s span, ts timestamp) {
-	if s.hi == s.lo+1 {
-		c.points[s.lo] = max(c.points[s.lo], ts)
-	} else {
+	if s.hi != s.lo+1 {
 		c.ranges.Raise(s.lo, s.hi, ts)
+		return
+	}
+	old, ok := c.points.Get(s.lo)
+	if c.points.Set(s.lo, max(old, ts)); !ok {
+		c.queue = append(c.queue, pointRead{s.lo, ts})
 	}
 }
 
-// prune may drop the reads up to floor, at an amortized constant cost for each.
+// prune evicts point reads up to floor.
 func (c *timestampCache) prune(floor timestamp) {
-	if len(c.points) >= c.pruneAt {
-		maps.DeleteFunc(c.points, func(_ txnproto.Key, ts timestamp) bool { return ts <= floor })
-		c.pruneAt = 2*len(c.points) + 512
+	for ; len(c.queue) > 0 && c.queue[0].ts <= floor; c.queue = c.queue[1:] {
+		k := c.queue[0].key
+		if ts, _ := c.points.Get(k); ts > floor {
+			c.queue = append(c.queue, pointRead{k, ts})
+		} else {
+			c.points.Delete(k)
+		}
 	}
 }
 
