@@ -35,7 +35,7 @@ func (e *traceEvent) end() int64 { return e.ns() + int64(math.Round(*e.Lasts*100
 func TestTraceIsWellFormed(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "occ-forward", "tictoc", "calvin"} {
 		t.Run(protocol, func(t *testing.T) {
-			run := specOf(t, "protocol="+protocol, "replication=quorum", "distribution=zipfian", "keys=200", "update=0.3", "scan=0.05", "clients=8", "per-client=15", "warmup=0s")[0]
+			run := specOf(t, "protocol="+protocol, "replication=quorum", "distribution=zipfian", "keys=200", "update=0.3", "scan=0.05", "clients=8", "requests=120", "extend=none", "warmup=0s")[0]
 			if protocol == "2pl" {
 				run.Replication, run.Crash = "raft", "n1@50ms+100ms"
 			}

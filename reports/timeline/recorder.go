@@ -27,12 +27,13 @@ type Keeper interface {
 //	r.Stop(now)      // the run is over
 //	r.Close()
 type Recorder struct {
-	keeper  Keeper
-	started bool
-	start   event.Time
-	stopped event.Time
-	attempt []Attempt // by client: the one under way; Txn is 0 when there is none
-	known   []Who     // recent attempts, by Txn modulo their number
+	keeper      Keeper
+	started     bool
+	start       event.Time
+	stopped     event.Time
+	lastWaitEnd event.Time // of the attempts that have ended
+	attempt     []Attempt  // by client: the one under way; Txn is 0 when there is none
+	known       []Who      // recent attempts, by Txn modulo their number
 }
 
 // recent is how many attempts are known by number: far more than can still be in
@@ -227,6 +228,7 @@ func (r *Recorder) end(a *Attempt, now event.Time) {
 		if w := &a.Waits[i]; w.open {
 			w.open, w.End = false, now
 		}
+		r.lastWaitEnd = max(r.lastWaitEnd, a.Waits[i].End)
 	}
 	r.keeper.Keep(a)
 	a.Txn = 0
@@ -235,20 +237,26 @@ func (r *Recorder) end(a *Attempt, now event.Time) {
 // Stop says that the run ends now. What has asked to commit may still do so.
 func (r *Recorder) Stop(now event.Time) { r.stopped = r.since(now) }
 
-// Close hands on what is still under way: it was cut off by the end of the run.
+// Close passes on the attempts that the end of the run has cut off. They all end at one time, when
+// the last wait is over, so that none ends before a wait for it does.
 func (r *Recorder) Close() {
+	at := max(r.stopped, r.lastWaitEnd)
 	for i := range r.attempt {
 		a := &r.attempt[i]
 		if a.Txn == 0 {
 			continue
 		}
-		at := max(r.stopped, a.Begin)
+		at = max(at, a.Begin)
 		for j := range a.Steps {
 			at = max(at, a.Steps[j].Sent, a.Steps[j].Answered)
 		}
 		for j := range a.Waits {
 			at = max(at, a.Waits[j].Begin, a.Waits[j].End)
 		}
-		r.end(a, at)
+	}
+	for i := range r.attempt {
+		if a := &r.attempt[i]; a.Txn != 0 {
+			r.end(a, at)
+		}
 	}
 }
