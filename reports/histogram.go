@@ -38,6 +38,9 @@ func (h *histogram) reset() {
 }
 
 func (h *histogram) add(o *histogram) {
+	if o.count() == 0 {
+		return // Merge would visit every bucket
+	}
 	h.h.Merge(o.h)
 	h.sum += o.sum
 	h.max = max(h.max, o.max)

@@ -3,7 +3,7 @@ package sim
 import (
 	"cmp"
 	"slices"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"interleave/reports"
@@ -62,31 +62,52 @@ func protocolOf(s *spec.Run, pilot bool) (*txnproto.Protocol, txnproto.Params, e
 	return p, params, err
 }
 
-// pilotResult is the outcome of a pilot run, with all that it depends on.
-type pilotResult struct {
+// pilotKey is all that the outcome of a pilot run depends on.
+type pilotKey struct {
 	identity   string
 	generators int
-	latencies  []time.Duration
 }
 
-// lastPilot saves repeating the pilot for consecutive runs that differ in protocol or seed.
-var lastPilot atomic.Pointer[pilotResult]
+// pilotCache saves repeating the pilot for runs that differ in protocol or seed.
+type pilotCache struct {
+	mu        sync.Mutex
+	latencies map[pilotKey][]time.Duration
+}
+
+const pilotCacheSize = 32
+
+var pilots pilotCache
+
+func (c *pilotCache) get(k pilotKey) ([]time.Duration, bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	latencies, ok := c.latencies[k]
+	return latencies, ok
+}
+
+func (c *pilotCache) put(k pilotKey, latencies []time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.latencies == nil || len(c.latencies) == pilotCacheSize {
+		c.latencies = map[pilotKey][]time.Duration{}
+	}
+	c.latencies[k] = latencies
+}
 
 // measureUncontended sets the run's uncontended latencies: 0 for a class that the pilot never saw.
-func (r *run) measureUncontended() error {
+func (r *run) measureUncontended() (err error) {
 	p := &run{ctx: r.ctx, spec: pilotSpec(&r.spec), pilot: &pilot{generators: r.generators()}}
-	known, identity := lastPilot.Load(), p.spec.Identity()
-	if known == nil || known.identity != identity || known.generators != p.pilot.generators {
-		latencies, err := p.runPilot()
-		if err != nil {
+	key := pilotKey{p.spec.Identity(), p.pilot.generators}
+	latencies, ok := pilots.get(key)
+	if !ok {
+		if latencies, err = p.runPilot(); err != nil {
 			return err
 		}
-		known = &pilotResult{identity, p.pilot.generators, latencies}
 		if p.driver.stop != stopInterrupted {
-			lastPilot.Store(known)
+			pilots.put(key, latencies)
 		}
 	}
-	r.uncontended, r.slowestUncontended = known.latencies, slices.Max(known.latencies)
+	r.uncontended, r.slowestUncontended = latencies, slices.Max(latencies)
 	return nil
 }
 
