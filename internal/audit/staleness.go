@@ -7,6 +7,7 @@ import (
 
 	"github.com/tidwall/btree"
 
+	"interleave/internal/freelist"
 	"interleave/internal/hashtable"
 	"interleave/sim/event"
 	"interleave/txnproto"
@@ -37,6 +38,9 @@ type stalenessChecker struct {
 	horizon      event.Time // a read that misses a write acknowledged before it is a violation
 	untilHorizon int        // writes until it is computed again
 	observed     Staleness
+
+	freeWriters []*writer
+	freeReads   [][]readRange
 }
 
 // keyWrites are the acknowledged writes of a key. Both their versions and their times increase: a
@@ -72,10 +76,12 @@ type readRange struct {
 }
 
 func (c *stalenessChecker) writer(txn txnproto.TxnID) *writer {
-	if c.writers[txn] == nil {
-		c.writers[txn] = &writer{}
+	w := c.writers[txn]
+	if w == nil {
+		w = freelist.Record(&c.freeWriters)
+		w.installed, c.writers[txn] = w.installed[:0], w
 	}
-	return c.writers[txn]
+	return w
 }
 
 func (c *stalenessChecker) installed(txn txnproto.TxnID, id versionID) {
@@ -97,7 +103,11 @@ func (c *stalenessChecker) committed(tx *txnproto.Info, a *attempt, client *clie
 		if bound == 0 { // a fresh read may miss what is concurrent with the whole transaction, retries included
 			began = client.first
 		}
-		c.readers = append(c.readers, reader{a.txn, began, bound, slices.Clone(a.reads)})
+		var reads []readRange
+		if n := len(c.freeReads); n > 0 {
+			reads, c.freeReads = c.freeReads[n-1], c.freeReads[:n-1]
+		}
+		c.readers = append(c.readers, reader{a.txn, began, bound, append(reads, a.reads...)})
 		for _, read := range a.reads {
 			c.acknowledged.PrefetchSlot(read.lo)
 		}
@@ -115,10 +125,11 @@ func (c *stalenessChecker) committed(tx *txnproto.Info, a *attempt, client *clie
 			c.uninstalled = append(c.uninstalled, w)
 		} else {
 			delete(c.writers, a.txn)
+			c.freeWriters = append(c.freeWriters, w)
 		}
 	}
 	for len(c.uninstalled) > 0 && c.uninstalled[0].missing == 0 {
-		c.uninstalled = c.uninstalled[1:]
+		c.uninstalled, c.freeWriters = c.uninstalled[1:], append(c.freeWriters, c.uninstalled[0])
 	}
 	if len(c.uninstalled) == 0 {
 		c.checkReaders(event.Never)
@@ -181,6 +192,7 @@ func (c *stalenessChecker) checkReaders(began event.Time) {
 				return k < read.hi-1
 			})
 		}
+		c.freeReads = append(c.freeReads, r.reads[:0])
 		if o := &c.observed; r.bound > 0 {
 			o.Transactions, o.Sum, o.Max = o.Transactions+1, o.Sum+worst, max(o.Max, worst)
 			if worst > 0 {

@@ -11,6 +11,7 @@ import (
 type gateway struct {
 	coordinator
 	committer committer
+	headers   headerBlock
 	target    timestamp // of the refresh in progress; 0: none
 }
 
@@ -82,10 +83,10 @@ func (g *gateway) Request(a commit.Attempt, to txnproto.ShardID, ops []txnproto.
 			a.After(g.heartbeat, 0)
 		}
 	}
-	return &header{
+	return g.headers.add(header{
 		clock: g.clock.now(), readTS: g.readTS, writeTS: g.writeTS, globalLimit: g.globalLimit, observed: v.observed,
 		anchor: g.anchor, noReads: noReads && !ops[0].Beside,
-	}
+	})
 }
 
 func (g *gateway) Response(_ commit.Attempt, from txnproto.ShardID, _ []txnproto.Op, p commit.Payload) {

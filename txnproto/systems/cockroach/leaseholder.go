@@ -18,6 +18,7 @@ type leaseholder struct {
 	clock      hlc
 	leaseStart timestamp
 	loopback   []commit.Message // to this shard
+	headers    headerBlock
 
 	// Arguments for env, which would otherwise escape to the heap.
 	intents, record commit.Record
@@ -96,7 +97,7 @@ func (lh *leaseholder) Response(b commit.Branch) commit.Payload {
 	}
 	h := t.header
 	h.clock, h.rows = lh.clock.now(), int32(len(t.tx.Puts))
-	return &h
+	return lh.headers.add(h)
 }
 
 func (lh *leaseholder) propose(t *txn) {

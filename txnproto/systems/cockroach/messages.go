@@ -64,6 +64,18 @@ type header struct {
 
 func (*header) Bytes() int { return 53 }
 
+// headerBlock allocates headers in blocks, since each operation takes two. They are never reused:
+// a copy of their message may still be in flight.
+type headerBlock []header
+
+func (b *headerBlock) add(h header) *header {
+	if len(*b) == cap(*b) {
+		*b = make([]header, 0, min(2*cap(*b)+1, 32))
+	}
+	*b = append(*b, h)
+	return &(*b)[len(*b)-1]
+}
+
 // sequence numbers a transaction's batches of writes at one shard, from 1.
 type sequence uint32
 

@@ -159,13 +159,15 @@ func (rs *records) write(r *record, m *commit.Message, writes inFlight) {
 		data = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(data, uint32(w.shard)), uint32(w.seq))
 	}
 	r.status = staging
-	rs.env.Append(&commit.Record{Effect: commit.Keep, Tx: r.tx, Shards: r.writers, Data: data})
+	rs.lh.record = commit.Record{Effect: commit.Keep, Tx: r.tx, Shards: r.writers, Data: data}
+	rs.env.Append(&rs.lh.record)
 }
 
 // commit makes the commit explicit. The same log entry resolves the intents at this shard.
 func (rs *records) commit(r *record) {
 	r.status = committing
-	rs.env.Append(&commit.Record{Effect: commit.Commit, Tx: r.tx, Shards: r.writers})
+	rs.lh.record = commit.Record{Effect: commit.Commit, Tx: r.tx, Shards: r.writers}
+	rs.env.Append(&rs.lh.record)
 }
 
 func (rs *records) onLogged(logged *commit.Record) {
