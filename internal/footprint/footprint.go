@@ -14,7 +14,6 @@ import (
 
 	"interleave/internal/memlimit"
 	"interleave/sim/spec"
-	"interleave/txnproto"
 )
 
 // Live heap per item, measured on amd64 and rounded down. TestEstimateIsALowerBound checks them.
@@ -22,10 +21,10 @@ const (
 	clientBytes      = 1150
 	requestBytes     = 250 // an open request, without its operations
 	attemptBytes     = 700 // its messages and its state at a node
-	linkBytes        = 60  // a pair of machines
+	linkBytes        = 48  // a pair of machines
 	dataDiskBytes    = 350
 	raftReplicaBytes = 48_000
-	opBytes          = int64(unsafe.Sizeof(txnproto.Op{}))
+	opBytes          = 24 // of a ycsb request
 )
 
 // Estimate is the least memory that a run needs.
