@@ -42,7 +42,7 @@ type quorumGroup struct {
 	base, commit, last uint64
 	backlog            backlog
 	nextBytes          int  // of the next batch
-	writing            bool // the leader's disk is at a batch
+	writing            bool // the leader's disk is writing a batch
 	writeTo            uint64
 	writeBytes         int // of that batch
 
@@ -64,7 +64,7 @@ type quorumEntry struct {
 	*nodes.Entry
 	syncedAt  event.Time    // when the leader's disk had it
 	diskShare time.Duration // its share of that sync
-	decoded   bool          // from the backlog, so the host has had its own entry back
+	decoded   bool          // from the backlog; the host's original is already released
 }
 
 // quorumAppend is one batch on its way to one follower and back.
@@ -150,7 +150,7 @@ func (q *Quorum) release(e *nodes.Entry, decoded bool) {
 	}
 }
 
-// write starts the leader's next batch, if there is one. REQUIRES: its disk is not at one.
+// write starts the leader's next batch, if there is one. REQUIRES: !g.writing.
 func (q *Quorum) write(g *quorumGroup) {
 	for g.backlog.len > 0 && g.last-g.writeTo < quorumBatch {
 		e := freelist.Record(&q.spare)
