@@ -72,6 +72,10 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if r.verdict() == reports.VerdictCutShort {
 		return r.result, cmp.Or(r.removeData(), ErrInterrupted)
 	}
+	var heap uint64
+	if opt.Wall {
+		heap = heapBytes() // before the check releases the cluster's memory
+	}
 	checkBegan := time.Now()
 	r.checks.checkMeasurements()
 	if err := r.checkIsolation(); errors.Is(err, ErrInterrupted) {
@@ -83,7 +87,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	r.explainClockBound()
 	r.checks.list(r.liveness.skipped)
 	if opt.Wall {
-		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan))
+		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan), max(heap, heapBytes()))
 	}
 	return r.result, nil
 }
@@ -134,17 +138,22 @@ func (r *run) removeData() error {
 }
 
 // wall describes the cost of the run on this machine.
-func (r *run) wall(elapsed, check time.Duration) *reports.Wall {
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
+func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 	return &reports.Wall{
 		ElapsedNS:  elapsed.Nanoseconds(),
 		RequestsPS: float64(r.clients.Ended()) / elapsed.Seconds(),
 		EntriesPS:  float64(r.result.Resources.LogEntries) / elapsed.Seconds(),
 		Events:     r.loop.Processed(),
 		CheckNS:    check.Nanoseconds(),
-		HeapBytes:  m.HeapSys - m.HeapReleased - uint64(shared.ballast.Cap()),
+		HeapBytes:  heap,
 	}
+}
+
+// heapBytes returns the heap memory that the process holds, without the ballast.
+func heapBytes() uint64 {
+	var m runtime.MemStats
+	runtime.ReadMemStats(&m)
+	return m.HeapSys - m.HeapReleased - uint64(shared.ballast.Cap())
 }
 
 // describe fills in which run the result is of.
