@@ -111,6 +111,8 @@ func (p *process) reserveHeap(estimate memlimit.Bytes) {
 	const heapPerEstimate, least, most = 8, 256 * memlimit.MB, 1500 * memlimit.MB
 	if want := ballastBytes + min(max(heapPerEstimate*estimate, least), most); want > p.reserved {
 		p.reserved = want
-		memory.Reserve(int(max(min(want, memlimit.Tightest().Available()/2), 1)))
+		if 2*want <= memlimit.Tightest().Available() { // it takes address space, which may be limited
+			memory.Reserve(int(want))
+		}
 	}
 }
