@@ -41,12 +41,22 @@ func (s *Store) nextStored(k txnproto.Key) (found txnproto.Key, ok bool) {
 // Scan appends the shard's rows of [lo, hi) in key order, as At finds them:
 // those present, and those known to be absent by a version.
 func (s *Store) Scan(lo, hi txnproto.Key, v txnproto.Version, rows []txnproto.Row) []txnproto.Row {
+	// Listing the keys first lets the cache misses of their rows overlap.
+	from := len(rows)
 	for k := range s.keys(lo, hi) {
-		if row := s.At(k, v); row.Exists || row.Version != 0 {
-			rows = append(rows, row)
+		rows = append(rows, txnproto.Row{Key: k})
+		s.rows.prefetch(k)
+	}
+	for i := from; i < len(rows); i++ {
+		s.rows.hashed.PrefetchEntry(rows[i].Key)
+	}
+	found := rows[:from]
+	for i := from; i < len(rows); i++ {
+		if row := s.At(rows[i].Key, v); row.Exists || row.Version != 0 {
+			found = append(found, row)
 		}
 	}
-	return rows
+	return found
 }
 
 // WrittenAfter returns the first key of [lo, hi), present or deleted, whose newest version is above v.
