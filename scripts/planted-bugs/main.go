@@ -70,7 +70,7 @@ func measure(names []string, fuzzArgs ...string) (missed bool, err error) {
 		if b.file == parallelCommit {
 			args = append(slices.Clip(args), "--commit", "parallel")
 		}
-		if dir, system := path.Split(path.Dir(b.file)); dir == "txnproto/systems/" {
+		if dir, system := path.Split(path.Dir(b.file)); dir == "txnproto/systems/" || system == "calvin" {
 			args = append(slices.Clip(args), "--protocol", system)
 		}
 		if b.file == followerReads {
