@@ -234,9 +234,7 @@ func (a *attempt) run() {
 	case a.op.Kind == txnproto.Scan:
 		a.startScan()
 	default:
-		a.shard = s.c.cluster.ShardOf(a.op.Key)
-		s.router.nextCall()
-		a.transmit()
+		a.send(s.c.cluster.ShardOf(a.op.Key))
 	}
 }
 
@@ -377,14 +375,11 @@ func (a *attempt) onReply(m *wire.Message) {
 	if s.c.cfg.Protocol.Exposes() {
 		s.lockPoint.afterOp(&a.op, row)
 	}
-	switch {
-	case s.buffer != nil && a.act.Op.Kind.Writes():
+	if s.buffer != nil && a.act.Op.Kind.Writes() {
 		s.buffer.complete(&a.act.Op, *row)
-	case s.batch.active():
-		s.batch.onResult(&m.Result)
-	default:
-		a.advance(&m.Result)
+		return
 	}
+	a.complete(&m.Result)
 }
 
 // onComponentReply handles a successful reply in any phase but phaseProgram.

@@ -75,10 +75,7 @@ func (bs *branchSet) firstWriter() int {
 
 // callOp sends the operation m within the branch at its shard.
 func (bs *branchSet) callOp(m *wire.Message) {
-	b := bs.find(m.Shard)
-	if b == nil {
-		b = bs.add(m.Shard)
-	}
+	b := bs.add(m.Shard)
 	b.node, m.Slot = m.Node, b.Slot
 	b.arriveAt = bs.s.router.call(m)
 }
