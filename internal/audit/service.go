@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
@@ -76,10 +77,7 @@ func NewService(shards int, minOutage time.Duration) *Service {
 // request returns the record of a client's request. A new id replaces a request that never
 // ended because its client died.
 func (s *Service) request(client txnproto.ClientID, id txnproto.RequestID, now event.Time) *request {
-	for int(client) >= len(s.requests) {
-		s.requests = append(s.requests, request{})
-	}
-	r := &s.requests[client]
+	r := freelist.At(&s.requests, int(client))
 	if r.id != id {
 		s.RequestEnded(client, now)
 		r.id, r.advanced = id, now

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"interleave/internal/freelist"
 	"interleave/nodes/internal/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -47,10 +48,8 @@ func (j *journal) apply(e *Entry) {
 		j.batches.push(e.Data)
 	case EntryRan:
 		j.writes.push(e.Data)
-		for int(e.Client) >= len(j.written) {
-			j.written = append(j.written, 0)
-		}
-		j.written[e.Client] = max(j.written[e.Client], e.Txn) // shards do not follow a client's order
+		written := freelist.At(&j.written, int(e.Client))
+		*written = max(*written, e.Txn) // shards do not follow a client's order
 	default:
 	}
 }
