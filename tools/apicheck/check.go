@@ -40,7 +40,7 @@ func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) err
 	if err != nil {
 		return err
 	}
-	old, err := loadSnapshot(dir, current.Path, data)
+	old, err := loadSnapshot(dir, current.Path, relocate(data, current))
 	if err != nil {
 		return fmt.Errorf("%s: %w", release+snapshotExt, err)
 	}

@@ -77,6 +77,30 @@ func TestMovedTypes(t *testing.T) {
 	}
 }
 
+// An internal package may move although exported signatures mention it, but those may not change otherwise.
+func TestMovedInternalPackage(t *testing.T) {
+	const plan = "package fault\ntype Plan struct{ Steps int }\n"
+	dir, released := t.TempDir(), t.TempDir()
+	write(t, dir, "go.mod", "module example\ngo 1.26\n")
+	write(t, dir+"/internal/fault", "a.go", plan)
+	write(t, dir+"/sim", "a.go", `package sim; import "example/internal/fault"; func Use(fault.Plan) {}`)
+	if err := record(dir, filepath.Join(released, "1"+snapshotExt)); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.RemoveAll(dir + "/internal"); err != nil {
+		t.Fatal(err)
+	}
+	write(t, dir+"/internal/engine/fault", "a.go", plan)
+	write(t, dir+"/sim", "a.go", `package sim; import "example/internal/engine/fault"; func Use(fault.Plan) {}`)
+	if err := check(io.Discard, dir, released); err != nil {
+		t.Error(err)
+	}
+	write(t, dir+"/sim", "a.go", `package sim; import "example/internal/engine/fault"; func Use(*fault.Plan) {}`)
+	if err := check(io.Discard, dir, released); err == nil {
+		t.Error("a changed signature passed")
+	}
+}
+
 func TestListAdded(t *testing.T) {
 	dir, snapshot := t.TempDir(), filepath.Join(t.TempDir(), "1"+snapshotExt)
 	write(t, dir, "go.mod", "module example\ngo 1.26\n")
