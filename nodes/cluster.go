@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/servicenode"
+	"interleave/internal/engine/servicenode"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"

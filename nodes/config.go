@@ -3,7 +3,7 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/nodes/internal/host"
 	"interleave/sim/event"
 	"interleave/sim/netsim"

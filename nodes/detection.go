@@ -1,7 +1,7 @@
 package nodes
 
 import (
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

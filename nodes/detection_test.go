@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

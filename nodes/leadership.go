@@ -3,7 +3,7 @@ package nodes
 import (
 	"fmt"
 
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"

@@ -3,7 +3,7 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/host"
 	"interleave/txnproto"

@@ -1,8 +1,8 @@
 package nodes
 
 import (
-	"interleave/internal/fault"
-	"interleave/internal/servicenode"
+	"interleave/internal/engine/fault"
+	"interleave/internal/engine/servicenode"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 	"interleave/sim/station"

@@ -1,7 +1,7 @@
 package nodes
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"

@@ -1,7 +1,7 @@
 package nodes
 
 import (
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/host"
 	"interleave/sim/event"
 	"interleave/sim/rng"

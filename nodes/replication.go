@@ -4,7 +4,7 @@ import (
 	"io"
 	"time"
 
-	"interleave/internal/zones"
+	"interleave/internal/base/zones"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/commitwire"
-	"interleave/internal/servicenode"
+	"interleave/internal/engine/commitwire"
+	"interleave/internal/engine/servicenode"
 	"interleave/nodes/internal/hardware"
 	"interleave/sim/event"
 	"interleave/sim/netsim"

@@ -3,8 +3,8 @@ package nodes
 import (
 	"slices"
 
-	"interleave/internal/servicenode"
-	"interleave/internal/topology"
+	"interleave/internal/engine/servicenode"
+	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/election"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/causality"
+	"interleave/internal/engine/causality"
 	"interleave/nodes/internal/host"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"

@@ -3,8 +3,8 @@ package nodes
 import (
 	"time"
 
-	"interleave/internal/fault"
-	"interleave/internal/topology"
+	"interleave/internal/engine/fault"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/txnproto"

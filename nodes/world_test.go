@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	_ "interleave/internal/ballast"
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/parts"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/parts"
 	"interleave/txnproto/history"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
 )
 
 // The forms in which an answer compares protocols.

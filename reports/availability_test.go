@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 const cutLeader = "partition:leader0@1s+3s"

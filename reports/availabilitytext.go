@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // The summary, tables and sentences of runs with faults.

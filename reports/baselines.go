@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 )
 
 // A baseline is a run that a swept setting does not affect: 2pl in a sweep of spanner's clock-skew, or etcd

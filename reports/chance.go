@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/stats"
+	"interleave/internal/analysis/stats"
 )
 
 // falseAlarms is the share of comparisons that may call something worse although nothing but

@@ -3,8 +3,8 @@ package reports
 import (
 	"time"
 
-	"interleave/internal/freelist"
-	"interleave/internal/tally"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

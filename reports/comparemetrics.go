@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 )
 
 // judged is a metric that two results are compared by.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 	"interleave/workloads/pgbench"
 )
 

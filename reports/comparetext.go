@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // Text returns the comparison in lines of width columns.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 )
 
 // Condition is a bound that a metric of a run may cross, such as p99 > 50ms.

@@ -3,7 +3,7 @@ package reports
 import (
 	"slices"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // How crossovers are shown, and which columns they keep in a table.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/layout"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/internal/scriptnote"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 func TestCuresConclusion(t *testing.T) {

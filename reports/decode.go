@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // ErrNewerFormat is the error of ReadJSON for results of a later format than it knows.

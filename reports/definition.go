@@ -3,7 +3,7 @@ package reports
 import (
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 )
 
 // definition is a row of the registry in metrics.go: a metric, and how to read it from a result.

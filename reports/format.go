@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/layout"
-	"interleave/internal/units"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
 )
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

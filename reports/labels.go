@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 )
 
 // Display labels for values whose JSON spelling is fixed.

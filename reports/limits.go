@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
 )
 
 // Limit is the highest load at which a condition does not hold, for one protocol and one

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/reports/internal/label"
 	"interleave/txnproto/wire"
 )

@@ -3,7 +3,7 @@ package reports
 import (
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/txnproto/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 	"interleave/txnproto/wire"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/zones"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/zones"
 )
 
 // A protocol can have settings of its own: a system fixes some, and a design has the defaults under which

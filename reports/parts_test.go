@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // Seeds differ by 100, and the commit protocols by about 10: only a paired test finds the lead.

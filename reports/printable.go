@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // printable returns the results with control characters escaped in those that ReadJSON read.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 )
 
 // Ranking is the metric by which protocols are compared. The zero value ranks by throughput.

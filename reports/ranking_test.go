@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
 )
 
 func TestRankingDirection(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/internal/tally"
+	"interleave/internal/analysis/tally"
 	"interleave/txnproto"
 )
 

@@ -3,7 +3,7 @@ package reports
 import (
 	"slices"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 )
 
 // SeedMeans is what the runs that differ in nothing but their seed come to.

@@ -3,7 +3,7 @@ package reports
 import (
 	"strings"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 )
 
 // seedGroup is the runs that differ in nothing but their seed.

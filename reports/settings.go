@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/parts"
-	"interleave/internal/zones"
+	"interleave/internal/base/parts"
+	"interleave/internal/base/zones"
 )
 
 // Setting returns the run's setting name as text, "" when it has none. A parameter that was

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 )
 
 // surelyMore is the factor in throughput that counts as a lead over a run without an interval.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"interleave/internal/tally"
+	"interleave/internal/analysis/tally"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // classTable has a row for each class of each run for which cells returns any.

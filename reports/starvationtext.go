@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/parts"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/parts"
 )
 
 // Width is the number of columns that text is made for where nobody asks for more. Nothing is

@@ -16,7 +16,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/namedrows"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/namedrows"
 )
 
 // WriteTables is WriteAnswer without the limit of one screen. The last swept setting makes the

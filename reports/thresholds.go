@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 )
 
 // maxMissesListed is how many runs are named for one threshold.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/safecsv"
+	"interleave/internal/render/safecsv"
 )
 
 // plainNumber writes whole numbers without an exponent, and others as short as they are exact.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/metric"
-	"interleave/internal/safecsv"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/render/safecsv"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/audit"
-	"interleave/internal/fault"
+	"interleave/internal/check/audit"
+	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

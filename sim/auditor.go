@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"interleave/internal/audit"
+	"interleave/internal/check/audit"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

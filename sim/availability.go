@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/audit"
-	"interleave/internal/fault"
+	"interleave/internal/check/audit"
+	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"

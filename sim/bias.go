@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/units"
+	"interleave/internal/base/zones"
 	"interleave/internal/runnote"
-	"interleave/internal/units"
-	"interleave/internal/zones"
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
 	"interleave/txnproto"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/audit"
+	"interleave/internal/check/audit"
 	"interleave/internal/runnote"
 	"interleave/nodes"
 	"interleave/reports"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/fault"
-	"interleave/internal/units"
+	"interleave/internal/base/units"
+	"interleave/internal/engine/fault"
 	"interleave/reports"
 	"interleave/sim/clock"
 	"interleave/txnproto"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/audit"
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
+	"interleave/internal/check/audit"
 	"interleave/internal/runnote"
 	"interleave/nodes"
 	"interleave/reports"

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 	"interleave/reports"
 )
 

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/causality"
-	"interleave/internal/footprint"
-	"interleave/internal/sequence"
+	"interleave/internal/engine/causality"
+	"interleave/internal/experiment/footprint"
+	"interleave/internal/render/sequence"
 	"interleave/nodes"
 	"interleave/sim/rng"
 	"interleave/sim/spec"

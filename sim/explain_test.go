@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/layout"
-	"interleave/internal/sequence"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"testing"
 
-	"interleave/internal/sequence"
+	"interleave/internal/render/sequence"
 )
 
 func TestExplainTableNamesTheClassAndLabelsMatrices(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/fault"
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
+	"interleave/internal/engine/fault"
 	"interleave/internal/runnote"
 	"interleave/nodes"
 	"interleave/txnproto"

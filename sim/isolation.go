@@ -5,7 +5,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"interleave/internal/footprint"
+	"interleave/internal/experiment/footprint"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/recording"

@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/spec"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/audit"
-	"interleave/internal/units"
+	"interleave/internal/base/units"
+	"interleave/internal/check/audit"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/webcore"
+	"interleave/internal/base/webcore"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"

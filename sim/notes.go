@@ -4,10 +4,10 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/innodbserver"
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/units"
 	"interleave/internal/runnote"
-	"interleave/internal/units"
+	"interleave/internal/sql/innodbserver"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto/client"

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	"interleave/internal/memlimit"
-	"interleave/internal/memory"
+	"interleave/internal/base/memlimit"
+	"interleave/internal/base/memory"
 )
 
 // process is what the runs of one process share. A run on raft has it to itself, since it

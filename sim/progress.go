@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/fault"
-	"interleave/internal/tally"
-	"interleave/internal/units"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/units"
+	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"

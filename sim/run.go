@@ -10,7 +10,7 @@ import (
 	"runtime"
 	"time"
 
-	"interleave/internal/footprint"
+	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
 	"interleave/sim/spec"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/fault"
-	"interleave/internal/servicenode"
+	"interleave/internal/engine/fault"
+	"interleave/internal/engine/servicenode"
 	"interleave/reports"
 	"interleave/sim/netsim"
 	"interleave/txnproto/commit"

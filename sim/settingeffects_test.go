@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/fault"
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
+	"interleave/internal/engine/fault"
 	"interleave/internal/runnote"
 	"interleave/reports"
 	"interleave/sim"

@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"interleave/internal/audit"
+	"interleave/internal/check/audit"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/event"

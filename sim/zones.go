@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/zones"
+	"interleave/internal/base/zones"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/netsim"

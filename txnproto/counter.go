@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 )
 
 // Counter declares a protocol's own statistic. Register it in a package variable:

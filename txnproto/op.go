@@ -3,7 +3,7 @@ package txnproto
 import (
 	"time"
 
-	"interleave/internal/indexop"
+	"interleave/internal/sql/indexop"
 )
 
 // OpKind is the type of an operation.

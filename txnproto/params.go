@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/input"
-	"interleave/internal/units"
+	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/sim/rng"
 )
 

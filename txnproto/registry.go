@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 )
 
 var (

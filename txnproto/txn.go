@@ -1,6 +1,6 @@
 package txnproto
 
-import "interleave/internal/freelist"
+import "interleave/internal/base/freelist"
 
 // Vote is protocol-defined data that a branch attaches to its yes vote; see Protocol.Agree.
 type Vote [3]uint64

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/txnproto"
 )
 

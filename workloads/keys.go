@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

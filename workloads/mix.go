@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

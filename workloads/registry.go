@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
 

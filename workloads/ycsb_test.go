@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"testing"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/names"
+	"interleave/internal/base/names"
 )
 
 // ycsbModelled are the properties that define the simulated workload.

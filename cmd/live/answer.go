@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/repcrec"
-	"interleave/internal/webtext"
+	"interleave/cmd/internal/repcrec"
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/layout"
 	"interleave/sim/stepwise"
 	"interleave/txnproto/schedule"
 )

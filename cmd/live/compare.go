@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/webtext"
-	"interleave/internal/zones"
+	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/zones"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"

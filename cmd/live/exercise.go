@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

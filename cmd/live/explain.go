@@ -3,7 +3,7 @@ package live
 import (
 	"context"
 
-	"interleave/internal/sequence"
+	"interleave/internal/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

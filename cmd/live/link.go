@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/zones"
+	"interleave/internal/base/zones"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"interleave/internal/browser"
+	"interleave/internal/testutil/browser"
 )
 
 // A meter serves the page and records the size of each response body.

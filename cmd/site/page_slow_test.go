@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"interleave/cmd/live"
-	"interleave/internal/browser"
+	"interleave/internal/testutil/browser"
 )
 
 var files = sync.OnceValues(func() (map[string][]byte, error) { return Files(context.Background()) })

@@ -22,10 +22,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
-	"interleave/internal/registry"
-	"interleave/internal/webcore"
-	"interleave/internal/webtext"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/webcore"
 	"interleave/reports/draw"
 	"interleave/reports/timeline"
 	"interleave/sim/spec"

@@ -1,7 +1,7 @@
 package replication
 
 import (
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"

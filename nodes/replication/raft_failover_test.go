@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 )

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/sim/netsim"

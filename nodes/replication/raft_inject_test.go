@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )

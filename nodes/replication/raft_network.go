@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"

@@ -3,7 +3,7 @@
 package replication
 
 import (
-	"interleave/internal/webcore"
+	"interleave/internal/base/webcore"
 	"interleave/nodes"
 )
 

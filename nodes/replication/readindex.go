@@ -1,7 +1,7 @@
 package replication
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"

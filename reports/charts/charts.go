@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/chartkind"
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/chartkind"
 	"interleave/reports"
 	"interleave/reports/draw"
 	"interleave/reports/internal/label"

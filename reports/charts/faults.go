@@ -3,7 +3,7 @@ package charts
 import (
 	"slices"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/reports/draw"
 )

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strings"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 	"interleave/reports"
 	"interleave/reports/draw"
 )

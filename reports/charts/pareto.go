@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/tunereport"
+	"interleave/internal/render/tunereport"
 	"interleave/reports/draw"
 )
 

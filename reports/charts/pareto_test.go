@@ -3,7 +3,7 @@ package charts
 import (
 	"testing"
 
-	"interleave/internal/tunereport"
+	"interleave/internal/render/tunereport"
 )
 
 func TestParetoFrontOmitsDominatedAndRejectedPoints(t *testing.T) {

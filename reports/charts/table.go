@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/safecsv"
+	"interleave/internal/render/safecsv"
 	"interleave/reports"
 )
 

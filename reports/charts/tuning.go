@@ -4,9 +4,9 @@ import (
 	"math"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/stats"
-	"interleave/internal/tunereport"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/tunereport"
 	"interleave/reports/draw"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
 	"interleave/reports"
 )
 

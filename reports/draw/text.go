@@ -1,6 +1,6 @@
 package draw
 
-import "interleave/internal/layout"
+import "interleave/internal/base/layout"
 
 // TextWidth is about how wide a text without a class is.
 func TextWidth(s string) float64 { return float64(float64(layout.Width(s)) * FontSize * 0.56) }

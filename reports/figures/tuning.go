@@ -1,7 +1,7 @@
 package figures
 
 import (
-	"interleave/internal/tunereport"
+	"interleave/internal/render/tunereport"
 	"interleave/reports/charts"
 )
 

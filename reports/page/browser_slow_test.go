@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/browser"
+	"interleave/internal/testutil/browser"
 	"interleave/reports"
 )
 

@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/namedrows"
-	"interleave/internal/sequence"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/namedrows"
+	"interleave/internal/render/sequence"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/draw"

@@ -3,7 +3,7 @@ package page
 import (
 	"html/template"
 
-	"interleave/internal/sequence"
+	"interleave/internal/render/sequence"
 )
 
 // sequences is the section on one uncontended transaction.

@@ -5,8 +5,8 @@ import (
 	"html/template"
 	"io"
 
-	"interleave/internal/layout"
-	"interleave/internal/tunereport"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/tunereport"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/reports/draw"
 	"interleave/sim/event"
 	"interleave/txnproto"

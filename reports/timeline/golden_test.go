@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/layout"
-	"interleave/internal/tally"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/reports/internal/label"
 	"interleave/txnproto"

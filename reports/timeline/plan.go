@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/reports/internal/label"
 	"interleave/sim/event"

@@ -81,7 +81,7 @@ func expect(t *testing.T, pattern, out string) string {
 
 // useLibrary runs a program written for 0.1 in a module beside the checkout.
 func useLibrary(t *testing.T, dir string) {
-	check(t, os.CopyFS(dir, os.DirFS("../../internal/apitest/testdata/program")))
+	check(t, os.CopyFS(dir, os.DirFS("../../internal/testutil/apitest/testdata/program")))
 	run(t, dir, "go", "mod", "init", "study")
 	run(t, dir, "go", "mod", "edit", "-require=interleave@v0.0.0", "-replace=interleave=../interleave")
 	copyFiles(t, dir, "go.sum") // spares the network

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // row is what two machines must agree on of one run. Its spec only names it.

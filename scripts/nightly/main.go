@@ -20,8 +20,8 @@ import (
 	"syscall"
 	"time"
 
-	"interleave/internal/exit"
-	"interleave/internal/nightly"
+	"interleave/internal/base/exit"
+	"interleave/internal/experiment/nightly"
 	"interleave/sim/programs"
 )
 

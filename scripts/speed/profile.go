@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/atomicfile"
+	"interleave/internal/base/atomicfile"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/stats"
-	"interleave/internal/tune"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/experiment/tune"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 )

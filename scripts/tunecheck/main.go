@@ -27,8 +27,8 @@ import (
 	"syscall"
 	"time"
 
-	"interleave/internal/tune"
-	"interleave/internal/tunereport"
+	"interleave/internal/experiment/tune"
+	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"interleave/internal/tune"
-	"interleave/internal/tunereport"
+	"interleave/internal/experiment/tune"
+	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim/rng"
 	"interleave/sim/spec"

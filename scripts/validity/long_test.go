@@ -6,7 +6,7 @@ import (
 	"math"
 	"testing"
 
-	"interleave/internal/accuracy"
+	"interleave/internal/experiment/accuracy"
 )
 
 // TestClaimsHold measures every claim. One that is known not to hold, and says why, may

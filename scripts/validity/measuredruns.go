@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/accuracy"
-	"interleave/internal/atomicfile"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/experiment/accuracy"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

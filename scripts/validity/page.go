@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // The fixed text of the page. The first two are format strings.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/accuracy"
+	"interleave/internal/experiment/accuracy"
 	"interleave/reports"
 	"interleave/sim"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/accuracy"
+	"interleave/internal/experiment/accuracy"
 	"interleave/reports"
 	"interleave/sim/rng"
 	"interleave/sim/spec"

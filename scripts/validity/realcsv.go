@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/accuracy"
+	"interleave/internal/experiment/accuracy"
 )
 
 // cellsFile has one row for each cell, as measured and as predicted.

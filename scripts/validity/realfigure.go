@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/accuracy"
+	"interleave/internal/experiment/accuracy"
 	"interleave/reports/draw"
 )
 

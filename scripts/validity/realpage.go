@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/template"
 
-	"interleave/internal/accuracy"
+	"interleave/internal/experiment/accuracy"
 )
 
 //go:embed text/realsystems.txt

@@ -8,9 +8,9 @@ import (
 	"errors"
 	"testing"
 
-	"interleave/internal/fuzzer"
-	"interleave/internal/parts"
-	"interleave/internal/pool"
+	"interleave/internal/base/parts"
+	"interleave/internal/experiment/fuzzer"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/rng"

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/input/yamlfile"
-	"interleave/internal/names"
+	"interleave/internal/base/input"
+	"interleave/internal/base/input/yamlfile"
+	"interleave/internal/base/names"
 )
 
 // shipped are the labs that come with the program.

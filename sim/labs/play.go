@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 	"interleave/reports"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/internal/runnote"
-	"interleave/internal/units"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/sessions"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/txnproto/locking"
 )
 

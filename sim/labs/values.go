@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/layout"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/sim/sessions"
 	"interleave/sim/stepwise"

@@ -18,7 +18,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 )

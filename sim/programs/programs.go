@@ -18,8 +18,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/formerdefaults"
-	"interleave/internal/input"
+	"interleave/internal/base/input"
+	"interleave/internal/experiment/formerdefaults"
 	"interleave/reports"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/names"
+	"interleave/internal/base/names"
 )
 
 // MaxKeys bounds the number of keys of a Chooser: up to it the continuous draws

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 )
 
 // distForms is what ParseDist reads, for messages and help.

@@ -1,6 +1,6 @@
 package sessions
 
-import "interleave/internal/layout"
+import "interleave/internal/base/layout"
 
 // AccessPathsText lists how the statements have read their tables. It returns "" if none has.
 func (r *Result) AccessPathsText() string {

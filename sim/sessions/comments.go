@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // commentLabel matches a comment that starts with a session name. Other comments are prose, so

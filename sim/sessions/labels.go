@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
 )
 

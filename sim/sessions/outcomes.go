@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // Outcome is a group of interleavings with the same result.

@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 )
 
 var (

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/workloads/sql"
 )
 

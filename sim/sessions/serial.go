@@ -3,7 +3,7 @@ package sessions
 import (
 	"slices"
 
-	"interleave/internal/sqlshape"
+	"interleave/internal/sql/sqlshape"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/workloads/sql"

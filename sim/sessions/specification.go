@@ -9,8 +9,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
 )
 

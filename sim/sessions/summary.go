@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // The one-line forms in this file make up the "outcome" value of a lab's JSON, so their wording

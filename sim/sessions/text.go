@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/layout"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/txnproto/history"
 )
 

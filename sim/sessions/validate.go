@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/chartkind"
+	"interleave/internal/render/chartkind"
 )
 
 // aboutFields say what a comparison is for. No run has them, and only together and rows affect

@@ -1,7 +1,7 @@
 package spec
 
 import (
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/commit"

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/commitpath"
-	"interleave/internal/commitwire"
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
+	"interleave/internal/engine/commitpath"
+	"interleave/internal/engine/commitwire"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // splitDists divides a comma-separated list of distributions, whose arguments are separated by

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/fault"
-	"interleave/internal/units"
+	"interleave/internal/base/units"
+	"interleave/internal/engine/fault"
 	"interleave/sim/rng"
 	"interleave/txnproto/commit"
 )

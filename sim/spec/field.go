@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/sim/rng"
 )
 

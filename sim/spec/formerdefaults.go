@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"

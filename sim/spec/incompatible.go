@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 )
 
 // incompatible returns the error for the run's value of setting, which its value of other rules out.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 )
 
 // 2pl-basic exposes uncommitted writes, which coordinator-log cannot recover.

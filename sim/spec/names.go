@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/names"
+	"interleave/internal/base/names"
 )
 
 // unknownName is the error for a name that no registry has.

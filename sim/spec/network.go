@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/zones"
+	"interleave/internal/base/input"
+	"interleave/internal/base/zones"
 	"interleave/sim/rng"
 )
 

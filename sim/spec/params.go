@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"

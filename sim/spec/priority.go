@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/names"
+	"interleave/internal/base/input"
+	"interleave/internal/base/names"
 	"interleave/txnproto"
 )
 

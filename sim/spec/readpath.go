@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/nodes"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"

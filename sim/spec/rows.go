@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/namedrows"
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
+	"interleave/internal/render/namedrows"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/shell"
+	"interleave/internal/base/shell"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"math"
 
-	"interleave/internal/names"
+	"interleave/internal/base/names"
 )
 
 // Schema returns the JSON Schema (draft 2020-12) of a spec file, indented. It

@@ -3,7 +3,7 @@ package spec
 import (
 	"slices"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/txnproto/commit"
 )
 

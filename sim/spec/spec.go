@@ -19,8 +19,8 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/internal/input"
-	"interleave/internal/units"
+	"interleave/internal/base/input"
+	"interleave/internal/base/units"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"

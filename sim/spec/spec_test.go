@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 	"interleave/workloads"
 )

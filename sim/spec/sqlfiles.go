@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/registry"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/base/registry"
+	"interleave/internal/sql/sqltext"
 	"interleave/workloads/pgbench"
 )
 

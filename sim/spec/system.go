@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/units"
-	"interleave/internal/zones"
+	"interleave/internal/base/units"
+	"interleave/internal/base/zones"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/workloads/pgbench"

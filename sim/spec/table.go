@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/names"
-	"interleave/internal/units"
+	"interleave/internal/base/names"
+	"interleave/internal/base/units"
 	"interleave/sim/rng"
 	"interleave/txnproto/client"
 	"interleave/workloads"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 )

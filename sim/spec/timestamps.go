@@ -3,7 +3,7 @@ package spec
 import (
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/sim/clock"
 	"interleave/sim/rng"
 	"interleave/txnproto"

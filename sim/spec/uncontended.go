@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/zones"
+	"interleave/internal/base/zones"
 )
 
 // ShapesLoad reports whether the setting concerns only the load, the faults or the measurement of a run,

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/txnproto"
 )
 

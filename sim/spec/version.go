@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 )
 
 // A spec's version selects the defaults of that release. Defaults can depend on other settings,

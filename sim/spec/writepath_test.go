@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 )
 
 func TestBufferedWritesAreRefused(t *testing.T) {

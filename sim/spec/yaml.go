@@ -12,9 +12,9 @@ import (
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/token"
 
-	"interleave/internal/input"
-	"interleave/internal/input/yamlfile"
-	"interleave/internal/names"
+	"interleave/internal/base/input"
+	"interleave/internal/base/input/yamlfile"
+	"interleave/internal/base/names"
 	"interleave/workloads/pgbench"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/names"
-	"interleave/internal/zones"
+	"interleave/internal/base/names"
+	"interleave/internal/base/zones"
 	"interleave/sim/netsim"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/innodbserver"
+	"interleave/internal/sql/innodbserver"
 	"interleave/sim/event"
 	"interleave/sim/spec"
 	"interleave/txnproto"

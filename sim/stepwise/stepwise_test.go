@@ -8,8 +8,8 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	_ "interleave/internal/ballast"
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"
 	"interleave/txnproto/schedule"

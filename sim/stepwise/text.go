@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/txnproto/schedule"
 )
 

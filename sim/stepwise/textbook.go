@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/registry"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"
 )

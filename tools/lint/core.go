@@ -61,7 +61,7 @@ var bannedImports = map[string]string{
 // what is below them.
 var allowedImports = []struct{ file, importPath, why string }{
 	{"reports/", "io", "tables are written to an io.Writer"},
-	{"internal/sequence/", "io", "charts are written to an io.Writer"},
+	{"internal/render/", "io", "text and charts are written to an io.Writer"},
 	{"reports/", "bufio", "tables are written to an io.Writer"},
 	{"reports/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
 	{"reports/", "gonum.org/v1", "statistics and plots"},
@@ -76,6 +76,7 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{"workloads/ycsb", "os", "YCSB property files are read"},
 	{"workloads/ycsb", "io", "YCSB property files are read"},
 	{"workloads/ycsb", "bufio", "YCSB property files are read"},
+	{"internal/sql/", "github.com/pgplex/pgparser", "PostgreSQL's grammar"},
 	{"workloads/sql/", "github.com/pgplex/pgparser", "PostgreSQL's grammar"},
 	{"workloads/sql/", "github.com/tidwall/btree", "initial rows in key order"},
 	{"sim/event/", "runtime/debug", "a panic in a handler carries its stack"},
@@ -87,7 +88,7 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{commitSuite + "/", "testing", "it is a suite that tests call"},
 	{commitSuite + "/", "context", "sim.Run takes one"},
 	{"txnproto/", "github.com/tidwall/btree", "ordered lock tables and version maps"},
-	{"internal/audit/", "github.com/tidwall/btree", "the writes that a scan has missed"},
+	{"internal/check/audit/", "github.com/tidwall/btree", "the writes that a scan has missed"},
 }
 
 func allowed(file, importPath string) bool {

@@ -7,140 +7,90 @@ import (
 	"strings"
 )
 
-// A layer is one step of the one way in which imports point: a package may
-// import packages of lower layers, and none of its own layer or above except
-// under the rules of mayImport.
+// A layer is one step in the order of imports. A package may import its own layer and lower ones,
+// except where mayImport says otherwise. docs/how-it-works.md has the diagram.
 type layer int
 
 const (
-	layerAid        layer = iota // what any part may use: imports nothing of the project
-	layerBase                    // virtual time and randomness
-	layerDevice                  // networks, stations, fault plans, the bubble raft runs in
-	layerContract                // what a transaction is
-	layerMessages                // between clients and nodes
-	layerCommit                  // the interface of commit protocols, and the built-in ones
-	layerCommitWire              // what clients and nodes both do for a commit protocol
-	layerParts                   // protocols, clients, nodes, workloads
-	layerSequence                // sequence charts
-	layerReports                 // metrics and tables
-	layerSettings                // what can be set, and how a run is recorded
-	layerStepwise                // runs a schedule on one node
-	layerEstimate                // what a run will need, from its settings
-	layerRun                     // assembles a cluster and runs it
-	layerSessions                // what several people type, on the machine that schedules are run on
-	layerStore                   // stored runs
-	layerPool                    // executes runs in parallel
-	layerFuzzer                  // draws, judges and shrinks random cases
-	layerLabs                    // questions that all of these answer
-	layerCommand                 // the command line
-	layerExamples                // other modules
-	layerHabits                  // checks and scripts: nobody imports them, and they import no part of the simulator
+	layerBase        layer = iota // utilities, virtual time and randomness
+	layerDevices                  // networks, stations and clocks
+	layerInterfaces               // what protocols and commit protocols implement
+	layerShared                   // what the parts share, and the checks
+	layerParts                    // protocols, clients, nodes and workloads
+	layerAnalysis                 // results, statistics and comparisons
+	layerRendering                // text, CSV, charts and pages
+	layerRuns                     // settings, and one simulation
+	layerExperiments              // many runs
+	layerCommands                 // programs
+	outsideLayers                 // development tools that neither import the simulator nor are imported by it
 )
 
-// places lists where each directory stands; a subdirectory not listed stands
-// with its parent.
+// places assigns directories to layers. A subdirectory that is not listed belongs to its parent.
 var places = []struct {
 	dir string
 	layer
 }{
+	{"internal/base", layerBase},
+	{"internal/testutil", layerBase},
+	{"internal/runnote", layerBase},
+	{"internal/scriptnote", layerBase},
 	{"sim/event", layerBase},
 	{"sim/rng", layerBase},
-	{"sim/clock", layerDevice},
-	{"sim/netsim", layerDevice},
-	{"sim/station", layerDevice},
-	{"sim/vtime", layerDevice},
-	{"internal/fault", layerContract},
-	{"internal/topology", layerMessages},
-	{"txnproto", layerContract},
-	{"txnproto/wire", layerMessages},
-	{"internal/tally", layerMessages},
-	{"internal/causality", layerMessages},
-	{"internal/clienthook", layerMessages},
-	{"internal/commitpath", layerMessages},
-	{"internal/innodbserver", layerMessages},
-	{"internal/audit", layerMessages}, // independent of protocols, clients and nodes
-	{"txnproto/commit", layerCommit},
-	{"internal/commitwire", layerCommitWire},
-	{"internal/servicenode", layerCommitWire},
+	{"reports/draw", layerBase},
+
+	{"sim/clock", layerDevices},
+	{"sim/netsim", layerDevices},
+	{"sim/station", layerDevices},
+	{"sim/vtime", layerDevices},
+
+	{"txnproto", layerInterfaces},
+	{"txnproto/wire", layerInterfaces},
+	{commitAPI, layerInterfaces},
+	{"internal/sql/indexop", layerInterfaces}, // a field of txnproto.Op
+
+	{"internal/engine", layerShared},
+	{"internal/sql", layerShared},
+	{dataChecker, layerShared},
+
 	{"txnproto/*", layerParts},
 	{"nodes", layerParts},
 	{"workloads", layerParts},
-	{"reports", layerReports},
-	{"reports/draw", layerBase}, // whatever can be seen may be drawn
-	{"internal/sequence", layerSequence},
-	{"sim/spec", layerSettings},
-	{"sim/recording", layerSettings},
-	{"sim/stepwise", layerStepwise},
-	{"internal/webtext", layerStepwise},
-	{"internal/repcrec", layerStepwise},
-	{"internal/formerdefaults", layerStepwise},
-	{"sim", layerRun},
-	{"sim/sessions", layerSessions},
-	{"sim/labs", layerLabs},
-	{"cmd", layerCommand},
-	{"examples", layerExamples},
-	{".", layerLabs}, // the embedded source, for commands only
-	{"internal/footprint", layerEstimate},
-	{"internal/metric", layerBase},
-	{"internal/namedrows", layerBase},
-	{"internal/zones", layerBase},
-	{"internal/exit", layerAid},
-	{"internal/atomicfile", layerBase},
-	{"internal/store", layerStore},
-	{"internal/pool", layerPool},
-	{"internal/fuzzer", layerFuzzer},
-	{"internal/tune", layerFuzzer},
-	{"internal/racing", layerDevice},
-	{"internal/tunereport", layerBase},
-	{"internal/stats", layerAid},
-	{"internal/nightly", layerFuzzer},
-	{"internal/accuracy", layerFuzzer},
-	{"sim/fuzz", layerLabs},
-	{commitSuite, layerLabs},
-	{"internal/memlimit", layerAid},
-	{"internal/memory", layerAid},
-	{"internal/freelist", layerAid},
-	{"internal/hashtable", layerBase},
-	{"internal/indexop", layerBase},
-	{"internal/input", layerAid},
-	{"internal/registry", layerAid},
-	{"internal/runnote", layerAid},
-	{"internal/scriptnote", layerAid},
-	{"internal/sqlgrammar", layerDevice},
-	{"internal/sqlshape", layerContract},
-	{"internal/sqltext", layerBase},
-	{"internal/names", layerAid},
-	{"internal/parts", layerAid},
-	{"internal/shell", layerAid},
-	{"internal/layout", layerAid},
-	{"internal/lazyregexp", layerAid},
-	{"internal/safecsv", layerAid},
-	{"internal/units", layerAid},
-	{"internal/ballast", layerAid},
-	{"internal/browser", layerAid},
-	{"internal/chartkind", layerAid},
-	{"internal/webcore", layerAid},
-	{"tools", layerHabits},
-	{"scripts", layerHabits},
-	{"tools/measure", layerCommand},
-	{"tools/against", layerCommand},    // it runs the simulator beside a real system
-	{"scripts/validity", layerCommand}, // it runs the simulator as the command does
-	{"scripts/digestdiff", layerCommand},
-	{"scripts/tunecheck", layerCommand},
-	{"scripts/speed", layerCommand},
-	{"scripts/nightly", layerCommand},
+
+	{"internal/analysis", layerAnalysis},
+
+	{"internal/render", layerRendering},
+	{"reports", layerRendering},
+
+	{"sim", layerRuns},
+	{"internal/experiment/footprint", layerRuns}, // a run checks its own memory estimate
+
+	{"internal/experiment", layerExperiments},
+	{"sim/fuzz", layerExperiments},
+	{"sim/labs", layerExperiments},
+	{"sim/programs", layerExperiments},
+	{commitSuite, layerExperiments},
+
+	{".", layerCommands}, // the embedded source
+	{"cmd", layerCommands},
+	{"examples", layerCommands},
+	{"scripts", layerCommands},
+	{"tools/against", layerCommands},
+	{"tools/measure", layerCommands},
+
+	{"tools", outsideLayers},
 }
 
 const (
-	judge     = "txnproto/history"
-	clients   = "txnproto/client"
-	commitAPI = "txnproto/commit"
+	isolationChecker = "txnproto/history"
+	dataChecker      = "internal/check"
+	clients          = "txnproto/client"
+	commitAPI        = "txnproto/commit"
 	// commitSuite tests commit protocols on the whole cluster.
 	commitSuite = "txnproto/commit/conformance"
 )
 
-// trials are the packages that put protocols before the judge, for tests.
-var trials = []string{"txnproto/controltest", "txnproto/conformance"}
+// testSuites run protocols against the isolation checker.
+var testSuites = []string{"txnproto/controltest", "txnproto/conformance"}
 
 // publicOnly are the protocols that are written as another module would write them.
 var publicOnly = zone{"txnproto/aria", "txnproto/bamboo", "txnproto/maat", "txnproto/none", "txnproto/polaris"}
@@ -179,14 +129,16 @@ func mayImport(from, to string) (objection string) {
 	switch {
 	case !ok:
 		return "" // reported where that package is
-	case fromLayer == layerHabits || toLayer == layerHabits:
+	case fromLayer == outsideLayers || toLayer == outsideLayers:
 		if fromPlace != toPlace {
 			return "the project's checks and its simulator do not import each other"
 		}
 		return ""
-	case fromPlace == judge && toLayer > layerBase && toPlace != judge:
-		return "the history checker must stay independent: it may import only sim/event and sim/rng"
-	case under(from, commitAPI) && from != commitAPI && from != commitSuite && (strings.Contains("/"+to+"/", "/internal/") || toLayer > layerCommit):
+	case fromPlace == isolationChecker && toLayer > layerBase && toPlace != isolationChecker:
+		return "the history checker must stay independent: it may import only the base layer"
+	case fromPlace == dataChecker && toLayer > layerBase && to != "txnproto" && toPlace != dataChecker:
+		return "the data and cost checks must stay independent: they may import only txnproto and the base layer"
+	case under(from, commitAPI) && from != commitAPI && from != commitSuite && (strings.Contains("/"+to+"/", "/internal/") || toLayer > layerInterfaces):
 		return "a commit protocol may use only what one in another module can: no internal package, and not the engine"
 	case publicOnly.holds(from) && strings.Contains("/"+to+"/", "/internal/"):
 		return "a reference protocol may use only what one in another module can: no internal package"
@@ -194,9 +146,11 @@ func mayImport(from, to string) (objection string) {
 		return ""
 	case toLayer > fromLayer:
 		return toPlace + " is in a higher layer than " + fromPlace
+	case toLayer != layerDevices && toLayer != layerParts:
+		return "" // only devices and parts are independent of each other
 	case protocolFamily(fromPlace) && protocolFamily(toPlace):
 		return "" // a whole system is composed of families: locking under snapshots
-	case slices.Contains(trials, fromPlace) && (toPlace == judge || toPlace == clients):
+	case slices.Contains(testSuites, fromPlace) && (toPlace == isolationChecker || toPlace == clients):
 		return ""
 	default:
 		return fromPlace + " and " + toPlace + " are in the same layer and must not import each other"
@@ -204,7 +158,7 @@ func mayImport(from, to string) (objection string) {
 }
 
 func protocolFamily(place string) bool {
-	return under(place, "txnproto") && place != judge && place != clients
+	return under(place, "txnproto") && place != isolationChecker && place != clients
 }
 
 func checkLayers(m *Module) []Finding {
@@ -250,9 +204,9 @@ func (z zone) holds(dir string) bool {
 
 var (
 	// core is what the event loop calls: single-threaded state machines.
-	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/audit", "internal/fault", "internal/repcrec", "internal/sequence", "txnproto", "nodes", "workloads", "reports"}
+	core = zone{"sim/event", "sim/rng", "sim/clock", "sim/netsim", "sim/station", "internal/check", "internal/engine/fault", "internal/sql", "internal/analysis", "internal/render", "cmd/internal/repcrec", "txnproto", "nodes", "workloads", "reports"}
 	// floatCore is where a floating-point result reaches the simulation.
-	floatCore = zone{"sim", "txnproto", "nodes", "workloads"}
+	floatCore = zone{"sim", "txnproto", "nodes", "workloads", "internal/sql"}
 )
 
 // raftHost reports whether a file hosts the real raft library, which brings

@@ -27,10 +27,10 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/exit"
-	"interleave/internal/input"
-	"interleave/internal/layout"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/exit"
+	"interleave/internal/base/exit"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"interleave/internal/exit"
+	"interleave/internal/base/exit"
 )
 
 // TestRefusals: what real clients would not follow is refused before a server starts.

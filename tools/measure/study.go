@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"interleave/internal/units"
+	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/fault"
+	"interleave/internal/engine/fault"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )

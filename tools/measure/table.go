@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/accuracy"
-	"interleave/internal/layout"
-	"interleave/internal/units"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/experiment/accuracy"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto/client"

@@ -3,7 +3,7 @@ package client
 import (
 	"slices"
 
-	"interleave/internal/commitpath"
+	"interleave/internal/engine/commitpath"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"interleave/internal/clienthook"
-	"interleave/internal/topology"
+	"interleave/internal/engine/clienthook"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

@@ -1,7 +1,7 @@
 package client
 
 import (
-	"interleave/internal/commitpath"
+	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

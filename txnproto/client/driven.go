@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/commitwire"
+	"interleave/internal/engine/commitwire"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

@@ -3,7 +3,7 @@ package client
 import (
 	"slices"
 
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

@@ -1,7 +1,7 @@
 package client
 
 import (
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"

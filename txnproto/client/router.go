@@ -3,7 +3,7 @@ package client
 import (
 	"time"
 
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

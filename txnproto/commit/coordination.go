@@ -1,7 +1,7 @@
 package commit
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 )
 

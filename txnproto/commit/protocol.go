@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

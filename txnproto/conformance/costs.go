@@ -3,7 +3,7 @@ package conformance
 import (
 	"fmt"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"
 )

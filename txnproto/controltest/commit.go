@@ -3,7 +3,7 @@ package controltest
 import (
 	"slices"
 
-	"interleave/internal/commitpath"
+	"interleave/internal/engine/commitpath"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/commitpath"
+	"interleave/internal/engine/commitpath"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 	_ "interleave/txnproto/broken"
 	"interleave/txnproto/controltest"

@@ -3,7 +3,7 @@ package deterministic
 import (
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 )

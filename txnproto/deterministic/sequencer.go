@@ -3,7 +3,7 @@ package deterministic
 import (
 	"time"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )

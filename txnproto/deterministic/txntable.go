@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"

@@ -3,7 +3,7 @@ package history
 import (
 	"math/bits"
 
-	"interleave/internal/memory"
+	"interleave/internal/base/memory"
 )
 
 // baseTable maps each key to its latest discarded version, packed as in columns.ver; 0 if none.

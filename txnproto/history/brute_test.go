@@ -7,7 +7,7 @@ import (
 	"sort"
 	"testing"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 )
 
 // The brute force knows nothing of graphs: it looks for a serial order, or an order

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // Options say against what and how a history is checked. The zero value is usable.

@@ -8,7 +8,7 @@ import (
 	"io"
 	"math"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 const (

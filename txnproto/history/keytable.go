@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"sort"
 
-	"interleave/internal/memory"
+	"interleave/internal/base/memory"
 )
 
 // keyTable numbers the written keys from 0 in key order. Its memory follows the

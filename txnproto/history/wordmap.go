@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/btree"
 
-	"interleave/internal/memory"
+	"interleave/internal/base/memory"
 )
 
 // wordMap is an open-addressing hash table of 64-bit words. A key that is absent has the value

@@ -1,7 +1,7 @@
 package keymap
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/controltest"

@@ -3,7 +3,7 @@ package optimistic
 import (
 	"iter"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 )

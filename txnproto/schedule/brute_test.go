@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 )
 
 // The tests of this file decide small schedules by trying everything the definitions

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // Tables with a header: a column for each transaction, for each point in time, or for the

@@ -3,7 +3,7 @@ package schedule
 import (
 	"strings"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // ownerSuffix is the transaction after a computation: C := 50 (T3).

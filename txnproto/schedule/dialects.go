@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 const (

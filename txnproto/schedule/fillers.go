@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 const anOperation = `(?i:T_?\d+:|[a-z_]+[0-9₀-₉]*[(\[]|[rw]_?[0-9₀-₉]|(?:[abce]_?[0-9₀-₉]+|commit|abort)\s*(?:[-|,;]|$)|[ac]\s*(?:[-|]|$))`

@@ -5,7 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // Exercise files often declare their transactions and items before the operations.

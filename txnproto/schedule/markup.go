@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"interleave/internal/input"
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/input"
+	"interleave/internal/base/lazyregexp"
 )
 
 // plainText is a schedule without typographic characters and LaTeX markup.

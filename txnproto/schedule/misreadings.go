@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // These passes refuse a text that parses, but probably means something else.

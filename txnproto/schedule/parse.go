@@ -10,7 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 	"interleave/sim/event"
 )
 

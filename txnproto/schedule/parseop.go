@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // head is the part of an operation before its parentheses.

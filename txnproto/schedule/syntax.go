@@ -7,7 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // SyntaxError says what in a text is no schedule, and where.

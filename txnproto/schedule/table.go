@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // Books print schedules as tables too: with a row for each transaction, and time running

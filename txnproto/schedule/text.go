@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 )
 
 // JSON returns the classification as indented JSON, ending in a newline.

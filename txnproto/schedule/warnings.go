@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/lazyregexp"
+	"interleave/internal/base/lazyregexp"
 )
 
 // Warnings describes operations that are valid, but mean something else in other notations.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"iter"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 )

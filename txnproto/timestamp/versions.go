@@ -3,7 +3,7 @@ package timestamp
 import (
 	"fmt"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 )

@@ -3,8 +3,8 @@ package pgbench
 import (
 	"fmt"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/registry"
-	"interleave/internal/sqlshape"
+	"interleave/internal/base/registry"
+	"interleave/internal/sql/sqlshape"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

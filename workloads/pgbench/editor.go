@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/sqlshape"
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqlshape"
+	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
 )
 

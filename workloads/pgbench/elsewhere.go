@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/sqlshape"
+	"interleave/internal/sql/sqlshape"
 	"interleave/sim/rng"
 	"interleave/workloads/sql"
 )

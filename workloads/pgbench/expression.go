@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/rng"
 	"interleave/workloads/sql"
 )

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // ParseFiles reads a list of scripts with their weights, such as transfer.sql@3+report.sql@1. A

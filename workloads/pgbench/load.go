@@ -6,7 +6,7 @@ import (
 	"path"
 	"strings"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 	"interleave/workloads/sql"
 )
 

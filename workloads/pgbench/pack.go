@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // A pack holds several files in one setting, in one of two encodings:

@@ -33,7 +33,7 @@ package pgbench
 import (
 	"fmt"
 
-	"interleave/internal/webcore"
+	"interleave/internal/base/webcore"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/sql"

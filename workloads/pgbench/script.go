@@ -7,8 +7,8 @@ import (
 	"time"
 	"unicode"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )

@@ -1,6 +1,6 @@
 package sql
 
-import "interleave/internal/input"
+import "interleave/internal/base/input"
 
 // AccessPath is how a statement has read a table, for itself or for a foreign key.
 type AccessPath struct {

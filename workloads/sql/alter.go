@@ -8,7 +8,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
+	"interleave/internal/sql/sqlgrammar"
 	"interleave/txnproto"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // Arrays are not values here. An array written in the statement becomes a list of expressions.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/webcore"
+	"interleave/internal/base/webcore"
 )
 
 // builtin is a function whose compilation depends on its arguments, or that only some systems have.

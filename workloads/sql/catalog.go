@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/txnproto"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // visitTree calls visit for every node of a parse tree, parents first. The parser has no visitor.

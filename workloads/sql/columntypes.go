@@ -7,7 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
+	"interleave/internal/sql/sqlgrammar"
 )
 
 // types are PostgreSQL's types by their internal names.

@@ -3,7 +3,7 @@ package sql
 import (
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
+	"interleave/internal/sql/sqlgrammar"
 )
 
 // declarations is what a schema has declared besides tables and sequences.

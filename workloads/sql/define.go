@@ -7,7 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
+	"interleave/internal/sql/sqlgrammar"
 )
 
 func trimBlanks(s string) string { return strings.TrimRight(s, " ") }

@@ -3,7 +3,7 @@ package sql
 import (
 	"strconv"
 
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
+	"interleave/internal/sql/sqlgrammar"
 )
 
 // dialectStatement compiles DDL and the statements that only one dialect has. It reports whether n

@@ -24,7 +24,7 @@
 // begin after them. A session is a value: what a copy was taken of can be gone back to. That is how a
 // transaction is run ahead, or again.
 //
-// PostgreSQL's grammar is that of pgplex/pgparser. Package internal/sqlgrammar builds the same syntax
+// PostgreSQL's grammar is that of pgplex/pgparser. Package internal/sql/sqlgrammar builds the same syntax
 // trees for MySQL and SQLite, so all dialects share one executor. Tests compare results and error codes
 // with those of real servers. docs/sql.md lists the supported SQL, and docs/sql-locking.md the main locking
 // rules and the departures from the servers. The sections below have the finer rules.

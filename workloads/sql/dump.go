@@ -7,7 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // prepareSetup is Prepare for a statement of a schema, which may be the output of a dump tool.

@@ -1,6 +1,6 @@
 package sql
 
-import "interleave/internal/innodbserver"
+import "interleave/internal/sql/innodbserver"
 
 // environment is the state that all sessions of a database share, apart from its tables.
 type environment struct {

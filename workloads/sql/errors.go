@@ -3,7 +3,7 @@ package sql
 import (
 	"fmt"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/txnproto"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/webcore"
+	"interleave/internal/base/webcore"
 )
 
 func nodeName(n nodes.Node) string { return reflect.TypeOf(n).String() }

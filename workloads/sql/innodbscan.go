@@ -3,7 +3,7 @@ package sql
 import (
 	"slices"
 
-	"interleave/internal/indexop"
+	"interleave/internal/sql/indexop"
 	"interleave/txnproto"
 )
 

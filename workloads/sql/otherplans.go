@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 )
 
 // There is no planner here, but these decisions of a server's can change a result:

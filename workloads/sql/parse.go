@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // Syntax trees have no positions, so a message finds the word that it is about (Source.find).

@@ -7,7 +7,7 @@ import (
 	"github.com/pgplex/pgparser/nodes"
 	"github.com/pgplex/pgparser/parser"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // parsePostgres parses a statement with pgparser, a port of PostgreSQL's grammar.

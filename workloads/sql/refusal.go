@@ -7,7 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/parser"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // An error is reported as the server's only if a real server would raise it too. If the statement

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/layout"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
+	"interleave/internal/sql/sqlgrammar"
 )
 
 // This file handles the statements with which mysqldump, mariadb-dump and SQLite's .dump surround

@@ -8,7 +8,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // Stored functions and triggers are not executed. A schema may declare them, and a statement is

@@ -5,8 +5,8 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqlgrammar"
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqlgrammar"
+	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
 )
 

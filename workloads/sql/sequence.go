@@ -8,7 +8,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // sequence gives numbers to rows. The zero value counts up from 1.

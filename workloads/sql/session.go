@@ -8,7 +8,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/innodbserver"
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/innodbserver"
+	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
 )
 

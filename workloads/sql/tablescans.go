@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // Once ANALYZE has run, PostgreSQL scans a table instead of using its indexes if the table is small, or

@@ -6,7 +6,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
-	"interleave/internal/sqltext"
+	"interleave/internal/sql/sqltext"
 )
 
 // A feature that the syntax tree alone shows is flagged before compilation, so that a statement

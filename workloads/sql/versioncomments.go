@@ -3,7 +3,7 @@ package sql
 import (
 	"strings"
 
-	"interleave/internal/innodbserver"
+	"interleave/internal/sql/innodbserver"
 )
 
 // Whether /*!80000 … */ is executed depends on the server. A session prepares its statements when that

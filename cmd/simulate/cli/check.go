@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/input"
-	"interleave/internal/layout"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/txnproto/history"
 )
 

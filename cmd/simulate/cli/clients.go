@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/sequence"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/render/sequence"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"

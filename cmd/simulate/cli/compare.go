@@ -10,11 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/exit"
-	"interleave/internal/formerdefaults"
-	"interleave/internal/layout"
-	"interleave/internal/pool"
-	"interleave/internal/store"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/formerdefaults"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim/programs"
 )

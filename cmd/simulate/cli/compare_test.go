@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/exit"
+	"interleave/internal/base/exit"
 	"interleave/sim"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/sim"
 )
 

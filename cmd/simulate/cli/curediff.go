@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/input"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/spec"
 	"interleave/workloads/pgbench"
 )

@@ -3,8 +3,8 @@ package cli
 import (
 	"slices"
 
-	"interleave/internal/layout"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/layout"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/txnproto"

@@ -7,8 +7,8 @@ import (
 	"io"
 	"io/fs"
 
-	"interleave/internal/layout"
-	"interleave/internal/store"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/figures"
 	"interleave/reports/page"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/store"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

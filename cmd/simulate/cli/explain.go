@@ -5,10 +5,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/exit"
-	"interleave/internal/layout"
-	"interleave/internal/sequence"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/sequence"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/lazyregexp"
-	"interleave/internal/pool"
-	"interleave/internal/registry"
-	"interleave/internal/shell"
+	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/shell"
+	"interleave/internal/experiment/pool"
 	"interleave/sim/spec"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/input"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"

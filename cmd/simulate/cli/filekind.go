@@ -14,10 +14,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"interleave/internal/input"
-	"interleave/internal/names"
-	"interleave/internal/shell"
-	"interleave/internal/store"
+	"interleave/internal/base/input"
+	"interleave/internal/base/names"
+	"interleave/internal/base/shell"
+	"interleave/internal/experiment/store"
 	"interleave/sim/labs"
 	"interleave/sim/spec"
 )

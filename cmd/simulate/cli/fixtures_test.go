@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/store"
+	"interleave/internal/experiment/store"
 	"interleave/sim"
 )
 

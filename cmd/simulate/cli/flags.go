@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/live"
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/sim/spec"
 )
 

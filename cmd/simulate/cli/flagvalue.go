@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 )
 
 // errNotWanted is why a flag refuses a value; what it takes is said by wanted.

@@ -14,12 +14,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/exit"
-	"interleave/internal/fault"
-	"interleave/internal/fuzzer"
-	"interleave/internal/input"
-	"interleave/internal/parts"
-	"interleave/internal/pool"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/base/parts"
+	"interleave/internal/engine/fault"
+	"interleave/internal/experiment/fuzzer"
+	"interleave/internal/experiment/pool"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/txnproto"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/fuzzer"
-	"interleave/internal/pool"
+	"interleave/internal/experiment/fuzzer"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"interleave/internal/names"
+	"interleave/internal/base/names"
 	"interleave/sim/spec"
 )
 

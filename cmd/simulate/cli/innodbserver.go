@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"interleave/internal/registry"
+	"interleave/internal/base/registry"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/workloads/pgbench"

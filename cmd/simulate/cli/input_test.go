@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/store"
+	"interleave/internal/experiment/store"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"interleave/internal/pool"
+	"interleave/internal/experiment/pool"
 )
 
 const (

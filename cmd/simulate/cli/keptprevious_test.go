@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/store"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/sim/labs"
 )
 

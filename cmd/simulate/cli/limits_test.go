@@ -49,7 +49,7 @@ func TestLimitsPage(t *testing.T) {
 		{"classes", "workloads/mix.go", "maxClasses"},
 		{"sweep", "sim/spec/table.go", "maxRuns"},
 		{"browser", "cmd/live/compare.go", "mostRuns"},
-		{"YAML", "internal/input/yamlfile/limits.go", "maxNesting maxKeys maxKeyBytes maxTokens"},
+		{"YAML", "internal/base/input/yamlfile/limits.go", "maxNesting maxKeys maxKeyBytes maxTokens"},
 		{"history file", "txnproto/history/fileread.go", "maxLineBytes maxHeaderBytes"},
 		{"textbook", "txnproto/schedule/schedule.go", "MaxOps MaxTouches MaxTxns MaxTxn MaxText"},
 	} {

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/live"
-	"interleave/internal/input"
+	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

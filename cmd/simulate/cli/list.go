@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/fault"
-	"interleave/internal/input"
-	"interleave/internal/layout"
-	"interleave/internal/registry"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/registry"
+	"interleave/internal/engine/fault"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 	"interleave/sim/spec"

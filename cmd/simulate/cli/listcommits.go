@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/parts"
-	"interleave/internal/registry"
+	"interleave/internal/base/parts"
+	"interleave/internal/base/registry"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	atomiccommit "interleave/txnproto/commit"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/input"
 	"interleave/reports"
 )
 

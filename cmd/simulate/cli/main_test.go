@@ -21,7 +21,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/pool"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

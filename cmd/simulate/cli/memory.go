@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"os"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/memlimit"
-	"interleave/internal/pool"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/memlimit"
+	"interleave/internal/experiment/pool"
 )
 
 // Go cannot recover from a failed allocation. Three guards report a memory shortage as bad input:

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/memlimit"
+	"interleave/internal/base/memlimit"
 )
 
 func TestMemoryShortage(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/input"
-	"interleave/internal/metric"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

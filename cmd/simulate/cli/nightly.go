@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/exit"
-	"interleave/internal/input"
-	"interleave/internal/nightly"
-	"interleave/internal/pool"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/experiment/nightly"
+	"interleave/internal/experiment/pool"
 	"interleave/sim/programs"
 )
 

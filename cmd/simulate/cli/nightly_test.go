@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/pool"
+	"interleave/internal/experiment/pool"
 	"interleave/sim"
 	"interleave/sim/spec"
 )

@@ -8,8 +8,8 @@ import (
 	"os"
 	"sync"
 
-	"interleave/internal/pool"
-	"interleave/internal/store"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 )
 

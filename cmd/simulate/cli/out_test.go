@@ -15,8 +15,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/pool"
-	"interleave/internal/store"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/rng"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/store"
+	"interleave/internal/experiment/store"
 )
 
 func TestOutWritesFigures(t *testing.T) {

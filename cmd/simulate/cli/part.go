@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/exit"
+	"interleave/internal/base/exit"
 	"interleave/sim/spec"
 )
 

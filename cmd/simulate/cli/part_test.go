@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/store"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/experiment/store"
 	"interleave/sim"
 )
 

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/pool"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

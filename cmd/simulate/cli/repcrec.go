@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/repcrec"
+	"interleave/cmd/internal/repcrec"
 )
 
 // repCRec runs text if it is a RepCRec test, and reports whether that completes the command.

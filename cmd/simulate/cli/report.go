@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/store"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/sim/spec"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/store"
+	"interleave/internal/experiment/store"
 	"interleave/sim"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"interleave/internal/store"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/reports/page"
 )

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/live"
-	"interleave/internal/atomicfile"
-	"interleave/internal/exit"
-	"interleave/internal/pool"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

@@ -12,10 +12,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/input"
-	"interleave/internal/layout"
-	"interleave/internal/repcrec"
+	"interleave/cmd/internal/repcrec"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/sim/sessions"
 	"interleave/sim/stepwise"
 	"interleave/txnproto"

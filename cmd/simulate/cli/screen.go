@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/term"
 
-	"interleave/internal/input"
-	"interleave/internal/layout"
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
 	"interleave/internal/runnote"
 	"interleave/reports"
 )

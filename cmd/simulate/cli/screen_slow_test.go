@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/layout"
+	"interleave/internal/base/layout"
 	"interleave/reports"
 	"interleave/sim"
 )

@@ -18,9 +18,9 @@ import (
 	"golang.org/x/term"
 
 	"interleave/cmd/site"
-	"interleave/internal/atomicfile"
-	"interleave/internal/exit"
-	"interleave/internal/pool"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/experiment/pool"
 )
 
 // pageAddress is where the page is on this machine, and what links begin with that are

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/layout"
-	"interleave/internal/sqltext"
+	"interleave/internal/base/layout"
+	"interleave/internal/sql/sqltext"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/txnproto"

@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"syscall"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/memlimit"
-	"interleave/internal/pool"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/memlimit"
+	"interleave/internal/experiment/pool"
 )
 
 const (

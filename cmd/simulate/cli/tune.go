@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/exit"
-	"interleave/internal/pool"
-	"interleave/internal/store"
-	"interleave/internal/tune"
-	"interleave/internal/tunereport"
+	"interleave/internal/base/exit"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
+	"interleave/internal/experiment/tune"
+	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/shell"
-	"interleave/internal/tune"
-	"interleave/internal/tunereport"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/shell"
+	"interleave/internal/experiment/tune"
+	"interleave/internal/render/tunereport"
 	"interleave/reports/figures"
 	"interleave/reports/page"
 )

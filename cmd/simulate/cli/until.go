@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/internal/layout"
-	"interleave/internal/metric"
-	"interleave/internal/pool"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

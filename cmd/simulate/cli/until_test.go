@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"interleave/internal/pool"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"

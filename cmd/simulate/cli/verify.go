@@ -16,10 +16,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/atomicfile"
-	"interleave/internal/exit"
-	"interleave/internal/layout"
-	"interleave/internal/pool"
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

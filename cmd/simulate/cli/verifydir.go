@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/exit"
-	"interleave/internal/input"
-	"interleave/internal/pool"
-	"interleave/internal/store"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim/spec"
 )

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/input"
-	"interleave/internal/store"
+	"interleave/internal/base/input"
+	"interleave/internal/experiment/store"
 )
 
 // readChecksummed returns the files that the checksums in dir list, as they were written.

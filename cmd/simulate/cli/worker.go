@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/pool"
+	"interleave/internal/experiment/pool"
 )
 
 // workerCommand is the hidden command that the pool's worker processes run.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/servicenode"
+	"interleave/internal/engine/servicenode"
 	"interleave/nodes/internal/election"
 	"interleave/sim/event"
 	"interleave/sim/rng"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/servicenode"
+	"interleave/internal/engine/servicenode"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto/commit"

@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"

@@ -4,7 +4,7 @@ import (
 	"iter"
 	"time"
 
-	"interleave/internal/commitwire"
+	"interleave/internal/engine/commitwire"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"

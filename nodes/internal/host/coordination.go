@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"interleave/internal/commitwire"
+	"interleave/internal/engine/commitwire"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/rng"
 	"interleave/txnproto"

@@ -3,7 +3,7 @@ package host
 import (
 	"time"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/rng"

@@ -3,7 +3,7 @@ package host
 import (
 	"time"
 
-	"interleave/internal/causality"
+	"interleave/internal/engine/causality"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
 	"interleave/sim/event"

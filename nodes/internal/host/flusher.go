@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"interleave/internal/causality"
+	"interleave/internal/engine/causality"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"interleave/internal/causality"
+	"interleave/internal/engine/causality"
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"

@@ -3,7 +3,7 @@ package host
 import (
 	"time"
 
-	"interleave/internal/topology"
+	"interleave/internal/engine/topology"
 	"interleave/nodes/internal/shardlog"
 	"interleave/sim/event"
 	"interleave/sim/rng"

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

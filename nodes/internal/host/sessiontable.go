@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"

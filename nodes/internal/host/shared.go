@@ -3,9 +3,9 @@ package host
 import (
 	"time"
 
-	"interleave/internal/causality"
-	"interleave/internal/commitwire"
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
+	"interleave/internal/engine/causality"
+	"interleave/internal/engine/commitwire"
 	"interleave/nodes/internal/programs"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"

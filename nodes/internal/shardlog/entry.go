@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/nodes/internal/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

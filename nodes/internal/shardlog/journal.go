@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/nodes/internal/codec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 )

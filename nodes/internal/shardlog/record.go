@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 )
 

@@ -3,8 +3,8 @@ package storage
 import (
 	"slices"
 
-	"interleave/internal/hashtable"
-	"interleave/internal/memory"
+	"interleave/internal/base/hashtable"
+	"interleave/internal/base/memory"
 	"interleave/txnproto"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	_ "interleave/internal/ballast"
+	_ "interleave/internal/testutil/ballast"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )

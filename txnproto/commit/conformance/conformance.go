@@ -20,7 +20,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/parts"
+	"interleave/internal/base/parts"
 	"interleave/internal/runnote"
 	"interleave/reports"
 	"interleave/sim"

@@ -1,7 +1,7 @@
 package deadlock
 
 import (
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 )

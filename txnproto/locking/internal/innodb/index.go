@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/indexop"
+	"interleave/internal/sql/indexop"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/indexop"
+	"interleave/internal/sql/indexop"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/locking/internal/deadlock"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 	"interleave/txnproto/keymap"
 	"interleave/txnproto/locking/internal/lockmgr"

@@ -1,7 +1,7 @@
 package innodb
 
 import (
-	"interleave/internal/indexop"
+	"interleave/internal/sql/indexop"
 	"interleave/txnproto"
 )
 

@@ -20,7 +20,7 @@
 package innodb
 
 import (
-	"interleave/internal/indexop"
+	"interleave/internal/sql/indexop"
 	"interleave/txnproto"
 	"interleave/txnproto/snapshot/internal/mvcc"
 )

@@ -5,7 +5,7 @@ import (
 	"iter"
 	"strings"
 
-	"interleave/internal/freelist"
+	"interleave/internal/base/freelist"
 	"interleave/txnproto"
 )
 

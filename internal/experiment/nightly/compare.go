@@ -1,0 +1,222 @@
+package nightly
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/shell"
+	"interleave/internal/experiment/formerdefaults"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/programs"
+	"interleave/workloads/pgbench"
+)
+
+// tolerance is the fraction by which a metric may get worse.
+const tolerance = 0.05
+
+// night compares tonight's results with earlier ones. It writes no files.
+type night struct {
+	job     *Job
+	dir     *directory
+	results []*reports.Result
+
+	entry  entry
+	report report
+	added  map[string][]*reports.Result // the new content of added.json, by night
+}
+
+// compare completes the entry and the report.
+func (n *night) compare(ctx context.Context) {
+	r, d := &n.report, n.dir
+	r.failures(n.results)
+	base, last := d.baseline(), d.latest()
+	switch {
+	case d.damage != "":
+		r.paragraph("Baseline", "The baseline is unknown: "+d.path(historyFile)+" "+d.damage+".")
+		r.noBaseline()
+	case base == nil:
+		r.paragraph("Baseline", "No earlier results: these become the baseline.")
+	default:
+		n.entry.Baseline = base.ID
+		n.compareWithBaseline(ctx, base)
+		if last.ID != base.ID {
+			n.compareWith("the previous night", last)
+		}
+		if n.job.Git {
+			commits := commitsBetween(last.Commit, n.entry.Commit)
+			n.entry.Commits = commits[:min(maxCommits, len(commits))]
+		}
+	}
+	n.entry.Verdict = r.verdict().stored
+	if r.verdict().err != nil {
+		n.entry.Findings = r.reasons()
+	}
+	r.finish(n.job, last)
+}
+
+// compareWithBaseline compares metrics and CPU time. An unusable baseline is a finding.
+func (n *night) compareWithBaseline(ctx context.Context, base *entry) {
+	r := &n.report
+	switch n.compareWith("the baseline", base) {
+	case unreadable:
+		r.noBaseline()
+	case otherVersion:
+		r.needsDecision("the baseline is from an incompatible version", "Regressions cannot be detected against this baseline.")
+	case compared:
+		n.benchmark(ctx, base)
+	}
+}
+
+// outcome says whether an earlier night could serve as a reference.
+type outcome int
+
+const (
+	compared outcome = iota
+	unreadable
+	otherVersion // of the simulator, with other costs or defaults
+)
+
+// compareWith compares tonight's results with those of the night e. Runs are matched by their
+// commands.
+func (n *night) compareWith(which string, e *entry) outcome {
+	isBaseline := e.ID == n.entry.Baseline
+	r, title := &n.report, comparedWith+e.label(which)
+	own, addedBefore, err := n.dir.results(e.ID)
+	if err != nil {
+		r.paragraph(title, "Cannot read the stored results: "+err.Error())
+		return unreadable
+	}
+	old := slices.Concat(own, addedBefore)
+	if !sameSeries(old[0], n.results[0]) {
+		r.paragraph(title, "The stored results are from version "+input.Printable(cmp.Or(old[0].Version, "0.1"))+"; this is version "+sim.Version+".")
+		if isBaseline {
+			r.sideBySide(title, compareVersions(old, n.results))
+		}
+		return otherVersion
+	}
+	added, _ := split(n.results, old)
+	removed, kept := split(old, n.results)
+	for _, group := range groupBySQL(own, kept) {
+		_, tonight := split(n.results, group)
+		changes, err := reports.Compare(group, tonight, tolerance)
+		if err != nil {
+			r.paragraph(title, err.Error())
+			return unreadable
+		}
+		r.comparison(title, e, changes)
+	}
+	if added != nil || removed != nil {
+		r.paragraph(title, fmt.Sprintf("Runs added to the spec since then: %d. Runs removed: %d.", len(added), len(removed)))
+	}
+	// Runs that replace others must not join the stored ones: a loss would pass from the next night.
+	if added != nil && removed == nil {
+		r.paragraph(title, "Tonight's results become the reference for the added runs.")
+		n.added[e.ID] = append(addedBefore, added...)
+	}
+	if isBaseline {
+		r.editedSpec(removed, added)
+	}
+	return compared
+}
+
+// compareVersions compares the runs that an earlier version's results have in common with tonight's, or
+// all if there are none. A run keeps its command if the spec takes the new defaults, and its settings
+// if the spec pins the version.
+func compareVersions(old, tonight []*reports.Result) *reports.Changes {
+	commands, matched := map[string]bool{}, map[string]bool{}
+	for _, r := range tonight {
+		commands[r.Command] = true
+	}
+	kept := slices.DeleteFunc(slices.Clone(old), func(r *reports.Result) bool {
+		repeat := formerdefaults.Command(r)
+		matched[r.Command], matched[repeat] = true, true
+		return !commands[r.Command] && !commands[repeat]
+	})
+	if len(kept) > 0 {
+		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[r.Command] })
+	}
+	old, tonight = formerdefaults.Explicit(old, tonight)
+	return reports.CompareNearest(old, tonight, tolerance)
+}
+
+// groupBySQL separates the results that were added to a night's own after its SQL was edited.
+// Compared together, the SQL text would tell runs apart, and the older ones would count as missing.
+func groupBySQL(own, results []*reports.Result) [][]*reports.Result {
+	groups, index := make([][]*reports.Result, 1), map[string]int{}
+	for _, r := range own {
+		index[r.Setting(pgbench.FilesName)] = 0
+	}
+	for _, r := range results {
+		sql := r.Setting(pgbench.FilesName)
+		if _, ok := index[sql]; !ok {
+			index[sql], groups = len(groups), append(groups, nil)
+		}
+		groups[index[sql]] = append(groups[index[sql]], r)
+	}
+	return slices.DeleteFunc(groups, func(g []*reports.Result) bool { return g == nil })
+}
+
+// sameSeries reports whether two results come from versions with the same costs and defaults.
+func sameSeries(a, b *reports.Result) bool {
+	changes, err := reports.Compare([]*reports.Result{a}, []*reports.Result{b}, tolerance)
+	return err == nil && changes.Comparable()
+}
+
+// split divides results by whether others has a run with the same command.
+func split(results, others []*reports.Result) (only, both []*reports.Result) {
+	commands := map[string]bool{}
+	for _, r := range others {
+		commands[r.Command] = true
+	}
+	for _, r := range results {
+		if commands[r.Command] {
+			both = append(both, r)
+		} else {
+			only = append(only, r)
+		}
+	}
+	return only, both
+}
+
+// benchmark compares the CPU time of the baseline's executable and tonight's.
+func (n *night) benchmark(ctx context.Context, base *entry) {
+	const title, benchmarkFailed = "CPU time compared with the baseline", "CPU time benchmark failed"
+	r, arguments := &n.report, shell.Join(n.job.Benchmark...)
+	old, new := n.dir.path(nightsDir, base.ID, executableFile), n.dir.path(stagingDir, executableFile)
+	if _, err := os.Stat(old); err != nil {
+		r.paragraph(title, "Cannot read the baseline's binary: "+err.Error())
+		r.needsDecision(benchmarkFailed, "CPU time cannot be compared without it.")
+		return
+	}
+	if sameContent(old, new) {
+		r.paragraph(title, "The binaries are identical.")
+		n.entry.CPURatio = 1
+		return
+	}
+	speed, _, err := programs.Time(ctx, old, new, n.job.Benchmark, n.job.Pairs, func(int) {})
+	if err != nil {
+		r.paragraph(title, err.Error())
+		r.needsDecision(benchmarkFailed, "Both builds must be able to execute: simulate run "+arguments)
+		return
+	}
+	n.entry.CPURatio = speed.Factor
+	r.paragraph(title, speed.String())
+	if speed.Slower() {
+		r.findings = append(r.findings, title+": SLOWER  "+speed.String())
+		if r.suspect == nil {
+			r.suspect = &suspectRange{since: base, title: base.label("the baseline"), settings: arguments, cpuTime: true}
+		}
+	}
+}
+
+func sameContent(a, b string) bool {
+	x, errX := os.ReadFile(a)
+	y, errY := os.ReadFile(b)
+	return errX == nil && errY == nil && bytes.Equal(x, y)
+}

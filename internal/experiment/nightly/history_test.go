@@ -1,0 +1,108 @@
+package nightly
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"golang.org/x/text/encoding/unicode"
+)
+
+// earlierDirectories were written by earlier commits; see the regenerate scripts. In each, the
+// second night is the baseline.
+var earlierDirectories = []string{
+	"testdata/2986fd4", "testdata/438edb8",
+	"../../../cmd/simulate/cli/fixtures/0.2.0/nightly", "../../../cmd/simulate/cli/fixtures/0.3.0/nightly", "../../../cmd/simulate/cli/fixtures/0.4.0/nightly",
+}
+
+func TestEarlierHistoriesOpenWhole(t *testing.T) {
+	for _, source := range earlierDirectories {
+		stored := readFile(t, filepath.Join(source, historyFile))
+		powerShell, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(strings.ReplaceAll(stored, "\n", "\r\n"))
+		must(t, err)
+		for _, text := range []string{stored, powerShell} {
+			dir := t.TempDir()
+			must(t, os.CopyFS(dir, os.DirFS(source)))
+			writeFile(t, filepath.Join(dir, historyFile), text)
+			d := mustOpen(t, dir)
+			var encoded bytes.Buffer
+			for _, e := range d.entries {
+				must(t, json.NewEncoder(&encoded).Encode(e))
+			}
+			if encoded.String() != stored || d.baseline() != &d.entries[1] {
+				t.Fatalf("%s: baseline %v; want every field of every entry:\n%s", source, d.baseline(), &encoded)
+			}
+			results, _, err := d.results(d.latest().ID)
+			if err != nil || !cmp.Equal(summarize(results), d.latest().Runs, cmpopts.EquateEmpty()) {
+				t.Errorf("%s: the results do not give %v: %v", source, d.latest().Runs, err)
+			}
+		}
+	}
+}
+
+func TestEarlierHistoriesContinue(t *testing.T) {
+	for _, source := range earlierDirectories {
+		f := newFixture(t)
+		must(t, os.CopyFS(f.dir, os.DirFS(source)))
+		before := f.recorded()
+		f.spec = "protocol: 2pl\ndistribution: [uniform, zipfian]\nreplication: quorum\nrequests: 50\n"
+		f.expect(ErrRegression, "the baseline is from an incompatible version")
+		f.accept("upgrade")
+		f.expect(nil, "2 runs, identical to the baseline")
+		after := f.recorded()
+		for name, text := range before {
+			if after[name] != text && (name != historyFile || !strings.HasPrefix(after[name], text)) {
+				t.Errorf("%s: %s was changed", source, name)
+			}
+		}
+		page := f.file(trendFile)
+		if rows, want := strings.Count(page, `<td class="day">`), strings.Count(after[historyFile], "\n"); rows != want {
+			t.Errorf("%s: the trend has %d entries, want %d", source, rows, want)
+		}
+	}
+}
+
+func TestTimesAreShownInUTC(t *testing.T) {
+	h, err := parseHistory([]byte(`{"time":"2026-12-26T03:44:18+05:30","id":"a","verdict":"ok"}`))
+	if err != nil || h.latest().Time != "2026-12-25T22:14:18Z" {
+		t.Errorf("%+v, %v", h, err)
+	}
+}
+
+func TestNewerHistoryIsRefused(t *testing.T) {
+	f := newFixture(t)
+	const line = `{"time":{"unix":1},"version":2}` + "\n"
+	writeFile(t, filepath.Join(f.dir, historyFile), line)
+	_, err := f.run(t.Context())
+	wantError(t, err, "line 1: unsupported history format: version 2", "upgrade")
+	wantError(t, Accept(f.dir, "anyway", f.now, io.Discard), "version 2")
+	if f.file(historyFile) != line {
+		t.Error("the history was changed")
+	}
+}
+
+func FuzzHistory(f *testing.F) {
+	text, err := os.ReadFile("testdata/438edb8/history.jsonl")
+	if err != nil {
+		f.Fatal(err)
+	}
+	f.Add(text)
+	f.Fuzz(func(t *testing.T, text []byte) {
+		h, err := parseHistory(text)
+		if err == nil && h.damage == "" && len(h.entries) > 0 && (h.baseline() == nil || h.latest() == nil) {
+			t.Error("an intact history has no baseline")
+		}
+		for _, e := range h.entries {
+			if !filepath.IsLocal(e.ID) || !strings.Contains(e.label("night"), e.Time[:4]) {
+				t.Errorf("invalid entry %+v", e)
+			}
+		}
+	})
+}

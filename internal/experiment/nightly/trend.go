@@ -1,0 +1,235 @@
+package nightly
+
+import (
+	"bytes"
+	_ "embed" // for the template
+	"html/template"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
+	"interleave/reports"
+	"interleave/reports/draw"
+)
+
+//go:embed trend.html
+var trendSource string
+
+var trendTemplate = template.Must(template.New("trend").Parse(trendSource))
+
+const (
+	trendFile = "trend.html"
+	maxNights = 90 // in the charts and the table
+)
+
+// charted returns the metrics that have a chart per scenario: throughput, p99 latency, and the
+// protocols' own.
+func charted(nights []entry) metric.Set {
+	known, own := reports.KnownMetrics(), map[string]float64{}
+	for _, e := range nights {
+		for _, s := range e.Runs {
+			maps.Copy(own, s.ProtocolMetrics)
+		}
+	}
+	all := metric.Set{known.MustParse("throughput"), known.MustParse("p99")}
+	for _, name := range slices.Sorted(maps.Keys(own)) {
+		if m, err := known.ParseStored(name); err == nil {
+			m.Name = name
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// line is the values of one protocol, night by night. A night without a value has no hint.
+type line struct {
+	name   string
+	look   int // see draw.Protocol
+	values []float64
+	hints  []string
+}
+
+// page is what the template shows.
+type page struct {
+	Style  template.CSS
+	Legend template.HTML
+	Charts []template.HTML
+	Rows   []row
+	Older  int
+}
+
+// row is a night, or an accepted baseline, in the table.
+type row struct {
+	entry
+	Day, Build string
+}
+
+// writeTrend writes the trend page.
+func (d *directory) writeTrend() error {
+	var nights []entry
+	marks := map[string][]string{} // reasons why a night became the baseline
+	for _, e := range d.entries {
+		if e.Accepted == "" {
+			nights = append(nights, e)
+		} else {
+			marks[e.ID] = append(marks[e.ID], e.Accepted)
+		}
+	}
+	if len(nights) == 0 {
+		return nil
+	}
+	p := page{Style: template.CSS(draw.CSS()), Older: max(0, len(nights)-maxNights)}
+	nights = nights[p.Older:]
+	names, scenarios := protocols(nights)
+	for i, name := range names {
+		var c draw.Canvas
+		c.Begin(draw.Protocol(i), "")
+		c.Line("line "+draw.Dash(i), 0, 7, 40, 7)
+		c.Path("point", draw.Mark(i, 20, 7))
+		c.End()
+		p.Legend += template.HTML("<li>" + c.SVG(40, 14, "") + template.HTMLEscapeString(name) + "</li>")
+	}
+	metrics := charted(nights)
+	for _, scenario := range scenarios {
+		for i, m := range metrics {
+			all := lines(m, scenario, names, nights)
+			if i < 2 || slices.ContainsFunc(all, func(l line) bool { return slices.Max(l.values) > 0 }) {
+				p.Charts = append(p.Charts, chart(strings.TrimSuffix(m.Heading()+", "+scenario, ", "), nights, marks, all))
+			}
+		}
+	}
+	speed := line{name: "CPU time", look: len(names), values: make([]float64, len(nights)), hints: make([]string, len(nights))}
+	for i := range nights {
+		if s := nights[i].CPURatio; s > 0 {
+			speed.values[i], speed.hints[i] = s, strconv.FormatFloat(s, 'f', 2, 64)+" × baseline"
+		}
+	}
+	if slices.Max(speed.values) > 0 {
+		p.Charts = append(p.Charts, chart("CPU time, baseline = 100%", nights, marks, []line{speed}))
+	}
+	for _, e := range slices.Backward(d.entries) {
+		if len(p.Rows) < maxNights {
+			p.Rows = append(p.Rows, row{entry: e, Day: strings.Replace(e.Time[:min(16, len(e.Time))], "T", " ", 1), Build: strings.TrimSpace(e.Simulator + " " + shortCommit(e.Commit))})
+		}
+	}
+	var text bytes.Buffer
+	if err := trendTemplate.Execute(&text, p); err != nil {
+		return err
+	}
+	return d.write(trendFile, text.Bytes())
+}
+
+// protocols returns the protocols and scenarios of all nights, the latest scenarios first.
+func protocols(nights []entry) (names, scenarios []string) {
+	for _, e := range slices.Backward(nights) {
+		for _, f := range e.Runs {
+			if !slices.Contains(names, f.Protocol) {
+				names = append(names, f.Protocol)
+			}
+			if !slices.Contains(scenarios, f.Scenario) {
+				scenarios = append(scenarios, f.Scenario)
+			}
+		}
+	}
+	slices.Sort(names) // so that each keeps its colour, whoever is the fastest
+	return names, scenarios
+}
+
+// lines returns a metric's line for each protocol, relative to its first value.
+func lines(m metric.Metric, scenario string, names []string, nights []entry) []line {
+	all := make([]line, len(names))
+	for i, name := range names {
+		l := line{name: name, look: i, values: make([]float64, len(nights)), hints: make([]string, len(nights))}
+		first := 0.0
+		for n := range nights {
+			at := slices.IndexFunc(nights[n].Runs, func(f summary) bool { return f.Scenario == scenario && f.Protocol == name })
+			if at < 0 {
+				continue
+			}
+			v := nights[n].Runs[at].value(m.Name)
+			if first == 0 {
+				first = v
+			}
+			if first > 0 {
+				l.values[n], l.hints[n] = v/first, strings.Replace(m.Format(v), "/s", " txn/s", 1)
+			}
+		}
+		all[i] = l
+	}
+	return all
+}
+
+// chart draws lines over the nights, the first of each at 100 %.
+func chart(title string, nights []entry, marks map[string][]string, lines []line) template.HTML {
+	const left, right, top, bottom = 48.0, 8.0, 30.0, 190.0
+	least, most := 0.9, 1.1
+	for _, l := range lines {
+		for n, v := range l.values {
+			if l.hints[n] != "" {
+				least, most = min(least, v), max(most, v)
+			}
+		}
+	}
+	y := draw.Between(math.Floor(least*20)/20, math.Ceil(most*20)/20, 5, bottom, top)
+	x := &draw.Scale{From: 0, To: float64(max(1, len(nights)-1)), Start: left + 8, End: draw.Width - right}
+	var c draw.Canvas
+	c.Text("title", 0, 14, draw.Start, draw.Shortened(title, draw.Width))
+	for _, v := range y.Marks {
+		c.Line("grid", left, y.At(v), draw.Width, y.At(v))
+		c.Text("mark", left-5, y.At(v)+4, draw.End, strconv.Itoa(int(math.Round(v*100)))+"%")
+	}
+	places := make([]int, len(nights))
+	for i := range places {
+		places[i] = i
+	}
+	for _, i := range layout.Sampled(places, 4) {
+		day := nights[i].day()[len("2026-"):]
+		half := draw.TextWidth(day) / 2
+		c.Text("mark", min(x.At(float64(i)), draw.Width-half), bottom+16, draw.Middle, day)
+	}
+	for i := range nights {
+		if reasons := marks[nights[i].ID]; reasons != nil {
+			c.Begin("", "new baseline: "+strings.Join(reasons, "; "))
+			c.Line("axis", x.At(float64(i)), top, x.At(float64(i)), bottom)
+			c.End()
+		}
+	}
+	for _, l := range lines {
+		var path draw.Path
+		var points draw.Canvas
+		begun := false
+		for n, v := range l.values {
+			if l.hints[n] == "" {
+				begun = false
+				continue
+			}
+			px, py := x.At(float64(n)), y.At(v)
+			if begun {
+				path.Line(px, py)
+			} else {
+				path.Move(px, py)
+			}
+			changed := !begun || v != l.values[n-1]
+			begun = true
+			if !changed {
+				continue // only changes get a marker
+			}
+			hint := l.name + ": " + l.hints[n] + ", " + nights[n].day() + " " + shortCommit(nights[n].Commit)
+			if new := nights[n].Commits; len(new) > 0 {
+				hint += "\n" + strings.Join(new[:min(len(new), 8)], "\n")
+			}
+			points.Begin("", hint)
+			points.Path("point", draw.Mark(l.look, px, py))
+			points.End()
+		}
+		c.Begin(draw.Protocol(l.look), l.name)
+		c.Path("line "+draw.Dash(l.look), path)
+		c.Add(&points)
+		c.End()
+	}
+	return template.HTML(c.SVG(draw.Width, bottom+22, title))
+}

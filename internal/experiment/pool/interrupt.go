@@ -1,0 +1,42 @@
+package pool
+
+import (
+	"context"
+	"fmt"
+	"runtime/debug"
+	"time"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+)
+
+// Grace is how long runs have to return a partial result after their context ends.
+const Grace = 900 * time.Millisecond
+
+// CatchPanic carries out f, and makes an error of a panic. The exit code of a panic is that
+// of bad input, which git bisect run, for one, takes for a commit that cannot be judged.
+func CatchPanic(f func() error) (err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			err = fmt.Errorf("internal error: %v\n\n%s", v, debug.Stack())
+		}
+	}()
+	return f()
+}
+
+// AwaitEnd returns what comes from ended or, when nothing does within patience
+// of the end of ctx, removes the files that are being written.
+func AwaitEnd(ctx context.Context, ended <-chan error, patience func() time.Duration) error {
+	select {
+	case err := <-ended:
+		return err
+	case <-ctx.Done():
+	}
+	select {
+	case err := <-ended:
+		return err
+	case <-time.After(patience()):
+		atomicfile.DiscardUnfinished()
+		return exit.Interrupted("interrupted")
+	}
+}

@@ -1,0 +1,126 @@
+package pool
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/experiment/store"
+	"interleave/reports"
+	"interleave/reports/timeline"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+// Job is one run with where its files go, as it is given to a worker process.
+type Job struct {
+	Spec    spec.Run `json:"spec"`
+	DataDir string   `json:"data-dir,omitempty"`
+	History string   `json:"history,omitempty"`
+	Trace   string   `json:"trace,omitempty"`  // what the digest covers, in lines
+	Events  string   `json:"events,omitempty"` // who did what when; see timeline.Trace
+	Part    string   `json:"part"`             // see atomicfile.PartName
+	Wall    bool     `json:"wall,omitempty"`
+	Kept    string   `json:"kept,omitempty"`  // file that keeps the result, with the build that made it
+	Build   string   `json:"build,omitempty"` // the build that Kept names
+}
+
+// NewJob returns the job of r, with the files that r names.
+func NewJob(r spec.Run) Job {
+	return Job{Spec: r, DataDir: r.DataDir, History: r.History, Part: atomicfile.OwnPart}
+}
+
+// NewJobs returns the job of each run.
+func NewJobs(runs []spec.Run) []Job {
+	jobs := make([]Job, len(runs))
+	for i, r := range runs {
+		jobs[i] = NewJob(r)
+	}
+	return jobs
+}
+
+// Engine executes one run: sim.Run, or a substitute in tests. As an Executor it runs jobs in this
+// process.
+type Engine func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error)
+
+// Close implements Executor.
+func (Engine) Close() {}
+
+// Execute implements Executor. A panic becomes an error.
+func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total int64)) (r *reports.Result, err error) {
+	broken := CatchPanic(func() error {
+		r, err = e.attempt(ctx, j, progress)
+		return nil
+	})
+	if broken != nil {
+		return nil, fmt.Errorf("%s: %w", j.Spec.Command(), broken)
+	}
+	return r, err
+}
+
+func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total int64)) (*reports.Result, error) {
+	j.Spec.DataDir, j.Spec.History = j.DataDir, j.History
+	opt := sim.Options{Progress: progress, Wall: j.Wall}
+	var files []*atomicfile.File
+	for _, wanted := range []struct {
+		name string
+		to   *io.Writer
+	}{{j.History, &opt.History}, {j.Trace, &opt.Trace}} {
+		if wanted.name == "" {
+			continue
+		}
+		f, err := atomicfile.Create(wanted.name, j.Part)
+		if err != nil {
+			return nil, err
+		}
+		defer f.Discard()
+		*wanted.to = f.Writer()
+		files = append(files, f)
+	}
+	var events *timeline.Trace
+	if j.Events != "" {
+		f, err := atomicfile.Create(j.Events, j.Part)
+		if err != nil {
+			return nil, err
+		}
+		defer f.Discard()
+		events = timeline.NewTrace(f.Writer())
+		opt.Timeline = timeline.New(events)
+		files = append(files, f)
+	}
+	r, err := e(ctx, j.Spec, opt)
+	switch {
+	case errors.Is(err, sim.ErrInterrupted):
+		return r, nil
+	case err != nil:
+		return nil, RunError(err, j.Spec.Command())
+	}
+	if events != nil {
+		if err := events.Close(); err != nil {
+			return nil, err
+		}
+	}
+	for _, f := range files {
+		if err := f.Commit(); err != nil {
+			return nil, err
+		}
+	}
+	if j.Kept != "" {
+		if err := store.Save(j.Kept, j.Build, j.Part, r); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
+// removeParts removes what a worker process that was killed has left of its files.
+func (j *Job) removeParts() {
+	for _, name := range []string{j.History, j.Trace, j.Events, j.Kept} {
+		if name != "" {
+			_ = os.Remove(atomicfile.PartName(name, j.Part)) // mostly, there is none
+		}
+	}
+}

@@ -1,0 +1,153 @@
+package racing
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/stats"
+)
+
+// Outcome is the result of a search. All but Explored comes from fresh seeds.
+type Outcome struct {
+	Default, Winner Measured
+	// Discarded is the search's choice if the default replaced it as Winner, because on fresh
+	// seeds the default met the constraints and the choice did not, or did worse.
+	Discarded *Measured
+	// Gain is the objective of Winner minus that of Default, at the error rate Problem.Alpha.
+	Gain stats.Interval
+	// Significant says that Gain excludes zero in the objective's favour, and that neither point
+	// was rejected.
+	Significant bool
+	References  []Point // by constraint; nil for Absolute
+	Effects     []Effect
+	Explored    []Explored
+	Seeds       int // fresh ones
+	Trials      int
+}
+
+// Measured is a point on the fresh seeds.
+type Measured struct {
+	Point    Point
+	Values   []stats.Interval // 95%, by metric
+	Rejected string
+	Checks   []Check // by constraint
+}
+
+// Check is a constraint on the fresh seeds.
+type Check struct {
+	Bound float64
+	Holds bool // for the mean
+	Clear bool // the 95% interval of the paired slack lies on one side of the bound
+}
+
+// Feasible reports whether the point is acceptable and its means meet every constraint.
+func (m *Measured) Feasible() bool {
+	return m.Rejected == "" && !slices.ContainsFunc(m.Checks, func(c Check) bool { return !c.Holds })
+}
+
+// Effect compares the winner with the same point but for one setting at its default.
+type Effect struct {
+	Dimension int
+	Seeds     int              // 0: not measured, because that point is invalid or the budget is spent
+	Change    []stats.Interval // by metric: the winner minus that point, 95%, paired
+	Rejected  string           // of that point
+}
+
+// Explored is a point that the search sampled. Its means are noisy and biased by selection.
+type Explored struct {
+	Point    Point
+	Means    []float64
+	Trials   int
+	Rejected string
+}
+
+const alpha = 0.05
+
+func (s *search) confirm(winner *candidate, n int) *Outcome {
+	o := &Outcome{Seeds: n, Explored: s.explored()}
+	var seeds []Seed
+	for i := range n {
+		seeds = append(seeds, Seed{Fresh, i})
+	}
+	if !s.measure(append([]*candidate{s.base, winner}, s.references...), seeds, s.Budget) || !s.measure([]*candidate{winner}, []Seed{{Stage: Soak}}, s.Budget) {
+		return nil // Run reserved the budget, so this is an error of the evaluator
+	}
+	o.Default, o.Winner = s.measured(s.base, seeds), s.measured(winner, seeds)
+	worse := s.Sign*(o.Winner.Values[0].Mean-o.Default.Values[0].Mean) < 0
+	if choice := o.Winner; o.Default.Feasible() && (worse || !choice.Feasible()) {
+		o.Discarded, o.Winner, winner = &choice, o.Default, s.base
+	}
+	o.Gain = stats.PairedInterval(winner.values(0, seeds), s.base.values(0, seeds), s.Alpha)
+	o.Significant = s.Sign*o.Gain.Mean > o.Gain.Half && o.Winner.Rejected == "" && o.Default.Rejected == ""
+	for _, reference := range s.references {
+		if o.References = append(o.References, nil); reference != nil {
+			o.References[len(o.References)-1] = reference.point
+		}
+	}
+	if o.Winner.Rejected == "" {
+		o.Effects = s.ablate(winner, seeds)
+	}
+	o.Trials = s.spent
+	return o
+}
+
+func (s *search) measured(c *candidate, seeds []Seed) Measured {
+	m := Measured{Point: c.point, Rejected: c.rejection(seeds)}
+	if why := c.samples[Seed{Stage: Soak}].Rejected; m.Rejected == "" && why != "" {
+		m.Rejected = why + " in a long run"
+	}
+	for metric := range c.samples[seeds[0]].Values {
+		m.Values = append(m.Values, stats.MeanInterval(c.values(metric, seeds), alpha))
+	}
+	for i, k := range s.Constraints {
+		slacks, bound := s.slacks(c, i, seeds)
+		slack := stats.MeanInterval(slacks, alpha)
+		m.Checks = append(m.Checks, Check{bound, k.holds(slack.Mean), k.holds(slack.Mean-slack.Half) == k.holds(slack.Mean+slack.Half)})
+	}
+	return m
+}
+
+// ablate resets each changed setting of the winner in turn, on as many of the seeds as the budget
+// allows.
+func (s *search) ablate(winner *candidate, seeds []Seed) []Effect {
+	const fewestSeeds = 2
+	var effects []Effect
+	var variants []*candidate // nil where invalid
+	for _, d := range s.Space.Changed(winner.point) {
+		effects, variants = append(effects, Effect{Dimension: d}), append(variants, nil)
+		if p, valid := s.Space.reverted(winner.point, d); valid {
+			variants[len(variants)-1] = s.candidate(p)
+		}
+	}
+	for !s.measure(variants, seeds, s.Budget) {
+		if seeds = seeds[:len(seeds)-1]; len(seeds) < fewestSeeds {
+			return effects
+		}
+	}
+	for i, c := range variants {
+		if c == nil {
+			continue
+		}
+		e := &effects[i]
+		e.Seeds, e.Rejected = len(seeds), c.rejection(seeds)
+		for metric := range c.samples[seeds[0]].Values {
+			e.Change = append(e.Change, stats.PairedInterval(winner.values(metric, seeds), c.values(metric, seeds), alpha))
+		}
+	}
+	return effects
+}
+
+func (s *search) explored() []Explored {
+	var all []Explored
+	for _, c := range s.all {
+		if len(c.seeds) == 0 {
+			continue
+		}
+		e := Explored{Point: c.point, Trials: len(c.seeds), Rejected: c.rejection(c.seeds)}
+		for metric := range c.samples[c.seeds[0]].Values {
+			mean, _ := stats.MeanAndError(c.values(metric, c.seeds))
+			e.Means = append(e.Means, mean)
+		}
+		all = append(all, e)
+	}
+	return all
+}

@@ -1,0 +1,148 @@
+package store
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/base/units"
+)
+
+// previousDir is the subdirectory of --out that receives what a command would otherwise replace.
+// It has a directory per build, which report, compare and verify read like any other.
+const previousDir = "previous"
+
+// archiveOtherBuilds moves the runs of other builds out of dir, with the files derived from them,
+// and reports whether there were any.
+func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
+	dir := s.Dir
+	held := atomicfile.Lock(dir)
+	defer held.Close()
+	_, names, err := SplitRuns(dir, nil)
+	if err != nil {
+		return false, err
+	}
+	runs := map[string][]string{}
+	for _, name := range names {
+		if by := BuildOf(filepath.Join(dir, name)); by != "" && by != build {
+			runs[by] = append(runs[by], name)
+		}
+	}
+	for _, by := range slices.Sorted(maps.Keys(runs)) {
+		// Runs move last, so the next command completes an interrupted move.
+		to, err := archive(dir, ArchiveName(by), append(derivedFiles(dir), runs[by]...))
+		if err != nil {
+			return false, exit.Badf("out: cannot preserve the runs of another build: %w: want another directory, or simulate report %s", err, dir)
+		}
+		fmt.Fprintf(s.Log, "simulate: note: moved %s of another build to %s\n", units.Plural(len(runs[by]), "run"), to)
+	}
+	return len(runs) > 0, nil
+}
+
+// BuildOf returns the build that a run file names in its first lines, or "".
+func BuildOf(name string) string {
+	if statStored(name, maxStoredBytes) != nil {
+		return ""
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	head, _ := io.ReadAll(io.LimitReader(input.NewReader(f), 1024)) // damage may follow the build
+	return BuildIn(head)
+}
+
+// derivedFiles lists the data, report, figures and checksums that dir has.
+func derivedFiles(dir string) []string {
+	names := []string{DataFile, ReportFile}
+	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
+	for line := range strings.Lines(string(sums)) {
+		if _, name, ok := ParseChecksum(line); ok && filepath.Dir(name) == "figures" {
+			names = append(names, name)
+		}
+	}
+	return slices.DeleteFunc(append(names, SumsFile), func(name string) bool { return !Exists(dir, name) })
+}
+
+// Exists reports whether dir has an entry of that name.
+func Exists(dir, name string) bool {
+	_, err := os.Lstat(filepath.Join(dir, name))
+	return err == nil
+}
+
+var leadingVersion = regexp.MustCompile(`^\d{1,9}\.\d{1,9}\.\d{1,9}`)
+
+// ArchiveName names the directory for a build's files; build is "" for damaged files.
+func ArchiveName(build string) string {
+	if build == "" {
+		return "damaged"
+	}
+	sum := sha256.Sum256([]byte(build))
+	return strings.TrimPrefix(fmt.Sprintf("%s-%x", leadingVersion.FindString(build), sum[:4]), "-")
+}
+
+// archive moves files of dir into a directory where they replace nothing, and returns it. The spec
+// is copied instead, since other commands may be reading it. REQUIRES: the lock of dir.
+func archive(dir, label string, names []string) (string, error) {
+	spec, err := ReadBytes(filepath.Join(dir, SpecFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", err
+	}
+	taken := func(to string) bool {
+		other, err := ReadBytes(filepath.Join(to, SpecFile))
+		return err == nil && !bytes.Equal(other, spec) || slices.ContainsFunc(names, func(name string) bool { return Exists(to, name) })
+	}
+	base := filepath.Join(dir, previousDir, label)
+	to := base
+	for n := 2; taken(to); n++ {
+		to = fmt.Sprint(base, "-", n)
+	}
+	for _, name := range names {
+		if err := os.MkdirAll(filepath.Dir(filepath.Join(to, name)), 0o777); err != nil {
+			return "", err
+		}
+	}
+	if spec != nil {
+		if err := atomicfile.Write(filepath.Join(to, SpecFile), atomicfile.OwnPart, string(spec)); err != nil {
+			return "", err
+		}
+	}
+	for _, name := range names {
+		// On a file system without locks, another part may have moved the file.
+		if err := os.Rename(filepath.Join(dir, name), filepath.Join(to, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return "", err
+		}
+	}
+	return to, nil
+}
+
+// writeRunFile writes a run file. A different file of that name is archived first: it is
+// damaged, or another build has written it since this command began.
+func writeRunFile(path, build, part string, text []byte) error {
+	dir, name := filepath.Dir(path), filepath.Base(path)
+	held := atomicfile.Lock(dir)
+	defer held.Close()
+	if old, err := ReadText(path); !errors.Is(err, fs.ErrNotExist) && !bytes.Equal(old, text) {
+		by := BuildIn(old)
+		if by == build {
+			by = ""
+		}
+		if _, err := archive(dir, ArchiveName(by), []string{name}); err != nil {
+			return err
+		}
+	}
+	return atomicfile.Write(path, part, string(text))
+}

@@ -1,0 +1,89 @@
+package store
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/input"
+)
+
+// Checksums writes the SHA-256 of files as sha256sum does.
+func Checksums(files map[string]string) string {
+	var b strings.Builder
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		fmt.Fprintf(&b, "%x  %s\n", sha256.Sum256([]byte(files[name])), name)
+	}
+	return b.String()
+}
+
+// ParseChecksum reads a line of checksums, whose file must be inside the directory.
+func ParseChecksum(line string) (sum, name string, ok bool) {
+	sum, name, ok = strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
+	return sum, name, ok && filepath.IsLocal(name) && name == input.Printable(name)
+}
+
+// ReplaceAll makes files those of dir, unless they are. At any time the checksums there fit,
+// or there are none: they go first and come last, and one command does this at a time.
+func ReplaceAll(dir string, files map[string]string) error {
+	held := atomicfile.Lock(dir)
+	defer held.Close() // nil is none, which is no fault
+	var others []string
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		old, err := ReadBytes(filepath.Join(dir, filepath.FromSlash(name)))
+		var large *input.TooLargeError
+		if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.As(err, &large) {
+			return err
+		}
+		if name != SumsFile && (err != nil || string(old) != files[name]) {
+			others = append(others, name)
+		}
+	}
+	sums := filepath.Join(dir, SumsFile)
+	if old, err := ReadBytes(sums); err == nil && others == nil && string(old) == files[SumsFile] {
+		return nil
+	}
+	if err := removeChecksums(dir, files); err != nil {
+		return err
+	}
+	for _, name := range append(others, SumsFile) {
+		path := filepath.Join(dir, filepath.FromSlash(name))
+		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+			return err
+		}
+		atomicfile.RemoveAbandoned(filepath.Dir(path))
+		if err := atomicfile.Write(path, atomicfile.OwnPart, files[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// removeChecksums removes the checksums of dir, and the unedited figures that they list and keep
+// does not. The names of figures depend on the sweep, so they would be left beside the new ones.
+// REQUIRES: the lock of dir.
+func removeChecksums(dir string, keep map[string]string) error {
+	sums, _ := ReadText(filepath.Join(dir, SumsFile)) // an unfinished directory has none
+	if err := os.Remove(filepath.Join(dir, SumsFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for line := range strings.Lines(string(sums)) {
+		sum, name, ok := ParseChecksum(line)
+		if _, kept := keep[name]; !ok || kept || filepath.Dir(name) != "figures" {
+			continue
+		}
+		if text, err := ReadBytes(filepath.Join(dir, name)); err == nil && fmt.Sprintf("%x", sha256.Sum256(text)) == sum {
+			if err := os.Remove(filepath.Join(dir, name)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,177 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/base/input"
+	"interleave/internal/base/parts"
+	"interleave/internal/base/units"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+// Files of an experiment, beside those of its runs.
+const (
+	SpecFile   = "spec.yaml"
+	DataFile   = "data.csv"
+	ReportFile = "report.html"
+	SumsFile   = "SHA256SUMS" // of all others, as sha256sum writes them
+)
+
+// Missing returns how many runs the comparisons in directories ask for that are not among results.
+func Missing(paths []string, results []*reports.Result) int {
+	there := map[string]bool{}
+	for _, r := range results {
+		// An older version may have written the same run's command differently.
+		if run, err := spec.StoredRun(r.Spec, r.Version); err == nil {
+			there[run.Command()] = true
+		}
+	}
+	n := 0
+	for _, path := range paths {
+		runs, lacking := plannedIn(path), 0
+		for i := range runs {
+			if command := runs[i].Command(); !there[command] {
+				there[command] = true // in several directories it is one
+				lacking++
+			}
+		}
+		if lacking < len(runs) { // else another version of this program wrote the commands
+			n += lacking
+		}
+	}
+	return n
+}
+
+// SplitRuns returns the files of those runs that are in a directory, in order, and of all
+// others there.
+func SplitRuns(dir string, runs []spec.Run) (own, strangers []string, err error) {
+	own, strangers, err = LocateRuns(dir, runs)
+	return slices.DeleteFunc(own, func(name string) bool { return name == "" }), strangers, err
+}
+
+// LocateRuns returns the file of each run, "" if it has none, and the other run files in dir.
+func LocateRuns(dir string, runs []spec.Run) (own, others []string, err error) {
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, nil, exit.Badf("%w", err)
+	}
+	own = make([]string, len(runs))
+	byName, byCommand := map[string]int{}, map[string]int{}
+	for i := range runs {
+		byName[FileName(&runs[i])] = i
+	}
+	for _, f := range files {
+		if i, ok := byName[f.Name()]; ok {
+			own[i] = f.Name()
+		} else if strings.HasSuffix(f.Name(), RunSuffix) {
+			others = append(others, f.Name())
+		}
+	}
+	for i := range runs {
+		if own[i] == "" && others != nil {
+			byCommand[runs[i].Command()] = i
+		}
+	}
+	// Another version may have named a run differently: names depend on defaults and on SQL text.
+	var unmatched []string
+	for _, name := range others {
+		if len(byCommand) > 0 {
+			if run, stored := runOfOtherVersion(filepath.Join(dir, name)); stored {
+				if i, ok := byCommand[run.Command()]; ok && own[i] == "" {
+					own[i] = name
+					continue
+				}
+			}
+		}
+		unmatched = append(unmatched, name)
+	}
+	return own, unmatched, nil
+}
+
+// runOfOtherVersion returns the run that another version stored in a file.
+func runOfOtherVersion(file string) (spec.Run, bool) {
+	r, _, err := ReadRun(file)
+	if err != nil || r.Version == sim.Version {
+		return spec.Run{}, false
+	}
+	run, err := spec.StoredRun(r.Spec, r.Version)
+	return run, err == nil
+}
+
+// Refusal returns why this version refuses the settings of a run that another stored, or nil. A sweep
+// now skips such a run, although its spec asks for it.
+func Refusal(file string) error {
+	if run, ok := runOfOtherVersion(file); ok {
+		if refusal, ok := errors.AsType[*parts.IncompatibleError](run.Validate()); ok {
+			return refusal
+		}
+	}
+	return nil
+}
+
+// RunFiles returns the files of a directory's runs. If it has the spec of a
+// comparison, they are its runs, in its order, and planned is set; others are left out.
+func RunFiles(dir string, log io.Writer) (files []string, planned bool, err error) {
+	own, others, err := SplitRuns(dir, plannedIn(dir))
+	if len(own) == 0 || err != nil {
+		return others, false, err
+	}
+	others = slices.DeleteFunc(others, func(name string) bool {
+		refused := Refusal(filepath.Join(dir, name)) != nil
+		if refused {
+			own = append(own, name)
+		}
+		return refused
+	})
+	if len(others) > 0 {
+		fmt.Fprintf(log, "simulate: note: %s: ignored %s not in %s, such as %s\n", dir, units.Plural(len(others), "run"), SpecFile, input.Printable(others[0]))
+	}
+	return own, true, nil
+}
+
+// plannedIn returns the runs of the comparison in a directory, those that are missing too, and
+// none where its spec is not there.
+func plannedIn(dir string) []spec.Run {
+	s := SpecIn(dir)
+	if s == nil {
+		return nil
+	}
+	runs, err := s.Expand()
+	if err != nil { // of another version of this program, say
+		return nil
+	}
+	return runs
+}
+
+// SpecIn returns the spec of the comparison in a directory, if there is one.
+func SpecIn(dir string) *spec.Spec {
+	text, err := ReadBytes(filepath.Join(dir, SpecFile))
+	s := spec.New()
+	if err != nil || s.Load(SpecFile, text) != nil {
+		return nil
+	}
+	return s
+}
+
+// Sort sorts results by the values of their settings: their files may come in any order.
+func Sort(results []*reports.Result) {
+	runs := map[*reports.Result]*spec.Run{}
+	for _, r := range results {
+		run, err := spec.StoredRun(r.Spec, r.Version)
+		if err != nil { // of another program: its order is as good as any
+			return
+		}
+		runs[r] = &run
+	}
+	order := spec.ByValue()
+	slices.SortStableFunc(results, func(x, y *reports.Result) int { return order(runs[x], runs[y]) })
+}

@@ -1,0 +1,152 @@
+package store
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// runFile is what the file of a finished run holds: its result as --format json has it, which
+// build of the program made it, and a checksum. A result that somebody has changed since, or
+// a disk, must not pass for one that was measured.
+type runFile struct {
+	Build   string            `json:"build"` // first: see BuildIn
+	Sum     string            `json:"sum"`   // see Seal
+	Version int               `json:"version"`
+	Runs    []*reports.Result `json:"runs"` // one
+}
+
+// RunSuffix tells the files of runs from others in their directory.
+const RunSuffix = ".run.json"
+
+// FileName is the name of the run's file. It depends on the run alone: another command
+// that asks for the same run finds it.
+func FileName(r *spec.Run) string {
+	sum := sha256.Sum256([]byte(r.Identity()))
+	return fmt.Sprintf("%s-%x%s", r.Slug(), sum[:6], RunSuffix)
+}
+
+// Save writes the run file path. part identifies the writer; see atomicfile.Create.
+func Save(path, build, part string, r *reports.Result) error {
+	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), reports.FormatVersion, []*reports.Result{r}}, "", "  ")
+	if err != nil {
+		return err
+	}
+	text = append(text, '\n')
+	Seal(text)
+	return writeRunFile(path, build, part, text)
+}
+
+// BuildIn returns the build that made the run in a file, "" where that does not say.
+func BuildIn(text []byte) string {
+	d := json.NewDecoder(bytes.NewReader(text))
+	for range 2 { // { and the first name
+		t, err := d.Token()
+		if err != nil || t != json.Delim('{') && t != "build" {
+			return ""
+		}
+	}
+	build, _ := d.Token()
+	name, _ := build.(string)
+	return name
+}
+
+// ErrDamaged reports a run file whose checksum does not match.
+var ErrDamaged = errors.New("was changed after it was written")
+
+// ReadRun returns the run in a file and the build that made it.
+func ReadRun(name string) (*reports.Result, string, error) {
+	text, err := ReadText(name)
+	var unreadable *fs.PathError
+	if errors.As(err, &unreadable) {
+		return nil, "", err
+	}
+	runs, err := reports.ReadJSON(bytes.NewReader(text))
+	if intact := sealed(text); err != nil && (intact || errors.Is(err, reports.ErrNewerFormat)) {
+		return nil, "", fmt.Errorf("%s: %w", name, err)
+	} else if !intact || len(runs) != 1 {
+		return nil, "", fmt.Errorf("%s %w", name, ErrDamaged)
+	}
+	return runs[0], BuildIn(text), nil
+}
+
+// Size limits in an --out directory.
+const (
+	maxStoredText  = spec.MaxFileBytes // a run, the spec or the checksums
+	maxStoredBytes = 4 << 30           // the data, the report or a figure
+)
+
+// statStored refuses oversized files, and devices and pipes, which may never end.
+func statStored(name string, limit int64) error {
+	info, err := os.Stat(name)
+	switch {
+	case err != nil:
+		return err
+	case !info.Mode().IsRegular():
+		err = errors.New("not a regular file")
+	case info.Size() > limit:
+		err = &input.TooLargeError{Limit: limit}
+	default:
+		return nil
+	}
+	return &fs.PathError{Op: "read", Path: name, Err: err}
+}
+
+// ReadBytes returns the exact content of a file in an --out directory.
+func ReadBytes(name string) ([]byte, error) {
+	if err := statStored(name, maxStoredBytes); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(name)
+}
+
+// ReadText returns a text file of an --out directory as this program writes it, whatever git or
+// an editor did to its encoding and line endings.
+func ReadText(name string) ([]byte, error) {
+	if err := statStored(name, maxStoredText); err != nil {
+		return nil, err
+	}
+	text, err := input.ReadFile(name, maxStoredText)
+	if err != nil {
+		return nil, err
+	}
+	return append(bytes.TrimRight(text, "\n"), '\n'), nil
+}
+
+const sumDigits = 2 * sha256.Size
+
+// sumIn returns where the checksum is in the text of a file, and what it should be: the
+// SHA-256 of all that is before it and after it. Without one, at is 0.
+func sumIn(text []byte) (at int, sum string) {
+	const before = "\n  \"sum\": \""
+	at = bytes.Index(text, []byte(before)) + len(before)
+	if at < len(before) || at+sumDigits > len(text) {
+		return 0, ""
+	}
+	h := sha256.New()
+	h.Write(text[:at])
+	h.Write(text[at+sumDigits:])
+	return at, hex.EncodeToString(h.Sum(nil))
+}
+
+// Seal writes the checksum into the text of a file, which has room for it.
+func Seal(text []byte) {
+	at, sum := sumIn(text)
+	copy(text[at:], sum)
+}
+
+// sealed reports whether the text of a file is as it was written.
+func sealed(text []byte) bool {
+	at, sum := sumIn(text)
+	return at > 0 && string(text[at:at+sumDigits]) == sum
+}

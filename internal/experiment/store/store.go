@@ -1,0 +1,154 @@
+// Package store keeps finished runs in the directory that --out names, so that a sweep can be
+// resumed, extended, split into parts and verified.
+//
+// A directory holds one experiment: a file per run, with a checksum and the build that produced
+// it, the spec, and the files derived from the results. Nothing is overwritten: runs of other
+// builds, damaged files and files that the user edited move to a subdirectory. Several processes
+// may use a directory at once.
+package store
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/internal/base/units"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// Sweep is a directory and the experiment that a command wants in it.
+type Sweep struct {
+	Dir  string
+	Spec *spec.Spec
+	// Runs are those of Spec, in all parts of the sweep. They are nil for a search, which
+	// chooses its runs as it goes and accepts any others in the directory.
+	Runs []spec.Run
+	// Variants says that the command executes variants of Runs, which Spec does not describe.
+	Variants bool
+	Log      io.Writer // receives notes
+}
+
+// Path returns the name of r's file.
+func (s *Sweep) Path(r *spec.Run) string { return filepath.Join(s.Dir, FileName(r)) }
+
+// Resume returns the stored result of each run, or nil, and prepares the directory for the
+// missing ones. Runs of other builds and damaged files are never reused.
+func (s *Sweep) Resume(runs []spec.Run, build string) ([]*reports.Result, error) {
+	if err := s.open(build); err != nil {
+		return nil, err
+	}
+	results := make([]*reports.Result, len(runs))
+	remaining := 0
+	for i := range runs {
+		r, err := s.load(&runs[i], build)
+		if err != nil {
+			return nil, err
+		}
+		if results[i] = r; r == nil {
+			remaining++
+		}
+	}
+	if remaining == 0 {
+		return results, nil
+	}
+	if err := s.rejectForeignRuns(); err != nil {
+		return nil, err
+	}
+	if err := s.plan(); err != nil {
+		return nil, err
+	}
+	if stored := len(runs) - remaining; stored > 0 && s.Runs != nil { // a search takes what it finds
+		fmt.Fprintf(s.Log, "simulate: note: resuming %s: %d of %s stored, %d remaining\n", s.Dir, stored, units.Plural(len(runs), "run"), remaining)
+	}
+	return results, nil
+}
+
+// open creates the directory and archives what the command would replace.
+func (s *Sweep) open(build string) error {
+	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
+		return exit.Badf("out: %w: want a writable directory", err)
+	}
+	atomicfile.RemoveAbandoned(s.Dir)
+	if s.Runs == nil && Exists(s.Dir, SpecFile) {
+		return nil // rejectForeignRuns refuses the search, and the comparison stays in place
+	}
+	moved, err := s.archiveOtherBuilds(build)
+	if err == nil && !moved && s.Runs != nil {
+		err = s.archiveUserFiles()
+	}
+	return err
+}
+
+// load returns the stored result of r, or nil if it has to be executed and can then be saved.
+func (s *Sweep) load(r *spec.Run, build string) (*reports.Result, error) {
+	path := s.Path(r)
+	stored, by, err := ReadRun(path)
+	var unreadable *fs.PathError
+	switch {
+	case errors.Is(err, fs.ErrNotExist), err == nil && by != build:
+	case errors.As(err, &unreadable):
+		return nil, cmp.Or(atomicfile.CheckWritable("out", path), exit.Badf("out: %w", err))
+	case err != nil || stored.Command != r.Command():
+		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, previousDir))
+	default:
+		return stored, nil
+	}
+	return nil, atomicfile.CheckWritable("out", path)
+}
+
+// rejectForeignRuns keeps a command from adding its runs to those of another experiment. So a
+// command can ask for more seeds or values than are there.
+func (s *Sweep) rejectForeignRuns() error {
+	if s.Runs == nil {
+		if _, err := os.Stat(filepath.Join(s.Dir, SpecFile)); err == nil {
+			return exit.Badf("out: %s already contains a different experiment: want another directory", s.Dir)
+		}
+		return nil
+	}
+	_, foreign, err := SplitRuns(s.Dir, s.Runs)
+	if err != nil || foreign == nil {
+		return err
+	}
+	hint := ""
+	if stored := plannedIn(s.Dir); len(stored) > 0 && len(s.Runs) > 0 && stored[0].Get("extend") != s.Runs[0].Get("extend") {
+		hint = " (the stored runs use --extend " + stored[0].Get("extend") + ")"
+	}
+	return exit.Badf("out: %s contains %s outside this sweep, such as %s: want another directory, or a sweep that includes all stored runs%s",
+		s.Dir, units.Plural(len(foreign), "run"), foreign[0], hint)
+}
+
+// plan writes the spec of what the command asks for, unless it is there: whoever finds the
+// directory unfinished can tell what is missing. The checksums of a smaller comparison, which
+// this one goes on with, do not fit any more.
+func (s *Sweep) plan() error {
+	if s.Runs == nil || s.Variants { // what is carried out is not what the spec says
+		return nil
+	}
+	held := atomicfile.Lock(s.Dir) // see ReplaceAll
+	defer held.Close()
+	name, text := filepath.Join(s.Dir, SpecFile), s.Spec.YAML()
+	if old, err := ReadText(name); err == nil && string(old) == text {
+		return nil
+	}
+	if err := removeChecksums(s.Dir, nil); err != nil {
+		return exit.Badf("out: %w", err)
+	}
+	return atomicfile.Write(name, atomicfile.OwnPart, text)
+}
+
+// Whole reports whether the directory has no runs but those that the command asks for. Else the files
+// of the experiment stay as they are: they would be of some of its runs only.
+func (s *Sweep) Whole() bool {
+	_, foreign, err := SplitRuns(s.Dir, s.Runs)
+	if err == nil && len(foreign) > 0 {
+		fmt.Fprintf(s.Log, "simulate: note: %s contains %s outside this sweep: its HTML report and CSV data were not updated\n", s.Dir, units.Plural(len(foreign), "run"))
+	}
+	return err == nil && len(foreign) == 0
+}

@@ -1,0 +1,103 @@
+package tune
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/layout"
+	"interleave/internal/render/tunereport"
+	"interleave/reports"
+	"interleave/reports/charts"
+	"interleave/reports/page"
+	"interleave/sim/spec"
+)
+
+func textOf(r *tunereport.Report) string {
+	return strings.Join(strings.Fields(r.Text(layout.Styler{}, 80)), " ")
+}
+
+// The default's p99 is 101 ms on average, against a bound of 100 ms. Any mpl meets the bound.
+func TestDefaultMissesWithinTheNoise(t *testing.T) {
+	for _, c := range []struct {
+		spreadMS int64
+		status   tunereport.Status
+		want     string
+	}{
+		{0, tunereport.Feasible, "Default: missed (101 ms, bound 100 ms)"},
+		{10, tunereport.NotSignificant, "Default: missed, within the noise (101 ms, bound 100 ms)"},
+	} {
+		o := Options{Budget: 40, Vary: []string{"mpl"}, SubjectTo: []string{"p99 < 100ms"}}
+		report, _ := tuned(t, "--protocol occ", o, func(r *spec.Run, result *reports.Result) {
+			if result.Latency.P99NS = 50e6; r.Get("mpl") == "0" {
+				result.Latency.P99NS = 101e6
+				if r.Seed <= 1005 { // the five fresh seeds
+					result.Latency.P99NS += (int64(r.Seed) - 1003) * c.spreadMS * 1e6
+				}
+			}
+		})
+		if text := textOf(report); report.Best[0].Status != c.status || !strings.Contains(text, c.want) {
+			t.Errorf("status %s, want %s and %q in: %s", report.Best[0].Status, c.status, c.want, text)
+		}
+	}
+}
+
+// manyEffects is a search in which every changed setting helps, with too small a budget to reset
+// each on all fresh seeds.
+func manyEffects(t *testing.T) *tunereport.Report {
+	report, _ := tuned(t, "--protocol 2pl", Options{Budget: 80, Vary: []string{"mpl,backoff,jitter,victim"}}, func(r *spec.Run, result *reports.Result) {
+		result.Committed += uint64(10*strings.Count(r.Command(), "--")) + uint64(r.Seed%3)
+	})
+	return report
+}
+
+func TestEffectsStateTheirSeeds(t *testing.T) {
+	report := manyEffects(t)
+	b := report.Best[0]
+	if len(b.Effects) == 0 || b.Effects[0].Seeds == 0 || b.Effects[0].Seeds == b.Seeds {
+		t.Fatalf("want effects on fewer than %d seeds: %+v", b.Seeds, b.Effects)
+	}
+	n := b.Effects[0].Seeds
+	var html strings.Builder
+	if err := page.WriteTuning(&html, report); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{fmt.Sprintf("effects use only %d of the 5 fresh seeds", n), fmt.Sprintf("at its default, over %d seeds", n)} {
+		if !strings.Contains(textOf(report), want) || !strings.Contains(html.String(), want) {
+			t.Errorf("want %q in the page and in: %s", want, textOf(report))
+		}
+	}
+	if want := fmt.Sprintf("95%% CI, %d seeds", n); !strings.Contains(html.String(), want) {
+		t.Errorf("no chart says %q", want)
+	}
+}
+
+func TestReadReportRestoresTheText(t *testing.T) {
+	report := manyEffects(t)
+	var stored bytes.Buffer
+	if err := report.WriteJSON(&stored); err != nil {
+		t.Fatal(err)
+	}
+	if read, err := ReadReport(stored.Bytes()); err != nil || textOf(read) != textOf(report) {
+		t.Errorf("the text differs, or: %v", err)
+	}
+}
+
+// Whatever ReadReport accepts can be printed and drawn.
+func FuzzReadReport(f *testing.F) {
+	const config = `{"settings":"mpl=2","metrics":{"throughput":{"mean":5,"half_width":1},"p99":{"mean":9,"half_width":2}},"constraints":[{"metric":"p99","value":9}]}`
+	f.Add([]byte(`{"metrics":[{"name":"throughput"},{"name":"p99","unit":"ns"}],"leads":[{}],"best":[{"status":"improved","seeds":5,` +
+		`"default":` + config + `,"tuned":` + config + `,"discarded":` + config + `,"change":{"mean":-1},"failures":[{}],` +
+		`"effects":[{"seeds":2,"change":{"p99":{"mean":-3,"half_width":1}}}],"explored":[{"means":{"throughput":4,"p99":800}}]}]}`))
+	f.Fuzz(func(t *testing.T, text []byte) {
+		r, err := ReadReport(text)
+		if err != nil {
+			return
+		}
+		if err := page.WriteTuning(io.Discard, r); err != nil || textOf(r) == "" || len(charts.Tuning(r)) == 0 {
+			t.Errorf("not shown: %v", err)
+		}
+	})
+}

@@ -1,0 +1,184 @@
+package tune
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/units"
+	"interleave/internal/experiment/racing"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// Safeguards against meeting an objective by doing less work.
+const (
+	leastThroughput = 0.5  // of the default's, unless a constraint bounds throughput
+	mostExtraLoss   = 0.01 // share of a class's requests, above what the default gives up or turns away
+)
+
+// goal is the objective and the constraints. A sample has a value for each metric, then lostShare.
+type goal struct {
+	metrics     []metric.Metric // the objective, those of the constraints, throughput and p99 latency
+	constraints []racing.Constraint
+	texts       []string // by constraint
+	given       int      // the first so many constraints are the user's, the rest safeguards
+}
+
+func newGoal(o *Options) (*goal, error) {
+	objective, err := parseObjective(o)
+	if err != nil {
+		return nil, err
+	}
+	g := &goal{metrics: []metric.Metric{objective}}
+	for _, text := range o.SubjectTo {
+		all, err := metric.Constraint.Parse(reports.KnownMetrics(), text)
+		if err != nil {
+			return nil, fmt.Errorf("subject-to: %q: %w", text, err)
+		}
+		for _, c := range all {
+			g.require(c)
+		}
+	}
+	g.given = len(g.constraints)
+	throughput := g.index(reports.Ranking{}.Metric())
+	g.index(reports.KnownMetrics().MustParse("p99"))
+	if !slices.ContainsFunc(g.constraints, func(c racing.Constraint) bool { return c.Metric == throughput && c.Sign > 0 }) && throughput != 0 {
+		g.add("throughput >= "+units.Share(leastThroughput)+" of the default",
+			racing.Constraint{Metric: throughput, Sign: 1, Of: racing.OfDefault, Factor: leastThroughput})
+	}
+	g.add("lost requests <= the default + "+units.Share(mostExtraLoss),
+		racing.Constraint{Metric: len(g.metrics), Sign: -1, Of: racing.OfDefault, Factor: 1, Offset: mostExtraLoss})
+	return g, nil
+}
+
+func parseObjective(o *Options) (metric.Metric, error) {
+	flag, text, better := "maximize", o.Maximize, metric.Higher
+	switch {
+	case o.Maximize != "" && o.Minimize != "":
+		return metric.Metric{}, errors.New("minimize: cannot be used with --maximize: want one objective, and --subject-to for the other metric")
+	case o.Minimize != "":
+		flag, text, better = "minimize", o.Minimize, metric.Lower
+	case o.Maximize == "":
+		return reports.Ranking{}.Metric(), nil
+	}
+	m, err := reports.KnownMetrics().Parse(text)
+	switch {
+	case err != nil:
+		return m, fmt.Errorf("%s: %w", flag, err)
+	case m.Better == metric.Neither:
+		return m, fmt.Errorf("%s: %s has no best value: want a metric of performance, such as throughput, p99 or starved", flag, m)
+	case m.Better != better && better == metric.Higher:
+		return m, fmt.Errorf("maximize: lower is better for %s: want --minimize %[1]s", m)
+	case m.Better != better:
+		return m, fmt.Errorf("minimize: higher is better for %s: want --maximize %[1]s", m)
+	}
+	return m, nil
+}
+
+func (g *goal) index(m metric.Metric) int {
+	if !slices.Contains(g.metrics, m) {
+		g.metrics = append(g.metrics, m)
+	}
+	return slices.Index(g.metrics, m)
+}
+
+func (g *goal) add(text string, c racing.Constraint) {
+	g.constraints, g.texts = append(g.constraints, c), append(g.texts, text)
+}
+
+// require adds a comparison; an equation is a lower and an upper bound.
+func (g *goal) require(c metric.Comparison) {
+	k := racing.Constraint{Metric: g.index(c.Metric), Strict: c.Op == "<" || c.Op == ">", Offset: c.Bound}
+	text := c.String()
+	if c.Relative {
+		k.Of, k.Factor, k.Offset = racing.OfBest, c.Bound, 0
+		if text[len(text)-1] == '%' {
+			text += " of best"
+		}
+	}
+	if k.Sign = -1; c.Op[0] != '>' {
+		g.add(text, k)
+	}
+	if k.Sign = 1; c.Op[0] == '>' || c.Op == "=" && c.Bound > 0 {
+		g.add(text, k)
+	}
+}
+
+func (g *goal) references() (n int) {
+	for _, c := range g.constraints {
+		if c.Of == racing.OfBest {
+			n++
+		}
+	}
+	return n
+}
+
+// totals reports whether a metric grows with the length of a run, which must then be fixed.
+func (g *goal) totals() bool {
+	return slices.ContainsFunc(g.metrics, func(m metric.Metric) bool { return m.Total })
+}
+
+// check refuses metrics that the runs of r cannot have.
+func (g *goal) check(r *spec.Run) error {
+	workload, err := r.NewWorkload()
+	if err != nil {
+		return err
+	}
+	for _, m := range g.metrics {
+		err := m.CheckClass(workload.Classes())
+		if m.NeedsZones() {
+			err = m.CheckZones(r.ReportedZones())
+		}
+		switch {
+		case err != nil:
+			return err
+		case m.NeedsBaseline():
+			return errors.New("metric throughput_lost compares two runs and cannot be tuned: want throughput")
+		case m.Faults && !r.HasFaults():
+			return fmt.Errorf("metric %s is measured only under faults: want --fault", m)
+		case m.Total && r.Precision > 0:
+			return fmt.Errorf("metric %s grows with the length of a run, which --precision varies: want --requests or --duration", m)
+		}
+	}
+	return nil
+}
+
+// sample judges one run. transient says that it has no steady state to reach.
+func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
+	var s racing.Sample
+	for _, m := range g.metrics {
+		v, defined := m.Of(r)
+		if !defined {
+			v, s.Rejected = 0, m.String()+" is undefined"
+		}
+		s.Values = append(s.Values, v)
+	}
+	s.Values = append(s.Values, lostShare(r))
+	switch {
+	case r.Verdict.Failed():
+		s.Rejected = string(r.Verdict)
+	case r.Unstable:
+		s.Rejected = "unstable"
+	case r.Committed == 0:
+		s.Rejected = "no commits"
+	case r.Overloaded:
+		s.Suspect = "overloaded"
+	case r.Unsteady != "" && !transient:
+		s.Suspect = "not in steady state"
+	}
+	return s
+}
+
+// lostShare is the largest share of a class's requests that were given up, plus the share of
+// arrivals that were turned away. Latencies leave both out.
+func lostShare(r *reports.Result) float64 {
+	share := func(lost, others uint64) float64 { return float64(lost) / float64(max(lost+others, 1)) }
+	worst := 0.0
+	for i := range r.Classes {
+		k := &r.Classes[i]
+		worst = max(worst, share(k.GivenUp, k.Committed+k.RolledBack))
+	}
+	return worst + share(r.TurnedAway, r.Committed+r.RolledBack+r.GivenUp)
+}

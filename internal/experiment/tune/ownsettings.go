@@ -1,0 +1,23 @@
+package tune
+
+import (
+	"fmt"
+
+	"interleave/internal/experiment/racing"
+	"interleave/internal/render/tunereport"
+	"interleave/reports"
+)
+
+// addOwnSettings names the settings that set each tuned protocol apart from the others.
+func (p *Plan) addOwnSettings(r *tunereport.Report) {
+	var results []*reports.Result
+	var searches []*tunereport.Best
+	for i, s := range p.searches {
+		if tuned := s.results[fmt.Sprint(racing.Trial{Point: s.outcome.Winner.Point, Seed: racing.Seed{Stage: racing.Fresh}})]; tuned != nil {
+			results, searches = append(results, tuned), append(searches, &r.Best[i])
+		}
+	}
+	for i, own := range reports.OwnSettingsAmong(results) {
+		searches[i].Qualifier, searches[i].OwnSettings = own.Qualifier, own.Others
+	}
+}

@@ -1,0 +1,108 @@
+package tune
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/units"
+	"interleave/internal/render/tunereport"
+	"interleave/reports"
+)
+
+// MaxReportBytes bounds the JSON of a report. A search of the default budget takes about 20 kB.
+const MaxReportBytes = 256 << 20
+
+// ReadReport reads what Report.WriteJSON wrote, in this release or an earlier one.
+func ReadReport(text []byte) (*tunereport.Report, error) {
+	// The version is read alone, since a newer format may change the type of any other field.
+	version := struct {
+		Format int `json:"format_version"`
+	}{1}
+	if err := json.Unmarshal(text, &version); err != nil {
+		return nil, jsonError(err)
+	}
+	if version.Format < 1 || version.Format > tunereport.FormatVersion {
+		return nil, fmt.Errorf("unsupported format_version %d: want 1 to %d; upgrade Interleave to read a newer format", version.Format, tunereport.FormatVersion)
+	}
+	r := &tunereport.Report{}
+	if err := json.Unmarshal(text, r); err != nil {
+		return nil, jsonError(err)
+	}
+	if err := checkMagnitudes(text); err != nil {
+		return nil, err
+	}
+	r.FormatVersion = tunereport.FormatVersion
+	return r, restore(r)
+}
+
+func jsonError(err error) error {
+	var mismatch *json.UnmarshalTypeError
+	if errors.As(err, &mismatch) {
+		return fmt.Errorf("%s: unexpected %s", mismatch.Field, mismatch.Value)
+	}
+	return fmt.Errorf("invalid JSON: %w", err)
+}
+
+// checkMagnitudes refuses numbers that no run produces, and that no axis can be scaled to.
+func checkMagnitudes(text []byte) error {
+	d := json.NewDecoder(bytes.NewReader(text))
+	for {
+		token, err := d.Token()
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return jsonError(err)
+		}
+		if x, ok := token.(float64); ok && x != 0 && (math.Abs(x) > 1e100 || math.Abs(x) < 1e-100) {
+			return fmt.Errorf("the number %g is out of range", x)
+		}
+	}
+}
+
+// restore validates a decoded report and sets its formatting functions, which JSON omits.
+func restore(r *tunereport.Report) error {
+	if len(r.Metrics) < 2 || len(r.Best) == 0 {
+		return fmt.Errorf("metrics has %d entries and best has %d: want at least 2 and 1", len(r.Metrics), len(r.Best))
+	}
+	formats := map[string]func(float64) string{"": units.Percent} // of the safeguard on lost requests
+	known := reports.KnownMetrics()
+	for i := range r.Metrics {
+		stored := &r.Metrics[i]
+		m, err := known.ParseStored(stored.Name)
+		if err != nil {
+			return fmt.Errorf("metrics: %w", err)
+		}
+		if stored.Unit == tunereport.Time { // the name of an unknown counter does not tell
+			m.Unit = metric.Time
+		}
+		stored.Title, stored.Format, formats[stored.Name] = cmp.Or(stored.Title, m.Title()), m.Format, m.Format
+	}
+	for i := range r.Best {
+		b := &r.Best[i]
+		if !b.Status.Valid() {
+			return fmt.Errorf("best %d: status %q is unknown", i+1, b.Status)
+		}
+		for _, c := range []*tunereport.Configuration{&b.Default, &b.Tuned, b.Discarded} {
+			if c == nil {
+				continue
+			}
+			lacks := func(m tunereport.Metric) bool { v, ok := c.Metrics[m.Name]; return !ok || v.Mean < 0 || v.Half < 0 }
+			if c.Rejected == "" && slices.ContainsFunc(r.Metrics, lacks) {
+				return fmt.Errorf("best %d: a metric of a configuration is missing or negative", i+1)
+			}
+			for k := range c.Checks {
+				if c.Checks[k].Format = formats[c.Checks[k].Metric]; c.Checks[k].Format == nil {
+					return fmt.Errorf("best %d: a constraint is on %q, which is not in metrics", i+1, c.Checks[k].Metric)
+				}
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,186 @@
+package tune
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/parts"
+	"interleave/internal/experiment/racing"
+	"interleave/sim/spec"
+	"interleave/txnproto"
+)
+
+// space is the configurations of one protocol on one workload.
+type space struct {
+	racing.Space
+	base     spec.Run  // untuned
+	settings []setting // by dimension
+	fixed    []setting // given by the user and in effect in base
+	valid    map[string]bool
+}
+
+// newSpace returns the space around base: of the settings that vary names or, without any, of all
+// that the spec leaves open.
+func newSpace(s *spec.Spec, base spec.Run, vary []variation) (*space, error) {
+	sp := &space{base: base, valid: map[string]bool{}}
+	all := slices.Concat(clientSettings(base.Clients), paramSettings(txnproto.MustProtocol(base.Protocol)), partSettings())
+	for _, one := range all {
+		at := slices.IndexFunc(vary, func(v variation) bool { return v.selects(base.Protocol, &one) })
+		_, given := base.Param[base.Protocol+"."+one.name]
+		if !one.param {
+			given = s.Texts(one.name) != nil
+		}
+		switch {
+		case given && at >= 0:
+			return nil, fmt.Errorf("vary: %s is also given a value, which fixes it: want only one of them", one.name)
+		case given && one.activeIn(&base):
+			sp.fixed = append(sp.fixed, one)
+		case given:
+		case !one.param && parts.Is(one.name):
+			if at >= 0 && vary[at].values != nil {
+				one.values = vary[at].values
+			}
+			if at >= 0 || vary == nil { // a protocol that allows no alternative keeps its default
+				one.values = usableParts(&base, one.name, one.values)
+				sp.add(one)
+			}
+		case sp.selectsIsolation(&one):
+			if at >= 0 {
+				return nil, fmt.Errorf("vary: %s changes the isolation that %s guarantees: want --param %[1]s=VALUES, for a search of each", one.name, base.Protocol)
+			}
+		case at >= 0:
+			if err := sp.addChosen(one, vary[at]); err != nil {
+				return nil, err
+			}
+		case vary == nil:
+			sp.add(one)
+		}
+	}
+	if err := sp.dropInactive(vary != nil); err != nil {
+		return nil, err
+	}
+	for _, one := range sp.settings {
+		usual := slices.Index(one.values, valueIn(&base, one.name, one.param))
+		sp.Dimensions = append(sp.Dimensions, racing.Dimension{Size: len(one.values), Default: usual, Ordered: one.ordered, Weight: one.weight})
+	}
+	sp.Normalize = sp.normalize
+	return sp, sp.checkBackoff(vary)
+}
+
+// checkBackoff refuses a listed backoff that no configuration could use.
+func (sp *space) checkBackoff(vary []variation) error {
+	choices := func(name string) []string {
+		if at := slices.IndexFunc(sp.settings, func(s setting) bool { return s.name == name && !s.param }); at >= 0 {
+			return sp.settings[at].values
+		}
+		return []string{sp.base.Get(name)}
+	}
+	at, limits := slices.IndexFunc(vary, func(v variation) bool { return v.name == "backoff" && v.values != nil }), choices("backoff-max")
+	if at < 0 || slices.Contains(choices("retry"), "fixed") {
+		return nil
+	}
+	for _, v := range vary[at].values {
+		if !slices.ContainsFunc(limits, func(limit string) bool { return magnitude(v) <= magnitude(limit) }) {
+			return fmt.Errorf("vary: backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer --backoff-max", v, strings.Join(limits, ","))
+		}
+	}
+	return nil
+}
+
+// add adds a setting that has an alternative to its default, and reports whether it has one.
+func (sp *space) add(one setting) bool {
+	if one.include(valueIn(&sp.base, one.name, one.param)); len(one.values) < 2 {
+		return false
+	}
+	sp.settings = append(sp.settings, one)
+	return true
+}
+
+func (sp *space) addChosen(one setting, v variation) error {
+	if v.values != nil {
+		one.values = v.values
+	}
+	for _, value := range one.values {
+		r := sp.base.Clone()
+		if err := one.set(&r, value); err != nil {
+			return fmt.Errorf("vary: %w", err)
+		}
+		if _, err := r.ProtocolParams(); err != nil {
+			return fmt.Errorf("vary: %w", err)
+		}
+		if v.values != nil && !sp.keepsIsolation(&one, value) {
+			return fmt.Errorf("vary: %s=%s changes the isolation that %s guarantees: want --param %s=%[2]s, for a search of its own", one.name, value, r.Protocol, one.name)
+		}
+	}
+	if one.name == "mpl" && !one.param { // a limit that no client ever meets is no limit
+		one.values = slices.DeleteFunc(slices.Clone(one.values), func(v string) bool { return magnitude(v) >= float64(sp.base.Clients) })
+	}
+	if one.weight = 1; !sp.add(one) {
+		return fmt.Errorf("vary: %s has no other value to try under %s: want %[1]s=VALUES that differ in effect from the default", one.name, sp.base.Protocol)
+	}
+	return nil
+}
+
+// selectsIsolation reports whether any usual value of a parameter changes the declared level. Then
+// none may vary: a declared level is only a lower bound, so two values can share it and still
+// allow different anomalies, as MySQL's repeatable read and read committed do.
+func (sp *space) selectsIsolation(one *setting) bool {
+	return one.param && slices.ContainsFunc(one.values, func(v string) bool {
+		r := sp.base.Clone()
+		return one.set(&r, v) == nil && guarantees(&r) != nil && !sp.keepsIsolation(one, v)
+	})
+}
+
+func (sp *space) keepsIsolation(one *setting, value string) bool {
+	r := sp.base.Clone()
+	return one.set(&r, value) == nil && slices.Equal(guarantees(&r), guarantees(&sp.base))
+}
+
+// dropInactive removes the settings that have an effect in no configuration, or refuses them.
+func (sp *space) dropInactive(refuse bool) error {
+	var kept []setting
+	for _, one := range sp.settings {
+		switch {
+		case one.activeIn(&sp.base), slices.ContainsFunc(sp.settings, func(o setting) bool {
+			return o.name == one.needs && o.param == one.param && slices.ContainsFunc(o.values, one.when)
+		}):
+			kept = append(kept, one)
+		case refuse:
+			return fmt.Errorf("vary: %s has no effect with %s %s: want another %[2]s, or vary it too", one.name, one.needs, valueIn(&sp.base, one.needs, one.param))
+		}
+	}
+	sp.settings = kept
+	return nil
+}
+
+// run returns the configuration at p.
+func (sp *space) run(p racing.Point) spec.Run {
+	r := sp.base.Clone()
+	for _, i := range sp.Changed(p) {
+		if err := sp.settings[i].set(&r, sp.settings[i].values[p[i]]); err != nil {
+			panic("tune: a checked value was refused: " + err.Error())
+		}
+	}
+	return r
+}
+
+// normalize implements racing.Space.Normalize. Values that are safe alone may weaken isolation
+// together, so each combination is checked again.
+func (sp *space) normalize(p racing.Point) bool {
+	r := sp.run(p)
+	for i := range sp.settings {
+		if !sp.settings[i].activeIn(&r) {
+			p[i] = sp.Dimensions[i].Default
+		}
+	}
+	key := fmt.Sprint(p)
+	valid, known := sp.valid[key]
+	if !known {
+		r = sp.run(p)
+		valid = !slices.ContainsFunc(sp.fixed, func(one setting) bool { return !one.activeIn(&r) }) &&
+			slices.Equal(guarantees(&r), guarantees(&sp.base)) && r.Validate() == nil
+		sp.valid[key] = valid
+	}
+	return valid
+}

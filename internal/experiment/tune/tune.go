@@ -1,0 +1,261 @@
+// Package tune finds the best settings of each protocol for a workload. It turns a spec into
+// searches of package racing, and their outcomes into a report.
+//
+//	Spec, Options ─ New ─► Plan ─ Run ─► tunereport.Report
+//
+// A search varies only the protocol's parameters, the commit protocol, the write and read paths, the
+// retry delays and the multiprogramming level.
+// The same plan asks for the same runs in the same order, so a caller that stores results can
+// resume it.
+//
+// # Stages
+//
+// Run lengths are multiples of the minimum measurement window. If a metric is a total, such as
+// deadlocks, all runs have 2.5 times the minimum. In the final race, constraints must hold by one
+// standard error.
+//
+//	stage                    seeds                      length     share of the budget
+//	races                    1, 2, then 4               1          about 60%
+//	final race of four       up to 24 more              2.5        15%
+//	stability of the winner  1                          automatic  one run
+//	measurement and effects  budget / 25, from 5 to 30  2.5        20 to 25%
+package tune
+
+import (
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/parts"
+	"interleave/internal/base/units"
+	"interleave/internal/experiment/racing"
+	"interleave/internal/render/tunereport"
+	"interleave/reports"
+	"interleave/sim/rng"
+	"interleave/sim/spec"
+)
+
+// DefaultBudget is the number of runs of each search.
+const DefaultBudget = 200
+
+const (
+	maxSearches = 100
+	maxSeed     = 1_000_000_000
+)
+
+// Options are the flags of simulate tune, as typed.
+type Options struct {
+	Maximize, Minimize string
+	SubjectTo, Vary    []string
+	Budget             int
+}
+
+// Plan is a search for each protocol and each combination of swept settings.
+type Plan struct {
+	goal     *goal
+	budget   int
+	searches []*search
+}
+
+// search tunes one protocol under one combination of settings.
+type search struct {
+	*space
+	scenario    string // the swept settings, but for the parts
+	parts       string // see parts.Label
+	replication string // of the runs that select; base has that of the runs that measure
+	shortest    int    // requests of a screening run; 0 if every run has the length of base
+	outcome     *racing.Outcome
+	results     map[string]*reports.Result // of the fresh seeds, by trial
+	failures    []tunereport.Failure
+}
+
+// Expand returns the runs of s, one for each search. It refuses an oversized sweep without
+// building it.
+func Expand(s *spec.Spec) ([]spec.Run, error) {
+	seeds := strings.Split(s.Get("seed"), ",")
+	if seed, _ := strconv.ParseUint(seeds[0], 10, 64); len(seeds) > 1 || seed > maxSeed {
+		return nil, fmt.Errorf("seed: %s is not allowed: want one seed up to %d, from which tune derives the seeds of its runs", units.Values(seeds), maxSeed)
+	}
+	s.MaxRuns = maxSearches
+	runs, err := s.Expand()
+	if errors.Is(err, spec.ErrTooManyRuns) {
+		return nil, fmt.Errorf("%w, since each is a search; use --vary for values to choose from", err)
+	}
+	return runs, err
+}
+
+// New validates the options. runs come from Expand.
+func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
+	g, err := newGoal(&o)
+	if err != nil {
+		return nil, err
+	}
+	vary, err := parseVariations(o.Vary, runs)
+	switch least := racing.MinBudget(g.references()); {
+	case err != nil:
+		return nil, err
+	case o.Budget < least:
+		return nil, fmt.Errorf("budget: %d is too small: want at least %d runs (%d, and as many again for each relative constraint)", o.Budget, least, racing.MinBudget(0))
+	case runs[0].History != "" || runs[0].DataDir != "":
+		return nil, errors.New("history, data-dir: cannot be used with tune: add them to the command that it prints")
+	}
+	p := &Plan{goal: g, budget: o.Budget}
+	for _, r := range runs {
+		if err := g.check(&r); err != nil {
+			return nil, err
+		}
+		one := &search{scenario: scenarioOf(s, runs, &r), replication: r.Replication, results: map[string]*reports.Result{}}
+		one.parts = parts.Label(func(name string) bool { return strings.Contains(s.Get(name), ",") }, r.Get)
+		if r = r.Clone(); allowsQuorum(s, &r) {
+			if one.replication = "quorum"; s.Texts("replication") == nil {
+				r.Replication = "quorum"
+			}
+		}
+		one.chooseLengths(&r, s.Texts("extend") != nil, g.totals())
+		if one.space, err = newSpace(s, r, vary); err != nil {
+			return nil, err
+		}
+		p.searches = append(p.searches, one)
+	}
+	return p, nil
+}
+
+// allowsQuorum reports whether the faster model can stand in for Raft. It has no failure detection.
+func allowsQuorum(s *spec.Spec, r *spec.Run) bool {
+	model := r.Clone()
+	model.Replication = "quorum"
+	given := func(name string) bool { return s.Texts(name) != nil }
+	return r.Replication == "raft" && !r.HasFaults() && model.Validate() == nil &&
+		!slices.ContainsFunc([]string{"fault", "election-timeout", "lease", "rpc-timeout"}, given)
+}
+
+// chooseLengths replaces the automatic window of r, which takes up to twenty times its minimum
+// under frequent retries. Screening runs get the minimum and the others a multiple of it. Totals
+// are comparable only if all runs have the same length.
+func (s *search) chooseLengths(r *spec.Run, extendGiven, totals bool) {
+	if !r.ExtendsRequests() {
+		return
+	}
+	if !totals {
+		s.shortest = r.Requests
+	}
+	if totals || !extendGiven {
+		setRequests(r, r.Requests*5/2)
+	}
+}
+
+func setRequests(r *spec.Run, n int) { _ = r.Set("requests", strconv.Itoa(n)) } // a valid count
+
+// scenarioOf names the settings in which r differs from other runs of its protocol.
+func scenarioOf(s *spec.Spec, runs []spec.Run, r *spec.Run) string {
+	var swept []string
+	for _, name := range spec.RunSettings() {
+		differs := slices.ContainsFunc(runs, func(o spec.Run) bool { return o.Protocol == r.Protocol && o.Get(name) != r.Get(name) })
+		if differs && !parts.Is(name) && r.Get(name) != "" && (s.Texts(name) != nil || name == "distribution") {
+			swept = append(swept, name+" "+strings.ReplaceAll(r.Get(name), "\n", " "))
+		}
+	}
+	return strings.Join(swept, ", ")
+}
+
+// Budget returns the most runs that Run executes.
+func (p *Plan) Budget() int { return p.budget * len(p.searches) }
+
+// seed maps the seeds of a search into a block of its own for each value of --seed.
+func (s *search) seed(seed racing.Seed) rng.Seed {
+	return s.base.Seed*1000 + rng.Seed(int(racing.Fresh-seed.Stage)*racing.MaxSeeds+seed.Index+1)
+}
+
+// runOf returns the run of a trial.
+func (s *search) runOf(t racing.Trial) spec.Run {
+	r := s.run(t.Point)
+	r.Seed = s.seed(t.Seed)
+	if t.Seed.Stage != racing.Fresh {
+		r.Replication = s.replication
+	}
+	switch {
+	case s.shortest == 0:
+	case t.Seed.Stage == racing.Screening:
+		setRequests(&r, s.shortest)
+	case t.Seed.Stage == racing.Soak && r.ExtendsWarmup():
+		_ = r.Set("extend", "both") // a valid choice
+	case t.Seed.Stage == racing.Soak:
+		_ = r.Set("extend", "requests")
+	}
+	return r
+}
+
+// Executor returns the result of each run, in order.
+type Executor func([]spec.Run) ([]*reports.Result, error)
+
+// Run executes the searches in lockstep, so that each batch has the runs of all of them. It returns
+// the first error of execute.
+func (p *Plan) Run(execute Executor) (*tunereport.Report, error) {
+	steps := make([]stepper, len(p.searches))
+	for i, s := range p.searches {
+		var stop func()
+		steps[i].next, stop = iter.Pull(p.batches(s, &steps[i].samples))
+		defer stop()
+	}
+	for {
+		var runs []spec.Run
+		for i, s := range p.searches {
+			steps[i].trials, _ = steps[i].next()
+			for _, t := range steps[i].trials {
+				runs = append(runs, s.runOf(t))
+			}
+		}
+		if len(runs) == 0 {
+			return p.report(), nil
+		}
+		results, err := execute(runs)
+		if err != nil {
+			return nil, err
+		}
+		for i, s := range p.searches {
+			steps[i].samples = nil
+			for _, t := range steps[i].trials {
+				steps[i].samples = append(steps[i].samples, s.record(p.goal, t, results[0]))
+				results = results[1:]
+			}
+		}
+	}
+}
+
+// stepper is a search that is suspended until its trials have samples.
+type stepper struct {
+	next    func() ([]racing.Trial, bool)
+	trials  []racing.Trial
+	samples []racing.Sample
+}
+
+// batches runs a search, yielding each batch of trials and reading its samples afterwards.
+func (p *Plan) batches(s *search, samples *[]racing.Sample) iter.Seq[[]racing.Trial] {
+	problem := racing.Problem{
+		Space: s.Space, Sign: float64(p.goal.metrics[0].Better), Constraints: p.goal.constraints,
+		Budget: p.budget, Alpha: alpha / float64(len(p.searches)), Seed: s.base.Seed,
+	}
+	return func(yield func([]racing.Trial) bool) {
+		s.outcome, _ = racing.Run(problem, func(trials []racing.Trial) ([]racing.Sample, error) {
+			if !yield(trials) {
+				return nil, errors.New("stopped") // Run has an error of its own to return
+			}
+			return *samples, nil
+		})
+	}
+}
+
+func (s *search) record(g *goal, t racing.Trial, r *reports.Result) racing.Sample {
+	if t.Seed.Stage == racing.Fresh {
+		s.results[fmt.Sprint(t)] = r
+	}
+	// Timeouts that fail every SQL script give the verdict invariant, but are only a bad choice.
+	noProgress := r.Verdict.NoProgress() || r.Verdict == reports.VerdictVirtualTimeBound || r.Verdict == reports.VerdictInvariant && r.Committed == 0
+	if r.Verdict.Failed() && !noProgress {
+		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: r.Command})
+	}
+	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0)
+}

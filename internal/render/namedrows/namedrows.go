@@ -1,0 +1,36 @@
+// Package namedrows has the rows that an experiment names in its setting rows, and their tables.
+package namedrows
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/base/parts"
+)
+
+// Row is an experiment's name for a protocol with certain parameters, parts or retry policy.
+type Row struct {
+	Name    string
+	Variant string // such as "2pl victim=oldest retry=fixed"
+}
+
+// Matches reports whether a run with the given settings belongs to the row.
+func (r Row) Matches(setting func(name string) string) bool {
+	words := strings.Fields(r.Variant)
+	if len(words) == 0 || words[0] != setting("protocol") {
+		return false
+	}
+	params := strings.Fields(strings.ReplaceAll(setting("param"), ",", " "))
+	return !slices.ContainsFunc(words[1:], func(w string) bool {
+		name, value, _ := strings.Cut(w, "=")
+		isSetting := (name == "retry" || parts.Is(name)) && setting(name) == value
+		return !isSetting && !slices.Contains(params, words[0]+"."+w)
+	})
+}
+
+// Table is a table of reports.Ranking.WriteTables. Each row starts with its name and its protocol.
+type Table struct {
+	Title string
+	Heads []string
+	Rows  [][]string
+}

@@ -1,0 +1,313 @@
+package tunereport
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/stats"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+)
+
+// Title states the problem.
+func (r *Report) Title() string {
+	title := "Minimize " + r.Objective
+	if r.Metrics[0].Maximize {
+		title = "Maximize " + r.Objective
+	}
+	if len(r.Constraints) > 0 {
+		title += " subject to " + strings.Join(r.Constraints, " and ")
+	}
+	return title
+}
+
+// Text returns the report in lines of at most width columns.
+func (r *Report) Text(style layout.Styler, width int) string {
+	wrap := func(lead, text string) string { return strings.Join(layout.Hang(lead, text, width), "\n") + "\n" }
+	out := wrap("", r.Title())
+	for _, group := range r.Scenarios() {
+		if out += "\n"; group[0].Scenario != "" {
+			out += wrap("", group[0].Scenario)
+		}
+		out += r.Summary(group, style).Text(width)
+		if lead := r.Lead(group[0].Scenario); lead != "" {
+			out += wrap("", lead)
+		}
+		for _, b := range group {
+			out += "\n" + wrap("", b.Name()+": "+b.Search())
+			for _, line := range r.Findings(b) {
+				out += wrap("  ", line)
+			}
+			if t := r.Details(b); len(t.Rows) > 0 {
+				out += indent(t.Text(width - 2))
+			}
+			out += wrapCommand(b.Command, width)
+			for _, f := range b.Failures[:min(1, len(b.Failures))] {
+				out += wrap("  ", style.Bad("FAILED")+" "+b.FailureText()) + wrapCommand(f.Command, width)
+			}
+		}
+	}
+	out += "\n"
+	for _, note := range r.Notes() {
+		out += wrap("", note)
+	}
+	return out
+}
+
+func indent(text string) string {
+	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
+}
+
+// wrapCommand breaks a command before flags, never within quotes, so that a shell reads it whole.
+func wrapCommand(command string, width int) string {
+	out, line, start, quoted := "", " ", 0, false
+	for i := range len(command) + 1 {
+		if i < len(command) && command[i] == '\'' && (quoted || i == 0 || command[i-1] != '\\') {
+			quoted = !quoted
+		}
+		if i < len(command) && (quoted || !strings.HasPrefix(command[i:], " --")) {
+			continue
+		}
+		flag := command[start:i]
+		if start > 0 && layout.Width(line+" "+flag+` \`) > width {
+			out, line = out+line+" \\\n", "   "
+		}
+		line, start = line+" "+flag, i+1
+	}
+	return out + line + "\n"
+}
+
+var statusTexts = map[Status]string{
+	Improved: "improved", Feasible: "now feasible", NotSignificant: "not significant", Unchanged: "default is best",
+	Inconclusive: "inconclusive", Infeasible: "infeasible", Unstable: "unstable",
+}
+
+// Valid reports whether s is one of the statuses.
+func (s Status) Valid() bool { return statusTexts[s] != "" }
+
+// Summary tabulates the objective of the default and the tuned configurations.
+func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
+	t := &layout.Table{Heads: []string{"protocol", "default", "tuned", "change", "result"}, Names: 1, Prose: 1}
+	m := &r.Metrics[0]
+	for _, b := range group {
+		change, result := "–", statusTexts[b.Status]
+		if b.Change != nil && b.Tuned.Settings != "" {
+			change = m.Difference(*b.Change)
+		}
+		if b.Status == Feasible && b.Default.Rejected != "" {
+			result = "now stable"
+		}
+		if b.Status == Improved || b.Status == Feasible {
+			result = style.Good(result)
+		} else if b.Status == Infeasible || b.Status == Unstable {
+			result = style.Bad(result)
+		}
+		t.Add(b.Name(), m.Of(&b.Default), m.Of(&b.Tuned), change, result)
+	}
+	return t
+}
+
+// Of writes the metric's value in a configuration, or why it has none.
+func (m *Metric) Of(c *Configuration) string {
+	if c.Rejected != "" {
+		return "rejected"
+	}
+	return m.interval(c.Metrics[m.Name], "%")
+}
+
+// interval writes a mean that is not negative. A share gets the unit percent.
+func (m *Metric) interval(i stats.Interval, percent string) string {
+	text := strings.TrimSuffix(m.Format(i.Mean), "/s") + " ± " + m.Format(i.Half)
+	if m.Unit == Share {
+		text = fmt.Sprintf("%.2f ± %.2f%s", 100*i.Mean, 100*i.Half, percent)
+	}
+	return strings.ReplaceAll(text, " ", layout.NoBreak)
+}
+
+// Difference writes an interval with its sign; that of shares is in percentage points.
+func (m *Metric) Difference(i stats.Interval) string {
+	text := m.interval(stats.Interval{Mean: math.Abs(i.Mean), Half: i.Half}, " pp")
+	return []string{"−", "", "+"}[1+cmp.Compare(i.Mean, 0)] + text
+}
+
+// Lead says which tuned protocol is best in a scenario, or is empty.
+func (r *Report) Lead(scenario string) string {
+	at := slices.IndexFunc(r.Leads, func(l Lead) bool { return l.Scenario == scenario })
+	if at < 0 {
+		return ""
+	}
+	l := r.Leads[at]
+	if !l.Significant {
+		return fmt.Sprintf("Tuned, %s and %s do not differ significantly.", l.First, l.Second)
+	}
+	return fmt.Sprintf("Tuned, %s leads %s by %s.", l.First, l.Second, r.Metrics[0].interval(stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}, " percentage points"))
+}
+
+// Search says how much was searched, and what was rejected.
+func (b *Best) Search() string {
+	if len(b.Varied) == 0 {
+		return "no setting is left to vary"
+	}
+	reasons, rejected := map[string]bool{}, 0
+	for _, p := range b.Explored {
+		if p.Rejected != "" {
+			reasons[p.Rejected] = true
+			rejected++
+		}
+	}
+	text := units.Plural(len(b.Explored), "configuration") + " in " + units.Plural(b.Runs, "run")
+	if rejected > 0 {
+		text += fmt.Sprintf("; %d rejected (%s)", rejected, strings.Join(slices.Sorted(maps.Keys(reasons)), ", "))
+	}
+	return text
+}
+
+// FailureText describes the runs that failed a check. REQUIRES: there is one.
+func (b *Best) FailureText() string {
+	return units.Plural(len(b.Failures), "run") + " failed a correctness check, the first with the verdict " + b.Failures[0].Verdict + ":"
+}
+
+// Findings explains the status, and gives the outcome of each constraint.
+func (r *Report) Findings(b *Best) []string {
+	var lines []string
+	switch {
+	case b.Status == Unstable:
+		lines = append(lines, "No stable configuration was found. The command shows one that is rejected: "+b.Tuned.Rejected+".")
+	case b.Status == Infeasible:
+		lines = append(lines, "No configuration was found that meets the constraints. The closest follows.")
+	case b.Status == Inconclusive:
+		lines = append(lines, "The constraints were not confirmed on fresh seeds; try a larger --budget.")
+	case b.Discarded != nil:
+		lines = append(lines, "The search chose "+b.Discarded.Settings+", which "+r.whyDiscarded(b)+".")
+	}
+	if b.Default.Rejected != "" && b.Tuned.Settings != "" {
+		lines = append(lines, "The default is rejected: "+b.Default.Rejected+".")
+	}
+	if b.Lost >= 0.01 {
+		lines = append(lines, "It gives up or turns away "+units.Percent(b.Lost)+" of the requests, which its latencies leave out.")
+	}
+	for _, e := range b.Effects {
+		m := &r.Metrics[0]
+		if c, measured := e.Change[m.Name]; measured && len(r.Constraints) == 0 && math.Abs(c.Mean) > c.Half && (c.Mean < 0) == m.Maximize {
+			lines = append(lines, "On "+units.Plural(e.Seeds, "fresh seed")+", "+e.Setting+"="+e.Tuned+" made the objective worse: leave it at "+e.Default+", or raise --budget.")
+		}
+	}
+	for i, c := range b.Tuned.Checks {
+		line := c.Constraint + ": " + c.outcome()
+		if c.Met && i < len(b.Default.Checks) && !b.Default.Checks[i].Met {
+			line += ". Default: " + b.Default.Checks[i].outcome()
+		}
+		lines = append(lines, line)
+	}
+	if seeds := effectSeeds(b); seeds != nil && seeds[0] < b.Seeds {
+		lines = append(lines, fmt.Sprintf("The effects use only %d of the %d fresh seeds; raise --budget for narrower intervals.", seeds[0], b.Seeds))
+	}
+	return lines
+}
+
+func (c *Check) outcome() string {
+	outcome := map[bool]string{true: "met", false: "missed"}[c.Met]
+	if !c.Significant {
+		outcome += ", within the noise"
+	}
+	return fmt.Sprintf("%s (%s, bound %s)", outcome, c.Format(c.Value), c.Format(c.Bound))
+}
+
+// whyDiscarded says what the fresh seeds showed of the search's choice. Its objective was not
+// tested against the default's.
+func (r *Report) whyDiscarded(b *Best) string {
+	if b.Discarded.Rejected != "" {
+		return "was rejected on fresh seeds: " + b.Discarded.Rejected
+	}
+	for _, c := range b.Discarded.Checks {
+		if !c.Met {
+			return "was not confirmed on fresh seeds: " + c.Constraint + " was " + c.outcome()
+		}
+	}
+	return "showed no gain over the default on fresh seeds (" + r.Metrics[0].Of(b.Discarded) + ")"
+}
+
+// effectSeeds returns the number of seeds behind each measured effect. The budget can leave fewer
+// than Best.Seeds.
+func effectSeeds(searches ...*Best) (seeds []int) {
+	for _, b := range searches {
+		for _, e := range b.Effects {
+			if e.Seeds > 0 {
+				seeds = append(seeds, e.Seeds)
+			}
+		}
+	}
+	return seeds
+}
+
+// EffectSeeds says how many seeds the effects of the searches use, as in "2 to 5 seeds". It is
+// empty if none was measured.
+func EffectSeeds(searches []*Best) string {
+	switch seeds := effectSeeds(searches...); {
+	case seeds == nil:
+		return ""
+	case slices.Min(seeds) == slices.Max(seeds):
+		return units.Plural(seeds[0], "seed")
+	default:
+		return fmt.Sprintf("%d to %d seeds", slices.Min(seeds), slices.Max(seeds))
+	}
+}
+
+// Details tabulates the effect of each tuned setting on the first two metrics.
+func (r *Report) Details(b *Best) *layout.Table {
+	metrics := r.Metrics[:2]
+	t := &layout.Table{Heads: []string{"setting", "default", "tuned", metrics[0].Name + " effect", metrics[1].Name + " effect"}, Names: 1}
+	for _, e := range b.Effects {
+		row := []string{e.Setting, e.Default, e.Tuned}
+		for _, m := range metrics {
+			row = append(row, m.Effect(&e))
+		}
+		t.Add(row...)
+	}
+	return t
+}
+
+// Effect writes the change of the metric that a setting causes, in brackets unless it is significant.
+func (m *Metric) Effect(e *Effect) string {
+	change, measured := e.Change[m.Name]
+	switch {
+	case e.RejectedWithout != "":
+		return "required"
+	case !measured:
+		return "–"
+	case math.Abs(change.Mean) > change.Half:
+		return m.Difference(change)
+	default:
+		return "(" + m.Difference(change) + ")"
+	}
+}
+
+// Notes says how the values were measured.
+func (r *Report) Notes() []string {
+	notes := []string{fmt.Sprintf("Default and tuned: means over %d fresh seeds with 95%% confidence intervals; each command reproduces the tuned values. Changes are paired by seed", r.Best[0].Seeds)}
+	if len(r.Best) > 1 {
+		notes[0] += fmt.Sprintf(" and corrected for %d searches", len(r.Best))
+	}
+	notes[0] += "."
+	add := func(applies bool, note string) {
+		if applies && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	seeds := EffectSeeds(slices.Concat(r.Scenarios()...))
+	add(seeds != "", "Effect: tuned, minus tuned with that one setting at its default, over "+seeds+"; in brackets if not significant (95%, uncorrected).")
+	for i := range r.Best {
+		b := &r.Best[i]
+		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.RejectedWithout != "" }), "required: the configuration is rejected without that setting.")
+		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.Seeds == 0 }), "An effect of – was not measured: --budget ran out, or that setting cannot be reset alone.")
+		add(b.Replication == "quorum", "Replication: the quorum model; tune --replication raft measures on Raft.")
+		add(b.Replication != b.SearchReplication, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
+		add(b.OwnSettings != nil, b.Label()+" runs with "+strings.Join(b.OwnSettings, ", ")+".")
+		add(!b.Serializable(), "* weaker than serializable")
+	}
+	return notes
+}

@@ -1,0 +1,192 @@
+// Package tunereport holds the result of simulate tune, and writes it as text and JSON. The charts
+// and the HTML report read it too.
+package tunereport
+
+import (
+	"encoding/json"
+	"io"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/stats"
+)
+
+// FormatVersion is the version of the JSON. It increases when a field changes its meaning, but not
+// when one is added. Release 0.3.0 wrote version 1 without recording it.
+const FormatVersion = 1
+
+// Report is the result of all searches.
+type Report struct {
+	FormatVersion int `json:"format_version"`
+
+	Version     string   `json:"version"` // of Interleave
+	Objective   string   `json:"objective"`
+	Constraints []string `json:"constraints"`
+	Safeguards  []string `json:"safeguards"` // constraints that tune adds
+	Budget      int      `json:"budget"`     // runs per search
+	Metrics     []Metric `json:"metrics"`    // at least two, the objective first
+	Best        []Best   `json:"best"`
+	Leads       []Lead   `json:"leads,omitempty"`
+}
+
+// Units of a metric. Plain numbers have none.
+const (
+	Rate  = "txn/s"
+	Time  = "ns"
+	Share = "share"
+)
+
+// Metric describes a key of Configuration.Metrics.
+type Metric struct {
+	Name     string               `json:"name"`
+	Title    string               `json:"title"`
+	Unit     string               `json:"unit"`
+	Maximize bool                 `json:"higher_is_better"`
+	Format   func(float64) string `json:"-"`
+}
+
+// Status is the conclusion of a search.
+type Status string
+
+// The statuses. The first four meet every constraint.
+const (
+	Improved       Status = "improved"        // significantly better than the default
+	Feasible       Status = "feasible"        // unlike the default, which is rejected or significantly misses a constraint
+	NotSignificant Status = "not-significant" // the gain, or the default's miss of a constraint, may be noise
+	Unchanged      Status = "unchanged"       // the default is the best found
+	Inconclusive   Status = "inconclusive"    // misses a constraint, but within the noise
+	Infeasible     Status = "infeasible"      // significantly misses a constraint
+	Unstable       Status = "unstable"        // rejected on the fresh seeds
+)
+
+// Best is the result of one search.
+type Best struct {
+	Protocol          string `json:"protocol"`
+	Parts             string `json:"parts,omitempty"` // the values of commit, write-path and read-path that are swept
+	Command           string `json:"command"`         // reproduces Tuned
+	Scenario          string `json:"scenario,omitempty"`
+	Status            Status `json:"status"`
+	Isolation         string `json:"isolation"`
+	Replication       string `json:"replication"` // of all reported values but Explored
+	SearchReplication string `json:"search_replication"`
+	Seeds             int    `json:"seeds"` // fresh ones
+	Runs              int    `json:"runs"`
+	// Qualifier and OwnSettings set the protocol apart from the others; see reports.OwnSettings.
+	Qualifier   string   `json:"qualifier,omitempty"`
+	OwnSettings []string `json:"own_settings,omitempty"`
+	// Lost is the share of requests that Tuned gives up (in the worst class) or turns away.
+	Lost float64 `json:"lost_share"`
+
+	Default Configuration `json:"default"`
+	Tuned   Configuration `json:"tuned"`
+	// Discarded is the search's choice, if it lost to the default on the fresh seeds.
+	Discarded *Configuration `json:"discarded,omitempty"`
+	// Change is the objective of Tuned minus that of Default, paired by seed. The intervals of
+	// all searches hold together with 95% confidence. It is nil if either was rejected.
+	Change   *stats.Interval     `json:"change"`
+	Effects  []Effect            `json:"effects"`
+	Failures []Failure           `json:"failures,omitempty"`
+	Varied   map[string][]string `json:"varied"`
+	Explored []Point             `json:"explored"`
+}
+
+// Configuration is a choice of settings, measured on the fresh seeds.
+type Configuration struct {
+	Settings string                    `json:"settings"` // those that differ from the default
+	Command  string                    `json:"command"`
+	Rejected string                    `json:"rejected,omitempty"`
+	Metrics  map[string]stats.Interval `json:"metrics,omitempty"`     // nil if rejected
+	Checks   []Check                   `json:"constraints,omitempty"` // and any safeguard that is missed
+}
+
+// Check is a constraint on the fresh seeds.
+type Check struct {
+	Constraint  string               `json:"constraint"`
+	Metric      string               `json:"metric,omitempty"`
+	Value       float64              `json:"value"`
+	Bound       float64              `json:"bound"`
+	Met         bool                 `json:"met"`
+	Significant bool                 `json:"significant"`
+	BestCommand string               `json:"best_command,omitempty"` // what a relative bound refers to
+	Format      func(float64) string `json:"-"`
+}
+
+// Effect compares the tuned configuration with the same one but for a setting at its default.
+type Effect struct {
+	Setting         string                    `json:"setting"`
+	Default         string                    `json:"default"`
+	Tuned           string                    `json:"tuned"`
+	Seeds           int                       `json:"seeds"`
+	Change          map[string]stats.Interval `json:"change,omitempty"` // nil if not measured, or rejected
+	RejectedWithout string                    `json:"rejected_without,omitempty"`
+}
+
+// Point is a configuration that the search sampled. Its means are noisy and biased by selection.
+type Point struct {
+	Settings string             `json:"settings"`
+	Runs     int                `json:"runs"`
+	Means    map[string]float64 `json:"means,omitempty"` // nil if rejected
+	Rejected string             `json:"rejected,omitempty"`
+}
+
+// Failure is a run that failed a correctness check.
+type Failure struct {
+	Verdict string `json:"verdict"`
+	Command string `json:"command"`
+}
+
+// Lead compares the two best tuned protocols of a scenario by the objective.
+type Lead struct {
+	Scenario    string         `json:"scenario,omitempty"`
+	First       string         `json:"first"`
+	Second      string         `json:"second"`
+	Difference  stats.Interval `json:"difference"`
+	Significant bool           `json:"significant"`
+}
+
+// Serializable reports whether the protocol guarantees at least serializability.
+func (b *Best) Serializable() bool { return strings.HasSuffix(b.Isolation, "serializable") }
+
+// UpperBound reports whether the protocol guarantees no isolation. It then takes no part in a Lead.
+func (b *Best) UpperBound() bool { return b.Isolation == "none" }
+
+// Label is the protocol with its swept parts.
+func (b *Best) Label() string { return strings.TrimSpace(b.Protocol + " " + b.Parts) }
+
+// Name is the label with its qualifier, starred if the protocol is weaker than serializable.
+func (b *Best) Name() string {
+	if b.Serializable() {
+		return b.Label() + b.Qualifier
+	}
+	if b.UpperBound() {
+		return b.Label() + b.Qualifier + " (no isolation) *"
+	}
+	return b.Label() + b.Qualifier + " *"
+}
+
+// Failed reports whether a search found no acceptable configuration, or a run failed a check.
+func (r *Report) Failed() bool {
+	return slices.ContainsFunc(r.Best, func(b Best) bool { return b.Status == Infeasible || b.Status == Unstable || b.Failures != nil })
+}
+
+// Scenarios groups the searches by their swept settings, in order.
+func (r *Report) Scenarios() [][]*Best {
+	var groups [][]*Best
+	for i := range r.Best {
+		b := &r.Best[i]
+		if at := slices.IndexFunc(groups, func(g []*Best) bool { return g[0].Scenario == b.Scenario }); at >= 0 {
+			groups[at] = append(groups[at], b)
+		} else {
+			groups = append(groups, []*Best{b})
+		}
+	}
+	return groups
+}
+
+// WriteJSON writes the report as indented JSON.
+func (r *Report) WriteJSON(w io.Writer) error {
+	e := json.NewEncoder(w)
+	e.SetIndent("", "  ")
+	e.SetEscapeHTML(false)
+	return e.Encode(r)
+}
