@@ -10,7 +10,7 @@ import (
 // Patterns cannot exclude files, so tests are included. TestSource reports a missing directory.
 //
 //go:embed go.mod go.sum sim/spec/experiments cmd/live/*.go cmd/webworker/*.go
-//go:embed internal/*/*.go internal/*/*/*.go internal/base/input/*/*.go cmd/internal/*/*.go
+//go:embed internal/*/*/*.go internal/base/input/*/*.go cmd/internal/*/*.go
 //go:embed nodes/*.go nodes/*/*.go nodes/internal/*/*.go reports/*.go reports/*/*.go reports/internal/*/*.go sim/*.go sim/*/*.go
 //go:embed txnproto/snapshot/internal/*/*.go
 //go:embed txnproto/locking/internal/*/*.go

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
 	"interleave/txnproto/history"
 )
@@ -365,7 +366,7 @@ func (a *answer) failures() string {
 	}
 	c := a.comparison
 	c.results = failed
-	return c.failedRuns() + c.noteLines(otherNotes(c.notes()))
+	return c.failedRuns() + c.noteLines(c.optionalNotes())
 }
 
 // summaryBody is the comparison itself. What it does not show goes in the headline.
@@ -423,8 +424,8 @@ func (a *answer) remarks(notes bool, level detail) string {
 // closingRemarks are the caveats, the decisive notes, the first other note and the ways to see more.
 func (a *answer) closingRemarks(notes bool, level detail) string {
 	var b strings.Builder
-	b.WriteString(a.prose(slices.Concat(a.upperBoundAnomalies(a.bounds.sentence()), caveats(a.notes()), a.decisiveNotes(), followerReadsNote(a.results))))
-	if all := otherNotes(a.notes()); len(all) > 0 && notes {
+	b.WriteString(a.prose(slices.Concat(a.upperBoundAnomalies(a.bounds.sentence()), a.caveats(), note.Texts(a.decisiveNotes()), followerReadsNote(a.results))))
+	if all := a.optionalNotes(); len(all) > 0 && notes {
 		b.WriteString(a.wrap(a.firstNote(all, level == briefAll)))
 	}
 	b.WriteString(a.style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")
@@ -432,9 +433,9 @@ func (a *answer) closingRemarks(notes bool, level detail) string {
 }
 
 // firstNote shows the most important note, and explains the Doubt mark if any value has it.
-func (a *answer) firstNote(all []string, brief bool) string {
+func (a *answer) firstNote(all []Note, brief bool) string {
 	const unsteady = Doubt + " not in steady state"
-	lead, text := "note: ", all[0]
+	lead, text := "note: ", all[0].Text
 	switch {
 	case brief:
 		lead, text = "", plural(uint64(len(all)), "note", "notes")+" on these results: see --details"
@@ -444,7 +445,7 @@ func (a *answer) firstNote(all []string, brief bool) string {
 	switch {
 	case !slices.ContainsFunc(a.scenes, scene.unsteady):
 		return lead + text
-	case !brief && slices.ContainsFunc(a.results, func(r *Result) bool { return r.Unsteady != "" && strings.HasSuffix(all[0], r.Unsteady) }):
+	case !brief && all[0].Kind == note.Unsteady:
 		return unsteady + ": " + text
 	default:
 		return unsteady + "; " + lead + text

@@ -23,7 +23,7 @@ func planned(protocol, plan string, seed int, throughput float64) *Result {
 		return r
 	}
 	r.Spec = bytes.Replace(r.Spec, []byte(`"seed"`), []byte(`"lease":"100ms","seed"`), 1)
-	r.Checks = []Check{{"isolation", CheckPassed, ""}, {"durability", CheckPassed, ""}, {"progress", CheckPassed, ""}}
+	r.Checks = []Check{{Name: "isolation", Status: CheckPassed}, {Name: "durability", Status: CheckPassed}, {Name: "progress", Status: CheckPassed}}
 	r.SetAvailability(&Availability{
 		Faults:        []Fault{{"partition:leader0", "n1", 1e9, 4e9}},
 		UnavailableNS: 15e8, Outages: []Outage{{1e9, 25e8}}, RecoveryNS: new(int64(16e8)), DegradedNS: new(int64(1e8)), Baseline: 1000,
@@ -50,12 +50,12 @@ func TestFaultSummaryGolden(t *testing.T) {
 	degraded := planned("occ", cutLeader, 1, 500)
 	degraded.Availability.RecoveryNS = nil
 	degraded.Availability.LastingLoss = &LastingLoss{2000, 1000, "leaders did not move back: n2 leads 2 shards instead of 1"}
-	degraded.Checks[2] = Check{"progress", CheckSkipped, "deadlock detection is off"}
+	degraded.Checks[2] = Check{Name: "progress", Status: CheckSkipped, Detail: "deadlock detection is off"}
 	compared := summaryOf(t, planned("2pl", "none", 1, 1000), planned("occ", "none", 1, 2000), planned("2pl", cutLeader, 1, 800), degraded)
 
 	failed := planned("2pl", "crash:n1@1s", 1, 10)
 	failed.Verdict, failed.Why = VerdictDurability, "T7 was acknowledged as committed, but its write of key 3 on s1 was never installed"
-	failed.Checks[1] = Check{"durability", CheckFailed, failed.Why}
+	failed.Checks[1] = Check{Name: "durability", Status: CheckFailed, Detail: failed.Why}
 	plans := summaryOf(t, planned("2pl", "none", 1, 1000), planned("2pl", cutLeader, 1, 800), failed)
 
 	long := strings.Repeat(cutLeader+",", 4) + cutLeader

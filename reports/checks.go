@@ -10,7 +10,31 @@ type Check struct {
 	Name   string      `json:"name"`
 	Status CheckStatus `json:"status"`
 	Detail string      `json:"detail,omitempty"` // why it failed or was skipped
+	// Verdict is that of a failed check, and Reason that of a skipped one. Both are "" before version 0.5.
+	Verdict Verdict    `json:"verdict,omitempty"`
+	Reason  SkipReason `json:"reason,omitempty"`
 }
+
+// The names of the checks that reports treat specially. See also CostCheck.
+const (
+	IsolationCheck = "isolation"
+	ReadsCheck     = "reads"
+	InvariantCheck = "invariant"
+	ProgressCheck  = "progress"
+)
+
+// SkipReason says why a check was not made.
+type SkipReason string
+
+// The reasons for skipping a check.
+const (
+	SkipDisabled              SkipReason = "disabled"                // a setting turned off the check, or what it depends on
+	SkipNoFinalState          SkipReason = "no-final-state"          // the run stopped before all commits had finished
+	SkipNoIsolation           SkipReason = "no-isolation"            // the protocol guarantees nothing that preserves an invariant
+	SkipNoFault               SkipReason = "no-fault"                // no fault started
+	SkipFaultsPreventProgress SkipReason = "faults-prevent-progress" // such as the loss of a majority
+	SkipInconclusive          SkipReason = "inconclusive"            // too few requests remained to tell
+)
 
 // CheckStatus says whether a check ran, and with what result.
 type CheckStatus string
@@ -58,7 +82,7 @@ func (c *comparison) checks(status CheckStatus) string {
 	for _, r := range c.results {
 		for _, k := range r.Checks {
 			switch {
-			case k.Status != status || k.Name == "isolation" || k.Status == CheckSkipped && r.anomalousUpperBound() && k.Name == "invariant":
+			case k.Status != status || k.Name == IsolationCheck || k.Status == CheckSkipped && r.anomalousUpperBound() && k.Name == InvariantCheck:
 				others = append(others, k.Name)
 			case !slices.Contains(names, k.Name):
 				names = append(names, k.Name)
@@ -80,7 +104,7 @@ func (c *comparison) checkTable() string {
 	g := c.grid("checks")
 	g.Prose = 1
 	for _, r := range c.results {
-		if r.Availability == nil && !slices.ContainsFunc(r.Checks, func(k Check) bool { return k.Status != CheckPassed && k.Name != "isolation" }) {
+		if r.Availability == nil && !slices.ContainsFunc(r.Checks, func(k Check) bool { return k.Status != CheckPassed && k.Name != IsolationCheck }) {
 			continue
 		}
 		var parts []string
@@ -113,7 +137,7 @@ func (c *comparison) checkTable() string {
 
 // passedHeading is the heading of runs that have all passed their checks.
 func (a *answer) passedHeading() string {
-	hasDataChecks := func(k Check) bool { return k.Name == "reads" }
+	hasDataChecks := func(k Check) bool { return k.Name == ReadsCheck }
 	if slices.ContainsFunc(a.results, func(r *Result) bool { return !slices.ContainsFunc(r.Checks, hasDataChecks) }) {
 		return "isolation check passed for all runs" // results before version 0.4
 	}

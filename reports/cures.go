@@ -8,7 +8,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/scriptnote"
+	"interleave/internal/base/note"
 )
 
 // Cure is a candidate fix for the transactions of a run, with its result.
@@ -68,8 +68,8 @@ func WriteCuresAvoiding(w io.Writer, protocol string, all []Cure, deadlocking []
 	if slices.ContainsFunc(all, func(c Cure) bool { return c.Result.Unsteady != "" }) {
 		notes.Wrap(Doubt+": ", "not in steady state.")
 	}
-	if at := slices.IndexFunc(all[0].Result.Notes, isServer); at >= 0 {
-		notes.Lines("", all[0].Result.Notes[at])
+	if server, found := note.Find(all[0].Result.TypedNotes(), note.ModelledServer); found {
+		notes.Lines("", server.Text)
 	}
 	for _, caveat := range cureCaveats(ranked, all[0]) {
 		notes.Lines("", input.Printable(caveat))
@@ -84,19 +84,24 @@ func WriteCuresAvoiding(w io.Writer, protocol string, all []Cure, deadlocking []
 // under the baseline's protocol.
 func cureCaveats(all []Cure, baseline Cure) (texts []string) {
 	all = slices.DeleteFunc(slices.Clone(all), func(c Cure) bool { return c.approximates(baseline) })
+	var distinct []Note
 	fixes := map[string][]string{}
 	for _, c := range all {
-		for _, caveat := range caveats(c.Result.Notes) {
-			if fixes[caveat] == nil {
-				texts = append(texts, caveat)
+		for _, n := range c.Result.TypedNotes() {
+			if n.Category != note.Caveat {
+				continue
 			}
-			fixes[caveat] = append(fixes[caveat], c.Name)
+			if fixes[n.Text] == nil {
+				distinct = append(distinct, n)
+			}
+			fixes[n.Text] = append(fixes[n.Text], c.Name)
 		}
 	}
-	for i, caveat := range texts {
-		if names := fixes[caveat]; len(names) < len(all) {
-			texts[i] = strings.Replace(caveat, ":", " ("+strings.Join(names, ", ")+"):", 1)
+	for _, n := range distinct {
+		if names := fixes[n.Text]; len(names) < len(all) {
+			n.Text = n.For(strings.Join(names, ", "))
 		}
+		texts = append(texts, n.Text)
 	}
 	return texts
 }
@@ -116,8 +121,8 @@ func curesTable(s layout.Styler, protocol string, ranked []Cure) *layout.Table {
 		}
 		cells := []string{c.Name, correct, doubted(r.Unsteady != "", formatRate(r.Throughput)), formatShare(r.AbortRatio), ofCommits(r.Committed, formatTime(r.Latency.P99NS))}
 		if failures {
-			failed, _ := scriptnote.Parse(r.Notes)
-			cells = append(cells, strconv.Itoa(failed))
+			failed, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
+			cells = append(cells, strconv.FormatUint(failed.Args.Count, 10))
 		}
 		t.Add(cells...)
 	}
@@ -141,8 +146,8 @@ func inconclusiveCure(v Verdict) string {
 
 func firstScriptError(all []Cure) string {
 	for _, c := range all {
-		if failed, first := scriptnote.Parse(c.Result.Notes); failed > 0 {
-			return first
+		if failed, found := note.Find(c.Result.TypedNotes(), note.ScriptFailures); found {
+			return failed.Args.Detail
 		}
 	}
 	return ""

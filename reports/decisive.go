@@ -2,71 +2,70 @@ package reports
 
 import (
 	"slices"
-	"strings"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 )
 
 // isDecisive reports whether a note names a saturated resource, a setting that distorts the result
 // or the modelled server. Unlike other notes, a summary shows them all.
-func isDecisive(note string) bool {
-	return strings.HasPrefix(note, runnote.Bottleneck) || strings.HasPrefix(note, runnote.Bias) ||
-		strings.HasPrefix(note, runnote.Ignored) || namesProtocol(note)
+func isDecisive(n Note) bool {
+	return n.Category == note.Bottleneck || n.Category == note.Bias || n.Category == note.Ignored || namesProtocol(n)
 }
 
 // namesProtocol reports whether a note says itself which protocol it is about.
-func namesProtocol(note string) bool {
-	return isServer(note) || strings.HasPrefix(note, runnote.Departure) || strings.HasPrefix(note, runnote.Warning)
+func namesProtocol(n Note) bool {
+	return n.Category == note.Server || n.Category == note.Departure || n.Category == note.Warning
 }
 
-func isServer(note string) bool { return strings.HasPrefix(note, runnote.Server) }
-
 // decisiveNotes has each such note once, with the runs that it applies to.
-func (c *comparison) decisiveNotes() []string {
+func (c *comparison) decisiveNotes() []Note {
 	results, _ := Finished(c.results)
-	var texts, notes []string
+	var distinct, notes []Note
 	runs := map[string][]*Result{}
 	for _, r := range results {
-		for _, n := range r.Notes {
+		for _, n := range r.TypedNotes() {
 			if !isDecisive(n) {
 				continue
 			}
-			if runs[n] == nil {
-				texts = append(texts, n)
+			if runs[n.Text] == nil {
+				distinct = append(distinct, n)
 			}
-			runs[n] = append(runs[n], r)
+			runs[n.Text] = append(runs[n.Text], r)
 		}
 	}
 	// Departures come last, by protocol.
 	protocols := protocolsOf(results)
-	place := func(note string) int {
-		if !strings.HasPrefix(note, runnote.Departure) {
+	place := func(n Note) int {
+		if n.Category != note.Departure {
 			return -1
 		}
-		return slices.Index(protocols, runs[note][0].Setting("protocol"))
+		return slices.Index(protocols, runs[n.Text][0].Setting("protocol"))
 	}
-	slices.SortStableFunc(texts, func(a, b string) int { return place(a) - place(b) })
+	slices.SortStableFunc(distinct, func(a, b Note) int { return place(a) - place(b) })
 	// A run without commits, or on real servers, has no such note, whether or not its protocol draws timestamps.
 	// An upper bound is not ranked, so no bias for or against it matters.
 	ranked := slices.DeleteFunc(slices.Clone(results), func(r *Result) bool { return r.Committed == 0 || r.Measured != nil || r.UpperBound() })
-	for _, n := range texts {
-		affected := protocolsOf(slices.DeleteFunc(slices.Clone(runs[n]), (*Result).UpperBound))
+	for _, n := range distinct {
+		affected := protocolsOf(slices.DeleteFunc(slices.Clone(runs[n.Text]), (*Result).UpperBound))
 		unfair := len(affected) > 0 && len(affected) < len(protocolsOf(ranked))
 		switch {
 		case namesProtocol(n):
 			notes = append(notes, n)
-		case n == runnote.FreeTimestamps || n == runnote.CoordinatorLog:
+		case n.Kind == note.FreeTimestamps || n.Kind == note.CoordinatorLog:
 			// Beside systems alone, two-phase commit would be no fairer: they have their own commit protocols.
-			twoPhaseRival := func(r *Result) bool { return r.ownSettings()["commit"] == "" && !slices.Contains(runs[n], r) }
-			if unfair && (n == runnote.FreeTimestamps || slices.ContainsFunc(ranked, twoPhaseRival)) {
-				notes = append(notes, strings.Replace(n, ";", ", which favours "+nameProtocols(affected)+";", 1))
+			twoPhaseRival := func(r *Result) bool { return r.ownSettings()["commit"] == "" && !slices.Contains(runs[n.Text], r) }
+			if unfair && (n.Kind == note.FreeTimestamps || slices.ContainsFunc(ranked, twoPhaseRival)) {
+				n.Text = n.For(nameProtocols(affected))
+				notes = append(notes, n)
 			}
-		case n == runnote.ImmediateWrites:
+		case n.Kind == note.ImmediateWrites:
 			if unfair && !slices.ContainsFunc(results, func(r *Result) bool { return r.Setting("write-path") == "buffered" }) {
-				notes = append(notes, strings.Replace(n, ";", " handicaps "+joinAnd(affected)+";", 1))
+				n.Text = n.For(joinAnd(affected))
+				notes = append(notes, n)
 			}
 		default:
-			notes = append(notes, n+c.among(runs[n], results))
+			n.Text += c.among(runs[n.Text], results)
+			notes = append(notes, n)
 		}
 	}
 	return notes

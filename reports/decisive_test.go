@@ -4,13 +4,18 @@ import (
 	"slices"
 	"strings"
 	"testing"
+)
 
-	"interleave/internal/runnote"
+// Notes as release 0.4.0 stored them, without kinds.
+const (
+	storedFreeTimestamps  = "bias: the timestamp counter is free; --timestamps oracle adds a round trip"
+	storedImmediateWrites = "bias: a round trip per write; try --write-path buffered"
+	storedCoordinatorLog  = "bias: coordinator-log commit by default; --commit two-phase compares like with like"
 )
 
 // TestDecisiveNotesAreOnTheFirstScreen: each appears once, with its scope, beside other notes.
 func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
-	const cpu, free = runnote.Bottleneck + "CPUs", runnote.FreeTimestamps
+	cpu, free := "bottleneck: CPUs", storedFreeTimestamps
 	for _, c := range []struct {
 		note string
 		of   []int // among 2pl, to and si, on two seeds each
@@ -22,9 +27,9 @@ func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
 		{cpu, []int{1, 3}, cpu + " in 2 of 6 runs, such as 2pl, seed 2"},
 		{free, []int{2, 3, 4, 5}, "bias: the timestamp counter is free, which favours protocols to and si; --timestamps oracle adds a round trip"},
 		{free, []int{0, 1, 2, 3, 4, 5}, ""},
-		{runnote.CoordinatorLog, []int{2, 3}, "bias: coordinator-log commit by default, which favours protocol to; --commit two-phase compares like with like"},
-		{runnote.ImmediateWrites, []int{4, 5}, "bias: a round trip per write handicaps si; try --write-path buffered"},
-		{runnote.ImmediateWrites, []int{0, 1, 2, 3, 4, 5}, ""},
+		{storedCoordinatorLog, []int{2, 3}, "bias: coordinator-log commit by default, which favours protocol to; --commit two-phase compares like with like"},
+		{storedImmediateWrites, []int{4, 5}, "bias: a round trip per write handicaps si; try --write-path buffered"},
+		{storedImmediateWrites, []int{0, 1, 2, 3, 4, 5}, ""},
 	} {
 		var results []*Result
 		for i := range 6 {
@@ -50,9 +55,9 @@ func TestDecisiveNotesAreOnTheFirstScreen(t *testing.T) {
 
 // TestFailedRunKeepsTheOtherRunsNotes: a protocol without commits is also no evidence of a bias.
 func TestFailedRunKeepsTheOtherRunsNotes(t *testing.T) {
-	const cpu, caveat = runnote.Bottleneck + "CPUs", "caveat: triggers are ignored"
+	const cpu, caveat = "bottleneck: CPUs", "caveat: triggers are ignored"
 	plain, favoured, failed := figured("a", 100, 1), figured("b", 100, 1, "protocol", "rc"), figured("c", 100, 1, "protocol", "sqlite")
-	favoured.Notes = []string{runnote.FreeTimestamps, cpu, caveat}
+	favoured.Notes = []string{storedFreeTimestamps, cpu, caveat}
 	failed.Verdict, failed.Committed, failed.Notes = VerdictLivelocked, 0, []string{cpu, caveat}
 	for bias, results := range [][]*Result{{favoured, failed}, {plain, favoured, failed}} {
 		var b strings.Builder

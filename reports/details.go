@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports/internal/label"
 	"interleave/txnproto/wire"
 )
@@ -97,13 +97,13 @@ func (c *comparison) anomalyExamples(r *Result) string {
 	return b.String()
 }
 
-func (c *comparison) noteLines(notes []string) string {
+func (c *comparison) noteLines(notes []Note) string {
 	var b strings.Builder
 	for _, n := range notes {
 		if !isDecisive(n) { // it has its own label
-			n = "note: " + n
+			n.Text = "note: " + n.Text
 		}
-		b.WriteString(c.wrap(n))
+		b.WriteString(c.wrap(n.Text))
 	}
 	return b.String()
 }
@@ -137,24 +137,37 @@ func (r *Result) doubt() float64 {
 	return ratio(r.Unfinished, r.Unfinished+r.Committed)
 }
 
-// notes are what a reader should know of the runs. First comes what makes figures wrong.
-func (c *comparison) notes() []string {
-	var serious, notes []string
-	type entry struct {
-		list *[]string
-		note string
-	}
-	seen := map[entry]bool{}
-	addOnce := func(list *[]string, note string) {
-		if e := (entry{list, note}); !seen[e] {
-			seen[e], *list = true, append(*list, note)
+// notes returns all notes. Those that make figures wrong come first.
+func (c *comparison) notes() []Note {
+	serious, others := c.runNotes()
+	return slices.Concat(serious, c.decisiveNotes(), others)
+}
+
+// caveats returns what the workload accepts but does not model. A summary shows them all.
+func (c *comparison) caveats() []string {
+	_, others := c.runNotes()
+	return note.Texts(slices.DeleteFunc(others, func(n Note) bool { return n.Category != note.Caveat }))
+}
+
+// optionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones.
+func (c *comparison) optionalNotes() []Note {
+	return slices.DeleteFunc(slices.Concat(c.runNotes()), func(n Note) bool { return n.Category == note.Caveat })
+}
+
+// runNotes returns the notes that are not decisive, each once. Those about one run begin with its name.
+func (c *comparison) runNotes() (serious, others []Note) {
+	seen := map[string]bool{}
+	add := func(list *[]Note, n Note) {
+		if !seen[n.Text] {
+			seen[n.Text], *list = true, append(*list, n)
 		}
 	}
+	remark := func(text string) Note { return note.Other.With(note.Args{Detail: text}) }
 	results, _ := Finished(c.results)
 	slices.SortStableFunc(results, func(x, y *Result) int { return cmp.Compare(y.doubt(), x.doubt()) })
 	for _, r := range results {
 		if n := r.Isolation.Note; n != "" {
-			addOnce(&notes, n)
+			add(&others, remark(n))
 		}
 		if r.Verdict == VerdictOK && r.Committed == 0 && r.Uncommitted() == "" {
 			why := "no request committed in the window, so latency is not reported"
@@ -166,26 +179,23 @@ func (c *comparison) notes() []string {
 			} else if r.RolledBack+r.GivenUp == 0 {
 				why += "; increase --duration"
 			}
-			notes = append(notes, c.name(r)+": "+why)
+			others = append(others, remark(c.name(r)+": "+why))
 		}
 		if n := r.harmed(); n != "" {
-			serious = append(serious, c.name(r)+": "+n)
+			serious = append(serious, remark(c.name(r)+": "+n))
 		}
-		for _, n := range r.Notes {
-			if isDecisive(n) {
-				continue
+		for _, n := range slices.DeleteFunc(r.TypedNotes(), isDecisive) {
+			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {
+				n.Text = c.name(r) + ": " + n.Text
 			}
-			list := &notes
-			if n == r.Unsteady {
-				list = &serious
+			if n.Kind == note.Unsteady {
+				add(&serious, n)
+			} else {
+				add(&others, n)
 			}
-			if !isCaveat(n) && !strings.HasPrefix(n, r.Setting("protocol")+" ") { // else it is of all runs of the protocol
-				n = c.name(r) + ": " + n
-			}
-			addOnce(list, n)
 		}
 	}
-	return slices.Concat(serious, c.decisiveNotes(), notes)
+	return serious, others
 }
 
 // endings shows how the requests ended, and those that did not.
@@ -352,7 +362,7 @@ func (c *comparison) leaders() string {
 func (r *Result) limits() string {
 	var names []string
 	for i := range r.Resources.Stations {
-		if s := &r.Resources.Stations[i]; s.Utilisation >= runnote.Saturated && !strings.HasSuffix(s.Name, " disk") {
+		if s := &r.Resources.Stations[i]; s.Utilisation >= note.Saturated && s.Device() != StationLogDisk {
 			names = append(names, s.Name)
 		}
 	}
@@ -391,15 +401,12 @@ func (c *comparison) resources() string {
 		limits + "\n" + c.titled("Cost per commit, including aborted attempts and background traffic", costs)
 }
 
-// OracleStation is the name of the timestamp oracle among the stations.
-const OracleStation = "oracle"
-
 // oracles shows how far timestamp oracles are used.
 func (c *comparison) oracles() string {
 	g := c.grid("utilization", "mean queue", "max queue", "requests", "requests per commit")
 	for _, r := range c.results {
 		for _, s := range r.Resources.Stations {
-			if s.Name != OracleStation {
+			if s.Device() != StationOracle {
 				continue
 			}
 			var asked uint64

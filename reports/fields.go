@@ -35,6 +35,7 @@ var fieldHelp = map[string]string{
 	"verdict":             "ok, or the kind of failure",
 	"why":                 "explanation of a verdict other than ok",
 	"notes":               "warnings that do not fail the run",
+	"note_details":        "kind, category, arguments and text of each note",
 	"isolation":           "isolation level guaranteed (promised) and observed (found), and each anomaly with its count and smallest cycle",
 	"checks":              "each check, and whether it passed, failed or was skipped",
 	"availability":        "with faults: unavailable time, time to recover, duration of each failover, and throughput lost against the same run without faults",

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"interleave/internal/runnote"
 )
 
 // TestMeasuredBesidePredicted: with one spec, the two are separate entries of one scene, and the measured
@@ -33,14 +31,14 @@ func TestMeasuredBesidePredicted(t *testing.T) {
 // TestMeasuredRunIsNoRival: it is not evidence of a bias, and does not pass the checks that it lacks.
 func TestMeasuredRunIsNoRival(t *testing.T) {
 	predicted, measured := figured("a", 100, 1), figured("b", 90, 1)
-	predicted.Notes = []string{runnote.FreeTimestamps, runnote.ImmediateWrites}
-	predicted.Checks = []Check{{"reads", CheckPassed, ""}, {"replicas", CheckPassed, ""}}
+	predicted.Notes = []string{storedFreeTimestamps, storedImmediateWrites}
+	predicted.Checks = []Check{{Name: "reads", Status: CheckPassed}, {Name: "replicas", Status: CheckPassed}}
 	measured.Measured, measured.Checks = &Measurement{System: "PostgreSQL 15"}, predicted.Checks[:1]
 	var b strings.Builder
 	if err := WriteAnswer(&b, []*Result{predicted, measured}, 120); err != nil {
 		t.Fatal(err)
 	}
-	if screen := b.String(); strings.Contains(screen, runnote.Bias) || !strings.Contains(screen, "Passed: reads\n") {
+	if screen := b.String(); strings.Contains(screen, "bias: ") || !strings.Contains(screen, "Passed: reads\n") {
 		t.Errorf("want no bias, and only the check of reads:\n%s", screen)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/note"
 	"interleave/txnproto/wire"
 )
 
@@ -83,7 +84,7 @@ func (by Ranking) NewOverview(results []*Result) *Overview {
 	o := &Overview{
 		Ranking:  by,
 		Settings: strings.Join(strings.Fields(a.comparison.heading()), " "),
-		Kept:     a.kept(), Passed: a.passed(), Failures: a.failures(), Notes: a.notes(), Heads: a.heads,
+		Kept:     a.kept(), Passed: a.passed(), Failures: a.failures(), Notes: note.Texts(a.notes()), Heads: a.heads,
 	}
 	for _, s := range []string{a.seeds(), a.missing()} {
 		if s != "" {

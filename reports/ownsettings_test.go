@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"interleave/internal/runnote"
 )
 
 // executed returns a serializable run at rate txn/s.
@@ -127,7 +125,7 @@ func TestOverriddenSettingsAreNamed(t *testing.T) {
 
 func TestCoordinatorLogIsABiasOnlyBesideTwoPhaseCommit(t *testing.T) {
 	favoured, system := executed("a", 100, Execution{Commit: "coordinator-log"}), executed("s", 100, Execution{})
-	favoured.Notes, system.FixedSettings = []string{runnote.CoordinatorLog}, map[string]string{"commit": "default"}
+	favoured.Notes, system.FixedSettings = []string{storedCoordinatorLog}, map[string]string{"commit": "default"}
 	for rival, want := range map[*Result]bool{
 		executed("b", 100, Execution{Commit: twoPhase}): true, executed("b", 100, Execution{Commit: NoCommitProtocol}): false, system: false,
 	} {

@@ -59,9 +59,11 @@ type Result struct {
 	ValueDigest string  `json:"value_digest,omitempty"`
 	Verdict     Verdict `json:"verdict"`
 	// Why says in one line what led to a verdict other than ok.
-	Why       string    `json:"why,omitempty"`
-	Notes     []string  `json:"notes,omitempty"`
-	Isolation Isolation `json:"isolation"`
+	Why   string   `json:"why,omitempty"`
+	Notes []string `json:"notes,omitempty"`
+	// NoteDetails has the kind and arguments of each note. It is nil before version 0.5: see TypedNotes.
+	NoteDetails []Note    `json:"note_details,omitempty"`
+	Isolation   Isolation `json:"isolation"`
 	// Checks is nil in a result before version 0.4 without a fault plan.
 	Checks []Check `json:"checks,omitempty"`
 	// Costs is nil before version 0.5, and in a run that did not reach a final state.
@@ -313,19 +315,6 @@ type Resources struct {
 	Elections    uint64    `json:"elections"`
 	LeaderlessNS int64     `json:"leaderless_ns"`
 	Snapshots    uint64    `json:"snapshots"`
-}
-
-// Station is the use of one queueing station.
-type Station struct {
-	Name        string  `json:"name"` // n1 cpu
-	Utilisation float64 `json:"utilisation"`
-	// Useful is the part spent on attempts that committed: by processors, and by
-	// the disks of leaders. What followers write counts as no attempt's.
-	Useful    float64 `json:"useful"`
-	QueueMean float64 `json:"queue_mean"`
-	QueueMax  int     `json:"queue_max"`
-	// Service marks the station of a service, whose work is not attributed to attempts: Useful is 0.
-	Service bool `json:"service,omitempty"`
 }
 
 // Traffic counts messages of one kind.

@@ -3,8 +3,6 @@ package reports
 import (
 	"strings"
 	"testing"
-
-	"interleave/internal/runnote"
 )
 
 // besideUpperBound returns runs of the protocols at 100, 200, ... txn/s, and then one of none, with lost updates.
@@ -12,7 +10,7 @@ func besideUpperBound(protocols ...string) []*Result {
 	var results []*Result
 	for i, p := range append(protocols, "none") {
 		r := figured(p, float64(100*(i+1)), 1, "protocol", p)
-		r.Isolation.Promised, r.Checks = "serializable", []Check{{"reads", CheckPassed, ""}}
+		r.Isolation.Promised, r.Checks = "serializable", []Check{{Name: "reads", Status: CheckPassed}}
 		r.Standard = &Standard{Counts: "orders", PerMinute: r.Throughput}
 		if p == "none" {
 			r.Isolation.Promised, r.Isolation.Anomalies = "none", []Anomaly{{Name: "lost-update", Count: 3}}
@@ -38,13 +36,13 @@ func TestUpperBoundInTheSummary(t *testing.T) {
 		{notes(""), "checks passed; upper bound has anomalies", "isolation and data checks passed"},
 		{func(rs []*Result) { rs[bound].Isolation.Anomalies = nil }, "isolation and data checks passed", "has anomalies"},
 		{func(rs []*Result) {
-			rs[bound].Checks = append(rs[bound].Checks, Check{"invariant", CheckSkipped, "violated"})
+			rs[bound].Checks = append(rs[bound].Checks, Check{Name: "invariant", Status: CheckSkipped, Detail: "violated"})
 		}, "Passed: reads", "Skipped"},
 		{notes(""), "Orders per minute: 100 to 400.", "to 500"},
 		{notes("too short", bound), "note: none (no isolation): too short", "note: none:"},
-		{notes(runnote.ImmediateWrites, bound), "guarantees no isolation", "bias:"},
-		{notes(runnote.ImmediateWrites, 1, bound), "handicaps occ;", "and none"},
-		{notes(runnote.FreeTimestamps, 0, 1, 2, 3), "guarantees no isolation", "bias:"},
+		{notes(storedImmediateWrites, bound), "guarantees no isolation", "bias:"},
+		{notes(storedImmediateWrites, 1, bound), "handicaps occ;", "and none"},
+		{notes(storedFreeTimestamps, 0, 1, 2, 3), "guarantees no isolation", "bias:"},
 	} {
 		results := besideUpperBound("2pl", "occ", "to", "mvto")
 		c.change(results)

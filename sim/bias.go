@@ -1,13 +1,12 @@
 package sim
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
-	"interleave/internal/runnote"
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -17,32 +16,32 @@ import (
 )
 
 // biases returns a note for each setting, usually a default, that distorts the run's result.
-func biases(r *run) (notes []string) {
+func biases(r *run) (notes []note.Note) {
 	s, net := &r.spec, r.net.Config()
 	if zones := len(net.Zones); s.Machines < zones && r.zones.Clients == nil {
-		notes = append(notes, fmt.Sprintf("%ssome of the %d zones have clients but no node (--machines %d covers all)", runnote.Bias, zones, zones))
+		notes = append(notes, note.ZonesWithoutNodes.With(note.Args{Total: uint64(zones)}))
 	}
 	// An oracle matters if a round trip to it adds this share to the uncontended latency. A single
 	// node would have its counter in memory.
 	const noticeable = 0.05
 	if alone := meanUncontended(r); r.protocol.Draws != 0 && r.protocol.System == nil && s.Timestamps == client.FromCounter && s.Machines > 1 &&
 		alone > 0 && share(oracleRoundTrip(net, r.zones), alone) >= noticeable {
-		notes = append(notes, runnote.FreeTimestamps)
+		notes = append(notes, note.FreeTimestamps.Note())
 	}
 	if paysForWrites(r) {
-		notes = append(notes, runnote.ImmediateWrites)
+		notes = append(notes, note.ImmediateWrites.Note())
 	}
 	if r.protocol.CoordinatorLog && s.Commit == commit.Default && s.AtomicCommit().Name == "coordinator-log" && s.Shards > 1 && (!r.protocol.Sequenced || s.Logic != "node") {
-		notes = append(notes, runnote.CoordinatorLog)
+		notes = append(notes, note.CoordinatorLog.Note())
 	}
 	if r.protocol.AwaitsRetries && r.result.AbortedAttempts > 0 && (s.Retry != client.RetryImmediate || s.MaxAttempts > 0) {
-		notes = append(notes, runnote.Bias+"all transactions wait for each retry; use --retry immediate without --max-attempts")
+		notes = append(notes, note.AwaitsRetries.Note())
 	}
 	// The verdict of a failed run says this itself.
 	const mostlyAborts = 0.5
 	if res := r.result; res.AbortRatio >= mostlyAborts && !res.Verdict.Failed() && !res.Faulted() && s.Retry != client.RetryImmediate {
-		if advice := shortBackoff(s, net); advice != "" {
-			notes = append(notes, runnote.Bias+"most attempts abort, and "+advice)
+		if args, short := shortBackoff(s, net); short {
+			notes = append(notes, note.ShortBackoff.With(args))
 		}
 	}
 	return notes
@@ -82,30 +81,32 @@ func oracleRoundTrip(net *netsim.Config, l *zones.Layout) (mean time.Duration) {
 	return mean
 }
 
-// shortBackoff says that even the longest backoff is below a round trip, so that a retry meets
-// the same conflict again, and what to change. It is "" otherwise.
-func shortBackoff(s *spec.Run, net *netsim.Config) string {
+// shortBackoff reports whether even the longest backoff is below a round trip, so that a retry meets
+// the same conflict again. args names the setting and what to change.
+func shortBackoff(s *spec.Run, net *netsim.Config) (args note.Args, short bool) {
 	// A transaction takes many round trips, and a retry has to outwait several transactions.
 	const trips = 100
-	trip := threeDigits(net.LongestRoundTrip())
-	enough := units.Duration(trips * trip)
-	longest, setting, remedy := s.BackoffMax, "--backoff-max "+units.Duration(s.BackoffMax), "--backoff-max "+enough
-	switch s.Retry {
-	case client.RetryImmediate:
-		longest, setting, remedy = 0, "--retry immediate", "--retry exponential"
-	case client.RetryFixed:
-		longest, setting, remedy = s.Backoff, "--backoff "+units.Duration(s.Backoff), "--retry exponential"
-	case client.RetryExponential:
-		if s.Backoff == 0 { // doubling leaves it there
-			longest, setting, remedy = 0, "--backoff 0s", "--backoff "+units.Duration(trip)
-		}
-	case client.RetryAdaptive:
+	trip := units.ThreeDigits(net.LongestRoundTrip())
+	longest, setting, value := s.BackoffMax, "backoff-max", units.Duration(s.BackoffMax)
+	var remedies []string
+	switch {
+	case s.Retry == client.RetryImmediate:
+		longest, setting, value, remedies = 0, "retry", "immediate", []string{"--retry exponential"}
+	case s.Retry == client.RetryFixed:
+		longest, setting, value, remedies = s.Backoff, "backoff", units.Duration(s.Backoff), []string{"--retry exponential"}
+	case s.Retry == client.RetryExponential && s.Backoff == 0: // doubling leaves it there
+		longest, setting, value, remedies = 0, "backoff", "0s", []string{"--backoff " + units.Duration(trip)}
 	}
-	if longest >= trip {
-		return ""
+	if s.BackoffMax < trip {
+		remedies = append(remedies, "--backoff-max "+units.Duration(trips*trip))
 	}
-	if !strings.HasPrefix(remedy, "--backoff-max") && s.BackoffMax < trip {
-		remedy += " --backoff-max " + enough
+	return note.Args{Setting: setting, Value: value, Duration: longest, Limit: trip, Advice: strings.Join(remedies, " ")}, longest < trip
+}
+
+// backoffAdvice explains a backoff that is too short, or else returns the given advice.
+func backoffAdvice(s *spec.Run, net *netsim.Config, otherwise string) string {
+	if args, short := shortBackoff(s, net); short {
+		return note.BackoffAdvice(args)
 	}
-	return fmt.Sprintf("the backoff (%s) is below a network round trip (%s): try %s", setting, units.Duration(trip), remedy)
+	return otherwise
 }

@@ -2,10 +2,9 @@ package sim
 
 import (
 	"slices"
-	"strings"
 	"time"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
@@ -41,51 +40,47 @@ func loadOf(r *run) load {
 }
 
 // bottlenecks returns a note for each saturated resource, with the settings that control it.
-func (l load) bottlenecks() (notes []string) {
+func (l load) bottlenecks() (notes []note.Note) {
 	if l.result.FinishedAttempts() < minAttempts {
 		return nil
 	}
-	add := func(is bool, text string) {
+	add := func(is bool, n note.Note) {
 		if is {
-			notes = append(notes, runnote.Bottleneck+text)
+			notes = append(notes, n)
 		}
 	}
-	logBusy := l.busy(func(name string) bool { return strings.HasSuffix(name, " disk") })
-	add(l.busy(func(name string) bool { return strings.HasSuffix(name, " cpu") }), "a node's CPUs are saturated (--cpus, --cpu-op)")
-	add(logBusy && l.logTransfer >= 0.5, "a log disk's bandwidth is saturated (--disk-bandwidth)")
+	logBusy := l.saturated(reports.StationLogDisk)
+	add(l.saturated(reports.StationCPU), note.CPUSaturated.Note())
+	add(logBusy && l.logTransfer >= 0.5, note.LogDiskSaturated.Note())
 	// Background writes can fill a data disk without delaying any request.
-	add(l.busy(func(name string) bool { return strings.Contains(name, " data disk ") }) && l.share(wire.PartDataDisk) >= 0.05,
-		"a data disk is saturated (--data-disks, --page-io, --buffer-hits)")
-	add(l.net.BusiestLink() >= runnote.Saturated, "a network link is saturated (--bandwidth)")
-	add(l.busy(func(name string) bool { return name == reports.OracleStation }), "the timestamp oracle is saturated (--oracle-service)")
+	add(l.saturated(reports.StationDataDisk) && l.share(wire.PartDataDisk) >= 0.05, note.DataDiskSaturated.Note())
+	add(l.net.BusiestLink() >= note.Saturated, note.LinkSaturated.Note())
+	add(l.saturated(reports.StationOracle), note.OracleSaturated.Note())
 	if notes != nil {
 		return notes // the queues below are their effect
 	}
 	// With group commit, a log disk is busy at any moderate load, and absorbs more in larger batches.
 	// It counts only if requests do little else than wait for it.
 	add(logBusy && l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && l.spec.Fsync.Mean() > l.net.Config().LongestRoundTrip() && !l.result.Faulted(),
-		"a log disk is always busy, and its fsync is nearly all of the latency (--fsync)")
+		note.FsyncBound.Note())
 	// The wait for an epoch counts as a lock wait. Real conflicts would add more than an epoch.
 	add(l.share(wire.PartLockWait) >= 1.0/3 && time.Duration(l.result.Latency.MeanNS) <= 2*l.epoch,
-		"requests wait for the sequencer's epoch (--param "+l.spec.Protocol+".epoch)")
+		note.EpochBound.With(note.Args{Protocol: l.spec.Protocol}))
 	// Where conflicts slow the admitted requests, admitting more would not help.
 	queued := l.share(wire.PartAdmission)
 	if queued >= 0.5 && l.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts) < (1-queued)/2 && !l.result.Faulted() {
 		limited := l.spec.MPL > 0 && l.spec.MPL < l.spec.Clients
-		add(limited, "the admission limit is saturated (--mpl)")
-		add(!limited && l.spec.Rate > 0, "all clients are busy, so arrivals queue (--clients)")
+		add(limited, note.AdmissionSaturated.Note())
+		add(!limited && l.spec.Rate > 0, note.ClientsSaturated.Note())
 	}
 	return notes
 }
 
-// busy reports whether one of the stations with a matching name is saturated.
-func (l load) busy(match func(name string) bool) bool {
-	for _, s := range l.result.Resources.Stations {
-		if s.Utilisation >= runnote.Saturated && match(s.Name) {
-			return true
-		}
-	}
-	return false
+// saturated reports whether a station of the kind is saturated.
+func (l load) saturated(kind reports.StationKind) bool {
+	return slices.ContainsFunc(l.result.Resources.Stations, func(s reports.Station) bool {
+		return s.Kind == kind && s.Utilisation >= note.Saturated
+	})
 }
 
 // share is that of the parts in the latency of committed requests.

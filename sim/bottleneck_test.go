@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports"
 )
 
@@ -22,10 +22,15 @@ func decided(t *testing.T, settings string) *reports.Result {
 	return runOne(t, specOf(t, all...)[0])
 }
 
-// wantNote checks that exactly one note has the prefix and contains want, or none if want is "".
-func wantNote(t *testing.T, settings, prefix, want string) {
+// notesOf returns the text of the result's notes of a category.
+func notesOf(r *reports.Result, category note.Category) []string {
+	return note.Texts(slices.DeleteFunc(r.TypedNotes(), func(n note.Note) bool { return n.Category != category }))
+}
+
+// wantNote checks that exactly one note is of the category and contains want, or none if want is "".
+func wantNote(t *testing.T, settings string, category note.Category, want string) {
 	t.Helper()
-	notes := slices.DeleteFunc(decided(t, settings).Notes, func(n string) bool { return !strings.HasPrefix(n, prefix) })
+	notes := notesOf(decided(t, settings), category)
 	if len(notes) != min(len(want), 1) || want != "" && !strings.Contains(notes[0], want) {
 		t.Errorf("%s: notes %q, want %q", settings, notes, want)
 	}
@@ -51,7 +56,7 @@ func TestBottleneckIsNamed(t *testing.T) {
 		{"rate=3000 clients=4", "--clients"},
 		{"rate=100", ""},
 	} {
-		wantNote(t, c[0], runnote.Bottleneck, c[1])
+		wantNote(t, c[0], note.Bottleneck, c[1])
 	}
 }
 
@@ -59,11 +64,11 @@ func TestBiasIsNamed(t *testing.T) {
 	const wide = "network=five-regions machines=5 ops=2 "
 	for _, c := range [][2]string{
 		{"protocol=to", ""}, // a round trip is 2% of the latency
-		{wide + "protocol=to", runnote.FreeTimestamps},
+		{wide + "protocol=to", note.FreeTimestamps.Note().Text},
 		{wide + "protocol=to timestamps=oracle", ""},
 		{wide, ""},
-		{"protocol=aria", runnote.CoordinatorLog},
-		{"protocol=calvin logic=client", runnote.CoordinatorLog},
+		{"protocol=aria", note.CoordinatorLog.Note().Text},
+		{"protocol=calvin logic=client", note.CoordinatorLog.Note().Text},
 		{"protocol=calvin", ""},
 		{"protocol=aria commit=two-phase keys=100 param=fallback=true", "all transactions wait for each retry"},
 		{"protocol=aria commit=two-phase keys=100 param=fallback=true retry=immediate", ""},
@@ -73,7 +78,7 @@ func TestBiasIsNamed(t *testing.T) {
 		{wide + "protocol=occ write-path=buffered keys=4 retry=fixed", "(--backoff 1ms) is below a network round trip (286ms): try --retry exponential --backoff-max"},
 		{wide + "protocol=occ write-path=buffered keys=4 backoff-max=1s", ""},
 	} {
-		wantNote(t, c[0], runnote.Bias, c[1])
+		wantNote(t, c[0], note.Bias, c[1])
 	}
 }
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/note"
 	"interleave/internal/check/audit"
-	"interleave/internal/runnote"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -26,9 +26,9 @@ type finalChecks struct {
 	ledger   *audit.Ledger // nil in a pilot run or a replay
 	promise  string        // the guaranteed isolation level
 
-	settled bool   // the final state was checked
-	bounded bool   // staleness was checked
-	excused string // why a violated invariant is no failure
+	settled bool // the final state was checked
+	bounded bool // staleness was checked
+	excused skip // why a violated invariant is no failure
 }
 
 // checkState runs the checks that need every commit to have finished. An error means that the
@@ -39,11 +39,11 @@ func (c *finalChecks) checkState() error {
 		c.settled = true
 		c.failFindings(c.ledger.Close(nodes.WrittenRows(c.cluster)))
 		if n := c.ledger.Unverified(); n > 0 {
-			c.report.note("the values of %d versions that were read long after being overwritten were not checked", n)
+			c.report.note(note.UnverifiedReads, note.Args{Count: uint64(n)})
 		}
 	}
 	if leak := nodes.LeakedRecord(c.cluster); leak != "" {
-		c.report.note("%s%s after all commits have ended; the commit protocol must call Forget", runnote.Leak, leak)
+		c.report.note(note.LeakedRecord, note.Args{Detail: leak})
 	}
 	if err := c.cluster.CompareReplicas(); err != nil {
 		c.report.fail(reports.VerdictReplicasDiffer, "%v", err)
@@ -55,7 +55,7 @@ func (c *finalChecks) checkState() error {
 		if c.promise == history.NoLevel.String() && !errors.Is(err, workloads.ErrProgram) {
 			iso := &c.report.result.Isolation
 			iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: reports.BrokenInvariant, Count: 1, Cycle: []string{err.Error()}})
-			c.excused = "violated, but " + c.spec.Protocol + " guarantees no isolation"
+			c.excused = skip{reports.SkipNoIsolation, "violated, but " + c.spec.Protocol + " guarantees no isolation"}
 			return nil
 		}
 		why := isolationAdvice(c.spec.Protocol, c.promise)
@@ -95,46 +95,56 @@ func (c *finalChecks) failFindings(f audit.Findings) {
 	report(reports.VerdictStaleRead, f.Staleness)
 }
 
-const notSettled = "the cluster did not reach a final state"
+// skip is why a check was not made. The zero value means that it was.
+type skip struct {
+	reason reports.SkipReason
+	detail string
+}
+
+var notSettled = skip{reports.SkipNoFinalState, "the cluster did not reach a final state"}
+
+func (s skip) of(check string) reports.Check {
+	return reports.Check{Name: check, Status: reports.CheckSkipped, Reason: s.reason, Detail: s.detail}
+}
 
 // list adds the outcome of each check to the result. progressSkipped is liveness.skipped.
-func (c *finalChecks) list(progressSkipped string) {
-	add := func(name, skipped string, verdicts ...reports.Verdict) {
+func (c *finalChecks) list(progressSkipped skip) {
+	add := func(name string, skipped skip, verdicts ...reports.Verdict) {
 		check := reports.Check{Name: name, Status: reports.CheckPassed}
 		if i := slices.IndexFunc(verdicts, func(v reports.Verdict) bool { return c.report.failures[v] != "" }); i >= 0 {
-			check.Status, check.Detail = reports.CheckFailed, c.report.failures[verdicts[i]]
-		} else if skipped != "" {
-			check.Status, check.Detail = reports.CheckSkipped, skipped
+			check.Status, check.Verdict, check.Detail = reports.CheckFailed, verdicts[i], c.report.failures[verdicts[i]]
+		} else if skipped.reason != "" {
+			check = skipped.of(name)
 		}
 		c.report.result.Checks = append(c.report.result.Checks, check)
 	}
-	var unchecked, unsettled string
+	var always, unchecked, unsettled skip
 	if !c.spec.Check {
-		unchecked = "--check is off"
+		unchecked = skip{reports.SkipDisabled, "--check is off"}
 	}
 	if !c.settled {
 		unsettled = notSettled
 	}
-	add("isolation", unchecked, reports.VerdictIsolation)
-	add("reads", "", reports.VerdictWrongRead)
+	add(reports.IsolationCheck, unchecked, reports.VerdictIsolation)
+	add(reports.ReadsCheck, always, reports.VerdictWrongRead)
 	if c.bounded {
-		add("staleness", "", reports.VerdictStaleRead)
+		add("staleness", always, reports.VerdictStaleRead)
 	}
-	add("writes", "", reports.VerdictWrongWrite)
+	add("writes", always, reports.VerdictWrongWrite)
 	add("durability", unsettled, reports.VerdictDurability)
-	add("exactly-once", "", reports.VerdictExactlyOnce)
+	add("exactly-once", always, reports.VerdictExactlyOnce)
 	add("atomicity", unsettled, reports.VerdictAtomicity)
 	if c.spec.Replication == "raft" { // the other modes keep one copy
 		add("replicas", unsettled, reports.VerdictReplicasDiffer)
 	}
-	add("invariant", cmp.Or(unsettled, c.excused), reports.VerdictInvariant)
+	add(reports.InvariantCheck, cmp.Or(unsettled, c.excused), reports.VerdictInvariant)
 	c.report.result.Checks = append(c.report.result.Checks, c.costCheck())
 	if c.report.hasFaults {
 		verdicts := []reports.Verdict{reports.VerdictUnrecovered, reports.VerdictLivelocked}
-		if progressSkipped == "" { // a recovery after the measurement does not make up for a stall in it
+		if progressSkipped.reason == "" { // a recovery after the measurement does not make up for a stall in it
 			verdicts = append(verdicts, reports.VerdictStalled, reports.VerdictDeadlocked)
 		}
-		add("progress", progressSkipped, verdicts...)
+		add(reports.ProgressCheck, progressSkipped, verdicts...)
 	}
 }
 

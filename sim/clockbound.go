@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"interleave/internal/base/units"
+	"interleave/internal/base/note"
 	"interleave/internal/engine/fault"
 	"interleave/reports"
 	"interleave/sim/clock"
@@ -24,17 +24,16 @@ func (r *run) explainClockBound() {
 	if offset <= bound {
 		return
 	}
-	why := fmt.Sprintf("the clock bound was exceeded: the clock of %s was off by up to %s, and %s assumes at most %s",
-		owner, units.Time(int64(offset)), r.spec.Protocol, units.Duration(bound))
+	args := note.Args{Subject: owner, Duration: offset, Protocol: r.spec.Protocol, Limit: bound}
 	switch r.verdict() {
 	case reports.VerdictIsolation, reports.VerdictWrongRead, reports.VerdictInvariant, reports.VerdictStaleRead:
-		r.result.Why += "; " + why
+		r.result.Why += "; " + note.ClockBoundExceeded.With(args).Text
 	default:
+		args.Detail = "its isolation level is not guaranteed"
 		if r.protocol.FreshReads && r.checks.promise != history.StrictSerializable.String() {
-			r.note("%s, so reads may be stale", why)
-			return
+			args.Detail = "reads may be stale"
 		}
-		r.note("%s, so its isolation level is not guaranteed", why)
+		r.note(note.ClockBoundExceeded, args)
 	}
 }
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/check/audit"
-	"interleave/internal/runnote"
 	"interleave/nodes"
 	"interleave/reports"
 	"interleave/sim/netsim"
@@ -106,8 +106,7 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 func (c *finalChecks) costCheck() reports.Check {
 	check := reports.Check{Name: reports.CostCheck, Status: reports.CheckPassed}
 	if !c.settled {
-		check.Status, check.Detail = reports.CheckSkipped, notSettled
-		return check
+		return notSettled.of(reports.CostCheck)
 	}
 	var violations, names, avoided []string
 	for _, b := range c.report.result.Costs {
@@ -125,10 +124,9 @@ func (c *finalChecks) costCheck() reports.Check {
 	case violations == nil:
 	case external:
 		check.Status, check.Detail = reports.CheckWarning, strings.Join(violations, "; ")
-		c.report.note("%s%s is charged too little for %s, so its results are too good; see --details",
-			runnote.Warning, c.spec.Protocol, strings.Join(names, ", "))
+		c.report.note(note.Undercharged, note.Args{Protocol: c.spec.Protocol, Detail: strings.Join(names, ", ")})
 	default:
-		check.Status, check.Detail = reports.CheckFailed, strings.Join(violations, "; ")
+		check.Status, check.Verdict, check.Detail = reports.CheckFailed, reports.VerdictCost, strings.Join(violations, "; ")
 		c.report.fail(reports.VerdictCost, "%s", check.Detail)
 	}
 	return check

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -110,7 +110,7 @@ func TestUnchargedChecks(t *testing.T) {
 		t.Errorf("declared: verdict %s (%s), check %+v", r.Verdict, r.Why, costCheck(r))
 	}
 	r := run("test-free-locks")
-	warned := slices.ContainsFunc(r.Notes, func(n string) bool { return strings.HasPrefix(n, runnote.Warning) })
+	_, warned := note.Find(r.NoteDetails, note.Undercharged)
 	if r.Verdict != reports.VerdictOK || costCheck(r).Status != reports.CheckWarning || !warned {
 		t.Errorf("external: verdict %s (%s), check %+v, notes %q", r.Verdict, r.Why, costCheck(r), r.Notes)
 	}

@@ -1,12 +1,12 @@
 package sim
 
 import (
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/txnproto"
 )
 
 // departureNotes names the departures from the protocol's design that the run exercised.
-func departureNotes(r *run) (notes []string) {
+func departureNotes(r *run) (notes []note.Note) {
 	res, s := r.result, &r.spec
 	summary := txnproto.RunSummary{
 		Params: r.params, Setting: s.Get, Shards: s.Shards, Replicas: s.CopiesOfShard(), Zones: len(r.zones.Names),
@@ -19,7 +19,7 @@ func departureNotes(r *run) (notes []string) {
 	}
 	for _, d := range r.protocol.Departures {
 		if d.Applies == nil || d.Applies(&summary) {
-			notes = append(notes, runnote.Departure+s.Protocol+" "+d.Text)
+			notes = append(notes, note.DesignDeparture.With(note.Args{Protocol: s.Protocol, Detail: d.Text}))
 		}
 	}
 	return notes

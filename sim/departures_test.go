@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 )
 
 func TestDeparturesAreNamedOnlyWhenExercised(t *testing.T) {
@@ -31,12 +31,7 @@ func TestDeparturesAreNamedOnlyWhenExercised(t *testing.T) {
 		{"protocol=aria logic=client" + contended, []string{"logs its writes", "backs off", "client round trips"}},
 	} {
 		r := runOne(t, specOf(t, strings.Fields("distribution=uniform replication=quorum clients=8 requests=100 warmup=0s "+c.settings)...)[0])
-		var got []string
-		for _, note := range r.Notes {
-			if strings.HasPrefix(note, runnote.Departure) {
-				got = append(got, note)
-			}
-		}
+		got := notesOf(r, note.Departure)
 		matches := len(got) == len(c.want)
 		for i := 0; matches && i < len(got); i++ {
 			matches = strings.Contains(got[i], c.want[i])

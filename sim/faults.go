@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"interleave/internal/base/units"
+	"interleave/internal/base/note"
 	"interleave/internal/base/webcore"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
@@ -206,20 +206,18 @@ func (f *faults) describeActive() string {
 func (f *faults) note(report *reporter) {
 	in := f.injector
 	for _, late := range in.NotStarted() {
-		report.note("%v did not start: it was scheduled %s after the clients started, but the run ended after %v",
-			late, units.Duration(late.At), f.driver.elapsed().Round(time.Microsecond))
+		report.note(note.FaultNotStarted, note.Args{Subject: late.String(), Duration: late.At, Limit: f.driver.elapsed()})
 	}
 	if n := f.falseTimeouts; n > 0 {
-		report.note("%s timed out while no fault was in effect, and the results include that cost: raise --rpc-timeout above %s for this network",
-			units.Plural(n, "attempt"), units.Duration(f.timeouts.RPC))
+		report.note(note.FalseTimeouts, note.Args{Count: uint64(n), Limit: f.timeouts.RPC})
 	}
 	log := in.Log()
 	for _, applied := range log {
 		switch {
 		case applied.NoEffect:
-			report.note("%v had no effect: both sides were %s", applied.Fault, applied.Targets)
+			report.note(note.FaultWithoutEffect, note.Args{Subject: applied.Fault.String(), Detail: applied.Targets})
 		case applied.Start < f.spec.Warmup && f.spec.Fault != "":
-			report.note("%v started during the warm-up of %s, which is not measured: start it later, or shorten --warmup", applied.Fault, units.Duration(f.spec.Warmup))
+			report.note(note.FaultInWarmup, note.Args{Subject: applied.Fault.String(), Limit: f.spec.Warmup})
 		}
 	}
 	if node, setback := fault.LargestSetback(log, f.timeouts.Lease); setback >= f.timeouts.ClockMargin() {
@@ -227,7 +225,6 @@ func (f *faults) note(report *reporter) {
 		if f.spec.LeaderReads() == nodes.ReadIndex {
 			risk = "reads are safe, but a deposed coordinator can report a wrong outcome"
 		}
-		report.note("the clock of %v jumped back by %s, but leases are safe only below %s (--election-timeout minus --lease): %s",
-			txnproto.NodeID(node), units.Duration(setback), units.Duration(f.timeouts.ClockMargin()), risk)
+		report.note(note.LeaseUnsafe, note.Args{Subject: txnproto.NodeID(node).String(), Duration: setback, Limit: f.timeouts.ClockMargin(), Detail: risk})
 	}
 }

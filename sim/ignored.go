@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/fault"
-	"interleave/internal/runnote"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -62,7 +62,7 @@ func when(holds bool, reason string) string {
 }
 
 // ignoredSettings returns a note for each setting that made no difference to the run.
-func ignoredSettings(r *run) (notes []string) {
+func ignoredSettings(r *run) (notes []note.Note) {
 	var noted []string
 	for _, rule := range ignoreRules {
 		for setting := range strings.FieldsSeq(rule.settings) {
@@ -70,7 +70,7 @@ func ignoredSettings(r *run) (notes []string) {
 				continue
 			}
 			if why := rule.why(r); why != "" {
-				noted, notes = append(noted, setting), append(notes, runnote.Ignored+"--"+setting+" has no effect "+why)
+				noted, notes = append(noted, setting), append(notes, note.SettingIgnored.With(note.Args{Setting: setting, Detail: why}))
 			}
 		}
 	}

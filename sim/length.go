@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports"
 	"interleave/sim/event"
@@ -249,7 +250,7 @@ func (l *runLength) endWhenPrecise() {
 func (l *runLength) noteTooShort(report *reporter, open []client.OpenRequest) {
 	age := l.stats.meanAge(l.loop.Now(), open)
 	warmup, window := time.Duration(report.result.WarmupNS), time.Duration(report.result.WindowNS)
-	text := func(d time.Duration) string { return units.Duration(threeDigits(d)) }
+	text := func(d time.Duration) string { return units.Duration(units.ThreeDigits(d)) }
 	needed := float64(l.collector.Ended()) * windowAges * age.Seconds() / window.Seconds()
 	longer := fmt.Sprintf("--requests %d or more", (int(needed)/100+1)*100)
 	if l.spec.Duration > 0 {
@@ -264,13 +265,12 @@ func (l *runLength) noteTooShort(report *reporter, open []client.OpenRequest) {
 		if l.spec.Duration > 0 && l.spec.Duration/(warmupAges+windowAges) < age {
 			advice += ", and " + longer
 		}
-		report.note("the warm-up of %s is too short, so the results have initialization bias: use %s", text(warmup), advice)
+		report.note(note.WarmupTooShort, note.Args{Duration: warmup, Advice: advice})
 	case window/shortWindowAges < age:
-		report.note("the measurement window of %s is too short for reliable confidence intervals: use %s", text(window), longer)
+		report.note(note.WindowTooShort, note.Args{Duration: window, Advice: longer})
 	case rare >= 0 && len(report.result.Classes) > 1:
-		report.note("the measurement window is too short for class %s (requests: %d): use a longer run (--requests, --duration)",
-			report.result.Classes[rare].Name, l.window.byClass[rare])
+		report.note(note.RareClass, note.Args{Subject: report.result.Classes[rare].Name, Count: uint64(l.window.byClass[rare])})
 	case l.spec.Rate > 0 && c.Batches > 0 && !c.LatencyNS.Known():
-		report.note("latency drifts over the measurement window, so the arrival rate is near or above capacity: a longer run (--requests, --duration) shows which")
+		report.note(note.LatencyDrifts, note.Args{})
 	}
 }

@@ -34,7 +34,7 @@ type liveness struct {
 	detectionOff       bool          // the protocol leaves deadlocks unresolved
 
 	stuck   string // describes the first request that was stuck during the measurement
-	skipped string // why progress after healing was not checked; "" if it was
+	skipped skip   // why progress after healing was not checked
 }
 
 const (
@@ -51,7 +51,7 @@ func (l *liveness) checkPeriod() {
 		return
 	}
 	from, limit := l.lastChange(), l.limit()
-	if l.loop.Now().Sub(from) < limit || l.whyNotRequired() != "" {
+	if l.loop.Now().Sub(from) < limit || l.whyNotRequired().reason != "" {
 		return
 	}
 	if progress, why := l.progress(from, limit); progress == audit.Unrecovered {
@@ -79,8 +79,8 @@ func (l *liveness) checkAndHeal() {
 
 // check judges progress under the faults in effect, or returns why it cannot. If the measurement
 // ended too early to tell, the clients go on, unmeasured, until it is clear.
-func (l *liveness) check() (skipped string) {
-	if skipped = l.whyNotRequired(); skipped != "" {
+func (l *liveness) check() (skipped skip) {
+	if skipped = l.whyNotRequired(); skipped.reason != "" {
 		return skipped
 	}
 	from, limit := l.judgedFrom(), l.limit()
@@ -95,7 +95,7 @@ func (l *liveness) check() (skipped string) {
 	switch progress {
 	case audit.Recovered:
 	case audit.Inconclusive:
-		return "inconclusive, since the workload finished or its requests are too slow"
+		return skip{reports.SkipInconclusive, "inconclusive, since the workload finished or its requests are too slow"}
 	case audit.Unrecovered:
 		l.report.fail(reports.VerdictUnrecovered, "%s", l.explain(why, l.whyStuck(limit)))
 	case audit.Livelocked:
@@ -103,20 +103,20 @@ func (l *liveness) check() (skipped string) {
 	default:
 		panic("sim: unknown outcome of the progress check")
 	}
-	return ""
+	return skip{}
 }
 
-func (l *liveness) whyNotRequired() string {
+func (l *liveness) whyNotRequired() skip {
 	if len(l.faults.injector.Log()) == 0 {
-		return "no fault started"
+		return skip{reports.SkipNoFault, "no fault started"}
 	}
 	if why := l.obstacle(); why != "" {
-		return audit.NotRequired + why
+		return skip{reports.SkipFaultsPreventProgress, "not required, since " + why}
 	}
 	if l.detectionOff {
-		return "deadlock detection is off"
+		return skip{reports.SkipDisabled, "deadlock detection is off"}
 	}
-	return ""
+	return skip{}
 }
 
 func (l *liveness) obstacle() string {

@@ -2,13 +2,11 @@ package sim
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"interleave/internal/base/webcore"
 	"interleave/reports"
 	"interleave/sim/spec"
-	"interleave/txnproto"
 )
 
 const (
@@ -110,7 +108,7 @@ func (r *run) finish() error {
 	r.noteUnused()
 	r.noteServer()
 	r.noteOutgrown(open)
-	r.result.Notes = slices.Concat(r.result.Notes, loadOf(r).bottlenecks(), biases(r), departureNotes(r), replacementNotes(&r.spec))
+	r.result.AddNotes(slices.Concat(loadOf(r).bottlenecks(), biases(r), departureNotes(r), replacementNotes(&r.spec))...)
 	if r.driver.stop == stopZeroTimeLoop && r.recorder != nil {
 		r.recorder.MarkUnfinished()
 	}
@@ -175,13 +173,7 @@ func (r *run) reportFinalState() {
 	if r.opt.Final != nil {
 		r.opt.Final(r.workload, r.cluster.View())
 	}
-	if w, ok := r.workload.(interface {
-		Left(final txnproto.View) string
-	}); ok {
-		for line := range strings.Lines(w.Left(r.cluster.View())) {
-			r.note("%s", strings.TrimSpace(line))
-		}
-	}
+	r.noteWorkload()
 	if w, ok := r.workload.(sqlWorkload); ok {
 		for _, a := range w.AccessPaths() {
 			r.result.AccessPaths = append(r.result.AccessPaths, reports.AccessPath(a))

@@ -2,20 +2,22 @@ package sim
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/units"
-	"interleave/internal/runnote"
 	"interleave/internal/sql/innodbserver"
 	"interleave/reports"
 	"interleave/sim/spec"
+	"interleave/txnproto"
 	"interleave/txnproto/client"
 )
 
 // noteOutgrown says which settings are too short for how long requests took.
 func (r *run) noteOutgrown(open []client.OpenRequest) {
-	mean := threeDigits(time.Duration(r.result.Latency.MeanNS))
+	mean := units.ThreeDigits(time.Duration(r.result.Latency.MeanNS))
 	longerHelps := len(r.result.NeverCommitted()) == 0
 	switch res := r.result; {
 	case res.Verdict == reports.VerdictCutShort:
@@ -27,35 +29,26 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 	case fallingBehind(r) != "":
 		res.MarkUnsteady("unstable: background writes fall ever further behind, so the " + fallingBehind(r) + " cannot sustain this throughput")
 		res.Unstable = true
-		r.note("%s", res.Unsteady)
+		r.note(note.Unsteady, note.Args{Detail: res.Unsteady})
 	case res.Unsteady != "":
-		r.note("%s", res.Unsteady)
+		r.note(note.Unsteady, note.Args{Detail: res.Unsteady})
 	case res.Committed > 0 && res.WindowNS > 0 && longerHelps:
 		r.length.noteTooShort(&r.reporter, open)
 	}
 	if n := r.result.TurnedAway; n > 0 {
-		r.note("%s of the arrivals were rejected at --max-open %d, and are not counted in latency or starvation",
-			reports.FormatShare(float64(n)/float64(n+r.collector.Ended())), r.spec.MaxOpen)
+		r.note(note.ArrivalsRejected, note.Args{
+			Count: n, Share: float64(n) / float64(n+r.collector.Ended()), Setting: "max-open", Value: strconv.Itoa(r.spec.MaxOpen),
+		})
 	}
 	if r.slowestUncontended == 0 && r.spec.StarvationAfter == 0 && r.result.Latency.MaxNS > 0 {
-		r.note("no starvation threshold, since the uncontended latency is zero or could not be measured: set --starvation-after")
+		r.note(note.NoStarvationThreshold, note.Args{})
 	}
 	if p := r.spec.Precision; p > 0 && longerHelps && !r.collector.Precise(r.loop.Now(), p) {
-		r.note("the 95%% confidence interval of throughput did not narrow to ±%s%%: use a longer run (--requests, --duration)", strconv.FormatFloat(float64(100*p), 'g', 3, 64))
+		r.note(note.PrecisionMissed, note.Args{Share: p})
 	}
 	if most := r.spec.BackoffMax; r.spec.Retry == client.RetryAdaptive && most < mean && r.result.AbortedAttempts > 0 {
-		r.note("adaptive backoff is capped: the mean latency of %s exceeds --backoff-max %s",
-			units.Duration(mean), units.Duration(most))
+		r.note(note.BackoffCapped, note.Args{Duration: time.Duration(r.result.Latency.MeanNS), Limit: most})
 	}
-}
-
-// threeDigits rounds d for reading.
-func threeDigits(d time.Duration) time.Duration {
-	step := time.Duration(1)
-	for d/step >= 1000 {
-		step *= 10
-	}
-	return d.Round(step)
 }
 
 // noteServer says which server the protocol models, if it has several.
@@ -65,8 +58,29 @@ func (r *run) noteServer() {
 		server = w.Server()
 	}
 	if server != "" {
-		r.note("%s%s", runnote.Server, server)
+		r.note(note.ModelledServer, note.Args{Detail: server})
 	}
+}
+
+// noteWorkload adds the workload's notes on the final state. Left is the released method, which has
+// only their text: it takes precedence, because another module may have overridden it.
+func (r *run) noteWorkload() {
+	var notes []note.Note
+	if w, ok := r.workload.(interface {
+		Notes(final txnproto.View) []note.Note
+	}); ok {
+		notes = w.Notes(r.cluster.View())
+	}
+	if w, ok := r.workload.(interface {
+		Left(final txnproto.View) string
+	}); ok {
+		var texts []string
+		for line := range strings.Lines(w.Left(r.cluster.View())) {
+			texts = append(texts, strings.TrimSpace(line))
+		}
+		notes = note.Match(texts, notes, r.spec.Protocol)
+	}
+	r.result.AddNotes(notes...)
 }
 
 // noteUnused says which settings made no difference to the run.
@@ -74,21 +88,21 @@ func (r *run) noteUnused() {
 	p := r.protocol
 	r.result.FixedSettings = r.spec.FixedSettings()
 	if n := r.result.FixedSettings["shards"]; n != "" {
-		r.note("%s always runs with --shards %s", p.Name, n)
+		r.note(note.FixedSetting, note.Args{Protocol: p.Name, Setting: "shards", Value: n})
 	}
 	if !p.WaitClauses {
 		if w := r.spec.WaitClause(); w != "" {
-			r.note("wait clauses have no effect: %s treats wait=%s as wait=block", p.Name, w)
+			r.note(note.WaitClauseIgnored, note.Args{Protocol: p.Name, Value: w})
 		}
 	}
 	if r.priorities != nil && !p.Priorities {
-		r.note("%spriorities have no effect", runnote.Bias)
+		r.note(note.PrioritiesIgnored, note.Args{})
 	}
-	r.result.Notes = append(r.result.Notes, ignoredSettings(r)...)
+	r.result.AddNotes(ignoredSettings(r)...)
 }
 
 // replacementNotes names the parts of a run that would otherwise be mistaken for built-in ones.
-func replacementNotes(s *spec.Run) (notes []string) {
+func replacementNotes(s *spec.Run) (notes []note.Note) {
 	for _, e := range registry.Selected(s.Get) {
 		if e.Replaces {
 			notes = append(notes, e.Note())

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -140,7 +139,7 @@ func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, abor
 	if completed > 0 {
 		done = fmt.Sprintf("only %d of the requests", completed)
 	}
-	advice := cmp.Or(shortBackoff(p.spec, p.cluster.Config().Net.Config()), "try a longer backoff (--retry exponential, --backoff-max)")
+	advice := backoffAdvice(p.spec, p.cluster.Config().Net.Config(), "try a longer backoff (--retry exponential, --backoff-max)")
 	p.report.fail(reports.VerdictLivelocked, "%s completed in the last %s of %s of virtual time, while %d attempts were aborted %s",
 		done, p.since(from), p.since(p.driver.began), aborts.Total(), p.explainAborts(aborts.Commonest(), advice+" or less concurrency (--mpl)"))
 }
@@ -176,7 +175,7 @@ func (p *progressMonitor) wereStarved(from event.Time) bool {
 }
 
 func (p *progressMonitor) since(t event.Time) string {
-	return units.Duration(threeDigits(p.loop.Now().Sub(t)))
+	return units.Duration(units.ThreeDigits(p.loop.Now().Sub(t)))
 }
 
 // isOutage reports whether the aborts are mainly due to failures, and not to contention.
@@ -328,7 +327,7 @@ func (p *progressMonitor) nearLivelock() string {
 	if l := p.cluster.Leaderless(); l != "" {
 		return "; " + l // the outage explains the aborts
 	}
-	advice := cmp.Or(shortBackoff(p.spec, p.cluster.Config().Net.Config()), "try fewer clients or a longer backoff")
+	advice := backoffAdvice(p.spec, p.cluster.Config().Net.Config(), "try fewer clients or a longer backoff")
 	return "; near livelock, with at least 95% of attempts aborted " + p.explainAborts(p.abortsEver.Commonest(), advice)
 }
 

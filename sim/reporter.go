@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"interleave/internal/base/note"
 	"interleave/reports"
 )
 
@@ -15,9 +16,7 @@ type reporter struct {
 }
 
 // note adds a remark that is not a failure.
-func (r *reporter) note(format string, args ...any) {
-	r.result.Notes = append(r.result.Notes, fmt.Sprintf(format, args...))
-}
+func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
 
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }
 

@@ -106,14 +106,14 @@ func namesBySite(services []servicenode.Machine) (names []string) {
 func addServices(res *reports.Resources, services []servicenode.Machine) {
 	for _, s := range services {
 		cpu, disk := s.CPU().Stats(), s.Disk().Stats()
-		name := s.Name() + " cpu"
+		name, kind := s.Name()+" cpu", reports.StationCPU
 		if s.Name() == fault.Oracle {
-			name = reports.OracleStation
+			name, kind = reports.OracleStation, reports.StationOracle
 		}
-		addServiceStation(res, reports.Station{Name: name, Utilisation: cpu.Utilization(), QueueMean: cpu.MeanQueue(), QueueMax: cpu.MaxQueue})
+		addServiceStation(res, reports.Station{Name: name, Kind: kind, Utilisation: cpu.Utilization(), QueueMean: cpu.MeanQueue(), QueueMax: cpu.MaxQueue})
 		if res.Fsyncs += disk.Syncs; disk.Syncs > 0 {
 			addServiceStation(res, reports.Station{
-				Name: s.Name() + " disk", Utilisation: disk.Utilization(), QueueMean: disk.MeanQueue(), QueueMax: disk.MaxQueue,
+				Name: s.Name() + " disk", Kind: reports.StationLogDisk, Utilisation: disk.Utilization(), QueueMean: disk.MeanQueue(), QueueMax: disk.MaxQueue,
 			})
 		}
 	}

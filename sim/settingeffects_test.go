@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/fault"
-	"interleave/internal/runnote"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -221,7 +221,7 @@ func (c resultCache) run(t *testing.T, run spec.Run) *reports.Result {
 }
 
 func reportsIgnored(r *reports.Result, setting string) bool {
-	return slices.ContainsFunc(r.Notes, func(n string) bool { return strings.HasPrefix(n, runnote.Ignored+"--"+setting+" ") })
+	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == note.SettingIgnored && n.Args.Setting == setting })
 }
 
 // comparison is all protocols with one value of a probe's setting.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/sim/stepwise"
@@ -345,7 +345,7 @@ func TestSettingsWithoutEffectAreSaid(t *testing.T) {
 		}
 		res := runOne(t, specOf(t, all...)[0])
 		mustBeOK(t, res)
-		notes := slices.DeleteFunc(res.Notes, func(n string) bool { return strings.HasPrefix(n, runnote.Departure) })
+		notes := note.Texts(slices.DeleteFunc(res.NoteDetails, func(n note.Note) bool { return n.Category == note.Departure }))
 		if got := strings.Join(notes, "; "); got != want {
 			t.Errorf("%s: notes %q, want %q", settings, got, want)
 		}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -121,7 +121,7 @@ func TestImmediateWritesAreNoted(t *testing.T) {
 		"protocol=occ mix=c":               false, // read-only
 	} {
 		r := runWith(t, strings.Fields(settings+" clients=2 requests=20 distribution=uniform")...)
-		if slices.Contains(r.Notes, runnote.ImmediateWrites) != want {
+		if _, noted := note.Find(r.NoteDetails, note.ImmediateWrites); noted != want {
 			t.Errorf("%s: notes %q: want the one on immediate writes: %t", settings, r.Notes, want)
 		}
 	}

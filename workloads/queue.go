@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/note"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -103,9 +104,9 @@ func (w *queue) Check(final txnproto.View) error {
 	return extra
 }
 
-// Left says which jobs nobody has done, "" where all are: a run of fewer requests than
-// there are jobs breaks no invariant.
-func (w *queue) Left(final txnproto.View) string {
+// Notes counts the jobs that are still pending. A run of fewer requests than there are jobs
+// breaks no invariant.
+func (w *queue) Notes(final txnproto.View) []note.Note {
 	open := 0
 	for k := range txnproto.Key(w.jobs) {
 		if final.Get(k).Value == 0 {
@@ -113,9 +114,9 @@ func (w *queue) Left(final txnproto.View) string {
 		}
 	}
 	if open == 0 {
-		return ""
+		return nil
 	}
-	return fmt.Sprintf("%d of %d jobs were still pending when the run ended", open, w.jobs)
+	return []note.Note{note.JobsPending.With(note.Args{Count: uint64(open), Total: uint64(w.jobs)})}
 }
 
 // Generator implements txnproto.Workload.

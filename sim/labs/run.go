@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/runnote"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/sessions"
@@ -121,10 +121,8 @@ func (l *Lab) run(ctx context.Context, o *Outcome, c *Case, given map[string]str
 	if err = cmp.Or(err, failed); err != nil {
 		return err
 	}
-	for _, n := range res.Notes {
-		if server, ok := strings.CutPrefix(n, runnote.Server); ok {
-			o.Server = server
-		}
+	if server, found := note.Find(res.TypedNotes(), note.ModelledServer); found {
+		o.Server = server.Args.Detail
 	}
 	o.result.run, o.result.inputs, o.Text = res, l.inputs(c), ofRun(res)
 	if answer := assignments(o.result.shown); answer != "" {

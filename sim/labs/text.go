@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports"
 )
 
@@ -114,7 +114,7 @@ func (o *Outcome) warning() string {
 func caveats(all []Outcome) string {
 	var lines []string
 	for i := range all {
-		if line := paragraphs(runnote.Server + all[i].Server); all[i].Server != "" && !slices.Contains(lines, line) {
+		if line := paragraphs(note.ModelledServer.With(note.Args{Detail: all[i].Server}).Text); all[i].Server != "" && !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 		if r := all[i].result; r != nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/txnproto/schedule"
 )
 
@@ -106,7 +106,7 @@ func table(runs []*Result, style layout.Styler) string {
 		}
 	}
 	if at := slices.IndexFunc(runs, func(r *Result) bool { return r.Server != "" }); at >= 0 {
-		notes.Line(runnote.Server + runs[at].Server)
+		notes.Line(note.ModelledServer.With(note.Args{Detail: runs[at].Server}).Text)
 	}
 	if notes.String() == "" {
 		return t.Text(layout.ScreenWidth)

@@ -32,8 +32,6 @@ var places = []struct {
 }{
 	{"internal/base", layerBase},
 	{"internal/testutil", layerBase},
-	{"internal/runnote", layerBase},
-	{"internal/scriptnote", layerBase},
 	{"sim/event", layerBase},
 	{"sim/rng", layerBase},
 	{"reports/draw", layerBase},

@@ -6,8 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/runnote"
-	"interleave/internal/scriptnote"
+	"interleave/internal/base/note"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -271,31 +270,34 @@ func (w *Workload) check(final txnproto.View) error {
 	return nil
 }
 
-// Left returns the run's notes, one per line: failed scripts, then the statements' caveats.
-func (w *Workload) Left(txnproto.View) string {
-	var notes []string
+// Notes returns the run's notes: failed scripts, then the statements' caveats.
+func (w *Workload) Notes(txnproto.View) (notes []note.Note) {
 	if w.failed > 0 {
-		notes = append(notes, scriptnote.Format(w.failed, w.first))
+		firstError := strings.TrimSpace(strings.ReplaceAll(w.first, "\n", " "))
+		notes = append(notes, note.ScriptFailures.With(note.Args{Count: uint64(w.failed), Detail: firstError}))
 	}
+	var caveats []string
 	for _, s := range w.scripts {
 		for i := range s.commands {
 			if s.commands[i].does != runs {
 				continue
 			}
-			for note := range strings.SplitSeq(w.dialect.Lacks(s.commands[i].statement), "\n") {
-				if note != "" && !slices.Contains(notes, runnote.Caveat+note) {
-					notes = append(notes, runnote.Caveat+note)
+			for text := range strings.SplitSeq(w.dialect.Lacks(s.commands[i].statement), "\n") {
+				if text != "" && !slices.Contains(caveats, text) {
+					caveats = append(caveats, text)
 				}
 			}
 		}
 	}
-	for _, note := range w.db.RuntimeCaveats() {
-		notes = append(notes, runnote.Caveat+note)
+	for _, text := range slices.Concat(caveats, w.db.RuntimeCaveats(), w.db.PlanCaveats(len(w.clients))) {
+		notes = append(notes, note.Unmodelled.With(note.Args{Detail: text}))
 	}
-	for _, note := range w.db.PlanCaveats(len(w.clients)) {
-		notes = append(notes, runnote.Caveat+note)
-	}
-	return strings.Join(notes, "\n")
+	return notes
+}
+
+// Left returns the text of Notes, one per line.
+func (w *Workload) Left(final txnproto.View) string {
+	return strings.Join(note.Texts(w.Notes(final)), "\n")
 }
 
 // Ask runs a query on the final state, and returns its rows with the names of their columns.

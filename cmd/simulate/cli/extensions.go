@@ -73,7 +73,7 @@ func (a *app) introduce(c *cobra.Command) {
 	default:
 		for _, e := range registry.Extensions() {
 			if e.Replaces {
-				a.note(e.Note())
+				a.note(e.Note().Text)
 			}
 		}
 	}

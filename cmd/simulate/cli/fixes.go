@@ -9,9 +9,9 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/experiment/pool"
-	"interleave/internal/scriptnote"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -219,7 +219,8 @@ func (c *cure) hasInvariant() bool {
 // failsConcurrently reports whether more scripts failed than serial execution explains.
 func (t *cureTrial) failsConcurrently(c *cure) bool {
 	r := c.result
-	failed, _ := scriptnote.Parse(r.Notes)
+	failures, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
+	failed := int(failures.Args.Count)
 	if failed == 0 {
 		return false
 	}

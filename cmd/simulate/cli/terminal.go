@@ -10,7 +10,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 	"interleave/reports"
 )
 
@@ -87,10 +87,15 @@ func (a *app) showRanked(format string, by reports.Ranking, results []*reports.R
 func (a *app) noteCaveats(results []*reports.Result) {
 	seen := map[string]bool{}
 	for _, r := range results {
-		for _, n := range r.Notes {
-			if text, ok := strings.CutPrefix(n, runnote.Caveat); (ok || strings.HasPrefix(n, runnote.Server) || strings.HasPrefix(n, runnote.Warning)) && !seen[n] {
-				seen[n] = true
-				a.note(text)
+		for _, n := range r.TypedNotes() {
+			if n.Category == note.Caveat {
+				n.Text = n.Args.Detail
+			} else if n.Category != note.Server && n.Category != note.Warning {
+				continue
+			}
+			if !seen[n.Text] {
+				seen[n.Text] = true
+				a.note(n.Text)
 			}
 		}
 	}

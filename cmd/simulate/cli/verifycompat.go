@@ -21,6 +21,7 @@ func sameSource(a, b string) bool {
 // which versions may word differently. Metrics, digests and verdicts are still compared.
 func adoptWording(stored, again *reports.Result) {
 	stored.Spec, stored.Command, stored.Why, stored.Notes = again.Spec, again.Command, again.Why, again.Notes
+	stored.NoteDetails = again.NoteDetails
 	stored.Isolation.Note = again.Isolation.Note
 	stored.Counters, stored.ReasonHelp = again.Counters, again.ReasonHelp
 	counters := map[string]uint64{} // a version may add counters
@@ -41,15 +42,22 @@ func adoptWording(stored, again *reports.Result) {
 	}
 	stored.Resources.Stations = slices.Clone(stored.Resources.Stations)
 	for i := range stored.Resources.Stations {
-		if s := &stored.Resources.Stations[i]; s.Name == reports.OracleStation { // older versions did not mark it
-			s.Service = true
-		}
+		s := &stored.Resources.Stations[i] // older versions stored no kind, and did not mark the oracle as a service
+		s.Kind = s.Device()
+		s.Service = s.Service || s.Kind == reports.StationOracle
 	}
 	if stored.AccessPaths == nil { // older versions did not report them
 		stored.AccessPaths = again.AccessPaths
 	}
 	if !slices.ContainsFunc(again.Checks, func(c reports.Check) bool { return c.Status == reports.CheckFailed }) {
 		stored.Checks = again.Checks // versions make different checks
+	} else {
+		stored.Checks = slices.Clone(stored.Checks)
+		for i := range min(len(stored.Checks), len(again.Checks)) { // older versions stored only the text
+			if c := &stored.Checks[i]; c.Verdict == "" && c.Reason == "" {
+				c.Verdict, c.Reason = again.Checks[i].Verdict, again.Checks[i].Reason
+			}
+		}
 	}
 	if stored.Unsteady != "" && again.Unsteady != "" {
 		stored.Unsteady = again.Unsteady
@@ -73,6 +81,7 @@ func keepRedefined(again, stored *reports.Result) bool {
 	again.Starvation, again.Overloaded, again.Unstable, again.WarmupNS = nil, false, false, 0
 	again.Starved, again.StarvedCount, again.StarvedBy = stored.Starved, stored.StarvedCount, stored.StarvedBy
 	again.Command, again.Notes, again.Unsteady, again.Confidence = stored.Command, stored.Notes, stored.Unsteady, stored.Confidence
+	again.NoteDetails = stored.NoteDetails
 	class := func(again, stored *reports.Class) {
 		again.Starvation, again.Starved, again.StarvedAborts = nil, stored.Starved, stored.StarvedAborts
 	}

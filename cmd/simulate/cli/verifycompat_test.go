@@ -103,7 +103,8 @@ func TestOlderOracleStationVerifies(t *testing.T) {
 	}
 	stored, again := oracle(0.5, false), oracle(0.6, true)
 	adoptWording(stored, again)
-	if got, want := stored.Resources.Stations[0], oracle(0.5, true).Resources.Stations[0]; got != want {
-		t.Errorf("station %+v, want %+v: only the mark may be adopted", got, want)
+	want := reports.Station{Name: reports.OracleStation, Kind: reports.StationOracle, Utilisation: 0.5, Service: true}
+	if got := stored.Resources.Stations[0]; got != want {
+		t.Errorf("station %+v, want %+v: only the kind and the mark may be adopted", got, want)
 	}
 }

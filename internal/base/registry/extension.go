@@ -6,6 +6,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"interleave/internal/base/note"
 )
 
 // Module is the path of the module that has the built-in parts.
@@ -20,8 +22,8 @@ type Extension struct {
 }
 
 // Note tells the user that the extension replaces a built-in.
-func (e Extension) Note() string {
-	return fmt.Sprintf("%s %s from %s replaces the built-in of that name", e.Kind, e.Name, e.Package)
+func (e Extension) Note() note.Note {
+	return note.ReplacesBuiltIn.With(note.Args{Subject: fmt.Sprint(e.Kind, " ", e.Name), Detail: e.Package})
 }
 
 // extensions has those of all registries, in order of kind and name.

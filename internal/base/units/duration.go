@@ -18,3 +18,12 @@ func Duration(d time.Duration) string {
 	}
 	return s
 }
+
+// ThreeDigits rounds d to three significant digits.
+func ThreeDigits(d time.Duration) time.Duration {
+	step := time.Duration(1)
+	for d/step >= 1000 {
+		step *= 10
+	}
+	return d.Round(step)
+}

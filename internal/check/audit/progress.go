@@ -37,9 +37,6 @@ const (
 	waitFactor = 10
 )
 
-// NotRequired begins the reason for skipping the check under faults that may prevent progress.
-const NotRequired = "not required, since "
-
 // SetDead records that a client has died or restarted. A dead client's request waits for no shard.
 func (s *Service) SetDead(client txnproto.ClientID, dead bool, now event.Time) {
 	if s.dead == nil {

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
@@ -167,14 +166,14 @@ func TestLackOfProgressWithoutFaults(t *testing.T) {
 }
 
 func TestStallIsExcusedOnlyWhereProgressIsNotRequired(t *testing.T) {
-	for detail, want := range map[string]excuse{audit.NotRequired + "all clients are dead": disconnected, "inconclusive": noExcuse} {
+	for reason, want := range map[reports.SkipReason]excuse{reports.SkipFaultsPreventProgress: disconnected, reports.SkipInconclusive: noExcuse} {
 		engine := pool.Engine(func(context.Context, spec.Run, sim.Options) (*reports.Result, error) {
-			check := reports.Check{Name: "progress", Status: reports.CheckSkipped, Detail: detail}
+			check := reports.Check{Name: "progress", Status: reports.CheckSkipped, Reason: reason}
 			return &reports.Result{Verdict: reports.VerdictStalled, Checks: []reports.Check{check}}, nil
 		})
 		o, err := judge{engine, defaultTimeout}.try(t.Context(), caseOf(t, "protocol=2pl", "pause:n1@0s"))
 		if err != nil || o.excuse != want || (o.failure == nil) != (want == disconnected) {
-			t.Errorf("%s: excuse %d, failure %v, %v", detail, o.excuse, o.failure, err)
+			t.Errorf("%s: excuse %d, failure %v, %v", reason, o.excuse, o.failure, err)
 		}
 	}
 }

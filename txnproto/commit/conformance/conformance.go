@@ -20,8 +20,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
-	"interleave/internal/runnote"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -152,10 +152,8 @@ func (s *suite) judge(r *reports.Result) error {
 			s.warning = c.Detail + "\n" + r.Command
 		}
 	}
-	for _, note := range r.Notes {
-		if strings.HasPrefix(note, runnote.Leak) {
-			return errors.New(note)
-		}
+	if leak, found := note.Find(r.TypedNotes(), note.LeakedRecord); found {
+		return errors.New(leak.Text)
 	}
 	if r.Committed == 0 {
 		return errors.New("no transaction committed")

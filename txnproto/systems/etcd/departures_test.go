@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/runnote"
+	"interleave/internal/base/note"
 )
 
 // The leader sends an entry before it saves it (raft.go of etcd), so a commit waits for one sync. Version
@@ -39,7 +39,7 @@ func TestDepartures(t *testing.T) {
 		oneClient + " fault=kill:leader0@30ms+500ms":            failover,
 		oneClient + " fault=kill:follower0@30ms+500ms":          "",
 	} {
-		notes := slices.DeleteFunc(run(t, settings).Notes, func(note string) bool { return !strings.HasPrefix(note, runnote.Departure) })
+		notes := note.Texts(slices.DeleteFunc(run(t, settings).NoteDetails, func(n note.Note) bool { return n.Category != note.Departure }))
 		if want == "" && len(notes) > 0 || want != "" && (len(notes) != 1 || !strings.Contains(notes[0], want)) {
 			t.Errorf("%s: departures %q, want %q", settings, notes, want)
 		}

@@ -1,0 +1,130 @@
+// Package note defines the notes of a run: remarks on its result that are not failures.
+//
+// A note is a Kind with Args. Its text is derived from them once, by Kind.With, and is only for
+// reading: code decides by Kind, Category and Args. The names of kinds and arguments are part of
+// the result JSON (docs/result-json.md), so they must not change. The wording may.
+//
+// To add a note, define its kind in kinds.go, list it in docs/result-json.md, and report
+// kind.With(args) from the run. Decode is the only function that inspects wording. It serves
+// results that older releases stored, and text from other modules.
+package note
+
+import (
+	"slices"
+	"time"
+)
+
+// Note is one remark on a run.
+type Note struct {
+	Kind     Kind     `json:"kind"`
+	Category Category `json:"category"`
+	Args     Args     `json:"args,omitzero"`
+	Text     string   `json:"text"`
+}
+
+// Args holds the values that a note is about. Each kind uses a few of the fields.
+type Args struct {
+	Protocol string        `json:"protocol,omitempty"`
+	Setting  string        `json:"setting,omitempty"` // the name of a flag, without dashes
+	Value    string        `json:"value,omitempty"`   // of the setting, as on the command line
+	Subject  string        `json:"subject,omitempty"` // a fault, node, client, class or part, by name
+	Count    uint64        `json:"count,omitempty"`
+	Total    uint64        `json:"total,omitempty"` // what Count is a part of
+	Share    float64       `json:"share,omitempty"` // between 0 and 1
+	Duration time.Duration `json:"duration_ns,omitempty"`
+	Limit    time.Duration `json:"limit_ns,omitempty"` // what Duration is compared with
+	Detail   string        `json:"detail,omitempty"`   // free text, such as a reason or an error
+	Advice   string        `json:"advice,omitempty"`   // free text: the flags to change
+
+	// Scope names the rows of a comparison that the note applies to. See Note.For.
+	Scope string `json:"-"`
+}
+
+// Category groups kinds by how reports treat them.
+type Category string
+
+// The categories. A summary shows every note except those of the first two categories. It merges
+// equal notes of several runs, so the arguments of the others depend on settings, and not on measurements.
+const (
+	Remark         Category = "remark"     // about one run
+	ProtocolRemark Category = "protocol"   // about every run of the protocol that it names
+	Caveat         Category = "caveat"     // something that a workload accepts but does not model
+	Bottleneck     Category = "bottleneck" // a saturated resource
+	Bias           Category = "bias"       // a setting, often a default, that distorts the result
+	Ignored        Category = "ignored"    // a setting that made no difference to the run
+	Departure      Category = "departure"  // a difference from the published design that the run exercised
+	Warning        Category = "warning"    // a failed check that does not fail the run
+	Server         Category = "server"     // which of several servers the protocol models
+)
+
+// Kind identifies what a note says.
+type Kind string
+
+type definition struct {
+	kind     Kind
+	category Category
+	text     func(Args) string
+}
+
+// definitions is in the order of kinds.go.
+var definitions []definition
+
+func define(kind Kind, category Category, text func(Args) string) Kind {
+	definitions = append(definitions, definition{kind, category, text})
+	return kind
+}
+
+// Kinds returns all kinds of this release.
+func Kinds() []Kind {
+	kinds := make([]Kind, len(definitions))
+	for i, d := range definitions {
+		kinds[i] = d.kind
+	}
+	return kinds
+}
+
+// With returns the note of this kind with the given arguments. The kind must be one of Kinds.
+func (k Kind) With(args Args) Note {
+	d := k.definition()
+	if d == nil {
+		panic("note: undefined kind " + string(k))
+	}
+	return Note{Kind: k, Category: d.category, Args: args, Text: d.text(args)}
+}
+
+func (k Kind) definition() *definition {
+	if i := slices.IndexFunc(definitions, func(d definition) bool { return d.kind == k }); i >= 0 {
+		return &definitions[i]
+	}
+	return nil
+}
+
+// Note returns the note of a kind that has no arguments.
+func (k Kind) Note() Note { return k.With(Args{}) }
+
+// For returns the text of the note in a comparison where it applies only to the rows that scope
+// names. It is for Unmodelled, FreeTimestamps, ImmediateWrites and CoordinatorLog, whose texts have
+// a place for the scope.
+func (n Note) For(scope string) string {
+	if n.Kind.definition() == nil { // a later release stored it
+		return n.Text
+	}
+	n.Args.Scope = scope
+	return n.Kind.With(n.Args).Text
+}
+
+// Find returns the first note of a kind.
+func Find(notes []Note, kind Kind) (n Note, found bool) {
+	if i := slices.IndexFunc(notes, func(n Note) bool { return n.Kind == kind }); i >= 0 {
+		return notes[i], true
+	}
+	return Note{}, false
+}
+
+// Texts returns the text of each note.
+func Texts(notes []Note) (texts []string) {
+	for _, n := range notes {
+		texts = append(texts, n.Text)
+	}
+	return texts
+}
