@@ -79,6 +79,10 @@ func minOps(r *spec.Run) int64 {
 	return 0
 }
 
+// ErrorPrefix begins every error about a lack of memory. A worker process that runs out of memory can
+// report only through its standard error, where its parent looks for this prefix.
+const ErrorPrefix = "memory: "
+
 // TooLargeError reports a run that cannot fit in memory.
 type TooLargeError struct {
 	Estimate Estimate
@@ -87,7 +91,7 @@ type TooLargeError struct {
 
 // Error implements error.
 func (e *TooLargeError) Error() string {
-	return fmt.Sprintf("memory: the run needs at least %v, more than %v: lower %s", e.Estimate.Bytes, e.Limit, e.Estimate.Cause)
+	return fmt.Sprintf(ErrorPrefix+"the run needs at least %v, more than %v: lower %s", e.Estimate.Bytes, e.Limit, e.Estimate.Cause)
 }
 
 // Check returns a *TooLargeError if the estimate exceeds the available memory.

@@ -17,7 +17,7 @@ import (
 
 // OutOfMemory is the error of a process that has reached l.
 func OutOfMemory(l memlimit.Limit) error {
-	return fmt.Errorf("memory: the command needs more than %v: lower clients, ops, shards, requests or jobs, or use smaller files", l)
+	return fmt.Errorf(footprint.ErrorPrefix+"the command needs more than %v: lower clients, ops, shards, requests or jobs, or use smaller files", l)
 }
 
 // AllocationFailed reports whether line opens the runtime's crash report for lack of memory.
@@ -50,7 +50,7 @@ func (l crashLog) Write(p []byte) (int, error) {
 func workerShortage(stderr string) error {
 	for line := range strings.Lines(stderr) {
 		switch {
-		case strings.HasPrefix(line, "simulate: memory: "):
+		case strings.HasPrefix(line, "simulate: "+footprint.ErrorPrefix):
 			return errors.New(firstLines(line))
 		case AllocationFailed(line):
 			return OutOfMemory(memlimit.Tightest())
