@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
 )
 
@@ -22,7 +23,7 @@ func Register(p *Protocol) {
 		panic(err)
 	}
 	for _, d := range p.Params {
-		if err := d.check(d.Default); err != nil {
+		if err := param.Check(d, d.Default); err != nil {
 			panic("txnproto: " + p.Name + "." + d.Name + ": default: " + err.Error())
 		}
 	}
@@ -30,7 +31,7 @@ func Register(p *Protocol) {
 		panic("txnproto: " + p.Name + ": PromiseWith returns " + p.Promised(params) + " for the default parameters, but Promise is " + p.Promise)
 	}
 	if p.Sequenced {
-		if d, ok := (Params{defs: p.Params}).def("epoch"); !ok || d.Kind != ParamDuration {
+		if d := param.Find(p.Params, "epoch"); d == nil || d.Kind != ParamDuration {
 			panic("txnproto: " + p.Name + ": a Sequenced protocol needs a duration parameter named epoch")
 		}
 	}

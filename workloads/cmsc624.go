@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 )
 
@@ -86,7 +87,7 @@ func parseCourseTimes(text string) ([]courseTime, error) {
 	}
 	d, err := time.ParseDuration(input.Duration(text))
 	if err != nil || d < time.Microsecond || d > time.Minute {
-		return nil, fmt.Errorf("txn-time: %q is not allowed: want a duration from 1µs to 1m, or %s", text, mixedTimes)
+		return nil, param.Errorf("txn-time", "txn-time: %q is not allowed: want a duration from 1µs to 1m, or %s", text, mixedTimes)
 	}
 	if i := slices.IndexFunc(courseTimes, func(t courseTime) bool { return t.duration == d }); i >= 0 {
 		return courseTimes[i : i+1], nil

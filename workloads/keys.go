@@ -1,19 +1,19 @@
 package workloads
 
 import (
-	"fmt"
 	"math"
 	"strconv"
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 
-// keyParams are the parameters by which a workload's keys are chosen: the
-// distribution and those of every distribution there is. Parameters of others
-// than the chosen one have no effect, so one setting can compare several.
+// keyParams returns the parameters that control key selection: the distribution, and the
+// parameters of all distributions. Those of an unselected distribution have no effect, so one
+// sweep can compare several distributions.
 func keyParams(distribution string) []txnproto.Param {
 	choices := make([]string, 0, 8)
 	params := []txnproto.Param{{}}
@@ -25,6 +25,7 @@ func keyParams(distribution string) []txnproto.Param {
 			if len(users[p.Name]) > 1 {
 				continue
 			}
+			// The chooser checks the bounds, since they apply only if it is the selected one.
 			params = append(params, txnproto.Param{
 				Name: p.Name, Kind: txnproto.ParamFloat, Default: strconv.FormatFloat(p.Default, 'g', -1, 64), Help: p.Help + ", " + p.Range(),
 			})
@@ -117,7 +118,7 @@ func opThink(p txnproto.Params) (rng.Dist, error) {
 func parseTime(name, text string) (rng.Dist, error) {
 	d, err := rng.ParseDist(text)
 	if err != nil {
-		return d, fmt.Errorf("%s: %w", name, err)
+		return d, param.Errorf(name, "%s: %w", name, err)
 	}
 	return d, nil
 }
@@ -194,7 +195,7 @@ func (c *pacer) alternate(at int, a *txnproto.Action) bool {
 func parseShare(name, text string) (float64, error) {
 	x, err := strconv.ParseFloat(input.Fraction(strings.TrimSpace(text)), 64)
 	if err != nil || !(x >= 0 && x <= 1) {
-		return 0, fmt.Errorf("%s is %q: want a number from 0 to 1", name, text)
+		return 0, param.Errorf(name, "%s is %q: want a number from 0 to 1", name, text)
 	}
 	return math.Abs(x), nil // not -0
 }

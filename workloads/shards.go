@@ -37,7 +37,8 @@ func txnShardsParam(help string) txnproto.Param {
 func remoteParam(fractionOf string) txnproto.Param {
 	return txnproto.Param{
 		Name: "remote", Kind: txnproto.ParamFloat, Default: "1", Min: 0, Max: 1,
-		Help: "with txn-shards above 1: fraction of " + fractionOf + "; the rest use only the client's home shard",
+		Requires: txnproto.ParamCondition{Param: "txn-shards", Value: "1", Above: true},
+		Help:     "fraction of " + fractionOf + "; the rest use only the client's home shard",
 	}
 }
 

@@ -1,12 +1,12 @@
 package workloads
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -101,7 +101,7 @@ func (w *tpcc) parseMix(text string) error {
 		at := slices.Index(tpccNames, name)
 		x, err := strconv.ParseFloat(value, 64)
 		if at < 0 || err != nil || !(x >= 0 && x <= 1e9) || weights[max(at, 0)] != 0 {
-			return fmt.Errorf("transactions: %q: want %s, each at most once and with a weight, as in %s", part, strings.Join(tpccNames, ", "), tpccMix)
+			return param.Errorf("transactions", "transactions: %q: want %s, each at most once and with a weight, as in %s", part, strings.Join(tpccNames, ", "), tpccMix)
 		}
 		weights[at] = x
 	}
@@ -111,7 +111,7 @@ func (w *tpcc) parseMix(text string) error {
 		w.upto = append(w.upto, sum)
 	}
 	if sum == 0 {
-		return fmt.Errorf("transactions: %q: want at least one weight above 0", text)
+		return param.Errorf("transactions", "transactions: %q: want at least one weight above 0", text)
 	}
 	return nil
 }

@@ -46,7 +46,8 @@ var ycsbInfo = Info{
 			},
 			{
 				Name: "write-think", Kind: txnproto.ParamString, Dist: true, Default: "0s",
-				Help: "with writes=last: think time between the reads and the writes, as a distribution such as exp:1s",
+				Requires: txnproto.ParamCondition{Param: "writes", Value: writesLast},
+				Help:     "think time between the reads and the writes, as a distribution such as exp:1s",
 			},
 			txnShardsParam("shards per transaction (at most all), starting with the client's home shard; keys are drawn per shard; 0 = draw from all keys"),
 			remoteParam("multi-shard transactions"),

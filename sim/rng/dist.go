@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"interleave/internal/base/param"
 )
 
 // Shape is the family a Dist belongs to.
@@ -25,7 +27,7 @@ const (
 const LongestDraw = time.Duration(1) << 60
 
 // LongestParam bounds the durations a Dist is made of: 1000 h.
-const LongestParam = 1000 * time.Hour
+const LongestParam = param.MaxDuration
 
 // MaxSigma bounds the sigma of Lognormal.
 const MaxSigma = 5.0

@@ -25,7 +25,8 @@ func init() {
 			Help: "shared = readers share row locks; exclusive = readers lock rows exclusively; shard = one exclusive lock per shard, so execution is serial",
 		}, {
 			Name: "commit", Kind: txnproto.ParamChoice, Default: "default", Choices: []string{"default", "coordinator-log", "two-phase"},
-			Help: "deprecated: use --commit; sets the commit protocol for calvin runs only",
+			Deprecated: "use --commit",
+			Help:       "sets the commit protocol for calvin runs only",
 		}},
 		New: func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 			return newCalvin(h, p.Duration("epoch"), lockMode(p.Choice("locks")))

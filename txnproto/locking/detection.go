@@ -95,11 +95,13 @@ var detectionParams = []txnproto.Param{
 	},
 	{
 		Name: "detect-interval", Kind: txnproto.ParamDuration, Default: "100ms",
-		Help: "with detect=interval: time between deadlock checks",
+		Requires: txnproto.ParamCondition{Param: "detect", Value: "interval"},
+		Help:     "time between deadlock checks",
 	},
 	{
 		Name: "detect-after", Kind: txnproto.ParamDuration, Default: "100ms",
-		Help: "with detect=wait: lock wait time before a deadlock check",
+		Requires: txnproto.ParamCondition{Param: "detect", Value: "wait"},
+		Help:     "lock wait time before a deadlock check",
 	},
 	timeoutParam("0s", "abort a transaction after a lock wait this long; 0s = no timeout"),
 	{

@@ -16,7 +16,8 @@ var lockParams = []txnproto.Param{
 	},
 	{
 		Name: "escalate-after", Kind: txnproto.ParamInt, Default: "0", Max: 1e9,
-		Help: "with granularity=auto: lock escalation threshold, in row and range locks per transaction and shard; " +
+		Requires: txnproto.ParamCondition{Param: "granularity", Value: "auto"},
+		Help: "lock escalation threshold, in row and range locks per transaction and shard; " +
 			"0 = never (SQL Server documents about 5,000; InnoDB and PostgreSQL never escalate)",
 	},
 	{

@@ -44,7 +44,7 @@ func completeParam(defs func() []txnproto.Param) cobra.CompletionFunc {
 		name, _, named := strings.Cut(typed, "=")
 		for _, d := range defs() {
 			if !named {
-				words = append(words, cobra.CompletionWithDesc(d.Name+"=", d.Help))
+				words = append(words, cobra.CompletionWithDesc(d.Name+"=", d.Description()))
 				continue
 			}
 			choices := d.Choices

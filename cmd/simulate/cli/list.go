@@ -185,7 +185,7 @@ func writeParams(w io.Writer, params []txnproto.Param) {
 		if def == "" {
 			def = "none"
 		}
-		help := p.Help
+		help := p.Description()
 		if p.Kind != txnproto.ParamString { // whose help gives the syntax
 			help += "; " + p.Allowed()
 		}

@@ -211,7 +211,7 @@ func parameterEntry(p txnproto.Param) listEntry {
 		values = ""
 	}
 	values = strings.TrimPrefix(values, "a duration from ")
-	return listEntry{name: p.Name, defaultValue: p.Default, values: values, help: p.Help}
+	return listEntry{name: p.Name, defaultValue: p.Default, values: values, help: p.Description()}
 }
 
 func settingReference(w io.Writer) {

@@ -9,20 +9,24 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/param"
+	"interleave/internal/base/registry"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
 
-// setting is one that a search may vary: a client setting, a part, or a parameter of the protocol.
+// setting is a dimension of the search space: a client setting, a part of the system such as the
+// commit protocol, or a parameter of the protocol.
 type setting struct {
 	name    string // of the flag, or of the parameter without its protocol
-	param   bool
+	param   bool   // it is a parameter of the protocol
 	values  []string
-	ordered bool
+	ordered bool // the values are sorted by magnitude
 	weight  float64
-	// It has an effect only if the setting named needs has a value that when accepts.
-	needs string
-	when  func(value string) bool
+	// If dependsOn is not empty, the setting has an effect only while enabledBy accepts the value of
+	// the setting with that name.
+	dependsOn string
+	enabledBy func(value string) bool
 }
 
 func oneOf(values ...string) func(string) bool {
@@ -41,54 +45,73 @@ func clientSettings(clients int) []setting {
 	}
 	return []setting{
 		{name: "mpl", values: append(limits, "0"), ordered: true, weight: 1},
-		{name: "mpl-keep", values: []string{"false", "true"}, weight: 1, needs: "mpl", when: func(v string) bool { return v != "0" }},
+		{name: "mpl-keep", values: []string{"false", "true"}, weight: 1, dependsOn: "mpl", enabledBy: func(v string) bool { return v != "0" }},
 		{name: "retry", values: []string{"immediate", "fixed", "exponential", "adaptive"}, weight: 0.8},
 		{
 			name: "backoff", values: strings.Fields("100µs 300µs 1ms 3ms 10ms 30ms 100ms"), ordered: true, weight: 1,
-			needs: "retry", when: oneOf("fixed", "exponential", "adaptive"),
+			dependsOn: "retry", enabledBy: oneOf("fixed", "exponential", "adaptive"),
 		},
 		{
 			name: "backoff-max", values: strings.Fields("1ms 3ms 10ms 30ms 100ms 300ms 1s"), ordered: true, weight: 1,
-			needs: "retry", when: oneOf("exponential", "adaptive"),
+			dependsOn: "retry", enabledBy: oneOf("exponential", "adaptive"),
 		},
-		{name: "jitter", values: []string{"0", "0.5", "1"}, ordered: true, weight: 0.3, needs: "retry", when: oneOf("fixed", "exponential")},
+		{name: "jitter", values: []string{"0", "0.5", "1"}, ordered: true, weight: 0.3, dependsOn: "retry", enabledBy: oneOf("fixed", "exponential")},
 	}
 }
 
-// condition is how the help of a parameter says that it depends on another.
-var condition = regexp.MustCompile(`^with ([\w-]+)=([\w-]+):`)
-
-// paramSettings derives a setting from each registered parameter.
+// paramSettings derives a setting from each parameter of a protocol.
 func paramSettings(p *txnproto.Protocol) []setting {
+	_, external := registry.Extended(registry.Protocol, p.Name)
 	var all []setting
 	for _, d := range p.Params {
-		// Many parameters together get the attention of three client settings.
+		if external {
+			d = decodeHelp(d)
+		}
+		// The weights of a protocol's parameters add up to at most that of three client settings.
 		s := setting{name: d.Name, param: true, ordered: numeric(d), weight: min(1, 3/float64(len(p.Params)))}
-		for _, v := range ladder(d) {
-			if _, err := txnproto.NewParams(p.Name, p.Params, map[string]string{d.Name: v}); err == nil && !excluded(d, v) {
+		for _, v := range candidates(d) {
+			if _, err := param.Accept(d, v); err == nil && !excluded(d, v) {
 				s.values = append(s.values, d.Canonical(v))
 			}
 		}
-		if m := condition.FindStringSubmatch(d.Help); m != nil {
-			s.needs, s.when = m[1], oneOf(m[2])
+		switch c := d.Requires; {
+		case c.Above:
+			s.dependsOn, s.enabledBy = c.Param, func(v string) bool { return magnitude(v) > magnitude(c.Value) }
+		case c.Param != "":
+			s.dependsOn, s.enabledBy = c.Param, oneOf(c.Value)
 		}
 		all = append(all, s)
 	}
 	return all
 }
 
-// excluded reports whether only --vary selects a value. Without deadlock detection, a run that
-// happens to have no deadlock looks best; another server is another product.
+var conditionInHelp = regexp.MustCompile(`^with ([\w-]+)=([\w-]+):`)
+
+// decodeHelp supports protocols that were written for releases up to 0.4, which lacked the fields
+// Requires and Deprecated and declared both at the start of Help. A typed value takes precedence.
+func decodeHelp(d txnproto.Param) txnproto.Param {
+	if m := conditionInHelp.FindStringSubmatch(d.Help); m != nil && d.Requires.Param == "" {
+		d.Requires = txnproto.ParamCondition{Param: m[1], Value: m[2]}
+	}
+	if strings.HasPrefix(d.Help, "deprecated") && d.Deprecated == "" {
+		d.Deprecated = d.Help
+	}
+	return d
+}
+
+// excluded reports whether a value is tried only if --vary lists it. Besides deprecated parameters,
+// this covers detect=off, which would win whenever a run happens to have no deadlock, and the
+// parameter server, which selects a different product.
 func excluded(d txnproto.Param, value string) bool {
-	return strings.HasPrefix(d.Help, "deprecated") || d.Name == "detect" && value == "off" || d.Name == "server"
+	return d.Deprecated != "" || d.Name == "detect" && value == "off" || d.Name == "server"
 }
 
 func numeric(d txnproto.Param) bool {
 	return d.Kind == txnproto.ParamInt || d.Kind == txnproto.ParamFloat || d.Kind == txnproto.ParamDuration
 }
 
-// ladder proposes values for a parameter. Some may be out of its bounds.
-func ladder(d txnproto.Param) []string {
+// candidates returns the values to try for a parameter. Some may be out of its bounds.
+func candidates(d txnproto.Param) []string {
 	var values []string
 	switch d.Kind {
 	case txnproto.ParamChoice:
@@ -98,9 +121,9 @@ func ladder(d txnproto.Param) []string {
 	case txnproto.ParamString:
 		return nil
 	case txnproto.ParamDuration:
-		if usual := magnitude(d.Default); usual > 0 && usual < float64(time.Millisecond) {
+		if byDefault := magnitude(d.Default); byDefault > 0 && byDefault < float64(time.Millisecond) {
 			for _, factor := range []float64{0.1, 0.3, 3, 10} {
-				values = append(values, time.Duration(usual*factor).String())
+				values = append(values, time.Duration(byDefault*factor).String())
 			}
 		}
 		return append(values, strings.Fields("100µs 300µs 1ms 3ms 10ms 30ms 100ms 300ms 1s")...)
@@ -118,24 +141,24 @@ func ladder(d txnproto.Param) []string {
 }
 
 // numbersAround divides a narrow range evenly, and otherwise scales the default.
-func numbersAround(usual, least, most float64) []float64 {
+func numbersAround(byDefault, lower, upper float64) []float64 {
 	var numbers []float64
 	switch {
-	case most > least && most-least <= 8*max(usual, 1):
+	case upper > lower && upper-lower <= 8*max(byDefault, 1):
 		for i := range 9 {
-			numbers = append(numbers, least+(most-least)*float64(i)/8)
+			numbers = append(numbers, lower+(upper-lower)*float64(i)/8)
 		}
-	case usual == 0:
+	case byDefault == 0:
 		numbers = []float64{1, 4, 16, 64, 256, 1024}
 	default:
 		for _, factor := range []float64{1.0 / 16, 0.25, 0.5, 2, 4, 16} {
-			numbers = append(numbers, usual*factor)
+			numbers = append(numbers, byDefault*factor)
 		}
 	}
 	return numbers
 }
 
-// magnitude reads a number, or a duration in nanoseconds.
+// magnitude parses a number, or a duration in nanoseconds.
 func magnitude(value string) float64 {
 	if d, err := time.ParseDuration(value); err == nil {
 		return float64(d)
@@ -144,10 +167,10 @@ func magnitude(value string) float64 {
 	return x
 }
 
-// include adds the value of the untuned run, and puts the values in order without duplicates.
-func (s *setting) include(usual string) {
+// include adds the value of the untuned run and removes duplicates. It sorts an ordered setting.
+func (s *setting) include(byDefault string) {
 	var values []string
-	for _, v := range append(slices.Clone(s.values), usual) {
+	for _, v := range append(slices.Clone(s.values), byDefault) {
 		if !slices.Contains(values, v) {
 			values = append(values, v)
 		}
@@ -156,7 +179,7 @@ func (s *setting) include(usual string) {
 		return
 	}
 	position := func(v string) float64 {
-		if x := magnitude(v); x != 0 || v != usual {
+		if x := magnitude(v); x != 0 || v != byDefault {
 			return x
 		}
 		return math.Inf(1) // a default of zero means no limit
@@ -165,14 +188,12 @@ func (s *setting) include(usual string) {
 }
 
 // valueIn returns the value of a client setting or of a parameter of the run's protocol.
-func valueIn(r *spec.Run, name string, param bool) string {
-	if !param {
+func valueIn(r *spec.Run, name string, isParam bool) string {
+	if !isParam {
 		return r.Get(name)
 	}
-	for _, d := range txnproto.MustProtocol(r.Protocol).Params {
-		if d.Name == name {
-			return d.Canonical(cmp.Or(r.Param[r.Protocol+"."+name], d.Default))
-		}
+	if d := param.Find(txnproto.MustProtocol(r.Protocol).Params, name); d != nil {
+		return d.Canonical(cmp.Or(r.Param[r.Protocol+"."+name], d.Default))
 	}
 	return ""
 }
@@ -190,10 +211,10 @@ func (s *setting) set(r *spec.Run, value string) error {
 
 // activeIn reports whether the setting has an effect in a run.
 func (s *setting) activeIn(r *spec.Run) bool {
-	return s.needs == "" || s.when(valueIn(r, s.needs, s.param))
+	return s.dependsOn == "" || s.enabledBy(valueIn(r, s.dependsOn, s.param))
 }
 
-// guarantees returns the isolation level that a run promises for each level that a transaction
+// guarantees returns the isolation level that a run guarantees for each level that a transaction
 // can request, or nil if its parameters are invalid.
 func guarantees(r *spec.Run) []string {
 	params, err := r.ProtocolParams()

@@ -143,11 +143,11 @@ func (sp *space) dropInactive(refuse bool) error {
 	for _, one := range sp.settings {
 		switch {
 		case one.activeIn(&sp.base), slices.ContainsFunc(sp.settings, func(o setting) bool {
-			return o.name == one.needs && o.param == one.param && slices.ContainsFunc(o.values, one.when)
+			return o.name == one.dependsOn && o.param == one.param && slices.ContainsFunc(o.values, one.enabledBy)
 		}):
 			kept = append(kept, one)
 		case refuse:
-			return fmt.Errorf("vary: %s has no effect with %s %s: want another %[2]s, or vary it too", one.name, one.needs, valueIn(&sp.base, one.needs, one.param))
+			return fmt.Errorf("vary: %s has no effect with %s %s: want another %[2]s, or vary it too", one.name, one.dependsOn, valueIn(&sp.base, one.dependsOn, one.param))
 		}
 	}
 	sp.settings = kept

@@ -20,7 +20,11 @@ func init() {
 				Name: "one-phase", Kind: txnproto.ParamBool, Default: "true",
 				Help: "buffer writes until the commit, and commit those of a single shard with one log entry and no intents; false sends each write at once",
 			},
-			{Name: "pipelining", Kind: txnproto.ParamBool, Default: "true", Help: "with one-phase=false: answer a write before its intent is replicated"},
+			{
+				Name: "pipelining", Kind: txnproto.ParamBool, Default: "true",
+				Requires: txnproto.ParamCondition{Param: "one-phase", Value: "false"},
+				Help:     "answer a write before its intent is replicated",
+			},
 			{Name: "parallel-commit", Kind: txnproto.ParamBool, Default: "true", Help: "replicate the transaction record while writes are in flight"},
 			{Name: "push-delay", Kind: txnproto.ParamDuration, Default: "100ms", Help: "lock wait after which the holder is pushed, to detect a deadlock or a dead gateway"},
 			{

@@ -42,13 +42,15 @@ func params(extensions, asyncLimit, lockTTL string) []txnproto.Param {
 		{Name: paramPessimistic, Kind: txnproto.ParamBool, Default: extensions, Help: "writes and locking reads lock their rows when they execute"},
 		{
 			Name: paramStatementRetry, Kind: txnproto.ParamBool, Default: "true",
-			Help: "with pessimistic=true: after a write conflict, retry the statement on the latest version instead of aborting; " +
+			Requires: txnproto.ParamCondition{Param: paramPessimistic, Value: "true"},
+			Help: "after a write conflict, retry the statement on the latest version instead of aborting; " +
 				"a transaction that also has plain reads then gets read committed, not snapshot isolation",
 		},
 		{Name: paramAsyncCommit, Kind: txnproto.ParamBool, Default: extensions, Help: "a transaction is committed once all its prewrites are durable"},
 		{
 			Name: paramAsyncLimit, Kind: txnproto.ParamInt, Default: asyncLimit, Max: 1e6,
-			Help: "with async-commit=true: a transaction that writes or locks more keys uses two-phase commit; 0 = no limit",
+			Requires: txnproto.ParamCondition{Param: paramAsyncCommit, Value: "true"},
+			Help:     "a transaction that writes or locks more keys uses two-phase commit; 0 = no limit",
 		},
 		{Name: paramOnePhase, Kind: txnproto.ParamBool, Default: extensions, Help: "a transaction that writes to one shard commits in its prewrite"},
 		{

@@ -1,0 +1,89 @@
+package tune
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/registry"
+	"interleave/txnproto"
+)
+
+// describeSettings returns a line for each setting, with its values and its dependency.
+func describeSettings(all []setting) []string {
+	var lines []string
+	for _, s := range all {
+		line := fmt.Sprint(s.name, " ", s.values)
+		if at := slices.IndexFunc(all, func(o setting) bool { return o.name == s.dependsOn }); at >= 0 {
+			enabling := slices.DeleteFunc(slices.Clone(all[at].values), func(v string) bool { return !s.enabledBy(v) })
+			line += fmt.Sprint(" if ", s.dependsOn, " ", enabling)
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+func TestSearchSpaceDoesNotDependOnBuiltinHelp(t *testing.T) {
+	var all []string
+	for _, p := range txnproto.AllProtocols() {
+		if _, external := registry.Extended(registry.Protocol, p.Name); external {
+			continue
+		}
+		want := describeSettings(paramSettings(p))
+		all = append(all, want...)
+		for _, help := range []string{"reworded", "deprecated in name only", "with detect=probe: reworded"} {
+			reworded := *p
+			reworded.Params = slices.Clone(p.Params)
+			for i := range reworded.Params {
+				reworded.Params[i].Help = help
+			}
+			if got := describeSettings(paramSettings(&reworded)); !slices.Equal(got, want) {
+				t.Errorf("%s with the help %q:\ngot  %q\nwant %q", p.Name, help, got, want)
+			}
+		}
+		for _, d := range p.Params {
+			if decoded := decodeHelp(txnproto.Param{Help: d.Help}); decoded.Requires.Param != "" || decoded.Deprecated != "" {
+				t.Errorf("%s.%s: help %q: want the field Requires or Deprecated instead", p.Name, d.Name, d.Help)
+			}
+			if c := d.Requires; c.Param != "" {
+				if _, err := txnproto.NewParams(p.Name, p.Params, map[string]string{c.Param: c.Value}); err != nil {
+					t.Errorf("%s requires %v: %v", d.Name, c, err)
+				}
+			}
+		}
+	}
+	for _, want := range []string{"commit []", "pipelining [false true] if one-phase [false]", "if detect [interval]"} {
+		if !slices.ContainsFunc(all, func(line string) bool { return strings.HasSuffix(line, want) }) {
+			t.Errorf("no built-in parameter has the search space %q", want)
+		}
+	}
+}
+
+func TestExternalProtocolMayDeclareInHelp(t *testing.T) {
+	flag := func(name, help string, requires txnproto.ParamCondition) txnproto.Param {
+		return txnproto.Param{Name: name, Kind: txnproto.ParamBool, Default: "false", Help: help, Requires: requires}
+	}
+	p := *txnproto.MustProtocol("external")
+	p.Params = []txnproto.Param{
+		{Name: "lock-mode", Kind: txnproto.ParamChoice, Default: "a", Choices: []string{"a", "b-c"}},
+		{Name: "batch", Kind: txnproto.ParamInt, Default: "1", Min: 0, Max: 8},
+		flag("decoded", "with lock-mode=b-c: help", txnproto.ParamCondition{}),
+		flag("typed", "with lock-mode=b-c: help", txnproto.ParamCondition{Param: "lock-mode", Value: "a"}),
+		flag("above", "help", txnproto.ParamCondition{Param: "batch", Value: "6", Above: true}),
+		flag("prose", "faster with lock-mode=a: not deprecated", txnproto.ParamCondition{}),
+		flag("old", "deprecated: use typed", txnproto.ParamCondition{}),
+	}
+	want := []string{
+		"lock-mode [a b-c]",
+		"batch [0 1 2 3 4 5 6 7 8]",
+		"decoded [false true] if lock-mode [b-c]",
+		"typed [false true] if lock-mode [a]",
+		"above [false true] if batch [7 8]",
+		"prose [false true]",
+		"old []",
+	}
+	if got := describeSettings(paramSettings(&p)); !slices.Equal(got, want) {
+		t.Errorf("got  %q\nwant %q", got, want)
+	}
+}
