@@ -14,8 +14,14 @@ import (
 	"interleave/txnproto/history"
 )
 
-func (a *app) checkCommand() *cobra.Command {
-	var level string
+// checkCommand implements simulate check.
+type checkCommand struct {
+	env   *environment
+	level string // overrides the isolation level in the history's header
+}
+
+func newCheckCommand(env *environment) *cobra.Command {
+	cmd := &checkCommand{env: env}
 	c := &cobra.Command{
 		Use:   "check FILE",
 		Short: "Check a recorded history against an isolation level",
@@ -35,9 +41,9 @@ See docs/result-json.md for the format.`,
 			}
 			return nil
 		},
-		RunE: func(_ *cobra.Command, args []string) error { return a.check(args[0], level) },
+		RunE: cmd.run,
 	}
-	choiceVar(c, &level, "level", levelNames(), "check against this isolation `level` instead of the protocol's: "+strings.Join(levelNames(), ", "))
+	choiceVar(c, &cmd.level, "level", levelNames(), "check against this isolation `level` instead of the protocol's: "+strings.Join(levelNames(), ", "))
 	return c
 }
 
@@ -49,28 +55,44 @@ func levelNames() []string {
 	return names
 }
 
-// open opens a file that is named on the command line, - for standard input.
-func (a *app) open(file string) (io.ReadCloser, error) {
-	in, err := openInput(file, a.in)
+func (cmd *checkCommand) run(_ *cobra.Command, args []string) error {
+	res, h, err := cmd.checkFile(args[0])
 	if err != nil {
-		return nil, badf("file: %w", err)
+		return err
 	}
-	return in, nil
+	var text layout.Styled
+	if h.Protocol != "" {
+		fmt.Fprintf(&text, "protocol %.200s, seed %d\n", input.Printable(h.Protocol), h.Seed)
+	}
+	if err := res.WriteReport(&text, h.Level); err != nil {
+		return err
+	}
+	var lines layout.Text
+	lines.Lines("", text.String())
+	cmd.env.show(lines.String())
+	if res.Promised == history.NoLevel && len(res.Promises) == 0 && len(res.Anomalies) > 0 {
+		cmd.env.note("the history guarantees no isolation level, so its anomalies are allowed; use --level to require one")
+	}
+	if !res.OK {
+		cmd.env.fail()
+	}
+	return nil
 }
 
-// wholeHistoryBytes is the size in memory up to which a history file is checked as a whole.
+// wholeHistoryBytes is the largest size in memory at which a history is checked as a whole. A larger
+// one is checked online, in windows.
 var wholeHistoryBytes int64 = history.DefaultWindowBytes
 
-// judgeFile checks a history file. It reads the file again if the online check is undecided.
-func (a *app) judgeFile(file, level string) (*history.Result, *history.Header, error) {
+// checkFile checks a history file. It reads the file again if the online check is undecided.
+func (cmd *checkCommand) checkFile(file string) (*history.Result, *history.Header, error) {
 	online := &history.Online{}
 	for {
-		in, err := a.open(file)
+		in, err := openInput(file, cmd.env.in)
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, badf("file: %w", err)
 		}
-		res, h, err := a.judge(in, level, online)
-		_ = in.Close() // it was only read
+		res, h, err := cmd.checkHistory(in, online)
+		_ = in.Close() // Nothing was written.
 		switch {
 		case errors.Is(err, history.ErrNoHeader):
 			return nil, nil, badf("%s: %w: want a history written by simulate run --history FILE", file, err)
@@ -89,50 +111,26 @@ func (a *app) judgeFile(file, level string) (*history.Result, *history.Header, e
 	}
 }
 
-func (a *app) check(file, level string) error {
-	res, h, err := a.judgeFile(file, level)
-	if err != nil {
-		return err
-	}
-	var text layout.Styled
-	if h.Protocol != "" {
-		fmt.Fprintf(&text, "protocol %.200s, seed %d\n", input.Printable(h.Protocol), h.Seed)
-	}
-	if err := res.WriteReport(&text, h.Level); err != nil {
-		return err
-	}
-	var lines layout.Text
-	lines.Lines("", text.String())
-	a.show(lines.String())
-	if res.Promised == history.NoLevel && len(res.Promises) == 0 && len(res.Anomalies) > 0 {
-		a.note("the history guarantees no isolation level, so its anomalies are allowed; use --level to require one")
-	}
-	if !res.OK {
-		a.code = exitFailed
-	}
-	return nil
-}
-
-// judge reads a history and checks it. Its errors are the file's or the level's.
-func (a *app) judge(in io.Reader, level string, online *history.Online) (*history.Result, *history.Header, error) {
+// checkHistory reads a history and checks it. An error means that the file or the level is invalid.
+func (cmd *checkCommand) checkHistory(in io.Reader, online *history.Online) (*history.Result, *history.Header, error) {
 	r, err := history.NewReader(in)
 	if err != nil {
 		return nil, nil, err
 	}
 	promised := r.Header.Level
-	if level != "" {
-		if promised, err = history.ParseLevel(level); err != nil {
+	if cmd.level != "" {
+		if promised, err = history.ParseLevel(cmd.level); err != nil {
 			return nil, nil, fmt.Errorf("level: %w", err)
 		}
 	}
-	opt, specErr := database(&r.Header)
+	opt, specErr := layoutOptions(&r.Header)
 	specNeeded := false
 	if specErr != nil {
 		specErr = fmt.Errorf("%.500s", oneLine(specErr.Error()))
 		opt.ShardOf = func(history.Key) history.ShardID { specNeeded = true; return 0 }
 		opt.Present = func(history.Key) bool { specNeeded = true; return false }
 	}
-	opt.OneLevel = level != ""
+	opt.OneLevel = cmd.level != ""
 	opt.Promised, opt.RealTime = promised, promised == history.StrictSerializable
 	opt.WindowBytes, opt.Online = wholeHistoryBytes, online
 	rec := history.NewRecorder(opt)
@@ -146,7 +144,7 @@ func (a *app) judge(in io.Reader, level string, online *history.Online) (*histor
 	if specErr != nil && !res.Undecided {
 		var note layout.Text
 		note.Wrap("simulate: note: ", "invalid spec in the header ignored (this check does not need it): "+specErr.Error())
-		fmt.Fprint(a.err, note.String())
+		fmt.Fprint(cmd.env.err, note.String())
 	}
 	return res, &r.Header, nil
 }

@@ -13,9 +13,9 @@ import (
 	"interleave/workloads"
 )
 
-// database returns what the checker needs for scans: the shard of each key, and the keys of the
-// initial rows. Without a spec in the header, no scan may be split by shard.
-func database(h *history.Header) (history.Options, error) {
+// layoutOptions returns the data layout, which the checker needs for scans: the shard of each key, and
+// the keys of the initial rows. If the header has no spec, no scan may be split by shard.
+func layoutOptions(h *history.Header) (history.Options, error) {
 	if h.Spec == "" {
 		return history.Options{Present: h.Present()}, nil
 	}
@@ -42,8 +42,9 @@ func database(h *history.Header) (history.Options, error) {
 }
 
 // layoutSettings removes from a recorded spec the settings that cannot affect the data layout, so
-// that another build's protocols and parameters do no harm. Unknown settings stay, since they
-// might affect it. Any text but a JSON object that states its shards is returned unchanged.
+// that the protocols and parameters of another build cause no error. Unknown settings are kept,
+// because they might affect the layout. The text is returned unchanged unless it is a JSON object
+// that specifies the number of shards.
 func layoutSettings(text []byte) []byte {
 	var recorded struct{ Shards int }
 	if json.Unmarshal(text, &recorded) != nil || recorded.Shards == 0 {
@@ -52,7 +53,7 @@ func layoutSettings(text []byte) []byte {
 	irrelevant := slices.DeleteFunc(spec.Fields(), func(f spec.Field) bool {
 		return f.Group == "Workload" || f.Name == "shards" || f.Name == "placement"
 	})
-	// Tokens rather than a map, which would hide duplicates. The text is valid JSON.
+	// Decoding into a map would hide duplicate keys. The text is valid JSON, so no error can occur.
 	members := json.NewDecoder(bytes.NewReader(text))
 	var kept [][]byte
 	for _, _ = members.Token(); members.More(); {

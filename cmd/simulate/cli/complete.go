@@ -13,8 +13,27 @@ import (
 	"interleave/workloads"
 )
 
-// completeList completes the last of several values, separated by commas, with those that
-// are not there yet: a shell puts in the whole word, so each comes with what is before it.
+// addCompletionCommand adds Cobra's completion command, with this program's wording and errors.
+func addCompletionCommand(root *cobra.Command) {
+	root.SetCompletionCommandGroupID("Other")
+	root.InitDefaultCompletionCmd()
+	if c, _, err := root.Find([]string{"completion"}); err == nil {
+		c.Short = "Print a shell completion script"
+		c.Args = cobra.ArbitraryArgs
+		c.RunE = func(c *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return badf("completion: %q is unknown: want one of bash, fish, powershell, zsh", args[0])
+			}
+			return c.Help()
+		}
+		for _, shell := range c.Commands() {
+			shell.Args = noArgs
+		}
+	}
+}
+
+// completeList completes the last item of a comma-separated list with the choices that the list does
+// not contain yet. A shell replaces the whole word, so each completion repeats the earlier items.
 func completeList(choices []string) cobra.CompletionFunc {
 	return func(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		before := typed[:strings.LastIndexByte(typed, ',')+1]
@@ -31,13 +50,13 @@ func completeList(choices []string) cobra.CompletionFunc {
 
 func completeMetric(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var names []cobra.Completion
-	for _, m := range rankable() {
+	for _, m := range rankableMetrics() {
 		names = append(names, m.String())
 	}
 	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeParam completes NAME=VALUE of the parameters that defs returns.
+// completeParam completes NAME=VALUE for the parameters that defs returns.
 func completeParam(defs func() []txnproto.Param) cobra.CompletionFunc {
 	return func(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		var words []cobra.Completion
@@ -64,9 +83,9 @@ func completeParam(defs func() []txnproto.Param) cobra.CompletionFunc {
 	}
 }
 
-// paramsOf returns the parameters of the protocols named, separated by commas, or of all,
-// each under its full name.
-func paramsOf(protocols string) []txnproto.Param {
+// protocolParams returns the parameters of a comma-separated list of protocols, with names of the
+// form PROTOCOL.NAME. An empty list means all protocols.
+func protocolParams(protocols string) []txnproto.Param {
 	names := strings.Split(protocols, ",")
 	var defs []txnproto.Param
 	for _, p := range txnproto.AllProtocols() {
@@ -81,13 +100,26 @@ func paramsOf(protocols string) []txnproto.Param {
 	return defs
 }
 
+// workloadParams returns the parameters of a comma-separated list of workloads. An empty list means
+// the default workload.
+func workloadParams(list string) []txnproto.Param {
+	names := strings.Split(cmp.Or(list, spec.New().Get("workload")), ",")
+	var defs []txnproto.Param
+	for _, w := range workloads.Workloads() {
+		if slices.Contains(names, w.Name) {
+			defs = append(defs, w.Params...)
+		}
+	}
+	return defs
+}
+
 // completeSettings registers the completions of the settings' flags. Only a completion request
 // calls it, because cobra keeps registered flags in a global map and never frees them.
 func completeSettings(root *cobra.Command) {
 	for _, c := range root.Commands() {
 		c.Flags().VisitAll(func(flag *pflag.Flag) {
 			if f, ok := flag.Value.(*fieldFlag); ok {
-				if complete := f.flags.completion(&f.field); complete != nil {
+				if complete := f.completion(); complete != nil {
 					_ = c.RegisterFlagCompletionFunc(flag.Name, complete)
 				}
 			}
@@ -95,42 +127,22 @@ func completeSettings(root *cobra.Command) {
 	}
 }
 
-// completion is how the value of a setting is completed.
-func (s *specFlags) completion(f *spec.Field) cobra.CompletionFunc {
-	switch {
-	case f.Name == "param":
-		return completeParam(func() []txnproto.Param { return paramsOf(s.last("protocol")) })
-	case f.Name == "workload-param":
-		return completeParam(func() []txnproto.Param {
-			named := cmp.Or(s.last("workload"), spec.New().Get("workload"))
-			var defs []txnproto.Param
-			for _, w := range workloads.Workloads() {
-				if slices.Contains(strings.Split(named, ","), w.Name) {
-					defs = append(defs, w.Params...)
-				}
-			}
-			return defs
-		})
-	case f.Outside:
+// completion returns the function that completes the setting's value, or nil to complete file names.
+func (f *fieldFlag) completion() cobra.CompletionFunc {
+	switch field := &f.field; {
+	case field.Name == "param":
+		return completeParam(func() []txnproto.Param { return protocolParams(f.flags.last("protocol")) })
+	case field.Name == "workload-param":
+		return completeParam(func() []txnproto.Param { return workloadParams(f.flags.last("workload")) })
+	case field.Outside:
 		return nil // a file or directory
-	case f.Choices == nil:
+	case field.Choices == nil:
 		return cobra.NoFileCompletions
-	case f.Name == "protocol":
-		return completeList(append(f.Choices(), "all"))
-	case f.Many:
-		return completeList(f.Choices())
+	case field.Name == "protocol":
+		return completeList(append(field.Choices(), "all"))
+	case field.Many:
+		return completeList(field.Choices())
 	default:
-		return cobra.FixedCompletions(f.Choices(), cobra.ShellCompDirectiveNoFileComp)
+		return cobra.FixedCompletions(field.Choices(), cobra.ShellCompDirectiveNoFileComp)
 	}
-}
-
-// last returns what the flag was given last, "" for nothing.
-func (s *specFlags) last(name string) string {
-	value := ""
-	for _, v := range s.set {
-		if v.name == name {
-			value = v.value
-		}
-	}
-	return value
 }

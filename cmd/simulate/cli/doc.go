@@ -1,5 +1,5 @@
-// Package cli is the simulate command as a library. A module with protocols or workloads
-// of its own gets the whole command from this program:
+// Package cli is the simulate command as a library. A module that defines its own protocols or
+// workloads gets the whole command from this program:
 //
 //	package main
 //
@@ -10,15 +10,33 @@
 //
 //	func main() { cli.Main() }
 //
-// The package has one file per subcommand, and no logic beyond flags, processes and files.
+// The package handles flags, processes and files. Simulation and analysis are in other packages.
 //
-//	flags, spec file ── sim.Spec ── Expand ──> jobs ──> sim.Run, here or in worker
-//	                                                    processes (the hidden
-//	                                                    subcommand worker)
-//	                 table, JSON, CSV <── reports <──── results, in order
+//	flags, spec file ── spec.Spec ── Expand ──> jobs ──> sim.Run, in this process
+//	                                                     or in worker processes
+//	                  table, JSON, CSV <── reports <──── results, in order
 //
-// A run on Raft has its process to itself, so several runs go to workers: each
-// reads a job as JSON from standard input and writes its progress and result as
-// lines of JSON. It ends when its input does, and so with its parent. Files appear
-// under their names when they are complete.
+// A run on Raft needs a process to itself, so parallel runs are executed by the hidden subcommand
+// worker. A worker reads a job as JSON from standard input, and writes its progress and result as
+// lines of JSON. It exits when its input is closed, and therefore when its parent exits. Output
+// files are written atomically: a file appears under its name only when it is complete.
+//
+// # Structure
+//
+// Each subcommand is a type, such as labCommand in lab.go. Its fields are its flags, its
+// constructor returns the cobra command, and its run method does the work. To add a subcommand,
+// write such a file and add one line to subcommands in root.go. The help, the manual page and shell
+// completion are derived from that list.
+//
+// Subcommands share these components:
+//
+//   - environment: the standard streams, the terminal and the exit code.
+//   - settingsFlags: the flags of the settings table, with --spec and --link.
+//   - executor: executes runs with a progress bar, and stores them under --out.
+//   - output: prints results in the selected format, and applies --metric and --require.
+//   - reportFiles: writes the files of --html and --figures.
+//
+// A subcommand returns an error from badf for bad input (exit code 2), and any other error if it
+// could not complete (exit code 1). If it completes but finds a failure, such as a violated check,
+// it calls environment.fail and returns nil.
 package cli

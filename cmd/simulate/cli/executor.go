@@ -2,56 +2,74 @@ package cli
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
+	"errors"
 	"io"
-	"os"
-	"sync"
 
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/reports/timeline"
+	"interleave/sim"
+	"interleave/sim/spec"
 )
 
-// workerPool returns a pool that executes up to parallel runs at a time. From then on the command
-// outlives a signal for long enough to print what the pool has finished.
-func (a *app) workerPool(parallel int) pool.Pool {
-	a.patience.Store(int64(reportGrace))
-	return pool.Pool{Engine: a.run, Parallel: parallel, Log: a.err}
+// executor executes runs, in this process or in worker processes, and shows their progress.
+type executor struct {
+	env      *environment
+	parallel int
+	store    store.Sweep // If its Dir is set, stored runs are reused and new ones are stored.
+	wall     bool        // Results include wall-clock measurements.
+	trace    string      // Events are written to this file, if it is set.
+	isolate  bool        // Each job gets a process of its own.
+	noBar    bool        // The caller shows the progress instead.
 }
 
-// sweep returns the store that --out names.
-func (a *app) sweep(o *outputFlags) *store.Sweep {
-	return &store.Sweep{Dir: o.out, Spec: o.spec, Runs: o.asked, Variants: o.cures, Log: a.err}
-}
-
-// performMissing executes the jobs. With --out, it reuses stored results and stores new ones.
-func (a *app) performMissing(ctx context.Context, jobs []pool.Job, o *outputFlags) ([]*reports.Result, error) {
-	if o.out == "" || len(jobs) == 0 {
-		return a.workerPool(o.jobs).Run(ctx, jobs)
+// pool returns the worker pool. From then on, an interrupted command has time to print the runs that
+// have finished.
+func (e *executor) pool() pool.Pool {
+	e.env.setGracePeriod(reportGrace)
+	p := pool.Pool{Engine: e.env.engine, Parallel: e.parallel, Log: e.env.err, Isolate: e.isolate}
+	if e.noBar {
+		p.Log = struct{ io.Writer }{p.Log} // The pool draws its bar only on a terminal.
 	}
-	build, err := thisBuild()
+	return p
+}
+
+// run executes the runs and returns their results in the same order. After an error or an interrupt,
+// the result of a run that did not finish may be nil.
+func (e *executor) run(ctx context.Context, runs []spec.Run) ([]*reports.Result, error) {
+	jobs := pool.NewJobs(runs)
+	for i := range jobs {
+		jobs[i].Wall, jobs[i].Events = e.wall, e.trace
+	}
+	return e.runJobs(ctx, jobs)
+}
+
+// runJobs is like run for jobs that the caller has prepared.
+func (e *executor) runJobs(ctx context.Context, jobs []pool.Job) ([]*reports.Result, error) {
+	if e.store.Dir == "" || len(jobs) == 0 {
+		return e.pool().Run(ctx, jobs)
+	}
+	build, err := buildID()
 	if err != nil {
 		return nil, err
 	}
-	return a.workerPool(o.jobs).Resume(ctx, jobs, a.sweep(o), build)
+	return e.pool().Resume(ctx, jobs, &e.store, build)
 }
 
-// thisBuild tells this program from every other. The version and the commit alone do not:
-// a protocol may have been changed since, and go run records no commit.
-var thisBuild = sync.OnceValues(func() (string, error) {
-	name, err := pool.Executable()
-	if err != nil {
-		return "", err
+// replay repeats a run in this process to record its timeline. The run stops as soon as keeper has
+// recorded enough.
+func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Keeper) (*reports.Result, error) {
+	run.DataDir, run.History, run.Check = "", "", false
+	meter := pool.NewMeter(e.env.err, 1)
+	defer meter.Stop()
+	progress := func(done, total int64) { meter.Progress(0, done, total) }
+	result, err := e.env.engine(ctx, run, sim.Options{Progress: progress, Timeline: timeline.New(keeper)})
+	switch {
+	case ctx.Err() != nil:
+		return nil, errInterrupted
+	case err != nil && !errors.Is(err, sim.ErrInterrupted):
+		return nil, pool.RunError(err, run.Command())
 	}
-	program, err := os.Open(name)
-	if err != nil {
-		return "", err
-	}
-	defer program.Close()
-	sum := sha256.New()
-	if _, err := io.Copy(sum, program); err != nil {
-		return "", err
-	}
-	return fmt.Sprintf("%s, program %x", version(), sum.Sum(nil)[:8]), nil
-})
+	return result, nil
+}

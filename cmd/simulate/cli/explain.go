@@ -1,12 +1,8 @@
 package cli
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
 
-	"interleave/internal/base/atomicfile"
-	"interleave/internal/base/exit"
 	"interleave/internal/base/layout"
 	"interleave/internal/render/sequence"
 	"interleave/sim"
@@ -26,72 +22,74 @@ const explainExamples = `  simulate explain --protocol 2pl
   simulate explain --protocol all --network five-regions --machines 5
   simulate explain --protocol si --read 1 --ops 4`
 
-// maxExplained bounds a comparison.
+// maxExplained is the upper limit on the number of runs that explain compares.
 const maxExplained = 1000
 
-func (a *app) explainCommand() *cobra.Command {
+// explainCommand implements simulate explain.
+type explainCommand struct {
+	env      *environment
+	settings settingsFlags
+	svg      string
+	details  bool
+}
+
+func newExplainCommand(env *environment) *cobra.Command {
+	cmd := &explainCommand{env: env}
 	c := &cobra.Command{
 		Use: "explain", Short: "Draw the messages and the critical path of one transaction",
-		Long: explainHelp, Example: explainExamples, Args: noArgs,
+		Long: explainHelp, Example: explainExamples, Args: noArgs, RunE: cmd.run,
 	}
-	settings := addSpecFlags(c)
-	var svg string
-	textVar(c.Flags(), &svg, "svg", "a file", "write the charts to this SVG `file`")
-	details := c.Flags().Bool("details", false, "print every chart of a comparison, and every step of a long chart")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		runs, err := a.runsToExplain(c, settings)
-		if err != nil {
-			return err
-		}
-		if svg != "" {
-			if err := atomicfile.CheckWritable("svg", svg); err != nil {
-				return err
-			}
-		}
-		charts, err := sim.ExplainAll(c.Context(), runs)
-		if c.Context().Err() != nil {
-			return exit.Interrupted("interrupted")
-		}
-		if err != nil {
-			return err
-		}
-		if svg != "" {
-			if err := atomicfile.Write(svg, atomicfile.OwnPart, sequence.File(charts, *details)); err != nil {
-				return fmt.Errorf("svg: %w", err)
-			}
-		}
-		a.showCharts(charts, *details)
-		return nil
-	}
+	cmd.settings.define(c)
+	textVar(c, &cmd.svg, "svg", "a file", "write the charts to this SVG `file`")
+	c.Flags().BoolVar(&cmd.details, "details", false, "print every chart of a comparison, and every step of a long chart")
 	return c
 }
 
-// runsToExplain returns the runs that the settings ask for. It refuses a flag that has no effect.
-func (a *app) runsToExplain(c *cobra.Command, settings *specFlags) ([]spec.Run, error) {
+func (cmd *explainCommand) run(c *cobra.Command, _ []string) error {
 	for _, f := range spec.Fields() {
 		if f.ShapesLoad() && c.Flags().Changed(f.Name) {
-			return nil, badf("%s: has no effect on explain, which runs one transaction on an idle cluster: leave it out, or use simulate run", f.Name)
+			return badf("%s: has no effect on explain, which runs one transaction on an idle cluster: leave it out, or use simulate run", f.Name)
 		}
 	}
-	_, runs, err := a.expandWith(settings, func(s *spec.Spec) ([]spec.Run, error) {
+	_, runs, err := cmd.settings.expand(cmd.env, func(s *spec.Spec) ([]spec.Run, error) {
 		s.MaxRuns = maxExplained
 		return s.ExpandUncontended()
 	})
-	return runs, err
+	if err != nil {
+		return err
+	}
+	if err := checkWritable("svg", cmd.svg); err != nil {
+		return err
+	}
+	charts, err := sim.ExplainAll(c.Context(), runs)
+	if c.Context().Err() != nil {
+		return errInterrupted
+	}
+	if err != nil {
+		return err
+	}
+	if cmd.svg != "" {
+		if err := writeFile("svg", cmd.svg, sequence.File(charts, cmd.details)); err != nil {
+			return err
+		}
+	}
+	cmd.showCharts(charts)
+	return nil
 }
 
-func (a *app) showCharts(charts []*sequence.Chart, details bool) {
+// showCharts prints a single chart, or a table that compares several.
+func (cmd *explainCommand) showCharts(charts []*sequence.Chart) {
 	var text layout.Styled
-	if len(charts) == 1 || details {
+	if len(charts) == 1 || cmd.details {
 		for _, c := range charts {
-			_ = c.WriteText(&text, a.screen.width, details) // it writes to memory
+			_ = c.WriteText(&text, cmd.env.terminal.width, cmd.details) // Writing to memory cannot fail.
 			if len(charts) > 1 {
 				text.WriteString("\n")
 			}
 		}
 	}
 	if len(charts) > 1 {
-		text.WriteString(sequence.TableText(charts, a.screen.width))
+		text.WriteString(sequence.TableText(charts, cmd.env.terminal.width))
 	}
-	a.show(text.String())
+	cmd.env.show(text.String())
 }

@@ -22,10 +22,11 @@ import (
 // cannot repeat. It is zero for the stock command.
 type program struct {
 	pkg        string // import path of the main package
-	name       string // of the executable
+	name       string // file name of the executable
 	invocation string // shell words that start it
 }
 
+// isCustom reports whether the main package is in another module.
 func isCustom(info *debug.BuildInfo) bool {
 	return info != nil && info.Path != "" && info.Main.Path != registry.Module && !strings.HasPrefix(info.Path, registry.Module+"/")
 }
@@ -61,49 +62,51 @@ func (p program) inCommands(text string) string {
 	return strings.ReplaceAll(text, "simulate run --", p.invocation+" run --")
 }
 
-// introduce runs before the command c. It reports the built-ins that extensions replace, and
-// makes completion scripts apply to this executable.
-func (a *app) introduce(c *cobra.Command) {
+// applyExtensions is called before the command c runs. It reports the built-ins that extensions
+// replace, and makes completion scripts apply to this executable.
+func applyExtensions(env *environment, c *cobra.Command) {
 	switch {
 	case c.HasParent() && c.Parent().Name() == "completion":
-		if a.program.name != "" {
-			c.Root().Use = a.program.name
+		if env.program.name != "" {
+			c.Root().Use = env.program.name
 		}
 	case c.Name() == pool.WorkerCommand, c.Name() == cobra.ShellCompRequestCmd:
 	default:
 		for _, e := range registry.Extensions() {
 			if e.Replaces {
-				a.note(e.Note().Text)
+				env.note(e.Note().Text)
 			}
 		}
 	}
 }
 
-// writePackage says where a part comes from, unless it is built in.
+// writePackage names the package that registered a protocol or workload, unless it is built in.
 func writePackage(w io.Writer, kind registry.Kind, name string) {
 	if e, ok := registry.Extended(kind, name); ok {
 		describe(w, "%s: ", "package", e.Package)
 	}
 }
 
-const siteLimit = "the web UI has only built-in protocols and workloads"
+const webUILimit = "the web UI has only built-in protocols and workloads"
 
-// checkExtensionsForSite refuses to serve a page on which a name would mean something else.
-func (a *app) checkExtensionsForSite() error {
+// checkExtensionsForWebUI returns an error if an extension replaces a built-in, whose name would
+// then mean something else in the web UI.
+func checkExtensionsForWebUI(env *environment) error {
 	all := registry.Extensions()
 	if i := slices.IndexFunc(all, func(e registry.Extension) bool { return e.Replaces }); i >= 0 {
-		return badf("serve: %s, but %s %s is replaced: want a build of simulate without %s", siteLimit, all[i].Kind, all[i].Name, all[i].Package)
+		return badf("serve: %s, but %s %s is replaced: want a build of simulate without %s", webUILimit, all[i].Kind, all[i].Name, all[i].Package)
 	}
 	if len(all) > 0 {
-		a.note(siteLimit)
+		env.note(webUILimit)
 	}
 	return nil
 }
 
-func (a *app) noteExtensionsInLink(runs []spec.Run) {
+// noteExtensionsInLink warns that the web UI cannot open a link to runs that use an extension.
+func noteExtensionsInLink(env *environment, runs []spec.Run) {
 	for i := range runs {
 		if used := registry.Selected(runs[i].Get); len(used) > 0 {
-			a.note(fmt.Sprintf("%s: open this link with --link, in a program that has %s", siteLimit, used[0].Package))
+			env.note(fmt.Sprintf("%s: open this link with --link, in a program that has %s", webUILimit, used[0].Package))
 			return
 		}
 	}

@@ -22,10 +22,11 @@ import (
 	"interleave/sim/spec"
 )
 
-// fileKind is a kind of file or directory that Interleave writes or reads, or is mistaken to read.
+// fileKind is a kind of file or directory that Interleave reads or writes, or that users may pass to it
+// by mistake.
 type fileKind struct {
 	what string
-	use  string // what reads it; PATH stands for its name
+	use  string // advice on how to use the file, in which PATH stands for its name
 }
 
 var (
@@ -55,7 +56,7 @@ var (
 
 const foreignHistory = "that format is not supported: docs/result-json.md describes the one to convert it to"
 
-// fileInput is what an argument or a flag accepts.
+// fileInput lists the kinds of file that an argument or a flag accepts.
 type fileInput struct {
 	want  string
 	kinds []*fileKind
@@ -68,7 +69,8 @@ var (
 	noInput      = fileInput{want: "no argument"}
 )
 
-// fileInputs are by command for arguments, and by --flag.
+// fileInputs is keyed by the command's name for arguments, and by --flag for flags. An entry is
+// optional: it only improves the error message for a file of the wrong kind.
 var fileInputs = map[string]fileInput{
 	"simulate": {want: "a command"}, "run": noInput, "tune": noInput, "nightly": noInput, "fuzz": noInput,
 	"report":   {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile)},
@@ -83,10 +85,11 @@ var fileInputs = map[string]fileInput{
 	"--link":      {want: "a URL"},
 }
 
-// wrongKind returns an error that identifies the first input of c that is another kind of
-// Interleave file than c reads there, or nil. Kinds are guessed from the beginning of a file, so
-// this only explains why input was refused, and never refuses it. stdin is what c has read.
-func wrongKind(c *cobra.Command, stdin []byte) error {
+// wrongKindError returns an error for the first input of c that is a known kind of file, but not one
+// that c accepts there. It returns nil if there is none. Kinds are guessed from the beginning of a
+// file, so this function only explains why a command has failed, and never makes it fail. stdin is
+// the beginning of what c has read from standard input.
+func wrongKindError(c *cobra.Command, stdin []byte) error {
 	check := func(name, path string) error {
 		in, isFile := fileInputs[name]
 		builtIn := name == "--spec" && spec.Experiment(path) != nil || name == "lab" && slices.Contains(labs.Names(), path)
@@ -100,10 +103,11 @@ func wrongKind(c *cobra.Command, stdin []byte) error {
 		if kind == nil || slices.Contains(in.kinds, kind) {
 			return nil
 		}
-		if name = strings.TrimPrefix(name, "--") + ": "; !c.HasParent() && name == c.Name()+": " {
-			name = ""
+		subject := strings.TrimPrefix(name, "--") + ": "
+		if name == c.Root().Name() {
+			subject = "" // Every error message already begins with it.
 		}
-		return badf("%s%s is %s: want %s; %s", name, shown, kind.what, in.want, strings.ReplaceAll(kind.use, "PATH", shell.Quote(path)))
+		return badf("%s%s is %s: want %s; %s", subject, shown, kind.what, in.want, strings.ReplaceAll(kind.use, "PATH", shell.Quote(path)))
 	}
 	var errs []error
 	args := c.Flags().Args()
@@ -116,7 +120,7 @@ func wrongKind(c *cobra.Command, stdin []byte) error {
 	c.Flags().Visit(func(f *pflag.Flag) {
 		paths := []string{f.Value.String()}
 		if field, ok := f.Value.(*fieldFlag); ok {
-			paths = field.given()
+			paths = field.flags.valuesOf(field.field.Name)
 		}
 		for _, path := range paths {
 			errs = append(errs, check("--"+f.Name, path))
@@ -125,10 +129,10 @@ func wrongKind(c *cobra.Command, stdin []byte) error {
 	return cmp.Or(errs...)
 }
 
-// headBytes is how much of a file decides its kind.
+// headBytes is the length of the prefix from which a file's kind is guessed.
 const headBytes = 64 << 10
 
-// headRecorder keeps the beginning of a stream, which cannot be opened again.
+// headRecorder records the first headBytes of a stream, which cannot be read twice.
 type headRecorder struct {
 	io.Reader
 	head []byte
@@ -160,10 +164,11 @@ func kindAt(path string) *fileKind {
 		return nil
 	}
 	defer f.Close()
-	head, _ := io.ReadAll(io.LimitReader(f, headBytes)) // what could be read decides
+	head, _ := io.ReadAll(io.LimitReader(f, headBytes)) // After an error, the part that was read is used.
 	return kindOfText(head)
 }
 
+// kindOfDir returns the kind of a directory, or nil.
 func kindOfDir(dir string) *fileKind {
 	_, runs, _ := store.SplitRuns(dir, nil)
 	switch hasSpec := store.Exists(dir, store.SpecFile); {
@@ -186,7 +191,7 @@ var jsonKinds = []struct {
 	kind *fileKind
 }{
 	{[]string{"objective"}, tuningFile},
-	{[]string{"best"}, tuningFile}, // first if the keys were sorted
+	{[]string{"best"}, tuningFile}, // This key comes first if a tool has sorted the keys.
 	{[]string{"history"}, historyFile},
 	{[]string{"id", "runs"}, nightlyFile},
 	{[]string{"id", "verdict"}, nightlyFile},
@@ -199,6 +204,7 @@ var jsonKinds = []struct {
 	{[]string{"repcrec"}, scheduleJSON},
 }
 
+// textKinds are tried in order, after jsonKinds.
 var textKinds = []struct {
 	pattern *regexp.Regexp
 	kind    *fileKind
@@ -216,7 +222,7 @@ var firstYAMLKey = regexp.MustCompile(`^(?:\s*(?:#.*|---)?\n)*([a-z-]+):\s`)
 
 // kindOfText returns the kind of a file that begins with head, in any encoding, or nil.
 func kindOfText(head []byte) *fileKind {
-	head, _ = io.ReadAll(input.NewReader(bytes.NewReader(head))) // it may end within a character
+	head, _ = io.ReadAll(input.NewReader(bytes.NewReader(head))) // head may end within a character.
 	keys := topLevelKeys(head)
 	for _, k := range jsonKinds {
 		if !slices.ContainsFunc(k.keys, func(key string) bool { return !keys[key] }) {

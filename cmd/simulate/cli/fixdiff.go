@@ -10,8 +10,8 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// changes are the lines of scripts that differ, the old ones after -, the new ones after +.
-func changes(r *spec.Run, scripts []pgbench.File) string {
+// scriptDiffs returns a line diff for each script that differs from its original in r.
+func scriptDiffs(r *spec.Run, scripts []pgbench.File) string {
 	var b strings.Builder
 	texts := pgbench.Unpack(r.WorkloadParam[pgbench.FilesName])
 	for _, f := range scripts {
@@ -20,13 +20,13 @@ func changes(r *spec.Run, scripts []pgbench.File) string {
 			old, _ = pgbench.Builtin(f.Name)
 		}
 		if decoded, err := input.Decode(f.Name, []byte(old), sqltext.MaxBytes); err == nil {
-			old = sqltext.Plain(string(decoded)) // the form that the cure has edited
+			old = sqltext.Plain(string(decoded)) // The fix was applied to this normalized text.
 		}
 		if old == f.Text {
 			continue
 		}
 		fmt.Fprintf(&b, "\n  %s\n", f.Name)
-		diff(&b, printableLines(old), printableLines(f.Text))
+		writeDiff(&b, printableLines(old), printableLines(f.Text))
 	}
 	return b.String()
 }
@@ -39,14 +39,16 @@ func printableLines(text string) []string {
 	return lines
 }
 
-// diff writes the lines of b, those that a lacks after +, and those of a that are gone after -.
-func diff(w *strings.Builder, a, b []string) {
-	const maxLines = 5000 // the table below is quadratic
+// writeDiff writes a line diff from a to b, which is based on their longest common subsequence.
+// Removed lines begin with -, and added lines with +.
+func writeDiff(w *strings.Builder, a, b []string) {
+	const maxLines = 5000 // The table below needs quadratic space.
 	if max(len(a), len(b)) > maxLines {
 		fmt.Fprintf(w, "    (changes are not shown for scripts of more than %d lines)\n", maxLines)
 		return
 	}
-	common := make([][]int, len(a)+1) // by how many lines of a and b are left, the longest in both
+	// common[i][j] is the length of the longest common subsequence of a[i:] and b[j:].
+	common := make([][]int, len(a)+1)
 	for i := range common {
 		common[i] = make([]int, len(b)+1)
 	}

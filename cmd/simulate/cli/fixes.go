@@ -11,7 +11,6 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -43,104 +42,105 @@ var fixLabels = map[string]string{
 
 func fixLabel(name string) string { return cmp.Or(fixLabels[name], name) }
 
-// cure is a candidate fix and its result.
-type cure struct {
+// fix is a candidate fix, with the result of its run.
+type fix struct {
 	name      string
 	run       spec.Run
-	scripts   []pgbench.File // nil: unchanged
-	level     txnproto.Level // that it requests; DefaultLevel: unchanged
-	loose     bool           // a write depends on a query of another transaction
-	deadlocks bool           // its transactions can lock rows in opposite orders
+	scripts   []pgbench.File // the rewritten scripts; nil if they are unchanged
+	level     txnproto.Level // the isolation level that it requests; DefaultLevel if that is unchanged
+	splitRead bool           // A write depends on a query in another transaction.
+	deadlocks bool           // Its transactions can lock rows in opposite orders.
 	result    *reports.Result
 }
 
-// cureTrial is the comparison of fixes for one run.
-type cureTrial struct {
+// fixTrial compares the fixes for one run.
+type fixTrial struct {
 	given    spec.Run
 	workload *pgbench.Workload
-	cures    []cure // the baseline is first
+	fixes    []fix // The first is the baseline, which changes nothing.
 	rejected []pgbench.RejectedCure
 }
 
-// findCures performs each run unchanged and with each applicable fix.
-func (a *app) findCures(ctx context.Context, runs []spec.Run, o *outputFlags) error {
-	var jobs []pool.Job
-	var trials []*cureTrial
+// compareFixes implements --fixes. It executes each run unchanged and with each applicable fix.
+func compareFixes(ctx context.Context, sw *sweep, runs []spec.Run) error {
+	var variants []spec.Run
+	var trials []*fixTrial
 	for _, r := range runs {
-		t, err := curesOf(r)
+		t, err := newFixTrial(r)
 		if err != nil {
 			return err
 		}
-		for i := range t.cures {
-			jobs = append(jobs, jobOf(t.cures[i].run, o))
+		for i := range t.fixes {
+			variants = append(variants, t.fixes[i].run)
 		}
 		trials = append(trials, t)
 	}
-	results, err := a.performMissing(ctx, jobs, o)
-	if results == nil { // none was started
+	results, err := sw.executor.run(ctx, variants)
+	if results == nil { // No run was started.
 		return err
 	}
 	var baselines []*reports.Result
 	n := 0
 	for _, t := range trials {
-		for i := range t.cures {
-			if t.cures[i].result = results[n]; i == 0 && results[n] != nil {
+		for i := range t.fixes {
+			if t.fixes[i].result = results[n]; i == 0 && results[n] != nil {
 				baselines = append(baselines, results[n])
 			}
 			n++
 		}
 	}
-	return a.conclude(ctx, baselines, "the runs were interrupted", err, o, func([]*reports.Result) error {
-		if o.format == "answer" {
-			a.showTrials(trials)
+	return sw.publish(ctx, baselines, err, "the runs were interrupted", func() error {
+		if sw.output.format == formatAnswer {
+			showTrials(sw.env, trials)
 			return nil
 		}
 		done := slices.DeleteFunc(results, func(r *reports.Result) bool { return r == nil })
-		if o.format == "table" {
+		if sw.output.format == formatTable {
 			var err error
 			if done, err = labelScripts(done); err != nil {
 				return err
 			}
 		}
-		return a.showResults(o.format, done)
+		return sw.output.print(sw.spec, done)
 	})
 }
 
-func (a *app) showTrials(trials []*cureTrial) {
+// showTrials prints the trials whose runs have all finished.
+func showTrials(env *environment, trials []*fixTrial) {
 	for i, t := range trials {
-		if slices.ContainsFunc(t.cures, func(c cure) bool { return c.result == nil }) {
+		if slices.ContainsFunc(t.fixes, func(f fix) bool { return f.result == nil }) {
 			continue
 		}
 		if i > 0 {
-			a.show("\n")
+			env.show("\n")
 		}
-		a.show(conflictText(&t.given, t.workload) + t.curesText(a.screen.width) + t.rejectedText())
+		env.show(conflictText(&t.given, t.workload) + t.recommendationText(env.terminal.width) + t.rejectedText())
 	}
 }
 
-// curesOf prepares the fixes to try on a run.
-func curesOf(r spec.Run) (*cureTrial, error) {
+// newFixTrial prepares the fixes to try on a run.
+func newFixTrial(r spec.Run) (*fixTrial, error) {
 	w, err := r.NewWorkload()
 	if err != nil {
 		return nil, bad(err)
 	}
-	own, ok := w.(*pgbench.Workload)
+	workload, ok := w.(*pgbench.Workload)
 	if !ok {
 		return nil, badf("cures: the workload is %s: want SQL scripts, as in --sql transfer.sql --schema bank.sql", r.Workload)
 	}
 	if txnproto.MustProtocol(r.Protocol).Promise == history.NoLevel.String() {
 		return nil, badf("cures: protocol %s guarantees no isolation, so no fix can work: want another, such as postgres", r.Protocol)
 	}
-	if own.Several() && r.PerClient == 0 { // else it may end in the middle of a script
+	if workload.Several() && r.PerClient == 0 { // Otherwise the run may end in the middle of a script.
 		r.PerClient = max(1, r.Requests/r.Clients)
 		r.Requests, r.Warmup = r.PerClient*r.Clients, 0
 	}
-	fixes, rejected := own.ReviewCures(r.Protocol)
-	t := &cureTrial{given: r, workload: own, rejected: rejected}
+	rewrites, rejected := workload.ReviewCures(r.Protocol)
+	t := &fixTrial{given: r, workload: workload, rejected: rejected}
 	r = underAdversePlans(r)
-	t.cures = []cure{cureOf("baseline", r, own)}
+	t.fixes = []fix{newFix("baseline", r, workload)}
 	pinned := withSelectedServer(r)
-	for _, c := range fixes {
+	for _, c := range rewrites {
 		next := pinned.Clone()
 		next.WorkloadParam[pgbench.FilesName] = packWith(r.WorkloadParam[pgbench.FilesName], c.Scripts)
 		w, err := next.NewWorkload()
@@ -148,16 +148,16 @@ func curesOf(r spec.Run) (*cureTrial, error) {
 			t.rejected = append(t.rejected, pgbench.RejectedCure{Name: c.Name, Reason: err.Error()})
 			continue
 		}
-		fix := cureOf(fixLabel(c.Name), next, w.(*pgbench.Workload))
-		fix.scripts, fix.level = c.Scripts, c.Level
-		t.cures = append(t.cures, fix)
+		f := newFix(fixLabel(c.Name), next, w.(*pgbench.Workload))
+		f.scripts, f.level = c.Scripts, c.Level
+		t.fixes = append(t.fixes, f)
 	}
 	if r.Protocol != versionColumn && !registry.Replaced(registry.Protocol, versionColumn) &&
 		!slices.ContainsFunc(rejected, func(c pgbench.RejectedCure) bool { return c.Name == versionColumnFix }) {
 		next := r.Clone()
 		if err := next.Set("protocol", versionColumn); err == nil {
 			next.Param = nil
-			t.cures = append(t.cures, cure{name: fixLabel(versionColumnFix), run: next, loose: t.cures[0].loose})
+			t.fixes = append(t.fixes, fix{name: fixLabel(versionColumnFix), run: next, splitRead: t.fixes[0].splitRead})
 		}
 	}
 	return t, nil
@@ -167,13 +167,14 @@ func onPostgres(r *spec.Run) bool {
 	return registry.Is(registry.Protocol, r.Protocol, sql.Postgres.Name)
 }
 
-// cureOf analyzes the scripts of a run. Deadlocks count only under postgres, where each stalls its
+// newFix analyzes the scripts of a run. Deadlocks count only under postgres, where each one stalls its
 // transactions for deadlock_timeout.
-func cureOf(name string, r spec.Run, w *pgbench.Workload) cure {
-	return cure{name: name, run: r, loose: w.Loose(), deadlocks: onPostgres(&r) && r.Clients > 1 && w.CanDeadlock(r.Protocol)}
+func newFix(name string, r spec.Run, w *pgbench.Workload) fix {
+	return fix{name: name, run: r, splitRead: w.Loose(), deadlocks: onPostgres(&r) && r.Clients > 1 && w.CanDeadlock(r.Protocol)}
 }
 
-// underAdversePlans lets a fix rely on no particular query plan, unless the user has chosen one.
+// underAdversePlans makes a run on postgres use adverse query plans, so that no fix depends on a
+// particular plan. A plan that the user has chosen is kept.
 func underAdversePlans(r spec.Run) spec.Run {
 	if !onPostgres(&r) {
 		return r
@@ -195,30 +196,31 @@ func packWith(pack string, scripts []pgbench.File) string {
 
 // anomalous reports whether the run violated its invariant or, without one, serializability. A run
 // that did not finish shows neither.
-func (c *cure) anomalous() bool {
-	if v := c.result.Verdict; v.Failed() {
+func (f *fix) anomalous() bool {
+	if v := f.result.Verdict; v.Failed() {
 		return v == reports.VerdictInvariant || v == reports.VerdictIsolation
 	}
-	if c.hasInvariant() {
+	if f.hasInvariant() {
 		return false
 	}
-	found := c.result.Isolation.Found
-	return c.loose || found != history.Serializable.String() && found != history.StrictSerializable.String()
+	found := f.result.Isolation.Found
+	return f.splitRead || found != history.Serializable.String() && found != history.StrictSerializable.String()
 }
 
-// canDeadlock adds the deadlocks of the run, such as those of three transactions, to the analysis.
-func (c *cure) canDeadlock() bool {
-	return c.deadlocks || onPostgres(&c.run) && c.result.Aborts[txnproto.Deadlock.String()] > 0
+// canDeadlock reports whether the static analysis found a deadlock, or the run had one. The analysis
+// misses some, such as those of three transactions.
+func (f *fix) canDeadlock() bool {
+	return f.deadlocks || onPostgres(&f.run) && f.result.Aborts[txnproto.Deadlock.String()] > 0
 }
 
-func (c *cure) hasInvariant() bool {
-	rule := c.run.WorkloadParam["holds"]
+func (f *fix) hasInvariant() bool {
+	rule := f.run.WorkloadParam["holds"]
 	return rule != "" && rule != "none"
 }
 
 // failsConcurrently reports whether more scripts failed than serial execution explains.
-func (t *cureTrial) failsConcurrently(c *cure) bool {
-	r := c.result
+func (t *fixTrial) failsConcurrently(f *fix) bool {
+	r := f.result
 	failures, _ := note.Find(r.TypedNotes(), note.ScriptFailures)
 	failed := int(failures.Args.Count)
 	if failed == 0 {
@@ -227,54 +229,55 @@ func (t *cureTrial) failsConcurrently(c *cure) bool {
 	// Failures are counted over the whole run, but requests only after the warm-up.
 	const margin, deviations = 1.25, 4
 	executions := float64(r.Committed+r.RolledBack+r.GivenUp) * float64(r.WarmupNS+r.WindowNS) / float64(max(r.WindowNS, 1))
-	serial, err := t.workload.SerialFailures(t.cures[0].run.Protocol, c.run.Clients, int(margin*max(executions, float64(failed)))+c.run.Clients)
+	serial, err := t.workload.SerialFailures(t.fixes[0].run.Protocol, f.run.Clients, int(margin*max(executions, float64(failed)))+f.run.Clients)
 	return err != nil || float64(failed-serial) > deviations*math.Sqrt(float64(serial))
 }
 
-// judge decides which fixes are correct.
-func (t *cureTrial) judge() []reports.Cure {
+// evaluate decides which fixes are correct.
+func (t *fixTrial) evaluate() []reports.Cure {
 	// An anomaly at one isolation level is possible at the weaker ones, even if it did not occur.
 	broken := txnproto.DefaultLevel
-	for i := range t.cures {
-		if c := &t.cures[i]; c.anomalous() {
-			broken = max(broken, c.level)
+	for i := range t.fixes {
+		if f := &t.fixes[i]; f.anomalous() {
+			broken = max(broken, f.level)
 		}
 	}
 	var rows []reports.Cure
-	for i := range t.cures {
-		c := &t.cures[i]
-		weaker := (i == 0 || c.level != txnproto.DefaultLevel) && c.level < broken
-		correct := !weaker && !c.result.Verdict.Failed() && !c.anomalous() && !t.failsConcurrently(c)
-		rows = append(rows, reports.Cure{Name: c.name, Right: correct, Result: c.result})
+	for i := range t.fixes {
+		f := &t.fixes[i]
+		weaker := (i == 0 || f.level != txnproto.DefaultLevel) && f.level < broken
+		correct := !weaker && !f.result.Verdict.Failed() && !f.anomalous() && !t.failsConcurrently(f)
+		rows = append(rows, reports.Cure{Name: f.name, Right: correct, Result: f.result})
 	}
 	return rows
 }
 
-// curesText is the table of fixes, followed by the recommended change.
-func (t *cureTrial) curesText(width int) string {
-	baseline := &t.cures[0].run
+// recommendationText returns the table of fixes, followed by the recommended change.
+func (t *fixTrial) recommendationText(width int) string {
+	baseline := &t.fixes[0].run
 	var table layout.Styled
-	rows := t.judge()
+	rows := t.evaluate()
 	var deadlocking []string
 	for i, row := range rows {
-		if row.Right && t.cures[i].canDeadlock() {
+		if row.Right && t.fixes[i].canDeadlock() {
 			deadlocking = append(deadlocking, row.Name)
 		}
 	}
-	best, _ := reports.WriteCuresAvoiding(&table, baseline.Protocol, rows, deadlocking, width) // a Builder does not fail
-	switch at := slices.IndexFunc(t.cures, func(c cure) bool { return c.name == best }); {
-	case !rows[0].Right && !t.cures[0].hasInvariant() && t.workload.SkipsLocked():
+	best, _ := reports.WriteCuresAvoiding(&table, baseline.Protocol, rows, deadlocking, width) // Writing to memory cannot fail.
+	switch at := slices.IndexFunc(t.fixes, func(f fix) bool { return f.name == best }); {
+	case !rows[0].Right && !t.fixes[0].hasInvariant() && t.workload.SkipsLocked():
 		return table.String() + "\nThis advice may be unnecessary: SKIP LOCKED is not serializable by design.\nState what must be true with --holds, and compare again.\n"
 	case at < 0:
 		return table.String()
-	case t.cures[at].scripts == nil:
+	case t.fixes[at].scripts == nil:
 		return table.String() + "\nAdd a version column to each table. In every UPDATE, increment it and require\nthe version that was read. If no row matches, retry the transaction.\n"
 	default:
-		return table.String() + changes(baseline, t.cures[at].scripts)
+		return table.String() + scriptDiffs(baseline, t.fixes[at].scripts)
 	}
 }
 
-func (t *cureTrial) rejectedText() string {
+// rejectedText lists the fixes that do not apply, with the reasons.
+func (t *fixTrial) rejectedText() string {
 	if len(t.rejected) == 0 {
 		return ""
 	}

@@ -12,8 +12,8 @@ import (
 	"interleave/workloads/sql"
 )
 
-// mostOrders bounds the interleavings tried for one example.
-const mostOrders = 1000
+// maxInterleavings is the upper limit on the interleavings tried for one example.
+const maxInterleavings = 1000
 
 // conflictText shows two executions of the scripts that conflict, or returns "" if none is found.
 func conflictText(r *spec.Run, w *pgbench.Workload) string {
@@ -28,11 +28,11 @@ func conflictText(r *spec.Run, w *pgbench.Workload) string {
 		if err != nil {
 			continue
 		}
-		s.AssumePlans = true // its tables are excerpts
+		s.AssumePlans = true // Its tables have only some of the rows.
 		search := conflictSearch{script: s, assumed: example.Assumed, protocol: p, params: params, dialect: sql.DialectOf(p.Name)}
 		if worst := search.worst(); worst != nil {
 			var steps layout.Styled
-			_ = worst.WriteText(&steps, s) // a Builder does not fail
+			_ = worst.WriteText(&steps, s) // Writing to memory cannot fail.
 			return "Conflicting transactions:\n\n" + steps.String() + "\n"
 		}
 	}
@@ -49,11 +49,12 @@ type conflictSearch struct {
 	rollback int // index of the first session's extra ROLLBACK step
 }
 
+// worst returns the most harmful interleaving, or nil if there is none.
 func (c *conflictSearch) worst() *sessions.Result {
 	s := c.script
 	orders, err := s.AllOrders()
 	if err != nil {
-		return nil // there are too many
+		return nil // There are too many interleavings.
 	}
 	c.rollback = len(s.Steps)
 	for i := range s.Sessions {
@@ -64,7 +65,7 @@ func (c *conflictSearch) worst() *sessions.Result {
 	if err != nil || !serial.Impossible && slices.ContainsFunc(serial.Events, func(e sessions.Event) bool { return e.Error != "" }) {
 		return nil
 	}
-	worst, err := s.Worst(layout.Sampled(orders, mostOrders), c.run)
+	worst, err := s.Worst(layout.Sampled(orders, maxInterleavings), c.run)
 	if err != nil || worst == nil || worst.Mistake() != nil {
 		return nil
 	}
@@ -74,7 +75,7 @@ func (c *conflictSearch) worst() *sessions.Result {
 	return worst
 }
 
-// run plays an interleaving as the scripts would: a session rolls back at its first error. The
+// run executes an interleaving as the scripts would: a session rolls back at its first error. The
 // result is marked impossible if a script would have sent other statements.
 func (c *conflictSearch) run(order []int) (*sessions.Result, error) {
 	r, err := c.script.Run(c.protocol, c.params, c.dialect, order)
@@ -113,6 +114,8 @@ func (c *conflictSearch) abandon(order []int, failed int, leftOpen bool) []int {
 	return slices.Insert(slices.DeleteFunc(slices.Clone(order), later), at, c.rollback+session)
 }
 
+// continuesAsRecorded reports whether a step returned the rows that the example's later statements
+// assume.
 func (c *conflictSearch) continuesAsRecorded(step int, e *sessions.Event) bool {
 	if rows, ok := c.assumed[step]; ok {
 		return slices.EqualFunc(rows, e.Rows, func(want []sql.Value, got []string) bool {

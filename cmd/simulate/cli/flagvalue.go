@@ -1,9 +1,9 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,120 +14,26 @@ import (
 	"interleave/internal/base/input"
 )
 
-// errNotWanted is why a flag refuses a value; what it takes is said by wanted.
-var errNotWanted = errors.New("invalid flag value")
+// errInvalidValue is returned by a flag that rejects its value. flagError replaces it with a message
+// that lists the allowed values.
+var errInvalidValue = errors.New("invalid flag value")
 
-// textFlag is a flag that takes text: never the empty one, which is what a shell's
-// unset variable leaves, and - only where that is standard input. Elsewhere it would make
-// a file of that name, which few commands can remove.
-type textFlag struct {
-	text  *string
-	what  string
-	given []string
+// constrained is a flag value that can describe the values that it accepts.
+type constrained interface {
+	// allowed completes the phrase "want ..." in an error message.
+	allowed() string
 }
 
-// textVar adds a flag that takes what is said, and is unset at first.
-func textVar(flags *pflag.FlagSet, text *string, name, what, help string) {
-	flags.Var(&textFlag{text: text, what: what}, name, help)
+// singleValued is a flag value that uses only the last of the values that it is given.
+type singleValued interface {
+	// values returns all the given values, in order.
+	values() []string
 }
 
-func (f *textFlag) String() string { return *f.text }
-
-func (f *textFlag) Set(s string) error {
-	if s = input.Unquote(s); s == "" || s == "-" && !strings.Contains(f.what, "- for standard input") {
-		return errNotWanted
-	}
-	*f.text, f.given = s, append(f.given, s)
-	return nil
-}
-
-// Type implements pflag.Value.
-func (f *textFlag) Type() string { return "string" }
-
-func (f *textFlag) wanted() string { return f.what }
-
-// values returns the values of a flag that takes only one, in the order given.
-func (f *textFlag) values() []string { return f.given }
-
-// noteRepeatedFlags reports values that a later flag replaces. Repeating most settings makes a
-// sweep, so users may expect the same of --spec or --file.
-func (a *app) noteRepeatedFlags(c *cobra.Command) {
-	c.Flags().Visit(func(f *pflag.Flag) {
-		if v, ok := f.Value.(interface{ values() []string }); ok {
-			if given := slices.Compact(slices.Clone(v.values())); len(given) > 1 {
-				a.note(fmt.Sprintf("--%s is repeated: only the last value, %q, is used", f.Name, given[len(given)-1]))
-			}
-		}
-	})
-}
-
-// choiceFlag is a flag that takes one of several names.
-type choiceFlag struct {
-	name    *string
-	choices []string
-}
-
-// choiceVar adds a flag that takes one of choices, and holds what chosen is at first.
-// It completes them.
-func choiceVar(c *cobra.Command, chosen *string, name string, choices []string, help string) {
-	c.Flags().Var(&choiceFlag{chosen, choices}, name, help)
-	_ = c.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(choices, cobra.ShellCompDirectiveNoFileComp))
-}
-
-func (f *choiceFlag) String() string { return *f.name }
-
-func (f *choiceFlag) Set(s string) error {
-	if s = input.Choice(input.Unquote(s), f.choices); !slices.Contains(f.choices, s) {
-		return errNotWanted
-	}
-	*f.name = s
-	return nil
-}
-
-// Type implements pflag.Value.
-func (f *choiceFlag) Type() string { return "string" }
-
-func (f *choiceFlag) wanted() string { return "one of " + strings.Join(f.choices, ", ") }
-
-// countFlag is a flag that takes a whole number within bounds.
-type countFlag struct {
-	count       *int
-	least, most int
-	unit        string // may follow the number
-}
-
-// countVar adds a flag that takes a whole number from least to most, and holds what
-// count is at first.
-func countVar(flags *pflag.FlagSet, count *int, name string, least, most int, help string) {
-	flags.Var(&countFlag{count: count, least: least, most: most}, name, help)
-}
-
-func (f *countFlag) String() string { return strconv.Itoa(*f.count) }
-
-// Set takes a number as the settings do.
-func (f *countFlag) Set(s string) error {
-	n, err := strconv.Atoi(input.Number(strings.TrimSuffix(s, f.unit)))
-	if err != nil || n < f.least || n > f.most {
-		return errNotWanted
-	}
-	*f.count = n
-	return nil
-}
-
-// Type implements pflag.Value.
-func (f *countFlag) Type() string { return "int" }
-
-func (f *countFlag) wanted() string {
-	return fmt.Sprintf("an integer from %d to %d", f.least, f.most)
-}
-
-// allowed says in words what a flag takes.
-func allowed(f *pflag.Flag) string {
-	switch v := f.Value.(type) {
-	case *fieldFlag:
-		return v.field.Allowed()
-	case interface{ wanted() string }:
-		return v.wanted()
+// allowedValues describes the values that a flag accepts.
+func allowedValues(f *pflag.Flag) string {
+	if v, ok := f.Value.(constrained); ok {
+		return v.allowed()
 	}
 	switch t := f.Value.Type(); t {
 	case "bool":
@@ -139,48 +45,122 @@ func allowed(f *pflag.Flag) string {
 	}
 }
 
-// plainDashes restores the hyphens of flags pasted from a typeset document, where --seed has
-// become –seed or −−seed.
-func plainDashes(root *cobra.Command, args []string) []string {
-	args = slices.Clone(args)
-	for i, arg := range args {
-		typed, _, _ := strings.Cut(arg, "=")
-		plain := input.Plain(strings.ReplaceAll(typed, "—", "-"))
-		name := strings.TrimLeft(plain, "-")
-		hasFlag := func(c *cobra.Command) bool { return c.Flags().Lookup(name) != nil }
-		if plain != typed && name != plain && slices.ContainsFunc(root.Commands(), hasFlag) {
-			args[i] = "--" + name + arg[len(typed):]
-		}
-	}
-	return args
+// textFlag is a flag that takes a string. It rejects the empty string, which usually comes from an
+// unset shell variable. It also rejects - unless that means standard input, because few commands
+// can remove a file of that name.
+type textFlag struct {
+	text  *string
+	want  string // describes the allowed values
+	stdin bool   // - is allowed
+	given []string
 }
 
-// boolFlag makes a standard boolean flag accept what boolean settings do.
+// textVar defines a flag that takes a string. want describes the allowed values.
+func textVar(c *cobra.Command, text *string, name, want, help string) {
+	c.Flags().Var(&textFlag{text: text, want: want}, name, help)
+}
+
+// inputVar is like textVar for an input file, which may be - for standard input.
+func inputVar(c *cobra.Command, path *string, name, want, help string) {
+	c.Flags().Var(&textFlag{text: path, want: want, stdin: true}, name, help)
+}
+
+func (f *textFlag) String() string { return *f.text }
+
+func (f *textFlag) Set(s string) error {
+	if s = input.Unquote(s); s == "" || s == "-" && !f.stdin {
+		return errInvalidValue
+	}
+	*f.text, f.given = s, append(f.given, s)
+	return nil
+}
+
+// Type implements pflag.Value.
+func (f *textFlag) Type() string { return "string" }
+
+func (f *textFlag) allowed() string { return f.want }
+
+func (f *textFlag) values() []string { return f.given }
+
+// choiceFlag is a flag that takes one of several names.
+type choiceFlag struct {
+	name    *string
+	choices []string
+}
+
+// choiceVar defines a flag that takes one of choices, with shell completion. The default is the
+// current value of chosen.
+func choiceVar(c *cobra.Command, chosen *string, name string, choices []string, help string) {
+	c.Flags().Var(&choiceFlag{chosen, choices}, name, help)
+	_ = c.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(choices, cobra.ShellCompDirectiveNoFileComp))
+}
+
+func (f *choiceFlag) String() string { return *f.name }
+
+func (f *choiceFlag) Set(s string) error {
+	if s = input.Choice(input.Unquote(s), f.choices); !slices.Contains(f.choices, s) {
+		return errInvalidValue
+	}
+	*f.name = s
+	return nil
+}
+
+// Type implements pflag.Value.
+func (f *choiceFlag) Type() string { return "string" }
+
+func (f *choiceFlag) allowed() string { return "one of " + strings.Join(f.choices, ", ") }
+
+// countFlag is a flag that takes an integer within bounds.
+type countFlag struct {
+	count    *int
+	min, max int
+	unit     string // an optional suffix of the number
+}
+
+// countVar defines a flag that takes an integer from lowest to highest. The default is the current
+// value of count.
+func countVar(c *cobra.Command, count *int, name string, lowest, highest int, help string) {
+	c.Flags().Var(&countFlag{count: count, min: lowest, max: highest}, name, help)
+}
+
+func (f *countFlag) String() string { return strconv.Itoa(*f.count) }
+
+// Set accepts the same number formats as the settings do.
+func (f *countFlag) Set(s string) error {
+	n, err := strconv.Atoi(input.Number(strings.TrimSuffix(s, f.unit)))
+	if err != nil || n < f.min || n > f.max {
+		return errInvalidValue
+	}
+	*f.count = n
+	return nil
+}
+
+// Type implements pflag.Value.
+func (f *countFlag) Type() string { return "int" }
+
+func (f *countFlag) allowed() string {
+	return fmt.Sprintf("an integer from %d to %d", f.min, f.max)
+}
+
+// maxProcesses is the upper limit of the flags that count processes.
+const maxProcesses = 4096
+
+// jobsVar defines --jobs, which defaults to the number of CPUs. unit names what the command executes.
+func jobsVar(c *cobra.Command, jobs *int, unit string) {
+	*jobs = min(runtime.NumCPU(), maxProcesses)
+	countVar(c, jobs, "jobs", 1, maxProcesses, "number of "+unit+" to execute in parallel, in separate processes")
+}
+
+// boolFlag makes a standard boolean flag accept the same spellings as a boolean setting.
 type boolFlag struct{ pflag.Value }
 
 func (f boolFlag) Set(s string) error { return f.Value.Set(input.Bool(s)) }
 
-// IsBoolFlag keeps the flag's help that of a boolean.
+// IsBoolFlag tells pflag to format the flag's help as that of a boolean.
 func (boolFlag) IsBoolFlag() bool { return true }
 
 func extendBoolFlag(f *pflag.Flag) {
-	if _, setting := f.Value.(*fieldFlag); !setting && f.Value.Type() == "bool" {
+	if !isSetting(f) && f.Value.Type() == "bool" {
 		f.Value = boolFlag{f.Value}
 	}
-}
-
-// isBool reports whether an argument looks like the value of a boolean flag.
-func isBool(arg string) bool {
-	return strings.EqualFold(arg, "true") || strings.EqualFold(arg, "false")
-}
-
-// boolFlagGiven names a boolean flag on the command line, or else an example of one.
-func boolFlagGiven(c *cobra.Command) string {
-	name := ""
-	c.Flags().Visit(func(f *pflag.Flag) {
-		if f.Value.Type() == "bool" && !strings.HasPrefix(f.Name, "print-") {
-			name = f.Name
-		}
-	})
-	return cmp.Or(name, "check")
 }

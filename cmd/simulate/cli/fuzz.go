@@ -1,12 +1,10 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"math"
 	"os"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,17 +22,22 @@ import (
 	"interleave/sim/spec"
 )
 
-type fuzzFlags struct {
-	runs, only, jobs int
-	minutes          minutesFlag
-	seed             seedFlag
-	protocols, kinds []string
-	part             share
-	parts            map[string]string // by setting
-	keepGoing        bool
+// fuzzCommand implements simulate fuzz.
+type fuzzCommand struct {
+	env        *environment
+	runs       int
+	minutes    minutesFlag
+	seed       seedFlag
+	protocols  []string
+	faultKinds []string
+	part       partFlag
+	jobs       int
+	keepGoing  bool
+	onlyCase   int // 0 means all cases
 }
 
-func (a *app) fuzzCommand() *cobra.Command {
+func newFuzzCommand(env *environment) *cobra.Command {
+	cmd := &fuzzCommand{env: env, runs: 1000, seed: 1}
 	c := &cobra.Command{
 		Use:   "fuzz",
 		Short: "Search for bugs with random settings and fault plans",
@@ -50,48 +53,29 @@ while commits are in flight.`,
   simulate fuzz --protocol ssi --fault-kinds none
   simulate fuzz --commit coordinator-log --read-path read-index`,
 		Args: noArgs,
+		RunE: cmd.run,
 	}
-	f := &fuzzFlags{runs: 1000, jobs: min(runtime.NumCPU(), maxProcesses), seed: 1}
-	countVar(c.Flags(), &f.runs, "runs", 1, math.MaxInt32, "number of cases, in all parts together; unlimited if only --minutes is given")
-	c.Flags().Var(&f.minutes, "minutes", "start no case after this much wall-clock time")
-	c.Flags().Var(&f.seed, "seed", "random seed that the cases are drawn from")
-	c.Flags().StringSliceVar(&f.protocols, "protocol", nil, "protocols to test (default: all)")
+	countVar(c, &cmd.runs, "runs", 1, math.MaxInt32, "number of cases, in all parts together; unlimited if only --minutes is given")
+	c.Flags().Var(&cmd.minutes, "minutes", "start no case after this much wall-clock time")
+	c.Flags().Var(&cmd.seed, "seed", "random seed that the cases are drawn from")
+	c.Flags().StringSliceVar(&cmd.protocols, "protocol", nil, "protocols to test (default: all)")
 	for _, p := range parts.All {
 		c.Flags().StringSlice(p.Setting, nil, "values of this setting of simulate run to test (default: drawn at random)")
 	}
-	c.Flags().StringSliceVar(&f.kinds, "fault-kinds", nil, "kinds of fault to draw from; none adds cases without faults (default: all, including none; see: simulate list faults)")
-	c.Flags().Var(&f.part, "part", "execute one part of the cases, such as 2/4 for the second of four, or auto as in simulate run")
-	countVar(c.Flags(), &f.jobs, "jobs", 1, maxProcesses, "number of cases to execute in parallel, in separate processes")
-	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "list all failures, grouped by message, instead of shrinking the first")
-	countVar(c.Flags(), &f.only, "case", 1, math.MaxInt32, "execute only this case of the same --seed and choice of protocols, parts and faults")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		for _, name := range []string{"runs", "minutes", "part"} {
-			if f.only > 0 && c.Flags().Changed(name) {
-				return badf("case: cannot be used with --%s: want one of them", name)
-			}
-		}
-		if !c.Flags().Changed("protocol") {
-			f.protocols = []string{"all"}
-		}
-		if !c.Flags().Changed("fault-kinds") {
-			f.kinds = []string{"all"}
-		}
-		f.parts = map[string]string{}
-		for _, p := range parts.All {
-			if values, _ := c.Flags().GetStringSlice(p.Setting); c.Flags().Changed(p.Setting) { // it is defined above
-				f.parts[p.Setting] = strings.Join(values, ",")
-			}
-		}
-		if f.minutes > 0 && !c.Flags().Changed("runs") {
-			f.runs = 0
-		}
-		return a.fuzz(c.Context(), f)
-	}
+	c.Flags().StringSliceVar(&cmd.faultKinds, "fault-kinds", nil, "kinds of fault to draw from; none adds cases without faults (default: all, including none; see: simulate list faults)")
+	c.Flags().Var(&cmd.part, "part", "execute one part of the cases, such as 2/4 for the second of four, or auto as in simulate run")
+	jobsVar(c, &cmd.jobs, "cases")
+	c.Flags().BoolVar(&cmd.keepGoing, "keep-going", false, "list all failures, grouped by message, instead of shrinking the first")
+	countVar(c, &cmd.onlyCase, "case", 1, math.MaxInt32, "execute only this case of the same --seed and choice of protocols, parts and faults")
 	return c
 }
 
-func (a *app) fuzz(ctx context.Context, f *fuzzFlags) error {
-	search, err := f.search()
+func (cmd *fuzzCommand) run(c *cobra.Command, _ []string) error {
+	if given := givenFlags(c, "runs", "minutes", "part"); cmd.onlyCase > 0 && len(given) > 0 {
+		return badf("case: cannot be used with --%s: want one of them", given[0])
+	}
+	ctx, env := c.Context(), cmd.env
+	search, err := cmd.newSearch(c)
 	if err != nil {
 		return err
 	}
@@ -100,73 +84,89 @@ func (a *app) fuzz(ctx context.Context, f *fuzzFlags) error {
 		return bad(err)
 	}
 	for _, note := range skipped {
-		a.note(note)
+		env.note(note)
 	}
-	if f.only > 0 {
-		if err := a.noteCase(search.Space, f.only); err != nil {
+	if cmd.onlyCase > 0 {
+		if err := cmd.noteCase(search.Space); err != nil {
 			return err
 		}
 	}
-	a.patience.Store(int64(reportGrace))
-	status := pool.NewStatus(a.err)
+	env.setGracePeriod(reportGrace)
+	status := pool.NewStatus(env.err)
 	search.Progress = status.Show
 	report, err := search.Run(ctx)
 	status.Stop()
 	if err != nil {
 		return err
 	}
-	if _, err := io.WriteString(a.out, a.program.inCommands(report.String())); err != nil {
-		return fmt.Errorf("write the results: %w", err)
+	if _, err := io.WriteString(env.out, env.program.inCommands(report.String())); err != nil {
+		return resultsWriteError(err)
 	}
 	if ctx.Err() != nil {
 		return exit.Interrupted("interrupted after " + plural(report.Runs, "run"))
 	}
 	if len(report.Failures) > 0 {
-		a.code = exitFailed
+		env.fail()
 	}
 	return nil
 }
 
-func (a *app) noteCase(space fuzzer.Space, n int) error {
-	c, err := space.Case(n)
+// noteCase prints the simulate run command that corresponds to --case.
+func (cmd *fuzzCommand) noteCase(space fuzzer.Space) error {
+	c, err := space.Case(cmd.onlyCase)
 	if err != nil {
 		return err
 	}
 	r, err := c.Run()
 	if err == nil {
-		a.note(fmt.Sprintf("case %d is %s", n, a.program.inCommands(r.Command())))
+		cmd.env.note(fmt.Sprintf("case %d is %s", cmd.onlyCase, cmd.env.program.inCommands(r.Command())))
 	}
 	return err
 }
 
-func (f *fuzzFlags) search() (fuzzer.Search, error) {
+// newSearch returns the search that the flags describe.
+func (cmd *fuzzCommand) newSearch(c *cobra.Command) (fuzzer.Search, error) {
+	if !c.Flags().Changed("protocol") {
+		cmd.protocols = []string{"all"}
+	}
+	if !c.Flags().Changed("fault-kinds") {
+		cmd.faultKinds = []string{"all"}
+	}
+	if cmd.minutes > 0 && !c.Flags().Changed("runs") {
+		cmd.runs = 0 // There is no limit.
+	}
 	// Even a single job gets a worker process, which can crash or hang without ending the search.
-	s := fuzzer.Search{First: 1, Step: 1, Last: f.runs, KeepGoing: f.keepGoing, Parallel: f.jobs, NewExecutor: pool.NewWorker}
-	if err := f.part.settle(os.Getenv); err != nil {
+	s := fuzzer.Search{First: 1, Step: 1, Last: cmd.runs, KeepGoing: cmd.keepGoing, Parallel: cmd.jobs, NewExecutor: pool.NewWorker}
+	if err := cmd.part.resolve(os.Getenv); err != nil {
 		return s, err
 	}
 	switch {
-	case f.only > 0:
-		s.First, s.Last = f.only, f.only
-	case f.part.n > 0:
-		s.First, s.Step = f.part.i, f.part.n
+	case cmd.onlyCase > 0:
+		s.First, s.Last = cmd.onlyCase, cmd.onlyCase
+	case cmd.part.isSet():
+		s.First, s.Step = cmd.part.i, cmd.part.n
 	}
-	if f.minutes > 0 {
-		s.Deadline = time.Now().Add(time.Duration(float64(f.minutes) * float64(time.Minute)))
+	if cmd.minutes > 0 {
+		s.Deadline = time.Now().Add(time.Duration(float64(cmd.minutes) * float64(time.Minute)))
 	}
 	protocols := spec.New()
-	if err := protocols.Set("protocol", strings.Join(f.protocols, ",")); err != nil {
+	if err := protocols.Set("protocol", strings.Join(cmd.protocols, ",")); err != nil {
 		return s, bad(err)
 	}
-	s.Seed, s.Protocols = rng.Seed(f.seed), strings.Split(protocols.Get("protocol"), ",")
-	s.Parts = f.parts
+	s.Seed, s.Protocols = rng.Seed(cmd.seed), strings.Split(protocols.Get("protocol"), ",")
+	s.Parts = map[string]string{}
+	for _, p := range parts.All {
+		if values, _ := c.Flags().GetStringSlice(p.Setting); c.Flags().Changed(p.Setting) { // The flag exists, so there is no error.
+			s.Parts[p.Setting] = strings.Join(values, ",")
+		}
+	}
 	var err error
-	s.Kinds, s.FaultFree, err = faultKinds(f.kinds)
+	s.Kinds, s.FaultFree, err = parseFaultKinds(cmd.faultKinds)
 	return s, err
 }
 
-// faultKinds returns the named kinds in the order of the registry, and whether they include none.
-func faultKinds(wanted []string) (kinds []*fault.Kind, none bool, err error) {
+// parseFaultKinds returns the named kinds in registry order, and reports whether the names include none.
+func parseFaultKinds(wanted []string) (kinds []*fault.Kind, none bool, err error) {
 	known := []string{"all", fault.None}
 	for _, k := range fault.Kinds() {
 		known = append(known, k.Name)
@@ -176,14 +176,14 @@ func faultKinds(wanted []string) (kinds []*fault.Kind, none bool, err error) {
 	}
 	for i, name := range wanted {
 		if wanted[i] = input.Choice(name, known); !slices.Contains(known, wanted[i]) {
-			return nil, false, badf("fault-kinds: %q is unknown%s: want one of %s", name, suggestion(name, known), strings.Join(known, ", "))
+			return nil, false, unknownNameError("fault-kinds", name, known)
 		}
 	}
 	has := func(name string) bool { return slices.Contains(wanted, "all") || slices.Contains(wanted, name) }
 	return slices.DeleteFunc(fault.Kinds(), func(k *fault.Kind) bool { return !has(k.Name) }), has(fault.None), nil
 }
 
-// seedFlag takes what the setting seed does.
+// seedFlag accepts the same values as the setting seed.
 type seedFlag rng.Seed
 
 func (s *seedFlag) String() string { return strconv.FormatUint(uint64(*s), 10) }
@@ -198,7 +198,7 @@ func (s *seedFlag) Set(text string) error {
 // Type implements pflag.Value.
 func (s *seedFlag) Type() string { return "int" }
 
-func (s *seedFlag) wanted() string { return "an integer of at least 0" }
+func (s *seedFlag) allowed() string { return "an integer of at least 0" }
 
 // minutesFlag is a positive number of minutes, or 0 if it is not given.
 type minutesFlag float64
@@ -210,7 +210,7 @@ func (m *minutesFlag) String() string { return strconv.FormatFloat(float64(*m), 
 func (m *minutesFlag) Set(s string) error {
 	x, err := strconv.ParseFloat(input.Number(s), 64)
 	if err != nil || !(x > 0 && x <= maxMinutes) {
-		return errNotWanted
+		return errInvalidValue
 	}
 	*m = minutesFlag(x)
 	return nil
@@ -219,6 +219,6 @@ func (m *minutesFlag) Set(s string) error {
 // Type implements pflag.Value.
 func (m *minutesFlag) Type() string { return "number" }
 
-func (m *minutesFlag) wanted() string {
+func (m *minutesFlag) allowed() string {
 	return fmt.Sprintf("a number above 0 and at most %d", maxMinutes)
 }

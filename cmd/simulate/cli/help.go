@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -27,20 +28,40 @@ Examples:
 const rootFooter = `
 Run "simulate COMMAND --help" for a command's flags. Without a command, the
 flags are those of run.
-Exit codes: 0 success; 1 failure; 2 bad input; 3 inconclusive; 130 interrupted.
 `
 
-// addGroup adds commands that the help lists under one heading.
-func addGroup(root *cobra.Command, name string, commands ...*cobra.Command) {
-	root.AddGroup(&cobra.Group{ID: name, Title: name + " commands:"})
-	for _, c := range commands {
-		c.GroupID = name
-	}
-	root.AddCommand(commands...)
+// exitCodesHelp ends both the help of the root command and the manual page.
+const exitCodesHelp = "0 success; 1 failure; 2 bad input; 3 inconclusive; 130 interrupted.\n"
+
+// configureHelp installs the help command, and the help of every command that has not set its own.
+func configureHelp(root *cobra.Command) {
+	root.SetHelpCommand(&cobra.Command{
+		Use: "help [COMMAND]", Short: "Print the help of a command",
+		RunE: func(_ *cobra.Command, args []string) error {
+			c, rest, err := root.Find(args)
+			if err != nil || len(rest) > 0 {
+				return badf("help: %q is not a command: see simulate help", strings.Join(args, " "))
+			}
+			return c.Help()
+		},
+	})
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), "FlagUsages", fmt.Sprint("FlagUsagesWrapped ", helpWidth)))
+	standard := root.HelpFunc()
+	root.SetHelpFunc(func(c *cobra.Command, args []string) {
+		if c == root {
+			writeOverview(c.OutOrStdout(), root)
+			fmt.Fprint(c.OutOrStdout(), "Exit codes: "+exitCodesHelp)
+			return
+		}
+		// The many settings of run would obscure the command's own flags.
+		c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = f.Hidden || isSetting(f) })
+		standard(c, args)
+	})
 }
 
-// writeRootHelp lists the registered commands. Cobra's template would add every flag of run.
-func writeRootHelp(w io.Writer, root *cobra.Command) {
+// writeOverview introduces the program and lists its commands. Cobra's template is not used, because
+// it would add every flag of run.
+func writeOverview(w io.Writer, root *cobra.Command) {
 	fmt.Fprint(w, rootIntro)
 	for _, g := range root.Groups() {
 		fmt.Fprintf(w, "\n%s\n", g.Title)
@@ -74,8 +95,9 @@ A duration distribution is 2ms (constant), exp:2ms (mean), lognormal:2ms,0.5
 Parameters: see "simulate list protocol NAME" or "simulate list workload NAME".
 `
 
-// writeRunHelp lists every flag under its heading, with its default.
-func writeRunHelp(w io.Writer, flags *pflag.FlagSet) {
+// printRunHelp lists every flag of run under its heading, with its default.
+func printRunHelp(c *cobra.Command, _ []string) {
+	w := c.OutOrStdout()
 	fmt.Fprint(w, runIntro)
 	group := ""
 	for _, f := range spec.Fields() {
@@ -90,8 +112,8 @@ func writeRunHelp(w io.Writer, flags *pflag.FlagSet) {
 		describe(w, "  --%-22s ", f.Name, help)
 	}
 	fmt.Fprint(w, "\nInput, execution and output:\n")
-	flags.VisitAll(func(f *pflag.Flag) {
-		if _, setting := f.Value.(*fieldFlag); setting || f.Name == "help" {
+	c.Flags().VisitAll(func(f *pflag.Flag) {
+		if isSetting(f) || f.Name == "help" {
 			return
 		}
 		_, help := pflag.UnquoteUsage(f)
@@ -105,13 +127,4 @@ func writeRunHelp(w io.Writer, flags *pflag.FlagSet) {
 		describe(w, "  --%-22s ", a.Alias, "the same as --"+a.Name)
 	}
 	fmt.Fprint(w, runFooter)
-}
-
-// hideSettings omits the settings of run from the help of c, where they would bury its own flags.
-func hideSettings(c *cobra.Command) {
-	c.Flags().VisitAll(func(f *pflag.Flag) {
-		if _, setting := f.Value.(*fieldFlag); setting {
-			f.Hidden = true
-		}
-	})
 }

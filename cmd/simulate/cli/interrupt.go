@@ -11,40 +11,42 @@ import (
 )
 
 const (
-	// workerGrace is shorter than the pool's: a worker must end by itself, or its files stay behind.
+	// workerGrace is shorter than the pool's grace period, because a worker that the pool has to kill
+	// leaves its temporary files behind.
 	workerGrace = pool.Grace * 2 / 3
-	// reportGrace is longer: what the runs have handed over is still to be printed.
+	// reportGrace is longer than the pool's grace period, so that the finished runs can be printed.
 	reportGrace = pool.Grace * 2
 )
 
-// interruptible returns a context that ends with the first SIGINT, SIGTERM or
-// SIGHUP (the terminal was closed). A command ends within reportGrace of it, so more of
-// them say nothing new: timeout, for one, sends its signal twice, to the command and to
-// its process group, and a worker hears of one Ctrl-C from the terminal and from its
-// parent. Should a command hang all the same, the next signal after that ends it.
-func interruptible() (context.Context, context.CancelFunc) {
+// signalContext returns a context that is cancelled by the first SIGINT, SIGTERM or SIGHUP.
+//
+// A command exits within reportGrace of that signal, so further signals are ignored for a while.
+// Duplicates are common: timeout(1) signals both the command and its process group, and a worker
+// receives Ctrl-C from both the terminal and its parent. If the command hangs nevertheless, a later
+// signal terminates it.
+func signalContext() (context.Context, context.CancelFunc) {
 	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
-	if !signal.Ignored(syscall.SIGHUP) { // nohup asks to go on
+	if !signal.Ignored(syscall.SIGHUP) { // nohup sets it to be ignored
 		signals = append(signals, syscall.SIGHUP)
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	heard := make(chan os.Signal, 1)
-	signal.Notify(heard, signals...)
+	received := make(chan os.Signal, 1)
+	signal.Notify(received, signals...)
 	go func() {
-		<-heard
+		<-received
 		stop()
 		time.Sleep(2 * reportGrace)
-		signal.Stop(heard)
+		signal.Stop(received)
 	}()
 	return ctx, stop
 }
 
-// attend carries out a command. It returns when the command does, or when ctx has
-// ended: at once, since most of what takes long cannot be told to stop, such as
-// reading from a terminal or a pipe. Only a command that has set a.patience hears of
-// the end itself, and has that long to hand over what it has.
-func (a *app) attend(ctx context.Context, command func() error) error {
-	ended := make(chan error, 1)
-	go func() { ended <- pool.CatchPanic(command) }()
-	return pool.AwaitEnd(ctx, ended, func() time.Duration { return time.Duration(a.patience.Load()) })
+// runInterruptibly calls run, and returns when it does or when ctx is cancelled. Most slow
+// operations, such as reading from a terminal or a pipe, cannot be cancelled, so it does not wait
+// for them. A command that watches ctx sets a grace period, during which it can report its partial
+// results.
+func runInterruptibly(ctx context.Context, env *environment, run func() error) error {
+	done := make(chan error, 1)
+	go func() { done <- pool.CatchPanic(run) }()
+	return pool.AwaitEnd(ctx, done, func() time.Duration { return time.Duration(env.grace.Load()) })
 }

@@ -42,7 +42,7 @@ func TestLimitsPage(t *testing.T) {
 	}
 	want("--jobs", maxProcesses)
 	want("--runs", maxRepetitions)
-	want("--until", mostLoad)
+	want("--until", maxLoad)
 	want("spec file", spec.MaxSpecBytes)
 	want("spec file", spec.MaxFileBytes)
 	for _, c := range []struct{ row, file, constants string }{

@@ -3,94 +3,82 @@ package cli
 import (
 	"fmt"
 
-	"github.com/spf13/cobra"
-
 	"interleave/cmd/live"
 	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
 
-// follow lays the settings of the link under those of the flags.
-func (s *specFlags) follow(all *spec.Spec) error {
-	link, err := live.ParseLink(s.link)
-	if err != nil {
-		return err
-	}
-	linked, err := link.Spec()
-	if err != nil {
-		return err
-	}
-	if len(s.set) > 0 || s.defaults != "" {
-		// These are other runs, which may still solve the exercise of the link.
-		link = live.Link{Task: link.Task}
-	}
-	s.shared, s.notes = link, linked.Notes()
-	return all.Load("link", []byte(linked.YAML()))
+// linkReporter relates the results of a sweep to a link of the web UI. It either prints a new link,
+// or checks the results against the link that --link gave.
+type linkReporter struct {
+	env     *environment
+	link    live.Link
+	baseURL string // set by --print-link
 }
 
-func addPrintLink(c *cobra.Command) *string {
-	address := c.Flags().String("print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base URL given as --print-link=URL")
-	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + pageAddress + "/"
-	return address
-}
-
-// checkPrintLink refuses the flags whose effect a link cannot carry.
-func checkPrintLink(c *cobra.Command) error {
-	for _, name := range []string{"until", "cures", "follow", "part", "print-spec"} {
-		if f := c.Flags().Lookup(name); f.Changed && f.Value.String() != "false" {
-			return badf("print-link: cannot be used with --%s, which a link cannot express: want only one of them", name)
-		}
+// preparePrinting replaces the link with one to the runs of s, which report will print. The exercise
+// of the old link is kept.
+func (l *linkReporter) preparePrinting(baseURL string, s *spec.Spec, runs []spec.Run) error {
+	task := l.link.Task
+	l.link, l.baseURL = live.LinkTo(s), baseURL
+	l.link.Task = task
+	if _, err := l.link.Spec(); err != nil {
+		return badf("print-link: %w", err)
 	}
+	if _, _, err := l.link.Open(); err != nil {
+		l.env.note("the web UI will reject this " + err.Error() + "; it still works with --link")
+	}
+	noteExtensionsInLink(l.env, runs)
 	return nil
 }
 
-// tellLink prints the link that was asked for, and reports whether one was. Of a link that
-// was followed it says whether these are its runs, and whether they solve its exercise.
-func (a *app) tellLink(o *outputFlags, results []*reports.Result) bool {
-	if o.linkAt != "" {
-		fmt.Fprintln(a.out, o.linkAt+"#"+o.shared.Ran(results).String())
+// report prints the link of --print-link, and reports whether it did. Otherwise, it says whether the
+// results match those of --link, and whether they solve its exercise.
+func (l *linkReporter) report(s *spec.Spec, results []*reports.Result) (printed bool) {
+	if l.baseURL != "" {
+		fmt.Fprintln(l.env.out, l.baseURL+"#"+l.link.Ran(results).String())
 		return true
 	}
-	switch o.shared.Verdict(results) {
+	switch l.link.Verdict(results) {
 	case live.Unknown:
 	case live.Same:
-		fmt.Fprintln(a.err, "simulate: note: results match the link (identical events)")
+		l.env.note("results match the link (identical events)")
 	case live.OtherVersion:
-		fmt.Fprintf(a.err, "simulate: note: results differ from the link, which is from version %q; this is %s\n", o.shared.Version, version())
+		l.env.notef("results differ from the link, which is from version %q; this is %s", l.link.Version, version())
 	case live.Different:
-		fmt.Fprintln(a.err, "simulate: note: results differ from the link: it was edited, or is from another build of this version")
-		a.code = exitFailed
+		l.env.note("results differ from the link: it was edited, or is from another build of this version")
+		l.env.fail()
 	}
-	if asked := o.shared.Judge(o.spec, results); asked != nil {
-		a.tellExercise(asked, results)
+	if exercise := l.link.Judge(s, results); exercise != nil {
+		l.reportExercise(exercise, results)
 	}
 	return false
 }
 
-// tellExercise says whether an exercise is solved, and why.
-func (a *app) tellExercise(e *live.Exercise, results []*reports.Result) {
+// reportExercise says whether an exercise is solved, and why.
+func (l *linkReporter) reportExercise(e *live.Exercise, results []*reports.Result) {
 	verdict := "solved"
 	if !e.Solved {
 		verdict = "not solved"
-		a.code = exitFailed
+		l.env.fail()
 	}
-	fmt.Fprintf(a.err, "simulate: note: exercise %s: %s\n", e.Code, verdict)
+	l.env.notef("exercise %s: %s", e.Code, verdict)
 	for i, r := range results {
 		reaches := "reaches"
 		if !e.Reached[i] {
 			reaches = "misses"
 		}
-		fmt.Fprintf(a.err, "  %s %s the goal %s\n", r.Setting("protocol"), reaches, input.Printable(e.Goal))
+		fmt.Fprintf(l.env.err, "  %s %s the goal %s\n", r.Setting("protocol"), reaches, input.Printable(e.Goal))
 	}
-	kept := true
+	unchanged := true
 	for _, f := range e.Fixed {
 		if f.Changed {
-			kept = false
-			fmt.Fprintf(a.err, "  %s is fixed at %s, but was changed to %s\n", f.Name, input.Printable(f.Value), input.Printable(f.Now))
+			unchanged = false
+			fmt.Fprintf(l.env.err, "  %s is fixed at %s, but was changed to %s\n", f.Name, input.Printable(f.Value), input.Printable(f.Now))
 		}
 	}
-	if kept {
-		fmt.Fprintln(a.err, "  all fixed settings are unchanged")
+	if unchanged {
+		fmt.Fprintln(l.env.err, "  all fixed settings are unchanged")
 	}
 }

@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,38 +11,38 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/registry"
-	"interleave/internal/engine/fault"
-	"interleave/sim/netsim"
-	"interleave/sim/rng"
-	"interleave/sim/spec"
-	"interleave/txnproto"
-	"interleave/workloads"
+	"interleave/reports"
 )
 
-// listings are what there is to list, in order.
-var listings = []struct {
-	name, use string
-	items     func() []item
-	page      func(io.Writer, []item) // on the page of everything; nil: the names follow use
-}{
+// listing is one kind of thing that simulate list describes.
+type listing struct {
+	name  string
+	usage string // shows how to select an item
+	items func() []item
+	// overview writes the items in the output of simulate list without arguments. If it is nil, their
+	// names follow the usage on the same line.
+	overview func(io.Writer, []item)
+}
+
+// listings are in the order of the overview.
+var listings = []listing{
 	{"protocols", "--protocol 2pl", protocolItems, writeFamilies},
 	{"commits", "--commit", commitItems, nil},
 	{"workloads", "--workload ycsb", workloadItems, writeBriefly},
 	{"distributions", "--distribution zipfian (key access)", distributionItems, writeNames},
 	{"networks", "--network", networkItems, nil},
-	{"faults", "--fault partition:leader0@1s+2s (see simulate list faults)", faultItems, func(io.Writer, []item) {}},
-	{"durations", "--think exp:2ms, or any random time (see simulate list durations)", durationItems, func(io.Writer, []item) {}},
+	{"faults", "--fault partition:leader0@1s+2s (see simulate list faults)", faultItems, omitItems},
+	{"durations", "--think exp:2ms, or any random time (see simulate list durations)", durationItems, omitItems},
 	{"experiments", "--spec skew", experimentItems, writeNames},
-	{"metrics", "--metric p99 (see simulate list metrics)", metricItems, func(io.Writer, []item) {}},
-	{"fields", "of a run in --format json (see simulate list fields)", fieldItems, func(io.Writer, []item) {}},
+	{"metrics", "--metric p99 (see simulate list metrics)", metricItems, omitItems},
+	{"fields", "of a run in --format json (see simulate list fields)", fieldItems, omitItems},
 }
 
-// item is one thing that can be chosen, or read.
+// item is one entry of a listing.
 type item struct {
 	name, help string
-	family     string          // the items of one stand in one line of the page of everything
-	more       func(io.Writer) // its parameters and the like; nil: there is no more
+	family     string          // The overview puts the items of a family on one line.
+	details    func(io.Writer) // writes the parameters and other details; may be nil
 }
 
 func listingNames() []string {
@@ -55,7 +53,11 @@ func listingNames() []string {
 	return names
 }
 
-func (a *app) listCommand() *cobra.Command {
+// listCommand implements simulate list.
+type listCommand struct{ env *environment }
+
+func newListCommand(env *environment) *cobra.Command {
+	cmd := &listCommand{env: env}
 	return &cobra.Command{
 		Use:   "list [KIND [NAME]]",
 		Short: "List protocols, workloads, metrics, experiments and more",
@@ -65,39 +67,100 @@ fields of a JSON result. With KIND, describe each entry of that kind. With NAME,
 show one entry in full, including its parameters, ranges and defaults.`,
 		Example:   "  simulate list\n  simulate list protocols\n  simulate list protocol 2pl",
 		ValidArgs: listingNames(),
-		RunE: func(_ *cobra.Command, args []string) error {
-			if len(args) > 2 {
-				return badf("list: unexpected argument %q: want at most a kind and a name", args[2])
-			}
-			if len(args) == 0 {
-				for _, l := range listings {
-					if l.page == nil {
-						describe(a.out, "%s: ", l.name, l.use+" "+itemNames(l.items()))
-						continue
-					}
-					describe(a.out, "%s: ", l.name, l.use)
-					l.page(a.out, l.items())
-				}
-				fmt.Fprintln(a.out, "descriptions: simulate list protocols    parameters: simulate list protocol 2pl")
-				return nil
-			}
-			if len(args) == 2 && strings.TrimSuffix(strings.ToLower(args[0]), "s") == "metric" {
-				return a.describeMetric(args[1])
-			}
-			for _, l := range listings {
-				if kind := strings.ToLower(args[0]); l.name == kind || l.name == kind+"s" {
-					return writeItems(a.out, l.name, l.items(), args[1:])
-				}
-			}
-			return badf("list: %q is unknown%s: want one of %s", args[0], suggestion(args[0], listingNames()), strings.Join(listingNames(), ", "))
-		},
+		RunE:      cmd.run,
 	}
 }
 
-// pageTerm is how the page of everything sets out a term with what there is to say of it.
-const pageTerm = "  %-18s "
+func (cmd *listCommand) run(_ *cobra.Command, args []string) error {
+	if len(args) > 2 {
+		return badf("list: unexpected argument %q: want at most a kind and a name", args[2])
+	}
+	if len(args) == 0 {
+		writeListOverview(cmd.env.out)
+		return nil
+	}
+	kind := strings.ToLower(args[0])
+	at := slices.IndexFunc(listings, func(l listing) bool { return l.name == kind || l.name == kind+"s" })
+	if at < 0 {
+		return unknownNameError("list", args[0], listingNames())
+	}
+	switch l := listings[at]; {
+	case len(args) == 1:
+		writeItems(cmd.env.out, l.items())
+		return nil
+	case l.name == "metrics":
+		return cmd.describeMetric(args[1])
+	default:
+		return cmd.describeItem(l, args[1])
+	}
+}
 
-// writeFamilies writes the names of each family in a line.
+// describeItem prints the named item of a listing in full.
+func (cmd *listCommand) describeItem(l listing, name string) error {
+	items := l.items()
+	known := itemNames(items)
+	name = input.Choice(name, known)
+	at := slices.Index(known, name)
+	if at < 0 {
+		return unknownNameError("list "+l.name, name, known)
+	}
+	items[at].write(cmd.env.out)
+	return nil
+}
+
+// describeMetric prints a metric in full, and accepts any of its spellings. For compatibility with
+// releases without list fields, it also accepts the name of a JSON field.
+func (cmd *listCommand) describeMetric(name string) error {
+	m, err := reports.KnownMetrics().Parse(name)
+	if err == nil {
+		metricItem(m).write(cmd.env.out)
+		return nil
+	}
+	field, ok := fieldNamed(name)
+	if !ok {
+		return badf("list metrics: %w", err)
+	}
+	cmd.env.note(field.name + " is a JSON field, not a metric: see simulate list fields")
+	field.write(cmd.env.out)
+	return nil
+}
+
+// write describes the item in full.
+func (i item) write(w io.Writer) {
+	describe(w, "%s: ", i.name, i.help)
+	if i.details != nil {
+		i.details(w)
+	}
+}
+
+// writeItems writes the name and the description of each item.
+func writeItems(w io.Writer, items []item) {
+	widest := 0
+	for _, i := range items {
+		widest = max(widest, layout.Width(i.name))
+	}
+	for _, i := range items {
+		describe(w, "  %-"+strconv.Itoa(widest)+"s  ", i.name, i.help)
+	}
+}
+
+// writeListOverview summarizes every listing.
+func writeListOverview(w io.Writer) {
+	for _, l := range listings {
+		if l.overview == nil {
+			describe(w, "%s: ", l.name, l.usage+" "+strings.Join(itemNames(l.items()), ", "))
+			continue
+		}
+		describe(w, "%s: ", l.name, l.usage)
+		l.overview(w, l.items())
+	}
+	fmt.Fprintln(w, "descriptions: simulate list protocols    parameters: simulate list protocol 2pl")
+}
+
+// overviewTerm is the format of the first column of the overview.
+const overviewTerm = "  %-18s "
+
+// writeFamilies writes one line for each family, with the names of its items.
 func writeFamilies(w io.Writer, items []item) {
 	for i, first := range items {
 		if slices.ContainsFunc(items[:i], func(o item) bool { return o.family == first.family }) {
@@ -109,15 +172,15 @@ func writeFamilies(w io.Writer, items []item) {
 				names = append(names, o.name)
 			}
 		}
-		describe(w, pageTerm, first.family, strings.Join(names, ", "))
+		describe(w, overviewTerm, first.family, strings.Join(names, ", "))
 	}
 }
 
-// writeBriefly writes a line for each item, with as much of its description as fits: the first
-// clause, or the parts of it up to a comma.
+// writeBriefly writes one line for each item, with the first clause of its description. If that does
+// not fit, it is cut at a comma.
 func writeBriefly(w io.Writer, items []item) {
 	for _, i := range items {
-		term := fmt.Sprintf(pageTerm, i.name)
+		term := fmt.Sprintf(overviewTerm, i.name)
 		text := i.help
 		if at := strings.IndexAny(text, ":;("); at > 0 {
 			text = strings.TrimSpace(text[:at])
@@ -129,180 +192,16 @@ func writeBriefly(w io.Writer, items []item) {
 	}
 }
 
-func writeNames(w io.Writer, items []item) { describe(w, "%s", "  ", itemNames(items)) }
+func writeNames(w io.Writer, items []item) {
+	describe(w, "%s", "  ", strings.Join(itemNames(items), ", "))
+}
 
-func itemNames(items []item) string {
+func omitItems(io.Writer, []item) {}
+
+func itemNames(items []item) []string {
 	var names []string
 	for _, i := range items {
 		names = append(names, i.name)
 	}
-	return strings.Join(names, ", ")
-}
-
-// writeItems describes the items, or the one that is named with all there is to say.
-func writeItems(w io.Writer, kind string, items []item, named []string) error {
-	widest := 0
-	var names []string
-	for _, i := range items {
-		widest = max(widest, layout.Width(i.name))
-		names = append(names, i.name)
-	}
-	if len(named) == 0 {
-		for _, i := range items {
-			describe(w, "  %-"+strconv.Itoa(widest)+"s  ", i.name, i.help)
-		}
-		return nil
-	}
-	named = []string{input.Choice(named[0], names)}
-	at := slices.Index(names, named[0])
-	if at < 0 {
-		return badf("list %s: %q is unknown%s: want one of %s", kind, named[0], suggestion(named[0], names), strings.Join(names, ", "))
-	}
-	describe(w, "%s: ", items[at].name, items[at].help)
-	if items[at].more != nil {
-		items[at].more(w)
-	}
-	return nil
-}
-
-// helpWidth is how many columns help and lists take: those of an ordinary terminal.
-const helpWidth = 80
-
-// describe writes a term, which format makes room for, and beside it what there is to
-// say of it.
-func describe(w io.Writer, format, term, text string) {
-	for _, line := range layout.Hang(fmt.Sprintf(format, term), text, helpWidth) {
-		fmt.Fprintln(w, line)
-	}
-}
-
-func writeParams(w io.Writer, params []txnproto.Param) {
-	if len(params) > 0 {
-		fmt.Fprintln(w, "parameters:")
-	}
-	for _, p := range params {
-		def := p.Default
-		if def == "" {
-			def = "none"
-		}
-		help := p.Description()
-		if p.Kind != txnproto.ParamString { // whose help gives the syntax
-			help += "; " + p.Allowed()
-		}
-		describe(w, "  %-20s ", p.Name, fmt.Sprintf("%s (default %s)", help, def))
-	}
-}
-
-func protocolItems() []item {
-	var items []item
-	for _, p := range txnproto.AllProtocols() {
-		items = append(items, item{p.Name, p.Help, cmp.Or(p.Family, "other"), func(w io.Writer) {
-			fmt.Fprintf(w, "family: %s\nisolation level: %s\n", p.Family, p.Promise)
-			describe(w, "%s: ", "source", p.Source)
-			writePackage(w, registry.Protocol, p.Name)
-			if fixed := fixedFlags(p); fixed != "" {
-				describe(w, "%s: ", "fixed settings", fixed)
-			}
-			if p.Draws != 0 && p.System == nil {
-				clocks := ""
-				if p.OnClocks() {
-					clocks = "; supports loosely synchronized clocks"
-				}
-				describe(w, "%s: ", "timestamps assigned", fmt.Sprint(p.Draws, clocks))
-			}
-			if p.WaitClauses {
-				describe(w, "%s: ", "wait clauses", "NOWAIT, SKIP LOCKED and per-operation lock timeouts")
-			}
-			writeParams(w, p.Params)
-		}})
-	}
-	return items
-}
-
-// fixedFlags returns the settings that a system fixes under its default parameters, as flags.
-func fixedFlags(p *txnproto.Protocol) string {
-	fixed := (&spec.Run{Protocol: p.Name}).FixedSettings()
-	delete(fixed, "commit") // always its own
-	var flags []string
-	for _, name := range slices.Sorted(maps.Keys(fixed)) {
-		flags = append(flags, "--"+name+"="+fixed[name])
-	}
-	return strings.Join(flags, " ")
-}
-
-func workloadItems() []item {
-	var items []item
-	for _, k := range workloads.Workloads() {
-		items = append(items, item{k.Name, k.Help, "", func(w io.Writer) {
-			writePackage(w, registry.Workload, k.Name)
-			writeParams(w, k.Params)
-		}})
-	}
-	return items
-}
-
-// distributionItems are those of keys.
-func distributionItems() []item {
-	var items []item
-	for _, c := range rng.Choosers() {
-		items = append(items, item{c.Name, c.Help, "", func(w io.Writer) {
-			for _, p := range c.Params {
-				describe(w, "  %-20s ", p.Name, fmt.Sprintf("%s; %s (default %g)", p.Help, p.Range(), p.Default))
-			}
-		}})
-	}
-	return items
-}
-
-// durationItems are the distributions of durations, for --think, --cpu-op, --fsync and others.
-func durationItems() []item {
-	var items []item
-	for _, d := range rng.Dists() {
-		items = append(items, item{d.Form, d.Help, "", nil})
-	}
-	return items
-}
-
-func networkItems() []item {
-	var items []item
-	for _, p := range netsim.Presets() {
-		items = append(items, item{p.Name, p.Help, "", func(w io.Writer) { describe(w, "%s: ", "zones", strings.Join(p.Zones, ", ")) }})
-	}
-	return items
-}
-
-func faultItems() []item {
-	var items []item
-	for _, k := range fault.Kinds() {
-		items = append(items, item{k.Name, k.Help, "", func(w io.Writer) {
-			describe(w, "%s: ", "syntax", k.Form())
-			if v := k.Value; v != nil {
-				describe(w, "%s: ", v.Name, fmt.Sprintf("%s (default %s)", v.Allowed(), v.Default()))
-			}
-			describe(w, "%s: ", "TARGET", k.Scope.Allowed())
-			describe(w, "%s: ", "example", "simulate run --fault "+k.Example)
-		}})
-	}
-	return items
-}
-
-// experimentItems are those that --spec finds without a file.
-func experimentItems() []item {
-	var items []item
-	for _, name := range spec.Experiments() {
-		s := spec.New()
-		if err := s.Load(name, spec.Experiment(name)); err != nil {
-			// It sets a parameter of a built-in that an extension has replaced.
-			items = append(items, item{name: name, help: "unavailable in this program: " + err.Error()})
-			continue
-		}
-		items = append(items, item{name, s.Get("question"), "", func(w io.Writer) {
-			describe(w, "%s: ", "source", s.Get("source"))
-			describe(w, "%s: ", "setup", s.Get("setup"))
-			describe(w, "%s: ", "answer", s.Get("answer"))
-			describe(w, "%s: ", "figures", strings.Join(s.Figures(), ", "))
-			fmt.Fprintf(w, "run: simulate run --spec %s --out %s\nsettings: simulate run --spec %s --print-spec\n", name, name, name)
-		}})
-	}
-	return items
+	return names
 }

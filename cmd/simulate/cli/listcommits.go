@@ -16,7 +16,7 @@ import (
 func commitItems() []item {
 	var items []item
 	for _, p := range atomiccommit.Protocols() {
-		items = append(items, item{name: p.Name, help: p.Help, more: func(w io.Writer) {
+		items = append(items, item{name: p.Name, help: p.Help, details: func(w io.Writer) {
 			if p.Source != "" {
 				describe(w, "%s: ", "source", p.Source)
 			}
@@ -29,7 +29,7 @@ func commitItems() []item {
 	return items
 }
 
-// refusalsOf lists the protocols that c refuses at their defaults, with one text for each reason.
+// refusalsOf lists the protocols that are incompatible with c at their defaults, grouped by reason.
 func refusalsOf(c *atomiccommit.Protocol) []string {
 	var reasons, texts []string
 	protocols := map[string][]string{}

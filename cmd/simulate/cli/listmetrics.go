@@ -11,14 +11,14 @@ import (
 	"interleave/reports"
 )
 
-// rankable returns the metrics that --metric accepts.
-func rankable() []metric.Metric {
+// rankableMetrics returns the metrics that --metric accepts.
+func rankableMetrics() []metric.Metric {
 	return slices.DeleteFunc(reports.KnownMetrics(), func(m metric.Metric) bool { return m.Better == metric.Neither })
 }
 
 func metricItems() []item {
 	var items []item
-	for _, m := range rankable() {
+	for _, m := range rankableMetrics() {
 		items = append(items, metricItem(m))
 	}
 	return items
@@ -62,19 +62,4 @@ func metricItem(m metric.Metric) item {
 			describe(w, "%s: ", "requires", "--fault")
 		}
 	}}
-}
-
-// describeMetric describes a metric under any of its spellings. It also describes a JSON field,
-// as it did before list fields existed.
-func (a *app) describeMetric(name string) error {
-	m, err := reports.KnownMetrics().Parse(name)
-	one := metricItem(m)
-	if err != nil {
-		var isField bool
-		if one, isField = fieldNamed(name); !isField {
-			return badf("list metrics: %w", err)
-		}
-		a.note(one.name + " is a JSON field, not a metric: see simulate list fields")
-	}
-	return writeItems(a.out, "metrics", []item{one}, []string{one.name})
 }

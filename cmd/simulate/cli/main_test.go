@@ -126,8 +126,8 @@ func drifts(_ context.Context, r spec.Run, o sim.Options) (*reports.Result, erro
 // command runs the command in this process.
 func command(e pool.Engine, stdin string, args ...string) (stdout, stderr string, code int) {
 	var out, errs bytes.Buffer
-	a := &app{run: e, in: strings.NewReader(stdin), out: &out, err: &errs}
-	code = a.execute(context.Background(), args)
+	env := &environment{engine: e, in: strings.NewReader(stdin), out: &out, err: &errs}
+	code = execute(context.Background(), env, args)
 	return out.String(), errs.String(), code
 }
 
@@ -229,8 +229,8 @@ func TestInputIsBounded(t *testing.T) {
 		"check -":           "simulate: -: history file: line 1: no header (",
 	} {
 		var out, errs bytes.Buffer
-		a := &app{run: sim.Run, in: &endless{t: t}, out: &out, err: &errs}
-		code := a.execute(context.Background(), strings.Fields(command))
+		env := &environment{engine: sim.Run, in: &endless{t: t}, out: &out, err: &errs}
+		code := execute(context.Background(), env, strings.Fields(command))
 		if code != exitBadInput || !strings.HasPrefix(errs.String(), want) {
 			t.Errorf("%s: exit %d, %s", command, code, errs.String())
 		}
@@ -252,7 +252,7 @@ func TestHelpFitsAScreen(t *testing.T) {
 
 func TestHelpListsEveryCommand(t *testing.T) {
 	out, _, _ := command(sim.Run, "", "--help")
-	for _, c := range (&app{}).root().Commands() {
+	for _, c := range newRootCommand(&environment{}).Commands() {
 		if listed := strings.Contains(oneLine(out), " "+c.Name()+" "+c.Short); listed == c.Hidden {
 			t.Errorf("%s: listed is %t, hidden is %t", c.Name(), listed, c.Hidden)
 		}
@@ -488,8 +488,8 @@ func (full) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 func TestOutputThatFailsExits1(t *testing.T) {
 	for _, args := range []string{"list", "schema", "--help", "run --help", "run --print-spec", "verify --runs 2 --protocol 2pl --distribution uniform " + strings.Join(small, " ")} {
 		var errs bytes.Buffer
-		a := &app{run: sim.Run, in: strings.NewReader(""), out: full{}, err: &errs}
-		if code := a.execute(context.Background(), strings.Fields(args)); code != exitFailed || !strings.Contains(errs.String(), "no space left") {
+		env := &environment{engine: sim.Run, in: strings.NewReader(""), out: full{}, err: &errs}
+		if code := execute(context.Background(), env, strings.Fields(args)); code != exitFailed || !strings.Contains(errs.String(), "no space left") {
 			t.Errorf("%s: exit %d: %s", args, code, &errs)
 		}
 	}

@@ -13,47 +13,51 @@ import (
 	"interleave/sim"
 )
 
-func (a *app) manCommand() *cobra.Command {
+// manCommand implements simulate man.
+type manCommand struct{ env *environment }
+
+func newManCommand(env *environment) *cobra.Command {
+	cmd := &manCommand{env: env}
 	return &cobra.Command{
 		Use: "man", Args: noArgs,
 		Short:   "Print the manual page",
 		Long:    "Print the manual page in roff format. It contains the help of every command.",
 		Example: "  simulate man | man -l -\n  simulate man > /usr/local/share/man/man1/simulate.1",
-		RunE: func(*cobra.Command, []string) error {
-			_, err := a.out.Write(manualPage())
-			return err
-		},
+		RunE:    cmd.run,
 	}
 }
 
-// manualPage makes one page of what the commands print as their help.
+func (cmd *manCommand) run(*cobra.Command, []string) error {
+	_, err := cmd.env.out.Write(manualPage())
+	return err
+}
+
+// manualPage combines the help of all commands into one manual page.
 func manualPage() []byte {
 	var help, page bytes.Buffer
-	root := (&app{out: &help}).root()
+	root := newRootCommand(&environment{out: &help})
 	fmt.Fprintf(&page, ".\\\" -*- coding: utf-8 -*-\n.TH SIMULATE 1 \"\" \"Interleave %s\" \"User Commands\"\n.nh\n.ad l\n", sim.Version)
 	fmt.Fprintf(&page, ".SH NAME\nsimulate \\- %s\n", roffText(strings.ToLower(root.Short[:1])+root.Short[1:]))
 	page.WriteString(".SH SYNOPSIS\n\\fBsimulate\\fR [\\fIcommand\\fR] [\\fIflags\\fR]\n.SH DESCRIPTION\n")
-	_ = root.Help()
-	description, exitStatus, _ := strings.Cut(help.String(), "Exit codes: ")
-	writeRoff(&page, description)
+	writeOverview(&help, root)
+	writeRoff(&page, help.String())
 	for _, c := range root.Commands() {
 		if c.Hidden || c.Name() == "help" {
 			continue
 		}
-		onPaper(c)
+		prepareForManual(c)
 		help.Reset()
 		_ = c.Help()
 		fmt.Fprintf(&page, ".SH %s\n", strings.ToUpper(c.CommandPath()))
 		writeRoff(&page, help.String())
 	}
 	page.WriteString(".SH EXIT STATUS\n")
-	writeRoff(&page, exitStatus)
+	writeRoff(&page, exitCodesHelp)
 	return page.Bytes()
 }
 
-// onPaper takes out of the help of c what the page has already, and what depends on
-// this machine.
-func onPaper(c *cobra.Command) {
+// prepareForManual hides the --help flag of c, and replaces the defaults that depend on the machine.
+func prepareForManual(c *cobra.Command) {
 	c.InitDefaultHelpFlag()
 	c.Flags().VisitAll(func(f *pflag.Flag) {
 		f.Hidden = f.Hidden || f.Name == "help"
@@ -63,19 +67,19 @@ func onPaper(c *cobra.Command) {
 	})
 }
 
-// columns lie between the parts of a line of help.
-var columns = regexp.MustCompile(`  +`)
+// columnGap separates the columns of a line of help.
+var columnGap = regexp.MustCompile(`  +`)
 
-// writeRoff writes help as the source of a manual page. An indented line of help is a term
-// with its explanation, which lines indented further continue, or several such; one that
-// is not indented is text, or a heading when it ends in a colon.
+// writeRoff converts the layout of a help text to roff. An unindented line is a heading if it ends in
+// a colon, and otherwise running text. An indented line has one or more terms with their
+// descriptions. A deeply indented line continues the last description.
 func writeRoff(w io.Writer, help string) {
-	const continued = 10
-	paragraph := false // the next text begins one
+	const continuationIndent = 10
+	paragraph := false // the next running text starts a paragraph
 	for line := range strings.Lines(help) {
 		text := strings.TrimSpace(line)
 		indent := strings.Index(line, text)
-		parts := columns.Split(text, -1)
+		parts := columnGap.Split(text, -1)
 		switch {
 		case text == "":
 			paragraph = true
@@ -88,9 +92,9 @@ func writeRoff(w io.Writer, help string) {
 			}
 			fmt.Fprintln(w, roffText(text))
 			paragraph = false
-		case indent >= continued:
+		case indent >= continuationIndent:
 			fmt.Fprintln(w, roffText(text))
-		case len(parts) == 1 || strings.HasPrefix(parts[1], "-"): // terms alone
+		case len(parts) == 1 || strings.HasPrefix(parts[1], "-"): // terms without descriptions
 			fmt.Fprintf(w, ".TP\n\\fB%s\\fR\n", roffText(strings.Join(parts, " ")))
 			paragraph = true
 		default:
@@ -102,7 +106,7 @@ func writeRoff(w io.Writer, help string) {
 	}
 }
 
-// roffText escapes what means something to roff.
+// roffText escapes the characters that are special in roff.
 func roffText(s string) string {
 	s = strings.NewReplacer(`\`, `\e`, "-", `\-`).Replace(s)
 	if strings.HasPrefix(s, ".") || strings.HasPrefix(s, "'") {

@@ -15,7 +15,7 @@ func TestManualPageHasEveryCommandAndSetting(t *testing.T) {
 	if code != 0 || errs != "" || !strings.HasPrefix(page, ".\\\" -*- coding: utf-8 -*-\n.TH SIMULATE 1 \"\" ") {
 		t.Fatalf("exit %d: %s%.100s", code, errs, page)
 	}
-	for _, c := range (&app{}).root().Commands() {
+	for _, c := range newRootCommand(&environment{}).Commands() {
 		if has := strings.Contains(page, "\n.SH SIMULATE "+strings.ToUpper(c.Name())+"\n"); has == (c.Hidden || c.Name() == "help") {
 			t.Errorf("%s has a section: %v", c.Name(), has)
 		}

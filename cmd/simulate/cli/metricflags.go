@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -10,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/base/input"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -21,16 +18,17 @@ type metricFlags struct {
 	require thresholdsFlag
 }
 
-func (f *metricFlags) add(c *cobra.Command) {
+func (f *metricFlags) define(c *cobra.Command) {
 	c.Flags().Var(&f.rank, "metric", "rank and tabulate protocols by this metric instead of throughput, such as p99, abort_ratio or CLASS.starved")
 	c.Flags().Var(&f.require, "require", "exit with 1 unless every run meets a threshold such as 'p99 < 50ms'; repeatable")
 	_ = c.RegisterFlagCompletionFunc("metric", completeMetric)
 }
 
-// forFiles postpones abort reasons and counters until resolve, since result files define their own.
-func (f *metricFlags) forFiles() { f.rank.late, f.require.late = true, true }
+// deferProtocolMetrics postpones the validation of abort reasons and counters until resolve is
+// called, because result files define their own.
+func (f *metricFlags) deferProtocolMetrics() { f.rank.deferred, f.require.deferred = true, true }
 
-// resolve reads the flags with the metrics of results, and refuses those that no result can have.
+// resolve parses the flags against the metrics of results, and rejects those that no result has.
 func (f *metricFlags) resolve(results []*reports.Result) (err error) {
 	if n := len(f.rank.given); n > 0 {
 		if f.rank.by, err = reports.RankResultsBy(f.rank.given[n-1], results); err != nil {
@@ -44,15 +42,23 @@ func (f *metricFlags) resolve(results []*reports.Result) (err error) {
 		}
 		f.require.all = append(f.require.all, more...)
 	}
-	return f.checkMetrics(measuredInResults(results))
+	return f.check(scopeOfResults(results))
 }
 
-// rankingFlag is a flag that takes a metric to rank by.
+// check rejects a metric that is outside the scope.
+func (f *metricFlags) check(scope metricScope) error {
+	if err := scope.check("metric", f.rank.by.Metric()); err != nil {
+		return err
+	}
+	return scope.check("require", f.require.all.Metrics()...)
+}
+
+// rankingFlag is the value of --metric.
 type rankingFlag struct {
-	by    reports.Ranking
-	given []string
-	why   error // that the last value was refused
-	late  bool  // see metricFlags.forFiles
+	by       reports.Ranking
+	given    []string
+	err      error // the reason that the last value was rejected
+	deferred bool  // see metricFlags.deferProtocolMetrics
 }
 
 func (f *rankingFlag) String() string {
@@ -63,49 +69,49 @@ func (f *rankingFlag) String() string {
 }
 
 func (f *rankingFlag) Set(text string) error {
-	f.by, f.why = reports.RankBy(text)
+	f.by, f.err = reports.RankBy(text)
 	f.given = append(f.given, text)
-	if f.late && metric.MayBeOfProtocol(text) {
+	if f.deferred && metric.MayBeOfProtocol(text) {
 		return nil
 	}
-	return f.why
+	return f.err
 }
 
 // Type implements pflag.Value.
 func (f *rankingFlag) Type() string { return "name" }
 
-func (f *rankingFlag) wanted() string { return wantedExpression(f.why) }
+func (f *rankingFlag) allowed() string { return allowedExpression(f.err) }
 
 func (f *rankingFlag) values() []string { return f.given }
 
-// thresholdsFlag is a repeatable flag that takes comparisons.
+// thresholdsFlag is the value of --require, which may be repeated.
 type thresholdsFlag struct {
-	all     metric.Conjunction
-	why     error // that the last value was refused
-	late    bool  // see metricFlags.forFiles
-	pending []string
+	all      metric.Conjunction
+	err      error    // the reason that the last value was rejected
+	deferred bool     // see metricFlags.deferProtocolMetrics
+	pending  []string // the values whose validation was deferred
 }
 
 func (f *thresholdsFlag) String() string { return f.all.String() }
 
 func (f *thresholdsFlag) Set(text string) error {
 	more, err := metric.Threshold.Parse(reports.KnownMetrics(), text)
-	if f.late && metric.MayBeOfProtocol(text) {
+	if f.deferred && metric.MayBeOfProtocol(text) {
 		f.pending = append(f.pending, text)
 		return nil
 	}
-	f.all, f.why = append(f.all, more...), err
+	f.all, f.err = append(f.all, more...), err
 	return err
 }
 
 // Type implements pflag.Value.
 func (f *thresholdsFlag) Type() string { return "condition" }
 
-func (f *thresholdsFlag) wanted() string { return wantedExpression(f.why) }
+func (f *thresholdsFlag) allowed() string { return allowedExpression(f.err) }
 
-// wantedExpression completes a flag's "want" for an error of package metric, or nil if the value is
-// missing.
-func wantedExpression(err error) string {
+// allowedExpression describes the allowed values of a flag that takes a metric expression. err is the
+// error from parsing the value, or nil if the value is missing.
+func allowedExpression(err error) string {
 	if err == nil {
 		return "a metric expression (see: simulate run --help)"
 	}
@@ -115,15 +121,16 @@ func wantedExpression(err error) string {
 	return "a valid metric expression; " + err.Error()
 }
 
-// measured is what decides which metrics a set of runs has.
-type measured struct {
-	classes          func() []string // a function because workloads can be slow to build
-	zones            func() []string // with clients; none if every network has one zone
-	faults, baseline bool            // some run has a fault plan; some run has none
+// metricScope holds the properties of a set of runs that determine which metrics they measure.
+type metricScope struct {
+	classes  func() []string // This is a function because workloads can be slow to build.
+	zones    func() []string // the zones with clients; none if every network has one zone
+	faults   bool            // Some run has a fault plan.
+	baseline bool            // Some run has no fault plan.
 }
 
-func measuredInRuns(runs []spec.Run) measured {
-	return measured{
+func scopeOfRuns(runs []spec.Run) metricScope {
+	return metricScope{
 		zones: func() (all []string) {
 			for i := range runs {
 				all = append(all, runs[i].ReportedZones()...)
@@ -151,8 +158,8 @@ func measuredInRuns(runs []spec.Run) measured {
 	}
 }
 
-func measuredInResults(results []*reports.Result) measured {
-	return measured{
+func scopeOfResults(results []*reports.Result) metricScope {
+	return metricScope{
 		zones: func() (all []string) {
 			for _, r := range results {
 				for i := 0; r.Zones != nil && i < len(r.Zones.Clients); i++ {
@@ -174,71 +181,23 @@ func measuredInResults(results []*reports.Result) measured {
 	}
 }
 
-// check refuses a metric that none of the runs can have.
-func (in measured) check(flag string, metrics ...metric.Metric) error {
+// check rejects a metric that none of the runs can measure.
+func (s metricScope) check(flag string, metrics ...metric.Metric) error {
 	for _, m := range metrics {
 		switch {
-		case m.Faults && !in.faults:
+		case m.Faults && !s.faults:
 			return badf("%s: %s is measured only in runs with faults: want runs with --fault or --crash", flag, m)
-		case m.NeedsBaseline() && !in.baseline:
+		case m.NeedsBaseline() && !s.baseline:
 			return badf("%s: %s needs runs without faults to compare with: want --fault none as well", flag, m)
 		case m.NeedsZones():
-			if err := m.CheckZones(in.zones()); err != nil {
+			if err := m.CheckZones(s.zones()); err != nil {
 				return badf("%s: %w", flag, err)
 			}
 		case m.Class != metric.All:
-			if err := m.CheckClass(slices.Compact(slices.Sorted(slices.Values(in.classes())))); err != nil {
+			if err := m.CheckClass(slices.Compact(slices.Sorted(slices.Values(s.classes())))); err != nil {
 				return badf("%s: %w", flag, err)
 			}
 		}
 	}
 	return nil
-}
-
-func (f *metricFlags) checkMetrics(in measured) error {
-	if err := in.check("metric", f.rank.by.Metric()); err != nil {
-		return err
-	}
-	return in.check("require", f.require.all.Metrics()...)
-}
-
-// checkMetricsOfRuns also checks --until, and refuses flags under which the metrics are not used.
-func (o *outputFlags) checkMetricsOfRuns(c *cobra.Command, runs []spec.Run) error {
-	for _, flag := range []string{"metric", "require"} {
-		for _, other := range []string{"until", "cures", "follow", "print-link"} {
-			if f := c.Flags().Lookup(other); c.Flags().Changed(flag) && f.Changed && f.Value.String() != "false" {
-				return badf("%s: cannot be used with --%s: want only one of them", flag, other)
-			}
-		}
-	}
-	if o.part.n > 0 && slices.ContainsFunc(o.require.all.Metrics(), metric.Metric.NeedsBaseline) {
-		return badf("require: throughput_lost cannot be used with --part, since the baseline may be in another part: want it in the final command without --part")
-	}
-	in, until := measuredInRuns(runs), o.until.all.Metrics()
-	if slices.ContainsFunc(until, func(m metric.Metric) bool { return m.NeedsBaseline() || m.Faults && in.baseline }) {
-		return badf("until: %q is not measured in every run: want a fault plan for all runs, and a metric other than throughput_lost", o.until.String())
-	}
-	if err := in.check("until", until...); err != nil {
-		return err
-	}
-	return o.checkMetrics(in)
-}
-
-// noteUnusedMetric says so if no output depends on --metric.
-func (a *app) noteUnusedMetric(v *view) {
-	if !v.rank.by.Default() && v.html == "" && v.figures == "" && (strings.HasPrefix(v.format, "csv") || v.format == "bench") {
-		a.note(fmt.Sprintf("--metric has no effect with --format %s", v.format))
-	}
-}
-
-// checkThresholds applies --require. It writes to standard error, so that every format stays valid.
-func (a *app) checkThresholds(v *view, results []*reports.Result) {
-	if v.require.all == nil || len(results) == 0 {
-		return
-	}
-	text, met := reports.CheckThresholds(v.require.all, results, a.screen.width)
-	if !met {
-		a.code = exitFailed
-	}
-	_, _ = io.WriteString(a.err, input.PrintableLines(text))
 }

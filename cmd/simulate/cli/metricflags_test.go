@@ -13,9 +13,9 @@ func TestRequire(t *testing.T) {
 	const missed = "MISSED  p99 < 20ms in 1 of 2 runs\n  to: 30.0 ms\nmet     deadlocks = 0 in 2 runs\n"
 	var n atomic.Int64
 	for _, format := range formats {
-		args := sweep + "--out kept --format " + format
+		args := sweep + "--out kept --format " + string(format)
 		want, _, _ := command(loaded(&n), "", strings.Fields(args)...)
-		for _, args := range []string{args, "report kept --format " + format} {
+		for _, args := range []string{args, "report kept --format " + string(format)} {
 			got, errs, code := command(loaded(&n), "", strings.Fields(args+" --require p99<20ms --require deadlocks=0")...)
 			if code != exitFailed || errs != missed || got != want {
 				t.Errorf("%s: exit %d: %s%s", args, code, errs, got)

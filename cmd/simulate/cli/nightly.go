@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,22 +13,25 @@ import (
 	"interleave/internal/experiment/nightly"
 	"interleave/internal/experiment/pool"
 	"interleave/sim/programs"
+	"interleave/sim/spec"
 )
 
-// The built-in specs of simulate nightly. scripts/nightly has the same as files.
+// These are the built-in specs of simulate nightly. scripts/nightly has the same specs as files.
 var (
 	nightlySettings  = []setting{{"protocol", "all"}, {"distribution", "uniform,zipfian"}, {"seed", "1..5"}}
 	nightlyBenchmark = []string{"--protocol", "2pl,to,occ,si", "--distribution", "zipfian", "--replication", "quorum"}
 )
 
-type nightlyFlags struct {
+// nightlyCommand implements simulate nightly.
+type nightlyCommand struct {
+	env                      *environment
 	dir, spec, speed, accept string
 	pairs, jobs              int
 	git                      bool
 }
 
-func (a *app) nightlyCommand() *cobra.Command {
-	o := nightlyFlags{dir: nightly.DefaultDir, pairs: programs.Pairs, jobs: min(runtime.NumCPU(), maxProcesses)}
+func newNightlyCommand(env *environment) *cobra.Command {
+	cmd := &nightlyCommand{env: env, dir: nightly.DefaultDir, pairs: programs.Pairs}
 	c := &cobra.Command{
 		Use:   "nightly",
 		Short: "Track results from night to night; exit 1 on regression",
@@ -46,67 +48,69 @@ results cannot confirm it.`,
 		Example: `  simulate nightly --spec workload.yaml
   simulate nightly --accept 'the new index slows down writes'`,
 		Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			for _, name := range []string{"spec", "speed", "pairs", "jobs", "git"} {
-				if o.accept != "" && c.Flags().Changed(name) {
-					a.note("--" + name + " has no effect with --accept, which runs nothing")
-				}
-			}
-			err := pool.CatchPanic(func() error { return a.nightly(c.Context(), &o) })
-			switch {
-			case err == nil:
-			case errors.Is(err, nightly.ErrRegression):
-				a.code = exitFailed
-			case errors.Is(err, nightly.ErrInconclusive):
-				a.code = exit.Inconclusive
-			case c.Context().Err() != nil:
-				return exit.Interrupted("interrupted: run again to resume")
-			default: // never exit code 1, which schedulers report as a regression
-				fmt.Fprintln(a.err, "simulate: "+input.PrintableLines(err.Error()))
-				a.code = exitBadInput
-			}
-			return nil
-		},
+		RunE: cmd.run,
 	}
-	f := c.Flags()
-	textVar(f, &o.dir, "dir", "a directory", "store results, history and reports in this `directory`")
-	textVar(f, &o.spec, "spec", "a file, - for standard input, or an experiment (see: simulate list experiments)", "spec `file` of the runs to compare; without it, every protocol with and without skew on five seeds")
-	textVar(f, &o.speed, "speed", "a file", "spec `file` of the CPU time benchmark; without it, four protocols with skew")
-	textVar(f, &o.accept, "accept", "a reason to record in the history", "make the latest results the baseline and record this `reason`, instead of running")
-	countVar(f, &o.pairs, "pairs", 1, maxProcesses, "number of paired timings of the baseline's executable and this one")
-	countVar(f, &o.jobs, "jobs", 1, maxProcesses, "number of runs to execute in parallel, in separate processes")
-	f.BoolVar(&o.git, "git", false, "list suspect commits and bisection commands; the working directory must be a clone of the program's source")
+	textVar(c, &cmd.dir, "dir", "a directory", "store results, history and reports in this `directory`")
+	inputVar(c, &cmd.spec, "spec", specValues, "spec `file` of the runs to compare; without it, every protocol with and without skew on five seeds")
+	textVar(c, &cmd.speed, "speed", "a file", "spec `file` of the CPU time benchmark; without it, four protocols with skew")
+	textVar(c, &cmd.accept, "accept", "a reason to record in the history", "make the latest results the baseline and record this `reason`, instead of running")
+	countVar(c, &cmd.pairs, "pairs", 1, maxProcesses, "number of paired timings of the baseline's executable and this one")
+	jobsVar(c, &cmd.jobs, "runs")
+	c.Flags().BoolVar(&cmd.git, "git", false, "list suspect commits and bisection commands; the working directory must be a clone of the program's source")
 	return c
 }
 
-func (a *app) nightly(ctx context.Context, o *nightlyFlags) error {
-	workers := a.workerPool(o.jobs)
-	if o.accept != "" {
-		return nightly.Accept(o.dir, o.accept, time.Now(), a.out)
+func (cmd *nightlyCommand) run(c *cobra.Command, _ []string) error {
+	if cmd.accept != "" {
+		for _, name := range givenFlags(c, "spec", "speed", "pairs", "jobs", "git") {
+			cmd.env.note("--" + name + " has no effect with --accept, which runs nothing")
+		}
 	}
-	flags := &specFlags{file: o.spec}
-	if o.spec == "" {
-		flags.set = nightlySettings
+	err := pool.CatchPanic(func() error { return cmd.runJob(c.Context()) })
+	switch {
+	case err == nil:
+	case errors.Is(err, nightly.ErrRegression):
+		cmd.env.fail()
+	case errors.Is(err, nightly.ErrInconclusive):
+		cmd.env.exitCode = exitInconclusive
+	case c.Context().Err() != nil:
+		return exit.Interrupted("interrupted: run again to resume")
+	default: // The exit code must not be 1, which schedulers report as a regression.
+		fmt.Fprintln(cmd.env.err, "simulate: "+input.PrintableLines(err.Error()))
+		cmd.env.exitCode = exitBadInput
 	}
-	s, runs, errSpec := a.expand(flags)
+	return nil
+}
+
+// runJob runs the nightly job or, with --accept, replaces its baseline.
+func (cmd *nightlyCommand) runJob(ctx context.Context) error {
+	workers := (&executor{env: cmd.env, parallel: cmd.jobs}).pool()
+	if cmd.accept != "" {
+		return nightly.Accept(cmd.dir, cmd.accept, time.Now(), cmd.env.out)
+	}
+	settings := &settingsFlags{file: cmd.spec}
+	if cmd.spec == "" {
+		settings.given = nightlySettings
+	}
+	s, runs, errSpec := settings.expand(cmd.env, (*spec.Spec).Expand)
 	executable, errExecutable := pool.Executable()
-	build, errBuild := thisBuild()
+	build, errBuild := buildID()
 	if err := errors.Join(errSpec, errExecutable, errBuild); err != nil {
-		return nightly.ReportFailure(o.dir, err)
+		return nightly.ReportFailure(cmd.dir, err)
 	}
 	benchmark := nightlyBenchmark
-	if o.speed != "" {
-		benchmark = []string{"--spec", o.speed}
+	if cmd.speed != "" {
+		benchmark = []string{"--spec", cmd.speed}
 		// The benchmark first runs when the executable changes, which may be months from now.
-		if _, _, err := a.expand(&specFlags{file: o.speed}); err != nil {
-			a.note("--speed is unusable, so the CPU time benchmark will fail: " + err.Error())
+		if _, _, err := (&settingsFlags{file: cmd.speed}).expand(cmd.env, (*spec.Spec).Expand); err != nil {
+			cmd.env.note("--speed is unusable, so the CPU time benchmark will fail: " + err.Error())
 		}
 	}
 	job := nightly.Job{
-		Dir: o.dir, Spec: s, Runs: runs, Pool: workers,
-		Executable: executable, Build: build, Commit: commit(), Package: a.program.pkg,
-		Benchmark: benchmark, Pairs: o.pairs, Git: o.git,
-		Out: a.out, Now: time.Now,
+		Dir: cmd.dir, Spec: s, Runs: runs, Pool: workers,
+		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg,
+		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
+		Out: cmd.env.out, Now: time.Now,
 	}
 	return job.Run(ctx)
 }

@@ -45,10 +45,10 @@ func TestNightlyDefaultsMatchTheScript(t *testing.T) {
 	for pair := range slices.Chunk(nightlyBenchmark, 2) {
 		benchmark = append(benchmark, setting{strings.TrimPrefix(pair[0], "--"), pair[1]})
 	}
-	a := &app{err: io.Discard}
+	env := &environment{err: io.Discard}
 	for file, settings := range map[string][]setting{"matrix.yaml": nightlySettings, "speed.yaml": benchmark} {
-		_, want, errFile := a.expand(&specFlags{file: "../../../scripts/nightly/" + file})
-		_, got, err := a.expand(&specFlags{set: settings})
+		_, want, errFile := (&settingsFlags{file: "../../../scripts/nightly/" + file}).expand(env, (*spec.Spec).Expand)
+		_, got, err := (&settingsFlags{given: settings}).expand(env, (*spec.Spec).Expand)
 		if err != nil || errFile != nil || !slices.EqualFunc(got, want, func(x, y spec.Run) bool { return x.Identity() == y.Identity() }) {
 			t.Errorf("%s differs from %v: %v, %v", file, settings, err, errFile)
 		}

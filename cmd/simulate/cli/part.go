@@ -11,52 +11,59 @@ import (
 	"interleave/sim/spec"
 )
 
-// share is a flag that takes i/n: every n-th run, from the i-th on. Neighbours take about
-// equally long, and are in different shares. auto has i/n from the environment.
-type share struct {
+// partFlag is the value of --part. The value i/n selects every n-th run, starting with the i-th.
+// Adjacent runs take similar time, so this balances the parts. The value auto takes i and n from
+// environment variables.
+type partFlag struct {
 	i, n int
 	auto bool
-	note string // why auto takes the whole sweep
+	note string // explains why auto selects the whole sweep
 }
 
-func (s *share) String() string {
-	if s.n == 0 {
+func (p *partFlag) isSet() bool { return p.n > 0 }
+
+func (p *partFlag) String() string {
+	if p.n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d/%d", s.i, s.n)
+	return fmt.Sprintf("%d/%d", p.i, p.n)
 }
 
-func (s *share) Set(text string) error {
-	first, second, several := strings.Cut(text, "/")
+func (p *partFlag) Set(text string) error {
+	first, second, hasCount := strings.Cut(text, "/")
 	n, err := strconv.Atoi(second)
-	if first == "auto" && (!several || err == nil && n > 0) {
-		*s = share{n: n, auto: true}
+	if first == "auto" && (!hasCount || err == nil && n > 0) {
+		*p = partFlag{n: n, auto: true}
 		return nil
 	}
 	i, errI := strconv.Atoi(first)
 	if errI != nil || err != nil || i < 1 || i > n {
-		return errNotWanted
+		return errInvalidValue
 	}
-	*s = share{i: i, n: n}
+	*p = partFlag{i: i, n: n}
 	return nil
 }
 
 // Type implements pflag.Value.
-func (s *share) Type() string { return "i/n" }
+func (p *partFlag) Type() string { return "i/n" }
 
-func (s *share) wanted() string {
+func (p *partFlag) allowed() string {
 	return "i/n for part i of n (such as 1/4), auto, or auto/n if the scheduler does not provide the job count"
 }
 
-// jobArray is how a system that starts one job several times tells each which it is.
+// jobArray names the environment variables in which a scheduler tells each job of an array its index
+// and the number of jobs.
 type jobArray struct {
 	system       string
-	index, count string // variables
-	first        int    // the lowest index
+	index, count string
+	first        int // the lowest index
 }
 
+// slurmArray is special because its indexes need not be consecutive; see slurmPart.
+var slurmArray = jobArray{"Slurm", "SLURM_ARRAY_TASK_ID", "SLURM_ARRAY_TASK_COUNT", 0}
+
 var jobArrays = []jobArray{
-	{"Slurm", "SLURM_ARRAY_TASK_ID", "SLURM_ARRAY_TASK_COUNT", 0}, // see slurm
+	slurmArray,
 	{"Kubernetes", "JOB_COMPLETION_INDEX", "", 0},
 	{"GitLab CI", "CI_NODE_INDEX", "CI_NODE_TOTAL", 1},
 	{"CircleCI", "CIRCLE_NODE_INDEX", "CIRCLE_NODE_TOTAL", 0},
@@ -66,9 +73,9 @@ var jobArrays = []jobArray{
 	{"Semaphore", "SEMAPHORE_JOB_INDEX", "SEMAPHORE_JOB_COUNT", 1},
 }
 
-// settle finds out which share auto is.
-func (s *share) settle(getenv func(string) string) error {
-	if !s.auto {
+// resolve determines the part that auto stands for.
+func (p *partFlag) resolve(getenv func(string) string) error {
+	if !p.auto {
 		return nil
 	}
 	var found *jobArray
@@ -89,44 +96,44 @@ func (s *share) settle(getenv func(string) string) error {
 	}
 	i, err := strconv.Atoi(getenv(found.index))
 	i += 1 - found.first
-	n := s.n
+	n := p.n
 	if count := getenv(found.count); found.count != "" && err == nil {
 		n, err = strconv.Atoi(count)
 	}
-	if found.system == "Slurm" && err == nil {
-		i, err = slurmPlace(i-1, n, getenv)
+	if *found == slurmArray && err == nil {
+		i, err = slurmPart(i-1, n, getenv)
 	}
-	var said exit.InputError
+	var badInput exit.InputError
 	switch {
-	case errors.As(err, &said):
-		return said
+	case errors.As(err, &badInput):
+		return badInput
 	case err != nil:
 		return badf("part: auto cannot parse the environment variables of %s (%s): want i/n", found.system, found.index)
 	case n == 0:
 		return badf("part: auto found the job index in %s, but no job count: want auto/n", found.index)
-	case s.n > 0 && s.n != n:
-		return badf("part: auto/%d conflicts with the job count from %s (%s=%d): want auto", s.n, found.system, found.count, n)
-	case i == unknownPlace:
-		s.note = fmt.Sprintf("the Slurm array is not evenly spaced, so task %s executes all missing runs; use --array=1-%d to share them equally", getenv(found.index), n)
+	case p.n > 0 && p.n != n:
+		return badf("part: auto/%d conflicts with the job count from %s (%s=%d): want auto", p.n, found.system, found.count, n)
+	case i == unknownPart:
+		p.note = fmt.Sprintf("the Slurm array is not evenly spaced, so task %s executes all missing runs; use --array=1-%d to share them equally", getenv(found.index), n)
 		i, n = 1, 1
 	case i < 1 || i > n:
 		return badf("part: auto found the invalid part %d/%d in the environment variables of %s (%s): want i/n", i, n, found.system, found.index)
 	}
-	s.i, s.n = i, n
+	p.i, p.n = i, n
 	return nil
 }
 
-// unknownPlace is the place of a task that cannot tell which part the other tasks leave to it.
-const unknownPlace = math.MinInt
+// unknownPart is the part of a Slurm task that cannot tell which part the other tasks leave to it.
+const unknownPart = math.MinInt
 
-// slurmPlace returns the place of a task among the count tasks of its array, from 1.
+// slurmPart returns the position of a task among the count tasks of its array, starting at 1.
 //
 // A task knows only its own index, the lowest and the highest. SLURM_ARRAY_TASK_STEP is no help:
 // it is the number after the first colon of --array, or else 1, so it is 1 for 1,3,5 and 2 for
 // 0,1,4-6:2 (_create_job_array in slurmctld/job_mgr.c). Instead, the tasks assume equal spacing.
-// If every index fits that, the places are distinct. Otherwise a place is vacant, and a task that
-// does not fit gets unknownPlace. Either all tasks return an error or none does.
-func slurmPlace(id, count int, getenv func(string) string) (int, error) {
+// If every index fits that, the positions are distinct. Otherwise a position is vacant, and a task
+// that does not fit gets unknownPart. Either all tasks return an error or none does.
+func slurmPart(id, count int, getenv func(string) string) (int, error) {
 	low, errLow := strconv.Atoi(getenv("SLURM_ARRAY_TASK_MIN"))
 	high, errHigh := strconv.Atoi(getenv("SLURM_ARRAY_TASK_MAX"))
 	switch {
@@ -143,26 +150,26 @@ func slurmPlace(id, count int, getenv func(string) string) (int, error) {
 	}
 	step := (high - low) / (count - 1)
 	if (id-low)%step != 0 {
-		return unknownPlace, nil
+		return unknownPart, nil
 	}
 	return (id-low)/step + 1, nil
 }
 
-// shareOf returns the runs of a share: all when none is asked for. That it has none is no
-// fault: an array may have more jobs than there are runs.
-func (a *app) shareOf(runs []spec.Run, s *share) []spec.Run {
-	if s.n == 0 {
+// selectRuns returns the runs of the part, or all the runs if the flag is not set. An empty part is
+// not an error, because an array may have more jobs than the sweep has runs.
+func (p *partFlag) selectRuns(env *environment, runs []spec.Run) []spec.Run {
+	if !p.isSet() {
 		return runs
 	}
-	if s.note != "" {
-		a.note(s.note)
+	if p.note != "" {
+		env.note(p.note)
 	}
-	var mine []spec.Run
-	for i := s.i - 1; i < len(runs); i += s.n {
-		mine = append(mine, runs[i])
+	var selected []spec.Run
+	for i := p.i - 1; i < len(runs); i += p.n {
+		selected = append(selected, runs[i])
 	}
-	if mine == nil {
-		fmt.Fprintf(a.err, "simulate: note: part %s is empty: the sweep has only %s\n", s, plural(len(runs), "run"))
+	if selected == nil {
+		env.notef("part %s is empty: the sweep has only %s", p, plural(len(runs), "run"))
 	}
-	return mine
+	return selected
 }

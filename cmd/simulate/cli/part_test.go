@@ -50,12 +50,12 @@ func TestPartOfAJobArray(t *testing.T) {
 			name, value, _ := strings.Cut(v, "=")
 			variables[name] = value
 		}
-		var s share
+		var s partFlag
 		if err := s.Set(c.flag); err != nil {
 			t.Fatal(err)
 		}
 		got := ""
-		if err := s.settle(func(name string) string { return variables[name] }); err != nil {
+		if err := s.resolve(func(name string) string { return variables[name] }); err != nil {
 			got = err.Error()
 		} else {
 			got = s.String()
@@ -82,8 +82,8 @@ func TestEverySlurmArrayCoversTheSweep(t *testing.T) {
 		refusals, executed := 0, make([]int, runs)
 		for _, id := range ids {
 			variables := map[string]int{"ID": id, "MIN": ids[0], "MAX": ids[len(ids)-1], "STEP": 1, "COUNT": len(ids)}
-			s := share{auto: true}
-			if err := s.settle(func(name string) string {
+			s := partFlag{auto: true}
+			if err := s.resolve(func(name string) string {
 				if name, ok := strings.CutPrefix(name, "SLURM_ARRAY_TASK_"); ok {
 					return strconv.Itoa(variables[name])
 				}

@@ -151,7 +151,7 @@ func (lists *referenceLists) write(w io.Writer, section, kind string, entries []
 }
 
 func commandReference(w io.Writer) {
-	root := (&app{out: io.Discard}).root()
+	root := newRootCommand(&environment{out: io.Discard})
 	root.InitDefaultCompletionCmd()
 	// The default command comes first, so that it describes the flags that it shares.
 	commands := slices.Clone(root.Commands())
@@ -161,7 +161,7 @@ func commandReference(w io.Writer) {
 		if !c.IsAvailableCommand() {
 			continue
 		}
-		onPaper(c)
+		prepareForManual(c)
 		fmt.Fprintf(w, "\n## %s\n\n`%s`\n\n%s\n", c.Name(), c.UseLine(), asSentence(c.Short))
 		var flags []listEntry
 		takesSettings := false

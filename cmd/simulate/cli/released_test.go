@@ -75,7 +75,7 @@ func jsonValues(t *testing.T, text string) map[string][]any {
 
 // Commands, flags, choices and parameters. A deprecated one may be hidden, but must be accepted.
 func TestReleasedCommandLine(t *testing.T) {
-	root := (&app{out: io.Discard}).root()
+	root := newRootCommand(&environment{out: io.Discard})
 	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
 		for _, line := range splitLines(fileText(t, path)) {
 			row := strings.Split(line, ",")

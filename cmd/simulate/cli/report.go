@@ -1,92 +1,29 @@
 package cli
 
 import (
+	"bufio"
 	"cmp"
-	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/shell"
 	"interleave/internal/experiment/store"
+	"interleave/internal/experiment/tune"
 	"interleave/reports"
-	"interleave/reports/charts"
 	"interleave/sim/spec"
 )
 
-// view is how results are shown.
-type view struct {
-	format  string
-	details bool
-	html    string // the file of the page; "": none
-	figures string // the directory of files for papers
-	charts  chartsFlag
-	metricFlags
+// reportCommand implements simulate report.
+type reportCommand struct {
+	env    *environment
+	output output
 }
 
-var formats = []string{"answer", "table", "json", "csv", "csv-wide", "bench"}
-
-func (v *view) add(c *cobra.Command) {
-	v.format = "answer"
-	v.metricFlags.add(c)
-	choiceVar(c, &v.format, "format", formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
-	c.Flags().BoolVar(&v.details, "details", false, "show all metrics (same as --format table)")
-	textVar(c.Flags(), &v.html, "html", "a file", "write a self-contained HTML report to this file")
-	textVar(c.Flags(), &v.figures, "figures", "a directory", "write each chart to this directory as PDF and SVG, with its data as CSV")
-	c.Flags().Var(&v.charts, "charts", "with --figures, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
-	_ = c.RegisterFlagCompletionFunc("charts", cobra.FixedCompletions(charts.Kinds(), cobra.ShellCompDirectiveNoFileComp))
-}
-
-// settle makes one thing of details and the format, and refuses what does not go together.
-func (v *view) settle() error {
-	switch {
-	case v.charts != nil && v.figures == "":
-		return badf("charts: no output directory: want --figures DIR")
-	case !v.details:
-	case v.format == "answer" || v.format == "table":
-		v.format = "table"
-	default:
-		return badf("details: cannot be used with --format %s: want --format answer or table", v.format)
-	}
-	return nil
-}
-
-// check refuses, before any work, what could not be written after it.
-func (v *view) check() error {
-	if v.html != "" {
-		if err := atomicfile.CheckWritable("html", v.html); err != nil {
-			return err
-		}
-	}
-	if v.figures == "" {
-		return nil
-	}
-	if err := os.MkdirAll(v.figures, 0o777); err != nil {
-		return badf("figures: %w: want a writable directory", err)
-	}
-	return atomicfile.CheckWritable("figures", filepath.Join(v.figures, "throughput.svg"))
-}
-
-// writeHTML writes the HTML report, if requested.
-func (v *view) writeHTML(results []*reports.Result, drawn pagePictures, s *spec.Spec) error {
-	if v.html == "" {
-		return nil
-	}
-	var text strings.Builder
-	if err := writePage(&text, results, drawn, s, v.rank.by); err != nil {
-		return fmt.Errorf("html: %w", err)
-	}
-	if err := atomicfile.Write(v.html, atomicfile.OwnPart, text.String()); err != nil {
-		return fmt.Errorf("html: %w", err)
-	}
-	return nil
-}
-
-func (a *app) reportCommand() *cobra.Command {
-	v := view{}
+func newReportCommand(env *environment) *cobra.Command {
+	cmd := &reportCommand{env: env, output: output{env: env}}
 	c := &cobra.Command{
 		Use:   "report PATH...",
 		Short: "Print or plot stored results",
@@ -107,92 +44,101 @@ PATH can also be one file written by simulate tune --format json.`,
 			}
 			return nil
 		},
-		RunE: func(c *cobra.Command, args []string) error {
-			if err := v.settle(); err != nil {
-				return err
-			}
-			if at := slices.IndexFunc(args, a.isTuning); at >= 0 {
-				return a.reportTuning(c, args[at], &v)
-			}
-			return a.reportKept(args, &v)
-		},
+		RunE: cmd.run,
 	}
-	v.add(c)
-	v.forFiles()
+	cmd.output.define(c)
+	cmd.output.metrics.deferProtocolMetrics()
 	return c
 }
 
-func (a *app) reportKept(paths []string, v *view) error {
+func (cmd *reportCommand) run(c *cobra.Command, paths []string) error {
+	if err := cmd.output.resolve(); err != nil {
+		return err
+	}
+	if at := slices.IndexFunc(paths, cmd.isTuning); at >= 0 {
+		return cmd.reportTuning(c, paths[at])
+	}
+	return cmd.reportRuns(paths)
+}
+
+// reportRuns presents stored runs as simulate run does.
+func (cmd *reportCommand) reportRuns(paths []string) error {
+	all, err := cmd.mergeResults(paths)
+	if err != nil {
+		return err
+	}
+	o := &cmd.output
+	if err := o.metrics.resolve(all); err != nil {
+		return err
+	}
+	if err := o.files.prepare(); err != nil {
+		return err
+	}
+	o.noteUnusedMetric()
+	labelled, err := labelScripts(all)
+	if err != nil {
+		return err
+	}
+	if n := store.Missing(paths, all); n > 0 {
+		cmd.env.notef("%s missing; repeat the simulate run command to resume", plural(n, "run"))
+		for _, r := range slices.Concat(all, labelled) {
+			r.MissOthers(n)
+		}
+	}
+	experiment := spec.New()
+	if len(paths) == 1 {
+		experiment = cmp.Or(store.SpecIn(paths[0]), experiment)
+	}
+	if err := o.writeHTML(experiment, labelled, pagePictures{}); err != nil {
+		return err
+	}
+	if err := o.writeFigures(all); err != nil {
+		return err
+	}
+	if o.format.isText() {
+		all = labelled
+	}
+	cmd.env.failOnVerdicts(all...)
+	if err := o.print(experiment, all); err != nil {
+		return resultsWriteError(err)
+	}
+	o.checkThresholds(labelled)
+	return nil
+}
+
+// mergeResults reads the runs of all paths, without duplicates.
+func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error) {
 	var all []*reports.Result
 	seen := map[string]bool{}
-	var sources []source
+	var sources []provenance
 	for _, path := range paths {
-		results, err := a.results(path)
+		results, err := readResults(cmd.env, path)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		build := buildAt(path)
 		for _, r := range results {
 			if key := r.Command + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
 				all = append(all, r)
-				sources = append(sources, source{path, cmp.Or(r.Version, "0.1.0"), r.Commit(), build})
+				sources = append(sources, provenance{path, cmp.Or(r.Version, "0.1.0"), r.Commit(), build})
 			}
 		}
 	}
 	if len(all) == 0 {
-		return badf("%s: no runs found: want an --out directory or a JSON result file", strings.Join(paths, ", "))
+		return nil, badf("%s: no runs found: want an --out directory or a JSON result file", strings.Join(paths, ", "))
 	}
-	a.noteMixedBuilds(slices.Compact(sources))
+	cmd.noteMixedBuilds(slices.Compact(sources))
 	if len(paths) > 1 {
 		store.Sort(all)
 	}
-	if err := v.resolve(all); err != nil {
-		return err
-	}
-	if err := v.check(); err != nil {
-		return err
-	}
-	a.noteUnusedMetric(v)
-	labelled, err := labelScripts(all)
-	if err != nil {
-		return err
-	}
-	if n := store.Missing(paths, all); n > 0 {
-		fmt.Fprintf(a.err, "simulate: note: %s missing; repeat the simulate run command to resume\n", plural(n, "run"))
-		for _, r := range slices.Concat(all, labelled) {
-			r.MissOthers(n)
-		}
-	}
-	var experiment *spec.Spec
-	if len(paths) == 1 {
-		experiment = store.SpecIn(paths[0])
-	}
-	if err := v.writeHTML(labelled, pagePictures{}, experiment); err != nil {
-		return err
-	}
-	if err := a.writeFigures(v, all); err != nil {
-		return err
-	}
-	if v.format == "answer" || v.format == "table" {
-		all = labelled
-	}
-	for _, r := range all {
-		if r.Verdict.Failed() {
-			a.code = exitFailed
-		}
-	}
-	if err := a.showExperiment(experiment, v, all); err != nil {
-		return fmt.Errorf("write the results: %w", err)
-	}
-	a.checkThresholds(v, labelled)
-	return nil
+	return all, nil
 }
 
-// source is what a path records about the program that made its runs; "" is unknown.
-type source struct{ path, version, commit, build string }
+// provenance identifies the program that produced the runs at a path. An empty field is unknown.
+type provenance struct{ path, version, commit, build string }
 
-// buildAt returns the build of a run file or of a directory's runs.
+// buildAt returns the build ID of a run file, or of the runs in a directory.
 func buildAt(path string) string {
 	if _, runs, _ := store.SplitRuns(path, nil); runs != nil {
 		path = filepath.Join(path, runs[0])
@@ -200,22 +146,53 @@ func buildAt(path string) string {
 	return store.BuildOf(path)
 }
 
-// noteMixedBuilds warns that differences between runs may come from the programs that made them.
-func (a *app) noteMixedBuilds(sources []source) {
+// noteMixedBuilds warns that differences between runs may be caused by the programs that produced them.
+func (cmd *reportCommand) noteMixedBuilds(sources []provenance) {
 	known := sources[0]
 	for _, s := range sources {
 		known.commit, known.build = cmp.Or(known.commit, s.commit), cmp.Or(known.build, s.build)
 		if s.version != known.version || s.commit != "" && s.commit != known.commit || s.build != "" && s.build != known.build {
-			fmt.Fprintf(a.err, "simulate: note: this report mixes builds: %s has runs from a different build\n", s.path)
+			cmd.env.notef("this report mixes builds: %s has runs from a different build", s.path)
 			return
 		}
 	}
 }
 
-// commitFor returns the commit that all results were stored with, or else this program's.
-func commitFor(results []*reports.Result) string {
-	if len(results) == 0 || slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Commit() != results[0].Commit() }) {
-		return commit()
+// isTuning reports whether a file is the JSON output of simulate tune. The path - means standard
+// input, which remains readable from its start.
+func (cmd *reportCommand) isTuning(path string) bool {
+	if path != "-" {
+		return kindAt(path) == tuningFile
 	}
-	return cmp.Or(results[0].Commit(), commit())
+	in := bufio.NewReaderSize(cmd.env.in, headBytes)
+	cmd.env.in = in
+	head, _ := in.Peek(headBytes) // Peek returns all of a shorter input.
+	return kindOfText(head) == tuningFile
+}
+
+// reportTuning presents a stored result as simulate tune does.
+func (cmd *reportCommand) reportTuning(c *cobra.Command, path string) error {
+	for _, flag := range []string{"metric", "require", "charts", "details"} {
+		if c.Flags().Changed(flag) {
+			return badf("%s: does not apply to %s, which is %s: want only --format, --html or --figures", flag, path, tuningFile.what)
+		}
+	}
+	switch {
+	case c.Flags().NArg() > 1:
+		return badf("%s is %s, and cannot be merged with other results: want simulate report %s", path, tuningFile.what, shell.Quote(path))
+	case cmd.output.format != formatAnswer && cmd.output.format != formatJSON:
+		return badf("format: %s does not apply to %s, which is %s: want answer or json", cmd.output.format, path, tuningFile.what)
+	}
+	text, err := readInput(path, cmd.env.in, tune.MaxReportBytes)
+	if err != nil {
+		return bad(err)
+	}
+	r, err := tune.ReadReport(text)
+	if err != nil {
+		return badf("%s: cannot read this result of simulate tune: %w", path, err)
+	}
+	if err := cmd.output.files.prepare(); err != nil {
+		return err
+	}
+	return showTuning(cmd.env, r, cmd.output.format, &cmd.output.files)
 }

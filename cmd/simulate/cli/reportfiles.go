@@ -2,18 +2,83 @@ package cli
 
 import (
 	"fmt"
+	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"interleave/internal/base/atomicfile"
+	"github.com/spf13/cobra"
+
 	"interleave/internal/base/input"
-	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
 )
 
-// chartsFlag is the kinds of chart that --figures writes; nil means all. The flag may be repeated.
+// reportFiles are the flags that request files in addition to standard output.
+type reportFiles struct {
+	html    string // the file of the HTML report
+	figures string // the directory of the charts
+	charts  chartsFlag
+}
+
+// define adds --html and --figures to c.
+func (f *reportFiles) define(c *cobra.Command) {
+	textVar(c, &f.html, "html", "a file", "write a self-contained HTML report to this file")
+	textVar(c, &f.figures, "figures", "a directory", "write each chart to this directory as PDF and SVG, with its data as CSV")
+}
+
+// defineCharts adds --charts to c.
+func (f *reportFiles) defineCharts(c *cobra.Command) {
+	c.Flags().Var(&f.charts, "charts", "with --figures, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
+	_ = c.RegisterFlagCompletionFunc("charts", cobra.FixedCompletions(charts.Kinds(), cobra.ShellCompDirectiveNoFileComp))
+}
+
+// prepare creates the directory of the charts, and checks that the files can be written. Commands
+// call it before they simulate anything.
+func (f *reportFiles) prepare() error {
+	if err := checkWritable("html", f.html); err != nil {
+		return err
+	}
+	if f.figures == "" {
+		return nil
+	}
+	if err := os.MkdirAll(f.figures, 0o777); err != nil {
+		return badf("figures: %w: want a writable directory", err)
+	}
+	return checkWritable("figures", filepath.Join(f.figures, "throughput.svg"))
+}
+
+// writeHTML writes the page that render produces, if --html was given.
+func (f *reportFiles) writeHTML(render func(io.Writer) error) error {
+	if f.html == "" {
+		return nil
+	}
+	var text strings.Builder
+	if err := render(&text); err != nil {
+		return fmt.Errorf("html: %w", err)
+	}
+	return writeFile("html", f.html, text.String())
+}
+
+// writeFigures writes the files that render returns, if --figures was given.
+func (f *reportFiles) writeFigures(render func() ([]figures.File, error)) error {
+	if f.figures == "" {
+		return nil
+	}
+	files, err := render()
+	if err != nil {
+		return fmt.Errorf("figures: %w", err)
+	}
+	for _, file := range files {
+		if err := writeFile("figures", filepath.Join(f.figures, file.Name), file.Text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// chartsFlag lists the kinds of chart that --figures writes; nil means all. The flag may be repeated.
 type chartsFlag []string
 
 func (f *chartsFlag) String() string { return strings.Join(*f, ",") }
@@ -22,7 +87,7 @@ func (f *chartsFlag) Set(s string) error {
 	for name := range strings.SplitSeq(input.Unquote(s), ",") {
 		kind := input.Choice(strings.TrimSpace(name), charts.Kinds())
 		if !slices.Contains(charts.Kinds(), kind) {
-			return errNotWanted
+			return errInvalidValue
 		}
 		*f = append(*f, kind)
 	}
@@ -32,31 +97,4 @@ func (f *chartsFlag) Set(s string) error {
 // Type implements pflag.Value.
 func (f *chartsFlag) Type() string { return "names" }
 
-func (f *chartsFlag) wanted() string { return "one or more of " + strings.Join(charts.Kinds(), ", ") }
-
-// writeFigures writes the files of --figures, if requested.
-func (a *app) writeFigures(v *view, results []*reports.Result) error {
-	if v.figures == "" {
-		return nil
-	}
-	a.warnOfGlyphs(results, v.charts...)
-	files, err := figures.RankedFiles(results, v.rank.by, v.charts...)
-	if err != nil {
-		return fmt.Errorf("figures: %w", err)
-	}
-	for _, kind := range v.charts {
-		if !slices.ContainsFunc(files, func(f figures.File) bool { return strings.HasPrefix(f.Name, kind) }) {
-			fmt.Fprintf(a.err, "simulate: note: no %s chart written: these runs have no data for it\n", kind)
-		}
-	}
-	return saveFigures(v.figures, files)
-}
-
-func saveFigures(dir string, files []figures.File) error {
-	for _, f := range files {
-		if err := atomicfile.Write(filepath.Join(dir, f.Name), atomicfile.OwnPart, f.Text); err != nil {
-			return fmt.Errorf("figures: %w", err)
-		}
-	}
-	return nil
-}
+func (f *chartsFlag) allowed() string { return "one or more of " + strings.Join(charts.Kinds(), ", ") }

@@ -12,6 +12,7 @@ import (
 
 	"interleave/internal/experiment/store"
 	"interleave/reports"
+	"interleave/sim/spec"
 	"interleave/reports/page"
 )
 
@@ -50,13 +51,13 @@ func TestTextFromResultFilesStaysText(t *testing.T) {
 	stored := fileText(t, storedResults)
 	text := regexp.MustCompile(`: "`).ReplaceAllString(stored, `: "=\u001b[2J\nforged `)
 	for _, format := range formats {
-		out, errs, _ := command(nil, text, "report", "-", "--format", format)
+		out, errs, _ := command(nil, text, "report", "-", "--format", string(format))
 		switch {
 		case out == "" || strings.Contains(out+errs, "\x1b"):
 			t.Errorf("%s: %q", format, out+errs)
 		case format == "json":
 			wantValues(t, text, out, ".runs[]")
-		case strings.HasPrefix(format, "csv"):
+		case strings.HasPrefix(string(format), "csv"):
 			if !strings.Contains(out, `"'=`) || strings.Contains(out, `"=`) {
 				t.Errorf("%s has a formula: %s", format, out)
 			}
@@ -98,7 +99,7 @@ func renderAndCompare(text string, baseline []*reports.Result) {
 		return
 	}
 	for _, format := range formats {
-		_ = (&app{out: io.Discard}).showResults(format, results)
+		_ = (&output{env: &environment{out: io.Discard}, format: format}).print(spec.New(), results)
 	}
 	_ = page.Write(io.Discard, results, nil, page.About{})
 	for _, sides := range [][2][]*reports.Result{{baseline, results}, {results, baseline}} {

@@ -1,212 +1,237 @@
 package cli
 
 import (
-	"cmp"
-	"context"
-	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/spf13/cobra"
 
-	"interleave/cmd/live"
-	"interleave/internal/base/atomicfile"
-	"interleave/internal/base/exit"
-	"interleave/internal/experiment/pool"
-	"interleave/reports"
+	"interleave/internal/analysis/metric"
+	"interleave/internal/experiment/store"
 	"interleave/sim/spec"
 )
 
-func (a *app) runCommand() *cobra.Command {
+// runCommand implements simulate run.
+type runCommand struct {
+	env      *environment
+	settings settingsFlags
+	output   output
+
+	jobs       int
+	out        string
+	part       partFlag
+	wall       bool
+	svg, trace string
+
+	// Each of these flags replaces the usual comparison with something else.
+	until     conditionFlag
+	fixes     bool
+	follow    requestFlag
+	printSpec bool
+	printLink string // the base URL of the link
+}
+
+func newRunCommand(env *environment) *cobra.Command {
+	cmd := &runCommand{env: env, output: output{env: env}}
 	c := &cobra.Command{
 		Use:   "run",
 		Short: "Simulate a workload and compare protocols (default command)",
 		Args:  noArgs,
+		RunE:  cmd.run,
 	}
-	settings, output := addSpecFlags(c), addOutputFlags(c)
-	printSpec := c.Flags().Bool("print-spec", false, "print the settings as a spec file instead of running")
-	printLink := addPrintLink(c)
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		if err := output.settle(); err != nil {
-			return err
-		}
-		if *printLink != "" {
-			if err := checkPrintLink(c); err != nil {
-				return err
-			}
-		}
-		s, runs, err := a.expand(settings)
-		if err != nil {
-			return err
-		}
-		if *printSpec {
-			for _, name := range []string{"metric", "require", "until", "cures", "follow", "out", "html", "figures", "svg", "trace"} {
-				if c.Flags().Changed(name) {
-					a.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
-				}
-			}
-			_, err := io.WriteString(a.out, s.YAML())
-			return err
-		}
-		if err := s.CheckFiles(runs); err != nil {
-			return bad(err)
-		}
-		if err := output.checkMetricsOfRuns(c, runs); err != nil {
-			return err
-		}
-		a.noteUnusedMetric(&output.view)
-		output.asked = runs
-		runs = a.shareOf(runs, &output.part)
-		if err := output.checkFiles(runs); err != nil {
-			return err
-		}
-		output.spec = s
-		switch {
-		case output.until.c != nil:
-			return a.findLimits(c.Context(), runs, output)
-		case output.cures:
-			return a.findCures(c.Context(), runs, output)
-		case output.follow.String() != "":
-			return a.follow(c.Context(), runs, output)
-		}
-		output.shared = settings.shared
-		if *printLink != "" {
-			task := output.shared.Task
-			output.shared, output.linkAt = live.LinkTo(s), *printLink
-			output.shared.Task = task
-			if _, err := output.shared.Spec(); err != nil {
-				return badf("print-link: %w", err)
-			}
-			if _, _, err := output.shared.Open(); err != nil {
-				a.note("the web UI will reject this " + err.Error() + "; it still works with --link")
-			}
-			a.noteExtensionsInLink(runs)
-		}
-		return a.compare(c.Context(), runs, output)
-	}
+	c.SetHelpFunc(printRunHelp)
+	cmd.settings.define(c)
+	cmd.output.define(c)
+	jobsVar(c, &cmd.jobs, "runs")
+	c.Flags().Var(&cmd.follow, "follow", "trace one request through its attempts: a request number, or worst")
+	textVar(c, &cmd.svg, "svg", "a file", "write a timeline of the clients, or of the --follow request, to this SVG file")
+	textVar(c, &cmd.trace, "trace", "a file", "write an event trace to this file in Chrome trace format, for viewing in Perfetto")
+	c.Flags().BoolVar(&cmd.wall, "wall", false, "add wall-clock time and memory use to JSON output; these values are not deterministic")
+	textVar(c, &cmd.out, "out", "a directory", "save the runs, CSV data, PDF figures and an HTML report in this directory; repeating or extending the command executes only the missing runs")
+	c.Flags().Var(&cmd.until, "until", "find the highest load before a condition such as 'p99 > 50ms' is met; varies the number of clients, or the arrival rate in an open loop")
+	c.Flags().BoolVar(&cmd.fixes, "cures", false, "with --sql, try standard fixes for anomalies and compare their cost")
+	c.Flags().Var(&cmd.part, "part", "with --out, execute one part of a sweep, such as 2/4 for the second of four; auto takes the part number from Slurm, Kubernetes or the CI system")
+	c.Flags().BoolVar(&cmd.printSpec, "print-spec", false, "print the settings as a spec file instead of running")
+	c.Flags().StringVar(&cmd.printLink, "print-link", "", "print a web UI link to the runs instead of their results; the link points to simulate serve, or to the base URL given as --print-link=URL")
+	c.Flags().Lookup("print-link").NoOptDefVal = "http://" + defaultWebAddress + "/"
 	return c
 }
 
-func noArgs(c *cobra.Command, args []string) error {
-	if len(args) > 0 {
-		if c.Flags().Lookup("protocol") == nil {
-			return badf("argument: %q is not expected: %s takes no arguments", args[0], c.CommandPath())
+func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
+	if err := cmd.resolveFlags(c); err != nil {
+		return err
+	}
+	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	if err != nil {
+		return err
+	}
+	if cmd.printSpec {
+		return cmd.showSpec(c, s)
+	}
+	if err := s.CheckFiles(all); err != nil {
+		return bad(err)
+	}
+	if err := cmd.checkMetrics(c, all); err != nil {
+		return err
+	}
+	cmd.output.noteUnusedMetric()
+	runs := cmd.part.selectRuns(cmd.env, all)
+	if err := cmd.checkFollow(runs); err != nil {
+		return err
+	}
+	if err := cmd.prepareFiles(runs); err != nil {
+		return err
+	}
+
+	ctx, sw := c.Context(), cmd.newSweep(s, all)
+	switch {
+	case cmd.until.isSet():
+		return findLimits(ctx, sw, runs, cmd.until.condition)
+	case cmd.fixes:
+		return compareFixes(ctx, sw, runs)
+	case cmd.follow.isSet():
+		return followRequest(ctx, sw, runs, cmd.follow)
+	}
+	sw.link.link = cmd.settings.parsedLink
+	if cmd.printLink != "" {
+		if err := sw.link.preparePrinting(cmd.printLink, s, runs); err != nil {
+			return err
 		}
-		if isBool(args[0]) {
-			return badf("argument: %q is not expected: a boolean value needs an equals sign, as in --%s=%s", args[0], boolFlagGiven(c), args[0])
-		}
-		return badf("argument: %q is not expected: settings are flags, such as --protocol 2pl", args[0])
+	}
+	return sw.compare(ctx, runs)
+}
+
+// newSweep returns the sweep of s. all are its runs, including those of other parts.
+func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
+	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Log: cmd.env.err}
+	if cmd.until.isSet() {
+		stored.Runs = nil // The search chooses its runs as it goes, so the directory may have others.
+	}
+	return &sweep{
+		env:        cmd.env,
+		spec:       s,
+		executor:   &executor{env: cmd.env, parallel: cmd.jobs, store: stored, wall: cmd.wall, trace: cmd.trace},
+		output:     &cmd.output,
+		link:       linkReporter{env: cmd.env},
+		svg:        cmd.svg,
+		experiment: cmd.out != "" && !cmd.part.isSet() && !cmd.until.isSet(),
+	}
+}
+
+// resolveFlags resolves --part auto and --details, and rejects conflicting flags.
+func (cmd *runCommand) resolveFlags(c *cobra.Command) error {
+	if err := cmd.part.resolve(os.Getenv); err != nil {
+		return err
+	}
+	traced := cmd.follow.isSet() || cmd.svg != "" || cmd.trace != ""
+	switch {
+	case cmd.part.isSet() && cmd.out == "":
+		return badf("part: %s needs an output directory: want --out DIR, shared by all parts", &cmd.part)
+	case cmd.until.isSet() && traced:
+		return badf("until: cannot be used with --follow, --svg or --trace: run the search first, then use them with a fixed load")
+	case cmd.fixes && (cmd.until.isSet() || traced || cmd.part.isSet()):
+		return badf("cures: cannot be used with --until, --follow, --svg, --trace or --part")
+	case cmd.until.isSet() && cmd.part.isSet():
+		return badf("until: cannot be used with --part: each step of the search depends on the previous one")
+	case cmd.wall && cmd.out != "":
+		return badf("wall: cannot be used with --out: wall-clock measurements are not reproducible")
+	}
+	if err := cmd.output.resolve(); err != nil {
+		return err
+	}
+	if name := firstEnabled(c, "until", "cures", "follow", "part", "print-spec"); name != "" && cmd.printLink != "" {
+		return badf("print-link: cannot be used with --%s, which a link cannot express: want only one of them", name)
 	}
 	return nil
 }
 
-// expand returns the runs that flags and spec file ask for.
-func (a *app) expand(flags *specFlags) (*spec.Spec, []spec.Run, error) {
-	return a.expandWith(flags, (*spec.Spec).Expand)
-}
-
-func (a *app) expandWith(flags *specFlags, expand func(*spec.Spec) ([]spec.Run, error)) (*spec.Spec, []spec.Run, error) {
-	s, err := flags.spec(a.in)
-	if err != nil {
-		return nil, nil, err
+// showSpec implements --print-spec.
+func (cmd *runCommand) showSpec(c *cobra.Command, s *spec.Spec) error {
+	for _, name := range givenFlags(c, "metric", "require", "until", "cures", "follow", "out", "html", "figures", "svg", "trace") {
+		cmd.env.note("--" + name + " has no effect with --print-spec, and is not part of a spec")
 	}
-	runs, err := expand(s)
-	if err != nil {
-		return nil, nil, bad(err)
-	}
-	for _, n := range slices.Concat(flags.notes, s.Notes()) {
-		a.note(n)
-	}
-	return s, runs, nil
-}
-
-// compare carries out the runs and prints them in order.
-func (a *app) compare(ctx context.Context, runs []spec.Run, o *outputFlags) error {
-	jobs := make([]pool.Job, len(runs))
-	for i, r := range runs {
-		if r.History != "" && (i == 0 || filepath.Dir(r.History) != filepath.Dir(runs[i-1].History)) {
-			atomicfile.RemoveAbandoned(filepath.Dir(r.History))
-		}
-		jobs[i] = jobOf(r, o)
-	}
-	results, err := a.performMissing(ctx, jobs, o)
-	finished := 0
-	var done []*reports.Result
-	for _, r := range results {
-		if r == nil {
-			continue
-		}
-		done = append(done, r)
-		if r.Verdict != reports.VerdictCutShort {
-			finished++
-		}
-	}
-	incomplete := err != nil && ctx.Err() == nil
-	if incomplete {
-		for _, r := range done {
-			r.MissOthers(len(runs) - len(done))
-		}
-	}
-	show := func(results []*reports.Result) error {
-		if incomplete && (o.format == "answer" || o.format == "table") {
-			a.show(fmt.Sprintf("%s  %d of %s finished: stopped after an error\n\n", styler.Bad("INCOMPLETE"), len(done), plural(len(runs), "run")))
-		}
-		return a.showExperiment(o.spec, &o.view, results)
-	}
-	err = a.conclude(ctx, done, fmt.Sprintf("interrupted after %d of %s", finished, plural(len(runs), "run")), err, o, show)
-	a.nameHistories(jobs, results)
-	if ctx.Err() == nil {
-		a.checkThresholds(&o.view, done)
-	}
+	_, err := io.WriteString(cmd.env.out, s.YAML())
 	return err
 }
 
-// jobOf is the job of a run whose output is as the flags say.
-func jobOf(r spec.Run, o *outputFlags) pool.Job {
-	j := pool.NewJob(r)
-	j.Wall, j.Events = o.wall, o.trace
-	return j
+// checkMetrics rejects a metric in --metric, --require or --until that the runs will not measure. It
+// also rejects the first two flags in the modes that ignore them.
+func (cmd *runCommand) checkMetrics(c *cobra.Command, runs []spec.Run) error {
+	given, mode := givenFlags(c, "metric", "require"), firstEnabled(c, "until", "cures", "follow", "print-link")
+	if len(given) > 0 && mode != "" {
+		return badf("%s: cannot be used with --%s: want only one of them", given[0], mode)
+	}
+	metrics := &cmd.output.metrics
+	if cmd.part.isSet() && slices.ContainsFunc(metrics.require.all.Metrics(), metric.Metric.NeedsBaseline) {
+		return badf("require: throughput_lost cannot be used with --part, since the baseline may be in another part: want it in the final command without --part")
+	}
+	scope, until := scopeOfRuns(runs), cmd.until.all.Metrics()
+	if slices.ContainsFunc(until, func(m metric.Metric) bool { return m.NeedsBaseline() || m.Faults && scope.baseline }) {
+		return badf("until: %q is not measured in every run: want a fault plan for all runs, and a metric other than throughput_lost", cmd.until.String())
+	}
+	if err := scope.check("until", until...); err != nil {
+		return err
+	}
+	return metrics.check(scope)
 }
 
-// conclude writes the results, and returns why there are no more: err, or that a signal came.
-func (a *app) conclude(ctx context.Context, done []*reports.Result, cut string, err error, o *outputFlags, show func([]*reports.Result) error) error {
-	for _, r := range done {
-		if r.Verdict.Failed() {
-			a.code = exitFailed
-		}
-	}
-	// Before anything is printed: head, for one, ends the command when it has read enough.
-	// An experiment is whole, and the spec alone makes its runs again.
-	experiment := o.out != "" && o.part.n == 0 && o.until.c == nil && err == nil && ctx.Err() == nil && a.sweep(o).Whole()
-	drawn := a.writePictures(ctx, o, done, experiment)
-	linked := err == nil && ctx.Err() == nil && a.tellLink(o, done)
-	if !linked && (len(done) > 0 || err == nil) {
-		a.ask(o)
-		if werr := show(done); werr != nil {
-			return fmt.Errorf("write the results: %w", werr)
-		}
-	}
-	if ctx.Err() != nil {
-		return exit.Interrupted(cut)
-	}
-	return cmp.Or(err, drawn)
-}
-
-// nameHistories says where the histories of several runs are: not in the file that was
-// asked for.
-func (a *app) nameHistories(jobs []pool.Job, results []*reports.Result) {
-	var written []string
-	for i, r := range results {
-		if jobs[i].History != "" && r != nil && r.Verdict != reports.VerdictCutShort {
-			written = append(written, jobs[i].History)
-		}
-	}
-	switch n := len(written); {
-	case len(jobs) == 1 || n == 0:
-	case n == 1:
-		fmt.Fprintln(a.err, "simulate: note: wrote 1 history file: "+written[0])
+// checkFollow rejects the flags and sweeps that cannot be combined with --follow.
+func (cmd *runCommand) checkFollow(runs []spec.Run) error {
+	switch files := &cmd.output.files; {
+	case !cmd.follow.isSet():
+		return nil
+	case !cmd.output.format.isText(), files.html != "", files.figures != "", cmd.trace != "":
+		return badf("follow: cannot be used with --format, --html, --figures or --trace: want --svg for a diagram")
+	case historyFileOf(runs) != "":
+		return badf("follow: cannot be used with --history: want only one of them")
+	case !cmd.follow.worst && cmd.out != "":
+		return badf("follow: tracing request %s stores no results: want --follow worst, or no --out", &cmd.follow)
+	case len(runs) > 1 && !cmd.follow.worst:
+		return badf("follow: request %s is ambiguous across %d runs: want a single run, such as --protocol 2pl --distribution zipfian, or --follow worst", &cmd.follow, len(runs))
 	default:
-		fmt.Fprintf(a.err, "simulate: note: wrote %d history files: %s to %s\n", n, written[0], written[n-1])
+		return nil
 	}
+}
+
+// prepareFiles checks that the output files are distinct and writable, and that --trace has only one
+// run to record.
+func (cmd *runCommand) prepareFiles(runs []spec.Run) error {
+	if cmd.trace != "" && len(runs) > 1 {
+		return badf("trace: %s cannot hold %d runs: want a single run, such as --protocol 2pl --distribution zipfian", cmd.trace, len(runs))
+	}
+	flagOf := map[string]string{} // by path
+	for _, f := range []struct {
+		flag, path string
+		checked    bool // Spec.CheckFiles or reportFiles.prepare checks that it is writable.
+	}{
+		{"history", historyFileOf(runs), true},
+		{"html", cmd.output.files.html, true},
+		{"svg", cmd.svg, false},
+		{"trace", cmd.trace, false},
+	} {
+		if f.path == "" {
+			continue
+		}
+		if other := flagOf[filepath.Clean(f.path)]; other != "" {
+			return badf("%s: %s is also the output of --%s: want a different file", f.flag, f.path, other)
+		}
+		flagOf[filepath.Clean(f.path)] = f.flag
+		if f.checked {
+			continue
+		}
+		if err := checkWritable(f.flag, f.path); err != nil {
+			return err
+		}
+	}
+	return cmd.output.files.prepare()
+}
+
+// historyFileOf returns the history file of the first run, or "" if there is none.
+func historyFileOf(runs []spec.Run) string {
+	if len(runs) == 0 {
+		return ""
+	}
+	return runs[0].History
 }

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,62 +16,47 @@ import (
 	"interleave/workloads/sql"
 )
 
-// usualSystem is the protocol under which sessions are shown where none is asked for.
-const usualSystem = "postgres"
-
-// sessions runs interleaved SQL sessions.
-func (a *app) sessions(f *scheduleFlags, file, text string) error {
-	for _, x := range []struct {
-		flag  string
-		given bool
-	}{
-		{"classify", f.classify},
-		{"retry", f.retry},
-		{"rules", f.rules != "auto"},
-		{"svg", f.dir != ""},
-		{"precedence", f.precedence != ""},
-		{"timeline", f.timeline != ""},
-		{"waits", f.waits != ""},
-	} {
-		if x.given {
-			return badf("%s: not supported for SQL sessions: want a schedule such as 'r1(x) w2(x)'", x.flag)
-		}
+// runSessions runs a script of interleaved SQL sessions.
+func (cmd *scheduleCommand) runSessions(file, text string) error {
+	unsupported := []flagUse{{"classify", cmd.classify}, {"retry", cmd.retry}, {"rules", cmd.rules != "auto"}}
+	if flag := firstUsed(append(unsupported, cmd.diagrams.uses()...)); flag != "" {
+		return badf("%s: not supported for SQL sessions: want a schedule such as 'r1(x) w2(x)'", flag)
 	}
 	script, err := sessions.Parse(file, text)
 	if err != nil {
 		return bad(err)
 	}
-	if script.StartTime, err = sql.ParseStart(cmp.Or(f.startTime, sql.DefaultStart)); err != nil {
+	if script.StartTime, err = sql.ParseStart(cmp.Or(cmd.startTime, sql.DefaultStart)); err != nil {
 		return bad(err)
 	}
 	orders := script.Orders
-	if len(orders) == 0 || f.allOrders {
+	if len(orders) == 0 || cmd.allOrders {
 		if orders, err = script.AllOrders(); err != nil {
 			return bad(err)
 		}
 	}
-	names, err := f.sessionProtocols()
+	names, err := cmd.protocols.forSessions()
 	if err != nil {
 		return err
 	}
-	given, err := f.params(names)
+	given, err := cmd.protocols.paramsFor(names)
 	if err != nil {
 		return err
 	}
-	byProtocol, err := f.runProtocols(a, script, names, given, orders)
+	byProtocol, err := cmd.runScript(script, names, given, orders)
 	if err != nil {
 		return bad(err)
 	}
-	if f.format == "json" {
-		return writeSessionsJSON(a, script, byProtocol)
+	if cmd.format == "json" {
+		return cmd.env.showJSON("schedule: "+script.File, map[string][][]*sessions.Result{"protocols": byProtocol})
 	}
-	a.show(sessionsText(f, script, byProtocol))
+	cmd.env.show(cmd.sessionsText(script, byProtocol))
 	return nil
 }
 
-// runProtocols runs the script under each protocol. Without --protocol, it omits those whose dialect
+// runScript runs the script under each protocol. Without --protocol, it omits those whose dialect
 // refuses a script that is valid in another.
-func (f *scheduleFlags) runProtocols(a *app, script *sessions.Script, names []string, given map[string]map[string]string, orders [][]int) ([][]*sessions.Result, error) {
+func (cmd *scheduleCommand) runScript(script *sessions.Script, names []string, given map[string]map[string]string, orders [][]int) ([][]*sessions.Result, error) {
 	var byProtocol [][]*sessions.Result
 	var notes layout.Text
 	var reasons []string
@@ -84,10 +68,10 @@ func (f *scheduleFlags) runProtocols(a *app, script *sessions.Script, names []st
 		}
 		runs, err := runOrders(script, name, given[name], orders, len(names))
 		e, _ := errors.AsType[*sql.Error](err)
-		switch refused := e != nil && e.Code == sql.NotSupported && f.protocols == ""; {
+		switch refused := e != nil && e.Code == sql.NotSupported && !cmd.protocols.isSet(); {
 		case err == nil:
 			if slices.ContainsFunc(runs, sessionsFailed) {
-				a.code = exitFailed
+				cmd.env.fail()
 			}
 			byProtocol = append(byProtocol, runs)
 		case refused && i == 0 && strings.Contains(e.Text, sqltext.OtherSyntax):
@@ -111,7 +95,7 @@ func (f *scheduleFlags) runProtocols(a *app, script *sessions.Script, names []st
 		notes.Wrap("simulate: ", fmt.Sprintf("note: %s %s omitted: %s", strings.Join(omitted[reason], ", "), verb, head))
 		notes.Lines("", list)
 	}
-	fmt.Fprint(a.err, notes.String())
+	fmt.Fprint(cmd.env.err, notes.String())
 	if byProtocol == nil {
 		return nil, errors.New("no protocol accepts the script")
 	}
@@ -131,9 +115,14 @@ func firstRefusal(err error) error {
 	return err
 }
 
-// runOrders runs the interleavings under one protocol, out of the given number of protocols.
+// runOrders runs the interleavings under one protocol. protocols is the total number of protocols,
+// which counts towards the limit on the script's work.
 func runOrders(s *sessions.Script, name string, given map[string]string, orders [][]int, protocols int) ([]*sessions.Result, error) {
-	p, params, err := protocolWith(name, given)
+	p, err := spec.ControllerNamed(name)
+	if err != nil {
+		return nil, err
+	}
+	params, err := txnproto.NewParams(name, p.Params, given)
 	if err != nil {
 		return nil, err
 	}
@@ -151,89 +140,62 @@ func runOrders(s *sessions.Script, name string, given map[string]string, orders 
 	return runs, nil
 }
 
-// sessionProtocols are those asked for; where none is, all that somebody can type under, the usual
-// one first.
-func (f *scheduleFlags) sessionProtocols() ([]string, error) {
-	if f.protocols != "" && f.protocols != "all" {
-		names := strings.Split(f.protocols, ",")
-		for i := range names {
-			names[i] = strings.TrimSpace(names[i])
-			if _, err := spec.ControllerNamed(names[i]); err != nil {
-				return nil, bad(err)
-			}
-			if slices.Contains(names[:i], names[i]) {
-				return nil, badf("protocol: %q is listed twice", names[i])
-			}
-		}
-		return names, nil
+// sessionsText formats the results, which are grouped by protocol. Unless --protocol lists the
+// protocols, only the first is shown in full, and a table summarizes all of them.
+func (cmd *scheduleCommand) sessionsText(s *sessions.Script, byProtocol [][]*sessions.Result) string {
+	shown := byProtocol
+	if cmd.protocols.selectsAll() {
+		shown = byProtocol[:1]
 	}
-	names := []string{usualSystem}
-	for _, p := range txnproto.Protocols() {
-		if !p.Declares && !p.Sequenced && p.Name != usualSystem {
-			names = append(names, p.Name)
-		}
-	}
-	return names, nil
-}
-
-func protocolWith(name string, given map[string]string) (*txnproto.Protocol, txnproto.Params, error) {
-	p, err := spec.ControllerNamed(name)
-	if err != nil {
-		return nil, txnproto.Params{}, err
-	}
-	params, err := txnproto.NewParams(name, p.Params, given)
-	return p, params, err
-}
-
-// sessionsText shows one order step by step, and of several how they end. Protocols beside the one
-// that is shown have a line each.
-func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result) string {
 	var b layout.Styled
-	several := len(all[0]) > 1
-	shown := len(all)
-	if f.protocols == "" || f.protocols == "all" {
-		shown = 1
-	}
-	for i, runs := range all[:shown] {
+	for i, runs := range shown {
 		if i > 0 {
 			b.WriteByte('\n')
 		}
-		r := runs[0]
-		if !several {
-			fmt.Fprintf(&b, "%s\n\n", r.Protocol)
-			_ = r.WriteText(&b, s) // writes to memory
-			if f.explain {
-				b.WriteString(r.AccessPathsText())
+		writeSessionRuns(&b, s, runs, cmd.explain)
+	}
+	if len(shown) < len(byProtocol) {
+		b.WriteString("\nOutcome by protocol (--protocol NAME shows each step)\n")
+		b.WriteString(outcomeTable(byProtocol))
+	}
+	return b.String()
+}
+
+// writeSessionRuns shows one protocol's only interleaving step by step, or the outcomes of several.
+func writeSessionRuns(b *layout.Styled, s *sessions.Script, runs []*sessions.Result, explain bool) {
+	first := runs[0]
+	if len(runs) == 1 {
+		fmt.Fprintf(b, "%s\n\n", first.Protocol)
+		_ = first.WriteText(b, s) // Writing to memory cannot fail.
+	} else {
+		fmt.Fprintf(b, "%s: outcomes of %d interleavings\n\n%s", first.Protocol, len(runs), sessions.OutcomesText(runs))
+		if explain {
+			outcomes, _ := sessions.Outcomes(runs)
+			for _, o := range outcomes {
+				fmt.Fprintf(b, "\nInterleaving: %s\n\n", s.OrderText(o.First.Order))
+				_ = o.First.WriteText(b, s) // Writing to memory cannot fail.
 			}
-			continue
-		}
-		fmt.Fprintf(&b, "%s: outcomes of %d interleavings\n\n%s", r.Protocol, len(runs), sessions.OutcomesText(runs))
-		outcomes, _ := sessions.Outcomes(runs)
-		for _, o := range outcomes {
-			if f.explain {
-				fmt.Fprintf(&b, "\nInterleaving: %s\n\n", s.OrderText(o.First.Order))
-				_ = o.First.WriteText(&b, s) // writes to memory
-			}
-		}
-		if f.explain {
-			b.WriteString(r.AccessPathsText())
 		}
 	}
-	if shown == len(all) {
-		return b.String()
+	if explain {
+		b.WriteString(first.AccessPathsText())
 	}
-	b.WriteString("\nOutcome by protocol (--protocol NAME shows each step)\n")
-	t, shownNotes := &layout.Text{}, sessions.NotesOf(all[0])
-	for _, runs := range all {
+}
+
+// outcomeTable summarizes the outcome under each protocol. It omits the notes of the first protocol,
+// which have already been shown.
+func outcomeTable(byProtocol [][]*sessions.Result) string {
+	t, shownNotes := &layout.Text{}, sessions.NotesOf(byProtocol[0])
+	for _, runs := range byProtocol {
 		outcomes, _ := sessions.Outcomes(runs)
-		words := runs[0].Describe()
+		summary := runs[0].Describe()
 		if len(outcomes) > 0 {
-			words = outcomes[0].First.Describe()
+			summary = outcomes[0].First.Describe()
 		}
 		if len(outcomes) > 1 {
-			words = fmt.Sprintf("%d outcomes; most frequent: %s", len(outcomes), words)
+			summary = fmt.Sprintf("%d outcomes; most frequent: %s", len(outcomes), summary)
 		}
-		t.Wrap(layout.Pad("  "+runs[0].Protocol, 17), words)
+		t.Wrap(layout.Pad("  "+runs[0].Protocol, 17), summary)
 		if runs[0].Server != "" {
 			t.Wrap(layout.Pad("", 17), "server: "+runs[0].Server)
 		}
@@ -243,17 +205,5 @@ func sessionsText(f *scheduleFlags, s *sessions.Script, all [][]*sessions.Result
 			}
 		}
 	}
-	b.WriteString(t.String())
-	return b.String()
-}
-
-func writeSessionsJSON(a *app, s *sessions.Script, all [][]*sessions.Result) error {
-	out, err := json.MarshalIndent(struct {
-		Runs [][]*sessions.Result `json:"protocols"`
-	}{all}, "", "  ")
-	if err != nil {
-		return fmt.Errorf("schedule: %s: %w", s.File, err)
-	}
-	_, err = fmt.Fprintf(a.out, "%s\n", out)
-	return err
+	return t.String()
 }

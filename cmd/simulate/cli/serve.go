@@ -15,20 +15,23 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"interleave/cmd/site"
-	"interleave/internal/base/atomicfile"
-	"interleave/internal/base/exit"
 	"interleave/internal/experiment/pool"
 )
 
-// pageAddress is where the page is on this machine, and what links begin with that are
-// made for nobody in particular.
-const pageAddress = "127.0.0.1:2357"
+// defaultWebAddress is the default address of simulate serve, and of the links that --print-link prints.
+const defaultWebAddress = "127.0.0.1:2357"
 
-func (a *app) serveCommand() *cobra.Command {
-	var out, listen string
+// serveCommand implements simulate serve.
+type serveCommand struct {
+	env    *environment
+	listen string
+	out    string
+}
+
+func newServeCommand(env *environment) *cobra.Command {
+	cmd := &serveCommand{env: env}
 	c := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve the web UI",
@@ -36,35 +39,38 @@ func (a *app) serveCommand() *cobra.Command {
 			"WebAssembly; the server only serves static files. Use --out to write these\n" +
 			"files for another web server.",
 		Args: noArgs,
+		RunE: cmd.run,
 	}
-	c.Flags().StringVar(&listen, "listen", pageAddress, "`address` to listen on; 0.0.0.0:2357 accepts remote connections")
-	textVar(c.Flags(), &out, "out", "a directory", "write the static files to this `directory` and exit")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		if err := a.checkExtensionsForSite(); err != nil {
-			return err
-		}
-		if out != "" {
-			if c.Flags().Changed("listen") {
-				return badf("listen: cannot be combined with --out")
-			}
-			return a.writeSite(c.Context(), out)
-		}
-		return a.serve(c.Context(), listen)
-	}
+	c.Flags().StringVar(&cmd.listen, "listen", defaultWebAddress, "`address` to listen on; 0.0.0.0:2357 accepts remote connections")
+	textVar(c, &cmd.out, "out", "a directory", "write the static files to this `directory` and exit")
 	return c
 }
 
-func (a *app) siteFiles(ctx context.Context) (map[string][]byte, error) {
-	a.patience.Store(int64(pool.Grace)) // an interrupted build removes its temporary files
-	if a.interactive() {
+func (cmd *serveCommand) run(c *cobra.Command, _ []string) error {
+	if err := checkExtensionsForWebUI(cmd.env); err != nil {
+		return err
+	}
+	if cmd.out != "" {
+		if c.Flags().Changed("listen") {
+			return badf("listen: cannot be combined with --out")
+		}
+		return cmd.writeSite(c.Context())
+	}
+	return cmd.serve(c.Context())
+}
+
+// buildSite returns the static files of the web UI, by name.
+func (cmd *serveCommand) buildSite(ctx context.Context) (map[string][]byte, error) {
+	cmd.env.setGracePeriod(pool.Grace) // An interrupted build must remove its temporary files.
+	if cmd.interactive() {
 		note := time.AfterFunc(3*time.Second, func() {
-			fmt.Fprintln(a.err, "simulate: building the web UI; the first build takes a minute or two")
+			fmt.Fprintln(cmd.env.err, "simulate: building the web UI; the first build takes a minute or two")
 		})
 		defer note.Stop()
 	}
 	files, err := site.Files(ctx)
 	if ctx.Err() != nil {
-		return nil, exit.Interrupted("interrupted")
+		return nil, errInterrupted
 	}
 	if err != nil {
 		return nil, fmt.Errorf("serve: %w", err)
@@ -72,35 +78,35 @@ func (a *app) siteFiles(ctx context.Context) (map[string][]byte, error) {
 	return files, nil
 }
 
-// writeSite writes the files of the page. The one that names the others is the last.
-func (a *app) writeSite(ctx context.Context, dir string) error {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+// writeSite implements --out. It writes index.html last, because that file refers to the others.
+func (cmd *serveCommand) writeSite(ctx context.Context) error {
+	if err := os.MkdirAll(cmd.out, 0o777); err != nil {
 		return badf("out: %w", err)
 	}
-	files, err := a.siteFiles(ctx)
+	files, err := cmd.buildSite(ctx)
 	if err != nil {
 		return err
 	}
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return name == "index.html" })
 	size := 0
 	for _, name := range append(names, "index.html") {
-		if err := atomicfile.Write(filepath.Join(dir, name), atomicfile.OwnPart, string(files[name])); err != nil {
-			return fmt.Errorf("out: %w", err)
+		if err := writeFile("out", filepath.Join(cmd.out, name), string(files[name])); err != nil {
+			return err
 		}
 		size += len(files[name])
 	}
-	fmt.Fprintf(a.out, "Wrote the web UI to %s (%d static files, %.1f MB).\n", dir, len(files), float64(size)/1e6)
+	fmt.Fprintf(cmd.env.out, "Wrote the web UI to %s (%d static files, %.1f MB).\n", cmd.out, len(files), float64(size)/1e6)
 	return nil
 }
 
-// serve hands out the page until the command is interrupted, which is its regular end.
-func (a *app) serve(ctx context.Context, address string) error {
-	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", address)
+// serve serves the web UI until the command is interrupted, which is not an error.
+func (cmd *serveCommand) serve(ctx context.Context) error {
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", cmd.listen)
 	if err != nil {
 		return badf("listen: %w: want a free address, such as 127.0.0.1:0", err)
 	}
 	defer listener.Close()
-	files, err := a.siteFiles(ctx)
+	files, err := cmd.buildSite(ctx)
 	if err != nil {
 		return err
 	}
@@ -110,8 +116,8 @@ func (a *app) serve(ctx context.Context, address string) error {
 		server.Close()
 	}()
 	url := "http://" + listener.Addr().String() + "/"
-	fmt.Fprintf(a.out, "Serving the web UI at %s (Ctrl-C to stop)\n", url)
-	if a.interactive() {
+	fmt.Fprintf(cmd.env.out, "Serving the web UI at %s (Ctrl-C to stop)\n", url)
+	if cmd.interactive() {
 		openBrowser(url)
 	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
@@ -121,12 +127,12 @@ func (a *app) serve(ctx context.Context, address string) error {
 }
 
 // interactive reports whether standard error is a terminal.
-func (a *app) interactive() bool {
-	f, ok := a.err.(*os.File)
-	return ok && term.IsTerminal(int(f.Fd()))
+func (cmd *serveCommand) interactive() bool {
+	_, ok := terminalDescriptor(cmd.env.err)
+	return ok
 }
 
-// openBrowser shows the page. Where there is no browser, the address has been printed.
+// openBrowser tries to open url in a browser. Failure is ignored, because the URL has been printed.
 func openBrowser(url string) {
 	var command *exec.Cmd
 	switch runtime.GOOS {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"strconv"
@@ -10,93 +11,57 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
-	"interleave/internal/base/note"
+	"interleave/internal/base/units"
 	"interleave/reports"
 )
 
-// screen is what people read on: a terminal, or a pipe or file that stands for one.
-type screen struct {
+// terminal describes the capabilities of standard output, which may also be a pipe or a file.
+type terminal struct {
 	width   int
 	colours bool
 }
 
-// screenOf returns what out is. Its width is that of the terminal, and in pipes and files always
-// the same, so that equal runs print equal bytes; the variable COLUMNS asks for another one.
-// Only terminals get colours, unless the variable NO_COLOR is there (no-color.org).
-func screenOf(out io.Writer, variable func(string) string) screen {
-	s := screen{width: reports.Width}
-	f, ok := out.(*os.File)
-	if ok && term.IsTerminal(int(f.Fd())) {
-		s.colours = variable("NO_COLOR") == "" && variable("TERM") != "dumb"
-		if width, _, err := term.GetSize(int(f.Fd())); err == nil {
-			s.width = width
+// terminalOf returns the capabilities of out. Pipes and files have a fixed width, so that equal runs
+// print equal bytes. The variable COLUMNS overrides the width. Only a real terminal gets colours,
+// and only if NO_COLOR is not set (see no-color.org).
+func terminalOf(out io.Writer, getenv func(string) string) terminal {
+	t := terminal{width: reports.Width}
+	if fd, ok := terminalDescriptor(out); ok {
+		t.colours = getenv("NO_COLOR") == "" && getenv("TERM") != "dumb"
+		if width, _, err := term.GetSize(fd); err == nil {
+			t.width = width
 		}
 	}
-	if width, err := strconv.Atoi(variable("COLUMNS")); err == nil {
-		s.width = width
+	if width, err := strconv.Atoi(getenv("COLUMNS")); err == nil {
+		t.width = width
 	}
-	s.width = max(s.width, reports.Width)
-	return s
+	t.width = max(t.width, reports.Width)
+	return t
 }
 
-// styler marks text that is passed to show.
+// terminalDescriptor returns the file descriptor of w, and reports whether w is a terminal.
+func terminalDescriptor(w io.Writer) (fd int, ok bool) {
+	f, ok := w.(*os.File)
+	if !ok {
+		return 0, false
+	}
+	return int(f.Fd()), term.IsTerminal(int(f.Fd()))
+}
+
+// styler marks the parts of a text that environment.show colours.
 var styler = layout.StylerFor(&layout.Styled{})
 
-// show prints a report, colouring marked text. Control characters come from input, and are escaped.
-func (a *app) show(text string) {
-	text = input.PrintableLines(a.program.inCommands(text))
-	if a.screen.colours {
-		text = layout.ANSI(text)
-	} else {
-		text = layout.Plain(text)
+// helpWidth is the width of help texts and listings, in columns.
+const helpWidth = 80
+
+// describe writes a term in the given format, followed by its description with a hanging indent.
+func describe(w io.Writer, format, term, text string) {
+	for _, line := range layout.Hang(fmt.Sprintf(format, term), text, helpWidth) {
+		fmt.Fprintln(w, line)
 	}
-	_, _ = io.WriteString(a.out, text) // a.out keeps the error
 }
 
-// showResults prints results in a format of formats.
-func (a *app) showResults(format string, results []*reports.Result) error {
-	return a.showRanked(format, reports.Ranking{}, results)
-}
+func plural(n int, noun string) string { return units.Plural(n, noun) }
 
-// showRanked is showResults with a ranking.
-func (a *app) showRanked(format string, by reports.Ranking, results []*reports.Result) error {
-	var text layout.Styled
-	var err error
-	if format == "bench" || strings.HasPrefix(format, "csv") {
-		a.noteCaveats(results)
-	}
-	switch format {
-	case "json":
-		return by.WriteJSON(a.out, results, commitFor(results))
-	case "bench":
-		return reports.WriteBenchmark(a.out, results)
-	case "csv":
-		return reports.WriteCSV(a.out, results)
-	case "csv-wide":
-		return reports.WriteWideCSV(a.out, results)
-	case "table":
-		err = by.WriteTable(&text, results, a.screen.width)
-	default:
-		err = by.WriteAnswer(&text, results, a.screen.width)
-	}
-	a.show(text.String())
-	return err
-}
-
-// noteCaveats prints the caveats and warnings of results for which the output format has no place.
-func (a *app) noteCaveats(results []*reports.Result) {
-	seen := map[string]bool{}
-	for _, r := range results {
-		for _, n := range r.TypedNotes() {
-			if n.Category == note.Caveat {
-				n.Text = n.Args.Detail
-			} else if n.Category != note.Server && n.Category != note.Warning {
-				continue
-			}
-			if !seen[n.Text] {
-				seen[n.Text] = true
-				a.note(n.Text)
-			}
-		}
-	}
-}
+// oneLine collapses white space and escapes control characters.
+func oneLine(s string) string { return input.Printable(strings.Join(strings.Fields(s), " ")) }

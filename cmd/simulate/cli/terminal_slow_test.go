@@ -47,7 +47,7 @@ func TestLinesFitTheScreen(t *testing.T) {
 			commands = append(commands, "list "+l.name+" "+i.name)
 		}
 	}
-	for _, c := range (&app{}).root().Commands() {
+	for _, c := range newRootCommand(&environment{}).Commands() {
 		if !c.Hidden {
 			commands = append(commands, c.Name()+" --help")
 		}

@@ -19,8 +19,8 @@ func TestScreen(t *testing.T) {
 	}
 	defer f.Close()
 	for columns, width := range map[string]int{"": reports.Width, "x": reports.Width, "40": reports.Width, "132": 132} {
-		got := screenOf(f, func(name string) string { return map[string]string{"COLUMNS": columns, "TERM": "xterm"}[name] })
-		if got != (screen{width: width}) {
+		got := terminalOf(f, func(name string) string { return map[string]string{"COLUMNS": columns, "TERM": "xterm"}[name] })
+		if got != (terminal{width: width}) {
 			t.Errorf("COLUMNS=%s: %+v", columns, got)
 		}
 	}
@@ -34,7 +34,7 @@ func TestColours(t *testing.T) {
 		true:  "\x1b[32mbest\x1b[0m best, ABORTED \x1b[31mABORTED\x1b[0m\n",
 	} {
 		var out strings.Builder
-		(&app{out: &out, screen: screen{colours: colours}}).show(text)
+		(&environment{out: &out, terminal: terminal{colours: colours}}).show(text)
 		if out.String() != want {
 			t.Errorf("colours %v: %q, want %q", colours, out.String(), want)
 		}

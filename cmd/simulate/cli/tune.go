@@ -3,8 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
-	"runtime"
 
 	"github.com/spf13/cobra"
 
@@ -17,14 +15,19 @@ import (
 	"interleave/sim/spec"
 )
 
-type tuneFlags struct {
-	tune.Options
-	view
-	jobs int
-	out  string
+// tuneCommand implements simulate tune.
+type tuneCommand struct {
+	env      *environment
+	settings settingsFlags
+	options  tune.Options
+	jobs     int
+	out      string
+	format   outputFormat
+	files    reportFiles
 }
 
-func (a *app) tuneCommand() *cobra.Command {
+func newTuneCommand(env *environment) *cobra.Command {
+	cmd := &tuneCommand{env: env, options: tune.Options{Budget: tune.DefaultBudget}}
 	c := &cobra.Command{
 		Use:   "tune",
 		Short: "Find the best settings of each protocol for a workload",
@@ -41,61 +44,53 @@ configuration that meets the constraints.`,
     --classes 'short:9:ops=4;long:1:ops=40' \
     --minimize long.starved --subject-to 'throughput >= 90%'`,
 		Args: noArgs,
+		RunE: cmd.run,
 	}
-	settings, flags := addSpecFlags(c), c.Flags()
-	f := &tuneFlags{Options: tune.Options{Budget: tune.DefaultBudget}, view: view{format: "answer"}, jobs: min(runtime.NumCPU(), maxProcesses)}
-	textVar(flags, &f.Maximize, "maximize", "a metric, such as throughput", "`metric` to maximize, overall or as CLASS.METRIC (default: throughput)")
-	textVar(flags, &f.Minimize, "minimize", "a metric, such as p99 or long.starved", "`metric` to minimize, such as p99 or long.starved")
-	flags.StringArrayVar(&f.SubjectTo, "subject-to", nil, "`constraint`, absolute ('p99 < 50ms') or relative to the protocol's best ('throughput >= 90%'); may be repeated")
-	flags.StringArrayVar(&f.Vary, "vary", nil, "search only these `settings`: NAME,NAME or NAME=VALUES; may be repeated")
-	countVar(flags, &f.Budget, "budget", 1, 100_000, "maximum number of runs of each search")
-	countVar(flags, &f.jobs, "jobs", 1, maxProcesses, "number of runs to execute in parallel, in separate processes")
-	choiceVar(c, &f.format, "format", []string{"answer", "json"}, "output format: answer (summary) or json")
-	textVar(flags, &f.out, "out", "a directory", "save the runs in this directory; repeating the command executes only the missing runs")
-	textVar(flags, &f.html, "html", "a file", "write a self-contained HTML report to this file")
-	textVar(flags, &f.figures, "figures", "a directory", "write each chart to this directory as PDF and SVG, with its data as CSV")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		s, runs, err := a.expandWith(settings, tune.Expand)
-		if err != nil {
-			return err
-		}
-		plan, err := tune.New(s, runs, f.Options)
-		if err != nil {
-			return bad(err)
-		}
-		if err := f.view.check(); err != nil {
-			return err
-		}
-		report, err := a.runTuning(c.Context(), s, plan, f)
-		if err != nil {
-			return err
-		}
-		return a.showTuning(report, &f.view)
-	}
+	cmd.settings.define(c)
+	textVar(c, &cmd.options.Maximize, "maximize", "a metric, such as throughput", "`metric` to maximize, overall or as CLASS.METRIC (default: throughput)")
+	textVar(c, &cmd.options.Minimize, "minimize", "a metric, such as p99 or long.starved", "`metric` to minimize, such as p99 or long.starved")
+	c.Flags().StringArrayVar(&cmd.options.SubjectTo, "subject-to", nil, "`constraint`, absolute ('p99 < 50ms') or relative to the protocol's best ('throughput >= 90%'); may be repeated")
+	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "search only these `settings`: NAME,NAME or NAME=VALUES; may be repeated")
+	countVar(c, &cmd.options.Budget, "budget", 1, 100_000, "maximum number of runs of each search")
+	jobsVar(c, &cmd.jobs, "runs")
+	formatVar(c, &cmd.format, []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
+	textVar(c, &cmd.out, "out", "a directory", "save the runs in this directory; repeating the command executes only the missing runs")
+	cmd.files.define(c)
 	return c
 }
 
-// runTuning executes the runs of a plan, or takes them from --out.
-func (a *app) runTuning(ctx context.Context, s *spec.Spec, plan *tune.Plan, f *tuneFlags) (*tunereport.Report, error) {
-	workers, status := a.workerPool(f.jobs), pool.NewStatus(a.err)
-	defer status.Stop()
-	workers.Log = struct{ io.Writer }{a.err} // not a terminal: one status replaces a bar for each batch
-	execute := workers.Run
-	if f.out != "" {
-		build, err := thisBuild()
-		if err != nil {
-			return nil, err
-		}
-		execute = func(ctx context.Context, jobs []pool.Job) ([]*reports.Result, error) {
-			return workers.Resume(ctx, jobs, &store.Sweep{Dir: f.out, Spec: s, Log: a.err}, build)
-		}
+func (cmd *tuneCommand) run(c *cobra.Command, _ []string) error {
+	s, runs, err := cmd.settings.expand(cmd.env, tune.Expand)
+	if err != nil {
+		return err
 	}
+	plan, err := tune.New(s, runs, cmd.options)
+	if err != nil {
+		return bad(err)
+	}
+	if err := cmd.files.prepare(); err != nil {
+		return err
+	}
+	report, err := cmd.search(c.Context(), s, plan)
+	if err != nil {
+		return err
+	}
+	return showTuning(cmd.env, report, cmd.format, &cmd.files)
+}
+
+// search executes the runs of a plan, or reuses those that --out has stored.
+func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Plan) (*tunereport.Report, error) {
+	cmd.env.setGracePeriod(reportGrace)
+	// One status line replaces the progress bars of the batches.
+	status := pool.NewStatus(cmd.env.err)
+	defer status.Stop()
+	e := &executor{env: cmd.env, parallel: cmd.jobs, store: store.Sweep{Dir: cmd.out, Spec: s, Log: cmd.env.err}, noBar: true}
 	done := 0
 	return plan.Run(func(runs []spec.Run) ([]*reports.Result, error) {
-		results, err := execute(ctx, pool.NewJobs(runs))
+		results, err := e.run(ctx, runs)
 		if ctx.Err() != nil {
 			advice := "use --out to make it resumable"
-			if f.out != "" {
+			if cmd.out != "" {
 				advice = "repeat the command to resume"
 			}
 			return nil, exit.Interrupted("search interrupted after " + plural(done, "run") + ": " + advice)
@@ -104,17 +99,4 @@ func (a *app) runTuning(ctx context.Context, s *spec.Spec, plan *tune.Plan, f *t
 		status.Show(fmt.Sprintf("tuning: %d of at most %d runs", done, plan.Budget()))
 		return results, err
 	})
-}
-
-func (a *app) showTuning(r *tunereport.Report, v *view) error {
-	if r.Failed() {
-		a.code = exitFailed
-	}
-	drawn := writeTuningFiles(r, v) // first: a reader such as head may end the command
-	if v.format != "json" {
-		a.show(r.Text(styler, a.screen.width))
-	} else if err := r.WriteJSON(a.out); err != nil {
-		return fmt.Errorf("write the results: %w", err)
-	}
-	return drawn
 }

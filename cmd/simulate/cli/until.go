@@ -7,76 +7,84 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/layout"
-	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
 
-// conditionFlag is a flag that takes a condition.
+// conditionFlag is the value of --until.
 type conditionFlag struct {
-	c   *reports.Condition
-	all metric.Conjunction // the comparisons of c
-	why error              // that the last value was refused
+	condition *reports.Condition
+	all       metric.Conjunction // the comparisons of condition
+	err       error              // the reason that the last value was rejected
 }
 
+func (f *conditionFlag) isSet() bool { return f.condition != nil }
+
 func (f *conditionFlag) String() string {
-	if f.c == nil {
+	if f.condition == nil {
 		return ""
 	}
-	return f.c.Text
+	return f.condition.Text
 }
 
 func (f *conditionFlag) Set(text string) error {
-	f.c, f.why = reports.ParseCondition(text)
-	f.all, _ = metric.Until.Parse(reports.KnownMetrics(), text) // the same error
-	return f.why
+	f.condition, f.err = reports.ParseCondition(text)
+	f.all, _ = metric.Until.Parse(reports.KnownMetrics(), text) // It fails with the same error.
+	return f.err
 }
 
 // Type implements pflag.Value.
 func (f *conditionFlag) Type() string { return "condition" }
 
-func (f *conditionFlag) wanted() string { return wantedExpression(f.why) }
+func (f *conditionFlag) allowed() string { return allowedExpression(f.err) }
 
-// The highest loads that a search tries, and how closely it finds a limit.
 const (
-	mostLoad   = 100_000
-	resolution = 100 // a hundredth of the load, and one at least
+	// maxLoad is the highest load that a search tries.
+	maxLoad = 100_000
+	// resolution is the precision of a search: it stops when the limit is known to within
+	// load/resolution, or to within 1.
+	resolution = 100
 )
 
-// search finds the highest load that the runs of one protocol under one combination of
-// settings carry. It doubles the load until the condition holds, or halves it until it does
-// not, and then divides what is between. So it finds one crossing where there are several:
-// the first that doubling or halving steps over.
-type search struct {
-	runs    []spec.Run // that differ in nothing but their seed
-	start   int
-	limit   reports.Limit
-	results []*reports.Result // of all loads tried
-	loads   []int             // of these
+// loadSearch finds the highest load at which a condition does not hold, for one protocol and one
+// combination of settings. It doubles the load until the condition holds, or halves it until it does
+// not, and then bisects the interval. If the condition changes at several loads, it finds the first
+// change that doubling or halving steps over.
+type loadSearch struct {
+	runs   []spec.Run // They differ only in their seed.
+	start  int
+	limit  reports.Limit
+	probes []loadProbe // all the loads tried so far
 }
 
-// searches divides the runs by what they have in common.
-func searches(runs []spec.Run) ([]*search, error) {
-	var all []*search
-	at := map[string]int{}
+// loadProbe is the results of a search's runs at one load.
+type loadProbe struct {
+	load    int
+	results []*reports.Result
+}
+
+// newLoadSearches returns one search for each group of runs that differ only in their seed.
+func newLoadSearches(runs []spec.Run) ([]*loadSearch, error) {
+	var all []*loadSearch
+	index := map[string]int{}
 	for _, r := range runs {
 		load, start := "clients", r.Clients
 		if r.Rate > 0 {
 			load, start = "rate", max(1, int(r.Rate))
 		}
-		other := r
-		other.Seed, other.Clients = 0, 1
+		common := r
+		common.Seed, common.Clients = 0, 1
 		if r.Rate > 0 {
-			other.Clients, other.Rate = r.Clients, 1
+			common.Clients, common.Rate = r.Clients, 1
 		}
-		key := other.Command()
-		i, ok := at[key]
+		key := common.Command()
+		i, ok := index[key]
 		if !ok {
 			i = len(all)
-			at[key] = i
-			all = append(all, &search{start: min(start, mostLoad), limit: reports.Limit{Load: load}})
+			index[key] = i
+			all = append(all, &loadSearch{start: min(start, maxLoad), limit: reports.Limit{Load: load}})
 		}
-		if s := all[i]; s.start != min(start, mostLoad) {
+		if s := all[i]; s.start != min(start, maxLoad) {
 			return nil, badf("until: %s has several values: want one starting value for the search", load)
 		}
 		all[i].runs = append(all[i].runs, r)
@@ -84,17 +92,17 @@ func searches(runs []spec.Run) ([]*search, error) {
 	return all, nil
 }
 
-// next returns the load to try, 0 when the limit is found.
-func (s *search) next() int {
+// nextLoad returns the load to try next, or 0 if the search is complete.
+func (s *loadSearch) nextLoad() int {
 	switch low, high := s.limit.Carried, s.limit.Passed; {
 	case low == 0 && high == 0:
 		return s.start
 	case low == 0:
-		return high / 2 // 0 after 1: it carries none
-	case high == 0 && low == mostLoad:
+		return high / 2 // This is 0 if the condition holds even at load 1.
+	case high == 0 && low == maxLoad:
 		return 0
 	case high == 0:
-		return min(2*low, mostLoad)
+		return min(2*low, maxLoad)
 	case high-low <= max(1, low/resolution):
 		return 0
 	default:
@@ -102,8 +110,8 @@ func (s *search) next() int {
 	}
 }
 
-// at returns the runs with a load.
-func (s *search) at(load int) ([]spec.Run, error) {
+// runsAt returns the search's runs at the given load.
+func (s *loadSearch) runsAt(load int) ([]spec.Run, error) {
 	runs := slices.Clone(s.runs)
 	for i := range runs {
 		if err := runs[i].Set(s.limit.Load, strconv.Itoa(load)); err != nil {
@@ -116,11 +124,9 @@ func (s *search) at(load int) ([]spec.Run, error) {
 	return runs, nil
 }
 
-// took notes what the runs with a load came to.
-func (s *search) took(c *reports.Condition, load int, results []*reports.Result) {
-	for _, r := range results {
-		s.results, s.loads = append(s.results, r), append(s.loads, load)
-	}
+// record narrows the search with the results at one load.
+func (s *loadSearch) record(c *reports.Condition, load int, results []*reports.Result) {
+	s.probes = append(s.probes, loadProbe{load, results})
 	if c.Holds(results) {
 		s.limit.Passed, s.limit.Beyond = load, results
 	} else {
@@ -128,75 +134,62 @@ func (s *search) took(c *reports.Condition, load int, results []*reports.Result)
 	}
 }
 
-// findLimits searches for the highest load of all protocols side by side, and prints what
-// it found: every run that was tried is one of the results.
-func (a *app) findLimits(ctx context.Context, runs []spec.Run, o *outputFlags) error {
-	all, err := searches(runs)
+// results returns the results of all the loads tried, in ascending order of load.
+func (s *loadSearch) results() []*reports.Result {
+	var all []*reports.Result
+	for _, p := range slices.SortedStableFunc(slices.Values(s.probes), func(x, y loadProbe) int { return x.load - y.load }) {
+		all = append(all, p.results...)
+	}
+	return all
+}
+
+// findLimits implements --until. It advances all the searches in rounds, so that their runs execute
+// in parallel. It then prints the limits; the results include every run that was tried.
+func findLimits(ctx context.Context, sw *sweep, runs []spec.Run, condition *reports.Condition) error {
+	searches, err := newLoadSearches(runs)
 	if err != nil {
 		return err
 	}
-	o.asked = nil // the runs are chosen as they come: others of the same search may be there
-	for err == nil && ctx.Err() == nil {
-		var jobs []pool.Job
-		var loads []int // by search
-		for _, s := range all {
-			load := s.next()
-			loads = append(loads, load)
-			if load == 0 {
-				continue
-			}
-			runs, err := s.at(load)
-			if err != nil {
-				return err
-			}
-			for _, r := range runs {
-				jobs = append(jobs, jobOf(r, o))
+	for ctx.Err() == nil {
+		var round []spec.Run
+		for _, s := range searches {
+			if load := s.nextLoad(); load > 0 {
+				runs, err := s.runsAt(load)
+				if err != nil {
+					return err
+				}
+				round = append(round, runs...)
 			}
 		}
-		if len(jobs) == 0 {
+		if len(round) == 0 {
 			break
 		}
 		var results []*reports.Result
-		results, err = a.performMissing(ctx, jobs, o)
-		if err != nil || ctx.Err() != nil {
-			break // a search goes by whole rounds
+		if results, err = sw.executor.run(ctx, round); err != nil || ctx.Err() != nil {
+			break // An incomplete round is discarded.
 		}
-		for i, s := range all {
-			if loads[i] > 0 {
-				s.took(o.until.c, loads[i], results[:len(s.runs)])
+		for _, s := range searches {
+			if load := s.nextLoad(); load > 0 {
+				s.record(condition, load, results[:len(s.runs)])
 				results = results[len(s.runs):]
 			}
 		}
 	}
 	var tried []*reports.Result
 	var limits []reports.Limit
-	for _, s := range all {
-		tried, limits = append(tried, s.sorted()...), append(limits, s.limit)
+	for _, s := range searches {
+		tried, limits = append(tried, s.results()...), append(limits, s.limit)
 	}
-	return a.conclude(ctx, tried, "search interrupted after "+plural(len(tried), "run"), err, o, func(results []*reports.Result) error {
-		switch {
-		case o.format == "answer":
+	return sw.publish(ctx, tried, err, "search interrupted after "+plural(len(tried), "run"), func() error {
+		switch format, width := sw.output.format, sw.env.terminal.width; {
+		case format == formatAnswer:
 			var text layout.Styled
-			err := reports.WriteLimits(&text, o.until.c, limits, results, a.screen.width)
-			a.show(text.String())
+			err := reports.WriteLimits(&text, condition, limits, tried, width)
+			sw.env.show(text.String())
 			return err
-		case o.format == "table" && len(results) > 0:
-			a.show(reports.LimitLines(o.until.c, limits, results, a.screen.width) + "\n")
+		case format == formatTable && len(tried) > 0:
+			sw.env.show(reports.LimitLines(condition, limits, tried, width) + "\n")
 		}
-		return a.showResults(o.format, results)
+		return sw.output.print(sw.spec, tried)
 	})
-}
-
-// sorted returns all results by their load.
-func (s *search) sorted() []*reports.Result {
-	order := make([]int, len(s.results))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(x, y int) int { return s.loads[x] - s.loads[y] })
-	sorted := make([]*reports.Result, len(order))
-	for i, at := range order {
-		sorted[i] = s.results[at]
-	}
-	return sorted
 }

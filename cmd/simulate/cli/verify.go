@@ -17,17 +17,25 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/atomicfile"
-	"interleave/internal/base/exit"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
 
-// maxRepetitions keeps a typing error from becoming a directory for each of them.
+// maxRepetitions is the upper limit of --runs. Each repetition may need a directory of its own.
 const maxRepetitions = 100_000
 
-func (a *app) verifyCommand() *cobra.Command {
+// verifyCommand implements simulate verify.
+type verifyCommand struct {
+	env         *environment
+	settings    settingsFlags
+	repetitions int
+	parallel    int
+}
+
+func newVerifyCommand(env *environment) *cobra.Command {
+	cmd := &verifyCommand{env: env, repetitions: 5, parallel: 2}
 	c := &cobra.Command{
 		Use:   "verify [DIR]",
 		Short: "Check that runs are deterministic, or reproduce saved results",
@@ -49,35 +57,36 @@ differently are listed, but do not fail the check.`,
 			}
 			return nil
 		},
+		RunE: cmd.run,
 	}
-	settings := addSpecFlags(c)
-	_ = c.Flags().MarkHidden("history") // it is refused
-	times, parallel := 5, 2
-	countVar(c.Flags(), &times, "runs", 2, maxRepetitions, "number of repetitions of each run")
-	countVar(c.Flags(), &parallel, "parallel", 1, maxProcesses, "number of parallel processes")
-	c.RunE = func(c *cobra.Command, args []string) error {
-		if len(args) == 1 {
-			if settings.file != "" || len(settings.set) > 0 || c.Flags().Changed("runs") {
-				return badf("verify: %s is verified once with its stored settings: want no settings, --spec or --runs with a directory", args[0])
-			}
-			return a.verifyExperiment(c.Context(), args[0], parallel)
-		}
-		_, runs, err := a.expand(settings)
-		if err != nil {
-			return err
-		}
-		return a.verify(c.Context(), runs, times, parallel)
-	}
+	cmd.settings.define(c)
+	_ = c.Flags().MarkHidden("history") // verifyRuns rejects it.
+	countVar(c, &cmd.repetitions, "runs", 2, maxRepetitions, "number of repetitions of each run")
+	countVar(c, &cmd.parallel, "parallel", 1, maxProcesses, "number of parallel processes")
 	return c
 }
 
-// verify carries out each run so many times and compares.
-func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) error {
+func (cmd *verifyCommand) run(c *cobra.Command, args []string) error {
+	if len(args) == 1 {
+		if cmd.settings.file != "" || len(cmd.settings.given) > 0 || c.Flags().Changed("runs") {
+			return badf("verify: %s is verified once with its stored settings: want no settings, --spec or --runs with a directory", args[0])
+		}
+		return verifyExperiment(c.Context(), &executor{env: cmd.env, parallel: cmd.parallel}, args[0])
+	}
+	_, runs, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	if err != nil {
+		return err
+	}
+	return cmd.verifyRuns(c.Context(), runs)
+}
+
+// verifyRuns repeats each run and compares the repetitions.
+func (cmd *verifyCommand) verifyRuns(ctx context.Context, runs []spec.Run) error {
 	for i := range runs {
 		if h := runs[i].History; h != "" {
 			return badf("history: verify does not write %s: remove the setting, or use simulate run", h)
 		}
-		for n := range times {
+		for n := range cmd.repetitions {
 			r := repetition(&runs[i], n)
 			if err := r.CheckFiles(); err != nil {
 				return bad(err)
@@ -89,10 +98,10 @@ func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) 
 		return fmt.Errorf("verify: create the trace directory: %w", err)
 	}
 	defer os.RemoveAll(dir)
-	all, values := sha256.New(), sha256.New()
+	events, values := sha256.New(), sha256.New()
 	equal := true
 	for i := range runs {
-		res, err := a.verifyRun(ctx, &runs[i], filepath.Join(dir, strconv.Itoa(i)), times, parallel)
+		res, err := cmd.verifyRun(ctx, &runs[i], filepath.Join(dir, strconv.Itoa(i)))
 		if err != nil {
 			return err
 		}
@@ -100,19 +109,19 @@ func (a *app) verify(ctx context.Context, runs []spec.Run, times, parallel int) 
 			equal = false
 			continue
 		}
-		io.WriteString(all, res.Digest)
+		io.WriteString(events, res.Digest)
 		io.WriteString(values, res.ValueDigest)
 	}
 	if !equal {
-		a.code = exitFailed
+		cmd.env.fail()
 		return nil
 	}
-	fmt.Fprintf(a.out, "value digest %x\n", values.Sum(nil))
-	fmt.Fprintf(a.out, "all identical: %s × %d repetitions, digest\n%s\n", plural(len(runs), "run"), times, hex.EncodeToString(all.Sum(nil)))
+	fmt.Fprintf(cmd.env.out, "value digest %x\n", values.Sum(nil))
+	fmt.Fprintf(cmd.env.out, "all identical: %s × %d repetitions, digest\n%s\n", plural(len(runs), "run"), cmd.repetitions, hex.EncodeToString(events.Sum(nil)))
 	return nil
 }
 
-// repetition is r for the time n, from 0, with a data directory of its own.
+// repetition returns the n-th repetition of r, counted from 0, with a data directory of its own.
 func repetition(r *spec.Run, n int) spec.Run {
 	again := *r
 	if r.DataDir != "" {
@@ -121,21 +130,25 @@ func repetition(r *spec.Run, n int) spec.Run {
 	return again
 }
 
-// verifyRun repeats one run and returns its result, or nil if two repetitions differ.
-// The repetitions go in rounds, so that few traces exist at a time.
-func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, parallel int) (*reports.Result, error) {
+// verifyRun repeats one run and returns its result, or nil if two repetitions differ. The
+// repetitions are executed in rounds, so that few trace files exist at a time.
+func (cmd *verifyCommand) verifyRun(ctx context.Context, r *spec.Run, dir string) (*reports.Result, error) {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return nil, err
 	}
-	jobs := make([]pool.Job, times)
+	jobs := make([]pool.Job, cmd.repetitions)
 	for n := range jobs {
 		jobs[n] = pool.NewJob(repetition(r, n))
 		jobs[n].Trace = filepath.Join(dir, strconv.Itoa(n))
 	}
+	e := &executor{env: cmd.env, parallel: cmd.parallel, isolate: true}
 	var first *reports.Result
-	for from := 0; from < times; from += parallel {
-		round := jobs[from:min(from+parallel, times)]
-		results, err := a.workers(ctx, round, parallel)
+	for from := 0; from < len(jobs); from += cmd.parallel {
+		round := jobs[from:min(from+cmd.parallel, len(jobs))]
+		results, err := e.runJobs(ctx, round)
+		if ctx.Err() != nil {
+			return nil, errInterrupted
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -149,7 +162,7 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 				return nil, err
 			}
 			if difference != "" {
-				fmt.Fprintf(a.out, "%s: repetitions 1 and %d differ\n%s", r.Command(), from+n+1, difference)
+				fmt.Fprintf(cmd.env.out, "%s: repetitions 1 and %d differ\n%s", r.Command(), from+n+1, difference)
 				return nil, nil
 			}
 			if err := os.Remove(round[n].Trace); err != nil {
@@ -157,27 +170,14 @@ func (a *app) verifyRun(ctx context.Context, r *spec.Run, dir string, times, par
 			}
 		}
 	}
-	if first.Verdict.Failed() {
-		a.code = exitFailed
-	}
+	cmd.env.failOnVerdicts(first)
 	var line layout.Text
-	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d repetitions match, verdict %s, digest %.8s", times, first.Verdict, first.Digest))
-	a.show(line.String())
+	line.Wrap(layout.Pad(r.Slug(), 28)+" ", fmt.Sprintf("%d repetitions match, verdict %s, digest %.8s", cmd.repetitions, first.Verdict, first.Digest))
+	cmd.env.show(line.String())
 	return first, nil
 }
 
-// workers executes each job in a process of its own.
-func (a *app) workers(ctx context.Context, jobs []pool.Job, parallel int) ([]*reports.Result, error) {
-	p := a.workerPool(parallel)
-	p.Isolate = true
-	results, err := p.Run(ctx, jobs)
-	if ctx.Err() != nil {
-		return nil, exit.Interrupted("interrupted")
-	}
-	return results, err
-}
-
-// compareRuns returns "" for equal runs, and otherwise in what they differ first.
+// compareRuns describes the first difference between two runs, or returns "" if they are equal.
 func compareRuns(a, b *reports.Result, traceA, traceB string) (string, error) {
 	if a.Digest != b.Digest || a.ValueDigest != b.ValueDigest {
 		return firstDifference(traceA, traceB)
@@ -188,13 +188,13 @@ func compareRuns(a, b *reports.Result, traceA, traceB string) (string, error) {
 		return "", err
 	}
 	if !bytes.Equal(x, y) {
-		return "  the digests match, but metrics differ:\n" + differingFigures(x, y), nil
+		return "  the digests match, but metrics differ:\n" + differingMetrics(x, y), nil
 	}
 	return "", nil
 }
 
-// differingFigures names the top-level figures in which two results differ.
-func differingFigures(x, y []byte) string {
+// differingMetrics lists the top-level metrics in which two JSON results differ.
+func differingMetrics(x, y []byte) string {
 	var a, b map[string]json.RawMessage
 	if json.Unmarshal(x, &a) != nil || json.Unmarshal(y, &b) != nil {
 		return "  the results are not valid JSON\n"

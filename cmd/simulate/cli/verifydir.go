@@ -12,79 +12,78 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
-	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
 
-// experiment is a directory that simulate run --out has finished.
+// experiment is a directory that simulate run --out has completed.
 type experiment struct {
 	dir    string
-	files  map[string]string // those of its checksums, and these
+	files  map[string]string // the checksum file and the files that it lists, by name
 	spec   *spec.Spec
-	jobs   []pool.Job        // its runs, to be carried out again
-	names  []string          // of their files
-	kept   []*reports.Result // what these hold
-	builds []string          // of the program that has made them
-	// otherSource is set unless this program's source is known to have made them.
+	runs   []spec.Run
+	names  []string          // the file name of each run
+	stored []*reports.Result // the stored result of each run
+	builds []string          // the distinct build IDs of the stored results
+	// otherSource is set unless the results are known to come from the same source as this program.
 	otherSource bool
 }
 
-// difference is why an experiment is not what it was, in lines. It is no error of the
-// command's.
-type difference string
+// mismatchError describes, in one or more lines, how an experiment differs from its reproduction. It
+// is a finding of the command, not a failure to run it.
+type mismatchError string
 
 // Error implements error.
-func (d difference) Error() string { return string(d) }
+func (e mismatchError) Error() string { return string(e) }
 
-func differsf(format string, args ...any) error { return difference(fmt.Sprintf(format, args...)) }
+func mismatchf(format string, args ...any) error { return mismatchError(fmt.Sprintf(format, args...)) }
 
-// verifyExperiment carries out all runs of a finished experiment again, makes its files
-// again, and compares both with what is there.
-func (a *app) verifyExperiment(ctx context.Context, dir string, parallel int) error {
+// verifyExperiment repeats the runs of an experiment and regenerates its files, and compares both with
+// the stored ones.
+func verifyExperiment(ctx context.Context, x *executor, dir string) error {
 	e, err := readExperiment(dir)
 	if err == nil {
-		err = a.repeat(ctx, e, parallel)
+		err = e.reproduce(ctx, x)
 	}
-	var d difference
-	if errors.As(err, &d) {
-		a.show(styler.Bad("DIFFERENT") + "  " + strings.TrimSpace(string(d)) + "\n")
-		a.code = exitFailed
+	if mismatch, ok := errors.AsType[mismatchError](err); ok {
+		x.env.show(styler.Bad("DIFFERENT") + "  " + strings.TrimSpace(string(mismatch)) + "\n")
+		x.env.fail()
 		return nil
 	}
 	return err
 }
 
-func (a *app) repeat(ctx context.Context, e *experiment, parallel int) error {
-	build, err := thisBuild()
+// reproduce returns a mismatchError for the first difference, or prints a summary if there is none.
+func (e *experiment) reproduce(ctx context.Context, x *executor) error {
+	env := x.env
+	build, err := buildID()
 	if err != nil {
 		return err
 	}
 	for _, b := range e.builds {
 		if b != build {
-			fmt.Fprintf(a.err, "simulate: note: stored by another build (%s); this is %s\n", input.Printable(b), build)
+			env.notef("stored by another build (%s); this is %s", input.Printable(b), build)
 			e.otherSource = e.otherSource || !sameSource(b, build)
 		}
 	}
-	results, err := a.workerPool(parallel).Run(ctx, e.jobs)
-	if err := cmp.Or(ctx.Err(), err); err != nil {
-		if ctx.Err() != nil {
-			return exit.Interrupted("interrupted")
-		}
-		return err
+	results, err := x.run(ctx, e.runs)
+	if ctx.Err() != nil {
+		return errInterrupted
 	}
-	e.otherSource = e.otherSource || e.kept[0].Version != results[0].Version
-	if err := a.compareResults(e, results); err != nil {
-		return err
-	}
-	drawn, err := a.drawForPage(ctx, results)
 	if err != nil {
 		return err
 	}
-	files, err := experimentFiles(e.spec, e.kept, drawn)
+	e.otherSource = e.otherSource || e.stored[0].Version != results[0].Version
+	if err := e.compareResults(env, results); err != nil {
+		return err
+	}
+	pictures, err := drawPagePictures(ctx, x, results)
+	if err != nil {
+		return err
+	}
+	files, err := experimentFiles(e.spec, e.stored, pictures)
 	if err != nil {
 		return err
 	}
@@ -92,73 +91,73 @@ func (a *app) repeat(ctx context.Context, e *experiment, parallel int) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(a.out, "%s reproduced: identical events and metrics\n", plural(len(results), "run"))
+	fmt.Fprintf(env.out, "%s reproduced: identical events and metrics\n", plural(len(results), "run"))
 	if changed == nil {
-		fmt.Fprintf(a.out, "%s regenerated: identical contents\n", plural(len(files), "file"))
+		fmt.Fprintf(env.out, "%s regenerated: identical contents\n", plural(len(files), "file"))
 		return nil
 	}
-	fmt.Fprintln(a.out, "results unchanged; all stored files match their checksums")
-	describe(a.out, "%s", "only the rendering differs in this build: ", strings.Join(changed, ", "))
+	fmt.Fprintln(env.out, "results unchanged; all stored files match their checksums")
+	describe(env.out, "%s", "only the rendering differs in this build: ", strings.Join(changed, ", "))
 	return nil
 }
 
 // compareResults returns the first difference between the stored runs and their repetitions.
-func (a *app) compareResults(e *experiment, results []*reports.Result) error {
+func (e *experiment) compareResults(env *environment, results []*reports.Result) error {
 	var differences []error
 	older, valuesUnknown := false, 0
 	for i, r := range results {
-		older = keepRedefined(r, e.kept[i]) || older
+		older = adoptRedefinedMetrics(r, e.stored[i]) || older
 		if err := e.compareRun(i, r); err != nil {
 			differences = append(differences, err)
 		}
-		if e.kept[i].ValueDigest == "" {
+		if e.stored[i].ValueDigest == "" {
 			valuesUnknown++
 		}
 	}
 	if older {
-		fmt.Fprintln(a.err, "simulate: note: starvation, confidence intervals and notes were not compared: version 0.3 redefined them")
+		env.note("starvation, confidence intervals and notes were not compared: version 0.3 redefined them")
 	}
 	if valuesUnknown > 0 {
-		fmt.Fprintf(a.err, "simulate: note: written values were not compared for %s: older results have no value digest\n", plural(valuesUnknown, "run"))
+		env.notef("written values were not compared for %s: older results have no value digest", plural(valuesUnknown, "run"))
 	}
 	if differences != nil && e.otherSource {
-		return differsf("%s\nresults changed in %d of %s (stored by %s, repeated by %s);\nall stored files match their checksums",
-			strings.TrimSpace(differences[0].Error()), len(differences), plural(len(results), "run"), input.Printable(e.kept[0].Version), results[0].Version)
+		return mismatchf("%s\nresults changed in %d of %s (stored by %s, repeated by %s);\nall stored files match their checksums",
+			strings.TrimSpace(differences[0].Error()), len(differences), plural(len(results), "run"), input.Printable(e.stored[0].Version), results[0].Version)
 	}
 	return cmp.Or(differences...)
 }
 
-// compareRun compares the run i with what it is when it is made again.
-func (e *experiment) compareRun(i int, again *reports.Result) error {
-	there, name := *e.kept[i], e.names[i]
-	there.Version = again.Version // is the program's, and says nothing of the run
+// compareRun compares the i-th stored result with its repetition.
+func (e *experiment) compareRun(i int, repeated *reports.Result) error {
+	stored, name := *e.stored[i], e.names[i]
+	stored.Version = repeated.Version // The version describes the program, not the run.
 	if e.otherSource {
-		adoptWording(&there, again)
+		adoptWording(&stored, repeated)
 	}
-	there.ValueDigest = cmp.Or(there.ValueDigest, again.ValueDigest)
-	if there.Digest == again.Digest && there.ValueDigest != again.ValueDigest {
-		return differsf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(there.ValueDigest), again.ValueDigest, input.Printable(again.Command))
+	stored.ValueDigest = cmp.Or(stored.ValueDigest, repeated.ValueDigest)
+	if stored.Digest == repeated.Digest && stored.ValueDigest != repeated.ValueDigest {
+		return mismatchf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.ValueDigest), repeated.ValueDigest, input.Printable(repeated.Command))
 	}
-	x, errX := json.Marshal(&there)
-	y, errY := json.Marshal(again)
+	x, errX := json.Marshal(&stored)
+	y, errY := json.Marshal(repeated)
 	if err := errors.Join(errX, errY); err != nil || bytes.Equal(x, y) {
 		return err
 	}
-	if there.Digest == again.Digest {
-		return differsf("%s: events match, but metrics differ (stored and now):\n%s", name, differingFigures(x, y))
+	if stored.Digest == repeated.Digest {
+		return mismatchf("%s: events match, but metrics differ (stored and now):\n%s", name, differingMetrics(x, y))
 	}
-	return differsf("%s: events differ (digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(there.Digest), again.Digest, input.Printable(again.Command))
+	return mismatchf("%s: events differ (digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.Digest), repeated.Digest, input.Printable(repeated.Command))
 }
 
-// unreadableRun reports a damaged run file as a difference, and any other read error as bad input.
+// unreadableRun reports a damaged run file as a mismatch, and any other read error as bad input.
 func unreadableRun(name string, err error) error {
 	if errors.Is(err, store.ErrDamaged) {
-		return differsf("%s was changed after it was written", input.Printable(name))
+		return mismatchf("%s was changed after it was written", input.Printable(name))
 	}
 	return bad(err)
 }
 
-// readExperiment reads a directory, whose files must be as they were written.
+// readExperiment reads an experiment. It returns a mismatchError if a file was changed, added or removed.
 func readExperiment(dir string) (*experiment, error) {
 	files, err := readChecksummed(dir)
 	if err != nil {
@@ -172,13 +171,13 @@ func readExperiment(dir string) (*experiment, error) {
 	if err != nil {
 		return nil, bad(err)
 	}
-	names, strangers, err := store.LocateRuns(dir, runs)
+	names, unexpected, err := store.LocateRuns(dir, runs)
 	if err != nil {
 		return nil, err
-	} else if len(strangers) > 0 {
-		for i, name := range strangers {
+	} else if len(unexpected) > 0 {
+		for i, name := range unexpected {
 			if err := store.Refusal(filepath.Join(dir, name)); err != nil {
-				return nil, differsf("%s cannot be repeated: %v", input.Printable(name), err)
+				return nil, mismatchf("%s cannot be repeated: %v", input.Printable(name), err)
 			}
 			// A run that another version named differently is matched only if it can be read.
 			if slices.Contains(names, "") {
@@ -186,20 +185,20 @@ func readExperiment(dir string) (*experiment, error) {
 					return nil, unreadableRun(name, err)
 				}
 			}
-			strangers[i] = input.Printable(name)
+			unexpected[i] = input.Printable(name)
 		}
-		return nil, differsf("found %s not in %s:\n  %s", plural(len(strangers), "run"), store.SpecFile, strings.Join(strangers, "\n  "))
+		return nil, mismatchf("found %s not in %s:\n  %s", plural(len(unexpected), "run"), store.SpecFile, strings.Join(unexpected, "\n  "))
 	}
 	for i, r := range runs {
 		name := cmp.Or(names[i], store.FileName(&r))
-		kept, build, err := store.ReadRun(filepath.Join(dir, name))
+		stored, build, err := store.ReadRun(filepath.Join(dir, name))
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
-			return nil, differsf("%s is missing\n  reproduce: %s", name, input.Printable(r.Command()))
+			return nil, mismatchf("%s is missing\n  reproduce: %s", name, input.Printable(r.Command()))
 		case err != nil:
 			return nil, unreadableRun(name, err)
 		}
-		e.jobs, e.names, e.kept = append(e.jobs, pool.NewJob(r)), append(e.names, name), append(e.kept, kept)
+		e.runs, e.names, e.stored = append(e.runs, r), append(e.names, name), append(e.stored, stored)
 		if !slices.Contains(e.builds, build) {
 			e.builds = append(e.builds, build)
 		}

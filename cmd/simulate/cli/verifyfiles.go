@@ -16,7 +16,8 @@ import (
 	"interleave/internal/experiment/store"
 )
 
-// readChecksummed returns the files that the checksums in dir list, as they were written.
+// readChecksummed returns the checksum file of dir and the files that it lists, by name. It returns a
+// mismatchError if one of them is missing or was changed.
 func readChecksummed(dir string) (map[string]string, error) {
 	sums, err := store.ReadText(filepath.Join(dir, store.SumsFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -28,33 +29,33 @@ func readChecksummed(dir string) (map[string]string, error) {
 	for line := range strings.Lines(string(sums)) {
 		sum, name, ok := store.ParseChecksum(line)
 		if !ok {
-			return nil, differsf("%s was changed after it was written: invalid checksum line %.200q", store.SumsFile, oneLine(line))
+			return nil, mismatchf("%s was changed after it was written: invalid checksum line %.200q", store.SumsFile, oneLine(line))
 		}
 		text, err := store.ReadBytes(filepath.Join(dir, filepath.FromSlash(name)))
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil, differsf("%s is missing", name)
+			return nil, mismatchf("%s is missing", name)
 		} else if err != nil {
 			return nil, bad(err)
 		}
 		matches := func() bool { return fmt.Sprintf("%x", sha256.Sum256(text)) == sum }
 		if !matches() {
-			text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) // git converts line endings
+			text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) // Git may have converted the line endings.
 			if !matches() {
-				return nil, differsf("%s was changed after it was written", name)
+				return nil, mismatchf("%s was changed after it was written", name)
 			}
 		}
 		files[name] = string(text)
 	}
 	for _, name := range []string{store.SpecFile, store.DataFile, store.ReportFile} {
 		if _, listed := files[name]; !listed {
-			return nil, unlisted(name)
+			return nil, unlistedError(name)
 		}
 	}
 	return files, nil
 }
 
-func unlisted(name string) error {
-	return differsf("%s was changed after it was written: it omits %s", store.SumsFile, name)
+func unlistedError(name string) error {
+	return mismatchf("%s was changed after it was written: it omits %s", store.SumsFile, name)
 }
 
 // compareFiles compares the stored files with those that this build renders from the stored
@@ -64,10 +65,10 @@ func (e *experiment) compareFiles(rendered map[string]string) (changed []string,
 		stored, listed := e.files[name]
 		switch {
 		case !listed && (!e.otherSource || store.Exists(e.dir, name)):
-			return nil, unlisted(name)
+			return nil, unlistedError(name)
 		case stored == rendered[name], name == store.SumsFile:
 		case !e.otherSource, name == store.DataFile && !sameData(stored, rendered[name]):
-			return nil, differsf("%s: the regenerated file differs: %s", name, firstOther(stored, rendered[name]))
+			return nil, mismatchf("%s: the regenerated file differs: %s", name, firstDifferentLine(stored, rendered[name]))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.files)) {
@@ -76,7 +77,7 @@ func (e *experiment) compareFiles(rendered map[string]string) (changed []string,
 		}
 	}
 	if changed != nil && !e.otherSource {
-		return nil, differsf("%s was changed after it was written", store.SumsFile)
+		return nil, mismatchf("%s was changed after it was written", store.SumsFile)
 	}
 	return changed, nil
 }
@@ -99,8 +100,8 @@ func sameData(stored, rendered string) bool {
 	})
 }
 
-// firstOther shows the first line in which two texts differ.
-func firstOther(a, b string) string {
+// firstDifferentLine shows the first line in which two texts differ.
+func firstDifferentLine(a, b string) string {
 	x, y := strings.Split(a, "\n"), strings.Split(b, "\n")
 	for i := range min(len(x), len(y)) {
 		if x[i] != y[i] {

@@ -2,39 +2,38 @@ package cli
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"fmt"
+	"io"
+	"os"
+	"regexp"
 	"runtime/debug"
+	"sync"
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/experiment/pool"
 	"interleave/sim"
-	"interleave/sim/spec"
 )
 
-func (a *app) schemaCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: "schema", Args: noArgs,
-		Short: "Print the JSON Schema of a spec file",
-		RunE: func(*cobra.Command, []string) error {
-			_, err := a.out.Write(spec.Schema())
-			return err
-		},
-	}
-}
+// versionCommand implements simulate version.
+type versionCommand struct{ env *environment }
 
-func (a *app) versionCommand() *cobra.Command {
+func newVersionCommand(env *environment) *cobra.Command {
+	cmd := &versionCommand{env: env}
 	return &cobra.Command{
 		Use: "version", Args: noArgs,
 		Short: "Print the version",
-		RunE: func(*cobra.Command, []string) error {
-			_, err := fmt.Fprintln(a.out, "simulate "+version())
-			return err
-		},
+		RunE:  cmd.run,
 	}
 }
 
-// version says which release this is, of which commit if the build knows it, and by
-// which compiler.
+func (cmd *versionCommand) run(*cobra.Command, []string) error {
+	_, err := fmt.Fprintln(cmd.env.out, "simulate "+version())
+	return err
+}
+
+// version returns the release, the commit if the build recorded it, and the Go version.
 func version() string {
 	info, _ := debug.ReadBuildInfo()
 	return describeBuild(info)
@@ -56,8 +55,8 @@ func describeBuild(info *debug.BuildInfo) string {
 	return v + ", " + info.GoVersion
 }
 
-// commit is that which this program was built from, "" where the build does not know it: go
-// run records none.
+// commit returns the commit that this program was built from, or "" if the build did not record it,
+// as with go run.
 func commit() string {
 	info, _ := debug.ReadBuildInfo()
 	return commitOf(info)
@@ -77,4 +76,33 @@ func commitOf(info *debug.BuildInfo) string {
 		}
 	}
 	return c
+}
+
+// buildID identifies this executable, and is stored with each run under --out. It includes a hash of
+// the executable, because the source may have changed since the commit, and go run records no commit.
+var buildID = sync.OnceValues(func() (string, error) {
+	name, err := pool.Executable()
+	if err != nil {
+		return "", err
+	}
+	executable, err := os.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer executable.Close()
+	sum := sha256.New()
+	if _, err := io.Copy(sum, executable); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("%s, program %x", version(), sum.Sum(nil)[:8]), nil
+})
+
+// cleanCommit matches the commit in a stored build ID, unless the source was modified.
+var cleanCommit = regexp.MustCompile(`, commit \w+, go`)
+
+// sameSource reports whether two build IDs belong to the same unmodified commit. Such builds must
+// write the same bytes on any machine.
+func sameSource(a, b string) bool {
+	commit := cleanCommit.FindString(a)
+	return commit != "" && commit == cleanCommit.FindString(b)
 }

@@ -9,15 +9,18 @@ import (
 	"interleave/internal/experiment/pool"
 )
 
-// workerCommand is the hidden command that the pool's worker processes run.
-func (a *app) workerCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: pool.WorkerCommand, Hidden: true, Args: noArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			// A closed pipe must not end the process: it has files to remove.
-			signal.Ignore(syscall.SIGPIPE)
-			a.patience.Store(int64(workerGrace))
-			return pool.Serve(c.Context(), a.run, a.in, a.out, a.interrupt)
-		},
-	}
+// workerCommand implements the hidden command that the pool's worker processes run.
+type workerCommand struct{ env *environment }
+
+func newWorkerCommand(env *environment) *cobra.Command {
+	cmd := &workerCommand{env: env}
+	return &cobra.Command{Use: pool.WorkerCommand, Hidden: true, Args: noArgs, RunE: cmd.run}
+}
+
+func (cmd *workerCommand) run(c *cobra.Command, _ []string) error {
+	// A closed pipe must not terminate the process before it has removed its temporary files.
+	signal.Ignore(syscall.SIGPIPE)
+	env := cmd.env
+	env.setGracePeriod(workerGrace)
+	return pool.Serve(c.Context(), env.engine, env.in, env.out, env.cancel)
 }

@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/internal/base/exit"
+	"interleave/internal/experiment/pool"
+	"interleave/sim"
+	"interleave/txnproto/schedule"
+	"interleave/workloads/sql"
+)
+
+// Main runs the simulate command on the process's arguments and exits with its exit code.
+// The command knows every protocol and workload registered so far.
+//
+// Sweeps start the executable again as worker processes, so the program must reach Main
+// with the same registrations whatever its arguments.
+func Main() { runProcess(sim.Run) }
+
+func runProcess(engine pool.Engine) {
+	guardMemory()
+	ctx, stop := signalContext()
+	defer stop()
+	env := &environment{engine: engine, program: thisProgram(), in: os.Stdin, out: os.Stdout, err: os.Stderr}
+	os.Exit(execute(ctx, env, os.Args[1:]))
+}
+
+// execute runs a command line, reports any error on standard error, and returns the exit code.
+func execute(ctx context.Context, env *environment, args []string) int {
+	env.terminal = terminalOf(env.out, os.Getenv)
+	stdin, stdout := &headRecorder{Reader: env.in}, &errorRecorder{to: env.out}
+	env.in, env.out = stdin, stdout
+	root := newRootCommand(env)
+	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+		completeSettings(root)
+	}
+	root.SetArgs(restoreHyphens(root, args))
+	root.SetIn(env.in)
+	root.SetErr(env.err)
+	ctx, env.cancel = context.WithCancel(ctx)
+	defer env.cancel()
+	err := runInterruptibly(ctx, env, func() error {
+		c, err := root.ExecuteContextC(ctx)
+		if errors.As(err, new(exit.InputError)) || errors.As(err, new(*schedule.SyntaxError)) {
+			return cmp.Or(wrongKindError(c, stdin.head), err)
+		}
+		return err
+	})
+	if err == nil && stdout.err != nil {
+		err = fmt.Errorf("write the output: %w", stdout.err)
+	}
+	if err == nil {
+		return env.exitCode
+	}
+	message, code := describeError(err)
+	fmt.Fprintln(env.err, "simulate: "+message)
+	return code
+}
+
+// describeError returns the message and the exit code for the error of a command.
+func describeError(err error) (message string, code int) {
+	var badInput exit.InputError
+	var interrupted exit.Interrupted
+	var syntax *schedule.SyntaxError
+	var refusals *sql.Refusals
+	switch {
+	case errors.As(err, &syntax): // The message has several lines, and points at the token.
+		return "schedule: " + syntax.Error(), exitBadInput
+	case errors.As(err, &badInput) && errors.As(badInput.Cause(), &refusals): // The message is a list.
+		return refusals.Error(), exitBadInput
+	case errors.As(err, &badInput):
+		return oneLine(err.Error()), exitBadInput
+	case errors.As(err, &interrupted):
+		return interrupted.Error(), exitInterrupt
+	default:
+		return err.Error(), exitFailed
+	}
+}
+
+// errorRecorder records the first write error, so that commands need not check each write.
+type errorRecorder struct {
+	to  io.Writer
+	err error
+}
+
+func (r *errorRecorder) Write(p []byte) (int, error) {
+	n, err := r.to.Write(p)
+	if err != nil && r.err == nil {
+		r.err = err
+	}
+	return n, err
+}

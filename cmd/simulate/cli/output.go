@@ -1,0 +1,190 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
+	"interleave/reports"
+	"interleave/reports/figures"
+	"interleave/sim/spec"
+)
+
+// outputFormat is a value of --format in the commands that print results.
+type outputFormat string
+
+const (
+	formatAnswer  outputFormat = "answer"
+	formatTable   outputFormat = "table"
+	formatJSON    outputFormat = "json"
+	formatCSV     outputFormat = "csv"
+	formatWideCSV outputFormat = "csv-wide"
+	formatBench   outputFormat = "bench"
+)
+
+var formats = []outputFormat{formatAnswer, formatTable, formatJSON, formatCSV, formatWideCSV, formatBench}
+
+// isText reports whether the format is meant to be read by people.
+func (f outputFormat) isText() bool { return f == formatAnswer || f == formatTable }
+
+// isDataOnly reports whether the format has only measurements, without a ranking or notes.
+func (f outputFormat) isDataOnly() bool {
+	return f == formatCSV || f == formatWideCSV || f == formatBench
+}
+
+// formatVar defines --format. The default is the first of choices.
+func formatVar(c *cobra.Command, format *outputFormat, choices []outputFormat, help string) {
+	names := make([]string, len(choices))
+	for i, f := range choices {
+		names[i] = string(f)
+	}
+	*format = choices[0]
+	choiceVar(c, (*string)(format), "format", names, help)
+}
+
+// output presents the results of runs as the flags request. The run and report commands share it.
+type output struct {
+	env     *environment
+	format  outputFormat
+	details bool
+	metrics metricFlags
+	files   reportFiles
+}
+
+// define adds the flags to c.
+func (o *output) define(c *cobra.Command) {
+	formatVar(c, &o.format, formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
+	c.Flags().BoolVar(&o.details, "details", false, "show all metrics (same as --format table)")
+	o.metrics.define(c)
+	o.files.define(c)
+	o.files.defineCharts(c)
+}
+
+// resolve rejects conflicting flags, and turns --details into the table format.
+func (o *output) resolve() error {
+	switch {
+	case o.files.charts != nil && o.files.figures == "":
+		return badf("charts: no output directory: want --figures DIR")
+	case !o.details:
+	case o.format.isText():
+		o.format = formatTable
+	default:
+		return badf("details: cannot be used with --format %s: want --format answer or table", o.format)
+	}
+	return nil
+}
+
+// noteUnusedMetric prints a note if --metric was given but no output depends on it.
+func (o *output) noteUnusedMetric() {
+	if !o.metrics.rank.by.Default() && o.files.html == "" && o.files.figures == "" && o.format.isDataOnly() {
+		o.env.notef("--metric has no effect with --format %s", o.format)
+	}
+}
+
+// print prints the results on standard output. If the spec names the rows of its tables, the summary
+// shows those tables in full.
+func (o *output) print(s *spec.Spec, results []*reports.Result) error {
+	if o.format.isDataOnly() {
+		o.noteCaveats(results)
+	}
+	by, out, width := o.metrics.rank.by, o.env.out, o.env.terminal.width
+	var text layout.Styled
+	var err error
+	switch o.format {
+	case formatJSON:
+		return by.WriteJSON(out, results, commitFor(results))
+	case formatBench:
+		return reports.WriteBenchmark(out, results)
+	case formatCSV:
+		return reports.WriteCSV(out, results)
+	case formatWideCSV:
+		return reports.WriteWideCSV(out, results)
+	case formatTable:
+		err = by.WriteTable(&text, results, width)
+	case formatAnswer:
+		if rows := s.Rows(); rows != nil {
+			err = by.WriteTables(&text, results, width, rows)
+		} else {
+			err = by.WriteAnswer(&text, results, width)
+		}
+	}
+	o.env.show(text.String())
+	return err
+}
+
+// noteCaveats prints the caveats and warnings of the results on standard error.
+func (o *output) noteCaveats(results []*reports.Result) {
+	seen := map[string]bool{}
+	for _, r := range results {
+		for _, n := range r.TypedNotes() {
+			if n.Category == note.Caveat {
+				n.Text = n.Args.Detail
+			} else if n.Category != note.Server && n.Category != note.Warning {
+				continue
+			}
+			if !seen[n.Text] {
+				seen[n.Text] = true
+				o.env.note(n.Text)
+			}
+		}
+	}
+}
+
+// checkThresholds applies --require. It writes to standard error, so that every format stays valid.
+func (o *output) checkThresholds(results []*reports.Result) {
+	thresholds := o.metrics.require.all
+	if thresholds == nil || len(results) == 0 {
+		return
+	}
+	text, met := reports.CheckThresholds(thresholds, results, o.env.terminal.width)
+	if !met {
+		o.env.fail()
+	}
+	_, _ = io.WriteString(o.env.err, input.PrintableLines(text))
+}
+
+// writeHTML writes the report of --html, if it was requested.
+func (o *output) writeHTML(s *spec.Spec, results []*reports.Result, pictures pagePictures) error {
+	return o.files.writeHTML(func(w io.Writer) error { return writePage(w, s, results, pictures, o.metrics.rank.by) })
+}
+
+// writeFigures writes the charts of --figures, if they were requested.
+func (o *output) writeFigures(results []*reports.Result) error {
+	kinds := o.files.charts
+	return o.files.writeFigures(func() ([]figures.File, error) {
+		o.warnOfMissingGlyphs(results, kinds)
+		files, err := figures.RankedFiles(results, o.metrics.rank.by, kinds...)
+		if err != nil {
+			return nil, err
+		}
+		for _, kind := range kinds {
+			if !slices.ContainsFunc(files, func(f figures.File) bool { return strings.HasPrefix(f.Name, kind) }) {
+				o.env.notef("no %s chart written: these runs have no data for it", kind)
+			}
+		}
+		return files, nil
+	})
+}
+
+// warnOfMissingGlyphs names the first few characters that the PDF figures cannot show.
+func (o *output) warnOfMissingGlyphs(results []*reports.Result, kinds []string) {
+	if missing := figures.MissingGlyphs(results, kinds...); missing != "" {
+		fmt.Fprintf(o.env.err, "simulate: warning: the PDF font has no glyph for %.12q:\n"+
+			"  the PDF figures show boxes instead; use the SVG files or change the names\n", missing)
+	}
+}
+
+// commitFor returns the commit that all results were stored with, or else this program's.
+func commitFor(results []*reports.Result) string {
+	if len(results) == 0 || slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Commit() != results[0].Commit() }) {
+		return commit()
+	}
+	return cmp.Or(results[0].Commit(), commit())
+}

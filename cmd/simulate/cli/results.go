@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"interleave/internal/experiment/store"
+	"interleave/reports"
+)
+
+// readResults reads stored results from a JSON file, a run file or an --out directory. The path -
+// means standard input.
+func readResults(env *environment, path string) ([]*reports.Result, error) {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return readRunDirectory(env, path)
+	}
+	if strings.HasSuffix(path, store.RunSuffix) {
+		r, _, err := readRunFile(path)
+		return []*reports.Result{r}, err
+	}
+	in, err := openInput(path, env.in)
+	if err != nil {
+		return nil, badf("file: %w", err)
+	}
+	defer in.Close()
+	results, err := reports.ReadJSON(in)
+	switch {
+	case errors.Is(err, reports.ErrNewerFormat):
+		return nil, badf("%s: %w", path, err)
+	case err != nil:
+		return nil, badf("%s: %w: want the output of simulate run --format json", path, err)
+	}
+	return results, nil
+}
+
+// readRunFile is like store.ReadRun, but reports a damaged file as bad input.
+func readRunFile(file string) (*reports.Result, string, error) {
+	r, build, err := store.ReadRun(file)
+	if errors.Is(err, store.ErrDamaged) {
+		err = fmt.Errorf("%w: restore the file, or repeat the simulate run command that wrote it", err)
+	}
+	return r, build, bad(err)
+}
+
+// readRunDirectory reads the runs of an --out directory. They must come from one build, because a
+// difference between two runs could otherwise be caused by the program.
+func readRunDirectory(env *environment, dir string) ([]*reports.Result, error) {
+	files, planned, err := store.RunFiles(dir, env.err)
+	if err != nil {
+		return nil, err
+	}
+	var all []*reports.Result
+	build, first := "", ""
+	for _, f := range files {
+		r, b, err := readRunFile(filepath.Join(dir, f))
+		switch {
+		case err != nil:
+			return nil, err
+		case first == "":
+			build, first = b, f
+		case b != build:
+			return nil, badf("%s: contains runs from different builds, such as %s and %s: repeat the simulate run command with one build",
+				dir, first, f)
+		}
+		all = append(all, r)
+	}
+	if !planned {
+		store.Sort(all)
+	}
+	if len(all) == 0 {
+		return nil, badf("%s: no runs found: want a directory written by simulate run --out", dir)
+	}
+	return all, nil
+}

@@ -1,0 +1,151 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"interleave/internal/base/atomicfile"
+	"interleave/internal/base/exit"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// sweep executes the runs of one simulate run command, and publishes their results.
+type sweep struct {
+	env      *environment
+	spec     *spec.Spec
+	executor *executor
+	output   *output
+	link     linkReporter
+	svg      string // the file of --svg
+	// experiment is set if the --out directory gets the files of experimentFiles once it has all the
+	// runs. That requires that the spec alone can reproduce them.
+	experiment bool
+}
+
+// compare executes the runs and prints their results in order.
+func (s *sweep) compare(ctx context.Context, runs []spec.Run) error {
+	for i, r := range runs {
+		if r.History != "" && (i == 0 || filepath.Dir(r.History) != filepath.Dir(runs[i-1].History)) {
+			atomicfile.RemoveAbandoned(filepath.Dir(r.History))
+		}
+	}
+	results, err := s.executor.run(ctx, runs)
+	finished := 0
+	var done []*reports.Result
+	for _, r := range results {
+		if r == nil {
+			continue
+		}
+		done = append(done, r)
+		if r.Verdict != reports.VerdictCutShort {
+			finished++
+		}
+	}
+	incomplete := err != nil && ctx.Err() == nil
+	if incomplete {
+		for _, r := range done {
+			r.MissOthers(len(runs) - len(done))
+		}
+	}
+	total := plural(len(runs), "run")
+	err = s.publish(ctx, done, err, fmt.Sprintf("interrupted after %d of %s", finished, total), func() error {
+		if incomplete && s.output.format.isText() {
+			s.env.show(fmt.Sprintf("%s  %d of %s finished: stopped after an error\n\n", styler.Bad("INCOMPLETE"), len(done), total))
+		}
+		return s.output.print(s.spec, done)
+	})
+	s.noteHistoryFiles(runs, results)
+	if ctx.Err() == nil {
+		s.output.checkThresholds(done)
+	}
+	return err
+}
+
+// publish writes the requested files for the results, and then calls show to print them. runErr is
+// the error that stopped the runs, if any. publish returns the error of the command: interruptMessage
+// if a signal arrived, or else runErr, or else an error from writing the files.
+func (s *sweep) publish(ctx context.Context, results []*reports.Result, runErr error, interruptMessage string, show func() error) error {
+	s.env.failOnVerdicts(results...)
+	// The files are written first, because a reader such as head(1) may terminate the command.
+	experiment := s.experiment && runErr == nil && ctx.Err() == nil && s.executor.store.Whole()
+	filesErr := s.writeFiles(ctx, results, experiment)
+	printedLink := runErr == nil && ctx.Err() == nil && s.link.report(s.spec, results)
+	if !printedLink && (len(results) > 0 || runErr == nil) {
+		s.showQuestion()
+		if err := show(); err != nil {
+			return resultsWriteError(err)
+		}
+	}
+	if ctx.Err() != nil {
+		return exit.Interrupted(interruptMessage)
+	}
+	return cmp.Or(runErr, filesErr)
+}
+
+// writeFiles writes the files of --svg, --html and --figures for the runs that finished, if there are
+// any. If experiment is set, it also writes the derived files of the --out directory.
+func (s *sweep) writeFiles(ctx context.Context, results []*reports.Result, experiment bool) error {
+	results, _ = reports.Finished(results)
+	if len(results) == 0 {
+		return nil
+	}
+	files := &s.output.files
+	var pictures pagePictures
+	var err error
+	if files.html != "" || experiment {
+		pictures, err = drawPagePictures(ctx, s.executor, results)
+	} else if s.svg != "" {
+		pictures.clients, err = drawClientTimeline(ctx, s.executor, results)
+	}
+	if err != nil {
+		return err
+	}
+	if s.svg != "" {
+		if pictures.clients == nil {
+			return errors.New("svg: nothing to draw: the run ended during warm-up")
+		}
+		if err := writeFile("svg", s.svg, pictures.clients.File()); err != nil {
+			return err
+		}
+	}
+	if kinds := s.spec.Figures(); (files.figures == "" || files.charts != nil) && experiment && len(kinds) > 0 {
+		s.output.warnOfMissingGlyphs(results, kinds)
+	}
+	if err := s.output.writeHTML(s.spec, results, pictures); err != nil {
+		return err
+	}
+	if err := s.output.writeFigures(results); err != nil || !experiment {
+		return err
+	}
+	return writeExperiment(s.env, s.executor.store.Dir, s.spec, results, pictures)
+}
+
+// showQuestion prints the spec's question above the results, in the text formats.
+func (s *sweep) showQuestion() {
+	if q := s.spec.Get("question"); q != "" && s.output.format.isText() {
+		describe(s.env.out, "%s", "", oneLine(q))
+		fmt.Fprintln(s.env.out)
+	}
+}
+
+// noteHistoryFiles names the history files of a sweep of several runs, because their names differ
+// from the one that --history gave.
+func (s *sweep) noteHistoryFiles(runs []spec.Run, results []*reports.Result) {
+	var written []string
+	for i, r := range results {
+		if runs[i].History != "" && r != nil && r.Verdict != reports.VerdictCutShort {
+			written = append(written, runs[i].History)
+		}
+	}
+	switch n := len(written); {
+	case len(runs) == 1 || n == 0:
+	case n == 1:
+		s.env.notef("wrote 1 history file: %s", written[0])
+	default:
+		s.env.notef("wrote %d history files: %s to %s", n, written[0], written[n-1])
+	}
+}

@@ -1,0 +1,182 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/names"
+	"interleave/txnproto"
+)
+
+// rejectUnknownCommand validates the arguments of the root command, which takes none.
+func rejectUnknownCommand(root *cobra.Command, args []string) error {
+	if len(args) == 0 || isBool(args[0]) {
+		return noArgs(root, args)
+	}
+	var known []string
+	for _, c := range root.Commands() {
+		if !c.Hidden {
+			known = append(known, c.Name())
+		}
+	}
+	return unknownNameError("command", args[0], known)
+}
+
+// noArgs validates the arguments of a command that takes none.
+func noArgs(c *cobra.Command, args []string) error {
+	switch {
+	case len(args) == 0:
+		return nil
+	case c.Flags().Lookup("protocol") == nil:
+		return badf("argument: %q is not expected: %s takes no arguments", args[0], c.CommandPath())
+	case isBool(args[0]):
+		return badf("argument: %q is not expected: a boolean value needs an equals sign, as in --%s=%s", args[0], boolFlagGiven(c), args[0])
+	default:
+		return badf("argument: %q is not expected: settings are flags, such as --protocol 2pl", args[0])
+	}
+}
+
+// isBool reports whether an argument looks like the value of a boolean flag.
+func isBool(arg string) bool {
+	return strings.EqualFold(arg, "true") || strings.EqualFold(arg, "false")
+}
+
+// boolFlagGiven returns the name of a boolean flag on the command line, or else an example of one.
+func boolFlagGiven(c *cobra.Command) string {
+	name := ""
+	c.Flags().Visit(func(f *pflag.Flag) {
+		if f.Value.Type() == "bool" && !strings.HasPrefix(f.Name, "print-") {
+			name = f.Name
+		}
+	})
+	return cmp.Or(name, "check")
+}
+
+// flagError converts an error from parsing the flags into a message that says what is allowed.
+func flagError(c *cobra.Command, err error) error {
+	if errors.Is(err, pflag.ErrHelp) {
+		return err
+	}
+	var unknown *pflag.NotExistError
+	if errors.As(err, &unknown) {
+		if letters := unknown.GetSpecifiedShortnames(); letters != "" {
+			return unknownShorthandError(c, letters)
+		}
+		return unknownFlagError(c, unknown.GetSpecifiedName())
+	}
+	var syntax *pflag.InvalidSyntaxError
+	if errors.As(err, &syntax) {
+		return badf("flag %s is not allowed: want a name after two hyphens, such as --protocol 2pl", syntax.GetSpecifiedFlag())
+	}
+	var value *pflag.InvalidValueError
+	if errors.As(err, &value) {
+		return badf("%s: %q is not allowed: want %s", value.GetFlag().Name, value.GetValue(), allowedValues(value.GetFlag()))
+	}
+	var missing *pflag.ValueRequiredError
+	if errors.As(err, &missing) {
+		return badf("%s: missing value: want %s", missing.GetSpecifiedName(), allowedValues(missing.GetFlag()))
+	}
+	return bad(err)
+}
+
+// unknownShorthandError is the error for the unknown one-letter flag at the start of letters. The
+// user may have typed a long flag with one hyphen.
+func unknownShorthandError(c *cobra.Command, letters string) error {
+	name, _, _ := strings.Cut(letters, "=")
+	if len(name) > 1 && c.Flags().Lookup(name) != nil {
+		return badf("flag -%s is unknown: did you mean --%s?", name, name)
+	}
+	letter, _ := utf8.DecodeRuneInString(letters)
+	return badf("flag -%c is unknown: see %s", letter, helpCommand(c))
+}
+
+// unknownFlagError is the error for a flag that c does not have. If possible, it names the intended
+// flag or the commands that accept this one.
+func unknownFlagError(c *cobra.Command, name string) error {
+	var known []string
+	c.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, f.Name) })
+	if c.Flags().Lookup("param") != nil {
+		for _, p := range txnproto.AllProtocols() {
+			for i := range p.Params {
+				if p.Params[i].Name == name {
+					return badf("flag --%s is unknown: it is a parameter of %s: want --param %s.%s=VALUE", name, p.Name, p.Name, name)
+				}
+			}
+		}
+	}
+	if n := names.Nearest(name, known); n != "" {
+		return badf("flag --%s is unknown: did you mean --%s?", name, n)
+	}
+	var owners []string
+	for _, other := range c.Root().Commands() {
+		if other.Flags().Lookup(name) != nil && !other.Hidden {
+			owners = append(owners, other.Name())
+		}
+	}
+	if len(owners) > 0 {
+		return badf("flag --%s does not apply to %s, only to %s: see %s", name, commandName(c), strings.Join(owners, ", "), helpCommand(c))
+	}
+	return badf("flag --%s is unknown: see %s", name, helpCommand(c))
+}
+
+// commandName returns the name of c without the program's. The root stands for the default command.
+func commandName(c *cobra.Command) string {
+	if !c.HasParent() {
+		return defaultCommand
+	}
+	return strings.TrimPrefix(c.CommandPath(), c.Root().Name()+" ")
+}
+
+// helpCommand returns the command line that prints the flags of c.
+func helpCommand(c *cobra.Command) string { return c.Root().Name() + " " + commandName(c) + " --help" }
+
+// restoreHyphens repairs flags that were pasted from a typeset document, where --seed has become
+// –seed or −−seed.
+func restoreHyphens(root *cobra.Command, args []string) []string {
+	args = slices.Clone(args)
+	for i, arg := range args {
+		typed, _, _ := strings.Cut(arg, "=")
+		plain := input.Plain(strings.ReplaceAll(typed, "—", "-"))
+		name := strings.TrimLeft(plain, "-")
+		hasFlag := func(c *cobra.Command) bool { return c.Flags().Lookup(name) != nil }
+		if plain != typed && name != plain && slices.ContainsFunc(root.Commands(), hasFlag) {
+			args[i] = "--" + name + arg[len(typed):]
+		}
+	}
+	return args
+}
+
+// noteRepeatedFlags reports values that a later flag replaces. Repeating most settings makes a
+// sweep, so users may expect the same of --spec or --file.
+func noteRepeatedFlags(env *environment, c *cobra.Command) {
+	c.Flags().Visit(func(f *pflag.Flag) {
+		if v, ok := f.Value.(singleValued); ok {
+			if given := slices.Compact(slices.Clone(v.values())); len(given) > 1 {
+				env.note(fmt.Sprintf("--%s is repeated: only the last value, %q, is used", f.Name, given[len(given)-1]))
+			}
+		}
+	})
+}
+
+// firstEnabled returns the first of the flags that was given with a value other than false, or "".
+func firstEnabled(c *cobra.Command, flags ...string) string {
+	for _, name := range flags {
+		if f := c.Flags().Lookup(name); f.Changed && f.Value.String() != "false" {
+			return name
+		}
+	}
+	return ""
+}
+
+// givenFlags returns those of the flags that are on the command line.
+func givenFlags(c *cobra.Command, flags ...string) []string {
+	return slices.DeleteFunc(slices.Clone(flags), func(name string) bool { return !c.Flags().Changed(name) })
+}
