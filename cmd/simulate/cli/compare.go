@@ -54,7 +54,7 @@ of a run with faults.`,
 		Args: cmd.parseArgs,
 		RunE: cmd.run,
 	}
-	c.Flags().Var(&countFlag{count: &cmd.tolerance, max: 1000, unit: "%"}, "tolerance", "allowed regression in `percent` (percentage points for the abort rate)")
+	c.Flags().Var(countFlag(&cmd.tolerance, 0, 1000, "%"), "tolerance", "allowed regression in `percent` (percentage points for the abort rate)")
 	choiceVar(c, &cmd.format, "format", []string{"text", "markdown", "junit"}, "output format: text, markdown (for a pull request) or junit (for CI systems)")
 	c.Flags().BoolVar(&cmd.exact, "exact", false, "exit 1 if any event or written value differs")
 	countVar(c, &cmd.pairs, "pairs", 1, maxProcesses, "number of timing pairs when comparing executables; fewer than 8 detect only large differences")

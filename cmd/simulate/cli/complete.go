@@ -135,7 +135,7 @@ func (f *fieldFlag) completion() cobra.CompletionFunc {
 	case field.Name == "workload-param":
 		return completeParam(func() []txnproto.Param { return workloadParams(f.flags.last("workload")) })
 	case field.Outside:
-		return nil // a file or directory
+		return nil // The value is a file or a directory.
 	case field.Choices == nil:
 		return cobra.NoFileCompletions
 	case field.Name == "protocol":

@@ -18,8 +18,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// program describes a build of the command in another module, whose runs the stock command
-// cannot repeat. It is zero for the stock command.
+// program describes a custom build of the command, in another module. The standard command cannot
+// repeat the runs of such a build. The zero value describes the standard command.
 type program struct {
 	pkg        string // import path of the main package
 	name       string // file name of the executable
@@ -44,7 +44,7 @@ func programOf(info *debug.BuildInfo, arg0 string) program {
 		return program{}
 	}
 	p := program{pkg: info.Path, name: strings.TrimSuffix(filepath.Base(arg0), ".exe"), invocation: shell.Quote(arg0)}
-	if p.pkg == "command-line-arguments" { // built from a list of files
+	if p.pkg == "command-line-arguments" { // It was built from a list of files.
 		p.pkg = "."
 	}
 	if goRunPath().MatchString(filepath.ToSlash(arg0)) {
@@ -53,8 +53,8 @@ func programOf(info *debug.BuildInfo, arg0 string) program {
 	return p
 }
 
-// inCommands makes the reproduction commands in a text start this program. Stored results keep
-// the name simulate, so that they do not depend on how the program was started.
+// inCommands rewrites the reproduction commands in a text so that they invoke this program. Stored
+// results keep the name simulate, so that they do not depend on how the program was started.
 func (p program) inCommands(text string) string {
 	if p.invocation == "" {
 		return text

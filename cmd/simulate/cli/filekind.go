@@ -81,7 +81,7 @@ var fileInputs = map[string]fileInput{
 	"schedule": {want: "a schedule"},
 	"--spec":   specInput, "--speed": specInput, "--sql": sqlInput, "--schema": sqlInput,
 	"--file":      {"a schedule or SQL sessions", []*fileKind{sqlFile}},
-	"--ycsb-file": {"a YCSB property file", []*fileKind{specFile}}, // properties can look like YAML
+	"--ycsb-file": {"a YCSB property file", []*fileKind{specFile}}, // A property file can look like YAML.
 	"--link":      {want: "a URL"},
 }
 

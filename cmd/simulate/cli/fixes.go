@@ -195,7 +195,7 @@ func packWith(pack string, scripts []pgbench.File) string {
 }
 
 // anomalous reports whether the run violated its invariant or, without one, serializability. A run
-// that did not finish shows neither.
+// that did not finish does not count as anomalous.
 func (f *fix) anomalous() bool {
 	if v := f.result.Verdict; v.Failed() {
 		return v == reports.VerdictInvariant || v == reports.VerdictIsolation

@@ -11,8 +11,8 @@ import (
 	"interleave/sim"
 )
 
-// TestCuresOfApplications checks the advice for common transactions.
-func TestCuresOfApplications(t *testing.T) {
+// TestFixesOfApplications checks the advice for common transactions.
+func TestFixesOfApplications(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const (
 		schema = `create table accounts (id int primary key, balance int not null);

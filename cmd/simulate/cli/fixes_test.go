@@ -23,7 +23,7 @@ func TestOnlyAnomaliesCondemnWeakerLevels(t *testing.T) {
 	}
 }
 
-func TestCuresAdvice(t *testing.T) {
+func TestFixesAdvice(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const schema = `create table polls (id int primary key, votes int check (votes >= 0));
 create table ballots (id serial primary key, poll int references polls);

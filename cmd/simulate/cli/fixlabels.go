@@ -13,10 +13,10 @@ import (
 )
 
 // labelScripts prepares results for display if they ran several versions of the same SQL files,
-// as --cures does. Each version becomes a named variant of its protocol; otherwise its whole SQL
+// as --fixes does. Each version becomes a named variant of its protocol; otherwise its whole SQL
 // text would be the heading. Other results are returned unchanged.
 func labelScripts(results []*reports.Result) ([]*reports.Result, error) {
-	versions := map[string][]*reports.Result{} // by file names: one result per protocol and text
+	versions := map[string][]*reports.Result{} // keyed by file names, with one result per protocol and SQL text
 	files := func(r *reports.Result) string { return r.Setting("sql") + "\n" + r.Setting("schema") }
 	several := false
 	for _, r := range results {
@@ -48,13 +48,13 @@ func labelScripts(results []*reports.Result) ([]*reports.Result, error) {
 
 func sqlText(r *reports.Result) string { return r.Setting(pgbench.FilesName) }
 
-// versionNames gives each SQL text a suffix for the protocol's name. The original, whose fixes
-// account for most of the others, gets none; unrelated texts are numbered.
+// versionNames maps each SQL text to a suffix for the protocol's name. The original is the text from
+// which the most others can be derived as fixes, and has no suffix. Unrelated texts are numbered.
 func versionNames(versions []*reports.Result) map[string]string {
 	best, byOriginal := map[string]string{}, map[string]map[string]string{}
 	for _, r := range versions {
 		names := map[string]string{sqlText(r): ""}
-		maps.Copy(names, byOriginal[sqlText(r)]) // fixes depend on the protocol
+		maps.Copy(names, byOriginal[sqlText(r)]) // The applicable fixes depend on the protocol.
 		fixes := fixNames(r)
 		for _, other := range versions {
 			if name, ok := fixes[sqlText(other)]; ok {
@@ -73,7 +73,7 @@ func versionNames(versions []*reports.Result) map[string]string {
 	return best
 }
 
-// fixNames maps the SQL text of each fix that --cures would try on r to its suffix. It is empty if
+// fixNames maps the SQL text of each fix that --fixes would try on r to its suffix. It is empty if
 // this build cannot load the workload.
 func fixNames(r *reports.Result) map[string]string {
 	var run spec.Run
@@ -103,8 +103,8 @@ func asVariant(r *reports.Result, suffix string) (*reports.Result, error) {
 	}
 	delete(settings, pgbench.FilesName)
 	variant := *r
-	settings["protocol"], _ = json.Marshal(r.Setting("protocol") + suffix) // a string cannot fail
-	variant.Spec, _ = json.Marshal(settings)                               // it was decoded above
+	settings["protocol"], _ = json.Marshal(r.Setting("protocol") + suffix) // Encoding a string cannot fail.
+	variant.Spec, _ = json.Marshal(settings)                               // The values are valid JSON.
 	// A Result caches its settings, so the copy is decoded afresh.
 	var encoded bytes.Buffer
 	if err := reports.WriteJSON(&encoded, []*reports.Result{&variant}, r.Commit()); err != nil {

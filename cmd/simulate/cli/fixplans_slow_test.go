@@ -13,7 +13,7 @@ import (
 )
 
 // The rates were measured with pgbench -c 8 on PostgreSQL 15, with its default planner.
-func TestCuresHoldUnderAnyPlan(t *testing.T) {
+func TestFixesHoldUnderAnyPlan(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const tanks = `create table tanks (id int primary key, site int not null, litres int not null);
 create index on tanks (site); insert into tanks select g, g / 3, 100 from generate_series(0, 2999) g;

@@ -82,64 +82,58 @@ func (f *textFlag) allowed() string { return f.want }
 
 func (f *textFlag) values() []string { return f.given }
 
-// choiceFlag is a flag that takes one of several names.
-type choiceFlag struct {
-	name    *string
-	choices []string
+// scalarFlag is a flag that parses one value of type T. Its default is the current *value.
+type scalarFlag[T any] struct {
+	value    *T
+	typeName string // the placeholder for the value in the help
+	want     string // describes the allowed values
+	parse    func(string) (value T, ok bool)
 }
+
+func (f *scalarFlag[T]) String() string { return fmt.Sprint(*f.value) }
+
+func (f *scalarFlag[T]) Set(s string) error {
+	value, ok := f.parse(s)
+	if !ok {
+		return errInvalidValue
+	}
+	*f.value = value
+	return nil
+}
+
+// Type implements pflag.Value.
+func (f *scalarFlag[T]) Type() string { return f.typeName }
+
+func (f *scalarFlag[T]) allowed() string { return f.want }
 
 // choiceVar defines a flag that takes one of choices, with shell completion. The default is the
 // current value of chosen.
-func choiceVar(c *cobra.Command, chosen *string, name string, choices []string, help string) {
-	c.Flags().Var(&choiceFlag{chosen, choices}, name, help)
-	_ = c.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(choices, cobra.ShellCompDirectiveNoFileComp))
-}
-
-func (f *choiceFlag) String() string { return *f.name }
-
-func (f *choiceFlag) Set(s string) error {
-	if s = input.Choice(input.Unquote(s), f.choices); !slices.Contains(f.choices, s) {
-		return errInvalidValue
+func choiceVar[T ~string](c *cobra.Command, chosen *T, name string, choices []T, help string) {
+	names := make([]string, len(choices))
+	for i, choice := range choices {
+		names[i] = string(choice)
 	}
-	*f.name = s
-	return nil
+	parse := func(s string) (T, bool) {
+		s = input.Choice(input.Unquote(s), names)
+		return T(s), slices.Contains(names, s)
+	}
+	c.Flags().Var(&scalarFlag[T]{chosen, "string", "one of " + strings.Join(names, ", "), parse}, name, help)
+	_ = c.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// Type implements pflag.Value.
-func (f *choiceFlag) Type() string { return "string" }
-
-func (f *choiceFlag) allowed() string { return "one of " + strings.Join(f.choices, ", ") }
-
-// countFlag is a flag that takes an integer within bounds.
-type countFlag struct {
-	count    *int
-	min, max int
-	unit     string // an optional suffix of the number
+// countFlag returns a flag that takes an integer from lowest to highest, optionally followed by unit.
+// It accepts the same number formats as the settings do.
+func countFlag(count *int, lowest, highest int, unit string) pflag.Value {
+	parse := func(s string) (int, bool) {
+		n, err := strconv.Atoi(input.Number(strings.TrimSuffix(s, unit)))
+		return n, err == nil && n >= lowest && n <= highest
+	}
+	return &scalarFlag[int]{count, "int", fmt.Sprintf("an integer from %d to %d", lowest, highest), parse}
 }
 
-// countVar defines a flag that takes an integer from lowest to highest. The default is the current
-// value of count.
+// countVar defines a countFlag without a unit. The default is the current value of count.
 func countVar(c *cobra.Command, count *int, name string, lowest, highest int, help string) {
-	c.Flags().Var(&countFlag{count: count, min: lowest, max: highest}, name, help)
-}
-
-func (f *countFlag) String() string { return strconv.Itoa(*f.count) }
-
-// Set accepts the same number formats as the settings do.
-func (f *countFlag) Set(s string) error {
-	n, err := strconv.Atoi(input.Number(strings.TrimSuffix(s, f.unit)))
-	if err != nil || n < f.min || n > f.max {
-		return errInvalidValue
-	}
-	*f.count = n
-	return nil
-}
-
-// Type implements pflag.Value.
-func (f *countFlag) Type() string { return "int" }
-
-func (f *countFlag) allowed() string {
-	return fmt.Sprintf("an integer from %d to %d", f.min, f.max)
+	c.Flags().Var(countFlag(count, lowest, highest, ""), name, help)
 }
 
 // maxProcesses is the upper limit of the flags that count processes.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"interleave/internal/base/exit"
 	"interleave/internal/base/input"
@@ -26,8 +27,8 @@ import (
 type fuzzCommand struct {
 	env        *environment
 	runs       int
-	minutes    minutesFlag
-	seed       seedFlag
+	minutes    float64 // 0 means no time limit
+	seed       rng.Seed
 	protocols  []string
 	faultKinds []string
 	part       partFlag
@@ -56,8 +57,8 @@ while commits are in flight.`,
 		RunE: cmd.run,
 	}
 	countVar(c, &cmd.runs, "runs", 1, math.MaxInt32, "number of cases, in all parts together; unlimited if only --minutes is given")
-	c.Flags().Var(&cmd.minutes, "minutes", "start no case after this much wall-clock time")
-	c.Flags().Var(&cmd.seed, "seed", "random seed that the cases are drawn from")
+	c.Flags().Var(minutesFlag(&cmd.minutes), "minutes", "start no case after this much wall-clock time")
+	c.Flags().Var(seedFlag(&cmd.seed), "seed", "random seed that the cases are drawn from")
 	c.Flags().StringSliceVar(&cmd.protocols, "protocol", nil, "protocols to test (default: all)")
 	for _, p := range parts.All {
 		c.Flags().StringSlice(p.Setting, nil, "values of this setting of simulate run to test (default: drawn at random)")
@@ -147,13 +148,13 @@ func (cmd *fuzzCommand) newSearch(c *cobra.Command) (fuzzer.Search, error) {
 		s.First, s.Step = cmd.part.i, cmd.part.n
 	}
 	if cmd.minutes > 0 {
-		s.Deadline = time.Now().Add(time.Duration(float64(cmd.minutes) * float64(time.Minute)))
+		s.Deadline = time.Now().Add(time.Duration(cmd.minutes * float64(time.Minute)))
 	}
 	protocols := spec.New()
 	if err := protocols.Set("protocol", strings.Join(cmd.protocols, ",")); err != nil {
 		return s, bad(err)
 	}
-	s.Seed, s.Protocols = rng.Seed(cmd.seed), strings.Split(protocols.Get("protocol"), ",")
+	s.Seed, s.Protocols = cmd.seed, strings.Split(protocols.Get("protocol"), ",")
 	s.Parts = map[string]string{}
 	for _, p := range parts.All {
 		if values, _ := c.Flags().GetStringSlice(p.Setting); c.Flags().Changed(p.Setting) { // The flag exists, so there is no error.
@@ -165,7 +166,8 @@ func (cmd *fuzzCommand) newSearch(c *cobra.Command) (fuzzer.Search, error) {
 	return s, err
 }
 
-// parseFaultKinds returns the named kinds in registry order, and reports whether the names include none.
+// parseFaultKinds returns the named kinds in registry order, and reports whether one of the names
+// is "none".
 func parseFaultKinds(wanted []string) (kinds []*fault.Kind, none bool, err error) {
 	known := []string{"all", fault.None}
 	for _, k := range fault.Kinds() {
@@ -183,42 +185,22 @@ func parseFaultKinds(wanted []string) (kinds []*fault.Kind, none bool, err error
 	return slices.DeleteFunc(fault.Kinds(), func(k *fault.Kind) bool { return !has(k.Name) }), has(fault.None), nil
 }
 
-// seedFlag accepts the same values as the setting seed.
-type seedFlag rng.Seed
-
-func (s *seedFlag) String() string { return strconv.FormatUint(uint64(*s), 10) }
-
-func (s *seedFlag) Set(text string) error {
-	var r spec.Run
-	err := r.Set("seed", text)
-	*s = seedFlag(r.Seed)
-	return err
-}
-
-// Type implements pflag.Value.
-func (s *seedFlag) Type() string { return "int" }
-
-func (s *seedFlag) allowed() string { return "an integer of at least 0" }
-
-// minutesFlag is a positive number of minutes, or 0 if it is not given.
-type minutesFlag float64
-
-const maxMinutes = 1_000_000
-
-func (m *minutesFlag) String() string { return strconv.FormatFloat(float64(*m), 'f', -1, 64) }
-
-func (m *minutesFlag) Set(s string) error {
-	x, err := strconv.ParseFloat(input.Number(s), 64)
-	if err != nil || !(x > 0 && x <= maxMinutes) {
-		return errInvalidValue
+// seedFlag returns a flag that accepts the same values as the setting seed.
+func seedFlag(seed *rng.Seed) pflag.Value {
+	parse := func(s string) (rng.Seed, bool) {
+		var r spec.Run
+		err := r.Set("seed", s)
+		return r.Seed, err == nil
 	}
-	*m = minutesFlag(x)
-	return nil
+	return &scalarFlag[rng.Seed]{seed, "int", "an integer of at least 0", parse}
 }
 
-// Type implements pflag.Value.
-func (m *minutesFlag) Type() string { return "number" }
-
-func (m *minutesFlag) allowed() string {
-	return fmt.Sprintf("a number above 0 and at most %d", maxMinutes)
+// minutesFlag returns a flag that takes a positive number of minutes.
+func minutesFlag(minutes *float64) pflag.Value {
+	const maxMinutes = 1_000_000
+	parse := func(s string) (float64, bool) {
+		x, err := strconv.ParseFloat(input.Number(s), 64)
+		return x, err == nil && x > 0 && x <= maxMinutes
+	}
+	return &scalarFlag[float64]{minutes, "number", fmt.Sprintf("a number above 0 and at most %d", maxMinutes), parse}
 }

@@ -8,8 +8,8 @@ import (
 	"interleave/workloads/sql"
 )
 
-// withSelectedServer returns r with the server that its SQL selects as a parameter, so that it also
-// applies to rewritten scripts, which may have lost the syntax that selected it.
+// withSelectedServer sets the server parameter of an InnoDB run to the server that the syntax of its
+// SQL implies. The server then also applies to rewritten scripts, which may lack that syntax.
 func withSelectedServer(r spec.Run) spec.Run {
 	const param = "server"
 	if !registry.Is(registry.Protocol, r.Protocol, sql.InnoDB.Name) {
@@ -18,7 +18,7 @@ func withSelectedServer(r spec.Run) spec.Run {
 	params, err := r.ProtocolParams()
 	w, _ := r.NewWorkload()
 	scripts, ok := w.(*pgbench.Workload)
-	if err != nil || !ok { // the run reports it
+	if err != nil || !ok { // The run itself will report the error.
 		return r
 	}
 	scripts.RunOn(r.Protocol)

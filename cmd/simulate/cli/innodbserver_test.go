@@ -66,7 +66,7 @@ func TestInnoDBResultsNameTheirServer(t *testing.T) {
 	}
 }
 
-func TestCuresKeepTheSelectedServer(t *testing.T) {
+func TestFixesKeepTheSelectedServer(t *testing.T) {
 	dir := t.TempDir()
 	for name, text := range map[string]string{
 		"schema": "create table purse (id int primary key, coins int); insert into purse values (1, 100);",

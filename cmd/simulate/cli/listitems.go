@@ -133,7 +133,7 @@ func experimentItems() []item {
 	for _, name := range spec.Experiments() {
 		s := spec.New()
 		if err := s.Load(name, spec.Experiment(name)); err != nil {
-			// It sets a parameter of a built-in that an extension has replaced.
+			// The experiment sets a parameter of a built-in that an extension has replaced.
 			items = append(items, item{name: name, help: "unavailable in this program: " + err.Error()})
 			continue
 		}

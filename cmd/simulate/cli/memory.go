@@ -19,7 +19,7 @@ import (
 // guardMemory installs the last two.
 func guardMemory() {
 	if _, err := memlimit.Configured(); err != nil {
-		exitBad(err)
+		exitWithBadInput(err)
 	}
 	if len(os.Args) < 2 || os.Args[1] != pool.WorkerCommand {
 		supervise()
@@ -27,10 +27,10 @@ func guardMemory() {
 	go exitOnExhaustion()
 }
 
-func exitOnExhaustion() { exitBad(pool.OutOfMemory(memlimit.AwaitExhaustion())) }
+func exitOnExhaustion() { exitWithBadInput(pool.OutOfMemory(memlimit.AwaitExhaustion())) }
 
-// exitBad ends the process without waiting for the command to return.
-func exitBad(err error) {
+// exitWithBadInput prints err and exits, without waiting for the command to return.
+func exitWithBadInput(err error) {
 	atomicfile.DiscardUnfinished()
 	fmt.Fprintln(os.Stderr, "simulate: "+err.Error())
 	os.Exit(exitBadInput)

@@ -149,7 +149,7 @@ func scopeOfRuns(runs []spec.Run) metricScope {
 					continue
 				}
 				seen = append(seen, r)
-				if w, err := r.NewWorkload(); err == nil { // Expand has reported any error
+				if w, err := r.NewWorkload(); err == nil { // Expand has already reported any error.
 					all = append(all, w.Classes()...)
 				}
 			}

@@ -39,16 +39,6 @@ func (f outputFormat) isDataOnly() bool {
 	return f == formatCSV || f == formatWideCSV || f == formatBench
 }
 
-// formatVar defines --format. The default is the first of choices.
-func formatVar(c *cobra.Command, format *outputFormat, choices []outputFormat, help string) {
-	names := make([]string, len(choices))
-	for i, f := range choices {
-		names[i] = string(f)
-	}
-	*format = choices[0]
-	choiceVar(c, (*string)(format), "format", names, help)
-}
-
 // output presents the results of runs as the flags request. The run and report commands share it.
 type output struct {
 	env     *environment
@@ -60,7 +50,8 @@ type output struct {
 
 // define adds the flags to c.
 func (o *output) define(c *cobra.Command) {
-	formatVar(c, &o.format, formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
+	o.format = formatAnswer
+	choiceVar(c, &o.format, "format", formats, "output format: answer (summary), table (all metrics), json, csv (one row per metric), csv-wide (one row per run) or bench (Go benchmark format, for benchstat)")
 	c.Flags().BoolVar(&o.details, "details", false, "show all metrics (same as --format table)")
 	o.metrics.define(c)
 	o.files.define(c)
@@ -181,7 +172,8 @@ func (o *output) warnOfMissingGlyphs(results []*reports.Result, kinds []string) 
 	}
 }
 
-// commitFor returns the commit that all results were stored with, or else this program's.
+// commitFor returns the commit of the results if they all have the same one, and otherwise the commit
+// of this program.
 func commitFor(results []*reports.Result) string {
 	if len(results) == 0 || slices.ContainsFunc(results, func(r *reports.Result) bool { return r.Commit() != results[0].Commit() }) {
 		return commit()

@@ -128,7 +128,7 @@ const unknownPart = math.MinInt
 
 // slurmPart returns the position of a task among the count tasks of its array, starting at 1.
 //
-// A task knows only its own index, the lowest and the highest. SLURM_ARRAY_TASK_STEP is no help:
+// A task knows only its own index, the lowest and the highest. SLURM_ARRAY_TASK_STEP cannot be used:
 // it is the number after the first colon of --array, or else 1, so it is 1 for 1,3,5 and 2 for
 // 0,1,4-6:2 (_create_job_array in slurmctld/job_mgr.c). Instead, the tasks assume equal spacing.
 // If every index fits that, the positions are distinct. Otherwise a position is vacant, and a task

@@ -12,8 +12,8 @@ import (
 
 	"interleave/internal/experiment/store"
 	"interleave/reports"
-	"interleave/sim/spec"
 	"interleave/reports/page"
+	"interleave/sim/spec"
 )
 
 const storedResults = "fixtures/0.2.0/results.json"

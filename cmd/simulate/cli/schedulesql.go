@@ -108,6 +108,7 @@ func sessionsFailed(r *sessions.Result) bool {
 	return !r.Kept || r.Violation != "" && r.Promised != history.NoLevel.String()
 }
 
+// firstRefusal returns the first error of a list of refusals, or err itself if it is not such a list.
 func firstRefusal(err error) error {
 	if all, ok := errors.AsType[*sql.Refusals](err); ok {
 		return all.Unwrap()
@@ -116,7 +117,7 @@ func firstRefusal(err error) error {
 }
 
 // runOrders runs the interleavings under one protocol. protocols is the total number of protocols,
-// which counts towards the limit on the script's work.
+// which is needed to estimate the memory of all the results.
 func runOrders(s *sessions.Script, name string, given map[string]string, orders [][]int, protocols int) ([]*sessions.Result, error) {
 	p, err := spec.ControllerNamed(name)
 	if err != nil {

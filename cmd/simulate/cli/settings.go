@@ -150,7 +150,7 @@ func readSpec(name string, stdin io.Reader) ([]byte, error) {
 	f, err := openInput(name, stdin)
 	if err == nil {
 		defer f.Close()
-		data, err = io.ReadAll(io.LimitReader(f, spec.MaxFileBytes+1)) // Load decodes it
+		data, err = io.ReadAll(io.LimitReader(f, spec.MaxFileBytes+1)) // Spec.Load decodes the text.
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, "./"):

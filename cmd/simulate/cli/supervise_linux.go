@@ -25,7 +25,8 @@ const (
 	unfinishedLine = "unfinished %q %t\n"
 )
 
-// supervisor is descriptor 2 of a supervised process, where the runtime writes; otherwise nil.
+// supervisor is the pipe to the supervisor, or nil if the process is not supervised. It is file
+// descriptor 2, to which the Go runtime writes its crash reports.
 var supervisor *os.File
 
 // supervise runs the command in a child process if ulimit bounds its memory, and exits with the
@@ -48,24 +49,24 @@ func supervise() {
 	if err != nil {
 		return
 	}
-	runtime.LockOSThread() // the child is killed when the thread that started it ends
+	runtime.LockOSThread() // The child is killed when the thread that started it exits.
 	defer runtime.UnlockOSThread()
-	// Unless told at startup, glibc reserves 64 MiB of address space for each thread.
-	if _, told := os.LookupEnv("MALLOC_ARENA_MAX"); !told {
+	// Unless this variable is set at startup, glibc reserves 64 MiB of address space for each thread.
+	if _, set := os.LookupEnv("MALLOC_ARENA_MAX"); !set {
 		_ = syscall.Exec(exe, os.Args, append(os.Environ(), "MALLOC_ARENA_MAX=1"))
 	}
 	child, stderr, err := startSupervised(exe)
 	if err != nil {
-		return // the command works without a supervisor
+		return // The command also works without a supervisor.
 	}
 	forwardSignals(child.Process)
 	limit, exhausted := relay(stderr, os.Stderr)
 	if exhausted {
-		_ = child.Process.Kill() // see crashLog
+		_ = child.Process.Kill() // Printing the stacks of thousands of goroutines would take a long time.
 		_ = child.Wait()
-		exitBad(pool.OutOfMemory(limit))
+		exitWithBadInput(pool.OutOfMemory(limit))
 	}
-	_ = child.Wait() // its status is passed on
+	_ = child.Wait() // Its exit status is forwarded below.
 	if status, ok := child.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 		os.Exit(128 + int(status.Signal()))
 	}
@@ -73,7 +74,7 @@ func supervise() {
 }
 
 func startSupervised(exe string) (*exec.Cmd, io.Reader, error) {
-	// Not ExtraFiles, which would replace an inherited /dev/fd/3.
+	// Cmd.ExtraFiles is not used, because it would replace an inherited /dev/fd/3.
 	fd, err := syscall.Dup(syscall.Stderr)
 	if err != nil {
 		return nil, nil, err
@@ -96,13 +97,13 @@ func forwardSignals(to *os.Process) {
 	signal.Notify(signals, syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT)
 	go func() {
 		for s := range signals {
-			_ = to.Signal(s) // it may have exited
+			_ = to.Signal(s) // The child may have exited.
 		}
 	}()
 }
 
 // relay copies what the child's runtime prints, up to a failed allocation, and reports whether
-// there was one. It adopts the child's unfinished files.
+// there was one. It records the child's unfinished files, so that this process can remove them.
 func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) {
 	for lines := bufio.NewReader(from); ; {
 		line, readErr := lines.ReadString('\n')

@@ -27,7 +27,7 @@ type tuneCommand struct {
 }
 
 func newTuneCommand(env *environment) *cobra.Command {
-	cmd := &tuneCommand{env: env, options: tune.Options{Budget: tune.DefaultBudget}}
+	cmd := &tuneCommand{env: env, format: formatAnswer, options: tune.Options{Budget: tune.DefaultBudget}}
 	c := &cobra.Command{
 		Use:   "tune",
 		Short: "Find the best settings of each protocol for a workload",
@@ -53,7 +53,7 @@ configuration that meets the constraints.`,
 	c.Flags().StringArrayVar(&cmd.options.Vary, "vary", nil, "search only these `settings`: NAME,NAME or NAME=VALUES; may be repeated")
 	countVar(c, &cmd.options.Budget, "budget", 1, 100_000, "maximum number of runs of each search")
 	jobsVar(c, &cmd.jobs, "runs")
-	formatVar(c, &cmd.format, []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
+	choiceVar(c, &cmd.format, "format", []outputFormat{formatAnswer, formatJSON}, "output format: answer (summary) or json")
 	textVar(c, &cmd.out, "out", "a directory", "save the runs in this directory; repeating the command executes only the missing runs")
 	cmd.files.define(c)
 	return c
