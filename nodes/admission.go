@@ -26,7 +26,7 @@ func newAdmissionQueue(n *Node) *admissionQueue {
 		return nil
 	}
 	q := &admissionQueue{n: n}
-	q.hWake = n.c.net.handleAt("node.admit", func(uint64) txnproto.NodeID { return n.hw.ID }, q.wake)
+	q.hWake = n.c.net.handleAt("node.admit", event.KindTimer, func(uint64) txnproto.NodeID { return n.hw.ID }, q.wake)
 	return q
 }
 

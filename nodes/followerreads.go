@@ -64,7 +64,7 @@ func (f *followerReads) startClosing(l *leadership) {
 		l.host.CloseTimestamp()
 		f.c.loop.After(max(f.c.cfg.Staleness/closesPerStaleness, minCloseInterval), tick, 0)
 	}
-	tick = l.Register("leader.close", closeTimestamp)
+	tick = l.Register("leader.close", event.KindTimer, closeTimestamp)
 	closeTimestamp(0)
 }
 

@@ -45,7 +45,7 @@ func (c *Cluster) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
 	}
 	l := &leadership{c: c, node: node, shard: s, term: term, machine: c.machines[s][n]}
 	l.peers = newPeerTable(l)
-	l.hTick = l.Register("leader.tick", l.tick)
+	l.hTick = l.Register("leader.tick", event.KindTimer, l.tick)
 	l.reads = newReadBarrier(l)
 	node.leaderships[s] = l
 
@@ -108,8 +108,9 @@ func (l *leadership) serve(pending []commit.Pending) {
 
 // Register adds an event handler, named after the shard and the term, that waits while the node
 // is paused.
-func (l *leadership) Register(name string, fn func(uint64)) event.HandlerID {
-	return l.c.net.handleAt(fmt.Sprintf("%s/s%d/%d", name, l.shard+1, l.term), func(uint64) txnproto.NodeID { return l.node.hw.ID }, fn)
+func (l *leadership) Register(name string, kind event.Kind, fn func(uint64)) event.HandlerID {
+	name = fmt.Sprintf("%s/s%d/%d", name, l.shard+1, l.term)
+	return l.c.net.handleAt(name, kind, func(uint64) txnproto.NodeID { return l.node.hw.ID }, fn)
 }
 
 // Wake starts the ticks. They stop when nothing awaits an answer, so an idle cluster is silent.

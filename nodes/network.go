@@ -77,26 +77,26 @@ func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Ti
 // registerHandlers registers the events that carry a message.
 func (c *Cluster) registerHandlers() {
 	at := c.pool.At
-	atNode := func(name string, fn func(uint64)) event.HandlerID {
-		return c.net.handleAt(name, func(i uint64) txnproto.NodeID {
+	atNode := func(name string, kind event.Kind, fn func(uint64)) event.HandlerID {
+		return c.net.handleAt(name, kind, func(i uint64) txnproto.NodeID {
 			if n := at(i).Node; !c.cfg.Faults.Refuses(int(n)) {
 				return n
 			}
 			return -1 // a pause stops the process, not its host
 		}, fn)
 	}
-	c.events.atNode = atNode("node.arrive", func(i uint64) {
+	c.events.atNode = atNode("node.arrive", event.KindTimer, func(i uint64) {
 		if m := c.pool.At(i); m.Shard < commit.Client {
 			c.services.at(m.Shard).on(m.Node).receive(m)
 		} else {
 			c.nodes[m.Node].receive(m)
 		}
 	})
-	c.events.served = atNode("node.served", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].served(m) })
-	c.events.resume = atNode("node.resume", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].resume(m) })
-	c.events.granted = atNode("node.granted", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].beginGranted(m) })
-	c.events.read = atNode("node.read", func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].read(m) })
-	c.events.atClient = c.net.handleAt("client.deliver",
+	c.events.served = atNode("node.served", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].served(m) })
+	c.events.resume = atNode("node.resume", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].resume(m) })
+	c.events.granted = atNode("node.granted", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].beginGranted(m) })
+	c.events.read = atNode("node.read", event.KindDataDisk, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].read(m) })
+	c.events.atClient = c.net.handleAt("client.deliver", event.KindTimer,
 		func(i uint64) txnproto.NodeID { return c.net.nodeAt(c.net.siteOf(at(i).Tx.Client, at(i))) },
 		func(i uint64) { c.clients.Deliver(c.pool.At(i)) })
 

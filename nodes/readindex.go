@@ -62,7 +62,7 @@ func newReadBarrier(l *leadership) *readBarrier {
 		panic("nodes: ReadIndex needs a Replication with the method ConfirmLeader")
 	}
 	r := &readBarrier{lead: l, confirmer: confirmer}
-	r.confirmed, r.hRelease = r.onConfirmed, l.Register("read-index.release", r.release)
+	r.confirmed, r.hRelease = r.onConfirmed, l.Register("read-index.release", event.KindTimer, r.release)
 	return r
 }
 

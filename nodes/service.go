@@ -120,10 +120,10 @@ func newService(c *Cluster, cfg servicenode.Config) *serviceMachine {
 		leaders: map[txnproto.ShardID]txnproto.NodeID{}, timers: map[uint64]uint64{},
 	}}
 	e, at := &s.env, func(uint64) txnproto.NodeID { return id }
-	e.hServed = c.net.handleAt("service.served", at, e.onServed)
-	e.hTimer = c.net.handleAt("service.timer", at, e.onTimer)
+	e.hServed = c.net.handleAt("service.served", event.KindCPU, at, e.onServed)
+	e.hTimer = c.net.handleAt("service.timer", event.KindTimer, at, e.onTimer)
 	e.hSynced = c.loop.Handle("service.synced", e.onSynced) // a disk goes on while its machine is paused
-	e.hLogged = c.net.handleAt("service.logged", at, e.onLogged)
+	e.hLogged = c.net.handleAt("service.logged", event.KindTimer, at, e.onLogged)
 	return s
 }
 

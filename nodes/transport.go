@@ -107,12 +107,12 @@ func (t *transport) undelivered(m *wire.Message) {
 }
 
 // handleAt registers an event handler that waits while its node, if not -1, is paused.
-func (t *transport) handleAt(name string, node func(arg uint64) txnproto.NodeID, fn func(arg uint64)) event.HandlerID {
+func (t *transport) handleAt(name string, kind event.Kind, node func(arg uint64) txnproto.NodeID, fn func(arg uint64)) event.HandlerID {
 	if t.faults == nil {
-		return t.loop.Handle(name, fn)
+		return t.loop.HandleKind(name, kind, fn)
 	}
 	var h event.HandlerID
-	h = t.loop.Handle(name, func(arg uint64) {
+	h = t.loop.HandleKind(name, kind, func(arg uint64) {
 		if n := node(arg); n < 0 || !t.faults.Defer(int(n), h, arg) {
 			fn(arg)
 		}

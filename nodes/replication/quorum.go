@@ -82,12 +82,12 @@ const appendHeaderBytes = 96
 // NewQuorum returns the model. It implements Replication.
 func NewQuorum(cfg Config) *Quorum {
 	q := &Quorum{cfg: cfg}
-	q.hLead = cfg.Loop.Handle("quorum.lead", func(s uint64) { q.cfg.Host.Lead(txnproto.ShardID(s), q.groups[s].replicas[0].node, 1) })
-	q.hLeaderSynced = cfg.Loop.Handle("quorum.leader-synced", q.leaderSynced)
-	q.hArrive = cfg.Loop.Handle("quorum.arrive", q.arrive)
-	q.hFollowerSynced = cfg.Loop.Handle("quorum.follower-synced", q.followerSynced)
-	q.hResume = cfg.Loop.Handle("quorum.follower-resume", func(arg uint64) { q.groups[arg>>32].replicas[uint32(arg)].resume() })
-	q.hAck = cfg.Loop.Handle("quorum.ack", q.acked)
+	q.hLead = cfg.Loop.HandleKind("quorum.lead", event.KindReplication, func(s uint64) { q.cfg.Host.Lead(txnproto.ShardID(s), q.groups[s].replicas[0].node, 1) })
+	q.hLeaderSynced = cfg.Loop.HandleKind("quorum.leader-synced", event.KindReplication, q.leaderSynced)
+	q.hArrive = cfg.Loop.HandleKind("quorum.arrive", event.KindReplication, q.arrive)
+	q.hFollowerSynced = cfg.Loop.HandleKind("quorum.follower-synced", event.KindReplication, q.followerSynced)
+	q.hResume = cfg.Loop.HandleKind("quorum.follower-resume", event.KindReplication, func(arg uint64) { q.groups[arg>>32].replicas[uint32(arg)].resume() })
+	q.hAck = cfg.Loop.HandleKind("quorum.ack", event.KindReplication, q.acked)
 	return q
 }
 

@@ -123,18 +123,18 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 
 func (r *raftLogs) handle() {
 	r.net = newRaftNetwork(&r.cfg)
-	r.hStart = r.loop.Handle("raft.start", func(uint64) {
+	r.hStart = r.loop.HandleKind("raft.start", event.KindReplication, func(uint64) {
 		for i := range r.shards {
 			r.loop.Call(r.hCampaign, uint64(r.shards[i].replicas[0].index)) // in its first epoch
 		}
 	})
-	r.hSettle = r.loop.Handle("raft.settle", func(s uint64) { r.settleStep(&r.shards[s]) })
+	r.hSettle = r.loop.HandleKind("raft.settle", event.KindReplication, func(s uint64) { r.settleStep(&r.shards[s]) })
 	r.hCampaign = r.handleOnReplica("raft.first-election", (*replica).campaign)
 	r.hTimer = r.handleOnReplica("raft.timer", (*replica).tick)
 	r.hSynced = r.handleOnReplica("raft.synced", (*replica).synced)
 	r.hResume = r.handleOnReplica("raft.resume", func(rep *replica) { rep.disk.resume() })
 	r.hBatch = r.handleOnReplica("raft.batch-synced", (*replica).batchSynced)
-	r.hBatchWritten = r.loop.Handle("raft.batch-written", func(arg uint64) {
+	r.hBatchWritten = r.loop.HandleKind("raft.batch-written", event.KindReplication, func(arg uint64) {
 		// The disk reports its share only now, even if the node is paused.
 		rep := r.replicas[uint32(arg)]
 		rep.lead.batchShare = r.cfg.Disk(rep.node).LastShare()
@@ -145,7 +145,7 @@ func (r *raftLogs) handle() {
 // handleOnReplica registers an event of a replica. The event waits while the node is paused, and
 // is dropped if the node has crashed since it was scheduled.
 func (r *raftLogs) handleOnReplica(name string, f func(*replica)) (h event.HandlerID) {
-	h = r.loop.Handle(name, func(arg uint64) {
+	h = r.loop.HandleKind(name, event.KindReplication, func(arg uint64) {
 		rep := r.replicas[uint32(arg)]
 		if arg == rep.eventArg() && !r.cfg.Faults.Defer(int(rep.node), h, arg) {
 			f(rep)

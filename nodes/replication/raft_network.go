@@ -102,8 +102,8 @@ type raftNetwork struct {
 
 func newRaftNetwork(cfg *RaftConfig) *raftNetwork {
 	n := &raftNetwork{cfg: cfg}
-	n.hArrive = cfg.Loop.Handle("raft.receive", n.arrive)
-	n.hRetransmit = cfg.Loop.Handle("raft.retransmit", n.retransmit)
+	n.hArrive = cfg.Loop.HandleKind("raft.receive", event.KindReplication, n.arrive)
+	n.hRetransmit = cfg.Loop.HandleKind("raft.retransmit", event.KindReplication, n.retransmit)
 	return n
 }
 

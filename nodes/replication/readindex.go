@@ -57,8 +57,8 @@ type quorumHeartbeat struct {
 
 func newQuorumReads(q *Quorum) *quorumReads {
 	r := &quorumReads{q: q, rounds: make([]readRound, q.cfg.Shards)}
-	r.hArrive = q.cfg.Loop.Handle("quorum.heartbeat", func(i uint64) { r.send(i, true) })
-	r.hAck = q.cfg.Loop.Handle("quorum.heartbeat-ack", func(i uint64) {
+	r.hArrive = q.cfg.Loop.HandleKind("quorum.heartbeat", event.KindReplication, func(i uint64) { r.send(i, true) })
+	r.hAck = q.cfg.Loop.HandleKind("quorum.heartbeat-ack", event.KindReplication, func(i uint64) {
 		b := r.heartbeats[i]
 		r.free = append(r.free, uint32(i))
 		r.rounds[b.shard].acknowledge(b.round, b.replica)

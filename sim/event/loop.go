@@ -38,6 +38,7 @@ type Loop struct {
 	dead int // cancelled events still in near, far or never
 
 	names     []string                                    // of handlers
+	kinds     []Kind                                      // of handlers
 	intercept func(HandlerID, uint64) (HandlerID, uint64) // see Intercept
 }
 
@@ -57,10 +58,17 @@ func (l *Loop) Len() int { return l.live }
 // Processed returns how many events have run.
 func (l *Loop) Processed() uint64 { return l.ran }
 
-// Handle registers fn under a name used in messages and returns its index.
+// Handle is HandleKind with KindTimer.
 func (l *Loop) Handle(name string, fn func(arg uint64)) HandlerID {
+	return l.HandleKind(name, KindTimer, fn)
+}
+
+// HandleKind registers fn as a handler of events of the given kind, and returns its index. The name
+// is used only in messages.
+func (l *Loop) HandleKind(name string, kind Kind, fn func(arg uint64)) HandlerID {
 	l.handlers = append(l.handlers, fn)
 	l.names = append(l.names, name)
+	l.kinds = append(l.kinds, kind)
 	return HandlerID(len(l.handlers) - 1)
 }
 
@@ -71,6 +79,9 @@ func (l *Loop) HandlerName(h HandlerID) string {
 	}
 	return l.names[h]
 }
+
+// HandlerKind returns the kind that h was registered with.
+func (l *Loop) HandlerKind(h HandlerID) Kind { return l.kinds[h] }
 
 // At schedules h(arg) at time at. REQUIRES: at is not before Now. An event at
 // Never stays pending and does not run.

@@ -94,7 +94,7 @@ func NewDisk(loop *event.Loop, cfg DiskConfig) *Disk {
 	}
 	now := loop.Now()
 	d := &Disk{loop: loop, cfg: cfg, slow: 1, from: now, queuedTil: now}
-	d.sync = loop.Handle("station.disk-sync", d.synced)
+	d.sync = loop.HandleKind("station.disk-sync", event.KindLogSync, d.synced)
 	return d
 }
 

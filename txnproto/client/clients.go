@@ -175,8 +175,8 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	c.admission.c = c
 	c.backoffKey = seed.Key("clients/backoff")
 	c.thinkKey = seed.Key("clients/think")
-	c.hThought = loop.Handle("client.thought", func(i uint64) { c.sessions[i].attempt.advance(nil) })
-	c.hRetry = loop.Handle("client.retry", func(i uint64) {
+	c.hThought = loop.HandleKind("client.thought", event.KindThinkTime, func(i uint64) { c.sessions[i].attempt.advance(nil) })
+	c.hRetry = loop.HandleKind("client.retry", event.KindBackoff, func(i uint64) {
 		if !c.closing {
 			c.sessions[i].request.retry()
 		}

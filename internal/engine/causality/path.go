@@ -43,7 +43,7 @@ func (r *Recorder) path(end *point) []*point {
 		if !p.parent.caused {
 			r.adopt(p)
 		}
-		for p.waits() && p.parent != r.start && p.parent.caused && p.parent.waits() && !p.parent.critical && p.parent.name == p.name {
+		for p.waits() && p.parent != r.start && p.parent.caused && p.parent.waits() && !p.parent.critical && p.parent.wait == p.wait {
 			p.parent = p.parent.parent // the ticks of a periodic timer are one wait
 		}
 		path = append(path, p)
@@ -67,11 +67,14 @@ func (r *Recorder) adopt(p *point) {
 		a.parent.caused = true
 	}
 	// first may be a message or a log write, of which only the end concerns the request.
-	name := first.name
-	if first.kind != Wait && first.kind != Message {
-		name = "background task"
+	first.parent = arrival
+	if first.kind != Wait {
+		name := "background task"
+		if first.kind == Message {
+			name = first.name
+		}
+		first.edge = edge{kind: Wait, name: name, wait: waitID{background: true}}
 	}
-	first.parent, first.edge = arrival, edge{kind: Wait, name: name}
 }
 
 // latestBefore returns the request's latest point in a's lane that ran before a, or else the start.
@@ -99,7 +102,7 @@ func (r *Recorder) concerning(points []*point, releasing map[*point]bool) map[*p
 	}
 	for _, p := range points {
 		switch {
-		case spreads[p] || !spreads[p.parent] || p.name == replication:
+		case spreads[p] || !spreads[p.parent] || p.withinRound():
 		case !p.waits():
 			shown[p], spreads[p] = true, true
 		case p.at <= r.reply.at:

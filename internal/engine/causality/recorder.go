@@ -1,7 +1,6 @@
 package causality
 
 import (
-	"strings"
 	"time"
 
 	"interleave/sim/event"
@@ -20,15 +19,6 @@ type point struct {
 
 	handler event.HandlerID
 	arg     uint64
-}
-
-// edge describes the time between two points.
-type edge struct {
-	kind  Kind
-	name  string
-	from  Lane          // of a message
-	delay time.Duration // of a message: CPU time before it leaves
-	named bool          // its message or log entry names the request
 }
 
 // round is a queue of a shard's activities, which end in the order in which they began.
@@ -71,37 +61,11 @@ func NewRecorder(loop *event.Loop, sample func()) *Recorder {
 func (r *Recorder) scheduled(h event.HandlerID, arg uint64) (event.HandlerID, uint64) {
 	p := r.next
 	if r.next = nil; p == nil {
-		p = &point{edge: edgeOf(r.loop.HandlerName(h), r.current.lane)}
+		p = &point{edge: edgeOf(r.loop.HandlerKind(h), r.current.lane)}
 	}
 	p.parent, p.handler, p.arg = r.current, h, arg
 	r.pending = append(r.pending, p)
 	return r.hRun, uint64(len(r.pending) - 1)
-}
-
-// replication names the events within a round, which are not shown.
-const replication = "replication"
-
-// edgeOf classifies an event that is not a message by the name of its handler.
-func edgeOf(handler string, lane Lane) edge {
-	name, _, _ := strings.Cut(handler, "/") // a leader's handlers are named after its shard and term
-	switch {
-	case strings.HasSuffix(name, ".served"), name == "log.propose", name == "node.granted", name == "node.resume":
-		return edge{kind: CPU}
-	case name == "node.read", name == "pages.flush":
-		return edge{kind: DataDisk}
-	case name == "station.disk-sync" && lane.Role == Service:
-		return edge{kind: LogWrite, name: "sync"}
-	case name == "station.disk-sync", strings.HasPrefix(name, "raft."), strings.HasPrefix(name, "quorum."):
-		return edge{kind: Wait, name: replication}
-	case name == "log.flush":
-		return edge{kind: Wait, name: "log flush"}
-	case name == "client.thought":
-		return edge{kind: Wait, name: "think time"}
-	case name == "client.retry":
-		return edge{kind: Wait, name: "backoff"}
-	default:
-		return edge{kind: Wait, name: "timer"}
-	}
 }
 
 func (r *Recorder) run(i uint64) {
@@ -146,20 +110,23 @@ func (r *Recorder) Send(from, to Lane, name string, delay time.Duration, named b
 	} else if lane.Role == 0 {
 		r.current.lane = from
 	}
-	r.next = &point{lane: to, edge: edge{Message, name, from, delay, named}}
+	r.next = &point{lane: to, edge: edge{kind: Message, name: name, from: from, delay: delay, named: named}}
 }
 
-// Describe gives the kind and the name of the next event to be scheduled. It does nothing if r is nil.
-func (r *Recorder) Describe(kind Kind, name string) {
+// Describe overrides the kind of the next event to be scheduled, for a handler whose events are of
+// several kinds. It does nothing if r is nil.
+func (r *Recorder) Describe(kind event.Kind) {
 	if r != nil {
-		r.next = &point{edge: edge{kind: kind, name: name}}
+		r.next = &point{edge: edgeOf(kind, r.current.lane)}
 	}
 }
 
-// Timer describes the next event as the timer that owner sets with arg.
+// Timer describes the next event as the timer that owner sets with arg. Timers with equal names count
+// as ticks of one periodic timer.
 func (r *Recorder) Timer(owner txnproto.Timed, arg uint64) {
 	if namer, ok := owner.(txnproto.TimerNamer); ok {
-		r.Describe(Wait, namer.TimerName(arg))
+		name := namer.TimerName(arg)
+		r.next = &point{edge: edge{kind: Wait, name: name, wait: waitID{timer: name}}}
 	}
 }
 

@@ -49,3 +49,34 @@ func TestPeriodicTask(t *testing.T) {
 		t.Errorf("steps are %q, want %q", got, want)
 	}
 }
+
+// The handlers' names are misleading on purpose: only their kinds may count.
+func TestStepsFollowEventKinds(t *testing.T) {
+	loop := event.New()
+	r := NewRecorder(loop, func() {})
+	chain := []event.Kind{event.KindCPU, event.KindTimer, event.KindTimer, event.KindBackoff, event.KindDataDisk, event.KindLogSync}
+	var next func(uint64)
+	next = func(i uint64) {
+		if i == 0 {
+			r.Start(Lane{Service, "server", 0})
+		}
+		if int(i) == len(chain) {
+			r.Reply()
+			return
+		}
+		loop.After(1, loop.HandleKind("node.served", chain[i], next), i+1)
+	}
+	loop.After(0, loop.Handle("start", next), 0)
+	loop.Run()
+
+	var got []Kind
+	for _, s := range r.Trace().Steps {
+		if s.Critical {
+			got = append(got, s.Kind)
+		}
+	}
+	// The two ticks of the timer are one critical wait, and the backoff is another.
+	if want := []Kind{CPU, Wait, Wait, DataDisk, LogWrite}; !slices.Equal(got, want) {
+		t.Errorf("kinds are %v, want %v", got, want)
+	}
+}

@@ -4,6 +4,9 @@
 //	event loop ── every scheduled event ──►
 //	nodes ─────── messages, log entries ──► Recorder ── Trace ──► package sequence
 //
+// An event's Kind follows from the event.Kind that its handler was registered with, unless the code that
+// schedules it calls Send, Describe or Timer first. The names of handlers are not used.
+//
 // The record is a forest of points. A point is the execution of an event, and its parent is the point
 // that scheduled it. A join, such as the collection of votes, continues in the event of its last input,
 // so the ancestors of the reply are the critical path. There are two corrections:

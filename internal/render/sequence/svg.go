@@ -77,11 +77,14 @@ func File(charts []*Chart, all bool) string {
 	return canvas.File(width, height, strings.Join(titles, " "))
 }
 
-// description is the chart for those who cannot see it.
+// description returns the chart's alternative text.
 func (c *Chart) description() string {
 	text := "Message sequence chart of " + c.heading() + "."
 	for _, line := range c.summary() {
-		text += " " + strings.TrimPrefix(line[0]+": "+line[1], ": ") + "."
+		if line[0] != "" {
+			text += " " + line[0] + ":"
+		}
+		text += " " + line[1] + "."
 	}
 	return text
 }

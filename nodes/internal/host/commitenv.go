@@ -144,7 +144,7 @@ func (e *commitEnv) LocalClock() commit.LocalClock { return e.h.c.cfg.NodeClock(
 // After implements commit.Clock.
 func (e *commitEnv) After(d time.Duration, arg uint64) event.Timer {
 	if h := e.h; e.timers.h == nil {
-		e.timers.init(h, "commit.timer", func(arg uint64) { h.role.(commit.Timed).Timer(arg) })
+		e.timers.init(h, "commit.timer", event.KindTimer, func(arg uint64) { h.role.(commit.Timed).Timer(arg) })
 	}
 	return e.timers.set(d, arg)
 }

@@ -3,7 +3,6 @@ package host
 import (
 	"time"
 
-	"interleave/internal/engine/causality"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
@@ -64,7 +63,7 @@ func (x *execution) step() {
 	case stepReadPages:
 		if d := x.readPages().Sub(h.Now()); d > 0 {
 			m.Parts[wire.PartDataDisk] += d
-			h.c.Recorder.Describe(causality.DataDisk, "")
+			h.c.Recorder.Describe(event.KindDataDisk)
 			x.stepAfter(d, stepReadRows)
 			break
 		}
@@ -153,7 +152,7 @@ func (x *execution) flushNext() bool {
 		if x.flushed++; h.c.cfg.Placement.ShardOf(k) == h.shard {
 			d := h.node.WritePage(k, h.node.PageDraw(^x.b.key, uint64(x.flushed)), &x.b.pages).Sub(h.Now())
 			x.m.Parts[wire.PartDataDisk] += d
-			h.c.Recorder.Describe(causality.DataDisk, "")
+			h.c.Recorder.Describe(event.KindDataDisk)
 			x.stepAfter(d, stepRan)
 			return true
 		}
@@ -189,7 +188,7 @@ func (x *execution) Run(sets []*commit.ReadSet) {
 	x.result = commit.Result{Outcome: ran.Outcome, Reason: ran.Reason, Wrote: int32(len(ran.Puts)), Puts: ran.Puts}
 	if ran.Pause > 0 {
 		m.Parts[wire.PartThink] += ran.Pause
-		c.Recorder.Describe(causality.Wait, "think time")
+		c.Recorder.Describe(event.KindThinkTime)
 		x.stepAfter(ran.Pause, stepCompute)
 		return
 	}

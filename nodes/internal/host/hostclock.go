@@ -1,7 +1,7 @@
 package host
 
 import (
-	"interleave/internal/engine/causality"
+	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -42,7 +42,7 @@ func (c *hostClock) waitForClock(b *branch, m *wire.Message) bool {
 	}
 	m.Parts[wire.PartTimestamp] += d
 	b.extras().clockAt = h.Now().Add(d)
-	h.c.Recorder.Describe(causality.Wait, "clock skew")
+	h.c.Recorder.Describe(event.KindClockSkew)
 	h.lead.Redeliver(d, m)
 	return true
 }

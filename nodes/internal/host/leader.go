@@ -5,6 +5,7 @@ import (
 	"interleave/nodes/internal/hardware"
 	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
+	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
@@ -20,7 +21,7 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	h.router = router{h}
 	storage.SetPurgeLog(h.machine.Store, &c.Purges)
 	h.since = c.loop.Now()
-	h.timers.init(h, "controller.timer", func(arg uint64) { h.ctl.(txnproto.Timed).Timer(arg) })
+	h.timers.init(h, "controller.timer", event.KindTimer, func(arg uint64) { h.ctl.(txnproto.Timed).Timer(arg) })
 	h.sessions = sessionTable{h: h}
 	h.branches = branchTable{h: h}
 	h.effects = effectQueue{h: h}
@@ -30,10 +31,10 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	h.clientCalls = clientCalls{h: h}
 	h.buffered = bufferedWrites{h: h}
 	h.coordinations = coordinationTable{h: h}
-	h.proposer = proposer{h: h, hDue: l.Register("log.propose", h.proposer.onDue)}
+	h.proposer = proposer{h: h, hDue: l.Register("log.propose", event.KindCPU, h.proposer.onDue)}
 	h.validator = validator{h: h, flusher: flusher{h: h}}
 	if c.cfg.PagesAtCommit {
-		h.validator.flusher.hStep = l.Register("pages.flush", h.validator.flusher.step)
+		h.validator.flusher.hStep = l.Register("pages.flush", event.KindDataDisk, h.validator.flusher.step)
 	}
 	h.sequencer = sequencer{h: h}
 	h.env = commitEnv{h: h, commitLog: commitLog{h: h}}

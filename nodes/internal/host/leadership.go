@@ -53,7 +53,7 @@ type Peers interface {
 // Scheduler runs a host's later steps. A message comes back through Leader.Handle, unless the term ends.
 type Scheduler interface {
 	// Register adds an event handler that waits while the node is paused.
-	Register(name string, fn func(uint64)) event.HandlerID
+	Register(name string, kind event.Kind, fn func(uint64)) event.HandlerID
 	// Wake starts the calls of Leader.Tick under failure detection.
 	Wake()
 	// Redeliver returns m after d, without using the CPU.

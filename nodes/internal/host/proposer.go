@@ -55,7 +55,7 @@ func (p *proposer) propose(e *shardlog.Entry) {
 // proposeUnforced keeps e until it can share a log write.
 func (p *proposer) proposeUnforced(e *shardlog.Entry) {
 	if p.flush.h == nil {
-		p.flush.init(p.h, "log.flush", func(uint64) { p.submitUnforced(false) })
+		p.flush.init(p.h, "log.flush", event.KindLogFlush, func(uint64) { p.submitUnforced(false) })
 	}
 	if len(p.unforced) == 0 {
 		p.flushAt = p.flush.set(unforcedDelay, 0)

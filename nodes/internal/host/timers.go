@@ -25,8 +25,8 @@ type pendingTimer struct {
 	arg    uint64
 }
 
-func (t *timers) init(h *Host, name string, expire func(arg uint64)) {
-	t.h, t.hExpire, t.expire = h, h.lead.Register(name, t.onExpiry), expire
+func (t *timers) init(h *Host, name string, kind event.Kind, expire func(arg uint64)) {
+	t.h, t.hExpire, t.expire = h, h.lead.Register(name, kind, t.onExpiry), expire
 	if h.c.cfg.MayPause {
 		t.ids, t.pending = map[event.Timer]uint64{}, map[uint64]pendingTimer{}
 	}
