@@ -1,10 +1,14 @@
 package txnproto
 
+// FamilyLocking is the Family of the two-phase locking protocols. In an executed schedule, their
+// writes are shown where they were granted instead of at the commit.
+const FamilyLocking = "two-phase locking"
+
 // Protocol describes a concurrency control protocol. Params and the fields after New are
 // optional.
 type Protocol struct {
 	Name    string
-	Family  string // "two-phase locking", "timestamp ordering", "optimistic", …
+	Family  string // FamilyLocking, "timestamp ordering", "optimistic", …
 	Promise string // isolation level guaranteed with default parameters; see history.ParseLevel
 	Help    string // one line
 	Source  string // the publication it follows

@@ -24,7 +24,7 @@ func (s *Step) describe(style layout.Styler) string {
 	switch {
 	case s.Comparison == "":
 		return s.outcome(style)
-	case s.Reason == txnproto.Deadlock.String():
+	case s.reason == txnproto.Deadlock:
 		return s.outcome(style) + "; victim by age: " + s.Comparison
 	default:
 		return s.outcome(style) + ": " + s.Comparison
@@ -42,7 +42,7 @@ func (s *Step) outcome(style layout.Styler) string {
 	case StepComputed:
 		return cmp.Or(s.computed(), "ok")
 	case StepGranted:
-		return resumes + s.done()
+		return resumes + cmp.Or(s.done(), "ok")
 	case StepWaits:
 		return s.describeWait(style)
 	case StepCommitted:
@@ -82,12 +82,11 @@ func (s *Step) describeBegin(style layout.Styler) string {
 
 // computed gives the result of a computation, or "" if it is unknown.
 func (s *Step) computed() string {
-	variable, _, assigns := strings.Cut(s.short(), " := ")
 	switch {
 	case s.Result == "":
 		return ""
-	case assigns:
-		return variable + "=" + s.Result
+	case s.source != nil && s.source.Variable != "":
+		return string(s.source.Variable) + "=" + s.Result
 	default:
 		return "displays " + s.Result
 	}
@@ -111,7 +110,7 @@ func (s *Step) describeWait(style layout.Styler) string {
 // waitTarget names the item and the transactions that block the step: " on x, waiting for T2".
 func (s *Step) waitTarget() string {
 	out := ""
-	if s.Over == "end" {
+	if s.Over == endOfKeys {
 		out = " on the last gap"
 	} else if s.Over != "" {
 		out = " on " + s.Over
@@ -135,14 +134,14 @@ func (s *Step) describeAbort() string {
 	if s.claim != "" {
 		return out + " (first committer wins: " + s.By + " " + s.claim + " " + s.Over + " and committed first)"
 	}
-	if why := explainReason(s.Reason); why != "" {
+	if why := explainReason(s.reason); why != "" {
 		out += " (" + why + ")"
 	}
-	if s.Reason == txnproto.LockTimeout.String() {
+	if s.reason == txnproto.LockTimeout {
 		out += " after " + s.Waited.Round(StepTime/100).String()
 	}
 	if s.By != "" {
-		if s.Reason != txnproto.Wounded.String() {
+		if s.reason != txnproto.Wounded {
 			out += ", triggered"
 		}
 		out += " by " + s.By
@@ -154,41 +153,37 @@ func (s *Step) describeAbort() string {
 }
 
 // scans reports whether the operation reads a range.
-func (s *Step) scans() bool {
-	return strings.Contains(s.Op, "..") && strings.ContainsAny(s.Op[:1], "ru")
-}
+func (s *Step) scans() bool { return s.source != nil && s.source.Kind == schedule.Scan }
 
 // reasonHelp explains the abort reasons whose names are not self-explanatory.
-var reasonHelp = map[string]string{
-	txnproto.WaitDie.String():           "conflicts with an older transaction",
-	txnproto.NoWait.String():            "the item is locked",
-	txnproto.TSOrder.String():           "a younger transaction has accessed the item",
-	txnproto.Validation.String():        "read set invalidated by a concurrent write",
-	txnproto.Pending.String():           "conflicts with a validated, uncommitted transaction",
-	txnproto.WriteConflict.String():     "a concurrent transaction wrote the item first",
-	txnproto.SSIPivot.String():          "dangerous structure of two rw-antidependencies",
-	txnproto.Cascade.String():           "read from an aborted transaction",
-	txnproto.CannotLock.String():        "NOWAIT on a locked item",
-	txnproto.Constraint.String():        "duplicate key",
-	txnproto.ForwardValidation.String(): "write set overlaps an active transaction's read set",
-	txnproto.Reconnaissance.String():    "the predicted read/write set is stale",
+var reasonHelp = map[txnproto.AbortReason]string{
+	txnproto.WaitDie:           "conflicts with an older transaction",
+	txnproto.NoWait:            "the item is locked",
+	txnproto.TSOrder:           "a younger transaction has accessed the item",
+	txnproto.Validation:        "read set invalidated by a concurrent write",
+	txnproto.Pending:           "conflicts with a validated, uncommitted transaction",
+	txnproto.WriteConflict:     "a concurrent transaction wrote the item first",
+	txnproto.SSIPivot:          "dangerous structure of two rw-antidependencies",
+	txnproto.Cascade:           "read from an aborted transaction",
+	txnproto.CannotLock:        "NOWAIT on a locked item",
+	txnproto.Constraint:        "duplicate key",
+	txnproto.ForwardValidation: "write set overlaps an active transaction's read set",
+	txnproto.Reconnaissance:    "the predicted read/write set is stale",
 }
 
 // explainReason returns the phrase that follows an abort reason's name, if it needs one.
-func explainReason(name string) string {
-	for _, r := range txnproto.Reasons() {
-		if r > txnproto.NumReasons && r.String() == name {
-			return r.Help()
-		}
+func explainReason(r txnproto.AbortReason) string {
+	if r > txnproto.NumReasons { // a protocol has declared it
+		return r.Help()
 	}
-	return reasonHelp[name]
+	return reasonHelp[r]
 }
 
-// done says what a granted operation found or leaves.
+// done describes what a granted operation read or wrote, or returns "" if that is unknown.
 func (s *Step) done() string {
 	var reads []string
 	for _, x := range s.Reads {
-		if x.State == "absent" && s.scans() {
+		if x.State == stateAbsent && s.scans() {
 			continue
 		}
 		reads = append(reads, x.String())
@@ -204,7 +199,7 @@ func (s *Step) done() string {
 	case s.Result != "":
 		return "writes " + s.Result
 	default:
-		return "ok"
+		return ""
 	}
 }
 
@@ -212,24 +207,24 @@ func (s *Step) done() string {
 func (x ItemRead) String() string {
 	source := " from " + x.From
 	switch x.From {
-	case "initial":
+	case sourceInitial:
 		source = ""
-	case "own":
+	case sourceOwn:
 		source = " (own write)"
 	}
 	switch x.State {
-	case "known":
+	case stateKnown:
 		return fmt.Sprintf("%s=%d%s", x.Item, x.Value, source)
-	case "fraction":
+	case stateFraction:
 		return fmt.Sprintf("%s=%s%s", x.Item, x.Fraction, source)
-	case "unknown":
+	case stateUnknown:
 		if source == "" {
 			source = " (initial value)"
 		}
 		return string(x.Item) + source
-	case "absent":
+	case stateAbsent:
 		return string(x.Item) + " (not found)"
-	case "skipped":
+	case stateSkipped:
 		return string(x.Item) + " (locked, skipped)"
 	default:
 		panic("stepwise: unknown state of an item: " + x.State)

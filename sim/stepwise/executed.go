@@ -49,7 +49,7 @@ func (r *execution) execute(view txnproto.View) {
 		}
 	}
 	orders := []bool{true, false}
-	if r.protocol.Family == "two-phase locking" || r.protocol.Sequenced {
+	if r.protocol.Family == txnproto.FamilyLocking || r.protocol.Sequenced {
 		orders = []bool{false, true}
 	}
 	for _, deferred := range orders {
@@ -111,7 +111,7 @@ func (r *execution) done() []doneOp {
 		d := doneOp{op: schedule.Op{Txn: s.Txn}, index: s.op, txn: client, reads: s.Reads, value: s.value}
 		switch s.Event {
 		case StepGranted, StepMarked:
-			if s.op < 0 || len(s.Reads) > 0 && !slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.State != "skipped" }) {
+			if s.op < 0 || len(s.Reads) > 0 && !slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.State != stateSkipped }) {
 				continue
 			}
 			d.op = r.s.Ops[s.op]
@@ -216,13 +216,13 @@ func (r *execution) deferred(done []doneOp) []doneOp {
 // withoutOwn is a read without what its transaction had written itself: nothing of a
 // read of one item, and the ranges between of a scan.
 func (d doneOp) withoutOwn() []doneOp {
-	if !slices.ContainsFunc(d.reads, func(x ItemRead) bool { return x.From == "own" }) {
+	if !slices.ContainsFunc(d.reads, func(x ItemRead) bool { return x.From == sourceOwn }) {
 		return []doneOp{d}
 	}
 	var out []doneOp
 	apart := true
 	for _, x := range d.reads { // in the order of ranges
-		if x.From == "own" {
+		if x.From == sourceOwn {
 			apart = true
 			continue
 		}
@@ -261,7 +261,7 @@ func (r *execution) explains(ops []doneOp, last []int) bool {
 	for i := range ops {
 		d := &ops[i]
 		for _, x := range d.reads {
-			if x.State != "skipped" && newest(r.workload.key(x.Item)) != x.writer {
+			if x.State != stateSkipped && newest(r.workload.key(x.Item)) != x.writer {
 				return false
 			}
 		}

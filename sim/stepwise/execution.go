@@ -282,8 +282,9 @@ func (r *execution) historyTxnName(t history.TxnID) string {
 func (r *execution) AttemptEnded(a *client.AttemptRecord) {
 	p := r.programs[a.Client]
 	t := &r.out.Transactions[p.client]
+	t.committed = a.Outcome == txnproto.Committed
 	switch {
-	case a.Outcome == txnproto.Committed:
+	case t.committed:
 		t.Outcome, t.Reason = "committed", ""
 		r.end(p, a.Txn, Step{Event: StepCommitted})
 	case a.Reason == txnproto.NoReason:
@@ -291,7 +292,7 @@ func (r *execution) AttemptEnded(a *client.AttemptRecord) {
 		r.end(p, a.Txn, Step{Event: StepRolledBack})
 	default:
 		t.Outcome, t.Reason = "aborted", a.Reason.String()
-		r.end(p, a.Txn, Step{Event: StepAborted, Reason: a.Reason.String()})
+		r.end(p, a.Txn, abortStep(a.Reason))
 	}
 }
 
@@ -303,8 +304,12 @@ func (r *execution) judge() {
 	for _, p := range r.programs {
 		t := &r.out.Transactions[p.client]
 		t.Txn, t.Attempts = p.txn, p.attempt
-		if t.Outcome != "committed" {
-			t.NotRun = r.notRun(p)
+		if t.committed {
+			continue
+		}
+		for _, op := range r.notRun(p) {
+			t.NotRun = append(t.NotRun, op.String())
+			t.skipsAssignment = t.skipsAssignment || op.Variable != ""
 		}
 	}
 	view := r.Cluster.View()
@@ -322,9 +327,9 @@ func (r *execution) judge() {
 	r.execute(view)
 }
 
-// notRun lists the operations of p that its last attempt has not come to.
-func (r *execution) notRun(p *program) []string {
-	var out []string
+// notRun lists the operations of p that its last attempt did not reach.
+func (r *execution) notRun(p *program) []schedule.Op {
+	var out []schedule.Op
 	for _, i := range p.ops {
 		came := r.s.Ops[i].Kind == schedule.Begin && p.attempt > 0
 		for j := range r.out.Steps {
@@ -332,7 +337,7 @@ func (r *execution) notRun(p *program) []string {
 			came = came || s.attempt == p.id && s.op == i
 		}
 		if !came {
-			out = append(out, r.s.Ops[i].String())
+			out = append(out, r.s.Ops[i])
 		}
 	}
 	return out

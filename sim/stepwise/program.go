@@ -33,9 +33,9 @@ func (w *workload) store(v *big.Rat) txnproto.Value {
 func (w *workload) value(row txnproto.Row, it schedule.Item) schedule.ItemValue {
 	switch {
 	case row.Skipped:
-		return schedule.ItemValue{Item: it, State: "skipped"}
+		return schedule.ItemValue{Item: it, State: stateSkipped}
 	case !row.Exists:
-		return schedule.ItemValue{Item: it, State: "absent"}
+		return schedule.ItemValue{Item: it, State: stateAbsent}
 	default:
 		return schedule.NewItemValue(it, w.values[row.Value])
 	}
@@ -80,7 +80,7 @@ func (w *workload) name(k txnproto.Key) string {
 	if uint64(k) < uint64(len(w.items)) {
 		return string(w.items[k])
 	}
-	return "end"
+	return endOfKeys
 }
 
 func (w *workload) Classes() []string                     { return []string{"schedule"} }

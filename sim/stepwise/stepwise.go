@@ -93,7 +93,9 @@ type Step struct {
 	// Options.Explain, at the last step of each operation.
 	State []string `json:"state,omitempty"`
 
-	op      int // index of the operation in the schedule; -1: none of it
+	op      int                  // index of the operation in the schedule, or -1
+	source  *schedule.Op         // that operation; nil for a step that has none, such as a predeclared lock
+	reason  txnproto.AbortReason // Reason is its name
 	attempt txnproto.TxnID
 	first   uint64         // the timestamp of the transaction's first attempt, in a begin
 	value   *big.Rat       // of a granted write
@@ -101,6 +103,29 @@ type Step struct {
 	claim   string         // what By did to Over, if it was the first committer
 	wounds  []schedule.Txn // the members of For that this lock request aborted, under wound-wait
 }
+
+// abortStep returns the step of an abort by the protocol.
+func abortStep(reason txnproto.AbortReason) Step {
+	return Step{Event: StepAborted, Reason: reason.String(), reason: reason}
+}
+
+// The values of ItemRead.State and schedule.ItemValue.State. They are part of the JSON format.
+const (
+	stateKnown    = "known"
+	stateFraction = "fraction"
+	stateUnknown  = "unknown"
+	stateAbsent   = "absent"
+	stateSkipped  = "skipped"
+)
+
+// The values of ItemRead.From that are not transactions. They are part of the JSON format.
+const (
+	sourceInitial = "initial"
+	sourceOwn     = "own"
+)
+
+// endOfKeys is Step.Over for a lock on the gap after the last item.
+const endOfKeys = "end"
 
 // ItemRead is what a read found of an item.
 type ItemRead struct {
@@ -128,6 +153,9 @@ type Txn struct {
 	Reason    string `json:"reason,omitempty"`
 	// NotRun are its operations that were not reached.
 	NotRun []string `json:"not_run,omitempty"`
+
+	committed       bool
+	skipsAssignment bool // an operation in NotRun assigns to a variable
 }
 
 // Result is a schedule as a protocol executed it.

@@ -50,12 +50,14 @@ func (s *Step) style() schedule.Kind {
 		switch {
 		case s.onlyWounds():
 			return schedule.Begin // the operation itself runs in a later step
-		case strings.HasPrefix(s.Op, "w"), strings.HasPrefix(s.Op, "i"), strings.HasPrefix(s.Op, "d"):
+		case s.source == nil:
+			return schedule.Begin // a predeclared lock
+		case s.source.Kind.Writes():
 			return schedule.Write
-		case strings.HasPrefix(s.Op, "r"), strings.HasPrefix(s.Op, "u"), strings.HasPrefix(s.Op, "let"):
+		case s.source.Kind.Reads():
 			return schedule.Read
 		default:
-			return schedule.Begin // a lock, a commit that waits
+			return schedule.Begin // a begin, or a commit that waits
 		}
 	default:
 		panic("stepwise: unknown event " + string(s.Event))
@@ -85,8 +87,8 @@ func (s *Step) caption() string {
 	case StepComputed:
 		return s.computed()
 	case StepGranted:
-		known := !slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.State == "unknown" && x.From == "initial" })
-		if d := s.done(); d != "ok" && len(d) <= 30 && known {
+		known := !slices.ContainsFunc(s.Reads, func(x ItemRead) bool { return x.State == stateUnknown && x.From == sourceInitial })
+		if d := s.done(); len(d) <= 30 && known {
 			return d
 		}
 		return ""

@@ -18,7 +18,10 @@ func (r *Result) Brief() string {
 }
 
 // WaitsText lists the waits in order: T2 for T1 (x). Wounding a lock holder is not a wait.
-func (r *Result) WaitsText() string {
+func (r *Result) WaitsText() string { return cmp.Or(r.waitList(), "no waits") }
+
+// waitList is WaitsText, but returns "" if there are no waits.
+func (r *Result) waitList() string {
 	var out []string
 	for i := range r.Steps {
 		s := &r.Steps[i]
@@ -34,39 +37,37 @@ func (r *Result) WaitsText() string {
 		}
 		out = append(out, text)
 	}
-	if len(out) == 0 {
-		return "no waits"
-	}
 	return strings.Join(out, ", ")
 }
 
-// AbortsText lists who was aborted, and why; the same several times running, once with
-// how often: "T1 aborted (no-wait, 5 times)".
-func (r *Result) AbortsText() string {
-	var who []string
+// AbortsText lists the aborted transactions with the reasons. Consecutive equal aborts are listed
+// once, with their count: "T1 aborted (no-wait, 5 times)".
+func (r *Result) AbortsText() string { return cmp.Or(r.abortList(" aborted"), "no aborts") }
+
+// abortList lists the aborts with verb after each transaction, or returns "" if there are none.
+func (r *Result) abortList(verb string) string {
+	var aborts []*Step
 	var times []int
 	for i := range r.Steps {
 		s := &r.Steps[i]
 		if s.Event != StepAborted {
 			continue
 		}
-		text := fmt.Sprintf("%v aborted (%s", s.Txn, s.Reason)
-		if n := len(who); n > 0 && who[n-1] == text {
+		if n := len(aborts); n > 0 && aborts[n-1].Txn == s.Txn && aborts[n-1].reason == s.reason {
 			times[n-1]++
 			continue
 		}
-		who, times = append(who, text), append(times, 1)
+		aborts, times = append(aborts, s), append(times, 1)
 	}
-	if len(who) == 0 {
-		return "no aborts"
-	}
-	for i, n := range times {
-		if n > 1 {
-			who[i] += fmt.Sprintf(", %d times", n)
+	out := make([]string, len(aborts))
+	for i, s := range aborts {
+		why := s.Reason
+		if times[i] > 1 {
+			why += fmt.Sprintf(", %d times", times[i])
 		}
-		who[i] += ")"
+		out[i] = fmt.Sprintf("%v%s (%s)", s.Txn, verb, why)
 	}
-	return strings.Join(who, ", ")
+	return strings.Join(out, ", ")
 }
 
 // Table is what several protocols made of one schedule, a row each: who waited,
@@ -89,8 +90,7 @@ func table(runs []*Result, style layout.Styler) string {
 		case r.Stuck:
 			level += style.Bad(" (stalled)")
 		}
-		aborts := strings.ReplaceAll(dash(r.AbortsText(), "no aborts"), " aborted", "")
-		t.Add(r.Protocol, few(dash(r.WaitsText(), "no waits")), few(aborts), few(cmp.Or(r.finalText(), "unknown")), level)
+		t.Add(r.Protocol, few(cmp.Or(r.waitList(), "–")), few(cmp.Or(r.abortList(""), "–")), few(cmp.Or(r.finalText(), "unknown")), level)
 	}
 	if !slices.ContainsFunc(runs, func(r *Result) bool { return r.finalText() != "" }) {
 		const final = 3
@@ -128,11 +128,4 @@ func few(list string) string {
 		return list
 	}
 	return strings.Join(items[:tableItems], sep) + sep + fmt.Sprintf("and %d more", len(items)-tableItems)
-}
-
-func dash(s, none string) string {
-	if s == none {
-		return "–"
-	}
-	return s
 }

@@ -185,7 +185,7 @@ func (t *report) ends() {
 
 // notRunText lists the operations that were not reached, with assignments as courses write them.
 func (x Txn) notRunText() string {
-	if !slices.ContainsFunc(x.NotRun, func(op string) bool { return strings.HasPrefix(op, "let") }) {
+	if !x.skipsAssignment {
 		return strings.Join(x.NotRun, " ")
 	}
 	ops := make([]string, len(x.NotRun))
@@ -204,9 +204,9 @@ func (r *Result) finalText() string {
 	unknown := 0
 	for _, v := range r.Final {
 		switch v.State {
-		case "known", "fraction":
+		case stateKnown, stateFraction:
 			out = append(out, string(v.Item)+"="+v.Number())
-		case "unknown":
+		case stateUnknown:
 			out = append(out, string(v.Item)+"=unknown")
 			unknown++
 		default:

@@ -34,7 +34,7 @@ func textbook(p *txnproto.Protocol, r *Result, retry bool) *Textbook {
 	rejected, differs := map[int]bool{}, false
 	for i := range r.Steps {
 		if s := &r.Steps[i]; s.Attempt == 1 {
-			rejected[s.op] = rejected[s.op] || s.Reason == txnproto.TSOrder.String()
+			rejected[s.op] = rejected[s.op] || s.reason == txnproto.TSOrder
 			// The strict protocol of the textbooks waits too.
 			differs = differs || s.Event == StepWaits && !strict || s.Skipped != nil || s.Event == StepAborted && s.op >= len(t.Steps)
 		}

@@ -142,7 +142,8 @@ func (h *tracedHost) Resolve(tx *txnproto.Txn, v txnproto.Answer) {
 	h.Host.Resolve(tx, v)
 	p := h.r.owner[tx.ID]
 	if reason, bad := v.Denied(); bad {
-		step := Step{Event: StepAborted, Reason: reason.String(), answer: h.r.inCall != nil && h.r.inCall.ID == tx.ID}
+		step := abortStep(reason)
+		step.answer = h.r.inCall != nil && h.r.inCall.ID == tx.ID
 		h.r.nameFirstCommitter(&step, tx, v)
 		h.r.end(p, tx.ID, step)
 		return
@@ -166,7 +167,7 @@ func (h *tracedHost) Kill(tx *txnproto.Txn, reason txnproto.AbortReason) bool {
 	if !h.Host.Kill(tx, reason) {
 		return false
 	}
-	s := Step{Event: StepAborted, Reason: reason.String()}
+	s := abortStep(reason)
 	if c := h.r.inCall; c != nil && c.ID == tx.ID {
 		s.answer = true
 	} else if c != nil {
@@ -210,7 +211,8 @@ func (r *execution) ask(tx *txnproto.Txn, op *txnproto.Op, call func() txnproto.
 	reason, bad := v.Denied()
 	switch {
 	case bad:
-		step.Event, step.Reason, step.answer = StepAborted, reason.String(), true
+		step.Event, step.answer = StepAborted, true
+		step.reason, step.Reason = reason, reason.String()
 		r.nameFirstCommitter(&step, tx, v)
 		r.end(p, tx.ID, step)
 	case v.IsWaiting():
@@ -289,7 +291,8 @@ func (r *execution) note(p *program, s Step) {
 	case s.Op != "":
 		s.op = -1
 	case p.at >= 0:
-		s.Op = r.s.Ops[p.at].String()
+		s.source = &r.s.Ops[p.at]
+		s.Op = s.source.String()
 		if p.numbered != p.at {
 			p.numbered = p.at
 			if p.at > p.reached {
@@ -318,7 +321,7 @@ func (r *execution) note(p *program, s Step) {
 	}
 	if s.Event == StepGranted && s.op >= 0 && r.s.Ops[s.op].Kind.Writes() {
 		v := schedule.NewItemValue("", p.value)
-		if s.value, s.Result = p.value, v.Fraction; v.State == "known" {
+		if s.value, s.Result = p.value, v.Fraction; v.State == stateKnown {
 			s.Wrote = &v.Value
 		}
 	}
@@ -331,10 +334,10 @@ func (r *execution) read(p *program, it schedule.Item, row txnproto.Row) {
 		return // the answer has crossed the news of its abort
 	}
 	v := r.workload.value(row, it)
-	rd := ItemRead{Item: it, State: v.State, Value: v.Value, Fraction: v.Fraction, From: "initial", writer: fromInitial}
+	rd := ItemRead{Item: it, State: v.State, Value: v.Value, Fraction: v.Fraction, From: sourceInitial, writer: fromInitial}
 	switch {
 	case row.Own:
-		rd.From, rd.writer, rd.attempt = "own", int(p.client), p.id
+		rd.From, rd.writer, rd.attempt = sourceOwn, int(p.client), p.id
 	case row.Version != 0:
 		rd.attempt = r.writers[client.ReadVersion{Key: row.Key, Version: row.Version}]
 		w := r.owner[rd.attempt]
@@ -357,13 +360,13 @@ func (r *execution) end(p *program, id txnproto.TxnID, s Step) {
 	if r.ends[id] {
 		for i := range r.out.Steps {
 			if t := &r.out.Steps[i]; t.attempt == id && t.Event == StepAborted && t.Reason == "" {
-				t.Reason = s.Reason
+				t.reason, t.Reason = s.reason, s.Reason
 			}
 		}
 		return
 	}
 	r.ends[id] = true
-	if s.Reason == txnproto.Deadlock.String() {
+	if s.reason == txnproto.Deadlock {
 		r.stamps.victim(p)
 	}
 	r.goesOn(p.txn, true)
@@ -404,7 +407,7 @@ func (r *execution) attributeWounds() {
 	steps := r.out.Steps
 	for i := range steps {
 		victim := &steps[i]
-		if victim.Reason != txnproto.Wounded.String() {
+		if victim.reason != txnproto.Wounded {
 			continue
 		}
 		for j := i - 1; j >= 0 && steps[j].At == victim.At; j-- {

@@ -8,7 +8,7 @@ import (
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
-		Name: "bamboo", Family: "two-phase locking", Promise: "serializable",
+		Name: "bamboo", Family: txnproto.FamilyLocking, Promise: "serializable",
 		Help:   "wound-wait with early lock release: a lock retires after its operation, so others can use the uncommitted row; they commit later, and aborts cascade",
 		Source: "Guo, Wu, Yan, Yu 2021",
 		Params: []txnproto.Param{

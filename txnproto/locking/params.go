@@ -2,7 +2,7 @@ package locking
 
 import "interleave/txnproto"
 
-const family = "two-phase locking"
+const family = txnproto.FamilyLocking
 
 // lockParams are the parameters that the strict protocols share.
 var lockParams = []txnproto.Param{

@@ -11,7 +11,7 @@ var begins = []string{"deferred", "immediate", "exclusive"}
 
 func init() {
 	txnproto.Register(&txnproto.Protocol{
-		Name: "sqlite", Family: "two-phase locking", Promise: "serializable",
+		Name: "sqlite", Family: txnproto.FamilyLocking, Promise: "serializable",
 		Help:   "SQLite: database-level locking with a single writer; in WAL mode, readers use snapshots",
 		Source: "SQLite documentation: lockingv3.html, wal.html, lang_transaction.html",
 		Avoids: map[txnproto.Cost]string{txnproto.CostCheckCPU: "locks the whole database instead of each row"},
