@@ -36,7 +36,7 @@ import (
 // those it applied before.
 //
 // Time. The bubble's clock stands still, so no timer of the library fires. Election timeouts
-// (raft_election.go), heartbeats and leases (raft_leader.go) and call deadlines (raft_call.go)
+// (raft_election.go), heartbeats and leases (raft_leader.go) and call deadlines (raft_rpcclient.go)
 // are events, which DetectFailures starts. Votes, terms, replication, commitment, snapshots and
 // restart from a store are the library's own.
 //
@@ -49,7 +49,7 @@ import (
 // goes to the disk first and to the library when it is synced, so that with one
 // replica too it is committed no sooner. Under parallel sync, a leader's batch goes to
 // the disk and the library at once, and its requests leave without waiting. The responses wait
-// instead (raft_call.go).
+// instead (raft_rpcclient.go).
 type raftLogs struct {
 	cfg  RaftConfig
 	loop *event.Loop
