@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Config is what each kind of replication needs.
+// Config holds the settings that Raft and Quorum share.
 type Config struct {
 	Loop                       *event.Loop
 	Net                        *netsim.Net // machine n is its site n
@@ -20,7 +20,7 @@ type Config struct {
 	// Disk is the log disk of a machine.
 	Disk func(txnproto.NodeID) *station.Disk
 	Host nodes.ReplicationHost
-	// Release, when set, takes back an entry that was given to Propose and is no longer
+	// Release, if set, recycles an entry that was given to Propose and is no longer
 	// needed. The entries passed to the host and its state machines are then reused too.
 	Release func(*nodes.Entry)
 	// Faults are the faults in effect; nil means none. Only Raft is subject to them.

@@ -1,16 +1,31 @@
-// Package replication keeps the logs of a cluster's shards on their replicas. It has
-// two: Raft is hashicorp/raft itself, in virtual time, with elections, crashes and
-// restarts; Quorum is the messages that raft sends while nothing fails, as plain events,
-// or a single copy.
+// Package replication replicates the logs of a cluster's shards. It has two implementations.
+// Raft runs hashicorp/raft in virtual time, with elections, crashes and restarts. Quorum models
+// the messages that Raft sends in the absence of failures as plain events, and also serves
+// for a single copy.
 //
-// Both follow one pattern, and a test holds their latencies together:
+// Both follow the same steps, and a test checks that their latencies agree:
 //
-//	leader     gathers what is proposed while its disk writes the batch before
+//	leader     gathers proposals while its disk writes the previous batch
 //	           writes the batch ─► sends it to each follower, and writes the next
-//	follower   writes the batch, at most 64 entries to a sync ─► answers
+//	follower   writes the batch, at most 64 entries to a sync ─► responds
 //	leader     commits what a majority has on disk, itself included, and applies it
 //
-// A follower applies an entry when a later message tells that it is committed.
+// A follower applies an entry when a later message shows that it is committed.
+//
+// # The parts of a Raft replica
+//
+// The comment of raftLogs explains how the library is made deterministic. A replica dispatches
+// events and packets to these components:
+//
+//	instance        one running hashicorp/raft node, and the inputs that it takes
+//	logWriter       disk writes, and the messages that wait for them
+//	rpcClient       outgoing RPCs: deadlines, resends and responses
+//	rpcServer       incoming RPCs, and the rules that the library lacks
+//	election        election timeouts, pre-votes and leader stickiness
+//	leadership      heartbeats, the lease and the followers' progress
+//	leaderTransfer  the return of a leadership to its preferred replica
+//	proposer        batches of proposals
+//	applier         notifications of applied entries, and snapshots
 //
 // # Parallel sync
 //
@@ -25,7 +40,7 @@
 // A follower that has been unreachable receives 64 entries a round trip. A replica takes a snapshot every 16,384
 // entries and keeps 1,024 older ones; a follower that needs more is sent the snapshot. Its size is that of the rows
 // written since the start, their values and their old versions. It shares the link with other traffic, and the
-// follower writes it to its log disk before it goes on. Taking a snapshot, and reading one or the log from disk,
+// follower writes it to its log disk before it continues. Taking a snapshot, and reading one or the log from disk,
 // cost nothing.
 //
 // Two shortcuts save time without changing a result. In a run without faults, followers are given the commit index

@@ -14,10 +14,10 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Quorum models a replicated log by its messages: no elections, no terms, a
-// fixed leader, no faults; what remains of Raft when nothing fails. With one
-// replica it is a single copy with a log on its disk. Followers write and answer, but
-// keep no state unless they serve reads: there is no other leader to come.
+// Quorum models a replicated log by the messages that Raft sends when nothing fails. It has a fixed
+// leader, and no elections, terms or faults. With one replica it is a single copy with a log on its
+// disk. Followers write and respond, but keep no state unless they serve reads, because none of them
+// ever becomes the leader.
 type Quorum struct {
 	cfg     Config
 	groups  []quorumGroup
@@ -53,16 +53,16 @@ type quorumGroup struct {
 // quorumReplica is one replica of a shard.
 type quorumReplica struct {
 	node    txnproto.NodeID
-	matched uint64             // on its disk up to
-	applied uint64             // applied up to; a follower has heard that so much is committed
+	matched uint64             // the last index on its disk
+	applied uint64             // the last applied index; at a follower, the last index known to be committed
 	machine nodes.StateMachine // nil at a follower, unless followers serve reads
 	followerDisk
 }
 
-// quorumEntry is an entry of the log, with what is known of it.
+// quorumEntry is a log entry with its timing.
 type quorumEntry struct {
 	*nodes.Entry
-	syncedAt  event.Time    // when the leader's disk had it
+	syncedAt  event.Time    // when the leader's disk synced it
 	diskShare time.Duration // its share of that sync
 	decoded   bool          // from the backlog; the host's original is already released
 }
@@ -74,7 +74,7 @@ type quorumAppend struct {
 	entries, bytes int32
 }
 
-// quorumBatch is how many entries go to disk and followers together at most.
+// quorumBatch is the maximum number of entries in a batch.
 const quorumBatch = 64
 
 const appendHeaderBytes = 96
@@ -197,7 +197,7 @@ func (q *Quorum) leaderSynced(s uint64) {
 	}
 }
 
-// send sends a batch to follower r, or its answer back.
+// send sends a batch to follower r, or its response to the leader.
 func (q *Quorum) send(g *quorumGroup, r int, k wire.MsgKind, bytes int, h event.HandlerID, arg uint64) {
 	from, to := g.replicas[0].node, g.replicas[r].node
 	if k == wire.MsgAppendReply {
@@ -210,7 +210,7 @@ func (q *Quorum) send(g *quorumGroup, r int, k wire.MsgKind, bytes int, h event.
 	q.cfg.Net.SendReliably(&m)
 }
 
-// arrive is a batch reaching a follower: it applies what it now knows to be
+// arrive handles a batch at a follower, which applies what it now knows to be
 // committed, and writes the batch.
 func (q *Quorum) arrive(i uint64) {
 	a := &q.appends[i]
@@ -234,15 +234,15 @@ func (q *Quorum) followerSynced(i uint64) {
 	q.send(g, int(a.replica), wire.MsgAppendReply, appendHeaderBytes, q.hAck, i)
 }
 
-// acked is a follower's answer reaching the leader.
+// acked handles a follower's response at the leader.
 func (q *Quorum) acked(i uint64) {
 	a := &q.appends[i]
 	q.free = append(q.free, uint32(i))
 	q.advance(&q.groups[a.group], int(a.replica), a.last)
 }
 
-// advance records that replica r has the log on disk up to index, and commits that if a majority with
-// the leader has. No lower index needs a check, because each replica syncs the batches in order.
+// advance records that replica r has the log on disk up to index, and commits it if a majority that
+// includes the leader has it. No lower index needs a check, because each replica syncs the batches in order.
 func (q *Quorum) advance(g *quorumGroup, r int, index uint64) {
 	if g.replicas[r].matched = max(g.replicas[r].matched, index); index <= g.commit || index > g.replicas[0].matched {
 		return
@@ -260,8 +260,8 @@ func (q *Quorum) advance(g *quorumGroup, r int, index uint64) {
 	}
 }
 
-// apply applies what is committed at the leader, and gives back the entries that every state
-// machine has.
+// apply applies what is committed at the leader, and releases the entries that every state
+// machine has applied.
 func (q *Quorum) apply(g *quorumGroup) {
 	leader := &g.replicas[0]
 	for leader.applied < g.commit {
@@ -288,7 +288,7 @@ func (q *Quorum) apply(g *quorumGroup) {
 }
 
 // Settle implements Replication: a follower learns of a commit with the next
-// batch, so two no-ops, one after the other, tell it of all before them.
+// batch, so two consecutive no-ops inform it of all earlier commits.
 func (q *Quorum) Settle(done func()) {
 	q.settled = done
 	for s := range q.groups {
@@ -300,7 +300,7 @@ func (q *Quorum) Settle(done func()) {
 	}
 }
 
-// settle continues Settle. REQUIRES: that is in progress.
+// settle continues Settle. REQUIRES: Settle is in progress.
 func (q *Quorum) settle(g *quorumGroup) {
 	if g.noops > 0 && !g.writing && g.backlog.len == 0 && g.commit == g.last {
 		g.noops--

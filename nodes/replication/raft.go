@@ -3,96 +3,103 @@
 package replication
 
 import (
-	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"strings"
 
 	"interleave/nodes"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
 
-// raftLogs is a Replication on hashicorp/raft, unmodified: one group a shard,
-// with a real instance a replica. The library runs as goroutines in a bubble of
-// package vtime, and everything it touches is the simulator's:
+// raftLogs is a Replication on unmodified hashicorp/raft, with one group for each shard and one instance
+// for each replica. The library runs as goroutines in a vtime.Bubble, and its stores, transport and
+// state machine are the simulator's:
 //
-//	Propose ─ pending ─ log disk ─┐                     ┌─ applied ─ host
-//	                              │   one stimulus      │
-//	message ─── consumer channel ─┼─▶ hashicorp/raft ───┼─ store: unsynced writes ─ log disk
-//	answer ──── waiting call ─────┘   (goroutines)      │                              │
-//	   ▲                                                └─ outbox: calls, answers ─────┤ held until
-//	   └───────────────────────────── netsim ◀─────────────────────────────────────────┘ synced
+//	Propose ── proposer ── log disk ─┐                    ┌─ applier ── host
+//	                                 │     one input      │
+//	request ── rpcServer ────────────┼─▶ hashicorp/raft ──┼─ raftStore ── logWriter ── log disk
+//	response ─ rpcClient ────────────┘    (goroutines)    │                   │
+//	   ▲                                                  └─ messages ────────┤ held until
+//	   └─────────────────────── raftNetwork ◀─────────────────────────────────┘ synced
 //
-// A stimulus is one message, one answer or one batch of proposals for one
-// instance. It reaches no other instance, as the transport only files what is
-// sent; when the instance has settled, what came of it is taken up in an order
-// that depends on what it is (collect), never on which goroutine came first.
+// Determinism. An input is one request, one response or one batch of proposals for one instance. It
+// cannot reach another instance, because the transport only queues what is sent. When the instance is
+// quiescent, replica.processOutput handles its output in an order that depends on the content, never
+// on the scheduling of goroutines.
 //
-// What the host hears. The library's own entries and no-ops take an index of the
-// log and reach neither state machine nor host. A replica that is sent a
-// snapshot is not told of the entries in it, nor, after a restart, again of
-// those it applied before.
+// Notifications. The library's own entries and no-ops occupy log indexes, but reach neither the state
+// machine nor the host. The host is not notified of the entries in a snapshot that a replica receives,
+// nor of entries that a replica applies again after a restart.
 //
-// Time. The bubble's clock stands still, so no timer of the library fires. Election timeouts
-// (raft_election.go), heartbeats and leases (raft_leader.go) and call deadlines (raft_rpcclient.go)
-// are events, which DetectFailures starts. Votes, terms, replication, commitment, snapshots and
-// restart from a store are the library's own.
+// Time. The bubble's clock never advances, so the library's timers never fire. Election timeouts
+// (election), heartbeats and leases (leadership) and call deadlines (rpcClient) are events, which
+// DetectFailures starts. Votes, terms, replication, commitment, snapshots and recovery from a store
+// are the library's own.
 //
-// Knowledge. A replica acts on its own state and on the messages it receives. Only statistics
+// Knowledge. A replica acts on its own state and on the messages that it receives. Only statistics
 // and Settle look at a whole shard.
 //
-// Disks. What an instance says rests on what it has written. So what it sends
-// and answers after a write leaves when the node's disk has synced the write,
-// and a crash takes back what was not synced (raft_store.go). A leader's batch
-// goes to the disk first and to the library when it is synced, so that with one
-// replica too it is committed no sooner. Under parallel sync, a leader's batch goes to
-// the disk and the library at once, and its requests leave without waiting. The responses wait
-// instead (raft_rpcclient.go).
+// Disks. An instance's messages depend on what it has written. A request or response that follows a
+// write is therefore sent only when the node's disk has synced the write (logWriter), and a crash rolls
+// back unsynced writes (raftStore). A leader's batch goes to the disk first, and to the library once it
+// is synced, so that even a single replica cannot commit it earlier. Under parallel sync, the batch goes
+// to the disk and the library at once and its requests are sent immediately, but the responses wait for
+// the sync (rpcClient).
 type raftLogs struct {
 	cfg  RaftConfig
 	loop *event.Loop
 
 	shards   []raftShard
-	replicas []*replica // replica j of shard s at s*Replicas+j
+	replicas []*replica // replica j of shard s is at s*Replicas+j
 	onNode   [][]*replica
 	up       []bool
 
-	// spareNotes and their entries are reused by the next replica that applies any.
-	spareNotes []note
+	// spareApplied and its entries are reused by the next replica that applies any.
+	spareApplied []appliedEntry
 
 	net        *raftNetwork
-	detecting  bool // DetectFailures was called
+	detecting  bool // DetectFailures has been called
 	commitsLag bool // see raft_commitlag.go
 
 	hStart, hSettle event.HandlerID
 	// These take replica.eventArg.
-	hCampaign, hTimer, hSynced, hResume, hBatchWritten, hBatch event.HandlerID
+	hCampaign, hTimer, hSynced, hResume, hBatchWritten, hBatchSynced event.HandlerID
 
-	settled func() // Settle's, until it is called
+	settled func() // the callback of a Settle in progress
 	stats   nodes.ReplicationStats
-	since   event.Time // start of the window of stats
-	err     error      // the first failure of a data file
+	since   event.Time // when stats was reset
+	err     error      // the first error of a data file
 	closed  bool
 }
 
-// raftShard is what the replication knows about a shard as a whole.
+// raftShard is the Raft group of one shard.
 type raftShard struct {
 	id       txnproto.ShardID
 	replicas []*replica
 
-	// For statistics and Settle only.
-	newest     *replica   // the leader announced in term; nil once it has stepped down
-	term       uint64     // the latest with an announced leader
-	leaderless event.Time // since when newest is nil; Never otherwise
-	settleAt   uint64     // Settle: what every replica is to apply; 0: not known
+	// Only statistics and Settle use the remaining fields.
+	leader      *replica   // the announced leader of term; nil once it has stepped down
+	term        uint64     // the latest term with an announced leader
+	leaderless  event.Time // when leader became nil; otherwise Never
+	settleIndex uint64     // the index that every replica must apply before Settle ends; 0 if unknown
+}
+
+// quorum returns the size of a majority.
+func (sh *raftShard) quorum() int { return len(sh.replicas)/2 + 1 }
+
+// replicaOn returns the shard's replica on a node, or nil.
+func (sh *raftShard) replicaOn(node txnproto.NodeID) *replica {
+	for _, rep := range sh.replicas {
+		if rep.node == node {
+			return rep
+		}
+	}
+	return nil
 }
 
 var _ nodes.Replication = (*raftLogs)(nil)
 
-// NewRaft returns a replication on hashicorp/raft. It reports a field of cfg
-// that is out of range, and a data directory that cannot be used.
+// NewRaft returns a replication on hashicorp/raft. It returns an error if a field of cfg
+// is out of range or the data directory cannot be used.
 func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 	cfg.defaults()
 	if err := cfg.validate(); err != nil {
@@ -100,7 +107,7 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 	}
 	r := &raftLogs{cfg: cfg, loop: cfg.Loop, onNode: make([][]*replica, cfg.Machines), up: make([]bool, cfg.Machines)}
 	r.commitsLag = !cfg.followerReads
-	r.handle()
+	r.registerHandlers()
 	r.shards = make([]raftShard, cfg.Shards)
 	for s := range r.shards {
 		sh := &r.shards[s]
@@ -121,7 +128,7 @@ func NewRaft(cfg RaftConfig) (nodes.Replication, error) {
 	return r, nil
 }
 
-func (r *raftLogs) handle() {
+func (r *raftLogs) registerHandlers() {
 	r.net = newRaftNetwork(&r.cfg)
 	r.hStart = r.loop.HandleKind("raft.start", event.KindReplication, func(uint64) {
 		for i := range r.shards {
@@ -129,16 +136,16 @@ func (r *raftLogs) handle() {
 		}
 	})
 	r.hSettle = r.loop.HandleKind("raft.settle", event.KindReplication, func(s uint64) { r.settleStep(&r.shards[s]) })
-	r.hCampaign = r.handleOnReplica("raft.first-election", (*replica).campaign)
+	r.hCampaign = r.handleOnReplica("raft.first-election", func(rep *replica) { rep.election.campaign() })
 	r.hTimer = r.handleOnReplica("raft.timer", (*replica).tick)
-	r.hSynced = r.handleOnReplica("raft.synced", (*replica).synced)
-	r.hResume = r.handleOnReplica("raft.resume", func(rep *replica) { rep.disk.resume() })
-	r.hBatch = r.handleOnReplica("raft.batch-synced", (*replica).batchSynced)
+	r.hSynced = r.handleOnReplica("raft.synced", (*replica).onSynced)
+	r.hResume = r.handleOnReplica("raft.resume", func(rep *replica) { rep.writer.resume() })
+	r.hBatchSynced = r.handleOnReplica("raft.batch-synced", func(rep *replica) { rep.proposer.onBatchSynced() })
 	r.hBatchWritten = r.loop.HandleKind("raft.batch-written", event.KindReplication, func(arg uint64) {
-		// The disk reports its share only now, even if the node is paused.
+		// The batch's share of the disk time is available only now, so it is read even if the node is paused.
 		rep := r.replicas[uint32(arg)]
-		rep.lead.batchShare = r.cfg.Disk(rep.node).LastShare()
-		r.loop.Call(r.hBatch, arg)
+		rep.proposer.batchShare = r.cfg.Disk(rep.node).LastShare()
+		r.loop.Call(r.hBatchSynced, arg)
 	})
 }
 
@@ -154,51 +161,6 @@ func (r *raftLogs) handleOnReplica(name string, f func(*replica)) (h event.Handl
 	return h
 }
 
-// RemoveRaftFiles removes the data files of a run from its data directory, on whichever nodes
-// the replicas were.
-func RemoveRaftFiles(dir string, shards, _, machines int) error {
-	for s := range shards {
-		for n := range machines {
-			path := dataFile(dir, txnproto.ShardID(s), txnproto.NodeID(n))
-			if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
-				return fmt.Errorf("data-dir: %s: cannot be cleared: %w", dir, err)
-			}
-		}
-	}
-	return nil
-}
-
-func dataFile(dir string, s txnproto.ShardID, n txnproto.NodeID) string {
-	return filepath.Join(dir, fmt.Sprintf("%v-%v.db", s, n))
-}
-
-// openFiles makes the data directory and a file in it for every replica.
-func (r *raftLogs) openFiles() error {
-	dir := r.cfg.DataDir
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("data-dir: %s: cannot be created: %w", dir, err)
-	}
-	old, err := os.ReadDir(dir)
-	if err != nil {
-		return fmt.Errorf("data-dir: %s: cannot be read: %w", dir, err)
-	}
-	for _, f := range old {
-		if strings.HasSuffix(f.Name(), ".db") {
-			return fmt.Errorf("data-dir: %s: contains %s from another run: want a directory without .db files", dir, f.Name())
-		}
-	}
-	for i, rep := range r.replicas {
-		if err := rep.store.openFile(dataFile(dir, rep.shard.id, rep.node)); err != nil {
-			for _, o := range r.replicas[:i+1] {
-				_ = o.store.closeFile() // the first error says what is wrong
-				_ = os.Remove(dataFile(dir, o.shard.id, o.node))
-			}
-			return fmt.Errorf("data-dir: %s: cannot be written: %w", dir, err)
-		}
-	}
-	return nil
-}
-
 // Start implements Replication.
 func (r *raftLogs) Start() error {
 	for n := range r.up {
@@ -208,11 +170,32 @@ func (r *raftLogs) Start() error {
 		if err := rep.open(true); err != nil {
 			return err
 		}
-		rep.syncAll()
-		rep.resetElectionTimer(0)
+		rep.writer.syncAll()
+		rep.election.resetTimer(0)
 	}
 	r.loop.After(0, r.hStart, 0)
 	return nil
+}
+
+// Propose implements Replication.
+func (r *raftLogs) Propose(shard txnproto.ShardID, node txnproto.NodeID, e *nodes.Entry) {
+	sh := &r.shards[shard]
+	rep := sh.replicaOn(node)
+	if rep == nil || !rep.leader.announced {
+		panic(fmt.Sprintf("nodes: at %v: proposal for %v at %v, which does not lead it", r.loop.Now(), shard, node))
+	}
+	rep.proposer.propose(e)
+	sh.settleIndex = 0 // a late message can cause a proposal during Settle, and every replica must apply it too
+	if r.cfg.Release != nil {
+		r.cfg.Release(e)
+	}
+}
+
+// ConfirmLeader starts a round of heartbeats for nodes.ReadIndex.
+func (r *raftLogs) ConfirmLeader(s txnproto.ShardID, node txnproto.NodeID, done func()) {
+	if rep := r.shards[s].replicaOn(node); rep != nil {
+		rep.leader.confirm(done)
+	}
 }
 
 // Close implements Replication.
@@ -232,11 +215,36 @@ func (r *raftLogs) Close() error {
 	return r.err
 }
 
-// fail keeps the first failure of a data file. The run goes on, as durability is
-// the model's business, and Close reports it.
+// fail records the first error of a data file, which Close returns. The run continues, because
+// durability is simulated and does not depend on the file.
 func (r *raftLogs) fail(err error) {
 	if r.err == nil && err != nil {
 		r.err = fmt.Errorf("data-dir: %s: %w", r.cfg.DataDir, err)
+	}
+}
+
+// recordLeader and recordLoss maintain the global view that statistics and Settle use.
+func (r *raftLogs) recordLeader(rep *replica) {
+	sh, term := rep.shard, rep.leader.term
+	if term == sh.term {
+		panic(fmt.Sprintf("nodes: at %v: %v is the second leader of term %d", r.loop.Now(), rep, term))
+	}
+	if sh.term > 0 {
+		r.stats.Elections++
+	}
+	if term < sh.term {
+		return
+	}
+	sh.leader, sh.term, sh.settleIndex = rep, term, 0
+	if sh.leaderless != event.Never {
+		r.stats.Leaderless += r.loop.Now().Sub(max(sh.leaderless, r.since))
+		sh.leaderless = event.Never
+	}
+}
+
+func (r *raftLogs) recordLoss(rep *replica) {
+	if sh := rep.shard; sh.leader == rep {
+		sh.leader, sh.leaderless = nil, r.loop.Now()
 	}
 }
 

@@ -13,23 +13,22 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// boltFile is a replica's data file: what the simulated disk has synced, as
-// raft-boltdb stores it. It is not synced itself. Whether an entry survives a
-// crash of a node is the model's business, and a crash of the simulator's own
-// machine ends the run anyway.
+// boltFile is a replica's data file. It holds what the simulated disk has synced, in
+// the format of raft-boltdb. The file itself is never synced: the simulation decides whether
+// an entry survives a node's crash, and a crash of the real machine ends the run anyway.
 //
-// Writes are gathered and done many at a time, at the latest when the file is
-// closed, which a crash of its node does: until then nobody reads it.
+// Writes are batched, and flushed at the latest when the file is closed. A crash of the node
+// closes the file, and it is not read before that.
 type boltFile struct {
 	path  string
 	store *raftboltdb.BoltStore
 	queue []storeOp
 }
 
-// boltQueue is how many writes are gathered at most.
+// boltQueue is the maximum number of queued writes.
 const boltQueue = 256
 
-// keySnapshot is where a data file has the newest snapshot, among the variables.
+// keySnapshot is the key of the newest snapshot in the stable store.
 const keySnapshot = "Snapshot"
 
 // knownKeys are the variables that the library keeps in a stable store.
@@ -51,7 +50,7 @@ func openBolt(path string) (*boltFile, error) {
 	return &boltFile{path: path, store: st}, nil
 }
 
-// write does ops, in order, now or later.
+// write queues ops, and flushes the queue if it is full.
 func (f *boltFile) write(ops []storeOp) error {
 	f.queue = append(f.queue, ops...)
 	if len(f.queue) < boltQueue {
@@ -60,7 +59,7 @@ func (f *boltFile) write(ops []storeOp) error {
 	return f.flush()
 }
 
-// flush does what is queued. Appends that follow each other become one
+// flush performs the queued writes. Consecutive appends become one
 // transaction.
 func (f *boltFile) flush() error {
 	ops := f.queue
@@ -105,7 +104,7 @@ func (f *boltFile) flush() error {
 	return nil
 }
 
-// openFile gives s, which is empty, the data file path.
+// openFile attaches the data file at path to s, which must be empty.
 func (s *raftStore) openFile(path string) error {
 	f, err := openBolt(path)
 	if err != nil {
@@ -115,7 +114,7 @@ func (s *raftStore) openFile(path string) error {
 	return nil
 }
 
-// closeFile closes the data file, if there is one open.
+// closeFile closes the data file, if one is open.
 func (s *raftStore) closeFile() error {
 	if s.file == nil || s.file.store == nil {
 		return nil
@@ -125,7 +124,7 @@ func (s *raftStore) closeFile() error {
 	return err
 }
 
-// reload opens the data file again after a crash and takes everything from it.
+// reload opens the data file again after a crash and loads the store from it.
 // It returns the newest snapshot, encoded. Without a data file it does nothing.
 func (s *raftStore) reload() (snapshot []byte, err error) {
 	if s.file == nil {
@@ -133,7 +132,7 @@ func (s *raftStore) reload() (snapshot []byte, err error) {
 	}
 	path := s.file.path
 	if _, err := os.Stat(path); err != nil {
-		return nil, err // opening would make an empty one
+		return nil, err // opening would create an empty file
 	}
 	f, err := openBolt(path)
 	if err != nil {

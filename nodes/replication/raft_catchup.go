@@ -14,11 +14,11 @@ import (
 // so that heartbeats and other traffic share the link, as they would with a TCP connection. The
 // follower writes the chunks as they arrive, and serves the request when they are synced.
 
-// snapshotEntryBytes of a snapshot take the place of one entry in a follower's sync. The other
-// replicas on its disk thus wait for at most 4 MiB.
+// snapshotEntryBytes is how much of a snapshot counts as one entry in a follower's sync. The other
+// replicas on its disk therefore wait for at most 4 MiB.
 const snapshotEntryBytes = 64 << 10
 
-// chunkBytes is the size of a chunk: 1 MiB, or less if that would hold up a heartbeat.
+// chunkBytes is the size of a chunk: 1 MiB, or less if that would delay a heartbeat.
 func (n *raftNetwork) chunkBytes() int {
 	const most, least = 1 << 20, 1500
 	bandwidth := n.cfg.Net.Config().BytesPerSecond
@@ -28,8 +28,8 @@ func (n *raftNetwork) chunkBytes() int {
 	return int(min(most, max(least, float64(float64(bandwidth)*(n.cfg.HeartbeatInterval/16).Seconds()))))
 }
 
-// sendChunk sends the next chunk of the snapshot that p waits for, and p again when the link is
-// free. A follower's crash ends the transfer.
+// sendChunk sends the next chunk of the snapshot that p waits for, and retries p when the link is
+// idle. A follower's crash ends the transfer.
 func (n *raftNetwork) sendChunk(p *packet, delay time.Duration) {
 	if p.to.inst == nil || p.to.epoch != p.toEpoch {
 		return
@@ -45,10 +45,6 @@ func (n *raftNetwork) sendChunk(p *packet, delay time.Duration) {
 	p.expires = next.Add(n.cfg.CallTimeout)
 	p.call.deadline = p.expires
 	n.cfg.Loop.At(next, n.hRetransmit, n.hold(p))
-}
-
-func (rep *replica) onChunk(bytes int) {
-	rep.writeToDisk((bytes+snapshotEntryBytes-1)/snapshotEntryBytes, bytes, 0, rep.logs.hSynced)
 }
 
 // CatchUpTime estimates how long a node that has missed everything needs to catch up: for each
@@ -71,7 +67,7 @@ func (rep *replica) copyTime() time.Duration {
 	if kept := int64(r.cfg.SnapshotEvery + r.cfg.TrailingLogs); r.cfg.SnapshotEvery > 0 && entries > kept {
 		entries, bytes = kept, bytes/entries*kept
 	}
-	snapshot := int64(max(rep.snaps.payloadBytes(), 0))
+	snapshot := int64(max(rep.snapshots.payloadBytes(), 0))
 	bytes += snapshot
 	var roundTrip time.Duration
 	for _, p := range rep.shard.replicas {

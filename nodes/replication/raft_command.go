@@ -9,8 +9,8 @@ import (
 	"interleave/nodes/internal/shardlog"
 )
 
-// A command is the data of a log entry: the number of rows that the Entry
-// writes, which is what its size depends on beside its encoding, and the Entry.
+// A command is the data of a log entry: a header with the number of rows that the Entry writes,
+// followed by the encoded Entry. The modelled size depends on both.
 const commandHead = 4
 
 // commandBytes is Entry.Size of an encoded command.
@@ -18,7 +18,7 @@ func commandBytes(b []byte, valueBytes int) int {
 	return len(b) - commandHead - shardlog.NoteBytes(b[commandHead:]) + int(binary.LittleEndian.Uint32(b))*valueBytes
 }
 
-// commandBuffer is the unused rest of the block of memory that commands are encoded into, back to
+// commandBuffer is the unused remainder of the block of memory that commands are encoded into, back to
 // back. A command's capacity extends over its successors, which lets raftLog join them: it must
 // not be appended to.
 type commandBuffer []byte

@@ -9,31 +9,33 @@ import "github.com/hashicorp/raft"
 // applies an entry matters only to its snapshots and to Settle. So until DetectFailures or Settle,
 // its instance is given the leader's commit index in larger steps, unless followers serve reads.
 
-// maxCommitLag bounds how many committed entries a follower has not been told of.
+// maxCommitLag bounds how many entries a follower may not know to be committed.
 const maxCommitLag = raftMaxBatch / 2
 
 // mayWithhold reports whether the commit index of req can wait for a later request.
-func (rep *replica) mayWithhold(req *raft.AppendEntriesRequest) bool {
+func (s *rpcServer) mayWithhold(req *raft.AppendEntriesRequest) bool {
+	rep := s.rep
 	limit, known := uint64(maxCommitLag), rep.inst.raft.CommitIndex()
-	if rep.logs.cfg.SnapshotEvery > 0 {
-		limit = min(limit, rep.snapAfter)
+	if rep.cfg.SnapshotEvery > 0 {
+		limit = min(limit, rep.applier.untilSnapshot)
 	}
 	return rep.logs.commitsLag && known < req.LeaderCommitIndex && req.LeaderCommitIndex < known+limit
 }
 
-// serveAppend is serve for an AppendEntries request, whose commit index it may withhold.
-func (rep *replica) serveAppend(req *raft.AppendEntriesRequest) raft.RPCResponse {
-	if !rep.mayWithhold(req) {
-		return rep.serve(raft.RPC{Command: req})
+// serveAppend is instance.serve for an AppendEntries request, whose commit index it may withhold.
+func (s *rpcServer) serveAppend(req *raft.AppendEntriesRequest) raft.RPCResponse {
+	rep := s.rep
+	if !s.mayWithhold(req) {
+		return rep.inst.serve(raft.RPC{Command: req})
 	}
 	commit := req.LeaderCommitIndex
 	req.LeaderCommitIndex = 0
-	a := rep.serve(raft.RPC{Command: req})
+	a := rep.inst.serve(raft.RPC{Command: req})
 	req.LeaderCommitIndex = commit
 	if a.Response.(*raft.AppendEntriesResponse).Success {
-		rep.withheld = raft.AppendEntriesRequest{
+		s.withheld = raft.AppendEntriesRequest{
 			RPCHeader: req.RPCHeader, Term: req.Term,
-			LeaderCommitIndex: max(rep.withheld.LeaderCommitIndex, min(commit, rep.inst.raft.LastIndex())),
+			LeaderCommitIndex: max(s.withheld.LeaderCommitIndex, min(commit, rep.inst.raft.LastIndex())),
 		}
 	}
 	return a
@@ -41,12 +43,13 @@ func (rep *replica) serveAppend(req *raft.AppendEntriesRequest) raft.RPCResponse
 
 // releaseCommit gives the instance the commit index that was withheld, if any. A node that
 // is crashing loses it.
-func (rep *replica) releaseCommit() {
-	req := rep.withheld
-	rep.withheld = raft.AppendEntriesRequest{}
+func (s *rpcServer) releaseCommit() {
+	rep := s.rep
+	req := s.withheld
+	s.withheld = raft.AppendEntriesRequest{}
 	if rep.logs.up[rep.node] && req.LeaderCommitIndex > rep.inst.raft.CommitIndex() {
-		rep.serve(raft.RPC{Command: &req})
-		rep.collect()
+		rep.inst.serve(raft.RPC{Command: &req})
+		rep.processOutput()
 	}
 }
 
@@ -54,6 +57,6 @@ func (rep *replica) releaseCommit() {
 func (r *raftLogs) endCommitLag() {
 	r.commitsLag = false
 	for _, rep := range r.replicas {
-		rep.releaseCommit()
+		rep.server.releaseCommit()
 	}
 }

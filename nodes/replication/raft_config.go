@@ -8,11 +8,11 @@ import (
 	"interleave/txnproto"
 )
 
-// RaftConfig is what a replication on hashicorp/raft needs. Fields without
+// RaftConfig configures replication on hashicorp/raft. Fields without
 // "default" are required.
 type RaftConfig struct {
 	Config
-	Bubble *vtime.Bubble // the run's; every method is to be called from its driver
+	Bubble *vtime.Bubble // every method must be called from this bubble's driver
 
 	// DataDir is where each replica has a raft-boltdb file, s1-n2.db for the
 	// replica of shard s1 on node n2; "" keeps logs and votes in memory.
@@ -31,14 +31,14 @@ type RaftConfig struct {
 	CallTimeout time.Duration
 
 	// Preferred reports whether a node is preferred for leaders. If it is set, a leader transfers its
-	// leadership back to replica 0 or, while that is unfit, from any other node to a preferred one.
+	// leadership back to replica 0 or, while that is unhealthy, from any other node to a preferred one.
 	Preferred func(txnproto.NodeID) bool
 	// OnTransfer, if set, is called when a leader steps down in favour of another node.
 	OnTransfer func(shard txnproto.ShardID, to txnproto.NodeID)
 
-	// SnapshotEvery is after how many applied entries a replica writes a
-	// snapshot and shortens its log; 0 is never. TrailingLogs is how many
-	// entries stay in the log then; default 1024.
+	// SnapshotEvery is the number of applied entries after which a replica takes a
+	// snapshot and compacts its log; 0 disables snapshots. TrailingLogs is how many
+	// entries compaction keeps; default 1024.
 	SnapshotEvery, TrailingLogs uint64
 }
 

@@ -11,176 +11,183 @@ import (
 	"interleave/sim/rng"
 )
 
-// Elections. The library's timers never fire, so the election timeout is an event here, and it
-// starts a candidacy with the library's TimeoutNow RPC. That RPC bypasses the library's pre-vote
-// and leader stickiness, so both are implemented here (Ongaro 2014, sections 9.6 and 4.2.3).
-// Election timers use virtual time, as a monotonic clock would.
-
-// election is a replica's state as a follower or candidate.
+// election is a replica's state as a follower or a candidate.
+//
+// The library's timers never fire, so the election timeout is an event, which starts a candidacy with
+// the library's TimeoutNow RPC. That RPC bypasses the library's pre-vote and leader stickiness, so both
+// are implemented here (Ongaro 2014, sections 9.6 and 4.2.3). Election timers use virtual time, as a
+// monotonic clock would.
 type election struct {
+	rep      *replica
 	timeouts *rng.Stream
-	timeout  time.Duration // the latest one drawn
+	timeout  time.Duration // the latest random timeout
 	deadline event.Time
 
-	// stickyUntil is when the replica may vote again after hearing from a leader. Leases rest
-	// on it.
+	// stickyUntil is when the replica may vote again after hearing from a leader. The safety of
+	// leases depends on it.
 	stickyUntil event.Time
 
-	round    uint64 // counts pre-votes
-	preVotes []bool // granted in this round, by place; nil outside a pre-vote
+	round    uint64 // counts rounds of pre-votes
+	preVotes []bool // those granted in this round, by ordinal; nil outside a round
 
 	voteWrite uint64 // the disk write that holds the latest vote
 	votedAt   event.Time
 
-	transferTerm uint64 // the latest in which it campaigned at a leader's request
-	backoff      transferBackoff
+	transferTerm uint64 // the latest term in which the replica campaigned at a leader's request
 }
 
-// logPosition identifies a log entry.
-type logPosition struct{ term, index uint64 }
-
-// before reports whether a log that ends at p is less up-to-date than one that ends at q.
-func (p logPosition) before(q logPosition) bool {
-	return p.term < q.term || p.term == q.term && p.index < q.index
-}
-
-func (rep *replica) term() uint64 { return rep.inst.raft.CurrentTerm() }
-
-func (rep *replica) lastEntry() logPosition {
-	log, snapshot := rep.store.last(), rep.snaps.last()
-	if log.index < snapshot.index {
-		return snapshot
-	}
-	return log
-}
-
-// quorum is the size of a majority.
-func (rep *replica) quorum() int { return len(rep.shard.replicas)/2 + 1 }
-
-// resetElectionTimer ends any pre-vote and starts a new election timeout, extended by extra.
-func (rep *replica) resetElectionTimer(extra time.Duration) {
-	r, e := rep.logs, &rep.election
-	if !r.detecting || rep.lead.on {
+// resetTimer ends any pre-vote and starts a new election timeout, extended by extra.
+func (e *election) resetTimer(extra time.Duration) {
+	rep, cfg := e.rep, e.rep.cfg
+	if !rep.logs.detecting || rep.leader.active {
 		return
 	}
-	e.timeout = r.cfg.ElectionMin + time.Duration(e.timeouts.Uint64n(uint64(r.cfg.ElectionMax-r.cfg.ElectionMin)+1))
-	e.deadline, e.preVotes = r.loop.Now().Add(e.timeout+extra), nil
-	rep.setTimer(r.loop.Now().Add(e.timeout))
+	e.timeout = cfg.ElectionMin + time.Duration(e.timeouts.Uint64n(uint64(cfg.ElectionMax-cfg.ElectionMin)+1))
+	e.deadline, e.preVotes = rep.now().Add(e.timeout+extra), nil
+	rep.setTimer(rep.now().Add(e.timeout))
 }
 
 // heardFromLeader handles any message from a leader of the current or a later term.
-func (rep *replica) heardFromLeader() {
-	r, e := rep.logs, &rep.election
-	if !r.detecting {
+func (e *election) heardFromLeader() {
+	rep := e.rep
+	if !rep.logs.detecting {
 		return
 	}
-	if rep.lead.on {
-		rep.stepDown()
+	if rep.leader.active {
+		rep.leader.stepDown()
 	}
-	// The timer is not moved: when it fires, it finds the later deadline.
-	e.deadline, e.preVotes = r.loop.Now().Add(e.timeout), nil
-	rep.stick()
+	// The timer is not rescheduled. When it fires, tick finds the later deadline.
+	e.deadline, e.preVotes = rep.now().Add(e.timeout), nil
+	e.refuseVotes()
 }
 
-// stick makes the replica refuse votes for the minimum election timeout.
-func (rep *replica) stick() {
-	rep.election.stickyUntil = rep.logs.loop.Now().Add(rep.logs.cfg.ElectionMin)
+// onHeartbeat replies without waiting for the disk, so a slow disk causes no election. The reply
+// promises only not to vote, and a restart renews that promise.
+func (e *election) onHeartbeat(p *packet) {
+	rep := e.rep
+	current := p.term >= rep.term()
+	if current {
+		e.heardFromLeader()
+		rep.transfer.onLeaderSeen(p.from)
+		e.observeTerm(p.term)
+	}
+	rep.logs.net.sendDatagram(&packet{
+		kind: packetHeartbeatReply, from: rep, to: p.from, round: p.round, periodic: p.periodic,
+		term: rep.term(), granted: current, sent: p.sent, commit: rep.inst.raft.CommitIndex(), writing: rep.writer.holding(),
+	})
 }
 
-// hasLeader reports whether the replica leads, or may be part of a leader's lease.
-func (rep *replica) hasLeader() bool {
-	return rep.lead.on || rep.logs.loop.Now() < rep.election.stickyUntil
-}
+// refuseVotes makes the replica refuse votes for the minimum election timeout.
+func (e *election) refuseVotes() { e.stickyUntil = e.rep.now().Add(e.rep.cfg.ElectionMin) }
+
+// hasLeader reports whether the replica leads, or a leader's lease may depend on it.
+func (e *election) hasLeader() bool { return e.rep.leader.active || e.rep.now() < e.stickyUntil }
 
 // observeTerm makes the replica a follower in term, if that is later than its own.
-func (rep *replica) observeTerm(term uint64) {
+func (e *election) observeTerm(term uint64) {
+	rep := e.rep
 	if term <= rep.term() {
 		return
 	}
-	if rep.lead.on {
-		rep.stepDown()
+	if rep.leader.active {
+		rep.leader.stepDown()
 	}
-	rep.serve(raft.RPC{Command: &raft.AppendEntriesRequest{RPCHeader: rep.header(), Term: term}})
-	rep.collect()
+	rep.inst.serve(raft.RPC{Command: &raft.AppendEntriesRequest{RPCHeader: rep.inst.header(), Term: term}})
+	rep.processOutput()
 }
 
-// followerTick starts a pre-vote when the election timeout has passed, and repeats its requests
-// at the heartbeat interval.
-func (rep *replica) followerTick() {
-	r, e := rep.logs, &rep.election
-	now := r.loop.Now()
+// tick starts a pre-vote when the election timeout has passed, and repeats its requests at the
+// heartbeat interval.
+func (e *election) tick() {
+	rep, now := e.rep, e.rep.now()
 	if now >= e.deadline {
-		rep.resetElectionTimer(0)
-		if !rep.syncingVote() {
+		e.resetTimer(0)
+		if !e.syncingVote() {
 			e.round++
 			e.preVotes = make([]bool, len(rep.shard.replicas))
-			rep.countPreVote(rep)
+			e.countPreVote(rep)
 		}
 	}
 	switch {
-	case rep.lead.on: // it is the only replica
+	case rep.leader.active: // it is the only replica
 	case e.preVotes == nil:
 		rep.setTimer(min(e.deadline, now.Add(e.timeout)))
 	default:
 		for _, to := range rep.shard.replicas {
-			if !e.preVotes[to.place] {
-				r.net.sendDatagram(&packet{kind: packetPreVote, from: rep, to: to, term: rep.term() + 1, round: e.round, last: rep.lastEntry()})
+			if !e.preVotes[to.ordinal] {
+				rep.logs.net.sendDatagram(&packet{kind: packetPreVote, from: rep, to: to, term: rep.term() + 1, round: e.round, last: rep.lastEntry()})
 			}
 		}
-		rep.setTimer(min(e.deadline, now.Add(r.cfg.HeartbeatInterval)))
+		rep.setTimer(min(e.deadline, now.Add(rep.cfg.HeartbeatInterval)))
 	}
 }
 
-func (rep *replica) onPreVote(p *packet) {
-	granted := p.term > rep.term() && !p.last.before(rep.lastEntry()) && !rep.hasLeader() && !rep.syncingVote()
+func (e *election) onPreVote(p *packet) {
+	rep := e.rep
+	granted := p.term > rep.term() && !p.last.before(rep.lastEntry()) && !e.hasLeader() && !e.syncingVote()
 	rep.logs.net.sendDatagram(&packet{kind: packetPreVoteReply, from: rep, to: p.from, term: rep.term(), round: p.round, granted: granted})
 }
 
-func (rep *replica) onPreVoteReply(p *packet) {
-	rep.observeTerm(p.term)
-	if e := &rep.election; p.granted && e.preVotes != nil && p.round == e.round {
-		rep.countPreVote(p.from)
+func (e *election) onPreVoteReply(p *packet) {
+	e.observeTerm(p.term)
+	if p.granted && e.preVotes != nil && p.round == e.round {
+		e.countPreVote(p.from)
 	}
 }
 
-func (rep *replica) countPreVote(from *replica) {
-	rep.election.preVotes[from.place] = true
+func (e *election) countPreVote(from *replica) {
+	e.preVotes[from.ordinal] = true
 	n := 0
-	for _, granted := range rep.election.preVotes {
+	for _, granted := range e.preVotes {
 		if granted {
 			n++
 		}
 	}
-	if n >= rep.quorum() {
-		rep.campaign()
+	if n >= e.rep.shard.quorum() {
+		e.campaign()
+	}
+}
+
+// onTimeoutNow starts an election at the request of a leader that transfers its leadership.
+func (e *election) onTimeoutNow(p *packet) {
+	if p.term == e.rep.term() {
+		e.transferTerm = p.term + 1
+		e.campaign()
 	}
 }
 
 // campaign makes the instance a candidate in a new term.
-func (rep *replica) campaign() {
-	rep.election.preVotes = nil
+func (e *election) campaign() {
+	rep := e.rep
+	e.preVotes = nil
 	if rep.inst.raft.State() == raft.Candidate {
 		// A candidate ignores TimeoutNow, and only a later term makes it a follower again.
-		rep.observeTerm(rep.term() + 1)
+		e.observeTerm(rep.term() + 1)
 	}
-	rep.abandonCalls(rep.inst)
-	rep.serve(raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: rep.header()}})
-	rep.collect()
-	rep.voted()
+	rep.client.abandonAll(rep.inst)
+	rep.inst.serve(raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: rep.inst.header()}})
+	rep.processOutput()
+	e.voted()
 }
+
+// won ends any pre-vote when the replica becomes the leader.
+func (e *election) won() { e.preVotes = nil }
 
 // voted restarts the election timeout after a vote for any candidate, including the replica itself.
-func (rep *replica) voted() {
-	rep.election.voteWrite, rep.election.votedAt = rep.writes, rep.logs.loop.Now()
-	rep.resetElectionTimer(0)
+func (e *election) voted() {
+	e.voteWrite, e.votedAt = e.rep.writer.started, e.rep.now()
+	e.resetTimer(0)
 }
 
-// syncingVote reports whether the replica's vote is still waiting for its disk. It then supports
-// no new election: on disks slower than the election timeout, none would ever finish.
-func (rep *replica) syncingVote() bool { return rep.syncs < rep.election.voteWrite }
+// syncingVote reports whether the replica's vote is still waiting for its disk. It then supports no
+// new election, because otherwise none would finish on disks that are slower than the election timeout.
+func (e *election) syncingVote() bool { return e.rep.writer.synced < e.voteWrite }
 
-// voteSynced gives the other voters time for their own syncs, assuming that their disks are as
-// slow and have one sync in progress.
-func (rep *replica) voteSynced() {
-	rep.resetElectionTimer(2 * rep.logs.loop.Now().Sub(rep.election.votedAt))
+// onSynced extends the election timeout when the replica's vote has become durable. This gives the
+// other voters time for their own syncs, assuming that their disks are as slow and have one sync in
+// progress.
+func (e *election) onSynced() {
+	if e.rep.writer.synced == e.voteWrite {
+		e.resetTimer(2 * e.rep.now().Sub(e.votedAt))
+	}
 }

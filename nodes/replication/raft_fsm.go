@@ -15,23 +15,23 @@ import (
 	"interleave/nodes"
 )
 
-// note is one entry that an instance has applied.
-type note struct {
+// appliedEntry is an entry that an instance has applied.
+type appliedEntry struct {
 	index uint64
 	term  uint64
 	entry *nodes.Entry
 }
 
-// raftFSM gives an instance's committed entries to the replica's state machine,
-// on the instance's goroutine, and notes them for the loop to take up.
+// raftFSM applies an instance's committed entries to the replica's state machine, on the
+// instance's goroutine, and queues them for the applier.
 type raftFSM struct {
 	rep     *replica
 	machine nodes.StateMachine
 
 	mu       sync.Mutex
-	notes    []note
-	results  []any // all nil: Propose does not wait for any
-	panicked error // the machine did; the loop panics with it
+	applied  []appliedEntry
+	results  []any // always nil, because proposals do not wait for results
+	panicked error // the state machine's panic, which the applier raises again
 }
 
 var _ raft.BatchingFSM = (*raftFSM)(nil)
@@ -42,7 +42,7 @@ func (f *raftFSM) ApplyBatch(logs []*raft.Log) (results []any) {
 	defer f.mu.Unlock()
 	f.results = slices.Grow(f.results[:0], len(logs))
 	results = f.results[:len(logs)]
-	defer f.catch()
+	defer f.recoverPanic()
 	for _, l := range logs {
 		if l.Type == raft.LogCommand && f.panicked == nil {
 			f.apply(l)
@@ -62,34 +62,34 @@ func (f *raftFSM) apply(l *raft.Log) {
 	if err := decodeCommand(l.Data, e); err != nil {
 		panic(fmt.Sprintf("nodes: %v applies entry %d: %v", f.rep, l.Index, err))
 	}
-	// A no-op is the replication's own. Leaving it out keeps the machine's
-	// state independent of how many were needed.
+	// No-ops are internal to replication. Skipping them keeps the state machine
+	// independent of their number.
 	if e.Kind != nodes.EntryNoop {
 		f.machine.Apply(l.Index, e)
 	}
-	f.notes = append(f.notes, note{l.Index, l.Term, e})
+	f.applied = append(f.applied, appliedEntry{l.Index, l.Term, e})
 }
 
-// nextEntry returns the entry for the next note: that of the note's previous use, if any.
+// nextEntry returns an entry to decode into, reusing one from raftLogs.spareApplied if possible.
 func (f *raftFSM) nextEntry() *nodes.Entry {
-	if r := f.rep.logs; f.notes == nil {
-		f.notes, r.spareNotes = r.spareNotes[:0], nil
+	if r := f.rep.logs; f.applied == nil {
+		f.applied, r.spareApplied = r.spareApplied[:0], nil
 	}
-	if spare := f.notes[len(f.notes):cap(f.notes)]; len(spare) > 0 && spare[0].entry != nil {
+	if spare := f.applied[len(f.applied):cap(f.applied)]; len(spare) > 0 && spare[0].entry != nil {
 		return spare[0].entry
 	}
 	return new(nodes.Entry)
 }
 
-// catch keeps a panic of the state machine for the loop: on this goroutine it
-// would end the process without a word about the run.
-func (f *raftFSM) catch() {
+// recoverPanic saves a panic of the state machine for the event loop. On this goroutine, it
+// would end the process without identifying the run.
+func (f *raftFSM) recoverPanic() {
 	if v := recover(); v != nil {
 		f.panicked = fmt.Errorf("%v\n\n%s", v, debug.Stack())
 	}
 }
 
-// snapshotDeferrer is a state machine that can put off encoding a snapshot until it is read. The
+// snapshotDeferrer is a state machine that can defer encoding a snapshot until it is read. The
 // function that it returns is valid until its next snapshot.
 type snapshotDeferrer interface {
 	DeferSnapshot() (encode func() []byte)
@@ -98,10 +98,10 @@ type snapshotDeferrer interface {
 // valueCounter is a state machine that knows how many row values a snapshot of it would hold.
 type valueCounter interface{ Values() int }
 
-// recordPayload notes the size of the values in the newest snapshot, which equals the machine's state.
+// recordPayload records the size of the values in the newest snapshot, which equals the machine's state.
 func (f *raftFSM) recordPayload() {
 	if m, ok := f.machine.(valueCounter); ok {
-		s := f.rep.snaps
+		s := f.rep.snapshots
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.payload = m.Values() * f.rep.store.valueBytes

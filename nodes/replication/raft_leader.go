@@ -3,17 +3,30 @@
 package replication
 
 import (
-	"fmt"
 	"slices"
 
 	"interleave/sim/event"
 )
 
-// Leadership and leases (Ongaro 2014, sections 6.2 and 6.4.1). A follower that accepts a message
-// from its leader refuses to vote for ElectionMin. Once a majority has acknowledged a message,
-// no other leader can be elected until ElectionMin after it was sent. The leader serves for the
-// shorter Lease from that moment, by its own clock, and then steps down. The difference is how
-// far its clock may move backwards during a lease.
+// leadership is a replica's state as a leader: its heartbeats, its lease and its followers' progress.
+//
+// Leases follow Ongaro 2014, sections 6.2 and 6.4.1. A follower that accepts a message from its leader
+// refuses to vote for ElectionMin. Once a majority has acknowledged a message, no other leader can be
+// elected until ElectionMin after it was sent. The leader serves for the shorter Lease from that moment,
+// by its own clock, and then steps down. The difference is how far its clock may move backwards during
+// a lease.
+type leadership struct {
+	rep       *replica
+	active    bool // the instance is in the leader state; if not, the other fields are zero
+	announced bool // the host has been notified
+	upToDate  bool // the replica has applied an entry of its own term
+	term      uint64
+
+	electedAt     event.Time // by the replica's clock
+	nextHeartbeat event.Time
+	followers     []progress // by ordinal
+	reads         readRound
+}
 
 // sendTime is when a leader sent a message.
 type sendTime struct {
@@ -21,177 +34,193 @@ type sendTime struct {
 	clock     event.Time // by the leader's clock, which can jump
 }
 
-// follower is what a leader has learned from a follower's responses.
-type follower struct {
-	match    uint64 // highest index known to be replicated
+// progress is what a leader has learned from a follower's responses.
+type progress struct {
+	match    uint64 // the highest index known to be replicated
 	hasAcked bool
-	acked    sendTime // of the latest message acknowledged
+	acked    sendTime // of the latest acknowledged message
 
-	probation probation
+	probation probation // maintained by leaderTransfer
 }
 
-func (rep *replica) clock() event.Time {
-	return rep.logs.loop.Now().Add(rep.logs.cfg.Faults.ClockOffset(int(rep.node)))
-}
-
-func (rep *replica) sendTime() sendTime { return sendTime{rep.logs.loop.Now(), rep.clock()} }
-
-// becomeLeader starts a leadership. The host is told when the leader holds a lease and has applied
-// an entry of its own term, and with it everything committed earlier.
-func (rep *replica) becomeLeader() {
-	rep.lead = leading{
-		on: true, term: rep.term(), electedAt: rep.clock(), writing: rep.lead.writing,
-		followers: make([]follower, len(rep.shard.replicas)),
-	}
-	rep.election.preVotes = nil
-	rep.proposeNoop()
+// begin starts a leadership. The host is notified when the leader holds a lease and has applied an
+// entry of its own term, and therefore everything that was committed earlier.
+func (l *leadership) begin() {
+	rep := l.rep
+	*l = leadership{rep: rep, active: true, term: rep.term(), electedAt: rep.clock(), followers: make([]progress, len(rep.shard.replicas))}
+	rep.proposer.reset()
+	rep.election.won()
+	rep.proposer.proposeNoop()
 	if rep.logs.detecting {
-		rep.leaderTick()
+		l.tick()
 	}
+}
+
+// stepDown makes the leader a follower in the same term. The host may have applied entries to
+// the state machine ahead of the log, and a later leader can order them differently. The state
+// machine is therefore rebuilt from the snapshot and the log, as after a crash.
+func (l *leadership) stepDown() {
+	l.end()
+	l.rep.reopen()
+	l.rep.election.resetTimer(0)
+}
+
+// end drops the proposals that are not in the log, and notifies the host.
+func (l *leadership) end() {
+	rep, announced := l.rep, l.announced
+	*l = leadership{rep: rep}
+	rep.proposer.reset()
+	rep.transfer.reset()
+	if announced {
+		rep.logs.recordLoss(rep)
+		rep.cfg.Host.Lost(rep.shard.id, rep.node)
+	}
+}
+
+// startLease starts the lease and the heartbeats of a leader that was elected before failure detection
+// began, as if a round of heartbeats had just succeeded.
+func (l *leadership) startLease() {
+	rep := l.rep
+	for _, p := range rep.shard.replicas {
+		if p != rep {
+			p.election.refuseVotes()
+			f := &l.followers[p.ordinal]
+			f.hasAcked, f.acked = true, rep.sendTime()
+		}
+	}
+	rep.setTimer(rep.now())
 }
 
 // leaseExpiry returns when, by its own clock, the leader must step down. A new leader does not
 // hold a lease yet, and has one lease duration to acquire it.
-func (rep *replica) leaseExpiry() (expiry event.Time, held bool) {
-	need := rep.quorum() - 1
+func (l *leadership) leaseExpiry() (expiry event.Time, held bool) {
+	rep := l.rep
+	need := rep.shard.quorum() - 1
 	if need == 0 || !rep.logs.detecting {
 		return event.Never, true
 	}
 	acks := make([]event.Time, 0, 8)
-	for _, f := range rep.lead.followers {
+	for _, f := range l.followers {
 		if f.hasAcked {
 			acks = append(acks, f.acked.clock)
 		}
 	}
 	if len(acks) < need {
-		return rep.lead.electedAt.Add(rep.logs.cfg.Lease), false
+		return l.electedAt.Add(rep.cfg.Lease), false
 	}
 	slices.Sort(acks)
-	return acks[len(acks)-need].Add(rep.logs.cfg.Lease), true
+	return acks[len(acks)-need].Add(rep.cfg.Lease), true
 }
 
-// leaderTick checks the lease and, when they are due, sends heartbeats and checks call deadlines.
-func (rep *replica) leaderTick() {
-	r, l := rep.logs, &rep.lead
-	if expiry, _ := rep.leaseExpiry(); rep.clock() >= expiry {
-		rep.stepDown()
+// tick checks the lease. If heartbeats are due, it sends them and checks the deadlines of calls.
+func (l *leadership) tick() {
+	rep := l.rep
+	if expiry, _ := l.leaseExpiry(); rep.clock() >= expiry {
+		l.stepDown()
 		return
 	}
-	if now := r.loop.Now(); now >= l.nextHeartbeat {
-		l.nextHeartbeat = now.Add(r.cfg.HeartbeatInterval)
+	if now := rep.now(); now >= l.nextHeartbeat {
+		l.nextHeartbeat = now.Add(rep.cfg.HeartbeatInterval)
 		for _, to := range rep.shard.replicas {
 			if to != rep {
-				rep.sendHeartbeat(to, true)
-				rep.expirePipeline(to)
+				l.sendHeartbeat(to, true)
+				rep.client.expirePipeline(to)
 			}
 		}
-		rep.considerTransfer()
+		rep.transfer.tick()
 	}
-	rep.setLeaderTimer()
-	rep.finishTransfer()
+	l.setTimer()
+	rep.transfer.maybeFinish()
 }
 
-func (rep *replica) sendHeartbeat(to *replica, periodic bool) {
-	l := &rep.lead
+// setTimer schedules a tick for the next heartbeat or the end of the lease, whichever is earlier.
+func (l *leadership) setTimer() {
+	if expiry, _ := l.leaseExpiry(); expiry != event.Never {
+		now := l.rep.now()
+		l.rep.setTimer(max(now, min(l.nextHeartbeat, now.Add(expiry.Sub(l.rep.clock())))))
+	}
+}
+
+// confirm starts a round of heartbeats for nodes.ReadIndex. The periodic heartbeats also carry the
+// round's number, which compensates for lost ones.
+func (l *leadership) confirm(done func()) {
+	l.reads.start(l.rep.cfg.Replicas, done)
+	for _, to := range l.rep.shard.replicas {
+		if to != l.rep {
+			l.sendHeartbeat(to, false)
+		}
+	}
+}
+
+func (l *leadership) sendHeartbeat(to *replica, periodic bool) {
+	rep := l.rep
 	rep.logs.net.sendDatagram(&packet{kind: packetHeartbeat, from: rep, to: to, term: l.term, sent: rep.sendTime(), round: l.reads.number, periodic: periodic})
 }
 
-func (rep *replica) setLeaderTimer() {
-	if expiry, _ := rep.leaseExpiry(); expiry != event.Never {
-		now := rep.logs.loop.Now()
-		rep.setTimer(max(now, min(rep.lead.nextHeartbeat, now.Add(expiry.Sub(rep.clock())))))
-	}
-}
-
-// onHeartbeat replies without waiting for the disk, so a slow disk causes no election. The reply
-// promises only not to vote, and a restart renews that promise.
-func (rep *replica) onHeartbeat(p *packet) {
-	current := p.term >= rep.term()
-	if current {
-		rep.heardFromLeader()
-		rep.election.backoff.sawLeader(p.from)
-		rep.observeTerm(p.term)
-	}
-	rep.logs.net.sendDatagram(&packet{
-		kind: packetHeartbeatReply, from: rep, to: p.from, round: p.round, periodic: p.periodic,
-		term: rep.term(), granted: current, sent: p.sent, commit: rep.inst.raft.CommitIndex(), writing: len(rep.unsent) > 0,
-	})
-}
-
-func (rep *replica) onHeartbeatReply(p *packet) {
-	rep.observeTerm(p.term)
-	if p.granted && rep.lead.on && p.term == rep.lead.term {
-		rep.acknowledged(p.from, p.sent)
-		rep.lead.reads.acknowledge(p.round, p.from.place)
+func (l *leadership) onHeartbeatReply(p *packet) {
+	l.rep.election.observeTerm(p.term)
+	if p.granted && l.active && p.term == l.term {
+		l.onAcknowledged(p.from, p.sent)
+		l.reads.acknowledge(p.round, p.from.ordinal)
 		if p.periodic {
-			rep.catchUp(p.from, p.commit, p.writing)
+			l.resumeReplication(p)
 		}
 	}
 }
 
-// acknowledged records that a follower accepted a message of this term.
-func (rep *replica) acknowledged(by *replica, sent sendTime) {
-	if f := &rep.lead.followers[by.place]; !f.hasAcked || sent.monotonic > f.acked.monotonic {
-		f.hasAcked, f.acked = true, sent
+// resumeReplication resumes replication to the follower that has sent a heartbeat reply.
+func (l *leadership) resumeReplication(reply *packet) {
+	rep, to := l.rep, reply.from
+	if rep.client.replicatingTo(to) {
+		if !reply.writing {
+			rep.client.resendOverdue(to)
+		}
+		return
 	}
-	rep.announce()
+	// The library sends only when its log grows. A follower that has restarted needs an
+	// AppendEntries even if its log is complete, to learn the commit index.
+	if behind := !l.caughtUp(to) || reply.commit == 0; behind && !rep.proposer.writing {
+		rep.proposer.proposeNoop()
+	}
 }
 
-// announce tells the host that the replica leads, once it may serve.
-func (rep *replica) announce() {
-	r, l := rep.logs, &rep.lead
+// caughtUp reports whether a follower is known to have the leader's whole log.
+func (l *leadership) caughtUp(follower *replica) bool {
+	return l.followers[follower.ordinal].match >= l.rep.inst.raft.LastIndex()
+}
+
+// onReplicated records that a follower has stored the log up to index.
+func (l *leadership) onReplicated(follower *replica, index uint64) {
+	f := &l.followers[follower.ordinal]
+	f.match = max(f.match, index)
+}
+
+// onAcknowledged records that a follower has accepted a message of this term.
+func (l *leadership) onAcknowledged(follower *replica, sent sendTime) {
+	if f := &l.followers[follower.ordinal]; !f.hasAcked || sent.monotonic > f.acked.monotonic {
+		f.hasAcked, f.acked = true, sent
+	}
+	l.maybeAnnounce()
+}
+
+// onNoopApplied is called when a no-op of the leader's own term is applied. The first one implies that
+// everything committed in earlier terms has been applied.
+func (l *leadership) onNoopApplied() {
+	l.upToDate = true
+	l.maybeAnnounce()
+}
+
+// maybeAnnounce notifies the host of the leadership, once the leader may serve.
+func (l *leadership) maybeAnnounce() {
 	if l.announced || !l.upToDate {
 		return
 	}
-	if expiry, held := rep.leaseExpiry(); !held || rep.clock() >= expiry {
+	rep := l.rep
+	if expiry, held := l.leaseExpiry(); !held || rep.clock() >= expiry {
 		return
 	}
 	l.announced = true
-	rep.setLeaderTimer()
-	r.recordLeader(rep)
-	r.cfg.Host.Lead(rep.shard.id, rep.node, l.term)
-}
-
-// stepDown makes the leader a follower in the same term. The host may have applied entries to
-// the state machine ahead of the log, and a later leader can order them differently. So the state
-// machine is rebuilt from the snapshot and the log, as after a crash.
-func (rep *replica) stepDown() {
-	rep.endLeadership()
-	rep.reopen()
-	rep.resetElectionTimer(0)
-}
-
-// endLeadership drops the proposals that are not in the log and tells the host.
-func (rep *replica) endLeadership() {
-	announced := rep.lead.announced
-	rep.lead = leading{writing: rep.lead.writing}
-	if announced {
-		rep.logs.recordLoss(rep)
-		rep.logs.cfg.Host.Lost(rep.shard.id, rep.node)
-	}
-}
-
-// recordLeader and recordLoss maintain the global view that statistics and Settle use.
-func (r *raftLogs) recordLeader(rep *replica) {
-	sh, term := rep.shard, rep.lead.term
-	if term == sh.term {
-		panic(fmt.Sprintf("nodes: at %v: %v is the second leader of term %d", r.loop.Now(), rep, term))
-	}
-	if sh.term > 0 {
-		r.stats.Elections++
-	}
-	if term < sh.term {
-		return
-	}
-	sh.newest, sh.term, sh.settleAt = rep, term, 0
-	if sh.leaderless != event.Never {
-		r.stats.Leaderless += r.loop.Now().Sub(max(sh.leaderless, r.since))
-		sh.leaderless = event.Never
-	}
-}
-
-func (r *raftLogs) recordLoss(rep *replica) {
-	if sh := rep.shard; sh.newest == rep {
-		sh.newest, sh.leaderless = nil, r.loop.Now()
-	}
+	l.setTimer()
+	rep.logs.recordLeader(rep)
+	rep.cfg.Host.Lead(rep.shard.id, rep.node, l.term)
 }

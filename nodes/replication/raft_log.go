@@ -9,6 +9,14 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// logPosition identifies a log entry.
+type logPosition struct{ term, index uint64 }
+
+// before reports whether a log that ends at p is less up-to-date than one that ends at q.
+func (p logPosition) before(q logPosition) bool {
+	return p.term < q.term || p.term == q.term && p.index < q.index
+}
+
 // raftLog is a sequence of consecutive log entries. A leader encodes its commands back to back
 // (see commandBuffer), and all replicas store the same bytes. The log keeps each such run of
 // entries as one segment, so an entry takes four bytes, and no pointer for the garbage collector
@@ -18,8 +26,8 @@ type raftLog []segment
 // segment is one or more entries that differ only in index and data, and whose data is adjacent
 // in memory.
 type segment struct {
-	first raft.Log // its Data is that of all the entries
-	ends  []uint32 // of each entry's data in first.Data
+	first raft.Log // its Data holds the data of all the entries
+	ends  []uint32 // the offset in first.Data at which each entry's data ends
 }
 
 func (s *segment) lastIndex() uint64 { return s.first.Index + uint64(len(s.ends)) - 1 }
@@ -40,7 +48,7 @@ func (s *segment) continuesWith(l *raft.Log) bool {
 		l.Term == f.Term && l.Type == f.Type && l.AppendedAt == f.AppendedAt && l.Extensions == nil && f.Extensions == nil
 }
 
-// span returns the indexes of the first and the last entry, 0 and 0 without any.
+// span returns the indexes of the first and the last entry, or zeros if the log is empty.
 func (g raftLog) span() (first, last uint64) {
 	if len(g) == 0 {
 		return 0, 0

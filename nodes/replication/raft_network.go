@@ -37,7 +37,7 @@ type packet struct {
 	from, to *replica
 	key      uint64 // determines its latency
 
-	// RPCs.
+	// The fields of RPCs.
 	call     *call
 	response raft.RPCResponse
 	seq      uint64     // position in its direction of the pipeline
@@ -45,9 +45,9 @@ type packet struct {
 	expires  event.Time // when retransmission stops
 	toEpoch  uint32     // of the receiver
 
-	bytes int // chunk: its size; InstallSnapshot request: what is still to be streamed
+	bytes int // a chunk's size, or the bytes of an InstallSnapshot request that remain to be streamed
 
-	// Datagrams.
+	// The fields of datagrams.
 	term     uint64
 	sent     sendTime    // heartbeat; echoed by the reply
 	commit   uint64      // heartbeat reply: the follower's commit index
@@ -55,7 +55,7 @@ type packet struct {
 	round    uint64      // pre-vote, or a heartbeat's readRound; echoed by the reply
 	periodic bool        // heartbeat: not sent for a read; echoed by the reply
 	last     logPosition // pre-vote: the end of the candidate's log
-	granted  bool        // replies
+	granted  bool        // in replies
 }
 
 // stream returns the ordered stream that p belongs to, or nil.
@@ -88,7 +88,7 @@ func (p *packet) messageKind() wire.MsgKind {
 // stream is one direction of a TCP connection.
 type stream struct {
 	sent, delivered uint64
-	early           map[uint64]packet // arrived before a predecessor, by seq
+	early           map[uint64]packet // packets that arrived out of order, by seq
 }
 
 // raftNetwork carries packets over the simulated network, subject to the faults in effect.
@@ -107,7 +107,7 @@ func newRaftNetwork(cfg *RaftConfig) *raftNetwork {
 	return n
 }
 
-// hold stores a copy of p and returns the event argument that names it.
+// hold stores a copy of p and returns the event argument that identifies it.
 func (n *raftNetwork) hold(p *packet) uint64 {
 	i := freelist.Index(&n.packets, &n.free)
 	n.packets[i] = *p
@@ -152,7 +152,7 @@ func (n *raftNetwork) transmit(p *packet) {
 	}
 	m := netsim.Parcel{
 		From: from, To: to, Kind: netsim.Kind(p.messageKind()), Bytes: appendHeaderBytes, Key: p.key,
-		// A delayed packet must not hold up the link's other connections.
+		// A delayed packet must not block the link's other connections.
 		FIFO: p.call != nil && fate.Delay == 0, Delay: fate.Delay,
 		Handler: n.hArrive, Arg: n.hold(p),
 	}
@@ -206,36 +206,5 @@ func (n *raftNetwork) arrive(i uint64) {
 			s.delivered++
 			p.to.receive(&p)
 		}
-	}
-}
-
-// receive handles a packet. A replica that is down drops it.
-func (rep *replica) receive(p *packet) {
-	if rep.inst == nil {
-		return
-	}
-	switch p.kind {
-	case packetRequest:
-		if p.call.kind == callSnapshot {
-			rep.post(*p)
-		} else {
-			rep.onRequest(p.call)
-		}
-	case packetChunk:
-		rep.onChunk(p.bytes)
-	case packetResponse:
-		rep.onResponse(p.call, p.response)
-	case packetHeartbeat:
-		rep.onHeartbeat(p)
-	case packetHeartbeatReply:
-		rep.onHeartbeatReply(p)
-	case packetPreVote:
-		rep.onPreVote(p)
-	case packetPreVoteReply:
-		rep.onPreVoteReply(p)
-	case packetTimeoutNow:
-		rep.onTimeoutNow(p)
-	default:
-		panic("nodes: unknown packet")
 	}
 }

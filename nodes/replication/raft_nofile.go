@@ -4,11 +4,11 @@ package replication
 
 import "errors"
 
-// errNoFiles is the answer to a data directory in a browser. The library that writes data
-// files maps them into memory, which no browser offers.
+// errNoFiles is the error for a data directory in a browser. The library that writes data
+// files maps them into memory, which no browser supports.
 var errNoFiles = errors.New("data-dir: not supported in the browser")
 
-// boltFile stands for the data file that no replica has here.
+// boltFile is a placeholder: no replica has a data file in this build.
 type boltFile struct{}
 
 func (*boltFile) write([]storeOp) error { return errNoFiles }

@@ -11,8 +11,10 @@ import (
 	"interleave/sim/rng"
 )
 
-// The calling side of RPCs. After a failed call the library backs off for up to ten seconds on
-// the bubble's clock, which stands still. So no call of a leader fails while it leads:
+// rpcClient sends the RPCs that a replica's instance makes, and returns their responses to it.
+//
+// After a failed call, the library backs off for up to ten seconds on the bubble's clock, which never
+// advances. Therefore no call of a leader fails while it leads:
 //
 //   - When a pipelined call misses its deadline, the pipeline is closed. The library then falls
 //     back to single calls, without a backoff. As in its own transport, each response restarts
@@ -20,74 +22,106 @@ import (
 //   - When a single call misses its deadline, it is sent again as soon as a heartbeat reply shows
 //     that the follower is reachable and not still writing it. A response to any of its copies
 //     completes it.
+type rpcClient struct {
+	rep      *replica
+	conns    []connection  // by ordinal of the peer
+	lastSent []lastRequest // by ordinal of the peer; it survives restarts
+	early    []earlyResponse
+}
 
-// connection is an instance's outstanding calls to one peer.
+// connection holds the outstanding calls to one peer.
 type connection struct {
 	appends []*call // AppendEntries and InstallSnapshot, oldest first
 	vote    *call
-	resent  bool // a single call was, since the library last asked for a pipeline
+	resent  bool // a single call has been resent since the library last asked for a pipeline
 }
 
-// startCalls starts the calls that the instance has made since the last stimulus.
-func (rep *replica) startCalls() {
-	for _, c := range rep.inst.trans.take() {
-		rep.start(c)
+// lastRequest describes the latest request to a peer.
+type lastRequest struct {
+	kind    callKind
+	term    uint64
+	index   uint64
+	repeats uint64 // the number of equal requests directly before it
+}
+
+// earlyResponse is a follower's response to entries that the leader has not synced yet.
+type earlyResponse struct {
+	call     *call
+	response raft.RPCResponse
+}
+
+// startCalls starts the calls that the instance has made since its last input.
+func (cl *rpcClient) startCalls() {
+	for _, c := range cl.rep.inst.trans.drain() {
+		cl.start(c)
 	}
 }
 
-// start registers a call that the instance has made and sends it.
-func (rep *replica) start(c *call) {
-	c.complete()
-	c.identify()
-	if conn := &rep.inst.conns[c.to.place]; c.kind >= callAppend {
+// start registers a call and sends its request.
+func (cl *rpcClient) start(c *call) {
+	rep := cl.rep
+	c.normalize()
+	c.key = cl.nextKey(c)
+	if conn := &cl.conns[c.to.ordinal]; c.kind >= callAppend {
 		conn.appends = append(conn.appends, c)
 	} else {
 		conn.vote, c.transfer = c, c.term == rep.election.transferTerm
 	}
-	c.sent, c.deadline, c.write = rep.sendTime(), event.Never, rep.writes
+	c.sent, c.deadline, c.write = rep.sendTime(), event.Never, rep.writer.started
 	p := packet{kind: packetRequest, from: rep, to: c.to, call: c, key: c.key}
-	if c.kind >= callAppend && rep.logs.cfg.sendsBeforeSync() {
-		rep.send(&p) // the response waits for the disk instead; the term was synced before the election
+	if c.kind >= callAppend && rep.cfg.sendsBeforeSync() {
+		cl.transmit(&p) // the response waits for the disk instead; the term was synced before the election
 	} else {
-		rep.post(p)
+		rep.sendWhenSynced(p)
 	}
 }
 
-// send puts a request or a response on the network, and arms a request's deadline.
-func (rep *replica) send(p *packet) {
-	r, c := rep.logs, p.call
-	if p.kind == packetRequest {
-		if c.ended {
-			return
-		}
-		transfer := event.TransferTime(int64(c.bytes), r.cfg.Net.Config().BytesPerSecond)
-		c.deadline = r.loop.Now().Add(r.cfg.CallTimeout + transfer)
-		p.bytes = c.stateBytes
+// nextKey returns the key from which the network derives the latency of c. It is a hash of the shard,
+// the kind, the term, the index and the number of repeats. The network adds the link.
+func (cl *rpcClient) nextKey(c *call) uint64 {
+	last := &cl.lastSent[c.to.ordinal]
+	if last.kind == c.kind && last.term == c.term && last.index == c.index {
+		last.repeats++
+	} else {
+		*last = lastRequest{c.kind, c.term, c.index, 0}
 	}
-	r.net.sendRPC(p)
+	k := rng.Hash(uint64(cl.rep.shard.id)<<8|uint64(c.kind), c.term)
+	return rng.Hash(rng.Hash(k, c.index), last.repeats)
 }
 
-// onResponse completes a call, unless it has ended.
-func (rep *replica) onResponse(c *call, a raft.RPCResponse) {
+// transmit puts a request on the network and sets its deadline, unless its call has ended.
+func (cl *rpcClient) transmit(p *packet) {
+	rep, c := cl.rep, p.call
 	if c.ended {
 		return
 	}
-	conn := &rep.inst.conns[c.to.place]
+	transfer := event.TransferTime(int64(c.bytes), rep.cfg.Net.Config().BytesPerSecond)
+	c.deadline = rep.now().Add(rep.cfg.CallTimeout + transfer)
+	p.bytes = c.stateBytes
+	rep.logs.net.sendRPC(p)
+}
+
+// onResponse completes a call, unless it has ended.
+func (cl *rpcClient) onResponse(c *call, a raft.RPCResponse) {
+	if c.ended {
+		return
+	}
+	rep, conn := cl.rep, &cl.conns[c.to.ordinal]
 	if c.kind < callAppend {
 		conn.vote = nil
-		rep.finish(c, a)
-		rep.collect()
+		rep.inst.respond(c, a)
+		rep.processOutput()
 		return
 	}
 	term, success := appendResult(a)
 	if term > c.term {
-		rep.observeTerm(term)
+		rep.election.observeTerm(term)
 		return
 	}
-	if c.write > rep.syncs {
+	if c.write > rep.writer.synced {
 		// The library counts the leader's copy from the moment it is stored, and would commit too soon.
 		c.deadline = event.Never
-		rep.lead.early = append(rep.lead.early, earlyResponse{c, a})
+		cl.early = append(cl.early, earlyResponse{c, a})
 		return
 	}
 	i := slices.Index(conn.appends, c)
@@ -98,38 +132,15 @@ func (rep *replica) onResponse(c *call, a raft.RPCResponse) {
 		return
 	}
 	if c.pipe != nil && len(conn.appends) > 0 {
-		rep.extendDeadline(conn.appends[0])
+		cl.extendDeadline(conn.appends[0])
 	}
-	if f := &rep.lead.followers[c.to.place]; success {
-		f.match = max(f.match, c.index)
+	if success {
+		rep.leader.onReplicated(c.to, c.index)
 	}
-	rep.acknowledged(c.to, c.sent)
-	rep.finish(c, a)
-	rep.collect()
-	rep.finishTransfer()
-}
-
-// earlyResponse is a follower's response to entries that the leader has not synced yet.
-type earlyResponse struct {
-	call     *call
-	response raft.RPCResponse
-}
-
-// retryEarlyResponses handles them again after a sync, in order of arrival.
-func (rep *replica) retryEarlyResponses() {
-	early := rep.lead.early
-	rep.lead.early = nil
-	for _, e := range early {
-		rep.onResponse(e.call, e.response)
-	}
-}
-
-// extendDeadline gives the oldest call of a pipeline more time, unless its entries have been
-// compacted. A follower that has fallen so far behind gets a snapshot, which bounds its backlog.
-func (rep *replica) extendDeadline(c *call) {
-	if first, _ := rep.store.FirstIndex(); c.index >= first {
-		c.deadline = max(c.deadline, rep.logs.loop.Now().Add(rep.logs.cfg.CallTimeout))
-	}
+	rep.leader.onAcknowledged(c.to, c.sent)
+	rep.inst.respond(c, a)
+	rep.processOutput()
+	rep.transfer.maybeFinish()
 }
 
 func appendResult(a raft.RPCResponse) (term uint64, success bool) {
@@ -140,41 +151,31 @@ func appendResult(a raft.RPCResponse) (term uint64, success bool) {
 	return r.Term, r.Success
 }
 
-// finish ends c and gives its response to the library.
-func (rep *replica) finish(c *call, a raft.RPCResponse) {
-	c.ended = true
-	p := c.pipe
-	if p == nil {
-		c.done <- a
-		rep.settle()
-		return
+// retryEarlyResponses handles the early responses again after a sync, in order of arrival.
+func (cl *rpcClient) retryEarlyResponses() {
+	early := cl.early
+	cl.early = nil
+	for _, e := range early {
+		cl.onResponse(e.call, e.response)
 	}
-	// The library ignores a future's error, and closes the pipeline on any response without success.
-	if a.Error == nil {
-		c.resp = a.Response.(*raft.AppendEntriesResponse)
+}
+
+// extendDeadline gives the oldest call of a pipeline more time, unless its entries have been
+// compacted. A follower that has fallen so far behind gets a snapshot, which bounds its backlog.
+func (cl *rpcClient) extendDeadline(c *call) {
+	if first, _ := cl.rep.store.FirstIndex(); c.index >= first {
+		c.deadline = max(c.deadline, cl.rep.now().Add(cl.rep.cfg.CallTimeout))
 	}
-	// An acknowledgement of committed entries only moves the index from which the library resumes
-	// when the pipeline closes. So it can wait until then, and the next one replaces it.
-	if c.resp.Success && c.index <= rep.inst.raft.CommitIndex() {
-		p.deferred = c
-		return
-	}
-	if !c.resp.Success && p.deferred != nil {
-		p.out <- p.deferred
-	}
-	p.deferred = nil
-	p.out <- c
-	rep.settle()
 }
 
 // expirePipeline closes the pipeline to a follower if its oldest call has missed its deadline.
-func (rep *replica) expirePipeline(to *replica) {
-	conn := &rep.inst.conns[to.place]
+func (cl *rpcClient) expirePipeline(to *replica) {
+	conn := &cl.conns[to.ordinal]
 	if len(conn.appends) == 0 {
 		return
 	}
 	oldest := conn.appends[0]
-	if oldest.pipe == nil || rep.logs.loop.Now() < oldest.deadline {
+	if oldest.pipe == nil || cl.rep.now() < oldest.deadline {
 		return
 	}
 	conn.appends = slices.DeleteFunc(conn.appends, func(c *call) bool {
@@ -182,43 +183,48 @@ func (rep *replica) expirePipeline(to *replica) {
 		return c.ended
 	})
 	if !oldest.pipe.closed {
-		rep.finish(oldest, raft.RPCResponse{Error: errCallAbandoned})
-		rep.collect()
+		cl.rep.inst.respond(oldest, raft.RPCResponse{Error: errCallAbandoned})
+		cl.rep.processOutput()
 	}
 }
 
-// catchUp resumes replication to a follower that has replied to a heartbeat.
-func (rep *replica) catchUp(to *replica, commitIndex uint64, writing bool) {
-	if calls := rep.inst.conns[to.place].appends; len(calls) > 0 {
-		if c := calls[len(calls)-1]; c.pipe == nil && !writing && rep.logs.loop.Now() >= c.deadline {
-			rep.inst.conns[to.place].resent = true
-			key := rng.Hash(c.key, uint64(c.deadline))
-			rep.send(&packet{kind: packetRequest, from: rep, to: to, call: c, key: key})
-		}
-		return
-	}
-	// The library sends only when its log grows. A follower that has restarted needs an
-	// AppendEntries even if its log is complete, to learn the commit index.
-	behind := rep.lead.followers[to.place].match < rep.inst.raft.LastIndex() || commitIndex == 0
-	if behind && !rep.lead.writing {
-		rep.proposeNoop()
+// replicatingTo reports whether an AppendEntries or InstallSnapshot call to a follower is outstanding.
+func (cl *rpcClient) replicatingTo(to *replica) bool { return len(cl.conns[to.ordinal].appends) > 0 }
+
+// resendOverdue resends the latest call to a follower if it is a single call that has missed its
+// deadline. REQUIRES: replicatingTo(to).
+func (cl *rpcClient) resendOverdue(to *replica) {
+	conn := &cl.conns[to.ordinal]
+	if c := conn.appends[len(conn.appends)-1]; c.pipe == nil && cl.rep.now() >= c.deadline {
+		conn.resent = true
+		key := rng.Hash(c.key, uint64(c.deadline))
+		cl.transmit(&packet{kind: packetRequest, from: cl.rep, to: to, call: c, key: key})
 	}
 }
 
-// abandonCalls ends the outstanding calls of inst, one stimulus each. Requests that are already
+// takeResent returns and clears connection.resent for a follower.
+func (cl *rpcClient) takeResent(to *replica) bool {
+	conn := &cl.conns[to.ordinal]
+	resent := conn.resent
+	conn.resent = false
+	return resent
+}
+
+// abandonAll ends the outstanding calls, which inst has made, one at a time. Requests that are already
 // on the network still arrive.
-func (rep *replica) abandonCalls(inst *instance) {
-	for i := range inst.conns {
-		conn := &inst.conns[i]
+func (cl *rpcClient) abandonAll(inst *instance) {
+	for i := range cl.conns {
+		conn := &cl.conns[i]
 		if conn.vote != nil {
 			conn.appends = append(conn.appends, conn.vote)
 		}
 		for _, c := range conn.appends {
 			c.ended = true
 			if c.pipe == nil {
-				rep.finish(c, raft.RPCResponse{Error: errCallAbandoned})
+				inst.respond(c, raft.RPCResponse{Error: errCallAbandoned})
 			}
 		}
 		*conn = connection{}
 	}
+	cl.early = nil
 }

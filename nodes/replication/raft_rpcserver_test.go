@@ -34,7 +34,7 @@ func withFollower(t *testing.T, f func(rep *replica)) {
 	}
 }
 
-func leaderHeader(rep *replica) raft.RPCHeader { return rep.shard.replicas[0].header() }
+func leaderHeader(rep *replica) raft.RPCHeader { return rep.shard.replicas[0].inst.header() }
 
 // sendEntries sends the entries after prev, up to index last.
 func sendEntries(rep *replica, term uint64, prev logPosition, last uint64) *raft.AppendEntriesResponse {
@@ -42,8 +42,8 @@ func sendEntries(rep *replica, term uint64, prev logPosition, last uint64) *raft
 	for i := prev.index + 1; i <= last; i++ {
 		req.Entries = append(req.Entries, &raft.Log{Index: i, Term: term, Data: new(commandBuffer).encode(&nodes.Entry{Kind: nodes.EntryNoop})})
 	}
-	defer rep.collect()
-	return rep.appendEntries(req).Response.(*raft.AppendEntriesResponse)
+	defer rep.processOutput()
+	return rep.server.appendEntries(req).Response.(*raft.AppendEntriesResponse)
 }
 
 func sendSnapshot(t *testing.T, rep *replica, last logPosition) {
@@ -52,12 +52,12 @@ func sendSnapshot(t *testing.T, rep *replica, last logPosition) {
 	if err := new(fakeMachine).Snapshot(&state); err != nil {
 		t.Error(err)
 	}
-	a := rep.installSnapshot(&raft.InstallSnapshotRequest{
+	a := rep.server.installSnapshot(&raft.InstallSnapshotRequest{
 		RPCHeader: leaderHeader(rep), SnapshotVersion: raft.SnapshotVersionMax, Term: last.term,
 		LastLogIndex: last.index, LastLogTerm: last.term, Size: int64(state.Len()),
 		Configuration: raft.EncodeConfiguration(rep.inst.raft.GetConfiguration().Configuration()), ConfigurationIndex: 1,
 	}, state.Bytes())
-	rep.collect()
+	rep.processOutput()
 	if _, ok := appendResult(a); !ok {
 		t.Errorf("snapshot at %+v rejected", last)
 	}
@@ -91,7 +91,7 @@ func TestRaftAppendsAfterSnapshotReplacesLongerLog(t *testing.T) {
 
 func TestRaftCrashAfterSnapshotKeepsTermAndDropsOldLog(t *testing.T) {
 	withFollower(t, func(rep *replica) {
-		rep.syncAll()
+		rep.writer.syncAll()
 		sendSnapshot(t, rep, logPosition{3, 5})
 		rep.logs.Crash(rep.node)
 		if err := rep.logs.Restart(rep.node); err != nil {
@@ -124,9 +124,9 @@ func TestRaftRejectionSkipsConflictingTerm(t *testing.T) {
 // follower may commit only up to the last entry of the request (figure 2 of the Raft paper).
 func TestRaftCommitsNoEntryBeyondTheRequest(t *testing.T) {
 	withFollower(t, func(rep *replica) {
-		rep.appendEntries(&raft.AppendEntriesRequest{RPCHeader: leaderHeader(rep), Term: 3, PrevLogEntry: 5, PrevLogTerm: 2, LeaderCommitIndex: 9})
-		rep.collect()
-		rep.releaseCommit()
+		rep.server.appendEntries(&raft.AppendEntriesRequest{RPCHeader: leaderHeader(rep), Term: 3, PrevLogEntry: 5, PrevLogTerm: 2, LeaderCommitIndex: 9})
+		rep.processOutput()
+		rep.server.releaseCommit()
 		if got := rep.inst.raft.CommitIndex(); got != 5 {
 			t.Errorf("commit index %d, want 5", got)
 		}
@@ -140,7 +140,7 @@ func TestRaftRefusesVoteWhileLeaseMayHold(t *testing.T) {
 	}{
 		"no leader": {func(*replica) error { return nil }, true},
 		"heartbeat": {func(rep *replica) error {
-			rep.onHeartbeat(&packet{from: rep.shard.replicas[0], term: 2})
+			rep.election.onHeartbeat(&packet{from: rep.shard.replicas[0], term: 2})
 			return nil
 		}, false},
 		"restart": {func(rep *replica) error {
@@ -153,8 +153,8 @@ func TestRaftRefusesVoteWhileLeaseMayHold(t *testing.T) {
 			if err := c.before(rep); err != nil {
 				t.Error(err)
 			}
-			a := rep.requestVote(&raft.RequestVoteRequest{
-				RPCHeader: rep.shard.replicas[2].header(), Term: 3, LastLogTerm: 2, LastLogIndex: 9, LeadershipTransfer: true,
+			a := rep.server.requestVote(&raft.RequestVoteRequest{
+				RPCHeader: rep.shard.replicas[2].inst.header(), Term: 3, LastLogTerm: 2, LastLogIndex: 9, LeadershipTransfer: true,
 			}, false)
 			if got := a.Response.(*raft.RequestVoteResponse).Granted; got != c.want {
 				t.Errorf("%s: granted %v, want %v", name, got, c.want)
@@ -168,8 +168,8 @@ func TestRaftRefusesVoteWhileLeaseMayHold(t *testing.T) {
 func TestRaftCandidateCampaignsAgain(t *testing.T) {
 	withFollower(t, func(rep *replica) {
 		for _, want := range []uint64{3, 5} {
-			rep.campaign()
-			if c := rep.inst.conns[0].vote; c == nil || c.kind != callVote || c.term != want {
+			rep.election.campaign()
+			if c := rep.client.conns[0].vote; c == nil || c.kind != callVote || c.term != want {
 				t.Errorf("call %+v, want a vote request of term %d", c, want)
 			}
 		}

@@ -4,13 +4,12 @@ package replication
 
 import "time"
 
-// settleEvery is how often a leader tells its followers the commit index while
-// Settle waits for one that is slow.
+// settleEvery is how often a leader sends the commit index while Settle waits for a slow follower.
 const settleEvery = 10 * time.Millisecond
 
-// Settle implements Replication. Each leader proposes two no-ops: when the first
-// is applied everything before it is committed, and the second tells the
-// followers so. For those that are slow it goes on at intervals.
+// Settle implements Replication. Each leader proposes two no-ops. When the first is applied, all earlier
+// entries are committed, and the second carries that commit index to the followers. Further no-ops
+// follow at intervals while a follower lags.
 func (r *raftLogs) Settle(done func()) {
 	if r.settled != nil {
 		panic("nodes: Settle called twice")
@@ -18,7 +17,7 @@ func (r *raftLogs) Settle(done func()) {
 	r.endCommitLag()
 	r.settled = done
 	for i := range r.shards {
-		r.shards[i].settleAt = 0
+		r.shards[i].settleIndex = 0
 		r.loop.After(0, r.hSettle, uint64(i))
 	}
 }
@@ -28,20 +27,30 @@ func (r *raftLogs) settleStep(sh *raftShard) {
 	if r.settled == nil {
 		return
 	}
-	if rep := sh.newest; rep != nil && rep.lead.idle() && !r.cfg.Faults.Paused(int(rep.node)) && !sh.settledNow() {
-		rep.proposeNoop()
+	if rep := sh.leader; rep != nil && rep.proposer.idle() && !r.cfg.Faults.Paused(int(rep.node)) && !sh.hasSettled() {
+		rep.proposer.proposeNoop()
 	}
 	r.loop.After(settleEvery, r.hSettle, uint64(sh.id))
 	r.checkSettled() // a replica that catches up by snapshot applies no entry
 }
 
-// settledNow reports whether every live replica has applied what it is to.
-func (sh *raftShard) settledNow() bool {
-	if sh.settleAt == 0 || sh.newest == nil {
+// maybeSetSettleIndex is called when a leader has applied its own no-op at index. During Settle, that
+// becomes the shard's settleIndex if it is the end of the log. A no-op from before Settle can be
+// followed by entries that have not been applied.
+func (r *raftLogs) maybeSetSettleIndex(leader *replica, index uint64) {
+	if sh := leader.shard; r.settled != nil && sh.settleIndex == 0 && leader.proposer.allStored() && leader.inst.raft.LastIndex() == index {
+		sh.settleIndex = index
+		leader.proposer.proposeNoop() // carries the commit index to the followers
+	}
+}
+
+// hasSettled reports whether every live replica has applied the log up to settleIndex.
+func (sh *raftShard) hasSettled() bool {
+	if sh.settleIndex == 0 || sh.leader == nil {
 		return false
 	}
 	for _, rep := range sh.replicas {
-		if rep.inst != nil && rep.inst.raft.AppliedIndex() < sh.settleAt {
+		if rep.inst != nil && rep.inst.raft.AppliedIndex() < sh.settleIndex {
 			return false
 		}
 	}
@@ -51,7 +60,7 @@ func (sh *raftShard) settledNow() bool {
 // checkSettled ends Settle when every shard has settled.
 func (r *raftLogs) checkSettled() {
 	for i := range r.shards {
-		if !r.shards[i].settledNow() {
+		if !r.shards[i].hasSettled() {
 			return
 		}
 	}

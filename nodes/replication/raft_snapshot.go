@@ -13,23 +13,23 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// snapshots keeps a replica's newest snapshot. A snapshot counts as durable as soon as it is
+// snapshotStore keeps a replica's newest snapshot. A snapshot counts as durable as soon as it is
 // complete. The replica's own are assumed to be written in the background, at no cost to the log
 // disk; a leader's has been written before the library receives it (raft_catchup.go).
-type snapshots struct {
+type snapshotStore struct {
 	mu      sync.Mutex
 	meta    raft.SnapshotMeta
 	state   []byte
-	source  fsmSnapshot // if set, state and meta.Size are still to be loaded from it
-	has     bool
+	source  fsmSnapshot // if set, state and meta.Size have not been loaded from it yet
+	exists  bool
 	unsaved bool // newer than what the data file holds
-	payload int  // bytes of the rows' values, which are modelled and not in state, less the notes, which are the reverse
+	payload int  // modelled size minus len(state): row values count but are not stored, and notes are stored but do not count
 }
 
-var _ raft.SnapshotStore = (*snapshots)(nil)
+var _ raft.SnapshotStore = (*snapshotStore)(nil)
 
 // load encodes the snapshot if that has been deferred. REQUIRES: s.mu is held.
-func (s *snapshots) load() {
+func (s *snapshotStore) load() {
 	if s.source != nil {
 		s.state, s.source = s.source(), nil
 		s.meta.Size = int64(len(s.state))
@@ -37,7 +37,7 @@ func (s *snapshots) load() {
 }
 
 // Create implements raft.SnapshotStore.
-func (s *snapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration,
+func (s *snapshotStore) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration,
 	cIndex uint64, _ raft.Transport,
 ) (raft.SnapshotSink, error) {
 	if v != raft.SnapshotVersionMax {
@@ -50,10 +50,10 @@ func (s *snapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Co
 }
 
 // List implements raft.SnapshotStore.
-func (s *snapshots) List() ([]*raft.SnapshotMeta, error) {
+func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.has {
+	if !s.exists {
 		return nil, nil
 	}
 	s.load()
@@ -62,10 +62,10 @@ func (s *snapshots) List() ([]*raft.SnapshotMeta, error) {
 }
 
 // Open implements raft.SnapshotStore.
-func (s *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.has || s.meta.ID != id {
+	if !s.exists || s.meta.ID != id {
 		return nil, nil, fmt.Errorf("nodes: no snapshot %s", id)
 	}
 	s.load()
@@ -73,24 +73,24 @@ func (s *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return &meta, io.NopCloser(bytes.NewReader(s.state)), nil
 }
 
-func (s *snapshots) payloadBytes() int {
+func (s *snapshotStore) payloadBytes() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.payload
 }
 
 // last returns the last entry that the newest snapshot covers, or zero.
-func (s *snapshots) last() logPosition {
+func (s *snapshotStore) last() logPosition {
 	return logPosition{s.meta.Term, s.meta.Index}
 }
 
-// snapshotSink takes one snapshot.
+// snapshotSink receives one snapshot.
 type snapshotSink struct {
-	store  *snapshots
+	store  *snapshotStore
 	meta   raft.SnapshotMeta
 	state  bytes.Buffer // a leader's snapshot, written by the library
 	source fsmSnapshot  // or the replica's own
-	over   bool
+	closed bool
 }
 
 // Write implements io.Writer.
@@ -101,27 +101,27 @@ func (k *snapshotSink) ID() string { return k.meta.ID }
 
 // Cancel implements raft.SnapshotSink.
 func (k *snapshotSink) Cancel() error {
-	k.over = true
+	k.closed = true
 	return nil
 }
 
 // Close implements raft.SnapshotSink: the snapshot is complete.
 func (k *snapshotSink) Close() error {
-	if k.over {
+	if k.closed {
 		return nil
 	}
-	k.over = true
+	k.closed = true
 	k.meta.Size = int64(k.state.Len())
 	s := k.store
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.meta, s.state, s.source, s.has, s.unsaved = k.meta, k.state.Bytes(), k.source, true, true
+	s.meta, s.state, s.source, s.exists, s.unsaved = k.meta, k.state.Bytes(), k.source, true, true
 	return nil
 }
 
-// encode returns the snapshot as a data file holds it: the length of the
-// description, the description in JSON, the state.
-func (s *snapshots) encode() ([]byte, error) {
+// encode returns the snapshot in the format of a data file: the length of the metadata,
+// the metadata in JSON, and the state.
+func (s *snapshotStore) encode() ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.load()
@@ -133,11 +133,11 @@ func (s *snapshots) encode() ([]byte, error) {
 	return append(append(b, meta...), s.state...), nil
 }
 
-// decode replaces s by an encoded snapshot; an empty one is none.
-func (s *snapshots) decode(b []byte) error {
+// decode replaces s by an encoded snapshot; empty input means that there is none.
+func (s *snapshotStore) decode(b []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.meta, s.state, s.source, s.has, s.unsaved = raft.SnapshotMeta{}, nil, nil, false, false
+	s.meta, s.state, s.source, s.exists, s.unsaved = raft.SnapshotMeta{}, nil, nil, false, false
 	if len(b) == 0 {
 		return nil
 	}
@@ -148,6 +148,6 @@ func (s *snapshots) decode(b []byte) error {
 	if err := json.Unmarshal(b[4:n], &s.meta); err != nil {
 		return fmt.Errorf("snapshot metadata: %w", err)
 	}
-	s.state, s.has = b[n:], true
+	s.state, s.exists = b[n:], true
 	return nil
 }

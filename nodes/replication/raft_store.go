@@ -12,43 +12,41 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// raftStore is a replica's log and stable store. It keeps what the library has
-// written in memory, which is what the library reads, and beside it the list of
-// writes that the log disk has not synced yet:
+// raftStore is a replica's log and stable store. It keeps the library's data in memory,
+// together with a list of the operations that the log disk has not synced yet:
 //
 //	write ─▶ log, vars           (read by the library at once)
 //	     └─▶ ops ── sync() ─▶ data file, if there is one
-//	              └ crash() ─▶ taken back
+//	              └ crash() ─▶ rolled back
 //
-// So a data file holds at any moment what the simulated disk has synced, and a
-// crash loses exactly the rest. The file is written by the loop, between
-// stimuli: a system call within one would let other goroutines of the library
-// overtake.
+// A data file therefore holds what the simulated disk has synced, and a crash loses
+// exactly the rest. The event loop writes the file between inputs, because a system call
+// during an input would change the order in which the library's goroutines run.
 type raftStore struct {
-	mu   sync.Mutex // among the instance's goroutines
+	mu   sync.Mutex // synchronizes the instance's goroutines
 	log  raftLog
 	vars map[string][]byte
 
-	valueBytes int // payload of a row
+	valueBytes int // the size of a row's value
 
 	ops            []storeOp // not synced, oldest first
-	entries, bytes int       // of the ops that are not on their way to the disk yet
-	dirty          bool      // there are such
+	entries, bytes int       // of the operations that have not been given to the disk
+	dirty          bool      // one of those operations needs a sync
 
-	totalEntries, totalBytes int64 // ever given to the disk
+	totalEntries, totalBytes int64 // given to the disk since the store was opened
 
 	file *boltFile
 }
 
-// storeOp is one write: how to take it back and, with a data file, how to do it.
+// storeOp is one write. It has what is needed to undo it and, with a data file, to redo it.
 type storeOp struct {
 	kind  storeOpKind
-	index uint64     // append: of the first entry; delete: from, and to below
+	index uint64     // append, delete: of the first entry
 	to    uint64     // append, delete: of the last entry
 	logs  []raft.Log // append: the entries, with a file
 	cut   raftLog    // delete: the deleted entries
 	key   string     // set
-	old   []byte     // set: nil when there was none
+	old   []byte     // set: the previous value, or nil
 	value []byte
 }
 
@@ -61,7 +59,7 @@ const (
 	opSet
 )
 
-// errNotFound has the text by which the library knows a missing key.
+// errNotFound has the text by which the library recognizes a missing key.
 var errNotFound = errors.New("not found")
 
 var (
@@ -71,20 +69,20 @@ var (
 )
 
 const (
-	ownEntryBytes = 24 // of an entry of the library's own, on disk and in messages
-	varBytes      = 32 // of a term or a vote on disk
+	internalEntryBytes = 24 // the size of a library-internal entry, on disk and in messages
+	varBytes           = 32 // the size of a term or a vote on disk
 )
 
 func newRaftStore(valueBytes int) *raftStore {
 	return &raftStore{vars: map[string][]byte{}, valueBytes: valueBytes}
 }
 
-// logBytes is what an entry weighs on disk and in messages.
+// logBytes returns the size of an entry on disk and in messages.
 func logBytes(l *raft.Log, valueBytes int) int {
 	if l.Type == raft.LogCommand {
 		return commandBytes(l.Data, valueBytes)
 	}
-	return ownEntryBytes + len(l.Data)
+	return internalEntryBytes + len(l.Data)
 }
 
 // IsMonotonic implements raft.MonotonicLogStore: a log has no gaps.
@@ -197,8 +195,8 @@ func (s *raftStore) DeleteRange(lo, hi uint64) error {
 	case lo > hi:
 		return nil
 	case lo == first:
-		// A snapshot made these needless. Nothing rests on their being gone, so
-		// no sync is asked for: the next one takes it along.
+		// A snapshot has made these entries obsolete. Nothing depends on their removal,
+		// so it needs no sync of its own and becomes durable with the next one.
 		op := storeOp{kind: opDeleteHead, index: lo, to: hi}
 		op.cut, s.log = s.log.split(hi + 1)
 		s.ops = append(s.ops, op)
@@ -206,7 +204,7 @@ func (s *raftStore) DeleteRange(lo, hi uint64) error {
 		op := storeOp{kind: opDeleteTail, index: lo, to: hi}
 		s.log, op.cut = s.log.split(lo)
 		s.ops = append(s.ops, op)
-		s.bytes += ownEntryBytes
+		s.bytes += internalEntryBytes
 		s.dirty = true
 	default:
 		return fmt.Errorf("nodes: entries %d to %d deleted from the middle of %d to %d", lo, hi, first, last)
@@ -220,7 +218,7 @@ func (s *raftStore) Set(key, val []byte) error {
 	defer s.mu.Unlock()
 	old, ok := s.vars[string(key)]
 	if ok && string(old) == string(val) {
-		return nil // the library sets the term anew at every start
+		return nil // the library sets the term again at every start
 	}
 	v := slices.Clone(val)
 	if v == nil {
@@ -258,17 +256,17 @@ func (s *raftStore) GetUint64(key []byte) (uint64, error) {
 	return binary.BigEndian.Uint64(v), nil
 }
 
-// pending returns the entries and bytes written since the last call and how many ops there
-// are now, or false when nothing was written that a sync is needed for.
-func (s *raftStore) pending() (entries, bytes, ops int, dirty bool) {
+// takePending returns the entries and bytes written since the last call, the total number of
+// unsynced operations, and whether any new operation needs a sync.
+func (s *raftStore) takePending() (entries, bytes, ops int, dirty bool) {
 	entries, bytes, dirty = s.entries, s.bytes, s.dirty
 	s.entries, s.bytes, s.dirty = 0, 0, false
 	s.totalEntries, s.totalBytes = s.totalEntries+int64(entries), s.totalBytes+int64(bytes)
 	return entries, bytes, len(s.ops), dirty
 }
 
-// sync makes the n oldest ops durable. A failure of the data file is returned;
-// in memory they are durable all the same.
+// sync makes the n oldest operations durable. It returns any error of the data file,
+// but the operations count as durable regardless.
 func (s *raftStore) sync(n int) error {
 	var err error
 	if s.file != nil {
@@ -278,7 +276,7 @@ func (s *raftStore) sync(n int) error {
 	return err
 }
 
-// crash takes back the ops that were not synced, newest first.
+// crash rolls back the unsynced operations, newest first.
 func (s *raftStore) crash() {
 	for _, op := range slices.Backward(s.ops) {
 		switch op.kind {

@@ -4,129 +4,124 @@ package replication
 
 import "interleave/sim/event"
 
-// Leadership transfer (Ongaro 2014, section 3.10) returns a shard to its preferred replica after
-// a failover. The library's own transfer depends on its timers, so it is implemented here:
+// leaderTransfer returns a shard to its preferred replica after a failover (Ongaro 2014, section 3.10).
+// The library's own leadership transfer depends on its timers, so it is implemented here:
 //
-//	leader   sees the target answer and keep up with the log for an election timeout
+//	leader   sees the target respond and keep up with the log for an election timeout
 //	         holds back new proposals until the target has the whole log
 //	         steps down, which ends its lease ─► TimeoutNow
 //	target   campaigns at once, and voters waive their promise to the old leader
 //
 // The waiver covers only the term that follows the old leader's. If another leader has been elected
 // meanwhile, a majority has voted in that term or a later one, so a late TimeoutNow cannot win.
-
-// transfer is a leader's state of a transfer.
-type transfer struct {
-	to       *replica // nil: none is in progress
+type leaderTransfer struct {
+	rep      *replica
+	target   *replica // nil if no transfer is in progress
 	deadline event.Time
+
+	// Attempts back off exponentially until one succeeds. A target that reaches the leader but no
+	// majority would otherwise interrupt service for an election timeout again and again.
+	attempts   int
+	lastTarget *replica
 }
 
-// probation is what a leader knows of a follower's fitness to lead.
+// maxTransferDoublings limits the backoff.
+const maxTransferDoublings = 6
+
+// probation records whether a follower is healthy enough to lead.
 type probation struct {
-	fit   bool
-	since event.Time // when it became fit
+	healthy bool
+	since   event.Time // when it became healthy
 
 	goal  uint64 // the leader's last index at setAt
 	setAt event.Time
 }
 
-// transferBackoff counts a replica's transfers since one succeeded. A target that reaches the
-// leader but no majority would otherwise cost an election timeout of service at every turn.
-type transferBackoff struct {
-	target   *replica
-	attempts int
-}
+func (t *leaderTransfer) inProgress() bool { return t.target != nil }
 
-const maxTransferDoublings = 6
+// reset ends any transfer. The backoff is kept.
+func (t *leaderTransfer) reset() { t.target, t.deadline = nil, 0 }
 
-// rank orders the replicas as leaders, the best first.
-func (rep *replica) rank() int {
+// rank orders the replicas by preference as leaders. Lower is better.
+func (t *leaderTransfer) rank(r *replica) int {
 	switch {
-	case rep.place == 0:
+	case r.ordinal == 0:
 		return 0
-	case rep.logs.cfg.Preferred(rep.node):
+	case t.rep.cfg.Preferred(r.node):
 		return 1
 	default:
 		return 2
 	}
 }
 
-// considerTransfer runs with each round of heartbeats. It starts a transfer or gives one up.
-func (rep *replica) considerTransfer() {
-	r, l := rep.logs, &rep.lead
-	if r.cfg.Preferred == nil || !l.announced {
+// tick runs with each round of heartbeats. It starts a transfer or cancels one.
+func (t *leaderTransfer) tick() {
+	rep := t.rep
+	if rep.cfg.Preferred == nil || !rep.leader.announced {
 		return
 	}
-	now := r.loop.Now()
-	if l.transfer.to != nil {
-		if now >= l.transfer.deadline || r.settled != nil {
-			rep.cancelTransfer()
+	now, settling := rep.now(), rep.logs.settled != nil
+	if t.inProgress() {
+		if now >= t.deadline || settling {
+			t.cancel()
 		}
 		return
 	}
 	best := rep
-	wait := r.cfg.ElectionMin << min(rep.election.backoff.attempts, maxTransferDoublings)
+	wait := rep.cfg.ElectionMin << min(t.attempts, maxTransferDoublings)
 	for _, to := range rep.shard.replicas {
-		if to.rank() < rep.rank() && rep.assess(to) && now.Sub(l.followers[to.place].probation.since) >= wait && to.rank() < best.rank() {
+		f := &rep.leader.followers[to.ordinal]
+		if t.rank(to) < t.rank(rep) && t.assess(f) && now.Sub(f.probation.since) >= wait && t.rank(to) < t.rank(best) {
 			best = to
 		}
 	}
-	if best != rep && r.settled == nil {
-		l.transfer = transfer{best, now.Add(r.cfg.CallTimeout)}
-		rep.election.backoff = transferBackoff{best, rep.election.backoff.attempts + 1}
+	if best != rep && !settling {
+		t.target, t.deadline = best, now.Add(rep.cfg.CallTimeout)
+		t.lastTarget = best
+		t.attempts++
 	}
 }
 
-// assess updates a follower's probation. It is fit while neither its acknowledgements nor its log
-// lag by more than a call timeout.
-func (rep *replica) assess(to *replica) bool {
-	f, now, limit := &rep.lead.followers[to.place], rep.logs.loop.Now(), rep.logs.cfg.CallTimeout
-	p := &f.probation
-	fit := f.hasAcked && now.Sub(f.acked.monotonic) <= limit && now.Sub(p.setAt) <= limit
+// assess updates a follower's probation and reports whether it is healthy, which means that neither
+// its acknowledgements nor its log lag by more than a call timeout.
+func (t *leaderTransfer) assess(f *progress) bool {
+	p, now, limit := &f.probation, t.rep.now(), t.rep.cfg.CallTimeout
+	healthy := f.hasAcked && now.Sub(f.acked.monotonic) <= limit && now.Sub(p.setAt) <= limit
 	if f.match >= p.goal {
-		p.goal, p.setAt = rep.inst.raft.LastIndex(), now
+		p.goal, p.setAt = t.rep.inst.raft.LastIndex(), now
 	}
-	if fit && !p.fit {
+	if healthy && !p.healthy {
 		p.since = now
 	}
-	p.fit = fit
-	return fit
+	p.healthy = healthy
+	return healthy
 }
 
-func (rep *replica) cancelTransfer() {
-	l := &rep.lead
-	l.followers[l.transfer.to.place].probation.fit = false
-	l.transfer = transfer{}
-	if !l.writing && len(l.pending) > 0 {
-		rep.startBatch()
-	}
+// cancel gives up the transfer, restarts the target's probation and resumes proposals.
+func (t *leaderTransfer) cancel() {
+	t.rep.leader.followers[t.target.ordinal].probation.healthy = false
+	t.reset()
+	t.rep.proposer.maybeStartBatch()
 }
 
-// finishTransfer hands over once the whole log is applied here and stored at the target. The
+// maybeFinish hands over once the whole log is applied at the leader and stored at the target. The
 // proposals that were held back are lost, as in a failover.
-func (rep *replica) finishTransfer() {
-	r, l := rep.logs, &rep.lead
-	to, term := l.transfer.to, l.term
-	if to == nil || l.writing || len(l.synced) > 0 || l.followers[to.place].match < rep.inst.raft.LastIndex() || r.settled != nil {
+func (t *leaderTransfer) maybeFinish() {
+	rep, to := t.rep, t.target
+	if to == nil || rep.proposer.inFlight() || !rep.leader.caughtUp(to) || rep.logs.settled != nil {
 		return
 	}
-	if r.cfg.OnTransfer != nil {
-		r.cfg.OnTransfer(rep.shard.id, to.node)
+	term := rep.leader.term
+	if rep.cfg.OnTransfer != nil {
+		rep.cfg.OnTransfer(rep.shard.id, to.node)
 	}
-	rep.stepDown()
-	r.net.sendDatagram(&packet{kind: packetTimeoutNow, from: rep, to: to, term: term})
+	rep.leader.stepDown()
+	rep.logs.net.sendDatagram(&packet{kind: packetTimeoutNow, from: rep, to: to, term: term})
 }
 
-func (rep *replica) onTimeoutNow(p *packet) {
-	if p.term == rep.term() {
-		rep.election.transferTerm = p.term + 1
-		rep.campaign()
-	}
-}
-
-// sawLeader resets the backoff when the target of the last transfer leads.
-func (b *transferBackoff) sawLeader(leader *replica) {
-	if b.target == leader {
-		*b = transferBackoff{}
+// onLeaderSeen resets the backoff if the target of the last transfer has become the leader.
+func (t *leaderTransfer) onLeaderSeen(leader *replica) {
+	if t.lastTarget == leader {
+		t.lastTarget, t.attempts = nil, 0
 	}
 }

@@ -5,6 +5,7 @@ package replication
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"sync"
@@ -13,18 +14,15 @@ import (
 	"github.com/hashicorp/raft"
 
 	"interleave/sim/event"
-	"interleave/sim/rng"
 )
 
 // errCallAbandoned ends a call whose response is no longer awaited.
 var errCallAbandoned = errors.New("call abandoned")
 
-// errDeposed is what entries are refused with that an instance sends when it has
-// ceased to be leader.
+// errDeposed rejects the entries that an instance sends after it has lost its leadership.
 var errDeposed = errors.New("leadership lost")
 
-// callKind is what a call asks for. The order is that in which calls of one
-// stimulus to one node are sent.
+// callKind is the type of an RPC. Calls that one input causes to one peer are sent in this order.
 type callKind uint8
 
 const (
@@ -35,36 +33,35 @@ const (
 	callSnapshot
 )
 
-// call is one request of an instance to another and, later, its answer. It is
-// the library's AppendFuture when it was made through a pipeline.
+// call is one RPC from an instance to another. A pipelined call is also the library's AppendFuture.
 type call struct {
 	kind     callKind
 	from, to *replica
 	term     uint64
-	index    uint64 // of the last entry; of the one before when there is none
+	index    uint64 // of the last entry or, without entries, of the preceding one
 	bytes    int
-	key      uint64 // what the message is, for the network
+	key      uint64 // determines the network latency
 	transfer bool   // a vote request in a leadership transfer
 
 	request    any
 	state      []byte // callSnapshot: the snapshot
-	stateBytes int    // its size with the rows' payload, which bytes does not include
+	stateBytes int    // the snapshot's size including row values; not part of bytes
 
-	// Only the caller uses the rest.
+	// Only the caller uses the remaining fields.
 	sent     sendTime   // no later than its first transmission
 	deadline event.Time // Never until it is sent
 	ended    bool
 	write    uint64 // the caller's latest disk write when it made the call
 
-	done chan raft.RPCResponse // to the goroutine that waits; nil in a pipeline
-	pipe *pipeline             // nil: a goroutine waits
+	done chan raft.RPCResponse // delivers the response of a single call
+	pipe *pipeline             // nil for a single call
 	resp *raft.AppendEntriesResponse
 }
 
 // Error implements raft.Future. The library reads only the response of a pipeline's future.
 func (c *call) Error() error { return nil }
 
-// Start implements raft.AppendFuture. The bubble's clock stands still.
+// Start implements raft.AppendFuture. The bubble's clock never advances.
 func (c *call) Start() time.Time { return c.pipe.opened }
 
 // Request implements raft.AppendFuture.
@@ -73,8 +70,8 @@ func (c *call) Request() *raft.AppendEntriesRequest { return c.request.(*raft.Ap
 // Response implements raft.AppendFuture.
 func (c *call) Response() *raft.AppendEntriesResponse { return c.resp }
 
-// transport is an instance's side of the network. It only files what the
-// instance sends: the loop sends it when the instance has settled.
+// transport is the raft.Transport of an instance. It only queues the instance's calls. The rpcClient
+// sends them when the instance is quiescent.
 type transport struct {
 	rep      *replica
 	inst     *instance
@@ -82,7 +79,7 @@ type transport struct {
 	conf     *raft.Config
 	consumer chan raft.RPC
 
-	mu     sync.Mutex // among the instance's goroutines; the loop runs only while they are blocked
+	mu     sync.Mutex // synchronizes the instance's goroutines; the loop runs only while they are blocked
 	out    []*call
 	closed bool
 }
@@ -98,8 +95,18 @@ func newTransport(rep *replica, inst *instance, conf *raft.Config) *transport {
 	return &transport{rep: rep, inst: inst, addr: []byte(rep.name), conf: conf, consumer: make(chan raft.RPC, 4)}
 }
 
-// file takes c for the loop to send.
-func (t *transport) file(target raft.ServerAddress, c *call) error {
+// peer returns the replica of the same shard at an address.
+func (t *transport) peer(addr raft.ServerAddress) *replica {
+	for _, p := range t.rep.shard.replicas {
+		if p.name == string(addr) {
+			return p
+		}
+	}
+	panic(fmt.Sprintf("nodes: %v has no peer %q", t.rep, addr))
+}
+
+// enqueue queues c for the event loop to send.
+func (t *transport) enqueue(target raft.ServerAddress, c *call) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
@@ -108,33 +115,33 @@ func (t *transport) file(target raft.ServerAddress, c *call) error {
 	if (c.kind == callAppend || c.kind == callSnapshot) && !t.leads(c.term) {
 		return errDeposed
 	}
-	c.from, c.to = t.rep, t.rep.peer(target)
+	c.from, c.to = t.rep, t.peer(target)
 	t.out = append(t.out, c)
 	return nil
 }
 
 // leads reports whether the instance is leader in term. The goroutine that
-// replicates to a peer may outlive the leadership, in a call that hangs or in the
-// pause after it: then it finds that it is to stop and that there is something to
-// send, both at once, and chooses at random. What it would send is needless.
+// replicates to a peer may outlive the leadership, in a blocked call or in the backoff after it.
+// Its select then finds both the stop signal and entries to send, and chooses at random. Those
+// entries need not be sent.
 func (t *transport) leads(term uint64) bool {
 	r := t.inst.raft
 	return r.State() == raft.Leader && r.CurrentTerm() == term
 }
 
-// ask files c and waits for the answer.
-func (t *transport) ask(target raft.ServerAddress, c *call) (any, error) {
+// roundTrip queues c and waits for its response.
+func (t *transport) roundTrip(target raft.ServerAddress, c *call) (any, error) {
 	c.done = make(chan raft.RPCResponse, 1)
-	if err := t.file(target, c); err != nil {
+	if err := t.enqueue(target, c); err != nil {
 		return nil, err
 	}
 	a := <-c.done
 	return a.Response, a.Error
 }
 
-// take returns what was filed since the last call, in an order that depends on
-// what it is: the instance's goroutines may have run in any. The result is valid until the next stimulus.
-func (t *transport) take() []*call {
+// drain removes and returns the queued calls. They are sorted by content, because the instance's
+// goroutines may have run in any order. The result is valid until the next input.
+func (t *transport) drain() []*call {
 	out := t.out
 	t.out = out[:0]
 	if len(out) > 1 {
@@ -177,8 +184,8 @@ func (t *transport) DecodePeer(b []byte) raft.ServerAddress {
 	return raft.ServerAddress(b)
 }
 
-// SetHeartbeatHandler implements raft.Transport. The library's heartbeats are
-// beyond the run, so there is nothing to hand to it.
+// SetHeartbeatHandler implements raft.Transport. The library never sends
+// heartbeats of its own, so the handler is not needed.
 func (t *transport) SetHeartbeatHandler(func(raft.RPC)) {}
 
 // appendCall returns the call for an AppendEntries request.
@@ -193,7 +200,7 @@ func (t *transport) appendCall(req *raft.AppendEntriesRequest) *call {
 
 // AppendEntries implements raft.Transport.
 func (t *transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	a, err := t.ask(target, t.appendCall(req))
+	a, err := t.roundTrip(target, t.appendCall(req))
 	if err == nil {
 		*resp = *a.(*raft.AppendEntriesResponse)
 	}
@@ -202,7 +209,7 @@ func (t *transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, re
 
 // RequestVote implements raft.Transport.
 func (t *transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
-	a, err := t.ask(target, &call{kind: callVote, request: req, term: req.Term, index: req.LastLogIndex, bytes: appendHeaderBytes})
+	a, err := t.roundTrip(target, &call{kind: callVote, request: req, term: req.Term, index: req.LastLogIndex, bytes: appendHeaderBytes})
 	if err == nil {
 		*resp = *a.(*raft.RequestVoteResponse)
 	}
@@ -211,7 +218,7 @@ func (t *transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, req 
 
 // RequestPreVote implements raft.WithPreVote.
 func (t *transport) RequestPreVote(_ raft.ServerID, target raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
-	a, err := t.ask(target, &call{kind: callPreVote, request: req, term: req.Term, index: req.LastLogIndex, bytes: appendHeaderBytes})
+	a, err := t.roundTrip(target, &call{kind: callPreVote, request: req, term: req.Term, index: req.LastLogIndex, bytes: appendHeaderBytes})
 	if err == nil {
 		*resp = *a.(*raft.RequestPreVoteResponse)
 	}
@@ -224,9 +231,9 @@ func (t *transport) InstallSnapshot(_ raft.ServerID, target raft.ServerAddress, 
 	if err != nil {
 		return err
 	}
-	a, err := t.ask(target, &call{
+	a, err := t.roundTrip(target, &call{
 		kind: callSnapshot, request: req, term: req.Term, index: req.LastLogIndex,
-		bytes: appendHeaderBytes, state: state, stateBytes: len(state) + t.rep.snaps.payloadBytes(),
+		bytes: appendHeaderBytes, state: state, stateBytes: len(state) + t.rep.snapshots.payloadBytes(),
 	})
 	if err == nil {
 		*resp = *a.(*raft.InstallSnapshotResponse)
@@ -236,7 +243,7 @@ func (t *transport) InstallSnapshot(_ raft.ServerID, target raft.ServerAddress, 
 
 // TimeoutNow implements raft.Transport.
 func (t *transport) TimeoutNow(_ raft.ServerID, target raft.ServerAddress, req *raft.TimeoutNowRequest, resp *raft.TimeoutNowResponse) error {
-	a, err := t.ask(target, &call{kind: callTimeoutNow, request: req, bytes: appendHeaderBytes})
+	a, err := t.roundTrip(target, &call{kind: callTimeoutNow, request: req, bytes: appendHeaderBytes})
 	if err == nil {
 		*resp = *a.(*raft.TimeoutNowResponse)
 	}
@@ -250,25 +257,23 @@ func (t *transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	if t.closed {
 		return nil, errCallAbandoned
 	}
-	// Had the call that was resent failed, the library would have started over, and sent the whole
-	// backlog in single calls. Without a pipeline it does so now.
-	peer := t.rep.peer(target).place
-	resent := t.inst.conns[peer].resent
-	t.inst.conns[peer].resent = false
-	if resent && t.rep.store.last().index > t.rep.lead.followers[peer].match+raftMaxBatch {
+	// If a resent call had been allowed to fail, the library would have sent the whole backlog in
+	// single calls. Refusing the pipeline has the same effect.
+	peer := t.peer(target)
+	if t.rep.client.takeResent(peer) && t.rep.store.last().index > t.rep.leader.followers[peer.ordinal].match+raftMaxBatch {
 		return nil, raft.ErrPipelineReplicationNotSupported
 	}
 	return &pipeline{t: t, target: target, opened: time.Now(), out: make(chan raft.AppendFuture, 4)}, nil
 }
 
-// pipeline is a stream of AppendEntries calls to one peer whose answers come in order.
+// pipeline is a stream of AppendEntries calls to one peer whose responses arrive in order.
 type pipeline struct {
 	t        *transport
 	target   raft.ServerAddress
 	out      chan raft.AppendFuture
 	opened   time.Time
 	closed   bool  // set by the goroutine that sends
-	deferred *call // the latest response, if the library has not been given it; see finish
+	deferred *call // the latest response, if the library has not been given it; see instance.respond
 
 	requests, responses stream
 }
@@ -279,13 +284,13 @@ func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.Appe
 		return nil, raft.ErrPipelineShutdown
 	}
 	if len(req.Entries) == 0 {
-		// The message before took along what this one was asked for. Whether the
-		// library asks a second time depends on which goroutine ran first.
+		// The previous message already included the new entries. Whether the
+		// library makes this second call depends on which goroutine ran first.
 		return p.newCall(req, resp), nil
 	}
 	if !p.t.rep.logs.detecting {
 		c := p.newCall(req, resp)
-		return c, p.t.file(p.target, c)
+		return c, p.t.enqueue(p.target, c)
 	}
 	// The library sends one message each time its log grows or its commit timer fires, which here
 	// it never does. So the rest of a backlog follows at once. The library continues after the
@@ -295,7 +300,7 @@ func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.Appe
 		c.fill(p.t.rep.store)
 		req.Entries = c.Request().Entries
 		last := req.Entries[len(req.Entries)-1]
-		if err := p.t.file(p.target, c); err != nil || p.t.rep.store.last().index == last.Index {
+		if err := p.t.enqueue(p.target, c); err != nil || p.t.rep.store.last().index == last.Index {
 			return c, err
 		}
 		next.Entries, next.PrevLogEntry, next.PrevLogTerm = nil, last.Index, last.Term
@@ -317,24 +322,11 @@ func (p *pipeline) Close() error {
 	return nil
 }
 
-// identify sets c's key: the shard, what is asked for, term and index, and how
-// often the same was sent to that peer in a row. The link is the network's own.
-func (c *call) identify() {
-	l := &c.from.lastSent[c.to.place]
-	if l.kind == c.kind && l.term == c.term && l.index == c.index {
-		l.times++
-	} else {
-		*l = sent{c.kind, c.term, c.index, 0}
-	}
-	k := rng.Hash(uint64(c.from.shard.id)<<8|uint64(c.kind), c.term)
-	c.key = rng.Hash(rng.Hash(k, c.index), l.times)
-}
-
-// complete makes a leader's message say what it would say had the library's main
-// goroutine run before the one that made it: the commit index is that of now, and
-// a single call is filled with entries that the peer may lack. The goroutine that
-// waits for the answer reads from the request what the peer has then.
-func (c *call) complete() {
+// normalize makes a leader's request independent of goroutine scheduling, by giving it the content that
+// it would have if the library's main goroutine had run first. It sets the current commit index, and
+// fills a single call with entries that the peer may lack. The goroutine that waits for the response
+// derives the peer's progress from the modified request.
+func (c *call) normalize() {
 	req, ok := c.request.(*raft.AppendEntriesRequest)
 	inst := c.from.inst
 	if !ok || !inst.trans.leads(req.Term) {
@@ -342,7 +334,7 @@ func (c *call) complete() {
 	}
 	req.LeaderCommitIndex = inst.raft.CommitIndex()
 	if c.pipe != nil {
-		return // nobody waits, and the next message begins where this one ended
+		return // no goroutine waits, and the next message begins where this one ended
 	}
 	c.fill(c.from.store)
 	// The library reuses the request while copies of it may still be on the network.
@@ -360,12 +352,4 @@ func (c *call) fill(s *raftStore) {
 		c.index = l.Index
 		c.bytes += logBytes(l, s.valueBytes)
 	}
-}
-
-// sent is the latest message of a replica to a peer.
-type sent struct {
-	kind  callKind
-	term  uint64
-	index uint64
-	times uint64 // it was sent before
 }

@@ -38,7 +38,7 @@ func (r *readRound) acknowledge(number uint64, replica int) {
 	}
 }
 
-// quorumReads is the model's rounds.
+// quorumReads implements the rounds for Quorum.
 type quorumReads struct {
 	q          *Quorum
 	rounds     []readRound       // by shard

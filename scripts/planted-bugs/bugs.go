@@ -17,8 +17,8 @@ const followerReads = "nodes/followerreads.go"
 var bugs = []bug{
 	{ // a leader that has lost its majority keeps serving
 		"read-without-lease", "nodes/replication/raft_leader.go",
-		"	return acks[len(acks)-need].Add(rep.logs.cfg.Lease), true\n",
-		"	return acks[len(acks)-need].Add(100 * rep.logs.cfg.Lease), true\n",
+		"	return acks[len(acks)-need].Add(rep.cfg.Lease), true\n",
+		"	return acks[len(acks)-need].Add(100 * rep.cfg.Lease), true\n",
 	},
 	{ // a replica that lags serves a snapshot that it has not caught up with
 		"follower-behind", followerReads,
@@ -74,8 +74,8 @@ var bugs = []bug{
 		"	shard := s.branches.list[0].Shard\n	if !s.c.cfg.AtNodes {\n		s.branches.clear()\n		s.attempt.abort(txnproto.RPCTimeout)\n		return\n	}\n",
 	},
 	{ // a follower acknowledges entries and votes before they are durable
-		"ack-before-fsync", "nodes/replication/raft_replica.go",
-		"	if rep.syncs == rep.writes {\n		rep.release(&p)", "	if rep.syncs <= rep.writes {\n		rep.release(&p)",
+		"ack-before-fsync", "nodes/replication/raft_writer.go",
+		"return w.synced == w.started", "return w.synced <= w.started",
 	},
 	{ // a silent client keeps its locks
 		"no-lock-expiry", "nodes/internal/host/sessiontable.go",
