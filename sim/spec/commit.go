@@ -2,14 +2,11 @@ package spec
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/commitpath"
-	"interleave/internal/engine/commitwire"
 	"interleave/nodes"
 	"interleave/txnproto"
-	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
 )
 
@@ -63,25 +60,4 @@ func (r *Run) controller(p *txnproto.Protocol) *txnproto.Protocol {
 		return commitpath.Buffered(p)
 	}
 	return p
-}
-
-// checkCommit asks the commit protocol whether it is safe with controller p.
-func (r *Run) checkCommit(p *txnproto.Protocol) error {
-	c, ok := commit.Named(r.Commit)
-	if !ok || c.Refuses == nil {
-		return nil
-	}
-	p = r.controller(p)
-	setting := commitwire.NewSetting(p, r.Timestamps == client.FromClock && p.ClockCommit, r.Timestamps == client.FromOracle)
-	reason := c.Refuses(setting)
-	if reason == "" {
-		return nil
-	}
-	var safe []string
-	for _, other := range commit.Protocols() {
-		if other.Refuses == nil || other.Refuses(setting) == "" {
-			safe = append(safe, other.Name)
-		}
-	}
-	return r.incompatible("commit", "protocol", reason, strings.Join(safe, " or "))
 }

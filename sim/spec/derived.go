@@ -1,9 +1,14 @@
 package spec
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
-	"interleave/workloads"
+	"interleave/nodes"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+	"interleave/txnproto/commit"
 )
 
 // What follows from the settings of a run.
@@ -32,60 +37,72 @@ func (r *Run) FiniteRequests() int {
 	}
 }
 
-// WaitClause is the workload's parameter wait, "" where operations wait, or it has none.
-func (r *Run) WaitClause() string {
-	for _, d := range workloadParams(r.Workload) {
-		if d.Name != workloads.WaitParam {
-			continue
-		}
-		w, given := r.WorkloadParam[d.Name]
-		if !given {
-			w = d.Default
-		}
-		if w != d.Choices[0] {
-			return w
-		}
-	}
-	return ""
+// BuffersWrites reports whether clients keep their writes until they commit.
+func (r *Run) BuffersWrites() bool { return r.WritePath == writeBuffered }
+
+// SyncsInParallel reports whether a leader replicates an entry while it writes it to its own log.
+func (r *Run) SyncsInParallel() bool { return r.LeaderSync == syncParallel }
+
+// ChecksInBackground reports whether the operations of one message proceed without waiting for their checks.
+func (r *Run) ChecksInBackground() bool { return r.BatchChecks == checksBackground }
+
+// LeaderReads returns the run's read path. An empty ReadPath is the default.
+func (r *Run) LeaderReads() nodes.ReadPath {
+	return nodes.ReadPath(max(0, slices.Index(readPathNames, r.ReadPath)))
 }
 
-// The more clients there are, the longer it takes until the slowest requests are among those
-// that end. Until then, throughput is that of the quick ones: with 256 clients on skewed keys it
-// falls by half within two seconds.
-const (
-	fewestRequests    = 2000
-	shortestWarmup    = 100 * time.Millisecond
-	clientsOfDefaults = 24 // up to so many, the defaults of the table hold
-	requestsPerClient = 40
-	warmupPerClient   = 8 * time.Millisecond
-	// longestOwnWarmup keeps runs of many thousand clients cheap. They say themselves when it
-	// was too short.
-	longestOwnWarmup = 10 * time.Second
-	mostOwnRequests  = 100_000
-)
-
-// manyClients reports whether the run is a closed loop of more clients than the table's
-// defaults are made for.
-func (r *Run) manyClients() bool { return r.Rate == 0 && r.Clients > clientsOfDefaults }
-
-// requestsOfClients is how many requests a run of many clients has by default, 0: as many as others.
-func (r *Run) requestsOfClients() int {
-	n := min(requestsPerClient*r.Clients, mostOwnRequests)
-	if !r.manyClients() || n <= fewestRequests {
+// MaxStaleness returns the staleness bound of follower reads, or 0 under another read path.
+func (r *Run) MaxStaleness() time.Duration {
+	if r.LeaderReads() != nodes.ReadFollower {
 		return 0
 	}
-	return n
+	return cmp.Or(r.Staleness, defaultStaleness)
 }
 
-// warmupOfClients is the warm-up of a run of many clients by default, 0: that of others. A run
-// whose length is given keeps most of it for the window.
-func (r *Run) warmupOfClients() time.Duration {
-	w := min(time.Duration(r.Clients)*warmupPerClient, longestOwnWarmup)
-	if r.Duration > 0 {
-		w = min(w, r.Duration/4)
+// Avoids returns the reason why the run's protocol or commit protocol does not have a cost, or "" if it
+// has. REQUIRES: the protocol is registered.
+func (r *Run) Avoids(c txnproto.Cost) string {
+	p := r.controller(txnproto.MustProtocol(r.Protocol))
+	reason := cmp.Or(p.Avoids[c], r.AtomicCommit().Avoids[c])
+	if params, err := r.ProtocolParams(); reason == "" && c == txnproto.CostCheckCPU && err == nil && p.Coarse != nil && p.Coarse(params) > 0 {
+		return "can lock many rows at once"
 	}
-	if !r.manyClients() || w <= shortestWarmup {
-		return 0
+	return reason
+}
+
+// ClockBound returns the largest error of a clock under which the run's protocol keeps its guarantee. It
+// reports false if the protocol declares none; see commit.System.ClockBound.
+func (r *Run) ClockBound() (time.Duration, bool) {
+	s := r.system()
+	if s == nil || s.ClockBound == nil {
+		return 0, false
 	}
-	return w
+	params, err := r.ProtocolParams()
+	if err != nil {
+		return 0, false
+	}
+	return s.ClockBound(params, r.ClockSkew), true
+}
+
+// Services returns the services of the run's commit protocol. It is empty if the protocol or its
+// parameters are not valid.
+func (r *Run) Services() []commit.ServiceType {
+	if _, ok := txnproto.ProtocolNamed(r.Protocol); !ok {
+		return nil
+	}
+	declare := r.AtomicCommit().Services
+	if declare == nil {
+		return nil
+	}
+	params, err := r.ProtocolParams()
+	if err != nil {
+		return nil
+	}
+	return declare(params)
+}
+
+// HasOracle reports whether the run draws timestamps from an oracle, which follows the other services.
+func (r *Run) HasOracle() bool {
+	p, ok := txnproto.ProtocolNamed(r.Protocol)
+	return ok && r.Timestamps == client.FromOracle && r.controller(p).Draws != 0
 }

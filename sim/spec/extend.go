@@ -94,29 +94,3 @@ func (s *Spec) chooseExtension(r *Run) {
 	}
 	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))
 }
-
-// checkExtend refuses an extension that no run can make.
-func (s *Spec) checkExtend(runs []Run) error {
-	if v := s.Get("extend"); v != "" && v != extendNone && !anyRun(runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
-		const format = "extend: %s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
-		return clashf([]string{"extend", "crash", "fault", "per-client", "workload", "duration", "precision"}, format, v)
-	}
-	return nil
-}
-
-// extendFlags returns the flags that a command needs to extend what the run extends, beyond
-// those of the settings that differ from their defaults.
-func (r *Run) extendFlags() string {
-	flags := ""
-	for _, name := range []string{extendRequests, extendWarmup} {
-		f, _ := fieldNamed(name)
-		extended := name == extendWarmup && r.ExtendsWarmup() || name == extendRequests && r.ExtendsRequests()
-		switch atDefault := f.get(r) == f.defaultIn(r); {
-		case extended && !atDefault:
-			return " --extend " + r.Get("extend")
-		case !extended && atDefault && r.canExtend(name):
-			flags += " --" + name + " " + f.get(r)
-		}
-	}
-	return flags
-}

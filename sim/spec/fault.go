@@ -86,14 +86,6 @@ func (r *Run) checkPlan(plan fault.Plan) error {
 	return nil
 }
 
-// checkFaults validates the plan and the timeouts.
-func (r *Run) checkFaults() error {
-	if _, err := r.FaultPlan(); err != nil {
-		return err
-	}
-	return r.checkTimeouts()
-}
-
 // hasPlans reports whether any run of the spec has a fault plan.
 func (s *Spec) hasPlans() bool {
 	return slices.ContainsFunc(s.given["fault"].values, func(v string) bool { return v != fault.None })
@@ -126,14 +118,4 @@ func (s *Spec) durationOfPlans(r *Run) string {
 	slowest := *r
 	slowest.ElectionTimeout, slowest.RPCTimeout = longest("election-timeout"), longest("rpc-timeout")
 	return units.Duration(min(end+slowest.detectionTimeouts().Recovery(), rng.LongestParam))
-}
-
-// planFlags returns the flag that keeps a run of the default number of requests from getting
-// the default duration of its plan.
-func (r *Run) planFlags() string {
-	f, _ := fieldNamed("requests")
-	if r.hasPlan() && r.FiniteRequests() == 0 && f.get(r) == f.defaultIn(r) {
-		return " --requests " + f.get(r)
-	}
-	return ""
 }

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -132,47 +131,6 @@ func (f *Field) takesDists() bool { return f.Kind == KindDist || f.Times }
 
 func (f *Field) bad(value string) error {
 	return fmt.Errorf("%s: %q is not allowed: want %s", f.Name, value, f.Allowed())
-}
-
-// json writes the field's value with its type.
-func (f *Field) json(r *Run) ([]byte, error) {
-	text := f.get(r)
-	switch f.Kind {
-	case KindWhole, KindNumber, KindBool:
-		return []byte(text), nil
-	case KindMap:
-		m := map[string]string{}
-		for _, kv := range strings.Split(text, "\n") {
-			k, v, _ := strings.Cut(kv, "=")
-			m[k] = v
-		}
-		return json.Marshal(m)
-	default:
-		return json.Marshal(text)
-	}
-}
-
-// setJSON reads what json wrote.
-func (f *Field) setJSON(r *Run, v json.RawMessage) error {
-	if f.Kind == KindMap {
-		var m map[string]string
-		if err := json.Unmarshal(v, &m); err != nil {
-			return fmt.Errorf("%s: %w", f.Name, err)
-		}
-		for _, k := range sortedKeys(m) {
-			if err := f.set(r, k+"="+m[k]); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-	text := string(v)
-	if len(v) > 0 && v[0] == '"' {
-		if err := json.Unmarshal(v, &text); err != nil {
-			return fmt.Errorf("%s: %w", f.Name, err)
-		}
-	}
-	return f.set(r, text)
 }
 
 // The functions below complete a field's description by the way to its value.

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -113,12 +112,6 @@ func (s *Spec) applyFormerSettings(r *Run, given func(setting string) bool) {
 	}
 }
 
-// givesParam reports whether the spec sets a parameter, which is named PROTOCOL.NAME.
-func (s *Spec) givesParam(name string) bool {
-	_, short, _ := strings.Cut(name, ".")
-	return s.isGiven("param."+name) || s.isGiven("param."+short)
-}
-
 // usesFormerDefault reports whether r has the value of d only because of the spec's version.
 func (s *Spec) usesFormerDefault(d *formerDefault, r *Run) bool {
 	if strings.Contains(d.setting, ".") {
@@ -139,26 +132,4 @@ func (s *Spec) noteFormerDefaults(runs []Run) {
 	if len(used) > 0 {
 		s.note(fmt.Sprintf("using the defaults of version %s: %s", s.Get(versionName), strings.Join(used, " ")))
 	}
-}
-
-// StoredRun returns the run of a stored result, from its settings in JSON and the version that wrote it.
-// Settings and parameters that the JSON omits get the defaults of that version. It does not validate.
-func StoredRun(settings []byte, version string) (Run, error) {
-	var r Run
-	var present map[string]json.RawMessage
-	if err := r.UnmarshalJSON(settings); err != nil {
-		return r, err
-	}
-	_ = json.Unmarshal(settings, &present) // it has just been read
-	s := New()
-	if version == "" {
-		version = releases[0]
-	}
-	if s.setVersion(version, byFile) != nil { // of a later release
-		return r, nil
-	}
-	s.applyFormerParams(&r)
-	err := r.ApplyFixedSettings() // they depend on the parameters
-	s.applyFormerSettings(&r, func(setting string) bool { return present[setting] != nil })
-	return r, err
 }

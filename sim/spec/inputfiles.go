@@ -2,6 +2,7 @@ package spec
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -27,4 +28,23 @@ func (s *Spec) resolve(name string) string {
 		s.note(fmt.Sprintf("%s is read from the working directory, although %s also exists", name, beside))
 	}
 	return name
+}
+
+func (s *Spec) isFile(name string) bool {
+	var info fs.FileInfo
+	var err error
+	if s.Files != nil {
+		info, err = fs.Stat(s.Files, name)
+	} else {
+		info, err = os.Stat(s.resolve(name))
+	}
+	return err == nil && !info.IsDir()
+}
+
+// open opens a file that a setting names.
+func (s *Spec) open(name string) (fs.File, error) {
+	if s.Files != nil {
+		return s.Files.Open(name)
+	}
+	return os.Open(s.resolve(name))
 }

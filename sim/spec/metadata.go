@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -80,23 +79,4 @@ func givenUnder(name string) string {
 		return name
 	}
 	return "workload-param." + name
-}
-
-// together returns the keys of the settings whose values go together. There must be as many of each, but a
-// flag may have given one of them a single value, which all runs have then.
-func (s *Spec) together() ([]string, error) {
-	var keys []string
-	for _, n := range s.given[togetherName].values {
-		switch these := len(s.given[givenUnder(n)].values); {
-		case these == 0:
-			return nil, fmt.Errorf("%s: %s has no values: give it values, or remove it from the list", togetherName, n)
-		case these == 1:
-			continue
-		case keys != nil && these != len(s.given[keys[0]].values):
-			first := strings.TrimPrefix(keys[0], "workload-param.")
-			return nil, fmt.Errorf("%s: %s has %d values but %s has %d: want the same number", togetherName, first, len(s.given[keys[0]].values), n, these)
-		}
-		keys = append(keys, givenUnder(n))
-	}
-	return keys, nil
 }

@@ -1,4 +1,5 @@
 package spec
 
+
 // The protocols register themselves.
 import _ "interleave/txnproto/protocols"

@@ -1,13 +1,13 @@
 package spec
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/nodes"
+	"interleave/internal/base/names"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -77,54 +77,29 @@ func workloadDefault(workload, param string) string {
 	return ""
 }
 
-// NewWorkload makes the run's workload.
-func (r *Run) NewWorkload() (txnproto.Workload, error) {
-	generators := r.Clients
-	if r.Rate > 0 {
-		generators = 1
+// unknownName is the error for a name that no registry has.
+func unknownName(field, name string, known []string) error {
+	if known, ok := otherNames[strings.ToLower(name)]; ok && field == "protocol" {
+		return fmt.Errorf("protocol: %q is unknown: want %s", name, known)
 	}
-	w, err := workloads.New(r.Workload, r.WorkloadParam, generators)
-	var dependent interface{ Under(protocol string) error }
-	if errors.As(err, &dependent) {
-		err = fmt.Errorf("workload %s: %w", r.Workload, dependent.Under(r.Protocol))
-	}
-	return w, err
+	hint := names.Suggestion(name, known)
+	return fmt.Errorf("%s: %q is unknown%s: want one of %s", field, name, hint, strings.Join(known, ", "))
 }
 
-// sameWorkload compares everything that checkWorkload reads.
-func (r *Run) sameWorkload(o *Run) bool {
-	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate && r.Priority == o.Priority &&
-		r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam)
+// otherNames are what people call the systems that protocols are named after.
+var otherNames = map[string]string{
+	"postgresql": "postgres", "pg": "postgres", "sqlite3": "sqlite", "mariadb": "innodb",
+	"mvcc": "mvto, mv2pl, si or ssi, which all use MVCC", "no-wait": "2pl-nowait", "wait-die": "2pl-waitdie", "wound-wait": "2pl-woundwait",
+	"mysql": "innodb, with --param innodb.innodb_snapshot_isolation=false",
 }
 
-func (r *Run) checkWorkload() error {
-	switch info := workloadInfo(r.Workload); {
-	case info.Clients > 0 && r.Rate > 0:
-		return strangef("rate", "workload", "rate: %v is not allowed with workload %s: want 0, a closed loop", r.Rate, r.Workload)
-	case info.Clients > 0 && r.Clients != info.Clients:
-		return strangef("clients", "workload", "clients: %d is not allowed with workload %s: want %d", r.Clients, r.Workload, info.Clients)
-	}
-	w, err := r.NewWorkload()
-	if err == nil {
-		_, err = nodes.Place(w, r.Placement, r.Shards)
-	}
-	if err == nil {
-		_, err = r.Priorities(w)
-	}
-	var c *workloads.Clash
-	if errors.As(err, &c) {
-		return clashf(keysOfParams(c.Params), "%w", err)
-	}
-	return err
-}
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
-// keysOfParams returns under which keys a spec has a workload's parameters.
-func keysOfParams(names []string) []string {
-	keys := slices.Clone(names)
-	for i, name := range keys {
-		if !shorthands[name] {
-			keys[i] = "workload-param." + name
+func hasParam(defs []txnproto.Param, name string) bool {
+	for i := range defs { // ContainsFunc would copy each, which is slow for a large sweep
+		if defs[i].Name == name {
+			return true
 		}
 	}
-	return keys
+	return false
 }

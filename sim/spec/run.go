@@ -1,18 +1,13 @@
 package spec
 
 import (
-	"bytes"
-	"encoding/json"
-	"fmt"
 	"maps"
 	"strings"
 	"time"
 
-	"interleave/internal/base/shell"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
-	"interleave/workloads/pgbench"
 )
 
 // Run is everything that one run depends on, and where it leaves its files.
@@ -179,143 +174,4 @@ func (r *Run) ProtocolParams() (txnproto.Params, error) {
 		}
 	}
 	return txnproto.NewParams(r.Protocol, p.Params, given)
-}
-
-// MarshalJSON writes the settings under their names in a spec file, in the order
-// of Fields, without those that are unset and without where files go.
-func (r Run) MarshalJSON() ([]byte, error) {
-	var b bytes.Buffer
-	b.WriteByte('{')
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		text := f.get(&r)
-		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || f.omitDefault && text == f.Default && text == f.defaultIn(&r) {
-			continue
-		}
-		if b.Len() > 1 {
-			b.WriteByte(',')
-		}
-		fmt.Fprintf(&b, "%q:", f.Name)
-		v, err := f.json(&r)
-		if err != nil {
-			return nil, err
-		}
-		b.Write(v)
-	}
-	b.WriteByte('}')
-	return b.Bytes(), nil
-}
-
-// UnmarshalJSON reads what MarshalJSON wrote. Settings that are absent get their
-// defaults. It does not validate.
-func (r *Run) UnmarshalJSON(data []byte) error {
-	var raw map[string]json.RawMessage
-	if err := json.Unmarshal(data, &raw); err != nil {
-		return err
-	}
-	*r = Run{Bandwidth: Unset}
-	_, hasSQL := raw[pgbench.FilesName]
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		v, ok := raw[f.Name]
-		if !ok && f.Name == pgbench.StartName && hasSQL {
-			v, ok = json.RawMessage(`"`+formerStart+`"`), true
-		}
-		if !ok {
-			if f.Default == "" || f.shorthand {
-				continue
-			}
-			if err := f.set(r, f.first()); err != nil {
-				return err
-			}
-			continue
-		}
-		delete(raw, f.Name)
-		if err := f.setJSON(r, v); err != nil {
-			return err
-		}
-	}
-	if len(raw) > 0 {
-		return fmt.Errorf("spec: unknown field %q", sortedKeys(raw)[0])
-	}
-	if r.Duration > 0 {
-		r.Requests = 0
-	}
-	return r.ApplyFixedSettings()
-}
-
-// Command returns the command line that repeats the run: it names what differs
-// from the defaults.
-func (r *Run) Command() string { return r.baseCommand(true) + r.extendFlags() + r.planFlags() }
-
-// baseCommand is Command without regard to the setting extend. Without ownDefaults, it also names the
-// settings that have the protocol's own default.
-func (r *Run) baseCommand(ownDefaults bool) string {
-	var b strings.Builder
-	b.WriteString("simulate run")
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		text := f.get(r)
-		usual := f.defaultIn(r)
-		if !ownDefaults {
-			usual = f.commonDefaultIn(r)
-		}
-		if one, ok := oneServer[f.Name]; ok && r.runsSQL() {
-			if usual = ""; r.onOneServer() {
-				usual = one
-			}
-		}
-		if f.Outside || f.carried || f.Name == "extend" || text == usual || text == "" || r.fixes(f.Name) || f.omitDefault && !f.usedIn(r) {
-			continue
-		}
-		if f.shorthand && text == workloadDefault(r.Workload, f.Name) && text == r.paramDefault(f.Name) && f.Default == "" {
-			continue
-		}
-		if f.Kind == KindMap {
-			for _, kv := range strings.Split(text, "\n") {
-				b.WriteString(" --" + f.Name + " " + shell.Quote(kv))
-			}
-			continue
-		}
-		if f.Kind == KindBool {
-			b.WriteString(" --" + f.Name + "=" + text)
-			continue
-		}
-		b.WriteString(" --" + f.Name + " " + shell.Quote(text))
-	}
-	return b.String()
-}
-
-// Identity is the command with the texts that it takes from files: two runs with the same one are
-// the same run.
-func (r *Run) Identity() string {
-	// Stored runs are named after their identity. Those of fixed length keep the names that
-	// releases without the setting extend gave them.
-	// Likewise, a protocol's own defaults must not give a run the name that another had before them.
-	id := r.baseCommand(false)
-	if extend := r.Get("extend"); extend != extendNone {
-		id += " --extend " + extend
-	}
-	for i := range fieldTable {
-		if f := &fieldTable[i]; f.carried {
-			if text := f.get(r); text != "" && text != f.defaultIn(r) {
-				id += "\n" + text
-			}
-		}
-	}
-	return id
-}
-
-// Slug names the run among the others of one comparison, for files.
-func (r *Run) Slug() string {
-	parts := []string{r.Protocol}
-	if r.Workload != "ycsb" {
-		parts = append(parts, r.Workload)
-	}
-	for _, name := range []string{"distribution", "theta"} {
-		if v := r.WorkloadParam[name]; v != "" {
-			parts = append(parts, v)
-		}
-	}
-	return strings.Join(parts, "-")
 }

@@ -4,20 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/internal/base/registry"
 	"interleave/internal/sql/sqltext"
 	"interleave/workloads/pgbench"
 )
-
-// runsSQL reports whether the workload is the built-in one of SQL scripts.
-func (r *Run) runsSQL() bool { return registry.Is(registry.Workload, r.Workload, pgbench.Name) }
 
 // setSQL names files of SQL, and takes their texts into the spec: a run depends on them, and is the
 // same where the files are not. Those that came with a spec file are not read again.
@@ -98,23 +92,4 @@ func (s *Spec) readSQL(name string, room int64) (string, error) {
 		return raw.String(), err
 	}
 	return string(text), err
-}
-
-func (s *Spec) isFile(name string) bool {
-	var info fs.FileInfo
-	var err error
-	if s.Files != nil {
-		info, err = fs.Stat(s.Files, name)
-	} else {
-		info, err = os.Stat(s.resolve(name))
-	}
-	return err == nil && !info.IsDir()
-}
-
-// open opens a file that a setting names.
-func (s *Spec) open(name string) (fs.File, error) {
-	if s.Files != nil {
-		return s.Files.Open(name)
-	}
-	return os.Open(s.resolve(name))
 }

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,10 +8,8 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
-	"interleave/internal/base/zones"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
-	"interleave/workloads/pgbench"
 )
 
 // A system fixes some settings; see commit.System. Its runs have those values, but treat them as
@@ -87,54 +84,10 @@ func (s *Spec) hasSystems() bool {
 	return slices.ContainsFunc(s.given["protocol"].values, func(name string) bool { return (&Run{Protocol: name}).system() != nil })
 }
 
-// complete is Run.complete with the settings and defaults of the protocol, which a sweep chooses last.
-func (s *Spec) complete(r *Run) error {
-	if err := s.applyProtocolDefaults(r); err != nil {
-		return err
-	}
-	if r.system() != nil && !s.isGiven("clock-skew") {
-		r.ClockSkew = systemClockSkew
-	}
-	if err := r.takeParams(); err != nil {
-		return err
-	}
-	s.applyFormerParams(r)
-	// The fixed settings depend on the parameters, and decide which other settings are used.
-	if err := cmp.Or(r.ApplyFixedSettings(), r.complete()); err != nil {
-		return err
-	}
-	if s.isGiven(versionName) {
-		// Releases that placed leaders by node called that "any".
-		s.applyFormerSettings(r, func(name string) bool { return s.isGiven(name) && (name != "leaders" || r.Leaders != zones.Any) })
-	}
-	return nil
-}
-
 // defaultClockSkew returns the run's default for clock-skew.
 func (r *Run) defaultClockSkew() string {
 	if r.FixedSettings()["timestamps"] == "clock" {
 		return units.Duration(systemClockSkew)
 	}
 	return "0s"
-}
-
-// checkFixed refuses a setting that every run fixes at another value.
-func (s *Spec) checkFixed(f *Field, runs []Run) error {
-	if anyRun(runs, func(r *Run) bool { return !r.fixes(f.Name) || f.get(r) == s.Get(f.Name) }) {
-		return nil
-	}
-	own := f.Name + " " + f.get(&runs[0])
-	if f.Name == "commit" {
-		own = "its own commit protocol"
-	}
-	return strangef(f.Name, "protocol", "%s: %s cannot be used with protocol %s, which always has %s: leave it out",
-		f.Name, s.brief(f.Name), runs[0].Protocol, own)
-}
-
-// checkSystem refuses what no system models.
-func (r *Run) checkSystem() error {
-	if r.system() != nil && r.Workload == pgbench.Name {
-		return r.incompatible("workload", "protocol", "models the key-value layer of a system, not its SQL locking", "another workload")
-	}
-	return nil
 }

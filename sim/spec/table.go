@@ -9,6 +9,8 @@ import (
 
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
+	"interleave/nodes"
+	"interleave/sim/clock"
 	"interleave/sim/rng"
 	"interleave/txnproto/client"
 	"interleave/workloads"
@@ -440,3 +442,144 @@ func (e *UnknownField) Error() string {
 	}
 	return "unknown field \"" + e.Name + "\": see simulate schema for the valid fields"
 }
+
+// timestampFields are the settings of where timestamps come from.
+func timestampFields() []Field {
+	source := choice(Field{
+		Name: "timestamps", Group: groupTimestamps, Default: "counter",
+		Choices: func() []string { return client.TimestampSourceNames },
+		Help:    "timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)",
+	}, nil)
+	source.set = func(r *Run, s string) error {
+		t, err := client.ParseTimestampSource(s)
+		if err != nil {
+			return unknownName("timestamps", s, client.TimestampSourceNames)
+		}
+		r.Timestamps = t
+		return nil
+	}
+	source.get = func(r *Run) string { return r.Timestamps.String() }
+	with := func(t client.TimestampSource, f Field) Field {
+		return only("timestamps", "timestamps "+t.String(), func(r *Run) bool { return r.Timestamps == t }, f)
+	}
+	skewed := func(f Field) Field {
+		return with(client.FromClock, only("clock-skew", "a clock-skew above 0s", func(r *Run) bool { return r.ClockSkew > 0 }, f))
+	}
+	return []Field{
+		source,
+		with(client.FromClock, duration(Field{
+			Name: "clock-skew", Group: groupTimestamps, Default: "0s",
+			Help: "with --timestamps clock: maximum clock offset; each client's offset is uniform within ± this value",
+		}, func(r *Run) *time.Duration { return &r.ClockSkew })),
+		skewed(decimal(Field{
+			Name: "clock-drift", Group: groupTimestamps, Default: "0", Max: clock.MaxDrift,
+			Help: "with --timestamps clock: maximum drift rate, in parts per million; drift reverses at the skew bound",
+		}, func(r *Run) *float64 { return &r.ClockDrift })),
+		skewed(boolean(Field{
+			Name: "clock-catch-up", Group: groupTimestamps, Default: "false",
+			Help: "with --timestamps clock: after a timestamp-order abort, a client advances its clock past the shard's highest observed timestamp",
+		}, func(r *Run) *bool { return &r.ClockCatchUp })),
+		with(client.FromOracle, dist(Field{
+			Name: "oracle-service", Group: groupTimestamps, Default: "10µs",
+			Help: "with --timestamps oracle: CPU time per timestamp request (distribution)",
+		}, func(r *Run) *rng.Dist { return &r.OracleService })),
+	}
+}
+
+func leaderSyncField() Field {
+	f := choice(Field{
+		Name: leaderSyncName, Group: groupCluster, Default: syncSerial, omitDefault: true,
+		Choices: func() []string { return []string{syncSerial, syncParallel} },
+		Help:    "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
+	}, func(r *Run) *string { return &r.LeaderSync })
+	f = only("replicas", "more than one replica", func(r *Run) bool { return r.Replicas > 1 }, f)
+	return only("replication", "raft or quorum", func(r *Run) bool { return r.Replication != "none" }, f)
+}
+
+func batchChecksField() Field {
+	return only("protocol", "pipeline, buffered writes, predeclared locks or workload tpcc", (*Run).sendsBatches, choice(Field{
+		Name: batchChecksName, Group: groupCluster, Default: checksSerial, omitDefault: true,
+		Choices: func() []string { return []string{checksSerial, checksBackground} },
+		Help:    "when one message has several operations: serial (each waits for the CPU time of the checks before it) or background (those checks only occupy a CPU)",
+	}, func(r *Run) *string { return &r.BatchChecks }))
+}
+
+func readPathField() Field {
+	return choice(Field{
+		Name: "read-path", Group: groupCluster, Default: readPathNames[nodes.ReadLease], omitDefault: true,
+		Choices: func() []string { return readPathNames },
+		Help:    "who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)",
+	}, func(r *Run) *string { return &r.ReadPath })
+}
+
+func stalenessField() Field {
+	return only("read-path", "read-path follower", func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower }, duration(Field{
+		Name: "staleness", Group: groupCluster, Default: units.Duration(defaultStaleness), Min: float64(time.Millisecond),
+		Help: "with --read-path follower: a read-only transaction sees every write that was acknowledged this long before it began",
+	}, func(r *Run) *time.Duration { return &r.Staleness }))
+}
+
+func serviceFailoverField() Field {
+	f := boolean(Field{
+		Name: serviceFailoverName, Group: groupFaults, Default: "true", omitDefault: true,
+		Help: "with faults of services or zones: the timestamp oracle and a system's services fail over to standbys in other zones",
+	}, func(r *Run) *bool { return &r.ServiceFailover })
+	f = only("protocol", "a timestamp oracle, or a system whose services fail over", (*Run).canFailOver, f)
+	return only("fault", "a fault of a service or a zone", (*Run).needsStandbys, f)
+}
+
+func timeoutFields() []Field {
+	timeout := func(name string, least time.Duration, help string, p func(*Run) *time.Duration) Field {
+		f := duration(Field{Name: name, Group: groupFaults, Min: float64(least), Help: "with faults: " + help}, p)
+		set := f.set
+		f.get = unsetIfZero(f.get, "0s")
+		f.set = func(r *Run, s string) error {
+			if s == "" {
+				*p(r) = 0
+				return nil
+			}
+			return set(r, s)
+		}
+		return only("fault", "a fault plan or a crash", (*Run).HasFaults, f)
+	}
+	return []Field{
+		timeout("election-timeout", leastElectionTimeout,
+			"a follower starts an election after 1 to 2 times this long without a heartbeat (default: 1s, more on slow networks)",
+			func(r *Run) *time.Duration { return &r.ElectionTimeout }),
+		timeout("lease", leastLease,
+			"how long a leader serves after a majority last acknowledged it; below the election timeout (default: half of it)",
+			func(r *Run) *time.Duration { return &r.Lease }),
+		timeout("rpc-timeout", leastRPCTimeout,
+			"how long a client or coordinator waits for a silent node (default: 200ms, more on slow or lossy networks)",
+			func(r *Run) *time.Duration { return &r.RPCTimeout }),
+	}
+}
+
+// The values of the setting write-path.
+const (
+	writeImmediate = "immediate"
+	writeBuffered  = "buffered"
+)
+
+const leaderSyncName = "leader-sync"
+
+// The values of the setting leader-sync.
+const (
+	syncSerial   = "serial"
+	syncParallel = "parallel"
+)
+
+const batchChecksName = "batch-checks"
+
+// The values of the setting batch-checks.
+const (
+	checksSerial     = "serial"
+	checksBackground = "background"
+)
+
+const serviceFailoverName = "service-failover"
+
+// readPathNames are the values of the setting read-path, indexed by nodes.ReadPath.
+var readPathNames = []string{"lease", "read-index", "follower"}
+
+const defaultStaleness = time.Second

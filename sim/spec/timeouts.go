@@ -43,33 +43,6 @@ const (
 	leastRPCTimeout      = time.Millisecond
 )
 
-func timeoutFields() []Field {
-	timeout := func(name string, least time.Duration, help string, p func(*Run) *time.Duration) Field {
-		f := duration(Field{Name: name, Group: groupFaults, Min: float64(least), Help: "with faults: " + help}, p)
-		set := f.set
-		f.get = unsetIfZero(f.get, "0s")
-		f.set = func(r *Run, s string) error {
-			if s == "" {
-				*p(r) = 0
-				return nil
-			}
-			return set(r, s)
-		}
-		return only("fault", "a fault plan or a crash", (*Run).HasFaults, f)
-	}
-	return []Field{
-		timeout("election-timeout", leastElectionTimeout,
-			"a follower starts an election after 1 to 2 times this long without a heartbeat (default: 1s, more on slow networks)",
-			func(r *Run) *time.Duration { return &r.ElectionTimeout }),
-		timeout("lease", leastLease,
-			"how long a leader serves after a majority last acknowledged it; below the election timeout (default: half of it)",
-			func(r *Run) *time.Duration { return &r.Lease }),
-		timeout("rpc-timeout", leastRPCTimeout,
-			"how long a client or coordinator waits for a silent node (default: 200ms, more on slow or lossy networks)",
-			func(r *Run) *time.Duration { return &r.RPCTimeout }),
-	}
-}
-
 // Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. It needs
 // the RPC timeout only if a first leader is deposed by a rival on a very slow network.
 func (r *Run) Timeouts() Timeouts {

@@ -97,15 +97,6 @@ func (r *Run) Uncontended() Run {
 	return u
 }
 
-// reset gives the selected settings their defaults.
-func (r *Run) reset(selected func(*Field) bool) {
-	for i := range fieldTable {
-		if f := &fieldTable[i]; selected(f) && !f.About && !f.shorthand && f.Kind != KindMap {
-			_ = f.set(r, f.defaultIn(r)) // a default is valid
-		}
-	}
-}
-
 // example returns the run with the example transaction of ExpandUncontended instead of its workload.
 func (r *Run) example() Run {
 	e := r.Uncontended()

@@ -2,55 +2,16 @@ package spec
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"interleave/internal/base/units"
 	"interleave/txnproto"
 )
 
 // One rule holds for settings that have no effect: one that was given is refused when no
 // run has a use for it, unless it says what holds anyway. Where some runs have, the
 // others do without.
-
-// need is what one setting must be for another to have an effect.
-type need struct {
-	setting string
-	want    string // in words
-	met     func(*Run) bool
-}
-
-// only adds a need to a field's.
-func only(setting, want string, met func(*Run) bool, f Field) Field {
-	f.needs = append([]need{{setting, want, met}}, f.needs...)
-	return f
-}
-
-// usedIn reports whether the run has a use for the field.
-func (f *Field) usedIn(r *Run) bool {
-	return !slices.ContainsFunc(f.needs, func(n need) bool { return !n.met(r) }) && (!f.shorthand || r.uses(f.Name)) && !r.fixes(f.Name)
-}
-
-// dropUnused sets what the run has no use for to its default.
-func (r *Run) dropUnused() error {
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		if f.shorthand || f.Kind == KindMap || f.usedIn(r) || r.fixes(f.Name) {
-			continue
-		}
-		if err := f.set(r, f.first()); err != nil {
-			return err
-		}
-	}
-	for name := range r.WorkloadParam { // order: each is looked at alone
-		if !r.uses(name) {
-			delete(r.WorkloadParam, name)
-		}
-	}
-	return nil
-}
 
 // checkUsed refuses settings that no run has a use for.
 func (s *Spec) checkUsed(runs []Run) error {
@@ -181,103 +142,56 @@ func paramNames(defs []txnproto.Param) string {
 	return strings.Join(names, ", ")
 }
 
-// clash is the error for settings each of which is allowed, and that cannot stand
-// together. What a file says gives way to a flag that clashes with it; a clash within
-// the flags, or within the file, is an error.
-type clash struct {
-	error
-	yields []string // keys, of which the first that was set earlier gives way …
-	to     []string // … to any of these that was set later
-	unused bool     // has no effect, so that it is no fault in a file of somebody else's
-}
-
-// Unwrap returns what is said of the clash.
-func (c *clash) Unwrap() error { return c.error }
-
-// clashf is the error for settings of which each may give way to the others.
-func clashf(keys []string, format string, args ...any) error {
-	return &clash{error: fmt.Errorf(format, args...), yields: keys, to: keys}
-}
-
-// unusedf is the error for a setting that has no effect with another as it is. Either
-// may give way.
-func unusedf(key, other, format string, args ...any) error {
-	keys := []string{key, other}
-	return &clash{error: fmt.Errorf(format, args...), yields: keys, to: keys, unused: true}
-}
-
-// strangef is the error for a setting that what runs does not have: the workload, or
-// the protocol. It goes with these, and they do not go for it.
-func strangef(key, owner, format string, args ...any) error {
-	return &clash{error: fmt.Errorf(format, args...), yields: []string{key}, to: []string{owner}, unused: true}
-}
-
-// gaveWay is what became of a setting of a file's.
-type gaveWay struct {
-	to  source
-	why error
-}
-
-// sourceOf is who has the say over a setting: who gave it, or made it give way.
-func (s *Spec) sourceOf(key string) source {
-	if g, ok := s.given[key]; ok {
-		return g.by
+// checkFixed refuses a setting that every run fixes at another value.
+func (s *Spec) checkFixed(f *Field, runs []Run) error {
+	if anyRun(runs, func(r *Run) bool { return !r.fixes(f.Name) || f.get(r) == s.Get(f.Name) }) {
+		return nil
 	}
-	return s.gone[key].to
+	own := f.Name + " " + f.get(&runs[0])
+	if f.Name == "commit" {
+		own = "its own commit protocol"
+	}
+	return strangef(f.Name, "protocol", "%s: %s cannot be used with protocol %s, which always has %s: leave it out",
+		f.Name, s.brief(f.Name), runs[0].Protocol, own)
 }
 
-// giveWay takes back the first setting that has to give way for err not to be, and
-// reports whether there is one.
-func (s *Spec) giveWay(err error) bool {
-	var c *clash
-	if !errors.As(err, &c) {
-		return false
+// checkExtend refuses an extension that no run can make.
+func (s *Spec) checkExtend(runs []Run) error {
+	if v := s.Get("extend"); v != "" && v != extendNone && !anyRun(runs, func(r *Run) bool { return r.ExtendsWarmup() || r.ExtendsRequests() }) {
+		const format = "extend: %s has no effect: want none (runs with faults or a finite workload are never extended; duration and precision disable extending requests)"
+		return clashf([]string{"extend", "crash", "fault", "per-client", "workload", "duration", "precision"}, format, v)
 	}
-	for _, key := range c.yields {
-		g, ok := s.given[key]
-		if !ok {
+	return nil
+}
+
+// noteUnusedByProtocol names the protocols that do without a given setting. Reports name the settings that
+// a system fixes, but only beside a protocol that has another value.
+func (s *Spec) noteUnusedByProtocol(runs []Run) {
+	for i := range fieldTable {
+		f := &fieldTable[i]
+		if !s.isGiven(f.Name) || !f.dependsOnProtocol() && !slices.Contains(fixable, f.Name) {
 			continue
 		}
-		for _, other := range c.to {
-			by := s.sourceOf(other)
-			if other == key || by <= g.by && !(c.unused && g.by == byProperties) {
-				continue
-			}
-			s.notes = append(s.notes, fmt.Sprintf("ignoring %s from the %v: it conflicts with %s", s.describe(key), g.by, s.describe(other)))
-			s.gone[key] = gaveWay{max(by, g.by), c}
-			delete(s.given, key)
-			return true
-		}
-	}
-	return false
-}
-
-// describe writes a setting with its value.
-func (s *Spec) describe(key string) string {
-	if name, param, ok := strings.Cut(key, "."); ok {
-		return name + " " + param + "=" + s.brief(key)
-	}
-	return strings.TrimSpace(key + " " + s.brief(key))
-}
-
-// brief writes the values of a setting or parameter for a message.
-func (s *Spec) brief(key string) string {
-	if g, ok := s.given[key]; ok {
-		return units.Values(g.values)
-	}
-	return s.Get(key)
-}
-
-// cause is why the runs cannot be: where the default of a setting that gave way is no
-// better than what it was, that is the fault.
-func (s *Spec) cause(err error) error {
-	var c *clash
-	if errors.As(err, &c) {
-		for _, key := range slices.Concat(c.yields, c.to) {
-			if g, ok := s.gone[key]; ok {
-				return g.why
+		var with, without, overridden []string
+		for j := range runs {
+			switch r := &runs[j]; {
+			case f.usedIn(r):
+				with = append(with, r.Protocol)
+			case !r.fixes(f.Name):
+				without = append(without, r.Protocol)
+			case !slices.Contains(s.given[f.Name].values, f.get(r)):
+				overridden = append(overridden, fmt.Sprintf("%s has no effect with protocol %s, which always has %s %s", s.describe(f.Name), r.Protocol, f.Name, f.get(r)))
 			}
 		}
+		with = slices.Compact(slices.Sorted(slices.Values(with)))
+		without = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(without))), func(p string) bool { return slices.Contains(with, p) })
+		switch {
+		case len(with) == 0:
+			for _, text := range overridden {
+				s.note(text)
+			}
+		case len(without) > 0:
+			s.note(fmt.Sprintf("%s has no effect with protocol %s", s.describe(f.Name), strings.Join(without, ", ")))
+		}
 	}
-	return err
 }

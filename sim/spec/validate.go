@@ -1,15 +1,17 @@
 package spec
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"interleave/internal/base/units"
+	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
+	"interleave/workloads"
 )
 
 // leastRate is one arrival in a little more than eleven virtual days: the mean of the
@@ -80,19 +82,6 @@ func (r *Run) checkSettings() error {
 	return r.checkTimestamps()
 }
 
-// checkParts refuses a commit protocol, write path, read path or other part that does not work with the run's
-// other parts. Its errors come from Run.incompatible, so that a sweep skips the run.
-func (r *Run) checkParts() error {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	if !ok {
-		return nil // checkProtocol reports it
-	}
-	if err := r.checkCommit(p); err != nil {
-		return err
-	}
-	return cmp.Or(r.checkSystem(), r.checkWritePath(p), r.checkReadPath(p), r.checkPageWrites(), r.checkTimestampSource(p))
-}
-
 // checkProtocol checks the protocol's parameters, and that the run's epochs can be
 // numbered where it has any.
 func (r *Run) checkProtocol() error {
@@ -117,3 +106,58 @@ func (r *Run) checkProtocol() error {
 
 // ElectionBound is how long the first leaders may take.
 const ElectionBound = time.Minute
+
+func (r *Run) checkZones() (err error) {
+	if namesZones(r.Leaders) || namesZones(r.ClientZones) {
+		_, err = r.Zones()
+	}
+	return err
+}
+
+// checkFaults validates the plan and the timeouts.
+func (r *Run) checkFaults() error {
+	if _, err := r.FaultPlan(); err != nil {
+		return err
+	}
+	return r.checkTimeouts()
+}
+
+// checkTimestamps checks that clock timestamps last for the length of the run.
+func (r *Run) checkTimestamps() error {
+	p, ok := txnproto.ProtocolNamed(r.Protocol)
+	if !ok || r.Timestamps != client.FromClock || p.Draws == 0 {
+		return nil
+	}
+	if span := r.MaxVirtualTime + ElectionBound + 2*r.ClockSkew; span > client.LongestClocked(r.Clients) {
+		return clashf([]string{"max-virtual-time", "clients", "clock-skew"}, "max-virtual-time: %s would overflow clock timestamps with %d clients and clock-skew %s: want at most %v",
+			units.Duration(r.MaxVirtualTime), r.Clients, units.Duration(r.ClockSkew), client.LongestClocked(r.Clients)-ElectionBound-2*r.ClockSkew)
+	}
+	return nil
+}
+
+func (r *Run) checkWorkload() error {
+	switch info := workloadInfo(r.Workload); {
+	case info.Clients > 0 && r.Rate > 0:
+		return strangef("rate", "workload", "rate: %v is not allowed with workload %s: want 0, a closed loop", r.Rate, r.Workload)
+	case info.Clients > 0 && r.Clients != info.Clients:
+		return strangef("clients", "workload", "clients: %d is not allowed with workload %s: want %d", r.Clients, r.Workload, info.Clients)
+	}
+	w, err := r.NewWorkload()
+	if err == nil {
+		_, err = nodes.Place(w, r.Placement, r.Shards)
+	}
+	if err == nil {
+		_, err = r.Priorities(w)
+	}
+	var c *workloads.Clash
+	if errors.As(err, &c) {
+		return clashf(keysOfParams(c.Params), "%w", err)
+	}
+	return err
+}
+
+// sameWorkload compares everything that checkWorkload reads.
+func (r *Run) sameWorkload(o *Run) bool {
+	return r.Workload == o.Workload && r.Clients == o.Clients && r.Rate == o.Rate && r.Priority == o.Priority &&
+		r.Placement == o.Placement && r.Shards == o.Shards && maps.Equal(r.WorkloadParam, o.WorkloadParam)
+}

@@ -39,26 +39,6 @@ func (f *Field) standardForm(text string) string {
 	}
 }
 
-// appendValues appends the values that text has for f.
-func (s *Spec) appendValues(values []string, f *Field, text string) ([]string, error) {
-	text, err := s.embedMatrices(f, text)
-	if err != nil {
-		return nil, err
-	}
-	more, err := f.valuesIn(text)
-	if err == nil {
-		err = checkDistinct(f.Name, more)
-	}
-	if len(values)+len(more) > maxRuns {
-		return nil, f.tooManyValues()
-	}
-	s.warnOfDots(f, text)
-	if err == nil && f.takesDists() {
-		s.warnOfConstants(f, text, more)
-	}
-	return append(values, more...), s.warnOfCommas(f, text, more, err)
-}
-
 // valuesIn returns the values that a text has for f, as f writes them.
 func (f *Field) valuesIn(text string) ([]string, error) {
 	values := []string{text}
@@ -157,15 +137,4 @@ func (f *Field) steps(text string) ([]string, error) {
 
 func (f *Field) tooManyValues() error {
 	return fmt.Errorf("%s: more values than the limit of %d", f.Name, maxRuns)
-}
-
-func checkDistinct(name string, values []string) error {
-	seen := make(map[string]bool, len(values))
-	for _, v := range values {
-		if seen[v] {
-			return fmt.Errorf("%s: %q is given twice", name, v)
-		}
-		seen[v] = true
-	}
-	return nil
 }

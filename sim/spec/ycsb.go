@@ -98,11 +98,3 @@ func (s *Spec) noteMixE(runs []Run) {
 		s.note(note)
 	}
 }
-
-// paramDefault is the default of a workload parameter in this run: a core mix has YCSB's theta.
-func (r *Run) paramDefault(name string) string {
-	if name == "theta" && workloads.CoreDistribution(r.WorkloadParam["mix"]) != "" {
-		return coreTheta
-	}
-	return workloadDefault(r.Workload, name)
-}

@@ -107,10 +107,3 @@ func findZones(setting, list string, known []string) (indexes []int, err error) 
 	}
 	return indexes, nil
 }
-
-func (r *Run) checkZones() (err error) {
-	if namesZones(r.Leaders) || namesZones(r.ClientZones) {
-		_, err = r.Zones()
-	}
-	return err
-}

@@ -1,0 +1,136 @@
+package spec
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"interleave/workloads/pgbench"
+)
+
+// MarshalJSON writes the settings under their names in a spec file, in the order
+// of Fields, without those that are unset and without where files go.
+func (r Run) MarshalJSON() ([]byte, error) {
+	var b bytes.Buffer
+	b.WriteByte('{')
+	for i := range fieldTable {
+		f := &fieldTable[i]
+		text := f.get(&r)
+		if f.Outside || text == "" || !f.usedIn(&r) || f.Name == "extend" && text == extendNone || f.omitDefault && text == f.Default && text == f.defaultIn(&r) {
+			continue
+		}
+		if b.Len() > 1 {
+			b.WriteByte(',')
+		}
+		fmt.Fprintf(&b, "%q:", f.Name)
+		v, err := f.json(&r)
+		if err != nil {
+			return nil, err
+		}
+		b.Write(v)
+	}
+	b.WriteByte('}')
+	return b.Bytes(), nil
+}
+
+// UnmarshalJSON reads what MarshalJSON wrote. Settings that are absent get their
+// defaults. It does not validate.
+func (r *Run) UnmarshalJSON(data []byte) error {
+	var raw map[string]json.RawMessage
+	if err := json.Unmarshal(data, &raw); err != nil {
+		return err
+	}
+	*r = Run{Bandwidth: Unset}
+	_, hasSQL := raw[pgbench.FilesName]
+	for i := range fieldTable {
+		f := &fieldTable[i]
+		v, ok := raw[f.Name]
+		if !ok && f.Name == pgbench.StartName && hasSQL {
+			v, ok = json.RawMessage(`"`+formerStart+`"`), true
+		}
+		if !ok {
+			if f.Default == "" || f.shorthand {
+				continue
+			}
+			if err := f.set(r, f.first()); err != nil {
+				return err
+			}
+			continue
+		}
+		delete(raw, f.Name)
+		if err := f.setJSON(r, v); err != nil {
+			return err
+		}
+	}
+	if len(raw) > 0 {
+		return fmt.Errorf("spec: unknown field %q", sortedKeys(raw)[0])
+	}
+	if r.Duration > 0 {
+		r.Requests = 0
+	}
+	return r.ApplyFixedSettings()
+}
+
+// StoredRun returns the run of a stored result, from its settings in JSON and the version that wrote it.
+// Settings and parameters that the JSON omits get the defaults of that version. It does not validate.
+func StoredRun(settings []byte, version string) (Run, error) {
+	var r Run
+	var present map[string]json.RawMessage
+	if err := r.UnmarshalJSON(settings); err != nil {
+		return r, err
+	}
+	_ = json.Unmarshal(settings, &present) // it has just been read
+	s := New()
+	if version == "" {
+		version = releases[0]
+	}
+	if s.setVersion(version, byFile) != nil { // of a later release
+		return r, nil
+	}
+	s.applyFormerParams(&r)
+	err := r.ApplyFixedSettings() // they depend on the parameters
+	s.applyFormerSettings(&r, func(setting string) bool { return present[setting] != nil })
+	return r, err
+}
+
+// json writes the field's value with its type.
+func (f *Field) json(r *Run) ([]byte, error) {
+	text := f.get(r)
+	switch f.Kind {
+	case KindWhole, KindNumber, KindBool:
+		return []byte(text), nil
+	case KindMap:
+		m := map[string]string{}
+		for _, kv := range strings.Split(text, "\n") {
+			k, v, _ := strings.Cut(kv, "=")
+			m[k] = v
+		}
+		return json.Marshal(m)
+	default:
+		return json.Marshal(text)
+	}
+}
+
+// setJSON reads what json wrote.
+func (f *Field) setJSON(r *Run, v json.RawMessage) error {
+	if f.Kind == KindMap {
+		var m map[string]string
+		if err := json.Unmarshal(v, &m); err != nil {
+			return fmt.Errorf("%s: %w", f.Name, err)
+		}
+		for _, k := range sortedKeys(m) {
+			if err := f.set(r, k+"="+m[k]); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	text := string(v)
+	if len(v) > 0 && v[0] == '"' {
+		if err := json.Unmarshal(v, &text); err != nil {
+			return fmt.Errorf("%s: %w", f.Name, err)
+		}
+	}
+	return f.set(r, text)
+}
