@@ -9,8 +9,9 @@ import (
 	"strings"
 )
 
-// A comma separates the values of a sweep, but people also write 1,000 and 0,8. The sweep stays
-// the meaning; this file finds the other reading, for a warning. Likewise 1.000 stays one.
+// A comma separates the values of a sweep, but users also write 1,000 and 0,8. Such text is always
+// parsed as a sweep, and 1.000 always as the number one. This file finds the other interpretation,
+// to warn of it.
 
 var (
 	digitGroups   = regexp.MustCompile(`^(\d+(?:,\d+)+)( ?[\pL%]*)$`)
@@ -19,51 +20,39 @@ var (
 	shortThousand = regexp.MustCompile(`\b([1-9]\d?),(\d{3})\b`)
 	paddedGroup   = regexp.MustCompile(`,(0\d\d)\b`)
 	dottedGroup   = regexp.MustCompile(`^[1-9]\d{0,2}\.\d{3}$`)
-	parameterNote = regexp.MustCompile(`^(?:workload-)?param (?:\S+\.)?(\S+): (.* is read as .*); a space`)
 	decimalPairs  = regexp.MustCompile(`(\d+),(\d+)`)
 )
 
-// warnOfCommas notes the other readings of text, or adds them to err if text was refused.
-func (s *Spec) warnOfCommas(f *Field, text string, values []string, err error) error {
+// warnOfCommas notes the other interpretations of text, or adds them to err if text was rejected.
+func (n *notes) warnOfCommas(f *Field, text string, values []string, err error) error {
 	others := strings.Join(f.otherReadings(text), " or ")
 	switch {
 	case others == "":
 	case err != nil:
 		return fmt.Errorf("%w (a comma separates values: for %s, did you mean %s?)", err, text, others)
 	default:
-		s.note(fmt.Sprintf("%s: %s is read as %d values (%s), not as %s; a space after each comma confirms a sweep",
-			f.Name, text, len(values), strings.Join(values, " and "), others))
+		n.addAmbiguous(f, fmt.Sprintf("%s is read as %d values (%s), not as %s", text, len(values), strings.Join(values, " and "), others))
 	}
 	return err
 }
 
-// warnOfDots notes values such as 1.500, which is fifteen hundred in some locales. Integer settings
-// refuse them, and those without a maximum, such as theta, are small.
-func (s *Spec) warnOfDots(f *Field, text string) {
+// warnOfDots notes values such as 1.500, which is fifteen hundred in some locales. It skips integer
+// settings, which reject such values, and those without a maximum, such as theta, whose values are
+// small.
+func (n *notes) warnOfDots(f *Field, text string) {
 	if f.Kind != KindNumber || f.Max < 1000 || math.IsInf(f.Max, 1) {
 		return
 	}
 	for v := range strings.SplitSeq(text, ",") {
 		if v = strings.TrimSpace(v); dottedGroup.MatchString(v) {
-			s.note(fmt.Sprintf("%s: %s is read as a decimal number, not as %s", f.Name, v, strings.Replace(v, ".", "", 1)))
+			n.add(fmt.Sprintf("%s: %s is read as a decimal number, not as %s", f.Name, v, strings.Replace(v, ".", "", 1)))
 		}
 	}
 }
 
-// withCommaNote adds the other reading of a parameter's value to an error about that parameter.
-// Parameters are validated only once the runs are known.
-func (s *Spec) withCommaNote(err error) error {
-	for _, note := range s.notes {
-		if m := parameterNote.FindStringSubmatch(note); m != nil && strings.Contains(err.Error(), m[1]) {
-			return fmt.Errorf("%w (%s)", err, m[2])
-		}
-	}
-	return err
-}
-
-// noteClassSweep warns if classes that were probably meant as one mix are run separately.
-func (s *Spec) noteClassSweep() {
-	values, names := s.given["classes"].values, map[string]bool{}
+// warnOfClassSweep warns if classes that were probably meant as one mix are run separately.
+func (n *notes) warnOfClassSweep(values []string) {
+	names := map[string]bool{}
 	for _, v := range values {
 		name, _, _ := strings.Cut(v, ":")
 		if names[name] || strings.Contains(v, ";") {
@@ -72,11 +61,12 @@ func (s *Spec) noteClassSweep() {
 		names[name] = true
 	}
 	if len(values) > 1 {
-		s.note(fmt.Sprintf("classes: the %d values are a sweep, with one class in each run; to mix the classes, join them with semicolons", len(values)))
+		n.add(fmt.Sprintf("classes: the %d values are a sweep, with one class in each run; to mix the classes, join them with semicolons", len(values)))
 	}
 }
 
-// otherReadings returns the valid values that text has if its commas group digits or mark decimals.
+// otherReadings returns the valid interpretations of text in which its commas are thousands separators
+// or decimal marks.
 func (f *Field) otherReadings(text string) []string {
 	if f.Kind == KindText || !strings.Contains(text, ",") {
 		return nil
@@ -89,7 +79,7 @@ func (f *Field) otherReadings(text string) []string {
 	var valid []string
 	for _, parts := range readings {
 		if reading := strings.Join(parts, ", "); reading != text {
-			if _, err := f.valuesIn(reading); err == nil {
+			if _, err := f.parseValues(reading); err == nil {
 				valid = append(valid, reading)
 			}
 		}
@@ -97,8 +87,8 @@ func (f *Field) otherReadings(text string) []string {
 	return valid
 }
 
-// commaReadings returns text with its commas read as thousands separators and as decimal marks.
-// Where a reading is implausible, as both are for 100,200,400, it returns text instead.
+// commaReadings rewrites text with its commas as thousands separators, and as decimal marks. If an
+// interpretation is implausible, as both are for 100,200,400, it returns text unchanged in its place.
 func commaReadings(text string) (grouped, decimal string) {
 	m := digitGroups.FindStringSubmatch(text)
 	if m == nil {

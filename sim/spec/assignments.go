@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,72 +9,103 @@ import (
 	"interleave/internal/base/units"
 )
 
-// given is what a setting was set to: one value, or those that make several runs.
-type given struct {
+// assignments holds the settings that were given explicitly, by key. The key of a setting is its
+// name, and that of a parameter is param.NAME or workload-param.NAME. A setting without an entry has
+// its default, which can differ between runs.
+type assignments map[string]assignment
+
+// assignment is the value of a setting, or the values to sweep.
+type assignment struct {
 	values []string
-	by     source
+	source source
+	all    bool // the protocols were given as "all"
 }
 
-// source is who has set a setting. What a later one says goes before an earlier one's.
+// source is the origin of an assignment. Later constants take precedence.
 type source uint8
+
+const (
+	fromDefault  source = iota
+	fromYCSBFile        // a YCSB property file
+	fromSpecFile
+	fromCaller // Spec.Set and Spec.Add, such as for the command's flags
+)
 
 // String names the source in a note.
 func (s source) String() string {
 	return [...]string{"defaults", "YCSB file", "spec file", "flags"}[s]
 }
 
-func (s *Spec) isGiven(name string) bool { _, ok := s.given[name]; return ok }
+func (a assignments) has(name string) bool { _, ok := a[name]; return ok }
 
-// give gives the setting under key its values, or more to those from the same source.
-func (s *Spec) give(name, key string, values []string, by source, more bool) error {
-	g := s.given[key]
-	if g.by != by || !more {
-		g = given{by: by}
+// assign sets the values of a key. With add, it appends them to earlier values from the same source.
+// name identifies the setting in an error.
+func (a assignments) assign(name, key string, values []string, from source, add bool) error {
+	entry := a[key]
+	if entry.source != from || !add {
+		entry = assignment{source: from}
 	}
-	g.values = slices.Concat(g.values, values)
-	if err := checkDistinct(name, g.values); err != nil {
+	entry.values = slices.Concat(entry.values, values)
+	if err := checkDistinct(name, entry.values); err != nil {
 		return err
 	}
-	s.given[key] = g
+	a[key] = entry
 	return nil
 }
 
-// keysOf returns the keys of the parameters given under f, sorted.
-func (s *Spec) keysOf(f *Field) []string {
-	return slices.DeleteFunc(sortedKeys(s.given), func(k string) bool { return !strings.HasPrefix(k, f.Name+".") })
+// get implements Spec.Get.
+func (a assignments) get(name string) string {
+	f, err := fieldNamed(name)
+	switch {
+	case err != nil:
+		return ""
+	case f.Kind == KindMap:
+		return strings.Join(a.paramPairs(f), "\n")
+	case a.has(name):
+		return strings.Join(a[name].values, ",")
+	case f.Default == "":
+		return ""
+	default:
+		return cmp.Or(formerDefaultsOf(a).value(name, &Run{}), f.Default)
+	}
 }
 
-// paramsGiven returns the parameters given under f as name=value, each value apart.
-func (s *Spec) paramsGiven(f *Field) []string {
+// paramKeys returns the sorted keys of the parameters given under f.
+func (a assignments) paramKeys(f *Field) []string {
+	return slices.DeleteFunc(sortedKeys(a), func(k string) bool { return !strings.HasPrefix(k, f.Name+".") })
+}
+
+// paramPairs returns the parameters given under f, with one name=value pair for each value.
+func (a assignments) paramPairs(f *Field) []string {
 	var all []string
-	for _, k := range s.keysOf(f) {
-		for _, v := range s.given[k].values {
+	for _, k := range a.paramKeys(f) {
+		for _, v := range a[k].values {
 			all = append(all, strings.TrimPrefix(k, f.Name+".")+"="+v)
 		}
 	}
 	return all
 }
 
-// givesParam reports whether the spec sets a parameter, which is named PROTOCOL.NAME.
-func (s *Spec) givesParam(name string) bool {
+// hasProtocolParam reports whether the parameter PROTOCOL.NAME is given, with or without its protocol.
+func (a assignments) hasProtocolParam(name string) bool {
 	_, short, _ := strings.Cut(name, ".")
-	return s.isGiven("param."+name) || s.isGiven("param."+short)
+	return a.has("param."+name) || a.has("param."+short)
 }
 
-// describe writes a setting with its value.
-func (s *Spec) describe(key string) string {
+// describe formats a key and its values for a message.
+func (a assignments) describe(key string) string {
 	if name, param, ok := strings.Cut(key, "."); ok {
-		return name + " " + param + "=" + s.brief(key)
+		return name + " " + param + "=" + a.brief(key)
 	}
-	return strings.TrimSpace(key + " " + s.brief(key))
+	return strings.TrimSpace(key + " " + a.brief(key))
 }
 
-// brief writes the values of a setting or parameter for a message.
-func (s *Spec) brief(key string) string {
-	if g, ok := s.given[key]; ok {
-		return units.Values(g.values)
+// brief formats the values of a key for a message, abbreviating a long list.
+func (a assignments) brief(key string) string {
+	if entry, ok := a[key]; ok {
+		return units.Values(entry.values)
 	}
-	return s.Get(key)
+	return a.get(key)
 }
 
 func checkDistinct(name string, values []string) error {

@@ -6,87 +6,94 @@ import (
 	"interleave/internal/base/shell"
 )
 
-// Command returns the command line that repeats the run: it names what differs
-// from the defaults.
-func (r *Run) Command() string { return r.baseCommand(true) + r.extendFlags() + r.planFlags() }
+// Command returns the command line that repeats the run. It has the settings that differ from
+// their defaults.
+func (r *Run) Command() string {
+	c := commandLine{run: r, defaultOf: (*Field).defaultIn}
+	c.writeSettings()
+	c.writeLength()
+	return c.text.String()
+}
 
-// baseCommand is Command without regard to the setting extend. Without ownDefaults, it also names the
-// settings that have the protocol's own default.
-func (r *Run) baseCommand(ownDefaults bool) string {
-	var b strings.Builder
-	b.WriteString("simulate run")
+// commandLine builds the command of a run.
+type commandLine struct {
+	run       *Run
+	defaultOf func(*Field, *Run) string // returns the value that needs no flag
+	text      strings.Builder
+}
+
+func (c *commandLine) writeFlag(name, value string) {
+	c.text.WriteString(" --" + name + " " + shell.Quote(value))
+}
+
+// writeSettings writes the command's name and a flag for each changed setting, except extend.
+func (c *commandLine) writeSettings() {
+	c.text.WriteString("simulate run")
 	for i := range fieldTable {
 		f := &fieldTable[i]
-		text := f.get(r)
-		usual := f.defaultIn(r)
-		if !ownDefaults {
-			usual = f.commonDefaultIn(r)
-		}
-		if one, ok := oneServer[f.Name]; ok && r.runsSQL() {
-			if usual = ""; r.onOneServer() {
-				usual = one
+		switch value := f.get(c.run); {
+		case !c.needsFlag(f, value):
+		case f.Kind == KindMap:
+			for pair := range strings.SplitSeq(value, "\n") {
+				c.writeFlag(f.Name, pair)
 			}
-		}
-		if f.Outside || f.carried || f.Name == "extend" || text == usual || text == "" || r.fixes(f.Name) || f.omitDefault && !f.usedIn(r) {
-			continue
-		}
-		if f.shorthand && text == workloadDefault(r.Workload, f.Name) && text == r.paramDefault(f.Name) && f.Default == "" {
-			continue
-		}
-		if f.Kind == KindMap {
-			for _, kv := range strings.Split(text, "\n") {
-				b.WriteString(" --" + f.Name + " " + shell.Quote(kv))
-			}
-			continue
-		}
-		if f.Kind == KindBool {
-			b.WriteString(" --" + f.Name + "=" + text)
-			continue
-		}
-		b.WriteString(" --" + f.Name + " " + shell.Quote(text))
-	}
-	return b.String()
-}
-
-// extendFlags returns the flags that a command needs to extend what the run extends, beyond
-// those of the settings that differ from their defaults.
-func (r *Run) extendFlags() string {
-	flags := ""
-	for _, name := range []string{extendRequests, extendWarmup} {
-		f, _ := fieldNamed(name)
-		extended := name == extendWarmup && r.ExtendsWarmup() || name == extendRequests && r.ExtendsRequests()
-		switch atDefault := f.get(r) == f.defaultIn(r); {
-		case extended && !atDefault:
-			return " --extend " + r.Get("extend")
-		case !extended && atDefault && r.canExtend(name):
-			flags += " --" + name + " " + f.get(r)
+		case f.Kind == KindBool:
+			c.text.WriteString(" --" + f.Name + "=" + value)
+		default:
+			c.writeFlag(f.Name, value)
 		}
 	}
-	return flags
 }
 
-// planFlags returns the flag that keeps a run of the default number of requests from getting
-// the default duration of its plan.
-func (r *Run) planFlags() string {
-	f, _ := fieldNamed("requests")
-	if r.hasPlan() && r.FiniteRequests() == 0 && f.get(r) == f.defaultIn(r) {
-		return " --requests " + f.get(r)
+func (c *commandLine) needsFlag(f *Field, value string) bool {
+	r := c.run
+	byDefault := c.defaultOf(f, r)
+	if one, ok := oneServer[f.Name]; ok && isSQL(r.Workload) {
+		if byDefault = ""; r.onOneServer() {
+			byDefault = one
+		}
 	}
-	return ""
+	if f.Outside || f.embedded || f.Name == "extend" || value == byDefault || value == "" || r.fixes(f.Name) || f.omitDefault && !f.usedIn(r) {
+		return false
+	}
+	return !(f.shorthand && f.Default == "" && value == r.workload().declaredDefault(f.Name) && value == r.workload().defaultOf(f.Name))
 }
 
-// Identity is the command with the texts that it takes from files: two runs with the same one are
-// the same run.
+// writeLength writes the flags that keep the length of the run, beyond those of writeSettings.
+// A setting is extended by default unless it is given, and a fault plan implies a duration unless
+// requests is given.
+func (c *commandLine) writeLength() {
+	r := c.run
+	requests, _ := fieldNamed("requests")
+	warmup, _ := fieldNamed("warmup")
+	atDefault := func(f *Field) bool { return f.get(r) == f.defaultIn(r) }
+	if r.ExtendsRequests() && !atDefault(requests) || r.ExtendsWarmup() && !atDefault(warmup) {
+		c.writeFlag("extend", r.Get("extend"))
+		return
+	}
+	keepsRequests := r.canExtend(extendRequests) && !r.ExtendsRequests() || isPlan(r.Fault) && r.FiniteRequests() == 0
+	if keepsRequests && atDefault(requests) {
+		c.writeFlag("requests", requests.get(r))
+	}
+	if r.canExtend(extendWarmup) && !r.ExtendsWarmup() && atDefault(warmup) {
+		c.writeFlag("warmup", warmup.get(r))
+	}
+}
+
+// Identity returns the command of the run, followed by the contents of its embedded files. Two runs
+// with the same identity are the same run.
 func (r *Run) Identity() string {
-	// Stored runs are named after their identity. Those of fixed length keep the names that
-	// releases without the setting extend gave them.
-	// Likewise, a protocol's own defaults must not give a run the name that another had before them.
-	id := r.baseCommand(false)
+	// The name of a stored run is derived from its identity, which must therefore be stable. A run of
+	// fixed length has the same identity as in releases without the setting extend. A protocol's own
+	// defaults are written out, so that no run takes the identity of one from before they existed.
+	c := commandLine{run: r, defaultOf: (*Field).commonDefaultIn}
+	c.writeSettings()
+	id := c.text.String()
 	if extend := r.Get("extend"); extend != extendNone {
 		id += " --extend " + extend
 	}
 	for i := range fieldTable {
-		if f := &fieldTable[i]; f.carried {
+		if f := &fieldTable[i]; f.embedded {
 			if text := f.get(r); text != "" && text != f.defaultIn(r) {
 				id += "\n" + text
 			}
@@ -95,7 +102,7 @@ func (r *Run) Identity() string {
 	return id
 }
 
-// Slug names the run among the others of one comparison, for files.
+// Slug returns a short label for the run, for use in file names.
 func (r *Run) Slug() string {
 	parts := []string{r.Protocol}
 	if r.Workload != "ycsb" {

@@ -34,7 +34,7 @@ func (r *Run) commitName() string {
 
 // AtomicCommit returns the run's commit protocol. REQUIRES: the run is valid.
 func (r *Run) AtomicCommit() *commit.Protocol {
-	if s := r.system(); s != nil {
+	if s := systemNamed(r.Protocol); s != nil {
 		return s.Commit
 	}
 	if p, ok := commit.Named(r.commitName()); ok {
@@ -51,7 +51,7 @@ func (r *Run) CommitProtocol() nodes.Commit {
 	return nodes.Commit(max(0, slices.Index(nodes.CommitNames, r.commitName())))
 }
 
-// controller returns p as it is with the run's parameters, if they are valid, and its write path.
+// controller returns p adapted to the run's parameters, if they are valid, and to its write path.
 func (r *Run) controller(p *txnproto.Protocol) *txnproto.Protocol {
 	if params, err := r.ProtocolParams(); err == nil {
 		p = p.Under(params)

@@ -17,28 +17,38 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// checkParts refuses a commit protocol, write path, read path or other part that does not work with the run's
-// other parts. Its errors come from Run.incompatible, so that a sweep skips the run.
-func (r *Run) checkParts() error {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	if !ok {
-		return nil // checkProtocol reports it
-	}
-	if err := r.checkCommit(p); err != nil {
-		return err
-	}
-	return cmp.Or(r.checkSystem(), r.checkWritePath(p), r.checkReadPath(p), r.checkPageWrites(), r.checkTimestampSource(p))
+// compatibility checks that the parts of a run work together: its protocol, commit protocol, write
+// path, read path, page writes and timestamp source.
+type compatibility struct {
+	run      *Run
+	protocol *txnproto.Protocol // as registered
+	// controller is the protocol as adapted to the run's parameters and write path.
+	controller *txnproto.Protocol
 }
 
-// checkCommit asks the commit protocol whether it is safe with controller p.
-func (r *Run) checkCommit(p *txnproto.Protocol) error {
-	c, ok := commit.Named(r.Commit)
-	if !ok || c.Refuses == nil {
+// checkCompatibility returns an error that wraps a parts.IncompatibleError if the parts of a run do
+// not work together. A sweep skips such a run.
+func checkCompatibility(r *Run) error {
+	p, ok := txnproto.ProtocolNamed(r.Protocol)
+	if !ok {
+		return nil // the validator reports it
+	}
+	c := compatibility{r, p, r.controller(p)}
+	if err := c.checkCommit(); err != nil {
+		return err
+	}
+	return cmp.Or(c.checkSystem(), c.checkWritePath(), c.checkReadPath(), c.checkPageWrites(), c.checkTimestampSource())
+}
+
+// checkCommit asks the commit protocol whether it is safe with the controller.
+func (c *compatibility) checkCommit() error {
+	r, p := c.run, c.controller
+	chosen, ok := commit.Named(r.Commit)
+	if !ok || chosen.Refuses == nil {
 		return nil
 	}
-	p = r.controller(p)
 	setting := commitwire.NewSetting(p, r.Timestamps == client.FromClock && p.ClockCommit, r.Timestamps == client.FromOracle)
-	reason := c.Refuses(setting)
+	reason := chosen.Refuses(setting)
 	if reason == "" {
 		return nil
 	}
@@ -48,23 +58,23 @@ func (r *Run) checkCommit(p *txnproto.Protocol) error {
 			safe = append(safe, other.Name)
 		}
 	}
-	return r.incompatible("commit", "protocol", reason, strings.Join(safe, " or "))
+	return c.incompatible("commit", "protocol", reason, strings.Join(safe, " or "))
 }
 
-// checkSystem refuses what no system models.
-func (r *Run) checkSystem() error {
-	if r.system() != nil && r.Workload == pgbench.Name {
-		return r.incompatible("workload", "protocol", "models the key-value layer of a system, not its SQL locking", "another workload")
+// checkSystem rejects the SQL workload for a system, since no system models it.
+func (c *compatibility) checkSystem() error {
+	if systemNamed(c.run.Protocol) != nil && c.run.Workload == pgbench.Name {
+		return c.incompatible("workload", "protocol", "models the key-value layer of a system, not its SQL locking", "another workload")
 	}
 	return nil
 }
 
-// checkWritePath refuses buffered writes where a write must reach its shard at once.
-func (r *Run) checkWritePath(p *txnproto.Protocol) error {
+// checkWritePath rejects buffered writes if a write must reach its shard immediately.
+func (c *compatibility) checkWritePath() error {
+	r, p := c.run, c.controller
 	if !r.BuffersWrites() {
 		return nil
 	}
-	p = r.controller(p)
 	other, reason := "protocol", ""
 	switch {
 	case p.Declares, p.Sequenced:
@@ -80,21 +90,22 @@ func (r *Run) checkWritePath(p *txnproto.Protocol) error {
 	default:
 		return nil
 	}
-	return r.incompatible("write-path", other, reason, writeImmediate)
+	return c.incompatible("write-path", other, reason, writeImmediate)
 }
 
-// checkReadPath refuses read-index where the log already confirms the leader, and unsafe follower reads.
-func (r *Run) checkReadPath(p *txnproto.Protocol) error {
-	if r.LeaderReads() == nodes.ReadFollower {
-		return r.checkFollowerReads(r.controller(p))
+// checkReadPath rejects unsafe follower reads, and read-index if the log already confirms leadership.
+func (c *compatibility) checkReadPath() error {
+	if c.run.LeaderReads() == nodes.ReadFollower {
+		return c.checkFollowerReads()
 	}
-	if p.Sequenced && r.LeaderReads() == nodes.ReadIndex {
-		return r.incompatible("read-path", "protocol", "orders its reads through the replicated log", readPathNames[nodes.ReadLease])
+	if c.protocol.Sequenced && c.run.LeaderReads() == nodes.ReadIndex {
+		return c.incompatible("read-path", "protocol", "orders its reads through the replicated log", readPathNames[nodes.ReadLease])
 	}
 	return nil
 }
 
-func (r *Run) checkFollowerReads(p *txnproto.Protocol) error {
+func (c *compatibility) checkFollowerReads() error {
+	r, p := c.run, c.controller
 	other, reason := "protocol", ""
 	switch {
 	case p.System != nil && !p.FollowerReads:
@@ -112,49 +123,50 @@ func (r *Run) checkFollowerReads(p *txnproto.Protocol) error {
 	case r.Replicas == 1:
 		other, reason = "replicas", "leaves no followers"
 	case r.Timestamps == client.FromClock && r.MaxStaleness() <= 2*r.ClockSkew:
-		return r.incompatible("staleness", "clock-skew", "lets two clocks differ by at least that much", "more than "+units.Duration(2*r.ClockSkew))
+		return c.incompatible("staleness", "clock-skew", "lets two clocks differ by at least that much", "more than "+units.Duration(2*r.ClockSkew))
 	default:
 		return nil
 	}
-	return r.incompatible("read-path", other, reason, readPathNames[nodes.ReadLease])
+	return c.incompatible("read-path", other, reason, readPathNames[nodes.ReadLease])
 }
 
-// checkPageWrites refuses forced page writes where no commit waits for the data disks.
-func (r *Run) checkPageWrites() error {
+// checkPageWrites rejects forced page writes if no commit waits for the data disks.
+func (c *compatibility) checkPageWrites() error {
+	r := c.run
 	if r.PageWrites != "commit" || r.PageIO.IsZero() {
 		return nil
 	}
 	if reason := cmp.Or(r.Avoids(txnproto.CostForcedPageWrites), r.Avoids(txnproto.CostPageWrites)); reason != "" {
-		return r.incompatible("page-writes", "protocol", reason, "later")
+		return c.incompatible("page-writes", "protocol", reason, "later")
 	}
 	return nil
 }
 
-// checkTimestampSource refuses clocks where the protocol is not correct with them.
-func (r *Run) checkTimestampSource(p *txnproto.Protocol) error {
-	if r.Timestamps == client.FromClock && p.Draws != 0 && !p.OnClocks() {
-		return r.incompatible("timestamps", "protocol", "needs the timestamps of its snapshots in real-time order", "counter or oracle")
+// checkTimestampSource rejects clocks if the protocol is not correct with them.
+func (c *compatibility) checkTimestampSource() error {
+	if p := c.protocol; c.run.Timestamps == client.FromClock && p.Draws != 0 && !p.OnClocks() {
+		return c.incompatible("timestamps", "protocol", "needs the timestamps of its snapshots in real-time order", "counter or oracle")
 	}
 	return nil
 }
 
-// incompatible returns the error for the run's value of setting, which its value of other rules out.
-func (r *Run) incompatible(setting, other, reason, want string) error {
-	return clashf([]string{setting, other}, "%w", &parts.IncompatibleError{
-		Setting: setting, Value: r.Get(setting), Other: other, OtherValue: r.Get(other), Reason: reason, Want: want,
+// incompatible returns the error for a value of setting that the value of other rules out.
+func (c *compatibility) incompatible(setting, other, reason, want string) error {
+	return conflictf([]string{setting, other}, "%w", &parts.IncompatibleError{
+		Setting: setting, Value: c.run.Get(setting), Other: other, OtherValue: c.run.Get(other), Reason: reason, Want: want,
 	})
 }
 
 // skipIncompatible drops the runs whose parts do not work together, and returns a note for each
-// reason. If that is all runs, it returns the error of the first.
+// reason. If no run remains, it returns the first run's error.
 func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
-	var reasons []parts.IncompatibleError // without OtherValue
+	var reasons []parts.IncompatibleError // with OtherValue cleared, so that equal reasons are grouped
 	others := map[parts.IncompatibleError][]string{}
 	kept = runs[:0]
 	for i := range runs {
 		var e *parts.IncompatibleError
-		refusal := runs[i].checkParts()
-		if !errors.As(refusal, &e) {
+		failure := checkCompatibility(&runs[i])
+		if !errors.As(failure, &e) {
 			kept = append(kept, runs[i])
 			continue
 		}
@@ -166,7 +178,7 @@ func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
 			others[reason] = append(others[reason], e.OtherValue)
 		}
 		if err == nil {
-			err = refusal
+			err = failure
 		}
 	}
 	if len(kept) == 0 {

@@ -42,7 +42,7 @@ func TestIncompatibleParts(t *testing.T) {
 
 func TestRowsNameParts(t *testing.T) {
 	s := New()
-	if err := errors.Join(setAll(s, "protocol=2pl distribution=uniform commit=two-phase,coordinator-log", byCaller), s.Set("rows", "Log = 2pl commit=coordinator-log")); err != nil {
+	if err := errors.Join(setAll(s, "protocol=2pl distribution=uniform commit=two-phase,coordinator-log", fromCaller), s.Set("rows", "Log = 2pl commit=coordinator-log")); err != nil {
 		t.Fatal(err)
 	}
 	if runs, err := s.Expand(); err != nil || len(runs) != 1 || runs[0].Commit != "coordinator-log" {

@@ -6,85 +6,85 @@ import (
 	"slices"
 )
 
-// clash is the error for settings each of which is allowed, and that cannot stand
-// together. What a file says gives way to a flag that clashes with it; a clash within
-// the flags, or within the file, is an error.
-type clash struct {
+// conflict is the error for settings that are valid individually, but not together. If one of them
+// comes from a source of lower precedence, it is overridden. A conflict within the flags, or within
+// the file, is reported.
+type conflict struct {
 	error
-	yields []string // keys, of which the first that was set earlier gives way …
-	to     []string // … to any of these that was set later
-	unused bool     // has no effect, so that it is no fault in a file of somebody else's
+	overridable []string // keys that may be dropped, in order of preference
+	overriders  []string // keys in whose favour they may be dropped
+	// unused means that a setting merely has no effect. That is never an error in a YCSB property
+	// file, which was written for another program.
+	unused bool
 }
 
-// Unwrap returns what is said of the clash.
-func (c *clash) Unwrap() error { return c.error }
+// Unwrap returns the underlying error.
+func (c *conflict) Unwrap() error { return c.error }
 
-// clashf is the error for settings of which each may give way to the others.
-func clashf(keys []string, format string, args ...any) error {
-	return &clash{error: fmt.Errorf(format, args...), yields: keys, to: keys}
+// conflictf returns a conflict in which any of the keys may override another.
+func conflictf(keys []string, format string, args ...any) error {
+	return &conflict{error: fmt.Errorf(format, args...), overridable: keys, overriders: keys}
 }
 
-// unusedf is the error for a setting that has no effect with another as it is. Either
-// may give way.
+// unusedf returns the conflict for a setting that has no effect with the value of another. Either may
+// override the other.
 func unusedf(key, other, format string, args ...any) error {
 	keys := []string{key, other}
-	return &clash{error: fmt.Errorf(format, args...), yields: keys, to: keys, unused: true}
+	return &conflict{error: fmt.Errorf(format, args...), overridable: keys, overriders: keys, unused: true}
 }
 
-// strangef is the error for a setting that what runs does not have: the workload, or
-// the protocol. It goes with these, and they do not go for it.
-func strangef(key, owner, format string, args ...any) error {
-	return &clash{error: fmt.Errorf(format, args...), yields: []string{key}, to: []string{owner}, unused: true}
+// inapplicablef returns the conflict for a setting that does not apply to its owner, which is the
+// workload or the protocol. The owner may override the setting, but not the reverse.
+func inapplicablef(key, owner, format string, args ...any) error {
+	return &conflict{error: fmt.Errorf(format, args...), overridable: []string{key}, overriders: []string{owner}, unused: true}
 }
 
-// gaveWay is what became of a setting of a file's.
-type gaveWay struct {
-	to  source
-	why error
+// overrides records the settings that were dropped to resolve conflicts, by key.
+type overrides map[string]override
+
+// override records why a setting from a file was dropped.
+type override struct {
+	source source // of the setting that overrode it
+	cause  error
 }
 
-// sourceOf is who has the say over a setting: who gave it, or made it give way.
-func (s *Spec) sourceOf(key string) source {
-	if g, ok := s.given[key]; ok {
-		return g.by
+// resolve tries to resolve the conflict err by removing a setting of lower precedence from given. It
+// returns a note for the user, and reports whether it removed one.
+func (o overrides) resolve(err error, given assignments) (note string, ok bool) {
+	c, ok := errors.AsType[*conflict](err)
+	if !ok {
+		return "", false
 	}
-	return s.gone[key].to
-}
-
-// giveWay takes back the first setting that has to give way for err not to be, and
-// reports whether there is one.
-func (s *Spec) giveWay(err error) bool {
-	var c *clash
-	if !errors.As(err, &c) {
-		return false
-	}
-	for _, key := range c.yields {
-		g, ok := s.given[key]
-		if !ok {
+	for _, key := range c.overridable {
+		if !given.has(key) {
 			continue
 		}
-		for _, other := range c.to {
-			by := s.sourceOf(other)
-			if other == key || by <= g.by && !(c.unused && g.by == byProperties) {
+		own := given[key].source
+		for _, other := range c.overriders {
+			// A setting that was itself dropped has the precedence of the one that overrode it.
+			theirs := o[other].source
+			if given.has(other) {
+				theirs = given[other].source
+			}
+			if other == key || theirs <= own && !(c.unused && own == fromYCSBFile) {
 				continue
 			}
-			s.notes = append(s.notes, fmt.Sprintf("ignoring %s from the %v: it conflicts with %s", s.describe(key), g.by, s.describe(other)))
-			s.gone[key] = gaveWay{max(by, g.by), c}
-			delete(s.given, key)
-			return true
+			note = fmt.Sprintf("ignoring %s from the %v: it conflicts with %s", given.describe(key), own, given.describe(other))
+			o[key] = override{max(theirs, own), c}
+			delete(given, key)
+			return note, true
 		}
 	}
-	return false
+	return "", false
 }
 
-// cause is why the runs cannot be: where the default of a setting that gave way is no
-// better than what it was, that is the fault.
-func (s *Spec) cause(err error) error {
-	var c *clash
-	if errors.As(err, &c) {
-		for _, key := range slices.Concat(c.yields, c.to) {
-			if g, ok := s.gone[key]; ok {
-				return g.why
+// rootCause returns the error to report for err. If err involves a setting that was dropped, its
+// default did not resolve the original conflict, so that conflict is reported.
+func (o overrides) rootCause(err error) error {
+	if c, ok := errors.AsType[*conflict](err); ok {
+		for _, key := range slices.Concat(c.overridable, c.overriders) {
+			if dropped, ok := o[key]; ok {
+				return dropped.cause
 			}
 		}
 	}

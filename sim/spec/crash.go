@@ -12,22 +12,22 @@ import (
 	"interleave/txnproto"
 )
 
-// Crash is one planned stop of a node.
+// Crash is one planned crash of a node.
 type Crash struct {
 	Node txnproto.NodeID
-	At   time.Duration // after the clients have begun
-	Down time.Duration // until it is restarted; 0: for good
+	At   time.Duration // time since the clients started
+	Down time.Duration // time until the node restarts; 0 means never
 }
 
 const crashForm = "NODE@TIME+DOWN, such as n1@300ms+2s, or NODE@TIME for no restart; separate crashes with commas"
 
-// CrashPlan reads the run's plan of crashes.
+// CrashPlan parses and validates the setting crash.
 func (r *Run) CrashPlan() ([]Crash, error) {
 	if r.Crash == "" {
 		return nil, nil
 	}
 	if r.Replication != "raft" {
-		return nil, clashf([]string{"crash", "replication"}, "crash: %q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
+		return nil, conflictf([]string{"crash", "replication"}, "crash: %q cannot be used with replication %s: want replication raft", r.Crash, r.Replication)
 	}
 	var plan []Crash
 	for _, text := range strings.Split(r.Crash, ",") {
@@ -67,7 +67,7 @@ func parseCrash(text string, machines int) (Crash, error) {
 		return bad()
 	}
 	if n < 1 || n > machines {
-		return Crash{}, clashf([]string{"crash", "machines"}, "crash: %q: there is no node %s: want n1 to n%d", text, node, machines)
+		return Crash{}, conflictf([]string{"crash", "machines"}, "crash: %q: there is no node %s: want n1 to n%d", text, node, machines)
 	}
 	at, down, restarts := strings.Cut(when, "+")
 	c := Crash{Node: txnproto.NodeID(n - 1)}

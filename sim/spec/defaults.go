@@ -15,22 +15,29 @@ import (
 	"interleave/workloads"
 )
 
-// A protocol can have defaults of its own; see txnproto.Protocol.Defaults. A sweep chooses the protocol
-// last, so they are applied when a run is otherwise complete.
+// defaults supplies the values of the settings that a spec does not give. A default can depend on the
+// spec's version, on the other given settings, and on the values already chosen for a run.
+type defaults struct {
+	given  assignments
+	former formerDefaults
+}
 
-// defaultable are the settings for which a protocol can have its own default.
+func defaultsOf(given assignments) defaults { return defaults{given, formerDefaultsOf(given)} }
+
+// defaultable lists the settings for which a protocol can declare its own default in
+// txnproto.Protocol.Defaults.
 var defaultable = []string{"logic", leaderSyncName}
 
-// protocolDefault returns the default that the run's protocol has for a setting, or "".
-func (r *Run) protocolDefault(setting string) string {
-	if p, ok := txnproto.ProtocolNamed(r.Protocol); ok {
+// protocolDefault returns a protocol's own default for a setting, or "" if it has none.
+func protocolDefault(protocol, setting string) string {
+	if p, ok := txnproto.ProtocolNamed(protocol); ok {
 		return p.Defaults[setting]
 	}
 	return ""
 }
 
-// applyProtocolDefaults sets what the spec leaves to the run's protocol.
-func (s *Spec) applyProtocolDefaults(r *Run) error {
+// applyProtocol applies the protocol's own defaults to the settings that are not given.
+func (d defaults) applyProtocol(r *Run) error {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	if !ok || len(p.Defaults) == 0 {
 		return nil
@@ -39,8 +46,8 @@ func (s *Spec) applyProtocolDefaults(r *Run) error {
 		if !slices.Contains(defaultable, name) {
 			return fmt.Errorf("protocol %s: default: %q is not allowed: want one of %s", p.Name, name, strings.Join(defaultable, ", "))
 		}
-		if f, _ := fieldNamed(name); !s.isGiven(name) {
-			if err := f.set(r, s.valuesIn(f, r)[0]); err != nil {
+		if f, _ := fieldNamed(name); !d.given.has(name) {
+			if err := f.set(r, d.values(f, r)[0]); err != nil {
 				return fmt.Errorf("protocol %s: default: %w", p.Name, err)
 			}
 		}
@@ -48,102 +55,90 @@ func (s *Spec) applyProtocolDefaults(r *Run) error {
 	return nil
 }
 
-// isDefaultEverywhere reports whether a value is the field's default in all runs, so that giving it
-// changes nothing.
-func (s *Spec) isDefaultEverywhere(f *Field, value string) bool {
-	return value == f.Default && !slices.ContainsFunc(s.given["protocol"].values, func(name string) bool {
-		return (&Run{Protocol: name}).protocolDefault(f.Name) != ""
-	})
-}
-
-// valuesIn returns the values that f takes in the runs that are as r is so far.
-func (s *Spec) valuesIn(f *Field, r *Run) []string {
-	if g, ok := s.given[f.Name]; ok {
+// values returns the values to sweep for f, given the partially built run r: the explicit ones, or
+// else the default.
+func (d defaults) values(f *Field, r *Run) []string {
+	if g, ok := d.given[f.Name]; ok {
 		return g.values
 	}
-	if d := s.formerDefault(f.Name, r); d != "" {
-		return f.list(d)
+	if v := d.former.value(f.Name, r); v != "" {
+		return f.splitDefault(v)
 	}
 	if f.Name == "duration" {
-		if d := s.durationOfPlans(r); d != "" {
-			return []string{d}
+		if v := d.faultPlanDuration(r); v != "" {
+			return []string{v}
 		}
 	}
-	if one, ok := oneServer[f.Name]; ok && r.runsSQL() && !s.asksForMore() {
+	if one, ok := oneServer[f.Name]; ok && isSQL(r.Workload) && !d.clusterRequested() {
 		return []string{one}
 	}
-	if d := f.defaultIn(r); d != "" {
+	if v := f.defaultIn(r); v != "" {
 		if f.Name == "distribution" {
-			d = s.tunable(d)
+			v = d.given.tunableDistribution(v)
 		}
-		return f.list(d)
+		return f.splitDefault(v)
 	}
 	return nil
 }
 
-// complete is Run.complete with the settings and defaults of the protocol, which a sweep chooses last.
-func (s *Spec) complete(r *Run) error {
-	if err := s.applyProtocolDefaults(r); err != nil {
+// complete finishes a run whose swept settings are all chosen. A sweep chooses the protocol last, so
+// this applies the protocol's defaults and fixed settings. It then resets the settings that the run
+// does not use.
+func (d defaults) complete(r *Run) error {
+	if err := d.applyProtocol(r); err != nil {
 		return err
 	}
-	if r.system() != nil && !s.isGiven("clock-skew") {
+	if systemNamed(r.Protocol) != nil && !d.given.has("clock-skew") {
 		r.ClockSkew = systemClockSkew
 	}
-	if err := r.takeParams(); err != nil {
+	if err := fieldTable.completeParams(r); err != nil {
 		return err
 	}
-	s.applyFormerParams(r)
-	// The fixed settings depend on the parameters, and decide which other settings are used.
-	if err := cmp.Or(r.ApplyFixedSettings(), r.complete()); err != nil {
-		return err
-	}
-	if s.isGiven(versionName) {
-		// Releases that placed leaders by node called that "any".
-		s.applyFormerSettings(r, func(name string) bool { return s.isGiven(name) && (name != "leaders" || r.Leaders != zones.Any) })
-	}
-	return nil
-}
-
-// complete gives a run whose settings are chosen the rest: parameters of its own, and
-// nothing that it has no use for.
-func (r *Run) complete() error {
+	d.former.applyParams(r)
 	if r.Duration > 0 {
 		r.Requests = 0
 	}
-	if err := r.dropUnused(); err != nil {
+	// The fixed settings depend on the parameters, and decide which other settings are used.
+	if err := cmp.Or(r.ApplyFixedSettings(), fieldTable.resetUnused(r), fieldTable.completeParams(r)); err != nil {
 		return err
 	}
-	return r.takeParams()
+	if d.given.has(versionName) {
+		// Releases that placed leaders by node called that placement "any".
+		d.former.applySettings(r, func(name string) bool { return d.given.has(name) && (name != "leaders" || r.Leaders != zones.Any) })
+	}
+	d.chooseExtension(r)
+	return nil
 }
 
-// dropUnused sets what the run has no use for to its default.
-func (r *Run) dropUnused() error {
-	for i := range fieldTable {
-		f := &fieldTable[i]
+// resetUnused resets the settings that the run does not use to their defaults, and removes its unused
+// workload parameters.
+func (t table) resetUnused(r *Run) error {
+	for i := range t {
+		f := &t[i]
 		if f.shorthand || f.Kind == KindMap || f.usedIn(r) || r.fixes(f.Name) {
 			continue
 		}
-		if err := f.set(r, f.first()); err != nil {
+		if err := f.set(r, f.firstDefault()); err != nil {
 			return err
 		}
 	}
-	for name := range r.WorkloadParam { // order: each is looked at alone
-		if !r.uses(name) {
+	for name := range r.WorkloadParam { // order: the entries are independent
+		if !r.workload().uses(name) {
 			delete(r.WorkloadParam, name)
 		}
 	}
 	return nil
 }
 
-// takeParams keeps what concerns the run's protocol among the parameters, under
-// its full name, and completes those of the workload that have a field of their own.
-func (r *Run) takeParams() error {
+// completeParams keeps only the parameters of the run's protocol, under their full names, and sets the
+// defaults of the workload parameters that have a setting of their own.
+func (t table) completeParams(r *Run) error {
 	p, err := ProtocolNamed(r.Protocol)
 	if err != nil {
 		return err
 	}
 	params := map[string]string{}
-	for k, v := range r.Param { // order: into a map; a full name wins below
+	for k, v := range r.Param { // order: into a map; a full name takes precedence, below
 		if !strings.Contains(k, ".") && hasParam(p.Params, k) {
 			params[r.Protocol+"."+k] = v
 		}
@@ -157,10 +152,10 @@ func (r *Run) takeParams() error {
 	if len(params) == 0 {
 		r.Param = nil
 	}
-	for i := range fieldTable {
-		f := &fieldTable[i]
-		if f.shorthand && r.WorkloadParam[f.Name] == "" && r.uses(f.Name) {
-			if err := f.set(r, r.paramDefault(f.Name)); err != nil {
+	for i := range t {
+		f := &t[i]
+		if f.shorthand && r.WorkloadParam[f.Name] == "" && r.workload().uses(f.Name) {
+			if err := f.set(r, r.workload().defaultOf(f.Name)); err != nil {
 				return err
 			}
 		}
@@ -168,44 +163,45 @@ func (r *Run) takeParams() error {
 	return nil
 }
 
-// reset gives the selected settings their defaults.
-func (r *Run) reset(selected func(*Field) bool) {
-	for i := range fieldTable {
-		if f := &fieldTable[i]; selected(f) && !f.About && !f.shorthand && f.Kind != KindMap {
+// reset resets the selected settings to their defaults.
+func (t table) reset(r *Run, selected func(*Field) bool) {
+	for i := range t {
+		if f := &t[i]; selected(f) && !f.About && !f.shorthand && f.Kind != KindMap {
 			_ = f.set(r, f.defaultIn(r)) // a default is valid
 		}
 	}
 }
 
-// oneServer is what runs SQL, unless one of these settings is given another value, or replicas.
+// oneServer holds the defaults of an SQL workload, which runs on a single server unless a cluster is
+// requested.
 var oneServer = map[string]string{"shards": "1", "machines": "1", "replication": "none"}
 
-// asksForMore reports whether more than one server is asked for.
-func (s *Spec) asksForMore() bool {
-	for name, one := range oneServer { // order: any will do
-		if g, ok := s.given[name]; ok && !slices.Equal(g.values, []string{one}) {
+// clusterRequested reports whether replicas is given, or a setting of oneServer has another value.
+func (d defaults) clusterRequested() bool {
+	for name, one := range oneServer { // order: any match gives the same result
+		if g, ok := d.given[name]; ok && !slices.Equal(g.values, []string{one}) {
 			return true
 		}
 	}
-	_, ok := s.given["replicas"]
+	_, ok := d.given["replicas"]
 	return ok
 }
 
-// onOneServer reports whether the run is as SQL is run where nobody asks for more machines.
+// onOneServer reports whether the run is an SQL workload with the settings of oneServer.
 func (r *Run) onOneServer() bool {
-	return r.runsSQL() && r.Shards == 1 && r.Machines == 1 && r.Replication == "none"
+	return isSQL(r.Workload) && r.Shards == 1 && r.Machines == 1 && r.Replication == "none"
 }
 
-// defaultIn is the default in the runs that are as r is so far: workloads made for a
-// number of clients or requests have it, and a core mix has its distribution.
+// defaultIn returns the default of the setting in the partially built run r. For example, some
+// workloads specify their number of clients or requests, and a YCSB core mix implies a distribution.
 func (f *Field) defaultIn(r *Run) string {
-	if d := r.protocolDefault(f.Name); d != "" {
+	if d := protocolDefault(r.Protocol, f.Name); d != "" {
 		return d
 	}
 	return f.commonDefaultIn(r)
 }
 
-// commonDefaultIn is defaultIn for a protocol without defaults of its own.
+// commonDefaultIn is like defaultIn, but ignores the protocol's own defaults.
 func (f *Field) commonDefaultIn(r *Run) string {
 	own := 0
 	switch f.Name {
@@ -218,21 +214,23 @@ func (f *Field) commonDefaultIn(r *Run) string {
 			own = r.FiniteRequests()
 		case own > 0:
 		case r.Precision > 0:
-			own = mostForPrecision
+			own = maxRequestsForPrecision
 		default:
-			own = r.requestsOfClients()
+			own = scaledRequests(r.Clients, r.Rate)
 		}
 	case "warmup":
 		if workloadInfo(r.Workload).Requests > 0 || r.PerClient > 0 {
-			return "0s" // or the work would be done before it is counted
+			return "0s" // otherwise the workload would finish during the warm-up
 		}
-		if w := r.warmupOfClients(); w > 0 {
+		if w := scaledWarmup(r.Clients, r.Rate, r.Duration); w > 0 {
 			return units.Duration(w)
 		}
 	case "clock-skew":
-		return r.defaultClockSkew()
+		if r.FixedSettings()["timestamps"] == "clock" {
+			return units.Duration(systemClockSkew)
+		}
 	case "logic":
-		if r.runsSQL() {
+		if isSQL(r.Workload) {
 			return "node" // a server runs the statements
 		}
 	case "distribution":
@@ -246,45 +244,42 @@ func (f *Field) commonDefaultIn(r *Run) string {
 	return f.Default
 }
 
-// mostForPrecision is how many requests a run may take until it is as precise as it should be.
-const mostForPrecision = 200_000
-
-// The more clients there are, the longer it takes until the slowest requests are among those
-// that end. Until then, throughput is that of the quick ones: with 256 clients on skewed keys it
-// falls by half within two seconds.
+// The default length of a run grows with the number of clients, because it takes longer until the
+// slowest requests start to complete. Until then, throughput reflects only the fast requests: with
+// 256 clients on skewed keys, it falls by half within two seconds.
 const (
-	fewestRequests    = 2000
-	shortestWarmup    = 100 * time.Millisecond
-	clientsOfDefaults = 24 // up to so many, the defaults of the table hold
+	baseRequests      = 2000
+	baseWarmup        = 100 * time.Millisecond
+	baseClients       = 24 // the base values apply up to this number of clients
 	requestsPerClient = 40
 	warmupPerClient   = 8 * time.Millisecond
-	// longestOwnWarmup keeps runs of many thousand clients cheap. They say themselves when it
-	// was too short.
-	longestOwnWarmup = 10 * time.Second
-	mostOwnRequests  = 100_000
+	// These limits keep runs with thousands of clients cheap. A run reports if its warm-up was too short.
+	maxScaledWarmup   = 10 * time.Second
+	maxScaledRequests = 100_000
+	// maxRequestsForPrecision is the default limit on the requests of a run that sets precision.
+	maxRequestsForPrecision = 200_000
 )
 
-// manyClients reports whether the run is a closed loop of more clients than the table's
-// defaults are made for.
-func (r *Run) manyClients() bool { return r.Rate == 0 && r.Clients > clientsOfDefaults }
+// manyClients reports whether the load is a closed loop of more clients than the base values suit.
+func manyClients(clients int, rate float64) bool { return rate == 0 && clients > baseClients }
 
-// requestsOfClients is how many requests a run of many clients has by default, 0: as many as others.
-func (r *Run) requestsOfClients() int {
-	n := min(requestsPerClient*r.Clients, mostOwnRequests)
-	if !r.manyClients() || n <= fewestRequests {
+// scaledRequests returns the default number of requests, or 0 if the base value applies.
+func scaledRequests(clients int, rate float64) int {
+	n := min(requestsPerClient*clients, maxScaledRequests)
+	if !manyClients(clients, rate) || n <= baseRequests {
 		return 0
 	}
 	return n
 }
 
-// warmupOfClients is the warm-up of a run of many clients by default, 0: that of others. A run
-// whose length is given keeps most of it for the window.
-func (r *Run) warmupOfClients() time.Duration {
-	w := min(time.Duration(r.Clients)*warmupPerClient, longestOwnWarmup)
-	if r.Duration > 0 {
-		w = min(w, r.Duration/4)
+// scaledWarmup returns the default warm-up, or 0 if the base value applies. A run of a given duration
+// keeps most of it for the measurement window.
+func scaledWarmup(clients int, rate float64, duration time.Duration) time.Duration {
+	w := min(time.Duration(clients)*warmupPerClient, maxScaledWarmup)
+	if duration > 0 {
+		w = min(w, duration/4)
 	}
-	if !r.manyClients() || w <= shortestWarmup {
+	if !manyClients(clients, rate) || w <= baseWarmup {
 		return 0
 	}
 	return w

@@ -29,7 +29,7 @@ func TestProtocolDefaults(t *testing.T) {
 	}
 }
 
-// admission needs logic node, which only calvin has here.
+// admission requires logic node, which is the default only of calvin in this sweep.
 func TestSettingThatNeedsAProtocolsDefault(t *testing.T) {
 	s := New()
 	if err := s.Load("s.yaml", []byte("protocol: [2pl, calvin]\ndistribution: uniform\nadmission: [immediate, idle-cpu]")); err != nil {

@@ -11,9 +11,9 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// What follows from the settings of a run.
+// This file has the values that are derived from a run's settings.
 
-// CopiesOfShard is how many replicas there are of each shard.
+// CopiesOfShard returns the number of replicas of each shard, which is 1 without replication.
 func (r *Run) CopiesOfShard() int {
 	if r.Replication == "none" {
 		return 1
@@ -21,8 +21,8 @@ func (r *Run) CopiesOfShard() int {
 	return r.Replicas
 }
 
-// FiniteRequests is how many requests the clients make together where each makes a number of
-// them, or the workload is made for one; 0: without end.
+// FiniteRequests returns the total number of requests of a finite run, in which per-client is set or
+// the workload specifies a number. It returns 0 for any other run.
 func (r *Run) FiniteRequests() int {
 	info := workloadInfo(r.Workload)
 	switch {
@@ -59,8 +59,8 @@ func (r *Run) MaxStaleness() time.Duration {
 	return cmp.Or(r.Staleness, defaultStaleness)
 }
 
-// Avoids returns the reason why the run's protocol or commit protocol does not have a cost, or "" if it
-// has. REQUIRES: the protocol is registered.
+// Avoids returns the reason why the run's protocol or commit protocol does not incur a cost, or "" if
+// it does. REQUIRES: the protocol is registered.
 func (r *Run) Avoids(c txnproto.Cost) string {
 	p := r.controller(txnproto.MustProtocol(r.Protocol))
 	reason := cmp.Or(p.Avoids[c], r.AtomicCommit().Avoids[c])
@@ -70,10 +70,10 @@ func (r *Run) Avoids(c txnproto.Cost) string {
 	return reason
 }
 
-// ClockBound returns the largest error of a clock under which the run's protocol keeps its guarantee. It
+// ClockBound returns the maximum clock error under which the run's protocol keeps its guarantee. It
 // reports false if the protocol declares none; see commit.System.ClockBound.
 func (r *Run) ClockBound() (time.Duration, bool) {
-	s := r.system()
+	s := systemNamed(r.Protocol)
 	if s == nil || s.ClockBound == nil {
 		return 0, false
 	}
@@ -101,7 +101,8 @@ func (r *Run) Services() []commit.ServiceType {
 	return declare(params)
 }
 
-// HasOracle reports whether the run draws timestamps from an oracle, which follows the other services.
+// HasOracle reports whether the run gets its timestamps from an oracle. The oracle is numbered after
+// the other services.
 func (r *Run) HasOracle() bool {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	return ok && r.Timestamps == client.FromOracle && r.controller(p).Draws != 0

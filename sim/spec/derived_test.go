@@ -9,8 +9,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// TestRunLengthOfManyClients: the length of a run grows with its clients, what is given goes
-// before that, and the run's command makes the same run again.
+// The default length of a run grows with its clients, explicit values take precedence, and the run's
+// command reproduces it.
 func TestRunLengthOfManyClients(t *testing.T) {
 	for settings, want := range map[string]string{
 		"clients=24":                                     "2000 100ms",
@@ -56,7 +56,7 @@ func TestRunLengthOfManyClients(t *testing.T) {
 	}
 }
 
-// TestHelpOfTheta: the shares that the help names are those of the hottest of 100,000 keys.
+// The help of theta gives the true access frequency of the hottest of 100,000 keys.
 func TestHelpOfTheta(t *testing.T) {
 	help := ""
 	for _, f := range spec.Fields() {

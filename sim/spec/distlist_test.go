@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// distLists are lists of distributions, with their values between bars.
+// distLists maps lists of distributions to their values, separated by |.
 var distLists = map[string]string{
 	"1ms,2ms":                                "1ms|2ms",
 	"1ms, 2ms":                               "1ms|2ms",

@@ -7,34 +7,32 @@ import (
 	"strings"
 )
 
-// shipped are spec files that come with the program. Each answers a question that
-// publications have asked.
+// builtinExperiments holds the built-in spec files. Each answers a question from the literature.
 //
 //go:embed experiments/*.yaml
-var shipped embed.FS
+var builtinExperiments embed.FS
 
-const experimentEnding = ".yaml"
+const experimentExtension = ".yaml"
 
-// Experiments returns the names of the experiments that come with the program, sorted.
+// Experiments returns the sorted names of the built-in experiments.
 func Experiments() []string {
-	files, err := shipped.ReadDir("experiments")
+	files, err := builtinExperiments.ReadDir("experiments")
 	if err != nil {
 		panic("spec: experiments: " + err.Error())
 	}
 	var names []string
 	for _, f := range files {
-		names = append(names, strings.TrimSuffix(f.Name(), experimentEnding))
+		names = append(names, strings.TrimSuffix(f.Name(), experimentExtension))
 	}
 	return names
 }
 
-// Experiment returns the spec file of an experiment that comes with the program, and nil
-// for another name.
+// Experiment returns the spec file of a built-in experiment, or nil if there is none with that name.
 func Experiment(name string) []byte {
 	if !slices.Contains(Experiments(), name) {
 		return nil
 	}
-	text, err := shipped.ReadFile(path.Join("experiments", name+experimentEnding))
+	text, err := builtinExperiments.ReadFile(path.Join("experiments", name+experimentExtension))
 	if err != nil {
 		panic("spec: experiments: " + err.Error())
 	}

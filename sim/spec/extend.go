@@ -2,7 +2,7 @@ package spec
 
 import "time"
 
-// The values of the setting extend.
+// These are the values of the setting extend.
 const (
 	extendNone     = "none"
 	extendWarmup   = "warmup"
@@ -10,20 +10,21 @@ const (
 	extendBoth     = "both"
 )
 
-// extension says which of Run.Warmup and Run.Requests are minimums that the run may extend.
-// It holds the values it applies to, so that a program that assigns another value to either
-// field gets exactly that value.
+// extension records which of Run.Warmup and Run.Requests are minimums that the run may extend. It also
+// holds their values, so that a program that assigns another value to either field gets exactly that
+// value.
 type extension struct {
 	warmup, requests bool
 	minWarmup        time.Duration
 	minRequests      int
 }
 
-// extendField must follow warmup and requests in the table, since it records their values.
+// extendField returns the setting extend. It must follow warmup and requests in the table, since it
+// records their values.
 func extendField() Field {
 	f := Field{
 		Name: "extend", Group: groupMeasure, Kind: KindChoice, single: true,
-		Choices: func() []string { return []string{extendBoth, extendWarmup, extendRequests, extendNone} },
+		Choices: oneOf(extendBoth, extendWarmup, extendRequests, extendNone),
 		Help:    "what to extend until the run reaches steady state: warmup, requests, both or none (default: whichever of the two is not given)",
 		get:     func(r *Run) string { return extendName(r.ExtendsWarmup(), r.ExtendsRequests()) },
 	}
@@ -52,6 +53,7 @@ func extendName(warmup, requests bool) string {
 	}
 }
 
+// extend marks the current values of Warmup and Requests as minimums, or as exact.
 func (r *Run) extend(warmup, requests bool) {
 	r.extension = extension{warmup: warmup, requests: requests}
 	if warmup {
@@ -62,20 +64,20 @@ func (r *Run) extend(warmup, requests bool) {
 	}
 }
 
-// ExtendsWarmup reports whether Warmup is a minimum, which the run extends until its initial
-// transient is over. Changing Warmup fixes it.
+// ExtendsWarmup reports whether Warmup is a minimum, which the run extends until its initial transient
+// is over. Changing Warmup disables the extension.
 func (r *Run) ExtendsWarmup() bool {
 	return r.extension.warmup && r.extension.minWarmup == r.Warmup && r.canExtend(extendWarmup)
 }
 
-// ExtendsRequests reports whether Requests is a minimum, which the run extends until its
-// confidence intervals are reliable. Changing Requests fixes it.
+// ExtendsRequests reports whether Requests is a minimum, which the run extends until its confidence
+// intervals are reliable. Changing Requests disables the extension.
 func (r *Run) ExtendsRequests() bool {
 	return r.extension.requests && r.extension.minRequests == r.Requests && r.canExtend(extendRequests)
 }
 
-// canExtend reports whether the run could extend a setting. Finite work and fault plans have
-// no steady state to wait for, and duration and precision end a run by rules of their own.
+// canExtend reports whether the run could extend a setting. Finite workloads and fault plans have no
+// steady state to wait for, and duration and precision are stopping rules of their own.
 func (r *Run) canExtend(setting string) bool {
 	if setting != extendWarmup && setting != extendRequests {
 		return false
@@ -84,12 +86,13 @@ func (r *Run) canExtend(setting string) bool {
 	return !finite && !r.HasFaults() && (setting == extendWarmup || r.Duration == 0 && r.Precision == 0)
 }
 
-// chooseExtension sets extend in a run whose other settings are chosen.
-func (s *Spec) chooseExtension(r *Run) {
-	warmup, requests := !s.isGiven("warmup"), !s.isGiven("requests")
-	if s.isGiven("extend") {
+// chooseExtension sets extend in a run whose other settings are chosen. By default, a run extends the
+// settings that are not given.
+func (d defaults) chooseExtension(r *Run) {
+	warmup, requests := !d.given.has("warmup"), !d.given.has("requests")
+	if d.given.has("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
-	} else if s.formerDefault("extend", r) == extendNone || s.hasPlans() { // the plan none is measured like the others
+	} else if d.former.value("extend", r) == extendNone || d.given.hasFaultPlan() { // the plan none must be comparable with the other plans
 		warmup, requests = false, false
 	}
 	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))

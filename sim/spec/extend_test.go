@@ -9,7 +9,7 @@ import (
 
 func firstRun(t *testing.T, s *Spec, settings string) Run {
 	t.Helper()
-	if err := setAll(s, settings, byCaller); err != nil {
+	if err := setAll(s, settings, fromCaller); err != nil {
 		t.Fatal(err)
 	}
 	runs, err := s.Expand()
@@ -32,7 +32,8 @@ func loaded(t *testing.T, text string) Run {
 	return runs[0]
 }
 
-// What is given is fixed, and the command, the JSON form and the printed spec all say so.
+// An explicit value is not extended, and the command, the JSON form and the printed spec preserve
+// that.
 func TestExtend(t *testing.T) {
 	for settings, want := range map[string]string{
 		"clients=24": "both", "requests=2000": "warmup", "warmup=100ms": "requests", "warmup=1s requests=5": "none",

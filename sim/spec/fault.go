@@ -13,7 +13,7 @@ import (
 )
 
 func faultField() Field {
-	f := text(Field{
+	f := textField(Field{
 		Name: "fault", Group: groupFaults, Want: fault.Form + ", or none",
 		Help: "fault plan: KIND[=VALUE]:TARGET@TIME[+DURATION], such as partition:leader0@1s+2s, or none; commas join faults; repeat to compare plans (see: simulate list faults)",
 	}, func(r *Run) *string { return &r.Fault })
@@ -32,11 +32,12 @@ func faultField() Field {
 }
 
 // HasFaults reports whether the run injects any fault, through Fault or Crash.
-func (r *Run) HasFaults() bool { return r.Crash != "" || r.hasPlan() }
+func (r *Run) HasFaults() bool { return r.Crash != "" || isPlan(r.Fault) }
 
-func (r *Run) hasPlan() bool { return r.Fault != "" && r.Fault != fault.None }
+// isPlan reports whether a value of the setting fault has any faults.
+func isPlan(value string) bool { return value != "" && value != fault.None }
 
-// FaultShape returns the size of the cluster, which fault targets must fit.
+// FaultShape returns the dimensions of the cluster, against which fault targets are checked.
 func (r *Run) FaultShape() fault.Shape {
 	layout, _ := r.Zones() // Validate reports an error
 	services := commit.ServiceNames(r.Services())
@@ -59,7 +60,7 @@ func (r *Run) FaultPlan() (fault.Plan, error) {
 	for _, c := range crashes {
 		plan = append(plan, fault.Fault{Kind: fault.Crash, A: fault.Side{{Role: fault.RoleNode, Index: int(c.Node)}}, At: c.At, Duration: c.Down})
 	}
-	if !r.hasPlan() {
+	if !isPlan(r.Fault) {
 		return plan, nil
 	}
 	more, err := fault.Parse(r.Fault)
@@ -69,45 +70,46 @@ func (r *Run) FaultPlan() (fault.Plan, error) {
 	return append(plan, more...), r.checkPlan(more)
 }
 
+// checkPlan checks a fault plan against the run's other settings.
 func (r *Run) checkPlan(plan fault.Plan) error {
 	switch {
 	case r.Replication != "raft":
-		return clashf([]string{"fault", "replication"}, "fault: %q cannot be used with replication %s, which does not model failures: want replication raft", r.Fault, r.Replication)
+		return conflictf([]string{"fault", "replication"}, "fault: %q cannot be used with replication %s, which does not model failures: want replication raft", r.Fault, r.Replication)
 	case r.Precision > 0:
-		return clashf([]string{"precision", "fault"}, "precision: %v cannot be used with a fault plan, which has no steady state: want duration or requests", r.Precision)
+		return conflictf([]string{"precision", "fault"}, "precision: %v cannot be used with a fault plan, which has no steady state: want duration or requests", r.Precision)
 	}
 	if e, ok := errors.AsType[*fault.ShapeError](plan.Check(r.FaultShape())); ok {
-		return clashf([]string{"fault", e.Setting}, "fault: %w", e)
+		return conflictf([]string{"fault", e.Setting}, "fault: %w", e)
 	}
 	i := slices.IndexFunc(plan, func(f fault.Fault) bool { return f.Kind == fault.ClientDeath && f.Duration == 0 })
 	if i >= 0 && r.Duration == 0 && (r.FiniteRequests() > 0 || plan.KillsAllClients(r.FaultShape())) {
-		return clashf([]string{"fault", "requests", "per-client"}, "fault: %q: the run would wait forever for the requests of dead clients: want a DURATION for the fault, or a duration for the run", plan[i])
+		return conflictf([]string{"fault", "requests", "per-client"}, "fault: %q: the run would wait forever for the requests of dead clients: want a DURATION for the fault, or a duration for the run", plan[i])
 	}
 	return nil
 }
 
-// hasPlans reports whether any run of the spec has a fault plan.
-func (s *Spec) hasPlans() bool {
-	return slices.ContainsFunc(s.given["fault"].values, func(v string) bool { return v != fault.None })
+// hasFaultPlan reports whether any run has a fault plan.
+func (a assignments) hasFaultPlan() bool {
+	return slices.ContainsFunc(a["fault"].values, func(v string) bool { return v != fault.None })
 }
 
-// durationOfPlans returns the default duration of r in a spec with fault plans, or "" if it
-// has none. It covers the last fault and the recovery from it. It is the same for all plans and
-// timeouts of a sweep, and for the plan none, so that their results are comparable.
-func (s *Spec) durationOfPlans(r *Run) string {
-	if !s.hasPlans() || s.isGiven("requests") || r.FiniteRequests() > 0 {
+// faultPlanDuration returns the default duration of r in a spec with fault plans, or "" if there is
+// none. It covers the last fault and the recovery from it. It is the same for all plans and timeouts
+// of a sweep, including the plan none, so that their results are comparable.
+func (d defaults) faultPlanDuration(r *Run) string {
+	if !d.given.hasFaultPlan() || d.given.has("requests") || r.FiniteRequests() > 0 {
 		return ""
 	}
-	// All values were validated when they were given.
-	longest := func(setting string) (most time.Duration) {
-		for _, v := range s.given[setting].values {
-			d, _ := time.ParseDuration(v)
-			most = max(most, d)
+	// The parser has validated all values.
+	longest := func(setting string) (limit time.Duration) {
+		for _, v := range d.given[setting].values {
+			t, _ := time.ParseDuration(v)
+			limit = max(limit, t)
 		}
-		return most
+		return limit
 	}
 	end := longest("warmup")
-	for _, v := range s.given["fault"].values {
+	for _, v := range d.given["fault"].values {
 		plan, _ := fault.Parse(v)
 		end = max(end, plan.End())
 	}
@@ -115,7 +117,6 @@ func (s *Spec) durationOfPlans(r *Run) string {
 	for _, c := range crashes {
 		end = max(end, c.At+c.Down)
 	}
-	slowest := *r
-	slowest.ElectionTimeout, slowest.RPCTimeout = longest("election-timeout"), longest("rpc-timeout")
-	return units.Duration(min(end+slowest.detectionTimeouts().Recovery(), rng.LongestParam))
+	slowest := delaysOf(r).timeouts(longest("election-timeout"), r.Lease, longest("rpc-timeout"))
+	return units.Duration(min(end+slowest.Recovery(), rng.LongestParam))
 }

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -9,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/internal/base/units"
 	"interleave/sim/rng"
 )
@@ -16,180 +16,186 @@ import (
 // FieldKind is the type of a setting's value.
 type FieldKind uint8
 
-// The kinds.
+// These are the kinds of settings.
 const (
-	KindWhole    FieldKind = iota // a whole number
+	KindWhole    FieldKind = iota // a non-negative integer
 	KindNumber                    // a number
 	KindBool                      // true or false
 	KindChoice                    // one of Choices
-	KindText                      // anything
+	KindText                      // any text
 	KindDuration                  // a Go duration: 10ms
 	KindDist                      // a distribution of durations: exp:2ms
 	KindBytes                     // bytes per second: 125MB
-	KindMap                       // name=value, any number of them
+	KindMap                       // any number of name=value pairs
 )
 
-// Field is one setting: the single source of its flag, help, schema, check and
-// place in a spec file.
+// Field declares one setting. It is the single source of the setting's flag, help, schema, validation
+// and position in a spec file.
 type Field struct {
-	Name    string // of the flag, and in a spec file
+	Name    string // name of the flag, and key in a spec file
 	Group   string // heading in the help
 	Help    string // one line, without a full stop
-	Default string // as text; "" when unset, or when another registry has it
+	Default string // "" if there is none, or if the workload declares it
 	Kind    FieldKind
-	Min     float64 // KindWhole, KindNumber; KindDuration: in nanoseconds
+	Min     float64 // lower bound of a KindWhole, a KindNumber or a KindDuration (in nanoseconds)
 	Max     float64
-	Choices func() []string // KindChoice: what is allowed
-	Times   bool            // KindChoice: a distribution of durations is allowed, too
-	Want    string          // what is allowed, in words, where the kind does not say it
-	Many    bool            // several values make several runs
-	Outside bool            // where files are: no part of what the run is
-	About   bool            // of the comparison as a whole: no run has it, and several values make no runs
+	Choices func() []string // returns the allowed values of a KindChoice
+	Times   bool            // the KindChoice also accepts a distribution of durations
+	Want    string          // describes the allowed values, if the kind and bounds do not
+	Many    bool            // it accepts several values, which are swept unless About is set
+	Outside bool            // it is not part of a run's identity, as the path of a file is not
+	About   bool            // it is metadata of the whole comparison, which a Run does not store
 
-	single      bool   // it takes one value for all runs
-	carried     bool   // it comes along with others: it has no flag, and commands leave it out
-	shorthand   bool   // for the workload's parameter of the same name
-	omitDefault bool   // a run's JSON has only other values, so that of older runs stays the same
-	commaFree   bool   // KindText: commas separate values, as in other kinds
-	needs       []need // without which it has no effect; each may have needs of its own before it
-	idle        string // what holds without them, where that is not the default
+	requires    []requirement // it has an effect only if all are met; errors name the first that is not
+	neutral     string        // the value in effect while a requirement is not met, if not the default
+	single      bool          // it cannot be swept
+	embedded    bool          // other settings fill it in: it has no flag, and commands omit it
+	shorthand   bool          // it is a shorthand for the workload parameter of the same name
+	omitDefault bool          // a run's JSON omits the default value, so that of older runs is unchanged
+	commaFree   bool          // its KindText values have no commas, so commas separate values
+	param       string        // the name of the parameter, in a field made by paramAsField
 	set         func(*Run, string) error
 	get         func(*Run) string
 }
 
-// Allowed says in words what values the setting takes.
-func (f *Field) Allowed() string {
-	if f.Want != "" {
-		return f.Want
-	}
+// declaration returns the setting as a parameter, which implements parsing, bounds and the description
+// of the allowed values. A kind that parameters lack is a string.
+func (f *Field) declaration() param.Param {
+	d := param.Param{Name: f.Name, Kind: param.String, Min: f.Min, Max: f.Max, MaxOpen: math.IsInf(f.Max, 1)}
 	switch f.Kind {
-	case KindWhole, KindNumber:
-		what := "an integer"
-		if f.Kind == KindNumber {
-			what = "a number"
-		}
-		if math.IsInf(f.Max, 1) {
-			return what + " of at least " + number(f.Min)
-		}
-		return what + " from " + number(f.Min) + " to " + number(f.Max)
+	case KindWhole:
+		d.Kind = param.Unsigned
+	case KindNumber:
+		d.Kind = param.Float
 	case KindBool:
-		return "true or false"
-	case KindChoice:
-		names := "one of " + strings.Join(f.Choices(), ", ")
-		if f.Times {
-			names += orATime + orAMatrix
-		}
-		return names
-	case KindText:
-		return "text"
+		d.Kind = param.Bool
 	case KindDuration:
-		return "a duration such as 10ms or 1.5s, from " + units.Duration(time.Duration(f.Min)) + " to " + units.Duration(rng.LongestParam)
-	case KindDist:
+		d.Kind, d.Max = param.Duration, float64(param.MaxDuration)
+	case KindChoice:
+		d.Kind, d.Choices = param.Choice, f.Choices()
+	default:
+	}
+	return d
+}
+
+// parse returns the value of a numeric or Boolean setting, or of a duration.
+func (f *Field) parse(text string) (param.Value, error) {
+	v, err := param.Parse(f.declaration(), text)
+	if err != nil || f.Kind == KindBool && text != strconv.FormatBool(v.Bool) {
+		return v, f.invalid(text)
+	}
+	return v, nil
+}
+
+// Allowed describes the valid values, for help and error messages.
+func (f *Field) Allowed() string {
+	switch {
+	case f.Want != "":
+		return f.Want
+	case f.Times:
+		return f.declaration().Allowed() + orLatency + orMatrixFile
+	case f.Kind == KindDuration:
+		return "a duration such as 10ms or 1.5s, from " + units.Duration(time.Duration(f.Min)) + " to " + units.Duration(param.MaxDuration)
+	case f.Kind == KindDist:
 		return "a distribution such as 2ms, exp:2ms, lognormal:2ms,0.5 or uniform:1ms,3ms"
-	case KindBytes:
+	case f.Kind == KindBytes:
 		return "bytes per second as an integer, such as 125MB, or 0 for unlimited"
-	case KindMap:
+	case f.Kind == KindMap:
 		return "name=value"
 	default:
-		panic("spec: unknown kind of field")
+		return f.declaration().Allowed()
 	}
 }
 
-// orATime ends what is allowed where there is a choice, or a distribution of durations.
-const orATime = ", or a latency such as 0s, 2ms or exp:2ms"
+// orLatency follows the choices of a setting that also accepts a distribution of durations.
+const orLatency = ", or a latency such as 0s, 2ms or exp:2ms"
 
-// number writes bounds without an exponent while they are readable.
-func number(x float64) string {
-	if x == math.MaxUint64 {
-		return strconv.FormatUint(math.MaxUint64, 10)
-	}
-	if math.Abs(x) < 1e15 {
-		return strconv.FormatFloat(x, 'f', -1, 64)
-	}
-	return strconv.FormatFloat(x, 'g', -1, 64)
-}
+// firstDefault returns the default, or its first value if it has several.
+func (f *Field) firstDefault() string { return f.splitDefault(f.Default)[0] }
 
-// first is the default, the first where the default is several.
-func (f *Field) first() string { return f.list(f.Default)[0] }
-
-// list divides a default into its values. One that can contain commas is a single value.
-func (f *Field) list(text string) []string {
+// splitDefault splits a default into its values. If values can contain commas, it is a single value.
+func (f *Field) splitDefault(text string) []string {
 	if !f.Many || f.hasCommas() {
 		return []string{text}
 	}
 	return strings.Split(text, ",")
 }
 
-// hasCommas reports whether one value of the field can have commas.
+// hasCommas reports whether a single value of the field can contain commas.
 func (f *Field) hasCommas() bool { return f.Kind == KindDist || f.isFreeText() }
 
-// isFreeText reports whether a text is one value of the field, whatever it contains.
+// isFreeText reports whether any text is a single value of the field, whatever it contains.
 func (f *Field) isFreeText() bool { return f.Kind == KindText && !f.commaFree }
 
 // takesDists reports whether a value of the field can be a distribution of durations.
 func (f *Field) takesDists() bool { return f.Kind == KindDist || f.Times }
 
-func (f *Field) bad(value string) error {
+func (f *Field) invalid(value string) error {
 	return fmt.Errorf("%s: %q is not allowed: want %s", f.Name, value, f.Allowed())
 }
 
-// The functions below complete a field's description by the way to its value.
+// Each function below completes a Field with its kind, and with accessors for the Run field that p returns.
 
-func whole[T ~int | ~int64 | ~uint64](f Field, p func(*Run) *T) Field {
-	f.Kind = KindWhole
+// scalarField completes a field whose text is parsed by Field.parse, and converted by the two functions.
+func scalarField[T any](f Field, kind FieldKind, p func(*Run) *T, from func(param.Value) T, to func(T) param.Value) Field {
+	f.Kind = kind
 	f.set = func(r *Run, s string) error {
-		n, err := parseWhole(s)
-		if err != nil || float64(n) < f.Min || float64(n) > f.Max {
-			return f.bad(s)
+		v, err := f.parse(s)
+		if err == nil {
+			*p(r) = from(v)
 		}
-		*p(r) = T(n)
-		return nil
+		return err
 	}
-	f.get = func(r *Run) string { return strconv.FormatUint(uint64(*p(r)), 10) }
+	paramKind := f.declaration().Kind
+	f.get = func(r *Run) string { return to(*p(r)).Format(paramKind) }
 	return f
 }
 
-// parseWhole reads a whole number >= 0; underscores may group its digits.
-func parseWhole(s string) (uint64, error) {
-	return strconv.ParseUint(strings.ReplaceAll(s, "_", ""), 10, 64)
+func intField[T ~int | ~int64 | ~uint64](f Field, p func(*Run) *T) Field {
+	return scalarField(f, KindWhole, p,
+		func(v param.Value) T { return T(v.Unsigned) },
+		func(n T) param.Value { return param.Value{Unsigned: uint64(n)} })
 }
 
-func parseNumber(s string) (float64, error) {
-	x, err := strconv.ParseFloat(s, 64)
-	if err == nil && (math.IsNaN(x) || math.IsInf(x, 0)) {
-		err = errors.New("not finite")
-	}
-	return x, err
+func floatField(f Field, p func(*Run) *float64) Field {
+	return scalarField(f, KindNumber, p,
+		func(v param.Value) float64 { return v.Float },
+		func(x float64) param.Value { return param.Value{Float: x} })
 }
 
-func decimal(f Field, p func(*Run) *float64) Field {
-	f.Kind = KindNumber
+func boolField(f Field, p func(*Run) *bool) Field {
+	return scalarField(f, KindBool, p,
+		func(v param.Value) bool { return v.Bool },
+		func(b bool) param.Value { return param.Value{Bool: b} })
+}
+
+func durationField(f Field, p func(*Run) *time.Duration) Field {
+	return scalarField(f, KindDuration, p,
+		func(v param.Value) time.Duration { return v.Duration },
+		func(d time.Duration) param.Value { return param.Value{Duration: d} })
+}
+
+// enumField completes a choice whose value in a Run is its index in names.
+func enumField[T ~uint8](f Field, names []string, p func(*Run) *T) Field {
+	f.Kind, f.Choices = KindChoice, oneOf(names...)
 	f.set = func(r *Run, s string) error {
-		x, err := parseNumber(s)
-		if err != nil || x < f.Min || x > f.Max {
-			return f.bad(s)
+		i := slices.Index(names, s)
+		if i < 0 {
+			return unknownName(f.Name, s, names)
 		}
-		*p(r) = x
+		*p(r) = T(i)
 		return nil
 	}
-	f.get = func(r *Run) string { return strconv.FormatFloat(*p(r), 'g', -1, 64) }
+	f.get = func(r *Run) string { return names[*p(r)] }
 	return f
 }
 
-func boolean(f Field, p func(*Run) *bool) Field {
-	f.Kind = KindBool
-	f.set = func(r *Run, s string) error {
-		if s != "true" && s != "false" {
-			return f.bad(s)
-		}
-		*p(r) = s == "true"
-		return nil
-	}
-	f.get = func(r *Run) string { return strconv.FormatBool(*p(r)) }
-	return f
+// oneOf returns the value of Field.Choices for a fixed list.
+func oneOf(choices ...string) func() []string {
+	return func() []string { return slices.Clone(choices) }
 }
 
-func text(f Field, p func(*Run) *string) Field {
+func textField(f Field, p func(*Run) *string) Field {
 	f.Kind = KindText
 	f.set = func(r *Run, s string) error {
 		*p(r) = s
@@ -199,7 +205,7 @@ func text(f Field, p func(*Run) *string) Field {
 	return f
 }
 
-func choice(f Field, p func(*Run) *string) Field {
+func choiceField(f Field, p func(*Run) *string) Field {
 	f.Kind = KindChoice
 	f.set = func(r *Run, s string) error {
 		if !slices.Contains(f.Choices(), s) {
@@ -208,7 +214,7 @@ func choice(f Field, p func(*Run) *string) Field {
 			case !f.Times:
 				return unknownName(f.Name, s, f.Choices())
 			case err != nil:
-				return fmt.Errorf("%w%s", unknownName(f.Name, s, f.Choices()), orATime)
+				return fmt.Errorf("%w%s", unknownName(f.Name, s, f.Choices()), orLatency)
 			}
 			s = d.String()
 		}
@@ -219,21 +225,7 @@ func choice(f Field, p func(*Run) *string) Field {
 	return f
 }
 
-func duration(f Field, p func(*Run) *time.Duration) Field {
-	f.Kind = KindDuration
-	f.set = func(r *Run, s string) error {
-		d, err := time.ParseDuration(s)
-		if err != nil || float64(d) < f.Min || d > rng.LongestParam {
-			return f.bad(s)
-		}
-		*p(r) = d
-		return nil
-	}
-	f.get = func(r *Run) string { return units.Duration(*p(r)) }
-	return f
-}
-
-func dist(f Field, p func(*Run) *rng.Dist) Field {
+func distField(f Field, p func(*Run) *rng.Dist) Field {
 	f.Kind = KindDist
 	f.set = func(r *Run, s string) error {
 		d, err := rng.ParseDist(s)
@@ -247,16 +239,17 @@ func dist(f Field, p func(*Run) *rng.Dist) Field {
 	return f
 }
 
-// Unset is a number of bytes per second that was not given.
+// Unset is the value of a bandwidth that was not given.
 const Unset = -1
 
-// byteUnits are the suffixes of KindBytes, the longest that divides first.
+// byteUnits lists the suffixes of KindBytes, largest first. A value is printed in the first unit that
+// divides it.
 var byteUnits = []struct {
 	suffix string
 	size   int64
 }{{"GB", 1e9}, {"MB", 1e6}, {"kB", 1e3}, {"KB", 1e3}, {"B", 1}}
 
-func perSecond(f Field, p func(*Run) *int64) Field {
+func bandwidthField(f Field, p func(*Run) *int64) Field {
 	f.Kind = KindBytes
 	f.set = func(r *Run, s string) error {
 		digits, size := s, int64(1)
@@ -266,11 +259,11 @@ func perSecond(f Field, p func(*Run) *int64) Field {
 				break
 			}
 		}
-		n, err := parseWhole(digits)
-		if err != nil || n > uint64(math.MaxInt64/size) {
-			return f.bad(s)
+		v, err := param.Parse(param.Param{Kind: param.Unsigned}, digits)
+		if err != nil || v.Unsigned > uint64(math.MaxInt64/size) {
+			return f.invalid(s)
 		}
-		*p(r) = int64(n) * size
+		*p(r) = int64(v.Unsigned) * size
 		return nil
 	}
 	f.get = func(r *Run) string {
@@ -288,12 +281,13 @@ func perSecond(f Field, p func(*Run) *int64) Field {
 	return f
 }
 
-func pairs(f Field, p func(*Run) *map[string]string, hide map[string]bool) Field {
+// mapField completes a field of name=value pairs. Its text omits the names in hide.
+func mapField(f Field, p func(*Run) *map[string]string, hide map[string]bool) Field {
 	f.Kind = KindMap
 	f.set = func(r *Run, s string) error {
 		name, value, ok := strings.Cut(s, "=")
 		if !ok || name == "" || strings.Contains(s, "\n") {
-			return f.bad(s)
+			return f.invalid(s)
 		}
 		if *p(r) == nil {
 			*p(r) = map[string]string{}
@@ -313,10 +307,9 @@ func pairs(f Field, p func(*Run) *map[string]string, hide map[string]bool) Field
 	return f
 }
 
-// ofWorkload makes a field that is a parameter of the workload with a flag of
-// its own. What the workload allows is checked with its other parameters; check
-// looks at what holds for every workload.
-func ofWorkload(f Field, kind FieldKind, check func(string) bool) Field {
+// shorthandField completes a field that stands for the workload parameter of the same name. It checks
+// only the constraints that hold for every workload; the workload checks its own.
+func shorthandField(kind FieldKind, f Field) Field {
 	f.Kind, f.shorthand = kind, true
 	shorthands[f.Name] = true
 	f.set = func(r *Run, s string) error {
@@ -324,12 +317,15 @@ func ofWorkload(f Field, kind FieldKind, check func(string) bool) Field {
 		case s == "":
 			delete(r.WorkloadParam, f.Name)
 			return nil
-		case f.Choices != nil && !slices.Contains(f.Choices(), s):
+		case kind == KindChoice && !slices.Contains(f.Choices(), s):
 			return unknownName(f.Name, s, f.Choices())
-		case check != nil && !check(s):
-			return f.bad(s)
+		case kind == KindWhole || kind == KindNumber:
+			v, err := f.parse(s)
+			if err != nil {
+				return err
+			}
+			s = v.Format(f.declaration().Kind)
 		}
-		s = canonical(kind, s)
 		if r.WorkloadParam == nil {
 			r.WorkloadParam = map[string]string{}
 		}
@@ -338,42 +334,4 @@ func ofWorkload(f Field, kind FieldKind, check func(string) bool) Field {
 	}
 	f.get = func(r *Run) string { return r.WorkloadParam[f.Name] }
 	return f
-}
-
-// carried makes a field one that others bring along.
-func carried(f Field) Field {
-	f.carried = true
-	return f
-}
-
-// canonical writes a checked number as JSON has it.
-func canonical(kind FieldKind, s string) string {
-	switch kind {
-	case KindWhole:
-		n, err := parseWhole(s)
-		if err == nil {
-			return strconv.FormatUint(n, 10)
-		}
-	case KindNumber:
-		x, err := parseNumber(s)
-		if err == nil {
-			return strconv.FormatFloat(x, 'g', -1, 64)
-		}
-	default:
-	}
-	return s
-}
-
-func wholeShort(f Field) Field {
-	return ofWorkload(f, KindWhole, func(s string) bool {
-		n, err := parseWhole(s)
-		return err == nil && float64(n) >= f.Min && float64(n) <= f.Max
-	})
-}
-
-func realShort(f Field) Field {
-	return ofWorkload(f, KindNumber, func(s string) bool {
-		x, err := parseNumber(s)
-		return err == nil && x >= f.Min && x <= f.Max
-	})
 }

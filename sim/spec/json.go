@@ -9,8 +9,8 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// MarshalJSON writes the settings under their names in a spec file, in the order
-// of Fields, without those that are unset and without where files go.
+// MarshalJSON writes the settings under their names in a spec file, in the order of Fields. It omits
+// unset and unused settings, and the paths of output files.
 func (r Run) MarshalJSON() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteByte('{')
@@ -34,8 +34,8 @@ func (r Run) MarshalJSON() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// UnmarshalJSON reads what MarshalJSON wrote. Settings that are absent get their
-// defaults. It does not validate.
+// UnmarshalJSON reads the output of MarshalJSON. Absent settings get their defaults. It does not
+// validate the run.
 func (r *Run) UnmarshalJSON(data []byte) error {
 	var raw map[string]json.RawMessage
 	if err := json.Unmarshal(data, &raw); err != nil {
@@ -53,7 +53,7 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 			if f.Default == "" || f.shorthand {
 				continue
 			}
-			if err := f.set(r, f.first()); err != nil {
+			if err := f.set(r, f.firstDefault()); err != nil {
 				return err
 			}
 			continue
@@ -80,21 +80,22 @@ func StoredRun(settings []byte, version string) (Run, error) {
 	if err := r.UnmarshalJSON(settings); err != nil {
 		return r, err
 	}
-	_ = json.Unmarshal(settings, &present) // it has just been read
-	s := New()
+	_ = json.Unmarshal(settings, &present) // UnmarshalJSON has validated it
+	given := assignments{}
 	if version == "" {
 		version = releases[0]
 	}
-	if s.setVersion(version, byFile) != nil { // of a later release
+	if given.setVersion(version, fromSpecFile) != nil { // the result is from a later release
 		return r, nil
 	}
-	s.applyFormerParams(&r)
-	err := r.ApplyFixedSettings() // they depend on the parameters
-	s.applyFormerSettings(&r, func(setting string) bool { return present[setting] != nil })
+	former := formerDefaultsOf(given)
+	former.applyParams(&r)
+	err := r.ApplyFixedSettings() // the fixed settings depend on the parameters
+	former.applySettings(&r, func(setting string) bool { return present[setting] != nil })
 	return r, err
 }
 
-// json writes the field's value with its type.
+// json returns the field's value in r as a JSON value of the matching type.
 func (f *Field) json(r *Run) ([]byte, error) {
 	text := f.get(r)
 	switch f.Kind {
@@ -112,7 +113,7 @@ func (f *Field) json(r *Run) ([]byte, error) {
 	}
 }
 
-// setJSON reads what json wrote.
+// setJSON sets the field in r from the output of json.
 func (f *Field) setJSON(r *Run, v json.RawMessage) error {
 	if f.Kind == KindMap {
 		var m map[string]string

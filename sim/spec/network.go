@@ -11,20 +11,20 @@ import (
 	"interleave/sim/rng"
 )
 
-// The setting network never holds a file's name. A file is read when it is named, and its matrix
-// becomes the value, so everything that stores or prints a run is independent of the file.
+// The setting network never holds a file name. The file is read when it is named, and its matrix
+// becomes the value, so storing or printing a run does not depend on the file.
 
 const (
-	networkName  = "network"
-	orAMatrix    = ", or a CSV file of round-trip times"
-	maxFileBytes = 1 << 20
+	networkName    = "network"
+	orMatrixFile   = ", or a CSV file of round-trip times"
+	maxMatrixBytes = 1 << 20
 
-	// matrixPattern matches a matrix and the usual names of its file.
+	// matrixPattern matches a matrix and the usual extensions of a matrix file.
 	matrixPattern = `^` + zones.MatrixPrefix + `|\.([cCtT][sS][vV]|txt|TXT)$`
 )
 
 func networkField() Field {
-	f := choice(Field{
+	f := choiceField(Field{
 		Name: networkName, Group: groupCluster, Default: "lan", Choices: networkNames, Times: true,
 		Help: "network preset (see: simulate list networks), CSV file of round-trip times between zones in ms, or one-way message latency (distribution)",
 	}, func(r *Run) *string { return &r.Network })
@@ -32,7 +32,7 @@ func networkField() Field {
 	f.set = func(r *Run, s string) error {
 		if !zones.IsMatrix(s) {
 			if err := setNamed(r, s); err != nil {
-				return fmt.Errorf("%w%s", err, orAMatrix)
+				return fmt.Errorf("%w%s", err, orMatrixFile)
 			}
 			return nil
 		}
@@ -46,44 +46,45 @@ func networkField() Field {
 	return f
 }
 
-// embedMatrices replaces the files that text names for the setting network by their matrices.
-func (s *Spec) embedMatrices(f *Field, text string) (string, error) {
+// embedMatrices replaces each file name in a value of the setting network by the matrix in that file.
+func (p *parser) embedMatrices(f *Field, text string) (string, error) {
 	if f.Name != networkName {
 		return text, nil
 	}
 	parts := splitDists(text)
-	if len(parts) > 1 && s.isFile(text) {
+	if len(parts) > 1 && p.files.isFile(text) {
 		parts = []string{text}
 	}
 	for i, part := range parts {
-		if name := input.Unquote(strings.TrimSpace(part)); s.namesMatrixFile(name) {
-			m, err := s.readMatrix(name)
+		if name := input.Unquote(strings.TrimSpace(part)); p.files.isMatrixFile(name) {
+			m, err := p.files.readMatrix(name)
 			if err != nil {
 				return "", fmt.Errorf("%s: %w", networkName, err)
 			}
-			if parts[i] = m.String(); len(parts) > 1 || s.given[networkName].values != nil {
-				s.note(fmt.Sprintf("%s: %s is shown as %s", networkName, name, zones.Label(parts[i])))
+			if parts[i] = m.String(); len(parts) > 1 || p.given[networkName].values != nil {
+				p.notes.add(fmt.Sprintf("%s: %s is shown as %s", networkName, name, zones.Label(parts[i])))
 			}
 		}
 	}
 	return strings.Join(parts, ","), nil
 }
 
-// namesMatrixFile gives every other meaning of a value precedence over a file of that name.
-func (s *Spec) namesMatrixFile(value string) bool {
+// isMatrixFile reports whether a value of the setting network names a file. Every other meaning of the
+// value takes precedence over a file of that name.
+func (in *inputFiles) isMatrixFile(value string) bool {
 	if _, err := rng.ParseDist(value); err == nil || zones.IsMatrix(value) || slices.Contains(networkNames(), input.Choice(value, networkNames())) {
 		return false
 	}
-	return slices.Contains([]string{".csv", ".tsv", ".txt"}, strings.ToLower(path.Ext(value))) || s.isFile(value)
+	return slices.Contains([]string{".csv", ".tsv", ".txt"}, strings.ToLower(path.Ext(value))) || in.isFile(value)
 }
 
-func (s *Spec) readMatrix(name string) (zones.Matrix, error) {
-	file, err := s.open(name)
+func (in *inputFiles) readMatrix(name string) (zones.Matrix, error) {
+	file, err := in.open(name)
 	if err != nil {
-		return zones.Matrix{}, fmt.Errorf("%s cannot be read: %w", name, cause(err))
+		return zones.Matrix{}, fmt.Errorf("%s cannot be read: %w", name, withoutPath(err))
 	}
 	defer file.Close()
-	text, err := input.Read(name, file, maxFileBytes)
+	text, err := input.Read(name, file, maxMatrixBytes)
 	if err != nil {
 		return zones.Matrix{}, err
 	}

@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// ByValue returns a comparison that puts runs in the order in which Expand has them when the
-// values of every setting are given in rising order, and names as the default has them, then as
-// the registries list them.
+// ByValue returns a comparison function that sorts runs as Expand would order them if the values of
+// every setting were given in ascending order. Names are ordered as in the default, and then as in
+// their registry.
 func ByValue() func(a, b *Run) int {
-	fields := varying()
+	fields := sweptFields()
 	for i := range fieldTable {
 		if f := &fieldTable[i]; !f.About && !f.Outside && !slices.Contains(fields, f) {
 			fields = append(fields, f)
@@ -34,7 +34,7 @@ func (f *Field) compare(a, b string) int {
 		return 0
 	}
 	if f.Kind == KindChoice {
-		names := append(f.list(f.Default), f.Choices()...)
+		names := append(f.splitDefault(f.Default), f.Choices()...)
 		if x, y := slices.Index(names, a), slices.Index(names, b); x >= 0 && y >= 0 {
 			return cmp.Compare(x, y)
 		}
@@ -44,14 +44,14 @@ func (f *Field) compare(a, b string) int {
 	if errX == nil && errY == nil && x != y {
 		return cmp.Compare(x, y)
 	}
-	return byNumbers(a, b)
+	return compareNatural(a, b)
 }
 
-// numbers are those in a text.
+// numbers matches the numbers in a text.
 var numbers = regexp.MustCompile(`[0-9]+(\.[0-9]+)?`)
 
-// byNumbers compares texts so that exp:8ms comes before exp:16ms.
-func byNumbers(a, b string) int {
+// compareNatural compares texts in natural order, so that exp:8ms comes before exp:16ms.
+func compareNatural(a, b string) int {
 	for a != "" && b != "" {
 		atA, atB := numbers.FindStringIndex(a), numbers.FindStringIndex(b)
 		if atA == nil || atB == nil || a[:atA[0]] != b[:atB[0]] {

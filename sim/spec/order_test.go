@@ -11,14 +11,14 @@ func TestByNumbers(t *testing.T) {
 	names := []string{"clients 2", "clients 16", "theta 0.85", "theta 0.9", "theta 0.9 seed 2", "uniform"}
 	for i, a := range names {
 		for j, b := range names {
-			if got := byNumbers(a, b); got != cmp.Compare(i, j) {
+			if got := compareNatural(a, b); got != cmp.Compare(i, j) {
 				t.Errorf("%s and %s: %d", a, b, got)
 			}
 		}
 	}
 }
 
-// TestByValue: runs in any order come back as the spec lays them out.
+// Sorting shuffled runs restores the order of Expand.
 func TestByValue(t *testing.T) {
 	s := New()
 	text := `protocol: [2pl, to, occ]

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// placeFiles gives each of several runs files of its own.
-func placeFiles(runs []Run) {
+// separateOutputFiles gives each run of a sweep its own output paths.
+func separateOutputFiles(runs []Run) {
 	if len(runs) < 2 {
 		return
 	}
@@ -23,20 +23,19 @@ func placeFiles(runs []Run) {
 		if r.History != "" {
 			ext := filepath.Ext(r.History)
 			if ext == filepath.Base(r.History) {
-				ext = "" // a hidden file's name
+				ext = "" // the name of a hidden file, not an extension
 			}
 			r.History = strings.TrimSuffix(r.History, ext) + "-" + name + ext
 		}
 	}
 }
 
-// CheckFiles reports whether the places where the runs of s leave files can be written,
-// as each run's CheckFiles does. Of several runs, none writes the file that the history
-// was to go to, but one beside it: what is there would be taken for one of theirs, and is
-// refused.
+// CheckFiles calls CheckFiles for each run. The runs of a sweep write separate history files, next to
+// the one that the setting history names. If that file already exists, it could be mistaken for their
+// output, so this is an error too.
 func (s *Spec) CheckFiles(runs []Run) error {
 	if name := s.Get("history"); name != "" && len(runs) > 1 {
-		if err := mustBeFile(name); err != nil {
+		if err := checkHistoryPath(name); err != nil {
 			return err
 		}
 		if _, err := os.Lstat(name); err == nil {
@@ -52,34 +51,32 @@ func (s *Spec) CheckFiles(runs []Run) error {
 	return nil
 }
 
-// mustBeFile refuses a history's name that is taken by something else than a file: the
-// complete history takes the place of what is there, and that must not be a directory,
-// nor a device such as /dev/full.
-func mustBeFile(name string) error {
+// checkHistoryPath rejects a path that exists and is not a regular file. The finished history replaces
+// whatever is there, which must not be a directory, or a device such as /dev/full.
+func checkHistoryPath(name string) error {
 	if name == "-" {
 		return errors.New("history: - is not allowed, because results go to standard output: want a file name")
 	}
-	if at, err := os.Stat(name); err == nil && !at.Mode().IsRegular() {
+	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
 		return fmt.Errorf("history: %s is not a regular file: want a regular file or a new name", name)
 	}
 	return nil
 }
 
-// CheckFiles reports whether the places where the run leaves files can be
-// written, by doing so: it makes the data directory and a file in each place,
-// which it removes. What another run has left in the data directory is not
-// touched, and neither is what is no file where the history shall be.
+// CheckFiles checks that the run's output files can be written. It creates the data directory, and
+// creates and removes a temporary file in each location. It returns an error, and changes nothing
+// there, if the data directory has the files of another run or the history path is not a regular file.
 func (r *Run) CheckFiles() error {
 	if r.DataDir != "" {
 		if err := os.MkdirAll(r.DataDir, 0o755); err != nil {
-			return fmt.Errorf("data-dir: %s cannot be created: %w", r.DataDir, cause(err))
+			return fmt.Errorf("data-dir: %s cannot be created: %w", r.DataDir, withoutPath(err))
 		}
 		if err := tryWrite(r.DataDir); err != nil {
-			return fmt.Errorf("data-dir: %s cannot be written: %w", r.DataDir, cause(err))
+			return fmt.Errorf("data-dir: %s cannot be written: %w", r.DataDir, withoutPath(err))
 		}
 		files, err := os.ReadDir(r.DataDir)
 		if err != nil {
-			return fmt.Errorf("data-dir: %s cannot be read: %w", r.DataDir, cause(err))
+			return fmt.Errorf("data-dir: %s cannot be read: %w", r.DataDir, withoutPath(err))
 		}
 		for _, f := range files {
 			if filepath.Ext(f.Name()) == ".db" {
@@ -88,18 +85,18 @@ func (r *Run) CheckFiles() error {
 		}
 	}
 	if r.History != "" {
-		if err := mustBeFile(r.History); err != nil {
+		if err := checkHistoryPath(r.History); err != nil {
 			return err
 		}
 		if err := tryWrite(filepath.Dir(r.History)); err != nil {
-			return fmt.Errorf("history: %s cannot be written: %w", r.History, cause(err))
+			return fmt.Errorf("history: %s cannot be written: %w", r.History, withoutPath(err))
 		}
 	}
 	return nil
 }
 
-// cause is what went wrong with a file, without the name that was tried.
-func cause(err error) error {
+// withoutPath returns the cause of a file error, without the operation and the path.
+func withoutPath(err error) error {
 	var p *fs.PathError
 	if errors.As(err, &p) {
 		return p.Err

@@ -7,31 +7,33 @@ import (
 	"unicode"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/param"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
 )
 
 // setParam sets a protocol or workload parameter. Each text is a value, a list or a range.
-func (s *Spec) setParam(f *Field, name string, texts []string, by source, more bool) error {
+func (p *parser) setParam(f *Field, name string, texts []string, add bool) error {
 	name, def := f.paramNamed(strings.TrimSpace(name), texts)
 	if f.Name == "workload-param" && shorthands[name] {
-		return s.setAll(name, texts, by, more) // it is that setting
+		return p.setAll(name, texts, add) // the parameter has a setting of its own
 	}
-	for _, k := range s.keysOf(f) {
-		// victim is for every protocol that has it: 2pl.victim of an earlier source is over.
-		if strings.HasSuffix(k, "."+name) && s.given[k].by < by {
-			delete(s.given, k)
+	for _, k := range p.given.paramKeys(f) {
+		// victim applies to every protocol that has it, so it replaces 2pl.victim from a source
+		// of lower precedence.
+		if strings.HasSuffix(k, "."+name) && p.given[k].source < p.source {
+			delete(p.given, k)
 		}
 	}
-	sweep := sweepField(f.Name, f.Name+" "+name, def)
+	sweep := paramAsField(f.Name, name, def)
 	var values []string
 	for _, text := range texts {
 		text = input.Unquote(strings.TrimSpace(text))
 		if pair := name + "=" + text; name == "" || strings.ContainsFunc(pair, unicode.IsControl) {
-			return f.bad(pair)
+			return f.invalid(pair)
 		}
-		// The shares of operations are string parameters, so digits and commas are a list there too.
+		// Operation fractions are string parameters, so digits and commas form a list there too.
 		isText := def.Kind == txnproto.ParamString && len(def.Choices) == 0 && strings.Trim(text, "0123456789.,") != ""
 		if def.Dist {
 			isText = len(splitDists(text)) == 1
@@ -41,15 +43,17 @@ func (s *Spec) setParam(f *Field, name string, texts []string, by source, more b
 			continue
 		}
 		var err error
-		if values, err = s.appendValues(values, sweep, text); err != nil {
+		if values, err = p.appendValues(values, sweep, text); err != nil {
 			return err
 		}
 	}
-	return s.give(sweep.Name, f.Name+"."+name, values, by, more)
+	return p.given.assign(sweep.Name, f.Name+"."+name, values, p.source, add)
 }
 
-// sweepField presents a parameter as a setting, so that it takes the same lists and ranges.
-func sweepField(owner, label string, def txnproto.Param) *Field {
+// paramAsField presents a parameter as a setting, so that it accepts the same lists and ranges. owner
+// is param or workload-param.
+func paramAsField(owner, name string, def txnproto.Param) *Field {
+	label := owner + " " + name
 	kind := KindChoice
 	if def.Kind == txnproto.ParamInt || def.Kind == txnproto.ParamFloat {
 		kind = KindNumber
@@ -61,7 +65,7 @@ func sweepField(owner, label string, def txnproto.Param) *Field {
 	def.Min, def.Max = 0, 0 // bounds differ between owners, and are checked for each run
 	var value string
 	return &Field{
-		Name: label, Kind: kind, Many: true, Want: want,
+		Name: label, Kind: kind, Many: true, Want: want, param: name[strings.LastIndex(name, ".")+1:],
 		Choices: func() []string { return def.Choices },
 		get:     func(*Run) string { return value },
 		set: func(_ *Run, text string) error {
@@ -77,9 +81,9 @@ func sweepField(owner, label string, def txnproto.Param) *Field {
 	}
 }
 
-// paramNamed returns the registered spelling of a parameter's name and its definition. The definition
-// has the choices of all owners. An unknown parameter is returned as a string, and refused once
-// the runs are known.
+// paramNamed returns the registered spelling of a parameter's name, and its declaration with the
+// choices of all protocols or workloads that have it. An unknown parameter is treated as a string, and
+// rejected once the runs are known.
 func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param) {
 	var defs []txnproto.Param
 	prefix := ""
@@ -97,7 +101,7 @@ func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param)
 			defs = append(defs, w.Params...)
 		}
 	}
-	name = input.Choice(name, strings.Split(paramNames(defs), ", "))
+	name = input.Choice(name, param.Names(defs))
 	defs = slices.DeleteFunc(defs, func(d txnproto.Param) bool { return d.Name != name })
 	if len(defs) == 0 {
 		return prefix + name, txnproto.Param{Kind: txnproto.ParamString}
@@ -113,9 +117,9 @@ func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param)
 	return prefix + name, def
 }
 
-// defFitting chooses how to read the values of a parameter, to which an extension may give another
-// kind than a built-in does. It takes the first kind that accepts them all. Booleans come last,
-// because they would rewrite 1 and off.
+// defFitting chooses the declaration by which to parse the values of a parameter, since an extension
+// may declare it with another kind than a built-in does. It takes the first kind that accepts all
+// values. Booleans come last, because they would rewrite 1 and off.
 func defFitting(defs []txnproto.Param, texts []string) txnproto.Param {
 	if !slices.ContainsFunc(defs, func(d txnproto.Param) bool { return d.Kind != defs[0].Kind }) {
 		return defs[0]
@@ -126,12 +130,12 @@ func defFitting(defs []txnproto.Param, texts []string) txnproto.Param {
 			unbounded := d
 			unbounded.Min, unbounded.Max = 0, 0
 			if d.Kind == kind && !slices.ContainsFunc(values, func(v string) bool {
-				_, err := txnproto.NewParams("", []txnproto.Param{unbounded}, map[string]string{d.Name: strings.TrimSpace(v)})
+				_, err := param.Accept(unbounded, strings.TrimSpace(v))
 				return err != nil
 			}) {
 				return d
 			}
 		}
 	}
-	return txnproto.Param{Name: defs[0].Name, Kind: txnproto.ParamString} // each run's owner reports the error
+	return txnproto.Param{Name: defs[0].Name, Kind: txnproto.ParamString} // each run's protocol or workload reports the error
 }

@@ -9,12 +9,23 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-func (s *Spec) set(name, value string, by source, more bool) error {
-	return s.setAll(name, []string{value}, by, more)
+// parser turns the text from one source into assignments. It checks each value on its own;
+// constraints between settings are checked when the spec is expanded.
+type parser struct {
+	source source
+	given  assignments
+	notes  *notes
+	files  inputFiles
 }
 
-// setAll is set for a text, or for the entries of a list in a spec file.
-func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
+// set assigns a value, a list or a range to a setting. With add, it keeps the earlier values from
+// the same source.
+func (p *parser) set(name, value string, add bool) error {
+	return p.setAll(name, []string{value}, add)
+}
+
+// setAll is like set for several texts, such as the entries of a YAML list.
+func (p *parser) setAll(name string, texts []string, add bool) error {
 	f, err := fieldNamed(name)
 	if err != nil {
 		return err
@@ -24,70 +35,72 @@ func (s *Spec) setAll(name string, texts []string, by source, more bool) error {
 		if !f.About || name == versionName {
 			text = input.Unquote(text)
 		} else {
-			text = strings.Join(strings.Fields(text), " ") // a file may break its lines
+			text = strings.Join(strings.Fields(text), " ") // a file may wrap long text
 		}
 		switch {
 		case text == "":
-			// What an unset variable of a shell leaves: it must not count as not given.
-			return f.bad(text)
-		case strings.ContainsFunc(text, steersTerminals):
+			// An unset shell variable expands to this, so it must not silently select the default.
+			return f.invalid(text)
+		case strings.ContainsFunc(text, isTerminalControl):
 			return fmt.Errorf("%s: %q has control characters: want %s without them", name, text, f.Allowed())
 		case text == "-" && name == "data-dir":
-			return f.bad(text)
+			return f.invalid(text)
 		case name == versionName:
-			return s.setVersion(text, by)
+			return p.given.setVersion(text, p.source)
 		case name == "ycsb-file":
-			return s.loadYCSB(text)
+			return p.loadYCSB(text)
 		case name == pgbench.ScriptsName || name == pgbench.SchemaName:
-			if err := s.setSQL(f, text, by, more); err != nil {
+			if err := p.setSQL(f, text, add); err != nil {
 				return err
 			}
-			more = true
+			add = true
 			continue
 		case f.Kind == KindMap:
-			param, value, ok := strings.Cut(text, "=")
+			key, value, ok := strings.Cut(text, "=")
 			if !ok {
-				return f.bad(text)
+				return f.invalid(text)
 			}
-			return s.setParam(f, param, []string{value}, by, more)
+			return p.setParam(f, key, []string{value}, add)
 		}
-		if values, err = s.appendValues(values, f, text); err != nil {
+		if values, err = p.appendValues(values, f, text); err != nil {
 			return err
 		}
 	}
-	if values == nil { // they have been given one by one
+	if values == nil { // setSQL has assigned them
 		return nil
 	}
-	if err := s.give(name, name, values, by, more && f.Many); err != nil {
+	if err := p.given.assign(name, name, values, p.source, add && f.Many); err != nil {
 		return err
 	}
 	if name == "protocol" {
-		s.givesAll = len(texts) == 1 && strings.EqualFold(input.Unquote(strings.TrimSpace(texts[0])), "all")
-		s.pinAll()
+		protocols := p.given[name]
+		protocols.all = len(texts) == 1 && strings.EqualFold(input.Unquote(strings.TrimSpace(texts[0])), "all")
+		p.given[name] = protocols
+		p.given.resolveAll()
 	}
 	return nil
 }
 
-// steersTerminals reports characters that a terminal obeys instead of showing them. A spec
-// comes from somebody else, and some of its texts are printed as they are.
-func steersTerminals(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) }
+// isTerminalControl reports whether a terminal would interpret c instead of displaying it. Spec files
+// are untrusted, and some of their text is printed verbatim.
+func isTerminalControl(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) }
 
-// appendValues appends the values that text has for f.
-func (s *Spec) appendValues(values []string, f *Field, text string) ([]string, error) {
-	text, err := s.embedMatrices(f, text)
+// appendValues parses text as values of f and appends them. It warns of ambiguous input.
+func (p *parser) appendValues(values []string, f *Field, text string) ([]string, error) {
+	text, err := p.embedMatrices(f, text)
 	if err != nil {
 		return nil, err
 	}
-	more, err := f.valuesIn(text)
+	parsed, err := f.parseValues(text)
 	if err == nil {
-		err = checkDistinct(f.Name, more)
+		err = checkDistinct(f.Name, parsed)
 	}
-	if len(values)+len(more) > maxRuns {
+	if len(values)+len(parsed) > maxRuns {
 		return nil, f.tooManyValues()
 	}
-	s.warnOfDots(f, text)
+	p.notes.warnOfDots(f, text)
 	if err == nil && f.takesDists() {
-		s.warnOfConstants(f, text, more)
+		p.notes.warnOfConstants(f, text, parsed)
 	}
-	return append(values, more...), s.warnOfCommas(f, text, more, err)
+	return append(values, parsed...), p.notes.warnOfCommas(f, text, parsed, err)
 }

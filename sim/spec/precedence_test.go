@@ -12,8 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// settings are some of every kind, each a comparison by itself: each workload, mix and
-// distribution, sweeps, open loops, files.
+// settings is a sample of valid specs: every workload, mix and distribution, sweeps, open loops and
+// files.
 func settings(t *testing.T) []string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "workload")
@@ -58,11 +58,11 @@ func fieldValues(t *testing.T, name string) []string {
 	return f.Choices()
 }
 
-// setAll sets the name=value pairs of text, separated by blanks before a name.
+// setAll sets the space-separated name=value pairs in text. A value may contain spaces.
 func setAll(s *Spec, text string, by source) error {
 	for _, p := range pairsOf(text) {
 		name, value, _ := strings.Cut(p, "=")
-		if err := s.set(name, value, by, false); err != nil {
+		if err := s.parser(by).set(name, value, false); err != nil {
 			return err
 		}
 	}
@@ -82,7 +82,7 @@ func pairsOf(text string) []string {
 	return pairs
 }
 
-// inPairs calls f with the settings together in pairs: each alone, and a sample of the rest.
+// inPairs calls f with each entry of settings alone, and with a sample of the pairs of entries.
 func inPairs(t *testing.T, f func(a, b string)) {
 	t.Helper()
 	all := settings(t)
@@ -95,13 +95,12 @@ func inPairs(t *testing.T, f func(a, b string)) {
 	}
 }
 
-// TestPrintedSpecIsTheSame: what is printed of any settings makes the same runs, and
-// prints the same.
-func TestPrintedSpecIsTheSame(t *testing.T) {
+// A printed spec produces the same runs as the original, and prints identically.
+func TestPrintedSpecRoundTrips(t *testing.T) {
 	n := 0
 	inPairs(t, func(a, b string) {
 		s := New()
-		if setAll(s, a+" "+b, byCaller) != nil {
+		if setAll(s, a+" "+b, fromCaller) != nil {
 			return
 		}
 		runs, err := s.Expand()
@@ -109,7 +108,7 @@ func TestPrintedSpecIsTheSame(t *testing.T) {
 			return
 		}
 		n++
-		if s.fewestRuns(nil) > len(runs) {
+		if sweep, _ := newSweep(s.given, 0); sweep.minRuns() > len(runs) {
 			t.Errorf("%s %s: %d runs, fewer than the lower bound", a, b, len(runs))
 		}
 		text := s.YAML()
@@ -133,17 +132,17 @@ func TestPrintedSpecIsTheSame(t *testing.T) {
 	}
 }
 
-// TestFlagsGoBeforeTheFile: flags that make runs by themselves make some with any spec
-// file, unless they are of another workload or protocol.
-func TestFlagsGoBeforeTheFile(t *testing.T) {
+// Flags that are valid alone are valid with any spec file, unless they belong to another workload or
+// protocol.
+func TestFlagsOverrideTheFile(t *testing.T) {
 	inPairs(t, func(file, flags string) {
 		s := New()
-		if err := errors.Join(setAll(s, file, byFile), setAll(s, flags, byCaller)); err != nil {
+		if err := errors.Join(setAll(s, file, fromSpecFile), setAll(s, flags, fromCaller)); err != nil {
 			t.Fatal(err)
 		}
 		_, err := s.Expand()
-		var c *clash
-		if err != nil && !(errors.As(err, &c) && (c.to[0] == "workload" || c.to[0] == "protocol")) {
+		var c *conflict
+		if err != nil && !(errors.As(err, &c) && (c.overriders[0] == "workload" || c.overriders[0] == "protocol")) {
 			t.Errorf("file %s, flags %s: %v", file, flags, err)
 		}
 	})
@@ -165,7 +164,7 @@ func TestWhatGivesWay(t *testing.T) {
 		{"param=2pl.victim=youngest", "param=victim=oldest protocol=2pl", "param=2pl.victim=oldest", ""},
 		{"timestamps=clock clock-skew=1ms", "protocol=ssi", "timestamps=counter clock-skew=0s", "ignoring timestamps clock from the spec file: it conflicts with protocol ssi; ignoring clock-skew 1ms from the spec file: it conflicts with timestamps counter"},
 		{"ops=20", "keys=10", "ops=10 keys=10", "ignoring ops 20 from the spec file: it conflicts with keys 10"},
-		// What is wrong within the file, or within the flags, stays so.
+		// A conflict within the file, or within the flags, remains an error.
 		{"requests=5 duration=1s", "seed=2", "duration: 1s cannot be given with requests (5): want one of them", ""},
 		{"seed=2", "requests=5 duration=1s", "duration: 1s cannot be given with requests (5): want one of them", ""},
 		{"theta=0.9 distribution=uniform", "seed=2", "theta: 0.9 has no effect with distribution uniform: want one of zipfian, scrambled-zipfian, latest", ""},
@@ -173,7 +172,7 @@ func TestWhatGivesWay(t *testing.T) {
 		{"workload=queue", "theta=0.9", "theta: workload queue has no such setting (available: keys, wait, value-bytes, op-think)", ""},
 	} {
 		s := New()
-		if err := errors.Join(setAll(s, c.file, byFile), setAll(s, c.flags, byCaller)); err != nil {
+		if err := errors.Join(setAll(s, c.file, fromSpecFile), setAll(s, c.flags, fromCaller)); err != nil {
 			t.Fatal(err)
 		}
 		runs, err := s.Expand()
@@ -201,8 +200,7 @@ func TestWhatGivesWay(t *testing.T) {
 	}
 }
 
-// TestSettingsWithoutEffect: one rule for all. What no run has a use for is refused, unless
-// it says what holds anyway.
+// A setting that no run uses is rejected, unless its value is the one in effect anyway.
 func TestSettingsWithoutEffect(t *testing.T) {
 	for settings, want := range map[string]string{
 		"max-open=5":                                 "max-open: 5 has no effect with rate 0: want a rate above 0",
@@ -219,7 +217,7 @@ func TestSettingsWithoutEffect(t *testing.T) {
 		"rate=0,5 think=2ms max-open=7":              "",
 	} { // order: each is a test of its own
 		s := New()
-		err := setAll(s, settings, byCaller)
+		err := setAll(s, settings, fromCaller)
 		if err == nil {
 			_, err = s.Expand()
 		}
@@ -229,11 +227,11 @@ func TestSettingsWithoutEffect(t *testing.T) {
 	}
 }
 
-// TestDefaultsStandAlone: to give one does not change another.
-func TestDefaultsStandAlone(t *testing.T) {
+// Giving one setting its default explicitly does not change the default of another.
+func TestDefaultsAreIndependent(t *testing.T) {
 	for _, w := range workloadNames() {
 		s := New()
-		if err := setAll(s, "protocol=2pl workload="+w, byCaller); err != nil {
+		if err := setAll(s, "protocol=2pl workload="+w, fromCaller); err != nil {
 			t.Fatal(err)
 		}
 		runs, err := s.Expand()
@@ -246,14 +244,14 @@ func TestDefaultsStandAlone(t *testing.T) {
 				continue
 			}
 			again := New()
-			err := setAll(again, "protocol=2pl workload="+w, byFile)
+			err := setAll(again, "protocol=2pl workload="+w, fromSpecFile)
 			for _, v := range values {
 				err = errors.Join(err, again.Add(f.Name, v))
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
-			if f.Name == "requests" || f.Name == "warmup" { // giving them fixes them, unless extend says otherwise
+			if f.Name == "requests" || f.Name == "warmup" { // an explicit value is not extended, unless extend is given
 				if err := again.Set("extend", runs[0].Get("extend")); err != nil {
 					t.Fatal(err)
 				}

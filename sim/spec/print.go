@@ -11,16 +11,26 @@ import (
 const printedHeader = `# The version pins the defaults. Lines that begin with # show those in effect;
 # remove the # to change one.`
 
-// YAML writes the spec as a file that makes the same runs in this and every later release. It
-// has the version, the given settings and, as comments, the defaults that the runs use.
+// YAML returns the spec as a file that produces the same runs in this and every later release. The
+// file has the version, the given settings and, as comments, the defaults that the runs use.
 func (s *Spec) YAML() string {
-	runs, _ := s.Expand() // without them there are no defaults to show
+	runs, _ := s.Expand() // an invalid spec is printed without defaults
+	return printer{s.given, runs}.file()
+}
+
+// printer writes a spec file. It takes the defaults to show from the spec's runs.
+type printer struct {
+	given assignments
+	runs  []Run
+}
+
+func (p printer) file() string {
 	var b strings.Builder
-	b.WriteString(printedHeader + "\n" + versionName + ": " + s.Get(versionName) + "\n")
+	b.WriteString(printedHeader + "\n" + versionName + ": " + p.given.version() + "\n")
 	group := ""
 	for i := range fieldTable {
 		f := &fieldTable[i]
-		lines := s.printField(f, runs)
+		lines := p.field(f)
 		if lines != "" && f.Group != group {
 			group = f.Group
 			b.WriteString("\n# " + group + "\n")
@@ -30,19 +40,20 @@ func (s *Spec) YAML() string {
 	return b.String()
 }
 
-func (s *Spec) printField(f *Field, runs []Run) string {
+// field returns the lines of one setting, or "" if no run has a value for it.
+func (p printer) field(f *Field) string {
 	switch {
 	case f.Name == versionName:
 		return ""
 	case f.Kind == KindMap:
-		return s.printParams(f, runs)
+		return p.params(f)
 	}
-	values, mark := s.given[f.Name].values, ""
+	values, mark := p.given[f.Name].values, ""
 	if values == nil {
-		values, mark = f.valuesOf(runs), "#"
+		values, mark = f.valuesOf(p.runs), "#"
 	}
 	if len(values) == 0 && (f.Name == "read" || f.Name == "rmw") &&
-		anyRun(runs, func(r *Run) bool { return s.hasDefaultShares(r) && r.WorkloadParam["read"] == "" }) {
+		anyRun(p.runs, func(r *Run) bool { return p.given.hasDefaultFractions(r) && r.WorkloadParam["read"] == "" }) {
 		values = []string{"0.5"} // the workload applies these itself
 	}
 	if len(values) == 0 {
@@ -55,12 +66,12 @@ func (s *Spec) printField(f *Field, runs []Run) string {
 	return line
 }
 
-func (s *Spec) printParams(f *Field, runs []Run) string {
+func (p printer) params(f *Field) string {
 	var b strings.Builder
-	for _, k := range s.keysOf(f) {
-		b.WriteString("  " + yamlScalar(strings.TrimPrefix(k, f.Name+"."), KindText) + ": " + yamlList(s.given[k].values, KindText) + "\n")
+	for _, k := range p.given.paramKeys(f) {
+		b.WriteString("  " + yamlScalar(strings.TrimPrefix(k, f.Name+"."), KindText) + ": " + yamlList(p.given[k].values, KindText) + "\n")
 	}
-	defaults := s.paramDefaults(f, runs)
+	defaults := p.paramDefaults(f)
 	for _, name := range sortedKeys(defaults) {
 		b.WriteString("#  " + name + ": " + yamlList(defaults[name], KindText) + "\n")
 	}
@@ -70,30 +81,30 @@ func (s *Spec) printParams(f *Field, runs []Run) string {
 	return f.Name + ":\n" + b.String()
 }
 
-// paramDefaults returns, by name, the values of the parameters under f that runs leave unset.
-func (s *Spec) paramDefaults(f *Field, runs []Run) map[string][]string {
+// paramDefaults returns the values of the parameters under f that are not given, by name.
+func (p printer) paramDefaults(f *Field) map[string][]string {
 	defaults := map[string][]string{}
 	add := func(name, value string) {
 		if value != "" && !slices.Contains(defaults[name], value) {
 			defaults[name] = append(defaults[name], value)
 		}
 	}
-	for i := range runs {
-		r := &runs[i]
-		if f.Name != "param" && i > 0 && r.sameWorkload(&runs[i-1]) {
+	for i := range p.runs {
+		r := &p.runs[i]
+		if f.Name != "param" && i > 0 && sameWorkload(r, &p.runs[i-1]) {
 			continue
 		}
 		if f.Name == "param" {
-			p, _ := txnproto.ProtocolNamed(r.Protocol)
-			for _, d := range p.Params {
-				if name := p.Name + "." + d.Name; !s.givesParam(name) {
+			protocol, _ := txnproto.ProtocolNamed(r.Protocol)
+			for _, d := range protocol.Params {
+				if name := protocol.Name + "." + d.Name; !p.given.hasProtocolParam(name) {
 					add(name, cmp.Or(r.Param[name], d.Default)) // the spec's version may have set it
 				}
 			}
 			continue
 		}
 		for _, d := range workloadParams(r.Workload) {
-			if r.uses(d.Name) && r.WorkloadParam[d.Name] == "" {
+			if r.workload().uses(d.Name) && r.WorkloadParam[d.Name] == "" {
 				add(d.Name, d.Default)
 			}
 		}
@@ -101,7 +112,7 @@ func (s *Spec) paramDefaults(f *Field, runs []Run) map[string][]string {
 	return defaults
 }
 
-// valuesOf returns what the runs that have a use for f have.
+// valuesOf returns the distinct values of f among the runs that use it.
 func (f *Field) valuesOf(runs []Run) []string {
 	var values []string
 	seen := map[string]bool{"": true}
@@ -113,7 +124,7 @@ func (f *Field) valuesOf(runs []Run) []string {
 	return values
 }
 
-// yamlList writes one value, or several as a list.
+// yamlList formats one value as a scalar, and several as a list.
 func yamlList(values []string, k FieldKind) string {
 	texts := make([]string, len(values))
 	for i := range values {
@@ -125,7 +136,7 @@ func yamlList(values []string, k FieldKind) string {
 	return "[" + strings.Join(texts, ", ") + "]"
 }
 
-// yamlScalar quotes what YAML could take for something else.
+// yamlScalar formats a value, and quotes it if YAML could interpret it as something else.
 func yamlScalar(s string, k FieldKind) string {
 	switch k {
 	case KindWhole, KindNumber, KindBool:

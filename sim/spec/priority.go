@@ -17,7 +17,7 @@ const (
 )
 
 func priorityField() Field {
-	f := text(Field{
+	f := textField(Field{
 		Name: "priority", Group: groupClients, Want: priorityForm,
 		Help: "priorities of transaction classes, such as long=2,short=1, or none; the higher one wins a conflict, and the default is 0; repeat to compare",
 	}, func(r *Run) *string { return &r.Priority })
@@ -55,7 +55,7 @@ func parsePriorities(s string) (all []classPriority, _ error) {
 	return all, nil
 }
 
-// priorityTable has a priority for each class.
+// priorityTable holds the priority of each class.
 type priorityTable []txnproto.Priority
 
 func (t priorityTable) Priority(c txnproto.ClassID) txnproto.Priority { return t[c] }
@@ -77,7 +77,7 @@ func (r *Run) Priorities(w txnproto.Workload) (txnproto.Prioritized, error) {
 	for _, p := range given {
 		c := slices.Index(classes, p.class)
 		if c < 0 {
-			return nil, clashf([]string{"priority", "classes", "workload"}, "priority: class %q is unknown%s: want one of %s",
+			return nil, conflictf([]string{"priority", "classes", "workload"}, "priority: class %q is unknown%s: want one of %s",
 				p.class, names.Suggestion(p.class, classes), input.Printable(strings.Join(classes, ", ")))
 		}
 		table[c] = p.priority

@@ -1,5 +1,4 @@
 package spec
 
-
 // The protocols register themselves.
 import _ "interleave/txnproto/protocols"

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/base/param"
 	"interleave/sim/netsim"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -22,7 +23,7 @@ func protocolNames() []string {
 	return names
 }
 
-// ProtocolNamed returns the protocol of that name. The error lists those that there are.
+// ProtocolNamed returns the protocol with the given name. The error lists the registered protocols.
 func ProtocolNamed(name string) (*txnproto.Protocol, error) {
 	if p, ok := txnproto.ProtocolNamed(name); ok {
 		return p, nil
@@ -57,7 +58,7 @@ func workloadNames() []string {
 	return names
 }
 
-// workloadInfo returns the registry's entry, an empty one for an unknown name.
+// workloadInfo returns a workload's registry entry, or the zero value for an unknown name.
 func workloadInfo(name string) workloads.Info {
 	info, err := workloads.Find(name)
 	if err != nil {
@@ -68,26 +69,17 @@ func workloadInfo(name string) workloads.Info {
 
 func workloadParams(name string) []txnproto.Param { return workloadInfo(name).Params }
 
-func workloadDefault(workload, param string) string {
-	for _, d := range workloadParams(workload) {
-		if d.Name == param {
-			return d.Default
-		}
-	}
-	return ""
-}
-
-// unknownName is the error for a name that no registry has.
+// unknownName returns the error for a value of field that is not among the known names.
 func unknownName(field, name string, known []string) error {
-	if known, ok := otherNames[strings.ToLower(name)]; ok && field == "protocol" {
+	if known, ok := protocolHints[strings.ToLower(name)]; ok && field == "protocol" {
 		return fmt.Errorf("protocol: %q is unknown: want %s", name, known)
 	}
 	hint := names.Suggestion(name, known)
 	return fmt.Errorf("%s: %q is unknown%s: want one of %s", field, name, hint, strings.Join(known, ", "))
 }
 
-// otherNames are what people call the systems that protocols are named after.
-var otherNames = map[string]string{
+// protocolHints maps common names of systems and algorithms to the protocols to suggest for them.
+var protocolHints = map[string]string{
 	"postgresql": "postgres", "pg": "postgres", "sqlite3": "sqlite", "mariadb": "innodb",
 	"mvcc": "mvto, mv2pl, si or ssi, which all use MVCC", "no-wait": "2pl-nowait", "wait-die": "2pl-waitdie", "wound-wait": "2pl-woundwait",
 	"mysql": "innodb, with --param innodb.innodb_snapshot_isolation=false",
@@ -95,11 +87,4 @@ var otherNames = map[string]string{
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
-func hasParam(defs []txnproto.Param, name string) bool {
-	for i := range defs { // ContainsFunc would copy each, which is slow for a large sweep
-		if defs[i].Name == name {
-			return true
-		}
-	}
-	return false
-}
+func hasParam(defs []txnproto.Param, name string) bool { return param.Find(defs, name) != nil }

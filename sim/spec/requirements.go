@@ -2,60 +2,110 @@ package spec
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/fault"
+	"interleave/nodes"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
 )
 
-// need is what one setting must be for another to have an effect.
-type need struct {
+// requirement is a condition on one setting that must hold for another setting to have an effect.
+type requirement struct {
 	setting string
-	want    string // in words
+	want    string // describes the condition in an error
+	heading string // if not empty, precedes the help of a field whose first requirement this is
 	met     func(*Run) bool
 }
 
-// only adds a need to a field's.
-func only(setting, want string, met func(*Run) bool, f Field) Field {
-	f.needs = append([]need{{setting, want, met}}, f.needs...)
-	return f
+// The requirements in the table of settings.
+var (
+	closedLoop = requirement{setting: "rate", want: "rate 0, a closed loop", met: func(r *Run) bool { return r.Rate == 0 }}
+	openLoop   = requirement{setting: "rate", want: "a rate above 0", heading: "open loop", met: func(r *Run) bool { return r.Rate > 0 }}
+	limitedMPL = requirement{setting: "mpl", want: "an mpl above 0", heading: "with --mpl", met: func(r *Run) bool { return r.MPL > 0 }}
+	nodeLogic  = requirement{setting: "logic", want: "logic node", heading: "with --logic node", met: func(r *Run) bool { return r.Logic == "node" }}
+	checked    = requirement{setting: "check", want: "check true", met: func(r *Run) bool { return r.Check }}
+
+	skewedClocks    = requirement{setting: "clock-skew", want: "a clock-skew above 0s", met: func(r *Run) bool { return r.ClockSkew > 0 }}
+	limitedCPUs     = requirement{setting: "cpus", want: "cpus above 0", met: func(r *Run) bool { return r.CPUs > 0 }}
+	diskResident    = requirement{setting: "page-io", want: "a page-io above 0s", met: func(r *Run) bool { return !r.PageIO.IsZero() }}
+	replicated      = requirement{setting: "replication", want: "raft or quorum", met: func(r *Run) bool { return r.Replication != "none" }}
+	severalReplicas = requirement{setting: "replicas", want: "more than one replica", met: func(r *Run) bool { return r.Replicas > 1 }}
+	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: "with faults", met: (*Run).HasFaults}
+
+	followerReads = requirement{
+		setting: "read-path", want: "read-path follower", heading: "with --read-path follower",
+		met: func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower },
+	}
+
+	// batchedOperations holds if a message can carry several operations. TPC-C always batches some,
+	// and a workload of another module may.
+	batchedOperations = requirement{
+		setting: "protocol", want: "pipeline, buffered writes, predeclared locks or workload tpcc",
+		met: func(r *Run) bool {
+			p, ok := txnproto.ProtocolNamed(r.Protocol)
+			_, external := registry.Extended(registry.Workload, r.Workload)
+			return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || r.controller(p).Declares)
+		},
+	}
+
+	serviceFault = requirement{
+		setting: "fault", want: "a fault of a service or a zone", heading: "with faults of services or zones",
+		met: func(r *Run) bool {
+			if !isPlan(r.Fault) {
+				return false
+			}
+			plan, _ := fault.Parse(r.Fault) // Validate reports an error
+			return plan.NeedsStandbys()
+		},
+	}
+
+	servicesWithStandbys = requirement{
+		setting: "protocol", want: "a timestamp oracle, or a system whose services fail over",
+		met: func(r *Run) bool {
+			return r.HasOracle() || slices.ContainsFunc(r.Services(), func(t commit.ServiceType) bool { return t.Failover != commit.NoFailover })
+		},
+	}
+)
+
+func timestampsFrom(t client.TimestampSource) requirement {
+	return requirement{
+		setting: "timestamps", want: "timestamps " + t.String(), heading: "with --timestamps " + t.String(),
+		met: func(r *Run) bool { return r.Timestamps == t },
+	}
 }
 
-// usedIn reports whether the run has a use for the field.
+func retryIsOneOf(policies ...client.RetryPolicy) requirement {
+	var names []string
+	for _, p := range policies {
+		names = append(names, client.RetryPolicyNames[p])
+	}
+	return requirement{
+		setting: "retry", want: "retry " + strings.Join(names, " or "),
+		met: func(r *Run) bool { return slices.Contains(policies, r.Retry) },
+	}
+}
+
+func meetsAll(r *Run, requirements []requirement) bool {
+	return !slices.ContainsFunc(requirements, func(req requirement) bool { return !req.met(r) })
+}
+
+// usedIn reports whether the setting can affect the run.
 func (f *Field) usedIn(r *Run) bool {
-	return !slices.ContainsFunc(f.needs, func(n need) bool { return !n.met(r) }) && (!f.shorthand || r.uses(f.Name)) && !r.fixes(f.Name)
+	return meetsAll(r, f.requires) && (!f.shorthand || r.workload().uses(f.Name)) && !r.fixes(f.Name)
 }
 
-// dependsOnProtocol reports whether the protocol can decide if the field has an effect.
+// dependsOnProtocol reports whether the choice of protocol can decide if the setting has an effect.
 func (f *Field) dependsOnProtocol() bool {
-	return slices.ContainsFunc(f.needs, func(n need) bool {
-		return n.setting == "protocol" || slices.Contains(fixable, n.setting) || slices.Contains(defaultable, n.setting)
+	return slices.ContainsFunc(f.requires, func(req requirement) bool {
+		return req.setting == "protocol" || slices.Contains(fixable, req.setting) || slices.Contains(defaultable, req.setting)
 	})
 }
 
-// sendsBatches reports whether a message can carry several operations. TPC-C always batches some, and so
-// may a workload of another module.
-func (r *Run) sendsBatches() bool {
-	p, ok := txnproto.ProtocolNamed(r.Protocol)
-	_, external := registry.Extended(registry.Workload, r.Workload)
-	return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || r.controller(p).Declares)
-}
-
-func (r *Run) canFailOver() bool {
-	return r.HasOracle() || slices.ContainsFunc(r.Services(), func(t commit.ServiceType) bool { return t.Failover != commit.NoFailover })
-}
-
-func (r *Run) needsStandbys() bool {
-	if !r.hasPlan() {
-		return false
-	}
-	plan, _ := fault.Parse(r.Fault) // Validate reports an error
-	return plan.NeedsStandbys()
-}
-
-// Uses reports whether a setting can affect the run. It cannot if the run's protocol fixes it, or if
-// the run lacks what it needs, as leader-sync needs several replicas.
+// Uses reports whether a setting can affect the run. It cannot if the run's protocol fixes it, or if a
+// requirement is not met: leader-sync, for example, requires several replicas.
 func (r *Run) Uses(setting string) bool {
 	f, err := fieldNamed(setting)
 	return err == nil && f.usedIn(r)

@@ -26,7 +26,7 @@ func parseRow(text string) (namedrows.Row, error) {
 	row, words := namedrows.Row{Name: name, Variant: variant}, strings.Fields(variant)
 	if len(words) == 0 {
 		f := rowsField()
-		return row, f.bad(text)
+		return row, f.invalid(text)
 	}
 	p, err := ProtocolNamed(words[0])
 	for i := 1; err == nil && i < len(words); i++ {
@@ -46,16 +46,16 @@ func parseRow(text string) (namedrows.Row, error) {
 func (s *Spec) Rows() []namedrows.Row {
 	var rows []namedrows.Row
 	for _, text := range s.given[rowsName].values {
-		row, _ := parseRow(text) // it has been checked
+		row, _ := parseRow(text) // the parser has validated it
 		rows = append(rows, row)
 	}
 	return rows
 }
 
-// checkRowParts checks the values that rows give to parts. parseRow cannot, since the table of
-// settings refers to it.
-func (s *Spec) checkRowParts() error {
-	for _, row := range s.Rows() {
+// checkRowParts validates the values that rows assign to parts. parseRow cannot do so without an
+// initialization cycle, since the table of settings refers to it.
+func checkRowParts(rows []namedrows.Row) error {
+	for _, row := range rows {
 		for _, word := range strings.Fields(row.Variant)[1:] {
 			if setting, value, _ := strings.Cut(word, "="); parts.Is(setting) {
 				if err := new(Run).Set(setting, value); err != nil {
@@ -67,10 +67,9 @@ func (s *Spec) checkRowParts() error {
 	return nil
 }
 
-// selectRows drops the runs that belong to no row. A protocol keeps all its runs if none has a row,
+// selectRows drops the runs that match no row. A protocol keeps all its runs if none of them matches,
 // so that flags can select other protocols and settings.
-func (s *Spec) selectRows(runs []Run) []Run {
-	rows := s.Rows()
+func selectRows(rows []namedrows.Row, runs []Run) []Run {
 	if rows == nil {
 		return runs
 	}

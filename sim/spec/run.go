@@ -10,51 +10,51 @@ import (
 	"interleave/txnproto/client"
 )
 
-// Run is everything that one run depends on, and where it leaves its files.
-// Equal RunSpecs, files apart, give equal runs. Make one with DefaultRun or
-// Spec.Expand; its JSON form is also a spec file.
+// Run holds everything that one simulation depends on, and the paths of its output files. Runs that
+// are equal apart from those paths give equal results. Create one with DefaultRun or Spec.Expand. Its
+// JSON form is also a spec file.
 type Run struct {
 	Protocol string
-	Param    map[string]string // of the protocol: "2pl.victim" → "oldest"
+	Param    map[string]string // protocol parameters: "2pl.victim" → "oldest"
 
 	Timestamps    client.TimestampSource
-	ClockSkew     time.Duration // most that a clock is off
-	ClockDrift    float64       // most that a clock gains or loses, parts per million
+	ClockSkew     time.Duration // maximum offset of a clock
+	ClockDrift    float64       // maximum drift rate, in parts per million
 	ClockCatchUp  bool
 	OracleService rng.Dist
 
 	Workload string
-	// WorkloadParam holds the workload's parameters, those with a flag of their
-	// own (keys, distribution, …) included.
+	// WorkloadParam holds the workload's parameters, including those that have their
+	// own flag, such as keys and distribution.
 	WorkloadParam map[string]string
-	Priority      string // of classes: "long=2,short=1"; see Priorities
+	Priority      string // class priorities: "long=2,short=1"; see Priorities
 
 	Clients   int
 	Logic     string   // where transactions run: client or node
-	Pipeline  bool     // operations that do not need each other's results go out together
-	WritePath string   // when writes go to their shards: immediate, or buffered until the commit
-	Think     rng.Dist // of a client between two requests
-	Rate      float64  // open loop: arrivals per virtual second; 0: closed loop
-	MaxOpen   int      // open loop: requests open at a time; those beyond are turned away
-	PerClient int      // requests of each client, which all begin at once; 0: no end
-	MPL       int      // requests let in at a time; 0: no limit
-	KeepPlace bool     // a request that waits for its next attempt counts among them
+	Pipeline  bool     // independent operations are sent in parallel
+	WritePath string   // when writes are sent to their shards: immediate, or buffered until the commit
+	Think     rng.Dist // think time between a client's requests
+	Rate      float64  // open loop: arrivals per virtual second; 0 means a closed loop
+	MaxOpen   int      // open loop: maximum outstanding requests; further arrivals are rejected
+	PerClient int      // requests per client, with all clients starting together; 0 means unlimited
+	MPL       int      // maximum requests admitted concurrently; 0 means unlimited
+	KeepPlace bool     // a request holds its MPL slot during retry backoff
 
 	Shards        int
-	Replicas      int // of each shard
+	Replicas      int // per shard
 	Machines      int
 	Replication   string        // raft, quorum or none
 	LeaderSync    string        // serial or parallel; see SyncsInParallel
 	Placement     string        // hash or range
-	Commit        string        // of several shards: default, two-phase or coordinator-log
+	Commit        string        // atomic commit protocol, such as default, two-phase or coordinator-log
 	ReadPath      string        // lease, read-index or follower
-	Staleness     time.Duration // of follower reads; see MaxStaleness
+	Staleness     time.Duration // staleness bound of follower reads; see MaxStaleness
 	Network       string        // a preset, a latency or a matrix; see netsim.Preset
-	Leaders       string        // zones joined by +; "" or "any": no preference
-	ClientZones   string        // zones joined by +; "" or "all": every zone
+	Leaders       string        // zones joined by +; "" or "any" means no preference
+	ClientZones   string        // zones joined by +; "" or "all" means every zone
 	Loss          float64
-	Bandwidth     int64  // of a link in one direction, bytes per second; 0: unlimited; Unset: the network's own
-	CPUs          int    // of a machine; 0: no limit
+	Bandwidth     int64  // bytes per second per link direction; 0 means unlimited, and Unset the network's default
+	CPUs          int    // per node; 0 means unlimited
 	Serve         string // when an operation is served: arrived or granted
 	Admission     string // when a node starts a new stored procedure: immediate or idle-cpu
 	CPUOp         rng.Dist
@@ -63,47 +63,47 @@ type Run struct {
 	CPUStep       time.Duration
 	BatchChecks   string // serial or background; see ChecksInBackground
 	Fsync         rng.Dist
-	DiskBandwidth int64    // bytes per second; 0: unlimited
-	PageIO        rng.Dist // of a data disk; zero: all rows are in memory
-	DataDisks     int      // of a machine; 0: no limit
-	BufferHits    float64  // share of page reads that find their page in memory
+	DiskBandwidth int64    // bytes per second; 0 means unlimited
+	PageIO        rng.Dist // data disk latency; zero means an in-memory database
+	DataDisks     int      // per node; 0 means unlimited
+	BufferHits    float64  // buffer pool hit ratio
 	PageWrites    string   // later or commit
-	Crash         string   // plan of crashes; "": none
+	Crash         string   // node crashes, if any; see CrashPlan
 
-	Fault           string        // fault plan; "" or "none": no faults. See FaultPlan
-	ElectionTimeout time.Duration // 0: the default. See Timeouts
-	Lease           time.Duration // 0: the default
-	RPCTimeout      time.Duration // 0: the default
+	Fault           string        // fault plan; "" or "none" means no faults; see FaultPlan
+	ElectionTimeout time.Duration // 0 means the default; see Timeouts
+	Lease           time.Duration // 0 means the default
+	RPCTimeout      time.Duration // 0 means the default
 	ServiceFailover bool          // the oracle and a system's services have standbys
 
 	Retry       client.RetryPolicy
 	Backoff     time.Duration
 	BackoffMax  time.Duration
 	Jitter      float64
-	MaxAttempts int // 0: unbounded
+	MaxAttempts int // 0 means unlimited
 	FreshKeys   bool
 
-	Precision          float64       // half width of the throughput's interval over its mean at which the run may end; 0: it does not
-	Requests           int           // completed requests after the warm-up; 0: Duration counts. See ExtendsRequests
-	Duration           time.Duration // of the run, warm-up included; 0: Requests counts
+	Precision          float64       // relative half-width of throughput's confidence interval that ends the run; 0 disables it
+	Requests           int           // requests to measure after the warm-up; 0 if Duration applies; see ExtendsRequests
+	Duration           time.Duration // length of the run, including the warm-up; 0 if Requests applies
 	Warmup             time.Duration // see ExtendsWarmup
 	MaxVirtualTime     time.Duration
-	StarvationAfter    time.Duration // 0: a multiple of the uncontended latency
+	StarvationAfter    time.Duration // 0 means a multiple of the uncontended latency
 	StarvationAttempts int
 	Check              bool
-	CheckWindow        int // transactions that the isolation check retains at least; 0: automatic
+	CheckWindow        int // minimum transactions that the isolation check retains; 0 means automatic
 	Seed               rng.Seed
 
-	// DataDir and History are where the run leaves its files. They change nothing
-	// in it and are not in its JSON form.
+	// DataDir and History are the paths of the run's output files. They do not affect
+	// the simulation, and the JSON form omits them.
 	DataDir string
 	History string
 
 	extension extension
 }
 
-// DefaultRun returns the run of protocol, every other setting at its default
-// (the first, where the default is several).
+// DefaultRun returns a run of the protocol with all other settings at their defaults. If a default has
+// several values, it uses the first.
 func DefaultRun(protocol string) (Run, error) {
 	s := New()
 	if err := s.Set("protocol", protocol); err != nil {
@@ -116,7 +116,7 @@ func DefaultRun(protocol string) (Run, error) {
 	return runs[0], nil
 }
 
-// Clone returns a run with settings of its own.
+// Clone returns a deep copy of the run.
 func (r *Run) Clone() Run {
 	c := *r
 	c.Param = maps.Clone(r.Param)
@@ -124,26 +124,26 @@ func (r *Run) Clone() Run {
 	return c
 }
 
-// Set changes one setting, named as in a spec file. A setting that takes several
-// values takes one here.
+// Set changes one setting, named as in a spec file. It accepts a single value, even for a setting that
+// can be swept.
 func (r *Run) Set(name, value string) error {
 	f, err := fieldNamed(name)
 	if err != nil {
 		return err
 	}
-	if err := f.setTyped(r, value); err != nil {
+	if err := f.setInput(r, value); err != nil {
 		return err
 	}
 	if err := r.ApplyFixedSettings(); err != nil {
 		return err
 	}
-	if name == extendWarmup || name == extendRequests { // a value that is given is fixed
+	if name == extendWarmup || name == extendRequests { // an explicit value is not extended
 		r.extend(r.ExtendsWarmup() && name != extendWarmup, r.ExtendsRequests() && name != extendRequests)
 	}
 	return nil
 }
 
-// Get returns a setting as text, "" when it is not set.
+// Get returns a setting as text, or "" if it is not set.
 func (r *Run) Get(name string) string {
 	f, err := fieldNamed(name)
 	if err != nil {
@@ -152,7 +152,7 @@ func (r *Run) Get(name string) string {
 	return f.get(r)
 }
 
-// RetryPolicy returns the settings of retrying together.
+// RetryPolicy returns the retry settings.
 func (r *Run) RetryPolicy() client.Retry {
 	return client.Retry{
 		Policy: r.Retry, Base: r.Backoff, Max: r.BackoffMax, Jitter: r.Jitter,
@@ -160,7 +160,7 @@ func (r *Run) RetryPolicy() client.Retry {
 	}
 }
 
-// ProtocolParams returns the checked parameters of the run's protocol.
+// ProtocolParams returns the validated parameters of the run's protocol.
 func (r *Run) ProtocolParams() (txnproto.Params, error) {
 	p, err := ProtocolNamed(r.Protocol)
 	if err != nil {

@@ -7,8 +7,8 @@ import (
 	"interleave/internal/base/names"
 )
 
-// Schema returns the JSON Schema (draft 2020-12) of a spec file, indented. It
-// is made from Fields and the registries, as help and checks are.
+// Schema returns the indented JSON Schema (draft 2020-12) of a spec file. Like help and validation, it
+// is derived from Fields and the registries.
 func Schema() []byte {
 	properties := map[string]any{}
 	for i := range fieldTable {
@@ -36,12 +36,12 @@ func Schema() []byte {
 type schema = map[string]any
 
 func (f *Field) schema() schema {
-	one := f.schemaOfOne()
+	one := f.valueSchema()
 	s := one
 	if f.Many {
 		s = schema{"anyOf": []any{one, schema{"type": "array", "items": one, "minItems": 1, "uniqueItems": true}}}
 		if !f.hasCommas() {
-			// Several values, or a range, may be written in one text, as on the command line.
+			// Several values, or a range, may be written as one string, as on the command line.
 			s["anyOf"] = append(s["anyOf"].([]any), schema{"type": "string", "pattern": `,|\.\.`})
 		}
 	}
@@ -55,13 +55,13 @@ func (f *Field) schema() schema {
 func (f *Field) schemaDefault() any {
 	switch f.Kind {
 	case KindWhole, KindNumber, KindBool:
-		return json.RawMessage(f.first())
+		return json.RawMessage(f.firstDefault())
 	default:
 		return f.Default
 	}
 }
 
-func (f *Field) schemaOfOne() schema {
+func (f *Field) valueSchema() schema {
 	switch f.Kind {
 	case KindWhole, KindNumber:
 		s := schema{"type": "number", "minimum": f.Min}
@@ -103,5 +103,5 @@ func (f *Field) schemaOfOne() schema {
 	}
 }
 
-// distPattern is how a distribution of durations begins.
+// distPattern matches the beginning of a distribution of durations.
 const distPattern = `^[0-9.]|^(constant|exp|exponential|lognormal|uniform|empirical):`

@@ -7,85 +7,74 @@
 // simulation; pass it to sim.Run.
 //
 // [Fields] is the single definition of the settings, from which the flags, JSON Schema, help
-// and errors are derived.
+// and errors are derived. To add a setting, add a field to Run and a row to table.go.
+//
+// # Implementation
+//
+// A Spec stores only the explicit assignments. Each step from text to runs has its own type:
+//
+//	yamlLoader     reads a spec file, and passes its entries to the parser
+//	parser         turns text into assignments; inputFiles opens the files that they name
+//	sweep          enumerates the combinations of values
+//	defaults       completes each run; formerDefaults has those of earlier releases
+//	usage          rejects settings that have no effect in any run
+//	compatibility  finds runs whose parts do not work together, which a sweep skips
+//	validator      checks the remaining constraints on one run
+//	overrides      drops a file's setting if it conflicts with a flag; the sweep is then repeated
+//	printer        writes a Spec as YAML; commandLine writes a Run as a command
 package spec
 
 import (
-	"cmp"
 	"io/fs"
 	"slices"
 	"strings"
 )
 
-// Spec is all settings of one comparison. Settings that take several values
-// make several runs, one for each combination. The zero Spec is not usable: see
-// New.
+// Spec holds all settings of one comparison. Settings with several values are swept: there is one
+// run for each combination. Create a Spec with New; the zero value is not usable.
 type Spec struct {
-	// Files has the files of SQL that settings name; nil: those of the present folder.
+	// Files contains the SQL and network files that settings name. If it is nil, they are read
+	// from the file system.
 	Files fs.FS
-	// MaxRuns lowers the number of runs above which Expand returns ErrTooManyRuns; 0: 100,000.
+	// MaxRuns lowers the number of runs above which Expand returns ErrTooManyRuns; 0 means 100,000.
 	MaxRuns int
 
-	// given is what was set, by the setting's name; a parameter's key is that of its
-	// setting, a dot and its own name. What is not there has its default, which
-	// can be another in each run.
-	given map[string]given
-	gone  map[string]gaveWay
-	notes []string
-
-	givesAll bool // the protocols were given as "all"
-
-	checked Run    // the last run whose workload was validated
-	loading string // name of the spec file being loaded, if any
+	given     assignments
+	overrides overrides
+	notes     notes
+	workloads workloadCache
 }
-
-const (
-	byDefault    source = iota
-	byProperties        // a property file of YCSB's
-	byFile              // a spec file
-	byCaller            // the command's flags
-)
 
 // New returns the spec of the default comparison.
-func New() *Spec { return &Spec{given: map[string]given{}, gone: map[string]gaveWay{}} }
+func New() *Spec { return &Spec{given: assignments{}, overrides: overrides{}} }
 
-// Set changes one setting, named as in a spec file, and goes before what a file that
-// was loaded says. Several values are separated by commas, except in settings of KindText.
-// Of parameters (param, workload-param) it sets the one that is named. The error names the
-// setting, the value and what is allowed.
-func (s *Spec) Set(name, value string) error { return s.set(name, value, byCaller, false) }
+// Set changes one setting, named as in a spec file, and takes precedence over any loaded file.
+// Several values are separated by commas, except in settings of KindText. For param and
+// workload-param, it changes only the parameter that value names. The error names the setting, the
+// value and what is allowed.
+func (s *Spec) Set(name, value string) error { return s.parser(fromCaller).set(name, value, false) }
 
-// Add is Set, but gives a setting one value more, or some. Each makes a run.
-func (s *Spec) Add(name, value string) error { return s.set(name, value, byCaller, true) }
+// Add is like Set, but appends to the values of earlier calls. Each value adds runs to the sweep.
+func (s *Spec) Add(name, value string) error { return s.parser(fromCaller).set(name, value, true) }
 
-// Get returns a setting's value as text, several separated by commas, parameters by
-// line. One that was not set has its default, "" where that depends on the run.
-func (s *Spec) Get(name string) string {
-	f, err := fieldNamed(name)
-	if err != nil {
-		return ""
-	}
-	if f.Kind != KindMap {
-		if g, ok := s.given[name]; ok {
-			return strings.Join(g.values, ",")
-		}
-		if f.Default == "" {
-			return ""
-		}
-		return cmp.Or(s.formerDefault(name, &Run{}), f.Default)
-	}
-	return strings.Join(s.paramsGiven(f), "\n")
+// parser returns a parser that records its assignments in s, as coming from the given source.
+func (s *Spec) parser(from source) *parser {
+	return &parser{source: from, given: s.given, notes: &s.notes, files: inputFiles{fsys: s.Files, notes: &s.notes}}
 }
 
-// Texts returns what must be added to a new spec, one text after another, for the setting to
-// be what it is here: nothing where it was not given.
+// Get returns a setting's value as text. Several values are separated by commas, and parameters by
+// newlines. A setting that was not set has its default, or "" if that depends on the run.
+func (s *Spec) Get(name string) string { return s.given.get(name) }
+
+// Texts returns the arguments of the calls to Add that reproduce a setting in a new spec. It returns
+// nil if the setting was not given.
 func (s *Spec) Texts(name string) []string {
 	f, err := fieldNamed(name)
 	switch g, given := s.given[name]; {
 	case err != nil:
 		return nil
 	case f.Kind == KindMap:
-		return s.paramsGiven(f)
+		return s.given.paramPairs(f)
 	case given && (f.hasCommas() || f.Times):
 		return slices.Clone(g.values)
 	case given:
@@ -94,87 +83,73 @@ func (s *Spec) Texts(name string) []string {
 	return nil
 }
 
-// AtDefault reports whether the runs are the same without what s says of a setting. Of one
-// whose default depends on the run, every value that was set counts.
+// AtDefault reports whether the runs would be the same if the setting had not been given. If its
+// default depends on the run, any explicit value counts as a change.
 func (s *Spec) AtDefault(name string) bool {
 	f, err := fieldNamed(name)
-	if err != nil || !s.isGiven(name) {
+	if err != nil || !s.given.has(name) {
 		return err == nil && f.Kind != KindMap
 	}
-	return s.isDefaultEverywhere(f, s.Get(name)) && name != "requests" && name != "warmup"
+	hasOwnDefault := func(protocol string) bool { return protocolDefault(protocol, name) != "" }
+	return s.Get(name) == f.Default && name != "requests" && name != "warmup" &&
+		!slices.ContainsFunc(s.given["protocol"].values, hasOwnDefault)
 }
 
-// Expand validates the spec and returns its runs in the order in which they are
-// reported: protocols beside each other for every other setting. Where what a file
-// says cannot stand beside what was set later, it gives way, and Notes says so, as it
-// does of runs that are skipped as incompatible. The error names the setting, the
-// value and what is allowed.
+// Expand validates the spec and returns its runs in the order of the report, in which the protocol
+// varies fastest. A setting from a file is dropped if it conflicts with one of higher precedence.
+// Notes lists the dropped settings, and the runs that are skipped as incompatible. The error names
+// the setting, the value and what is allowed.
 func (s *Spec) Expand() ([]Run, error) {
-	s.resolveYCSBSkew()
-	runs, err := s.runs()
+	resolveYCSBSkew(s.given, s.overrides, &s.notes)
+	runs, err := s.tryExpand()
 	for err != nil {
-		if !s.giveWay(err) {
-			return nil, s.withCommaNote(s.cause(err))
+		note, ok := s.overrides.resolve(err, s.given)
+		if !ok {
+			return nil, s.notes.explain(s.overrides.rootCause(err), s.given["workload"].values)
 		}
-		runs, err = s.runs()
+		s.notes.texts = append(s.notes.texts, note)
+		runs, err = s.tryExpand()
 	}
-	s.noteMixE(runs)
-	s.noteClassSweep()
-	s.noteFormerDefaults(runs)
-	s.noteUnusedByProtocol(runs)
-	placeFiles(runs)
+	s.notes.warnOfMixE(runs)
+	s.notes.warnOfClassSweep(s.given["classes"].values)
+	s.notes.add(formerDefaultsOf(s.given).notes(runs)...)
+	s.notes.add(usage{s.given, runs}.notes()...)
+	separateOutputFiles(runs)
 	return runs, nil
 }
 
-// runs are the runs of the spec as it is.
-func (s *Spec) runs() ([]Run, error) {
-	if s.isGiven("requests") && s.isGiven("duration") {
-		return nil, clashf([]string{"duration", "requests"}, "duration: %s cannot be given with requests (%s): want one of them", s.brief("duration"), s.brief("requests"))
+// tryExpand returns the valid runs of the current assignments, without resolving conflicts.
+func (s *Spec) tryExpand() ([]Run, error) {
+	if s.given.has("requests") && s.given.has("duration") {
+		return nil, conflictf([]string{"duration", "requests"}, "duration: %s cannot be given with requests (%s): want one of them", s.given.brief("duration"), s.given.brief("requests"))
 	}
-	if err := s.checkRowParts(); err != nil {
+	rows := s.Rows()
+	if err := checkRowParts(rows); err != nil {
 		return nil, err
 	}
-	together, err := s.together()
+	sweep, err := newSweep(s.given, s.MaxRuns)
 	if err != nil {
 		return nil, err
 	}
-	c := crossing{spec: s, fields: varying(), together: together}
-	fewest := s.fewestRuns(together)
-	if fewest > s.runLimit() {
-		return nil, c.tooMany()
+	runs, err := sweep.expand()
+	if err != nil {
+		return nil, err
 	}
-	c.runs = make([]Run, 0, fewest)
-	bases := s.bases(together)
-	if len(bases) > 1 || s.variesByProtocol(c.fields) {
-		c.seen = map[string]bool{}
+	if err := (usage{s.given, runs}).check(); err != nil {
+		return nil, err
 	}
-	for _, base := range bases {
-		c.at = base.at
-		if err := c.cross(base.Run, 0); err != nil {
+	runs, skipped, err := skipIncompatible(selectRows(rows, runs))
+	if err != nil {
+		return nil, err
+	}
+	for i := range runs {
+		if err := validateRun(&runs[i], &s.workloads); err != nil {
 			return nil, err
 		}
 	}
-	if err := s.checkUsed(c.runs); err != nil {
-		return nil, err
-	}
-	runs, skipped, err := skipIncompatible(s.selectRows(c.runs))
-	if err != nil {
-		return nil, err
-	}
-	if err := s.validate(runs); err != nil {
-		return nil, err
-	}
-	for _, text := range skipped {
-		s.note(text)
-	}
+	s.notes.add(skipped...)
 	return runs, nil
 }
 
-// Notes returns remarks on what was set that has no effect, or gave way to something else.
-func (s *Spec) Notes() []string { return s.notes }
-
-func (s *Spec) note(text string) {
-	if !slices.Contains(s.notes, text) {
-		s.notes = append(s.notes, text)
-	}
-}
+// Notes returns warnings about the settings, such as those that have no effect or were overridden.
+func (s *Spec) Notes() []string { return s.notes.texts }

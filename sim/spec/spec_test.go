@@ -41,7 +41,7 @@ func mustExpand(t *testing.T, pairs ...string) []Run {
 	return runs
 }
 
-// rows writes the named settings of every run.
+// rows formats the named settings of every run.
 func rows(runs []Run, names ...string) string {
 	var b strings.Builder
 	for i := range runs {
@@ -74,7 +74,7 @@ func TestDefaultsAreAllowed(t *testing.T) {
 		if err := New().Set(f.Name, f.Default); err != nil {
 			t.Errorf("default of %s: %v", f.Name, err)
 		}
-		for _, v := range f.list(f.Default) {
+		for _, v := range f.splitDefault(f.Default) {
 			var r Run
 			if err := r.Set(f.Name, v); err != nil {
 				t.Fatal(err)
@@ -158,8 +158,8 @@ func TestBadSettings(t *testing.T) {
 	}
 }
 
-// TestNothingIsNoValue: no setting takes the empty text for not being given.
-func TestNothingIsNoValue(t *testing.T) {
+// No setting treats the empty string as unset.
+func TestEmptyValueIsRejected(t *testing.T) {
 	for _, f := range Fields() {
 		want := f.Name + `: "" is not allowed: want ` + f.Allowed()
 		if err := New().Set(f.Name, ""); err == nil || err.Error() != want {
@@ -169,7 +169,7 @@ func TestNothingIsNoValue(t *testing.T) {
 			t.Errorf("in a file: got %v, want %s", err, want)
 		}
 	}
-	// What is printed of the defaults, of which some are unset, is a spec again.
+	// The printed defaults, some of which are unset, form a valid spec.
 	again := New()
 	if err := again.Load("s.yaml", []byte(New().YAML())); err != nil {
 		t.Error(err)
@@ -192,7 +192,7 @@ func TestRunsAreBounded(t *testing.T) {
 	}
 }
 
-// TestSeveralValues: whatever way a setting gets several values, each makes a run.
+// Each value of a setting produces a run, however the values were given.
 func TestSeveralValues(t *testing.T) {
 	for _, c := range []struct {
 		settings []string
@@ -231,7 +231,7 @@ func TestSeveralValues(t *testing.T) {
 			t.Errorf("%v: runs with %v, want %s", c.settings, got, c.want)
 		}
 	}
-	// A parameter of one protocol makes no more runs of another, and a file can say the same.
+	// Sweeping one protocol's parameter adds no runs of another protocol, and works in a file too.
 	s := New()
 	if err := s.Load("s.yaml", []byte("protocol: [2pl, occ]\ndistribution: uniform\nparam: {2pl.victim: [oldest, youngest]}\n")); err != nil {
 		t.Fatal(err)
@@ -292,7 +292,7 @@ func TestLoadErrorsHaveTheirPlace(t *testing.T) {
 	}
 }
 
-// TestBracketsInTextDoNotNest: what bounds a spec cannot refuse a valid one.
+// Brackets inside a string do not count towards the nesting limit.
 func TestBracketsInTextDoNotNest(t *testing.T) {
 	s, deep := New(), strings.Repeat("[{", 20)
 	text := "# " + deep + "\nhistory: a" + deep + " # " + deep + "\ndata-dir: '" + deep + "'\nclasses: \"" + deep + "\"\n" +
@@ -324,7 +324,7 @@ func TestYAMLRoundTrip(t *testing.T) {
 		}
 	}
 	again := New()
-	// What is written has one length, the other being unset.
+	// A printed spec has either requests or duration, and the other is unset.
 	if err := again.Load("s.yaml", []byte(s.YAML())); err != nil {
 		t.Fatalf("%v in\n%s", err, s.YAML())
 	}
@@ -341,8 +341,7 @@ func TestYAMLRoundTrip(t *testing.T) {
 	}
 }
 
-// TestSeveralValuesRoundTrip: every setting that takes several values has those that were
-// given after its spec was written and read, also where one value has commas.
+// The values of every sweepable setting survive printing and reloading, even if they contain commas.
 func TestSeveralValuesRoundTrip(t *testing.T) {
 	t.Chdir(t.TempDir()) // some texts name files
 	for _, name := range []string{"a, b", "c"} {
@@ -370,6 +369,7 @@ func TestSeveralValuesRoundTrip(t *testing.T) {
 				values = append([]string{"uniform:1ms,3ms"}, values...)
 			}
 		case values == nil:
+			number := func(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
 			low := max(f.Min, 0)
 			values = []string{number(low), number(low + (min(f.Max, 10)-low)/2)}
 			if f.Kind == KindWhole {
@@ -392,9 +392,9 @@ func TestSeveralValuesRoundTrip(t *testing.T) {
 	}
 }
 
-// TestParametersMeanOneThing: a value is written in one way for all owners of a name, which
-// therefore must agree on what kind of value it has.
-func TestParametersMeanOneThing(t *testing.T) {
+// A value is canonicalized once for all protocols or workloads that have the parameter, so they must
+// agree on its kind.
+func TestParametersOfOneNameAgreeInKind(t *testing.T) {
 	kinds := map[string]txnproto.ParamKind{}
 	note := func(of string, params []txnproto.Param) {
 		for _, p := range params {
@@ -424,10 +424,10 @@ func TestParametersMeanOneThing(t *testing.T) {
 	}
 }
 
-// TestTextsAreShown: what a terminal would obey is refused, wherever it is printed.
-func TestTextsAreShown(t *testing.T) {
+// Terminal control characters are rejected in any text that is printed.
+func TestControlCharactersAreRejected(t *testing.T) {
 	for _, text := range []string{`question: "a\e]0;title\ab"`, `source: "\x9b2J"`, `classes: "\e[1m"`, `param: {2pl.victim: "\e[2J"}`} {
-		if err := New().Load("s.yaml", []byte(text)); err == nil || strings.ContainsFunc(err.Error(), steersTerminals) {
+		if err := New().Load("s.yaml", []byte(text)); err == nil || strings.ContainsFunc(err.Error(), isTerminalControl) {
 			t.Errorf("%s: %q", text, err)
 		}
 	}
@@ -455,7 +455,7 @@ func TestRunJSONRoundTrip(t *testing.T) {
 			if d := cmp.Diff(fmt.Sprintf("%+v", r), fmt.Sprintf("%+v", back)); d != "" {
 				t.Error(d)
 			}
-			// A run is a spec file of one run.
+			// A run's JSON is a spec file that produces that run.
 			s := New()
 			if err := s.Load("run.json", b); err != nil {
 				t.Fatalf("%v in %s", err, b)
@@ -522,8 +522,8 @@ func TestSeveralRunsHaveFilesOfTheirOwn(t *testing.T) {
 	}
 }
 
-// TestStaleHistoryIsRefused: a file that several runs would leave alone could be taken
-// for one of theirs, and a directory is no file though they could write beside it.
+// An existing history file, which a sweep would not overwrite, could be mistaken for the sweep's
+// output. A directory is rejected too, although the runs could write next to it.
 func TestStaleHistoryIsRefused(t *testing.T) {
 	dir := t.TempDir()
 	stale := filepath.Join(dir, "h.jsonl")
@@ -686,8 +686,7 @@ func validate(t *testing.T, s *jsonschema.Schema, text string) error {
 	return s.Validate(v)
 }
 
-// TestTogether: settings named together take their first values in one run, their second ones in
-// the next, and each of these runs is made under every combination of the others.
+// Settings listed in together are swept in lockstep, and crossed with all other settings.
 func TestTogether(t *testing.T) {
 	s := New()
 	file := "together: [machines, clients]\nmachines: [3, 5, 7]\nclients: [30, 50, 70]\nprotocol: [2pl, occ]\nreplication: [quorum, none]\ndistribution: uniform\n"
@@ -714,7 +713,7 @@ func TestTogether(t *testing.T) {
 	}
 }
 
-// TestParametersTogether has a parameter of the workload change with the machines.
+// A workload parameter can be swept in lockstep with machines.
 func TestParametersTogether(t *testing.T) {
 	s := New()
 	file := "workload: tpcc\ntogether: [warehouses, machines]\nworkload-param:\n  warehouses: [3, 5]\n  value-bytes: [10, 20]\nmachines: [3, 5]\nprotocol: 2pl\n"

@@ -13,48 +13,49 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// setSQL names files of SQL, and takes their texts into the spec: a run depends on them, and is the
-// same where the files are not. Those that came with a spec file are not read again.
-func (s *Spec) setSQL(f *Field, value string, by source, more bool) error {
-	if err := s.packSQL(f.Name, value, by); err != nil {
+// setSQL assigns the names of SQL files, and embeds their contents in the spec, so that a run can be
+// repeated without the files. Files that a spec file has embedded are not read again.
+func (p *parser) setSQL(f *Field, value string, add bool) error {
+	if err := p.packSQL(f.Name, value); err != nil {
 		return fmt.Errorf("%s: %w", f.Name, err)
 	}
-	if g, ok := s.given["workload"]; !ok || g.by < by { // by nobody in so many words: who names another goes before
-		s.given["workload"] = given{values: []string{pgbench.Name}, by: by - 1}
+	if g, ok := p.given["workload"]; !ok || g.source < p.source {
+		// The workload is only implied, so an explicit one from the same source takes precedence.
+		p.given["workload"] = assignment{values: []string{pgbench.Name}, source: p.source - 1}
 	}
-	return s.give(f.Name, f.Name, []string{value}, by, more)
+	return p.given.assign(f.Name, f.Name, []string{value}, p.source, add)
 }
 
-// packSQL adds the files that a setting names to those that the spec carries.
-func (s *Spec) packSQL(setting, value string, by source) error {
+// packSQL adds the files that a setting names to those embedded in the spec.
+func (p *parser) packSQL(setting, value string) error {
 	texts := map[string]string{}
-	if g, ok := s.given[pgbench.FilesName]; ok {
+	if g, ok := p.given[pgbench.FilesName]; ok {
 		texts = pgbench.Unpack(g.values[0])
 	}
-	names, err := sqlFileNames(setting, value, func(name string) bool { return texts[name] != "" || s.isFile(name) })
+	names, err := sqlFileNames(setting, value, func(name string) bool { return texts[name] != "" || p.files.isFile(name) })
 	if err != nil {
 		return err
 	}
 	changed := false
 	for _, name := range names {
-		if text, stored := texts[name]; stored && by == byFile {
+		if text, stored := texts[name]; stored && p.source == fromSpecFile {
 			if sqltext.EndsInComment(text) {
 				return fmt.Errorf("%s: unterminated comment in the embedded SQL (version 0.2 truncated files at lines that begin with ====): remove %s to read the files again", name, pgbench.FilesName)
 			}
 			continue
 		}
 		delete(texts, name)
-		room := int64(sqltext.MaxBytes)
-		for _, text := range texts { // order: a sum
-			room -= int64(len(text))
+		remaining := int64(sqltext.MaxBytes)
+		for _, text := range texts { // order: a sum does not depend on it
+			remaining -= int64(len(text))
 		}
-		if texts[name], err = s.readSQL(name, room); err != nil {
+		if texts[name], err = p.files.readSQL(name, remaining); err != nil {
 			return err
 		}
 		changed = true
 	}
 	if changed {
-		s.given[pgbench.FilesName] = given{values: []string{pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)}, by: by}
+		p.given[pgbench.FilesName] = assignment{values: []string{pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)}, source: p.source}
 	}
 	return nil
 }
@@ -74,16 +75,16 @@ func sqlFileNames(setting, value string, exists func(string) bool) ([]string, er
 	return names, err
 }
 
-// readSQL returns the text of a file of at most room bytes. Plain UTF-8 keeps its line endings until
-// the workload reads it, because stored runs are named after these bytes.
-func (s *Spec) readSQL(name string, room int64) (string, error) {
-	f, err := s.open(name)
+// readSQL returns the text of a file of at most limit bytes. Plain UTF-8 keeps its line endings until
+// the workload reads it, because the names of stored runs are derived from these bytes.
+func (in *inputFiles) readSQL(name string, limit int64) (string, error) {
+	f, err := in.open(name)
 	if err != nil {
 		return "", err
 	}
 	defer f.Close()
 	var raw strings.Builder
-	text, err := input.Read(name, io.TeeReader(f, &raw), room)
+	text, err := input.Read(name, io.TeeReader(f, &raw), limit)
 	if large, ok := errors.AsType[*input.TooLargeError](err); ok {
 		large.Limit = sqltext.MaxBytes
 		return "", fmt.Errorf("%s: the SQL files together are %w", name, large)

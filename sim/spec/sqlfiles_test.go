@@ -10,9 +10,8 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// TestSQLFilesComeAlong: a spec has the texts of the files that it names, and makes the same runs
-// where these are not.
-func TestSQLFilesComeAlong(t *testing.T) {
+// A spec embeds the SQL files that it names, and produces the same runs without them.
+func TestSQLFilesAreEmbedded(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{"a.sql": "select v\nfrom t;\n", "t.sql": "create table t (v int);"} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {

@@ -8,76 +8,124 @@ import (
 	"strings"
 )
 
-// base is what all runs have in common: the settings that take one value.
-func (s *Spec) base() Run {
+// sweep enumerates the runs of a spec: one for each combination of the values of its settings.
+type sweep struct {
+	given    assignments
+	defaults defaults
+	limit    int      // maximum number of runs
+	fields   []*Field // the settings that can be swept, from the outermost loop to the innermost
+
+	// together lists the keys that are swept in lockstep. position is the index of their current
+	// values, or -1 until the first of them has been chosen.
+	together []string
+	position int
+
+	runs []Run
+	// seen holds the commands of the runs, to drop duplicates. It is nil unless the sweep can have
+	// values that make no difference to some protocols.
+	seen map[string]bool
+}
+
+// newSweep returns the sweep of the given settings. A limit of 0 means maxRuns.
+func newSweep(given assignments, limit int) (*sweep, error) {
+	together, err := given.together()
+	return &sweep{
+		given: given, defaults: defaultsOf(given), limit: min(cmp.Or(limit, maxRuns), maxRuns),
+		fields: sweptFields(), together: together,
+	}, err
+}
+
+// expand returns the runs, which are complete but not yet validated.
+func (w *sweep) expand() ([]Run, error) {
+	atLeast := w.minRuns()
+	if atLeast > w.limit {
+		return nil, w.tooMany()
+	}
+	w.runs = make([]Run, 0, atLeast)
+	roots := w.roots()
+	if len(roots) > 1 || w.variesByProtocol() {
+		w.seen = map[string]bool{}
+	}
+	for _, root := range roots {
+		w.position = root.position
+		if err := w.cross(root.Run, 0); err != nil {
+			return nil, err
+		}
+	}
+	return w.runs, nil
+}
+
+// base returns a run with the settings that cannot be swept, and the first value of each parameter.
+func (w *sweep) base() Run {
 	r := Run{Bandwidth: Unset}
 	for i := range fieldTable {
 		f := &fieldTable[i]
-		// What was given has been set before.
+		// The parser has validated all values.
 		switch {
 		case f.Kind == KindMap:
-			for _, k := range s.keysOf(f) {
-				_ = f.set(&r, strings.TrimPrefix(k, f.Name+".")+"="+s.given[k].values[0])
+			for _, k := range w.given.paramKeys(f) {
+				_ = f.set(&r, strings.TrimPrefix(k, f.Name+".")+"="+w.given[k].values[0])
 			}
-		case !f.Many && s.Get(f.Name) != "":
-			_ = f.set(&r, s.Get(f.Name))
+		case !f.Many && w.given.get(f.Name) != "":
+			_ = f.set(&r, w.given.get(f.Name))
 		}
 	}
 	return r
 }
 
-// base is what runs have in common that differ in nothing but settings with several values.
-type base struct {
+// root is a run with one combination of parameter values, from which cross derives complete runs.
+type root struct {
 	Run
-	at int // see crossing
+	position int // see sweep.position
 }
 
-// bases has one for each combination of the parameters' values, but of those that go together.
-func (s *Spec) bases(together []string) []base {
-	bases := []base{{s.base(), -1}}
+// roots returns a root for each combination of the parameters' values. Parameters in lockstep count as
+// one.
+func (w *sweep) roots() []root {
+	roots := []root{{w.base(), -1}}
 	for _, name := range []string{"workload-param", "param"} {
 		f, _ := fieldNamed(name)
-		for _, k := range s.keysOf(f) {
-			if len(s.given[k].values) == 1 {
+		for _, k := range w.given.paramKeys(f) {
+			if len(w.given[k].values) == 1 {
 				continue
 			}
-			var next []base
-			for i := range bases {
-				for j, v := range s.given[k].values {
-					b := base{bases[i].Clone(), bases[i].at}
-					if slices.Contains(together, k) {
-						if b.at >= 0 && j != b.at {
+			var next []root
+			for i := range roots {
+				for j, v := range w.given[k].values {
+					r := root{roots[i].Clone(), roots[i].position}
+					if slices.Contains(w.together, k) {
+						if r.position >= 0 && j != r.position {
 							continue
 						}
-						b.at = j
+						r.position = j
 					}
-					_ = f.set(&b.Run, strings.TrimPrefix(k, name+".")+"="+v) // it has been set before
-					if next = append(next, b); len(next) > maxRuns {
-						return next // cross says that it is too many
+					_ = f.set(&r.Run, strings.TrimPrefix(k, name+".")+"="+v) // the parser has validated it
+					if next = append(next, r); len(next) > maxRuns {
+						return next // cross reports that there are too many
 					}
 				}
 			}
-			bases = next
+			roots = next
 		}
 	}
-	return bases
+	return roots
 }
 
-// nesting is the order in which settings with several values vary, the slowest
-// first; those not named come before, in the order of Fields.
+// nesting lists the innermost loops of a sweep, with the fastest-varying setting last. All other
+// settings are outside them, in the order of Fields.
 var nesting = []string{"distribution", "theta", "seed", "protocol"}
 
-// varying returns the fields that take several values in order of nesting, save that
-// one without which another has no effect comes before that.
-func varying() []*Field {
+// sweptFields returns the fields that can be swept, in the order of nesting, except that a field comes
+// after those that it requires.
+func sweptFields() []*Field {
 	var fields []*Field
 	var add func(f *Field)
 	add = func(f *Field) {
 		if !f.Many || f.About || slices.Contains(fields, f) {
 			return
 		}
-		for _, n := range f.needs {
-			if other, err := fieldNamed(n.setting); err == nil && other.Name != "protocol" {
+		for _, req := range f.requires {
+			if other, err := fieldNamed(req.setting); err == nil && other.Name != "protocol" {
 				add(other)
 			}
 		}
@@ -96,145 +144,134 @@ func varying() []*Field {
 	return fields
 }
 
-// crossing makes the runs of every combination of the varying fields.
-type crossing struct {
-	spec   *Spec
-	fields []*Field
-	runs   []Run
-	// together are the settings that take their values at the same place of each list: at, which
-	// is -1 until the first of them has one.
-	together []string
-	at       int
-	// seen are the commands of the runs, if the sweep has values that make no difference to some protocols.
-	seen map[string]bool
-}
-
-// cross appends the runs of every combination from the depth-th field on, with base
-// for what is chosen already.
-func (c *crossing) cross(base Run, depth int) error {
-	if depth == len(c.fields) {
-		if len(c.runs) == c.spec.runLimit() {
-			return c.tooMany()
+// cross appends the runs for every combination of the fields from index depth on. base has the values
+// of the earlier fields.
+func (w *sweep) cross(base Run, depth int) error {
+	if depth == len(w.fields) {
+		if len(w.runs) == w.limit {
+			return w.tooMany()
 		}
-		if err := c.spec.complete(&base); err != nil {
+		if err := w.defaults.complete(&base); err != nil {
 			return err
 		}
-		c.spec.chooseExtension(&base)
-		if c.seen != nil {
+		if w.seen != nil {
 			command := base.Command()
-			if c.seen[command] {
+			if w.seen[command] {
 				return nil
 			}
-			c.seen[command] = true
+			w.seen[command] = true
 		}
-		if len(c.runs) == cap(c.runs) { // append grows by a quarter, and a Run is large
-			c.runs = slices.Grow(c.runs, len(c.runs))
+		if len(w.runs) == cap(w.runs) { // append would grow the slice by only a quarter, and a Run is large
+			w.runs = slices.Grow(w.runs, len(w.runs))
 		}
-		c.runs = append(c.runs, base)
+		w.runs = append(w.runs, base)
 		return nil
 	}
-	f := c.fields[depth]
+	f := w.fields[depth]
 	var values []string
 	if f.usedIn(&base) || f.dependsOnProtocol() { // the protocol is chosen later
-		values = c.spec.valuesIn(f, &base)
+		values = w.defaults.values(f, &base)
 	}
 	if len(values) == 0 {
-		return c.cross(base, depth+1)
+		return w.cross(base, depth+1)
 	}
-	at := c.at
-	defer func() { c.at = at }()
+	outer := w.position
+	defer func() { w.position = outer }()
 	for i, v := range values {
-		if slices.Contains(c.together, f.Name) {
-			if at >= 0 && i != at {
+		if slices.Contains(w.together, f.Name) {
+			if outer >= 0 && i != outer {
 				continue
 			}
-			c.at = i
+			w.position = i
 		}
 		next := base.Clone()
 		if err := f.set(&next, v); err != nil {
 			return err
 		}
-		if err := c.cross(next, depth+1); err != nil {
+		if err := w.cross(next, depth+1); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// ErrTooManyRuns matches the error of Expand for a sweep of more than Spec.MaxRuns runs.
+// ErrTooManyRuns is wrapped by the error of Expand for a sweep of more than Spec.MaxRuns runs.
 var ErrTooManyRuns = errors.New("too many runs")
 
-func (s *Spec) runLimit() int { return min(cmp.Or(s.MaxRuns, maxRuns), maxRuns) }
-
-func (c *crossing) tooMany() error {
-	return tooManyRuns(fmt.Sprintf("%s: the sweep has more than %d runs: want fewer values", c.several(), c.spec.runLimit()))
+func (w *sweep) tooMany() error {
+	e := &tooManyRuns{limit: w.limit}
+	for _, f := range w.fields {
+		if len(w.given[f.Name].values) > 1 {
+			e.swept = append(e.swept, f.Name)
+		}
+	}
+	for _, key := range sortedKeys(w.given) {
+		if isParam := strings.Contains(key, "."); isParam && len(w.given[key].values) > 1 {
+			e.swept = append(e.swept, key)
+		}
+	}
+	return e
 }
 
-type tooManyRuns string
+type tooManyRuns struct {
+	limit int
+	swept []string // the keys that were given several values
+}
 
 // Error implements error.
-func (e tooManyRuns) Error() string { return string(e) }
+func (e *tooManyRuns) Error() string {
+	names := make([]string, len(e.swept))
+	for i, key := range e.swept {
+		names[i] = strings.Replace(key, ".", " ", 1)
+	}
+	return fmt.Sprintf("%s: the sweep has more than %d runs: want fewer values", strings.Join(names, ", "), e.limit)
+}
 
 // Unwrap returns ErrTooManyRuns.
-func (tooManyRuns) Unwrap() error { return ErrTooManyRuns }
+func (*tooManyRuns) Unwrap() error { return ErrTooManyRuns }
 
-// fewestRuns is a lower bound on the number of runs, from the settings that every run uses. It
-// lets most oversized sweeps be refused before they are built.
-func (s *Spec) fewestRuns(together []string) int {
-	n, first := int64(1), s.base()
-	decided := len(s.given["workload"].values) < 2 && len(s.given["mix"].values) < 2
-	for _, f := range varying() {
-		values := s.valuesIn(f, &first)
-		certain := !f.shorthand || decided && first.uses(f.Name) && (f.Name != "theta" || len(s.given["distribution"].values) == 1)
-		if len(values) == 0 || len(f.needs) > 0 || !certain {
+// minRuns returns a lower bound on the number of runs, from the settings that every run uses. It
+// allows most oversized sweeps to be rejected before they are built.
+func (w *sweep) minRuns() int {
+	n, first := int64(1), w.base()
+	oneWorkload := len(w.given["workload"].values) < 2 && len(w.given["mix"].values) < 2
+	for _, f := range w.fields {
+		values := w.defaults.values(f, &first)
+		alwaysUsed := !f.shorthand || oneWorkload && first.workload().uses(f.Name) && (f.Name != "theta" || len(w.given["distribution"].values) == 1)
+		if len(values) == 0 || len(f.requires) > 0 || !alwaysUsed {
 			continue
 		}
-		_ = f.set(&first, values[0]) // it has been set before
-		if !slices.Contains(together, f.Name) && !(slices.Contains(fixable, f.Name) && s.hasSystems()) {
+		_ = f.set(&first, values[0]) // the parser has validated it
+		if !slices.Contains(w.together, f.Name) && !(slices.Contains(fixable, f.Name) && w.given.hasSystem()) {
 			n = min(n*int64(len(values)), maxRuns+1)
 		}
 	}
 	return int(n)
 }
 
-// several names the settings that were given several values.
-func (c *crossing) several() string {
-	var names []string
-	for _, f := range c.fields {
-		if len(c.spec.given[f.Name].values) > 1 {
-			names = append(names, f.Name)
-		}
-	}
-	for _, k := range sortedKeys(c.spec.given) {
-		if name, param, ok := strings.Cut(k, "."); ok && len(c.spec.given[k].values) > 1 {
-			names = append(names, name+" "+param)
-		}
-	}
-	return strings.Join(names, ", ")
-}
-
 // variesByProtocol reports whether the spec sweeps a field that some protocols fix or do not use.
-func (s *Spec) variesByProtocol(fields []*Field) bool {
-	return slices.ContainsFunc(fields, func(f *Field) bool {
-		return len(s.given[f.Name].values) > 1 && (f.dependsOnProtocol() || slices.Contains(fixable, f.Name) && s.hasSystems())
+func (w *sweep) variesByProtocol() bool {
+	return slices.ContainsFunc(w.fields, func(f *Field) bool {
+		return len(w.given[f.Name].values) > 1 && (f.dependsOnProtocol() || slices.Contains(fixable, f.Name) && w.given.hasSystem())
 	})
 }
 
-// together returns the keys of the settings whose values go together. There must be as many of each, but a
-// flag may have given one of them a single value, which all runs have then.
-func (s *Spec) together() ([]string, error) {
+// together returns the keys of the settings that are swept in lockstep. They must have the same number
+// of values, except that a flag may have given one of them a single value, which then applies to all
+// runs.
+func (a assignments) together() ([]string, error) {
 	var keys []string
-	for _, n := range s.given[togetherName].values {
-		switch these := len(s.given[givenUnder(n)].values); {
-		case these == 0:
+	for _, n := range a[togetherName].values {
+		switch count := len(a[assignmentKey(n)].values); {
+		case count == 0:
 			return nil, fmt.Errorf("%s: %s has no values: give it values, or remove it from the list", togetherName, n)
-		case these == 1:
+		case count == 1:
 			continue
-		case keys != nil && these != len(s.given[keys[0]].values):
+		case keys != nil && count != len(a[keys[0]].values):
 			first := strings.TrimPrefix(keys[0], "workload-param.")
-			return nil, fmt.Errorf("%s: %s has %d values but %s has %d: want the same number", togetherName, first, len(s.given[keys[0]].values), n, these)
+			return nil, fmt.Errorf("%s: %s has %d values but %s has %d: want the same number", togetherName, first, len(a[keys[0]].values), n, count)
 		}
-		keys = append(keys, givenUnder(n))
+		keys = append(keys, assignmentKey(n))
 	}
 	return keys, nil
 }

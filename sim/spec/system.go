@@ -7,31 +7,30 @@ import (
 	"strings"
 	"time"
 
-	"interleave/internal/base/units"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
 )
 
-// A system fixes some settings; see commit.System. Its runs have those values, but treat them as
-// settings without effect: the JSON form and the command leave them out, and a sweep does not vary them.
+// A system fixes some settings; see commit.System. Its runs have those values, but treat the settings
+// as unused: the JSON form and the command omit them, and a sweep does not vary them.
 
-// fixable are the settings that a system can fix.
+// fixable lists the settings that a system can fix.
 var fixable = []string{"commit", "timestamps", "write-path", "read-path", "pipeline", "logic", "shards"}
 
-// systemClockSkew is the default clock-skew of a system, whose design is pointless with perfect
+// systemClockSkew is the default clock-skew of a system, whose design assumes imperfect
 // clocks. It is TrueTime's average uncertainty (Corbett et al. 2012, section 3).
 const systemClockSkew = 4 * time.Millisecond
 
-// system returns the run's system, or nil if its protocol is only a controller.
-func (r *Run) system() *commit.System {
-	if p, ok := txnproto.ProtocolNamed(r.Protocol); ok {
+// systemNamed returns the system of a protocol, or nil if the protocol is only a controller.
+func systemNamed(protocol string) *commit.System {
+	if p, ok := txnproto.ProtocolNamed(protocol); ok {
 		s, _ := p.System.(*commit.System)
 		return s
 	}
 	return nil
 }
 
-// ControllerNamed is ProtocolNamed for schedules, which cannot run a system.
+// ControllerNamed is like ProtocolNamed, but rejects a system, which cannot execute a schedule.
 func ControllerNamed(name string) (*txnproto.Protocol, error) {
 	p, err := ProtocolNamed(name)
 	if err == nil && p.System != nil {
@@ -43,7 +42,7 @@ func ControllerNamed(name string) (*txnproto.Protocol, error) {
 // FixedSettings returns the settings that the run's protocol fixes, with their values. It is empty
 // unless the protocol is a system.
 func (r *Run) FixedSettings() map[string]string {
-	s := r.system()
+	s := systemNamed(r.Protocol)
 	if s == nil {
 		return nil
 	}
@@ -60,8 +59,8 @@ func (r *Run) fixes(name string) bool {
 	return slices.Contains(fixable, name) && r.FixedSettings()[name] != ""
 }
 
-// ApplyFixedSettings gives the run the values of FixedSettings. It is needed only after a direct
-// change of Protocol or Param.
+// ApplyFixedSettings assigns the values of FixedSettings to the run. Call it only after changing
+// Protocol or Param directly.
 func (r *Run) ApplyFixedSettings() error {
 	fixed := r.FixedSettings()
 	for _, name := range slices.Sorted(maps.Keys(fixed)) {
@@ -79,15 +78,7 @@ func (r *Run) ApplyFixedSettings() error {
 	return nil
 }
 
-// hasSystems reports whether one of the spec's protocols is a system.
-func (s *Spec) hasSystems() bool {
-	return slices.ContainsFunc(s.given["protocol"].values, func(name string) bool { return (&Run{Protocol: name}).system() != nil })
-}
-
-// defaultClockSkew returns the run's default for clock-skew.
-func (r *Run) defaultClockSkew() string {
-	if r.FixedSettings()["timestamps"] == "clock" {
-		return units.Duration(systemClockSkew)
-	}
-	return "0s"
+// hasSystem reports whether one of the given protocols is a system.
+func (a assignments) hasSystem() bool {
+	return slices.ContainsFunc(a["protocol"].values, func(name string) bool { return systemNamed(name) != nil })
 }

@@ -11,55 +11,62 @@ import (
 
 // Timeouts are the failure detection parameters of a run, with defaults applied.
 type Timeouts struct {
-	Election  time.Duration // each timeout is drawn from 1 to 2 times this
+	Election  time.Duration // the actual timeout is random, between 1 and 2 times this
 	Lease     time.Duration
 	Heartbeat time.Duration
 	RPC       time.Duration
 }
 
-// Recovery is how long a healthy cluster needs to resume service: two elections, since one may
-// split the vote, and a few RPC timeouts to find the leaders and resolve in-doubt transactions.
+// Recovery returns the time that a healthy cluster needs to resume service: two elections, since one
+// may split the vote, and a few RPC timeouts to find the leaders and resolve in-doubt transactions.
 func (t Timeouts) Recovery() time.Duration { return 4*t.Election + 5*t.RPC }
 
-// ClockMargin is how far a clock must move backward within one lease to make the lease unsafe.
+// ClockMargin returns how far a clock must move backward within one lease to make the lease unsafe.
 func (t Timeouts) ClockMargin() time.Duration { return t.Election - t.Lease }
 
 const (
 	defaultElectionTimeout = time.Second
 	defaultRPCTimeout      = 200 * time.Millisecond
 
-	// Defaults and minimums in round trips. A vote also waits for an fsync.
-	defaultElectionTrips, leastElectionTrips = 10, 4
-	defaultRPCTrips, leastRPCTrips           = 4, 2
-	leastLeaseTrips                          = 2
+	// These defaults and minimums are numbers of round trips. A vote also waits for an fsync.
+	defaultElectionTrips, minElectionTrips = 10, 4
+	defaultRPCTrips, minRPCTrips           = 4, 2
+	minLeaseTrips                          = 2
 
-	// Raft repeats a call after half an election timeout. If the transport is slower to
-	// retransmit, the repetitions pile up behind it and the link never clears.
-	leastElectionRetransmissions = 4
+	// Raft retries an RPC after half an election timeout. If the transport is slower to
+	// retransmit, the retries queue up behind it and the link never drains.
+	minElectionRetransmissions = 4
 
 	// These minimums keep timers from dominating the events of a run on a fast network.
-	leastElectionTimeout = 10 * time.Millisecond
-	leastLease           = leastElectionTimeout / 2
-	leastRPCTimeout      = time.Millisecond
+	minElectionTimeout = 10 * time.Millisecond
+	minLease           = minElectionTimeout / 2
+	minRPCTimeout      = time.Millisecond
 )
 
-// Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. It needs
-// the RPC timeout only if a first leader is deposed by a rival on a very slow network.
-func (r *Run) Timeouts() Timeouts {
-	if !r.HasFaults() {
-		return newTimeouts(defaultElectionTimeout, 0, r.detectionTimeouts().RPC)
+// timeoutField completes the field of a timeout. The empty text and the value 0 mean the default.
+func timeoutField(f Field, p func(*Run) *time.Duration) Field {
+	f.Group, f.requires = groupFaults, []requirement{anyFault}
+	f = durationField(f, p)
+	set := f.set
+	f.get = unsetIfZero(f.get, "0s")
+	f.set = func(r *Run, s string) error {
+		if s == "" {
+			*p(r) = 0
+			return nil
+		}
+		return set(r, s)
 	}
-	return r.detectionTimeouts()
+	return f
 }
 
-func (r *Run) detectionTimeouts() Timeouts {
-	const step = 100 * time.Millisecond
-	roundUp := func(d time.Duration) time.Duration { return min((d + step - 1).Truncate(step), rng.LongestParam) }
-	trip := r.roundTrip()
-	return newTimeouts(
-		cmp.Or(r.ElectionTimeout, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(trip+boundedMean(r.Fsync))))),
-		r.Lease,
-		cmp.Or(r.RPCTimeout, max(defaultRPCTimeout, roundUp(defaultRPCTrips*(trip+r.retransmitTimeout())))))
+// Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. It needs the RPC
+// timeout only if another candidate deposes one of the first leaders, on a very slow network.
+func (r *Run) Timeouts() Timeouts {
+	t := delaysOf(r).timeouts(r.ElectionTimeout, r.Lease, r.RPCTimeout)
+	if !r.HasFaults() {
+		return newTimeouts(defaultElectionTimeout, 0, t.RPC)
+	}
+	return t
 }
 
 func newTimeouts(election, lease, rpc time.Duration) Timeouts {
@@ -67,55 +74,63 @@ func newTimeouts(election, lease, rpc time.Duration) Timeouts {
 	return Timeouts{Election: election, Lease: lease, Heartbeat: min(election/10, lease/4), RPC: rpc}
 }
 
-// retransmitTimeout is how much --loss delays a message at least, or 0 without it.
-func (r *Run) retransmitTimeout() time.Duration {
-	if net, err := netsim.Preset(r.Network, r.Machines); err == nil && r.Loss > 0 {
-		return net.RetransmitTimeout
-	}
-	return 0
+// delays holds the latencies of a cluster that determine the defaults and minimums of its timeouts.
+type delays struct {
+	roundTrip  time.Duration // the longest mean round trip between a node and any other site
+	retransmit time.Duration // the minimum delay of a lost message, or 0 without packet loss
+	fsync      time.Duration // the mean, capped so that multiples of a heavy-tailed one cannot overflow
 }
 
-// roundTrip returns the longest mean round trip between a node and any other site.
-func (r *Run) roundTrip() time.Duration {
+func delaysOf(r *Run) delays {
+	d := delays{fsync: min(r.Fsync.Mean(), rng.LongestParam)}
 	net, err := netsim.Preset(r.Network, r.Machines)
 	if err != nil {
-		return 0 // the run fails with this error when it builds the network
+		return d // the run fails with this error when it builds the network
 	}
-	return net.LongestRoundTrip().Round(time.Microsecond)
+	d.roundTrip = net.LongestRoundTrip().Round(time.Microsecond)
+	if r.Loss > 0 {
+		d.retransmit = net.RetransmitTimeout
+	}
+	return d
 }
 
-// boundedMean keeps multiples of a heavy-tailed mean from overflowing.
-func boundedMean(d rng.Dist) time.Duration { return min(d.Mean(), rng.LongestParam) }
+// timeouts returns the given timeouts, with defaults in place of zeros.
+func (d delays) timeouts(election, lease, rpc time.Duration) Timeouts {
+	const step = 100 * time.Millisecond
+	roundUp := func(t time.Duration) time.Duration { return min((t + step - 1).Truncate(step), rng.LongestParam) }
+	return newTimeouts(
+		cmp.Or(election, max(defaultElectionTimeout, roundUp(defaultElectionTrips*(d.roundTrip+d.fsync)))),
+		lease,
+		cmp.Or(rpc, max(defaultRPCTimeout, roundUp(defaultRPCTrips*(d.roundTrip+d.retransmit)))))
+}
 
-func (r *Run) checkTimeouts() error {
-	if !r.HasFaults() {
-		return nil
-	}
-	t, trip := r.Timeouts(), r.roundTrip()
-	vote := trip + boundedMean(r.Fsync).Round(time.Microsecond)
+// check rejects timeouts that are too short for the delays, and a lease that can outlast an election.
+func (d delays) check(t Timeouts) error {
+	trip := d.roundTrip
+	vote := trip + d.fsync.Round(time.Microsecond)
 	const network = "the network's round trip"
 	for _, c := range []struct {
-		setting      string
-		value, least time.Duration
-		cause        string
-		takes        time.Duration
+		setting        string
+		value, minimum time.Duration
+		cause          string
+		delay          time.Duration
 	}{
-		{"election-timeout", t.Election, max(leastElectionTimeout, leastElectionTrips*vote), "a round trip and an fsync", vote},
-		{"lease", t.Lease, max(leastLease, leastLeaseTrips*trip), network, trip},
-		{"rpc-timeout", t.RPC, max(leastRPCTimeout, leastRPCTrips*trip), network, trip},
+		{"election-timeout", t.Election, max(minElectionTimeout, minElectionTrips*vote), "a round trip and an fsync", vote},
+		{"lease", t.Lease, max(minLease, minLeaseTrips*trip), network, trip},
+		{"rpc-timeout", t.RPC, max(minRPCTimeout, minRPCTrips*trip), network, trip},
 	} {
-		if c.value < c.least {
-			return clashf([]string{c.setting, "network", "fsync"}, "%s: %s is too short for %s (%s): want at least %s",
-				c.setting, units.Duration(c.value), c.cause, units.Duration(c.takes), units.Duration(c.least))
+		if c.value < c.minimum {
+			return conflictf([]string{c.setting, "network", "fsync"}, "%s: %s is too short for %s (%s): want at least %s",
+				c.setting, units.Duration(c.value), c.cause, units.Duration(c.delay), units.Duration(c.minimum))
 		}
 	}
-	if again := r.retransmitTimeout(); t.Election < leastElectionRetransmissions*again {
-		return clashf([]string{"election-timeout", "loss"},
+	if t.Election < minElectionRetransmissions*d.retransmit {
+		return conflictf([]string{"election-timeout", "loss"},
 			"election-timeout: %s is too short for --loss, which retransmits after %s: want at least %s, or the fault kind loss instead",
-			units.Duration(t.Election), units.Duration(again), units.Duration(leastElectionRetransmissions*again))
+			units.Duration(t.Election), units.Duration(d.retransmit), units.Duration(minElectionRetransmissions*d.retransmit))
 	}
 	if t.Lease >= t.Election {
-		return clashf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",
+		return conflictf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",
 			units.Duration(t.Lease), units.Duration(t.Election))
 	}
 	return nil

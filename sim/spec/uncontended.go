@@ -22,22 +22,22 @@ func (f *Field) ShapesLoad() bool {
 	}
 }
 
-// ExpandUncontended is Expand without the settings that shape the load, which it notes. The default
-// transaction is a short one that needs an atomic commit: a read-modify-write of one row on each of two
-// shards.
+// ExpandUncontended is like Expand, but drops the settings that shape the load, with a note for each.
+// The default transaction is a short one that needs an atomic commit: a read-modify-write of one row
+// on each of two shards.
 func (s *Spec) ExpandUncontended() ([]Run, error) {
 	for i := range fieldTable {
-		if f := &fieldTable[i]; f.ShapesLoad() && s.isGiven(f.Name) {
-			s.note("ignoring " + s.describe(f.Name) + ": it has no effect on one transaction in an idle cluster")
+		if f := &fieldTable[i]; f.ShapesLoad() && s.given.has(f.Name) {
+			s.notes.add("ignoring " + s.given.describe(f.Name) + ": it has no effect on one transaction in an idle cluster")
 			delete(s.given, f.Name)
 		}
 	}
 	runs, err := s.Expand()
-	if !s.isGiven("distribution") && anyRun(runs, func(r *Run) bool { return r.Get("distribution") == "uniform" }) {
-		runs = slices.DeleteFunc(runs, func(r Run) bool { return r.Get("distribution") == "zipfian" && !s.isGiven("theta") })
+	if !s.given.has("distribution") && anyRun(runs, func(r *Run) bool { return r.Get("distribution") == "uniform" }) {
+		runs = slices.DeleteFunc(runs, func(r Run) bool { return r.Get("distribution") == "zipfian" && !s.given.has("theta") })
 	}
 	for i := range runs {
-		runs[i].useExample(func(param string) bool { return s.isGiven(param) || s.isGiven("workload-param."+param) })
+		setExampleTransaction(&runs[i], func(param string) bool { return s.given.has(param) || s.given.has("workload-param."+param) })
 	}
 	return runs, err
 }
@@ -46,7 +46,7 @@ func (s *Spec) ExpandUncontended() ([]Run, error) {
 func Titles(runs []Run) []string {
 	settings, values := make([][][2]string, len(runs)), map[string][]string{}
 	for i := range runs {
-		settings[i] = runs[i].settings()
+		settings[i] = fieldTable.titleSettings(&runs[i])
 		for _, s := range settings[i] {
 			if !slices.Contains(values[s[0]], s[1]) {
 				values[s[0]] = append(values[s[0]], s[1])
@@ -57,7 +57,7 @@ func Titles(runs []Run) []string {
 	for i := range runs {
 		titles[i] = runs[i].Protocol
 		for _, s := range settings[i] {
-			// A protocol's own defaults are part of it. Only the execution mode is worth a longer title.
+			// The protocol's name implies its own defaults. Of those, only logic=node is shown.
 			own := slices.Contains(defaultable, s[0]) && !anyRun(runs, func(r *Run) bool { return r.Changes(s[0]) })
 			if len(values[s[0]]) > 1 && s[0] != "protocol" && (!own || s == [2]string{"logic", "node"}) {
 				titles[i] += " " + strings.TrimPrefix(s[0], runs[i].Protocol+".") + "=" + s[1]
@@ -67,12 +67,12 @@ func Titles(runs []Run) []string {
 	return titles
 }
 
-// settings returns the names and values of the settings and parameters that the run uses, except those
-// that shape the load.
-func (r *Run) settings() (all [][2]string) {
-	for i := range fieldTable {
-		switch f := &fieldTable[i]; {
-		case f.About || f.carried || f.ShapesLoad() || !f.usedIn(r) || f.get(r) == "":
+// titleSettings returns the names and values of the settings and parameters that the run uses, except
+// those that shape the load.
+func (t table) titleSettings(r *Run) (all [][2]string) {
+	for i := range t {
+		switch f := &t[i]; {
+		case f.About || f.embedded || f.ShapesLoad() || !f.usedIn(r) || f.get(r) == "":
 		case f.Kind == KindMap:
 			for param := range strings.SplitSeq(f.get(r), "\n") {
 				name, value, _ := strings.Cut(param, "=")
@@ -90,34 +90,29 @@ func (r *Run) settings() (all [][2]string) {
 // Uncontended returns the run with defaults for the settings that shape its load.
 func (r *Run) Uncontended() Run {
 	u := r.Clone()
-	u.Duration = 0 // it has no default to be reset to
-	u.reset((*Field).ShapesLoad)
-	// A short epoch needs a lower bound than the default. The shortest allows several minutes.
+	u.Duration = 0 // it has no default, so reset leaves it unchanged
+	fieldTable.reset(&u, (*Field).ShapesLoad)
+	// A short epoch needs a smaller time limit than the default. Even the shortest epoch allows
+	// several minutes.
 	u.MaxVirtualTime = min(u.MaxVirtualTime, max(r.MaxVirtualTime, time.Minute))
 	return u
 }
 
-// example returns the run with the example transaction of ExpandUncontended instead of its workload.
-func (r *Run) example() Run {
-	e := r.Uncontended()
-	e.reset(func(f *Field) bool { return f.Group == groupWorkload })
-	e.WorkloadParam = map[string]string{"distribution": "uniform"}
-	_ = e.takeParams() // it fails only for an unknown protocol, which Validate reports
-	e.useExample(func(string) bool { return false })
-	return e
-}
-
-// Examples returns each run with the transaction of ExpandUncontended instead of its workload, without those
-// that differ from an earlier one only in their seed. It omits SQL workloads, of which the example
-// says nothing.
+// Examples returns each run with the default transaction of ExpandUncontended in place of its
+// workload. It omits runs that differ from an earlier one only in their seed, and SQL workloads, which
+// that transaction does not represent.
 func Examples(runs []Run) []Run {
 	var examples []Run
 	seen := map[string]bool{}
 	for i := range runs {
-		if runs[i].runsSQL() {
+		if isSQL(runs[i].Workload) {
 			continue
 		}
-		e := runs[i].example()
+		e := runs[i].Uncontended()
+		fieldTable.reset(&e, func(f *Field) bool { return f.Group == groupWorkload })
+		e.WorkloadParam = map[string]string{"distribution": "uniform"}
+		_ = fieldTable.completeParams(&e) // it fails only for an unknown protocol, which Validate reports
+		setExampleTransaction(&e, func(string) bool { return false })
 		e.Seed = runs[0].Seed
 		if id := e.Identity(); !seen[id] {
 			seen[id], examples = true, append(examples, e)
@@ -126,8 +121,9 @@ func Examples(runs []Run) []Run {
 	return examples
 }
 
-// useExample sets those parameters of the example transaction that were not given.
-func (r *Run) useExample(given func(param string) bool) {
+// setExampleTransaction sets the workload parameters of the default transaction of ExpandUncontended,
+// except those that were given.
+func setExampleTransaction(r *Run, given func(param string) bool) {
 	if r.Workload != "ycsb" {
 		return
 	}
@@ -139,7 +135,7 @@ func (r *Run) useExample(given func(param string) bool) {
 		params["ops"] = strconv.Itoa(max(2, min(shards, r.Shards)))
 	}
 	if !given("txn-shards") {
-		if params["txn-shards"] = "2"; r.checkWorkload() != nil { // scans, for one, cannot choose their shards
+		if params["txn-shards"] = "2"; checkWorkload(r) != nil { // for example, a scan cannot be confined to some shards
 			delete(params, "txn-shards")
 		}
 	}

@@ -2,7 +2,7 @@ package spec
 
 import "testing"
 
-// TestExamplesOfExperiments: each is valid, although its experiment's duration and time bound are replaced.
+// The examples of every experiment are valid, although its duration and time limit are replaced.
 func TestExamplesOfExperiments(t *testing.T) {
 	for _, name := range Experiments() {
 		s := New()

@@ -8,39 +8,33 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/param"
 )
 
-// setTyped sets one value as a person may have typed it. Errors quote the original.
-func (f *Field) setTyped(r *Run, text string) error {
+// setInput is like set, but also accepts the other spellings that users type, such as 10k. An error
+// quotes the original text.
+func (f *Field) setInput(r *Run, text string) error {
 	err := f.set(r, text)
-	if err != nil && f.set(r, f.standardForm(text)) == nil {
+	if err != nil && f.set(r, f.normalize(text)) == nil {
 		return nil
 	}
 	return err
 }
 
-func (f *Field) standardForm(text string) string {
-	switch f.Kind {
-	case KindWhole, KindNumber:
-		if f.Kind == KindNumber && f.Max <= 1 {
-			return input.Fraction(text)
-		}
-		return input.Number(text)
-	case KindBytes:
+// normalize rewrites user input in the form that set accepts.
+func (f *Field) normalize(text string) string {
+	if f.Kind == KindBytes {
 		return input.Number(strings.TrimSuffix(strings.TrimSuffix(text, "/s"), "B"))
-	case KindBool:
-		return input.Bool(text)
-	case KindChoice:
-		return input.Choice(text, f.Choices())
-	case KindDuration:
-		return input.Duration(text)
-	default:
-		return text
 	}
+	d := f.declaration()
+	if f.Kind == KindNumber && f.Max <= 1 {
+		d.Max = 1 // any fraction may be given as a percentage
+	}
+	return param.Normalize(d, text)
 }
 
-// valuesIn returns the values that a text has for f, as f writes them.
-func (f *Field) valuesIn(text string) ([]string, error) {
+// parseValues parses a value, a list or a range, and returns the values in canonical form.
+func (f *Field) parseValues(text string) ([]string, error) {
 	values := []string{text}
 	if f.Many && !f.isFreeText() {
 		var err error
@@ -50,17 +44,17 @@ func (f *Field) valuesIn(text string) ([]string, error) {
 	}
 	var scratch Run
 	for i, v := range values {
-		if err := f.setTyped(&scratch, v); err != nil {
+		if err := f.setInput(&scratch, v); err != nil {
 			return nil, err
 		}
-		if values[i] = f.get(&scratch); f.About { // 1_000 and 1000 are one value
-			values[i] = f.standardForm(v)
+		if values[i] = f.get(&scratch); f.About { // a Run does not store metadata
+			values[i] = f.normalize(v)
 		}
 	}
 	return values, nil
 }
 
-// split divides several values.
+// split splits a list into its values, and expands ranges and the protocol name "all".
 func (f *Field) split(value string) ([]string, error) {
 	parts := strings.Split(value, ",")
 	if f.takesDists() {
@@ -71,9 +65,9 @@ func (f *Field) split(value string) ([]string, error) {
 		v = input.Unquote(strings.TrimSpace(v))
 		switch {
 		case v == "":
-			return nil, f.bad(value)
+			return nil, f.invalid(value)
 		case strings.Contains(v, "..") && (f.Kind == KindWhole || f.Kind == KindNumber):
-			steps, err := f.steps(v)
+			steps, err := f.expandRange(v)
 			if err != nil {
 				return nil, err
 			}
@@ -93,9 +87,9 @@ func (f *Field) split(value string) ([]string, error) {
 	return values, nil
 }
 
-// steps returns the numbers of a range: 1..10, or 0..1.2:0.1 with the step behind a colon.
-// They are worked out as fractions: 0.1 added three times is 0.3.
-func (f *Field) steps(text string) ([]string, error) {
+// expandRange returns the numbers in a range such as 1..10, or 0..1.2:0.1 with a step. It uses
+// rational arithmetic, so that three steps of 0.1 give exactly 0.3.
+func (f *Field) expandRange(text string) ([]string, error) {
 	from, to, _ := strings.Cut(text, "..")
 	to, step, stepped := strings.Cut(to, ":")
 	if !stepped {
@@ -104,8 +98,8 @@ func (f *Field) steps(text string) ([]string, error) {
 	var numbers [3]big.Rat
 	ok := true
 	for i, s := range []string{from, to, step} {
-		// First as a float: a fraction of a billion digits would take all memory.
-		s = f.standardForm(s)
+		// Parse it as a float first: a rational number with a billion digits would exhaust memory.
+		s = f.normalize(s)
 		if x, err := strconv.ParseFloat(s, 64); err != nil || len(s) > 100 || x == 0 && strings.Trim(s, "-+0.") != "" {
 			ok = false
 			break
@@ -113,16 +107,16 @@ func (f *Field) steps(text string) ([]string, error) {
 		_, isNumber := numbers[i].SetString(s)
 		ok = ok && isNumber
 	}
-	first, last, by := &numbers[0], &numbers[1], &numbers[2]
-	ok = ok && (f.Kind != KindWhole || !strings.HasPrefix(to, ".")) // 1...5
+	first, last, increment := &numbers[0], &numbers[1], &numbers[2]
+	ok = ok && (f.Kind != KindWhole || !strings.HasPrefix(to, ".")) // reject 1...5
 	if ok && !stepped && !new(big.Rat).Sub(last, first).IsInt() {
 		return nil, fmt.Errorf("%s: %q has no step, and the default step of 1 does not reach %s: want a step, as in %s:0.1", f.Name, text, to, text)
 	}
-	if !ok || by.Sign() <= 0 || first.Cmp(last) > 0 {
+	if !ok || increment.Sign() <= 0 || first.Cmp(last) > 0 {
 		return nil, fmt.Errorf("%s: %q is not a valid range: want MIN..MAX or MIN..MAX:STEP, as in 1..10 or 0..1.2:0.1", f.Name, text)
 	}
 	var values []string
-	for ; first.Cmp(last) <= 0; first.Add(first, by) {
+	for ; first.Cmp(last) <= 0; first.Add(first, increment) {
 		if len(values) == maxRuns {
 			return nil, fmt.Errorf("%s: %q has more than %d values: want fewer", f.Name, text, maxRuns)
 		}

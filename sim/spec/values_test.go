@@ -29,7 +29,7 @@ var typedValues = []struct{ name, typed, want string }{
 	{"workload-param", "op-think=uniform:1ms,2ms", "op-think=uniform:1ms,2ms"},
 	{"workload-param", "transactions=payment=1,delivery=1", "transactions=payment=1,delivery=1"},
 	{"crash", "n1@1s+2s,n2@3s", "n1@1s+2s,n2@3s"},
-	// Refused: two or two thousand, a fraction, milli or million, bits.
+	// These are ambiguous or invalid: two or two thousand, a fraction, milli or million, and bits.
 	{"requests", "2.000", ""},
 	{"requests", "1.2345k", ""},
 	{"rate", "1m", ""},
@@ -200,11 +200,32 @@ func FuzzSpec(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if together, _ := s.together(); s.fewestRuns(together) > len(runs) {
+		if sweep, _ := newSweep(s.given, 0); sweep.minRuns() > len(runs) {
 			t.Fatalf("%d runs, fewer than the lower bound", len(runs))
 		}
 		if again := loaded(t, s.YAML()); again.Identity() != runs[0].Identity() {
 			t.Fatalf("%s is reloaded as %s", runs[0].Identity(), again.Identity())
 		}
 	})
+}
+
+// An error explains how an ambiguous parameter was parsed only if that parameter is among its causes.
+func TestErrorsExplainAmbiguousParameters(t *testing.T) {
+	for settings, want := range map[string]bool{
+		"protocol=2pl param=escalate-after=2,500 duration=50ms":             false,
+		"protocol=aria,2pl param=escalate-after=2,500 clients=1..20":        true, // too many runs
+		"distribution=hotspot workload-param=hot-data=0,2":                  true, // the distribution's bounds
+		"workload-param=delete=1,5":                                         true, // parsed by the workload
+		"workload-param=scan-length-min=1,500":                              true, // a conflict with scan-length-max
+		"workload-param=scan-length-min=1,500 workload-param=nonexistent=1": false,
+	} { // order: each is checked alone
+		s := New()
+		s.MaxRuns = 50
+		if err := setAll(s, settings, fromCaller); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := s.Expand(); err == nil || strings.Contains(err.Error(), "is read as") != want {
+			t.Errorf("%s: got the error %v, want an explanation: %t", settings, err, want)
+		}
+	}
 }

@@ -12,16 +12,17 @@ import (
 // A spec's version selects the defaults of that release. Defaults can depend on other settings,
 // so listing their values would not pin a sweep: keys is 100,000 for ycsb and 1,000 for bank.
 //
-// To change a default, add a release and record the old value in formerDefaults. When you
+// To change a default, add a release and record the old value in defaultChanges. When you
 // add a release, list the protocols of the previous one in releasedProtocols.
 const versionName = "version"
 
-// releases are in ascending order. The last is this build's.
+// releases lists the releases in ascending order. The last is the version of this build.
 var releases = []string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"}
 
 func currentRelease() string { return releases[len(releases)-1] }
 
-// releasedProtocols are the built-in protocols by the release that added them. Any other is new in this build.
+// releasedProtocols lists the built-in protocols by the release that added them. All others are new in
+// this build.
 var releasedProtocols = map[string]string{
 	"0.1.0": "2pl 2pl-basic 2pl-nowait 2pl-ordered 2pl-timeout 2pl-waitdie 2pl-woundwait calvin mv2pl mvto occ occ-forward " +
 		"occ-parallel occ-version rc si silo ssi tictoc to to-strict to-thomas",
@@ -31,12 +32,12 @@ var releasedProtocols = map[string]string{
 
 // allProtocols returns what "all" means under the spec's version: the built-in protocols of that
 // release, and those of other modules.
-func (s *Spec) allProtocols() []string {
-	if !s.atMost(releases[len(releases)-2]) {
+func (a assignments) allProtocols() []string {
+	if !a.versionAtMost(releases[len(releases)-2]) {
 		return protocolNames()
 	}
 	var released []string
-	for _, release := range releases[:slices.Index(releases, s.Get(versionName))+1] {
+	for _, release := range releases[:slices.Index(releases, a.version())+1] {
 		released = append(released, strings.Fields(releasedProtocols[release])...)
 	}
 	return slices.DeleteFunc(protocolNames(), func(name string) bool {
@@ -45,23 +46,32 @@ func (s *Spec) allProtocols() []string {
 	})
 }
 
-// pinAll gives "protocol: all" its meaning under the spec's version, whichever of the two was set first.
-func (s *Spec) pinAll() {
-	if s.givesAll {
-		s.given["protocol"] = given{s.allProtocols(), s.given["protocol"].by}
+// resolveAll expands "protocol: all" under the spec's version, whichever of the two was set first.
+func (a assignments) resolveAll() {
+	if protocols := a["protocol"]; protocols.all {
+		protocols.values = a.allProtocols()
+		a["protocol"] = protocols
 	}
 }
 
-func (s *Spec) atMost(release string) bool {
-	return slices.Index(releases, s.Get(versionName)) <= slices.Index(releases, release)
+// version returns the release whose defaults apply.
+func (a assignments) version() string {
+	if a.has(versionName) {
+		return a[versionName].values[0]
+	}
+	return currentRelease()
+}
+
+func (a assignments) versionAtMost(release string) bool {
+	return slices.Index(releases, a.version()) <= slices.Index(releases, release)
 }
 
 // setVersion accepts 0.2, 0.2.0 and v0.2.1 alike: patch releases do not change defaults.
-func (s *Spec) setVersion(text string, by source) error {
+func (a assignments) setVersion(text string, from source) error {
 	for _, release := range releases {
 		if strings.HasPrefix(strings.TrimPrefix(text, "v")+".", strings.TrimSuffix(release, "0")) {
-			s.given[versionName] = given{[]string{release}, by}
-			s.pinAll()
+			a[versionName] = assignment{values: []string{release}, source: from}
+			a.resolveAll()
 			return nil
 		}
 	}
@@ -71,8 +81,9 @@ func (s *Spec) setVersion(text string, by source) error {
 // unversionedHeader begins the specs printed by releases that did not record their version.
 const unversionedHeader = "# A setting behind a # has its default, shown as the runs have it."
 
-// printedBy recognises an unversioned spec by comments that only one release printed. Any one is
-// enough, since people delete lines. It returns "" for a hand-written spec.
+// printedBy returns the release that printed an unversioned spec file, or "" for a hand-written one.
+// It recognises comments that only that release printed. One match is enough, since users delete
+// lines.
 func printedBy(text []byte) string {
 	has := func(marks ...string) bool {
 		return slices.ContainsFunc(marks, func(m string) bool { return bytes.Contains(text, []byte(m)) })

@@ -18,7 +18,7 @@ func printedByRelease(t testing.TB, release string) string {
 }
 
 // Each file is the output of that release's --print-spec. If a new default fails this test,
-// record the old one in formerDefaults; do not regenerate the file.
+// record the old one in defaultChanges; do not regenerate the file.
 func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 	listed := regexp.MustCompile(`(?m)^#(  )?[\w.-]+: [^#\n]+`)
 	for _, release := range releases {
@@ -40,7 +40,7 @@ func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 					t.Errorf("%s: no longer %s", release, line)
 				}
 			}
-			if noted := len(s.Notes()) > 0; noted != (release <= formerDefaults[len(formerDefaults)-1].until) {
+			if noted := len(s.Notes()) > 0; noted != (release <= defaultChanges[len(defaultChanges)-1].until) {
 				t.Errorf("%s: notes %q", release, s.Notes())
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -12,7 +13,7 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// NewWorkload makes the run's workload.
+// NewWorkload creates the run's workload.
 func (r *Run) NewWorkload() (txnproto.Workload, error) {
 	generators := r.Clients
 	if r.Rate > 0 {
@@ -26,7 +27,8 @@ func (r *Run) NewWorkload() (txnproto.Workload, error) {
 	return w, err
 }
 
-// WaitClause is the workload's parameter wait, "" where operations wait, or it has none.
+// WaitClause returns the workload parameter wait, or "" if operations block or the workload has no
+// such parameter.
 func (r *Run) WaitClause() string {
 	for _, d := range workloadParams(r.Workload) {
 		if d.Name != workloads.WaitParam {
@@ -43,44 +45,59 @@ func (r *Run) WaitClause() string {
 	return ""
 }
 
-// runsSQL reports whether the workload is the built-in one of SQL scripts.
-func (r *Run) runsSQL() bool { return registry.Is(registry.Workload, r.Workload, pgbench.Name) }
+// isSQL reports whether a workload is the built-in one that runs SQL scripts.
+func isSQL(workload string) bool { return registry.Is(registry.Workload, workload, pgbench.Name) }
 
-// uses reports whether the run's workload has the parameter name, and its
-// distribution too when it is one of a distribution's.
-func (r *Run) uses(name string) bool {
-	if !hasParam(workloadParams(r.Workload), name) {
+// workloadConfig is a workload's declared parameters, and their values in one run.
+type workloadConfig struct {
+	declared []txnproto.Param
+	values   map[string]string
+}
+
+func (r *Run) workload() workloadConfig {
+	return workloadConfig{workloadParams(r.Workload), r.WorkloadParam}
+}
+
+// uses reports whether the workload has a parameter. The parameter of a key distribution is used only
+// if that distribution is selected.
+func (w workloadConfig) uses(name string) bool {
+	if !hasParam(w.declared, name) {
 		return false
 	}
-	owners := distributionsWith(name)
-	return len(owners) == 0 || slices.Contains(owners, r.WorkloadParam["distribution"]) ||
-		!hasParam(workloadParams(r.Workload), "distribution") // the name then has another meaning
+	owners := distributionsWith[name]
+	return len(owners) == 0 || slices.Contains(owners, w.values["distribution"]) ||
+		!hasParam(w.declared, "distribution") // the name then has another meaning
 }
 
-// paramDefault is the default of a workload parameter in this run: a core mix has YCSB's theta.
-func (r *Run) paramDefault(name string) string {
-	if name == "theta" && workloads.CoreDistribution(r.WorkloadParam["mix"]) != "" {
+// defaultOf returns the default of a parameter in the run. A core mix implies YCSB's theta.
+func (w workloadConfig) defaultOf(name string) string {
+	if name == "theta" && workloads.CoreDistribution(w.values["mix"]) != "" {
 		return coreTheta
 	}
-	return workloadDefault(r.Workload, name)
+	return w.declaredDefault(name)
 }
 
-// distributionsWith names the distributions of keys that have the parameter name.
-func distributionsWith(name string) []string { return distributionsBy[name] }
+func (w workloadConfig) declaredDefault(name string) string {
+	if d := param.Find(w.declared, name); d != nil {
+		return d.Default
+	}
+	return ""
+}
 
-// distributionsBy is by parameter: laying out the runs of a sweep asks for it often.
-var distributionsBy = func() map[string][]string {
-	by := map[string][]string{}
+// distributionsWith maps the name of a parameter to the key distributions that have it. It is
+// precomputed, because a sweep consults it for every run.
+var distributionsWith = func() map[string][]string {
+	owners := map[string][]string{}
 	for _, c := range rng.Choosers() {
 		for _, p := range c.Params {
-			by[p.Name] = append(by[p.Name], c.Name)
+			owners[p.Name] = append(owners[p.Name], c.Name)
 		}
 	}
-	return by
+	return owners
 }()
 
-// keysOfParams returns under which keys a spec has a workload's parameters.
-func keysOfParams(names []string) []string {
+// workloadParamKeys returns the keys in assignments of the named workload parameters.
+func workloadParamKeys(names []string) []string {
 	keys := slices.Clone(names)
 	for i, name := range keys {
 		if !shorthands[name] {

@@ -18,18 +18,16 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// MaxSpecBytes bounds a spec file, not counting the SQL embedded in it.
+// MaxSpecBytes is the maximum size of a spec file, not counting the SQL embedded in it.
 const MaxSpecBytes = yamlfile.MaxBytes
 
-// MaxFileBytes bounds a spec file with its embedded SQL.
+// MaxFileBytes is the maximum size of a spec file, including its embedded SQL.
 const MaxFileBytes = 64 << 20
 
-// Load reads a spec file's content into s: a YAML mapping of setting to value, or to a list of
-// values, each of which makes a run, or to a mapping for parameters. name is the file's path,
-// which input files are relative to. The error begins with name:line:column.
+// Load reads the contents of a spec file into s. The file is a YAML mapping from each setting to a
+// value, to a list of values to sweep, or to a mapping of parameters. name is the file's path; the
+// paths of input files are relative to it. The error begins with name:line:column.
 func (s *Spec) Load(name string, data []byte) error {
-	s.loading = name
-	defer func() { s.loading = "" }()
 	data, err := input.Decode(name, escapeEmbeddedCRs(data), MaxFileBytes)
 	if err != nil {
 		return err
@@ -39,10 +37,18 @@ func (s *Spec) Load(name string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	if version := printedBy(data); version != "" && !s.isGiven(versionName) {
-		s.given[versionName] = given{[]string{version}, byFile}
+	if version := printedBy(data); version != "" && !s.given.has(versionName) {
+		s.given[versionName] = assignment{values: []string{version}, source: fromSpecFile}
 	}
-	return s.loadBody(name, body, sql)
+	l := yamlLoader{path: name, parser: s.parser(fromSpecFile)}
+	l.parser.files.specPath = name
+	return l.loadBody(body, sql)
+}
+
+// yamlLoader passes the entries of a spec file to a parser, and adds their positions to errors.
+type yamlLoader struct {
+	path   string
+	parser *parser
 }
 
 var embeddedSQL = regexp.MustCompile(`(?m)(^` + pgbench.FilesName + `|"` + pgbench.FilesName + `"): *"`)
@@ -53,8 +59,8 @@ func escapeEmbeddedCRs(data []byte) []byte {
 	return bytes.ReplaceAll(data, []byte("\r\\n"), []byte(`\r\n`))
 }
 
-// cutEmbeddedSQL takes the SQL out of a saved spec that is too large for the YAML parser, and
-// leaves an empty string in its place.
+// cutEmbeddedSQL extracts the SQL from a saved spec that is too large for the YAML parser, and leaves
+// an empty string in its place.
 func cutEmbeddedSQL(data []byte) (rest []byte, sql string) {
 	if len(data) <= MaxSpecBytes {
 		return data, ""
@@ -72,8 +78,8 @@ func cutEmbeddedSQL(data []byte) (rest []byte, sql string) {
 	return slices.Concat(data[:start], []byte(`""`), data[start+len(quoted):]), sql
 }
 
-// loadBody reads the document, with the SQL that cutEmbeddedSQL took out of it.
-func (s *Spec) loadBody(name string, body ast.Node, sql string) error {
+// loadBody reads the document. sql is the text that cutEmbeddedSQL extracted from it.
+func (l *yamlLoader) loadBody(body ast.Node, sql string) error {
 	var entries []*ast.MappingValueNode
 	switch body := body.(type) {
 	case *ast.MappingNode:
@@ -81,12 +87,13 @@ func (s *Spec) loadBody(name string, body ast.Node, sql string) error {
 	case *ast.MappingValueNode:
 		entries = []*ast.MappingValueNode{body}
 	case nil, *ast.NullNode, *ast.CommentGroupNode:
-		s.note(name + " has no settings: the defaults apply")
+		l.parser.notes.add(l.path + " has no settings: the defaults apply")
 		return nil
 	default:
-		return at(name, body, "want a mapping of setting to value, with a space after each colon, as in \"keys: 1000\"")
+		return l.errorAt(body, "want a mapping of setting to value, with a space after each colon, as in \"keys: 1000\"")
 	}
-	// The version explains settings unknown to this release, and embedded SQL stands in for files.
+	// Two settings are read first: the version, whose error explains any setting unknown to this
+	// release, and the embedded SQL, which replaces the files that other settings name.
 	first := []string{pgbench.FilesName, versionName}
 	slices.SortStableFunc(entries, func(a, b *ast.MappingValueNode) int {
 		return slices.Index(first, keyOf(b)) - slices.Index(first, keyOf(a))
@@ -101,20 +108,20 @@ func (s *Spec) loadBody(name string, body ast.Node, sql string) error {
 			v.Value = sql
 		}
 		if seen[key] {
-			return at(name, e.Key, "%s is given twice", key)
+			return l.errorAt(e.Key, "%s is given twice", key)
 		}
 		seen[key] = true
-		if err := s.loadField(name, key, e); err != nil {
+		if err := l.loadField(key, e); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *Spec) loadField(name, key string, e *ast.MappingValueNode) error {
+func (l *yamlLoader) loadField(key string, e *ast.MappingValueNode) error {
 	f, err := fieldNamed(key)
 	if err != nil {
-		return at(name, e.Key, "%w", err)
+		return l.errorAt(e.Key, "%w", err)
 	}
 	if _, empty := e.Value.(*ast.NullNode); empty && f.Kind == KindMap {
 		return nil // every parameter is commented out
@@ -122,48 +129,48 @@ func (s *Spec) loadField(name, key string, e *ast.MappingValueNode) error {
 	switch v := e.Value.(type) {
 	case *ast.SequenceNode:
 		if !f.Many {
-			return at(name, v, "%s takes one value: want %s", key, f.Allowed())
+			return l.errorAt(v, "%s takes one value: want %s", key, f.Allowed())
 		}
 		var texts []string
-		if texts, err = scalars(name, key, v); err != nil {
+		if texts, err = l.scalars(key, v); err != nil {
 			return err
 		}
-		err = s.setAll(key, texts, byFile, false)
+		err = l.parser.setAll(key, texts, false)
 	case *ast.MappingNode:
-		return s.loadPairs(name, f, v, v.Values)
+		return l.loadPairs(f, v, v.Values)
 	case *ast.MappingValueNode:
-		return s.loadPairs(name, f, v, []*ast.MappingValueNode{v})
+		return l.loadPairs(f, v, []*ast.MappingValueNode{v})
 	default:
 		var value string
-		if value, err = scalar(name, key, v); err != nil {
+		if value, err = l.scalar(key, v); err != nil {
 			return err
 		}
-		err = s.set(key, value, byFile, false)
+		err = l.parser.set(key, value, false)
 	}
 	if err != nil {
-		return at(name, e.Value, "%w", err)
+		return l.errorAt(e.Value, "%w", err)
 	}
 	return nil
 }
 
-func (s *Spec) loadPairs(name string, f *Field, n ast.Node, entries []*ast.MappingValueNode) error {
+func (l *yamlLoader) loadPairs(f *Field, n ast.Node, entries []*ast.MappingValueNode) error {
 	if f.Kind != KindMap {
-		return at(name, n, "%s cannot be a mapping: want %s", f.Name, f.Allowed())
+		return l.errorAt(n, "%s cannot be a mapping: want %s", f.Name, f.Allowed())
 	}
 	for _, e := range entries {
 		key := keyOf(e)
-		values, err := scalars(name, f.Name+"."+key, e.Value)
+		values, err := l.scalars(f.Name+"."+key, e.Value)
 		if err != nil {
 			return err
 		}
-		if err := s.setParam(f, key, values, byFile, true); err != nil {
-			return at(name, e.Key, "%w", err)
+		if err := l.parser.setParam(f, key, values, true); err != nil {
+			return l.errorAt(e.Key, "%w", err)
 		}
 	}
 	return nil
 }
 
-// keyOf returns the name before a value: name: value, or ? name : value.
+// keyOf returns the key of an entry, in either form: "name: value" or "? name : value".
 func keyOf(e *ast.MappingValueNode) string {
 	if long, ok := e.Key.(*ast.MappingKeyNode); ok && long.Value != nil {
 		return long.Value.GetToken().Value
@@ -171,20 +178,20 @@ func keyOf(e *ast.MappingValueNode) string {
 	return e.Key.GetToken().Value
 }
 
-// scalars returns one value, or those of a list. Integers with only a comma between them stay
-// one text, so that [1,000, 2,000] gets the warning that 1,000 does. So do the arguments of a
+// scalars returns a single value, or the values of a list. Integers with only a comma between them are
+// kept as one text, so that [1,000, 2,000] gets the same warning as 1,000. So are the arguments of a
 // distribution: [empirical:1ms,3ms] is one value.
-func scalars(name, field string, n ast.Node) ([]string, error) {
+func (l *yamlLoader) scalars(field string, n ast.Node) ([]string, error) {
 	nodes := []ast.Node{n}
 	if list, ok := n.(*ast.SequenceNode); ok {
 		nodes = list.Values
 	}
 	if len(nodes) == 0 {
-		return nil, at(name, n, "%s has an empty list: want at least one value", field)
+		return nil, l.errorAt(n, "%s has an empty list: want at least one value", field)
 	}
 	var groups [][]string
 	for i, n := range nodes {
-		text, err := scalar(name, field, n)
+		text, err := l.scalar(field, n)
 		if err != nil {
 			return nil, err
 		}
@@ -213,8 +220,8 @@ func continues(first, next string) bool {
 	return strings.Trim(first+next, "0123456789") == "" || severalArguments.MatchString(first) && !strings.Contains(next, ":")
 }
 
-// scalar returns a value as it is written: 1e3 stays 1e3, and 0.50 is not 0.5.
-func scalar(name, field string, n ast.Node) (string, error) {
+// scalar returns a value verbatim: 1e3 stays 1e3, and 0.50 does not become 0.5.
+func (l *yamlLoader) scalar(field string, n ast.Node) (string, error) {
 	switch v := n.(type) {
 	case *ast.StringNode:
 		return v.Value, nil
@@ -223,14 +230,14 @@ func scalar(name, field string, n ast.Node) (string, error) {
 	case *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode, *ast.InfinityNode, *ast.NanNode:
 		return n.GetToken().Value, nil
 	case *ast.NullNode:
-		return "", at(name, n, "%s has no value", field)
+		return "", l.errorAt(n, "%s has no value", field)
 	case *ast.AnchorNode, *ast.AliasNode, *ast.TagNode:
-		return "", at(name, n, "%s: YAML anchors, aliases and tags are not supported: want a plain value", field)
+		return "", l.errorAt(n, "%s: YAML anchors, aliases and tags are not supported: want a plain value", field)
 	default:
-		return "", at(name, n, "%s: want a scalar value", field)
+		return "", l.errorAt(n, "%s: want a scalar value", field)
 	}
 }
 
-func at(name string, n ast.Node, format string, args ...any) error {
-	return yamlfile.At(name, n.GetToken(), fmt.Errorf(format, args...))
+func (l *yamlLoader) errorAt(n ast.Node, format string, args ...any) error {
+	return yamlfile.At(l.path, n.GetToken(), fmt.Errorf(format, args...))
 }

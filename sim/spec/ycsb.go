@@ -11,26 +11,28 @@ import (
 
 var coreTheta = strconv.FormatFloat(workloads.CoreTheta, 'g', -1, 64)
 
-// loadYCSB lays a property file of YCSB's under what is set already.
-func (s *Spec) loadYCSB(path string) error {
-	file, err := workloads.LoadYCSB(s.resolve(path))
+// loadYCSB reads a YCSB property file. Settings that are already given take precedence over it.
+func (p *parser) loadYCSB(path string) error {
+	file, err := workloads.LoadYCSB(p.files.resolve(path))
 	if err != nil {
 		return fmt.Errorf("ycsb-file: %w", err)
 	}
-	for _, k := range sortedKeys(s.given) {
-		if s.given[k].by == byProperties {
-			delete(s.given, k) // another file's
+	for _, k := range sortedKeys(p.given) {
+		if p.given[k].source == fromYCSBFile {
+			delete(p.given, k) // from an earlier property file
 		}
 	}
-	lay := func(name, value string) error {
+	properties := *p
+	properties.source = fromYCSBFile
+	setIfUnset := func(name, value string) error {
 		key := name
 		if param, _, ok := strings.Cut(value, "="); ok {
 			key += "." + param
 		}
-		if s.isGiven(key) {
+		if p.given.has(key) {
 			return nil
 		}
-		if err := s.set(name, value, byProperties, false); err != nil {
+		if err := properties.set(name, value, false); err != nil {
 			return fmt.Errorf("ycsb-file: %s: %w", path, err)
 		}
 		return nil
@@ -40,7 +42,7 @@ func (s *Spec) loadYCSB(path string) error {
 		if !shorthands[name] {
 			name, value = "workload-param", name+"="+value
 		}
-		if err := lay(name, value); err != nil {
+		if err := setIfUnset(name, value); err != nil {
 			return err
 		}
 	}
@@ -49,52 +51,53 @@ func (s *Spec) loadYCSB(path string) error {
 		value int
 	}{{"requests", file.Requests}, {"clients", file.Clients}, {"rate", file.Rate}} {
 		if c.value > 0 {
-			if err := lay(c.name, strconv.Itoa(c.value)); err != nil {
+			if err := setIfUnset(c.name, strconv.Itoa(c.value)); err != nil {
 				return err
 			}
 		}
 	}
 	for _, n := range file.Notes {
-		s.notes = append(s.notes, n.In(path))
+		p.notes.texts = append(p.notes.texts, n.In(path))
 	}
 	return nil
 }
 
-// tunable returns the distribution to use when a core mix or a property file implies d. YCSB's
-// zipfian has no parameters, so an explicit theta or salt selects scrambled-zipfian, where
+// tunableDistribution returns the distribution to use when a core mix or a property file implies d.
+// YCSB's zipfian has no parameters, so an explicit theta or salt selects scrambled-zipfian, in which
 // theta is the exponent over the keys themselves.
-func (s *Spec) tunable(d string) string {
-	if d == "ycsb-zipfian" && (s.isGiven("theta") || s.isGiven("workload-param.salt")) {
+func (a assignments) tunableDistribution(d string) string {
+	if d == "ycsb-zipfian" && (a.has("theta") || a.has("workload-param.salt")) {
 		return "scrambled-zipfian"
 	}
 	return d
 }
 
-// resolveYCSBSkew makes a property file respond to overrides as a core mix does. It records the
-// outcome as settings, because a saved spec does not refer to the file.
-func (s *Spec) resolveYCSBSkew() {
-	if !slices.ContainsFunc(sortedKeys(s.given), func(k string) bool { return s.given[k].by == byProperties }) {
+// resolveYCSBSkew adapts the distribution and theta of a YCSB property file to explicit settings, in
+// the same way as for a core mix. It records the result in given, because a saved spec does not refer
+// to the file.
+func resolveYCSBSkew(given assignments, dropped overrides, n *notes) {
+	if !slices.ContainsFunc(sortedKeys(given), func(k string) bool { return given[k].source == fromYCSBFile }) {
 		return
 	}
-	d := s.given["distribution"]
-	if d.by == byProperties {
-		if s.atMost("0.2.0") && slices.Contains([]string{"ycsb-zipfian", "latest", "latest-exponential"}, s.tunable(d.values[0])) {
-			s.note("ycsb-file: distribution " + d.values[0] + " follows YCSB, which version " + s.Get(versionName) + " did not: set distribution and theta to repeat its runs")
+	d := given["distribution"]
+	if d.source == fromYCSBFile {
+		if given.versionAtMost("0.2.0") && slices.Contains([]string{"ycsb-zipfian", "latest", "latest-exponential"}, given.tunableDistribution(d.values[0])) {
+			n.add("ycsb-file: distribution " + d.values[0] + " follows YCSB, which version " + given.version() + " did not: set distribution and theta to repeat its runs")
 		}
-		d.values = []string{s.tunable(d.values[0])}
-		s.given["distribution"] = d
+		d.values = []string{given.tunableDistribution(d.values[0])}
+		given["distribution"] = d
 	}
-	_, gone := s.gone["theta"]
-	hasTheta := func(name string) bool { return slices.Contains(distributionsWith("theta"), name) }
-	if !gone && !s.isGiven("theta") && slices.ContainsFunc(d.values, hasTheta) {
-		s.given["theta"] = given{[]string{coreTheta}, byProperties}
+	_, overridden := dropped["theta"]
+	hasTheta := func(name string) bool { return slices.Contains(distributionsWith["theta"], name) }
+	if !overridden && !given.has("theta") && slices.ContainsFunc(d.values, hasTheta) {
+		given["theta"] = assignment{values: []string{coreTheta}, source: fromYCSBFile}
 	}
 }
 
-// noteMixE warns of the one departure from YCSB that changes which operations conflict.
-func (s *Spec) noteMixE(runs []Run) {
+// warnOfMixE notes the only difference from YCSB that changes which operations conflict.
+func (n *notes) warnOfMixE(runs []Run) {
 	const note = "mix e: inserts are appended, so they conflict with scans less often than YCSB's hashed inserts"
 	if anyRun(runs, func(r *Run) bool { return r.WorkloadParam["mix"] == "e" }) {
-		s.note(note)
+		n.add(note)
 	}
 }

@@ -10,7 +10,8 @@ import (
 	"interleave/sim/netsim"
 )
 
-// byNode is the value of leaders that ignores zones, unless the network has a zone of that name.
+// byNode is the value of the setting leaders that places leaders by node number and ignores zones. A
+// zone with the same name takes precedence.
 const byNode = "by-node"
 
 func leadersField() Field {
@@ -27,16 +28,16 @@ func clientZonesField() Field {
 	}, func(r *Run) *string { return &r.ClientZones })
 }
 
-// zoneList completes a field whose value is ZONE+ZONE. Its default names no zone.
+// zoneList completes a field whose value has the form ZONE+ZONE. Its default is a keyword, not a zone.
 func zoneList(f Field, p func(*Run) *string) Field {
-	f = text(f, p)
+	f = textField(f, p)
 	f.Group, f.Want, f.omitDefault, f.commaFree = groupCluster, "zone names joined by +, or "+f.Default, true, true
 	f.set = func(r *Run, s string) error {
 		var list []string
 		for part := range strings.SplitSeq(s, "+") {
 			switch name := zones.Name(part); {
 			case name == "", (name == zones.Any || name == zones.All) && (name != f.Default || part != s):
-				return f.bad(s)
+				return f.invalid(s)
 			case slices.Contains(list, name):
 				return fmt.Errorf("%s: zone %s is repeated: want each zone once", f.Name, name)
 			default:
@@ -49,7 +50,7 @@ func zoneList(f Field, p func(*Run) *string) Field {
 	return f
 }
 
-// Zones returns where the run's nodes, leaders and clients are.
+// Zones returns the zones of the run's nodes, leaders and clients.
 func (r *Run) Zones() (*zones.Layout, error) {
 	net, err := netsim.Preset(r.Network, 1)
 	if err != nil {
@@ -63,7 +64,7 @@ func (r *Run) Zones() (*zones.Layout, error) {
 	}
 	for _, z := range l.Leaders {
 		if z >= r.Machines {
-			return nil, clashf([]string{"leaders", "machines"}, "leaders: zone %s has no node with machines %d: want at least %d machines",
+			return nil, conflictf([]string{"leaders", "machines"}, "leaders: zone %s has no node with machines %d: want at least %d machines",
 				l.Names[z], r.Machines, slices.Max(l.Leaders)+1)
 		}
 	}
@@ -73,8 +74,8 @@ func (r *Run) Zones() (*zones.Layout, error) {
 	return l, nil
 }
 
-// ReportedZones names the zones that the clients are dealt to, in turn. It is nil on a network of
-// one zone, and if the run is invalid.
+// ReportedZones returns the names of the zones to which the clients are assigned round-robin. It
+// returns nil if the network has only one zone, or if the run is invalid.
 func (r *Run) ReportedZones() (list []string) {
 	if l, err := r.Zones(); err == nil && len(l.Names) > 1 {
 		for _, z := range l.ClientZones(r.Clients) {
@@ -82,12 +83,6 @@ func (r *Run) ReportedZones() (list []string) {
 		}
 	}
 	return list
-}
-
-// zonesChangePlacement reports whether the run's replicas would be elsewhere if they were placed by node number.
-func (r *Run) zonesChangePlacement() bool {
-	l, err := r.Zones()
-	return err == nil && r.CopiesOfShard() <= r.Machines && l.ZonesMatter(r.Shards, r.CopiesOfShard())
 }
 
 func namesZones(list string) bool { return list != "" && list != zones.Any && list != zones.All }
@@ -100,7 +95,7 @@ func findZones(setting, list string, known []string) (indexes []int, err error) 
 	for name := range strings.SplitSeq(list, "+") {
 		z := slices.Index(known, name)
 		if z < 0 {
-			return nil, clashf([]string{setting, "network"}, "%s: the network has no zone %q%s: want one of %s, or another --network",
+			return nil, conflictf([]string{setting, "network"}, "%s: the network has no zone %q%s: want one of %s, or another --network",
 				setting, name, names.Suggestion(name, known), strings.Join(known, ", "))
 		}
 		indexes = append(indexes, z)

@@ -1,0 +1,71 @@
+package spec
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/param"
+	"interleave/internal/base/registry"
+)
+
+// notes collects the warnings about a spec.
+type notes struct {
+	texts []string
+	// ambiguous lists the parameters whose values have another interpretation. Parameters are
+	// validated only once the runs are known, so this may explain a later error.
+	ambiguous []ambiguousParam
+}
+
+type ambiguousParam struct {
+	name           string // without its protocol
+	interpretation string // how the value was parsed, for a message
+}
+
+// add appends the notes that are not yet present.
+func (n *notes) add(texts ...string) {
+	for _, text := range texts {
+		if !slices.Contains(n.texts, text) {
+			n.texts = append(n.texts, text)
+		}
+	}
+}
+
+// addAmbiguous notes that a value of f was parsed as a sweep, although it may be a single value.
+func (n *notes) addAmbiguous(f *Field, interpretation string) {
+	n.add(f.Name + ": " + interpretation + "; a space after each comma confirms a sweep")
+	if f.param != "" {
+		n.ambiguous = append(n.ambiguous, ambiguousParam{f.param, interpretation})
+	}
+}
+
+// explain adds to an error about an ambiguous parameter how its value was parsed. workloads are the
+// values of the setting workload.
+func (n *notes) explain(err error, workloads []string) error {
+	external := slices.ContainsFunc(workloads, func(name string) bool {
+		_, ok := registry.Extended(registry.Workload, name)
+		return ok
+	})
+	for _, a := range n.ambiguous {
+		// A workload of another module can name the parameter only in the text of its error.
+		if concernsParam(err, a.name) || external && strings.Contains(err.Error(), a.name) {
+			return fmt.Errorf("%w (%s)", err, a.interpretation)
+		}
+	}
+	return err
+}
+
+// concernsParam reports whether a parameter is among the causes of err.
+func concernsParam(err error, name string) bool {
+	if e, ok := errors.AsType[*param.Error](err); ok && e.Param == name {
+		return true
+	}
+	var keys []string
+	if c, ok := errors.AsType[*conflict](err); ok {
+		keys = c.overridable
+	} else if e, ok := errors.AsType[*tooManyRuns](err); ok {
+		keys = e.swept
+	}
+	return slices.ContainsFunc(keys, func(key string) bool { return strings.HasSuffix(key, "."+name) })
+}
