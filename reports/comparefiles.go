@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/input"
-	"interleave/workloads/pgbench"
+	"interleave/internal/sql/sqlpack"
 )
 
 // sqlFiles maps a value of the setting sql-files, the only one that holds file contents, to its
@@ -17,9 +17,9 @@ type sqlFiles map[string]map[string]string
 func sqlFilesOf(results []*Result) sqlFiles {
 	files := sqlFiles{}
 	for _, r := range results {
-		pack := r.Setting(pgbench.FilesName)
+		pack := r.Setting(sqlpack.Setting)
 		if key := input.Printable(pack); files[key] == nil {
-			files[key] = pgbench.Unpack(pack)
+			files[key] = sqlpack.Unpack(pack)
 		}
 	}
 	return files

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/workloads/pgbench"
+	"interleave/internal/sql/sqlpack"
 )
 
 func TestCompareNamesChangedFiles(t *testing.T) {
 	run := func(texts map[string]string) *Result {
-		return figured("d", 1000, 10, pgbench.FilesName, pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts))
+		return figured("d", 1000, 10, sqlpack.Setting, sqlpack.Pack(slices.Sorted(maps.Keys(texts)), texts))
 	}
 	stored := func(r *Result) *Result {
 		var text bytes.Buffer

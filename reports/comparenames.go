@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/parts"
-	"interleave/workloads/pgbench"
+	"interleave/internal/sql/sqlpack"
 )
 
 // runNames names the runs of a comparison by the settings that tell them apart. A setting
@@ -43,7 +43,7 @@ func (c *Changes) nameRuns(settings, apart []string, groups []runGroup, files sq
 					names.changed = append(names.changed, n)
 				}
 				texts := []string{n + " " + change}
-				if n == pgbench.FilesName {
+				if n == sqlpack.Setting {
 					texts = files.changes(was, is)
 				}
 				for _, text := range texts {
@@ -89,7 +89,7 @@ func (n *runNames) format(r *Result, protocol string, label func(string) string)
 	}
 	for _, s := range n.apart {
 		if v := r.Setting(s); v != "" && s != "protocol" && s != "distribution" && s != "theta" && s != "seed" {
-			if s == pgbench.FilesName {
+			if s == sqlpack.Setting {
 				v = sqlChecksum(v)
 			}
 			name += ", " + s + " " + v

@@ -34,6 +34,7 @@ import (
 	"fmt"
 
 	"interleave/internal/base/webcore"
+	"interleave/internal/sql/sqlpack"
 	"interleave/txnproto"
 	"interleave/workloads"
 	"interleave/workloads/sql"
@@ -44,7 +45,7 @@ const (
 	Name        = "sql"
 	ScriptsName = "sql"
 	SchemaName  = "schema"
-	FilesName   = "sql-files"
+	FilesName   = sqlpack.Setting
 	StartName   = "start-time"
 	own         = "pgbench" // the schema of pgbench's own tables
 	none        = "none"
