@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
@@ -185,7 +186,7 @@ func (c *contestant) interval(of func(*Result) float64, own func(*Confidence) In
 		return intervalOver(c.runs, values)
 	}
 	only := c.runs[0]
-	i := Interval{Mean: of(only), Half: noInterval}
+	i := Interval{Mean: of(only), Half: stats.NoInterval}
 	if own != nil && only.hasInterval() {
 		i.Half = own(&only.Confidence).Half
 	}

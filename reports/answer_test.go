@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/stats"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 )
@@ -19,7 +20,7 @@ func contender(name, promised string, mean, half float64) contestant {
 func TestBest(t *testing.T) {
 	weak := contender("weak", "read-committed", 900, 1)
 	unsteady := func(mean float64) contestant {
-		c := contender("c", "serializable", mean, noInterval)
+		c := contender("c", "serializable", mean, stats.NoInterval)
 		c.runs[0].Unsteady = "the run is too short"
 		return c
 	}
@@ -31,8 +32,8 @@ func TestBest(t *testing.T) {
 		{"apart", []contestant{contender("a", "serializable", 90, 4), contender("b", "strict-serializable", 100, 4), weak}, "b"},
 		{"they overlap", []contestant{contender("a", "serializable", 93, 4), contender("b", "serializable", 100, 4), weak}, ""},
 		{"the third overlaps", []contestant{contender("a", "serializable", 80, 30), contender("b", "serializable", 100, 4), contender("c", "serializable", 90, 4)}, ""},
-		{"no interval", []contestant{contender("a", "serializable", 110, noInterval), contender("b", "serializable", 200, 4)}, ""},
-		{"no interval and far behind", []contestant{contender("a", "serializable", 90, noInterval), contender("b", "serializable", 200, 4)}, "b"},
+		{"no interval", []contestant{contender("a", "serializable", 110, stats.NoInterval), contender("b", "serializable", 200, 4)}, ""},
+		{"no interval and far behind", []contestant{contender("a", "serializable", 90, stats.NoInterval), contender("b", "serializable", 200, 4)}, "b"},
 		{"another is unsteady", []contestant{unsteady(60), contender("b", "serializable", 100, 4)}, ""},
 		{"another is unsteady and far behind", []contestant{unsteady(40), contender("b", "serializable", 100, 4)}, "b"},
 		{"the first is unsteady", []contestant{unsteady(300), contender("b", "serializable", 100, 4)}, ""},

@@ -1,18 +1,17 @@
 package reports
 
 import (
-	"math"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/sim/event"
 )
 
 const (
-	maxBatches     = 64
-	minBatches     = 10               // fewer give no interval
-	minIndependent = 4                // values that the batches must be worth for an interval
-	minPerBatch    = 10               // commits in a batch, on average, for an interval
-	firstBatchNS   = time.Microsecond // doubled as the window grows
+	maxBatches   = 64
+	minBatches   = 10               // fewer give no interval
+	minPerBatch  = 10               // commits in a batch, on average, for an interval
+	firstBatchNS = time.Microsecond // doubled as the window grows
 )
 
 // batches cuts the window into at most maxBatches parts of equal length for
@@ -154,32 +153,13 @@ func (s *batches) intervals(full []batch) Confidence {
 			aborts = append(aborts, float64(b.aborted)/float64(b.finished))
 		}
 	}
-	c.Throughput, c.AbortRatio = intervalOfSeries(throughput), intervalOfSeries(aborts)
-	c.LatencyNS, _ = intervalOfRatio(full, func(b *batch) (uint64, uint64) { return uint64(b.latency), b.commits })
+	c.Throughput, c.AbortRatio = Interval(stats.Series95(throughput)), Interval(stats.Series95(aborts))
+	latency, _ := stats.Ratio95(full, func(b *batch) (uint64, uint64) { return uint64(b.latency), b.commits })
+	c.LatencyNS = Interval(latency)
 	if aborted == 0 && finished > 0 {
 		c.AbortRatio.Half = 3 / float64(finished) // the rule of three: none in n does not say never
 	}
 	return c
-}
-
-// intervalOfRatio estimates Σy / Σx over the batches, and returns Σx too. The mean of the batches'
-// own ratios would overweight those with a small x, so the interval is that of the residuals
-// y − ratio·x (the delta method).
-func intervalOfRatio(full []batch, of func(*batch) (y, x uint64)) (i Interval, sumX float64) {
-	sumY := 0.0
-	for at := range full {
-		y, x := of(&full[at])
-		sumY, sumX = sumY+float64(y), sumX+float64(x)
-	}
-	if sumX == 0 {
-		return Interval{Half: noInterval}, 0
-	}
-	mean, residuals := sumY/sumX, make([]float64, len(full))
-	for at := range full {
-		y, x := of(&full[at])
-		residuals[at] = (float64(y) - float64(mean*float64(x))) * float64(len(full)) / sumX
-	}
-	return Interval{mean, intervalOfSeries(residuals).Half}, sumX
 }
 
 // overTime returns the whole batches of the window that ends at now. s is a copy.
@@ -192,80 +172,4 @@ func (s batches) overTime(now event.Time) OverTime {
 		o.Commits, o.Aborts = append(o.Commits, s.b[i].commits), append(o.Aborts, s.b[i].aborted)
 	}
 	return o
-}
-
-// intervalOf returns the mean of independent values with the half width of its
-// 95 % interval, which takes two values or more and is 0 for fewer.
-func intervalOf(values []float64) Interval {
-	n := float64(len(values))
-	switch len(values) {
-	case 0:
-		return Interval{}
-	case 1:
-		return Interval{Mean: values[0]}
-	}
-	mean, squares := spread(values)
-	sd := math.Sqrt(squares / (n - 1))
-	return Interval{Mean: mean, Half: float64(student95(len(values)-1)*sd) / math.Sqrt(n)}
-}
-
-// spread returns the mean of values and the sum of their squared distances from it.
-func spread(values []float64) (mean, squares float64) {
-	for _, x := range values {
-		mean += x
-	}
-	mean /= float64(len(values))
-	for _, x := range values {
-		d := x - mean
-		squares += float64(d * d)
-	}
-	return mean, squares
-}
-
-// intervalOfSeries is intervalOf for values that follow each other, as those of batches
-// do: what one of them has too much or too little the next has in part as well. n of them
-// tell no more than n (1-r)/(1+r) independent ones, r being the correlation of neighbours
-// (Law, Simulation Modeling and Analysis, ch. 9.5, for a series of the first order).
-// Where that is less than minIndependent, as when a leader was lost for much of the time,
-// nothing can be told, and Half is noInterval.
-func intervalOfSeries(values []float64) Interval {
-	i := intervalOf(values)
-	_, squares := spread(values)
-	if squares == 0 {
-		return i
-	}
-	products := 0.0
-	for at := 1; at < len(values); at++ {
-		products += float64((values[at] - i.Mean) * (values[at-1] - i.Mean))
-	}
-	n := float64(len(values))
-	r := products/squares + 1/n // the estimate is too low by about 1/n
-	if r <= 0 {
-		return i
-	}
-	worth := n * (1 - r) / (1 + r)
-	if worth < minIndependent {
-		i.Half = noInterval
-		return i
-	}
-	i.Half *= math.Sqrt(n/worth) * student95(int(worth)-1) / student95(len(values)-1)
-	return i
-}
-
-// studentTable holds the 97.5 % quantiles of Student's t for 1 to 30 degrees of
-// freedom. A table, because the functions that compute them differ in the last
-// bit between processors.
-var studentTable = [...]float64{
-	12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228,
-	2.201, 2.179, 2.160, 2.145, 2.131, 2.120, 2.110, 2.101, 2.093, 2.086,
-	2.080, 2.074, 2.069, 2.064, 2.060, 2.056, 2.052, 2.048, 2.045, 2.042,
-}
-
-// student95 returns the factor of a two-sided 95 % interval. Above 30 degrees of
-// freedom it uses the first terms of the quantile's expansion in 1/df.
-func student95(df int) float64 {
-	if df <= len(studentTable) {
-		return studentTable[df-1]
-	}
-	return 1.95996 + 2.3722/float64(df) + 2.8225/float64(df*df)
 }

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"interleave/internal/analysis/stats"
 )
 
 // A run without isolation shows what another protocol could reach if concurrency control were free. That
@@ -111,8 +113,8 @@ func (c *contestant) didOtherWork(o *contestant) bool {
 	// excess is how far a share of c's exceeds that of o's, beyond three standard errors.
 	excess := func(c, o *contestant, part, whole func(*Result) uint64) float64 {
 		x, m, y, n := sum(c, part), max(sum(c, whole), 1), sum(o, part), max(sum(o, whole), 1)
-		pooled := ratio(x+y, m+n)
-		return ratio(x, m) - ratio(y, n) - float64(3*math.Sqrt(pooled*(1-pooled)*(1/float64(m)+1/float64(n))))
+		pooled := stats.Ratio(x+y, m+n)
+		return stats.Ratio(x, m) - stats.Ratio(y, n) - float64(3*math.Sqrt(pooled*(1-pooled)*(1/float64(m)+1/float64(n))))
 	}
 	const negligible = 0.01
 	committed := func(r *Result) uint64 { return r.Committed }

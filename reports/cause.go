@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/reports/internal/label"
 	"interleave/txnproto/wire"
 )
@@ -58,5 +59,5 @@ func (e *Entry) mostAttempts() float64 {
 	for _, r := range e.Runs {
 		all = append(all, float64(r.Attempts.P99))
 	}
-	return median(all)
+	return stats.Median(all)
 }

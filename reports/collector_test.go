@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"fmt"
 	"math"
 	"strings"
 	"testing"
@@ -369,38 +368,6 @@ func TestBatchMeans(t *testing.T) {
 	}
 }
 
-func TestStudent(t *testing.T) {
-	// Quantiles from a printed table.
-	for df, want := range map[int]float64{1: 12.706, 10: 2.228, 30: 2.042, 40: 2.021, 60: 2.000, 63: 1.998} {
-		if got := student95(df); math.Abs(got-want) > 0.001 {
-			t.Errorf("%d degrees of freedom: %v, want %v", df, got, want)
-		}
-	}
-}
-
-func TestIntervalByHand(t *testing.T) {
-	// Deviation 1.29099, 3 degrees of freedom.
-	got := intervalOf([]float64{1, 2, 3, 4})
-	if got.Mean != 2.5 || math.Abs(got.Half-3.182*1.2909944487/2) > 1e-9 {
-		t.Errorf("got %+v", got)
-	}
-}
-
-func TestJain(t *testing.T) {
-	for _, c := range []struct {
-		x    []uint64
-		want string
-	}{{[]uint64{5, 5, 5}, "1"}, {[]uint64{9, 0, 0, 0}, "0.25"}, {[]uint64{1, 2, 3}, "0.857143"}, {[]uint64{0, 0}, "none"}, {nil, "none"}} {
-		got := "none"
-		if j := jain(c.x); j != nil {
-			got = fmt.Sprintf("%.6g", *j)
-		}
-		if got != c.want {
-			t.Errorf("%v: %s, want %s", c.x, got, c.want)
-		}
-	}
-}
-
 func TestHistogramKeepsThreeDigits(t *testing.T) {
 	h := newHistogram(longestLatency)
 	for i := range int64(100_000) {
@@ -449,34 +416,6 @@ func BenchmarkCollector(b *testing.B) {
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
 		feedRequest(c, i)
-	}
-}
-
-// TestSeriesThatRemembers: where neighbours are alike, their interval holds the mean about
-// as often as it says.
-func TestSeriesThatRemembers(t *testing.T) {
-	stream := rng.Seed(5).Stream("series")
-	const runs, n = 2000, 25
-	held, naive := 0, 0
-	for range runs {
-		values, x := make([]float64, n), 0.0
-		for i := range values {
-			noise := 0.0
-			for range 12 {
-				noise += stream.Float64()
-			}
-			x = 0.5*x + noise - 6
-			values[i] = x
-		}
-		if i := intervalOfSeries(values); math.Abs(i.Mean) <= i.Half {
-			held++
-		}
-		if i := intervalOf(values); math.Abs(i.Mean) <= i.Half {
-			naive++
-		}
-	}
-	if held < runs*88/100 || held > runs*98/100 || naive > runs*80/100 {
-		t.Errorf("%d of %d intervals hold the mean, and %d of those that take the values for independent", held, runs, naive)
 	}
 }
 

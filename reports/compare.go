@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 )
 
@@ -240,7 +241,7 @@ func (c *Changes) judge() {
 		}
 	}
 	c.judged = len(worse)
-	isWorse, isBetter := holmReject(worse, falseAlarms), holmReject(better, falseAlarms)
+	isWorse, isBetter := stats.Holm(worse, falseAlarms), stats.Holm(better, falseAlarms)
 	at := 0
 	for r := range c.changed {
 		run := &c.changed[r]
@@ -315,3 +316,7 @@ func newFinding(mark, run, what string, runs []*Result) finding {
 }
 
 var seedFlag = regexp.MustCompile(` --seed \d+`)
+
+// falseAlarms is the share of comparisons that may call something worse although nothing but
+// chance has changed it.
+const falseAlarms = 0.01

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"interleave/internal/analysis/stats"
 )
 
 // figured is a result with the figures that two of them are compared by.
@@ -42,7 +44,7 @@ func TestCompare(t *testing.T) {
 		return r
 	}
 	blind := func(r *Result) *Result { // about chance
-		r.Confidence.Throughput.Half, r.Confidence.LatencyNS.Half = noInterval, noInterval
+		r.Confidence.Throughput.Half, r.Confidence.LatencyNS.Half = stats.NoInterval, stats.NoInterval
 		return r
 	}
 	var many []*Result

@@ -3,6 +3,8 @@ package reports
 import (
 	"math"
 	"slices"
+
+	"interleave/internal/analysis/stats"
 )
 
 // Assessments of a metric's change.
@@ -97,7 +99,7 @@ func (f *figure) estimate(pairs []pair) {
 		own, f.own = own+v, f.own && known
 	}
 	var squares float64
-	f.shift, squares = spread(by)
+	f.shift, squares = stats.MeanAndSquares(by)
 	f.df = len(pairs) - 1
 	if f.own {
 		squares += worthOfRun * own / n
@@ -110,8 +112,8 @@ func (f *figure) estimate(pairs []pair) {
 	if f.own {
 		return
 	}
-	_, oldSquares := spread(was)
-	_, newSquares := spread(is)
+	_, oldSquares := stats.MeanAndSquares(was)
+	_, newSquares := stats.MeanAndSquares(is)
 	f.tests = 2
 	unpaired := *f
 	unpaired.err, unpaired.df = math.Sqrt((oldSquares+newSquares)/(n-1)/n), 2*f.df
@@ -125,12 +127,12 @@ func (f *figure) pValue(direction float64) float64 {
 	if f.shift == 0 {
 		return 0.5
 	}
-	return min(1, f.tests*studentAbove(direction*f.shift/f.err, f.df))
+	return min(1, f.tests*stats.StudentAbove(direction*f.shift/f.err, f.df))
 }
 
 // critical is the t statistic from which a change is significant as one of so many figures.
 func (f *figure) critical(figures, df int) float64 {
-	return studentQuantile(falseAlarms/f.tests/float64(figures), df)
+	return stats.StudentQuantile(falseAlarms/f.tests/float64(figures), df)
 }
 
 // loss is the smallest share of the old value that is found nine times in ten when it is
@@ -141,7 +143,7 @@ func (f *figure) loss(figures int, tolerance float64) float64 {
 	}
 	err := f.err / f.old
 	least := max(tolerance, f.critical(figures, f.df)*err)
-	return min(1, least+studentQuantile(0.1, f.df)*err)
+	return min(1, least+stats.StudentQuantile(0.1, f.df)*err)
 }
 
 // seedsToTell is how many seeds it takes to find a change like this nine times in ten, as one
@@ -155,7 +157,7 @@ func (f *figure) seedsToTell(figures int) int {
 	for ; n < most; n++ {
 		df := f.df + n - f.seeds
 		err := f.err * math.Sqrt(float64(f.seeds)/float64(n))
-		if (f.critical(figures, df)+studentQuantile(0.1, df))*err <= math.Abs(f.shift) {
+		if (f.critical(figures, df)+stats.StudentQuantile(0.1, df))*err <= math.Abs(f.shift) {
 			break
 		}
 	}
@@ -200,7 +202,7 @@ func (f *figure) judge(significant bool, tolerance float64) string {
 		return tooFewCommits
 	case f.df == 0:
 		return seedsNeeded
-	case math.Abs(f.shift) <= student95(f.df)*f.err && !f.large(tolerance):
+	case math.Abs(f.shift) <= stats.Student95(f.df)*f.err && !f.large(tolerance):
 		return "not significant"
 	case !f.exceeds(tolerance):
 		return "within tolerance"
@@ -216,7 +218,7 @@ func (f *figure) judge(significant bool, tolerance float64) string {
 // half95 is half of the uncorrected 95 % interval of the change. An interval on the logarithmic
 // scale is asymmetric, and this is its side towards the old value.
 func (f *figure) half95() float64 {
-	half := student95(f.df) * f.err
+	half := stats.Student95(f.df) * f.err
 	if f.resolution == nil {
 		return half
 	}

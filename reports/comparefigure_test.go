@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/internal/analysis/stats"
 )
 
 // side returns a result for each value, with seeds from 1, which set stores in it.
@@ -47,7 +49,7 @@ func TestCompareTails(t *testing.T) {
 	}
 	// Runs without confidence intervals. Their time series has 20 steps of 500 ms.
 	steady := func(r *Result, rate int64) {
-		r.Throughput, r.Committed, r.Confidence.Throughput.Half = float64(rate), uint64(10*rate), noInterval
+		r.Throughput, r.Committed, r.Confidence.Throughput.Half = float64(rate), uint64(10*rate), stats.NoInterval
 		r.OverTime = OverTime{StepNS: 500 * milli, Commits: slices.Repeat([]uint64{uint64(rate / 2)}, 20)}
 	}
 	stalling := func(r *Result, rate int64) { // commits 100/s between stalls

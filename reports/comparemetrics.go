@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 )
 
 // judged is a metric that two results are compared by.
 type judged struct {
 	name    string
 	of      func(r *Result) (value float64, defined bool)
-	half    func(r *Result) float64 // of the run's own 95 % interval, or noInterval; nil: no run has one
+	half    func(r *Result) float64 // of the run's own 95 % interval, or stats.NoInterval; nil: no run has one
 	samples func(r *Result) uint64  // commits that it is a statistic of; nil: it is none
 	format  func(x float64) string
 	sign    float64 // 1: more is better; -1: less is; 0: it is only shown
@@ -156,7 +157,7 @@ func protocolFigures(pairs []pair, tolerance float64) (figures []figure) {
 
 func (r *Result) ofBatches(i Interval) float64 {
 	if r.Confidence.Batches == 0 {
-		return noInterval
+		return stats.NoInterval
 	}
 	return i.Half
 }
@@ -192,7 +193,7 @@ func (r *Result) quantile() float64 {
 	if r.Confidence.Batches == 0 {
 		return 1.96
 	}
-	return student95(r.Confidence.Batches - 1)
+	return stats.Student95(r.Confidence.Batches - 1)
 }
 
 // scaled is the run's value on the scale of the test.
@@ -207,7 +208,7 @@ func (m *judged) scaled(r *Result) float64 {
 // variance is that of the difference between two runs by their own intervals, on the scale of the
 // test. An interval that spans the larger value is not used.
 func (m *judged) variance(p pair) (v float64, known bool) {
-	if m.half == nil || m.half(p.old) == noInterval || m.half(p.new) == noInterval {
+	if m.half == nil || m.half(p.old) == stats.NoInterval || m.half(p.new) == stats.NoInterval {
 		return 0, false
 	}
 	was, _ := m.of(p.old)

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"interleave/internal/analysis/stats"
 )
 
 // point is a run with a throughput and a p99 latency of mean, known to ±half.
@@ -104,7 +106,7 @@ func TestUnconfirmedCrossover(t *testing.T) {
 				if i == 0 {
 					b = 92 - 2*float64(seed)
 				}
-				all = append(all, point("a", at, seed, 100, noInterval), point("b", at, seed, b, noInterval))
+				all = append(all, point("a", at, seed, 100, stats.NoInterval), point("b", at, seed, b, stats.NoInterval))
 			}
 		}
 		if got := rankedSummary(t, Ranking{}, all); !strings.Contains(got, want) || (len(Ranking{}.Crossovers(all)) == 1) != (points == 2) {
@@ -119,7 +121,7 @@ func TestFalseCrossoverRate(t *testing.T) {
 	const sweeps, points, seeds = 300, 11, 3
 	var all []*Result
 	for i := range points * seeds * 2 {
-		all = append(all, point("ab"[i%2:][:1], fmt.Sprintf(`"ops":%d`, i/2/seeds), i/2%seeds, 100, noInterval))
+		all = append(all, point("ab"[i%2:][:1], fmt.Sprintf(`"ops":%d`, i/2/seeds), i/2%seeds, 100, stats.NoInterval))
 	}
 	for lead, most := range map[float64]int{0: 3, 50: 22} { // order: independent; 22 is 5% plus two standard errors
 		random, claims := rand.New(rand.NewPCG(1, uint64(lead))), 0

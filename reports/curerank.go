@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"interleave/internal/analysis/stats"
 )
 
 // Smaller differences between fixes do not matter, even if they are statistically significant.
@@ -87,7 +89,7 @@ func clearlyFaster(a, b *Result) bool {
 // throughputNoise is the half-width of the 95% confidence interval, or a cautious substitute.
 func throughputNoise(r *Result) float64 {
 	const withoutInterval = 0.2
-	if c := &r.Confidence; c.Batches > 0 && c.Throughput.Half != noInterval {
+	if c := &r.Confidence; c.Batches > 0 && c.Throughput.Half != stats.NoInterval {
 		return c.Throughput.Half
 	}
 	return withoutInterval * r.Throughput

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 )
 
@@ -46,7 +47,7 @@ func TestCuresIgnoreNoise(t *testing.T) {
 	for _, c := range []struct {
 		throughput, half float64
 		want             string
-	}{{102, 0, ""}, {115, 20, ""}, {115, noInterval, ""}, {115, 2, "fix"}, {300, noInterval, "fix"}} {
+	}{{102, 0, ""}, {115, 20, ""}, {115, stats.NoInterval, ""}, {115, 2, "fix"}, {300, stats.NoInterval, "fix"}} {
 		all := []Cure{{"baseline", true, result(100, 1)}, {"fix", true, result(c.throughput, c.half)}}
 		if _, best := CuresText("postgres", all, layout.ScreenWidth); best != c.want {
 			t.Errorf("%v ± %v: recommended %q, want %q", c.throughput, c.half, best, c.want)

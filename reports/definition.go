@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 )
 
 // definition is a row of the registry in metrics.go: a metric, and how to read it from a result.
@@ -114,10 +115,10 @@ func (s *source) read(r *Result, k *Class) (value float64, present bool) {
 // of is read for all requests.
 func (s *source) of(r *Result) (value float64, present bool) { return s.read(r, r.whole()) }
 
-// half is the half-width of the run's own confidence interval for a class, or noInterval.
+// half is the half-width of the run's own confidence interval for a class, or stats.NoInterval.
 func (d *definition) half(r *Result, k *Class) float64 {
 	if d.interval == nil || k.Name != wholeRun {
-		return noInterval
+		return stats.NoInterval
 	}
 	return r.ofBatches(d.interval(&r.Confidence))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/reports/internal/label"
 	"interleave/txnproto/wire"
@@ -134,7 +135,7 @@ func (r *Result) doubt() float64 {
 	if r.Unsteady == "" {
 		return 0
 	}
-	return ratio(r.Unfinished, r.Unfinished+r.Committed)
+	return stats.Ratio(r.Unfinished, r.Unfinished+r.Committed)
 }
 
 // notes returns all notes. Those that make figures wrong come first.
@@ -390,7 +391,7 @@ func (c *comparison) resources() string {
 		res := &r.Resources
 		cells = c.label(r)
 		for _, n := range []uint64{res.MessageCount, res.MessageBytes / 1000, res.LogEntries, res.LogBatches, res.Fsyncs} {
-			cells = append(cells, ofCommits(r.Committed, digits(ratio(n, r.Committed))))
+			cells = append(cells, ofCommits(r.Committed, digits(stats.Ratio(n, r.Committed))))
 		}
 		costs.Add(cells...)
 		if l := r.limits(); l != "" {
@@ -416,7 +417,7 @@ func (c *comparison) oracles() string {
 				}
 			}
 			g.Add(append(c.label(r), formatShare(s.Utilisation), digits(s.QueueMean), formatCount(uint64(s.QueueMax)),
-				formatCount(asked), ofCommits(r.Committed, digits(ratio(asked, r.Committed))))...)
+				formatCount(asked), ofCommits(r.Committed, digits(stats.Ratio(asked, r.Committed))))...)
 		}
 	}
 	if len(g.Rows) == 0 {

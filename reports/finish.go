@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"interleave/internal/analysis/stats"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -38,10 +39,10 @@ func (c *Collector) Finish(now event.Time, open []Open) *Result {
 		r.Throughput = float64(r.Committed) / seconds
 		r.AttemptsPerS = float64(all.finished) / seconds
 	}
-	r.AbortRatio = ratio(r.AbortedAttempts, all.judged())
-	r.AbortsPerCommit = ratio(r.AbortedAttempts, r.Committed)
-	r.WastedWork = ratio(c.wastedWork, c.wastedWork+c.usefulWork)
-	r.AgeRatio = ratio(r.Latency.P99NS, r.Latency.P50NS)
+	r.AbortRatio = stats.Ratio(r.AbortedAttempts, all.judged())
+	r.AbortsPerCommit = stats.Ratio(r.AbortedAttempts, r.Committed)
+	r.WastedWork = stats.Ratio(c.wastedWork, c.wastedWork+c.usefulWork)
+	r.AgeRatio = stats.Ratio(r.Latency.P99NS, r.Latency.P50NS)
 	r.Fairness = c.fairness()
 	for i := range c.classes {
 		r.Classes = append(r.Classes, c.classes[i].result(c.cfg.Classes[i]))
@@ -99,8 +100,8 @@ func (s *classStats) result(name string) Class {
 	return Class{
 		Name: name, Committed: s.endings[client.EndCommitted], RolledBack: s.endings[client.EndRolledBack],
 		GivenUp: s.endings[client.EndGivenUp], Unfinished: s.open, Starved: s.starved,
-		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: ratio(s.aborts.Total(), s.judged()),
-		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: ratio(s.goodOps, s.endings[client.EndCommitted]),
+		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: stats.Ratio(s.aborts.Total(), s.judged()),
+		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: stats.Ratio(s.goodOps, s.endings[client.EndCommitted]),
 		Attempts: s.attempts.attemptsSummary(), Latency: s.latency.latencySummary(),
 		AttemptMean: int64(s.ran) / int64(max(s.finished, 1)), Breakdown: Breakdown(s.parts),
 	}
@@ -154,30 +155,16 @@ func (c *Collector) fairness() Fairness {
 		for i := range c.clients {
 			x[i] = c.clients[i].commits
 		}
-		f.Clients = jain(x)
+		f.Clients = stats.Jain(x)
 	}
 	if len(c.classes) > 1 {
 		x := make([]uint64, len(c.classes))
 		for i := range c.classes {
 			x[i] = c.classes[i].endings[client.EndCommitted]
 		}
-		f.Classes = jain(x)
+		f.Classes = stats.Jain(x)
 	}
 	return f
-}
-
-// jain returns (Σx)² / (n·Σx²) (Jain, Chiu, Hawe 1984), nil when nobody has any.
-func jain(x []uint64) *float64 {
-	var sum, squares float64
-	for _, v := range x {
-		sum += float64(v)
-		squares += float64(float64(v) * float64(v))
-	}
-	if squares == 0 {
-		return nil
-	}
-	j := float64(sum*sum) / float64(float64(len(x))*squares)
-	return &j
 }
 
 // laws checks what must hold between the figures of any run.
@@ -192,11 +179,13 @@ func (c *Collector) laws(r *Result, all *classStats) []Law {
 }
 
 // SetOperations adds how many verdicts the controllers gave; see Metrics.
-func (r *Result) SetOperations(n uint64) { r.Operations, r.BlockingRatio = n, ratio(r.LockWaits, n) }
+func (r *Result) SetOperations(n uint64) {
+	r.Operations, r.BlockingRatio = n, stats.Ratio(r.LockWaits, n)
+}
 
 // SetControl adds the controllers' counters, merged over the shards.
 func (r *Result) SetControl(s *txnproto.ControlStats) {
-	r.QueueMean = ratio(s.QueueSum, s.QueueCount)
+	r.QueueMean = stats.Ratio(s.QueueSum, s.QueueCount)
 	r.QueueMax = s.QueueMax
 	r.Deadlocks, r.FalseDeadlocks = s.Deadlocks, s.FalseDeadlocks
 	for n, count := range s.CycleLength {

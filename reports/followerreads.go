@@ -1,6 +1,10 @@
 package reports
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/internal/analysis/stats"
+)
 
 // FollowerReads describes the declared read-only transactions of a run with --read-path follower.
 type FollowerReads struct {
@@ -17,8 +21,9 @@ type FollowerReads struct {
 	StalenessMaxNS  int64 `json:"staleness_max_ns"`
 }
 
-func (f *FollowerReads) served() uint64         { return f.AtFollowers + f.AtLeaders }
-func (f *FollowerReads) followerShare() float64 { return ratio(f.AtFollowers, f.served()) }
+func (f *FollowerReads) served() uint64 { return f.AtFollowers + f.AtLeaders }
+
+func (f *FollowerReads) followerShare() float64 { return stats.Ratio(f.AtFollowers, f.served()) }
 
 func hasFollowerReads(r *Result) bool { return r.FollowerReads != nil }
 
@@ -36,7 +41,7 @@ func (c *comparison) followerReads() string {
 	for _, r := range c.results {
 		if f := r.FollowerReads; f != nil {
 			g.Add(append(c.label(r), formatCount(f.served()), ofCommits(f.served(), formatShare(f.followerShare())), formatCount(f.Redirected),
-				ofCommits(f.Transactions, formatShare(ratio(f.Stale, f.Transactions))),
+				ofCommits(f.Transactions, formatShare(stats.Ratio(f.Stale, f.Transactions))),
 				ofCommits(f.Transactions, formatTime(f.StalenessMeanNS)), ofCommits(f.Transactions, formatTime(f.StalenessMaxNS)))...)
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
+
+	"interleave/internal/analysis/stats"
 )
 
 const (
@@ -66,13 +68,5 @@ func (h *histogram) latencySummary() Latency {
 }
 
 func (h *histogram) attemptsSummary() Attempts {
-	return Attempts{P50: h.at(50), P99: h.at(99), Max: h.max, Mean: ratio(h.sum, h.count())}
-}
-
-// ratio returns a/b, 0 when b is 0.
-func ratio[A, B ~int | ~int64 | ~uint64](a A, b B) float64 {
-	if b == 0 {
-		return 0
-	}
-	return float64(a) / float64(b)
+	return Attempts{P50: h.at(50), P99: h.at(99), Max: h.max, Mean: stats.Ratio(h.sum, h.count())}
 }

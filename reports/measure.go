@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/txnproto"
 )
 
@@ -32,7 +33,7 @@ func (r *Result) starvedOf(k *Class) float64 {
 	if k.Name == wholeRun {
 		return r.Starved
 	}
-	return ratio(k.Starved, k.requests())
+	return stats.Ratio(k.Starved, k.requests())
 }
 
 // Measure returns a metric of a transaction class, of "all", or of a client zone such as "zone:tokyo". name is a CSV metric or a
@@ -46,7 +47,7 @@ func (r *Result) Measure(class, name string) (value float64, defined bool) {
 
 // measure is Measure with the run's own confidence interval, if it has one.
 func (r *Result) measure(class, name string) (Interval, bool) {
-	undefined := Interval{Half: noInterval}
+	undefined := Interval{Half: stats.NoInterval}
 	k := r.class(class)
 	if class == wholeRun || k != nil && len(r.Classes) == 1 {
 		k = r.whole()
@@ -63,7 +64,7 @@ func (r *Result) measure(class, name string) (Interval, bool) {
 	case !present, v == 0 && d.sampled != nil && !d.sampled(k), perCommit && (!d.Total || k.Committed == 0):
 		return undefined, false
 	case perCommit:
-		return Interval{v / float64(k.Committed), noInterval}, true
+		return Interval{v / float64(k.Committed), stats.NoInterval}, true
 	default:
 		return Interval{v, d.half(r, k)}, true
 	}
@@ -91,7 +92,7 @@ func (r *Result) definitionOf(name string) (definition, bool) {
 type measure struct {
 	class, metric string
 	value         float64
-	half          float64 // of its 95 % interval within the run; noInterval: there is none
+	half          float64 // of its 95 % interval within the run; stats.NoInterval: there is none
 }
 
 // csvMetrics returns the metrics that CSV has for results. Abort reasons and counters that occur in

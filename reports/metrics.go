@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -52,7 +53,7 @@ var classMetrics = []definition{
 	define("unfinished", metric.Count, lower, "requests still in progress at the end of the run", ofClass(func(k *Class) uint64 { return k.Unfinished })),
 	starvedMetric,
 	define("starved_by_attempts", metric.Share, lower, "share of requests over --starvation-attempts",
-		ofStarvation(func(k *Class) float64 { return ratio(k.Starvation.ByAttempts, k.requests()) })).sampledIf(hasRequests),
+		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.requests()) })).sampledIf(hasRequests),
 	defineTotal("starved_count", lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).notInCSV(),
 	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
 	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/note"
 	"interleave/txnproto/wire"
 )
@@ -163,7 +164,7 @@ func (r *Result) class(name string) *Class {
 }
 
 // Known reports whether there is an interval, and not the mean alone.
-func (i Interval) Known() bool { return i.Half != noInterval }
+func (i Interval) Known() bool { return i.Half != stats.NoInterval }
 
 // Committed is how many requests committed, over all seeds.
 func (e *Entry) Committed() uint64 {
@@ -191,7 +192,7 @@ func (e *Entry) Aborted(reason string) float64 {
 	for _, r := range e.Runs {
 		aborted, finished = aborted+r.Aborts[reason], finished+r.FinishedAttempts()
 	}
-	return ratio(aborted, finished)
+	return stats.Ratio(aborted, finished)
 }
 
 // ProtocolMetrics returns the registered abort reasons and the counters that occur in the entry's

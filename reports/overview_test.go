@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"interleave/internal/analysis/stats"
 )
 
 func overviewRun(protocol, promised string, theta float64, rate, half float64) *Result {
@@ -27,7 +29,7 @@ func TestOverviewAnswer(t *testing.T) {
 		"Optimistic concurrency control (`occ`) has the highest throughput among serializable protocols: 500 txn/s.": {run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("si", weak, 0, 700, 9)},
 		"No serializable protocol has a statistically significant lead.":                                             {run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, 9)},
 		"Protocols are not ranked: the fastest run is too short or too variable for a confidence interval.": {
-			run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, noInterval),
+			run("2pl", strong, 0, 490, 9), run("occ", strong, 0, 500, stats.NoInterval),
 		},
 		"Optimistic concurrency control (`occ`) has the highest throughput among serializable protocols for theta 0–1.": {
 			run("2pl", strong, 0, 300, 9), run("occ", strong, 0, 500, 9), run("2pl", strong, 1, 30, 9), run("occ", strong, 1, 50, 9),

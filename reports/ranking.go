@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 )
 
 // Ranking is the metric by which protocols are compared. The zero value ranks by throughput.
@@ -47,7 +48,7 @@ func (by Ranking) of(r *Result) (value Interval, defined bool) {
 	case r.hasInterval():
 		return Interval{r.Throughput, r.Confidence.Throughput.Half}, true
 	default:
-		return Interval{r.Throughput, noInterval}, true
+		return Interval{r.Throughput, stats.NoInterval}, true
 	}
 }
 
@@ -96,7 +97,7 @@ func (c *contestant) evaluate(by Ranking) {
 	for _, r := range c.runs {
 		i, defined := by.of(r)
 		if !defined {
-			c.value, c.samples, c.undefined = Interval{Half: noInterval}, nil, true
+			c.value, c.samples, c.undefined = Interval{Half: stats.NoInterval}, nil, true
 			return
 		}
 		c.value, c.samples, values = i, append(c.samples, i), append(values, i.Mean)

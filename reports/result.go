@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -348,10 +349,8 @@ type OverTime struct {
 // Interval is a mean with the half width of its 95 % interval.
 type Interval struct {
 	Mean float64
-	Half float64 // noInterval (in JSON null): the run is not long or not steady enough to tell
+	Half float64 // stats.NoInterval (in JSON null): the run is not long or not steady enough to tell
 }
-
-const noInterval = -1
 
 type intervalJSON struct {
 	Mean float64  `json:"mean"`
@@ -361,7 +360,7 @@ type intervalJSON struct {
 // MarshalJSON writes null for a half width that nobody knows.
 func (i Interval) MarshalJSON() ([]byte, error) {
 	out := intervalJSON{i.Mean, &i.Half}
-	if i.Half == noInterval {
+	if i.Half == stats.NoInterval {
 		out.Half = nil
 	}
 	return json.Marshal(out)
@@ -373,7 +372,7 @@ func (i *Interval) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &in); err != nil {
 		return err
 	}
-	*i = Interval{in.Mean, noInterval}
+	*i = Interval{in.Mean, stats.NoInterval}
 	if in.Half != nil {
 		i.Half = *in.Half
 	}

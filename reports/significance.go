@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 )
 
 // surelyMore is the factor in throughput that counts as a lead over a run without an interval.
@@ -48,7 +49,7 @@ func (c *contestant) lead(o *contestant) (d Interval, pairs int) {
 			all = append(all, c.by.sign()*(x.Mean-other))
 		}
 	}
-	return intervalOf(all), len(all)
+	return Interval(stats.Mean95(all)), len(all)
 }
 
 // pValue is the one-sided p-value of c's lead. REQUIRES: c beats o, and o is ranked.
@@ -63,7 +64,7 @@ func (c *contestant) pValue(o *contestant) float64 {
 	add := func(lead, variance float64, df int) {
 		p := 0.0
 		if variance > 0 {
-			p = studentAbove(lead/math.Sqrt(variance), df)
+			p = stats.StudentAbove(lead/math.Sqrt(variance), df)
 		}
 		tests = append(tests, p)
 	}
@@ -84,7 +85,7 @@ func (c *contestant) pValue(o *contestant) float64 {
 
 // variance is that of the mean of an interval with df degrees of freedom.
 func (i Interval) variance(df int) float64 {
-	se := i.Half / student95(df)
+	se := i.Half / stats.Student95(df)
 	return float64(se * se)
 }
 

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"interleave/internal/analysis/stats"
 )
 
 // Speed is how much processor time two programs take for the same runs.
@@ -34,21 +36,11 @@ func NewSpeed(old, new []time.Duration, oldResults, newResults []*Result) Speed 
 	for i := range old {
 		logs[i] = math.Log(float64(max(new[i], 1)) / float64(max(old[i], 1)))
 	}
-	var means []float64 // of every two, and of each with itself
-	for i := range logs {
-		for j := range i + 1 {
-			means = append(means, (logs[i]+logs[j])/2)
-		}
-	}
-	slices.Sort(means)
-	beyond := signedRank(len(logs), chanceOfSpeed)
-	s := Speed{
-		Old: median(old), New: median(new), Factor: math.Exp(median(means)), Pairs: len(old), known: beyond > 0,
+	center, low, high, known := stats.HodgesLehmann(logs, chanceOfSpeed)
+	return Speed{
+		Old: stats.Median(old), New: stats.Median(new), Factor: math.Exp(center), Low: math.Exp(low), High: math.Exp(high), Pairs: len(old), known: known,
 		Same: slices.EqualFunc(oldResults, newResults, sameRun), Events: eventsOf(oldResults, newResults),
 	}
-	end := max(beyond, 1) - 1
-	s.Low, s.High = math.Exp(means[end]), math.Exp(means[len(means)-1-end])
-	return s
 }
 
 // collapse is the ratio of CPU times that a few pairs suffice to confirm.
@@ -62,31 +54,6 @@ func (s *Speed) Slower() bool {
 
 // Collapsed reports whether more pairs would tell nothing new.
 func (s *Speed) Collapsed() bool { return s.Pairs >= 3 && s.Low > collapse }
-
-// signedRank returns the smallest sum of the ranks of n values with one sign that chance
-// falls below with a probability of more than level: the sum is less than that in at most
-// so many cases where either sign is as likely. It is 0 where n is too small.
-func signedRank(n int, level float64) int {
-	ways := make([]float64, n*(n+1)/2+1) // to make each sum of some of the ranks
-	ways[0] = 1
-	for rank := 1; rank <= n; rank++ {
-		for sum := len(ways) - 1; sum >= rank; sum-- {
-			ways[sum] += ways[sum-rank]
-		}
-	}
-	below, all := 0.0, math.Pow(2, float64(n))
-	for sum, w := range ways {
-		if below += w; below > level*all {
-			return sum
-		}
-	}
-	return len(ways)
-}
-
-func median[T time.Duration | float64](values []T) T {
-	sorted := slices.Sorted(slices.Values(values))
-	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
-}
 
 // speedCase is the name under which the programs' speed stands among the runs.
 const speedCase = "simulator speed"

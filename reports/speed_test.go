@@ -8,19 +8,6 @@ import (
 	"time"
 )
 
-// TestSignedRank: the critical values are those of the table in Wilcoxon, Some Rapid
-// Approximate Statistical Procedures (1964), for 0.005 on one side.
-func TestSignedRank(t *testing.T) {
-	for n, critical := range map[int]int{8: 0, 9: 1, 10: 3, 15: 15, 20: 37, 25: 68} {
-		if got := signedRank(n, 0.005); got != critical+1 {
-			t.Errorf("of %d values: %d, want %d", n, got, critical+1)
-		}
-	}
-	if got := signedRank(7, 0.005); got != 0 {
-		t.Errorf("seven values tell nothing at this level, and give %d", got)
-	}
-}
-
 // TestSpeedOnBusyMachines draws times as a busy machine has them: they vary by a tenth, and
 // one process in twenty takes half as long again. It also shows which slowdown is found nine
 // times in ten.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
 	"interleave/txnproto"
 )
@@ -91,13 +92,13 @@ func (c *Collector) countStarvation(s *sufferer, starved bool) bool {
 		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
 		c.worst.offer(*s)
 	}
-	for _, stats := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client)} {
-		if stats == nil {
+	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client)} {
+		if group == nil {
 			continue
 		}
-		stats.starvation.add(&one)
+		group.starvation.add(&one)
 		if starved {
-			stats.starves(aborts)
+			group.starves(aborts)
 		}
 	}
 	return starved
@@ -129,7 +130,7 @@ func (c *Collector) starvation(r *Result) {
 		r.StarvedCount += c.classes[i].starved
 		all.add(&c.classes[i].starvation)
 	}
-	r.Starved = ratio(r.StarvedCount, r.requests())
+	r.Starved = stats.Ratio(r.StarvedCount, r.requests())
 	r.StarvedBy = make([]Starved, c.worst.n)
 	for i := range r.StarvedBy {
 		s := &c.worst.list[i]

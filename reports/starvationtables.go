@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 )
 
@@ -64,7 +65,7 @@ func (c *comparison) starvedAborts() string {
 		}
 		var reasons []string
 		for _, reason := range reasonsByCount(k.StarvedAborts) {
-			reasons = append(reasons, reason+noBreak+formatShare(ratio(k.StarvedAborts[reason], total(k.StarvedAborts))))
+			reasons = append(reasons, reason+noBreak+formatShare(stats.Ratio(k.StarvedAborts[reason], total(k.StarvedAborts))))
 		}
 		if hints := r.starvationHints(k); hints != nil {
 			notes = append(notes, c.className(r, k)+": "+strings.Join(hints, " "))

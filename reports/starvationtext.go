@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -38,7 +39,7 @@ func (a *answer) starvation(brief bool) string {
 	}
 	title += a.className(r, k)
 	if brief {
-		return a.wrap(title + "; " + unbroken(formatShare(ratio(k.Starved, k.requests()))+" starved"))
+		return a.wrap(title + "; " + unbroken(formatShare(stats.Ratio(k.Starved, k.requests()))+" starved"))
 	}
 	row := func(label, value string) string {
 		if value == "" {
@@ -117,7 +118,7 @@ func (k *Class) starvedCause(r *Result) string {
 }
 
 func (s *Starvation) share(ns int64) string {
-	return formatShare(ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS))
+	return formatShare(stats.Ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS))
 }
 
 // starvationHints names the settings that contribute to the class's starvation.
@@ -147,7 +148,7 @@ func (a *answer) manyAttempts() string {
 	var worst *Result
 	for _, r := range a.results {
 		if r.Starvation != nil && strings.Contains(r.Command, " --starvation-attempts ") &&
-			(worst == nil || ratio(r.Starvation.ByAttempts, r.requests()) > ratio(worst.Starvation.ByAttempts, worst.requests())) {
+			(worst == nil || stats.Ratio(r.Starvation.ByAttempts, r.requests()) > stats.Ratio(worst.Starvation.ByAttempts, worst.requests())) {
 			worst = r
 		}
 	}

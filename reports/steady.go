@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/sim/event"
 )
 
@@ -15,7 +16,7 @@ const mostLeftOpen = 0.25
 // judgeSteadiness flags a run that is not in steady state. old is how many of its unfinished
 // requests are old.
 func (c *Collector) judgeSteadiness(r *Result, now event.Time, old uint64) {
-	left := ratio(c.open-c.response, c.open)
+	left := stats.Ratio(c.open-c.response, c.open)
 	backlog := plural(r.Unfinished, "request is", "requests are") + " unfinished (oldest: " + formatTime(r.OldestNS) + ")"
 	switch {
 	case len(r.NeverCommitted()) > 0:
@@ -75,7 +76,7 @@ func (r *Result) MarkUnsteady(why string) {
 func (c *Confidence) withdraw() {
 	for _, i := range []*Interval{&c.Throughput, &c.LatencyNS, &c.AbortRatio, c.P99NS, c.Starved} {
 		if i != nil {
-			i.Half = noInterval
+			i.Half = stats.NoInterval
 		}
 	}
 }
@@ -117,9 +118,9 @@ func mostlyUnsteady(runs []*Result) bool {
 // intervalOver is intervalOf for values of runs that differ in their seeds. Runs that are all
 // too short are wrong in the same way, so that how little they differ says nothing.
 func intervalOver(runs []*Result, values []float64) Interval {
-	i := intervalOf(values)
+	i := Interval(stats.Mean95(values))
 	if mostlyUnsteady(runs) || unranked(runs) != "" {
-		i.Half = noInterval
+		i.Half = stats.NoInterval
 	}
 	return i
 }
@@ -137,23 +138,23 @@ func (s batches) startUp(now event.Time) (start time.Duration, before, after flo
 	cut, least := 0, math.Inf(1)
 	for i := range len(values)/2 + 1 {
 		n := float64(len(values) - i)
-		_, squares := spread(values[i:])
+		_, squares := stats.MeanAndSquares(values[i:])
 		if e := squares / float64(n*n); e < least {
 			cut, least = i, e
 		}
 	}
-	all, _ := spread(values)
-	rest := intervalOfSeries(values[cut:])
-	if cut == 0 || rest.Half != noInterval && math.Abs(all-rest.Mean) <= rest.Half {
+	all, _ := stats.MeanAndSquares(values)
+	rest := stats.Series95(values[cut:])
+	if cut == 0 || rest.Half != stats.NoInterval && math.Abs(all-rest.Mean) <= rest.Half {
 		return 0, 0, 0
 	}
-	before, _ = spread(values[:cut])
+	before, _ = stats.MeanAndSquares(values[:cut])
 	return time.Duration(cut) * s.length, before, rest.Mean
 }
 
 // hasInterval reports whether the run has one of its throughput.
 func (r *Result) hasInterval() bool {
-	return r.Confidence.Batches > 0 && r.Confidence.Throughput.Half != noInterval
+	return r.Confidence.Batches > 0 && r.Confidence.Throughput.Half != stats.NoInterval
 }
 
 // minForPrecision is how many commits a run needs to end for its precision: an early interval

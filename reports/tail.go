@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/sim/event"
 )
 
@@ -30,13 +31,13 @@ func (h *coarseHistogram) from(bin int) uint64 {
 // tailIntervals adds both intervals to r. s is a copy.
 func (s batches) tailIntervals(r *Result, now event.Time, latency *histogram) {
 	c := &r.Confidence
-	c.P99NS, c.Starved = &Interval{float64(r.Latency.P99NS), noInterval}, &Interval{r.Starved, noInterval}
+	c.P99NS, c.Starved = &Interval{float64(r.Latency.P99NS), stats.NoInterval}, &Interval{r.Starved, stats.NoInterval}
 	full := s.regroup(now)
 	if full == nil || !c.LatencyNS.Known() { // if latency drifts, so does its tail
 		return
 	}
 	if z, ok := clusteredQuantile(full, func(b *batch) (uint64, uint64) { return b.starved, b.ended }); ok {
-		c.Starved.Half = wilsonHalf(r.Starved, float64(r.requests()), z)
+		c.Starved.Half = stats.WilsonHalf(r.Starved, float64(r.requests()), z)
 	}
 	// The interval of the share of latencies above p99 is mapped back through their distribution.
 	// The result is asymmetric, and the longer side is reported.
@@ -55,28 +56,22 @@ func (s batches) tailIntervals(r *Result, now event.Time, latency *histogram) {
 // spans: 1.96 for independent events, and more if they cluster in some batches.
 func clusteredQuantile(full []batch, of func(*batch) (events, trials uint64)) (z float64, ok bool) {
 	const normal = 1.96
-	i, trials := intervalOfRatio(full, of)
+	i, trials := stats.Ratio95(full, of)
 	binomial := math.Sqrt(i.Mean * (1 - i.Mean) / trials)
 	if binomial == 0 {
 		return normal, true
 	}
-	return max(normal, i.Half/binomial), i.Known()
-}
-
-// wilsonHalf is the longer side of the Wilson score interval of a proportion p in n trials. Unlike
-// the normal approximation, it does not shrink to nothing when events are rare.
-func wilsonHalf(p, n, z float64) float64 {
-	k := z * z / n
-	return (math.Abs(float64(k*(0.5-p))) + math.Sqrt(k*(float64(p*(1-p))+float64(k/4)))) / (1 + k)
+	return max(normal, i.Half/binomial), i.Half != stats.NoInterval
 }
 
 // p99 and starved return the intervals, which results of earlier versions lack.
-func (c *Confidence) p99() Interval     { return orUnknown(c.P99NS) }
+func (c *Confidence) p99() Interval { return orUnknown(c.P99NS) }
+
 func (c *Confidence) starved() Interval { return orUnknown(c.Starved) }
 
 func orUnknown(i *Interval) Interval {
 	if i == nil {
-		return Interval{Half: noInterval}
+		return Interval{Half: stats.NoInterval}
 	}
 	return *i
 }

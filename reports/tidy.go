@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/analysis/stats"
 	"interleave/internal/render/safecsv"
 )
 
@@ -41,7 +42,7 @@ func WriteCSV(w io.Writer, results []*Result) error {
 			row = append(row, r.exactSetting(n))
 		}
 		width := ""
-		if half != noInterval {
+		if half != stats.NoInterval {
 			width = plainNumber(half)
 		}
 		out.Write(append(row, verdict, kind, class, metric, plainNumber(value), width))

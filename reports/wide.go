@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/internal/render/safecsv"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -78,7 +79,7 @@ func ftoa(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
 
 // throughputHalfWidth is empty where there is no interval.
 func throughputHalfWidth(r *Result) string {
-	if r.ofBatches(r.Confidence.Throughput) == noInterval {
+	if r.ofBatches(r.Confidence.Throughput) == stats.NoInterval {
 		return ""
 	}
 	return ftoa(r.Confidence.Throughput.Half)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
 	"interleave/txnproto"
 )
 
@@ -43,7 +44,7 @@ func (r *Result) SetZoneBytes(names []string, bytes [][]int64) {
 			}
 		}
 	}
-	z.CrossZoneBytesPerCommit = ratio(z.CrossZoneBytes, r.Committed)
+	z.CrossZoneBytesPerCommit = stats.Ratio(z.CrossZoneBytes, r.Committed)
 }
 
 // zoneOf returns the statistics of the client's zone, nil if there are none.
@@ -135,11 +136,11 @@ func (c *comparison) zoneTraffic() string {
 		link := "–"
 		for _, t := range r.Zones.Traffic {
 			if t.Bytes > busiest.Bytes {
-				busiest, link = t, t.From+" to "+t.To+" ("+formatShare(ratio(t.Bytes, r.Zones.CrossZoneBytes))+")"
+				busiest, link = t, t.From+" to "+t.To+" ("+formatShare(stats.Ratio(t.Bytes, r.Zones.CrossZoneBytes))+")"
 			}
 		}
 		g.Add(append(c.label(r), ofCommits(r.Committed, formatCount(uint64(r.Zones.CrossZoneBytesPerCommit+0.5))),
-			formatShare(ratio(r.Zones.CrossZoneBytes, r.Resources.MessageBytes)), link)...)
+			formatShare(stats.Ratio(r.Zones.CrossZoneBytes, r.Resources.MessageBytes)), link)...)
 	}
 	if len(g.Rows) == 0 {
 		return ""

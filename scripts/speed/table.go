@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"interleave/internal/analysis/stats"
 )
 
 // row is the result of a benchmark. Samples with the same index are a pair.
@@ -21,11 +23,6 @@ func header(commit string) string {
 		"benchmark", "CPU", "peak", "CPU", "peak", "speed", "peak", "range")
 }
 
-func median(values []float64) float64 {
-	values = slices.Sorted(slices.Values(values))
-	return (values[(len(values)-1)/2] + values[len(values)/2]) / 2
-}
-
 // cost returns the median CPU seconds and peak megabytes of a side, and whether it has runs and
 // all are complete.
 func (r row) cost(side int) (seconds, megabytes float64, complete bool) {
@@ -36,7 +33,7 @@ func (r row) cost(side int) (seconds, megabytes float64, complete bool) {
 	if cpu == nil {
 		return 0, 0, false
 	}
-	return median(cpu), median(peak), !slices.ContainsFunc(r.samples[side], func(s sample) bool { return !s.complete() })
+	return stats.Median(cpu), stats.Median(peak), !slices.ContainsFunc(r.samples[side], func(s sample) bool { return !s.complete() })
 }
 
 // String formats the row. Ratios are given only between complete runs.
@@ -63,7 +60,7 @@ func (r row) String() string {
 		for i, s := range r.samples[baseline] {
 			ratios = append(ratios, s.cpu.Seconds()/r.samples[current][i].cpu.Seconds())
 		}
-		speed, memory = fmt.Sprintf("%.2f×", median(ratios)), fmt.Sprintf("%.2f×", peak[current]/peak[baseline])
+		speed, memory = fmt.Sprintf("%.2f×", stats.Median(ratios)), fmt.Sprintf("%.2f×", peak[current]/peak[baseline])
 		if len(ratios) > 1 {
 			spread = fmt.Sprintf("%.2f–%.2f", slices.Min(ratios), slices.Max(ratios))
 		}

@@ -1,0 +1,99 @@
+package stats
+
+import "math"
+
+// Interval is a mean with the half-width of a confidence interval.
+type Interval struct {
+	Mean float64 `json:"mean"`
+	Half float64 `json:"half_width"`
+}
+
+// NoInterval is the half-width of a mean for which no confidence interval can be estimated.
+const NoInterval = -1
+
+// MeanInterval returns the two-sided interval that misses the true mean with probability alpha.
+// REQUIRES: two or more independent values.
+func MeanInterval(values []float64, alpha float64) Interval {
+	mean, standardError := MeanAndError(values)
+	return Interval{mean, StudentQuantile(alpha/2, len(values)-1) * standardError}
+}
+
+// PairedInterval is MeanInterval of the differences a[i] − b[i].
+func PairedInterval(a, b []float64, alpha float64) Interval {
+	differences := make([]float64, len(a))
+	for i := range a {
+		differences[i] = a[i] - b[i]
+	}
+	return MeanInterval(differences, alpha)
+}
+
+// Mean95 returns the 95% confidence interval of the mean of independent values, as results store it.
+// The half-width is 0 for fewer than two values.
+func Mean95(values []float64) Interval {
+	n := float64(len(values))
+	switch len(values) {
+	case 0:
+		return Interval{}
+	case 1:
+		return Interval{Mean: values[0]}
+	}
+	mean, squares := MeanAndSquares(values)
+	sd := math.Sqrt(squares / (n - 1))
+	return Interval{Mean: mean, Half: float64(Student95(len(values)-1)*sd) / math.Sqrt(n)}
+}
+
+// Series95 is Mean95 for an autocorrelated series, such as batch means. With a lag-1 autocorrelation
+// of r, n values have an effective sample size of n(1−r)/(1+r) (Law, Simulation Modeling and Analysis,
+// section 9.5, for a first-order process). If that is below 4, as when a shard has no leader for much
+// of a run, the half-width is NoInterval.
+func Series95(values []float64) Interval {
+	const minEffective = 4
+	i := Mean95(values)
+	_, squares := MeanAndSquares(values)
+	if squares == 0 {
+		return i
+	}
+	products := 0.0
+	for at := 1; at < len(values); at++ {
+		products += float64((values[at] - i.Mean) * (values[at-1] - i.Mean))
+	}
+	n := float64(len(values))
+	r := products/squares + 1/n // the estimate has a bias of about −1/n
+	if r <= 0 {
+		return i
+	}
+	effective := n * (1 - r) / (1 + r)
+	if effective < minEffective {
+		i.Half = NoInterval
+		return i
+	}
+	i.Half *= math.Sqrt(n/effective) * Student95(int(effective)-1) / Student95(len(values)-1)
+	return i
+}
+
+// Ratio95 estimates Σy / Σx over a series of batches, and also returns Σx. The mean of the batches' own
+// ratios would overweight those with a small x, so the interval is that of the residuals y − ratio·x
+// (the delta method).
+func Ratio95[B any](batches []B, of func(*B) (y, x uint64)) (i Interval, sumX float64) {
+	sumY := 0.0
+	for at := range batches {
+		y, x := of(&batches[at])
+		sumY, sumX = sumY+float64(y), sumX+float64(x)
+	}
+	if sumX == 0 {
+		return Interval{Half: NoInterval}, 0
+	}
+	mean, residuals := sumY/sumX, make([]float64, len(batches))
+	for at := range batches {
+		y, x := of(&batches[at])
+		residuals[at] = (float64(y) - float64(mean*float64(x))) * float64(len(batches)) / sumX
+	}
+	return Interval{mean, Series95(residuals).Half}, sumX
+}
+
+// WilsonHalf returns the longer side of the Wilson score interval of a proportion p in n trials, at z
+// standard errors. Unlike the normal approximation, it does not shrink to 0 when events are rare.
+func WilsonHalf(p, n, z float64) float64 {
+	k := z * z / n
+	return (math.Abs(float64(k*(0.5-p))) + math.Sqrt(k*(float64(p*(1-p))+float64(k/4)))) / (1 + k)
+}
