@@ -1,57 +1,13 @@
 package reports
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
-	"interleave/internal/analysis/stats"
 	_ "interleave/internal/testutil/ballast"
 	"interleave/txnproto"
 )
-
-func contender(name, promised string, mean, half float64) contestant {
-	r := &Result{}
-	r.Isolation.Promised = promised
-	return contestant{name: name, runs: []*Result{r}, value: Interval{Mean: mean, Half: half}}
-}
-
-// The best is who commits most of those that promise serializable, and only where the
-// intervals are apart.
-func TestBest(t *testing.T) {
-	weak := contender("weak", "read-committed", 900, 1)
-	unsteady := func(mean float64) contestant {
-		c := contender("c", "serializable", mean, stats.NoInterval)
-		c.runs[0].Unsteady = "the run is too short"
-		return c
-	}
-	for _, c := range []struct {
-		name string
-		all  []contestant
-		best string
-	}{
-		{"apart", []contestant{contender("a", "serializable", 90, 4), contender("b", "strict-serializable", 100, 4), weak}, "b"},
-		{"they overlap", []contestant{contender("a", "serializable", 93, 4), contender("b", "serializable", 100, 4), weak}, ""},
-		{"the third overlaps", []contestant{contender("a", "serializable", 80, 30), contender("b", "serializable", 100, 4), contender("c", "serializable", 90, 4)}, ""},
-		{"no interval", []contestant{contender("a", "serializable", 110, stats.NoInterval), contender("b", "serializable", 200, 4)}, ""},
-		{"no interval and far behind", []contestant{contender("a", "serializable", 90, stats.NoInterval), contender("b", "serializable", 200, 4)}, "b"},
-		{"another is unsteady", []contestant{unsteady(60), contender("b", "serializable", 100, 4)}, ""},
-		{"another is unsteady and far behind", []contestant{unsteady(40), contender("b", "serializable", 100, 4)}, "b"},
-		{"the first is unsteady", []contestant{unsteady(300), contender("b", "serializable", 100, 4)}, ""},
-		{"nobody to beat", []contestant{contender("a", "serializable", 90, 4), weak}, ""},
-	} {
-		if got := (&scene{contestants: c.all}).best(); got != c.best {
-			t.Errorf("%s: %q is best, want %q", c.name, got, c.best)
-		}
-	}
-}
-
-func TestBlocks(t *testing.T) {
-	for length, want := range map[float64]string{0: "", 0.04: "", 0.5: "▌", 2: "██", 2.99: "███", 3.13: "███▏"} {
-		if got := blocks(length); got != want {
-			t.Errorf("%v columns are %q, want %q", length, got, want)
-		}
-	}
-}
 
 // Every form of the answer fits one screen, and each protocol is in it but where two or
 // more settings take several values.
@@ -91,7 +47,7 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 			t.Fatal(err)
 		}
 		lines := strings.Split(strings.TrimSuffix(b.String(), "\n"), "\n")
-		if len(lines) > answerLines {
+		if len(lines) > 24 {
 			t.Errorf("%s: %d lines:\n%s", name, len(lines), &b)
 		}
 		for _, l := range lines {
@@ -118,7 +74,7 @@ func TestAnswerFitsOneScreen(t *testing.T) {
 func TestDoubtfulFigures(t *testing.T) {
 	var results []*Result
 	for seed := range 4 {
-		r := play(strings.Replace(testSpec("2pl", "uniform", ""), `"seed":1`, `"seed":`+itoa(int64(seed+1)), 1), 1, txnproto.Deadlock)
+		r := play(strings.Replace(testSpec("2pl", "uniform", ""), `"seed":1`, `"seed":`+strconv.Itoa(seed+1), 1), 1, txnproto.Deadlock)
 		r.Notes = []string{"harmless"}
 		if seed >= 2 {
 			r.Unsteady = "requests are still open"

@@ -79,7 +79,7 @@ func TestThroughputLostPairsEqualSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, want := range []float64{0.25, 0.5, 0, 0} {
-		if got, defined := throughputLostMetric.of(read[2+i]); got != want || defined != (want != 0) {
+		if got, defined := throughputLostMetric.lookup(read[2+i]); got != want || defined != (want != 0) {
 			t.Errorf("run %d lost %v, want %v", 2+i, got, want)
 		}
 	}

@@ -36,7 +36,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 			a.Execution.Defaults = map[string]string{"logic": "node"}
 		}, path},
 	} {
-		none, a := executed("free", 200, Execution{Commit: twoPhase}), executed("a", 100, Execution{Commit: twoPhase})
+		none, a := executed("free", 200, Execution{Commit: "two-phase"}), executed("a", 100, Execution{Commit: "two-phase"})
 		none.Isolation.Promised = "none"
 		c.change(none, a)
 		results := []*Result{none, a}

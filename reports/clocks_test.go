@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"interleave/internal/base/units"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -16,8 +17,9 @@ import (
 func clocked(settings string, ratios ...float64) *Result {
 	r := play(strings.Replace(testSpec("to", "uniform", ""), `"seed":1`, `"seed":1,"timestamps":"clock","clock-skew":"10ms",`+settings, 1), 14, txnproto.TSOrder)
 	for i, x := range ratios {
-		k := ClockRange{From: time.Duration(i-1) * ms, To: time.Duration(i-1) * ms}
-		r.ClientGroups = append(r.ClientGroups, ClientGroup{int64(k.From), int64(k.To), Class{Name: k.name(), AbortRatio: x}})
+		ahead := time.Duration(i-1) * ms
+		name := units.Signed(float64(ahead), units.Time(int64(ahead.Abs())))
+		r.ClientGroups = append(r.ClientGroups, ClientGroup{int64(ahead), int64(ahead), Class{Name: name, AbortRatio: x}})
 	}
 	r.Breakdown[wire.PartTimestamp], r.Breakdown[wire.PartNetwork] = r.Breakdown[wire.PartNetwork], 0
 	return r

@@ -2,12 +2,9 @@ package reports
 
 import (
 	"errors"
-	"fmt"
-	"regexp"
-	"slices"
-	"strings"
+	"io"
+	"time"
 
-	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 )
 
@@ -20,55 +17,7 @@ type Changes struct {
 	// regression. Such a comparison is not a pass.
 	Inconclusive bool
 
-	settings []string  // in which runs differ from their counterparts
-	commits  [2]string // of the programs that made the old and the new results
-	versions string    // that made the results, where their costs and defaults differ
-	changed  []changedRun
-	judged   int          // figures, all together
-	table    layout.Table // a line with the name of each run, and its figures below
-	runs     []testCase   // those that differ in their seeds alone as one
-	findings []finding
-	doubts   []finding // why the comparison is Inconclusive
-	missing  []finding // runs that only the old results have
-	added    int       // runs that only the new results have
-	speed    *Speed    // of the programs, if it was measured
-	bound    float64
-
-	// Of the runs with equal digests: how many wrote different values, and how many lack a
-	// value digest on either side.
-	valuesDiffer, valuesUnknown int
-}
-
-// finding is what is worse of a run, and how to repeat it.
-type finding struct {
-	run, mark, what, why, command string
-	sized                         string // what, with the size of each change; "" if what is complete
-}
-
-// Headings of findings.
-const (
-	regressionFinding   = "REGRESSION"
-	inconclusiveFinding = "INCONCLUSIVE"
-)
-
-// changedRun is runs that differ in their seeds alone and are not the same event by event.
-type changedRun struct {
-	name     string
-	old      []*Result
-	new      []*Result
-	figures  []figure
-	possible []*figure // unconfirmed losses of a run without a finding
-	loss     float64   // share of the throughput that is found nine times in ten when lost
-}
-
-// pair is a run of old results with its counterpart.
-type pair struct{ old, new *Result }
-
-func sides(pairs []pair) (old, new []*Result) {
-	for _, p := range pairs {
-		old, new = append(old, p.old), append(new, p.new)
-	}
-	return old, new
+	report changeReport
 }
 
 // Compare sets each of the new results beside its counterpart among the old: the run that
@@ -81,242 +30,94 @@ func sides(pairs []pair) (old, new []*Result) {
 // rate of 1% over all metrics and runs. A large change that they cannot confirm makes the
 // comparison Inconclusive. docs/nightly.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
-	files := sqlFilesOf(slices.Concat(old, new))
-	old, new = printable(old), printable(new)
-	settings := settingsOf(slices.Concat(old, new))
-	apart := tellApart(settings, old, new)
-	groups, added := matchUp(apart, old, new)
-	c := newChanges(old[0], new[0], tolerance)
-	names := c.nameRuns(settings, apart, groups, files)
-	c.added = len(added)
-	matched := 0
-	for _, g := range groups {
-		if len(g.missing) > 0 {
-			c.Worse = true
-			c.missing = append(c.missing, newFinding("MISSING", names.of(g.missing[0]), ofSeeds(g.missing), g.missing))
-		}
-		if len(g.pairs) == 0 {
-			c.runs = append(c.runs, names.testCase(g.missing[0]))
-			others := slices.DeleteFunc(slices.Clone(added), func(r *Result) bool { return r.key(apart, "seed") != g.missing[0].key(apart, "seed") })
-			if len(others) > 0 {
-				return nil, fmt.Errorf("%s: the baseline has seed %s and the new results have seed %s: want a seed in common",
-					names.of(others[0]), seedsOf(g.missing, ", "), seedsOf(others, ", "))
-			}
-			continue
-		}
-		matched++
-		c.runs = append(c.runs, names.testCase(g.pairs[0].new))
-		c.compare(names, g.pairs)
+	report, err := compareRuns(old, new, tolerance)
+	if mismatch, ok := errors.AsType[*seedMismatchError](err); ok {
+		return nil, errors.New(seedMismatchText(mismatch))
+	} else if err != nil {
+		return nil, err
 	}
-	if matched == 0 {
-		return nil, errors.New("no new run matches the settings of a baseline run" + firstMismatch(apart, old[0], new))
-	}
-	c.judge()
-	return c, nil
+	return changesOf(report), nil
 }
 
-// firstMismatch names a setting in which a baseline run differs from all new ones, or returns "".
-func firstMismatch(settings []string, old *Result, new []*Result) string {
-	for _, name := range settings {
-		if value := old.Setting(name); !slices.ContainsFunc(new, func(r *Result) bool { return r.Setting(name) == value }) {
-			return fmt.Sprintf(": none has %s %s", name, value)
-		}
-	}
-	return ""
-}
-
-// newChanges starts a comparison, given a result of each side.
-func newChanges(old, new *Result, tolerance float64) *Changes {
-	c := &Changes{bound: tolerance, commits: [2]string{old.commit, new.commit}}
-	c.table = layout.Table{Heads: []string{"metric", "baseline", "new", "change", ciHead, "assessment"}, Names: 1, Prose: 1}
-	if was, is := old.series(), new.series(); was != is {
-		c.versions = was + " and " + is
-	}
-	return c
-}
-
-// tellApart returns those of the settings that it takes to tell the runs of each side
-// apart, the first that do.
-func tellApart(names []string, sides ...[]*Result) []string {
-	var apart []string
-	for _, n := range names {
-		if slices.ContainsFunc(sides, func(runs []*Result) bool { return splits(n, apart, runs) }) {
-			apart = append(apart, n)
-		}
-	}
-	return apart
-}
-
-// splits reports whether two runs that are alike in the settings apart differ in n.
-func splits(n string, apart []string, runs []*Result) bool {
-	value := map[string]string{}
-	for _, r := range runs {
-		k := r.key(apart, "")
-		if v, ok := value[k]; ok && v != r.Setting(n) {
-			return true
-		}
-		value[k] = r.Setting(n)
-	}
-	return false
-}
-
-// key is the run's value of each of the settings but one.
-func (r *Result) key(settings []string, but string) string {
-	var b strings.Builder
-	for _, n := range settings {
-		if n != but {
-			b.WriteString(r.Setting(n) + "\x00")
-		}
-	}
-	return b.String()
-}
-
-// runGroup is the old runs that differ in nothing but their seed.
-type runGroup struct {
-	pairs   []pair
-	missing []*Result // those without a counterpart
-}
-
-// matchUp returns the old runs with their counterparts, and the new ones that are none.
-func matchUp(apart []string, old, new []*Result) (groups []runGroup, added []*Result) {
-	news := map[string]*Result{}
-	for _, r := range new {
-		news[r.key(apart, "")] = r
-	}
-	at := map[string]int{}
-	for _, r := range old {
-		k := r.key(apart, "seed")
-		i, ok := at[k]
-		if !ok {
-			i = len(groups)
-			at[k] = i
-			groups = append(groups, runGroup{})
-		}
-		if n := news[r.key(apart, "")]; n != nil {
-			groups[i].pairs = append(groups[i].pairs, pair{r, n})
-			delete(news, r.key(apart, ""))
-		} else {
-			groups[i].missing = append(groups[i].missing, r)
-		}
-	}
-	return groups, slices.DeleteFunc(slices.Clone(new), func(r *Result) bool { return news[r.key(apart, "")] != r })
-}
-
-// compare notes the figures of one setting's runs, unless all are the same.
-func (c *Changes) compare(names *runNames, pairs []pair) {
-	different := 0
-	run := changedRun{name: names.of(pairs[0].new)}
-	run.old, run.new = sides(pairs)
-	for _, p := range pairs {
-		switch {
-		case p.old.Digest != p.new.Digest:
-			different++
-		case !valuesComparable(p.old, p.new):
-			c.valuesUnknown++
-		case p.old.ValueDigest != p.new.ValueDigest:
-			different++
-			c.valuesDiffer++
-		}
-		if p.new.Verdict.Failed() && !p.old.Verdict.Failed() {
-			c.worse("FAILED", names.of(p.new), ": "+p.new.failure(), []*Result{p.new})
-		}
-	}
-	c.Same += len(pairs) - different
-	c.Different += different
-	if different == 0 {
-		return
-	}
-	run.figures = figuresOf(pairs, c.bound)
-	c.changed = append(c.changed, run)
-}
-
-// judge assesses every figure. Those that can be tested form one family of tests.
-func (c *Changes) judge() {
-	var worse, better []float64
-	for _, run := range c.changed {
-		for _, f := range run.figures {
-			if f.df > 0 {
-				worse, better = append(worse, f.pValue(-f.sign)), append(better, f.pValue(f.sign))
-			}
-		}
-	}
-	c.judged = len(worse)
-	isWorse, isBetter := stats.Holm(worse, falseAlarms), stats.Holm(better, falseAlarms)
-	at := 0
-	for r := range c.changed {
-		run := &c.changed[r]
-		run.loss = run.figures[0].loss(c.judged, c.bound)
-		c.table.Add(run.name)
-		for i := range run.figures {
-			f := &run.figures[i]
-			significant := false
-			if f.df > 0 {
-				significant = f.worsened() && isWorse[at] || !f.worsened() && isBetter[at]
-				at++
-			}
-			f.mark = f.judge(significant, c.bound)
-			if f.mark == markWorse && c.versions != "" {
-				f.mark = versionsDiffer
-			}
-			c.Unjudged = c.Unjudged || f.mark == seedsNeeded && !f.secondary
-			c.table.Add(f.cells()...)
-		}
-		c.conclude(run)
+func changesOf(report *changeReport) *Changes {
+	return &Changes{
+		Same: report.same, Different: report.different, Worse: report.worse(),
+		Unjudged: report.unjudged, Inconclusive: report.inconclusive(), report: *report,
 	}
 }
 
-// conclude records the run's regressions or, if it has none, its large unconfirmed changes.
-func (c *Changes) conclude(run *changedRun) {
-	why := cause(&Entry{Runs: run.old}, &Entry{Runs: run.new})
-	if worse := run.where(func(f *figure) bool { return f.mark == markWorse }); worse != nil {
-		c.worse(regressionFinding, run.name, ": "+listFigures(worse, func(f *figure) string { return f.name }), run.new)
-		last := &c.findings[len(c.findings)-1]
-		last.why, last.sized = why, ": "+listFigures(worse, (*figure).String)
-	} else if large := run.where(func(f *figure) bool { return f.large(c.bound) }); large != nil {
-		doubt := newFinding(inconclusiveFinding, run.name, ": "+listFigures(large, (*figure).String), run.new)
-		doubt.why = strings.TrimSpace(c.remedy(large) + "\n" + why)
-		c.Inconclusive, c.doubts = true, append(c.doubts, doubt)
-	} else {
-		run.possible = run.where(func(f *figure) bool { return f.suspect(c.bound) })
+// AddSpeed adds the speed of the programs that produced the results, and the command that measures it
+// again.
+func (c *Changes) AddSpeed(s Speed, command string) {
+	c.report.addSpeed(programSpeed(s), command)
+	c.Worse = c.Worse || c.report.worse()
+}
+
+// Comparable reports whether a change can count as a regression. It cannot between versions whose cost
+// models or defaults differ.
+func (c *Changes) Comparable() bool { return c.report.comparable() }
+
+// Text returns the comparison in lines of width columns.
+func (c *Changes) Text(width int) string { return changesText(&c.report, printer{width: width}) }
+
+// WriteText writes Text to w.
+func (c *Changes) WriteText(w io.Writer, width int) error {
+	_, err := io.WriteString(w, changesText(&c.report, printer{width, layout.StylerFor(w)}))
+	return err
+}
+
+// Findings returns a line for each regression, failure and missing run.
+func (c *Changes) Findings() []string { return findingLines(&c.report) }
+
+// Unconfirmed returns a line for each loss that is not confirmed as a regression. Those that make the
+// comparison Inconclusive come first.
+func (c *Changes) Unconfirmed() []string { return unconfirmedLines(&c.report) }
+
+// ChangedSettings lists the settings in which runs differ from their counterparts, each with its
+// old and new value. It is "" if there are none.
+func (c *Changes) ChangedSettings() string { return settingsText(&c.report) }
+
+// Settings returns the arguments of simulate run that repeat the first finding, or "" if there is none.
+func (c *Changes) Settings() string {
+	if c.report.findings == nil {
+		return ""
 	}
+	return argumentsOf(c.report.findings[0].command)
 }
 
-// where returns the figures for which keep is true.
-func (r *changedRun) where(keep func(*figure) bool) (kept []*figure) {
-	for i := range r.figures {
-		if keep(&r.figures[i]) {
-			kept = append(kept, &r.figures[i])
-		}
-	}
-	return kept
+// Markdown returns the comparison as a comment on a pull request.
+func (c *Changes) Markdown() string { return changesMarkdown(&c.report) }
+
+// JUnit returns the comparison as the JUnit XML that CI systems read: a test case for each
+// run, those that differ in their seeds alone as one. With exact, a run also fails when it is
+// not the same event by event. An inconclusive run is an error. Times and the host name are
+// constants, so the output is deterministic.
+func (c *Changes) JUnit(exact bool) (string, error) { return changesJUnit(&c.report, exact) }
+
+// CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
+// of a spec. Each new configuration is compared with the old one that differs from it in the
+// fewest settings, and no run counts as missing. Each side must have a result.
+func CompareNearest(old, new []*Result, tolerance float64) *Changes {
+	return changesOf(compareNearest(old, new, tolerance))
 }
 
-// series is the version that made the result up to its second number, with which digests may
-// move: costs or defaults are others then.
-func (r *Result) series() string {
-	numbers := strings.SplitN(r.Version, ".", 3)
-	if len(numbers) < 3 {
-		return "0.1"
-	}
-	return numbers[0] + "." + numbers[1]
+// Speed compares the CPU time that two programs take for the same runs. Old and New are the median
+// times. Factor estimates their ratio, from Pairs pairs of processes. Low and High are its 99%
+// confidence interval or, with few pairs, its range. Same says that the runs had equal digests, and
+// Events is the ratio of their numbers of events, or 0 if that is unknown.
+type Speed programSpeed
+
+// NewSpeed compares the CPU times of one or more pairs of processes. The two of a pair must have run
+// together, so that other load on the machine affects both. The results are those of one pair.
+func NewSpeed(old, new []time.Duration, oldResults, newResults []*Result) Speed {
+	return Speed(measureSpeed(old, new, oldResults, newResults))
 }
 
-// worse notes what is worse of runs that differ in their seeds alone.
-func (c *Changes) worse(mark, run, what string, runs []*Result) {
-	c.Worse = true
-	c.findings = append(c.findings, newFinding(mark, run, what, runs))
-}
+// Slower reports whether the new program is significantly slower, by at least 10%.
+func (s *Speed) Slower() bool { return (*programSpeed)(s).Slower() }
 
-func newFinding(mark, run, what string, runs []*Result) finding {
-	command := runs[0].Command
-	if len(runs) > 1 {
-		command = seedFlag.ReplaceAllString(command, "") + " --seed " + seedsOf(runs, ",")
-	}
-	return finding{run: run, mark: mark, what: what, command: command}
-}
+// Collapsed reports whether the new program is so much slower that no more pairs are needed.
+func (s *Speed) Collapsed() bool { return (*programSpeed)(s).Collapsed() }
 
-var seedFlag = regexp.MustCompile(` --seed \d+`)
-
-// falseAlarms is the share of comparisons that may call something worse although nothing but
-// chance has changed it.
-const falseAlarms = 0.01
+// String describes the change in speed.
+func (s *Speed) String() string { return speedText((*programSpeed)(s)) }

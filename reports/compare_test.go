@@ -5,12 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"testing/iotest"
+	"time"
 
 	"interleave/internal/analysis/stats"
+	"interleave/sim/event"
+	"interleave/txnproto/client"
 )
 
 // figured is a result with the figures that two of them are compared by.
@@ -219,4 +223,37 @@ func TestCompareVersions(t *testing.T) {
 			t.Errorf("%q and %q: worse %v:\n%v", c.old, c.new, changes.Worse, changes.Text(Width))
 		}
 	}
+}
+
+func TestCompareKeepsStarvationDefinitionsApart(t *testing.T) {
+	for _, c := range []struct {
+		spec              string
+		byAttempts, worse bool
+	}{{`{"protocol":"to"}`, false, true}, {`{"protocol":"to"}`, true, false}, {`{"protocol":"to","starvation-after":"1s"}`, false, false}} {
+		before, after := independentRun(), independentRun()
+		before.Spec, after.Spec = []byte(c.spec), []byte(`{"protocol":"to"}`)
+		after.Digest, after.Starved = "other", 0.4
+		if c.byAttempts {
+			before.Starvation = nil
+		}
+		changes, err := Compare([]*Result{before}, []*Result{after}, 0.02)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if text := changes.Text(Width); changes.Worse != c.worse || strings.Contains(text, "definitions differ") == c.worse {
+			t.Errorf("%+v:\n%s", c, text)
+		}
+	}
+}
+
+// independentRun has latencies with a mean of 1 ms and a threshold of 3 ms.
+func independentRun() *Result {
+	random := rand.New(rand.NewPCG(1, 1))
+	c := NewCollector(Config{Classes: []string{"all"}, Clients: 1, StarvationAttempts: 10, Thresholds: []Threshold{{AfterNS: 3e6}}})
+	const n = 8000
+	for i := range n {
+		latency := time.Duration(random.ExpFloat64() * 1e6)
+		c.RequestEnded(&client.RequestRecord{Attempts: 1, Arrival: event.Time(i * milli).Add(-latency), End: event.Time(i * milli)})
+	}
+	return c.Finish(event.Time(n*milli), nil)
 }

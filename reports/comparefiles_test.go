@@ -41,7 +41,7 @@ func TestCompareNamesChangedFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 		junit, err := changes.JUnit(true)
-		text := strings.Join(changes.summary(), "\n") + "\n" + changes.Text(Width) + changes.Markdown() + junit
+		text := changes.Text(120) + changes.Text(Width) + changes.Markdown() + junit
 		if err != nil || !strings.Contains(text, c.want) || strings.Contains(text, "select") {
 			t.Errorf("%v: want %q and no SQL:\n%s", err, c.want, text)
 		}

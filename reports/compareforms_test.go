@@ -29,7 +29,18 @@ func TestJUnit(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var suite junitSuite
+		var suite struct {
+			Tests    int `xml:"tests,attr"`
+			Failures int `xml:"failures,attr"`
+			Cases    []struct {
+				Name    string `xml:"name,attr"`
+				Failure *struct {
+					Message string `xml:"message,attr"`
+					Type    string `xml:"type,attr"`
+					Text    string `xml:",chardata"`
+				} `xml:"failure"`
+			} `xml:"testcase"`
+		}
 		d := xml.NewDecoder(strings.NewReader(text))
 		if err := d.Decode(&suite); err != nil {
 			t.Fatalf("%v:\n%s", err, text)
@@ -58,7 +69,7 @@ func TestMarkdown(t *testing.T) {
 			t.Errorf("%d bars, want 7: %s", n, line)
 		}
 	}
-	if want := 2 + 2*(1+len(judgedBy)); rows != want {
+	if want := 2 + 2*(1+4); rows != want { // two runs, each with its name and four metrics
 		t.Errorf("%d rows, want %d", rows, want)
 	}
 	for _, want := range []string{"**REGRESSION** \\<b\\>\\|\\*x\\*: throughput\n\n```console\nsimulate run --again\n```\n", "**MISSING** gone, seed 1\n", "\n\n| metric | baseline | new | change |"} {

@@ -1,10 +1,11 @@
 package reports
 
 import (
+	"io"
 	"slices"
-	"strconv"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
 )
 
 // Condition is a bound that a metric of a run may cross, such as p99 > 50ms.
@@ -16,7 +17,7 @@ type Condition struct {
 
 // ParseCondition reads comparisons such as p99 > 50ms, joined by "and". docs/sweeps.md has the syntax.
 func ParseCondition(text string) (*Condition, error) {
-	all, err := metric.Until.Parse(KnownMetrics(), text)
+	all, err := metric.Until.Parse(knownMetrics(), text)
 	if err != nil {
 		return nil, err
 	}
@@ -30,32 +31,11 @@ func (c *Condition) comparisons() metric.Conjunction {
 	return *c.all
 }
 
-// keptUp is the share of the arrivals that must end for a load to be carried: of 2,000 that
-// arrive by chance, a tenth less is more than four standard deviations.
-const keptUp = 0.9
-
-// notCarried says why a run does not carry its load, whatever the metric is: it has failed,
-// or more requests arrive than end. "": it does.
-func notCarried(r *Result) string {
-	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64) // 0 in a closed loop
-	ended := float64(r.Committed+r.RolledBack+r.GivenUp) / (float64(max(r.WindowNS, 1)) / 1e9)
-	switch {
-	case r.Verdict.Failed():
-		return "run failed: " + r.Verdict.label()
-	case ended < keptUp*rate:
-		return "saturated at " + formatRate(ended) + "/s"
-	case r.Unstable:
-		return "unstable (growing backlog)"
-	default:
-		return ""
-	}
-}
-
 // Holds reports whether the condition holds for the mean of runs that differ in their
 // seeds, or one of them does not carry its load at all. A comparison holds if its metric is
 // undefined, as latency is without commits.
 func (c *Condition) Holds(runs []*Result) bool {
-	if slices.ContainsFunc(runs, func(r *Result) bool { return notCarried(r) != "" }) {
+	if slices.ContainsFunc(runs, func(r *Result) bool { return overloadOf(r) != sustained }) {
 		return true
 	}
 	for _, x := range c.comparisons() {
@@ -64,4 +44,25 @@ func (c *Condition) Holds(runs []*Result) bool {
 		}
 	}
 	return c.all != nil
+}
+
+// WriteLimits writes LimitsText to w.
+func WriteLimits(w io.Writer, c *Condition, limits []Limit, results []*Result, width int) error {
+	_, err := io.WriteString(w, c.search(limits, results).text(printer{width, layout.StylerFor(w)}))
+	return err
+}
+
+// LimitsText returns the shared settings, any failures and the table of limits. results are all
+// runs of the search.
+func LimitsText(c *Condition, limits []Limit, results []*Result, width int) string {
+	return c.search(limits, results).text(printer{width: width})
+}
+
+// LimitLines returns a table with a row for each limit.
+func LimitLines(c *Condition, limits []Limit, results []*Result, width int) string {
+	return c.search(limits, results).table(width)
+}
+
+func (c *Condition) search(limits []Limit, results []*Result) *loadSearch {
+	return &loadSearch{c.Text, c.comparisons(), limits, results}
 }

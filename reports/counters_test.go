@@ -11,12 +11,13 @@ import (
 // protocols that count nothing have no line there.
 func TestCountersAreShown(t *testing.T) {
 	plain := play(testSpec("x", "uniform", ""), 2, txnproto.TSOrder)
-	if s := newComparison([]*Result{plain}).counters(); s != "" {
-		t.Errorf("nothing is counted, yet: %s", s)
+	var b strings.Builder
+	if err := WriteTable(&b, []*Result{plain}, Width); err != nil || strings.Contains(b.String(), "counters") {
+		t.Errorf("nothing is counted, yet: %v, %s", err, &b)
 	}
 	counted := play(testSpec("y", "uniform", ""), 2, txnproto.TSOrder)
 	counted.ProtocolExtra = map[string]uint64{"skipped-writes": 1234, "old-versions": 5}
-	var b strings.Builder
+	b.Reset()
 	if err := WriteTable(&b, []*Result{plain, counted}, Width); err != nil {
 		t.Fatal(err)
 	}

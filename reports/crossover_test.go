@@ -162,7 +162,7 @@ func TestManyCrossoversFitOneScreen(t *testing.T) {
 		all = append(all, point(name, `"ops":1`, 1, 300-10*float64(p), 1), point(name, `"ops":2`, 1, 100+10*float64(p), 1))
 	}
 	got := rankedSummary(t, Ranking{}, all)
-	if len(Ranking{}.Crossovers(all)) != 66 || strings.Count(got, "\n") > answerLines || strings.Count(got, "overtakes") != maxCrossovers || !strings.Contains(got, "\np11 overtakes p0, ") {
+	if len(Ranking{}.Crossovers(all)) != 66 || strings.Count(got, "\n") > 24 || strings.Count(got, "overtakes") != 3 || !strings.Contains(got, "\np11 overtakes p0, ") {
 		t.Error(got)
 	}
 }

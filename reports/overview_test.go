@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/layout"
 )
 
 func overviewRun(protocol, promised string, theta float64, rate, half float64) *Result {
@@ -104,7 +105,7 @@ func TestOverviewOfClasses(t *testing.T) {
 	o := NewOverview(all)
 	const want = "Starvation in class `long`: best with `2pl victim=youngest` (5.0%, p99 200 ms), worst with `2pl victim=oldest` (41%, p99 900 ms). " +
 		"The lowest 2 rates do not differ significantly; p99 latency breaks the tie."
-	if got := strings.ReplaceAll(o.Answer[0], noBreak, " "); got != want {
+	if got := strings.ReplaceAll(o.Answer[0], layout.NoBreak, " "); got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	var b strings.Builder

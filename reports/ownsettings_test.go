@@ -116,7 +116,7 @@ func TestOverriddenSettingsAreNamed(t *testing.T) {
 			system := figured("s", 100, 1, "protocol", "s")
 			system.FixedSettings = map[string]string{"commit": "default", setting: fixed}
 			text := summaryLine(t, executed("a", 200, Execution{}, setting, values[0]), system)
-			if named := strings.Contains(text, ownSettingsTitle+": s "+setting+" "+fixed); named != (fixed != values[0]) {
+			if named := strings.Contains(text, "Settings that a protocol chooses itself: s "+setting+" "+fixed); named != (fixed != values[0]) {
 				t.Errorf("%s %s beside %s: %s", setting, fixed, values[0], text)
 			}
 		}
@@ -127,7 +127,7 @@ func TestCoordinatorLogIsABiasOnlyBesideTwoPhaseCommit(t *testing.T) {
 	favoured, system := executed("a", 100, Execution{Commit: "coordinator-log"}), executed("s", 100, Execution{})
 	favoured.Notes, system.FixedSettings = []string{storedCoordinatorLog}, map[string]string{"commit": "default"}
 	for rival, want := range map[*Result]bool{
-		executed("b", 100, Execution{Commit: twoPhase}): true, executed("b", 100, Execution{Commit: NoCommitProtocol}): false, system: false,
+		executed("b", 100, Execution{Commit: "two-phase"}): true, executed("b", 100, Execution{Commit: NoCommitProtocol}): false, system: false,
 	} {
 		if text := summaryLine(t, favoured, rival); strings.Contains(text, "favours protocol a") != want {
 			t.Errorf("want a bias: %v, in %s", want, text)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -36,7 +37,7 @@ func TestPartsAreRankedLikeProtocols(t *testing.T) {
 	if got := entryNames(results); len(got) != 2 || !slices.Equal(got[0], want) || !slices.Equal(got[1], want) {
 		t.Errorf("scenes are %q, want %q for each number of clients", got, want)
 	}
-	if best := (Ranking{}).newAnswer(results).scenes[0].best(); best != want[0] {
+	if best := newAnswer((rankBy{}), results).scenes[0].best(); best != want[0] {
 		t.Errorf("%q is best, want %q", best, want[0])
 	}
 	m := MeansOverSeeds(results)[1]
@@ -52,7 +53,7 @@ func TestOmittedPartHasItsDefault(t *testing.T) {
 		t.Errorf("scenes are %q, want only %q", got, want)
 	}
 	c, err := Compare([]*Result{old}, []*Result{index, lease}, 0.05)
-	if err != nil || c.Worse || c.Same != 1 || c.added != 1 {
+	if err != nil || c.Worse || c.Same != 1 || c.report.added != 1 {
 		t.Errorf("an old baseline against a sweep: %+v, %v: want one equal run and one added", c, err)
 	}
 }
@@ -73,9 +74,10 @@ func TestLongLabelsFitTheScreen(t *testing.T) {
 // A workload can rule out a part, so the table's last column need not have every row.
 func TestTableKeepsRowsThatTheLastSceneLacks(t *testing.T) {
 	results := append(commitSweep("occ", `"workload":"ycsb",`), point("occ", `"workload":"sql"`, 1, 100, 1))
-	a := Ranking{}.newAnswer(results)
-	a.width = Width
-	if text := a.table(10).text; !strings.Contains(text, "occ parallel") {
+	for i := range 8 { // too many for bars
+		results = append(results, point("occ", `"workload":"w`+strconv.Itoa(i)+`"`, 1, 100, 1))
+	}
+	if text := rankedSummary(t, Ranking{}, results); !strings.Contains(text, "by workload") || !strings.Contains(text, "\nocc parallel") {
 		t.Errorf("occ parallel is missing:\n%s", text)
 	}
 }

@@ -39,7 +39,7 @@ func TestEqualCountsNeedSixSeeds(t *testing.T) {
 		a, b := point("a", `"ops":1`, seed, 100, 2), point("b", `"ops":1`, seed, 100, 2)
 		a.Attempts.Max, b.Attempts.Max = 2, 3
 		all = append(all, a, b)
-		if best := rankedBy(t, "attempts_max").newAnswer(all).scenes[0].best(); (best == "a") != (seed == 6) {
+		if best := newAnswer(rankedBy(t, "attempts_max").by, all).scenes[0].best(); (best == "a") != (seed == 6) {
 			t.Errorf("%q is best with %d seeds", best, seed)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/base/layout"
 	"interleave/txnproto"
 )
 
@@ -30,11 +31,11 @@ func TestStandard(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"Orders per minute: 2pl 1,200. Over the p90 latency limit: 2pl (report)."} {
-		if !strings.Contains(strings.ReplaceAll(answer.String(), noBreak, " "), want) {
+		if !strings.Contains(strings.ReplaceAll(answer.String(), layout.NoBreak, " "), want) {
 			t.Errorf("no %q in\n%s", want, &answer)
 		}
 	}
-	if want := "6.00 s (over)"; !strings.Contains(strings.ReplaceAll(table.String(), noBreak, " "), want) {
+	if want := "6.00 s (over)"; !strings.Contains(strings.ReplaceAll(table.String(), layout.NoBreak, " "), want) {
 		t.Errorf("no %q in\n%s", want, &table)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -233,18 +232,6 @@ func TestOverSeeds(t *testing.T) {
 	}
 }
 
-// TestOnlyProcessorsLimit: a disk that is always busy serves more writers with the same syncs.
-func TestOnlyProcessorsLimit(t *testing.T) {
-	r := &Result{Resources: Resources{Stations: []Station{{Name: "n1 cpu", Utilisation: 0.5}, {Name: "n1 disk", Utilisation: 1}}}}
-	if l := r.limits(); l != "" {
-		t.Errorf("%s limits", l)
-	}
-	r.Resources.Stations[0].Utilisation = 0.99
-	if l := r.limits(); l != "n1 cpu" {
-		t.Errorf("%q limits, want n1 cpu", l)
-	}
-}
-
 func TestJSONGolden(t *testing.T) {
 	var b bytes.Buffer
 	if err := WriteJSON(&b, testResults()[2:], "c0ffee"); err != nil {
@@ -273,6 +260,9 @@ func TestNoRunsIsAnEmptyList(t *testing.T) {
 
 // TestHeadingKeepsWhatIsShared: to sweep one setting takes no other out of the heading.
 func TestHeadingKeepsWhatIsShared(t *testing.T) {
+	heading := func(results ...*Result) string {
+		return (&runWriter{newComparison(results), printer{width: Width}}).heading()
+	}
 	for _, c := range []struct{ from, to, want string }{
 		{"", "", " · 20 clients · 3 shards × 3 replicas (raft) on 3 nodes · network lan · "},
 		{`"replicas":3`, `"replicas":1`, " · 20 clients · 3 shards (raft) on 3 nodes · network lan · "},
@@ -285,13 +275,13 @@ func TestHeadingKeepsWhatIsShared(t *testing.T) {
 	} {
 		spec := testSpec("2pl", "uniform", "")
 		one, other := play(spec, 1, txnproto.Deadlock), play(strings.Replace(spec, c.from, c.to, 1), 1, txnproto.Deadlock)
-		got := strings.ReplaceAll(newComparison([]*Result{one, other}).heading(), "\n  ", " ")
+		got := strings.ReplaceAll(heading(one, other), "\n  ", " ")
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s and %s: %s\nwant %s", c.from, c.to, got, c.want)
 		}
 	}
 	alone := strings.Replace(testSpec("2pl", "uniform", ""), `"replicas":3,"machines":3,"replication":"raft"`, `"machines":3,"replication":"none"`, 1)
-	got := strings.ReplaceAll(newComparison([]*Result{play(alone, 1, txnproto.Deadlock)}).heading(), "\n  ", " ")
+	got := strings.ReplaceAll(heading(play(alone, 1, txnproto.Deadlock)), "\n  ", " ")
 	if want := " · 3 shards (unreplicated) on 3 nodes · "; !strings.Contains(got, want) {
 		t.Errorf("%s\nwant %s", got, want)
 	}
@@ -337,27 +327,6 @@ func TestMeansOverSeeds(t *testing.T) {
 	}
 }
 
-// TestMetricsAreTheJSON holds the list of metrics to the fields of Result.
-func TestMetricsAreTheJSON(t *testing.T) {
-	var fields, listed []string
-	typ := reflect.TypeFor[Result]()
-	for i := range typ.NumField() {
-		if tag, ok := typ.Field(i).Tag.Lookup("json"); ok {
-			name, _, _ := strings.Cut(tag, ",")
-			fields = append(fields, name)
-		}
-	}
-	for _, m := range Metrics() {
-		listed = append(listed, m.Name)
-		if m.Help == "" {
-			t.Errorf("%s has no definition", m.Name)
-		}
-	}
-	if d := cmp.Diff(fields, listed); d != "" {
-		t.Error(d)
-	}
-}
-
 func TestExplainNamesTheCause(t *testing.T) {
 	for reason := txnproto.AbortReason(1); reason < txnproto.NumReasons; reason++ {
 		want := "repeated aborts (" + reason.String() + ": " + reason.Help() + ")"
@@ -374,38 +343,6 @@ func TestExplainNamesTheCause(t *testing.T) {
 	}
 }
 
-func TestFormats(t *testing.T) {
-	for _, c := range []struct{ got, want string }{
-		{formatCount(0), "0"},
-		{formatCount(999), "999"},
-		{formatCount(1000), "1,000"},
-		{formatCount(1234567), "1,234,567"},
-		{formatTime(0), "0"},
-		{formatTime(999), "999 ns"},
-		{formatTime(1500), "1.50 µs"},
-		{formatTime(123456789), "123 ms"},
-		{formatTime(12_345_000_000), "12.3 s"},
-		{formatTime(7_200_000_000_000), "2.00 h"},
-		{formatRatio(0), "0"},
-		{formatRatio(0.0001), "<0.001"},
-		{formatRatio(1), "1.000"},
-		{formatShare(0.05), "5.0%"},
-		{formatShare(0.5), "50%"},
-		{formatShare(0.0001), "<0.1%"},
-		{formatShare(0), "0%"},
-		{formatRate(12345.6), "12,346"},
-		{formatRate(99.96), "100"},
-		{formatRate(1.234), "1.23"},
-		{wrap("aa bb cc", 5, "  "), "aa bb\n  cc"},
-		{groupDigits("12345"), "12,345"},
-		{groupDigits("1e5"), "1e5"},
-	} {
-		if c.got != c.want {
-			t.Errorf("%q, want %q", c.got, c.want)
-		}
-	}
-}
-
 // TestSettingsInStep: of settings that change at the same time one tells the runs apart, the
 // number of machines if it is among them. Two values may be chance.
 func TestSettingsInStep(t *testing.T) {
@@ -419,5 +356,14 @@ func TestSettingsInStep(t *testing.T) {
 	}
 	if c := newComparison(three[:2]); len(c.vary) != 2 || c.along != nil {
 		t.Errorf("of two runs, %v tell them apart, and %v change as well", c.vary, c.along)
+	}
+}
+
+func TestExplainNamesAQueuedArrival(t *testing.T) {
+	c := NewCollector(Config{Classes: []string{"all"}, Clients: 1, OpenLoop: true, StarvationAttempts: 10})
+	c.RequestEnded(&client.RequestRecord{Attempts: 1, End: event.Time(ms), Parts: wire.Parts{ms}})
+	r := c.Finish(event.Time(100*ms), []Open{{Client: -1, Arrival: event.Time(30 * ms)}})
+	if lines := Explain(r); len(lines) != 2 || !strings.Contains(lines[1], "queued arrival") {
+		t.Errorf("%q", lines)
 	}
 }

@@ -62,10 +62,3 @@ func TestUpperBoundInALoadSearch(t *testing.T) {
 		t.Errorf("no %q in\n%s", want, text)
 	}
 }
-
-// TestUpperBoundInAComparison: "REGRESSION  none" would read as no regression.
-func TestUpperBoundInAComparison(t *testing.T) {
-	if got := new(runNames).testCase(besideUpperBound()[0]); got != (testCase{"none (no isolation)", "none (upper bound)"}) {
-		t.Errorf("the run has the name and the JUnit id %q", got)
-	}
-}

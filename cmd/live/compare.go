@@ -146,7 +146,7 @@ func describe(run *spec.Run, differs []Setting, own reports.OwnSettings, r *repo
 		Name: run.Protocol + own.Qualifier, Protocol: run.Protocol, Qualifier: own.Qualifier, Differs: differs, Throughput: r.Throughput, Commits: reports.FormatRate(r.Throughput), Aborts: reports.FormatShare(r.AbortRatio),
 		Starved: r.StarvedCount, Digest: r.Digest, Promise: r.Isolation.Promised, Notes: []string{},
 	}
-	if why := r.Uncommitted(); why != "" {
+	if why := reports.Uncommitted(r); why != "" {
 		d.Notes = append(d.Notes, why)
 	}
 	if own.Others != nil {
@@ -158,7 +158,7 @@ func describe(run *spec.Run, differs []Setting, own reports.OwnSettings, r *repo
 	if r.Unsteady != "" {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
 	}
-	if r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 && r.Uncommitted() == "" {
+	if r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 && reports.Uncommitted(r) == "" {
 		d.Notes = append(d.Notes, "no request finished in the measurement window: the run is too short")
 	}
 	for _, set := range differs {

@@ -9,9 +9,9 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/render/chartkind"
+	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/reports/draw"
-	"interleave/reports/internal/label"
 )
 
 // Kinds names what can be drawn, in order.

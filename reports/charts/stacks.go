@@ -3,9 +3,9 @@ package charts
 import (
 	"slices"
 
+	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/reports/draw"
-	"interleave/reports/internal/label"
 	"interleave/txnproto/wire"
 )
 

@@ -6,7 +6,7 @@
 package page
 
 import (
-	_ "embed" // for the template and its parts
+	_ "embed"
 	"html"
 	"html/template"
 	"io"
@@ -14,12 +14,12 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/render/label"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/sequence"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
-	"interleave/reports/internal/label"
 	"interleave/reports/timeline"
 )
 

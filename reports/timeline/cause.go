@@ -3,7 +3,7 @@ package timeline
 import (
 	"fmt"
 
-	"interleave/reports/internal/label"
+	"interleave/internal/render/label"
 	"interleave/sim/event"
 	"interleave/txnproto"
 )

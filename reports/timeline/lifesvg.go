@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/reports/internal/label"
+	"interleave/internal/render/label"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/schedule"

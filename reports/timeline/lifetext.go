@@ -9,8 +9,8 @@ import (
 
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/label"
 	"interleave/reports"
-	"interleave/reports/internal/label"
 	"interleave/txnproto"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/render/label"
 	"interleave/reports"
-	"interleave/reports/internal/label"
 	"interleave/sim/event"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/render/label"
 	"interleave/reports"
-	"interleave/reports/internal/label"
 	"interleave/txnproto"
 )
 

@@ -70,9 +70,30 @@ func Share(x float64) string {
 }
 
 // Percent is Share with one decimal for large shares too.
-func Percent(x float64) string {
-	if x < 0.001 {
-		return Share(x)
+func Percent(x float64) string { return percentage(x) + "%" }
+
+// Points writes a difference of two shares in percentage points.
+func Points(x float64) string { return percentage(x) + " pp" }
+
+func percentage(x float64) string {
+	switch {
+	case x == 0:
+		return "0"
+	case x < 0.001:
+		return "<0.1"
+	default:
+		return strconv.FormatFloat(x*100, 'f', 1, 64)
 	}
-	return strconv.FormatFloat(x*100, 'f', 1, 64) + "%"
+}
+
+// Signed puts the sign of x, unless x is 0, before the text of its magnitude.
+func Signed(x float64, magnitude string) string {
+	switch {
+	case x > 0:
+		return "+" + magnitude
+	case x < 0:
+		return "−" + magnitude
+	default:
+		return magnitude
+	}
 }

@@ -1,0 +1,18 @@
+package reports
+
+import "testing"
+
+func TestFormats(t *testing.T) {
+	for _, c := range []struct{ got, want string }{
+		{formatRatio(0), "0"},
+		{formatRatio(0.0001), "<0.001"},
+		{formatRatio(1), "1.000"},
+		{wrap("aa bb cc", 5, "  "), "aa bb\n  cc"},
+		{groupDigits("12345"), "12,345"},
+		{groupDigits("1e5"), "1e5"},
+	} {
+		if c.got != c.want {
+			t.Errorf("%q, want %q", c.got, c.want)
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package reports
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/units"
+)
+
+// maxListed is how many protocols a list in the headline names.
+const maxListed = 4
+
+func quoted(name string) string { return "`" + name + "`" }
+
+// both lists names: a, b and c.
+func both(names []string) string {
+	var all []string
+	for _, n := range names {
+		all = append(all, quoted(n))
+	}
+	return joinAnd(all)
+}
+
+func joinAnd(all []string) string {
+	if len(all) < 2 {
+		return strings.Join(all, "")
+	}
+	return strings.Join(all[:len(all)-1], ", ") + " and " + all[len(all)-1]
+}
+
+func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+// ofAll says how many are shown, and "" where all are.
+func ofAll(shown, all int, what string) string {
+	if shown >= all {
+		return ""
+	}
+	return strconv.Itoa(shown) + " of " + strconv.Itoa(all) + " " + what
+}
+
+func orNone(value string) string { return cmp.Or(value, "–") }
+
+// counted writes a whole number with what it counts, one thing or many (by default
+// with an s), and nothing for "".
+func counted(number, one string, many ...string) string {
+	switch {
+	case number == "":
+		return ""
+	case number == "1":
+		return "1 " + one
+	case len(many) == 0:
+		return groupDigits(number) + " " + one + "s"
+	default:
+		return groupDigits(number) + " " + many[0]
+	}
+}
+
+func groupDigits(s string) string {
+	var n uint64
+	for _, d := range s {
+		if d < '0' || d > '9' || n > 1e17 {
+			return s
+		}
+		n = n*10 + uint64(d-'0')
+	}
+	if s == "" {
+		return s
+	}
+	return units.Count(n)
+}

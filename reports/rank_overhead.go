@@ -1,0 +1,46 @@
+package reports
+
+import "interleave/txnproto/wire"
+
+// minOverhead is the share of latency that conflicts must take, in total, to be reported.
+const minOverhead = 0.2
+
+// overhead is a cost of conflicts.
+type overhead struct {
+	part  wire.Part // PartLockWait, PartBackoff or PartLostAttempts
+	share float64   // of the latency of committed requests
+	// allWaits says that the lock waits include those of aborted attempts.
+	allWaits bool
+}
+
+// mainOverhead returns the largest cost of conflicts. Its share is 0 if conflicts are negligible.
+func (c *contestant) mainOverhead() overhead {
+	share := func(p wire.Part) float64 { return c.mean(func(r *Result) float64 { return r.Breakdown.Share(p) }) }
+	wait, backoff, aborted := share(wire.PartLockWait), share(wire.PartBackoff), share(wire.PartLostAttempts)
+	abortedWait := c.mean(abortedWaitShare)
+	switch {
+	case wait+backoff+aborted < minOverhead:
+		return overhead{}
+	case wait >= max(backoff, aborted):
+		return overhead{part: wire.PartLockWait, share: wait}
+	case wait+abortedWait > max(backoff, aborted-abortedWait):
+		// Deadlock victims and timeouts spend most of an aborted attempt blocked.
+		return overhead{part: wire.PartLockWait, share: wait + abortedWait, allWaits: true}
+	case backoff >= aborted:
+		return overhead{part: wire.PartBackoff, share: backoff}
+	default:
+		return overhead{part: wire.PartLostAttempts, share: aborted}
+	}
+}
+
+// abortedWaitShare estimates the share of latency that aborted attempts spent blocked, from the
+// window's total lock wait time. It is 0 where that total is not comparable with the latency of
+// committed requests: pipelined waits overlap, and abandoned requests have no latency.
+func abortedWaitShare(r *Result) float64 {
+	b := &r.Breakdown
+	if b[wire.PartLostAttempts] == 0 || r.GivenUp > 0 || r.Setting("pipeline") == "true" {
+		return 0
+	}
+	blocked := float64(r.LockWaitNS-int64(b[wire.PartLockWait])) / float64(b[wire.PartLostAttempts])
+	return min(max(blocked, 0), 1) * b.Share(wire.PartLostAttempts)
+}

@@ -1,0 +1,55 @@
+package reports
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// sweepOf compares two protocols. Configurations marked * have a significant leader; / separates
+// the values of several settings.
+func sweepOf(settings, configurations string) *answer {
+	a := &answer{heads: strings.Split(settings, "/")}
+	variant := func(name string, mean float64) contestant {
+		r := &Result{Isolation: Isolation{Promised: "serializable"}}
+		return contestant{name: name, runs: []*Result{r}, value: Interval{Mean: mean, Half: 1}}
+	}
+	for text := range strings.SplitSeq(configurations, ",") {
+		values, leads := strings.CutSuffix(text, "*")
+		s := scene{contestants: []contestant{variant("to", 100), variant("2pl", 100)}}
+		if leads {
+			s.contestants[1].value.Mean = 50
+		}
+		for i, text := range strings.Split(values, "/") {
+			v := sweptSetting{Setting: a.heads[i], Text: text}
+			if v.Setting == "distribution" {
+				v.Keys.Name, v.Keys.Theta, _ = strings.Cut(text, " ")
+			}
+			s.label = append(s.label, v)
+		}
+		a.scenes = append(a.scenes, s)
+	}
+	return a
+}
+
+func TestHeadlineCoversExactlyItsScenes(t *testing.T) {
+	for _, c := range []struct {
+		settings, scenes string
+		want             []string
+	}{
+		{"distribution", "zipfian 0.7*,zipfian 0.9*,zipfian 0.8", []string{"theta 0.7", "theta 0.8", "theta 0.9"}},
+		{"distribution", "uniform,zipfian 0.9*,zipfian 0.2,zipfian 0,zipfian 0.7*", []string{"uniform keys and theta 0–0.2", "theta 0.7–0.9"}},
+		{"distribution", "uniform,hotspot,latest 0.5,latest 0.8,zipfian 0.8*", []string{"uniform keys, hotspot keys and latest keys (theta 0.5–0.8)", "zipfian keys (theta 0.8)"}},
+		{"think", "1s,2ms*,500µs*,30ms", []string{"think 500µs–2ms", "think 30ms–1s"}},
+		{"ops/keys", "1/5,1/50,4/5*", []string{"ops 1, keys 5 and for ops 1, keys 50", "ops 4, keys 5"}},
+	} {
+		a := sweepOf(c.settings, c.scenes)
+		var got []string
+		for _, s := range a.stretches() {
+			got = append(got, strings.TrimPrefix(scope(a, s.of...), " for "))
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s: got %q, want %q", c.scenes, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,152 @@
+package reports
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+)
+
+// definition is a row of the registry in metrics.go: a metric, and how to read it from a result.
+type definition struct {
+	metric.Metric
+	source
+	interval func(*Confidence) Interval // within one run, for all requests; nil if there is none
+	sampled  func(*Class) bool          // there was an event that it is a statistic of; nil if it needs none
+	jsonOnly bool
+}
+
+// define returns a row. Its short name and title derive from name, and help defaults to the title.
+func define(name string, unit metric.Unit, better metric.Direction, help string, s source) definition {
+	m := metric.Named(name)
+	m.Unit, m.Better, m.Help, m.PerClass, m.Faults = unit, better, help, s.perClass, s.faults
+	return definition{Metric: m, source: s}
+}
+
+// defineTotal is define for a count, or a time if name ends in _ns, that is summed over the window.
+func defineTotal(name string, better metric.Direction, help string, s source) definition {
+	d := define(name, metric.Count, better, help, s)
+	if d.Total = true; strings.HasSuffix(name, "_ns") {
+		d.Unit = metric.Time
+	}
+	return d
+}
+
+func (d definition) titled(title string) definition { d.Label = title; return d }
+
+func (d definition) aliased(alias string) definition { d.Alias = alias; return d }
+
+func (d definition) within(interval func(*Confidence) Interval) definition {
+	d.interval = interval
+	return d
+}
+
+func (d definition) sampledIf(sampled func(*Class) bool) definition { d.sampled = sampled; return d }
+
+func (d definition) notInCSV() definition { d.jsonOnly = true; return d }
+
+func hasCommits(k *Class) bool { return k.Committed > 0 }
+
+func hasRequests(k *Class) bool { return k.Name == metric.All || k.requests() > 0 }
+
+// hasStarvation is false for results before version 0.3, which lack several metrics.
+func hasStarvation(_ *Result, k *Class) bool { return k.Starvation != nil }
+
+// source reads a value from a class of a result, or from Result.whole.
+type source struct {
+	value            func(*Result, *Class) float64
+	present          func(*Result, *Class) bool // nil if every result has the value
+	perClass, faults bool
+	serverSide       bool // a measured run lacks it
+}
+
+type number interface {
+	int | int64 | uint64 | float64
+}
+
+func ofClassIn(of func(*Result, *Class) float64) source { return source{value: of, perClass: true} }
+
+func ofClass[T number](of func(*Class) T) source {
+	return ofClassIn(func(_ *Result, k *Class) float64 { return float64(of(k)) })
+}
+
+func ofStarvation[T number](of func(*Class) T) source { return ofClass(of).onlyIf(hasStarvation) }
+
+func ofRun[T number](of func(*Result) T) source {
+	return source{value: func(r *Result, _ *Class) float64 { return float64(of(r)) }}
+}
+
+// ofNodes is ofRun for a value that clients cannot observe.
+func ofNodes[T number](of func(*Result) T) source { return ofRun(of).simulatedOnly() }
+
+func ofFlag(of func(*Result) bool) source {
+	return ofRun(func(r *Result) int { return map[bool]int{true: 1}[of(r)] })
+}
+
+// ofOptional is absent where of returns nil.
+func ofOptional[T number](of func(*Result) *T) source {
+	return ofRun(func(r *Result) T { return *of(r) }).onlyIf(func(r *Result, _ *Class) bool { return of(r) != nil })
+}
+
+// ofFaults is absent without faults, and where of returns nil.
+func ofFaults[T number](of func(*Availability) *T) source {
+	s := ofOptional(func(r *Result) *T {
+		if !r.Faulted() {
+			return nil
+		}
+		return of(r.Availability)
+	})
+	s.faults = true
+	return s
+}
+
+func (s source) onlyIf(present func(*Result, *Class) bool) source { s.present = present; return s }
+
+func (s source) simulatedOnly() source { s.serverSide = true; return s }
+
+// read returns the value for a class, or 0 and false if the result lacks it.
+func (s *source) read(r *Result, k *Class) (value float64, present bool) {
+	if !s.perClass && k.Name != metric.All || s.serverSide && r.Measured != nil || s.present != nil && !s.present(r, k) {
+		return 0, false
+	}
+	return s.value(r, k), true
+}
+
+// lookup returns the run's value for all requests, or 0 and false if the run lacks the metric.
+func (d *definition) lookup(r *Result) (value float64, present bool) { return d.read(r, r.whole()) }
+
+// valueIn returns the value for a transaction class or for "all", even if there is no sample. A class
+// that the run lacks counts as empty. REQUIRES: the run has the metric.
+func (d *definition) valueIn(r *Result, class string) float64 {
+	if class == metric.All {
+		return d.value(r, r.whole())
+	}
+	return d.value(r, cmp.Or(r.class(class), &Class{}))
+}
+
+// halfWidth returns that of the run's own confidence interval for all requests, or -1 if it has none.
+func (d *definition) halfWidth(r *Result) float64 {
+	if d.interval == nil || r.Confidence.Batches == 0 {
+		return stats.NoInterval
+	}
+	return d.interval(&r.Confidence).Half
+}
+
+// half is halfWidth for a class. Only all requests together have an interval.
+func (d *definition) half(r *Result, k *Class) float64 {
+	if k.Name != metric.All {
+		return stats.NoInterval
+	}
+	return d.halfWidth(r)
+}
+
+// ofFollowerReads is absent under the other read paths.
+func ofFollowerReads[T number](of func(*FollowerReads) T) source {
+	return ofRun(func(r *Result) T { return of(r.FollowerReads) }).onlyIf(func(r *Result, _ *Class) bool { return r.FollowerReads != nil })
+}
+
+// ofZones is absent on a network of one zone.
+func ofZones[T number](of func(*Zones) T) source {
+	return ofRun(func(r *Result) T { return of(r.Zones) }).onlyIf(func(r *Result, _ *Class) bool { return r.Zones != nil })
+}

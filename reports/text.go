@@ -1,0 +1,86 @@
+package reports
+
+import (
+	"io"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+)
+
+// Width is the number of columns that text is made for where nobody asks for more. Nothing is
+// made for fewer.
+const Width = layout.ScreenWidth
+
+// WriteAnswer writes what a reader wants to know first, on one screen of width columns: which
+// protocol commits most, what that costs, and why the others are behind. WriteTable has the
+// rest.
+//
+// Protocols are compared in each scene: under one combination of the settings that take
+// several values. A scene has a line for each protocol. Where that is too long, one
+// setting makes a table, two make a map of who is best, and more are counted.
+func WriteAnswer(w io.Writer, results []*Result, width int) error {
+	return Ranking{}.WriteAnswer(w, results, width)
+}
+
+// WriteTable writes the comparison of results for reading: first one row a run
+// with what matters most, then where time went, why attempts aborted, which
+// keys were hot and who starved. Tables that are wider than width columns are divided.
+func WriteTable(w io.Writer, results []*Result, width int) error {
+	return Ranking{}.WriteTable(w, results, width)
+}
+
+// CuresText returns what WriteCures writes, as plain text, and the name of the recommended fix.
+func CuresText(protocol string, all []Cure, width int) (text, best string) {
+	var b strings.Builder
+	best, _ = WriteCures(&b, protocol, all, width) // a Builder does not fail
+	return b.String(), best
+}
+
+// WriteCures writes a table of fixes, best first; all[0] must be the baseline. It returns the name
+// of the recommended fix, or "" if none works or none is needed.
+func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best string, err error) {
+	return writeFixes(w, protocol, all, nil, width)
+}
+
+// WriteCuresAvoiding is WriteCures given the names of the fixes that can deadlock, even if they did
+// not in their runs. It prefers the others.
+func WriteCuresAvoiding(w io.Writer, protocol string, all []Cure, deadlocking []string, width int) (best string, err error) {
+	return writeFixes(w, protocol, all, deadlocking, width)
+}
+
+// CheckThresholds tests comparisons that every run must meet, and describes the outcome in lines of at
+// most width columns. A run misses a threshold if its value is undefined or if the run itself is
+// missing. Availability metrics apply only to runs with a fault plan.
+func CheckThresholds(thresholds metric.Conjunction, results []*Result, width int) (text string, met bool) {
+	return checkThresholds(thresholds, results, width)
+}
+
+// Explain returns a line for each class of the run in which requests starved, and a last line on
+// the slowest starved request. It returns nil if none starved.
+func Explain(r *Result) []string { return explainStarvation(r) }
+
+// Name names a run by its protocol and key distribution, for a sentence.
+func Name(r *Result) string { return nameOfRun(r) }
+
+// NameAmong is Name with the other settings that distinguish r among the results.
+func NameAmong(results []*Result, r *Result) string { return nameAmong(results, r) }
+
+// Keys names the key distribution of a run, or returns "" if its workload has no choice of one.
+func Keys(r *Result) string { return keysOfRun(r) }
+
+// AvailabilityMetrics returns the metrics of runs with faults, in the order of their columns.
+func AvailabilityMetrics() []AvailabilityMetric { return availabilityMetrics() }
+
+// Doubt marks a value of runs that are not in steady state.
+const Doubt = unsteadyMark
+
+// FormatTime writes nanoseconds with three significant digits and their unit.
+func FormatTime(ns float64) string { return units.Time(int64(ns)) }
+
+// FormatRate writes a rate per second with three significant digits or more.
+func FormatRate(x float64) string { return units.Rate(x) }
+
+// FormatShare writes a number between 0 and 1 in percent.
+func FormatShare(x float64) string { return units.Share(x) }
