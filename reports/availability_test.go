@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/internal/base/layout"
+	"interleave/reports/result"
 )
 
 const cutLeader = "partition:leader0@1s+3s"
@@ -25,9 +26,9 @@ func planned(protocol, plan string, seed int, throughput float64) *Result {
 	r.Spec = bytes.Replace(r.Spec, []byte(`"seed"`), []byte(`"lease":"100ms","seed"`), 1)
 	r.Checks = []Check{{Name: "isolation", Status: CheckPassed}, {Name: "durability", Status: CheckPassed}, {Name: "progress", Status: CheckPassed}}
 	r.SetAvailability(&Availability{
-		Faults:        []Fault{{"partition:leader0", "n1", 1e9, 4e9}},
-		UnavailableNS: 15e8, Outages: []Outage{{1e9, 25e8}}, RecoveryNS: new(int64(16e8)), DegradedNS: new(int64(1e8)), Baseline: 1000,
-		Failovers: []Failover{{"s1", "n1", "n2", 24e8, 14e8}}, ElectionTimeoutNS: 1e9,
+		Faults:        []Fault{{Name: "partition:leader0", Targets: "n1", FromNS: 1e9, ToNS: 4e9}},
+		UnavailableNS: 15e8, Outages: []Outage{{FromNS: 1e9, ToNS: 25e8}}, RecoveryNS: new(int64(16e8)), DegradedNS: new(int64(1e8)), Baseline: 1000,
+		Failovers: []Failover{{Shard: "s1", From: "n1", To: "n2", ElectedNS: 24e8, DurationNS: 14e8}}, ElectionTimeoutNS: 1e9,
 	})
 	return r
 }
@@ -49,7 +50,7 @@ func summaryOf(t *testing.T, results ...*Result) string {
 func TestFaultSummaryGolden(t *testing.T) {
 	degraded := planned("occ", cutLeader, 1, 500)
 	degraded.Availability.RecoveryNS = nil
-	degraded.Availability.LastingLoss = &LastingLoss{2000, 1000, "leaders did not move back: n2 leads 2 shards instead of 1"}
+	degraded.Availability.LastingLoss = &LastingLoss{Before: 2000, After: 1000, Cause: "leaders did not move back: n2 leads 2 shards instead of 1"}
 	degraded.Checks[2] = Check{Name: "progress", Status: CheckSkipped, Detail: "deadlock detection is off"}
 	compared := summaryOf(t, planned("2pl", "none", 1, 1000), planned("occ", "none", 1, 2000), planned("2pl", cutLeader, 1, 800), degraded)
 
@@ -79,7 +80,7 @@ func TestThroughputLostPairsEqualSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, want := range []float64{0.25, 0.5, 0, 0} {
-		if got, defined := throughputLostMetric.lookup(read[2+i]); got != want || defined != (want != 0) {
+		if got, defined := result.ThroughputLostMetric.Lookup(read[2+i]); got != want || defined != (want != 0) {
 			t.Errorf("run %d lost %v, want %v", 2+i, got, want)
 		}
 	}

@@ -3,6 +3,8 @@ package reports
 import (
 	"strings"
 	"testing"
+
+	"interleave/internal/analysis/runset"
 )
 
 func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
@@ -45,7 +47,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 			t.Fatal(err)
 		}
 		text, o := summaryLine(t, results...), NewOverview(results)
-		if strings.Contains(text, upperBoundLabel) != (c.want == "") {
+		if strings.Contains(text, runset.UpperBoundSuffix) != (c.want == "") {
 			t.Errorf("%s: wrong label in %s", name, text)
 		}
 		for _, shown := range []string{text, details.String(), o.Bounds, strings.ReplaceAll(strings.Join(o.Answer, " "), "`", "")} {
@@ -53,7 +55,7 @@ func TestBoundIsClaimedOnlyWhereItHolds(t *testing.T) {
 				t.Errorf("%s: want %q in %s", name, c.want, shown)
 			}
 		}
-		if e := o.Scenes[0].Entries[1]; !strings.HasSuffix(e.Name, upperBoundLabel) {
+		if e := o.Scenes[0].Entries[1]; !strings.HasSuffix(e.Name, runset.UpperBoundSuffix) {
 			t.Errorf("%s: the series has changed its name to %q", name, e.Name)
 		}
 	}

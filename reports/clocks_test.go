@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -19,7 +20,7 @@ func clocked(settings string, ratios ...float64) *Result {
 	for i, x := range ratios {
 		ahead := time.Duration(i-1) * ms
 		name := units.Signed(float64(ahead), units.Time(int64(ahead.Abs())))
-		r.ClientGroups = append(r.ClientGroups, ClientGroup{int64(ahead), int64(ahead), Class{Name: name, AbortRatio: x}})
+		r.ClientGroups = append(r.ClientGroups, ClientGroup{AheadFromNS: int64(ahead), AheadToNS: int64(ahead), Class: Class{Name: name, AbortRatio: x}})
 	}
 	r.Breakdown[wire.PartTimestamp], r.Breakdown[wire.PartNetwork] = r.Breakdown[wire.PartNetwork], 0
 	return r
@@ -100,7 +101,7 @@ func TestColumnsOfWhatDiffers(t *testing.T) {
 		{[]*Result{none, some, drifting}, []string{"clock-skew", "clock-drift"}},
 		{[]*Result{some, drifting}, []string{"clock-drift"}},
 	} {
-		if got := newComparison(c.results).vary; !slices.Equal(got, c.want) {
+		if got := runset.New(c.results).Varying; !slices.Equal(got, c.want) {
 			t.Errorf("columns %v, want %v", got, c.want)
 		}
 	}

@@ -1,4 +1,17 @@
 package reports
 
+import "interleave/internal/analysis/collect"
+
+// A Collector turns the events of a run into a Result. sim.Run creates and feeds one, so only a program
+// with its own event loop needs these types. For their fields and methods, see
+//
+//	go doc interleave/internal/analysis/collect Collector
+type (
+	Collector  = collect.Collector
+	Config     = collect.Config
+	ClockRange = collect.ClockRange
+	Open       = collect.Open
+)
+
 // NewCollector returns a collector whose measurement window starts at time 0.
-func NewCollector(cfg Config) *Collector { return newCollector(cfg) }
+func NewCollector(cfg Config) *Collector { return collect.New(cfg) }

@@ -5,7 +5,11 @@ import (
 	"io"
 	"time"
 
+	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/changes"
+	"interleave/internal/render/prose"
 )
 
 // Changes is how new results differ from old ones, run by run.
@@ -17,7 +21,7 @@ type Changes struct {
 	// regression. Such a comparison is not a pass.
 	Inconclusive bool
 
-	report changeReport
+	report regress.Report
 }
 
 // Compare sets each of the new results beside its counterpart among the old: the run that
@@ -30,94 +34,94 @@ type Changes struct {
 // rate of 1% over all metrics and runs. A large change that they cannot confirm makes the
 // comparison Inconclusive. docs/nightly.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
-	report, err := compareRuns(old, new, tolerance)
-	if mismatch, ok := errors.AsType[*seedMismatchError](err); ok {
-		return nil, errors.New(seedMismatchText(mismatch))
+	report, err := regress.Compare(old, new, tolerance)
+	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
+		return nil, errors.New(changes.SeedMismatch(mismatch))
 	} else if err != nil {
 		return nil, err
 	}
 	return changesOf(report), nil
 }
 
-func changesOf(report *changeReport) *Changes {
+func changesOf(report *regress.Report) *Changes {
 	return &Changes{
-		Same: report.same, Different: report.different, Worse: report.worse(),
-		Unjudged: report.unjudged, Inconclusive: report.inconclusive(), report: *report,
+		Same: report.Same, Different: report.Different, Worse: report.Worse(),
+		Unjudged: report.Unjudged, Inconclusive: report.Inconclusive(), report: *report,
 	}
 }
 
 // AddSpeed adds the speed of the programs that produced the results, and the command that measures it
 // again.
 func (c *Changes) AddSpeed(s Speed, command string) {
-	c.report.addSpeed(programSpeed(s), command)
-	c.Worse = c.Worse || c.report.worse()
+	c.report.AddSpeed(regress.Speed(s), command)
+	c.Worse = c.Worse || c.report.Worse()
 }
 
 // Comparable reports whether a change can count as a regression. It cannot between versions whose cost
 // models or defaults differ.
-func (c *Changes) Comparable() bool { return c.report.comparable() }
+func (c *Changes) Comparable() bool { return c.report.Comparable() }
 
 // Text returns the comparison in lines of width columns.
-func (c *Changes) Text(width int) string { return changesText(&c.report, printer{width: width}) }
+func (c *Changes) Text(width int) string { return changes.Text(&c.report, prose.Printer{Width: width}) }
 
 // WriteText writes Text to w.
 func (c *Changes) WriteText(w io.Writer, width int) error {
-	_, err := io.WriteString(w, changesText(&c.report, printer{width, layout.StylerFor(w)}))
+	_, err := io.WriteString(w, changes.Text(&c.report, prose.Printer{Width: width, Style: layout.StylerFor(w)}))
 	return err
 }
 
 // Findings returns a line for each regression, failure and missing run.
-func (c *Changes) Findings() []string { return findingLines(&c.report) }
+func (c *Changes) Findings() []string { return changes.FindingLines(&c.report) }
 
 // Unconfirmed returns a line for each loss that is not confirmed as a regression. Those that make the
 // comparison Inconclusive come first.
-func (c *Changes) Unconfirmed() []string { return unconfirmedLines(&c.report) }
+func (c *Changes) Unconfirmed() []string { return changes.UnconfirmedLines(&c.report) }
 
 // ChangedSettings lists the settings in which runs differ from their counterparts, each with its
 // old and new value. It is "" if there are none.
-func (c *Changes) ChangedSettings() string { return settingsText(&c.report) }
+func (c *Changes) ChangedSettings() string { return changes.Settings(&c.report) }
 
 // Settings returns the arguments of simulate run that repeat the first finding, or "" if there is none.
 func (c *Changes) Settings() string {
-	if c.report.findings == nil {
+	if c.report.Findings == nil {
 		return ""
 	}
-	return argumentsOf(c.report.findings[0].command)
+	return runset.Arguments(c.report.Findings[0].Command)
 }
 
 // Markdown returns the comparison as a comment on a pull request.
-func (c *Changes) Markdown() string { return changesMarkdown(&c.report) }
+func (c *Changes) Markdown() string { return changes.Markdown(&c.report) }
 
 // JUnit returns the comparison as the JUnit XML that CI systems read: a test case for each
 // run, those that differ in their seeds alone as one. With exact, a run also fails when it is
 // not the same event by event. An inconclusive run is an error. Times and the host name are
 // constants, so the output is deterministic.
-func (c *Changes) JUnit(exact bool) (string, error) { return changesJUnit(&c.report, exact) }
+func (c *Changes) JUnit(exact bool) (string, error) { return changes.JUnit(&c.report, exact) }
 
 // CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
 // of a spec. Each new configuration is compared with the old one that differs from it in the
 // fewest settings, and no run counts as missing. Each side must have a result.
 func CompareNearest(old, new []*Result, tolerance float64) *Changes {
-	return changesOf(compareNearest(old, new, tolerance))
+	return changesOf(regress.CompareNearest(old, new, tolerance))
 }
 
 // Speed compares the CPU time that two programs take for the same runs. Old and New are the median
 // times. Factor estimates their ratio, from Pairs pairs of processes. Low and High are its 99%
 // confidence interval or, with few pairs, its range. Same says that the runs had equal digests, and
 // Events is the ratio of their numbers of events, or 0 if that is unknown.
-type Speed programSpeed
+type Speed regress.Speed
 
 // NewSpeed compares the CPU times of one or more pairs of processes. The two of a pair must have run
 // together, so that other load on the machine affects both. The results are those of one pair.
 func NewSpeed(old, new []time.Duration, oldResults, newResults []*Result) Speed {
-	return Speed(measureSpeed(old, new, oldResults, newResults))
+	return Speed(regress.MeasureSpeed(old, new, oldResults, newResults))
 }
 
 // Slower reports whether the new program is significantly slower, by at least 10%.
-func (s *Speed) Slower() bool { return (*programSpeed)(s).Slower() }
+func (s *Speed) Slower() bool { return (*regress.Speed)(s).Slower() }
 
 // Collapsed reports whether the new program is so much slower that no more pairs are needed.
-func (s *Speed) Collapsed() bool { return (*programSpeed)(s).Collapsed() }
+func (s *Speed) Collapsed() bool { return (*regress.Speed)(s).Collapsed() }
 
 // String describes the change in speed.
-func (s *Speed) String() string { return speedText((*programSpeed)(s)) }
+func (s *Speed) String() string { return changes.Speed((*regress.Speed)(s)) }

@@ -12,6 +12,7 @@ import (
 	"testing/iotest"
 	"time"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/sim/event"
 	"interleave/txnproto/client"
@@ -29,7 +30,7 @@ func figured(digest string, rate, half float64, settings ...any) *Result {
 	}
 	r := &Result{Spec: text, Digest: digest, ValueDigest: digest, Verdict: VerdictOK, Throughput: rate, Command: "simulate run --again", AbortRatio: 0.1, Committed: uint64(10 * rate), WindowNS: 1e10}
 	r.Latency.MeanNS = int64(1e9 / rate)
-	r.Confidence = Confidence{Batches: 20, Throughput: Interval{rate, half}, LatencyNS: Interval{Half: 1e12}, AbortRatio: Interval{Half: 0.01}}
+	r.Confidence = Confidence{Batches: 20, Throughput: Interval{Mean: rate, Half: half}, LatencyNS: Interval{Half: 1e12}, AbortRatio: Interval{Half: 0.01}}
 	return r
 }
 
@@ -196,7 +197,7 @@ func TestSeedsOf(t *testing.T) {
 		for _, s := range seeds {
 			runs = append(runs, figured("a", 1, 1, "seed", s))
 		}
-		if got := seedsOf(runs, ","); got != want {
+		if got := runset.Seeds(runs, ","); got != want {
 			t.Errorf("%v: %s, want %s", seeds, got, want)
 		}
 	}

@@ -30,7 +30,7 @@ func TestCompareTails(t *testing.T) {
 	p99 := func(half float64) func(*Result, int64) {
 		return func(r *Result, v int64) {
 			bare(r, v)
-			r.Confidence.P99NS = &Interval{float64(v * milli), half * float64(v*milli)}
+			r.Confidence.P99NS = &Interval{Mean: float64(v * milli), Half: half * float64(v*milli)}
 		}
 	}
 	outage := func(r *Result, v int64) {

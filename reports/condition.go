@@ -5,7 +5,11 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/summary"
+	"interleave/reports/result"
 )
 
 // Condition is a bound that a metric of a run may cross, such as p99 > 50ms.
@@ -17,7 +21,7 @@ type Condition struct {
 
 // ParseCondition reads comparisons such as p99 > 50ms, joined by "and". docs/sweeps.md has the syntax.
 func ParseCondition(text string) (*Condition, error) {
-	all, err := metric.Until.Parse(knownMetrics(), text)
+	all, err := metric.Until.Parse(result.KnownMetrics(), text)
 	if err != nil {
 		return nil, err
 	}
@@ -35,7 +39,7 @@ func (c *Condition) comparisons() metric.Conjunction {
 // seeds, or one of them does not carry its load at all. A comparison holds if its metric is
 // undefined, as latency is without commits.
 func (c *Condition) Holds(runs []*Result) bool {
-	if slices.ContainsFunc(runs, func(r *Result) bool { return overloadOf(r) != sustained }) {
+	if slices.ContainsFunc(runs, func(r *Result) bool { return runset.OverloadOf(r) != runset.Sustained }) {
 		return true
 	}
 	for _, x := range c.comparisons() {
@@ -46,23 +50,28 @@ func (c *Condition) Holds(runs []*Result) bool {
 	return c.all != nil
 }
 
+// Limit is the highest load at which a condition does not hold, for one protocol and one combination of
+// settings. Load is the setting that was raised, clients or rate. Carried is the highest load found
+// without the condition and Passed the lowest with it, or 0 if there is none. At and Beyond are their runs.
+type Limit = summary.Limit
+
 // WriteLimits writes LimitsText to w.
 func WriteLimits(w io.Writer, c *Condition, limits []Limit, results []*Result, width int) error {
-	_, err := io.WriteString(w, c.search(limits, results).text(printer{width, layout.StylerFor(w)}))
+	_, err := io.WriteString(w, c.search(limits, results).Text(prose.Printer{Width: width, Style: layout.StylerFor(w)}))
 	return err
 }
 
 // LimitsText returns the shared settings, any failures and the table of limits. results are all
 // runs of the search.
 func LimitsText(c *Condition, limits []Limit, results []*Result, width int) string {
-	return c.search(limits, results).text(printer{width: width})
+	return c.search(limits, results).Text(prose.Printer{Width: width})
 }
 
 // LimitLines returns a table with a row for each limit.
 func LimitLines(c *Condition, limits []Limit, results []*Result, width int) string {
-	return c.search(limits, results).table(width)
+	return c.search(limits, results).Table(width)
 }
 
-func (c *Condition) search(limits []Limit, results []*Result) *loadSearch {
-	return &loadSearch{c.Text, c.comparisons(), limits, results}
+func (c *Condition) search(limits []Limit, results []*Result) *summary.LoadSearch {
+	return &summary.LoadSearch{Condition: c.Text, Until: c.comparisons(), Limits: limits, Runs: results}
 }

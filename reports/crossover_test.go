@@ -14,7 +14,7 @@ func point(protocol, settings string, seed int, mean, half float64) *Result {
 	r := &Result{
 		Spec:    fmt.Appendf(nil, `{"protocol":%q,%s,"seed":%d}`, protocol, settings, seed),
 		Verdict: VerdictOK, Throughput: mean, Committed: 1000, WindowNS: int64(1e12 / mean),
-		Confidence: Confidence{Batches: 20, Throughput: Interval{mean, half}, P99NS: &Interval{mean, half}},
+		Confidence: Confidence{Batches: 20, Throughput: Interval{Mean: mean, Half: half}, P99NS: &Interval{Mean: mean, Half: half}},
 	}
 	r.Isolation.Promised, r.Latency.P99NS = "serializable", int64(mean)
 	return r

@@ -24,7 +24,7 @@ func TestCuresConclusion(t *testing.T) {
 		{"unstable", false, true, Result{Unstable: true}, "", "No fix is both correct and stable", red + "stable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			all := []Cure{{"baseline", c.baselineCorrect, &Result{Throughput: 100, AbortRatio: 0.5}}, {"locks", c.fixCorrect, &c.fix}}
+			all := []Cure{{Name: "baseline", Right: c.baselineCorrect, Result: &Result{Throughput: 100, AbortRatio: 0.5}}, {Name: "locks", Right: c.fixCorrect, Result: &c.fix}}
 			text, best := CuresText("postgres", all, layout.ScreenWidth)
 			if best != c.best || !strings.Contains(text, c.text) {
 				t.Errorf("best is %q, want %q and %q in:\n%s", best, c.best, c.text, text)
@@ -42,13 +42,13 @@ func TestCuresConclusion(t *testing.T) {
 
 func TestCuresIgnoreNoise(t *testing.T) {
 	result := func(throughput, half float64) *Result {
-		return &Result{Throughput: throughput, Confidence: Confidence{Batches: 10, Throughput: Interval{throughput, half}}}
+		return &Result{Throughput: throughput, Confidence: Confidence{Batches: 10, Throughput: Interval{Mean: throughput, Half: half}}}
 	}
 	for _, c := range []struct {
 		throughput, half float64
 		want             string
 	}{{102, 0, ""}, {115, 20, ""}, {115, stats.NoInterval, ""}, {115, 2, "fix"}, {300, stats.NoInterval, "fix"}} {
-		all := []Cure{{"baseline", true, result(100, 1)}, {"fix", true, result(c.throughput, c.half)}}
+		all := []Cure{{Name: "baseline", Right: true, Result: result(100, 1)}, {Name: "fix", Right: true, Result: result(c.throughput, c.half)}}
 		if _, best := CuresText("postgres", all, layout.ScreenWidth); best != c.want {
 			t.Errorf("%v ± %v: recommended %q, want %q", c.throughput, c.half, best, c.want)
 		}
@@ -57,7 +57,7 @@ func TestCuresIgnoreNoise(t *testing.T) {
 
 func TestCuresShowCaveats(t *testing.T) {
 	const caveat = "caveat: the clock is fixed"
-	all := []Cure{{"baseline", true, &Result{Notes: []string{caveat}}}}
+	all := []Cure{{Name: "baseline", Right: true, Result: &Result{Notes: []string{caveat}}}}
 	if text, _ := CuresText("postgres", all, layout.ScreenWidth); !strings.Contains(text, caveat) {
 		t.Errorf("no caveat in:\n%s", text)
 	}
@@ -70,9 +70,9 @@ func TestCuresAvoidDeadlocks(t *testing.T) {
 		want            string
 	}{{false, 50, "ordered"}, {true, 50, "ordered"}, {false, 20, "fast"}, {true, 20, ""}} {
 		all := []Cure{
-			{"baseline", c.baselineCorrect, &Result{Throughput: 100}},
-			{"fast", true, &Result{Throughput: 100}},
-			{"ordered", true, &Result{Throughput: c.ordered}},
+			{Name: "baseline", Right: c.baselineCorrect, Result: &Result{Throughput: 100}},
+			{Name: "fast", Right: true, Result: &Result{Throughput: 100}},
+			{Name: "ordered", Right: true, Result: &Result{Throughput: c.ordered}},
 		}
 		var text strings.Builder
 		best, _ := WriteCuresAvoiding(&text, "postgres", all, []string{"baseline", "fast"}, layout.ScreenWidth)

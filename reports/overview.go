@@ -2,6 +2,11 @@ package reports
 
 import (
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/render/ranktext"
+	"interleave/internal/render/summary"
+	"interleave/reports/result"
 	"interleave/txnproto/wire"
 )
 
@@ -71,17 +76,17 @@ func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(res
 
 // NewOverview is the function NewOverview with this ranking.
 func (by Ranking) NewOverview(results []*Result) *Overview {
-	a := newAnswer(by.by, results)
-	text := narrate(a, results)
+	a := rank.Compare(by.by, results)
+	text := summary.Narrate(a, results)
 	o := &Overview{
-		Answer: text.answer, Settings: text.settings, Kept: a.kept(), Passed: text.passed, Failures: text.failures,
-		Notes: text.notes, Starved: text.starved, Heads: a.heads, Ranking: by,
-		OwnSettings: text.ownSettings, Bounds: text.bounds, Placements: text.placements,
+		Answer: text.Answer, Settings: text.Settings, Kept: a.Passed(), Passed: text.Passed, Failures: text.Failures,
+		Notes: text.Notes, Starved: text.Starved, Heads: a.Swept, Ranking: by,
+		OwnSettings: text.OwnSettings, Bounds: text.Bounds, Placements: text.Placements,
 	}
-	for i := range a.scenes {
-		s := &a.scenes[i]
-		scene := Scene{Title: stableTitle(s), Values: s.texts()}
-		for _, c := range s.inRankOrder() {
+	for i := range a.Configurations {
+		s := &a.Configurations[i]
+		scene := Scene{Title: ranktext.StableTitle(s), Values: s.Texts()}
+		for _, c := range s.InRankOrder() {
 			scene.Entries = append(scene.Entries, entryOf(&c))
 		}
 		o.Scenes = append(o.Scenes, scene)
@@ -89,31 +94,31 @@ func (by Ranking) NewOverview(results []*Result) *Overview {
 	return o
 }
 
-func entryOf(c *contestant) Entry {
+func entryOf(c *rank.Variant) Entry {
 	e := Entry{
-		Name: c.id, Label: c.name, Serializable: c.serializable(), Runs: c.runs, Unsteady: c.unsteady(), Throughput: c.throughput(),
-		Value: c.value, Undefined: c.undefined,
-		AbortRatio: c.overSeeds(&abortRateMetric, metric.All), P99NS: c.overSeeds(&p99Metric, metric.All), Starved: c.overSeeds(&starvedMetric, metric.All),
+		Name: c.ID, Label: c.Name, Serializable: c.Serializable(), Runs: c.Runs, Unsteady: c.Unsteady(), Throughput: c.Throughput(),
+		Value: c.Value, Undefined: c.Undefined,
+		AbortRatio: c.OverSeeds(&result.AbortRateMetric, metric.All), P99NS: c.OverSeeds(&result.P99Metric, metric.All), Starved: c.OverSeeds(&result.StarvedMetric, metric.All),
 	}
-	for _, k := range c.classes() {
+	for _, k := range c.Classes() {
 		e.Classes = append(e.Classes, ClassEntry(k))
 	}
 	return e
 }
 
 // Committed returns the number of requests that committed, over all seeds.
-func (e *Entry) Committed() uint64 { return committedIn(e.Runs) }
+func (e *Entry) Committed() uint64 { return runset.Committed(e.Runs) }
 
 // Parts returns the mean latency of a committed request, by component.
-func (e *Entry) Parts() (parts wire.Parts) { return meanBreakdown(e.Runs) }
+func (e *Entry) Parts() (parts wire.Parts) { return runset.MeanBreakdown(e.Runs) }
 
 // Aborted returns the share of finished attempts that were aborted for a reason.
-func (e *Entry) Aborted(reason string) float64 { return abortShare(e.Runs, reason) }
+func (e *Entry) Aborted(reason string) float64 { return runset.AbortShare(e.Runs, reason) }
 
 // ProtocolMetrics returns the registered abort reasons and the counters that occur in the entry's
 // runs, except for diagnostic counters.
 func (e *Entry) ProtocolMetrics() (set metric.Set) {
-	for _, d := range protocolMetrics(e.Runs) {
+	for _, d := range result.ProtocolMetrics(e.Runs) {
 		set = append(set, d.Metric)
 	}
 	return set

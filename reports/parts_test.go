@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 )
 
@@ -37,7 +38,7 @@ func TestPartsAreRankedLikeProtocols(t *testing.T) {
 	if got := entryNames(results); len(got) != 2 || !slices.Equal(got[0], want) || !slices.Equal(got[1], want) {
 		t.Errorf("scenes are %q, want %q for each number of clients", got, want)
 	}
-	if best := newAnswer((rankBy{}), results).scenes[0].best(); best != want[0] {
+	if best := rank.Compare((rank.By{}), results).Configurations[0].Best(); best != want[0] {
 		t.Errorf("%q is best, want %q", best, want[0])
 	}
 	m := MeansOverSeeds(results)[1]
@@ -53,7 +54,7 @@ func TestOmittedPartHasItsDefault(t *testing.T) {
 		t.Errorf("scenes are %q, want only %q", got, want)
 	}
 	c, err := Compare([]*Result{old}, []*Result{index, lease}, 0.05)
-	if err != nil || c.Worse || c.Same != 1 || c.report.added != 1 {
+	if err != nil || c.Worse || c.Same != 1 || c.report.Added != 1 {
 		t.Errorf("an old baseline against a sweep: %+v, %v: want one equal run and one added", c, err)
 	}
 }

@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/runtext"
 )
 
 func TestRankingDirection(t *testing.T) {
@@ -39,7 +41,7 @@ func TestEqualCountsNeedSixSeeds(t *testing.T) {
 		a, b := point("a", `"ops":1`, seed, 100, 2), point("b", `"ops":1`, seed, 100, 2)
 		a.Attempts.Max, b.Attempts.Max = 2, 3
 		all = append(all, a, b)
-		if best := newAnswer(rankedBy(t, "attempts_max").by, all).scenes[0].best(); (best == "a") != (seed == 6) {
+		if best := rank.Compare(rankedBy(t, "attempts_max").by, all).Configurations[0].Best(); (best == "a") != (seed == 6) {
 			t.Errorf("%q is best with %d seeds", best, seed)
 		}
 	}
@@ -69,7 +71,7 @@ func TestRankedLayouts(t *testing.T) {
 }
 
 func TestRowsNameTheirSettings(t *testing.T) {
-	g := labelledTable([]string{"protocol", "clients", "backoff"}, "throughput")
+	g := runtext.LabelledTable([]string{"protocol", "clients", "backoff"}, "throughput")
 	g.Add("to", "4", "1ms", "100")
 	if got := g.Text(30); !strings.Contains(got, "\nto, clients 4, backoff 1ms\n") {
 		t.Error(got)

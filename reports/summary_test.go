@@ -16,7 +16,7 @@ func skewSweep(thetas ...string) (all []*Result) {
 		for j, protocol := range []string{"to", "2pl", "si"} {
 			r := play(testSpec(protocol, "zipfian", theta), 12, txnproto.Deadlock)
 			r.Throughput, r.Unsteady = 3000/float64(1+i*(j+1)), ""
-			r.Confidence.Throughput = Interval{r.Throughput, 20}
+			r.Confidence.Throughput = Interval{Mean: r.Throughput, Half: 20}
 			r.Breakdown = Breakdown{wire.PartNetwork: 20 * ms}
 			r.Breakdown[[]wire.Part{wire.PartBackoff, wire.PartLostAttempts, wire.PartLockWait}[j]] = 80 * ms
 			if protocol == "si" {

@@ -15,12 +15,17 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
 	"interleave/sim/event"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/wire"
 )
+
+const ms = time.Millisecond
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
@@ -261,7 +266,7 @@ func TestNoRunsIsAnEmptyList(t *testing.T) {
 // TestHeadingKeepsWhatIsShared: to sweep one setting takes no other out of the heading.
 func TestHeadingKeepsWhatIsShared(t *testing.T) {
 	heading := func(results ...*Result) string {
-		return (&runWriter{newComparison(results), printer{width: Width}}).heading()
+		return (&runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Width: Width}}).Heading()
 	}
 	for _, c := range []struct{ from, to, want string }{
 		{"", "", " · 20 clients · 3 shards × 3 replicas (raft) on 3 nodes · network lan · "},
@@ -351,11 +356,11 @@ func TestSettingsInStep(t *testing.T) {
 		return play(s, 3, txnproto.Deadlock)
 	}
 	three := []*Result{at("3"), at("5"), at("7")}
-	if c := newComparison(three); !slices.Equal(c.vary, []string{"machines"}) || !slices.Equal(c.along, []string{"clients"}) {
-		t.Errorf("%v tell the runs apart, and %v change as well", c.vary, c.along)
+	if c := runset.New(three); !slices.Equal(c.Varying, []string{"machines"}) || !slices.Equal(c.Covarying, []string{"clients"}) {
+		t.Errorf("%v tell the runs apart, and %v change as well", c.Varying, c.Covarying)
 	}
-	if c := newComparison(three[:2]); len(c.vary) != 2 || c.along != nil {
-		t.Errorf("of two runs, %v tell them apart, and %v change as well", c.vary, c.along)
+	if c := runset.New(three[:2]); len(c.Varying) != 2 || c.Covarying != nil {
+		t.Errorf("of two runs, %v tell them apart, and %v change as well", c.Varying, c.Covarying)
 	}
 }
 

@@ -5,8 +5,13 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
+	"interleave/internal/render/summary"
 )
 
 // Width is the number of columns that text is made for where nobody asks for more. Nothing is
@@ -31,6 +36,10 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 	return Ranking{}.WriteTable(w, results, width)
 }
 
+// Cure is a candidate fix for the transactions of a run. It has a Name for the table, its Result, and
+// Right, which says that the run was correct.
+type Cure = rank.Fix
+
 // CuresText returns what WriteCures writes, as plain text, and the name of the recommended fix.
 func CuresText(protocol string, all []Cure, width int) (text, best string) {
 	var b strings.Builder
@@ -41,40 +50,44 @@ func CuresText(protocol string, all []Cure, width int) (text, best string) {
 // WriteCures writes a table of fixes, best first; all[0] must be the baseline. It returns the name
 // of the recommended fix, or "" if none works or none is needed.
 func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best string, err error) {
-	return writeFixes(w, protocol, all, nil, width)
+	return summary.WriteFixes(w, protocol, all, nil, width)
 }
 
 // WriteCuresAvoiding is WriteCures given the names of the fixes that can deadlock, even if they did
 // not in their runs. It prefers the others.
 func WriteCuresAvoiding(w io.Writer, protocol string, all []Cure, deadlocking []string, width int) (best string, err error) {
-	return writeFixes(w, protocol, all, deadlocking, width)
+	return summary.WriteFixes(w, protocol, all, deadlocking, width)
 }
 
 // CheckThresholds tests comparisons that every run must meet, and describes the outcome in lines of at
 // most width columns. A run misses a threshold if its value is undefined or if the run itself is
 // missing. Availability metrics apply only to runs with a fault plan.
 func CheckThresholds(thresholds metric.Conjunction, results []*Result, width int) (text string, met bool) {
-	return checkThresholds(thresholds, results, width)
+	return summary.CheckThresholds(thresholds, results, width)
 }
 
 // Explain returns a line for each class of the run in which requests starved, and a last line on
 // the slowest starved request. It returns nil if none starved.
-func Explain(r *Result) []string { return explainStarvation(r) }
+func Explain(r *Result) []string { return runtext.Explain(r) }
 
 // Name names a run by its protocol and key distribution, for a sentence.
-func Name(r *Result) string { return nameOfRun(r) }
+func Name(r *Result) string { return runtext.Name(r) }
 
 // NameAmong is Name with the other settings that distinguish r among the results.
-func NameAmong(results []*Result, r *Result) string { return nameAmong(results, r) }
+func NameAmong(results []*Result, r *Result) string { return runtext.NameAmong(results, r) }
 
 // Keys names the key distribution of a run, or returns "" if its workload has no choice of one.
-func Keys(r *Result) string { return keysOfRun(r) }
+func Keys(r *Result) string { return label.KeysOf(r) }
+
+// AvailabilityMetric is a metric of runs with faults, with its Name in CSV and its Title. The method Mean
+// formats its mean over runs.
+type AvailabilityMetric = runtext.AvailabilityMetric
 
 // AvailabilityMetrics returns the metrics of runs with faults, in the order of their columns.
-func AvailabilityMetrics() []AvailabilityMetric { return availabilityMetrics() }
+func AvailabilityMetrics() []AvailabilityMetric { return runtext.AvailabilityMetrics() }
 
 // Doubt marks a value of runs that are not in steady state.
-const Doubt = unsteadyMark
+const Doubt = prose.UnsteadyMark
 
 // FormatTime writes nanoseconds with three significant digits and their unit.
 func FormatTime(ns float64) string { return units.Time(int64(ns)) }

@@ -9,6 +9,7 @@ import (
 
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/zones"
+	"interleave/internal/render/runtext"
 	"interleave/reports"
 	"interleave/reports/timeline"
 	"interleave/sim"
@@ -43,7 +44,7 @@ type Comparison struct {
 type Run struct {
 	Name       string    `json:"name"` // its protocol, and what else differs between the runs
 	Protocol   string    `json:"protocol"`
-	Qualifier  string    `json:"qualifier,omitempty"` // follows the protocol; see reports.OwnSettings
+	Qualifier  string    `json:"qualifier,omitempty"` // follows the protocol; see runtext.OwnSettings
 	Differs    []Setting `json:"differs"`             // between the runs, besides the protocol
 	Help       string    `json:"help"`                // what the protocol is
 	Throughput float64   `json:"throughput"`
@@ -123,7 +124,7 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 		}
 		results, kept = append(results, r), append(kept, played{runs[i], stretch.Attempts, from})
 	}
-	differ, own := differences(runs, results), reports.OwnSettingsAmong(results)
+	differ, own := differences(runs, results), runtext.OwnSettingsAmong(results)
 	for i, r := range results {
 		c.Runs = append(c.Runs, describe(&runs[i], differ[i], own[i], r))
 	}
@@ -141,12 +142,12 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 	return c, nil
 }
 
-func describe(run *spec.Run, differs []Setting, own reports.OwnSettings, r *reports.Result) Run {
+func describe(run *spec.Run, differs []Setting, own runtext.OwnSettings, r *reports.Result) Run {
 	d := Run{
 		Name: run.Protocol + own.Qualifier, Protocol: run.Protocol, Qualifier: own.Qualifier, Differs: differs, Throughput: r.Throughput, Commits: reports.FormatRate(r.Throughput), Aborts: reports.FormatShare(r.AbortRatio),
 		Starved: r.StarvedCount, Digest: r.Digest, Promise: r.Isolation.Promised, Notes: []string{},
 	}
-	if why := reports.Uncommitted(r); why != "" {
+	if why := runtext.Uncommitted(r); why != "" {
 		d.Notes = append(d.Notes, why)
 	}
 	if own.Others != nil {
@@ -158,7 +159,7 @@ func describe(run *spec.Run, differs []Setting, own reports.OwnSettings, r *repo
 	if r.Unsteady != "" {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
 	}
-	if r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 && reports.Uncommitted(r) == "" {
+	if r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 && runtext.Uncommitted(r) == "" {
 		d.Notes = append(d.Notes, "no request finished in the measurement window: the run is too short")
 	}
 	for _, set := range differs {

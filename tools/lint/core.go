@@ -63,7 +63,7 @@ var allowedImports = []struct{ file, importPath, why string }{
 	{"reports/", "io", "tables are written to an io.Writer"},
 	{"internal/render/", "io", "text and charts are written to an io.Writer"},
 	{"reports/", "bufio", "tables are written to an io.Writer"},
-	{"reports/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
+	{"internal/analysis/collect/", "github.com/HdrHistogram/hdrhistogram-go", "latency histograms"},
 	{"reports/", "gonum.org/v1", "statistics and plots"},
 	{"reports/figures/", "codeberg.org/go-pdf/fpdf", "figures as PDF"},
 	{"reports/figures/", "codeberg.org/go-fonts/liberation", "the font in them"},

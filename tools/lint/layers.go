@@ -54,6 +54,7 @@ var places = []struct {
 	{"nodes", layerParts},
 	{"workloads", layerParts},
 
+	{"reports/result", layerAnalysis},
 	{"internal/analysis", layerAnalysis},
 
 	{"internal/render", layerRendering},

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"interleave/internal/experiment/racing"
+	"interleave/internal/render/runtext"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
 )
@@ -17,7 +18,7 @@ func (p *Plan) addOwnSettings(r *tunereport.Report) {
 			results, searches = append(results, tuned), append(searches, &r.Best[i])
 		}
 	}
-	for i, own := range reports.OwnSettingsAmong(results) {
+	for i, own := range runtext.OwnSettingsAmong(results) {
 		searches[i].Qualifier, searches[i].OwnSettings = own.Qualifier, own.Others
 	}
 }

@@ -71,7 +71,7 @@ type Best struct {
 	SearchReplication string `json:"search_replication"`
 	Seeds             int    `json:"seeds"` // fresh ones
 	Runs              int    `json:"runs"`
-	// Qualifier and OwnSettings set the protocol apart from the others; see reports.OwnSettings.
+	// Qualifier and OwnSettings set the protocol apart from the others; see runtext.OwnSettings.
 	Qualifier   string   `json:"qualifier,omitempty"`
 	OwnSettings []string `json:"own_settings,omitempty"`
 	// Lost is the share of requests that Tuned gives up (in the worst class) or turns away.

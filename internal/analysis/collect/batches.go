@@ -1,0 +1,176 @@
+package collect
+
+import (
+	"time"
+
+	"interleave/internal/analysis/stats"
+	"interleave/reports/result"
+	"interleave/sim/event"
+)
+
+const (
+	maxBatches   = 64
+	minBatches   = 10               // fewer give no interval
+	minPerBatch  = 10               // commits in a batch, on average, for an interval
+	firstBatchNS = time.Microsecond // doubled as the window grows
+)
+
+// batches cuts the window into at most maxBatches parts of equal length for
+// confidence intervals by batch means. Its length being unknown in advance, the
+// parts start short, and when there are too many, neighbours are merged.
+type batches struct {
+	start  event.Time
+	length time.Duration
+	n      int // batches begun
+	b      [maxBatches]batch
+}
+
+type batch struct {
+	commits, finished, aborted uint64
+	ended, starved             uint64 // requests
+	latency                    time.Duration
+	latencies                  coarseHistogram
+}
+
+func (b *batch) add(o *batch) {
+	b.commits, b.finished, b.aborted = b.commits+o.commits, b.finished+o.finished, b.aborted+o.aborted
+	b.ended, b.starved, b.latency = b.ended+o.ended, b.starved+o.starved, b.latency+o.latency
+	for i, n := range &o.latencies {
+		b.latencies[i] += n
+	}
+}
+
+func (s *batches) init(start event.Time) { *s = batches{start: start, length: firstBatchNS} }
+
+func (s *batches) at(t event.Time) *batch {
+	i := int64(t.Sub(s.start)) / int64(s.length)
+	for i >= maxBatches {
+		s.merge()
+		i = int64(t.Sub(s.start)) / int64(s.length)
+	}
+	s.n = max(s.n, int(i)+1)
+	return &s.b[i]
+}
+
+func (s *batches) merge() {
+	for i := range maxBatches / 2 {
+		s.b[i] = s.b[2*i]
+		s.b[i].add(&s.b[2*i+1])
+	}
+	clear(s.b[maxBatches/2:])
+	s.length *= 2
+	s.n = (s.n + 1) / 2
+}
+
+func (s *batches) attempt(t event.Time, aborted bool) {
+	b := s.at(t)
+	b.finished++
+	if aborted {
+		b.aborted++
+	}
+}
+
+func (s *batches) commit(t event.Time, latency time.Duration) {
+	b := s.at(t)
+	b.commits++
+	b.latency += latency
+	b.latencies[coarseBin(latency)]++
+}
+
+func (s *batches) request(t event.Time, starved bool) {
+	b := s.at(t)
+	b.ended++
+	if starved {
+		b.starved++
+	}
+}
+
+// commits returns how many there are in the window.
+func (s *batches) commits() uint64 {
+	var n uint64
+	for i := range s.n {
+		n += s.b[i].commits
+	}
+	return n
+}
+
+// regroup returns the batches for the intervals of the window that ends at now, nil if they are
+// too few. Batches are merged while they hold too few commits or are many, as longer ones are
+// less correlated; the last, partial one is left out.
+func (s *batches) regroup(now event.Time) []batch {
+	var full int
+	var commits uint64
+	for {
+		full, commits = min(int(int64(now.Sub(s.start))/int64(s.length)), maxBatches), 0
+		for _, b := range s.b[:full] {
+			commits += b.commits
+		}
+		if commits >= uint64(full*minPerBatch) && full < 3*minBatches || full < 2*minBatches {
+			break
+		}
+		s.merge()
+	}
+	if full < minBatches || commits < uint64(full*minPerBatch) {
+		return nil
+	}
+	return s.b[:full]
+}
+
+// confidence returns the intervals of the window that ends at now. s is a copy.
+func (s batches) confidence(now event.Time) result.Confidence {
+	full := s.regroup(now)
+	if full == nil {
+		return result.Confidence{}
+	}
+	return s.intervals(full)
+}
+
+// widen gives each interval the width that batches of twice the length give it, if that is more.
+// A run that stops once its interval is narrow tends to stop on an underestimated variance; the
+// stopping rule has not seen this second estimate. s is a copy.
+func (s batches) widen(c *result.Confidence, now event.Time) {
+	n := len(s.regroup(now)) / 2
+	if n == 0 {
+		return
+	}
+	s.merge()
+	long := s.intervals(s.b[:n])
+	for _, pair := range [][2]*result.Interval{{&c.Throughput, &long.Throughput}, {&c.LatencyNS, &long.LatencyNS}, {&c.AbortRatio, &long.AbortRatio}} {
+		if pair[0].Known() {
+			pair[0].Half = max(pair[0].Half, pair[1].Half)
+		}
+	}
+}
+
+// intervals returns those of the batches full, which have the present length.
+func (s *batches) intervals(full []batch) result.Confidence {
+	c := result.Confidence{Batches: len(full), BatchNS: int64(s.length)}
+	var throughput, aborts []float64
+	var finished, aborted uint64
+	for _, b := range full {
+		throughput = append(throughput, float64(b.commits)/s.length.Seconds())
+		finished, aborted = finished+b.finished, aborted+b.aborted
+		if b.finished > 0 {
+			aborts = append(aborts, float64(b.aborted)/float64(b.finished))
+		}
+	}
+	c.Throughput, c.AbortRatio = result.Interval(stats.Series95(throughput)), result.Interval(stats.Series95(aborts))
+	latency, _ := stats.Ratio95(full, func(b *batch) (uint64, uint64) { return uint64(b.latency), b.commits })
+	c.LatencyNS = result.Interval(latency)
+	if aborted == 0 && finished > 0 {
+		c.AbortRatio.Half = 3 / float64(finished) // the rule of three: none in n does not say never
+	}
+	return c
+}
+
+// overTime returns the whole batches of the window that ends at now. s is a copy.
+func (s batches) overTime(now event.Time) result.OverTime {
+	for int64(now.Sub(s.start))/int64(s.length) > maxBatches { // nothing ended for long
+		s.merge()
+	}
+	o := result.OverTime{StepNS: int64(s.length), Commits: []uint64{}, Aborts: []uint64{}}
+	for i := range int(int64(now.Sub(s.start)) / int64(s.length)) {
+		o.Commits, o.Aborts = append(o.Commits, s.b[i].commits), append(o.Aborts, s.b[i].aborted)
+	}
+	return o
+}

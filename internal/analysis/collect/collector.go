@@ -1,0 +1,365 @@
+package collect
+
+import (
+	"time"
+
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/freelist"
+	"interleave/reports/result"
+	"interleave/sim/event"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+	"interleave/txnproto/wire"
+)
+
+// Config says what a Collector measures.
+type Config struct {
+	Classes            []string // names by ClassID; at least one
+	Clients            int
+	OpenLoop           bool // clients are not a closed population
+	StarvationAttempts int  // a request with more attempts counts in Starvation.ByAttempts
+	// Sequential says that the run chooses its length from its own results. Its confidence
+	// intervals are widened to make up for that.
+	Sequential bool
+	// Thresholds are those of starvation, by ClassID. Without them, StarvationAttempts decides
+	// which requests are starved, and the result has no Starvation.
+	Thresholds []result.Threshold
+	// Groups are clients that are reported apart, by how far their clocks are off, and
+	// GroupOf says by client which group it is in; both may be empty.
+	Groups  []ClockRange
+	GroupOf []uint8
+	// ClientZones names the zones that the clients are dealt to, in turn; nil on a network of one zone.
+	ClientZones []string
+	// Trace, when set, is given a line for everything that enters the digest. The
+	// line is valid during the call.
+	Trace func(line []byte)
+
+	// Finite configured the check of Little's law, not a measurement.
+	//
+	// Deprecated: It is ignored; check the law with [ClientsLaw].
+	Finite bool
+	// Think was the mean think time for the same check.
+	//
+	// Deprecated: It is ignored; check the law with [ClientsLaw].
+	Think time.Duration
+}
+
+// ClockRange is by how much clocks are ahead of time: behind it below 0.
+type ClockRange struct{ From, To time.Duration }
+
+// Open is a request that has not ended when the run does.
+type Open struct {
+	Request  txnproto.RequestID
+	Client   txnproto.ClientID // below 0: an arrival that no client is free for
+	Class    txnproto.ClassID
+	Attempts int // begun
+	Arrival  event.Time
+	Reason   txnproto.AbortReason // of its last abort
+	// Blocked and Restarting are as in client.RequestRecord.
+	Blocked, Restarting time.Duration
+}
+
+// Collector turns what happens in a run into a Result. It is fed from the event
+// loop in order of virtual time:
+//
+//	c := newCollector(cfg)
+//	c.AttemptEnded, c.RequestEnded, c.Waited, c.Installed, c.Work …
+//	c.ResetWindow(now) // when the warm-up is over
+//	…
+//	r := c.Finish(now, open)
+//
+// It implements txnproto.Observer and txnproto.WaitObserver. Once warm, feeding it
+// allocates nothing; its memory is proportional to clients and classes.
+type Collector struct {
+	cfg     Config
+	digest  digest
+	classes []classStats
+	groups  []classStats // by group of clients
+	zones   []classStats // by client zone
+	clients []clientStats
+	keys    *hotKeys
+	batches batches
+	worst   worstList
+	start   event.Time // of the window
+
+	lockWaits, turnedAway  uint64
+	lockWait               time.Duration
+	usefulWork, wastedWork time.Duration
+	longestWait            time.Duration
+	response               time.Duration // of the requests ended
+	open                   time.Duration // for which requests were, in the window, all together
+	partsWrong             uint64
+	waitedEver, partEver   time.Duration // waits of the whole run, and what latencies have of them
+	barren                 tally.Aborts  // aborts since a request ended
+}
+
+// clientStats is what the collector keeps of a client.
+type clientStats struct {
+	commits uint64
+	lastEnd event.Time    // of the client's last request
+	waited  time.Duration // with a request open, since the last commit
+	aborts  tally.Aborts  // of the open request
+}
+
+// classStats counts what befell one class, or one group of clients, in the window.
+type classStats struct {
+	endings       [client.NumEndings]uint64
+	starved       uint64
+	starvation    result.Starvation
+	starvedAborts tally.Aborts  // of the starved, all their attempts
+	finished      uint64        // attempts
+	between       uint64        // of these, transactions after which their request went on with another
+	ran           time.Duration // of these together
+	aborts        tally.Aborts
+	goodOps       uint64 // of the committing attempts
+	latency       histogram
+	last          histogram // the committing attempts alone
+	attempts      histogram
+	parts         wire.Parts
+	open          uint64 // unfinished at the end
+}
+
+func newClassStats() classStats {
+	return classStats{latency: newHistogram(longestLatency), last: newHistogram(longestLatency), attempts: newHistogram(mostAttempts)}
+}
+
+// New returns a collector whose window has begun at time 0.
+func New(cfg Config) *Collector {
+	if len(cfg.Classes) == 0 {
+		panic("reports: a workload has at least one class")
+	}
+	c := &Collector{cfg: cfg, keys: newHotKeys(hotKeysTracked)}
+	c.digest.init(cfg.Trace)
+	c.classes = make([]classStats, len(cfg.Classes))
+	for i := range c.classes {
+		c.classes[i] = newClassStats()
+	}
+	for range cfg.Groups {
+		c.groups = append(c.groups, newClassStats())
+	}
+	for range cfg.ClientZones {
+		c.zones = append(c.zones, newClassStats())
+	}
+	c.clients = make([]clientStats, cfg.Clients)
+	c.batches.init(0)
+	return c
+}
+
+// ResetWindow starts measuring anew at now: what came before counts no more,
+// but for the digest, which covers the whole run.
+func (c *Collector) ResetWindow(now event.Time) {
+	c.start = now
+	for i := range c.classes {
+		c.classes[i].reset()
+	}
+	for i := range c.groups {
+		c.groups[i].reset()
+	}
+	for i := range c.zones {
+		c.zones[i].reset()
+	}
+	for i := range c.clients {
+		c.clients[i].commits, c.clients[i].waited = 0, 0
+	}
+	c.keys.reset()
+	c.batches.init(now)
+	c.worst = worstList{}
+	c.lockWaits, c.turnedAway = 0, 0
+	c.lockWait, c.usefulWork, c.wastedWork, c.longestWait = 0, 0, 0, 0
+	c.response, c.open, c.partsWrong = 0, 0, 0
+}
+
+// AttemptEnded implements txnproto.Observer.
+func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
+	c.classes[a.Class].attemptEnded(a)
+	if g := c.groupOf(a.Client); g != nil {
+		g.attemptEnded(a)
+	}
+	if z := c.zoneOf(a.Client); z != nil {
+		z.attemptEnded(a)
+	}
+	aborted := a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason
+	if aborted {
+		c.barren.Add(a.Reason, 1)
+		c.client(a.Client).aborts.Add(a.Reason, 1)
+		if a.KeyKnown {
+			c.keys.aborted(a.Key)
+		}
+	}
+	if aborted || a.Outcome == txnproto.Committed {
+		c.batches.attempt(a.End, aborted)
+	}
+}
+
+// Barren returns how many attempts were aborted since a request ended last,
+// whatever the window, and what most of them were aborted for.
+func (c *Collector) Barren() (n uint64, most txnproto.AbortReason) {
+	return c.barren.Total(), c.barren.Commonest()
+}
+
+// RequestEnded implements txnproto.Observer.
+func (c *Collector) RequestEnded(r *client.RequestRecord) {
+	c.digest.request(r)
+	c.barren.Reset()
+	latency := r.End.Sub(r.Arrival)
+	if r.Parts.Sum() != latency {
+		c.partsWrong++
+	}
+	c.partEver += r.Parts[wire.PartLockWait]
+	c.clientServed(r, latency)
+	starved := c.countStarvation(&sufferer{
+		request: r.Request, client: r.Client, class: r.Class, attempts: r.Attempts,
+		age: latency, blocked: r.Blocked, restarting: r.Restarting, ended: r.Ending.String(), reason: r.Reason,
+	}, r.Ending == client.EndGivenUp)
+	c.classes[r.Class].requestEnded(r)
+	if g := c.groupOf(r.Client); g != nil {
+		g.requestEnded(r)
+	}
+	if z := c.zoneOf(r.Client); z != nil {
+		z.requestEnded(r)
+	}
+	c.client(r.Client).aborts.Reset()
+	c.batches.request(r.End, starved)
+	if r.Ending == client.EndCommitted {
+		c.batches.commit(r.End, latency)
+	}
+}
+
+// groupOf returns the client's group, nil when it is in none.
+func (c *Collector) groupOf(client txnproto.ClientID) *classStats {
+	if client < 0 || int(client) >= len(c.cfg.GroupOf) {
+		return nil
+	}
+	return &c.groups[c.cfg.GroupOf[client]]
+}
+
+func (s *classStats) reset() {
+	s.latency.reset()
+	s.last.reset()
+	s.attempts.reset()
+	*s = classStats{latency: s.latency, last: s.last, attempts: s.attempts}
+}
+
+func (s *classStats) attemptEnded(a *client.AttemptRecord) {
+	s.finished++
+	if a.GoesOn {
+		s.between++
+	}
+	s.ran += a.End.Sub(a.Begin)
+	if a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason {
+		s.aborts.Add(a.Reason, 1)
+	}
+}
+
+// starves counts a starved request with its aborts.
+func (s *classStats) starves(aborts tally.Aborts) {
+	s.starved++
+	s.starvedAborts.Merge(aborts)
+}
+
+func (s *classStats) requestEnded(r *client.RequestRecord) {
+	s.endings[r.Ending]++
+	switch r.Ending {
+	case client.EndCommitted:
+		s.latency.record(int64(r.End.Sub(r.Arrival)))
+		s.last.record(int64(r.End.Sub(r.LastTry)))
+		s.attempts.record(int64(r.Attempts))
+		s.goodOps += uint64(r.Ops)
+		for p, d := range r.Parts {
+			s.parts[p] += d
+		}
+	case client.EndRolledBack, client.EndGivenUp:
+	default:
+		panic("reports: unknown ending")
+	}
+}
+
+// client is what is kept of a client.
+func (c *Collector) client(id txnproto.ClientID) *clientStats {
+	return freelist.At(&c.clients, int(id))
+}
+
+// OpenTime is how long there were requests open in the window, all of them together.
+// REQUIRES: Finish was called.
+func (c *Collector) OpenTime() time.Duration { return c.open }
+
+// clientServed keeps what fairness and the laws need of the request's client.
+func (c *Collector) clientServed(r *client.RequestRecord, latency time.Duration) {
+	cl := c.client(r.Client)
+	c.response += latency
+	c.open += r.End.Sub(max(r.Arrival, c.start))
+	if c.cfg.OpenLoop { // whoever asks is another each time, and may have queued for a session
+		c.longestWait = max(c.longestWait, latency)
+		return
+	}
+	cl.waited += r.End.Sub(max(r.Arrival, cl.lastEnd))
+	cl.lastEnd = r.End
+	if r.Ending == client.EndCommitted {
+		cl.commits++
+		c.longestWait = max(c.longestWait, cl.waited)
+		cl.waited = 0
+	}
+}
+
+// Waited implements txnproto.WaitObserver.
+func (c *Collector) Waited(_ txnproto.ShardID, _ txnproto.TxnID, key txnproto.Key, d time.Duration) {
+	c.waited(d)
+	c.keys.waited(key, d)
+}
+
+// WaitedForPlace implements txnproto.WaitObserver.
+func (c *Collector) WaitedForPlace(_ txnproto.ShardID, _ txnproto.TxnID, _ event.Time, d time.Duration) {
+	c.waited(d)
+}
+
+// Conflicted implements txnproto.WaitObserver.
+func (c *Collector) Conflicted(_ txnproto.ShardID, _ txnproto.TxnID, key txnproto.Key) {
+	c.keys.aborted(key)
+}
+
+func (c *Collector) waited(d time.Duration) {
+	c.lockWaits++
+	c.lockWait += d
+	c.waitedEver += d
+}
+
+// Installed adds an installed version to the digest: the write of txn to key
+// was applied at index of shard's log.
+func (c *Collector) Installed(shard txnproto.ShardID, index uint64, txn txnproto.TxnID, key txnproto.Key, v txnproto.Version) {
+	c.digest.install(shard, index, txn, key, v)
+}
+
+// Work adds processor and disk time spent on attempts: useful unless they were
+// aborted. What a program rolled back itself is no waste.
+func (c *Collector) Work(useful bool, d time.Duration) {
+	if useful {
+		c.usefulWork += d
+	} else {
+		c.wastedWork += d
+	}
+}
+
+// TurnedAway counts an arrival beyond the admission limit.
+func (c *Collector) TurnedAway() { c.turnedAway++ }
+
+// Digest returns the digest of the run so far.
+func (c *Collector) Digest() string { return c.digest.sum() }
+
+// Ended returns how many requests have ended in the window.
+func (c *Collector) Ended() uint64 {
+	var n uint64
+	for i := range c.classes {
+		for _, e := range c.classes[i].endings {
+			n += e
+		}
+	}
+	return n
+}
+
+// zoneOf returns the statistics of the client's zone, nil if there are none.
+func (c *Collector) zoneOf(client txnproto.ClientID) *classStats {
+	if client < 0 || c.zones == nil {
+		return nil
+	}
+	return &c.zones[int(client)%len(c.zones)]
+}

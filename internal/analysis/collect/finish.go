@@ -1,0 +1,214 @@
+package collect
+
+import (
+	"time"
+
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/units"
+	"interleave/reports/result"
+	"interleave/sim/event"
+	"interleave/txnproto"
+	"interleave/txnproto/client"
+	"interleave/txnproto/wire"
+)
+
+// Finish returns the result of the window that ends at now, with the requests
+// still open. The caller adds what it alone knows: spec, verdict, isolation,
+// resources, and the controllers' counters with SetControl.
+func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
+	all := newClassStats()
+	for i := range c.classes {
+		all.add(&c.classes[i])
+	}
+	r := &result.Result{
+		Digest: c.digest.sum(), Verdict: result.VerdictOK,
+		WindowNS: int64(now.Sub(c.start)), VirtualNS: int64(now),
+		Committed: all.endings[client.EndCommitted], RolledBack: all.endings[client.EndRolledBack],
+		GivenUp: all.endings[client.EndGivenUp], TurnedAway: c.turnedAway,
+		Latency: all.latency.latencySummary(), AttemptLatency: all.last.latencySummary(),
+		Breakdown: result.Breakdown(all.parts), Attempts: all.attempts.attemptsSummary(),
+		// An operation that waited and was then aborted is one too, and so is a wait for a place.
+		LockWaits: c.lockWaits, LockWaitNS: int64(c.lockWait),
+		HottestKeys: c.keys.hottest(hotKeysShown), Confidence: c.batches.confidence(now), OverTime: c.batches.overTime(now),
+		CycleLengths: []result.CycleLength{},
+	}
+	old := c.unfinished(r, now, open)
+	r.AbortedAttempts = all.aborts.Total()
+	r.Aborts = all.aborts.ByName()
+	if r.WindowNS > 0 {
+		seconds := float64(r.WindowNS) / 1e9
+		r.Throughput = float64(r.Committed) / seconds
+		r.AttemptsPerS = float64(all.finished) / seconds
+	}
+	r.AbortRatio = stats.Ratio(r.AbortedAttempts, all.judged())
+	r.AbortsPerCommit = stats.Ratio(r.AbortedAttempts, r.Committed)
+	r.WastedWork = stats.Ratio(c.wastedWork, c.wastedWork+c.usefulWork)
+	r.AgeRatio = stats.Ratio(r.Latency.P99NS, r.Latency.P50NS)
+	r.Fairness = c.fairness()
+	for i := range c.classes {
+		r.Classes = append(r.Classes, c.classes[i].result(c.cfg.Classes[i]))
+		defineReasons(r, c.classes[i].aborts)
+		defineReasons(r, c.classes[i].starvedAborts)
+	}
+	for i := range c.groups {
+		k := &c.cfg.Groups[i]
+		r.ClientGroups = append(r.ClientGroups, result.ClientGroup{
+			AheadFromNS: int64(k.From), AheadToNS: int64(k.To),
+			Class: c.groups[i].result(k.name()),
+		})
+	}
+	r.Zones = c.zoneResults()
+	c.starvation(r)
+	if c.cfg.Sequential {
+		c.batches.widen(&r.Confidence, now)
+	}
+	c.batches.tailIntervals(r, now, &all.latency)
+	c.judgeSteadiness(r, now, old)
+	r.Laws = c.laws(r, &all)
+	return r
+}
+
+// name is the range in words.
+func (k *ClockRange) name() string {
+	if k.From == k.To {
+		return formatOffset(k.From)
+	}
+	return formatOffset(k.From) + " to " + formatOffset(k.To)
+}
+
+func (s *classStats) add(o *classStats) {
+	for i := range s.endings {
+		s.endings[i] += o.endings[i]
+	}
+	s.aborts.Merge(o.aborts)
+	for i := range s.parts {
+		s.parts[i] += o.parts[i]
+	}
+	s.starved += o.starved
+	s.starvedAborts.Merge(o.starvedAborts)
+	s.finished, s.between = s.finished+o.finished, s.between+o.between
+	s.goodOps += o.goodOps
+	s.latency.add(&o.latency)
+	s.last.add(&o.last)
+	s.attempts.add(&o.attempts)
+}
+
+// judged counts the finished attempts that committed or were aborted: what a
+// program rolls back itself says nothing of the concurrency control.
+func (s *classStats) judged() uint64 { return s.finished - s.endings[client.EndRolledBack] }
+
+func (s *classStats) result(name string) result.Class {
+	return result.Class{
+		Name: name, Committed: s.endings[client.EndCommitted], RolledBack: s.endings[client.EndRolledBack],
+		GivenUp: s.endings[client.EndGivenUp], Unfinished: s.open, Starved: s.starved,
+		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: stats.Ratio(s.aborts.Total(), s.judged()),
+		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: stats.Ratio(s.goodOps, s.endings[client.EndCommitted]),
+		Attempts: s.attempts.attemptsSummary(), Latency: s.latency.latencySummary(),
+		AttemptMean: int64(s.ran) / int64(max(s.finished, 1)), Breakdown: result.Breakdown(s.parts),
+	}
+}
+
+// unfinished counts the open requests, and returns how many of them are old: starved, or
+// restarting for most of the window.
+func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (old uint64) {
+	r.Unfinished = uint64(len(open))
+	fallback := c.fallbackAges(r)
+	for i := range open {
+		o := &open[i]
+		age := now.Sub(o.Arrival)
+		for _, s := range [...]*classStats{&c.classes[o.Class], c.groupOf(o.Client), c.zoneOf(o.Client)} {
+			if s != nil {
+				s.open++
+			}
+		}
+		c.open += now.Sub(max(o.Arrival, c.start))
+		r.OldestNS = max(r.OldestNS, int64(age))
+		c.stillWaits(o, now)
+		if c.countStarvation(&sufferer{
+			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
+			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: "unfinished", reason: o.Reason,
+		}, fallback[o.Class] > 0 && age > fallback[o.Class]) || o.Attempts > 2 && age > now.Sub(c.start)/2 {
+			old++
+		}
+	}
+	for i := range c.clients {
+		c.longestWait = max(c.longestWait, c.clients[i].waited)
+	}
+	r.LongestWaitNS = int64(c.longestWait)
+	return old
+}
+
+// stillWaits adds an open request to what its client has waited.
+func (c *Collector) stillWaits(o *Open, now event.Time) {
+	if c.cfg.OpenLoop {
+		c.longestWait = max(c.longestWait, now.Sub(o.Arrival))
+		return
+	}
+	cl := c.client(o.Client)
+	cl.waited += now.Sub(max(o.Arrival, cl.lastEnd))
+	cl.lastEnd = now
+}
+
+func (c *Collector) fairness() result.Fairness {
+	var f result.Fairness
+	if !c.cfg.OpenLoop {
+		x := make([]uint64, len(c.clients))
+		for i := range c.clients {
+			x[i] = c.clients[i].commits
+		}
+		f.Clients = stats.Jain(x)
+	}
+	if len(c.classes) > 1 {
+		x := make([]uint64, len(c.classes))
+		for i := range c.classes {
+			x[i] = c.classes[i].endings[client.EndCommitted]
+		}
+		f.Classes = stats.Jain(x)
+	}
+	return f
+}
+
+// laws checks what must hold between the figures of any run.
+func (c *Collector) laws(r *result.Result, all *classStats) []result.Law {
+	return []result.Law{
+		result.NewLaw(result.LawRequestParts, 0, float64(c.partsWrong), 0),
+		result.NewLaw(result.LawTotalParts, float64(r.Latency.SumNS), float64((*wire.Parts)(&r.Breakdown).Sum()), 0),
+		// Of the whole run: what a request waited for before the window ends with it, within.
+		result.NewLaw(result.LawLockWaits, 0, float64(max(c.partEver-c.waitedEver, 0)), 0),
+		result.NewLaw("finished attempts = aborted + committed + rolled back", float64(all.finished), float64(r.AbortedAttempts+r.Committed+r.RolledBack+all.between), 0),
+	}
+}
+
+func (c *Collector) zoneResults() *result.Zones {
+	if c.zones == nil {
+		return nil
+	}
+	z := &result.Zones{}
+	for i, name := range c.cfg.ClientZones {
+		k := c.zones[i].result(name)
+		if c.cfg.Thresholds != nil {
+			k.Starvation = withCause(c.zones[i].starvation)
+		}
+		z.Clients = append(z.Clients, k)
+	}
+	return z
+}
+
+// defineReasons stores the help of the registered reasons among aborts.
+func defineReasons(r *result.Result, aborts tally.Aborts) {
+	for _, c := range aborts {
+		if c.Reason < txnproto.NumReasons {
+			continue
+		}
+		if r.ReasonHelp == nil {
+			r.ReasonHelp = map[string]string{}
+		}
+		r.ReasonHelp[c.Reason.String()] = c.Reason.Help()
+	}
+}
+
+// formatOffset writes by how much something is ahead, with its sign: behind is minus.
+func formatOffset(d time.Duration) string {
+	return units.Signed(float64(d), units.Time(int64(d.Abs())))
+}

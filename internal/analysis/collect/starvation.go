@@ -1,0 +1,127 @@
+package collect
+
+import (
+	"cmp"
+	"time"
+
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/reports/result"
+	"interleave/txnproto"
+)
+
+// shortWait is the lock wait per attempt, in uncontended latencies, below which waits add up to
+// starvation only because restarts repeat them. They count as restarts then.
+const shortWait = 2
+
+func addStarvation(s *result.Starvation, o *result.Starvation) {
+	s.OverThreshold += o.OverThreshold
+	s.ByAttempts += o.ByAttempts
+	s.BlockingNS += o.BlockingNS
+	s.RestartsNS += o.RestartsNS
+	s.OtherNS += o.OtherNS
+}
+
+// withCause returns a copy with its cause.
+func withCause(s result.Starvation) *result.Starvation {
+	switch max(s.BlockingNS, s.RestartsNS, s.OtherNS) {
+	case 0:
+	case s.BlockingNS:
+		s.Cause = result.CauseBlocking
+	case s.RestartsNS:
+		s.Cause = result.CauseRestarts
+	default:
+		s.Cause = result.CauseOther
+	}
+	return &s
+}
+
+// countStarvation classifies a request, ended or unfinished, and reports whether it is starved.
+// The caller may have a reason of its own, such as that the request was given up.
+func (c *Collector) countStarvation(s *sufferer, starved bool) bool {
+	var one result.Starvation
+	if s.attempts > c.cfg.StarvationAttempts {
+		one.ByAttempts = 1
+	}
+	if after := c.threshold(s.class); after > 0 && s.age > after {
+		one.OverThreshold = 1
+	}
+	starved = starved || one.OverThreshold > 0 || c.cfg.Thresholds == nil && one.ByAttempts > 0
+	if !starved && one.ByAttempts == 0 {
+		return false
+	}
+	var aborts tally.Aborts // of an arrival that no client was free for
+	if s.client >= 0 {
+		aborts = c.client(s.client).aborts
+	}
+	if starved {
+		blocking := min(s.blocked, s.age)
+		restarts := min(s.restarting, s.age-blocking) // a backoff is booked when it begins
+		if c.cfg.Thresholds != nil && s.attempts > 1 && int64(blocking)/int64(s.attempts) < shortWait*c.cfg.Thresholds[s.class].UncontendedNS {
+			blocking, restarts = 0, restarts+blocking
+		}
+		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
+		c.worst.offer(*s)
+	}
+	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client)} {
+		if group == nil {
+			continue
+		}
+		addStarvation(&group.starvation, &one)
+		if starved {
+			group.starves(aborts)
+		}
+	}
+	return starved
+}
+
+func (c *Collector) threshold(class txnproto.ClassID) time.Duration {
+	if c.cfg.Thresholds == nil {
+		return 0
+	}
+	return time.Duration(c.cfg.Thresholds[class].AfterNS)
+}
+
+// fallbackAges returns, for a collector without thresholds, the age from which an unfinished
+// request of each class is starved: ten times the median latency. 0 is never.
+func (c *Collector) fallbackAges(r *result.Result) []time.Duration {
+	ages := make([]time.Duration, len(c.classes))
+	if c.cfg.Thresholds == nil {
+		for i := range ages {
+			ages[i] = 10 * time.Duration(cmp.Or(c.classes[i].latency.latencySummary().P50NS, r.Latency.P50NS))
+		}
+	}
+	return ages
+}
+
+// starvation sums up the starved requests. REQUIRES: r has its classes and client groups.
+func (c *Collector) starvation(r *result.Result) {
+	var all result.Starvation
+	for i := range c.classes {
+		r.StarvedCount += c.classes[i].starved
+		addStarvation(&all, &c.classes[i].starvation)
+	}
+	r.Starved = stats.Ratio(r.StarvedCount, r.Requests())
+	r.StarvedBy = make([]result.Starved, c.worst.n)
+	for i := range r.StarvedBy {
+		s := &c.worst.list[i]
+		r.StarvedBy[i] = result.Starved{
+			Request: uint64(s.request), Client: int32(s.client), Class: c.cfg.Classes[s.class],
+			Attempts: s.attempts, AgeNS: int64(s.age), Ended: s.ended, Reason: s.reason.String(),
+		}
+	}
+	if c.cfg.Thresholds == nil {
+		return
+	}
+	r.Starvation, r.Overloaded = withCause(all), 2*all.OverThreshold > r.Requests()
+	for i, t := range c.cfg.Thresholds {
+		r.Classes[i].Starvation = withCause(c.classes[i].starvation)
+		r.Classes[i].Starvation.Threshold = &t
+	}
+	if len(r.Classes) == 1 {
+		r.Starvation.Threshold = r.Classes[0].Starvation.Threshold
+	}
+	for i := range c.groups {
+		r.ClientGroups[i].Starvation = withCause(c.groups[i].starvation)
+	}
+}

@@ -1,0 +1,64 @@
+package collect
+
+import (
+	"math"
+	"math/bits"
+	"time"
+
+	"interleave/internal/analysis/stats"
+	"interleave/reports/result"
+	"interleave/sim/event"
+)
+
+// coarseHistogram counts the latencies of one batch, in four bins for each power of two.
+type coarseHistogram [4 * 64]uint32
+
+func coarseBin(latency time.Duration) int {
+	shift := max(bits.Len64(uint64(latency))-3, 0)
+	return 4*shift + int(latency>>shift)
+}
+
+// from counts the latencies in bin and above.
+func (h *coarseHistogram) from(bin int) uint64 {
+	var n uint64
+	for _, count := range h[bin:] {
+		n += uint64(count)
+	}
+	return n
+}
+
+// tailIntervals adds both intervals to r. s is a copy.
+func (s batches) tailIntervals(r *result.Result, now event.Time, latency *histogram) {
+	c := &r.Confidence
+	c.P99NS, c.Starved = &result.Interval{Mean: float64(r.Latency.P99NS), Half: stats.NoInterval}, &result.Interval{Mean: r.Starved, Half: stats.NoInterval}
+	full := s.regroup(now)
+	if full == nil || !c.LatencyNS.Known() { // if latency drifts, so does its tail
+		return
+	}
+	if z, ok := clusteredQuantile(full, func(b *batch) (uint64, uint64) { return b.starved, b.ended }); ok {
+		c.Starved.Half = stats.WilsonHalf(r.Starved, float64(r.Requests()), z)
+	}
+	// The interval of the share of latencies above p99 is mapped back through their distribution.
+	// The result is asymmetric, and the longer side is reported.
+	bin := coarseBin(time.Duration(r.Latency.P99NS))
+	if bin == coarseBin(time.Duration(latency.at(97))) {
+		bin++ // a light tail: this bin holds ordinary requests too
+	}
+	z, ok := clusteredQuantile(full, func(b *batch) (uint64, uint64) { return b.latencies.from(bin), b.commits })
+	percent := float64(100 * z * math.Sqrt(0.99*0.01/float64(r.Committed)))
+	if ok && percent < 1 {
+		c.P99NS.Half = float64(max(latency.at(99+percent)-r.Latency.P99NS, r.Latency.P99NS-latency.at(99-percent)))
+	}
+}
+
+// clusteredQuantile returns how many binomial standard errors the 95 % interval of a proportion
+// spans: 1.96 for independent events, and more if they cluster in some batches.
+func clusteredQuantile(full []batch, of func(*batch) (events, trials uint64)) (z float64, ok bool) {
+	const normal = 1.96
+	i, trials := stats.Ratio95(full, of)
+	binomial := math.Sqrt(i.Mean * (1 - i.Mean) / trials)
+	if binomial == 0 {
+		return normal, true
+	}
+	return max(normal, i.Half/binomial), i.Half != stats.NoInterval
+}

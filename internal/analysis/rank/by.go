@@ -1,0 +1,51 @@
+package rank
+
+import (
+	"fmt"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/reports/result"
+)
+
+// By is the metric by which variants are ranked. The zero value ranks by throughput.
+type By struct{ chosen metric.Metric }
+
+// RankResultsBy is RankBy that also knows the abort reasons and counters of results.
+func Parse(name string, results []*result.Result) (By, error) {
+	m, err := result.KnownMetrics(results...).Parse(name)
+	switch {
+	case err != nil, m == result.ThroughputMetric.Metric:
+		return By{}, err
+	case m.Better == metric.Neither:
+		return By{}, fmt.Errorf("want a metric for which higher or lower is better, such as throughput or p99; %s only describes a run", m)
+	default:
+		return By{m}, nil
+	}
+}
+
+// Default reports whether the ranking is by the throughput of all requests.
+func (by By) Default() bool { return by == By{} }
+
+// Metric returns the metric of the ranking.
+func (by By) Metric() metric.Metric {
+	if by.Default() {
+		return result.ThroughputMetric.Metric
+	}
+	return by.chosen
+}
+
+// of returns the metric in a run, with the run's own confidence interval if it has one.
+func (by By) of(r *result.Result) (value result.Interval, defined bool) {
+	switch {
+	case !by.Default():
+		return r.Estimate(by.chosen.Class, by.chosen.Name)
+	case r.HasInterval():
+		return result.Interval{Mean: r.Throughput, Half: r.Confidence.Throughput.Half}, true
+	default:
+		return result.Interval{Mean: r.Throughput, Half: stats.NoInterval}, true
+	}
+}
+
+// Sign turns a difference in the metric into an improvement.
+func (by By) Sign() float64 { return float64(by.Metric().Better) }

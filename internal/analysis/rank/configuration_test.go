@@ -1,0 +1,44 @@
+package rank
+
+import (
+	"testing"
+
+	"interleave/internal/analysis/stats"
+	"interleave/reports/result"
+)
+
+func contender(name, promised string, mean, half float64) Variant {
+	r := &result.Result{}
+	r.Isolation.Promised = promised
+	return Variant{Name: name, Runs: []*result.Result{r}, Value: result.Interval{Mean: mean, Half: half}}
+}
+
+// The best is who commits most of those that promise serializable, and only where the
+// intervals are apart.
+func TestBest(t *testing.T) {
+	weak := contender("weak", "read-committed", 900, 1)
+	unsteady := func(mean float64) Variant {
+		c := contender("c", "serializable", mean, stats.NoInterval)
+		c.Runs[0].Unsteady = "the run is too short"
+		return c
+	}
+	for _, c := range []struct {
+		name string
+		all  []Variant
+		best string
+	}{
+		{"apart", []Variant{contender("a", "serializable", 90, 4), contender("b", "strict-serializable", 100, 4), weak}, "b"},
+		{"they overlap", []Variant{contender("a", "serializable", 93, 4), contender("b", "serializable", 100, 4), weak}, ""},
+		{"the third overlaps", []Variant{contender("a", "serializable", 80, 30), contender("b", "serializable", 100, 4), contender("c", "serializable", 90, 4)}, ""},
+		{"no interval", []Variant{contender("a", "serializable", 110, stats.NoInterval), contender("b", "serializable", 200, 4)}, ""},
+		{"no interval and far behind", []Variant{contender("a", "serializable", 90, stats.NoInterval), contender("b", "serializable", 200, 4)}, "b"},
+		{"another is unsteady", []Variant{unsteady(60), contender("b", "serializable", 100, 4)}, ""},
+		{"another is unsteady and far behind", []Variant{unsteady(40), contender("b", "serializable", 100, 4)}, "b"},
+		{"the first is unsteady", []Variant{unsteady(300), contender("b", "serializable", 100, 4)}, ""},
+		{"nobody to beat", []Variant{contender("a", "serializable", 90, 4), weak}, ""},
+	} {
+		if got := (&Configuration{Variants: c.all}).Best(); got != c.best {
+			t.Errorf("%s: %q is best, want %q", c.name, got, c.best)
+		}
+	}
+}

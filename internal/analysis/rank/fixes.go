@@ -1,0 +1,113 @@
+package rank
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"interleave/reports/result"
+)
+
+// Fix is a candidate fix for the transactions of a run, with its result.
+type Fix struct {
+	Name   string // its label in the table
+	Right  bool   // the run was correct
+	Result *result.Result
+}
+
+// Smaller differences between fixes do not matter, even if they are statistically significant.
+const (
+	similarThroughput = 0.95
+	abortRatioMargin  = 0.1
+)
+
+// Fixes sorts a copy of all, whose first is the baseline, by tier and throughput. It then moves
+// the preferred fix to the front.
+func Fixes(all []Fix, deadlocking []string) []Fix {
+	baseline, listed := all[0], all
+	all = slices.Clone(all)
+	slices.SortStableFunc(all, func(x, y Fix) int {
+		return cmp.Or(cmp.Compare(tierOf(x, baseline), tierOf(y, baseline)), cmp.Compare(y.Result.Throughput, x.Result.Throughput))
+	})
+	if !all[0].Right {
+		return all
+	}
+	top := tierOf(all[0], baseline)
+	candidates := withoutDeadlocks(slices.DeleteFunc(slices.Clone(all), func(c Fix) bool { return tierOf(c, baseline) != top }), deadlocking)
+	if slices.Contains(candidates, baseline) {
+		candidates = slices.DeleteFunc(candidates, func(c Fix) bool { return !improves(c.Result, baseline.Result) })
+	}
+	chosen := baseline
+	if len(candidates) > 0 {
+		// Of the fixes that match the fastest, take the first listed, unless another retries less.
+		fastest := candidates[0].Result
+		chosen = listed[slices.IndexFunc(listed, func(c Fix) bool {
+			return slices.Contains(candidates, c) && c.Result.Throughput >= similarThroughput*fastest.Throughput
+		})]
+		for _, c := range candidates {
+			if !clearlyFaster(fastest, c.Result) && retriesLess(c.Result, chosen.Result) {
+				chosen = c
+			}
+		}
+	}
+	at := slices.Index(all, chosen)
+	return slices.Insert(slices.Delete(all, at, at+1), 0, chosen)
+}
+
+// withoutDeadlocks drops the fixes that can deadlock, unless all others are far slower. The fastest
+// must be first.
+func withoutDeadlocks(all []Fix, deadlocking []string) []Fix {
+	const farSlower = 0.25
+	safe := slices.DeleteFunc(slices.Clone(all), func(c Fix) bool { return slices.Contains(deadlocking, c.Name) })
+	if len(safe) == 0 || safe[0].Result.Throughput < farSlower*all[0].Result.Throughput {
+		return all
+	}
+	return safe
+}
+
+// tierOf orders fixes by how far their results can be trusted; 0 is best.
+func tierOf(c Fix, baseline Fix) int {
+	switch {
+	case !c.Right:
+		return 3
+	case c.Result.Unstable:
+		return 2
+	case Approximates(c, baseline):
+		return 1
+	default:
+		return 0
+	}
+}
+
+// Approximates reports whether another protocol stands in for the fix. Its result then lacks the
+// lock waits and deadlocks of the baseline's system.
+func Approximates(c Fix, baseline Fix) bool {
+	return c.Result.Setting("protocol") != baseline.Result.Setting("protocol")
+}
+
+func improves(fix, baseline *result.Result) bool {
+	return clearlyFaster(fix, baseline) || fix.Throughput > similarThroughput*baseline.Throughput && retriesLess(fix, baseline)
+}
+
+func clearlyFaster(a, b *result.Result) bool {
+	return similarThroughput*a.Throughput > b.Throughput && a.Throughput-b.Throughput > math.Hypot(throughputNoise(a), throughputNoise(b))
+}
+
+// throughputNoise is the half-width of the 95% confidence interval, or a cautious substitute.
+func throughputNoise(r *result.Result) float64 {
+	const withoutInterval = 0.2
+	if r.HasInterval() {
+		return r.Confidence.Throughput.Half
+	}
+	return withoutInterval * r.Throughput
+}
+
+func retriesLess(a, b *result.Result) bool {
+	noise := math.Hypot(max(a.Confidence.AbortRatio.Half, 0), max(b.Confidence.AbortRatio.Half, 0))
+	return b.AbortRatio-a.AbortRatio > max(abortRatioMargin, noise)
+}
+
+// InconclusiveVerdict reports whether a verdict fails a run without showing it to be incorrect.
+func InconclusiveVerdict(v result.Verdict) bool {
+	return v.NoProgress() || v == result.VerdictVirtualTimeBound || v == result.VerdictCutShort
+}

@@ -1,0 +1,75 @@
+package rank
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/reports/result"
+)
+
+// WorstStarvation returns the run with the largest starved share and its class with the most
+// starved requests, or nil. Runs with faults are left out: an outage starves every open request.
+func (a *Comparison) WorstStarvation() (*result.Result, *result.Class) {
+	var worst *result.Result
+	for _, r := range a.Results {
+		if r.StarvedCount > 0 && !r.Faulted() && (worst == nil || r.Starved > worst.Starved) {
+			worst = r
+		}
+	}
+	if worst == nil || len(a.Configurations) == 0 {
+		return nil, nil
+	}
+	k := slices.MaxFunc(worst.Classes, func(x, y result.Class) int { return cmp.Compare(x.Starved, y.Starved) })
+	return worst, &k
+}
+
+// StarvationRange is the best and the worst variant for the class that starves most.
+type StarvationRange struct {
+	Configuration *Configuration
+	Best, Worst   VariantOutcome
+	Tied          int // the number of variants whose starved share does not differ significantly from the lowest
+}
+
+// VariantOutcome is the outcome of a class under the named variant.
+type VariantOutcome struct {
+	Variant string
+	ClassOutcome
+}
+
+// StarvationRange compares the variants for the class and configuration with the largest starved
+// share. It returns nil unless their confidence intervals are disjoint.
+func (a *Comparison) StarvationRange() *StarvationRange {
+	var in *Configuration
+	class, most := "", 0.0
+	for i := range a.Configurations {
+		for _, c := range a.Configurations[i].Contenders() {
+			for _, k := range c.Classes() {
+				if k.Starved.Mean > most {
+					in, class, most = &a.Configurations[i], k.Name, k.Starved.Mean
+				}
+			}
+		}
+	}
+	if in == nil {
+		return nil
+	}
+	var all []VariantOutcome
+	for _, c := range in.Contenders() {
+		all = append(all, VariantOutcome{c.Name, c.class(class)})
+	}
+	slices.SortStableFunc(all, func(x, y VariantOutcome) int { return cmp.Compare(x.Starved.Mean, y.Starved.Mean) })
+	below := func(x, y result.Interval) bool { return x.Known() && y.Known() && x.Mean+x.Half < y.Mean-y.Half }
+	s := &StarvationRange{Configuration: in, Best: all[0], Worst: all[len(all)-1], Tied: 1}
+	if !below(all[0].Starved, s.Worst.Starved) {
+		return nil
+	}
+	// The p99 latency breaks a tie for the lowest starved share.
+	for _, o := range all[1:] {
+		if !below(all[0].Starved, o.Starved) {
+			if s.Tied++; o.P99NS.Mean < s.Best.P99NS.Mean {
+				s.Best = o
+			}
+		}
+	}
+	return s
+}

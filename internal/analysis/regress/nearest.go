@@ -1,0 +1,76 @@
+package regress
+
+import (
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/runset"
+	"interleave/reports/result"
+)
+
+// configurations groups the runs that differ only in their seeds.
+func configurations(settings []string, runs []*result.Result) (groups [][]*result.Result) {
+	index := map[string]int{}
+	for _, r := range runs {
+		k := runset.Key(r, settings, "seed")
+		if _, ok := index[k]; !ok {
+			index[k], groups = len(groups), append(groups, nil)
+		}
+		groups[index[k]] = append(groups[index[k]], r)
+	}
+	return groups
+}
+
+// nearest returns the index of the first configuration that differs from r in the fewest settings.
+func nearest(settings []string, candidates [][]*result.Result, r *result.Result) (index int) {
+	least := math.MaxInt
+	for i, runs := range candidates {
+		distance := 0
+		for _, n := range settings {
+			if n != "seed" && runs[0].Setting(n) != r.Setting(n) {
+				distance++
+			}
+		}
+		if distance < least {
+			index, least = i, distance
+		}
+	}
+	return index
+}
+
+// pairSeeds pairs equal seeds, and then the others in order, as far as both sides have any.
+func pairSeeds(old, new []*result.Result) []pair {
+	groups, added := matchUp([]string{"seed"}, old, new)
+	pairs, removed := groups[0].pairs, groups[0].missing
+	for i := range min(len(removed), len(added)) {
+		pairs = append(pairs, pair{removed[i], added[i]})
+	}
+	return pairs
+}
+
+// CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
+// of a spec. Each new configuration is compared with the old one that differs from it in the
+// fewest settings, and no run counts as missing. Each side must have a result.
+func CompareNearest(old, new []*result.Result, tolerance float64) *Report {
+	files := sqlFilesOf(slices.Concat(old, new))
+	old, new = result.Printable(old), result.Printable(new)
+	settings := result.SettingNames(slices.Concat(old, new))
+	candidates := configurations(settings, old)
+	var groups []runGroup
+	for _, runs := range configurations(settings, new) {
+		i := nearest(settings, candidates, runs[0])
+		chosen := candidates[i]
+		groups = append(groups, runGroup{pairs: pairSeeds(chosen, runs)})
+		// Moved to the end, it loses ties: the values of an edited list pair up in order.
+		candidates = append(slices.Delete(candidates, i, i+1), chosen)
+	}
+	c := newChanges(old[0], new[0], tolerance)
+	c.diffSettings(settings, runset.Distinguishing(settings, new), groups, files)
+	c.Naming.Protocol = nil // it may have changed for only some of the runs
+	for _, g := range groups {
+		c.Runs = append(c.Runs, g.pairs[0].new)
+		c.compare(g.pairs)
+	}
+	c.judge()
+	return c
+}

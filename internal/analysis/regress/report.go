@@ -1,0 +1,95 @@
+package regress
+
+import (
+	"interleave/internal/analysis/runset"
+	"interleave/reports/result"
+)
+
+// Report is the outcome of comparing new results with old ones.
+type Report struct {
+	Same, Different int // the numbers of runs whose digests are, and are not, those of their counterparts
+	Added           int // the number of runs that only the new results have
+	// Of the runs with equal event digests, valuesDiffer wrote different values, and valuesUnknown lack
+	// a value digest on one side.
+	ValuesDiffer, ValuesUnknown int
+
+	Tolerance float64
+	Commits   [2]string // the source revisions of the old and the new program
+	Versions  [2]string // their major and minor versions
+	Settings  []SettingChange
+	Naming    Naming
+
+	Runs     []*result.Result       // one run of each configuration; nil stands for the speed of the programs
+	Changed  []ChangedConfiguration // the configurations in which a digest differs
+	Tests    int                    // the number of hypothesis tests in the family
+	Unjudged bool                   // a metric has changed, but a single seed gives no interval to test it
+
+	Findings    []Finding // the confirmed regressions and the new failures
+	Unconfirmed []Finding // the large losses that are not confirmed
+	Missing     []Finding // the runs that only the old results have
+	Speed       *Speed    // nil unless it was measured
+}
+
+// Worse reports whether a metric has regressed, a run has started to fail, or a run is missing.
+func (c *Report) Worse() bool { return len(c.Findings)+len(c.Missing) > 0 }
+
+// Inconclusive reports whether there is a large loss that the results cannot confirm.
+func (c *Report) Inconclusive() bool { return len(c.Unconfirmed) > 0 }
+
+// Comparable reports whether both sides have the same minor version, and so the same cost model and defaults.
+func (c *Report) Comparable() bool { return c.Versions[0] == c.Versions[1] }
+
+// FindingKind classifies a finding.
+type FindingKind int
+
+// The kinds.
+const (
+	Regressed     FindingKind = iota // metrics are significantly worse
+	LargeLoss                        // metrics are much worse, but not significantly
+	NewlyFailed                      // the run fails, and its counterpart did not
+	MissingRun                       // old runs have no counterpart
+	SlowerProgram                    // the new program takes more CPU time
+)
+
+// Finding is one reason why a comparison does not pass.
+type Finding struct {
+	Kind    FindingKind
+	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
+	Changes []*Change        // the metrics of a regression, confirmed or not
+	Cause   *Cause           // likewise
+	Command string           // repeats the runs
+}
+
+func newFinding(kind FindingKind, runs ...*result.Result) Finding {
+	return Finding{Kind: kind, Runs: runs, Command: runset.CommandFor(runs)}
+}
+
+// ChangedConfiguration is a configuration in which the digest of at least one seed has changed.
+type ChangedConfiguration struct {
+	old, New       []*result.Result // paired by index
+	Changes        []Change         // throughput first
+	Possible       []*Change        // the unconfirmed losses, if the configuration has no finding
+	DetectableLoss float64          // the smallest share of throughput whose loss is detected with 90% power
+}
+
+// where returns the figures for which keep is true.
+func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {
+	for i := range r.Changes {
+		if keep(&r.Changes[i]) {
+			kept = append(kept, &r.Changes[i])
+		}
+	}
+	return kept
+}
+
+// AddSpeed adds the speed of the two programs, and the command that measures it again.
+func (c *Report) AddSpeed(s Speed, command string) {
+	c.Speed, c.Runs = &s, append(c.Runs, nil)
+	if c.Slower() {
+		c.Findings = append(c.Findings, Finding{Kind: SlowerProgram, Command: command})
+	}
+}
+
+// Slower reports whether the speed of the new program is a regression. That of another version is
+// not, because its runs may do more work.
+func (c *Report) Slower() bool { return c.Speed != nil && c.Speed.Slower() && c.Comparable() }

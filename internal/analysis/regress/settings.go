@@ -1,0 +1,134 @@
+package regress
+
+import (
+	"maps"
+	"slices"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/input"
+	"interleave/internal/base/parts"
+	"interleave/internal/sql/sqlpack"
+	"interleave/reports/result"
+)
+
+// Naming says which settings identify the runs of a report. A setting that differs between the two
+// sides has two values, and is in no name.
+type Naming struct {
+	Distinguishing []string       // the settings that distinguish the runs of one side
+	Changed        []string       // the other settings that differ between the sides
+	Protocol       *SettingChange // nil unless the protocol differs between the sides
+}
+
+// SettingChange is a setting in which runs differ from their counterparts.
+type SettingChange struct {
+	Setting  string
+	Old, New string // "" if that side lacks the setting
+	// For the setting that holds the SQL files, there is a change for each file, without values.
+	File string
+	Edit FileEdit
+	// Protocols lists the affected protocols if the setting has defaults by protocol, and others are
+	// unaffected.
+	Protocols []string
+}
+
+// FileEdit is how an SQL file differs between the sides.
+type FileEdit int
+
+// The edits.
+const (
+	NotAFile FileEdit = iota
+	FileAdded
+	FileRemoved
+	FileChanged
+)
+
+func (s SettingChange) equal(o SettingChange) bool {
+	return s.Setting == o.Setting && s.Old == o.Old && s.New == o.New && s.File == o.File && s.Edit == o.Edit
+}
+
+// diffSettings records the settings in which the runs of each pair differ, and how runs are named.
+func (c *Report) diffSettings(settings, apart []string, groups []runGroup, files sqlFiles) {
+	c.Naming.Distinguishing = apart
+	var compared []*result.Result
+	affected := map[int][]*result.Result{} // by index in c.Settings
+	for _, g := range groups {
+		for _, p := range g.pairs {
+			compared = append(compared, p.new)
+			for _, n := range settings {
+				if p.old.Setting(n) == p.new.Setting(n) {
+					continue
+				}
+				if !slices.Contains(apart, n) {
+					c.Naming.Changed = append(c.Naming.Changed, n)
+				}
+				for _, change := range g.changesOf(n, p, files) {
+					at := slices.IndexFunc(c.Settings, change.equal)
+					if at < 0 {
+						at, c.Settings = len(c.Settings), append(c.Settings, change)
+					}
+					if n == "protocol" {
+						c.Naming.Protocol = &change
+					} else if n == "logic" || slices.Contains(parts.Conditional, n) {
+						affected[at] = append(affected[at], p.new)
+					}
+				}
+			}
+		}
+	}
+	for i := range c.Settings {
+		if some := runset.Protocols(affected[i]); len(some) < len(runset.Protocols(compared)) {
+			c.Settings[i].Protocols = some
+		}
+	}
+}
+
+// changesOf describes a setting that differs within one pair of the group.
+func (g *runGroup) changesOf(setting string, p pair, files sqlFiles) []SettingChange {
+	was, is := p.old.Setting(setting), p.new.Setting(setting)
+	switch setting {
+	case sqlpack.Setting:
+		return files.changes(was, is)
+	case "seed":
+		old, new := sides(g.pairs)
+		was, is = runset.Seeds(old, ","), runset.Seeds(new, ",")
+	}
+	return []SettingChange{{Setting: setting, Old: was, New: is}}
+}
+
+// sqlFiles maps a value of the setting sql-files, the only one that holds file contents, to its
+// files by name. Keys are escaped by input.Printable, after which a value cannot be unpacked.
+type sqlFiles map[string]map[string]string
+
+func sqlFilesOf(results []*result.Result) sqlFiles {
+	files := sqlFiles{}
+	for _, r := range results {
+		pack := r.Setting(sqlpack.Setting)
+		if key := input.Printable(pack); files[key] == nil {
+			files[key] = sqlpack.Unpack(pack)
+		}
+	}
+	return files
+}
+
+// changes returns the files that differ between two values of the setting.
+func (f sqlFiles) changes(before, after string) (all []SettingChange) {
+	old, new := f[input.Printable(before)], f[input.Printable(after)]
+	either := map[string]string{}
+	maps.Copy(either, old)
+	maps.Copy(either, new)
+	for _, name := range slices.Sorted(maps.Keys(either)) {
+		was, inOld := old[name]
+		is, inNew := new[name]
+		change := SettingChange{Setting: sqlpack.Setting, File: name, Edit: FileChanged}
+		switch {
+		case !inOld:
+			change.Edit = FileAdded
+		case !inNew:
+			change.Edit = FileRemoved
+		case was == is:
+			continue
+		}
+		all = append(all, change)
+	}
+	return all
+}

@@ -1,0 +1,41 @@
+package runset
+
+import (
+	"regexp"
+	"strings"
+
+	"interleave/reports/result"
+)
+
+// A result records which settings were given explicitly only in its command line. This file is the one
+// place that reads it.
+
+// Flag is a flag of a run's command line.
+type Flag struct{ Name, Value string }
+
+// Flags returns the flags of the command that repeats a run, without their quotes.
+func Flags(r *result.Result) (flags []Flag) {
+	for _, f := range strings.Split(r.Command, " --")[1:] {
+		at := strings.IndexAny(f+" ", " =")
+		flags = append(flags, Flag{f[:at], strings.Trim(f[min(at+1, len(f)):], "'")})
+	}
+	return flags
+}
+
+// WasGiven reports whether the run's command gives a value for the setting.
+func WasGiven(r *result.Result, setting string) bool {
+	return strings.Contains(r.Command, " --"+setting+" ")
+}
+
+// CommandFor returns the command that repeats runs that differ only in their seeds.
+func CommandFor(runs []*result.Result) string {
+	if len(runs) == 1 {
+		return runs[0].Command
+	}
+	return seedFlag.ReplaceAllString(runs[0].Command, "") + " --seed " + Seeds(runs, ",")
+}
+
+var seedFlag = regexp.MustCompile(` --seed \d+`)
+
+// Arguments returns a command that repeats runs, without the leading "simulate run".
+func Arguments(command string) string { return strings.TrimPrefix(command, "simulate run ") }

@@ -1,0 +1,42 @@
+package runset
+
+import (
+	"strconv"
+
+	"interleave/reports/result"
+)
+
+// keptUp is the share of the arrivals that must end for a load to be carried: of 2,000 that
+// arrive by chance, a tenth less is more than four standard deviations.
+const keptUp = 0.9
+
+// Overload is the reason why a run does not sustain its load.
+type Overload int
+
+// The reasons.
+const (
+	Sustained      Overload = iota
+	Failed                  // its verdict is not ok
+	Saturated               // far fewer requests complete than arrive
+	GrowingBacklog          // it is unstable
+)
+
+// OverloadOf reports whether a run sustains its load, regardless of any metric.
+func OverloadOf(r *result.Result) Overload {
+	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64) // 0 in a closed loop
+	switch {
+	case r.Verdict.Failed():
+		return Failed
+	case CompletionRate(r) < keptUp*rate:
+		return Saturated
+	case r.Unstable:
+		return GrowingBacklog
+	default:
+		return Sustained
+	}
+}
+
+// CompletionRate returns the requests per second that ended in the window, with any outcome.
+func CompletionRate(r *result.Result) float64 {
+	return float64(r.Committed+r.RolledBack+r.GivenUp) / (float64(max(r.WindowNS, 1)) / 1e9)
+}

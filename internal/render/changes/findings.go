@@ -1,0 +1,113 @@
+package changes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/regress"
+	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/reports/result"
+)
+
+var findingHeadings = map[regress.FindingKind]string{
+	regress.Regressed: "REGRESSION", regress.LargeLoss: "INCONCLUSIVE", regress.NewlyFailed: "FAILED", regress.MissingRun: "MISSING", regress.SlowerProgram: "SLOWER",
+}
+
+// findingText is a finding in words.
+type findingText struct {
+	kind    regress.FindingKind
+	run     string // the name of the run
+	what    string // follows the name
+	sized   string // what, with the size of each change; "" if what includes it
+	why     string // further lines
+	command string
+}
+
+func (f *findingText) heading() string { return findingHeadings[f.kind] }
+
+// describeFindings puts findings into words.
+func describeFindings(c *regress.Report, findings ...[]regress.Finding) (texts []findingText) {
+	for _, f := range slices.Concat(findings...) {
+		var run *result.Result
+		if f.Runs != nil {
+			run = f.Runs[0]
+		}
+		t := findingText{kind: f.Kind, run: runName(&c.Naming, run), command: f.Command}
+		switch f.Kind {
+		case regress.Regressed:
+			t.what = ": " + listFigures(f.Changes, func(f *regress.Change) string { return f.Name })
+			t.sized, t.why = ": "+listFigures(f.Changes, sizedChange), causeText(f.Cause)
+		case regress.LargeLoss:
+			t.what = ": " + listFigures(f.Changes, sizedChange)
+			t.why = strings.TrimSpace(remedy(c, f.Changes) + "\n" + causeText(f.Cause))
+		case regress.NewlyFailed:
+			t.what = ": " + label.Failure(run)
+		case regress.MissingRun:
+			t.what = ofSeeds(f.Runs)
+		case regress.SlowerProgram:
+			t.what = ": " + Speed(c.Speed)
+		}
+		texts = append(texts, t)
+	}
+	return texts
+}
+
+// allMissing describes the runs that only the old results have. A comparison with part of a baseline
+// has many of them, so several share one line.
+func allMissing(c *regress.Report) []findingText {
+	const named = 3
+	missing := describeFindings(c, c.Missing)
+	if len(missing) < 2 {
+		return missing
+	}
+	var items []string
+	for _, f := range missing[:min(named, len(missing))] {
+		items = append(items, f.run+f.what)
+	}
+	if more := len(missing) - named; more > 0 {
+		items = append(items, "and "+units.Count(uint64(more))+" more")
+	}
+	return []findingText{{kind: regress.MissingRun, what: units.Count(uint64(len(missing))) + " configurations are only in the baseline: " + strings.Join(items, "; ")}}
+}
+
+// causeText has a line for each symptom of a regression.
+func causeText(c *regress.Cause) string {
+	var lines, grown []string
+	for _, p := range c.Parts {
+		grown = append(grown, label.Part(p.Part)+" +"+units.Time(int64(p.More)))
+	}
+	if grown != nil {
+		lines = append(lines, "Mean latency +"+units.Time(int64(c.Latency))+": "+strings.Join(grown, ", ")+".")
+	}
+	for _, a := range c.Aborts {
+		lines = append(lines, "Abort rate ("+a.Reason+"): "+units.Share(a.Old)+" → "+units.Share(a.New)+".")
+	}
+	if c.NewAttempts != c.OldAttempts {
+		lines = append(lines, "Attempts per request (p99): "+units.Count(uint64(c.OldAttempts))+" → "+units.Count(uint64(c.NewAttempts))+".")
+	}
+	return strings.Join(lines, "\n")
+}
+
+// FindingLines returns a line for each regression, failure and missing run.
+func FindingLines(c *regress.Report) []string {
+	return oneLineEach(append(describeFindings(c, c.Findings), allMissing(c)...))
+}
+
+// UnconfirmedLines returns a line for each loss that is not confirmed. Those that make the comparison
+// inconclusive come first.
+func UnconfirmedLines(c *regress.Report) []string {
+	lines := oneLineEach(describeFindings(c, c.Unconfirmed))
+	if possible := possibleLosses(c); possible != "" {
+		lines = append(lines, possible)
+	}
+	return lines
+}
+
+func oneLineEach(findings []findingText) (lines []string) {
+	for _, f := range findings {
+		lines = append(lines, f.heading()+"  "+f.run+cmp.Or(f.sized, f.what))
+	}
+	return lines
+}

@@ -1,0 +1,107 @@
+package details
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
+	"interleave/reports/result"
+)
+
+// classTable has a row for each class of each run for which cells returns any.
+func (c runTables) classTable(heads []string, cells func(*result.Result, *result.Class) []string) *layout.Table {
+	several := slices.ContainsFunc(c.Results, func(r *result.Result) bool { return len(r.Classes) > 1 })
+	g := c.Table(heads...)
+	if several {
+		g.Heads = slices.Insert(g.Heads, g.Names, "class")
+		g.Names++
+	}
+	for _, r := range c.Results {
+		for i := range r.Classes {
+			label := c.Label(r)
+			if several {
+				label = append(label, r.Classes[i].Name)
+			}
+			if row := cells(r, &r.Classes[i]); row != nil {
+				g.Add(append(label, row...)...)
+			}
+		}
+	}
+	return g
+}
+
+// starvationTable has the threshold, the starved requests and their time by cause.
+func (c runTables) starvationTable() string {
+	if !slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+		return r.StarvedCount > 0 || r.Starvation != nil && r.Starvation.ByAttempts > 0
+	}) {
+		return ""
+	}
+	g := c.classTable([]string{"threshold", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
+		s := k.Starvation
+		if s == nil || s.Threshold == nil {
+			return []string{runtext.AttemptLimit(r), units.Count(k.Starved), "–", "–", "–", "–"}
+		}
+		share := func(ns int64) string { return serverSide(r, prose.OrDash(k.Starved, runtext.StarvationShare(s, ns))) }
+		return []string{units.Time(s.Threshold.AfterNS), units.Count(k.Starved), share(s.BlockingNS), share(s.RestartsNS), share(s.OtherNS), units.Count(s.ByAttempts)}
+	})
+	notes := []string{
+		"lock wait, retries, other: shares of the starved requests' latency",
+		"retries: aborted attempts and backoff, including short, repeated lock waits",
+		"over attempt limit: requests with more than --starvation-attempts attempts",
+	}
+	for _, r := range c.Results {
+		if r.Overloaded {
+			notes = append(notes, "overloaded (most requests starved): "+c.Name(r))
+		}
+	}
+	return c.Titled("Starvation", g, notes...)
+}
+
+// starvedAborts shows how exposed to conflicts the classes are that starve through aborts.
+func (c runTables) starvedAborts() string {
+	notes := []string{opsNote, "concurrent commits: transactions that commit during an average attempt"}
+	g := c.classTable([]string{"ops per txn", "attempt duration", "concurrent commits", "abort reasons"}, func(r *result.Result, k *result.Class) []string {
+		if runtext.StarvingReason(k) == "" {
+			return nil
+		}
+		var reasons []string
+		for _, reason := range tally.NamesByCount(k.StarvedAborts) {
+			reasons = append(reasons, reason+layout.NoBreak+units.Share(stats.Ratio(k.StarvedAborts[reason], tally.Sum(k.StarvedAborts))))
+		}
+		if hints := runtext.StarvationHints(r, k); hints != nil {
+			notes = append(notes, c.ClassName(r, k)+": "+strings.Join(hints, " "))
+		}
+		return []string{prose.OrDash(k.Committed, units.Digits(k.OpsMean)), units.Time(k.AttemptMean), units.Digits(r.Throughput * float64(k.AttemptMean) / 1e9), strings.Join(reasons, ", ")}
+	})
+	if len(g.Rows) == 0 {
+		return ""
+	}
+	g.Prose = 1
+	return c.Titled("Starvation caused by repeated aborts", g, notes...)
+}
+
+// slowestStarved shows each run's slowest starved request, and the command that traces it.
+func (c runTables) slowestStarved() string {
+	var commands strings.Builder
+	g := c.classTable([]string{"request", "attempts", "elapsed", "outcome", "last abort"}, func(r *result.Result, k *result.Class) []string {
+		if len(r.StarvedBy) == 0 || r.StarvedBy[0].Class != k.Name {
+			return nil
+		}
+		s := &r.StarvedBy[0]
+		if command := runtext.TraceCommand(r, s); command != "" {
+			commands.WriteString("  trace: " + command + "\n")
+		}
+		return []string{runtext.StarvedRequest(s), units.Count(uint64(s.Attempts)), units.Time(s.AgeNS), prose.Unbroken(s.Ended), s.Reason}
+	})
+	if len(g.Rows) == 0 {
+		return ""
+	}
+	g.Prose = 2
+	return c.Titled("Slowest starved request", g) + commands.String()
+}

@@ -1,0 +1,55 @@
+package export
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// benchmarked are the figures of a line in Go's benchmark format. benchstat reads the unit
+// ns as a time.
+var benchmarked = []struct {
+	unit string
+	*result.Definition
+}{{"commits/s", &result.ThroughputMetric}, {"mean-ns", &result.MeanLatencyMetric}, {"p99-ns", &result.P99Metric}, {"aborts/attempt", &result.AbortRateMetric}}
+
+// WriteBenchmark writes a line for each result in Go's benchmark format (proposal 14313),
+// which benchstat and others read. Its name has the protocol and the settings that the
+// results differ in, but not the seed: runs of several seeds are samples of one benchmark.
+func WriteBenchmark(w io.Writer, results []*result.Result) error {
+	var b strings.Builder
+	for _, f := range benchmarked {
+		fmt.Fprintf(&b, "Unit %s better=%s\n", f.unit, f.Better)
+	}
+	results = result.Printable(results)
+	names := result.SettingNames(results)
+	apart := runset.Distinguishing(names, results)
+	for _, r := range results {
+		b.WriteString("BenchmarkRun/protocol=" + benchmarkName(r.Setting("protocol")))
+		for _, n := range apart {
+			if n != "protocol" && n != "seed" {
+				b.WriteString("/" + n + "=" + benchmarkName(r.Setting(n)))
+			}
+		}
+		fmt.Fprintf(&b, " %d", max(r.Committed, 1))
+		for _, f := range benchmarked {
+			if f.Definition != &result.ThroughputMetric && r.Committed == 0 {
+				continue // there is none
+			}
+			b.WriteString(" " + prose.Exact(f.Value(r, metric.All)) + " " + f.unit)
+		}
+		b.WriteString("\n")
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// benchmarkName returns a value without the signs that end a part of a benchmark's name.
+func benchmarkName(value string) string {
+	return strings.NewReplacer(" ", "", "/", "_", "\n", "").Replace(prose.OrNone(value))
+}

@@ -1,0 +1,60 @@
+package export
+
+import (
+	"io"
+	"slices"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/safecsv"
+	"interleave/reports/result"
+)
+
+// The kinds of a row of WriteCSV.
+const (
+	rowRun        = "run"        // a figure of one run
+	rowMean       = "mean"       // its mean over the seeds
+	rowDifference = "difference" // the mean of its differences from the first protocol, seed by seed
+)
+
+// WriteCSV writes a row for each figure: of every run, of each of its transaction classes,
+// and over the seeds where there are several. A row begins with the settings that differ
+// between the runs, and with protocol and seed in any case.
+func WriteCSV(w io.Writer, results []*result.Result) error {
+	out := safecsv.NewWriter(w)
+	columns := runset.New(results).Columns()
+	out.Write(append(slices.Clone(columns), "verdict", "kind", "class", "metric", "value", "half_width"))
+	write := func(r *result.Result, seed, verdict, kind, class, metric string, value, half float64) {
+		row := make([]string, 0, len(columns)+6)
+		for _, n := range columns {
+			if n == "seed" {
+				row = append(row, seed)
+				continue
+			}
+			row = append(row, r.ExactSetting(n))
+		}
+		width := ""
+		if half != stats.NoInterval {
+			width = prose.Exact(half)
+		}
+		out.Write(append(row, verdict, kind, class, metric, prose.Exact(value), width))
+	}
+	metrics := result.CSVMetrics(results)
+	for _, r := range result.WithLosses(results) {
+		for _, f := range r.Values(metrics) {
+			write(r, r.Setting("seed"), string(r.Verdict), rowRun, f.Class, f.Metric, f.Value, f.HalfWidth)
+		}
+	}
+	means, firstRuns := runset.MeansWithRuns(results)
+	for i, m := range means {
+		for _, f := range m.Figures {
+			write(firstRuns[i], "", "", rowMean, f.Class, f.Metric, f.Mean.Mean, f.Mean.Half)
+			if f.Difference == nil {
+				continue
+			}
+			write(firstRuns[i], "", "", rowDifference, f.Class, f.Metric, f.Difference.Mean, f.Difference.Half)
+		}
+	}
+	return out.Flush()
+}

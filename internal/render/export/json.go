@@ -1,0 +1,23 @@
+package export
+
+import (
+	"encoding/json"
+	"io"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/reports/result"
+)
+
+// WriteJSON writes a result file: the runs, their means over seeds, and their crossovers under a ranking.
+func WriteJSON(w io.Writer, by rank.By, results []*result.Result, commit string) error {
+	if results == nil {
+		results = []*result.Result{}
+	}
+	b, err := json.MarshalIndent(result.File{Version: result.FormatVersion, Commit: commit, OverSeeds: runset.MeansOverSeeds(results), Crossovers: rank.ConfirmedCrossovers(by, results), Runs: result.WithLosses(results)}, "", "  ")
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(append(b, '\n'))
+	return err
+}

@@ -1,0 +1,138 @@
+package export
+
+import (
+	"io"
+	"slices"
+	"strconv"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/render/safecsv"
+	"interleave/reports/result"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// The wide table starts with the columns of version 0.1. Programs read them by position, so later
+// abort reasons and latency parts get none, and later settings get one at the end if they are swept.
+const (
+	wideReasons txnproto.AbortReason = 17
+	wideParts   wire.Part            = 12
+)
+
+var wideSettings = []string{
+	"protocol", "param", "timestamps", "clock-skew", "clock-drift", "clock-catch-up",
+	"oracle-service", "workload", "workload-param", "mix", "distribution", "theta", "keys", "ops",
+	"read", "update", "rmw", "insert", "scan", "classes", "clients", "think", "rate", "max-open",
+	"mpl", "retry", "backoff", "backoff-max", "jitter", "max-attempts", "fresh-keys", "shards",
+	"replicas", "machines", "replication", "placement", "network", "loss", "bandwidth", "cpus",
+	"cpu-op", "cpu-commit", "fsync", "disk-bandwidth", "crash", "requests", "duration", "warmup",
+	"max-virtual-time", "seed", "starvation-attempts", "check", "check-window",
+}
+
+var wideMetrics = []string{
+	"verdict", "isolation_promised", "isolation_found", "digest", "window_ns", "committed",
+	"rolled_back", "given_up", "turned_away", "unfinished", "throughput", "throughput_half_width",
+	"attempts_per_s", "abort_ratio", "aborts_per_commit", "wasted_work", "latency_mean_ns",
+	"latency_p50_ns", "latency_p90_ns", "latency_p99_ns", "latency_p99.9_ns", "latency_max_ns",
+	"attempt_latency_p50_ns", "attempt_latency_p99_ns", "attempts_p50", "attempts_p99", "attempts_max",
+	"starved", "longest_wait_ns", "fairness_clients", "fairness_classes", "age_ratio", "lock_waits",
+	"lock_wait_time_ns", "blocking_ratio", "deadlocks", "false_deadlocks", "messages", "message_bytes",
+	"log_entries", "log_batches", "fsyncs", "elections",
+}
+
+// wideOnly are the columns that are no metric of the registry, or too large for its float64.
+var wideOnly = map[string]func(*result.Result) string{
+	"verdict":                func(r *result.Result) string { return string(r.Verdict) },
+	"isolation_promised":     func(r *result.Result) string { return r.Isolation.Promised },
+	"isolation_found":        func(r *result.Result) string { return r.Isolation.Found },
+	"digest":                 func(r *result.Result) string { return r.Digest },
+	"throughput_half_width":  throughputHalfWidth,
+	"attempt_latency_p50_ns": func(r *result.Result) string { return itoa(r.AttemptLatency.P50NS) },
+	"attempt_latency_p99_ns": func(r *result.Result) string { return itoa(r.AttemptLatency.P99NS) },
+	"attempts_p50":           func(r *result.Result) string { return itoa(r.Attempts.P50) },
+	"lock_wait_time_ns":      func(r *result.Result) string { return serverSideCSV(r, itoa(r.LockWaitNS)) },
+	"messages":               func(r *result.Result) string { return serverSideCSV(r, utoa(r.Resources.MessageCount)) },
+}
+
+func wideCell(r *result.Result, name string) string {
+	if of := wideOnly[name]; of != nil {
+		return of(r)
+	}
+	d, _ := r.Definition(name)
+	switch v, present := d.Lookup(r); {
+	case !present:
+		return ""
+	case d.Unit == metric.Count || d.Unit == metric.Time:
+		return itoa(int64(v))
+	default:
+		return ftoa(v)
+	}
+}
+
+// serverSideCSV returns the cell of a server-side metric, which is empty in a measured run.
+func serverSideCSV(r *result.Result, cell string) string {
+	if r.Measured != nil {
+		return ""
+	}
+	return cell
+}
+
+func utoa(n uint64) string { return strconv.FormatUint(n, 10) }
+
+func ftoa(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
+
+// throughputHalfWidth is empty where there is no interval.
+func throughputHalfWidth(r *result.Result) string {
+	if !r.HasInterval() {
+		return ""
+	}
+	return ftoa(r.Confidence.Throughput.Half)
+}
+
+// WideHeader returns the given setting names, followed by the other columns of WriteWideCSV:
+// metrics, aborts by reason, the latency breakdown and the command that repeats the run.
+func WideHeader(settings []string) []string {
+	head := slices.Concat(settings, wideMetrics)
+	for reason := txnproto.AbortReason(1); reason <= wideReasons; reason++ {
+		head = append(head, "aborts_"+reason.String())
+	}
+	for p := range wideParts {
+		head = append(head, "breakdown_"+p.String()+"_ns")
+	}
+	return append(head, "command")
+}
+
+// WriteWideCSV writes one row per run, with the 126 columns of version 0.1. A column follows for each
+// setting or parameter that varies and that these lack.
+func WriteWideCSV(w io.Writer, results []*result.Result) error {
+	out := safecsv.NewWriter(w)
+	c := runset.New(results)
+	swept := slices.DeleteFunc(c.Columns(), func(name string) bool {
+		return slices.Contains(wideSettings, name) || c.DerivedDefault(name)
+	})
+	out.Write(append(WideHeader(wideSettings), swept...))
+	for _, r := range results {
+		var row []string
+		for _, name := range wideSettings {
+			row = append(row, r.ExactSetting(name))
+		}
+		for _, name := range wideMetrics {
+			row = append(row, wideCell(r, name))
+		}
+		for reason := txnproto.AbortReason(1); reason <= wideReasons; reason++ {
+			row = append(row, utoa(r.Aborts[reason.String()]))
+		}
+		for p := range wideParts {
+			row = append(row, serverSideCSV(r, itoa(int64(r.Breakdown[p]))))
+		}
+		row = append(row, r.Command)
+		for _, name := range swept {
+			row = append(row, r.ExactSetting(name))
+		}
+		out.Write(row)
+	}
+	return out.Flush()
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -1,0 +1,93 @@
+package label
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/registry"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+var verdictLabels = map[result.Verdict]string{
+	result.VerdictIsolation:        "isolation check failed",
+	result.VerdictInvariant:        "invariant violated",
+	result.VerdictReplicasDiffer:   "replicas diverged",
+	result.VerdictWrongRead:        "wrong value read",
+	result.VerdictStaleRead:        "stale read",
+	result.VerdictWrongWrite:       "wrong value installed",
+	result.VerdictDurability:       "durability check failed",
+	result.VerdictExactlyOnce:      "exactly-once check failed",
+	result.VerdictAtomicity:        "atomicity check failed",
+	result.VerdictUnrecovered:      "did not recover",
+	result.VerdictCost:             "cost check failed",
+	result.VerdictLaw:              "internal consistency check failed",
+	result.VerdictVirtualTimeBound: "timed out",
+	result.VerdictCutShort:         "incomplete",
+}
+
+func Verdict(v result.Verdict) string { return cmp.Or(verdictLabels[v], string(v)) }
+
+// Failure is the verdict of a failed run, with its explanation.
+func Failure(r *result.Result) string {
+	label := Verdict(r.Verdict)
+	if strings.HasPrefix(r.Why, label) {
+		return r.Why
+	}
+	return strings.TrimSuffix(label+": "+r.Why, ": ")
+}
+
+// textbookNames spells out common abbreviations in the headline. A protocol needs no entry.
+var textbookNames = map[string]string{
+	"2pl":  "Two-phase locking",
+	"to":   "Timestamp ordering",
+	"mvto": "Multiversion timestamp ordering",
+	"occ":  "Optimistic concurrency control",
+	"si":   "Snapshot isolation",
+	"ssi":  "Serializable snapshot isolation",
+	"rc":   "Read committed",
+}
+
+// Protocol names the protocol of r at the start of a sentence. name may include its parameters.
+func Protocol(r *result.Result, name string) string {
+	if long := textbookNames[r.Protocol()]; long != "" && !registry.Replaced(registry.Protocol, r.Protocol()) {
+		return long + " (" + prose.Quoted(name) + ")"
+	}
+	return "Protocol " + prose.Quoted(name)
+}
+
+// Keys returns the display name of a key distribution: "zipfian keys (theta 0.8)".
+func Keys(d runset.Distribution) string {
+	if d.Theta != "" {
+		return d.Name + " keys (theta " + d.Theta + ")"
+	}
+	return d.Name + " keys"
+}
+
+// KeysID returns the stable name of a key distribution, which other programs store: "zipfian 0.8 keys".
+func KeysID(d runset.Distribution) string { return d.String() + " keys" }
+
+// ProtocolInText names the run's protocol in a sentence, where a bare "none" would read as "no run".
+func ProtocolInText(r *result.Result) string {
+	if r.UpperBound() {
+		return r.Setting("protocol") + runset.NoIsolationSuffix
+	}
+	return r.Setting("protocol")
+}
+
+// KeysOf says how the run chose its keys, "" where its workload has no choice.
+func KeysOf(r *result.Result) string {
+	if r.Setting("distribution") == "" {
+		return ""
+	}
+	return Keys(runset.DistributionOf(r))
+}
+
+func AnomalyCount(a *result.Anomaly) string {
+	if a.AtLeast {
+		return units.Count(a.Count) + " or more"
+	}
+	return units.Count(a.Count)
+}

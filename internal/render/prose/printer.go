@@ -1,0 +1,87 @@
+package prose
+
+import (
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/layout"
+)
+
+// Printer wraps and styles text for one output.
+type Printer struct {
+	Width int // in columns
+	Style layout.Styler
+}
+
+// For returns a printer with the styles that w supports, and a width of at least
+// layout.ScreenWidth.
+func For(w io.Writer, width int) Printer {
+	return Printer{max(width, layout.ScreenWidth), layout.StylerFor(w)}
+}
+
+// MaxWidth is how wide lines of prose are at most: longer ones are hard to read.
+const MaxWidth = 120
+
+// Wrap breaks prose into lines that fit, each with its end.
+func (c Printer) Wrap(text string) string {
+	return Wrap(text, min(c.Width, MaxWidth), "  ") + "\n"
+}
+
+// Sentences wraps each sentence separately.
+func (c Printer) Sentences(sentences []string) string {
+	var b strings.Builder
+	for _, s := range sentences {
+		if s != "" {
+			b.WriteString(c.Wrap(strings.ReplaceAll(s, "`", "")))
+		}
+	}
+	return b.String()
+}
+
+// Titled is a table with a title above it and footnotes below.
+func (c Printer) Titled(title string, g *layout.Table, footnotes ...string) string {
+	text := c.Wrap(title) + g.Text(c.Width)
+	for _, note := range footnotes {
+		text += c.Style.Faint(Wrap("  "+note, min(c.Width, MaxWidth), "    ")) + "\n"
+	}
+	return text
+}
+
+// Wrap breaks text between words so that no line is longer than width; lines
+// after the first begin with indent. A number stays with its unit.
+func Wrap(text string, width int, indent string) string {
+	words := strings.Split(BindUnits(text), " ")
+	return strings.ReplaceAll(strings.Join(layout.Fill("", indent, words, width), "\n"), layout.NoBreak, " ")
+}
+
+var numberWithUnit = regexp.MustCompile(`(\d) ([nµm]?s\b|h\b)`)
+
+// BindUnits joins each number to its unit of time with a no-break space.
+func BindUnits(text string) string {
+	return numberWithUnit.ReplaceAllString(text, "$1"+layout.NoBreak+"$2")
+}
+
+// Unbroken keeps text on one line.
+func Unbroken(text string) string { return strings.ReplaceAll(text, " ", layout.NoBreak) }
+
+// Sections joins the non-empty blocks of lines with blank lines.
+func Sections(blocks ...string) string {
+	return strings.Join(slices.DeleteFunc(blocks, func(s string) bool { return s == "" }), "\n")
+}
+
+// DotList joins those of the parts that are not empty. Lines break between them, not within one
+// that has room in a line.
+func DotList(parts []string) string {
+	var out []string
+	for _, p := range parts {
+		if layout.Width(p) < layout.ScreenWidth-2 {
+			p = strings.ReplaceAll(p, " ", layout.NoBreak)
+		}
+		if p != "" {
+			out = append(out, p)
+		}
+	}
+	return strings.Join(out, " · ")
+}

@@ -1,0 +1,68 @@
+package ranktext
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
+	"interleave/reports/result"
+)
+
+// BoundsSentence says for which protocols "it" is an upper bound, and why not for the others. It is "" if
+// there is no exception.
+func BoundsSentence(b *rank.Bounds) string {
+	var exceptions []string
+	reasons := [rank.NumBoundStatuses]string{rank.Exceeded: "higher throughput", rank.OtherPath: "another request or commit path", rank.OtherWork: "it did less or different work"}
+	for status := rank.Exceeded; status < rank.NumBoundStatuses; status++ {
+		if names := b.With(status); len(names) > 0 {
+			exceptions = append(exceptions, prose.QuotedList(names)+" ("+reasons[status]+")")
+		}
+	}
+	except := strings.Join(exceptions, ", nor for ")
+	switch names := b.With(rank.Bounded); {
+	case exceptions == nil:
+		return ""
+	case len(names) == 0:
+		return "It is not an upper bound for " + except + "."
+	case len(names) > prose.MaxListed:
+		return "It is an upper bound for " + units.Quantity(uint64(len(names)), "protocol", "protocols") + ", but not for " + except + "."
+	default:
+		return "It is an upper bound for " + prose.QuotedList(names) + ", but not for " + except + "."
+	}
+}
+
+// BoundsFootnote is sentence for where nothing else introduces the protocol.
+func BoundsFootnote(b *rank.Bounds) string {
+	if sentence := BoundsSentence(b); sentence != "" {
+		return strings.ReplaceAll(label.Protocol(b.Run, b.Run.Setting("protocol"))+" guarantees no isolation. "+sentence, "`", "")
+	}
+	return ""
+}
+
+// Passed is passedHeading, which speaks of an upper bound only where there is one.
+func Passed(a *rank.Comparison) string {
+	if !a.Bounds.All() && slices.ContainsFunc(a.Results, runset.AnomalousUpperBound) {
+		return "checks passed; anomalies without isolation"
+	}
+	return passedHeading(a)
+}
+
+// passedHeading is the heading of runs that have all passed their checks.
+func passedHeading(a *rank.Comparison) string {
+	hasDataChecks := func(k result.Check) bool { return k.Name == result.ReadsCheck }
+	if slices.ContainsFunc(a.Results, func(r *result.Result) bool { return !slices.ContainsFunc(r.Checks, hasDataChecks) }) {
+		return "isolation check passed for all runs" // results before version 0.4
+	}
+	if slices.ContainsFunc(a.Results, func(r *result.Result) bool { return runtext.ChecksWith(r, result.CheckWarning) != "" }) {
+		return "WARNING: the cost check failed"
+	}
+	if slices.ContainsFunc(a.Results, runset.AnomalousUpperBound) {
+		return "checks passed; upper bound has anomalies"
+	}
+	return "isolation and data checks passed"
+}

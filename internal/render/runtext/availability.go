@@ -1,0 +1,100 @@
+package runtext
+
+import (
+	"slices"
+
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// AvailabilityMetric is one number that runs with faults are compared by.
+type AvailabilityMetric struct {
+	Name  string // in CSV
+	Title string
+
+	of     func(*result.Result) (value float64, defined bool)
+	format func(float64) string
+}
+
+var (
+	ThroughputLost      = availabilityMetric(&result.ThroughputLostMetric, formatLoss)
+	UnavailableTime     = availabilityMetric(&result.UnavailableMetric, prose.Time)
+	DegradedTime        = availabilityMetric(&result.DegradedMetric, prose.Time)
+	LongestFailover     = availabilityMetric(&result.FailoverMetric, prose.Time)
+	TimeToRecover       = availabilityMetric(&result.RecoveryMetric, prose.Time)
+	FaultFreeThroughput = AvailabilityMetric{format: units.Rate, of: func(r *result.Result) (float64, bool) {
+		if !r.Faulted() {
+			return 0, false
+		}
+		rate := r.Availability.FaultFreeThroughput()
+		return rate, rate > 0
+	}}
+)
+
+func availabilityMetric(d *result.Definition, format func(float64) string) AvailabilityMetric {
+	return AvailabilityMetric{d.Name, d.Title(), d.Lookup, format}
+}
+
+// AvailabilityMetrics returns the metrics in the order of their columns.
+func AvailabilityMetrics() []AvailabilityMetric {
+	return []AvailabilityMetric{ThroughputLost, UnavailableTime, LongestFailover, TimeToRecover, DegradedTime}
+}
+
+// Mean returns the mean over the runs for which the metric is defined, for people and for
+// programs. raw is empty if there is none.
+func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
+	if m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Degraded) {
+		return "still degraded", "" // a mean over the other runs would be too low
+	}
+	var sum, n float64
+	for _, r := range runs {
+		if v, defined := m.of(r); defined {
+			sum, n = sum+v, n+1
+		}
+	}
+	switch {
+	case n == 0 && m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Faulted) && runs[0].Measured == nil:
+		return "baseline too short", ""
+	case n == 0:
+		return "–", ""
+	case sum == 0 && m.Name == TimeToRecover.Name:
+		return "no drop", prose.Exact(0)
+	case sum == 0 && m.Name == UnavailableTime.Name:
+		var resolution int64 // shorter outages cannot be told from normal gaps
+		for _, r := range runs {
+			if r.Faulted() {
+				resolution = max(resolution, r.Availability.MinOutageNS)
+			}
+		}
+		return "< " + units.Time(resolution), prose.Exact(0)
+	}
+	return m.format(sum / n), prose.Exact(sum / n)
+}
+
+// formatLoss writes a share that is negative if the run with faults was faster.
+func formatLoss(x float64) string {
+	if x <= -0.001 {
+		return "−" + units.Share(-x)
+	}
+	return units.Share(max(x, 0))
+}
+
+func AvailabilityHeads(metrics []AvailabilityMetric) (heads []string) {
+	for _, m := range metrics {
+		heads = append(heads, m.Title)
+	}
+	return heads
+}
+
+func AvailabilityCells(runs []*result.Result, metrics ...AvailabilityMetric) (cells []string) {
+	for _, m := range metrics {
+		text, _ := m.Mean(runs)
+		cells = append(cells, prose.Unbroken(text))
+	}
+	return cells
+}
+
+func LastingLoss(l *result.LastingLoss) string {
+	return "throughput stayed at " + units.Rate(l.After) + "/s, down from " + units.Rate(l.Before) + "/s, because " + l.Cause
+}

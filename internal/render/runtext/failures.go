@@ -1,0 +1,124 @@
+package runtext
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+func (c *Writer) FailedRuns() string {
+	var b strings.Builder
+	for _, r := range c.Results {
+		if r.Verdict == result.VerdictOK {
+			continue
+		}
+		text := c.Style.Bad("FAILED") + "  " + c.Name(r) + ": " + label.Failure(r)
+		if r.Verdict == result.VerdictCutShort {
+			text = c.Style.Bad("INCOMPLETE") + "  " + c.Name(r) + ": " + r.Why
+		}
+		b.WriteString(c.Wrap(strings.TrimRight(text, " ")))
+		b.WriteString(c.AnomalyExamples(r))
+		for _, l := range r.Laws {
+			if !l.OK {
+				b.WriteString("  " + prose.Wrap("failed check: "+l.Label()+": "+units.Digits(l.Expected)+" expected, "+units.Digits(l.Measured)+" measured", c.Width-2, "    ") + "\n")
+			}
+		}
+		b.WriteString("  reproduce: " + r.Command + "\n")
+	}
+	return b.String()
+}
+
+func (c *Writer) AnomalyExamples(r *result.Result) string {
+	var b strings.Builder
+	for _, a := range r.Isolation.Anomalies {
+		b.WriteString("  " + a.Name + " × " + label.AnomalyCount(&a) + ", smallest example:\n")
+		for _, edge := range a.Cycle {
+			b.WriteString("    " + prose.Wrap(edge, c.Width-4, "      ") + "\n")
+		}
+	}
+	return b.String()
+}
+
+// UpperBoundAnomalies describes the runs without isolation, if there are any: what they bound, in the
+// given sentence, and their anomalies.
+func (c *Writer) UpperBoundAnomalies(bounds string) []string {
+	var sums []result.Anomaly
+	var last *result.Result
+	runs, checked := uint64(0), false
+	for _, r := range c.Results {
+		if !r.UpperBound() {
+			continue
+		}
+		runs, last, checked = runs+1, r, checked || r.Isolation.Found != result.Unchecked
+		for _, a := range r.Isolation.Anomalies {
+			at := slices.IndexFunc(sums, func(s result.Anomaly) bool { return s.Name == a.Name })
+			if at < 0 {
+				at, sums = len(sums), append(sums, result.Anomaly{Name: a.Name})
+			}
+			sums[at].Count += a.Count
+			sums[at].AtLeast = sums[at].AtLeast || a.AtLeast
+		}
+	}
+	if runs == 0 {
+		return nil
+	}
+	var found []string
+	for _, a := range sums {
+		found = append(found, prose.Unbroken(a.Name+" × "+label.AnomalyCount(&a)))
+	}
+	text := strings.TrimSpace(label.Protocol(last, last.Setting("protocol"))+" guarantees no isolation. "+bounds) + " "
+	switch {
+	case found != nil:
+		text += "Anomalies in " + units.Quantity(runs, "run", "runs") + ": " + strings.Join(found, ", ") + "."
+	case checked:
+		text += "No anomalies occurred."
+	default:
+		text += "Its history was not checked."
+	}
+	return []string{text}
+}
+
+// ChecksWith returns the names of the checks that have the status.
+func ChecksWith(r *result.Result, status result.CheckStatus) string {
+	var names []string
+	for _, c := range r.Checks {
+		if c.Status == status {
+			names = append(names, c.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// Checks names the checks other than isolation that passed in all runs that made them, or those that
+// any of them skipped. Beside measured runs, a check has passed only if it was made on the real servers.
+func (c *Writer) Checks(status result.CheckStatus) string {
+	var names, others []string
+	notMeasured := func(name string) bool {
+		return slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+			return r.Measured != nil && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
+		})
+	}
+	for _, r := range c.Results {
+		for _, k := range r.Checks {
+			switch {
+			case k.Status != status || k.Name == result.IsolationCheck || k.Status == result.CheckSkipped && runset.AnomalousUpperBound(r) && k.Name == result.InvariantCheck:
+				others = append(others, k.Name)
+			case !slices.Contains(names, k.Name):
+				names = append(names, k.Name)
+			}
+		}
+	}
+	lead := "Skipped (see --details): "
+	if status == result.CheckPassed {
+		lead, names = "Passed: ", slices.DeleteFunc(names, func(n string) bool { return slices.Contains(others, n) || notMeasured(n) })
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return lead + strings.Join(names, ", ")
+}

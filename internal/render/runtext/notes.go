@@ -1,0 +1,176 @@
+package runtext
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/note"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// isDecisive reports whether a note names a saturated resource, a setting that distorts the result
+// or the modelled server. Unlike other notes, a summary shows them all.
+func isDecisive(n result.Note) bool {
+	return n.Category == note.Bottleneck || n.Category == note.Bias || n.Category == note.Ignored || namesProtocol(n)
+}
+
+// namesProtocol reports whether a note says itself which protocol it is about.
+func namesProtocol(n result.Note) bool {
+	return n.Category == note.Server || n.Category == note.Departure || n.Category == note.Warning
+}
+
+// DecisiveNotes has each such note once, with the runs that it applies to.
+func (c *Writer) DecisiveNotes() []result.Note {
+	results, _ := result.Finished(c.Results)
+	var distinct, notes []result.Note
+	runs := map[string][]*result.Result{}
+	for _, r := range results {
+		for _, n := range r.TypedNotes() {
+			if !isDecisive(n) {
+				continue
+			}
+			if runs[n.Text] == nil {
+				distinct = append(distinct, n)
+			}
+			runs[n.Text] = append(runs[n.Text], r)
+		}
+	}
+	// Departures come last, by protocol.
+	protocols := runset.Protocols(results)
+	place := func(n result.Note) int {
+		if n.Category != note.Departure {
+			return -1
+		}
+		return slices.Index(protocols, runs[n.Text][0].Setting("protocol"))
+	}
+	slices.SortStableFunc(distinct, func(a, b result.Note) int { return place(a) - place(b) })
+	// A run without commits, or on real servers, has no such note, whether or not its protocol draws timestamps.
+	// An upper bound is not ranked, so no bias for or against it matters.
+	ranked := slices.DeleteFunc(slices.Clone(results), func(r *result.Result) bool { return r.Committed == 0 || r.Measured != nil || r.UpperBound() })
+	for _, n := range distinct {
+		affected := runset.Protocols(slices.DeleteFunc(slices.Clone(runs[n.Text]), (*result.Result).UpperBound))
+		unfair := len(affected) > 0 && len(affected) < len(runset.Protocols(ranked))
+		switch {
+		case namesProtocol(n):
+			notes = append(notes, n)
+		case n.Kind == note.FreeTimestamps || n.Kind == note.CoordinatorLog:
+			// Beside systems alone, two-phase commit would be no fairer: they have their own commit protocols.
+			twoPhaseRival := func(r *result.Result) bool {
+				return runset.OwnSettings(r)["commit"] == "" && !slices.Contains(runs[n.Text], r)
+			}
+			if unfair && (n.Kind == note.FreeTimestamps || slices.ContainsFunc(ranked, twoPhaseRival)) {
+				n.Text = n.For(nameProtocols(affected))
+				notes = append(notes, n)
+			}
+		case n.Kind == note.ImmediateWrites:
+			if unfair && !slices.ContainsFunc(results, func(r *result.Result) bool { return r.Setting("write-path") == "buffered" }) {
+				n.Text = n.For(prose.JoinAnd(affected))
+				notes = append(notes, n)
+			}
+		default:
+			n.Text += c.among(runs[n.Text], results)
+			notes = append(notes, n)
+		}
+	}
+	return notes
+}
+
+// Notes returns all notes. Those that make figures wrong come first.
+func (c *Writer) Notes() []result.Note {
+	serious, others := c.runNotes()
+	return slices.Concat(serious, c.DecisiveNotes(), others)
+}
+
+// Caveats returns what the workload accepts but does not model. A summary shows them all.
+func (c *Writer) Caveats() []string {
+	_, others := c.runNotes()
+	return note.Texts(slices.DeleteFunc(others, func(n result.Note) bool { return n.Category != note.Caveat }))
+}
+
+// OptionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones.
+func (c *Writer) OptionalNotes() []result.Note {
+	return slices.DeleteFunc(slices.Concat(c.runNotes()), func(n result.Note) bool { return n.Category == note.Caveat })
+}
+
+// runNotes returns the notes that are not decisive, each once. Those about one run begin with its name.
+func (c *Writer) runNotes() (serious, others []result.Note) {
+	seen := map[string]bool{}
+	add := func(list *[]result.Note, n result.Note) {
+		if !seen[n.Text] {
+			seen[n.Text], *list = true, append(*list, n)
+		}
+	}
+	remark := func(text string) result.Note { return note.Other.With(note.Args{Detail: text}) }
+	results, _ := result.Finished(c.Results)
+	slices.SortStableFunc(results, func(x, y *result.Result) int { return cmp.Compare(unfinishedShare(y), unfinishedShare(x)) })
+	for _, r := range results {
+		if n := r.Isolation.Note; n != "" {
+			add(&others, remark(n))
+		}
+		if r.Verdict == result.VerdictOK && r.Committed == 0 && Uncommitted(r) == "" {
+			why := "no request committed in the window, so latency is not reported"
+			if tally.Sum(r.Aborts) > 0 {
+				why += "; " + mainReason(r, r.Aborts)
+			}
+			if r.WindowNS == 0 {
+				why = "the workload finished during the warm-up, so nothing was measured"
+			} else if r.RolledBack+r.GivenUp == 0 {
+				why += "; increase --duration"
+			}
+			others = append(others, remark(c.Name(r)+": "+why))
+		}
+		if n := allowedAnomaly(r); n != "" {
+			serious = append(serious, remark(c.Name(r)+": "+n))
+		}
+		for _, n := range slices.DeleteFunc(r.TypedNotes(), isDecisive) {
+			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {
+				n.Text = c.Name(r) + ": " + n.Text
+			}
+			if n.Kind == note.Unsteady {
+				add(&serious, n)
+			} else {
+				add(&others, n)
+			}
+		}
+	}
+	return serious, others
+}
+
+func (c *Writer) NoteLines(notes []result.Note) string {
+	var b strings.Builder
+	for _, n := range notes {
+		if !isDecisive(n) { // it has its own label
+			n.Text = "note: " + n.Text
+		}
+		b.WriteString(c.Wrap(n.Text))
+	}
+	return b.String()
+}
+
+// allowedAnomaly says what somebody's own transactions do to each other that the protocol allows.
+func allowedAnomaly(r *result.Result) string {
+	if r.Verdict != result.VerdictOK || r.Setting("sql") == "" || r.UpperBound() {
+		return ""
+	}
+	for _, a := range r.Isolation.Anomalies {
+		if a.Name == "lost-update" || a.Name == "G2-item" {
+			return a.Name + " × " + label.AnomalyCount(&a) + ", which " + r.Isolation.Promised + " allows; --cures shows an example and compares fixes"
+		}
+	}
+	return ""
+}
+
+// unfinishedShare is how far a run is from telling what would go on, 0 where it may tell: the share of
+// its requests that had not ended.
+func unfinishedShare(r *result.Result) float64 {
+	if r.Unsteady == "" {
+		return 0
+	}
+	return stats.Ratio(r.Unfinished, r.Unfinished+r.Committed)
+}

@@ -1,0 +1,157 @@
+package runtext
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// StarvedCount says how many requests of the class starved, and by which criterion.
+func StarvedCount(r *result.Result, k *result.Class) string {
+	text := units.Count(k.Starved) + " of " + units.Quantity(k.Requests(), "request", "requests")
+	s := k.Starvation
+	switch {
+	case s == nil || s.Threshold == nil:
+		return text + " took more than " + AttemptLimit(r) + " or did not finish"
+	case s.OverThreshold == 0:
+		return text + " reached the retry limit"
+	}
+	text += " took over " + units.Time(s.Threshold.AfterNS)
+	switch {
+	case r.Setting("starvation-after") != "":
+	case s.Threshold.UncontendedNS == 0:
+		text += " (the slowest class's threshold; this class is too rare to calibrate)"
+	default:
+		text += " (" + strconv.FormatInt(s.Threshold.AfterNS/s.Threshold.UncontendedNS, 10) + "× uncontended latency)"
+	}
+	if k.GivenUp > 0 {
+		text += " or reached the retry limit"
+	}
+	return text
+}
+
+func AttemptLimit(r *result.Result) string {
+	return cmp.Or(prose.Counted(r.Setting("starvation-attempts"), "attempt"), "the attempt limit")
+}
+
+// StarvingReason is the most frequent abort reason of the class's starved requests, or "" if
+// aborts are not why they starved.
+func StarvingReason(k *result.Class) string {
+	reasons := tally.NamesByCount(k.StarvedAborts)
+	if len(reasons) == 0 || k.Starvation != nil && k.Starvation.Cause != result.CauseRestarts {
+		return ""
+	}
+	return reasons[0]
+}
+
+// StarvedCause names the main cause of the class's starvation, or "" if it is unknown.
+func StarvedCause(k *result.Class, r *result.Result) string {
+	if reason := StarvingReason(k); reason != "" {
+		return "repeated aborts (" + reason + ": " + r.DescribeReason(reason) + ")"
+	}
+	switch s := k.Starvation; {
+	case s == nil || s.Cause == "" || r.Measured != nil:
+		return ""
+	case s.Cause == result.CauseBlocking:
+		return "lock waits (" + StarvationShare(s, s.BlockingNS) + " of their latency)"
+	case s.Cause == result.CauseRestarts:
+		return "repeated aborts"
+	default:
+		return "queueing or service time (" + StarvationShare(s, s.OtherNS) + " of their latency)"
+	}
+}
+
+func StarvationShare(s *result.Starvation, ns int64) string {
+	return units.Share(stats.Ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS))
+}
+
+// StarvationHints names the settings that contribute to the class's starvation.
+func StarvationHints(r *result.Result, k *result.Class) (hints []string) {
+	reason := StarvingReason(k)
+	if reason == txnproto.Deadlock.String() {
+		if m := r.Setting("mpl"); m == "" || m == "0" {
+			hints = append(hints, "Limiting concurrency (--mpl) reduces deadlocks.")
+		}
+		if policy := r.Setting(r.Setting("protocol") + ".victim"); slices.Contains([]string{"oldest", "fewest-locks", "least-work"}, policy) {
+			hints = append(hints, "The policy victim="+policy+" can abort the same request repeatedly; try youngest or spare-hit.")
+		}
+	}
+	if groups := r.ClientGroups; reason == txnproto.TSOrder.String() && len(groups) > 1 && !ClocksMove(r) {
+		if slow, fast := groups[0].AbortRatio, groups[len(groups)-1].AbortRatio; slow > fast {
+			hints = append(hints, "Clock skew: the abort rate is "+units.Share(slow)+" with the slowest clocks and "+units.Share(fast)+" with the fastest.")
+		}
+	}
+	if reason != "" && k.Breakdown.Share(wire.PartBackoff) > 0.5 && r.Setting("retry") == "exponential" {
+		hints = append(hints, "Exponential backoff (--backoff-max "+r.Setting("backoff-max")+") is over half of the mean latency.")
+	}
+	return hints
+}
+
+// Explain returns a line for each class of the run in which requests starved, and a last line on
+// the slowest starved request. It returns nil if none starved.
+func Explain(r *result.Result) []string {
+	return (&Writer{Set: runset.New([]*result.Result{r})}).Explain(r)
+}
+
+func (c *Writer) Explain(r *result.Result) []string {
+	if r.StarvedCount == 0 {
+		return nil
+	}
+	var lines []string
+	for i := range r.Classes {
+		if k := &r.Classes[i]; k.Starved > 0 {
+			lines = append(lines, c.ExplainClass(r, k))
+		}
+	}
+	if len(r.StarvedBy) == 0 {
+		return lines
+	}
+	s := &r.StarvedBy[0]
+	line := "Slowest request: " + StarvedRequest(s) + ", " + s.Ended + " after " + units.Quantity(uint64(s.Attempts), "attempt", "attempts") + " in " + units.Time(s.AgeNS) + "."
+	if command := TraceCommand(r, s); command != "" {
+		line += " Trace: " + command
+	}
+	return append(lines, line)
+}
+
+func (c *Writer) ExplainClass(r *result.Result, k *result.Class) string {
+	parts := []string{c.ClassName(r, k) + ": " + StarvedCount(r, k) + "."}
+	if r.Overloaded {
+		parts = append(parts, "The system is overloaded.")
+	}
+	if cause := StarvedCause(k, r); cause != "" {
+		parts = append(parts, "Cause: "+cause+".")
+	}
+	return strings.Join(append(parts, StarvationHints(r, k)...), " ")
+}
+
+func StarvedRequest(s *result.Starved) string {
+	if s.Client < 0 {
+		return "queued arrival"
+	}
+	return strconv.FormatUint(s.Request, 10)
+}
+
+// TraceCommand is the command that traces the request, or "" if it was never simulated.
+func TraceCommand(r *result.Result, s *result.Starved) string {
+	if s.Client < 0 || r.Command == "" || r.Measured != nil {
+		return ""
+	}
+	return r.Command + " --follow " + strconv.FormatUint(s.Request, 10)
+}
+
+// ClocksMove reports whether the clients' clocks do not stay as far from time as they
+// were at the start.
+func ClocksMove(r *result.Result) bool {
+	return r.Setting("clock-catch-up") == "true" || r.Setting("clock-drift") != "0" && r.Setting("clock-drift") != ""
+}

@@ -1,0 +1,111 @@
+package runtext
+
+import (
+	"slices"
+
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/layout"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/reports/result"
+)
+
+// Writer describes the runs of a set. It names each run by the settings that vary in the set.
+type Writer struct {
+	*runset.Set
+	prose.Printer
+}
+
+// Name is what tells the run from the others, in a sentence.
+func (c *Writer) Name(r *result.Result) string {
+	name := label.ProtocolInText(r)
+	if c.VariesKeys {
+		name += " under " + label.Keys(runset.DistributionOf(r))
+	}
+	for _, n := range c.Varying {
+		if v := r.Setting(n); v != "" {
+			name += ", " + n + " " + v
+		}
+	}
+	return name
+}
+
+// Name is the protocol of a run and under which keys it ran, as in a sentence.
+func Name(r *result.Result) string {
+	if keys := label.KeysOf(r); keys != "" {
+		return r.Setting("protocol") + " under " + keys
+	}
+	return r.Setting("protocol")
+}
+
+// NameAmong is Name, with the other settings that tell the run from those that it is compared with.
+func NameAmong(results []*result.Result, r *result.Result) string {
+	name := Name(r)
+	if len(results) > 1 {
+		for _, n := range runset.New(results).Varying {
+			if v := r.Setting(n); v != "" {
+				if n != "param" { // the value of param includes the names
+					v = n + " " + v
+				}
+				name += ", " + v
+			}
+		}
+	}
+	return name
+}
+
+// ClassName names a run, and the class if the run has several.
+func (c *Writer) ClassName(r *result.Result, k *result.Class) string {
+	if len(r.Classes) > 1 {
+		return c.Name(r) + ", class " + k.Name
+	}
+	return c.Name(r)
+}
+
+// among says which of all the runs are meant, and is "" for all of them.
+func (c *Writer) among(some, all []*result.Result) string {
+	protocols := runset.Protocols(some)
+	other := func(r *result.Result) bool { return !slices.Contains(protocols, r.Setting("protocol")) }
+	switch {
+	case len(some) == len(all):
+		return ""
+	case len(some) == len(slices.DeleteFunc(slices.Clone(all), other)) && len(protocols) <= prose.MaxListed:
+		return " for " + nameProtocols(protocols)
+	case len(some) == 1:
+		return " for " + c.Name(some[0])
+	default:
+		return " in " + prose.OfAll(len(some), len(all), "runs") + ", such as " + c.Name(some[0])
+	}
+}
+
+// nameProtocols keeps a name such as "to" from reading as a word of the sentence.
+func nameProtocols(names []string) string {
+	if len(names) == 1 {
+		return "protocol " + names[0]
+	}
+	return "protocols " + prose.JoinAnd(names)
+}
+
+// QualifiedLabel is label with the qualifier, for the tables that compare throughput.
+func (c *Writer) QualifiedLabel(r *result.Result) []string {
+	cells := c.Label(r)
+	cells[0] += c.Qualifier(r)
+	return cells
+}
+
+// Table starts a table whose first columns tell the runs apart.
+func (c *Writer) Table(heads ...string) *layout.Table {
+	return LabelledTable(c.LabelHeads(), heads...)
+}
+
+// LabelledTable starts a table whose rows are named by the values of settings.
+func LabelledTable(settings []string, heads ...string) *layout.Table {
+	g := &layout.Table{Heads: slices.Concat(settings, heads), Names: len(settings)}
+	for _, name := range settings {
+		if slices.Contains([]string{"protocol", "distribution", "param", "workload-param"}, name) {
+			name = "" // the value explains itself
+		}
+		g.Labels = append(g.Labels, name)
+	}
+	return g
+}

@@ -1,0 +1,102 @@
+package summary
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/units"
+	"interleave/internal/render/label"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/ranktext"
+	"interleave/internal/render/runtext"
+	"interleave/reports/result"
+)
+
+// Limit is the highest load at which a condition does not hold, for one protocol and one
+// combination of settings.
+type Limit struct {
+	Load            string // the setting that is the load: clients or rate
+	Carried, Passed int    // the highest load found without the condition, the lowest with it; 0: none
+	At, Beyond      []*result.Result
+}
+
+// LoadSearch is the outcome of a search for the highest load before a condition holds.
+type LoadSearch struct {
+	Condition string             // as the user gave it
+	Until     metric.Conjunction // its comparisons
+	Limits    []Limit
+	Runs      []*result.Result // all runs of the search
+}
+
+// Text returns the shared settings, any failures and the table of limits.
+func (s *LoadSearch) Text(p prose.Printer) string {
+	if len(s.Runs) == 0 {
+		return ""
+	}
+	a := newScreen(rank.Compare(rank.By{}, s.Runs), p)
+	return prose.Sections(a.heading(), a.failures(), s.Table(p.Width), ranktext.OwnSettingLines(a.Comparison, p.Width), p.Sentences(a.runs.UpperBoundAnomalies("")),
+		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
+}
+
+// Table has a row for each limit.
+func (s *LoadSearch) Table(width int) string {
+	title := "Highest load before " + s.Condition + "\n"
+	limits := slices.DeleteFunc(slices.Clone(s.Limits), func(l Limit) bool { return len(l.At)+len(l.Beyond) == 0 })
+	if len(limits) == 0 {
+		return title + "No run of the search finished.\n"
+	}
+	all := runtext.Writer{Set: runset.New(s.Runs)}
+	all.Varying = slices.DeleteFunc(all.Varying, func(n string) bool { return n == "seed" || n == limits[0].Load })
+	g := all.Table("highest load", "throughput", "next load", "result at next load")
+	g.Prose = 1
+	for i := range limits {
+		l := &limits[i]
+		g.Add(append(all.QualifiedLabel(slices.Concat(l.At, l.Beyond)[0]), limitCells(l, s.Until)...)...)
+	}
+	return title + g.Text(width)
+}
+
+func limitCells(l *Limit, until metric.Conjunction) []string {
+	cells := []string{"none", "–"}
+	if l.Carried > 0 {
+		rate := 0.0
+		for _, r := range l.At {
+			rate += r.Throughput / float64(len(l.At))
+		}
+		cells = []string{units.Quantity(uint64(l.Carried), "client", "clients"), units.Rate(rate) + "/s"}
+		if l.Load == "rate" {
+			cells[0] = units.Count(uint64(l.Carried)) + " arrivals/s"
+		}
+	}
+	if l.Passed == 0 {
+		return append(cells, "–", "not tried; at the highest load, "+describeLoad(until, l.At))
+	}
+	return append(cells, units.Count(uint64(l.Passed)), describeLoad(until, l.Beyond))
+}
+
+// describeLoad gives the value of the metric, or the reason why the load is not sustained.
+func describeLoad(until metric.Conjunction, runs []*result.Result) string {
+	for _, r := range runs {
+		switch runset.OverloadOf(r) {
+		case runset.Failed:
+			return "run failed: " + label.Verdict(r.Verdict)
+		case runset.Saturated:
+			return "saturated at " + units.Rate(runset.CompletionRate(r)) + "/s"
+		case runset.GrowingBacklog:
+			return "unstable (growing backlog)"
+		case runset.Sustained:
+		}
+	}
+	var values []string
+	for _, x := range until {
+		text := "undefined"
+		if v, defined := metric.Mean(x.Metric, runs); defined {
+			text = prose.Unbroken(x.Metric.Format(v))
+		}
+		values = append(values, strings.ReplaceAll(x.Name, "_", " ")+" is "+text)
+	}
+	return strings.Join(values, ", ")
+}

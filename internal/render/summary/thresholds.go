@@ -1,0 +1,72 @@
+package summary
+
+import (
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/regress"
+	"interleave/internal/analysis/runset"
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/runtext"
+	"interleave/reports/result"
+)
+
+// maxMissesListed is how many runs are named for one threshold.
+const maxMissesListed = 20
+
+// CheckThresholds tests comparisons that every run must meet, and describes the
+// outcome in lines of at most width columns. A run misses a threshold if its value is undefined or
+// if the run itself is missing. Availability metrics apply only to runs with a fault plan.
+func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, width int) (text string, met bool) {
+	results, cut := result.Finished(result.WithLosses(result.Printable(results)))
+	if len(results) == 0 {
+		return "MISSED  " + thresholds.String() + ": no run finished\n", false
+	}
+	c, met := &runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Width: max(width, layout.ScreenWidth)}}, true
+	for _, t := range thresholds {
+		lines, ok := thresholdLines(c, t, len(cut)+results[0].MissingRuns())
+		text, met = text+lines, met && ok
+	}
+	return text, met
+}
+
+// thresholdLines describes the outcome of one threshold. absent runs have no result, and miss it.
+func thresholdLines(c *runtext.Writer, t metric.Comparison, absent int) (text string, met bool) {
+	check := regress.CheckThreshold(t, c.Results)
+	misses, runs := check.Misses, units.Quantity(uint64(check.Checked+absent), "run", "runs")
+	if len(misses)+absent == 0 {
+		if check.Unsteady > 0 {
+			runs += " (" + units.Count(uint64(check.Unsteady)) + " not in steady state)"
+		}
+		return c.Wrap("met     " + t.String() + " in " + runs), true
+	}
+	text = c.Wrap("MISSED  " + t.String() + " in " + units.Count(uint64(len(misses)+absent)) + " of " + runs)
+	line := func(s string) { text += "  " + prose.Wrap(s, c.Width-2, "    ") + "\n" }
+	for _, m := range misses[:min(len(misses), maxMissesListed)] {
+		line(c.Name(m.Run) + ": " + missedValue(t, m))
+	}
+	if more := len(misses) - maxMissesListed; more > 0 {
+		line("and " + units.Count(uint64(more)) + " more, closer to the threshold")
+	}
+	if absent > 0 {
+		line(units.Quantity(uint64(absent), "run", "runs") + " without a result")
+	}
+	return text, false
+}
+
+// missedValue adds the exact value if rounding makes it look like the bound.
+func missedValue(t metric.Comparison, m regress.Miss) string {
+	if !m.Defined {
+		return "undefined"
+	}
+	v := m.Value
+	text := t.Metric.Format(v)
+	if v == t.Bound || text != t.Metric.Format(t.Bound) {
+		return text
+	}
+	exact := prose.Exact(v)
+	if t.Metric.Unit == metric.Time {
+		exact += " ns"
+	}
+	return text + " (" + exact + ")"
+}

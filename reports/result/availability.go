@@ -1,0 +1,142 @@
+package result
+
+import (
+	"encoding/json"
+	"slices"
+)
+
+// Availability is what the faults of a run cost its clients. Times count from the start of the
+// clients, as in a fault plan. docs/faults.md has the definitions.
+type Availability struct {
+	Faults []Fault `json:"faults"` // those that started, in order
+
+	UnavailableNS int64    `json:"unavailable_ns"` // total length of Outages
+	Outages       []Outage `json:"outages"`
+	MinOutageNS   int64    `json:"min_outage_ns"` // the threshold for outages; without one, above every gap
+
+	// DegradedNS is the time, outside Outages, in which throughput was below 70% of Baseline by more
+	// than the run's noise. It is nil if Baseline is 0, and in results from before version 0.4.0.
+	DegradedNS *int64 `json:"degraded_ns,omitempty"`
+	// RecoveryNS is the time to recover, and 0 if there was neither an outage nor degraded time. It is
+	// nil if throughput did not recover, or if Baseline is 0.
+	RecoveryNS *int64 `json:"recovery_ns"`
+	// Baseline is the completed transactions per second before the first fault. It is 0 if that
+	// period is too short to determine DegradedNS and RecoveryNS.
+	Baseline    float64      `json:"baseline_throughput"`
+	LastingLoss *LastingLoss `json:"lasting_loss,omitempty"`
+
+	Failovers []Failover `json:"failovers"`
+	// Transfers are the leader changes that returned a shard to a preferred zone.
+	Transfers []Failover `json:"leader_transfers,omitempty"`
+	// ElectionTimeoutNS is the setting in effect. Each timeout is drawn from 1 to 2 times this.
+	ElectionTimeoutNS int64 `json:"election_timeout_ns"`
+
+	// ThroughputLost is 1 minus the ratio of the throughput to that of the same run without faults.
+	// It depends on another run, so only this package's writers set it, in their output.
+	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
+	faultFree      float64  // the throughput of that run
+}
+
+// Fault is one fault that was injected.
+type Fault struct {
+	Name    string `json:"name"`    // kind and target, as in the plan
+	Targets string `json:"targets"` // with roles such as leader0 resolved
+	FromNS  int64  `json:"from_ns"`
+	ToNS    int64  `json:"to_ns"` // when it healed, or the end of the window
+}
+
+// Outage is a period in which clients waited for a shard that completed no transaction.
+type Outage struct {
+	FromNS int64 `json:"from_ns"`
+	ToNS   int64 `json:"to_ns"`
+}
+
+// LastingLoss is a loss of throughput that outlasted the faults, and whose cause is known.
+type LastingLoss struct {
+	Before float64 `json:"throughput_before"` // the first fault
+	After  float64 `json:"throughput_after"`  // the last fault, failover and outage
+	Cause  string  `json:"cause"`
+}
+
+// Failover is one leader change.
+type Failover struct {
+	Shard      string `json:"shard"`
+	From       string `json:"from"` // the old leader
+	To         string `json:"to"`
+	ElectedNS  int64  `json:"elected_ns"`
+	DurationNS int64  `json:"duration_ns"` // since the old leader stopped committing
+}
+
+// SetAvailability marks r as a run with faults. Such a run is not stationary by design, so it
+// has no batch-means intervals, and is neither unsteady nor overloaded.
+func (r *Result) SetAvailability(a *Availability) {
+	r.Availability = a
+	if r.Faulted() {
+		r.Unsteady, r.Unstable, r.Overloaded = "", false, false
+		r.Confidence.Withdraw()
+	}
+}
+
+// Faulted reports whether a fault was injected during the run.
+func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
+
+// faultSettings are the fault plan, and the settings that have no effect without one.
+var faultSettings = []string{"fault", "crash", "election-timeout", "lease", "rpc-timeout"}
+
+// baselineKey is equal for runs that would be the same without their faults.
+func (r *Result) baselineKey() string {
+	var settings map[string]json.RawMessage
+	if json.Unmarshal(r.Spec, &settings) != nil {
+		return string(r.Spec)
+	}
+	for _, name := range faultSettings {
+		delete(settings, name)
+	}
+	key, _ := json.Marshal(settings) // it was decoded from JSON
+	return string(key)
+}
+
+// WithLosses returns the results with ThroughputLost set, on copies, where the run without faults
+// is among them and both runs passed their checks.
+func WithLosses(results []*Result) []*Result {
+	if !slices.ContainsFunc(results, (*Result).Faulted) {
+		return results
+	}
+	baselines := map[string]*Result{}
+	for _, r := range results {
+		if r.Availability == nil && !r.Verdict.Failed() && r.Throughput > 0 {
+			baselines[r.baselineKey()] = r
+		}
+	}
+	results = slices.Clone(results)
+	for i, r := range results {
+		if !r.Faulted() {
+			continue
+		}
+		run, a := *r, *r.Availability
+		a.ThroughputLost, a.faultFree = nil, 0
+		if base := baselines[r.baselineKey()]; base != nil && !r.Verdict.Failed() {
+			a.ThroughputLost, a.faultFree = new(1-r.Throughput/base.Throughput), base.Throughput
+		}
+		run.Availability, results[i] = &a, &run
+	}
+	return results
+}
+
+// FaultFreeThroughput returns the throughput of the run to which ThroughputLost refers, or 0.
+func (a *Availability) FaultFreeThroughput() float64 { return a.faultFree }
+
+// longestFailover is nil without a failover.
+func (a *Availability) longestFailover() (longest *int64) {
+	for i := range a.Failovers {
+		if ns := &a.Failovers[i].DurationNS; longest == nil || *ns > *longest {
+			longest = ns
+		}
+	}
+	return longest
+}
+
+// Degraded reports whether the run ended before its throughput had recovered.
+func (r *Result) Degraded() bool {
+	return r.Faulted() && r.Availability.Baseline > 0 && r.Availability.RecoveryNS == nil
+}

@@ -1,0 +1,82 @@
+package result
+
+import (
+	"encoding/json"
+
+	"interleave/internal/analysis/stats"
+)
+
+// Confidence holds 95 % intervals by batch means: the window is cut into
+// batches of equal length, whose means are as many values as they are independent.
+type Confidence struct {
+	Batches    int      `json:"batches"`  // 0: too few completions for an interval
+	BatchNS    int64    `json:"batch_ns"` // length of one
+	Throughput Interval `json:"throughput"`
+	LatencyNS  Interval `json:"latency_ns"` // mean latency
+	AbortRatio Interval `json:"abort_ratio"`
+	// P99NS and Starved are nil in results before version 0.3.
+	P99NS   *Interval `json:"latency_p99_ns,omitempty"`
+	Starved *Interval `json:"starved,omitempty"`
+}
+
+func (c *Confidence) Withdraw() {
+	for _, i := range []*Interval{&c.Throughput, &c.LatencyNS, &c.AbortRatio, c.P99NS, c.Starved} {
+		if i != nil {
+			i.Half = stats.NoInterval
+		}
+	}
+}
+
+// MarkUnsteady records why the run is not in steady state, and withdraws its confidence intervals.
+func (r *Result) MarkUnsteady(why string) {
+	r.Unsteady = why
+	r.Confidence.Withdraw()
+}
+
+// HasInterval reports whether the run has one of its throughput.
+func (r *Result) HasInterval() bool {
+	return r.Confidence.Batches > 0 && r.Confidence.Throughput.Half != stats.NoInterval
+}
+
+func orUnknown(i *Interval) Interval {
+	if i == nil {
+		return Interval{Half: stats.NoInterval}
+	}
+	return *i
+}
+
+// Interval is a mean with the half width of its 95 % interval.
+type Interval struct {
+	Mean float64
+	Half float64 // stats.NoInterval (in JSON null): the run is not long or not steady enough to tell
+}
+
+// Known reports whether there is an interval, and not the mean alone.
+func (i Interval) Known() bool { return i.Half != stats.NoInterval }
+
+type intervalJSON struct {
+	Mean float64  `json:"mean"`
+	Half *float64 `json:"half_width"`
+}
+
+// MarshalJSON writes null for a half width that nobody knows.
+func (i Interval) MarshalJSON() ([]byte, error) {
+	out := intervalJSON{i.Mean, &i.Half}
+	if i.Half == stats.NoInterval {
+		out.Half = nil
+	}
+	return json.Marshal(out)
+}
+
+// UnmarshalJSON reads what MarshalJSON wrote.
+func (i *Interval) UnmarshalJSON(data []byte) error {
+	in := intervalJSON{}
+	if err := json.Unmarshal(data, &in); err != nil {
+		return err
+	}
+	*i = Interval{in.Mean, stats.NoInterval}
+	if in.Half != nil {
+		i.Half = *in.Half
+	}
+	return nil
+}

@@ -1,0 +1,152 @@
+package result
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+)
+
+// Definition is a row of the registry in metrics.go: a metric, and how to read it from a result.
+type Definition struct {
+	metric.Metric
+	source
+	interval func(*Confidence) Interval // within one run, for all requests; nil if there is none
+	sampled  func(*Class) bool          // there was an event that it is a statistic of; nil if it needs none
+	jsonOnly bool
+}
+
+// define returns a row. Its short name and title derive from name, and help defaults to the title.
+func define(name string, unit metric.Unit, better metric.Direction, help string, s source) Definition {
+	m := metric.Named(name)
+	m.Unit, m.Better, m.Help, m.PerClass, m.Faults = unit, better, help, s.perClass, s.faults
+	return Definition{Metric: m, source: s}
+}
+
+// defineTotal is define for a count, or a time if name ends in _ns, that is summed over the window.
+func defineTotal(name string, better metric.Direction, help string, s source) Definition {
+	d := define(name, metric.Count, better, help, s)
+	if d.Total = true; strings.HasSuffix(name, "_ns") {
+		d.Unit = metric.Time
+	}
+	return d
+}
+
+func (d Definition) titled(title string) Definition { d.Label = title; return d }
+
+func (d Definition) aliased(alias string) Definition { d.Alias = alias; return d }
+
+func (d Definition) within(interval func(*Confidence) Interval) Definition {
+	d.interval = interval
+	return d
+}
+
+func (d Definition) sampledIf(sampled func(*Class) bool) Definition { d.sampled = sampled; return d }
+
+func (d Definition) notInCSV() Definition { d.jsonOnly = true; return d }
+
+func hasCommits(k *Class) bool { return k.Committed > 0 }
+
+func hasRequests(k *Class) bool { return k.Name == metric.All || k.Requests() > 0 }
+
+// hasStarvation is false for results before version 0.3, which lack several metrics.
+func hasStarvation(_ *Result, k *Class) bool { return k.Starvation != nil }
+
+// source reads a value from a class of a result, or from Result.whole.
+type source struct {
+	get              func(*Result, *Class) float64
+	present          func(*Result, *Class) bool // nil if every result has the value
+	perClass, faults bool
+	serverSide       bool // a measured run lacks it
+}
+
+type number interface {
+	int | int64 | uint64 | float64
+}
+
+func ofClassIn(of func(*Result, *Class) float64) source { return source{get: of, perClass: true} }
+
+func ofClass[T number](of func(*Class) T) source {
+	return ofClassIn(func(_ *Result, k *Class) float64 { return float64(of(k)) })
+}
+
+func ofStarvation[T number](of func(*Class) T) source { return ofClass(of).onlyIf(hasStarvation) }
+
+func ofRun[T number](of func(*Result) T) source {
+	return source{get: func(r *Result, _ *Class) float64 { return float64(of(r)) }}
+}
+
+// ofNodes is ofRun for a value that clients cannot observe.
+func ofNodes[T number](of func(*Result) T) source { return ofRun(of).simulatedOnly() }
+
+func ofFlag(of func(*Result) bool) source {
+	return ofRun(func(r *Result) int { return map[bool]int{true: 1}[of(r)] })
+}
+
+// ofOptional is absent where of returns nil.
+func ofOptional[T number](of func(*Result) *T) source {
+	return ofRun(func(r *Result) T { return *of(r) }).onlyIf(func(r *Result, _ *Class) bool { return of(r) != nil })
+}
+
+// ofFaults is absent without faults, and where of returns nil.
+func ofFaults[T number](of func(*Availability) *T) source {
+	s := ofOptional(func(r *Result) *T {
+		if !r.Faulted() {
+			return nil
+		}
+		return of(r.Availability)
+	})
+	s.faults = true
+	return s
+}
+
+func (s source) onlyIf(present func(*Result, *Class) bool) source { s.present = present; return s }
+
+func (s source) simulatedOnly() source { s.serverSide = true; return s }
+
+// read returns the value for a class, or 0 and false if the result lacks it.
+func (s *source) read(r *Result, k *Class) (value float64, present bool) {
+	if !s.perClass && k.Name != metric.All || s.serverSide && r.Measured != nil || s.present != nil && !s.present(r, k) {
+		return 0, false
+	}
+	return s.get(r, k), true
+}
+
+// Lookup returns the run's value for all requests, or 0 and false if the run lacks the metric.
+func (d *Definition) Lookup(r *Result) (value float64, present bool) { return d.read(r, r.whole()) }
+
+// Value returns the value for a transaction class or for "all", even if there is no sample. A class
+// that the run lacks counts as empty. REQUIRES: the run has the metric.
+func (d *Definition) Value(r *Result, class string) float64 {
+	if class == metric.All {
+		return d.get(r, r.whole())
+	}
+	return d.get(r, cmp.Or(r.Class(class), &Class{}))
+}
+
+// HalfWidth returns that of the run's own confidence interval for all requests, or -1 if it has none.
+func (d *Definition) HalfWidth(r *Result) float64 {
+	if d.interval == nil || r.Confidence.Batches == 0 {
+		return stats.NoInterval
+	}
+	return d.interval(&r.Confidence).Half
+}
+
+// half is halfWidth for a class. Only all requests together have an interval.
+func (d *Definition) half(r *Result, k *Class) float64 {
+	if k.Name != metric.All {
+		return stats.NoInterval
+	}
+	return d.HalfWidth(r)
+}
+
+// ofFollowerReads is absent under the other read paths.
+func ofFollowerReads[T number](of func(*FollowerReads) T) source {
+	return ofRun(func(r *Result) T { return of(r.FollowerReads) }).onlyIf(func(r *Result, _ *Class) bool { return r.FollowerReads != nil })
+}
+
+// ofZones is absent on a network of one zone.
+func ofZones[T number](of func(*Zones) T) source {
+	return ofRun(func(r *Result) T { return of(r.Zones) }).onlyIf(func(r *Result, _ *Class) bool { return r.Zones != nil })
+}

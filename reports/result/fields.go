@@ -1,0 +1,70 @@
+package result
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// Field describes one name of a run in the JSON output.
+type Field struct{ Name, Help string }
+
+// Fields lists the names of a run in the JSON output with their definitions.
+func Fields() (all []Field) {
+	for field := range reflect.TypeFor[Result]().Fields() {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		if help, ok := fieldHelp[name]; ok {
+			all = append(all, Field{name, help})
+		} else if at := slices.IndexFunc(fixedMetrics, func(d Definition) bool { return d.Name == name }); at >= 0 {
+			all = append(all, Field{name, fixedMetrics[at].Help})
+		}
+	}
+	return all
+}
+
+// fieldHelp defines the fields of Result that are not numbers. The others are in the registry.
+var fieldHelp = map[string]string{
+	"spec":                "settings of the run, in spec file format",
+	"command":             "command line that reproduces the run",
+	"version":             "Interleave version that produced the result",
+	"digest":              "SHA-256 over the outcome of every request and every version written; equal digests mean the same events",
+	"measured":            "for a run on real servers: their name and version, and the injected network delay",
+	"fixed_settings":      "settings that the protocol fixes, if it is a system; spec omits them",
+	"execution":           "what the protocol decided: its commit protocol, whether it predeclared or pipelined, its own defaults that are in effect, and unused settings",
+	"value_digest":        "SHA-256 over the key and value of every committed write; absent from older results",
+	"verdict":             "ok, or the kind of failure",
+	"why":                 "explanation of a verdict other than ok",
+	"notes":               "warnings that do not fail the run",
+	"note_details":        "kind, category, arguments and text of each note",
+	"isolation":           "isolation level guaranteed (promised) and observed (found), and each anomaly with its count and smallest cycle",
+	"checks":              "each check, and whether it passed, failed or was skipped",
+	"availability":        "with faults: unavailable time, time to recover, duration of each failover, and throughput lost against the same run without faults",
+	"aborts":              "aborted attempts by reason",
+	"latency":             "time from the arrival of a request to its commit reply, including queueing, retries and backoff",
+	"attempt_latency":     "latency of the attempt that committed",
+	"breakdown":           "total latency of committed requests by component; lost_attempts is aborted attempts, including their lock waits",
+	"attempts":            "attempts per committed request",
+	"starved_requests":    "the slowest starved requests, at most five",
+	"fairness":            "Jain's fairness index of commits per client and per class, from 1/n (one has all commits) to 1 (equal)",
+	"classes":             "metrics for each transaction class",
+	"starvation":          "starvation threshold; time of starved requests by cause (blocking, restarts, other); and by_attempts, the number of requests over --starvation-attempts (in CSV, their share: starved_by_attempts)",
+	"overloaded":          "true if most requests exceed the starvation threshold",
+	"client_groups":       "with clock skew: metrics for each quartile of clients by initial clock offset, slowest first (for each client if there are fewer than four)",
+	"follower_reads":      "with read-path follower: where reads were served, and how stale they were",
+	"zones":               "on a network of several zones: metrics for the clients of each zone, and bytes between zones in total, per commit and by pair",
+	"standard":            "metrics defined by the benchmark; for tpcc, new orders per minute and p90 response times",
+	"cycle_lengths":       "deadlocks by number of transactions in the cycle",
+	"hottest_keys":        "keys with the most lock waits and aborts",
+	"access_paths":        "the index or sequential scan by which each SQL statement read each table",
+	"protocol_counters":   "protocol-specific counters",
+	"counter_definitions": "name, help, unit and direction of each declared counter in protocol_counters",
+	"reason_definitions":  "help text of each abort reason in aborts that a protocol registered",
+	"resources":           "CPU and disk utilization, messages and bytes by kind, log entries, log batches, fsyncs and leader elections",
+	"confidence":          "95% confidence intervals (batch means) of throughput, mean and p99 latency, abort rate and starved share; half_width is null if the run is not in steady state or its batches are too correlated",
+	"unsteady":            "why the run is not in steady state, if so; in CSV, 1 or 0",
+	"unstable":            "true if the request backlog kept growing; such a run is not ranked",
+	"over_time":           "commits and aborted attempts in up to 64 equal intervals of the window; a final partial interval is omitted",
+	"costs":               "totals of CPU time, page I/O, log syncs and commit latency, beside their lower bounds",
+	"laws":                "internal consistency checks, such as Little's law, and their outcomes",
+	"wall":                "wall-clock time and memory use of the simulator; only with --wall",
+}

@@ -1,0 +1,53 @@
+package result
+
+import (
+	"cmp"
+	"time"
+)
+
+// Law is a relation that must hold between the figures of every run.
+type Law struct {
+	Name      string  `json:"name"`
+	Expected  float64 `json:"expected"`
+	Measured  float64 `json:"measured"`
+	Tolerance float64 `json:"tolerance"` // largest |measured - expected| that the window's edges explain
+	OK        bool    `json:"ok"`
+}
+
+// NewLaw returns the law with its outcome.
+func NewLaw(name string, expected, measured, tolerance float64) Law {
+	diff := measured - expected
+	return Law{name, expected, measured, tolerance, diff <= tolerance && -diff <= tolerance}
+}
+
+// These names are JSON values and cannot change. Law.Label has their display text.
+const (
+	lawCPUTime      = "processors are busy for as long as what they did takes, in ns"
+	LawRequestParts = "the parts of every latency sum to it (requests where they do not)"
+	LawTotalParts   = "the parts of all latencies sum to them, in ns"
+	LawLockWaits    = "no latency has more of lock waits than there were, in ns (what is beyond)"
+)
+
+// ClientsLaw returns Little's law for a closed loop: each client has a request open or
+// pauses, at every moment of the window. spent is how long they did either, together.
+func ClientsLaw(clients int, window, spent time.Duration) Law {
+	const rounding = 1e-9
+	n := float64(clients)
+	return NewLaw("clients = throughput × (latency + think time)", n, float64(spent)/float64(window), float64(rounding*n))
+}
+
+// UtilisationLaw returns the law that processors are busy with what they are asked for.
+// busy is their time as they count it, work what branches and messages were charged with.
+func UtilisationLaw(busy, work time.Duration) Law {
+	return NewLaw(lawCPUTime, float64(work), float64(busy), 0)
+}
+
+var lawLabels = map[string]string{
+	lawCPUTime:      "CPU busy time = CPU work charged (ns)",
+	LawRequestParts: "requests whose latency differs from its breakdown",
+	LawTotalParts:   "total latency = sum of its breakdown (ns)",
+	LawLockWaits:    "lock wait in the breakdown beyond the recorded total (ns)",
+}
+
+// Label returns the name of the law for display.
+func (l Law) Label() string { return cmp.Or(lawLabels[l.Name], l.Name) }

@@ -1,0 +1,120 @@
+package result
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/txnproto"
+)
+
+// whole returns all requests as one class.
+func (r *Result) whole() *Class {
+	return &Class{
+		Name: metric.All, Committed: r.Committed, RolledBack: r.RolledBack, GivenUp: r.GivenUp, Unfinished: r.Unfinished,
+		Starved: r.StarvedCount, Aborted: r.AbortedAttempts, AbortRatio: r.AbortRatio, Aborts: r.Aborts, Attempts: r.Attempts,
+		Latency: r.Latency, Breakdown: r.Breakdown, Starvation: r.Starvation,
+	}
+}
+
+func (r *Result) throughputOf(k *Class) float64 {
+	if k.Name == metric.All || r.WindowNS <= 0 {
+		return r.Throughput
+	}
+	return float64(k.Committed) / (float64(r.WindowNS) / 1e9)
+}
+
+func (r *Result) starvedOf(k *Class) float64 {
+	if k.Name == metric.All {
+		return r.Starved
+	}
+	return stats.Ratio(k.Starved, k.Requests())
+}
+
+// Measure returns a metric of a transaction class, of "all", or of a client zone such as "zone:tokyo". name is a CSV metric or a
+// top-level number of the JSON result; a total may be followed by /commit. The value is undefined if
+// the run lacks the class or the metric, or if it has no sample, as latency has none without commits.
+// An abort reason or a counter that did not occur is 0.
+func (r *Result) Measure(class, name string) (value float64, defined bool) {
+	i, defined := r.Estimate(class, name)
+	return i.Mean, defined
+}
+
+// Estimate is Measure with the run's own confidence interval, if it has one.
+func (r *Result) Estimate(class, name string) (Interval, bool) {
+	undefined := Interval{Half: stats.NoInterval}
+	k := r.Class(class)
+	if class == metric.All || k != nil && len(r.Classes) == 1 {
+		k = r.whole()
+	} else if k == nil {
+		k = r.zoneClass(class)
+	}
+	name, perCommit := strings.CutSuffix(name, metric.PerCommitSuffix)
+	d, known := r.Definition(name)
+	if k == nil || !known {
+		return undefined, false
+	}
+	v, present := d.read(r, k)
+	switch {
+	case !present, v == 0 && d.sampled != nil && !d.sampled(k), perCommit && (!d.Total || k.Committed == 0):
+		return undefined, false
+	case perCommit:
+		return Interval{v / float64(k.Committed), stats.NoInterval}, true
+	default:
+		return Interval{v, d.half(r, k)}, true
+	}
+}
+
+// Definition finds a metric by its name in CSV.
+func (r *Result) Definition(name string) (Definition, bool) {
+	if at := slices.IndexFunc(fixedMetrics, func(d Definition) bool { return d.Name == name }); at >= 0 {
+		return fixedMetrics[at], true
+	}
+	// Another run of a comparison may have a reason or a counter that this one lacks. No declared
+	// name has an underscore.
+	if reason, ok := strings.CutPrefix(name, metric.ReasonPrefix); ok {
+		return defineReason(reason), !strings.Contains(reason, "_")
+	}
+	counter, ok := strings.CutPrefix(name, metric.CounterPrefix)
+	_, counted := r.ProtocolExtra[counter]
+	if !counted {
+		counter = strings.TrimSuffix(counter, "_ns")
+	}
+	return defineCounter(txnproto.Counter{Name: counter}), ok && (counted || !strings.Contains(counter, "_"))
+}
+
+// Value is one number of a run: a metric of one class, or of all requests.
+type Value struct {
+	Class, Metric string
+	Value         float64
+	HalfWidth     float64 // of its 95 % interval within the run; stats.NoInterval: there is none
+}
+
+// CSVMetrics returns the metrics that CSV has for results. Abort reasons and counters that occur in
+// none of them would be rows of zeros.
+func CSVMetrics(results []*Result) []Definition {
+	return slices.DeleteFunc(definitions(ReasonsIn(results), countersIn(results)), func(d Definition) bool { return d.jsonOnly })
+}
+
+// Values returns the run's values of the metrics: for all requests, then by class if there are
+// several, then by client zone.
+func (r *Result) Values(metrics []Definition) (all []Value) {
+	add := func(k *Class) {
+		for i := range metrics {
+			if v, present := metrics[i].read(r, k); present {
+				all = append(all, Value{k.Name, metrics[i].Name, v, metrics[i].half(r, k)})
+			}
+		}
+	}
+	add(r.whole())
+	if len(r.Classes) > 1 {
+		for i := range r.Classes {
+			add(&r.Classes[i])
+		}
+	}
+	for _, k := range r.ZoneClasses() {
+		add(&k)
+	}
+	return all
+}

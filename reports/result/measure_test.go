@@ -1,0 +1,72 @@
+package result
+
+import (
+	"encoding/json"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// Every CSV metric and top-level JSON number is in the metric table, and the reverse.
+func TestMetricTable(t *testing.T) {
+	r := &Result{
+		Committed: 1, Fairness: Fairness{new(1.0), new(1.0)}, Starvation: &Starvation{Threshold: &Threshold{}},
+		Zones: &Zones{}, FollowerReads: &FollowerReads{AtFollowers: 1},
+		Availability: &Availability{Faults: []Fault{{}}, Failovers: []Failover{{}}, RecoveryNS: new(int64(1)), DegradedNS: new(int64(1)), ThroughputLost: new(0.1)},
+	}
+	r.Classes = []Class{{Name: "a", Committed: 1, Starvation: r.Starvation}, {Name: "idle"}}
+	for _, m := range KnownMetrics() {
+		_, err := KnownMetrics().Parse("a." + m.Name)
+		_, all := m.Of(r)
+		if _, class := r.Measure("a", m.Name); !all || class != (err == nil) {
+			t.Errorf("%s: defined for all: %v, for a class: %v, %v", m.Name, all, class, err)
+		}
+	}
+	var names []string
+	for _, m := range r.Values(fixedMetrics) {
+		names = append(names, m.Metric)
+	}
+	var fields map[string]any
+	text, _ := json.Marshal(r)
+	if err := json.Unmarshal(text, &fields); err != nil {
+		t.Fatal(err)
+	}
+	for name, v := range fields { // order: independent cases
+		if _, number := v.(float64); number {
+			names = append(names, name)
+		}
+	}
+	for _, name := range names {
+		if m, err := KnownMetrics().Parse(name); err != nil || m.Name != name {
+			t.Errorf("%s is read as %q, %v", name, m.Name, err)
+		}
+	}
+	for _, name := range []string{"latency_p99_ns", "abort_ratio", "starved", "attempts_mean"} {
+		if v, defined := r.Measure("idle", name); defined {
+			t.Errorf("%s of a class without requests is %v", name, v)
+		}
+	}
+}
+
+// TestMetricsAreTheJSON holds the list of metrics to the fields of Result.
+func TestMetricsAreTheJSON(t *testing.T) {
+	var fields, listed []string
+	typ := reflect.TypeFor[Result]()
+	for i := range typ.NumField() {
+		if tag, ok := typ.Field(i).Tag.Lookup("json"); ok {
+			name, _, _ := strings.Cut(tag, ",")
+			fields = append(fields, name)
+		}
+	}
+	for _, m := range Fields() {
+		listed = append(listed, m.Name)
+		if m.Help == "" {
+			t.Errorf("%s has no definition", m.Name)
+		}
+	}
+	if d := cmp.Diff(fields, listed); d != "" {
+		t.Error(d)
+	}
+}

@@ -1,0 +1,230 @@
+package result
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/tally"
+	"interleave/txnproto"
+	"interleave/txnproto/wire"
+)
+
+// This file is the registry of metrics. One row gives a metric its CSV rows, its mean over seeds, its
+// entry in simulate list metrics, and its use in --metric, --require, --until and tune. Rows are in
+// the order of CSV.
+
+const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher
+
+// The metrics that summaries, charts and compare select.
+var (
+	ThroughputMetric = define("throughput", metric.Rate, higher, "committed requests per virtual second (txn/s)",
+		ofClassIn((*Result).throughputOf)).within(func(c *Confidence) Interval { return c.Throughput })
+	AbortRateMetric = define("abort_ratio", metric.Share, lower, "abort rate: aborted attempts / (aborted + committed attempts), 0 to 1",
+		ofClass(func(k *Class) float64 { return k.AbortRatio })).titled("abort rate").aliased("abort_rate").
+		within(func(c *Confidence) Interval { return c.AbortRatio }).sampledIf(func(k *Class) bool { return k.Committed+k.Aborted > 0 })
+	MeanLatencyMetric = defineLatency("mean", func(k *Class) int64 { return k.Latency.MeanNS }).aliased("latency").
+				within(func(c *Confidence) Interval { return c.LatencyNS })
+	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(c *Confidence) Interval { return orUnknown(c.P99NS) })
+	StarvedMetric = define("starved", metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
+		"exceeds --starvation-after: by default 50 times the uncontended latency of their class",
+		ofClassIn((*Result).starvedOf)).titled("starved share").sampledIf(hasRequests).
+		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
+
+	ThroughputLostMetric = define("throughput_lost", metric.Share, lower, "share of throughput lost against the same run under --fault none",
+		ofFaults(func(a *Availability) *float64 { return a.ThroughputLost }))
+	UnavailableMetric = define("unavailable_ns", metric.Time, lower, "", ofFaults(func(a *Availability) *int64 { return &a.UnavailableNS })).titled("unavailable time")
+	FailoverMetric    = define("failover_max_ns", metric.Time, lower, "", ofFaults((*Availability).longestFailover).simulatedOnly()).titled("longest failover").aliased("failover")
+	RecoveryMetric    = define("recovery_ns", metric.Time, lower, "", ofFaults(func(a *Availability) *int64 { return a.RecoveryNS }).simulatedOnly()).titled("time to recover")
+	DegradedMetric    = define("degraded_ns", metric.Time, lower, "", ofFaults(func(a *Availability) *int64 { return a.DegradedNS })).titled("degraded time")
+)
+
+// classMetrics are measured for each transaction class and for all requests.
+var classMetrics = []Definition{
+	ThroughputMetric, AbortRateMetric, MeanLatencyMetric,
+	defineLatency("p50", func(k *Class) int64 { return k.Latency.P50NS }),
+	defineLatency("p90", func(k *Class) int64 { return k.Latency.P90NS }),
+	P99Metric,
+	defineLatency("p99.9", func(k *Class) int64 { return k.Latency.P999NS }),
+	defineLatency("max", func(k *Class) int64 { return k.Latency.MaxNS }),
+	defineTotal("committed", higher, "requests that committed in the window", ofClass(func(k *Class) uint64 { return k.Committed })),
+	defineTotal("rolled_back", neither, "requests rolled back by the application; not counted as aborts", ofClass(func(k *Class) uint64 { return k.RolledBack })),
+	defineTotal("given_up", lower, "requests abandoned at the retry limit (--max-attempts)", ofClass(func(k *Class) uint64 { return k.GivenUp })),
+	define("unfinished", metric.Count, lower, "requests still in progress at the end of the run", ofClass(func(k *Class) uint64 { return k.Unfinished })),
+	StarvedMetric,
+	define("starved_by_attempts", metric.Share, lower, "share of requests over --starvation-attempts",
+		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.Requests()) })).sampledIf(hasRequests),
+	defineTotal("starved_count", lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).notInCSV(),
+	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
+	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),
+	defineTotal("starved_other_ns", lower, "remaining time of starved requests", ofStarvation(func(k *Class) int64 { return k.Starvation.OtherNS }).simulatedOnly()),
+	define("starvation_after_ns", metric.Time, neither, "", ofStarvation(func(k *Class) int64 { return k.Starvation.Threshold.AfterNS }).
+		onlyIf(func(_ *Result, k *Class) bool { return k.Starvation != nil && k.Starvation.Threshold != nil })).titled("starvation threshold"),
+	define("attempts_mean", metric.Number, lower, "", ofClass(func(k *Class) float64 { return k.Attempts.Mean })).titled("mean attempts").sampledIf(hasCommits),
+	define("attempts_p99", metric.Count, lower, "", ofClass(func(k *Class) int64 { return k.Attempts.P99 })).titled("p99 attempts").sampledIf(hasCommits),
+	define("attempts_max", metric.Count, lower, "", ofClass(func(k *Class) int64 { return k.Attempts.Max })).titled("max attempts").sampledIf(hasCommits),
+	defineTotal("aborted_attempts", lower, "number of aborted attempts", ofClass(func(k *Class) uint64 { return k.Aborted })).notInCSV(),
+}
+
+// runMetrics are measured for the run as a whole.
+var runMetrics = []Definition{
+	define("window_ns", metric.Time, neither, "length of the measurement window, from the end of the warm-up to the end of the run", ofRun(func(r *Result) int64 { return r.WindowNS })),
+	define("unsteady", metric.Count, lower, "1 if the run is not in steady state, else 0", ofFlag(func(r *Result) bool { return r.Unsteady != "" })),
+	define("unstable", metric.Count, lower, "1 if the request backlog kept growing, else 0", ofFlag(func(r *Result) bool { return r.Unstable }).onlyIf(hasStarvation)),
+	define("overloaded", metric.Count, lower, "1 if most requests are starved, else 0", ofFlag(func(r *Result) bool { return r.Overloaded }).onlyIf(hasStarvation)),
+	define("warmup_ns", metric.Time, neither, "length of the warm-up, including any automatic extension", ofRun(func(r *Result) int64 { return r.WarmupNS }).onlyIf(hasStarvation)),
+	define("virtual_ns", metric.Time, neither, "total virtual time: initial leader election, warm-up and window", ofRun(func(r *Result) int64 { return r.VirtualNS })).notInCSV(),
+	defineTotal("turned_away", lower, "open loop: arrivals rejected at the admission limit (--max-open)", ofRun(func(r *Result) uint64 { return r.TurnedAway })),
+	define("attempts_per_s", metric.Rate, neither, "finished attempts per virtual second", ofRun(func(r *Result) float64 { return r.AttemptsPerS })).titled("attempt rate"),
+	define("aborts_per_commit", metric.Number, lower, "aborted attempts / committed requests; may exceed 1", ofRun(func(r *Result) float64 { return r.AbortsPerCommit })).sampledIf(hasCommits),
+	define("wasted_work", metric.Share, lower, "CPU and disk time of aborted attempts, as a share of that of all attempts", ofNodes(func(r *Result) float64 { return r.WastedWork })),
+	define("longest_wait_ns", metric.Time, lower, "longest time a client waited without a commit", ofRun(func(r *Result) int64 { return r.LongestWaitNS })),
+	define("oldest_unfinished_ns", metric.Time, lower, "age of the oldest unfinished request", ofRun(func(r *Result) int64 { return r.OldestNS })).notInCSV(),
+	define("fairness_clients", metric.Share, higher, "Jain's fairness index of commits per client", ofOptional(func(r *Result) *float64 { return r.Fairness.Clients })).titled("client fairness"),
+	define("fairness_classes", metric.Share, higher, "Jain's fairness index of commits per class", ofOptional(func(r *Result) *float64 { return r.Fairness.Classes })).titled("class fairness"),
+	define("age_ratio", metric.Number, lower, "p99 latency / p50 latency", ofRun(func(r *Result) float64 { return r.AgeRatio })).sampledIf(hasCommits),
+	defineTotal("operations", neither, "operations processed by concurrency control, counted once per shard; includes blocked prepares and sequencing requests (calvin)",
+		ofNodes(func(r *Result) uint64 { return r.Operations })).notInCSV(),
+	defineTotal("lock_waits", lower, "operations blocked by concurrency control, including waits for the end of an epoch", ofNodes(func(r *Result) uint64 { return r.LockWaits })),
+	defineTotal("lock_wait_time_ns", lower, "total duration of lock waits, including those of aborted attempts", ofNodes(func(r *Result) int64 { return r.LockWaitNS })),
+	define("blocking_ratio", metric.Share, lower, "lock_waits / operations", ofNodes(func(r *Result) float64 { return r.BlockingRatio })),
+	define("queue_mean", metric.Number, lower, "mean wait queue length seen by a blocked operation", ofNodes(func(r *Result) float64 { return r.QueueMean })).titled("mean queue length").notInCSV(),
+	define("queue_max", metric.Count, lower, "maximum wait queue length seen by a blocked operation", ofNodes(func(r *Result) int { return r.QueueMax })).titled("max queue length").notInCSV(),
+	defineTotal("deadlocks", lower, "cycles detected in the waits-for graph", ofNodes(func(r *Result) uint64 { return r.Deadlocks })),
+	defineTotal("false_deadlocks", lower, "phantom deadlocks: cycles that no longer existed when the abort reached the victim", ofNodes(func(r *Result) uint64 { return r.FalseDeadlocks })),
+	defineTotal("message_count", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.MessageCount })),
+	defineTotal("message_bytes", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.MessageBytes })),
+	defineTotal("cross_zone_bytes", lower, "bytes sent from one zone to another", ofZones(func(z *Zones) uint64 { return z.CrossZoneBytes })).titled("bytes between zones"),
+	define("cross_zone_bytes_per_commit", metric.Number, lower, "cross_zone_bytes / committed requests",
+		ofZones(func(z *Zones) float64 { return z.CrossZoneBytesPerCommit })).titled("bytes between zones per commit").sampledIf(hasCommits),
+	defineTotal("log_entries", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.LogEntries })),
+	defineTotal("log_batches", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.LogBatches })),
+	defineTotal("fsyncs", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.Fsyncs })),
+	defineTotal("elections", lower, "", ofNodes(func(r *Result) uint64 { return r.Resources.Elections })),
+	define("follower_read_share", metric.Share, higher, "--read-path follower: share of the operations of read-only transactions that followers served",
+		ofFollowerReads((*FollowerReads).FollowerShare)),
+	define("staleness_mean_ns", metric.Time, lower, "--read-path follower: mean age of the oldest acknowledged write that a read-only transaction missed; 0 for one that missed none",
+		ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMeanNS })).titled("mean staleness"),
+	define("staleness_max_ns", metric.Time, lower, "--read-path follower: the greatest such age", ofFollowerReads(func(f *FollowerReads) int64 { return f.StalenessMaxNS })).titled("max staleness"),
+	define("outages", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Outages)) })),
+	define("failovers", metric.Count, lower, "", ofFaults(func(a *Availability) *int { return new(len(a.Failovers)) }).simulatedOnly()),
+	ThroughputLostMetric, UnavailableMetric, FailoverMetric, RecoveryMetric, DegradedMetric,
+}
+
+func defineLatency(statistic string, of func(*Class) int64) Definition {
+	d := define("latency_"+statistic+"_ns", metric.Time, lower, "", ofClass(of)).titled(statistic + " latency").sampledIf(hasCommits)
+	d.Short = statistic
+	return d
+}
+
+// breakdownMetrics are the components of latency.
+var breakdownMetrics = func() (all []Definition) {
+	for p := range wire.NumParts {
+		all = append(all, defineTotal("breakdown_"+p.String()+"_ns", lower, "latency component, in total: "+p.String(),
+			ofClass(func(k *Class) int64 { return int64(k.Breakdown[p]) }).simulatedOnly()))
+	}
+	return all
+}()
+
+// defineReason returns the metric of an abort reason.
+func defineReason(name string) Definition {
+	d := defineTotal(metric.ReasonPrefix+name, lower, "attempts aborted with this reason: "+name, ofClass(func(k *Class) uint64 { return k.Aborts[name] }))
+	if tally.Predefined(name) == txnproto.NumReasons {
+		return d.titled(name + " aborts")
+	}
+	return d
+}
+
+// defineCounter returns the metric of a protocol's counter. It is 0 in a run that never counted it.
+func defineCounter(c txnproto.Counter) Definition {
+	name, label := metric.CounterPrefix+c.Name, strings.ReplaceAll(c.Name, "-", " ")
+	if c.Unit == txnproto.UnitNanoseconds {
+		name += "_ns"
+	} else if c.Unit == txnproto.UnitBytes && !strings.Contains(label, "bytes") {
+		label += " in bytes"
+	}
+	better := map[txnproto.Direction]metric.Direction{txnproto.LowerIsBetter: lower, txnproto.HigherIsBetter: higher}[c.Better]
+	d := defineTotal(name, better, c.Help, ofNodes(func(r *Result) uint64 { return r.ProtocolExtra[c.Name] })).aliased(c.Name)
+	d.Total = !c.Gauge
+	return d.titled(cmp.Or(label, d.Label))
+}
+
+// definitions returns the fixed metrics with those of the given abort reasons and counters.
+func definitions(reasons []string, counters []txnproto.Counter) []Definition {
+	all := slices.Clone(classMetrics)
+	for _, name := range reasons {
+		all = append(all, defineReason(name))
+	}
+	all = slices.Concat(all, breakdownMetrics, runMetrics)
+	for _, c := range counters {
+		all = append(all, defineCounter(c))
+	}
+	return all
+}
+
+// fixedMetrics are those that do not depend on protocols.
+var fixedMetrics = definitions(nil, nil)
+
+// KnownMetrics returns the metrics that expressions can name: the fixed ones, and the abort reasons
+// and counters that are registered or occur in results.
+func KnownMetrics(results ...*Result) (set metric.Set) {
+	results = Printable(results)
+	reasons := map[string]uint64{}
+	for _, name := range ReasonsIn(results) {
+		reasons[name] = 1
+	}
+	for _, reason := range txnproto.Reasons() {
+		reasons[reason.String()] = 1
+	}
+	for _, d := range definitions(tally.Names(reasons), countersIn(results, txnproto.Counters()...)) {
+		set = append(set, d.Metric)
+	}
+	return set
+}
+
+// countersIn returns the counters that occur in results, and more, in order of name. A result's own
+// declaration comes first, then the registered one. An undeclared counter is a total without a direction.
+func countersIn(results []*Result, more ...*txnproto.Counter) []txnproto.Counter {
+	byName := map[string]txnproto.Counter{}
+	for _, c := range more {
+		byName[c.Name] = *c
+	}
+	for _, r := range results {
+		for name := range r.ProtocolExtra { // order: into a map
+			byName[name] = *cmp.Or(new(txnproto.ControlStats).Declaration(name), &txnproto.Counter{Name: name})
+		}
+	}
+	for _, r := range slices.Backward(results) {
+		for _, c := range r.Counters {
+			byName[c.Name] = c
+		}
+	}
+	return slices.SortedFunc(maps.Values(byName), func(a, b txnproto.Counter) int { return cmp.Compare(a.Name, b.Name) })
+}
+
+// CounterMetrics returns the metrics of the counters that occur in results, in order of name.
+func CounterMetrics(results ...*Result) (all []Definition) {
+	for _, c := range countersIn(results) {
+		all = append(all, defineCounter(c))
+	}
+	return all
+}
+
+// ProtocolMetrics returns the metrics that protocols add to results: registered abort reasons, then
+// counters that are not diagnostic.
+func ProtocolMetrics(results []*Result) (all []Definition) {
+	for _, name := range ReasonsIn(results) {
+		if tally.Predefined(name) == txnproto.NumReasons {
+			all = append(all, defineReason(name))
+		}
+	}
+	for _, c := range countersIn(results) {
+		if !c.Diagnostic {
+			all = append(all, defineCounter(c))
+		}
+	}
+	return all
+}

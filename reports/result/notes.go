@@ -1,0 +1,27 @@
+package result
+
+import "interleave/internal/base/note"
+
+// Note is a remark on a run, with the fields Kind, Category, Args and Text. docs/result-json.md
+// lists the kinds and their arguments.
+type Note = note.Note
+
+// AddNotes appends to both Notes and NoteDetails.
+func (r *Result) AddNotes(notes ...Note) {
+	r.Notes, r.NoteDetails = append(r.Notes, note.Texts(notes)...), append(r.NoteDetails, notes...)
+}
+
+// TypedNotes returns a Note for each element of Notes. One that NoteDetails lacks is decoded from
+// its text, which recovers at least its category.
+func (r *Result) TypedNotes() []Note {
+	if len(r.Notes) == 0 {
+		return nil
+	}
+	notes := note.Match(r.Notes, r.NoteDetails, r.Setting("protocol"))
+	for i := range notes {
+		if notes[i].Text == r.Unsteady {
+			notes[i].Kind = note.Unsteady
+		}
+	}
+	return notes
+}

@@ -1,0 +1,24 @@
+package result
+
+import (
+	"cmp"
+
+	"interleave/internal/analysis/tally"
+)
+
+// DescribeReason defines an abort reason of the run in a phrase.
+func (r *Result) DescribeReason(name string) string {
+	return cmp.Or(tally.Predefined(name).Help(), r.ReasonHelp[name], "defined by the protocol")
+}
+
+// ReasonsIn returns the names of the abort reasons that occurred in any of the runs, in the order of
+// txnproto.Reasons.
+func ReasonsIn(results []*Result) []string {
+	all := map[string]uint64{}
+	for _, r := range results {
+		for name, n := range r.Aborts { // order: into a map
+			all[name] |= n
+		}
+	}
+	return tally.Names(all)
+}

@@ -1,0 +1,499 @@
+package result
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"interleave/internal/analysis/stats"
+	"interleave/txnproto"
+	"interleave/txnproto/history"
+	"interleave/txnproto/wire"
+)
+
+// Verdict says whether a run is to be trusted, or what was wrong with it.
+type Verdict string
+
+// The verdicts.
+const (
+	VerdictOK               Verdict = "ok"
+	VerdictIsolation        Verdict = "isolation"          // the promised isolation was broken
+	VerdictInvariant        Verdict = "invariant"          // the final state breaks the workload's invariant
+	VerdictReplicasDiffer   Verdict = "replicas-differ"    // two replicas of a shard ended unequal
+	VerdictWrongRead        Verdict = "wrong-read"         // a read returned a value that its version does not hold
+	VerdictStaleRead        Verdict = "stale-read"         // a read missed a write that is older than the staleness bound
+	VerdictWrongWrite       Verdict = "wrong-write"        // an installed value is not the one written
+	VerdictDurability       Verdict = "durability"         // an acknowledged or installed write was lost
+	VerdictExactlyOnce      Verdict = "exactly-once"       // a transaction was applied twice
+	VerdictAtomicity        Verdict = "atomicity"          // a transaction was applied in part, or despite its abort
+	VerdictUnrecovered      Verdict = "unrecovered"        // requests stayed stuck after all faults had healed
+	VerdictCost             Verdict = "cost"               // less was charged than the committed transactions must cost
+	VerdictLaw              Verdict = "law"                // the figures contradict each other
+	VerdictDeadlocked       Verdict = "deadlocked"         // every open request waits, and nothing will end it
+	VerdictStalled          Verdict = "stalled"            // nothing is scheduled any more, or nothing completes
+	VerdictLivelocked       Verdict = "livelocked"         // attempts keep aborting, and next to no request completes
+	VerdictVirtualTimeBound Verdict = "virtual-time-bound" // --max-virtual-time was reached first
+	VerdictCutShort         Verdict = "cut-short"          // interrupted
+)
+
+// Failed reports whether the verdict makes the command exit with 1.
+func (v Verdict) Failed() bool { return v != VerdictOK }
+
+// NoProgress reports whether the run failed because it stopped completing requests.
+func (v Verdict) NoProgress() bool {
+	return v == VerdictLivelocked || v == VerdictStalled || v == VerdictDeadlocked || v == VerdictUnrecovered
+}
+
+// Result is everything measured in one run.
+type Result struct {
+	Spec    json.RawMessage `json:"spec"`              // the settings, as a spec file has them
+	Command string          `json:"command"`           // the command line that repeats the run
+	Version string          `json:"version,omitempty"` // of Interleave; "": 0.1.0
+	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
+	// Measured is nil in a simulated run.
+	Measured *Measurement `json:"measured,omitempty"`
+	// FixedSettings are those that a system fixes. Spec omits them, so that runs are not grouped by them.
+	FixedSettings map[string]string `json:"fixed_settings,omitempty"`
+	// Execution is nil in a measured run, and in results before version 0.5.
+	Execution *Execution `json:"execution,omitempty"`
+	// ValueDigest is the SHA-256 of the written values, in hexadecimal. Older results have none.
+	ValueDigest string  `json:"value_digest,omitempty"`
+	Verdict     Verdict `json:"verdict"`
+	// Why says in one line what led to a verdict other than ok.
+	Why   string   `json:"why,omitempty"`
+	Notes []string `json:"notes,omitempty"`
+	// NoteDetails has the kind and arguments of each note. It is nil before version 0.5: see TypedNotes.
+	NoteDetails []Note    `json:"note_details,omitempty"`
+	Isolation   Isolation `json:"isolation"`
+	// Checks is nil in a result before version 0.4 without a fault plan.
+	Checks []Check `json:"checks,omitempty"`
+	// Costs is nil before version 0.5, and in a run that did not reach a final state.
+	Costs []CostBound `json:"costs,omitempty"`
+	// Availability is nil in a run without a fault plan.
+	Availability *Availability `json:"availability,omitempty"`
+
+	WarmupNS  int64 `json:"warmup_ns"`  // length of the warm-up, as given or as extended; 0 before version 0.3
+	WindowNS  int64 `json:"window_ns"`  // length of the window
+	VirtualNS int64 `json:"virtual_ns"` // of the whole run, the first elections and the warm-up included
+
+	Committed  uint64 `json:"committed"`   // requests, in the window; so are the next three
+	RolledBack uint64 `json:"rolled_back"` // by the program
+	GivenUp    uint64 `json:"given_up"`
+	TurnedAway uint64 `json:"turned_away"` // open loop: arrivals beyond the limit
+	Unfinished uint64 `json:"unfinished"`  // requests open at the end
+	OldestNS   int64  `json:"oldest_unfinished_ns"`
+
+	Throughput      float64           `json:"throughput"`     // committed requests per virtual second
+	AttemptsPerS    float64           `json:"attempts_per_s"` // finished attempts per virtual second
+	AbortRatio      float64           `json:"abort_ratio"`
+	AbortsPerCommit float64           `json:"aborts_per_commit"`
+	AbortedAttempts uint64            `json:"aborted_attempts"`
+	Aborts          map[string]uint64 `json:"aborts"` // by reason; those that did not occur are absent
+	WastedWork      float64           `json:"wasted_work"`
+
+	Latency        Latency   `json:"latency"`
+	AttemptLatency Latency   `json:"attempt_latency"`
+	Breakdown      Breakdown `json:"breakdown"`
+
+	Attempts      Attempts  `json:"attempts"`
+	Starved       float64   `json:"starved"` // share of all requests
+	StarvedCount  uint64    `json:"starved_count"`
+	StarvedBy     []Starved `json:"starved_requests"` // the worst of them
+	LongestWaitNS int64     `json:"longest_wait_ns"`
+	Fairness      Fairness  `json:"fairness"`
+	AgeRatio      float64   `json:"age_ratio"`
+	Classes       []Class   `json:"classes"`
+	// Starvation is nil in results before version 0.3, whose Starved counts attempts and not time.
+	Starvation *Starvation `json:"starvation,omitempty"`
+	// Overloaded says that the median request is over the starvation threshold.
+	Overloaded bool `json:"overloaded"`
+	// ClientGroups are quarters of the clients, or one client each, by their clocks at
+	// the start, the slowest first.
+	ClientGroups []ClientGroup `json:"client_groups,omitempty"`
+	// Zones is nil on a network of one zone, and in results before version 0.4.
+	Zones *Zones `json:"zones,omitempty"`
+	// FollowerReads is nil under the other read paths.
+	FollowerReads *FollowerReads `json:"follower_reads,omitempty"`
+	// Standard is nil where the workload has none.
+	Standard *Standard `json:"standard,omitempty"`
+
+	Operations     uint64            `json:"operations"` // at their shards, decided in the window
+	LockWaits      uint64            `json:"lock_waits"`
+	LockWaitNS     int64             `json:"lock_wait_time_ns"`
+	BlockingRatio  float64           `json:"blocking_ratio"`
+	QueueMean      float64           `json:"queue_mean"` // length met by an operation that waited
+	QueueMax       int               `json:"queue_max"`
+	Deadlocks      uint64            `json:"deadlocks"`
+	FalseDeadlocks uint64            `json:"false_deadlocks"`
+	CycleLengths   []CycleLength     `json:"cycle_lengths"`
+	HottestKeys    []HotKey          `json:"hottest_keys"`
+	AccessPaths    []AccessPath      `json:"access_paths,omitempty"`      // of SQL statements
+	ProtocolExtra  map[string]uint64 `json:"protocol_counters,omitempty"` // a protocol's own, by name
+	// Counters and ReasonHelp define the run's declared counters and registered abort reasons, for
+	// programs that do not link its protocol.
+	Counters   []txnproto.Counter `json:"counter_definitions,omitempty"`
+	ReasonHelp map[string]string  `json:"reason_definitions,omitempty"`
+
+	Resources  Resources  `json:"resources"`
+	Confidence Confidence `json:"confidence"`
+	// Unsteady says why the run is no sample of what would go on; "" when it may be one.
+	Unsteady string `json:"unsteady,omitempty"`
+	// Unstable says that the backlog of old requests kept growing. Unsteady has the details.
+	Unstable bool     `json:"unstable"`
+	OverTime OverTime `json:"over_time"`
+	Laws     []Law    `json:"laws"`
+
+	// Wall holds what depends on the machine; nil unless asked for.
+	Wall *Wall `json:"wall,omitempty"`
+
+	missing int // see MissOthers
+
+	fromFile     bool                // see printable
+	commit       string              // of the program, as the file has it that the result was read from
+	settings     map[string]string   // see readSettings
+	specRead     *byte               // the start of the Spec that settings were read from
+	paramsOf     map[string][]string // by the setting that holds them
+	settingOrder []string            // see settingNames
+	matrix       string              // the setting network, if settings has its label
+}
+
+// Isolation is the checker's judgement.
+type Isolation struct {
+	Promised     string    `json:"promised"`
+	Found        string    `json:"found"` // the strongest level kept; "unchecked" without a check
+	Exact        bool      `json:"exact"` // the check covered the whole history
+	Note         string    `json:"note,omitempty"`
+	Transactions uint64    `json:"transactions"`
+	Anomalies    []Anomaly `json:"anomalies"`
+}
+
+// Unchecked is Isolation.Found of a run whose history was not checked.
+const Unchecked = "unchecked"
+
+// Anomaly is one kind of breach, with its smallest cycle.
+type Anomaly struct {
+	Name  string   `json:"name"`
+	Count uint64   `json:"count"`
+	Cycle []string `json:"cycle"` // one line an edge, with its because
+	// AtLeast says that counting was stopped at a bound.
+	AtLeast bool `json:"at_least,omitempty"`
+}
+
+// BrokenInvariant is the name of the Anomaly that records a violated workload invariant in a run that
+// guarantees no isolation. In any other run, the violation is a failure.
+const BrokenInvariant = "broken-invariant"
+
+// UpperBound reports whether the run's protocol guarantees no isolation. That makes it an upper
+// bound only for protocols that do the same work on the same request and commit path.
+func (r *Result) UpperBound() bool { return r.Isolation.Promised == history.NoLevel.String() }
+
+// Latency summarises a histogram of three significant digits. Count, sum, mean
+// and max are exact.
+type Latency struct {
+	Count  uint64 `json:"count"`
+	MeanNS int64  `json:"mean_ns"`
+	P50NS  int64  `json:"p50_ns"`
+	P90NS  int64  `json:"p90_ns"`
+	P99NS  int64  `json:"p99_ns"`
+	P999NS int64  `json:"p99.9_ns"`
+	MaxNS  int64  `json:"max_ns"`
+	SumNS  int64  `json:"sum_ns"`
+}
+
+// Breakdown is the latency of all committed requests together, by part. Its
+// parts sum to Latency.SumNS.
+type Breakdown wire.Parts
+
+// Share returns a part's share of the whole, 0 when there is none.
+func (b *Breakdown) Share(p wire.Part) float64 {
+	sum := (*wire.Parts)(b).Sum()
+	if sum == 0 {
+		return 0
+	}
+	return float64(b[p]) / float64(sum)
+}
+
+// MarshalJSON writes an object with one number for each part.
+func (b Breakdown) MarshalJSON() ([]byte, error) {
+	var out bytes.Buffer
+	for p := range wire.NumParts {
+		out.WriteString([]string{"{", ","}[min(int(p), 1)])
+		out.WriteString(`"` + p.String() + `_ns":` + strconv.FormatInt(int64(b[p]), 10))
+	}
+	out.WriteByte('}')
+	return out.Bytes(), nil
+}
+
+// UnmarshalJSON reads what MarshalJSON wrote.
+func (b *Breakdown) UnmarshalJSON(data []byte) error {
+	var m map[string]int64
+	if err := json.Unmarshal(data, &m); err != nil {
+		return err
+	}
+	for p := range wire.NumParts {
+		b[p] = time.Duration(m[p.String()+"_ns"])
+	}
+	return nil
+}
+
+// Attempts is the distribution of attempts per committed request.
+type Attempts struct {
+	P50  int64   `json:"p50"`
+	P99  int64   `json:"p99"`
+	Max  int64   `json:"max"`
+	Mean float64 `json:"mean"`
+}
+
+// Starved is one request that the run treated badly.
+type Starved struct {
+	Request  uint64 `json:"request"`
+	Client   int32  `json:"client"`
+	Class    string `json:"class"`
+	Attempts int    `json:"attempts"`
+	AgeNS    int64  `json:"age_ns"` // from arrival to its end, or to the end of the run
+	Ended    string `json:"ended"`  // committed, given up, unfinished
+	Reason   string `json:"reason"` // of its last abort; "none" when it never aborted
+}
+
+// Fairness holds Jain's indices: 1 is equal, 1/n is one taking all.
+type Fairness struct {
+	Clients *float64 `json:"clients"` // null in an open loop
+	Classes *float64 `json:"classes"` // null where the workload has one class
+}
+
+// Class is what befell one transaction class, or one group of clients.
+type Class struct {
+	Name          string            `json:"name"`
+	Committed     uint64            `json:"committed"`
+	RolledBack    uint64            `json:"rolled_back"`
+	GivenUp       uint64            `json:"given_up"`
+	Unfinished    uint64            `json:"unfinished"`
+	Starved       uint64            `json:"starved"`
+	StarvedAborts map[string]uint64 `json:"starved_aborts"` // of the starved requests, by reason
+	Starvation    *Starvation       `json:"starvation,omitempty"`
+	AttemptsDone  uint64            `json:"attempts_done"` // finished attempts
+	Aborted       uint64            `json:"aborted_attempts"`
+	AbortRatio    float64           `json:"abort_ratio"`
+	Aborts        map[string]uint64 `json:"aborts"`
+	OpsMean       float64           `json:"ops_mean"` // operations of a committed transaction
+	Attempts      Attempts          `json:"attempts"`
+	Latency       Latency           `json:"latency"`
+	AttemptMean   int64             `json:"attempt_mean_ns"` // how long a finished attempt ran, aborted or not
+	Breakdown     Breakdown         `json:"breakdown"`
+}
+
+// ClientQuarters is how many groups the clients are divided into, where there are as many.
+const ClientQuarters = 4
+
+// ClientGroup is what befell the clients whose clocks were, at the start, ahead of time
+// by no less and no more than these.
+type ClientGroup struct {
+	AheadFromNS int64 `json:"ahead_from_ns"`
+	AheadToNS   int64 `json:"ahead_to_ns"`
+	Class
+}
+
+// CycleLength counts the deadlocks of one length.
+type CycleLength struct {
+	Transactions int    `json:"transactions"` // 15 stands for that many or more
+	Count        uint64 `json:"count"`
+}
+
+// HotKey is a key where transactions met. Both counts are exact for a key that
+// stayed in the list of the hottest from its first conflict on, and at least
+// what is given otherwise.
+type HotKey struct {
+	Key    uint64 `json:"key"`
+	Name   string `json:"name,omitempty"` // of workloads that have names for keys
+	Waits  uint64 `json:"waits"`
+	WaitNS int64  `json:"wait_ns"`
+	Aborts uint64 `json:"aborts"`
+	// MissedAtMost bounds how many of the key's conflicts came before it was listed.
+	MissedAtMost uint64 `json:"missed_at_most"`
+}
+
+// Resources is what the run used, in the window.
+type Resources struct {
+	Stations     []Station `json:"stations"`
+	Messages     []Traffic `json:"messages"` // by kind
+	MessageCount uint64    `json:"message_count"`
+	MessageBytes uint64    `json:"message_bytes"`
+	LogEntries   uint64    `json:"log_entries"`
+	LogBatches   uint64    `json:"log_batches"`
+	Fsyncs       uint64    `json:"fsyncs"`
+	Elections    uint64    `json:"elections"`
+	LeaderlessNS int64     `json:"leaderless_ns"`
+	Snapshots    uint64    `json:"snapshots"`
+}
+
+// Traffic counts messages of one kind.
+type Traffic struct {
+	Kind  string `json:"kind"`
+	Count uint64 `json:"count"`
+	Bytes uint64 `json:"bytes"`
+}
+
+// AccessPath is how a SQL statement has read a table, for itself or for a foreign key.
+type AccessPath struct {
+	Statement string `json:"statement"` // an excerpt
+	Table     string `json:"table"`
+	Method    string `json:"method"` // "index scan" or "sequential scan"
+	Index     string `json:"index,omitempty"`
+}
+
+// Measurement marks a result that comes from real servers. Its Spec is that of the simulated run that
+// predicts it. It has only what clients can observe; see docs/result-json.md.
+type Measurement struct {
+	System  string `json:"system"`   // name and version of the servers
+	DelayNS int64  `json:"delay_ns"` // injected on every link, in each direction
+	// CPUUtilization is that of the machine, which all servers and clients shared.
+	CPUUtilization float64 `json:"cpu_utilization"`
+}
+
+// Execution is what a run's protocol has decided beyond its Spec and its FixedSettings.
+type Execution struct {
+	// Commit is the atomic commit protocol, or NoCommitProtocol. It is "" for a system or a single shard.
+	Commit string `json:"commit,omitempty"`
+	// Predeclared says that transactions lock or sequence their read/write sets before they execute.
+	Predeclared bool `json:"predeclared,omitempty"`
+	// Pipelined says that clients sent independent operations together.
+	Pipelined bool `json:"pipelined,omitempty"`
+	// Defaults are the protocol's own defaults that are in effect.
+	Defaults map[string]string `json:"defaults,omitempty"`
+	// Unused lists those of leader-sync, service-failover and batch-checks that cannot affect the run.
+	Unused []string `json:"unused,omitempty"`
+}
+
+// NoCommitProtocol is Execution.Commit under deterministic execution, where shards do not vote.
+const NoCommitProtocol = "none"
+
+// FollowerReads describes the declared read-only transactions of a run with --read-path follower.
+type FollowerReads struct {
+	// Operations in the window, by where they were served.
+	AtFollowers uint64 `json:"at_followers"`
+	AtLeaders   uint64 `json:"at_leaders"`
+	// Redirected counts the operations that a replica refused, because it was behind their snapshot.
+	Redirected uint64 `json:"redirected"`
+
+	Transactions uint64 `json:"transactions"` // that committed
+	Stale        uint64 `json:"stale"`        // those that missed a write acknowledged before they began
+	// A transaction's staleness is the age, when it began, of the oldest such write, or 0.
+	StalenessMeanNS int64 `json:"staleness_mean_ns"`
+	StalenessMaxNS  int64 `json:"staleness_max_ns"`
+}
+
+func (f *FollowerReads) Served() uint64 { return f.AtFollowers + f.AtLeaders }
+
+func (f *FollowerReads) FollowerShare() float64 { return stats.Ratio(f.AtFollowers, f.Served()) }
+
+// OverTime counts what ended in each part of the window. There are at most 64 parts, of equal
+// length, and a shorter rest is left out.
+type OverTime struct {
+	StepNS  int64    `json:"step_ns"` // length of a part
+	Commits []uint64 `json:"commits"`
+	Aborts  []uint64 `json:"aborted_attempts"`
+}
+
+// Wall is what depends on the machine.
+type Wall struct {
+	ElapsedNS  int64   `json:"elapsed_ns"`
+	RequestsPS float64 `json:"requests_per_s"` // completed requests per wall second
+	EntriesPS  float64 `json:"entries_per_s"`  // log entries per wall second
+	Events     uint64  `json:"events"`
+	CheckNS    int64   `json:"check_ns"` // spent in the checker
+	HeapBytes  uint64  `json:"heap_bytes"`
+	// Repeats counts runs discarded because preemption may have disturbed them.
+	//
+	// Deprecated: It is 0 except in results stored by 0.1.
+	Repeats int `json:"repeats"`
+}
+
+// Commit is that of the program that wrote the file from which the result was read; "": it
+// did not know its own.
+func (r *Result) Commit() string { return r.commit }
+
+// MissOthers says that so many runs of the same comparison are not there: then nothing is said
+// of all of them.
+func (r *Result) MissOthers(n int) { r.missing = n }
+
+// MissingRuns returns the number that was given to MissOthers.
+func (r *Result) MissingRuns() int { return r.missing }
+
+func (r *Result) Class(name string) *Class {
+	for i := range r.Classes {
+		if r.Classes[i].Name == name {
+			return &r.Classes[i]
+		}
+	}
+	return nil
+}
+
+// Requests counts those of the window, whatever became of them.
+func (r *Result) Requests() uint64 { return r.Committed + r.RolledBack + r.GivenUp + r.Unfinished }
+
+func (k *Class) Requests() uint64 { return k.Committed + k.RolledBack + k.GivenUp + k.Unfinished }
+
+// FinishedAttempts returns how many attempts ended in the window.
+func (r *Result) FinishedAttempts() uint64 {
+	var n uint64
+	for i := range r.Classes {
+		n += r.Classes[i].AttemptsDone
+	}
+	return n
+}
+
+// NeverCommitted returns the classes of which no request committed in the window, despite repeated attempts.
+func (r *Result) NeverCommitted() []Class {
+	return slices.DeleteFunc(slices.Clone(r.Classes), func(k Class) bool { return !r.neverCommits(&k) })
+}
+
+// neverCommits reports whether all attempts of a class were aborted, in a window with time for several.
+func (r *Result) neverCommits(k *Class) bool {
+	const fewestAborts, fewestLatencies = 5, 3
+	if s := k.Starvation; s != nil && s.Threshold != nil && r.WindowNS < fewestLatencies*s.Threshold.UncontendedNS {
+		return false
+	}
+	return k.Committed+k.RolledBack == 0 && k.Aborted >= fewestAborts
+}
+
+// SetOperations adds how many verdicts the controllers gave; see Metrics.
+func (r *Result) SetOperations(n uint64) {
+	r.Operations, r.BlockingRatio = n, stats.Ratio(r.LockWaits, n)
+}
+
+// SetControl adds the controllers' counters, merged over the shards.
+func (r *Result) SetControl(s *txnproto.ControlStats) {
+	r.QueueMean = stats.Ratio(s.QueueSum, s.QueueCount)
+	r.QueueMax = s.QueueMax
+	r.Deadlocks, r.FalseDeadlocks = s.Deadlocks, s.FalseDeadlocks
+	for n, count := range s.CycleLength {
+		if count > 0 {
+			r.CycleLengths = append(r.CycleLengths, CycleLength{n, count})
+		}
+	}
+	if len(s.Extra) > 0 {
+		r.ProtocolExtra = s.Extra
+	}
+	r.Counters = nil
+	for _, name := range slices.Sorted(maps.Keys(s.Extra)) {
+		if c := s.Declaration(name); c != nil {
+			r.Counters = append(r.Counters, *c)
+		}
+	}
+}
+
+// Finished divides runs into those that came to an end, whatever it was, and those that were
+// cut short. What the latter have counted is no result.
+func Finished(results []*Result) (finished, cut []*Result) {
+	for _, r := range results {
+		if r.Verdict == VerdictCutShort {
+			cut = append(cut, r)
+		} else {
+			finished = append(finished, r)
+		}
+	}
+	return finished, cut
+}

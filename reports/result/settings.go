@@ -1,0 +1,147 @@
+package result
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/parts"
+	"interleave/internal/base/zones"
+)
+
+// measuredSuffix follows the protocol in Result.Setting. So every report shows a measured run beside its
+// prediction, like another protocol, and none averages the two.
+const measuredSuffix = " measured"
+
+// Setting returns the run's setting name as text, "" when it has none. A parameter that was
+// given is one, too. A network's matrix is shortened to a label such as 4-zones-3fa29c.
+func (r *Result) Setting(name string) string {
+	r.readSettings()
+	return r.settings[name]
+}
+
+// Params returns the names of the parameters that the setting name holds.
+func (r *Result) Params(name string) []string {
+	r.readSettings()
+	return r.paramsOf[name]
+}
+
+// readSettings reads the spec once, and again if a copy of the result is given another.
+func (r *Result) readSettings() {
+	if len(r.Spec) == 0 || r.specRead == &r.Spec[0] {
+		return
+	}
+	r.specRead, r.settings, r.paramsOf = &r.Spec[0], map[string]string{}, map[string][]string{}
+	r.settingOrder = settingNames(r.Spec)
+	var raw map[string]json.RawMessage
+	if json.Unmarshal(r.Spec, &raw) != nil {
+		return
+	}
+	for _, p := range parts.All {
+		if r.FixedSettings[p.Setting] == "" {
+			r.settings[p.Setting] = p.Default
+		}
+	}
+	r.settings["leaders"], r.settings["client-zones"] = zones.Any, zones.All
+	r.settings["batch-checks"] = "serial"
+	r.settings["admission"], r.settings["leader-sync"], r.settings["service-failover"] = "immediate", "serial", "true"
+	if r.Execution != nil {
+		for _, name := range r.Execution.Unused {
+			delete(r.settings, name)
+		}
+	}
+	for k, v := range raw { // order: into a map
+		r.settings[k] = settingText(v)
+		var params map[string]json.RawMessage
+		if json.Unmarshal(v, &params) != nil {
+			continue
+		}
+		r.paramsOf[k] = slices.Sorted(maps.Keys(params))
+		for p, v := range params { // order: into a map
+			if _, taken := raw[p]; !taken {
+				r.settings[p] = settingText(v)
+			}
+		}
+	}
+	if r.Measured != nil {
+		r.settings["protocol"] += measuredSuffix
+	}
+	if network := r.settings["network"]; zones.IsMatrix(network) {
+		r.matrix, r.settings["network"] = network, zones.Label(network)
+	}
+}
+
+func settingText(v json.RawMessage) string {
+	var s string
+	if json.Unmarshal(v, &s) == nil {
+		return s
+	}
+	var params map[string]json.RawMessage
+	if json.Unmarshal(v, &params) != nil {
+		return string(v)
+	}
+	var list []string
+	for _, n := range slices.Sorted(maps.Keys(params)) {
+		list = append(list, n+"="+settingText(params[n]))
+	}
+	return strings.Join(list, ", ")
+}
+
+// settingNames returns the names in a spec in the order in which it has them.
+func settingNames(spec json.RawMessage) []string {
+	d := json.NewDecoder(strings.NewReader(string(spec)))
+	var names []string
+	if _, err := d.Token(); err != nil {
+		return nil
+	}
+	for d.More() {
+		t, err := d.Token()
+		if err != nil {
+			return names
+		}
+		var value json.RawMessage
+		if err := d.Decode(&value); err != nil {
+			return names
+		}
+		names = append(names, t.(string))
+	}
+	return names
+}
+
+// Protocol returns the name of the run's protocol. Unlike the setting, it is the same for a measured run
+// and for its prediction.
+func (r *Result) Protocol() string {
+	if r.Measured != nil {
+		return strings.TrimSuffix(r.Setting("protocol"), measuredSuffix)
+	}
+	return r.Setting("protocol")
+}
+
+// ExactSetting is Setting with a network's matrix in place of its label.
+func (r *Result) ExactSetting(name string) string {
+	if value := r.Setting(name); name != "network" || r.matrix == "" {
+		return value
+	}
+	return r.matrix
+}
+
+// SettingNames returns the names of the settings that any of the results has, in order.
+func SettingNames(results []*Result) []string {
+	var names []string
+	seen := map[string]bool{}
+	for _, r := range results {
+		r.readSettings()
+		for i, n := range r.settingOrder {
+			switch {
+			case seen[n]:
+			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || n == "leaders" || n == "client-zones" || n == "admission") && i > 0: // earlier results may omit it, yet it precedes the seed
+				names = slices.Insert(names, slices.Index(names, r.settingOrder[i-1])+1, n)
+			default:
+				names = append(names, n)
+			}
+			seen[n] = true
+		}
+	}
+	return names
+}

@@ -1,0 +1,38 @@
+package result
+
+import (
+	"time"
+
+	"interleave/txnproto"
+)
+
+// Standard is what the standard of a workload asks to be reported.
+type Standard struct {
+	Counts    string  `json:"counts"`     // what is counted: new orders
+	PerMinute float64 `json:"per_minute"` // committed or rolled back by the program, per virtual minute
+	// Responses are by transaction class.
+	Responses []Response `json:"response_times"`
+}
+
+// Response is the time within which nine of ten requests of a class committed.
+type Response struct {
+	Class   string `json:"class"`
+	P90NS   int64  `json:"p90_ns"`
+	LimitNS int64  `json:"limit_ns"`
+	OK      bool   `json:"ok"` // within the limit; true where there was none to measure
+}
+
+// SetStandard works out what the standard of the run's workload asks for.
+func (r *Result) SetStandard(s txnproto.Standard) {
+	out := &Standard{Counts: s.Counts}
+	if r.WindowNS > 0 {
+		// tpmC includes the 1% of New-Order transactions that roll back by design.
+		k := &r.Classes[s.Counted]
+		out.PerMinute = float64(k.Committed+k.RolledBack) / (float64(r.WindowNS) / float64(time.Minute))
+	}
+	for i, limit := range s.Limits {
+		k := &r.Classes[i]
+		out.Responses = append(out.Responses, Response{k.Name, k.Latency.P90NS, int64(limit), k.Latency.P90NS <= int64(limit)})
+	}
+	r.Standard = out
+}

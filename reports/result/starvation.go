@@ -1,0 +1,31 @@
+package result
+
+// Threshold is the response time beyond which a request of one class is starved.
+type Threshold struct {
+	UncontendedNS int64 `json:"uncontended_ns"` // mean latency of the class with a single client; 0: unknown
+	AfterNS       int64 `json:"after_ns"`       // 0: unknown, and no request is starved by time
+}
+
+// Starvation describes the starved requests of a run or a class: those that were given up, or
+// whose response time (age, if unfinished) exceeds the threshold of their class.
+type Starvation struct {
+	// Threshold is nil where the requests are of several classes.
+	Threshold *Threshold `json:"threshold,omitempty"`
+	// OverThreshold counts the requests that exceeded it.
+	OverThreshold uint64 `json:"over_threshold"`
+	// The response times of the starved requests, summed by cause.
+	BlockingNS int64 `json:"blocking_ns"` // lock waits, unless they are short ones that restarts repeated
+	RestartsNS int64 `json:"restarts_ns"` // the rest of aborted attempts, and backoff
+	OtherNS    int64 `json:"other_ns"`    // queueing, service, network and replication
+	// Cause names the largest of the three: blocking, restarts or other; "" if none starved.
+	Cause string `json:"cause,omitempty"`
+	// ByAttempts counts the requests, starved or not, that took more attempts than the setting
+	// starvation-attempts.
+	ByAttempts uint64 `json:"by_attempts"`
+}
+
+const (
+	CauseBlocking = "blocking"
+	CauseRestarts = "restarts"
+	CauseOther    = "other"
+)

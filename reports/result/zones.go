@@ -1,0 +1,78 @@
+package result
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/stats"
+)
+
+// Zones is what a run on a network of several zones measured by zone.
+type Zones struct {
+	// Clients are the requests of each zone that has clients, named after the zone.
+	Clients []Class `json:"clients"`
+	// CrossZoneBytes were sent from one zone to another in the window, for any purpose.
+	CrossZoneBytes          uint64        `json:"cross_zone_bytes"`
+	CrossZoneBytesPerCommit float64       `json:"cross_zone_bytes_per_commit"`
+	Traffic                 []ZoneTraffic `json:"traffic"` // the parts of CrossZoneBytes that are not 0
+	// Placement has the shards, and then the services. It is nil before version 0.5.
+	Placement []Placement `json:"placement,omitempty"`
+}
+
+// ZoneTraffic is the bytes that one zone sent to another.
+type ZoneTraffic struct {
+	From  string `json:"from"`
+	To    string `json:"to"`
+	Bytes uint64 `json:"bytes"`
+}
+
+// Placement says where the replicas of a shard are at the start of a run, or the machine of a service.
+type Placement struct {
+	Name  string   `json:"name"`            // such as s1 or oracle
+	Zones []string `json:"zones"`           // the leader's first
+	Nodes []string `json:"nodes,omitempty"` // likewise; a service has a machine of its own
+}
+
+// SetZoneBytes records the bytes sent from each zone (row) to each zone (column). It does nothing
+// unless the collector was configured with zones.
+func (r *Result) SetZoneBytes(names []string, bytes [][]int64) {
+	z := r.Zones
+	if z == nil {
+		return
+	}
+	z.CrossZoneBytes, z.Traffic = 0, []ZoneTraffic{}
+	for from, row := range bytes {
+		for to, n := range row {
+			if from != to && n > 0 {
+				z.CrossZoneBytes += uint64(n)
+				z.Traffic = append(z.Traffic, ZoneTraffic{names[from], names[to], uint64(n)})
+			}
+		}
+	}
+	z.CrossZoneBytesPerCommit = stats.Ratio(z.CrossZoneBytes, r.Committed)
+}
+
+// ZoneClasses returns the client zones under the names that metrics and CSV have for them.
+func (r *Result) ZoneClasses() []Class {
+	if r.Zones == nil {
+		return nil
+	}
+	classes := slices.Clone(r.Zones.Clients)
+	for i := range classes {
+		classes[i].Name = metric.ZonePrefix + classes[i].Name
+	}
+	return classes
+}
+
+// zoneClass returns the one of zoneClasses that has a name, or nil.
+func (r *Result) zoneClass(name string) *Class {
+	if strings.HasPrefix(name, metric.ZonePrefix) {
+		for _, k := range r.ZoneClasses() {
+			if k.Name == name {
+				return &k
+			}
+		}
+	}
+	return nil
+}
