@@ -3,21 +3,22 @@ package main
 import (
 	"go/types"
 	"regexp"
+	"slices"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
 )
 
-// A type can move to an internal package and stay available through an alias. apidiff reports
-// that as a change and stops comparing the type's members. So such types are first moved back.
+// A type can move to an internal package, or to a new one, and stay available through an alias. apidiff
+// reports that as a change and stops comparing the type's members. So such types are first moved back.
 
-// moves maps types of internal packages to the aliases that export them.
+// moves maps moved types to the aliases that stand in their place.
 type moves map[*types.TypeName]*types.TypeName
 
 func isInternal(p *types.Package) bool { return strings.Contains(p.Path()+"/", "/internal/") }
 
-// findMoves returns the exported aliases of m's internal types that keep accepts.
-func findMoves(m *apidiff.Module, keep func(alias *types.TypeName) bool) moves {
+// findMoves returns the exported aliases that keep accepts, given the package of the aliased type.
+func findMoves(m *apidiff.Module, keep func(alias *types.TypeName, target *types.Package) bool) moves {
 	found := moves{}
 	for _, p := range importable(m).Packages {
 		for _, name := range p.Scope().Names() {
@@ -26,12 +27,17 @@ func findMoves(m *apidiff.Module, keep func(alias *types.TypeName) bool) moves {
 				continue
 			}
 			t, ok := types.Unalias(alias.Type()).(*types.Named)
-			if ok && t.Obj().Pkg() != nil && isInternal(t.Obj().Pkg()) && t.TypeArgs().Len() == 0 && found[t.Obj()] == nil && keep(alias) {
+			if ok && t.Obj().Pkg() != nil && t.Obj().Pkg() != p && t.TypeArgs().Len() == 0 && found[t.Obj()] == nil && keep(alias, t.Obj().Pkg()) {
 				found[t.Obj()] = alias
 			}
 		}
 	}
 	return found
+}
+
+// hasPackage reports whether m has a package with the path of p.
+func hasPackage(m *apidiff.Module, p *types.Package) bool {
+	return slices.ContainsFunc(m.Packages, func(q *types.Package) bool { return q.Path() == p.Path() })
 }
 
 // defines reports whether m has a defined type with the package path and name of alias.

@@ -44,7 +44,10 @@ func checkRelease(w io.Writer, dir, release string, current *apidiff.Module) err
 	if err != nil {
 		return fmt.Errorf("%s: %w", release+snapshotExt, err)
 	}
-	moved := findMoves(current, func(alias *types.TypeName) bool { return defines(old, alias) })
+	moved := findMoves(current, func(alias *types.TypeName, target *types.Package) bool {
+		isNew := hasPackage(current, target) && !hasPackage(old, target)
+		return (isInternal(target) || isNew) && defines(old, alias)
+	})
 	if current, err = moved.undo(dir, current); err != nil {
 		return err
 	}

@@ -77,6 +77,28 @@ func TestMovedTypes(t *testing.T) {
 	}
 }
 
+// A type may also move to a new public package.
+func TestTypesMovedToANewPackage(t *testing.T) {
+	const types = "type Result struct{ Count int }\n"
+	dir, released := t.TempDir(), t.TempDir()
+	write(t, dir, "go.mod", "module example\ngo 1.26\n")
+	write(t, dir+"/reports", "a.go", "package reports\n"+types+"func Write(*Result) {}")
+	for _, version := range []string{"before", "after"} {
+		if err := record(dir, filepath.Join(released, version+snapshotExt)); err != nil {
+			t.Fatal(err)
+		}
+		write(t, dir+"/reports", "a.go", `package reports; import "example/result"; type Result = result.Result; func Write(*Result) {}`)
+		write(t, dir+"/result", "a.go", "package result\n"+types)
+	}
+	if err := check(io.Discard, dir, released); err != nil {
+		t.Error(err)
+	}
+	write(t, dir+"/result", "a.go", "package result\n"+strings.Replace(types, "Count", "count", 1))
+	if err := check(io.Discard, dir, released); err == nil || strings.Count(err.Error(), "Count: removed") != 2 {
+		t.Errorf("error %v, want a removed field in both releases", err)
+	}
+}
+
 // An internal package may move although exported signatures mention it, but those may not change otherwise.
 func TestMovedInternalPackage(t *testing.T) {
 	const plan = "package fault\ntype Plan struct{ Steps int }\n"

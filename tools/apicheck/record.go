@@ -25,7 +25,7 @@ func record(dir, name string) error {
 	if err != nil {
 		return err
 	}
-	if m, err = findMoves(m, func(*types.TypeName) bool { return true }).undo(dir, m); err != nil {
+	if m, err = findMoves(m, func(_ *types.TypeName, target *types.Package) bool { return isInternal(target) }).undo(dir, m); err != nil {
 		return err
 	}
 	data := snapshotOf(m, nil)
@@ -59,9 +59,9 @@ var (
 
 // declarations prints the exported names of pkg and the unexported types that they mention.
 func declarations(pkg *types.Package, moved moves) []byte {
-	if isInternal(pkg) {
-		moved = nil // it would have to import the package of the alias
-	}
+	// The package that a type has moved to keeps it, or it would have to import the package of the alias.
+	moved = maps.Clone(moved)
+	maps.DeleteFunc(moved, func(t, _ *types.TypeName) bool { return isInternal(pkg) || t.Pkg() == pkg })
 	p := printer{pkg, map[string]bool{}, moved}
 	names := slices.DeleteFunc(pkg.Scope().Names(), func(name string) bool { return !token.IsExported(name) })
 	var body strings.Builder
