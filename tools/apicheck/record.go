@@ -61,7 +61,7 @@ var (
 func declarations(pkg *types.Package, moved moves) []byte {
 	// The package that a type has moved to keeps it, or it would have to import the package of the alias.
 	moved = maps.Clone(moved)
-	maps.DeleteFunc(moved, func(t, _ *types.TypeName) bool { return isInternal(pkg) || t.Pkg() == pkg })
+	maps.DeleteFunc(moved, func(t, _ *types.TypeName) bool { return isInternal(pkg) || t.Pkg() == pkg }) // order: only deletes
 	p := printer{pkg, map[string]bool{}, moved}
 	names := slices.DeleteFunc(pkg.Scope().Names(), func(name string) bool { return !token.IsExported(name) })
 	var body strings.Builder
