@@ -26,7 +26,9 @@
 // Each subcommand is a type, such as labCommand in lab.go. Its fields are its flags, its
 // constructor returns the cobra command, and its run method does the work. To add a subcommand,
 // write such a file and add one line to subcommands in root.go. The help, the manual page and shell
-// completion are derived from that list.
+// completion are derived from that list. Then update docs/cli.md and the golden files:
+//
+//	go test ./cmd/simulate/cli -run 'TestScenarios|TestReference' -rewrite
 //
 // Subcommands share these components:
 //
