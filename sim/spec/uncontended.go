@@ -9,6 +9,9 @@ import (
 	"interleave/internal/base/zones"
 )
 
+// ShapesWorkload reports whether the setting selects or configures the workload.
+func (f *Field) ShapesWorkload() bool { return f.Group == groupWorkload }
+
 // ShapesLoad reports whether the setting concerns only the load, the faults or the measurement of a run,
 // and so has no effect on one transaction in an idle cluster.
 func (f *Field) ShapesLoad() bool {

@@ -51,7 +51,7 @@ func layoutSettings(text []byte) []byte {
 		return text
 	}
 	irrelevant := slices.DeleteFunc(spec.Fields(), func(f spec.Field) bool {
-		return f.Group == "Workload" || f.Name == "shards" || f.Name == "placement"
+		return f.ShapesWorkload() || f.Name == "shards" || f.Name == "placement"
 	})
 	// Decoding into a map would hide duplicate keys. The text is valid JSON, so no error can occur.
 	members := json.NewDecoder(bytes.NewReader(text))

@@ -414,7 +414,7 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		"staleness":        "--read-path follower --protocol si", "leaders": "--network five-regions", "client-zones": "--network five-regions",
 	}
 	for _, f := range spec.Fields() {
-		if !f.Many || f.Group == "Workload" && f.Kind == spec.KindNumber && f.Name != "theta" { // shares must sum to 1
+		if !f.Many || f.ShapesWorkload() && f.Kind == spec.KindNumber && f.Name != "theta" { // shares must sum to 1
 			continue
 		}
 		values := own[f.Name]

@@ -1,9 +1,9 @@
 package cli
 
 import (
+	"errors"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -115,8 +115,8 @@ func allowedExpression(err error) string {
 	if err == nil {
 		return "a metric expression (see: simulate run --help)"
 	}
-	if form, ok := strings.CutPrefix(err.Error(), "want "); ok {
-		return form
+	if want, ok := errors.AsType[metric.WantError](err); ok {
+		return string(want)
 	}
 	return "a valid metric expression; " + err.Error()
 }

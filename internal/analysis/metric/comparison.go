@@ -1,7 +1,6 @@
 package metric
 
 import (
-	"errors"
 	"fmt"
 	"math"
 	"regexp"
@@ -12,6 +11,13 @@ import (
 
 	"interleave/internal/base/input"
 )
+
+// WantError rejects an expression as a whole, and describes what is allowed instead. A caller that has
+// already named the expression can use the description alone.
+type WantError string
+
+// Error implements error.
+func (e WantError) Error() string { return "want " + string(e) }
 
 // Dialect says which values a comparison may have. All dialects share the rest of the syntax.
 type Dialect int
@@ -65,7 +71,7 @@ func (d Dialect) Parse(s Set, text string) (Conjunction, error) {
 func (d Dialect) comparison(s Set, text string) (Comparison, error) {
 	at := operator.FindAllStringIndex(text, -1)
 	if len(at) != 1 {
-		return Comparison{}, errors.New("want " + form + "; join several with 'and'")
+		return Comparison{}, WantError(form + "; join several with 'and'")
 	}
 	from, to := at[0][0], at[0][1]
 	c := Comparison{Name: strings.TrimSpace(text[:from]), Op: operators[text[from:to]], Value: strings.TrimSpace(text[to:])}

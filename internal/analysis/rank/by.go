@@ -18,7 +18,7 @@ func Parse(name string, results []*result.Result) (By, error) {
 	case err != nil, m == result.ThroughputMetric.Metric:
 		return By{}, err
 	case m.Better == metric.Neither:
-		return By{}, fmt.Errorf("want a metric for which higher or lower is better, such as throughput or p99; %s only describes a run", m)
+		return By{}, metric.WantError(fmt.Sprintf("a metric for which higher or lower is better, such as throughput or p99; %s only describes a run", m))
 	default:
 		return By{m}, nil
 	}
