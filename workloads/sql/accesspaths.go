@@ -33,9 +33,9 @@ type access struct {
 	scan      bool
 }
 
-func (r *running) noteAccess(p *path) {
-	log := &r.db.system.accesses
-	if r.db.system.protocol == nil || r.statement == nil || !r.simulated() {
+func (r *run) noteAccess(p *path) {
+	log := &r.db.accesses
+	if r.db.protocol == nil || r.statement == nil || !r.simulated {
 		return
 	}
 	if p.noted || len(log.paths) == maxAccessPaths {
@@ -58,4 +58,4 @@ func (r *running) noteAccess(p *path) {
 }
 
 // AccessPaths returns the paths used since SetProtocol, in order of first use.
-func (d *Database) AccessPaths() []AccessPath { return d.system.accesses.paths }
+func (d *execDatabase) AccessPaths() []AccessPath { return d.accesses.paths }

@@ -8,7 +8,7 @@ type aggregate struct {
 	args     []*expression
 	distinct bool
 	fold     folder
-	mysql    bool // avg divides as MySQL does
+	decimal  bool // avg uses decimal division; see semantics.DecimalDivision
 }
 
 // total is an aggregate's state over the rows so far.
@@ -22,32 +22,32 @@ func isAggregate(name string) bool {
 	return name == "count" || name == "sum" || name == "min" || name == "max" || name == "avg"
 }
 
-func (c *compiler) aggregate(name string, n *nodes.FuncCall) *expression {
+func (c *binder) Aggregate(name string, n *nodes.FuncCall) *expression {
 	switch {
 	case c.aggregates == nil || c.inside:
 		c.fail(GroupingError, name, "aggregate functions are not allowed here")
 	case (!n.AggStar || name != "count") && n.Args.Len() != 1:
 		c.fail(UndefinedFunction, name, "function %s does not exist with %d arguments", name, n.Args.Len())
 	}
-	a := &aggregate{name: name, distinct: n.AggDistinct, mysql: c.dividesAsMySQL()}
+	a := &aggregate{name: name, distinct: n.AggDistinct, decimal: c.exprs.dividesAsMySQL()}
 	c.inside = true
 	if !n.AggStar {
-		a.args = []*expression{c.asNumber(c.expression(n.Args.Items[0]))}
+		a.args = []*expression{c.build.asNumber(c.exprs.expression(n.Args.Items[0]))}
 	}
-	c.inside, a.fold = false, c.folder(a.args...)
+	c.inside, a.fold = false, c.build.folder(a.args...)
 	at := len(*c.aggregates)
 	*c.aggregates = append(*c.aggregates, a)
 	e := &expression{name: name, kind: Int, eval: func(f *frame) Value { return f.sums[at] }}
 	if name != "count" {
 		e.kind, e.quotient, e.places = a.args[0].kind, a.args[0].quotient, a.args[0].decimals()
 		e.inheritType(a.args[0])
-		c.deriveCollation(e, a.args...)
+		c.build.deriveCollation(e, a.args...)
 		e.widened = name == "sum" && a.args[0].origin != nil && a.args[0].origin.typ.bits == 64
 	}
 	if name == "avg" && e.kind == Int {
 		e.kind = Numeric
 	}
-	if name == "avg" && a.mysql {
+	if name == "avg" && a.decimal {
 		e.quotient, e.places = true, e.places+divPrecisionIncrement
 	}
 	for _, x := range a.args {
@@ -93,7 +93,7 @@ func (a *aggregate) result(t *total) Value {
 	case a.name == "count":
 		return IntValue(t.n)
 	case a.name == "avg" && t.n > 0:
-		if a.mysql && (t.v.kind == Int || t.v.kind == Numeric) {
+		if a.decimal && (t.v.kind == Int || t.v.kind == Numeric) {
 			return mysqlQuotient(t.v, IntValue(t.n))
 		}
 		if t.v.kind == Int {

@@ -13,19 +13,19 @@ import (
 )
 
 // alter runs the forms of ALTER TABLE with which dumps and migrations complete a table.
-func (c *compiler) alter(n *nodes.AlterTableStmt) {
+func (c *ddlCompiler) alter(n *nodes.AlterTableStmt) {
 	if n.Missing_ok && c.db.table(n.Relation.Relname) == nil {
 		return
 	}
-	t := c.tableNamed(n.Relation)
+	t := c.lookup.tableNamed(n.Relation)
 	for i, item := range n.Cmds.Items {
 		c.attempt(func() { c.alterCommand(t, item.(*nodes.AlterTableCmd), i) })
 	}
 }
 
 // alterCommand runs the statement's command i.
-func (c *compiler) alterCommand(t *table, cmd *nodes.AlterTableCmd, i int) {
-	target := func() *column { return &t.columns[c.columnsNamed(t, []string{cmd.Name})[0]] }
+func (c *ddlCompiler) alterCommand(t *table, cmd *nodes.AlterTableCmd, i int) {
+	target := func() *column { return &t.columns[c.lookup.columnsNamed(t, []string{cmd.Name})[0]] }
 	switch nodes.AlterTableType(cmd.Subtype) {
 	case nodes.AT_AddConstraint:
 		if k := cmd.Def.(*nodes.Constraint); k.Contype == nodes.CONSTR_PRIMARY {
@@ -42,7 +42,7 @@ func (c *compiler) alterCommand(t *table, cmd *nodes.AlterTableCmd, i int) {
 	case nodes.AT_AddIdentity:
 		col := target()
 		col.sequence = c.createSequence(t.name+"_"+col.name+"_seq", c.identityOptions(i))
-		col.sequence.owner, col.autoIncrement = t, c.db.dialect == InnoDB
+		col.sequence.owner, col.autoIncrement = t, c.rules.AutoIncrement
 	case nodes.AT_AddIndex:
 		c.index(cmd.Def.(*nodes.IndexStmt))
 	case nodes.AT_AddColumn:
@@ -69,7 +69,7 @@ func (c *compiler) alterCommand(t *table, cmd *nodes.AlterTableCmd, i int) {
 	}
 }
 
-func (c *compiler) appendColumn(t *table, def *nodes.ColumnDef, ifNotExists bool) {
+func (c *ddlCompiler) appendColumn(t *table, def *nodes.ColumnDef, ifNotExists bool) {
 	if ifNotExists && t.column(def.Colname) >= 0 {
 		return
 	}
@@ -78,7 +78,7 @@ func (c *compiler) appendColumn(t *table, def *nodes.ColumnDef, ifNotExists bool
 	c.completeColumn(t, c.addColumn(t, def), len(t.columns)-1)
 }
 
-func (c *compiler) completeColumn(t *table, elements []element, at int) {
+func (c *ddlCompiler) completeColumn(t *table, elements []element, at int) {
 	for _, e := range elements {
 		if e.is(nodes.CONSTR_PRIMARY) {
 			key := *e.node.(*nodes.Constraint)
@@ -91,10 +91,10 @@ func (c *compiler) completeColumn(t *table, elements []element, at int) {
 }
 
 // modifyColumn runs MySQL's MODIFY, with which phpMyAdmin adds AUTO_INCREMENT after the rows.
-func (c *compiler) modifyColumn(t *table, cmd *nodes.AlterTableCmd) {
+func (c *ddlCompiler) modifyColumn(t *table, cmd *nodes.AlterTableCmd) {
 	def, _ := cmd.Def.(*nodes.ColumnDef)
 	c.refuseIf(cmd.Name != "" || def == nil, "type", "changing a column's type")
-	at := c.columnsNamed(t, []string{def.Colname})[0]
+	at := c.lookup.columnsNamed(t, []string{def.Colname})[0]
 	old, col := t.columns[at], c.newColumn(t, def)
 	c.refuseIf(!reflect.DeepEqual(old.typ, col.typ) || old.foldCase != col.foldCase, def.Colname, "changing a column's type or collation")
 	col.notNull = col.notNull || slices.Contains(t.key.columns, at)
@@ -111,7 +111,7 @@ func (c *compiler) modifyColumn(t *table, cmd *nodes.AlterTableCmd) {
 	}
 }
 
-func (c *compiler) setNotNull(t *table, at int) {
+func (c *ddlCompiler) setNotNull(t *table, at int) {
 	col := &t.columns[at]
 	for _, row := range c.rowsToValidate(t) {
 		if row[at].IsNull() {
@@ -125,7 +125,7 @@ var alterColumn = regexp.MustCompile(`(?i)\balter\s+column\b`)
 
 // identityOptions returns the sequence options of the statement's command i. The parser discards
 // them after ALTER COLUMN, but keeps them if the optional word COLUMN is absent.
-func (c *compiler) identityOptions(i int) *nodes.List {
+func (c *ddlCompiler) identityOptions(i int) *nodes.List {
 	short, err := parsePostgres(alterColumn.ReplaceAllString(c.Text, "alter"))
 	if err != nil {
 		c.beyond("identity", "this form of identity column")
@@ -139,7 +139,7 @@ func (c *compiler) identityOptions(i int) *nodes.List {
 }
 
 // addPrimaryKey gives a table its primary key, and moves existing rows to their new keys.
-func (c *compiler) addPrimaryKey(t *table, k *nodes.Constraint) {
+func (c *ddlCompiler) addPrimaryKey(t *table, k *nodes.Constraint) {
 	if t.key.columns != nil {
 		c.fail("42P16", "primary", "multiple primary keys for table %q are not allowed", t.name)
 	}
@@ -167,7 +167,7 @@ func (c *compiler) addPrimaryKey(t *table, k *nodes.Constraint) {
 			panic(duplicate(t, &t.key, row))
 		}
 		for _, x := range t.indexes {
-			if entry, ok := x.entry(d, row, key); ok {
+			if entry, ok := x.entry(d.catalogDB, row, key); ok {
 				d.rows.rows.Set(entry, int64Word(key))
 			}
 		}

@@ -43,9 +43,9 @@ func TestAnswers(t *testing.T) {
 
 // ask runs one statement on the rows of the start, and writes its answer as psql does.
 func ask(d *Database, s *Session, text Source) string {
-	st, a := s.Ask(&d.rows, text, nil)
+	st, a := s.Ask(&d.engine().rows, text, nil)
 	if a.Ends != GoesOn {
-		d.rows.End(a.Ends == Commit)
+		d.engine().rows.End(a.Ends == Commit)
 	}
 	if a.Err != nil {
 		return "ERROR:  " + string(a.Err.Code) + "\n"
@@ -63,7 +63,7 @@ func ask(d *Database, s *Session, text Source) string {
 			b.WriteByte('\n')
 		}
 	}
-	if st.query == nil {
+	if st.prepared.query == nil {
 		b.WriteString(a.Tag + "\n")
 	}
 	return b.String()

@@ -13,7 +13,7 @@ import (
 // Arrays are not values here. An array written in the statement becomes a list of expressions.
 
 // arrayElements returns the elements of ARRAY[…] or '{…}', cast to the element type if one is given.
-func (c *compiler) arrayElements(n nodes.Node) (elements []nodes.Node, ok bool) {
+func (c *exprCompiler) arrayElements(n nodes.Node) (elements []nodes.Node, ok bool) {
 	switch n := n.(type) {
 	case *nodes.A_ArrayExpr:
 		return items(n.Elements), true
@@ -39,7 +39,7 @@ func (c *compiler) arrayElements(n nodes.Node) (elements []nodes.Node, ok bool) 
 // arrayItem matches a quoted or bare element with the delimiter after it.
 var arrayItem = regexp.MustCompile(`^\s*(?:"([^"\\]*)"|([^"\\{},\s](?:[^"\\{},]*[^"\\{},\s])?))\s*(?:,|(\}$))`)
 
-func (c *compiler) arrayLiteral(text string) (elements []nodes.Node) {
+func (c *exprCompiler) arrayLiteral(text string) (elements []nodes.Node) {
 	rest, opened := strings.CutPrefix(strings.TrimSpace(text), "{")
 	for closed := opened && strings.TrimSpace(rest) == "}"; !closed; {
 		m := arrayItem.FindStringSubmatch(rest)
@@ -53,7 +53,7 @@ func (c *compiler) arrayLiteral(text string) (elements []nodes.Node) {
 }
 
 // expandArray rewrites the operand of ANY or ALL as ARRAY[…], for which the planner uses an index.
-func (c *compiler) expandArray(n *nodes.A_Expr) *nodes.List {
+func (c *exprCompiler) expandArray(n *nodes.A_Expr) *nodes.List {
 	elements, ok := c.arrayElements(n.Rexpr)
 	c.refuseIf(!ok, "any", "ANY or ALL on a value other than ARRAY[…] or '{…}'")
 	list := &nodes.List{Items: elements}
@@ -62,15 +62,15 @@ func (c *compiler) expandArray(n *nodes.A_Expr) *nodes.List {
 }
 
 // addUnnest adds unnest(array) to the FROM clause.
-func (c *compiler) addUnnest(p *part, column string, array nodes.Node) int {
-	elements, _ := c.arrayElements(array)
+func (c *queryCompiler) addUnnest(p *part, column string, array nodes.Node) int {
+	elements, _ := c.exprs.arrayElements(array)
 	c.refuseIf(len(elements) == 0, "unnest", "unnest of a value other than a non-empty ARRAY[…] or '{…}'")
 	c.caveat(onInnoDB|onSQLite, "unnest is accepted here, but only PostgreSQL has it")
-	p.query = &query{db: c.db}
-	for _, e := range typed(c.nested(c.scope.around).list(&nodes.List{Items: elements})...) {
+	p.query = &query{}
+	for _, e := range typed(c.nested(c.binder.scope.around).exprs.list(&nodes.List{Items: elements})...) {
 		p.query.values = append(p.query.values, []*expression{e})
 	}
-	c.checkValues(p.query.values)
+	c.build.checkValues(p.query.values)
 	p.columns = c.derivedColumns(p.name, p.query, []string{column}, nil)
 	return c.addPart(p)
 }

@@ -10,12 +10,12 @@ type reservedIDs struct {
 }
 
 // assignAutoIncrement replaces a null or 0 in an AUTO_INCREMENT column, and returns the new value.
-func (r *running) assignAutoIncrement(m *changing, row []Value) int64 {
+func (w *innodbWriter) assignAutoIncrement(m *changing, row []Value) int64 {
 	at := slices.IndexFunc(m.table.columns, func(c column) bool { return c.autoIncrement })
 	if at < 0 {
 		return 0
 	}
-	col, ids := &m.table.columns[at], &r.reserved
+	col, ids := &m.table.columns[at], &w.reserved
 	if n := row[at].n; n != 0 {
 		ids.unused = slices.DeleteFunc(ids.unused, func(id int64) bool { return id <= n })
 		m.table.advanceAutoIncrement(row)
@@ -27,7 +27,7 @@ func (r *running) assignAutoIncrement(m *changing, row []Value) int64 {
 			n = len(m.rows)
 		}
 		for ids.batch = n; n > 0; n-- {
-			ids.unused = append(ids.unused, r.draw(col.sequence))
+			ids.unused = append(ids.unused, w.run.session.draw(col.sequence))
 		}
 	}
 	row[at], ids.unused = col.typ.take(IntValue(ids.unused[0])), ids.unused[1:]

@@ -9,33 +9,29 @@ import (
 	"interleave/txnproto"
 )
 
-// Database is the tables, and the rows that they have before anybody works with them.
+// catalogDB holds the definitions of a database and its initial rows.
 //
-// Each table has a range of keys of its own, and so has each index: an entry of an index is a
-// row that leads to another. See index for the keys within a range.
-type Database struct {
-	tables  []*table // in order of creation
-	ranges  []keyRange
+// Each table and each index has its own key range. An index entry is a row whose value is the key of a
+// table row. See index for the layout of the keys within a range.
+type catalogDB struct {
+	tables    []*table // in order of creation
+	ranges    []keyRange
+	sequences map[string]*sequence
+	declared  declarations
+
 	records records
-	rows    Memory // at the start
+	rows    memoryStore // the initial rows
 	made    []generated
-	system  systemState
-	idle    []*running // for reuse
+	stored  usage // memory of the initial rows
 
-	dialect        *Dialect // of the schema; nil: PostgreSQL
-	convertedTimes bool     // a date or time has been rewritten, which SQLite would not do
-
-	environment
-
-	declared      declarations
-	sequences     map[string]*sequence
-	stored        usage // of the initial rows
-	advisoryCalls int   // compiled so far
-	compiled      int   // expressions of the statement being prepared
-
-	// deviations are those of the statement being prepared, which start with those of the schema.
-	deviations, schemaDeviations []deviation
+	semantics *semantics // of the schema's dialect
+	times     timeMode
+	// newEnv returns an environment for evaluating constraints outside any transaction.
+	newEnv func() evalEnv
 }
+
+// setSemantics selects the value semantics of the schema's dialect.
+func (d *catalogDB) setSemantics(s *semantics) { d.semantics, d.times.verbatim = s, s.TextTimes }
 
 // keyRange is a table's rows, or an index's entries.
 type keyRange struct {
@@ -67,9 +63,7 @@ type table struct {
 }
 
 type column struct {
-	name     string
-	typ      Type
-	notNull  bool
+	attribute
 	fallback *expression // the default; nil: null
 	onUpdate *expression // MySQL's ON UPDATE; may be nil
 	sequence *sequence   // of a serial column, or one that is generated as identity
@@ -77,9 +71,8 @@ type column struct {
 	unsupportedDefault string // its refusal
 
 	generatedAlways bool
-	autoIncrement   bool   // null and 0 draw from the sequence, and a greater value advances it
-	foldCase        bool   // the collation ignores case; see foldText
-	collation       string // as declared; "": the default
+	autoIncrement   bool // null and 0 draw from the sequence, and a greater value advances it
+
 }
 
 type check struct {
@@ -88,7 +81,7 @@ type check struct {
 }
 
 // table returns the table of that name.
-func (d *Database) table(name string) *table {
+func (d *catalogDB) table(name string) *table {
 	for _, t := range d.tables {
 		if t.name == name {
 			return t
@@ -101,13 +94,17 @@ func (t *table) column(name string) int {
 	return slices.IndexFunc(t.columns, func(c column) bool { return c.name == name })
 }
 
-// KeyName names a row for readers: accounts(17), or by its index.
-func (d *Database) KeyName(k txnproto.Key) string { return input.Printable(d.keyName(k)) }
-
-func (d *Database) keyName(k txnproto.Key) string {
-	if name, ok := d.locks.name(k); ok {
-		return name
+// KeyName returns the display name of a row, index entry or named lock, such as accounts(17).
+func (d *execDatabase) KeyName(k txnproto.Key) string {
+	name, ok := d.locks.name(k)
+	if !ok {
+		name = d.keyName(k)
 	}
+	return input.Printable(name)
+}
+
+func (d *catalogDB) keyName(k txnproto.Key) string {
+
 	if int(k>>placeBits) >= len(d.ranges) {
 		return fmt.Sprint(uint64(k))
 	}
@@ -123,7 +120,7 @@ func (d *Database) keyName(k txnproto.Key) string {
 }
 
 // columnsOf reads a row's columns.
-func (d *Database) columnsOf(t *table, r *txnproto.Row) []Value {
+func (d *catalogDB) columnsOf(t *table, r *txnproto.Row) []Value {
 	row := make([]Value, len(t.columns))
 	if r.Value < 0 {
 		d.made[-r.Value-1].row(r.Key, row)
@@ -135,7 +132,7 @@ func (d *Database) columnsOf(t *table, r *txnproto.Row) []Value {
 
 // AppendRow appends what the value v of key k refers to, as one line of text: the columns of
 // a row separated by commas, or the number that an index entry holds.
-func (d *Database) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte {
+func (d *catalogDB) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte {
 	r := d.ranges[k>>placeBits]
 	if r.index != nil {
 		return strconv.AppendInt(b, int64(v), 10)
@@ -154,4 +151,28 @@ func (d *Database) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte 
 		}
 	}
 	return b
+}
+
+// defaultValue evaluates the column's default.
+func (col *column) defaultValue(f *frame) Value {
+	switch {
+	case col.autoIncrement: // the engine replaces the 0
+		return IntValue(0)
+	case col.sequence != nil:
+		return IntValue(f.run.Draw(col.sequence))
+	case col.fallback != nil:
+		return col.typ.take(col.fallback.eval(f))
+	default:
+		return Value{}
+	}
+}
+
+// attribute is the part of a column definition that expressions depend on. Its address identifies the
+// column.
+type attribute struct {
+	name      string
+	typ       Type
+	notNull   bool
+	foldCase  bool   // the collation is case-insensitive
+	collation string // as declared, or "" for the default
 }

@@ -19,17 +19,6 @@ const (
 	onAll = onPostgres | onInnoDB | onSQLite
 )
 
-func (d *Dialect) system() systems {
-	switch d {
-	case InnoDB:
-		return onInnoDB
-	case SQLite:
-		return onSQLite
-	default:
-		return onPostgres
-	}
-}
-
 // deviation is a known difference from some real systems. Statements are prepared before their
 // dialect is known, so they carry the deviations of all dialects.
 type deviation struct {
@@ -39,32 +28,59 @@ type deviation struct {
 	lasting bool   // if found in the schema, it applies to all later statements
 }
 
-func (c *compiler) deviate(v deviation) {
-	if !slices.Contains(c.db.deviations, v) {
-		c.db.deviations = append(c.db.deviations, v)
+// dialectID identifies a dialect in messages and among the systems of a deviation.
+type dialectID struct {
+	Name   string
+	System systems
+}
+
+// diagLog collects the diagnostics of the statement being prepared. Those of the schema persist.
+type diagLog struct {
+	deviations       []deviation // of the statement; they start with those of the schema
+	schemaDeviations []deviation
+	refused          []*Error // of the statement
+	incomplete       bool     // a statement of the schema was refused
+	compiled         int      // expressions of the statement
+}
+
+// beginStatement discards the diagnostics of the previous statement.
+func (l *diagLog) beginStatement() {
+	l.refused, l.compiled, l.deviations = nil, 0, slices.Clone(l.schemaDeviations)
+}
+
+// reporter raises the errors and records the caveats of one statement while it is compiled.
+type reporter struct {
+	*Source
+	log     *diagLog
+	dialect dialectID // of the schema
+}
+
+func (c *reporter) deviate(v deviation) {
+	if !slices.Contains(c.log.deviations, v) {
+		c.log.deviations = append(c.log.deviations, v)
 	}
 }
 
-func (c *compiler) caveat(on systems, text string) { c.deviate(deviation{on: on, text: text}) }
+func (c *reporter) caveat(on systems, text string) { c.deviate(deviation{on: on, text: text}) }
 
-func (c *compiler) schemaCaveat(on systems, text string) {
+func (c *reporter) schemaCaveat(on systems, text string) {
 	c.deviate(deviation{on: on, text: text, lasting: true})
 }
 
-func (c *compiler) refuseOn(on systems, word, feature string) {
+func (c *reporter) refuseOn(on systems, word, feature string) {
 	c.deviate(deviation{on: on, text: feature, word: word})
 }
 
 // keepSchemaDeviations is called after each statement of a schema.
-func (d *Database) keepSchemaDeviations() {
+func (l *diagLog) keepSchemaDeviations() {
 	const limit = 20
-	kept := slices.DeleteFunc(slices.Clone(d.deviations), func(v deviation) bool { return !v.lasting })
-	d.schemaDeviations = kept[:min(len(kept), limit)]
+	kept := slices.DeleteFunc(slices.Clone(l.deviations), func(v deviation) bool { return !v.lasting })
+	l.schemaDeviations = kept[:min(len(kept), limit)]
 }
 
 // checkTokens refuses the tokens that MySQL would read differently from the grammar that was used.
-func (c *compiler) checkTokens() {
-	syntax, native := sqltext.PostgreSQL, c.db.dialect == InnoDB && c.db.declared.parsed != nil
+func (c *statementParser) checkTokens() {
+	syntax, native := sqltext.PostgreSQL, c.db.rules.Syntax == sqltext.MySQL && c.db.env.parsed != nil
 	if native {
 		syntax = sqltext.MySQL
 	} else if sqltext.OutlineOf(c.Text).Has(`"`) {
@@ -94,10 +110,10 @@ func (c *compiler) checkTokens() {
 const ansiQuotesCaveat = "double quotes enclose identifiers, as with sql_mode ANSI_QUOTES"
 
 // refusals returns the errors for a statement that this dialect would simulate wrongly.
-func (d *Dialect) refusals(s *Source, deviations []deviation) (all []*Error) {
+func (d dialectID) refusals(s *Source, deviations []deviation) (all []*Error) {
 	for _, v := range deviations {
-		if v.word != "" && v.on&d.system() != 0 {
-			all = append(all, refusal(s.find(v.word), "under "+d.Name+", "+v.text))
+		if v.word != "" && v.on&d.System != 0 {
+			all = append(all, refusal(find(s.Text, v.word), "under "+d.Name+", "+v.text))
 		}
 	}
 	return all
@@ -128,17 +144,18 @@ var borrowedSyntax = []struct {
 
 // Lacks returns the caveats of a statement and its schema, one per line: what the system does not
 // have, and what the simulator accepts but does not model. It returns "" if there are none.
-func (d *Dialect) Lacks(s *Statement) string {
+func statementCaveats(dialect frontDialect, s *execStatement) string {
+	d := dialect.Identity()
 	var all []string
 	switch {
-	case d == SQLite && s.query != nil && len(s.query.locks) > 0:
+	case dialect.FrontendRules().LacksLockingClause && s.query != nil && len(s.query.locks) > 0:
 		all = append(all, "SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead")
-	case d != Postgres && s.Verb == Begins && s.Level != txnproto.DefaultLevel:
+	case !dialect.ExecutionRules().BeginSetsLevel && s.Verb == Begins && s.Level != txnproto.DefaultLevel:
 		all = append(all, "BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level")
 	}
 	o := sqltext.OutlineOf(s.Text)
 	for _, b := range borrowedSyntax {
-		if b.missing&d.system() == 0 {
+		if b.missing&d.System == 0 {
 			continue
 		}
 		if name, at := o.Find(b.phrases...); at >= 0 {
@@ -146,7 +163,7 @@ func (d *Dialect) Lacks(s *Statement) string {
 		}
 	}
 	for _, v := range s.deviations {
-		if v.word == "" && v.on&d.system() != 0 {
+		if v.word == "" && v.on&d.System != 0 {
 			all = append(all, input.Printable(v.text))
 		}
 	}

@@ -10,11 +10,11 @@ import (
 func int64Word(k txnproto.Key) txnproto.Value { return txnproto.Value(k) }
 
 // found calls do with each target row of an update or a delete, locked as q specifies.
-func (r *running) found(q *query, do func(*frame)) {
-	f := newFrame(r, len(q.parts), nil)
+func (w *writer) found(q *query, do func(*frame)) {
+	f := w.run.newFrame(len(q.parts), nil)
 	if len(q.steps) == 1 && q.steps[0].path.single() { // at most one row
-		r.join(q, f, 0, func() bool {
-			if r.secure(q, f) {
+		w.reader.join(q, f, 0, func() bool {
+			if w.reader.secure(q, f) {
 				do(f)
 			}
 			return true
@@ -22,9 +22,9 @@ func (r *running) found(q *query, do func(*frame)) {
 		return
 	}
 	var all []*frame
-	var held usage
+	var held heldRows
 	seen := map[txnproto.Key]bool{}
-	r.join(q, f, 0, func() bool {
+	w.reader.join(q, f, 0, func() bool {
 		if k := f.found[0].key; !seen[k] {
 			seen[k] = true
 			all = append(all, held.holdFrame(f, 0))
@@ -32,13 +32,13 @@ func (r *running) found(q *query, do func(*frame)) {
 		return true
 	})
 	if q.unordered {
-		reorder(r, all)
+		reorder(w.run, all)
 	}
 	for _, f := range all {
-		if r.cascaded { // a referential action may have changed the row
+		if w.keys.cascaded { // a referential action may have changed the row
 			f.found[0].locked = false
 		}
-		if r.secure(q, f) {
+		if w.reader.secure(q, f) {
 			do(f)
 		}
 	}
@@ -63,45 +63,40 @@ func (t *table) updateStrength(columns []int) txnproto.Strength {
 	return txnproto.ForNoKeyUpdate
 }
 
-func (r *running) update(m *changing) (rows [][]Value, n int) {
-	if r.innodb() {
-		return r.innodbChange(m)
-	}
+func (w *writer) update(m *changing) (rows [][]Value, n int) {
 	write := func(f *frame, row []Value) {
-		r.updateRow(m.table, m.columns, f, row)
+		w.updateRow(m.table, m.columns, f, row)
 		m.returned(f, row, &rows)
 		n++
 	}
-	assignsKey := m.query.locks[0].strength == txnproto.ForUpdate
-	r.unordered.assignsKey = assignsKey
-	if assignsKey && len(m.table.referred) > 0 && r.Dialect == Postgres || r.postgres() && (assignsKey || len(m.table.checks) > 0) {
-		r.computeThenLock(m, write)
+	if w.run.engine.ChecksBeforeLocking(m) {
+		w.computeThenLock(m, write)
 	} else {
-		r.found(m.query, func(f *frame) { write(f, r.assigned(m.table, f, m.columns, m.values)) })
+		w.found(m.query, func(f *frame) { write(f, assigned(m.table, f, m.columns, m.values)) })
 	}
 	return rows, n
 }
 
 // updateRow replaces the locked row in f's first part, and returns its new key.
-func (r *running) updateRow(t *table, assigned []int, f *frame, row []Value) txnproto.Key {
-	if r.Dialect == SQLite && !t.rewritesPage(assigned, f.rows[0], row) {
+func (w *writer) updateRow(t *table, assigned []int, f *frame, row []Value) txnproto.Key {
+	if w.run.engine.SkipsUpdate(t, assigned, f.rows[0], row) {
 		return f.found[0].key
 	}
-	return r.replace(t, f.found[0], f.rows[0], row)
+	return w.replace(t, f.found[0], f.rows[0], row)
 }
 
 // computeThenLock computes and checks each new row before it locks the old one, as PostgreSQL does.
 // Assigning a key its current value takes the weaker lock, and a violation is raised without a wait.
-func (r *running) computeThenLock(m *changing, write func(*frame, []Value)) {
+func (w *writer) computeThenLock(m *changing, write func(*frame, []Value)) {
 	search, recheck, lock := *m.query, *m.query, &locking{}
 	search.locks, recheck.locks = nil, map[int]*locking{0: lock}
-	r.found(&search, func(f *frame) {
+	w.found(&search, func(f *frame) {
 		for { // repeats if the row changed before it was locked
-			row, word := r.assigned(m.table, f, m.columns, m.values), f.found[0].word
-			r.check(m.table, row)
+			row, word := assigned(m.table, f, m.columns, m.values), f.found[0].word
+			w.check(m.table, row)
 			changed := slices.DeleteFunc(slices.Clone(m.columns), func(at int) bool { return equal(f.rows[0][at], row[at]) })
 			lock.strength, f.found[0].locked = m.table.updateStrength(changed), false
-			if !r.secure(&recheck, f) {
+			if !w.reader.secure(&recheck, f) {
 				return
 			}
 			if f.found[0].word == word {
@@ -112,44 +107,27 @@ func (r *running) computeThenLock(m *changing, write func(*frame, []Value)) {
 	})
 }
 
-// assigned is the row in f's first part with new values in some columns.
-func (r *running) assigned(t *table, f *frame, columns []int, values []*expression) []Value {
-	old := f.rows[0]
-	row := slices.Clone(old)
-	if r.innodb() && (len(f.rows) == 1 || f.found[1].key == 0) { // in one table, an assignment sees those to its left
-		f.rows[0] = row
-		defer func() { f.rows[0] = old }()
-	}
-	for i, at := range columns {
-		if values[i] == nil {
-			row[at] = r.fallback(t, at, f)
-			continue
-		}
-		row[at] = t.columns[at].typ.take(values[i].eval(f))
-	}
+// assigned returns a copy of the row in f's first relation, with the assignments applied.
+func assigned(t *table, f *frame, columns []int, values []*expression) []Value {
+	row := slices.Clone(f.rows[0])
+	assignTo(row, t, f, columns, values)
 	return row
 }
 
-func (r *running) fallback(t *table, at int, f *frame) Value {
-	col := &t.columns[at]
-	switch {
-	case col.autoIncrement: // see assignAutoIncrement
-		return IntValue(0)
-	case col.sequence != nil:
-		return IntValue(r.draw(col.sequence))
-	case col.fallback != nil:
-		return col.typ.take(col.fallback.eval(f))
-	default:
-		return Value{}
+// assignTo applies assignments to row, from left to right. A nil expression selects the default.
+func assignTo(row []Value, t *table, f *frame, columns []int, values []*expression) {
+	for i, at := range columns {
+		if values[i] == nil {
+			row[at] = t.columns[at].defaultValue(f)
+		} else {
+			row[at] = t.columns[at].typ.take(values[i].eval(f))
+		}
 	}
 }
 
-func (r *running) delete(m *changing) (rows [][]Value, n int) {
-	if r.innodb() {
-		return r.innodbChange(m)
-	}
-	r.found(m.query, func(f *frame) {
-		r.remove(m.table, f.found[0].key, f.rows[0])
+func (w *writer) delete(m *changing) (rows [][]Value, n int) {
+	w.found(m.query, func(f *frame) {
+		w.remove(m.table, f.found[0].key, f.rows[0])
 		m.returned(f, f.rows[0], &rows)
 		n++
 	})

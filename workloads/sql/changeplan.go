@@ -25,7 +25,7 @@ type changing struct {
 }
 
 // change compiles an INSERT, UPDATE or DELETE.
-func (c *compiler) change(n nodes.Node) *changing {
+func (c *writeCompiler) change(n nodes.Node) *changing {
 	switch n := n.(type) {
 	case *nodes.InsertStmt:
 		return c.insert(n)
@@ -38,21 +38,21 @@ func (c *compiler) change(n nodes.Node) *changing {
 	return nil
 }
 
-func (c *compiler) returning(l *nodes.List) (*query, []string) {
+func (c *writeCompiler) returning(l *nodes.List) (*query, []string) {
 	if l == nil {
 		return nil, nil
 	}
-	q := &query{db: c.db, parts: c.scope.parts}
-	heads := c.targets(q, l, nil)
+	q := &query{parts: c.binder.scope.parts}
+	heads := c.queries.targets(q, l, nil)
 	q.roundQuotients()
 	return q, heads
 }
 
 // assignments makes the set clause of an update ready.
-func (c *compiler) assignments(t *table, l *nodes.List) (columns []int, values []*expression) {
+func (c *writeCompiler) assignments(t *table, l *nodes.List) (columns []int, values []*expression) {
 	for _, i := range l.Items {
 		a := i.(*nodes.ResTarget)
-		at := c.columnsNamed(t, []string{a.Name})[0]
+		at := c.lookup.columnsNamed(t, []string{a.Name})[0]
 		if slices.Contains(columns, at) {
 			c.fail(SyntaxError, a.Name, "multiple assignments to same column %q", a.Name)
 		}
@@ -68,20 +68,20 @@ func (c *compiler) assignments(t *table, l *nodes.List) (columns []int, values [
 		if _, ok := v.(*nodes.SetToDefault); ok {
 			values = append(values, nil)
 		} else {
-			values = append(values, c.expression(v))
+			values = append(values, c.exprs.expression(v))
 		}
 	}
 	return columns, values
 }
 
-func (c *compiler) update(n *nodes.UpdateStmt) *changing {
-	c.with(n.WithClause)
-	m := &changing{tag: "UPDATE", table: c.tableNamed(n.Relation), query: &query{changes: true}}
-	c.target = m.table
-	c.uses(m.table, txnproto.RowExclusive)
-	c.addTable(n.Relation)
-	joins := append([]join{{at: 0}}, c.from(n.FromClause)...)
-	c.plan(m.query, joins, n.WhereClause)
+func (c *writeCompiler) update(n *nodes.UpdateStmt) *changing {
+	c.queries.with(n.WithClause)
+	m := &changing{tag: "UPDATE", table: c.lookup.tableNamed(n.Relation), query: &query{changes: true}}
+	c.queries.target = m.table
+	c.queries.uses(m.table, txnproto.RowExclusive)
+	c.queries.addTable(n.Relation)
+	joins := append([]join{{at: 0}}, c.queries.from(n.FromClause)...)
+	c.planner.plan(m.query, joins, n.WhereClause)
 	m.columns, m.values = c.assignments(m.table, n.TargetList)
 	m.query.locks = map[int]*locking{0: {strength: m.table.updateStrength(m.columns)}}
 	m.query.unordered = m.query.locksUnordered()
@@ -89,14 +89,14 @@ func (c *compiler) update(n *nodes.UpdateStmt) *changing {
 	return m
 }
 
-func (c *compiler) delete(n *nodes.DeleteStmt) *changing {
-	c.with(n.WithClause)
-	m := &changing{tag: "DELETE", table: c.tableNamed(n.Relation), query: &query{changes: true}}
-	c.target = m.table
-	c.uses(m.table, txnproto.RowExclusive)
-	c.addTable(n.Relation)
-	joins := append([]join{{at: 0}}, c.from(n.UsingClause)...)
-	c.plan(m.query, joins, n.WhereClause)
+func (c *writeCompiler) delete(n *nodes.DeleteStmt) *changing {
+	c.queries.with(n.WithClause)
+	m := &changing{tag: "DELETE", table: c.lookup.tableNamed(n.Relation), query: &query{changes: true}}
+	c.queries.target = m.table
+	c.queries.uses(m.table, txnproto.RowExclusive)
+	c.queries.addTable(n.Relation)
+	joins := append([]join{{at: 0}}, c.queries.from(n.UsingClause)...)
+	c.planner.plan(m.query, joins, n.WhereClause)
 	m.query.locks = map[int]*locking{0: {strength: txnproto.ForUpdate}}
 	m.query.unordered = m.query.locksUnordered()
 	m.returning, m.heads = c.returning(n.ReturningList)
@@ -119,14 +119,14 @@ type conflict struct {
 	where   *expression
 }
 
-func (c *compiler) insert(n *nodes.InsertStmt) *changing {
-	c.with(n.WithClause)
-	t := c.tableNamed(n.Relation)
+func (c *writeCompiler) insert(n *nodes.InsertStmt) *changing {
+	c.queries.with(n.WithClause)
+	t := c.lookup.tableNamed(n.Relation)
 	m := &changing{tag: "INSERT 0", table: t}
-	c.uses(m.table, txnproto.RowExclusive)
+	c.queries.uses(m.table, txnproto.RowExclusive)
 	if n.Cols != nil {
 		for _, i := range n.Cols.Items {
-			m.columns = append(m.columns, c.columnsNamed(t, []string{i.(*nodes.ResTarget).Name})...)
+			m.columns = append(m.columns, c.lookup.columnsNamed(t, []string{i.(*nodes.ResTarget).Name})...)
 		}
 	} else {
 		for i := range t.columns {
@@ -146,7 +146,7 @@ func (c *compiler) insert(n *nodes.InsertStmt) *changing {
 				if _, ok := v.(*nodes.SetToDefault); ok {
 					row = append(row, nil)
 				} else {
-					row = append(row, c.expression(v))
+					row = append(row, c.exprs.expression(v))
 				}
 			}
 			if len(m.rows) > 0 && len(row) != width {
@@ -157,10 +157,10 @@ func (c *compiler) insert(n *nodes.InsertStmt) *changing {
 		}
 	default:
 		references := t.references
-		m.query, _ = c.nested(nil).query(s)
-		m.readsTarget = t.references > references || len(c.ctes) > 0
+		m.query, _ = c.queries.nested(nil).query(s)
+		m.readsTarget = t.references > references || len(c.queries.ctes) > 0
 		width = len(m.query.output)
-		m.made = c.db.generate(m)
+		m.made = generate(m)
 	}
 	switch {
 	case width > len(m.columns):
@@ -169,7 +169,7 @@ func (c *compiler) insert(n *nodes.InsertStmt) *changing {
 		c.fail(SyntaxError, t.name, "INSERT has more target columns than expressions")
 	}
 	m.columns = m.columns[:width]
-	c.addTable(n.Relation)
+	c.queries.addTable(n.Relation)
 	if n.OnConflictClause != nil {
 		c.onConflict(m, n.OnConflictClause)
 	}
@@ -177,13 +177,13 @@ func (c *compiler) insert(n *nodes.InsertStmt) *changing {
 	return m
 }
 
-func (c *compiler) onConflict(m *changing, n *nodes.OnConflictClause) {
+func (c *writeCompiler) onConflict(m *changing, n *nodes.OnConflictClause) {
 	m.conflict.skip = true
 	if n.Infer != nil {
 		var columns []int
 		if n.Infer.IndexElems != nil {
 			for _, i := range n.Infer.IndexElems.Items {
-				columns = append(columns, c.columnsNamed(m.table, []string{i.(*nodes.IndexElem).Name})...)
+				columns = append(columns, c.lookup.columnsNamed(m.table, []string{i.(*nodes.IndexElem).Name})...)
 			}
 		}
 		slices.Sort(columns)
@@ -205,12 +205,15 @@ func (c *compiler) onConflict(m *changing, n *nodes.OnConflictClause) {
 	if m.conflict.index == nil {
 		c.fail(SyntaxError, "conflict", "ON CONFLICT DO UPDATE requires inference specification or constraint name")
 	}
-	before := c.scope
+	before := c.binder.scope
 	there := before.parts[0]
-	c.scope = &scope{parts: []*part{there, {name: "excluded", table: there.table, columns: there.columns}}}
+	c.binder.scope = &scope{parts: []*part{there, {name: "excluded", table: there.table, columns: there.columns}}}
 	m.conflict.columns, m.conflict.values = c.assignments(m.table, n.TargetList)
 	if n.WhereClause != nil {
-		m.conflict.where = c.condition(n.WhereClause)
+		m.conflict.where = c.exprs.condition(n.WhereClause)
 	}
-	c.scope = before
+	c.binder.scope = before
 }
+
+// assignsKey reports whether an UPDATE assigns a column of a unique key.
+func (m *changing) assignsKey() bool { return m.query.locks[0].strength == txnproto.ForUpdate }

@@ -34,18 +34,18 @@ func visitTree(n nodes.Node, visit func(nodes.Node)) {
 	}
 }
 
-func (c *compiler) refuseIf(found bool, word, feature string) {
+func (c *reporter) refuseIf(found bool, word, feature string) {
 	if found {
 		c.beyond(word, feature)
 	}
 }
 
 // checkClauses refuses the clauses that the grammar accepts and the executor would ignore.
-func (c *compiler) checkClauses(root nodes.Node) {
+func (c *checker) checkClauses(root nodes.Node) {
 	switch root.(type) {
 	case *nodes.SelectStmt, *nodes.InsertStmt, *nodes.UpdateStmt, *nodes.DeleteStmt:
 		visitTree(root, c.checkQueryNode)
-		if p := c.db.declared.parsed; p != nil {
+		if p := c.db.parsed; p != nil {
 			visitTree(&nodes.List{Items: []nodes.Node{p.OnDuplicate, p.Sort, p.Limit}}, c.checkQueryNode)
 		}
 	case *nodes.CreateStmt, *nodes.IndexStmt, *nodes.AlterTableStmt, *nodes.TruncateStmt:
@@ -53,7 +53,7 @@ func (c *compiler) checkClauses(root nodes.Node) {
 		o := sqltext.OutlineOf(c.Text)
 		c.flagIf(outOfScope(o) != "", "partition", outOfScope(o))
 		if name, at := o.Find("nulls not distinct", "^ create temp", "^ create temporary", "^ create local", "^ create global"); at >= 0 {
-			c.db.declared.refuse(refusal(at, name))
+			c.log.refuse(refusal(at, name))
 		}
 		visitTree(root, func(n nodes.Node) { c.attempt(func() { c.checkSchemaNode(n) }) })
 	}
@@ -61,8 +61,8 @@ func (c *compiler) checkClauses(root nodes.Node) {
 
 // checkExpression is checkClauses for an expression in a definition. It stops at a refusal, which it
 // does not record.
-func (c *compiler) checkExpression(n nodes.Node) {
-	d := &c.db.declared
+func (c *checker) checkExpression(n nodes.Node) {
+	d := c.log
 	earlier := d.refused
 	defer func() { d.refused = earlier }()
 	d.refused = nil
@@ -70,7 +70,7 @@ func (c *compiler) checkExpression(n nodes.Node) {
 	d.stopIfRefused()
 }
 
-func (c *compiler) checkQueryNode(n nodes.Node) {
+func (c *checker) checkQueryNode(n nodes.Node) {
 	c.flagExpression(n)
 	switch n := n.(type) {
 	case *nodes.SelectStmt:
@@ -91,7 +91,7 @@ func (c *compiler) checkQueryNode(n nodes.Node) {
 		c.flagIf(n.Override == nodes.OVERRIDING_USER_VALUE, "overriding", "OVERRIDING USER VALUE")
 	case *nodes.A_Expr:
 		if n.Kind == nodes.AEXPR_OP_ANY {
-			c.attempt(func() { c.expandArray(n) })
+			c.attempt(func() { c.exprs.expandArray(n) })
 		}
 	case *nodes.InferClause:
 		for _, e := range items(n.IndexElems) {
@@ -118,7 +118,7 @@ func (c *compiler) checkQueryNode(n nodes.Node) {
 	}
 }
 
-func (c *compiler) checkRelation(n *nodes.RangeVar) {
+func (c *checker) checkRelation(n *nodes.RangeVar) {
 	c.flagIf(n.Alias != nil && n.Alias.Colnames.Len() > 0, n.Relname, "a table alias with column names")
 	switch t := c.db.table(n.Relname); {
 	case slices.Contains([]string{"pg_catalog", "information_schema", "performance_schema", "mysql", "sys"}, n.Schemaname):
@@ -133,7 +133,7 @@ func isStar(n nodes.Node) bool {
 	return ok && len(names(ref.Fields)) < ref.Fields.Len()
 }
 
-func (c *compiler) checkSelect(n *nodes.SelectStmt) {
+func (c *checker) checkSelect(n *nodes.SelectStmt) {
 	c.flagIf(n.LimitOption == nodes.LIMIT_OPTION_WITH_TIES, "ties", "FETCH … WITH TIES")
 	c.flagIf(n.ValuesLists != nil && (n.SortClause != nil || n.LimitCount != nil || n.LimitOffset != nil),
 		"values", "VALUES with ORDER BY, LIMIT or OFFSET")
@@ -185,7 +185,7 @@ func resolveOutputName(n *nodes.SelectStmt, by *nodes.SortBy) {
 	}
 }
 
-func (c *compiler) checkFromItem(n *nodes.SelectStmt, from nodes.Node, nullable bool) {
+func (c *checker) checkFromItem(n *nodes.SelectStmt, from nodes.Node, nullable bool) {
 	switch from := from.(type) {
 	case *nodes.JoinExpr:
 		for _, t := range items(n.TargetList) {
@@ -222,7 +222,7 @@ func lockingClauses(n *nodes.SelectStmt, name string) int {
 	return count
 }
 
-func (c *compiler) checkSchemaNode(n nodes.Node) {
+func (c *checker) checkSchemaNode(n nodes.Node) {
 	switch n := n.(type) {
 	case *nodes.CollateClause:
 		c.checkCollation(n.Collname)
@@ -242,7 +242,7 @@ func (c *compiler) checkSchemaNode(n nodes.Node) {
 		c.flagIf(n.FkMatchtype == 'f' && n.FkAttrs.Len() > 1, "match", "MATCH FULL on several columns")
 	case *nodes.TruncateStmt:
 		for _, r := range items(n.Relations) {
-			t := c.tableNamed(r.(*nodes.RangeVar))
+			t := c.lookup.tableNamed(r.(*nodes.RangeVar))
 			k, ok := c.db.From(t.key.start())
 			filled := ok && k < t.key.end()
 			c.flagIf(filled && n.RestartSeqs, "restart", "TRUNCATE … RESTART IDENTITY")
@@ -255,7 +255,7 @@ func (c *compiler) checkSchemaNode(n nodes.Node) {
 }
 
 // checkCollation refuses a collation that may change which strings are equal.
-func (c *compiler) checkCollation(path *nodes.List) {
+func (c *checker) checkCollation(path *nodes.List) {
 	switch name := lastName(path); {
 	case slices.Contains([]string{"", "C", "POSIX", "default", "ucs_basic", "binary"}, name):
 	case localeName.MatchString(name):

@@ -29,10 +29,10 @@ type clock struct {
 
 // SetStart sets the time at which the schema is loaded and the run starts. Call it before Exec. The
 // zero time selects DefaultStart.
-func (d *Database) SetStart(at time.Time) { d.clock.start = at }
+func (d *execDatabase) SetStart(at time.Time) { d.clock.start = at }
 
 // SetClock makes now() and its relatives follow the virtual time since the start.
-func (d *Database) SetClock(elapsed func() time.Duration) { d.clock.elapsed = elapsed }
+func (d *execDatabase) SetClock(elapsed func() time.Duration) { d.clock.elapsed = elapsed }
 
 func (k *clock) at(elapsed time.Duration) time.Time {
 	if k.start.IsZero() {
@@ -43,9 +43,11 @@ func (k *clock) at(elapsed time.Duration) time.Time {
 
 // FreezeClock fixes the time that the session reads. A protocol that runs a transaction ahead, to
 // predict its keys, needs both runs to read the same time.
-func (s *Session) FreezeClock(elapsed time.Duration) { s.statementTime, s.clockFrozen = elapsed, true }
+func (s *execSession) FreezeClock(elapsed time.Duration) {
+	s.statementTime, s.clockFrozen = elapsed, true
+}
 
-func (s *Session) readClock() time.Duration {
+func (s *execSession) readClock() time.Duration {
 	if s.clockFrozen || s.db.clock.elapsed == nil {
 		return s.statementTime
 	}
@@ -61,68 +63,65 @@ const (
 	evaluation
 )
 
-// now reads the clock. Generated rows have no session: they belong to the schema.
-func (d *Database) now(f *frame, when moment) time.Time {
+// now reads the clock. Generated rows have no session, and see the start time.
+func (k *clock) now(f *frame, when moment) time.Time {
 	var elapsed time.Duration
-	switch {
-	case f == nil || f.run == nil || f.run.db == nil:
-	case when == evaluation:
-		elapsed = f.run.readClock()
-	case when == statementStart || !f.under(onPostgres):
-		elapsed = f.run.statementTime
-	default:
-		elapsed = f.run.transactionTime
+	if f.hasEnv() {
+		if when == transactionStart && !f.run.Semantics().TransactionClock {
+			when = statementStart
+		}
+		elapsed = f.run.Elapsed(when)
 	}
-	return d.clock.at(elapsed).Truncate(time.Microsecond)
+	return k.at(elapsed).Truncate(time.Microsecond)
 }
 
-func (c *compiler) noteClock() {
-	c.schemaCaveat(onAll, "the clock starts at "+c.db.clock.at(0).Format(timeLayouts[timestamp])+" UTC (--start-time) and follows virtual time")
+func (eb *builder) noteClock() {
+	eb.schemaCaveat(onAll, "the clock starts at "+eb.clock.at(0).Format(timeLayouts[timestamp])+" UTC (--start-time) and follows virtual time")
 }
 
 // currentTime compiles a reading of the clock with that many fractional digits; -1: the default.
 // PostgreSQL rounds them. MySQL and SQLite truncate, have no time zone, and default to none.
-func (c *compiler) currentTime(name string, kind timeKind, when moment, digits int) *expression {
-	c.noteClock()
-	db, rounds := c.db, c.targetsSystem(onPostgres)
+func (eb *builder) currentTime(name string, kind timeKind, when moment, digits int) *expression {
+	eb.noteClock()
+	clock, rounds := eb.clock, eb.semantics.ZonedClock
 	if !rounds {
 		kind, digits = min(kind, timestamp), max(digits, 0)
 	}
 	var unit time.Duration
 	if digits >= 0 {
-		unit = c.timeType(kind, []int{digits}).unit
+		unit = eb.times.typeOf(kind, []int{digits}).unit
 	}
 	e := &expression{name: name, certain: true, eval: func(f *frame) Value {
-		at := db.now(f, when)
+		at := clock.now(f, when)
 		if rounds {
 			return formatTime(at.Round(unit), kind)
 		}
 		return formatTime(at.Truncate(unit), kind)
 	}}
-	return c.withTimeType(e, kind)
+	return eb.withTimeType(e, kind)
 }
 
 // valueFunction compiles CURRENT_TIMESTAMP and the other functions without parentheses.
-func (c *compiler) valueFunction(n *nodes.SQLValueFunction) *expression {
+func (c *exprCompiler) valueFunction(n *nodes.SQLValueFunction) *expression {
 	switch n.Op {
 	case nodes.SVFOP_CURRENT_DATE:
-		return c.currentTime("current_date", date, transactionStart, -1)
+		return c.build.currentTime("current_date", date, transactionStart, -1)
 	case nodes.SVFOP_CURRENT_TIMESTAMP:
-		return c.currentTime("current_timestamp", timestampTZ, transactionStart, -1)
+		return c.build.currentTime("current_timestamp", timestampTZ, transactionStart, -1)
 	case nodes.SVFOP_CURRENT_TIMESTAMP_N:
-		return c.currentTime("current_timestamp", timestampTZ, transactionStart, int(n.Typmod))
+		return c.build.currentTime("current_timestamp", timestampTZ, transactionStart, int(n.Typmod))
 	case nodes.SVFOP_LOCALTIMESTAMP:
-		return c.currentTime("localtimestamp", timestamp, transactionStart, -1)
+		return c.build.currentTime("localtimestamp", timestamp, transactionStart, -1)
 	case nodes.SVFOP_LOCALTIMESTAMP_N:
-		return c.currentTime("localtimestamp", timestamp, transactionStart, int(n.Typmod))
+		return c.build.currentTime("localtimestamp", timestamp, transactionStart, int(n.Typmod))
 	}
 	c.beyond("", "a SQL value function other than CURRENT_TIMESTAMP, LOCALTIMESTAMP or CURRENT_DATE")
 	return nil
 }
 
 // clockFunction returns the compiler of now() or a relative. MySQL's take a precision.
-func clockFunction(kind timeKind, when moment) func(*compiler, string, []*expression) *expression {
-	return func(c *compiler, name string, args []*expression) *expression {
+func clockFunction(kind timeKind, when moment) func(*builder, string, []*expression) *expression {
+	return func(c *builder, name string, args []*expression) *expression {
 		if len(args) == 0 {
 			return c.currentTime(name, kind, when, -1)
 		}

@@ -28,14 +28,6 @@ func (f folder) apply(v Value) Value {
 
 func (f folder) equal(a, b Value) bool { return equal(alike(f.apply(a), f.apply(b))) }
 
-// folder returns that of the dialect's case-insensitive collation.
-func (d *Database) folder() folder {
-	if d.dialect == SQLite {
-		return foldASCII
-	}
-	return foldText
-}
-
 // foldText returns the form in which texts are equal under MySQL's default collations, which
 // ignore case and the accents of Latin letters.
 func foldText(s string) string {
@@ -57,7 +49,7 @@ func foldASCII(s string) string {
 	}, s)
 }
 
-func collationOf(col *column) collation {
+func collationOf(col *attribute) collation {
 	switch {
 	case col.typ.kind != Text:
 		return noCollation
@@ -69,35 +61,35 @@ func collationOf(col *column) collation {
 }
 
 // deriveCollation gives e the collation of the texts it is computed from. In SQLite only a column has one.
-func (c *compiler) deriveCollation(e *expression, from ...*expression) {
+func (eb *builder) deriveCollation(e *expression, from ...*expression) {
 	for _, a := range from {
-		if a.kind == Text && c.targetsSystem(onInnoDB) {
+		if a.kind == Text && eb.semantics.DerivesCollations {
 			e.collation = max(e.collation, a.collation)
 		}
 	}
 }
 
 // folder returns how values that are compared with each other are folded.
-func (c *compiler) folder(values ...*expression) folder {
+func (eb *builder) folder(values ...*expression) folder {
 	common := noCollation
 	for _, e := range values {
 		if e.kind != Text || e.collation == noCollation {
 			continue
 		}
 		if common != noCollation && common != e.collation {
-			c.refuseUnder(onSQLite, e.name, "comparing columns of different collations")
+			eb.refuseUnder(onSQLite, e.name, "comparing columns of different collations")
 		}
 		common = max(common, e.collation)
 	}
-	if common == caseInsensitive || common == noCollation && c.targetsSystem(onInnoDB) {
-		return c.db.folder()
+	if common == caseInsensitive || common == noCollation && eb.semantics.DerivesCollations {
+		return eb.semantics.Fold
 	}
 	return nil
 }
 
 // folded returns e as a key for sorting or grouping.
-func (c *compiler) folded(e *expression) *expression {
-	fold := c.folder(e)
+func (eb *builder) folded(e *expression) *expression {
+	fold := eb.folder(e)
 	if fold == nil || e.kind != Text {
 		return e
 	}

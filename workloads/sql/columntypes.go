@@ -34,9 +34,9 @@ var typeSynonyms = map[string]string{
 
 var mysqlIntegerBits = map[string]uint8{"tinyint": 8, "smallint": 16, "year": 16, "mediumint": 24, "int": 32, "integer": 32, "bigint": 64}
 
-func (c *compiler) typeOf(n *nodes.TypeName) Type {
+func (r *resolver) typeOf(n *nodes.TypeName) Type {
 	if n.ArrayBounds.Len() > 0 {
-		c.beyond("[", "an array type")
+		r.beyond("[", "an array type")
 	}
 	path := names(n.Names)
 	name := path[len(path)-1]
@@ -53,38 +53,36 @@ func (c *compiler) typeOf(n *nodes.TypeName) Type {
 			labels = append(labels, m.Str)
 		}
 	}
-	switch {
-	case len(path) == 1:
-	case path[0] == sqlgrammar.MySQLTypes:
-		return c.mysqlType(name, limits, labels)
-	case path[0] == sqlgrammar.SQLiteTypes:
-		return c.sqliteType(name)
+	if len(path) > 1 {
+		if t, ok := r.dialect.ResolveType(r, typeSpec{path[0], name, limits, labels}); ok {
+			return t
+		}
 	}
-	kind := c.skippedType(n)
-	c.refuseIf(kind != "", name, kind+" "+name)
-	return c.postgresType(name, limits)
+	kind := r.skippedType(n)
+	r.refuseIf(kind != "", name, kind+" "+name)
+	return r.postgresType(name, limits)
 }
 
-func (c *compiler) postgresType(name string, limits []int) Type {
+func (r *resolver) postgresType(name string, limits []int) Type {
 	t, ok := types[cmp.Or(serialTypes[name], name)]
 	switch kind, isTime := timeKinds[name]; {
-	case c.db.declared.enums[name] != nil:
-		return Type{kind: Text, name: enumType, domain: c.db.declared.enums[name]}
+	case r.db.declared.enums[name] != nil:
+		return Type{kind: Text, name: enumType, domain: r.db.declared.enums[name]}
 	case slices.Contains(opaqueTypes, name):
 		return Type{kind: Text, name: name}
-	case c.db.declared.refusedTypes[name]: // already reported
-		c.fail("42704", name, "type %q does not exist", name)
+	case r.db.declared.refusedTypes[name]: // already reported
+		r.fail("42704", name, "type %q does not exist", name)
 	case !ok:
-		c.beyond(name, "type "+name)
+		r.beyond(name, "type "+name)
 	case isTime:
-		t.time = c.timeType(kind, limits)
+		t.time = r.db.times.typeOf(kind, limits)
 	case len(limits) > 0:
 		t.most = limits[0]
 		if t.kind == Numeric {
 			if t.scale = 0; len(limits) > 1 {
 				t.scale = limits[1]
 			}
-			c.refuseIf(t.scale > 1000, name, "a scale above 1000")
+			r.refuseIf(t.scale > 1000, name, "a scale above 1000")
 		}
 	case t.pads:
 		t.most = 1
@@ -92,7 +90,7 @@ func (c *compiler) postgresType(name string, limits []int) Type {
 	return t
 }
 
-func (c *compiler) mysqlType(declared string, limits []int, labels []string) Type {
+func (r *resolver) mysqlType(declared string, limits []int, labels []string) Type {
 	name, unsigned := strings.CutSuffix(declared, " unsigned")
 	name = cmp.Or(typeSynonyms[name], name)
 	var t Type
@@ -112,12 +110,12 @@ func (c *compiler) mysqlType(declared string, limits []int, labels []string) Typ
 	case name == "varbinary" || strings.HasSuffix(name, "blob"):
 		t = Type{kind: Text, name: blobType}
 	case name == "numeric" && limits == nil:
-		t = c.postgresType(name, []int{10})
+		t = r.postgresType(name, []int{10})
 	case (name == "timestamp" || name == "time") && limits == nil:
-		t = c.postgresType(name, []int{0})
+		t = r.postgresType(name, []int{0})
 	default:
-		if t = c.postgresType(name, limits); t.kind == Float && len(limits) > 1 {
-			c.schemaCaveat(onInnoDB, "the decimal places of FLOAT(m, d) and DOUBLE(m, d) are ignored")
+		if t = r.postgresType(name, limits); t.kind == Float && len(limits) > 1 {
+			r.schemaCaveat(onInnoDB, "the decimal places of FLOAT(m, d) and DOUBLE(m, d) are ignored")
 		}
 	}
 	if unsigned {
@@ -127,7 +125,7 @@ func (c *compiler) mysqlType(declared string, limits []int, labels []string) Typ
 }
 
 // sqliteType applies the rules for column affinity. SQLite ignores lengths and scales.
-func (c *compiler) sqliteType(name string) Type {
+func (r *resolver) sqliteType(name string) Type {
 	has := func(parts ...string) bool {
 		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(name, part) })
 	}
@@ -148,50 +146,34 @@ func (c *compiler) sqliteType(name string) Type {
 	// The rest have numeric affinity, which keeps text that is not a number.
 	name = cmp.Or(typeSynonyms[name], name)
 	if _, known := types[name]; known || slices.Contains(opaqueTypes, name) {
-		return c.postgresType(name, nil)
+		return r.postgresType(name, nil)
 	}
 	return types["numeric"]
 }
 
 // newColumn applies the type and the attributes of a definition, but not its constraints.
-func (c *compiler) newColumn(t *table, def *nodes.ColumnDef) column {
-	col := column{name: def.Colname, typ: Type{kind: Text, name: "array"}}
+func (c *ddlCompiler) newColumn(t *table, def *nodes.ColumnDef) column {
+	col := column{attribute: attribute{name: def.Colname, typ: Type{kind: Text, name: "array"}}}
 	if def.TypeName.ArrayBounds.Len() == 0 {
-		col.typ = c.typeOf(def.TypeName)
+		col.typ = c.lookup.typeOf(def.TypeName)
 	}
-	autoIncrement := c.db.dialect == InnoDB && option(def.Constraints, sqlgrammar.AutoIncrement) != nil
+	autoIncrement := c.rules.AutoIncrement && option(def.Constraints, sqlgrammar.AutoIncrement) != nil
 	if autoIncrement || serialTypes[lastName(def.TypeName.Names)] != "" {
 		c.refuseIf(col.typ.kind != Int, def.Colname, "a generated key that is not an integer")
 		col.sequence, col.notNull = &sequence{}, true
 	}
 	if o := option(def.Constraints, sqlgrammar.OnUpdate); o != nil {
-		c.checkExpression(o.Arg)
-		col.onUpdate = c.expression(o.Arg)
+		c.check.checkExpression(o.Arg)
+		col.onUpdate = c.exprs.expression(o.Arg)
 	}
 	if name := col.typ.name; name == "text" || name == enumType || strings.HasPrefix(name, "character") {
 		col.collation = optionText(option(def.Constraints, sqlgrammar.Collation))
-		if c.db.dialect == InnoDB {
+		if c.rules.InheritsCollation {
 			col.collation = cmp.Or(col.collation, c.db.declared.collations[t], c.db.declared.collations[nil])
 		}
-		col.foldCase = def.CollClause == nil && c.ignoresCase(col.collation)
+		col.foldCase = def.CollClause == nil && c.dialect.IgnoresCase(c.reporter, col.collation)
 	}
 	return col
-}
-
-// ignoresCase reports whether a collation is case-insensitive. The name "" is the default.
-func (c *compiler) ignoresCase(name string) bool {
-	switch {
-	case c.db.dialect == InnoDB:
-		if strings.HasSuffix(name, "_as_ci") {
-			c.schemaCaveat(onInnoDB, "collation "+name+" is simulated as accent-insensitive")
-		}
-		return name == "" || strings.HasSuffix(name, "_ci")
-	case name == "nocase":
-		c.schemaCaveat(onSQLite, "collation NOCASE also ignores accents and the case of non-ASCII letters, unlike SQLite's")
-		return true
-	}
-	c.refuseIf(name != "" && name != "binary", "collate", "collation "+name)
-	return false
 }
 
 // setAutoIncrement applies the table option AUTO_INCREMENT = n, if o is not nil.
@@ -218,4 +200,25 @@ func (t *table) advanceAutoIncrement(row []Value) {
 			col.sequence.last = max(col.sequence.last, row[i].n)
 		}
 	}
+}
+
+// resolver resolves the names of tables, columns, sequences and types in one statement. It raises an
+// error if there is no such object.
+type resolver struct {
+	*reporter
+	db      *catalogDB
+	dialect typeDialect
+}
+
+// typeDialect is the role of a dialect that has its own type names.
+type typeDialect interface {
+	// ResolveType reports false if the type is not in the dialect's namespace.
+	ResolveType(r *resolver, spec typeSpec) (Type, bool)
+}
+
+// typeSpec is a qualified type name with its modifiers.
+type typeSpec struct {
+	namespace, name string
+	limits          []int    // length, or precision and scale
+	labels          []string // of an enum
 }

@@ -10,18 +10,18 @@ import (
 
 // copyIn runs COPY … FROM stdin in the text format. The data follows the statement's semicolon and
 // starts at offset at of its source.
-func (c *compiler) copyIn(r *running, n *nodes.CopyStmt, data string, at int) {
+func (c *setupCompiler) copyIn(r *executor, n *nodes.CopyStmt, data string, at int) {
 	if !n.IsFrom || n.Filename != "" || n.Options.Len() > 0 || n.WhereClause != nil || data == "" {
 		c.beyond("copy", "COPY other than FROM STDIN with inline rows and no options")
 	}
-	m := c.insert(&nodes.InsertStmt{Relation: n.Relation})
-	c.checkEvent(m.table, "insert")
-	c.db.declared.stopIfRefused()
+	m := c.writes.insert(&nodes.InsertStmt{Relation: n.Relation})
+	checkEvent(c.reporter, &c.db.env, m.table, "insert")
+	c.log.stopIfRefused()
 	for i := range m.table.columns {
 		m.columns = append(m.columns, i)
 	}
 	if n.Attlist.Len() > 0 {
-		m.columns = c.columnsNamed(m.table, names(n.Attlist))
+		m.columns = c.lookup.columnsNamed(m.table, names(n.Attlist))
 	}
 	rest, data, _ := strings.Cut(data, "\n")
 	if len(Split(Source{Text: rest})) > 0 {
@@ -29,7 +29,7 @@ func (c *compiler) copyIn(r *running, n *nodes.CopyStmt, data string, at int) {
 	}
 	at += len(rest) + 1
 	for line := range strings.Lines(data[:strings.LastIndexByte(data, '\n')+1]) { // without the \.
-		if err := r.copyRow(m, strings.TrimRight(line, "\r\n")); err != nil {
+		if err := copyRow(r, m, strings.TrimRight(line, "\r\n")); err != nil {
 			err.At = at
 			panic(err)
 		}
@@ -37,7 +37,7 @@ func (c *compiler) copyIn(r *running, n *nodes.CopyStmt, data string, at int) {
 	}
 }
 
-func (r *running) copyRow(m *changing, line string) (err *Error) {
+func copyRow(r *executor, m *changing, line string) (err *Error) {
 	defer catch(&err)
 	if n := strings.Count(line, "\t") + 1; n != len(m.columns) {
 		raise("22P04", "COPY %s: the row has %d fields: want %d, separated by tabs", m.table.name, n, len(m.columns))
@@ -46,7 +46,7 @@ func (r *running) copyRow(m *changing, line string) (err *Error) {
 	for field := range strings.SplitSeq(line, "\t") {
 		m.rows[0] = append(m.rows[0], fixed(copyValue(field)))
 	}
-	r.insert(m)
+	r.writer.insert(m)
 	return nil
 }
 

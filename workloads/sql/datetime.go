@@ -37,12 +37,18 @@ var (
 type timeType struct {
 	kind timeKind
 	unit time.Duration // of the declared precision, or 0
-	db   *Database
+	mode *timeMode
+}
+
+// timeMode says whether a database converts its dates and times. All its time types share it.
+type timeMode struct {
+	verbatim  bool // values are kept as written
+	rewritten bool // a conversion has changed the text of a value
 }
 
 // convert returns v in the type's output format, or refuses it.
 func (t timeType) convert(v Value) Value {
-	if t.kind == notTime || v.IsNull() || t.db.dialect == SQLite {
+	if t.kind == notTime || v.IsNull() || t.mode.verbatim {
 		return v
 	}
 	if t.kind != timeOfDay && (v.s == "infinity" || v.s == "-infinity") {
@@ -53,7 +59,7 @@ func (t timeType) convert(v Value) Value {
 		panic(refusal(-1, "the date or time "+v.Literal()+" (want a valid one such as 2024-01-31 or 09:30:00)"))
 	}
 	text := at.Format(timeLayouts[t.kind])
-	t.db.convertedTimes = t.db.convertedTimes || text != v.s
+	t.mode.rewritten = t.mode.rewritten || text != v.s
 	return TextValue(text)
 }
 
@@ -84,10 +90,11 @@ func (t timeType) parse(text string) (time.Time, bool) {
 }
 
 // exact returns the type without its declared precision, which applies only to stored values.
-func (t timeType) exact() timeType { return timeType{kind: t.kind, db: t.db} }
+func (t timeType) exact() timeType { return timeType{kind: t.kind, mode: t.mode} }
 
-func (c *compiler) timeType(kind timeKind, precision []int) timeType {
-	t := timeType{kind: kind, db: c.db}
+// typeOf returns the date or time type of a kind. precision holds the fractional digits, if declared.
+func (m *timeMode) typeOf(kind timeKind, precision []int) timeType {
+	t := timeType{kind: kind, mode: m}
 	if len(precision) > 0 {
 		t.unit = time.Second
 		for range min(precision[0], 6) {
@@ -124,7 +131,7 @@ func (e *expression) asTimeOf(other *expression) *expression {
 	converted.eval = func(f *frame) Value {
 		v := e.eval(f)
 		if v != from {
-			if t.kind == date && f.under(onInnoDB) && strings.Contains(v.s, ":") && !strings.HasSuffix(v.s, " 00:00:00") {
+			if t.kind == date && f.semantics().ComparesDatesAsTimestamps && strings.Contains(v.s, ":") && !strings.HasSuffix(v.s, " 00:00:00") {
 				panic(refusal(-1, "under innodb, comparing a date with "+v.Literal()))
 			}
 			to = t.convert(v)

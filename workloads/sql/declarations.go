@@ -1,10 +1,6 @@
 package sql
 
-import (
-	"github.com/pgplex/pgparser/nodes"
-
-	"interleave/internal/sql/sqlgrammar"
-)
+import "github.com/pgplex/pgparser/nodes"
 
 // declarations is what a schema has declared besides tables and sequences.
 type declarations struct {
@@ -16,16 +12,12 @@ type declarations struct {
 	functions     map[string]bool // the names of stored ones, even if dropped: another may have the same
 	eventTriggers []string
 	refusedTypes  map[string]bool
-	incomplete    bool // a statement of the schema was refused
 
 	loading   bool     // Exec is running
 	unchecked bool     // foreign-key checks are off
 	pending   []func() // each puts a foreign key into effect
 	keepZeros bool     // sql_mode has NO_AUTO_VALUE_ON_ZERO
 
-	// parsed is the statement being prepared, or nil if PostgreSQL's grammar parsed it.
-	parsed  *sqlgrammar.Statement
-	refused []*Error // of that statement, so far
 }
 
 func put[K comparable, V any](m *map[K]V, key K, value V) {

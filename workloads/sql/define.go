@@ -13,14 +13,14 @@ import (
 func trimBlanks(s string) string { return strings.TrimRight(s, " ") }
 
 // checkSchema refuses a name that may denote another table than t. Tables share one namespace.
-func (c *compiler) checkSchema(t *table, schema string) {
+func (c *ddlCompiler) checkSchema(t *table, schema string) {
 	if cmp.Or(schema, "public") != cmp.Or(t.schema, "public") {
 		c.beyond(t.name, "using the same table name in two schemas")
 	}
 }
 
 // create makes a table.
-func (c *compiler) create(n *nodes.CreateStmt) {
+func (c *ddlCompiler) create(n *nodes.CreateStmt) {
 	name := n.Relation.Relname
 	if t := c.db.table(name); t != nil {
 		c.checkSchema(t, n.Relation.Schemaname)
@@ -30,7 +30,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 		c.fail(DuplicateTable, name, "relation %q already exists", name)
 	}
 	if n.InhRelations != nil || n.OfTypename != nil {
-		c.db.declared.stopIfRefused() // a partition
+		c.log.stopIfRefused() // a partition
 		c.beyond("", "table inheritance")
 	}
 	t := &table{name: name, schema: n.Relation.Schemaname}
@@ -46,9 +46,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 			c.flagIf(true, "", "this CREATE TABLE element")
 		}
 	}
-	if c.db.dialect == InnoDB {
-		elements = c.orderKeys(t, elements)
-	}
+	elements = c.dialect.OrderKeys(t, elements)
 	c.attempt(func() { c.declareKey(t, elements) }) // first, because the rows' own range depends on it
 	c.db.newIndex(t, &t.key, true)
 	c.db.tables = append(c.db.tables, t)
@@ -59,6 +57,7 @@ func (c *compiler) create(n *nodes.CreateStmt) {
 		}
 	}()
 	c.declareRowid(t, n)
+	c.dialect.DeclareCounters(c, t, n)
 	c.constrainAll(t, elements)
 	t.declaredIndexes = len(t.indexes)
 	for i := range t.columns {
@@ -79,7 +78,7 @@ func (e element) is(kind nodes.ConstrType) bool {
 }
 
 // addColumn appends a column, and returns its constraints for the caller to add.
-func (c *compiler) addColumn(t *table, def *nodes.ColumnDef) (elements []element) {
+func (c *ddlCompiler) addColumn(t *table, def *nodes.ColumnDef) (elements []element) {
 	if t.column(def.Colname) >= 0 {
 		c.fail(DuplicateColumn, def.Colname, "column %q specified more than once", def.Colname)
 	}
@@ -97,7 +96,7 @@ func elementsOf(def *nodes.ColumnDef, at int) (elements []element) {
 	return elements
 }
 
-func (c *compiler) declareKey(t *table, elements []element) {
+func (c *ddlCompiler) declareKey(t *table, elements []element) {
 	for _, e := range elements {
 		if !e.is(nodes.CONSTR_PRIMARY) {
 			continue
@@ -115,7 +114,7 @@ func (c *compiler) declareKey(t *table, elements []element) {
 }
 
 // constrainAll adds foreign keys last, because one may reference a unique key of its own table.
-func (c *compiler) constrainAll(t *table, elements []element) {
+func (c *ddlCompiler) constrainAll(t *table, elements []element) {
 	for _, references := range []bool{false, true} {
 		for _, e := range elements {
 			if e.is(nodes.CONSTR_FOREIGN) != references {
@@ -132,22 +131,22 @@ func (c *compiler) constrainAll(t *table, elements []element) {
 }
 
 // ownSequence names the sequence of a serial or identity column, if it has one.
-func (c *compiler) ownSequence(t *table, at int) {
+func (c *ddlCompiler) ownSequence(t *table, at int) {
 	if col := &t.columns[at]; col.sequence != nil {
 		col.sequence.owner = t
-		col.autoIncrement = c.db.dialect == InnoDB
+		col.autoIncrement = c.rules.AutoIncrement
 		c.db.nameSequence(t.name+"_"+col.name+"_seq", col.sequence)
 	}
 }
 
 // columnDefault compiles a default. If it is unsupported, only a statement that uses it is refused.
-func (c *compiler) columnDefault(col *column, n nodes.Node) *expression {
+func (c *ddlCompiler) columnDefault(col *column, n nodes.Node) *expression {
 	if cast, ok := n.(*nodes.TypeCast); ok && col.typ.opaque() && argument(cast.Arg) != "" {
 		n = cast.Arg
 	}
 	e, refused := unlessRefused(func() *expression {
-		c.checkExpression(n)
-		return (&compiler{Source: c.Source, db: c.db, scope: &scope{}}).expression(n)
+		c.check.checkExpression(n)
+		return c.db.newCompiler(c.Source, nil).exprs.expression(n)
 	})
 	if refused == nil {
 		return e
@@ -159,7 +158,7 @@ func (c *compiler) columnDefault(col *column, n nodes.Node) *expression {
 
 // checkCondition compiles a check constraint. If it is unsupported, the initial rows are taken to
 // satisfy it, and a statement that writes another is refused.
-func (c *compiler) checkCondition(t *table, name string, n nodes.Node) *expression {
+func (c *ddlCompiler) checkCondition(t *table, name string, n nodes.Node) *expression {
 	e, refused := unlessRefused(func() *expression { return c.rowCondition(t, n) })
 	if refused == nil {
 		return e
@@ -180,29 +179,29 @@ func unlessRefused(compile func() *expression) (e *expression, refused *Error) {
 	return compile(), nil
 }
 
-func (c *compiler) keyColumns(t *table, k *nodes.Constraint, column int) []int {
+func (c *ddlCompiler) keyColumns(t *table, k *nodes.Constraint, column int) []int {
 	if column >= 0 {
 		return []int{column}
 	}
 	if k.Keys == nil {
 		c.beyond("using", "a constraint using an existing index")
 	}
-	return c.columnsNamed(t, names(k.Keys))
+	return c.lookup.columnsNamed(t, names(k.Keys))
 }
 
-func (c *compiler) columnsNamed(t *table, list []string) []int {
+func (r *resolver) columnsNamed(t *table, list []string) []int {
 	var all []int
 	for _, name := range list {
 		at := t.column(name)
 		if at < 0 {
-			c.fail(UndefinedColumn, name, "column %q of relation %q does not exist", name, t.name)
+			r.fail(UndefinedColumn, name, "column %q of relation %q does not exist", name, t.name)
 		}
 		all = append(all, at)
 	}
 	return all
 }
 
-func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
+func (c *ddlCompiler) constrain(t *table, k *nodes.Constraint, at int) {
 	with := ""
 	if at >= 0 {
 		with = "_" + t.columns[at].name
@@ -258,15 +257,15 @@ func (c *compiler) constrain(t *table, k *nodes.Constraint, at int) {
 }
 
 // rowCondition compiles a condition on one row of t.
-func (c *compiler) rowCondition(t *table, n nodes.Node) *expression {
-	c.checkExpression(n)
-	inner := &compiler{Source: c.Source, db: c.db, scope: &scope{}}
+func (c *ddlCompiler) rowCondition(t *table, n nodes.Node) *expression {
+	c.check.checkExpression(n)
+	inner := c.db.newCompiler(c.Source, nil)
 	inner.addTable(&nodes.RangeVar{Relname: t.name})
-	return inner.condition(n)
+	return inner.exprs.condition(n)
 }
 
 // drop makes drop table.
-func (c *compiler) drop(n *nodes.DropStmt) {
+func (c *ddlCompiler) drop(n *nodes.DropStmt) {
 	if nodes.ObjectType(n.RemoveType) != nodes.OBJECT_TABLE {
 		c.beyond("drop", "DROP other than DROP TABLE")
 	}
@@ -292,8 +291,6 @@ func (c *compiler) drop(n *nodes.DropStmt) {
 		}
 		c.db.tables = slices.DeleteFunc(c.db.tables, func(o *table) bool { return o == t })
 		c.db.empty(t)
-		if key, counter := c.db.auditor().readCounter(t); counter != nil {
-			c.db.rows.rows.Delete(key)
-		}
+		c.db.dropCounter(t)
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // addIndex adds an index, with entries for the rows that are there.
-func (c *compiler) addIndex(t *table, x *index) {
+func (c *ddlCompiler) addIndex(t *table, x *index) {
 	if len(x.columns) > 8 {
 		c.beyond("", "an index on more than 8 columns")
 	}
@@ -23,7 +23,7 @@ func (c *compiler) addIndex(t *table, x *index) {
 	c.db.takeOut(t)
 	for k, ok := s.From(t.key.start()); ok && k < t.key.end(); k, ok = s.From(k + 1) {
 		row := s.Get(k)
-		if entry, ok := x.entry(c.db, c.db.columnsOf(t, &row), k); ok {
+		if entry, ok := x.entry(c.db.catalogDB, c.db.columnsOf(t, &row), k); ok {
 			if s.Get(entry).Exists {
 				t.indexes = t.indexes[:len(t.indexes)-1]
 				c.fail(UniqueViolation, x.name, "could not create unique index %q", x.name)
@@ -36,7 +36,7 @@ func (c *compiler) addIndex(t *table, x *index) {
 
 // rebuildIndex inserts a secondary index's entries again in sorted order. Rows that were loaded
 // in another order can exhaust its labels.
-func (d *Database) rebuildIndex(x *index) {
+func (d *catalogDB) rebuildIndex(x *index) {
 	type indexed struct {
 		label
 		key txnproto.Key
@@ -59,8 +59,8 @@ func (d *Database) rebuildIndex(x *index) {
 }
 
 // index runs CREATE INDEX, or adds an index that a table definition contains.
-func (c *compiler) index(n *nodes.IndexStmt) {
-	t := c.tableNamed(n.Relation)
+func (c *ddlCompiler) index(n *nodes.IndexStmt) {
+	t := c.lookup.tableNamed(n.Relation)
 	if n.IfNotExists && slices.ContainsFunc(t.indexes, func(x *index) bool { return x.name == n.Idxname }) {
 		return
 	}
@@ -76,14 +76,14 @@ func (c *compiler) index(n *nodes.IndexStmt) {
 			c.schemaCaveat(onAll, "an expression index on "+t.name+" is ignored")
 			return
 		}
-		at := c.columnsNamed(t, []string{e.Name})[0]
+		at := c.lookup.columnsNamed(t, []string{e.Name})[0]
 		c.checkKeyPart(e, &t.columns[at], n.Unique)
 		if x.columns = append(x.columns, at); n.Isconstraint || suffix == "" {
 			suffix += "_" + e.Name
 		}
 	}
 	for _, p := range items(n.IndexIncludingParams) { // they affect neither the order nor uniqueness
-		c.columnsNamed(t, []string{p.(*nodes.IndexElem).Name})
+		c.lookup.columnsNamed(t, []string{p.(*nodes.IndexElem).Name})
 	}
 	if n.WhereClause != nil {
 		x.where, x.whereTree = c.rowCondition(t, n.WhereClause), n.WhereClause
@@ -104,7 +104,7 @@ func prefixLength(e *nodes.IndexElem) int {
 	return 0
 }
 
-func (c *compiler) checkKeyPart(e *nodes.IndexElem, col *column, unique bool) {
+func (c *ddlCompiler) checkKeyPart(e *nodes.IndexElem, col *column, unique bool) {
 	if n := prefixLength(e); n > 0 && (col.typ.most == 0 || n < col.typ.most) {
 		c.refuseIf(unique, e.Name, "a unique index on a column prefix")
 		c.schemaCaveat(onAll, "the index on a prefix of "+col.name+" is simulated on the whole column")
@@ -124,10 +124,10 @@ func (x *index) inferredWith(condition nodes.Node) bool {
 	return implies(bounds, 0, x)
 }
 
-// orderKeys sorts a new table's indexes as MySQL does, which is the order in which a write locks
+// OrderKeys sorts a new table's indexes as MySQL does, which is the order in which a write locks
 // them: unique keys without nulls, other unique keys, then the rest. If there is no primary key, the
 // first unique key without nulls takes its place.
-func (c *compiler) orderKeys(t *table, elements []element) []element {
+func (innodbDialect) OrderKeys(t *table, elements []element) []element {
 	notNull := func(name string) bool {
 		at := t.column(name)
 		return at >= 0 && t.columns[at].notNull ||
@@ -179,13 +179,13 @@ func uniqueKey(t *table, e element) (name string, columns []string) {
 }
 
 // indexHint returns the test for the indexes that a table's hints allow, or nil if it has none.
-func (c *compiler) indexHint(n *nodes.RangeVar, t *table) func(*index) bool {
-	if c.db.declared.parsed == nil || c.db.declared.parsed.Hints[n] == nil {
+func (c *queryCompiler) indexHint(n *nodes.RangeVar, t *table) func(*index) bool {
+	if c.db.parsed == nil || c.db.parsed.Hints[n] == nil {
 		return nil
 	}
 	var used, ignored []*index
 	restricted := false
-	for _, hint := range c.db.declared.parsed.Hints[n] {
+	for _, hint := range c.db.parsed.Hints[n] {
 		if hint.Ignore {
 			ignored = append(ignored, c.hinted(t, hint)...)
 		} else {
@@ -196,7 +196,7 @@ func (c *compiler) indexHint(n *nodes.RangeVar, t *table) func(*index) bool {
 }
 
 // hinted resolves a hint's names. MySQL names an unnamed index after its first column.
-func (c *compiler) hinted(t *table, hint sqlgrammar.IndexHint) (found []*index) {
+func (c *queryCompiler) hinted(t *table, hint sqlgrammar.IndexHint) (found []*index) {
 	all := append([]*index{&t.key}, t.indexes...)
 	for _, name := range hint.Indexes {
 		at := slices.IndexFunc(all, func(x *index) bool { return strings.EqualFold(x.name, name) || name == "primary" && x.primary() })

@@ -16,7 +16,7 @@ func (p *path) findsNulls() bool {
 	return slices.ContainsFunc(p.equal, func(values []*expression) bool { return slices.Contains(values, isNull) })
 }
 
-func (c *compiler) nullBounds(n *nodes.NullTest) []bound {
+func (c *joinPlanner) nullBounds(n *nodes.NullTest) []bound {
 	if n.Nulltesttype != nodes.IS_NULL {
 		return nil
 	}
@@ -37,13 +37,13 @@ func likePrefix(n *nodes.A_Expr) string {
 }
 
 // likeBounds turns a prefix into a range, as InnoDB does. In PostgreSQL that depends on the collation.
-func (c *compiler) likeBounds(n *nodes.A_Expr) []bound {
+func (c *joinPlanner) likeBounds(n *nodes.A_Expr) []bound {
 	prefix, all := likePrefix(n), c.boundOn(n.Lexpr, ">=")
-	if prefix == "" || all == nil || !c.targetsSystem(onInnoDB) || c.scope.parts[all[0].part].table == nil {
+	if prefix == "" || all == nil || !c.db.rules.LikePrefixRanges || c.binder.scope.parts[all[0].part].table == nil {
 		return nil
 	}
 	low, high := all[0], all[0]
-	if t := &c.scope.parts[low.part].table.columns[low.column].typ; t.kind != Text || t.time.kind != notTime || t.pads {
+	if t := &c.binder.scope.parts[low.part].table.columns[low.column].typ; t.kind != Text || t.time.kind != notTime || t.pads {
 		return nil
 	}
 	low.values = []*expression{fixed(TextValue(prefix))}
@@ -52,7 +52,7 @@ func (c *compiler) likeBounds(n *nodes.A_Expr) []bound {
 }
 
 // disjunctionBounds turns a = 1 OR a = 2 into a IN (1, 2), for each column that every arm fixes.
-func (c *compiler) disjunctionBounds(n *nodes.BoolExpr) []bound {
+func (c *joinPlanner) disjunctionBounds(n *nodes.BoolExpr) []bound {
 	arms := c.arms(n)
 	var all []bound
 	for _, b := range arms[0] {
@@ -70,7 +70,7 @@ func (c *compiler) disjunctionBounds(n *nodes.BoolExpr) []bound {
 }
 
 // arms returns the bounds of each operand of an OR.
-func (c *compiler) arms(n *nodes.BoolExpr) [][]bound {
+func (c *joinPlanner) arms(n *nodes.BoolExpr) [][]bound {
 	all := make([][]bound, n.Args.Len())
 	for i, arm := range n.Args.Items {
 		for _, condition := range conjuncts(arm) {
@@ -82,8 +82,8 @@ func (c *compiler) arms(n *nodes.BoolExpr) [][]bound {
 
 // checkTableScan adds a caveat if a part is scanned although a server could use an index for one of
 // the conditions. That changes what is locked.
-func (c *compiler) checkTableScan(at int, conditions []nodes.Node) {
-	t := c.scope.parts[at].table
+func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
+	t := c.binder.scope.parts[at].table
 	indexed := func(bounds []bound) bool {
 		return slices.ContainsFunc(bounds, func(b bound) bool { return b.part == at && t.leadsIndex(b.column) })
 	}
@@ -97,7 +97,7 @@ func (c *compiler) checkTableScan(at int, conditions []nodes.Node) {
 		case *nodes.A_Expr:
 			if likePrefix(n) != "" && indexed(c.boundOn(n.Lexpr, "=")) {
 				what = "LIKE"
-			} else if lastName(n.Name) == "<>" && c.targetsSystem(onInnoDB) && indexed(c.boundOn(n.Lexpr, "=")) {
+			} else if lastName(n.Name) == "<>" && c.db.rules.InequalityRanges && indexed(c.boundOn(n.Lexpr, "=")) {
 				what = "<>"
 			}
 		}

@@ -1,168 +1,140 @@
 package sql
 
 import (
-	"strconv"
+	"cmp"
 
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
 
-// Dialect is how systems differ in what they make of the same statements.
+// Dialect describes a SQL system. Its fields are the rules of transaction control. The rules for syntax,
+// types and plans come with Postgres, InnoDB and SQLite; any other Dialect has PostgreSQL's.
 type Dialect struct {
 	Name string
-	// KeepsTransaction says that an error undoes its statement only. Otherwise everything is
-	// refused after it until the transaction is rolled back, or a part of it.
+	// KeepsTransaction makes an error roll back only its statement. Otherwise all statements fail until
+	// the transaction is rolled back, entirely or to a savepoint.
 	KeepsTransaction bool
-	// ReadsFirst says that an update looks at a row before it locks it, and leaves one alone that
-	// is not what it looks for. Otherwise rows are locked as they are read by their keys.
+	// ReadsFirst makes an update test its condition before it locks a row. Otherwise a lookup by key
+	// locks the row as it reads it.
 	ReadsFirst bool
-	// LocksRanges says that statements which lock rows lock all that they read on the way, with the
-	// gaps between. Otherwise they lock the rows that they have found.
+	// LocksRanges makes a locking statement lock every record that it reads, and the gaps between them.
+	// Otherwise it locks only the rows that match.
 	LocksRanges bool
-	// SetsNext says that set transaction, outside of one, is about the next, and set session
-	// transaction about all that follow.
+	// SetsNext makes SET TRANSACTION outside a transaction apply to the next one, and SET SESSION
+	// TRANSACTION to all later ones.
 	SetsNext bool
-	// CommitsLock says that a commit locks the whole database, and where it cannot, leaves the
-	// transaction as it is.
+	// CommitsLock makes a commit lock the whole database. If it cannot, the transaction stays open.
 	CommitsLock bool
-	// Begin inside of a transaction, and commit and rollback outside: PostgreSQL warns, and goes on.
-	// With Refuses they are errors, with BeginCommits such a begin commits the one before, and a
-	// savepoint outside is none.
+	// Refuses makes BEGIN inside a transaction an error, and likewise COMMIT and ROLLBACK outside one.
+	// BeginCommits makes such a BEGIN commit the open transaction, and ignores SAVEPOINT outside one.
+	// With neither, the session continues, as PostgreSQL does after a warning.
 	Refuses, BeginCommits bool
-	// SaveBegins says that a savepoint outside of a transaction begins one, which ends when it is
-	// released.
+	// SaveBegins makes SAVEPOINT outside a transaction begin one, which commits when it is released.
 	SaveBegins bool
-	// CountsTruth says that true is 1 and false is 0, as there is no type of its own for them.
+	// CountsTruth displays true as 1 and false as 0, as systems without a boolean type do.
 	CountsTruth bool
-	// errors are what it calls those that it has other words for.
-	errors map[Code]Error
+
+	builtin frontDialect // nil in a dialect that the caller has defined
 }
 
-// Postgres is the dialect of PostgreSQL.
-var Postgres = &Dialect{Name: "postgres"}
+var (
+	// Postgres is the dialect of PostgreSQL.
+	Postgres = &Dialect{Name: "postgres", builtin: pgDialect{}}
 
-// SQLite is that of SQLite, with the names of its result codes.
-var SQLite = &Dialect{
-	Name: "sqlite", KeepsTransaction: true, CommitsLock: true, Refuses: true, SaveBegins: true, CountsTruth: true,
-	errors: map[Code]Error{
-		LockNotAvailable:    {Code: SQLiteBusy, Text: "database is locked"},
-		DeadlockDetected:    {Code: SQLiteBusy, Text: "database is locked"},
-		SerializationError:  {Code: SQLiteBusySnapshot, Text: "database is locked"},
-		NotNullViolation:    {Code: "SQLITE_CONSTRAINT"},
-		ForeignKeyViolation: {Code: "SQLITE_CONSTRAINT"},
-		UniqueViolation:     {Code: "SQLITE_CONSTRAINT"},
-		CheckViolation:      {Code: "SQLITE_CONSTRAINT"},
-		ActiveTransaction:   {Code: "SQLITE_ERROR"},
-		NoTransaction:       {Code: "SQLITE_ERROR"},
-		NoSavepoint:         {Code: "SQLITE_ERROR"},
-		SyntaxError:         {Code: "SQLITE_ERROR"},
-		UndefinedTable:      {Code: "SQLITE_ERROR"},
-		UndefinedColumn:     {Code: "SQLITE_ERROR"},
-	},
-}
+	// InnoDB is the dialect of MySQL and MariaDB. Errors have the servers' numbers.
+	InnoDB = &Dialect{
+		Name: "innodb", KeepsTransaction: true, LocksRanges: true, SetsNext: true, BeginCommits: true, CountsTruth: true,
+		builtin: innodbDialect{},
+	}
 
-// InnoDB is that of MySQL and MariaDB, with the numbers of their errors.
-var InnoDB = &Dialect{
-	Name: "innodb", KeepsTransaction: true, LocksRanges: true, SetsNext: true, BeginCommits: true, CountsTruth: true,
-	errors: map[Code]Error{
-		LockNotAvailable:    {Code: LockWaitTimeout, Text: "Lock wait timeout exceeded; try restarting transaction"},
-		DeadlockDetected:    {Code: LockDeadlock, Text: "Deadlock found when trying to get lock; try restarting transaction"},
-		SerializationError:  {Code: RecordChanged, Text: "Record has changed since last read"},
-		ActiveTransaction:   {Code: "1568"},
-		NotNullViolation:    {Code: "1048"},
-		ForeignKeyViolation: {Code: "23000"}, // 1451 or 1452
-		UniqueViolation:     {Code: "1062"},
-		CheckViolation:      {Code: "4025"}, // 3819 in MySQL
-		SyntaxError:         {Code: "1064"},
-		UndefinedTable:      {Code: "1146"},
-		UndefinedColumn:     {Code: "1054"},
-		CardinalityWrong:    {Code: "1242"},
-		NoSavepoint:         {Code: "1305"},
-		NoTransaction:       {Code: "1305"},
-		ReadOnlyTransaction: {Code: "1792"},
-	},
-}
+	// SQLite is the dialect of SQLite. Errors have the names of its result codes.
+	SQLite = &Dialect{
+		Name: "sqlite", KeepsTransaction: true, CommitsLock: true, Refuses: true, SaveBegins: true, CountsTruth: true,
+		builtin: sqliteDialect{},
+	}
+)
 
-// isSystem reports whether a protocol is the built-in model of d's system, with its parameters.
-func (d *Dialect) isSystem(protocol string) bool {
-	return registry.Is(registry.Protocol, protocol, d.Name)
-}
+// DialectOf returns the dialect of the system that a protocol models, or Postgres if it models none.
+func DialectOf(protocol string) *Dialect { return cmp.Or(modelledBy(protocol), Postgres) }
 
-// DialectOf returns the dialect of the system that a protocol is named after, and PostgreSQL's for
-// the others.
-func DialectOf(protocol string) *Dialect {
-	for _, d := range []*Dialect{SQLite, InnoDB} {
-		if d.isSystem(protocol) {
+// modelledBy returns the dialect of the system that a built-in protocol models, or nil.
+func modelledBy(protocol string) *Dialect {
+	for _, d := range []*Dialect{SQLite, InnoDB, Postgres} {
+		if registry.Is(registry.Protocol, protocol, d.Name) {
 			return d
 		}
 	}
-	return Postgres
+	return nil
 }
 
-// Beginning is another way to begin a transaction.
-type Beginning struct {
-	Name, Words string
-	Level       txnproto.Level // that it asks for; DefaultLevel: none
+// serverOf returns the implementation of the system that p models. It returns nil if there is none, or if
+// p is nil.
+func serverOf(p *txnproto.Protocol) frontDialect {
+	if p == nil {
+		return nil
+	}
+	if d := modelledBy(p.Name); d != nil {
+		return d.builtin
+	}
+	return nil
 }
 
-// Stricter are the ways to begin a transaction at a stricter level than the usual one, on the system
-// that a protocol is named after.
+// Stricter returns the ways to begin a transaction above the default isolation level. It returns nil
+// unless the protocol is named after the dialect's system.
 func (d *Dialect) Stricter(protocol string) []Beginning {
-	switch {
-	case protocol != d.Name:
-		return nil
-	case d == SQLite:
-		return []Beginning{{"begin immediate", "begin immediate", txnproto.DefaultLevel}}
-	case d == InnoDB:
-		return []Beginning{{"serializable, with retry", "set transaction isolation level serializable; begin", txnproto.Serializable}}
-	default:
-		return []Beginning{
-			{"repeatable read, with retry", "begin isolation level repeatable read", txnproto.RepeatableRead},
-			{"serializable, with retry", "begin isolation level serializable", txnproto.Serializable},
-		}
-	}
-}
-
-// Text is a value as the system shows it.
-func (d *Dialect) Text(v Value) string {
-	switch {
-	case v.IsNull():
-		return "null"
-	case v.kind == Bool && d.CountsTruth:
-		return strconv.FormatInt(v.n, 10)
-	default:
-		return v.String()
-	}
-}
-
-// say returns the error as the system has it.
-func (d *Dialect) say(err *Error) *Error {
-	if err == nil {
+	if protocol != d.Name {
 		return nil
 	}
-	own, ok := d.errors[err.Code]
-	if !ok && d.system() != onPostgres && err.Code.dependsOnTyping() {
-		return d.uncertain(err)
-	}
-	if !ok {
-		return err
-	}
-	if own.Text == "" {
-		own.Text = err.Text
-	}
-	own.At = err.At
-	return &own
+	return d.implementation().StricterBeginnings()
 }
 
-// databaseLocks are what begin immediate and begin exclusive lock, as SQLite has them.
-var databaseLocks = map[string]txnproto.DatabaseLock{
-	"immediate": txnproto.DatabaseToWrite, "exclusive": txnproto.DatabaseAlone,
+// Text returns a value as the system's client displays it.
+func (d *Dialect) Text(v Value) string { return display(v, d.CountsTruth) }
+
+// Lacks returns the caveats of a statement and its schema, one per line: what the system does not
+// have, and what the simulator accepts but does not model. It returns "" if there are none.
+func (d *Dialect) Lacks(s *Statement) string {
+	return statementCaveats(d.implementation(), s.compiled())
 }
 
-// TakesSnapshot reports whether the statement begins a transaction with its snapshot. It wants to be
-// run in a store, too.
-func (s *Statement) TakesSnapshot() bool { return s.Mode == "snapshot" }
+// implementation returns the engine's view of d. A nil dialect is Postgres.
+func (d *Dialect) implementation() frontDialect {
+	switch d {
+	case nil:
+		return Postgres.builtin
+	case Postgres, InnoDB, SQLite:
+		return d.builtin
+	}
+	c := &customDialect{name: d.Name, semantics: *pgDialect{}.Semantics()}
+	c.semantics.PrintsBooleansAsIntegers = d.CountsTruth
+	c.rules.Errors = rulesOf(d.builtin).Errors // a copy of a built-in dialect keeps its error codes
+	return c
+}
 
-// LocksDatabase reports whether the statement begins a transaction with a lock. It wants to be run
-// in a store, then.
-func (s *Statement) LocksDatabase() bool { return databaseLocks[s.Mode] != txnproto.DatabaseAsNeeded }
+func (d *Dialect) options() sessionOptions {
+	return sessionOptions{
+		KeepsTransaction: d.KeepsTransaction, ReadsFirst: d.ReadsFirst, LocksRanges: d.LocksRanges, SetsNext: d.SetsNext,
+		CommitsLock: d.CommitsLock, Refuses: d.Refuses, BeginCommits: d.BeginCommits, SaveBegins: d.SaveBegins,
+	}
+}
+
+// customDialect implements a Dialect that the caller has defined. It compiles statements as PostgreSQL does,
+// but has none of its execution rules.
+type customDialect struct {
+	pgDialect
+	name      string
+	semantics semantics
+	rules     execRules
+}
+
+func (c *customDialect) Identity() dialectID        { return dialectID{Name: c.name, System: onPostgres} }
+func (c *customDialect) Semantics() *semantics      { return &c.semantics }
+func (c *customDialect) ExecutionRules() *execRules { return &c.rules }
+
+// Engine returns InnoDB's engine if the dialect locks ranges.
+func (c *customDialect) Engine(x *executor) engine {
+	if x.run.session.options.LocksRanges {
+		return innodbDialect{}.Engine(x)
+	}
+	return c.pgDialect.Engine(x)
+}

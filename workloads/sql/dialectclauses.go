@@ -8,43 +8,32 @@ import (
 	"interleave/internal/sql/sqlgrammar"
 )
 
-// dialectStatement compiles DDL and the statements that only one dialect has. It reports whether n
-// is one of them.
-func (c *compiler) dialectStatement(s *Statement, n nodes.Node) bool {
+// utilityStatement compiles DDL and the other statements that neither read nor write rows. It reports
+// whether n is one of them.
+func (c *statementCompiler) utilityStatement(s *execStatement, n nodes.Node) bool {
 	switch n := n.(type) {
 	case *nodes.CreateStmt:
-		s.defines("CREATE TABLE", func() { c.create(n) })
+		c.defines(s, "CREATE TABLE", func() { c.ddl.create(n) })
 	case *nodes.IndexStmt:
-		s.defines("CREATE INDEX", func() { c.index(n) })
+		c.defines(s, "CREATE INDEX", func() { c.ddl.index(n) })
 	case *nodes.AlterTableStmt:
-		s.defines("ALTER TABLE", func() { c.alter(n) })
+		c.defines(s, "ALTER TABLE", func() { c.ddl.alter(n) })
 	case *nodes.CreateSeqStmt:
-		s.defines("CREATE SEQUENCE", func() {
+		c.defines(s, "CREATE SEQUENCE", func() {
 			if name := n.Sequence.Relname; !n.IfNotExists || c.db.sequence(name) == nil {
-				c.createSequence(name, n.Options)
+				c.ddl.createSequence(name, n.Options)
 			}
 		})
 	case *nodes.AlterSeqStmt:
-		s.defines("ALTER SEQUENCE", func() { c.alterSequence(n) })
+		c.defines(s, "ALTER SEQUENCE", func() { c.ddl.alterSequence(n) })
 	case *nodes.DropStmt:
-		s.defines("DROP TABLE", func() { c.drop(n) })
+		c.defines(s, "DROP TABLE", func() { c.ddl.drop(n) })
 	case *nodes.TruncateStmt:
-		s.defines("TRUNCATE TABLE", func() {
-			for _, r := range n.Relations.Items {
-				t := c.tableNamed(r.(*nodes.RangeVar))
-				if c.targetsSystem(onPostgres) { // MySQL's fires no trigger
-					c.checkEvent(t, "truncate")
-				} else if c.targetsSystem(onSQLite) { // where it stands for DELETE
-					c.checkEvent(t, "delete")
-				}
-				c.db.empty(t)
-				t.resetAutoIncrement()
-			}
-		})
+		c.defines(s, "TRUNCATE TABLE", func() { c.ddl.truncate(n) })
 	case *nodes.CreateEnumStmt:
-		s.defines("CREATE TYPE", func() { c.createEnum(n) })
+		c.defines(s, "CREATE TYPE", func() { c.ddl.createEnum(n) })
 	case *nodes.AlterEnumStmt:
-		s.defines("ALTER TYPE", func() { c.alterEnum(n) })
+		c.defines(s, "ALTER TYPE", func() { c.ddl.alterEnum(n) })
 	case *sqlgrammar.Administrative:
 		panic(refusal(0, n.Command+" outside the schema or setup"))
 	case *sqlgrammar.Settings:
@@ -53,9 +42,9 @@ func (c *compiler) dialectStatement(s *Statement, n nodes.Node) bool {
 		if n.Name != "names" || !utf8Names[settingValue(n)] {
 			return false
 		}
-		s.Verb, s.tag, s.do = Sets, "SET", func(*running) {}
+		s.Verb, s.tag, s.do = Sets, "SET", func(*executor) {}
 	case *nodes.VacuumStmt:
-		c.vacuum(s, n)
+		c.commands.vacuum(s, n)
 	case *nodes.CreateTableAsStmt:
 		c.beyond("as", "CREATE TABLE AS or a materialized view")
 	default:
@@ -66,12 +55,8 @@ func (c *compiler) dialectStatement(s *Statement, n nodes.Node) bool {
 
 // dialectClauses applies to a compiled statement the clauses that PostgreSQL's syntax tree cannot
 // express.
-func (c *compiler) dialectClauses(s *Statement) {
-	m, p := s.change, c.db.declared.parsed
-	if m == nil {
-		return
-	}
-	if p != nil {
+func (c *writeCompiler) dialectClauses(m *changing) {
+	if p := c.db.parsed; p != nil {
 		c.insertClauses(m, p)
 		c.limitClauses(m, p)
 	}
@@ -84,21 +69,21 @@ func (c *compiler) dialectClauses(s *Statement) {
 	}
 }
 
-func (c *compiler) insertClauses(m *changing, p *sqlgrammar.Statement) {
+func (c *writeCompiler) insertClauses(m *changing, p *sqlgrammar.Statement) {
 	m.conflict.skip = m.conflict.skip || p.Ignore
 	m.conflict.ignore, m.conflict.replace = p.Ignore, p.Replace
 	if p.OnDuplicate == nil {
 		return
 	}
-	before, existing := c.scope, c.scope.parts[0]
-	c.scope = &scope{parts: []*part{existing, {name: "excluded", table: m.table, columns: existing.columns}}}
+	before, existing := c.binder.scope, c.binder.scope.parts[0]
+	c.binder.scope = &scope{parts: []*part{existing, {name: "excluded", table: m.table, columns: existing.columns}}}
 	m.conflict.anyKey = true
 	m.conflict.columns, m.conflict.values = c.assignments(m.table, p.OnDuplicate)
-	c.scope = before
+	c.binder.scope = before
 }
 
 // limitClauses compiles ORDER BY and LIMIT of an UPDATE or DELETE.
-func (c *compiler) limitClauses(m *changing, p *sqlgrammar.Statement) {
+func (c *writeCompiler) limitClauses(m *changing, p *sqlgrammar.Statement) {
 	if p.Sort == nil && p.Limit == nil {
 		return
 	}
@@ -106,13 +91,13 @@ func (c *compiler) limitClauses(m *changing, p *sqlgrammar.Statement) {
 	if p.Sort != nil {
 		word = "order"
 	}
-	c.refuseIf(c.db.dialect == SQLite, word, "under sqlite, UPDATE or DELETE with ORDER BY or LIMIT")
+	c.refuseUnder(onSQLite, word, "UPDATE or DELETE with ORDER BY or LIMIT")
 	if p.Limit != nil {
-		m.query.limit = c.expression(p.Limit)
+		m.query.limit = c.exprs.expression(p.Limit)
 		c.refuseIf(m.query.limit.parts != 0, "limit", "a column in LIMIT")
 	}
-	c.order(m.query, &nodes.SelectStmt{TargetList: &nodes.List{}, SortClause: p.Sort, LimitCount: p.Limit}, nil, nil)
-	c.checkQuery(m.query)
+	c.queries.order(m.query, &nodes.SelectStmt{TargetList: &nodes.List{}, SortClause: p.Sort, LimitCount: p.Limit}, nil, nil)
+	c.queries.checkQuery(m.query)
 }
 
 // withOnUpdate adds assignments for the ON UPDATE columns that are not assigned. They come first, to
@@ -122,7 +107,7 @@ func (t *table) withOnUpdate(columns []int, values []*expression) ([]int, []*exp
 		for i, at := range columns {
 			var v Value
 			if values[i] == nil {
-				v = f.run.fallback(t, at, f)
+				v = t.columns[at].defaultValue(f)
 			} else {
 				v = t.columns[at].typ.take(values[i].eval(f))
 			}
@@ -138,7 +123,7 @@ func (t *table) withOnUpdate(columns []int, values []*expression) ([]int, []*exp
 		if col.onUpdate == nil || slices.Contains(columns, at) {
 			continue
 		}
-		e := &expression{kind: col.typ.kind, origin: col, eval: func(f *frame) Value {
+		e := &expression{kind: col.typ.kind, origin: &col.attribute, eval: func(f *frame) Value {
 			if changes(f) {
 				return col.onUpdate.eval(f)
 			}
@@ -149,6 +134,23 @@ func (t *table) withOnUpdate(columns []int, values []*expression) ([]int, []*exp
 	return allColumns, allValues
 }
 
-func (s *Statement) defines(tag string, do func()) {
-	s.Verb, s.tag, s.define = Defines, tag, func(*Database) { do() }
+// defines makes s a DDL statement. It fails if do has recorded a refusal.
+func (c *statementCompiler) defines(s *execStatement, tag string, do func()) {
+	s.Verb, s.tag = Defines, tag
+	s.define = func() {
+		do()
+		c.log.stopIfRefused()
+	}
+}
+
+// truncate runs TRUNCATE TABLE.
+func (c *ddlCompiler) truncate(n *nodes.TruncateStmt) {
+	for _, r := range n.Relations.Items {
+		t := c.lookup.tableNamed(r.(*nodes.RangeVar))
+		if event := c.rules.TruncateEvent; event != "" {
+			checkEvent(c.reporter, c.db, t, event)
+		}
+		c.db.empty(t)
+		t.resetAutoIncrement()
+	}
 }

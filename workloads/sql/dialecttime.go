@@ -11,63 +11,63 @@ import (
 // The date and time functions of MySQL and SQLite.
 
 // asMySQLTime gives a string the type that MySQL infers from its form.
-func (c *compiler) asMySQLTime(word string, e *expression) *expression {
+func (eb *builder) asMySQLTime(word string, e *expression) *expression {
 	if e.timeType().kind != notTime {
 		return e
 	}
-	c.refuseIf(!e.literal, word, "under innodb, date arithmetic on a value that is not a date, a timestamp or a string literal")
+	eb.refuseIf(!e.literal, word, "under innodb, date arithmetic on a value that is not a date, a timestamp or a string literal")
 	kind := date
 	if strings.Contains(e.eval(nil).s, ":") {
 		kind = timestamp
 	}
-	return e.asTimeOf(c.withTimeType(&expression{}, kind))
+	return e.asTimeOf(eb.withTimeType(&expression{}, kind))
 }
 
 // mysqlInterval compiles INTERVAL n UNIT, which the parser writes as mysql_interval(n, 'unit').
-func (c *compiler) mysqlInterval(name string, args []*expression) *expression {
-	return c.intervalOf(args[0], c.keyword(name, args[1]))
+func (eb *builder) mysqlInterval(name string, args []*expression) *expression {
+	return eb.intervalOf(args[0], eb.keyword(name, args[1]))
 }
 
 // dateAdd compiles date_add, date_sub, adddate and subdate. The last two also take a number of days.
-func (c *compiler) dateAdd(name string, args []*expression) *expression {
+func (eb *builder) dateAdd(name string, args []*expression) *expression {
 	op, by := "+", args[1]
 	if strings.Contains(name, "sub") {
 		op = "-"
 	}
 	if by.kind != Interval && strings.HasSuffix(name, "date") {
-		by = c.intervalOf(by, "day")
+		by = eb.intervalOf(by, "day")
 	}
-	c.refuseIf(by.kind != Interval, name, "function "+name+" without an INTERVAL")
-	e := c.timeArithmetic(op, c.asMySQLTime(name, args[0]), by)
+	eb.refuseIf(by.kind != Interval, name, "function "+name+" without an INTERVAL")
+	e := eb.timeArithmetic(op, eb.asMySQLTime(name, args[0]), by)
 	e.name = name
 	return e
 }
 
 // mysqlTimeDiff compiles timestampdiff(unit, from, to) and datediff(to, from).
-func (c *compiler) mysqlTimeDiff(name string, args []*expression) *expression {
+func (eb *builder) mysqlTimeDiff(name string, args []*expression) *expression {
 	unit, truncation := intervalValue(0, 1, 0), 24*time.Hour
 	if name == "datediff" {
 		args = []*expression{args[1], args[0]}
 	} else {
-		unit, _ = intervalUnit(c.keyword(name, args[0]))
-		c.refuseIf(unit.IsNull() || unit.months > 0, name, "timestampdiff in months, quarters or years")
+		unit, _ = intervalUnit(eb.keyword(name, args[0]))
+		eb.refuseIf(unit.IsNull() || unit.months > 0, name, "timestampdiff in months, quarters or years")
 		args, truncation = args[1:], 0
 	}
 	for i, a := range args {
-		args[i] = c.asMySQLTime(name, a)
+		args[i] = eb.asMySQLTime(name, a)
 	}
-	return c.strict(name, Int, args, func(_ *frame, v []Value) Value {
+	return eb.strict(name, Int, args, func(_ *frame, v []Value) Value {
 		micros := func(v Value) int64 { return instant(v, timestamp).Truncate(truncation).UnixMicro() }
 		return IntValue((micros(v[1]) - micros(v[0])) / unit.length())
 	})
 }
 
-func (c *compiler) unixTimestamp(name string, args []*expression) *expression {
+func (eb *builder) unixTimestamp(name string, args []*expression) *expression {
 	if len(args) == 0 {
-		args = append(args, c.currentTime(name, timestamp, statementStart, 0))
+		args = append(args, eb.currentTime(name, timestamp, statementStart, 0))
 	}
-	args[0] = c.asMySQLTime(name, args[0])
-	return c.strict(name, Null, args, func(_ *frame, v []Value) Value {
+	args[0] = eb.asMySQLTime(name, args[0])
+	return eb.strict(name, Null, args, func(_ *frame, v []Value) Value {
 		at := instant(v[0], timestamp)
 		if at.Nanosecond() == 0 || at.Unix() < 0 {
 			return IntValue(max(at.Unix(), 0))
@@ -80,7 +80,7 @@ func (c *compiler) unixTimestamp(name string, args []*expression) *expression {
 var sqliteFormats = map[string]string{"datetime": "%Y-%m-%d %H:%M:%S", "date": "%Y-%m-%d", "time": "%H:%M:%S", "unixepoch": "%s"}
 
 // sqliteTime compiles strftime(format, time, modifier…) and its shorthands.
-func (c *compiler) sqliteTime(name string, args []*expression) *expression {
+func (eb *builder) sqliteTime(name string, args []*expression) *expression {
 	if name != "strftime" {
 		args = slices.Insert(args, 0, fixed(TextValue(sqliteFormats[name])))
 	}
@@ -88,18 +88,18 @@ func (c *compiler) sqliteTime(name string, args []*expression) *expression {
 		args = append(args, fixed(TextValue("now")))
 	}
 	if args[1].isConstant() && strings.EqualFold(args[1].eval(nil).s, "now") {
-		c.noteClock()
+		eb.noteClock()
 	}
-	kind, db := Text, c.db
+	kind, clock := Text, eb.clock
 	if name == "unixepoch" {
 		kind = Int
 	}
-	return c.strict(name, kind, args, func(f *frame, v []Value) Value {
+	return eb.strict(name, kind, args, func(f *frame, v []Value) Value {
 		var at time.Time
 		modifiers := v[2:]
 		switch {
 		case strings.EqualFold(v[1].s, "now"):
-			at = db.now(f, statementStart).Truncate(time.Millisecond)
+			at = clock.now(f, statementStart).Truncate(time.Millisecond)
 		case v[1].kind == Int && len(modifiers) > 0 && modifiers[0].s == "unixepoch":
 			at, modifiers = time.Unix(v[1].n, 0).UTC(), modifiers[1:]
 		default:

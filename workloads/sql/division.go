@@ -1,9 +1,6 @@
 package sql
 
-import (
-	"math/big"
-	"slices"
-)
+import "math/big"
 
 // MySQL's / gives a decimal with four more places than the dividend, but computes guard digits beyond
 // them: 1/3 is shown as 0.3333 and held as 0.333333333, so 1/3*3 is shown as 1.0000. Arithmetic and
@@ -19,13 +16,13 @@ const (
 
 // dividesAsMySQL reports whether / is MySQL's. A setup statement with generate_series cannot have
 // been written for MySQL, and keeps PostgreSQL's integer division.
-func (c *compiler) dividesAsMySQL() bool {
-	return c.targetsSystem(onInnoDB) && !(c.db.declared.loading && slices.ContainsFunc(c.scope.parts, func(p *part) bool { return p.series != nil }))
+func (c *exprCompiler) dividesAsMySQL() bool {
+	return c.build.semantics.DecimalDivision && !c.names.GeneratesInitialRows()
 }
 
 // mysqlDivision compiles a / b, a % b or, as "div", the integer quotient.
-func (c *compiler) mysqlDivision(op string, a, b *expression) *expression {
-	e := c.over([]*expression{a, b}, "?column?", func(f *frame) Value {
+func (eb *builder) mysqlDivision(op string, a, b *expression) *expression {
+	e := eb.over([]*expression{a, b}, "?column?", func(f *frame) Value {
 		switch x, y := alike(a.eval(f), b.eval(f)); {
 		case x.IsNull() || y.IsNull():
 			return Value{}
@@ -39,7 +36,7 @@ func (c *compiler) mysqlDivision(op string, a, b *expression) *expression {
 			return convert(arithmetic('/', arithmetic('-', x, arithmetic('%', x, y)), y), Int, "bigint")
 		case op == "div" || x.kind == Float || y.kind == Float:
 			return arithmetic('/', x, y)
-		case f.under(onInnoDB) && f.run.mysql9():
+		case f.semantics().DecimalDivision && f.server().DropsGuardDigits:
 			return mysqlQuotient(x, y).shown()
 		default:
 			return mysqlQuotient(x, y)
@@ -60,10 +57,7 @@ func (c *compiler) mysqlDivision(op string, a, b *expression) *expression {
 
 // divisionByZero returns null, or raises the error that strict mode gives a write.
 func (f *frame) divisionByZero() Value {
-	if f == nil || f.run == nil || f.run.statement == nil {
-		return Value{}
-	}
-	if m := f.run.statement.change; m != nil && !m.conflict.ignore && (m.tag != "DELETE" || f.run.mysql()) {
+	if f.hasEnv() && f.run.StrictMode() {
 		raise(mysqlDivisionByZero, "Division by 0")
 	}
 	return Value{}
@@ -144,7 +138,7 @@ func (e *expression) withPlacesOf(branches []*expression) *expression {
 	result := e.padded()
 	if wide := result.eval; e.name == "if" || e.name == "case" {
 		result.unpadded, result.eval = true, func(f *frame) Value {
-			if f.under(onInnoDB) && f.run.mysql() {
+			if f.semantics().PadsDecimals && f.server().UnpaddedBranches {
 				return e.eval(f)
 			}
 			return wide(f)
@@ -178,7 +172,7 @@ func (e *expression) compared() *expression {
 	}
 	operand := *e
 	operand.eval = func(f *frame) Value {
-		if f.run.mysql() {
+		if f.server().ComparesGuardDigits {
 			return e.eval(f)
 		}
 		return e.eval(f).shown()

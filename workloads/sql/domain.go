@@ -82,7 +82,7 @@ func (d *domain) label(v Value) Value {
 	panic(errorf(mysqlTruncated, "data truncated: %q is not a value of the enum", v.s))
 }
 
-func (c *compiler) createEnum(n *nodes.CreateEnumStmt) {
+func (c *ddlCompiler) createEnum(n *nodes.CreateEnumStmt) {
 	name := lastName(n.TypeName)
 	if c.db.declared.enums[name] != nil {
 		c.fail("42710", name, "type %q already exists", name)
@@ -92,7 +92,7 @@ func (c *compiler) createEnum(n *nodes.CreateEnumStmt) {
 	put(&c.db.declared.enums, name, &domain{labels: names(&nodes.List{Items: items(n.Vals)})})
 }
 
-func (c *compiler) alterEnum(n *nodes.AlterEnumStmt) {
+func (c *ddlCompiler) alterEnum(n *nodes.AlterEnumStmt) {
 	name := lastName(n.Typname)
 	d := c.db.declared.enums[name]
 	if d == nil {
@@ -104,15 +104,15 @@ func (c *compiler) alterEnum(n *nodes.AlterEnumStmt) {
 
 // checkOpaque refuses an operator, function or clause whose result would be wrong if computed on
 // the text of a value.
-func (c *compiler) checkOpaque(op string, values ...*expression) {
+func (eb *builder) checkOpaque(op string, values ...*expression) {
 	equality := slices.Contains([]string{"=", "<>", "!=", "in", "distinct", "count", "json_valid"}, op)
 	for _, e := range values {
 		if e.origin == nil || !e.origin.typ.opaque() {
 			continue
 		}
 		t := &e.origin.typ
-		c.refuseIf(op == "order", op, "ORDER BY on a value of type "+t.name)
-		c.refuseIf(!equality, op, op+" on a value of type "+t.name)
+		eb.refuseIf(op == "order", op, "ORDER BY on a value of type "+t.name)
+		eb.refuseIf(!equality, op, op+" on a value of type "+t.name)
 		for _, other := range values {
 			if other.literal && t.domain != nil && !t.domain.mysql {
 				t.domain.label(other.eval(nil))
@@ -122,7 +122,7 @@ func (c *compiler) checkOpaque(op string, values ...*expression) {
 }
 
 // checkBlobs refuses a hexadecimal literal for a numeric column, where MySQL reads it as a number.
-func (c *compiler) checkBlobs(m *changing) {
+func (c *writeCompiler) checkBlobs(m *changing) {
 	for _, row := range append([][]*expression{m.values}, m.rows...) {
 		for i, e := range row {
 			if col := &m.table.columns[m.columns[i]]; e != nil && e.textType() == blobType && col.typ.kind != Text {
@@ -134,7 +134,7 @@ func (c *compiler) checkBlobs(m *changing) {
 
 // unsignedResult makes e, which is a op b, fail as in MySQL if an unsigned operand gives a negative
 // integer.
-func (c *compiler) unsignedResult(e *expression, op string, a, b *expression) *expression {
+func (eb *builder) unsignedResult(e *expression, op string, a, b *expression) *expression {
 	unsigned := func(x *expression) bool {
 		return x.kind == Int && x.origin != nil && x.origin.typ.domain != nil && x.origin.typ.domain.unsigned
 	}
@@ -143,7 +143,7 @@ func (c *compiler) unsignedResult(e *expression, op string, a, b *expression) *e
 	}
 	checked := *e
 	checked.certain, checked.follows = false, false
-	checked.origin = &column{typ: Type{kind: Int, bits: 64, domain: &domain{unsigned: true}}}
+	checked.origin = &attribute{typ: Type{kind: Int, bits: 64, domain: &domain{unsigned: true}}}
 	checked.eval = func(f *frame) Value {
 		v := e.eval(f)
 		if v.kind == Int && v.n < 0 {

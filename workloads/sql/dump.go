@@ -12,42 +12,42 @@ import (
 
 // prepareSetup is Prepare for a statement of a schema, which may be the output of a dump tool.
 // A statement that cannot affect transactions does nothing and has an empty tag.
-func (d *Database) prepareSetup(t Source) (s *Statement, err *Error) {
+func (d *frontDatabase) prepareSetup(t Source) (s *execStatement, err *Error) {
 	defer d.reclassify(t, &err)
 	defer catch(&err)
-	s = &Statement{Source: t}
+	s = &execStatement{statementHeader: statementHeader{Source: t}}
 	c := d.newCompiler(s)
-	skipped := &Statement{Source: t, Verb: Sets, do: func(*running) {}}
+	skipped := &execStatement{statementHeader: statementHeader{Source: t, Verb: Sets}, do: func(*executor) {}}
 	if strings.HasPrefix(t.Text, `\`) {
-		c.checkMetaCommand()
+		c.setup.checkMetaCommand()
 		return skipped, nil
 	}
 	if c.wordAt(0) == "comment" && sqltext.OutlineOf(t.Text).Has("^ comment on") { // the parser lacks some of its forms
 		return skipped, nil
 	}
-	if d.blankComments(s) || c.declareRoutine() {
+	if d.blankComments(s) || c.ddl.declareRoutine() {
 		return skipped, nil
 	}
 	var data string
 	s.Text, data, _ = sqltext.Cut(s.Text, ";")
-	n := c.parse(s)
-	if c.irrelevant(n) || c.declareUnused(n) || c.restoreCommand(skipped, n) {
+	n := c.parser.parse(s)
+	if c.setup.irrelevant(n) || c.setup.declareUnused(n) || c.setup.restoreCommand(skipped, n) {
 		return skipped, nil
 	}
 	d.assumed.Add(s.assumed)
 	if set, ok := n.(*nodes.VariableSetStmt); ok {
-		c.noteSetupSetting(set)
+		c.setup.noteSetupSetting(set)
 	}
 	if load, ok := n.(*nodes.CopyStmt); ok {
 		s.Verb, s.tag = Defines, "COPY"
-		s.do = func(r *running) { c.copyIn(r, load, data, len(t.Text)-len(data)) }
+		s.do = func(r *executor) { c.setup.copyIn(r, load, data, len(t.Text)-len(data)) }
 	} else if call := soleCall(n, "setval"); call != nil {
-		c.checkExpression(call.Args)
+		c.check.checkExpression(call.Args)
 		s.Verb, s.tag = Defines, "ALTER SEQUENCE"
-		s.do = func(r *running) { c.setval(r, call) }
+		s.do = func(r *executor) { c.setup.setval(r, call) }
 	} else {
 		c.statement(s, n)
-		c.keepZeros(s)
+		c.setup.keepZeros(s)
 	}
 	if all := d.declared.eventTriggers; s.define != nil && len(all) > 0 {
 		c.beyond("", "event trigger "+all[0]+", fired by "+s.tag+",")
@@ -56,7 +56,7 @@ func (d *Database) prepareSetup(t Source) (s *Statement, err *Error) {
 }
 
 // checkMetaCommand accepts the psql commands that can be skipped.
-func (c *compiler) checkMetaCommand() {
+func (c *setupCompiler) checkMetaCommand() {
 	words := append(strings.Fields(c.Text), "")
 	harmless := false
 	switch words[0] {
@@ -78,7 +78,7 @@ func (c *compiler) checkMetaCommand() {
 
 // irrelevant reports whether a statement concerns only what is not modelled: roles, privileges,
 // comments, namespaces and the restoring session. An extension is refused where it is used.
-func (c *compiler) irrelevant(n nodes.Node) bool {
+func (c *setupCompiler) irrelevant(n nodes.Node) bool {
 	empty := len(c.db.tables)+len(c.db.sequences) == 0
 	switch n := n.(type) {
 	case *nodes.GrantStmt, *nodes.GrantRoleStmt, *nodes.AlterDefaultPrivilegesStmt,
@@ -113,7 +113,7 @@ func (c *compiler) irrelevant(n nodes.Node) bool {
 
 // declareUnused reports whether a statement is about a view, type or operator that is not modelled,
 // and so is refused where it is used.
-func (c *compiler) declareUnused(n nodes.Node) bool {
+func (c *setupCompiler) declareUnused(n nodes.Node) bool {
 	d := &c.db.declared
 	isView := func(r *nodes.RangeVar) bool { return d.views[r.Relname] && c.db.table(r.Relname) == nil }
 	switch n := n.(type) {
@@ -149,24 +149,24 @@ func (c *compiler) declareUnused(n nodes.Node) bool {
 
 // checkOperator refuses an overload of a supported operator, unless no value can have its operand
 // types. A value of a domain's base type can, and a literal can take any type.
-func (c *compiler) checkOperator(n *nodes.DefineStmt) {
+func (c *setupCompiler) checkOperator(n *nodes.DefineStmt) {
 	name := lastName(n.Defnames)
 	for _, operand := range []string{"leftarg", "rightarg"} {
 		if o := option(n.Definition, operand); o != nil && slices.Contains(supportedOperators, name) {
 			t, ok := o.Arg.(*nodes.TypeName)
-			c.refuseIf(!ok || c.skippedType(t) != "type" || t.ArrayBounds.Len() > 0, name, "CREATE OPERATOR for the built-in operator name "+name)
+			c.refuseIf(!ok || c.lookup.skippedType(t) != "type" || t.ArrayBounds.Len() > 0, name, "CREATE OPERATOR for the built-in operator name "+name)
 		}
 	}
 }
 
 // skippedType returns "type" or "domain" if n names one that declareUnused has skipped, and else "".
-func (c *compiler) skippedType(n *nodes.TypeName) string {
+func (r *resolver) skippedType(n *nodes.TypeName) string {
 	path := names(n.Names)
 	name := path[len(path)-1]
 	if _, builtin := types[name]; builtin && (len(path) == 1 || path[0] == "pg_catalog") {
 		return ""
 	}
-	return c.db.declared.skippedTypes[name]
+	return r.db.declared.skippedTypes[name]
 }
 
 func irrelevantSetting(name, value string) bool {

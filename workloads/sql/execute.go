@@ -10,23 +10,23 @@ import (
 )
 
 // work runs a statement that reads or writes, or defines.
-func (s *Session) work(r *running, st *Statement, a *Answer) {
-	undo := s.open && s.Dialect.KeepsTransaction && st.change != nil
+func (s *execSession) work(r *executor, st *execStatement, a *Answer) {
+	undo := s.open && s.options.KeepsTransaction && st.change != nil
 	if undo {
-		r.store.Savepoint(savepointOfStatement)
+		r.access.store.Savepoint(savepointOfStatement)
 	}
-	s.firstInsertID = 0
-	if s.open && (!s.worked || s.onlyLocked) && st.Verb == Works && len(st.tables) == 0 && st.tag != lockTableTag && r.hasTransactionSnapshot() {
-		a.Err = r.alone(txnproto.Op{Kind: txnproto.Read}) // any query takes it, even one that reads no row
+
+	if s.open && (!s.worked || s.onlyLocked) && st.Verb == Works && len(st.tables) == 0 && st.tag != lockTableTag && r.run.engine.HasTransactionSnapshot() {
+		a.Err = r.access.alone(txnproto.Op{Kind: txnproto.Read}) // any query takes it, even one that reads no row
 	}
 	if a.Err == nil {
 		r.execute(st, a)
 	}
 	if a.Err == nil {
-		s.LastInsertID = cmp.Or(s.firstInsertID, s.LastInsertID)
+		s.LastInsertID = cmp.Or(r.run.firstInsertID, s.LastInsertID)
 	}
 	if !s.open && a.Err == nil {
-		a.Err = r.lockToCommit()
+		a.Err = r.access.lockToCommit()
 	}
 	if st.Verb == Works {
 		s.onlyLocked = st.tag == lockTableTag && (s.onlyLocked || !s.worked)
@@ -35,7 +35,7 @@ func (s *Session) work(r *running, st *Statement, a *Answer) {
 	if a.Err != nil {
 		a.Rows, a.Tag = nil, ""
 		if undo {
-			r.store.RollbackTo(savepointOfStatement)
+			r.access.store.RollbackTo(savepointOfStatement)
 		}
 	}
 	if s.open || st.Verb == Sets {
@@ -47,68 +47,61 @@ func (s *Session) work(r *running, st *Statement, a *Answer) {
 	}
 }
 
-func (r *running) execute(st *Statement, a *Answer) {
+func (x *executor) execute(st *execStatement, a *Answer) {
 	defer catch(&a.Err)
-	if r.writes = st.writes(); r.writes && r.readOnly {
+	if x.run.writes = st.writes(); x.run.writes && x.run.session.readOnly {
 		raise(ReadOnlyTransaction, "cannot execute %s in a read-only transaction", strings.Fields(st.tag)[0])
 	}
-	if st.Verb == Works {
-		r.checkJournal()
-	}
-	r.results = nil
-	defer r.finishLocks()
-	defer func(plain Store) { r.store = plain }(r.store)
-	if r.db.locks.weakest != nil && len(st.tables) > 0 && r.postgres() {
-		r.lockStatementTables(st)
-	}
-	if r.writes && slices.ContainsFunc(st.scans, func(s tableScan) bool { return s.owner != nil }) {
-		r.store = &visibilityStore{storeWrapper: storeWrapper{r.store}, run: r, scans: st.scans}
+	defer x.run.engine.EndStatement()
+	defer func(plain Store) { x.access.store = plain }(x.access.store)
+	x.run.engine.BeginStatement()
+	if x.run.writes && slices.ContainsFunc(st.scans, func(s tableScan) bool { return s.owner != nil }) {
+		x.access.store = &visibilityStore{storeWrapper: storeWrapper{x.access.store}, reader: &x.reader, scans: st.scans}
 	}
 	n := 0
 	switch {
 	case st.do != nil:
-		if st.do(r); st.row != nil {
+		if st.do(x); st.row != nil {
 			a.Rows = [][]Value{st.row}
 		}
-		r.enforcePending()
+		x.keys.enforcePending()
 		return
 	case st.define != nil:
-		if r.store != Store(&r.db.rows) {
+		if !x.access.isInitial() {
 			panic(concurrentDDL(st))
 		}
-		st.define(r.db)
-		r.db.declared.stopIfRefused()
+		st.define()
 		return
 	case st.query != nil:
-		r.query(st.query, nil, 0, func(f *frame, row []Value) bool {
-			r.result.hold(f, row)
+		x.reader.query(st.query, nil, 0, func(f *frame, row []Value) bool {
+			x.run.result.hold(f, row)
 			a.Rows = append(a.Rows, row)
 			return true
 		})
 		n = len(a.Rows)
 	default:
-		a.Rows, n = r.apply(st.change)
+		a.Rows, n = x.writer.apply(st.change)
 	}
-	r.finishWith(st)
-	r.enforcePending()
+	x.reader.finishWith(st)
+	x.keys.enforcePending()
 	a.Tag += " " + strconv.Itoa(n)
 }
 
 // apply runs a write, and returns the rows of RETURNING and the number of rows affected.
-func (r *running) apply(m *changing) ([][]Value, int) {
+func (w *writer) apply(m *changing) ([][]Value, int) {
 	switch m.tag {
 	case "UPDATE":
-		return r.update(m)
+		return w.run.engine.Update(m)
 	case "DELETE":
-		return r.delete(m)
+		return w.run.engine.Delete(m)
 	default:
-		return r.insert(m)
+		return w.insert(m)
 	}
 }
 
 // draw returns the next number of a sequence. Numbers are not given back, and a transaction that
 // is run again has those that it had.
-func (s *Session) draw(q *sequence) int64 {
+func (s *execSession) draw(q counter) int64 {
 	if s.readOnly {
 		raise(ReadOnlyTransaction, "cannot execute nextval() in a read-only transaction")
 	}
@@ -116,9 +109,8 @@ func (s *Session) draw(q *sequence) int64 {
 		s.drawn++
 		return (*s.draws)[s.drawn-1].n
 	}
-	*s.draws = append((*s.draws)[:s.drawn], drawn{q, q.next()})
+	n := q.Next()
+	*s.draws = append((*s.draws)[:s.drawn], drawn{q, n})
 	s.drawn++
-	return q.last
+	return n
 }
-
-func (s *Session) random() float64 { return s.rand.Float64() }

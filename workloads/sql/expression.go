@@ -21,11 +21,11 @@ type expression struct {
 	follows  bool
 	distance int64
 
-	origin  *column // that it reads; of a cast or the clock, only the type is set
-	narrow  bool    // an integer of at most 32 bits
-	widened bool    // an integer here, but numeric or double precision in PostgreSQL
-	rounded bool    // it has no fractional part, whatever its kind
-	floored bool    // it is the argument of floor
+	origin  *attribute // that it reads; of a cast or the clock, only the type is set
+	narrow  bool       // an integer of at most 32 bits
+	widened bool       // an integer here, but numeric or double precision in PostgreSQL
+	rounded bool       // it has no fractional part, whatever its kind
+	floored bool       // it is the argument of floor
 
 	null     bool // the constant NULL
 	quotient bool // it may have the guard digits of MySQL's division
@@ -33,8 +33,8 @@ type expression struct {
 	unpadded bool // it may show fewer decimal places than its type has
 	places   int  // see decimals
 
-	subquery  *query // of a scalar subquery
-	semijoin  bool   // it is IN with a subquery
+	subquery  any  // the plan of a scalar subquery, which only the planner interprets
+	semijoin  bool // it is IN with a subquery
 	collation collation
 	wholeDays bool // an interval in days or a larger unit
 }
@@ -48,29 +48,11 @@ type scope struct {
 	around *scope
 }
 
-// compiler makes a statement ready to run.
-type compiler struct {
-	*Source
-	db *Database
-	*scope
-	prepared *Statement // nil in a schema's expressions
-	inner    bool       // it compiles a subquery
-	owner    nodes.Node // the WITH query or subquery that it compiles; nil: the main statement
-	target   *table     // of the enclosing UPDATE or DELETE
-	ctes     []*cte     // that are visible, the innermost last
-	// aggregates are those of the select list that is being made ready; nil: there can be none.
-	aggregates *[]*aggregate
-	inside     bool // an aggregate's arguments
-	loose      bool // columns outside of aggregates have been used, the first of them loosely
-	looseName  string
-
-	lockingIn    bool          // it has compiled IN with a subquery that locks rows
-	unaggregated []*expression // the columns used outside aggregates
-}
-
-// nested returns the compiler of a subquery that can use the columns of around, which may be nil.
-func (c *compiler) nested(around *scope) *compiler {
-	return &compiler{Source: c.Source, db: c.db, scope: &scope{around: around}, prepared: c.prepared, inner: true, owner: c.owner, target: c.target, ctes: c.ctes}
+// nested returns the compiler of a subquery. It can refer to the columns of around, which may be nil.
+func (c *queryCompiler) nested(around *scope) *queryCompiler {
+	inner := newQueryCompiler(c.db, c.build, c.lookup, c.prepared, around)
+	inner.inner, inner.owner, inner.target, inner.ctes = true, c.owner, c.target, c.ctes
+	return inner
 }
 
 func fixed(v Value) *expression {
@@ -85,13 +67,13 @@ func fraction(v Value) *expression {
 }
 
 // expression makes a tree ready.
-func (c *compiler) expression(n nodes.Node) *expression {
+func (c *exprCompiler) expression(n nodes.Node) *expression {
 	c.countExpression()
 	switch n := n.(type) {
 	case *nodes.A_Const:
 		return c.constant(n)
 	case *nodes.ColumnRef:
-		return c.columnRef(n)
+		return c.names.ColumnRef(n)
 	case *nodes.A_Expr:
 		return c.operator(n)
 	case *nodes.BoolExpr:
@@ -107,13 +89,13 @@ func (c *compiler) expression(n nodes.Node) *expression {
 	case *nodes.CaseExpr:
 		return c.caseOf(n)
 	case *nodes.CoalesceExpr:
-		return c.coalesce("coalesce", c.list(n.Args))
+		return c.build.coalesce("coalesce", c.list(n.Args))
 	case *nodes.MinMaxExpr:
 		return c.extreme(n)
 	case *nodes.SQLValueFunction:
 		return c.valueFunction(n)
 	case *nodes.SubLink:
-		return c.subquery(n)
+		return c.names.Subquery(n)
 	case *nodes.SetToDefault:
 		c.beyond("default", "DEFAULT in this context")
 	case *nodes.A_ArrayExpr, *nodes.A_Indirection:
@@ -128,7 +110,7 @@ func (c *compiler) expression(n nodes.Node) *expression {
 }
 
 // list makes all trees of a list ready.
-func (c *compiler) list(l *nodes.List) []*expression {
+func (c *exprCompiler) list(l *nodes.List) []*expression {
 	all := make([]*expression, l.Len())
 	for i := range all {
 		all[i] = c.expression(l.Items[i])
@@ -137,7 +119,7 @@ func (c *compiler) list(l *nodes.List) []*expression {
 }
 
 // over returns an expression that depends on what args depend on.
-func (c *compiler) over(args []*expression, name string, eval func(*frame) Value) *expression {
+func (eb *builder) over(args []*expression, name string, eval func(*frame) Value) *expression {
 	e := &expression{eval: eval, name: name, certain: true}
 	for _, a := range args {
 		e.parts |= a.parts
@@ -145,7 +127,7 @@ func (c *compiler) over(args []*expression, name string, eval func(*frame) Value
 		e.certain = e.certain && a.certain
 		e.quotient, e.places = e.quotient || a.quotient, max(e.places, a.decimals())
 	}
-	c.deriveCollation(e, args...)
+	eb.deriveCollation(e, args...)
 	return e
 }
 
@@ -160,7 +142,7 @@ func common(args []*expression) Kind {
 	return k
 }
 
-func (c *compiler) constant(n *nodes.A_Const) *expression {
+func (c *exprCompiler) constant(n *nodes.A_Const) *expression {
 	if n.Isnull {
 		e := fixed(Value{})
 		e.null = true
@@ -208,14 +190,14 @@ func names(l *nodes.List) []string {
 	return all
 }
 
-func (c *compiler) columnRef(n *nodes.ColumnRef) *expression {
+func (c *binder) ColumnRef(n *nodes.ColumnRef) *expression {
 	path := names(n.Fields)
 	if len(path) != n.Fields.Len() {
 		c.beyond("*", "* in this context")
 	}
 	name := path[len(path)-1]
 	if len(path) == 1 && strings.HasPrefix(name, ":") {
-		return c.variable(name[1:])
+		return c.exprs.variable(name[1:])
 	}
 	of := ""
 	if len(path) > 1 {
@@ -239,9 +221,9 @@ func (c *compiler) columnRef(n *nodes.ColumnRef) *expression {
 			return c.column(s, depth, at, column)
 		}
 	}
-	c.refuseIf(of == "" && c.hasPart(name), name, "a whole-row reference")
-	c.refuseIf(of != "" && !c.hasPart(of) && (of == "old" || of == "new"), of, "OLD or NEW")
-	if of != "" && !c.hasPart(of) {
+	c.refuseIf(of == "" && c.scope.hasPart(name), name, "a whole-row reference")
+	c.refuseIf(of != "" && !c.scope.hasPart(of) && (of == "old" || of == "new"), of, "OLD or NEW")
+	if of != "" && !c.scope.hasPart(of) {
 		c.fail(UndefinedTable, of, missingFrom+" %q", of)
 	}
 	if of != "" {
@@ -258,13 +240,13 @@ func (s *scope) hasPart(name string) bool {
 }
 
 // column is the value of one column, depth queries further out.
-func (c *compiler) column(s *scope, depth, at, column int) *expression {
+func (c *binder) column(s *scope, depth, at, column int) *expression {
 	c.countExpression() // a * expands to many
 	p := s.parts[at]
 	p.used |= 1 << min(column, maxUsedColumn)
 	e := &expression{name: p.columns[column].name, kind: p.columns[column].kind, certain: true}
 	if p.table != nil {
-		e.origin = &p.table.columns[column]
+		e.origin = &p.table.columns[column].attribute
 		e.collation, e.places = collationOf(e.origin), e.origin.typ.scale
 		e.narrow = e.kind == Int && e.origin.typ.bits <= 32
 	} else if from := p.columns[column].from; from != nil {
@@ -301,9 +283,9 @@ func value(f *frame, at, column int) Value {
 }
 
 // variable is one of the script's.
-func (c *compiler) variable(name string) *expression {
+func (c *exprCompiler) variable(name string) *expression {
 	return &expression{name: "?column?", foldable: true, eval: func(f *frame) Value {
-		v, ok := f.run.variable(name)
+		v, ok := f.run.Variable(name)
 		if !ok {
 			raise(UndefinedParameter, "variable :%s has not been set", name)
 		}
@@ -311,21 +293,21 @@ func (c *compiler) variable(name string) *expression {
 	}}
 }
 
-func (c *compiler) cast(n *nodes.TypeCast) *expression {
+func (c *exprCompiler) cast(n *nodes.TypeCast) *expression {
 	x := c.expression(n.Arg)
 	if lastName(n.TypeName.Names) == "interval" && n.TypeName.ArrayBounds.Len() == 0 {
 		return c.intervalCast(x, n.TypeName)
 	}
-	t := c.typeOf(n.TypeName)
+	t := c.names.TypeOf(n.TypeName)
 	c.refuseIf(t.name == "year", "year", "a cast to YEAR")
 	if t.kind == Text {
 		x = x.shown()
 	}
-	c.checkConversion(&column{name: "cast", typ: t}, x)
-	e := c.over([]*expression{x}, t.name, func(f *frame) Value { return t.cast(f, x.eval(f)) })
+	c.build.checkConversion(&attribute{name: "cast", typ: t}, x)
+	e := c.build.over([]*expression{x}, t.name, func(f *frame) Value { return t.cast(f, x.eval(f)) })
 	e.kind, e.narrow, e.places = t.kind, t.kind == Int && t.bits <= 32, t.scale
 	if t.kind == Text && t.name != "text" {
-		e.origin = &column{typ: t}
+		e.origin = &attribute{typ: t}
 	}
 	e.certain = e.certain && (t.kind == Text && t.most == 0 || t.kind == x.kind && t.bits == 64)
 	e.certain = e.certain && (t.time.kind == notTime || x.parts == 0)
@@ -335,7 +317,7 @@ func (c *compiler) cast(n *nodes.TypeCast) *expression {
 	return e
 }
 
-func (c *compiler) caseOf(n *nodes.CaseExpr) *expression {
+func (c *exprCompiler) caseOf(n *nodes.CaseExpr) *expression {
 	type branch struct{ cond, result *expression }
 	var branches []branch
 	var all, results []*expression
@@ -347,7 +329,7 @@ func (c *compiler) caseOf(n *nodes.CaseExpr) *expression {
 		when := w.(*nodes.CaseWhen)
 		b := branch{result: c.expression(when.Result)}
 		if of != nil {
-			b.cond = c.comparison("=", of, c.expression(when.Expr))
+			b.cond = c.build.comparison("=", of, c.expression(when.Expr))
 		} else {
 			b.cond = c.condition(when.Expr)
 		}
@@ -359,7 +341,7 @@ func (c *compiler) caseOf(n *nodes.CaseExpr) *expression {
 		otherwise = c.expression(n.Defresult)
 	}
 	all, results = append(all, otherwise), append(results, otherwise)
-	e := c.over(all, "case", func(f *frame) Value {
+	e := c.build.over(all, "case", func(f *frame) Value {
 		for _, b := range branches {
 			if b.cond.eval(f).IsTrue() {
 				return b.result.eval(f)
@@ -368,20 +350,20 @@ func (c *compiler) caseOf(n *nodes.CaseExpr) *expression {
 		return otherwise.eval(f)
 	})
 	e.certain = false
-	return c.unify(e, results)
+	return c.build.unify(e, results)
 }
 
-func (c *compiler) extreme(n *nodes.MinMaxExpr) *expression {
+func (c *exprCompiler) extreme(n *nodes.MinMaxExpr) *expression {
 	args := typed(c.list(n.Args)...)
-	want, name, fold := 1, "greatest", c.folder(args...)
+	want, name, fold := 1, "greatest", c.build.folder(args...)
 	if n.Op == nodes.IS_LEAST {
 		want, name = -1, "least"
 	}
-	e := c.over(args, name, func(f *frame) Value {
+	e := c.build.over(args, name, func(f *frame) Value {
 		var best Value
 		for _, a := range args {
 			v := a.eval(f)
-			if v.IsNull() && f.under(onInnoDB) {
+			if v.IsNull() && f.semantics().StrictExtremes {
 				return v
 			}
 			if !v.IsNull() && (best.IsNull() || order(fold.apply(v), fold.apply(best)) == want) {
@@ -391,6 +373,6 @@ func (c *compiler) extreme(n *nodes.MinMaxExpr) *expression {
 		return best
 	})
 	e.certain = false
-	c.checkComparison(name, args...)
-	return c.unify(e, args)
+	c.build.checkComparison(name, args...)
+	return c.build.unify(e, args)
 }

@@ -35,10 +35,10 @@ func (e *keyEvent) action() action {
 
 // checkParents schedules the checks for a written child: of all foreign keys if old is nil, and
 // otherwise of those that changed.
-func (r *running) checkParents(t *table, key txnproto.Key, old, row []Value) {
+func (fk *keyEnforcer) checkParents(t *table, key txnproto.Key, old, row []Value) {
 	for _, f := range t.refers {
 		if !f.exempt(row) && (old == nil || differ(old, row, f.columns)) {
-			r.schedule(keyEvent{reference: f, row: row, key: key})
+			fk.schedule(keyEvent{reference: f, row: row, key: key})
 		}
 	}
 }
@@ -57,126 +57,122 @@ func (t *table) parentEvents(old, row []Value) []keyEvent {
 	return events
 }
 
-func (r *running) afterParentChange(t *table, old, row []Value) {
+func (fk *keyEnforcer) afterParentChange(t *table, old, row []Value) {
 	for _, e := range t.parentEvents(old, row) {
-		r.schedule(e)
+		fk.schedule(e)
 	}
 }
 
-func (r *running) schedule(e keyEvent) {
-	switch {
-	case r.Dialect == SQLite && e.action() != noAction:
-		r.enforce(e, false)
-	default:
-		r.pending = append(r.pending, e)
+func (fk *keyEnforcer) schedule(e keyEvent) {
+	if fk.run.rules.ActsOnEachRow && e.action() != noAction {
+		fk.enforce(e, false)
+	} else {
+		fk.pending = append(fk.pending, e)
 	}
 }
 
 // enforcePending ends a statement. Referential actions append further events.
-func (r *running) enforcePending() {
+func (fk *keyEnforcer) enforcePending() {
 	var deferred []keyEvent
-	for i := 0; i < len(r.pending); i++ {
-		if e := r.pending[i]; e.deferred && e.action() == noAction {
+	for i := 0; i < len(fk.pending); i++ {
+		if e := fk.pending[i]; e.deferred && e.action() == noAction {
 			deferred = append(deferred, e)
 		} else {
-			r.enforce(e, r.cascaded || r.Dialect == SQLite)
+			fk.enforce(e, fk.cascaded || fk.run.rules.ActsOnEachRow)
 		}
 	}
-	r.engine.dirtyPages = r.engine.dirtyPages || r.inserted
-	if r.open {
-		r.deferred = append(r.deferred, deferred...)
-	} else if err := r.enforceDeferred(deferred); err != nil {
+	fk.run.session.txn.dirtyPages = fk.run.session.txn.dirtyPages || fk.writer.inserted
+	if fk.run.session.open {
+		fk.run.session.deferred = append(fk.run.session.deferred, deferred...)
+	} else if err := fk.enforceDeferred(deferred); err != nil {
 		panic(err)
 	}
 }
 
-func (r *running) enforceDeferred(events []keyEvent) (err *Error) {
+func (fk *keyEnforcer) enforceDeferred(events []keyEvent) (err *Error) {
 	defer catch(&err)
 	for _, e := range events {
-		r.enforce(e, true)
+		fk.enforce(e, true)
 	}
 	return nil
 }
 
 // enforce handles one event. With stale, later writes may have superseded it.
-func (r *running) enforce(e keyEvent, stale bool) {
+func (fk *keyEnforcer) enforce(e keyEvent, stale bool) {
 	switch {
 	case e.old == nil:
 		if stale {
-			if now := r.readNewest(e.key); !now.Exists || differ(r.db.columnsOf(e.from, &now), e.row, e.columns) {
+			if now := fk.access.readNewest(e.key); !now.Exists || differ(fk.db.columnsOf(e.from, &now), e.row, e.columns) {
 				return
 			}
 		}
-		if target, ok := e.target(e.row); !ok || !r.lockParent(e.reference, target) {
-			panic(e.missingParent(r.Dialect))
+		if target, ok := e.target(e.row); !ok || !fk.lockParent(e.reference, target) {
+			panic(e.missingParent(ForeignKeyViolation))
 		}
 	case e.action().writes():
-		r.propagate(e)
-		if e.action() == setDefault && !r.parentReplaced(e) { // the default may be the removed key
-			r.requireNoChildren(e)
+		fk.propagate(e)
+		if e.action() == setDefault && !fk.parentReplaced(e) { // the default may be the removed key
+			fk.requireNoChildren(e)
 		}
-	case e.action() == noAction && (stale || e.row != nil || r.postgres() && r.serializable()) && r.parentReplaced(e):
+	case e.action() == noAction && (stale || e.row != nil || fk.run.engine.SearchesReplacedParent()) && fk.parentReplaced(e):
 	default:
-		r.requireNoChildren(e)
+		fk.requireNoChildren(e)
 	}
 }
 
 // parentReplaced reports whether another row now has the key that the event removed.
-func (r *running) parentReplaced(e keyEvent) bool {
-	target, _ := e.index.entry(r.db, e.old, 0)
-	return r.do(txnproto.Op{Kind: txnproto.Read, Key: target, Newest: true, SQL: r.searchFlags(e.index)}).Row.Exists
+func (fk *keyEnforcer) parentReplaced(e keyEvent) bool {
+	target, _ := e.index.entry(fk.db.catalogDB, e.old, 0)
+	return fk.access.do(txnproto.Op{Kind: txnproto.Read, Key: target, Newest: true, SQL: fk.run.engine.SearchFlags(e.index)}).Row.Exists
 }
 
 // lockParent locks the parent with the given key in f.index, and reports whether it exists.
-func (r *running) lockParent(f *reference, target txnproto.Key) bool {
+func (fk *keyEnforcer) lockParent(f *reference, target txnproto.Key) bool {
 	if f.index != &f.to.key { // the row comes first, as it does for writers
-		if entry := r.readNewest(target); entry.Exists && !r.lockNewest(txnproto.Key(entry.Value), txnproto.ForKeyShare).Exists {
+		if entry := fk.access.readNewest(target); entry.Exists && !fk.access.lockNewest(txnproto.Key(entry.Value), txnproto.ForKeyShare).Exists {
 			return false
 		}
 	}
-	return r.do(txnproto.Op{
-		Kind: txnproto.ReadForUpdate, Key: target, Strength: txnproto.ForKeyShare, Newest: true, SQL: r.searchFlags(f.index),
+	return fk.access.do(txnproto.Op{
+		Kind: txnproto.ReadForUpdate, Key: target, Strength: txnproto.ForKeyShare, Newest: true, SQL: fk.run.engine.SearchFlags(f.index),
 	}).Row.Exists
 }
 
 // children finds the latest committed rows that reference the event's parent.
-func (r *running) children(e keyEvent) []txnproto.Row {
+func (fk *keyEnforcer) children(e keyEvent) []txnproto.Row {
 	var all []txnproto.Row
-	r.newest = true
-	defer func() { r.newest = false }()
+	fk.access.newest = true
+	defer func() { fk.access.newest = false }()
 	collect := func(row *txnproto.Row) bool {
-		if e.links(r.db.columnsOf(e.from, row), e.old) {
+		if e.links(fk.db.columnsOf(e.from, row), e.old) {
 			all = append(all, *row)
 		}
 		return true
 	}
-	p := r.planned(e.childPath(e.old))
-	if r.noteAccess(p); r.postgres() {
-		r.scanPostgres(p, newFrame(r, 1, nil), 0, true, collect)
-	} else {
-		r.each(p, newFrame(r, 1, nil), 0, nil, 0, collect)
-	}
+	p := fk.run.engine.ChoosePath(e.childPath(e.old))
+	fk.run.noteAccess(p)
+	fk.run.engine.ScanChildren(p, collect)
 	return all
 }
 
 // lockChild locks a child and returns its columns, or nil if it no longer references the parent.
-func (r *running) lockChild(e keyEvent, child *txnproto.Row, s txnproto.Strength) []Value {
-	if locked := r.lockNewest(child.Key, s); !locked.Exists || locked.Value != child.Value {
+func (fk *keyEnforcer) lockChild(e keyEvent, child *txnproto.Row, s txnproto.Strength) []Value {
+	if locked := fk.access.lockNewest(child.Key, s); !locked.Exists || locked.Value != child.Value {
 		// A child counts even if the snapshot cannot see it; writing it then fails.
-		if *child = r.readNewest(child.Key); !child.Exists {
+		if *child = fk.access.readNewest(child.Key); !child.Exists {
 			return nil
 		}
 	}
-	if row := r.db.columnsOf(e.from, child); e.links(row, e.old) {
+	if row := fk.db.columnsOf(e.from, child); e.links(row, e.old) {
 		return row
 	}
 	return nil
 }
 
-func (r *running) requireNoChildren(e keyEvent) {
-	for _, child := range r.children(e) {
-		if r.lockChild(e, &child, txnproto.ForKeyShare) != nil {
-			panic(e.stillReferenced(r.Dialect))
+func (fk *keyEnforcer) requireNoChildren(e keyEvent) {
+	for _, child := range fk.children(e) {
+		if fk.lockChild(e, &child, txnproto.ForKeyShare) != nil {
+			panic(e.stillReferenced(ForeignKeyViolation))
 		}
 	}
 }
@@ -185,45 +181,45 @@ func (r *running) requireNoChildren(e keyEvent) {
 const sqliteCascadeDepth = 1000
 
 // propagate applies CASCADE, SET NULL or SET DEFAULT to the children.
-func (r *running) propagate(e keyEvent) {
+func (fk *keyEnforcer) propagate(e keyEvent) {
 	deletes := e.row == nil && e.action() == cascade
 	strength := txnproto.ForUpdate
 	if !deletes {
 		strength = e.from.updateStrength(e.columns)
 	}
-	r.depth++
-	children := r.children(e)
-	reorder(r, children)
+	fk.depth++
+	children := fk.children(e)
+	reorder(fk.run, children)
 	for _, child := range children {
-		if r.depth == sqliteCascadeDepth {
-			raise(LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.name, r.depth-1)
+		if fk.depth == sqliteCascadeDepth {
+			raise(LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.name, fk.depth-1)
 		}
 		var old []Value
-		r.lockAt(e.reference, func() { old = r.lockChild(e, &child, strength) })
+		fk.run.lockAt(e.reference, func() { old = fk.lockChild(e, &child, strength) })
 		if old == nil {
 			continue
 		}
-		r.cascaded = true
-		r.examined++
-		r.checkExamined(r.examined)
+		fk.cascaded = true
+		fk.run.examined++
+		fk.run.checkExamined(fk.run.examined)
 		if deletes {
-			r.remove(e.from, child.Key, old)
+			fk.writer.remove(e.from, child.Key, old)
 		} else {
-			r.replace(e.from, foundAt(&child, true), old, r.redirected(e, old))
+			fk.writer.replace(e.from, foundAt(&child, true), old, fk.redirected(e, old))
 		}
 	}
-	r.depth--
+	fk.depth--
 }
 
 // redirected returns a child with the foreign key that the event's action gives it.
-func (r *running) redirected(e keyEvent, child []Value) []Value {
+func (fk *keyEnforcer) redirected(e keyEvent, child []Value) []Value {
 	row := slices.Clone(child)
 	for i, at := range e.columns {
 		switch e.action() {
 		case cascade:
 			row[at] = e.from.columns[at].typ.take(e.row[e.index.columns[i]])
 		case setDefault:
-			row[at] = r.fallback(e.from, at, newFrame(r, 1, nil))
+			row[at] = e.from.columns[at].defaultValue(fk.run.newFrame(1, nil))
 		case setNull:
 			row[at] = Value{}
 		default:

@@ -18,48 +18,66 @@ import (
 
 func nodeName(n nodes.Node) string { return reflect.TypeOf(n).String() }
 
-// function is one that works on single values.
+// function describes a built-in function. Use scalar or special to make one.
 type function struct {
-	least, most int  // arguments
-	kind        Kind // of its value; Null: that of its first argument
-	certain     bool // it never fails
-	apply       func(r *running, args []Value) Value
+	on          systems // that have it
+	least, most int     // number of arguments
+
+	// A scalar function has apply, and any other has compile.
+	kind    Kind
+	certain bool
+	apply   func(f *frame, args []Value) Value
+	compile func(eb *builder, name string, args []*expression) *expression
 }
 
-// functions are those that there are. All but coalesce and its like are null where an argument is.
+// scalar describes a strict function that every dialect has: apply computes it from the values of its
+// arguments, and it is null if any of them is. A result kind of Null means that of the first argument.
+// total says that apply never fails. typeArguments derives the argument types from the result kind.
+func scalar(minArgs, maxArgs int, result Kind, total bool, apply func(*frame, []Value) Value) function {
+	return function{on: onAll, least: minArgs, most: maxArgs, kind: result, certain: total, apply: apply}
+}
+
+// special describes a function that only some systems have, or that checks its own arguments: compile
+// builds its expression from theirs, usually with builder.strict.
+func special(on systems, minArgs, maxArgs int, compile func(*builder, string, []*expression) *expression) function {
+	return function{on: on, least: minArgs, most: maxArgs, compile: compile}
+}
+
+// functions is the table of all built-in functions but the aggregates. To add a function, add an entry.
 var functions map[string]function
 
 func init() {
 	if webcore.Enabled {
 		return // the table would link the whole engine
 	}
+	const many = 1000
 	text := func(v Value) string { return convert(v, Text, "text").s }
-	characters := func(_ *running, a []Value) Value { return IntValue(int64(utf8.RuneCountInString(text(a[0])))) }
+	characters := func(_ *frame, a []Value) Value { return IntValue(int64(utf8.RuneCountInString(text(a[0])))) }
 	functions = map[string]function{
-		"abs": {1, 1, Null, false, func(_ *running, a []Value) Value {
+		"abs": scalar(1, 1, Null, false, func(_ *frame, a []Value) Value {
 			if a[0].Float() < 0 {
 				return arithmetic('-', IntValue(0), a[0])
 			}
 			return a[0]
-		}},
-		"mod":              {2, 2, Null, false, func(_ *running, a []Value) Value { return arithmetic('%', a[0], a[1]) }},
-		"div":              {2, 2, Null, false, func(_ *running, a []Value) Value { return arithmetic('/', a[0], a[1]) }},
-		"floor":            {1, 1, Null, false, rounding(math.Floor)},
-		"ceil":             {1, 1, Null, false, rounding(math.Ceil)},
-		"round":            {1, 2, Null, false, round},
-		"length":           {1, 1, Int, true, characters},
-		"char_length":      {1, 1, Int, true, characters},
-		"character_length": {1, 1, Int, true, characters},
-		"lower":            {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToLower(text(a[0]))) }},
-		"upper":            {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(strings.ToUpper(text(a[0]))) }},
-		"md5":              {1, 1, Text, true, func(_ *running, a []Value) Value { return TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0]))))) }},
-		"repeat": {2, 2, Text, false, func(_ *running, a []Value) Value {
+		}),
+		"mod":              scalar(2, 2, Null, false, func(_ *frame, a []Value) Value { return arithmetic('%', a[0], a[1]) }),
+		"div":              scalar(2, 2, Null, false, func(_ *frame, a []Value) Value { return arithmetic('/', a[0], a[1]) }),
+		"floor":            scalar(1, 1, Null, false, rounding(math.Floor)),
+		"ceil":             scalar(1, 1, Null, false, rounding(math.Ceil)),
+		"round":            scalar(1, 2, Null, false, round),
+		"length":           scalar(1, 1, Int, true, characters),
+		"char_length":      scalar(1, 1, Int, true, characters),
+		"character_length": scalar(1, 1, Int, true, characters),
+		"lower":            scalar(1, 1, Text, true, func(_ *frame, a []Value) Value { return TextValue(strings.ToLower(text(a[0]))) }),
+		"upper":            scalar(1, 1, Text, true, func(_ *frame, a []Value) Value { return TextValue(strings.ToUpper(text(a[0]))) }),
+		"md5":              scalar(1, 1, Text, true, func(_ *frame, a []Value) Value { return TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0]))))) }),
+		"repeat": scalar(2, 2, Text, false, func(_ *frame, a []Value) Value {
 			if min(max(a[1].n, 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
 				raise(TooLarge, "the result of repeat is longer than the limit of 1 MiB")
 			}
 			return TextValue(strings.Repeat(text(a[0]), int(max(a[1].n, 0))))
-		}},
-		"lpad": {2, 3, Text, false, func(_ *running, a []Value) Value {
+		}),
+		"lpad": scalar(2, 3, Text, false, func(_ *frame, a []Value) Value {
 			s, fill := []rune(text(a[0])), " "
 			if len(a) > 2 {
 				fill = text(a[2])
@@ -70,15 +88,67 @@ func init() {
 			}
 			pad := []rune(strings.Repeat(fill, n/utf8.RuneCountInString(fill)+1))
 			return TextValue(string(pad[:n-len(s)]) + string(s))
-		}},
-		"random":   {0, 0, Float, false, func(r *running, _ []Value) Value { return FloatValue(r.random()) }},
-		"pg_sleep": {1, 1, Text, false, sleep},
+		}),
+		"random":   scalar(0, 0, Float, false, func(f *frame, _ []Value) Value { return FloatValue(f.run.Random().Float64()) }),
+		"pg_sleep": scalar(1, 1, Text, false, sleep),
+
+		"now":                   special(onAll, 0, 1, clockFunction(timestampTZ, transactionStart)),
+		"transaction_timestamp": special(onPostgres, 0, 0, clockFunction(timestampTZ, transactionStart)),
+		"statement_timestamp":   special(onPostgres, 0, 0, clockFunction(timestampTZ, statementStart)),
+		"clock_timestamp":       special(onPostgres, 0, 0, clockFunction(timestampTZ, evaluation)),
+		"current_timestamp":     special(onInnoDB, 0, 1, clockFunction(timestamp, statementStart)),
+		"utc_timestamp":         special(onInnoDB, 0, 1, clockFunction(timestamp, statementStart)),
+		"sysdate":               special(onInnoDB, 0, 1, clockFunction(timestamp, evaluation)),
+		"curdate":               special(onInnoDB, 0, 0, clockFunction(date, statementStart)),
+		"utc_date":              special(onInnoDB, 0, 0, clockFunction(date, statementStart)),
+
+		"extract":        special(onPostgres|onInnoDB, 2, 2, (*builder).extract),
+		"date_part":      special(onPostgres, 2, 2, (*builder).extract),
+		"date_trunc":     special(onPostgres, 2, 2, (*builder).dateTrunc),
+		"timezone":       special(onPostgres, 2, 2, (*builder).atTimeZone),
+		"to_timestamp":   special(onPostgres, 1, 1, (*builder).fromEpoch),
+		"from_unixtime":  special(onInnoDB, 1, 1, (*builder).fromEpoch),
+		"unix_timestamp": special(onInnoDB, 0, 1, (*builder).unixTimestamp),
+		"mysql_interval": special(onInnoDB, 2, 2, (*builder).mysqlInterval),
+		"date_add":       special(onInnoDB, 2, 2, (*builder).dateAdd),
+		"date_sub":       special(onInnoDB, 2, 2, (*builder).dateAdd),
+		"adddate":        special(onInnoDB, 2, 2, (*builder).dateAdd),
+		"subdate":        special(onInnoDB, 2, 2, (*builder).dateAdd),
+		"datediff":       special(onInnoDB, 2, 2, (*builder).mysqlTimeDiff),
+		"timestampdiff":  special(onInnoDB, 3, 3, (*builder).mysqlTimeDiff),
+		"date":           special(onAll, 0, many, (*builder).dateOf),
+		"time":           special(onSQLite, 0, many, (*builder).sqliteTime),
+		"datetime":       special(onSQLite, 0, many, (*builder).sqliteTime),
+		"unixepoch":      special(onSQLite, 0, many, (*builder).sqliteTime),
+		"strftime":       special(onSQLite, 1, many, (*builder).sqliteTime),
+
+		"concat":           special(onAll, 1, many, (*builder).concat),
+		"ifnull":           special(onInnoDB|onSQLite, 2, 2, (*builder).coalesce),
+		"if":               special(onInnoDB|onSQLite, 3, 3, (*builder).conditional),
+		"iif":              special(onSQLite, 3, 3, (*builder).conditional),
+		"gen_random_uuid":  special(onPostgres, 0, 0, (*builder).uuid),
+		"uuid_generate_v4": special(onPostgres, 0, 0, (*builder).uuid),
+		"json_valid":       special(onInnoDB|onSQLite, 1, 1, (*builder).jsonValid),
+		"uuid":             special(onInnoDB, 0, 0, (*builder).uuid),
+
+		"pg_advisory_xact_lock":            special(onPostgres, 1, 2, (*builder).advisoryLock),
+		"pg_advisory_xact_lock_shared":     special(onPostgres, 1, 2, (*builder).advisoryLock),
+		"pg_try_advisory_xact_lock":        special(onPostgres, 1, 2, (*builder).advisoryLock),
+		"pg_try_advisory_xact_lock_shared": special(onPostgres, 1, 2, (*builder).advisoryLock),
+		"hashtext":                         special(onPostgres, 1, 1, (*builder).hashtext),
+
+		"last_insert_id":    special(onInnoDB, 0, 0, (*builder).lastInsertID),
+		"last_insert_rowid": special(onSQLite, 0, 0, (*builder).lastInsertID),
+	}
+	for _, name := range strings.Fields(`pg_advisory_lock pg_advisory_lock_shared pg_try_advisory_lock pg_try_advisory_lock_shared
+		pg_advisory_unlock pg_advisory_unlock_shared pg_advisory_unlock_all get_lock release_lock`) {
+		functions[name] = special(onAll, 0, 2, (*builder).sessionLock)
 	}
 }
 
 // rounding makes a number whole.
-func rounding(f func(float64) float64) func(*running, []Value) Value {
-	return func(_ *running, a []Value) Value {
+func rounding(f func(float64) float64) func(*frame, []Value) Value {
+	return func(_ *frame, a []Value) Value {
 		switch v := a[0]; v.kind {
 		case Int:
 			return v
@@ -91,13 +161,13 @@ func rounding(f func(float64) float64) func(*running, []Value) Value {
 	}
 }
 
-func round(r *running, a []Value) Value {
+func round(f *frame, a []Value) Value {
 	switch v := a[0]; {
 	case len(a) == 2 && a[1].n < 0:
 		panic(refusal(-1, "round with a negative number of places"))
-	case v.kind == Int && len(a) == 2 && (&frame{run: r}).under(onPostgres):
+	case v.kind == Int && len(a) == 2 && f.semantics().RoundsIntegersAsNumeric:
 		return rescale(v, int(min(a[1].n, 17)))
-	case v.kind == Numeric && len(a) == 2 && (&frame{run: r}).under(onInnoDB) && r.mysql():
+	case v.kind == Numeric && len(a) == 2 && f.semantics().PadsDecimals && f.server().RoundKeepsScale:
 		return rescale(v, int(min(a[1].n, int64(v.places()))))
 	case v.kind == Numeric && len(a) == 2:
 		return rescale(v, int(min(max(a[1].n, 0), 17)))
@@ -112,8 +182,8 @@ func round(r *running, a []Value) Value {
 }
 
 // sleep is pg_sleep: a pause of the transaction, which keeps its locks.
-func sleep(r *running, a []Value) Value {
-	think(r.store, time.Duration(a[0].Float()*float64(time.Second)))
+func sleep(f *frame, a []Value) Value {
+	f.run.Sleep(time.Duration(a[0].Float() * float64(time.Second)))
 	return TextValue("")
 }
 
@@ -123,39 +193,40 @@ func think(store Store, d time.Duration) {
 	}
 }
 
-func (c *compiler) function(n *nodes.FuncCall) *expression {
+func (c *exprCompiler) function(n *nodes.FuncCall) *expression {
 	name := lastName(n.Funcname)
 	if isAggregate(name) {
-		return c.aggregate(name, n)
+		return c.names.Aggregate(name, n)
 	}
 	if name == "nextval" && n.Args.Len() == 1 {
-		return c.nextval(n)
+		return c.names.NextValue(n)
 	}
 	if name == "make_interval" {
 		return c.makeInterval(n)
 	}
-	if b, ok := builtins[name]; ok {
-		return c.builtin(name, b, n.Args)
-	}
+
 	fn, ok := functions[name]
 	if !ok {
 		c.beyond(name, "function "+name)
+	}
+	if fn.compile != nil {
+		return c.builtin(name, fn, n.Args)
 	}
 	args := c.list(n.Args)
 	if len(args) < fn.least || len(args) > fn.most {
 		c.fail(UndefinedFunction, name, "function %s does not exist with %d arguments", name, len(args))
 	}
-	c.checkOpaque(name, args...)
-	c.typeArguments(name, args)
+	c.build.checkOpaque(name, args...)
+	c.build.typeArguments(name, args)
 	switch {
-	case (name == "div" || name == "mod") && c.targetsSystem(onInnoDB):
-		e := c.mysqlDivision(strings.Replace(name, "mod", "%", 1), args[0], args[1])
+	case (name == "div" || name == "mod") && c.build.semantics.DecimalDivision:
+		e := c.build.mysqlDivision(strings.Replace(name, "mod", "%", 1), args[0], args[1])
 		e.name = name
 		return e
-	case fn.kind == Int && (args[0].textType() == blobType || name == "length" && c.targetsSystem(onInnoDB)):
+	case fn.kind == Int && (args[0].textType() == blobType || name == "length" && c.build.semantics.LengthInBytes):
 		fn.apply = byteLength(args[0])
 	}
-	e := c.strict(name, fn.kind, args, func(f *frame, values []Value) Value { return f.computed(fn.apply(f.run, values)) })
+	e := c.build.strict(name, fn.kind, args, func(f *frame, values []Value) Value { return f.computed(fn.apply(f, values)) })
 	e.certain = fn.certain && !slices.ContainsFunc(args, func(a *expression) bool { return !a.certain })
 	if e.kind == Null && len(args) > 0 {
 		e.kind = args[0].kind
@@ -175,21 +246,22 @@ func (c *compiler) function(n *nodes.FuncCall) *expression {
 }
 
 // byteLength implements length(e) in bytes, which depends on the character set of a text.
-func byteLength(e *expression) func(*running, []Value) Value {
-	return func(r *running, a []Value) Value {
+func byteLength(e *expression) func(*frame, []Value) Value {
+	return func(f *frame, a []Value) Value {
 		text := convert(a[0], Text, "text").s
-		if r != nil && e.textType() != blobType && !e.literal && utf8.RuneCountInString(text) < len(text) {
-			r.caveatIf(e.origin == nil || !strings.HasPrefix(e.origin.collation, "utf8") && !(e.origin.collation == "" && r.mysql()),
-				"length counts the bytes of UTF-8; the server counts those of the column's character set, by default latin1 in MariaDB 10.11")
+		if f.hasEnv() && e.textType() != blobType && !e.literal && utf8.RuneCountInString(text) < len(text) {
+			if e.origin == nil || !strings.HasPrefix(e.origin.collation, "utf8") && !(e.origin.collation == "" && f.server().DefaultsToUTF8) {
+				f.run.Caveat("length counts the bytes of UTF-8; the server counts those of the column's character set, by default latin1 in MariaDB 10.11")
+			}
 		}
 		return IntValue(int64(len(text)))
 	}
 }
 
 // typeArguments converts a function's literal arguments, and refuses those of another type.
-func (c *compiler) typeArguments(name string, args []*expression) {
+func (eb *builder) typeArguments(name string, args []*expression) {
 	if name == "round" || name == "mod" {
-		c.caveat(onSQLite, precisionCaveat)
+		eb.caveat(onSQLite, precisionCaveat)
 	}
 	onText := functions[name].kind == Int || functions[name].kind == Text && name != "pg_sleep"
 	for i, a := range args {
@@ -200,14 +272,14 @@ func (c *compiler) typeArguments(name string, args []*expression) {
 		switch feature := "function " + name + " on " + a.kind.String(); {
 		case a.kind == Null:
 		case wantsText && a.kind != Text:
-			c.refuseOn(onPostgres, name, feature)
+			eb.refuseOn(onPostgres, name, feature)
 		case wantsText:
 		case a.literal && (i == 1 || name == "mod" || name == "div"):
 			args[i] = typed(a, fixed(IntValue(0)))[0]
 		case a.literal:
 			args[i] = typed(a, fixed(FloatValue(0)))[0]
 		default:
-			c.refuseIf(!a.kind.isNumber() || (name == "div" && !a.quotient || onText) && a.kind != Int, name, feature)
+			eb.refuseIf(!a.kind.isNumber() || (name == "div" && !a.quotient || onText) && a.kind != Int, name, feature)
 		}
 	}
 }

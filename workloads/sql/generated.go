@@ -10,20 +10,20 @@ import (
 // from their keys. While nobody changes them, they take no memory.
 type generated struct {
 	table    *table
-	query    *query
+	series   []*expression // the arguments of generate_series
 	values   []*expression // by column
 	distance int64         // from the number in the series to the primary key
 }
 
 // generate returns how the rows of an insert are generated, or nil where they must be kept.
-func (d *Database) generate(m *changing) *generated {
+func generate(m *changing) *generated {
 	t, q := m.table, m.query
 	if !t.key.direct || len(t.key.columns) != 1 || len(t.indexes)+len(t.checks)+len(t.refers) > 0 ||
 		len(q.parts) != 1 || q.parts[0].series == nil || len(q.parts[0].series) > 2 || len(q.all)+len(q.sort) > 0 ||
 		q.grouped || q.distinct || q.limit != nil || q.offset != nil {
 		return nil
 	}
-	g := &generated{table: t, query: q, values: make([]*expression, len(t.columns))}
+	g := &generated{table: t, series: q.parts[0].series, values: make([]*expression, len(t.columns))}
 	for i, at := range m.columns {
 		if i < len(q.output) {
 			g.values[at] = q.output[i]
@@ -63,13 +63,13 @@ func (g *generated) row(k txnproto.Key, row []Value) {
 
 // insertMade adds generated rows to those of the start. It reports false where they must be
 // inserted one by one: some have their keys already, or one does not fit.
-func (r *running) insertMade(g *generated) (int, bool) {
-	start, ok := r.store.(*Memory)
-	if !ok || start != &r.db.rows {
+func (w *writer) insertMade(g *generated) (int, bool) {
+	if !w.access.isInitial() {
 		return 0, false
 	}
-	f := newFrame(r, 1, nil)
-	from, to := g.query.parts[0].series[0].eval(f), g.query.parts[0].series[1].eval(f)
+	start := &w.db.rows
+	f := w.run.newFrame(1, nil)
+	from, to := g.series[0].eval(f), g.series[1].eval(f)
 	if from.IsNull() || to.IsNull() || from.n > to.n {
 		return 0, true
 	}
@@ -83,13 +83,13 @@ func (r *running) insertMade(g *generated) (int, bool) {
 		g.row(k, row)
 		g.table.advanceAutoIncrement(row)
 	}
-	r.db.made = append(r.db.made, *g)
-	start.series = append(start.series, series{keys, txnproto.Value(-len(r.db.made))})
+	w.db.made = append(w.db.made, *g)
+	start.series = append(start.series, series{keys, txnproto.Value(-len(w.db.made))})
 	return int(keys.end - keys.first), true
 }
 
 // takeOut has rows that were generated take memory, as rows with entries in an index must.
-func (d *Database) takeOut(t *table) {
+func (d *catalogDB) takeOut(t *table) {
 	d.rows.series = slices.DeleteFunc(d.rows.series, func(s series) bool {
 		if d.ranges[s.first>>placeBits].table != t {
 			return false
@@ -108,7 +108,7 @@ func (d *Database) takeOut(t *table) {
 }
 
 // empty takes all rows of a table and their entries away.
-func (d *Database) empty(t *table) {
+func (d *catalogDB) empty(t *table) {
 	d.takeOut(t)
 	for i, r := range d.ranges {
 		if r.table != t {

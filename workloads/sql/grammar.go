@@ -14,18 +14,18 @@ import (
 
 // parse returns the statement's tree and sets its Mode. Clauses without a place in the tree are left
 // in declarations.parsed.
-func (c *compiler) parse(st *Statement) nodes.Node {
-	c.db.declared.parsed = nil
+func (c *statementParser) parse(st *execStatement) nodes.Node {
+	c.db.env.parsed = nil
 	c.Text = sqltext.Plain(c.Text)
 	if err := sqltext.CheckSize(c.Text); err != nil {
 		raise(LimitExceeded, "%v", err)
 	}
-	if c.db.dialect == InnoDB {
+	if c.db.rules.ServerVariants {
 		c.db.writtenFor.AddStatement(c.Text)
 	}
 	furthest := -1
-	if syntax := c.db.dialect.syntax(); syntax != sqltext.PostgreSQL {
-		p, err := sqlgrammar.Parse(c.Text, syntax, catalog{c.db})
+	if syntax := c.db.rules.Syntax; syntax != sqltext.PostgreSQL {
+		p, err := sqlgrammar.Parse(c.Text, syntax, c.db)
 		switch {
 		case err == nil:
 			return c.adopt(st, p)
@@ -50,30 +50,19 @@ func (c *compiler) parse(st *Statement) nodes.Node {
 }
 
 // survey records all features that the grammar refuses, and returns the tree without them.
-func (c *compiler) survey(st *Statement, syntax sqltext.Syntax) nodes.Node {
-	p, all := sqlgrammar.Survey(c.Text, syntax, catalog{c.db})
+func (c *statementParser) survey(st *execStatement, syntax sqltext.Syntax) nodes.Node {
+	p, all := sqlgrammar.Survey(c.Text, syntax, c.db)
 	for _, err := range all {
-		c.db.declared.refuse(refusal(err.At, err.Feature))
+		c.log.refuse(refusal(err.At, err.Feature))
 	}
 	if p == nil {
-		c.db.declared.stopIfRefused()
+		c.log.stopIfRefused()
 	}
 	return c.adopt(st, p)
 }
 
-func (d *Dialect) syntax() sqltext.Syntax {
-	switch d {
-	case InnoDB:
-		return sqltext.MySQL
-	case SQLite:
-		return sqltext.SQLite
-	default:
-		return sqltext.PostgreSQL
-	}
-}
-
-func (c *compiler) adopt(st *Statement, p *sqlgrammar.Statement) nodes.Node {
-	c.db.declared.parsed, st.Mode = p, p.Mode
+func (c *statementParser) adopt(st *execStatement, p *sqlgrammar.Statement) nodes.Node {
+	c.db.env.parsed, st.Mode = p, p.Mode
 	if p.ANSIQuotes {
 		c.caveat(onInnoDB, ansiQuotesCaveat)
 	}
@@ -85,7 +74,7 @@ func (c *compiler) adopt(st *Statement, p *sqlgrammar.Statement) nodes.Node {
 
 // parseBorrowed parses the transaction syntax of MySQL and SQLite that all dialects accept. It
 // returns nil for any other statement.
-func (c *compiler) parseBorrowed(st *Statement) nodes.Node {
+func (c *statementParser) parseBorrowed(st *execStatement) nodes.Node {
 	switch verb := c.wordAt(0); verb {
 	case "begin", "start", "set", "pragma":
 		p, _ := sqlgrammar.Parse(c.Text, sqltext.MySQL, nil)
@@ -112,23 +101,25 @@ func (c *compiler) parseBorrowed(st *Statement) nodes.Node {
 	return nil
 }
 
+// otherGrammars are the grammars besides PostgreSQL's, with the names that messages use for them.
+var otherGrammars = []struct {
+	syntax           sqltext.Syntax
+	system, protocol string
+}{{sqltext.MySQL, "MySQL", "innodb"}, {sqltext.SQLite, "SQLite", "sqlite"}}
+
 // otherSyntax names the dialect whose grammar accepts a statement that this one's rejects, or
 // returns "".
-func (d *Database) otherSyntax(text string) string {
-	under := Postgres.Name
-	if d.dialect != nil {
-		under = d.dialect.Name
-	}
+func (d *frontDatabase) otherSyntax(text string) string {
 	var systems, protocols []string
-	for i, other := range []*Dialect{InnoDB, SQLite} {
-		if _, err := sqlgrammar.Parse(text, other.syntax(), nil); other != d.dialect && (err == nil || err.Feature != "") {
-			systems, protocols = append(systems, []string{"MySQL", "SQLite"}[i]), append(protocols, other.Name)
+	for _, other := range otherGrammars {
+		if _, err := sqlgrammar.Parse(text, other.syntax, nil); other.syntax != d.rules.Syntax && (err == nil || err.Feature != "") {
+			systems, protocols = append(systems, other.system), append(protocols, other.protocol)
 		}
 	}
 	if systems == nil || sqltext.OutlineOf(text).Has("?") {
 		return ""
 	}
-	return "under " + under + ", " + strings.Join(systems, " or ") + sqltext.OtherSyntax + strings.Join(protocols, " or ") + ")"
+	return "under " + d.dialect.Identity().Name + ", " + strings.Join(systems, " or ") + sqltext.OtherSyntax + strings.Join(protocols, " or ") + ")"
 }
 
 func syntaxErrorAt(text string, at int) *Error {
@@ -144,12 +135,9 @@ func syntaxErrorAt(text string, at int) *Error {
 	return e
 }
 
-// catalog implements sqlgrammar.Catalog.
-type catalog struct{ *Database }
-
 // Spelling prefers an exact match, which matters if PostgreSQL's grammar created two names that
 // differ only in case.
-func (d catalog) Spelling(name string, table bool) (spelling string) {
+func (d *catalogDB) Spelling(name string, table bool) (spelling string) {
 	consider := func(candidate string) {
 		if spelling != name && strings.EqualFold(candidate, name) {
 			spelling = candidate

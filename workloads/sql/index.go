@@ -50,11 +50,11 @@ const (
 )
 
 // newIndex gives the index its range of keys.
-func (d *Database) newIndex(t *table, x *index, rows bool) {
+func (d *catalogDB) newIndex(t *table, x *index, rows bool) {
 	if len(d.ranges) == mostRanges {
 		raise(NotSupported, "more than the limit of %d tables and indexes", mostRanges)
 	}
-	x.number, x.fold = len(d.ranges), d.folder()
+	x.number, x.fold = len(d.ranges), d.semantics.Fold
 	r := keyRange{t, x}
 	if rows {
 		r.index = nil
@@ -218,18 +218,18 @@ func (x *index) values(row []Value) ([]Value, bool) {
 }
 
 // covers reports whether a row has an entry.
-func (x *index) covers(d *Database, row []Value) bool {
-	return x.where == nil || x.where.eval(&frame{run: d.auditor(), rows: [][]Value{row}}).IsTrue()
+func (x *index) covers(d *catalogDB, row []Value) bool {
+	return x.where == nil || x.where.eval(&frame{run: d.newEnv(), rows: [][]Value{row}}).IsTrue()
 }
 
 // changes reports whether an update that keeps the primary key replaces the row's entry.
-func (x *index) changes(d *Database, old, row []Value) bool {
+func (x *index) changes(d *catalogDB, old, row []Value) bool {
 	return differ(old, row, x.columns) || x.covers(d, old) != x.covers(d, row)
 }
 
 // entry returns the key of the entry that leads to a row, and false if the index omits the row.
 // Entries with a null never collide.
-func (x *index) entry(d *Database, row []Value, key txnproto.Key) (txnproto.Key, bool) {
+func (x *index) entry(d *catalogDB, row []Value, key txnproto.Key) (txnproto.Key, bool) {
 	if !x.covers(d, row) {
 		return 0, false
 	}
@@ -253,7 +253,7 @@ func (x *index) entry(d *Database, row []Value, key txnproto.Key) (txnproto.Key,
 }
 
 // shortRow identifies a row in rowBits. Small integer keys keep their order.
-func (d *Database) shortRow(key txnproto.Key) txnproto.Key {
+func (d *catalogDB) shortRow(key txnproto.Key) txnproto.Key {
 	const half = 1 << (rowBits - 1)
 	t := d.ranges[key>>placeBits].table
 	if place := key&placeMask - middle; place < half && t.key.direct {
@@ -294,7 +294,7 @@ func (x *index) text(k txnproto.Key) string {
 	}
 	texts := make([]string, len(x.columns))
 	for i := range texts {
-		texts[i] = Postgres.Text(values[i])
+		texts[i] = display(values[i], false)
 	}
 	return strings.Join(texts, ", ")
 }

@@ -130,7 +130,7 @@ func TestScatteredLoadKeepsIndexOrder(t *testing.T) {
 	var d Database
 	mustExec(t, &d, `create table t (id int primary key, s text, n bigint); create index on t (s, n);
 		insert into t select g, 'new', g * 7919 % 10000 from generate_series(1, 10000) g`)
-	x := d.ranges[len(d.ranges)-1].index
+	x := d.engine().ranges[len(d.engine().ranges)-1].index
 	if x.ordered() {
 		t.Fatal("the load does not exhaust the labels")
 	}
@@ -168,7 +168,7 @@ func TestLockingReadsOfInnoDBFindTheSameRows(t *testing.T) {
 		}
 		s := d.NewSession(nil)
 		s.Dialect = InnoDB
-		store := struct{ Store }{&d.rows} // not the schema's store, so that paths are planned
+		store := struct{ Store }{&d.engine().rows} // not the schema's store, so that paths are planned
 		for range 300 {
 			where := pick("true", "id < 40", "id >= 7 and id <= 90", "a = 2", "a > 1", "a is null", "s = 'a'", "s like 'a%'", "s in ('a', 'b') and b > 20")
 			query := pick(

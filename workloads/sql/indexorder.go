@@ -33,7 +33,7 @@ func (p *path) sortedBy(sort []sorting, at int) bool {
 		if s.down || s.by.parts != 1<<at || s.by.outside {
 			return false
 		}
-		is := func(i int) bool { return s.by.origin == &p.table.columns[columns[i]] }
+		is := func(i int) bool { return s.by.origin == &p.table.columns[columns[i]].attribute }
 		for next < len(p.equal) && !is(next) && len(p.equal[next]) == 1 {
 			next++ // a constant
 		}
@@ -59,15 +59,17 @@ func (q *query) inOrder(f *frame) bool {
 		return false
 	}
 	x := q.steps[0].path.index
-	byRow := func(s sorting) bool { return s.by.origin == &x.table.columns[x.table.key.columns[0]] }
+	byRow := func(s sorting) bool { return s.by.origin == &x.table.columns[x.table.key.columns[0]].attribute }
 	if !x.unique && len(x.table.short) > 0 && len(x.table.key.columns) > 0 && slices.ContainsFunc(q.sort, byRow) {
 		return false
 	}
 	if x.ordered() || q.steps[0].path.avoidsTies(f) {
 		return true
 	}
-	f.run.caveatIf(q.limit != nil, "index "+x.name+" no longer keeps all its keys in order, so ORDER BY … LIMIT "+
-		"reads and sorts its whole range; a real server does not, and is faster")
+	if q.limit != nil {
+		f.run.Caveat("index " + x.name + " no longer keeps all its keys in order, so ORDER BY … LIMIT " +
+			"reads and sorts its whole range; a real server does not, and is faster")
+	}
 	return false
 }
 
@@ -77,6 +79,6 @@ func (p *path) avoidsTies(f *frame) bool {
 	if p.index.narrow || len(p.equal) == 0 || len(p.equal[0]) != 1 || !p.equal[0][0].certain {
 		return false
 	}
-	v, ok := p.fit(0, p.equal[0][0].eval(f))
+	v, ok := p.index.fit(0, p.equal[0][0].eval(f))
 	return ok && !p.index.labels.mayTie(p.index.folded([]Value{v})[0])
 }

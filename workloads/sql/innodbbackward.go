@@ -48,7 +48,7 @@ func (c *cursor) scanBackward(keys interval) bool {
 	}
 	for ; keys.first < keys.end; keys.end = op.Key {
 		op.Key, op.End = c.lastRecord(keys), keys.end
-		for _, record := range slices.Backward(slices.Clone(c.do(op).Rows)) {
+		for _, record := range slices.Backward(slices.Clone(c.engine.access.do(op).Rows)) {
 			if record.Exists && !c.visit(&record, !(op.Newest && c.index.primary())) {
 				return false
 			}
@@ -60,7 +60,7 @@ func (c *cursor) scanBackward(keys interval) bool {
 
 // lockGap locks the gap before the first record from k on.
 func (c *cursor) lockGap(k txnproto.Key) {
-	c.do(txnproto.Op{Kind: txnproto.Scan, Key: k, End: k + 1, Strength: c.lock.strength, Newest: true, Index: c.index.access(indexop.Gap, 0)})
+	c.engine.access.do(txnproto.Op{Kind: txnproto.Scan, Key: k, End: k + 1, Strength: c.lock.strength, Newest: true, Index: c.index.access(indexop.Gap, 0)})
 }
 
 // underrun reads the last of the records before a range, which is how a backward scan finds its end.
@@ -68,7 +68,7 @@ func (c *cursor) lockGap(k txnproto.Key) {
 // index entry. A SELECT that finds no entry for an equality locks only the gap before the record.
 func (c *cursor) underrun(before interval) {
 	missed := c.selects && !c.extreme && !c.hasRange() && c.visited == 0
-	pushedDown := c.mysql() && c.selects && c.hasRange() && !c.extreme && !c.index.primary() && !c.index.holds(c.used)
+	pushedDown := c.engine.server.mysql && c.selects && c.hasRange() && !c.extreme && !c.index.primary() && !c.index.holds(c.used)
 	for before.first < before.end && (c.gaps || !missed) {
 		op := txnproto.Op{
 			Kind: txnproto.Scan, Key: c.lastRecord(before), End: before.end, Limit: 1, Newest: true,
@@ -106,7 +106,7 @@ func (c *cursor) lastRecord(keys interval) txnproto.Key {
 		}
 		from := keys.end - min(step, keys.end-keys.first)
 		live, some := 0, false
-		for _, row := range c.do(txnproto.Op{Kind: txnproto.Scan, Key: from, End: keys.end, Limit: probe, Newest: true, SQL: txnproto.Dirty}).Rows {
+		for _, row := range c.engine.access.do(txnproto.Op{Kind: txnproto.Scan, Key: from, End: keys.end, Limit: probe, Newest: true, SQL: txnproto.Dirty}).Rows {
 			if row.Exists {
 				live++
 			}

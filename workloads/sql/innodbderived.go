@@ -18,17 +18,17 @@ type derivedTable struct {
 
 // derive describes a derived table, or returns nil in other dialects. reads is the number of the
 // statement's subquery reads that precede it.
-func (c *compiler) derive(n nodes.Node, q *query, reads int) *derivedTable {
-	if !c.targetsSystem(onInnoDB) || c.prepared == nil {
+func (c *queryCompiler) derive(n nodes.Node, q *query, reads int) *derivedTable {
+	if !c.db.rules.MergesDerivedTables || c.prepared == nil {
 		return nil
 	}
 	c.prepared.subqueries.markDerived(reads, !q.mergeable())
-	return &derivedTable{node: n, query: q, correlated: c.reachesOut(q)}
+	return &derivedTable{node: n, query: q, correlated: reachesOut(q)}
 }
 
 // deriveCTE is derive for a reference to a WITH query.
-func (c *compiler) deriveCTE(e *cte) *derivedTable {
-	if e.query == nil || !c.targetsSystem(onInnoDB) {
+func (c *queryCompiler) deriveCTE(e *cte) *derivedTable {
+	if e.query == nil || !c.db.rules.MergesDerivedTables {
 		return nil
 	}
 	return &derivedTable{node: e.node, query: e.query, cte: e}
@@ -40,25 +40,25 @@ func (q *query) mergeable() bool {
 
 // merges reports whether the server merges d. MySQL merges none in an UPDATE or DELETE, and MariaDB
 // none that reads the target of an UPDATE.
-func (r *running) merges(d *derivedTable) bool {
-	readsTarget := r.joinsTarget && slices.ContainsFunc(d.query.parts, func(p *part) bool { return p.table == r.target })
-	return d.query.mergeable() && !readsTarget && !(r.target != nil && r.mysql()) && (d.cte == nil || d.cte.readers == 1)
+func (en *innodbEngine) merges(d *derivedTable) bool {
+	readsTarget := en.joinsTarget && slices.ContainsFunc(d.query.parts, func(p *part) bool { return p.table == en.target })
+	return d.query.mergeable() && !readsTarget && !(en.target != nil && en.server.mysql) && (d.cte == nil || d.cte.readers == 1)
 }
 
-// derivedRows is partRows for a derived table.
-func (r *running) derivedRows(q *query, s *step, f *frame, wanted int, next func(rows int64) bool) bool {
+// ScanDerived is partRows for a derived table.
+func (en *innodbEngine) ScanDerived(q *query, s *step, f *frame, wanted int, next func(rows int64) bool) bool {
 	d, on := q.parts[s.part].derived, true
 	yield := func(inner *frame, row []Value) bool {
 		f.rows[s.part] = row
 		on = next(max(inner.expected, 1))
 		return on
 	}
-	if !r.merges(d) {
-		r.materialize(q, s, f).each(r, yield)
+	if !en.merges(d) {
+		en.materialize(q, s, f).each(en.run, yield)
 		return on
 	}
 	reordered := len(q.sort) > 0 && q.limit != nil || slices.ContainsFunc(q.aggregates, (*aggregate).isExtreme)
-	r.caveatIf((reordered || len(d.query.steps) > 1) && r.innodbLock(d.query, 0) != nil,
+	en.run.caveatIf((reordered || len(d.query.steps) > 1) && en.innodbLock(d.query, 0) != nil,
 		"derived table "+q.parts[s.part].name+" is read before the outer query; the server merges them and may lock less")
 	var known uint64
 	for i := 0; q.steps[i].part != s.part; i++ {
@@ -67,13 +67,13 @@ func (r *running) derivedRows(q *query, s *step, f *frame, wanted int, next func
 	merged := q.pushDown(s, f, func(b *bound) bool {
 		return !slices.ContainsFunc(b.values, func(e *expression) bool { return e.parts&^known != 0 })
 	})
-	if len(merged.steps) == 1 && len(s.filters) > 0 && !s.outer && !r.locksGaps() { // rows that fail them are unlocked
+	if len(merged.steps) == 1 && len(s.filters) > 0 && !s.outer && !en.locksGaps() { // rows that fail them are unlocked
 		merged = merged.withFilter(func(inner *frame) bool {
 			f.rows[s.part] = evaluate(d.query.output, inner)
 			return holds(s.filters, f)
 		})
 	}
-	r.query(merged, f.around, wanted, yield)
+	en.reader.query(merged, f.around, wanted, yield)
 	return on
 }
 
@@ -87,19 +87,19 @@ func (q *query) withFilter(test func(*frame) bool) *query {
 
 // materialize returns the rows of the derived table of a step. Unless it is correlated, they are
 // computed once per statement.
-func (r *running) materialize(q *query, s *step, f *frame) *cachedRows {
+func (en *innodbEngine) materialize(q *query, s *step, f *frame) *cachedRows {
 	d := q.parts[s.part].derived
 	if d.cte != nil && d.cte.readers > 1 {
-		return d.cte.evaluate(r)
+		return d.cte.evaluate(en.reader)
 	}
-	result := r.cached(d.node)
+	result := en.reader.cached(d.node)
 	if result.complete {
 		return result
 	}
 	if d.correlated {
 		result = &cachedRows{}
 	}
-	r.query(q.pushDown(s, f, (*bound).isConstant), f.around, 0, func(inner *frame, row []Value) bool {
+	en.reader.query(q.pushDown(s, f, (*bound).isConstant), f.around, 0, func(inner *frame, row []Value) bool {
 		result.add(inner, row)
 		return true
 	})
@@ -158,7 +158,7 @@ func (p *part) columnOf(e *expression) int {
 	switch {
 	case at < 0 || e.parts != 1 || e.outside:
 		return -1
-	case p.table != nil && e.origin == &p.table.columns[at]:
+	case p.table != nil && e.origin == &p.table.columns[at].attribute:
 		return at
 	case p.derived != nil && e.certain && e.kind == Int && p.columns[at].kind == Int: // a cast keeps the name
 		return at

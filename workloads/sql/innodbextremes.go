@@ -48,7 +48,7 @@ func (p *path) endsWith(e *expression, bounds []bound) bool {
 	if !p.index.ordered() || p.index.where != nil {
 		return false
 	}
-	last := slices.IndexFunc(columns, func(at int) bool { return e.origin == &p.table.columns[at] })
+	last := slices.IndexFunc(columns, func(at int) bool { return e.origin == &p.table.columns[at].attribute })
 	switch {
 	case last >= 0 && (n == last || n == last+1):
 		columns = columns[:last+1]
@@ -59,10 +59,10 @@ func (p *path) endsWith(e *expression, bounds []bound) bool {
 	return !slices.ContainsFunc(bounds, func(b bound) bool { return !slices.Contains(columns, b.column) })
 }
 
-// readExtremes looks up the MIN and MAX aggregates of a locking read. It reports whether that has
+// ReadExtremes looks up the MIN and MAX aggregates of a locking read. It reports whether that has
 // determined the result, which it passes to yield.
-func (r *running) readExtremes(q *query, f *frame, yield func(*frame)) (done bool) {
-	if !r.Dialect.LocksRanges || len(q.aggregates) == 0 || len(q.steps) != 1 || !r.simulated() || r.innodbLock(q, 0) == nil {
+func (en *innodbEngine) ReadExtremes(q *query, f *frame, yield func(*frame)) (done bool) {
+	if !en.locksRanges || len(q.aggregates) == 0 || len(q.steps) != 1 || !en.run.simulated || en.innodbLock(q, 0) == nil {
 		return false
 	}
 	sums, done := make([]Value, len(q.aggregates)), true
@@ -72,7 +72,7 @@ func (r *running) readExtremes(q *query, f *frame, yield func(*frame)) (done boo
 			done = false
 			continue
 		}
-		if !holds(q.first, f) || !r.readEnd(q, p, a, f) {
+		if !holds(q.first, f) || !en.readEnd(q, p, a, f) {
 			for i, a := range q.aggregates {
 				sums[i] = a.result(&total{})
 			}
@@ -88,9 +88,9 @@ func (r *running) readExtremes(q *query, f *frame, yield func(*frame)) (done boo
 }
 
 // readEnd loads the row that has the value of a into f, and reports whether there is one.
-func (r *running) readEnd(q *query, p *path, a *aggregate, f *frame) (found bool) {
+func (en *innodbEngine) readEnd(q *query, p *path, a *aggregate, f *frame) (found bool) {
 	s := &step{path: p}
-	c := &cursor{running: r, path: p, lock: r.innodbLock(q, 0), step: s, frame: f, wanted: 1}
+	c := &cursor{engine: en, path: p, lock: en.innodbLock(q, 0), step: s, frame: f, wanted: 1}
 	c.extreme, c.keeps, c.alone, c.selects = true, true, true, true
 	c.next = func(int64) bool {
 		found = holds(q.all, f)
@@ -101,7 +101,7 @@ func (r *running) readEnd(q *query, p *path, a *aggregate, f *frame) (found bool
 		return found
 	}
 	column, n := a.args[0].origin, len(p.equal)
-	if column.notNull || p.low != nil || n == len(p.index.columns) || column != &p.table.columns[p.index.columns[n]] {
+	if column.notNull || p.low != nil || n == len(p.index.columns) || column != &p.table.columns[p.index.columns[n]].attribute {
 		c.read(false)
 		return found
 	}
@@ -119,7 +119,7 @@ func (r *running) readEnd(q *query, p *path, a *aggregate, f *frame) (found bool
 
 // checkIndexEnd adds a caveat if the server could answer a locking query from the ends of an index's
 // ranges, but the simulator cannot.
-func (c *compiler) checkIndexEnd(q *query) {
+func (c *queryCompiler) checkIndexEnd(q *query) {
 	descends := q.limit != nil && len(q.sort) > 0 && q.sort[0].down && q.indexes(q.sort[0].by)
 	extremes := slices.ContainsFunc(q.aggregates, func(a *aggregate) bool { return a.isExtreme() && q.indexes(a.args[0]) })
 	q.needsIndexEnd = descends || extremes && len(q.groups) == 0
@@ -135,7 +135,7 @@ func (q *query) indexes(e *expression) bool {
 			continue
 		}
 		for x := range s.path.table.allIndexes {
-			if slices.ContainsFunc(x.columns, func(at int) bool { return e.origin == &x.table.columns[at] }) {
+			if slices.ContainsFunc(x.columns, func(at int) bool { return e.origin == &x.table.columns[at].attribute }) {
 				return true
 			}
 		}

@@ -10,7 +10,7 @@ import (
 // id = 29.5 is false and locks nothing, and id >= 29.5 is id > 29.
 
 // withIntegerKeys returns the path that the server reads for p, if that has fractions for integer columns.
-func (r *running) withIntegerKeys(p *path, f *frame) *path {
+func (o *innodbOptimizer) withIntegerKeys(p *path, f *frame) *path {
 	read := p
 	edit := func() *path {
 		if read == p {
@@ -22,22 +22,22 @@ func (r *running) withIntegerKeys(p *path, f *frame) *path {
 	for i, values := range p.equal {
 		for j, e := range values {
 			v, ok := p.fractionFor(p.index.columns[i], e, f)
-			if !ok || r.mysql() && e.foldable {
+			if !ok || o.server.mysql && e.foldable {
 				continue
 			}
-			r.caveatIf(!r.mysql() && slices.ContainsFunc(values, func(e *expression) bool { return e.kind == Int }),
+			o.run.caveatIf(!o.server.mysql && slices.ContainsFunc(values, func(e *expression) bool { return e.kind == Int }),
 				"an IN list mixes integers and fractions; MariaDB may scan and lock the whole table")
 			edit().equal[i] = slices.Clone(read.equal[i])
 			read.equal[i][j] = fixed(convert(v, Int, "bigint"))
 		}
 	}
-	if b := r.integerBound(p, p.low, f); b != nil {
+	if b := o.integerBound(p, p.low, f); b != nil {
 		edit().low = b
 	}
-	if b := r.integerBound(p, p.high, f); b != nil {
+	if b := o.integerBound(p, p.high, f); b != nil {
 		edit().high = b
 	}
-	r.caveatIf(read != p && !p.exact() && (!p.hasRange() || !p.index.primary()),
+	o.run.caveatIf(read != p && !p.exact() && (!p.hasRange() || !p.index.primary()),
 		"a fraction is the key of a search in an integer index; the server may lock fewer rows, or return those of the rounded key")
 	return read
 }
@@ -52,7 +52,7 @@ func (p *path) fractionFor(column int, e *expression, f *frame) (Value, bool) {
 }
 
 // integerBound returns the bound that replaces b, an end of p's range, or nil if b is no fraction.
-func (r *running) integerBound(p *path, b *bound, f *frame) *bound {
+func (o *innodbOptimizer) integerBound(p *path, b *bound, f *frame) *bound {
 	if b == nil {
 		return nil
 	}
@@ -62,12 +62,12 @@ func (r *running) integerBound(p *path, b *bound, f *frame) *bound {
 	}
 	key, op := convert(v, Int, "bigint"), b.op[:1]
 	roundedUp := order(key, v) > 0
-	switch folds := r.mysql() && b.values[0].foldable; {
+	switch folds := o.server.mysql && b.values[0].foldable; {
 	case folds && op == ">":
 		key = IntValue(int64(math.Floor(v.Float())))
 	case folds:
 		key = IntValue(int64(math.Ceil(v.Float())))
-	case op == ">" && roundedUp, op == "<" && (!roundedUp || !r.mysql()):
+	case op == ">" && roundedUp, op == "<" && (!roundedUp || !o.server.mysql):
 		op += "="
 	}
 	return &bound{part: b.part, column: b.column, op: op, values: []*expression{fixed(key)}}

@@ -11,8 +11,8 @@ import (
 
 // chooseIndex records the indexes that could serve q in place of its path. It returns one of them if
 // UsePlan says so, and otherwise that path.
-func (r *running) chooseIndex(q *query) *path {
-	best, plans := q.steps[0].path, &r.db.system.plans
+func (o *innodbOptimizer) chooseIndex(q *query) *path {
+	best, plans := q.steps[0].path, &o.db.plans
 	if best.exact() || len(q.steps[0].candidates) < 2 {
 		return best
 	}
@@ -22,17 +22,17 @@ func (r *running) chooseIndex(q *query) *path {
 	if len(others) == 0 {
 		return best
 	}
-	if r.follows(otherIndex) {
+	if o.run.follows(otherIndex) {
 		plans.variants = max(plans.variants, len(others))
 		return others[plans.chosen.variant%len(others)]
 	}
-	plans.add(OtherPlan{kind: otherIndex, statement: r.statement.Source, likely: true}, func() (string, string) {
+	plans.add(OtherPlan{kind: otherIndex, statement: o.run.statement.Source, likely: true}, func() (string, string) {
 		var names []string
 		for _, p := range others {
 			names = append(names, p.index.name)
 		}
 		return "with another index", fmt.Sprintf(`"%s" is assumed to search index %s. The server may choose %s instead, `+
-			"and lock other records: name the index with FORCE INDEX", excerpt(r.statement), best.index.name, strings.Join(names, " or "))
+			"and lock other records: name the index with FORCE INDEX", excerpt(o.run.statement), best.index.name, strings.Join(names, " or "))
 	})
 	return best
 }

@@ -14,28 +14,28 @@ import (
 const smallTable = 100
 
 // innodbPlan returns q with the access path for the current contents of its table.
-func (r *running) innodbPlan(q *query, f *frame) *query {
-	if q.planned || len(q.steps) == 0 || !r.simulated() || r.innodbLock(q, 0) == nil {
+func (o *innodbOptimizer) innodbPlan(q *query, f *frame) *query {
+	if q.planned || len(q.steps) == 0 || !o.run.simulated || o.engine.innodbLock(q, 0) == nil {
 		return q
 	}
-	if q = r.planSubqueries(q, f); len(q.steps) > 1 || q.steps[0].path == nil {
+	if q = o.planSubqueries(q, f); len(q.steps) > 1 || q.steps[0].path == nil {
 		return q
 	}
-	return r.choosePath(q, f)
+	return o.choosePath(q, f)
 }
 
 // choosePath is innodbPlan for a locking read of one table.
-func (r *running) choosePath(q *query, f *frame) *query {
+func (o *innodbOptimizer) choosePath(q *query, f *frame) *query {
 	s := q.steps[0]
 	best := s.path
 	free := q.parts[0].hint == nil
-	if free && r.db.startsWithAtMost(best.table, smallTable) && !(q.sorted && q.limit != nil && !best.index.primary()) {
-		best = r.cheapestPath(q, f)
-	} else if !r.db.startsWithAtMost(best.table, smallTable) {
-		best = r.chooseIndex(q)
+	if free && o.db.startsWithAtMost(best.table, smallTable) && !(q.sorted && q.limit != nil && !best.index.primary()) {
+		best = o.cheapestPath(q, f)
+	} else if !o.db.startsWithAtMost(best.table, smallTable) {
+		best = o.chooseIndex(q)
 	}
 	if free && best.index.primary() && !q.changes {
-		best = r.coveringScan(q, best, f)
+		best = o.coveringScan(q, best, f)
 	}
 	planned := *q
 	s.path, planned.planned = best, true
@@ -49,7 +49,7 @@ func (r *running) choosePath(q *query, f *frame) *query {
 
 // coveringScan returns a scan of an index that has all columns of q, if that is preferred to p, a
 // path in the primary key. On a table of a few rows it even replaces a range or several lookups.
-func (r *running) coveringScan(q *query, p *path, f *frame) *path {
+func (o *innodbOptimizer) coveringScan(q *query, p *path, f *frame) *path {
 	t, used := p.table, q.parts[0].used
 	scan := &path{table: t, index: t.coveringIndex(used)}
 	switch {
@@ -57,19 +57,19 @@ func (r *running) coveringScan(q *query, p *path, f *frame) *path {
 		if p.score() == 0 {
 			return scan
 		}
-	case t.key.hasColumns(used) && (r.mysql() || !q.needsSort()) && p.score() > 0:
+	case t.key.hasColumns(used) && (o.server.mysql || !q.needsSort()) && p.score() > 0:
 		scan.index = &t.key
 	default:
 		return p
 	}
 	most := 0
 	switch lookups := len(p.intervals(f)); {
-	case r.mysql() && (lookups > 1 || p.hasRange()):
+	case o.server.mysql && (lookups > 1 || p.hasRange()):
 		most = 4
-	case !r.mysql() && lookups > 1:
+	case !o.server.mysql && lookups > 1:
 		most = 3 * lookups
 	}
-	if most > 0 && r.db.startsWithAtMost(t, smallTable) && r.count(scan, f) <= most {
+	if most > 0 && o.db.startsWithAtMost(t, smallTable) && o.count(scan, f) <= most {
 		return scan
 	}
 	return p
@@ -90,20 +90,20 @@ func (q *query) followsOrder(p *path) bool {
 }
 
 // cheapestPath returns the range with the fewest entries, or a scan of the table if that is cheaper.
-func (r *running) cheapestPath(q *query, f *frame) *path {
+func (o *innodbOptimizer) cheapestPath(q *query, f *frame) *path {
 	best := q.steps[0].path
 	usable := slices.DeleteFunc(slices.Clone(q.steps[0].candidates), func(p *path) bool { return p.score() == 0 })
-	if len(usable) == 0 || best.exact() && (!q.changes || best.index.primary() || r.mysql()) || len(usable) == 1 && (best.exact() || best.index.primary()) {
+	if len(usable) == 0 || best.exact() && (!q.changes || best.index.primary() || o.server.mysql) || len(usable) == 1 && (best.exact() || best.index.primary()) {
 		return best
 	}
 	slices.SortStableFunc(usable, func(a, b *path) int { return a.index.keyClass() - b.index.keyClass() })
 	entries := smallTable + 1
 	for _, p := range usable {
-		n := max(r.count(p, f), 1)
+		n := max(o.count(p, f), 1)
 		if p.index.primary() {
 			n = (n + 2) / 3 // no lookups
 		}
-		if n < entries || n == entries && len(p.index.columns) < len(best.index.columns) && !best.index.primary() && !r.mysql() {
+		if n < entries || n == entries && len(p.index.columns) < len(best.index.columns) && !best.index.primary() && !o.server.mysql {
 			best, entries = p, n
 		}
 	}
@@ -111,29 +111,29 @@ func (r *running) cheapestPath(q *query, f *frame) *path {
 		return best
 	}
 	all := &path{table: best.table, index: &best.table.key}
-	if rows := r.count(all, f); rows <= smallTable && r.prefersScan(q, f, best, entries, rows) {
+	if rows := o.count(all, f); rows <= smallTable && o.prefersScan(q, f, best, entries, rows) {
 		return all
 	}
 	return best
 }
 
 // prefersScan reports whether the optimizer reads all rows of a table instead of some entries of p.
-func (r *running) prefersScan(q *query, f *frame, p *path, entries, rows int) bool {
+func (o *innodbOptimizer) prefersScan(q *query, f *frame, p *path, entries, rows int) bool {
 	ranged := p.hasRange()
 	all := path{table: p.table, index: &p.table.key}
 	if q.limit != nil && q.followsOrder(p) {
 		return false
 	}
 	if q.followsOrder(&all) { // the scan saves the sort, and with a limit it may end early
-		_, most := r.bounds(q, f)
+		_, most := o.reader.bounds(q, f)
 		switch {
 		case most >= 0 && entries*(entries+1) > rows*most:
 			return true
-		case r.mysql() && ranged && (rows <= 4 || most >= 0 && rows <= 6 || 2*entries > rows):
+		case o.server.mysql && ranged && (rows <= 4 || most >= 0 && rows <= 6 || 2*entries > rows):
 			return true
 		}
 	}
-	if r.mysql() {
+	if o.server.mysql {
 		return 7*entries > 2*(rows+21) && (ranged || q.changes)
 	}
 	return 6*entries > rows+14
@@ -141,10 +141,10 @@ func (r *running) prefersScan(q *query, f *frame, p *path, entries, rows int) bo
 
 // count returns the number of entries on a path, or more than smallTable. Like the optimizer's index
 // dive it takes no locks, and includes uncommitted changes and the entries that they delete.
-func (r *running) count(p *path, f *frame) (n int) {
-	r.eachInterval(p, f, 0, func(keys interval, _ int) bool {
+func (o *innodbOptimizer) count(p *path, f *frame) (n int) {
+	o.access.eachInterval(p, f, 0, func(keys interval, _ int) bool {
 		op := txnproto.Op{Kind: txnproto.Scan, Key: keys.first, End: keys.end, Limit: smallTable + 1, Newest: true, SQL: txnproto.Dirty}
-		for _, row := range r.do(op).Rows {
+		for _, row := range o.access.do(op).Rows {
 			if row.Exists || (row.Dirty || row.Own) && !p.unbounded() {
 				n++
 			}
@@ -155,7 +155,7 @@ func (r *running) count(p *path, f *frame) (n int) {
 }
 
 // startsWithAtMost reports whether a table has at most n initial rows. It counts only as far as needed.
-func (d *Database) startsWithAtMost(t *table, n int) bool {
+func (d *catalogDB) startsWithAtMost(t *table, n int) bool {
 	for t.counted <= n && t.uncounted != t.key.end() {
 		k, ok := d.From(max(t.uncounted, t.key.start()))
 		if t.uncounted = t.key.end(); ok && k < t.key.end() {

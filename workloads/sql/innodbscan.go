@@ -16,13 +16,13 @@ const (
 )
 
 // innodbLock returns the lock that reading a part takes, or nil for a consistent read.
-func (r *running) innodbLock(q *query, at int) *locking {
-	level := r.innodbLevel()
+func (en *innodbEngine) innodbLock(q *query, at int) *locking {
+	level := en.innodbLevel()
 	switch {
 	case q.locks[at] != nil:
 		return q.locks[at]
-	case r.locksReads, r.writes && level >= txnproto.RepeatableRead,
-		level == txnproto.Serializable && (r.open || r.Level(nil) == txnproto.DefaultLevel):
+	case en.locksReads, en.run.writes && level >= txnproto.RepeatableRead,
+		level == txnproto.Serializable && (en.run.session.open || en.run.session.Level(nil) == txnproto.DefaultLevel):
 		return &locking{strength: txnproto.ForShare}
 	default:
 		return nil
@@ -31,7 +31,7 @@ func (r *running) innodbLock(q *query, at int) *locking {
 
 // cursor is a locking read of one table.
 type cursor struct {
-	*running
+	engine *innodbEngine
 	*path
 	lock    *locking
 	step    *step
@@ -53,13 +53,15 @@ type cursor struct {
 }
 
 // innodbRows is partRows for a table that is read with a lock.
-func (r *running) innodbRows(q *query, s *step, f *frame, lock *locking, wanted int, next func(rows int64) bool) bool {
-	c := &cursor{running: r, path: r.withIntegerKeys(s.path, f), lock: lock, step: s, frame: f, next: next, wanted: wanted, used: q.parts[s.part].used}
+func (en *innodbEngine) innodbRows(q *query, s *step, f *frame, lock *locking, wanted int, next func(rows int64) bool) bool {
+	c := &cursor{
+		engine: en, path: en.optimizer.withIntegerKeys(s.path, f), lock: lock, step: s, frame: f, next: next, wanted: wanted, used: q.parts[s.part].used,
+	}
 	c.alone = len(q.steps) == 1
-	c.selects, c.semijoins = !q.changes || !c.alone, !r.lacksSemijoin(q)
-	c.keeps = r.rereadsTarget && r.lacksSemijoin(q) // a DELETE that collects its rows first
-	c.semi = !r.locksGaps() && q == r.updating && s == &q.steps[0] && !q.joinsTables() && c.index.primary() && !c.exact() &&
-		(r.innodbLevel() == txnproto.ReadUncommitted || !r.checksSnapshot())
+	c.selects, c.semijoins = !q.changes || !c.alone, !en.lacksSemijoin(q)
+	c.keeps = en.rereadsTarget && en.lacksSemijoin(q) // a DELETE that collects its rows first
+	c.semi = !en.locksGaps() && q == en.updating && s == &q.steps[0] && !q.joinsTables() && c.index.primary() && !c.exact() &&
+		(en.innodbLevel() == txnproto.ReadUncommitted || !en.server.checksSnapshot)
 	if q.parts[s.part].hint == nil {
 		defer c.checkSelectivity()
 	}
@@ -68,9 +70,9 @@ func (r *running) innodbRows(q *query, s *step, f *frame, lock *locking, wanted 
 
 // read visits the rows of the path, and reports whether it came to the end.
 func (c *cursor) read(backward bool) bool {
-	c.gaps, c.covering = c.locksGaps(), c.lock.strength <= txnproto.ForShare && c.index.holds(c.used)
-	c.noteAccess(c.path)
-	if c.lock.wait == txnproto.WaitNot && c.mysql() {
+	c.gaps, c.covering = c.engine.locksGaps(), c.lock.strength <= txnproto.ForShare && c.index.holds(c.used)
+	c.engine.run.noteAccess(c.path)
+	if c.lock.wait == txnproto.WaitNot && c.engine.server.mysql {
 		defer renameNoWait()
 	}
 	read := func(keys interval, _ int) bool {
@@ -84,10 +86,10 @@ func (c *cursor) read(backward bool) bool {
 		}
 	}
 	if !backward {
-		return c.eachInterval(c.path, c.frame, 0, read)
+		return c.engine.access.eachInterval(c.path, c.frame, 0, read)
 	}
 	var all []interval
-	c.eachInterval(c.path, c.frame, 0, func(keys interval, _ int) bool { all = append(all, keys); return true })
+	c.engine.access.eachInterval(c.path, c.frame, 0, func(keys interval, _ int) bool { all = append(all, keys); return true })
 	slices.Reverse(all)
 	return !slices.ContainsFunc(all, func(keys interval) bool { return !read(keys, 0) })
 }
@@ -122,13 +124,13 @@ func (x *index) hasColumns(columns uint64) bool {
 func (c *cursor) lockRecord(x *index, k txnproto.Key) txnproto.Row {
 	op := c.lock.op(k)
 	op.Index = x.access(indexop.Lookup, 0)
-	return c.do(op).Row
+	return c.engine.access.do(op).Row
 }
 
 // unlock releases a record that fails the condition, below repeatable read.
 func (c *cursor) unlock(x *index, k txnproto.Key) {
 	if !c.gaps && !c.keeps {
-		c.do(txnproto.Op{Kind: txnproto.Read, Key: k, Strength: c.lock.strength, Newest: true, Index: x.access(indexop.Unlock, 0)})
+		c.engine.access.do(txnproto.Op{Kind: txnproto.Read, Key: k, Strength: c.lock.strength, Newest: true, Index: x.access(indexop.Unlock, 0)})
 	}
 }
 
@@ -141,7 +143,7 @@ func (c *cursor) lookup(k txnproto.Key) bool {
 // scan visits the records of a range.
 func (c *cursor) scan(keys interval) bool {
 	// MySQL compares a clustered record with the end of a range before it locks it.
-	overruns := keys.end != c.index.end() && (c.extreme || c.hasRange() && !(c.mysql() && c.index.primary() && c.gaps))
+	overruns := keys.end != c.index.end() && (c.extreme || c.hasRange() && !(c.engine.server.mysql && c.index.primary() && c.gaps))
 	op := txnproto.Op{
 		Kind: txnproto.Scan, Key: keys.first, End: keys.end, Limit: 1, Strength: c.lock.strength, Wait: c.lock.wait,
 		Index: c.index.access(indexop.Lookup, 0), Newest: c.lock.wait == txnproto.WaitSkip,
@@ -151,7 +153,7 @@ func (c *cursor) scan(keys interval) bool {
 	}
 	if c.semi {
 		op.Index.Flags |= indexop.SemiConsistent | indexop.Instant
-		if c.checksSnapshot() { // it tests the uncommitted version
+		if c.engine.server.checksSnapshot { // it tests the uncommitted version
 			op.SQL |= txnproto.Dirty
 		}
 	}
@@ -159,13 +161,13 @@ func (c *cursor) scan(keys interval) bool {
 		op.Key, op.Index.Flags = k, op.Index.Flags|indexop.ExactStart
 	}
 	if c.locksAllAtOnce() {
-		c.checkExamined(c.db.rows.generatedIn(keys))
+		c.engine.run.checkExamined(c.engine.db.rows.generatedIn(keys))
 		op.Limit = maxBatch
 	}
 	for steps := 1; op.Key < keys.end; steps++ {
-		records := slices.DeleteFunc(slices.Clone(c.do(op).Rows), func(r txnproto.Row) bool { return !r.Exists })
+		records := slices.DeleteFunc(slices.Clone(c.engine.access.do(op).Rows), func(r txnproto.Row) bool { return !r.Exists })
 		for i := range records {
-			locked := !op.Index.Has(indexop.Instant) && !(op.Newest && c.index.primary()) && !(i > 0 && c.cascaded)
+			locked := !op.Index.Has(indexop.Instant) && !(op.Newest && c.index.primary()) && !(i > 0 && c.engine.keys.cascaded)
 			if !c.visit(&records[i], locked) {
 				return false
 			}
@@ -177,7 +179,7 @@ func (c *cursor) scan(keys interval) bool {
 		op.Index.Flags &^= indexop.ExactStart
 		if (steps >= singleSteps && c.wanted == 0 || steps >= singleStepsOfLimit) && c.index.primary() && !op.Newest {
 			if steps == singleSteps {
-				c.checkExamined(c.db.rows.generatedIn(keys))
+				c.engine.run.checkExamined(c.engine.db.rows.generatedIn(keys))
 			}
 			if op.Limit = min(4*op.Limit, maxBatch); !c.gaps {
 				op.Index.Flags |= indexop.Instant
@@ -222,8 +224,8 @@ func (c *cursor) exactStart(keys interval) (txnproto.Key, bool) {
 // locksAllAtOnce reports whether nothing can happen between two rows of the scan, so that one
 // operation takes the same locks in the same order.
 func (c *cursor) locksAllAtOnce() bool {
-	stopsAtBound := c.mysql() && c.high != nil && c.high.op == "<="
-	return c.alone && !c.writes && c.gaps && c.wanted == 0 && c.index.primary() && c.lock.wait != txnproto.WaitSkip && !stopsAtBound
+	stopsAtBound := c.engine.server.mysql && c.high != nil && c.high.op == "<="
+	return c.alone && !c.engine.run.writes && c.gaps && c.wanted == 0 && c.index.primary() && c.lock.wait != txnproto.WaitSkip && !stopsAtBound
 }
 
 // overrun reads the first record after a range, which is how the server finds the range's end. A
@@ -246,7 +248,7 @@ func (c *cursor) overrun(op txnproto.Op) {
 
 // firstRecord runs a scan and returns its first live record.
 func (c *cursor) firstRecord(op txnproto.Op) (txnproto.Row, bool) {
-	rows := c.do(op).Rows
+	rows := c.engine.access.do(op).Rows
 	if at := slices.IndexFunc(rows, func(r txnproto.Row) bool { return r.Exists }); at >= 0 {
 		return rows[at], true
 	}
@@ -257,12 +259,12 @@ func (c *cursor) firstRecord(op txnproto.Op) (txnproto.Row, bool) {
 func (c *cursor) lockRowOf(entry *txnproto.Row) {
 	op := c.lock.op(txnproto.Key(entry.Value))
 	op.Index, op.Newest, op.Kind = c.table.key.access(indexop.Lookup, 0), true, txnproto.Read
-	c.do(op)
+	c.engine.access.do(op)
 }
 
 // unlockEntry releases a secondary index's entry and its row, if that is not 0.
 func (c *cursor) unlockEntry(entry, row txnproto.Key) {
-	if !c.mysql() {
+	if !c.engine.server.mysql {
 		return
 	}
 	c.unlock(c.index, entry)
@@ -277,7 +279,7 @@ func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 	row := *record
 	switch {
 	case c.covering:
-		row = c.readNewest(txnproto.Key(record.Value))
+		row = c.engine.access.readNewest(txnproto.Key(record.Value))
 	case !c.index.primary():
 		row = c.lockRecord(&c.table.key, txnproto.Key(record.Value))
 	case !locked:
@@ -289,7 +291,7 @@ func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 		}
 		op := c.lock.op(row.Key)
 		op.Index, op.SQL, op.Value = c.index.access(indexop.Lookup, 0), txnproto.Recheck, row.Value
-		row = c.do(op).Row
+		row = c.engine.access.do(op).Row
 	}
 	switch {
 	case !row.Exists:
@@ -312,14 +314,14 @@ func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 
 func (c *cursor) load(row *txnproto.Row) {
 	c.frame.found[c.step.part] = foundAt(row, true)
-	c.frame.rows[c.step.part] = c.db.columnsOf(c.table, row)
+	c.frame.rows[c.step.part] = c.engine.db.columnsOf(c.table, row)
 }
 
 // matches loads a row and tests the conditions of the step.
 func (c *cursor) matches(row *txnproto.Row) bool {
 	c.load(row)
-	c.examined++
-	c.checkExamined(c.examined)
+	c.engine.run.examined++
+	c.engine.run.checkExamined(c.engine.run.examined)
 	fails := func(e *expression) bool { return !(e.semijoin && c.semijoins) && !e.eval(c.frame).IsTrue() }
 	return holds(c.step.on, c.frame) && (c.step.outer || !slices.ContainsFunc(c.step.filters, fails))
 }

@@ -28,14 +28,14 @@ type scalarSubquery struct {
 	query *query
 }
 
-func (c *compiler) noteSubqueryRead(t *table, n *nodes.RangeVar) {
+func (c *queryCompiler) noteSubqueryRead(t *table, n *nodes.RangeVar) {
 	if _, inside := c.owner.(*nodes.SubLink); inside && c.prepared != nil {
 		aliased := n.Alias != nil && n.Alias.Aliasname != t.name
 		c.prepared.subqueries.reads = append(c.prepared.subqueries.reads, subqueryRead{table: t, aliased: aliased})
 	}
 }
 
-func (c *compiler) subqueryReads() int {
+func (c *queryCompiler) subqueryReads() int {
 	if c.prepared == nil {
 		return 0
 	}
@@ -49,30 +49,30 @@ func (s *subqueries) markDerived(from int, materialized bool) {
 	}
 }
 
-func (c *compiler) noteScalarSubquery(e *expression, n nodes.Node, q *query) {
+func (c *queryCompiler) noteScalarSubquery(e *expression, n nodes.Node, q *query) {
 	if e.subquery = q; !e.outside && c.prepared != nil {
 		c.prepared.subqueries.scalars = append(c.prepared.subqueries.scalars, scalarSubquery{n, q})
 	}
 }
 
 // hasSubqueryRead reports whether a subquery of the statement reads t in a way that matches.
-func (r *running) hasSubqueryRead(t *table, matches func(subqueryRead) bool) bool {
-	return r.statement != nil &&
-		slices.ContainsFunc(r.statement.subqueries.reads, func(read subqueryRead) bool { return read.table == t && matches(read) })
+func (en *innodbEngine) hasSubqueryRead(t *table, matches func(subqueryRead) bool) bool {
+	return en.run.statement != nil &&
+		slices.ContainsFunc(en.run.statement.subqueries.reads, func(read subqueryRead) bool { return read.table == t && matches(read) })
 }
 
 // prepareChange does what the server does before it reads the first row of an UPDATE or DELETE.
-func (r *running) prepareChange(m *changing) {
-	r.target, r.locksReads = m.table, m.values == nil
-	if r.mysql() || r.statement == nil || !r.simulated() {
+func (en *innodbEngine) prepareChange(m *changing) {
+	en.target, en.locksReads = m.table, m.values == nil
+	if en.server.mysql || en.run.statement == nil || !en.run.simulated {
 		return
 	}
-	r.rereadsTarget = r.hasSubqueryRead(m.table, func(read subqueryRead) bool { return !read.materialized })
-	r.joinsTarget = r.rereadsTarget && m.values != nil
-	r.locksReads = r.locksReads || r.joinsTarget
-	for _, s := range r.statement.subqueries.scalars {
+	en.rereadsTarget = en.hasSubqueryRead(m.table, func(read subqueryRead) bool { return !read.materialized })
+	en.joinsTarget = en.rereadsTarget && m.values != nil
+	en.locksReads = en.locksReads || en.joinsTarget
+	for _, s := range en.run.statement.subqueries.scalars {
 		if s.query.readByOptimizer() {
-			r.once(s.node, s.query, 0)
+			en.reader.once(s.node, s.query, 0)
 		}
 	}
 }
@@ -99,16 +99,16 @@ func (q *query) derivedSource() *derivedTable {
 
 // planSubqueries returns q, which locks its first part, as the server plans it if that differs from
 // looking up the rows that a subquery selects. Like other plans, it applies only to small tables.
-func (r *running) planSubqueries(q *query, f *frame) *query {
+func (o *innodbOptimizer) planSubqueries(q *query, f *frame) *query {
 	t := q.parts[0].table
-	singleTable := r.lacksSemijoin(q)
+	singleTable := o.engine.lacksSemijoin(q)
 	joinsIn := len(q.steps) == 2 && q.parts[q.steps[0].part].hidden && q.steps[1].part == 0
-	late := func(b bound) bool { return slices.ContainsFunc(b.values, r.awaitsMaterialization) }
+	late := func(b bound) bool { return slices.ContainsFunc(b.values, o.awaitsMaterialization) }
 	if t == nil || !joinsIn && !(singleTable && len(q.steps) == 1 && slices.ContainsFunc(q.bounds, late)) {
 		return q
 	}
-	if !r.db.startsWithAtMost(t, smallTable) {
-		r.caveatIf(singleTable, "the subquery selects rows of "+t.name+" by an index; MariaDB 10.11 may scan and lock the whole table")
+	if !o.db.startsWithAtMost(t, smallTable) {
+		o.run.caveatIf(singleTable, "the subquery selects rows of "+t.name+" by an index; MariaDB 10.11 may scan and lock the whole table")
 		return q
 	}
 	own := slices.DeleteFunc(slices.Clone(q.all), func(e *expression) bool { return e.parts != 1 })
@@ -116,47 +116,50 @@ func (r *running) planSubqueries(q *query, f *frame) *query {
 	planned.steps = []step{q.stepWith(slices.DeleteFunc(slices.Clone(q.bounds), func(b bound) bool { return singleTable && late(b) }), own)}
 	scans := planned.steps[0].path.score() == 0
 	if singleTable {
-		r.caveatIf(scans, "MariaDB 10.11 scans and locks all of "+t.name+" for this subquery; later versions may use an index")
+		o.run.caveatIf(scans, "MariaDB 10.11 scans and locks all of "+t.name+" for this subquery; later versions may use an index")
 	}
 	if !joinsIn {
 		return &planned
 	}
 	values := step{part: q.steps[0].part, filters: slices.DeleteFunc(slices.Clone(q.all), func(e *expression) bool { return e.parts <= 1 })}
 	if singleTable {
-		return planned.withFilter(r.membership(q, values))
+		return planned.withFilter(o.membership(q, values))
 	}
-	if !r.readsTableFirst(q.parts[values.part].subquery, planned.steps[0].path, f) {
+	if !o.readsTableFirst(q.parts[values.part].subquery, planned.steps[0].path, f) {
 		return q
 	}
-	r.caveatIf(scans, "IN with a derived table scans and locks all of "+t.name+", which is small; on a larger table the server uses the index")
-	planned = *r.choosePath(&planned, f)
+	o.run.caveatIf(scans, "IN with a derived table scans and locks all of "+t.name+", which is small; on a larger table the server uses the index")
+	planned = *o.choosePath(&planned, f)
 	planned.steps = append(planned.steps, values)
 	return &planned
 }
 
 // lacksSemijoin reports whether q is the search of a single-table write in MariaDB 10.11.
-func (r *running) lacksSemijoin(q *query) bool { return q.changes && !r.mysql() && !r.joinsTarget }
+func (en *innodbEngine) lacksSemijoin(q *query) bool {
+	return q.changes && !en.server.mysql && !en.joinsTarget
+}
 
 // awaitsMaterialization reports whether e is a subquery that the optimizer of such a search does not
 // evaluate, because it reads a materialized table. One whose lookup has failed is known to be empty.
-func (r *running) awaitsMaterialization(e *expression) bool {
-	d := e.subquery.derivedSource()
+func (o *innodbOptimizer) awaitsMaterialization(e *expression) bool {
+	subquery, _ := e.subquery.(*query)
+	d := subquery.derivedSource()
 	if d == nil || len(d.query.steps) == 0 || d.query.mergeable() {
 		return false
 	}
-	rows := r.cached(d.node)
+	rows := o.reader.cached(d.node)
 	return !(rows.complete && len(rows.rows) == 0 && d.query.readByOptimizer())
 }
 
 // membership returns MariaDB's test of a row for IN, whose values are the given step of q. It looks
 // the row's value up if only that lets the subquery use an index, and else materializes the subquery.
-func (r *running) membership(q *query, values step) func(*frame) bool {
+func (o *innodbOptimizer) membership(q *query, values step) func(*frame) bool {
 	p := q.parts[values.part]
 	key := slices.IndexFunc(q.bounds, func(b bound) bool { return b.part == 0 && len(b.values) == 1 && b.values[0].parts == 1<<values.part })
-	if key >= 0 && r.scansForKey(p.subquery, 0) {
+	if key >= 0 && o.scansForKey(p.subquery, 0) {
 		return func(f *frame) (found bool) {
 			equal := bound{op: "=", values: []*expression{fixed(f.rows[0][q.bounds[key].column])}}
-			r.query(p.subquery.narrowed([]bound{equal}, f), nil, 1, func(_ *frame, row []Value) bool {
+			o.reader.query(p.subquery.narrowed([]bound{equal}, f), nil, 1, func(_ *frame, row []Value) bool {
 				f.rows[values.part] = row
 				found = holds(values.filters, f)
 				return !found
@@ -165,14 +168,14 @@ func (r *running) membership(q *query, values step) func(*frame) bool {
 		}
 	}
 	if p.subquery.readByOptimizer() {
-		r.query(p.query, nil, 0, func(*frame, []Value) bool { return false })
+		o.reader.query(p.query, nil, 0, func(*frame, []Value) bool { return false })
 	}
 	test := &query{parts: q.parts, steps: []step{values}}
-	return func(f *frame) bool { return !r.joinFrom(test, f, 0, 0, 0, func() bool { return false }) }
+	return func(f *frame) bool { return !o.reader.joinFrom(test, f, 0, 0, 0, func() bool { return false }) }
 }
 
 // scansForKey reports whether q scans a whole table, and a column of its result leads an index there.
-func (r *running) scansForKey(q *query, column int) bool {
+func (o *innodbOptimizer) scansForKey(q *query, column int) bool {
 	if !q.mergeable() || len(q.steps) != 1 {
 		return false
 	}
@@ -181,7 +184,7 @@ func (r *running) scansForKey(q *query, column int) bool {
 	case at < 0:
 		return false
 	case p.derived != nil:
-		return len(q.bounds) == 0 && r.merges(p.derived) && r.scansForKey(p.derived.query, at)
+		return len(q.bounds) == 0 && o.engine.merges(p.derived) && o.scansForKey(p.derived.query, at)
 	default:
 		return q.steps[0].path.score() == 0 && p.table.leadsIndex(at)
 	}
@@ -189,32 +192,32 @@ func (r *running) scansForKey(q *query, column int) bool {
 
 // readsTableFirst reports whether a semijoin reads the outer table by p and tests each row, instead
 // of looking up the subquery's values. That is cheaper on a few rows, if these are materialized.
-func (r *running) readsTableFirst(subquery *query, p *path, f *frame) bool {
+func (o *innodbOptimizer) readsTableFirst(subquery *query, p *path, f *frame) bool {
 	d := subquery.derivedSource()
-	if d == nil || d.correlated || r.merges(d) {
+	if d == nil || d.correlated || o.engine.merges(d) {
 		return false
 	}
 	inner, values := d.query, 1
-	innerFrame := newFrame(r, len(inner.parts), nil)
-	_, limit := r.bounds(inner, innerFrame)
-	if inner.readByOptimizer() && inner.mergeable() && !r.mysql() {
+	innerFrame := o.run.newFrame(len(inner.parts), nil)
+	_, limit := o.reader.bounds(inner, innerFrame)
+	if inner.readByOptimizer() && inner.mergeable() && !o.server.mysql {
 		return false
 	}
 	single := limit == 1 || inner.grouped && len(inner.groups) == 0 || inner.readByOptimizer()
 	if !single && len(inner.steps) == 1 && inner.steps[0].path != nil {
-		if values = r.count(inner.steps[0].path, innerFrame); limit >= 0 {
+		if values = o.count(inner.steps[0].path, innerFrame); limit >= 0 {
 			values = min(values, limit)
 		}
 	}
 	most := 5*values - 4
-	if r.mysql() {
+	if o.server.mysql {
 		most = 5*values/2 - 3
 	}
-	if r.count(p, f) > max(most, 6) {
+	if o.count(p, f) > max(most, 6) {
 		return false
 	}
-	if single && r.mysql() { // its optimizer materializes a single row
-		r.materialize(subquery, &subquery.steps[0], newFrame(r, 1, nil))
+	if single && o.server.mysql { // its optimizer materializes a single row
+		o.engine.materialize(subquery, &subquery.steps[0], o.run.newFrame(1, nil))
 	}
 	return true
 }
@@ -226,18 +229,18 @@ const (
 )
 
 // checkSubqueries fails as MySQL does if a subquery reads the target of a write.
-func (r *running) checkSubqueries(m *changing) {
+func (en *innodbEngine) checkSubqueries(m *changing) {
 	rejected := func(read subqueryRead) bool { return !read.derived && (m.rows == nil || !read.aliased) }
-	if (m.tag == "UPDATE" || m.tag == "DELETE" || m.rows != nil) && r.mysql() && r.hasSubqueryRead(m.table, rejected) {
+	if (m.tag == "UPDATE" || m.tag == "DELETE" || m.rows != nil) && en.server.mysql && en.hasSubqueryRead(m.table, rejected) {
 		raise(mysqlTargetInSubquery, "a subquery cannot read the target table %s, except inside a derived table", m.table.name)
 	}
 }
 
 // checkSubqueryLimit fails as both servers do for LIMIT in the subquery of IN, ANY or ALL.
-func (c *compiler) checkSubqueryLimit(n *nodes.SubLink) {
+func (c *checker) checkSubqueryLimit(n *nodes.SubLink) {
 	kind := nodes.SubLinkType(n.SubLinkType)
-	if (kind == nodes.ANY_SUBLINK || kind == nodes.ALL_SUBLINK) && c.targetsSystem(onInnoDB) && hasLimit(n.Subselect.(*nodes.SelectStmt)) {
-		c.fail(mysqlNotSupportedYet, "limit", "a subquery of IN, ANY or ALL cannot have LIMIT, except inside a derived table")
+	if (kind == nodes.ANY_SUBLINK || kind == nodes.ALL_SUBLINK) && c.db.rules.SubqueryLimitError != "" && hasLimit(n.Subselect.(*nodes.SelectStmt)) {
+		c.fail(c.db.rules.SubqueryLimitError, "limit", "a subquery of IN, ANY or ALL cannot have LIMIT, except inside a derived table")
 	}
 }
 

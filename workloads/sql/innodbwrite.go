@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/internal/sql/indexop"
@@ -9,33 +10,33 @@ import (
 
 // innodbChange runs an UPDATE or DELETE. It changes each row before it locks the next, unless the
 // change could move the row within the search, or the search reads other tables.
-func (r *running) innodbChange(m *changing) (rows [][]Value, n int) {
-	r.checkServer(m)
-	r.prepareChange(m)
+func (w *innodbWriter) innodbChange(m *changing) (rows [][]Value, n int) {
+	w.engine.checkServer(m)
+	w.engine.prepareChange(m)
 	search := *m.query
-	t, q := m.table, r.innodbPlan(&search, newFrame(r, len(search.parts), nil))
+	t, q := m.table, w.engine.optimizer.innodbPlan(&search, w.run.newFrame(len(search.parts), nil))
 	change := func(f *frame) {
-		if r.cascaded && !r.refresh(t, f) {
+		if w.keys.cascaded && !w.refresh(t, f) {
 			return
 		}
 		row := f.rows[0]
 		if m.values == nil {
-			r.innodbDelete(t, f.found[0].key, row)
+			w.innodbDelete(t, f.found[0].key, row)
 		} else {
-			row = r.assigned(t, f, m.columns, m.values)
-			r.innodbUpdate(t, f.found[0].key, f.rows[0], row)
+			row = innodbAssigned(t, f, m.columns, m.values)
+			w.innodbUpdate(t, f.found[0].key, f.rows[0], row)
 		}
 		m.returned(f, row, &rows)
 		n++
 	}
 	if m.values != nil {
-		r.updating = q
+		w.engine.updating = q
 	}
-	buffers := q.joinsTables() || r.rereadsTarget || m.values != nil && q.steps[0].path.movedBy(m.columns)
+	buffers := q.joinsTables() || w.engine.rereadsTarget || m.values != nil && q.steps[0].path.movedBy(m.columns)
 	var buffered []*frame
-	var held usage
+	var held heldRows
 	seen := map[txnproto.Key]bool{}
-	r.query(q, nil, 0, func(f *frame, _ []Value) bool {
+	w.reader.query(q, nil, 0, func(f *frame, _ []Value) bool {
 		if k := f.found[0].key; !buffers {
 			change(f)
 		} else if !seen[k] {
@@ -62,26 +63,26 @@ func (p *path) movedBy(columns []int) bool {
 }
 
 // refresh reads a locked row again after referential actions, and reports whether it still exists.
-func (r *running) refresh(t *table, f *frame) bool {
-	row := r.readNewest(f.found[0].key)
+func (w *innodbWriter) refresh(t *table, f *frame) bool {
+	row := w.access.readNewest(f.found[0].key)
 	if row.Exists {
-		f.rows[0] = r.db.columnsOf(t, &row)
+		f.rows[0] = w.db.columnsOf(t, &row)
 	}
 	return row.Exists
 }
 
 // recordKey returns the key of a row's record in an index, and false if the index omits the row.
-func (r *running) recordKey(x *index, row []Value, key txnproto.Key) (txnproto.Key, bool) {
+func (w *innodbWriter) recordKey(x *index, row []Value, key txnproto.Key) (txnproto.Key, bool) {
 	if x.primary() {
 		return key, true
 	}
-	return x.entry(r.db, row, key)
+	return x.entry(w.db.catalogDB, row, key)
 }
 
 // primaryKey returns the key of a new row.
-func (r *running) primaryKey(t *table, row []Value) txnproto.Key {
+func (w *writer) primaryKey(t *table, row []Value) txnproto.Key {
 	if len(t.key.columns) == 0 {
-		return t.key.start() | t.key.whole56(IntValue(r.draw(&t.numbers)))
+		return t.key.start() | t.key.whole56(IntValue(w.run.session.draw(&t.numbers)))
 	}
 	values, _ := t.key.values(row)
 	return t.key.at(values).first
@@ -89,20 +90,20 @@ func (r *running) primaryKey(t *table, row []Value) txnproto.Key {
 
 // insertRecord checks the foreign keys that an index serves, and then adds the row's record. On a
 // duplicate it returns the key of the existing row.
-func (r *running) insertRecord(x *index, row []Value, key txnproto.Key, flags indexop.Flags) (other txnproto.Key, duplicate bool) {
-	r.requireParents(x, row)
-	k, ok := r.recordKey(x, row, key)
+func (w *innodbWriter) insertRecord(x *index, row []Value, key txnproto.Key, flags indexop.Flags) (other txnproto.Key, duplicate bool) {
+	w.requireParents(x, row)
+	k, ok := w.recordKey(x, row, key)
 	if !ok {
 		return 0, false
 	}
 	value := int64Word(key)
 	if _, complete := x.values(row); x.primary() {
-		r.noteWrite(x.table, key)
-		value = r.record(x.table, row)
+		w.writer.noteWrite(x.table, key)
+		value = w.writer.record(x.table, row)
 	} else if x.unique && complete {
 		flags |= indexop.Unique
 	}
-	switch found := r.try(txnproto.Op{Kind: txnproto.Insert, Key: k, Value: value, Index: x.access(indexop.Lookup, flags)}); {
+	switch found := w.access.try(txnproto.Op{Kind: txnproto.Insert, Key: k, Value: value, Index: x.access(indexop.Lookup, flags)}); {
 	case found.Refused == txnproto.NoReason:
 		return 0, false
 	case found.Refused != txnproto.Constraint:
@@ -116,18 +117,18 @@ func (r *running) insertRecord(x *index, row []Value, key txnproto.Key, flags in
 
 // deleteRecord removes a row's record and applies the foreign keys that reference the index. row is
 // what an update makes of old, or nil.
-func (r *running) deleteRecord(x *index, old, row []Value, key txnproto.Key) {
-	if k, ok := r.recordKey(x, old, key); ok {
-		r.do(txnproto.Op{Kind: txnproto.Delete, Key: k, Index: x.access(indexop.Lookup, 0)})
-		r.applyToChildren(x, old, row)
+func (w *innodbWriter) deleteRecord(x *index, old, row []Value, key txnproto.Key) {
+	if k, ok := w.recordKey(x, old, key); ok {
+		w.access.do(txnproto.Op{Kind: txnproto.Delete, Key: k, Index: x.access(indexop.Lookup, 0)})
+		w.applyToChildren(x, old, row)
 	}
 }
 
-func (r *running) innodbDelete(t *table, key txnproto.Key, row []Value) {
-	r.enforceKeysFirst(t, row, nil)
-	r.noteWrite(t, key)
+func (w *innodbWriter) innodbDelete(t *table, key txnproto.Key, row []Value) {
+	w.enforceKeysFirst(t, row, nil)
+	w.writer.noteWrite(t, key)
 	for x := range t.allIndexes {
-		r.deleteRecord(x, row, nil, key)
+		w.deleteRecord(x, row, nil, key)
 	}
 }
 
@@ -136,33 +137,31 @@ const maxUnchanged = 10_000
 
 // UpdatedWithoutChange reports whether an update has assigned a row the values that it already had.
 // InnoDB writes no version then, so the history shows only a read.
-func (d *Database) UpdatedWithoutChange(k txnproto.Key) bool {
-	return slices.Contains(d.system.unchanged, k)
+func (d *execDatabase) UpdatedWithoutChange(k txnproto.Key) bool {
+	return slices.Contains(d.unchanged, k)
 }
 
 // innodbUpdate replaces a locked row. An update that changes nothing writes nothing.
-func (r *running) innodbUpdate(t *table, key txnproto.Key, old, row []Value) (changed bool) {
+func (w *innodbWriter) innodbUpdate(t *table, key txnproto.Key, old, row []Value) (changed bool) {
 	if slices.EqualFunc(old, row, equal) {
-		if s := &r.db.system; len(s.unchanged) < maxUnchanged && r.simulated() {
-			s.unchanged = append(s.unchanged, key)
-		}
+		w.run.noteUnchanged(key)
 		return false
 	}
-	r.check(t, row)
-	r.enforceKeysFirst(t, old, row)
-	r.noteWrite(t, key)
+	w.writer.check(t, row)
+	w.enforceKeysFirst(t, old, row)
+	w.writer.noteWrite(t, key)
 	moved, to := differ(old, row, t.key.columns), key
 	if moved {
-		to = r.primaryKey(t, row)
+		to = w.writer.primaryKey(t, row)
 	} else {
-		r.do(txnproto.Op{Kind: txnproto.Write, Key: key, Value: r.record(t, row), Index: t.key.access(indexop.Lookup, 0)})
+		w.access.do(txnproto.Op{Kind: txnproto.Write, Key: key, Value: w.writer.record(t, row), Index: t.key.access(indexop.Lookup, 0)})
 	}
 	for x := range t.allIndexes {
-		if !moved && !x.changes(r.db, old, row) {
+		if !moved && !x.changes(w.db.catalogDB, old, row) {
 			continue
 		}
-		r.deleteRecord(x, old, row, key)
-		if _, taken := r.insertRecord(x, row, to, 0); taken {
+		w.deleteRecord(x, old, row, key)
+		if _, taken := w.insertRecord(x, row, to, 0); taken {
 			panic(duplicate(t, x, row))
 		}
 	}
@@ -171,53 +170,51 @@ func (r *running) innodbUpdate(t *table, key txnproto.Key, old, row []Value) (ch
 }
 
 // innodbAdd is add for InnoDB.
-func (r *running) innodbAdd(m *changing, f *frame, row []Value) (wrote bool) {
+func (w *innodbWriter) innodbAdd(m *changing, f *frame, row []Value) (wrote bool) {
 	t, on := m.table, &m.conflict
-	generated := r.assignAutoIncrement(m, row)
-	defer func() { r.reserved.giveBack(generated) }()
+	generated := w.assignAutoIncrement(m, row)
+	defer func() { w.reserved.giveBack(generated) }()
 	f.rows[0] = row
 	updates := on.replace || on.values != nil
 	if updates || on.skip {
-		r.store.Savepoint(savepointOfRow)
+		w.access.store.Savepoint(savepointOfRow)
 	}
 	if on.ignore {
-		defer r.ignoreViolation(&wrote)
+		defer w.ignoreViolation(&wrote)
 	}
-	r.check(t, row)
+	w.writer.check(t, row)
 	for {
-		x, other := r.insertRecords(t, row, updates)
+		x, other := w.insertRecords(t, row, updates)
 		switch {
 		case x == nil:
-			if generated != 0 {
-				r.noteInsertID(generated)
-			}
+			w.run.firstInsertID = cmp.Or(w.run.firstInsertID, generated)
 			generated = 0
 			return true
 		case !on.anyKey && !on.arbitrates(x):
 			panic(duplicate(t, x, row))
 		}
-		r.store.RollbackTo(savepointOfRow)
+		w.access.store.RollbackTo(savepointOfRow)
 		if !updates {
 			return false
 		}
-		old := r.do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: other, Strength: txnproto.ForUpdate, Index: t.key.access(indexop.Lookup, 0)}).Row
-		if old.Exists && r.resolveDuplicate(m, f, x, &old, &wrote) {
+		old := w.access.do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: other, Strength: txnproto.ForUpdate, Index: t.key.access(indexop.Lookup, 0)}).Row
+		if old.Exists && w.resolveDuplicate(m, f, x, &old, &wrote) {
 			return wrote
 		}
-		r.store.Savepoint(savepointOfRow)
+		w.access.store.Savepoint(savepointOfRow)
 	}
 }
 
 // insertRecords adds a row to every index, up to the first in which it is a duplicate.
-func (r *running) insertRecords(t *table, row []Value, updates bool) (*index, txnproto.Key) {
+func (w *innodbWriter) insertRecords(t *table, row []Value, updates bool) (*index, txnproto.Key) {
 	var flags indexop.Flags
 	if updates {
 		flags = indexop.Replaces
 	}
-	r.enforceKeysFirst(t, nil, row)
-	key := r.primaryKey(t, row)
+	w.enforceKeysFirst(t, nil, row)
+	key := w.writer.primaryKey(t, row)
 	for x := range t.allIndexes {
-		if other, taken := r.insertRecord(x, row, key, flags); taken {
+		if other, taken := w.insertRecord(x, row, key, flags); taken {
 			return x, other
 		}
 	}
@@ -226,36 +223,36 @@ func (r *running) insertRecords(t *table, row []Value, updates bool) (*index, tx
 
 // resolveDuplicate applies REPLACE or ON DUPLICATE KEY UPDATE to the locked row that conflicts in x
 // with the one in f. It reports false if it has deleted the row and the insert must be repeated.
-func (r *running) resolveDuplicate(m *changing, f *frame, x *index, locked *txnproto.Row, wrote *bool) (done bool) {
+func (w *innodbWriter) resolveDuplicate(m *changing, f *frame, x *index, locked *txnproto.Row, wrote *bool) (done bool) {
 	t, on := m.table, &m.conflict
-	old, row := r.db.columnsOf(t, locked), f.rows[0]
+	old, row := w.db.columnsOf(t, locked), f.rows[0]
 	if on.replace {
-		referenced := len(t.referred) > 0 && !r.checksKeysFirst() // MySQL 9.6 updates such a row in place too
+		referenced := len(t.referred) > 0 && !w.server.checksKeysFirst // MySQL 9.6 updates such a row in place too
 		if referenced || slices.ContainsFunc(t.indexes[slices.Index(t.indexes, x)+1:], func(y *index) bool { return y.unique }) {
-			r.innodbDelete(t, locked.Key, old)
-			r.replaced++
+			w.innodbDelete(t, locked.Key, old)
+			w.replaced++
 			return false
 		}
-		if r.mysql() && slices.EqualFunc(old, row, equal) { // it still writes an undo record, which adds to its weight
-			r.noteWrite(t, locked.Key)
-			r.do(txnproto.Op{Kind: txnproto.Write, Key: locked.Key, Value: locked.Value, Index: t.key.access(indexop.Lookup, 0)})
+		if w.server.mysql && slices.EqualFunc(old, row, equal) { // it still writes an undo record, which adds to its weight
+			w.writer.noteWrite(t, locked.Key)
+			w.access.do(txnproto.Op{Kind: txnproto.Write, Key: locked.Key, Value: locked.Value, Index: t.key.access(indexop.Lookup, 0)})
 		}
 	} else {
 		f.rows[0], f.rows[1] = old, row
 		if on.where != nil && !on.where.eval(f).IsTrue() {
 			return true
 		}
-		row = r.assigned(t, f, on.columns, on.values)
+		row = innodbAssigned(t, f, on.columns, on.values)
 		f.rows[0] = row
 	}
-	if *wrote = true; r.innodbUpdate(t, locked.Key, old, row) && (on.replace || on.anyKey) {
-		r.replaced++
+	if *wrote = true; w.innodbUpdate(t, locked.Key, old, row) && (on.replace || on.anyKey) {
+		w.replaced++
 	}
 	return true
 }
 
 // ignoreViolation is deferred by INSERT IGNORE, which skips a row that violates a constraint.
-func (r *running) ignoreViolation(wrote *bool) {
+func (w *innodbWriter) ignoreViolation(wrote *bool) {
 	p := recover()
 	err, _ := p.(*Error)
 	switch {
@@ -263,9 +260,29 @@ func (r *running) ignoreViolation(wrote *bool) {
 	case err != nil && err.Code == NotNullViolation:
 		panic(refusal(-1, "INSERT IGNORE of a null into a NOT NULL column"))
 	case err != nil && slices.Contains([]Code{UniqueViolation, CheckViolation, rowIsReferenced, noReferencedRow}, err.Code):
-		r.store.RollbackTo(savepointOfRow)
+		w.access.store.RollbackTo(savepointOfRow)
 		*wrote = false
 	default:
 		panic(p)
 	}
+}
+
+// noteUnchanged records an update that left a row as it was. See UpdatedWithoutChange.
+func (r *run) noteUnchanged(key txnproto.Key) {
+	if r.simulated && len(r.db.unchanged) < maxUnchanged {
+		r.db.unchanged = append(r.db.unchanged, key)
+	}
+}
+
+// innodbAssigned returns a copy of the row in f's first relation, with the assignments applied. In a
+// single-table statement, each assignment sees the result of those to its left.
+func innodbAssigned(t *table, f *frame, columns []int, values []*expression) []Value {
+	old := f.rows[0]
+	row := slices.Clone(old)
+	if len(f.rows) == 1 || f.found[1].key == 0 {
+		f.rows[0] = row
+		defer func() { f.rows[0] = old }()
+	}
+	assignTo(row, t, f, columns, values)
+	return row
 }

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"math"
 	"strings"
 
 	"interleave/txnproto"
@@ -11,16 +12,16 @@ import (
 // Lost tells the session that its transaction is gone for a reason of the protocol's, and returns
 // the error that its next answer is. Whoever has said begin has still to say rollback, where the
 // dialect has it so.
-func (s *Session) Lost(r txnproto.AbortReason) *Error {
-	if !s.open || s.Dialect.KeepsTransaction {
+func (s *execSession) Lost(r txnproto.AbortReason) *Error {
+	if !s.open || s.options.KeepsTransaction {
 		return s.Aborted(r)
 	}
 	s.failed, s.saves = true, nil
-	return s.Dialect.say(AbortError(r))
+	return translate(s.dialect, AbortError(r))
 }
 
 // Revivable reports whether a transaction that has failed can go on from a savepoint.
-func (s *Session) Revivable() bool { return len(s.saves) > 0 }
+func (s *execSession) Revivable() bool { return len(s.saves) > 0 }
 
 // Table is the rows of a table.
 type Table struct {
@@ -30,12 +31,12 @@ type Table struct {
 }
 
 // Tables reads all tables in store, in the order in which they were made.
-func (d *Database) Tables(store Store) []Table {
+func (d *frontDatabase) Tables(store Store) []Table {
 	s := d.NewSession(nil)
-	s.unlimited = true
+	s.rowLimit, s.unlimited = math.MaxInt64, true
 	var all []Table
 	for _, t := range d.tables {
-		st, a := s.Ask(store, Source{Text: "select * from " + quoted(t.name)}, nil)
+		st, a := d.ask(&s, store, Source{Text: "select * from " + quoted(t.name)}, nil)
 		if a.Err != nil {
 			panic("sql: reading " + t.name + ": " + a.Err.Error())
 		}
@@ -44,16 +45,8 @@ func (d *Database) Tables(store Store) []Table {
 	return all
 }
 
-// Start reads all tables as they are before a run.
-func (d *Database) Start() []Table { return d.Tables(&d.rows) }
-
-// AskStart asks for something about the rows before a run.
-func (d *Database) AskStart(s *Statement, variable func(string) (Value, bool)) Answer {
-	return d.Audit(&d.rows, s, variable)
-}
-
 // Audit runs a query outside the simulated transactions. It runs once, so it may examine more rows.
-func (d *Database) Audit(state Store, s *Statement, variable func(string) (Value, bool)) Answer {
+func (d *execDatabase) Audit(state Store, s *execStatement, variable func(string) (Value, bool)) Answer {
 	x := d.NewSession(nil)
 	x.rowLimit = maxAudited
 	return x.Run(state, s, variable)

@@ -176,31 +176,31 @@ var intervalQualifiers = map[int64]string{
 }
 
 // intervalCast compiles x::interval, INTERVAL 'text' and INTERVAL 'number' unit.
-func (c *compiler) intervalCast(x *expression, typ *nodes.TypeName) *expression {
+func (c *exprCompiler) intervalCast(x *expression, typ *nodes.TypeName) *expression {
 	c.refuseUnder(onSQLite, "interval", "an interval")
 	c.refuseIf(x.kind != Null && x.kind != Interval && (x.kind != Text || x.textType() != ""), "interval", "this cast to interval")
 	if typ.Typmods.Len() > 0 {
 		mask, _ := strconv.ParseInt(argument(typ.Typmods.Items[0]), 10, 64)
 		unit := intervalQualifiers[mask]
 		c.refuseIf(unit == "" || typ.Typmods.Len() > 1, "interval", "an interval with a precision or a range of fields")
-		return c.intervalOf(x, unit)
+		return c.build.intervalOf(x, unit)
 	}
 	c.caveat(onInnoDB, "INTERVAL 'text' is accepted here, but MySQL wants INTERVAL n UNIT")
 	if x.literal {
 		x = x.literalAs(Interval)
 	}
-	return c.strict("interval", Interval, []*expression{x}, func(_ *frame, v []Value) Value { return convert(v[0], Interval, "interval") })
+	return c.build.strict("interval", Interval, []*expression{x}, func(_ *frame, v []Value) Value { return convert(v[0], Interval, "interval") })
 }
 
 // intervalOf compiles a number of units. Only seconds may have a fraction, because the systems
 // round the others differently.
-func (c *compiler) intervalOf(count *expression, name string) *expression {
+func (eb *builder) intervalOf(count *expression, name string) *expression {
 	unit, ok := intervalUnit(name)
 	if name == "quarter" {
 		unit, ok = intervalValue(3, 0, 0), true
 	}
-	c.refuseIf(!ok, name, "the interval unit "+strings.ToUpper(name))
-	e := c.strict("interval", Interval, []*expression{count}, func(_ *frame, v []Value) Value {
+	eb.refuseIf(!ok, name, "the interval unit "+strings.ToUpper(name))
+	e := eb.strict("interval", Interval, []*expression{count}, func(_ *frame, v []Value) Value {
 		n := v[0]
 		if n.kind == Text {
 			n = ParseValue(strings.TrimSpace(n.s))
@@ -215,7 +215,7 @@ func (c *compiler) intervalOf(count *expression, name string) *expression {
 }
 
 // makeInterval compiles make_interval, whose arguments are usually named.
-func (c *compiler) makeInterval(n *nodes.FuncCall) *expression {
+func (c *exprCompiler) makeInterval(n *nodes.FuncCall) *expression {
 	c.refuseUnder(onInnoDB|onSQLite, "make_interval", "function make_interval")
 	units := []string{"years", "months", "weeks", "days", "hours", "mins", "secs"}
 	var fields []*expression
@@ -224,9 +224,9 @@ func (c *compiler) makeInterval(n *nodes.FuncCall) *expression {
 			i, arg = slices.Index(units, named.Name), named.Arg
 		}
 		c.refuseIf(i < 0 || i >= len(units), "make_interval", "this argument of make_interval")
-		fields = append(fields, c.intervalOf(c.expression(arg), units[i]))
+		fields = append(fields, c.build.intervalOf(c.expression(arg), units[i]))
 	}
-	return c.strict("make_interval", Interval, fields, func(_ *frame, v []Value) Value {
+	return c.build.strict("make_interval", Interval, fields, func(_ *frame, v []Value) Value {
 		sum := intervalValue(0, 0, 0)
 		for _, field := range v {
 			sum = addIntervals(sum, field)

@@ -10,7 +10,7 @@ type journal struct {
 }
 
 // journalMode compiles PRAGMA journal_mode. The rollback journal's variants lock alike.
-func (c *compiler) journalMode(s *Statement, value string) {
+func (c *commandCompiler) journalMode(s *execStatement, value string) {
 	mode := strings.ToLower(value)
 	s.Columns, s.row = []string{"journal_mode"}, []Value{TextValue(mode)}
 	switch mode {
@@ -21,19 +21,12 @@ func (c *compiler) journalMode(s *Statement, value string) {
 		c.beyond("journal_mode", "PRAGMA journal_mode without one of the values wal, delete, truncate, persist or memory")
 	}
 	j := &c.db.journal
-	c.refuseIf(j.mode != "" && j.mode != mode && !c.targetsSystem(onPostgres|onInnoDB), "journal_mode", "changing between WAL and a rollback journal")
+	c.refuseIf(j.mode != "" && j.mode != mode && c.db.dialect.ExecutionRules().JournalModes, "journal_mode", "changing between WAL and a rollback journal")
 	j.mode = mode
-	s.do = func(r *running) {
-		if r.open && !j.applied && r.Dialect == SQLite {
+	s.do = func(r *executor) {
+		if r.run.session.open && !j.applied && r.run.rules.JournalModes {
 			panic(refusal(-1, "PRAGMA journal_mode inside a transaction"))
 		}
 		j.applied = true
-	}
-}
-
-// checkJournal refuses a statement that would run in the journal mode of a later pragma.
-func (r *running) checkJournal() {
-	if j := r.db.journal; j.mode != "" && !j.applied && r.Dialect == SQLite && r.simulated() {
-		panic(refusal(-1, "a query or write before PRAGMA journal_mode (move the pragma to the schema or setup)"))
 	}
 }

@@ -20,7 +20,7 @@ import (
 // A WITH query with a locking clause and an uncorrelated scalar subquery always run once.
 
 // mayRescan reports whether the query just compiled is such a subquery.
-func (c *compiler) mayRescan(q *query) bool {
+func (c *queryCompiler) mayRescan(q *query) bool {
 	switch owner := c.owner.(type) {
 	case *nodes.CommonTableExpr:
 		if _, reads := owner.Ctequery.(*nodes.SelectStmt); reads {
@@ -58,20 +58,20 @@ func (o *output) sortByHeap() {
 	o.sort()
 }
 
-// noteLimitReached records the plans under which a query that has stopped at its LIMIT could have found
+// LimitReached records the plans under which a query that has stopped at its LIMIT could have found
 // other rows. One that has run out of rows would find no more.
-func (r *running) noteLimitReached(q *query) {
-	plans := &r.db.system.plans
+func (en *pgEngine) LimitReached(q *query) {
+	plans := &en.db.plans
 	if q.rescannable {
-		plans.add(OtherPlan{kind: rescannedSubquery, statement: r.statement.Source, likely: true}, func() (string, string) {
+		plans.add(OtherPlan{kind: rescannedSubquery, statement: en.run.statement.Source, likely: true}, func() (string, string) {
 			return "with a repeated subquery", fmt.Sprintf(`"%s" can change more rows than its LIMIT: depending on the query plan, `+
-				"PostgreSQL runs the locking subquery again for each outer row. Move it into a WITH query, which runs once", excerpt(r.statement))
+				"PostgreSQL runs the locking subquery again for each outer row. Move it into a WITH query, which runs once", excerpt(en.run.statement))
 		})
 	}
 	if q.limitsUnordered() {
-		plans.add(OtherPlan{kind: limitInHeapOrder, statement: r.statement.Source}, func() (string, string) {
+		plans.add(OtherPlan{kind: limitInHeapOrder, statement: en.run.statement.Source}, func() (string, string) {
 			return "with rows in heap order", fmt.Sprintf(`"%s" leaves it to the query plan which rows its LIMIT takes, `+
-				"and PostgreSQL often finds updated rows last: order it by a unique key", excerpt(r.statement))
+				"and PostgreSQL often finds updated rows last: order it by a unique key", excerpt(en.run.statement))
 		})
 	}
 }

@@ -17,8 +17,13 @@ const (
 )
 
 // checkExamined ends a statement that examines, or is about to examine, too many rows.
-func (r *running) checkExamined(rows int64) {
-	if limit := max(maxExamined, r.rowLimit); rows > limit && !r.unlimited {
+func (r *run) checkExamined(rows int64) {
+	checkExamined(rows, r.session.rowLimit)
+}
+
+// checkExamined raises an error if a statement examines more rows than its limit.
+func checkExamined(rows, limit int64) {
+	if rows > limit {
 		raise(LimitExceeded, "the statement examines more than the limit of %d rows", limit)
 	}
 }
@@ -29,7 +34,7 @@ func (q *query) checkSeries() {
 	if q == nil || q.limit != nil || len(q.first) > 0 {
 		return
 	}
-	r, rows := &running{Session: &Session{}}, int64(1)
+	rows := int64(1)
 	for _, s := range q.steps {
 		args := q.parts[s.part].series
 		if args == nil || slices.ContainsFunc(args, func(e *expression) bool { return !e.certain }) {
@@ -40,7 +45,7 @@ func (q *query) checkSeries() {
 			return
 		}
 		rows *= seriesLength(v[0].n, v[1].n, v[2].n)
-		r.checkExamined(rows)
+		checkExamined(rows, maxExamined)
 		if len(s.on)+len(s.filters) > 0 {
 			return
 		}
@@ -80,15 +85,18 @@ func rowBytes(row []Value, perColumn int) int64 {
 	return int64(n)
 }
 
+// heldRows estimates the memory of rows that a statement buffers.
+type heldRows struct{ usage }
+
 // hold counts a row that the statement keeps in memory.
-func (u *usage) hold(f *frame, row []Value) {
-	if !f.run.unlimited {
+func (u *heldRows) hold(f *frame, row []Value) {
+	if !f.run.(*environment).run.session.unlimited {
 		u.add("the statement's rows", 64+rowBytes(row, 32), f.expected)
 	}
 }
 
 // holdFrame returns a copy of f, and counts it with that many extra values.
-func (u *usage) holdFrame(f *frame, extra int) *frame {
+func (u *heldRows) holdFrame(f *frame, extra int) *frame {
 	bytes := int64(256 + 32*extra)
 	for _, row := range f.rows {
 		bytes += rowBytes(row, 32)
@@ -105,13 +113,13 @@ func storedBytes(t *table, row []Value) int64 {
 }
 
 // record stores a row version. All statements of a schema share one limit.
-func (r *running) record(t *table, row []Value) txnproto.Value {
-	u := &r.stored
-	if r.store == Store(&r.db.rows) {
-		u = &r.db.stored
+func (w *writer) record(t *table, row []Value) txnproto.Value {
+	u := &w.stored
+	if w.access.isInitial() {
+		u = &w.db.stored
 	}
 	u.add("stored rows", storedBytes(t, row), 0)
-	return r.db.records.put(row)
+	return w.db.records.put(row)
 }
 
 // computed counts a value that an expression has made, and returns it.
@@ -120,22 +128,22 @@ func (f *frame) computed(v Value) Value {
 		raise(LimitExceeded, "a string is longer than the limit of %d MiB", maxValue>>20)
 	}
 	const short = 1024 // such texts count only in the rows that keep them
-	if len(v.s) > short && f != nil && f.run != nil {
-		f.run.texts.add("the statement's strings", int64(len(v.s)), 0)
+	if len(v.s) > short && f.hasEnv() {
+		f.run.CountText(len(v.s))
 	}
 	return v
 }
 
 // countExpression bounds compilation, which visits nested subqueries in conditions repeatedly.
-func (c *compiler) countExpression() {
+func (c *reporter) countExpression() {
 	limit := 200_000 + 4*len(c.Text)
-	if c.db.compiled++; c.db.compiled > limit {
+	if c.log.compiled++; c.log.compiled > limit {
 		raise(LimitExceeded, "subqueries nested too deeply: the plan exceeds the limit of %d expressions", limit)
 	}
 }
 
 // generatedIn counts the keys in an interval that belong to series.
-func (m *Memory) generatedIn(keys interval) (n int64) {
+func (m *memoryStore) generatedIn(keys interval) (n int64) {
 	for _, s := range m.series {
 		if first, end := max(s.first, keys.first), min(s.end, keys.end); first < end {
 			n += int64(end - first)
@@ -145,6 +153,6 @@ func (m *Memory) generatedIn(keys interval) (n int64) {
 }
 
 // InitialRows counts the rows and index entries before a run, without reading them.
-func (d *Database) InitialRows() int64 {
+func (d *catalogDB) InitialRows() int64 {
 	return int64(d.rows.rows.Len()) + d.rows.generatedIn(interval{0, txnproto.Key(d.InitialKeys())})
 }

@@ -38,7 +38,7 @@ func (q *query) sortsByKey(s *step, first bool) bool {
 		if i := slices.Index(s.path.index.columns, at); first && i >= 0 && i < len(s.path.equal) && len(s.path.equal[i]) == 1 {
 			return s.path.equal[i][0] == isNull
 		}
-		return !slices.ContainsFunc(q.sort, func(by sorting) bool { return by.by.parts == 1<<s.part && by.by.origin == &t.columns[at] })
+		return !slices.ContainsFunc(q.sort, func(by sorting) bool { return by.by.parts == 1<<s.part && by.by.origin == &t.columns[at].attribute })
 	}
 	covered := func(x *index) bool {
 		return x.unique && x.where == nil && len(x.columns) > 0 && !slices.ContainsFunc(x.columns, open)
@@ -72,7 +72,7 @@ func (q *query) lockOrder(quote func(name string) string) string {
 			qualifier = quote(p.name) + "."
 		}
 		for _, i := range key {
-			column := &p.table.columns[i]
+			column := &p.table.columns[i].attribute
 			if !slices.ContainsFunc(q.sort, func(s sorting) bool { return s.by.parts == 1<<at && s.by.origin == column }) {
 				keys = append(keys, qualifier+quote(column.name))
 			}
@@ -84,7 +84,7 @@ func (q *query) lockOrder(quote func(name string) string) string {
 // LockOrder returns the ORDER BY keys that would make a query, UPDATE or DELETE lock its rows in the
 // same order under every plan, and the lock mode of a write. It returns "" if the statement needs no
 // such keys, or its table has none. quote writes an identifier as SQL.
-func (s *Statement) LockOrder(quote func(name string) string) (keys string, mode txnproto.Strength) {
+func (s *execStatement) LockOrder(quote func(name string) string) (keys string, mode txnproto.Strength) {
 	switch m := s.change; {
 	case s.query != nil && s.query.unordered:
 		return s.query.lockOrder(quote), 0
@@ -146,16 +146,11 @@ func distinctOrders(n int) int {
 	return min(n, maxOrders)
 }
 
-// reorders reports whether the statement locks its rows in another order than that of the scan.
-func (r *running) reorders() bool {
-	return r.postgres() && (r.db.system.plans.adverse || r.follows(otherLockOrder))
-}
-
 // reorder puts rows in the order in which they are to be locked. An adverse plan shuffles them. Order
 // 0 of a replay reverses them, and the others rotate them, so that different rows come first.
-func reorder[T *frame | line | []Value | txnproto.Row](r *running, rows []T) {
-	switch log, n := &r.db.system.plans, len(rows); {
-	case n < 2 || !r.reorders():
+func reorder[T *frame | line | []Value | txnproto.Row](r *run, rows []T) {
+	switch log, n := &r.db.plans, len(rows); {
+	case n < 2 || !r.engine.ReordersLocks():
 	case log.adverse && !r.follows(otherLockOrder):
 		log.shuffles++
 		random := rng.StreamOf(log.shuffles, uint64(n))

@@ -25,7 +25,6 @@ type lockRequest struct {
 
 // unorderedLocks are the lock requests of a running statement.
 type unorderedLocks struct {
-	site       lockSite // that is locking rows now, or nil
 	first      lockSite // that has locked any
 	id         uint64   // see lockRequest.by
 	since      uint64   // the number of the first request of first
@@ -38,42 +37,42 @@ type unorderedLocks struct {
 }
 
 // lockAt runs a function that locks rows on behalf of a site.
-func (r *running) lockAt(site lockSite, lock func()) {
-	outer := r.unordered.site
-	r.unordered.site = site
+func (r *run) lockAt(site lockSite, lock func()) {
+	outer := r.site
+	r.site = site
 	lock()
-	r.unordered.site = outer
+	r.site = outer
 }
 
 // lockInQuery is lockFound for a row of q.
-func (r *running) lockInQuery(q *query, lock *locking, was *found) (row txnproto.Row) {
+func (r *reader) lockInQuery(q *query, lock *locking, was *found) (row txnproto.Row) {
 	if !q.unordered {
-		return r.lockFound(lock, was)
+		return r.run.engine.LockRow(lock, was)
 	}
-	r.lockAt(q, func() { row = r.lockFound(lock, was) })
+	r.run.lockAt(q, func() { row = r.run.engine.LockRow(lock, was) })
 	return row
 }
 
 // outputOf evaluates the select list of q, which may take advisory locks.
-func (r *running) outputOf(q *query, f *frame) (row []Value) {
+func (r *reader) outputOf(q *query, f *frame) (row []Value) {
 	if !q.advisory || !q.unordered {
 		return evaluate(q.output, f)
 	}
-	r.lockAt(q, func() { row = evaluate(q.output, f) })
+	r.run.lockAt(q, func() { row = evaluate(q.output, f) })
 	return row
 }
 
 // noteLockRequest is called before each operation of a simulated PostgreSQL transaction.
-func (r *running) noteLockRequest(op *txnproto.Op) {
+func (en *pgEngine) noteLockRequest(op *txnproto.Op) {
 	if op.Named == txnproto.NotNamed && op.Kind != txnproto.ReadForUpdate && op.Kind != txnproto.Insert && !op.SQL.Has(txnproto.AwaitWriter) {
 		return
 	}
-	log, u := &r.db.system.plans.requests, &r.unordered
+	log, u := &en.server.requests, &en.unordered
 	if log.count++; u.id == 0 {
 		u.id = log.count
 	}
-	if u.site != nil && u.first == nil {
-		u.first, u.since, u.held = u.site, log.count, len(r.engine.locked)
+	if en.run.site != nil && u.first == nil {
+		u.first, u.since, u.held = en.run.site, log.count, len(en.run.session.txn.locked)
 		log.pending++
 	}
 	if u.first != nil {
@@ -83,12 +82,12 @@ func (r *running) noteLockRequest(op *txnproto.Op) {
 		return
 	}
 	shared := op.Kind == txnproto.ReadForUpdate && op.Strength == txnproto.ForShare || op.Named == txnproto.AdvisoryShared
-	if u.site != nil && (op.Kind != txnproto.Insert || r.db.isUniqueKey(op.Key)) {
+	if en.run.site != nil && (op.Kind != txnproto.Insert || en.db.isUniqueKey(op.Key)) {
 		if u.rows, u.shared = append(u.rows, op.Key), shared; log.wantedByOther(op.Key, u) {
 			u.wanted = append(u.wanted, op.Key)
 		}
-	} else if op.Kind != txnproto.Insert || r.db.contents(op.Key) == txnproto.TableRow {
-		r.engine.locked = append(r.engine.locked, op.Key)
+	} else if op.Kind != txnproto.Insert || en.db.contents(op.Key) == txnproto.TableRow {
+		en.run.session.txn.locked = append(en.run.session.txn.locked, op.Key)
 	}
 	if log.pending > 0 {
 		if log.latest == nil {
@@ -98,7 +97,7 @@ func (r *running) noteLockRequest(op *txnproto.Op) {
 	}
 }
 
-func (d *Database) isUniqueKey(k txnproto.Key) bool {
+func (d *catalogDB) isUniqueKey(k txnproto.Key) bool {
 	x := d.ranges[k>>placeBits].index
 	return x == nil || x.unique
 }
@@ -108,24 +107,24 @@ func (l *lockRequests) wantedByOther(k txnproto.Key, u *unorderedLocks) bool {
 	return request.number > u.since && request.by != u.id && !(request.shared && u.shared)
 }
 
-// finishLocks ends a statement, successful or not, and records whether its lock order could matter.
-func (r *running) finishLocks() {
-	plans, u := &r.db.system.plans, &r.unordered
+// EndStatement ends a statement, successful or not, and records whether its lock order could matter.
+func (en *pgEngine) EndStatement() {
+	plans, u := &en.db.plans, &en.unordered
 	if u.first == nil {
 		return
 	}
-	log := &plans.requests
+	log := &en.server.requests
 	if concurrent := log.count-u.since >= u.own; concurrent {
-		plans.add(OtherPlan{kind: otherLockOrder, statement: r.statement.Source, likely: r.contended()}, func() (string, string) {
-			return "with another lock order", lockOrderCaveat(r.statement, u.first, plans.adverse)
+		plans.add(OtherPlan{kind: otherLockOrder, statement: en.run.statement.Source, likely: en.contended()}, func() (string, string) {
+			return "with another lock order", lockOrderCaveat(en.run.statement, u.first, plans.adverse)
 		})
 	} else if u.assignsKey {
-		plans.add(OtherPlan{kind: otherLockOrder, statement: r.statement.Source}, func() (string, string) {
+		plans.add(OtherPlan{kind: otherLockOrder, statement: en.run.statement.Source}, func() (string, string) {
 			return "with another row order", fmt.Sprintf(`"%s" checks a unique key after each row, in an order that depends on the `+
-				"query plan: move the keys out of the way with a first UPDATE, such as to negative values", excerpt(r.statement))
+				"query plan: move the keys out of the way with a first UPDATE, such as to negative values", excerpt(en.run.statement))
 		})
 	}
-	r.engine.locked = append(r.engine.locked, u.rows...)
+	en.run.session.txn.locked = append(en.run.session.txn.locked, u.rows...)
 	if log.pending--; log.pending == 0 {
 		log.latest = nil
 	}
@@ -133,13 +132,13 @@ func (r *running) finishLocks() {
 
 // contended reports whether the statement needed several more rows of one table, and another
 // transaction asked for one of them meanwhile.
-func (r *running) contended() bool {
-	u := &r.unordered
-	wanted := func(k txnproto.Key) bool { return r.db.system.plans.requests.wantedByOther(k, u) }
+func (en *pgEngine) contended() bool {
+	u := &en.unordered
+	wanted := func(k txnproto.Key) bool { return en.server.requests.wantedByOther(k, u) }
 	if len(u.rows) < 2 || u.wanted == nil && !slices.ContainsFunc(u.rows, wanted) {
 		return false
 	}
-	held := slices.Sorted(slices.Values(r.engine.locked[:u.held]))
+	held := slices.Sorted(slices.Values(en.run.session.txn.locked[:u.held]))
 	isHeld := func(k txnproto.Key) bool {
 		_, found := slices.BinarySearch(held, k)
 		return found
@@ -155,7 +154,7 @@ func (r *running) contended() bool {
 	return false
 }
 
-func lockOrderCaveat(s *Statement, site lockSite, varied bool) string {
+func lockOrderCaveat(s *execStatement, site lockSite, varied bool) string {
 	effect := "so PostgreSQL may wait and deadlock differently"
 	if varied {
 		effect = "and was varied here, so PostgreSQL may deadlock less often"

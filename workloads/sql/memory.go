@@ -19,7 +19,7 @@ type Store interface {
 
 // Memory is a store for one transaction at a time, which is never refused anything but what
 // is there already. It holds the rows of the start, and tests.
-type Memory struct {
+type memoryStore struct {
 	rows   btree.Map[txnproto.Key, txnproto.Value]
 	series []series                // rows that take no memory, in order of their keys
 	gone   btree.Set[txnproto.Key] // rows of series that have been changed or deleted
@@ -42,7 +42,7 @@ type change struct {
 }
 
 // Try implements Store.
-func (m *Memory) Try(op txnproto.Op) *txnproto.Result {
+func (m *memoryStore) Try(op txnproto.Op) *txnproto.Result {
 	r := &m.found
 	*r = txnproto.Result{Row: txnproto.Row{Key: op.Key}, Rows: r.Rows[:0]}
 	switch op.Kind {
@@ -73,7 +73,7 @@ func (m *Memory) Try(op txnproto.Op) *txnproto.Result {
 }
 
 // Get returns the row of k.
-func (m *Memory) Get(k txnproto.Key) txnproto.Row {
+func (m *memoryStore) Get(k txnproto.Key) txnproto.Row {
 	if v, ok := m.rows.Get(k); ok {
 		return txnproto.Row{Key: k, Value: v, Exists: true}
 	}
@@ -86,7 +86,7 @@ func (m *Memory) Get(k txnproto.Key) txnproto.Row {
 }
 
 // From returns the first key from k on that holds a row, and false where there is none.
-func (m *Memory) From(k txnproto.Key) (txnproto.Key, bool) {
+func (m *memoryStore) From(k txnproto.Key) (txnproto.Key, bool) {
 	best, found := txnproto.Key(0), false
 	m.rows.Ascend(k, func(at txnproto.Key, _ txnproto.Value) bool {
 		best, found = at, true
@@ -104,7 +104,7 @@ func (m *Memory) From(k txnproto.Key) (txnproto.Key, bool) {
 	return best, found
 }
 
-func (m *Memory) set(k txnproto.Key, v txnproto.Value, there bool) {
+func (m *memoryStore) set(k txnproto.Key, v txnproto.Value, there bool) {
 	old := change{key: k, gone: m.gone.Contains(k)}
 	old.value, old.there = m.rows.Get(k)
 	m.undo = append(m.undo, old)
@@ -121,7 +121,7 @@ func (m *Memory) set(k txnproto.Key, v txnproto.Value, there bool) {
 }
 
 // Savepoint implements Store.
-func (m *Memory) Savepoint(name int) {
+func (m *memoryStore) Savepoint(name int) {
 	if m.saves == nil {
 		m.saves = map[int]int{}
 	}
@@ -129,9 +129,9 @@ func (m *Memory) Savepoint(name int) {
 }
 
 // RollbackTo implements Store.
-func (m *Memory) RollbackTo(name int) { m.undoTo(m.saves[name]) }
+func (m *memoryStore) RollbackTo(name int) { m.undoTo(m.saves[name]) }
 
-func (m *Memory) undoTo(mark int) {
+func (m *memoryStore) undoTo(mark int) {
 	for i := len(m.undo) - 1; i >= mark; i-- {
 		old := m.undo[i]
 		if old.there {
@@ -147,7 +147,7 @@ func (m *Memory) undoTo(mark int) {
 }
 
 // End ends the transaction; without commit, nothing of it stays.
-func (m *Memory) End(commit bool) {
+func (m *memoryStore) End(commit bool) {
 	if !commit {
 		m.undoTo(0)
 	}

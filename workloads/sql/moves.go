@@ -43,11 +43,11 @@ func (m *moves) updated(old, word txnproto.Value) {
 }
 
 // movedTo returns the current key of a row that has left its key since the statement read it.
-func (r *running) movedTo(was *found) (txnproto.Key, bool) {
-	m := &r.db.system.moves
+func (en *pgEngine) movedTo(was *found) (txnproto.Key, bool) {
+	m := &en.server.moves
 	since := func(step move) bool { return step.from == was.key && step.word > was.word }
 	for _, key := range slices.Backward(m.destinations[was.key]) {
-		if row := r.readNewest(key); row.Exists && !row.Own && slices.ContainsFunc(m.history[row.Value], since) {
+		if row := en.access.readNewest(key); row.Exists && !row.Own && slices.ContainsFunc(m.history[row.Value], since) {
 			return key, true
 		}
 	}

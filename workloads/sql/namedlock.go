@@ -50,13 +50,13 @@ func (n *namedLocks) op(name string, mode txnproto.NamedLock) txnproto.Op {
 
 // TakesNamedLock reports whether the statement is LOCK TABLE or takes an advisory lock. Only the
 // protocol postgres runs these.
-func (s *Statement) TakesNamedLock() bool { return s.namedLock != "" }
+func (s *execStatement) TakesNamedLock() bool { return s.namedLock != "" }
 
 // namedLockRefusal returns the refusal of a statement whose lock the protocol lacks, or nil.
-func (s *Statement) namedLockRefusal(p *txnproto.Protocol) *Error {
-	if s.TakesNamedLock() && p != nil && !Postgres.isSystem(p.Name) {
+func (s *execStatement) namedLockRefusal(p *txnproto.Protocol, server execDialect) *Error {
+	if s.TakesNamedLock() && p != nil && !rulesOf(server).NamedLocks {
 		word, _, _ := strings.Cut(s.namedLock, " ")
-		return refusal(s.find(word), "under a protocol other than postgres, "+s.namedLock)
+		return refusal(find(s.Text, word), "under a protocol other than postgres, "+s.namedLock)
 	}
 	return nil
 }
@@ -69,7 +69,7 @@ type tableLock struct {
 }
 
 // uses records that the statement locks t.
-func (c *compiler) uses(t *table, mode txnproto.NamedLock) {
+func (c *queryCompiler) uses(t *table, mode txnproto.NamedLock) {
 	if c.prepared == nil {
 		return
 	}
@@ -87,12 +87,12 @@ var weakestConflict = map[txnproto.NamedLock]txnproto.NamedLock{
 	txnproto.Exclusive: txnproto.RowShare, txnproto.AccessExclusive: txnproto.AccessShare,
 }
 
-func (c *compiler) lockTables(s *Statement, n *nodes.LockStmt) {
+func (c *commandCompiler) lockTables(s *execStatement, n *nodes.LockStmt) {
 	mode, locks := txnproto.NamedLock(n.Mode), &c.db.locks // the grammar numbers the modes alike
 	var tables []*table
 	for _, item := range n.Relations.Items {
-		c.checkRelation(item.(*nodes.RangeVar))
-		t := c.tableNamed(item.(*nodes.RangeVar))
+		c.check.checkRelation(item.(*nodes.RangeVar))
+		t := c.lookup.tableNamed(item.(*nodes.RangeVar))
 		tables = append(tables, t)
 		if weakest, ok := weakestConflict[mode]; ok {
 			if locks.weakest == nil {
@@ -102,8 +102,8 @@ func (c *compiler) lockTables(s *Statement, n *nodes.LockStmt) {
 		}
 	}
 	s.tag, s.namedLock = lockTableTag, lockTableTag
-	s.do = func(r *running) {
-		if !r.open {
+	s.do = func(r *executor) {
+		if !r.run.session.open {
 			raise(NoTransaction, "LOCK TABLE can only be used in transaction blocks")
 		}
 		for _, t := range tables {
@@ -111,7 +111,7 @@ func (c *compiler) lockTables(s *Statement, n *nodes.LockStmt) {
 			if op.Newest = true; n.Nowait {
 				op.Wait = txnproto.WaitNot
 			}
-			if refused := r.try(op).Refused; refused == txnproto.CannotLock {
+			if refused := r.access.try(op).Refused; refused == txnproto.CannotLock {
 				raise(LockNotAvailable, "could not obtain lock on relation %q", t.name)
 			} else if refused != txnproto.NoReason {
 				panic(AbortError(refused))
@@ -126,17 +126,17 @@ const lockTableTag = "LOCK TABLE"
 // foreign keys lead to as the statement reaches them.
 type tableLockStore struct {
 	storeWrapper
-	run  *running
+	run  *run
 	held map[*table]txnproto.NamedLock
 }
 
 // lockStatementTables takes the locks of the tables that the statement names, and wraps its store.
-func (r *running) lockStatementTables(st *Statement) {
-	s := &tableLockStore{storeWrapper{r.store}, r, map[*table]txnproto.NamedLock{}}
+func (en *pgEngine) lockStatementTables(st *execStatement) {
+	s := &tableLockStore{storeWrapper{en.access.store}, en.run, map[*table]txnproto.NamedLock{}}
 	for _, l := range st.tables {
 		s.lock(l.table, l.mode)
 	}
-	r.store = s
+	en.access.store = s
 }
 
 func (s *tableLockStore) lock(t *table, mode txnproto.NamedLock) {
@@ -146,7 +146,7 @@ func (s *tableLockStore) lock(t *table, mode txnproto.NamedLock) {
 	}
 	s.held[t] = mode
 	op := locks.op("table "+t.name, mode)
-	s.run.timeouts.apply(&op)
+	s.run.session.settings.timeouts.apply(&op)
 	if refused := s.Store.Try(op).Refused; refused != txnproto.NoReason {
 		panic(AbortError(refused))
 	}
@@ -165,10 +165,10 @@ func (s *tableLockStore) Try(op txnproto.Op) *txnproto.Result {
 }
 
 // advisoryLock compiles pg_advisory_xact_lock and its try and shared variants.
-func (c *compiler) advisoryLock(name string, args []*expression) *expression {
-	c.refuseIf(c.prepared == nil, name, "function "+name+" in this context")
-	c.prepared.namedLock = name
-	c.db.advisoryCalls++
+func (eb *builder) advisoryLock(name string, args []*expression) *expression {
+	eb.refuseIf(eb.advisory == nil, name, "function "+name+" in this context")
+	eb.advisory.function = name
+	eb.advisory.count++
 	mode, tries, kind, keyType := txnproto.AdvisoryExclusive, strings.HasPrefix(name, "pg_try"), Text, types["int8"]
 	if strings.HasSuffix(name, "_shared") {
 		mode = txnproto.AdvisoryShared
@@ -180,38 +180,32 @@ func (c *compiler) advisoryLock(name string, args []*expression) *expression {
 		keyType = types["int4"]
 	}
 	for _, a := range args {
-		c.refuseIf(a.kind != Int && a.kind != Null && !a.literal, name, "an advisory key of type "+a.kind.String())
+		eb.refuseIf(a.kind != Int && a.kind != Null && !a.literal, name, "an advisory key of type "+a.kind.String())
 	}
-	return c.strict(name, kind, args, func(f *frame, v []Value) Value {
+	return eb.strict(name, kind, args, func(f *frame, v []Value) Value {
 		key := keyType.take(v[0]).String()
 		if len(v) == 2 {
 			key += ", " + keyType.take(v[1]).String()
 		}
-		op := f.run.db.locks.op("advisory("+key+")", mode)
+		granted := f.run.AdvisoryLock(key, mode, tries)
 		if !tries {
-			f.run.do(op)
 			return TextValue("")
 		}
-		op.Wait = txnproto.WaitNot
-		refused := f.run.try(op).Refused
-		if refused != txnproto.NoReason && refused != txnproto.CannotLock {
-			panic(AbortError(refused))
-		}
-		return BoolValue(refused == txnproto.NoReason)
+		return BoolValue(granted)
 	})
 }
 
 // sessionLock refuses the locks that outlive a transaction.
-func (c *compiler) sessionLock(name string, _ []*expression) *expression {
-	c.beyond(name, "the session-level lock function "+name)
+func (eb *builder) sessionLock(name string, _ []*expression) *expression {
+	eb.beyond(name, "the session-level lock function "+name)
 	return nil
 }
 
 // hashtext stands in for PostgreSQL's function, which commonly turns a name into an advisory key.
-func (c *compiler) hashtext(name string, args []*expression) *expression {
-	c.refuseIf(args[0].kind != Text && args[0].kind != Null, name, "function hashtext on "+args[0].kind.String())
-	c.caveat(onAll, "hashtext returns other numbers than PostgreSQL's")
-	return c.strict(name, Int, args, func(_ *frame, v []Value) Value {
+func (eb *builder) hashtext(name string, args []*expression) *expression {
+	eb.refuseIf(args[0].kind != Text && args[0].kind != Null, name, "function hashtext on "+args[0].kind.String())
+	eb.caveat(onAll, "hashtext returns other numbers than PostgreSQL's")
+	return eb.strict(name, Int, args, func(_ *frame, v []Value) Value {
 		return IntValue(int64(int32(rng.Seed(0).Key(v[0].String()))))
 	})
 }

@@ -50,15 +50,15 @@ var comparisons = map[string][3]bool{
 	"<": {true, false, false}, "<=": {true, true, false}, ">": {false, false, true}, ">=": {false, true, true},
 }
 
-func (c *compiler) comparison(op string, a, b *expression) *expression {
-	both := typed(c.asNumber(a), c.asNumber(b))
+func (eb *builder) comparison(op string, a, b *expression) *expression {
+	both := typed(eb.asNumber(a), eb.asNumber(b))
 	a, b = both[0], both[1]
 	if a.kind != b.kind && a.kind != Null && b.kind != Null && !(a.kind.isNumber() && b.kind.isNumber()) {
-		c.fail(UndefinedFunction, op, "operator does not exist: %v %s %v", a.kind, op, b.kind)
+		eb.fail(UndefinedFunction, op, "operator does not exist: %v %s %v", a.kind, op, b.kind)
 	}
-	c.checkComparison(op, a, b)
-	holds, fold := comparisons[op], c.folder(a, b)
-	e := c.over(both, "?column?", func(f *frame) Value {
+	eb.checkComparison(op, a, b)
+	holds, fold := comparisons[op], eb.folder(a, b)
+	e := eb.over(both, "?column?", func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
 		if x.IsNull() || y.IsNull() {
 			return Value{}
@@ -70,7 +70,7 @@ func (c *compiler) comparison(op string, a, b *expression) *expression {
 	return e
 }
 
-func (c *compiler) operator(n *nodes.A_Expr) *expression {
+func (c *exprCompiler) operator(n *nodes.A_Expr) *expression {
 	ops := names(n.Name)
 	op := ops[len(ops)-1]
 	switch n.Kind {
@@ -84,24 +84,24 @@ func (c *compiler) operator(n *nodes.A_Expr) *expression {
 	case nodes.AEXPR_BETWEEN, nodes.AEXPR_NOT_BETWEEN:
 		ends := n.Rexpr.(*nodes.List).Items
 		x := c.expression(n.Lexpr)
-		e := c.and(c.comparison(">=", x, c.expression(ends[0])), c.comparison("<=", x, c.expression(ends[1])))
+		e := c.build.and(c.build.comparison(">=", x, c.expression(ends[0])), c.build.comparison("<=", x, c.expression(ends[1])))
 		if n.Kind == nodes.AEXPR_NOT_BETWEEN {
-			e = c.not(e)
+			e = c.build.not(e)
 		}
 		return e
 	case nodes.AEXPR_DISTINCT, nodes.AEXPR_NOT_DISTINCT:
 		both := typed(c.expression(n.Lexpr).compared(), c.expression(n.Rexpr).compared())
-		c.checkComparison("distinct", both...)
-		same, fold := n.Kind == nodes.AEXPR_NOT_DISTINCT, c.folder(both...)
-		e := c.over(both, "?column?", func(f *frame) Value {
+		c.build.checkComparison("distinct", both...)
+		same, fold := n.Kind == nodes.AEXPR_NOT_DISTINCT, c.build.folder(both...)
+		e := c.build.over(both, "?column?", func(f *frame) Value {
 			return BoolValue(fold.equal(both[0].eval(f), both[1].eval(f)) == same)
 		})
 		e.kind = Bool
 		return e
 	case nodes.AEXPR_NULLIF:
 		both := typed(c.expression(n.Lexpr).compared(), c.expression(n.Rexpr).compared())
-		fold := c.folder(both...)
-		e := c.over(both, "nullif", func(f *frame) Value {
+		fold := c.build.folder(both...)
+		e := c.build.over(both, "nullif", func(f *frame) Value {
 			x, y := both[0].eval(f), both[1].eval(f)
 			if !x.IsNull() && fold.equal(x, y) {
 				return Value{}
@@ -119,15 +119,15 @@ func (c *compiler) operator(n *nodes.A_Expr) *expression {
 	return nil
 }
 
-func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
+func (c *exprCompiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 	if n.Lexpr == nil {
 		c.refuseIf(op[0] == '@', op, "operator or variable prefix "+op)
 		c.refuseIf(op != "-", op, "operator "+op)
-		x := c.asNumber(c.expression(n.Rexpr))
+		x := c.build.asNumber(c.expression(n.Rexpr))
 		if x.kind == Interval {
-			return c.timeArithmetic("-", fixed(intervalValue(0, 0, 0)), x)
+			return c.build.timeArithmetic("-", fixed(intervalValue(0, 0, 0)), x)
 		}
-		e := c.over([]*expression{x}, "?column?", func(f *frame) Value { return arithmetic('-', IntValue(0), x.eval(f)) })
+		e := c.build.over([]*expression{x}, "?column?", func(f *frame) Value { return arithmetic('-', IntValue(0), x.eval(f)) })
 		e.kind = x.kind
 		return e
 	}
@@ -138,29 +138,29 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 		}
 		var all *expression
 		for i := range l.Args.Items {
-			e := c.comparison("=", c.expression(l.Args.Items[i]), c.expression(r.Args.Items[i]))
+			e := c.build.comparison("=", c.expression(l.Args.Items[i]), c.expression(r.Args.Items[i]))
 			if all == nil {
 				all = e
 			} else {
-				all = c.and(all, e)
+				all = c.build.and(all, e)
 			}
 		}
 		return all
 	}
 	a, b := c.expression(n.Lexpr), c.expression(n.Rexpr)
 	if _, ok := comparisons[op]; ok {
-		return c.comparison(op, a.compared(), b.compared())
+		return c.build.comparison(op, a.compared(), b.compared())
 	}
 	switch op {
 	case "+", "-", "*", "/", "%":
-		return c.unsignedResult(c.arithmetic(op, a, b), op, a, b)
+		return c.build.unsignedResult(c.arithmetic(op, a, b), op, a, b)
 	case "||":
 		c.refuseOn(onInnoDB, op, "operator || (a logical OR there)")
-		c.checkOpaque(op, a, b)
+		c.build.checkOpaque(op, a, b)
 		if a.kind.isNumber() && b.kind.isNumber() {
 			c.refuseOn(onPostgres, op, "operator || on two numbers")
 		}
-		e := c.over([]*expression{a, b}, "?column?", func(f *frame) Value {
+		e := c.build.over([]*expression{a, b}, "?column?", func(f *frame) Value {
 			x, y := a.eval(f), b.eval(f)
 			if x.IsNull() || y.IsNull() {
 				return Value{}
@@ -174,11 +174,11 @@ func (c *compiler) plainOperator(op string, n *nodes.A_Expr) *expression {
 	return nil
 }
 
-func (c *compiler) arithmetic(op string, a, b *expression) *expression {
+func (c *exprCompiler) arithmetic(op string, a, b *expression) *expression {
 	if a.isTemporal() || b.isTemporal() {
-		return c.timeArithmetic(op, a, b)
+		return c.build.timeArithmetic(op, a, b)
 	}
-	a, b = c.asNumber(a).asOperand(), c.asNumber(b).asOperand()
+	a, b = c.build.asNumber(a).asOperand(), c.build.asNumber(b).asOperand()
 	c.checkArithmetic(op, a, b)
 	both := typed(a, b)
 	if op == "/" && c.dividesAsMySQL() { // which reads a string as a float
@@ -191,10 +191,10 @@ func (c *compiler) arithmetic(op string, a, b *expression) *expression {
 		}
 	}
 	if (op == "/" || op == "%") && c.dividesAsMySQL() {
-		return c.mysqlDivision(op, a, b)
+		return c.build.mysqlDivision(op, a, b)
 	}
 	sign, narrow := op[0], a.narrow && b.narrow
-	e := c.over(both, "?column?", nil)
+	e := c.build.over(both, "?column?", nil)
 	e.eval = func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
 		if x.kind == Text || y.kind == Text {

@@ -55,15 +55,14 @@ type planLog struct {
 	shuffles uint64    // so far; each has its own random stream
 	wide     []wideSearch
 	others   []OtherPlan
-	requests lockRequests
 }
 
 // maxOtherPlans bounds the log, because variables inside quotes make new statements.
 const maxOtherPlans = 50
 
 // follows reports whether UsePlan has changed a decision for the running statement.
-func (r *running) follows(kind planKind) bool {
-	chosen := &r.db.system.plans.chosen
+func (r *run) follows(kind planKind) bool {
+	chosen := &r.db.plans.chosen
 	return chosen.kind == kind && r.statement != nil && chosen.statement == r.statement.Source
 }
 
@@ -81,34 +80,34 @@ func (l *planLog) add(p OtherPlan, describe func() (change, caveat string)) {
 }
 
 // excerpt is the start of a statement, on one line.
-func excerpt(s *Statement) string {
+func excerpt(s *execStatement) string {
 	return strings.Replace(sqltext.Excerpt(strings.Join(strings.Fields(s.Text), " ")), "  …", " …", 1)
 }
 
 // OtherPlans returns the plans under which the statements so far may have had other results.
-func (d *Database) OtherPlans() []OtherPlan {
-	plans := slices.Clone(d.system.plans.others)
+func (d *execDatabase) OtherPlans() []OtherPlan {
+	plans := slices.Clone(d.plans.others)
 	if caveat := d.PlanCaveat(); caveat != "" {
-		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat, kind: scannedTables, wide: d.system.plans.wide, likely: true})
+		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat, kind: scannedTables, wide: d.plans.wide, likely: true})
 	}
 	return plans
 }
 
 // UsePlan makes the statements follow one of the OtherPlans of an earlier simulation of the same
 // script. Call it after SetProtocol.
-func (d *Database) UsePlan(p OtherPlan) {
-	d.system.plans.chosen, d.system.plans.wide = p, slices.Clone(p.wide)
+func (d *execDatabase) UsePlan(p OtherPlan) {
+	d.plans.chosen, d.plans.wide = p, slices.Clone(p.wide)
 }
 
 // NextPlan returns a further variant of the plan given to UsePlan, if its simulation has found one.
-func (d *Database) NextPlan() (OtherPlan, bool) {
-	next := d.system.plans.chosen
+func (d *execDatabase) NextPlan() (OtherPlan, bool) {
+	next := d.plans.chosen
 	next.variant++
-	return next, next.variant < d.system.plans.variants
+	return next, next.variant < d.plans.variants
 }
 
 // PlanCaveats returns the caveats of the OtherPlans that matter to a long run of that many clients.
-func (d *Database) PlanCaveats(clients int) []string {
+func (d *execDatabase) PlanCaveats(clients int) []string {
 	var caveats []string
 	var reported []OtherPlan
 	for _, p := range d.OtherPlans() {

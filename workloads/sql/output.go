@@ -10,7 +10,7 @@ type output struct {
 	q          *query
 	skip, most int
 	seen       map[string]bool // with distinct
-	held       usage           // of seen and lines
+	held       heldRows        // of seen and lines
 	lines      []line          // to be sorted
 	yield      func(*frame, []Value) bool
 }
@@ -31,13 +31,13 @@ func (o *output) keep(f *frame) {
 
 // flush adds the rows that were kept, and reports whether more are wanted. With reorders, those that
 // LIMIT needs are locked in another of the orders that ORDER BY allows.
-func (o *output) flush(r *running, reorders bool) bool {
+func (o *output) flush(r *reader, reorders bool) bool {
 	lines := o.lines
 	if reorders {
 		if o.most > 0 {
 			o.lines = lines[:min(len(lines), o.skip+o.most)]
 		}
-		reorder(r, o.lines)
+		reorder(r.run, o.lines)
 		o.sort()
 	}
 	o.lines = nil
@@ -73,7 +73,7 @@ func (s sorting) compare(x, y Value) int {
 
 // add locks a row if that is asked for, and passes it on. It reports false when no more are
 // wanted.
-func (o *output) add(r *running, f *frame) bool {
+func (o *output) add(r *reader, f *frame) bool {
 	if len(o.q.locks) > 0 && !r.secure(o.q, f) {
 		return true
 	}
@@ -96,8 +96,8 @@ func (o *output) add(r *running, f *frame) bool {
 	if !o.yield(f, row) {
 		return false
 	}
-	if o.most--; o.most == 0 && r.postgres() && r.statement != nil {
-		r.noteLimitReached(o.q)
+	if o.most--; o.most == 0 && r.run.statement != nil {
+		r.run.engine.LimitReached(o.q)
 	}
 	return o.most != 0
 }

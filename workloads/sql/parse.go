@@ -22,31 +22,37 @@ func (s *Source) place(at int) (line, column int) {
 }
 
 // find returns where a word stands in the text, and -1 where it does not.
-func (s *Source) find(word string) int {
-	for at, t := range sqltext.Tokens(s.Text) {
-		end := min(at+len(word), len(s.Text))
+func find(text, word string) int {
+	for at, t := range sqltext.Tokens(text) {
+		end := min(at+len(word), len(text))
 		switch {
 		case t.Blank():
 		case t.Kind == sqltext.Quoted && len(t.Text) > 2 && strings.EqualFold(t.Text[1:len(t.Text)-1], word),
-			strings.EqualFold(s.Text[at:end], word) && (end == len(s.Text) || word == "" || !isWord(s.Text[end]) || !isWord(word[0])):
+			strings.EqualFold(text[at:end], word) && (end == len(text) || word == "" || !isWord(text[end]) || !isWord(word[0])):
 			return at
 		}
 	}
-	return strings.Index(strings.ToLower(s.Text), strings.ToLower(word))
+	return strings.Index(strings.ToLower(text), strings.ToLower(word))
 }
 
-// fail ends the preparation of a statement over a word of it.
-func (s *Source) fail(c Code, word, format string, args ...any) {
-	e := errorf(c, format, args...)
+// find returns the offset of a word in the statement, or -1.
+func (c *reporter) find(word string) int { return find(c.Text, word) }
+
+// wordAt returns the token at an offset of the statement in lower case, or "".
+func (c *reporter) wordAt(at int) string { return wordAt(c.Text, at) }
+
+// fail raises an error that points at a word of the statement.
+func (c *reporter) fail(code Code, word, format string, args ...any) {
+	e := errorf(code, format, args...)
 	if word != "" {
-		e.At = s.find(word)
+		e.At = c.find(word)
 	}
 	panic(e)
 }
 
 // beyond ends it over something that is not understood here.
-func (s *Source) beyond(word, what string) {
-	s.fail(NotSupported, word, "%s", refusal(-1, what).Text)
+func (c *reporter) beyond(word, what string) {
+	c.fail(NotSupported, word, "%s", refusal(-1, what).Text)
 }
 
 // variables puts the variables of a script, :name, between quotes, so that they are names of

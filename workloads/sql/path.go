@@ -34,12 +34,12 @@ type bound struct {
 }
 
 // bounds finds those in a condition that must be true.
-func (c *compiler) bounds(n nodes.Node) []bound {
+func (c *joinPlanner) bounds(n nodes.Node) []bound {
 	all := c.comparisonBounds(n)
 	partial := func(x *index) bool { return x.where != nil }
-	for at, p := range c.scope.parts {
+	for at, p := range c.binder.scope.parts {
 		if p.table != nil && slices.ContainsFunc(p.table.indexes, partial) {
-			if e := c.expression(n); e.parts == 1<<at && !e.outside {
+			if e := c.exprs.expression(n); e.parts == 1<<at && !e.outside {
 				all = append(all, bound{part: at, condition: n})
 			}
 		}
@@ -47,7 +47,7 @@ func (c *compiler) bounds(n nodes.Node) []bound {
 	return all
 }
 
-func (c *compiler) comparisonBounds(n nodes.Node) []bound {
+func (c *joinPlanner) comparisonBounds(n nodes.Node) []bound {
 	if test, ok := n.(*nodes.NullTest); ok {
 		return c.nullBounds(test)
 	}
@@ -94,23 +94,23 @@ func (c *compiler) comparisonBounds(n nodes.Node) []bound {
 	return nil
 }
 
-func (c *compiler) boundOn(column nodes.Node, op string, values ...nodes.Node) []bound {
+func (c *joinPlanner) boundOn(column nodes.Node, op string, values ...nodes.Node) []bound {
 	ref, ok := column.(*nodes.ColumnRef)
 	if !ok || op == "" || op == "<>" || op == "!=" {
 		return nil
 	}
-	e := c.expression(ref)
+	e := c.exprs.expression(ref)
 	if bits.OnesCount64(e.parts) != 1 || e.outside {
 		return nil
 	}
 	at := bits.TrailingZeros64(e.parts)
-	p := c.scope.parts[at]
+	p := c.binder.scope.parts[at]
 	if p.table == nil && p.derived == nil {
 		return nil
 	}
 	b := bound{part: at, column: p.column(e.name), op: op}
 	for _, v := range values {
-		x := typed(c.expression(v), e)[0]
+		x := typed(c.exprs.expression(v), e)[0]
 		x.foldable = x.foldable && len(values) == 1
 		b.values = append(b.values, x)
 	}
@@ -233,7 +233,7 @@ func (p *path) single() bool {
 // key returns the key of the one row, or entry, of a path that is single; false: there is none.
 func (p *path) key(f *frame) (interval, bool) {
 	if x := p.index; x.direct { // the usual case, without the allocation that a label needs
-		v, ok := p.fit(0, p.equal[0][0].eval(f))
+		v, ok := p.index.fit(0, p.equal[0][0].eval(f))
 		if !ok {
 			return interval{}, false
 		}
@@ -242,7 +242,7 @@ func (p *path) key(f *frame) (interval, bool) {
 	}
 	values := make([]Value, 0, len(p.equal))
 	for i, e := range p.equal {
-		v, ok := p.fit(i, e[0].eval(f))
+		v, ok := p.index.fit(i, e[0].eval(f))
 		if !ok {
 			return interval{}, false
 		}
@@ -258,15 +258,15 @@ func (p *path) each(f *frame, values []Value, do func([]Value)) {
 		return
 	}
 	for _, e := range p.equal[len(values)] {
-		if v, ok := p.fit(len(values), e.eval(f)); ok || e == isNull {
+		if v, ok := p.index.fit(len(values), e.eval(f)); ok || e == isNull {
 			p.each(f, append(values[:len(values):len(values)], v), do)
 		}
 	}
 }
 
 // fit returns v as the index's column has it, and false where none can be equal to it.
-func (p *path) fit(i int, v Value) (Value, bool) {
-	t := &p.table.columns[p.index.columns[i]].typ
+func (x *index) fit(i int, v Value) (Value, bool) {
+	t := &x.table.columns[x.columns[i]].typ
 	if v.IsNull() {
 		return v, false
 	}
@@ -334,9 +334,9 @@ func (p *path) limit(b *bound, f *frame) (limit, bool) {
 
 // each yields the rows that a path leads to, and reports whether it came to the end. wanted is how many rows will do,
 // as far as is known; 0: all. With lock, they are locked as they are read.
-func (r *running) each(p *path, f *frame, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	return r.eachInterval(p, f, wanted, func(keys interval, wanted int) bool {
-		return r.by(p.index, keys, wanted, lock, flags|p.direction(), yield)
+func (a *accessor) each(p *path, f *frame, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	return a.eachInterval(p, f, wanted, func(keys interval, wanted int) bool {
+		return a.by(p.index, keys, wanted, lock, flags|p.direction(), yield)
 	})
 }
 
@@ -349,7 +349,7 @@ func (p *path) direction() txnproto.SQLFlags {
 }
 
 // eachInterval calls read for each interval of a path, until it reports false.
-func (r *running) eachInterval(p *path, f *frame, wanted int, read func(keys interval, wanted int) bool) bool {
+func (a *accessor) eachInterval(p *path, f *frame, wanted int, read func(keys interval, wanted int) bool) bool {
 	if p.single() {
 		keys, ok := p.key(f)
 		return !ok || read(keys, 0)
@@ -357,7 +357,7 @@ func (r *running) eachInterval(p *path, f *frame, wanted int, read func(keys int
 	lookups := int64(1)
 	for _, values := range p.equal {
 		lookups *= int64(len(values))
-		r.checkExamined(lookups)
+		a.run.checkExamined(lookups)
 	}
 	all := p.intervals(f)
 	if p.backward {
@@ -372,45 +372,45 @@ func (r *running) eachInterval(p *path, f *frame, wanted int, read func(keys int
 }
 
 // by yields the rows that entries of an index with those keys lead to.
-func (r *running) by(x *index, keys interval, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	if r.db.ranges[x.number].index == nil { // they are the rows themselves
-		return r.rows(keys, wanted, lock, flags, yield)
+func (a *accessor) by(x *index, keys interval, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	if a.db.ranges[x.number].index == nil { // they are the rows themselves
+		return a.rows(keys, wanted, lock, flags, yield)
 	}
-	return r.rows(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
+	return a.rows(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
 		row := txnproto.Key(entry.Value)
-		return r.rows(interval{row, row + 1}, 0, lock, flags, yield)
+		return a.rows(interval{row, row + 1}, 0, lock, flags, yield)
 	})
 }
 
 // rows yields the rows there are with those keys.
-func (r *running) rows(keys interval, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+func (a *accessor) rows(keys interval, wanted int, lock *locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	if keys.one() {
 		op := txnproto.Op{Kind: txnproto.Read, Key: keys.first, SQL: flags &^ txnproto.Backward}
 		if lock != nil {
 			op = lock.op(keys.first)
 		}
-		row := r.do(op).Row
+		row := a.do(op).Row
 		return !row.Exists || row.Skipped || yield(&row)
 	}
-	return r.scan(txnproto.Op{Kind: txnproto.Scan, SQL: flags}, keys, wanted, nil, yield)
+	return a.scan(txnproto.Op{Kind: txnproto.Scan, SQL: flags}, keys, wanted, nil, yield)
 }
 
 // scan yields the rows of an interval in growing batches, each sorted by order unless that is nil.
-func (r *running) scan(op txnproto.Op, keys interval, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
+func (a *accessor) scan(op txnproto.Op, keys interval, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
 	if wanted == 0 || wanted > maxExamined {
-		r.checkExamined(r.db.rows.generatedIn(keys))
+		a.run.checkExamined(a.db.rows.generatedIn(keys))
 	}
 	if op.SQL.Has(txnproto.Backward) {
-		return r.scanFromEnd(op, keys, wanted, yield)
+		return a.scanFromEnd(op, keys, wanted, yield)
 	}
 	for keys.first < keys.end {
 		op.Key, op.End, op.Limit = keys.first, keys.end, uint32(wanted)
-		rows := slices.Clone(r.do(op).Rows) // the next operation takes them away
-		if r.scanned = int64(len(rows)); len(rows) == 0 {
+		rows := slices.Clone(a.do(op).Rows) // the next operation takes them away
+		if a.scanned = int64(len(rows)); len(rows) == 0 {
 			break
 		}
 		keys.first = rows[len(rows)-1].Key + 1
-		rows = slices.DeleteFunc(r.withHidden(rows), func(row txnproto.Row) bool { return !row.Exists })
+		rows = slices.DeleteFunc(a.withHidden(rows), func(row txnproto.Row) bool { return !row.Exists })
 		if order != nil {
 			slices.SortStableFunc(rows, order)
 		}
@@ -428,10 +428,10 @@ func (r *running) scan(op txnproto.Op, keys interval, wanted int, order func(a, 
 }
 
 // scanFromEnd is scan in descending order.
-func (r *running) scanFromEnd(op txnproto.Op, keys interval, wanted int, yield func(*txnproto.Row) bool) bool {
+func (a *accessor) scanFromEnd(op txnproto.Op, keys interval, wanted int, yield func(*txnproto.Row) bool) bool {
 	for wanted = max(wanted, 1); keys.first < keys.end; wanted = min(4*wanted, maxBatch) {
 		op.Key, op.End, op.Value = keys.first, keys.end, txnproto.Value(wanted)
-		rows := r.withHidden(slices.Clone(r.do(op).Rows))
+		rows := a.withHidden(slices.Clone(a.do(op).Rows))
 		keys.end = keys.first
 		for _, row := range rows {
 			if row.Skipped { // of several shards, the last counts

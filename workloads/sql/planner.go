@@ -20,7 +20,7 @@ type scanSettings struct{ index, sequential toggle }
 
 // setPlanner compiles PostgreSQL's settings for scan methods. Bitmap and index-only scans are not
 // modelled, so theirs have no effect.
-func (c *compiler) setPlanner(s *Statement, n *nodes.VariableSetStmt, name, value string) {
+func (c *commandCompiler) setPlanner(s *execStatement, n *nodes.VariableSetStmt, name, value string) {
 	c.refuseOn(onInnoDB|onSQLite, name, "SET "+name)
 	var to toggle
 	switch strings.ToLower(value) {
@@ -41,36 +41,12 @@ func (c *compiler) setPlanner(s *Statement, n *nodes.VariableSetStmt, name, valu
 			scans.sequential = to
 		}
 	}
-	s.do = func(r *running) {
+	s.do = func(r *executor) {
 		if !n.IsLocal {
-			set(&r.engine.usualScans)
+			set(&r.run.session.settings.usualScans)
 		}
-		if !n.IsLocal || r.open {
-			set(&r.engine.scans)
+		if !n.IsLocal || r.run.session.open {
+			set(&r.run.session.settings.scans)
 		}
 	}
-}
-
-// disablesIndexes reports whether the user has turned index scans off.
-func (r *running) disablesIndexes() bool {
-	return r.engine.scans.index == turnedOff || r.engine.scans.index == byDefault && r.db.system.sequential && r.simulated()
-}
-
-// scansSequentially reports whether the statement reads a table without its indexes.
-func (r *running) scansSequentially(t *table) bool {
-	return r.disablesIndexes() || r.prefersTableScan(t)
-}
-
-// planned returns the path that the session uses in place of p.
-func (r *running) planned(p *path) *path {
-	if p.sequential() {
-		return p
-	}
-	if !p.table.heap.searched && r.mayScan() && !r.disablesIndexes() && r.db.isSmall(p.table) {
-		p.table.heap.searched = true
-	}
-	if !r.scansSequentially(p.table) {
-		return p
-	}
-	return &path{table: p.table, index: &p.table.key}
 }

@@ -2,18 +2,21 @@ package sql
 
 import "interleave/txnproto"
 
-// insertSpeculatively is tryInsert for PostgreSQL's ON CONFLICT, which searches the arbiter indexes
-// before it writes anything.
-func (r *running) insertSpeculatively(t *table, row []Value, on *conflict) (key txnproto.Key, inserted bool) {
+// TryInsert inserts speculatively under ON CONFLICT: it searches the arbiter indexes before it writes
+// anything.
+func (en *pgEngine) TryInsert(t *table, row []Value, on *conflict) (key txnproto.Key, inserted bool) {
+	if !on.handles() {
+		return en.writer.tryInsert(t, row, on)
+	}
 	for range maxUpsertTries {
-		if key, found := r.findConflict(t, row, on); found {
-			r.do(txnproto.Op{Kind: txnproto.Read, Key: key, Newest: true, SQL: txnproto.MustBeVisible})
+		if key, found := en.findConflict(t, row, on); found {
+			en.access.do(txnproto.Op{Kind: txnproto.Read, Key: key, Newest: true, SQL: txnproto.MustBeVisible})
 			return key, false
 		}
 		if len(t.indexes) > 0 {
-			r.store.Savepoint(savepointOfRow)
+			en.access.store.Savepoint(savepointOfRow)
 		}
-		x, key := r.place(t, row, on)
+		x, key := en.writer.place(t, row, on)
 		if x == nil {
 			return key, true
 		}
@@ -21,7 +24,7 @@ func (r *running) insertSpeculatively(t *table, row []Value, on *conflict) (key 
 			panic(duplicate(t, x, row))
 		}
 		if len(t.indexes) > 0 {
-			r.store.RollbackTo(savepointOfRow)
+			en.access.store.RollbackTo(savepointOfRow)
 		}
 	}
 	panic(AbortError(txnproto.WriteConflict))
@@ -29,13 +32,13 @@ func (r *running) insertSpeculatively(t *table, row []Value, on *conflict) (key 
 
 // findConflict returns the committed or own row that has the same values in an arbiter index. It
 // waits for the writers of any such row.
-func (r *running) findConflict(t *table, row []Value, on *conflict) (txnproto.Key, bool) {
+func (en *pgEngine) findConflict(t *table, row []Value, on *conflict) (txnproto.Key, bool) {
 	settled := func(k txnproto.Key) txnproto.Row {
-		return r.do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true, SQL: txnproto.AwaitWriter}).Row
+		return en.access.do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true, SQL: txnproto.AwaitWriter}).Row
 	}
 	for _, x := range append([]*index{&t.key}, t.indexes...) {
 		values, complete := x.values(row)
-		if !x.unique || len(values) == 0 || !complete || !on.arbitrates(x) || !x.covers(r.db, row) {
+		if !x.unique || len(values) == 0 || !complete || !on.arbitrates(x) || !x.covers(en.db.catalogDB, row) {
 			continue
 		}
 		k := x.at(values).first
@@ -55,8 +58,8 @@ func (r *running) findConflict(t *table, row []Value, on *conflict) (txnproto.Ke
 }
 
 // repeatEntry checks the predicate locks on an index to which an update adds an unchanged entry.
-func (r *running) repeatEntry(x *index, row []Value, key txnproto.Key) {
-	if entry, ok := x.entry(r.db, row, key); ok {
-		r.do(txnproto.Op{Kind: txnproto.Read, Key: entry, Newest: true, SQL: txnproto.NewVersion})
+func (w *writer) repeatEntry(x *index, row []Value, key txnproto.Key) {
+	if entry, ok := x.entry(w.db.catalogDB, row, key); ok {
+		w.access.do(txnproto.Op{Kind: txnproto.Read, Key: entry, Newest: true, SQL: txnproto.NewVersion})
 	}
 }

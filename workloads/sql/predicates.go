@@ -6,7 +6,7 @@ import (
 	"github.com/pgplex/pgparser/nodes"
 )
 
-func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
+func (c *exprCompiler) in(op string, n *nodes.A_Expr) *expression {
 	x := c.expression(n.Lexpr)
 	items, ok := n.Rexpr.(*nodes.List)
 	if !ok {
@@ -22,9 +22,9 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 	if len(all) == 2 { // the same as =
 		all[0], all[1] = all[0].compared(), all[1].compared()
 	}
-	c.checkComparison("in", all...)
-	fold := c.folder(all...)
-	e := c.over(all, "?column?", func(f *frame) Value {
+	c.build.checkComparison("in", all...)
+	fold := c.build.folder(all...)
+	e := c.build.over(all, "?column?", func(f *frame) Value {
 		v := all[0].eval(f)
 		if v.IsNull() && len(all) > 1 {
 			return Value{}
@@ -47,17 +47,17 @@ func (c *compiler) in(op string, n *nodes.A_Expr) *expression {
 	return e
 }
 
-func (c *compiler) like(n *nodes.A_Expr, op string) *expression {
+func (c *exprCompiler) like(n *nodes.A_Expr, op string) *expression {
 	a, b := c.expression(n.Lexpr), c.expression(n.Rexpr)
 	c.refuseIf(a.kind != Text && a.kind != Null, "like", "LIKE on "+a.kind.String())
-	c.checkOpaque("like", a, b)
-	fold, escapes := c.folder(a, b), !c.targetsSystem(onSQLite)
+	c.build.checkOpaque("like", a, b)
+	fold, escapes := c.build.folder(a, b), !c.build.semantics.LikeLacksEscapes
 	if n.Kind == nodes.AEXPR_ILIKE || strings.HasSuffix(op, "*") {
 		fold = strings.ToLower
-	} else if c.targetsSystem(onSQLite) { // whatever the collation
+	} else if c.build.semantics.LikeIgnoresCase { // whatever the collation
 		fold = foldASCII
 	}
-	e := c.over([]*expression{a, b}, "?column?", func(f *frame) Value {
+	e := c.build.over([]*expression{a, b}, "?column?", func(f *frame) Value {
 		x, y := a.eval(f), b.eval(f)
 		if x.IsNull() || y.IsNull() {
 			return Value{}
@@ -98,32 +98,32 @@ func matches(s, pattern string) bool {
 }
 
 // condition makes a tree ready that is true or false.
-func (c *compiler) condition(n nodes.Node) *expression { return c.truth(c.expression(n)) }
+func (c *exprCompiler) condition(n nodes.Node) *expression { return c.build.truth(c.expression(n)) }
 
 // truth converts e to a boolean. In MySQL and SQLite, any number other than zero is true.
-func (c *compiler) truth(e *expression) *expression {
-	if (e.kind.isNumber() || e.kind == Null) && !c.targetsSystem(onPostgres) {
-		return c.comparison("<>", e, fixed(IntValue(0)))
+func (eb *builder) truth(e *expression) *expression {
+	if (e.kind.isNumber() || e.kind == Null) && eb.semantics.NumericBooleans {
+		return eb.comparison("<>", e, fixed(IntValue(0)))
 	}
 	e = typed(e, fixed(BoolValue(true)))[0]
 	if e.kind != Bool && e.kind != Null {
-		c.fail(DatatypeMismatch, "", "a condition must be of type boolean, not %v", e.kind)
+		eb.fail(DatatypeMismatch, "", "a condition must be of type boolean, not %v", e.kind)
 	}
 	return e
 }
 
-func (c *compiler) logic(n *nodes.BoolExpr) *expression {
+func (c *exprCompiler) logic(n *nodes.BoolExpr) *expression {
 	args := make([]*expression, n.Args.Len())
 	for i, a := range n.Args.Items {
 		args[i] = c.condition(a)
 	}
 	if n.Boolop == nodes.NOT_EXPR {
-		return c.not(args[0])
+		return c.build.not(args[0])
 	}
 	if n.Boolop == nodes.AND_EXPR {
-		return c.and(args...)
+		return c.build.and(args...)
 	}
-	e := c.over(args, "?column?", func(f *frame) Value {
+	e := c.build.over(args, "?column?", func(f *frame) Value {
 		r := BoolValue(false)
 		for _, a := range args {
 			switch v := a.eval(f); {
@@ -139,8 +139,8 @@ func (c *compiler) logic(n *nodes.BoolExpr) *expression {
 	return e
 }
 
-func (c *compiler) and(args ...*expression) *expression {
-	e := c.over(args, "?column?", func(f *frame) Value {
+func (eb *builder) and(args ...*expression) *expression {
+	e := eb.over(args, "?column?", func(f *frame) Value {
 		r := BoolValue(true)
 		for _, a := range args {
 			switch v := a.eval(f); {
@@ -156,8 +156,8 @@ func (c *compiler) and(args ...*expression) *expression {
 	return e
 }
 
-func (c *compiler) not(x *expression) *expression {
-	e := c.over([]*expression{x}, "?column?", func(f *frame) Value {
+func (eb *builder) not(x *expression) *expression {
+	e := eb.over([]*expression{x}, "?column?", func(f *frame) Value {
 		v := x.eval(f)
 		if v.IsNull() {
 			return v
@@ -168,17 +168,17 @@ func (c *compiler) not(x *expression) *expression {
 	return e
 }
 
-func (c *compiler) nullTest(n *nodes.NullTest) *expression {
+func (c *exprCompiler) nullTest(n *nodes.NullTest) *expression {
 	x := c.expression(n.Arg)
 	want := n.Nulltesttype == nodes.IS_NULL
-	e := c.over([]*expression{x}, "?column?", func(f *frame) Value { return BoolValue(x.eval(f).IsNull() == want) })
+	e := c.build.over([]*expression{x}, "?column?", func(f *frame) Value { return BoolValue(x.eval(f).IsNull() == want) })
 	e.kind = Bool
 	return e
 }
 
-func (c *compiler) booleanTest(n *nodes.BooleanTest) *expression {
+func (c *exprCompiler) booleanTest(n *nodes.BooleanTest) *expression {
 	x := c.condition(n.Arg)
-	e := c.over([]*expression{x}, "?column?", func(f *frame) Value {
+	e := c.build.over([]*expression{x}, "?column?", func(f *frame) Value {
 		v := x.eval(f)
 		switch n.Booltesttype {
 		case nodes.IS_TRUE:

@@ -62,7 +62,6 @@ func (l *locking) op(k txnproto.Key) txnproto.Op {
 
 // query is a select that is ready to run.
 type query struct {
-	db            *Database
 	parts         []*part
 	first         []*expression // conditions on nothing in it
 	steps         []step
@@ -94,7 +93,18 @@ type query struct {
 	union         *union          // yields the rows of its only part
 
 	// source, if set, yields rows that the statement computes only once.
-	source func(r *running, yield func(*frame, []Value) bool)
+	source *rowSource
+}
+
+// rowSource is a result that a statement computes only once: a WITH query, or the distinct values of a
+// semijoin's subquery.
+type rowSource struct {
+	cte *cte
+
+	// If cte is nil, these describe the subquery.
+	node  nodes.Node
+	query *query
+	fold  folder
 }
 
 type sorting struct {
@@ -112,7 +122,7 @@ type join struct {
 }
 
 // from makes the from clause ready.
-func (c *compiler) from(l *nodes.List) []join {
+func (c *queryCompiler) from(l *nodes.List) []join {
 	var joins []join
 	if l != nil {
 		for _, n := range l.Items {
@@ -122,8 +132,8 @@ func (c *compiler) from(l *nodes.List) []join {
 	return joins
 }
 
-func (c *compiler) fromItem(n nodes.Node) []join {
-	if len(c.scope.parts) >= maxFromItems {
+func (c *queryCompiler) fromItem(n nodes.Node) []join {
+	if len(c.binder.scope.parts) >= maxFromItems {
 		c.beyond("from", fmt.Sprintf("a FROM clause with more than %d tables", maxFromItems))
 	}
 	switch n := n.(type) {
@@ -138,18 +148,18 @@ func (c *compiler) fromItem(n nodes.Node) []join {
 		return []join{{at: c.addFunction(n)}}
 	case *nodes.RangeSubselect:
 		reads := c.subqueryReads()
-		q, heads := c.nested(c.scope.around).query(n.Subquery.(*nodes.SelectStmt))
+		q, heads := c.nested(c.binder.scope.around).query(n.Subquery.(*nodes.SelectStmt))
 		p := &part{name: n.Alias.Aliasname, query: q, derived: c.derive(n, q, reads)}
 		p.columns = c.derivedColumns(p.name, q, heads, n.Alias.Colnames)
-		c.scope.parts = append(c.scope.parts, p)
-		return []join{{at: len(c.scope.parts) - 1}}
+		c.binder.scope.parts = append(c.binder.scope.parts, p)
+		return []join{{at: len(c.binder.scope.parts) - 1}}
 	}
 	c.beyond("from", "this kind of FROM clause")
 	return nil
 }
 
 // derivedColumns describes the result of q as the columns of a FROM item.
-func (c *compiler) derivedColumns(item string, q *query, heads []string, aliases *nodes.List) []partColumn {
+func (c *queryCompiler) derivedColumns(item string, q *query, heads []string, aliases *nodes.List) []partColumn {
 	if aliases.Len() > len(heads) {
 		c.fail(InvalidConflict, item, "%q has %d columns available but %d columns specified", item, len(heads), aliases.Len())
 	}
@@ -175,16 +185,16 @@ func (q *query) column(i int) *expression {
 	return q.output[i]
 }
 
-func (c *compiler) tableNamed(n *nodes.RangeVar) *table {
-	t := c.db.table(n.Relname)
+func (r *resolver) tableNamed(n *nodes.RangeVar) *table {
+	t := r.db.table(n.Relname)
 	if t == nil {
-		c.fail(UndefinedTable, n.Relname, "relation %q does not exist", n.Relname)
+		r.fail(UndefinedTable, n.Relname, "relation %q does not exist", n.Relname)
 	}
 	return t
 }
 
-func (c *compiler) addTable(n *nodes.RangeVar) int {
-	t := c.tableNamed(n)
+func (c *queryCompiler) addTable(n *nodes.RangeVar) int {
+	t := c.lookup.tableNamed(n)
 	c.uses(t, txnproto.AccessShare)
 	c.noteScan(t)
 	c.noteSubqueryRead(t, n)
@@ -199,15 +209,15 @@ func (c *compiler) addTable(n *nodes.RangeVar) int {
 	return c.addPart(p)
 }
 
-func (c *compiler) addPart(p *part) int {
-	if slices.ContainsFunc(c.scope.parts, func(other *part) bool { return other.name == p.name }) {
+func (c *queryCompiler) addPart(p *part) int {
+	if slices.ContainsFunc(c.binder.scope.parts, func(other *part) bool { return other.name == p.name }) {
 		c.fail("42712", p.name, "table name %q specified more than once", p.name)
 	}
-	c.scope.parts = append(c.scope.parts, p)
-	return len(c.scope.parts) - 1
+	c.binder.scope.parts = append(c.binder.scope.parts, p)
+	return len(c.binder.scope.parts) - 1
 }
 
-func (c *compiler) addFunction(n *nodes.RangeFunction) int {
+func (c *queryCompiler) addFunction(n *nodes.RangeFunction) int {
 	column := ""
 	call, ok := n.Functions.Items[0].(*nodes.List).Items[0].(*nodes.FuncCall)
 	if ok {
@@ -227,7 +237,7 @@ func (c *compiler) addFunction(n *nodes.RangeFunction) int {
 	if unnest {
 		return c.addUnnest(p, column, call.Args.Items[0])
 	}
-	for _, a := range c.list(call.Args) {
+	for _, a := range c.exprs.list(call.Args) {
 		if a.parts != 0 {
 			c.beyond("generate_series", "generate_series over another table's columns")
 		}
@@ -237,9 +247,9 @@ func (c *compiler) addFunction(n *nodes.RangeFunction) int {
 	return c.addPart(p)
 }
 
-func (c *compiler) joinOf(n *nodes.JoinExpr) []join {
+func (c *queryCompiler) joinOf(n *nodes.JoinExpr) []join {
 	joins := c.fromItem(n.Larg)
-	before := len(c.scope.parts)
+	before := len(c.binder.scope.parts)
 	right := c.fromItem(n.Rarg)
 	if len(right) > 1 {
 		c.beyond("join", "a parenthesized join")
@@ -251,11 +261,11 @@ func (c *compiler) joinOf(n *nodes.JoinExpr) []join {
 	}
 	if n.UsingClause != nil {
 		for _, name := range names(n.UsingClause) {
-			at := slices.IndexFunc(c.scope.parts[:before], func(p *part) bool { return p.column(name) >= 0 })
-			if at < 0 || c.scope.parts[before].column(name) < 0 {
+			at := slices.IndexFunc(c.binder.scope.parts[:before], func(p *part) bool { return p.column(name) >= 0 })
+			if at < 0 || c.binder.scope.parts[before].column(name) < 0 {
 				c.fail(UndefinedColumn, name, "column %q specified in USING clause does not exist in both tables", name)
 			}
-			j.on = append(j.on, equality(qualified(c.scope.parts[at].name, name), qualified(c.scope.parts[before].name, name)))
+			j.on = append(j.on, equality(qualified(c.binder.scope.parts[at].name, name), qualified(c.binder.scope.parts[before].name, name)))
 		}
 	}
 	return append(joins, right...)
@@ -285,12 +295,12 @@ func conjuncts(n nodes.Node) []nodes.Node {
 }
 
 // plan decides in which order the parts are looked up, and how.
-func (c *compiler) plan(q *query, joins []join, where nodes.Node) {
+func (c *joinPlanner) plan(q *query, joins []join, where nodes.Node) {
 	conditions := conjuncts(where)
 	for i := range conditions {
-		joins, conditions[i] = c.semiJoin(joins, conditions[i])
+		joins, conditions[i] = c.queries.semiJoin(joins, conditions[i])
 	}
-	q.db, q.parts = c.db, c.scope.parts
+	q.parts = c.binder.scope.parts
 	var bounds []bound
 	var outer uint64
 	for _, j := range joins {
@@ -302,9 +312,9 @@ func (c *compiler) plan(q *query, joins []join, where nodes.Node) {
 	}
 	var locking []*expression // PostgreSQL tests cheaper conditions first
 	for _, n := range conditions {
-		calls := c.db.advisoryCalls
-		e, before := c.condition(n), len(bounds)
-		if c.db.advisoryCalls > calls {
+		calls := c.build.advisory.calls()
+		e, before := c.exprs.condition(n), len(bounds)
+		if c.build.advisory.calls() > calls {
 			locking = append(locking, e)
 		} else {
 			q.all = append(q.all, e)
@@ -358,7 +368,7 @@ func (c *compiler) plan(q *query, joins []join, where nodes.Node) {
 		}
 		if j.outer {
 			for _, n := range j.on {
-				s.on = append(s.on, c.condition(n))
+				s.on = append(s.on, c.exprs.condition(n))
 			}
 		}
 		q.steps = append(q.steps, s)
@@ -380,49 +390,49 @@ func (c *compiler) plan(q *query, joins []join, where nodes.Node) {
 }
 
 // query makes a select ready. It also returns the names of its columns.
-func (c *compiler) query(n *nodes.SelectStmt) (*query, []string) {
+func (c *queryCompiler) query(n *nodes.SelectStmt) (*query, []string) {
 	if c.with(n.WithClause); n.Op == nodes.SETOP_UNION {
 		return c.union(n)
 	}
-	q := &query{db: c.db}
+	q := &query{}
 	if n.ValuesLists != nil {
 		var heads []string
 		for i, l := range n.ValuesLists.Items {
-			q.values = append(q.values, c.list(l.(*nodes.List)))
+			q.values = append(q.values, c.exprs.list(l.(*nodes.List)))
 			if len(q.values[i]) != len(q.values[0]) {
 				c.fail(SyntaxError, "values", "VALUES lists must all be the same length")
 			}
 		}
-		c.checkValues(q.values)
+		c.build.checkValues(q.values)
 		for i := range q.values[0] {
 			heads = append(heads, "column"+strconv.Itoa(i+1))
 		}
 		return q, heads
 	}
-	c.plan(q, c.from(n.FromClause), n.WhereClause)
+	c.planner.plan(q, c.from(n.FromClause), n.WhereClause)
 	groupNodes := c.groupNodes(n)
 	for _, g := range groupNodes {
-		q.groups = append(q.groups, c.folded(c.expression(g).shown()))
+		q.groups = append(q.groups, c.build.folded(c.exprs.expression(g).shown()))
 	}
 	q.grouped = len(q.groups) > 0
-	c.aggregates = &q.aggregates
-	advisoryCalls := c.db.advisoryCalls
+	c.binder.aggregates = &q.aggregates
+	advisoryCalls := c.build.advisory.calls()
 	heads := c.targets(q, n.TargetList, groupNodes)
-	q.advisory = c.db.advisoryCalls > advisoryCalls
+	q.advisory = c.build.advisory.calls() > advisoryCalls
 	if n.HavingClause != nil {
-		q.having, q.grouped = c.condition(n.HavingClause), true
+		q.having, q.grouped = c.exprs.condition(n.HavingClause), true
 	}
 	c.order(q, n, heads, groupNodes)
-	c.aggregates = nil
+	c.binder.aggregates = nil
 	q.grouped = q.grouped || len(q.aggregates) > 0
-	if q.grouped && c.loose && len(q.groups) == 0 {
-		c.fail(GroupingError, c.looseName, "column %q must appear in the GROUP BY clause or be used in an aggregate function", c.looseName)
+	if q.grouped && c.binder.loose && len(q.groups) == 0 {
+		c.fail(GroupingError, c.binder.looseName, "column %q must appear in the GROUP BY clause or be used in an aggregate function", c.binder.looseName)
 	}
 	if n.DistinctClause != nil {
 		q.distinct = true
 		q.roundQuotients()
 		for _, e := range q.output {
-			q.folders = append(q.folders, c.folder(e))
+			q.folders = append(q.folders, c.build.folder(e))
 		}
 	}
 	c.limitOf(q, n)
@@ -431,18 +441,18 @@ func (c *compiler) query(n *nodes.SelectStmt) (*query, []string) {
 	return q, heads
 }
 
-func (c *compiler) limitOf(q *query, n *nodes.SelectStmt) {
+func (c *queryCompiler) limitOf(q *query, n *nodes.SelectStmt) {
 	if n.LimitCount != nil {
-		q.limit = c.expression(n.LimitCount)
+		q.limit = c.exprs.expression(n.LimitCount)
 	}
 	if n.LimitOffset != nil {
-		q.offset = c.expression(n.LimitOffset)
+		q.offset = c.exprs.expression(n.LimitOffset)
 	}
 }
 
 // groupNodes are the trees of the group by clause, with names and numbers of the select list
 // resolved.
-func (c *compiler) groupNodes(n *nodes.SelectStmt) []nodes.Node {
+func (c *queryCompiler) groupNodes(n *nodes.SelectStmt) []nodes.Node {
 	if n.GroupClause == nil {
 		return nil
 	}
@@ -455,7 +465,7 @@ func (c *compiler) groupNodes(n *nodes.SelectStmt) []nodes.Node {
 
 // listed returns what g stands for where it is a number or, not a column of a table, a name
 // in the select list.
-func (c *compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) nodes.Node {
+func (c *queryCompiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) nodes.Node {
 	if k, ok := g.(*nodes.A_Const); ok {
 		if i, ok := k.Val.(*nodes.Integer); ok {
 			if i.Ival < 1 || int(i.Ival) > n.TargetList.Len() {
@@ -469,7 +479,7 @@ func (c *compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) 
 		return g
 	}
 	name := names(ref.Fields)
-	if len(name) == 0 || columnsFirst && slices.ContainsFunc(c.scope.parts, func(p *part) bool { return p.column(name[0]) >= 0 }) {
+	if len(name) == 0 || columnsFirst && slices.ContainsFunc(c.binder.scope.parts, func(p *part) bool { return p.column(name[0]) >= 0 }) {
 		return g
 	}
 	for _, t := range items(n.TargetList) {
@@ -481,7 +491,7 @@ func (c *compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) 
 }
 
 // targets makes the select list ready, or what a change returns.
-func (c *compiler) targets(q *query, l *nodes.List, groups []nodes.Node) []string {
+func (c *queryCompiler) targets(q *query, l *nodes.List, groups []nodes.Node) []string {
 	var heads []string
 	if l == nil {
 		return nil
@@ -492,13 +502,13 @@ func (c *compiler) targets(q *query, l *nodes.List, groups []nodes.Node) []strin
 			if _, all := ref.Fields.Items[ref.Fields.Len()-1].(*nodes.A_Star); all {
 				of := names(ref.Fields)
 				found := false
-				for at, p := range c.scope.parts {
+				for at, p := range c.binder.scope.parts {
 					if p.hidden || len(of) > 0 && of[0] != p.name {
 						continue
 					}
 					found = true
 					for i := range p.columns {
-						q.output = append(q.output, c.column(c.scope, 0, at, i))
+						q.output = append(q.output, c.binder.column(c.binder.scope, 0, at, i))
 						heads = append(heads, p.columns[i].name)
 					}
 				}
@@ -508,7 +518,7 @@ func (c *compiler) targets(q *query, l *nodes.List, groups []nodes.Node) []strin
 				continue
 			}
 		}
-		e := c.inGroups(t.Val, groups)
+		e := c.binder.inGroups(t.Val, groups)
 		q.output = append(q.output, e)
 		if t.Name != "" {
 			heads = append(heads, t.Name)
@@ -520,14 +530,14 @@ func (c *compiler) targets(q *query, l *nodes.List, groups []nodes.Node) []strin
 }
 
 // inGroups makes an expression ready that may be one of the group by clause.
-func (c *compiler) inGroups(n nodes.Node, groups []nodes.Node) *expression {
+func (c *binder) inGroups(n nodes.Node, groups []nodes.Node) *expression {
 	if slices.ContainsFunc(groups, func(g nodes.Node) bool { return reflect.DeepEqual(g, n) }) {
 		c.inside = true
 		defer func() { c.inside = false }()
-		return c.expression(n)
+		return c.exprs.expression(n)
 	}
 	loose := c.loose
-	e := c.expression(n)
+	e := c.exprs.expression(n)
 	if len(groups) > 0 && c.loose && !loose {
 		c.fail(GroupingError, c.looseName, "column %q must appear in the GROUP BY clause as a plain column or be used in an aggregate function", c.looseName)
 	}
@@ -535,13 +545,13 @@ func (c *compiler) inGroups(n nodes.Node, groups []nodes.Node) *expression {
 }
 
 // order makes the order by clause ready.
-func (c *compiler) order(q *query, n *nodes.SelectStmt, heads []string, groups []nodes.Node) {
+func (c *queryCompiler) order(q *query, n *nodes.SelectStmt, heads []string, groups []nodes.Node) {
 	if n.SortClause == nil {
 		return
 	}
 	for _, i := range n.SortClause.Items {
 		by := i.(*nodes.SortBy)
-		q.sort = append(q.sort, c.sorting(by, c.inGroups(c.listed(n, by.Node, false), groups)))
+		q.sort = append(q.sort, c.sorting(by, c.binder.inGroups(c.listed(n, by.Node, false), groups)))
 	}
 	if len(q.steps) == 0 || q.grouped || len(q.aggregates) > 0 {
 		return
@@ -557,9 +567,9 @@ func (c *compiler) order(q *query, n *nodes.SelectStmt, heads []string, groups [
 	}
 }
 
-func (c *compiler) sorting(by *nodes.SortBy, key *expression) sorting {
-	s := sorting{by: c.folded(key.shown()), output: -1, down: by.SortbyDir == nodes.SORTBY_DESC}
-	s.nullFirst = s.down == c.targetsSystem(onPostgres) // null is the largest value there, and the smallest elsewhere
+func (c *queryCompiler) sorting(by *nodes.SortBy, key *expression) sorting {
+	s := sorting{by: c.build.folded(key.shown()), output: -1, down: by.SortbyDir == nodes.SORTBY_DESC}
+	s.nullFirst = s.down != c.build.semantics.NullsSortFirst
 	switch by.SortbyNulls {
 	case nodes.SORTBY_NULLS_FIRST:
 		s.nullFirst = true
@@ -571,11 +581,11 @@ func (c *compiler) sorting(by *nodes.SortBy, key *expression) sorting {
 }
 
 // lockingOf makes for update and its like ready.
-func (c *compiler) lockingOf(q *query, n *nodes.SelectStmt) {
+func (c *queryCompiler) lockingOf(q *query, n *nodes.SelectStmt) {
 	if n.LockingClause == nil {
 		return
 	}
-	if (q.grouped || q.distinct) && !c.targetsSystem(onInnoDB) {
+	if (q.grouped || q.distinct) && !c.db.rules.LocksAggregates {
 		c.fail(NotSupported, "for", sqltext.LockWithAggregate)
 	}
 	q.locks = map[int]*locking{}

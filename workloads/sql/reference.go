@@ -34,9 +34,9 @@ func (a action) writes() bool { return a != noAction && a != restrict }
 
 // refer adds a foreign key. While checks are off, and in SQLite if the parent does not exist yet, it
 // takes effect later and existing rows are not validated.
-func (c *compiler) refer(t *table, k *nodes.Constraint, at int, name func(string) string) {
+func (c *ddlCompiler) refer(t *table, k *nodes.Constraint, at int, name func(string) string) {
 	d := c.db
-	if !d.declared.unchecked && (d.dialect != SQLite || d.table(k.Pktable.Relname) != nil) {
+	if !d.declared.unchecked && (!c.rules.BindsForeignKeysLate || d.table(k.Pktable.Relname) != nil) {
 		c.addReference(t, k, at, name)
 		return
 	}
@@ -49,7 +49,7 @@ func (c *compiler) refer(t *table, k *nodes.Constraint, at int, name func(string
 }
 
 // suspendReferences stops the checks of all foreign keys, as a dump does before it loads its rows.
-func (d *Database) suspendReferences() {
+func (d *catalogDB) suspendReferences() {
 	d.declared.unchecked = true
 	for _, t := range d.tables {
 		for _, f := range t.refers {
@@ -63,7 +63,7 @@ func (d *Database) suspendReferences() {
 	}
 }
 
-func (f *reference) resume(d *Database) {
+func (f *reference) resume(d *catalogDB) {
 	if d.table(f.to.name) != f.to {
 		raise(NotSupported, "dropping table %q, which foreign key %q references, is not supported", f.to.name, f.name)
 	}
@@ -72,7 +72,7 @@ func (f *reference) resume(d *Database) {
 }
 
 // resumeReferences puts the pending foreign keys into effect.
-func (d *Database) resumeReferences() (err *Error) {
+func (d *catalogDB) resumeReferences() (err *Error) {
 	defer func() {
 		if err != nil { // its position is in another statement
 			err.At, err.Text = -1, "in a foreign key: "+err.Text
@@ -87,11 +87,11 @@ func (d *Database) resumeReferences() (err *Error) {
 	return nil
 }
 
-func (c *compiler) addReference(t *table, k *nodes.Constraint, at int, name func(string) string) {
-	f := &reference{from: t, to: c.tableNamed(k.Pktable)}
+func (c *ddlCompiler) addReference(t *table, k *nodes.Constraint, at int, name func(string) string) {
+	f := &reference{from: t, to: c.lookup.tableNamed(k.Pktable)}
 	f.columns = []int{at}
 	if at < 0 {
-		f.columns = c.columnsNamed(t, names(k.FkAttrs))
+		f.columns = c.lookup.columnsNamed(t, names(k.FkAttrs))
 	}
 	f.name = name("_fkey")
 	if at < 0 && k.Conname == "" {
@@ -99,7 +99,7 @@ func (c *compiler) addReference(t *table, k *nodes.Constraint, at int, name func
 	}
 	to := f.to.key.columns
 	if k.PkAttrs != nil {
-		to = c.columnsNamed(f.to, names(k.PkAttrs))
+		to = c.lookup.columnsNamed(f.to, names(k.PkAttrs))
 	}
 	for _, x := range append([]*index{&f.to.key}, f.to.indexes...) {
 		if x.unique && x.where == nil && slices.Equal(x.columns, to) && len(to) > 0 {
@@ -107,7 +107,7 @@ func (c *compiler) addReference(t *table, k *nodes.Constraint, at int, name func
 			break
 		}
 	}
-	c.refuseIf(f.index == nil && c.db.dialect == InnoDB, f.to.name, "a foreign key to columns that are not a unique key")
+	c.refuseIf(f.index == nil && c.rules.AllowsNonUniqueParents, f.to.name, "a foreign key to columns that are not a unique key")
 	if f.index == nil || len(to) != len(f.columns) {
 		c.fail(InvalidForeignKey, f.to.name, "there is no unique constraint matching given keys for referenced table %q", f.to.name)
 	}
@@ -115,10 +115,10 @@ func (c *compiler) addReference(t *table, k *nodes.Constraint, at int, name func
 	if !k.SkipValidation {
 		c.validateReference(f)
 	}
-	f.resume(c.db)
+	f.resume(c.db.catalogDB)
 }
 
-func (c *compiler) referenceOptions(f *reference, k *nodes.Constraint) {
+func (c *ddlCompiler) referenceOptions(f *reference, k *nodes.Constraint) {
 	switch {
 	case k.FkMatchtype == 'p':
 		c.beyond("match", "MATCH PARTIAL")
@@ -129,29 +129,25 @@ func (c *compiler) referenceOptions(f *reference, k *nodes.Constraint) {
 	f.deferred = k.Initdeferred
 }
 
-// FinishSchema applies a dialect's rules to the complete schema: postponed foreign keys take effect,
-// and InnoDB indexes every foreign key and cannot defer one.
-// Statements prepared earlier do not use the new indexes.
-func (d *Database) FinishSchema(dialect *Dialect) (err *Error) {
+// FinishSchema puts the pending foreign keys into effect, and applies a dialect's rules to the complete
+// schema. Statements that were prepared earlier do not use the indexes that this adds.
+func (d *frontDatabase) FinishSchema(dialect frontDialect) (err *Error) {
 	defer catch(&err)
 	if err := d.resumeReferences(); err != nil {
 		return err
 	}
-	if dialect == SQLite {
-		if d.convertedTimes {
-			raise(NotSupported, "the schema's dates were converted, but SQLite keeps them as written: want SetDialect before Exec")
-		}
-		d.dialect = dialect
-	}
-	if dialect == InnoDB {
-		d.indexForeignKeys()
-	}
+	dialect.FinishSchema(d)
+	d.rebuildIndexes()
+	return nil
+}
+
+// rebuildIndexes restores the key order of the secondary indexes that have run out of labels.
+func (d *catalogDB) rebuildIndexes() {
 	for _, r := range d.ranges {
 		if r.index != nil && len(r.index.labels.counts) > 0 {
 			d.rebuildIndex(r.index)
 		}
 	}
-	return nil
 }
 
 // childPath is the access path to the rows that may reference parent.
@@ -171,11 +167,11 @@ func (f *reference) exempt(child []Value) bool {
 
 // target returns the key in f.index that a child references, or false if no parent can match.
 func (f *reference) target(child []Value) (txnproto.Key, bool) {
-	p := path{table: f.to, index: f.index}
+
 	values := make([]Value, len(f.columns))
 	for i, at := range f.columns {
 		var ok bool
-		if values[i], ok = p.fit(i, child[at]); !ok {
+		if values[i], ok = f.index.fit(i, child[at]); !ok {
 			return 0, false
 		}
 	}
@@ -192,18 +188,10 @@ func (f *reference) links(child, parent []Value) bool {
 	return true
 }
 
-func (f *reference) missingParent(d *Dialect) *Error {
-	code := ForeignKeyViolation
-	if d == InnoDB {
-		code = noReferencedRow
-	}
+func (f *reference) missingParent(code Code) *Error {
 	return errorf(code, "insert or update on table %q violates foreign key constraint %q", f.from.name, f.name)
 }
 
-func (f *reference) stillReferenced(d *Dialect) *Error {
-	code := ForeignKeyViolation
-	if d == InnoDB {
-		code = rowIsReferenced
-	}
+func (f *reference) stillReferenced(code Code) *Error {
 	return errorf(code, "update or delete on table %q violates foreign key constraint %q on table %q", f.to.name, f.name, f.from.name)
 }

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"github.com/pgplex/pgparser/parser"
 
 	"interleave/internal/sql/sqltext"
+	"interleave/txnproto"
 )
 
 // An error is reported as the server's only if a real server would raise it too. If the statement
@@ -26,7 +28,7 @@ func (e *Error) isRefusal() bool {
 
 func (e *Error) isUnparsed() bool { return strings.HasPrefix(e.Text, "syntax error") }
 
-func concurrentDDL(s *Statement) *Error {
+func concurrentDDL(s *execStatement) *Error {
 	return errorf(NotSupported, "concurrent DDL (%s) is not supported: move it to the schema or setup statements", s.tag)
 }
 
@@ -40,15 +42,15 @@ var systemColumns = strings.Fields(`ctid xmin xmax cmin cmax tableoid oid rowid 
 	utc_time sql_no_cache sql_cache sql_calc_found_rows high_priority straight_join distinctrow`)
 
 // reclassify replaces an error of Prepare with a refusal where a server may accept the statement.
-func (d *Database) reclassify(t Source, err **Error) {
+func (d *frontDatabase) reclassify(t Source, err **Error) {
 	e := *err
-	if e == nil || d.declared.incomplete && e.Code == UndefinedColumn { // perhaps a refused one
+	if e == nil || d.log.incomplete && e.Code == UndefinedColumn { // perhaps a refused one
 		return
 	}
 	t.Text = sqltext.Plain(t.Text)
 	o := sqltext.OutlineOf(t.Text)
 	at, feature := e.At, ""
-	switch word := t.wordAt(e.At); e.Code {
+	switch word := wordAt(t.Text, e.At); e.Code {
 	case SyntaxError:
 		if e.isUnparsed() {
 			at, feature = d.unparsedFeature(t, o, e.At)
@@ -60,7 +62,7 @@ func (d *Database) reclassify(t Source, err **Error) {
 	case UndefinedColumn:
 		if slices.Contains(systemColumns, word) {
 			feature = "system column or keyword " + word
-		} else if d.dialect == InnoDB && o.Has("^ insert", "^ replace") && !strings.Contains(e.Text, "of relation") && (catalog{d}).Spelling(strings.Trim(word, "`"), false) != "" {
+		} else if d.rules.ValuesReadColumns && o.Has("^ insert", "^ replace") && !strings.Contains(e.Text, "of relation") && d.Spelling(strings.Trim(word, "`"), false) != "" {
 			feature = "reading column " + word + " in VALUES, or from the SELECT in ON DUPLICATE KEY UPDATE,"
 		}
 	case UndefinedFunction:
@@ -81,9 +83,9 @@ func (d *Database) reclassify(t Source, err **Error) {
 		}
 	default:
 	}
-	if feature == "" && d.dialect.system() != onPostgres && (e.Code == UndefinedTable || e.Code == UndefinedColumn) && d.declared.parsed == nil {
-		name := strings.Trim(t.wordAt(e.At), `"`)
-		if found := (catalog{d}).Spelling(name, e.Code == UndefinedTable); found != "" && !strings.Contains(e.Text, found) {
+	if feature == "" && d.env.rules.CaseInsensitiveNames && (e.Code == UndefinedTable || e.Code == UndefinedColumn) && d.env.parsed == nil {
+		name := strings.Trim(wordAt(t.Text, e.At), `"`)
+		if found := d.Spelling(name, e.Code == UndefinedTable); found != "" && !strings.Contains(e.Text, found) {
 			feature = "in PostgreSQL syntax, the name " + found + " in another case"
 		}
 	}
@@ -93,7 +95,7 @@ func (d *Database) reclassify(t Source, err **Error) {
 }
 
 // otherRelation describes a relation that a server may have, but that is not a table here, or returns "".
-func (d *Database) otherRelation(word string) string {
+func (d *catalogDB) otherRelation(word string) string {
 	switch {
 	case strings.HasPrefix(word, "pg_"), strings.HasPrefix(word, "sqlite_"), word == "dual":
 		return "system table " + word
@@ -107,19 +109,19 @@ func (d *Database) otherRelation(word string) string {
 }
 
 // wordAt returns the token at an offset in lower case, or "".
-func (s *Source) wordAt(at int) string {
-	if at < 0 || at >= len(s.Text) {
+func wordAt(text string, at int) string {
+	if at < 0 || at >= len(text) {
 		return ""
 	}
-	return strings.ToLower(sqltext.Next(s.Text[at:]).Text)
+	return strings.ToLower(sqltext.Next(text[at:]).Text)
 }
 
 // unparsedFeature names the feature behind a syntax error at an offset, or returns "".
-func (d *Database) unparsedFeature(t Source, o sqltext.Outline, failed int) (at int, feature string) {
+func (d *frontDatabase) unparsedFeature(t Source, o sqltext.Outline, failed int) (at int, feature string) {
 	if feature := outOfScope(o); feature != "" {
 		return 0, feature
 	}
-	verb, word := t.wordAt(0), t.wordAt(failed)
+	verb, word := wordAt(t.Text, 0), wordAt(t.Text, failed)
 	if word != "" && isWord(word[0]) && parsesAsAlias(t.Text, failed, len(word)) {
 		return failed, "the keyword " + word + " as an alias without AS"
 	}
@@ -127,7 +129,7 @@ func (d *Database) unparsedFeature(t Source, o sqltext.Outline, failed int) (at 
 		return failed, feature
 	}
 	switch {
-	case o.Has("`") && d.dialect.system() == onPostgres:
+	case o.Has("`") && d.rules.Syntax == sqltext.PostgreSQL:
 		_, at := o.Find("`")
 		return at, "an identifier in backticks"
 	case o.Has(`\`):
@@ -170,11 +172,12 @@ func outOfScope(o sqltext.Outline) string {
 }
 
 // unprepared returns the error of a statement that Prepare rejects under PostgreSQL's rules.
-func (d *Dialect) unprepared(t Source, err *Error) *Error {
-	if d.system() == onPostgres {
+func unprepared(dialect execDialect, t Source, err *Error) *Error {
+	if !dialect.ExecutionRules().ConvertsImplicitly {
 		return err
 	}
-	o, word := sqltext.OutlineOf(t.Text), t.wordAt(err.At)
+	d := dialect.Identity()
+	o, word := sqltext.OutlineOf(t.Text), wordAt(t.Text, err.At)
 	switch {
 	case err.Text == sqltext.LockWithAggregate:
 		return refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
@@ -194,7 +197,7 @@ func (d *Dialect) unprepared(t Source, err *Error) *Error {
 }
 
 // uncertain refuses a statement that fails in PostgreSQL, but may succeed in this dialect.
-func (d *Dialect) uncertain(err *Error) *Error {
+func (d dialectID) uncertain(err *Error) *Error {
 	return refusal(err.At, "under "+d.Name+", a statement that needs an implicit conversion or fails ("+err.Text+")")
 }
 
@@ -202,4 +205,42 @@ func (d *Dialect) uncertain(err *Error) *Error {
 // MySQL and SQLite often convert the value or return null instead.
 func (c Code) dependsOnTyping() bool {
 	return len(c) == 5 && c != UndefinedParameter && (c[:2] == "21" || c[:2] == "22" || c[:2] == "42")
+}
+
+// refusals returns the refusals of the statement that was prepared last, in order of position. They
+// include err, which may be nil, if that is a refusal.
+func (d *frontDatabase) refusals(err *Error) []*Error {
+	if err != nil && err.isRefusal() {
+		d.log.refuse(err)
+	}
+	slices.SortStableFunc(d.log.refused, func(a, b *Error) int { return cmp.Compare(a.At, b.At) })
+	return d.log.refused
+}
+
+// prepareFor is Prepare for a session of a dialect. It adds what that dialect would simulate wrongly to
+// the statement's refusals. The statement is nil if there is an error.
+func (d *frontDatabase) prepareFor(dialect frontDialect, t Source) (*execStatement, *Error) {
+	s, err := d.Prepare(t)
+	if err != nil {
+		s = nil
+	}
+	for _, e := range dialect.Identity().refusals(&t, d.log.deviations) {
+		d.log.refuse(e)
+	}
+	return s, err
+}
+
+// sessionError returns the error that a session would give for the text t without running it, or nil. s and
+// err are the results of prepareFor. p and server are as for SetProtocol, but p may be nil.
+func (d *frontDatabase) sessionError(t Source, s *execStatement, err *Error, dialect frontDialect, p *txnproto.Protocol, server frontDialect) *Error {
+	switch {
+	case s != nil && s.define != nil:
+		return concurrentDDL(s)
+	case s != nil:
+		return s.namedLockRefusal(p, server)
+	case err != nil && (!d.log.incomplete || err.isUnparsed()):
+		return translate(dialect, unprepared(dialect, t, err))
+	default:
+		return nil
+	}
 }

@@ -1,16 +1,13 @@
 package sql
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/sql/sqltext"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 
@@ -36,12 +33,8 @@ func (r *Refusals) Len() int { return len(r.all) }
 
 // add records the refusals of the statement that d has last prepared, and err if it is one. It
 // reports whether there were any.
-func (r *Refusals) add(d *Database, file string, t Source, err *Error) bool {
-	if err != nil && err.isRefusal() {
-		d.declared.refuse(err)
-	}
-	found := d.declared.refused
-	slices.SortStableFunc(found, func(a, b *Error) int { return cmp.Compare(a.At, b.At) })
+func (r *Refusals) add(d *frontDatabase, file string, t Source, err *Error) bool {
+	found := d.refusals(err)
 	for _, e := range found {
 		r.Add(file, t, e)
 	}
@@ -66,12 +59,9 @@ func (r *Refusals) Add(file string, t Source, e *Error) {
 // Exec is Database.Exec, except that it records a refusal and continues. It returns the answers up
 // to the first refusal, and an error only if that precedes all refusals.
 func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string) (Value, bool)) ([]Answer, error) {
-	s := d.NewSession(nil)
-	d.execs++
-	d.declared.loading = true
-	defer func() { d.declared.loading = false }()
-	d.ReadDumpHeader(t.Text)
-	s.Seed(rng.StreamOf(0, d.execs))
+	db := d.engine()
+	setup := db.beginSetup(t.Text)
+	defer setup.end()
 	parts, err := sqltext.Split(t.Text, max(t.Line, 1), nil)
 	if err != nil {
 		return nil, r.Unless(fmt.Errorf("%s:%w", file, err))
@@ -79,28 +69,20 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 	var all []Answer
 	for _, p := range sqltext.Expand(parts) {
 		part := Source(p)
-		st, failure := d.prepareSetup(part)
-		if failure == nil {
-			a := s.Run(&d.rows, st, variable)
-			if failure = a.Err; r.Len() == 0 {
-				all = append(all, a)
-			}
-			d.keepSchemaDeviations()
-			if a.Ends != GoesOn {
-				d.rows.End(a.Ends == Commit)
-			}
+		a, ran := setup.run(part, variable)
+		if ran && r.Len() == 0 {
+			all = append(all, a)
 		}
-		switch {
-		case failure != nil && (failure.Code == LimitExceeded || !failure.isRefusal() && len(d.declared.refused) == 0 && r.Len() == 0):
+		switch failure := a.Err; {
+		case failure != nil && (failure.Code == LimitExceeded || len(db.refusals(failure)) == 0 && r.Len() == 0):
 			return all, r.Unless(part.Explain(file, failure))
-		case r.add(d, file, part, failure):
-			d.declared.noteRefused(part)
-		case failure != nil && failure.isUnparsed(): // which no other statement can cause
+		case r.add(db, file, part, failure):
+			db.noteRefused(part)
+		case failure != nil && failure.isUnparsed(): // an earlier refusal cannot cause a syntax error
 			r.Add(file, part, failure)
 		}
-		s.failed = false
 	}
-	if s.open {
+	if setup.inTransaction() {
 		return all, r.Unless(errors.New(file + ": the last transaction is not committed"))
 	}
 	return all, nil
@@ -109,30 +91,19 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 // Prepare is Database.Prepare for a session of a dialect, and records what that refuses. The
 // statement is nil if it could not be prepared; err is then set unless it was refused.
 func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source) (s *Statement, err *Error) {
-	if s, err = d.Prepare(t); err != nil {
-		s = nil
+	compiled, err := d.engine().prepareFor(dialect.implementation(), t)
+	if r.add(d.engine(), file, t, err) {
+		err = nil
 	}
-	for _, e := range dialect.refusals(&t, d.deviations) {
-		d.declared.refuse(e)
-	}
-	if r.add(d, file, t, err) {
-		return s, nil
-	}
-	return s, err
+	return publish(compiled), err
 }
 
 // Check records what Session.Ask would refuse without running the statement, which it returns if it
 // can be prepared. An error that a server would raise is left for the run.
 func (r *Refusals) Check(d *Database, p *txnproto.Protocol, dialect *Dialect, file string, t Source) *Statement {
 	s, err := r.Prepare(d, dialect, file, t)
-	d.declared.refused = nil
-	switch {
-	case s != nil && s.define != nil:
-		r.add(d, file, t, concurrentDDL(s))
-	case s != nil:
-		r.add(d, file, t, s.namedLockRefusal(p))
-	case err != nil && (!d.declared.incomplete || err.isUnparsed()):
-		r.add(d, file, t, dialect.say(dialect.unprepared(t, err)))
+	if err := d.engine().sessionError(t, s.compiled(), err, dialect.implementation(), p, serverOf(p)); err != nil && err.isRefusal() {
+		r.Add(file, t, err)
 	}
 	return s
 }

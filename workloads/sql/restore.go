@@ -21,8 +21,8 @@ var restoreSettings = strings.Fields(`autocommit unique_checks sql_notes note_ve
 	character_set_results writable_schema synchronous cache_size user_version application_id legacy_alter_table`)
 
 // restoreCommand reports whether n is such a statement, and makes s carry it out.
-func (c *compiler) restoreCommand(s *Statement, n nodes.Node) bool {
-	if c.db.declared.parsed == nil {
+func (c *setupCompiler) restoreCommand(s *execStatement, n nodes.Node) bool {
+	if c.db.env.parsed == nil {
 		return false
 	}
 	switch n := n.(type) {
@@ -38,9 +38,7 @@ func (c *compiler) restoreCommand(s *Statement, n nodes.Node) bool {
 		}
 		return c.restoreSetting(s, sqlgrammar.Setting{Name: n.Name, Value: settingValue(n)})
 	case *nodes.InsertStmt:
-		if c.db.dialect == SQLite {
-			visitTree(n.SelectStmt, decodeStrings)
-		}
+		c.db.dialect.DecodeDumpedRows(n)
 		return strings.HasPrefix(n.Relation.Relname, "sqlite_stat") // planner statistics
 	case *nodes.DeleteStmt:
 		return n.Relation.Relname == sqliteSequence && c.db.table(sqliteSequence) == nil
@@ -50,7 +48,7 @@ func (c *compiler) restoreCommand(s *Statement, n nodes.Node) bool {
 	return true
 }
 
-func (c *compiler) administer(n *sqlgrammar.Administrative) {
+func (c *setupCompiler) administer(n *sqlgrammar.Administrative) {
 	d := &c.db.declared
 	switch n.Command {
 	case "CREATE VIEW":
@@ -67,7 +65,7 @@ func (c *compiler) administer(n *sqlgrammar.Administrative) {
 
 // restoreSetting reports whether it accepts a setting. One that copies a variable is taken to
 // restore the default, which the dump has saved there.
-func (c *compiler) restoreSetting(s *Statement, v sqlgrammar.Setting) bool {
+func (c *setupCompiler) restoreSetting(s *execStatement, v sqlgrammar.Setting) bool {
 	switch {
 	case strings.HasPrefix(v.Name, "@"), slices.Contains(restoreSettings, v.Name) && (!v.Global || v.Name == "gtid_purged"):
 	case v.Global:
@@ -83,10 +81,10 @@ func (c *compiler) restoreSetting(s *Statement, v sqlgrammar.Setting) bool {
 		return false
 	case v.Value == "0" || v.Value == "off" || v.Value == "false" || v.Value == "no":
 		s.Verb, s.tag = Defines, "ALTER TABLE" // the definitions that follow depend on it
-		s.do = func(r *running) { r.db.suspendReferences() }
-	case c.db.dialect == InnoDB: // SQLite resolves foreign keys only when they are used
-		s.do = func(r *running) {
-			if err := r.db.resumeReferences(); err != nil {
+		s.do = func(r *executor) { r.run.db.suspendReferences() }
+	case !c.db.dialect.SchemaRules().BindsForeignKeysLate:
+		s.do = func(r *executor) {
+			if err := r.run.db.resumeReferences(); err != nil {
 				panic(err)
 			}
 		}
@@ -97,7 +95,7 @@ func (c *compiler) restoreSetting(s *Statement, v sqlgrammar.Setting) bool {
 }
 
 // keepZeros makes an INSERT store 0 in an AUTO_INCREMENT column under NO_AUTO_VALUE_ON_ZERO.
-func (c *compiler) keepZeros(s *Statement) {
+func (c *setupCompiler) keepZeros(s *execStatement) {
 	m := s.change
 	if m == nil || !c.db.declared.keepZeros {
 		return
@@ -109,11 +107,11 @@ func (c *compiler) keepZeros(s *Statement) {
 	}
 	c.refuseIf(slices.ContainsFunc(m.rows, func(row []*expression) bool { return !constant(row) }),
 		"values", "mixing 0 and generated keys under NO_AUTO_VALUE_ON_ZERO")
-	s.do = func(r *running) {
+	s.do = func(r *executor) {
 		col := &m.table.columns[m.columns[i]]
 		col.autoIncrement = false
 		defer func() { col.autoIncrement = true }()
-		r.insert(m)
+		r.writer.insert(m)
 		for _, row := range m.rows {
 			col.sequence.last = max(col.sequence.last, row[i].eval(nil).n)
 		}

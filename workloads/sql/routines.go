@@ -23,10 +23,10 @@ type trigger struct {
 
 // declareRoutine records what a setup statement says about a function or trigger. It reports false
 // for any other statement.
-func (c *compiler) declareRoutine() bool {
+func (c *ddlCompiler) declareRoutine() bool {
 	r, ok := sqltext.RoutineOf(c.Text)
 	d := &c.db.declared
-	if !c.targetsSystem(onPostgres) {
+	if c.db.rules.CaseInsensitiveNames {
 		r.Name = strings.ToLower(r.Name)
 	}
 	switch {
@@ -48,9 +48,9 @@ func (c *compiler) declareRoutine() bool {
 	return true
 }
 
-func (c *compiler) declareTrigger(r sqltext.Routine) {
-	if !c.targetsSystem(onPostgres) {
-		r.Table = cmp.Or(catalog{c.db}.Spelling(r.Table, true), r.Table)
+func (c *ddlCompiler) declareTrigger(r sqltext.Routine) {
+	if c.db.rules.CaseInsensitiveNames {
+		r.Table = cmp.Or(c.db.Spelling(r.Table, true), r.Table)
 	}
 	if r.Verb == "drop" || sqltext.OutlineOf(c.Text).Has("^ create or replace") {
 		for _, t := range c.db.tables {
@@ -58,7 +58,7 @@ func (c *compiler) declareTrigger(r sqltext.Routine) {
 		}
 	}
 	if r.Verb == "create" && (c.db.table(r.Table) != nil || !c.db.declared.views[r.Table]) { // a view is refused where it is used
-		t := c.tableNamed(&nodes.RangeVar{Relname: r.Table})
+		t := c.lookup.tableNamed(&nodes.RangeVar{Relname: r.Table})
 		t.triggers = append(t.triggers, trigger{Routine: r, line: c.Line})
 	}
 }
@@ -73,7 +73,7 @@ func (t *table) switchTrigger(name string, on bool) {
 }
 
 // storedFunction returns the name of the stored function that n calls, or "". It may hide a built-in one.
-func (c *compiler) storedFunction(n *nodes.FuncCall) string {
+func (c *checker) storedFunction(n *nodes.FuncCall) string {
 	path := names(n.Funcname)
 	switch {
 	case len(path) > 1 && path[0] != "pg_catalog":
@@ -86,7 +86,7 @@ func (c *compiler) storedFunction(n *nodes.FuncCall) string {
 }
 
 // skipsIndex reports whether an index calls a stored function. Only a write needs such an index.
-func (c *compiler) skipsIndex(t *table, n *nodes.IndexStmt) (skipped bool) {
+func (c *ddlCompiler) skipsIndex(t *table, n *nodes.IndexStmt) (skipped bool) {
 	visitTree(n, func(child nodes.Node) {
 		if call, ok := child.(*nodes.FuncCall); ok && c.db.declared.functions[lastName(call.Funcname)] {
 			skipped = true
@@ -105,16 +105,17 @@ type tableEvent struct {
 
 // reach finds the triggers and the unsupported checks and defaults that a statement's writes can reach.
 type reach struct {
-	*compiler
+	*reporter
+	db      *planEnv
 	verb    string // of the statement
 	target  *table
 	visited []tableEvent
 }
 
 // checkReach refuses a write that can reach something unsupported.
-func (c *compiler) checkReach(m *changing) {
+func (c *writeCompiler) checkReach(m *changing) {
 	t := m.table
-	r := &reach{compiler: c, verb: strings.Fields(m.tag)[0], target: t}
+	r := &reach{reporter: c.reporter, db: c.db, verb: strings.Fields(m.tag)[0], target: t}
 	own := tableEvent{t, strings.ToLower(r.verb), m.columns}
 	if m.conflict.replace {
 		r.verb = "REPLACE"
@@ -123,7 +124,7 @@ func (c *compiler) checkReach(m *changing) {
 	if m.conflict.values != nil {
 		r.visit(tableEvent{t, "update", m.conflict.columns}, "")
 	}
-	if m.conflict.replace && c.targetsSystem(onSQLite) { // which fires no trigger for the replaced rows
+	if m.conflict.replace && c.db.rules.ReplaceSkipsTriggers {
 		r.cascade(tableEvent{table: t, verb: "delete"})
 	} else if m.conflict.replace {
 		r.visit(tableEvent{table: t, verb: "delete"}, "")
@@ -145,13 +146,13 @@ func (m *changing) usesDefault(column int) bool {
 }
 
 // checkEvent is checkReach for COPY and TRUNCATE.
-func (c *compiler) checkEvent(t *table, verb string) {
-	r := &reach{compiler: c, verb: strings.ToUpper(c.wordAt(0)), target: t}
+func checkEvent(c *reporter, db *planEnv, t *table, verb string) {
+	r := &reach{reporter: c, db: db, verb: strings.ToUpper(c.wordAt(0)), target: t}
 	r.visit(tableEvent{table: t, verb: verb}, "")
 }
 
 func (r *reach) refuse(text string) {
-	r.db.declared.refuse(&Error{NotSupported, text, r.find(r.target.name)})
+	r.log.refuse(&Error{NotSupported, text, r.find(r.target.name)})
 }
 
 // visit examines an event, which a foreign key may have caused.
@@ -163,7 +164,7 @@ func (r *reach) visit(e tableEvent, foreignKey string) {
 	}
 	r.visited = append(r.visited, e)
 	for _, g := range e.table.triggers {
-		if g.firesOn(e) && (foreignKey == "" || !r.targetsSystem(onInnoDB)) { // InnoDB's cascades fire none
+		if g.firesOn(e) && (foreignKey == "" || !r.db.rules.CascadesSkipTriggers) {
 			cause := r.verb + " on " + r.target.name
 			if foreignKey != "" {
 				cause += " through foreign key " + foreignKey

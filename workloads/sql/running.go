@@ -1,72 +1,46 @@
 package sql
 
-import (
-	"interleave/txnproto"
-)
-
-// running is a statement under way.
-type running struct {
-	*Session
-	store     Store
-	statement *Statement // nil outside of Session.Run
-	variable  func(name string) (Value, bool)
-	answer    Answer
-	innodbState
-	unordered unorderedLocks
-	writes    bool // it will, or may
-	newest    bool // it looks at what is committed now, not at its snapshot: constraints hold for all
-
-	examined              int64 // rows so far
-	scanned               int64 // rows that the latest range scan returned
-	result, stored, texts usage
-
-	pending  []keyEvent            // foreign-key work for the end of the statement
-	cascaded bool                  // a referential action has written a row
-	inserted bool                  // the statement has inserted a row
-	depth    int                   // of nested referential actions
-	upserted map[txnproto.Key]bool // rows written by ON CONFLICT DO UPDATE
-}
+import "interleave/txnproto"
 
 // do runs an operation. One that is refused ends the statement.
-func (r *running) do(op txnproto.Op) *txnproto.Result {
-	found := r.try(op)
+func (a *accessor) do(op txnproto.Op) *txnproto.Result {
+	found := a.try(op)
 	if found.Refused != txnproto.NoReason {
 		panic(AbortError(found.Refused))
 	}
 	return found
 }
 
-func (r *running) try(op txnproto.Op) *txnproto.Result {
-	r.timeouts.apply(&op)
-	op.Database, op.Newest = max(op.Database, r.database), op.Newest || r.newest
-	if r.writes {
+// try runs an operation, which the store may refuse.
+func (a *accessor) try(given txnproto.Op) *txnproto.Result {
+	op := &a.op
+	*op = given
+	a.run.session.settings.timeouts.apply(op)
+	op.Database, op.Newest = max(op.Database, a.run.session.database), op.Newest || a.newest
+	if a.run.writes {
 		op.Database = max(op.Database, txnproto.DatabaseToWrite)
 	}
-	if op.Kind.Writes() || op.Database != txnproto.DatabaseAsNeeded && !r.wrote {
-		r.written, r.wrote = op.Key, true
+	if op.Kind.Writes() || op.Database != txnproto.DatabaseAsNeeded && !a.run.session.wrote {
+		a.run.session.written, a.run.session.wrote = op.Key, true
 	}
 	if op.Limit != 0 || op.SQL.Has(txnproto.Backward) {
 		op.SQL |= txnproto.OmitPurged
 	}
-	if r.postgres() {
-		op.SQL |= r.postgresFlags(&op)
-		r.noteLockRequest(&op)
-	} else if op.Database == txnproto.DatabaseToCommit && r.engine.dirtyPages {
+	if op.Database == txnproto.DatabaseToCommit && a.run.session.txn.dirtyPages {
 		op.SQL |= txnproto.DirtyPages
-	} else if r.Dialect.LocksRanges && r.statement != nil {
-		r.applyStatementState(&op)
 	}
-	return r.store.Try(op)
+	a.run.engine.Annotate(op)
+	return a.store.Try(*op)
 }
 
 // readNewest reads the latest committed version of a key, regardless of the snapshot.
-func (r *running) readNewest(k txnproto.Key) txnproto.Row {
-	return r.do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true}).Row
+func (a *accessor) readNewest(k txnproto.Key) txnproto.Row {
+	return a.do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true}).Row
 }
 
 // lockNewest locks a key as a new statement would. A transaction-level snapshot still applies.
-func (r *running) lockNewest(k txnproto.Key, s txnproto.Strength) txnproto.Row {
-	return r.do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: k, Strength: s, Newest: true}).Row
+func (a *accessor) lockNewest(k txnproto.Key, s txnproto.Strength) txnproto.Row {
+	return a.do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: k, Strength: s, Newest: true}).Row
 }
 
 func foundAt(row *txnproto.Row, locked bool) found {
@@ -75,15 +49,15 @@ func foundAt(row *txnproto.Row, locked bool) found {
 
 // query yields the rows of a query's result, and what they were made of. wanted is how many rows
 // will do; 0: all.
-func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, []Value) bool) {
-	if r.readOnly {
-		r.checkReadOnly(q)
+func (r *reader) query(q *query, around *frame, wanted int, yield func(*frame, []Value) bool) {
+	if r.run.session.readOnly {
+		r.run.checkReadOnly(q)
 	}
 	if q.source != nil {
-		q.source(r, yield)
+		r.sourceRows(q.source, yield)
 		return
 	}
-	f := newFrame(r, len(q.parts), around)
+	f := r.run.newFrame(len(q.parts), around)
 	if q.values != nil {
 		for _, l := range q.values {
 			if !yield(f, evaluate(l, f)) {
@@ -92,35 +66,30 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 		}
 		return
 	}
-	if q.topN != nil {
-		q = r.planTopN(q, f)
-	}
-	if r.checkRead(q); r.Dialect.LocksRanges {
-		q = r.innodbPlan(q, f)
-	}
+	q = r.run.engine.PlanQuery(q, f)
 	skip, most := r.bounds(q, f)
 	if most == 0 {
 		return
 	}
-	if q.rescannable && r.follows(rescannedSubquery) {
+	if q.rescannable && r.run.follows(rescannedSubquery) {
 		most = -1 // as many rows as repeated runs could find
 	}
 	out := &output{q: q, skip: skip, most: most, yield: yield}
-	reorders := q.unordered && r.reorders()
+	reorders := q.unordered && r.run.engine.ReordersLocks()
 	keep := func() bool {
 		out.keep(f)
 		return true
 	}
 	switch {
 	case q.grouped:
-		if !r.readExtremes(q, f, out.keep) {
+		if !r.run.engine.ReadExtremes(q, f, out.keep) {
 			r.groups(q, f, out.keep)
 		}
 		out.sort()
-	case r.follows(limitInHeapOrder) && q.limitsUnordered():
+	case r.run.follows(limitInHeapOrder) && q.limitsUnordered():
 		r.join(q, f, 0, keep)
 		out.sortByHeap()
-	case len(q.sort) > 0 && (!q.sorted || r.scansSequentially(q.steps[0].path.table) || !q.inOrder(f)):
+	case len(q.sort) > 0 && (!q.sorted || r.run.engine.ScansSequentially(q.steps[0].path.table) || !q.inOrder(f)):
 		r.join(q, f, 0, keep)
 		out.sort()
 	default:
@@ -142,7 +111,7 @@ func (r *running) query(q *query, around *frame, wanted int, yield func(*frame, 
 }
 
 // bounds are offset and limit; -1: there is no limit.
-func (r *running) bounds(q *query, f *frame) (skip, most int) {
+func (r *reader) bounds(q *query, f *frame) (skip, most int) {
 	number := func(e *expression, what string) int {
 		v := convert(e.eval(f), Int, "bigint")
 		if v.n < 0 && e == q.offset {
@@ -173,7 +142,7 @@ func evaluate(list []*expression, f *frame) []Value {
 
 // join calls yield with f filled in for each combination of rows that belong together. It
 // reports false when yield has.
-func (r *running) join(q *query, f *frame, wanted int, yield func() bool) bool {
+func (r *reader) join(q *query, f *frame, wanted int, yield func() bool) bool {
 	times := int64(1)
 	if wanted > 0 && wanted <= maxExamined {
 		times = 0 // it may stop early
@@ -183,7 +152,7 @@ func (r *running) join(q *query, f *frame, wanted int, yield func() bool) bool {
 
 // joinFrom is join from one step on. The step is known to be reached that many times in all, or 0
 // if that is unknown; an oversized join thus fails at its first row.
-func (r *running) joinFrom(q *query, f *frame, depth, wanted int, times int64, yield func() bool) bool {
+func (r *reader) joinFrom(q *query, f *frame, depth, wanted int, times int64, yield func() bool) bool {
 	if depth == len(q.steps) {
 		if !q.grouped && !q.distinct && q.limit == nil && q.offset == nil && q.locks == nil {
 			f.expected = times
@@ -196,9 +165,9 @@ func (r *running) joinFrom(q *query, f *frame, depth, wanted int, times int64, y
 	}
 	matched := false
 	next := func(rows int64) bool {
-		r.examined++
+		r.run.examined++
 		total := times * rows
-		r.checkExamined(max(r.examined, total))
+		r.run.checkExamined(max(r.run.examined, total))
 		if len(s.on)+len(s.filters) > 0 {
 			total = min(total, 1)
 		}
@@ -229,7 +198,7 @@ func holds(conditions []*expression, f *frame) bool {
 
 // partRows calls next with each row of a part that may belong to the others. Its argument is the
 // number of these rows, or 1 if that is unknown.
-func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(rows int64) bool) bool {
+func (r *reader) partRows(q *query, s *step, f *frame, wanted int, next func(rows int64) bool) bool {
 	p := q.parts[s.part]
 	switch {
 	case q.union != nil:
@@ -257,31 +226,40 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(ro
 		}
 		return true
 	case p.derived != nil:
-		return r.derivedRows(q, s, f, wanted, next)
+		return r.run.engine.ScanDerived(q, s, f, wanted, next)
 	case p.query != nil:
-		on := true
-		r.query(p.query, f.around, 0, func(inner *frame, row []Value) bool {
-			f.rows[s.part] = row
-			on = next(max(inner.expected, 1))
-			return on
-		})
-		return on
+		return r.queryRows(q, s, f, next)
+	default:
+		return r.run.engine.ScanTable(q, s, f, wanted, next)
 	}
-	lock := q.locks[s.part]
-	if r.Dialect.LocksRanges {
-		if lock = r.innodbLock(q, s.part); lock != nil {
-			return r.innodbRows(q, s, f, lock, wanted, next)
-		}
-	}
+}
+
+// queryRows is partRows for a subquery in FROM.
+func (r *reader) queryRows(q *query, s *step, f *frame, next func(rows int64) bool) bool {
+	more := true
+	r.query(q.parts[s.part].query, f.around, 0, func(inner *frame, row []Value) bool {
+		f.rows[s.part] = row
+		more = next(max(inner.expected, 1))
+		return more
+	})
+	return more
+}
+
+// tableRows is partRows for a table. It chooses the access path, and has the engine scan that.
+func (r *reader) tableRows(q *query, s *step, f *frame, wanted int, next func(rows int64) bool) bool {
 	if r.usesArms(s, wanted) {
 		return r.armRows(s, f, next)
 	}
-	path := r.planned(s.path)
-	r.noteAccess(path)
-	if r.postgres() {
-		return r.postgresRows(q, s, path, f, wanted, next)
-	}
-	locked := lock != nil && path.exact() && !(r.Dialect.ReadsFirst && len(s.filters) > len(path.equal))
+	p := r.run.engine.ChoosePath(s.path)
+	r.run.noteAccess(p)
+	return r.run.engine.ScanPath(q, s, p, f, wanted, next)
+}
+
+// pathRows reads the rows on an access path. It locks those that it looks up by a unique key, and leaves
+// the others to secure.
+func (r *reader) pathRows(q *query, s *step, p *path, f *frame, wanted int, next func(rows int64) bool) bool {
+	lock := q.locks[s.part]
+	locked := lock != nil && p.exact() && !(r.run.session.options.ReadsFirst && len(s.filters) > len(p.equal))
 	var flags txnproto.SQLFlags
 	if !locked {
 		if lock != nil && lock.wait == txnproto.WaitSkip && q.limit != nil {
@@ -290,11 +268,11 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(ro
 		lock = nil
 	}
 	var rows int64
-	return r.each(path, f, wanted, lock, flags, func(row *txnproto.Row) bool {
+	return r.access.each(p, f, wanted, lock, flags, func(row *txnproto.Row) bool {
 		f.found[s.part] = foundAt(row, locked)
 		f.rows[s.part] = r.db.columnsOf(p.table, row)
-		if rows == 0 && path.unbounded() {
-			rows = r.scanned
+		if rows == 0 && p.unbounded() {
+			rows = r.access.scanned
 		}
 		return next(max(rows, 1))
 	})
@@ -302,7 +280,7 @@ func (r *running) partRows(q *query, s *step, f *frame, wanted int, next func(ro
 
 // secure locks the rows of f that are to be locked, and reports whether they still belong to
 // the result: another transaction may have changed them before.
-func (r *running) secure(q *query, f *frame) bool {
+func (r *reader) secure(q *query, f *frame) bool {
 	changed := false
 	for at, p := range q.parts {
 		lock := q.locks[at]
@@ -323,13 +301,13 @@ func (r *running) secure(q *query, f *frame) bool {
 }
 
 // groups calls yield for each group of rows, in the order of their first.
-func (r *running) groups(q *query, f *frame, yield func(*frame)) {
+func (r *reader) groups(q *query, f *frame, yield func(*frame)) {
 	type group struct {
 		frame  *frame
 		totals []total
 	}
 	var all []*group
-	var held usage
+	var held heldRows
 	by := map[string]*group{}
 	add := func() *group {
 		g := &group{held.holdFrame(f, 2*len(q.aggregates)), make([]total, len(q.aggregates))}
@@ -360,4 +338,13 @@ func (r *running) groups(q *query, f *frame, yield func(*frame)) {
 			yield(g.frame)
 		}
 	}
+}
+
+// sourceRows yields the rows of a result that the statement computes only once.
+func (r *reader) sourceRows(s *rowSource, yield func(*frame, []Value) bool) {
+	if s.cte != nil {
+		s.cte.each(r, yield)
+		return
+	}
+	r.once(s.node, s.query, 0).distinct(s.fold).each(r.run, yield)
 }

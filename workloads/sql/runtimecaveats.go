@@ -4,39 +4,33 @@ import "slices"
 
 // RuntimeCaveats returns the caveats that depend on the server or the isolation level, and so appear
 // only when a statement runs.
-func (d *Database) RuntimeCaveats() []string { return d.system.caveats }
+func (d *execDatabase) RuntimeCaveats() []string { return d.caveats }
 
-func (r *running) caveatIf(condition bool, text string) {
-	if s := &r.db.system; condition && r.simulated() && !slices.Contains(s.caveats, text) {
-		s.caveats = append(s.caveats, text)
+func (r *run) caveatIf(condition bool, text string) {
+	if condition && r.simulated && !slices.Contains(r.db.caveats, text) {
+		r.db.caveats = append(r.db.caveats, text)
 	}
-}
-
-// checkRead flags a query that the server answers from one end of an index.
-func (r *running) checkRead(q *query) {
-	r.caveatIf(q.needsIndexEnd && r.postgres() && r.serializable(),
-		"min, max and ORDER BY … DESC LIMIT read their whole range; PostgreSQL reads one end of the index and aborts less")
 }
 
 // checkSelectivity flags a search that has read so much of a large table through a secondary index
 // that the optimizer may scan the table. The share is MariaDB's, the lower of those in prefersScan.
 func (c *cursor) checkSelectivity() {
-	if !c.alone || c.index.primary() || c.exact() || c.covering || c.wanted > 0 || c.db.startsWithAtMost(c.table, smallTable) {
+	if !c.alone || c.index.primary() || c.exact() || c.covering || c.wanted > 0 || c.engine.db.startsWithAtMost(c.table, smallTable) {
 		return
 	}
-	if c.db.startsWithAtMost(c.table, 6*c.visited) {
-		c.caveatIf(true, "an index search reads over a sixth of table "+c.table.name+"; InnoDB may scan and lock the whole table")
+	if c.engine.db.startsWithAtMost(c.table, 6*c.visited) {
+		c.engine.run.caveatIf(true, "an index search reads over a sixth of table "+c.table.name+"; InnoDB may scan and lock the whole table")
 	}
 }
 
 // checkServer flags a write on which MariaDB and MySQL differ from the simulator in different ways.
-func (r *running) checkServer(m *changing) {
-	if r.Dialect != InnoDB {
+func (en *innodbEngine) checkServer(m *changing) {
+	if !en.native {
 		return
 	}
-	if r.checkSubqueries(m); m.query == nil || m.tag == "UPDATE" || m.tag == "DELETE" {
+	if en.checkSubqueries(m); m.query == nil || m.tag == "UPDATE" || m.tag == "DELETE" {
 		return
 	}
 	generates := slices.ContainsFunc(m.table.columns, func(c column) bool { return c.autoIncrement })
-	r.caveatIf(!r.mysql() && generates, "the AUTO-INC table lock that MariaDB holds during INSERT … SELECT is not modelled")
+	en.run.caveatIf(!en.server.mysql && generates, "the AUTO-INC table lock that MariaDB holds during INSERT … SELECT is not modelled")
 }

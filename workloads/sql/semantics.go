@@ -1,7 +1,6 @@
 package sql
 
 import (
-	"cmp"
 	"math/bits"
 	"slices"
 )
@@ -9,21 +8,21 @@ import (
 // These checks find where a compiled statement means something else on a real system.
 
 // checkQuery records the deviations of a compiled query.
-func (c *compiler) checkQuery(q *query) {
-	c.checkGrouping(q)
+func (c *queryCompiler) checkQuery(q *query) {
+	c.binder.checkGrouping(q)
 	c.checkIndexEnd(q)
 	q.unordered, q.rescannable = q.locksUnordered(), c.mayRescan(q)
 	if c.lockingIn && q.limit != nil {
 		c.caveat(onPostgres, "the subquery of IN may lock more rows than in PostgreSQL, which can stop at the outer LIMIT")
 	}
 	for _, s := range q.sort {
-		c.checkOpaque("order", s.by)
+		c.build.checkOpaque("order", s.by)
 		if q.distinct && s.by.origin != nil && !hasColumn(q.output, s.by.origin) && s.by.origin.name != "" {
 			c.refuseOn(onPostgres, "order", "DISTINCT with a sort key outside the select list")
 		}
 	}
 	for _, a := range q.aggregates {
-		c.checkOpaque(a.name, a.args...)
+		c.build.checkOpaque(a.name, a.args...)
 		if a.name == "avg" {
 			c.caveat(onSQLite, precisionCaveat)
 		}
@@ -44,12 +43,12 @@ func (c *compiler) checkQuery(q *query) {
 	}
 }
 
-func hasColumn(list []*expression, col *column) bool {
+func hasColumn(list []*expression, col *attribute) bool {
 	return slices.ContainsFunc(list, func(e *expression) bool { return e.origin == col })
 }
 
 // checkGrouping refuses a column of * or HAVING that has no single value in its group.
-func (c *compiler) checkGrouping(q *query) {
+func (c *binder) checkGrouping(q *query) {
 	if len(q.groups) == 0 || hasColumn(q.groups, nil) {
 		return
 	}
@@ -58,7 +57,7 @@ func (c *compiler) checkGrouping(q *query) {
 		if t == nil || hasColumn(q.groups, e.origin) {
 			continue
 		}
-		ungrouped := func(at int) bool { return !hasColumn(q.groups, &t.columns[at]) }
+		ungrouped := func(at int) bool { return !hasColumn(q.groups, &t.columns[at].attribute) }
 		c.refuseIf(len(t.key.columns) == 0 || slices.ContainsFunc(t.key.columns, ungrouped), "group", "the ungrouped column "+e.name)
 	}
 }
@@ -66,7 +65,7 @@ func (c *compiler) checkGrouping(q *query) {
 const precisionCaveat = "fractions are computed and printed as in PostgreSQL, not as in MySQL or SQLite"
 
 // checkChange records the deviations of a compiled INSERT or UPDATE.
-func (c *compiler) checkChange(m *changing) {
+func (c *writeCompiler) checkChange(m *changing) {
 	t := m.table
 	c.checkReach(m)
 	for i, at := range m.columns {
@@ -80,28 +79,25 @@ func (c *compiler) checkChange(m *changing) {
 			c.refuseOn(onAll, col.name, "a value for the GENERATED ALWAYS column "+col.name)
 		}
 		for _, row := range m.rows {
-			c.checkAssignment(col, row[i])
+			c.build.checkAssignment(&col.attribute, row[i])
 		}
 		if m.values != nil {
-			c.checkAssignment(col, m.values[i])
+			c.build.checkAssignment(&col.attribute, m.values[i])
 		} else if m.query != nil {
-			c.checkAssignment(col, m.query.output[i])
+			c.build.checkAssignment(&col.attribute, m.query.output[i])
 		}
 	}
 	for i, at := range m.conflict.columns {
-		c.checkAssignment(&t.columns[at], m.conflict.values[i])
+		c.build.checkAssignment(&t.columns[at].attribute, m.conflict.values[i])
 	}
 	if len(t.refers)+len(t.referred) > 0 {
 		c.caveat(onSQLite, "SQLite enforces foreign keys here, as after PRAGMA foreign_keys = on")
 	}
 }
 
-// targetsSystem reports whether the statement is compiled for one of these dialects.
-func (c *compiler) targetsSystem(on systems) bool { return c.db.dialect.system()&on != 0 }
-
 // refuseUnder refuses a feature in these dialects at once, before it can cause a misleading error.
-func (c *compiler) refuseUnder(on systems, word, feature string) {
-	if c.targetsSystem(on) {
-		c.beyond(word, "under "+cmp.Or(c.db.dialect, Postgres).Name+", "+feature)
+func (c *reporter) refuseUnder(on systems, word, feature string) {
+	if c.dialect.System&on != 0 {
+		c.beyond(word, "under "+c.dialect.Name+", "+feature)
 	}
 }

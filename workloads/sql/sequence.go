@@ -19,7 +19,7 @@ type sequence struct {
 	owner     *table // dropping it drops the sequence
 }
 
-func (q *sequence) next() int64 {
+func (q *sequence) Next() int64 {
 	n := q.last + cmp.Or(q.step, 1)
 	if q.step != 0 && (n < q.low || n > q.high) {
 		raise("2200H", "nextval: reached the end of the sequence at %d", q.last)
@@ -47,7 +47,7 @@ func items(l *nodes.List) []nodes.Node {
 }
 
 // createSequence serves CREATE SEQUENCE and ADD GENERATED … AS IDENTITY.
-func (c *compiler) createSequence(name string, options *nodes.List) *sequence {
+func (c *ddlCompiler) createSequence(name string, options *nodes.List) *sequence {
 	q := &sequence{}
 	given := map[string]int64{}
 	top := int64(math.MaxInt64)
@@ -59,7 +59,7 @@ func (c *compiler) createSequence(name string, options *nodes.List) *sequence {
 		case o.Defname == "owned_by":
 			q.owner = c.sequenceOwner(o)
 		case o.Defname == "as":
-			top = math.MaxInt64 >> (64 - c.typeOf(o.Arg.(*nodes.TypeName)).bits)
+			top = math.MaxInt64 >> (64 - c.lookup.typeOf(o.Arg.(*nodes.TypeName)).bits)
 		default:
 			given[o.Defname] = c.optionValue(o)
 		}
@@ -92,8 +92,8 @@ func (c *compiler) createSequence(name string, options *nodes.List) *sequence {
 	return q
 }
 
-func (c *compiler) optionValue(o *nodes.DefElem) int64 {
-	v := c.constant(&nodes.A_Const{Val: o.Arg}).eval(nil)
+func (c *ddlCompiler) optionValue(o *nodes.DefElem) int64 {
+	v := c.exprs.constant(&nodes.A_Const{Val: o.Arg}).eval(nil)
 	if v.kind != Int && v.kind != Bool {
 		c.fail(InvalidParameter, o.Defname, "%s %v: want an integer", o.Defname, v)
 	}
@@ -101,16 +101,16 @@ func (c *compiler) optionValue(o *nodes.DefElem) int64 {
 }
 
 // sequenceOwner reads OWNED BY table.column, or NONE.
-func (c *compiler) sequenceOwner(o *nodes.DefElem) *table {
+func (c *ddlCompiler) sequenceOwner(o *nodes.DefElem) *table {
 	path := names(o.Arg.(*nodes.List))
 	if len(path) < 2 {
 		return nil
 	}
-	return c.tableNamed(&nodes.RangeVar{Relname: path[len(path)-2]})
+	return c.lookup.tableNamed(&nodes.RangeVar{Relname: path[len(path)-2]})
 }
 
-func (c *compiler) alterSequence(n *nodes.AlterSeqStmt) {
-	q := c.sequenceNamed(n.Sequence.Relname)
+func (c *ddlCompiler) alterSequence(n *nodes.AlterSeqStmt) {
+	q := c.lookup.sequenceNamed(n.Sequence.Relname)
 	for _, item := range items(n.Options) {
 		switch o := item.(*nodes.DefElem); {
 		case o.Defname == "owned_by":
@@ -123,7 +123,7 @@ func (c *compiler) alterSequence(n *nodes.AlterSeqStmt) {
 	}
 }
 
-func (d *Database) nameSequence(name string, q *sequence) {
+func (d *catalogDB) nameSequence(name string, q *sequence) {
 	if d.sequences == nil {
 		d.sequences = map[string]*sequence{}
 	}
@@ -131,7 +131,7 @@ func (d *Database) nameSequence(name string, q *sequence) {
 }
 
 // sequence returns the sequence of that name, or nil.
-func (d *Database) sequence(name string) *sequence {
+func (d *catalogDB) sequence(name string) *sequence {
 	q := d.sequences[name]
 	if q == nil || q.owner != nil && d.table(q.owner.name) != q.owner {
 		return nil
@@ -139,16 +139,16 @@ func (d *Database) sequence(name string) *sequence {
 	return q
 }
 
-func (c *compiler) sequenceNamed(name string) *sequence {
-	q := c.db.sequence(name)
+func (r *resolver) sequenceNamed(name string) *sequence {
+	q := r.db.sequence(name)
 	if q == nil {
-		c.fail(UndefinedTable, name, "relation %q does not exist", name)
+		r.fail(UndefinedTable, name, "relation %q does not exist", name)
 	}
 	return q
 }
 
 // sequenceArgument resolves the first argument of nextval or setval: 'public.s'::regclass.
-func (c *compiler) sequenceArgument(call *nodes.FuncCall) *sequence {
+func (r *resolver) sequenceArgument(call *nodes.FuncCall) *sequence {
 	n := call.Args.Items[0]
 	if cast, ok := n.(*nodes.TypeCast); ok {
 		n = cast.Arg
@@ -160,19 +160,19 @@ func (c *compiler) sequenceArgument(call *nodes.FuncCall) *sequence {
 		}
 	}
 	if name == "" {
-		c.beyond(lastName(call.Funcname), "a sequence name that is not a string literal")
+		r.beyond(lastName(call.Funcname), "a sequence name that is not a string literal")
 	}
-	return c.sequenceNamed(name)
+	return r.sequenceNamed(name)
 }
 
-func (c *compiler) nextval(call *nodes.FuncCall) *expression {
-	q := c.sequenceArgument(call)
-	return &expression{name: "nextval", kind: Int, eval: func(f *frame) Value { return IntValue(f.run.draw(q)) }}
+func (c *binder) NextValue(call *nodes.FuncCall) *expression {
+	q := c.lookup.sequenceArgument(call)
+	return &expression{name: "nextval", kind: Int, eval: func(f *frame) Value { return IntValue(f.run.Draw(q)) }}
 }
 
-func (c *compiler) setval(r *running, call *nodes.FuncCall) {
-	q := c.sequenceArgument(call)
-	args := evaluate(c.list(&nodes.List{Items: call.Args.Items[1:]}), newFrame(r, 0, nil))
+func (c *setupCompiler) setval(r *executor, call *nodes.FuncCall) {
+	q := c.lookup.sequenceArgument(call)
+	args := evaluate(c.exprs.list(&nodes.List{Items: call.Args.Items[1:]}), r.run.newFrame(0, nil))
 	if slices.ContainsFunc(args, Value.IsNull) {
 		return
 	}

@@ -6,53 +6,63 @@ import (
 	"strings"
 	"time"
 
-	"github.com/pgplex/pgparser/nodes"
-
 	"interleave/internal/base/freelist"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
 
-// Session is one connection's state. It is a value: a copy is a state to which one can go back,
-// as when a transaction is run ahead, or again.
-type Session struct {
-	Dialect *Dialect
-	// LastInsertID is the value of last_insert_id() and last_insert_rowid().
+// execSession is the state of one connection. It is a value: assigning an earlier copy returns the session
+// to that state, which is how a transaction is run ahead or retried.
+type execSession struct {
+	db        *execDatabase
+	dialect   execDialect
+	options   sessionOptions
+	rowLimit  int64 // rows that one statement may examine
+	unlimited bool  // results are exempt from the memory limit
+
+	settings sessionSettings
+	initial  sessionSettings // at the start of the transaction
+	manual   bool            // autocommit is off
+
+	open       bool // a transaction block is open
+	failed     bool // an error has aborted the transaction
+	worked     bool // the transaction has run a query, a write or LOCK TABLE
+	onlyLocked bool // it has run only LOCK TABLE
+	readOnly   bool
+
+	level     txnproto.Level // requested for this transaction
+	next      txnproto.Level // set by SET TRANSACTION outside a transaction
+	inherited txnproto.Level // the session's default at the start of the transaction
+
+	database txnproto.DatabaseLock // requested by BEGIN IMMEDIATE or EXCLUSIVE
+	written  txnproto.Key          // a row that the transaction has changed, if wrote is set
+	wrote    bool
+	deferred []keyEvent  // foreign-key checks that are due at commit
+	saves    []savepoint // oldest first
+	bySave   bool        // the first savepoint began the transaction, and its release commits
+	txn      txnState
+
 	LastInsertID int64
+	rand         rng.Stream
+	draws        *[]drawn // shared by all copies of the session
+	drawn        int      // how many of draws this copy has used
 
-	db            *Database
-	open          bool // begin has been said
-	failed        bool // after an error
-	worked        bool // the transaction has read or written
-	onlyLocked    bool // but only with LOCK TABLE
-	readOnly      bool
-	manual        bool           // autocommit is off
-	rowLimit      int64          // replaces maxExamined if higher
-	unlimited     bool           // exempt from the row limits
-	level         txnproto.Level // of this transaction
-	next          txnproto.Level // of this or the next, where it does not say
-	usual         txnproto.Level // of those that do not say
-	inherited     txnproto.Level // usual, when the transaction began
-	timeouts      timeouts
-	usualTimeouts timeouts              // without SET LOCAL
-	database      txnproto.DatabaseLock // that of begin immediate
-	written       txnproto.Key          // a row that the transaction has changed, if it wrote any
-	wrote         bool
-	deferred      []keyEvent  // foreign-key checks for the commit
-	saves         []savepoint // the oldest first
-	bySave        bool        // the first of them has begun the transaction, and ends it
-	engine        engineState
-	initial       sessionSettings // when the transaction began
-	rand          rng.Stream
-	drawn         int
-	draws         *[]drawn
-
-	results map[nodes.Node]*cachedRows // of the current statement
-	part    nodes.Node                 // its WITH query or subquery that is running; nil: the statement itself
-
-	transactionTime, statementTime time.Duration // when they began
+	transactionTime, statementTime time.Duration // their start times
 	clockFrozen                    bool
-	firstInsertID                  int64 // of the current statement; see noteInsertID
+}
+
+// sessionOptions are the rules of transaction control that a client can choose. The type Dialect of
+// package workloads/sql documents them.
+type sessionOptions struct {
+	KeepsTransaction, ReadsFirst, LocksRanges, SetsNext, CommitsLock, Refuses, BeginCommits, SaveBegins bool
+}
+
+// txnState is the state that engines keep until a transaction ends. It is part of the session so that
+// copies include it.
+type txnState struct {
+	locked     []txnproto.Key // rows that the transaction has locked
+	hidden     []txnproto.Row // rows of its snapshot that its own inserts hide
+	dirtyPages bool           // it has modified a database page
 }
 
 type savepoint struct {
@@ -65,15 +75,15 @@ type savepoint struct {
 // drawn is a number that the session has taken from a sequence. A transaction that is run again
 // gets the same.
 type drawn struct {
-	from *sequence
+	from counter
 	n    int64
 }
 
 var defaultStream = rng.StreamOf(0, 0)
 
 // NewSession returns a session outside of any transaction. rand is where random() draws from.
-func (d *Database) NewSession(rand *rng.Stream) Session {
-	s := Session{Dialect: Postgres, db: d, draws: new([]drawn), rand: defaultStream}
+func (d *execDatabase) NewSession(rand *rng.Stream) execSession {
+	s := execSession{db: d, dialect: d.defaultDialect, rowLimit: maxExamined, draws: new([]drawn), rand: defaultStream}
 	if rand != nil {
 		s.rand = *rand
 	}
@@ -81,24 +91,24 @@ func (d *Database) NewSession(rand *rng.Stream) Session {
 }
 
 // Seed has random() draw from a stream.
-func (s *Session) Seed(rand rng.Stream) { s.rand = rand }
+func (s *execSession) Seed(rand rng.Stream) { s.rand = rand }
 
 // Open reports whether the session is in a transaction that begin has begun.
-func (s *Session) Open() bool { return s.open }
+func (s *execSession) Open() bool { return s.open }
 
 // Autocommit reports whether a statement outside a transaction commits by itself.
-func (s *Session) Autocommit() bool { return !s.manual }
+func (s *execSession) Autocommit() bool { return !s.manual }
 
 // OnlyReads reports whether its transaction has declared that.
-func (s *Session) OnlyReads() bool { return s.open && s.readOnly }
+func (s *execSession) OnlyReads() bool { return s.open && s.readOnly }
 
 // Failed reports whether an error has ended the transaction, which is not rolled back yet.
-func (s *Session) Failed() bool { return s.failed }
+func (s *execSession) Failed() bool { return s.failed }
 
 // Level is the isolation level that the session's transaction has asked for, which begins with a
 // statement; nil: with a pause.
-func (s *Session) Level(first *Statement) txnproto.Level {
-	l := s.usual
+func (s *execSession) Level(first *execStatement) txnproto.Level {
+	l := s.settings.usual
 	if s.open {
 		l = s.inherited
 	}
@@ -107,7 +117,7 @@ func (s *Session) Level(first *Statement) txnproto.Level {
 			l = asked
 		}
 	}
-	if l == txnproto.Serializable && !s.open && !s.manual && s.Dialect.SetsNext && first != nil && first.OnlyReads() {
+	if l == txnproto.Serializable && !s.open && !s.manual && s.options.SetsNext && first != nil && first.OnlyReads() {
 		return txnproto.RepeatableRead // a query by itself is serializable without locks
 	}
 	return l
@@ -126,22 +136,21 @@ const (
 //
 // What the store itself does not survive, such as a deadlock under most protocols, does not come
 // back here: the caller says so with Aborted.
-func (s *Session) Run(store Store, st *Statement, variable func(string) (Value, bool)) Answer {
-	if variable == nil {
-		variable = func(string) (Value, bool) { return Value{}, false }
-	}
+func (s *execSession) Run(store Store, st *execStatement, variable func(string) (Value, bool)) Answer {
+
 	if s.failed && st.Verb != RollsBack && st.Verb != Commits && st.Verb != RollsBackTo {
-		return Answer{Err: s.Dialect.say(failedTransaction())}
+		return Answer{Err: translate(s.dialect, failedTransaction())}
 	}
 	if err := s.refuses(st); err != nil {
 		return Answer{Err: err}
 	}
 	if s.statementTime = s.readClock(); !s.open {
-		s.transactionTime, s.inherited, s.initial = s.statementTime, s.usual, s.settings()
+		s.transactionTime, s.inherited, s.initial = s.statementTime, s.settings.usual, s.settings
 		s.open = s.manual && (st.Verb == Saves || st.Verb == Works && len(st.tables) > 0)
 	}
 	r := freelist.Record(&s.db.idle)
-	*r = running{Session: s, store: store, variable: variable, statement: st, answer: Answer{Tag: st.tag}}
+	r.start(s, store, st, variable)
+	r.answer = Answer{Tag: st.tag}
 	a := &r.answer
 	switch st.Verb {
 	case Begins:
@@ -161,19 +170,24 @@ func (s *Session) Run(store Store, st *Statement, variable func(string) (Value, 
 	if a.Err != nil && a.Ends == GoesOn && s.open {
 		s.fail(store)
 	}
-	a.Err = s.Dialect.say(a.Err)
+	a.Err = translate(s.dialect, a.Err)
 	s.db.idle = append(s.db.idle, r)
 	return *a
 }
 
-// Ask prepares a statement and runs it, as a server does with one that it is sent as text. The
-// statement is nil where it could not be prepared.
-func (s *Session) Ask(store Store, text Source, variable func(string) (Value, bool)) (*Statement, Answer) {
-	st, err := s.db.Prepare(text)
-	if err == nil {
-		return st, s.Run(store, st, variable)
+// ask prepares a statement and runs it, as a server does with a statement that it receives as text. The
+// statement is nil if it could not be prepared.
+func (d *frontDatabase) ask(s *execSession, store Store, text Source, variable func(string) (Value, bool)) (*execStatement, Answer) {
+	st, err := d.Prepare(text)
+	if err != nil {
+		return nil, s.reject(store, text, err)
 	}
-	a := Answer{Err: s.Dialect.unprepared(text, err)}
+	return st, s.Run(store, st, variable)
+}
+
+// reject answers a statement that could not be prepared. The error aborts the transaction like any other.
+func (s *execSession) reject(store Store, text Source, err *Error) Answer {
+	a := Answer{Err: unprepared(s.dialect, text, err)}
 	switch {
 	case s.failed && err.Code != SyntaxError:
 		a.Err = failedTransaction()
@@ -182,18 +196,18 @@ func (s *Session) Ask(store Store, text Source, variable func(string) (Value, bo
 	default:
 		a.Ends = Rollback
 	}
-	a.Err = s.Dialect.say(a.Err)
-	return nil, a
+	a.Err = translate(s.dialect, a.Err)
+	return a
 }
 
-func (s *Session) refuses(st *Statement) *Error {
-	return cmp.Or(st.namedLockRefusal(s.db.system.protocol), s.db.commentRefusal(st), cmp.Or(s.Dialect.refusals(&st.Source, st.deviations)...))
+func (s *execSession) refuses(st *execStatement) *Error {
+	return cmp.Or(st.namedLockRefusal(s.db.protocol, s.db.protocolDialect), s.db.commentRefusal(st), cmp.Or(s.dialect.Identity().refusals(&st.Source, st.deviations)...))
 }
 
 // fail handles an error in an open transaction. PostgreSQL aborts the innermost subtransaction at
 // once, which releases its locks before the client rolls back to the savepoint.
-func (s *Session) fail(store Store) {
-	if s.failed || s.Dialect.KeepsTransaction {
+func (s *execSession) fail(store Store) {
+	if s.failed || s.options.KeepsTransaction {
 		return
 	}
 	if s.failed = true; len(s.saves) > 0 {
@@ -202,7 +216,7 @@ func (s *Session) fail(store Store) {
 }
 
 // setAutocommit commits the open transaction if autocommit was off and is turned on.
-func (s *Session) setAutocommit(r *running, on bool, a *Answer) {
+func (s *execSession) setAutocommit(r *executor, on bool, a *Answer) {
 	commits := on && s.manual && s.open
 	if s.manual = !on; commits {
 		s.commit(r, a)
@@ -215,22 +229,22 @@ func failedTransaction() *Error {
 
 // Aborted tells the session that its transaction is gone in the middle of a statement, and
 // returns the error that the client sees.
-func (s *Session) Aborted(r txnproto.AbortReason) *Error {
+func (s *execSession) Aborted(r txnproto.AbortReason) *Error {
 	s.restore(s.initial)
 	s.over()
-	return s.Dialect.say(AbortError(r))
+	return translate(s.dialect, AbortError(r))
 }
 
-func (s *Session) begin(r *running, st *Statement, a *Answer) {
+func (s *execSession) begin(r *executor, st *execStatement, a *Answer) {
 	switch {
 	case !s.open:
-	case s.Dialect.Refuses:
+	case s.options.Refuses:
 		a.Err = errorf(ActiveTransaction, "cannot start a transaction within a transaction")
 		return
-	case s.Dialect.BeginCommits:
+	case s.options.BeginCommits:
 		a.Ends = Commit
 		s.over()
-		s.inherited = s.usual
+		s.inherited = s.settings.usual
 	default: // PostgreSQL warns, and applies the modes
 		s.setLevel(st, a)
 		return
@@ -240,7 +254,7 @@ func (s *Session) begin(r *running, st *Statement, a *Answer) {
 	s.database = databaseLocks[st.Mode]
 	var first txnproto.Op
 	switch {
-	case r.store == nil || a.Ends == Commit: // the first statement in the store does it
+	case r.access.store == nil || a.Ends == Commit: // the first statement in the store does it
 		return
 	case st.LocksDatabase():
 		first.Kind = txnproto.Begin
@@ -249,38 +263,38 @@ func (s *Session) begin(r *running, st *Statement, a *Answer) {
 	default:
 		return
 	}
-	if a.Err = r.alone(first); a.Err != nil {
+	if a.Err = r.access.alone(first); a.Err != nil {
 		s.over()
 		a.Ends, a.Tag = Rollback, ""
 	}
 }
 
 // lockToCommit locks the whole database where a commit does.
-func (r *running) lockToCommit() *Error {
-	if !r.Dialect.CommitsLock || !r.wrote || r.store == nil {
+func (a *accessor) lockToCommit() *Error {
+	if !a.run.session.options.CommitsLock || !a.run.session.wrote || a.store == nil {
 		return nil
 	}
-	return r.alone(txnproto.Op{Kind: txnproto.Begin, Key: r.written, Database: txnproto.DatabaseToCommit})
+	return a.alone(txnproto.Op{Kind: txnproto.Begin, Key: a.run.session.written, Database: txnproto.DatabaseToCommit})
 }
 
 // alone runs an operation that belongs to no other statement.
-func (r *running) alone(op txnproto.Op) (err *Error) {
+func (a *accessor) alone(op txnproto.Op) (err *Error) {
 	defer catch(&err)
-	r.do(op)
+	a.do(op)
 	return nil
 }
 
-func (s *Session) setLevel(st *Statement, a *Answer) {
+func (s *execSession) setLevel(st *execStatement, a *Answer) {
 	switch {
-	case s.Dialect.SetsNext && st.Mode == "session":
-		if s.usual = st.Level; !s.open {
+	case s.options.SetsNext && st.Mode == "session":
+		if s.settings.usual = st.Level; !s.open {
 			s.next = txnproto.DefaultLevel
 		}
 		return
-	case s.Dialect.SetsNext && s.open:
+	case s.options.SetsNext && s.open:
 		a.Err = errorf(ActiveTransaction, "Transaction characteristics can't be changed while a transaction is in progress")
 		return
-	case s.Dialect.SetsNext:
+	case s.options.SetsNext:
 		s.next = st.Level
 		return
 	case !s.open:
@@ -305,9 +319,9 @@ func (s *Session) setLevel(st *Statement, a *Answer) {
 	}
 }
 
-func (s *Session) end(r *running, st *Statement, a *Answer) {
+func (s *execSession) end(r *executor, st *execStatement, a *Answer) {
 	if !s.open {
-		if s.Dialect.Refuses {
+		if s.options.Refuses {
 			a.Err = errorf(NoTransaction, "cannot %s - no transaction is active", strings.ToLower(st.tag))
 		}
 		return
@@ -322,10 +336,10 @@ func (s *Session) end(r *running, st *Statement, a *Answer) {
 }
 
 // commit runs the deferred checks. A failed commit ends the transaction, except in SQLite.
-func (s *Session) commit(r *running, a *Answer) {
-	s.open = s.Dialect.CommitsLock // set first, because an abort during the checks does not return
-	if a.Err = r.enforceDeferred(s.deferred); a.Err == nil {
-		a.Err = r.lockToCommit()
+func (s *execSession) commit(r *executor, a *Answer) {
+	s.open = s.options.CommitsLock // set first, because an abort during the checks does not return
+	if a.Err = r.keys.enforceDeferred(s.deferred); a.Err == nil {
+		a.Err = r.access.lockToCommit()
 	}
 	switch {
 	case a.Err == nil:
@@ -341,28 +355,28 @@ func (s *Session) commit(r *running, a *Answer) {
 }
 
 // over forgets the transaction.
-func (s *Session) over() {
+func (s *execSession) over() {
 	s.deferred = nil
-	s.engine.endTransaction()
-	s.timeouts = s.usualTimeouts
+	s.txn = txnState{}
+	s.settings.timeouts, s.settings.scans = s.settings.usualTimeouts, s.settings.usualScans
 	s.open, s.failed, s.worked, s.readOnly, s.level, s.saves = false, false, false, false, txnproto.DefaultLevel, nil
 	s.database, s.wrote, s.bySave, s.next = txnproto.DatabaseAsNeeded, false, false, txnproto.DefaultLevel
 }
 
-func (s *Session) savepoint(r *running, st *Statement, a *Answer) {
+func (s *execSession) savepoint(r *executor, st *execStatement, a *Answer) {
 	switch {
 	case s.open:
-	case s.Dialect.SaveBegins && st.Verb == Saves:
+	case s.options.SaveBegins && st.Verb == Saves:
 		s.open, s.bySave = true, true
-	case s.Dialect.BeginCommits && st.Verb == Saves:
+	case s.options.BeginCommits && st.Verb == Saves:
 		return
 	default:
 		a.Err = errorf(NoTransaction, "%s can only be used in transaction blocks", strings.ToUpper(strings.Fields(st.Text)[0]))
 		return
 	}
 	if st.Verb == Saves {
-		r.store.Savepoint(savepointsOfSession + len(s.saves))
-		s.saves = append(s.saves[:len(s.saves):len(s.saves)], savepoint{st.name, len(s.deferred), !s.worked, s.settings()})
+		r.access.store.Savepoint(savepointsOfSession + len(s.saves))
+		s.saves = append(s.saves[:len(s.saves):len(s.saves)], savepoint{st.name, len(s.deferred), !s.worked, s.settings})
 		return
 	}
 	at := len(s.saves) - 1
@@ -381,9 +395,8 @@ func (s *Session) savepoint(r *running, st *Statement, a *Answer) {
 		s.saves = s.saves[:at]
 		return
 	}
-	r.store.RollbackTo(savepointsOfSession + at)
-	if s.Dialect == InnoDB && s.saves[at].first && s.worked {
-		r.restartEngine()
+	r.access.store.RollbackTo(savepointsOfSession + at)
+	if s.saves[at].first && s.worked && r.run.engine.RestartTransaction() {
 		s.worked = false
 	}
 	s.restore(s.saves[at].settings)

@@ -48,11 +48,11 @@ func TestRowsFromSeries(t *testing.T) {
 		insert into t select i + 5, i / 2 from generate_series(1, 1000000000) i;
 		update t set half = 7 where id = 9;
 		delete from t where id = 8;`)
-	if n := d.rows.rows.Len(); n != 1 {
+	if n := d.engine().rows.rows.Len(); n != 1 {
 		t.Errorf("%d rows take memory, want the one that was changed", n)
 	}
 	s := d.NewSession(nil)
-	_, a := s.Ask(&d.rows, Source{Text: "select * from t where id between 7 and 10"}, nil)
+	_, a := s.Ask(&d.engine().rows, Source{Text: "select * from t where id between 7 and 10"}, nil)
 	var got []string
 	for _, r := range a.Rows {
 		got = append(got, r[0].String()+" "+r[1].String()+" "+r[2].String())
@@ -64,7 +64,7 @@ func TestRowsFromSeries(t *testing.T) {
 
 // refusing is a store in which one operation is refused.
 type refusing struct {
-	*Memory
+	Store
 	kind   txnproto.OpKind
 	reason txnproto.AbortReason
 }
@@ -73,7 +73,7 @@ func (r *refusing) Try(op txnproto.Op) *txnproto.Result {
 	if op.Kind == r.kind {
 		return &txnproto.Result{Refused: r.reason}
 	}
-	return r.Memory.Try(op)
+	return r.Store.Try(op)
 }
 
 // TestErrorUndoes: what an error leaves of its transaction is the dialect's.
@@ -82,7 +82,7 @@ func TestErrorUndoes(t *testing.T) {
 		d := newTestDatabase(t, "create table t (id int primary key, v int); insert into t values (1, 1)")
 		s := d.NewSession(nil)
 		s.Dialect = &Dialect{KeepsTransaction: keeps}
-		store := &refusing{Memory: &d.rows, kind: txnproto.ReadForUpdate, reason: txnproto.CannotLock}
+		store := &refusing{Store: &d.engine().rows, kind: txnproto.ReadForUpdate, reason: txnproto.CannotLock}
 		ask := func(text string) Answer {
 			_, a := s.Ask(store, Source{Text: text}, nil)
 			return a
@@ -112,7 +112,7 @@ func TestRunAgain(t *testing.T) {
 	d := newTestDatabase(t, "create table t (id serial primary key, v int)")
 	s := d.NewSession(nil)
 	ask := func(text string) string {
-		_, a := s.Ask(&d.rows, Source{Text: text}, nil)
+		_, a := s.Ask(&d.engine().rows, Source{Text: text}, nil)
 		if a.Err != nil {
 			t.Fatal(text, a.Err)
 		}
@@ -124,7 +124,7 @@ func TestRunAgain(t *testing.T) {
 	ask("begin")
 	before := s
 	first := ask("insert into t (v) values (1) returning id")
-	d.rows.End(false)
+	d.engine().rows.End(false)
 	s = before
 	if again := ask("insert into t (v) values (1) returning id"); again != first {
 		t.Errorf("the first time %s, again %s", first, again)

@@ -22,8 +22,8 @@ func settingValue(n *nodes.VariableSetStmt) string {
 	return argument(n.Args.Items[0])
 }
 
-func (c *compiler) set(s *Statement, n *nodes.VariableSetStmt) {
-	s.Verb, s.tag, s.do = Sets, "SET", func(*running) {}
+func (c *commandCompiler) set(s *execStatement, n *nodes.VariableSetStmt) {
+	s.Verb, s.tag, s.do = Sets, "SET", func(*executor) {}
 	c.refuseIf(n.Kind == nodes.VAR_RESET_ALL, "reset", "RESET ALL")
 	name, value := strings.ToLower(n.Name), settingValue(n)
 	switch name {
@@ -33,18 +33,18 @@ func (c *compiler) set(s *Statement, n *nodes.VariableSetStmt) {
 			c.refuseOn(onInnoDB, "read", "SET TRANSACTION READ ONLY or READ WRITE")
 		}
 	case "session characteristics":
-		m := &Statement{}
+		m := &execStatement{}
 		c.modes(m, n.Args)
 		c.refuseIf(m.readOnly != nil && *m.readOnly, "only", "a read-only session")
 		if m.Level != txnproto.DefaultLevel {
-			s.do = func(r *running) { r.usual = m.Level }
+			s.do = func(r *executor) { r.run.session.settings.usual = m.Level }
 		}
 	case "default_transaction_isolation":
 		c.refuseIf(n.IsLocal, "local", "SET LOCAL "+name)
 		l := c.levelNamed(name, value)
-		s.do = func(r *running) { r.usual = l }
+		s.do = func(r *executor) { r.run.session.settings.usual = l }
 	case "transaction_isolation", "tx_isolation":
-		if c.targetsSystem(onInnoDB) { // a session variable there
+		if c.db.rules.IsolationIsSessionVariable {
 			s.Mode, value = "session", strings.ReplaceAll(value, "-", " ")
 		}
 		c.refuseIf(name == "tx_isolation" && s.Mode != "session", name, "SET tx_isolation outside the innodb dialect")
@@ -76,7 +76,7 @@ func (c *compiler) set(s *Statement, n *nodes.VariableSetStmt) {
 	}
 }
 
-func (c *compiler) levelNamed(setting, value string) txnproto.Level {
+func (c *commandCompiler) levelNamed(setting, value string) txnproto.Level {
 	l, ok := levels[strings.ToLower(value)]
 	if !ok {
 		c.refuseIf(value == "", setting, "resetting "+setting)
@@ -87,7 +87,7 @@ func (c *compiler) levelNamed(setting, value string) txnproto.Level {
 
 // noteSetupSetting warns of a setting that was probably meant for the clients. It passes over the
 // preamble of pg_dump.
-func (c *compiler) noteSetupSetting(n *nodes.VariableSetStmt) {
+func (c *setupCompiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 	switch strings.ToLower(n.Name) {
 	case "client_min_messages", "application_name", "search_path", "journal_mode":
 	default:
@@ -98,23 +98,23 @@ func (c *compiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 }
 
 // vacuum accepts VACUUM and ANALYZE, which have nothing to do here.
-func (c *compiler) vacuum(s *Statement, n *nodes.VacuumStmt) {
+func (c *commandCompiler) vacuum(s *execStatement, n *nodes.VacuumStmt) {
 	c.caveat(onAll, "VACUUM and ANALYZE are ignored: they take no locks and change no plans")
 	if sqltext.OutlineOf(c.Text).Has("full") {
 		c.refuseOn(onAll, "full", "concurrent DDL (VACUUM FULL)")
 	}
 	s.Verb, s.tag = Sets, "VACUUM"
-	s.do = func(r *running) {
-		if n.IsVacuumCmd && r.open {
+	s.do = func(r *executor) {
+		if n.IsVacuumCmd && r.run.session.open {
 			raise(ActiveTransaction, "VACUUM cannot run inside a transaction block")
 		}
 	}
 }
 
 // checkReadOnly rejects a locking read in a read-only transaction. InnoDB allows shared locks.
-func (r *running) checkReadOnly(q *query) {
+func (r *run) checkReadOnly(q *query) {
 	for at := range q.parts {
-		if l := q.locks[at]; l != nil && (r.Dialect != InnoDB || l.strength == txnproto.ForUpdate) {
+		if l := q.locks[at]; l != nil && (!r.rules.ReadOnlySharesLocks || l.strength == txnproto.ForUpdate) {
 			raise(ReadOnlyTransaction, "cannot execute a locking SELECT in a read-only transaction")
 		}
 	}
@@ -127,14 +127,9 @@ type sessionSettings struct {
 	scans, usualScans       scanSettings
 }
 
-func (s *Session) settings() sessionSettings {
-	return sessionSettings{s.usual, s.timeouts, s.usualTimeouts, s.engine.scans, s.engine.usualScans}
-}
-
 // restore undoes SET on a rollback, which only PostgreSQL does.
-func (s *Session) restore(to sessionSettings) {
-	if s.Dialect == Postgres {
-		s.usual, s.timeouts, s.usualTimeouts = to.usual, to.timeouts, to.usualTimeouts
-		s.engine.scans, s.engine.usualScans = to.scans, to.usualScans
+func (s *execSession) restore(to sessionSettings) {
+	if s.dialect.ExecutionRules().TransactionalSettings {
+		s.settings = to
 	}
 }

@@ -19,11 +19,11 @@ func (t *table) rewritesPage(assigned []int, old, row []Value) bool {
 
 // ignoresRow reports whether INSERT OR IGNORE skips a row that violates a NOT NULL or CHECK
 // constraint.
-func (r *running) ignoresRow(t *table, row []Value) bool {
+func (w *writer) ignoresRow(t *table, row []Value) bool {
 	var err *Error
 	func() {
 		defer catch(&err)
-		r.check(t, row)
+		w.check(t, row)
 	}()
 	switch {
 	case err == nil:
@@ -35,18 +35,18 @@ func (r *running) ignoresRow(t *table, row []Value) bool {
 }
 
 // defaultNulls gives NOT NULL columns their defaults, as INSERT OR REPLACE does.
-func (r *running) defaultNulls(t *table, f *frame, row []Value) {
+func (w *writer) defaultNulls(t *table, f *frame, row []Value) {
 	for at := range t.columns {
 		if t.columns[at].notNull && row[at].IsNull() {
-			row[at] = r.fallback(t, at, f)
+			row[at] = t.columns[at].defaultValue(f)
 		}
 	}
 }
 
 // removeConflicting deletes a row for REPLACE.
-func (r *running) removeConflicting(t *table, key txnproto.Key) {
-	if old := r.lockNewest(key, txnproto.ForUpdate); old.Exists {
-		r.remove(t, key, r.db.columnsOf(t, &old))
-		r.cascaded = true // the new row may satisfy the foreign keys that reference the old one
+func (w *writer) removeConflicting(t *table, key txnproto.Key) {
+	if old := w.access.lockNewest(key, txnproto.ForUpdate); old.Exists {
+		w.remove(t, key, w.db.columnsOf(t, &old))
+		w.keys.cascaded = true // the new row may satisfy the foreign keys that reference the old one
 	}
 }

@@ -6,21 +6,17 @@ import (
 	"interleave/txnproto"
 )
 
-// SetDialect names the system that the schema and the statements are for. It selects their syntax
-// and column types, so it must precede Exec and Prepare. The default is Postgres.
-func (d *Database) SetDialect(dialect *Dialect) { d.dialect = dialect }
-
 // InitialKeys is the bound of all keys that rows of the start can have.
-func (d *Database) InitialKeys() uint64 { return uint64(len(d.ranges)) << placeBits }
+func (d *catalogDB) InitialKeys() uint64 { return uint64(len(d.ranges)) << placeBits }
 
 // Initial returns the word of a row of the start. REQUIRES: there is one.
-func (d *Database) Initial(k txnproto.Key) txnproto.Value { return d.rows.Get(k).Value }
+func (d *catalogDB) Initial(k txnproto.Key) txnproto.Value { return d.rows.Get(k).Value }
 
 // From returns the first key from k on that holds a row at the start.
-func (d *Database) From(k txnproto.Key) (txnproto.Key, bool) { return d.rows.From(k) }
+func (d *catalogDB) From(k txnproto.Key) (txnproto.Key, bool) { return d.rows.From(k) }
 
 // Final returns a store that reads the final state of a run.
-func (d *Database) Final(v txnproto.View) Store {
+func (d *catalogDB) Final(v txnproto.View) Store {
 	f := &final{db: d, view: v}
 	v.Inserted(func(r txnproto.Row) { f.inserted = append(f.inserted, r) })
 	return f
@@ -28,7 +24,7 @@ func (d *Database) Final(v txnproto.View) Store {
 
 // final is a store that can only be read.
 type final struct {
-	db       *Database
+	db       *catalogDB
 	view     txnproto.View
 	inserted []txnproto.Row // in order of their keys
 }

@@ -3,7 +3,6 @@ package sql
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/pgplex/pgparser/nodes"
@@ -13,8 +12,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Statement is one that is ready to run, any number of times and in any session.
-type Statement struct {
+// statementHeader is what a client can see of a prepared statement.
+type statementHeader struct {
 	Source
 	Verb Verb
 	// Level is what begin or set transaction asks for; DefaultLevel: nothing.
@@ -22,27 +21,26 @@ type Statement struct {
 	// Mode is what MySQL or SQLite say in it and PostgreSQL does not know: immediate in begin
 	// immediate.
 	Mode string
+}
+
+// execStatement is a prepared statement. It can run any number of times, in any session.
+type execStatement struct {
+	statementHeader
 	// Columns are the names of the columns of its result; nil: it has none.
 	Columns []string
 
 	tag        string // of the answer, "INSERT 0"
 	query      *query
 	change     *changing
-	do         func(r *running) // of what concerns the session alone
-	readOnly   *bool            // what begin or set transaction says of it
-	name       string           // of a savepoint
-	row        []Value          // the result of a pragma
-	autocommit *bool            // what SET autocommit says
-	define     func(*Database)
+	do         func(r *executor) // of what concerns the session alone
+	readOnly   *bool             // what begin or set transaction says of it
+	name       string            // of a savepoint
+	row        []Value           // the result of a pragma
+	autocommit *bool             // what SET autocommit says
+	define     func()            // runs DDL
+	namedLock  string            // LOCK TABLE, or the advisory lock function that it calls
 
-	tables    []tableLock // that it names
-	namedLock string      // LOCK TABLE, or the advisory lock function that it calls
-	scans     []tableScan
-	modifying []*cte // the data-modifying queries of its WITH clause
-	locksRows bool   // it or a subquery has a locking clause
-	noWait    bool   // with NOWAIT
-
-	subqueries subqueries
+	statementInfo
 	deviations []deviation
 	assumed    innodbserver.Assumed
 }
@@ -65,17 +63,17 @@ const (
 )
 
 // Prepare makes one statement ready, against the tables there are. The error names the place.
-func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
+func (d *frontDatabase) Prepare(t Source) (s *execStatement, err *Error) {
 	defer d.reclassify(t, &err)
 	defer catch(&err)
-	s = &Statement{Source: t}
+	s = &execStatement{statementHeader: statementHeader{Source: t}}
 	c := d.newCompiler(s)
 	if d.blankComments(s) {
 		return s, nil
 	}
-	c.statement(s, c.parse(s))
-	c.checkTokens()
-	s.deviations = d.deviations
+	c.statement(s, c.parser.parse(s))
+	c.parser.checkTokens()
+	s.deviations = d.log.deviations
 	s.query.checkSeries()
 	if s.change != nil {
 		s.change.query.checkSeries()
@@ -83,48 +81,44 @@ func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
 	return s, nil
 }
 
-func (d *Database) newCompiler(s *Statement) *compiler {
-	d.declared.refused = nil
-	d.compiled, d.deviations = 0, slices.Clone(d.schemaDeviations)
-	return &compiler{Source: &s.Source, db: d, scope: &scope{}, prepared: s}
-}
-
-func (c *compiler) statement(s *Statement, n nodes.Node) {
-	c.checkClauses(n)
+func (c *statementCompiler) statement(s *execStatement, n nodes.Node) {
+	c.check.checkClauses(n)
 	if _, creates := n.(*nodes.CreateStmt); !creates || !c.db.declared.loading { // later statements need the table
-		c.db.declared.stopIfRefused()
+		c.log.stopIfRefused()
 	}
-	if !c.dialectStatement(s, n) {
+	if !c.utilityStatement(s, n) {
 		c.commonStatement(s, n)
 	}
-	c.dialectClauses(s)
+
 	if s.change != nil {
-		c.checkChange(s.change)
+		c.writes.dialectClauses(s.change)
+		c.writes.checkChange(s.change)
 		s.Columns = s.change.heads
 	}
+	s.namedLock = cmp.Or(s.namedLock, s.advisory.function)
 	if s.define == nil {
-		c.db.declared.stopIfRefused()
+		c.log.stopIfRefused()
 	}
 }
 
 // commonStatement compiles a query, a write or a session statement, and refuses any other.
-func (c *compiler) commonStatement(s *Statement, n nodes.Node) {
+func (c *statementCompiler) commonStatement(s *execStatement, n nodes.Node) {
 	switch n := n.(type) {
 	case *nodes.SelectStmt:
-		s.query, s.Columns = c.query(n)
+		s.query, s.Columns = c.queries.query(n)
 		s.tag = "SELECT"
 		s.query.roundQuotients()
 	case *nodes.InsertStmt, *nodes.UpdateStmt, *nodes.DeleteStmt:
-		s.change = c.change(n)
+		s.change = c.writes.change(n)
 		s.tag = s.change.tag
 	case *nodes.TransactionStmt:
-		c.transaction(s, n)
+		c.commands.transaction(s, n)
 	case *nodes.VariableSetStmt:
-		c.set(s, n)
+		c.commands.set(s, n)
 	case *nodes.ConstraintsSetStmt:
 		c.beyond("constraints", "SET CONSTRAINTS")
 	case *nodes.LockStmt:
-		c.lockTables(s, n)
+		c.commands.lockTables(s, n)
 	default:
 		word := s.Text
 		if i := strings.IndexAny(word, " \t\r\n("); i > 0 {
@@ -143,7 +137,7 @@ var levels = map[string]txnproto.Level{
 	"repeatable read": txnproto.RepeatableRead, "serializable": txnproto.Serializable,
 }
 
-func (c *compiler) transaction(s *Statement, n *nodes.TransactionStmt) {
+func (c *commandCompiler) transaction(s *execStatement, n *nodes.TransactionStmt) {
 	if n.Chain {
 		c.beyond("chain", "AND CHAIN")
 	}
@@ -169,7 +163,7 @@ func (c *compiler) transaction(s *Statement, n *nodes.TransactionStmt) {
 }
 
 // modes reads the modes of begin and set transaction.
-func (c *compiler) modes(s *Statement, l *nodes.List) {
+func (c *commandCompiler) modes(s *execStatement, l *nodes.List) {
 	if l == nil {
 		return
 	}
@@ -230,22 +224,23 @@ const (
 	Rollback
 )
 
-// Exec runs the statements of a text on the rows of the start, one after another: create table,
-// insert and so on. It returns the answer of each, and stops at the first error, which names its
-// place in the file. After an unsupported feature it continues, to report them all; see Refusals.
-// variable gives the value of :name.
-func (d *Database) Exec(file string, t Source, variable func(string) (Value, bool)) ([]Answer, error) {
-	var refused Refusals
-	all, err := refused.Exec(d, file, t, variable)
-	return all, cmp.Or(err, refused.Err())
-}
-
 // OnlyReads reports whether the statement writes nothing and locks nothing.
-func (s *Statement) OnlyReads() bool {
+func (s *execStatement) OnlyReads() bool {
 	return !s.writes() && s.define == nil && !s.locksRows
 }
 
-func (s *Statement) writes() bool { return s.change != nil || s.modifying != nil }
+func (s *execStatement) writes() bool { return s.change != nil || s.modifying != nil }
 
 // ConcernsSession reports whether a statement does not look at the store.
 func (v Verb) ConcernsSession() bool { return v == Begins || v == SetsLevel || v == Sets }
+
+// statementInfo is what planning records about a statement as a whole, including its subqueries.
+type statementInfo struct {
+	tables     []tableLock // the tables that it names
+	scans      []tableScan
+	modifying  []*cte // the data-modifying queries of its WITH clause
+	locksRows  bool   // it has a locking clause
+	noWait     bool   // it has NOWAIT
+	subqueries subqueries
+	advisory   advisoryCalls
+}

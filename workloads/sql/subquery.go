@@ -9,8 +9,8 @@ import (
 )
 
 // subquery makes a query within an expression ready.
-func (c *compiler) subquery(n *nodes.SubLink) *expression {
-	inner := c.nested(c.scope)
+func (c *queryCompiler) subquery(n *nodes.SubLink) *expression {
+	inner := c.nested(c.binder.scope)
 	inner.owner = n
 	q, heads := inner.query(n.Subselect.(*nodes.SelectStmt))
 	if q.values == nil && len(q.output) == 0 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
@@ -20,18 +20,13 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 		c.refuseIf(n.Testexpr != nil, "in", "IN with a subquery of several columns")
 		c.fail(SyntaxError, "(", "subquery must return only one column")
 	}
-	e := &expression{name: "?column?", outside: inner.reachesOut(q)}
+	e := &expression{name: "?column?", outside: reachesOut(q)}
 	if e.outside { // it may depend on any part around it
-		e.parts = 1<<len(c.scope.parts) - 1
+		e.parts = 1<<len(c.binder.scope.parts) - 1
 	}
 	correlated := e.outside
 	each := func(f *frame, wanted int, yield func(*frame, []Value) bool) {
-		if correlated {
-			defer f.run.enter(f.run.enter(n))
-			f.run.query(q, f, wanted, yield)
-		} else {
-			f.run.once(n, q, wanted).each(f.run, yield)
-		}
+		f.run.(subqueryRunner).RunSubquery(n, q, correlated, f, wanted, yield)
 	}
 	switch nodes.SubLinkType(n.SubLinkType) {
 	case nodes.EXISTS_SUBLINK:
@@ -48,7 +43,7 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 		e.inheritType(q.column(0))
 		e.name, e.quotient, e.places = heads[0], q.column(0).quotient, q.column(0).decimals()
 		c.noteScalarSubquery(e, n, q)
-		c.deriveCollation(e, q.column(0))
+		c.build.deriveCollation(e, q.column(0))
 		if q.kind(0) != Null {
 			e.kind = q.kind(0)
 		}
@@ -69,9 +64,9 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 			c.beyond("any", "ANY with an operator other than =")
 		}
 		c.lockingIn = c.lockingIn || len(q.locks) > 0
-		x := c.expression(n.Testexpr)
+		x := c.exprs.expression(n.Testexpr)
 		x = x.asTimeOf(widestTime(x, q.column(0)))
-		fold := c.folder(x, q.column(0))
+		fold := c.build.folder(x, q.column(0))
 		e.semijoin = q.mergeable()
 		e.kind, e.parts, e.outside = Bool, e.parts|x.parts, e.outside || x.outside
 		e.eval = func(f *frame) Value {
@@ -94,15 +89,22 @@ func (c *compiler) subquery(n *nodes.SubLink) *expression {
 	return e
 }
 
+// subqueryRunner runs the subqueries of expressions. The evalEnv of a statement must implement it.
+type subqueryRunner interface {
+	// RunSubquery yields the rows of q, which was compiled from n. An uncorrelated subquery runs only
+	// once per statement. wanted is the number of rows needed, or 0 for all.
+	RunSubquery(n nodes.Node, q *query, correlated bool, outer *frame, wanted int, yield func(*frame, []Value) bool)
+}
+
 // reachesOut reports whether a query uses columns of the one around it.
-func (c *compiler) reachesOut(q *query) bool {
-	if q.union != nil && slices.ContainsFunc(q.union.arms, c.reachesOut) {
+func reachesOut(q *query) bool {
+	if q.union != nil && slices.ContainsFunc(q.union.arms, reachesOut) {
 		return true
 	}
 	all := slices.Concat(q.all, q.output, q.groups)
 	all = append(append(all, q.having, q.limit, q.offset), slices.Concat(q.values...)...)
 	for _, p := range q.parts {
-		if all = append(all, p.series...); p.query != nil && c.reachesOut(p.query) {
+		if all = append(all, p.series...); p.query != nil && reachesOut(p.query) {
 			return true
 		}
 	}
@@ -120,48 +122,46 @@ func (c *compiler) reachesOut(q *query) bool {
 
 // semiJoin rewrites the condition "column IN (uncorrelated subquery)" as a join with the subquery's
 // distinct values, if an index on the column can look them up. It returns others unchanged.
-func (c *compiler) semiJoin(joins []join, condition nodes.Node) ([]join, nodes.Node) {
+func (c *queryCompiler) semiJoin(joins []join, condition nodes.Node) ([]join, nodes.Node) {
 	n, ok := condition.(*nodes.SubLink)
 	if !ok || nodes.SubLinkType(n.SubLinkType) != nodes.ANY_SUBLINK || n.OperName != nil && lastName(n.OperName) != "=" ||
-		!c.targetsSystem(onPostgres|onInnoDB) || len(c.scope.parts) >= maxFromItems || slices.ContainsFunc(joins, func(j join) bool { return j.outer }) {
+		!c.db.rules.SemiJoins || len(c.binder.scope.parts) >= maxFromItems || slices.ContainsFunc(joins, func(j join) bool { return j.outer }) {
 		return joins, condition
 	}
 	if _, ok := n.Testexpr.(*nodes.ColumnRef); !ok {
 		return joins, condition
 	}
-	column, inner := c.expression(n.Testexpr), c.nested(c.scope)
-	if !c.isIndexed(column) {
+	column, inner := c.exprs.expression(n.Testexpr), c.nested(c.binder.scope)
+	if !c.binder.isIndexed(column) {
 		return joins, condition
 	}
 	inner.owner = n
 	q, heads := inner.query(n.Subselect.(*nodes.SelectStmt))
-	if q.union != nil && c.targetsSystem(onInnoDB) { // the server tests it for each row
+	if q.union != nil && !c.db.rules.SemiJoinsUnions {
 		return joins, condition
 	}
-	if len(heads) != 1 || inner.reachesOut(q) || q.kind(0) != column.kind || q.column(0).textType() != column.textType() ||
+	if len(heads) != 1 || reachesOut(q) || q.kind(0) != column.kind || q.column(0).textType() != column.textType() ||
 		column.origin.foldCase != (q.column(0).origin != nil && q.column(0).origin.foldCase) {
 		return joins, condition
 	}
 	c.lockingIn = c.lockingIn || len(q.locks) > 0
 	var fold folder
 	if column.origin.foldCase {
-		fold = c.db.folder()
+		fold = c.build.semantics.Fold
 	}
-	values := &query{db: c.db, source: func(r *running, yield func(*frame, []Value) bool) {
-		r.once(n, q, 0).distinct(fold).each(r, yield)
-	}}
-	name := "subquery\x00" + strconv.Itoa(len(c.scope.parts)) // no statement can contain it
+	values := &query{source: &rowSource{node: n, query: q, fold: fold}}
+	name := "subquery\x00" + strconv.Itoa(len(c.binder.scope.parts)) // no statement can contain it
 	at := c.addPart(&part{name: name, hidden: true, query: values, subquery: q, columns: c.derivedColumns(name, q, []string{name}, nil)})
 	return append(joins, join{at: at}), equality(n.Testexpr, qualified(name, name))
 }
 
 // isIndexed reports whether e is a column of this query with an index of its own.
-func (c *compiler) isIndexed(e *expression) bool {
+func (c *binder) isIndexed(e *expression) bool {
 	if e.parts == 0 {
 		return false
 	}
 	t := c.scope.parts[bits.TrailingZeros64(e.parts)].table
-	onColumn := func(x *index) bool { return len(x.columns) == 1 && &t.columns[x.columns[0]] == e.origin }
+	onColumn := func(x *index) bool { return len(x.columns) == 1 && &t.columns[x.columns[0]].attribute == e.origin }
 	return t != nil && (onColumn(&t.key) || slices.ContainsFunc(t.indexes, onColumn))
 }
 
@@ -169,13 +169,13 @@ func (c *compiler) isIndexed(e *expression) bool {
 // give other rows, because a locking clause reads the latest versions.
 type cachedRows struct {
 	rows                      [][]Value
-	held                      usage
+	held                      heldRows
 	started, complete, sorted bool
 }
 
 // cached returns the statement's cache entry for a query. The key is its node, because the planner
 // compiles a condition more than once.
-func (r *running) cached(n nodes.Node) *cachedRows {
+func (r *reader) cached(n nodes.Node) *cachedRows {
 	if r.results[n] == nil {
 		if r.results == nil {
 			r.results = map[nodes.Node]*cachedRows{}
@@ -186,7 +186,7 @@ func (r *running) cached(n nodes.Node) *cachedRows {
 }
 
 // once evaluates q on the statement's first call. It keeps the wanted number of rows; 0: all.
-func (r *running) once(n nodes.Node, q *query, wanted int) *cachedRows {
+func (r *reader) once(n nodes.Node, q *query, wanted int) *cachedRows {
 	result := r.cached(n)
 	if !result.complete {
 		defer r.enter(r.enter(n))
@@ -204,8 +204,8 @@ func (c *cachedRows) add(f *frame, row []Value) {
 	c.rows = append(c.rows, row)
 }
 
-func (c *cachedRows) each(r *running, yield func(*frame, []Value) bool) {
-	f := &frame{run: r}
+func (c *cachedRows) each(r *run, yield func(*frame, []Value) bool) {
+	f := &frame{run: r.env}
 	for _, row := range c.rows {
 		r.examined++
 		r.checkExamined(r.examined)

@@ -38,7 +38,7 @@ func (h *heap) sample(row []Value) {
 
 // cheaperToScan compares a scan of a table with lookups in an index that find some rows, at
 // PostgreSQL's default costs (manual, sec. 20.7.2). It assumes that these rows are scattered.
-func (d *Database) cheaperToScan(t *table, lookups, found int) bool {
+func (d *catalogDB) cheaperToScan(t *table, lookups, found int) bool {
 	const (
 		pageBytes    = 8168
 		indexPage    = 367    // entries
@@ -68,43 +68,43 @@ func (d *Database) cheaperToScan(t *table, lookups, found int) bool {
 	return pages+float64(scannedRow*float64(rows)) <= search
 }
 
-func (d *Database) isSmall(t *table) bool { return d.cheaperToScan(t, 1, 1) }
+func (d *catalogDB) isSmall(t *table) bool { return d.cheaperToScan(t, 1, 1) }
 
-// noteResize counts a row that a simulated transaction inserts (n = 1) or deletes (n = -1). It ignores
+// RowCounted counts a row that a simulated transaction inserts (n = 1) or deletes (n = -1). It ignores
 // rollbacks, which leave a dead row on the server.
-func (r *running) noteResize(t *table, row []Value, n int) {
-	if h := &t.heap; r.postgres() {
-		h.sample(row)
-		h.added, h.resized = h.added+n, true
-	}
+func (en *pgEngine) RowCounted(t *table, row []Value, n int) {
+	h := &t.heap
+	h.sample(row)
+	h.added, h.resized = h.added+n, true
 }
 
 // mayScan reports whether the planner is free to scan a table, in a transaction where that matters.
-func (r *running) mayScan() bool {
-	return r.postgres() && r.serializable() && r.engine.scans.sequential != turnedOff && r.statement != nil
+func (en *pgEngine) mayScan() bool {
+	return en.serializable() && en.run.session.settings.scans.sequential != turnedOff && en.run.statement != nil
 }
 
 // prefersTableScan reports whether an adverse plan, or the one given to UsePlan, scans a table.
-func (r *running) prefersTableScan(t *table) bool {
-	plans := &r.db.system.plans
-	return (plans.adverse || plans.chosen.kind == scannedTables) && r.mayScan() &&
-		(r.db.isSmall(t) || slices.Contains(plans.wide, wideSearch{r.statement.Source, t.name}))
+func (en *pgEngine) prefersTableScan(t *table) bool {
+	plans := &en.db.plans
+	return (plans.adverse || plans.chosen.kind == scannedTables) && en.mayScan() &&
+		(en.db.isSmall(t) || slices.Contains(plans.wide, wideSearch{en.run.statement.Source, t.name}))
 }
 
 // noteSearch records a complete search of an index, if the planner may prefer a scan.
-func (r *running) noteSearch(t *table, lookups, found int) {
-	if max(lookups, found) < 2 || !r.mayScan() {
+func (en *pgEngine) noteSearch(t *table, lookups, found int) {
+	if max(lookups, found) < 2 || !en.mayScan() {
 		return
 	}
-	plans, search := &r.db.system.plans, wideSearch{r.statement.Source, t.name}
-	if len(plans.wide) < maxOtherPlans && !slices.Contains(plans.wide, search) && !r.db.isSmall(t) && r.db.cheaperToScan(t, lookups, found) {
+	plans, search := &en.db.plans, wideSearch{en.run.statement.Source, t.name}
+	if len(plans.wide) < maxOtherPlans && !slices.Contains(plans.wide, search) && !en.db.isSmall(t) && en.db.cheaperToScan(t, lookups, found) {
 		plans.wide = append(plans.wide, search)
 	}
 }
 
-// PlanCaveat warns if serializable transactions have searched and written a table that PostgreSQL
+// ScanCaveat warns if serializable transactions have searched and written a table that PostgreSQL
 // may scan sequentially after ANALYZE. Otherwise it returns "".
-func (d *Database) PlanCaveat() string {
+func (s *pgServer) ScanCaveat() string {
+	d := s.db
 	var small, wide, kinds []string
 	for _, t := range d.tables {
 		switch h := &t.heap; {
@@ -113,7 +113,7 @@ func (d *Database) PlanCaveat() string {
 			if t.counted > 1 || h.resized { // a lock on a table of one row covers no more than one on the row
 				small = append(small, t.name)
 			}
-		case slices.ContainsFunc(d.system.plans.wide, func(s wideSearch) bool { return s.table == t.name }):
+		case slices.ContainsFunc(d.plans.wide, func(w wideSearch) bool { return w.table == t.name }):
 			wide = append(wide, t.name)
 		}
 	}
@@ -128,7 +128,7 @@ func (d *Database) PlanCaveat() string {
 	}
 	text := "index scans are assumed, but after ANALYZE PostgreSQL scans %s sequentially " +
 		"and aborts more serializable transactions (compare with --param enable_indexscan=off)"
-	if d.system.plans.adverse {
+	if d.plans.adverse {
 		text = "%s were scanned sequentially, as PostgreSQL does after ANALYZE; " +
 			"with index scans fewer serializable transactions abort (compare with --param plan=assumed)"
 	}

@@ -8,10 +8,10 @@ import (
 var timeTypeNames = [...]string{timeOfDay: "time", date: "date", timestamp: "timestamp", timestampTZ: "timestamptz"}
 
 // withTimeType gives e a date or time type. SQLite has none, and keeps such values as text.
-func (c *compiler) withTimeType(e *expression, kind timeKind) *expression {
-	if e.kind = Text; !c.targetsSystem(onSQLite) {
-		e.origin = &column{typ: types[timeTypeNames[kind]]}
-		e.origin.typ.time = c.timeType(kind, nil)
+func (eb *builder) withTimeType(e *expression, kind timeKind) *expression {
+	if e.kind = Text; !eb.semantics.TextTimes {
+		e.origin = &attribute{typ: types[timeTypeNames[kind]]}
+		e.origin.typ.time = eb.times.typeOf(kind, nil)
 	}
 	return e
 }
@@ -47,40 +47,40 @@ func shift(at time.Time, by Value) time.Time {
 func (e *expression) isTemporal() bool { return e.kind == Interval || e.timeType().kind != notTime }
 
 // timeArithmetic compiles an operator of which an operand is a date, a time or an interval.
-func (c *compiler) timeArithmetic(op string, a, b *expression) *expression {
-	c.refuseUnder(onSQLite, op, "operator "+op+" on a date or time")
+func (eb *builder) timeArithmetic(op string, a, b *expression) *expression {
+	eb.refuseUnder(onSQLite, op, "operator "+op+" on a date or time")
 	if op == "+" && (b.timeType().kind != notTime || a.kind == Interval && b.kind == Text) {
 		a, b = b, a
 	}
-	if c.targetsSystem(onInnoDB) {
-		c.refuseIf(b.kind != Interval || op != "+" && op != "-", op, "under innodb, date arithmetic other than adding or subtracting an INTERVAL")
-		a = c.asMySQLTime(op, a)
+	if eb.semantics.IntervalArithmeticOnly {
+		eb.refuseIf(b.kind != Interval || op != "+" && op != "-", op, "under innodb, date arithmetic other than adding or subtracting an INTERVAL")
+		a = eb.asMySQLTime(op, a)
 	}
 	kind := a.timeType().kind
 	switch {
 	case kind == notTime && b.timeType().kind == notTime:
-		return c.intervalOperator(op, a, b)
+		return eb.intervalOperator(op, a, b)
 	case op == "-" && (b.timeType().kind != notTime || b.literal):
-		return c.timeDifference(a, b)
+		return eb.timeDifference(a, b)
 	case op != "+" && op != "-":
 	case kind == date && (b.kind == Int || b.kind == Null):
-		return c.shifted(op, a, c.intervalOf(b, "day"), date)
+		return eb.shifted(op, a, eb.intervalOf(b, "day"), date)
 	case b.kind == Interval || b.kind == Null || b.literal && kind != date:
-		if kind == date && !(b.wholeDays && c.targetsSystem(onInnoDB)) {
+		if kind == date && !(b.wholeDays && eb.semantics.IntervalArithmeticOnly) {
 			kind = timestamp
 		}
-		return c.shifted(op, a, typed(b, fixed(intervalValue(0, 0, 0)))[0], kind)
+		return eb.shifted(op, a, typed(b, fixed(intervalValue(0, 0, 0)))[0], kind)
 	}
-	c.beyond(op, "operator "+op+" on these date or time types")
+	eb.beyond(op, "operator "+op+" on these date or time types")
 	return nil
 }
 
-func (c *compiler) shifted(op string, at, by *expression, result timeKind) *expression {
+func (eb *builder) shifted(op string, at, by *expression, result timeKind) *expression {
 	kind := at.timeType().kind
 	if kind == timeOfDay {
-		c.refuseUnder(onInnoDB, op, "arithmetic on a TIME value")
+		eb.refuseUnder(onInnoDB, op, "arithmetic on a TIME value")
 	}
-	return c.withTimeType(c.strict("?column?", Text, []*expression{at, by}, func(_ *frame, v []Value) Value {
+	return eb.withTimeType(eb.strict("?column?", Text, []*expression{at, by}, func(_ *frame, v []Value) Value {
 		if op == "-" && v[1].kind == Interval {
 			v[1] = negateInterval(v[1])
 		}
@@ -89,17 +89,17 @@ func (c *compiler) shifted(op string, at, by *expression, result timeKind) *expr
 }
 
 // timeDifference compiles a - b: days between dates, and otherwise an interval.
-func (c *compiler) timeDifference(a, b *expression) *expression {
+func (eb *builder) timeDifference(a, b *expression) *expression {
 	for _, x := range []*expression{a, b} {
-		c.refuseIf(!x.literal && x.kind != Null && x.timeType().kind == notTime, "-", "operator - on these date or time types")
+		eb.refuseIf(!x.literal && x.kind != Null && x.timeType().kind == notTime, "-", "operator - on these date or time types")
 	}
-	c.refuseIf(a.timeType().kind == timeOfDay || b.timeType().kind == timeOfDay, "-", "subtracting a time of day")
+	eb.refuseIf(a.timeType().kind == timeOfDay || b.timeType().kind == timeOfDay, "-", "subtracting a time of day")
 	both := typed(a, b)
 	kind, result := both[0].timeType().kind, Interval
 	if kind == date {
 		result = Int
 	}
-	return c.strict("?column?", result, both, func(_ *frame, v []Value) Value {
+	return eb.strict("?column?", result, both, func(_ *frame, v []Value) Value {
 		micros := instant(v[0], kind).UnixMicro() - instant(v[1], kind).UnixMicro()
 		if kind == date {
 			return IntValue(micros / microsPerDay)
@@ -108,7 +108,7 @@ func (c *compiler) timeDifference(a, b *expression) *expression {
 	})
 }
 
-func (c *compiler) intervalOperator(op string, a, b *expression) *expression {
+func (eb *builder) intervalOperator(op string, a, b *expression) *expression {
 	like := fixed(FloatValue(0)) // what a literal becomes
 	if op == "+" || op == "-" {
 		like = fixed(intervalValue(0, 0, 0))
@@ -119,19 +119,19 @@ func (c *compiler) intervalOperator(op string, a, b *expression) *expression {
 			both[i] = typed(x, like)[0]
 		}
 	}
-	return c.strict("?column?", Interval, both, func(_ *frame, v []Value) Value { return intervalArithmetic(op[0], v[0], v[1]) })
+	return eb.strict("?column?", Interval, both, func(_ *frame, v []Value) Value { return intervalArithmetic(op[0], v[0], v[1]) })
 }
 
 // timeArgument returns the date or time type of a function's argument.
-func (c *compiler) timeArgument(function string, e *expression) timeKind {
+func (eb *builder) timeArgument(function string, e *expression) timeKind {
 	kind := e.timeType().kind
-	c.refuseIf(kind == notTime || kind == timeOfDay, function, "function "+function+" on a value that is not a date or timestamp")
+	eb.refuseIf(kind == notTime || kind == timeOfDay, function, "function "+function+" on a value that is not a date or timestamp")
 	return kind
 }
 
 // keyword returns an argument that must be a string literal, in lower case.
-func (c *compiler) keyword(function string, e *expression) string {
-	c.refuseIf(!e.literal, function, "function "+function+" with a computed unit or time zone")
+func (eb *builder) keyword(function string, e *expression) string {
+	eb.refuseIf(!e.literal, function, "function "+function+" with a computed unit or time zone")
 	return strings.ToLower(e.eval(nil).s)
 }
 
@@ -141,21 +141,21 @@ var timeFields = map[string]func(time.Time) int{
 }
 
 // extract compiles EXTRACT and date_part.
-func (c *compiler) extract(name string, args []*expression) *expression {
-	field, kind := c.keyword(name, args[0]), notTime
+func (eb *builder) extract(name string, args []*expression) *expression {
+	field, kind := eb.keyword(name, args[0]), notTime
 	if args[1].kind != Interval || field != "epoch" {
-		kind = c.timeArgument(name, args[1])
+		kind = eb.timeArgument(name, args[1])
 	}
 	of := timeFields[field]
-	c.refuseIf(of == nil && field != "epoch" || kind == date && (field == "hour" || field == "minute"), name, "extracting "+field+" from this type")
+	eb.refuseIf(of == nil && field != "epoch" || kind == date && (field == "hour" || field == "minute"), name, "extracting "+field+" from this type")
 	if field == "epoch" {
-		c.refuseUnder(onInnoDB, name, "extracting epoch")
+		eb.refuseUnder(onInnoDB, name, "extracting epoch")
 	}
 	result := Numeric
 	if name == "date_part" {
 		result = Float
 	}
-	return c.strict(name, result, args[1:], func(_ *frame, v []Value) Value {
+	return eb.strict(name, result, args[1:], func(_ *frame, v []Value) Value {
 		n := Value{kind: Numeric, scale: 6}
 		switch {
 		case kind == notTime: // here a year has 365.25 days
@@ -179,35 +179,35 @@ func truncateTime(at time.Time, unit Value) time.Time {
 	return at.Truncate(time.Duration(unit.length()) * time.Microsecond) // the zero time is a Monday
 }
 
-func (c *compiler) dateTrunc(name string, args []*expression) *expression {
-	unit, ok := intervalUnit(c.keyword(name, args[0]))
-	c.refuseIf(!ok, name, "date_trunc to this unit")
-	kind := c.timeArgument(name, args[1])
+func (eb *builder) dateTrunc(name string, args []*expression) *expression {
+	unit, ok := intervalUnit(eb.keyword(name, args[0]))
+	eb.refuseIf(!ok, name, "date_trunc to this unit")
+	kind := eb.timeArgument(name, args[1])
 	if kind == date {
 		kind = timestampTZ
 	}
-	return c.withTimeType(c.strict(name, Text, args[1:], func(_ *frame, v []Value) Value {
+	return eb.withTimeType(eb.strict(name, Text, args[1:], func(_ *frame, v []Value) Value {
 		return formatTime(truncateTime(instant(v[0], kind), unit), kind)
 	}), kind)
 }
 
 // atTimeZone compiles AT TIME ZONE, which adds or removes the zone.
-func (c *compiler) atTimeZone(name string, args []*expression) *expression {
-	c.refuseIf(c.keyword(name, args[0]) != "utc", "zone", "a time zone other than UTC")
-	kind, result := c.timeArgument(name, args[1]), timestamp
+func (eb *builder) atTimeZone(name string, args []*expression) *expression {
+	eb.refuseIf(eb.keyword(name, args[0]) != "utc", "zone", "a time zone other than UTC")
+	kind, result := eb.timeArgument(name, args[1]), timestamp
 	if kind == timestamp {
 		result = timestampTZ
 	}
-	return c.withTimeType(c.strict(name, Text, args[1:], func(_ *frame, v []Value) Value { return formatTime(instant(v[0], kind), result) }), result)
+	return eb.withTimeType(eb.strict(name, Text, args[1:], func(_ *frame, v []Value) Value { return formatTime(instant(v[0], kind), result) }), result)
 }
 
 // fromEpoch compiles to_timestamp and from_unixtime.
-func (c *compiler) fromEpoch(name string, args []*expression) *expression {
+func (eb *builder) fromEpoch(name string, args []*expression) *expression {
 	kind := timestampTZ
 	if name == "from_unixtime" {
 		kind = timestamp
 	}
-	return c.withTimeType(c.strict(name, Text, []*expression{c.intervalOf(args[0], "second")}, func(_ *frame, v []Value) Value {
+	return eb.withTimeType(eb.strict(name, Text, []*expression{eb.intervalOf(args[0], "second")}, func(_ *frame, v []Value) Value {
 		if kind == timestamp && v[0].n < 0 {
 			return Value{}
 		}
@@ -216,10 +216,10 @@ func (c *compiler) fromEpoch(name string, args []*expression) *expression {
 }
 
 // dateOf compiles date(x).
-func (c *compiler) dateOf(name string, args []*expression) *expression {
-	if c.targetsSystem(onSQLite) {
-		return c.sqliteTime(name, args)
+func (eb *builder) dateOf(name string, args []*expression) *expression {
+	if eb.semantics.TextTimes {
+		return eb.sqliteTime(name, args)
 	}
-	c.refuseIf(len(args) != 1, name, "function date with modifiers")
-	return c.withTimeType(c.strict(name, Text, args, func(_ *frame, v []Value) Value { return formatTime(instant(v[0], timestamp), date) }), date)
+	eb.refuseIf(len(args) != 1, name, "function date with modifiers")
+	return eb.withTimeType(eb.strict(name, Text, args, func(_ *frame, v []Value) Value { return formatTime(instant(v[0], timestamp), date) }), date)
 }

@@ -22,19 +22,19 @@ type timeouts struct {
 func (t timeouts) apply(op *txnproto.Op) { op.Timeout, op.DeadlockTimeoutMs = t.lock, t.deadlockMs }
 
 // setTimeouts applies a change for the session or, if local, until the transaction ends.
-func (s *Session) setTimeouts(local bool, change func(*timeouts)) {
+func (s *execSession) setTimeouts(local bool, change func(*timeouts)) {
 	if !local {
-		change(&s.usualTimeouts)
+		change(&s.settings.usualTimeouts)
 	}
 	if !local || s.open {
-		change(&s.timeouts)
+		change(&s.settings.timeouts)
 	}
 }
 
 // noLockTimeout turns off the lock_timeout that a parameter of the protocol postgres has set.
 const noLockTimeout = 1000 * time.Hour
 
-func (c *compiler) setLockTimeout(s *Statement, n *nodes.VariableSetStmt, name string) {
+func (c *commandCompiler) setLockTimeout(s *execStatement, n *nodes.VariableSetStmt, name string) {
 	var d time.Duration
 	if name == "lock_timeout" {
 		d = time.Duration(c.milliseconds(n, name, 0)) * time.Millisecond
@@ -47,20 +47,20 @@ func (c *compiler) setLockTimeout(s *Statement, n *nodes.VariableSetStmt, name s
 	if disables {
 		c.caveat(onInnoDB|onSQLite, "a lock timeout of 0 selects the protocol's timeout (--param)")
 	}
-	s.do = func(r *running) {
+	s.do = func(r *executor) {
 		d := d
-		if system := &r.db.system; disables && system.postgres && system.params.Duration("lock_timeout") > 0 {
+		if disables && r.run.db.protocolRules.TimeoutSettings && r.run.db.params.Duration("lock_timeout") > 0 {
 			d = noLockTimeout
 		}
-		r.setTimeouts(n.IsLocal, func(t *timeouts) { t.lock = d })
+		r.run.session.setTimeouts(n.IsLocal, func(t *timeouts) { t.lock = d })
 	}
 }
 
-func (c *compiler) setDeadlockTimeout(s *Statement, n *nodes.VariableSetStmt, name string) {
+func (c *commandCompiler) setDeadlockTimeout(s *execStatement, n *nodes.VariableSetStmt, name string) {
 	ms := c.milliseconds(n, name, 1)
-	s.do = func(r *running) {
-		r.caveatIf(ms > 0 && !r.db.system.postgres, "SET deadlock_timeout is ignored; only the protocol postgres has it")
-		r.setTimeouts(n.IsLocal, func(t *timeouts) { t.deadlockMs = ms })
+	s.do = func(r *executor) {
+		r.run.caveatIf(ms > 0 && !r.run.db.protocolRules.TimeoutSettings, "SET deadlock_timeout is ignored; only the protocol postgres has it")
+		r.run.session.setTimeouts(n.IsLocal, func(t *timeouts) { t.deadlockMs = ms })
 	}
 }
 
@@ -69,7 +69,7 @@ func resets(n *nodes.VariableSetStmt) bool {
 }
 
 // milliseconds returns the value of one of PostgreSQL's timeouts, or 0 if n resets it.
-func (c *compiler) milliseconds(n *nodes.VariableSetStmt, name string, least float64) uint32 {
+func (c *commandCompiler) milliseconds(n *nodes.VariableSetStmt, name string, least float64) uint32 {
 	if resets(n) {
 		return 0
 	}
@@ -79,7 +79,7 @@ func (c *compiler) milliseconds(n *nodes.VariableSetStmt, name string, least flo
 	}
 	ms, ok := parseMilliseconds(settingValue(n))
 	if !ok || ms < least || ms > math.MaxInt32 {
-		if c.targetsSystem(onInnoDB | onSQLite) { // their own rules may accept it
+		if c.db.dialect.ExecutionRules().ConvertsImplicitly { // the server may accept it
 			c.beyond(name, "a timeout other than a number of ms, s, min or h")
 		}
 		c.fail(InvalidParameter, name, "invalid value for parameter %q: %q: want %v to %d ms, in us, ms, s, min, h or d",

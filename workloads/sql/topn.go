@@ -25,7 +25,7 @@ func (q *query) findTopN() {
 		ascending = append(ascending, sorting{by: s.by, nullFirst: s.nullFirst != backward})
 		withoutNulls = append(withoutNulls, sorting{by: s.by, nullFirst: true})
 		for at := range t.columns {
-			if s.by.origin == &t.columns[at] {
+			if s.by.origin == &t.columns[at].attribute {
 				columns |= 1 << min(at, maxUsedColumn)
 			}
 		}
@@ -44,12 +44,11 @@ func (q *query) findTopN() {
 	}
 }
 
-// planTopN returns q with the path of q.topN, if that can be used at present. InnoDB's locking reads
-// have their own plans.
-func (r *running) planTopN(q *query, f *frame) *query {
+// planTopN returns q with the path of q.topN, if that can be used at present.
+func (r *reader) planTopN(q *query, f *frame) *query {
 	top := q.topN
-	if r.scansSequentially(top.path.table) || r.Dialect.LocksRanges && r.innodbLock(q, q.steps[0].part) != nil ||
-		top.columns&top.path.index.nulls != 0 || top.path.backward && !r.scansBackward() {
+	if r.run.engine.ScansSequentially(top.path.table) ||
+		top.columns&top.path.index.nulls != 0 || top.path.backward && !r.access.scansBackward() {
 		return q
 	}
 	planned := *q
@@ -62,7 +61,7 @@ func (r *running) planTopN(q *query, f *frame) *query {
 
 // scansBackward reports whether the store shortens a backward scan. A protocol that declares its
 // ranges must know their start beforehand.
-func (r *running) scansBackward() bool {
-	p := r.db.system.protocol
-	return p != nil && r.simulated() && !p.Declares && !p.Sequenced
+func (a *accessor) scansBackward() bool {
+	p := a.db.protocol
+	return p != nil && a.run.simulated && !p.Declares && !p.Sequenced
 }

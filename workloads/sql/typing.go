@@ -24,7 +24,7 @@ func (e *expression) textType() string {
 // inheritType gives e the textType of a value that it passes on.
 func (e *expression) inheritType(from *expression) {
 	if from.textType() != "" {
-		e.origin = &column{typ: from.origin.typ}
+		e.origin = &attribute{typ: from.origin.typ}
 	}
 }
 
@@ -45,16 +45,16 @@ func (e *expression) needsConversion(typ string) bool {
 	return e.kind != Null && e.textType() != typ
 }
 
-func (c *compiler) keptAsText(typ string) {
+func (eb *builder) keptAsText(typ string) {
 	if typ == enumType || typ == blobType { // these are exact
 		return
 	}
-	c.schemaCaveat(onPostgres|onInnoDB, typ+" values are stored and compared as written, without validation or conversion")
+	eb.schemaCaveat(onPostgres|onInnoDB, typ+" values are stored and compared as written, without validation or conversion")
 }
 
 // checkComparison examines values that are compared with each other.
-func (c *compiler) checkComparison(op string, values ...*expression) {
-	c.checkOpaque(op, values...)
+func (eb *builder) checkComparison(op string, values ...*expression) {
+	eb.checkOpaque(op, values...)
 	at := slices.IndexFunc(values, func(e *expression) bool { return e.origin != nil })
 	if at < 0 {
 		return
@@ -64,18 +64,18 @@ func (c *compiler) checkComparison(op string, values ...*expression) {
 	for _, e := range values {
 		switch {
 		case typ != "" && e.needsConversion(typ):
-			c.keptAsText(typ)
+			eb.keptAsText(typ)
 		case column.origin.typ.pads && e.literal && strings.HasSuffix(e.eval(nil).s, " "):
-			c.refuseOn(onPostgres|onInnoDB, op, "comparing char(n) with trailing spaces")
+			eb.refuseOn(onPostgres|onInnoDB, op, "comparing char(n) with trailing spaces")
 		case column.origin.typ.name == "real":
-			c.caveat(onPostgres|onInnoDB, "real values are compared in double precision")
+			eb.caveat(onPostgres|onInnoDB, "real values are compared in double precision")
 		case column.kind == Text && e.kind.isNumber():
-			c.beyond(op, "comparing text with a number")
+			eb.beyond(op, "comparing text with a number")
 		}
 	}
 }
 
-func (c *compiler) checkArithmetic(op string, a, b *expression) {
+func (c *exprCompiler) checkArithmetic(op string, a, b *expression) {
 	for _, x := range []*expression{a, b} {
 		c.refuseIf(x.textType() != "", op, "operator "+op+" on "+x.textType())
 		// Such a value may be a date from a subquery in FROM.
@@ -94,8 +94,8 @@ func (c *compiler) checkArithmetic(op string, a, b *expression) {
 func (t *Type) cast(f *frame, v Value) Value {
 	if t.kind == Text && t.most > 0 && !v.IsNull() {
 		text := []rune(convert(v, Text, t.name).s)
-		if (len(text) > t.most || t.pads && strings.HasSuffix(v.s, " ")) && f.under(onInnoDB|onSQLite) {
-			panic(refusal(-1, "under "+f.run.Dialect.Name+", a cast to char or varchar(n) that shortens its value"))
+		if (len(text) > t.most || t.pads && strings.HasSuffix(v.s, " ")) && f.semantics().RefusesShorteningCasts {
+			panic(refusal(-1, "under "+f.run.DialectName()+", a cast to char or varchar(n) that shortens its value"))
 		}
 		v = TextValue(string(text[:min(len(text), t.most)]))
 	}
@@ -103,29 +103,29 @@ func (t *Type) cast(f *frame, v Value) Value {
 }
 
 // checkConversion examines a value that is cast to, or stored in, the type of col.
-func (c *compiler) checkConversion(col *column, e *expression) {
+func (eb *builder) checkConversion(col *attribute, e *expression) {
 	if typ := (&expression{kind: col.typ.kind, origin: col}).textType(); typ != "" && e.needsConversion(typ) {
-		c.keptAsText(typ)
+		eb.keptAsText(typ)
 	}
 	if col.typ.kind == Int && (e.kind == Numeric || e.kind == Float) && !e.rounded {
-		c.refuseOn(onSQLite, col.name, "converting a fraction to an integer")
+		eb.refuseOn(onSQLite, col.name, "converting a fraction to an integer")
 	}
 }
 
 // checkAssignment examines a value for a column; nil is its default.
-func (c *compiler) checkAssignment(col *column, e *expression) {
+func (eb *builder) checkAssignment(col *attribute, e *expression) {
 	if e == nil {
 		return
 	}
-	c.checkConversion(col, e)
+	eb.checkConversion(col, e)
 	to := col.typ.kind
 	if !e.literal && e.kind != Null && to != Text && to != e.kind && !(to.isNumber() && e.kind.isNumber()) {
-		c.refuseOn(onPostgres, col.name, "assigning "+e.kind.String()+" to the "+col.typ.name+" column "+col.name)
+		eb.refuseOn(onPostgres, col.name, "assigning "+e.kind.String()+" to the "+col.typ.name+" column "+col.name)
 	}
 }
 
 // unify gives the result of CASE, COALESCE, GREATEST or LEAST the common kind of its branches.
-func (c *compiler) unify(e *expression, branches []*expression) *expression {
+func (eb *builder) unify(e *expression, branches []*expression) *expression {
 	e.kind = common(branches)
 	mixed := false
 	for _, b := range branches {
@@ -134,16 +134,16 @@ func (c *compiler) unify(e *expression, branches []*expression) *expression {
 			continue
 		}
 		mixed = true
-		if !c.asNumber(b).kind.isNumber() || !e.kind.isNumber() {
-			c.refuseIf(!b.literal, e.name, strings.ToUpper(e.name)+" with values of different types")
-			c.refuseOn(onInnoDB|onSQLite, e.name, strings.ToUpper(e.name)+" with values of different types")
+		if !eb.asNumber(b).kind.isNumber() || !e.kind.isNumber() {
+			eb.refuseIf(!b.literal, e.name, strings.ToUpper(e.name)+" with values of different types")
+			eb.refuseOn(onInnoDB|onSQLite, e.name, strings.ToUpper(e.name)+" with values of different types")
 		}
 	}
 	if eval, kind := e.eval, e.kind; mixed {
 		e.eval = func(f *frame) Value { return convert(eval(f), kind, kind.String()) }
 		e.certain = false
 	}
-	if c.targetsSystem(onInnoDB) {
+	if eb.semantics.PadsDecimals {
 		e = e.withPlacesOf(branches)
 	}
 	if widest := widestTime(branches...); widest.timeType().kind != notTime {
@@ -154,14 +154,14 @@ func (c *compiler) unify(e *expression, branches []*expression) *expression {
 }
 
 // checkValues gives the numbers in a VALUES column their common kind, and refuses other mixtures.
-func (c *compiler) checkValues(rows [][]*expression) {
+func (eb *builder) checkValues(rows [][]*expression) {
 	for i := range rows[0] {
 		kind, widest := Null, rows[0][i]
 		for _, row := range rows {
 			widest = widestTime(widest, row[i])
 			if k := row[i].kind; k != Null {
 				if kind != Null && k != kind && !(k.isNumber() && kind.isNumber()) {
-					c.refuseOn(onAll, "values", "a VALUES column of mixed types")
+					eb.refuseOn(onAll, "values", "a VALUES column of mixed types")
 				}
 				kind = max(kind, k)
 			}
@@ -169,8 +169,8 @@ func (c *compiler) checkValues(rows [][]*expression) {
 		for _, row := range rows {
 			row[i] = row[i].asTimeOf(widest)
 			if e := row[i]; e.kind.isNumber() && e.kind != kind {
-				row[i] = c.over(row[i:i+1], e.name, func(f *frame) Value {
-					if f.under(onSQLite) { // where each value has its own type
+				row[i] = eb.over(row[i:i+1], e.name, func(f *frame) Value {
+					if f.semantics().DynamicTyping {
 						return e.eval(f)
 					}
 					return convert(e.eval(f), kind, kind.String())
@@ -181,21 +181,15 @@ func (c *compiler) checkValues(rows [][]*expression) {
 	}
 }
 
-// under reports whether the frame belongs to a session of one of these dialects. Constant folding
-// and generated rows have no session.
-func (f *frame) under(on systems) bool {
-	return f != nil && f.run != nil && f.run.Session != nil && f.run.Dialect.system()&on != 0
-}
-
 // checkInteger examines the integer result v of x op y. See expression for the flags.
 func (f *frame) checkInteger(op byte, x, y, v int64, narrow, widened bool) {
-	if narrow && (v > math.MaxInt32 || v < math.MinInt32) && f.under(onPostgres) {
+	if narrow && (v > math.MaxInt32 || v < math.MinInt32) && f.semantics().SizedIntegers {
 		raise(OutOfRange, "integer out of range")
 	}
-	if op == '/' && widened && x%y != 0 && f.under(onPostgres) {
+	if op == '/' && widened && x%y != 0 && f.semantics().SizedIntegers {
 		panic(refusal(-1, "dividing the result of floor, ceil, round, div or sum(bigint) with a remainder, without a cast to numeric or bigint,"))
 	}
-	if op == '/' && x%y != 0 && f.under(onInnoDB) {
+	if op == '/' && x%y != 0 && f.semantics().DecimalDivision {
 		panic(refusal(-1, "under innodb, integer division with a remainder"))
 	}
 }
@@ -211,8 +205,8 @@ func refuseUnreadInput(text string, k Kind) {
 }
 
 // asNumber converts a boolean to 0 or 1 in MySQL and SQLite, which have no boolean type.
-func (c *compiler) asNumber(e *expression) *expression {
-	if e.kind != Bool || c.targetsSystem(onPostgres) {
+func (eb *builder) asNumber(e *expression) *expression {
+	if e.kind != Bool || !eb.semantics.NumericBooleans {
 		return e
 	}
 	number := *e

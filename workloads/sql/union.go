@@ -20,20 +20,17 @@ type union struct {
 	filtered bool // it is in FROM, and the outer query has a condition on it
 }
 
-const mysqlColumnCount Code = "1222"
-
 // union compiles a UNION, whose WITH clause is already visible.
-func (c *compiler) union(n *nodes.SelectStmt) (*query, []string) {
+func (c *queryCompiler) union(n *nodes.SelectStmt) (*query, []string) {
 	u := &union{}
 	var heads []string
 	for i, tree := range c.unionArms(n, u) {
-		arm, own := c.nested(c.scope.around).query(tree)
+		arm, own := c.nested(c.binder.scope.around).query(tree)
 		arm.roundQuotients()
 		if u.arms = append(u.arms, arm); i == 0 {
 			heads = own
 		} else if len(own) != len(heads) {
-			code := map[systems]Code{onPostgres: SyntaxError, onInnoDB: mysqlColumnCount, onSQLite: "SQLITE_ERROR"}[c.db.dialect.system()]
-			c.fail(code, "union", "each UNION query must have the same number of columns")
+			c.fail(c.db.rules.Union.ColumnCountError, "union", "each UNION query must have the same number of columns")
 		}
 	}
 	rows := &part{name: "union\x00"} // no statement can contain it
@@ -41,9 +38,9 @@ func (c *compiler) union(n *nodes.SelectStmt) (*query, []string) {
 		col := c.unionColumn(u.arms, i)
 		u.columns, rows.columns = append(u.columns, col), append(rows.columns, partColumn{name, col.result.kind, col.result})
 	}
-	q := &query{db: c.db, union: u, parts: []*part{rows}, steps: []step{{part: c.addPart(rows)}}}
+	q := &query{union: u, parts: []*part{rows}, steps: []step{{part: c.addPart(rows)}}}
 	for i := range heads {
-		q.output = append(q.output, c.column(c.scope, 0, 0, i))
+		q.output = append(q.output, c.binder.column(c.binder.scope, 0, 0, i))
 	}
 	for _, item := range items(n.SortClause) {
 		by := item.(*nodes.SortBy)
@@ -58,7 +55,7 @@ func (c *compiler) union(n *nodes.SelectStmt) (*query, []string) {
 
 // unionArms returns the arms of n from left to right, and sets u.distinct. An arm is itself a union
 // if its parentheses matter.
-func (c *compiler) unionArms(n *nodes.SelectStmt, u *union) (arms []*nodes.SelectStmt) {
+func (c *queryCompiler) unionArms(n *nodes.SelectStmt, u *union) (arms []*nodes.SelectStmt) {
 	left := n
 	for ; left == n || left.Op == nodes.SETOP_UNION && !hasOwnClauses(left); left = left.Larg {
 		if arms = append(arms, left.Rarg); u.distinct > 0 {
@@ -74,18 +71,18 @@ func (c *compiler) unionArms(n *nodes.SelectStmt, u *union) (arms []*nodes.Selec
 		if i == len(arms)-1 && n.LockingClause != nil {
 			own.LockingClause = n.LockingClause // MySQL locks only there
 		}
-		if own.LockingClause != nil && c.targetsSystem(onPostgres) {
+		if own.LockingClause != nil && c.db.rules.Union.RejectsLocking {
 			c.fail(NotSupported, "for", sqltext.LockWithUnion)
 		}
 		if own.LockingClause != nil {
 			c.refuseUnder(onSQLite, "for", "a locking clause in a UNION")
 		}
-		if c.targetsSystem(onInnoDB) && own.LimitCount == nil && own.LimitOffset == nil {
+		if c.db.rules.Union.DropsArmOrder && own.LimitCount == nil && own.LimitOffset == nil {
 			own.SortClause = nil // the server drops it
 		}
 		arms[i] = &own
 	}
-	if c.targetsSystem(onSQLite) && sqltext.OutlineOf(c.Text).Has("^ (", "( ( select", "union (", "union all (") {
+	if c.db.rules.Union.LacksParentheses && sqltext.OutlineOf(c.Text).Has("^ (", "( ( select", "union (", "union all (") {
 		c.caveat(onSQLite, "a UNION of queries in parentheses is accepted here, but is not valid in the sqlite dialect")
 	}
 	return arms
@@ -96,7 +93,7 @@ func hasOwnClauses(n *nodes.SelectStmt) bool {
 }
 
 // unionSortKey compiles a position or the name of a result column. MySQL also accepts expressions.
-func (c *compiler) unionSortKey(q *query, key nodes.Node) *expression {
+func (c *queryCompiler) unionSortKey(q *query, key nodes.Node) *expression {
 	if k, ok := key.(*nodes.A_Const); ok {
 		if at, ok := k.Val.(*nodes.Integer); ok {
 			if at.Ival < 1 || int(at.Ival) > len(q.output) {
@@ -120,8 +117,8 @@ func (c *compiler) unionSortKey(q *query, key nodes.Node) *expression {
 	if plain && ref.Fields.Len() > 1 {
 		c.refuseUnder(onInnoDB, "order", "ordering a UNION by a qualified column")
 	}
-	e := c.expression(key)
-	if c.targetsSystem(onPostgres) {
+	e := c.exprs.expression(key)
+	if c.db.rules.Union.RejectsSortExpressions {
 		c.fail(NotSupported, "order", sqltext.UnionOrder)
 	}
 	return e
@@ -138,17 +135,17 @@ type unionColumn struct {
 }
 
 // unionColumn resolves the type of column i.
-func (c *compiler) unionColumn(arms []*query, i int) (col unionColumn) {
+func (c *queryCompiler) unionColumn(arms []*query, i int) (col unionColumn) {
 	var result *expression
 	var values []*expression
 	for at, arm := range arms {
-		e := c.asNumber(arm.column(i))
+		e := c.build.asNumber(arm.column(i))
 		if values = append(values, e); at == 0 {
 			result = e
 		} else {
 			result = c.unionType(result, e)
 		}
-		if c.targetsSystem(onInnoDB) {
+		if c.build.semantics.PadsDecimals {
 			col.scale = max(col.scale, e.decimals())
 		}
 	}
@@ -157,10 +154,10 @@ func (c *compiler) unionColumn(arms []*query, i int) (col unionColumn) {
 			e.literalAs(result.kind) // for its error
 		}
 		if result.collation = max(result.collation, e.collation); result.textType() != "" && e.needsConversion(result.textType()) {
-			c.keptAsText(result.textType())
+			c.build.keptAsText(result.textType())
 		}
 	}
-	if col.fold = c.folder(values...); !c.targetsSystem(onSQLite) { // where each value has its own type
+	if col.fold = c.build.folder(values...); !c.build.semantics.DynamicTyping {
 		col.kind, col.time = result.kind, result.timeType().exact()
 	}
 	col.result, result.places = result, col.scale
@@ -169,12 +166,12 @@ func (c *compiler) unionColumn(arms []*query, i int) (col unionColumn) {
 
 // unionType returns an expression that has only the common type of two arms' columns. Like
 // PostgreSQL, it resolves two untyped values as text, whatever follows them.
-func (c *compiler) unionType(a, b *expression) *expression {
-	postgres := c.targetsSystem(onPostgres)
-	untyped := func(e *expression) bool { return e.kind == Null || e.literal && postgres }
+func (c *queryCompiler) unionType(a, b *expression) *expression {
+	strict := c.db.rules.Union.StrictTypes
+	untyped := func(e *expression) bool { return e.kind == Null || e.literal && strict }
 	e := &expression{name: a.name, kind: max(a.kind, b.kind)}
 	switch {
-	case postgres && (a.null || a.literal) && (b.null || b.literal):
+	case strict && (a.null || a.literal) && (b.null || b.literal):
 		e.kind = Text
 	case untyped(a) && !untyped(b):
 		e.kind = b.kind
@@ -187,10 +184,10 @@ func (c *compiler) unionType(a, b *expression) *expression {
 	case a.kind == b.kind && a.textType() == b.textType():
 		e.inheritType(a)
 	case a.kind.isNumber() && b.kind.isNumber():
-	case postgres && (a.kind != b.kind || a.textType() == "" && a.origin != nil || b.textType() == "" && b.origin != nil):
+	case strict && (a.kind != b.kind || a.textType() == "" && a.origin != nil || b.textType() == "" && b.origin != nil):
 		c.fail(DatatypeMismatch, "union", "UNION types %s and %s cannot be matched", cmp.Or(a.textType(), a.kind.String()), cmp.Or(b.textType(), b.kind.String()))
 	default: // the result is text
-		c.refuseIf(postgres || e.kind != Text || a.kind != b.kind && c.targetsSystem(onSQLite) || a.textType() == blobType || b.textType() == blobType,
+		c.refuseIf(strict || e.kind != Text || a.kind != b.kind && c.build.semantics.DynamicTyping || a.textType() == blobType || b.textType() == blobType,
 			"union", "a UNION column of mixed types")
 	}
 	return e
@@ -218,19 +215,10 @@ func (q *query) noteUnions() {
 //	PostgreSQL, SQLite  stop early, but first read all arms of which they remove duplicates
 //	MySQL               stops early
 //	MariaDB             reads all arms
-func (u *union) each(r *running, around *frame, wanted int, yield func([]Value) bool) bool {
-	buffered := u.distinct
-	switch {
-	case !r.Dialect.LocksRanges:
-	case r.mysql():
-		buffered = 0
-	default:
-		buffered = len(u.arms)
-	}
-	r.caveatIf(u.filtered && r.postgres() && r.serializable(),
-		"a condition on a UNION in FROM is tested after its queries have run; PostgreSQL may read less and abort less: write it in each query")
+func (u *union) each(r *reader, around *frame, wanted int, yield func([]Value) bool) bool {
+	buffered, sorts := r.run.engine.UnionBuffer(u)
 	var rows [][]Value
-	var held usage
+	var held heldRows
 	seen, more := map[string]int{}, true
 	for i := 0; more && i < len(u.arms); i++ {
 		enough := wanted
@@ -244,7 +232,7 @@ func (u *union) each(r *running, around *frame, wanted int, yield func([]Value) 
 			if i < u.distinct {
 				key := u.key(row)
 				if at, ok := seen[key]; ok {
-					if r.Dialect == SQLite { // which keeps the last of equal rows
+					if r.run.rules.UnionKeepsLast {
 						rows[at] = row
 					}
 					return true
@@ -259,8 +247,8 @@ func (u *union) each(r *running, around *frame, wanted int, yield func([]Value) 
 			return more
 		})
 		if i == buffered-1 {
-			if !r.Dialect.LocksRanges {
-				slices.SortStableFunc(rows, func(a, b []Value) int { return u.compare(a, b, r.Dialect == SQLite) })
+			if sorts {
+				slices.SortStableFunc(rows, func(a, b []Value) int { return u.compare(a, b, r.run.semantics.NullsSortFirst) })
 			}
 			more = !slices.ContainsFunc(rows, func(row []Value) bool { return !yield(row) })
 		}

@@ -13,29 +13,29 @@ import (
 // reports all of them, even if its tables were refused. The compiler stops at the first of the others.
 
 // refuse records a refusal of the current statement, unless it is a repeat.
-func (d *declarations) refuse(e *Error) {
-	if !slices.ContainsFunc(d.refused, func(o *Error) bool { return o.Text == e.Text }) && len(d.refused) < 100 {
-		d.refused = append(d.refused, e)
+func (l *diagLog) refuse(e *Error) {
+	if !slices.ContainsFunc(l.refused, func(o *Error) bool { return o.Text == e.Text }) && len(l.refused) < 100 {
+		l.refused = append(l.refused, e)
 	}
 }
 
 // stopIfRefused ends the statement with its first refusal, if it has one.
-func (d *declarations) stopIfRefused() {
-	if len(d.refused) > 0 {
-		panic(d.refused[0])
+func (l *diagLog) stopIfRefused() {
+	if len(l.refused) > 0 {
+		panic(l.refused[0])
 	}
 }
 
 // noteRefused is called for a refused statement of the schema.
-func (d *declarations) noteRefused(t Source) {
-	d.incomplete = true
+func (d *frontDatabase) noteRefused(t Source) {
+	d.log.incomplete = true
 	if words := strings.Fields(strings.ToLower(sqltext.Excerpt(t.Text))); len(words) > 2 && words[0] == "create" && (words[1] == "domain" || words[1] == "type") {
-		put(&d.refusedTypes, strings.Trim(words[2][strings.LastIndexByte(words[2], '.')+1:], `"`), true)
+		put(&d.declared.refusedTypes, strings.Trim(words[2][strings.LastIndexByte(words[2], '.')+1:], `"`), true)
 	}
 }
 
 // flagIf is refuseIf for a check after which others can continue.
-func (c *compiler) flagIf(found bool, word, feature string) {
+func (c *reporter) flagIf(found bool, word, feature string) {
 	if found {
 		c.attempt(func() { c.beyond(word, feature) })
 	}
@@ -43,10 +43,10 @@ func (c *compiler) flagIf(found bool, word, feature string) {
 
 // attempt runs a step that later ones can do without, and records its refusal. It drops an error
 // that may follow from an earlier refusal.
-func (c *compiler) attempt(step func()) {
+func (c *reporter) attempt(step func()) {
 	var err *Error
 	defer func() {
-		switch d := &c.db.declared; {
+		switch d := c.log; {
 		case err == nil:
 		case err.Code == NotSupported:
 			d.refuse(err)
@@ -58,7 +58,7 @@ func (c *compiler) attempt(step func()) {
 	step()
 }
 
-func (c *compiler) flagSelect(n *nodes.SelectStmt) {
+func (c *checker) flagSelect(n *nodes.SelectStmt) {
 	c.flagIf(n.Op == nodes.SETOP_INTERSECT, "intersect", "INTERSECT")
 	c.flagIf(n.Op == nodes.SETOP_EXCEPT, "except", "EXCEPT")
 	c.flagIf(n.WindowClause != nil, "window", "a WINDOW clause")
@@ -69,7 +69,7 @@ func (c *compiler) flagSelect(n *nodes.SelectStmt) {
 var supportedOperators = strings.Fields(`+ - * / % || = <> != < <= > >= ~~ ~~* !~~ !~~*`)
 
 // flagExpression flags a node of an expression that is unsupported wherever it stands.
-func (c *compiler) flagExpression(n nodes.Node) {
+func (c *checker) flagExpression(n nodes.Node) {
 	switch n := n.(type) {
 	case *nodes.FuncCall:
 		c.flagCall(n)
@@ -78,7 +78,7 @@ func (c *compiler) flagExpression(n nodes.Node) {
 		c.flagIf(n.Kind == nodes.AEXPR_OP && n.Lexpr != nil && !slices.Contains(supportedOperators, op), op, "operator "+op)
 	case *nodes.TypeCast:
 		if n.TypeName.ArrayBounds.Len() == 0 && lastName(n.TypeName.Names) != "regclass" { // the argument of nextval
-			c.attempt(func() { c.typeOf(n.TypeName) })
+			c.attempt(func() { c.lookup.typeOf(n.TypeName) })
 		}
 	case *nodes.ParamRef:
 		c.flagIf(true, "$", "a parameter placeholder")
@@ -91,13 +91,20 @@ func (c *compiler) flagExpression(n nodes.Node) {
 	}
 }
 
-// specialFunctions are compiled without an entry in functions or builtins.
-var specialFunctions = strings.Fields(`nextval make_interval generate_series unnest`)
+// syntacticFunctions are compiled from their syntax trees, and so have no entry in functions.
+var syntacticFunctions = []string{"nextval", "make_interval", "generate_series", "unnest"}
 
-func (c *compiler) flagCall(n *nodes.FuncCall) {
+// functionSystems returns the systems that have a built-in function, and false if there is none by that name.
+func functionSystems(name string) (systems, bool) {
+	if fn, ok := functions[name]; ok {
+		return fn.on, true
+	}
+	return onAll, slices.Contains(syntacticFunctions, name)
+}
+
+func (c *checker) flagCall(n *nodes.FuncCall) {
 	name, stored := lastName(n.Funcname), c.storedFunction(n)
-	_, plain := functions[name]
-	b, builtin := builtins[name]
+	on, builtin := functionSystems(name)
 	switch {
 	case n.Over != nil:
 		c.flagIf(true, "over", "a window function")
@@ -116,20 +123,20 @@ func (c *compiler) flagCall(n *nodes.FuncCall) {
 	case name == "btrim" && c.find(name) < 0: // the parser's name
 		c.flagIf(true, "trim", "function trim")
 	case builtin:
-		c.attempt(func() { c.refuseUnder(onAll&^b.on, name, "function "+name) })
+		c.attempt(func() { c.refuseUnder(onAll&^on, name, "function "+name) })
 	default:
-		c.flagIf(!plain && !slices.Contains(specialFunctions, name), name, "function "+name)
+		c.flagIf(true, name, "function "+name)
 	}
 }
 
 // flagRelation flags a view or system table in FROM.
-func (c *compiler) flagRelation(n *nodes.RangeVar) {
+func (c *checker) flagRelation(n *nodes.RangeVar) {
 	name := strings.ToLower(n.Relname)
 	if c.db.table(n.Relname) != nil || c.db.otherRelation(name) == "" || sqltext.OutlineOf(c.Text).Has(name+" as", name+" (", "with `", `with "`) {
 		return // or it may be a WITH query
 	}
 	at := c.find(n.Relname)
 	if feature := c.db.otherRelation(c.wordAt(at)); feature != "" && n.Schemaname != "pg_catalog" {
-		c.db.declared.refuse(refusal(at, feature))
+		c.log.refuse(refusal(at, feature))
 	}
 }

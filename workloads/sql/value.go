@@ -478,3 +478,15 @@ func ParseValue(s string) Value {
 	}
 	return TextValue(s)
 }
+
+// display returns a value as a client shows it. With numericBooleans, true is 1 and false is 0.
+func display(v Value, numericBooleans bool) string {
+	switch {
+	case v.IsNull():
+		return "null"
+	case v.kind == Bool && numericBooleans:
+		return strconv.FormatInt(v.n, 10)
+	default:
+		return v.String()
+	}
+}

@@ -9,9 +9,9 @@ import (
 )
 
 // initialRows yields a table's rows before the run. It does not store generated rows.
-func (d *Database) initialRows(t *table) iter.Seq2[txnproto.Key, []Value] {
+func (d *catalogDB) initialRows(t *table) iter.Seq2[txnproto.Key, []Value] {
 	return func(yield func(txnproto.Key, []Value) bool) {
-		d.auditor().checkExamined(d.rows.generatedIn(interval{t.key.start(), t.key.end()}))
+		checkExamined(d.rows.generatedIn(interval{t.key.start(), t.key.end()}), maxAudited)
 		for k, ok := d.From(t.key.start()); ok && k < t.key.end(); k, ok = d.From(k + 1) {
 			if row := d.rows.Get(k); !yield(k, d.columnsOf(t, &row)) {
 				return
@@ -25,7 +25,7 @@ func (d *Database) initialRows(t *table) iter.Seq2[txnproto.Key, []Value] {
 const maxValidated = 20_000
 
 // rowsToValidate yields all stored rows of a table, and both ends of each generated series.
-func (c *compiler) rowsToValidate(t *table) iter.Seq2[txnproto.Key, []Value] {
+func (c *ddlCompiler) rowsToValidate(t *table) iter.Seq2[txnproto.Key, []Value] {
 	return func(yield func(txnproto.Key, []Value) bool) {
 		rows, more := &c.db.rows, true
 		visit := func(k txnproto.Key) bool {
@@ -50,16 +50,18 @@ func (c *compiler) rowsToValidate(t *table) iter.Seq2[txnproto.Key, []Value] {
 }
 
 // auditor evaluates constraints outside the simulated transactions.
-func (d *Database) auditor() *running {
+func (d *execDatabase) auditor() *executor {
 	s := d.NewSession(nil)
 	s.rowLimit = maxAudited
-	return &running{Session: &s, store: &d.rows, variable: func(string) (Value, bool) { return Value{}, false }}
+	x := new(executor)
+	x.start(&s, &d.rows, nil, nil)
+	return x
 }
 
 // validateCheck tests a new check constraint against the existing rows.
-func (c *compiler) validateCheck(t *table, k check) {
+func (c *ddlCompiler) validateCheck(t *table, k check) {
 	d := c.db
-	f := newFrame(d.auditor(), 1, nil)
+	f := newFrame(d.newEnv(), 1, nil)
 	for key, row := range c.rowsToValidate(t) {
 		f.rows[0] = row
 		if v := k.cond.eval(f); !v.IsNull() && !v.IsTrue() {
@@ -69,7 +71,7 @@ func (c *compiler) validateCheck(t *table, k check) {
 }
 
 // validateReference tests a new foreign key against the existing rows.
-func (c *compiler) validateReference(f *reference) {
+func (c *ddlCompiler) validateReference(f *reference) {
 	d := c.db
 	for key, row := range c.rowsToValidate(f.from) {
 		if target, ok := f.target(row); !f.exempt(row) && (!ok || !d.rows.Get(target).Exists) {
@@ -78,16 +80,16 @@ func (c *compiler) validateReference(f *reference) {
 	}
 }
 
-func (d *Database) orphan(f *reference, child txnproto.Key) *Error {
+func (d *catalogDB) orphan(f *reference, child txnproto.Key) *Error {
 	return errorf(ForeignKeyViolation, "row %s violates foreign key constraint %q", d.keyName(child), f.name)
 }
 
 // noteWrite records a row for CheckConstraints. Duplicates are removed before the list grows.
-func (r *running) noteWrite(t *table, key txnproto.Key) {
-	if r.store == Store(&r.db.rows) {
+func (w *writer) noteWrite(t *table, key txnproto.Key) {
+	if w.access.isInitial() {
 		return
 	}
-	t.heap.written = t.heap.written || r.serializable()
+	w.run.engine.TableWritten(t)
 	if len(t.written) == cap(t.written) {
 		t.compactWritten()
 		t.written = slices.Grow(t.written, len(t.written)+64)
@@ -103,7 +105,7 @@ func (t *table) compactWritten() {
 // CheckConstraints returns the first violation of a not-null, check, unique or foreign-key
 // constraint that a run has introduced, or nil. It reads only the rows that the run wrote, and
 // the child tables of removed parents.
-func (d *Database) CheckConstraints(final txnproto.View) (err *Error) {
+func (d *execDatabase) CheckConstraints(final txnproto.View) (err *Error) {
 	defer catch(&err)
 	v := verifier{db: d, final: final, delta: map[txnproto.Key]int{}}
 	for _, t := range d.tables {
@@ -125,7 +127,7 @@ func (d *Database) CheckConstraints(final txnproto.View) (err *Error) {
 
 // verifier checks a final state from its rows, without trusting its index entries.
 type verifier struct {
-	db    *Database
+	db    *execDatabase
 	final txnproto.View
 	delta map[txnproto.Key]int // by unique index entry, the change in the number of rows with it
 }
@@ -159,7 +161,7 @@ func (v *verifier) entry(x *index, row []Value) (txnproto.Key, bool) {
 	if _, complete := x.values(row); !complete {
 		return 0, false
 	}
-	return x.entry(v.db, row, 0)
+	return x.entry(v.db.catalogDB, row, 0)
 }
 
 // count is the final number of rows with a key of a unique index.
@@ -178,7 +180,7 @@ func (v *verifier) checkRows(t *table) {
 	r := v.db.auditor()
 	for _, c := range v.changes(t) {
 		if c.row != nil {
-			r.check(t, c.row)
+			r.writer.check(t, c.row)
 		}
 	}
 }

@@ -9,10 +9,24 @@ import (
 // memoryView is a final state of which only Get is used.
 type memoryView struct {
 	txnproto.View
-	rows *Memory
+	rows *memoryStore
 }
 
 func (v memoryView) Get(k txnproto.Key) txnproto.Row { return v.rows.Get(k) }
+
+// writeLog is a store that records its successful writes.
+type writeLog struct {
+	Store
+	writes []txnproto.Op
+}
+
+func (l *writeLog) Try(op txnproto.Op) *txnproto.Result {
+	result := l.Store.Try(op)
+	if op.Kind.Writes() && result.Refused == txnproto.NoReason {
+		l.writes = append(l.writes, op)
+	}
+	return result
+}
 
 // TestCheckConstraints merges the writes of statements that ran without concurrency control.
 func TestCheckConstraints(t *testing.T) {
@@ -38,24 +52,25 @@ alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 		if _, err := d.Exec("schema", Source{Text: schema}, nil); err != nil {
 			t.Fatal(err)
 		}
-		initial := func() *Memory { return &Memory{rows: *d.rows.rows.Copy(), series: d.rows.series} }
+		initial := func() *memoryStore {
+			return &memoryStore{rows: *d.engine().rows.rows.Copy(), series: d.engine().rows.series}
+		}
 		final := initial()
 		for _, text := range []string{c.first, c.second} {
-			s, own := d.NewSession(nil), initial()
+			s, own := d.NewSession(nil), &writeLog{Store: initial()}
 			if _, a := s.Ask(own, Source{Text: text}, nil); a.Err != nil {
 				t.Fatal(a.Err)
 			}
-			for _, w := range own.undo {
-				row := own.Get(w.key)
-				final.set(w.key, row.Value, row.Exists)
+			for _, op := range own.writes {
+				final.set(op.Key, op.Value, op.Kind != txnproto.Delete)
 			}
 		}
 		var got Code
 		if err := d.CheckConstraints(memoryView{rows: final}); err != nil {
 			got = err.Code
 		}
-		if got != c.want || len(d.rows.series) != 1 {
-			t.Errorf("%s; %s: got %q and %d generated tables, want %q and 1", c.first, c.second, got, len(d.rows.series), c.want)
+		if got != c.want || len(d.engine().rows.series) != 1 {
+			t.Errorf("%s; %s: got %q and %d generated tables, want %q and 1", c.first, c.second, got, len(d.engine().rows.series), c.want)
 		}
 	}
 }

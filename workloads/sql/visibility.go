@@ -19,23 +19,23 @@ type tableScan struct {
 	owner nodes.Node
 }
 
-func (c *compiler) noteScan(t *table) {
-	if c.prepared != nil && c.targetsSystem(onPostgres) {
+func (c *queryCompiler) noteScan(t *table) {
+	if c.prepared != nil && c.db.rules.HidesOwnWrites {
 		c.prepared.scans = append(c.prepared.scans, tableScan{t, c.owner})
 	}
 }
 
 // enter makes part the running one, and returns the previous.
-func (s *Session) enter(part nodes.Node) nodes.Node {
-	previous := s.part
-	s.part = part
+func (r *reader) enter(part nodes.Node) nodes.Node {
+	previous := r.part
+	r.part = part
 	return previous
 }
 
 // visibilityStore hides the writes of each part of a statement from the others.
 type visibilityStore struct {
 	storeWrapper
-	run     *running
+	reader  *reader
 	scans   []tableScan
 	written btree.Map[txnproto.Key, beforeImage]
 }
@@ -53,7 +53,7 @@ func (s *visibilityStore) Try(op txnproto.Op) *txnproto.Result {
 	var hidden []txnproto.Row
 	s.written.Ascend(op.Key, func(k txnproto.Key, before beforeImage) bool {
 		within := k < max(op.End, op.Key+1)
-		if within && before.writer != s.run.part {
+		if within && before.writer != s.reader.part {
 			hidden = append(hidden, before.row)
 		}
 		return within
@@ -73,7 +73,7 @@ func (s *visibilityStore) Try(op txnproto.Op) *txnproto.Result {
 
 // write first saves the old row, if another part may still read its table.
 func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
-	r := s.run
+	r := s.reader
 	pending := func(scan tableScan) bool {
 		done := r.results[scan.owner] != nil && r.results[scan.owner].complete
 		return scan.table == r.db.ranges[op.Key>>placeBits].table && scan.owner != r.part && !done

@@ -16,7 +16,7 @@ type cte struct {
 }
 
 // with compiles a WITH clause, which may be nil, and makes its names visible.
-func (c *compiler) with(n *nodes.WithClause) {
+func (c *queryCompiler) with(n *nodes.WithClause) {
 	if n == nil {
 		return
 	}
@@ -31,8 +31,8 @@ func (c *compiler) with(n *nodes.WithClause) {
 	}
 }
 
-func (c *compiler) cte(n *nodes.CommonTableExpr) *cte {
-	e, inner := &cte{node: n}, c.nested(c.scope.around)
+func (c *queryCompiler) cte(n *nodes.CommonTableExpr) *cte {
+	e, inner := &cte{node: n}, c.nested(c.binder.scope.around)
 	inner.owner = n
 	c.refuseIf(n.SearchClause != nil || n.CycleClause != nil, n.Ctename, "WITH … SEARCH or CYCLE")
 	var result *query
@@ -41,13 +41,13 @@ func (c *compiler) cte(n *nodes.CommonTableExpr) *cte {
 		reads := c.subqueryReads()
 		e.query, heads = inner.query(s)
 		c.prepared.subqueries.markDerived(reads, false)
-		c.refuseIf(inner.reachesOut(e.query), n.Ctename, "a WITH query that uses an outer query's columns")
+		c.refuseIf(reachesOut(e.query), n.Ctename, "a WITH query that uses an outer query's columns")
 		result = e.query
 	} else {
 		c.refuseIf(c.inner, n.Ctename, "a data-modifying WITH query below the top level")
 		c.refuseUnder(onInnoDB|onSQLite, n.Ctename, "a data-modifying WITH query")
-		e.change = inner.change(n.Ctequery)
-		inner.checkChange(e.change)
+		e.change = inner.writes.change(n.Ctequery)
+		inner.writes.checkChange(e.change)
 		c.prepared.modifying = append(c.prepared.modifying, e)
 		result, heads = e.change.returning, e.change.heads
 	}
@@ -56,7 +56,7 @@ func (c *compiler) cte(n *nodes.CommonTableExpr) *cte {
 }
 
 // cteNamed returns the common table expression that a FROM item refers to, or nil.
-func (c *compiler) cteNamed(n *nodes.RangeVar) *cte {
+func (c *queryCompiler) cteNamed(n *nodes.RangeVar) *cte {
 	for _, e := range slices.Backward(c.ctes) {
 		if n.Schemaname == "" && e.node.Ctename == n.Relname {
 			return e
@@ -65,10 +65,10 @@ func (c *compiler) cteNamed(n *nodes.RangeVar) *cte {
 	return nil
 }
 
-func (c *compiler) addCTE(e *cte, n *nodes.RangeVar) int {
+func (c *queryCompiler) addCTE(e *cte, n *nodes.RangeVar) int {
 	c.refuseIf(e.change != nil && e.change.returning == nil, n.Relname, "reading a WITH query that has no RETURNING clause")
 	e.readers++
-	p := &part{name: n.Relname, columns: e.columns, query: &query{db: c.db, source: e.each}, derived: c.deriveCTE(e)}
+	p := &part{name: n.Relname, columns: e.columns, query: &query{source: &rowSource{cte: e}}, derived: c.deriveCTE(e)}
 	if e.query != nil && e.query.limit == nil {
 		p.query.union = e.query.union // for noteUnions
 	}
@@ -79,9 +79,9 @@ func (c *compiler) addCTE(e *cte, n *nodes.RangeVar) int {
 }
 
 // each yields the rows. Like PostgreSQL, a query evaluates, and so locks, only those that it needs.
-func (e *cte) each(r *running, yield func(*frame, []Value) bool) {
+func (e *cte) each(r *reader, yield func(*frame, []Value) bool) {
 	result := r.cached(e.node)
-	if !result.started && e.query != nil && e.readers == 1 && !r.writes {
+	if !result.started && e.query != nil && e.readers == 1 && !r.run.writes {
 		result.started, result.complete = true, true
 		r.query(e.query, nil, 0, func(f *frame, row []Value) bool {
 			result.add(f, row)
@@ -90,19 +90,19 @@ func (e *cte) each(r *running, yield func(*frame, []Value) bool) {
 		})
 		return
 	}
-	e.evaluate(r).each(r, yield)
+	e.evaluate(r).each(r.run, yield)
 }
 
 // evaluate returns all rows. After a partial evaluation it starts again: the snapshot is the same,
 // and the statement already holds its locks.
-func (e *cte) evaluate(r *running) *cachedRows {
+func (e *cte) evaluate(r *reader) *cachedRows {
 	result := r.cached(e.node)
 	if result.complete {
 		return result
 	}
 	if e.change != nil {
 		defer r.enter(r.enter(e.node))
-		result.rows, _ = r.apply(e.change)
+		result.rows, _ = r.writer.apply(e.change)
 		result.complete = true
 		return result
 	}
@@ -111,7 +111,7 @@ func (e *cte) evaluate(r *running) *cachedRows {
 }
 
 // finishWith runs the data-modifying queries that nothing has read, the last first, as PostgreSQL does.
-func (r *running) finishWith(st *Statement) {
+func (r *reader) finishWith(st *execStatement) {
 	for _, e := range slices.Backward(st.modifying) {
 		e.evaluate(r)
 	}
