@@ -50,7 +50,7 @@ func (eb *builder) mysqlTimeDiff(name string, args []*expression) *expression {
 		args = []*expression{args[1], args[0]}
 	} else {
 		unit, _ = intervalUnit(eb.keyword(name, args[0]))
-		eb.refuseIf(unit.IsNull() || unit.months > 0, name, "timestampdiff in months, quarters or years")
+		eb.refuseIf(unit.IsNull() || monthsOf(unit) > 0, name, "timestampdiff in months, quarters or years")
 		args, truncation = args[1:], 0
 	}
 	for i, a := range args {
@@ -72,7 +72,7 @@ func (eb *builder) unixTimestamp(name string, args []*expression) *expression {
 		if at.Nanosecond() == 0 || at.Unix() < 0 {
 			return IntValue(max(at.Unix(), 0))
 		}
-		return Value{kind: Numeric, scale: 6, n: at.UnixMicro()}
+		return newNumeric(at.UnixMicro(), 6)
 	})
 }
 
@@ -129,7 +129,7 @@ func applyModifier(at time.Time, modifier string) time.Time {
 		panic(refusal(-1, "the date modifier "+TextValue(modifier).Literal()))
 	}
 	by := parseInterval(modifier)
-	return shift(at.AddDate(0, int(by.months), 0), intervalValue(0, int64(by.days), by.n))
+	return shift(at.AddDate(0, monthsOf(by), 0), withoutMonths(by))
 }
 
 var strftimeLayouts = map[byte]string{

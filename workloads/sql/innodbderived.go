@@ -90,7 +90,7 @@ func (q *query) withFilter(test func(*frame) bool) *query {
 func (en *innodbEngine) materialize(q *query, s *step, f *frame) *cachedRows {
 	d := q.parts[s.part].derived
 	if d.cte != nil && d.cte.readers > 1 {
-		return d.cte.evaluate(en.reader)
+		return en.reader.evaluateCTE(d.cte)
 	}
 	result := en.reader.cached(d.node)
 	if result.complete {

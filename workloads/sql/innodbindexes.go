@@ -23,10 +23,9 @@ func (o *innodbOptimizer) chooseIndex(q *query) *path {
 		return best
 	}
 	if o.run.follows(otherIndex) {
-		plans.variants = max(plans.variants, len(others))
-		return others[plans.chosen.variant%len(others)]
+		return others[plans.pickVariant(len(others))]
 	}
-	plans.add(OtherPlan{kind: otherIndex, statement: o.run.statement.Source, likely: true}, func() (string, string) {
+	plans.add(otherIndex, o.run.statement.Source, true, func() (string, string) {
 		var names []string
 		for _, p := range others {
 			names = append(names, p.index.name)

@@ -12,8 +12,10 @@ import (
 const (
 	singleSteps        = 16
 	singleStepsOfLimit = 1000
-	maxBatch           = 1 << 16
 )
+
+// maxBatch is the most rows that one scan operation asks for.
+const maxBatch = 1 << 16
 
 // innodbLock returns the lock that reading a part takes, or nil for a consistent read.
 func (en *innodbEngine) innodbLock(q *query, at int) *locking {
@@ -22,7 +24,7 @@ func (en *innodbEngine) innodbLock(q *query, at int) *locking {
 	case q.locks[at] != nil:
 		return q.locks[at]
 	case en.locksReads, en.run.writes && level >= txnproto.RepeatableRead,
-		level == txnproto.Serializable && (en.run.session.open || en.run.session.Level(nil) == txnproto.DefaultLevel):
+		level == txnproto.Serializable && (en.run.session.Open() || en.run.session.Level(nil) == txnproto.DefaultLevel):
 		return &locking{strength: txnproto.ForShare}
 	default:
 		return nil

@@ -34,6 +34,12 @@ func (v Value) length() int64 {
 	return (int64(v.months)*daysPerMonth+int64(v.days))*microsPerDay + v.n
 }
 
+// monthsOf returns the months field of an interval.
+func monthsOf(v Value) int { return int(v.months) }
+
+// withoutMonths returns the days and the time of an interval.
+func withoutMonths(v Value) Value { return intervalValue(0, int64(v.days), v.n) }
+
 // intervalUnit returns the length of a unit, given in the singular or plural.
 func intervalUnit(name string) (Value, bool) {
 	if name != "ms" && name != "us" && name != "s" {

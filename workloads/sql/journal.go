@@ -24,7 +24,7 @@ func (c *commandCompiler) journalMode(s *execStatement, value string) {
 	c.refuseIf(j.mode != "" && j.mode != mode && c.db.dialect.ExecutionRules().JournalModes, "journal_mode", "changing between WAL and a rollback journal")
 	j.mode = mode
 	s.do = func(r *executor) {
-		if r.run.session.open && !j.applied && r.run.rules.JournalModes {
+		if r.run.session.Open() && !j.applied && r.run.rules.JournalModes {
 			panic(refusal(-1, "PRAGMA journal_mode inside a transaction"))
 		}
 		j.applied = true

@@ -63,13 +63,13 @@ func (o *output) sortByHeap() {
 func (en *pgEngine) LimitReached(q *query) {
 	plans := &en.db.plans
 	if q.rescannable {
-		plans.add(OtherPlan{kind: rescannedSubquery, statement: en.run.statement.Source, likely: true}, func() (string, string) {
+		plans.add(rescannedSubquery, en.run.statement.Source, true, func() (string, string) {
 			return "with a repeated subquery", fmt.Sprintf(`"%s" can change more rows than its LIMIT: depending on the query plan, `+
 				"PostgreSQL runs the locking subquery again for each outer row. Move it into a WITH query, which runs once", excerpt(en.run.statement))
 		})
 	}
 	if q.limitsUnordered() {
-		plans.add(OtherPlan{kind: limitInHeapOrder, statement: en.run.statement.Source}, func() (string, string) {
+		plans.add(limitInHeapOrder, en.run.statement.Source, false, func() (string, string) {
 			return "with rows in heap order", fmt.Sprintf(`"%s" leaves it to the query plan which rows its LIMIT takes, `+
 				"and PostgreSQL often finds updated rows last: order it by a unique key", excerpt(en.run.statement))
 		})

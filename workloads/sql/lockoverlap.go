@@ -115,11 +115,11 @@ func (en *pgEngine) EndStatement() {
 	}
 	log := &en.server.requests
 	if concurrent := log.count-u.since >= u.own; concurrent {
-		plans.add(OtherPlan{kind: otherLockOrder, statement: en.run.statement.Source, likely: en.contended()}, func() (string, string) {
+		plans.add(otherLockOrder, en.run.statement.Source, en.contended(), func() (string, string) {
 			return "with another lock order", lockOrderCaveat(en.run.statement, u.first, plans.adverse)
 		})
 	} else if u.assignsKey {
-		plans.add(OtherPlan{kind: otherLockOrder, statement: en.run.statement.Source}, func() (string, string) {
+		plans.add(otherLockOrder, en.run.statement.Source, false, func() (string, string) {
 			return "with another row order", fmt.Sprintf(`"%s" checks a unique key after each row, in an order that depends on the `+
 				"query plan: move the keys out of the way with a first UPDATE, such as to negative values", excerpt(en.run.statement))
 		})

@@ -103,7 +103,7 @@ func (c *commandCompiler) lockTables(s *execStatement, n *nodes.LockStmt) {
 	}
 	s.tag, s.namedLock = lockTableTag, lockTableTag
 	s.do = func(r *executor) {
-		if !r.run.session.open {
+		if !r.run.session.Open() {
 			raise(NoTransaction, "LOCK TABLE can only be used in transaction blocks")
 		}
 		for _, t := range tables {

@@ -66,17 +66,23 @@ func (r *run) follows(kind planKind) bool {
 	return chosen.kind == kind && r.statement != nil && chosen.statement == r.statement.Source
 }
 
-// add records an alternative. describe is called only for a new one.
-func (l *planLog) add(p OtherPlan, describe func() (change, caveat string)) {
-	at := slices.IndexFunc(l.others, func(o OtherPlan) bool { return o.kind == p.kind && o.statement == p.statement })
+// add records that the server may decide otherwise for a statement. likely says that this matters to a long
+// run, not only to one schedule. describe is called only for a new alternative.
+func (l *planLog) add(kind planKind, statement Source, likely bool, describe func() (change, caveat string)) {
+	at := slices.IndexFunc(l.others, func(o OtherPlan) bool { return o.kind == kind && o.statement == statement })
 	switch {
 	case at >= 0:
-		l.others[at].likely = l.others[at].likely || p.likely
+		l.others[at].likely = l.others[at].likely || likely
 	case len(l.others) < maxOtherPlans:
-		p.Change, p.Caveat = describe()
-		p.Caveat = input.Printable(p.Caveat)
-		l.others = append(l.others, p)
+		change, caveat := describe()
+		l.others = append(l.others, OtherPlan{Change: change, Caveat: input.Printable(caveat), kind: kind, statement: statement, likely: likely})
 	}
+}
+
+// pickVariant returns which of n alternatives the replay takes, and records their number for NextPlan.
+func (l *planLog) pickVariant(n int) int {
+	l.variants = max(l.variants, n)
+	return l.chosen.variant % n
 }
 
 // excerpt is the start of a statement, on one line.

@@ -276,7 +276,7 @@ func (x *index) fit(i int, v Value) (Value, bool) {
 	}
 	w = t.time.exact().convert(w)
 	if t.pads {
-		w.s = trimBlanks(w.s)
+		w = trimPadding(w)
 	}
 	return w, v.kind == Text || order(v, w) == 0
 }
@@ -321,7 +321,7 @@ func (p *path) limit(b *bound, f *frame) (limit, bool) {
 	}
 	w := t.time.exact().convert(v)
 	if t.pads {
-		w.s = trimBlanks(w.s)
+		w = trimPadding(w)
 	}
 	if (p.index.direct || p.index.narrow) && (v.kind == Numeric || v.kind == Float) {
 		if x := v.Float(); !(math.Abs(x) < middle) {

@@ -45,7 +45,7 @@ func (c *commandCompiler) setPlanner(s *execStatement, n *nodes.VariableSetStmt,
 		if !n.IsLocal {
 			set(&r.run.session.settings.usualScans)
 		}
-		if !n.IsLocal || r.run.session.open {
+		if !n.IsLocal || r.run.session.Open() {
 			set(&r.run.session.settings.scans)
 		}
 	}

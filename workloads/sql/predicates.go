@@ -62,10 +62,11 @@ func (c *exprCompiler) like(n *nodes.A_Expr, op string) *expression {
 		if x.IsNull() || y.IsNull() {
 			return Value{}
 		}
+		pattern := fold.apply(y).s
 		if !escapes {
-			y.s = strings.ReplaceAll(y.s, `\`, `\\`)
+			pattern = strings.ReplaceAll(pattern, `\`, `\\`)
 		}
-		return BoolValue(matches(fold.apply(x).s, fold.apply(y).s) != strings.HasPrefix(op, "!"))
+		return BoolValue(matches(fold.apply(x).s, pattern) != strings.HasPrefix(op, "!"))
 	})
 	e.kind = Bool
 	return e

@@ -202,7 +202,7 @@ func (r *reader) partRows(q *query, s *step, f *frame, wanted int, next func(row
 	p := q.parts[s.part]
 	switch {
 	case q.union != nil:
-		return q.union.each(r, f.around, wanted, func(row []Value) bool {
+		return r.unionRows(q.union, f.around, wanted, func(row []Value) bool {
 			f.rows[s.part] = row
 			return next(1)
 		})
@@ -343,7 +343,7 @@ func (r *reader) groups(q *query, f *frame, yield func(*frame)) {
 // sourceRows yields the rows of a result that the statement computes only once.
 func (r *reader) sourceRows(s *rowSource, yield func(*frame, []Value) bool) {
 	if s.cte != nil {
-		s.cte.each(r, yield)
+		r.cteRows(s.cte, yield)
 		return
 	}
 	r.once(s.node, s.query, 0).distinct(s.fold).each(r.run, yield)

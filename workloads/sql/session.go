@@ -215,6 +215,9 @@ func (s *execSession) fail(store Store) {
 	}
 }
 
+// clearFailure lets a transaction continue after an error.
+func (s *execSession) clearFailure() { s.failed = false }
+
 // setAutocommit commits the open transaction if autocommit was off and is turned on.
 func (s *execSession) setAutocommit(r *executor, on bool, a *Answer) {
 	commits := on && s.manual && s.open

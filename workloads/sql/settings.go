@@ -105,7 +105,7 @@ func (c *commandCompiler) vacuum(s *execStatement, n *nodes.VacuumStmt) {
 	}
 	s.Verb, s.tag = Sets, "VACUUM"
 	s.do = func(r *executor) {
-		if n.IsVacuumCmd && r.run.session.open {
+		if n.IsVacuumCmd && r.run.session.Open() {
 			raise(ActiveTransaction, "VACUUM cannot run inside a transaction block")
 		}
 	}

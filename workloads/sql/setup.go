@@ -30,12 +30,12 @@ func (s *setupSession) run(t Source, variable func(string) (Value, bool)) (a Ans
 	if a.Ends != GoesOn {
 		d.rows.End(a.Ends == Commit)
 	}
-	s.session.failed = false
+	s.session.clearFailure()
 	return a, true
 }
 
 // inTransaction reports whether a transaction block is open.
-func (s *setupSession) inTransaction() bool { return s.session.open }
+func (s *setupSession) inTransaction() bool { return s.session.Open() }
 
 // end finishes loading the file.
 func (s *setupSession) end() { s.db.declared.loading = false }

@@ -86,7 +86,7 @@ func (en *pgEngine) mayScan() bool {
 // prefersTableScan reports whether an adverse plan, or the one given to UsePlan, scans a table.
 func (en *pgEngine) prefersTableScan(t *table) bool {
 	plans := &en.db.plans
-	return (plans.adverse || plans.chosen.kind == scannedTables) && en.mayScan() &&
+	return (plans.adverse || plans.chosen.ScansTables()) && en.mayScan() &&
 		(en.db.isSmall(t) || slices.Contains(plans.wide, wideSearch{en.run.statement.Source, t.name}))
 }
 

@@ -156,16 +156,16 @@ func (eb *builder) extract(name string, args []*expression) *expression {
 		result = Float
 	}
 	return eb.strict(name, result, args[1:], func(_ *frame, v []Value) Value {
-		n := Value{kind: Numeric, scale: 6}
+		var n Value
 		switch {
 		case kind == notTime: // here a year has 365.25 days
-			n.n = v[0].length() + int64(v[0].months/12)*(microsPerDay*21/4)
+			n = newNumeric(v[0].length()+int64(monthsOf(v[0])/12)*(microsPerDay*21/4), 6)
 		case of != nil:
 			n = IntValue(int64(of(instant(v[0], kind))))
 		case kind == date:
 			n = IntValue(instant(v[0], kind).Unix())
 		default:
-			n.n = instant(v[0], kind).UnixMicro()
+			n = newNumeric(instant(v[0], kind).UnixMicro(), 6)
 		}
 		return convert(n, result, name)
 	})

@@ -209,13 +209,13 @@ func (q *query) noteUnions() {
 	}
 }
 
-// each yields the rows, and reports false when yield has. wanted is as for running.query. Whether
+// unionRows yields the rows, and reports false when yield has. wanted is as for running.query. Whether
 // LIMIT saves reads and locks depends on the server:
 //
 //	PostgreSQL, SQLite  stop early, but first read all arms of which they remove duplicates
 //	MySQL               stops early
 //	MariaDB             reads all arms
-func (u *union) each(r *reader, around *frame, wanted int, yield func([]Value) bool) bool {
+func (r *reader) unionRows(u *union, around *frame, wanted int, yield func([]Value) bool) bool {
 	buffered, sorts := r.run.engine.UnionBuffer(u)
 	var rows [][]Value
 	var held heldRows
@@ -284,7 +284,7 @@ func (u *union) key(row []Value) string {
 		switch key[i] = u.columns[i].fold.apply(v); {
 		case v.kind == Interval:
 			key[i] = IntValue(v.length())
-		case v.kind == Numeric && v.scale > 0:
+		case v.kind == Numeric && scaleOf(v) > 0:
 			key[i] = TextValue(strings.TrimSuffix(strings.TrimRight(v.String(), "0"), "."))
 		case v.kind.isNumber():
 			key[i] = TextValue(v.String())

@@ -490,3 +490,20 @@ func display(v Value, numericBooleans bool) string {
 		return v.String()
 	}
 }
+
+// Text returns the contents of a string value, and "" for any other kind.
+func (v Value) Text() string { return v.s }
+
+// newNumeric returns the decimal that has the given digits, scale of them after the point.
+func newNumeric(digits int64, scale uint8) Value {
+	return Value{kind: Numeric, n: digits, scale: scale}
+}
+
+// scaleOf returns the number of digits after the point of a decimal, including guard digits.
+func scaleOf(v Value) int { return int(v.scale) }
+
+// trimPadding removes the trailing spaces of a string, which are insignificant in char(n).
+func trimPadding(v Value) Value {
+	v.s = trimBlanks(v.s)
+	return v
+}

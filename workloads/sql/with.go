@@ -78,8 +78,8 @@ func (c *queryCompiler) addCTE(e *cte, n *nodes.RangeVar) int {
 	return c.addPart(p)
 }
 
-// each yields the rows. Like PostgreSQL, a query evaluates, and so locks, only those that it needs.
-func (e *cte) each(r *reader, yield func(*frame, []Value) bool) {
+// cteRows yields the rows of a WITH query. Like PostgreSQL, a query evaluates, and so locks, only those that it needs.
+func (r *reader) cteRows(e *cte, yield func(*frame, []Value) bool) {
 	result := r.cached(e.node)
 	if !result.started && e.query != nil && e.readers == 1 && !r.run.writes {
 		result.started, result.complete = true, true
@@ -90,12 +90,12 @@ func (e *cte) each(r *reader, yield func(*frame, []Value) bool) {
 		})
 		return
 	}
-	e.evaluate(r).each(r.run, yield)
+	r.evaluateCTE(e).each(r.run, yield)
 }
 
-// evaluate returns all rows. After a partial evaluation it starts again: the snapshot is the same,
+// evaluateCTE returns all rows of a WITH query. After a partial evaluation it starts again: the snapshot is the same,
 // and the statement already holds its locks.
-func (e *cte) evaluate(r *reader) *cachedRows {
+func (r *reader) evaluateCTE(e *cte) *cachedRows {
 	result := r.cached(e.node)
 	if result.complete {
 		return result
@@ -113,6 +113,6 @@ func (e *cte) evaluate(r *reader) *cachedRows {
 // finishWith runs the data-modifying queries that nothing has read, the last first, as PostgreSQL does.
 func (r *reader) finishWith(st *execStatement) {
 	for _, e := range slices.Backward(st.modifying) {
-		e.evaluate(r)
+		r.evaluateCTE(e)
 	}
 }
