@@ -31,7 +31,7 @@ func TestAnswers(t *testing.T) {
 			d := &Database{}
 			s := d.NewSession(nil)
 			var got strings.Builder
-			for _, part := range Split(Source{string(text), 1}) {
+			for _, part := range Split(Source{Text: string(text), Line: 1}) {
 				got.WriteString(ask(d, &s, part))
 			}
 			if diff := cmp.Diff(strings.Split(string(want), "\n"), strings.Split(got.String(), "\n")); diff != "" {
@@ -43,9 +43,9 @@ func TestAnswers(t *testing.T) {
 
 // ask runs one statement on the rows of the start, and writes its answer as psql does.
 func ask(d *Database, s *Session, text Source) string {
-	st, a := s.Ask(&d.engine().rows, text, nil)
+	st, a := s.Ask(&d.engine().Rows, text, nil)
 	if a.Ends != GoesOn {
-		d.engine().rows.End(a.Ends == Commit)
+		d.engine().Rows.End(a.Ends == Commit)
 	}
 	if a.Err != nil {
 		return "ERROR:  " + string(a.Err.Code) + "\n"
@@ -63,7 +63,7 @@ func ask(d *Database, s *Session, text Source) string {
 			b.WriteByte('\n')
 		}
 	}
-	if st.prepared.query == nil {
+	if st.prepared.Query == nil {
 		b.WriteString(a.Tag + "\n")
 	}
 	return b.String()

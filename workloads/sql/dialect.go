@@ -4,6 +4,14 @@ import (
 	"cmp"
 
 	"interleave/internal/base/registry"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/frontend"
+	"interleave/internal/sql/innodb"
+	"interleave/internal/sql/postgres"
+	"interleave/internal/sql/sqlite"
+	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
 
@@ -34,23 +42,23 @@ type Dialect struct {
 	// CountsTruth displays true as 1 and false as 0, as systems without a boolean type do.
 	CountsTruth bool
 
-	builtin frontDialect // nil in a dialect that the caller has defined
+	builtin frontend.Dialect // nil in a dialect that the caller has defined
 }
 
 var (
 	// Postgres is the dialect of PostgreSQL.
-	Postgres = &Dialect{Name: "postgres", builtin: pgDialect{}}
+	Postgres = &Dialect{Name: "postgres", builtin: postgres.Dialect{}}
 
 	// InnoDB is the dialect of MySQL and MariaDB. Errors have the servers' numbers.
 	InnoDB = &Dialect{
 		Name: "innodb", KeepsTransaction: true, LocksRanges: true, SetsNext: true, BeginCommits: true, CountsTruth: true,
-		builtin: innodbDialect{},
+		builtin: innodb.Dialect{},
 	}
 
 	// SQLite is the dialect of SQLite. Errors have the names of its result codes.
 	SQLite = &Dialect{
 		Name: "sqlite", KeepsTransaction: true, CommitsLock: true, Refuses: true, SaveBegins: true, CountsTruth: true,
-		builtin: sqliteDialect{},
+		builtin: sqlite.Dialect{},
 	}
 )
 
@@ -69,7 +77,7 @@ func modelledBy(protocol string) *Dialect {
 
 // serverOf returns the implementation of the system that p models. It returns nil if there is none, or if
 // p is nil.
-func serverOf(p *txnproto.Protocol) frontDialect {
+func serverOf(p *txnproto.Protocol) frontend.Dialect {
 	if p == nil {
 		return nil
 	}
@@ -89,30 +97,30 @@ func (d *Dialect) Stricter(protocol string) []Beginning {
 }
 
 // Text returns a value as the system's client displays it.
-func (d *Dialect) Text(v Value) string { return display(v, d.CountsTruth) }
+func (d *Dialect) Text(v Value) string { return value.Display(v, d.CountsTruth) }
 
 // Lacks returns the caveats of a statement and its schema, one per line: what the system does not
 // have, and what the simulator accepts but does not model. It returns "" if there are none.
 func (d *Dialect) Lacks(s *Statement) string {
-	return statementCaveats(d.implementation(), s.compiled())
+	return frontend.StatementCaveats(d.implementation(), s.compiled())
 }
 
 // implementation returns the engine's view of d. A nil dialect is Postgres.
-func (d *Dialect) implementation() frontDialect {
+func (d *Dialect) implementation() frontend.Dialect {
 	switch d {
 	case nil:
 		return Postgres.builtin
 	case Postgres, InnoDB, SQLite:
 		return d.builtin
 	}
-	c := &customDialect{name: d.Name, semantics: *pgDialect{}.Semantics()}
+	c := &customDialect{name: d.Name, semantics: *postgres.Dialect{}.Semantics()}
 	c.semantics.PrintsBooleansAsIntegers = d.CountsTruth
-	c.rules.Errors = rulesOf(d.builtin).Errors // a copy of a built-in dialect keeps its error codes
+	c.rules.Errors = exec.RulesOf(d.builtin).Errors // a copy of a built-in dialect keeps its error codes
 	return c
 }
 
-func (d *Dialect) options() sessionOptions {
-	return sessionOptions{
+func (d *Dialect) options() exec.SessionOptions {
+	return exec.SessionOptions{
 		KeepsTransaction: d.KeepsTransaction, ReadsFirst: d.ReadsFirst, LocksRanges: d.LocksRanges, SetsNext: d.SetsNext,
 		CommitsLock: d.CommitsLock, Refuses: d.Refuses, BeginCommits: d.BeginCommits, SaveBegins: d.SaveBegins,
 	}
@@ -121,20 +129,24 @@ func (d *Dialect) options() sessionOptions {
 // customDialect implements a Dialect that the caller has defined. It compiles statements as PostgreSQL does,
 // but has none of its execution rules.
 type customDialect struct {
-	pgDialect
+	postgres.Dialect
 	name      string
-	semantics semantics
-	rules     execRules
+	semantics expr.Semantics
+	rules     exec.Rules
 }
 
-func (c *customDialect) Identity() dialectID        { return dialectID{Name: c.name, System: onPostgres} }
-func (c *customDialect) Semantics() *semantics      { return &c.semantics }
-func (c *customDialect) ExecutionRules() *execRules { return &c.rules }
+func (c *customDialect) Identity() diag.Target {
+	return diag.Target{Name: c.name, System: diag.OnPostgres}
+}
+
+func (c *customDialect) Semantics() *expr.Semantics { return &c.semantics }
+
+func (c *customDialect) ExecutionRules() *exec.Rules { return &c.rules }
 
 // Engine returns InnoDB's engine if the dialect locks ranges.
-func (c *customDialect) Engine(x *executor) engine {
-	if x.run.session.options.LocksRanges {
-		return innodbDialect{}.Engine(x)
+func (c *customDialect) Engine(x *exec.Executor) exec.Engine {
+	if x.Run.Session.Options.LocksRanges {
+		return innodb.Dialect{}.Engine(x)
 	}
-	return c.pgDialect.Engine(x)
+	return c.Dialect.Engine(x)
 }

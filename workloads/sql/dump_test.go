@@ -17,7 +17,7 @@ func TestDump(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return Source{string(text), 1}
+		return Source{Text: string(text), Line: 1}
 	}
 	for _, name := range []string{"copy.sql", "inserts.sql"} {
 		d := &Database{}
@@ -70,7 +70,7 @@ func TestRefusedSchemas(t *testing.T) {
 		{"select " + strings.Repeat("(", 1001), "limit of 1000"},
 		{"select 1" + strings.Repeat("+1", 10_000), "limit of 20000 tokens"},
 	} {
-		_, err := new(Database).Exec("f", Source{"create table t (n int, s text);\n" + c[0], 1}, nil)
+		_, err := new(Database).Exec("f", Source{Text: "create table t (n int, s text);\n" + c[0], Line: 1}, nil)
 		if err == nil || !strings.Contains(err.Error(), c[1]) {
 			t.Errorf("%.80s: %v, want %q", c[0], err, c[1])
 		}
@@ -79,7 +79,7 @@ func TestRefusedSchemas(t *testing.T) {
 
 func TestAuditHasAHigherRowLimit(t *testing.T) {
 	d := new(Database)
-	if _, err := d.Exec("f", Source{"create table g (a int primary key); insert into g select i from generate_series(1, 300000000) i", 1}, nil); err != nil {
+	if _, err := d.Exec("f", Source{Text: "create table g (a int primary key); insert into g select i from generate_series(1, 300000000) i", Line: 1}, nil); err != nil {
 		t.Fatal(err)
 	}
 	s, _ := d.Prepare(Source{Text: "select count(*) from g"})

@@ -1,133 +1,64 @@
 package sql
 
 import (
-	"fmt"
-
-	"interleave/internal/base/input"
+	"interleave/internal/sql/diag"
 	"interleave/txnproto"
 )
 
-// Code is an SQLSTATE, as PostgreSQL's manual lists them in appendix A.
-type Code string
+// Error is the error of a statement. It has the fields Code, Text and At, which is an offset in the
+// statement's text, or -1. Its method Retry reports whether the transaction may succeed if it is retried.
+type Error = diag.Error
 
-// The codes that statements can end with here.
+// Code is an SQLSTATE, as listed in appendix A of the PostgreSQL manual, or another system's error code.
+type Code = diag.Code
+
+// The error codes.
 const (
-	DivisionByZero      Code = "22012"
-	OutOfRange          Code = "22003"
-	InvalidText         Code = "22P02"
-	TooLong             Code = "22001"
-	InvalidLimit        Code = "2201W"
-	CardinalityWrong    Code = "21000"
-	NotNullViolation    Code = "23502"
-	ForeignKeyViolation Code = "23503"
-	UniqueViolation     Code = "23505"
-	CheckViolation      Code = "23514"
-	ActiveTransaction   Code = "25001"
-	ReadOnlyTransaction Code = "25006"
-	NoTransaction       Code = "25P01"
-	FailedTransaction   Code = "25P02"
-	NoSavepoint         Code = "3B001"
-	SerializationError  Code = "40001"
-	DeadlockDetected    Code = "40P01"
-	StatementUnknown    Code = "40003"
-	SyntaxError         Code = "42601"
-	UndefinedColumn     Code = "42703"
-	AmbiguousColumn     Code = "42702"
-	UndefinedTable      Code = "42P01"
-	UndefinedFunction   Code = "42883"
-	UndefinedParameter  Code = "42P02"
-	DuplicateTable      Code = "42P07"
-	DuplicateColumn     Code = "42701"
-	DatatypeMismatch    Code = "42804"
-	GroupingError       Code = "42803"
-	InvalidForeignKey   Code = "42830"
-	InvalidConflict     Code = "42P10"
-	InvalidParameter    Code = "22023"
-	LockNotAvailable    Code = "55P03"
-	NotSupported        Code = "0A000"
-	TooLarge            Code = "54000"
-	LimitExceeded       Code = "53400" // a resource limit of the simulator
+	DivisionByZero      = diag.DivisionByZero      // 22012
+	OutOfRange          = diag.OutOfRange          // 22003
+	InvalidText         = diag.InvalidText         // 22P02
+	TooLong             = diag.TooLong             // 22001
+	InvalidLimit        = diag.InvalidLimit        // 2201W
+	CardinalityWrong    = diag.CardinalityWrong    // 21000
+	NotNullViolation    = diag.NotNullViolation    // 23502
+	ForeignKeyViolation = diag.ForeignKeyViolation // 23503
+	UniqueViolation     = diag.UniqueViolation     // 23505
+	CheckViolation      = diag.CheckViolation      // 23514
+	ActiveTransaction   = diag.ActiveTransaction   // 25001
+	ReadOnlyTransaction = diag.ReadOnlyTransaction // 25006
+	NoTransaction       = diag.NoTransaction       // 25P01
+	FailedTransaction   = diag.FailedTransaction   // 25P02
+	NoSavepoint         = diag.NoSavepoint         // 3B001
+	SerializationError  = diag.SerializationError  // 40001
+	DeadlockDetected    = diag.DeadlockDetected    // 40P01
+	StatementUnknown    = diag.StatementUnknown    // 40003
+	SyntaxError         = diag.SyntaxError         // 42601
+	UndefinedColumn     = diag.UndefinedColumn     // 42703
+	AmbiguousColumn     = diag.AmbiguousColumn     // 42702
+	UndefinedTable      = diag.UndefinedTable      // 42P01
+	UndefinedFunction   = diag.UndefinedFunction   // 42883
+	UndefinedParameter  = diag.UndefinedParameter  // 42P02
+	DuplicateTable      = diag.DuplicateTable      // 42P07
+	DuplicateColumn     = diag.DuplicateColumn     // 42701
+	DatatypeMismatch    = diag.DatatypeMismatch    // 42804
+	GroupingError       = diag.GroupingError       // 42803
+	InvalidForeignKey   = diag.InvalidForeignKey   // 42830
+	InvalidConflict     = diag.InvalidConflict     // 42P10
+	InvalidParameter    = diag.InvalidParameter    // 22023
+	LockNotAvailable    = diag.LockNotAvailable    // 55P03
+	NotSupported        = diag.NotSupported        // 0A000
+	TooLarge            = diag.TooLarge            // 54000
+	LimitExceeded       = diag.LimitExceeded       // 53400; a resource limit of the simulator
 
-	// Of SQLite
-	SQLiteBusy         Code = "SQLITE_BUSY"
-	SQLiteBusySnapshot Code = "SQLITE_BUSY_SNAPSHOT"
+	// SQLite's result codes.
+	SQLiteBusy         = diag.SQLiteBusy         // SQLITE_BUSY
+	SQLiteBusySnapshot = diag.SQLiteBusySnapshot // SQLITE_BUSY_SNAPSHOT
 
-	// Of MySQL and MariaDB
-	RecordChanged   Code = "1020" // MariaDB only
-	LockWaitTimeout Code = "1205"
-	LockDeadlock    Code = "1213"
+	// The error numbers of MySQL and MariaDB.
+	RecordChanged   = diag.RecordChanged   // 1020; MariaDB only
+	LockWaitTimeout = diag.LockWaitTimeout // 1205
+	LockDeadlock    = diag.LockDeadlock    // 1213
 )
 
-// aborts is the one table of what the simulator's reasons are in SQL. What a protocol does to
-// keep its promise is a serialization failure to its clients, whatever it is called inside.
-var aborts = [txnproto.NumReasons]struct {
-	code Code
-	text string
-}{
-	txnproto.Deadlock:          {DeadlockDetected, "deadlock detected"},
-	txnproto.WaitDie:           {DeadlockDetected, "deadlock prevented (wait-die): lock conflict with an older transaction"},
-	txnproto.Wounded:           {DeadlockDetected, "deadlock prevented (wound-wait): wounded by an older transaction"},
-	txnproto.NoWait:            {LockNotAvailable, "could not obtain lock"},
-	txnproto.LockTimeout:       {LockNotAvailable, "canceling statement due to lock timeout"},
-	txnproto.TSOrder:           {SerializationError, "could not serialize access due to a timestamp-order violation"},
-	txnproto.Validation:        {SerializationError, "could not serialize access due to concurrent update"},
-	txnproto.WriteConflict:     {SerializationError, "could not serialize access due to concurrent update"},
-	txnproto.SSIPivot:          {SerializationError, "could not serialize access due to read/write dependencies among transactions"},
-	txnproto.Cascade:           {SerializationError, "could not serialize access due to a cascading abort"},
-	txnproto.LeaderChange:      {StatementUnknown, "node failure or leader change"},
-	txnproto.RPCTimeout:        {StatementUnknown, "timed out waiting for the server"},
-	txnproto.CannotLock:        {LockNotAvailable, "could not obtain lock on row"},
-	txnproto.Constraint:        {UniqueViolation, "duplicate key value violates unique constraint"},
-	txnproto.Reconnaissance:    {SerializationError, "could not serialize access: the read/write set changed after reconnaissance"},
-	txnproto.Pending:           {SerializationError, "could not serialize access due to concurrent update"},
-	txnproto.ForwardValidation: {SerializationError, "could not serialize access due to read/write dependencies among transactions"},
-}
-
-// Error is how a statement ends that cannot be done.
-type Error struct {
-	Code Code
-	Text string
-	At   int // where in the statement's text; -1: nowhere in particular
-}
-
-// Error returns the error as PostgreSQL's client shows it with its code.
-func (e *Error) Error() string { return fmt.Sprintf("ERROR:  %s: %s", e.Code, input.Printable(e.Text)) }
-
-// Retry reports whether the same transaction may succeed when it is tried again.
-func (e *Error) Retry() bool {
-	switch e.Code {
-	case SerializationError, DeadlockDetected, SQLiteBusy, SQLiteBusySnapshot, RecordChanged, LockWaitTimeout, LockDeadlock:
-		return true
-	default:
-		return false
-	}
-}
-
-// AbortError is the error that a client gets when its transaction is aborted for a reason of
-// the protocol's.
-func AbortError(r txnproto.AbortReason) *Error {
-	if r > txnproto.NumReasons {
-		return errorf(SerializationError, "could not serialize access (%v): %s", r, r.Help())
-	}
-	return &Error{Code: aborts[r].code, Text: aborts[r].text, At: -1}
-}
-
-func errorf(c Code, format string, args ...any) *Error {
-	return &Error{Code: c, Text: fmt.Sprintf(format, args...), At: -1}
-}
-
-// raise ends the statement under way. Expressions are evaluated by many small functions; the
-// error goes past them to the one place that has begun the statement (catch).
-func raise(c Code, format string, args ...any) { panic(errorf(c, format, args...)) }
-
-// catch takes up what was raised. It lets all else pass: a program that is cut off in the
-// middle of an operation is unwound by a panic of its own.
-func catch(err **Error) {
-	switch r := recover().(type) {
-	case nil:
-	case *Error:
-		*err = r
-	default:
-		panic(r)
-	}
-}
+// AbortError returns the error that a client gets when the protocol aborts its transaction.
+func AbortError(r txnproto.AbortReason) *Error { return diag.AbortError(r) }

@@ -28,15 +28,15 @@ func TestIndexesDoNotChangeResults(t *testing.T) {
 		"a": {"-2147483648", "-2147483647", "-1", "0", "1", "2", "2147483647"}, "b": {"1", "2", "3", "9000000000000000000"},
 		"s": {"''", "'a'", "'ab'", "'b'"}, "n": {"1.0", "1.50", "2"}, "d": {"'2024-01-05'", "'2024-1-6'"},
 	}
-	value := func(column string) string { return pick(append(domains[column], "null")...) }
+	text := func(column string) string { return pick(append(domains[column], "null")...) }
 	bound := func(column string) string {
 		switch {
 		case column == "d":
-			return pick(value("d"), "timestamp '2024-01-05 00:00'", "timestamp '2024-01-05 10:00'")
+			return pick(text("d"), "timestamp '2024-01-05 00:00'", "timestamp '2024-01-05 10:00'")
 		case column != "s" && r.IntN(3) == 0:
 			return pick("0.5", "1.5", "1.0", "-3000000000", "3000000000", "7")
 		default:
-			return value(column)
+			return text(column)
 		}
 	}
 	for _, definition := range indexes {
@@ -46,7 +46,7 @@ func TestIndexesDoNotChangeResults(t *testing.T) {
 		mustExec(t, &indexed, setup+"create "+definition)
 		for _, id := range r.Perm(60) {
 			row := fmt.Sprintf("insert into t values (%d, %s, %s, %s, %s, %s, %s)",
-				id-5, value("a"), value("b"), value("s"), value("n"), value("d"), pick("null", fmt.Sprint(id)))
+				id-5, text("a"), text("b"), text("s"), text("n"), text("d"), pick("null", fmt.Sprint(id)))
 			mustExec(t, &plain, row)
 			mustExec(t, &indexed, row)
 		}
@@ -55,8 +55,8 @@ func TestIndexesDoNotChangeResults(t *testing.T) {
 			where, n := "true", r.IntN(len(columns))
 			for _, c := range columns[:n] {
 				where += " and " + pick(
-					fmt.Sprintf("%s in (%s%s)", c, value(c), pick("", ", "+value(c))), c+" is null",
-					fmt.Sprintf("(%s = %s or %[1]s is null or %[1]s = %[3]s and id > 9)", c, value(c), value(c)),
+					fmt.Sprintf("%s in (%s%s)", c, text(c), pick("", ", "+text(c))), c+" is null",
+					fmt.Sprintf("(%s = %s or %[1]s is null or %[1]s = %[3]s and id > 9)", c, text(c), text(c)),
 				)
 			}
 			if r.IntN(6) == 0 {
@@ -74,84 +74,20 @@ func TestIndexesDoNotChangeResults(t *testing.T) {
 	}
 }
 
-func TestLabelsKeepOrderWhenTheyRunOut(t *testing.T) {
-	var l labels
-	r := rand.New(rand.NewPCG(2, 2))
-	seen := map[[2]uint64]*label{}
-	for range 2000 {
-		tuple, s := []Value{IntValue(r.Int64N(30)), IntValue(r.Int64N(30))}, side(r.IntN(3)-1)
-		if s != exactly {
-			tuple = tuple[:1+r.IntN(2)]
-		}
-		x := l.of(tuple, s, 64)
-		if other := seen[[2]uint64{x.value, x.rank}]; x.side == exactly {
-			if other != nil && other != x {
-				t.Fatalf("%v and %v have one key", x.tuple, other.tuple)
-			}
-			seen[[2]uint64{x.value, x.rank}] = x
-		}
-	}
-	previous := uint64(0)
-	l.tree.Scan(func(x *label) bool {
-		if x.value < previous || x.value >= 64 {
-			t.Fatalf("%v has label %d after %d", x.tuple, x.value, previous)
-		}
-		previous = x.value
-		return true
-	})
-}
-
-func TestLabelsLastForCommonInsertionOrders(t *testing.T) {
-	const n = 20_000
-	for name, tuple := range map[string]func(i int64) []Value{
-		"ascending":    func(i int64) []Value { return []Value{IntValue(i)} },
-		"descending":   func(i int64) []Value { return []Value{IntValue(-i)} },
-		"lines":        func(i int64) []Value { return []Value{IntValue(i / 10), IntValue(i % 10)} },
-		"queues":       func(i int64) []Value { return []Value{IntValue(i % 10), IntValue(i)} },
-		"out of order": func(i int64) []Value { return []Value{IntValue(i - i%8 + i*5%8)} },
-		"loaded, then appended": func(i int64) []Value {
-			if i < n/2 {
-				return []Value{IntValue(i / 1000), IntValue(i)}
-			}
-			return []Value{IntValue(i % 10), IntValue(i)}
-		},
-	} {
-		var l labels
-		for i := range int64(n) {
-			l.of(tuple(i), exactly, 1<<32)
-		}
-		if len(l.counts) > 0 {
-			t.Errorf("%s: %d labels are shared", name, len(l.counts))
-		}
-	}
-}
-
 func TestScatteredLoadKeepsIndexOrder(t *testing.T) {
 	var d Database
 	mustExec(t, &d, `create table t (id int primary key, s text, n bigint); create index on t (s, n);
 		insert into t select g, 'new', g * 7919 % 10000 from generate_series(1, 10000) g`)
-	x := d.engine().ranges[len(d.engine().ranges)-1].index
-	if x.ordered() {
+	x := d.engine().Ranges[len(d.engine().Ranges)-1].Index
+	if x.Ordered() {
 		t.Fatal("the load does not exhaust the labels")
 	}
-	if err := d.FinishSchema(Postgres); err != nil || !x.ordered() {
-		t.Fatalf("ordered: %v, error %v", x.ordered(), err)
+	if err := d.FinishSchema(Postgres); err != nil || !x.Ordered() {
+		t.Fatalf("ordered: %v, error %v", x.Ordered(), err)
 	}
 	got := mustExec(t, &d, "select count(*), sum(n) from t where s = 'new' and n >= 5000")[0]
-	if got[0].n != 5000 || Postgres.Text(got[1]) != "37497500" {
+	if got[0].Int() != 5000 || Postgres.Text(got[1]) != "37497500" {
 		t.Errorf("count and sum of 5000 to 9999: %v", got)
-	}
-}
-
-func TestLabelsLastBelowTheBoundOfAPoll(t *testing.T) {
-	var l labels
-	for i := range int64(20_000) {
-		if l.of([]Value{IntValue(0), IntValue(i - i%8 + i*5%8)}, exactly, 1<<32); i == 5_000 {
-			l.of([]Value{IntValue(0)}, above, 1<<32)
-		}
-	}
-	if len(l.counts) > 0 {
-		t.Errorf("%d labels are shared", len(l.counts))
 	}
 }
 
@@ -168,7 +104,7 @@ func TestLockingReadsOfInnoDBFindTheSameRows(t *testing.T) {
 		}
 		s := d.NewSession(nil)
 		s.Dialect = InnoDB
-		store := struct{ Store }{&d.engine().rows} // not the schema's store, so that paths are planned
+		store := struct{ Store }{&d.engine().Rows} // not the schema's store, so that paths are planned
 		for range 300 {
 			where := pick("true", "id < 40", "id >= 7 and id <= 90", "a = 2", "a > 1", "a is null", "s = 'a'", "s like 'a%'", "s in ('a', 'b') and b > 20")
 			query := pick(

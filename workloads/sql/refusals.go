@@ -7,6 +7,8 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/frontend"
 	"interleave/internal/sql/sqltext"
 	"interleave/txnproto"
 )
@@ -33,8 +35,8 @@ func (r *Refusals) Len() int { return len(r.all) }
 
 // add records the refusals of the statement that d has last prepared, and err if it is one. It
 // reports whether there were any.
-func (r *Refusals) add(d *frontDatabase, file string, t Source, err *Error) bool {
-	found := d.refusals(err)
+func (r *Refusals) add(d *frontend.Database, file string, t Source, err *Error) bool {
+	found := d.Refusals(err)
 	for _, e := range found {
 		r.Add(file, t, e)
 	}
@@ -52,7 +54,7 @@ func (r *Refusals) Add(file string, t Source, e *Error) {
 	if e.At >= 0 || r.Indent != nil && e.Code == NotSupported {
 		moved.At = max(e.At, 0) + indent
 	}
-	line, column := t.place(max(moved.At, indent))
+	line, column := diag.Place(&t, max(moved.At, indent))
 	r.all = append(r.all, placedRefusal{file, line, column, &moved, t.Explain(file, &moved)})
 }
 
@@ -60,8 +62,8 @@ func (r *Refusals) Add(file string, t Source, e *Error) {
 // to the first refusal, and an error only if that precedes all refusals.
 func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string) (Value, bool)) ([]Answer, error) {
 	db := d.engine()
-	setup := db.beginSetup(t.Text)
-	defer setup.end()
+	setup := db.BeginSetup(t.Text)
+	defer setup.End()
 	parts, err := sqltext.Split(t.Text, max(t.Line, 1), nil)
 	if err != nil {
 		return nil, r.Unless(fmt.Errorf("%s:%w", file, err))
@@ -69,20 +71,20 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 	var all []Answer
 	for _, p := range sqltext.Expand(parts) {
 		part := Source(p)
-		a, ran := setup.run(part, variable)
+		a, ran := setup.Run(part, variable)
 		if ran && r.Len() == 0 {
 			all = append(all, a)
 		}
 		switch failure := a.Err; {
-		case failure != nil && (failure.Code == LimitExceeded || len(db.refusals(failure)) == 0 && r.Len() == 0):
+		case failure != nil && (failure.Code == LimitExceeded || len(db.Refusals(failure)) == 0 && r.Len() == 0):
 			return all, r.Unless(part.Explain(file, failure))
 		case r.add(db, file, part, failure):
-			db.noteRefused(part)
-		case failure != nil && failure.isUnparsed(): // an earlier refusal cannot cause a syntax error
+			db.NoteRefused(part)
+		case failure != nil && diag.IsUnparsed(failure): // an earlier refusal cannot cause a syntax error
 			r.Add(file, part, failure)
 		}
 	}
-	if setup.inTransaction() {
+	if setup.InTransaction() {
 		return all, r.Unless(errors.New(file + ": the last transaction is not committed"))
 	}
 	return all, nil
@@ -91,7 +93,7 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 // Prepare is Database.Prepare for a session of a dialect, and records what that refuses. The
 // statement is nil if it could not be prepared; err is then set unless it was refused.
 func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source) (s *Statement, err *Error) {
-	compiled, err := d.engine().prepareFor(dialect.implementation(), t)
+	compiled, err := d.engine().PrepareFor(dialect.implementation(), t)
 	if r.add(d.engine(), file, t, err) {
 		err = nil
 	}
@@ -102,7 +104,7 @@ func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source)
 // can be prepared. An error that a server would raise is left for the run.
 func (r *Refusals) Check(d *Database, p *txnproto.Protocol, dialect *Dialect, file string, t Source) *Statement {
 	s, err := r.Prepare(d, dialect, file, t)
-	if err := d.engine().sessionError(t, s.compiled(), err, dialect.implementation(), p, serverOf(p)); err != nil && err.isRefusal() {
+	if err := d.engine().SessionError(t, s.compiled(), err, dialect.implementation(), p, serverOf(p)); err != nil && diag.IsRefusal(err) {
 		r.Add(file, t, err)
 	}
 	return s
@@ -142,7 +144,7 @@ func (r *Refusals) Error() string {
 	var features []string
 	places := map[string][]placedRefusal{}
 	for _, p := range r.all {
-		feature := strings.TrimSuffix(strings.TrimSuffix(p.err.Text, notSupported), ",")
+		feature := strings.TrimSuffix(strings.TrimSuffix(p.err.Text, diag.RefusalSuffix), ",")
 		if places[feature] == nil {
 			features = append(features, feature)
 		}

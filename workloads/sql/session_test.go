@@ -11,7 +11,7 @@ import (
 func newTestDatabase(t *testing.T, text string) *Database {
 	t.Helper()
 	d := &Database{}
-	if _, err := d.Exec("test.sql", Source{text, 1}, nil); err != nil {
+	if _, err := d.Exec("test.sql", Source{Text: text, Line: 1}, nil); err != nil {
 		t.Fatal(err)
 	}
 	return d
@@ -34,7 +34,7 @@ func TestErrorsNamePlace(t *testing.T) {
 		"create table t (a int)":                 `f.sql:2:14: ERROR:  42P07: relation "t" already exists`,
 	} {
 		d := &Database{}
-		_, err := d.Exec("f.sql", Source{schema + text, 1}, nil)
+		_, err := d.Exec("f.sql", Source{Text: schema + text, Line: 1}, nil)
 		if err == nil || err.Error() != want {
 			t.Errorf("%s\ngot  %v\nwant %s", text, err, want)
 		}
@@ -48,11 +48,11 @@ func TestRowsFromSeries(t *testing.T) {
 		insert into t select i + 5, i / 2 from generate_series(1, 1000000000) i;
 		update t set half = 7 where id = 9;
 		delete from t where id = 8;`)
-	if n := d.engine().rows.rows.Len(); n != 1 {
+	if n := d.engine().Rows.Rows.Len(); n != 1 {
 		t.Errorf("%d rows take memory, want the one that was changed", n)
 	}
 	s := d.NewSession(nil)
-	_, a := s.Ask(&d.engine().rows, Source{Text: "select * from t where id between 7 and 10"}, nil)
+	_, a := s.Ask(&d.engine().Rows, Source{Text: "select * from t where id between 7 and 10"}, nil)
 	var got []string
 	for _, r := range a.Rows {
 		got = append(got, r[0].String()+" "+r[1].String()+" "+r[2].String())
@@ -82,7 +82,7 @@ func TestErrorUndoes(t *testing.T) {
 		d := newTestDatabase(t, "create table t (id int primary key, v int); insert into t values (1, 1)")
 		s := d.NewSession(nil)
 		s.Dialect = &Dialect{KeepsTransaction: keeps}
-		store := &refusing{Store: &d.engine().rows, kind: txnproto.ReadForUpdate, reason: txnproto.CannotLock}
+		store := &refusing{Store: &d.engine().Rows, kind: txnproto.ReadForUpdate, reason: txnproto.CannotLock}
 		ask := func(text string) Answer {
 			_, a := s.Ask(store, Source{Text: text}, nil)
 			return a
@@ -112,7 +112,7 @@ func TestRunAgain(t *testing.T) {
 	d := newTestDatabase(t, "create table t (id serial primary key, v int)")
 	s := d.NewSession(nil)
 	ask := func(text string) string {
-		_, a := s.Ask(&d.engine().rows, Source{Text: text}, nil)
+		_, a := s.Ask(&d.engine().Rows, Source{Text: text}, nil)
 		if a.Err != nil {
 			t.Fatal(text, a.Err)
 		}
@@ -124,7 +124,7 @@ func TestRunAgain(t *testing.T) {
 	ask("begin")
 	before := s
 	first := ask("insert into t (v) values (1) returning id")
-	d.engine().rows.End(false)
+	d.engine().Rows.End(false)
 	s = before
 	if again := ask("insert into t (v) values (1) returning id"); again != first {
 		t.Errorf("the first time %s, again %s", first, again)

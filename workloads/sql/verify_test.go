@@ -3,13 +3,14 @@ package sql
 import (
 	"testing"
 
+	"interleave/internal/sql/storage"
 	"interleave/txnproto"
 )
 
 // memoryView is a final state of which only Get is used.
 type memoryView struct {
 	txnproto.View
-	rows *memoryStore
+	rows *storage.Memory
 }
 
 func (v memoryView) Get(k txnproto.Key) txnproto.Row { return v.rows.Get(k) }
@@ -52,8 +53,8 @@ alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 		if _, err := d.Exec("schema", Source{Text: schema}, nil); err != nil {
 			t.Fatal(err)
 		}
-		initial := func() *memoryStore {
-			return &memoryStore{rows: *d.engine().rows.rows.Copy(), series: d.engine().rows.series}
+		initial := func() *storage.Memory {
+			return &storage.Memory{Rows: *d.engine().Rows.Rows.Copy(), Series: d.engine().Rows.Series}
 		}
 		final := initial()
 		for _, text := range []string{c.first, c.second} {
@@ -62,15 +63,15 @@ alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 				t.Fatal(a.Err)
 			}
 			for _, op := range own.writes {
-				final.set(op.Key, op.Value, op.Kind != txnproto.Delete)
+				final.Set(op.Key, op.Value, op.Kind != txnproto.Delete)
 			}
 		}
 		var got Code
 		if err := d.CheckConstraints(memoryView{rows: final}); err != nil {
 			got = err.Code
 		}
-		if got != c.want || len(d.engine().rows.series) != 1 {
-			t.Errorf("%s; %s: got %q and %d generated tables, want %q and 1", c.first, c.second, got, len(d.engine().rows.series), c.want)
+		if got != c.want || len(d.engine().Rows.Series) != 1 {
+			t.Errorf("%s; %s: got %q and %d generated tables, want %q and 1", c.first, c.second, got, len(d.engine().Rows.Series), c.want)
 		}
 	}
 }

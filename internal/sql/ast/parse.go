@@ -1,0 +1,123 @@
+package ast
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+	"github.com/pgplex/pgparser/parser"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/sqltext"
+)
+
+// ParsePostgres parses a statement with pgparser, a port of PostgreSQL's grammar.
+func ParsePostgres(source string) (nodes.Node, *diag.Error) {
+	for at, t := range sqltext.PostgreSQL.Tokens(source) {
+		if t.Unclosed {
+			return nil, &diag.Error{Code: diag.SyntaxError, Text: t.Problem(), At: at}
+		}
+		if t.Text[0] == '`' {
+			return nil, SyntaxErrorAt(source, at)
+		}
+	}
+	text := variables(hoistNotNull(source))
+	list, err := parser.Parse(text + " ") // so that the end of the last word is not that of the text
+	if e, ok := errors.AsType[*parser.ParseError](err); ok {
+		return nil, SyntaxErrorAt(source, tokenBefore(source, e.Position-(len(text)-len(source))))
+	}
+	switch {
+	case err != nil:
+		return nil, diag.Errorf(diag.SyntaxError, "%v", err)
+	case list.Len() != 1:
+		return nil, diag.Errorf(diag.SyntaxError, "want one statement")
+	}
+	if raw, ok := list.Items[0].(*nodes.RawStmt); ok {
+		return raw.Stmt, nil
+	}
+	return list.Items[0], nil
+}
+
+// tokenBefore returns the start of the last token that starts before end. The parser reports where
+// the offending token ends.
+func tokenBefore(text string, end int) int {
+	at := len(text)
+	for lexer := parser.NewLexer(text); end <= len(text); {
+		t := lexer.NextToken()
+		if t.Type == 0 || lexer.Err != nil || t.Loc >= end {
+			break
+		}
+		at = t.Loc
+	}
+	return at
+}
+
+// hoistNotNull rewrites a column's REFERENCES … NOT NULL as NOT NULL REFERENCES …, because the
+// parser accepts only NOT DEFERRABLE and NOT VALID there.
+func hoistNotNull(text string) string {
+	start, not, depth := -1, -1, 0 // offsets of the clause and of a directly preceding NOT
+	var b strings.Builder
+	copied := 0
+	var words []string
+	var offsets []int
+	for at, t := range sqltext.Tokens(text) {
+		if t.Blank() {
+			continue
+		}
+		word := strings.ToLower(t.Text)
+		words, offsets = append(words, word), append(offsets, at)
+		if words[0] != "create" && words[0] != "alter" {
+			break
+		}
+		switch word {
+		case "references":
+			start, depth = at, 0
+			if n := len(words) - 3; n > 0 && words[n] == "constraint" {
+				start = offsets[n]
+			}
+		case "(":
+			depth++
+		case ")":
+			depth--
+		case ",", "constraint", "check":
+			if depth <= 0 {
+				start = -1
+			}
+		case "not":
+			not = at
+			continue
+		case "null":
+			if start >= 0 && not >= 0 && depth == 0 {
+				end := at + len(word)
+				clause := strings.TrimSuffix(text[start:not], " ")
+				b.WriteString(text[copied:start] + text[not:end] + " " + clause)
+				copied, start = end, -1
+			}
+		}
+		not = -1
+	}
+	return b.String() + text[copied:]
+}
+
+func SyntaxErrorAt(text string, at int) *diag.Error {
+	if at >= len(text) {
+		return &diag.Error{Code: diag.SyntaxError, Text: "syntax error at end of input", At: len(text)}
+	}
+	word := text[at:]
+	if n := strings.IndexAny(word, " \t\r\n;"); n > 0 {
+		word = word[:n]
+	}
+	e := diag.Errorf(diag.SyntaxError, "syntax error at or near %q", word)
+	e.At = at
+	return e
+}
+
+// ParsesAsAlias reports whether AS before a word removes the syntax error there. PostgreSQL accepts
+// most keywords as bare column aliases, but the parser does not.
+func ParsesAsAlias(text string, at, length int) bool {
+	head := variables(text[:at] + "as " + text[at:min(at+length, len(text))])
+	rest := text[min(at+length, len(text)):]
+	_, err := parser.Parse(head + variables(rest) + " ")
+	e, ok := errors.AsType[*parser.ParseError](err)
+	return err == nil || ok && e.Position > len(head) && sqltext.OutlineOf(rest).Has("^ ,", "^ from")
+}

@@ -1,0 +1,64 @@
+package ast
+
+import (
+	"strings"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/sqltext"
+)
+
+// variables puts the variables of a script, :name, between quotes, so that they are names of
+// columns to the grammar: ":name".
+func variables(text string) string {
+	return Fill(text, func(name string) string { return `":` + name + `"` })
+}
+
+// Fill puts something else in the place of each variable of a statement, :name. What stands in
+// texts, comments and casts (::) is none.
+func Fill(text string, setting func(name string) string) string {
+	if !strings.Contains(text, ":") {
+		return text
+	}
+	var b strings.Builder
+	syntax := sqltext.Detect(text)
+	for i := 0; i < len(text); {
+		t := syntax.Next(text[i:])
+		n := len(t.Text)
+		if t.Text == ":" {
+			for i+n < len(text) && diag.IsWord(text[i+n]) {
+				n++
+			}
+			if n > 1 {
+				b.WriteString(setting(text[i+1 : i+n]))
+				i += n
+				continue
+			}
+		}
+		b.WriteString(text[i : i+n])
+		i += n
+	}
+	return b.String()
+}
+
+// Skipped is how long the quoted text, name or comment is that s begins with; 0: with none.
+func Skipped(s string) int {
+	switch t := sqltext.Next(s); {
+	case strings.HasPrefix(s, "--"):
+		return min(len(t.Text)+1, len(s)) // with its newline
+	case t.Kind == sqltext.Comment, t.Kind == sqltext.Quoted && !diag.IsWord(s[0]):
+		return len(t.Text)
+	default:
+		return 0
+	}
+}
+
+// Split divides a text at the semicolons that end its statements. An unclosed comment or quotation
+// becomes part of the last statement, which Prepare refuses.
+func Split(t diag.Source) []diag.Source {
+	var parts []diag.Source
+	all, _ := sqltext.Split(t.Text, t.Line, nil)
+	for _, s := range sqltext.Expand(all) {
+		parts = append(parts, diag.Source(s))
+	}
+	return parts
+}

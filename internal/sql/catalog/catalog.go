@@ -1,0 +1,116 @@
+package catalog
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// Catalog holds the definitions of a database and its initial rows.
+//
+// Each table and each index has its own key range. An index entry is a row whose value is the key of a
+// table row. See index for the layout of the keys within a range.
+type Catalog struct {
+	Tables    []*Table // in order of creation
+	Ranges    []rangeOwner
+	Sequences map[string]*Sequence
+	Declared  declarations
+
+	Records value.Records
+	Rows    storage.Memory // the initial rows
+	Made    []Generated
+	Stored  storage.Usage // memory of the initial rows
+
+	Semantics *expr.Semantics // of the schema's dialect
+	Times     value.TimeMode
+	// NewEnv returns an environment for evaluating constraints outside any transaction.
+	NewEnv func() expr.Env
+}
+
+// SetSemantics selects the value semantics of the schema's dialect.
+func (d *Catalog) SetSemantics(s *expr.Semantics) { d.Semantics, d.Times.Verbatim = s, s.TextTimes }
+
+// rangeOwner is a table's rows, or an index's entries.
+type rangeOwner struct {
+	Table *Table
+	Index *Index // nil: the rows
+}
+
+// Table returns the table of that name.
+func (d *Catalog) Table(name string) *Table {
+	for _, t := range d.Tables {
+		if t.Name == name {
+			return t
+		}
+	}
+	return nil
+}
+
+// Spelling prefers an exact match, which matters if PostgreSQL's grammar created two names that
+// differ only in case.
+func (d *Catalog) Spelling(name string, table bool) (spelling string) {
+	consider := func(candidate string) {
+		if spelling != name && strings.EqualFold(candidate, name) {
+			spelling = candidate
+		}
+	}
+	for _, t := range d.Tables {
+		if table {
+			consider(t.Name)
+			continue
+		}
+		for i := range t.Columns {
+			consider(t.Columns[i].Name)
+		}
+	}
+	return spelling
+}
+
+// OtherRelation describes a relation that a server may have, but that is not a table here, or returns "".
+func (d *Catalog) OtherRelation(word string) string {
+	switch {
+	case strings.HasPrefix(word, "pg_"), strings.HasPrefix(word, "sqlite_"), word == "dual":
+		return "system table " + word
+	case d.Declared.Views[strings.Trim(word, "`\"")]:
+		return "view " + word
+	case d.Sequence(word) != nil:
+		return "reading sequence " + word + " as a table"
+	default:
+		return ""
+	}
+}
+
+func (d *Catalog) RowName(k txnproto.Key) string {
+	if int(k>>PlaceBits) >= len(d.Ranges) {
+		return fmt.Sprint(uint64(k))
+	}
+	r := d.Ranges[k>>PlaceBits]
+	switch x := &r.Table.Key; {
+	case r.Index != nil:
+		return fmt.Sprintf("%s(%s)", r.Index.Name, r.Index.text(k))
+	case len(x.Columns) == 0 && k != x.End()-1:
+		return fmt.Sprintf("%s#%d", r.Table.Name, int64(k&PlaceMask)-Middle)
+	default:
+		return fmt.Sprintf("%s(%s)", r.Table.Name, x.text(k))
+	}
+}
+
+// PostgreSQL reads rows at the statement's snapshot and locks only those that satisfy the condition,
+// in the order of the scan.
+
+// Contents returns the flag for what a key holds.
+func (d *Catalog) Contents(k txnproto.Key) txnproto.SQLFlags {
+	if d.Ranges[k>>PlaceBits].Index == nil {
+		return txnproto.TableRow
+	}
+	return txnproto.IndexEntry
+}
+
+func (d *Catalog) IsUniqueKey(k txnproto.Key) bool {
+	x := d.Ranges[k>>PlaceBits].Index
+	return x == nil || x.Unique
+}

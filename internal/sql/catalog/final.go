@@ -1,0 +1,56 @@
+package catalog
+
+import (
+	"slices"
+
+	"interleave/internal/sql/storage"
+	"interleave/txnproto"
+)
+
+// Final returns a store that reads the final state of a run.
+func (d *Catalog) Final(v txnproto.View) storage.Store {
+	f := &Final{db: d, view: v}
+	v.Inserted(func(r txnproto.Row) { f.inserted = append(f.inserted, r) })
+	return f
+}
+
+// Final is a store that can only be read.
+type Final struct {
+	db       *Catalog
+	view     txnproto.View
+	inserted []txnproto.Row // in order of their keys
+}
+
+// Try implements Store.
+func (f *Final) Try(op txnproto.Op) *txnproto.Result {
+	if op.Kind != txnproto.Scan {
+		return &txnproto.Result{Row: f.view.Get(op.Key)}
+	}
+	var r txnproto.Result
+	for k, ok := f.db.From(op.Key); ok && k < op.End; k, ok = f.db.From(k + 1) {
+		if row := f.view.Get(k); row.Exists {
+			r.Rows = append(r.Rows, row)
+		}
+		if op.Limit > 0 && len(r.Rows) == int(op.Limit) {
+			op.End = k + 1
+		}
+	}
+	for i := range f.inserted {
+		if k := f.inserted[i].Key; k >= op.Key && k < op.End {
+			r.Rows = append(r.Rows, f.inserted[i])
+		}
+	}
+	slices.SortFunc(r.Rows, func(a, b txnproto.Row) int {
+		if a.Key < b.Key {
+			return -1
+		}
+		return 1
+	})
+	return &r
+}
+
+// Savepoint implements Store.
+func (f *Final) Savepoint(int) {}
+
+// RollbackTo implements Store.
+func (f *Final) RollbackTo(int) {}

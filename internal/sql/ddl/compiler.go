@@ -1,0 +1,55 @@
+package ddl
+
+import (
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+)
+
+// Compiler runs one DDL statement against the catalog and the initial rows.
+type Compiler struct {
+	*diag.Reporter
+	DB      *plan.Environment
+	dialect Dialect
+	rules   *Rules
+	lookup  *catalog.Resolver
+	exprs   *expr.Compiler
+	Check   *plan.Checker
+}
+
+// NewCompiler returns the DDL compiler of the statement that c compiles.
+func NewCompiler(c *plan.Compiler, dialect Dialect) *Compiler {
+	return &Compiler{
+		Reporter: c.Reporter, DB: c.DB, dialect: dialect, rules: dialect.SchemaRules(), lookup: c.Lookup, exprs: c.Exprs, Check: plan.NewChecker(c),
+	}
+}
+
+// Dialect is the role of a dialect in defining tables.
+type Dialect interface {
+	SchemaRules() *Rules
+	// IgnoresCase reports whether a collation is case-insensitive. The name "" is the default collation.
+	IgnoresCase(r *diag.Reporter, collation string) bool
+	// OrderKeys returns the elements of CREATE TABLE in the order in which the server creates their indexes.
+	OrderKeys(t *catalog.Table, elements []Element) []Element
+	// DeclareCounters creates the catalog objects, other than sequences, that number the rows of a new table.
+	DeclareCounters(c *Compiler, t *catalog.Table, n *nodes.CreateStmt)
+}
+
+// Rules describes how a server interprets table definitions.
+type Rules struct {
+	// AutoIncrement gives serial and identity columns the behaviour of AUTO_INCREMENT, and accepts that
+	// attribute.
+	AutoIncrement bool
+	// InheritsCollation gives a column the default collation of its table or database.
+	InheritsCollation bool
+	// BindsForeignKeysLate resolves a foreign key when it is used, so that its parent may be created later.
+	BindsForeignKeysLate bool
+	// AllowsNonUniqueParents means that the server accepts a foreign key to columns that are not unique.
+	// The simulator does not, so it refuses the key instead of raising an error.
+	AllowsNonUniqueParents bool
+	// TruncateEvent is the trigger event that TRUNCATE fires, or "" if it fires none.
+	TruncateEvent string
+}

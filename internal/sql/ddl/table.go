@@ -1,0 +1,331 @@
+package ddl
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqlgrammar"
+	"interleave/internal/sql/sqltext"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+)
+
+// checkSchema refuses a name that may denote another table than t. Tables share one namespace.
+func (c *Compiler) checkSchema(t *catalog.Table, schema string) {
+	if cmp.Or(schema, "public") != cmp.Or(t.Schema, "public") {
+		c.Beyond(t.Name, "using the same table name in two schemas")
+	}
+}
+
+// Create makes a table.
+func (c *Compiler) Create(n *nodes.CreateStmt) {
+	name := n.Relation.Relname
+	if t := c.DB.Table(name); t != nil {
+		c.checkSchema(t, n.Relation.Schemaname)
+		if n.IfNotExists {
+			return
+		}
+		c.Fail(diag.DuplicateTable, name, "relation %q already exists", name)
+	}
+	if n.InhRelations != nil || n.OfTypename != nil {
+		c.Log.StopIfRefused() // a partition
+		c.Beyond("", "table inheritance")
+	}
+	t := &catalog.Table{Name: name, Schema: n.Relation.Schemaname}
+	c.DB.Declared.SetCollation(t, ast.Option(n.Options, sqlgrammar.Collation))
+	var elements []Element
+	for _, e := range ast.Items(n.TableElts) {
+		switch e := e.(type) {
+		case *nodes.Constraint, *nodes.IndexStmt:
+			elements = append(elements, Element{e, -1})
+		case *nodes.ColumnDef:
+			c.Attempt(func() { elements = append(elements, c.addColumn(t, e)...) })
+		default:
+			c.FlagIf(true, "", "this CREATE TABLE element")
+		}
+	}
+	elements = c.dialect.OrderKeys(t, elements)
+	c.Attempt(func() { c.DeclareKey(t, elements) }) // first, because the rows' own range depends on it
+	c.DB.NewIndex(t, &t.Key, true)
+	c.DB.Tables = append(c.DB.Tables, t)
+	defer func() {
+		if r := recover(); r != nil { // a table with a mistake is not there
+			c.DB.Tables = slices.DeleteFunc(c.DB.Tables, func(o *catalog.Table) bool { return o == t })
+			panic(r)
+		}
+	}()
+	c.declareRowid(t, n)
+	c.dialect.DeclareCounters(c, t, n)
+	c.constrainAll(t, elements)
+	t.DeclaredIndexes = len(t.Indexes)
+	for i := range t.Columns {
+		c.ownSequence(t, i)
+	}
+	t.SetAutoIncrement(ast.Option(n.Options, sqlgrammar.AutoIncrement))
+}
+
+// Element is a constraint, an inline index or a column attribute.
+type Element struct {
+	Node   nodes.Node
+	Column int // that it is declared with, or -1
+}
+
+func (e Element) Is(kind nodes.ConstrType) bool {
+	k, ok := e.Node.(*nodes.Constraint)
+	return ok && k.Contype == kind
+}
+
+// addColumn appends a column, and returns its constraints for the caller to add.
+func (c *Compiler) addColumn(t *catalog.Table, def *nodes.ColumnDef) (elements []Element) {
+	if t.Column(def.Colname) >= 0 {
+		c.Fail(diag.DuplicateColumn, def.Colname, "column %q specified more than once", def.Colname)
+	}
+	if len(t.Columns) == storage.MaxColumns {
+		c.Fail(diag.LimitExceeded, def.Colname, "more than the limit of %d columns", storage.MaxColumns)
+	}
+	t.Columns = append(t.Columns, c.newColumn(t, def))
+	return elementsOf(def, len(t.Columns)-1)
+}
+
+func elementsOf(def *nodes.ColumnDef, at int) (elements []Element) {
+	for _, k := range ast.Items(def.Constraints) {
+		elements = append(elements, Element{k, at})
+	}
+	return elements
+}
+
+func (c *Compiler) DeclareKey(t *catalog.Table, elements []Element) {
+	for _, e := range elements {
+		if !e.Is(nodes.CONSTR_PRIMARY) {
+			continue
+		}
+		if t.Key.Columns != nil {
+			c.Fail("42P16", "primary", "multiple primary keys for table %q are not allowed", t.Name)
+		}
+		k := e.Node.(*nodes.Constraint)
+		t.Key.Columns, t.Key.Name = c.keyColumns(t, k, e.Column), k.Conname
+		for _, at := range t.Key.Columns {
+			t.Columns[at].NotNull = true
+		}
+	}
+	t.Key.Unique, t.Key.Name = true, cmp.Or(t.Key.Name, t.Name+"_pkey")
+}
+
+// constrainAll adds foreign keys last, because one may reference a unique key of its own table.
+func (c *Compiler) constrainAll(t *catalog.Table, elements []Element) {
+	for _, references := range []bool{false, true} {
+		for _, e := range elements {
+			if e.Is(nodes.CONSTR_FOREIGN) != references {
+				continue
+			}
+			switch n := e.Node.(type) {
+			case *nodes.Constraint:
+				c.Attempt(func() { c.constrain(t, n, e.Column) })
+			case *nodes.IndexStmt:
+				c.Attempt(func() { c.Index(n) })
+			}
+		}
+	}
+}
+
+// ownSequence names the sequence of a serial or identity column, if it has one.
+func (c *Compiler) ownSequence(t *catalog.Table, at int) {
+	if col := &t.Columns[at]; col.Sequence != nil {
+		col.Sequence.Owner = t
+		col.AutoIncrement = c.rules.AutoIncrement
+		c.DB.NameSequence(t.Name+"_"+col.Name+"_seq", col.Sequence)
+	}
+}
+
+// columnDefault compiles a default. If it is unsupported, only a statement that uses it is refused.
+func (c *Compiler) columnDefault(col *catalog.Column, n nodes.Node) *expr.Expression {
+	if cast, ok := n.(*nodes.TypeCast); ok && col.Type.Opaque() && ast.Argument(cast.Arg) != "" {
+		n = cast.Arg
+	}
+	e, refused := unlessRefused(func() *expr.Expression {
+		c.Check.CheckExpression(n)
+		return c.DB.NewCompiler(c.Source, nil).Exprs.Expression(n)
+	})
+	if refused == nil {
+		return e
+	}
+	text := "the default of column " + col.Name + ": " + refused.Text
+	col.UnsupportedDefault = text
+	return &expr.Expression{Eval: func(*expr.Frame) value.Value { panic(&diag.Error{Code: diag.NotSupported, Text: text, At: -1}) }}
+}
+
+// checkCondition compiles a check constraint. If it is unsupported, the initial rows are taken to
+// satisfy it, and a statement that writes another is refused.
+func (c *Compiler) checkCondition(t *catalog.Table, name string, n nodes.Node) *expr.Expression {
+	e, refused := unlessRefused(func() *expr.Expression { return c.rowCondition(t, n) })
+	if refused == nil {
+		return e
+	}
+	c.SchemaCaveat(diag.OnAll, "check constraint "+name+" is not supported, and not validated on the initial rows")
+	t.Unsupported = append(t.Unsupported, "check constraint "+name+": "+refused.Text)
+	return expr.Fixed(value.Value{})
+}
+
+// unlessRefused returns a refusal, and lets any other error pass.
+func unlessRefused(compile func() *expr.Expression) (e *expr.Expression, refused *diag.Error) {
+	defer func() {
+		if refused != nil && refused.Code != diag.NotSupported {
+			panic(refused)
+		}
+	}()
+	defer diag.Catch(&refused)
+	return compile(), nil
+}
+
+func (c *Compiler) keyColumns(t *catalog.Table, k *nodes.Constraint, column int) []int {
+	if column >= 0 {
+		return []int{column}
+	}
+	if k.Keys == nil {
+		c.Beyond("using", "a constraint using an existing index")
+	}
+	return c.lookup.ColumnsNamed(t, ast.Names(k.Keys))
+}
+
+func (c *Compiler) constrain(t *catalog.Table, k *nodes.Constraint, at int) {
+	with := ""
+	if at >= 0 {
+		with = "_" + t.Columns[at].Name
+	}
+	if (k.Deferrable || k.Initdeferred) && k.Contype != nodes.CONSTR_FOREIGN ||
+		k.Contype == nodes.CONSTR_ATTR_DEFERRABLE || k.Contype == nodes.CONSTR_ATTR_DEFERRED {
+		c.Beyond("deferrable", "a deferrable constraint other than a foreign key")
+	}
+	if k.NullsNotDistinct {
+		c.Beyond("nulls", "NULLS NOT DISTINCT")
+	}
+	name := func(suffix string) string {
+		if k.Conname != "" {
+			return k.Conname
+		}
+		return t.Name + with + suffix
+	}
+	switch k.Contype {
+	case nodes.CONSTR_NULL, nodes.CONSTR_PRIMARY, nodes.CONSTR_ATTR_NOT_DEFERRABLE, nodes.CONSTR_ATTR_IMMEDIATE:
+	case nodes.CONSTR_NOTNULL:
+		t.Columns[at].NotNull = true
+	case nodes.CONSTR_DEFAULT:
+		t.Columns[at].Fallback = c.columnDefault(&t.Columns[at], k.RawExpr)
+	case nodes.CONSTR_IDENTITY:
+		t.Columns[at].Sequence, t.Columns[at].NotNull = &catalog.Sequence{}, true
+		t.Columns[at].GeneratedAlways = k.GeneratedWhen == 'a'
+		if k.Options.Len() > 0 {
+			t.Columns[at].Sequence = c.CreateSequence(t.Name+with+"_seq", k.Options)
+		}
+	case nodes.CONSTR_GENERATED:
+		c.Beyond("generated", "a generated column")
+	case nodes.CONSTR_CHECK:
+		added := catalog.Check{Name: name("_check"), Cond: c.checkCondition(t, name("_check"), k.RawExpr)}
+		if !k.SkipValidation {
+			c.validateCheck(t, added)
+		}
+		t.Checks = append(t.Checks, added)
+	case nodes.CONSTR_UNIQUE:
+		columns := c.keyColumns(t, k, at)
+		if with == "" {
+			for _, i := range columns {
+				with += "_" + t.Columns[i].Name
+			}
+		}
+		c.AddIndex(t, &catalog.Index{Name: name("_key"), Columns: columns, Unique: true})
+	case nodes.CONSTR_FOREIGN:
+		c.refer(t, k, at, name)
+	case nodes.CONSTR_EXCLUSION:
+		c.Beyond("exclude", "an exclusion constraint")
+	default:
+		c.Beyond("", "this kind of constraint")
+	}
+}
+
+// rowCondition compiles a condition on one row of t.
+func (c *Compiler) rowCondition(t *catalog.Table, n nodes.Node) *expr.Expression {
+	c.Check.CheckExpression(n)
+	inner := c.DB.NewCompiler(c.Source, nil)
+	inner.AddTable(&nodes.RangeVar{Relname: t.Name})
+	return inner.Exprs.Condition(n)
+}
+
+// Drop makes drop table.
+func (c *Compiler) Drop(n *nodes.DropStmt) {
+	if nodes.ObjectType(n.RemoveType) != nodes.OBJECT_TABLE {
+		c.Beyond("drop", "DROP other than DROP TABLE")
+	}
+	for _, o := range n.Objects.Items {
+		path := ast.Names(o.(*nodes.List))
+		name := path[len(path)-1]
+		t := c.DB.Table(name)
+		if t == nil {
+			if !n.Missing_ok {
+				c.Fail(diag.UndefinedTable, name, "table %q does not exist", name)
+			}
+			continue
+		}
+		c.checkSchema(t, strings.Join(path[:len(path)-1], "."))
+		for _, f := range t.Referred {
+			if f.From != t && c.DB.Table(f.From.Name) == f.From && nodes.DropBehavior(n.Behavior) != nodes.DROP_CASCADE {
+				c.Fail("2BP01", name, "cannot drop table %s because other objects depend on it", name)
+			}
+			f.From.Refers = slices.DeleteFunc(f.From.Refers, func(g *catalog.Reference) bool { return g == f })
+		}
+		for _, f := range t.Refers {
+			f.To.Referred = slices.DeleteFunc(f.To.Referred, func(g *catalog.Reference) bool { return g == f })
+		}
+		c.DB.Tables = slices.DeleteFunc(c.DB.Tables, func(o *catalog.Table) bool { return o == t })
+		c.DB.Empty(t)
+		c.DB.DropCounter(t)
+	}
+}
+
+// Truncate runs TRUNCATE TABLE.
+func (c *Compiler) Truncate(n *nodes.TruncateStmt) {
+	for _, r := range n.Relations.Items {
+		t := c.lookup.TableNamed(r.(*nodes.RangeVar))
+		if event := c.rules.TruncateEvent; event != "" {
+			plan.CheckEvent(c.Reporter, c.DB, t, event)
+		}
+		c.DB.Empty(t)
+		t.ResetAutoIncrement()
+	}
+}
+
+// declareRowid records whether the primary key of a new table is an alias of SQLite's rowid. It does so
+// in every dialect, because FinishSchema can still select SQLite.
+func (c *Compiler) declareRowid(t *catalog.Table, n *nodes.CreateStmt) {
+	if len(t.Key.Columns) != 1 || ast.Option(n.Options, sqlgrammar.WithoutRowid) != nil {
+		return
+	}
+	for _, e := range ast.Items(n.TableElts) {
+		if def, ok := e.(*nodes.ColumnDef); ok && t.Columns[t.Key.Columns[0]].Name == def.Colname {
+			t.Rowid.Aliased = ast.LastName(def.TypeName.Names) == "integer" || c.DB.Parsed == nil && c.declaredInteger(def.Colname)
+		}
+	}
+}
+
+// declaredInteger reports whether CREATE TABLE spells a column's type INTEGER. PostgreSQL's tree
+// does not distinguish that from INT.
+func (c *Compiler) declaredInteger(column string) bool {
+	previous := ""
+	for _, t := range sqltext.Tokens(c.Text) {
+		if t.Blank() {
+			continue
+		}
+		if strings.EqualFold(t.Text, "integer") && strings.EqualFold(strings.Trim(previous, `"`), column) {
+			return true
+		}
+		previous = t.Text
+	}
+	return false
+}

@@ -1,0 +1,63 @@
+package ddl
+
+import (
+	"fmt"
+	"iter"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// maxValidated bounds the generated rows of one insert that a new constraint is tested on. They
+// cost nothing to create, so there can be billions.
+const maxValidated = 20_000
+
+// rowsToValidate yields all stored rows of a table, and both ends of each generated series.
+func (c *Compiler) rowsToValidate(t *catalog.Table) iter.Seq2[txnproto.Key, []value.Value] {
+	return func(yield func(txnproto.Key, []value.Value) bool) {
+		rows, more := &c.DB.Rows, true
+		visit := func(k txnproto.Key) bool {
+			row := rows.Get(k)
+			more = !row.Exists || yield(k, c.DB.ColumnsOf(t, &row))
+			return more
+		}
+		rows.Rows.Ascend(t.Key.Start(), func(k txnproto.Key, _ txnproto.Value) bool { return k < t.Key.End() && visit(k) })
+		for _, s := range rows.Series {
+			if c.DB.Ranges[s.First>>catalog.PlaceBits].Table != t {
+				continue
+			}
+			for k := s.First; more && k < s.End; k++ {
+				if k == s.First+maxValidated/2 && s.End-s.First > maxValidated {
+					c.SchemaCaveat(diag.OnAll, fmt.Sprintf("constraints added to %s are validated on only the first and last %d rows from generate_series", t.Name, maxValidated/2))
+					k = s.End - maxValidated/2
+				}
+				visit(k)
+			}
+		}
+	}
+}
+
+// validateCheck tests a new check constraint against the existing rows.
+func (c *Compiler) validateCheck(t *catalog.Table, k catalog.Check) {
+	d := c.DB
+	f := expr.NewFrame(d.NewEnv(), 1, nil)
+	for key, row := range c.rowsToValidate(t) {
+		f.Rows[0] = row
+		if v := k.Cond.Eval(f); !v.IsNull() && !v.IsTrue() {
+			diag.Raise(diag.CheckViolation, "row %s violates check constraint %q", d.RowName(key), k.Name)
+		}
+	}
+}
+
+// validateReference tests a new foreign key against the existing rows.
+func (c *Compiler) validateReference(f *catalog.Reference) {
+	d := c.DB
+	for key, row := range c.rowsToValidate(f.From) {
+		if target, ok := f.Target(row); !f.Exempt(row) && (!ok || !d.Rows.Get(target).Exists) {
+			panic(d.Orphan(f, key))
+		}
+	}
+}

@@ -1,0 +1,66 @@
+package diag
+
+import "slices"
+
+// Systems is a set of dialects.
+type Systems uint8
+
+const (
+	OnPostgres Systems = 1 << iota
+	OnInnoDB
+	OnSQLite
+	OnAll = OnPostgres | OnInnoDB | OnSQLite
+)
+
+// Target identifies a dialect in messages and among the systems of a deviation.
+type Target struct {
+	Name   string
+	System Systems
+}
+
+// Deviation is a known difference from some real systems. Statements are prepared before their
+// dialect is known, so they carry the deviations of all dialects.
+type Deviation struct {
+	On      Systems
+	Text    string // the caveat, or the refused feature
+	Word    string // that a refusal points at; "" for a caveat
+	lasting bool   // if found in the schema, it applies to all later statements
+}
+
+// Log collects the diagnostics of the statement being prepared. Those of the schema persist.
+type Log struct {
+	Deviations       []Deviation // of the statement; they start with those of the schema
+	schemaDeviations []Deviation
+	Refused          []*Error // of the statement
+	Incomplete       bool     // a statement of the schema was refused
+	compiled         int      // expressions of the statement
+}
+
+// BeginStatement discards the diagnostics of the previous statement.
+func (l *Log) BeginStatement() {
+	l.Refused, l.compiled, l.Deviations = nil, 0, slices.Clone(l.schemaDeviations)
+}
+
+// KeepSchemaDeviations is called after each statement of a schema.
+func (l *Log) KeepSchemaDeviations() {
+	const limit = 20
+	kept := slices.DeleteFunc(slices.Clone(l.Deviations), func(v Deviation) bool { return !v.lasting })
+	l.schemaDeviations = kept[:min(len(kept), limit)]
+}
+
+// A feature that the syntax tree alone shows is flagged before compilation, so that a statement
+// reports all of them, even if its tables were refused. The compiler stops at the first of the others.
+
+// Refuse records a refusal of the current statement, unless it is a repeat.
+func (l *Log) Refuse(e *Error) {
+	if !slices.ContainsFunc(l.Refused, func(o *Error) bool { return o.Text == e.Text }) && len(l.Refused) < 100 {
+		l.Refused = append(l.Refused, e)
+	}
+}
+
+// StopIfRefused ends the statement with its first refusal, if it has one.
+func (l *Log) StopIfRefused() {
+	if len(l.Refused) > 0 {
+		panic(l.Refused[0])
+	}
+}

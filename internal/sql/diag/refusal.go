@@ -1,0 +1,44 @@
+package diag
+
+import (
+	"strings"
+
+	"interleave/internal/sql/sqltext"
+)
+
+// An error is reported as the server's only if a real server would raise it too. If the statement
+// may be valid there, the error becomes a refusal, which ends the run without a verdict.
+
+const RefusalSuffix = " is not supported (see docs/sql.md)"
+
+func Refusal(at int, feature string) *Error {
+	return &Error{Code: NotSupported, Text: feature + RefusalSuffix, At: at}
+}
+
+// IsRefusal reports whether the error is the simulator's own, and not one that a server would raise.
+func IsRefusal(e *Error) bool {
+	return e.Code == LimitExceeded || e.Code == TooLarge || e.Code == NotSupported && !sqltext.IsServerMessage(e.Text)
+}
+
+func IsUnparsed(e *Error) bool { return strings.HasPrefix(e.Text, "syntax error") }
+
+// DependsOnTyping reports whether an error follows from PostgreSQL's rules for types and names.
+// MySQL and SQLite often convert the value or return null instead.
+func DependsOnTyping(c Code) bool {
+	return len(c) == 5 && c != UndefinedParameter && (c[:2] == "21" || c[:2] == "22" || c[:2] == "42")
+}
+
+// Uncertain refuses a statement that fails in PostgreSQL, but may succeed in this dialect.
+func (d Target) Uncertain(err *Error) *Error {
+	return Refusal(err.At, "under "+d.Name+", a statement that needs an implicit conversion or fails ("+err.Text+")")
+}
+
+// Refusals returns the errors for a statement that this dialect would simulate wrongly.
+func (d Target) Refusals(s *Source, deviations []Deviation) (all []*Error) {
+	for _, v := range deviations {
+		if v.Word != "" && v.On&d.System != 0 {
+			all = append(all, Refusal(Find(s.Text, v.Word), "under "+d.Name+", "+v.Text))
+		}
+	}
+	return all
+}

@@ -1,0 +1,91 @@
+package diag
+
+import "slices"
+
+// Reporter raises the errors and records the caveats of one statement while it is compiled.
+type Reporter struct {
+	*Source
+	Log     *Log
+	Dialect Target // of the schema
+}
+
+// Find returns the offset of a word in the statement, or -1.
+func (c *Reporter) Find(word string) int { return Find(c.Text, word) }
+
+// WordAt returns the token at an offset of the statement in lower case, or "".
+func (c *Reporter) WordAt(at int) string { return WordAt(c.Text, at) }
+
+// Fail raises an error that points at a word of the statement.
+func (c *Reporter) Fail(code Code, word, format string, args ...any) {
+	e := Errorf(code, format, args...)
+	if word != "" {
+		e.At = c.Find(word)
+	}
+	panic(e)
+}
+
+// Beyond ends it over something that is not understood here.
+func (c *Reporter) Beyond(word, what string) {
+	c.Fail(NotSupported, word, "%s", Refusal(-1, what).Text)
+}
+
+func (c *Reporter) RefuseIf(found bool, word, feature string) {
+	if found {
+		c.Beyond(word, feature)
+	}
+}
+
+// RefuseUnder refuses a feature in these dialects at once, before it can cause a misleading error.
+func (c *Reporter) RefuseUnder(on Systems, word, feature string) {
+	if c.Dialect.System&on != 0 {
+		c.Beyond(word, "under "+c.Dialect.Name+", "+feature)
+	}
+}
+
+// FlagIf is RefuseIf for a check after which others can continue.
+func (c *Reporter) FlagIf(found bool, word, feature string) {
+	if found {
+		c.Attempt(func() { c.Beyond(word, feature) })
+	}
+}
+
+// Attempt runs a step that later ones can do without, and records its refusal. It drops an error
+// that may follow from an earlier refusal.
+func (c *Reporter) Attempt(step func()) {
+	var err *Error
+	defer func() {
+		switch d := c.Log; {
+		case err == nil:
+		case err.Code == NotSupported:
+			d.Refuse(err)
+		case !d.Incomplete && len(d.Refused) == 0:
+			panic(err)
+		}
+	}()
+	defer Catch(&err)
+	step()
+}
+
+func (c *Reporter) deviate(v Deviation) {
+	if !slices.Contains(c.Log.Deviations, v) {
+		c.Log.Deviations = append(c.Log.Deviations, v)
+	}
+}
+
+func (c *Reporter) Caveat(on Systems, text string) { c.deviate(Deviation{On: on, Text: text}) }
+
+func (c *Reporter) SchemaCaveat(on Systems, text string) {
+	c.deviate(Deviation{On: on, Text: text, lasting: true})
+}
+
+func (c *Reporter) RefuseOn(on Systems, word, feature string) {
+	c.deviate(Deviation{On: on, Text: feature, Word: word})
+}
+
+// CountExpression bounds compilation, which visits nested subqueries in conditions repeatedly.
+func (c *Reporter) CountExpression() {
+	limit := 200_000 + 4*len(c.Text)
+	if c.Log.compiled++; c.Log.compiled > limit {
+		Raise(LimitExceeded, "subqueries nested too deeply: the plan exceeds the limit of %d expressions", limit)
+	}
+}

@@ -1,0 +1,224 @@
+package exec
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/txnproto"
+)
+
+// Accessor sends a statement's operations to the store, and reads key ranges in batches.
+type Accessor struct {
+	run     *Run
+	db      *Database
+	Store   storage.Store
+	newest  bool        // reads see the latest committed versions instead of the snapshot
+	Scanned int64       // rows that the latest range scan returned
+	op      txnproto.Op // being sent; a local variable would escape to the heap through the engine
+}
+
+// isInitial reports whether the statement runs directly on the initial rows.
+func (a *Accessor) isInitial() bool { return a.Store == storage.Store(&a.db.Rows) }
+
+// Do runs an operation. One that is refused ends the statement.
+func (a *Accessor) Do(op txnproto.Op) *txnproto.Result {
+	found := a.Try(op)
+	if found.Refused != txnproto.NoReason {
+		panic(diag.AbortError(found.Refused))
+	}
+	return found
+}
+
+// Try runs an operation, which the store may refuse.
+func (a *Accessor) Try(given txnproto.Op) *txnproto.Result {
+	op := &a.op
+	*op = given
+	a.run.Session.Settings.Timeouts.Apply(op)
+	op.Database, op.Newest = max(op.Database, a.run.Session.database), op.Newest || a.newest
+	if a.run.Writes {
+		op.Database = max(op.Database, txnproto.DatabaseToWrite)
+	}
+	if op.Kind.Writes() || op.Database != txnproto.DatabaseAsNeeded && !a.run.Session.wrote {
+		a.run.Session.written, a.run.Session.wrote = op.Key, true
+	}
+	if op.Limit != 0 || op.SQL.Has(txnproto.Backward) {
+		op.SQL |= txnproto.OmitPurged
+	}
+	if op.Database == txnproto.DatabaseToCommit && a.run.Session.Txn.dirtyPages {
+		op.SQL |= txnproto.DirtyPages
+	}
+	a.run.engine.Annotate(op)
+	return a.Store.Try(*op)
+}
+
+// alone runs an operation that belongs to no other statement.
+func (a *Accessor) alone(op txnproto.Op) (err *diag.Error) {
+	defer diag.Catch(&err)
+	a.Do(op)
+	return nil
+}
+
+// ReadNewest reads the latest committed version of a key, regardless of the snapshot.
+func (a *Accessor) ReadNewest(k txnproto.Key) txnproto.Row {
+	return a.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true}).Row
+}
+
+// lockNewest locks a key as a new statement would. A transaction-level snapshot still applies.
+func (a *Accessor) lockNewest(k txnproto.Key, s txnproto.Strength) txnproto.Row {
+	return a.Do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: k, Strength: s, Newest: true}).Row
+}
+
+func (a *Accessor) deleteKey(k txnproto.Key) {
+	a.Do(txnproto.Op{Kind: txnproto.Delete, Key: k, Strength: txnproto.ForUpdate})
+}
+
+// lockToCommit locks the whole database where a commit does.
+func (a *Accessor) lockToCommit() *diag.Error {
+	if !a.run.Session.Options.CommitsLock || !a.run.Session.wrote || a.Store == nil {
+		return nil
+	}
+	return a.alone(txnproto.Op{Kind: txnproto.Begin, Key: a.run.Session.written, Database: txnproto.DatabaseToCommit})
+}
+
+// each yields the rows that a path leads to, and reports whether it came to the end. wanted is how many rows will do,
+// as far as is known; 0: all. With lock, they are locked as they are read.
+func (a *Accessor) each(p *plan.Path, f *expr.Frame, wanted int, lock *plan.Locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	return a.EachInterval(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
+		return a.by(p.Index, keys, wanted, lock, flags|p.Direction(), yield)
+	})
+}
+
+// EachInterval calls read for each interval of a path, until it reports false.
+func (a *Accessor) EachInterval(p *plan.Path, f *expr.Frame, wanted int, read func(keys storage.KeyRange, wanted int) bool) bool {
+	if p.Single() {
+		keys, ok := p.Key(f)
+		return !ok || read(keys, 0)
+	}
+	lookups := int64(1)
+	for _, values := range p.Equal {
+		lookups *= int64(len(values))
+		a.run.CheckExamined(lookups)
+	}
+	all := p.Intervals(f)
+	if p.Backward {
+		slices.Reverse(all)
+	}
+	for _, keys := range all {
+		if !read(keys, wanted) {
+			return false
+		}
+	}
+	return true
+}
+
+// by yields the rows that entries of an index with those keys lead to.
+func (a *Accessor) by(x *catalog.Index, keys storage.KeyRange, wanted int, lock *plan.Locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	if a.db.Ranges[x.Number].Index == nil { // they are the rows themselves
+		return a.Rows(keys, wanted, lock, flags, yield)
+	}
+	return a.Rows(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
+		row := txnproto.Key(entry.Value)
+		return a.Rows(storage.KeyRange{First: row, End: row + 1}, 0, lock, flags, yield)
+	})
+}
+
+// Rows yields the rows there are with those keys.
+func (a *Accessor) Rows(keys storage.KeyRange, wanted int, lock *plan.Locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	if keys.One() {
+		op := txnproto.Op{Kind: txnproto.Read, Key: keys.First, SQL: flags &^ txnproto.Backward}
+		if lock != nil {
+			op = lock.Op(keys.First)
+		}
+		row := a.Do(op).Row
+		return !row.Exists || row.Skipped || yield(&row)
+	}
+	return a.Scan(txnproto.Op{Kind: txnproto.Scan, SQL: flags}, keys, wanted, nil, yield)
+}
+
+// MaxBatch is the most rows that one scan operation asks for.
+const MaxBatch = 1 << 16
+
+// Scan yields the rows of an interval in growing batches, each sorted by order unless that is nil.
+func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
+	if wanted == 0 || wanted > storage.MaxExamined {
+		a.run.CheckExamined(a.db.Rows.GeneratedIn(keys))
+	}
+	if op.SQL.Has(txnproto.Backward) {
+		return a.scanFromEnd(op, keys, wanted, yield)
+	}
+	for keys.First < keys.End {
+		op.Key, op.End, op.Limit = keys.First, keys.End, uint32(wanted)
+		rows := slices.Clone(a.Do(op).Rows) // the next operation takes them away
+		if a.Scanned = int64(len(rows)); len(rows) == 0 {
+			break
+		}
+		keys.First = rows[len(rows)-1].Key + 1
+		rows = slices.DeleteFunc(a.withHidden(rows), func(row txnproto.Row) bool { return !row.Exists })
+		if order != nil {
+			slices.SortStableFunc(rows, order)
+		}
+		for i := range rows {
+			if !yield(&rows[i]) {
+				return false
+			}
+		}
+		if wanted == 0 || len(rows) < wanted {
+			break
+		}
+		wanted = min(4*wanted, 1<<16)
+	}
+	return true
+}
+
+// scanFromEnd is scan in descending order.
+func (a *Accessor) scanFromEnd(op txnproto.Op, keys storage.KeyRange, wanted int, yield func(*txnproto.Row) bool) bool {
+	for wanted = max(wanted, 1); keys.First < keys.End; wanted = min(4*wanted, MaxBatch) {
+		op.Key, op.End, op.Value = keys.First, keys.End, txnproto.Value(wanted)
+		rows := a.withHidden(slices.Clone(a.Do(op).Rows))
+		keys.End = keys.First
+		for _, row := range rows {
+			if row.Skipped { // of several shards, the last counts
+				keys.End = row.Key + 1
+			}
+		}
+		for i := len(rows) - 1; i >= 0 && rows[i].Key >= keys.End; i-- {
+			if rows[i].Exists && !yield(&rows[i]) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// scansBackward reports whether the store shortens a backward scan. A protocol that declares its
+// ranges must know their start beforehand.
+func (a *Accessor) scansBackward() bool {
+	p := a.db.Protocol
+	return p != nil && a.run.Simulated && !p.Declares && !p.Sequenced
+}
+
+// HiddenBy returns the snapshot's row that a row from the store hides.
+func (a *Accessor) HiddenBy(row *txnproto.Row) (txnproto.Row, bool) {
+	if row.Own && !a.newest {
+		for _, hidden := range a.run.Session.Txn.Hidden {
+			if hidden.Key == row.Key {
+				return hidden, true
+			}
+		}
+	}
+	return txnproto.Row{}, false
+}
+
+// withHidden inserts the hidden rows before those that hide them.
+func (a *Accessor) withHidden(rows []txnproto.Row) []txnproto.Row {
+	for i := len(rows) - 1; i >= 0 && len(a.run.Session.Txn.Hidden) > 0; i-- {
+		if hidden, ok := a.HiddenBy(&rows[i]); ok {
+			rows = slices.Insert(rows, i, hidden)
+		}
+	}
+	return rows
+}

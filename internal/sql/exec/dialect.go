@@ -1,0 +1,118 @@
+package exec
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqltext"
+)
+
+// Dialect is the role of a dialect in execution.
+type Dialect interface {
+	Identity() diag.Target
+	Semantics() *expr.Semantics
+	ExecutionRules() *Rules
+	// Connect is called when d's protocol is the model of the dialect's own system. It returns the state
+	// that the engines of all sessions share, or nil if they need none.
+	Connect(d *Database) ProtocolServer
+	// Engine returns the engine for the statement that x is about to run, or nil if the dialect has none
+	// for it.
+	Engine(x *Executor) Engine
+}
+
+// ProtocolServer is the state of a simulated server: its parameters, and what it has observed in a run.
+type ProtocolServer interface {
+	Rules() expr.ServerRules
+	// ScanCaveat names the tables for which a sequential scan could change the results, or returns "".
+	ScanCaveat() string
+}
+
+// Rules describes how a dialect runs statements and reports errors.
+type Rules struct {
+	// Errors maps SQLSTATEs to the system's own errors. An empty text keeps the original one.
+	Errors map[diag.Code]diag.Error
+	// ConvertsImplicitly means that the server accepts much that PostgreSQL's rules for types and names
+	// reject. Such an error therefore becomes a refusal.
+	ConvertsImplicitly bool
+
+	// BeginSetsLevel means that the server accepts BEGIN ISOLATION LEVEL.
+	BeginSetsLevel bool
+	// TransactionalSettings makes a rollback undo SET.
+	TransactionalSettings bool
+	// ReadOnlySharesLocks allows shared row locks in a read-only transaction.
+	ReadOnlySharesLocks bool
+
+	// ActsOnEachRow runs a referential action after each row, not at the end of the statement.
+	ActsOnEachRow bool
+	// RechecksOwnRows checks an update's unchanged foreign keys if the transaction wrote the old row
+	// version. Otherwise they are checked if the primary key changes.
+	RechecksOwnRows bool
+	// WeakensKeyLocks takes FOR NO KEY UPDATE if an update assigns a referenced key its current value.
+	WeakensKeyLocks bool
+	// UpsertsRowOnce makes it an error for ON CONFLICT DO UPDATE to affect a row twice.
+	UpsertsRowOnce bool
+	// UnionKeepsLast makes UNION return the last of several equal rows, not the first.
+	UnionKeepsLast bool
+
+	// JournalModes means that PRAGMA journal_mode selects the locking protocol.
+	JournalModes bool
+	// NamedLocks means that the system's protocol has table locks and advisory locks.
+	NamedLocks bool
+	// TimeoutSettings means that the system's protocol has the parameters lock_timeout and deadlock_timeout.
+	TimeoutSettings bool
+}
+
+var noRules Rules
+
+// RulesOf returns the rules of a dialect, which may be nil.
+func RulesOf(d Dialect) *Rules {
+	if d == nil {
+		return &noRules
+	}
+	return d.ExecutionRules()
+}
+
+// Translate returns an error, which may be nil, as the dialect's system reports it.
+func Translate(d Dialect, err *diag.Error) *diag.Error {
+	if err == nil {
+		return nil
+	}
+	rules := d.ExecutionRules()
+	own, ok := rules.Errors[err.Code]
+	if !ok && rules.ConvertsImplicitly && diag.DependsOnTyping(err.Code) {
+		return d.Identity().Uncertain(err)
+	}
+	if !ok {
+		return err
+	}
+	own.Text, own.At = cmp.Or(own.Text, err.Text), err.At
+	return &own
+}
+
+// Unprepared returns the error of a statement that Prepare rejects under PostgreSQL's rules.
+func Unprepared(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
+	if !dialect.ExecutionRules().ConvertsImplicitly {
+		return err
+	}
+	d := dialect.Identity()
+	o, word := sqltext.OutlineOf(t.Text), diag.WordAt(t.Text, err.At)
+	switch {
+	case err.Text == sqltext.LockWithAggregate:
+		return diag.Refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
+	case strings.HasPrefix(err.Text, plan.MissingFrom):
+		return &diag.Error{Code: diag.UndefinedColumn, Text: err.Text, At: err.At}
+	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWord(word[0])): // else an unknown command
+		if near, ok := strings.CutPrefix(err.Text, "syntax error"); ok {
+			return diag.Refusal(err.At, "under "+d.Name+", the syntax"+near)
+		}
+		return d.Uncertain(err)
+	case err.Code == diag.UndefinedColumn && strings.HasPrefix(word, `"`):
+		return diag.Refusal(err.At, "a string in double quotes")
+	case err.Code == diag.UndefinedColumn && o.Has("select") && o.Count(word) > 1: // perhaps an output alias
+		return d.Uncertain(err)
+	}
+	return err
+}

@@ -1,0 +1,154 @@
+package exec
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// Executor runs one statement. It owns the components that do so, and is reused for later statements.
+type Executor struct {
+	Run    Run
+	Access Accessor
+	Reader Reader
+	Writer Writer
+	Keys   KeyEnforcer
+
+	env     environment
+	Generic GenericEngine
+	spare   any // a server's engine from an earlier statement; see ReuseEngine
+	answer  Answer
+}
+
+// start resets x for a statement. st is nil if x only evaluates constraints.
+func (x *Executor) start(s *Session, store storage.Store, st *Statement, variable func(string) (value.Value, bool)) {
+	db, r := s.db, &x.Run
+	_, isFinal := store.(*catalog.Final)
+	x.Run = Run{
+		Session: s, DB: db, Statement: st, Rules: s.Dialect.ExecutionRules(), semantics: s.Dialect.Semantics(), env: &x.env,
+		Simulated: !isFinal && store != storage.Store(&db.Rows),
+	}
+	x.Access = Accessor{run: r, db: db, Store: store}
+	x.Reader = Reader{run: r, db: db, access: &x.Access, writer: &x.Writer}
+	x.Writer = Writer{run: r, db: db, access: &x.Access, reader: &x.Reader, keys: &x.Keys}
+	x.Keys = KeyEnforcer{run: r, db: db, access: &x.Access, writer: &x.Writer}
+	x.env = environment{run: r, access: &x.Access, reader: &x.Reader, variable: variable}
+	x.Generic = GenericEngine{Run: r, DB: db, Access: &x.Access, Reader: &x.Reader, Writer: &x.Writer, Keys: &x.Keys}
+
+	// The setup statements run in the default dialect, but need the engine of the schema's.
+	if r.engine = s.Dialect.Engine(x); r.engine == nil {
+		r.engine = db.SchemaDialect.Engine(x)
+	}
+	if r.engine == nil {
+		r.engine = &x.Generic
+	}
+}
+
+// ReuseEngine returns memory for the engine of x's statement. The caller must overwrite all of it.
+func ReuseEngine[T any](x *Executor) *T {
+	e, ok := x.spare.(*T)
+	if !ok {
+		e = new(T)
+		x.spare = e
+	}
+	return e
+}
+
+// work runs a statement that reads or writes, or defines.
+func (s *Session) work(r *Executor, st *Statement, a *Answer) {
+	undo := s.open && s.Options.KeepsTransaction && st.Change != nil
+	if undo {
+		r.Access.Store.Savepoint(savepointOfStatement)
+	}
+
+	if s.open && (!s.worked || s.onlyLocked) && st.Verb == Works && len(st.Tables) == 0 && st.Tag != LockTableTag && r.Run.engine.HasTransactionSnapshot() {
+		a.Err = r.Access.alone(txnproto.Op{Kind: txnproto.Read}) // any query takes it, even one that reads no row
+	}
+	if a.Err == nil {
+		r.execute(st, a)
+	}
+	if a.Err == nil {
+		s.LastInsertID = cmp.Or(r.Run.FirstInsertID, s.LastInsertID)
+	}
+	if !s.open && a.Err == nil {
+		a.Err = r.Access.lockToCommit()
+	}
+	if st.Verb == Works {
+		s.onlyLocked = st.Tag == LockTableTag && (s.onlyLocked || !s.worked)
+		s.worked = true
+	}
+	if a.Err != nil {
+		a.Rows, a.Tag = nil, ""
+		if undo {
+			r.Access.Store.RollbackTo(savepointOfStatement)
+		}
+	}
+	if s.open || st.Verb == Sets {
+		return
+	}
+	s.over()
+	if a.Ends = Commit; a.Err != nil {
+		a.Ends = Rollback
+	}
+}
+
+func (x *Executor) execute(st *Statement, a *Answer) {
+	defer diag.Catch(&a.Err)
+	if x.Run.Writes = st.writes(); x.Run.Writes && x.Run.Session.readOnly {
+		diag.Raise(diag.ReadOnlyTransaction, "cannot execute %s in a read-only transaction", strings.Fields(st.Tag)[0])
+	}
+	defer x.Run.engine.EndStatement()
+	defer func(plain storage.Store) { x.Access.Store = plain }(x.Access.Store)
+	x.Run.engine.BeginStatement()
+	if x.Run.Writes && slices.ContainsFunc(st.Scans, func(s plan.TableScan) bool { return s.Owner != nil }) {
+		x.Access.Store = &visibilityStore{StoreWrapper: storage.StoreWrapper{Store: x.Access.Store}, reader: &x.Reader, scans: st.Scans}
+	}
+	n := 0
+	switch {
+	case st.Do != nil:
+		if st.Do(x); st.Row != nil {
+			a.Rows = [][]value.Value{st.Row}
+		}
+		x.Keys.enforcePending()
+		return
+	case st.Define != nil:
+		if !x.Access.isInitial() {
+			panic(ConcurrentDDL(st))
+		}
+		st.Define()
+		return
+	case st.Query != nil:
+		x.Reader.Query(st.Query, nil, 0, func(f *expr.Frame, row []value.Value) bool {
+			x.Run.result.hold(f, row)
+			a.Rows = append(a.Rows, row)
+			return true
+		})
+		n = len(a.Rows)
+	default:
+		a.Rows, n = x.Writer.apply(st.Change)
+	}
+	x.Reader.finishWith(st)
+	x.Keys.enforcePending()
+	a.Tag += " " + strconv.Itoa(n)
+}
+
+// apply runs a write, and returns the rows of RETURNING and the number of rows affected.
+func (w *Writer) apply(m *plan.Changing) ([][]value.Value, int) {
+	switch m.Tag {
+	case "UPDATE":
+		return w.run.engine.Update(m)
+	case "DELETE":
+		return w.run.engine.Delete(m)
+	default:
+		return w.Insert(m)
+	}
+}

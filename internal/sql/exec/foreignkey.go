@@ -1,0 +1,246 @@
+package exec
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// KeyEnforcer checks foreign keys and runs their referential actions.
+type KeyEnforcer struct {
+	run    *Run
+	db     *Database
+	access *Accessor
+	writer *Writer
+
+	pending  []KeyEvent // due at the end of the statement
+	Cascaded bool       // a referential action has written a row
+	Depth    int        // of nested referential actions
+}
+
+// Foreign keys are enforced at these times:
+//
+//	            parent lookup, NO ACTION       RESTRICT, CASCADE, SET …
+//	PostgreSQL  end of statement, or commit    end of statement
+//	SQLite      end of statement, or commit    each row
+//
+// For InnoDB, see innodbkeys.go.
+
+// KeyEvent is a write that a foreign key must check or propagate.
+type KeyEvent struct {
+	*catalog.Reference
+	Old []value.Value // the parent before the write; nil: a child was written
+	Row []value.Value // the row after the write; nil: it was deleted
+	key txnproto.Key  // of the child
+}
+
+func (e *KeyEvent) Action() catalog.Action {
+	switch {
+	case e.Old == nil:
+		return catalog.NoAction
+	case e.Row == nil:
+		return e.OnDelete
+	default:
+		return e.OnUpdate
+	}
+}
+
+// checkParents schedules the checks for a written child: of all foreign keys if old is nil, and
+// otherwise of those that changed.
+func (fk *KeyEnforcer) checkParents(t *catalog.Table, key txnproto.Key, old, row []value.Value) {
+	for _, f := range t.Refers {
+		if !f.Exempt(row) && (old == nil || value.Differ(old, row, f.Columns)) {
+			fk.schedule(KeyEvent{Reference: f, Row: row, key: key})
+		}
+	}
+}
+
+// ParentEvents lists the foreign keys affected by updating old to row, or deleting it if row is nil.
+func ParentEvents(t *catalog.Table, old, row []value.Value) []KeyEvent {
+	var events []KeyEvent
+	for _, f := range t.Referred {
+		if row != nil && !value.Differ(old, row, f.Index.Columns) {
+			continue
+		}
+		if _, ok := f.Index.Values(old); ok {
+			events = append(events, KeyEvent{Reference: f, Old: old, Row: row})
+		}
+	}
+	return events
+}
+
+func (fk *KeyEnforcer) afterParentChange(t *catalog.Table, old, row []value.Value) {
+	for _, e := range ParentEvents(t, old, row) {
+		fk.schedule(e)
+	}
+}
+
+func (fk *KeyEnforcer) schedule(e KeyEvent) {
+	if fk.run.Rules.ActsOnEachRow && e.Action() != catalog.NoAction {
+		fk.enforce(e, false)
+	} else {
+		fk.pending = append(fk.pending, e)
+	}
+}
+
+// enforcePending ends a statement. Referential actions append further events.
+func (fk *KeyEnforcer) enforcePending() {
+	var deferred []KeyEvent
+	for i := 0; i < len(fk.pending); i++ {
+		if e := fk.pending[i]; e.Deferred && e.Action() == catalog.NoAction {
+			deferred = append(deferred, e)
+		} else {
+			fk.enforce(e, fk.Cascaded || fk.run.Rules.ActsOnEachRow)
+		}
+	}
+	fk.run.Session.Txn.dirtyPages = fk.run.Session.Txn.dirtyPages || fk.writer.inserted
+	if fk.run.Session.open {
+		fk.run.Session.deferred = append(fk.run.Session.deferred, deferred...)
+	} else if err := fk.enforceDeferred(deferred); err != nil {
+		panic(err)
+	}
+}
+
+func (fk *KeyEnforcer) enforceDeferred(events []KeyEvent) (err *diag.Error) {
+	defer diag.Catch(&err)
+	for _, e := range events {
+		fk.enforce(e, true)
+	}
+	return nil
+}
+
+// enforce handles one event. With stale, later writes may have superseded it.
+func (fk *KeyEnforcer) enforce(e KeyEvent, stale bool) {
+	switch {
+	case e.Old == nil:
+		if stale {
+			if now := fk.access.ReadNewest(e.key); !now.Exists || value.Differ(fk.db.ColumnsOf(e.From, &now), e.Row, e.Columns) {
+				return
+			}
+		}
+		if target, ok := e.Target(e.Row); !ok || !fk.lockParent(e.Reference, target) {
+			panic(e.MissingParent(diag.ForeignKeyViolation))
+		}
+	case e.Action().Writes():
+		fk.propagate(e)
+		if e.Action() == catalog.SetDefault && !fk.parentReplaced(e) { // the default may be the removed key
+			fk.requireNoChildren(e)
+		}
+	case e.Action() == catalog.NoAction && (stale || e.Row != nil || fk.run.engine.SearchesReplacedParent()) && fk.parentReplaced(e):
+	default:
+		fk.requireNoChildren(e)
+	}
+}
+
+// parentReplaced reports whether another row now has the key that the event removed.
+func (fk *KeyEnforcer) parentReplaced(e KeyEvent) bool {
+	target, _ := e.Index.Entry(fk.db.Catalog, e.Old, 0)
+	return fk.access.Do(txnproto.Op{Kind: txnproto.Read, Key: target, Newest: true, SQL: fk.run.engine.SearchFlags(e.Index)}).Row.Exists
+}
+
+// lockParent locks the parent with the given key in f.index, and reports whether it exists.
+func (fk *KeyEnforcer) lockParent(f *catalog.Reference, target txnproto.Key) bool {
+	if f.Index != &f.To.Key { // the row comes first, as it does for writers
+		if entry := fk.access.ReadNewest(target); entry.Exists && !fk.access.lockNewest(txnproto.Key(entry.Value), txnproto.ForKeyShare).Exists {
+			return false
+		}
+	}
+	return fk.access.Do(txnproto.Op{
+		Kind: txnproto.ReadForUpdate, Key: target, Strength: txnproto.ForKeyShare, Newest: true, SQL: fk.run.engine.SearchFlags(f.Index),
+	}).Row.Exists
+}
+
+// children finds the latest committed rows that reference the event's parent.
+func (fk *KeyEnforcer) children(e KeyEvent) []txnproto.Row {
+	var all []txnproto.Row
+	fk.access.newest = true
+	defer func() { fk.access.newest = false }()
+	collect := func(row *txnproto.Row) bool {
+		if e.Links(fk.db.ColumnsOf(e.From, row), e.Old) {
+			all = append(all, *row)
+		}
+		return true
+	}
+	p := fk.run.engine.ChoosePath(plan.ChildPath(e.Reference, e.Old))
+	fk.run.NoteAccess(p)
+	fk.run.engine.ScanChildren(p, collect)
+	return all
+}
+
+// lockChild locks a child and returns its columns, or nil if it no longer references the parent.
+func (fk *KeyEnforcer) lockChild(e KeyEvent, child *txnproto.Row, s txnproto.Strength) []value.Value {
+	if locked := fk.access.lockNewest(child.Key, s); !locked.Exists || locked.Value != child.Value {
+		// A child counts even if the snapshot cannot see it; writing it then fails.
+		if *child = fk.access.ReadNewest(child.Key); !child.Exists {
+			return nil
+		}
+	}
+	if row := fk.db.ColumnsOf(e.From, child); e.Links(row, e.Old) {
+		return row
+	}
+	return nil
+}
+
+func (fk *KeyEnforcer) requireNoChildren(e KeyEvent) {
+	for _, child := range fk.children(e) {
+		if fk.lockChild(e, &child, txnproto.ForKeyShare) != nil {
+			panic(e.StillReferenced(diag.ForeignKeyViolation))
+		}
+	}
+}
+
+// sqliteCascadeDepth is the nesting depth at which SQLite rejects a referential action.
+const sqliteCascadeDepth = 1000
+
+// propagate applies CASCADE, SET NULL or SET DEFAULT to the children.
+func (fk *KeyEnforcer) propagate(e KeyEvent) {
+	deletes := e.Row == nil && e.Action() == catalog.Cascade
+	strength := txnproto.ForUpdate
+	if !deletes {
+		strength = e.From.UpdateStrength(e.Columns)
+	}
+	fk.Depth++
+	children := fk.children(e)
+	reorder(fk.run, children)
+	for _, child := range children {
+		if fk.Depth == sqliteCascadeDepth {
+			diag.Raise(diag.LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.Name, fk.Depth-1)
+		}
+		var old []value.Value
+		fk.run.lockAt(e.Reference, func() { old = fk.lockChild(e, &child, strength) })
+		if old == nil {
+			continue
+		}
+		fk.Cascaded = true
+		fk.run.Examined++
+		fk.run.CheckExamined(fk.run.Examined)
+		if deletes {
+			fk.writer.remove(e.From, child.Key, old)
+		} else {
+			fk.writer.replace(e.From, FoundAt(&child, true), old, fk.Redirected(e, old))
+		}
+	}
+	fk.Depth--
+}
+
+// Redirected returns a child with the foreign key that the event's action gives it.
+func (fk *KeyEnforcer) Redirected(e KeyEvent, child []value.Value) []value.Value {
+	row := slices.Clone(child)
+	for i, at := range e.Columns {
+		switch e.Action() {
+		case catalog.Cascade:
+			row[at] = e.From.Columns[at].Type.Take(e.Row[e.Index.Columns[i]])
+		case catalog.SetDefault:
+			row[at] = e.From.Columns[at].DefaultValue(fk.run.NewFrame(1, nil))
+		case catalog.SetNull:
+			row[at] = value.Value{}
+		default:
+			panic("sql: the referential action does not write")
+		}
+	}
+	return row
+}

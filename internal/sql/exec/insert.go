@@ -1,0 +1,234 @@
+package exec
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+func (w *Writer) Insert(m *plan.Changing) (rows [][]value.Value, n int) {
+	streams := w.run.engine.BeginInsert(m)
+	if m.Made != nil {
+		if n, ok := w.insertMade(m.Made); ok {
+			return nil, n
+		}
+	}
+	add := func(given []value.Value, isFallback func(int) bool) {
+		f := w.run.NewFrame(2, nil)
+		row := make([]value.Value, len(m.Table.Columns))
+		for at := range row {
+			i := slices.Index(m.Columns, at)
+			if i < 0 || isFallback(i) {
+				row[at] = m.Table.Columns[at].DefaultValue(f)
+			} else {
+				row[at] = m.Table.Columns[at].Type.Take(given[i])
+			}
+		}
+		if affected := w.run.engine.InsertRow(m, f, row); affected > 0 {
+			Returned(m, f, f.Rows[0], &rows)
+			n += affected
+		}
+	}
+	if m.Rows == nil {
+		var all [][]value.Value // what is inserted must not be selected again
+		w.reader.Query(m.Query, nil, 0, func(f *expr.Frame, row []value.Value) bool {
+			if w.run.result.hold(f, row); streams {
+				add(row, func(int) bool { return false })
+			} else {
+				all = append(all, row)
+			}
+			return true
+		})
+		addAll := func() {
+			for _, row := range all {
+				add(row, func(int) bool { return false })
+			}
+		}
+		if len(all) > 1 && m.InsertsUnordered() {
+			reorder(w.run, all)
+			w.run.lockAt(m, addAll)
+		} else {
+			addAll()
+		}
+		return rows, n
+	}
+
+	for _, l := range m.Rows {
+		f := w.run.NewFrame(1, nil)
+		given := make([]value.Value, len(l))
+		for i, e := range l {
+			if e != nil {
+				given[i] = e.Eval(f)
+			}
+		}
+		add(given, func(i int) bool { return l[i] == nil })
+	}
+	return rows, n
+}
+
+// MaxUpsertTries bounds how often an upsert restarts because the conflicting row has disappeared.
+const MaxUpsertTries = 100
+
+// add inserts a row or applies ON CONFLICT. It reports whether it wrote a row, which is then in f.
+func (w *Writer) add(m *plan.Changing, f *expr.Frame, row []value.Value) bool {
+	t := m.Table
+
+	if m.Conflict.Replace {
+		w.defaultNulls(t, f, row)
+	}
+	if m.Conflict.Ignore && w.ignoresRow(t, row) {
+		return false
+	}
+	w.Check(t, row)
+	f.Rows[0] = row
+	for range MaxUpsertTries {
+		key, inserted := w.run.engine.TryInsert(t, row, &m.Conflict)
+		if inserted {
+			w.keys.checkParents(t, key, nil, row)
+			w.noteUpsert(m, key)
+			w.run.engine.RowInserted(t, row)
+			w.inserted = true // SQLite checks a single row's foreign keys before it modifies a page
+			w.run.Session.Txn.dirtyPages = w.run.Session.Txn.dirtyPages || len(m.Rows) != 1
+			return true
+		}
+		if m.Conflict.Skip {
+			return false
+		}
+		if m.Conflict.Replace {
+			w.removeConflicting(t, key)
+			continue
+		}
+		if w.upserted[key] {
+			diag.Raise(diag.CardinalityWrong, "ON CONFLICT DO UPDATE command cannot affect row a second time")
+		}
+		old := w.access.lockNewest(key, t.UpdateStrength(m.Conflict.Columns))
+		if !old.Exists {
+			continue
+		}
+		if values := w.db.ColumnsOf(t, &old); !value.Differ(values, row, m.Conflict.Index.Columns) {
+			f.Rows[0], f.Rows[1], f.Found[0] = values, row, FoundAt(&old, true)
+			return w.updateConflicting(m, f)
+		}
+	}
+	panic(diag.AbortError(txnproto.WriteConflict))
+}
+
+// Arbitrates reports whether ON CONFLICT handles duplicates in x.
+func Arbitrates(c *plan.Conflict, x *catalog.Index) bool {
+	return c.Index == x || c.Index == nil && Handles(c)
+}
+
+// Handles reports whether the statement handles any duplicates.
+func Handles(c *plan.Conflict) bool { return c.Index != nil || c.Skip || c.Replace }
+
+// TryInsert returns the key of the new row, or that of the row to which ON CONFLICT applies.
+func (w *Writer) TryInsert(t *catalog.Table, row []value.Value, on *plan.Conflict) (key txnproto.Key, inserted bool) {
+	undo := len(t.Indexes) > 0 && Handles(on)
+	if undo {
+		w.access.Store.Savepoint(SavepointOfRow)
+	}
+	x, key := w.Place(t, row, on)
+	if x == nil {
+		return key, true
+	}
+	handled := Arbitrates(on, x)
+	if slices.Index(t.Indexes, on.Index) > slices.Index(t.Indexes, x) { // the arbiter takes precedence
+		key, handled = w.putEntry(on.Index, row, key, true)
+	}
+	if undo {
+		w.access.Store.RollbackTo(SavepointOfRow)
+	}
+	if !handled {
+		panic(catalog.Duplicate(t, x, row))
+	}
+	return key, false
+}
+
+// updateConflicting applies DO UPDATE to the locked row in f.
+func (w *Writer) updateConflicting(m *plan.Changing, f *expr.Frame) bool {
+	if m.Conflict.Where != nil && !m.Conflict.Where.Eval(f).IsTrue() {
+		return false
+	}
+	row := assigned(m.Table, f, m.Conflict.Columns, m.Conflict.Values)
+	w.noteUpsert(m, w.updateRow(m.Table, m.Conflict.Columns, f, row))
+	f.Rows[0] = row
+	return true
+}
+
+// noteUpsert records a row that PostgreSQL does not let the same statement update again.
+func (w *Writer) noteUpsert(m *plan.Changing, key txnproto.Key) {
+	if m.Conflict.Values == nil || len(m.Rows) == 1 || !w.run.Rules.UpsertsRowOnce {
+		return
+	}
+	if w.upserted == nil {
+		w.upserted = map[txnproto.Key]bool{}
+	}
+	w.upserted[key] = true
+}
+
+// insertMade adds generated rows to those of the start. It reports false where they must be
+// inserted one by one: some have their keys already, or one does not fit.
+func (w *Writer) insertMade(g *catalog.Generated) (int, bool) {
+	if !w.access.isInitial() {
+		return 0, false
+	}
+	start := &w.db.Rows
+	f := w.run.NewFrame(1, nil)
+	from, to := g.Series[0].Eval(f), g.Series[1].Eval(f)
+	if from.IsNull() || to.IsNull() || from.Int() > to.Int() {
+		return 0, true
+	}
+	x := &g.Table.Key
+	keys := storage.KeyRange{First: x.At([]value.Value{value.IntValue(from.Int() + g.Distance)}).First, End: x.At([]value.Value{value.IntValue(to.Int() + g.Distance)}).End}
+	if k, ok := start.From(keys.First); ok && k < keys.End {
+		return 0, false
+	}
+	for _, k := range []txnproto.Key{keys.First, keys.End - 1} { // whatever is between them fits too
+		row := make([]value.Value, len(g.Table.Columns))
+		g.Row(k, row)
+		g.Table.AdvanceAutoIncrement(row)
+	}
+	w.db.Made = append(w.db.Made, *g)
+	start.Series = append(start.Series, storage.Series{KeyRange: keys, Word: txnproto.Value(-len(w.db.Made))})
+	return int(keys.End - keys.First), true
+}
+
+// ignoresRow reports whether INSERT OR IGNORE skips a row that violates a NOT NULL or CHECK
+// constraint.
+func (w *Writer) ignoresRow(t *catalog.Table, row []value.Value) bool {
+	var err *diag.Error
+	func() {
+		defer diag.Catch(&err)
+		w.Check(t, row)
+	}()
+	switch {
+	case err == nil:
+		return false
+	case err.Code != diag.NotNullViolation && err.Code != diag.CheckViolation:
+		panic(err)
+	}
+	return true
+}
+
+// defaultNulls gives NOT NULL columns their defaults, as INSERT OR REPLACE does.
+func (w *Writer) defaultNulls(t *catalog.Table, f *expr.Frame, row []value.Value) {
+	for at := range t.Columns {
+		if t.Columns[at].NotNull && row[at].IsNull() {
+			row[at] = t.Columns[at].DefaultValue(f)
+		}
+	}
+}
+
+// removeConflicting deletes a row for REPLACE.
+func (w *Writer) removeConflicting(t *catalog.Table, key txnproto.Key) {
+	if old := w.access.lockNewest(key, txnproto.ForUpdate); old.Exists {
+		w.remove(t, key, w.db.ColumnsOf(t, &old))
+		w.keys.Cascaded = true // the new row may satisfy the foreign keys that reference the old one
+	}
+}

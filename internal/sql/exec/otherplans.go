@@ -1,0 +1,182 @@
+package exec
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/sqltext"
+	"interleave/internal/sql/value"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+)
+
+// There is no planner here, but these decisions of a server's can change a result:
+//
+//   - the order in which a statement locks or updates several rows (lockorder.go);
+//   - whether a locking subquery with LIMIT runs once, or again for each outer row, and which rows
+//     a LIMIT takes that ORDER BY leaves open (limitplans.go);
+//   - whether a serializable transaction scans a table, and so locks all of it (tablescans.go);
+//   - under InnoDB, which of several indexes a locking statement searches (innodbindexes.go).
+//
+// A simulation records where it has assumed one of them. A single schedule can then be replayed with
+// the other decision, which shows whether it matters. A long run reports those that its statements
+// were exposed to.
+
+// planKind is one of these decisions.
+type planKind uint8
+
+const (
+	assumedPlan planKind = iota
+	OtherLockOrder
+	RescannedSubquery
+	LimitInHeapOrder
+	scannedTables
+	OtherIndex
+)
+
+// OtherPlan is a plan that the server may choose in place of the simulated one.
+type OtherPlan struct {
+	Change string // how it differs, such as "with a sequential scan"
+	Caveat string // names the cause, and a rewrite that has one result under all plans
+
+	kind      planKind
+	statement diag.Source  // zero for scannedTables
+	variant   int          // which lock order or index, from 0
+	wide      []WideSearch // of scannedTables
+	likely    bool         // it matters to a long run
+}
+
+// ScansTables reports whether the plan differs by its sequential scans.
+func (p *OtherPlan) ScansTables() bool { return p.kind == scannedTables }
+
+// planLog is the plan that a simulation follows, and the alternatives that it has found.
+type planLog struct {
+	Adverse  bool      // the parameter plan
+	Chosen   OtherPlan // see UsePlan
+	variants int       // of chosen, as far as its simulation has shown
+	shuffles uint64    // so far; each has its own random stream
+	Wide     []WideSearch
+	others   []OtherPlan
+}
+
+// MaxOtherPlans bounds the log, because variables inside quotes make new statements.
+const MaxOtherPlans = 50
+
+// Follows reports whether UsePlan has changed a decision for the running statement.
+func (r *Run) Follows(kind planKind) bool {
+	chosen := &r.DB.Plans.Chosen
+	return chosen.kind == kind && r.Statement != nil && chosen.statement == r.Statement.Source
+}
+
+// Add records that the server may decide otherwise for a statement. likely says that this matters to a long
+// run, not only to one schedule. describe is called only for a new alternative.
+func (l *planLog) Add(kind planKind, statement diag.Source, likely bool, describe func() (change, caveat string)) {
+	at := slices.IndexFunc(l.others, func(o OtherPlan) bool { return o.kind == kind && o.statement == statement })
+	switch {
+	case at >= 0:
+		l.others[at].likely = l.others[at].likely || likely
+	case len(l.others) < MaxOtherPlans:
+		change, caveat := describe()
+		l.others = append(l.others, OtherPlan{Change: change, Caveat: input.Printable(caveat), kind: kind, statement: statement, likely: likely})
+	}
+}
+
+// PickVariant returns which of n alternatives the replay takes, and records their number for NextPlan.
+func (l *planLog) PickVariant(n int) int {
+	l.variants = max(l.variants, n)
+	return l.Chosen.variant % n
+}
+
+// Excerpt is the start of a statement, on one line.
+func Excerpt(s *Statement) string {
+	return strings.Replace(sqltext.Excerpt(strings.Join(strings.Fields(s.Text), " ")), "  …", " …", 1)
+}
+
+// OtherPlans returns the plans under which the statements so far may have had other results.
+func (d *Database) OtherPlans() []OtherPlan {
+	plans := slices.Clone(d.Plans.others)
+	if caveat := d.PlanCaveat(); caveat != "" {
+		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat, kind: scannedTables, wide: d.Plans.Wide, likely: true})
+	}
+	return plans
+}
+
+// UsePlan makes the statements follow one of the OtherPlans of an earlier simulation of the same
+// script. Call it after SetProtocol.
+func (d *Database) UsePlan(p OtherPlan) {
+	d.Plans.Chosen, d.Plans.Wide = p, slices.Clone(p.wide)
+}
+
+// NextPlan returns a further variant of the plan given to UsePlan, if its simulation has found one.
+func (d *Database) NextPlan() (OtherPlan, bool) {
+	next := d.Plans.Chosen
+	next.variant++
+	return next, next.variant < d.Plans.variants
+}
+
+// PlanCaveats returns the caveats of the OtherPlans that matter to a long run of that many clients.
+func (d *Database) PlanCaveats(clients int) []string {
+	var caveats []string
+	var reported []OtherPlan
+	for _, p := range d.OtherPlans() {
+		same := func(o OtherPlan) bool {
+			return o.kind == p.kind && withoutLiterals(o.statement.Text) == withoutLiterals(p.statement.Text)
+		}
+		if p.likely && (clients > 1 || p.kind == RescannedSubquery) && !slices.ContainsFunc(reported, same) {
+			caveats, reported = append(caveats, p.Caveat), append(reported, p)
+		}
+	}
+	return caveats
+}
+
+func withoutLiterals(text string) string {
+	var b strings.Builder
+	for _, t := range sqltext.Tokens(text) {
+		if t.Kind != sqltext.Quoted {
+			b.WriteString(t.Text)
+		}
+	}
+	return b.String()
+}
+
+// WideSearch is a statement that reads so much of a table that a scan may be cheaper.
+type WideSearch struct {
+	Statement diag.Source
+	Table     string
+}
+
+// maxOrders bounds the lock orders that a replay tries for one statement.
+const maxOrders = 8
+
+// distinctOrders is how many other orders are tried for n rows.
+func distinctOrders(n int) int {
+	if n <= 2 {
+		return 1
+	}
+	return min(n, maxOrders)
+}
+
+// reorder puts rows in the order in which they are to be locked. An adverse plan shuffles them. Order
+// 0 of a replay reverses them, and the others rotate them, so that different rows come first.
+func reorder[T *expr.Frame | line | []value.Value | txnproto.Row](r *Run, rows []T) {
+	switch log, n := &r.DB.Plans, len(rows); {
+	case n < 2 || !r.engine.ReordersLocks():
+	case log.Adverse && !r.Follows(OtherLockOrder):
+		log.shuffles++
+		random := rng.StreamOf(log.shuffles, uint64(n))
+		for i := n - 1; i > 0; i-- {
+			j := random.Uint64n(uint64(i + 1))
+			rows[i], rows[j] = rows[j], rows[i]
+		}
+	case log.Chosen.variant == 0:
+		slices.Reverse(rows)
+		log.variants = max(log.variants, distinctOrders(n))
+	default:
+		first := log.Chosen.variant * n / distinctOrders(n) % n
+		copy(rows, slices.Concat(rows[first:], rows[:first]))
+		log.variants = max(log.variants, distinctOrders(n))
+	}
+}

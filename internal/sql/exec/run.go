@@ -1,0 +1,96 @@
+package exec
+
+import (
+	"slices"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// Run is the context of a running statement, which all components of its executor share.
+type Run struct {
+	Session   *Session
+	DB        *Database
+	Statement *Statement      // nil outside Session.Run
+	Rules     *Rules          // of the session's dialect
+	semantics *expr.Semantics // of the session's dialect
+	engine    Engine
+	env       expr.Env
+
+	Simulated     bool     // it belongs to a simulated transaction, not to the schema or a check of the final state
+	Writes        bool     // it is or contains a write
+	Examined      int64    // rows so far
+	result        HeldRows // memory of the result
+	Site          LockSite // the part that is locking rows in a plan-dependent order, or nil
+	FirstInsertID int64    // the first value that AUTO_INCREMENT has generated, or 0
+}
+
+// NewFrame returns an empty frame for a query of that many relations.
+func (r *Run) NewFrame(parts int, around *expr.Frame) *expr.Frame {
+	return expr.NewFrame(r.env, parts, around)
+}
+
+// CheckExamined ends a statement that examines, or is about to examine, too many rows.
+func (r *Run) CheckExamined(rows int64) {
+	storage.CheckExamined(rows, r.Session.RowLimit)
+}
+
+// checkReadOnly rejects a locking read in a read-only transaction. InnoDB allows shared locks.
+func (r *Run) checkReadOnly(q *plan.Query) {
+	for at := range q.Parts {
+		if l := q.Locks[at]; l != nil && (!r.Rules.ReadOnlySharesLocks || l.Strength == txnproto.ForUpdate) {
+			diag.Raise(diag.ReadOnlyTransaction, "cannot execute a locking SELECT in a read-only transaction")
+		}
+	}
+}
+
+func (r *Run) CaveatIf(condition bool, text string) {
+	if condition && r.Simulated && !slices.Contains(r.DB.Caveats, text) {
+		r.DB.Caveats = append(r.DB.Caveats, text)
+	}
+}
+
+// NoteUnchanged records an update that left a row as it was. See UpdatedWithoutChange.
+func (r *Run) NoteUnchanged(key txnproto.Key) {
+	if r.Simulated && len(r.DB.unchanged) < maxUnchanged {
+		r.DB.unchanged = append(r.DB.unchanged, key)
+	}
+}
+
+// LockSite is a part of a statement that locks rows in an order that depends on the plan.
+type LockSite interface {
+	// OrderingAdvice says how to determine the order.
+	OrderingAdvice() string
+}
+
+// lockAt runs a function that locks rows on behalf of a site.
+func (r *Run) lockAt(site LockSite, lock func()) {
+	outer := r.Site
+	r.Site = site
+	lock()
+	r.Site = outer
+}
+
+// HeldRows estimates the memory of rows that a statement buffers.
+type HeldRows struct{ storage.Usage }
+
+// hold counts a row that the statement keeps in memory.
+func (u *HeldRows) hold(f *expr.Frame, row []value.Value) {
+	if !f.Run.(*environment).run.Session.Unlimited {
+		u.Add("the statement's rows", 64+storage.RowBytes(row, 32), f.Expected)
+	}
+}
+
+// HoldFrame returns a copy of f, and counts it with that many extra values.
+func (u *HeldRows) HoldFrame(f *expr.Frame, extra int) *expr.Frame {
+	bytes := int64(256 + 32*extra)
+	for _, row := range f.Rows {
+		bytes += storage.RowBytes(row, 32)
+	}
+	u.Add("the statement's rows", bytes, f.Expected)
+	return f.Kept()
+}

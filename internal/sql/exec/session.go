@@ -1,0 +1,431 @@
+package exec
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/internal/base/freelist"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+)
+
+// Session is the state of one connection. It is a value: assigning an earlier copy returns the session
+// to that state, which is how a transaction is run ahead or retried.
+type Session struct {
+	db        *Database
+	Dialect   Dialect
+	Options   SessionOptions
+	RowLimit  int64 // rows that one statement may examine
+	Unlimited bool  // results are exempt from the memory limit
+
+	Settings sessionSettings
+	initial  sessionSettings // at the start of the transaction
+	manual   bool            // autocommit is off
+
+	open       bool // a transaction block is open
+	failed     bool // an error has aborted the transaction
+	worked     bool // the transaction has run a query, a write or LOCK TABLE
+	onlyLocked bool // it has run only LOCK TABLE
+	readOnly   bool
+
+	level     txnproto.Level // requested for this transaction
+	next      txnproto.Level // set by SET TRANSACTION outside a transaction
+	inherited txnproto.Level // the session's default at the start of the transaction
+
+	database txnproto.DatabaseLock // requested by BEGIN IMMEDIATE or EXCLUSIVE
+	written  txnproto.Key          // a row that the transaction has changed, if wrote is set
+	wrote    bool
+	deferred []KeyEvent  // foreign-key checks that are due at commit
+	saves    []savepoint // oldest first
+	bySave   bool        // the first savepoint began the transaction, and its release commits
+	Txn      txnState
+
+	LastInsertID int64
+	rand         rng.Stream
+	draws        *[]drawn // shared by all copies of the session
+	drawn        int      // how many of draws this copy has used
+
+	transactionTime, statementTime time.Duration // their start times
+	clockFrozen                    bool
+}
+
+// SessionOptions are the rules of transaction control that a client can choose. The type Dialect of
+// package workloads/sql documents them.
+type SessionOptions struct {
+	KeepsTransaction, ReadsFirst, LocksRanges, SetsNext, CommitsLock, Refuses, BeginCommits, SaveBegins bool
+}
+
+// txnState is the state that engines keep until a transaction ends. It is part of the session so that
+// copies include it.
+type txnState struct {
+	Locked     []txnproto.Key // rows that the transaction has locked
+	Hidden     []txnproto.Row // rows of its snapshot that its own inserts hide
+	dirtyPages bool           // it has modified a database page
+}
+
+type savepoint struct {
+	name     string
+	deferred int  // length of Session.deferred when it was set
+	first    bool // no statement came before it
+	settings sessionSettings
+}
+
+// drawn is a number that the session has taken from a sequence. A transaction that is run again
+// gets the same.
+type drawn struct {
+	from expr.Counter
+	n    int64
+}
+
+var defaultStream = rng.StreamOf(0, 0)
+
+// NewSession returns a session outside of any transaction. rand is where random() draws from.
+func (d *Database) NewSession(rand *rng.Stream) Session {
+	s := Session{db: d, Dialect: d.defaultDialect, RowLimit: storage.MaxExamined, draws: new([]drawn), rand: defaultStream}
+	if rand != nil {
+		s.rand = *rand
+	}
+	return s
+}
+
+// Seed has random() draw from a stream.
+func (s *Session) Seed(rand rng.Stream) { s.rand = rand }
+
+// Open reports whether the session is in a transaction that begin has begun.
+func (s *Session) Open() bool { return s.open }
+
+// Autocommit reports whether a statement outside a transaction commits by itself.
+func (s *Session) Autocommit() bool { return !s.manual }
+
+// OnlyReads reports whether its transaction has declared that.
+func (s *Session) OnlyReads() bool { return s.open && s.readOnly }
+
+// Failed reports whether an error has ended the transaction, which is not rolled back yet.
+func (s *Session) Failed() bool { return s.failed }
+
+// Level is the isolation level that the session's transaction has asked for, which begins with a
+// statement; nil: with a pause.
+func (s *Session) Level(first *Statement) txnproto.Level {
+	l := s.Settings.Usual
+	if s.open {
+		l = s.inherited
+	}
+	for _, asked := range []txnproto.Level{s.next, s.level} {
+		if asked != txnproto.DefaultLevel {
+			l = asked
+		}
+	}
+	if l == txnproto.Serializable && !s.open && !s.manual && s.Options.SetsNext && first != nil && first.OnlyReads() {
+		return txnproto.RepeatableRead // a query by itself is serializable without locks
+	}
+	return l
+}
+
+// Names of savepoints in the store, below those of the session's own.
+const (
+	savepointOfStatement = iota
+	SavepointOfRow
+	savepointsOfSession
+)
+
+// Run runs one statement in store, which is the session's transaction: the one that is open or,
+// outside of any, a new one for this statement alone. Statements that only concern the session
+// (Begins, SetsLevel, Sets) do not look at store. variable gives the value of a script's :name.
+//
+// What the store itself does not survive, such as a deadlock under most protocols, does not come
+// back here: the caller says so with Aborted.
+func (s *Session) Run(store storage.Store, st *Statement, variable func(string) (value.Value, bool)) Answer {
+	if s.failed && st.Verb != RollsBack && st.Verb != Commits && st.Verb != RollsBackTo {
+		return Answer{Err: Translate(s.Dialect, failedTransaction())}
+	}
+	if err := s.refuses(st); err != nil {
+		return Answer{Err: err}
+	}
+	if s.statementTime = s.readClock(); !s.open {
+		s.transactionTime, s.inherited, s.initial = s.statementTime, s.Settings.Usual, s.Settings
+		s.open = s.manual && (st.Verb == Saves || st.Verb == Works && len(st.Tables) > 0)
+	}
+	r := freelist.Record(&s.db.idle)
+	r.start(s, store, st, variable)
+	r.answer = Answer{Tag: st.Tag}
+	a := &r.answer
+	switch st.Verb {
+	case Begins:
+		s.begin(r, st, a)
+	case SetsLevel:
+		s.setLevel(st, a)
+	case Commits, RollsBack:
+		s.end(r, st, a)
+	case Saves, Releases, RollsBackTo:
+		s.savepoint(r, st, a)
+	default:
+		s.work(r, st, a)
+	}
+	if st.Autocommit != nil {
+		s.setAutocommit(r, *st.Autocommit, a)
+	}
+	if a.Err != nil && a.Ends == GoesOn && s.open {
+		s.fail(store)
+	}
+	a.Err = Translate(s.Dialect, a.Err)
+	s.db.idle = append(s.db.idle, r)
+	return *a
+}
+
+// Reject answers a statement that could not be prepared. The error aborts the transaction like any other.
+func (s *Session) Reject(store storage.Store, text diag.Source, err *diag.Error) Answer {
+	a := Answer{Err: Unprepared(s.Dialect, text, err)}
+	switch {
+	case s.failed && err.Code != diag.SyntaxError:
+		a.Err = failedTransaction()
+	case s.open:
+		s.fail(store)
+	default:
+		a.Ends = Rollback
+	}
+	a.Err = Translate(s.Dialect, a.Err)
+	return a
+}
+
+func (s *Session) refuses(st *Statement) *diag.Error {
+	return cmp.Or(st.NamedLockRefusal(s.db.Protocol, s.db.protocolDialect), s.db.commentRefusal(st), cmp.Or(s.Dialect.Identity().Refusals(&st.Source, st.Deviations)...))
+}
+
+// fail handles an error in an open transaction. PostgreSQL aborts the innermost subtransaction at
+// once, which releases its locks before the client rolls back to the savepoint.
+func (s *Session) fail(store storage.Store) {
+	if s.failed || s.Options.KeepsTransaction {
+		return
+	}
+	if s.failed = true; len(s.saves) > 0 {
+		store.RollbackTo(savepointsOfSession + len(s.saves) - 1)
+	}
+}
+
+// ClearFailure lets a transaction continue after an error.
+func (s *Session) ClearFailure() { s.failed = false }
+
+// setAutocommit commits the open transaction if autocommit was off and is turned on.
+func (s *Session) setAutocommit(r *Executor, on bool, a *Answer) {
+	commits := on && s.manual && s.open
+	if s.manual = !on; commits {
+		s.commit(r, a)
+	}
+}
+
+func failedTransaction() *diag.Error {
+	return diag.Errorf(diag.FailedTransaction, "current transaction is aborted, commands ignored until end of transaction block")
+}
+
+// Aborted tells the session that its transaction is gone in the middle of a statement, and
+// returns the error that the client sees.
+func (s *Session) Aborted(r txnproto.AbortReason) *diag.Error {
+	s.restore(s.initial)
+	s.over()
+	return Translate(s.Dialect, diag.AbortError(r))
+}
+
+func (s *Session) begin(r *Executor, st *Statement, a *Answer) {
+	switch {
+	case !s.open:
+	case s.Options.Refuses:
+		a.Err = diag.Errorf(diag.ActiveTransaction, "cannot start a transaction within a transaction")
+		return
+	case s.Options.BeginCommits:
+		a.Ends = Commit
+		s.over()
+		s.inherited = s.Settings.Usual
+	default: // PostgreSQL warns, and applies the modes
+		s.setLevel(st, a)
+		return
+	}
+	s.open, s.level = true, st.Level
+	s.readOnly = st.ReadOnly != nil && *st.ReadOnly
+	s.database = databaseLocks[st.Mode]
+	var first txnproto.Op
+	switch {
+	case r.Access.Store == nil || a.Ends == Commit: // the first statement in the store does it
+		return
+	case st.LocksDatabase():
+		first.Kind = txnproto.Begin
+	case st.TakesSnapshot():
+		first.Kind = txnproto.Read // of no row: each read would do
+	default:
+		return
+	}
+	if a.Err = r.Access.alone(first); a.Err != nil {
+		s.over()
+		a.Ends, a.Tag = Rollback, ""
+	}
+}
+
+func (s *Session) setLevel(st *Statement, a *Answer) {
+	switch {
+	case s.Options.SetsNext && st.Mode == "session":
+		if s.Settings.Usual = st.Level; !s.open {
+			s.next = txnproto.DefaultLevel
+		}
+		return
+	case s.Options.SetsNext && s.open:
+		a.Err = diag.Errorf(diag.ActiveTransaction, "Transaction characteristics can't be changed while a transaction is in progress")
+		return
+	case s.Options.SetsNext:
+		s.next = st.Level
+		return
+	case !s.open:
+		return // likewise
+	}
+	if s.worked && st.Level != txnproto.DefaultLevel && st.Level != cmp.Or(s.Level(nil), txnproto.ReadCommitted) {
+		a.Err = diag.Errorf(diag.ActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query")
+		if s.onlyLocked {
+			a.Err = diag.Refusal(-1, "changing the isolation level after LOCK TABLE")
+		}
+		return
+	}
+	if s.worked && s.readOnly && st.ReadOnly != nil && !*st.ReadOnly {
+		a.Err = diag.Errorf(diag.ActiveTransaction, "transaction read-write mode must be set before any query")
+		return
+	}
+	if st.Level != txnproto.DefaultLevel {
+		s.level = st.Level
+	}
+	if st.ReadOnly != nil {
+		s.readOnly = *st.ReadOnly
+	}
+}
+
+func (s *Session) end(r *Executor, st *Statement, a *Answer) {
+	if !s.open {
+		if s.Options.Refuses {
+			a.Err = diag.Errorf(diag.NoTransaction, "cannot %s - no transaction is active", strings.ToLower(st.Tag))
+		}
+		return
+	}
+	if st.Verb == Commits && !s.failed {
+		s.commit(r, a)
+		return
+	}
+	a.Ends, a.Tag = Rollback, "ROLLBACK"
+	s.restore(s.initial)
+	s.over()
+}
+
+// commit runs the deferred checks. A failed commit ends the transaction, except in SQLite.
+func (s *Session) commit(r *Executor, a *Answer) {
+	s.open = s.Options.CommitsLock // set first, because an abort during the checks does not return
+	if a.Err = r.Keys.enforceDeferred(s.deferred); a.Err == nil {
+		a.Err = r.Access.lockToCommit()
+	}
+	switch {
+	case a.Err == nil:
+		a.Ends = Commit
+	case s.open:
+		a.Tag = ""
+		return
+	default:
+		a.Ends, a.Tag = Rollback, ""
+		s.restore(s.initial)
+	}
+	s.over()
+}
+
+// over forgets the transaction.
+func (s *Session) over() {
+	s.deferred = nil
+	s.Txn = txnState{}
+	s.Settings.Timeouts, s.Settings.Scans = s.Settings.usualTimeouts, s.Settings.UsualScans
+	s.open, s.failed, s.worked, s.readOnly, s.level, s.saves = false, false, false, false, txnproto.DefaultLevel, nil
+	s.database, s.wrote, s.bySave, s.next = txnproto.DatabaseAsNeeded, false, false, txnproto.DefaultLevel
+}
+
+func (s *Session) savepoint(r *Executor, st *Statement, a *Answer) {
+	switch {
+	case s.open:
+	case s.Options.SaveBegins && st.Verb == Saves:
+		s.open, s.bySave = true, true
+	case s.Options.BeginCommits && st.Verb == Saves:
+		return
+	default:
+		a.Err = diag.Errorf(diag.NoTransaction, "%s can only be used in transaction blocks", strings.ToUpper(strings.Fields(st.Text)[0]))
+		return
+	}
+	if st.Verb == Saves {
+		r.Access.Store.Savepoint(savepointsOfSession + len(s.saves))
+		s.saves = append(s.saves[:len(s.saves):len(s.saves)], savepoint{st.Name, len(s.deferred), !s.worked, s.Settings})
+		return
+	}
+	at := len(s.saves) - 1
+	for at >= 0 && s.saves[at].name != st.Name {
+		at--
+	}
+	if at < 0 {
+		a.Err = diag.Errorf(diag.NoSavepoint, "savepoint %q does not exist", st.Name)
+		return
+	}
+	if st.Verb == Releases {
+		if at == 0 && s.bySave {
+			s.commit(r, a)
+			return
+		}
+		s.saves = s.saves[:at]
+		return
+	}
+	r.Access.Store.RollbackTo(savepointsOfSession + at)
+	if s.saves[at].first && s.worked && r.Run.engine.RestartTransaction() {
+		s.worked = false
+	}
+	s.restore(s.saves[at].settings)
+	s.saves, s.failed = s.saves[:at+1], false
+	s.deferred = slices.Clip(s.deferred[:s.saves[at].deferred])
+}
+
+// What somebody needs who types statements, and whose transaction may end under his hands.
+
+// Lost tells the session that its transaction is gone for a reason of the protocol's, and returns
+// the error that its next answer is. Whoever has said begin has still to say rollback, where the
+// dialect has it so.
+func (s *Session) Lost(r txnproto.AbortReason) *diag.Error {
+	if !s.open || s.Options.KeepsTransaction {
+		return s.Aborted(r)
+	}
+	s.failed, s.saves = true, nil
+	return Translate(s.Dialect, diag.AbortError(r))
+}
+
+// Revivable reports whether a transaction that has failed can go on from a savepoint.
+func (s *Session) Revivable() bool { return len(s.saves) > 0 }
+
+// FreezeClock fixes the time that the session reads. A protocol that runs a transaction ahead, to
+// predict its keys, needs both runs to read the same time.
+func (s *Session) FreezeClock(elapsed time.Duration) {
+	s.statementTime, s.clockFrozen = elapsed, true
+}
+
+func (s *Session) readClock() time.Duration {
+	if s.clockFrozen || s.db.Clock.Elapsed == nil {
+		return s.statementTime
+	}
+	return s.db.Clock.Elapsed()
+}
+
+// Draw returns the next number of a sequence. Numbers are not given back, and a transaction that
+// is run again has those that it had.
+func (s *Session) Draw(q expr.Counter) int64 {
+	if s.readOnly {
+		diag.Raise(diag.ReadOnlyTransaction, "cannot execute nextval() in a read-only transaction")
+	}
+	if s.drawn < len(*s.draws) && (*s.draws)[s.drawn].from == q {
+		s.drawn++
+		return (*s.draws)[s.drawn-1].n
+	}
+	n := q.Next()
+	*s.draws = append((*s.draws)[:s.drawn], drawn{q, n})
+	s.drawn++
+	return n
+}

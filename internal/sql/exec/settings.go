@@ -1,0 +1,51 @@
+package exec
+
+import (
+	"time"
+
+	"interleave/txnproto"
+)
+
+// sessionSettings is what SET can change.
+type sessionSettings struct {
+	Usual                   txnproto.Level
+	Timeouts, usualTimeouts Timeouts
+	Scans, UsualScans       ScanSettings
+}
+
+// restore undoes SET on a rollback, which only PostgreSQL does.
+func (s *Session) restore(to sessionSettings) {
+	if s.Dialect.ExecutionRules().TransactionalSettings {
+		s.Settings = to
+	}
+}
+
+// Timeouts are a session's settings for lock waits. Zero selects the protocol's parameter.
+type Timeouts struct {
+	Lock       time.Duration
+	DeadlockMs uint32
+}
+
+func (t Timeouts) Apply(op *txnproto.Op) { op.Timeout, op.DeadlockTimeoutMs = t.Lock, t.DeadlockMs }
+
+// SetTimeouts applies a change for the session or, if local, until the transaction ends.
+func (s *Session) SetTimeouts(local bool, change func(*Timeouts)) {
+	if !local {
+		change(&s.Settings.usualTimeouts)
+	}
+	if !local || s.open {
+		change(&s.Settings.Timeouts)
+	}
+}
+
+// Toggle is a session's value of a Boolean setting.
+type Toggle uint8
+
+const (
+	ByDefault Toggle = iota
+	TurnedOn
+	TurnedOff
+)
+
+// ScanSettings are a session's values of enable_indexscan and enable_seqscan.
+type ScanSettings struct{ Index, Sequential Toggle }

@@ -1,0 +1,150 @@
+package exec
+
+import (
+	"iter"
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// NoteWrite records a row for CheckConstraints. Duplicates are removed before the list grows.
+func (w *Writer) NoteWrite(t *catalog.Table, key txnproto.Key) {
+	if w.access.isInitial() {
+		return
+	}
+	w.run.engine.TableWritten(t)
+	if len(t.Written) == cap(t.Written) {
+		t.CompactWritten()
+		t.Written = slices.Grow(t.Written, len(t.Written)+64)
+	}
+	t.Written = append(t.Written, key)
+}
+
+// CheckConstraints returns the first violation of a not-null, check, unique or foreign-key
+// constraint that a run has introduced, or nil. It reads only the rows that the run wrote, and
+// the child tables of removed parents.
+func (d *Database) CheckConstraints(final txnproto.View) (err *diag.Error) {
+	defer diag.Catch(&err)
+	v := verifier{db: d, final: final, delta: map[txnproto.Key]int{}}
+	for _, t := range d.Tables {
+		t.CompactWritten()
+		v.checkRows(t)
+		for _, x := range t.Indexes {
+			if x.Unique {
+				v.checkUnique(t, x)
+			}
+		}
+	}
+	for _, t := range d.Tables {
+		for _, f := range t.Refers {
+			v.checkReference(f)
+		}
+	}
+	return nil
+}
+
+// verifier checks a final state from its rows, without trusting its index entries.
+type verifier struct {
+	db    *Database
+	final txnproto.View
+	delta map[txnproto.Key]int // by unique index entry, the change in the number of rows with it
+}
+
+// rowChange is a row before and after the run; nil means absent.
+type rowChange struct{ old, row []value.Value }
+
+func (v *verifier) columns(t *catalog.Table, r txnproto.Row) []value.Value {
+	if !r.Exists {
+		return nil
+	}
+	return v.db.ColumnsOf(t, &r)
+}
+
+func (v *verifier) changes(t *catalog.Table) iter.Seq2[txnproto.Key, rowChange] {
+	return func(yield func(txnproto.Key, rowChange) bool) {
+		for _, k := range t.Written {
+			old, row := v.db.Rows.Get(k), v.final.Get(k)
+			if (old.Exists != row.Exists || old.Value != row.Value) && !yield(k, rowChange{v.columns(t, old), v.columns(t, row)}) {
+				return
+			}
+		}
+	}
+}
+
+// entry returns the key of a row, which may be absent, in a unique index.
+func (v *verifier) entry(x *catalog.Index, row []value.Value) (txnproto.Key, bool) {
+	if row == nil {
+		return 0, false
+	}
+	if _, complete := x.Values(row); !complete {
+		return 0, false
+	}
+	return x.Entry(v.db.Catalog, row, 0)
+}
+
+// count is the final number of rows with a key of a unique index.
+func (v *verifier) count(k txnproto.Key) int {
+	row := v.db.Rows.Get(k)
+	if v.db.Ranges[k>>catalog.PlaceBits].Index == nil { // a primary key
+		row = v.final.Get(k)
+	}
+	if row.Exists {
+		return v.delta[k] + 1
+	}
+	return v.delta[k]
+}
+
+func (v *verifier) checkRows(t *catalog.Table) {
+	r := v.db.auditor()
+	for _, c := range v.changes(t) {
+		if c.row != nil {
+			r.Writer.Check(t, c.row)
+		}
+	}
+}
+
+func (v *verifier) checkUnique(t *catalog.Table, x *catalog.Index) {
+	for _, c := range v.changes(t) {
+		if k, ok := v.entry(x, c.old); ok {
+			v.delta[k]--
+		}
+	}
+	for _, c := range v.changes(t) {
+		if k, ok := v.entry(x, c.row); ok {
+			if v.delta[k]++; v.count(k) > 1 {
+				panic(catalog.Duplicate(t, x, c.row))
+			}
+		}
+	}
+}
+
+// checkReference tolerates the initial orphans of a NOT VALID constraint.
+func (v *verifier) checkReference(f *catalog.Reference) {
+	for key, c := range v.changes(f.From) {
+		if c.row == nil || f.Exempt(c.row) || c.old != nil && !value.Differ(c.old, c.row, f.Columns) {
+			continue
+		}
+		if target, ok := f.Target(c.row); !ok || v.count(target) == 0 {
+			panic(v.db.Orphan(f, key))
+		}
+	}
+	removed := map[txnproto.Key]bool{}
+	for _, c := range v.changes(f.To) {
+		if k, ok := v.entry(f.Index, c.old); ok && v.count(k) == 0 {
+			removed[k] = true
+		}
+	}
+	if len(removed) == 0 {
+		return
+	}
+	for key := range v.db.ScanInitial(f.From) {
+		if row := v.columns(f.From, v.final.Get(key)); row != nil {
+			if target, ok := f.Target(row); ok && removed[target] {
+				panic(v.db.Orphan(f, key))
+			}
+		}
+	}
+}

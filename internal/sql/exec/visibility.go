@@ -1,0 +1,96 @@
+package exec
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/pgplex/pgparser/nodes"
+	"github.com/tidwall/btree"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/txnproto"
+)
+
+// enter makes part the running one, and returns the previous.
+func (r *Reader) enter(part nodes.Node) nodes.Node {
+	previous := r.part
+	r.part = part
+	return previous
+}
+
+// visibilityStore hides the writes of each part of a statement from the others.
+type visibilityStore struct {
+	storage.StoreWrapper
+	reader  *Reader
+	scans   []plan.TableScan
+	written btree.Map[txnproto.Key, beforeImage]
+}
+
+type beforeImage struct {
+	row    txnproto.Row
+	writer nodes.Node
+}
+
+// Try implements Store.
+func (s *visibilityStore) Try(op txnproto.Op) *txnproto.Result {
+	if op.Newest || op.Named != txnproto.NotNamed { // constraint checks see all writes
+		return s.Store.Try(op)
+	}
+	var hidden []txnproto.Row
+	s.written.Ascend(op.Key, func(k txnproto.Key, before beforeImage) bool {
+		within := k < max(op.End, op.Key+1)
+		if within && before.writer != s.reader.part {
+			hidden = append(hidden, before.row)
+		}
+		return within
+	})
+	switch {
+	case hidden == nil && op.Kind.Writes():
+		return s.write(op)
+	case hidden == nil:
+		return s.Store.Try(op)
+	case op.Kind == txnproto.Read:
+		return &txnproto.Result{Row: hidden[0]}
+	case op.Kind == txnproto.Scan:
+		return s.scan(op, hidden)
+	}
+	panic(diag.Refusal(-1, "locking or writing a row that another part of the same statement has written"))
+}
+
+// write first saves the old row, if another part may still read its table.
+func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
+	r := s.reader
+	pending := func(scan plan.TableScan) bool {
+		done := r.results[scan.Owner] != nil && r.results[scan.Owner].Complete
+		return scan.Table == r.db.Ranges[op.Key>>catalog.PlaceBits].Table && scan.Owner != r.part && !done
+	}
+	if _, saved := s.written.Get(op.Key); saved || !slices.ContainsFunc(s.scans, pending) {
+		return s.Store.Try(op)
+	}
+	old := txnproto.Row{Key: op.Key}
+	if op.Kind != txnproto.Insert {
+		read := s.Store.Try(txnproto.Op{Kind: txnproto.Read, Key: op.Key, SQL: op.SQL & (txnproto.FromSQL | txnproto.TableRow | txnproto.IndexEntry)})
+		if read.Refused != txnproto.NoReason {
+			return read
+		}
+		old = read.Row
+	}
+	result := s.Store.Try(op)
+	if result.Refused == txnproto.NoReason {
+		s.written.Set(op.Key, beforeImage{old, r.part})
+	}
+	return result
+}
+
+// scan replaces the written rows of a range with their old versions.
+func (s *visibilityStore) scan(op txnproto.Op, hidden []txnproto.Row) *txnproto.Result {
+	op.Limit, op.SQL = 0, op.SQL&^(txnproto.Backward|txnproto.OmitPurged) // which would count inserted rows
+	result := *s.Store.Try(op)
+	result.Rows = slices.Concat(hidden, result.Rows)
+	slices.SortStableFunc(result.Rows, func(a, b txnproto.Row) int { return cmp.Compare(a.Key, b.Key) })
+	result.Rows = slices.CompactFunc(result.Rows, func(a, b txnproto.Row) bool { return a.Key == b.Key })
+	return &result
+}

@@ -1,0 +1,82 @@
+package expr
+
+import "interleave/internal/sql/value"
+
+// Aggregate is count, sum, min, max or avg over the rows of a group.
+type Aggregate struct {
+	Name     string
+	Args     []*Expression
+	Distinct bool
+	Fold     value.Folder
+	Decimal  bool // avg uses decimal division; see semantics.DecimalDivision
+}
+
+// Total is an aggregate's state over the rows so far.
+type Total struct {
+	n    int64
+	v    value.Value
+	seen map[string]bool // with distinct
+}
+
+func IsAggregate(name string) bool {
+	return name == "count" || name == "sum" || name == "min" || name == "max" || name == "avg"
+}
+
+// Add takes a row into the total.
+func (a *Aggregate) Add(t *Total, f *Frame) {
+	if len(a.Args) == 0 {
+		t.n++
+		return
+	}
+	v := a.Args[0].Eval(f)
+	if v.IsNull() {
+		return
+	}
+	if a.Distinct {
+		if t.seen == nil {
+			t.seen = map[string]bool{}
+		}
+		key := a.Fold.Apply(v).String()
+		if t.seen[key] {
+			return
+		}
+		t.seen[key] = true
+	}
+	t.n++
+	switch {
+	case t.v.IsNull():
+		t.v = v
+	case a.Name == "sum" || a.Name == "avg":
+		t.v = value.Arithmetic('+', t.v, v)
+	case a.Name == "min" && value.Order(a.Fold.Apply(v), a.Fold.Apply(t.v)) < 0, a.Name == "max" && value.Order(a.Fold.Apply(v), a.Fold.Apply(t.v)) > 0:
+		t.v = v
+	}
+}
+
+// Result is the aggregate's value.
+func (a *Aggregate) Result(t *Total) value.Value {
+	switch {
+	case a.Name == "count":
+		return value.IntValue(t.n)
+	case a.Name == "avg" && t.n > 0:
+		if a.Decimal && (t.v.Kind() == value.Int || t.v.Kind() == value.Numeric) {
+			return value.MySQLQuotient(t.v, value.IntValue(t.n))
+		}
+		if t.v.Kind() == value.Int {
+			return value.Arithmetic('/', value.Convert(t.v, value.Numeric, "numeric"), value.IntValue(t.n))
+		}
+		return value.Arithmetic('/', t.v, value.IntValue(t.n))
+	default:
+		return t.v
+	}
+}
+
+// The optimizer replaces MIN or MAX by one lookup in an index, if the conditions only fix the
+// preceding columns of that index and bound the aggregated one (opt_sum_query in MySQL's
+// sql/opt_sum.cc). The lookup locks the nearest record before it is compared with the conditions, so
+// an empty range locks its neighbour, at every isolation level.
+
+// IsExtreme reports whether a is MIN or MAX of a plain column.
+func (a *Aggregate) IsExtreme() bool {
+	return (a.Name == "min" || a.Name == "max") && len(a.Args) == 1 && a.Args[0].Origin != nil && a.Args[0].Name == a.Args[0].Origin.Name
+}

@@ -1,0 +1,148 @@
+package expr
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+)
+
+func (c *Compiler) builtin(name string, fn function, list *nodes.List) *Expression {
+	var args []*Expression
+	for i, n := range ast.Items(list) {
+		if unit, ok := n.(*nodes.ColumnRef); ok && i == 0 && name == "timestampdiff" { // a keyword
+			n = &nodes.A_Const{Val: &nodes.String{Str: strings.ToLower(ast.LastName(unit.Fields))}}
+		}
+		args = append(args, c.Expression(n))
+	}
+	c.RefuseIf(len(args) < fn.least || len(args) > fn.most, name, fmt.Sprintf("function %s with %d arguments", name, len(args)))
+	return fn.compile(c.Build, name, args)
+}
+
+func concat(eb *Builder, name string, args []*Expression) *Expression {
+	rules := eb.Semantics
+	e := eb.over(args, name, func(f *Frame) value.Value {
+		var b strings.Builder
+		for _, a := range args {
+			switch v := a.Eval(f); {
+			case !v.IsNull():
+				b.WriteString(value.Display(value.Shown(v), rules.PrintsBooleansAsIntegers))
+			case rules.StrictConcat:
+				return v
+			}
+			if b.Len() > storage.MaxValue {
+				break
+			}
+		}
+		return f.computed(value.TextValue(b.String()))
+	})
+	e.Kind = value.Text
+	return e
+}
+
+func (eb *Builder) coalesce(name string, args []*Expression) *Expression {
+	return eb.unify(eb.over(args, name, func(f *Frame) value.Value {
+		for _, a := range args {
+			if v := a.Eval(f); !v.IsNull() {
+				return v
+			}
+		}
+		return value.Value{}
+	}), args)
+}
+
+// conditional compiles if(condition, then, else).
+func conditional(eb *Builder, name string, args []*Expression) *Expression {
+	condition := eb.truth(args[0])
+	return eb.unify(eb.over(args, name, func(f *Frame) value.Value {
+		if condition.Eval(f).IsTrue() {
+			return args[1].Eval(f)
+		}
+		return args[2].Eval(f)
+	}), args[1:])
+}
+
+// uuid draws a version 4 UUID from the session's stream.
+func uuid(eb *Builder, name string, _ []*Expression) *Expression {
+	e := &Expression{Name: name, Kind: value.Text, Eval: func(f *Frame) value.Value {
+		a, b := f.Run.Random().Uint64(), f.Run.Random().Uint64()
+		return value.TextValue(fmt.Sprintf("%08x-%04x-4%03x-%04x-%012x", a>>32, a>>16&0xffff, a&0xfff, 0x8000|b>>50, b&(1<<48-1)))
+	}}
+	if name == "uuid" {
+		eb.Caveat(diag.OnInnoDB, "uuid() is random here; MySQL derives it from the time")
+	} else {
+		e.Origin = &Attribute{Type: value.Types["uuid"]}
+	}
+	return e
+}
+
+func jsonValid(eb *Builder, name string, args []*Expression) *Expression {
+	return eb.strict(name, value.Bool, args, func(_ *Frame, v []value.Value) value.Value { return value.BoolValue(json.Valid([]byte(v[0].String()))) })
+}
+
+// HiddenRowid stands for the rowid of a table without an INTEGER PRIMARY KEY, which is not modelled.
+const HiddenRowid = math.MinInt64
+
+func lastInsertID(eb *Builder, name string, _ []*Expression) *Expression {
+	return &Expression{Name: name, Kind: value.Int, Eval: func(f *Frame) value.Value {
+		if f.Run.LastInsertID() == HiddenRowid {
+			panic(diag.Refusal(-1, "last_insert_rowid() after an insert into a table without an INTEGER PRIMARY KEY"))
+		}
+		return value.IntValue(f.Run.LastInsertID())
+	}}
+}
+
+// advisoryLock compiles pg_advisory_xact_lock and its try and shared variants.
+func advisoryLock(eb *Builder, name string, args []*Expression) *Expression {
+	eb.RefuseIf(eb.Advisory == nil, name, "function "+name+" in this context")
+	eb.Advisory.Function = name
+	eb.Advisory.count++
+	mode, tries, kind, keyType := txnproto.AdvisoryExclusive, strings.HasPrefix(name, "pg_try"), value.Text, value.Types["int8"]
+	if strings.HasSuffix(name, "_shared") {
+		mode = txnproto.AdvisoryShared
+	}
+	if tries {
+		kind = value.Bool
+	}
+	if len(args) == 2 { // a key space of its own
+		keyType = value.Types["int4"]
+	}
+	for _, a := range args {
+		eb.RefuseIf(a.Kind != value.Int && a.Kind != value.Null && !a.Literal, name, "an advisory key of type "+a.Kind.String())
+	}
+	return eb.strict(name, kind, args, func(f *Frame, v []value.Value) value.Value {
+		key := keyType.Take(v[0]).String()
+		if len(v) == 2 {
+			key += ", " + keyType.Take(v[1]).String()
+		}
+		granted := f.Run.AdvisoryLock(key, mode, tries)
+		if !tries {
+			return value.TextValue("")
+		}
+		return value.BoolValue(granted)
+	})
+}
+
+// sessionLock refuses the locks that outlive a transaction.
+func sessionLock(eb *Builder, name string, _ []*Expression) *Expression {
+	eb.Beyond(name, "the session-level lock function "+name)
+	return nil
+}
+
+// hashtext stands in for PostgreSQL's function, which commonly turns a name into an advisory key.
+func hashtext(eb *Builder, name string, args []*Expression) *Expression {
+	eb.RefuseIf(args[0].Kind != value.Text && args[0].Kind != value.Null, name, "function hashtext on "+args[0].Kind.String())
+	eb.Caveat(diag.OnAll, "hashtext returns other numbers than PostgreSQL's")
+	return eb.strict(name, value.Int, args, func(_ *Frame, v []value.Value) value.Value {
+		return value.IntValue(int64(int32(rng.Seed(0).Key(v[0].String()))))
+	})
+}

@@ -1,0 +1,115 @@
+package expr
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/value"
+)
+
+// DefaultStart is the date and time at which a run starts, in UTC.
+const DefaultStart = "2027-01-01 00:00:00"
+
+// ParseStart reads the date and time at which a run starts.
+func ParseStart(text string) (time.Time, error) {
+	at, ok := value.TimeType{Kind: value.TimestampTZ}.Parse(text)
+	if !ok || at.Year() < 1970 || at.Year() > 9000 {
+		return time.Time{}, fmt.Errorf("start-time: %q: want a date and time from 1970 to 9000, such as %s", text, DefaultStart)
+	}
+	return at, nil
+}
+
+var defaultStart, _ = ParseStart(DefaultStart)
+
+// Clock maps virtual time to dates.
+type Clock struct {
+	Start   time.Time            // zero: defaultStart
+	Elapsed func() time.Duration // nil: the clock stands at start
+}
+
+func (k *Clock) at(elapsed time.Duration) time.Time {
+	if k.Start.IsZero() {
+		return defaultStart.Add(elapsed)
+	}
+	return k.Start.Add(elapsed)
+}
+
+// Moment is the point in a transaction at which a function reads the clock.
+type Moment uint8
+
+const (
+	TransactionStart Moment = iota
+	StatementStart
+	evaluation
+)
+
+// now reads the clock. Generated rows have no session, and see the start time.
+func (k *Clock) now(f *Frame, when Moment) time.Time {
+	var elapsed time.Duration
+	if f.hasEnv() {
+		if when == TransactionStart && !f.Run.Semantics().TransactionClock {
+			when = StatementStart
+		}
+		elapsed = f.Run.Elapsed(when)
+	}
+	return k.at(elapsed).Truncate(time.Microsecond)
+}
+
+func (eb *Builder) noteClock() {
+	eb.SchemaCaveat(diag.OnAll, "the clock starts at "+eb.Clock.at(0).Format(value.TimeLayouts[value.Timestamp])+" UTC (--start-time) and follows virtual time")
+}
+
+// currentTime compiles a reading of the clock with that many fractional digits; -1: the default.
+// PostgreSQL rounds them. MySQL and SQLite truncate, have no time zone, and default to none.
+func (eb *Builder) currentTime(name string, kind value.TimeKind, when Moment, digits int) *Expression {
+	eb.noteClock()
+	clock, rounds := eb.Clock, eb.Semantics.ZonedClock
+	if !rounds {
+		kind, digits = min(kind, value.Timestamp), max(digits, 0)
+	}
+	var unit time.Duration
+	if digits >= 0 {
+		unit = eb.Times.TypeOf(kind, []int{digits}).Unit
+	}
+	e := &Expression{Name: name, Certain: true, Eval: func(f *Frame) value.Value {
+		at := clock.now(f, when)
+		if rounds {
+			return value.FormatTime(at.Round(unit), kind)
+		}
+		return value.FormatTime(at.Truncate(unit), kind)
+	}}
+	return eb.withTimeType(e, kind)
+}
+
+// valueFunction compiles CURRENT_TIMESTAMP and the other functions without parentheses.
+func (c *Compiler) valueFunction(n *nodes.SQLValueFunction) *Expression {
+	switch n.Op {
+	case nodes.SVFOP_CURRENT_DATE:
+		return c.Build.currentTime("current_date", value.Date, TransactionStart, -1)
+	case nodes.SVFOP_CURRENT_TIMESTAMP:
+		return c.Build.currentTime("current_timestamp", value.TimestampTZ, TransactionStart, -1)
+	case nodes.SVFOP_CURRENT_TIMESTAMP_N:
+		return c.Build.currentTime("current_timestamp", value.TimestampTZ, TransactionStart, int(n.Typmod))
+	case nodes.SVFOP_LOCALTIMESTAMP:
+		return c.Build.currentTime("localtimestamp", value.Timestamp, TransactionStart, -1)
+	case nodes.SVFOP_LOCALTIMESTAMP_N:
+		return c.Build.currentTime("localtimestamp", value.Timestamp, TransactionStart, int(n.Typmod))
+	}
+	c.Beyond("", "a SQL value function other than CURRENT_TIMESTAMP, LOCALTIMESTAMP or CURRENT_DATE")
+	return nil
+}
+
+// clockFunction returns the compiler of now() or a relative. MySQL's take a precision.
+func clockFunction(kind value.TimeKind, when Moment) func(*Builder, string, []*Expression) *Expression {
+	return func(c *Builder, name string, args []*Expression) *Expression {
+		if len(args) == 0 {
+			return c.currentTime(name, kind, when, -1)
+		}
+		c.RefuseUnder(diag.OnPostgres, name, name+" with an argument")
+		c.RefuseIf(args[0].Kind != value.Int || !args[0].IsConstant(), name, "a precision that is not an integer constant")
+		return c.currentTime(name, kind, when, int(args[0].Eval(nil).Int()))
+	}
+}

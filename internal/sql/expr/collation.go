@@ -1,0 +1,64 @@
+package expr
+
+import (
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/value"
+)
+
+// collation says whether comparisons of a text ignore case. In MySQL the greater one prevails.
+type collation uint8
+
+const (
+	noCollation collation = iota // a literal or variable, which takes that of the other operand
+	caseInsensitive
+	caseSensitive
+)
+
+func CollationOf(col *Attribute) collation {
+	switch {
+	case col.Type.Kind != value.Text:
+		return noCollation
+	case col.FoldCase:
+		return caseInsensitive
+	default:
+		return caseSensitive
+	}
+}
+
+// DeriveCollation gives e the collation of the texts it is computed from. In SQLite only a column has one.
+func (eb *Builder) DeriveCollation(e *Expression, from ...*Expression) {
+	for _, a := range from {
+		if a.Kind == value.Text && eb.Semantics.DerivesCollations {
+			e.Collation = max(e.Collation, a.Collation)
+		}
+	}
+}
+
+// Folder returns how values that are compared with each other are folded.
+func (eb *Builder) Folder(values ...*Expression) value.Folder {
+	common := noCollation
+	for _, e := range values {
+		if e.Kind != value.Text || e.Collation == noCollation {
+			continue
+		}
+		if common != noCollation && common != e.Collation {
+			eb.RefuseUnder(diag.OnSQLite, e.Name, "comparing columns of different collations")
+		}
+		common = max(common, e.Collation)
+	}
+	if common == caseInsensitive || common == noCollation && eb.Semantics.DerivesCollations {
+		return eb.Semantics.Fold
+	}
+	return nil
+}
+
+// Folded returns e as a key for sorting or grouping.
+func (eb *Builder) Folded(e *Expression) *Expression {
+	fold := eb.Folder(e)
+	if fold == nil || e.Kind != value.Text {
+		return e
+	}
+	key := *e
+	key.Eval = func(f *Frame) value.Value { return fold.Apply(e.Eval(f)) }
+	return &key
+}

@@ -1,0 +1,122 @@
+package expr
+
+import (
+	"time"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/sim/rng"
+	"interleave/txnproto"
+)
+
+// Frame is what expressions are evaluated in: a row of each part of the from clause.
+type Frame struct {
+	Run    Env             // nil for constants and generated rows
+	Rows   [][]value.Value // by part; nil: not known yet, or the empty side of an outer join
+	Found  []Found         // likewise, for parts that are tables
+	Sums   []value.Value   // of aggregates, by their number
+	Around *Frame
+
+	Expected int64 // a lower bound on the rows of the result
+}
+
+// Found is a row as the database has it.
+type Found struct {
+	Key    txnproto.Key
+	Word   txnproto.Value
+	Locked bool
+	Own    bool // written by this transaction
+}
+
+func NewFrame(r Env, parts int, around *Frame) *Frame {
+	if parts > 2 {
+		return &Frame{Run: r, Rows: make([][]value.Value, parts), Found: make([]Found, parts), Around: around}
+	}
+	f := &struct { // mostly there is one part, and one piece of memory does
+		Frame
+		rows  [2][]value.Value
+		found [2]Found
+	}{}
+	f.Frame = Frame{Run: r, Rows: f.rows[:parts], Found: f.found[:parts], Around: around}
+	return &f.Frame
+}
+
+// Kept returns a copy that the next rows do not change.
+func (f *Frame) Kept() *Frame {
+	k := NewFrame(f.Run, len(f.Rows), f.Around)
+	copy(k.Rows, f.Rows)
+	copy(k.Found, f.Found)
+	k.Sums = f.Sums
+	return k
+}
+
+// Env is the environment in which expressions are evaluated: the statement, its session and the
+// server. The executor implements it.
+type Env interface {
+	// DialectName and Semantics describe the session's dialect, and Server the simulated server.
+	DialectName() string
+	Semantics() *Semantics
+	Server() ServerRules
+	// StrictMode reports whether the statement is a write in which division by zero is an error, even
+	// if it is null in a query.
+	StrictMode() bool
+
+	// Variable returns the value of a script variable, and false if it is not set.
+	Variable(name string) (value.Value, bool)
+	Random() *rng.Stream
+	// Draw returns the next value of a sequence.
+	Draw(from Counter) int64
+	LastInsertID() int64
+	// Elapsed returns the virtual time at a moment of the transaction.
+	Elapsed(when Moment) time.Duration
+
+	// Sleep pauses the transaction, which keeps its locks.
+	Sleep(d time.Duration)
+	// AdvisoryLock acquires a transaction-level advisory lock. With try it does not wait, and reports
+	// whether it got the lock.
+	AdvisoryLock(key string, mode txnproto.NamedLock, try bool) bool
+
+	// Caveat records a difference from the real server.
+	Caveat(text string)
+	// CountText charges a computed string to the statement's memory limit.
+	CountText(bytes int)
+}
+
+// Counter is a source of generated numbers, such as a sequence.
+type Counter interface {
+	Next() int64
+}
+
+// hasEnv reports whether f, which may be nil, belongs to a statement.
+func (f *Frame) hasEnv() bool { return f != nil && f.Run != nil }
+
+// noSemantics applies outside a session.
+var noSemantics Semantics
+
+// semantics returns the rules of the session's dialect.
+func (f *Frame) semantics() *Semantics {
+	if !f.hasEnv() {
+		return &noSemantics
+	}
+	return f.Run.Semantics()
+}
+
+func (f *Frame) server() ServerRules {
+	if !f.hasEnv() {
+		return ServerRules{}
+	}
+	return f.Run.Server()
+}
+
+// computed counts a value that an expression has made, and returns it.
+func (f *Frame) computed(v value.Value) value.Value {
+	if len(v.Text()) > storage.MaxValue {
+		diag.Raise(diag.LimitExceeded, "a string is longer than the limit of %d MiB", storage.MaxValue>>20)
+	}
+	const short = 1024 // such texts count only in the rows that keep them
+	if len(v.Text()) > short && f.hasEnv() {
+		f.Run.CountText(len(v.Text()))
+	}
+	return v
+}

@@ -1,0 +1,204 @@
+package expr
+
+import (
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/value"
+)
+
+func (c *Compiler) in(op string, n *nodes.A_Expr) *Expression {
+	x := c.Expression(n.Lexpr)
+	items, ok := n.Rexpr.(*nodes.List)
+	if !ok {
+		items = c.ExpandArray(n)
+	}
+	if n.Kind == nodes.AEXPR_OP_ALL && op != "<>" {
+		c.Beyond("all", "ALL with operator "+op)
+	}
+	if op != "=" && op != "<>" || n.Kind == nodes.AEXPR_OP_ANY && op != "=" {
+		c.Beyond("any", "ANY with operator "+op)
+	}
+	all := Typed(append([]*Expression{x}, c.List(items)...)...)
+	if len(all) == 2 { // the same as =
+		all[0], all[1] = all[0].Compared(), all[1].Compared()
+	}
+	c.Build.checkComparison("in", all...)
+	fold := c.Build.Folder(all...)
+	e := c.Build.over(all, "?column?", func(f *Frame) value.Value {
+		v := all[0].Eval(f)
+		if v.IsNull() && len(all) > 1 {
+			return value.Value{}
+		}
+		unsure := false
+		for _, i := range all[1:] {
+			switch w := i.Eval(f); {
+			case w.IsNull():
+				unsure = true
+			case fold.Equal(v, w):
+				return value.BoolValue(op == "=")
+			}
+		}
+		if unsure {
+			return value.Value{}
+		}
+		return value.BoolValue(op != "=")
+	})
+	e.Kind = value.Bool
+	return e
+}
+
+func (c *Compiler) like(n *nodes.A_Expr, op string) *Expression {
+	a, b := c.Expression(n.Lexpr), c.Expression(n.Rexpr)
+	c.RefuseIf(a.Kind != value.Text && a.Kind != value.Null, "like", "LIKE on "+a.Kind.String())
+	c.Build.CheckOpaque("like", a, b)
+	fold, escapes := c.Build.Folder(a, b), !c.Build.Semantics.LikeLacksEscapes
+	if n.Kind == nodes.AEXPR_ILIKE || strings.HasSuffix(op, "*") {
+		fold = strings.ToLower
+	} else if c.Build.Semantics.LikeIgnoresCase { // whatever the collation
+		fold = value.FoldASCII
+	}
+	e := c.Build.over([]*Expression{a, b}, "?column?", func(f *Frame) value.Value {
+		x, y := a.Eval(f), b.Eval(f)
+		if x.IsNull() || y.IsNull() {
+			return value.Value{}
+		}
+		pattern := fold.Apply(y).Text()
+		if !escapes {
+			pattern = strings.ReplaceAll(pattern, `\`, `\\`)
+		}
+		return value.BoolValue(matches(fold.Apply(x).Text(), pattern) != strings.HasPrefix(op, "!"))
+	})
+	e.Kind = value.Bool
+	return e
+}
+
+// matches reports whether s is like the pattern.
+func matches(s, pattern string) bool {
+	text, p := []rune(s), []rune(pattern)
+	i, j, star, mark := 0, 0, -1, 0
+	for i < len(text) {
+		switch {
+		case j < len(p) && p[j] == '%':
+			star, mark = j, i
+			j++
+		case j+1 < len(p) && p[j] == '\\' && p[j+1] == text[i]:
+			i, j = i+1, j+2
+		case j < len(p) && p[j] != '\\' && (p[j] == '_' || p[j] == text[i]):
+			i, j = i+1, j+1
+		case star >= 0:
+			mark++
+			i, j = mark, star+1
+		default:
+			return false
+		}
+	}
+	for j < len(p) && p[j] == '%' {
+		j++
+	}
+	return j == len(p)
+}
+
+// Condition makes a tree ready that is true or false.
+func (c *Compiler) Condition(n nodes.Node) *Expression { return c.Build.truth(c.Expression(n)) }
+
+// truth converts e to a boolean. In MySQL and SQLite, any number other than zero is true.
+func (eb *Builder) truth(e *Expression) *Expression {
+	if (value.IsNumber(e.Kind) || e.Kind == value.Null) && eb.Semantics.NumericBooleans {
+		return eb.comparison("<>", e, Fixed(value.IntValue(0)))
+	}
+	e = Typed(e, Fixed(value.BoolValue(true)))[0]
+	if e.Kind != value.Bool && e.Kind != value.Null {
+		eb.Fail(diag.DatatypeMismatch, "", "a condition must be of type boolean, not %v", e.Kind)
+	}
+	return e
+}
+
+func (c *Compiler) logic(n *nodes.BoolExpr) *Expression {
+	args := make([]*Expression, n.Args.Len())
+	for i, a := range n.Args.Items {
+		args[i] = c.Condition(a)
+	}
+	if n.Boolop == nodes.NOT_EXPR {
+		return c.Build.not(args[0])
+	}
+	if n.Boolop == nodes.AND_EXPR {
+		return c.Build.and(args...)
+	}
+	e := c.Build.over(args, "?column?", func(f *Frame) value.Value {
+		r := value.BoolValue(false)
+		for _, a := range args {
+			switch v := a.Eval(f); {
+			case v.IsTrue():
+				return v
+			case v.IsNull():
+				r = v
+			}
+		}
+		return r
+	})
+	e.Kind = value.Bool
+	return e
+}
+
+func (eb *Builder) and(args ...*Expression) *Expression {
+	e := eb.over(args, "?column?", func(f *Frame) value.Value {
+		r := value.BoolValue(true)
+		for _, a := range args {
+			switch v := a.Eval(f); {
+			case v.IsNull():
+				r = v
+			case !v.IsTrue():
+				return v
+			}
+		}
+		return r
+	})
+	e.Kind = value.Bool
+	return e
+}
+
+func (eb *Builder) not(x *Expression) *Expression {
+	e := eb.over([]*Expression{x}, "?column?", func(f *Frame) value.Value {
+		v := x.Eval(f)
+		if v.IsNull() {
+			return v
+		}
+		return value.BoolValue(!v.IsTrue())
+	})
+	e.Kind = value.Bool
+	return e
+}
+
+func (c *Compiler) nullTest(n *nodes.NullTest) *Expression {
+	x := c.Expression(n.Arg)
+	want := n.Nulltesttype == nodes.IS_NULL
+	e := c.Build.over([]*Expression{x}, "?column?", func(f *Frame) value.Value { return value.BoolValue(x.Eval(f).IsNull() == want) })
+	e.Kind = value.Bool
+	return e
+}
+
+func (c *Compiler) booleanTest(n *nodes.BooleanTest) *Expression {
+	x := c.Condition(n.Arg)
+	e := c.Build.over([]*Expression{x}, "?column?", func(f *Frame) value.Value {
+		v := x.Eval(f)
+		switch n.Booltesttype {
+		case nodes.IS_TRUE:
+			return value.BoolValue(v.IsTrue())
+		case nodes.IS_NOT_TRUE:
+			return value.BoolValue(!v.IsTrue())
+		case nodes.IS_FALSE:
+			return value.BoolValue(!v.IsNull() && !v.IsTrue())
+		case nodes.IS_NOT_FALSE:
+			return value.BoolValue(v.IsNull() || v.IsTrue())
+		case nodes.IS_UNKNOWN:
+			return value.BoolValue(v.IsNull())
+		default:
+			return value.BoolValue(!v.IsNull())
+		}
+	})
+	e.Kind = value.Bool
+	return e
+}

@@ -1,0 +1,93 @@
+package frontend
+
+import (
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/sqltext"
+	"interleave/txnproto"
+)
+
+// checkTokens refuses the tokens that MySQL would read differently from the grammar that was used.
+func (c *statementParser) checkTokens() {
+	syntax, native := sqltext.PostgreSQL, c.db.rules.Syntax == sqltext.MySQL && c.db.env.Parsed != nil
+	if native {
+		syntax = sqltext.MySQL
+	} else if sqltext.OutlineOf(c.Text).Has(`"`) {
+		c.Caveat(diag.OnInnoDB, ansiQuotesCaveat)
+	}
+	for at, t := range syntax.Tokens(c.Text) {
+		switch comment := t.Kind == sqltext.Comment; {
+		case comment && at > 0 && len(t.Text) > 2 && t.Text[0] == '-' && (diag.IsWord(t.Text[2]) || strings.IndexByte("(:`", t.Text[2]) >= 0):
+			c.RefuseOn(diag.OnInnoDB, "--", "-- without a following space")
+		case comment && strings.HasPrefix(t.Text, "/*+"):
+			c.Caveat(diag.OnInnoDB, "optimizer hints in comments are ignored")
+		case t.Kind == sqltext.Quoted && strings.HasSuffix(t.Text, " '") && strings.Trim(t.Text, " '") != "":
+			c.Caveat(diag.OnInnoDB, "trailing spaces count in comparisons and keys; most of the servers' collations ignore them")
+		}
+		switch comment := t.Kind == sqltext.Comment; {
+		case native:
+		case strings.HasPrefix(t.Text, "0x"):
+			c.RefuseOn(diag.OnInnoDB, t.Text, "a hexadecimal literal together with PostgreSQL syntax")
+		case comment && strings.HasPrefix(t.Text, "/*!"):
+			c.RefuseOn(diag.OnInnoDB, "/*!", "an executable comment together with PostgreSQL syntax")
+		case t.Kind == sqltext.Quoted && strings.Count(t.Text, `\`) > strings.Count(t.Text, `\_`)+strings.Count(t.Text, `\%`):
+			c.RefuseOn(diag.OnInnoDB, `\`, "a backslash in a string together with PostgreSQL syntax")
+		}
+	}
+}
+
+const ansiQuotesCaveat = "double quotes enclose identifiers, as with sql_mode ANSI_QUOTES"
+
+// borrowedSyntax is accepted in every dialect, so that one script can compare protocols.
+var borrowedSyntax = []struct {
+	missing diag.Systems
+	phrases []string
+}{
+	{diag.OnPostgres | diag.OnInnoDB, []string{"^ begin immediate", "^ begin exclusive", "^ begin deferred", "^ pragma"}},
+	{diag.OnPostgres | diag.OnSQLite, []string{"lock in share mode", "with consistent snapshot", "innodb_lock_wait_timeout"}},
+	{diag.OnInnoDB | diag.OnSQLite, []string{
+		"::", "ilike", "array", "generate_series (", "nextval (", "pg_sleep (", "div (", "limit all", "limit null", "from only",
+		"for read only", "^ abort", "^ table", "^ begin read", "update only", "select from", "operator (",
+	}},
+	{diag.OnInnoDB, []string{
+		"on conflict", "for key share", "for no key update", "nulls first", "nulls last", "distinct from", "default values",
+		"random (", "lock_timeout", "session characteristics", "default_transaction_isolation", "^ end", "^ begin transaction",
+		"notnull", "isnull", "rollback transaction",
+	}},
+	{diag.OnSQLite, []string{
+		"^ set", "^ reset", "^ start transaction", "fetch first", "fetch next", "^ begin work", "on constraint",
+		"any (", "some (", "now (", "greatest (", "least (", "repeat (", "lpad (", "md5 (",
+		"char_length (", "character_length (", "union distinct",
+	}},
+}
+
+// Lacks returns the caveats of a statement and its schema, one per line: what the system does not
+// have, and what the simulator accepts but does not model. It returns "" if there are none.
+func StatementCaveats(dialect Dialect, s *exec.Statement) string {
+	d := dialect.Identity()
+	var all []string
+	switch {
+	case dialect.FrontendRules().LacksLockingClause && s.Query != nil && len(s.Query.Locks) > 0:
+		all = append(all, "SQLite has no SELECT FOR UPDATE; the simulator takes a write lock instead")
+	case !dialect.ExecutionRules().BeginSetsLevel && s.Verb == exec.Begins && s.Level != txnproto.DefaultLevel:
+		all = append(all, "BEGIN ISOLATION LEVEL is PostgreSQL syntax; MySQL uses SET TRANSACTION ISOLATION LEVEL before BEGIN, and SQLite has one level")
+	}
+	o := sqltext.OutlineOf(s.Text)
+	for _, b := range borrowedSyntax {
+		if b.missing&d.System == 0 {
+			continue
+		}
+		if name, at := o.Find(b.phrases...); at >= 0 {
+			all = append(all, name+" is accepted here, but is not valid in the "+d.Name+" dialect")
+		}
+	}
+	for _, v := range s.Deviations {
+		if v.Word == "" && v.On&d.System != 0 {
+			all = append(all, input.Printable(v.Text))
+		}
+	}
+	return strings.Join(all, "\n")
+}

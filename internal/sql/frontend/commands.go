@@ -1,0 +1,129 @@
+package frontend
+
+import (
+	"cmp"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqltext"
+	"interleave/txnproto"
+)
+
+// commandCompiler compiles transaction control, SET, LOCK TABLE and VACUUM.
+type commandCompiler struct {
+	*diag.Reporter
+	db     *Database
+	lookup *catalog.Resolver
+	check  *plan.Checker
+}
+
+var levels = map[string]txnproto.Level{
+	"read uncommitted": txnproto.ReadUncommitted, "read committed": txnproto.ReadCommitted,
+	"repeatable read": txnproto.RepeatableRead, "serializable": txnproto.Serializable,
+}
+
+func (c *commandCompiler) transaction(s *exec.Statement, n *nodes.TransactionStmt) {
+	if n.Chain {
+		c.Beyond("chain", "AND CHAIN")
+	}
+	c.RefuseIf(s.Mode == "concurrent", "concurrent", "BEGIN CONCURRENT")
+	s.Name = n.Savepoint
+	switch n.Kind {
+	case nodes.TRANS_STMT_BEGIN, nodes.TRANS_STMT_START:
+		s.Verb, s.Tag = exec.Begins, "BEGIN"
+		c.modes(s, n.Options)
+	case nodes.TRANS_STMT_COMMIT:
+		s.Verb, s.Tag = exec.Commits, "COMMIT"
+	case nodes.TRANS_STMT_ROLLBACK:
+		s.Verb, s.Tag = exec.RollsBack, "ROLLBACK"
+	case nodes.TRANS_STMT_SAVEPOINT:
+		s.Verb, s.Tag = exec.Saves, "SAVEPOINT"
+	case nodes.TRANS_STMT_RELEASE:
+		s.Verb, s.Tag = exec.Releases, "RELEASE"
+	case nodes.TRANS_STMT_ROLLBACK_TO:
+		s.Verb, s.Tag = exec.RollsBackTo, "ROLLBACK"
+	default:
+		c.Beyond("prepared", "a prepared transaction")
+	}
+}
+
+// modes reads the modes of begin and set transaction.
+func (c *commandCompiler) modes(s *exec.Statement, l *nodes.List) {
+	if l == nil {
+		return
+	}
+	for _, i := range l.Items {
+		d, ok := i.(*nodes.DefElem)
+		if !ok {
+			c.Beyond("transaction", "this form of SET TRANSACTION")
+		}
+		text := ast.Argument(d.Arg)
+		switch d.Defname {
+		case "transaction_isolation":
+			s.Level = c.levelNamed(d.Defname, text)
+		case "transaction_read_only":
+			only := text == "1" || text == "true" || text == "t"
+			s.ReadOnly = &only
+		default:
+			c.Beyond("deferrable", "a deferrable transaction")
+		}
+	}
+}
+
+// weakestConflict maps a mode of LOCK TABLE to the weakest tableLock that conflicts with it.
+var weakestConflict = map[txnproto.NamedLock]txnproto.NamedLock{
+	txnproto.Share: txnproto.RowExclusive, txnproto.ShareRowExclusive: txnproto.RowExclusive,
+	txnproto.Exclusive: txnproto.RowShare, txnproto.AccessExclusive: txnproto.AccessShare,
+}
+
+func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
+	mode, locks := txnproto.NamedLock(n.Mode), &c.db.Locks // the grammar numbers the modes alike
+	var tables []*catalog.Table
+	for _, item := range n.Relations.Items {
+		c.check.CheckRelation(item.(*nodes.RangeVar))
+		t := c.lookup.TableNamed(item.(*nodes.RangeVar))
+		tables = append(tables, t)
+		if weakest, ok := weakestConflict[mode]; ok {
+			if locks.Weakest == nil {
+				locks.Weakest = map[*catalog.Table]txnproto.NamedLock{}
+			}
+			locks.Weakest[t] = min(weakest, cmp.Or(locks.Weakest[t], weakest))
+		}
+	}
+	s.Tag, s.NamedLock = exec.LockTableTag, exec.LockTableTag
+	s.Do = func(r *exec.Executor) {
+		if !r.Run.Session.Open() {
+			diag.Raise(diag.NoTransaction, "LOCK TABLE can only be used in transaction blocks")
+		}
+		for _, t := range tables {
+			op := locks.Op("table "+t.Name, mode)
+			if op.Newest = true; n.Nowait {
+				op.Wait = txnproto.WaitNot
+			}
+			if refused := r.Access.Try(op).Refused; refused == txnproto.CannotLock {
+				diag.Raise(diag.LockNotAvailable, "could not obtain lock on relation %q", t.Name)
+			} else if refused != txnproto.NoReason {
+				panic(diag.AbortError(refused))
+			}
+		}
+	}
+}
+
+// vacuum accepts VACUUM and ANALYZE, which have nothing to do here.
+func (c *commandCompiler) vacuum(s *exec.Statement, n *nodes.VacuumStmt) {
+	c.Caveat(diag.OnAll, "VACUUM and ANALYZE are ignored: they take no locks and change no plans")
+	if sqltext.OutlineOf(c.Text).Has("full") {
+		c.RefuseOn(diag.OnAll, "full", "concurrent DDL (VACUUM FULL)")
+	}
+	s.Verb, s.Tag = exec.Sets, "VACUUM"
+	s.Do = func(r *exec.Executor) {
+		if n.IsVacuumCmd && r.Run.Session.Open() {
+			diag.Raise(diag.ActiveTransaction, "VACUUM cannot run inside a transaction block")
+		}
+	}
+}

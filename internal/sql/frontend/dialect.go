@@ -1,0 +1,48 @@
+package frontend
+
+import (
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ddl"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqltext"
+	"interleave/txnproto"
+)
+
+// Dialect is everything in which SQL systems differ. Packages postgres, innodb and sqlite implement
+// it. Each role is declared by the package that calls it.
+type Dialect interface {
+	plan.Dialect
+	ddl.Dialect
+	exec.Dialect
+
+	FrontendRules() *Rules
+	// DecodeDumpedRows rewrites the values that the system's dump tool writes as function calls.
+	DecodeDumpedRows(n *nodes.InsertStmt)
+	// FinishSchema applies the system's rules to a complete schema. It may raise an error.
+	FinishSchema(d *Database)
+	// StricterBeginnings lists the ways to begin a transaction above the default isolation level.
+	StricterBeginnings() []Beginning
+}
+
+// Rules describes a dialect's syntax and session commands.
+type Rules struct {
+	// Syntax selects the grammar. PostgreSQL's grammar is the fallback in every dialect.
+	Syntax sqltext.Syntax
+	// ServerVariants means that several server products share the dialect. A statement is then evidence
+	// for one of them, and whether its executable comments run depends on the product.
+	ServerVariants bool
+	// LacksLockingClause means that the server has no SELECT … FOR UPDATE.
+	LacksLockingClause bool
+	// ValuesReadColumns means that the server lets the VALUES of an INSERT refer to columns.
+	ValuesReadColumns bool
+	// IsolationIsSessionVariable makes SET transaction_isolation apply to the session, not the transaction.
+	IsolationIsSessionVariable bool
+}
+
+// Beginning is another way to begin a transaction.
+type Beginning struct {
+	Name, Words string
+	Level       txnproto.Level // that it asks for; DefaultLevel: none
+}

@@ -1,0 +1,152 @@
+package frontend
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqltext"
+	"interleave/txnproto"
+)
+
+// otherCommands start statements of which the parser knows only some forms, or none.
+var otherCommands = strings.Fields(`alter analyze attach call check checksum create deallocate declare delimiter desc
+	describe detach do drop execute explain flush get grant handler help kill load lock merge optimize pragma prepare reindex
+	rename repair reset revoke set show signal truncate unlock use vacuum with xa`)
+
+// systemColumns includes the MySQL keywords that PostgreSQL's grammar reads as columns.
+var systemColumns = strings.Fields(`ctid xmin xmax cmin cmax tableoid oid rowid _rowid _rowid_ utc_timestamp utc_date
+	utc_time sql_no_cache sql_cache sql_calc_found_rows high_priority straight_join distinctrow`)
+
+// reclassify replaces an error of Prepare with a refusal where a server may accept the statement.
+func (d *Database) reclassify(t diag.Source, err **diag.Error) {
+	e := *err
+	if e == nil || d.log.Incomplete && e.Code == diag.UndefinedColumn { // perhaps a refused one
+		return
+	}
+	t.Text = sqltext.Plain(t.Text)
+	o := sqltext.OutlineOf(t.Text)
+	at, feature := e.At, ""
+	switch word := diag.WordAt(t.Text, e.At); e.Code {
+	case diag.SyntaxError:
+		if diag.IsUnparsed(e) {
+			at, feature = d.unparsedFeature(t, o, e.At)
+		}
+	case diag.UndefinedTable:
+		if feature = d.OtherRelation(word); word == "ignore" || word == "low_priority" {
+			feature = "UPDATE " + strings.ToUpper(word)
+		}
+	case diag.UndefinedColumn:
+		if slices.Contains(systemColumns, word) {
+			feature = "system column or keyword " + word
+		} else if d.rules.ValuesReadColumns && o.Has("^ insert", "^ replace") && !strings.Contains(e.Text, "of relation") && d.Spelling(strings.Trim(word, "`"), false) != "" {
+			feature = "reading column " + word + " in VALUES, or from the SELECT in ON DUPLICATE KEY UPDATE,"
+		}
+	case diag.UndefinedFunction:
+		if strings.Contains(e.Text, "text") && strings.Contains(e.Text, "interval") { // such a column holds text here
+			feature = "an operator on an interval column"
+		}
+	case diag.AmbiguousColumn:
+		if o.Has("using (") {
+			feature = "an unqualified column of JOIN … USING"
+		}
+	case diag.InvalidText:
+		if o.Has("generate_series (") {
+			feature = "generate_series with a non-integer value"
+		}
+	case diag.GroupingError:
+		if o.Has("group by") && strings.HasPrefix(e.Text, "column") {
+			feature = "an output expression that is neither an aggregate nor repeated exactly in GROUP BY"
+		}
+	default:
+	}
+	if feature == "" && d.env.Rules.CaseInsensitiveNames && (e.Code == diag.UndefinedTable || e.Code == diag.UndefinedColumn) && d.env.Parsed == nil {
+		name := strings.Trim(diag.WordAt(t.Text, e.At), `"`)
+		if found := d.Spelling(name, e.Code == diag.UndefinedTable); found != "" && !strings.Contains(e.Text, found) {
+			feature = "in PostgreSQL syntax, the name " + found + " in another case"
+		}
+	}
+	if feature != "" {
+		*err = diag.Refusal(at, feature)
+	}
+}
+
+// unparsedFeature names the feature behind a syntax error at an offset, or returns "".
+func (d *Database) unparsedFeature(t diag.Source, o sqltext.Outline, failed int) (at int, feature string) {
+	if feature := plan.OutOfScope(o); feature != "" {
+		return 0, feature
+	}
+	verb, word := diag.WordAt(t.Text, 0), diag.WordAt(t.Text, failed)
+	if word != "" && diag.IsWord(word[0]) && ast.ParsesAsAlias(t.Text, failed, len(word)) {
+		return failed, "the keyword " + word + " as an alias without AS"
+	}
+	if feature := d.otherSyntax(t.Text); feature != "" {
+		return failed, feature
+	}
+	switch {
+	case o.Has("`") && d.rules.Syntax == sqltext.PostgreSQL:
+		_, at := o.Find("`")
+		return at, "an identifier in backticks"
+	case o.Has(`\`):
+		_, at := o.Find(`\`)
+		return at, "psql meta-command " + sqltext.Excerpt(t.Text[at:])
+	case o.Has("?"):
+		return failed, "the parameter placeholder ?"
+	case verb == "create" && o.Has("^ create table"): // never part of a run, and the error is more precise
+		return 0, ""
+	case slices.Contains(otherCommands, verb):
+		return failed, `the statement "` + sqltext.Excerpt(t.Text) + `"`
+	}
+	return 0, ""
+}
+
+// Refusals returns the refusals of the statement that was prepared last, in order of position. They
+// include err, which may be nil, if that is a refusal.
+func (d *Database) Refusals(err *diag.Error) []*diag.Error {
+	if err != nil && diag.IsRefusal(err) {
+		d.log.Refuse(err)
+	}
+	slices.SortStableFunc(d.log.Refused, func(a, b *diag.Error) int { return cmp.Compare(a.At, b.At) })
+	return d.log.Refused
+}
+
+// PrepareFor is Prepare for a session of a dialect. It adds what that dialect would simulate wrongly to
+// the statement's refusals. The statement is nil if there is an error.
+func (d *Database) PrepareFor(dialect Dialect, t diag.Source) (*exec.Statement, *diag.Error) {
+	s, err := d.Prepare(t)
+	if err != nil {
+		s = nil
+	}
+	for _, e := range dialect.Identity().Refusals(&t, d.log.Deviations) {
+		d.log.Refuse(e)
+	}
+	return s, err
+}
+
+// SessionError returns the error that a session would give for the text t without running it, or nil. s and
+// err are the results of PrepareFor. p and server are as for SetProtocol, but p may be nil.
+func (d *Database) SessionError(t diag.Source, s *exec.Statement, err *diag.Error, dialect Dialect, p *txnproto.Protocol, server Dialect) *diag.Error {
+	switch {
+	case s != nil && s.Define != nil:
+		return exec.ConcurrentDDL(s)
+	case s != nil:
+		return s.NamedLockRefusal(p, server)
+	case err != nil && (!d.log.Incomplete || diag.IsUnparsed(err)):
+		return exec.Translate(dialect, exec.Unprepared(dialect, t, err))
+	default:
+		return nil
+	}
+}
+
+// NoteRefused is called for a refused statement of the schema.
+func (d *Database) NoteRefused(t diag.Source) {
+	d.log.Incomplete = true
+	if words := strings.Fields(strings.ToLower(sqltext.Excerpt(t.Text))); len(words) > 2 && words[0] == "create" && (words[1] == "domain" || words[1] == "type") {
+		catalog.Put(&d.Declared.RefusedTypes, strings.Trim(words[2][strings.LastIndexByte(words[2], '.')+1:], `"`), true)
+	}
+}

@@ -1,0 +1,123 @@
+package frontend
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/sqlgrammar"
+	"interleave/internal/sql/value"
+)
+
+// This file handles the statements with which mysqldump, mariadb-dump and SQLite's .dump surround
+// their tables. dump.go does so for pg_dump.
+
+// utf8Names are the client character sets that agree with how files are decoded.
+var utf8Names = map[string]bool{"utf8": true, "utf8mb3": true, "utf8mb4": true, "latin1": true, "ascii": true}
+
+// restoreSettings affect only the speed, logging or durability of the restoring session.
+var restoreSettings = strings.Fields(`autocommit unique_checks sql_notes note_verbosity sql_log_bin gtid_purged collation_connection
+	character_set_results writable_schema synchronous cache_size user_version application_id legacy_alter_table`)
+
+// restoreCommand reports whether n is such a statement, and makes s carry it out.
+func (c *setupCompiler) restoreCommand(s *exec.Statement, n nodes.Node) bool {
+	if c.db.env.Parsed == nil {
+		return false
+	}
+	switch n := n.(type) {
+	case *sqlgrammar.Administrative:
+		c.administer(n)
+	case *sqlgrammar.Settings:
+		for _, item := range n.Items {
+			c.RefuseIf(!c.restoreSetting(s, item), item.Name, "SET "+item.Name+" in this form")
+		}
+	case *nodes.VariableSetStmt:
+		if n.Name == "autocommit" && settingValue(n) != "1" {
+			c.SchemaCaveat(diag.OnAll, "SET autocommit in the setup does not affect other sessions")
+		}
+		return c.restoreSetting(s, sqlgrammar.Setting{Name: n.Name, Value: settingValue(n)})
+	case *nodes.InsertStmt:
+		c.db.dialect.DecodeDumpedRows(n)
+		return strings.HasPrefix(n.Relation.Relname, "sqlite_stat") // planner statistics
+	case *nodes.DeleteStmt:
+		return n.Relation.Relname == catalog.SQLiteSequence && c.db.Table(catalog.SQLiteSequence) == nil
+	default:
+		return false
+	}
+	return true
+}
+
+func (c *setupCompiler) administer(n *sqlgrammar.Administrative) {
+	d := &c.db.Declared
+	switch n.Command {
+	case "CREATE VIEW":
+		d.NoteView(n.Name)
+	case "CREATE DATABASE":
+		catalog.Put(&d.Collations, nil, n.Name)
+		fallthrough
+	case "DROP DATABASE":
+		if len(c.db.Tables) > 0 {
+			diag.Raise(diag.NotSupported, "tables already exist: want a dump of a single database")
+		}
+	}
+}
+
+// restoreSetting reports whether it accepts a setting. One that copies a variable is taken to
+// restore the default, which the dump has saved there.
+func (c *setupCompiler) restoreSetting(s *exec.Statement, v sqlgrammar.Setting) bool {
+	switch {
+	case strings.HasPrefix(v.Name, "@"), slices.Contains(restoreSettings, v.Name) && (!v.Global || v.Name == "gtid_purged"):
+	case v.Global:
+		return false
+	case v.Name == "names" || v.Name == "character_set_client":
+		return v.Copied || utf8Names[v.Value]
+	case v.Name == "time_zone":
+		return v.Copied || v.Value == "+00:00" || v.Value == "utc"
+	case v.Name == "sql_mode":
+		c.db.Declared.KeepZeros = strings.Contains(v.Value, "no_auto_value_on_zero")
+		return !strings.Contains(v.Value, "no_backslash_escapes")
+	case v.Name != "foreign_key_checks" && v.Name != "foreign_keys":
+		return false
+	case v.Value == "0" || v.Value == "off" || v.Value == "false" || v.Value == "no":
+		s.Verb, s.Tag = exec.Defines, "ALTER TABLE" // the definitions that follow depend on it
+		s.Do = func(r *exec.Executor) { r.Run.DB.SuspendReferences() }
+	case !c.db.dialect.SchemaRules().BindsForeignKeysLate:
+		s.Do = func(r *exec.Executor) {
+			if err := r.Run.DB.ResumeReferences(); err != nil {
+				panic(err)
+			}
+		}
+	default:
+		c.db.Declared.Unchecked = false
+	}
+	return true
+}
+
+// keepZeros makes an INSERT store 0 in an AUTO_INCREMENT column under NO_AUTO_VALUE_ON_ZERO.
+func (c *setupCompiler) keepZeros(s *exec.Statement) {
+	m := s.Change
+	if m == nil || !c.db.Declared.KeepZeros {
+		return
+	}
+	i := slices.IndexFunc(m.Columns, func(at int) bool { return m.Table.Columns[at].AutoIncrement })
+	constant := func(row []*expr.Expression) bool { return row[i] != nil && row[i].Certain && row[i].Kind == value.Int }
+	if i < 0 || !slices.ContainsFunc(m.Rows, func(row []*expr.Expression) bool { return constant(row) && row[i].Eval(nil).Int() == 0 }) {
+		return
+	}
+	c.RefuseIf(slices.ContainsFunc(m.Rows, func(row []*expr.Expression) bool { return !constant(row) }),
+		"values", "mixing 0 and generated keys under NO_AUTO_VALUE_ON_ZERO")
+	s.Do = func(r *exec.Executor) {
+		col := &m.Table.Columns[m.Columns[i]]
+		col.AutoIncrement = false
+		defer func() { col.AutoIncrement = true }()
+		r.Writer.Insert(m)
+		for _, row := range m.Rows {
+			col.Sequence.Last = max(col.Sequence.Last, row[i].Eval(nil).Int())
+		}
+	}
+}

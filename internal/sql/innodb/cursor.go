@@ -1,0 +1,341 @@
+package innodb
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/indexop"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/txnproto"
+)
+
+// The first rows of a clustered range are locked one at a time. The rest come in growing batches,
+// because an operation costs more than a row of a scan. With LIMIT, a batch can lock too much.
+const (
+	singleSteps        = 16
+	singleStepsOfLimit = 1000
+)
+
+// innodbLock returns the lock that reading a part takes, or nil for a consistent read.
+func (en *engine) innodbLock(q *plan.Query, at int) *plan.Locking {
+	level := en.innodbLevel()
+	switch {
+	case q.Locks[at] != nil:
+		return q.Locks[at]
+	case en.locksReads, en.Run.Writes && level >= txnproto.RepeatableRead,
+		level == txnproto.Serializable && (en.Run.Session.Open() || en.Run.Session.Level(nil) == txnproto.DefaultLevel):
+		return &plan.Locking{Strength: txnproto.ForShare}
+	default:
+		return nil
+	}
+}
+
+// cursor is a locking read of one table.
+type cursor struct {
+	engine *engine
+	*plan.Path
+	lock    *plan.Locking
+	step    *plan.Step
+	frame   *expr.Frame
+	next    func(rows int64) bool
+	wanted  int          // rows that will do; 0: all
+	used    uint64       // see part.used
+	visited int          // records
+	skipTo  txnproto.Key // the keys before it are not read
+
+	gaps      bool // otherwise rows that fail the condition are unlocked
+	semi      bool // a semi-consistent read: it waits only for rows whose committed version matches
+	covering  bool // the index has all columns used, and the rows are not locked
+	alone     bool // the query has no other table
+	selects   bool // it is not the search of an UPDATE or DELETE
+	semijoins bool // IN with a subquery is a join, so a row that fails it stays locked
+	extreme   bool // it looks up MIN or MAX, and so reads the neighbour of an empty range
+	keeps     bool // it unlocks nothing
+}
+
+// innodbRows is partRows for a table that is read with a lock.
+func (en *engine) innodbRows(q *plan.Query, s *plan.Step, f *expr.Frame, lock *plan.Locking, wanted int, next func(rows int64) bool) bool {
+	c := &cursor{
+		engine: en, Path: en.optimizer.withIntegerKeys(s.Path, f), lock: lock, step: s, frame: f, next: next, wanted: wanted, used: q.Parts[s.Part].Used,
+	}
+	c.alone = len(q.Steps) == 1
+	c.selects, c.semijoins = !q.Changes || !c.alone, !en.lacksSemijoin(q)
+	c.keeps = en.rereadsTarget && en.lacksSemijoin(q) // a DELETE that collects its rows first
+	c.semi = !en.locksGaps() && q == en.updating && s == &q.Steps[0] && !joinsTables(q) && c.Index.Primary() && !c.Exact() &&
+		(en.innodbLevel() == txnproto.ReadUncommitted || !en.server.checksSnapshot)
+	if q.Parts[s.Part].Hint == nil {
+		defer c.checkSelectivity()
+	}
+	return c.read(q.Backward)
+}
+
+// read visits the rows of the path, and reports whether it came to the end.
+func (c *cursor) read(backward bool) bool {
+	c.gaps, c.covering = c.engine.locksGaps(), c.lock.Strength <= txnproto.ForShare && holds(c.Index, c.used)
+	c.engine.Run.NoteAccess(c.Path)
+	if c.lock.Wait == txnproto.WaitNot && c.engine.server.mysql {
+		defer renameNoWait()
+	}
+	read := func(keys storage.KeyRange, _ int) bool {
+		switch keys.First = max(keys.First, c.skipTo); {
+		case c.Exact() && !c.extreme:
+			return c.lookup(keys.First)
+		case backward:
+			return c.scanBackward(keys)
+		default:
+			return c.scan(keys)
+		}
+	}
+	if !backward {
+		return c.engine.Access.EachInterval(c.Path, c.frame, 0, read)
+	}
+	var all []storage.KeyRange
+	c.engine.Access.EachInterval(c.Path, c.frame, 0, func(keys storage.KeyRange, _ int) bool { all = append(all, keys); return true })
+	slices.Reverse(all)
+	return !slices.ContainsFunc(all, func(keys storage.KeyRange) bool { return !read(keys, 0) })
+}
+
+// renameNoWait is deferred to give a failed NOWAIT the code that it has in MySQL.
+func renameNoWait() {
+	p := recover()
+	if err, ok := p.(*diag.Error); ok && err.Code == diag.LockNotAvailable {
+		diag.Raise(lockNoWait, "could not acquire a lock immediately, and NOWAIT is set")
+	}
+	if p != nil {
+		panic(p)
+	}
+}
+
+const lockNoWait diag.Code = "3572"
+
+// holds reports whether a secondary index has a set of columns.
+func holds(x *catalog.Index, columns uint64) bool { return !x.Primary() && hasColumns(x, columns) }
+
+// hasColumns reports whether a set of columns is among those of x and the primary key.
+func hasColumns(x *catalog.Index, columns uint64) bool {
+	for _, at := range slices.Concat(x.Columns, x.Table.Key.Columns) {
+		if at < catalog.MaxUsedColumn {
+			columns &^= 1 << at
+		}
+	}
+	return columns == 0
+}
+
+// lockRecord locks one record of an index without its gap, or the gap if there is no record.
+func (c *cursor) lockRecord(x *catalog.Index, k txnproto.Key) txnproto.Row {
+	op := c.lock.Op(k)
+	op.Index = access(x, indexop.Lookup, 0)
+	return c.engine.Access.Do(op).Row
+}
+
+// unlock releases a record that fails the condition, below repeatable read.
+func (c *cursor) unlock(x *catalog.Index, k txnproto.Key) {
+	if !c.gaps && !c.keeps {
+		c.engine.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Strength: c.lock.Strength, Newest: true, Index: access(x, indexop.Unlock, 0)})
+	}
+}
+
+// lookup visits the record with a unique key.
+func (c *cursor) lookup(k txnproto.Key) bool {
+	record := c.lockRecord(c.Index, k)
+	return !record.Exists || c.visit(&record, true)
+}
+
+// scan visits the records of a range.
+func (c *cursor) scan(keys storage.KeyRange) bool {
+	// MySQL compares a clustered record with the end of a range before it locks it.
+	overruns := keys.End != c.Index.End() && (c.extreme || c.HasRange() && !(c.engine.server.mysql && c.Index.Primary() && c.gaps))
+	op := txnproto.Op{
+		Kind: txnproto.Scan, Key: keys.First, End: keys.End, Limit: 1, Strength: c.lock.Strength, Wait: c.lock.Wait,
+		Index: access(c.Index, indexop.Lookup, 0), Newest: c.lock.Wait == txnproto.WaitSkip,
+	}
+	if overruns {
+		op.Index.Purpose = indexop.Range
+	}
+	if c.semi {
+		op.Index.Flags |= indexop.SemiConsistent | indexop.Instant
+		if c.engine.server.checksSnapshot { // it tests the uncommitted version
+			op.SQL |= txnproto.Dirty
+		}
+	}
+	if k, ok := c.exactStart(keys); ok {
+		op.Key, op.Index.Flags = k, op.Index.Flags|indexop.ExactStart
+	}
+	if c.locksAllAtOnce() {
+		c.engine.Run.CheckExamined(c.engine.DB.Rows.GeneratedIn(keys))
+		op.Limit = exec.MaxBatch
+	}
+	for steps := 1; op.Key < keys.End; steps++ {
+		records := slices.DeleteFunc(slices.Clone(c.engine.Access.Do(op).Rows), func(r txnproto.Row) bool { return !r.Exists })
+		for i := range records {
+			locked := !op.Index.Has(indexop.Instant) && !(op.Newest && c.Index.Primary()) && !(i > 0 && c.engine.Keys.Cascaded)
+			if !c.visit(&records[i], locked) {
+				return false
+			}
+		}
+		if len(records) < int(op.Limit) {
+			break
+		}
+		op.Key = records[len(records)-1].Key + 1
+		op.Index.Flags &^= indexop.ExactStart
+		if (steps >= singleSteps && c.wanted == 0 || steps >= singleStepsOfLimit) && c.Index.Primary() && !op.Newest {
+			if steps == singleSteps {
+				c.engine.Run.CheckExamined(c.engine.DB.Rows.GeneratedIn(keys))
+			}
+			if op.Limit = min(4*op.Limit, exec.MaxBatch); !c.gaps {
+				op.Index.Flags |= indexop.Instant
+			}
+		}
+	}
+	exhausted := op.Key == keys.End
+	op.Key, op.End, op.Limit, op.Newest = keys.End, c.Index.End(), 1, true
+	switch {
+	case keys.End == c.Index.End():
+	case overruns && (exhausted || !c.gaps || !c.Index.Primary()):
+		c.overrun(op)
+	case exhausted && c.gaps && c.High != nil && c.High.Op == "<":
+		c.lockGap(keys.End)
+	}
+	return true
+}
+
+// exactStart returns the primary key at which a range starts, if the range includes that key.
+func (c *cursor) exactStart(keys storage.KeyRange) (txnproto.Key, bool) {
+	switch {
+	case !c.Index.Primary():
+		return 0, false
+	case c.Exact():
+		return keys.First, true
+	case c.Low == nil || c.Low.Op != ">=" || len(c.Equal)+1 != len(c.Index.Columns):
+		return 0, false
+	case c.Index.Direct:
+		return keys.First, true
+	}
+	start := plan.Path{Table: c.Table, Index: c.Index, Equal: append(slices.Clip(c.Equal), c.Low.Values)}
+	for _, key := range start.Intervals(c.frame) {
+		if key.First >= keys.First && key.First < keys.End && c.Index.Ordered() {
+			return key.First, true
+		}
+	}
+	return 0, false
+}
+
+// locksAllAtOnce reports whether nothing can happen between two rows of the scan, so that one
+// operation takes the same locks in the same order.
+func (c *cursor) locksAllAtOnce() bool {
+	stopsAtBound := c.engine.server.mysql && c.High != nil && c.High.Op == "<="
+	return c.alone && !c.engine.Run.Writes && c.gaps && c.wanted == 0 && c.Index.Primary() && c.lock.Wait != txnproto.WaitSkip && !stopsAtBound
+}
+
+// overrun reads the first record after a range, which is how the server finds the range's end. A
+// SELECT tests that on the index entry; other statements lock the entry's row first.
+func (c *cursor) overrun(op txnproto.Op) {
+	op.Index.Purpose = indexop.Lookup
+	switch record, ok := c.firstRecord(op); {
+	case !ok:
+	case c.Index.Primary():
+		if !c.semi {
+			c.unlock(c.Index, record.Key)
+		}
+	case c.covering, c.selects && !holds(c.Index, c.used):
+		c.unlockEntry(record.Key, 0)
+	default:
+		c.lockRowOf(&record)
+		c.unlockEntry(record.Key, txnproto.Key(record.Value))
+	}
+}
+
+// firstRecord runs a scan and returns its first live record.
+func (c *cursor) firstRecord(op txnproto.Op) (txnproto.Row, bool) {
+	rows := c.engine.Access.Do(op).Rows
+	if at := slices.IndexFunc(rows, func(r txnproto.Row) bool { return r.Exists }); at >= 0 {
+		return rows[at], true
+	}
+	return txnproto.Row{}, false
+}
+
+// lockRowOf locks the row of an index entry outside the range. It is not a read of the transaction.
+func (c *cursor) lockRowOf(entry *txnproto.Row) {
+	op := c.lock.Op(txnproto.Key(entry.Value))
+	op.Index, op.Newest, op.Kind = access(&c.Table.Key, indexop.Lookup, 0), true, txnproto.Read
+	c.engine.Access.Do(op)
+}
+
+// unlockEntry releases a secondary index's entry and its row, if that is not 0.
+func (c *cursor) unlockEntry(entry, row txnproto.Key) {
+	if !c.engine.server.mysql {
+		return
+	}
+	c.unlock(c.Index, entry)
+	if row != 0 {
+		c.unlock(&c.Table.Key, row)
+	}
+}
+
+// visit passes on the row of a record if it satisfies the condition, and reports whether to go on.
+func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
+	c.visited++
+	row := *record
+	switch {
+	case c.covering:
+		row = c.engine.Access.ReadNewest(txnproto.Key(record.Value))
+	case !c.Index.Primary():
+		row = c.lockRecord(&c.Table.Key, txnproto.Key(record.Value))
+	case !locked:
+		if !c.gaps && !c.matches(&row) {
+			if c.lock.Wait == txnproto.WaitSkip { // otherwise its lock was instant
+				c.unlock(c.Index, row.Key)
+			}
+			return true
+		}
+		op := c.lock.Op(row.Key)
+		op.Index, op.SQL, op.Value = access(c.Index, indexop.Lookup, 0), txnproto.Recheck, row.Value
+		row = c.engine.Access.Do(op).Row
+	}
+	switch {
+	case !row.Exists:
+		return true
+	case c.gaps, c.selects && c.Single(): // the optimizer reads a single row, and keeps its lock
+		c.load(&row)
+	case c.matches(&row):
+	case c.Index.Primary():
+		c.unlock(c.Index, row.Key)
+		return true
+	case c.covering:
+		c.unlockEntry(record.Key, 0)
+		return true
+	default:
+		c.unlockEntry(record.Key, row.Key)
+		return true
+	}
+	return c.next(1)
+}
+
+func (c *cursor) load(row *txnproto.Row) {
+	c.frame.Found[c.step.Part] = exec.FoundAt(row, true)
+	c.frame.Rows[c.step.Part] = c.engine.DB.ColumnsOf(c.Table, row)
+}
+
+// matches loads a row and tests the conditions of the step.
+func (c *cursor) matches(row *txnproto.Row) bool {
+	c.load(row)
+	c.engine.Run.Examined++
+	c.engine.Run.CheckExamined(c.engine.Run.Examined)
+	fails := func(e *expr.Expression) bool { return !(e.Semijoin && c.semijoins) && !e.Eval(c.frame).IsTrue() }
+	return expr.Holds(c.step.On, c.frame) && (c.step.Outer || !slices.ContainsFunc(c.step.Filters, fails))
+}
+
+// checkSelectivity flags a search that has read so much of a large table through a secondary index
+// that the optimizer may scan the table. The share is MariaDB's, the lower of those in prefersScan.
+func (c *cursor) checkSelectivity() {
+	if !c.alone || c.Index.Primary() || c.Exact() || c.covering || c.wanted > 0 || c.engine.DB.StartsWithAtMost(c.Table, smallTable) {
+		return
+	}
+	if c.engine.DB.StartsWithAtMost(c.Table, 6*c.visited) {
+		c.engine.Run.CaveatIf(true, "an index search reads over a sixth of table "+c.Table.Name+"; InnoDB may scan and lock the whole table")
+	}
+}

@@ -1,0 +1,141 @@
+package innodb
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/indexop"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// engine locks, changes and checks one index record at a time, in the order in which InnoDB does.
+type engine struct {
+	*exec.GenericEngine
+	server    *server
+	optimizer innodbOptimizer
+	modifier  innodbWriter
+
+	native      bool // the session's dialect is this one
+	locksRanges bool // locking reads use InnoDB's access paths; false while the schema loads
+
+	updating      *plan.Query    // the search of an UPDATE
+	target        *catalog.Table // of an UPDATE or DELETE
+	rereadsTarget bool           // MariaDB: a subquery reads the target, so rows are changed after the search
+	joinsTarget   bool           // MariaDB: that makes an UPDATE run as a multiple-table one
+	locksReads    bool           // subqueries lock their rows at every isolation level
+	hasView       bool           // below repeatable read: a consistent read has taken the statement's snapshot
+}
+
+// RestartTransaction rolls back InnoDB's whole transaction, with its locks and snapshot.
+func (en *engine) RestartTransaction() bool {
+	if !en.native {
+		return false
+	}
+	restart := indexop.Access{Table: 1, Purpose: indexop.Restart}
+	en.Access.Do(txnproto.Op{Kind: txnproto.Scan, End: catalog.MostRanges << catalog.PlaceBits, Limit: 1, Newest: true, Index: restart})
+	return true
+}
+
+// PlanQuery leaves a locking read to the optimizer.
+func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
+	if !en.locksRanges {
+		return en.GenericEngine.PlanQuery(q, f)
+	}
+	if q.TopN != nil && en.innodbLock(q, q.Steps[0].Part) == nil {
+		q = en.GenericEngine.PlanQuery(q, f)
+	}
+	return en.optimizer.innodbPlan(q, f)
+}
+
+// UnionBuffer never sorts. MySQL streams all arms, and MariaDB buffers them all.
+func (en *engine) UnionBuffer(u *plan.Union) (arms int, sorted bool) {
+	switch {
+	case !en.locksRanges:
+		return en.GenericEngine.UnionBuffer(u)
+	case en.server.mysql:
+		return 0, false
+	default:
+		return len(u.Arms), false
+	}
+}
+
+// ScanTable uses a cursor for a locking read, and the generic scan for a consistent read.
+func (en *engine) ScanTable(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
+	if en.locksRanges {
+		if lock := en.innodbLock(q, s.Part); lock != nil {
+			return en.innodbRows(q, s, f, lock, wanted, next)
+		}
+	}
+	return en.GenericEngine.ScanTable(q, s, f, wanted, next)
+}
+
+func (en *engine) Update(m *plan.Changing) ([][]value.Value, int) { return en.modifier.innodbChange(m) }
+
+func (en *engine) Delete(m *plan.Changing) ([][]value.Value, int) { return en.modifier.innodbChange(m) }
+
+// BeginInsert streams the rows of a query unless that reads the target. Subqueries in VALUES lock their rows.
+func (en *engine) BeginInsert(m *plan.Changing) (streams bool) {
+	en.checkServer(m)
+	en.locksReads = en.locksReads || m.Rows != nil
+	return !m.ReadsTarget
+}
+
+// InsertRow also counts the rows that REPLACE or ON DUPLICATE KEY UPDATE has replaced.
+func (en *engine) InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) int {
+	w := &en.modifier
+	if !w.innodbAdd(m, f, row) {
+		return 0
+	}
+	affected := 1 + w.replaced
+	w.replaced = 0
+	return affected
+}
+
+// innodbLevel returns the isolation level in effect.
+func (en *engine) innodbLevel() txnproto.Level {
+	return cmp.Or(en.Run.Session.Level(nil), en.server.level, txnproto.RepeatableRead)
+}
+
+func (en *engine) locksGaps() bool { return en.innodbLevel() >= txnproto.RepeatableRead }
+
+// Annotate adds to an operation what depends on the rest of a locking statement.
+func (en *engine) Annotate(op *txnproto.Op) {
+	if !en.locksRanges || en.Run.Statement == nil {
+		return
+	}
+	locks := op.Index.Table != 0
+	if locks && en.Run.Statement.NoWait && op.Wait == txnproto.WaitBlock && !en.server.mysql { // MariaDB sets the statement's timeout to 0
+		op.Wait = txnproto.WaitNot
+	}
+	switch {
+	case en.hasView:
+		op.Index.Flags |= indexop.HasView
+	case !locks && !op.Newest && (op.Kind == txnproto.Read || op.Kind == txnproto.Scan) && !en.Run.Statement.OnlyReads() && !en.locksGaps():
+		en.hasView, op.Index.Flags = true, indexop.OpensView|indexop.HasView
+	}
+}
+
+// access describes an operation on the index.
+func access(x *catalog.Index, p indexop.Purpose, flags indexop.Flags) indexop.Access {
+	if !x.Primary() {
+		flags |= indexop.Secondary
+	}
+	return indexop.Access{Table: uint8(x.Table.Key.Number + 1), Purpose: p, Flags: flags}
+}
+
+// checkServer flags a write on which MariaDB and MySQL differ from the simulator in different ways.
+func (en *engine) checkServer(m *plan.Changing) {
+	if !en.native {
+		return
+	}
+	if en.checkSubqueries(m); m.Query == nil || m.Tag == "UPDATE" || m.Tag == "DELETE" {
+		return
+	}
+	generates := slices.ContainsFunc(m.Table.Columns, func(c catalog.Column) bool { return c.AutoIncrement })
+	en.Run.CaveatIf(!en.server.mysql && generates, "the AUTO-INC table lock that MariaDB holds during INSERT … SELECT is not modelled")
+}

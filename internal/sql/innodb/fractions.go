@@ -1,0 +1,78 @@
+package innodb
+
+import (
+	"math"
+	"slices"
+
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+)
+
+// The servers convert a search key to its column's type before they read an index, so id = 59/2 locks
+// as id = 30 does, and then rejects the row. MySQL's optimizer first folds a comparison with a literal:
+// id = 29.5 is false and locks nothing, and id >= 29.5 is id > 29.
+
+// withIntegerKeys returns the path that the server reads for p, if that has fractions for integer columns.
+func (o *innodbOptimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Path {
+	read := p
+	edit := func() *plan.Path {
+		if read == p {
+			own := *p
+			read, own.Equal = &own, slices.Clone(p.Equal)
+		}
+		return read
+	}
+	for i, values := range p.Equal {
+		for j, e := range values {
+			v, ok := fractionFor(p, p.Index.Columns[i], e, f)
+			if !ok || o.server.mysql && e.Foldable {
+				continue
+			}
+			o.run.CaveatIf(!o.server.mysql && slices.ContainsFunc(values, func(e *expr.Expression) bool { return e.Kind == value.Int }),
+				"an IN list mixes integers and fractions; MariaDB may scan and lock the whole table")
+			edit().Equal[i] = slices.Clone(read.Equal[i])
+			read.Equal[i][j] = expr.Fixed(value.Convert(v, value.Int, "bigint"))
+		}
+	}
+	if b := o.integerBound(p, p.Low, f); b != nil {
+		edit().Low = b
+	}
+	if b := o.integerBound(p, p.High, f); b != nil {
+		edit().High = b
+	}
+	o.run.CaveatIf(read != p && !p.Exact() && (!p.HasRange() || !p.Index.Primary()),
+		"a fraction is the key of a search in an integer index; the server may lock fewer rows, or return those of the rounded key")
+	return read
+}
+
+// fractionFor returns the value of e if that is a fraction and the column holds integers.
+func fractionFor(p *plan.Path, column int, e *expr.Expression, f *expr.Frame) (value.Value, bool) {
+	if p.Table.Columns[column].Type.Kind != value.Int || e.Kind == value.Int || e.Rounded || e == plan.IsNull {
+		return value.Value{}, false
+	}
+	v := e.Eval(f)
+	return v, (v.Kind() == value.Numeric || v.Kind() == value.Float) && v.Float() != math.Floor(v.Float())
+}
+
+// integerBound returns the bound that replaces b, an end of p's range, or nil if b is no fraction.
+func (o *innodbOptimizer) integerBound(p *plan.Path, b *plan.Bound, f *expr.Frame) *plan.Bound {
+	if b == nil {
+		return nil
+	}
+	v, ok := fractionFor(p, b.Column, b.Values[0], f)
+	if !ok {
+		return nil
+	}
+	key, op := value.Convert(v, value.Int, "bigint"), b.Op[:1]
+	roundedUp := value.Order(key, v) > 0
+	switch folds := o.server.mysql && b.Values[0].Foldable; {
+	case folds && op == ">":
+		key = value.IntValue(int64(math.Floor(v.Float())))
+	case folds:
+		key = value.IntValue(int64(math.Ceil(v.Float())))
+	case op == ">" && roundedUp, op == "<" && (!roundedUp || !o.server.mysql):
+		op += "="
+	}
+	return &plan.Bound{Part: b.Part, Column: b.Column, Op: op, Values: []*expr.Expression{expr.Fixed(key)}}
+}

@@ -1,0 +1,194 @@
+package innodb
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+)
+
+// hasSubqueryRead reports whether a subquery of the statement reads t in a way that matches.
+func (en *engine) hasSubqueryRead(t *catalog.Table, matches func(plan.SubqueryRead) bool) bool {
+	return en.Run.Statement != nil &&
+		slices.ContainsFunc(en.Run.Statement.Subqueries.Reads, func(read plan.SubqueryRead) bool { return read.Table == t && matches(read) })
+}
+
+// prepareChange does what the server does before it reads the first row of an UPDATE or DELETE.
+func (en *engine) prepareChange(m *plan.Changing) {
+	en.target, en.locksReads = m.Table, m.Values == nil
+	if en.server.mysql || en.Run.Statement == nil || !en.Run.Simulated {
+		return
+	}
+	en.rereadsTarget = en.hasSubqueryRead(m.Table, func(read plan.SubqueryRead) bool { return !read.Materialized })
+	en.joinsTarget = en.rereadsTarget && m.Values != nil
+	en.locksReads = en.locksReads || en.joinsTarget
+	for _, s := range en.Run.Statement.Subqueries.Scalars {
+		if readByOptimizer(s.Query) {
+			en.Reader.Once(s.Node, s.Query, 0)
+		}
+	}
+}
+
+// readByOptimizer reports whether the optimizer computes q, which has one row at most, by lookups.
+func readByOptimizer(q *plan.Query) bool {
+	if len(q.Steps) != 1 {
+		return false
+	}
+	if d := q.Parts[0].Derived; d != nil {
+		return readByOptimizer(d.Query)
+	}
+	scans := func(a *expr.Aggregate) bool { return extremePath(q, a) == nil }
+	return q.Steps[0].Path != nil && q.Steps[0].Path.Single() || len(q.Aggregates) > 0 && !slices.ContainsFunc(q.Aggregates, scans)
+}
+
+// derivedSource returns the derived table that is all of q's FROM clause, or nil.
+func derivedSource(q *plan.Query) *plan.DerivedTable {
+	if q == nil || len(q.Steps) != 1 {
+		return nil
+	}
+	return q.Parts[0].Derived
+}
+
+// planSubqueries returns q, which locks its first part, as the server plans it if that differs from
+// looking up the rows that a subquery selects. Like other plans, it applies only to small tables.
+func (o *innodbOptimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Query {
+	t := q.Parts[0].Table
+	singleTable := o.engine.lacksSemijoin(q)
+	joinsIn := len(q.Steps) == 2 && q.Parts[q.Steps[0].Part].Hidden && q.Steps[1].Part == 0
+	late := func(b plan.Bound) bool { return slices.ContainsFunc(b.Values, o.awaitsMaterialization) }
+	if t == nil || !joinsIn && !(singleTable && len(q.Steps) == 1 && slices.ContainsFunc(q.Bounds, late)) {
+		return q
+	}
+	if !o.db.StartsWithAtMost(t, smallTable) {
+		o.run.CaveatIf(singleTable, "the subquery selects rows of "+t.Name+" by an index; MariaDB 10.11 may scan and lock the whole table")
+		return q
+	}
+	own := slices.DeleteFunc(slices.Clone(q.All), func(e *expr.Expression) bool { return e.Parts != 1 })
+	planned := *q
+	planned.Steps = []plan.Step{stepWith(q, slices.DeleteFunc(slices.Clone(q.Bounds), func(b plan.Bound) bool { return singleTable && late(b) }), own)}
+	scans := planned.Steps[0].Path.Score() == 0
+	if singleTable {
+		o.run.CaveatIf(scans, "MariaDB 10.11 scans and locks all of "+t.Name+" for this subquery; later versions may use an index")
+	}
+	if !joinsIn {
+		return &planned
+	}
+	values := plan.Step{Part: q.Steps[0].Part, Filters: slices.DeleteFunc(slices.Clone(q.All), func(e *expr.Expression) bool { return e.Parts <= 1 })}
+	if singleTable {
+		return withFilter(&planned, o.membership(q, values))
+	}
+	if !o.readsTableFirst(q.Parts[values.Part].Subquery, planned.Steps[0].Path, f) {
+		return q
+	}
+	o.run.CaveatIf(scans, "IN with a derived table scans and locks all of "+t.Name+", which is small; on a larger table the server uses the index")
+	planned = *o.choosePath(&planned, f)
+	planned.Steps = append(planned.Steps, values)
+	return &planned
+}
+
+// lacksSemijoin reports whether q is the search of a single-table write in MariaDB 10.11.
+func (en *engine) lacksSemijoin(q *plan.Query) bool {
+	return q.Changes && !en.server.mysql && !en.joinsTarget
+}
+
+// awaitsMaterialization reports whether e is a subquery that the optimizer of such a search does not
+// evaluate, because it reads a materialized table. One whose lookup has failed is known to be empty.
+func (o *innodbOptimizer) awaitsMaterialization(e *expr.Expression) bool {
+	subquery, _ := e.Subquery.(*plan.Query)
+	d := derivedSource(subquery)
+	if d == nil || len(d.Query.Steps) == 0 || d.Query.Mergeable() {
+		return false
+	}
+	rows := o.reader.Cached(d.Node)
+	return !(rows.Complete && len(rows.Rows) == 0 && readByOptimizer(d.Query))
+}
+
+// membership returns MariaDB's test of a row for IN, whose values are the given step of q. It looks
+// the row's value up if only that lets the subquery use an index, and else materializes the subquery.
+func (o *innodbOptimizer) membership(q *plan.Query, values plan.Step) func(*expr.Frame) bool {
+	p := q.Parts[values.Part]
+	key := slices.IndexFunc(q.Bounds, func(b plan.Bound) bool {
+		return b.Part == 0 && len(b.Values) == 1 && b.Values[0].Parts == 1<<values.Part
+	})
+	if key >= 0 && o.scansForKey(p.Subquery, 0) {
+		return func(f *expr.Frame) (found bool) {
+			equal := plan.Bound{Op: "=", Values: []*expr.Expression{expr.Fixed(f.Rows[0][q.Bounds[key].Column])}}
+			o.reader.Query(narrowQuery(p.Subquery, []plan.Bound{equal}, f), nil, 1, func(_ *expr.Frame, row []value.Value) bool {
+				f.Rows[values.Part] = row
+				found = expr.Holds(values.Filters, f)
+				return !found
+			})
+			return found
+		}
+	}
+	if readByOptimizer(p.Subquery) {
+		o.reader.Query(p.Query, nil, 0, func(*expr.Frame, []value.Value) bool { return false })
+	}
+	test := &plan.Query{Parts: q.Parts, Steps: []plan.Step{values}}
+	return func(f *expr.Frame) bool { return !o.reader.JoinFrom(test, f, 0, 0, 0, func() bool { return false }) }
+}
+
+// scansForKey reports whether q scans a whole table, and a column of its result leads an index there.
+func (o *innodbOptimizer) scansForKey(q *plan.Query, column int) bool {
+	if !q.Mergeable() || len(q.Steps) != 1 {
+		return false
+	}
+	p := q.Parts[0]
+	switch at := columnOf(p, q.Column(column)); {
+	case at < 0:
+		return false
+	case p.Derived != nil:
+		return len(q.Bounds) == 0 && o.engine.merges(p.Derived) && o.scansForKey(p.Derived.Query, at)
+	default:
+		return q.Steps[0].Path.Score() == 0 && p.Table.LeadsIndex(at)
+	}
+}
+
+// readsTableFirst reports whether a semijoin reads the outer table by p and tests each row, instead
+// of looking up the subquery's values. That is cheaper on a few rows, if these are materialized.
+func (o *innodbOptimizer) readsTableFirst(subquery *plan.Query, p *plan.Path, f *expr.Frame) bool {
+	d := derivedSource(subquery)
+	if d == nil || d.Correlated || o.engine.merges(d) {
+		return false
+	}
+	inner, values := d.Query, 1
+	innerFrame := o.run.NewFrame(len(inner.Parts), nil)
+	_, limit := o.reader.Bounds(inner, innerFrame)
+	if readByOptimizer(inner) && inner.Mergeable() && !o.server.mysql {
+		return false
+	}
+	single := limit == 1 || inner.Grouped && len(inner.Groups) == 0 || readByOptimizer(inner)
+	if !single && len(inner.Steps) == 1 && inner.Steps[0].Path != nil {
+		if values = o.count(inner.Steps[0].Path, innerFrame); limit >= 0 {
+			values = min(values, limit)
+		}
+	}
+	most := 5*values - 4
+	if o.server.mysql {
+		most = 5*values/2 - 3
+	}
+	if o.count(p, f) > max(most, 6) {
+		return false
+	}
+	if single && o.server.mysql { // its optimizer materializes a single row
+		o.engine.materialize(subquery, &subquery.Steps[0], o.run.NewFrame(1, nil))
+	}
+	return true
+}
+
+// The errors for subqueries that the servers cannot run.
+const (
+	mysqlTargetInSubquery diag.Code = "1093"
+	mysqlNotSupportedYet  diag.Code = "1235"
+)
+
+// checkSubqueries fails as MySQL does if a subquery reads the target of a write.
+func (en *engine) checkSubqueries(m *plan.Changing) {
+	rejected := func(read plan.SubqueryRead) bool { return !read.Derived && (m.Rows == nil || !read.Aliased) }
+	if (m.Tag == "UPDATE" || m.Tag == "DELETE" || m.Rows != nil) && en.server.mysql && en.hasSubqueryRead(m.Table, rejected) {
+		diag.Raise(mysqlTargetInSubquery, "a subquery cannot read the target table %s, except inside a derived table", m.Table.Name)
+	}
+}

@@ -1,0 +1,219 @@
+package plan
+
+import (
+	"math/bits"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/value"
+)
+
+// Bound is a condition that a path can use: column op value.
+type Bound struct {
+	Part, Column int
+	Op           string // = < <= > >=
+	Values       []*expr.Expression
+	condition    nodes.Node // set instead of the others: a whole condition, for partial indexes
+}
+
+// IsConstant reports whether the values of b depend on no row of its query or of one around it.
+func (b *Bound) IsConstant() bool {
+	return !slices.ContainsFunc(b.Values, func(e *expr.Expression) bool { return e.Parts != 0 || e.Outside })
+}
+
+// bounds finds those in a condition that must be true.
+func (c *joinPlanner) bounds(n nodes.Node) []Bound {
+	all := c.comparisonBounds(n)
+	partial := func(x *catalog.Index) bool { return x.Where != nil }
+	for at, p := range c.binder.scope.parts {
+		if p.Table != nil && slices.ContainsFunc(p.Table.Indexes, partial) {
+			if e := c.exprs.Expression(n); e.Parts == 1<<at && !e.Outside {
+				all = append(all, Bound{Part: at, condition: n})
+			}
+		}
+	}
+	return all
+}
+
+func (c *joinPlanner) comparisonBounds(n nodes.Node) []Bound {
+	if test, ok := n.(*nodes.NullTest); ok {
+		return c.nullBounds(test)
+	}
+	if or, ok := n.(*nodes.BoolExpr); ok && or.Boolop == nodes.OR_EXPR {
+		return c.disjunctionBounds(or)
+	}
+	e, ok := n.(*nodes.A_Expr)
+	if !ok {
+		return nil
+	}
+	op := ast.Names(e.Name)[0]
+	switch e.Kind {
+	case nodes.AEXPR_OP:
+		if l, ok := e.Lexpr.(*nodes.RowExpr); ok && op == "=" {
+			var all []Bound
+			for i, x := range l.Args.Items {
+				all = append(all, c.comparisonBounds(&nodes.A_Expr{Name: e.Name, Lexpr: x, Rexpr: e.Rexpr.(*nodes.RowExpr).Args.Items[i]})...)
+			}
+			return all
+		}
+		if _, ok := value.Comparisons[op]; !ok || e.Lexpr == nil {
+			return nil
+		}
+		mirrored := map[string]string{"=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="}
+		return append(c.boundOn(e.Lexpr, op, e.Rexpr), c.boundOn(e.Rexpr, mirrored[op], e.Lexpr)...)
+	case nodes.AEXPR_IN:
+		if op == "=" {
+			return c.boundOn(e.Lexpr, op, e.Rexpr.(*nodes.List).Items...)
+		}
+	case nodes.AEXPR_OP_ANY:
+		if a, ok := e.Rexpr.(*nodes.A_ArrayExpr); ok && op == "=" && a.Elements.Len() > 0 {
+			return c.boundOn(e.Lexpr, op, a.Elements.Items...)
+		}
+	case nodes.AEXPR_LIKE:
+		return c.likeBounds(e)
+	case nodes.AEXPR_BETWEEN:
+		ends := e.Rexpr.(*nodes.List).Items
+		both := append(c.boundOn(e.Lexpr, ">=", ends[0]), c.boundOn(e.Lexpr, "<=", ends[1])...)
+		for _, b := range both {
+			b.Values[0].Foldable = false
+		}
+		return both
+	}
+	return nil
+}
+
+func (c *joinPlanner) boundOn(column nodes.Node, op string, values ...nodes.Node) []Bound {
+	ref, ok := column.(*nodes.ColumnRef)
+	if !ok || op == "" || op == "<>" || op == "!=" {
+		return nil
+	}
+	e := c.exprs.Expression(ref)
+	if bits.OnesCount64(e.Parts) != 1 || e.Outside {
+		return nil
+	}
+	at := bits.TrailingZeros64(e.Parts)
+	p := c.binder.scope.parts[at]
+	if p.Table == nil && p.Derived == nil {
+		return nil
+	}
+	b := Bound{Part: at, Column: p.Column(e.Name), Op: op}
+	for _, v := range values {
+		x := expr.Typed(c.exprs.Expression(v), e)[0]
+		x.Foldable = x.Foldable && len(values) == 1
+		b.Values = append(b.Values, x)
+	}
+	if len(values) == 1 {
+		b.Values[0] = b.Values[0].Compared()
+	}
+	return []Bound{b}
+}
+
+// IsNull stands among a path's values for IS NULL, which finds the entries that = NULL does not.
+var IsNull = expr.Fixed(value.Value{})
+
+// findsNulls reports whether the path has IS NULL for one of its columns.
+func (p *Path) findsNulls() bool {
+	return slices.ContainsFunc(p.Equal, func(values []*expr.Expression) bool { return slices.Contains(values, IsNull) })
+}
+
+func (c *joinPlanner) nullBounds(n *nodes.NullTest) []Bound {
+	if n.Nulltesttype != nodes.IS_NULL {
+		return nil
+	}
+	all := c.boundOn(n.Arg, "=")
+	for i := range all {
+		all[i].Values = []*expr.Expression{IsNull}
+	}
+	return all
+}
+
+// likePrefix returns the literal text that a LIKE condition requires at the start, or "".
+func likePrefix(n *nodes.A_Expr) string {
+	pattern := ast.Argument(n.Rexpr)
+	if n.Kind != nodes.AEXPR_LIKE || ast.LastName(n.Name) != "~~" {
+		return ""
+	}
+	return pattern[:strings.IndexAny(pattern+"%", `%_\`)]
+}
+
+// likeBounds turns a prefix into a range, as InnoDB does. In PostgreSQL that depends on the collation.
+func (c *joinPlanner) likeBounds(n *nodes.A_Expr) []Bound {
+	prefix, all := likePrefix(n), c.boundOn(n.Lexpr, ">=")
+	if prefix == "" || all == nil || !c.db.Rules.LikePrefixRanges || c.binder.scope.parts[all[0].Part].Table == nil {
+		return nil
+	}
+	low, high := all[0], all[0]
+	if t := &c.binder.scope.parts[low.Part].Table.Columns[low.Column].Type; t.Kind != value.Text || t.Time.Kind != value.NotTime || t.Pads {
+		return nil
+	}
+	low.Values = []*expr.Expression{expr.Fixed(value.TextValue(prefix))}
+	high.Op, high.Values = "<=", []*expr.Expression{expr.Fixed(value.TextValue(prefix + string(unicode.MaxRune)))}
+	return []Bound{low, high}
+}
+
+// disjunctionBounds turns a = 1 OR a = 2 into a IN (1, 2), for each column that every arm fixes.
+func (c *joinPlanner) disjunctionBounds(n *nodes.BoolExpr) []Bound {
+	arms := c.arms(n)
+	var all []Bound
+	for _, b := range arms[0] {
+		b.Values = nil
+		same := func(other Bound) bool { return other.Op == "=" && other.Part == b.Part && other.Column == b.Column }
+		if !slices.ContainsFunc(arms, func(arm []Bound) bool { return !slices.ContainsFunc(arm, same) }) {
+			for _, arm := range arms {
+				b.Values = append(b.Values, arm[slices.IndexFunc(arm, same)].Values...)
+			}
+			b.Op = "="
+			all = append(all, b)
+		}
+	}
+	return all
+}
+
+// arms returns the bounds of each operand of an OR.
+func (c *joinPlanner) arms(n *nodes.BoolExpr) [][]Bound {
+	all := make([][]Bound, n.Args.Len())
+	for i, arm := range n.Args.Items {
+		for _, condition := range ast.Conjuncts(arm) {
+			all[i] = append(all[i], c.comparisonBounds(condition)...)
+		}
+	}
+	return all
+}
+
+// checkTableScan adds a caveat if a part is scanned although a server could use an index for one of
+// the conditions. That changes what is locked.
+func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
+	t := c.binder.scope.parts[at].Table
+	indexed := func(bounds []Bound) bool {
+		return slices.ContainsFunc(bounds, func(b Bound) bool { return b.Part == at && t.LeadsIndex(b.Column) })
+	}
+	for _, n := range conditions {
+		what := ""
+		switch n := n.(type) {
+		case *nodes.BoolExpr:
+			if n.Boolop == nodes.OR_EXPR && !slices.ContainsFunc(c.arms(n), func(arm []Bound) bool { return !indexed(arm) }) {
+				what = "OR"
+			}
+		case *nodes.A_Expr:
+			if likePrefix(n) != "" && indexed(c.boundOn(n.Lexpr, "=")) {
+				what = "LIKE"
+			} else if ast.LastName(n.Name) == "<>" && c.db.Rules.InequalityRanges && indexed(c.boundOn(n.Lexpr, "=")) {
+				what = "<>"
+			}
+		}
+		if what != "" {
+			c.Caveat(diag.OnPostgres|diag.OnInnoDB, ScanCaveat(what, t))
+		}
+	}
+}
+
+func ScanCaveat(operator string, t *catalog.Table) string {
+	return "a condition with " + operator + " scans all of " + t.Name + "; the server may use an index and lock less"
+}

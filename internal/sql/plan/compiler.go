@@ -1,0 +1,78 @@
+package plan
+
+import (
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/sqlgrammar"
+)
+
+// Environment is what statements are planned against. It lives as long as its database.
+type Environment struct {
+	*catalog.Catalog
+	Log     *diag.Log
+	Clock   *expr.Clock
+	dialect Dialect // of the schema
+	Rules   *Rules  // of that dialect
+	// Parsed holds the clauses of the current statement that PostgreSQL's syntax tree cannot express. It
+	// is nil if PostgreSQL's grammar parsed the statement.
+	Parsed *sqlgrammar.Statement
+}
+
+// SetDialect selects the dialect of the schema.
+func (d *Environment) SetDialect(dialect Dialect) {
+	d.dialect, d.Rules = dialect, dialect.PlanningRules()
+	d.SetSemantics(dialect.Semantics())
+}
+
+// NewCompiler returns the compiler of a statement, which records its findings in info. For an expression
+// in a table definition, info is nil.
+func (d *Environment) NewCompiler(source *diag.Source, info *StatementInfo) *Compiler {
+	report := &diag.Reporter{Source: source, Log: d.Log, Dialect: d.dialect.Identity()}
+	build := &expr.Builder{Reporter: report, Semantics: d.Semantics, Clock: d.Clock, Times: &d.Times}
+	if info != nil {
+		build.Advisory = &info.Advisory
+	}
+	return newQueryCompiler(d, build, &catalog.Resolver{Reporter: report, DB: d.Catalog, Dialect: d.dialect}, info, nil)
+}
+
+// Compiler compiles one query level: a statement, a subquery or a WITH query.
+type Compiler struct {
+	*diag.Reporter
+	DB       *Environment
+	prepared *StatementInfo // nil in the expressions of a schema
+	Lookup   *catalog.Resolver
+	build    *expr.Builder
+	Exprs    *expr.Compiler
+	binder   *binder
+	planner  *joinPlanner
+	Writes   *WriteCompiler
+
+	inner     bool           // it compiles a subquery
+	owner     nodes.Node     // the WITH query or subquery that it compiles, or nil for the main statement
+	target    *catalog.Table // of the enclosing UPDATE or DELETE
+	ctes      []*CTE         // the visible WITH queries, innermost last
+	lockingIn bool           // it has compiled IN with a subquery that locks rows
+}
+
+func newQueryCompiler(db *Environment, build *expr.Builder, lookup *catalog.Resolver, info *StatementInfo, around *scope) *Compiler {
+	report := build.Reporter
+	c := &Compiler{Reporter: report, DB: db, prepared: info, Lookup: lookup, build: build}
+	c.binder = &binder{Reporter: report, db: db, lookup: lookup, build: build, queries: c, scope: &scope{around: around}}
+	c.Exprs = &expr.Compiler{Reporter: report, Build: build, Names: c.binder}
+	c.binder.exprs = c.Exprs
+	c.planner = &joinPlanner{Reporter: report, db: db, build: build, exprs: c.Exprs, binder: c.binder, queries: c}
+	c.Writes = &WriteCompiler{
+		Reporter: report, db: db, lookup: lookup, build: build, exprs: c.Exprs, binder: c.binder, planner: c.planner, queries: c,
+	}
+	return c
+}
+
+// nested returns the compiler of a subquery. It can refer to the columns of around, which may be nil.
+func (c *Compiler) nested(around *scope) *Compiler {
+	inner := newQueryCompiler(c.DB, c.build, c.Lookup, c.prepared, around)
+	inner.inner, inner.owner, inner.target, inner.ctes = true, c.owner, c.target, c.ctes
+	return inner
+}

@@ -1,0 +1,132 @@
+package plan
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/value"
+)
+
+// useIndexOrder avoids the sort if the first table's path has the order. With a limit, it prefers an
+// index with the order to a scan of the table. REQUIRES: the sort keys are plain columns.
+func (q *Query) useIndexOrder(limited bool) {
+	first := &q.Steps[0]
+	if first.Path == nil {
+		return
+	}
+	q.PlainSort = true
+	q.Sorted = first.Path.SortedBy(q.Sort, first.Part)
+	if first.Path.Ordered = q.Sorted; q.Sorted || !limited || first.Path.Score() > 0 {
+		return
+	}
+	for _, x := range first.Path.Table.Indexes {
+		if p := (&Path{Table: x.Table, Index: x, Ordered: true}); x.Where == nil && q.Parts[first.Part].allows(x) && p.SortedBy(q.Sort, first.Part) {
+			first.Path, q.Sorted = p, true
+			return
+		}
+	}
+}
+
+// SortedBy reports whether the path yields the rows of a part in an order, provided InOrder holds.
+func (p *Path) SortedBy(sort []Sorting, at int) bool {
+	columns, determined := p.Index.Columns, p.Index.Primary()
+	if !p.Index.Unique && p.Table.Key.Direct { // equal entries are in primary-key order
+		columns, determined = slices.Concat(columns, p.Table.Key.Columns), true
+	}
+	next := 0
+	for _, s := range sort {
+		if s.Down || s.By.Parts != 1<<at || s.By.Outside {
+			return false
+		}
+		is := func(i int) bool { return s.By.Origin == &p.Table.Columns[columns[i]].Attribute }
+		for next < len(p.Equal) && !is(next) && len(p.Equal[next]) == 1 {
+			next++ // a constant
+		}
+		if next == len(columns) {
+			if determined && len(p.Table.Key.Columns) > 0 {
+				continue
+			}
+			return false
+		}
+		bounded := next < len(p.Equal) && !slices.Contains(p.Equal[next], IsNull) || next == len(p.Equal) && (p.Low != nil || p.High != nil)
+		if !is(next) || !s.NullFirst && !bounded && !s.By.Origin.NotNull {
+			return false
+		}
+		next++
+	}
+	return true
+}
+
+// InOrder reports whether the rows of a query need no sort. That can end during a run, if an index
+// runs out of keys in the order of its values.
+func (q *Query) InOrder(f *expr.Frame) bool {
+	if !q.Sorted {
+		return false
+	}
+	x := q.Steps[0].Path.Index
+	byRow := func(s Sorting) bool { return s.By.Origin == &x.Table.Columns[x.Table.Key.Columns[0]].Attribute }
+	if !x.Unique && len(x.Table.Short) > 0 && len(x.Table.Key.Columns) > 0 && slices.ContainsFunc(q.Sort, byRow) {
+		return false
+	}
+	if x.Ordered() || q.Steps[0].Path.avoidsTies(f) {
+		return true
+	}
+	if q.Limit != nil {
+		f.Run.Caveat("index " + x.Name + " no longer keeps all its keys in order, so ORDER BY … LIMIT " +
+			"reads and sorts its whole range; a real server does not, and is faster")
+	}
+	return false
+}
+
+// avoidsTies reports whether the path fixes the index's first column at a value whose entries are
+// still in order, as the pending jobs of a queue often are when the finished ones are not.
+func (p *Path) avoidsTies(f *expr.Frame) bool {
+	if p.Index.Narrow || len(p.Equal) == 0 || len(p.Equal[0]) != 1 || !p.Equal[0][0].Certain {
+		return false
+	}
+	v, ok := p.Index.Fit(0, p.Equal[0][0].Eval(f))
+	return ok && !p.Index.Labels.MayTie(p.Index.Folded([]value.Value{v})[0])
+}
+
+// topN is a path that yields the first rows of ORDER BY … LIMIT without a sort, where the usual one
+// does not: it reads an index backwards, or another index, or relies on the absence of nulls.
+type topN struct {
+	Path    *Path
+	Columns uint64 // the set of columns, as in part.used, whose nulls would be out of order
+}
+
+// findTopN sets q.topN if there is one. REQUIRES: the sort keys are plain columns.
+func (q *Query) findTopN() {
+	first := &q.Steps[0]
+	if first.Path == nil || first.Path.Exact() {
+		return
+	}
+	t, backward := first.Path.Table, q.Sort[0].Down
+	var ascending, withoutNulls []Sorting
+	var columns uint64
+	for _, s := range q.Sort {
+		if s.Down != backward {
+			return
+		}
+		ascending = append(ascending, Sorting{By: s.By, NullFirst: s.NullFirst != backward})
+		withoutNulls = append(withoutNulls, Sorting{By: s.By, NullFirst: true})
+		for at := range t.Columns {
+			if s.By.Origin == &t.Columns[at].Attribute {
+				columns |= 1 << min(at, catalog.MaxUsedColumn)
+			}
+		}
+	}
+	for _, p := range slices.Concat([]*Path{first.Path}, first.Candidates) {
+		if p.Score() < first.Path.Score() && p.Index.Where == nil || !p.SortedBy(withoutNulls, first.Part) {
+			continue
+		}
+		if p.SortedBy(ascending, first.Part) {
+			columns = 0
+		}
+		ordered := *p
+		ordered.Ordered, ordered.Backward = true, backward
+		q.TopN = &topN{&ordered, columns}
+		return
+	}
+}

@@ -1,0 +1,106 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/expr"
+	"interleave/txnproto"
+)
+
+// StatementInfo is what planning records about a statement as a whole, including its subqueries.
+type StatementInfo struct {
+	Tables     []tableLock // the tables that it names
+	Scans      []TableScan
+	Modifying  []*CTE // the data-modifying queries of its WITH clause
+	LocksRows  bool   // it has a locking clause
+	NoWait     bool   // it has NOWAIT
+	Subqueries subqueries
+	Advisory   expr.AdvisoryCalls
+}
+
+// tableLock is the lock that a query or write takes on a table: ACCESS SHARE, ROW SHARE or ROW
+// EXCLUSIVE. Each conflicts with all that the previous one does.
+type tableLock struct {
+	Table *catalog.Table
+	Mode  txnproto.NamedLock
+}
+
+// uses records that the statement locks t.
+func (c *Compiler) uses(t *catalog.Table, mode txnproto.NamedLock) {
+	if c.prepared == nil {
+		return
+	}
+	tables := &c.prepared.Tables
+	if at := slices.IndexFunc(*tables, func(l tableLock) bool { return l.Table == t }); at >= 0 {
+		(*tables)[at].Mode = max((*tables)[at].Mode, mode)
+		return
+	}
+	*tables = append(*tables, tableLock{t, mode})
+}
+
+// In PostgreSQL, the WITH queries and subqueries of a statement do not see what it writes. A store,
+// however, shows a transaction all its own writes.
+
+// TableScan says that a part of a statement reads a table. See compiler.owner for the part.
+type TableScan struct {
+	Table *catalog.Table
+	Owner nodes.Node
+}
+
+func (c *Compiler) noteScan(t *catalog.Table) {
+	if c.prepared != nil && c.DB.Rules.HidesOwnWrites {
+		c.prepared.Scans = append(c.prepared.Scans, TableScan{t, c.owner})
+	}
+}
+
+// When a subquery is evaluated, and whether its result can select an index, decides which rows a
+// statement locks and in which order. The rules reproduce EXPLAIN and the lock tables of the servers.
+
+// subqueries is what a statement records about its subqueries.
+type subqueries struct {
+	Reads   []SubqueryRead
+	Scalars []scalarSubquery // the uncorrelated ones
+}
+
+// SubqueryRead is a table in the FROM clause of a subquery.
+type SubqueryRead struct {
+	Table        *catalog.Table
+	Aliased      bool
+	Derived      bool // it is inside a derived table
+	Materialized bool // that cannot be merged
+}
+
+type scalarSubquery struct {
+	Node  nodes.Node
+	Query *Query
+}
+
+func (c *Compiler) noteSubqueryRead(t *catalog.Table, n *nodes.RangeVar) {
+	if _, inside := c.owner.(*nodes.SubLink); inside && c.prepared != nil {
+		aliased := n.Alias != nil && n.Alias.Aliasname != t.Name
+		c.prepared.Subqueries.Reads = append(c.prepared.Subqueries.Reads, SubqueryRead{Table: t, Aliased: aliased})
+	}
+}
+
+func (c *Compiler) subqueryReads() int {
+	if c.prepared == nil {
+		return 0
+	}
+	return len(c.prepared.Subqueries.Reads)
+}
+
+// markDerived records that the reads from the given number on are inside a derived table.
+func (s *subqueries) markDerived(from int, materialized bool) {
+	for i := from; i < len(s.Reads); i++ {
+		s.Reads[i].Derived, s.Reads[i].Materialized = true, s.Reads[i].Materialized || materialized
+	}
+}
+
+func (c *Compiler) noteScalarSubquery(e *expr.Expression, n nodes.Node, q *Query) {
+	if e.Subquery = q; !e.Outside && c.prepared != nil {
+		c.prepared.Subqueries.Scalars = append(c.prepared.Subqueries.Scalars, scalarSubquery{n, q})
+	}
+}

@@ -1,0 +1,145 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+)
+
+// joinPlanner chooses the join order and the access paths of one query level.
+type joinPlanner struct {
+	*diag.Reporter
+	db      *Environment
+	build   *expr.Builder
+	exprs   *expr.Compiler
+	binder  *binder
+	queries *Compiler
+}
+
+// plan decides in which order the parts are looked up, and how.
+func (c *joinPlanner) plan(q *Query, joins []join, where nodes.Node) {
+	conditions := ast.Conjuncts(where)
+	for i := range conditions {
+		joins, conditions[i] = c.queries.semiJoin(joins, conditions[i])
+	}
+	q.Parts = c.binder.scope.parts
+	var bounds []Bound
+	var outer uint64
+	for _, j := range joins {
+		if j.outer {
+			outer |= 1 << j.at
+		} else {
+			conditions = append(conditions, j.on...)
+		}
+	}
+	var locking []*expr.Expression // PostgreSQL tests cheaper conditions first
+	for _, n := range conditions {
+		calls := c.build.Advisory.Calls()
+		e, before := c.exprs.Condition(n), len(bounds)
+		if c.build.Advisory.Calls() > calls {
+			locking = append(locking, e)
+		} else {
+			q.All = append(q.All, e)
+		}
+		for _, b := range c.bounds(n) {
+			if outer&(1<<b.Part) == 0 {
+				bounds = append(bounds, b)
+			}
+		}
+		q.Residual = q.Residual || (e.Parts != 0 || e.Outside) && (len(bounds) == before || !isComparison(n))
+	}
+	q.All, q.Bounds = append(q.All, locking...), bounds
+	var known uint64
+	left := slices.Clone(joins)
+	for len(left) > 0 {
+		next, best, most := 0, (*Path)(nil), -1
+		for i, j := range left {
+			p := q.Parts[j.at]
+			if j.outer && i > 0 || slices.ContainsFunc(left[:i], func(j join) bool { return j.outer }) {
+				break // an outer join has its place
+			}
+			own := bounds
+			if j.outer {
+				own = nil
+				for _, n := range j.on {
+					own = append(own, c.bounds(n)...)
+				}
+			}
+			w, score := (*Path)(nil), 60
+			if p.Table != nil {
+				w, score = PathTo(p, j.at, own, known)
+			}
+			if score > most {
+				next, best, most = i, w, score
+			}
+		}
+		j := left[next]
+		left = slices.Delete(left, next, next+1)
+		known |= 1 << j.at
+		s := Step{Part: j.at, Path: best, Outer: j.outer}
+		if best != nil && best.Score() == 0 {
+			if !j.outer {
+				s.Arms = c.armPaths(j.at, conditions, known&^(1<<j.at))
+			}
+			if s.Arms == nil {
+				c.checkTableScan(j.at, conditions)
+			}
+		}
+		if len(joins) == 1 && best != nil {
+			s.Candidates = PathsTo(q.Parts[j.at], j.at, bounds, 0)
+		}
+		if j.outer {
+			for _, n := range j.on {
+				s.On = append(s.On, c.exprs.Condition(n))
+			}
+		}
+		q.Steps = append(q.Steps, s)
+	}
+	for _, e := range q.All {
+		if e.Parts == 0 {
+			q.First = append(q.First, e)
+			continue
+		}
+		known = 0
+		for i := range q.Steps {
+			if known |= 1 << q.Steps[i].Part; e.Parts&^known == 0 {
+				q.Steps[i].Filters = append(q.Steps[i].Filters, e)
+				break
+			}
+		}
+	}
+	q.noteUnions()
+}
+
+// isComparison reports whether the bounds of a condition, if it has any, are equivalent to it.
+func isComparison(n nodes.Node) bool {
+	e, ok := n.(*nodes.A_Expr)
+	_, isNullTest := n.(*nodes.NullTest)
+	return isNullTest || ok && e.Kind != nodes.AEXPR_LIKE
+}
+
+// PostgreSQL answers a = 1 OR b = 2 by combining a search for each arm, if all have an index.
+
+// armPaths returns these searches for the first such condition on a part, or nil.
+func (c *joinPlanner) armPaths(at int, conditions []nodes.Node, known uint64) []*Path {
+	for _, n := range conditions {
+		or, ok := n.(*nodes.BoolExpr)
+		if !ok || or.Boolop != nodes.OR_EXPR || !c.db.Rules.BitmapOr {
+			continue
+		}
+		var paths []*Path
+		for _, bounds := range c.arms(or) {
+			if p, score := PathTo(c.binder.scope.parts[at], at, bounds, known); score > 0 {
+				paths = append(paths, p)
+			}
+		}
+		if len(paths) == or.Args.Len() {
+			return paths
+		}
+	}
+	return nil
+}

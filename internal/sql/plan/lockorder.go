@@ -1,0 +1,156 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/sqlshape"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// PostgreSQL locks the rows of a statement one at a time, as its plan yields them: in the order of
+// an index, of the heap or of a hash table. Only ORDER BY on a unique key determines that order.
+
+// locksUnordered reports whether q can wait for several rows in an order that it leaves open.
+func (q *Query) locksUnordered() bool {
+	if q.Limit != nil && q.Offset == nil && q.Limit.IsConstant() && value.Equal(q.Limit.Eval(nil), value.IntValue(1)) {
+		return false
+	}
+	waits, lockedInOrder, allInOrder := q.Advisory, !q.Advisory || len(q.Sort) > 0, true
+	for i := range q.Steps {
+		s := &q.Steps[i]
+		sorted := s.Path != nil && q.sortsByKey(s, i == 0)
+		allInOrder = allInOrder && (sorted || s.Path != nil && s.Path.Single())
+		if l := q.Locks[s.Part]; l != nil && l.Wait == txnproto.WaitBlock {
+			waits, lockedInOrder = true, lockedInOrder && sorted
+		}
+	}
+	return waits && !lockedInOrder && !allInOrder
+}
+
+// sortsByKey reports whether ORDER BY covers a unique key of a step's table. In the first step, a
+// column that the path fixes at one value need not be named.
+func (q *Query) sortsByKey(s *Step, first bool) bool {
+	t := s.Path.Table
+	open := func(at int) bool {
+		if i := slices.Index(s.Path.Index.Columns, at); first && i >= 0 && i < len(s.Path.Equal) && len(s.Path.Equal[i]) == 1 {
+			return s.Path.Equal[i][0] == IsNull
+		}
+		return !slices.ContainsFunc(q.Sort, func(by Sorting) bool { return by.By.Parts == 1<<s.Part && by.By.Origin == &t.Columns[at].Attribute })
+	}
+	covered := func(x *catalog.Index) bool {
+		return x.Unique && x.Where == nil && len(x.Columns) > 0 && !slices.ContainsFunc(x.Columns, open)
+	}
+	return covered(&t.Key) || slices.ContainsFunc(t.Indexes, covered)
+}
+
+// orderingKey returns the columns of the primary key, or else of a unique key without nulls.
+func orderingKey(t *catalog.Table) []int {
+	for _, x := range slices.Concat([]*catalog.Index{&t.Key}, t.Indexes) {
+		nullable := slices.ContainsFunc(x.Columns, func(at int) bool { return !t.Columns[at].NotNull })
+		if x.Unique && x.Where == nil && len(x.Columns) > 0 && !nullable {
+			return x.Columns
+		}
+	}
+	return nil
+}
+
+// LockOrder lists the sort keys to add for the rows that q locks. It returns "" if a table has no key.
+func (q *Query) LockOrder(quote func(name string) string) string {
+	var keys []string
+	for at, p := range q.Parts {
+		if q.Locks[at] == nil {
+			continue
+		}
+		key, qualifier := orderingKey(p.Table), ""
+		if key == nil {
+			return ""
+		}
+		if slices.ContainsFunc(q.Parts, func(o *Part) bool { return o != p && !o.Hidden }) {
+			qualifier = quote(p.Name) + "."
+		}
+		for _, i := range key {
+			column := &p.Table.Columns[i].Attribute
+			if !slices.ContainsFunc(q.Sort, func(s Sorting) bool { return s.By.Parts == 1<<at && s.By.Origin == column }) {
+				keys = append(keys, qualifier+quote(column.Name))
+			}
+		}
+	}
+	return strings.Join(keys, ", ")
+}
+
+func (q *Query) OrderingAdvice() string {
+	keys := q.LockOrder(sqlshape.Identifier)
+	switch {
+	case q.Advisory && len(q.Locks) == 0:
+		return "order it by the key of its advisory locks"
+	case keys == "":
+		return "give the table a primary key, and lock the rows in its order"
+	case q.Changes:
+		mode := "UPDATE"
+		if q.Locks[0].Strength == txnproto.ForNoKeyUpdate {
+			mode = "NO KEY UPDATE"
+		}
+		return fmt.Sprintf("lock them first with SELECT … ORDER BY %s FOR %s", keys, mode)
+	case len(q.Sort) > 0:
+		return "add " + keys + " to its ORDER BY"
+	default:
+		return "add ORDER BY " + keys
+	}
+}
+
+func (m *Changing) OrderingAdvice() string {
+	return "order its query by the keys that it inserts into " + m.Table.Name
+}
+
+// InsertsUnordered reports whether an insert takes its rows from tables, in no specified order.
+func (m *Changing) InsertsUnordered() bool {
+	q := m.Query
+	return len(q.Sort) == 0 && slices.ContainsFunc(q.Parts, func(p *Part) bool { return p.Table != nil })
+}
+
+// PostgreSQL turns the subquery of IN or EXISTS, or one in FROM, into a join. As the inner side of a
+// nested loop it runs again for each outer row. If it locks rows, it then passes over those that the
+// statement has already changed, so that its LIMIT no longer bounds the change:
+//
+//	update jobs set taken = true
+//	where id in (select id from jobs where not taken limit 1 for update skip locked)
+//
+// A WITH query with a locking clause and an uncorrelated scalar subquery always run once.
+
+// mayRescan reports whether the query just compiled is such a subquery.
+func (c *Compiler) mayRescan(q *Query) bool {
+	switch owner := c.owner.(type) {
+	case *nodes.CommonTableExpr:
+		if _, reads := owner.Ctequery.(*nodes.SelectStmt); reads {
+			return false
+		}
+	case *nodes.SubLink:
+		if nodes.SubLinkType(owner.SubLinkType) == nodes.EXPR_SUBLINK {
+			return false
+		}
+	}
+	for at, p := range q.Parts {
+		if q.Limit != nil && q.Locks[at] != nil && p.Table == c.target {
+			return true
+		}
+	}
+	return false
+}
+
+// A LIMIT without a complete order takes the rows that the plan yields first. Here they come in key
+// order. On the server a sequential scan, and an index among its equal entries, follow the heap, in
+// which an update moves a row behind the others.
+
+// LimitsUnordered reports whether q leaves open which rows of its first table its LIMIT takes.
+func (q *Query) LimitsUnordered() bool {
+	if q.Limit == nil || q.Grouped || len(q.Steps) == 0 || q.Steps[0].Path == nil {
+		return false
+	}
+	return !q.Steps[0].Path.Single() && !q.sortsByKey(&q.Steps[0], true)
+}

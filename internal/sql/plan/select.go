@@ -1,0 +1,237 @@
+package plan
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/sqltext"
+	"interleave/txnproto"
+)
+
+// Query makes a select ready. It also returns the names of its columns.
+func (c *Compiler) Query(n *nodes.SelectStmt) (*Query, []string) {
+	if c.with(n.WithClause); n.Op == nodes.SETOP_UNION {
+		return c.union(n)
+	}
+	q := &Query{}
+	if n.ValuesLists != nil {
+		var heads []string
+		for i, l := range n.ValuesLists.Items {
+			q.Values = append(q.Values, c.Exprs.List(l.(*nodes.List)))
+			if len(q.Values[i]) != len(q.Values[0]) {
+				c.Fail(diag.SyntaxError, "values", "VALUES lists must all be the same length")
+			}
+		}
+		c.build.CheckValues(q.Values)
+		for i := range q.Values[0] {
+			heads = append(heads, "column"+strconv.Itoa(i+1))
+		}
+		return q, heads
+	}
+	c.planner.plan(q, c.from(n.FromClause), n.WhereClause)
+	groupNodes := c.groupNodes(n)
+	for _, g := range groupNodes {
+		q.Groups = append(q.Groups, c.build.Folded(c.Exprs.Expression(g).Shown()))
+	}
+	q.Grouped = len(q.Groups) > 0
+	c.binder.aggregates = &q.Aggregates
+	advisoryCalls := c.build.Advisory.Calls()
+	heads := c.targets(q, n.TargetList, groupNodes)
+	q.Advisory = c.build.Advisory.Calls() > advisoryCalls
+	if n.HavingClause != nil {
+		q.Having, q.Grouped = c.Exprs.Condition(n.HavingClause), true
+	}
+	c.order(q, n, heads, groupNodes)
+	c.binder.aggregates = nil
+	q.Grouped = q.Grouped || len(q.Aggregates) > 0
+	if q.Grouped && c.binder.loose && len(q.Groups) == 0 {
+		c.Fail(diag.GroupingError, c.binder.looseName, "column %q must appear in the GROUP BY clause or be used in an aggregate function", c.binder.looseName)
+	}
+	if n.DistinctClause != nil {
+		q.Distinct = true
+		q.RoundQuotients()
+		for _, e := range q.Output {
+			q.folders = append(q.folders, c.build.Folder(e))
+		}
+	}
+	c.limitOf(q, n)
+	c.lockingOf(q, n)
+	c.checkQuery(q)
+	return q, heads
+}
+
+func (c *Compiler) limitOf(q *Query, n *nodes.SelectStmt) {
+	if n.LimitCount != nil {
+		q.Limit = c.Exprs.Expression(n.LimitCount)
+	}
+	if n.LimitOffset != nil {
+		q.Offset = c.Exprs.Expression(n.LimitOffset)
+	}
+}
+
+// groupNodes are the trees of the group by clause, with names and numbers of the select list
+// resolved.
+func (c *Compiler) groupNodes(n *nodes.SelectStmt) []nodes.Node {
+	if n.GroupClause == nil {
+		return nil
+	}
+	var all []nodes.Node
+	for _, g := range n.GroupClause.Items {
+		all = append(all, c.listed(n, g, true))
+	}
+	return all
+}
+
+// listed returns what g stands for where it is a number or, not a column of a table, a name
+// in the select list.
+func (c *Compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) nodes.Node {
+	if k, ok := g.(*nodes.A_Const); ok {
+		if i, ok := k.Val.(*nodes.Integer); ok {
+			if i.Ival < 1 || int(i.Ival) > n.TargetList.Len() {
+				c.Fail("42P10", strconv.FormatInt(i.Ival, 10), "position %d is not in select list", i.Ival)
+			}
+			return n.TargetList.Items[i.Ival-1].(*nodes.ResTarget).Val
+		}
+	}
+	ref, ok := g.(*nodes.ColumnRef)
+	if !ok || ref.Fields.Len() != 1 {
+		return g
+	}
+	name := ast.Names(ref.Fields)
+	if len(name) == 0 || columnsFirst && slices.ContainsFunc(c.binder.scope.parts, func(p *Part) bool { return p.Column(name[0]) >= 0 }) {
+		return g
+	}
+	for _, t := range ast.Items(n.TargetList) {
+		if t := t.(*nodes.ResTarget); t.Name == name[0] {
+			return t.Val
+		}
+	}
+	return g
+}
+
+// targets makes the select list ready, or what a change returns.
+func (c *Compiler) targets(q *Query, l *nodes.List, groups []nodes.Node) []string {
+	var heads []string
+	if l == nil {
+		return nil
+	}
+	for _, n := range l.Items {
+		t := n.(*nodes.ResTarget)
+		if ref, ok := t.Val.(*nodes.ColumnRef); ok {
+			if _, all := ref.Fields.Items[ref.Fields.Len()-1].(*nodes.A_Star); all {
+				of := ast.Names(ref.Fields)
+				found := false
+				for at, p := range c.binder.scope.parts {
+					if p.Hidden || len(of) > 0 && of[0] != p.Name {
+						continue
+					}
+					found = true
+					for i := range p.Columns {
+						q.Output = append(q.Output, c.binder.column(c.binder.scope, 0, at, i))
+						heads = append(heads, p.Columns[i].name)
+					}
+				}
+				if !found {
+					c.Fail(diag.SyntaxError, "*", "* does not match any table in the FROM clause")
+				}
+				continue
+			}
+		}
+		e := c.binder.inGroups(t.Val, groups)
+		q.Output = append(q.Output, e)
+		if t.Name != "" {
+			heads = append(heads, t.Name)
+		} else {
+			heads = append(heads, e.Name)
+		}
+	}
+	return heads
+}
+
+// order makes the order by clause ready.
+func (c *Compiler) order(q *Query, n *nodes.SelectStmt, heads []string, groups []nodes.Node) {
+	if n.SortClause == nil {
+		return
+	}
+	for _, i := range n.SortClause.Items {
+		by := i.(*nodes.SortBy)
+		q.Sort = append(q.Sort, c.sorting(by, c.binder.inGroups(c.listed(n, by.Node, false), groups)))
+	}
+	if len(q.Steps) == 0 || q.Grouped || len(q.Aggregates) > 0 {
+		return
+	}
+	for i, item := range n.SortClause.Items {
+		if _, ok := c.listed(n, item.(*nodes.SortBy).Node, false).(*nodes.ColumnRef); !ok || q.Sort[i].By.Origin == nil {
+			return
+		}
+	}
+	q.useIndexOrder(n.LimitCount != nil)
+	if n.LimitCount != nil && !q.Sorted {
+		q.findTopN()
+	}
+}
+
+func (c *Compiler) sorting(by *nodes.SortBy, key *expr.Expression) Sorting {
+	s := Sorting{By: c.build.Folded(key.Shown()), output: -1, Down: by.SortbyDir == nodes.SORTBY_DESC}
+	s.NullFirst = s.Down != c.build.Semantics.NullsSortFirst
+	switch by.SortbyNulls {
+	case nodes.SORTBY_NULLS_FIRST:
+		s.NullFirst = true
+	case nodes.SORTBY_NULLS_LAST:
+		s.NullFirst = false
+	default:
+	}
+	return s
+}
+
+// lockingOf makes for update and its like ready.
+func (c *Compiler) lockingOf(q *Query, n *nodes.SelectStmt) {
+	if n.LockingClause == nil {
+		return
+	}
+	if (q.Grouped || q.Distinct) && !c.DB.Rules.LocksAggregates {
+		c.Fail(diag.NotSupported, "for", sqltext.LockWithAggregate)
+	}
+	q.Locks = map[int]*Locking{}
+	if c.prepared != nil {
+		c.prepared.LocksRows = true
+	}
+	for _, i := range n.LockingClause.Items {
+		l := i.(*nodes.LockingClause)
+		lock := &Locking{Strength: txnproto.Strength(l.Strength)}
+		switch nodes.LockWaitPolicy(l.WaitPolicy) {
+		case nodes.LockWaitSkip:
+			lock.Wait = txnproto.WaitSkip
+		case nodes.LockWaitError:
+			lock.Wait = txnproto.WaitNot
+			if c.prepared != nil {
+				c.prepared.NoWait = true
+			}
+		default:
+		}
+		if l.LockedRels == nil {
+			for at, p := range q.Parts {
+				if p.Table != nil {
+					q.Locks[at] = lock
+					c.uses(p.Table, txnproto.RowShare)
+				}
+			}
+			continue
+		}
+		for _, r := range l.LockedRels.Items {
+			name := r.(*nodes.RangeVar).Relname
+			at := slices.IndexFunc(q.Parts, func(p *Part) bool { return p.Name == name })
+			c.RefuseIf(at >= 0 && q.Parts[at].Query != nil, name, "a locking clause on a WITH query")
+			if at < 0 || q.Parts[at].Table == nil {
+				c.Fail(diag.UndefinedTable, name, "relation %q in FOR UPDATE clause not found in FROM clause", name)
+			}
+			q.Locks[at] = lock
+			c.uses(q.Parts[at].Table, txnproto.RowShare)
+		}
+	}
+}

@@ -1,0 +1,175 @@
+package plan
+
+import (
+	"math/bits"
+	"slices"
+	"strconv"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+)
+
+// subquery makes a query within an expression ready.
+func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expression {
+	inner := c.nested(c.binder.scope)
+	inner.owner = n
+	q, heads := inner.Query(n.Subselect.(*nodes.SelectStmt))
+	if q.Values == nil && len(q.Output) == 0 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
+		c.Fail(diag.SyntaxError, "select", "subquery has too few columns")
+	}
+	if len(q.Output) > 1 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
+		c.RefuseIf(n.Testexpr != nil, "in", "IN with a subquery of several columns")
+		c.Fail(diag.SyntaxError, "(", "subquery must return only one column")
+	}
+	e := &expr.Expression{Name: "?column?", Outside: reachesOut(q)}
+	if e.Outside { // it may depend on any part around it
+		e.Parts = 1<<len(c.binder.scope.parts) - 1
+	}
+	correlated := e.Outside
+	each := func(f *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool) {
+		f.Run.(subqueryRunner).RunSubquery(n, q, correlated, f, wanted, yield)
+	}
+	switch nodes.SubLinkType(n.SubLinkType) {
+	case nodes.EXISTS_SUBLINK:
+		e.Kind, e.Name = value.Bool, "exists"
+		e.Eval = func(f *expr.Frame) value.Value {
+			found := false
+			each(f, 1, func(*expr.Frame, []value.Value) bool {
+				found = true
+				return false
+			})
+			return value.BoolValue(found)
+		}
+	case nodes.EXPR_SUBLINK:
+		e.InheritType(q.Column(0))
+		e.Name, e.Quotient, e.Places = heads[0], q.Column(0).Quotient, q.Column(0).Decimals()
+		c.noteScalarSubquery(e, n, q)
+		c.build.DeriveCollation(e, q.Column(0))
+		if q.kind(0) != value.Null {
+			e.Kind = q.kind(0)
+		}
+		e.Eval = func(f *expr.Frame) value.Value {
+			var v value.Value
+			n := 0
+			each(f, 0, func(_ *expr.Frame, row []value.Value) bool {
+				if n++; n > 1 {
+					diag.Raise(diag.CardinalityWrong, "more than one row returned by a subquery used as an expression")
+				}
+				v = row[0]
+				return true
+			})
+			return v
+		}
+	case nodes.ANY_SUBLINK:
+		if n.OperName != nil && ast.Names(n.OperName)[0] != "=" {
+			c.Beyond("any", "ANY with an operator other than =")
+		}
+		c.lockingIn = c.lockingIn || len(q.Locks) > 0
+		x := c.Exprs.Expression(n.Testexpr)
+		x = x.AsTimeOf(expr.WidestTime(x, q.Column(0)))
+		fold := c.build.Folder(x, q.Column(0))
+		e.Semijoin = q.Mergeable()
+		e.Kind, e.Parts, e.Outside = value.Bool, e.Parts|x.Parts, e.Outside || x.Outside
+		e.Eval = func(f *expr.Frame) value.Value {
+			v, r := x.Eval(f), value.BoolValue(false)
+			each(f, 0, func(_ *expr.Frame, row []value.Value) bool {
+				switch {
+				case v.IsNull() || row[0].IsNull():
+					r = value.Value{}
+				case fold.Equal(v, x.TimeType().Convert(row[0])):
+					r = value.BoolValue(true)
+					return false
+				}
+				return true
+			})
+			return r
+		}
+	default:
+		c.Beyond("", "this kind of subquery")
+	}
+	return e
+}
+
+// subqueryRunner runs the subqueries of expressions. The Env of a statement must implement it.
+type subqueryRunner interface {
+	// RunSubquery yields the rows of q, which was compiled from n. An uncorrelated subquery runs only
+	// once per statement. wanted is the number of rows needed, or 0 for all.
+	RunSubquery(n nodes.Node, q *Query, correlated bool, outer *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool)
+}
+
+// reachesOut reports whether a query uses columns of the one around it.
+func reachesOut(q *Query) bool {
+	if q.Union != nil && slices.ContainsFunc(q.Union.Arms, reachesOut) {
+		return true
+	}
+	all := slices.Concat(q.All, q.Output, q.Groups)
+	all = append(append(all, q.Having, q.Limit, q.Offset), slices.Concat(q.Values...)...)
+	for _, p := range q.Parts {
+		if all = append(all, p.Series...); p.Query != nil && reachesOut(p.Query) {
+			return true
+		}
+	}
+	for _, s := range q.Steps {
+		all = append(all, s.On...)
+	}
+	for _, s := range q.Sort {
+		all = append(all, s.By)
+	}
+	for _, a := range q.Aggregates {
+		all = append(all, a.Args...)
+	}
+	return slices.ContainsFunc(all, func(e *expr.Expression) bool { return e != nil && e.Outside })
+}
+
+// semiJoin rewrites the condition "column IN (uncorrelated subquery)" as a join with the subquery's
+// distinct values, if an index on the column can look them up. It returns others unchanged.
+func (c *Compiler) semiJoin(joins []join, condition nodes.Node) ([]join, nodes.Node) {
+	n, ok := condition.(*nodes.SubLink)
+	if !ok || nodes.SubLinkType(n.SubLinkType) != nodes.ANY_SUBLINK || n.OperName != nil && ast.LastName(n.OperName) != "=" ||
+		!c.DB.Rules.SemiJoins || len(c.binder.scope.parts) >= storage.MaxFromItems || slices.ContainsFunc(joins, func(j join) bool { return j.outer }) {
+		return joins, condition
+	}
+	if _, ok := n.Testexpr.(*nodes.ColumnRef); !ok {
+		return joins, condition
+	}
+	column, inner := c.Exprs.Expression(n.Testexpr), c.nested(c.binder.scope)
+	if !c.binder.isIndexed(column) {
+		return joins, condition
+	}
+	inner.owner = n
+	q, heads := inner.Query(n.Subselect.(*nodes.SelectStmt))
+	if q.Union != nil && !c.DB.Rules.SemiJoinsUnions {
+		return joins, condition
+	}
+	if len(heads) != 1 || reachesOut(q) || q.kind(0) != column.Kind || q.Column(0).TextType() != column.TextType() ||
+		column.Origin.FoldCase != (q.Column(0).Origin != nil && q.Column(0).Origin.FoldCase) {
+		return joins, condition
+	}
+	c.lockingIn = c.lockingIn || len(q.Locks) > 0
+	var fold value.Folder
+	if column.Origin.FoldCase {
+		fold = c.build.Semantics.Fold
+	}
+	values := &Query{Source: &RowSource{Node: n, Query: q, Fold: fold}}
+	name := "subquery\x00" + strconv.Itoa(len(c.binder.scope.parts)) // no statement can contain it
+	at := c.addPart(&Part{Name: name, Hidden: true, Query: values, Subquery: q, Columns: c.derivedColumns(name, q, []string{name}, nil)})
+	return append(joins, join{at: at}), ast.Equality(n.Testexpr, ast.Qualified(name, name))
+}
+
+// isIndexed reports whether e is a column of this query with an index of its own.
+func (c *binder) isIndexed(e *expr.Expression) bool {
+	if e.Parts == 0 {
+		return false
+	}
+	t := c.scope.parts[bits.TrailingZeros64(e.Parts)].Table
+	onColumn := func(x *catalog.Index) bool {
+		return len(x.Columns) == 1 && &t.Columns[x.Columns[0]].Attribute == e.Origin
+	}
+	return t != nil && (onColumn(&t.Key) || slices.ContainsFunc(t.Indexes, onColumn))
+}

@@ -1,0 +1,206 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/sqltext"
+	"interleave/internal/sql/value"
+)
+
+// Union is a sequence of queries, its arms, joined by UNION or UNION ALL. It is the only row source
+// of a query, which applies the ORDER BY and LIMIT of the whole.
+type Union struct {
+	Arms     []*Query
+	Distinct int // how many of the first arms have their duplicates removed
+	Columns  []UnionColumn
+	Filtered bool // it is in FROM, and the outer query has a condition on it
+}
+
+// union compiles a UNION, whose WITH clause is already visible.
+func (c *Compiler) union(n *nodes.SelectStmt) (*Query, []string) {
+	u := &Union{}
+	var heads []string
+	for i, tree := range c.unionArms(n, u) {
+		arm, own := c.nested(c.binder.scope.around).Query(tree)
+		arm.RoundQuotients()
+		if u.Arms = append(u.Arms, arm); i == 0 {
+			heads = own
+		} else if len(own) != len(heads) {
+			c.Fail(c.DB.Rules.Union.ColumnCountError, "union", "each UNION query must have the same number of columns")
+		}
+	}
+	rows := &Part{Name: "union\x00"} // no statement can contain it
+	for i, name := range heads {
+		col := c.unionColumn(u.Arms, i)
+		u.Columns, rows.Columns = append(u.Columns, col), append(rows.Columns, partColumn{name, col.Result.Kind, col.Result})
+	}
+	q := &Query{Union: u, Parts: []*Part{rows}, Steps: []Step{{Part: c.addPart(rows)}}}
+	for i := range heads {
+		q.Output = append(q.Output, c.binder.column(c.binder.scope, 0, 0, i))
+	}
+	for _, item := range ast.Items(n.SortClause) {
+		by := item.(*nodes.SortBy)
+		q.Sort = append(q.Sort, c.sorting(by, c.unionSortKey(q, by.Node)))
+	}
+	if c.limitOf(q, n); u.Distinct > 0 && q.Sort == nil && (q.Limit != nil || q.Offset != nil) {
+		c.Caveat(diag.OnPostgres|diag.OnSQLite, "which rows LIMIT or OFFSET takes from a UNION depends on the plan; add ORDER BY")
+	}
+	c.checkQuery(q)
+	return q, heads
+}
+
+// unionArms returns the arms of n from left to right, and sets u.distinct. An arm is itself a union
+// if its parentheses matter.
+func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.SelectStmt) {
+	left := n
+	for ; left == n || left.Op == nodes.SETOP_UNION && !hasOwnClauses(left); left = left.Larg {
+		if arms = append(arms, left.Rarg); u.Distinct > 0 {
+			u.Distinct++
+		} else if !left.All {
+			u.Distinct = 2
+		}
+	}
+	arms = append(arms, left)
+	slices.Reverse(arms)
+	for i, arm := range arms {
+		own := *arm // a tree may be compiled again
+		if i == len(arms)-1 && n.LockingClause != nil {
+			own.LockingClause = n.LockingClause // MySQL locks only there
+		}
+		if own.LockingClause != nil && c.DB.Rules.Union.RejectsLocking {
+			c.Fail(diag.NotSupported, "for", sqltext.LockWithUnion)
+		}
+		if own.LockingClause != nil {
+			c.RefuseUnder(diag.OnSQLite, "for", "a locking clause in a UNION")
+		}
+		if c.DB.Rules.Union.DropsArmOrder && own.LimitCount == nil && own.LimitOffset == nil {
+			own.SortClause = nil // the server drops it
+		}
+		arms[i] = &own
+	}
+	if c.DB.Rules.Union.LacksParentheses && sqltext.OutlineOf(c.Text).Has("^ (", "( ( select", "union (", "union all (") {
+		c.Caveat(diag.OnSQLite, "a UNION of queries in parentheses is accepted here, but is not valid in the sqlite dialect")
+	}
+	return arms
+}
+
+func hasOwnClauses(n *nodes.SelectStmt) bool {
+	return n.WithClause != nil || n.SortClause != nil || n.LimitCount != nil || n.LimitOffset != nil || n.LockingClause != nil
+}
+
+// unionSortKey compiles a position or the name of a result column. MySQL also accepts expressions.
+func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expression {
+	if k, ok := key.(*nodes.A_Const); ok {
+		if at, ok := k.Val.(*nodes.Integer); ok {
+			if at.Ival < 1 || int(at.Ival) > len(q.Output) {
+				c.Fail("42P10", strconv.FormatInt(at.Ival, 10), "position %d is not in select list", at.Ival)
+			}
+			return q.Output[at.Ival-1]
+		}
+	}
+	ref, plain := key.(*nodes.ColumnRef)
+	if plain && ref.Fields.Len() == 1 {
+		name := ast.LastName(ref.Fields)
+		named := func(e *expr.Expression) bool { return e.Name == name }
+		if at := slices.IndexFunc(q.Output, named); at >= 0 {
+			if slices.ContainsFunc(q.Output[at+1:], named) {
+				c.Fail(diag.AmbiguousColumn, name, "ORDER BY %q is ambiguous", name)
+			}
+			return q.Output[at]
+		}
+	}
+	c.RefuseUnder(diag.OnSQLite, "order", "ordering a UNION by other than a position or a column name of its first query")
+	if plain && ref.Fields.Len() > 1 {
+		c.RefuseUnder(diag.OnInnoDB, "order", "ordering a UNION by a qualified column")
+	}
+	e := c.Exprs.Expression(key)
+	if c.DB.Rules.Union.RejectsSortExpressions {
+		c.Fail(diag.NotSupported, "order", sqltext.UnionOrder)
+	}
+	return e
+}
+
+// UnionColumn says how the arms' values become those of one column.
+type UnionColumn struct {
+	Kind  value.Kind     // Null: they stay as they are
+	Scale int            // the fewest decimal places; MySQL pads to those of the widest arm
+	Time  value.TimeType // to convert to, if any
+	Fold  value.Folder
+
+	Result *expr.Expression // has only the type and collation
+}
+
+// unionColumn resolves the type of column i.
+func (c *Compiler) unionColumn(arms []*Query, i int) (col UnionColumn) {
+	var result *expr.Expression
+	var values []*expr.Expression
+	for at, arm := range arms {
+		e := c.build.AsNumber(arm.Column(i))
+		if values = append(values, e); at == 0 {
+			result = e
+		} else {
+			result = c.unionType(result, e)
+		}
+		if c.build.Semantics.PadsDecimals {
+			col.Scale = max(col.Scale, e.Decimals())
+		}
+	}
+	for _, e := range values {
+		if e.Literal && result.Kind != value.Text {
+			e.LiteralAs(result.Kind) // for its error
+		}
+		if result.Collation = max(result.Collation, e.Collation); result.TextType() != "" && e.NeedsConversion(result.TextType()) {
+			c.build.KeptAsText(result.TextType())
+		}
+	}
+	if col.Fold = c.build.Folder(values...); !c.build.Semantics.DynamicTyping {
+		col.Kind, col.Time = result.Kind, result.TimeType().Exact()
+	}
+	col.Result, result.Places = result, col.Scale
+	return col
+}
+
+// unionType returns an expression that has only the common type of two arms' columns. Like
+// PostgreSQL, it resolves two untyped values as text, whatever follows them.
+func (c *Compiler) unionType(a, b *expr.Expression) *expr.Expression {
+	strict := c.DB.Rules.Union.StrictTypes
+	untyped := func(e *expr.Expression) bool { return e.Kind == value.Null || e.Literal && strict }
+	e := &expr.Expression{Name: a.Name, Kind: max(a.Kind, b.Kind)}
+	switch {
+	case strict && (a.Null || a.Literal) && (b.Null || b.Literal):
+		e.Kind = value.Text
+	case untyped(a) && !untyped(b):
+		e.Kind = b.Kind
+		e.InheritType(b)
+	case untyped(b):
+		e.Kind = a.Kind
+		e.InheritType(a)
+	case a.TimeType().Kind != value.NotTime && b.TimeType().Kind != value.NotTime:
+		e.InheritType(expr.WidestTime(a, b))
+	case a.Kind == b.Kind && a.TextType() == b.TextType():
+		e.InheritType(a)
+	case value.IsNumber(a.Kind) && value.IsNumber(b.Kind):
+	case strict && (a.Kind != b.Kind || a.TextType() == "" && a.Origin != nil || b.TextType() == "" && b.Origin != nil):
+		c.Fail(diag.DatatypeMismatch, "union", "UNION types %s and %s cannot be matched", cmp.Or(a.TextType(), a.Kind.String()), cmp.Or(b.TextType(), b.Kind.String()))
+	default: // the result is text
+		c.RefuseIf(strict || e.Kind != value.Text || a.Kind != b.Kind && c.build.Semantics.DynamicTyping || a.TextType() == value.BlobType || b.TextType() == value.BlobType,
+			"union", "a UNION column of mixed types")
+	}
+	return e
+}
+
+// noteUnions marks the unions in the FROM clause of q on which it has conditions.
+func (q *Query) noteUnions() {
+	for _, s := range q.Steps {
+		if from := q.Parts[s.Part].Query; from != nil && from.Union != nil {
+			from.Union.Filtered = from.Union.Filtered || from.Limit == nil && len(s.Filters)+len(s.On) > 0
+		}
+	}
+}

@@ -1,0 +1,270 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/pgplex/pgparser/nodes"
+	"github.com/pgplex/pgparser/parser"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// WriteCompiler compiles INSERT, UPDATE and DELETE.
+type WriteCompiler struct {
+	*diag.Reporter
+	db      *Environment
+	lookup  *catalog.Resolver
+	build   *expr.Builder
+	exprs   *expr.Compiler
+	binder  *binder
+	planner *joinPlanner
+	queries *Compiler
+}
+
+// Changing is an insert, update or delete that is ready to run.
+type Changing struct {
+	Tag         string // of its answer: UPDATE, DELETE or INSERT 0
+	Table       *catalog.Table
+	Query       *Query // the rows to change, or to insert
+	Heads       []string
+	Returning   *Query
+	Columns     []int                // that are given
+	Values      []*expr.Expression   // update: their new values; nil: the default
+	Rows        [][]*expr.Expression // insert … values; nil: the default
+	Conflict    Conflict
+	ReadsTarget bool               // the source of an insert may read the table
+	Made        *catalog.Generated // insert: rows that need no memory
+}
+
+// Change compiles an INSERT, UPDATE or DELETE.
+func (c *WriteCompiler) Change(n nodes.Node) *Changing {
+	switch n := n.(type) {
+	case *nodes.InsertStmt:
+		return c.Insert(n)
+	case *nodes.UpdateStmt:
+		return c.update(n)
+	case *nodes.DeleteStmt:
+		return c.delete(n)
+	}
+	c.Beyond("merge", "MERGE")
+	return nil
+}
+
+func (c *WriteCompiler) returning(l *nodes.List) (*Query, []string) {
+	if l == nil {
+		return nil, nil
+	}
+	q := &Query{Parts: c.binder.scope.parts}
+	heads := c.queries.targets(q, l, nil)
+	q.RoundQuotients()
+	return q, heads
+}
+
+// assignments makes the set clause of an update ready.
+func (c *WriteCompiler) assignments(t *catalog.Table, l *nodes.List) (columns []int, values []*expr.Expression) {
+	for _, i := range l.Items {
+		a := i.(*nodes.ResTarget)
+		at := c.lookup.ColumnsNamed(t, []string{a.Name})[0]
+		if slices.Contains(columns, at) {
+			c.Fail(diag.SyntaxError, a.Name, "multiple assignments to same column %q", a.Name)
+		}
+		columns = append(columns, at)
+		v := a.Val
+		if m, ok := v.(*nodes.MultiAssignRef); ok {
+			row, ok := m.Source.(*nodes.RowExpr)
+			if !ok || row.Args.Len() != m.Ncolumns {
+				c.Beyond("set", "a multiple-column SET without a matching list of values")
+			}
+			v = row.Args.Items[m.Colno-1]
+		}
+		if _, ok := v.(*nodes.SetToDefault); ok {
+			values = append(values, nil)
+		} else {
+			values = append(values, c.exprs.Expression(v))
+		}
+	}
+	return columns, values
+}
+
+func (c *WriteCompiler) update(n *nodes.UpdateStmt) *Changing {
+	c.queries.with(n.WithClause)
+	m := &Changing{Tag: "UPDATE", Table: c.lookup.TableNamed(n.Relation), Query: &Query{Changes: true}}
+	c.queries.target = m.Table
+	c.queries.uses(m.Table, txnproto.RowExclusive)
+	c.queries.AddTable(n.Relation)
+	joins := append([]join{{at: 0}}, c.queries.from(n.FromClause)...)
+	c.planner.plan(m.Query, joins, n.WhereClause)
+	m.Columns, m.Values = c.assignments(m.Table, n.TargetList)
+	m.Query.Locks = map[int]*Locking{0: {Strength: m.Table.UpdateStrength(m.Columns)}}
+	m.Query.Unordered = m.Query.locksUnordered()
+	m.Returning, m.Heads = c.returning(n.ReturningList)
+	return m
+}
+
+func (c *WriteCompiler) delete(n *nodes.DeleteStmt) *Changing {
+	c.queries.with(n.WithClause)
+	m := &Changing{Tag: "DELETE", Table: c.lookup.TableNamed(n.Relation), Query: &Query{Changes: true}}
+	c.queries.target = m.Table
+	c.queries.uses(m.Table, txnproto.RowExclusive)
+	c.queries.AddTable(n.Relation)
+	joins := append([]join{{at: 0}}, c.queries.from(n.UsingClause)...)
+	c.planner.plan(m.Query, joins, n.WhereClause)
+	m.Query.Locks = map[int]*Locking{0: {Strength: txnproto.ForUpdate}}
+	m.Query.Unordered = m.Query.locksUnordered()
+	m.Returning, m.Heads = c.returning(n.ReturningList)
+	return m
+}
+
+// Conflict is what on conflict says.
+type Conflict struct {
+	Skip  bool
+	Index *catalog.Index // the one that is meant; nil: any
+	// AnyKey: ON DUPLICATE KEY UPDATE, which updates the row that conflicts on any unique key.
+	AnyKey bool
+	// Replace: REPLACE, which deletes the conflicting rows before it inserts.
+	Replace bool
+	// Ignore: INSERT IGNORE or OR IGNORE, which implies skip and also covers some other errors.
+	Ignore bool
+	// On conflict do update: the row that is there is part 0, the one that was to come part 1.
+	Columns []int
+	Values  []*expr.Expression
+	Where   *expr.Expression
+}
+
+func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Changing {
+	c.queries.with(n.WithClause)
+	t := c.lookup.TableNamed(n.Relation)
+	m := &Changing{Tag: "INSERT 0", Table: t}
+	c.queries.uses(m.Table, txnproto.RowExclusive)
+	if n.Cols != nil {
+		for _, i := range n.Cols.Items {
+			m.Columns = append(m.Columns, c.lookup.ColumnsNamed(t, []string{i.(*nodes.ResTarget).Name})...)
+		}
+	} else {
+		for i := range t.Columns {
+			m.Columns = append(m.Columns, i)
+		}
+	}
+	width := len(m.Columns)
+	s, _ := n.SelectStmt.(*nodes.SelectStmt)
+	switch {
+	case s == nil: // default values
+		m.Rows, m.Columns, width = [][]*expr.Expression{{}}, nil, 0
+	case s.ValuesLists != nil:
+		c.RefuseIf(s.WithClause != nil, "with", "WITH between INSERT and VALUES")
+		for _, l := range s.ValuesLists.Items {
+			var row []*expr.Expression
+			for _, v := range l.(*nodes.List).Items {
+				if _, ok := v.(*nodes.SetToDefault); ok {
+					row = append(row, nil)
+				} else {
+					row = append(row, c.exprs.Expression(v))
+				}
+			}
+			if len(m.Rows) > 0 && len(row) != width {
+				c.Fail(diag.SyntaxError, "values", "VALUES lists must all be the same length")
+			}
+			width = len(row)
+			m.Rows = append(m.Rows, row)
+		}
+	default:
+		references := t.References
+		m.Query, _ = c.queries.nested(nil).Query(s)
+		m.ReadsTarget = t.References > references || len(c.queries.ctes) > 0
+		width = len(m.Query.Output)
+		m.Made = generate(m)
+	}
+	switch {
+	case width > len(m.Columns):
+		c.Fail(diag.SyntaxError, t.Name, "INSERT has more expressions than target columns")
+	case width < len(m.Columns) && n.Cols != nil:
+		c.Fail(diag.SyntaxError, t.Name, "INSERT has more target columns than expressions")
+	}
+	m.Columns = m.Columns[:width]
+	c.queries.AddTable(n.Relation)
+	if n.OnConflictClause != nil {
+		c.onConflict(m, n.OnConflictClause)
+	}
+	m.Returning, m.Heads = c.returning(n.ReturningList)
+	return m
+}
+
+func (c *WriteCompiler) onConflict(m *Changing, n *nodes.OnConflictClause) {
+	m.Conflict.Skip = true
+	if n.Infer != nil {
+		var columns []int
+		if n.Infer.IndexElems != nil {
+			for _, i := range n.Infer.IndexElems.Items {
+				columns = append(columns, c.lookup.ColumnsNamed(m.Table, []string{i.(*nodes.IndexElem).Name})...)
+			}
+		}
+		slices.Sort(columns)
+		for _, x := range append([]*catalog.Index{&m.Table.Key}, m.Table.Indexes...) {
+			own := slices.Sorted(slices.Values(x.Columns))
+			if x.Unique && len(own) > 0 && inferredWith(x, n.Infer.WhereClause) && (slices.Equal(own, columns) || n.Infer.Conname != "" && x.Name == n.Infer.Conname) {
+				m.Conflict.Index = x
+				break
+			}
+		}
+		if m.Conflict.Index == nil {
+			c.Fail(diag.InvalidConflict, "conflict", "there is no unique or exclusion constraint matching the ON CONFLICT specification")
+		}
+	}
+	if n.Action == parser.ONCONFLICT_NOTHING {
+		return
+	}
+	m.Conflict.Skip = false
+	if m.Conflict.Index == nil {
+		c.Fail(diag.SyntaxError, "conflict", "ON CONFLICT DO UPDATE requires inference specification or constraint name")
+	}
+	before := c.binder.scope
+	there := before.parts[0]
+	c.binder.scope = &scope{parts: []*Part{there, {Name: "excluded", Table: there.Table, Columns: there.Columns}}}
+	m.Conflict.Columns, m.Conflict.Values = c.assignments(m.Table, n.TargetList)
+	if n.WhereClause != nil {
+		m.Conflict.Where = c.exprs.Condition(n.WhereClause)
+	}
+	c.binder.scope = before
+}
+
+// AssignsKey reports whether an UPDATE assigns a column of a unique key.
+func (m *Changing) AssignsKey() bool { return m.Query.Locks[0].Strength == txnproto.ForUpdate }
+
+// generate returns how the rows of an insert are generated, or nil where they must be kept.
+func generate(m *Changing) *catalog.Generated {
+	t, q := m.Table, m.Query
+	if !t.Key.Direct || len(t.Key.Columns) != 1 || len(t.Indexes)+len(t.Checks)+len(t.Refers) > 0 ||
+		len(q.Parts) != 1 || q.Parts[0].Series == nil || len(q.Parts[0].Series) > 2 || len(q.All)+len(q.Sort) > 0 ||
+		q.Grouped || q.Distinct || q.Limit != nil || q.Offset != nil {
+		return nil
+	}
+	g := &catalog.Generated{Table: t, Series: q.Parts[0].Series, Values: make([]*expr.Expression, len(t.Columns))}
+	for i, at := range m.Columns {
+		if i < len(q.Output) {
+			g.Values[at] = q.Output[i]
+		}
+	}
+	for at, e := range g.Values {
+		col := &t.Columns[at]
+		if e == nil {
+			e = col.Fallback
+		}
+		if e != nil && !e.Certain || e == nil && col.NotNull || col.Sequence != nil && g.Values[at] == nil {
+			return nil
+		}
+		if e != nil && e.Parts != 0 && col.Type.Time.Kind != value.NotTime { // the conversion may fail
+			return nil
+		}
+		g.Values[at] = e
+	}
+	key := g.Values[t.Key.Columns[0]]
+	if !key.Follows {
+		return nil
+	}
+	g.Distance = key.Distance
+	return g
+}

@@ -1,0 +1,109 @@
+package postgres
+
+import (
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/ddl"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/frontend"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqltext"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// Dialect implements Dialect for PostgreSQL.
+type Dialect struct{}
+
+var (
+	pgSemantics = expr.Semantics{
+		SizedIntegers: true, RoundsIntegersAsNumeric: true,
+		Fold:             value.FoldText,
+		TransactionClock: true, ZonedClock: true,
+	}
+	pgPlanning = plan.Rules{
+		HidesOwnWrites: true, BitmapOr: true, SemiJoins: true, SemiJoinsUnions: true,
+		Union: plan.UnionRules{ColumnCountError: diag.SyntaxError, StrictTypes: true, RejectsLocking: true, RejectsSortExpressions: true},
+	}
+	pgSchema    = ddl.Rules{TruncateEvent: "truncate"}
+	pgFrontend  = frontend.Rules{Syntax: sqltext.PostgreSQL}
+	pgExecution = exec.Rules{
+		BeginSetsLevel: true, TransactionalSettings: true,
+		RechecksOwnRows: true, WeakensKeyLocks: true, UpsertsRowOnce: true,
+		NamedLocks: true, TimeoutSettings: true,
+	}
+)
+
+func (Dialect) Identity() diag.Target { return diag.Target{Name: "postgres", System: diag.OnPostgres} }
+
+func (Dialect) Semantics() *expr.Semantics { return &pgSemantics }
+
+func (Dialect) PlanningRules() *plan.Rules { return &pgPlanning }
+
+func (Dialect) SchemaRules() *ddl.Rules { return &pgSchema }
+
+func (Dialect) FrontendRules() *frontend.Rules { return &pgFrontend }
+
+func (Dialect) ExecutionRules() *exec.Rules { return &pgExecution }
+
+// The shared packages follow PostgreSQL's rules for types and schemas, so these steps add nothing.
+
+func (Dialect) ResolveType(*catalog.Resolver, catalog.TypeSpec) (value.Type, bool) {
+	return value.Type{}, false
+}
+
+func (Dialect) IgnoresCase(*diag.Reporter, string) bool { return false }
+
+func (Dialect) OrderKeys(_ *catalog.Table, elements []ddl.Element) []ddl.Element { return elements }
+
+func (Dialect) DeclareCounters(*ddl.Compiler, *catalog.Table, *nodes.CreateStmt) {}
+
+func (Dialect) DecodeDumpedRows(*nodes.InsertStmt) {}
+
+func (Dialect) FinishSchema(*frontend.Database) {}
+
+// StricterBeginnings returns repeatable read and serializable.
+func (Dialect) StricterBeginnings() []frontend.Beginning {
+	return []frontend.Beginning{
+		{Name: "repeatable read, with retry", Words: "begin isolation level repeatable read", Level: txnproto.RepeatableRead},
+		{Name: "serializable, with retry", Words: "begin isolation level serializable", Level: txnproto.Serializable},
+	}
+}
+
+// Connect reads the parameters of the protocol postgres. A second call keeps what has been observed.
+func (Dialect) Connect(d *exec.Database) exec.ProtocolServer {
+	s, ok := d.Server.(*server)
+	if !ok {
+		s = &server{db: d}
+	}
+	s.serializable = d.Protocol.Promised(d.Params) == "serializable"
+	s.sequential = d.Params.Choice("enable_indexscan") == "off"
+	d.Plans.Adverse = d.Params.Choice("plan") == "adverse"
+	return s
+}
+
+// Engine returns PostgreSQL's engine for the transactions of the protocol postgres. Other protocols
+// use this dialect too, but with the generic engine.
+func (Dialect) Engine(x *exec.Executor) exec.Engine {
+	s, ok := x.Run.DB.Server.(*server)
+	if !ok || !x.Run.Simulated {
+		return nil
+	}
+	en := exec.ReuseEngine[engine](x)
+	*en = engine{GenericEngine: &x.Generic, server: s}
+	return en
+}
+
+// server implements ProtocolServer.
+type server struct {
+	db           *exec.Database
+	serializable bool // it is the default isolation level
+	sequential   bool // enable_indexscan is off by default
+	moves        moves
+	requests     lockRequests
+}
+
+func (*server) Rules() expr.ServerRules { return expr.ServerRules{} }

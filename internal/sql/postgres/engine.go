@@ -1,0 +1,120 @@
+package postgres
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// engine reads and locks rows as PostgreSQL's executor does.
+type engine struct {
+	*exec.GenericEngine
+	server    *server
+	unordered unorderedLocks
+}
+
+// serializable reports whether the transaction's isolation level is serializable.
+func (en *engine) serializable() bool {
+	l := en.Run.Session.Level(nil)
+	return l == txnproto.Serializable || l == txnproto.DefaultLevel && en.server.serializable
+}
+
+// HasTransactionSnapshot reports whether the transaction is above read committed.
+func (en *engine) HasTransactionSnapshot() bool {
+	return en.DB.Protocol.PromisedTo(en.Run.Session.Level(nil), en.DB.Params) != "read-committed"
+}
+
+// BeginStatement takes the statement's table locks, if any LOCK TABLE could conflict with them.
+func (en *engine) BeginStatement() {
+	if st := en.Run.Statement; en.DB.Locks.Weakest != nil && len(st.Tables) > 0 {
+		en.lockStatementTables(st)
+	}
+}
+
+// Annotate marks an operation as SQL, tells a row from an index entry in a write, and logs lock requests.
+func (en *engine) Annotate(op *txnproto.Op) {
+	op.SQL |= txnproto.FromSQL
+	if op.Kind.Writes() {
+		op.SQL |= en.DB.Contents(op.Key)
+	}
+	en.noteLockRequest(op)
+}
+
+// PlanQuery adds a caveat if the server would answer a serializable query from one end of an index.
+func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
+	q = en.GenericEngine.PlanQuery(q, f)
+	en.Run.CaveatIf(q.NeedsIndexEnd && en.serializable(),
+		"min, max and ORDER BY … DESC LIMIT read their whole range; PostgreSQL reads one end of the index and aborts less")
+	return q
+}
+
+// ChoosePath records an index search of a small table, which the server may scan instead.
+func (en *engine) ChoosePath(p *plan.Path) *plan.Path {
+	if !p.Sequential() && !p.Table.Heap.Searched && en.mayScan() && !en.disablesIndexes() && isSmall(en.DB.Catalog, p.Table) {
+		p.Table.Heap.Searched = true
+	}
+	return en.GenericEngine.ChoosePath(p)
+}
+
+// ScansSequentially follows enable_indexscan, and the plan that the simulation was told to use.
+func (en *engine) ScansSequentially(t *catalog.Table) bool {
+	return en.disablesIndexes() || en.prefersTableScan(t)
+}
+
+// disablesIndexes reports whether enable_indexscan is off, in the session or by default.
+func (en *engine) disablesIndexes() bool {
+	setting := en.Run.Session.Settings.Scans.Index
+	return setting == exec.TurnedOff || setting == exec.ByDefault && en.server.sequential
+}
+
+// ReordersLocks reports whether the plan is adverse, or is a replay with another lock order.
+func (en *engine) ReordersLocks() bool {
+	return en.DB.Plans.Adverse || en.Run.Follows(exec.OtherLockOrder)
+}
+
+// UnionBuffer adds a caveat if the server could push a condition down into the arms of the union.
+func (en *engine) UnionBuffer(u *plan.Union) (arms int, sorted bool) {
+	en.Run.CaveatIf(u.Filtered && en.serializable(),
+		"a condition on a UNION in FROM is tested after its queries have run; PostgreSQL may read less and abort less: write it in each query")
+	return en.GenericEngine.UnionBuffer(u)
+}
+
+// ChecksBeforeLocking reports whether the UPDATE assigns a unique key or its table has check constraints.
+func (en *engine) ChecksBeforeLocking(m *plan.Changing) bool {
+	en.unordered.assignsKey = m.AssignsKey()
+	return m.AssignsKey() || len(m.Table.Checks) > 0
+}
+
+// UpdateFlags marks a serializable update that is not heap-only, and so adds an entry to every index.
+func (en *engine) UpdateFlags(t *catalog.Table, old, row []value.Value) txnproto.SQLFlags {
+	if en.serializable() && slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return x.Changes(en.DB.Catalog, old, row) }) {
+		return txnproto.NewVersion
+	}
+	return 0
+}
+
+// ScanChildren reads the child rows in heap order.
+func (en *engine) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
+	en.scanPostgres(p, en.Run.NewFrame(1, nil), 0, true, yield)
+}
+
+// SearchesReplacedParent holds at serializable, where the search takes a predicate lock.
+func (en *engine) SearchesReplacedParent() bool { return en.serializable() }
+
+// TableWritten records a serializable write for ScanCaveat.
+func (en *engine) TableWritten(t *catalog.Table) {
+	t.Heap.Written = t.Heap.Written || en.serializable()
+}
+
+// RowUpdated passes the row's history of keys on to its new version.
+func (en *engine) RowUpdated(old, current txnproto.Value) { en.server.moves.updated(old, current) }
+
+// RowMoved records the new key, so that a statement that waits for the row can follow it.
+func (en *engine) RowMoved(old expr.Found, to txnproto.Key) {
+	en.server.moves.moved(old, to, en.Access.ReadNewest(to).Value)
+}

@@ -1,0 +1,89 @@
+package postgres
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// TryInsert inserts speculatively under ON CONFLICT: it searches the arbiter indexes before it writes
+// anything.
+func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Conflict) (key txnproto.Key, inserted bool) {
+	if !exec.Handles(on) {
+		return en.Writer.TryInsert(t, row, on)
+	}
+	for range exec.MaxUpsertTries {
+		if key, found := en.findConflict(t, row, on); found {
+			en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: key, Newest: true, SQL: txnproto.MustBeVisible})
+			return key, false
+		}
+		if len(t.Indexes) > 0 {
+			en.Access.Store.Savepoint(exec.SavepointOfRow)
+		}
+		x, key := en.Writer.Place(t, row, on)
+		if x == nil {
+			return key, true
+		}
+		if !exec.Arbitrates(on, x) {
+			panic(catalog.Duplicate(t, x, row))
+		}
+		if len(t.Indexes) > 0 {
+			en.Access.Store.RollbackTo(exec.SavepointOfRow)
+		}
+	}
+	panic(diag.AbortError(txnproto.WriteConflict))
+}
+
+// findConflict returns the committed or own row that has the same values in an arbiter index. It
+// waits for the writers of any such row.
+func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.Conflict) (txnproto.Key, bool) {
+	settled := func(k txnproto.Key) txnproto.Row {
+		return en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true, SQL: txnproto.AwaitWriter}).Row
+	}
+	for _, x := range append([]*catalog.Index{&t.Key}, t.Indexes...) {
+		values, complete := x.Values(row)
+		if !x.Unique || len(values) == 0 || !complete || !exec.Arbitrates(on, x) || !x.Covers(en.DB.Catalog, row) {
+			continue
+		}
+		k := x.At(values).First
+		entry := settled(k)
+		if entry.Exists && x.Primary() {
+			return k, true
+		}
+		for entry.Exists {
+			key := txnproto.Key(entry.Value)
+			settled(key)
+			if entry = settled(k); entry.Exists && txnproto.Key(entry.Value) == key {
+				return key, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// Above read committed, PostgreSQL lets a transaction insert a key that another has deleted since its
+// snapshot, and then shows it both rows. The store has one row per key, so the transaction's own
+// write hides the snapshot's row, which the session keeps.
+
+// InsertKey runs an insert. If the key is taken only in the snapshot, it keeps that row and insists.
+func (en *engine) InsertKey(op txnproto.Op) *txnproto.Result {
+	found := en.Access.Try(op)
+	if row := found.Row; found.Refused == txnproto.Constraint && row.Exists && !row.Own {
+		en.Run.Session.Txn.Hidden = append(slices.Clip(en.Run.Session.Txn.Hidden), row)
+		op.SQL |= txnproto.LeftSnapshot
+		return en.Access.Try(op)
+	}
+	return found
+}
+
+// lockHidden fails, because another transaction has deleted the row. The protocol raises the error,
+// so that it counts as an abort.
+func (en *engine) lockHidden(op txnproto.Op) {
+	op.SQL = txnproto.LeftSnapshot
+	en.Access.Do(op)
+}

@@ -1,0 +1,135 @@
+package postgres
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/exec"
+	"interleave/txnproto"
+)
+
+// The order in which a statement locks its rows can matter only if another transaction asks for a lock
+// before the statement has them all. This file detects that.
+
+// lockRequests records who asks for which row, while any statement is locking rows in an open order.
+type lockRequests struct {
+	count   uint64 // of all requests so far, which numbers them
+	latest  map[txnproto.Key]lockRequest
+	pending int // statements with unorderedLocks
+}
+
+type lockRequest struct {
+	number uint64
+	by     uint64 // the number of the first request of its statement
+	shared bool
+}
+
+// unorderedLocks are the lock requests of a running statement.
+type unorderedLocks struct {
+	first      exec.LockSite // that has locked any
+	id         uint64        // see lockRequest.by
+	since      uint64        // the number of the first request of first
+	own        uint64        // requests since then
+	held       int           // rows that the transaction had locked by then
+	rows       []txnproto.Key
+	wanted     []txnproto.Key // those of rows that another statement had asked for since then
+	shared     bool           // the locks on rows
+	assignsKey bool           // it is an UPDATE of a unique key
+}
+
+// noteLockRequest is called before each operation of a simulated PostgreSQL transaction.
+func (en *engine) noteLockRequest(op *txnproto.Op) {
+	if op.Named == txnproto.NotNamed && op.Kind != txnproto.ReadForUpdate && op.Kind != txnproto.Insert && !op.SQL.Has(txnproto.AwaitWriter) {
+		return
+	}
+	log, u := &en.server.requests, &en.unordered
+	if log.count++; u.id == 0 {
+		u.id = log.count
+	}
+	if en.Run.Site != nil && u.first == nil {
+		u.first, u.since, u.held = en.Run.Site, log.count, len(en.Run.Session.Txn.Locked)
+		log.pending++
+	}
+	if u.first != nil {
+		u.own++
+	}
+	if op.Strength == txnproto.ForKeyShare { // the checks of foreign keys do not conflict with each other
+		return
+	}
+	shared := op.Kind == txnproto.ReadForUpdate && op.Strength == txnproto.ForShare || op.Named == txnproto.AdvisoryShared
+	if en.Run.Site != nil && (op.Kind != txnproto.Insert || en.DB.IsUniqueKey(op.Key)) {
+		if u.rows, u.shared = append(u.rows, op.Key), shared; log.wantedByOther(op.Key, u) {
+			u.wanted = append(u.wanted, op.Key)
+		}
+	} else if op.Kind != txnproto.Insert || en.DB.Contents(op.Key) == txnproto.TableRow {
+		en.Run.Session.Txn.Locked = append(en.Run.Session.Txn.Locked, op.Key)
+	}
+	if log.pending > 0 {
+		if log.latest == nil {
+			log.latest = map[txnproto.Key]lockRequest{}
+		}
+		log.latest[op.Key] = lockRequest{log.count, u.id, shared}
+	}
+}
+
+func (l *lockRequests) wantedByOther(k txnproto.Key, u *unorderedLocks) bool {
+	request := l.latest[k]
+	return request.number > u.since && request.by != u.id && !(request.shared && u.shared)
+}
+
+// EndStatement ends a statement, successful or not, and records whether its lock order could matter.
+func (en *engine) EndStatement() {
+	plans, u := &en.DB.Plans, &en.unordered
+	if u.first == nil {
+		return
+	}
+	log := &en.server.requests
+	if concurrent := log.count-u.since >= u.own; concurrent {
+		plans.Add(exec.OtherLockOrder, en.Run.Statement.Source, en.contended(), func() (string, string) {
+			return "with another lock order", lockOrderCaveat(en.Run.Statement, u.first, plans.Adverse)
+		})
+	} else if u.assignsKey {
+		plans.Add(exec.OtherLockOrder, en.Run.Statement.Source, false, func() (string, string) {
+			return "with another row order", fmt.Sprintf(`"%s" checks a unique key after each row, in an order that depends on the `+
+				"query plan: move the keys out of the way with a first UPDATE, such as to negative values", exec.Excerpt(en.Run.Statement))
+		})
+	}
+	en.Run.Session.Txn.Locked = append(en.Run.Session.Txn.Locked, u.rows...)
+	if log.pending--; log.pending == 0 {
+		log.latest = nil
+	}
+}
+
+// contended reports whether the statement needed several more rows of one table, and another
+// transaction asked for one of them meanwhile.
+func (en *engine) contended() bool {
+	u := &en.unordered
+	wanted := func(k txnproto.Key) bool { return en.server.requests.wantedByOther(k, u) }
+	if len(u.rows) < 2 || u.wanted == nil && !slices.ContainsFunc(u.rows, wanted) {
+		return false
+	}
+	held := slices.Sorted(slices.Values(en.Run.Session.Txn.Locked[:u.held]))
+	isHeld := func(k txnproto.Key) bool {
+		_, found := slices.BinarySearch(held, k)
+		return found
+	}
+	needed := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(u.rows))), isHeld)
+	slices.Sort(u.wanted)
+	for i, k := range needed {
+		several := i > 0 && needed[i-1]>>catalog.PlaceBits == k>>catalog.PlaceBits || i+1 < len(needed) && needed[i+1]>>catalog.PlaceBits == k>>catalog.PlaceBits
+		if _, earlier := slices.BinarySearch(u.wanted, k); several && (earlier || wanted(k)) {
+			return true
+		}
+	}
+	return false
+}
+
+func lockOrderCaveat(s *exec.Statement, site exec.LockSite, varied bool) string {
+	effect := "so PostgreSQL may wait and deadlock differently"
+	if varied {
+		effect = "and was varied here, so PostgreSQL may deadlock less often"
+	}
+	return fmt.Sprintf(`"%s" locks several rows that another transaction also locks. Their order depends on the query plan, %s: %s`,
+		exec.Excerpt(s), effect, site.OrderingAdvice())
+}

@@ -1,0 +1,140 @@
+package postgres
+
+import (
+	"cmp"
+	"math"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/storage"
+	"interleave/txnproto"
+)
+
+// SearchFlags describe a lookup by an index's columns.
+func (en *engine) SearchFlags(x *catalog.Index) txnproto.SQLFlags {
+	if x.Primary() && en.ScansSequentially(x.Table) {
+		return txnproto.SeqScan | txnproto.TableRow
+	}
+	return txnproto.IndexScan | en.DB.Contents(x.Start())
+}
+
+// ScanPath is partRows for PostgreSQL.
+func (en *engine) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
+	lock := q.Locks[s.Part]
+	if lock != nil && len(q.Steps) == 1 && p.Single() && p.Index.Primary() && len(s.Filters) == len(p.Equal) && en.Run.Session.Txn.Hidden == nil {
+		// The key is the whole condition, so one operation can both read and lock.
+		keys, ok := p.Key(f)
+		if !ok {
+			return true
+		}
+		op := lock.Op(keys.First)
+		op.SQL = en.SearchFlags(p.Index)
+		row := en.Access.Do(op).Row
+		if !row.Exists {
+			return true
+		}
+		f.Found[s.Part], f.Rows[s.Part] = exec.FoundAt(&row, true), en.DB.ColumnsOf(p.Table, &row)
+		return next(1)
+	}
+	var rows int64
+	return en.scanPostgres(p, f, wanted, lock != nil || en.Run.Writes, func(row *txnproto.Row) bool {
+		f.Found[s.Part], f.Rows[s.Part] = exec.FoundAt(row, false), en.DB.ColumnsOf(p.Table, row)
+		if rows == 0 && p.Unbounded() {
+			rows = en.Access.Scanned
+		}
+		return next(max(rows, 1))
+	})
+}
+
+// scanPostgres yields a path's rows without locking them. With physical, their order is the heap's
+// where the index does not determine it.
+func (en *engine) scanPostgres(p *plan.Path, f *expr.Frame, wanted int, physical bool, yield func(*txnproto.Row) bool) bool {
+	op := txnproto.Op{Kind: txnproto.Scan, SQL: en.SearchFlags(p.Index)}
+	if p.Sequential() {
+		op.SQL = txnproto.SeqScan | txnproto.TableRow
+	}
+	var order func(a, b txnproto.Row) int
+	switch {
+	case !physical || wanted > 0 || p.Ordered:
+	case p.Sequential():
+		order = func(a, b txnproto.Row) int {
+			return cmp.Compare(exec.HeapPosition(a.Value), exec.HeapPosition(b.Value))
+		}
+	case !p.Index.Unique:
+		order = func(a, b txnproto.Row) int { return entryOrder(en.DB.Catalog, a, b) }
+	}
+	each := yield
+	if !p.Index.Primary() {
+		each = func(entry *txnproto.Row) bool {
+			row := en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: txnproto.Key(entry.Value), SQL: txnproto.TableRow}).Row
+			if hidden, ok := en.Access.HiddenBy(&row); ok && !entry.Own {
+				row = hidden
+			}
+			return !row.Exists || yield(&row)
+		}
+	}
+	lookups, found := 0, 0
+	if !p.Sequential() && !p.Single() && wanted == 0 && en.mayScan() {
+		uncounted := each
+		each = func(row *txnproto.Row) bool {
+			found++
+			return uncounted(row)
+		}
+		defer func() { en.noteSearch(p.Table, lookups, found) }()
+	}
+	return en.Access.EachInterval(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
+		if lookups++; !keys.One() {
+			scan := op
+			scan.SQL |= p.Direction()
+			return en.Access.Scan(scan, keys, wanted, order, each)
+		}
+		row := en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: keys.First, SQL: op.SQL}).Row
+		if hidden, ok := en.Access.HiddenBy(&row); ok && !each(&hidden) {
+			return false
+		}
+		return !row.Exists || each(&row)
+	})
+}
+
+// entryOrder orders the equal entries of a non-unique index by the heap position that they point to.
+func entryOrder(d *catalog.Catalog, a, b txnproto.Row) int {
+	age := func(entry *txnproto.Row) (txnproto.Version, txnproto.Value) {
+		switch {
+		case entry.Own:
+			return math.MaxUint64, 0
+		case entry.Version == 0:
+			return 0, exec.HeapPosition(d.Initial(txnproto.Key(entry.Value)))
+		default:
+			return entry.Version, 0
+		}
+	}
+	if c := cmp.Compare(a.Key>>catalog.RowBits, b.Key>>catalog.RowBits); c != 0 {
+		return c
+	}
+	versionA, positionA := age(&a)
+	versionB, positionB := age(&b)
+	return cmp.Or(cmp.Compare(versionA, versionB), cmp.Compare(positionA, positionB))
+}
+
+// LockRow locks a row that the statement has read, and returns its current version.
+func (en *engine) LockRow(lock *plan.Locking, was *expr.Found) txnproto.Row {
+	op := lock.Op(was.Key)
+
+	op.SQL, op.Value = txnproto.Recheck, was.Word
+	row := en.Access.Do(op).Row
+	if hidden, ok := en.Access.HiddenBy(&row); ok && hidden.Value == was.Word {
+		en.lockHidden(op)
+	}
+	for tries := 0; !row.Exists && !row.Own && tries < maxMoves; tries++ {
+		key, moved := en.movedTo(was)
+		if !moved {
+			break
+		}
+		op = lock.Op(key)
+		op.Newest = true
+		row = en.Access.Do(op).Row
+	}
+	return row
+}

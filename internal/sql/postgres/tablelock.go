@@ -1,0 +1,51 @@
+package postgres
+
+import (
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/storage"
+	"interleave/txnproto"
+)
+
+// tableLockStore is the store of a statement in a script with LOCK TABLE. It locks the tables that
+// foreign keys lead to as the statement reaches them.
+type tableLockStore struct {
+	storage.StoreWrapper
+	run  *exec.Run
+	held map[*catalog.Table]txnproto.NamedLock
+}
+
+// lockStatementTables takes the locks of the tables that the statement names, and wraps its store.
+func (en *engine) lockStatementTables(st *exec.Statement) {
+	s := &tableLockStore{storage.StoreWrapper{Store: en.Access.Store}, en.Run, map[*catalog.Table]txnproto.NamedLock{}}
+	for _, l := range st.Tables {
+		s.lock(l.Table, l.Mode)
+	}
+	en.Access.Store = s
+}
+
+func (s *tableLockStore) lock(t *catalog.Table, mode txnproto.NamedLock) {
+	locks := &s.run.DB.Locks
+	if weakest, ok := locks.Weakest[t]; !ok || mode < weakest || mode <= s.held[t] {
+		return
+	}
+	s.held[t] = mode
+	op := locks.Op("table "+t.Name, mode)
+	s.run.Session.Settings.Timeouts.Apply(&op)
+	if refused := s.Store.Try(op).Refused; refused != txnproto.NoReason {
+		panic(diag.AbortError(refused))
+	}
+}
+
+// Try implements Store.
+func (s *tableLockStore) Try(op txnproto.Op) *txnproto.Result {
+	if op.Named == txnproto.NotNamed && (op.Newest || op.Kind.Writes()) {
+		mode := txnproto.RowShare // PostgreSQL checks a foreign key with SELECT FOR KEY SHARE
+		if op.Kind.Writes() {
+			mode = txnproto.RowExclusive
+		}
+		s.lock(s.run.DB.Ranges[op.Key>>catalog.PlaceBits].Table, mode)
+	}
+	return s.Store.Try(op)
+}

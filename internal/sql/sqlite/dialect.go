@@ -1,0 +1,144 @@
+package sqlite
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/ddl"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/frontend"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqlgrammar"
+	"interleave/internal/sql/sqltext"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// Dialect implements Dialect for SQLite.
+type Dialect struct{}
+
+var (
+	sqliteSemantics = expr.Semantics{
+		NumericBooleans: true, PrintsBooleansAsIntegers: true, NullsSortFirst: true, DynamicTyping: true, RefusesShorteningCasts: true,
+		Fold: value.FoldASCII, LikeIgnoresCase: true, LikeLacksEscapes: true,
+		TextTimes: true,
+	}
+	sqlitePlanning = plan.Rules{
+		CaseInsensitiveNames: true, ReplaceSkipsTriggers: true,
+		Union: plan.UnionRules{ColumnCountError: "SQLITE_ERROR", LacksParentheses: true},
+	}
+	sqliteSchema    = ddl.Rules{BindsForeignKeysLate: true, TruncateEvent: "delete"} // TRUNCATE stands for DELETE
+	sqliteFrontend  = frontend.Rules{Syntax: sqltext.SQLite, LacksLockingClause: true}
+	sqliteExecution = exec.Rules{Errors: sqliteErrors, ConvertsImplicitly: true, ActsOnEachRow: true, UnionKeepsLast: true, JournalModes: true}
+)
+
+// sqliteErrors maps SQLSTATEs to the names of SQLite's result codes.
+var sqliteErrors = map[diag.Code]diag.Error{
+	diag.LockNotAvailable:    {Code: diag.SQLiteBusy, Text: "database is locked"},
+	diag.DeadlockDetected:    {Code: diag.SQLiteBusy, Text: "database is locked"},
+	diag.SerializationError:  {Code: diag.SQLiteBusySnapshot, Text: "database is locked"},
+	diag.NotNullViolation:    {Code: "SQLITE_CONSTRAINT"},
+	diag.ForeignKeyViolation: {Code: "SQLITE_CONSTRAINT"},
+	diag.UniqueViolation:     {Code: "SQLITE_CONSTRAINT"},
+	diag.CheckViolation:      {Code: "SQLITE_CONSTRAINT"},
+	diag.ActiveTransaction:   {Code: "SQLITE_ERROR"},
+	diag.NoTransaction:       {Code: "SQLITE_ERROR"},
+	diag.NoSavepoint:         {Code: "SQLITE_ERROR"},
+	diag.SyntaxError:         {Code: "SQLITE_ERROR"},
+	diag.UndefinedTable:      {Code: "SQLITE_ERROR"},
+	diag.UndefinedColumn:     {Code: "SQLITE_ERROR"},
+}
+
+func (Dialect) Identity() diag.Target { return diag.Target{Name: "sqlite", System: diag.OnSQLite} }
+
+func (Dialect) Semantics() *expr.Semantics { return &sqliteSemantics }
+
+func (Dialect) PlanningRules() *plan.Rules { return &sqlitePlanning }
+
+func (Dialect) SchemaRules() *ddl.Rules { return &sqliteSchema }
+
+func (Dialect) FrontendRules() *frontend.Rules { return &sqliteFrontend }
+
+func (Dialect) ExecutionRules() *exec.Rules { return &sqliteExecution }
+
+// OrderKeys keeps the order of the definition.
+func (Dialect) OrderKeys(_ *catalog.Table, elements []ddl.Element) []ddl.Element { return elements }
+
+// ResolveType resolves the type names of the SQLite grammar.
+func (Dialect) ResolveType(r *catalog.Resolver, spec catalog.TypeSpec) (value.Type, bool) {
+	if spec.Namespace != sqlgrammar.SQLiteTypes {
+		return value.Type{}, false
+	}
+	return sqliteType(r, spec.Name), true
+}
+
+// IgnoresCase holds for NOCASE. It refuses any collation other than that and BINARY.
+func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
+	if collation == "nocase" {
+		r.SchemaCaveat(diag.OnSQLite, "collation NOCASE also ignores accents and the case of non-ASCII letters, unlike SQLite's")
+		return true
+	}
+	r.RefuseIf(collation != "" && collation != "binary", "collate", "collation "+collation)
+	return false
+}
+
+// DecodeDumpedRows evaluates the calls with which .dump writes control characters.
+func (Dialect) DecodeDumpedRows(n *nodes.InsertStmt) { ast.VisitTree(n.SelectStmt, decodeStrings) }
+
+// FinishSchema adopts a schema that was loaded in another dialect, unless that has converted its dates.
+func (dialect Dialect) FinishSchema(d *frontend.Database) {
+	if d.Times.Rewritten {
+		diag.Raise(diag.NotSupported, "the schema's dates were converted, but SQLite keeps them as written: want SetDialect before Exec")
+	}
+	d.SetDialect(dialect)
+}
+
+// StricterBeginnings returns BEGIN IMMEDIATE, since SQLite has only one isolation level.
+func (Dialect) StricterBeginnings() []frontend.Beginning {
+	return []frontend.Beginning{{Name: "begin immediate", Words: "begin immediate", Level: txnproto.DefaultLevel}}
+}
+
+// Connect returns nil, because the engines share no state.
+func (Dialect) Connect(*exec.Database) exec.ProtocolServer { return nil }
+
+// Engine returns SQLite's engine, under any protocol.
+func (Dialect) Engine(x *exec.Executor) exec.Engine {
+	_, native := x.Run.Session.Dialect.(Dialect)
+	en := exec.ReuseEngine[engine](x)
+	*en = engine{GenericEngine: &x.Generic, native: native}
+	return en
+}
+
+// sqliteType applies the rules for column affinity. SQLite ignores lengths and scales.
+func sqliteType(r *catalog.Resolver, name string) value.Type {
+	has := func(parts ...string) bool {
+		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(name, part) })
+	}
+	switch {
+	case has("int"), value.SerialTypes[name] != "":
+		return value.Type{Kind: value.Int, Name: "integer", Bits: 64}
+	case has("char", "clob", "text"):
+		return value.Types["text"]
+	case has("blob"):
+		return value.Type{Kind: value.Text, Name: value.BlobType}
+	case name == "" || name == "any":
+		return value.Type{Name: "any", Domain: &value.Domain{Untyped: true}}
+	case has("real", "floa", "doub"):
+		return value.Types["float8"]
+	case has("timestamp"):
+		name = "timestamp"
+	}
+	// The rest have numeric affinity, which keeps text that is not a number.
+	name = cmp.Or(catalog.TypeSynonyms[name], name)
+	if _, known := value.Types[name]; known || slices.Contains(value.OpaqueTypes, name) {
+		return r.PostgresType(name, nil)
+	}
+	return value.Types["numeric"]
+}

@@ -1,0 +1,58 @@
+package sqlite
+
+import (
+	"slices"
+
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/exec"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/value"
+)
+
+// engine adds rowids and in-place updates to the generic engine.
+type engine struct {
+	*exec.GenericEngine
+	native bool // the session's dialect is this one; otherwise, as in a schema, the engine only assigns rowids
+}
+
+// BeginStatement refuses a statement that would run in the journal mode of a later pragma.
+func (en *engine) BeginStatement() {
+	if j := en.DB.Journal; j.Mode != "" && !j.Applied && en.native && en.Run.Simulated && en.Run.Statement.Verb == exec.Works {
+		panic(diag.Refusal(-1, "a query or write before PRAGMA journal_mode (move the pragma to the schema or setup)"))
+	}
+}
+
+// InsertRow first gives the row its rowid.
+func (en *engine) InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) int {
+	en.assignRowid(m.Table, row)
+	return en.GenericEngine.InsertRow(m, f, row)
+}
+
+// RowInserted records the rowid for last_insert_rowid().
+func (en *engine) RowInserted(t *catalog.Table, row []value.Value) {
+	switch {
+	case !en.native:
+	case t.Rowid.Aliased:
+		en.Run.Session.LastInsertID = row[t.Key.Columns[0]].Int()
+	default:
+		en.Run.Session.LastInsertID = expr.HiddenRowid
+	}
+}
+
+// SkipsUpdate reports whether the update leaves every page unmodified.
+func (en *engine) SkipsUpdate(t *catalog.Table, assigned []int, old, row []value.Value) bool {
+	return en.native && !rewritesPage(t, assigned, old, row)
+}
+
+// rewritesPage reports whether SQLite modifies a page for an update. It overwrites a row in place,
+// and skips identical bytes, unless the update assigns an indexed column or a foreign key.
+func rewritesPage(t *catalog.Table, assigned []int, old, row []value.Value) bool {
+	assigns := func(columns []int) bool {
+		return slices.ContainsFunc(assigned, func(at int) bool { return slices.Contains(columns, at) })
+	}
+	return !slices.Equal(old, row) || assigns(t.Key.Columns) ||
+		slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return assigns(x.Columns) }) ||
+		slices.ContainsFunc(t.Refers, func(f *catalog.Reference) bool { return assigns(f.Columns) })
+}

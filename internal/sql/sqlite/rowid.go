@@ -1,0 +1,102 @@
+package sqlite
+
+import (
+	"strings"
+
+	"github.com/pgplex/pgparser/nodes"
+
+	"interleave/internal/sql/ast"
+	"interleave/internal/sql/catalog"
+	"interleave/internal/sql/ddl"
+	"interleave/internal/sql/diag"
+	"interleave/internal/sql/expr"
+	"interleave/internal/sql/plan"
+	"interleave/internal/sql/sqlgrammar"
+	"interleave/internal/sql/storage"
+	"interleave/internal/sql/value"
+	"interleave/txnproto"
+)
+
+// DeclareCounters gives a table with AUTOINCREMENT its counter in sqlite_sequence.
+func (Dialect) DeclareCounters(c *ddl.Compiler, t *catalog.Table, n *nodes.CreateStmt) {
+	for _, e := range ast.Items(n.TableElts) {
+		def, ok := e.(*nodes.ColumnDef)
+		if !ok || ast.Option(def.Constraints, sqlgrammar.AutoIncrement) == nil {
+			continue
+		}
+		if !t.Rowid.Aliased || t.Columns[t.Key.Columns[0]].Name != def.Colname {
+			c.Fail(diag.SyntaxError, "autoincrement", "AUTOINCREMENT is only allowed on an INTEGER PRIMARY KEY")
+		}
+		t.Rowid.Counters = counters(c)
+	}
+}
+
+// counters returns sqlite_sequence. As in SQLite it is an ordinary table, so a rollback restores it.
+func counters(c *ddl.Compiler) *catalog.Table {
+	t := c.DB.Table(catalog.SQLiteSequence)
+	if t == nil {
+		t = &catalog.Table{Name: catalog.SQLiteSequence, Columns: []catalog.Column{
+			{Attribute: expr.Attribute{Name: "name", Type: value.Types["text"]}},
+			{Attribute: expr.Attribute{Name: "seq", Type: value.Types["int8"]}},
+		}}
+		c.DeclareKey(t, nil)
+		c.DB.NewIndex(t, &t.Key, true)
+		c.DB.Tables = append(c.DB.Tables, t)
+	}
+	if len(t.Columns) != 2 || t.Key.Columns != nil {
+		c.Fail(diag.DuplicateTable, "autoincrement", "table name %s is reserved for AUTOINCREMENT", catalog.SQLiteSequence)
+	}
+	return t
+}
+
+// assignRowid replaces a null key with the largest key plus one. With AUTOINCREMENT, that includes
+// the keys of deleted rows.
+func (en *engine) assignRowid(t *catalog.Table, row []value.Value) {
+	if !t.Rowid.Aliased {
+		return
+	}
+	id := &row[t.Key.Columns[0]]
+	key, counter := en.readCounter(t)
+	if id.IsNull() {
+		t.Rowid.Hint = en.largestRowid(t) + 1
+		if counter != nil {
+			t.Rowid.Hint = max(t.Rowid.Hint, counter[1].Int()+1)
+		}
+		*id = value.IntValue(t.Rowid.Hint)
+	}
+	switch counters := t.Rowid.Counters; {
+	case counters == nil:
+	case counter == nil:
+		en.Writer.Place(counters, []value.Value{value.TextValue(t.Name), value.IntValue(max(id.Int(), 0))}, &plan.Conflict{})
+	case id.Int() > counter[1].Int():
+		en.Writer.Overwrite(counters, expr.Found{Key: key}, counter, []value.Value{counter[0], *id})
+	}
+}
+
+// readCounter returns t's row of sqlite_sequence, or nil.
+func (en *engine) readCounter(t *catalog.Table) (key txnproto.Key, counter []value.Value) {
+	if counters := t.Rowid.Counters; counters != nil {
+		en.Access.Rows(storage.KeyRange{First: counters.Key.Start(), End: counters.Key.End()}, 0, nil, 0, func(row *txnproto.Row) bool {
+			if values := en.DB.ColumnsOf(counters, row); strings.EqualFold(values[0].Text(), t.Name) {
+				key, counter = row.Key, values
+			}
+			return counter == nil
+		})
+	}
+	return key, counter
+}
+
+// largestRowid returns 0 for an empty table. Stores scan only forwards, so it reads growing suffixes.
+func (en *engine) largestRowid(t *catalog.Table) int64 {
+	for back := int64(1); ; back *= 16 {
+		keys := t.Key.Within(nil, catalog.Limit{Value: value.IntValue(t.Rowid.Hint - back)}, catalog.Limit{})
+		largest, found := int64(0), false
+		en.Access.Rows(keys, 0, nil, 0, func(row *txnproto.Row) bool {
+			largest, found = int64(row.Key&catalog.PlaceMask)-catalog.Middle, true
+			return true
+		})
+		if found || t.Rowid.Hint-back <= catalog.LowestDirect {
+			return largest
+		}
+	}
+}

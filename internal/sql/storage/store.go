@@ -1,0 +1,49 @@
+package storage
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"interleave/txnproto"
+)
+
+// Store is where a statement runs: a transaction of some database. workloads.Tx is one.
+type Store interface {
+	// Try runs one operation. Where that is refused, the transaction lives on.
+	Try(op txnproto.Op) *txnproto.Result
+	// Savepoint sets the savepoint of that name, RollbackTo undoes what was done since.
+	Savepoint(name int)
+	RollbackTo(name int)
+}
+
+// StoreWrapper is embedded by stores that intercept a statement's operations.
+type StoreWrapper struct{ Store }
+
+// Think forwards pg_sleep.
+func (s StoreWrapper) Think(d time.Duration) { Think(s.Store, d) }
+
+func Think(store Store, d time.Duration) {
+	if s, ok := store.(interface{ Think(time.Duration) }); ok && d > 0 {
+		s.Think(d)
+	}
+}
+
+// KeyRange is the keys from first to the one before end.
+type KeyRange struct{ First, End txnproto.Key }
+
+func (i KeyRange) One() bool { return i.End == i.First+1 }
+
+// Disjoint sorts intervals and merges those that overlap, in place.
+func Disjoint(all []KeyRange) []KeyRange {
+	slices.SortFunc(all, func(a, b KeyRange) int { return cmp.Compare(a.First, b.First) })
+	merged := all[:0]
+	for _, keys := range all {
+		if n := len(merged) - 1; n >= 0 && keys.First < merged[n].End {
+			merged[n].End = max(merged[n].End, keys.End)
+		} else {
+			merged = append(merged, keys)
+		}
+	}
+	return merged
+}

@@ -1,0 +1,143 @@
+package value
+
+import (
+	"math"
+	"math/big"
+
+	"interleave/internal/sql/diag"
+)
+
+// Arithmetic carries out one of + - * / % on two numbers.
+func Arithmetic(op byte, a, b Value) Value {
+	switch {
+	case a.IsNull() || b.IsNull():
+		return Value{}
+	case a.kind == Interval || b.kind == Interval:
+		return IntervalArithmetic(op, a, b)
+	case !IsNumber(a.kind) || !IsNumber(b.kind):
+		diag.Raise(diag.UndefinedFunction, "operator does not exist: %v %c %v", a.kind, op, b.kind)
+	case a.kind == Float || b.kind == Float:
+		return floatArithmetic(op, a.Float(), b.Float())
+	case a.kind == Numeric || b.kind == Numeric:
+		return numericArithmetic(op, a, b)
+	}
+	x, y, r := a.n, b.n, int64(0)
+	over := false
+	switch op {
+	case '+':
+		r = x + y
+		over = (r > x) != (y > 0)
+	case '-':
+		r = x - y
+		over = (r < x) != (y > 0)
+	case '*':
+		r = x * y
+		over = x != 0 && (r/x != y || x == -1 && y == math.MinInt64)
+	case '/', '%':
+		if y == 0 {
+			diag.Raise(diag.DivisionByZero, "division by zero")
+		}
+		if op == '%' {
+			return IntValue(x % y)
+		}
+		r = x / y
+		over = y == -1 && x == math.MinInt64
+	}
+	if over && !(y == 0 && (op == '+' || op == '-')) {
+		diag.Raise(diag.OutOfRange, "bigint out of range")
+	}
+	return IntValue(r)
+}
+
+func floatArithmetic(op byte, x, y float64) Value {
+	switch op {
+	case '+':
+		return FloatValue(x + y)
+	case '-':
+		return FloatValue(x - y)
+	case '*':
+		return FloatValue(float64(x * y))
+	case '/':
+		if y == 0 {
+			diag.Raise(diag.DivisionByZero, "division by zero")
+		}
+		return FloatValue(x / y)
+	default:
+		diag.Raise(diag.UndefinedFunction, "operator does not exist: double precision %c double precision", op)
+		return Value{}
+	}
+}
+
+// leastDigits is how many significant digits a quotient of decimal numbers has at least.
+const leastDigits = 16
+
+func numericArithmetic(op byte, a, b Value) Value {
+	scale := max(a.scale, b.scale)
+	x, y, r := a.scaled(scale), b.scaled(scale), new(big.Int)
+	switch op {
+	case '+':
+		r.Add(x, y)
+	case '-':
+		r.Sub(x, y)
+	case '*':
+		r.Mul(big.NewInt(a.n), big.NewInt(b.n))
+		scale = a.scale + b.scale
+	case '/', '%':
+		if y.Sign() == 0 {
+			diag.Raise(diag.DivisionByZero, "division by zero")
+		}
+		if op == '%' {
+			r.Rem(x, y)
+			break
+		}
+		return quotient(x, y, scale)
+	}
+	switch {
+	case a.months == 0 && b.months == 0:
+	case op == '*':
+		return withGuardDigits(r, int(scale), Places(a)+Places(b))
+	default:
+		return withGuardDigits(r, int(scale), max(Places(a), Places(b)))
+	}
+	return numeric(r, int(scale), int(scale))
+}
+
+// quotient returns x/y with as many digits as fit, up to those that PostgreSQL shows.
+func quotient(x, y *big.Int, least uint8) Value {
+	scale := max(int(least), leastDigits)
+	r := new(big.Int).Mul(x, power10(scale+1))
+	return numeric(r.Quo(r, y), scale+1, scale)
+}
+
+// numeric rounds the number with so many digits behind its point to want of them, or to as
+// many as fit.
+func numeric(r *big.Int, scale, want int) Value {
+	for scale > want || !r.IsInt64() {
+		if scale == 0 {
+			diag.Raise(diag.TooLarge, "numeric value exceeds the limit of 18 digits")
+		}
+		last := new(big.Int)
+		r.QuoRem(r, big.NewInt(10), last)
+		if scale-1 > want { // only the first dropped digit decides
+			last.SetInt64(0)
+		}
+		if d := last.Int64(); d >= 5 {
+			r.Add(r, big.NewInt(1))
+		} else if d <= -5 {
+			r.Sub(r, big.NewInt(1))
+		}
+		scale--
+	}
+	return Value{kind: Numeric, n: r.Int64(), scale: uint8(scale)}
+}
+
+func Rescale(v Value, scale int) Value {
+	r := big.NewInt(v.n)
+	if scale > int(v.scale) {
+		r.Mul(r, power10(scale-int(v.scale)))
+		return numeric(r, scale, scale)
+	}
+	return numeric(r, int(v.scale), scale)
+}
+
+func power10(n int) *big.Int { return new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(n)), nil) }

@@ -1,0 +1,40 @@
+package value
+
+import (
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Folder maps a text to the form in which it is compared. The nil folder keeps it.
+type Folder func(string) string
+
+func (f Folder) Apply(v Value) Value {
+	if f != nil && v.kind == Text {
+		v.s = f(v.s)
+	}
+	return v
+}
+
+func (f Folder) Equal(a, b Value) bool { return Equal(Alike(f.Apply(a), f.Apply(b))) }
+
+// FoldText returns the form in which texts are equal under MySQL's default collations, which
+// ignore case and the accents of Latin letters.
+func FoldText(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r >= 0x300 && r <= 0x36f { // combining diacritical marks
+			return -1
+		}
+		return r
+	}, norm.NFD.String(strings.ToUpper(s)))
+}
+
+// FoldASCII is SQLite's NOCASE.
+func FoldASCII(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r >= 'A' && r <= 'Z' {
+			return r + 'a' - 'A'
+		}
+		return r
+	}, s)
+}

@@ -1,0 +1,120 @@
+package value
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/sql/diag"
+)
+
+// Convert returns v as a value of kind k, which a message calls name.
+func Convert(v Value, k Kind, name string) Value {
+	if v.kind == k || v.IsNull() {
+		return v
+	}
+	switch {
+	case v.kind == Text:
+		return parseText(strings.TrimSpace(v.s), k, name)
+	case k == Text:
+		if v.kind == Bool {
+			return TextValue(strconv.FormatBool(v.n != 0))
+		}
+		return TextValue(v.String())
+	case IsNumber(v.kind) && k == Float:
+		return FloatValue(v.Float())
+	case v.kind == Int && k == Numeric:
+		return Value{kind: Numeric, n: v.n}
+	case v.kind == Float && k == Numeric:
+		n, ok := ParseNumeric(strconv.FormatFloat(v.Float(), 'f', -1, 64))
+		if !ok {
+			diag.Raise(diag.OutOfRange, "%s out of range", name)
+		}
+		return n
+	case v.kind == Numeric && k == Int:
+		return IntValue(Rescale(v, 0).n)
+	case v.kind == Float && k == Int:
+		x := math.RoundToEven(v.Float())
+		if !(math.Abs(x) < 1<<63) {
+			diag.Raise(diag.OutOfRange, "%s out of range", name)
+		}
+		return IntValue(int64(x))
+	case v.kind == Bool && k == Int, v.kind == Int && k == Bool:
+		if k == Bool {
+			return BoolValue(v.n != 0)
+		}
+		return IntValue(v.n)
+	}
+	if v.kind == Interval || k == Interval {
+		panic(diag.Refusal(-1, "converting "+v.kind.String()+" to "+name))
+	}
+	diag.Raise(diag.DatatypeMismatch, "cannot cast %v to %s", v.kind, name)
+	return Value{}
+}
+
+func parseText(s string, k Kind, name string) Value {
+	switch k {
+	case Int:
+		n, err := strconv.ParseInt(s, 10, 64)
+		if err == nil {
+			return IntValue(n)
+		}
+	case Numeric:
+		if v, ok := ParseNumeric(s); ok {
+			return v
+		}
+	case Float:
+		if x, err := strconv.ParseFloat(s, 64); err == nil {
+			return FloatValue(x)
+		}
+	case Interval:
+		return ParseInterval(s)
+	case Bool:
+		switch strings.ToLower(s) {
+		case "t", "true", "y", "yes", "on", "1":
+			return BoolValue(true)
+		case "f", "false", "n", "no", "off", "0":
+			return BoolValue(false)
+		}
+	default:
+	}
+	refuseUnreadInput(s, k)
+	diag.Raise(diag.InvalidText, "invalid input syntax for type %s: %q", name, s)
+	return Value{}
+}
+
+// ParseNumeric reads a decimal number.
+func ParseNumeric(text string) (Value, bool) {
+	whole, part, _ := strings.Cut(text, ".")
+	if digits := strings.TrimLeft(whole, "+-") + part; digits == "" || strings.Trim(digits, "0123456789") != "" {
+		return Value{}, false
+	}
+	n, err := strconv.ParseInt(whole+part, 10, 64)
+	if err != nil {
+		diag.Raise(diag.TooLarge, "number %s exceeds the limit of 18 digits", text)
+	}
+	return Value{kind: Numeric, n: n, scale: uint8(len(part))}, true
+}
+
+var specialNumber = regexp.MustCompile(`(?i)^[+-]?(nan|inf(inity)?|[\d.]+e[+-]?\d+|0[xob][\da-f_]+|\d+(_\d+)+|\d{19,})$`)
+
+// refuseUnreadInput refuses text that parseText cannot read, but PostgreSQL may.
+func refuseUnreadInput(text string, k Kind) {
+	abbreviated := slices.Contains([]string{"tr", "tru", "fa", "fal", "fals", "ye", "of"}, strings.ToLower(text))
+	if k == Bool && abbreviated || IsNumber(k) && specialNumber.MatchString(text) {
+		panic(diag.Refusal(-1, "the "+k.String()+" input '"+text+"'"))
+	}
+}
+
+// ParseValue returns what a text stands for: a number where it is one.
+func ParseValue(s string) Value {
+	if n, err := strconv.ParseInt(s, 10, 64); err == nil {
+		return IntValue(n)
+	}
+	if x, err := strconv.ParseFloat(s, 64); err == nil {
+		return FloatValue(x)
+	}
+	return TextValue(s)
+}

@@ -1,0 +1,66 @@
+package value
+
+import (
+	"math/big"
+
+	"interleave/internal/sql/diag"
+)
+
+// MySQL's / gives a decimal with four more places than the dividend, but computes guard digits beyond
+// them: 1/3 is shown as 0.3333 and held as 0.333333333, so 1/3*3 is shown as 1.0000. Arithmetic and
+// assignment use the guard digits. They are rounded away in a result, a temporary table or a string,
+// and by MariaDB in a comparison. MySQL 9.6 keeps them only for AVG.
+
+const (
+	DivPrecisionIncrement = 4
+	digitsPerWord         = 9 // the servers divide in whole words
+
+	MySQLDivisionByZero diag.Code = "1365"
+)
+
+// MySQLQuotient divides two integers or decimals. REQUIRES: y is not zero.
+func MySQLQuotient(x, y Value) Value {
+	words := func(digits int) int { return (digits + digitsPerWord - 1) / digitsPerWord }
+	sx, sy := int(x.scale), int(y.scale)
+	scale := digitsPerWord * max(words(sx)+words(sy), words(sx+sy+DivPrecisionIncrement))
+	q := new(big.Int).Mul(big.NewInt(x.n), power10(scale+sy-sx))
+	return withGuardDigits(q.Quo(q, big.NewInt(y.n)), scale, Places(x)+DivPrecisionIncrement)
+}
+
+// withGuardDigits returns a number of the given scale of which only some places are shown. It drops
+// the guard digits that do not fit.
+func withGuardDigits(digits *big.Int, scale, places int) Value {
+	const maxScale = 38
+	for ten := big.NewInt(10); scale > places+1 && (!digits.IsInt64() || scale > maxScale); scale-- {
+		digits.Quo(digits, ten)
+	}
+	v := numeric(digits, scale, scale)
+	if int(v.scale) < places || places > maxScale {
+		diag.Raise(diag.TooLarge, "a quotient exceeds the limit of 18 digits")
+	}
+	v.months = int16(int(v.scale) - places)
+	return v
+}
+
+// Places returns how many decimal places of a number are shown.
+func Places(v Value) int { return int(v.scale) - int(v.months) }
+
+// Padded returns a decimal with at least so many places shown, and any other value unchanged.
+func Padded(v Value, places int) Value {
+	switch {
+	case v.kind != Numeric || Places(v) >= places:
+		return v
+	case int(v.scale) < places:
+		return Rescale(v, places)
+	}
+	v.months = int16(int(v.scale) - places)
+	return v
+}
+
+// Shown rounds away the guard digits, if there are any.
+func Shown(v Value) Value {
+	if v.kind != Numeric || v.months == 0 {
+		return v
+	}
+	return Rescale(v, Places(v))
+}

@@ -1,0 +1,150 @@
+package value
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/sql/diag"
+)
+
+// Type is what a column holds.
+type Type struct {
+	Kind   Kind
+	Name   string // in messages
+	Bits   uint8  // of an Int
+	Most   int    // characters of a Text, digits of a Numeric; 0: any number
+	Scale  int    // of a Numeric; -1: as given
+	Pads   bool   // char(n)
+	Time   TimeType
+	Domain *Domain // further rules for the values; may be nil
+}
+
+// Types are PostgreSQL's types by their internal names.
+var Types = map[string]Type{
+	"int2": {Kind: Int, Bits: 16, Name: "smallint"}, "int4": {Kind: Int, Bits: 32, Name: "integer"}, "int8": {Kind: Int, Bits: 64, Name: "bigint"},
+	"numeric": {Kind: Numeric, Scale: -1, Name: "numeric"}, "float4": {Kind: Float, Name: "real"}, "float8": {Kind: Float, Name: "double precision"},
+	"bool": {Kind: Bool, Name: "boolean"}, "text": {Kind: Text, Name: "text"}, "varchar": {Kind: Text, Name: "character varying"},
+	"bpchar": {Kind: Text, Name: "character", Pads: true}, "char": {Kind: Text, Name: "character", Pads: true}, "name": {Kind: Text, Name: "text"},
+	"timestamp": {Kind: Text, Name: "timestamp without time zone"}, "timestamptz": {Kind: Text, Name: "timestamp with time zone"},
+	"date": {Kind: Text, Name: "date"}, "time": {Kind: Text, Name: "time without time zone"}, "uuid": {Kind: Text, Name: "uuid"},
+}
+
+var SerialTypes = map[string]string{
+	"smallserial": "int2", "serial2": "int2", "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
+}
+
+// Take returns v as the type holds it.
+func (t *Type) Take(v Value) Value {
+	if v.IsNull() {
+		return v
+	}
+	if t.Domain != nil {
+		return t.Domain.take(*t, v)
+	}
+	v = Convert(v, t.Kind, t.Name)
+	switch t.Kind {
+	case Int:
+		if t.Bits < 64 && v.n>>(t.Bits-1) != v.n>>63 {
+			diag.Raise(diag.OutOfRange, "%s out of range", t.Name)
+		}
+	case Numeric:
+		if t.Scale >= 0 {
+			v = Rescale(v, t.Scale)
+			if t.Most > 0 && len(strings.TrimLeft(strconv.FormatInt(v.n, 10), "-")) > t.Most {
+				diag.Raise(diag.OutOfRange, "numeric field overflow")
+			}
+		}
+	case Text:
+		v = t.Time.Convert(v)
+		if t.Most > 0 && len([]rune(v.s)) > t.Most {
+			if cut := []rune(v.s); strings.TrimRight(string(cut[t.Most:]), " ") != "" {
+				diag.Raise(diag.TooLong, "value too long for type %s(%d)", t.Name, t.Most)
+			} else {
+				v.s = string(cut[:t.Most])
+			}
+		}
+		if t.Pads { // the blanks at its end count for nothing
+			v.s = strings.TrimRight(v.s, " ")
+		}
+	default:
+	}
+	return v
+}
+
+func trimBlanks(s string) string { return strings.TrimRight(s, " ") }
+
+// The names of two types whose values are text here.
+const (
+	EnumType = "enum"
+	BlobType = "blob" // MySQL's and SQLite's: the bytes themselves
+)
+
+// OpaqueTypes are kept as written. Their values can be stored, read and tested for equality.
+var OpaqueTypes = strings.Fields(`json jsonb xml bytea array set inet inet4 inet6 cidr macaddr tsvector hstore timetz oid interval`)
+
+func (t *Type) Opaque() bool { return t.Name == EnumType || slices.Contains(OpaqueTypes, t.Name) }
+
+// MySQL's errors for values outside a type.
+const (
+	mysqlColumnRange diag.Code = "1264"
+	mysqlTruncated   diag.Code = "1265"
+	MySQLResultRange diag.Code = "1690"
+)
+
+// Domain holds the rules of a type that its kind does not imply.
+type Domain struct {
+	Labels []string // of an enum
+	MySQL  bool     // the labels match regardless of case
+
+	Unsigned   bool
+	BitString  bool // BIT(n): a string stands for its bytes
+	ZeroPadded int  // the length of BINARY(n)
+	Untyped    bool // a SQLite column that keeps any value as it is
+}
+
+// take is Type.take for a value that is not null.
+func (d *Domain) take(t Type, v Value) Value {
+	t.Domain = nil
+	switch {
+	case d.Untyped:
+		return v
+	case t.Name == EnumType:
+		return d.Label(v)
+	case d.BitString && v.kind == Text && len(v.s) <= 8:
+		n := int64(0)
+		for _, b := range []byte(v.s) {
+			n = n<<8 | int64(b)
+		}
+		v = IntValue(n)
+	}
+	if v = t.Take(v); (d.Unsigned || d.BitString) && Order(v, IntValue(0)) < 0 {
+		if t.Name == "unsigned" { // MySQL wraps around
+			panic(diag.Refusal(-1, "casting a negative number to UNSIGNED"))
+		}
+		diag.Raise(mysqlColumnRange, "out of range value for type %s", t.Name)
+	}
+	if len(v.s) < d.ZeroPadded {
+		v.s += strings.Repeat("\x00", d.ZeroPadded-len(v.s))
+	}
+	return v
+}
+
+func (d *Domain) Label(v Value) Value {
+	if v.kind != Text {
+		panic(diag.Refusal(-1, "a number as the value of an enum"))
+	}
+	at := slices.Index(d.Labels, v.s)
+	if at < 0 && d.MySQL {
+		at = slices.IndexFunc(d.Labels, func(label string) bool { return strings.EqualFold(label, trimBlanks(v.s)) })
+	}
+	switch {
+	case at >= 0:
+		return TextValue(d.Labels[at])
+	case !d.MySQL:
+		diag.Raise(diag.InvalidText, "invalid input value for enum: %q", v.s)
+	case ParseValue(v.s).kind == Int:
+		panic(diag.Refusal(-1, "a number as the value of an enum"))
+	}
+	panic(diag.Errorf(mysqlTruncated, "data truncated: %q is not a value of the enum", v.s))
+}

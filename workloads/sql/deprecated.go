@@ -1,0 +1,6 @@
+package sql
+
+// Type was the type of a column.
+//
+// Deprecated: no function takes or returns a Type.
+type Type struct{}
