@@ -136,7 +136,7 @@ type customDialect struct {
 }
 
 func (c *customDialect) Identity() diag.Target {
-	return diag.Target{Name: c.name, System: diag.OnPostgres}
+	return diag.Target{Name: c.name, System: diag.Postgres}
 }
 
 func (c *customDialect) Semantics() *expr.Semantics { return &c.semantics }

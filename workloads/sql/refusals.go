@@ -20,10 +20,10 @@ type Refusals struct {
 	// Indent, if set, returns how many characters precede a statement on its first line.
 	Indent func(Source) int
 
-	all []placedRefusal
+	all []locatedRefusal
 }
 
-type placedRefusal struct {
+type locatedRefusal struct {
 	file         string
 	line, column int
 	err          *Error
@@ -54,8 +54,8 @@ func (r *Refusals) Add(file string, t Source, e *Error) {
 	if e.At >= 0 || r.Indent != nil && e.Code == NotSupported {
 		moved.At = max(e.At, 0) + indent
 	}
-	line, column := diag.Place(&t, max(moved.At, indent))
-	r.all = append(r.all, placedRefusal{file, line, column, &moved, t.Explain(file, &moved)})
+	line, column := diag.Position(&t, max(moved.At, indent))
+	r.all = append(r.all, locatedRefusal{file, line, column, &moved, t.Explain(file, &moved)})
 }
 
 // Exec is Database.Exec, except that it records a refusal and continues. It returns the answers up
@@ -142,7 +142,7 @@ func (r *Refusals) Unwrap() error {
 func (r *Refusals) Error() string {
 	const maxFeatures, maxPlaces = 100, 12
 	var features []string
-	places := map[string][]placedRefusal{}
+	places := map[string][]locatedRefusal{}
 	for _, p := range r.all {
 		feature := strings.TrimSuffix(strings.TrimSuffix(p.err.Text, diag.RefusalSuffix), ",")
 		if places[feature] == nil {
@@ -167,7 +167,7 @@ func (r *Refusals) Error() string {
 		if len(all) > maxPlaces {
 			words = append(words, fmt.Sprintf("and %d more", len(all)-maxPlaces))
 		}
-		text += fill("  ", strings.Fields(input.Printable(feature))) + strings.TrimSuffix(fill("      ", words), ",")
+		text += wrapWords("  ", strings.Fields(input.Printable(feature))) + strings.TrimSuffix(wrapWords("      ", words), ",")
 	}
 	if len(features) > maxFeatures {
 		text += fmt.Sprintf("\n  and %d more", len(features)-maxFeatures)
@@ -175,7 +175,7 @@ func (r *Refusals) Error() string {
 	return text
 }
 
-// fill starts a new line, and wraps words at 80 columns.
-func fill(indent string, words []string) string {
+// wrapWords starts a new line, and wraps words at 80 columns.
+func wrapWords(indent string, words []string) string {
 	return "\n" + strings.Join(layout.Fill(indent, indent, words, layout.ScreenWidth), "\n")
 }

@@ -28,19 +28,19 @@ const (
 )
 
 // BoolValue returns a boolean.
-func BoolValue(b bool) Value { return value.BoolValue(b) }
+func BoolValue(b bool) Value { return value.NewBool(b) }
 
 // IntValue returns an integer.
-func IntValue(n int64) Value { return value.IntValue(n) }
+func IntValue(n int64) Value { return value.NewInt(n) }
 
 // FloatValue returns a floating-point number.
-func FloatValue(x float64) Value { return value.FloatValue(x) }
+func FloatValue(x float64) Value { return value.NewFloat(x) }
 
 // TextValue returns a string.
-func TextValue(s string) Value { return value.TextValue(s) }
+func TextValue(s string) Value { return value.NewText(s) }
 
 // ParseValue returns s as an integer or a floating-point number if it is one, and otherwise as a string.
-func ParseValue(s string) Value { return value.ParseValue(s) }
+func ParseValue(s string) Value { return value.Parse(s) }
 
 // Operate applies one of the operators + - * / % = <> != < <= > >= to two values.
 func Operate(op string, a, b Value) (v Value, err *Error) { return value.Operate(op, a, b) }

@@ -21,7 +21,7 @@ func ParsePostgres(source string) (nodes.Node, *diag.Error) {
 			return nil, SyntaxErrorAt(source, at)
 		}
 	}
-	text := variables(hoistNotNull(source))
+	text := quoteVariables(hoistNotNull(source))
 	list, err := parser.Parse(text + " ") // so that the end of the last word is not that of the text
 	if e, ok := errors.AsType[*parser.ParseError](err); ok {
 		return nil, SyntaxErrorAt(source, tokenBefore(source, e.Position-(len(text)-len(source))))
@@ -115,9 +115,9 @@ func SyntaxErrorAt(text string, at int) *diag.Error {
 // ParsesAsAlias reports whether AS before a word removes the syntax error there. PostgreSQL accepts
 // most keywords as bare column aliases, but the parser does not.
 func ParsesAsAlias(text string, at, length int) bool {
-	head := variables(text[:at] + "as " + text[at:min(at+length, len(text))])
+	head := quoteVariables(text[:at] + "as " + text[at:min(at+length, len(text))])
 	rest := text[min(at+length, len(text)):]
-	_, err := parser.Parse(head + variables(rest) + " ")
+	_, err := parser.Parse(head + quoteVariables(rest) + " ")
 	e, ok := errors.AsType[*parser.ParseError](err)
 	return err == nil || ok && e.Position > len(head) && sqltext.OutlineOf(rest).Has("^ ,", "^ from")
 }

@@ -7,9 +7,9 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// variables puts the variables of a script, :name, between quotes, so that they are names of
+// quoteVariables puts the variables of a script, :name, between quotes, so that they are names of
 // columns to the grammar: ":name".
-func variables(text string) string {
+func quoteVariables(text string) string {
 	return Fill(text, func(name string) string { return `":` + name + `"` })
 }
 
@@ -25,7 +25,7 @@ func Fill(text string, setting func(name string) string) string {
 		t := syntax.Next(text[i:])
 		n := len(t.Text)
 		if t.Text == ":" {
-			for i+n < len(text) && diag.IsWord(text[i+n]) {
+			for i+n < len(text) && diag.IsWordByte(text[i+n]) {
 				n++
 			}
 			if n > 1 {
@@ -45,7 +45,7 @@ func Skipped(s string) int {
 	switch t := sqltext.Next(s); {
 	case strings.HasPrefix(s, "--"):
 		return min(len(t.Text)+1, len(s)) // with its newline
-	case t.Kind == sqltext.Comment, t.Kind == sqltext.Quoted && !diag.IsWord(s[0]):
+	case t.Kind == sqltext.Comment, t.Kind == sqltext.Quoted && !diag.IsWordByte(s[0]):
 		return len(t.Text)
 	default:
 		return 0

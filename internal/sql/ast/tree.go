@@ -7,13 +7,13 @@ import (
 	"github.com/pgplex/pgparser/nodes"
 )
 
-// VisitTree calls visit for every node of a parse tree, parents first. The parser has no visitor.
-func VisitTree(n nodes.Node, visit func(nodes.Node)) {
+// Walk calls visit for every node of a parse tree, parents first. The parser has no visitor.
+func Walk(n nodes.Node, visit func(nodes.Node)) {
 	switch n := n.(type) {
 	case nil, *nodes.A_Const, *nodes.String:
 	case *nodes.List:
 		for _, item := range Items(n) {
-			VisitTree(item, visit)
+			Walk(item, visit)
 		}
 	default:
 		v := reflect.Indirect(reflect.ValueOf(n))
@@ -24,7 +24,7 @@ func VisitTree(n nodes.Node, visit func(nodes.Node)) {
 		for i := range v.NumField() {
 			if f := v.Field(i); (f.Kind() == reflect.Pointer || f.Kind() == reflect.Interface) && !f.IsNil() {
 				child, _ := f.Interface().(nodes.Node)
-				VisitTree(child, visit)
+				Walk(child, visit)
 			}
 		}
 	}
@@ -53,11 +53,11 @@ func LastName(n nodes.Node) string {
 	if list.Len() == 0 {
 		return ""
 	}
-	return Argument(&nodes.A_Const{Val: list.Items[list.Len()-1]})
+	return ConstText(&nodes.A_Const{Val: list.Items[list.Len()-1]})
 }
 
-// Argument is the value of a setting as text.
-func Argument(n nodes.Node) string {
+// ConstText is the value of a setting as text.
+func ConstText(n nodes.Node) string {
 	k, ok := n.(*nodes.A_Const)
 	if !ok {
 		return ""
@@ -88,7 +88,7 @@ func OptionText(o *nodes.DefElem) string {
 	if o == nil {
 		return ""
 	}
-	return Argument(&nodes.A_Const{Val: o.Arg})
+	return ConstText(&nodes.A_Const{Val: o.Arg})
 }
 
 func NodeName(n nodes.Node) string { return reflect.TypeOf(n).String() }

@@ -20,10 +20,10 @@ type Catalog struct {
 	Sequences map[string]*Sequence
 	Declared  declarations
 
-	Records value.Records
-	Rows    storage.Memory // the initial rows
-	Made    []Generated
-	Stored  storage.Usage // memory of the initial rows
+	Records      value.RecordHeap
+	Rows         storage.Memory // the initial rows
+	Generated    []GeneratedRows
+	InitialBytes storage.Usage // memory of the initial rows
 
 	Semantics *expr.Semantics // of the schema's dialect
 	Times     value.TimeMode
@@ -70,8 +70,8 @@ func (d *Catalog) Spelling(name string, table bool) (spelling string) {
 	return spelling
 }
 
-// OtherRelation describes a relation that a server may have, but that is not a table here, or returns "".
-func (d *Catalog) OtherRelation(word string) string {
+// DescribeNonTable describes a relation that a server may have, but that is not a table here, or returns "".
+func (d *Catalog) DescribeNonTable(word string) string {
 	switch {
 	case strings.HasPrefix(word, "pg_"), strings.HasPrefix(word, "sqlite_"), word == "dual":
 		return "system table " + word
@@ -85,32 +85,32 @@ func (d *Catalog) OtherRelation(word string) string {
 }
 
 func (d *Catalog) RowName(k txnproto.Key) string {
-	if int(k>>PlaceBits) >= len(d.Ranges) {
+	if int(k>>OffsetBits) >= len(d.Ranges) {
 		return fmt.Sprint(uint64(k))
 	}
-	r := d.Ranges[k>>PlaceBits]
+	r := d.Ranges[k>>OffsetBits]
 	switch x := &r.Table.Key; {
 	case r.Index != nil:
-		return fmt.Sprintf("%s(%s)", r.Index.Name, r.Index.text(k))
+		return fmt.Sprintf("%s(%s)", r.Index.Name, r.Index.describeKey(k))
 	case len(x.Columns) == 0 && k != x.End()-1:
-		return fmt.Sprintf("%s#%d", r.Table.Name, int64(k&PlaceMask)-Middle)
+		return fmt.Sprintf("%s#%d", r.Table.Name, int64(k&OffsetMask)-ZeroOffset)
 	default:
-		return fmt.Sprintf("%s(%s)", r.Table.Name, x.text(k))
+		return fmt.Sprintf("%s(%s)", r.Table.Name, x.describeKey(k))
 	}
 }
 
 // PostgreSQL reads rows at the statement's snapshot and locks only those that satisfy the condition,
 // in the order of the scan.
 
-// Contents returns the flag for what a key holds.
-func (d *Catalog) Contents(k txnproto.Key) txnproto.SQLFlags {
-	if d.Ranges[k>>PlaceBits].Index == nil {
+// KeyFlags returns the flag for what a key holds.
+func (d *Catalog) KeyFlags(k txnproto.Key) txnproto.SQLFlags {
+	if d.Ranges[k>>OffsetBits].Index == nil {
 		return txnproto.TableRow
 	}
 	return txnproto.IndexEntry
 }
 
 func (d *Catalog) IsUniqueKey(k txnproto.Key) bool {
-	x := d.Ranges[k>>PlaceBits].Index
+	x := d.Ranges[k>>OffsetBits].Index
 	return x == nil || x.Unique
 }

@@ -18,10 +18,10 @@ type declarations struct {
 	EventTriggers []string
 	RefusedTypes  map[string]bool
 
-	Loading   bool     // Exec is running
-	Unchecked bool     // foreign-key checks are off
-	Pending   []func() // each puts a foreign key into effect
-	KeepZeros bool     // sql_mode has NO_AUTO_VALUE_ON_ZERO
+	Loading            bool     // Exec is running
+	ForeignKeysOff     bool     // foreign-key checks are off
+	PendingForeignKeys []func() // each puts a foreign key into effect
+	KeepZeros          bool     // sql_mode has NO_AUTO_VALUE_ON_ZERO
 }
 
 func Put[K comparable, V any](m *map[K]V, key K, text V) {

@@ -9,20 +9,20 @@ import (
 
 // Final returns a store that reads the final state of a run.
 func (d *Catalog) Final(v txnproto.View) storage.Store {
-	f := &Final{db: d, view: v}
+	f := &FinalStore{db: d, view: v}
 	v.Inserted(func(r txnproto.Row) { f.inserted = append(f.inserted, r) })
 	return f
 }
 
-// Final is a store that can only be read.
-type Final struct {
+// FinalStore is a store that can only be read.
+type FinalStore struct {
 	db       *Catalog
 	view     txnproto.View
 	inserted []txnproto.Row // in order of their keys
 }
 
 // Try implements Store.
-func (f *Final) Try(op txnproto.Op) *txnproto.Result {
+func (f *FinalStore) Try(op txnproto.Op) *txnproto.Result {
 	if op.Kind != txnproto.Scan {
 		return &txnproto.Result{Row: f.view.Get(op.Key)}
 	}
@@ -50,7 +50,7 @@ func (f *Final) Try(op txnproto.Op) *txnproto.Result {
 }
 
 // Savepoint implements Store.
-func (f *Final) Savepoint(int) {}
+func (f *FinalStore) Savepoint(int) {}
 
 // RollbackTo implements Store.
-func (f *Final) RollbackTo(int) {}
+func (f *FinalStore) RollbackTo(int) {}

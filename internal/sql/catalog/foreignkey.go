@@ -8,10 +8,10 @@ import (
 	"interleave/txnproto"
 )
 
-// Reference is a foreign key from a child table to a parent table.
-type Reference struct {
+// ForeignKey is a foreign key from a child table to a parent table.
+type ForeignKey struct {
 	Name               string
-	From, To           *Table
+	Child, Parent      *Table
 	Columns            []int
 	Index              *Index // of the referenced columns
 	OnDelete, OnUpdate Action
@@ -31,25 +31,25 @@ const (
 
 func (a Action) Writes() bool { return a != NoAction && a != restrict }
 
-// Exempt reports whether a child has a null in the foreign key, and so needs no parent.
-func (f *Reference) Exempt(child []value.Value) bool {
+// HasNull reports whether a child has a null in the foreign key, and so needs no parent.
+func (f *ForeignKey) HasNull(child []value.Value) bool {
 	return slices.ContainsFunc(f.Columns, func(at int) bool { return child[at].IsNull() })
 }
 
-// Target returns the key in f.index that a child references, or false if no parent can match.
-func (f *Reference) Target(child []value.Value) (txnproto.Key, bool) {
+// ParentKey returns the key in f.index that a child references, or false if no parent can match.
+func (f *ForeignKey) ParentKey(child []value.Value) (txnproto.Key, bool) {
 	values := make([]value.Value, len(f.Columns))
 	for i, at := range f.Columns {
 		var ok bool
-		if values[i], ok = f.Index.Fit(i, child[at]); !ok {
+		if values[i], ok = f.Index.SearchKey(i, child[at]); !ok {
 			return 0, false
 		}
 	}
-	return f.Index.At(values).First, true
+	return f.Index.KeysOf(values).First, true
 }
 
-// Links reports whether child references parent.
-func (f *Reference) Links(child, parent []value.Value) bool {
+// References reports whether child references parent.
+func (f *ForeignKey) References(child, parent []value.Value) bool {
 	for i, at := range f.Columns {
 		if child[at].IsNull() || !value.Equal(child[at], parent[f.Index.Columns[i]]) {
 			return false
@@ -59,8 +59,8 @@ func (f *Reference) Links(child, parent []value.Value) bool {
 }
 
 // ChildIndex returns the first index that starts with the columns of a foreign key, or nil.
-func (f *Reference) ChildIndex() *Index {
-	for x := range f.From.AllIndexes {
+func (f *ForeignKey) ChildIndex() *Index {
+	for x := range f.Child.AllIndexes {
 		if x.Where == nil && len(x.Columns) >= len(f.Columns) && slices.Equal(x.Columns[:len(f.Columns)], f.Columns) {
 			return x
 		}
@@ -68,55 +68,55 @@ func (f *Reference) ChildIndex() *Index {
 	return nil
 }
 
-func (f *Reference) MissingParent(code diag.Code) *diag.Error {
-	return diag.Errorf(code, "insert or update on table %q violates foreign key constraint %q", f.From.Name, f.Name)
+func (f *ForeignKey) MissingParentError(code diag.Code) *diag.Error {
+	return diag.Errorf(code, "insert or update on table %q violates foreign key constraint %q", f.Child.Name, f.Name)
 }
 
-func (f *Reference) StillReferenced(code diag.Code) *diag.Error {
-	return diag.Errorf(code, "update or delete on table %q violates foreign key constraint %q on table %q", f.To.Name, f.Name, f.From.Name)
+func (f *ForeignKey) StillReferencedError(code diag.Code) *diag.Error {
+	return diag.Errorf(code, "update or delete on table %q violates foreign key constraint %q on table %q", f.Parent.Name, f.Name, f.Child.Name)
 }
 
-func (f *Reference) OrderingAdvice() string {
-	return "lock the referencing rows of " + f.From.Name + " first, ordered by a unique key"
+func (f *ForeignKey) OrderingAdvice() string {
+	return "lock the referencing rows of " + f.Child.Name + " first, ordered by a unique key"
 }
 
-func (d *Catalog) Orphan(f *Reference, child txnproto.Key) *diag.Error {
+func (d *Catalog) OrphanError(f *ForeignKey, child txnproto.Key) *diag.Error {
 	return diag.Errorf(diag.ForeignKeyViolation, "row %s violates foreign key constraint %q", d.RowName(child), f.Name)
 }
 
-// SuspendReferences stops the checks of all foreign keys, as a dump does before it loads its rows.
-func (d *Catalog) SuspendReferences() {
-	d.Declared.Unchecked = true
+// SuspendForeignKeys stops the checks of all foreign keys, as a dump does before it loads its rows.
+func (d *Catalog) SuspendForeignKeys() {
+	d.Declared.ForeignKeysOff = true
 	for _, t := range d.Tables {
-		for _, f := range t.Refers {
-			d.Declared.Pending = append(d.Declared.Pending, func() {
+		for _, f := range t.ForeignKeys {
+			d.Declared.PendingForeignKeys = append(d.Declared.PendingForeignKeys, func() {
 				if d.Table(t.Name) == t {
 					f.Resume(d)
 				}
 			})
 		}
-		t.Refers, t.Referred = nil, nil
+		t.ForeignKeys, t.ReferencedBy = nil, nil
 	}
 }
 
-func (f *Reference) Resume(d *Catalog) {
-	if d.Table(f.To.Name) != f.To {
-		diag.Raise(diag.NotSupported, "dropping table %q, which foreign key %q references, is not supported", f.To.Name, f.Name)
+func (f *ForeignKey) Resume(d *Catalog) {
+	if d.Table(f.Parent.Name) != f.Parent {
+		diag.Raise(diag.NotSupported, "dropping table %q, which foreign key %q references, is not supported", f.Parent.Name, f.Name)
 	}
-	f.From.Refers = append(f.From.Refers, f)
-	f.To.Referred = append(f.To.Referred, f)
+	f.Child.ForeignKeys = append(f.Child.ForeignKeys, f)
+	f.Parent.ReferencedBy = append(f.Parent.ReferencedBy, f)
 }
 
-// ResumeReferences puts the pending foreign keys into effect.
-func (d *Catalog) ResumeReferences() (err *diag.Error) {
+// ResumeForeignKeys puts the pending foreign keys into effect.
+func (d *Catalog) ResumeForeignKeys() (err *diag.Error) {
 	defer func() {
 		if err != nil { // its position is in another statement
 			err.At, err.Text = -1, "in a foreign key: "+err.Text
 		}
 	}()
 	defer diag.Catch(&err)
-	pending := d.Declared.Pending
-	d.Declared.Unchecked, d.Declared.Pending = false, nil
+	pending := d.Declared.PendingForeignKeys
+	d.Declared.ForeignKeysOff, d.Declared.PendingForeignKeys = false, nil
 	for _, add := range pending {
 		add()
 	}

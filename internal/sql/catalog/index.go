@@ -29,10 +29,10 @@ type Index struct {
 	Name    string
 	Columns []int
 	Unique  bool
-	Number  int // of its range
+	RangeID int // of its range
 
 	// A partial index has entries only for the rows that satisfy where.
-	Where     *expr.Expression
+	Where     *expr.Expr
 	WhereTree nodes.Node
 
 	Table          *Table
@@ -45,20 +45,20 @@ type Index struct {
 }
 
 const (
-	PlaceBits  = txnproto.RelationBits
-	PlaceMask  = 1<<PlaceBits - 1
-	Middle     = 1 << (PlaceBits - 1) // the place of 0
+	OffsetBits = txnproto.RelationBits
+	OffsetMask = 1<<OffsetBits - 1
+	ZeroOffset = 1 << (OffsetBits - 1) // the place of 0
 	rankBits   = 18
 	RowBits    = 24
-	MostRanges = 127
+	MaxRanges  = 127
 )
 
-// NewIndex gives the index its range of keys.
-func (d *Catalog) NewIndex(t *Table, x *Index, rows bool) {
-	if len(d.Ranges) == MostRanges {
-		diag.Raise(diag.NotSupported, "more than the limit of %d tables and indexes", MostRanges)
+// AllocateRange gives the index its range of keys.
+func (d *Catalog) AllocateRange(t *Table, x *Index, rows bool) {
+	if len(d.Ranges) == MaxRanges {
+		diag.Raise(diag.NotSupported, "more than the limit of %d tables and indexes", MaxRanges)
 	}
-	x.Number, x.fold = len(d.Ranges), d.Semantics.Fold
+	x.RangeID, x.fold = len(d.Ranges), d.Semantics.Fold
 	r := rangeOwner{t, x}
 	if rows {
 		r.Index = nil
@@ -84,9 +84,9 @@ func (x *Index) Primary() bool { return x == &x.Table.Key }
 func (x *Index) Ordered() bool { return len(x.Labels.Counts) == 0 && !x.tiedLowest }
 
 // Start is the first key of the index's range, and end the one after its last.
-func (x *Index) Start() txnproto.Key { return txnproto.Key(x.Number) << PlaceBits }
+func (x *Index) Start() txnproto.Key { return txnproto.Key(x.RangeID) << OffsetBits }
 
-func (x *Index) End() txnproto.Key { return txnproto.Key(x.Number+1) << PlaceBits }
+func (x *Index) End() txnproto.Key { return txnproto.Key(x.RangeID+1) << OffsetBits }
 
 // lowBits is the number of bits that tell apart the entries with one label or narrow value.
 func (x *Index) lowBits() int {
@@ -97,7 +97,7 @@ func (x *Index) lowBits() int {
 }
 
 func (x *Index) label(values []value.Value, s storage.Side) *storage.Label {
-	return x.Labels.Of(x.Folded(values), s, 1<<(PlaceBits-x.lowBits()))
+	return x.Labels.LabelOf(x.Folded(values), s, 1<<(OffsetBits-x.lowBits()))
 }
 
 // Folded returns values as the index compares them.
@@ -105,7 +105,7 @@ func (x *Index) Folded(values []value.Value) []value.Value {
 	for i, at := range x.Columns[:min(len(values), len(x.Columns))] {
 		if x.Table.Columns[at].FoldCase && values[i].Kind() == value.Text {
 			values = slices.Clone(values)
-			values[i] = x.fold.Apply(values[i])
+			values[i] = x.fold.Fold(values[i])
 		}
 	}
 	return values
@@ -117,21 +117,21 @@ func (x *Index) span(n uint64) storage.KeyRange {
 	return storage.KeyRange{First: k, End: k + 1<<x.lowBits()}
 }
 
-// At returns the keys of the entries with those values in the first columns. Unless they are all
+// KeysOf returns the keys of the entries with those values in the first columns. Unless they are all
 // the columns of a unique index and none is null, the keys may include other entries.
-func (x *Index) At(values []value.Value) storage.KeyRange {
+func (x *Index) KeysOf(values []value.Value) storage.KeyRange {
 	switch {
 	case x.Direct && values[0].IsNull():
 		return storage.KeyRange{First: x.Start(), End: x.Start() + 1<<RowBits}
 	case x.Direct:
-		k := x.Start() | x.Whole56(values[0])
+		k := x.Start() | x.DirectOffset(values[0])
 		return storage.KeyRange{First: k, End: k + 1}
 	case x.Narrow && values[0].IsNull():
 		return x.span(0)
 	case x.Narrow:
 		return x.span(uint64(min(max(values[0].Int()+1<<31, 1), math.MaxUint32)))
 	case len(values) < len(x.Columns), x.Unique && len(values) == len(x.Columns) && slices.ContainsFunc(values, value.Value.IsNull):
-		return storage.KeyRange{First: x.span(x.label(values, storage.Below).Value).First, End: x.span(x.label(values, storage.Above).Value).End}
+		return storage.KeyRange{First: x.span(x.label(values, storage.Before).Value).First, End: x.span(x.label(values, storage.After).Value).End}
 	}
 	l := x.label(values, storage.Exactly)
 	if !x.Unique {
@@ -145,41 +145,41 @@ func (x *Index) At(values []value.Value) storage.KeyRange {
 }
 
 // LowestDirect is the least value of a direct index. Entries with a null lie below it.
-const LowestDirect = -Middle + 1<<RowBits
+const LowestDirect = -ZeroOffset + 1<<RowBits
 
-// Whole56 is the place of an integer in a direct index.
-func (x *Index) Whole56(v value.Value) txnproto.Key {
-	if v.Int() >= Middle || v.Int() < LowestDirect {
-		diag.Raise(diag.TooLarge, "%s: key %d is out of range: want %d to %d", x.Name, v.Int(), LowestDirect, Middle-1)
+// DirectOffset is the place of an integer in a direct index.
+func (x *Index) DirectOffset(v value.Value) txnproto.Key {
+	if v.Int() >= ZeroOffset || v.Int() < LowestDirect {
+		diag.Raise(diag.TooLarge, "%s: key %d is out of range: want %d to %d", x.Name, v.Int(), LowestDirect, ZeroOffset-1)
 	}
-	return txnproto.Key(v.Int() + Middle)
+	return txnproto.Key(v.Int() + ZeroOffset)
 }
 
-// Limit is one end of a range of values. A null value means that there is none.
-type Limit struct {
+// RangeEnd is one end of a range of values. A null value means that there is none.
+type RangeEnd struct {
 	Value value.Value
 	Open  bool // the value itself is excluded
 }
 
-// Within returns the keys that start with values and whose next column is not null and within the
+// KeysBetween returns the keys that start with values and whose next column is not null and within the
 // limits. REQUIRES: the limits of a direct or narrow index are integers.
-func (x *Index) Within(values []value.Value, low, high Limit) storage.KeyRange {
+func (x *Index) KeysBetween(values []value.Value, low, high RangeEnd) storage.KeyRange {
 	if x.Direct || x.Narrow {
-		return x.withinIntegers(low, high)
+		return x.keysBetweenIntegers(low, high)
 	}
-	bound := func(l Limit, closed storage.Side) *storage.Label {
+	bound := func(l RangeEnd, closed storage.Side) *storage.Label {
 		if l.Open {
 			closed = -closed
 		}
 		return x.label(append(slices.Clip(values), l.Value), closed)
 	}
 	low.Open = low.Open || low.Value.IsNull()
-	first := bound(low, storage.Below)
+	first := bound(low, storage.Before)
 	var last *storage.Label
 	if high.Value.IsNull() {
-		last = x.label(values, storage.Above)
+		last = x.label(values, storage.After)
 	} else {
-		last = bound(high, storage.Above)
+		last = bound(high, storage.After)
 	}
 	if !first.Less(last) {
 		return storage.KeyRange{}
@@ -187,8 +187,8 @@ func (x *Index) Within(values []value.Value, low, high Limit) storage.KeyRange {
 	return storage.KeyRange{First: x.span(first.Value).First, End: x.span(last.Value).End}
 }
 
-func (x *Index) withinIntegers(low, high Limit) storage.KeyRange {
-	first, last := int64(LowestDirect), int64(Middle-1)
+func (x *Index) keysBetweenIntegers(low, high RangeEnd) storage.KeyRange {
+	first, last := int64(LowestDirect), int64(ZeroOffset-1)
 	if x.Narrow {
 		first, last = math.MinInt32, math.MaxInt32
 	}
@@ -205,7 +205,7 @@ func (x *Index) withinIntegers(low, high Limit) storage.KeyRange {
 	if first > last {
 		return storage.KeyRange{}
 	}
-	return storage.KeyRange{First: x.At([]value.Value{value.IntValue(first)}).First, End: x.At([]value.Value{value.IntValue(last)}).End}
+	return storage.KeyRange{First: x.KeysOf([]value.Value{value.NewInt(first)}).First, End: x.KeysOf([]value.Value{value.NewInt(last)}).End}
 }
 
 // Values returns the row's values in the columns of the index, and whether none is null.
@@ -219,12 +219,12 @@ func (x *Index) Values(row []value.Value) ([]value.Value, bool) {
 
 // Covers reports whether a row has an entry.
 func (x *Index) Covers(d *Catalog, row []value.Value) bool {
-	return x.Where == nil || x.Where.Eval(&expr.Frame{Run: d.NewEnv(), Rows: [][]value.Value{row}}).IsTrue()
+	return x.Where == nil || x.Where.Eval(&expr.Frame{Env: d.NewEnv(), Rows: [][]value.Value{row}}).IsTrue()
 }
 
 // Changes reports whether an update that keeps the primary key replaces the row's entry.
 func (x *Index) Changes(d *Catalog, old, row []value.Value) bool {
-	return value.Differ(old, row, x.Columns) || x.Covers(d, old) != x.Covers(d, row)
+	return value.ColumnsDiffer(old, row, x.Columns) || x.Covers(d, old) != x.Covers(d, row)
 }
 
 // Entry returns the key of the entry that leads to a row, and false if the index omits the row.
@@ -242,48 +242,48 @@ func (x *Index) Entry(d *Catalog, row []value.Value, key txnproto.Key) (txnproto
 	switch {
 	case !x.Unique:
 		x.tiedLowest = x.tiedLowest || x.Narrow && values[0].Int() == math.MinInt32
-		return x.At(values).First | d.shortRow(key), true
+		return x.KeysOf(values).First | d.shortRowID(key), true
 	case complete:
-		return x.At(values).First, true
+		return x.KeysOf(values).First, true
 	case x.Direct:
-		return x.Start() | d.shortRow(key), true
+		return x.Start() | d.shortRowID(key), true
 	default:
-		return x.At(append(values, value.IntValue(int64(key)))).First, true
+		return x.KeysOf(append(values, value.NewInt(int64(key)))).First, true
 	}
 }
 
-// shortRow identifies a row in RowBits. Small integer keys keep their order.
-func (d *Catalog) shortRow(key txnproto.Key) txnproto.Key {
+// shortRowID identifies a row in RowBits. Small integer keys keep their order.
+func (d *Catalog) shortRowID(key txnproto.Key) txnproto.Key {
 	const half = 1 << (RowBits - 1)
-	t := d.Ranges[key>>PlaceBits].Table
-	if place := key&PlaceMask - Middle; place < half && t.Key.Direct {
+	t := d.Ranges[key>>OffsetBits].Table
+	if place := key&OffsetMask - ZeroOffset; place < half && t.Key.Direct {
 		return place
 	}
-	id, ok := t.Short[key]
+	id, ok := t.ShortIDs[key]
 	if !ok {
-		if len(t.Short) == half {
+		if len(t.ShortIDs) == half {
 			diag.Raise(diag.TooLarge, "%s: more than the limit of 2^23 rows in a non-unique index", t.Name)
 		}
-		if t.Short == nil {
-			t.Short = map[txnproto.Key]txnproto.Key{}
+		if t.ShortIDs == nil {
+			t.ShortIDs = map[txnproto.Key]txnproto.Key{}
 		}
-		id = half | txnproto.Key(len(t.Short))
-		t.Short[key] = id
+		id = half | txnproto.Key(len(t.ShortIDs))
+		t.ShortIDs[key] = id
 	}
 	return id
 }
 
-// text returns the column values of the entry with key k, or "end" if there is no such entry.
-func (x *Index) text(k txnproto.Key) string {
-	place := uint64(k & PlaceMask)
+// describeKey returns the column values of the entry with key k, or "end" if there is no such entry.
+func (x *Index) describeKey(k txnproto.Key) string {
+	place := uint64(k & OffsetMask)
 	var values []value.Value
 	switch high := place >> x.lowBits(); {
 	case x.Direct && place < 1<<RowBits, x.Narrow && high == 0:
 		values = []value.Value{{}}
 	case x.Direct:
-		values = []value.Value{value.IntValue(int64(place) - Middle)}
+		values = []value.Value{value.NewInt(int64(place) - ZeroOffset)}
 	case x.Narrow:
-		values = []value.Value{value.IntValue(int64(high) - 1<<31)}
+		values = []value.Value{value.NewInt(int64(high) - 1<<31)}
 	case x.Unique:
 		values = x.Labels.Find(high, place&(1<<rankBits-1))
 	default:
@@ -301,11 +301,11 @@ func (x *Index) text(k txnproto.Key) string {
 
 const MaxUsedColumn = 63
 
-// Int64Word is the word of an index's entry: the key of the row that it leads to.
-func Int64Word(k txnproto.Key) txnproto.Value { return txnproto.Value(k) }
+// EntryValue is the word of an index's entry: the key of the row that it leads to.
+func EntryValue(k txnproto.Key) txnproto.Value { return txnproto.Value(k) }
 
-// Fit returns v as the index's column has it, and false where none can be equal to it.
-func (x *Index) Fit(i int, v value.Value) (value.Value, bool) {
+// SearchKey returns v as the index's column has it, and false where none can be equal to it.
+func (x *Index) SearchKey(i int, v value.Value) (value.Value, bool) {
 	t := &x.Table.Columns[x.Columns[i]].Type
 	if v.IsNull() {
 		return v, false
@@ -314,14 +314,14 @@ func (x *Index) Fit(i int, v value.Value) (value.Value, bool) {
 	if v.Kind() != t.Kind {
 		w = value.Convert(v, t.Kind, t.Name)
 	}
-	w = t.Time.Exact().Convert(w)
-	if t.Pads {
+	w = t.Time.WithoutPrecision().Convert(w)
+	if t.BlankPadded {
 		w = value.TrimPadding(w)
 	}
-	return w, v.Kind() == value.Text || value.Order(v, w) == 0
+	return w, v.Kind() == value.Text || value.Compare(v, w) == 0
 }
 
-func Duplicate(t *Table, x *Index, row []value.Value) *diag.Error {
+func DuplicateKeyError(t *Table, x *Index, row []value.Value) *diag.Error {
 	var columns, values []string
 	for _, at := range x.Columns {
 		columns, values = append(columns, t.Columns[at].Name), append(values, row[at].String())

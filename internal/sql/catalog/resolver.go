@@ -34,7 +34,7 @@ type TypeSpec struct {
 	Labels          []string // of an enum
 }
 
-func (r *Resolver) TableNamed(n *nodes.RangeVar) *Table {
+func (r *Resolver) Table(n *nodes.RangeVar) *Table {
 	t := r.DB.Table(n.Relname)
 	if t == nil {
 		r.Fail(diag.UndefinedTable, n.Relname, "relation %q does not exist", n.Relname)
@@ -42,7 +42,7 @@ func (r *Resolver) TableNamed(n *nodes.RangeVar) *Table {
 	return t
 }
 
-func (r *Resolver) ColumnsNamed(t *Table, list []string) []int {
+func (r *Resolver) Columns(t *Table, list []string) []int {
 	var all []int
 	for _, name := range list {
 		at := t.Column(name)
@@ -54,7 +54,7 @@ func (r *Resolver) ColumnsNamed(t *Table, list []string) []int {
 	return all
 }
 
-func (r *Resolver) SequenceNamed(name string) *Sequence {
+func (r *Resolver) Sequence(name string) *Sequence {
 	q := r.DB.Sequence(name)
 	if q == nil {
 		r.Fail(diag.UndefinedTable, name, "relation %q does not exist", name)
@@ -69,20 +69,20 @@ func (r *Resolver) SequenceArgument(call *nodes.FuncCall) *Sequence {
 		n = cast.Arg
 	}
 	name := ""
-	for _, t := range sqltext.Tokens(ast.Argument(n)) {
+	for _, t := range sqltext.Tokens(ast.ConstText(n)) {
 		if name = strings.ToLower(t.Text); t.Kind == sqltext.Quoted && !t.Unclosed {
 			name = strings.ReplaceAll(t.Text[1:len(t.Text)-1], `""`, `"`)
 		}
 	}
 	if name == "" {
-		r.Beyond(ast.LastName(call.Funcname), "a sequence name that is not a string literal")
+		r.Unsupported(ast.LastName(call.Funcname), "a sequence name that is not a string literal")
 	}
-	return r.SequenceNamed(name)
+	return r.Sequence(name)
 }
 
 func (r *Resolver) TypeOf(n *nodes.TypeName) value.Type {
 	if n.ArrayBounds.Len() > 0 {
-		r.Beyond("[", "an array type")
+		r.Unsupported("[", "an array type")
 	}
 	path := ast.Names(n.Names)
 	name := path[len(path)-1]
@@ -110,7 +110,7 @@ func (r *Resolver) TypeOf(n *nodes.TypeName) value.Type {
 }
 
 func (r *Resolver) PostgresType(name string, limits []int) value.Type {
-	t, ok := value.Types[cmp.Or(value.SerialTypes[name], name)]
+	t, ok := value.BuiltinTypes[cmp.Or(value.SerialTypes[name], name)]
 	switch kind, isTime := value.TimeKinds[name]; {
 	case r.DB.Declared.Enums[name] != nil:
 		return value.Type{Kind: value.Text, Name: value.EnumType, Domain: r.DB.Declared.Enums[name]}
@@ -119,19 +119,19 @@ func (r *Resolver) PostgresType(name string, limits []int) value.Type {
 	case r.DB.Declared.RefusedTypes[name]: // already reported
 		r.Fail("42704", name, "type %q does not exist", name)
 	case !ok:
-		r.Beyond(name, "type "+name)
+		r.Unsupported(name, "type "+name)
 	case isTime:
 		t.Time = r.DB.Times.TypeOf(kind, limits)
 	case len(limits) > 0:
-		t.Most = limits[0]
+		t.Size = limits[0]
 		if t.Kind == value.Numeric {
 			if t.Scale = 0; len(limits) > 1 {
 				t.Scale = limits[1]
 			}
 			r.RefuseIf(t.Scale > 1000, name, "a scale above 1000")
 		}
-	case t.Pads:
-		t.Most = 1
+	case t.BlankPadded:
+		t.Size = 1
 	}
 	return t
 }
@@ -140,7 +140,7 @@ func (r *Resolver) PostgresType(name string, limits []int) value.Type {
 func (r *Resolver) SkippedType(n *nodes.TypeName) string {
 	path := ast.Names(n.Names)
 	name := path[len(path)-1]
-	if _, builtin := value.Types[name]; builtin && (len(path) == 1 || path[0] == "pg_catalog") {
+	if _, builtin := value.BuiltinTypes[name]; builtin && (len(path) == 1 || path[0] == "pg_catalog") {
 		return ""
 	}
 	return r.DB.Declared.SkippedTypes[name]

@@ -12,11 +12,11 @@ import (
 	"interleave/txnproto"
 )
 
-// ColumnsOf reads a row's columns.
-func (d *Catalog) ColumnsOf(t *Table, r *txnproto.Row) []value.Value {
+// ReadRow reads a row's columns.
+func (d *Catalog) ReadRow(t *Table, r *txnproto.Row) []value.Value {
 	row := make([]value.Value, len(t.Columns))
 	if r.Value < 0 {
-		d.Made[-r.Value-1].Row(r.Key, row)
+		d.Generated[-r.Value-1].FillRow(r.Key, row)
 		return row
 	}
 	d.Records.Get(r.Value, row)
@@ -26,11 +26,11 @@ func (d *Catalog) ColumnsOf(t *Table, r *txnproto.Row) []value.Value {
 // AppendRow appends what the value v of key k refers to, as one line of text: the columns of
 // a row separated by commas, or the number that an index entry holds.
 func (d *Catalog) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte {
-	r := d.Ranges[k>>PlaceBits]
+	r := d.Ranges[k>>OffsetBits]
 	if r.Index != nil {
 		return strconv.AppendInt(b, int64(v), 10)
 	}
-	for i, c := range d.ColumnsOf(r.Table, &txnproto.Row{Key: k, Value: v}) {
+	for i, c := range d.ReadRow(r.Table, &txnproto.Row{Key: k, Value: v}) {
 		if i > 0 {
 			b = append(b, ',')
 		}
@@ -47,7 +47,7 @@ func (d *Catalog) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte {
 }
 
 // InitialKeys is the bound of all keys that rows of the start can have.
-func (d *Catalog) InitialKeys() uint64 { return uint64(len(d.Ranges)) << PlaceBits }
+func (d *Catalog) InitialKeys() uint64 { return uint64(len(d.Ranges)) << OffsetBits }
 
 // Initial returns the word of a row of the start. REQUIRES: there is one.
 func (d *Catalog) Initial(k txnproto.Key) txnproto.Value { return d.Rows.Get(k).Value }
@@ -57,27 +57,27 @@ func (d *Catalog) From(k txnproto.Key) (txnproto.Key, bool) { return d.Rows.From
 
 // InitialRows counts the rows and index entries before a run, without reading them.
 func (d *Catalog) InitialRows() int64 {
-	return int64(d.Rows.Rows.Len()) + d.Rows.GeneratedIn(storage.KeyRange{First: 0, End: txnproto.Key(d.InitialKeys())})
+	return int64(d.Rows.Rows.Len()) + d.Rows.CountGenerated(storage.KeyRange{First: 0, End: txnproto.Key(d.InitialKeys())})
 }
 
 // ScanInitial yields a table's rows before the run. It does not store generated rows.
 func (d *Catalog) ScanInitial(t *Table) iter.Seq2[txnproto.Key, []value.Value] {
 	return func(yield func(txnproto.Key, []value.Value) bool) {
-		storage.CheckExamined(d.Rows.GeneratedIn(storage.KeyRange{First: t.Key.Start(), End: t.Key.End()}), storage.MaxAudited)
+		storage.CheckExamined(d.Rows.CountGenerated(storage.KeyRange{First: t.Key.Start(), End: t.Key.End()}), storage.MaxAudited)
 		for k, ok := d.From(t.Key.Start()); ok && k < t.Key.End(); k, ok = d.From(k + 1) {
-			if row := d.Rows.Get(k); !yield(k, d.ColumnsOf(t, &row)) {
+			if row := d.Rows.Get(k); !yield(k, d.ReadRow(t, &row)) {
 				return
 			}
 		}
 	}
 }
 
-// StartsWithAtMost reports whether a table has at most n initial rows. It counts only as far as needed.
-func (d *Catalog) StartsWithAtMost(t *Table, n int) bool {
-	for t.Counted <= n && t.uncounted != t.Key.End() {
-		k, ok := d.From(max(t.uncounted, t.Key.Start()))
-		if t.uncounted = t.Key.End(); ok && k < t.Key.End() {
-			t.Counted, t.uncounted = t.Counted+1, k+1
+// HasAtMost reports whether a table has at most n initial rows. It counts only as far as needed.
+func (d *Catalog) HasAtMost(t *Table, n int) bool {
+	for t.Counted <= n && t.countFrom != t.Key.End() {
+		k, ok := d.From(max(t.countFrom, t.Key.Start()))
+		if t.countFrom = t.Key.End(); ok && k < t.Key.End() {
+			t.Counted, t.countFrom = t.Counted+1, k+1
 		}
 	}
 	return t.Counted <= n
@@ -88,14 +88,14 @@ func StoredBytes(t *Table, row []value.Value) int64 {
 	return int64(storage.EntryBytes*(1+len(t.Indexes))) + storage.RowBytes(row, 8)
 }
 
-// Empty takes all rows of a table and their entries away.
-func (d *Catalog) Empty(t *Table) {
-	d.TakeOut(t)
+// Truncate takes all rows of a table and their entries away.
+func (d *Catalog) Truncate(t *Table) {
+	d.Materialize(t)
 	for i, r := range d.Ranges {
 		if r.Table != t {
 			continue
 		}
-		for k, ok := d.Rows.From(txnproto.Key(i) << PlaceBits); ok && k < txnproto.Key(i+1)<<PlaceBits; k, ok = d.Rows.From(k + 1) {
+		for k, ok := d.Rows.From(txnproto.Key(i) << OffsetBits); ok && k < txnproto.Key(i+1)<<OffsetBits; k, ok = d.Rows.From(k + 1) {
 			d.Rows.Rows.Delete(k)
 		}
 	}
@@ -134,7 +134,7 @@ func (d *Catalog) rebuildIndex(x *Index) {
 	var all []indexed
 	for k, ok := d.Rows.From(x.Start()); ok && k < x.End(); k, ok = d.Rows.From(k + 1) {
 		stored := d.Rows.Get(txnproto.Key(d.Rows.Get(k).Value))
-		row := slices.Clone(d.ColumnsOf(x.Table, &stored))
+		row := slices.Clone(d.ReadRow(x.Table, &stored))
 		values, _ := x.Values(row)
 		all = append(all, indexed{storage.Label{Tuple: x.Folded(values)}, stored.Key, row})
 		d.Rows.Rows.Delete(k)
@@ -143,6 +143,6 @@ func (d *Catalog) rebuildIndex(x *Index) {
 	x.Labels, x.LastSeen = storage.Labels{}, 0
 	for i := range all {
 		entry, _ := x.Entry(d, all[i].row, all[i].key)
-		d.Rows.Rows.Set(entry, Int64Word(all[i].key))
+		d.Rows.Rows.Set(entry, EntryValue(all[i].key))
 	}
 }

@@ -20,19 +20,19 @@ type Table struct {
 	Key             Index // the rows themselves, by their primary key
 	Indexes         []*Index
 	DeclaredIndexes int          // how many of them CREATE TABLE declared
-	References      int          // in compiled FROM clauses
-	Counted         int          // initial rows found so far by StartsWithAtMost
-	uncounted       txnproto.Key // where that count resumes; 0: at the start
-	Checks          []Check
+	TimesRead       int          // in compiled FROM clauses
+	Counted         int          // initial rows found so far by HasAtMost
+	countFrom       txnproto.Key // where that count resumes; 0: at the start
+	Checks          []CheckConstraint
 	Triggers        []Trigger
 	Unsupported     []string       // the refusals of the checks and indexes that an insert or update needs
-	Refers          []*Reference   // to other tables
-	Referred        []*Reference   // by others
+	ForeignKeys     []*ForeignKey  // to other tables
+	ReferencedBy    []*ForeignKey  // by others
 	Written         []txnproto.Key // rows that clients have tried to write; see NoteWrite
-	Rowid           rowid
-	Heap            heap
-	Numbers         Sequence                      // of rows without a primary key
-	Short           map[txnproto.Key]txnproto.Key // see shortRow
+	Rowid           rowidState
+	Heap            heapStats
+	RowNumbers      Sequence                      // of rows without a primary key
+	ShortIDs        map[txnproto.Key]txnproto.Key // see shortRowID
 }
 
 func (t *Table) Column(name string) int {
@@ -55,8 +55,8 @@ func (t *Table) LeadsIndex(column int) bool {
 	return false
 }
 
-// UpdateStrength is the lock mode for changing the columns: FOR UPDATE if one is in a unique key.
-func (t *Table) UpdateStrength(columns []int) txnproto.Strength {
+// UpdateLockMode is the lock mode for changing the columns: FOR UPDATE if one is in a unique key.
+func (t *Table) UpdateLockMode(columns []int) txnproto.Strength {
 	covers := func(x *Index) bool {
 		return x.Unique && x.Where == nil && slices.ContainsFunc(columns, func(at int) bool { return slices.Contains(x.Columns, at) })
 	}
@@ -99,9 +99,9 @@ func (t *Table) CompactWritten() {
 
 type Column struct {
 	expr.Attribute
-	Fallback *expr.Expression // the default; nil: null
-	OnUpdate *expr.Expression // MySQL's ON UPDATE; may be nil
-	Sequence *Sequence        // of a serial column, or one that is generated as identity
+	DefaultExpr *expr.Expr // the default; nil: null
+	OnUpdate    *expr.Expr // MySQL's ON UPDATE; may be nil
+	Sequence    *Sequence  // of a serial column, or one that is generated as identity
 
 	UnsupportedDefault string // its refusal
 
@@ -113,37 +113,37 @@ type Column struct {
 func (col *Column) DefaultValue(f *expr.Frame) value.Value {
 	switch {
 	case col.AutoIncrement: // the engine replaces the 0
-		return value.IntValue(0)
+		return value.NewInt(0)
 	case col.Sequence != nil:
-		return value.IntValue(f.Run.Draw(col.Sequence))
-	case col.Fallback != nil:
-		return col.Type.Take(col.Fallback.Eval(f))
+		return value.NewInt(f.Env.Draw(col.Sequence))
+	case col.DefaultExpr != nil:
+		return col.Type.Coerce(col.DefaultExpr.Eval(f))
 	default:
 		return value.Value{}
 	}
 }
 
-type Check struct {
+type CheckConstraint struct {
 	Name string
-	Cond *expr.Expression
+	Cond *expr.Expr
 }
 
-// rowid is the state for SQLite's INTEGER PRIMARY KEY, which numbers rows inserted without a key.
-type rowid struct {
+// rowidState is the state for SQLite's INTEGER PRIMARY KEY, which numbers rows inserted without a key.
+type rowidState struct {
 	Aliased bool  // the primary key is one column of type INTEGER; INT does not count
 	Hint    int64 // the latest number assigned
 
 	Counters *Table // with AUTOINCREMENT, sqlite_sequence
 }
 
-const SQLiteSequence = "sqlite_sequence"
+const CounterTable = "sqlite_sequence"
 
 // Once ANALYZE has run, PostgreSQL scans a table instead of using its indexes if the table is small, or
 // if a statement reads much of it. A serializable transaction then takes a predicate lock on the whole
 // table, and conflicts with all its writers.
 
-// heap estimates the size of a table as the planner sees it, and records its serializable accesses.
-type heap struct {
+// heapStats estimates the size of a table as the planner sees it, and records its serializable accesses.
+type heapStats struct {
 	Sampled     bool
 	SampleRows  int // the first initial rows, and those inserted since
 	SampleBytes int64
@@ -153,7 +153,7 @@ type heap struct {
 	Written     bool
 }
 
-func (h *heap) Sample(row []value.Value) {
+func (h *heapStats) Sample(row []value.Value) {
 	const rowHeader = 28 // with the line pointer
 	h.SampleRows++
 	h.SampleBytes += rowHeader + storage.RowBytes(row, 4)

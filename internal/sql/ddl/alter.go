@@ -15,39 +15,39 @@ import (
 	"interleave/txnproto"
 )
 
-// Alter runs the forms of ALTER TABLE with which dumps and migrations complete a table.
-func (c *Compiler) Alter(n *nodes.AlterTableStmt) {
+// AlterTable runs the forms of ALTER TABLE with which dumps and migrations complete a table.
+func (c *Compiler) AlterTable(n *nodes.AlterTableStmt) {
 	if n.Missing_ok && c.DB.Table(n.Relation.Relname) == nil {
 		return
 	}
-	t := c.lookup.TableNamed(n.Relation)
+	t := c.lookup.Table(n.Relation)
 	for i, item := range n.Cmds.Items {
-		c.Attempt(func() { c.alterCommand(t, item.(*nodes.AlterTableCmd), i) })
+		c.Try(func() { c.alterCommand(t, item.(*nodes.AlterTableCmd), i) })
 	}
 }
 
 // alterCommand runs the statement's command i.
 func (c *Compiler) alterCommand(t *catalog.Table, cmd *nodes.AlterTableCmd, i int) {
-	target := func() *catalog.Column { return &t.Columns[c.lookup.ColumnsNamed(t, []string{cmd.Name})[0]] }
+	target := func() *catalog.Column { return &t.Columns[c.lookup.Columns(t, []string{cmd.Name})[0]] }
 	switch nodes.AlterTableType(cmd.Subtype) {
 	case nodes.AT_AddConstraint:
 		if k := cmd.Def.(*nodes.Constraint); k.Contype == nodes.CONSTR_PRIMARY {
 			c.addPrimaryKey(t, k)
 		} else {
-			c.constrain(t, k, -1)
+			c.addConstraint(t, k, -1)
 		}
 	case nodes.AT_ColumnDefault:
 		col := target()
-		col.Sequence, col.Fallback, col.AutoIncrement, col.UnsupportedDefault = nil, nil, false, ""
+		col.Sequence, col.DefaultExpr, col.AutoIncrement, col.UnsupportedDefault = nil, nil, false, ""
 		if cmd.Def != nil {
-			col.Fallback = c.columnDefault(col, cmd.Def)
+			col.DefaultExpr = c.columnDefault(col, cmd.Def)
 		}
 	case nodes.AT_AddIdentity:
 		col := target()
 		col.Sequence = c.CreateSequence(t.Name+"_"+col.Name+"_seq", c.identityOptions(i))
 		col.Sequence.Owner, col.AutoIncrement = t, c.rules.AutoIncrement
 	case nodes.AT_AddIndex:
-		c.Index(cmd.Def.(*nodes.IndexStmt))
+		c.CreateIndex(cmd.Def.(*nodes.IndexStmt))
 	case nodes.AT_AddColumn:
 		c.appendColumn(t, cmd.Def.(*nodes.ColumnDef), cmd.Missing_ok)
 	case nodes.AT_AlterColumnType:
@@ -68,7 +68,7 @@ func (c *Compiler) alterCommand(t *catalog.Table, cmd *nodes.AlterTableCmd, i in
 			t.SetAutoIncrement(o)
 		}
 	default:
-		c.Beyond("alter", "ALTER TABLE other than ADD, MODIFY, or setting a default, NOT NULL or an identity")
+		c.Unsupported("alter", "ALTER TABLE other than ADD, MODIFY, or setting a default, NOT NULL or an identity")
 	}
 }
 
@@ -89,7 +89,7 @@ func (c *Compiler) completeColumn(t *catalog.Table, elements []Element, at int) 
 			c.addPrimaryKey(t, &key)
 		}
 	}
-	c.constrainAll(t, elements)
+	c.addConstraints(t, elements)
 	c.ownSequence(t, at)
 }
 
@@ -97,7 +97,7 @@ func (c *Compiler) completeColumn(t *catalog.Table, elements []Element, at int) 
 func (c *Compiler) modifyColumn(t *catalog.Table, cmd *nodes.AlterTableCmd) {
 	def, _ := cmd.Def.(*nodes.ColumnDef)
 	c.RefuseIf(cmd.Name != "" || def == nil, "type", "changing a column's type")
-	at := c.lookup.ColumnsNamed(t, []string{def.Colname})[0]
+	at := c.lookup.Columns(t, []string{def.Colname})[0]
 	old, col := t.Columns[at], c.newColumn(t, def)
 	c.RefuseIf(!reflect.DeepEqual(old.Type, col.Type) || old.FoldCase != col.FoldCase, def.Colname, "changing a column's type or collation")
 	col.NotNull = col.NotNull || slices.Contains(t.Key.Columns, at)
@@ -131,12 +131,12 @@ var alterColumn = regexp.MustCompile(`(?i)\balter\s+column\b`)
 func (c *Compiler) identityOptions(i int) *nodes.List {
 	short, err := ast.ParsePostgres(alterColumn.ReplaceAllString(c.Text, "alter"))
 	if err != nil {
-		c.Beyond("identity", "this form of identity column")
+		c.Unsupported("identity", "this form of identity column")
 	}
 	cmd := short.(*nodes.AlterTableStmt).Cmds.Items[i].(*nodes.AlterTableCmd)
 	k, ok := cmd.Def.(*nodes.Constraint)
 	if !ok {
-		c.Beyond("identity", "this form of identity column")
+		c.Unsupported("identity", "this form of identity column")
 	}
 	return k.Options
 }
@@ -146,7 +146,7 @@ func (c *Compiler) addPrimaryKey(t *catalog.Table, k *nodes.Constraint) {
 	if t.Key.Columns != nil {
 		c.Fail("42P16", "primary", "multiple primary keys for table %q are not allowed", t.Name)
 	}
-	c.constrain(t, k, -1) // refuses a deferrable key
+	c.addConstraint(t, k, -1) // refuses a deferrable key
 	d := c.DB
 	old := slices.Clone(d.Rows.Try(txnproto.Op{Kind: txnproto.Scan, Key: t.Key.Start(), End: t.Key.End()}).Rows)
 	t.Key.Columns, t.Key.Name = c.keyColumns(t, k, -1), cmp.Or(k.Conname, t.Key.Name)
@@ -154,24 +154,24 @@ func (c *Compiler) addPrimaryKey(t *catalog.Table, k *nodes.Constraint) {
 		t.Columns[at].NotNull = true
 	}
 	if len(old) == 0 {
-		d.NewIndex(t, &t.Key, true) // a new range: the digests of stored runs depend on the keys
+		d.AllocateRange(t, &t.Key, true) // a new range: the digests of stored runs depend on the keys
 		return
 	}
-	d.Empty(t)
+	d.Truncate(t)
 	t.Key.ChooseLayout(t)
 	for i := range old {
-		row := d.ColumnsOf(t, &old[i])
+		row := d.ReadRow(t, &old[i])
 		values, ok := t.Key.Values(row)
 		if !ok {
 			c.Fail(diag.NotNullViolation, "primary", "the primary key of relation %q contains null values", t.Name)
 		}
-		key := t.Key.At(values).First
+		key := t.Key.KeysOf(values).First
 		if _, taken := d.Rows.Rows.Set(key, old[i].Value); taken {
-			panic(catalog.Duplicate(t, &t.Key, row))
+			panic(catalog.DuplicateKeyError(t, &t.Key, row))
 		}
 		for _, x := range t.Indexes {
 			if entry, ok := x.Entry(d.Catalog, row, key); ok {
-				d.Rows.Rows.Set(entry, catalog.Int64Word(key))
+				d.Rows.Rows.Set(entry, catalog.EntryValue(key))
 			}
 		}
 	}

@@ -26,7 +26,7 @@ func (c *Compiler) newColumn(t *catalog.Table, def *nodes.ColumnDef) catalog.Col
 	}
 	if o := ast.Option(def.Constraints, sqlgrammar.OnUpdate); o != nil {
 		c.Check.CheckExpression(o.Arg)
-		col.OnUpdate = c.exprs.Expression(o.Arg)
+		col.OnUpdate = c.exprs.Compile(o.Arg)
 	}
 	if name := col.Type.Name; name == "text" || name == value.EnumType || strings.HasPrefix(name, "character") {
 		col.Collation = ast.OptionText(ast.Option(def.Constraints, sqlgrammar.Collation))
@@ -43,7 +43,7 @@ func (c *Compiler) CreateEnum(n *nodes.CreateEnumStmt) {
 	if c.DB.Declared.Enums[name] != nil {
 		c.Fail("42710", name, "type %q already exists", name)
 	}
-	_, builtin := value.Types[name]
+	_, builtin := value.BuiltinTypes[name]
 	c.RefuseIf(builtin, name, "an enum with the name of a built-in type")
 	catalog.Put(&c.DB.Declared.Enums, name, &value.Domain{Labels: ast.Names(&nodes.List{Items: ast.Items(n.Vals)})})
 }

@@ -16,28 +16,28 @@ import (
 // AddIndex adds an index, with entries for the rows that are there.
 func (c *Compiler) AddIndex(t *catalog.Table, x *catalog.Index) {
 	if len(x.Columns) > 8 {
-		c.Beyond("", "an index on more than 8 columns")
+		c.Unsupported("", "an index on more than 8 columns")
 	}
-	c.DB.NewIndex(t, x, false)
+	c.DB.AllocateRange(t, x, false)
 	t.Indexes = append(t.Indexes, x)
 	s := &c.DB.Rows
-	c.DB.TakeOut(t)
+	c.DB.Materialize(t)
 	for k, ok := s.From(t.Key.Start()); ok && k < t.Key.End(); k, ok = s.From(k + 1) {
 		row := s.Get(k)
-		if entry, ok := x.Entry(c.DB.Catalog, c.DB.ColumnsOf(t, &row), k); ok {
+		if entry, ok := x.Entry(c.DB.Catalog, c.DB.ReadRow(t, &row), k); ok {
 			if s.Get(entry).Exists {
 				t.Indexes = t.Indexes[:len(t.Indexes)-1]
 				c.Fail(diag.UniqueViolation, x.Name, "could not create unique index %q", x.Name)
 			}
-			c.DB.Stored.Add("stored rows", storage.EntryBytes, 0)
-			s.Set(entry, catalog.Int64Word(k), true)
+			c.DB.InitialBytes.Add("stored rows", storage.EntryBytes, 0)
+			s.Set(entry, catalog.EntryValue(k), true)
 		}
 	}
 }
 
-// Index runs CREATE INDEX, or adds an index that a table definition contains.
-func (c *Compiler) Index(n *nodes.IndexStmt) {
-	t := c.lookup.TableNamed(n.Relation)
+// CreateIndex runs CREATE INDEX, or adds an index that a table definition contains.
+func (c *Compiler) CreateIndex(n *nodes.IndexStmt) {
+	t := c.lookup.Table(n.Relation)
 	if n.IfNotExists && slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return x.Name == n.Idxname }) {
 		return
 	}
@@ -50,17 +50,17 @@ func (c *Compiler) Index(n *nodes.IndexStmt) {
 		e := p.(*nodes.IndexElem)
 		if e.Expr != nil {
 			c.RefuseIf(n.Unique, n.Idxname, "a unique expression index")
-			c.SchemaCaveat(diag.OnAll, "an expression index on "+t.Name+" is ignored")
+			c.SchemaCaveat(diag.AllSystems, "an expression index on "+t.Name+" is ignored")
 			return
 		}
-		at := c.lookup.ColumnsNamed(t, []string{e.Name})[0]
+		at := c.lookup.Columns(t, []string{e.Name})[0]
 		c.checkKeyPart(e, &t.Columns[at], n.Unique)
 		if x.Columns = append(x.Columns, at); n.Isconstraint || suffix == "" {
 			suffix += "_" + e.Name
 		}
 	}
 	for _, p := range ast.Items(n.IndexIncludingParams) { // they affect neither the order nor uniqueness
-		c.lookup.ColumnsNamed(t, []string{p.(*nodes.IndexElem).Name})
+		c.lookup.Columns(t, []string{p.(*nodes.IndexElem).Name})
 	}
 	if n.WhereClause != nil {
 		x.Where, x.WhereTree = c.rowCondition(t, n.WhereClause), n.WhereClause
@@ -82,19 +82,19 @@ func PrefixLength(e *nodes.IndexElem) int {
 }
 
 func (c *Compiler) checkKeyPart(e *nodes.IndexElem, col *catalog.Column, unique bool) {
-	if n := PrefixLength(e); n > 0 && (col.Type.Most == 0 || n < col.Type.Most) {
+	if n := PrefixLength(e); n > 0 && (col.Type.Size == 0 || n < col.Type.Size) {
 		c.RefuseIf(unique, e.Name, "a unique index on a column prefix")
-		c.SchemaCaveat(diag.OnAll, "the index on a prefix of "+col.Name+" is simulated on the whole column")
+		c.SchemaCaveat(diag.AllSystems, "the index on a prefix of "+col.Name+" is simulated on the whole column")
 	}
 	if col.Type.Name == value.EnumType {
-		c.SchemaCaveat(diag.OnAll, "the index on the enum column "+col.Name+" is in alphabetical order")
+		c.SchemaCaveat(diag.AllSystems, "the index on the enum column "+col.Name+" is in alphabetical order")
 	}
 	c.RefuseIf(col.Type.Kind == value.Null, e.Name, "an index on a column without a type")
 }
 
 // skipsIndex reports whether an index calls a stored function. Only a write needs such an index.
 func (c *Compiler) skipsIndex(t *catalog.Table, n *nodes.IndexStmt) (skipped bool) {
-	ast.VisitTree(n, func(child nodes.Node) {
+	ast.Walk(n, func(child nodes.Node) {
 		if call, ok := child.(*nodes.FuncCall); ok && c.DB.Declared.Functions[ast.LastName(call.Funcname)] {
 			skipped = true
 			t.Unsupported = append(t.Unsupported, "an index on "+t.Name+": "+diag.Refusal(-1, "stored function "+ast.LastName(call.Funcname)).Text)

@@ -48,7 +48,7 @@ func (c *Compiler) declareTrigger(r sqltext.Routine) {
 		}
 	}
 	if r.Verb == "create" && (c.DB.Table(r.Table) != nil || !c.DB.Declared.Views[r.Table]) { // a view is refused where it is used
-		t := c.lookup.TableNamed(&nodes.RangeVar{Relname: r.Table})
+		t := c.lookup.Table(&nodes.RangeVar{Relname: r.Table})
 		t.Triggers = append(t.Triggers, catalog.Trigger{Routine: r, Line: c.Line})
 	}
 }

@@ -44,9 +44,9 @@ func (c *Compiler) CreateSequence(name string, options *nodes.List) *catalog.Seq
 	}
 	switch {
 	case given["cycle"] != 0:
-		c.Beyond("cycle", "a sequence with CYCLE")
+		c.Unsupported("cycle", "a sequence with CYCLE")
 	case given["cache"] > 1:
-		c.Beyond("cache", "a sequence with CACHE above 1")
+		c.Unsupported("cache", "a sequence with CACHE above 1")
 	case q.Step == 0 || start < q.Low || start > q.High:
 		c.Fail(diag.InvalidParameter, name, "sequence %q: want a nonzero increment and a start from %d to %d", name, q.Low, q.High)
 	case c.DB.Sequence(name) != nil:
@@ -71,11 +71,11 @@ func (c *Compiler) sequenceOwner(o *nodes.DefElem) *catalog.Table {
 	if len(path) < 2 {
 		return nil
 	}
-	return c.lookup.TableNamed(&nodes.RangeVar{Relname: path[len(path)-2]})
+	return c.lookup.Table(&nodes.RangeVar{Relname: path[len(path)-2]})
 }
 
 func (c *Compiler) AlterSequence(n *nodes.AlterSeqStmt) {
-	q := c.lookup.SequenceNamed(n.Sequence.Relname)
+	q := c.lookup.Sequence(n.Sequence.Relname)
 	for _, item := range ast.Items(n.Options) {
 		switch o := item.(*nodes.DefElem); {
 		case o.Defname == "owned_by":
@@ -83,7 +83,7 @@ func (c *Compiler) AlterSequence(n *nodes.AlterSeqStmt) {
 		case o.Defname == "restart" && o.Arg != nil:
 			q.Restart(c.optionValue(o))
 		default:
-			c.Beyond(o.Defname, "ALTER SEQUENCE other than OWNED BY or RESTART WITH")
+			c.Unsupported(o.Defname, "ALTER SEQUENCE other than OWNED BY or RESTART WITH")
 		}
 	}
 }

@@ -21,12 +21,12 @@ import (
 // checkSchema refuses a name that may denote another table than t. Tables share one namespace.
 func (c *Compiler) checkSchema(t *catalog.Table, schema string) {
 	if cmp.Or(schema, "public") != cmp.Or(t.Schema, "public") {
-		c.Beyond(t.Name, "using the same table name in two schemas")
+		c.Unsupported(t.Name, "using the same table name in two schemas")
 	}
 }
 
-// Create makes a table.
-func (c *Compiler) Create(n *nodes.CreateStmt) {
+// CreateTable makes a table.
+func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 	name := n.Relation.Relname
 	if t := c.DB.Table(name); t != nil {
 		c.checkSchema(t, n.Relation.Schemaname)
@@ -37,7 +37,7 @@ func (c *Compiler) Create(n *nodes.CreateStmt) {
 	}
 	if n.InhRelations != nil || n.OfTypename != nil {
 		c.Log.StopIfRefused() // a partition
-		c.Beyond("", "table inheritance")
+		c.Unsupported("", "table inheritance")
 	}
 	t := &catalog.Table{Name: name, Schema: n.Relation.Schemaname}
 	c.DB.Declared.SetCollation(t, ast.Option(n.Options, sqlgrammar.Collation))
@@ -47,14 +47,14 @@ func (c *Compiler) Create(n *nodes.CreateStmt) {
 		case *nodes.Constraint, *nodes.IndexStmt:
 			elements = append(elements, Element{e, -1})
 		case *nodes.ColumnDef:
-			c.Attempt(func() { elements = append(elements, c.addColumn(t, e)...) })
+			c.Try(func() { elements = append(elements, c.addColumn(t, e)...) })
 		default:
-			c.FlagIf(true, "", "this CREATE TABLE element")
+			c.ReportIf(true, "", "this CREATE TABLE element")
 		}
 	}
 	elements = c.dialect.OrderKeys(t, elements)
-	c.Attempt(func() { c.DeclareKey(t, elements) }) // first, because the rows' own range depends on it
-	c.DB.NewIndex(t, &t.Key, true)
+	c.Try(func() { c.DeclareKey(t, elements) }) // first, because the rows' own range depends on it
+	c.DB.AllocateRange(t, &t.Key, true)
 	c.DB.Tables = append(c.DB.Tables, t)
 	defer func() {
 		if r := recover(); r != nil { // a table with a mistake is not there
@@ -64,7 +64,7 @@ func (c *Compiler) Create(n *nodes.CreateStmt) {
 	}()
 	c.declareRowid(t, n)
 	c.dialect.DeclareCounters(c, t, n)
-	c.constrainAll(t, elements)
+	c.addConstraints(t, elements)
 	t.DeclaredIndexes = len(t.Indexes)
 	for i := range t.Columns {
 		c.ownSequence(t, i)
@@ -119,8 +119,8 @@ func (c *Compiler) DeclareKey(t *catalog.Table, elements []Element) {
 	t.Key.Unique, t.Key.Name = true, cmp.Or(t.Key.Name, t.Name+"_pkey")
 }
 
-// constrainAll adds foreign keys last, because one may reference a unique key of its own table.
-func (c *Compiler) constrainAll(t *catalog.Table, elements []Element) {
+// addConstraints adds foreign keys last, because one may reference a unique key of its own table.
+func (c *Compiler) addConstraints(t *catalog.Table, elements []Element) {
 	for _, references := range []bool{false, true} {
 		for _, e := range elements {
 			if e.Is(nodes.CONSTR_FOREIGN) != references {
@@ -128,9 +128,9 @@ func (c *Compiler) constrainAll(t *catalog.Table, elements []Element) {
 			}
 			switch n := e.Node.(type) {
 			case *nodes.Constraint:
-				c.Attempt(func() { c.constrain(t, n, e.Column) })
+				c.Try(func() { c.addConstraint(t, n, e.Column) })
 			case *nodes.IndexStmt:
-				c.Attempt(func() { c.Index(n) })
+				c.Try(func() { c.CreateIndex(n) })
 			}
 		}
 	}
@@ -146,36 +146,36 @@ func (c *Compiler) ownSequence(t *catalog.Table, at int) {
 }
 
 // columnDefault compiles a default. If it is unsupported, only a statement that uses it is refused.
-func (c *Compiler) columnDefault(col *catalog.Column, n nodes.Node) *expr.Expression {
-	if cast, ok := n.(*nodes.TypeCast); ok && col.Type.Opaque() && ast.Argument(cast.Arg) != "" {
+func (c *Compiler) columnDefault(col *catalog.Column, n nodes.Node) *expr.Expr {
+	if cast, ok := n.(*nodes.TypeCast); ok && col.Type.Opaque() && ast.ConstText(cast.Arg) != "" {
 		n = cast.Arg
 	}
-	e, refused := unlessRefused(func() *expr.Expression {
+	e, refused := unlessRefused(func() *expr.Expr {
 		c.Check.CheckExpression(n)
-		return c.DB.NewCompiler(c.Source, nil).Exprs.Expression(n)
+		return c.DB.NewCompiler(c.Source, nil).Exprs.Compile(n)
 	})
 	if refused == nil {
 		return e
 	}
 	text := "the default of column " + col.Name + ": " + refused.Text
 	col.UnsupportedDefault = text
-	return &expr.Expression{Eval: func(*expr.Frame) value.Value { panic(&diag.Error{Code: diag.NotSupported, Text: text, At: -1}) }}
+	return &expr.Expr{Eval: func(*expr.Frame) value.Value { panic(&diag.Error{Code: diag.NotSupported, Text: text, At: -1}) }}
 }
 
 // checkCondition compiles a check constraint. If it is unsupported, the initial rows are taken to
 // satisfy it, and a statement that writes another is refused.
-func (c *Compiler) checkCondition(t *catalog.Table, name string, n nodes.Node) *expr.Expression {
-	e, refused := unlessRefused(func() *expr.Expression { return c.rowCondition(t, n) })
+func (c *Compiler) checkCondition(t *catalog.Table, name string, n nodes.Node) *expr.Expr {
+	e, refused := unlessRefused(func() *expr.Expr { return c.rowCondition(t, n) })
 	if refused == nil {
 		return e
 	}
-	c.SchemaCaveat(diag.OnAll, "check constraint "+name+" is not supported, and not validated on the initial rows")
+	c.SchemaCaveat(diag.AllSystems, "check constraint "+name+" is not supported, and not validated on the initial rows")
 	t.Unsupported = append(t.Unsupported, "check constraint "+name+": "+refused.Text)
-	return expr.Fixed(value.Value{})
+	return expr.LiteralValue(value.Value{})
 }
 
 // unlessRefused returns a refusal, and lets any other error pass.
-func unlessRefused(compile func() *expr.Expression) (e *expr.Expression, refused *diag.Error) {
+func unlessRefused(compile func() *expr.Expr) (e *expr.Expr, refused *diag.Error) {
 	defer func() {
 		if refused != nil && refused.Code != diag.NotSupported {
 			panic(refused)
@@ -190,78 +190,78 @@ func (c *Compiler) keyColumns(t *catalog.Table, k *nodes.Constraint, column int)
 		return []int{column}
 	}
 	if k.Keys == nil {
-		c.Beyond("using", "a constraint using an existing index")
+		c.Unsupported("using", "a constraint using an existing index")
 	}
-	return c.lookup.ColumnsNamed(t, ast.Names(k.Keys))
+	return c.lookup.Columns(t, ast.Names(k.Keys))
 }
 
-func (c *Compiler) constrain(t *catalog.Table, k *nodes.Constraint, at int) {
-	with := ""
+func (c *Compiler) addConstraint(t *catalog.Table, k *nodes.Constraint, at int) {
+	infix := ""
 	if at >= 0 {
-		with = "_" + t.Columns[at].Name
+		infix = "_" + t.Columns[at].Name
 	}
 	if (k.Deferrable || k.Initdeferred) && k.Contype != nodes.CONSTR_FOREIGN ||
 		k.Contype == nodes.CONSTR_ATTR_DEFERRABLE || k.Contype == nodes.CONSTR_ATTR_DEFERRED {
-		c.Beyond("deferrable", "a deferrable constraint other than a foreign key")
+		c.Unsupported("deferrable", "a deferrable constraint other than a foreign key")
 	}
 	if k.NullsNotDistinct {
-		c.Beyond("nulls", "NULLS NOT DISTINCT")
+		c.Unsupported("nulls", "NULLS NOT DISTINCT")
 	}
 	name := func(suffix string) string {
 		if k.Conname != "" {
 			return k.Conname
 		}
-		return t.Name + with + suffix
+		return t.Name + infix + suffix
 	}
 	switch k.Contype {
 	case nodes.CONSTR_NULL, nodes.CONSTR_PRIMARY, nodes.CONSTR_ATTR_NOT_DEFERRABLE, nodes.CONSTR_ATTR_IMMEDIATE:
 	case nodes.CONSTR_NOTNULL:
 		t.Columns[at].NotNull = true
 	case nodes.CONSTR_DEFAULT:
-		t.Columns[at].Fallback = c.columnDefault(&t.Columns[at], k.RawExpr)
+		t.Columns[at].DefaultExpr = c.columnDefault(&t.Columns[at], k.RawExpr)
 	case nodes.CONSTR_IDENTITY:
 		t.Columns[at].Sequence, t.Columns[at].NotNull = &catalog.Sequence{}, true
 		t.Columns[at].GeneratedAlways = k.GeneratedWhen == 'a'
 		if k.Options.Len() > 0 {
-			t.Columns[at].Sequence = c.CreateSequence(t.Name+with+"_seq", k.Options)
+			t.Columns[at].Sequence = c.CreateSequence(t.Name+infix+"_seq", k.Options)
 		}
 	case nodes.CONSTR_GENERATED:
-		c.Beyond("generated", "a generated column")
+		c.Unsupported("generated", "a generated column")
 	case nodes.CONSTR_CHECK:
-		added := catalog.Check{Name: name("_check"), Cond: c.checkCondition(t, name("_check"), k.RawExpr)}
+		added := catalog.CheckConstraint{Name: name("_check"), Cond: c.checkCondition(t, name("_check"), k.RawExpr)}
 		if !k.SkipValidation {
 			c.validateCheck(t, added)
 		}
 		t.Checks = append(t.Checks, added)
 	case nodes.CONSTR_UNIQUE:
 		columns := c.keyColumns(t, k, at)
-		if with == "" {
+		if infix == "" {
 			for _, i := range columns {
-				with += "_" + t.Columns[i].Name
+				infix += "_" + t.Columns[i].Name
 			}
 		}
 		c.AddIndex(t, &catalog.Index{Name: name("_key"), Columns: columns, Unique: true})
 	case nodes.CONSTR_FOREIGN:
-		c.refer(t, k, at, name)
+		c.declareForeignKey(t, k, at, name)
 	case nodes.CONSTR_EXCLUSION:
-		c.Beyond("exclude", "an exclusion constraint")
+		c.Unsupported("exclude", "an exclusion constraint")
 	default:
-		c.Beyond("", "this kind of constraint")
+		c.Unsupported("", "this kind of constraint")
 	}
 }
 
 // rowCondition compiles a condition on one row of t.
-func (c *Compiler) rowCondition(t *catalog.Table, n nodes.Node) *expr.Expression {
+func (c *Compiler) rowCondition(t *catalog.Table, n nodes.Node) *expr.Expr {
 	c.Check.CheckExpression(n)
 	inner := c.DB.NewCompiler(c.Source, nil)
 	inner.AddTable(&nodes.RangeVar{Relname: t.Name})
 	return inner.Exprs.Condition(n)
 }
 
-// Drop makes drop table.
-func (c *Compiler) Drop(n *nodes.DropStmt) {
+// DropTable makes drop table.
+func (c *Compiler) DropTable(n *nodes.DropStmt) {
 	if nodes.ObjectType(n.RemoveType) != nodes.OBJECT_TABLE {
-		c.Beyond("drop", "DROP other than DROP TABLE")
+		c.Unsupported("drop", "DROP other than DROP TABLE")
 	}
 	for _, o := range n.Objects.Items {
 		path := ast.Names(o.(*nodes.List))
@@ -274,17 +274,17 @@ func (c *Compiler) Drop(n *nodes.DropStmt) {
 			continue
 		}
 		c.checkSchema(t, strings.Join(path[:len(path)-1], "."))
-		for _, f := range t.Referred {
-			if f.From != t && c.DB.Table(f.From.Name) == f.From && nodes.DropBehavior(n.Behavior) != nodes.DROP_CASCADE {
+		for _, f := range t.ReferencedBy {
+			if f.Child != t && c.DB.Table(f.Child.Name) == f.Child && nodes.DropBehavior(n.Behavior) != nodes.DROP_CASCADE {
 				c.Fail("2BP01", name, "cannot drop table %s because other objects depend on it", name)
 			}
-			f.From.Refers = slices.DeleteFunc(f.From.Refers, func(g *catalog.Reference) bool { return g == f })
+			f.Child.ForeignKeys = slices.DeleteFunc(f.Child.ForeignKeys, func(g *catalog.ForeignKey) bool { return g == f })
 		}
-		for _, f := range t.Refers {
-			f.To.Referred = slices.DeleteFunc(f.To.Referred, func(g *catalog.Reference) bool { return g == f })
+		for _, f := range t.ForeignKeys {
+			f.Parent.ReferencedBy = slices.DeleteFunc(f.Parent.ReferencedBy, func(g *catalog.ForeignKey) bool { return g == f })
 		}
 		c.DB.Tables = slices.DeleteFunc(c.DB.Tables, func(o *catalog.Table) bool { return o == t })
-		c.DB.Empty(t)
+		c.DB.Truncate(t)
 		c.DB.DropCounter(t)
 	}
 }
@@ -292,11 +292,11 @@ func (c *Compiler) Drop(n *nodes.DropStmt) {
 // Truncate runs TRUNCATE TABLE.
 func (c *Compiler) Truncate(n *nodes.TruncateStmt) {
 	for _, r := range n.Relations.Items {
-		t := c.lookup.TableNamed(r.(*nodes.RangeVar))
+		t := c.lookup.Table(r.(*nodes.RangeVar))
 		if event := c.rules.TruncateEvent; event != "" {
 			plan.CheckEvent(c.Reporter, c.DB, t, event)
 		}
-		c.DB.Empty(t)
+		c.DB.Truncate(t)
 		t.ResetAutoIncrement()
 	}
 }

@@ -21,17 +21,17 @@ func (c *Compiler) rowsToValidate(t *catalog.Table) iter.Seq2[txnproto.Key, []va
 		rows, more := &c.DB.Rows, true
 		visit := func(k txnproto.Key) bool {
 			row := rows.Get(k)
-			more = !row.Exists || yield(k, c.DB.ColumnsOf(t, &row))
+			more = !row.Exists || yield(k, c.DB.ReadRow(t, &row))
 			return more
 		}
 		rows.Rows.Ascend(t.Key.Start(), func(k txnproto.Key, _ txnproto.Value) bool { return k < t.Key.End() && visit(k) })
 		for _, s := range rows.Series {
-			if c.DB.Ranges[s.First>>catalog.PlaceBits].Table != t {
+			if c.DB.Ranges[s.First>>catalog.OffsetBits].Table != t {
 				continue
 			}
 			for k := s.First; more && k < s.End; k++ {
 				if k == s.First+maxValidated/2 && s.End-s.First > maxValidated {
-					c.SchemaCaveat(diag.OnAll, fmt.Sprintf("constraints added to %s are validated on only the first and last %d rows from generate_series", t.Name, maxValidated/2))
+					c.SchemaCaveat(diag.AllSystems, fmt.Sprintf("constraints added to %s are validated on only the first and last %d rows from generate_series", t.Name, maxValidated/2))
 					k = s.End - maxValidated/2
 				}
 				visit(k)
@@ -41,7 +41,7 @@ func (c *Compiler) rowsToValidate(t *catalog.Table) iter.Seq2[txnproto.Key, []va
 }
 
 // validateCheck tests a new check constraint against the existing rows.
-func (c *Compiler) validateCheck(t *catalog.Table, k catalog.Check) {
+func (c *Compiler) validateCheck(t *catalog.Table, k catalog.CheckConstraint) {
 	d := c.DB
 	f := expr.NewFrame(d.NewEnv(), 1, nil)
 	for key, row := range c.rowsToValidate(t) {
@@ -52,12 +52,12 @@ func (c *Compiler) validateCheck(t *catalog.Table, k catalog.Check) {
 	}
 }
 
-// validateReference tests a new foreign key against the existing rows.
-func (c *Compiler) validateReference(f *catalog.Reference) {
+// validateForeignKey tests a new foreign key against the existing rows.
+func (c *Compiler) validateForeignKey(f *catalog.ForeignKey) {
 	d := c.DB
-	for key, row := range c.rowsToValidate(f.From) {
-		if target, ok := f.Target(row); !f.Exempt(row) && (!ok || !d.Rows.Get(target).Exists) {
-			panic(d.Orphan(f, key))
+	for key, row := range c.rowsToValidate(f.Child) {
+		if target, ok := f.ParentKey(row); !f.HasNull(row) && (!ok || !d.Rows.Get(target).Exists) {
+			panic(d.OrphanError(f, key))
 		}
 	}
 }

@@ -58,9 +58,9 @@ const (
 	LockDeadlock    Code = "1213"
 )
 
-// aborts is the one table of what the simulator's reasons are in SQL. What a protocol does to
+// abortErrors is the one table of what the simulator's reasons are in SQL. What a protocol does to
 // keep its promise is a serialization failure to its clients, whatever it is called inside.
-var aborts = [txnproto.NumReasons]struct {
+var abortErrors = [txnproto.NumReasons]struct {
 	code Code
 	text string
 }{
@@ -109,7 +109,7 @@ func AbortError(r txnproto.AbortReason) *Error {
 	if r > txnproto.NumReasons {
 		return Errorf(SerializationError, "could not serialize access (%v): %s", r, r.Help())
 	}
-	return &Error{Code: aborts[r].code, Text: aborts[r].text, At: -1}
+	return &Error{Code: abortErrors[r].code, Text: abortErrors[r].text, At: -1}
 }
 
 func Errorf(c Code, format string, args ...any) *Error {

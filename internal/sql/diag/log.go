@@ -6,10 +6,10 @@ import "slices"
 type Systems uint8
 
 const (
-	OnPostgres Systems = 1 << iota
-	OnInnoDB
-	OnSQLite
-	OnAll = OnPostgres | OnInnoDB | OnSQLite
+	Postgres Systems = 1 << iota
+	InnoDB
+	SQLite
+	AllSystems = Postgres | InnoDB | SQLite
 )
 
 // Target identifies a dialect in messages and among the systems of a deviation.
@@ -21,10 +21,10 @@ type Target struct {
 // Deviation is a known difference from some real systems. Statements are prepared before their
 // dialect is known, so they carry the deviations of all dialects.
 type Deviation struct {
-	On      Systems
-	Text    string // the caveat, or the refused feature
-	Word    string // that a refusal points at; "" for a caveat
-	lasting bool   // if found in the schema, it applies to all later statements
+	Systems    Systems
+	Text       string // the caveat, or the refused feature
+	Word       string // that a refusal points at; "" for a caveat
+	persistent bool   // if found in the schema, it applies to all later statements
 }
 
 // Log collects the diagnostics of the statement being prepared. Those of the schema persist.
@@ -44,7 +44,7 @@ func (l *Log) BeginStatement() {
 // KeepSchemaDeviations is called after each statement of a schema.
 func (l *Log) KeepSchemaDeviations() {
 	const limit = 20
-	kept := slices.DeleteFunc(slices.Clone(l.Deviations), func(v Deviation) bool { return !v.lasting })
+	kept := slices.DeleteFunc(slices.Clone(l.Deviations), func(v Deviation) bool { return !v.persistent })
 	l.schemaDeviations = kept[:min(len(kept), limit)]
 }
 

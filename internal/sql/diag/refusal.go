@@ -28,15 +28,15 @@ func DependsOnTyping(c Code) bool {
 	return len(c) == 5 && c != UndefinedParameter && (c[:2] == "21" || c[:2] == "22" || c[:2] == "42")
 }
 
-// Uncertain refuses a statement that fails in PostgreSQL, but may succeed in this dialect.
-func (d Target) Uncertain(err *Error) *Error {
+// RefuseConversion refuses a statement that fails in PostgreSQL, but may succeed in this dialect.
+func (d Target) RefuseConversion(err *Error) *Error {
 	return Refusal(err.At, "under "+d.Name+", a statement that needs an implicit conversion or fails ("+err.Text+")")
 }
 
 // Refusals returns the errors for a statement that this dialect would simulate wrongly.
 func (d Target) Refusals(s *Source, deviations []Deviation) (all []*Error) {
 	for _, v := range deviations {
-		if v.Word != "" && v.On&d.System != 0 {
+		if v.Word != "" && v.Systems&d.System != 0 {
 			all = append(all, Refusal(Find(s.Text, v.Word), "under "+d.Name+", "+v.Text))
 		}
 	}

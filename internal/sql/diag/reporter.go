@@ -24,34 +24,34 @@ func (c *Reporter) Fail(code Code, word, format string, args ...any) {
 	panic(e)
 }
 
-// Beyond ends it over something that is not understood here.
-func (c *Reporter) Beyond(word, what string) {
+// Unsupported ends it over something that is not understood here.
+func (c *Reporter) Unsupported(word, what string) {
 	c.Fail(NotSupported, word, "%s", Refusal(-1, what).Text)
 }
 
 func (c *Reporter) RefuseIf(found bool, word, feature string) {
 	if found {
-		c.Beyond(word, feature)
+		c.Unsupported(word, feature)
 	}
 }
 
 // RefuseUnder refuses a feature in these dialects at once, before it can cause a misleading error.
 func (c *Reporter) RefuseUnder(on Systems, word, feature string) {
 	if c.Dialect.System&on != 0 {
-		c.Beyond(word, "under "+c.Dialect.Name+", "+feature)
+		c.Unsupported(word, "under "+c.Dialect.Name+", "+feature)
 	}
 }
 
-// FlagIf is RefuseIf for a check after which others can continue.
-func (c *Reporter) FlagIf(found bool, word, feature string) {
+// ReportIf is RefuseIf for a check after which others can continue.
+func (c *Reporter) ReportIf(found bool, word, feature string) {
 	if found {
-		c.Attempt(func() { c.Beyond(word, feature) })
+		c.Try(func() { c.Unsupported(word, feature) })
 	}
 }
 
-// Attempt runs a step that later ones can do without, and records its refusal. It drops an error
+// Try runs a step that later ones can do without, and records its refusal. It drops an error
 // that may follow from an earlier refusal.
-func (c *Reporter) Attempt(step func()) {
+func (c *Reporter) Try(step func()) {
 	var err *Error
 	defer func() {
 		switch d := c.Log; {
@@ -66,20 +66,22 @@ func (c *Reporter) Attempt(step func()) {
 	step()
 }
 
-func (c *Reporter) deviate(v Deviation) {
+func (c *Reporter) addDeviation(v Deviation) {
 	if !slices.Contains(c.Log.Deviations, v) {
 		c.Log.Deviations = append(c.Log.Deviations, v)
 	}
 }
 
-func (c *Reporter) Caveat(on Systems, text string) { c.deviate(Deviation{On: on, Text: text}) }
+func (c *Reporter) Caveat(on Systems, text string) {
+	c.addDeviation(Deviation{Systems: on, Text: text})
+}
 
 func (c *Reporter) SchemaCaveat(on Systems, text string) {
-	c.deviate(Deviation{On: on, Text: text, lasting: true})
+	c.addDeviation(Deviation{Systems: on, Text: text, persistent: true})
 }
 
 func (c *Reporter) RefuseOn(on Systems, word, feature string) {
-	c.deviate(Deviation{On: on, Text: feature, Word: word})
+	c.addDeviation(Deviation{Systems: on, Text: feature, Word: word})
 }
 
 // CountExpression bounds compilation, which visits nested subqueries in conditions repeatedly.

@@ -16,7 +16,7 @@ type Source struct {
 }
 
 // Place returns line and column, from 1, of a place in the text.
-func Place(s *Source, at int) (line, column int) {
+func Position(s *Source, at int) (line, column int) {
 	before := s.Text[:min(max(at, 0), len(s.Text))]
 	return max(s.Line, 1) + strings.Count(before, "\n"), at - strings.LastIndexByte(before, '\n')
 }
@@ -24,10 +24,10 @@ func Place(s *Source, at int) (line, column int) {
 // Explain adds to an error of the statement where in the file that is.
 func (s *Source) Explain(file string, err *Error) error {
 	if err.At < 0 {
-		line, _ := Place(s, 0)
+		line, _ := Position(s, 0)
 		return fmt.Errorf("%s:%d: %s: %w", file, line, sqltext.Excerpt(s.Text), err)
 	}
-	line, column := Place(s, err.At)
+	line, column := Position(s, err.At)
 	return fmt.Errorf("%s:%d:%d: %w", file, line, column, err)
 }
 
@@ -38,7 +38,7 @@ func Find(text, word string) int {
 		switch {
 		case t.Blank():
 		case t.Kind == sqltext.Quoted && len(t.Text) > 2 && strings.EqualFold(t.Text[1:len(t.Text)-1], word),
-			strings.EqualFold(text[at:end], word) && (end == len(text) || word == "" || !IsWord(text[end]) || !IsWord(word[0])):
+			strings.EqualFold(text[at:end], word) && (end == len(text) || word == "" || !IsWordByte(text[end]) || !IsWordByte(word[0])):
 			return at
 		}
 	}
@@ -53,6 +53,6 @@ func WordAt(text string, at int) string {
 	return strings.ToLower(sqltext.Next(text[at:]).Text)
 }
 
-func IsWord(c byte) bool {
+func IsWordByte(c byte) bool {
 	return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0x80
 }

@@ -38,12 +38,12 @@ func (a *Accessor) Try(given txnproto.Op) *txnproto.Result {
 	op := &a.op
 	*op = given
 	a.run.Session.Settings.Timeouts.Apply(op)
-	op.Database, op.Newest = max(op.Database, a.run.Session.database), op.Newest || a.newest
+	op.Database, op.Newest = max(op.Database, a.run.Session.databaseLock), op.Newest || a.newest
 	if a.run.Writes {
 		op.Database = max(op.Database, txnproto.DatabaseToWrite)
 	}
 	if op.Kind.Writes() || op.Database != txnproto.DatabaseAsNeeded && !a.run.Session.wrote {
-		a.run.Session.written, a.run.Session.wrote = op.Key, true
+		a.run.Session.writtenKey, a.run.Session.wrote = op.Key, true
 	}
 	if op.Limit != 0 || op.SQL.Has(txnproto.Backward) {
 		op.SQL |= txnproto.OmitPurged
@@ -55,8 +55,8 @@ func (a *Accessor) Try(given txnproto.Op) *txnproto.Result {
 	return a.Store.Try(*op)
 }
 
-// alone runs an operation that belongs to no other statement.
-func (a *Accessor) alone(op txnproto.Op) (err *diag.Error) {
+// doAlone runs an operation that belongs to no other statement.
+func (a *Accessor) doAlone(op txnproto.Op) (err *diag.Error) {
 	defer diag.Catch(&err)
 	a.Do(op)
 	return nil
@@ -81,21 +81,21 @@ func (a *Accessor) lockToCommit() *diag.Error {
 	if !a.run.Session.Options.CommitsLock || !a.run.Session.wrote || a.Store == nil {
 		return nil
 	}
-	return a.alone(txnproto.Op{Kind: txnproto.Begin, Key: a.run.Session.written, Database: txnproto.DatabaseToCommit})
+	return a.doAlone(txnproto.Op{Kind: txnproto.Begin, Key: a.run.Session.writtenKey, Database: txnproto.DatabaseToCommit})
 }
 
-// each yields the rows that a path leads to, and reports whether it came to the end. wanted is how many rows will do,
+// scanPath yields the rows that a path leads to, and reports whether it came to the end. wanted is how many rows will do,
 // as far as is known; 0: all. With lock, they are locked as they are read.
-func (a *Accessor) each(p *plan.Path, f *expr.Frame, wanted int, lock *plan.Locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	return a.EachInterval(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
-		return a.by(p.Index, keys, wanted, lock, flags|p.Direction(), yield)
+func (a *Accessor) scanPath(p *plan.Path, f *expr.Frame, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	return a.EachRange(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
+		return a.scanIndex(p.Index, keys, wanted, lock, flags|p.Direction(), yield)
 	})
 }
 
-// EachInterval calls read for each interval of a path, until it reports false.
-func (a *Accessor) EachInterval(p *plan.Path, f *expr.Frame, wanted int, read func(keys storage.KeyRange, wanted int) bool) bool {
-	if p.Single() {
-		keys, ok := p.Key(f)
+// EachRange calls read for each interval of a path, until it reports false.
+func (a *Accessor) EachRange(p *plan.Path, f *expr.Frame, wanted int, read func(keys storage.KeyRange, wanted int) bool) bool {
+	if p.IsSingleRow() {
+		keys, ok := p.SingleKey(f)
 		return !ok || read(keys, 0)
 	}
 	lookups := int64(1)
@@ -103,7 +103,7 @@ func (a *Accessor) EachInterval(p *plan.Path, f *expr.Frame, wanted int, read fu
 		lookups *= int64(len(values))
 		a.run.CheckExamined(lookups)
 	}
-	all := p.Intervals(f)
+	all := p.KeyRanges(f)
 	if p.Backward {
 		slices.Reverse(all)
 	}
@@ -115,20 +115,20 @@ func (a *Accessor) EachInterval(p *plan.Path, f *expr.Frame, wanted int, read fu
 	return true
 }
 
-// by yields the rows that entries of an index with those keys lead to.
-func (a *Accessor) by(x *catalog.Index, keys storage.KeyRange, wanted int, lock *plan.Locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	if a.db.Ranges[x.Number].Index == nil { // they are the rows themselves
-		return a.Rows(keys, wanted, lock, flags, yield)
+// scanIndex yields the rows that entries of an index with those keys lead to.
+func (a *Accessor) scanIndex(x *catalog.Index, keys storage.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	if a.db.Ranges[x.RangeID].Index == nil { // they are the rows themselves
+		return a.ReadRange(keys, wanted, lock, flags, yield)
 	}
-	return a.Rows(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
+	return a.ReadRange(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
 		row := txnproto.Key(entry.Value)
-		return a.Rows(storage.KeyRange{First: row, End: row + 1}, 0, lock, flags, yield)
+		return a.ReadRange(storage.KeyRange{First: row, End: row + 1}, 0, lock, flags, yield)
 	})
 }
 
-// Rows yields the rows there are with those keys.
-func (a *Accessor) Rows(keys storage.KeyRange, wanted int, lock *plan.Locking, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	if keys.One() {
+// ReadRange yields the rows there are with those keys.
+func (a *Accessor) ReadRange(keys storage.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+	if keys.IsPoint() {
 		op := txnproto.Op{Kind: txnproto.Read, Key: keys.First, SQL: flags &^ txnproto.Backward}
 		if lock != nil {
 			op = lock.Op(keys.First)
@@ -145,7 +145,7 @@ const MaxBatch = 1 << 16
 // Scan yields the rows of an interval in growing batches, each sorted by order unless that is nil.
 func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
 	if wanted == 0 || wanted > storage.MaxExamined {
-		a.run.CheckExamined(a.db.Rows.GeneratedIn(keys))
+		a.run.CheckExamined(a.db.Rows.CountGenerated(keys))
 	}
 	if op.SQL.Has(txnproto.Backward) {
 		return a.scanFromEnd(op, keys, wanted, yield)

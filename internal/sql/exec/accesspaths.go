@@ -46,7 +46,7 @@ func (r *Run) NoteAccess(p *plan.Path) {
 		return
 	}
 	p.Noted = true
-	key := access{r.Statement.Text, p.Index, p.Sequential()}
+	key := access{r.Statement.Text, p.Index, p.IsSequential()}
 	if log.seen[key] {
 		return
 	}
@@ -55,7 +55,7 @@ func (r *Run) NoteAccess(p *plan.Path) {
 	}
 	log.seen[key] = true
 	a := AccessPath{Statement: Excerpt(r.Statement), Table: p.Table.Name, Method: "sequential scan"}
-	if !p.Sequential() {
+	if !p.IsSequential() {
 		a.Method, a.Index = "index scan", p.Index.Name
 	}
 	log.paths = append(log.paths, a)

@@ -40,7 +40,7 @@ type Database struct {
 // NewDatabase returns an empty database whose sessions start in the given dialect.
 func NewDatabase(dialect Dialect) *Database {
 	d := &Database{Catalog: new(catalog.Catalog), defaultDialect: dialect, SchemaDialect: dialect, ProtocolRules: RulesOf(nil)}
-	d.NewEnv = func() expr.Env { return d.auditor().Run.env }
+	d.NewEnv = func() expr.Env { return d.constraintExecutor().Run.env }
 	return d
 }
 
@@ -93,8 +93,8 @@ func (d *Database) Audit(state storage.Store, s *Statement, variable func(string
 	return x.Run(state, s, variable)
 }
 
-// auditor evaluates constraints outside the simulated transactions.
-func (d *Database) auditor() *Executor {
+// constraintExecutor evaluates constraints outside the simulated transactions.
+func (d *Database) constraintExecutor() *Executor {
 	s := d.NewSession(nil)
 	s.RowLimit = storage.MaxAudited
 	x := new(Executor)

@@ -83,7 +83,7 @@ func Translate(d Dialect, err *diag.Error) *diag.Error {
 	rules := d.ExecutionRules()
 	own, ok := rules.Errors[err.Code]
 	if !ok && rules.ConvertsImplicitly && diag.DependsOnTyping(err.Code) {
-		return d.Identity().Uncertain(err)
+		return d.Identity().RefuseConversion(err)
 	}
 	if !ok {
 		return err
@@ -92,8 +92,8 @@ func Translate(d Dialect, err *diag.Error) *diag.Error {
 	return &own
 }
 
-// Unprepared returns the error of a statement that Prepare rejects under PostgreSQL's rules.
-func Unprepared(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
+// PrepareError returns the error of a statement that Prepare rejects under PostgreSQL's rules.
+func PrepareError(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 	if !dialect.ExecutionRules().ConvertsImplicitly {
 		return err
 	}
@@ -104,15 +104,15 @@ func Unprepared(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 		return diag.Refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
 	case strings.HasPrefix(err.Text, plan.MissingFrom):
 		return &diag.Error{Code: diag.UndefinedColumn, Text: err.Text, At: err.At}
-	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWord(word[0])): // else an unknown command
+	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWordByte(word[0])): // else an unknown command
 		if near, ok := strings.CutPrefix(err.Text, "syntax error"); ok {
 			return diag.Refusal(err.At, "under "+d.Name+", the syntax"+near)
 		}
-		return d.Uncertain(err)
+		return d.RefuseConversion(err)
 	case err.Code == diag.UndefinedColumn && strings.HasPrefix(word, `"`):
 		return diag.Refusal(err.At, "a string in double quotes")
 	case err.Code == diag.UndefinedColumn && o.Has("select") && o.Count(word) > 1: // perhaps an output alias
-		return d.Uncertain(err)
+		return d.RefuseConversion(err)
 	}
 	return err
 }

@@ -10,7 +10,7 @@ import (
 
 // Engine is a server's access methods: the steps of execution that decide which operations a statement
 // sends to the store, and in which order. An engine serves one statement. An implementation embeds
-// GenericEngine, and overrides the steps in which its server differs.
+// Generic, and overrides the steps in which its server differs.
 type Engine interface {
 	lifecycle
 	optimizer
@@ -65,29 +65,29 @@ type scanner interface {
 	// SearchFlags returns the flags of a lookup in an index.
 	SearchFlags(x *catalog.Index) txnproto.SQLFlags
 	// LockRow locks a row that the statement has read, and returns its current version.
-	LockRow(lock *plan.Locking, was *expr.Found) txnproto.Row
+	LockRow(lock *plan.RowLock, was *expr.RowRef) txnproto.Row
 }
 
 // modifier is the role of an engine that runs whole writes.
 type modifier interface {
 	// Update and Delete return the rows of RETURNING and the number of rows affected.
-	Update(m *plan.Changing) ([][]value.Value, int)
-	Delete(m *plan.Changing) ([][]value.Value, int)
+	Update(m *plan.Write) ([][]value.Value, int)
+	Delete(m *plan.Write) ([][]value.Value, int)
 	// BeginInsert reports whether each row of INSERT … SELECT is inserted before the next one is read.
-	BeginInsert(m *plan.Changing) (streams bool)
+	BeginInsert(m *plan.Write) (streams bool)
 	// InsertRow inserts a row or resolves its conflict, and returns the number of rows affected. Unless
 	// that is 0, the row written is in f.
-	InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) int
+	InsertRow(m *plan.Write, f *expr.Frame, row []value.Value) int
 }
 
 // rowWriter is the role of an engine within the generic implementation of modifier.
 type rowWriter interface {
 	// TryInsert returns the key of the new row, or that of the row to which ON CONFLICT applies.
-	TryInsert(t *catalog.Table, row []value.Value, on *plan.Conflict) (key txnproto.Key, inserted bool)
+	TryInsert(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (key txnproto.Key, inserted bool)
 	// InsertKey runs the insert of one row or index entry.
 	InsertKey(op txnproto.Op) *txnproto.Result
 	// ChecksBeforeLocking reports whether an UPDATE computes and checks a new row before it locks the old one.
-	ChecksBeforeLocking(m *plan.Changing) bool
+	ChecksBeforeLocking(m *plan.Write) bool
 	// SkipsUpdate reports whether assigning to the columns of old, which gives row, writes nothing.
 	SkipsUpdate(t *catalog.Table, assigned []int, old, row []value.Value) bool
 	// UpdateFlags returns the flags of a write that keeps the primary key.
@@ -109,7 +109,7 @@ type observer interface {
 	// RowUpdated follows an update that keeps the primary key. Its arguments identify the two row versions.
 	RowUpdated(old, current txnproto.Value)
 	// RowMoved follows an update that changes the primary key.
-	RowMoved(old expr.Found, to txnproto.Key)
+	RowMoved(old expr.RowRef, to txnproto.Key)
 	// LimitReached is called when a query stops at its LIMIT.
 	LimitReached(q *plan.Query)
 }

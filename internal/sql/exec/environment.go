@@ -29,7 +29,7 @@ func (e *environment) Semantics() *expr.Semantics { return e.run.semantics }
 
 func (e *environment) Random() *rng.Stream { return &e.run.Session.rand }
 
-func (e *environment) Draw(from expr.Counter) int64 { return e.run.Session.Draw(from) }
+func (e *environment) Draw(from expr.Counter) int64 { return e.run.Session.NextValue(from) }
 
 func (e *environment) LastInsertID() int64 { return e.run.Session.LastInsertID }
 
@@ -50,7 +50,7 @@ func (e *environment) StrictMode() bool {
 	if e.run.Statement == nil {
 		return false
 	}
-	m := e.run.Statement.Change
+	m := e.run.Statement.Write
 	return m != nil && !m.Conflict.Ignore && (m.Tag != "DELETE" || e.Server().StrictDeletes)
 }
 
@@ -89,7 +89,7 @@ func (e *environment) AdvisoryLock(key string, mode txnproto.NamedLock, try bool
 func (e *environment) RunSubquery(n nodes.Node, q *plan.Query, correlated bool, outer *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool) {
 	r := e.reader
 	if !correlated {
-		r.Once(n, q, wanted).Each(e.run, yield)
+		r.RunOnce(n, q, wanted).Each(e.run, yield)
 		return
 	}
 	defer r.enter(r.enter(n))

@@ -24,7 +24,7 @@ type Executor struct {
 	Keys   KeyEnforcer
 
 	env     environment
-	Generic GenericEngine
+	Generic Generic
 	spare   any // a server's engine from an earlier statement; see ReuseEngine
 	answer  Answer
 }
@@ -32,7 +32,7 @@ type Executor struct {
 // start resets x for a statement. st is nil if x only evaluates constraints.
 func (x *Executor) start(s *Session, store storage.Store, st *Statement, variable func(string) (value.Value, bool)) {
 	db, r := s.db, &x.Run
-	_, isFinal := store.(*catalog.Final)
+	_, isFinal := store.(*catalog.FinalStore)
 	x.Run = Run{
 		Session: s, DB: db, Statement: st, Rules: s.Dialect.ExecutionRules(), semantics: s.Dialect.Semantics(), env: &x.env,
 		Simulated: !isFinal && store != storage.Store(&db.Rows),
@@ -42,7 +42,7 @@ func (x *Executor) start(s *Session, store storage.Store, st *Statement, variabl
 	x.Writer = Writer{run: r, db: db, access: &x.Access, reader: &x.Reader, keys: &x.Keys}
 	x.Keys = KeyEnforcer{run: r, db: db, access: &x.Access, writer: &x.Writer}
 	x.env = environment{run: r, access: &x.Access, reader: &x.Reader, variable: variable}
-	x.Generic = GenericEngine{Run: r, DB: db, Access: &x.Access, Reader: &x.Reader, Writer: &x.Writer, Keys: &x.Keys}
+	x.Generic = Generic{Run: r, DB: db, Access: &x.Access, Reader: &x.Reader, Writer: &x.Writer, Keys: &x.Keys}
 
 	// The setup statements run in the default dialect, but need the engine of the schema's.
 	if r.engine = s.Dialect.Engine(x); r.engine == nil {
@@ -63,39 +63,39 @@ func ReuseEngine[T any](x *Executor) *T {
 	return e
 }
 
-// work runs a statement that reads or writes, or defines.
-func (s *Session) work(r *Executor, st *Statement, a *Answer) {
-	undo := s.open && s.Options.KeepsTransaction && st.Change != nil
+// runInTransaction runs a statement that reads or writes, or defines.
+func (s *Session) runInTransaction(x *Executor, st *Statement, a *Answer) {
+	undo := s.open && s.Options.KeepsTransaction && st.Write != nil
 	if undo {
-		r.Access.Store.Savepoint(savepointOfStatement)
+		x.Access.Store.Savepoint(statementSavepoint)
 	}
 
-	if s.open && (!s.worked || s.onlyLocked) && st.Verb == Works && len(st.Tables) == 0 && st.Tag != LockTableTag && r.Run.engine.HasTransactionSnapshot() {
-		a.Err = r.Access.alone(txnproto.Op{Kind: txnproto.Read}) // any query takes it, even one that reads no row
+	if s.open && (!s.hasRun || s.onlyLocked) && st.Verb == Works && len(st.Tables) == 0 && st.Tag != LockTableTag && x.Run.engine.HasTransactionSnapshot() {
+		a.Err = x.Access.doAlone(txnproto.Op{Kind: txnproto.Read}) // any query takes it, even one that reads no row
 	}
 	if a.Err == nil {
-		r.execute(st, a)
+		x.execute(st, a)
 	}
 	if a.Err == nil {
-		s.LastInsertID = cmp.Or(r.Run.FirstInsertID, s.LastInsertID)
+		s.LastInsertID = cmp.Or(x.Run.FirstInsertID, s.LastInsertID)
 	}
 	if !s.open && a.Err == nil {
-		a.Err = r.Access.lockToCommit()
+		a.Err = x.Access.lockToCommit()
 	}
 	if st.Verb == Works {
-		s.onlyLocked = st.Tag == LockTableTag && (s.onlyLocked || !s.worked)
-		s.worked = true
+		s.onlyLocked = st.Tag == LockTableTag && (s.onlyLocked || !s.hasRun)
+		s.hasRun = true
 	}
 	if a.Err != nil {
 		a.Rows, a.Tag = nil, ""
 		if undo {
-			r.Access.Store.RollbackTo(savepointOfStatement)
+			x.Access.Store.RollbackTo(statementSavepoint)
 		}
 	}
 	if s.open || st.Verb == Sets {
 		return
 	}
-	s.over()
+	s.endTransaction()
 	if a.Ends = Commit; a.Err != nil {
 		a.Ends = Rollback
 	}
@@ -114,8 +114,8 @@ func (x *Executor) execute(st *Statement, a *Answer) {
 	}
 	n := 0
 	switch {
-	case st.Do != nil:
-		if st.Do(x); st.Row != nil {
+	case st.Command != nil:
+		if st.Command(x); st.Row != nil {
 			a.Rows = [][]value.Value{st.Row}
 		}
 		x.Keys.enforcePending()
@@ -134,7 +134,7 @@ func (x *Executor) execute(st *Statement, a *Answer) {
 		})
 		n = len(a.Rows)
 	default:
-		a.Rows, n = x.Writer.apply(st.Change)
+		a.Rows, n = x.Writer.apply(st.Write)
 	}
 	x.Reader.finishWith(st)
 	x.Keys.enforcePending()
@@ -142,7 +142,7 @@ func (x *Executor) execute(st *Statement, a *Answer) {
 }
 
 // apply runs a write, and returns the rows of RETURNING and the number of rows affected.
-func (w *Writer) apply(m *plan.Changing) ([][]value.Value, int) {
+func (w *Writer) apply(m *plan.Write) ([][]value.Value, int) {
 	switch m.Tag {
 	case "UPDATE":
 		return w.run.engine.Update(m)

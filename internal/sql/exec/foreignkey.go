@@ -32,7 +32,7 @@ type KeyEnforcer struct {
 
 // KeyEvent is a write that a foreign key must check or propagate.
 type KeyEvent struct {
-	*catalog.Reference
+	*catalog.ForeignKey
 	Old []value.Value // the parent before the write; nil: a child was written
 	Row []value.Value // the row after the write; nil: it was deleted
 	key txnproto.Key  // of the child
@@ -52,9 +52,9 @@ func (e *KeyEvent) Action() catalog.Action {
 // checkParents schedules the checks for a written child: of all foreign keys if old is nil, and
 // otherwise of those that changed.
 func (fk *KeyEnforcer) checkParents(t *catalog.Table, key txnproto.Key, old, row []value.Value) {
-	for _, f := range t.Refers {
-		if !f.Exempt(row) && (old == nil || value.Differ(old, row, f.Columns)) {
-			fk.schedule(KeyEvent{Reference: f, Row: row, key: key})
+	for _, f := range t.ForeignKeys {
+		if !f.HasNull(row) && (old == nil || value.ColumnsDiffer(old, row, f.Columns)) {
+			fk.schedule(KeyEvent{ForeignKey: f, Row: row, key: key})
 		}
 	}
 }
@@ -62,12 +62,12 @@ func (fk *KeyEnforcer) checkParents(t *catalog.Table, key txnproto.Key, old, row
 // ParentEvents lists the foreign keys affected by updating old to row, or deleting it if row is nil.
 func ParentEvents(t *catalog.Table, old, row []value.Value) []KeyEvent {
 	var events []KeyEvent
-	for _, f := range t.Referred {
-		if row != nil && !value.Differ(old, row, f.Index.Columns) {
+	for _, f := range t.ReferencedBy {
+		if row != nil && !value.ColumnsDiffer(old, row, f.Index.Columns) {
 			continue
 		}
 		if _, ok := f.Index.Values(old); ok {
-			events = append(events, KeyEvent{Reference: f, Old: old, Row: row})
+			events = append(events, KeyEvent{ForeignKey: f, Old: old, Row: row})
 		}
 	}
 	return events
@@ -118,12 +118,12 @@ func (fk *KeyEnforcer) enforce(e KeyEvent, stale bool) {
 	switch {
 	case e.Old == nil:
 		if stale {
-			if now := fk.access.ReadNewest(e.key); !now.Exists || value.Differ(fk.db.ColumnsOf(e.From, &now), e.Row, e.Columns) {
+			if now := fk.access.ReadNewest(e.key); !now.Exists || value.ColumnsDiffer(fk.db.ReadRow(e.Child, &now), e.Row, e.Columns) {
 				return
 			}
 		}
-		if target, ok := e.Target(e.Row); !ok || !fk.lockParent(e.Reference, target) {
-			panic(e.MissingParent(diag.ForeignKeyViolation))
+		if target, ok := e.ParentKey(e.Row); !ok || !fk.lockParent(e.ForeignKey, target) {
+			panic(e.MissingParentError(diag.ForeignKeyViolation))
 		}
 	case e.Action().Writes():
 		fk.propagate(e)
@@ -143,8 +143,8 @@ func (fk *KeyEnforcer) parentReplaced(e KeyEvent) bool {
 }
 
 // lockParent locks the parent with the given key in f.index, and reports whether it exists.
-func (fk *KeyEnforcer) lockParent(f *catalog.Reference, target txnproto.Key) bool {
-	if f.Index != &f.To.Key { // the row comes first, as it does for writers
+func (fk *KeyEnforcer) lockParent(f *catalog.ForeignKey, target txnproto.Key) bool {
+	if f.Index != &f.Parent.Key { // the row comes first, as it does for writers
 		if entry := fk.access.ReadNewest(target); entry.Exists && !fk.access.lockNewest(txnproto.Key(entry.Value), txnproto.ForKeyShare).Exists {
 			return false
 		}
@@ -160,12 +160,12 @@ func (fk *KeyEnforcer) children(e KeyEvent) []txnproto.Row {
 	fk.access.newest = true
 	defer func() { fk.access.newest = false }()
 	collect := func(row *txnproto.Row) bool {
-		if e.Links(fk.db.ColumnsOf(e.From, row), e.Old) {
+		if e.References(fk.db.ReadRow(e.Child, row), e.Old) {
 			all = append(all, *row)
 		}
 		return true
 	}
-	p := fk.run.engine.ChoosePath(plan.ChildPath(e.Reference, e.Old))
+	p := fk.run.engine.ChoosePath(plan.ChildPath(e.ForeignKey, e.Old))
 	fk.run.NoteAccess(p)
 	fk.run.engine.ScanChildren(p, collect)
 	return all
@@ -179,7 +179,7 @@ func (fk *KeyEnforcer) lockChild(e KeyEvent, child *txnproto.Row, s txnproto.Str
 			return nil
 		}
 	}
-	if row := fk.db.ColumnsOf(e.From, child); e.Links(row, e.Old) {
+	if row := fk.db.ReadRow(e.Child, child); e.References(row, e.Old) {
 		return row
 	}
 	return nil
@@ -188,30 +188,30 @@ func (fk *KeyEnforcer) lockChild(e KeyEvent, child *txnproto.Row, s txnproto.Str
 func (fk *KeyEnforcer) requireNoChildren(e KeyEvent) {
 	for _, child := range fk.children(e) {
 		if fk.lockChild(e, &child, txnproto.ForKeyShare) != nil {
-			panic(e.StillReferenced(diag.ForeignKeyViolation))
+			panic(e.StillReferencedError(diag.ForeignKeyViolation))
 		}
 	}
 }
 
-// sqliteCascadeDepth is the nesting depth at which SQLite rejects a referential action.
-const sqliteCascadeDepth = 1000
+// maxCascadeDepth is the nesting depth at which SQLite rejects a referential action.
+const maxCascadeDepth = 1000
 
 // propagate applies CASCADE, SET NULL or SET DEFAULT to the children.
 func (fk *KeyEnforcer) propagate(e KeyEvent) {
 	deletes := e.Row == nil && e.Action() == catalog.Cascade
 	strength := txnproto.ForUpdate
 	if !deletes {
-		strength = e.From.UpdateStrength(e.Columns)
+		strength = e.Child.UpdateLockMode(e.Columns)
 	}
 	fk.Depth++
 	children := fk.children(e)
 	reorder(fk.run, children)
 	for _, child := range children {
-		if fk.Depth == sqliteCascadeDepth {
+		if fk.Depth == maxCascadeDepth {
 			diag.Raise(diag.LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.Name, fk.Depth-1)
 		}
 		var old []value.Value
-		fk.run.lockAt(e.Reference, func() { old = fk.lockChild(e, &child, strength) })
+		fk.run.lockAt(e.ForeignKey, func() { old = fk.lockChild(e, &child, strength) })
 		if old == nil {
 			continue
 		}
@@ -219,23 +219,23 @@ func (fk *KeyEnforcer) propagate(e KeyEvent) {
 		fk.run.Examined++
 		fk.run.CheckExamined(fk.run.Examined)
 		if deletes {
-			fk.writer.remove(e.From, child.Key, old)
+			fk.writer.deleteRow(e.Child, child.Key, old)
 		} else {
-			fk.writer.replace(e.From, FoundAt(&child, true), old, fk.Redirected(e, old))
+			fk.writer.replaceRow(e.Child, RefTo(&child, true), old, fk.UpdatedChild(e, old))
 		}
 	}
 	fk.Depth--
 }
 
-// Redirected returns a child with the foreign key that the event's action gives it.
-func (fk *KeyEnforcer) Redirected(e KeyEvent, child []value.Value) []value.Value {
+// UpdatedChild returns a child with the foreign key that the event's action gives it.
+func (fk *KeyEnforcer) UpdatedChild(e KeyEvent, child []value.Value) []value.Value {
 	row := slices.Clone(child)
 	for i, at := range e.Columns {
 		switch e.Action() {
 		case catalog.Cascade:
-			row[at] = e.From.Columns[at].Type.Take(e.Row[e.Index.Columns[i]])
+			row[at] = e.Child.Columns[at].Type.Coerce(e.Row[e.Index.Columns[i]])
 		case catalog.SetDefault:
-			row[at] = e.From.Columns[at].DefaultValue(fk.run.NewFrame(1, nil))
+			row[at] = e.Child.Columns[at].DefaultValue(fk.run.NewFrame(1, nil))
 		case catalog.SetNull:
 			row[at] = value.Value{}
 		default:

@@ -8,9 +8,9 @@ import (
 	"interleave/txnproto"
 )
 
-// GenericEngine is the engine for protocols that model no particular server. It uses only the plain
+// Generic is the engine for protocols that model no particular server. It uses only the plain
 // operations that every protocol has.
-type GenericEngine struct {
+type Generic struct {
 	Run    *Run
 	DB     *Database
 	Access *Accessor
@@ -20,7 +20,7 @@ type GenericEngine struct {
 }
 
 // PlanQuery uses an index for ORDER BY … LIMIT if it can.
-func (g *GenericEngine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
+func (g *Generic) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 	if q.TopN == nil {
 		return q
 	}
@@ -28,111 +28,107 @@ func (g *GenericEngine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 }
 
 // ChoosePath keeps p unless its table is scanned sequentially.
-func (g *GenericEngine) ChoosePath(p *plan.Path) *plan.Path {
-	if p.Sequential() || !g.Run.engine.ScansSequentially(p.Table) {
+func (g *Generic) ChoosePath(p *plan.Path) *plan.Path {
+	if p.IsSequential() || !g.Run.engine.ScansSequentially(p.Table) {
 		return p
 	}
 	return &plan.Path{Table: p.Table, Index: &p.Table.Key}
 }
 
 // ScansSequentially reports whether the session has turned enable_indexscan off.
-func (g *GenericEngine) ScansSequentially(*catalog.Table) bool {
-	return g.Run.Session.Settings.Scans.Index == TurnedOff
+func (g *Generic) ScansSequentially(*catalog.Table) bool {
+	return g.Run.Session.Settings.Scans.Index == Off
 }
 
 // UnionBuffer sorts the arms from which duplicates are removed.
-func (g *GenericEngine) UnionBuffer(u *plan.Union) (arms int, sorted bool) { return u.Distinct, true }
+func (g *Generic) UnionBuffer(u *plan.Union) (arms int, sorted bool) { return u.Distinct, true }
 
 // ScanTable chooses an access path and calls ScanPath.
-func (g *GenericEngine) ScanTable(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
+func (g *Generic) ScanTable(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	return g.Reader.tableRows(q, s, f, wanted, next)
 }
 
 // ScanPath locks the rows that it looks up by a unique key, and reads the others without locks.
-func (g *GenericEngine) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
+func (g *Generic) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	return g.Reader.pathRows(q, s, p, f, wanted, next)
 }
 
 // ScanDerived runs the subquery as it is written.
-func (g *GenericEngine) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, _ int, next func(rows int64) bool) bool {
+func (g *Generic) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, _ int, next func(rows int64) bool) bool {
 	return g.Reader.queryRows(q, s, f, next)
 }
 
 // LockRow reads the row again with a lock.
-func (g *GenericEngine) LockRow(lock *plan.Locking, was *expr.Found) txnproto.Row {
+func (g *Generic) LockRow(lock *plan.RowLock, was *expr.RowRef) txnproto.Row {
 	return g.Access.Do(lock.Op(was.Key)).Row
 }
 
 // Update finds all target rows before it changes any.
-func (g *GenericEngine) Update(m *plan.Changing) ([][]value.Value, int) { return g.Writer.update(m) }
+func (g *Generic) Update(m *plan.Write) ([][]value.Value, int) { return g.Writer.update(m) }
 
 // Delete finds all target rows before it deletes any.
-func (g *GenericEngine) Delete(m *plan.Changing) ([][]value.Value, int) { return g.Writer.delete(m) }
+func (g *Generic) Delete(m *plan.Write) ([][]value.Value, int) { return g.Writer.delete(m) }
 
 // InsertRow affects at most one row.
-func (g *GenericEngine) InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) int {
-	if g.Writer.add(m, f, row) {
+func (g *Generic) InsertRow(m *plan.Write, f *expr.Frame, row []value.Value) int {
+	if g.Writer.insertRow(m, f, row) {
 		return 1
 	}
 	return 0
 }
 
 // TryInsert writes the row and its index entries, and undoes them on a conflict.
-func (g *GenericEngine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Conflict) (key txnproto.Key, inserted bool) {
+func (g *Generic) TryInsert(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (key txnproto.Key, inserted bool) {
 	return g.Writer.TryInsert(t, row, on)
 }
 
 // InsertKey passes the insert to the store.
-func (g *GenericEngine) InsertKey(op txnproto.Op) *txnproto.Result { return g.Access.Try(op) }
+func (g *Generic) InsertKey(op txnproto.Op) *txnproto.Result { return g.Access.Try(op) }
 
 // ChecksBeforeLocking reports whether the new row decides the lock mode; see Rules.WeakensKeyLocks.
-func (g *GenericEngine) ChecksBeforeLocking(m *plan.Changing) bool {
-	return g.Run.Rules.WeakensKeyLocks && m.AssignsKey() && len(m.Table.Referred) > 0
+func (g *Generic) ChecksBeforeLocking(m *plan.Write) bool {
+	return g.Run.Rules.WeakensKeyLocks && m.AssignsKey() && len(m.Table.ReferencedBy) > 0
 }
 
 // ScanChildren reads the path in key order.
-func (g *GenericEngine) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
-	g.Access.each(p, g.Run.NewFrame(1, nil), 0, nil, 0, yield)
+func (g *Generic) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
+	g.Access.scanPath(p, g.Run.NewFrame(1, nil), 0, nil, 0, yield)
 }
 
 // The generic engine omits the remaining steps.
 
-func (*GenericEngine) HasTransactionSnapshot() bool { return false }
+func (*Generic) HasTransactionSnapshot() bool { return false }
 
-func (*GenericEngine) BeginStatement() {}
+func (*Generic) BeginStatement() {}
 
-func (*GenericEngine) EndStatement() {}
+func (*Generic) EndStatement() {}
 
-func (*GenericEngine) Annotate(*txnproto.Op) {}
+func (*Generic) Annotate(*txnproto.Op) {}
 
-func (*GenericEngine) RestartTransaction() bool { return false }
+func (*Generic) RestartTransaction() bool { return false }
 
-func (*GenericEngine) ReordersLocks() bool { return false }
+func (*Generic) ReordersLocks() bool { return false }
 
-func (*GenericEngine) ReadExtremes(*plan.Query, *expr.Frame, func(*expr.Frame)) bool { return false }
+func (*Generic) ReadExtremes(*plan.Query, *expr.Frame, func(*expr.Frame)) bool { return false }
 
-func (*GenericEngine) SearchFlags(*catalog.Index) txnproto.SQLFlags { return 0 }
+func (*Generic) SearchFlags(*catalog.Index) txnproto.SQLFlags { return 0 }
 
-func (*GenericEngine) BeginInsert(*plan.Changing) bool { return false }
+func (*Generic) BeginInsert(*plan.Write) bool { return false }
 
-func (*GenericEngine) SkipsUpdate(*catalog.Table, []int, []value.Value, []value.Value) bool {
-	return false
-}
+func (*Generic) SkipsUpdate(*catalog.Table, []int, []value.Value, []value.Value) bool { return false }
 
-func (*GenericEngine) UpdateFlags(*catalog.Table, []value.Value, []value.Value) txnproto.SQLFlags {
-	return 0
-}
+func (*Generic) UpdateFlags(*catalog.Table, []value.Value, []value.Value) txnproto.SQLFlags { return 0 }
 
-func (*GenericEngine) SearchesReplacedParent() bool { return false }
+func (*Generic) SearchesReplacedParent() bool { return false }
 
-func (*GenericEngine) TableWritten(*catalog.Table) {}
+func (*Generic) TableWritten(*catalog.Table) {}
 
-func (*GenericEngine) RowCounted(*catalog.Table, []value.Value, int) {}
+func (*Generic) RowCounted(*catalog.Table, []value.Value, int) {}
 
-func (*GenericEngine) RowInserted(*catalog.Table, []value.Value) {}
+func (*Generic) RowInserted(*catalog.Table, []value.Value) {}
 
-func (*GenericEngine) RowUpdated(_, _ txnproto.Value) {}
+func (*Generic) RowUpdated(_, _ txnproto.Value) {}
 
-func (*GenericEngine) RowMoved(expr.Found, txnproto.Key) {}
+func (*Generic) RowMoved(expr.RowRef, txnproto.Key) {}
 
-func (*GenericEngine) LimitReached(*plan.Query) {}
+func (*Generic) LimitReached(*plan.Query) {}

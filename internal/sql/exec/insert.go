@@ -12,26 +12,26 @@ import (
 	"interleave/txnproto"
 )
 
-func (w *Writer) Insert(m *plan.Changing) (rows [][]value.Value, n int) {
+func (w *Writer) Insert(m *plan.Write) (rows [][]value.Value, n int) {
 	streams := w.run.engine.BeginInsert(m)
-	if m.Made != nil {
-		if n, ok := w.insertMade(m.Made); ok {
+	if m.Generated != nil {
+		if n, ok := w.insertGenerated(m.Generated); ok {
 			return nil, n
 		}
 	}
-	add := func(given []value.Value, isFallback func(int) bool) {
+	add := func(given []value.Value, isDefault func(int) bool) {
 		f := w.run.NewFrame(2, nil)
 		row := make([]value.Value, len(m.Table.Columns))
 		for at := range row {
 			i := slices.Index(m.Columns, at)
-			if i < 0 || isFallback(i) {
+			if i < 0 || isDefault(i) {
 				row[at] = m.Table.Columns[at].DefaultValue(f)
 			} else {
-				row[at] = m.Table.Columns[at].Type.Take(given[i])
+				row[at] = m.Table.Columns[at].Type.Coerce(given[i])
 			}
 		}
 		if affected := w.run.engine.InsertRow(m, f, row); affected > 0 {
-			Returned(m, f, f.Rows[0], &rows)
+			AppendReturning(m, f, f.Rows[0], &rows)
 			n += affected
 		}
 	}
@@ -75,8 +75,8 @@ func (w *Writer) Insert(m *plan.Changing) (rows [][]value.Value, n int) {
 // MaxUpsertTries bounds how often an upsert restarts because the conflicting row has disappeared.
 const MaxUpsertTries = 100
 
-// add inserts a row or applies ON CONFLICT. It reports whether it wrote a row, which is then in f.
-func (w *Writer) add(m *plan.Changing, f *expr.Frame, row []value.Value) bool {
+// insertRow inserts a row or applies ON CONFLICT. It reports whether it wrote a row, which is then in f.
+func (w *Writer) insertRow(m *plan.Write, f *expr.Frame, row []value.Value) bool {
 	t := m.Table
 
 	if m.Conflict.Replace {
@@ -85,7 +85,7 @@ func (w *Writer) add(m *plan.Changing, f *expr.Frame, row []value.Value) bool {
 	if m.Conflict.Ignore && w.ignoresRow(t, row) {
 		return false
 	}
-	w.Check(t, row)
+	w.CheckRow(t, row)
 	f.Rows[0] = row
 	for range MaxUpsertTries {
 		key, inserted := w.run.engine.TryInsert(t, row, &m.Conflict)
@@ -107,12 +107,12 @@ func (w *Writer) add(m *plan.Changing, f *expr.Frame, row []value.Value) bool {
 		if w.upserted[key] {
 			diag.Raise(diag.CardinalityWrong, "ON CONFLICT DO UPDATE command cannot affect row a second time")
 		}
-		old := w.access.lockNewest(key, t.UpdateStrength(m.Conflict.Columns))
+		old := w.access.lockNewest(key, t.UpdateLockMode(m.Conflict.Columns))
 		if !old.Exists {
 			continue
 		}
-		if values := w.db.ColumnsOf(t, &old); !value.Differ(values, row, m.Conflict.Index.Columns) {
-			f.Rows[0], f.Rows[1], f.Found[0] = values, row, FoundAt(&old, true)
+		if values := w.db.ReadRow(t, &old); !value.ColumnsDiffer(values, row, m.Conflict.Index.Columns) {
+			f.Rows[0], f.Rows[1], f.Refs[0] = values, row, RefTo(&old, true)
 			return w.updateConflicting(m, f)
 		}
 	}
@@ -120,49 +120,49 @@ func (w *Writer) add(m *plan.Changing, f *expr.Frame, row []value.Value) bool {
 }
 
 // Arbitrates reports whether ON CONFLICT handles duplicates in x.
-func Arbitrates(c *plan.Conflict, x *catalog.Index) bool {
+func Arbitrates(c *plan.ConflictClause, x *catalog.Index) bool {
 	return c.Index == x || c.Index == nil && Handles(c)
 }
 
 // Handles reports whether the statement handles any duplicates.
-func Handles(c *plan.Conflict) bool { return c.Index != nil || c.Skip || c.Replace }
+func Handles(c *plan.ConflictClause) bool { return c.Index != nil || c.Skip || c.Replace }
 
 // TryInsert returns the key of the new row, or that of the row to which ON CONFLICT applies.
-func (w *Writer) TryInsert(t *catalog.Table, row []value.Value, on *plan.Conflict) (key txnproto.Key, inserted bool) {
+func (w *Writer) TryInsert(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (key txnproto.Key, inserted bool) {
 	undo := len(t.Indexes) > 0 && Handles(on)
 	if undo {
-		w.access.Store.Savepoint(SavepointOfRow)
+		w.access.Store.Savepoint(RowSavepoint)
 	}
-	x, key := w.Place(t, row, on)
+	x, key := w.InsertWithEntries(t, row, on)
 	if x == nil {
 		return key, true
 	}
 	handled := Arbitrates(on, x)
 	if slices.Index(t.Indexes, on.Index) > slices.Index(t.Indexes, x) { // the arbiter takes precedence
-		key, handled = w.putEntry(on.Index, row, key, true)
+		key, handled = w.insertEntry(on.Index, row, key, true)
 	}
 	if undo {
-		w.access.Store.RollbackTo(SavepointOfRow)
+		w.access.Store.RollbackTo(RowSavepoint)
 	}
 	if !handled {
-		panic(catalog.Duplicate(t, x, row))
+		panic(catalog.DuplicateKeyError(t, x, row))
 	}
 	return key, false
 }
 
 // updateConflicting applies DO UPDATE to the locked row in f.
-func (w *Writer) updateConflicting(m *plan.Changing, f *expr.Frame) bool {
+func (w *Writer) updateConflicting(m *plan.Write, f *expr.Frame) bool {
 	if m.Conflict.Where != nil && !m.Conflict.Where.Eval(f).IsTrue() {
 		return false
 	}
-	row := assigned(m.Table, f, m.Conflict.Columns, m.Conflict.Values)
+	row := applyAssignments(m.Table, f, m.Conflict.Columns, m.Conflict.Values)
 	w.noteUpsert(m, w.updateRow(m.Table, m.Conflict.Columns, f, row))
 	f.Rows[0] = row
 	return true
 }
 
 // noteUpsert records a row that PostgreSQL does not let the same statement update again.
-func (w *Writer) noteUpsert(m *plan.Changing, key txnproto.Key) {
+func (w *Writer) noteUpsert(m *plan.Write, key txnproto.Key) {
 	if m.Conflict.Values == nil || len(m.Rows) == 1 || !w.run.Rules.UpsertsRowOnce {
 		return
 	}
@@ -172,9 +172,9 @@ func (w *Writer) noteUpsert(m *plan.Changing, key txnproto.Key) {
 	w.upserted[key] = true
 }
 
-// insertMade adds generated rows to those of the start. It reports false where they must be
+// insertGenerated adds generated rows to those of the start. It reports false where they must be
 // inserted one by one: some have their keys already, or one does not fit.
-func (w *Writer) insertMade(g *catalog.Generated) (int, bool) {
+func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 	if !w.access.isInitial() {
 		return 0, false
 	}
@@ -185,17 +185,17 @@ func (w *Writer) insertMade(g *catalog.Generated) (int, bool) {
 		return 0, true
 	}
 	x := &g.Table.Key
-	keys := storage.KeyRange{First: x.At([]value.Value{value.IntValue(from.Int() + g.Distance)}).First, End: x.At([]value.Value{value.IntValue(to.Int() + g.Distance)}).End}
+	keys := storage.KeyRange{First: x.KeysOf([]value.Value{value.NewInt(from.Int() + g.KeyOffset)}).First, End: x.KeysOf([]value.Value{value.NewInt(to.Int() + g.KeyOffset)}).End}
 	if k, ok := start.From(keys.First); ok && k < keys.End {
 		return 0, false
 	}
 	for _, k := range []txnproto.Key{keys.First, keys.End - 1} { // whatever is between them fits too
 		row := make([]value.Value, len(g.Table.Columns))
-		g.Row(k, row)
+		g.FillRow(k, row)
 		g.Table.AdvanceAutoIncrement(row)
 	}
-	w.db.Made = append(w.db.Made, *g)
-	start.Series = append(start.Series, storage.Series{KeyRange: keys, Word: txnproto.Value(-len(w.db.Made))})
+	w.db.Generated = append(w.db.Generated, *g)
+	start.Series = append(start.Series, storage.Series{KeyRange: keys, Value: txnproto.Value(-len(w.db.Generated))})
 	return int(keys.End - keys.First), true
 }
 
@@ -205,7 +205,7 @@ func (w *Writer) ignoresRow(t *catalog.Table, row []value.Value) bool {
 	var err *diag.Error
 	func() {
 		defer diag.Catch(&err)
-		w.Check(t, row)
+		w.CheckRow(t, row)
 	}()
 	switch {
 	case err == nil:
@@ -228,7 +228,7 @@ func (w *Writer) defaultNulls(t *catalog.Table, f *expr.Frame, row []value.Value
 // removeConflicting deletes a row for REPLACE.
 func (w *Writer) removeConflicting(t *catalog.Table, key txnproto.Key) {
 	if old := w.access.lockNewest(key, txnproto.ForUpdate); old.Exists {
-		w.remove(t, key, w.db.ColumnsOf(t, &old))
+		w.deleteRow(t, key, w.db.ReadRow(t, &old))
 		w.keys.Cascaded = true // the new row may satisfy the foreign keys that reference the old one
 	}
 }

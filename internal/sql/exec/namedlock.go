@@ -10,7 +10,7 @@ import (
 
 // Table and advisory locks are locks on keys beyond all tables and indexes. The protocol's lock table
 // therefore finds deadlocks between them and row locks.
-const namedKeys = txnproto.Key(catalog.MostRanges) << catalog.PlaceBits
+const namedKeys = txnproto.Key(catalog.MaxRanges) << catalog.OffsetBits
 
 // namedLocks is what the sessions of a database share about these locks.
 type namedLocks struct {

@@ -65,8 +65,8 @@ type planLog struct {
 // MaxOtherPlans bounds the log, because variables inside quotes make new statements.
 const MaxOtherPlans = 50
 
-// Follows reports whether UsePlan has changed a decision for the running statement.
-func (r *Run) Follows(kind planKind) bool {
+// Replays reports whether UsePlan has changed a decision for the running statement.
+func (r *Run) Replays(kind planKind) bool {
 	chosen := &r.DB.Plans.Chosen
 	return chosen.kind == kind && r.Statement != nil && chosen.statement == r.Statement.Source
 }
@@ -161,10 +161,10 @@ func distinctOrders(n int) int {
 
 // reorder puts rows in the order in which they are to be locked. An adverse plan shuffles them. Order
 // 0 of a replay reverses them, and the others rotate them, so that different rows come first.
-func reorder[T *expr.Frame | line | []value.Value | txnproto.Row](r *Run, rows []T) {
+func reorder[T *expr.Frame | sortedRow | []value.Value | txnproto.Row](r *Run, rows []T) {
 	switch log, n := &r.DB.Plans, len(rows); {
 	case n < 2 || !r.engine.ReordersLocks():
-	case log.Adverse && !r.Follows(OtherLockOrder):
+	case log.Adverse && !r.Replays(OtherLockOrder):
 		log.shuffles++
 		random := rng.StreamOf(log.shuffles, uint64(n))
 		for i := n - 1; i > 0; i-- {

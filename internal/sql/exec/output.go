@@ -10,49 +10,49 @@ import (
 	"interleave/txnproto"
 )
 
-// output is what becomes of the rows of a query.
-type output struct {
-	q          *plan.Query
-	skip, most int
-	seen       map[string]bool // with distinct
-	held       HeldRows        // of seen and lines
-	lines      []line          // to be sorted
-	yield      func(*expr.Frame, []value.Value) bool
+// resultSink is what becomes of the rows of a query.
+type resultSink struct {
+	q               *plan.Query
+	skip, remaining int
+	seen            map[string]bool // with distinct
+	held            RowBuffer       // of seen and lines
+	rows            []sortedRow     // to be sorted
+	yield           func(*expr.Frame, []value.Value) bool
 }
 
-type line struct {
-	by    []value.Value
+type sortedRow struct {
+	keys  []value.Value
 	frame *expr.Frame
 }
 
-// keep puts a row aside until all are known.
-func (o *output) keep(f *expr.Frame) {
-	l := line{frame: o.held.HoldFrame(f, len(o.q.Sort))}
+// buffer puts a row aside until all are known.
+func (o *resultSink) buffer(f *expr.Frame) {
+	l := sortedRow{frame: o.held.HoldFrame(f, len(o.q.Sort))}
 	for _, s := range o.q.Sort {
-		l.by = append(l.by, s.By.Eval(f))
+		l.keys = append(l.keys, s.By.Eval(f))
 	}
-	o.lines = append(o.lines, l)
+	o.rows = append(o.rows, l)
 }
 
 // flush adds the rows that were kept, and reports whether more are wanted. With reorders, those that
 // LIMIT needs are locked in another of the orders that ORDER BY allows.
-func (o *output) flush(r *Reader, reorders bool) bool {
-	lines := o.lines
+func (o *resultSink) flush(r *Reader, reorders bool) bool {
+	lines := o.rows
 	if reorders {
-		if o.most > 0 {
-			o.lines = lines[:min(len(lines), o.skip+o.most)]
+		if o.remaining > 0 {
+			o.rows = lines[:min(len(lines), o.skip+o.remaining)]
 		}
-		reorder(r.run, o.lines)
+		reorder(r.run, o.rows)
 		o.sort()
 	}
-	o.lines = nil
-	return !slices.ContainsFunc(lines, func(l line) bool { return !o.add(r, l.frame) })
+	o.rows = nil
+	return !slices.ContainsFunc(lines, func(l sortedRow) bool { return !o.add(r, l.frame) })
 }
 
-func (o *output) sort() {
-	slices.SortStableFunc(o.lines, func(a, b line) int {
+func (o *resultSink) sort() {
+	slices.SortStableFunc(o.rows, func(a, b sortedRow) int {
 		for i, s := range o.q.Sort {
-			if c := s.Compare(a.by[i], b.by[i]); c != 0 {
+			if c := s.Compare(a.keys[i], b.keys[i]); c != 0 {
 				return c
 			}
 		}
@@ -62,11 +62,11 @@ func (o *output) sort() {
 
 // add locks a row if that is asked for, and passes it on. It reports false when no more are
 // wanted.
-func (o *output) add(r *Reader, f *expr.Frame) bool {
-	if len(o.q.Locks) > 0 && !r.secure(o.q, f) {
+func (o *resultSink) add(r *Reader, f *expr.Frame) bool {
+	if len(o.q.Locks) > 0 && !r.lockRows(o.q, f) {
 		return true
 	}
-	row := r.outputOf(o.q, f)
+	row := r.project(o.q, f)
 	if o.q.Distinct {
 		if o.seen == nil {
 			o.seen = map[string]bool{}
@@ -85,16 +85,16 @@ func (o *output) add(r *Reader, f *expr.Frame) bool {
 	if !o.yield(f, row) {
 		return false
 	}
-	if o.most--; o.most == 0 && r.run.Statement != nil {
+	if o.remaining--; o.remaining == 0 && r.run.Statement != nil {
 		r.run.engine.LimitReached(o.q)
 	}
-	return o.most != 0
+	return o.remaining != 0
 }
 
 // sortByHeap puts the kept rows in heap order, as far as ORDER BY allows.
-func (o *output) sortByHeap() {
-	position := func(l line) txnproto.Value { return HeapPosition(l.frame.Found[o.q.Steps[0].Part].Word) }
-	slices.SortStableFunc(o.lines, func(a, b line) int { return cmp.Compare(position(a), position(b)) })
+func (o *resultSink) sortByHeap() {
+	position := func(l sortedRow) txnproto.Value { return HeapPosition(l.frame.Refs[o.q.Steps[0].Relation].Version) }
+	slices.SortStableFunc(o.rows, func(a, b sortedRow) int { return cmp.Compare(position(a), position(b)) })
 	o.sort()
 }
 

@@ -21,17 +21,17 @@ type Run struct {
 	engine    Engine
 	env       expr.Env
 
-	Simulated     bool     // it belongs to a simulated transaction, not to the schema or a check of the final state
-	Writes        bool     // it is or contains a write
-	Examined      int64    // rows so far
-	result        HeldRows // memory of the result
-	Site          LockSite // the part that is locking rows in a plan-dependent order, or nil
-	FirstInsertID int64    // the first value that AUTO_INCREMENT has generated, or 0
+	Simulated     bool      // it belongs to a simulated transaction, not to the schema or a check of the final state
+	Writes        bool      // it is or contains a write
+	Examined      int64     // rows so far
+	result        RowBuffer // memory of the result
+	Site          LockSite  // the part that is locking rows in a plan-dependent order, or nil
+	FirstInsertID int64     // the first value that AUTO_INCREMENT has generated, or 0
 }
 
 // NewFrame returns an empty frame for a query of that many relations.
-func (r *Run) NewFrame(parts int, around *expr.Frame) *expr.Frame {
-	return expr.NewFrame(r.env, parts, around)
+func (r *Run) NewFrame(relations int, outer *expr.Frame) *expr.Frame {
+	return expr.NewFrame(r.env, relations, outer)
 }
 
 // CheckExamined ends a statement that examines, or is about to examine, too many rows.
@@ -41,7 +41,7 @@ func (r *Run) CheckExamined(rows int64) {
 
 // checkReadOnly rejects a locking read in a read-only transaction. InnoDB allows shared locks.
 func (r *Run) checkReadOnly(q *plan.Query) {
-	for at := range q.Parts {
+	for at := range q.Relations {
 		if l := q.Locks[at]; l != nil && (!r.Rules.ReadOnlySharesLocks || l.Strength == txnproto.ForUpdate) {
 			diag.Raise(diag.ReadOnlyTransaction, "cannot execute a locking SELECT in a read-only transaction")
 		}
@@ -75,22 +75,22 @@ func (r *Run) lockAt(site LockSite, lock func()) {
 	r.Site = outer
 }
 
-// HeldRows estimates the memory of rows that a statement buffers.
-type HeldRows struct{ storage.Usage }
+// RowBuffer estimates the memory of rows that a statement buffers.
+type RowBuffer struct{ storage.Usage }
 
 // hold counts a row that the statement keeps in memory.
-func (u *HeldRows) hold(f *expr.Frame, row []value.Value) {
-	if !f.Run.(*environment).run.Session.Unlimited {
-		u.Add("the statement's rows", 64+storage.RowBytes(row, 32), f.Expected)
+func (u *RowBuffer) hold(f *expr.Frame, row []value.Value) {
+	if !f.Env.(*environment).run.Session.Unlimited {
+		u.Add("the statement's rows", 64+storage.RowBytes(row, 32), f.MinRows)
 	}
 }
 
 // HoldFrame returns a copy of f, and counts it with that many extra values.
-func (u *HeldRows) HoldFrame(f *expr.Frame, extra int) *expr.Frame {
+func (u *RowBuffer) HoldFrame(f *expr.Frame, extra int) *expr.Frame {
 	bytes := int64(256 + 32*extra)
 	for _, row := range f.Rows {
 		bytes += storage.RowBytes(row, 32)
 	}
-	u.Add("the statement's rows", bytes, f.Expected)
-	return f.Kept()
+	u.Add("the statement's rows", bytes, f.MinRows)
+	return f.Clone()
 }

@@ -24,32 +24,32 @@ type Session struct {
 	RowLimit  int64 // rows that one statement may examine
 	Unlimited bool  // results are exempt from the memory limit
 
-	Settings sessionSettings
-	initial  sessionSettings // at the start of the transaction
-	manual   bool            // autocommit is off
+	Settings        sessionSettings
+	initialSettings sessionSettings // at the start of the transaction
+	autocommitOff   bool            // autocommit is off
 
 	open       bool // a transaction block is open
 	failed     bool // an error has aborted the transaction
-	worked     bool // the transaction has run a query, a write or LOCK TABLE
+	hasRun     bool // the transaction has run a query, a write or LOCK TABLE
 	onlyLocked bool // it has run only LOCK TABLE
 	readOnly   bool
 
-	level     txnproto.Level // requested for this transaction
-	next      txnproto.Level // set by SET TRANSACTION outside a transaction
-	inherited txnproto.Level // the session's default at the start of the transaction
+	level          txnproto.Level // requested for this transaction
+	nextLevel      txnproto.Level // set by SET TRANSACTION outside a transaction
+	inheritedLevel txnproto.Level // the session's default at the start of the transaction
 
-	database txnproto.DatabaseLock // requested by BEGIN IMMEDIATE or EXCLUSIVE
-	written  txnproto.Key          // a row that the transaction has changed, if wrote is set
-	wrote    bool
-	deferred []KeyEvent  // foreign-key checks that are due at commit
-	saves    []savepoint // oldest first
-	bySave   bool        // the first savepoint began the transaction, and its release commits
-	Txn      txnState
+	databaseLock     txnproto.DatabaseLock // requested by BEGIN IMMEDIATE or EXCLUSIVE
+	writtenKey       txnproto.Key          // a row that the transaction has changed, if wrote is set
+	wrote            bool
+	deferred         []KeyEvent  // foreign-key checks that are due at commit
+	savepoints       []savepoint // oldest first
+	begunBySavepoint bool        // the first savepoint began the transaction, and its release commits
+	Txn              txnState
 
 	LastInsertID int64
 	rand         rng.Stream
-	draws        *[]drawn // shared by all copies of the session
-	drawn        int      // how many of draws this copy has used
+	draws        *[]drawnValue // shared by all copies of the session
+	drawsUsed    int           // how many of draws this copy has used
 
 	transactionTime, statementTime time.Duration // their start times
 	clockFrozen                    bool
@@ -76,9 +76,9 @@ type savepoint struct {
 	settings sessionSettings
 }
 
-// drawn is a number that the session has taken from a sequence. A transaction that is run again
+// drawnValue is a number that the session has taken from a sequence. A transaction that is run again
 // gets the same.
-type drawn struct {
+type drawnValue struct {
 	from expr.Counter
 	n    int64
 }
@@ -87,7 +87,7 @@ var defaultStream = rng.StreamOf(0, 0)
 
 // NewSession returns a session outside of any transaction. rand is where random() draws from.
 func (d *Database) NewSession(rand *rng.Stream) Session {
-	s := Session{db: d, Dialect: d.defaultDialect, RowLimit: storage.MaxExamined, draws: new([]drawn), rand: defaultStream}
+	s := Session{db: d, Dialect: d.defaultDialect, RowLimit: storage.MaxExamined, draws: new([]drawnValue), rand: defaultStream}
 	if rand != nil {
 		s.rand = *rand
 	}
@@ -101,7 +101,7 @@ func (s *Session) Seed(rand rng.Stream) { s.rand = rand }
 func (s *Session) Open() bool { return s.open }
 
 // Autocommit reports whether a statement outside a transaction commits by itself.
-func (s *Session) Autocommit() bool { return !s.manual }
+func (s *Session) Autocommit() bool { return !s.autocommitOff }
 
 // OnlyReads reports whether its transaction has declared that.
 func (s *Session) OnlyReads() bool { return s.open && s.readOnly }
@@ -112,16 +112,16 @@ func (s *Session) Failed() bool { return s.failed }
 // Level is the isolation level that the session's transaction has asked for, which begins with a
 // statement; nil: with a pause.
 func (s *Session) Level(first *Statement) txnproto.Level {
-	l := s.Settings.Usual
+	l := s.Settings.DefaultLevel
 	if s.open {
-		l = s.inherited
+		l = s.inheritedLevel
 	}
-	for _, asked := range []txnproto.Level{s.next, s.level} {
+	for _, asked := range []txnproto.Level{s.nextLevel, s.level} {
 		if asked != txnproto.DefaultLevel {
 			l = asked
 		}
 	}
-	if l == txnproto.Serializable && !s.open && !s.manual && s.Options.SetsNext && first != nil && first.OnlyReads() {
+	if l == txnproto.Serializable && !s.open && !s.autocommitOff && s.Options.SetsNext && first != nil && first.OnlyReads() {
 		return txnproto.RepeatableRead // a query by itself is serializable without locks
 	}
 	return l
@@ -129,9 +129,9 @@ func (s *Session) Level(first *Statement) txnproto.Level {
 
 // Names of savepoints in the store, below those of the session's own.
 const (
-	savepointOfStatement = iota
-	SavepointOfRow
-	savepointsOfSession
+	statementSavepoint = iota
+	RowSavepoint
+	firstUserSavepoint
 )
 
 // Run runs one statement in store, which is the session's transaction: the one that is open or,
@@ -144,43 +144,43 @@ func (s *Session) Run(store storage.Store, st *Statement, variable func(string) 
 	if s.failed && st.Verb != RollsBack && st.Verb != Commits && st.Verb != RollsBackTo {
 		return Answer{Err: Translate(s.Dialect, failedTransaction())}
 	}
-	if err := s.refuses(st); err != nil {
+	if err := s.refusal(st); err != nil {
 		return Answer{Err: err}
 	}
 	if s.statementTime = s.readClock(); !s.open {
-		s.transactionTime, s.inherited, s.initial = s.statementTime, s.Settings.Usual, s.Settings
-		s.open = s.manual && (st.Verb == Saves || st.Verb == Works && len(st.Tables) > 0)
+		s.transactionTime, s.inheritedLevel, s.initialSettings = s.statementTime, s.Settings.DefaultLevel, s.Settings
+		s.open = s.autocommitOff && (st.Verb == Saves || st.Verb == Works && len(st.Tables) > 0)
 	}
-	r := freelist.Record(&s.db.idle)
-	r.start(s, store, st, variable)
-	r.answer = Answer{Tag: st.Tag}
-	a := &r.answer
+	x := freelist.Record(&s.db.idle)
+	x.start(s, store, st, variable)
+	x.answer = Answer{Tag: st.Tag}
+	a := &x.answer
 	switch st.Verb {
 	case Begins:
-		s.begin(r, st, a)
+		s.begin(x, st, a)
 	case SetsLevel:
 		s.setLevel(st, a)
 	case Commits, RollsBack:
-		s.end(r, st, a)
+		s.end(x, st, a)
 	case Saves, Releases, RollsBackTo:
-		s.savepoint(r, st, a)
+		s.savepoint(x, st, a)
 	default:
-		s.work(r, st, a)
+		s.runInTransaction(x, st, a)
 	}
 	if st.Autocommit != nil {
-		s.setAutocommit(r, *st.Autocommit, a)
+		s.setAutocommit(x, *st.Autocommit, a)
 	}
 	if a.Err != nil && a.Ends == GoesOn && s.open {
 		s.fail(store)
 	}
 	a.Err = Translate(s.Dialect, a.Err)
-	s.db.idle = append(s.db.idle, r)
+	s.db.idle = append(s.db.idle, x)
 	return *a
 }
 
 // Reject answers a statement that could not be prepared. The error aborts the transaction like any other.
 func (s *Session) Reject(store storage.Store, text diag.Source, err *diag.Error) Answer {
-	a := Answer{Err: Unprepared(s.Dialect, text, err)}
+	a := Answer{Err: PrepareError(s.Dialect, text, err)}
 	switch {
 	case s.failed && err.Code != diag.SyntaxError:
 		a.Err = failedTransaction()
@@ -193,7 +193,7 @@ func (s *Session) Reject(store storage.Store, text diag.Source, err *diag.Error)
 	return a
 }
 
-func (s *Session) refuses(st *Statement) *diag.Error {
+func (s *Session) refusal(st *Statement) *diag.Error {
 	return cmp.Or(st.NamedLockRefusal(s.db.Protocol, s.db.protocolDialect), s.db.commentRefusal(st), cmp.Or(s.Dialect.Identity().Refusals(&st.Source, st.Deviations)...))
 }
 
@@ -203,8 +203,8 @@ func (s *Session) fail(store storage.Store) {
 	if s.failed || s.Options.KeepsTransaction {
 		return
 	}
-	if s.failed = true; len(s.saves) > 0 {
-		store.RollbackTo(savepointsOfSession + len(s.saves) - 1)
+	if s.failed = true; len(s.savepoints) > 0 {
+		store.RollbackTo(firstUserSavepoint + len(s.savepoints) - 1)
 	}
 }
 
@@ -212,10 +212,10 @@ func (s *Session) fail(store storage.Store) {
 func (s *Session) ClearFailure() { s.failed = false }
 
 // setAutocommit commits the open transaction if autocommit was off and is turned on.
-func (s *Session) setAutocommit(r *Executor, on bool, a *Answer) {
-	commits := on && s.manual && s.open
-	if s.manual = !on; commits {
-		s.commit(r, a)
+func (s *Session) setAutocommit(x *Executor, on bool, a *Answer) {
+	commits := on && s.autocommitOff && s.open
+	if s.autocommitOff = !on; commits {
+		s.commit(x, a)
 	}
 }
 
@@ -226,12 +226,12 @@ func failedTransaction() *diag.Error {
 // Aborted tells the session that its transaction is gone in the middle of a statement, and
 // returns the error that the client sees.
 func (s *Session) Aborted(r txnproto.AbortReason) *diag.Error {
-	s.restore(s.initial)
-	s.over()
+	s.restore(s.initialSettings)
+	s.endTransaction()
 	return Translate(s.Dialect, diag.AbortError(r))
 }
 
-func (s *Session) begin(r *Executor, st *Statement, a *Answer) {
+func (s *Session) begin(x *Executor, st *Statement, a *Answer) {
 	switch {
 	case !s.open:
 	case s.Options.Refuses:
@@ -239,18 +239,18 @@ func (s *Session) begin(r *Executor, st *Statement, a *Answer) {
 		return
 	case s.Options.BeginCommits:
 		a.Ends = Commit
-		s.over()
-		s.inherited = s.Settings.Usual
+		s.endTransaction()
+		s.inheritedLevel = s.Settings.DefaultLevel
 	default: // PostgreSQL warns, and applies the modes
 		s.setLevel(st, a)
 		return
 	}
 	s.open, s.level = true, st.Level
 	s.readOnly = st.ReadOnly != nil && *st.ReadOnly
-	s.database = databaseLocks[st.Mode]
+	s.databaseLock = databaseLocks[st.Mode]
 	var first txnproto.Op
 	switch {
-	case r.Access.Store == nil || a.Ends == Commit: // the first statement in the store does it
+	case x.Access.Store == nil || a.Ends == Commit: // the first statement in the store does it
 		return
 	case st.LocksDatabase():
 		first.Kind = txnproto.Begin
@@ -259,8 +259,8 @@ func (s *Session) begin(r *Executor, st *Statement, a *Answer) {
 	default:
 		return
 	}
-	if a.Err = r.Access.alone(first); a.Err != nil {
-		s.over()
+	if a.Err = x.Access.doAlone(first); a.Err != nil {
+		s.endTransaction()
 		a.Ends, a.Tag = Rollback, ""
 	}
 }
@@ -268,27 +268,27 @@ func (s *Session) begin(r *Executor, st *Statement, a *Answer) {
 func (s *Session) setLevel(st *Statement, a *Answer) {
 	switch {
 	case s.Options.SetsNext && st.Mode == "session":
-		if s.Settings.Usual = st.Level; !s.open {
-			s.next = txnproto.DefaultLevel
+		if s.Settings.DefaultLevel = st.Level; !s.open {
+			s.nextLevel = txnproto.DefaultLevel
 		}
 		return
 	case s.Options.SetsNext && s.open:
 		a.Err = diag.Errorf(diag.ActiveTransaction, "Transaction characteristics can't be changed while a transaction is in progress")
 		return
 	case s.Options.SetsNext:
-		s.next = st.Level
+		s.nextLevel = st.Level
 		return
 	case !s.open:
 		return // likewise
 	}
-	if s.worked && st.Level != txnproto.DefaultLevel && st.Level != cmp.Or(s.Level(nil), txnproto.ReadCommitted) {
+	if s.hasRun && st.Level != txnproto.DefaultLevel && st.Level != cmp.Or(s.Level(nil), txnproto.ReadCommitted) {
 		a.Err = diag.Errorf(diag.ActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query")
 		if s.onlyLocked {
 			a.Err = diag.Refusal(-1, "changing the isolation level after LOCK TABLE")
 		}
 		return
 	}
-	if s.worked && s.readOnly && st.ReadOnly != nil && !*st.ReadOnly {
+	if s.hasRun && s.readOnly && st.ReadOnly != nil && !*st.ReadOnly {
 		a.Err = diag.Errorf(diag.ActiveTransaction, "transaction read-write mode must be set before any query")
 		return
 	}
@@ -300,7 +300,7 @@ func (s *Session) setLevel(st *Statement, a *Answer) {
 	}
 }
 
-func (s *Session) end(r *Executor, st *Statement, a *Answer) {
+func (s *Session) end(x *Executor, st *Statement, a *Answer) {
 	if !s.open {
 		if s.Options.Refuses {
 			a.Err = diag.Errorf(diag.NoTransaction, "cannot %s - no transaction is active", strings.ToLower(st.Tag))
@@ -308,19 +308,19 @@ func (s *Session) end(r *Executor, st *Statement, a *Answer) {
 		return
 	}
 	if st.Verb == Commits && !s.failed {
-		s.commit(r, a)
+		s.commit(x, a)
 		return
 	}
 	a.Ends, a.Tag = Rollback, "ROLLBACK"
-	s.restore(s.initial)
-	s.over()
+	s.restore(s.initialSettings)
+	s.endTransaction()
 }
 
 // commit runs the deferred checks. A failed commit ends the transaction, except in SQLite.
-func (s *Session) commit(r *Executor, a *Answer) {
+func (s *Session) commit(x *Executor, a *Answer) {
 	s.open = s.Options.CommitsLock // set first, because an abort during the checks does not return
-	if a.Err = r.Keys.enforceDeferred(s.deferred); a.Err == nil {
-		a.Err = r.Access.lockToCommit()
+	if a.Err = x.Keys.enforceDeferred(s.deferred); a.Err == nil {
+		a.Err = x.Access.lockToCommit()
 	}
 	switch {
 	case a.Err == nil:
@@ -330,25 +330,25 @@ func (s *Session) commit(r *Executor, a *Answer) {
 		return
 	default:
 		a.Ends, a.Tag = Rollback, ""
-		s.restore(s.initial)
+		s.restore(s.initialSettings)
 	}
-	s.over()
+	s.endTransaction()
 }
 
-// over forgets the transaction.
-func (s *Session) over() {
+// endTransaction forgets the transaction.
+func (s *Session) endTransaction() {
 	s.deferred = nil
 	s.Txn = txnState{}
-	s.Settings.Timeouts, s.Settings.Scans = s.Settings.usualTimeouts, s.Settings.UsualScans
-	s.open, s.failed, s.worked, s.readOnly, s.level, s.saves = false, false, false, false, txnproto.DefaultLevel, nil
-	s.database, s.wrote, s.bySave, s.next = txnproto.DatabaseAsNeeded, false, false, txnproto.DefaultLevel
+	s.Settings.Timeouts, s.Settings.Scans = s.Settings.sessionTimeouts, s.Settings.SessionScans
+	s.open, s.failed, s.hasRun, s.readOnly, s.level, s.savepoints = false, false, false, false, txnproto.DefaultLevel, nil
+	s.databaseLock, s.wrote, s.begunBySavepoint, s.nextLevel = txnproto.DatabaseAsNeeded, false, false, txnproto.DefaultLevel
 }
 
-func (s *Session) savepoint(r *Executor, st *Statement, a *Answer) {
+func (s *Session) savepoint(x *Executor, st *Statement, a *Answer) {
 	switch {
 	case s.open:
 	case s.Options.SaveBegins && st.Verb == Saves:
-		s.open, s.bySave = true, true
+		s.open, s.begunBySavepoint = true, true
 	case s.Options.BeginCommits && st.Verb == Saves:
 		return
 	default:
@@ -356,33 +356,33 @@ func (s *Session) savepoint(r *Executor, st *Statement, a *Answer) {
 		return
 	}
 	if st.Verb == Saves {
-		r.Access.Store.Savepoint(savepointsOfSession + len(s.saves))
-		s.saves = append(s.saves[:len(s.saves):len(s.saves)], savepoint{st.Name, len(s.deferred), !s.worked, s.Settings})
+		x.Access.Store.Savepoint(firstUserSavepoint + len(s.savepoints))
+		s.savepoints = append(s.savepoints[:len(s.savepoints):len(s.savepoints)], savepoint{st.Savepoint, len(s.deferred), !s.hasRun, s.Settings})
 		return
 	}
-	at := len(s.saves) - 1
-	for at >= 0 && s.saves[at].name != st.Name {
+	at := len(s.savepoints) - 1
+	for at >= 0 && s.savepoints[at].name != st.Savepoint {
 		at--
 	}
 	if at < 0 {
-		a.Err = diag.Errorf(diag.NoSavepoint, "savepoint %q does not exist", st.Name)
+		a.Err = diag.Errorf(diag.NoSavepoint, "savepoint %q does not exist", st.Savepoint)
 		return
 	}
 	if st.Verb == Releases {
-		if at == 0 && s.bySave {
-			s.commit(r, a)
+		if at == 0 && s.begunBySavepoint {
+			s.commit(x, a)
 			return
 		}
-		s.saves = s.saves[:at]
+		s.savepoints = s.savepoints[:at]
 		return
 	}
-	r.Access.Store.RollbackTo(savepointsOfSession + at)
-	if s.saves[at].first && s.worked && r.Run.engine.RestartTransaction() {
-		s.worked = false
+	x.Access.Store.RollbackTo(firstUserSavepoint + at)
+	if s.savepoints[at].first && s.hasRun && x.Run.engine.RestartTransaction() {
+		s.hasRun = false
 	}
-	s.restore(s.saves[at].settings)
-	s.saves, s.failed = s.saves[:at+1], false
-	s.deferred = slices.Clip(s.deferred[:s.saves[at].deferred])
+	s.restore(s.savepoints[at].settings)
+	s.savepoints, s.failed = s.savepoints[:at+1], false
+	s.deferred = slices.Clip(s.deferred[:s.savepoints[at].deferred])
 }
 
 // What somebody needs who types statements, and whose transaction may end under his hands.
@@ -394,12 +394,12 @@ func (s *Session) Lost(r txnproto.AbortReason) *diag.Error {
 	if !s.open || s.Options.KeepsTransaction {
 		return s.Aborted(r)
 	}
-	s.failed, s.saves = true, nil
+	s.failed, s.savepoints = true, nil
 	return Translate(s.Dialect, diag.AbortError(r))
 }
 
 // Revivable reports whether a transaction that has failed can go on from a savepoint.
-func (s *Session) Revivable() bool { return len(s.saves) > 0 }
+func (s *Session) Revivable() bool { return len(s.savepoints) > 0 }
 
 // FreezeClock fixes the time that the session reads. A protocol that runs a transaction ahead, to
 // predict its keys, needs both runs to read the same time.
@@ -414,18 +414,18 @@ func (s *Session) readClock() time.Duration {
 	return s.db.Clock.Elapsed()
 }
 
-// Draw returns the next number of a sequence. Numbers are not given back, and a transaction that
+// NextValue returns the next number of a sequence. Numbers are not given back, and a transaction that
 // is run again has those that it had.
-func (s *Session) Draw(q expr.Counter) int64 {
+func (s *Session) NextValue(q expr.Counter) int64 {
 	if s.readOnly {
 		diag.Raise(diag.ReadOnlyTransaction, "cannot execute nextval() in a read-only transaction")
 	}
-	if s.drawn < len(*s.draws) && (*s.draws)[s.drawn].from == q {
-		s.drawn++
-		return (*s.draws)[s.drawn-1].n
+	if s.drawsUsed < len(*s.draws) && (*s.draws)[s.drawsUsed].from == q {
+		s.drawsUsed++
+		return (*s.draws)[s.drawsUsed-1].n
 	}
 	n := q.Next()
-	*s.draws = append((*s.draws)[:s.drawn], drawn{q, n})
-	s.drawn++
+	*s.draws = append((*s.draws)[:s.drawsUsed], drawnValue{q, n})
+	s.drawsUsed++
 	return n
 }

@@ -8,9 +8,9 @@ import (
 
 // sessionSettings is what SET can change.
 type sessionSettings struct {
-	Usual                   txnproto.Level
-	Timeouts, usualTimeouts Timeouts
-	Scans, UsualScans       ScanSettings
+	DefaultLevel              txnproto.Level
+	Timeouts, sessionTimeouts Timeouts
+	Scans, SessionScans       ScanSettings
 }
 
 // restore undoes SET on a rollback, which only PostgreSQL does.
@@ -31,7 +31,7 @@ func (t Timeouts) Apply(op *txnproto.Op) { op.Timeout, op.DeadlockTimeoutMs = t.
 // SetTimeouts applies a change for the session or, if local, until the transaction ends.
 func (s *Session) SetTimeouts(local bool, change func(*Timeouts)) {
 	if !local {
-		change(&s.Settings.usualTimeouts)
+		change(&s.Settings.sessionTimeouts)
 	}
 	if !local || s.open {
 		change(&s.Settings.Timeouts)
@@ -42,9 +42,9 @@ func (s *Session) SetTimeouts(local bool, change func(*Timeouts)) {
 type Toggle uint8
 
 const (
-	ByDefault Toggle = iota
-	TurnedOn
-	TurnedOff
+	Unset Toggle = iota
+	On
+	Off
 )
 
 // ScanSettings are a session's values of enable_indexscan and enable_seqscan.

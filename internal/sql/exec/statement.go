@@ -27,16 +27,16 @@ type Statement struct {
 
 	Tag        string // of the answer, "INSERT 0"
 	Query      *plan.Query
-	Change     *plan.Changing
-	Do         func(r *Executor) // of what concerns the session alone
+	Write      *plan.Write
+	Command    func(x *Executor) // of what concerns the session alone
 	ReadOnly   *bool             // what begin or set transaction says of it
-	Name       string            // of a savepoint
+	Savepoint  string            // of a savepoint
 	Row        []value.Value     // the result of a pragma
 	Autocommit *bool             // what SET autocommit says
 	Define     func()            // runs DDL
 	NamedLock  string            // LOCK TABLE, or the advisory lock function that it calls
 
-	plan.StatementInfo
+	plan.Info
 	Deviations []diag.Deviation
 	Assumed    innodbserver.Assumed
 }
@@ -84,7 +84,7 @@ func (s *Statement) OnlyReads() bool {
 	return !s.writes() && s.Define == nil && !s.LocksRows
 }
 
-func (s *Statement) writes() bool { return s.Change != nil || s.Modifying != nil }
+func (s *Statement) writes() bool { return s.Write != nil || s.Modifying != nil }
 
 // ConcernsSession reports whether a statement does not look at the store.
 func (v Verb) ConcernsSession() bool { return v == Begins || v == SetsLevel || v == Sets }
@@ -108,10 +108,10 @@ func (s *Statement) LocksDatabase() bool {
 // same order under every plan, and the lock mode of a write. It returns "" if the statement needs no
 // such keys, or its table has none. quote writes an identifier as SQL.
 func (s *Statement) LockOrder(quote func(name string) string) (keys string, mode txnproto.Strength) {
-	switch m := s.Change; {
-	case s.Query != nil && s.Query.Unordered:
+	switch m := s.Write; {
+	case s.Query != nil && s.Query.UnorderedLocks:
 		return s.Query.LockOrder(quote), 0
-	case m != nil && m.Query != nil && m.Query.Changes && m.Query.Unordered:
+	case m != nil && m.Query != nil && m.Query.IsWriteSearch && m.Query.UnorderedLocks:
 		return m.Query.LockOrder(quote), m.Query.Locks[0].Strength
 	default:
 		return "", 0

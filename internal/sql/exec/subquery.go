@@ -14,7 +14,7 @@ import (
 // give other rows, because a locking clause reads the latest versions.
 type CachedRows struct {
 	Rows                      [][]value.Value
-	held                      HeldRows
+	held                      RowBuffer
 	started, Complete, sorted bool
 }
 
@@ -30,8 +30,8 @@ func (r *Reader) Cached(n nodes.Node) *CachedRows {
 	return r.results[n]
 }
 
-// Once evaluates q on the statement's first call. It keeps the wanted number of rows; 0: all.
-func (r *Reader) Once(n nodes.Node, q *plan.Query, wanted int) *CachedRows {
+// RunOnce evaluates q on the statement's first call. It keeps the wanted number of rows; 0: all.
+func (r *Reader) RunOnce(n nodes.Node, q *plan.Query, wanted int) *CachedRows {
 	result := r.Cached(n)
 	if !result.Complete {
 		defer r.enter(r.enter(n))
@@ -50,7 +50,7 @@ func (c *CachedRows) Add(f *expr.Frame, row []value.Value) {
 }
 
 func (c *CachedRows) Each(r *Run, yield func(*expr.Frame, []value.Value) bool) {
-	f := &expr.Frame{Run: r.env}
+	f := &expr.Frame{Env: r.env}
 	for _, row := range c.Rows {
 		r.Examined++
 		r.CheckExamined(r.Examined)
@@ -64,7 +64,7 @@ func (c *CachedRows) Each(r *Run, yield func(*expr.Frame, []value.Value) bool) {
 func (c *CachedRows) distinct(fold value.Folder) *CachedRows {
 	if !c.sorted {
 		c.Rows = slices.DeleteFunc(c.Rows, func(row []value.Value) bool { return row[0].IsNull() })
-		slices.SortFunc(c.Rows, func(a, b []value.Value) int { return value.Order(fold.Apply(a[0]), fold.Apply(b[0])) })
+		slices.SortFunc(c.Rows, func(a, b []value.Value) int { return value.Compare(fold.Fold(a[0]), fold.Fold(b[0])) })
 		c.Rows, c.sorted = slices.CompactFunc(c.Rows, func(a, b []value.Value) bool { return fold.Equal(a[0], b[0]) }), true
 	}
 	return c
@@ -99,7 +99,7 @@ func (r *Reader) EvaluateCTE(e *plan.CTE) *CachedRows {
 		return result
 	}
 	*result = CachedRows{started: true}
-	return r.Once(e.Node, e.Query, 0)
+	return r.RunOnce(e.Node, e.Query, 0)
 }
 
 // finishWith runs the data-modifying queries that nothing has read, the last first, as PostgreSQL does.

@@ -16,17 +16,17 @@ import (
 //	PostgreSQL, SQLite  stop early, but first read all arms of which they remove duplicates
 //	MySQL               stops early
 //	MariaDB             reads all arms
-func (r *Reader) unionRows(u *plan.Union, around *expr.Frame, wanted int, yield func([]value.Value) bool) bool {
+func (r *Reader) unionRows(u *plan.Union, outer *expr.Frame, wanted int, yield func([]value.Value) bool) bool {
 	buffered, sorts := r.run.engine.UnionBuffer(u)
 	var rows [][]value.Value
-	var held HeldRows
+	var held RowBuffer
 	seen, more := map[string]int{}, true
 	for i := 0; more && i < len(u.Arms); i++ {
 		enough := wanted
 		if i < max(buffered, u.Distinct) {
 			enough = 0
 		}
-		r.Query(u.Arms[i], around, enough, func(f *expr.Frame, row []value.Value) bool {
+		r.Query(u.Arms[i], outer, enough, func(f *expr.Frame, row []value.Value) bool {
 			if row = convertUnionRow(u, row); i < max(buffered, u.Distinct) {
 				held.hold(f, row)
 			}
@@ -69,22 +69,22 @@ func convertUnionRow(u *plan.Union, row []value.Value) []value.Value {
 func unionKey(u *plan.Union, row []value.Value) string {
 	key := make([]value.Value, len(row))
 	for i, v := range row {
-		switch key[i] = u.Columns[i].Fold.Apply(v); {
+		switch key[i] = u.Columns[i].Fold.Fold(v); {
 		case v.Kind() == value.Interval:
-			key[i] = value.IntValue(value.Length(v))
+			key[i] = value.NewInt(value.IntervalMicros(v))
 		case v.Kind() == value.Numeric && value.ScaleOf(v) > 0:
-			key[i] = value.TextValue(strings.TrimSuffix(strings.TrimRight(v.String(), "0"), "."))
+			key[i] = value.NewText(strings.TrimSuffix(strings.TrimRight(v.String(), "0"), "."))
 		case value.IsNumber(v.Kind()):
-			key[i] = value.TextValue(v.String())
+			key[i] = value.NewText(v.String())
 		}
 	}
-	return value.Joined(key)
+	return value.RowKey(key)
 }
 
 // compareUnionRows gives the order in which PostgreSQL and SQLite return distinct rows if they sort them.
 func compareUnionRows(u *plan.Union, a, b []value.Value, nullFirst bool) int {
 	for i, col := range u.Columns {
-		if c := (plan.Sorting{NullFirst: nullFirst}).Compare(col.Fold.Apply(a[i]), col.Fold.Apply(b[i])); c != 0 {
+		if c := (plan.SortKey{NullsFirst: nullFirst}).Compare(col.Fold.Fold(a[i]), col.Fold.Fold(b[i])); c != 0 {
 			return c
 		}
 	}
@@ -95,5 +95,5 @@ func convertUnionValue(col *plan.UnionColumn, v value.Value) value.Value {
 	if v.Kind() == value.Text || v.Kind() < col.Kind { // a variable may be of a wider kind
 		v = value.Convert(v, cmp.Or(col.Kind, v.Kind()), col.Kind.String())
 	}
-	return col.Time.Convert(value.Padded(v, col.Scale))
+	return col.Time.Convert(value.PadScale(v, col.Scale))
 }

@@ -39,8 +39,8 @@ func (d *Database) CheckConstraints(final txnproto.View) (err *diag.Error) {
 		}
 	}
 	for _, t := range d.Tables {
-		for _, f := range t.Refers {
-			v.checkReference(f)
+		for _, f := range t.ForeignKeys {
+			v.checkForeignKey(f)
 		}
 	}
 	return nil
@@ -60,7 +60,7 @@ func (v *verifier) columns(t *catalog.Table, r txnproto.Row) []value.Value {
 	if !r.Exists {
 		return nil
 	}
-	return v.db.ColumnsOf(t, &r)
+	return v.db.ReadRow(t, &r)
 }
 
 func (v *verifier) changes(t *catalog.Table) iter.Seq2[txnproto.Key, rowChange] {
@@ -88,7 +88,7 @@ func (v *verifier) entry(x *catalog.Index, row []value.Value) (txnproto.Key, boo
 // count is the final number of rows with a key of a unique index.
 func (v *verifier) count(k txnproto.Key) int {
 	row := v.db.Rows.Get(k)
-	if v.db.Ranges[k>>catalog.PlaceBits].Index == nil { // a primary key
+	if v.db.Ranges[k>>catalog.OffsetBits].Index == nil { // a primary key
 		row = v.final.Get(k)
 	}
 	if row.Exists {
@@ -98,10 +98,10 @@ func (v *verifier) count(k txnproto.Key) int {
 }
 
 func (v *verifier) checkRows(t *catalog.Table) {
-	r := v.db.auditor()
+	x := v.db.constraintExecutor()
 	for _, c := range v.changes(t) {
 		if c.row != nil {
-			r.Writer.Check(t, c.row)
+			x.Writer.CheckRow(t, c.row)
 		}
 	}
 }
@@ -115,24 +115,24 @@ func (v *verifier) checkUnique(t *catalog.Table, x *catalog.Index) {
 	for _, c := range v.changes(t) {
 		if k, ok := v.entry(x, c.row); ok {
 			if v.delta[k]++; v.count(k) > 1 {
-				panic(catalog.Duplicate(t, x, c.row))
+				panic(catalog.DuplicateKeyError(t, x, c.row))
 			}
 		}
 	}
 }
 
-// checkReference tolerates the initial orphans of a NOT VALID constraint.
-func (v *verifier) checkReference(f *catalog.Reference) {
-	for key, c := range v.changes(f.From) {
-		if c.row == nil || f.Exempt(c.row) || c.old != nil && !value.Differ(c.old, c.row, f.Columns) {
+// checkForeignKey tolerates the initial orphans of a NOT VALID constraint.
+func (v *verifier) checkForeignKey(f *catalog.ForeignKey) {
+	for key, c := range v.changes(f.Child) {
+		if c.row == nil || f.HasNull(c.row) || c.old != nil && !value.ColumnsDiffer(c.old, c.row, f.Columns) {
 			continue
 		}
-		if target, ok := f.Target(c.row); !ok || v.count(target) == 0 {
-			panic(v.db.Orphan(f, key))
+		if target, ok := f.ParentKey(c.row); !ok || v.count(target) == 0 {
+			panic(v.db.OrphanError(f, key))
 		}
 	}
 	removed := map[txnproto.Key]bool{}
-	for _, c := range v.changes(f.To) {
+	for _, c := range v.changes(f.Parent) {
 		if k, ok := v.entry(f.Index, c.old); ok && v.count(k) == 0 {
 			removed[k] = true
 		}
@@ -140,10 +140,10 @@ func (v *verifier) checkReference(f *catalog.Reference) {
 	if len(removed) == 0 {
 		return
 	}
-	for key := range v.db.ScanInitial(f.From) {
-		if row := v.columns(f.From, v.final.Get(key)); row != nil {
-			if target, ok := f.Target(row); ok && removed[target] {
-				panic(v.db.Orphan(f, key))
+	for key := range v.db.ScanInitial(f.Child) {
+		if row := v.columns(f.Child, v.final.Get(key)); row != nil {
+			if target, ok := f.ParentKey(row); ok && removed[target] {
+				panic(v.db.OrphanError(f, key))
 			}
 		}
 	}

@@ -15,9 +15,9 @@ import (
 )
 
 // enter makes part the running one, and returns the previous.
-func (r *Reader) enter(part nodes.Node) nodes.Node {
-	previous := r.part
-	r.part = part
+func (r *Reader) enter(node nodes.Node) nodes.Node {
+	previous := r.current
+	r.current = node
 	return previous
 }
 
@@ -42,7 +42,7 @@ func (s *visibilityStore) Try(op txnproto.Op) *txnproto.Result {
 	var hidden []txnproto.Row
 	s.written.Ascend(op.Key, func(k txnproto.Key, before beforeImage) bool {
 		within := k < max(op.End, op.Key+1)
-		if within && before.writer != s.reader.part {
+		if within && before.writer != s.reader.current {
 			hidden = append(hidden, before.row)
 		}
 		return within
@@ -65,7 +65,7 @@ func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
 	r := s.reader
 	pending := func(scan plan.TableScan) bool {
 		done := r.results[scan.Owner] != nil && r.results[scan.Owner].Complete
-		return scan.Table == r.db.Ranges[op.Key>>catalog.PlaceBits].Table && scan.Owner != r.part && !done
+		return scan.Table == r.db.Ranges[op.Key>>catalog.OffsetBits].Table && scan.Owner != r.current && !done
 	}
 	if _, saved := s.written.Get(op.Key); saved || !slices.ContainsFunc(s.scans, pending) {
 		return s.Store.Try(op)
@@ -80,7 +80,7 @@ func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
 	}
 	result := s.Store.Try(op)
 	if result.Refused == txnproto.NoReason {
-		s.written.Set(op.Key, beforeImage{old, r.part})
+		s.written.Set(op.Key, beforeImage{old, r.current})
 	}
 	return result
 }

@@ -23,8 +23,8 @@ type Writer struct {
 	upserted map[txnproto.Key]bool // the rows that ON CONFLICT DO UPDATE has written
 }
 
-// Check looks at what a row must be by itself.
-func (w *Writer) Check(t *catalog.Table, row []value.Value) {
+// CheckRow looks at what a row must be by itself.
+func (w *Writer) CheckRow(t *catalog.Table, row []value.Value) {
 	for i := range t.Columns {
 		if t.Columns[i].NotNull && row[i].IsNull() {
 			diag.Raise(diag.NotNullViolation, "null value in column %q of relation %q violates not-null constraint", t.Columns[i].Name, t.Name)
@@ -33,7 +33,7 @@ func (w *Writer) Check(t *catalog.Table, row []value.Value) {
 	if len(t.Checks) == 0 {
 		return
 	}
-	f := expr.Frame{Run: w.run.env, Rows: [][]value.Value{row}}
+	f := expr.Frame{Env: w.run.env, Rows: [][]value.Value{row}}
 	for _, k := range t.Checks {
 		if v := k.Cond.Eval(&f); !v.IsNull() && !v.IsTrue() {
 			diag.Raise(diag.CheckViolation, "new row for relation %q violates check constraint %q", t.Name, k.Name)
@@ -41,22 +41,22 @@ func (w *Writer) Check(t *catalog.Table, row []value.Value) {
 	}
 }
 
-// Place inserts a row with its index entries and returns its key. On a duplicate it returns the
+// InsertWithEntries inserts a row with its index entries and returns its key. On a duplicate it returns the
 // index and the key of the existing row.
-func (w *Writer) Place(t *catalog.Table, row []value.Value, on *plan.Conflict) (*catalog.Index, txnproto.Key) {
+func (w *Writer) InsertWithEntries(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (*catalog.Index, txnproto.Key) {
 	key := t.Key.Start()
 	if len(t.Key.Columns) == 0 {
-		key |= t.Key.Whole56(value.IntValue(w.run.Session.Draw(&t.Numbers)))
+		key |= t.Key.DirectOffset(value.NewInt(w.run.Session.NextValue(&t.RowNumbers)))
 	} else {
 		values, _ := t.Key.Values(row)
-		key = t.Key.At(values).First
+		key = t.Key.KeysOf(values).First
 	}
 	w.NoteWrite(t, key)
-	if _, taken := w.put(key, w.Record(t, row), Arbitrates(on, &t.Key)); taken {
+	if _, taken := w.insertKey(key, w.StoreVersion(t, row), Arbitrates(on, &t.Key)); taken {
 		return &t.Key, key
 	}
 	for _, x := range t.Indexes {
-		if other, taken := w.putEntry(x, row, key, Arbitrates(on, x)); taken {
+		if other, taken := w.insertEntry(x, row, key, Arbitrates(on, x)); taken {
 			return x, other
 		}
 	}
@@ -64,23 +64,23 @@ func (w *Writer) Place(t *catalog.Table, row []value.Value, on *plan.Conflict) (
 	return nil, key
 }
 
-// putEntry inserts a row's entry into an index, or returns the key of the row that has it.
-func (w *Writer) putEntry(x *catalog.Index, row []value.Value, key txnproto.Key, arbiter bool) (other txnproto.Key, taken bool) {
+// insertEntry inserts a row's entry into an index, or returns the key of the row that has it.
+func (w *Writer) insertEntry(x *catalog.Index, row []value.Value, key txnproto.Key, arbiter bool) (other txnproto.Key, taken bool) {
 	entry, ok := x.Entry(w.db.Catalog, row, key)
 	if !ok {
 		return 0, false
 	}
-	word, taken := w.put(entry, catalog.Int64Word(key), arbiter)
+	word, taken := w.insertKey(entry, catalog.EntryValue(key), arbiter)
 	if taken && !x.Unique { // the row was stale, so an optimistic protocol aborts at validation
-		w.access.Do(txnproto.Op{Kind: txnproto.Write, Key: entry, Value: catalog.Int64Word(key)})
+		w.access.Do(txnproto.Op{Kind: txnproto.Write, Key: entry, Value: catalog.EntryValue(key)})
 		return 0, false
 	}
 	return txnproto.Key(word), taken
 }
 
-// put inserts a key, or returns its existing value. With arbiter, that value must be visible to
+// insertKey inserts a key, or returns its existing value. With arbiter, that value must be visible to
 // the transaction.
-func (w *Writer) put(k txnproto.Key, v txnproto.Value, arbiter bool) (existing txnproto.Value, taken bool) {
+func (w *Writer) insertKey(k txnproto.Key, v txnproto.Value, arbiter bool) (existing txnproto.Value, taken bool) {
 	op := txnproto.Op{Kind: txnproto.Insert, Key: k, Value: v, Strength: txnproto.ForUpdate}
 	if arbiter {
 		op.Strength = txnproto.ForShare
@@ -95,15 +95,15 @@ func (w *Writer) put(k txnproto.Key, v txnproto.Value, arbiter bool) (existing t
 	}
 }
 
-// replace updates a locked row and returns its new key.
-func (w *Writer) replace(t *catalog.Table, at expr.Found, old, row []value.Value) txnproto.Key {
-	w.Check(t, row)
+// replaceRow updates a locked row and returns its new key.
+func (w *Writer) replaceRow(t *catalog.Table, at expr.RowRef, old, row []value.Value) txnproto.Key {
+	w.CheckRow(t, row)
 	key := at.Key
-	if value.Differ(old, row, t.Key.Columns) {
-		w.takeOut(t, key, old)
+	if value.ColumnsDiffer(old, row, t.Key.Columns) {
+		w.deleteWithEntries(t, key, old)
 		var x *catalog.Index
-		if x, key = w.Place(t, row, &plan.Conflict{}); x != nil {
-			panic(catalog.Duplicate(t, x, row))
+		if x, key = w.InsertWithEntries(t, row, &plan.ConflictClause{}); x != nil {
+			panic(catalog.DuplicateKeyError(t, x, row))
 		}
 		w.run.engine.RowMoved(at, key)
 	} else {
@@ -125,12 +125,12 @@ func (w *Writer) replace(t *catalog.Table, at expr.Found, old, row []value.Value
 }
 
 // Overwrite updates a row whose primary key stays the same.
-func (w *Writer) Overwrite(t *catalog.Table, at expr.Found, old, row []value.Value) {
+func (w *Writer) Overwrite(t *catalog.Table, at expr.RowRef, old, row []value.Value) {
 	key := at.Key
 	w.NoteWrite(t, key)
-	write := txnproto.Op{Kind: txnproto.Write, Key: key, Value: w.Record(t, row), SQL: w.run.engine.UpdateFlags(t, old, row)}
+	write := txnproto.Op{Kind: txnproto.Write, Key: key, Value: w.StoreVersion(t, row), SQL: w.run.engine.UpdateFlags(t, old, row)}
 	w.access.Do(write)
-	w.run.engine.RowUpdated(at.Word, write.Value)
+	w.run.engine.RowUpdated(at.Version, write.Value)
 	for _, x := range t.Indexes {
 		if !x.Changes(w.db.Catalog, old, row) {
 			if write.SQL.Has(txnproto.NewVersion) {
@@ -141,21 +141,21 @@ func (w *Writer) Overwrite(t *catalog.Table, at expr.Found, old, row []value.Val
 		if entry, ok := x.Entry(w.db.Catalog, old, key); ok {
 			w.access.deleteKey(entry)
 		}
-		if _, taken := w.putEntry(x, row, key, false); taken {
-			panic(catalog.Duplicate(t, x, row))
+		if _, taken := w.insertEntry(x, row, key, false); taken {
+			panic(catalog.DuplicateKeyError(t, x, row))
 		}
 	}
 }
 
-// remove deletes a locked row and applies the foreign keys that reference it.
-func (w *Writer) remove(t *catalog.Table, key txnproto.Key, row []value.Value) {
-	w.takeOut(t, key, row)
+// deleteRow deletes a locked row and applies the foreign keys that reference it.
+func (w *Writer) deleteRow(t *catalog.Table, key txnproto.Key, row []value.Value) {
+	w.deleteWithEntries(t, key, row)
 	w.run.Session.Txn.dirtyPages = true
 	w.keys.afterParentChange(t, row, nil)
 }
 
-// takeOut deletes a row and its index entries.
-func (w *Writer) takeOut(t *catalog.Table, key txnproto.Key, row []value.Value) {
+// deleteWithEntries deletes a row and its index entries.
+func (w *Writer) deleteWithEntries(t *catalog.Table, key txnproto.Key, row []value.Value) {
 	w.NoteWrite(t, key)
 	w.access.deleteKey(key)
 	w.run.engine.RowCounted(t, row, -1)
@@ -166,23 +166,23 @@ func (w *Writer) takeOut(t *catalog.Table, key txnproto.Key, row []value.Value) 
 	}
 }
 
-// Record stores a row version. All statements of a schema share one limit.
-func (w *Writer) Record(t *catalog.Table, row []value.Value) txnproto.Value {
+// StoreVersion stores a row version. All statements of a schema share one limit.
+func (w *Writer) StoreVersion(t *catalog.Table, row []value.Value) txnproto.Value {
 	u := &w.stored
 	if w.access.isInitial() {
-		u = &w.db.Stored
+		u = &w.db.InitialBytes
 	}
 	u.Add("stored rows", catalog.StoredBytes(t, row), 0)
 	return w.db.Records.Put(row)
 }
 
-// PrimaryKey returns the key of a new row.
-func (w *Writer) PrimaryKey(t *catalog.Table, row []value.Value) txnproto.Key {
+// NewRowKey returns the key of a new row.
+func (w *Writer) NewRowKey(t *catalog.Table, row []value.Value) txnproto.Key {
 	if len(t.Key.Columns) == 0 {
-		return t.Key.Start() | t.Key.Whole56(value.IntValue(w.run.Session.Draw(&t.Numbers)))
+		return t.Key.Start() | t.Key.DirectOffset(value.NewInt(w.run.Session.NextValue(&t.RowNumbers)))
 	}
 	values, _ := t.Key.Values(row)
-	return t.Key.At(values).First
+	return t.Key.KeysOf(values).First
 }
 
 // repeatEntry checks the predicate locks on an index to which an update adds an unchanged entry.

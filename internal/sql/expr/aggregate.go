@@ -5,14 +5,14 @@ import "interleave/internal/sql/value"
 // Aggregate is count, sum, min, max or avg over the rows of a group.
 type Aggregate struct {
 	Name     string
-	Args     []*Expression
+	Args     []*Expr
 	Distinct bool
 	Fold     value.Folder
 	Decimal  bool // avg uses decimal division; see semantics.DecimalDivision
 }
 
-// Total is an aggregate's state over the rows so far.
-type Total struct {
+// Accumulator is an aggregate's state over the rows so far.
+type Accumulator struct {
 	n    int64
 	v    value.Value
 	seen map[string]bool // with distinct
@@ -23,7 +23,7 @@ func IsAggregate(name string) bool {
 }
 
 // Add takes a row into the total.
-func (a *Aggregate) Add(t *Total, f *Frame) {
+func (a *Aggregate) Add(t *Accumulator, f *Frame) {
 	if len(a.Args) == 0 {
 		t.n++
 		return
@@ -36,7 +36,7 @@ func (a *Aggregate) Add(t *Total, f *Frame) {
 		if t.seen == nil {
 			t.seen = map[string]bool{}
 		}
-		key := a.Fold.Apply(v).String()
+		key := a.Fold.Fold(v).String()
 		if t.seen[key] {
 			return
 		}
@@ -48,24 +48,24 @@ func (a *Aggregate) Add(t *Total, f *Frame) {
 		t.v = v
 	case a.Name == "sum" || a.Name == "avg":
 		t.v = value.Arithmetic('+', t.v, v)
-	case a.Name == "min" && value.Order(a.Fold.Apply(v), a.Fold.Apply(t.v)) < 0, a.Name == "max" && value.Order(a.Fold.Apply(v), a.Fold.Apply(t.v)) > 0:
+	case a.Name == "min" && value.Compare(a.Fold.Fold(v), a.Fold.Fold(t.v)) < 0, a.Name == "max" && value.Compare(a.Fold.Fold(v), a.Fold.Fold(t.v)) > 0:
 		t.v = v
 	}
 }
 
 // Result is the aggregate's value.
-func (a *Aggregate) Result(t *Total) value.Value {
+func (a *Aggregate) Result(t *Accumulator) value.Value {
 	switch {
 	case a.Name == "count":
-		return value.IntValue(t.n)
+		return value.NewInt(t.n)
 	case a.Name == "avg" && t.n > 0:
 		if a.Decimal && (t.v.Kind() == value.Int || t.v.Kind() == value.Numeric) {
-			return value.MySQLQuotient(t.v, value.IntValue(t.n))
+			return value.GuardedQuotient(t.v, value.NewInt(t.n))
 		}
 		if t.v.Kind() == value.Int {
-			return value.Arithmetic('/', value.Convert(t.v, value.Numeric, "numeric"), value.IntValue(t.n))
+			return value.Arithmetic('/', value.Convert(t.v, value.Numeric, "numeric"), value.NewInt(t.n))
 		}
-		return value.Arithmetic('/', t.v, value.IntValue(t.n))
+		return value.Arithmetic('/', t.v, value.NewInt(t.n))
 	default:
 		return t.v
 	}

@@ -46,7 +46,7 @@ func (c *Compiler) arrayLiteral(text string) (elements []nodes.Node) {
 	for closed := opened && strings.TrimSpace(rest) == "}"; !closed; {
 		m := arrayItem.FindStringSubmatch(rest)
 		if m == nil || !opened {
-			c.Beyond("'", "the array "+sqltext.Excerpt(value.TextValue(text).Literal())+" (want one dimension and no escapes, as in '{3,1,2}')")
+			c.Unsupported("'", "the array "+sqltext.Excerpt(value.NewText(text).Literal())+" (want one dimension and no escapes, as in '{3,1,2}')")
 		}
 		elements = append(elements, &nodes.A_Const{Isnull: strings.EqualFold(m[2], "null"), Val: &nodes.String{Str: m[1] + m[2]}})
 		rest, closed = rest[len(m[0]):], m[3] != ""

@@ -31,34 +31,34 @@ func (a *AdvisoryCalls) Calls() int {
 	return a.count
 }
 
-// over returns an expression that depends on what args depend on.
-func (eb *Builder) over(args []*Expression, name string, eval func(*Frame) value.Value) *Expression {
-	e := &Expression{Eval: eval, Name: name, Certain: true}
+// derive returns an expression that depends on what args depend on.
+func (eb *Builder) derive(args []*Expr, name string, eval func(*Frame) value.Value) *Expr {
+	e := &Expr{Eval: eval, Name: name, Infallible: true}
 	for _, a := range args {
-		e.Parts |= a.Parts
-		e.Outside = e.Outside || a.Outside
-		e.Certain = e.Certain && a.Certain
-		e.Quotient, e.Places = e.Quotient || a.Quotient, max(e.Places, a.Decimals())
+		e.Relations |= a.Relations
+		e.Correlated = e.Correlated || a.Correlated
+		e.Infallible = e.Infallible && a.Infallible
+		e.HasGuardDigits, e.Scale = e.HasGuardDigits || a.HasGuardDigits, max(e.Scale, a.DisplayScale())
 	}
 	eb.DeriveCollation(e, args...)
 	return e
 }
 
 // strict returns a function of args that is null if any of them is.
-func (eb *Builder) strict(name string, kind value.Kind, args []*Expression, apply func(*Frame, []value.Value) value.Value) *Expression {
-	e := eb.over(args, name, func(f *Frame) value.Value {
+func (eb *Builder) strict(name string, kind value.Kind, args []*Expr, apply func(*Frame, []value.Value) value.Value) *Expr {
+	e := eb.derive(args, name, func(f *Frame) value.Value {
 		values := Evaluate(args, f)
 		if slices.ContainsFunc(values, value.Value.IsNull) {
 			return value.Value{}
 		}
 		return apply(f, values)
 	})
-	e.Kind, e.Certain = kind, false
+	e.Kind, e.Infallible = kind, false
 	return e
 }
 
-// common is the kind that values of several expressions have together.
-func common(args []*Expression) value.Kind {
+// commonKind is the kind that values of several expressions have together.
+func commonKind(args []*Expr) value.Kind {
 	k := value.Null
 	for _, a := range args {
 		if !a.Literal && (a.Kind > k || a.Kind == value.Text) {

@@ -16,26 +16,26 @@ import (
 	"interleave/txnproto"
 )
 
-func (c *Compiler) builtin(name string, fn function, list *nodes.List) *Expression {
-	var args []*Expression
+func (c *Compiler) specialFunction(name string, fn function, list *nodes.List) *Expr {
+	var args []*Expr
 	for i, n := range ast.Items(list) {
 		if unit, ok := n.(*nodes.ColumnRef); ok && i == 0 && name == "timestampdiff" { // a keyword
 			n = &nodes.A_Const{Val: &nodes.String{Str: strings.ToLower(ast.LastName(unit.Fields))}}
 		}
-		args = append(args, c.Expression(n))
+		args = append(args, c.Compile(n))
 	}
-	c.RefuseIf(len(args) < fn.least || len(args) > fn.most, name, fmt.Sprintf("function %s with %d arguments", name, len(args)))
+	c.RefuseIf(len(args) < fn.minArgs || len(args) > fn.maxArgs, name, fmt.Sprintf("function %s with %d arguments", name, len(args)))
 	return fn.compile(c.Build, name, args)
 }
 
-func concat(eb *Builder, name string, args []*Expression) *Expression {
+func concat(eb *Builder, name string, args []*Expr) *Expr {
 	rules := eb.Semantics
-	e := eb.over(args, name, func(f *Frame) value.Value {
+	e := eb.derive(args, name, func(f *Frame) value.Value {
 		var b strings.Builder
 		for _, a := range args {
 			switch v := a.Eval(f); {
 			case !v.IsNull():
-				b.WriteString(value.Display(value.Shown(v), rules.PrintsBooleansAsIntegers))
+				b.WriteString(value.Display(value.DropGuardDigits(v), rules.PrintsBooleansAsIntegers))
 			case rules.StrictConcat:
 				return v
 			}
@@ -43,14 +43,14 @@ func concat(eb *Builder, name string, args []*Expression) *Expression {
 				break
 			}
 		}
-		return f.computed(value.TextValue(b.String()))
+		return f.chargeString(value.NewText(b.String()))
 	})
 	e.Kind = value.Text
 	return e
 }
 
-func (eb *Builder) coalesce(name string, args []*Expression) *Expression {
-	return eb.unify(eb.over(args, name, func(f *Frame) value.Value {
+func (eb *Builder) coalesce(name string, args []*Expr) *Expr {
+	return eb.unifyBranches(eb.derive(args, name, func(f *Frame) value.Value {
 		for _, a := range args {
 			if v := a.Eval(f); !v.IsNull() {
 				return v
@@ -61,9 +61,9 @@ func (eb *Builder) coalesce(name string, args []*Expression) *Expression {
 }
 
 // conditional compiles if(condition, then, else).
-func conditional(eb *Builder, name string, args []*Expression) *Expression {
-	condition := eb.truth(args[0])
-	return eb.unify(eb.over(args, name, func(f *Frame) value.Value {
+func conditional(eb *Builder, name string, args []*Expr) *Expr {
+	condition := eb.asCondition(args[0])
+	return eb.unifyBranches(eb.derive(args, name, func(f *Frame) value.Value {
 		if condition.Eval(f).IsTrue() {
 			return args[1].Eval(f)
 		}
@@ -72,41 +72,41 @@ func conditional(eb *Builder, name string, args []*Expression) *Expression {
 }
 
 // uuid draws a version 4 UUID from the session's stream.
-func uuid(eb *Builder, name string, _ []*Expression) *Expression {
-	e := &Expression{Name: name, Kind: value.Text, Eval: func(f *Frame) value.Value {
-		a, b := f.Run.Random().Uint64(), f.Run.Random().Uint64()
-		return value.TextValue(fmt.Sprintf("%08x-%04x-4%03x-%04x-%012x", a>>32, a>>16&0xffff, a&0xfff, 0x8000|b>>50, b&(1<<48-1)))
+func uuid(eb *Builder, name string, _ []*Expr) *Expr {
+	e := &Expr{Name: name, Kind: value.Text, Eval: func(f *Frame) value.Value {
+		a, b := f.Env.Random().Uint64(), f.Env.Random().Uint64()
+		return value.NewText(fmt.Sprintf("%08x-%04x-4%03x-%04x-%012x", a>>32, a>>16&0xffff, a&0xfff, 0x8000|b>>50, b&(1<<48-1)))
 	}}
 	if name == "uuid" {
-		eb.Caveat(diag.OnInnoDB, "uuid() is random here; MySQL derives it from the time")
+		eb.Caveat(diag.InnoDB, "uuid() is random here; MySQL derives it from the time")
 	} else {
-		e.Origin = &Attribute{Type: value.Types["uuid"]}
+		e.Origin = &Attribute{Type: value.BuiltinTypes["uuid"]}
 	}
 	return e
 }
 
-func jsonValid(eb *Builder, name string, args []*Expression) *Expression {
-	return eb.strict(name, value.Bool, args, func(_ *Frame, v []value.Value) value.Value { return value.BoolValue(json.Valid([]byte(v[0].String()))) })
+func jsonValid(eb *Builder, name string, args []*Expr) *Expr {
+	return eb.strict(name, value.Bool, args, func(_ *Frame, v []value.Value) value.Value { return value.NewBool(json.Valid([]byte(v[0].String()))) })
 }
 
-// HiddenRowid stands for the rowid of a table without an INTEGER PRIMARY KEY, which is not modelled.
-const HiddenRowid = math.MinInt64
+// UnknownRowid stands for the rowid of a table without an INTEGER PRIMARY KEY, which is not modelled.
+const UnknownRowid = math.MinInt64
 
-func lastInsertID(eb *Builder, name string, _ []*Expression) *Expression {
-	return &Expression{Name: name, Kind: value.Int, Eval: func(f *Frame) value.Value {
-		if f.Run.LastInsertID() == HiddenRowid {
+func lastInsertID(eb *Builder, name string, _ []*Expr) *Expr {
+	return &Expr{Name: name, Kind: value.Int, Eval: func(f *Frame) value.Value {
+		if f.Env.LastInsertID() == UnknownRowid {
 			panic(diag.Refusal(-1, "last_insert_rowid() after an insert into a table without an INTEGER PRIMARY KEY"))
 		}
-		return value.IntValue(f.Run.LastInsertID())
+		return value.NewInt(f.Env.LastInsertID())
 	}}
 }
 
 // advisoryLock compiles pg_advisory_xact_lock and its try and shared variants.
-func advisoryLock(eb *Builder, name string, args []*Expression) *Expression {
+func advisoryLock(eb *Builder, name string, args []*Expr) *Expr {
 	eb.RefuseIf(eb.Advisory == nil, name, "function "+name+" in this context")
 	eb.Advisory.Function = name
 	eb.Advisory.count++
-	mode, tries, kind, keyType := txnproto.AdvisoryExclusive, strings.HasPrefix(name, "pg_try"), value.Text, value.Types["int8"]
+	mode, tries, kind, keyType := txnproto.AdvisoryExclusive, strings.HasPrefix(name, "pg_try"), value.Text, value.BuiltinTypes["int8"]
 	if strings.HasSuffix(name, "_shared") {
 		mode = txnproto.AdvisoryShared
 	}
@@ -114,35 +114,35 @@ func advisoryLock(eb *Builder, name string, args []*Expression) *Expression {
 		kind = value.Bool
 	}
 	if len(args) == 2 { // a key space of its own
-		keyType = value.Types["int4"]
+		keyType = value.BuiltinTypes["int4"]
 	}
 	for _, a := range args {
 		eb.RefuseIf(a.Kind != value.Int && a.Kind != value.Null && !a.Literal, name, "an advisory key of type "+a.Kind.String())
 	}
 	return eb.strict(name, kind, args, func(f *Frame, v []value.Value) value.Value {
-		key := keyType.Take(v[0]).String()
+		key := keyType.Coerce(v[0]).String()
 		if len(v) == 2 {
-			key += ", " + keyType.Take(v[1]).String()
+			key += ", " + keyType.Coerce(v[1]).String()
 		}
-		granted := f.Run.AdvisoryLock(key, mode, tries)
+		granted := f.Env.AdvisoryLock(key, mode, tries)
 		if !tries {
-			return value.TextValue("")
+			return value.NewText("")
 		}
-		return value.BoolValue(granted)
+		return value.NewBool(granted)
 	})
 }
 
 // sessionLock refuses the locks that outlive a transaction.
-func sessionLock(eb *Builder, name string, _ []*Expression) *Expression {
-	eb.Beyond(name, "the session-level lock function "+name)
+func sessionLock(eb *Builder, name string, _ []*Expr) *Expr {
+	eb.Unsupported(name, "the session-level lock function "+name)
 	return nil
 }
 
 // hashtext stands in for PostgreSQL's function, which commonly turns a name into an advisory key.
-func hashtext(eb *Builder, name string, args []*Expression) *Expression {
+func hashtext(eb *Builder, name string, args []*Expr) *Expr {
 	eb.RefuseIf(args[0].Kind != value.Text && args[0].Kind != value.Null, name, "function hashtext on "+args[0].Kind.String())
-	eb.Caveat(diag.OnAll, "hashtext returns other numbers than PostgreSQL's")
+	eb.Caveat(diag.AllSystems, "hashtext returns other numbers than PostgreSQL's")
 	return eb.strict(name, value.Int, args, func(_ *Frame, v []value.Value) value.Value {
-		return value.IntValue(int64(int32(rng.Seed(0).Key(v[0].String()))))
+		return value.NewInt(int64(int32(rng.Seed(0).Key(v[0].String()))))
 	})
 }

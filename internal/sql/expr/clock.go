@@ -50,21 +50,21 @@ const (
 func (k *Clock) now(f *Frame, when Moment) time.Time {
 	var elapsed time.Duration
 	if f.hasEnv() {
-		if when == TransactionStart && !f.Run.Semantics().TransactionClock {
+		if when == TransactionStart && !f.Env.Semantics().TransactionClock {
 			when = StatementStart
 		}
-		elapsed = f.Run.Elapsed(when)
+		elapsed = f.Env.Elapsed(when)
 	}
 	return k.at(elapsed).Truncate(time.Microsecond)
 }
 
 func (eb *Builder) noteClock() {
-	eb.SchemaCaveat(diag.OnAll, "the clock starts at "+eb.Clock.at(0).Format(value.TimeLayouts[value.Timestamp])+" UTC (--start-time) and follows virtual time")
+	eb.SchemaCaveat(diag.AllSystems, "the clock starts at "+eb.Clock.at(0).Format(value.TimeLayouts[value.Timestamp])+" UTC (--start-time) and follows virtual time")
 }
 
 // currentTime compiles a reading of the clock with that many fractional digits; -1: the default.
 // PostgreSQL rounds them. MySQL and SQLite truncate, have no time zone, and default to none.
-func (eb *Builder) currentTime(name string, kind value.TimeKind, when Moment, digits int) *Expression {
+func (eb *Builder) currentTime(name string, kind value.TimeKind, when Moment, digits int) *Expr {
 	eb.noteClock()
 	clock, rounds := eb.Clock, eb.Semantics.ZonedClock
 	if !rounds {
@@ -74,18 +74,18 @@ func (eb *Builder) currentTime(name string, kind value.TimeKind, when Moment, di
 	if digits >= 0 {
 		unit = eb.Times.TypeOf(kind, []int{digits}).Unit
 	}
-	e := &Expression{Name: name, Certain: true, Eval: func(f *Frame) value.Value {
+	e := &Expr{Name: name, Infallible: true, Eval: func(f *Frame) value.Value {
 		at := clock.now(f, when)
 		if rounds {
-			return value.FormatTime(at.Round(unit), kind)
+			return value.FromTime(at.Round(unit), kind)
 		}
-		return value.FormatTime(at.Truncate(unit), kind)
+		return value.FromTime(at.Truncate(unit), kind)
 	}}
 	return eb.withTimeType(e, kind)
 }
 
 // valueFunction compiles CURRENT_TIMESTAMP and the other functions without parentheses.
-func (c *Compiler) valueFunction(n *nodes.SQLValueFunction) *Expression {
+func (c *Compiler) valueFunction(n *nodes.SQLValueFunction) *Expr {
 	switch n.Op {
 	case nodes.SVFOP_CURRENT_DATE:
 		return c.Build.currentTime("current_date", value.Date, TransactionStart, -1)
@@ -98,17 +98,17 @@ func (c *Compiler) valueFunction(n *nodes.SQLValueFunction) *Expression {
 	case nodes.SVFOP_LOCALTIMESTAMP_N:
 		return c.Build.currentTime("localtimestamp", value.Timestamp, TransactionStart, int(n.Typmod))
 	}
-	c.Beyond("", "a SQL value function other than CURRENT_TIMESTAMP, LOCALTIMESTAMP or CURRENT_DATE")
+	c.Unsupported("", "a SQL value function other than CURRENT_TIMESTAMP, LOCALTIMESTAMP or CURRENT_DATE")
 	return nil
 }
 
 // clockFunction returns the compiler of now() or a relative. MySQL's take a precision.
-func clockFunction(kind value.TimeKind, when Moment) func(*Builder, string, []*Expression) *Expression {
-	return func(c *Builder, name string, args []*Expression) *Expression {
+func clockFunction(kind value.TimeKind, when Moment) func(*Builder, string, []*Expr) *Expr {
+	return func(c *Builder, name string, args []*Expr) *Expr {
 		if len(args) == 0 {
 			return c.currentTime(name, kind, when, -1)
 		}
-		c.RefuseUnder(diag.OnPostgres, name, name+" with an argument")
+		c.RefuseUnder(diag.Postgres, name, name+" with an argument")
 		c.RefuseIf(args[0].Kind != value.Int || !args[0].IsConstant(), name, "a precision that is not an integer constant")
 		return c.currentTime(name, kind, when, int(args[0].Eval(nil).Int()))
 	}

@@ -26,7 +26,7 @@ func CollationOf(col *Attribute) collation {
 }
 
 // DeriveCollation gives e the collation of the texts it is computed from. In SQLite only a column has one.
-func (eb *Builder) DeriveCollation(e *Expression, from ...*Expression) {
+func (eb *Builder) DeriveCollation(e *Expr, from ...*Expr) {
 	for _, a := range from {
 		if a.Kind == value.Text && eb.Semantics.DerivesCollations {
 			e.Collation = max(e.Collation, a.Collation)
@@ -35,14 +35,14 @@ func (eb *Builder) DeriveCollation(e *Expression, from ...*Expression) {
 }
 
 // Folder returns how values that are compared with each other are folded.
-func (eb *Builder) Folder(values ...*Expression) value.Folder {
+func (eb *Builder) Folder(values ...*Expr) value.Folder {
 	common := noCollation
 	for _, e := range values {
 		if e.Kind != value.Text || e.Collation == noCollation {
 			continue
 		}
 		if common != noCollation && common != e.Collation {
-			eb.RefuseUnder(diag.OnSQLite, e.Name, "comparing columns of different collations")
+			eb.RefuseUnder(diag.SQLite, e.Name, "comparing columns of different collations")
 		}
 		common = max(common, e.Collation)
 	}
@@ -52,13 +52,13 @@ func (eb *Builder) Folder(values ...*Expression) value.Folder {
 	return nil
 }
 
-// Folded returns e as a key for sorting or grouping.
-func (eb *Builder) Folded(e *Expression) *Expression {
+// FoldedKey returns e as a key for sorting or grouping.
+func (eb *Builder) FoldedKey(e *Expr) *Expr {
 	fold := eb.Folder(e)
 	if fold == nil || e.Kind != value.Text {
 		return e
 	}
 	key := *e
-	key.Eval = func(f *Frame) value.Value { return fold.Apply(e.Eval(f)) }
+	key.Eval = func(f *Frame) value.Value { return fold.Fold(e.Eval(f)) }
 	return &key
 }

@@ -20,18 +20,18 @@ type Compiler struct {
 
 // nameResolver compiles the nodes that depend on the enclosing query or on the catalog.
 type nameResolver interface {
-	ColumnRef(n *nodes.ColumnRef) *Expression
-	Aggregate(name string, n *nodes.FuncCall) *Expression
-	Subquery(n *nodes.SubLink) *Expression
+	ColumnRef(n *nodes.ColumnRef) *Expr
+	Aggregate(name string, n *nodes.FuncCall) *Expr
+	Subquery(n *nodes.SubLink) *Expr
 	// NextValue compiles a call of nextval.
-	NextValue(n *nodes.FuncCall) *Expression
+	NextValue(n *nodes.FuncCall) *Expr
 	TypeOf(n *nodes.TypeName) value.Type
 	// GeneratesInitialRows reports whether the query is part of the schema and reads generate_series.
 	GeneratesInitialRows() bool
 }
 
-// Expression makes a tree ready.
-func (c *Compiler) Expression(n nodes.Node) *Expression {
+// Compile makes a tree ready.
+func (c *Compiler) Compile(n nodes.Node) *Expr {
 	c.CountExpression()
 	switch n := n.(type) {
 	case *nodes.A_Const:
@@ -41,7 +41,7 @@ func (c *Compiler) Expression(n nodes.Node) *Expression {
 	case *nodes.A_Expr:
 		return c.operator(n)
 	case *nodes.BoolExpr:
-		return c.logic(n)
+		return c.boolExpr(n)
 	case *nodes.NullTest:
 		return c.nullTest(n)
 	case *nodes.BooleanTest:
@@ -51,78 +51,78 @@ func (c *Compiler) Expression(n nodes.Node) *Expression {
 	case *nodes.FuncCall:
 		return c.function(n)
 	case *nodes.CaseExpr:
-		return c.caseOf(n)
+		return c.caseExpr(n)
 	case *nodes.CoalesceExpr:
-		return c.Build.coalesce("coalesce", c.List(n.Args))
+		return c.Build.coalesce("coalesce", c.CompileList(n.Args))
 	case *nodes.MinMaxExpr:
-		return c.extreme(n)
+		return c.minMax(n)
 	case *nodes.SQLValueFunction:
 		return c.valueFunction(n)
 	case *nodes.SubLink:
 		return c.Names.Subquery(n)
 	case *nodes.SetToDefault:
-		c.Beyond("default", "DEFAULT in this context")
+		c.Unsupported("default", "DEFAULT in this context")
 	case *nodes.A_ArrayExpr, *nodes.A_Indirection:
-		c.Beyond("[", "an array or field selection")
+		c.Unsupported("[", "an array or field selection")
 	case *nodes.RowExpr:
-		c.Beyond("", "a row constructor in this context")
+		c.Unsupported("", "a row constructor in this context")
 	case nil:
 		panic("sql: missing expression")
 	}
-	c.Beyond("", "this kind of expression ("+strings.TrimPrefix(ast.NodeName(n), "*nodes.")+")")
+	c.Unsupported("", "this kind of expression ("+strings.TrimPrefix(ast.NodeName(n), "*nodes.")+")")
 	return nil
 }
 
-// List makes all trees of a list ready.
-func (c *Compiler) List(l *nodes.List) []*Expression {
-	all := make([]*Expression, l.Len())
+// CompileList makes all trees of a list ready.
+func (c *Compiler) CompileList(l *nodes.List) []*Expr {
+	all := make([]*Expr, l.Len())
 	for i := range all {
-		all[i] = c.Expression(l.Items[i])
+		all[i] = c.Compile(l.Items[i])
 	}
 	return all
 }
 
-func (c *Compiler) Constant(n *nodes.A_Const) *Expression {
+func (c *Compiler) Constant(n *nodes.A_Const) *Expr {
 	if n.Isnull {
-		e := Fixed(value.Value{})
-		e.Null = true
+		e := LiteralValue(value.Value{})
+		e.IsNullLiteral = true
 		return e
 	}
 	switch v := n.Val.(type) {
 	case *nodes.Integer:
-		e := Fixed(value.IntValue(v.Ival))
-		e.Narrow = v.Ival == int64(int32(v.Ival))
+		e := LiteralValue(value.NewInt(v.Ival))
+		e.Is32Bit = v.Ival == int64(int32(v.Ival))
 		return e
 	case *nodes.Float:
 		if i, err := strconv.ParseInt(v.Fval, 10, 64); err == nil {
-			return Fixed(value.IntValue(i))
+			return LiteralValue(value.NewInt(i))
 		}
 		if x, ok := value.ParseNumeric(v.Fval); ok {
-			c.Caveat(diag.OnSQLite, PrecisionCaveat)
-			return fraction(x)
+			c.Caveat(diag.SQLite, PrecisionCaveat)
+			return fractionLiteral(x)
 		}
 		x, err := strconv.ParseFloat(v.Fval, 64)
 		if err != nil {
 			c.Fail(diag.OutOfRange, v.Fval, "%s is out of range", v.Fval)
 		}
-		c.Caveat(diag.OnSQLite, PrecisionCaveat)
-		return fraction(value.FloatValue(x))
+		c.Caveat(diag.SQLite, PrecisionCaveat)
+		return fractionLiteral(value.NewFloat(x))
 	case *nodes.Boolean:
-		return Fixed(value.BoolValue(v.Boolval))
+		return LiteralValue(value.NewBool(v.Boolval))
 	case *nodes.String:
-		e := Fixed(value.TextValue(v.Str))
+		e := LiteralValue(value.NewText(v.Str))
 		e.Literal = true
 		return e
 	default:
-		c.Beyond("", "a bit string")
+		c.Unsupported("", "a bit string")
 		return nil
 	}
 }
 
 // Variable is one of the script's.
-func (c *Compiler) Variable(name string) *Expression {
-	return &Expression{Name: "?column?", Foldable: true, Eval: func(f *Frame) value.Value {
-		v, ok := f.Run.Variable(name)
+func (c *Compiler) Variable(name string) *Expr {
+	return &Expr{Name: "?column?", Foldable: true, Eval: func(f *Frame) value.Value {
+		v, ok := f.Env.Variable(name)
 		if !ok {
 			diag.Raise(diag.UndefinedParameter, "variable :%s has not been set", name)
 		}
@@ -130,55 +130,55 @@ func (c *Compiler) Variable(name string) *Expression {
 	}}
 }
 
-func (c *Compiler) cast(n *nodes.TypeCast) *Expression {
-	x := c.Expression(n.Arg)
+func (c *Compiler) cast(n *nodes.TypeCast) *Expr {
+	x := c.Compile(n.Arg)
 	if ast.LastName(n.TypeName.Names) == "interval" && n.TypeName.ArrayBounds.Len() == 0 {
 		return c.intervalCast(x, n.TypeName)
 	}
 	t := c.Names.TypeOf(n.TypeName)
 	c.RefuseIf(t.Name == "year", "year", "a cast to YEAR")
 	if t.Kind == value.Text {
-		x = x.Shown()
+		x = x.WithoutGuardDigits()
 	}
 	c.Build.checkConversion(&Attribute{Name: "cast", Type: t}, x)
-	e := c.Build.over([]*Expression{x}, t.Name, func(f *Frame) value.Value { return cast(&t, f, x.Eval(f)) })
-	e.Kind, e.Narrow, e.Places = t.Kind, t.Kind == value.Int && t.Bits <= 32, t.Scale
+	e := c.Build.derive([]*Expr{x}, t.Name, func(f *Frame) value.Value { return castValue(&t, f, x.Eval(f)) })
+	e.Kind, e.Is32Bit, e.Scale = t.Kind, t.Kind == value.Int && t.Bits <= 32, t.Scale
 	if t.Kind == value.Text && t.Name != "text" {
 		e.Origin = &Attribute{Type: t}
 	}
-	e.Certain = e.Certain && (t.Kind == value.Text && t.Most == 0 || t.Kind == x.Kind && t.Bits == 64)
-	e.Certain = e.Certain && (t.Time.Kind == value.NotTime || x.Parts == 0)
+	e.Infallible = e.Infallible && (t.Kind == value.Text && t.Size == 0 || t.Kind == x.Kind && t.Bits == 64)
+	e.Infallible = e.Infallible && (t.Time.Kind == value.NotTime || x.Relations == 0)
 	if x.Name != "?column?" {
 		e.Name = x.Name
 	}
 	return e
 }
 
-func (c *Compiler) caseOf(n *nodes.CaseExpr) *Expression {
-	type branch struct{ cond, result *Expression }
+func (c *Compiler) caseExpr(n *nodes.CaseExpr) *Expr {
+	type branch struct{ cond, result *Expr }
 	var branches []branch
-	var all, results []*Expression
-	var of *Expression
+	var all, results []*Expr
+	var operand *Expr
 	if n.Arg != nil {
-		of = c.Expression(n.Arg)
+		operand = c.Compile(n.Arg)
 	}
 	for _, w := range n.Args.Items {
 		when := w.(*nodes.CaseWhen)
-		b := branch{result: c.Expression(when.Result)}
-		if of != nil {
-			b.cond = c.Build.comparison("=", of, c.Expression(when.Expr))
+		b := branch{result: c.Compile(when.Result)}
+		if operand != nil {
+			b.cond = c.Build.comparison("=", operand, c.Compile(when.Expr))
 		} else {
 			b.cond = c.Condition(when.Expr)
 		}
 		branches = append(branches, b)
 		all, results = append(all, b.cond, b.result), append(results, b.result)
 	}
-	otherwise := Fixed(value.Value{})
+	otherwise := LiteralValue(value.Value{})
 	if n.Defresult != nil {
-		otherwise = c.Expression(n.Defresult)
+		otherwise = c.Compile(n.Defresult)
 	}
 	all, results = append(all, otherwise), append(results, otherwise)
-	e := c.Build.over(all, "case", func(f *Frame) value.Value {
+	e := c.Build.derive(all, "case", func(f *Frame) value.Value {
 		for _, b := range branches {
 			if b.cond.Eval(f).IsTrue() {
 				return b.result.Eval(f)
@@ -186,30 +186,30 @@ func (c *Compiler) caseOf(n *nodes.CaseExpr) *Expression {
 		}
 		return otherwise.Eval(f)
 	})
-	e.Certain = false
-	return c.Build.unify(e, results)
+	e.Infallible = false
+	return c.Build.unifyBranches(e, results)
 }
 
-func (c *Compiler) extreme(n *nodes.MinMaxExpr) *Expression {
-	args := Typed(c.List(n.Args)...)
+func (c *Compiler) minMax(n *nodes.MinMaxExpr) *Expr {
+	args := CoerceLiterals(c.CompileList(n.Args)...)
 	want, name, fold := 1, "greatest", c.Build.Folder(args...)
 	if n.Op == nodes.IS_LEAST {
 		want, name = -1, "least"
 	}
-	e := c.Build.over(args, name, func(f *Frame) value.Value {
+	e := c.Build.derive(args, name, func(f *Frame) value.Value {
 		var best value.Value
 		for _, a := range args {
 			v := a.Eval(f)
 			if v.IsNull() && f.semantics().StrictExtremes {
 				return v
 			}
-			if !v.IsNull() && (best.IsNull() || value.Order(fold.Apply(v), fold.Apply(best)) == want) {
+			if !v.IsNull() && (best.IsNull() || value.Compare(fold.Fold(v), fold.Fold(best)) == want) {
 				best = v
 			}
 		}
 		return best
 	})
-	e.Certain = false
+	e.Infallible = false
 	c.Build.checkComparison(name, args...)
-	return c.Build.unify(e, args)
+	return c.Build.unifyBranches(e, args)
 }

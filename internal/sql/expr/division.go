@@ -5,21 +5,21 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// DividesAsMySQL reports whether / is MySQL's. A setup statement with generate_series cannot have
+// UsesDecimalDivision reports whether / is MySQL's. A setup statement with generate_series cannot have
 // been written for MySQL, and keeps PostgreSQL's integer division.
-func (c *Compiler) DividesAsMySQL() bool {
+func (c *Compiler) UsesDecimalDivision() bool {
 	return c.Build.Semantics.DecimalDivision && !c.Names.GeneratesInitialRows()
 }
 
-// mysqlDivision compiles a / b, a % b or, as "div", the integer quotient.
-func (eb *Builder) mysqlDivision(op string, a, b *Expression) *Expression {
-	e := eb.over([]*Expression{a, b}, "?column?", func(f *Frame) value.Value {
-		switch x, y := value.Alike(a.Eval(f), b.Eval(f)); {
+// decimalDivision compiles a / b, a % b or, as "div", the integer quotient.
+func (eb *Builder) decimalDivision(op string, a, b *Expr) *Expr {
+	e := eb.derive([]*Expr{a, b}, "?column?", func(f *Frame) value.Value {
+		switch x, y := value.CoercePair(a.Eval(f), b.Eval(f)); {
 		case x.IsNull() || y.IsNull():
 			return value.Value{}
 		case !value.IsNumber(x.Kind()) || !value.IsNumber(y.Kind()):
 			return value.Arithmetic('/', x, y) // for its error
-		case value.Order(y, value.IntValue(0)) == 0:
+		case value.Compare(y, value.NewInt(0)) == 0:
 			return f.divisionByZero()
 		case op == "%":
 			return value.Arithmetic('%', x, y)
@@ -28,9 +28,9 @@ func (eb *Builder) mysqlDivision(op string, a, b *Expression) *Expression {
 		case op == "div" || x.Kind() == value.Float || y.Kind() == value.Float:
 			return value.Arithmetic('/', x, y)
 		case f.semantics().DecimalDivision && f.server().DropsGuardDigits:
-			return value.Shown(value.MySQLQuotient(x, y))
+			return value.DropGuardDigits(value.GuardedQuotient(x, y))
 		default:
-			return value.MySQLQuotient(x, y)
+			return value.GuardedQuotient(x, y)
 		}
 	})
 	if e.Kind = max(a.Kind, b.Kind); a.Kind == value.Null || b.Kind == value.Null {
@@ -38,41 +38,41 @@ func (eb *Builder) mysqlDivision(op string, a, b *Expression) *Expression {
 	}
 	switch op {
 	case "/":
-		e.Kind, e.Quotient, e.Places = max(e.Kind, value.Numeric), true, a.Decimals()+value.DivPrecisionIncrement
+		e.Kind, e.HasGuardDigits, e.Scale = max(e.Kind, value.Numeric), true, a.DisplayScale()+value.DivPrecisionIncrement
 	case "div":
-		e.Kind, e.Quotient = value.Int, false
+		e.Kind, e.HasGuardDigits = value.Int, false
 	}
-	e.Certain = e.Certain && op != "/" && b.IsConstant() && b.Kind == value.Int && b.Eval(&Frame{}).Int() != 0
+	e.Infallible = e.Infallible && op != "/" && b.IsConstant() && b.Kind == value.Int && b.Eval(&Frame{}).Int() != 0
 	return e
 }
 
 // divisionByZero returns null, or raises the error that strict mode gives a write.
 func (f *Frame) divisionByZero() value.Value {
-	if f.hasEnv() && f.Run.StrictMode() {
+	if f.hasEnv() && f.Env.StrictMode() {
 		diag.Raise(value.MySQLDivisionByZero, "Division by 0")
 	}
 	return value.Value{}
 }
 
-// Decimals returns the decimal places of e's type in MySQL. A script variable counts as having none.
-func (e *Expression) Decimals() int {
-	if e.Kind != value.Numeric && e.Kind != value.Null || e.Rounded {
+// DisplayScale returns the decimal places of e's type in MySQL. A script variable counts as having none.
+func (e *Expr) DisplayScale() int {
+	if e.Kind != value.Numeric && e.Kind != value.Null || e.Integral {
 		return 0
 	}
-	return max(e.Places, 0)
+	return max(e.Scale, 0)
 }
 
 // padded returns e with all decimal places of its type.
-func (e *Expression) padded() *Expression {
-	eval, places, wide := e.Eval, e.Decimals(), *e
+func (e *Expr) padded() *Expr {
+	eval, places, wide := e.Eval, e.DisplayScale(), *e
 	wide.unpadded, wide.Eval = false, func(f *Frame) value.Value {
-		return value.Padded(value.Convert(eval(f), value.Numeric, "numeric"), places)
+		return value.PadScale(value.Convert(eval(f), value.Numeric, "numeric"), places)
 	}
 	return &wide
 }
 
 // asOperand returns e as an operand of arithmetic.
-func (e *Expression) asOperand() *Expression {
+func (e *Expr) asOperand() *Expr {
 	if e.unpadded {
 		return e.padded()
 	}
@@ -81,12 +81,12 @@ func (e *Expression) asOperand() *Expression {
 
 // withPlacesOf gives e the most decimal places of its branches. MySQL shows the value of IF or CASE
 // as it is, unless that is an operand.
-func (e *Expression) withPlacesOf(branches []*Expression) *Expression {
-	e.Places = 0
+func (e *Expr) withPlacesOf(branches []*Expr) *Expr {
+	e.Scale = 0
 	for _, b := range branches {
-		e.Places = max(e.Places, b.Decimals())
+		e.Scale = max(e.Scale, b.DisplayScale())
 	}
-	if e.Places == 0 || e.Kind != value.Numeric {
+	if e.Scale == 0 || e.Kind != value.Numeric {
 		return e
 	}
 	result := e.padded()
@@ -101,19 +101,19 @@ func (e *Expression) withPlacesOf(branches []*Expression) *Expression {
 	return result
 }
 
-// Shown returns e without guard digits.
-func (e *Expression) Shown() *Expression {
-	if !e.Quotient {
+// WithoutGuardDigits returns e without guard digits.
+func (e *Expr) WithoutGuardDigits() *Expr {
+	if !e.HasGuardDigits {
 		return e
 	}
 	rounded := *e
-	rounded.Quotient, rounded.Eval = false, func(f *Frame) value.Value { return value.Shown(e.Eval(f)) }
+	rounded.HasGuardDigits, rounded.Eval = false, func(f *Frame) value.Value { return value.DropGuardDigits(e.Eval(f)) }
 	return &rounded
 }
 
-// Compared returns e as an operand of a binary comparison.
-func (e *Expression) Compared() *Expression {
-	if !e.Quotient {
+// AsComparand returns e as an operand of a binary comparison.
+func (e *Expr) AsComparand() *Expr {
+	if !e.HasGuardDigits {
 		return e
 	}
 	operand := *e
@@ -121,7 +121,7 @@ func (e *Expression) Compared() *Expression {
 		if f.server().ComparesGuardDigits {
 			return e.Eval(f)
 		}
-		return value.Shown(e.Eval(f))
+		return value.DropGuardDigits(e.Eval(f))
 	}
 	return &operand
 }

@@ -12,42 +12,42 @@ import (
 
 // Frame is what expressions are evaluated in: a row of each part of the from clause.
 type Frame struct {
-	Run    Env             // nil for constants and generated rows
-	Rows   [][]value.Value // by part; nil: not known yet, or the empty side of an outer join
-	Found  []Found         // likewise, for parts that are tables
-	Sums   []value.Value   // of aggregates, by their number
-	Around *Frame
+	Env        Env             // nil for constants and generated rows
+	Rows       [][]value.Value // by part; nil: not known yet, or the empty side of an outer join
+	Refs       []RowRef        // likewise, for parts that are tables
+	Aggregates []value.Value   // of aggregates, by their number
+	Outer      *Frame
 
-	Expected int64 // a lower bound on the rows of the result
+	MinRows int64 // a lower bound on the rows of the result
 }
 
-// Found is a row as the database has it.
-type Found struct {
-	Key    txnproto.Key
-	Word   txnproto.Value
-	Locked bool
-	Own    bool // written by this transaction
+// RowRef is a row as the database has it.
+type RowRef struct {
+	Key     txnproto.Key
+	Version txnproto.Value
+	Locked  bool
+	Own     bool // written by this transaction
 }
 
-func NewFrame(r Env, parts int, around *Frame) *Frame {
-	if parts > 2 {
-		return &Frame{Run: r, Rows: make([][]value.Value, parts), Found: make([]Found, parts), Around: around}
+func NewFrame(r Env, relations int, outer *Frame) *Frame {
+	if relations > 2 {
+		return &Frame{Env: r, Rows: make([][]value.Value, relations), Refs: make([]RowRef, relations), Outer: outer}
 	}
 	f := &struct { // mostly there is one part, and one piece of memory does
 		Frame
 		rows  [2][]value.Value
-		found [2]Found
+		found [2]RowRef
 	}{}
-	f.Frame = Frame{Run: r, Rows: f.rows[:parts], Found: f.found[:parts], Around: around}
+	f.Frame = Frame{Env: r, Rows: f.rows[:relations], Refs: f.found[:relations], Outer: outer}
 	return &f.Frame
 }
 
-// Kept returns a copy that the next rows do not change.
-func (f *Frame) Kept() *Frame {
-	k := NewFrame(f.Run, len(f.Rows), f.Around)
+// Clone returns a copy that the next rows do not change.
+func (f *Frame) Clone() *Frame {
+	k := NewFrame(f.Env, len(f.Rows), f.Outer)
 	copy(k.Rows, f.Rows)
-	copy(k.Found, f.Found)
-	k.Sums = f.Sums
+	copy(k.Refs, f.Refs)
+	k.Aggregates = f.Aggregates
 	return k
 }
 
@@ -89,7 +89,7 @@ type Counter interface {
 }
 
 // hasEnv reports whether f, which may be nil, belongs to a statement.
-func (f *Frame) hasEnv() bool { return f != nil && f.Run != nil }
+func (f *Frame) hasEnv() bool { return f != nil && f.Env != nil }
 
 // noSemantics applies outside a session.
 var noSemantics Semantics
@@ -99,24 +99,24 @@ func (f *Frame) semantics() *Semantics {
 	if !f.hasEnv() {
 		return &noSemantics
 	}
-	return f.Run.Semantics()
+	return f.Env.Semantics()
 }
 
 func (f *Frame) server() ServerRules {
 	if !f.hasEnv() {
 		return ServerRules{}
 	}
-	return f.Run.Server()
+	return f.Env.Server()
 }
 
-// computed counts a value that an expression has made, and returns it.
-func (f *Frame) computed(v value.Value) value.Value {
+// chargeString counts a value that an expression has made, and returns it.
+func (f *Frame) chargeString(v value.Value) value.Value {
 	if len(v.Text()) > storage.MaxValue {
 		diag.Raise(diag.LimitExceeded, "a string is longer than the limit of %d MiB", storage.MaxValue>>20)
 	}
 	const short = 1024 // such texts count only in the rows that keep them
 	if len(v.Text()) > short && f.hasEnv() {
-		f.Run.CountText(len(v.Text()))
+		f.Env.CountText(len(v.Text()))
 	}
 	return v
 }

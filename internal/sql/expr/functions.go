@@ -20,27 +20,27 @@ import (
 
 // function describes a built-in function. Use scalar or special to make one.
 type function struct {
-	on          diag.Systems // that have it
-	least, most int          // number of arguments
+	systems          diag.Systems // that have it
+	minArgs, maxArgs int          // number of arguments
 
 	// A scalar function has apply, and any other has compile.
-	kind    value.Kind
-	certain bool
-	apply   func(f *Frame, args []value.Value) value.Value
-	compile func(eb *Builder, name string, args []*Expression) *Expression
+	kind       value.Kind
+	infallible bool
+	apply      func(f *Frame, args []value.Value) value.Value
+	compile    func(eb *Builder, name string, args []*Expr) *Expr
 }
 
 // scalar describes a strict function that every dialect has: apply computes it from the values of its
 // arguments, and it is null if any of them is. A result kind of Null means that of the first argument.
 // total says that apply never fails. typeArguments derives the argument types from the result kind.
 func scalar(minArgs, maxArgs int, result value.Kind, total bool, apply func(*Frame, []value.Value) value.Value) function {
-	return function{on: diag.OnAll, least: minArgs, most: maxArgs, kind: result, certain: total, apply: apply}
+	return function{systems: diag.AllSystems, minArgs: minArgs, maxArgs: maxArgs, kind: result, infallible: total, apply: apply}
 }
 
 // special describes a function that only some systems have, or that checks its own arguments: compile
 // builds its expression from theirs, usually with builder.strict.
-func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, string, []*Expression) *Expression) function {
-	return function{on: on, least: minArgs, most: maxArgs, compile: compile}
+func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, string, []*Expr) *Expr) function {
+	return function{systems: on, minArgs: minArgs, maxArgs: maxArgs, compile: compile}
 }
 
 // functions is the table of all built-in functions but the aggregates. To add a function, add an entry.
@@ -53,33 +53,33 @@ func init() {
 	const many = 1000
 	text := func(v value.Value) string { return value.Convert(v, value.Text, "text").Text() }
 	characters := func(_ *Frame, a []value.Value) value.Value {
-		return value.IntValue(int64(utf8.RuneCountInString(text(a[0]))))
+		return value.NewInt(int64(utf8.RuneCountInString(text(a[0]))))
 	}
 	functions = map[string]function{
 		"abs": scalar(1, 1, value.Null, false, func(_ *Frame, a []value.Value) value.Value {
 			if a[0].Float() < 0 {
-				return value.Arithmetic('-', value.IntValue(0), a[0])
+				return value.Arithmetic('-', value.NewInt(0), a[0])
 			}
 			return a[0]
 		}),
 		"mod":              scalar(2, 2, value.Null, false, func(_ *Frame, a []value.Value) value.Value { return value.Arithmetic('%', a[0], a[1]) }),
 		"div":              scalar(2, 2, value.Null, false, func(_ *Frame, a []value.Value) value.Value { return value.Arithmetic('/', a[0], a[1]) }),
-		"floor":            scalar(1, 1, value.Null, false, rounding(math.Floor)),
-		"ceil":             scalar(1, 1, value.Null, false, rounding(math.Ceil)),
+		"floor":            scalar(1, 1, value.Null, false, roundWith(math.Floor)),
+		"ceil":             scalar(1, 1, value.Null, false, roundWith(math.Ceil)),
 		"round":            scalar(1, 2, value.Null, false, round),
 		"length":           scalar(1, 1, value.Int, true, characters),
 		"char_length":      scalar(1, 1, value.Int, true, characters),
 		"character_length": scalar(1, 1, value.Int, true, characters),
-		"lower":            scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.TextValue(strings.ToLower(text(a[0]))) }),
-		"upper":            scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.TextValue(strings.ToUpper(text(a[0]))) }),
+		"lower":            scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.NewText(strings.ToLower(text(a[0]))) }),
+		"upper":            scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.NewText(strings.ToUpper(text(a[0]))) }),
 		"md5": scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value {
-			return value.TextValue(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0])))))
+			return value.NewText(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0])))))
 		}),
 		"repeat": scalar(2, 2, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
 			if min(max(a[1].Int(), 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
 				diag.Raise(diag.TooLarge, "the result of repeat is longer than the limit of 1 MiB")
 			}
-			return value.TextValue(strings.Repeat(text(a[0]), int(max(a[1].Int(), 0))))
+			return value.NewText(strings.Repeat(text(a[0]), int(max(a[1].Int(), 0))))
 		}),
 		"lpad": scalar(2, 3, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
 			s, fill := []rune(text(a[0])), " "
@@ -88,79 +88,79 @@ func init() {
 			}
 			n := int(min(max(a[1].Int(), 0), 1<<20))
 			if len(s) >= n || fill == "" {
-				return value.TextValue(string(s[:min(n, len(s))]))
+				return value.NewText(string(s[:min(n, len(s))]))
 			}
 			pad := []rune(strings.Repeat(fill, n/utf8.RuneCountInString(fill)+1))
-			return value.TextValue(string(pad[:n-len(s)]) + string(s))
+			return value.NewText(string(pad[:n-len(s)]) + string(s))
 		}),
-		"random":   scalar(0, 0, value.Float, false, func(f *Frame, _ []value.Value) value.Value { return value.FloatValue(f.Run.Random().Float64()) }),
+		"random":   scalar(0, 0, value.Float, false, func(f *Frame, _ []value.Value) value.Value { return value.NewFloat(f.Env.Random().Float64()) }),
 		"pg_sleep": scalar(1, 1, value.Text, false, sleep),
 
-		"now":                   special(diag.OnAll, 0, 1, clockFunction(value.TimestampTZ, TransactionStart)),
-		"transaction_timestamp": special(diag.OnPostgres, 0, 0, clockFunction(value.TimestampTZ, TransactionStart)),
-		"statement_timestamp":   special(diag.OnPostgres, 0, 0, clockFunction(value.TimestampTZ, StatementStart)),
-		"clock_timestamp":       special(diag.OnPostgres, 0, 0, clockFunction(value.TimestampTZ, evaluation)),
-		"current_timestamp":     special(diag.OnInnoDB, 0, 1, clockFunction(value.Timestamp, StatementStart)),
-		"utc_timestamp":         special(diag.OnInnoDB, 0, 1, clockFunction(value.Timestamp, StatementStart)),
-		"sysdate":               special(diag.OnInnoDB, 0, 1, clockFunction(value.Timestamp, evaluation)),
-		"curdate":               special(diag.OnInnoDB, 0, 0, clockFunction(value.Date, StatementStart)),
-		"utc_date":              special(diag.OnInnoDB, 0, 0, clockFunction(value.Date, StatementStart)),
+		"now":                   special(diag.AllSystems, 0, 1, clockFunction(value.TimestampTZ, TransactionStart)),
+		"transaction_timestamp": special(diag.Postgres, 0, 0, clockFunction(value.TimestampTZ, TransactionStart)),
+		"statement_timestamp":   special(diag.Postgres, 0, 0, clockFunction(value.TimestampTZ, StatementStart)),
+		"clock_timestamp":       special(diag.Postgres, 0, 0, clockFunction(value.TimestampTZ, evaluation)),
+		"current_timestamp":     special(diag.InnoDB, 0, 1, clockFunction(value.Timestamp, StatementStart)),
+		"utc_timestamp":         special(diag.InnoDB, 0, 1, clockFunction(value.Timestamp, StatementStart)),
+		"sysdate":               special(diag.InnoDB, 0, 1, clockFunction(value.Timestamp, evaluation)),
+		"curdate":               special(diag.InnoDB, 0, 0, clockFunction(value.Date, StatementStart)),
+		"utc_date":              special(diag.InnoDB, 0, 0, clockFunction(value.Date, StatementStart)),
 
-		"extract":        special(diag.OnPostgres|diag.OnInnoDB, 2, 2, extract),
-		"date_part":      special(diag.OnPostgres, 2, 2, extract),
-		"date_trunc":     special(diag.OnPostgres, 2, 2, dateTrunc),
-		"timezone":       special(diag.OnPostgres, 2, 2, atTimeZone),
-		"to_timestamp":   special(diag.OnPostgres, 1, 1, fromEpoch),
-		"from_unixtime":  special(diag.OnInnoDB, 1, 1, fromEpoch),
-		"unix_timestamp": special(diag.OnInnoDB, 0, 1, unixTimestamp),
-		"mysql_interval": special(diag.OnInnoDB, 2, 2, mysqlInterval),
-		"date_add":       special(diag.OnInnoDB, 2, 2, dateAdd),
-		"date_sub":       special(diag.OnInnoDB, 2, 2, dateAdd),
-		"adddate":        special(diag.OnInnoDB, 2, 2, dateAdd),
-		"subdate":        special(diag.OnInnoDB, 2, 2, dateAdd),
-		"datediff":       special(diag.OnInnoDB, 2, 2, mysqlTimeDiff),
-		"timestampdiff":  special(diag.OnInnoDB, 3, 3, mysqlTimeDiff),
-		"date":           special(diag.OnAll, 0, many, dateOf),
-		"time":           special(diag.OnSQLite, 0, many, sqliteTime),
-		"datetime":       special(diag.OnSQLite, 0, many, sqliteTime),
-		"unixepoch":      special(diag.OnSQLite, 0, many, sqliteTime),
-		"strftime":       special(diag.OnSQLite, 1, many, sqliteTime),
+		"extract":        special(diag.Postgres|diag.InnoDB, 2, 2, extract),
+		"date_part":      special(diag.Postgres, 2, 2, extract),
+		"date_trunc":     special(diag.Postgres, 2, 2, dateTrunc),
+		"timezone":       special(diag.Postgres, 2, 2, atTimeZone),
+		"to_timestamp":   special(diag.Postgres, 1, 1, fromEpoch),
+		"from_unixtime":  special(diag.InnoDB, 1, 1, fromEpoch),
+		"unix_timestamp": special(diag.InnoDB, 0, 1, unixTimestamp),
+		"mysql_interval": special(diag.InnoDB, 2, 2, mysqlInterval),
+		"date_add":       special(diag.InnoDB, 2, 2, dateAdd),
+		"date_sub":       special(diag.InnoDB, 2, 2, dateAdd),
+		"adddate":        special(diag.InnoDB, 2, 2, dateAdd),
+		"subdate":        special(diag.InnoDB, 2, 2, dateAdd),
+		"datediff":       special(diag.InnoDB, 2, 2, mysqlTimeDiff),
+		"timestampdiff":  special(diag.InnoDB, 3, 3, mysqlTimeDiff),
+		"date":           special(diag.AllSystems, 0, many, dateOf),
+		"time":           special(diag.SQLite, 0, many, sqliteTime),
+		"datetime":       special(diag.SQLite, 0, many, sqliteTime),
+		"unixepoch":      special(diag.SQLite, 0, many, sqliteTime),
+		"strftime":       special(diag.SQLite, 1, many, sqliteTime),
 
-		"concat":           special(diag.OnAll, 1, many, concat),
-		"ifnull":           special(diag.OnInnoDB|diag.OnSQLite, 2, 2, (*Builder).coalesce),
-		"if":               special(diag.OnInnoDB|diag.OnSQLite, 3, 3, conditional),
-		"iif":              special(diag.OnSQLite, 3, 3, conditional),
-		"gen_random_uuid":  special(diag.OnPostgres, 0, 0, uuid),
-		"uuid_generate_v4": special(diag.OnPostgres, 0, 0, uuid),
-		"json_valid":       special(diag.OnInnoDB|diag.OnSQLite, 1, 1, jsonValid),
-		"uuid":             special(diag.OnInnoDB, 0, 0, uuid),
+		"concat":           special(diag.AllSystems, 1, many, concat),
+		"ifnull":           special(diag.InnoDB|diag.SQLite, 2, 2, (*Builder).coalesce),
+		"if":               special(diag.InnoDB|diag.SQLite, 3, 3, conditional),
+		"iif":              special(diag.SQLite, 3, 3, conditional),
+		"gen_random_uuid":  special(diag.Postgres, 0, 0, uuid),
+		"uuid_generate_v4": special(diag.Postgres, 0, 0, uuid),
+		"json_valid":       special(diag.InnoDB|diag.SQLite, 1, 1, jsonValid),
+		"uuid":             special(diag.InnoDB, 0, 0, uuid),
 
-		"pg_advisory_xact_lock":            special(diag.OnPostgres, 1, 2, advisoryLock),
-		"pg_advisory_xact_lock_shared":     special(diag.OnPostgres, 1, 2, advisoryLock),
-		"pg_try_advisory_xact_lock":        special(diag.OnPostgres, 1, 2, advisoryLock),
-		"pg_try_advisory_xact_lock_shared": special(diag.OnPostgres, 1, 2, advisoryLock),
-		"hashtext":                         special(diag.OnPostgres, 1, 1, hashtext),
+		"pg_advisory_xact_lock":            special(diag.Postgres, 1, 2, advisoryLock),
+		"pg_advisory_xact_lock_shared":     special(diag.Postgres, 1, 2, advisoryLock),
+		"pg_try_advisory_xact_lock":        special(diag.Postgres, 1, 2, advisoryLock),
+		"pg_try_advisory_xact_lock_shared": special(diag.Postgres, 1, 2, advisoryLock),
+		"hashtext":                         special(diag.Postgres, 1, 1, hashtext),
 
-		"last_insert_id":    special(diag.OnInnoDB, 0, 0, lastInsertID),
-		"last_insert_rowid": special(diag.OnSQLite, 0, 0, lastInsertID),
+		"last_insert_id":    special(diag.InnoDB, 0, 0, lastInsertID),
+		"last_insert_rowid": special(diag.SQLite, 0, 0, lastInsertID),
 	}
 	for _, name := range strings.Fields(`pg_advisory_lock pg_advisory_lock_shared pg_try_advisory_lock pg_try_advisory_lock_shared
 		pg_advisory_unlock pg_advisory_unlock_shared pg_advisory_unlock_all get_lock release_lock`) {
-		functions[name] = special(diag.OnAll, 0, 2, sessionLock)
+		functions[name] = special(diag.AllSystems, 0, 2, sessionLock)
 	}
 }
 
-// rounding makes a number whole.
-func rounding(f func(float64) float64) func(*Frame, []value.Value) value.Value {
+// roundWith makes a number whole.
+func roundWith(f func(float64) float64) func(*Frame, []value.Value) value.Value {
 	return func(_ *Frame, a []value.Value) value.Value {
 		switch v := a[0]; v.Kind() {
 		case value.Int:
 			return v
 		case value.Numeric: // only the sign of the fraction matters, and a float may not hold all digits
-			fraction := value.Arithmetic('%', v, value.IntValue(1))
-			return value.Arithmetic('+', value.Rescale(value.Arithmetic('-', v, fraction), 0), value.IntValue(int64(f(float64(cmp.Compare(fraction.Int(), 0))/2))))
+			fraction := value.Arithmetic('%', v, value.NewInt(1))
+			return value.Arithmetic('+', value.Rescale(value.Arithmetic('-', v, fraction), 0), value.NewInt(int64(f(float64(cmp.Compare(fraction.Int(), 0))/2))))
 		default:
-			return value.FloatValue(f(v.Float()))
+			return value.NewFloat(f(v.Float()))
 		}
 	}
 }
@@ -172,7 +172,7 @@ func round(f *Frame, a []value.Value) value.Value {
 	case v.Kind() == value.Int && len(a) == 2 && f.semantics().RoundsIntegersAsNumeric:
 		return value.Rescale(v, int(min(a[1].Int(), 17)))
 	case v.Kind() == value.Numeric && len(a) == 2 && f.semantics().PadsDecimals && f.server().RoundKeepsScale:
-		return value.Rescale(v, int(min(a[1].Int(), int64(value.Places(v)))))
+		return value.Rescale(v, int(min(a[1].Int(), int64(value.DisplayScale(v)))))
 	case v.Kind() == value.Numeric && len(a) == 2:
 		return value.Rescale(v, int(min(max(a[1].Int(), 0), 17)))
 	case v.Kind() == value.Numeric:
@@ -182,16 +182,16 @@ func round(f *Frame, a []value.Value) value.Value {
 	case len(a) == 2:
 		diag.Raise(diag.UndefinedFunction, "function round(double precision, integer) does not exist")
 	}
-	return value.FloatValue(math.RoundToEven(a[0].Float()))
+	return value.NewFloat(math.RoundToEven(a[0].Float()))
 }
 
 // sleep is pg_sleep: a pause of the transaction, which keeps its locks.
 func sleep(f *Frame, a []value.Value) value.Value {
-	f.Run.Sleep(time.Duration(a[0].Float() * float64(time.Second)))
-	return value.TextValue("")
+	f.Env.Sleep(time.Duration(a[0].Float() * float64(time.Second)))
+	return value.NewText("")
 }
 
-func (c *Compiler) function(n *nodes.FuncCall) *Expression {
+func (c *Compiler) function(n *nodes.FuncCall) *Expr {
 	name := ast.LastName(n.Funcname)
 	if IsAggregate(name) {
 		return c.Names.Aggregate(name, n)
@@ -205,79 +205,79 @@ func (c *Compiler) function(n *nodes.FuncCall) *Expression {
 
 	fn, ok := functions[name]
 	if !ok {
-		c.Beyond(name, "function "+name)
+		c.Unsupported(name, "function "+name)
 	}
 	if fn.compile != nil {
-		return c.builtin(name, fn, n.Args)
+		return c.specialFunction(name, fn, n.Args)
 	}
-	args := c.List(n.Args)
-	if len(args) < fn.least || len(args) > fn.most {
+	args := c.CompileList(n.Args)
+	if len(args) < fn.minArgs || len(args) > fn.maxArgs {
 		c.Fail(diag.UndefinedFunction, name, "function %s does not exist with %d arguments", name, len(args))
 	}
 	c.Build.CheckOpaque(name, args...)
 	c.Build.typeArguments(name, args)
 	switch {
 	case (name == "div" || name == "mod") && c.Build.Semantics.DecimalDivision:
-		e := c.Build.mysqlDivision(strings.Replace(name, "mod", "%", 1), args[0], args[1])
+		e := c.Build.decimalDivision(strings.Replace(name, "mod", "%", 1), args[0], args[1])
 		e.Name = name
 		return e
 	case fn.kind == value.Int && (args[0].TextType() == value.BlobType || name == "length" && c.Build.Semantics.LengthInBytes):
 		fn.apply = byteLength(args[0])
 	}
-	e := c.Build.strict(name, fn.kind, args, func(f *Frame, values []value.Value) value.Value { return f.computed(fn.apply(f, values)) })
-	e.Certain = fn.certain && !slices.ContainsFunc(args, func(a *Expression) bool { return !a.Certain })
+	e := c.Build.strict(name, fn.kind, args, func(f *Frame, values []value.Value) value.Value { return f.chargeString(fn.apply(f, values)) })
+	e.Infallible = fn.infallible && !slices.ContainsFunc(args, func(a *Expr) bool { return !a.Infallible })
 	if e.Kind == value.Null && len(args) > 0 {
 		e.Kind = args[0].Kind
 	}
-	e.Rounded = name == "floor" || name == "ceil" || name == "round" && len(args) == 1
+	e.Integral = name == "floor" || name == "ceil" || name == "round" && len(args) == 1
 	if name == "round" && len(args) == 2 && args[1].IsConstant() {
-		e.Places = min(e.Places, int(args[1].Eval(&Frame{}).Int()))
+		e.Scale = min(e.Scale, int(args[1].Eval(&Frame{}).Int()))
 	}
 	if name == "floor" {
 		args[0].floored = true
 	}
 	e.Widened = e.Kind == value.Int && (name == "floor" || name == "ceil" || name == "round" || name == "div")
-	if eval := e.Eval; e.Rounded && e.Quotient && e.Kind == value.Numeric { // an integer in MySQL
-		e.Kind, e.Quotient, e.Eval = value.Int, false, func(f *Frame) value.Value { return value.Convert(eval(f), value.Int, "bigint") }
+	if eval := e.Eval; e.Integral && e.HasGuardDigits && e.Kind == value.Numeric { // an integer in MySQL
+		e.Kind, e.HasGuardDigits, e.Eval = value.Int, false, func(f *Frame) value.Value { return value.Convert(eval(f), value.Int, "bigint") }
 	}
 	return e
 }
 
 // byteLength implements length(e) in bytes, which depends on the character set of a text.
-func byteLength(e *Expression) func(*Frame, []value.Value) value.Value {
+func byteLength(e *Expr) func(*Frame, []value.Value) value.Value {
 	return func(f *Frame, a []value.Value) value.Value {
 		text := value.Convert(a[0], value.Text, "text").Text()
 		if f.hasEnv() && e.TextType() != value.BlobType && !e.Literal && utf8.RuneCountInString(text) < len(text) {
 			if e.Origin == nil || !strings.HasPrefix(e.Origin.Collation, "utf8") && !(e.Origin.Collation == "" && f.server().DefaultsToUTF8) {
-				f.Run.Caveat("length counts the bytes of UTF-8; the server counts those of the column's character set, by default latin1 in MariaDB 10.11")
+				f.Env.Caveat("length counts the bytes of UTF-8; the server counts those of the column's character set, by default latin1 in MariaDB 10.11")
 			}
 		}
-		return value.IntValue(int64(len(text)))
+		return value.NewInt(int64(len(text)))
 	}
 }
 
 // typeArguments converts a function's literal arguments, and refuses those of another type.
-func (eb *Builder) typeArguments(name string, args []*Expression) {
+func (eb *Builder) typeArguments(name string, args []*Expr) {
 	if name == "round" || name == "mod" {
-		eb.Caveat(diag.OnSQLite, PrecisionCaveat)
+		eb.Caveat(diag.SQLite, PrecisionCaveat)
 	}
 	onText := functions[name].kind == value.Int || functions[name].kind == value.Text && name != "pg_sleep"
 	for i, a := range args {
 		wantsText := onText && i != 1
 		if wantsText {
-			args[i] = a.Shown()
+			args[i] = a.WithoutGuardDigits()
 		}
 		switch feature := "function " + name + " on " + a.Kind.String(); {
 		case a.Kind == value.Null:
 		case wantsText && a.Kind != value.Text:
-			eb.RefuseOn(diag.OnPostgres, name, feature)
+			eb.RefuseOn(diag.Postgres, name, feature)
 		case wantsText:
 		case a.Literal && (i == 1 || name == "mod" || name == "div"):
-			args[i] = Typed(a, Fixed(value.IntValue(0)))[0]
+			args[i] = CoerceLiterals(a, LiteralValue(value.NewInt(0)))[0]
 		case a.Literal:
-			args[i] = Typed(a, Fixed(value.FloatValue(0)))[0]
+			args[i] = CoerceLiterals(a, LiteralValue(value.NewFloat(0)))[0]
 		default:
-			eb.RefuseIf(!value.IsNumber(a.Kind) || (name == "div" && !a.Quotient || onText) && a.Kind != value.Int, name, feature)
+			eb.RefuseIf(!value.IsNumber(a.Kind) || (name == "div" && !a.HasGuardDigits || onText) && a.Kind != value.Int, name, feature)
 		}
 	}
 }
@@ -288,7 +288,7 @@ var syntacticFunctions = []string{"nextval", "make_interval", "generate_series",
 // FunctionSystems returns the systems that have a built-in function, and false if there is none by that name.
 func FunctionSystems(name string) (diag.Systems, bool) {
 	if fn, ok := functions[name]; ok {
-		return fn.on, true
+		return fn.systems, true
 	}
-	return diag.OnAll, slices.Contains(syntacticFunctions, name)
+	return diag.AllSystems, slices.Contains(syntacticFunctions, name)
 }

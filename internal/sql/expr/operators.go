@@ -14,10 +14,10 @@ import (
 
 var SupportedOperators = strings.Fields(`+ - * / % || = <> != < <= > >= ~~ ~~* !~~ !~~*`)
 
-// Typed gives literals the kind of what they stand beside.
-func Typed(args ...*Expression) []*Expression {
-	k, widest := common(args), WidestTime(args...)
-	out := make([]*Expression, len(args))
+// CoerceLiterals gives literals the kind of what they stand beside.
+func CoerceLiterals(args ...*Expr) []*Expr {
+	k, widest := commonKind(args), WidestTime(args...)
+	out := make([]*Expr, len(args))
 	for i, a := range args {
 		out[i] = a.AsTimeOf(widest)
 		if a.Literal && k != value.Null && k != value.Text {
@@ -31,35 +31,35 @@ var quotedVariable = regexp.MustCompile(`:[A-Za-z_]`)
 
 // LiteralAs converts a string literal. If it contains a script's variable, as in ':id', the statement
 // is prepared again with the value, so an error must wait until it runs.
-func (e *Expression) LiteralAs(k value.Kind) *Expression {
+func (e *Expr) LiteralAs(k value.Kind) *Expr {
 	text := e.Eval(nil)
 	if quotedVariable.MatchString(text.Text()) {
-		return &Expression{Name: e.Name, Kind: k, Eval: func(*Frame) value.Value { return value.Convert(text, k, k.String()) }}
+		return &Expr{Name: e.Name, Kind: k, Eval: func(*Frame) value.Value { return value.Convert(text, k, k.String()) }}
 	}
-	return Fixed(value.Convert(text, k, k.String()))
+	return LiteralValue(value.Convert(text, k, k.String()))
 }
 
-func (eb *Builder) comparison(op string, a, b *Expression) *Expression {
-	both := Typed(eb.AsNumber(a), eb.AsNumber(b))
+func (eb *Builder) comparison(op string, a, b *Expr) *Expr {
+	both := CoerceLiterals(eb.AsNumber(a), eb.AsNumber(b))
 	a, b = both[0], both[1]
 	if a.Kind != b.Kind && a.Kind != value.Null && b.Kind != value.Null && !(value.IsNumber(a.Kind) && value.IsNumber(b.Kind)) {
 		eb.Fail(diag.UndefinedFunction, op, "operator does not exist: %v %s %v", a.Kind, op, b.Kind)
 	}
 	eb.checkComparison(op, a, b)
-	holds, fold := value.Comparisons[op], eb.Folder(a, b)
-	e := eb.over(both, "?column?", func(f *Frame) value.Value {
+	outcomes, fold := value.Comparisons[op], eb.Folder(a, b)
+	e := eb.derive(both, "?column?", func(f *Frame) value.Value {
 		x, y := a.Eval(f), b.Eval(f)
 		if x.IsNull() || y.IsNull() {
 			return value.Value{}
 		}
-		x, y = value.Alike(x, y)
-		return value.BoolValue(holds[value.Order(fold.Apply(x), fold.Apply(y))+1])
+		x, y = value.CoercePair(x, y)
+		return value.NewBool(outcomes[value.Compare(fold.Fold(x), fold.Fold(y))+1])
 	})
 	e.Kind = value.Bool
 	return e
 }
 
-func (c *Compiler) operator(n *nodes.A_Expr) *Expression {
+func (c *Compiler) operator(n *nodes.A_Expr) *Expr {
 	ops := ast.Names(n.Name)
 	op := ops[len(ops)-1]
 	switch n.Kind {
@@ -72,62 +72,62 @@ func (c *Compiler) operator(n *nodes.A_Expr) *Expression {
 		return c.in(op, n)
 	case nodes.AEXPR_BETWEEN, nodes.AEXPR_NOT_BETWEEN:
 		ends := n.Rexpr.(*nodes.List).Items
-		x := c.Expression(n.Lexpr)
-		e := c.Build.and(c.Build.comparison(">=", x, c.Expression(ends[0])), c.Build.comparison("<=", x, c.Expression(ends[1])))
+		x := c.Compile(n.Lexpr)
+		e := c.Build.and(c.Build.comparison(">=", x, c.Compile(ends[0])), c.Build.comparison("<=", x, c.Compile(ends[1])))
 		if n.Kind == nodes.AEXPR_NOT_BETWEEN {
 			e = c.Build.not(e)
 		}
 		return e
 	case nodes.AEXPR_DISTINCT, nodes.AEXPR_NOT_DISTINCT:
-		both := Typed(c.Expression(n.Lexpr).Compared(), c.Expression(n.Rexpr).Compared())
+		both := CoerceLiterals(c.Compile(n.Lexpr).AsComparand(), c.Compile(n.Rexpr).AsComparand())
 		c.Build.checkComparison("distinct", both...)
 		same, fold := n.Kind == nodes.AEXPR_NOT_DISTINCT, c.Build.Folder(both...)
-		e := c.Build.over(both, "?column?", func(f *Frame) value.Value {
-			return value.BoolValue(fold.Equal(both[0].Eval(f), both[1].Eval(f)) == same)
+		e := c.Build.derive(both, "?column?", func(f *Frame) value.Value {
+			return value.NewBool(fold.Equal(both[0].Eval(f), both[1].Eval(f)) == same)
 		})
 		e.Kind = value.Bool
 		return e
 	case nodes.AEXPR_NULLIF:
-		both := Typed(c.Expression(n.Lexpr).Compared(), c.Expression(n.Rexpr).Compared())
+		both := CoerceLiterals(c.Compile(n.Lexpr).AsComparand(), c.Compile(n.Rexpr).AsComparand())
 		fold := c.Build.Folder(both...)
-		e := c.Build.over(both, "nullif", func(f *Frame) value.Value {
+		e := c.Build.derive(both, "nullif", func(f *Frame) value.Value {
 			x, y := both[0].Eval(f), both[1].Eval(f)
 			if !x.IsNull() && fold.Equal(x, y) {
 				return value.Value{}
 			}
 			return x
 		})
-		e.Kind, e.Certain, e.Places = both[0].Kind, false, both[0].Decimals()
+		e.Kind, e.Infallible, e.Scale = both[0].Kind, false, both[0].DisplayScale()
 		e.InheritType(both[0])
 		return e
 	case nodes.AEXPR_LIKE, nodes.AEXPR_ILIKE:
 		return c.like(n, op)
 	}
 	c.RefuseIf(n.Kind == nodes.AEXPR_SIMILAR, "similar", "SIMILAR TO")
-	c.Beyond(op, "operator "+op+" in this form")
+	c.Unsupported(op, "operator "+op+" in this form")
 	return nil
 }
 
-func (c *Compiler) plainOperator(op string, n *nodes.A_Expr) *Expression {
+func (c *Compiler) plainOperator(op string, n *nodes.A_Expr) *Expr {
 	if n.Lexpr == nil {
 		c.RefuseIf(op[0] == '@', op, "operator or variable prefix "+op)
 		c.RefuseIf(op != "-", op, "operator "+op)
-		x := c.Build.AsNumber(c.Expression(n.Rexpr))
+		x := c.Build.AsNumber(c.Compile(n.Rexpr))
 		if x.Kind == value.Interval {
-			return c.Build.timeArithmetic("-", Fixed(value.NewInterval(0, 0, 0)), x)
+			return c.Build.timeArithmetic("-", LiteralValue(value.NewInterval(0, 0, 0)), x)
 		}
-		e := c.Build.over([]*Expression{x}, "?column?", func(f *Frame) value.Value { return value.Arithmetic('-', value.IntValue(0), x.Eval(f)) })
+		e := c.Build.derive([]*Expr{x}, "?column?", func(f *Frame) value.Value { return value.Arithmetic('-', value.NewInt(0), x.Eval(f)) })
 		e.Kind = x.Kind
 		return e
 	}
 	if l, ok := n.Lexpr.(*nodes.RowExpr); ok && op == "=" {
 		r, ok := n.Rexpr.(*nodes.RowExpr)
 		if !ok || l.Args.Len() != r.Args.Len() || l.Args.Len() == 0 {
-			c.Beyond("=", "this form of row comparison")
+			c.Unsupported("=", "this form of row comparison")
 		}
-		var all *Expression
+		var all *Expr
 		for i := range l.Args.Items {
-			e := c.Build.comparison("=", c.Expression(l.Args.Items[i]), c.Expression(r.Args.Items[i]))
+			e := c.Build.comparison("=", c.Compile(l.Args.Items[i]), c.Compile(r.Args.Items[i]))
 			if all == nil {
 				all = e
 			} else {
@@ -136,42 +136,42 @@ func (c *Compiler) plainOperator(op string, n *nodes.A_Expr) *Expression {
 		}
 		return all
 	}
-	a, b := c.Expression(n.Lexpr), c.Expression(n.Rexpr)
+	a, b := c.Compile(n.Lexpr), c.Compile(n.Rexpr)
 	if _, ok := value.Comparisons[op]; ok {
-		return c.Build.comparison(op, a.Compared(), b.Compared())
+		return c.Build.comparison(op, a.AsComparand(), b.AsComparand())
 	}
 	switch op {
 	case "+", "-", "*", "/", "%":
 		return c.Build.unsignedResult(c.arithmetic(op, a, b), op, a, b)
 	case "||":
-		c.RefuseOn(diag.OnInnoDB, op, "operator || (a logical OR there)")
+		c.RefuseOn(diag.InnoDB, op, "operator || (a logical OR there)")
 		c.Build.CheckOpaque(op, a, b)
 		if value.IsNumber(a.Kind) && value.IsNumber(b.Kind) {
-			c.RefuseOn(diag.OnPostgres, op, "operator || on two numbers")
+			c.RefuseOn(diag.Postgres, op, "operator || on two numbers")
 		}
-		e := c.Build.over([]*Expression{a, b}, "?column?", func(f *Frame) value.Value {
+		e := c.Build.derive([]*Expr{a, b}, "?column?", func(f *Frame) value.Value {
 			x, y := a.Eval(f), b.Eval(f)
 			if x.IsNull() || y.IsNull() {
 				return value.Value{}
 			}
-			return f.computed(value.TextValue(value.Convert(x, value.Text, "text").Text() + value.Convert(y, value.Text, "text").Text()))
+			return f.chargeString(value.NewText(value.Convert(x, value.Text, "text").Text() + value.Convert(y, value.Text, "text").Text()))
 		})
 		e.Kind = value.Text
 		return e
 	}
-	c.Beyond(op, "operator "+op)
+	c.Unsupported(op, "operator "+op)
 	return nil
 }
 
-func (c *Compiler) arithmetic(op string, a, b *Expression) *Expression {
+func (c *Compiler) arithmetic(op string, a, b *Expr) *Expr {
 	if a.isTemporal() || b.isTemporal() {
 		return c.Build.timeArithmetic(op, a, b)
 	}
 	a, b = c.Build.AsNumber(a).asOperand(), c.Build.AsNumber(b).asOperand()
 	c.checkArithmetic(op, a, b)
-	both := Typed(a, b)
-	if op == "/" && c.DividesAsMySQL() { // which reads a string as a float
-		both = Typed(a, b, Fixed(value.FloatValue(0)))[:2]
+	both := CoerceLiterals(a, b)
+	if op == "/" && c.UsesDecimalDivision() { // which reads a string as a float
+		both = CoerceLiterals(a, b, LiteralValue(value.NewFloat(0)))[:2]
 	}
 	a, b = both[0], both[1]
 	for _, x := range both {
@@ -179,15 +179,15 @@ func (c *Compiler) arithmetic(op string, a, b *Expression) *Expression {
 			c.Fail(diag.UndefinedFunction, op, "operator does not exist: %v %s %v", a.Kind, op, b.Kind)
 		}
 	}
-	if (op == "/" || op == "%") && c.DividesAsMySQL() {
-		return c.Build.mysqlDivision(op, a, b)
+	if (op == "/" || op == "%") && c.UsesDecimalDivision() {
+		return c.Build.decimalDivision(op, a, b)
 	}
-	sign, narrow := op[0], a.Narrow && b.Narrow
-	e := c.Build.over(both, "?column?", nil)
+	sign, narrow := op[0], a.Is32Bit && b.Is32Bit
+	e := c.Build.derive(both, "?column?", nil)
 	e.Eval = func(f *Frame) value.Value {
 		x, y := a.Eval(f), b.Eval(f)
 		if x.Kind() == value.Text || y.Kind() == value.Text {
-			x, y = value.Alike(x, y)
+			x, y = value.CoercePair(x, y)
 		}
 		v := value.Arithmetic(sign, x, y)
 		// The floor of a positive quotient is the same whether or not the division truncates.
@@ -196,43 +196,43 @@ func (c *Compiler) arithmetic(op string, a, b *Expression) *Expression {
 		}
 		return v
 	}
-	if e.Narrow, e.Widened = narrow, a.Widened || b.Widened; sign == '*' {
-		e.Places = a.Decimals() + b.Decimals()
+	if e.Is32Bit, e.Widened = narrow, a.Widened || b.Widened; sign == '*' {
+		e.Scale = a.DisplayScale() + b.DisplayScale()
 	}
 	if a.Kind != value.Null && b.Kind != value.Null {
 		e.Kind = max(a.Kind, b.Kind)
 	}
-	still := b.Parts == 0 && b.Certain && !b.Outside && b.Kind == value.Int
+	constantRight := b.Relations == 0 && b.Infallible && !b.Correlated && b.Kind == value.Int
 	switch {
-	case !still:
-		e.Certain = false
+	case !constantRight:
+		e.Infallible = false
 	case sign == '+' || sign == '-':
-		e.Follows = a.Follows
+		e.FromSeries = a.FromSeries
 		if d := b.Eval(&Frame{}).Int(); bits.Len64(uint64(max(d, -d))) < 50 {
-			e.Distance = a.Distance + map[byte]int64{'+': d, '-': -d}[sign]
+			e.SeriesOffset = a.SeriesOffset + map[byte]int64{'+': d, '-': -d}[sign]
 		} else {
-			e.Certain, e.Follows = false, false
+			e.Infallible, e.FromSeries = false, false
 		}
 	case sign == '*':
 		d := b.Eval(&Frame{}).Int()
-		e.Certain = e.Certain && d < 1<<15 && d > -1<<15
+		e.Infallible = e.Infallible && d < 1<<15 && d > -1<<15
 	default:
-		e.Certain = e.Certain && b.Eval(&Frame{}).Int() != 0
+		e.Infallible = e.Infallible && b.Eval(&Frame{}).Int() != 0
 	}
 	return e
 }
 
 // unsignedResult makes e, which is a op b, fail as in MySQL if an unsigned operand gives a negative
 // integer.
-func (eb *Builder) unsignedResult(e *Expression, op string, a, b *Expression) *Expression {
-	unsigned := func(x *Expression) bool {
+func (eb *Builder) unsignedResult(e *Expr, op string, a, b *Expr) *Expr {
+	unsigned := func(x *Expr) bool {
 		return x.Kind == value.Int && x.Origin != nil && x.Origin.Type.Domain != nil && x.Origin.Type.Domain.Unsigned
 	}
 	if !unsigned(a) && !unsigned(b) || op == "/" || op == "%" {
 		return e
 	}
 	checked := *e
-	checked.Certain, checked.Follows = false, false
+	checked.Infallible, checked.FromSeries = false, false
 	checked.Origin = &Attribute{Type: value.Type{Kind: value.Int, Bits: 64, Domain: &value.Domain{Unsigned: true}}}
 	checked.Eval = func(f *Frame) value.Value {
 		v := e.Eval(f)

@@ -9,49 +9,49 @@ import (
 	"interleave/internal/sql/value"
 )
 
-func (c *Compiler) in(op string, n *nodes.A_Expr) *Expression {
-	x := c.Expression(n.Lexpr)
+func (c *Compiler) in(op string, n *nodes.A_Expr) *Expr {
+	x := c.Compile(n.Lexpr)
 	items, ok := n.Rexpr.(*nodes.List)
 	if !ok {
 		items = c.ExpandArray(n)
 	}
 	if n.Kind == nodes.AEXPR_OP_ALL && op != "<>" {
-		c.Beyond("all", "ALL with operator "+op)
+		c.Unsupported("all", "ALL with operator "+op)
 	}
 	if op != "=" && op != "<>" || n.Kind == nodes.AEXPR_OP_ANY && op != "=" {
-		c.Beyond("any", "ANY with operator "+op)
+		c.Unsupported("any", "ANY with operator "+op)
 	}
-	all := Typed(append([]*Expression{x}, c.List(items)...)...)
+	all := CoerceLiterals(append([]*Expr{x}, c.CompileList(items)...)...)
 	if len(all) == 2 { // the same as =
-		all[0], all[1] = all[0].Compared(), all[1].Compared()
+		all[0], all[1] = all[0].AsComparand(), all[1].AsComparand()
 	}
 	c.Build.checkComparison("in", all...)
 	fold := c.Build.Folder(all...)
-	e := c.Build.over(all, "?column?", func(f *Frame) value.Value {
+	e := c.Build.derive(all, "?column?", func(f *Frame) value.Value {
 		v := all[0].Eval(f)
 		if v.IsNull() && len(all) > 1 {
 			return value.Value{}
 		}
-		unsure := false
+		sawNull := false
 		for _, i := range all[1:] {
 			switch w := i.Eval(f); {
 			case w.IsNull():
-				unsure = true
+				sawNull = true
 			case fold.Equal(v, w):
-				return value.BoolValue(op == "=")
+				return value.NewBool(op == "=")
 			}
 		}
-		if unsure {
+		if sawNull {
 			return value.Value{}
 		}
-		return value.BoolValue(op != "=")
+		return value.NewBool(op != "=")
 	})
 	e.Kind = value.Bool
 	return e
 }
 
-func (c *Compiler) like(n *nodes.A_Expr, op string) *Expression {
-	a, b := c.Expression(n.Lexpr), c.Expression(n.Rexpr)
+func (c *Compiler) like(n *nodes.A_Expr, op string) *Expr {
+	a, b := c.Compile(n.Lexpr), c.Compile(n.Rexpr)
 	c.RefuseIf(a.Kind != value.Text && a.Kind != value.Null, "like", "LIKE on "+a.Kind.String())
 	c.Build.CheckOpaque("like", a, b)
 	fold, escapes := c.Build.Folder(a, b), !c.Build.Semantics.LikeLacksEscapes
@@ -60,23 +60,23 @@ func (c *Compiler) like(n *nodes.A_Expr, op string) *Expression {
 	} else if c.Build.Semantics.LikeIgnoresCase { // whatever the collation
 		fold = value.FoldASCII
 	}
-	e := c.Build.over([]*Expression{a, b}, "?column?", func(f *Frame) value.Value {
+	e := c.Build.derive([]*Expr{a, b}, "?column?", func(f *Frame) value.Value {
 		x, y := a.Eval(f), b.Eval(f)
 		if x.IsNull() || y.IsNull() {
 			return value.Value{}
 		}
-		pattern := fold.Apply(y).Text()
+		pattern := fold.Fold(y).Text()
 		if !escapes {
 			pattern = strings.ReplaceAll(pattern, `\`, `\\`)
 		}
-		return value.BoolValue(matches(fold.Apply(x).Text(), pattern) != strings.HasPrefix(op, "!"))
+		return value.NewBool(likeMatches(fold.Fold(x).Text(), pattern) != strings.HasPrefix(op, "!"))
 	})
 	e.Kind = value.Bool
 	return e
 }
 
-// matches reports whether s is like the pattern.
-func matches(s, pattern string) bool {
+// likeMatches reports whether s is like the pattern.
+func likeMatches(s, pattern string) bool {
 	text, p := []rune(s), []rune(pattern)
 	i, j, star, mark := 0, 0, -1, 0
 	for i < len(text) {
@@ -102,22 +102,22 @@ func matches(s, pattern string) bool {
 }
 
 // Condition makes a tree ready that is true or false.
-func (c *Compiler) Condition(n nodes.Node) *Expression { return c.Build.truth(c.Expression(n)) }
+func (c *Compiler) Condition(n nodes.Node) *Expr { return c.Build.asCondition(c.Compile(n)) }
 
-// truth converts e to a boolean. In MySQL and SQLite, any number other than zero is true.
-func (eb *Builder) truth(e *Expression) *Expression {
+// asCondition converts e to a boolean. In MySQL and SQLite, any number other than zero is true.
+func (eb *Builder) asCondition(e *Expr) *Expr {
 	if (value.IsNumber(e.Kind) || e.Kind == value.Null) && eb.Semantics.NumericBooleans {
-		return eb.comparison("<>", e, Fixed(value.IntValue(0)))
+		return eb.comparison("<>", e, LiteralValue(value.NewInt(0)))
 	}
-	e = Typed(e, Fixed(value.BoolValue(true)))[0]
+	e = CoerceLiterals(e, LiteralValue(value.NewBool(true)))[0]
 	if e.Kind != value.Bool && e.Kind != value.Null {
 		eb.Fail(diag.DatatypeMismatch, "", "a condition must be of type boolean, not %v", e.Kind)
 	}
 	return e
 }
 
-func (c *Compiler) logic(n *nodes.BoolExpr) *Expression {
-	args := make([]*Expression, n.Args.Len())
+func (c *Compiler) boolExpr(n *nodes.BoolExpr) *Expr {
+	args := make([]*Expr, n.Args.Len())
 	for i, a := range n.Args.Items {
 		args[i] = c.Condition(a)
 	}
@@ -127,8 +127,8 @@ func (c *Compiler) logic(n *nodes.BoolExpr) *Expression {
 	if n.Boolop == nodes.AND_EXPR {
 		return c.Build.and(args...)
 	}
-	e := c.Build.over(args, "?column?", func(f *Frame) value.Value {
-		r := value.BoolValue(false)
+	e := c.Build.derive(args, "?column?", func(f *Frame) value.Value {
+		r := value.NewBool(false)
 		for _, a := range args {
 			switch v := a.Eval(f); {
 			case v.IsTrue():
@@ -143,9 +143,9 @@ func (c *Compiler) logic(n *nodes.BoolExpr) *Expression {
 	return e
 }
 
-func (eb *Builder) and(args ...*Expression) *Expression {
-	e := eb.over(args, "?column?", func(f *Frame) value.Value {
-		r := value.BoolValue(true)
+func (eb *Builder) and(args ...*Expr) *Expr {
+	e := eb.derive(args, "?column?", func(f *Frame) value.Value {
+		r := value.NewBool(true)
 		for _, a := range args {
 			switch v := a.Eval(f); {
 			case v.IsNull():
@@ -160,43 +160,43 @@ func (eb *Builder) and(args ...*Expression) *Expression {
 	return e
 }
 
-func (eb *Builder) not(x *Expression) *Expression {
-	e := eb.over([]*Expression{x}, "?column?", func(f *Frame) value.Value {
+func (eb *Builder) not(x *Expr) *Expr {
+	e := eb.derive([]*Expr{x}, "?column?", func(f *Frame) value.Value {
 		v := x.Eval(f)
 		if v.IsNull() {
 			return v
 		}
-		return value.BoolValue(!v.IsTrue())
+		return value.NewBool(!v.IsTrue())
 	})
 	e.Kind = value.Bool
 	return e
 }
 
-func (c *Compiler) nullTest(n *nodes.NullTest) *Expression {
-	x := c.Expression(n.Arg)
+func (c *Compiler) nullTest(n *nodes.NullTest) *Expr {
+	x := c.Compile(n.Arg)
 	want := n.Nulltesttype == nodes.IS_NULL
-	e := c.Build.over([]*Expression{x}, "?column?", func(f *Frame) value.Value { return value.BoolValue(x.Eval(f).IsNull() == want) })
+	e := c.Build.derive([]*Expr{x}, "?column?", func(f *Frame) value.Value { return value.NewBool(x.Eval(f).IsNull() == want) })
 	e.Kind = value.Bool
 	return e
 }
 
-func (c *Compiler) booleanTest(n *nodes.BooleanTest) *Expression {
+func (c *Compiler) booleanTest(n *nodes.BooleanTest) *Expr {
 	x := c.Condition(n.Arg)
-	e := c.Build.over([]*Expression{x}, "?column?", func(f *Frame) value.Value {
+	e := c.Build.derive([]*Expr{x}, "?column?", func(f *Frame) value.Value {
 		v := x.Eval(f)
 		switch n.Booltesttype {
 		case nodes.IS_TRUE:
-			return value.BoolValue(v.IsTrue())
+			return value.NewBool(v.IsTrue())
 		case nodes.IS_NOT_TRUE:
-			return value.BoolValue(!v.IsTrue())
+			return value.NewBool(!v.IsTrue())
 		case nodes.IS_FALSE:
-			return value.BoolValue(!v.IsNull() && !v.IsTrue())
+			return value.NewBool(!v.IsNull() && !v.IsTrue())
 		case nodes.IS_NOT_FALSE:
-			return value.BoolValue(v.IsNull() || v.IsTrue())
+			return value.NewBool(v.IsNull() || v.IsTrue())
 		case nodes.IS_UNKNOWN:
-			return value.BoolValue(v.IsNull())
+			return value.NewBool(v.IsNull())
 		default:
-			return value.BoolValue(!v.IsNull())
+			return value.NewBool(!v.IsNull())
 		}
 	})
 	e.Kind = value.Bool

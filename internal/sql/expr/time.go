@@ -10,28 +10,28 @@ import (
 	"interleave/internal/sql/value"
 )
 
-func (e *Expression) TimeType() value.TimeType {
+func (e *Expr) TimeType() value.TimeType {
 	if e.Origin == nil {
 		return value.TimeType{}
 	}
-	return e.Origin.Type.Time.Exact()
+	return e.Origin.Type.Time.WithoutPrecision()
 }
 
 // WidestTime returns the value whose date or time type the others are converted to.
-func WidestTime(values ...*Expression) *Expression {
-	return slices.MaxFunc(values, func(a, b *Expression) int { return cmp.Compare(a.TimeType().Kind, b.TimeType().Kind) })
+func WidestTime(values ...*Expr) *Expr {
+	return slices.MaxFunc(values, func(a, b *Expr) int { return cmp.Compare(a.TimeType().Kind, b.TimeType().Kind) })
 }
 
 // AsTimeOf converts e to the date or time type of other, if it has one. The conversion happens at
 // run time, when the dialect is known.
-func (e *Expression) AsTimeOf(other *Expression) *Expression {
+func (e *Expr) AsTimeOf(other *Expr) *Expr {
 	t := other.TimeType()
 	if t.Kind == value.NotTime || t.Kind == e.TimeType().Kind || e.Kind != value.Text && e.Kind != value.Null {
 		return e
 	}
 	converted := *e
 	converted.Kind, converted.Literal = value.Text, false
-	converted.Certain = e.Certain && e.Parts == 0
+	converted.Infallible = e.Infallible && e.Relations == 0
 	converted.InheritType(other)
 	var from, to value.Value // a scan converts the same value for every row
 	converted.Eval = func(f *Frame) value.Value {
@@ -51,27 +51,27 @@ func (e *Expression) AsTimeOf(other *Expression) *Expression {
 var timeTypeNames = [...]string{value.TimeOfDay: "time", value.Date: "date", value.Timestamp: "timestamp", value.TimestampTZ: "timestamptz"}
 
 // withTimeType gives e a date or time type. SQLite has none, and keeps such values as text.
-func (eb *Builder) withTimeType(e *Expression, kind value.TimeKind) *Expression {
+func (eb *Builder) withTimeType(e *Expr, kind value.TimeKind) *Expr {
 	if e.Kind = value.Text; !eb.Semantics.TextTimes {
-		e.Origin = &Attribute{Type: value.Types[timeTypeNames[kind]]}
+		e.Origin = &Attribute{Type: value.BuiltinTypes[timeTypeNames[kind]]}
 		e.Origin.Type.Time = eb.Times.TypeOf(kind, nil)
 	}
 	return e
 }
 
-func (e *Expression) isTemporal() bool {
+func (e *Expr) isTemporal() bool {
 	return e.Kind == value.Interval || e.TimeType().Kind != value.NotTime
 }
 
 // timeArithmetic compiles an operator of which an operand is a date, a time or an interval.
-func (eb *Builder) timeArithmetic(op string, a, b *Expression) *Expression {
-	eb.RefuseUnder(diag.OnSQLite, op, "operator "+op+" on a date or time")
+func (eb *Builder) timeArithmetic(op string, a, b *Expr) *Expr {
+	eb.RefuseUnder(diag.SQLite, op, "operator "+op+" on a date or time")
 	if op == "+" && (b.TimeType().Kind != value.NotTime || a.Kind == value.Interval && b.Kind == value.Text) {
 		a, b = b, a
 	}
 	if eb.Semantics.IntervalArithmeticOnly {
 		eb.RefuseIf(b.Kind != value.Interval || op != "+" && op != "-", op, "under innodb, date arithmetic other than adding or subtracting an INTERVAL")
-		a = eb.asMySQLTime(op, a)
+		a = eb.inferTime(op, a)
 	}
 	kind := a.TimeType().Kind
 	switch {
@@ -81,73 +81,73 @@ func (eb *Builder) timeArithmetic(op string, a, b *Expression) *Expression {
 		return eb.timeDifference(a, b)
 	case op != "+" && op != "-":
 	case kind == value.Date && (b.Kind == value.Int || b.Kind == value.Null):
-		return eb.shifted(op, a, eb.intervalOf(b, "day"), value.Date)
+		return eb.shiftTime(op, a, eb.intervalOf(b, "day"), value.Date)
 	case b.Kind == value.Interval || b.Kind == value.Null || b.Literal && kind != value.Date:
 		if kind == value.Date && !(b.wholeDays && eb.Semantics.IntervalArithmeticOnly) {
 			kind = value.Timestamp
 		}
-		return eb.shifted(op, a, Typed(b, Fixed(value.NewInterval(0, 0, 0)))[0], kind)
+		return eb.shiftTime(op, a, CoerceLiterals(b, LiteralValue(value.NewInterval(0, 0, 0)))[0], kind)
 	}
-	eb.Beyond(op, "operator "+op+" on these date or time types")
+	eb.Unsupported(op, "operator "+op+" on these date or time types")
 	return nil
 }
 
-func (eb *Builder) shifted(op string, at, by *Expression, result value.TimeKind) *Expression {
+func (eb *Builder) shiftTime(op string, at, by *Expr, result value.TimeKind) *Expr {
 	kind := at.TimeType().Kind
 	if kind == value.TimeOfDay {
-		eb.RefuseUnder(diag.OnInnoDB, op, "arithmetic on a TIME value")
+		eb.RefuseUnder(diag.InnoDB, op, "arithmetic on a TIME value")
 	}
-	return eb.withTimeType(eb.strict("?column?", value.Text, []*Expression{at, by}, func(_ *Frame, v []value.Value) value.Value {
+	return eb.withTimeType(eb.strict("?column?", value.Text, []*Expr{at, by}, func(_ *Frame, v []value.Value) value.Value {
 		if op == "-" && v[1].Kind() == value.Interval {
 			v[1] = value.NegateInterval(v[1])
 		}
-		return value.FormatTime(value.Shift(value.Instant(v[0], kind), v[1]), result)
+		return value.FromTime(value.AddInterval(value.ToTime(v[0], kind), v[1]), result)
 	}), result)
 }
 
 // timeDifference compiles a - b: days between dates, and otherwise an interval.
-func (eb *Builder) timeDifference(a, b *Expression) *Expression {
-	for _, x := range []*Expression{a, b} {
+func (eb *Builder) timeDifference(a, b *Expr) *Expr {
+	for _, x := range []*Expr{a, b} {
 		eb.RefuseIf(!x.Literal && x.Kind != value.Null && x.TimeType().Kind == value.NotTime, "-", "operator - on these date or time types")
 	}
 	eb.RefuseIf(a.TimeType().Kind == value.TimeOfDay || b.TimeType().Kind == value.TimeOfDay, "-", "subtracting a time of day")
-	both := Typed(a, b)
+	both := CoerceLiterals(a, b)
 	kind, result := both[0].TimeType().Kind, value.Interval
 	if kind == value.Date {
 		result = value.Int
 	}
 	return eb.strict("?column?", result, both, func(_ *Frame, v []value.Value) value.Value {
-		micros := value.Instant(v[0], kind).UnixMicro() - value.Instant(v[1], kind).UnixMicro()
+		micros := value.ToTime(v[0], kind).UnixMicro() - value.ToTime(v[1], kind).UnixMicro()
 		if kind == value.Date {
-			return value.IntValue(micros / value.MicrosPerDay)
+			return value.NewInt(micros / value.MicrosPerDay)
 		}
 		return value.NewInterval(0, micros/value.MicrosPerDay, micros%value.MicrosPerDay)
 	})
 }
 
-func (eb *Builder) intervalOperator(op string, a, b *Expression) *Expression {
-	like := Fixed(value.FloatValue(0)) // what a literal becomes
+func (eb *Builder) intervalOperator(op string, a, b *Expr) *Expr {
+	like := LiteralValue(value.NewFloat(0)) // what a literal becomes
 	if op == "+" || op == "-" {
-		like = Fixed(value.NewInterval(0, 0, 0))
+		like = LiteralValue(value.NewInterval(0, 0, 0))
 	}
-	both := []*Expression{a, b}
+	both := []*Expr{a, b}
 	for i, x := range both {
 		if x.Literal {
-			both[i] = Typed(x, like)[0]
+			both[i] = CoerceLiterals(x, like)[0]
 		}
 	}
 	return eb.strict("?column?", value.Interval, both, func(_ *Frame, v []value.Value) value.Value { return value.IntervalArithmetic(op[0], v[0], v[1]) })
 }
 
 // timeArgument returns the date or time type of a function's argument.
-func (eb *Builder) timeArgument(function string, e *Expression) value.TimeKind {
+func (eb *Builder) timeArgument(function string, e *Expr) value.TimeKind {
 	kind := e.TimeType().Kind
 	eb.RefuseIf(kind == value.NotTime || kind == value.TimeOfDay, function, "function "+function+" on a value that is not a date or timestamp")
 	return kind
 }
 
 // keyword returns an argument that must be a string literal, in lower case.
-func (eb *Builder) keyword(function string, e *Expression) string {
+func (eb *Builder) keyword(function string, e *Expr) string {
 	eb.RefuseIf(!e.Literal, function, "function "+function+" with a computed unit or time zone")
 	return strings.ToLower(e.Eval(nil).Text())
 }
@@ -158,7 +158,7 @@ var timeFields = map[string]func(time.Time) int{
 }
 
 // extract compiles EXTRACT and date_part.
-func extract(eb *Builder, name string, args []*Expression) *Expression {
+func extract(eb *Builder, name string, args []*Expr) *Expr {
 	field, kind := eb.keyword(name, args[0]), value.NotTime
 	if args[1].Kind != value.Interval || field != "epoch" {
 		kind = eb.timeArgument(name, args[1])
@@ -166,7 +166,7 @@ func extract(eb *Builder, name string, args []*Expression) *Expression {
 	of := timeFields[field]
 	eb.RefuseIf(of == nil && field != "epoch" || kind == value.Date && (field == "hour" || field == "minute"), name, "extracting "+field+" from this type")
 	if field == "epoch" {
-		eb.RefuseUnder(diag.OnInnoDB, name, "extracting epoch")
+		eb.RefuseUnder(diag.InnoDB, name, "extracting epoch")
 	}
 	result := value.Numeric
 	if name == "date_part" {
@@ -176,19 +176,19 @@ func extract(eb *Builder, name string, args []*Expression) *Expression {
 		var n value.Value
 		switch {
 		case kind == value.NotTime: // here a year has 365.25 days
-			n = value.NewNumeric(value.Length(v[0])+int64(value.MonthsOf(v[0])/12)*(value.MicrosPerDay*21/4), 6)
+			n = value.NewNumeric(value.IntervalMicros(v[0])+int64(value.MonthsOf(v[0])/12)*(value.MicrosPerDay*21/4), 6)
 		case of != nil:
-			n = value.IntValue(int64(of(value.Instant(v[0], kind))))
+			n = value.NewInt(int64(of(value.ToTime(v[0], kind))))
 		case kind == value.Date:
-			n = value.IntValue(value.Instant(v[0], kind).Unix())
+			n = value.NewInt(value.ToTime(v[0], kind).Unix())
 		default:
-			n = value.NewNumeric(value.Instant(v[0], kind).UnixMicro(), 6)
+			n = value.NewNumeric(value.ToTime(v[0], kind).UnixMicro(), 6)
 		}
 		return value.Convert(n, result, name)
 	})
 }
 
-func dateTrunc(eb *Builder, name string, args []*Expression) *Expression {
+func dateTrunc(eb *Builder, name string, args []*Expr) *Expr {
 	unit, ok := value.IntervalUnit(eb.keyword(name, args[0]))
 	eb.RefuseIf(!ok, name, "date_trunc to this unit")
 	kind := eb.timeArgument(name, args[1])
@@ -196,43 +196,41 @@ func dateTrunc(eb *Builder, name string, args []*Expression) *Expression {
 		kind = value.TimestampTZ
 	}
 	return eb.withTimeType(eb.strict(name, value.Text, args[1:], func(_ *Frame, v []value.Value) value.Value {
-		return value.FormatTime(value.TruncateTime(value.Instant(v[0], kind), unit), kind)
+		return value.FromTime(value.TruncateTime(value.ToTime(v[0], kind), unit), kind)
 	}), kind)
 }
 
 // atTimeZone compiles AT TIME ZONE, which adds or removes the zone.
-func atTimeZone(eb *Builder, name string, args []*Expression) *Expression {
+func atTimeZone(eb *Builder, name string, args []*Expr) *Expr {
 	eb.RefuseIf(eb.keyword(name, args[0]) != "utc", "zone", "a time zone other than UTC")
 	kind, result := eb.timeArgument(name, args[1]), value.Timestamp
 	if kind == value.Timestamp {
 		result = value.TimestampTZ
 	}
-	return eb.withTimeType(eb.strict(name, value.Text, args[1:], func(_ *Frame, v []value.Value) value.Value {
-		return value.FormatTime(value.Instant(v[0], kind), result)
-	}), result)
+	return eb.withTimeType(eb.strict(name, value.Text, args[1:], func(_ *Frame, v []value.Value) value.Value { return value.FromTime(value.ToTime(v[0], kind), result) }), result)
 }
 
 // fromEpoch compiles to_timestamp and from_unixtime.
-func fromEpoch(eb *Builder, name string, args []*Expression) *Expression {
+func fromEpoch(eb *Builder, name string, args []*Expr) *Expr {
 	kind := value.TimestampTZ
 	if name == "from_unixtime" {
 		kind = value.Timestamp
 	}
-	return eb.withTimeType(eb.strict(name, value.Text, []*Expression{eb.intervalOf(args[0], "second")}, func(_ *Frame, v []value.Value) value.Value {
+	return eb.withTimeType(eb.strict(name, value.Text, []*Expr{eb.intervalOf(args[0], "second")}, func(_ *Frame, v []value.Value) value.Value {
 		if kind == value.Timestamp && v[0].Int() < 0 {
 			return value.Value{}
 		}
-		return value.FormatTime(time.UnixMicro(v[0].Int()).UTC(), kind)
+		return value.FromTime(time.UnixMicro(v[0].Int()).UTC(), kind)
 	}), kind)
 }
 
 // dateOf compiles date(x).
-func dateOf(eb *Builder, name string, args []*Expression) *Expression {
+func dateOf(eb *Builder, name string, args []*Expr) *Expr {
 	if eb.Semantics.TextTimes {
 		return sqliteTime(eb, name, args)
 	}
 	eb.RefuseIf(len(args) != 1, name, "function date with modifiers")
 	return eb.withTimeType(eb.strict(name, value.Text, args, func(_ *Frame, v []value.Value) value.Value {
-		return value.FormatTime(value.Instant(v[0], value.Timestamp), value.Date)
+		return value.FromTime(value.ToTime(v[0], value.Timestamp), value.Date)
 	}), value.Date)
 }

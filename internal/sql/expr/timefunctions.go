@@ -13,8 +13,8 @@ import (
 
 // The date and time functions of MySQL and SQLite.
 
-// asMySQLTime gives a string the type that MySQL infers from its form.
-func (eb *Builder) asMySQLTime(word string, e *Expression) *Expression {
+// inferTime gives a string the type that MySQL infers from its form.
+func (eb *Builder) inferTime(word string, e *Expr) *Expr {
 	if e.TimeType().Kind != value.NotTime {
 		return e
 	}
@@ -23,16 +23,16 @@ func (eb *Builder) asMySQLTime(word string, e *Expression) *Expression {
 	if strings.Contains(e.Eval(nil).Text(), ":") {
 		kind = value.Timestamp
 	}
-	return e.AsTimeOf(eb.withTimeType(&Expression{}, kind))
+	return e.AsTimeOf(eb.withTimeType(&Expr{}, kind))
 }
 
 // mysqlInterval compiles INTERVAL n UNIT, which the parser writes as mysql_interval(n, 'unit').
-func mysqlInterval(eb *Builder, name string, args []*Expression) *Expression {
+func mysqlInterval(eb *Builder, name string, args []*Expr) *Expr {
 	return eb.intervalOf(args[0], eb.keyword(name, args[1]))
 }
 
 // dateAdd compiles date_add, date_sub, adddate and subdate. The last two also take a number of days.
-func dateAdd(eb *Builder, name string, args []*Expression) *Expression {
+func dateAdd(eb *Builder, name string, args []*Expr) *Expr {
 	op, by := "+", args[1]
 	if strings.Contains(name, "sub") {
 		op = "-"
@@ -41,39 +41,39 @@ func dateAdd(eb *Builder, name string, args []*Expression) *Expression {
 		by = eb.intervalOf(by, "day")
 	}
 	eb.RefuseIf(by.Kind != value.Interval, name, "function "+name+" without an INTERVAL")
-	e := eb.timeArithmetic(op, eb.asMySQLTime(name, args[0]), by)
+	e := eb.timeArithmetic(op, eb.inferTime(name, args[0]), by)
 	e.Name = name
 	return e
 }
 
 // mysqlTimeDiff compiles timestampdiff(unit, from, to) and datediff(to, from).
-func mysqlTimeDiff(eb *Builder, name string, args []*Expression) *Expression {
+func mysqlTimeDiff(eb *Builder, name string, args []*Expr) *Expr {
 	unit, truncation := value.NewInterval(0, 1, 0), 24*time.Hour
 	if name == "datediff" {
-		args = []*Expression{args[1], args[0]}
+		args = []*Expr{args[1], args[0]}
 	} else {
 		unit, _ = value.IntervalUnit(eb.keyword(name, args[0]))
 		eb.RefuseIf(unit.IsNull() || value.MonthsOf(unit) > 0, name, "timestampdiff in months, quarters or years")
 		args, truncation = args[1:], 0
 	}
 	for i, a := range args {
-		args[i] = eb.asMySQLTime(name, a)
+		args[i] = eb.inferTime(name, a)
 	}
 	return eb.strict(name, value.Int, args, func(_ *Frame, v []value.Value) value.Value {
-		micros := func(v value.Value) int64 { return value.Instant(v, value.Timestamp).Truncate(truncation).UnixMicro() }
-		return value.IntValue((micros(v[1]) - micros(v[0])) / value.Length(unit))
+		micros := func(v value.Value) int64 { return value.ToTime(v, value.Timestamp).Truncate(truncation).UnixMicro() }
+		return value.NewInt((micros(v[1]) - micros(v[0])) / value.IntervalMicros(unit))
 	})
 }
 
-func unixTimestamp(eb *Builder, name string, args []*Expression) *Expression {
+func unixTimestamp(eb *Builder, name string, args []*Expr) *Expr {
 	if len(args) == 0 {
 		args = append(args, eb.currentTime(name, value.Timestamp, StatementStart, 0))
 	}
-	args[0] = eb.asMySQLTime(name, args[0])
+	args[0] = eb.inferTime(name, args[0])
 	return eb.strict(name, value.Null, args, func(_ *Frame, v []value.Value) value.Value {
-		at := value.Instant(v[0], value.Timestamp)
+		at := value.ToTime(v[0], value.Timestamp)
 		if at.Nanosecond() == 0 || at.Unix() < 0 {
-			return value.IntValue(max(at.Unix(), 0))
+			return value.NewInt(max(at.Unix(), 0))
 		}
 		return value.NewNumeric(at.UnixMicro(), 6)
 	})
@@ -83,12 +83,12 @@ func unixTimestamp(eb *Builder, name string, args []*Expression) *Expression {
 var sqliteFormats = map[string]string{"datetime": "%Y-%m-%d %H:%M:%S", "date": "%Y-%m-%d", "time": "%H:%M:%S", "unixepoch": "%s"}
 
 // sqliteTime compiles strftime(format, time, modifier…) and its shorthands.
-func sqliteTime(eb *Builder, name string, args []*Expression) *Expression {
+func sqliteTime(eb *Builder, name string, args []*Expr) *Expr {
 	if name != "strftime" {
-		args = slices.Insert(args, 0, Fixed(value.TextValue(sqliteFormats[name])))
+		args = slices.Insert(args, 0, LiteralValue(value.NewText(sqliteFormats[name])))
 	}
 	if len(args) == 1 {
-		args = append(args, Fixed(value.TextValue("now")))
+		args = append(args, LiteralValue(value.NewText("now")))
 	}
 	if args[1].IsConstant() && strings.EqualFold(args[1].Eval(nil).Text(), "now") {
 		eb.noteClock()
@@ -106,12 +106,12 @@ func sqliteTime(eb *Builder, name string, args []*Expression) *Expression {
 		case v[1].Kind() == value.Int && len(modifiers) > 0 && modifiers[0].Text() == "unixepoch":
 			at, modifiers = time.Unix(v[1].Int(), 0).UTC(), modifiers[1:]
 		default:
-			at = value.Instant(v[1], value.TimestampTZ)
+			at = value.ToTime(v[1], value.TimestampTZ)
 		}
 		for _, m := range modifiers {
 			at = applyModifier(at, strings.ToLower(m.String()))
 		}
-		return value.Convert(value.TextValue(strftime(v[0].String(), at)), kind, name)
+		return value.Convert(value.NewText(strftime(v[0].String(), at)), kind, name)
 	})
 }
 
@@ -129,10 +129,10 @@ func applyModifier(at time.Time, modifier string) time.Time {
 	}
 	m := sqliteShift.FindStringSubmatch(modifier)
 	if m == nil || (m[2] == "month" || m[2] == "year") && strings.Contains(m[1], ".") {
-		panic(diag.Refusal(-1, "the date modifier "+value.TextValue(modifier).Literal()))
+		panic(diag.Refusal(-1, "the date modifier "+value.NewText(modifier).Literal()))
 	}
 	by := value.ParseInterval(modifier)
-	return value.Shift(at.AddDate(0, value.MonthsOf(by), 0), value.WithoutMonths(by))
+	return value.AddInterval(at.AddDate(0, value.MonthsOf(by), 0), value.WithoutMonths(by))
 }
 
 var strftimeLayouts = map[byte]string{
@@ -140,7 +140,7 @@ var strftimeLayouts = map[byte]string{
 }
 
 func strftime(format string, at time.Time) string {
-	value.FormatTime(at, value.Date) // checks the range
+	value.FromTime(at, value.Date) // checks the range
 	var b strings.Builder
 	for i := 0; i < len(format); i++ {
 		if format[i] != '%' {
@@ -153,7 +153,7 @@ func strftime(format string, at time.Time) string {
 		case i < len(format) && strftimeLayouts[format[i]] != "":
 			b.WriteString(at.Format(strftimeLayouts[format[i]]))
 		default:
-			panic(diag.Refusal(-1, "the strftime format "+value.TextValue(format).Literal()))
+			panic(diag.Refusal(-1, "the strftime format "+value.NewText(format).Literal()))
 		}
 	}
 	return b.String()

@@ -13,7 +13,7 @@ import (
 // Values have fewer kinds than SQL has types. This file finds the places where that matters.
 
 // TextType returns the type of a value that is represented as text but is not a string, or "".
-func (e *Expression) TextType() string {
+func (e *Expr) TextType() string {
 	if e.Origin == nil || e.Kind != value.Text {
 		return ""
 	}
@@ -25,7 +25,7 @@ func (e *Expression) TextType() string {
 }
 
 // InheritType gives e the TextType of a value that it passes on.
-func (e *Expression) InheritType(from *Expression) {
+func (e *Expr) InheritType(from *Expr) {
 	if from.TextType() != "" {
 		e.Origin = &Attribute{Type: from.Origin.Type}
 	}
@@ -34,7 +34,7 @@ func (e *Expression) InheritType(from *Expression) {
 var uuidForm = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
 // NeedsConversion reports whether a server may change e's text when it converts it to typ.
-func (e *Expression) NeedsConversion(typ string) bool {
+func (e *Expr) NeedsConversion(typ string) bool {
 	if value.TimeKinds[typ] != value.NotTime { // converted here too
 		return false
 	}
@@ -48,17 +48,17 @@ func (e *Expression) NeedsConversion(typ string) bool {
 	return e.Kind != value.Null && e.TextType() != typ
 }
 
-func (eb *Builder) KeptAsText(typ string) {
+func (eb *Builder) NoteKeptAsText(typ string) {
 	if typ == value.EnumType || typ == value.BlobType { // these are exact
 		return
 	}
-	eb.SchemaCaveat(diag.OnPostgres|diag.OnInnoDB, typ+" values are stored and compared as written, without validation or conversion")
+	eb.SchemaCaveat(diag.Postgres|diag.InnoDB, typ+" values are stored and compared as written, without validation or conversion")
 }
 
 // checkComparison examines values that are compared with each other.
-func (eb *Builder) checkComparison(op string, values ...*Expression) {
+func (eb *Builder) checkComparison(op string, values ...*Expr) {
 	eb.CheckOpaque(op, values...)
-	at := slices.IndexFunc(values, func(e *Expression) bool { return e.Origin != nil })
+	at := slices.IndexFunc(values, func(e *Expr) bool { return e.Origin != nil })
 	if at < 0 {
 		return
 	}
@@ -67,69 +67,69 @@ func (eb *Builder) checkComparison(op string, values ...*Expression) {
 	for _, e := range values {
 		switch {
 		case typ != "" && e.NeedsConversion(typ):
-			eb.KeptAsText(typ)
-		case column.Origin.Type.Pads && e.Literal && strings.HasSuffix(e.Eval(nil).Text(), " "):
-			eb.RefuseOn(diag.OnPostgres|diag.OnInnoDB, op, "comparing char(n) with trailing spaces")
+			eb.NoteKeptAsText(typ)
+		case column.Origin.Type.BlankPadded && e.Literal && strings.HasSuffix(e.Eval(nil).Text(), " "):
+			eb.RefuseOn(diag.Postgres|diag.InnoDB, op, "comparing char(n) with trailing spaces")
 		case column.Origin.Type.Name == "real":
-			eb.Caveat(diag.OnPostgres|diag.OnInnoDB, "real values are compared in double precision")
+			eb.Caveat(diag.Postgres|diag.InnoDB, "real values are compared in double precision")
 		case column.Kind == value.Text && value.IsNumber(e.Kind):
-			eb.Beyond(op, "comparing text with a number")
+			eb.Unsupported(op, "comparing text with a number")
 		}
 	}
 }
 
-func (c *Compiler) checkArithmetic(op string, a, b *Expression) {
-	for _, x := range []*Expression{a, b} {
+func (c *Compiler) checkArithmetic(op string, a, b *Expr) {
+	for _, x := range []*Expr{a, b} {
 		c.RefuseIf(x.TextType() != "", op, "operator "+op+" on "+x.TextType())
 		// Such a value may be a date from a subquery in FROM.
 		c.RefuseIf(x.Kind == value.Text && x.Origin == nil && !x.Literal, op, "operator "+op+" on a computed date, time or text")
 		if x.Kind == value.Numeric {
-			c.Caveat(diag.OnSQLite, PrecisionCaveat)
+			c.Caveat(diag.SQLite, PrecisionCaveat)
 		}
-		if x.Kind == value.Numeric && op == "/" && !c.DividesAsMySQL() {
-			c.Caveat(diag.OnAll, "a decimal quotient has up to 16 decimal places; a server may keep more or fewer")
+		if x.Kind == value.Numeric && op == "/" && !c.UsesDecimalDivision() {
+			c.Caveat(diag.AllSystems, "a decimal quotient has up to 16 decimal places; a server may keep more or fewer")
 		}
 	}
 	c.RefuseIf(a.Literal && b.Literal, op, "operator "+op+" on two strings")
 }
 
-// cast is take for an explicit cast, which truncates a string that is too long.
-func cast(t *value.Type, f *Frame, v value.Value) value.Value {
-	if t.Kind == value.Text && t.Most > 0 && !v.IsNull() {
+// castValue is take for an explicit cast, which truncates a string that is too long.
+func castValue(t *value.Type, f *Frame, v value.Value) value.Value {
+	if t.Kind == value.Text && t.Size > 0 && !v.IsNull() {
 		text := []rune(value.Convert(v, value.Text, t.Name).Text())
-		if (len(text) > t.Most || t.Pads && strings.HasSuffix(v.Text(), " ")) && f.semantics().RefusesShorteningCasts {
-			panic(diag.Refusal(-1, "under "+f.Run.DialectName()+", a cast to char or varchar(n) that shortens its value"))
+		if (len(text) > t.Size || t.BlankPadded && strings.HasSuffix(v.Text(), " ")) && f.semantics().RefusesShorteningCasts {
+			panic(diag.Refusal(-1, "under "+f.Env.DialectName()+", a cast to char or varchar(n) that shortens its value"))
 		}
-		v = value.TextValue(string(text[:min(len(text), t.Most)]))
+		v = value.NewText(string(text[:min(len(text), t.Size)]))
 	}
-	return t.Take(v)
+	return t.Coerce(v)
 }
 
 // checkConversion examines a value that is cast to, or stored in, the type of col.
-func (eb *Builder) checkConversion(col *Attribute, e *Expression) {
-	if typ := (&Expression{Kind: col.Type.Kind, Origin: col}).TextType(); typ != "" && e.NeedsConversion(typ) {
-		eb.KeptAsText(typ)
+func (eb *Builder) checkConversion(col *Attribute, e *Expr) {
+	if typ := (&Expr{Kind: col.Type.Kind, Origin: col}).TextType(); typ != "" && e.NeedsConversion(typ) {
+		eb.NoteKeptAsText(typ)
 	}
-	if col.Type.Kind == value.Int && (e.Kind == value.Numeric || e.Kind == value.Float) && !e.Rounded {
-		eb.RefuseOn(diag.OnSQLite, col.Name, "converting a fraction to an integer")
+	if col.Type.Kind == value.Int && (e.Kind == value.Numeric || e.Kind == value.Float) && !e.Integral {
+		eb.RefuseOn(diag.SQLite, col.Name, "converting a fraction to an integer")
 	}
 }
 
 // CheckAssignment examines a value for a column; nil is its default.
-func (eb *Builder) CheckAssignment(col *Attribute, e *Expression) {
+func (eb *Builder) CheckAssignment(col *Attribute, e *Expr) {
 	if e == nil {
 		return
 	}
 	eb.checkConversion(col, e)
 	to := col.Type.Kind
 	if !e.Literal && e.Kind != value.Null && to != value.Text && to != e.Kind && !(value.IsNumber(to) && value.IsNumber(e.Kind)) {
-		eb.RefuseOn(diag.OnPostgres, col.Name, "assigning "+e.Kind.String()+" to the "+col.Type.Name+" column "+col.Name)
+		eb.RefuseOn(diag.Postgres, col.Name, "assigning "+e.Kind.String()+" to the "+col.Type.Name+" column "+col.Name)
 	}
 }
 
-// unify gives the result of CASE, COALESCE, GREATEST or LEAST the common kind of its branches.
-func (eb *Builder) unify(e *Expression, branches []*Expression) *Expression {
-	e.Kind = common(branches)
+// unifyBranches gives the result of CASE, COALESCE, GREATEST or LEAST the common kind of its branches.
+func (eb *Builder) unifyBranches(e *Expr, branches []*Expr) *Expr {
+	e.Kind = commonKind(branches)
 	mixed := false
 	for _, b := range branches {
 		if b.Kind == value.Null || e.Kind == value.Null || b.Kind == e.Kind {
@@ -139,12 +139,12 @@ func (eb *Builder) unify(e *Expression, branches []*Expression) *Expression {
 		mixed = true
 		if !value.IsNumber(eb.AsNumber(b).Kind) || !value.IsNumber(e.Kind) {
 			eb.RefuseIf(!b.Literal, e.Name, strings.ToUpper(e.Name)+" with values of different types")
-			eb.RefuseOn(diag.OnInnoDB|diag.OnSQLite, e.Name, strings.ToUpper(e.Name)+" with values of different types")
+			eb.RefuseOn(diag.InnoDB|diag.SQLite, e.Name, strings.ToUpper(e.Name)+" with values of different types")
 		}
 	}
 	if eval, kind := e.Eval, e.Kind; mixed {
 		e.Eval = func(f *Frame) value.Value { return value.Convert(eval(f), kind, kind.String()) }
-		e.Certain = false
+		e.Infallible = false
 	}
 	if eb.Semantics.PadsDecimals {
 		e = e.withPlacesOf(branches)
@@ -157,14 +157,14 @@ func (eb *Builder) unify(e *Expression, branches []*Expression) *Expression {
 }
 
 // CheckValues gives the numbers in a VALUES column their common kind, and refuses other mixtures.
-func (eb *Builder) CheckValues(rows [][]*Expression) {
+func (eb *Builder) CheckValues(rows [][]*Expr) {
 	for i := range rows[0] {
 		kind, widest := value.Null, rows[0][i]
 		for _, row := range rows {
 			widest = WidestTime(widest, row[i])
 			if k := row[i].Kind; k != value.Null {
 				if kind != value.Null && k != kind && !(value.IsNumber(k) && value.IsNumber(kind)) {
-					eb.RefuseOn(diag.OnAll, "values", "a VALUES column of mixed types")
+					eb.RefuseOn(diag.AllSystems, "values", "a VALUES column of mixed types")
 				}
 				kind = max(kind, k)
 			}
@@ -172,7 +172,7 @@ func (eb *Builder) CheckValues(rows [][]*Expression) {
 		for _, row := range rows {
 			row[i] = row[i].AsTimeOf(widest)
 			if e := row[i]; value.IsNumber(e.Kind) && e.Kind != kind {
-				row[i] = eb.over(row[i:i+1], e.Name, func(f *Frame) value.Value {
+				row[i] = eb.derive(row[i:i+1], e.Name, func(f *Frame) value.Value {
 					if f.semantics().DynamicTyping {
 						return e.Eval(f)
 					}
@@ -198,7 +198,7 @@ func (f *Frame) checkInteger(op byte, x, y, v int64, narrow, widened bool) {
 }
 
 // AsNumber converts a boolean to 0 or 1 in MySQL and SQLite, which have no boolean type.
-func (eb *Builder) AsNumber(e *Expression) *Expression {
+func (eb *Builder) AsNumber(e *Expr) *Expr {
 	if e.Kind != value.Bool || !eb.Semantics.NumericBooleans {
 		return e
 	}
@@ -211,7 +211,7 @@ const PrecisionCaveat = "fractions are computed and printed as in PostgreSQL, no
 
 // CheckOpaque refuses an operator, function or clause whose result would be wrong if computed on
 // the text of a value.
-func (eb *Builder) CheckOpaque(op string, values ...*Expression) {
+func (eb *Builder) CheckOpaque(op string, values ...*Expr) {
 	equality := slices.Contains([]string{"=", "<>", "!=", "in", "distinct", "count", "json_valid"}, op)
 	for _, e := range values {
 		if e.Origin == nil || !e.Origin.Type.Opaque() {
@@ -221,7 +221,7 @@ func (eb *Builder) CheckOpaque(op string, values ...*Expression) {
 		eb.RefuseIf(op == "order", op, "ORDER BY on a value of type "+t.Name)
 		eb.RefuseIf(!equality, op, op+" on a value of type "+t.Name)
 		for _, other := range values {
-			if other.Literal && t.Domain != nil && !t.Domain.MySQL {
+			if other.Literal && t.Domain != nil && !t.Domain.IgnoresCase {
 				t.Domain.Label(other.Eval(nil))
 			}
 		}

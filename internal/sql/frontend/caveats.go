@@ -16,25 +16,25 @@ func (c *statementParser) checkTokens() {
 	if native {
 		syntax = sqltext.MySQL
 	} else if sqltext.OutlineOf(c.Text).Has(`"`) {
-		c.Caveat(diag.OnInnoDB, ansiQuotesCaveat)
+		c.Caveat(diag.InnoDB, ansiQuotesCaveat)
 	}
 	for at, t := range syntax.Tokens(c.Text) {
 		switch comment := t.Kind == sqltext.Comment; {
-		case comment && at > 0 && len(t.Text) > 2 && t.Text[0] == '-' && (diag.IsWord(t.Text[2]) || strings.IndexByte("(:`", t.Text[2]) >= 0):
-			c.RefuseOn(diag.OnInnoDB, "--", "-- without a following space")
+		case comment && at > 0 && len(t.Text) > 2 && t.Text[0] == '-' && (diag.IsWordByte(t.Text[2]) || strings.IndexByte("(:`", t.Text[2]) >= 0):
+			c.RefuseOn(diag.InnoDB, "--", "-- without a following space")
 		case comment && strings.HasPrefix(t.Text, "/*+"):
-			c.Caveat(diag.OnInnoDB, "optimizer hints in comments are ignored")
+			c.Caveat(diag.InnoDB, "optimizer hints in comments are ignored")
 		case t.Kind == sqltext.Quoted && strings.HasSuffix(t.Text, " '") && strings.Trim(t.Text, " '") != "":
-			c.Caveat(diag.OnInnoDB, "trailing spaces count in comparisons and keys; most of the servers' collations ignore them")
+			c.Caveat(diag.InnoDB, "trailing spaces count in comparisons and keys; most of the servers' collations ignore them")
 		}
 		switch comment := t.Kind == sqltext.Comment; {
 		case native:
 		case strings.HasPrefix(t.Text, "0x"):
-			c.RefuseOn(diag.OnInnoDB, t.Text, "a hexadecimal literal together with PostgreSQL syntax")
+			c.RefuseOn(diag.InnoDB, t.Text, "a hexadecimal literal together with PostgreSQL syntax")
 		case comment && strings.HasPrefix(t.Text, "/*!"):
-			c.RefuseOn(diag.OnInnoDB, "/*!", "an executable comment together with PostgreSQL syntax")
+			c.RefuseOn(diag.InnoDB, "/*!", "an executable comment together with PostgreSQL syntax")
 		case t.Kind == sqltext.Quoted && strings.Count(t.Text, `\`) > strings.Count(t.Text, `\_`)+strings.Count(t.Text, `\%`):
-			c.RefuseOn(diag.OnInnoDB, `\`, "a backslash in a string together with PostgreSQL syntax")
+			c.RefuseOn(diag.InnoDB, `\`, "a backslash in a string together with PostgreSQL syntax")
 		}
 	}
 }
@@ -46,18 +46,18 @@ var borrowedSyntax = []struct {
 	missing diag.Systems
 	phrases []string
 }{
-	{diag.OnPostgres | diag.OnInnoDB, []string{"^ begin immediate", "^ begin exclusive", "^ begin deferred", "^ pragma"}},
-	{diag.OnPostgres | diag.OnSQLite, []string{"lock in share mode", "with consistent snapshot", "innodb_lock_wait_timeout"}},
-	{diag.OnInnoDB | diag.OnSQLite, []string{
+	{diag.Postgres | diag.InnoDB, []string{"^ begin immediate", "^ begin exclusive", "^ begin deferred", "^ pragma"}},
+	{diag.Postgres | diag.SQLite, []string{"lock in share mode", "with consistent snapshot", "innodb_lock_wait_timeout"}},
+	{diag.InnoDB | diag.SQLite, []string{
 		"::", "ilike", "array", "generate_series (", "nextval (", "pg_sleep (", "div (", "limit all", "limit null", "from only",
 		"for read only", "^ abort", "^ table", "^ begin read", "update only", "select from", "operator (",
 	}},
-	{diag.OnInnoDB, []string{
+	{diag.InnoDB, []string{
 		"on conflict", "for key share", "for no key update", "nulls first", "nulls last", "distinct from", "default values",
 		"random (", "lock_timeout", "session characteristics", "default_transaction_isolation", "^ end", "^ begin transaction",
 		"notnull", "isnull", "rollback transaction",
 	}},
-	{diag.OnSQLite, []string{
+	{diag.SQLite, []string{
 		"^ set", "^ reset", "^ start transaction", "fetch first", "fetch next", "^ begin work", "on constraint",
 		"any (", "some (", "now (", "greatest (", "least (", "repeat (", "lpad (", "md5 (",
 		"char_length (", "character_length (", "union distinct",
@@ -85,7 +85,7 @@ func StatementCaveats(dialect Dialect, s *exec.Statement) string {
 		}
 	}
 	for _, v := range s.Deviations {
-		if v.Word == "" && v.On&d.System != 0 {
+		if v.Word == "" && v.Systems&d.System != 0 {
 			all = append(all, input.Printable(v.Text))
 		}
 	}

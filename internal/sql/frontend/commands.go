@@ -29,10 +29,10 @@ var levels = map[string]txnproto.Level{
 
 func (c *commandCompiler) transaction(s *exec.Statement, n *nodes.TransactionStmt) {
 	if n.Chain {
-		c.Beyond("chain", "AND CHAIN")
+		c.Unsupported("chain", "AND CHAIN")
 	}
 	c.RefuseIf(s.Mode == "concurrent", "concurrent", "BEGIN CONCURRENT")
-	s.Name = n.Savepoint
+	s.Savepoint = n.Savepoint
 	switch n.Kind {
 	case nodes.TRANS_STMT_BEGIN, nodes.TRANS_STMT_START:
 		s.Verb, s.Tag = exec.Begins, "BEGIN"
@@ -48,7 +48,7 @@ func (c *commandCompiler) transaction(s *exec.Statement, n *nodes.TransactionStm
 	case nodes.TRANS_STMT_ROLLBACK_TO:
 		s.Verb, s.Tag = exec.RollsBackTo, "ROLLBACK"
 	default:
-		c.Beyond("prepared", "a prepared transaction")
+		c.Unsupported("prepared", "a prepared transaction")
 	}
 }
 
@@ -60,9 +60,9 @@ func (c *commandCompiler) modes(s *exec.Statement, l *nodes.List) {
 	for _, i := range l.Items {
 		d, ok := i.(*nodes.DefElem)
 		if !ok {
-			c.Beyond("transaction", "this form of SET TRANSACTION")
+			c.Unsupported("transaction", "this form of SET TRANSACTION")
 		}
-		text := ast.Argument(d.Arg)
+		text := ast.ConstText(d.Arg)
 		switch d.Defname {
 		case "transaction_isolation":
 			s.Level = c.levelNamed(d.Defname, text)
@@ -70,7 +70,7 @@ func (c *commandCompiler) modes(s *exec.Statement, l *nodes.List) {
 			only := text == "1" || text == "true" || text == "t"
 			s.ReadOnly = &only
 		default:
-			c.Beyond("deferrable", "a deferrable transaction")
+			c.Unsupported("deferrable", "a deferrable transaction")
 		}
 	}
 }
@@ -86,7 +86,7 @@ func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
 	var tables []*catalog.Table
 	for _, item := range n.Relations.Items {
 		c.check.CheckRelation(item.(*nodes.RangeVar))
-		t := c.lookup.TableNamed(item.(*nodes.RangeVar))
+		t := c.lookup.Table(item.(*nodes.RangeVar))
 		tables = append(tables, t)
 		if weakest, ok := weakestConflict[mode]; ok {
 			if locks.Weakest == nil {
@@ -96,8 +96,8 @@ func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
 		}
 	}
 	s.Tag, s.NamedLock = exec.LockTableTag, exec.LockTableTag
-	s.Do = func(r *exec.Executor) {
-		if !r.Run.Session.Open() {
+	s.Command = func(x *exec.Executor) {
+		if !x.Run.Session.Open() {
 			diag.Raise(diag.NoTransaction, "LOCK TABLE can only be used in transaction blocks")
 		}
 		for _, t := range tables {
@@ -105,7 +105,7 @@ func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
 			if op.Newest = true; n.Nowait {
 				op.Wait = txnproto.WaitNot
 			}
-			if refused := r.Access.Try(op).Refused; refused == txnproto.CannotLock {
+			if refused := x.Access.Try(op).Refused; refused == txnproto.CannotLock {
 				diag.Raise(diag.LockNotAvailable, "could not obtain lock on relation %q", t.Name)
 			} else if refused != txnproto.NoReason {
 				panic(diag.AbortError(refused))
@@ -116,13 +116,13 @@ func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
 
 // vacuum accepts VACUUM and ANALYZE, which have nothing to do here.
 func (c *commandCompiler) vacuum(s *exec.Statement, n *nodes.VacuumStmt) {
-	c.Caveat(diag.OnAll, "VACUUM and ANALYZE are ignored: they take no locks and change no plans")
+	c.Caveat(diag.AllSystems, "VACUUM and ANALYZE are ignored: they take no locks and change no plans")
 	if sqltext.OutlineOf(c.Text).Has("full") {
-		c.RefuseOn(diag.OnAll, "full", "concurrent DDL (VACUUM FULL)")
+		c.RefuseOn(diag.AllSystems, "full", "concurrent DDL (VACUUM FULL)")
 	}
 	s.Verb, s.Tag = exec.Sets, "VACUUM"
-	s.Do = func(r *exec.Executor) {
-		if n.IsVacuumCmd && r.Run.Session.Open() {
+	s.Command = func(x *exec.Executor) {
+		if n.IsVacuumCmd && x.Run.Session.Open() {
 			diag.Raise(diag.ActiveTransaction, "VACUUM cannot run inside a transaction block")
 		}
 	}

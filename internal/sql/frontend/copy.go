@@ -17,9 +17,9 @@ import (
 
 // copyIn runs COPY … FROM stdin in the text format. The data follows the statement's semicolon and
 // starts at offset at of its source.
-func (c *setupCompiler) copyIn(r *exec.Executor, n *nodes.CopyStmt, data string, at int) {
+func (c *setupCompiler) copyIn(x *exec.Executor, n *nodes.CopyStmt, data string, at int) {
 	if !n.IsFrom || n.Filename != "" || n.Options.Len() > 0 || n.WhereClause != nil || data == "" {
-		c.Beyond("copy", "COPY other than FROM STDIN with inline rows and no options")
+		c.Unsupported("copy", "COPY other than FROM STDIN with inline rows and no options")
 	}
 	m := c.writes.Insert(&nodes.InsertStmt{Relation: n.Relation})
 	plan.CheckEvent(c.Reporter, &c.db.env, m.Table, "insert")
@@ -28,7 +28,7 @@ func (c *setupCompiler) copyIn(r *exec.Executor, n *nodes.CopyStmt, data string,
 		m.Columns = append(m.Columns, i)
 	}
 	if n.Attlist.Len() > 0 {
-		m.Columns = c.lookup.ColumnsNamed(m.Table, ast.Names(n.Attlist))
+		m.Columns = c.lookup.Columns(m.Table, ast.Names(n.Attlist))
 	}
 	rest, data, _ := strings.Cut(data, "\n")
 	if len(ast.Split(diag.Source{Text: rest})) > 0 {
@@ -36,7 +36,7 @@ func (c *setupCompiler) copyIn(r *exec.Executor, n *nodes.CopyStmt, data string,
 	}
 	at += len(rest) + 1
 	for line := range strings.Lines(data[:strings.LastIndexByte(data, '\n')+1]) { // without the \.
-		if err := copyRow(r, m, strings.TrimRight(line, "\r\n")); err != nil {
+		if err := copyRow(x, m, strings.TrimRight(line, "\r\n")); err != nil {
 			err.At = at
 			panic(err)
 		}
@@ -44,16 +44,16 @@ func (c *setupCompiler) copyIn(r *exec.Executor, n *nodes.CopyStmt, data string,
 	}
 }
 
-func copyRow(r *exec.Executor, m *plan.Changing, line string) (err *diag.Error) {
+func copyRow(x *exec.Executor, m *plan.Write, line string) (err *diag.Error) {
 	defer diag.Catch(&err)
 	if n := strings.Count(line, "\t") + 1; n != len(m.Columns) {
 		diag.Raise("22P04", "COPY %s: the row has %d fields: want %d, separated by tabs", m.Table.Name, n, len(m.Columns))
 	}
 	m.Rows[0] = m.Rows[0][:0]
 	for field := range strings.SplitSeq(line, "\t") {
-		m.Rows[0] = append(m.Rows[0], expr.Fixed(copyValue(field)))
+		m.Rows[0] = append(m.Rows[0], expr.LiteralValue(copyValue(field)))
 	}
-	r.Writer.Insert(m)
+	x.Writer.Insert(m)
 	return nil
 }
 
@@ -63,7 +63,7 @@ func copyValue(field string) value.Value {
 	if field == `\N` {
 		return value.Value{}
 	}
-	return value.TextValue(copyEscape.ReplaceAllStringFunc(field, func(escape string) string {
+	return value.NewText(copyEscape.ReplaceAllStringFunc(field, func(escape string) string {
 		code := escape[1:]
 		if code == "" {
 			diag.Raise("22P04", `a COPY field ends in a backslash: want \\, \t or \n`)

@@ -23,9 +23,9 @@ type Database struct {
 	env     plan.Environment
 	log     diag.Log
 
-	execs      uint64 // calls of Exec, each of which has its own random stream
-	writtenFor innodbserver.Evidence
-	assumed    innodbserver.Assumed // the executable comments that the schema was loaded with
+	execs          uint64 // calls of Exec, each of which has its own random stream
+	serverEvidence innodbserver.Evidence
+	assumed        innodbserver.Assumed // the executable comments that the schema was loaded with
 }
 
 // NewDatabase returns an empty database. Its setup statements and its new sessions run in the given
@@ -46,7 +46,7 @@ func (d *Database) SetDialect(dialect Dialect) {
 // SetProtocol names the protocol that sessions run under. server is the dialect of the system that the
 // protocol models, or nil if it models none.
 func (d *Database) SetProtocol(p *txnproto.Protocol, params txnproto.Params, server Dialect) {
-	if caveat := d.writtenFor.Caveat(p, params); caveat != "" {
+	if caveat := d.serverEvidence.Caveat(p, params); caveat != "" {
 		d.Caveats = []string{caveat}
 	}
 	if comment := d.assumed.IgnoredBy(p, params); comment != "" {
@@ -59,7 +59,7 @@ func (d *Database) SetProtocol(p *txnproto.Protocol, params txnproto.Params, ser
 // schema. Statements that were prepared earlier do not use the indexes that this adds.
 func (d *Database) FinishSchema(dialect Dialect) (err *diag.Error) {
 	defer diag.Catch(&err)
-	if err := d.ResumeReferences(); err != nil {
+	if err := d.ResumeForeignKeys(); err != nil {
 		return err
 	}
 	dialect.FinishSchema(d)
@@ -76,11 +76,11 @@ func (d *Database) SelectParams(p *txnproto.Protocol, params txnproto.Params, se
 	if d.Journal.Mode != "" && exec.RulesOf(server).JournalModes {
 		return params.With("journal_mode", d.Journal.Mode)
 	}
-	return d.writtenFor.Select(p, params)
+	return d.serverEvidence.Select(p, params)
 }
 
 // ReadDumpHeader tells Params of the comments at the start of a file that is not passed to Exec whole.
-func (d *Database) ReadDumpHeader(text string) { d.writtenFor.AddHeader(text) }
+func (d *Database) ReadDumpHeader(text string) { d.serverEvidence.AddHeader(text) }
 
 // DescribeServer names the server that the protocol of SetProtocol models, if it has several, and how to
 // select another. It returns "" otherwise.
@@ -88,7 +88,7 @@ func (d *Database) DescribeServer() string {
 	if d.Protocol == nil {
 		return ""
 	}
-	return d.writtenFor.Describe(d.Protocol, d.Params)
+	return d.serverEvidence.Describe(d.Protocol, d.Params)
 }
 
 // Ask prepares a statement and runs it, as a server does with a statement that it receives as text. The
@@ -114,7 +114,7 @@ func (d *Database) ReadTables(store storage.Store) []Table {
 	s.RowLimit, s.Unlimited = math.MaxInt64, true
 	var all []Table
 	for _, t := range d.Tables {
-		st, a := d.Ask(&s, store, diag.Source{Text: "select * from " + quoted(t.Name)}, nil)
+		st, a := d.Ask(&s, store, diag.Source{Text: "select * from " + quoteIdentifier(t.Name)}, nil)
 		if a.Err != nil {
 			panic("sql: reading " + t.Name + ": " + a.Err.Error())
 		}
@@ -123,4 +123,4 @@ func (d *Database) ReadTables(store storage.Store) []Table {
 	return all
 }
 
-func quoted(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
+func quoteIdentifier(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

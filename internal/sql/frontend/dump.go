@@ -35,9 +35,9 @@ func (c *setupCompiler) checkMetaCommand() {
 	}
 }
 
-// irrelevant reports whether a statement concerns only what is not modelled: roles, privileges,
+// isIrrelevant reports whether a statement concerns only what is not modelled: roles, privileges,
 // comments, namespaces and the restoring session. An extension is refused where it is used.
-func (c *setupCompiler) irrelevant(n nodes.Node) bool {
+func (c *setupCompiler) isIrrelevant(n nodes.Node) bool {
 	empty := len(c.db.Tables)+len(c.db.Sequences) == 0
 	switch n := n.(type) {
 	case *nodes.GrantStmt, *nodes.GrantRoleStmt, *nodes.AlterDefaultPrivilegesStmt,
@@ -60,14 +60,14 @@ func (c *setupCompiler) irrelevant(n nodes.Node) bool {
 		if n.Args.Len() == 0 {
 			return irrelevantSetting(n.Name, "")
 		}
-		return irrelevantSetting(n.Name, ast.Argument(n.Args.Items[0]))
+		return irrelevantSetting(n.Name, ast.ConstText(n.Args.Items[0]))
 	}
 	call := soleCall(n, "set_config")
 	if call == nil {
 		return false
 	}
-	name := ast.Argument(call.Args.Items[0])
-	return name == "search_path" || irrelevantSetting(name, ast.Argument(call.Args.Items[1]))
+	name := ast.ConstText(call.Args.Items[0])
+	return name == "search_path" || irrelevantSetting(name, ast.ConstText(call.Args.Items[1]))
 }
 
 // declareUnused reports whether a statement is about a view, type or operator that is not modelled,

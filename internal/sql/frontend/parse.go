@@ -31,7 +31,7 @@ func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 		diag.Raise(diag.LimitExceeded, "%v", err)
 	}
 	if c.db.rules.ServerVariants {
-		c.db.writtenFor.AddStatement(c.Text)
+		c.db.serverEvidence.AddStatement(c.Text)
 	}
 	furthest := -1
 	if syntax := c.db.rules.Syntax; syntax != sqltext.PostgreSQL {
@@ -40,7 +40,7 @@ func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 		case err == nil:
 			return c.adopt(st, p)
 		case err.Feature != "":
-			return c.survey(st, syntax)
+			return c.parseWithRefusals(st, syntax)
 		case syntax == sqltext.Detect(c.Text): // it has tokens that PostgreSQL would misread
 			panic(ast.SyntaxErrorAt(c.Text, err.At))
 		}
@@ -59,8 +59,8 @@ func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 	return tree
 }
 
-// survey records all features that the grammar refuses, and returns the tree without them.
-func (c *statementParser) survey(st *exec.Statement, syntax sqltext.Syntax) nodes.Node {
+// parseWithRefusals records all features that the grammar refuses, and returns the tree without them.
+func (c *statementParser) parseWithRefusals(st *exec.Statement, syntax sqltext.Syntax) nodes.Node {
 	p, all := sqlgrammar.Survey(c.Text, syntax, c.db)
 	for _, err := range all {
 		c.Log.Refuse(diag.Refusal(err.At, err.Feature))
@@ -74,10 +74,10 @@ func (c *statementParser) survey(st *exec.Statement, syntax sqltext.Syntax) node
 func (c *statementParser) adopt(st *exec.Statement, p *sqlgrammar.Statement) nodes.Node {
 	c.db.env.Parsed, st.Mode = p, p.Mode
 	if p.ANSIQuotes {
-		c.Caveat(diag.OnInnoDB, ansiQuotesCaveat)
+		c.Caveat(diag.InnoDB, ansiQuotesCaveat)
 	}
 	for _, clause := range p.Ignored {
-		c.SchemaCaveat(diag.OnAll, clause+" is ignored")
+		c.SchemaCaveat(diag.AllSystems, clause+" is ignored")
 	}
 	return p.Tree
 }
@@ -146,6 +146,6 @@ func (d *Database) blankComments(s *exec.Statement) (empty bool) {
 	if s.Text == written || strings.Trim(s.Text, "; \t\r\n") != "" {
 		return false
 	}
-	s.Verb, s.Tag, s.Do = exec.Sets, "SET", func(*exec.Executor) {}
+	s.Verb, s.Tag, s.Command = exec.Sets, "SET", func(*exec.Executor) {}
 	return true
 }

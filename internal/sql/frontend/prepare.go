@@ -27,8 +27,8 @@ func (d *Database) Prepare(t diag.Source) (s *exec.Statement, err *diag.Error) {
 	c.parser.checkTokens()
 	s.Deviations = d.log.Deviations
 	s.Query.CheckSeries()
-	if s.Change != nil {
-		s.Change.Query.CheckSeries()
+	if s.Write != nil {
+		s.Write.Query.CheckSeries()
 	}
 	return s, nil
 }
@@ -49,7 +49,7 @@ type statementCompiler struct {
 // newCompiler starts the compilation of s.
 func (d *Database) newCompiler(s *exec.Statement) *statementCompiler {
 	d.log.BeginStatement()
-	q := d.env.NewCompiler(&s.Source, &s.StatementInfo)
+	q := d.env.NewCompiler(&s.Source, &s.Info)
 	report, definitions := q.Reporter, ddl.NewCompiler(q, d.dialect)
 	return &statementCompiler{
 		Reporter: report, db: d, check: definitions.Check, queries: q, writes: q.Writes, ddl: definitions,
@@ -68,10 +68,10 @@ func (c *statementCompiler) statement(s *exec.Statement, n nodes.Node) {
 		c.commonStatement(s, n)
 	}
 
-	if s.Change != nil {
-		c.writes.DialectClauses(s.Change)
-		c.writes.CheckChange(s.Change)
-		s.Columns = s.Change.Heads
+	if s.Write != nil {
+		c.writes.DialectClauses(s.Write)
+		c.writes.CheckWrite(s.Write)
+		s.Columns = s.Write.ColumnNames
 	}
 	s.NamedLock = cmp.Or(s.NamedLock, s.Advisory.Function)
 	if s.Define == nil {
@@ -87,14 +87,14 @@ func (c *statementCompiler) commonStatement(s *exec.Statement, n nodes.Node) {
 		s.Tag = "SELECT"
 		s.Query.RoundQuotients()
 	case *nodes.InsertStmt, *nodes.UpdateStmt, *nodes.DeleteStmt:
-		s.Change = c.writes.Change(n)
-		s.Tag = s.Change.Tag
+		s.Write = c.writes.Compile(n)
+		s.Tag = s.Write.Tag
 	case *nodes.TransactionStmt:
 		c.commands.transaction(s, n)
 	case *nodes.VariableSetStmt:
 		c.commands.set(s, n)
 	case *nodes.ConstraintsSetStmt:
-		c.Beyond("constraints", "SET CONSTRAINTS")
+		c.Unsupported("constraints", "SET CONSTRAINTS")
 	case *nodes.LockStmt:
 		c.commands.lockTables(s, n)
 	default:
@@ -106,7 +106,7 @@ func (c *statementCompiler) commonStatement(s *exec.Statement, n nodes.Node) {
 		if words := strings.Fields(strings.Replace(strings.ToLower(sqltext.Excerpt(s.Text)), " or replace", "", 1)); len(words) > 1 && (what == "create" || what == "alter" || what == "set") {
 			what += " " + words[1]
 		}
-		c.Beyond(word, cmp.Or(plan.OutOfScope(sqltext.OutlineOf(c.Text)), strings.ToUpper(what)))
+		c.Unsupported(word, cmp.Or(plan.OutOfScope(sqltext.OutlineOf(c.Text)), strings.ToUpper(what)))
 	}
 }
 
@@ -115,11 +115,11 @@ func (c *statementCompiler) commonStatement(s *exec.Statement, n nodes.Node) {
 func (c *statementCompiler) utilityStatement(s *exec.Statement, n nodes.Node) bool {
 	switch n := n.(type) {
 	case *nodes.CreateStmt:
-		c.defines(s, "CREATE TABLE", func() { c.ddl.Create(n) })
+		c.defines(s, "CREATE TABLE", func() { c.ddl.CreateTable(n) })
 	case *nodes.IndexStmt:
-		c.defines(s, "CREATE INDEX", func() { c.ddl.Index(n) })
+		c.defines(s, "CREATE INDEX", func() { c.ddl.CreateIndex(n) })
 	case *nodes.AlterTableStmt:
-		c.defines(s, "ALTER TABLE", func() { c.ddl.Alter(n) })
+		c.defines(s, "ALTER TABLE", func() { c.ddl.AlterTable(n) })
 	case *nodes.CreateSeqStmt:
 		c.defines(s, "CREATE SEQUENCE", func() {
 			if name := n.Sequence.Relname; !n.IfNotExists || c.db.Sequence(name) == nil {
@@ -129,7 +129,7 @@ func (c *statementCompiler) utilityStatement(s *exec.Statement, n nodes.Node) bo
 	case *nodes.AlterSeqStmt:
 		c.defines(s, "ALTER SEQUENCE", func() { c.ddl.AlterSequence(n) })
 	case *nodes.DropStmt:
-		c.defines(s, "DROP TABLE", func() { c.ddl.Drop(n) })
+		c.defines(s, "DROP TABLE", func() { c.ddl.DropTable(n) })
 	case *nodes.TruncateStmt:
 		c.defines(s, "TRUNCATE TABLE", func() { c.ddl.Truncate(n) })
 	case *nodes.CreateEnumStmt:
@@ -139,16 +139,16 @@ func (c *statementCompiler) utilityStatement(s *exec.Statement, n nodes.Node) bo
 	case *sqlgrammar.Administrative:
 		panic(diag.Refusal(0, n.Command+" outside the schema or setup"))
 	case *sqlgrammar.Settings:
-		c.Beyond("set", "SET with a user variable, a global variable or several variables")
+		c.Unsupported("set", "SET with a user variable, a global variable or several variables")
 	case *nodes.VariableSetStmt:
 		if n.Name != "names" || !utf8Names[settingValue(n)] {
 			return false
 		}
-		s.Verb, s.Tag, s.Do = exec.Sets, "SET", func(*exec.Executor) {}
+		s.Verb, s.Tag, s.Command = exec.Sets, "SET", func(*exec.Executor) {}
 	case *nodes.VacuumStmt:
 		c.commands.vacuum(s, n)
 	case *nodes.CreateTableAsStmt:
-		c.Beyond("as", "CREATE TABLE AS or a materialized view")
+		c.Unsupported("as", "CREATE TABLE AS or a materialized view")
 	default:
 		return false
 	}

@@ -38,7 +38,7 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 			at, feature = d.unparsedFeature(t, o, e.At)
 		}
 	case diag.UndefinedTable:
-		if feature = d.OtherRelation(word); word == "ignore" || word == "low_priority" {
+		if feature = d.DescribeNonTable(word); word == "ignore" || word == "low_priority" {
 			feature = "UPDATE " + strings.ToUpper(word)
 		}
 	case diag.UndefinedColumn:
@@ -82,7 +82,7 @@ func (d *Database) unparsedFeature(t diag.Source, o sqltext.Outline, failed int)
 		return 0, feature
 	}
 	verb, word := diag.WordAt(t.Text, 0), diag.WordAt(t.Text, failed)
-	if word != "" && diag.IsWord(word[0]) && ast.ParsesAsAlias(t.Text, failed, len(word)) {
+	if word != "" && diag.IsWordByte(word[0]) && ast.ParsesAsAlias(t.Text, failed, len(word)) {
 		return failed, "the keyword " + word + " as an alias without AS"
 	}
 	if feature := d.otherSyntax(t.Text); feature != "" {
@@ -137,7 +137,7 @@ func (d *Database) SessionError(t diag.Source, s *exec.Statement, err *diag.Erro
 	case s != nil:
 		return s.NamedLockRefusal(p, server)
 	case err != nil && (!d.log.Incomplete || diag.IsUnparsed(err)):
-		return exec.Translate(dialect, exec.Unprepared(dialect, t, err))
+		return exec.Translate(dialect, exec.PrepareError(dialect, t, err))
 	default:
 		return nil
 	}

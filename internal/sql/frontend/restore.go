@@ -38,14 +38,14 @@ func (c *setupCompiler) restoreCommand(s *exec.Statement, n nodes.Node) bool {
 		}
 	case *nodes.VariableSetStmt:
 		if n.Name == "autocommit" && settingValue(n) != "1" {
-			c.SchemaCaveat(diag.OnAll, "SET autocommit in the setup does not affect other sessions")
+			c.SchemaCaveat(diag.AllSystems, "SET autocommit in the setup does not affect other sessions")
 		}
 		return c.restoreSetting(s, sqlgrammar.Setting{Name: n.Name, Value: settingValue(n)})
 	case *nodes.InsertStmt:
 		c.db.dialect.DecodeDumpedRows(n)
 		return strings.HasPrefix(n.Relation.Relname, "sqlite_stat") // planner statistics
 	case *nodes.DeleteStmt:
-		return n.Relation.Relname == catalog.SQLiteSequence && c.db.Table(catalog.SQLiteSequence) == nil
+		return n.Relation.Relname == catalog.CounterTable && c.db.Table(catalog.CounterTable) == nil
 	default:
 		return false
 	}
@@ -85,37 +85,37 @@ func (c *setupCompiler) restoreSetting(s *exec.Statement, v sqlgrammar.Setting) 
 		return false
 	case v.Value == "0" || v.Value == "off" || v.Value == "false" || v.Value == "no":
 		s.Verb, s.Tag = exec.Defines, "ALTER TABLE" // the definitions that follow depend on it
-		s.Do = func(r *exec.Executor) { r.Run.DB.SuspendReferences() }
+		s.Command = func(x *exec.Executor) { x.Run.DB.SuspendForeignKeys() }
 	case !c.db.dialect.SchemaRules().BindsForeignKeysLate:
-		s.Do = func(r *exec.Executor) {
-			if err := r.Run.DB.ResumeReferences(); err != nil {
+		s.Command = func(x *exec.Executor) {
+			if err := x.Run.DB.ResumeForeignKeys(); err != nil {
 				panic(err)
 			}
 		}
 	default:
-		c.db.Declared.Unchecked = false
+		c.db.Declared.ForeignKeysOff = false
 	}
 	return true
 }
 
 // keepZeros makes an INSERT store 0 in an AUTO_INCREMENT column under NO_AUTO_VALUE_ON_ZERO.
 func (c *setupCompiler) keepZeros(s *exec.Statement) {
-	m := s.Change
+	m := s.Write
 	if m == nil || !c.db.Declared.KeepZeros {
 		return
 	}
 	i := slices.IndexFunc(m.Columns, func(at int) bool { return m.Table.Columns[at].AutoIncrement })
-	constant := func(row []*expr.Expression) bool { return row[i] != nil && row[i].Certain && row[i].Kind == value.Int }
-	if i < 0 || !slices.ContainsFunc(m.Rows, func(row []*expr.Expression) bool { return constant(row) && row[i].Eval(nil).Int() == 0 }) {
+	constant := func(row []*expr.Expr) bool { return row[i] != nil && row[i].Infallible && row[i].Kind == value.Int }
+	if i < 0 || !slices.ContainsFunc(m.Rows, func(row []*expr.Expr) bool { return constant(row) && row[i].Eval(nil).Int() == 0 }) {
 		return
 	}
-	c.RefuseIf(slices.ContainsFunc(m.Rows, func(row []*expr.Expression) bool { return !constant(row) }),
+	c.RefuseIf(slices.ContainsFunc(m.Rows, func(row []*expr.Expr) bool { return !constant(row) }),
 		"values", "mixing 0 and generated keys under NO_AUTO_VALUE_ON_ZERO")
-	s.Do = func(r *exec.Executor) {
+	s.Command = func(x *exec.Executor) {
 		col := &m.Table.Columns[m.Columns[i]]
 		col.AutoIncrement = false
 		defer func() { col.AutoIncrement = true }()
-		r.Writer.Insert(m)
+		x.Writer.Insert(m)
 		for _, row := range m.Rows {
 			col.Sequence.Last = max(col.Sequence.Last, row[i].Eval(nil).Int())
 		}

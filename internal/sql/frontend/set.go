@@ -23,30 +23,30 @@ func settingValue(n *nodes.VariableSetStmt) string {
 			return f.Fval
 		}
 	}
-	return ast.Argument(n.Args.Items[0])
+	return ast.ConstText(n.Args.Items[0])
 }
 
 func (c *commandCompiler) set(s *exec.Statement, n *nodes.VariableSetStmt) {
-	s.Verb, s.Tag, s.Do = exec.Sets, "SET", func(*exec.Executor) {}
+	s.Verb, s.Tag, s.Command = exec.Sets, "SET", func(*exec.Executor) {}
 	c.RefuseIf(n.Kind == nodes.VAR_RESET_ALL, "reset", "RESET ALL")
 	name, text := strings.ToLower(n.Name), settingValue(n)
 	switch name {
 	case "transaction":
 		s.Verb = exec.SetsLevel
 		if c.modes(s, n.Args); s.ReadOnly != nil && (*s.ReadOnly || s.Level == txnproto.DefaultLevel) {
-			c.RefuseOn(diag.OnInnoDB, "read", "SET TRANSACTION READ ONLY or READ WRITE")
+			c.RefuseOn(diag.InnoDB, "read", "SET TRANSACTION READ ONLY or READ WRITE")
 		}
 	case "session characteristics":
 		m := &exec.Statement{}
 		c.modes(m, n.Args)
 		c.RefuseIf(m.ReadOnly != nil && *m.ReadOnly, "only", "a read-only session")
 		if m.Level != txnproto.DefaultLevel {
-			s.Do = func(r *exec.Executor) { r.Run.Session.Settings.Usual = m.Level }
+			s.Command = func(x *exec.Executor) { x.Run.Session.Settings.DefaultLevel = m.Level }
 		}
 	case "default_transaction_isolation":
 		c.RefuseIf(n.IsLocal, "local", "SET LOCAL "+name)
 		l := c.levelNamed(name, text)
-		s.Do = func(r *exec.Executor) { r.Run.Session.Settings.Usual = l }
+		s.Command = func(x *exec.Executor) { x.Run.Session.Settings.DefaultLevel = l }
 	case "transaction_isolation", "tx_isolation":
 		if c.db.rules.IsolationIsSessionVariable {
 			s.Mode, text = "session", strings.ReplaceAll(text, "-", " ")
@@ -56,7 +56,7 @@ func (c *commandCompiler) set(s *exec.Statement, n *nodes.VariableSetStmt) {
 	case "autocommit":
 		on := slices.Contains([]string{"1", "on", "true"}, strings.ToLower(text)) || n.Kind == nodes.VAR_SET_DEFAULT
 		c.RefuseIf(!on && !slices.Contains([]string{"0", "off", "false"}, strings.ToLower(text)), name, "SET autocommit to a value other than 0, 1, ON or OFF")
-		c.Caveat(diag.OnPostgres, "SET autocommit is accepted here, but is not valid in the postgres dialect")
+		c.Caveat(diag.Postgres, "SET autocommit is accepted here, but is not valid in the postgres dialect")
 		s.Autocommit = &on
 	case "journal_mode":
 		c.journalMode(s, text)
@@ -70,13 +70,13 @@ func (c *commandCompiler) set(s *exec.Statement, n *nodes.VariableSetStmt) {
 		c.RefuseIf(c.milliseconds(n, name, 0) > 0, name, name)
 	case "idle_in_transaction_session_timeout":
 		if c.milliseconds(n, name, 0) > 0 {
-			c.Caveat(diag.OnAll, "SET "+name+" is ignored")
+			c.Caveat(diag.AllSystems, "SET "+name+" is ignored")
 		}
 	case "synchronous_commit", "search_path":
-		c.Caveat(diag.OnAll, "SET "+name+" is ignored")
+		c.Caveat(diag.AllSystems, "SET "+name+" is ignored")
 	case "client_min_messages", "application_name":
 	default:
-		c.Beyond(n.Name, "SET "+n.Name)
+		c.Unsupported(n.Name, "SET "+n.Name)
 	}
 }
 
@@ -96,7 +96,7 @@ func (c *setupCompiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 	case "client_min_messages", "application_name", "search_path", "journal_mode":
 	default:
 		if settingValue(n) != "0" {
-			c.SchemaCaveat(diag.OnAll, `"`+sqltext.Excerpt(c.Text)+`" in the setup does not affect other sessions`)
+			c.SchemaCaveat(diag.AllSystems, `"`+sqltext.Excerpt(c.Text)+`" in the setup does not affect other sessions`)
 		}
 	}
 }
@@ -104,19 +104,19 @@ func (c *setupCompiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 // journalMode compiles PRAGMA journal_mode. The rollback journal's variants lock alike.
 func (c *commandCompiler) journalMode(s *exec.Statement, text string) {
 	mode := strings.ToLower(text)
-	s.Columns, s.Row = []string{"journal_mode"}, []value.Value{value.TextValue(mode)}
+	s.Columns, s.Row = []string{"journal_mode"}, []value.Value{value.NewText(mode)}
 	switch mode {
 	case "wal", "delete":
 	case "truncate", "persist", "memory":
 		mode = "delete"
 	default:
-		c.Beyond("journal_mode", "PRAGMA journal_mode without one of the values wal, delete, truncate, persist or memory")
+		c.Unsupported("journal_mode", "PRAGMA journal_mode without one of the values wal, delete, truncate, persist or memory")
 	}
 	j := &c.db.Journal
 	c.RefuseIf(j.Mode != "" && j.Mode != mode && c.db.dialect.ExecutionRules().JournalModes, "journal_mode", "changing between WAL and a rollback journal")
 	j.Mode = mode
-	s.Do = func(r *exec.Executor) {
-		if r.Run.Session.Open() && !j.Applied && r.Run.Rules.JournalModes {
+	s.Command = func(x *exec.Executor) {
+		if x.Run.Session.Open() && !j.Applied && x.Run.Rules.JournalModes {
 			panic(diag.Refusal(-1, "PRAGMA journal_mode inside a transaction"))
 		}
 		j.Applied = true
@@ -126,13 +126,13 @@ func (c *commandCompiler) journalMode(s *exec.Statement, text string) {
 // setPlanner compiles PostgreSQL's settings for scan methods. Bitmap and index-only scans are not
 // modelled, so theirs have no effect.
 func (c *commandCompiler) setPlanner(s *exec.Statement, n *nodes.VariableSetStmt, name, text string) {
-	c.RefuseOn(diag.OnInnoDB|diag.OnSQLite, name, "SET "+name)
+	c.RefuseOn(diag.InnoDB|diag.SQLite, name, "SET "+name)
 	var to exec.Toggle
 	switch strings.ToLower(text) {
 	case "on", "true", "yes", "1":
-		to = exec.TurnedOn
+		to = exec.On
 	case "off", "false", "no", "0":
-		to = exec.TurnedOff
+		to = exec.Off
 	default:
 		if n.Kind != nodes.VAR_SET_DEFAULT && n.Kind != nodes.VAR_RESET {
 			c.Fail(diag.InvalidParameter, name, "parameter %q requires a Boolean value, not %q", name, text)
@@ -146,12 +146,12 @@ func (c *commandCompiler) setPlanner(s *exec.Statement, n *nodes.VariableSetStmt
 			scans.Sequential = to
 		}
 	}
-	s.Do = func(r *exec.Executor) {
+	s.Command = func(x *exec.Executor) {
 		if !n.IsLocal {
-			set(&r.Run.Session.Settings.UsualScans)
+			set(&x.Run.Session.Settings.SessionScans)
 		}
-		if !n.IsLocal || r.Run.Session.Open() {
-			set(&r.Run.Session.Settings.Scans)
+		if !n.IsLocal || x.Run.Session.Open() {
+			set(&x.Run.Session.Settings.Scans)
 		}
 	}
 }

@@ -70,7 +70,7 @@ func (d *Database) prepareSetup(t diag.Source) (s *exec.Statement, err *diag.Err
 	defer diag.Catch(&err)
 	s = &exec.Statement{StatementHeader: exec.StatementHeader{Source: t}}
 	c := d.newCompiler(s)
-	skipped := &exec.Statement{StatementHeader: exec.StatementHeader{Source: t, Verb: exec.Sets}, Do: func(*exec.Executor) {}}
+	skipped := &exec.Statement{StatementHeader: exec.StatementHeader{Source: t, Verb: exec.Sets}, Command: func(*exec.Executor) {}}
 	if strings.HasPrefix(t.Text, `\`) {
 		c.setup.checkMetaCommand()
 		return skipped, nil
@@ -84,7 +84,7 @@ func (d *Database) prepareSetup(t diag.Source) (s *exec.Statement, err *diag.Err
 	var data string
 	s.Text, data, _ = sqltext.Cut(s.Text, ";")
 	n := c.parser.parse(s)
-	if c.setup.irrelevant(n) || c.setup.declareUnused(n) || c.setup.restoreCommand(skipped, n) {
+	if c.setup.isIrrelevant(n) || c.setup.declareUnused(n) || c.setup.restoreCommand(skipped, n) {
 		return skipped, nil
 	}
 	d.assumed.Add(s.Assumed)
@@ -93,24 +93,24 @@ func (d *Database) prepareSetup(t diag.Source) (s *exec.Statement, err *diag.Err
 	}
 	if load, ok := n.(*nodes.CopyStmt); ok {
 		s.Verb, s.Tag = exec.Defines, "COPY"
-		s.Do = func(r *exec.Executor) { c.setup.copyIn(r, load, data, len(t.Text)-len(data)) }
+		s.Command = func(x *exec.Executor) { c.setup.copyIn(x, load, data, len(t.Text)-len(data)) }
 	} else if call := soleCall(n, "setval"); call != nil {
 		c.check.CheckExpression(call.Args)
 		s.Verb, s.Tag = exec.Defines, "ALTER SEQUENCE"
-		s.Do = func(r *exec.Executor) { c.setup.setval(r, call) }
+		s.Command = func(x *exec.Executor) { c.setup.setval(x, call) }
 	} else {
 		c.statement(s, n)
 		c.setup.keepZeros(s)
 	}
 	if all := d.Declared.EventTriggers; s.Define != nil && len(all) > 0 {
-		c.Beyond("", "event trigger "+all[0]+", fired by "+s.Tag+",")
+		c.Unsupported("", "event trigger "+all[0]+", fired by "+s.Tag+",")
 	}
 	return s, nil
 }
 
-func (c *setupCompiler) setval(r *exec.Executor, call *nodes.FuncCall) {
+func (c *setupCompiler) setval(x *exec.Executor, call *nodes.FuncCall) {
 	q := c.lookup.SequenceArgument(call)
-	args := expr.Evaluate(c.exprs.List(&nodes.List{Items: call.Args.Items[1:]}), r.Run.NewFrame(0, nil))
+	args := expr.Evaluate(c.exprs.CompileList(&nodes.List{Items: call.Args.Items[1:]}), x.Run.NewFrame(0, nil))
 	if slices.ContainsFunc(args, value.Value.IsNull) {
 		return
 	}

@@ -28,22 +28,22 @@ func (c *commandCompiler) setLockTimeout(s *exec.Statement, n *nodes.VariableSet
 	}
 	disables := d == 0 && !resets(n)
 	if disables {
-		c.Caveat(diag.OnInnoDB|diag.OnSQLite, "a lock timeout of 0 selects the protocol's timeout (--param)")
+		c.Caveat(diag.InnoDB|diag.SQLite, "a lock timeout of 0 selects the protocol's timeout (--param)")
 	}
-	s.Do = func(r *exec.Executor) {
+	s.Command = func(x *exec.Executor) {
 		d := d
-		if disables && r.Run.DB.ProtocolRules.TimeoutSettings && r.Run.DB.Params.Duration("lock_timeout") > 0 {
+		if disables && x.Run.DB.ProtocolRules.TimeoutSettings && x.Run.DB.Params.Duration("lock_timeout") > 0 {
 			d = noLockTimeout
 		}
-		r.Run.Session.SetTimeouts(n.IsLocal, func(t *exec.Timeouts) { t.Lock = d })
+		x.Run.Session.SetTimeouts(n.IsLocal, func(t *exec.Timeouts) { t.Lock = d })
 	}
 }
 
 func (c *commandCompiler) setDeadlockTimeout(s *exec.Statement, n *nodes.VariableSetStmt, name string) {
 	ms := c.milliseconds(n, name, 1)
-	s.Do = func(r *exec.Executor) {
-		r.Run.CaveatIf(ms > 0 && !r.Run.DB.ProtocolRules.TimeoutSettings, "SET deadlock_timeout is ignored; only the protocol postgres has it")
-		r.Run.Session.SetTimeouts(n.IsLocal, func(t *exec.Timeouts) { t.DeadlockMs = ms })
+	s.Command = func(x *exec.Executor) {
+		x.Run.CaveatIf(ms > 0 && !x.Run.DB.ProtocolRules.TimeoutSettings, "SET deadlock_timeout is ignored; only the protocol postgres has it")
+		x.Run.Session.SetTimeouts(n.IsLocal, func(t *exec.Timeouts) { t.DeadlockMs = ms })
 	}
 }
 
@@ -63,7 +63,7 @@ func (c *commandCompiler) milliseconds(n *nodes.VariableSetStmt, name string, le
 	ms, ok := parseMilliseconds(settingValue(n))
 	if !ok || ms < least || ms > math.MaxInt32 {
 		if c.db.dialect.ExecutionRules().ConvertsImplicitly { // the server may accept it
-			c.Beyond(name, "a timeout other than a number of ms, s, min or h")
+			c.Unsupported(name, "a timeout other than a number of ms, s, min or h")
 		}
 		c.Fail(diag.InvalidParameter, name, "invalid value for parameter %q: %q: want %v to %d ms, in us, ms, s, min, h or d",
 			name, settingValue(n), least, math.MaxInt32)

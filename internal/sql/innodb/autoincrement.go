@@ -16,7 +16,7 @@ type reservedIDs struct {
 }
 
 // assignAutoIncrement replaces a null or 0 in an AUTO_INCREMENT column, and returns the new value.
-func (w *innodbWriter) assignAutoIncrement(m *plan.Changing, row []value.Value) int64 {
+func (w *writer) assignAutoIncrement(m *plan.Write, row []value.Value) int64 {
 	at := slices.IndexFunc(m.Table.Columns, func(c catalog.Column) bool { return c.AutoIncrement })
 	if at < 0 {
 		return 0
@@ -33,10 +33,10 @@ func (w *innodbWriter) assignAutoIncrement(m *plan.Changing, row []value.Value) 
 			n = len(m.Rows)
 		}
 		for ids.batch = n; n > 0; n-- {
-			ids.unused = append(ids.unused, w.run.Session.Draw(col.Sequence))
+			ids.unused = append(ids.unused, w.run.Session.NextValue(col.Sequence))
 		}
 	}
-	row[at], ids.unused = col.Type.Take(value.IntValue(ids.unused[0])), ids.unused[1:]
+	row[at], ids.unused = col.Type.Coerce(value.NewInt(ids.unused[0])), ids.unused[1:]
 	return row[at].Int()
 }
 

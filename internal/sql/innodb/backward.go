@@ -11,12 +11,12 @@ import (
 )
 
 // reversedSort returns the ascending order whose reverse is q's, or nil if there is none.
-func reversedSort(q *plan.Query) (ascending []plan.Sorting) {
-	if !q.PlainSort || slices.ContainsFunc(q.Sort, func(s plan.Sorting) bool { return !s.Down }) {
+func reversedSort(q *plan.Query) (ascending []plan.SortKey) {
+	if !q.PlainSort || slices.ContainsFunc(q.Sort, func(s plan.SortKey) bool { return !s.Descending }) {
 		return nil
 	}
 	for _, s := range q.Sort {
-		ascending = append(ascending, plan.Sorting{By: s.By, NullFirst: !s.NullFirst})
+		ascending = append(ascending, plan.SortKey{By: s.By, NullsFirst: !s.NullsFirst})
 	}
 	return ascending
 }
@@ -44,7 +44,7 @@ func (c *cursor) scanBackward(keys storage.KeyRange) bool {
 	if c.gaps {
 		c.lockGap(min(keys.End, c.Index.End()-1))
 	}
-	if op.Index = access(c.Index, indexop.Lookup, 0); op.Wait == txnproto.WaitSkip {
+	if op.Index = describeAccess(c.Index, indexop.Lookup, 0); op.Wait == txnproto.WaitSkip {
 		op.Limit, op.Newest = 1, true
 	} else {
 		op.SQL = txnproto.Backward // without a count: lastRecord finds the start
@@ -57,25 +57,25 @@ func (c *cursor) scanBackward(keys storage.KeyRange) bool {
 			}
 		}
 	}
-	c.underrun(storage.KeyRange{First: c.Index.Start(), End: keys.First})
+	c.lockPrevious(storage.KeyRange{First: c.Index.Start(), End: keys.First})
 	return true
 }
 
 // lockGap locks the gap before the first record from k on.
 func (c *cursor) lockGap(k txnproto.Key) {
-	c.engine.Access.Do(txnproto.Op{Kind: txnproto.Scan, Key: k, End: k + 1, Strength: c.lock.Strength, Newest: true, Index: access(c.Index, indexop.Gap, 0)})
+	c.engine.Access.Do(txnproto.Op{Kind: txnproto.Scan, Key: k, End: k + 1, Strength: c.lock.Strength, Newest: true, Index: describeAccess(c.Index, indexop.Gap, 0)})
 }
 
-// underrun reads the last of the records before a range, which is how a backward scan finds its end.
+// lockPrevious reads the last of the records before a range, which is how a backward scan finds its end.
 // The server keeps that lock at every isolation level, unless MySQL has tested the range on the
 // index entry. A SELECT that finds no entry for an equality locks only the gap before the record.
-func (c *cursor) underrun(before storage.KeyRange) {
+func (c *cursor) lockPrevious(before storage.KeyRange) {
 	missed := c.selects && !c.extreme && !c.HasRange() && c.visited == 0
-	pushedDown := c.engine.server.mysql && c.selects && c.HasRange() && !c.extreme && !c.Index.Primary() && !holds(c.Index, c.used)
+	pushedDown := c.engine.server.mysql && c.selects && c.HasRange() && !c.extreme && !c.Index.Primary() && !isCovering(c.Index, c.used)
 	for before.First < before.End && (c.gaps || !missed) {
 		op := txnproto.Op{
 			Kind: txnproto.Scan, Key: c.lastRecord(before), End: before.End, Limit: 1, Newest: true,
-			Strength: c.lock.Strength, Wait: c.lock.Wait, Index: access(c.Index, indexop.Lookup, 0),
+			Strength: c.lock.Strength, Wait: c.lock.Wait, Index: describeAccess(c.Index, indexop.Lookup, 0),
 		}
 		if missed {
 			c.lockGap(op.Key)
@@ -120,7 +120,7 @@ func (c *cursor) lastRecord(keys storage.KeyRange) txnproto.Key {
 		if some {
 			keys.First, found, complete = last+1, true, live < probe
 		} else {
-			keys.End, step = from, min(16*step, catalog.Middle)
+			keys.End, step = from, min(16*step, catalog.ZeroOffset)
 		}
 	}
 	c.Index.LastSeen = last

@@ -20,15 +20,15 @@ const (
 	singleStepsOfLimit = 1000
 )
 
-// innodbLock returns the lock that reading a part takes, or nil for a consistent read.
-func (en *engine) innodbLock(q *plan.Query, at int) *plan.Locking {
-	level := en.innodbLevel()
+// lockFor returns the lock that reading a part takes, or nil for a consistent read.
+func (en *engine) lockFor(q *plan.Query, at int) *plan.RowLock {
+	level := en.level()
 	switch {
 	case q.Locks[at] != nil:
 		return q.Locks[at]
 	case en.locksReads, en.Run.Writes && level >= txnproto.RepeatableRead,
 		level == txnproto.Serializable && (en.Run.Session.Open() || en.Run.Session.Level(nil) == txnproto.DefaultLevel):
-		return &plan.Locking{Strength: txnproto.ForShare}
+		return &plan.RowLock{Strength: txnproto.ForShare}
 	default:
 		return nil
 	}
@@ -38,7 +38,7 @@ func (en *engine) innodbLock(q *plan.Query, at int) *plan.Locking {
 type cursor struct {
 	engine *engine
 	*plan.Path
-	lock    *plan.Locking
+	lock    *plan.RowLock
 	step    *plan.Step
 	frame   *expr.Frame
 	next    func(rows int64) bool
@@ -47,27 +47,27 @@ type cursor struct {
 	visited int          // records
 	skipTo  txnproto.Key // the keys before it are not read
 
-	gaps      bool // otherwise rows that fail the condition are unlocked
-	semi      bool // a semi-consistent read: it waits only for rows whose committed version matches
-	covering  bool // the index has all columns used, and the rows are not locked
-	alone     bool // the query has no other table
-	selects   bool // it is not the search of an UPDATE or DELETE
-	semijoins bool // IN with a subquery is a join, so a row that fails it stays locked
-	extreme   bool // it looks up MIN or MAX, and so reads the neighbour of an empty range
-	keeps     bool // it unlocks nothing
+	gaps           bool // otherwise rows that fail the condition are unlocked
+	semiConsistent bool // a semi-consistent read: it waits only for rows whose committed version matches
+	covering       bool // the index has all columns used, and the rows are not locked
+	onlyTable      bool // the query has no other table
+	selects        bool // it is not the search of an UPDATE or DELETE
+	semijoins      bool // IN with a subquery is a join, so a row that fails it stays locked
+	extreme        bool // it looks up MIN or MAX, and so reads the neighbour of an empty range
+	keepsLocks     bool // it unlocks nothing
 }
 
-// innodbRows is partRows for a table that is read with a lock.
-func (en *engine) innodbRows(q *plan.Query, s *plan.Step, f *expr.Frame, lock *plan.Locking, wanted int, next func(rows int64) bool) bool {
+// lockingScan is relationRows for a table that is read with a lock.
+func (en *engine) lockingScan(q *plan.Query, s *plan.Step, f *expr.Frame, lock *plan.RowLock, wanted int, next func(rows int64) bool) bool {
 	c := &cursor{
-		engine: en, Path: en.optimizer.withIntegerKeys(s.Path, f), lock: lock, step: s, frame: f, next: next, wanted: wanted, used: q.Parts[s.Part].Used,
+		engine: en, Path: en.optimizer.withIntegerKeys(s.Path, f), lock: lock, step: s, frame: f, next: next, wanted: wanted, used: q.Relations[s.Relation].UsedColumns,
 	}
-	c.alone = len(q.Steps) == 1
-	c.selects, c.semijoins = !q.Changes || !c.alone, !en.lacksSemijoin(q)
-	c.keeps = en.rereadsTarget && en.lacksSemijoin(q) // a DELETE that collects its rows first
-	c.semi = !en.locksGaps() && q == en.updating && s == &q.Steps[0] && !joinsTables(q) && c.Index.Primary() && !c.Exact() &&
-		(en.innodbLevel() == txnproto.ReadUncommitted || !en.server.checksSnapshot)
-	if q.Parts[s.Part].Hint == nil {
+	c.onlyTable = len(q.Steps) == 1
+	c.selects, c.semijoins = !q.IsWriteSearch || !c.onlyTable, !en.lacksSemijoin(q)
+	c.keepsLocks = en.rereadsTarget && en.lacksSemijoin(q) // a DELETE that collects its rows first
+	c.semiConsistent = !en.locksGaps() && q == en.updating && s == &q.Steps[0] && !joinsTables(q) && c.Index.Primary() && !c.IsUniqueLookup() &&
+		(en.level() == txnproto.ReadUncommitted || !en.server.checksSnapshot)
+	if q.Relations[s.Relation].Hint == nil {
 		defer c.checkSelectivity()
 	}
 	return c.read(q.Backward)
@@ -75,14 +75,14 @@ func (en *engine) innodbRows(q *plan.Query, s *plan.Step, f *expr.Frame, lock *p
 
 // read visits the rows of the path, and reports whether it came to the end.
 func (c *cursor) read(backward bool) bool {
-	c.gaps, c.covering = c.engine.locksGaps(), c.lock.Strength <= txnproto.ForShare && holds(c.Index, c.used)
+	c.gaps, c.covering = c.engine.locksGaps(), c.lock.Strength <= txnproto.ForShare && isCovering(c.Index, c.used)
 	c.engine.Run.NoteAccess(c.Path)
 	if c.lock.Wait == txnproto.WaitNot && c.engine.server.mysql {
 		defer renameNoWait()
 	}
 	read := func(keys storage.KeyRange, _ int) bool {
 		switch keys.First = max(keys.First, c.skipTo); {
-		case c.Exact() && !c.extreme:
+		case c.IsUniqueLookup() && !c.extreme:
 			return c.lookup(keys.First)
 		case backward:
 			return c.scanBackward(keys)
@@ -91,10 +91,10 @@ func (c *cursor) read(backward bool) bool {
 		}
 	}
 	if !backward {
-		return c.engine.Access.EachInterval(c.Path, c.frame, 0, read)
+		return c.engine.Access.EachRange(c.Path, c.frame, 0, read)
 	}
 	var all []storage.KeyRange
-	c.engine.Access.EachInterval(c.Path, c.frame, 0, func(keys storage.KeyRange, _ int) bool { all = append(all, keys); return true })
+	c.engine.Access.EachRange(c.Path, c.frame, 0, func(keys storage.KeyRange, _ int) bool { all = append(all, keys); return true })
 	slices.Reverse(all)
 	return !slices.ContainsFunc(all, func(keys storage.KeyRange) bool { return !read(keys, 0) })
 }
@@ -112,8 +112,8 @@ func renameNoWait() {
 
 const lockNoWait diag.Code = "3572"
 
-// holds reports whether a secondary index has a set of columns.
-func holds(x *catalog.Index, columns uint64) bool { return !x.Primary() && hasColumns(x, columns) }
+// isCovering reports whether a secondary index has a set of columns.
+func isCovering(x *catalog.Index, columns uint64) bool { return !x.Primary() && hasColumns(x, columns) }
 
 // hasColumns reports whether a set of columns is among those of x and the primary key.
 func hasColumns(x *catalog.Index, columns uint64) bool {
@@ -128,14 +128,14 @@ func hasColumns(x *catalog.Index, columns uint64) bool {
 // lockRecord locks one record of an index without its gap, or the gap if there is no record.
 func (c *cursor) lockRecord(x *catalog.Index, k txnproto.Key) txnproto.Row {
 	op := c.lock.Op(k)
-	op.Index = access(x, indexop.Lookup, 0)
+	op.Index = describeAccess(x, indexop.Lookup, 0)
 	return c.engine.Access.Do(op).Row
 }
 
 // unlock releases a record that fails the condition, below repeatable read.
 func (c *cursor) unlock(x *catalog.Index, k txnproto.Key) {
-	if !c.gaps && !c.keeps {
-		c.engine.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Strength: c.lock.Strength, Newest: true, Index: access(x, indexop.Unlock, 0)})
+	if !c.gaps && !c.keepsLocks {
+		c.engine.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Strength: c.lock.Strength, Newest: true, Index: describeAccess(x, indexop.Unlock, 0)})
 	}
 }
 
@@ -151,12 +151,12 @@ func (c *cursor) scan(keys storage.KeyRange) bool {
 	overruns := keys.End != c.Index.End() && (c.extreme || c.HasRange() && !(c.engine.server.mysql && c.Index.Primary() && c.gaps))
 	op := txnproto.Op{
 		Kind: txnproto.Scan, Key: keys.First, End: keys.End, Limit: 1, Strength: c.lock.Strength, Wait: c.lock.Wait,
-		Index: access(c.Index, indexop.Lookup, 0), Newest: c.lock.Wait == txnproto.WaitSkip,
+		Index: describeAccess(c.Index, indexop.Lookup, 0), Newest: c.lock.Wait == txnproto.WaitSkip,
 	}
 	if overruns {
 		op.Index.Purpose = indexop.Range
 	}
-	if c.semi {
+	if c.semiConsistent {
 		op.Index.Flags |= indexop.SemiConsistent | indexop.Instant
 		if c.engine.server.checksSnapshot { // it tests the uncommitted version
 			op.SQL |= txnproto.Dirty
@@ -166,7 +166,7 @@ func (c *cursor) scan(keys storage.KeyRange) bool {
 		op.Key, op.Index.Flags = k, op.Index.Flags|indexop.ExactStart
 	}
 	if c.locksAllAtOnce() {
-		c.engine.Run.CheckExamined(c.engine.DB.Rows.GeneratedIn(keys))
+		c.engine.Run.CheckExamined(c.engine.DB.Rows.CountGenerated(keys))
 		op.Limit = exec.MaxBatch
 	}
 	for steps := 1; op.Key < keys.End; steps++ {
@@ -184,7 +184,7 @@ func (c *cursor) scan(keys storage.KeyRange) bool {
 		op.Index.Flags &^= indexop.ExactStart
 		if (steps >= singleSteps && c.wanted == 0 || steps >= singleStepsOfLimit) && c.Index.Primary() && !op.Newest {
 			if steps == singleSteps {
-				c.engine.Run.CheckExamined(c.engine.DB.Rows.GeneratedIn(keys))
+				c.engine.Run.CheckExamined(c.engine.DB.Rows.CountGenerated(keys))
 			}
 			if op.Limit = min(4*op.Limit, exec.MaxBatch); !c.gaps {
 				op.Index.Flags |= indexop.Instant
@@ -196,7 +196,7 @@ func (c *cursor) scan(keys storage.KeyRange) bool {
 	switch {
 	case keys.End == c.Index.End():
 	case overruns && (exhausted || !c.gaps || !c.Index.Primary()):
-		c.overrun(op)
+		c.lockNext(op)
 	case exhausted && c.gaps && c.High != nil && c.High.Op == "<":
 		c.lockGap(keys.End)
 	}
@@ -208,7 +208,7 @@ func (c *cursor) exactStart(keys storage.KeyRange) (txnproto.Key, bool) {
 	switch {
 	case !c.Index.Primary():
 		return 0, false
-	case c.Exact():
+	case c.IsUniqueLookup():
 		return keys.First, true
 	case c.Low == nil || c.Low.Op != ">=" || len(c.Equal)+1 != len(c.Index.Columns):
 		return 0, false
@@ -216,7 +216,7 @@ func (c *cursor) exactStart(keys storage.KeyRange) (txnproto.Key, bool) {
 		return keys.First, true
 	}
 	start := plan.Path{Table: c.Table, Index: c.Index, Equal: append(slices.Clip(c.Equal), c.Low.Values)}
-	for _, key := range start.Intervals(c.frame) {
+	for _, key := range start.KeyRanges(c.frame) {
 		if key.First >= keys.First && key.First < keys.End && c.Index.Ordered() {
 			return key.First, true
 		}
@@ -228,20 +228,20 @@ func (c *cursor) exactStart(keys storage.KeyRange) (txnproto.Key, bool) {
 // operation takes the same locks in the same order.
 func (c *cursor) locksAllAtOnce() bool {
 	stopsAtBound := c.engine.server.mysql && c.High != nil && c.High.Op == "<="
-	return c.alone && !c.engine.Run.Writes && c.gaps && c.wanted == 0 && c.Index.Primary() && c.lock.Wait != txnproto.WaitSkip && !stopsAtBound
+	return c.onlyTable && !c.engine.Run.Writes && c.gaps && c.wanted == 0 && c.Index.Primary() && c.lock.Wait != txnproto.WaitSkip && !stopsAtBound
 }
 
-// overrun reads the first record after a range, which is how the server finds the range's end. A
+// lockNext reads the first record after a range, which is how the server finds the range's end. A
 // SELECT tests that on the index entry; other statements lock the entry's row first.
-func (c *cursor) overrun(op txnproto.Op) {
+func (c *cursor) lockNext(op txnproto.Op) {
 	op.Index.Purpose = indexop.Lookup
 	switch record, ok := c.firstRecord(op); {
 	case !ok:
 	case c.Index.Primary():
-		if !c.semi {
+		if !c.semiConsistent {
 			c.unlock(c.Index, record.Key)
 		}
-	case c.covering, c.selects && !holds(c.Index, c.used):
+	case c.covering, c.selects && !isCovering(c.Index, c.used):
 		c.unlockEntry(record.Key, 0)
 	default:
 		c.lockRowOf(&record)
@@ -261,7 +261,7 @@ func (c *cursor) firstRecord(op txnproto.Op) (txnproto.Row, bool) {
 // lockRowOf locks the row of an index entry outside the range. It is not a read of the transaction.
 func (c *cursor) lockRowOf(entry *txnproto.Row) {
 	op := c.lock.Op(txnproto.Key(entry.Value))
-	op.Index, op.Newest, op.Kind = access(&c.Table.Key, indexop.Lookup, 0), true, txnproto.Read
+	op.Index, op.Newest, op.Kind = describeAccess(&c.Table.Key, indexop.Lookup, 0), true, txnproto.Read
 	c.engine.Access.Do(op)
 }
 
@@ -293,13 +293,13 @@ func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 			return true
 		}
 		op := c.lock.Op(row.Key)
-		op.Index, op.SQL, op.Value = access(c.Index, indexop.Lookup, 0), txnproto.Recheck, row.Value
+		op.Index, op.SQL, op.Value = describeAccess(c.Index, indexop.Lookup, 0), txnproto.Recheck, row.Value
 		row = c.engine.Access.Do(op).Row
 	}
 	switch {
 	case !row.Exists:
 		return true
-	case c.gaps, c.selects && c.Single(): // the optimizer reads a single row, and keeps its lock
+	case c.gaps, c.selects && c.IsSingleRow(): // the optimizer reads a single row, and keeps its lock
 		c.load(&row)
 	case c.matches(&row):
 	case c.Index.Primary():
@@ -316,8 +316,8 @@ func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 }
 
 func (c *cursor) load(row *txnproto.Row) {
-	c.frame.Found[c.step.Part] = exec.FoundAt(row, true)
-	c.frame.Rows[c.step.Part] = c.engine.DB.ColumnsOf(c.Table, row)
+	c.frame.Refs[c.step.Relation] = exec.RefTo(row, true)
+	c.frame.Rows[c.step.Relation] = c.engine.DB.ReadRow(c.Table, row)
 }
 
 // matches loads a row and tests the conditions of the step.
@@ -325,17 +325,17 @@ func (c *cursor) matches(row *txnproto.Row) bool {
 	c.load(row)
 	c.engine.Run.Examined++
 	c.engine.Run.CheckExamined(c.engine.Run.Examined)
-	fails := func(e *expr.Expression) bool { return !(e.Semijoin && c.semijoins) && !e.Eval(c.frame).IsTrue() }
-	return expr.Holds(c.step.On, c.frame) && (c.step.Outer || !slices.ContainsFunc(c.step.Filters, fails))
+	fails := func(e *expr.Expr) bool { return !(e.Semijoin && c.semijoins) && !e.Eval(c.frame).IsTrue() }
+	return expr.AllTrue(c.step.On, c.frame) && (c.step.Outer || !slices.ContainsFunc(c.step.Filters, fails))
 }
 
 // checkSelectivity flags a search that has read so much of a large table through a secondary index
 // that the optimizer may scan the table. The share is MariaDB's, the lower of those in prefersScan.
 func (c *cursor) checkSelectivity() {
-	if !c.alone || c.Index.Primary() || c.Exact() || c.covering || c.wanted > 0 || c.engine.DB.StartsWithAtMost(c.Table, smallTable) {
+	if !c.onlyTable || c.Index.Primary() || c.IsUniqueLookup() || c.covering || c.wanted > 0 || c.engine.DB.HasAtMost(c.Table, smallTable) {
 		return
 	}
-	if c.engine.DB.StartsWithAtMost(c.Table, 6*c.visited) {
+	if c.engine.DB.HasAtMost(c.Table, 6*c.visited) {
 		c.engine.Run.CaveatIf(true, "an index search reads over a sixth of table "+c.Table.Name+"; InnoDB may scan and lock the whole table")
 	}
 }

@@ -12,46 +12,46 @@ import (
 // merges reports whether the server merges d. MySQL merges none in an UPDATE or DELETE, and MariaDB
 // none that reads the target of an UPDATE.
 func (en *engine) merges(d *plan.DerivedTable) bool {
-	readsTarget := en.joinsTarget && slices.ContainsFunc(d.Query.Parts, func(p *plan.Part) bool { return p.Table == en.target })
+	readsTarget := en.joinsTarget && slices.ContainsFunc(d.Query.Relations, func(p *plan.Relation) bool { return p.Table == en.target })
 	return d.Query.Mergeable() && !readsTarget && !(en.target != nil && en.server.mysql) && (d.CTE == nil || d.CTE.Readers == 1)
 }
 
-// ScanDerived is partRows for a derived table.
+// ScanDerived is relationRows for a derived table.
 func (en *engine) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
-	d, on := q.Parts[s.Part].Derived, true
+	d, more := q.Relations[s.Relation].Derived, true
 	yield := func(inner *expr.Frame, row []value.Value) bool {
-		f.Rows[s.Part] = row
-		on = next(max(inner.Expected, 1))
-		return on
+		f.Rows[s.Relation] = row
+		more = next(max(inner.MinRows, 1))
+		return more
 	}
 	if !en.merges(d) {
 		en.materialize(q, s, f).Each(en.Run, yield)
-		return on
+		return more
 	}
 	reordered := len(q.Sort) > 0 && q.Limit != nil || slices.ContainsFunc(q.Aggregates, (*expr.Aggregate).IsExtreme)
-	en.Run.CaveatIf((reordered || len(d.Query.Steps) > 1) && en.innodbLock(d.Query, 0) != nil,
-		"derived table "+q.Parts[s.Part].Name+" is read before the outer query; the server merges them and may lock less")
+	en.Run.CaveatIf((reordered || len(d.Query.Steps) > 1) && en.lockFor(d.Query, 0) != nil,
+		"derived table "+q.Relations[s.Relation].Name+" is read before the outer query; the server merges them and may lock less")
 	var known uint64
-	for i := 0; q.Steps[i].Part != s.Part; i++ {
-		known |= 1 << q.Steps[i].Part
+	for i := 0; q.Steps[i].Relation != s.Relation; i++ {
+		known |= 1 << q.Steps[i].Relation
 	}
 	merged := pushDown(q, s, f, func(b *plan.Bound) bool {
-		return !slices.ContainsFunc(b.Values, func(e *expr.Expression) bool { return e.Parts&^known != 0 })
+		return !slices.ContainsFunc(b.Values, func(e *expr.Expr) bool { return e.Relations&^known != 0 })
 	})
 	if len(merged.Steps) == 1 && len(s.Filters) > 0 && !s.Outer && !en.locksGaps() { // rows that fail them are unlocked
 		merged = withFilter(merged, func(inner *expr.Frame) bool {
-			f.Rows[s.Part] = expr.Evaluate(d.Query.Output, inner)
-			return expr.Holds(s.Filters, f)
+			f.Rows[s.Relation] = expr.Evaluate(d.Query.Output, inner)
+			return expr.AllTrue(s.Filters, f)
 		})
 	}
-	en.Reader.Query(merged, f.Around, wanted, yield)
-	return on
+	en.Reader.Query(merged, f.Outer, wanted, yield)
+	return more
 }
 
 // withFilter returns a copy of a query with one step, whose rows must also pass a test.
 func withFilter(q *plan.Query, test func(*expr.Frame) bool) *plan.Query {
 	filtered, s := *q, q.Steps[0]
-	s.Filters = append(slices.Clip(s.Filters), &expr.Expression{Kind: value.Bool, Eval: func(f *expr.Frame) value.Value { return value.BoolValue(test(f)) }})
+	s.Filters = append(slices.Clip(s.Filters), &expr.Expr{Kind: value.Bool, Eval: func(f *expr.Frame) value.Value { return value.NewBool(test(f)) }})
 	filtered.Steps = []plan.Step{s}
 	return &filtered
 }
@@ -59,7 +59,7 @@ func withFilter(q *plan.Query, test func(*expr.Frame) bool) *plan.Query {
 // materialize returns the rows of the derived table of a step. Unless it is correlated, they are
 // computed once per statement.
 func (en *engine) materialize(q *plan.Query, s *plan.Step, f *expr.Frame) *exec.CachedRows {
-	d := q.Parts[s.Part].Derived
+	d := q.Relations[s.Relation].Derived
 	if d.CTE != nil && d.CTE.Readers > 1 {
 		return en.Reader.EvaluateCTE(d.CTE)
 	}
@@ -70,7 +70,7 @@ func (en *engine) materialize(q *plan.Query, s *plan.Step, f *expr.Frame) *exec.
 	if d.Correlated {
 		result = &exec.CachedRows{}
 	}
-	en.Reader.Query(pushDown(q, s, f, (*plan.Bound).IsConstant), f.Around, 0, func(inner *expr.Frame, row []value.Value) bool {
+	en.Reader.Query(pushDown(q, s, f, (*plan.Bound).IsConstant), f.Outer, 0, func(inner *expr.Frame, row []value.Value) bool {
 		result.Add(inner, row)
 		return true
 	})
@@ -81,8 +81,8 @@ func (en *engine) materialize(q *plan.Query, s *plan.Step, f *expr.Frame) *exec.
 // pushDown returns the query of a step's derived table, with its path narrowed by the usable bounds
 // that q has on its columns. q still tests its conditions.
 func pushDown(q *plan.Query, s *plan.Step, f *expr.Frame, usable func(*plan.Bound) bool) *plan.Query {
-	return narrowQuery(q.Parts[s.Part].Derived.Query, slices.DeleteFunc(slices.Clone(q.Bounds), func(b plan.Bound) bool {
-		return b.Part != s.Part || !usable(&b)
+	return narrowQuery(q.Relations[s.Relation].Derived.Query, slices.DeleteFunc(slices.Clone(q.Bounds), func(b plan.Bound) bool {
+		return b.Relation != s.Relation || !usable(&b)
 	}), f)
 }
 
@@ -98,18 +98,18 @@ func narrowQuery(q *plan.Query, bounds []plan.Bound, f *expr.Frame) *plan.Query 
 	}
 	for _, b := range bounds {
 		from := q.Column(b.Column)
-		b.Part, b.Column, b.Values = 0, columnOf(inner.Parts[0], from), slices.Clone(b.Values)
-		if b.Column < 0 || inner.Grouped && (inner.Parts[0].Table == nil || !plan.HasColumn(inner.Groups, from.Origin)) {
+		b.Relation, b.Column, b.Values = 0, columnOf(inner.Relations[0], from), slices.Clone(b.Values)
+		if b.Column < 0 || inner.Grouped && (inner.Relations[0].Table == nil || !plan.HasColumn(inner.Groups, from.Origin)) {
 			continue
 		}
 		for i, e := range b.Values {
-			if e != plan.IsNull {
-				b.Values[i] = expr.Fixed(e.Eval(f))
+			if e != plan.NullKey {
+				b.Values[i] = expr.LiteralValue(e.Eval(f))
 			}
 		}
 		inner.Bounds = append(slices.Clip(inner.Bounds), b)
 	}
-	if len(inner.Bounds) == len(q.Bounds) || inner.Parts[0].Table == nil {
+	if len(inner.Bounds) == len(q.Bounds) || inner.Relations[0].Table == nil {
 		return &inner
 	}
 	inner.Steps, inner.TopN = []plan.Step{stepWith(&inner, inner.Bounds, inner.Steps[0].Filters)}, nil
@@ -118,20 +118,20 @@ func narrowQuery(q *plan.Query, bounds []plan.Bound, f *expr.Frame) *plan.Query 
 }
 
 // stepWith returns a step that reads q's first part by the bounds that need no other part.
-func stepWith(q *plan.Query, bounds []plan.Bound, filters []*expr.Expression) plan.Step {
-	best, _ := plan.PathTo(q.Parts[0], 0, bounds, 0)
-	return plan.Step{Path: best, Candidates: plan.PathsTo(q.Parts[0], 0, bounds, 0), Filters: filters}
+func stepWith(q *plan.Query, bounds []plan.Bound, filters []*expr.Expr) plan.Step {
+	best, _ := plan.BestPath(q.Relations[0], 0, bounds, 0)
+	return plan.Step{Path: best, Candidates: plan.CandidatePaths(q.Relations[0], 0, bounds, 0), Filters: filters}
 }
 
 // columnOf returns the position of the column of p, the only part of its query, that e is, or -1.
-func columnOf(p *plan.Part, e *expr.Expression) int {
+func columnOf(p *plan.Relation, e *expr.Expr) int {
 	at := p.Column(e.Name)
 	switch {
-	case at < 0 || e.Parts != 1 || e.Outside:
+	case at < 0 || e.Relations != 1 || e.Correlated:
 		return -1
 	case p.Table != nil && e.Origin == &p.Table.Columns[at].Attribute:
 		return at
-	case p.Derived != nil && e.Certain && e.Kind == value.Int && p.Columns[at].Kind == value.Int: // a cast keeps the name
+	case p.Derived != nil && e.Infallible && e.Kind == value.Int && p.Columns[at].Kind == value.Int: // a cast keeps the name
 		return at
 	default:
 		return -1

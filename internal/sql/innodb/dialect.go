@@ -23,25 +23,25 @@ import (
 type Dialect struct{}
 
 var (
-	innodbSemantics = expr.Semantics{
+	semantics = expr.Semantics{
 		NumericBooleans: true, PrintsBooleansAsIntegers: true, NullsSortFirst: true, RefusesShorteningCasts: true,
 		DecimalDivision: true, PadsDecimals: true,
 		Fold: value.FoldText, DerivesCollations: true, LengthInBytes: true, StrictConcat: true, StrictExtremes: true,
 		IntervalArithmeticOnly: true, ComparesDatesAsTimestamps: true,
 	}
-	innodbPlanning = plan.Rules{
+	planningRules = plan.Rules{
 		CaseInsensitiveNames: true, LocksAggregates: true, SubqueryLimitError: mysqlNotSupportedYet,
 		LikePrefixRanges: true, InequalityRanges: true, SemiJoins: true, MergesDerivedTables: true,
 		CascadesSkipTriggers: true,
 		Union:                plan.UnionRules{ColumnCountError: "1222", DropsArmOrder: true},
 	}
-	innodbSchema    = ddl.Rules{AutoIncrement: true, InheritsCollation: true, AllowsNonUniqueParents: true}
-	innodbFrontend  = frontend.Rules{Syntax: sqltext.MySQL, ServerVariants: true, ValuesReadColumns: true, IsolationIsSessionVariable: true}
-	innodbExecution = exec.Rules{Errors: innodbErrors, ConvertsImplicitly: true, ReadOnlySharesLocks: true}
+	schemaRules    = ddl.Rules{AutoIncrement: true, InheritsCollation: true, AllowsNonUniqueParents: true}
+	frontendRules  = frontend.Rules{Syntax: sqltext.MySQL, ServerVariants: true, ValuesReadColumns: true, IsolationIsSessionVariable: true}
+	executionRules = exec.Rules{Errors: errorCodes, ConvertsImplicitly: true, ReadOnlySharesLocks: true}
 )
 
-// innodbErrors maps SQLSTATEs to the servers' error numbers.
-var innodbErrors = map[diag.Code]diag.Error{
+// errorCodes maps SQLSTATEs to the servers' error numbers.
+var errorCodes = map[diag.Code]diag.Error{
 	diag.LockNotAvailable:    {Code: diag.LockWaitTimeout, Text: "Lock wait timeout exceeded; try restarting transaction"},
 	diag.DeadlockDetected:    {Code: diag.LockDeadlock, Text: "Deadlock found when trying to get lock; try restarting transaction"},
 	diag.SerializationError:  {Code: diag.RecordChanged, Text: "Record has changed since last read"},
@@ -59,17 +59,17 @@ var innodbErrors = map[diag.Code]diag.Error{
 	diag.ReadOnlyTransaction: {Code: "1792"},
 }
 
-func (Dialect) Identity() diag.Target { return diag.Target{Name: "innodb", System: diag.OnInnoDB} }
+func (Dialect) Identity() diag.Target { return diag.Target{Name: "innodb", System: diag.InnoDB} }
 
-func (Dialect) Semantics() *expr.Semantics { return &innodbSemantics }
+func (Dialect) Semantics() *expr.Semantics { return &semantics }
 
-func (Dialect) PlanningRules() *plan.Rules { return &innodbPlanning }
+func (Dialect) PlanningRules() *plan.Rules { return &planningRules }
 
-func (Dialect) SchemaRules() *ddl.Rules { return &innodbSchema }
+func (Dialect) SchemaRules() *ddl.Rules { return &schemaRules }
 
-func (Dialect) FrontendRules() *frontend.Rules { return &innodbFrontend }
+func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 
-func (Dialect) ExecutionRules() *exec.Rules { return &innodbExecution }
+func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
 // DeclareCounters does nothing, because AUTO_INCREMENT uses a sequence.
 func (Dialect) DeclareCounters(*ddl.Compiler, *catalog.Table, *nodes.CreateStmt) {}
@@ -88,7 +88,7 @@ func (Dialect) ResolveType(r *catalog.Resolver, spec catalog.TypeSpec) (value.Ty
 // IgnoresCase holds for the default collation, and for those whose names end in _ci.
 func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 	if strings.HasSuffix(collation, "_as_ci") {
-		r.SchemaCaveat(diag.OnInnoDB, "collation "+collation+" is simulated as accent-insensitive")
+		r.SchemaCaveat(diag.InnoDB, "collation "+collation+" is simulated as accent-insensitive")
 	}
 	return collation == "" || strings.HasSuffix(collation, "_ci")
 }
@@ -98,7 +98,7 @@ func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 func (Dialect) FinishSchema(d *frontend.Database) {
 	c := d.NewDDL()
 	for _, t := range d.Tables {
-		for _, f := range t.Refers {
+		for _, f := range t.ForeignKeys {
 			if f.Deferred {
 				diag.Raise(diag.NotSupported, "foreign key %q is INITIALLY DEFERRED: InnoDB has only immediate constraints", f.Name)
 			}
@@ -147,9 +147,9 @@ func (Dialect) Engine(x *exec.Executor) exec.Engine {
 	}
 	_, native := r.Session.Dialect.(Dialect)
 	en := exec.ReuseEngine[engine](x)
-	*en = engine{GenericEngine: &x.Generic, server: server, native: native, locksRanges: r.Session.Options.LocksRanges}
-	en.optimizer = innodbOptimizer{run: r, db: r.DB, access: &x.Access, reader: &x.Reader, server: server, engine: en}
-	en.modifier = innodbWriter{
+	*en = engine{Generic: &x.Generic, server: server, native: native, locksRanges: r.Session.Options.LocksRanges}
+	en.optimizer = optimizer{run: r, db: r.DB, access: &x.Access, reader: &x.Reader, server: server, engine: en}
+	en.modifier = writer{
 		run: r, db: r.DB, access: &x.Access, reader: &x.Reader, writer: &x.Writer, keys: &x.Keys, server: server, engine: en,
 	}
 	return en

@@ -15,10 +15,10 @@ import (
 
 // engine locks, changes and checks one index record at a time, in the order in which InnoDB does.
 type engine struct {
-	*exec.GenericEngine
+	*exec.Generic
 	server    *server
-	optimizer innodbOptimizer
-	modifier  innodbWriter
+	optimizer optimizer
+	modifier  writer
 
 	native      bool // the session's dialect is this one
 	locksRanges bool // locking reads use InnoDB's access paths; false while the schema loads
@@ -37,26 +37,26 @@ func (en *engine) RestartTransaction() bool {
 		return false
 	}
 	restart := indexop.Access{Table: 1, Purpose: indexop.Restart}
-	en.Access.Do(txnproto.Op{Kind: txnproto.Scan, End: catalog.MostRanges << catalog.PlaceBits, Limit: 1, Newest: true, Index: restart})
+	en.Access.Do(txnproto.Op{Kind: txnproto.Scan, End: catalog.MaxRanges << catalog.OffsetBits, Limit: 1, Newest: true, Index: restart})
 	return true
 }
 
 // PlanQuery leaves a locking read to the optimizer.
 func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 	if !en.locksRanges {
-		return en.GenericEngine.PlanQuery(q, f)
+		return en.Generic.PlanQuery(q, f)
 	}
-	if q.TopN != nil && en.innodbLock(q, q.Steps[0].Part) == nil {
-		q = en.GenericEngine.PlanQuery(q, f)
+	if q.TopN != nil && en.lockFor(q, q.Steps[0].Relation) == nil {
+		q = en.Generic.PlanQuery(q, f)
 	}
-	return en.optimizer.innodbPlan(q, f)
+	return en.optimizer.planQuery(q, f)
 }
 
 // UnionBuffer never sorts. MySQL streams all arms, and MariaDB buffers them all.
 func (en *engine) UnionBuffer(u *plan.Union) (arms int, sorted bool) {
 	switch {
 	case !en.locksRanges:
-		return en.GenericEngine.UnionBuffer(u)
+		return en.Generic.UnionBuffer(u)
 	case en.server.mysql:
 		return 0, false
 	default:
@@ -67,28 +67,28 @@ func (en *engine) UnionBuffer(u *plan.Union) (arms int, sorted bool) {
 // ScanTable uses a cursor for a locking read, and the generic scan for a consistent read.
 func (en *engine) ScanTable(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	if en.locksRanges {
-		if lock := en.innodbLock(q, s.Part); lock != nil {
-			return en.innodbRows(q, s, f, lock, wanted, next)
+		if lock := en.lockFor(q, s.Relation); lock != nil {
+			return en.lockingScan(q, s, f, lock, wanted, next)
 		}
 	}
-	return en.GenericEngine.ScanTable(q, s, f, wanted, next)
+	return en.Generic.ScanTable(q, s, f, wanted, next)
 }
 
-func (en *engine) Update(m *plan.Changing) ([][]value.Value, int) { return en.modifier.innodbChange(m) }
+func (en *engine) Update(m *plan.Write) ([][]value.Value, int) { return en.modifier.change(m) }
 
-func (en *engine) Delete(m *plan.Changing) ([][]value.Value, int) { return en.modifier.innodbChange(m) }
+func (en *engine) Delete(m *plan.Write) ([][]value.Value, int) { return en.modifier.change(m) }
 
 // BeginInsert streams the rows of a query unless that reads the target. Subqueries in VALUES lock their rows.
-func (en *engine) BeginInsert(m *plan.Changing) (streams bool) {
+func (en *engine) BeginInsert(m *plan.Write) (streams bool) {
 	en.checkServer(m)
 	en.locksReads = en.locksReads || m.Rows != nil
 	return !m.ReadsTarget
 }
 
 // InsertRow also counts the rows that REPLACE or ON DUPLICATE KEY UPDATE has replaced.
-func (en *engine) InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) int {
+func (en *engine) InsertRow(m *plan.Write, f *expr.Frame, row []value.Value) int {
 	w := &en.modifier
-	if !w.innodbAdd(m, f, row) {
+	if !w.insertRow(m, f, row) {
 		return 0
 	}
 	affected := 1 + w.replaced
@@ -96,12 +96,12 @@ func (en *engine) InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) 
 	return affected
 }
 
-// innodbLevel returns the isolation level in effect.
-func (en *engine) innodbLevel() txnproto.Level {
+// level returns the isolation level in effect.
+func (en *engine) level() txnproto.Level {
 	return cmp.Or(en.Run.Session.Level(nil), en.server.level, txnproto.RepeatableRead)
 }
 
-func (en *engine) locksGaps() bool { return en.innodbLevel() >= txnproto.RepeatableRead }
+func (en *engine) locksGaps() bool { return en.level() >= txnproto.RepeatableRead }
 
 // Annotate adds to an operation what depends on the rest of a locking statement.
 func (en *engine) Annotate(op *txnproto.Op) {
@@ -120,16 +120,16 @@ func (en *engine) Annotate(op *txnproto.Op) {
 	}
 }
 
-// access describes an operation on the index.
-func access(x *catalog.Index, p indexop.Purpose, flags indexop.Flags) indexop.Access {
+// describeAccess describes an operation on the index.
+func describeAccess(x *catalog.Index, p indexop.Purpose, flags indexop.Flags) indexop.Access {
 	if !x.Primary() {
 		flags |= indexop.Secondary
 	}
-	return indexop.Access{Table: uint8(x.Table.Key.Number + 1), Purpose: p, Flags: flags}
+	return indexop.Access{Table: uint8(x.Table.Key.RangeID + 1), Purpose: p, Flags: flags}
 }
 
 // checkServer flags a write on which MariaDB and MySQL differ from the simulator in different ways.
-func (en *engine) checkServer(m *plan.Changing) {
+func (en *engine) checkServer(m *plan.Write) {
 	if !en.native {
 		return
 	}

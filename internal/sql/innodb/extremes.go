@@ -23,7 +23,7 @@ func extremePath(q *plan.Query, a *expr.Aggregate) (best *plan.Path) {
 }
 
 // endsWith reports whether p applies all the bounds, and the last column that it uses is e.
-func endsWith(p *plan.Path, e *expr.Expression, bounds []plan.Bound) bool {
+func endsWith(p *plan.Path, e *expr.Expr, bounds []plan.Bound) bool {
 	columns, n := p.Index.Columns, len(p.Equal)
 	if !p.Index.Ordered() || p.Index.Where != nil {
 		return false
@@ -32,7 +32,7 @@ func endsWith(p *plan.Path, e *expr.Expression, bounds []plan.Bound) bool {
 	switch {
 	case last >= 0 && (n == last || n == last+1):
 		columns = columns[:last+1]
-	case last >= 0 || n < len(columns) || len(p.Table.Short) > 0 || !p.SortedBy([]plan.Sorting{{By: e, NullFirst: true}}, 0):
+	case last >= 0 || n < len(columns) || len(p.Table.ShortIDs) > 0 || !p.SortedBy([]plan.SortKey{{By: e, NullsFirst: true}}, 0):
 		return false
 	default: // equal entries are in primary-key order
 	}
@@ -42,7 +42,7 @@ func endsWith(p *plan.Path, e *expr.Expression, bounds []plan.Bound) bool {
 // ReadExtremes looks up the MIN and MAX aggregates of a locking read. It reports whether that has
 // determined the result, which it passes to yield.
 func (en *engine) ReadExtremes(q *plan.Query, f *expr.Frame, yield func(*expr.Frame)) (done bool) {
-	if !en.locksRanges || len(q.Aggregates) == 0 || len(q.Steps) != 1 || !en.Run.Simulated || en.innodbLock(q, 0) == nil {
+	if !en.locksRanges || len(q.Aggregates) == 0 || len(q.Steps) != 1 || !en.Run.Simulated || en.lockFor(q, 0) == nil {
 		return false
 	}
 	sums, done := make([]value.Value, len(q.Aggregates)), true
@@ -52,16 +52,16 @@ func (en *engine) ReadExtremes(q *plan.Query, f *expr.Frame, yield func(*expr.Fr
 			done = false
 			continue
 		}
-		if !expr.Holds(q.First, f) || !en.readEnd(q, p, a, f) {
+		if !expr.AllTrue(q.ConstantConditions, f) || !en.readEnd(q, p, a, f) {
 			for i, a := range q.Aggregates {
-				sums[i] = a.Result(&expr.Total{})
+				sums[i] = a.Result(&expr.Accumulator{})
 			}
 			done = true
 			break
 		}
 		sums[i] = a.Args[0].Eval(f)
 	}
-	if f.Sums = sums; done && (q.Having == nil || q.Having.Eval(f).IsTrue()) {
+	if f.Aggregates = sums; done && (q.Having == nil || q.Having.Eval(f).IsTrue()) {
 		yield(f)
 	}
 	return done
@@ -70,10 +70,10 @@ func (en *engine) ReadExtremes(q *plan.Query, f *expr.Frame, yield func(*expr.Fr
 // readEnd loads the row that has the value of a into f, and reports whether there is one.
 func (en *engine) readEnd(q *plan.Query, p *plan.Path, a *expr.Aggregate, f *expr.Frame) (found bool) {
 	s := &plan.Step{Path: p}
-	c := &cursor{engine: en, Path: p, lock: en.innodbLock(q, 0), step: s, frame: f, wanted: 1}
-	c.extreme, c.keeps, c.alone, c.selects = true, true, true, true
+	c := &cursor{engine: en, Path: p, lock: en.lockFor(q, 0), step: s, frame: f, wanted: 1}
+	c.extreme, c.keepsLocks, c.onlyTable, c.selects = true, true, true, true
 	c.next = func(int64) bool {
-		found = expr.Holds(q.All, f)
+		found = expr.AllTrue(q.Conditions, f)
 		return !found
 	}
 	if a.Name == "max" {
@@ -86,8 +86,8 @@ func (en *engine) readEnd(q *plan.Query, p *plan.Path, a *expr.Aggregate, f *exp
 		return found
 	}
 	// Nulls come first. The server skips them, and looks for one if there is no other value.
-	nulls := &plan.Path{Table: p.Table, Index: p.Index, Equal: append(slices.Clip(p.Equal), []*expr.Expression{plan.IsNull})}
-	for _, keys := range nulls.Intervals(f) {
+	nulls := &plan.Path{Table: p.Table, Index: p.Index, Equal: append(slices.Clip(p.Equal), []*expr.Expr{plan.NullKey})}
+	for _, keys := range nulls.KeyRanges(f) {
 		c.skipTo = keys.End
 	}
 	if c.read(false); !found {

@@ -21,15 +21,15 @@ const (
 	rowIsReferenced diag.Code = "1451"
 	noReferencedRow diag.Code = "1452"
 
-	innodbCascadeDepth = 15
+	maxCascadeDepth = 15
 )
 
 // requireParents locks the parents of the foreign keys that an index serves.
-func (w *innodbWriter) requireParents(x *catalog.Index, row []value.Value) {
+func (w *writer) requireParents(x *catalog.Index, row []value.Value) {
 	if w.server.checksKeysFirst {
 		return
 	}
-	for _, f := range x.Table.Refers {
+	for _, f := range x.Table.ForeignKeys {
 		if cmp.Or(f.ChildIndex(), &x.Table.Key) == x {
 			w.requireParent(f, row)
 		}
@@ -38,12 +38,12 @@ func (w *innodbWriter) requireParents(x *catalog.Index, row []value.Value) {
 
 // enforceKeysFirst enforces all foreign keys for a row that is about to change, if the server does
 // that. old is nil for an insert, and row for a delete.
-func (w *innodbWriter) enforceKeysFirst(t *catalog.Table, old, row []value.Value) {
+func (w *writer) enforceKeysFirst(t *catalog.Table, old, row []value.Value) {
 	if !w.server.checksKeysFirst {
 		return
 	}
-	for _, f := range t.Refers {
-		if row != nil && (old == nil || value.Differ(old, row, f.Columns)) && !(f.To == t && f.Links(row, row)) {
+	for _, f := range t.ForeignKeys {
+		if row != nil && (old == nil || value.ColumnsDiffer(old, row, f.Columns)) && !(f.Parent == t && f.References(row, row)) {
 			w.requireParent(f, row)
 		}
 	}
@@ -54,19 +54,19 @@ func (w *innodbWriter) enforceKeysFirst(t *catalog.Table, old, row []value.Value
 	}
 }
 
-func (w *innodbWriter) requireParent(f *catalog.Reference, row []value.Value) {
-	if f.Exempt(row) || f == w.cascading {
+func (w *writer) requireParent(f *catalog.ForeignKey, row []value.Value) {
+	if f.HasNull(row) || f == w.cascading {
 		return
 	}
-	target, ok := f.Target(row)
+	target, ok := f.ParentKey(row)
 	op := txnproto.Op{Kind: txnproto.ReadForUpdate, Key: target, Strength: txnproto.ForKeyShare, Newest: true}
-	if op.Index = access(f.Index, indexop.ForeignKey, 0); !ok || !w.access.Do(op).Row.Exists {
-		panic(f.MissingParent(noReferencedRow))
+	if op.Index = describeAccess(f.Index, indexop.ForeignKey, 0); !ok || !w.access.Do(op).Row.Exists {
+		panic(f.MissingParentError(noReferencedRow))
 	}
 }
 
 // applyToChildren enforces the foreign keys that reference an index, after old has left it.
-func (w *innodbWriter) applyToChildren(x *catalog.Index, old, row []value.Value) {
+func (w *writer) applyToChildren(x *catalog.Index, old, row []value.Value) {
 	if w.server.checksKeysFirst {
 		return
 	}
@@ -77,30 +77,30 @@ func (w *innodbWriter) applyToChildren(x *catalog.Index, old, row []value.Value)
 	}
 }
 
-func (w *innodbWriter) applyAction(e exec.KeyEvent) {
+func (w *writer) applyAction(e exec.KeyEvent) {
 	// InnoDB treats SET DEFAULT and a self-referential ON UPDATE action as RESTRICT.
-	restricts := !e.Action().Writes() || e.Action() == catalog.SetDefault || e.Row != nil && e.From == e.To
+	restricts := !e.Action().Writes() || e.Action() == catalog.SetDefault || e.Row != nil && e.Child == e.Parent
 	w.eachChild(e, func(key txnproto.Key) {
 		if restricts {
-			panic(e.StillReferenced(rowIsReferenced))
+			panic(e.StillReferencedError(rowIsReferenced))
 		}
 		w.cascade(e, key)
 	})
 }
 
 // eachChild locks the index records of an event's children, and calls do with the key of each row.
-func (w *innodbWriter) eachChild(e exec.KeyEvent, do func(txnproto.Key)) {
-	p := &plan.Path{Table: e.From, Index: &e.From.Key}
+func (w *writer) eachChild(e exec.KeyEvent, do func(txnproto.Key)) {
+	p := &plan.Path{Table: e.Child, Index: &e.Child.Key}
 	if x := e.ChildIndex(); x != nil { // there is none while the schema loads
 		p.Index = x
 		for _, at := range e.Index.Columns {
-			p.Equal = append(p.Equal, []*expr.Expression{expr.Fixed(e.Old[at])})
+			p.Equal = append(p.Equal, []*expr.Expr{expr.LiteralValue(e.Old[at])})
 		}
 	}
 	w.run.NoteAccess(p)
-	for _, keys := range p.Intervals(nil) {
+	for _, keys := range p.KeyRanges(nil) {
 		op := txnproto.Op{Kind: txnproto.Scan, Key: keys.First, End: keys.End, Limit: 1, Strength: txnproto.ForKeyShare, Newest: true}
-		for op.Index = access(p.Index, indexop.ForeignKey, 0); op.Key < keys.End; {
+		for op.Index = describeAccess(p.Index, indexop.ForeignKey, 0); op.Key < keys.End; {
 			rows := w.access.Do(op).Rows
 			at := slices.IndexFunc(rows, func(r txnproto.Row) bool { return r.Exists })
 			if at < 0 {
@@ -118,23 +118,23 @@ func (w *innodbWriter) eachChild(e exec.KeyEvent, do func(txnproto.Key)) {
 }
 
 // references reports whether a row is a child of the event's parent.
-func (w *innodbWriter) references(e exec.KeyEvent, key txnproto.Key) bool {
+func (w *writer) references(e exec.KeyEvent, key txnproto.Key) bool {
 	row := w.access.ReadNewest(key)
 	if !row.Exists {
 		return false
 	}
-	child := w.db.ColumnsOf(e.From, &row)
-	target, ok := e.Target(child)
+	child := w.db.ReadRow(e.Child, &row)
+	target, ok := e.ParentKey(child)
 	parent, _ := e.Index.Entry(w.db.Catalog, e.Old, 0)
-	return !e.Exempt(child) && ok && target == parent
+	return !e.HasNull(child) && ok && target == parent
 }
 
 // cascade applies CASCADE or SET NULL to one child.
-func (w *innodbWriter) cascade(e exec.KeyEvent, key txnproto.Key) {
-	if w.keys.Depth+1 == innodbCascadeDepth {
+func (w *writer) cascade(e exec.KeyEvent, key txnproto.Key) {
+	if w.keys.Depth+1 == maxCascadeDepth {
 		diag.Raise(diag.LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.Name, w.keys.Depth)
 	}
-	locked := w.access.Do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: key, Strength: txnproto.ForUpdate, Index: access(&e.From.Key, indexop.Lookup, 0)}).Row
+	locked := w.access.Do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: key, Strength: txnproto.ForUpdate, Index: describeAccess(&e.Child.Key, indexop.Lookup, 0)}).Row
 	if !locked.Exists { // it is being deleted further up the cascade
 		return
 	}
@@ -142,11 +142,11 @@ func (w *innodbWriter) cascade(e exec.KeyEvent, key txnproto.Key) {
 	w.run.Examined++
 	w.run.CheckExamined(w.run.Examined)
 	outer := w.cascading
-	w.keys.Depth, w.cascading = w.keys.Depth+1, e.Reference
-	if old := w.db.ColumnsOf(e.From, &locked); e.Row == nil && e.Action() == catalog.Cascade {
-		w.innodbDelete(e.From, key, old)
+	w.keys.Depth, w.cascading = w.keys.Depth+1, e.ForeignKey
+	if old := w.db.ReadRow(e.Child, &locked); e.Row == nil && e.Action() == catalog.Cascade {
+		w.deleteRow(e.Child, key, old)
 	} else {
-		w.innodbUpdate(e.From, key, old, w.keys.Redirected(e, old))
+		w.updateRow(e.Child, key, old, w.keys.UpdatedChild(e, old))
 	}
 	w.keys.Depth, w.cascading = w.keys.Depth-1, outer
 }

@@ -14,7 +14,7 @@ import (
 // id = 29.5 is false and locks nothing, and id >= 29.5 is id > 29.
 
 // withIntegerKeys returns the path that the server reads for p, if that has fractions for integer columns.
-func (o *innodbOptimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Path {
+func (o *optimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Path {
 	read := p
 	edit := func() *plan.Path {
 		if read == p {
@@ -29,10 +29,10 @@ func (o *innodbOptimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Pat
 			if !ok || o.server.mysql && e.Foldable {
 				continue
 			}
-			o.run.CaveatIf(!o.server.mysql && slices.ContainsFunc(values, func(e *expr.Expression) bool { return e.Kind == value.Int }),
+			o.run.CaveatIf(!o.server.mysql && slices.ContainsFunc(values, func(e *expr.Expr) bool { return e.Kind == value.Int }),
 				"an IN list mixes integers and fractions; MariaDB may scan and lock the whole table")
 			edit().Equal[i] = slices.Clone(read.Equal[i])
-			read.Equal[i][j] = expr.Fixed(value.Convert(v, value.Int, "bigint"))
+			read.Equal[i][j] = expr.LiteralValue(value.Convert(v, value.Int, "bigint"))
 		}
 	}
 	if b := o.integerBound(p, p.Low, f); b != nil {
@@ -41,14 +41,14 @@ func (o *innodbOptimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Pat
 	if b := o.integerBound(p, p.High, f); b != nil {
 		edit().High = b
 	}
-	o.run.CaveatIf(read != p && !p.Exact() && (!p.HasRange() || !p.Index.Primary()),
+	o.run.CaveatIf(read != p && !p.IsUniqueLookup() && (!p.HasRange() || !p.Index.Primary()),
 		"a fraction is the key of a search in an integer index; the server may lock fewer rows, or return those of the rounded key")
 	return read
 }
 
 // fractionFor returns the value of e if that is a fraction and the column holds integers.
-func fractionFor(p *plan.Path, column int, e *expr.Expression, f *expr.Frame) (value.Value, bool) {
-	if p.Table.Columns[column].Type.Kind != value.Int || e.Kind == value.Int || e.Rounded || e == plan.IsNull {
+func fractionFor(p *plan.Path, column int, e *expr.Expr, f *expr.Frame) (value.Value, bool) {
+	if p.Table.Columns[column].Type.Kind != value.Int || e.Kind == value.Int || e.Integral || e == plan.NullKey {
 		return value.Value{}, false
 	}
 	v := e.Eval(f)
@@ -56,7 +56,7 @@ func fractionFor(p *plan.Path, column int, e *expr.Expression, f *expr.Frame) (v
 }
 
 // integerBound returns the bound that replaces b, an end of p's range, or nil if b is no fraction.
-func (o *innodbOptimizer) integerBound(p *plan.Path, b *plan.Bound, f *expr.Frame) *plan.Bound {
+func (o *optimizer) integerBound(p *plan.Path, b *plan.Bound, f *expr.Frame) *plan.Bound {
 	if b == nil {
 		return nil
 	}
@@ -65,14 +65,14 @@ func (o *innodbOptimizer) integerBound(p *plan.Path, b *plan.Bound, f *expr.Fram
 		return nil
 	}
 	key, op := value.Convert(v, value.Int, "bigint"), b.Op[:1]
-	roundedUp := value.Order(key, v) > 0
+	roundedUp := value.Compare(key, v) > 0
 	switch folds := o.server.mysql && b.Values[0].Foldable; {
 	case folds && op == ">":
-		key = value.IntValue(int64(math.Floor(v.Float())))
+		key = value.NewInt(int64(math.Floor(v.Float())))
 	case folds:
-		key = value.IntValue(int64(math.Ceil(v.Float())))
+		key = value.NewInt(int64(math.Ceil(v.Float())))
 	case op == ">" && roundedUp, op == "<" && (!roundedUp || !o.server.mysql):
 		op += "="
 	}
-	return &plan.Bound{Part: b.Part, Column: b.Column, Op: op, Values: []*expr.Expression{expr.Fixed(key)}}
+	return &plan.Bound{Relation: b.Relation, Column: b.Column, Op: op, Values: []*expr.Expr{expr.LiteralValue(key)}}
 }

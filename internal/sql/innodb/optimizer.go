@@ -13,8 +13,8 @@ import (
 	"interleave/txnproto"
 )
 
-// innodbOptimizer chooses the access paths of locking reads, by the current contents of their tables.
-type innodbOptimizer struct {
+// optimizer chooses the access paths of locking reads, by the current contents of their tables.
+type optimizer struct {
 	run    *exec.Run
 	db     *exec.Database
 	access *exec.Accessor
@@ -30,9 +30,9 @@ type innodbOptimizer struct {
 // smallTable is the most initial rows for which paths are chosen by counting.
 const smallTable = 100
 
-// innodbPlan returns q with the access path for the current contents of its table.
-func (o *innodbOptimizer) innodbPlan(q *plan.Query, f *expr.Frame) *plan.Query {
-	if q.Planned || len(q.Steps) == 0 || !o.run.Simulated || o.engine.innodbLock(q, 0) == nil {
+// planQuery returns q with the access path for the current contents of its table.
+func (o *optimizer) planQuery(q *plan.Query, f *expr.Frame) *plan.Query {
+	if q.Planned || len(q.Steps) == 0 || !o.run.Simulated || o.engine.lockFor(q, 0) == nil {
 		return q
 	}
 	if q = o.planSubqueries(q, f); len(q.Steps) > 1 || q.Steps[0].Path == nil {
@@ -41,17 +41,17 @@ func (o *innodbOptimizer) innodbPlan(q *plan.Query, f *expr.Frame) *plan.Query {
 	return o.choosePath(q, f)
 }
 
-// choosePath is innodbPlan for a locking read of one table.
-func (o *innodbOptimizer) choosePath(q *plan.Query, f *expr.Frame) *plan.Query {
+// choosePath is planQuery for a locking read of one table.
+func (o *optimizer) choosePath(q *plan.Query, f *expr.Frame) *plan.Query {
 	s := q.Steps[0]
 	best := s.Path
-	free := q.Parts[0].Hint == nil
-	if free && o.db.StartsWithAtMost(best.Table, smallTable) && !(q.Sorted && q.Limit != nil && !best.Index.Primary()) {
+	free := q.Relations[0].Hint == nil
+	if free && o.db.HasAtMost(best.Table, smallTable) && !(q.Sorted && q.Limit != nil && !best.Index.Primary()) {
 		best = o.cheapestPath(q, f)
-	} else if !o.db.StartsWithAtMost(best.Table, smallTable) {
+	} else if !o.db.HasAtMost(best.Table, smallTable) {
 		best = o.chooseIndex(q)
 	}
-	if free && best.Index.Primary() && !q.Changes {
+	if free && best.Index.Primary() && !q.IsWriteSearch {
 		best = o.coveringScan(q, best, f)
 	}
 	planned := *q
@@ -66,8 +66,8 @@ func (o *innodbOptimizer) choosePath(q *plan.Query, f *expr.Frame) *plan.Query {
 
 // coveringScan returns a scan of an index that has all columns of q, if that is preferred to p, a
 // path in the primary key. On a table of a few rows it even replaces a range or several lookups.
-func (o *innodbOptimizer) coveringScan(q *plan.Query, p *plan.Path, f *expr.Frame) *plan.Path {
-	t, used := p.Table, q.Parts[0].Used
+func (o *optimizer) coveringScan(q *plan.Query, p *plan.Path, f *expr.Frame) *plan.Path {
+	t, used := p.Table, q.Relations[0].UsedColumns
 	scan := &plan.Path{Table: t, Index: coveringIndex(t, used)}
 	switch {
 	case scan.Index != nil && !needsSort(q):
@@ -80,13 +80,13 @@ func (o *innodbOptimizer) coveringScan(q *plan.Query, p *plan.Path, f *expr.Fram
 		return p
 	}
 	most := 0
-	switch lookups := len(p.Intervals(f)); {
+	switch lookups := len(p.KeyRanges(f)); {
 	case o.server.mysql && (lookups > 1 || p.HasRange()):
 		most = 4
 	case !o.server.mysql && lookups > 1:
 		most = 3 * lookups
 	}
-	if most > 0 && o.db.StartsWithAtMost(t, smallTable) && o.count(scan, f) <= most {
+	if most > 0 && o.db.HasAtMost(t, smallTable) && o.count(scan, f) <= most {
 		return scan
 	}
 	return p
@@ -94,8 +94,8 @@ func (o *innodbOptimizer) coveringScan(q *plan.Query, p *plan.Path, f *expr.Fram
 
 // needsSort reports whether q has a sort key that no condition fixes.
 func needsSort(q *plan.Query) bool {
-	return slices.ContainsFunc(q.Sort, func(s plan.Sorting) bool {
-		at := columnOf(q.Parts[0], s.By)
+	return slices.ContainsFunc(q.Sort, func(s plan.SortKey) bool {
+		at := columnOf(q.Relations[0], s.By)
 		return !slices.ContainsFunc(q.Bounds, func(b plan.Bound) bool { return b.Column == at && b.Op == "=" && len(b.Values) == 1 && b.IsConstant() })
 	})
 }
@@ -107,10 +107,10 @@ func followsOrder(q *plan.Query, p *plan.Path) bool {
 }
 
 // cheapestPath returns the range with the fewest entries, or a scan of the table if that is cheaper.
-func (o *innodbOptimizer) cheapestPath(q *plan.Query, f *expr.Frame) *plan.Path {
+func (o *optimizer) cheapestPath(q *plan.Query, f *expr.Frame) *plan.Path {
 	best := q.Steps[0].Path
 	usable := slices.DeleteFunc(slices.Clone(q.Steps[0].Candidates), func(p *plan.Path) bool { return p.Score() == 0 })
-	if len(usable) == 0 || best.Exact() && (!q.Changes || best.Index.Primary() || o.server.mysql) || len(usable) == 1 && (best.Exact() || best.Index.Primary()) {
+	if len(usable) == 0 || best.IsUniqueLookup() && (!q.IsWriteSearch || best.Index.Primary() || o.server.mysql) || len(usable) == 1 && (best.IsUniqueLookup() || best.Index.Primary()) {
 		return best
 	}
 	slices.SortStableFunc(usable, func(a, b *plan.Path) int { return keyClass(a.Index) - keyClass(b.Index) })
@@ -124,7 +124,7 @@ func (o *innodbOptimizer) cheapestPath(q *plan.Query, f *expr.Frame) *plan.Path 
 			best, entries = p, n
 		}
 	}
-	if best.Index.Primary() || entries > smallTable || entries < 2 && len(q.Sort) == 0 || holds(best.Index, q.Parts[0].Used) && !q.Changes {
+	if best.Index.Primary() || entries > smallTable || entries < 2 && len(q.Sort) == 0 || isCovering(best.Index, q.Relations[0].UsedColumns) && !q.IsWriteSearch {
 		return best
 	}
 	all := &plan.Path{Table: best.Table, Index: &best.Table.Key}
@@ -135,14 +135,14 @@ func (o *innodbOptimizer) cheapestPath(q *plan.Query, f *expr.Frame) *plan.Path 
 }
 
 // prefersScan reports whether the optimizer reads all rows of a table instead of some entries of p.
-func (o *innodbOptimizer) prefersScan(q *plan.Query, f *expr.Frame, p *plan.Path, entries, rows int) bool {
+func (o *optimizer) prefersScan(q *plan.Query, f *expr.Frame, p *plan.Path, entries, rows int) bool {
 	ranged := p.HasRange()
 	all := plan.Path{Table: p.Table, Index: &p.Table.Key}
 	if q.Limit != nil && followsOrder(q, p) {
 		return false
 	}
 	if followsOrder(q, &all) { // the scan saves the sort, and with a limit it may end early
-		_, most := o.reader.Bounds(q, f)
+		_, most := o.reader.OffsetAndLimit(q, f)
 		switch {
 		case most >= 0 && entries*(entries+1) > rows*most:
 			return true
@@ -151,18 +151,18 @@ func (o *innodbOptimizer) prefersScan(q *plan.Query, f *expr.Frame, p *plan.Path
 		}
 	}
 	if o.server.mysql {
-		return 7*entries > 2*(rows+21) && (ranged || q.Changes)
+		return 7*entries > 2*(rows+21) && (ranged || q.IsWriteSearch)
 	}
 	return 6*entries > rows+14
 }
 
 // count returns the number of entries on a path, or more than smallTable. Like the optimizer's index
 // dive it takes no locks, and includes uncommitted changes and the entries that they delete.
-func (o *innodbOptimizer) count(p *plan.Path, f *expr.Frame) (n int) {
-	o.access.EachInterval(p, f, 0, func(keys storage.KeyRange, _ int) bool {
+func (o *optimizer) count(p *plan.Path, f *expr.Frame) (n int) {
+	o.access.EachRange(p, f, 0, func(keys storage.KeyRange, _ int) bool {
 		op := txnproto.Op{Kind: txnproto.Scan, Key: keys.First, End: keys.End, Limit: smallTable + 1, Newest: true, SQL: txnproto.Dirty}
 		for _, row := range o.access.Do(op).Rows {
-			if row.Exists || (row.Dirty || row.Own) && !p.Unbounded() {
+			if row.Exists || (row.Dirty || row.Own) && !p.IsUnbounded() {
 				n++
 			}
 		}
@@ -174,7 +174,7 @@ func (o *innodbOptimizer) count(p *plan.Path, f *expr.Frame) (n int) {
 // coveringIndex returns the narrowest secondary index that has the columns, or nil.
 func coveringIndex(t *catalog.Table, columns uint64) (best *catalog.Index) {
 	for _, x := range t.Indexes {
-		if x.Where == nil && holds(x, columns) && (best == nil || len(x.Columns) < len(best.Columns)) {
+		if x.Where == nil && isCovering(x, columns) && (best == nil || len(x.Columns) < len(best.Columns)) {
 			best = x
 		}
 	}
@@ -198,18 +198,18 @@ func keyClass(x *catalog.Index) int {
 
 // chooseIndex records the indexes that could serve q in place of its path. It returns one of them if
 // UsePlan says so, and otherwise that path.
-func (o *innodbOptimizer) chooseIndex(q *plan.Query) *plan.Path {
+func (o *optimizer) chooseIndex(q *plan.Query) *plan.Path {
 	best, plans := q.Steps[0].Path, &o.db.Plans
-	if best.Exact() || len(q.Steps[0].Candidates) < 2 {
+	if best.IsUniqueLookup() || len(q.Steps[0].Candidates) < 2 {
 		return best
 	}
 	others := slices.DeleteFunc(slices.Clone(q.Steps[0].Candidates), func(p *plan.Path) bool {
-		return !slices.ContainsFunc(searched(p), func(at int) bool { return !slices.Contains(searched(best), at) })
+		return !slices.ContainsFunc(searchedColumns(p), func(at int) bool { return !slices.Contains(searchedColumns(best), at) })
 	})
 	if len(others) == 0 {
 		return best
 	}
-	if o.run.Follows(exec.OtherIndex) {
+	if o.run.Replays(exec.OtherIndex) {
 		return others[plans.PickVariant(len(others))]
 	}
 	plans.Add(exec.OtherIndex, o.run.Statement.Source, true, func() (string, string) {
@@ -223,8 +223,8 @@ func (o *innodbOptimizer) chooseIndex(q *plan.Query) *plan.Path {
 	return best
 }
 
-// searched returns the columns that a path constrains.
-func searched(p *plan.Path) []int {
+// searchedColumns returns the columns that a path constrains.
+func searchedColumns(p *plan.Path) []int {
 	if p.Low != nil || p.High != nil {
 		return p.Index.Columns[:len(p.Equal)+1]
 	}

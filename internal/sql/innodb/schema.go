@@ -28,7 +28,7 @@ func mysqlType(r *catalog.Resolver, declared string, limits []int, labels []stri
 	case name == "unsigned": // of a cast
 		t = value.Type{Kind: value.Int, Name: name, Bits: 64, Domain: &value.Domain{Unsigned: true}}
 	case name == "enum":
-		t = value.Type{Kind: value.Text, Name: value.EnumType, Domain: &value.Domain{Labels: labels, MySQL: true}}
+		t = value.Type{Kind: value.Text, Name: value.EnumType, Domain: &value.Domain{Labels: labels, IgnoresCase: true}}
 	case name == "bit":
 		t = value.Type{Kind: value.Int, Name: name, Bits: uint8(min(append(limits, 1)[0], 63) + 1), Domain: &value.Domain{BitString: true}}
 	case name == "binary":
@@ -41,7 +41,7 @@ func mysqlType(r *catalog.Resolver, declared string, limits []int, labels []stri
 		t = r.PostgresType(name, []int{0})
 	default:
 		if t = r.PostgresType(name, limits); t.Kind == value.Float && len(limits) > 1 {
-			r.SchemaCaveat(diag.OnInnoDB, "the decimal places of FLOAT(m, d) and DOUBLE(m, d) are ignored")
+			r.SchemaCaveat(diag.InnoDB, "the decimal places of FLOAT(m, d) and DOUBLE(m, d) are ignored")
 		}
 	}
 	if unsigned {

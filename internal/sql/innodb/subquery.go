@@ -17,7 +17,7 @@ func (en *engine) hasSubqueryRead(t *catalog.Table, matches func(plan.SubqueryRe
 }
 
 // prepareChange does what the server does before it reads the first row of an UPDATE or DELETE.
-func (en *engine) prepareChange(m *plan.Changing) {
+func (en *engine) prepareChange(m *plan.Write) {
 	en.target, en.locksReads = m.Table, m.Values == nil
 	if en.server.mysql || en.Run.Statement == nil || !en.Run.Simulated {
 		return
@@ -27,7 +27,7 @@ func (en *engine) prepareChange(m *plan.Changing) {
 	en.locksReads = en.locksReads || en.joinsTarget
 	for _, s := range en.Run.Statement.Subqueries.Scalars {
 		if readByOptimizer(s.Query) {
-			en.Reader.Once(s.Node, s.Query, 0)
+			en.Reader.RunOnce(s.Node, s.Query, 0)
 		}
 	}
 }
@@ -37,11 +37,11 @@ func readByOptimizer(q *plan.Query) bool {
 	if len(q.Steps) != 1 {
 		return false
 	}
-	if d := q.Parts[0].Derived; d != nil {
+	if d := q.Relations[0].Derived; d != nil {
 		return readByOptimizer(d.Query)
 	}
 	scans := func(a *expr.Aggregate) bool { return extremePath(q, a) == nil }
-	return q.Steps[0].Path != nil && q.Steps[0].Path.Single() || len(q.Aggregates) > 0 && !slices.ContainsFunc(q.Aggregates, scans)
+	return q.Steps[0].Path != nil && q.Steps[0].Path.IsSingleRow() || len(q.Aggregates) > 0 && !slices.ContainsFunc(q.Aggregates, scans)
 }
 
 // derivedSource returns the derived table that is all of q's FROM clause, or nil.
@@ -49,24 +49,24 @@ func derivedSource(q *plan.Query) *plan.DerivedTable {
 	if q == nil || len(q.Steps) != 1 {
 		return nil
 	}
-	return q.Parts[0].Derived
+	return q.Relations[0].Derived
 }
 
 // planSubqueries returns q, which locks its first part, as the server plans it if that differs from
 // looking up the rows that a subquery selects. Like other plans, it applies only to small tables.
-func (o *innodbOptimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Query {
-	t := q.Parts[0].Table
+func (o *optimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Query {
+	t := q.Relations[0].Table
 	singleTable := o.engine.lacksSemijoin(q)
-	joinsIn := len(q.Steps) == 2 && q.Parts[q.Steps[0].Part].Hidden && q.Steps[1].Part == 0
+	joinsIn := len(q.Steps) == 2 && q.Relations[q.Steps[0].Relation].Hidden && q.Steps[1].Relation == 0
 	late := func(b plan.Bound) bool { return slices.ContainsFunc(b.Values, o.awaitsMaterialization) }
 	if t == nil || !joinsIn && !(singleTable && len(q.Steps) == 1 && slices.ContainsFunc(q.Bounds, late)) {
 		return q
 	}
-	if !o.db.StartsWithAtMost(t, smallTable) {
+	if !o.db.HasAtMost(t, smallTable) {
 		o.run.CaveatIf(singleTable, "the subquery selects rows of "+t.Name+" by an index; MariaDB 10.11 may scan and lock the whole table")
 		return q
 	}
-	own := slices.DeleteFunc(slices.Clone(q.All), func(e *expr.Expression) bool { return e.Parts != 1 })
+	own := slices.DeleteFunc(slices.Clone(q.Conditions), func(e *expr.Expr) bool { return e.Relations != 1 })
 	planned := *q
 	planned.Steps = []plan.Step{stepWith(q, slices.DeleteFunc(slices.Clone(q.Bounds), func(b plan.Bound) bool { return singleTable && late(b) }), own)}
 	scans := planned.Steps[0].Path.Score() == 0
@@ -76,11 +76,11 @@ func (o *innodbOptimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Que
 	if !joinsIn {
 		return &planned
 	}
-	values := plan.Step{Part: q.Steps[0].Part, Filters: slices.DeleteFunc(slices.Clone(q.All), func(e *expr.Expression) bool { return e.Parts <= 1 })}
+	values := plan.Step{Relation: q.Steps[0].Relation, Filters: slices.DeleteFunc(slices.Clone(q.Conditions), func(e *expr.Expr) bool { return e.Relations <= 1 })}
 	if singleTable {
 		return withFilter(&planned, o.membership(q, values))
 	}
-	if !o.readsTableFirst(q.Parts[values.Part].Subquery, planned.Steps[0].Path, f) {
+	if !o.readsTableFirst(q.Relations[values.Relation].Subquery, planned.Steps[0].Path, f) {
 		return q
 	}
 	o.run.CaveatIf(scans, "IN with a derived table scans and locks all of "+t.Name+", which is small; on a larger table the server uses the index")
@@ -91,12 +91,12 @@ func (o *innodbOptimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Que
 
 // lacksSemijoin reports whether q is the search of a single-table write in MariaDB 10.11.
 func (en *engine) lacksSemijoin(q *plan.Query) bool {
-	return q.Changes && !en.server.mysql && !en.joinsTarget
+	return q.IsWriteSearch && !en.server.mysql && !en.joinsTarget
 }
 
 // awaitsMaterialization reports whether e is a subquery that the optimizer of such a search does not
 // evaluate, because it reads a materialized table. One whose lookup has failed is known to be empty.
-func (o *innodbOptimizer) awaitsMaterialization(e *expr.Expression) bool {
+func (o *optimizer) awaitsMaterialization(e *expr.Expr) bool {
 	subquery, _ := e.Subquery.(*plan.Query)
 	d := derivedSource(subquery)
 	if d == nil || len(d.Query.Steps) == 0 || d.Query.Mergeable() {
@@ -108,17 +108,17 @@ func (o *innodbOptimizer) awaitsMaterialization(e *expr.Expression) bool {
 
 // membership returns MariaDB's test of a row for IN, whose values are the given step of q. It looks
 // the row's value up if only that lets the subquery use an index, and else materializes the subquery.
-func (o *innodbOptimizer) membership(q *plan.Query, values plan.Step) func(*expr.Frame) bool {
-	p := q.Parts[values.Part]
+func (o *optimizer) membership(q *plan.Query, values plan.Step) func(*expr.Frame) bool {
+	p := q.Relations[values.Relation]
 	key := slices.IndexFunc(q.Bounds, func(b plan.Bound) bool {
-		return b.Part == 0 && len(b.Values) == 1 && b.Values[0].Parts == 1<<values.Part
+		return b.Relation == 0 && len(b.Values) == 1 && b.Values[0].Relations == 1<<values.Relation
 	})
 	if key >= 0 && o.scansForKey(p.Subquery, 0) {
 		return func(f *expr.Frame) (found bool) {
-			equal := plan.Bound{Op: "=", Values: []*expr.Expression{expr.Fixed(f.Rows[0][q.Bounds[key].Column])}}
+			equal := plan.Bound{Op: "=", Values: []*expr.Expr{expr.LiteralValue(f.Rows[0][q.Bounds[key].Column])}}
 			o.reader.Query(narrowQuery(p.Subquery, []plan.Bound{equal}, f), nil, 1, func(_ *expr.Frame, row []value.Value) bool {
-				f.Rows[values.Part] = row
-				found = expr.Holds(values.Filters, f)
+				f.Rows[values.Relation] = row
+				found = expr.AllTrue(values.Filters, f)
 				return !found
 			})
 			return found
@@ -127,16 +127,16 @@ func (o *innodbOptimizer) membership(q *plan.Query, values plan.Step) func(*expr
 	if readByOptimizer(p.Subquery) {
 		o.reader.Query(p.Query, nil, 0, func(*expr.Frame, []value.Value) bool { return false })
 	}
-	test := &plan.Query{Parts: q.Parts, Steps: []plan.Step{values}}
+	test := &plan.Query{Relations: q.Relations, Steps: []plan.Step{values}}
 	return func(f *expr.Frame) bool { return !o.reader.JoinFrom(test, f, 0, 0, 0, func() bool { return false }) }
 }
 
 // scansForKey reports whether q scans a whole table, and a column of its result leads an index there.
-func (o *innodbOptimizer) scansForKey(q *plan.Query, column int) bool {
+func (o *optimizer) scansForKey(q *plan.Query, column int) bool {
 	if !q.Mergeable() || len(q.Steps) != 1 {
 		return false
 	}
-	p := q.Parts[0]
+	p := q.Relations[0]
 	switch at := columnOf(p, q.Column(column)); {
 	case at < 0:
 		return false
@@ -149,14 +149,14 @@ func (o *innodbOptimizer) scansForKey(q *plan.Query, column int) bool {
 
 // readsTableFirst reports whether a semijoin reads the outer table by p and tests each row, instead
 // of looking up the subquery's values. That is cheaper on a few rows, if these are materialized.
-func (o *innodbOptimizer) readsTableFirst(subquery *plan.Query, p *plan.Path, f *expr.Frame) bool {
+func (o *optimizer) readsTableFirst(subquery *plan.Query, p *plan.Path, f *expr.Frame) bool {
 	d := derivedSource(subquery)
 	if d == nil || d.Correlated || o.engine.merges(d) {
 		return false
 	}
 	inner, values := d.Query, 1
-	innerFrame := o.run.NewFrame(len(inner.Parts), nil)
-	_, limit := o.reader.Bounds(inner, innerFrame)
+	innerFrame := o.run.NewFrame(len(inner.Relations), nil)
+	_, limit := o.reader.OffsetAndLimit(inner, innerFrame)
 	if readByOptimizer(inner) && inner.Mergeable() && !o.server.mysql {
 		return false
 	}
@@ -186,7 +186,7 @@ const (
 )
 
 // checkSubqueries fails as MySQL does if a subquery reads the target of a write.
-func (en *engine) checkSubqueries(m *plan.Changing) {
+func (en *engine) checkSubqueries(m *plan.Write) {
 	rejected := func(read plan.SubqueryRead) bool { return !read.Derived && (m.Rows == nil || !read.Aliased) }
 	if (m.Tag == "UPDATE" || m.Tag == "DELETE" || m.Rows != nil) && en.server.mysql && en.hasSubqueryRead(m.Table, rejected) {
 		diag.Raise(mysqlTargetInSubquery, "a subquery cannot read the target table %s, except inside a derived table", m.Table.Name)

@@ -17,25 +17,25 @@ import (
 
 // Bound is a condition that a path can use: column op value.
 type Bound struct {
-	Part, Column int
-	Op           string // = < <= > >=
-	Values       []*expr.Expression
-	condition    nodes.Node // set instead of the others: a whole condition, for partial indexes
+	Relation, Column int
+	Op               string // = < <= > >=
+	Values           []*expr.Expr
+	condition        nodes.Node // set instead of the others: a whole condition, for partial indexes
 }
 
 // IsConstant reports whether the values of b depend on no row of its query or of one around it.
 func (b *Bound) IsConstant() bool {
-	return !slices.ContainsFunc(b.Values, func(e *expr.Expression) bool { return e.Parts != 0 || e.Outside })
+	return !slices.ContainsFunc(b.Values, func(e *expr.Expr) bool { return e.Relations != 0 || e.Correlated })
 }
 
 // bounds finds those in a condition that must be true.
 func (c *joinPlanner) bounds(n nodes.Node) []Bound {
 	all := c.comparisonBounds(n)
 	partial := func(x *catalog.Index) bool { return x.Where != nil }
-	for at, p := range c.binder.scope.parts {
+	for at, p := range c.binder.scope.relations {
 		if p.Table != nil && slices.ContainsFunc(p.Table.Indexes, partial) {
-			if e := c.exprs.Expression(n); e.Parts == 1<<at && !e.Outside {
-				all = append(all, Bound{Part: at, condition: n})
+			if e := c.exprs.Compile(n); e.Relations == 1<<at && !e.Correlated {
+				all = append(all, Bound{Relation: at, condition: n})
 			}
 		}
 	}
@@ -67,20 +67,20 @@ func (c *joinPlanner) comparisonBounds(n nodes.Node) []Bound {
 			return nil
 		}
 		mirrored := map[string]string{"=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="}
-		return append(c.boundOn(e.Lexpr, op, e.Rexpr), c.boundOn(e.Rexpr, mirrored[op], e.Lexpr)...)
+		return append(c.columnBounds(e.Lexpr, op, e.Rexpr), c.columnBounds(e.Rexpr, mirrored[op], e.Lexpr)...)
 	case nodes.AEXPR_IN:
 		if op == "=" {
-			return c.boundOn(e.Lexpr, op, e.Rexpr.(*nodes.List).Items...)
+			return c.columnBounds(e.Lexpr, op, e.Rexpr.(*nodes.List).Items...)
 		}
 	case nodes.AEXPR_OP_ANY:
 		if a, ok := e.Rexpr.(*nodes.A_ArrayExpr); ok && op == "=" && a.Elements.Len() > 0 {
-			return c.boundOn(e.Lexpr, op, a.Elements.Items...)
+			return c.columnBounds(e.Lexpr, op, a.Elements.Items...)
 		}
 	case nodes.AEXPR_LIKE:
 		return c.likeBounds(e)
 	case nodes.AEXPR_BETWEEN:
 		ends := e.Rexpr.(*nodes.List).Items
-		both := append(c.boundOn(e.Lexpr, ">=", ends[0]), c.boundOn(e.Lexpr, "<=", ends[1])...)
+		both := append(c.columnBounds(e.Lexpr, ">=", ends[0]), c.columnBounds(e.Lexpr, "<=", ends[1])...)
 		for _, b := range both {
 			b.Values[0].Foldable = false
 		}
@@ -89,54 +89,54 @@ func (c *joinPlanner) comparisonBounds(n nodes.Node) []Bound {
 	return nil
 }
 
-func (c *joinPlanner) boundOn(column nodes.Node, op string, values ...nodes.Node) []Bound {
+func (c *joinPlanner) columnBounds(column nodes.Node, op string, values ...nodes.Node) []Bound {
 	ref, ok := column.(*nodes.ColumnRef)
 	if !ok || op == "" || op == "<>" || op == "!=" {
 		return nil
 	}
-	e := c.exprs.Expression(ref)
-	if bits.OnesCount64(e.Parts) != 1 || e.Outside {
+	e := c.exprs.Compile(ref)
+	if bits.OnesCount64(e.Relations) != 1 || e.Correlated {
 		return nil
 	}
-	at := bits.TrailingZeros64(e.Parts)
-	p := c.binder.scope.parts[at]
+	at := bits.TrailingZeros64(e.Relations)
+	p := c.binder.scope.relations[at]
 	if p.Table == nil && p.Derived == nil {
 		return nil
 	}
-	b := Bound{Part: at, Column: p.Column(e.Name), Op: op}
+	b := Bound{Relation: at, Column: p.Column(e.Name), Op: op}
 	for _, v := range values {
-		x := expr.Typed(c.exprs.Expression(v), e)[0]
+		x := expr.CoerceLiterals(c.exprs.Compile(v), e)[0]
 		x.Foldable = x.Foldable && len(values) == 1
 		b.Values = append(b.Values, x)
 	}
 	if len(values) == 1 {
-		b.Values[0] = b.Values[0].Compared()
+		b.Values[0] = b.Values[0].AsComparand()
 	}
 	return []Bound{b}
 }
 
-// IsNull stands among a path's values for IS NULL, which finds the entries that = NULL does not.
-var IsNull = expr.Fixed(value.Value{})
+// NullKey stands among a path's values for IS NULL, which finds the entries that = NULL does not.
+var NullKey = expr.LiteralValue(value.Value{})
 
 // findsNulls reports whether the path has IS NULL for one of its columns.
 func (p *Path) findsNulls() bool {
-	return slices.ContainsFunc(p.Equal, func(values []*expr.Expression) bool { return slices.Contains(values, IsNull) })
+	return slices.ContainsFunc(p.Equal, func(values []*expr.Expr) bool { return slices.Contains(values, NullKey) })
 }
 
 func (c *joinPlanner) nullBounds(n *nodes.NullTest) []Bound {
 	if n.Nulltesttype != nodes.IS_NULL {
 		return nil
 	}
-	all := c.boundOn(n.Arg, "=")
+	all := c.columnBounds(n.Arg, "=")
 	for i := range all {
-		all[i].Values = []*expr.Expression{IsNull}
+		all[i].Values = []*expr.Expr{NullKey}
 	}
 	return all
 }
 
 // likePrefix returns the literal text that a LIKE condition requires at the start, or "".
 func likePrefix(n *nodes.A_Expr) string {
-	pattern := ast.Argument(n.Rexpr)
+	pattern := ast.ConstText(n.Rexpr)
 	if n.Kind != nodes.AEXPR_LIKE || ast.LastName(n.Name) != "~~" {
 		return ""
 	}
@@ -145,16 +145,16 @@ func likePrefix(n *nodes.A_Expr) string {
 
 // likeBounds turns a prefix into a range, as InnoDB does. In PostgreSQL that depends on the collation.
 func (c *joinPlanner) likeBounds(n *nodes.A_Expr) []Bound {
-	prefix, all := likePrefix(n), c.boundOn(n.Lexpr, ">=")
-	if prefix == "" || all == nil || !c.db.Rules.LikePrefixRanges || c.binder.scope.parts[all[0].Part].Table == nil {
+	prefix, all := likePrefix(n), c.columnBounds(n.Lexpr, ">=")
+	if prefix == "" || all == nil || !c.db.Rules.LikePrefixRanges || c.binder.scope.relations[all[0].Relation].Table == nil {
 		return nil
 	}
 	low, high := all[0], all[0]
-	if t := &c.binder.scope.parts[low.Part].Table.Columns[low.Column].Type; t.Kind != value.Text || t.Time.Kind != value.NotTime || t.Pads {
+	if t := &c.binder.scope.relations[low.Relation].Table.Columns[low.Column].Type; t.Kind != value.Text || t.Time.Kind != value.NotTime || t.BlankPadded {
 		return nil
 	}
-	low.Values = []*expr.Expression{expr.Fixed(value.TextValue(prefix))}
-	high.Op, high.Values = "<=", []*expr.Expression{expr.Fixed(value.TextValue(prefix + string(unicode.MaxRune)))}
+	low.Values = []*expr.Expr{expr.LiteralValue(value.NewText(prefix))}
+	high.Op, high.Values = "<=", []*expr.Expr{expr.LiteralValue(value.NewText(prefix + string(unicode.MaxRune)))}
 	return []Bound{low, high}
 }
 
@@ -164,7 +164,9 @@ func (c *joinPlanner) disjunctionBounds(n *nodes.BoolExpr) []Bound {
 	var all []Bound
 	for _, b := range arms[0] {
 		b.Values = nil
-		same := func(other Bound) bool { return other.Op == "=" && other.Part == b.Part && other.Column == b.Column }
+		same := func(other Bound) bool {
+			return other.Op == "=" && other.Relation == b.Relation && other.Column == b.Column
+		}
 		if !slices.ContainsFunc(arms, func(arm []Bound) bool { return !slices.ContainsFunc(arm, same) }) {
 			for _, arm := range arms {
 				b.Values = append(b.Values, arm[slices.IndexFunc(arm, same)].Values...)
@@ -190,9 +192,9 @@ func (c *joinPlanner) arms(n *nodes.BoolExpr) [][]Bound {
 // checkTableScan adds a caveat if a part is scanned although a server could use an index for one of
 // the conditions. That changes what is locked.
 func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
-	t := c.binder.scope.parts[at].Table
+	t := c.binder.scope.relations[at].Table
 	indexed := func(bounds []Bound) bool {
-		return slices.ContainsFunc(bounds, func(b Bound) bool { return b.Part == at && t.LeadsIndex(b.Column) })
+		return slices.ContainsFunc(bounds, func(b Bound) bool { return b.Relation == at && t.LeadsIndex(b.Column) })
 	}
 	for _, n := range conditions {
 		what := ""
@@ -202,14 +204,14 @@ func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
 				what = "OR"
 			}
 		case *nodes.A_Expr:
-			if likePrefix(n) != "" && indexed(c.boundOn(n.Lexpr, "=")) {
+			if likePrefix(n) != "" && indexed(c.columnBounds(n.Lexpr, "=")) {
 				what = "LIKE"
-			} else if ast.LastName(n.Name) == "<>" && c.db.Rules.InequalityRanges && indexed(c.boundOn(n.Lexpr, "=")) {
+			} else if ast.LastName(n.Name) == "<>" && c.db.Rules.InequalityRanges && indexed(c.columnBounds(n.Lexpr, "=")) {
 				what = "<>"
 			}
 		}
 		if what != "" {
-			c.Caveat(diag.OnPostgres|diag.OnInnoDB, ScanCaveat(what, t))
+			c.Caveat(diag.Postgres|diag.InnoDB, ScanCaveat(what, t))
 		}
 	}
 }

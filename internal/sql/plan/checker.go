@@ -32,18 +32,18 @@ func NewChecker(c *Compiler) *Checker {
 func (c *Checker) CheckClauses(root nodes.Node) {
 	switch root.(type) {
 	case *nodes.SelectStmt, *nodes.InsertStmt, *nodes.UpdateStmt, *nodes.DeleteStmt:
-		ast.VisitTree(root, c.checkQueryNode)
+		ast.Walk(root, c.checkQueryNode)
 		if p := c.db.Parsed; p != nil {
-			ast.VisitTree(&nodes.List{Items: []nodes.Node{p.OnDuplicate, p.Sort, p.Limit}}, c.checkQueryNode)
+			ast.Walk(&nodes.List{Items: []nodes.Node{p.OnDuplicate, p.Sort, p.Limit}}, c.checkQueryNode)
 		}
 	case *nodes.CreateStmt, *nodes.IndexStmt, *nodes.AlterTableStmt, *nodes.TruncateStmt:
 		// The parser drops some of these from the tree.
 		o := sqltext.OutlineOf(c.Text)
-		c.FlagIf(OutOfScope(o) != "", "partition", OutOfScope(o))
+		c.ReportIf(OutOfScope(o) != "", "partition", OutOfScope(o))
 		if name, at := o.Find("nulls not distinct", "^ create temp", "^ create temporary", "^ create local", "^ create global"); at >= 0 {
 			c.Log.Refuse(diag.Refusal(at, name))
 		}
-		ast.VisitTree(root, func(n nodes.Node) { c.Attempt(func() { c.checkSchemaNode(n) }) })
+		ast.Walk(root, func(n nodes.Node) { c.Try(func() { c.checkSchemaNode(n) }) })
 	}
 }
 
@@ -54,76 +54,76 @@ func (c *Checker) CheckExpression(n nodes.Node) {
 	earlier := d.Refused
 	defer func() { d.Refused = earlier }()
 	d.Refused = nil
-	ast.VisitTree(n, c.checkQueryNode)
+	ast.Walk(n, c.checkQueryNode)
 	d.StopIfRefused()
 }
 
 func (c *Checker) checkQueryNode(n nodes.Node) {
-	c.flagExpression(n)
+	c.checkExprNode(n)
 	switch n := n.(type) {
 	case *nodes.SelectStmt:
-		c.flagSelect(n)
+		c.checkSelectFeatures(n)
 		c.checkSelect(n)
 	case *nodes.SubLink:
 		c.checkSubqueryLimit(n)
 	case *nodes.WithClause:
-		c.FlagIf(n.Recursive, "recursive", "WITH RECURSIVE")
+		c.ReportIf(n.Recursive, "recursive", "WITH RECURSIVE")
 	case *nodes.RangeSubselect:
-		c.FlagIf(n.Lateral || n.Alias == nil, "lateral", "a LATERAL or unaliased subquery in FROM")
+		c.ReportIf(n.Lateral || n.Alias == nil, "lateral", "a LATERAL or unaliased subquery in FROM")
 	case *nodes.InsertStmt:
 		if s, ok := n.SelectStmt.(*nodes.SelectStmt); ok && n.Cols == nil && s.ValuesLists != nil {
 			if t := c.db.Table(n.Relation.Relname); t != nil && s.ValuesLists.Items[0].(*nodes.List).Len() < len(t.Columns) {
-				c.RefuseOn(diag.OnInnoDB|diag.OnSQLite, "values", "INSERT with fewer values than columns")
+				c.RefuseOn(diag.InnoDB|diag.SQLite, "values", "INSERT with fewer values than columns")
 			}
 		}
-		c.FlagIf(n.Override == nodes.OVERRIDING_USER_VALUE, "overriding", "OVERRIDING USER VALUE")
+		c.ReportIf(n.Override == nodes.OVERRIDING_USER_VALUE, "overriding", "OVERRIDING USER VALUE")
 	case *nodes.A_Expr:
 		if n.Kind == nodes.AEXPR_OP_ANY {
-			c.Attempt(func() { c.exprs.ExpandArray(n) })
+			c.Try(func() { c.exprs.ExpandArray(n) })
 		}
 	case *nodes.InferClause:
 		for _, e := range ast.Items(n.IndexElems) {
-			c.FlagIf(e.(*nodes.IndexElem).Expr != nil, "conflict", "ON CONFLICT on an expression")
+			c.ReportIf(e.(*nodes.IndexElem).Expr != nil, "conflict", "ON CONFLICT on an expression")
 		}
 	case *nodes.ResTarget:
-		c.FlagIf(n.Indirection.Len() > 0, "set", "assignment to a qualified column, field or array element")
+		c.ReportIf(n.Indirection.Len() > 0, "set", "assignment to a qualified column, field or array element")
 	case *nodes.ColumnRef:
-		c.FlagIf(n.Fields.Len() > 2 && ast.IsStar(n), "*", "* with a schema name")
+		c.ReportIf(n.Fields.Len() > 2 && ast.IsStar(n), "*", "* with a schema name")
 	case *nodes.SortBy:
-		c.FlagIf(n.UseOp != nil, "using", "ORDER BY … USING")
+		c.ReportIf(n.UseOp != nil, "using", "ORDER BY … USING")
 	case *nodes.RangeFunction:
-		c.FlagIf(n.Ordinality, "ordinality", "WITH ORDINALITY")
-		c.FlagIf(n.Functions.Len() > 1, "rows", "ROWS FROM")
+		c.ReportIf(n.Ordinality, "ordinality", "WITH ORDINALITY")
+		c.ReportIf(n.Functions.Len() > 1, "rows", "ROWS FROM")
 	case *nodes.JoinExpr:
-		c.FlagIf(n.IsNatural || n.Alias != nil || n.Jointype != nodes.JOIN_INNER && n.Jointype != nodes.JOIN_LEFT, "join", "a join other than INNER or LEFT")
-		c.FlagIf(n.JoinUsing != nil, "using", "an alias of JOIN … USING")
+		c.ReportIf(n.IsNatural || n.Alias != nil || n.Jointype != nodes.JOIN_INNER && n.Jointype != nodes.JOIN_LEFT, "join", "a join other than INNER or LEFT")
+		c.ReportIf(n.JoinUsing != nil, "using", "an alias of JOIN … USING")
 	case *nodes.RangeVar:
 		c.CheckRelation(n)
 	case *nodes.UpdateStmt:
 		if n.FromClause != nil || n.ReturningList != nil {
-			c.Caveat(diag.OnInnoDB, "UPDATE with FROM or RETURNING is accepted here, but is not valid in the innodb dialect")
+			c.Caveat(diag.InnoDB, "UPDATE with FROM or RETURNING is accepted here, but is not valid in the innodb dialect")
 		}
 	}
 }
 
 func (c *Checker) CheckRelation(n *nodes.RangeVar) {
-	c.FlagIf(n.Alias != nil && n.Alias.Colnames.Len() > 0, n.Relname, "a table alias with column names")
+	c.ReportIf(n.Alias != nil && n.Alias.Colnames.Len() > 0, n.Relname, "a table alias with column names")
 	switch t := c.db.Table(n.Relname); {
 	case slices.Contains([]string{"pg_catalog", "information_schema", "performance_schema", "mysql", "sys"}, n.Schemaname):
-		c.FlagIf(true, n.Schemaname, "system table "+n.Schemaname+"."+n.Relname)
+		c.ReportIf(true, n.Schemaname, "system table "+n.Schemaname+"."+n.Relname)
 	case t != nil && n.Schemaname != "" && n.Schemaname != cmp.Or(t.Schema, "public"):
-		c.Caveat(diag.OnAll, "schema names are ignored: "+n.Schemaname+"."+t.Name+" is read as "+t.Name)
+		c.Caveat(diag.AllSystems, "schema names are ignored: "+n.Schemaname+"."+t.Name+" is read as "+t.Name)
 	}
 }
 
 func (c *Checker) checkSelect(n *nodes.SelectStmt) {
-	c.FlagIf(n.LimitOption == nodes.LIMIT_OPTION_WITH_TIES, "ties", "FETCH … WITH TIES")
-	c.FlagIf(n.ValuesLists != nil && (n.SortClause != nil || n.LimitCount != nil || n.LimitOffset != nil),
+	c.ReportIf(n.LimitOption == nodes.LIMIT_OPTION_WITH_TIES, "ties", "FETCH … WITH TIES")
+	c.ReportIf(n.ValuesLists != nil && (n.SortClause != nil || n.LimitCount != nil || n.LimitOffset != nil),
 		"values", "VALUES with ORDER BY, LIMIT or OFFSET")
 	for _, bound := range []nodes.Node{n.LimitCount, n.LimitOffset} {
 		if ref, ok := bound.(*nodes.ColumnRef); ok {
 			name := ast.LastName(ref.Fields)
-			c.FlagIf(name != "" && name[0] != ':', "limit", "a column in LIMIT or OFFSET")
+			c.ReportIf(name != "" && name[0] != ':', "limit", "a column in LIMIT or OFFSET")
 		}
 	}
 	star := slices.IndexFunc(ast.Items(n.TargetList), func(t nodes.Node) bool { return ast.IsStar(t.(*nodes.ResTarget).Val) })
@@ -131,7 +131,7 @@ func (c *Checker) checkSelect(n *nodes.SelectStmt) {
 		by := item.(*nodes.SortBy)
 		if k, ok := by.Node.(*nodes.A_Const); ok && star >= 0 {
 			position, ok := k.Val.(*nodes.Integer)
-			c.FlagIf(ok && position.Ival > int64(star), "order", "ORDER BY a position in or after *")
+			c.ReportIf(ok && position.Ival > int64(star), "order", "ORDER BY a position in or after *")
 		}
 		resolveOutputName(n, by)
 	}
@@ -173,22 +173,22 @@ func (c *Checker) checkFromItem(n *nodes.SelectStmt, from nodes.Node, nullable b
 	case *nodes.JoinExpr:
 		for _, t := range ast.Items(n.TargetList) {
 			ref, ok := t.(*nodes.ResTarget).Val.(*nodes.ColumnRef)
-			c.FlagIf(ok && from.UsingClause != nil && len(ast.Names(ref.Fields)) == 0, "*", "* with JOIN … USING")
+			c.ReportIf(ok && from.UsingClause != nil && len(ast.Names(ref.Fields)) == 0, "*", "* with JOIN … USING")
 		}
 		c.checkFromItem(n, from.Larg, nullable)
 		c.checkFromItem(n, from.Rarg, from.Jointype == nodes.JOIN_LEFT)
 	case *nodes.RangeSubselect:
-		c.FlagIf(from.Alias != nil && lockingClauses(n, from.Alias.Aliasname) > 0, "for", "a locking clause over a subquery in FROM")
+		c.ReportIf(from.Alias != nil && lockingClauses(n, from.Alias.Aliasname) > 0, "for", "a locking clause over a subquery in FROM")
 	case *nodes.RangeVar:
-		c.flagRelation(from)
+		c.checkNonTable(from)
 		name := from.Relname
 		if from.Alias != nil {
 			name = from.Alias.Aliasname
 		}
 		locks := lockingClauses(n, name)
-		c.FlagIf(locks > 1, "for", "more than one locking clause for a table")
+		c.ReportIf(locks > 1, "for", "more than one locking clause for a table")
 		if locks > 0 && nullable {
-			c.RefuseOn(diag.OnPostgres, "for", "locking the nullable side of an outer join")
+			c.RefuseOn(diag.Postgres, "for", "locking the nullable side of an outer join")
 		}
 	}
 }
@@ -212,26 +212,26 @@ func (c *Checker) checkSchemaNode(n nodes.Node) {
 	case *nodes.IndexElem:
 		c.checkCollation(n.Collation)
 		if n.Ordering == nodes.SORTBY_DESC {
-			c.SchemaCaveat(diag.OnAll, "a descending index is scanned and locked in ascending order")
+			c.SchemaCaveat(diag.AllSystems, "a descending index is scanned and locked in ascending order")
 		}
 	case *nodes.IndexStmt:
 		if n.AccessMethod != "" && n.AccessMethod != "btree" {
-			c.SchemaCaveat(diag.OnAll, "a "+n.AccessMethod+" index is simulated as a B-tree")
+			c.SchemaCaveat(diag.AllSystems, "a "+n.AccessMethod+" index is simulated as a B-tree")
 		}
 		if t := c.db.Table(n.Relation.Relname); t != nil {
-			c.FlagIf(slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return x.Name == n.Idxname && x.Unique != n.Unique }), n.Idxname, "a second index named "+n.Idxname)
+			c.ReportIf(slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return x.Name == n.Idxname && x.Unique != n.Unique }), n.Idxname, "a second index named "+n.Idxname)
 		}
 	case *nodes.Constraint:
-		c.FlagIf(n.FkMatchtype == 'f' && n.FkAttrs.Len() > 1, "match", "MATCH FULL on several columns")
+		c.ReportIf(n.FkMatchtype == 'f' && n.FkAttrs.Len() > 1, "match", "MATCH FULL on several columns")
 	case *nodes.TruncateStmt:
 		for _, r := range ast.Items(n.Relations) {
-			t := c.lookup.TableNamed(r.(*nodes.RangeVar))
+			t := c.lookup.Table(r.(*nodes.RangeVar))
 			k, ok := c.db.From(t.Key.Start())
 			filled := ok && k < t.Key.End()
-			c.FlagIf(filled && n.RestartSeqs, "restart", "TRUNCATE … RESTART IDENTITY")
-			for _, f := range t.Referred {
-				listed := slices.ContainsFunc(n.Relations.Items, func(r nodes.Node) bool { return r.(*nodes.RangeVar).Relname == f.From.Name })
-				c.FlagIf(filled && !listed, t.Name, "TRUNCATE without the referencing table "+f.From.Name)
+			c.ReportIf(filled && n.RestartSeqs, "restart", "TRUNCATE … RESTART IDENTITY")
+			for _, f := range t.ReferencedBy {
+				listed := slices.ContainsFunc(n.Relations.Items, func(r nodes.Node) bool { return r.(*nodes.RangeVar).Relname == f.Child.Name })
+				c.ReportIf(filled && !listed, t.Name, "TRUNCATE without the referencing table "+f.Child.Name)
 			}
 		}
 	}
@@ -242,9 +242,9 @@ func (c *Checker) checkCollation(path *nodes.List) {
 	switch name := ast.LastName(path); {
 	case slices.Contains([]string{"", "C", "POSIX", "default", "ucs_basic", "binary"}, name):
 	case localeName.MatchString(name):
-		c.SchemaCaveat(diag.OnAll, "collation "+name+" is ignored: text sorts by code point")
+		c.SchemaCaveat(diag.AllSystems, "collation "+name+" is ignored: text sorts by code point")
 	default:
-		c.Beyond("collate", "collation "+name)
+		c.Unsupported("collate", "collation "+name)
 	}
 }
 

@@ -29,7 +29,7 @@ func (d *Environment) SetDialect(dialect Dialect) {
 
 // NewCompiler returns the compiler of a statement, which records its findings in info. For an expression
 // in a table definition, info is nil.
-func (d *Environment) NewCompiler(source *diag.Source, info *StatementInfo) *Compiler {
+func (d *Environment) NewCompiler(source *diag.Source, info *Info) *Compiler {
 	report := &diag.Reporter{Source: source, Log: d.Log, Dialect: d.dialect.Identity()}
 	build := &expr.Builder{Reporter: report, Semantics: d.Semantics, Clock: d.Clock, Times: &d.Times}
 	if info != nil {
@@ -41,14 +41,14 @@ func (d *Environment) NewCompiler(source *diag.Source, info *StatementInfo) *Com
 // Compiler compiles one query level: a statement, a subquery or a WITH query.
 type Compiler struct {
 	*diag.Reporter
-	DB       *Environment
-	prepared *StatementInfo // nil in the expressions of a schema
-	Lookup   *catalog.Resolver
-	build    *expr.Builder
-	Exprs    *expr.Compiler
-	binder   *binder
-	planner  *joinPlanner
-	Writes   *WriteCompiler
+	DB      *Environment
+	info    *Info // nil in the expressions of a schema
+	Lookup  *catalog.Resolver
+	build   *expr.Builder
+	Exprs   *expr.Compiler
+	binder  *binder
+	planner *joinPlanner
+	Writes  *WriteCompiler
 
 	inner     bool           // it compiles a subquery
 	owner     nodes.Node     // the WITH query or subquery that it compiles, or nil for the main statement
@@ -57,10 +57,10 @@ type Compiler struct {
 	lockingIn bool           // it has compiled IN with a subquery that locks rows
 }
 
-func newQueryCompiler(db *Environment, build *expr.Builder, lookup *catalog.Resolver, info *StatementInfo, around *scope) *Compiler {
+func newQueryCompiler(db *Environment, build *expr.Builder, lookup *catalog.Resolver, info *Info, outer *scope) *Compiler {
 	report := build.Reporter
-	c := &Compiler{Reporter: report, DB: db, prepared: info, Lookup: lookup, build: build}
-	c.binder = &binder{Reporter: report, db: db, lookup: lookup, build: build, queries: c, scope: &scope{around: around}}
+	c := &Compiler{Reporter: report, DB: db, info: info, Lookup: lookup, build: build}
+	c.binder = &binder{Reporter: report, db: db, lookup: lookup, build: build, queries: c, scope: &scope{outer: outer}}
 	c.Exprs = &expr.Compiler{Reporter: report, Build: build, Names: c.binder}
 	c.binder.exprs = c.Exprs
 	c.planner = &joinPlanner{Reporter: report, db: db, build: build, exprs: c.Exprs, binder: c.binder, queries: c}
@@ -71,8 +71,8 @@ func newQueryCompiler(db *Environment, build *expr.Builder, lookup *catalog.Reso
 }
 
 // nested returns the compiler of a subquery. It can refer to the columns of around, which may be nil.
-func (c *Compiler) nested(around *scope) *Compiler {
-	inner := newQueryCompiler(c.DB, c.build, c.Lookup, c.prepared, around)
+func (c *Compiler) nested(outer *scope) *Compiler {
+	inner := newQueryCompiler(c.DB, c.build, c.Lookup, c.info, outer)
 	inner.inner, inner.owner, inner.target, inner.ctes = true, c.owner, c.target, c.ctes
 	return inner
 }

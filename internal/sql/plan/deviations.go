@@ -16,40 +16,40 @@ import (
 func (c *Compiler) checkQuery(q *Query) {
 	c.binder.checkGrouping(q)
 	c.checkIndexEnd(q)
-	q.Unordered, q.Rescannable = q.locksUnordered(), c.mayRescan(q)
+	q.UnorderedLocks, q.Rescannable = q.locksUnordered(), c.mayRescan(q)
 	if c.lockingIn && q.Limit != nil {
-		c.Caveat(diag.OnPostgres, "the subquery of IN may lock more rows than in PostgreSQL, which can stop at the outer LIMIT")
+		c.Caveat(diag.Postgres, "the subquery of IN may lock more rows than in PostgreSQL, which can stop at the outer LIMIT")
 	}
 	for _, s := range q.Sort {
 		c.build.CheckOpaque("order", s.By)
 		if q.Distinct && s.By.Origin != nil && !HasColumn(q.Output, s.By.Origin) && s.By.Origin.Name != "" {
-			c.RefuseOn(diag.OnPostgres, "order", "DISTINCT with a sort key outside the select list")
+			c.RefuseOn(diag.Postgres, "order", "DISTINCT with a sort key outside the select list")
 		}
 	}
 	for _, a := range q.Aggregates {
 		c.build.CheckOpaque(a.Name, a.Args...)
 		if a.Name == "avg" {
-			c.Caveat(diag.OnSQLite, expr.PrecisionCaveat)
+			c.Caveat(diag.SQLite, expr.PrecisionCaveat)
 		}
 		for _, x := range a.Args {
-			if x.Quotient && (a.Name == "sum" || a.Name == "avg") && len(q.Groups) > 0 {
-				c.Caveat(diag.OnInnoDB, "a sum of quotients is rounded once for each group; with a temporary table, the server rounds after each row")
+			if x.HasGuardDigits && (a.Name == "sum" || a.Name == "avg") && len(q.Groups) > 0 {
+				c.Caveat(diag.InnoDB, "a sum of quotients is rounded once for each group; with a temporary table, the server rounds after each row")
 			}
-			c.RefuseIf(x.Outside && x.Parts == 0, a.Name, "an aggregate over an outer query's columns")
+			c.RefuseIf(x.Correlated && x.Relations == 0, a.Name, "an aggregate over an outer query's columns")
 			if x.Kind == value.Bool && a.Name != "count" {
-				c.RefuseOn(diag.OnPostgres, a.Name, a.Name+" of a boolean")
+				c.RefuseOn(diag.Postgres, a.Name, a.Name+" of a boolean")
 			}
 		}
 	}
-	for _, p := range q.Parts {
+	for _, p := range q.Relations {
 		for _, e := range p.Series {
 			c.RefuseIf(e.Kind != value.Int && e.Kind != value.Null, "generate_series", "generate_series over non-integers")
 		}
 	}
 }
 
-func HasColumn(list []*expr.Expression, col *expr.Attribute) bool {
-	return slices.ContainsFunc(list, func(e *expr.Expression) bool { return e.Origin == col })
+func HasColumn(list []*expr.Expr, col *expr.Attribute) bool {
+	return slices.ContainsFunc(list, func(e *expr.Expr) bool { return e.Origin == col })
 }
 
 // checkGrouping refuses a column of * or HAVING that has no single value in its group.
@@ -58,7 +58,7 @@ func (c *binder) checkGrouping(q *Query) {
 		return
 	}
 	for _, e := range c.unaggregated {
-		t := q.Parts[bits.TrailingZeros64(e.Parts)].Table
+		t := q.Relations[bits.TrailingZeros64(e.Relations)].Table
 		if t == nil || HasColumn(q.Groups, e.Origin) {
 			continue
 		}
@@ -67,19 +67,19 @@ func (c *binder) checkGrouping(q *Query) {
 	}
 }
 
-// CheckChange records the deviations of a compiled INSERT or UPDATE.
-func (c *WriteCompiler) CheckChange(m *Changing) {
+// CheckWrite records the deviations of a compiled INSERT or UPDATE.
+func (c *WriteCompiler) CheckWrite(m *Write) {
 	t := m.Table
-	c.checkReach(m)
+	c.checkTriggers(m)
 	for i, at := range m.Columns {
 		col := &t.Columns[at]
 		if slices.Contains(m.Columns[:i], at) {
 			c.Fail(diag.DuplicateColumn, col.Name, "column %q specified more than once", col.Name)
 		}
-		given := slices.ContainsFunc(m.Rows, func(row []*expr.Expression) bool { return row[i] != nil }) ||
+		given := slices.ContainsFunc(m.Rows, func(row []*expr.Expr) bool { return row[i] != nil }) ||
 			m.Rows == nil && (m.Values == nil || m.Values[i] != nil)
 		if col.GeneratedAlways && given && c.Find("overriding") < 0 {
-			c.RefuseOn(diag.OnAll, col.Name, "a value for the GENERATED ALWAYS column "+col.Name)
+			c.RefuseOn(diag.AllSystems, col.Name, "a value for the GENERATED ALWAYS column "+col.Name)
 		}
 		for _, row := range m.Rows {
 			c.build.CheckAssignment(&col.Attribute, row[i])
@@ -93,14 +93,14 @@ func (c *WriteCompiler) CheckChange(m *Changing) {
 	for i, at := range m.Conflict.Columns {
 		c.build.CheckAssignment(&t.Columns[at].Attribute, m.Conflict.Values[i])
 	}
-	if len(t.Refers)+len(t.Referred) > 0 {
-		c.Caveat(diag.OnSQLite, "SQLite enforces foreign keys here, as after PRAGMA foreign_keys = on")
+	if len(t.ForeignKeys)+len(t.ReferencedBy) > 0 {
+		c.Caveat(diag.SQLite, "SQLite enforces foreign keys here, as after PRAGMA foreign_keys = on")
 	}
 }
 
 // checkBlobs refuses a hexadecimal literal for a numeric column, where MySQL reads it as a number.
-func (c *WriteCompiler) checkBlobs(m *Changing) {
-	for _, row := range append([][]*expr.Expression{m.Values}, m.Rows...) {
+func (c *WriteCompiler) checkBlobs(m *Write) {
+	for _, row := range append([][]*expr.Expr{m.Values}, m.Rows...) {
 		for i, e := range row {
 			if col := &m.Table.Columns[m.Columns[i]]; e != nil && e.TextType() == value.BlobType && col.Type.Kind != value.Text {
 				c.RefuseIf(col.Type.Domain == nil || col.Type.Domain.Unsigned, col.Name, "a binary value for the "+col.Type.Name+" column "+col.Name)
@@ -112,18 +112,18 @@ func (c *WriteCompiler) checkBlobs(m *Changing) {
 // checkIndexEnd adds a caveat if the server could answer a locking query from the ends of an index's
 // ranges, but the simulator cannot.
 func (c *Compiler) checkIndexEnd(q *Query) {
-	descends := q.Limit != nil && len(q.Sort) > 0 && q.Sort[0].Down && q.indexes(q.Sort[0].By)
+	descends := q.Limit != nil && len(q.Sort) > 0 && q.Sort[0].Descending && q.indexes(q.Sort[0].By)
 	extremes := slices.ContainsFunc(q.Aggregates, func(a *expr.Aggregate) bool { return a.IsExtreme() && q.indexes(a.Args[0]) })
-	q.NeedsIndexEnd = descends || extremes && len(q.Groups) == 0
+	q.ReadsIndexEnd = descends || extremes && len(q.Groups) == 0
 	if len(q.Locks) > 0 && ((descends || extremes) && len(q.Steps) > 1 || extremes && len(q.Groups) > 0) {
-		c.Caveat(diag.OnInnoDB, "this locking read locks its whole range; InnoDB may read only one end of an index")
+		c.Caveat(diag.InnoDB, "this locking read locks its whole range; InnoDB may read only one end of an index")
 	}
 }
 
 // indexes reports whether e is a column in an index that one of the query's tables could be read by.
-func (q *Query) indexes(e *expr.Expression) bool {
+func (q *Query) indexes(e *expr.Expr) bool {
 	for _, s := range q.Steps {
-		if s.Path == nil || s.Path.Exact() {
+		if s.Path == nil || s.Path.IsUniqueLookup() {
 			continue
 		}
 		for x := range s.Path.Table.AllIndexes {
@@ -138,16 +138,16 @@ func (q *Query) indexes(e *expr.Expression) bool {
 // CheckSeries refuses a query whose constant series alone are too long, so that its script fails
 // when it is read. The query may be nil.
 func (q *Query) CheckSeries() {
-	if q == nil || q.Limit != nil || len(q.First) > 0 {
+	if q == nil || q.Limit != nil || len(q.ConstantConditions) > 0 {
 		return
 	}
 	rows := int64(1)
 	for _, s := range q.Steps {
-		args := q.Parts[s.Part].Series
-		if args == nil || slices.ContainsFunc(args, func(e *expr.Expression) bool { return !e.Certain }) {
+		args := q.Relations[s.Relation].Series
+		if args == nil || slices.ContainsFunc(args, func(e *expr.Expr) bool { return !e.Infallible }) {
 			return
 		}
-		v := append(expr.Evaluate(args, &expr.Frame{}), value.IntValue(1))
+		v := append(expr.Evaluate(args, &expr.Frame{}), value.NewInt(1))
 		if v[2].Int() == 0 {
 			return
 		}

@@ -17,16 +17,16 @@ import (
 	"interleave/txnproto"
 )
 
-// join is one in the from clause.
-type join struct {
-	on    []nodes.Node
-	outer bool
-	at    int // the part that it adds
+// joinItem is one in the from clause.
+type joinItem struct {
+	on       []nodes.Node
+	outer    bool
+	relation int // the part that it adds
 }
 
 // from makes the from clause ready.
-func (c *Compiler) from(l *nodes.List) []join {
-	var joins []join
+func (c *Compiler) from(l *nodes.List) []joinItem {
+	var joins []joinItem
 	if l != nil {
 		for _, n := range l.Items {
 			joins = append(joins, c.fromItem(n)...)
@@ -35,72 +35,72 @@ func (c *Compiler) from(l *nodes.List) []join {
 	return joins
 }
 
-func (c *Compiler) fromItem(n nodes.Node) []join {
-	if len(c.binder.scope.parts) >= storage.MaxFromItems {
-		c.Beyond("from", fmt.Sprintf("a FROM clause with more than %d tables", storage.MaxFromItems))
+func (c *Compiler) fromItem(n nodes.Node) []joinItem {
+	if len(c.binder.scope.relations) >= storage.MaxFromItems {
+		c.Unsupported("from", fmt.Sprintf("a FROM clause with more than %d tables", storage.MaxFromItems))
 	}
 	switch n := n.(type) {
 	case *nodes.RangeVar:
 		if e := c.cteNamed(n); e != nil {
-			return []join{{at: c.addCTE(e, n)}}
+			return []joinItem{{relation: c.addCTE(e, n)}}
 		}
-		return []join{{at: c.AddTable(n)}}
+		return []joinItem{{relation: c.AddTable(n)}}
 	case *nodes.JoinExpr:
-		return c.joinOf(n)
+		return c.joinExpr(n)
 	case *nodes.RangeFunction:
-		return []join{{at: c.addFunction(n)}}
+		return []joinItem{{relation: c.addFunction(n)}}
 	case *nodes.RangeSubselect:
 		reads := c.subqueryReads()
-		q, heads := c.nested(c.binder.scope.around).Query(n.Subquery.(*nodes.SelectStmt))
-		p := &Part{Name: n.Alias.Aliasname, Query: q, Derived: c.derive(n, q, reads)}
-		p.Columns = c.derivedColumns(p.Name, q, heads, n.Alias.Colnames)
-		c.binder.scope.parts = append(c.binder.scope.parts, p)
-		return []join{{at: len(c.binder.scope.parts) - 1}}
+		q, columnNames := c.nested(c.binder.scope.outer).Query(n.Subquery.(*nodes.SelectStmt))
+		p := &Relation{Name: n.Alias.Aliasname, Query: q, Derived: c.derivedTable(n, q, reads)}
+		p.Columns = c.derivedColumns(p.Name, q, columnNames, n.Alias.Colnames)
+		c.binder.scope.relations = append(c.binder.scope.relations, p)
+		return []joinItem{{relation: len(c.binder.scope.relations) - 1}}
 	}
-	c.Beyond("from", "this kind of FROM clause")
+	c.Unsupported("from", "this kind of FROM clause")
 	return nil
 }
 
 // derivedColumns describes the result of q as the columns of a FROM item.
-func (c *Compiler) derivedColumns(item string, q *Query, heads []string, aliases *nodes.List) []partColumn {
-	if aliases.Len() > len(heads) {
-		c.Fail(diag.InvalidConflict, item, "%q has %d columns available but %d columns specified", item, len(heads), aliases.Len())
+func (c *Compiler) derivedColumns(item string, q *Query, columnNames []string, aliases *nodes.List) []relationColumn {
+	if aliases.Len() > len(columnNames) {
+		c.Fail(diag.InvalidConflict, item, "%q has %d columns available but %d columns specified", item, len(columnNames), aliases.Len())
 	}
-	if q != nil && (q.Grouped || q.Limit != nil || len(q.Parts) == 0) { // MySQL merges other queries into the outer one
+	if q != nil && (q.Grouped || q.Limit != nil || len(q.Relations) == 0) { // MySQL merges other queries into the outer one
 		q.RoundQuotients()
 	}
-	columns := make([]partColumn, len(heads))
-	for i, name := range heads {
+	columns := make([]relationColumn, len(columnNames))
+	for i, name := range columnNames {
 		if i < aliases.Len() {
 			name = ast.Names(aliases)[i]
 		}
-		columns[i] = partColumn{name, q.kind(i), q.Column(i)}
+		columns[i] = relationColumn{name, q.kind(i), q.Column(i)}
 	}
 	return columns
 }
 
 func (c *Compiler) AddTable(n *nodes.RangeVar) int {
-	t := c.Lookup.TableNamed(n)
-	c.uses(t, txnproto.AccessShare)
+	t := c.Lookup.Table(n)
+	c.noteTableLock(t, txnproto.AccessShare)
 	c.noteScan(t)
 	c.noteSubqueryRead(t, n)
-	t.References++
-	p := &Part{Name: t.Name, Table: t, Hint: c.indexHint(n, t)}
+	t.TimesRead++
+	p := &Relation{Name: t.Name, Table: t, Hint: c.indexHint(n, t)}
 	if n.Alias != nil {
 		p.Name = n.Alias.Aliasname
 	}
 	for i := range t.Columns {
-		p.Columns = append(p.Columns, partColumn{t.Columns[i].Name, t.Columns[i].Type.Kind, nil})
+		p.Columns = append(p.Columns, relationColumn{t.Columns[i].Name, t.Columns[i].Type.Kind, nil})
 	}
-	return c.addPart(p)
+	return c.addRelation(p)
 }
 
-func (c *Compiler) addPart(p *Part) int {
-	if slices.ContainsFunc(c.binder.scope.parts, func(other *Part) bool { return other.Name == p.Name }) {
+func (c *Compiler) addRelation(p *Relation) int {
+	if slices.ContainsFunc(c.binder.scope.relations, func(other *Relation) bool { return other.Name == p.Name }) {
 		c.Fail("42712", p.Name, "table name %q specified more than once", p.Name)
 	}
-	c.binder.scope.parts = append(c.binder.scope.parts, p)
-	return len(c.binder.scope.parts) - 1
+	c.binder.scope.relations = append(c.binder.scope.relations, p)
+	return len(c.binder.scope.relations) - 1
 }
 
 func (c *Compiler) addFunction(n *nodes.RangeFunction) int {
@@ -111,9 +111,9 @@ func (c *Compiler) addFunction(n *nodes.RangeFunction) int {
 	}
 	unnest := column == "unnest" && call.Args.Len() == 1
 	if !unnest && (column != "generate_series" || call.Args.Len() < 2 || call.Args.Len() > 3) {
-		c.Beyond("from", "a function in FROM other than generate_series or unnest")
+		c.Unsupported("from", "a function in FROM other than generate_series or unnest")
 	}
-	p := &Part{Name: column}
+	p := &Relation{Name: column}
 	if n.Alias != nil {
 		p.Name, column = n.Alias.Aliasname, n.Alias.Aliasname
 		if n.Alias.Colnames.Len() > 0 {
@@ -123,36 +123,36 @@ func (c *Compiler) addFunction(n *nodes.RangeFunction) int {
 	if unnest {
 		return c.addUnnest(p, column, call.Args.Items[0])
 	}
-	for _, a := range c.Exprs.List(call.Args) {
-		if a.Parts != 0 {
-			c.Beyond("generate_series", "generate_series over another table's columns")
+	for _, a := range c.Exprs.CompileList(call.Args) {
+		if a.Relations != 0 {
+			c.Unsupported("generate_series", "generate_series over another table's columns")
 		}
-		p.Series = append(p.Series, expr.Typed(a, expr.Fixed(value.IntValue(0)))[0])
+		p.Series = append(p.Series, expr.CoerceLiterals(a, expr.LiteralValue(value.NewInt(0)))[0])
 	}
-	p.Columns = []partColumn{{column, value.Int, nil}}
-	return c.addPart(p)
+	p.Columns = []relationColumn{{column, value.Int, nil}}
+	return c.addRelation(p)
 }
 
 // addUnnest adds unnest(array) to the FROM clause.
-func (c *Compiler) addUnnest(p *Part, column string, array nodes.Node) int {
+func (c *Compiler) addUnnest(p *Relation, column string, array nodes.Node) int {
 	elements, _ := c.Exprs.ArrayElements(array)
 	c.RefuseIf(len(elements) == 0, "unnest", "unnest of a value other than a non-empty ARRAY[…] or '{…}'")
-	c.Caveat(diag.OnInnoDB|diag.OnSQLite, "unnest is accepted here, but only PostgreSQL has it")
+	c.Caveat(diag.InnoDB|diag.SQLite, "unnest is accepted here, but only PostgreSQL has it")
 	p.Query = &Query{}
-	for _, e := range expr.Typed(c.nested(c.binder.scope.around).Exprs.List(&nodes.List{Items: elements})...) {
-		p.Query.Values = append(p.Query.Values, []*expr.Expression{e})
+	for _, e := range expr.CoerceLiterals(c.nested(c.binder.scope.outer).Exprs.CompileList(&nodes.List{Items: elements})...) {
+		p.Query.Values = append(p.Query.Values, []*expr.Expr{e})
 	}
 	c.build.CheckValues(p.Query.Values)
 	p.Columns = c.derivedColumns(p.Name, p.Query, []string{column}, nil)
-	return c.addPart(p)
+	return c.addRelation(p)
 }
 
-func (c *Compiler) joinOf(n *nodes.JoinExpr) []join {
+func (c *Compiler) joinExpr(n *nodes.JoinExpr) []joinItem {
 	joins := c.fromItem(n.Larg)
-	before := len(c.binder.scope.parts)
+	before := len(c.binder.scope.relations)
 	right := c.fromItem(n.Rarg)
 	if len(right) > 1 {
-		c.Beyond("join", "a parenthesized join")
+		c.Unsupported("join", "a parenthesized join")
 	}
 	j := &right[0]
 	j.outer = n.Jointype == nodes.JOIN_LEFT
@@ -161,11 +161,11 @@ func (c *Compiler) joinOf(n *nodes.JoinExpr) []join {
 	}
 	if n.UsingClause != nil {
 		for _, name := range ast.Names(n.UsingClause) {
-			at := slices.IndexFunc(c.binder.scope.parts[:before], func(p *Part) bool { return p.Column(name) >= 0 })
-			if at < 0 || c.binder.scope.parts[before].Column(name) < 0 {
+			at := slices.IndexFunc(c.binder.scope.relations[:before], func(p *Relation) bool { return p.Column(name) >= 0 })
+			if at < 0 || c.binder.scope.relations[before].Column(name) < 0 {
 				c.Fail(diag.UndefinedColumn, name, "column %q specified in USING clause does not exist in both tables", name)
 			}
-			j.on = append(j.on, ast.Equality(ast.Qualified(c.binder.scope.parts[at].Name, name), ast.Qualified(c.binder.scope.parts[before].Name, name)))
+			j.on = append(j.on, ast.Equality(ast.Qualified(c.binder.scope.relations[at].Name, name), ast.Qualified(c.binder.scope.relations[before].Name, name)))
 		}
 	}
 	return append(joins, right...)
@@ -180,9 +180,9 @@ func (c *Compiler) indexHint(n *nodes.RangeVar, t *catalog.Table) func(*catalog.
 	restricted := false
 	for _, hint := range c.DB.Parsed.Hints[n] {
 		if hint.Ignore {
-			ignored = append(ignored, c.hinted(t, hint)...)
+			ignored = append(ignored, c.hintedIndexes(t, hint)...)
 		} else {
-			used, restricted = append(used, c.hinted(t, hint)...), true
+			used, restricted = append(used, c.hintedIndexes(t, hint)...), true
 		}
 	}
 	return func(x *catalog.Index) bool {
@@ -190,8 +190,8 @@ func (c *Compiler) indexHint(n *nodes.RangeVar, t *catalog.Table) func(*catalog.
 	}
 }
 
-// hinted resolves a hint's names. MySQL names an unnamed index after its first column.
-func (c *Compiler) hinted(t *catalog.Table, hint sqlgrammar.IndexHint) (found []*catalog.Index) {
+// hintedIndexes resolves a hint's names. MySQL names an unnamed index after its first column.
+func (c *Compiler) hintedIndexes(t *catalog.Table, hint sqlgrammar.IndexHint) (found []*catalog.Index) {
 	all := append([]*catalog.Index{&t.Key}, t.Indexes...)
 	for _, name := range hint.Indexes {
 		at := slices.IndexFunc(all, func(x *catalog.Index) bool {
@@ -218,14 +218,14 @@ type DerivedTable struct {
 	CTE        *CTE // nil for a subquery
 }
 
-// derive describes a derived table, or returns nil in other dialects. reads is the number of the
+// derivedTable describes a derived table, or returns nil in other dialects. reads is the number of the
 // statement's subquery reads that precede it.
-func (c *Compiler) derive(n nodes.Node, q *Query, reads int) *DerivedTable {
-	if !c.DB.Rules.MergesDerivedTables || c.prepared == nil {
+func (c *Compiler) derivedTable(n nodes.Node, q *Query, reads int) *DerivedTable {
+	if !c.DB.Rules.MergesDerivedTables || c.info == nil {
 		return nil
 	}
-	c.prepared.Subqueries.markDerived(reads, !q.Mergeable())
-	return &DerivedTable{Node: n, Query: q, Correlated: reachesOut(q)}
+	c.info.Subqueries.markDerived(reads, !q.Mergeable())
+	return &DerivedTable{Node: n, Query: q, Correlated: isCorrelated(q)}
 }
 
 // deriveCTE is derive for a reference to a WITH query.

@@ -16,12 +16,12 @@ func (q *Query) useIndexOrder(limited bool) {
 		return
 	}
 	q.PlainSort = true
-	q.Sorted = first.Path.SortedBy(q.Sort, first.Part)
+	q.Sorted = first.Path.SortedBy(q.Sort, first.Relation)
 	if first.Path.Ordered = q.Sorted; q.Sorted || !limited || first.Path.Score() > 0 {
 		return
 	}
 	for _, x := range first.Path.Table.Indexes {
-		if p := (&Path{Table: x.Table, Index: x, Ordered: true}); x.Where == nil && q.Parts[first.Part].allows(x) && p.SortedBy(q.Sort, first.Part) {
+		if p := (&Path{Table: x.Table, Index: x, Ordered: true}); x.Where == nil && q.Relations[first.Relation].allows(x) && p.SortedBy(q.Sort, first.Relation) {
 			first.Path, q.Sorted = p, true
 			return
 		}
@@ -29,14 +29,14 @@ func (q *Query) useIndexOrder(limited bool) {
 }
 
 // SortedBy reports whether the path yields the rows of a part in an order, provided InOrder holds.
-func (p *Path) SortedBy(sort []Sorting, at int) bool {
+func (p *Path) SortedBy(sort []SortKey, at int) bool {
 	columns, determined := p.Index.Columns, p.Index.Primary()
 	if !p.Index.Unique && p.Table.Key.Direct { // equal entries are in primary-key order
 		columns, determined = slices.Concat(columns, p.Table.Key.Columns), true
 	}
 	next := 0
 	for _, s := range sort {
-		if s.Down || s.By.Parts != 1<<at || s.By.Outside {
+		if s.Descending || s.By.Relations != 1<<at || s.By.Correlated {
 			return false
 		}
 		is := func(i int) bool { return s.By.Origin == &p.Table.Columns[columns[i]].Attribute }
@@ -49,8 +49,8 @@ func (p *Path) SortedBy(sort []Sorting, at int) bool {
 			}
 			return false
 		}
-		bounded := next < len(p.Equal) && !slices.Contains(p.Equal[next], IsNull) || next == len(p.Equal) && (p.Low != nil || p.High != nil)
-		if !is(next) || !s.NullFirst && !bounded && !s.By.Origin.NotNull {
+		bounded := next < len(p.Equal) && !slices.Contains(p.Equal[next], NullKey) || next == len(p.Equal) && (p.Low != nil || p.High != nil)
+		if !is(next) || !s.NullsFirst && !bounded && !s.By.Origin.NotNull {
 			return false
 		}
 		next++
@@ -65,15 +65,15 @@ func (q *Query) InOrder(f *expr.Frame) bool {
 		return false
 	}
 	x := q.Steps[0].Path.Index
-	byRow := func(s Sorting) bool { return s.By.Origin == &x.Table.Columns[x.Table.Key.Columns[0]].Attribute }
-	if !x.Unique && len(x.Table.Short) > 0 && len(x.Table.Key.Columns) > 0 && slices.ContainsFunc(q.Sort, byRow) {
+	byRow := func(s SortKey) bool { return s.By.Origin == &x.Table.Columns[x.Table.Key.Columns[0]].Attribute }
+	if !x.Unique && len(x.Table.ShortIDs) > 0 && len(x.Table.Key.Columns) > 0 && slices.ContainsFunc(q.Sort, byRow) {
 		return false
 	}
 	if x.Ordered() || q.Steps[0].Path.avoidsTies(f) {
 		return true
 	}
 	if q.Limit != nil {
-		f.Run.Caveat("index " + x.Name + " no longer keeps all its keys in order, so ORDER BY … LIMIT " +
+		f.Env.Caveat("index " + x.Name + " no longer keeps all its keys in order, so ORDER BY … LIMIT " +
 			"reads and sorts its whole range; a real server does not, and is faster")
 	}
 	return false
@@ -82,10 +82,10 @@ func (q *Query) InOrder(f *expr.Frame) bool {
 // avoidsTies reports whether the path fixes the index's first column at a value whose entries are
 // still in order, as the pending jobs of a queue often are when the finished ones are not.
 func (p *Path) avoidsTies(f *expr.Frame) bool {
-	if p.Index.Narrow || len(p.Equal) == 0 || len(p.Equal[0]) != 1 || !p.Equal[0][0].Certain {
+	if p.Index.Narrow || len(p.Equal) == 0 || len(p.Equal[0]) != 1 || !p.Equal[0][0].Infallible {
 		return false
 	}
-	v, ok := p.Index.Fit(0, p.Equal[0][0].Eval(f))
+	v, ok := p.Index.SearchKey(0, p.Equal[0][0].Eval(f))
 	return ok && !p.Index.Labels.MayTie(p.Index.Folded([]value.Value{v})[0])
 }
 
@@ -99,18 +99,18 @@ type topN struct {
 // findTopN sets q.topN if there is one. REQUIRES: the sort keys are plain columns.
 func (q *Query) findTopN() {
 	first := &q.Steps[0]
-	if first.Path == nil || first.Path.Exact() {
+	if first.Path == nil || first.Path.IsUniqueLookup() {
 		return
 	}
-	t, backward := first.Path.Table, q.Sort[0].Down
-	var ascending, withoutNulls []Sorting
+	t, backward := first.Path.Table, q.Sort[0].Descending
+	var ascending, withoutNulls []SortKey
 	var columns uint64
 	for _, s := range q.Sort {
-		if s.Down != backward {
+		if s.Descending != backward {
 			return
 		}
-		ascending = append(ascending, Sorting{By: s.By, NullFirst: s.NullFirst != backward})
-		withoutNulls = append(withoutNulls, Sorting{By: s.By, NullFirst: true})
+		ascending = append(ascending, SortKey{By: s.By, NullsFirst: s.NullsFirst != backward})
+		withoutNulls = append(withoutNulls, SortKey{By: s.By, NullsFirst: true})
 		for at := range t.Columns {
 			if s.By.Origin == &t.Columns[at].Attribute {
 				columns |= 1 << min(at, catalog.MaxUsedColumn)
@@ -118,10 +118,10 @@ func (q *Query) findTopN() {
 		}
 	}
 	for _, p := range slices.Concat([]*Path{first.Path}, first.Candidates) {
-		if p.Score() < first.Path.Score() && p.Index.Where == nil || !p.SortedBy(withoutNulls, first.Part) {
+		if p.Score() < first.Path.Score() && p.Index.Where == nil || !p.SortedBy(withoutNulls, first.Relation) {
 			continue
 		}
-		if p.SortedBy(ascending, first.Part) {
+		if p.SortedBy(ascending, first.Relation) {
 			columns = 0
 		}
 		ordered := *p

@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// StatementInfo is what planning records about a statement as a whole, including its subqueries.
-type StatementInfo struct {
+// Info is what planning records about a statement as a whole, including its subqueries.
+type Info struct {
 	Tables     []tableLock // the tables that it names
 	Scans      []TableScan
 	Modifying  []*CTE // the data-modifying queries of its WITH clause
@@ -28,12 +28,12 @@ type tableLock struct {
 	Mode  txnproto.NamedLock
 }
 
-// uses records that the statement locks t.
-func (c *Compiler) uses(t *catalog.Table, mode txnproto.NamedLock) {
-	if c.prepared == nil {
+// noteTableLock records that the statement locks t.
+func (c *Compiler) noteTableLock(t *catalog.Table, mode txnproto.NamedLock) {
+	if c.info == nil {
 		return
 	}
-	tables := &c.prepared.Tables
+	tables := &c.info.Tables
 	if at := slices.IndexFunc(*tables, func(l tableLock) bool { return l.Table == t }); at >= 0 {
 		(*tables)[at].Mode = max((*tables)[at].Mode, mode)
 		return
@@ -51,8 +51,8 @@ type TableScan struct {
 }
 
 func (c *Compiler) noteScan(t *catalog.Table) {
-	if c.prepared != nil && c.DB.Rules.HidesOwnWrites {
-		c.prepared.Scans = append(c.prepared.Scans, TableScan{t, c.owner})
+	if c.info != nil && c.DB.Rules.HidesOwnWrites {
+		c.info.Scans = append(c.info.Scans, TableScan{t, c.owner})
 	}
 }
 
@@ -79,17 +79,17 @@ type scalarSubquery struct {
 }
 
 func (c *Compiler) noteSubqueryRead(t *catalog.Table, n *nodes.RangeVar) {
-	if _, inside := c.owner.(*nodes.SubLink); inside && c.prepared != nil {
+	if _, inside := c.owner.(*nodes.SubLink); inside && c.info != nil {
 		aliased := n.Alias != nil && n.Alias.Aliasname != t.Name
-		c.prepared.Subqueries.Reads = append(c.prepared.Subqueries.Reads, SubqueryRead{Table: t, Aliased: aliased})
+		c.info.Subqueries.Reads = append(c.info.Subqueries.Reads, SubqueryRead{Table: t, Aliased: aliased})
 	}
 }
 
 func (c *Compiler) subqueryReads() int {
-	if c.prepared == nil {
+	if c.info == nil {
 		return 0
 	}
-	return len(c.prepared.Subqueries.Reads)
+	return len(c.info.Subqueries.Reads)
 }
 
 // markDerived records that the reads from the given number on are inside a derived table.
@@ -99,8 +99,8 @@ func (s *subqueries) markDerived(from int, materialized bool) {
 	}
 }
 
-func (c *Compiler) noteScalarSubquery(e *expr.Expression, n nodes.Node, q *Query) {
-	if e.Subquery = q; !e.Outside && c.prepared != nil {
-		c.prepared.Subqueries.Scalars = append(c.prepared.Subqueries.Scalars, scalarSubquery{n, q})
+func (c *Compiler) noteScalarSubquery(e *expr.Expr, n nodes.Node, q *Query) {
+	if e.Subquery = q; !e.Correlated && c.info != nil {
+		c.info.Subqueries.Scalars = append(c.info.Subqueries.Scalars, scalarSubquery{n, q})
 	}
 }

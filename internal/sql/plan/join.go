@@ -21,45 +21,45 @@ type joinPlanner struct {
 }
 
 // plan decides in which order the parts are looked up, and how.
-func (c *joinPlanner) plan(q *Query, joins []join, where nodes.Node) {
+func (c *joinPlanner) plan(q *Query, joins []joinItem, where nodes.Node) {
 	conditions := ast.Conjuncts(where)
 	for i := range conditions {
 		joins, conditions[i] = c.queries.semiJoin(joins, conditions[i])
 	}
-	q.Parts = c.binder.scope.parts
+	q.Relations = c.binder.scope.relations
 	var bounds []Bound
 	var outer uint64
 	for _, j := range joins {
 		if j.outer {
-			outer |= 1 << j.at
+			outer |= 1 << j.relation
 		} else {
 			conditions = append(conditions, j.on...)
 		}
 	}
-	var locking []*expr.Expression // PostgreSQL tests cheaper conditions first
+	var locking []*expr.Expr // PostgreSQL tests cheaper conditions first
 	for _, n := range conditions {
 		calls := c.build.Advisory.Calls()
 		e, before := c.exprs.Condition(n), len(bounds)
 		if c.build.Advisory.Calls() > calls {
 			locking = append(locking, e)
 		} else {
-			q.All = append(q.All, e)
+			q.Conditions = append(q.Conditions, e)
 		}
 		for _, b := range c.bounds(n) {
-			if outer&(1<<b.Part) == 0 {
+			if outer&(1<<b.Relation) == 0 {
 				bounds = append(bounds, b)
 			}
 		}
-		q.Residual = q.Residual || (e.Parts != 0 || e.Outside) && (len(bounds) == before || !isComparison(n))
+		q.Residual = q.Residual || (e.Relations != 0 || e.Correlated) && (len(bounds) == before || !isComparison(n))
 	}
-	q.All, q.Bounds = append(q.All, locking...), bounds
+	q.Conditions, q.Bounds = append(q.Conditions, locking...), bounds
 	var known uint64
 	left := slices.Clone(joins)
 	for len(left) > 0 {
-		next, best, most := 0, (*Path)(nil), -1
+		next, best, bestScore := 0, (*Path)(nil), -1
 		for i, j := range left {
-			p := q.Parts[j.at]
-			if j.outer && i > 0 || slices.ContainsFunc(left[:i], func(j join) bool { return j.outer }) {
+			p := q.Relations[j.relation]
+			if j.outer && i > 0 || slices.ContainsFunc(left[:i], func(j joinItem) bool { return j.outer }) {
 				break // an outer join has its place
 			}
 			own := bounds
@@ -71,26 +71,26 @@ func (c *joinPlanner) plan(q *Query, joins []join, where nodes.Node) {
 			}
 			w, score := (*Path)(nil), 60
 			if p.Table != nil {
-				w, score = PathTo(p, j.at, own, known)
+				w, score = BestPath(p, j.relation, own, known)
 			}
-			if score > most {
-				next, best, most = i, w, score
+			if score > bestScore {
+				next, best, bestScore = i, w, score
 			}
 		}
 		j := left[next]
 		left = slices.Delete(left, next, next+1)
-		known |= 1 << j.at
-		s := Step{Part: j.at, Path: best, Outer: j.outer}
+		known |= 1 << j.relation
+		s := Step{Relation: j.relation, Path: best, Outer: j.outer}
 		if best != nil && best.Score() == 0 {
 			if !j.outer {
-				s.Arms = c.armPaths(j.at, conditions, known&^(1<<j.at))
+				s.Arms = c.armPaths(j.relation, conditions, known&^(1<<j.relation))
 			}
 			if s.Arms == nil {
-				c.checkTableScan(j.at, conditions)
+				c.checkTableScan(j.relation, conditions)
 			}
 		}
 		if len(joins) == 1 && best != nil {
-			s.Candidates = PathsTo(q.Parts[j.at], j.at, bounds, 0)
+			s.Candidates = CandidatePaths(q.Relations[j.relation], j.relation, bounds, 0)
 		}
 		if j.outer {
 			for _, n := range j.on {
@@ -99,14 +99,14 @@ func (c *joinPlanner) plan(q *Query, joins []join, where nodes.Node) {
 		}
 		q.Steps = append(q.Steps, s)
 	}
-	for _, e := range q.All {
-		if e.Parts == 0 {
-			q.First = append(q.First, e)
+	for _, e := range q.Conditions {
+		if e.Relations == 0 {
+			q.ConstantConditions = append(q.ConstantConditions, e)
 			continue
 		}
 		known = 0
 		for i := range q.Steps {
-			if known |= 1 << q.Steps[i].Part; e.Parts&^known == 0 {
+			if known |= 1 << q.Steps[i].Relation; e.Relations&^known == 0 {
 				q.Steps[i].Filters = append(q.Steps[i].Filters, e)
 				break
 			}
@@ -133,7 +133,7 @@ func (c *joinPlanner) armPaths(at int, conditions []nodes.Node, known uint64) []
 		}
 		var paths []*Path
 		for _, bounds := range c.arms(or) {
-			if p, score := PathTo(c.binder.scope.parts[at], at, bounds, known); score > 0 {
+			if p, score := BestPath(c.binder.scope.relations[at], at, bounds, known); score > 0 {
 				paths = append(paths, p)
 			}
 		}

@@ -18,15 +18,15 @@ import (
 
 // locksUnordered reports whether q can wait for several rows in an order that it leaves open.
 func (q *Query) locksUnordered() bool {
-	if q.Limit != nil && q.Offset == nil && q.Limit.IsConstant() && value.Equal(q.Limit.Eval(nil), value.IntValue(1)) {
+	if q.Limit != nil && q.Offset == nil && q.Limit.IsConstant() && value.Equal(q.Limit.Eval(nil), value.NewInt(1)) {
 		return false
 	}
 	waits, lockedInOrder, allInOrder := q.Advisory, !q.Advisory || len(q.Sort) > 0, true
 	for i := range q.Steps {
 		s := &q.Steps[i]
 		sorted := s.Path != nil && q.sortsByKey(s, i == 0)
-		allInOrder = allInOrder && (sorted || s.Path != nil && s.Path.Single())
-		if l := q.Locks[s.Part]; l != nil && l.Wait == txnproto.WaitBlock {
+		allInOrder = allInOrder && (sorted || s.Path != nil && s.Path.IsSingleRow())
+		if l := q.Locks[s.Relation]; l != nil && l.Wait == txnproto.WaitBlock {
 			waits, lockedInOrder = true, lockedInOrder && sorted
 		}
 	}
@@ -39,9 +39,11 @@ func (q *Query) sortsByKey(s *Step, first bool) bool {
 	t := s.Path.Table
 	open := func(at int) bool {
 		if i := slices.Index(s.Path.Index.Columns, at); first && i >= 0 && i < len(s.Path.Equal) && len(s.Path.Equal[i]) == 1 {
-			return s.Path.Equal[i][0] == IsNull
+			return s.Path.Equal[i][0] == NullKey
 		}
-		return !slices.ContainsFunc(q.Sort, func(by Sorting) bool { return by.By.Parts == 1<<s.Part && by.By.Origin == &t.Columns[at].Attribute })
+		return !slices.ContainsFunc(q.Sort, func(by SortKey) bool {
+			return by.By.Relations == 1<<s.Relation && by.By.Origin == &t.Columns[at].Attribute
+		})
 	}
 	covered := func(x *catalog.Index) bool {
 		return x.Unique && x.Where == nil && len(x.Columns) > 0 && !slices.ContainsFunc(x.Columns, open)
@@ -63,7 +65,7 @@ func orderingKey(t *catalog.Table) []int {
 // LockOrder lists the sort keys to add for the rows that q locks. It returns "" if a table has no key.
 func (q *Query) LockOrder(quote func(name string) string) string {
 	var keys []string
-	for at, p := range q.Parts {
+	for at, p := range q.Relations {
 		if q.Locks[at] == nil {
 			continue
 		}
@@ -71,12 +73,12 @@ func (q *Query) LockOrder(quote func(name string) string) string {
 		if key == nil {
 			return ""
 		}
-		if slices.ContainsFunc(q.Parts, func(o *Part) bool { return o != p && !o.Hidden }) {
+		if slices.ContainsFunc(q.Relations, func(o *Relation) bool { return o != p && !o.Hidden }) {
 			qualifier = quote(p.Name) + "."
 		}
 		for _, i := range key {
 			column := &p.Table.Columns[i].Attribute
-			if !slices.ContainsFunc(q.Sort, func(s Sorting) bool { return s.By.Parts == 1<<at && s.By.Origin == column }) {
+			if !slices.ContainsFunc(q.Sort, func(s SortKey) bool { return s.By.Relations == 1<<at && s.By.Origin == column }) {
 				keys = append(keys, qualifier+quote(column.Name))
 			}
 		}
@@ -91,7 +93,7 @@ func (q *Query) OrderingAdvice() string {
 		return "order it by the key of its advisory locks"
 	case keys == "":
 		return "give the table a primary key, and lock the rows in its order"
-	case q.Changes:
+	case q.IsWriteSearch:
 		mode := "UPDATE"
 		if q.Locks[0].Strength == txnproto.ForNoKeyUpdate {
 			mode = "NO KEY UPDATE"
@@ -104,14 +106,14 @@ func (q *Query) OrderingAdvice() string {
 	}
 }
 
-func (m *Changing) OrderingAdvice() string {
+func (m *Write) OrderingAdvice() string {
 	return "order its query by the keys that it inserts into " + m.Table.Name
 }
 
 // InsertsUnordered reports whether an insert takes its rows from tables, in no specified order.
-func (m *Changing) InsertsUnordered() bool {
+func (m *Write) InsertsUnordered() bool {
 	q := m.Query
-	return len(q.Sort) == 0 && slices.ContainsFunc(q.Parts, func(p *Part) bool { return p.Table != nil })
+	return len(q.Sort) == 0 && slices.ContainsFunc(q.Relations, func(p *Relation) bool { return p.Table != nil })
 }
 
 // PostgreSQL turns the subquery of IN or EXISTS, or one in FROM, into a join. As the inner side of a
@@ -135,7 +137,7 @@ func (c *Compiler) mayRescan(q *Query) bool {
 			return false
 		}
 	}
-	for at, p := range q.Parts {
+	for at, p := range q.Relations {
 		if q.Limit != nil && q.Locks[at] != nil && p.Table == c.target {
 			return true
 		}
@@ -152,5 +154,5 @@ func (q *Query) LimitsUnordered() bool {
 	if q.Limit == nil || q.Grouped || len(q.Steps) == 0 || q.Steps[0].Path == nil {
 		return false
 	}
-	return !q.Steps[0].Path.Single() && !q.sortsByKey(&q.Steps[0], true)
+	return !q.Steps[0].Path.IsSingleRow() && !q.sortsByKey(&q.Steps[0], true)
 }

@@ -13,7 +13,7 @@ import (
 // implies reports whether the conditions on a part include all those of a partial index.
 func implies(bounds []Bound, at int, x *catalog.Index) bool {
 	for _, n := range ast.Conjuncts(x.WhereTree) {
-		if !slices.ContainsFunc(bounds, func(b Bound) bool { return b.Part == at && sameCondition(b.condition, n) }) {
+		if !slices.ContainsFunc(bounds, func(b Bound) bool { return b.Relation == at && sameCondition(b.condition, n) }) {
 			return false
 		}
 	}

@@ -18,32 +18,32 @@ type Path struct {
 	Index *catalog.Index // &table.key: the rows themselves
 	// Equal has for the index's first columns the values that they can have; low and high are
 	// the bounds of the next.
-	Equal     [][]*expr.Expression
+	Equal     [][]*expr.Expr
 	Low, High *Bound
 	Ordered   bool // the query relies on the order of the index
 	Backward  bool // in descending order
 	Noted     bool // see NoteAccess
 }
 
-// PathTo returns the best way to the rows of a part, when the rows of the parts in known are
+// BestPath returns the best way to the rows of a part, when the rows of the parts in known are
 // known, and how good it is.
-func PathTo(p *Part, at int, bounds []Bound, known uint64) (*Path, int) {
-	best, most := &Path{Table: p.Table, Index: &p.Table.Key}, 0
-	for _, w := range PathsTo(p, at, bounds, known) {
-		if score := w.Score(); score > most {
-			best, most = w, score
+func BestPath(p *Relation, at int, bounds []Bound, known uint64) (*Path, int) {
+	best, bestScore := &Path{Table: p.Table, Index: &p.Table.Key}, 0
+	for _, w := range CandidatePaths(p, at, bounds, known) {
+		if score := w.Score(); score > bestScore {
+			best, bestScore = w, score
 		}
 	}
-	return best, most
+	return best, bestScore
 }
 
-// PathsTo returns a path for each index that can be used, the primary key first.
-func PathsTo(p *Part, at int, bounds []Bound, known uint64) []*Path {
+// CandidatePaths returns a path for each index that can be used, the primary key first.
+func CandidatePaths(p *Relation, at int, bounds []Bound, known uint64) []*Path {
 	usable := func(column int, ops ...string) *Bound {
 		for i := range bounds {
 			b := &bounds[i]
-			if b.Part == at && b.Column == column && slices.Contains(ops, b.Op) &&
-				!slices.ContainsFunc(b.Values, func(e *expr.Expression) bool { return e.Parts&^known != 0 }) {
+			if b.Relation == at && b.Column == column && slices.Contains(ops, b.Op) &&
+				!slices.ContainsFunc(b.Values, func(e *expr.Expr) bool { return e.Relations&^known != 0 }) {
 				return b
 			}
 		}
@@ -69,13 +69,13 @@ func PathsTo(p *Part, at int, bounds []Bound, known uint64) []*Path {
 }
 
 // allows reports whether the part's index hint permits an index.
-func (p *Part) allows(x *catalog.Index) bool { return p.Hint == nil || p.Hint(x) }
+func (p *Relation) allows(x *catalog.Index) bool { return p.Hint == nil || p.Hint(x) }
 
 // Score estimates how selective a path is; 0: it reads the whole table.
 func (p *Path) Score() int {
 	score, perBound := 0, 10
 	switch {
-	case p.Exact():
+	case p.IsUniqueLookup():
 		score = 100
 	case len(p.Equal) == 1 && p.findsNulls(): // nulls are rarely selective
 		score, perBound = 6, 4
@@ -95,79 +95,79 @@ func (p *Path) Score() int {
 	return score
 }
 
-// Exact reports whether the path leads to single rows by their keys.
-func (p *Path) Exact() bool {
+// IsUniqueLookup reports whether the path leads to single rows by their keys.
+func (p *Path) IsUniqueLookup() bool {
 	return p.Index.Unique && len(p.Equal) == len(p.Index.Columns) && len(p.Equal) > 0 && !p.findsNulls()
 }
 
-// Unbounded reports whether the path reads its whole index.
-func (p *Path) Unbounded() bool { return len(p.Equal) == 0 && p.Low == nil && p.High == nil }
+// IsUnbounded reports whether the path reads its whole index.
+func (p *Path) IsUnbounded() bool { return len(p.Equal) == 0 && p.Low == nil && p.High == nil }
 
-// Sequential reports whether the path is a sequential scan.
-func (p *Path) Sequential() bool { return p.Index.Primary() && p.Unbounded() && !p.Ordered }
+// IsSequential reports whether the path is a sequential scan.
+func (p *Path) IsSequential() bool { return p.Index.Primary() && p.IsUnbounded() && !p.Ordered }
 
-// Intervals returns the keys to read, in their order.
-func (p *Path) Intervals(f *expr.Frame) []storage.KeyRange {
+// KeyRanges returns the keys to read, in their order.
+func (p *Path) KeyRanges(f *expr.Frame) []storage.KeyRange {
 	if len(p.Equal) == 0 {
-		return p.ranged(f, nil, nil)
+		return p.appendRange(f, nil, nil)
 	}
 	var all []storage.KeyRange
-	p.each(f, nil, func(values []value.Value) { all = p.ranged(f, all, values) })
+	p.eachKey(f, nil, func(values []value.Value) { all = p.appendRange(f, all, values) })
 	return storage.Disjoint(all)
 }
 
-// Single reports whether the path leads to one row at most.
-func (p *Path) Single() bool {
-	return p.Exact() && !slices.ContainsFunc(p.Equal, func(e []*expr.Expression) bool { return len(e) > 1 })
+// IsSingleRow reports whether the path leads to one row at most.
+func (p *Path) IsSingleRow() bool {
+	return p.IsUniqueLookup() && !slices.ContainsFunc(p.Equal, func(e []*expr.Expr) bool { return len(e) > 1 })
 }
 
-// Key returns the key of the one row, or entry, of a path that is single; false: there is none.
-func (p *Path) Key(f *expr.Frame) (storage.KeyRange, bool) {
+// SingleKey returns the key of the one row, or entry, of a path that is single; false: there is none.
+func (p *Path) SingleKey(f *expr.Frame) (storage.KeyRange, bool) {
 	if x := p.Index; x.Direct { // the usual case, without the allocation that a label needs
-		v, ok := p.Index.Fit(0, p.Equal[0][0].Eval(f))
+		v, ok := p.Index.SearchKey(0, p.Equal[0][0].Eval(f))
 		if !ok {
 			return storage.KeyRange{}, false
 		}
-		k := x.Start() | x.Whole56(v)
+		k := x.Start() | x.DirectOffset(v)
 		return storage.KeyRange{First: k, End: k + 1}, true
 	}
 	values := make([]value.Value, 0, len(p.Equal))
 	for i, e := range p.Equal {
-		v, ok := p.Index.Fit(i, e[0].Eval(f))
+		v, ok := p.Index.SearchKey(i, e[0].Eval(f))
 		if !ok {
 			return storage.KeyRange{}, false
 		}
 		values = append(values, v)
 	}
-	return p.Index.At(values), true
+	return p.Index.KeysOf(values), true
 }
 
-// each calls do for every combination of values.
-func (p *Path) each(f *expr.Frame, values []value.Value, do func([]value.Value)) {
+// eachKey calls do for every combination of values.
+func (p *Path) eachKey(f *expr.Frame, values []value.Value, do func([]value.Value)) {
 	if len(values) == len(p.Equal) {
 		do(values)
 		return
 	}
 	for _, e := range p.Equal[len(values)] {
-		if v, ok := p.Index.Fit(len(values), e.Eval(f)); ok || e == IsNull {
-			p.each(f, append(values[:len(values):len(values)], v), do)
+		if v, ok := p.Index.SearchKey(len(values), e.Eval(f)); ok || e == NullKey {
+			p.eachKey(f, append(values[:len(values):len(values)], v), do)
 		}
 	}
 }
 
-// ranged appends the keys with those values in the first columns, and within the bounds.
-func (p *Path) ranged(f *expr.Frame, all []storage.KeyRange, values []value.Value) []storage.KeyRange {
+// appendRange appends the keys with those values in the first columns, and within the bounds.
+func (p *Path) appendRange(f *expr.Frame, all []storage.KeyRange, values []value.Value) []storage.KeyRange {
 	r := storage.KeyRange{First: p.Index.Start(), End: p.Index.End()}
 	switch {
 	case p.Low != nil || p.High != nil:
-		low, lowOK := p.limit(p.Low, f)
-		high, highOK := p.limit(p.High, f)
+		low, lowOK := p.evalBound(p.Low, f)
+		high, highOK := p.evalBound(p.High, f)
 		if !lowOK || !highOK {
 			return all
 		}
-		r = p.Index.Within(values, low, high)
+		r = p.Index.KeysBetween(values, low, high)
 	case len(values) > 0:
-		r = p.Index.At(values)
+		r = p.Index.KeysOf(values)
 	}
 	if r.First >= r.End {
 		return all
@@ -175,35 +175,35 @@ func (p *Path) ranged(f *expr.Frame, all []storage.KeyRange, values []value.Valu
 	return append(all, r)
 }
 
-// limit evaluates a bound, and reports false if it is null. A value that the column cannot hold
+// evalBound evaluates a bound, and reports false if it is null. A value that the column cannot hold
 // widens the range: rows are tested again.
-func (p *Path) limit(b *Bound, f *expr.Frame) (catalog.Limit, bool) {
+func (p *Path) evalBound(b *Bound, f *expr.Frame) (catalog.RangeEnd, bool) {
 	if b == nil {
-		return catalog.Limit{}, true
+		return catalog.RangeEnd{}, true
 	}
 	v := b.Values[0].Eval(f)
 	t := &p.Table.Columns[b.Column].Type
 	switch {
 	case v.IsNull():
-		return catalog.Limit{}, false
+		return catalog.RangeEnd{}, false
 	case t.Kind == value.Text && v.Kind() != value.Text:
-		return catalog.Limit{}, true
+		return catalog.RangeEnd{}, true
 	case t.Kind == value.Bool:
 		v = value.Convert(v, value.Bool, t.Name)
 	case t.Kind != value.Text && v.Kind() == value.Text:
 		v = value.Convert(v, value.Numeric, "numeric")
 	}
-	w := t.Time.Exact().Convert(v)
-	if t.Pads {
+	w := t.Time.WithoutPrecision().Convert(v)
+	if t.BlankPadded {
 		w = value.TrimPadding(w)
 	}
 	if (p.Index.Direct || p.Index.Narrow) && (v.Kind() == value.Numeric || v.Kind() == value.Float) {
-		if x := v.Float(); !(math.Abs(x) < catalog.Middle) {
-			return catalog.Limit{}, true
+		if x := v.Float(); !(math.Abs(x) < catalog.ZeroOffset) {
+			return catalog.RangeEnd{}, true
 		}
 		w = value.Convert(v, value.Int, "bigint")
 	}
-	return catalog.Limit{Value: w, Open: len(b.Op) == 1 && value.Order(v, w) == 0}, true
+	return catalog.RangeEnd{Value: w, Open: len(b.Op) == 1 && value.Compare(v, w) == 0}, true
 }
 
 // Direction is the flag that the path's scans have for their order.
@@ -217,11 +217,11 @@ func (p *Path) Direction() txnproto.SQLFlags {
 func (p *Path) HasRange() bool { return p.Low != nil || p.High != nil }
 
 // ChildPath is the access path to the rows that may reference parent.
-func ChildPath(f *catalog.Reference, parent []value.Value) *Path {
+func ChildPath(f *catalog.ForeignKey, parent []value.Value) *Path {
 	var bounds []Bound
 	for i, at := range f.Columns {
-		bounds = append(bounds, Bound{Column: at, Op: "=", Values: []*expr.Expression{expr.Fixed(parent[f.Index.Columns[i]])}})
+		bounds = append(bounds, Bound{Column: at, Op: "=", Values: []*expr.Expr{expr.LiteralValue(parent[f.Index.Columns[i]])}})
 	}
-	p, _ := PathTo(&Part{Table: f.From}, 0, bounds, 0)
+	p, _ := BestPath(&Relation{Table: f.Child}, 0, bounds, 0)
 	return p
 }

@@ -20,37 +20,37 @@ func (c *Compiler) Query(n *nodes.SelectStmt) (*Query, []string) {
 	}
 	q := &Query{}
 	if n.ValuesLists != nil {
-		var heads []string
+		var columnNames []string
 		for i, l := range n.ValuesLists.Items {
-			q.Values = append(q.Values, c.Exprs.List(l.(*nodes.List)))
+			q.Values = append(q.Values, c.Exprs.CompileList(l.(*nodes.List)))
 			if len(q.Values[i]) != len(q.Values[0]) {
 				c.Fail(diag.SyntaxError, "values", "VALUES lists must all be the same length")
 			}
 		}
 		c.build.CheckValues(q.Values)
 		for i := range q.Values[0] {
-			heads = append(heads, "column"+strconv.Itoa(i+1))
+			columnNames = append(columnNames, "column"+strconv.Itoa(i+1))
 		}
-		return q, heads
+		return q, columnNames
 	}
 	c.planner.plan(q, c.from(n.FromClause), n.WhereClause)
-	groupNodes := c.groupNodes(n)
+	groupNodes := c.groupByExprs(n)
 	for _, g := range groupNodes {
-		q.Groups = append(q.Groups, c.build.Folded(c.Exprs.Expression(g).Shown()))
+		q.Groups = append(q.Groups, c.build.FoldedKey(c.Exprs.Compile(g).WithoutGuardDigits()))
 	}
 	q.Grouped = len(q.Groups) > 0
 	c.binder.aggregates = &q.Aggregates
 	advisoryCalls := c.build.Advisory.Calls()
-	heads := c.targets(q, n.TargetList, groupNodes)
+	columnNames := c.targets(q, n.TargetList, groupNodes)
 	q.Advisory = c.build.Advisory.Calls() > advisoryCalls
 	if n.HavingClause != nil {
 		q.Having, q.Grouped = c.Exprs.Condition(n.HavingClause), true
 	}
-	c.order(q, n, heads, groupNodes)
+	c.orderBy(q, n, columnNames, groupNodes)
 	c.binder.aggregates = nil
 	q.Grouped = q.Grouped || len(q.Aggregates) > 0
-	if q.Grouped && c.binder.loose && len(q.Groups) == 0 {
-		c.Fail(diag.GroupingError, c.binder.looseName, "column %q must appear in the GROUP BY clause or be used in an aggregate function", c.binder.looseName)
+	if q.Grouped && c.binder.ungrouped && len(q.Groups) == 0 {
+		c.Fail(diag.GroupingError, c.binder.firstUngrouped, "column %q must appear in the GROUP BY clause or be used in an aggregate function", c.binder.firstUngrouped)
 	}
 	if n.DistinctClause != nil {
 		q.Distinct = true
@@ -59,37 +59,37 @@ func (c *Compiler) Query(n *nodes.SelectStmt) (*Query, []string) {
 			q.folders = append(q.folders, c.build.Folder(e))
 		}
 	}
-	c.limitOf(q, n)
-	c.lockingOf(q, n)
+	c.limitClause(q, n)
+	c.lockingClause(q, n)
 	c.checkQuery(q)
-	return q, heads
+	return q, columnNames
 }
 
-func (c *Compiler) limitOf(q *Query, n *nodes.SelectStmt) {
+func (c *Compiler) limitClause(q *Query, n *nodes.SelectStmt) {
 	if n.LimitCount != nil {
-		q.Limit = c.Exprs.Expression(n.LimitCount)
+		q.Limit = c.Exprs.Compile(n.LimitCount)
 	}
 	if n.LimitOffset != nil {
-		q.Offset = c.Exprs.Expression(n.LimitOffset)
+		q.Offset = c.Exprs.Compile(n.LimitOffset)
 	}
 }
 
-// groupNodes are the trees of the group by clause, with names and numbers of the select list
+// groupByExprs are the trees of the group by clause, with names and numbers of the select list
 // resolved.
-func (c *Compiler) groupNodes(n *nodes.SelectStmt) []nodes.Node {
+func (c *Compiler) groupByExprs(n *nodes.SelectStmt) []nodes.Node {
 	if n.GroupClause == nil {
 		return nil
 	}
 	var all []nodes.Node
 	for _, g := range n.GroupClause.Items {
-		all = append(all, c.listed(n, g, true))
+		all = append(all, c.resolveSelectItem(n, g, true))
 	}
 	return all
 }
 
-// listed returns what g stands for where it is a number or, not a column of a table, a name
+// resolveSelectItem returns what g stands for where it is a number or, not a column of a table, a name
 // in the select list.
-func (c *Compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) nodes.Node {
+func (c *Compiler) resolveSelectItem(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) nodes.Node {
 	if k, ok := g.(*nodes.A_Const); ok {
 		if i, ok := k.Val.(*nodes.Integer); ok {
 			if i.Ival < 1 || int(i.Ival) > n.TargetList.Len() {
@@ -103,7 +103,7 @@ func (c *Compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) 
 		return g
 	}
 	name := ast.Names(ref.Fields)
-	if len(name) == 0 || columnsFirst && slices.ContainsFunc(c.binder.scope.parts, func(p *Part) bool { return p.Column(name[0]) >= 0 }) {
+	if len(name) == 0 || columnsFirst && slices.ContainsFunc(c.binder.scope.relations, func(p *Relation) bool { return p.Column(name[0]) >= 0 }) {
 		return g
 	}
 	for _, t := range ast.Items(n.TargetList) {
@@ -116,7 +116,7 @@ func (c *Compiler) listed(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) 
 
 // targets makes the select list ready, or what a change returns.
 func (c *Compiler) targets(q *Query, l *nodes.List, groups []nodes.Node) []string {
-	var heads []string
+	var columnNames []string
 	if l == nil {
 		return nil
 	}
@@ -126,14 +126,14 @@ func (c *Compiler) targets(q *Query, l *nodes.List, groups []nodes.Node) []strin
 			if _, all := ref.Fields.Items[ref.Fields.Len()-1].(*nodes.A_Star); all {
 				of := ast.Names(ref.Fields)
 				found := false
-				for at, p := range c.binder.scope.parts {
+				for at, p := range c.binder.scope.relations {
 					if p.Hidden || len(of) > 0 && of[0] != p.Name {
 						continue
 					}
 					found = true
 					for i := range p.Columns {
 						q.Output = append(q.Output, c.binder.column(c.binder.scope, 0, at, i))
-						heads = append(heads, p.Columns[i].name)
+						columnNames = append(columnNames, p.Columns[i].name)
 					}
 				}
 				if !found {
@@ -142,31 +142,31 @@ func (c *Compiler) targets(q *Query, l *nodes.List, groups []nodes.Node) []strin
 				continue
 			}
 		}
-		e := c.binder.inGroups(t.Val, groups)
+		e := c.binder.groupedExpr(t.Val, groups)
 		q.Output = append(q.Output, e)
 		if t.Name != "" {
-			heads = append(heads, t.Name)
+			columnNames = append(columnNames, t.Name)
 		} else {
-			heads = append(heads, e.Name)
+			columnNames = append(columnNames, e.Name)
 		}
 	}
-	return heads
+	return columnNames
 }
 
-// order makes the order by clause ready.
-func (c *Compiler) order(q *Query, n *nodes.SelectStmt, heads []string, groups []nodes.Node) {
+// orderBy makes the order by clause ready.
+func (c *Compiler) orderBy(q *Query, n *nodes.SelectStmt, columnNames []string, groups []nodes.Node) {
 	if n.SortClause == nil {
 		return
 	}
 	for _, i := range n.SortClause.Items {
 		by := i.(*nodes.SortBy)
-		q.Sort = append(q.Sort, c.sorting(by, c.binder.inGroups(c.listed(n, by.Node, false), groups)))
+		q.Sort = append(q.Sort, c.sortKey(by, c.binder.groupedExpr(c.resolveSelectItem(n, by.Node, false), groups)))
 	}
 	if len(q.Steps) == 0 || q.Grouped || len(q.Aggregates) > 0 {
 		return
 	}
 	for i, item := range n.SortClause.Items {
-		if _, ok := c.listed(n, item.(*nodes.SortBy).Node, false).(*nodes.ColumnRef); !ok || q.Sort[i].By.Origin == nil {
+		if _, ok := c.resolveSelectItem(n, item.(*nodes.SortBy).Node, false).(*nodes.ColumnRef); !ok || q.Sort[i].By.Origin == nil {
 			return
 		}
 	}
@@ -176,62 +176,62 @@ func (c *Compiler) order(q *Query, n *nodes.SelectStmt, heads []string, groups [
 	}
 }
 
-func (c *Compiler) sorting(by *nodes.SortBy, key *expr.Expression) Sorting {
-	s := Sorting{By: c.build.Folded(key.Shown()), output: -1, Down: by.SortbyDir == nodes.SORTBY_DESC}
-	s.NullFirst = s.Down != c.build.Semantics.NullsSortFirst
+func (c *Compiler) sortKey(by *nodes.SortBy, key *expr.Expr) SortKey {
+	s := SortKey{By: c.build.FoldedKey(key.WithoutGuardDigits()), output: -1, Descending: by.SortbyDir == nodes.SORTBY_DESC}
+	s.NullsFirst = s.Descending != c.build.Semantics.NullsSortFirst
 	switch by.SortbyNulls {
 	case nodes.SORTBY_NULLS_FIRST:
-		s.NullFirst = true
+		s.NullsFirst = true
 	case nodes.SORTBY_NULLS_LAST:
-		s.NullFirst = false
+		s.NullsFirst = false
 	default:
 	}
 	return s
 }
 
-// lockingOf makes for update and its like ready.
-func (c *Compiler) lockingOf(q *Query, n *nodes.SelectStmt) {
+// lockingClause makes for update and its like ready.
+func (c *Compiler) lockingClause(q *Query, n *nodes.SelectStmt) {
 	if n.LockingClause == nil {
 		return
 	}
 	if (q.Grouped || q.Distinct) && !c.DB.Rules.LocksAggregates {
 		c.Fail(diag.NotSupported, "for", sqltext.LockWithAggregate)
 	}
-	q.Locks = map[int]*Locking{}
-	if c.prepared != nil {
-		c.prepared.LocksRows = true
+	q.Locks = map[int]*RowLock{}
+	if c.info != nil {
+		c.info.LocksRows = true
 	}
 	for _, i := range n.LockingClause.Items {
 		l := i.(*nodes.LockingClause)
-		lock := &Locking{Strength: txnproto.Strength(l.Strength)}
+		lock := &RowLock{Strength: txnproto.Strength(l.Strength)}
 		switch nodes.LockWaitPolicy(l.WaitPolicy) {
 		case nodes.LockWaitSkip:
 			lock.Wait = txnproto.WaitSkip
 		case nodes.LockWaitError:
 			lock.Wait = txnproto.WaitNot
-			if c.prepared != nil {
-				c.prepared.NoWait = true
+			if c.info != nil {
+				c.info.NoWait = true
 			}
 		default:
 		}
 		if l.LockedRels == nil {
-			for at, p := range q.Parts {
+			for at, p := range q.Relations {
 				if p.Table != nil {
 					q.Locks[at] = lock
-					c.uses(p.Table, txnproto.RowShare)
+					c.noteTableLock(p.Table, txnproto.RowShare)
 				}
 			}
 			continue
 		}
 		for _, r := range l.LockedRels.Items {
 			name := r.(*nodes.RangeVar).Relname
-			at := slices.IndexFunc(q.Parts, func(p *Part) bool { return p.Name == name })
-			c.RefuseIf(at >= 0 && q.Parts[at].Query != nil, name, "a locking clause on a WITH query")
-			if at < 0 || q.Parts[at].Table == nil {
+			at := slices.IndexFunc(q.Relations, func(p *Relation) bool { return p.Name == name })
+			c.RefuseIf(at >= 0 && q.Relations[at].Query != nil, name, "a locking clause on a WITH query")
+			if at < 0 || q.Relations[at].Table == nil {
 				c.Fail(diag.UndefinedTable, name, "relation %q in FOR UPDATE clause not found in FROM clause", name)
 			}
 			q.Locks[at] = lock
-			c.uses(q.Parts[at].Table, txnproto.RowShare)
+			c.noteTableLock(q.Relations[at].Table, txnproto.RowShare)
 		}
 	}
 }

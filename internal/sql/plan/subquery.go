@@ -16,10 +16,10 @@ import (
 )
 
 // subquery makes a query within an expression ready.
-func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expression {
+func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expr {
 	inner := c.nested(c.binder.scope)
 	inner.owner = n
-	q, heads := inner.Query(n.Subselect.(*nodes.SelectStmt))
+	q, columnNames := inner.Query(n.Subselect.(*nodes.SelectStmt))
 	if q.Values == nil && len(q.Output) == 0 && nodes.SubLinkType(n.SubLinkType) != nodes.EXISTS_SUBLINK {
 		c.Fail(diag.SyntaxError, "select", "subquery has too few columns")
 	}
@@ -27,13 +27,13 @@ func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expression {
 		c.RefuseIf(n.Testexpr != nil, "in", "IN with a subquery of several columns")
 		c.Fail(diag.SyntaxError, "(", "subquery must return only one column")
 	}
-	e := &expr.Expression{Name: "?column?", Outside: reachesOut(q)}
-	if e.Outside { // it may depend on any part around it
-		e.Parts = 1<<len(c.binder.scope.parts) - 1
+	e := &expr.Expr{Name: "?column?", Correlated: isCorrelated(q)}
+	if e.Correlated { // it may depend on any part around it
+		e.Relations = 1<<len(c.binder.scope.relations) - 1
 	}
-	correlated := e.Outside
+	correlated := e.Correlated
 	each := func(f *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool) {
-		f.Run.(subqueryRunner).RunSubquery(n, q, correlated, f, wanted, yield)
+		f.Env.(subqueryRunner).RunSubquery(n, q, correlated, f, wanted, yield)
 	}
 	switch nodes.SubLinkType(n.SubLinkType) {
 	case nodes.EXISTS_SUBLINK:
@@ -44,11 +44,11 @@ func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expression {
 				found = true
 				return false
 			})
-			return value.BoolValue(found)
+			return value.NewBool(found)
 		}
 	case nodes.EXPR_SUBLINK:
 		e.InheritType(q.Column(0))
-		e.Name, e.Quotient, e.Places = heads[0], q.Column(0).Quotient, q.Column(0).Decimals()
+		e.Name, e.HasGuardDigits, e.Scale = columnNames[0], q.Column(0).HasGuardDigits, q.Column(0).DisplayScale()
 		c.noteScalarSubquery(e, n, q)
 		c.build.DeriveCollation(e, q.Column(0))
 		if q.kind(0) != value.Null {
@@ -68,22 +68,22 @@ func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expression {
 		}
 	case nodes.ANY_SUBLINK:
 		if n.OperName != nil && ast.Names(n.OperName)[0] != "=" {
-			c.Beyond("any", "ANY with an operator other than =")
+			c.Unsupported("any", "ANY with an operator other than =")
 		}
 		c.lockingIn = c.lockingIn || len(q.Locks) > 0
-		x := c.Exprs.Expression(n.Testexpr)
+		x := c.Exprs.Compile(n.Testexpr)
 		x = x.AsTimeOf(expr.WidestTime(x, q.Column(0)))
 		fold := c.build.Folder(x, q.Column(0))
 		e.Semijoin = q.Mergeable()
-		e.Kind, e.Parts, e.Outside = value.Bool, e.Parts|x.Parts, e.Outside || x.Outside
+		e.Kind, e.Relations, e.Correlated = value.Bool, e.Relations|x.Relations, e.Correlated || x.Correlated
 		e.Eval = func(f *expr.Frame) value.Value {
-			v, r := x.Eval(f), value.BoolValue(false)
+			v, r := x.Eval(f), value.NewBool(false)
 			each(f, 0, func(_ *expr.Frame, row []value.Value) bool {
 				switch {
 				case v.IsNull() || row[0].IsNull():
 					r = value.Value{}
 				case fold.Equal(v, x.TimeType().Convert(row[0])):
-					r = value.BoolValue(true)
+					r = value.NewBool(true)
 					return false
 				}
 				return true
@@ -91,7 +91,7 @@ func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expression {
 			return r
 		}
 	default:
-		c.Beyond("", "this kind of subquery")
+		c.Unsupported("", "this kind of subquery")
 	}
 	return e
 }
@@ -103,15 +103,15 @@ type subqueryRunner interface {
 	RunSubquery(n nodes.Node, q *Query, correlated bool, outer *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool)
 }
 
-// reachesOut reports whether a query uses columns of the one around it.
-func reachesOut(q *Query) bool {
-	if q.Union != nil && slices.ContainsFunc(q.Union.Arms, reachesOut) {
+// isCorrelated reports whether a query uses columns of the one around it.
+func isCorrelated(q *Query) bool {
+	if q.Union != nil && slices.ContainsFunc(q.Union.Arms, isCorrelated) {
 		return true
 	}
-	all := slices.Concat(q.All, q.Output, q.Groups)
+	all := slices.Concat(q.Conditions, q.Output, q.Groups)
 	all = append(append(all, q.Having, q.Limit, q.Offset), slices.Concat(q.Values...)...)
-	for _, p := range q.Parts {
-		if all = append(all, p.Series...); p.Query != nil && reachesOut(p.Query) {
+	for _, p := range q.Relations {
+		if all = append(all, p.Series...); p.Query != nil && isCorrelated(p.Query) {
 			return true
 		}
 	}
@@ -124,30 +124,30 @@ func reachesOut(q *Query) bool {
 	for _, a := range q.Aggregates {
 		all = append(all, a.Args...)
 	}
-	return slices.ContainsFunc(all, func(e *expr.Expression) bool { return e != nil && e.Outside })
+	return slices.ContainsFunc(all, func(e *expr.Expr) bool { return e != nil && e.Correlated })
 }
 
 // semiJoin rewrites the condition "column IN (uncorrelated subquery)" as a join with the subquery's
 // distinct values, if an index on the column can look them up. It returns others unchanged.
-func (c *Compiler) semiJoin(joins []join, condition nodes.Node) ([]join, nodes.Node) {
+func (c *Compiler) semiJoin(joins []joinItem, condition nodes.Node) ([]joinItem, nodes.Node) {
 	n, ok := condition.(*nodes.SubLink)
 	if !ok || nodes.SubLinkType(n.SubLinkType) != nodes.ANY_SUBLINK || n.OperName != nil && ast.LastName(n.OperName) != "=" ||
-		!c.DB.Rules.SemiJoins || len(c.binder.scope.parts) >= storage.MaxFromItems || slices.ContainsFunc(joins, func(j join) bool { return j.outer }) {
+		!c.DB.Rules.SemiJoins || len(c.binder.scope.relations) >= storage.MaxFromItems || slices.ContainsFunc(joins, func(j joinItem) bool { return j.outer }) {
 		return joins, condition
 	}
 	if _, ok := n.Testexpr.(*nodes.ColumnRef); !ok {
 		return joins, condition
 	}
-	column, inner := c.Exprs.Expression(n.Testexpr), c.nested(c.binder.scope)
+	column, inner := c.Exprs.Compile(n.Testexpr), c.nested(c.binder.scope)
 	if !c.binder.isIndexed(column) {
 		return joins, condition
 	}
 	inner.owner = n
-	q, heads := inner.Query(n.Subselect.(*nodes.SelectStmt))
+	q, columnNames := inner.Query(n.Subselect.(*nodes.SelectStmt))
 	if q.Union != nil && !c.DB.Rules.SemiJoinsUnions {
 		return joins, condition
 	}
-	if len(heads) != 1 || reachesOut(q) || q.kind(0) != column.Kind || q.Column(0).TextType() != column.TextType() ||
+	if len(columnNames) != 1 || isCorrelated(q) || q.kind(0) != column.Kind || q.Column(0).TextType() != column.TextType() ||
 		column.Origin.FoldCase != (q.Column(0).Origin != nil && q.Column(0).Origin.FoldCase) {
 		return joins, condition
 	}
@@ -157,17 +157,17 @@ func (c *Compiler) semiJoin(joins []join, condition nodes.Node) ([]join, nodes.N
 		fold = c.build.Semantics.Fold
 	}
 	values := &Query{Source: &RowSource{Node: n, Query: q, Fold: fold}}
-	name := "subquery\x00" + strconv.Itoa(len(c.binder.scope.parts)) // no statement can contain it
-	at := c.addPart(&Part{Name: name, Hidden: true, Query: values, Subquery: q, Columns: c.derivedColumns(name, q, []string{name}, nil)})
-	return append(joins, join{at: at}), ast.Equality(n.Testexpr, ast.Qualified(name, name))
+	name := "subquery\x00" + strconv.Itoa(len(c.binder.scope.relations)) // no statement can contain it
+	at := c.addRelation(&Relation{Name: name, Hidden: true, Query: values, Subquery: q, Columns: c.derivedColumns(name, q, []string{name}, nil)})
+	return append(joins, joinItem{relation: at}), ast.Equality(n.Testexpr, ast.Qualified(name, name))
 }
 
 // isIndexed reports whether e is a column of this query with an index of its own.
-func (c *binder) isIndexed(e *expr.Expression) bool {
-	if e.Parts == 0 {
+func (c *binder) isIndexed(e *expr.Expr) bool {
+	if e.Relations == 0 {
 		return false
 	}
-	t := c.scope.parts[bits.TrailingZeros64(e.Parts)].Table
+	t := c.scope.relations[bits.TrailingZeros64(e.Relations)].Table
 	onColumn := func(x *catalog.Index) bool {
 		return len(x.Columns) == 1 && &t.Columns[x.Columns[0]].Attribute == e.Origin
 	}

@@ -17,8 +17,8 @@ type tableEvent struct {
 	columns []int  // that an update assigns
 }
 
-// reach finds the triggers and the unsupported checks and defaults that a statement's writes can reach.
-type reach struct {
+// triggerSearch finds the triggers and the unsupported checks and defaults that a statement's writes can reach.
+type triggerSearch struct {
 	*diag.Reporter
 	db      *Environment
 	verb    string // of the statement
@@ -26,10 +26,10 @@ type reach struct {
 	visited []tableEvent
 }
 
-// checkReach refuses a write that can reach something unsupported.
-func (c *WriteCompiler) checkReach(m *Changing) {
+// checkTriggers refuses a write that can reach something unsupported.
+func (c *WriteCompiler) checkTriggers(m *Write) {
 	t := m.Table
-	r := &reach{Reporter: c.Reporter, db: c.db, verb: strings.Fields(m.Tag)[0], target: t}
+	r := &triggerSearch{Reporter: c.Reporter, db: c.db, verb: strings.Fields(m.Tag)[0], target: t}
 	own := tableEvent{t, strings.ToLower(r.verb), m.Columns}
 	if m.Conflict.Replace {
 		r.verb = "REPLACE"
@@ -50,27 +50,27 @@ func (c *WriteCompiler) checkReach(m *Changing) {
 	}
 }
 
-func (m *Changing) usesDefault(column int) bool {
+func (m *Write) usesDefault(column int) bool {
 	i, j := slices.Index(m.Columns, column), slices.Index(m.Conflict.Columns, column)
 	if i < 0 {
 		return m.Tag != "UPDATE" && m.Tag != "DELETE"
 	}
 	return m.Values != nil && m.Values[i] == nil || j >= 0 && m.Conflict.Values[j] == nil ||
-		slices.ContainsFunc(m.Rows, func(row []*expr.Expression) bool { return row[i] == nil })
+		slices.ContainsFunc(m.Rows, func(row []*expr.Expr) bool { return row[i] == nil })
 }
 
-// CheckEvent is checkReach for COPY and TRUNCATE.
+// CheckEvent is checkTriggers for COPY and TRUNCATE.
 func CheckEvent(c *diag.Reporter, db *Environment, t *catalog.Table, verb string) {
-	r := &reach{Reporter: c, db: db, verb: strings.ToUpper(c.WordAt(0)), target: t}
+	r := &triggerSearch{Reporter: c, db: db, verb: strings.ToUpper(c.WordAt(0)), target: t}
 	r.visit(tableEvent{table: t, verb: verb}, "")
 }
 
-func (r *reach) refuse(text string) {
+func (r *triggerSearch) refuse(text string) {
 	r.Log.Refuse(&diag.Error{Code: diag.NotSupported, Text: text, At: r.Find(r.target.Name)})
 }
 
 // visit examines an event, which a foreign key may have caused.
-func (r *reach) visit(e tableEvent, foreignKey string) {
+func (r *triggerSearch) visit(e tableEvent, foreignKey string) {
 	if slices.ContainsFunc(r.visited, func(o tableEvent) bool {
 		return o.table == e.table && o.verb == e.verb && slices.Equal(o.columns, e.columns)
 	}) {
@@ -102,14 +102,14 @@ func firesOn(g *catalog.Trigger, e tableEvent) bool {
 }
 
 // cascade visits the events that the referential actions on e cause.
-func (r *reach) cascade(e tableEvent) {
-	for _, f := range e.table.Referred {
+func (r *triggerSearch) cascade(e tableEvent) {
+	for _, f := range e.table.ReferencedBy {
 		assignsKey := slices.ContainsFunc(e.columns, func(at int) bool { return slices.Contains(f.Index.Columns, at) })
 		switch {
 		case e.verb == "truncate", e.verb == "delete" && f.OnDelete == catalog.Cascade:
-			r.visit(tableEvent{table: f.From, verb: e.verb}, f.Name)
+			r.visit(tableEvent{table: f.Child, verb: e.verb}, f.Name)
 		case e.verb == "delete" && f.OnDelete.Writes(), e.verb == "update" && assignsKey && f.OnUpdate.Writes():
-			r.visit(tableEvent{f.From, "update", f.Columns}, f.Name)
+			r.visit(tableEvent{f.Child, "update", f.Columns}, f.Name)
 		}
 	}
 }

@@ -26,34 +26,34 @@ type Union struct {
 // union compiles a UNION, whose WITH clause is already visible.
 func (c *Compiler) union(n *nodes.SelectStmt) (*Query, []string) {
 	u := &Union{}
-	var heads []string
+	var columnNames []string
 	for i, tree := range c.unionArms(n, u) {
-		arm, own := c.nested(c.binder.scope.around).Query(tree)
+		arm, own := c.nested(c.binder.scope.outer).Query(tree)
 		arm.RoundQuotients()
 		if u.Arms = append(u.Arms, arm); i == 0 {
-			heads = own
-		} else if len(own) != len(heads) {
+			columnNames = own
+		} else if len(own) != len(columnNames) {
 			c.Fail(c.DB.Rules.Union.ColumnCountError, "union", "each UNION query must have the same number of columns")
 		}
 	}
-	rows := &Part{Name: "union\x00"} // no statement can contain it
-	for i, name := range heads {
+	rows := &Relation{Name: "union\x00"} // no statement can contain it
+	for i, name := range columnNames {
 		col := c.unionColumn(u.Arms, i)
-		u.Columns, rows.Columns = append(u.Columns, col), append(rows.Columns, partColumn{name, col.Result.Kind, col.Result})
+		u.Columns, rows.Columns = append(u.Columns, col), append(rows.Columns, relationColumn{name, col.Result.Kind, col.Result})
 	}
-	q := &Query{Union: u, Parts: []*Part{rows}, Steps: []Step{{Part: c.addPart(rows)}}}
-	for i := range heads {
+	q := &Query{Union: u, Relations: []*Relation{rows}, Steps: []Step{{Relation: c.addRelation(rows)}}}
+	for i := range columnNames {
 		q.Output = append(q.Output, c.binder.column(c.binder.scope, 0, 0, i))
 	}
 	for _, item := range ast.Items(n.SortClause) {
 		by := item.(*nodes.SortBy)
-		q.Sort = append(q.Sort, c.sorting(by, c.unionSortKey(q, by.Node)))
+		q.Sort = append(q.Sort, c.sortKey(by, c.unionSortKey(q, by.Node)))
 	}
-	if c.limitOf(q, n); u.Distinct > 0 && q.Sort == nil && (q.Limit != nil || q.Offset != nil) {
-		c.Caveat(diag.OnPostgres|diag.OnSQLite, "which rows LIMIT or OFFSET takes from a UNION depends on the plan; add ORDER BY")
+	if c.limitClause(q, n); u.Distinct > 0 && q.Sort == nil && (q.Limit != nil || q.Offset != nil) {
+		c.Caveat(diag.Postgres|diag.SQLite, "which rows LIMIT or OFFSET takes from a UNION depends on the plan; add ORDER BY")
 	}
 	c.checkQuery(q)
-	return q, heads
+	return q, columnNames
 }
 
 // unionArms returns the arms of n from left to right, and sets u.distinct. An arm is itself a union
@@ -78,7 +78,7 @@ func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.Selec
 			c.Fail(diag.NotSupported, "for", sqltext.LockWithUnion)
 		}
 		if own.LockingClause != nil {
-			c.RefuseUnder(diag.OnSQLite, "for", "a locking clause in a UNION")
+			c.RefuseUnder(diag.SQLite, "for", "a locking clause in a UNION")
 		}
 		if c.DB.Rules.Union.DropsArmOrder && own.LimitCount == nil && own.LimitOffset == nil {
 			own.SortClause = nil // the server drops it
@@ -86,7 +86,7 @@ func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.Selec
 		arms[i] = &own
 	}
 	if c.DB.Rules.Union.LacksParentheses && sqltext.OutlineOf(c.Text).Has("^ (", "( ( select", "union (", "union all (") {
-		c.Caveat(diag.OnSQLite, "a UNION of queries in parentheses is accepted here, but is not valid in the sqlite dialect")
+		c.Caveat(diag.SQLite, "a UNION of queries in parentheses is accepted here, but is not valid in the sqlite dialect")
 	}
 	return arms
 }
@@ -96,7 +96,7 @@ func hasOwnClauses(n *nodes.SelectStmt) bool {
 }
 
 // unionSortKey compiles a position or the name of a result column. MySQL also accepts expressions.
-func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expression {
+func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expr {
 	if k, ok := key.(*nodes.A_Const); ok {
 		if at, ok := k.Val.(*nodes.Integer); ok {
 			if at.Ival < 1 || int(at.Ival) > len(q.Output) {
@@ -108,7 +108,7 @@ func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expression {
 	ref, plain := key.(*nodes.ColumnRef)
 	if plain && ref.Fields.Len() == 1 {
 		name := ast.LastName(ref.Fields)
-		named := func(e *expr.Expression) bool { return e.Name == name }
+		named := func(e *expr.Expr) bool { return e.Name == name }
 		if at := slices.IndexFunc(q.Output, named); at >= 0 {
 			if slices.ContainsFunc(q.Output[at+1:], named) {
 				c.Fail(diag.AmbiguousColumn, name, "ORDER BY %q is ambiguous", name)
@@ -116,11 +116,11 @@ func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expression {
 			return q.Output[at]
 		}
 	}
-	c.RefuseUnder(diag.OnSQLite, "order", "ordering a UNION by other than a position or a column name of its first query")
+	c.RefuseUnder(diag.SQLite, "order", "ordering a UNION by other than a position or a column name of its first query")
 	if plain && ref.Fields.Len() > 1 {
-		c.RefuseUnder(diag.OnInnoDB, "order", "ordering a UNION by a qualified column")
+		c.RefuseUnder(diag.InnoDB, "order", "ordering a UNION by a qualified column")
 	}
-	e := c.Exprs.Expression(key)
+	e := c.Exprs.Compile(key)
 	if c.DB.Rules.Union.RejectsSortExpressions {
 		c.Fail(diag.NotSupported, "order", sqltext.UnionOrder)
 	}
@@ -134,13 +134,13 @@ type UnionColumn struct {
 	Time  value.TimeType // to convert to, if any
 	Fold  value.Folder
 
-	Result *expr.Expression // has only the type and collation
+	Result *expr.Expr // has only the type and collation
 }
 
 // unionColumn resolves the type of column i.
 func (c *Compiler) unionColumn(arms []*Query, i int) (col UnionColumn) {
-	var result *expr.Expression
-	var values []*expr.Expression
+	var result *expr.Expr
+	var values []*expr.Expr
 	for at, arm := range arms {
 		e := c.build.AsNumber(arm.Column(i))
 		if values = append(values, e); at == 0 {
@@ -149,7 +149,7 @@ func (c *Compiler) unionColumn(arms []*Query, i int) (col UnionColumn) {
 			result = c.unionType(result, e)
 		}
 		if c.build.Semantics.PadsDecimals {
-			col.Scale = max(col.Scale, e.Decimals())
+			col.Scale = max(col.Scale, e.DisplayScale())
 		}
 	}
 	for _, e := range values {
@@ -157,24 +157,24 @@ func (c *Compiler) unionColumn(arms []*Query, i int) (col UnionColumn) {
 			e.LiteralAs(result.Kind) // for its error
 		}
 		if result.Collation = max(result.Collation, e.Collation); result.TextType() != "" && e.NeedsConversion(result.TextType()) {
-			c.build.KeptAsText(result.TextType())
+			c.build.NoteKeptAsText(result.TextType())
 		}
 	}
 	if col.Fold = c.build.Folder(values...); !c.build.Semantics.DynamicTyping {
-		col.Kind, col.Time = result.Kind, result.TimeType().Exact()
+		col.Kind, col.Time = result.Kind, result.TimeType().WithoutPrecision()
 	}
-	col.Result, result.Places = result, col.Scale
+	col.Result, result.Scale = result, col.Scale
 	return col
 }
 
 // unionType returns an expression that has only the common type of two arms' columns. Like
 // PostgreSQL, it resolves two untyped values as text, whatever follows them.
-func (c *Compiler) unionType(a, b *expr.Expression) *expr.Expression {
+func (c *Compiler) unionType(a, b *expr.Expr) *expr.Expr {
 	strict := c.DB.Rules.Union.StrictTypes
-	untyped := func(e *expr.Expression) bool { return e.Kind == value.Null || e.Literal && strict }
-	e := &expr.Expression{Name: a.Name, Kind: max(a.Kind, b.Kind)}
+	untyped := func(e *expr.Expr) bool { return e.Kind == value.Null || e.Literal && strict }
+	e := &expr.Expr{Name: a.Name, Kind: max(a.Kind, b.Kind)}
 	switch {
-	case strict && (a.Null || a.Literal) && (b.Null || b.Literal):
+	case strict && (a.IsNullLiteral || a.Literal) && (b.IsNullLiteral || b.Literal):
 		e.Kind = value.Text
 	case untyped(a) && !untyped(b):
 		e.Kind = b.Kind
@@ -199,7 +199,7 @@ func (c *Compiler) unionType(a, b *expr.Expression) *expr.Expression {
 // noteUnions marks the unions in the FROM clause of q on which it has conditions.
 func (q *Query) noteUnions() {
 	for _, s := range q.Steps {
-		if from := q.Parts[s.Part].Query; from != nil && from.Union != nil {
+		if from := q.Relations[s.Relation].Query; from != nil && from.Union != nil {
 			from.Union.Filtered = from.Union.Filtered || from.Limit == nil && len(s.Filters)+len(s.On) > 0
 		}
 	}

@@ -12,72 +12,72 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-func (c *Checker) flagSelect(n *nodes.SelectStmt) {
-	c.FlagIf(n.Op == nodes.SETOP_INTERSECT, "intersect", "INTERSECT")
-	c.FlagIf(n.Op == nodes.SETOP_EXCEPT, "except", "EXCEPT")
-	c.FlagIf(n.WindowClause != nil, "window", "a WINDOW clause")
-	c.FlagIf(n.IntoClause != nil, "into", "SELECT INTO")
-	c.FlagIf(n.DistinctClause.Len() > 0 && n.DistinctClause.Items[0] != nil, "distinct", "DISTINCT ON")
+func (c *Checker) checkSelectFeatures(n *nodes.SelectStmt) {
+	c.ReportIf(n.Op == nodes.SETOP_INTERSECT, "intersect", "INTERSECT")
+	c.ReportIf(n.Op == nodes.SETOP_EXCEPT, "except", "EXCEPT")
+	c.ReportIf(n.WindowClause != nil, "window", "a WINDOW clause")
+	c.ReportIf(n.IntoClause != nil, "into", "SELECT INTO")
+	c.ReportIf(n.DistinctClause.Len() > 0 && n.DistinctClause.Items[0] != nil, "distinct", "DISTINCT ON")
 }
 
-// flagExpression flags a node of an expression that is unsupported wherever it stands.
-func (c *Checker) flagExpression(n nodes.Node) {
+// checkExprNode flags a node of an expression that is unsupported wherever it stands.
+func (c *Checker) checkExprNode(n nodes.Node) {
 	switch n := n.(type) {
 	case *nodes.FuncCall:
-		c.flagCall(n)
+		c.checkCall(n)
 	case *nodes.A_Expr:
 		op := ast.LastName(n.Name)
-		c.FlagIf(n.Kind == nodes.AEXPR_OP && n.Lexpr != nil && !slices.Contains(expr.SupportedOperators, op), op, "operator "+op)
+		c.ReportIf(n.Kind == nodes.AEXPR_OP && n.Lexpr != nil && !slices.Contains(expr.SupportedOperators, op), op, "operator "+op)
 	case *nodes.TypeCast:
 		if n.TypeName.ArrayBounds.Len() == 0 && ast.LastName(n.TypeName.Names) != "regclass" { // the argument of nextval
-			c.Attempt(func() { c.lookup.TypeOf(n.TypeName) })
+			c.Try(func() { c.lookup.TypeOf(n.TypeName) })
 		}
 	case *nodes.ParamRef:
-		c.FlagIf(true, "$", "a parameter placeholder")
+		c.ReportIf(true, "$", "a parameter placeholder")
 	case *nodes.CollateClause:
-		c.FlagIf(true, "collate", "COLLATE")
+		c.ReportIf(true, "collate", "COLLATE")
 	case *nodes.GroupingSet:
-		c.FlagIf(true, "group", "ROLLUP, CUBE or GROUPING SETS")
+		c.ReportIf(true, "group", "ROLLUP, CUBE or GROUPING SETS")
 	case *nodes.CurrentOfExpr:
-		c.FlagIf(true, "current", "WHERE CURRENT OF")
+		c.ReportIf(true, "current", "WHERE CURRENT OF")
 	}
 }
 
-func (c *Checker) flagCall(n *nodes.FuncCall) {
+func (c *Checker) checkCall(n *nodes.FuncCall) {
 	name, stored := ast.LastName(n.Funcname), c.storedFunction(n)
 	on, builtin := expr.FunctionSystems(name)
 	switch {
 	case n.Over != nil:
-		c.FlagIf(true, "over", "a window function")
+		c.ReportIf(true, "over", "a window function")
 	case stored != "":
-		c.FlagIf(true, ast.Names(n.Funcname)[0], "stored function "+stored)
+		c.ReportIf(true, ast.Names(n.Funcname)[0], "stored function "+stored)
 	case n.FuncVariadic:
-		c.FlagIf(true, "variadic", "VARIADIC")
+		c.ReportIf(true, "variadic", "VARIADIC")
 	case expr.IsAggregate(name):
-		c.FlagIf(n.AggFilter != nil || n.AggOrder != nil, name, name+" with FILTER or ORDER BY")
+		c.ReportIf(n.AggFilter != nil || n.AggOrder != nil, name, name+" with FILTER or ORDER BY")
 	case n.AggStar || n.AggDistinct || n.AggFilter != nil || n.AggOrder != nil:
-		c.FlagIf(true, name, "aggregate function "+name)
+		c.ReportIf(true, name, "aggregate function "+name)
 	case name == "like_escape":
-		c.FlagIf(true, "escape", "LIKE … ESCAPE")
+		c.ReportIf(true, "escape", "LIKE … ESCAPE")
 	case name == "similar_to_escape":
-		c.FlagIf(true, "similar", "SIMILAR TO")
+		c.ReportIf(true, "similar", "SIMILAR TO")
 	case name == "btrim" && c.Find(name) < 0: // the parser's name
-		c.FlagIf(true, "trim", "function trim")
+		c.ReportIf(true, "trim", "function trim")
 	case builtin:
-		c.Attempt(func() { c.RefuseUnder(diag.OnAll&^on, name, "function "+name) })
+		c.Try(func() { c.RefuseUnder(diag.AllSystems&^on, name, "function "+name) })
 	default:
-		c.FlagIf(true, name, "function "+name)
+		c.ReportIf(true, name, "function "+name)
 	}
 }
 
-// flagRelation flags a view or system table in FROM.
-func (c *Checker) flagRelation(n *nodes.RangeVar) {
+// checkNonTable flags a view or system table in FROM.
+func (c *Checker) checkNonTable(n *nodes.RangeVar) {
 	name := strings.ToLower(n.Relname)
-	if c.db.Table(n.Relname) != nil || c.db.OtherRelation(name) == "" || sqltext.OutlineOf(c.Text).Has(name+" as", name+" (", "with `", `with "`) {
+	if c.db.Table(n.Relname) != nil || c.db.DescribeNonTable(name) == "" || sqltext.OutlineOf(c.Text).Has(name+" as", name+" (", "with `", `with "`) {
 		return // or it may be a WITH query
 	}
 	at := c.Find(n.Relname)
-	if feature := c.db.OtherRelation(c.WordAt(at)); feature != "" && n.Schemaname != "pg_catalog" {
+	if feature := c.db.DescribeNonTable(c.WordAt(at)); feature != "" && n.Schemaname != "pg_catalog" {
 		c.Log.Refuse(diag.Refusal(at, feature))
 	}
 }

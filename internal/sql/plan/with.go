@@ -11,9 +11,9 @@ import (
 // CTE is a common table expression. It is evaluated at most once per statement, when first read.
 type CTE struct {
 	Node    *nodes.CommonTableExpr
-	columns []partColumn
-	Query   *Query    // of a SELECT
-	Change  *Changing // of a data-modifying statement
+	columns []relationColumn
+	Query   *Query // of a SELECT
+	Change  *Write // of a data-modifying statement
 	Readers int
 }
 
@@ -22,7 +22,7 @@ func (c *Compiler) with(n *nodes.WithClause) {
 	if n == nil {
 		return
 	}
-	c.RefuseIf(c.prepared == nil, "with", "WITH in this context")
+	c.RefuseIf(c.info == nil, "with", "WITH in this context")
 	outer := len(c.ctes)
 	for _, item := range n.Ctes.Items {
 		e := c.cte(item.(*nodes.CommonTableExpr))
@@ -34,26 +34,26 @@ func (c *Compiler) with(n *nodes.WithClause) {
 }
 
 func (c *Compiler) cte(n *nodes.CommonTableExpr) *CTE {
-	e, inner := &CTE{Node: n}, c.nested(c.binder.scope.around)
+	e, inner := &CTE{Node: n}, c.nested(c.binder.scope.outer)
 	inner.owner = n
 	c.RefuseIf(n.SearchClause != nil || n.CycleClause != nil, n.Ctename, "WITH … SEARCH or CYCLE")
 	var result *Query
-	var heads []string
+	var columnNames []string
 	if s, ok := n.Ctequery.(*nodes.SelectStmt); ok {
 		reads := c.subqueryReads()
-		e.Query, heads = inner.Query(s)
-		c.prepared.Subqueries.markDerived(reads, false)
-		c.RefuseIf(reachesOut(e.Query), n.Ctename, "a WITH query that uses an outer query's columns")
+		e.Query, columnNames = inner.Query(s)
+		c.info.Subqueries.markDerived(reads, false)
+		c.RefuseIf(isCorrelated(e.Query), n.Ctename, "a WITH query that uses an outer query's columns")
 		result = e.Query
 	} else {
 		c.RefuseIf(c.inner, n.Ctename, "a data-modifying WITH query below the top level")
-		c.RefuseUnder(diag.OnInnoDB|diag.OnSQLite, n.Ctename, "a data-modifying WITH query")
-		e.Change = inner.Writes.Change(n.Ctequery)
-		inner.Writes.CheckChange(e.Change)
-		c.prepared.Modifying = append(c.prepared.Modifying, e)
-		result, heads = e.Change.Returning, e.Change.Heads
+		c.RefuseUnder(diag.InnoDB|diag.SQLite, n.Ctename, "a data-modifying WITH query")
+		e.Change = inner.Writes.Compile(n.Ctequery)
+		inner.Writes.CheckWrite(e.Change)
+		c.info.Modifying = append(c.info.Modifying, e)
+		result, columnNames = e.Change.Returning, e.Change.ColumnNames
 	}
-	e.columns = c.derivedColumns(n.Ctename, result, heads, n.Aliascolnames)
+	e.columns = c.derivedColumns(n.Ctename, result, columnNames, n.Aliascolnames)
 	return e
 }
 
@@ -70,12 +70,12 @@ func (c *Compiler) cteNamed(n *nodes.RangeVar) *CTE {
 func (c *Compiler) addCTE(e *CTE, n *nodes.RangeVar) int {
 	c.RefuseIf(e.Change != nil && e.Change.Returning == nil, n.Relname, "reading a WITH query that has no RETURNING clause")
 	e.Readers++
-	p := &Part{Name: n.Relname, Columns: e.columns, Query: &Query{Source: &RowSource{CTE: e}}, Derived: c.deriveCTE(e)}
+	p := &Relation{Name: n.Relname, Columns: e.columns, Query: &Query{Source: &RowSource{CTE: e}}, Derived: c.deriveCTE(e)}
 	if e.Query != nil && e.Query.Limit == nil {
 		p.Query.Union = e.Query.Union // for noteUnions
 	}
 	if n.Alias != nil {
 		p.Name = n.Alias.Aliasname
 	}
-	return c.addPart(p)
+	return c.addRelation(p)
 }

@@ -25,23 +25,23 @@ type WriteCompiler struct {
 	queries *Compiler
 }
 
-// Changing is an insert, update or delete that is ready to run.
-type Changing struct {
+// Write is an insert, update or delete that is ready to run.
+type Write struct {
 	Tag         string // of its answer: UPDATE, DELETE or INSERT 0
 	Table       *catalog.Table
 	Query       *Query // the rows to change, or to insert
-	Heads       []string
+	ColumnNames []string
 	Returning   *Query
-	Columns     []int                // that are given
-	Values      []*expr.Expression   // update: their new values; nil: the default
-	Rows        [][]*expr.Expression // insert … values; nil: the default
-	Conflict    Conflict
-	ReadsTarget bool               // the source of an insert may read the table
-	Made        *catalog.Generated // insert: rows that need no memory
+	Columns     []int          // that are given
+	Values      []*expr.Expr   // update: their new values; nil: the default
+	Rows        [][]*expr.Expr // insert … values; nil: the default
+	Conflict    ConflictClause
+	ReadsTarget bool                   // the source of an insert may read the table
+	Generated   *catalog.GeneratedRows // insert: rows that need no memory
 }
 
-// Change compiles an INSERT, UPDATE or DELETE.
-func (c *WriteCompiler) Change(n nodes.Node) *Changing {
+// Compile compiles an INSERT, UPDATE or DELETE.
+func (c *WriteCompiler) Compile(n nodes.Node) *Write {
 	switch n := n.(type) {
 	case *nodes.InsertStmt:
 		return c.Insert(n)
@@ -50,7 +50,7 @@ func (c *WriteCompiler) Change(n nodes.Node) *Changing {
 	case *nodes.DeleteStmt:
 		return c.delete(n)
 	}
-	c.Beyond("merge", "MERGE")
+	c.Unsupported("merge", "MERGE")
 	return nil
 }
 
@@ -58,17 +58,17 @@ func (c *WriteCompiler) returning(l *nodes.List) (*Query, []string) {
 	if l == nil {
 		return nil, nil
 	}
-	q := &Query{Parts: c.binder.scope.parts}
-	heads := c.queries.targets(q, l, nil)
+	q := &Query{Relations: c.binder.scope.relations}
+	columnNames := c.queries.targets(q, l, nil)
 	q.RoundQuotients()
-	return q, heads
+	return q, columnNames
 }
 
 // assignments makes the set clause of an update ready.
-func (c *WriteCompiler) assignments(t *catalog.Table, l *nodes.List) (columns []int, values []*expr.Expression) {
+func (c *WriteCompiler) assignments(t *catalog.Table, l *nodes.List) (columns []int, values []*expr.Expr) {
 	for _, i := range l.Items {
 		a := i.(*nodes.ResTarget)
-		at := c.lookup.ColumnsNamed(t, []string{a.Name})[0]
+		at := c.lookup.Columns(t, []string{a.Name})[0]
 		if slices.Contains(columns, at) {
 			c.Fail(diag.SyntaxError, a.Name, "multiple assignments to same column %q", a.Name)
 		}
@@ -77,50 +77,50 @@ func (c *WriteCompiler) assignments(t *catalog.Table, l *nodes.List) (columns []
 		if m, ok := v.(*nodes.MultiAssignRef); ok {
 			row, ok := m.Source.(*nodes.RowExpr)
 			if !ok || row.Args.Len() != m.Ncolumns {
-				c.Beyond("set", "a multiple-column SET without a matching list of values")
+				c.Unsupported("set", "a multiple-column SET without a matching list of values")
 			}
 			v = row.Args.Items[m.Colno-1]
 		}
 		if _, ok := v.(*nodes.SetToDefault); ok {
 			values = append(values, nil)
 		} else {
-			values = append(values, c.exprs.Expression(v))
+			values = append(values, c.exprs.Compile(v))
 		}
 	}
 	return columns, values
 }
 
-func (c *WriteCompiler) update(n *nodes.UpdateStmt) *Changing {
+func (c *WriteCompiler) update(n *nodes.UpdateStmt) *Write {
 	c.queries.with(n.WithClause)
-	m := &Changing{Tag: "UPDATE", Table: c.lookup.TableNamed(n.Relation), Query: &Query{Changes: true}}
+	m := &Write{Tag: "UPDATE", Table: c.lookup.Table(n.Relation), Query: &Query{IsWriteSearch: true}}
 	c.queries.target = m.Table
-	c.queries.uses(m.Table, txnproto.RowExclusive)
+	c.queries.noteTableLock(m.Table, txnproto.RowExclusive)
 	c.queries.AddTable(n.Relation)
-	joins := append([]join{{at: 0}}, c.queries.from(n.FromClause)...)
+	joins := append([]joinItem{{relation: 0}}, c.queries.from(n.FromClause)...)
 	c.planner.plan(m.Query, joins, n.WhereClause)
 	m.Columns, m.Values = c.assignments(m.Table, n.TargetList)
-	m.Query.Locks = map[int]*Locking{0: {Strength: m.Table.UpdateStrength(m.Columns)}}
-	m.Query.Unordered = m.Query.locksUnordered()
-	m.Returning, m.Heads = c.returning(n.ReturningList)
+	m.Query.Locks = map[int]*RowLock{0: {Strength: m.Table.UpdateLockMode(m.Columns)}}
+	m.Query.UnorderedLocks = m.Query.locksUnordered()
+	m.Returning, m.ColumnNames = c.returning(n.ReturningList)
 	return m
 }
 
-func (c *WriteCompiler) delete(n *nodes.DeleteStmt) *Changing {
+func (c *WriteCompiler) delete(n *nodes.DeleteStmt) *Write {
 	c.queries.with(n.WithClause)
-	m := &Changing{Tag: "DELETE", Table: c.lookup.TableNamed(n.Relation), Query: &Query{Changes: true}}
+	m := &Write{Tag: "DELETE", Table: c.lookup.Table(n.Relation), Query: &Query{IsWriteSearch: true}}
 	c.queries.target = m.Table
-	c.queries.uses(m.Table, txnproto.RowExclusive)
+	c.queries.noteTableLock(m.Table, txnproto.RowExclusive)
 	c.queries.AddTable(n.Relation)
-	joins := append([]join{{at: 0}}, c.queries.from(n.UsingClause)...)
+	joins := append([]joinItem{{relation: 0}}, c.queries.from(n.UsingClause)...)
 	c.planner.plan(m.Query, joins, n.WhereClause)
-	m.Query.Locks = map[int]*Locking{0: {Strength: txnproto.ForUpdate}}
-	m.Query.Unordered = m.Query.locksUnordered()
-	m.Returning, m.Heads = c.returning(n.ReturningList)
+	m.Query.Locks = map[int]*RowLock{0: {Strength: txnproto.ForUpdate}}
+	m.Query.UnorderedLocks = m.Query.locksUnordered()
+	m.Returning, m.ColumnNames = c.returning(n.ReturningList)
 	return m
 }
 
-// Conflict is what on conflict says.
-type Conflict struct {
+// ConflictClause is what on conflict says.
+type ConflictClause struct {
 	Skip  bool
 	Index *catalog.Index // the one that is meant; nil: any
 	// AnyKey: ON DUPLICATE KEY UPDATE, which updates the row that conflicts on any unique key.
@@ -131,18 +131,18 @@ type Conflict struct {
 	Ignore bool
 	// On conflict do update: the row that is there is part 0, the one that was to come part 1.
 	Columns []int
-	Values  []*expr.Expression
-	Where   *expr.Expression
+	Values  []*expr.Expr
+	Where   *expr.Expr
 }
 
-func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Changing {
+func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Write {
 	c.queries.with(n.WithClause)
-	t := c.lookup.TableNamed(n.Relation)
-	m := &Changing{Tag: "INSERT 0", Table: t}
-	c.queries.uses(m.Table, txnproto.RowExclusive)
+	t := c.lookup.Table(n.Relation)
+	m := &Write{Tag: "INSERT 0", Table: t}
+	c.queries.noteTableLock(m.Table, txnproto.RowExclusive)
 	if n.Cols != nil {
 		for _, i := range n.Cols.Items {
-			m.Columns = append(m.Columns, c.lookup.ColumnsNamed(t, []string{i.(*nodes.ResTarget).Name})...)
+			m.Columns = append(m.Columns, c.lookup.Columns(t, []string{i.(*nodes.ResTarget).Name})...)
 		}
 	} else {
 		for i := range t.Columns {
@@ -153,16 +153,16 @@ func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Changing {
 	s, _ := n.SelectStmt.(*nodes.SelectStmt)
 	switch {
 	case s == nil: // default values
-		m.Rows, m.Columns, width = [][]*expr.Expression{{}}, nil, 0
+		m.Rows, m.Columns, width = [][]*expr.Expr{{}}, nil, 0
 	case s.ValuesLists != nil:
 		c.RefuseIf(s.WithClause != nil, "with", "WITH between INSERT and VALUES")
 		for _, l := range s.ValuesLists.Items {
-			var row []*expr.Expression
+			var row []*expr.Expr
 			for _, v := range l.(*nodes.List).Items {
 				if _, ok := v.(*nodes.SetToDefault); ok {
 					row = append(row, nil)
 				} else {
-					row = append(row, c.exprs.Expression(v))
+					row = append(row, c.exprs.Compile(v))
 				}
 			}
 			if len(m.Rows) > 0 && len(row) != width {
@@ -172,11 +172,11 @@ func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Changing {
 			m.Rows = append(m.Rows, row)
 		}
 	default:
-		references := t.References
+		references := t.TimesRead
 		m.Query, _ = c.queries.nested(nil).Query(s)
-		m.ReadsTarget = t.References > references || len(c.queries.ctes) > 0
+		m.ReadsTarget = t.TimesRead > references || len(c.queries.ctes) > 0
 		width = len(m.Query.Output)
-		m.Made = generate(m)
+		m.Generated = planGenerated(m)
 	}
 	switch {
 	case width > len(m.Columns):
@@ -189,17 +189,17 @@ func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Changing {
 	if n.OnConflictClause != nil {
 		c.onConflict(m, n.OnConflictClause)
 	}
-	m.Returning, m.Heads = c.returning(n.ReturningList)
+	m.Returning, m.ColumnNames = c.returning(n.ReturningList)
 	return m
 }
 
-func (c *WriteCompiler) onConflict(m *Changing, n *nodes.OnConflictClause) {
+func (c *WriteCompiler) onConflict(m *Write, n *nodes.OnConflictClause) {
 	m.Conflict.Skip = true
 	if n.Infer != nil {
 		var columns []int
 		if n.Infer.IndexElems != nil {
 			for _, i := range n.Infer.IndexElems.Items {
-				columns = append(columns, c.lookup.ColumnsNamed(m.Table, []string{i.(*nodes.IndexElem).Name})...)
+				columns = append(columns, c.lookup.Columns(m.Table, []string{i.(*nodes.IndexElem).Name})...)
 			}
 		}
 		slices.Sort(columns)
@@ -222,8 +222,8 @@ func (c *WriteCompiler) onConflict(m *Changing, n *nodes.OnConflictClause) {
 		c.Fail(diag.SyntaxError, "conflict", "ON CONFLICT DO UPDATE requires inference specification or constraint name")
 	}
 	before := c.binder.scope
-	there := before.parts[0]
-	c.binder.scope = &scope{parts: []*Part{there, {Name: "excluded", Table: there.Table, Columns: there.Columns}}}
+	existing := before.relations[0]
+	c.binder.scope = &scope{relations: []*Relation{existing, {Name: "excluded", Table: existing.Table, Columns: existing.Columns}}}
 	m.Conflict.Columns, m.Conflict.Values = c.assignments(m.Table, n.TargetList)
 	if n.WhereClause != nil {
 		m.Conflict.Where = c.exprs.Condition(n.WhereClause)
@@ -232,17 +232,17 @@ func (c *WriteCompiler) onConflict(m *Changing, n *nodes.OnConflictClause) {
 }
 
 // AssignsKey reports whether an UPDATE assigns a column of a unique key.
-func (m *Changing) AssignsKey() bool { return m.Query.Locks[0].Strength == txnproto.ForUpdate }
+func (m *Write) AssignsKey() bool { return m.Query.Locks[0].Strength == txnproto.ForUpdate }
 
-// generate returns how the rows of an insert are generated, or nil where they must be kept.
-func generate(m *Changing) *catalog.Generated {
+// planGenerated returns how the rows of an insert are generated, or nil where they must be kept.
+func planGenerated(m *Write) *catalog.GeneratedRows {
 	t, q := m.Table, m.Query
-	if !t.Key.Direct || len(t.Key.Columns) != 1 || len(t.Indexes)+len(t.Checks)+len(t.Refers) > 0 ||
-		len(q.Parts) != 1 || q.Parts[0].Series == nil || len(q.Parts[0].Series) > 2 || len(q.All)+len(q.Sort) > 0 ||
+	if !t.Key.Direct || len(t.Key.Columns) != 1 || len(t.Indexes)+len(t.Checks)+len(t.ForeignKeys) > 0 ||
+		len(q.Relations) != 1 || q.Relations[0].Series == nil || len(q.Relations[0].Series) > 2 || len(q.Conditions)+len(q.Sort) > 0 ||
 		q.Grouped || q.Distinct || q.Limit != nil || q.Offset != nil {
 		return nil
 	}
-	g := &catalog.Generated{Table: t, Series: q.Parts[0].Series, Values: make([]*expr.Expression, len(t.Columns))}
+	g := &catalog.GeneratedRows{Table: t, Series: q.Relations[0].Series, Values: make([]*expr.Expr, len(t.Columns))}
 	for i, at := range m.Columns {
 		if i < len(q.Output) {
 			g.Values[at] = q.Output[i]
@@ -251,20 +251,20 @@ func generate(m *Changing) *catalog.Generated {
 	for at, e := range g.Values {
 		col := &t.Columns[at]
 		if e == nil {
-			e = col.Fallback
+			e = col.DefaultExpr
 		}
-		if e != nil && !e.Certain || e == nil && col.NotNull || col.Sequence != nil && g.Values[at] == nil {
+		if e != nil && !e.Infallible || e == nil && col.NotNull || col.Sequence != nil && g.Values[at] == nil {
 			return nil
 		}
-		if e != nil && e.Parts != 0 && col.Type.Time.Kind != value.NotTime { // the conversion may fail
+		if e != nil && e.Relations != 0 && col.Type.Time.Kind != value.NotTime { // the conversion may fail
 			return nil
 		}
 		g.Values[at] = e
 	}
 	key := g.Values[t.Key.Columns[0]]
-	if !key.Follows {
+	if !key.FromSeries {
 		return nil
 	}
-	g.Distance = key.Distance
+	g.KeyOffset = key.SeriesOffset
 	return g
 }

@@ -14,7 +14,7 @@ import (
 
 // DialectClauses applies to a compiled statement the clauses that PostgreSQL's syntax tree cannot
 // express.
-func (c *WriteCompiler) DialectClauses(m *Changing) {
+func (c *WriteCompiler) DialectClauses(m *Write) {
 	if p := c.db.Parsed; p != nil {
 		c.insertClauses(m, p)
 		c.limitClauses(m, p)
@@ -28,21 +28,21 @@ func (c *WriteCompiler) DialectClauses(m *Changing) {
 	}
 }
 
-func (c *WriteCompiler) insertClauses(m *Changing, p *sqlgrammar.Statement) {
+func (c *WriteCompiler) insertClauses(m *Write, p *sqlgrammar.Statement) {
 	m.Conflict.Skip = m.Conflict.Skip || p.Ignore
 	m.Conflict.Ignore, m.Conflict.Replace = p.Ignore, p.Replace
 	if p.OnDuplicate == nil {
 		return
 	}
-	before, existing := c.binder.scope, c.binder.scope.parts[0]
-	c.binder.scope = &scope{parts: []*Part{existing, {Name: "excluded", Table: m.Table, Columns: existing.Columns}}}
+	before, existing := c.binder.scope, c.binder.scope.relations[0]
+	c.binder.scope = &scope{relations: []*Relation{existing, {Name: "excluded", Table: m.Table, Columns: existing.Columns}}}
 	m.Conflict.AnyKey = true
 	m.Conflict.Columns, m.Conflict.Values = c.assignments(m.Table, p.OnDuplicate)
 	c.binder.scope = before
 }
 
 // limitClauses compiles ORDER BY and LIMIT of an UPDATE or DELETE.
-func (c *WriteCompiler) limitClauses(m *Changing, p *sqlgrammar.Statement) {
+func (c *WriteCompiler) limitClauses(m *Write, p *sqlgrammar.Statement) {
 	if p.Sort == nil && p.Limit == nil {
 		return
 	}
@@ -50,25 +50,25 @@ func (c *WriteCompiler) limitClauses(m *Changing, p *sqlgrammar.Statement) {
 	if p.Sort != nil {
 		word = "order"
 	}
-	c.RefuseUnder(diag.OnSQLite, word, "UPDATE or DELETE with ORDER BY or LIMIT")
+	c.RefuseUnder(diag.SQLite, word, "UPDATE or DELETE with ORDER BY or LIMIT")
 	if p.Limit != nil {
-		m.Query.Limit = c.exprs.Expression(p.Limit)
-		c.RefuseIf(m.Query.Limit.Parts != 0, "limit", "a column in LIMIT")
+		m.Query.Limit = c.exprs.Compile(p.Limit)
+		c.RefuseIf(m.Query.Limit.Relations != 0, "limit", "a column in LIMIT")
 	}
-	c.queries.order(m.Query, &nodes.SelectStmt{TargetList: &nodes.List{}, SortClause: p.Sort, LimitCount: p.Limit}, nil, nil)
+	c.queries.orderBy(m.Query, &nodes.SelectStmt{TargetList: &nodes.List{}, SortClause: p.Sort, LimitCount: p.Limit}, nil, nil)
 	c.queries.checkQuery(m.Query)
 }
 
 // withOnUpdate adds assignments for the ON UPDATE columns that are not assigned. They come first, to
 // see the old row, and keep their value if no other assignment changes it.
-func withOnUpdate(t *catalog.Table, columns []int, values []*expr.Expression) ([]int, []*expr.Expression) {
+func withOnUpdate(t *catalog.Table, columns []int, values []*expr.Expr) ([]int, []*expr.Expr) {
 	changes := func(f *expr.Frame) bool {
 		for i, at := range columns {
 			var v value.Value
 			if values[i] == nil {
 				v = t.Columns[at].DefaultValue(f)
 			} else {
-				v = t.Columns[at].Type.Take(values[i].Eval(f))
+				v = t.Columns[at].Type.Coerce(values[i].Eval(f))
 			}
 			if !value.Equal(v, f.Rows[0][at]) {
 				return true
@@ -82,13 +82,13 @@ func withOnUpdate(t *catalog.Table, columns []int, values []*expr.Expression) ([
 		if col.OnUpdate == nil || slices.Contains(columns, at) {
 			continue
 		}
-		e := &expr.Expression{Kind: col.Type.Kind, Origin: &col.Attribute, Eval: func(f *expr.Frame) value.Value {
+		e := &expr.Expr{Kind: col.Type.Kind, Origin: &col.Attribute, Eval: func(f *expr.Frame) value.Value {
 			if changes(f) {
 				return col.OnUpdate.Eval(f)
 			}
 			return f.Rows[0][at]
 		}}
-		allColumns, allValues = append([]int{at}, allColumns...), append([]*expr.Expression{e}, allValues...)
+		allColumns, allValues = append([]int{at}, allColumns...), append([]*expr.Expr{e}, allValues...)
 	}
 	return allColumns, allValues
 }

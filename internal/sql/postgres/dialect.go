@@ -19,35 +19,35 @@ import (
 type Dialect struct{}
 
 var (
-	pgSemantics = expr.Semantics{
+	semantics = expr.Semantics{
 		SizedIntegers: true, RoundsIntegersAsNumeric: true,
 		Fold:             value.FoldText,
 		TransactionClock: true, ZonedClock: true,
 	}
-	pgPlanning = plan.Rules{
+	planningRules = plan.Rules{
 		HidesOwnWrites: true, BitmapOr: true, SemiJoins: true, SemiJoinsUnions: true,
 		Union: plan.UnionRules{ColumnCountError: diag.SyntaxError, StrictTypes: true, RejectsLocking: true, RejectsSortExpressions: true},
 	}
-	pgSchema    = ddl.Rules{TruncateEvent: "truncate"}
-	pgFrontend  = frontend.Rules{Syntax: sqltext.PostgreSQL}
-	pgExecution = exec.Rules{
+	schemaRules    = ddl.Rules{TruncateEvent: "truncate"}
+	frontendRules  = frontend.Rules{Syntax: sqltext.PostgreSQL}
+	executionRules = exec.Rules{
 		BeginSetsLevel: true, TransactionalSettings: true,
 		RechecksOwnRows: true, WeakensKeyLocks: true, UpsertsRowOnce: true,
 		NamedLocks: true, TimeoutSettings: true,
 	}
 )
 
-func (Dialect) Identity() diag.Target { return diag.Target{Name: "postgres", System: diag.OnPostgres} }
+func (Dialect) Identity() diag.Target { return diag.Target{Name: "postgres", System: diag.Postgres} }
 
-func (Dialect) Semantics() *expr.Semantics { return &pgSemantics }
+func (Dialect) Semantics() *expr.Semantics { return &semantics }
 
-func (Dialect) PlanningRules() *plan.Rules { return &pgPlanning }
+func (Dialect) PlanningRules() *plan.Rules { return &planningRules }
 
-func (Dialect) SchemaRules() *ddl.Rules { return &pgSchema }
+func (Dialect) SchemaRules() *ddl.Rules { return &schemaRules }
 
-func (Dialect) FrontendRules() *frontend.Rules { return &pgFrontend }
+func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 
-func (Dialect) ExecutionRules() *exec.Rules { return &pgExecution }
+func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
 // The shared packages follow PostgreSQL's rules for types and schemas, so these steps add nothing.
 
@@ -93,7 +93,7 @@ func (Dialect) Engine(x *exec.Executor) exec.Engine {
 		return nil
 	}
 	en := exec.ReuseEngine[engine](x)
-	*en = engine{GenericEngine: &x.Generic, server: s}
+	*en = engine{Generic: &x.Generic, server: s}
 	return en
 }
 

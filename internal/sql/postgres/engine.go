@@ -13,7 +13,7 @@ import (
 
 // engine reads and locks rows as PostgreSQL's executor does.
 type engine struct {
-	*exec.GenericEngine
+	*exec.Generic
 	server    *server
 	unordered unorderedLocks
 }
@@ -40,25 +40,25 @@ func (en *engine) BeginStatement() {
 func (en *engine) Annotate(op *txnproto.Op) {
 	op.SQL |= txnproto.FromSQL
 	if op.Kind.Writes() {
-		op.SQL |= en.DB.Contents(op.Key)
+		op.SQL |= en.DB.KeyFlags(op.Key)
 	}
 	en.noteLockRequest(op)
 }
 
 // PlanQuery adds a caveat if the server would answer a serializable query from one end of an index.
 func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
-	q = en.GenericEngine.PlanQuery(q, f)
-	en.Run.CaveatIf(q.NeedsIndexEnd && en.serializable(),
+	q = en.Generic.PlanQuery(q, f)
+	en.Run.CaveatIf(q.ReadsIndexEnd && en.serializable(),
 		"min, max and ORDER BY … DESC LIMIT read their whole range; PostgreSQL reads one end of the index and aborts less")
 	return q
 }
 
 // ChoosePath records an index search of a small table, which the server may scan instead.
 func (en *engine) ChoosePath(p *plan.Path) *plan.Path {
-	if !p.Sequential() && !p.Table.Heap.Searched && en.mayScan() && !en.disablesIndexes() && isSmall(en.DB.Catalog, p.Table) {
+	if !p.IsSequential() && !p.Table.Heap.Searched && en.mayScan() && !en.disablesIndexes() && isSmall(en.DB.Catalog, p.Table) {
 		p.Table.Heap.Searched = true
 	}
-	return en.GenericEngine.ChoosePath(p)
+	return en.Generic.ChoosePath(p)
 }
 
 // ScansSequentially follows enable_indexscan, and the plan that the simulation was told to use.
@@ -69,23 +69,23 @@ func (en *engine) ScansSequentially(t *catalog.Table) bool {
 // disablesIndexes reports whether enable_indexscan is off, in the session or by default.
 func (en *engine) disablesIndexes() bool {
 	setting := en.Run.Session.Settings.Scans.Index
-	return setting == exec.TurnedOff || setting == exec.ByDefault && en.server.sequential
+	return setting == exec.Off || setting == exec.Unset && en.server.sequential
 }
 
 // ReordersLocks reports whether the plan is adverse, or is a replay with another lock order.
 func (en *engine) ReordersLocks() bool {
-	return en.DB.Plans.Adverse || en.Run.Follows(exec.OtherLockOrder)
+	return en.DB.Plans.Adverse || en.Run.Replays(exec.OtherLockOrder)
 }
 
 // UnionBuffer adds a caveat if the server could push a condition down into the arms of the union.
 func (en *engine) UnionBuffer(u *plan.Union) (arms int, sorted bool) {
 	en.Run.CaveatIf(u.Filtered && en.serializable(),
 		"a condition on a UNION in FROM is tested after its queries have run; PostgreSQL may read less and abort less: write it in each query")
-	return en.GenericEngine.UnionBuffer(u)
+	return en.Generic.UnionBuffer(u)
 }
 
 // ChecksBeforeLocking reports whether the UPDATE assigns a unique key or its table has check constraints.
-func (en *engine) ChecksBeforeLocking(m *plan.Changing) bool {
+func (en *engine) ChecksBeforeLocking(m *plan.Write) bool {
 	en.unordered.assignsKey = m.AssignsKey()
 	return m.AssignsKey() || len(m.Table.Checks) > 0
 }
@@ -100,7 +100,7 @@ func (en *engine) UpdateFlags(t *catalog.Table, old, row []value.Value) txnproto
 
 // ScanChildren reads the child rows in heap order.
 func (en *engine) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
-	en.scanPostgres(p, en.Run.NewFrame(1, nil), 0, true, yield)
+	en.scanUnlocked(p, en.Run.NewFrame(1, nil), 0, true, yield)
 }
 
 // SearchesReplacedParent holds at serializable, where the search takes a predicate lock.
@@ -112,9 +112,9 @@ func (en *engine) TableWritten(t *catalog.Table) {
 }
 
 // RowUpdated passes the row's history of keys on to its new version.
-func (en *engine) RowUpdated(old, current txnproto.Value) { en.server.moves.updated(old, current) }
+func (en *engine) RowUpdated(old, current txnproto.Value) { en.server.moves.recordUpdate(old, current) }
 
 // RowMoved records the new key, so that a statement that waits for the row can follow it.
-func (en *engine) RowMoved(old expr.Found, to txnproto.Key) {
-	en.server.moves.moved(old, to, en.Access.ReadNewest(to).Value)
+func (en *engine) RowMoved(old expr.RowRef, to txnproto.Key) {
+	en.server.moves.recordMove(old, to, en.Access.ReadNewest(to).Value)
 }

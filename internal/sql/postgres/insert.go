@@ -13,7 +13,7 @@ import (
 
 // TryInsert inserts speculatively under ON CONFLICT: it searches the arbiter indexes before it writes
 // anything.
-func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Conflict) (key txnproto.Key, inserted bool) {
+func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (key txnproto.Key, inserted bool) {
 	if !exec.Handles(on) {
 		return en.Writer.TryInsert(t, row, on)
 	}
@@ -23,17 +23,17 @@ func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Confli
 			return key, false
 		}
 		if len(t.Indexes) > 0 {
-			en.Access.Store.Savepoint(exec.SavepointOfRow)
+			en.Access.Store.Savepoint(exec.RowSavepoint)
 		}
-		x, key := en.Writer.Place(t, row, on)
+		x, key := en.Writer.InsertWithEntries(t, row, on)
 		if x == nil {
 			return key, true
 		}
 		if !exec.Arbitrates(on, x) {
-			panic(catalog.Duplicate(t, x, row))
+			panic(catalog.DuplicateKeyError(t, x, row))
 		}
 		if len(t.Indexes) > 0 {
-			en.Access.Store.RollbackTo(exec.SavepointOfRow)
+			en.Access.Store.RollbackTo(exec.RowSavepoint)
 		}
 	}
 	panic(diag.AbortError(txnproto.WriteConflict))
@@ -41,7 +41,7 @@ func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Confli
 
 // findConflict returns the committed or own row that has the same values in an arbiter index. It
 // waits for the writers of any such row.
-func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.Conflict) (txnproto.Key, bool) {
+func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (txnproto.Key, bool) {
 	settled := func(k txnproto.Key) txnproto.Row {
 		return en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true, SQL: txnproto.AwaitWriter}).Row
 	}
@@ -50,7 +50,7 @@ func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.Con
 		if !x.Unique || len(values) == 0 || !complete || !exec.Arbitrates(on, x) || !x.Covers(en.DB.Catalog, row) {
 			continue
 		}
-		k := x.At(values).First
+		k := x.KeysOf(values).First
 		entry := settled(k)
 		if entry.Exists && x.Primary() {
 			return k, true

@@ -62,7 +62,7 @@ func (en *engine) noteLockRequest(op *txnproto.Op) {
 		if u.rows, u.shared = append(u.rows, op.Key), shared; log.wantedByOther(op.Key, u) {
 			u.wanted = append(u.wanted, op.Key)
 		}
-	} else if op.Kind != txnproto.Insert || en.DB.Contents(op.Key) == txnproto.TableRow {
+	} else if op.Kind != txnproto.Insert || en.DB.KeyFlags(op.Key) == txnproto.TableRow {
 		en.Run.Session.Txn.Locked = append(en.Run.Session.Txn.Locked, op.Key)
 	}
 	if log.pending > 0 {
@@ -117,7 +117,7 @@ func (en *engine) contended() bool {
 	needed := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(u.rows))), isHeld)
 	slices.Sort(u.wanted)
 	for i, k := range needed {
-		several := i > 0 && needed[i-1]>>catalog.PlaceBits == k>>catalog.PlaceBits || i+1 < len(needed) && needed[i+1]>>catalog.PlaceBits == k>>catalog.PlaceBits
+		several := i > 0 && needed[i-1]>>catalog.OffsetBits == k>>catalog.OffsetBits || i+1 < len(needed) && needed[i+1]>>catalog.OffsetBits == k>>catalog.OffsetBits
 		if _, earlier := slices.BinarySearch(u.wanted, k); several && (earlier || wanted(k)) {
 			return true
 		}

@@ -17,15 +17,15 @@ func (en *engine) SearchFlags(x *catalog.Index) txnproto.SQLFlags {
 	if x.Primary() && en.ScansSequentially(x.Table) {
 		return txnproto.SeqScan | txnproto.TableRow
 	}
-	return txnproto.IndexScan | en.DB.Contents(x.Start())
+	return txnproto.IndexScan | en.DB.KeyFlags(x.Start())
 }
 
-// ScanPath is partRows for PostgreSQL.
+// ScanPath is relationRows for PostgreSQL.
 func (en *engine) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
-	lock := q.Locks[s.Part]
-	if lock != nil && len(q.Steps) == 1 && p.Single() && p.Index.Primary() && len(s.Filters) == len(p.Equal) && en.Run.Session.Txn.Hidden == nil {
+	lock := q.Locks[s.Relation]
+	if lock != nil && len(q.Steps) == 1 && p.IsSingleRow() && p.Index.Primary() && len(s.Filters) == len(p.Equal) && en.Run.Session.Txn.Hidden == nil {
 		// The key is the whole condition, so one operation can both read and lock.
-		keys, ok := p.Key(f)
+		keys, ok := p.SingleKey(f)
 		if !ok {
 			return true
 		}
@@ -35,30 +35,30 @@ func (en *engine) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Fr
 		if !row.Exists {
 			return true
 		}
-		f.Found[s.Part], f.Rows[s.Part] = exec.FoundAt(&row, true), en.DB.ColumnsOf(p.Table, &row)
+		f.Refs[s.Relation], f.Rows[s.Relation] = exec.RefTo(&row, true), en.DB.ReadRow(p.Table, &row)
 		return next(1)
 	}
 	var rows int64
-	return en.scanPostgres(p, f, wanted, lock != nil || en.Run.Writes, func(row *txnproto.Row) bool {
-		f.Found[s.Part], f.Rows[s.Part] = exec.FoundAt(row, false), en.DB.ColumnsOf(p.Table, row)
-		if rows == 0 && p.Unbounded() {
+	return en.scanUnlocked(p, f, wanted, lock != nil || en.Run.Writes, func(row *txnproto.Row) bool {
+		f.Refs[s.Relation], f.Rows[s.Relation] = exec.RefTo(row, false), en.DB.ReadRow(p.Table, row)
+		if rows == 0 && p.IsUnbounded() {
 			rows = en.Access.Scanned
 		}
 		return next(max(rows, 1))
 	})
 }
 
-// scanPostgres yields a path's rows without locking them. With physical, their order is the heap's
+// scanUnlocked yields a path's rows without locking them. With physical, their order is the heap's
 // where the index does not determine it.
-func (en *engine) scanPostgres(p *plan.Path, f *expr.Frame, wanted int, physical bool, yield func(*txnproto.Row) bool) bool {
+func (en *engine) scanUnlocked(p *plan.Path, f *expr.Frame, wanted int, physical bool, yield func(*txnproto.Row) bool) bool {
 	op := txnproto.Op{Kind: txnproto.Scan, SQL: en.SearchFlags(p.Index)}
-	if p.Sequential() {
+	if p.IsSequential() {
 		op.SQL = txnproto.SeqScan | txnproto.TableRow
 	}
 	var order func(a, b txnproto.Row) int
 	switch {
 	case !physical || wanted > 0 || p.Ordered:
-	case p.Sequential():
+	case p.IsSequential():
 		order = func(a, b txnproto.Row) int {
 			return cmp.Compare(exec.HeapPosition(a.Value), exec.HeapPosition(b.Value))
 		}
@@ -76,7 +76,7 @@ func (en *engine) scanPostgres(p *plan.Path, f *expr.Frame, wanted int, physical
 		}
 	}
 	lookups, found := 0, 0
-	if !p.Sequential() && !p.Single() && wanted == 0 && en.mayScan() {
+	if !p.IsSequential() && !p.IsSingleRow() && wanted == 0 && en.mayScan() {
 		uncounted := each
 		each = func(row *txnproto.Row) bool {
 			found++
@@ -84,8 +84,8 @@ func (en *engine) scanPostgres(p *plan.Path, f *expr.Frame, wanted int, physical
 		}
 		defer func() { en.noteSearch(p.Table, lookups, found) }()
 	}
-	return en.Access.EachInterval(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
-		if lookups++; !keys.One() {
+	return en.Access.EachRange(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
+		if lookups++; !keys.IsPoint() {
 			scan := op
 			scan.SQL |= p.Direction()
 			return en.Access.Scan(scan, keys, wanted, order, each)
@@ -119,12 +119,12 @@ func entryOrder(d *catalog.Catalog, a, b txnproto.Row) int {
 }
 
 // LockRow locks a row that the statement has read, and returns its current version.
-func (en *engine) LockRow(lock *plan.Locking, was *expr.Found) txnproto.Row {
+func (en *engine) LockRow(lock *plan.RowLock, was *expr.RowRef) txnproto.Row {
 	op := lock.Op(was.Key)
 
-	op.SQL, op.Value = txnproto.Recheck, was.Word
+	op.SQL, op.Value = txnproto.Recheck, was.Version
 	row := en.Access.Do(op).Row
-	if hidden, ok := en.Access.HiddenBy(&row); ok && hidden.Value == was.Word {
+	if hidden, ok := en.Access.HiddenBy(&row); ok && hidden.Value == was.Version {
 		en.lockHidden(op)
 	}
 	for tries := 0; !row.Exists && !row.Own && tries < maxMoves; tries++ {

@@ -45,7 +45,7 @@ func (s *tableLockStore) Try(op txnproto.Op) *txnproto.Result {
 		if op.Kind.Writes() {
 			mode = txnproto.RowExclusive
 		}
-		s.lock(s.run.DB.Ranges[op.Key>>catalog.PlaceBits].Table, mode)
+		s.lock(s.run.DB.Ranges[op.Key>>catalog.OffsetBits].Table, mode)
 	}
 	return s.Store.Try(op)
 }

@@ -25,12 +25,12 @@ func cheaperToScan(d *catalog.Catalog, t *catalog.Table, lookups, found int) boo
 		sampleOfRows = 100
 	)
 	h := &t.Heap
-	if !d.StartsWithAtMost(t, indexPage*(lookups+1)+4*found-h.Added) { // beyond this an index always wins
+	if !d.HasAtMost(t, indexPage*(lookups+1)+4*found-h.Added) { // beyond this an index always wins
 		return false
 	}
 	for k, ok := d.From(t.Key.Start()); !h.Sampled && ok && k < t.Key.End() && h.SampleRows < sampleOfRows; k, ok = d.From(k + 1) {
 		row := d.Rows.Get(k)
-		h.Sample(d.ColumnsOf(t, &row))
+		h.Sample(d.ReadRow(t, &row))
 	}
 	h.Sampled = true
 	rows := max(t.Counted+h.Added, 1)
@@ -56,7 +56,7 @@ func (en *engine) RowCounted(t *catalog.Table, row []value.Value, n int) {
 
 // mayScan reports whether the planner is free to scan a table, in a transaction where that matters.
 func (en *engine) mayScan() bool {
-	return en.serializable() && en.Run.Session.Settings.Scans.Sequential != exec.TurnedOff && en.Run.Statement != nil
+	return en.serializable() && en.Run.Session.Settings.Scans.Sequential != exec.Off && en.Run.Statement != nil
 }
 
 // prefersTableScan reports whether an adverse plan, or the one given to UsePlan, scans a table.

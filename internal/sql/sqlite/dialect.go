@@ -25,22 +25,22 @@ import (
 type Dialect struct{}
 
 var (
-	sqliteSemantics = expr.Semantics{
+	semantics = expr.Semantics{
 		NumericBooleans: true, PrintsBooleansAsIntegers: true, NullsSortFirst: true, DynamicTyping: true, RefusesShorteningCasts: true,
 		Fold: value.FoldASCII, LikeIgnoresCase: true, LikeLacksEscapes: true,
 		TextTimes: true,
 	}
-	sqlitePlanning = plan.Rules{
+	planningRules = plan.Rules{
 		CaseInsensitiveNames: true, ReplaceSkipsTriggers: true,
 		Union: plan.UnionRules{ColumnCountError: "SQLITE_ERROR", LacksParentheses: true},
 	}
-	sqliteSchema    = ddl.Rules{BindsForeignKeysLate: true, TruncateEvent: "delete"} // TRUNCATE stands for DELETE
-	sqliteFrontend  = frontend.Rules{Syntax: sqltext.SQLite, LacksLockingClause: true}
-	sqliteExecution = exec.Rules{Errors: sqliteErrors, ConvertsImplicitly: true, ActsOnEachRow: true, UnionKeepsLast: true, JournalModes: true}
+	schemaRules    = ddl.Rules{BindsForeignKeysLate: true, TruncateEvent: "delete"} // TRUNCATE stands for DELETE
+	frontendRules  = frontend.Rules{Syntax: sqltext.SQLite, LacksLockingClause: true}
+	executionRules = exec.Rules{Errors: errorCodes, ConvertsImplicitly: true, ActsOnEachRow: true, UnionKeepsLast: true, JournalModes: true}
 )
 
-// sqliteErrors maps SQLSTATEs to the names of SQLite's result codes.
-var sqliteErrors = map[diag.Code]diag.Error{
+// errorCodes maps SQLSTATEs to the names of SQLite's result codes.
+var errorCodes = map[diag.Code]diag.Error{
 	diag.LockNotAvailable:    {Code: diag.SQLiteBusy, Text: "database is locked"},
 	diag.DeadlockDetected:    {Code: diag.SQLiteBusy, Text: "database is locked"},
 	diag.SerializationError:  {Code: diag.SQLiteBusySnapshot, Text: "database is locked"},
@@ -56,17 +56,17 @@ var sqliteErrors = map[diag.Code]diag.Error{
 	diag.UndefinedColumn:     {Code: "SQLITE_ERROR"},
 }
 
-func (Dialect) Identity() diag.Target { return diag.Target{Name: "sqlite", System: diag.OnSQLite} }
+func (Dialect) Identity() diag.Target { return diag.Target{Name: "sqlite", System: diag.SQLite} }
 
-func (Dialect) Semantics() *expr.Semantics { return &sqliteSemantics }
+func (Dialect) Semantics() *expr.Semantics { return &semantics }
 
-func (Dialect) PlanningRules() *plan.Rules { return &sqlitePlanning }
+func (Dialect) PlanningRules() *plan.Rules { return &planningRules }
 
-func (Dialect) SchemaRules() *ddl.Rules { return &sqliteSchema }
+func (Dialect) SchemaRules() *ddl.Rules { return &schemaRules }
 
-func (Dialect) FrontendRules() *frontend.Rules { return &sqliteFrontend }
+func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 
-func (Dialect) ExecutionRules() *exec.Rules { return &sqliteExecution }
+func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
 // OrderKeys keeps the order of the definition.
 func (Dialect) OrderKeys(_ *catalog.Table, elements []ddl.Element) []ddl.Element { return elements }
@@ -82,7 +82,7 @@ func (Dialect) ResolveType(r *catalog.Resolver, spec catalog.TypeSpec) (value.Ty
 // IgnoresCase holds for NOCASE. It refuses any collation other than that and BINARY.
 func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 	if collation == "nocase" {
-		r.SchemaCaveat(diag.OnSQLite, "collation NOCASE also ignores accents and the case of non-ASCII letters, unlike SQLite's")
+		r.SchemaCaveat(diag.SQLite, "collation NOCASE also ignores accents and the case of non-ASCII letters, unlike SQLite's")
 		return true
 	}
 	r.RefuseIf(collation != "" && collation != "binary", "collate", "collation "+collation)
@@ -90,7 +90,7 @@ func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 }
 
 // DecodeDumpedRows evaluates the calls with which .dump writes control characters.
-func (Dialect) DecodeDumpedRows(n *nodes.InsertStmt) { ast.VisitTree(n.SelectStmt, decodeStrings) }
+func (Dialect) DecodeDumpedRows(n *nodes.InsertStmt) { ast.Walk(n.SelectStmt, decodeStrings) }
 
 // FinishSchema adopts a schema that was loaded in another dialect, unless that has converted its dates.
 func (dialect Dialect) FinishSchema(d *frontend.Database) {
@@ -112,7 +112,7 @@ func (Dialect) Connect(*exec.Database) exec.ProtocolServer { return nil }
 func (Dialect) Engine(x *exec.Executor) exec.Engine {
 	_, native := x.Run.Session.Dialect.(Dialect)
 	en := exec.ReuseEngine[engine](x)
-	*en = engine{GenericEngine: &x.Generic, native: native}
+	*en = engine{Generic: &x.Generic, native: native}
 	return en
 }
 
@@ -125,20 +125,20 @@ func sqliteType(r *catalog.Resolver, name string) value.Type {
 	case has("int"), value.SerialTypes[name] != "":
 		return value.Type{Kind: value.Int, Name: "integer", Bits: 64}
 	case has("char", "clob", "text"):
-		return value.Types["text"]
+		return value.BuiltinTypes["text"]
 	case has("blob"):
 		return value.Type{Kind: value.Text, Name: value.BlobType}
 	case name == "" || name == "any":
 		return value.Type{Name: "any", Domain: &value.Domain{Untyped: true}}
 	case has("real", "floa", "doub"):
-		return value.Types["float8"]
+		return value.BuiltinTypes["float8"]
 	case has("timestamp"):
 		name = "timestamp"
 	}
 	// The rest have numeric affinity, which keeps text that is not a number.
 	name = cmp.Or(catalog.TypeSynonyms[name], name)
-	if _, known := value.Types[name]; known || slices.Contains(value.OpaqueTypes, name) {
+	if _, known := value.BuiltinTypes[name]; known || slices.Contains(value.OpaqueTypes, name) {
 		return r.PostgresType(name, nil)
 	}
-	return value.Types["numeric"]
+	return value.BuiltinTypes["numeric"]
 }

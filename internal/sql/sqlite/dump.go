@@ -27,14 +27,14 @@ func decodeStrings(n nodes.Node) {
 func decodedString(n nodes.Node) (string, bool) {
 	if k, ok := n.(*nodes.A_Const); ok {
 		_, ok = k.Val.(*nodes.String)
-		return ast.Argument(k), ok
+		return ast.ConstText(k), ok
 	}
 	call, ok := n.(*nodes.FuncCall)
 	if !ok || call.Args.Len() == 0 {
 		return "", false
 	}
 	name, args := ast.LastName(call.Funcname), call.Args.Items
-	if code, err := strconv.ParseUint(ast.Argument(args[0]), 10, 7); name == "char" && len(args) == 1 {
+	if code, err := strconv.ParseUint(ast.ConstText(args[0]), 10, 7); name == "char" && len(args) == 1 {
 		return string(rune(code)), err == nil
 	}
 	var texts []string

@@ -13,7 +13,7 @@ import (
 
 // engine adds rowids and in-place updates to the generic engine.
 type engine struct {
-	*exec.GenericEngine
+	*exec.Generic
 	native bool // the session's dialect is this one; otherwise, as in a schema, the engine only assigns rowids
 }
 
@@ -25,9 +25,9 @@ func (en *engine) BeginStatement() {
 }
 
 // InsertRow first gives the row its rowid.
-func (en *engine) InsertRow(m *plan.Changing, f *expr.Frame, row []value.Value) int {
+func (en *engine) InsertRow(m *plan.Write, f *expr.Frame, row []value.Value) int {
 	en.assignRowid(m.Table, row)
-	return en.GenericEngine.InsertRow(m, f, row)
+	return en.Generic.InsertRow(m, f, row)
 }
 
 // RowInserted records the rowid for last_insert_rowid().
@@ -37,7 +37,7 @@ func (en *engine) RowInserted(t *catalog.Table, row []value.Value) {
 	case t.Rowid.Aliased:
 		en.Run.Session.LastInsertID = row[t.Key.Columns[0]].Int()
 	default:
-		en.Run.Session.LastInsertID = expr.HiddenRowid
+		en.Run.Session.LastInsertID = expr.UnknownRowid
 	}
 }
 
@@ -54,5 +54,5 @@ func rewritesPage(t *catalog.Table, assigned []int, old, row []value.Value) bool
 	}
 	return !slices.Equal(old, row) || assigns(t.Key.Columns) ||
 		slices.ContainsFunc(t.Indexes, func(x *catalog.Index) bool { return assigns(x.Columns) }) ||
-		slices.ContainsFunc(t.Refers, func(f *catalog.Reference) bool { return assigns(f.Columns) })
+		slices.ContainsFunc(t.ForeignKeys, func(f *catalog.ForeignKey) bool { return assigns(f.Columns) })
 }

@@ -27,24 +27,24 @@ func (Dialect) DeclareCounters(c *ddl.Compiler, t *catalog.Table, n *nodes.Creat
 		if !t.Rowid.Aliased || t.Columns[t.Key.Columns[0]].Name != def.Colname {
 			c.Fail(diag.SyntaxError, "autoincrement", "AUTOINCREMENT is only allowed on an INTEGER PRIMARY KEY")
 		}
-		t.Rowid.Counters = counters(c)
+		t.Rowid.Counters = counterTable(c)
 	}
 }
 
-// counters returns sqlite_sequence. As in SQLite it is an ordinary table, so a rollback restores it.
-func counters(c *ddl.Compiler) *catalog.Table {
-	t := c.DB.Table(catalog.SQLiteSequence)
+// counterTable returns sqlite_sequence. As in SQLite it is an ordinary table, so a rollback restores it.
+func counterTable(c *ddl.Compiler) *catalog.Table {
+	t := c.DB.Table(catalog.CounterTable)
 	if t == nil {
-		t = &catalog.Table{Name: catalog.SQLiteSequence, Columns: []catalog.Column{
-			{Attribute: expr.Attribute{Name: "name", Type: value.Types["text"]}},
-			{Attribute: expr.Attribute{Name: "seq", Type: value.Types["int8"]}},
+		t = &catalog.Table{Name: catalog.CounterTable, Columns: []catalog.Column{
+			{Attribute: expr.Attribute{Name: "name", Type: value.BuiltinTypes["text"]}},
+			{Attribute: expr.Attribute{Name: "seq", Type: value.BuiltinTypes["int8"]}},
 		}}
 		c.DeclareKey(t, nil)
-		c.DB.NewIndex(t, &t.Key, true)
+		c.DB.AllocateRange(t, &t.Key, true)
 		c.DB.Tables = append(c.DB.Tables, t)
 	}
 	if len(t.Columns) != 2 || t.Key.Columns != nil {
-		c.Fail(diag.DuplicateTable, "autoincrement", "table name %s is reserved for AUTOINCREMENT", catalog.SQLiteSequence)
+		c.Fail(diag.DuplicateTable, "autoincrement", "table name %s is reserved for AUTOINCREMENT", catalog.CounterTable)
 	}
 	return t
 }
@@ -62,22 +62,22 @@ func (en *engine) assignRowid(t *catalog.Table, row []value.Value) {
 		if counter != nil {
 			t.Rowid.Hint = max(t.Rowid.Hint, counter[1].Int()+1)
 		}
-		*id = value.IntValue(t.Rowid.Hint)
+		*id = value.NewInt(t.Rowid.Hint)
 	}
 	switch counters := t.Rowid.Counters; {
 	case counters == nil:
 	case counter == nil:
-		en.Writer.Place(counters, []value.Value{value.TextValue(t.Name), value.IntValue(max(id.Int(), 0))}, &plan.Conflict{})
+		en.Writer.InsertWithEntries(counters, []value.Value{value.NewText(t.Name), value.NewInt(max(id.Int(), 0))}, &plan.ConflictClause{})
 	case id.Int() > counter[1].Int():
-		en.Writer.Overwrite(counters, expr.Found{Key: key}, counter, []value.Value{counter[0], *id})
+		en.Writer.Overwrite(counters, expr.RowRef{Key: key}, counter, []value.Value{counter[0], *id})
 	}
 }
 
 // readCounter returns t's row of sqlite_sequence, or nil.
 func (en *engine) readCounter(t *catalog.Table) (key txnproto.Key, counter []value.Value) {
 	if counters := t.Rowid.Counters; counters != nil {
-		en.Access.Rows(storage.KeyRange{First: counters.Key.Start(), End: counters.Key.End()}, 0, nil, 0, func(row *txnproto.Row) bool {
-			if values := en.DB.ColumnsOf(counters, row); strings.EqualFold(values[0].Text(), t.Name) {
+		en.Access.ReadRange(storage.KeyRange{First: counters.Key.Start(), End: counters.Key.End()}, 0, nil, 0, func(row *txnproto.Row) bool {
+			if values := en.DB.ReadRow(counters, row); strings.EqualFold(values[0].Text(), t.Name) {
 				key, counter = row.Key, values
 			}
 			return counter == nil
@@ -89,10 +89,10 @@ func (en *engine) readCounter(t *catalog.Table) (key txnproto.Key, counter []val
 // largestRowid returns 0 for an empty table. Stores scan only forwards, so it reads growing suffixes.
 func (en *engine) largestRowid(t *catalog.Table) int64 {
 	for back := int64(1); ; back *= 16 {
-		keys := t.Key.Within(nil, catalog.Limit{Value: value.IntValue(t.Rowid.Hint - back)}, catalog.Limit{})
+		keys := t.Key.KeysBetween(nil, catalog.RangeEnd{Value: value.NewInt(t.Rowid.Hint - back)}, catalog.RangeEnd{})
 		largest, found := int64(0), false
-		en.Access.Rows(keys, 0, nil, 0, func(row *txnproto.Row) bool {
-			largest, found = int64(row.Key&catalog.PlaceMask)-catalog.Middle, true
+		en.Access.ReadRange(keys, 0, nil, 0, func(row *txnproto.Row) bool {
+			largest, found = int64(row.Key&catalog.OffsetMask)-catalog.ZeroOffset, true
 			return true
 		})
 		if found || t.Rowid.Hint-back <= catalog.LowestDirect {

@@ -47,9 +47,9 @@ type Label struct {
 type Side int8
 
 const (
-	Below Side = iota - 1
+	Before Side = iota - 1
 	Exactly
-	Above
+	After
 )
 
 func compareNullsFirst(a, b *value.Value) int {
@@ -63,7 +63,7 @@ func compareNullsFirst(a, b *value.Value) int {
 	case b.IsNull():
 		return 1
 	default:
-		return value.Order(*a, *b)
+		return value.Compare(*a, *b)
 	}
 }
 
@@ -88,16 +88,16 @@ func (a *Label) Less(b *Label) bool {
 	}
 	switch {
 	case n < len(b.Tuple):
-		return a.side != Above
+		return a.side != After
 	case n < len(a.Tuple):
-		return b.side == Above
+		return b.side == After
 	default:
 		return a.side < b.side
 	}
 }
 
-// Of returns the label of a tuple, which is below limit. The tuple is copied.
-func (l *Labels) Of(tuple []value.Value, s Side, limit uint64) *Label {
+// LabelOf returns the label of a tuple, which is below limit. The tuple is copied.
+func (l *Labels) LabelOf(tuple []value.Value, s Side, limit uint64) *Label {
 	if l.tree == nil {
 		l.tree = btree.NewBTreeGOptions((*Label).Less, btree.Options{NoLocks: true})
 	}

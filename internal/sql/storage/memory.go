@@ -9,30 +9,30 @@ import (
 // Memory is a store for one transaction at a time, which is never refused anything but what
 // is there already. It holds the rows of the start, and tests.
 type Memory struct {
-	Rows   btree.Map[txnproto.Key, txnproto.Value]
-	Series []Series                // rows that take no memory, in order of their keys
-	Gone   btree.Set[txnproto.Key] // rows of series that have been changed or deleted
-	undo   []change
-	saves  map[int]int // by name, how long undo was then
-	found  txnproto.Result
+	Rows       btree.Map[txnproto.Key, txnproto.Value]
+	Series     []Series                // rows that take no memory, in order of their keys
+	Overridden btree.Set[txnproto.Key] // rows of series that have been changed or deleted
+	undo       []undoEntry
+	savepoints map[int]int // by name, how long undo was then
+	result     txnproto.Result
 }
 
 // Series is rows whose columns follow from their keys.
 type Series struct {
 	KeyRange
-	Word txnproto.Value
+	Value txnproto.Value
 }
 
-// change is what a row was.
-type change struct {
-	key         txnproto.Key
-	value       txnproto.Value
-	there, gone bool
+// undoEntry is what a row was.
+type undoEntry struct {
+	key                 txnproto.Key
+	value               txnproto.Value
+	existed, overridden bool
 }
 
 // Try implements Store.
 func (m *Memory) Try(op txnproto.Op) *txnproto.Result {
-	r := &m.found
+	r := &m.result
 	*r = txnproto.Result{Row: txnproto.Row{Key: op.Key}, Rows: r.Rows[:0]}
 	switch op.Kind {
 	case txnproto.Read, txnproto.ReadForUpdate:
@@ -67,8 +67,8 @@ func (m *Memory) Get(k txnproto.Key) txnproto.Row {
 		return txnproto.Row{Key: k, Value: v, Exists: true}
 	}
 	for _, s := range m.Series {
-		if k >= s.First && k < s.End && !m.Gone.Contains(k) {
-			return txnproto.Row{Key: k, Value: s.Word, Exists: true}
+		if k >= s.First && k < s.End && !m.Overridden.Contains(k) {
+			return txnproto.Row{Key: k, Value: s.Value, Exists: true}
 		}
 	}
 	return txnproto.Row{Key: k}
@@ -83,7 +83,7 @@ func (m *Memory) From(k txnproto.Key) (txnproto.Key, bool) {
 	})
 	for _, s := range m.Series {
 		at := max(k, s.First)
-		for at < s.End && m.Gone.Contains(at) {
+		for at < s.End && m.Overridden.Contains(at) {
 			at++
 		}
 		if at < s.End && (!found || at < best) {
@@ -93,43 +93,43 @@ func (m *Memory) From(k txnproto.Key) (txnproto.Key, bool) {
 	return best, found
 }
 
-func (m *Memory) Set(k txnproto.Key, v txnproto.Value, there bool) {
-	old := change{key: k, gone: m.Gone.Contains(k)}
-	old.value, old.there = m.Rows.Get(k)
+func (m *Memory) Set(k txnproto.Key, v txnproto.Value, exists bool) {
+	old := undoEntry{key: k, overridden: m.Overridden.Contains(k)}
+	old.value, old.existed = m.Rows.Get(k)
 	m.undo = append(m.undo, old)
-	if there {
+	if exists {
 		m.Rows.Set(k, v)
 	} else {
 		m.Rows.Delete(k)
 	}
 	for _, s := range m.Series {
 		if k >= s.First && k < s.End {
-			m.Gone.Insert(k)
+			m.Overridden.Insert(k)
 		}
 	}
 }
 
 // Savepoint implements Store.
 func (m *Memory) Savepoint(name int) {
-	if m.saves == nil {
-		m.saves = map[int]int{}
+	if m.savepoints == nil {
+		m.savepoints = map[int]int{}
 	}
-	m.saves[name] = len(m.undo)
+	m.savepoints[name] = len(m.undo)
 }
 
 // RollbackTo implements Store.
-func (m *Memory) RollbackTo(name int) { m.undoTo(m.saves[name]) }
+func (m *Memory) RollbackTo(name int) { m.undoTo(m.savepoints[name]) }
 
 func (m *Memory) undoTo(mark int) {
 	for i := len(m.undo) - 1; i >= mark; i-- {
 		old := m.undo[i]
-		if old.there {
+		if old.existed {
 			m.Rows.Set(old.key, old.value)
 		} else {
 			m.Rows.Delete(old.key)
 		}
-		if !old.gone {
-			m.Gone.Delete(old.key)
+		if !old.overridden {
+			m.Overridden.Delete(old.key)
 		}
 	}
 	m.undo = m.undo[:mark]
@@ -141,11 +141,11 @@ func (m *Memory) End(commit bool) {
 		m.undoTo(0)
 	}
 	m.undo = m.undo[:0]
-	clear(m.saves)
+	clear(m.savepoints)
 }
 
-// GeneratedIn counts the keys in an interval that belong to series.
-func (m *Memory) GeneratedIn(keys KeyRange) (n int64) {
+// CountGenerated counts the keys in an interval that belong to series.
+func (m *Memory) CountGenerated(keys KeyRange) (n int64) {
 	for _, s := range m.Series {
 		if first, end := max(s.First, keys.First), min(s.End, keys.End); first < end {
 			n += int64(end - first)

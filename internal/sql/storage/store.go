@@ -32,7 +32,7 @@ func Think(store Store, d time.Duration) {
 // KeyRange is the keys from first to the one before end.
 type KeyRange struct{ First, End txnproto.Key }
 
-func (i KeyRange) One() bool { return i.End == i.First+1 }
+func (i KeyRange) IsPoint() bool { return i.End == i.First+1 }
 
 // Disjoint sorts intervals and merges those that overlap, in place.
 func Disjoint(all []KeyRange) []KeyRange {

@@ -38,7 +38,7 @@ func Arithmetic(op byte, a, b Value) Value {
 			diag.Raise(diag.DivisionByZero, "division by zero")
 		}
 		if op == '%' {
-			return IntValue(x % y)
+			return NewInt(x % y)
 		}
 		r = x / y
 		over = y == -1 && x == math.MinInt64
@@ -46,30 +46,30 @@ func Arithmetic(op byte, a, b Value) Value {
 	if over && !(y == 0 && (op == '+' || op == '-')) {
 		diag.Raise(diag.OutOfRange, "bigint out of range")
 	}
-	return IntValue(r)
+	return NewInt(r)
 }
 
 func floatArithmetic(op byte, x, y float64) Value {
 	switch op {
 	case '+':
-		return FloatValue(x + y)
+		return NewFloat(x + y)
 	case '-':
-		return FloatValue(x - y)
+		return NewFloat(x - y)
 	case '*':
-		return FloatValue(float64(x * y))
+		return NewFloat(float64(x * y))
 	case '/':
 		if y == 0 {
 			diag.Raise(diag.DivisionByZero, "division by zero")
 		}
-		return FloatValue(x / y)
+		return NewFloat(x / y)
 	default:
 		diag.Raise(diag.UndefinedFunction, "operator does not exist: double precision %c double precision", op)
 		return Value{}
 	}
 }
 
-// leastDigits is how many significant digits a quotient of decimal numbers has at least.
-const leastDigits = 16
+// quotientDigits is how many significant digits a quotient of decimal numbers has at least.
+const quotientDigits = 16
 
 func numericArithmetic(op byte, a, b Value) Value {
 	scale := max(a.scale, b.scale)
@@ -90,28 +90,28 @@ func numericArithmetic(op byte, a, b Value) Value {
 			r.Rem(x, y)
 			break
 		}
-		return quotient(x, y, scale)
+		return numericQuotient(x, y, scale)
 	}
 	switch {
 	case a.months == 0 && b.months == 0:
 	case op == '*':
-		return withGuardDigits(r, int(scale), Places(a)+Places(b))
+		return withGuardDigits(r, int(scale), DisplayScale(a)+DisplayScale(b))
 	default:
-		return withGuardDigits(r, int(scale), max(Places(a), Places(b)))
+		return withGuardDigits(r, int(scale), max(DisplayScale(a), DisplayScale(b)))
 	}
-	return numeric(r, int(scale), int(scale))
+	return fitNumeric(r, int(scale), int(scale))
 }
 
-// quotient returns x/y with as many digits as fit, up to those that PostgreSQL shows.
-func quotient(x, y *big.Int, least uint8) Value {
-	scale := max(int(least), leastDigits)
+// numericQuotient returns x/y with as many digits as fit, up to those that PostgreSQL shows.
+func numericQuotient(x, y *big.Int, least uint8) Value {
+	scale := max(int(least), quotientDigits)
 	r := new(big.Int).Mul(x, power10(scale+1))
-	return numeric(r.Quo(r, y), scale+1, scale)
+	return fitNumeric(r.Quo(r, y), scale+1, scale)
 }
 
-// numeric rounds the number with so many digits behind its point to want of them, or to as
+// fitNumeric rounds the number with so many digits behind its point to want of them, or to as
 // many as fit.
-func numeric(r *big.Int, scale, want int) Value {
+func fitNumeric(r *big.Int, scale, want int) Value {
 	for scale > want || !r.IsInt64() {
 		if scale == 0 {
 			diag.Raise(diag.TooLarge, "numeric value exceeds the limit of 18 digits")
@@ -135,9 +135,9 @@ func Rescale(v Value, scale int) Value {
 	r := big.NewInt(v.n)
 	if scale > int(v.scale) {
 		r.Mul(r, power10(scale-int(v.scale)))
-		return numeric(r, scale, scale)
+		return fitNumeric(r, scale, scale)
 	}
-	return numeric(r, int(v.scale), scale)
+	return fitNumeric(r, int(v.scale), scale)
 }
 
 func power10(n int) *big.Int { return new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(n)), nil) }

@@ -9,14 +9,14 @@ import (
 // Folder maps a text to the form in which it is compared. The nil folder keeps it.
 type Folder func(string) string
 
-func (f Folder) Apply(v Value) Value {
+func (f Folder) Fold(v Value) Value {
 	if f != nil && v.kind == Text {
 		v.s = f(v.s)
 	}
 	return v
 }
 
-func (f Folder) Equal(a, b Value) bool { return Equal(Alike(f.Apply(a), f.Apply(b))) }
+func (f Folder) Equal(a, b Value) bool { return Equal(CoercePair(f.Fold(a), f.Fold(b))) }
 
 // FoldText returns the form in which texts are equal under MySQL's default collations, which
 // ignore case and the accents of Latin letters.

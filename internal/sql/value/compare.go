@@ -9,13 +9,13 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Order compares two values that are not null: -1, 0 or 1.
-func Order(a, b Value) int {
+// Compare compares two values that are not null: -1, 0 or 1.
+func Compare(a, b Value) int {
 	switch {
 	case a.kind == Text && b.kind == Text:
 		return cmp.Compare(a.s, b.s)
 	case a.kind == Interval || b.kind == Interval:
-		return cmp.Compare(Length(Convert(a, Interval, "interval")), Length(Convert(b, Interval, "interval")))
+		return cmp.Compare(IntervalMicros(Convert(a, Interval, "interval")), IntervalMicros(Convert(b, Interval, "interval")))
 	case a.kind == Float || b.kind == Float:
 		return cmp.Compare(a.Float(), b.Float())
 	case a.kind == Numeric || b.kind == Numeric:
@@ -40,11 +40,11 @@ func Equal(a, b Value) bool {
 	if a.IsNull() || b.IsNull() {
 		return a.IsNull() && b.IsNull()
 	}
-	return Order(a, b) == 0
+	return Compare(a, b) == 0
 }
 
-// Differ reports whether two rows differ in any of the columns.
-func Differ(a, b []Value, columns []int) bool {
+// ColumnsDiffer reports whether two rows differ in any of the columns.
+func ColumnsDiffer(a, b []Value, columns []int) bool {
 	return slices.ContainsFunc(columns, func(at int) bool { return !Equal(a[at], b[at]) })
 }
 
@@ -54,8 +54,8 @@ var Comparisons = map[string][3]bool{
 	"<": {true, false, false}, "<=": {true, true, false}, ">": {false, false, true}, ">=": {false, true, true},
 }
 
-// Alike makes two values comparable: a text beside a number is one that a script has set.
-func Alike(a, b Value) (Value, Value) {
+// CoercePair makes two values comparable: a text beside a number is one that a script has set.
+func CoercePair(a, b Value) (Value, Value) {
 	switch {
 	case a.kind == Text && b.kind != Text && !b.IsNull():
 		a = Convert(a, b.kind, b.kind.String())
@@ -68,18 +68,18 @@ func Alike(a, b Value) (Value, Value) {
 // Operate carries out one of + - * / % = <> != < <= > >= on two values.
 func Operate(op string, a, b Value) (v Value, err *diag.Error) {
 	defer diag.Catch(&err)
-	if holds, ok := Comparisons[op]; ok {
+	if outcomes, ok := Comparisons[op]; ok {
 		if a.IsNull() || b.IsNull() {
 			return v, nil
 		}
-		a, b = Alike(a, b)
-		return BoolValue(holds[Order(a, b)+1]), nil
+		a, b = CoercePair(a, b)
+		return NewBool(outcomes[Compare(a, b)+1]), nil
 	}
 	return Arithmetic(op[0], a, b), nil
 }
 
-// Joined tells rows of values apart.
-func Joined(row []Value) string {
+// RowKey tells rows of values apart.
+func RowKey(row []Value) string {
 	var b strings.Builder
 	for _, v := range row {
 		b.WriteByte(byte(v.kind))

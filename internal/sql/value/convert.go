@@ -20,11 +20,11 @@ func Convert(v Value, k Kind, name string) Value {
 		return parseText(strings.TrimSpace(v.s), k, name)
 	case k == Text:
 		if v.kind == Bool {
-			return TextValue(strconv.FormatBool(v.n != 0))
+			return NewText(strconv.FormatBool(v.n != 0))
 		}
-		return TextValue(v.String())
+		return NewText(v.String())
 	case IsNumber(v.kind) && k == Float:
-		return FloatValue(v.Float())
+		return NewFloat(v.Float())
 	case v.kind == Int && k == Numeric:
 		return Value{kind: Numeric, n: v.n}
 	case v.kind == Float && k == Numeric:
@@ -34,18 +34,18 @@ func Convert(v Value, k Kind, name string) Value {
 		}
 		return n
 	case v.kind == Numeric && k == Int:
-		return IntValue(Rescale(v, 0).n)
+		return NewInt(Rescale(v, 0).n)
 	case v.kind == Float && k == Int:
 		x := math.RoundToEven(v.Float())
 		if !(math.Abs(x) < 1<<63) {
 			diag.Raise(diag.OutOfRange, "%s out of range", name)
 		}
-		return IntValue(int64(x))
+		return NewInt(int64(x))
 	case v.kind == Bool && k == Int, v.kind == Int && k == Bool:
 		if k == Bool {
-			return BoolValue(v.n != 0)
+			return NewBool(v.n != 0)
 		}
-		return IntValue(v.n)
+		return NewInt(v.n)
 	}
 	if v.kind == Interval || k == Interval {
 		panic(diag.Refusal(-1, "converting "+v.kind.String()+" to "+name))
@@ -59,7 +59,7 @@ func parseText(s string, k Kind, name string) Value {
 	case Int:
 		n, err := strconv.ParseInt(s, 10, 64)
 		if err == nil {
-			return IntValue(n)
+			return NewInt(n)
 		}
 	case Numeric:
 		if v, ok := ParseNumeric(s); ok {
@@ -67,16 +67,16 @@ func parseText(s string, k Kind, name string) Value {
 		}
 	case Float:
 		if x, err := strconv.ParseFloat(s, 64); err == nil {
-			return FloatValue(x)
+			return NewFloat(x)
 		}
 	case Interval:
 		return ParseInterval(s)
 	case Bool:
 		switch strings.ToLower(s) {
 		case "t", "true", "y", "yes", "on", "1":
-			return BoolValue(true)
+			return NewBool(true)
 		case "f", "false", "n", "no", "off", "0":
-			return BoolValue(false)
+			return NewBool(false)
 		}
 	default:
 	}
@@ -108,13 +108,13 @@ func refuseUnreadInput(text string, k Kind) {
 	}
 }
 
-// ParseValue returns what a text stands for: a number where it is one.
-func ParseValue(s string) Value {
+// Parse returns what a text stands for: a number where it is one.
+func Parse(s string) Value {
 	if n, err := strconv.ParseInt(s, 10, 64); err == nil {
-		return IntValue(n)
+		return NewInt(n)
 	}
 	if x, err := strconv.ParseFloat(s, 64); err == nil {
-		return FloatValue(x)
+		return NewFloat(x)
 	}
-	return TextValue(s)
+	return NewText(s)
 }

@@ -18,13 +18,13 @@ const (
 	MySQLDivisionByZero diag.Code = "1365"
 )
 
-// MySQLQuotient divides two integers or decimals. REQUIRES: y is not zero.
-func MySQLQuotient(x, y Value) Value {
+// GuardedQuotient divides two integers or decimals. REQUIRES: y is not zero.
+func GuardedQuotient(x, y Value) Value {
 	words := func(digits int) int { return (digits + digitsPerWord - 1) / digitsPerWord }
 	sx, sy := int(x.scale), int(y.scale)
 	scale := digitsPerWord * max(words(sx)+words(sy), words(sx+sy+DivPrecisionIncrement))
 	q := new(big.Int).Mul(big.NewInt(x.n), power10(scale+sy-sx))
-	return withGuardDigits(q.Quo(q, big.NewInt(y.n)), scale, Places(x)+DivPrecisionIncrement)
+	return withGuardDigits(q.Quo(q, big.NewInt(y.n)), scale, DisplayScale(x)+DivPrecisionIncrement)
 }
 
 // withGuardDigits returns a number of the given scale of which only some places are shown. It drops
@@ -34,7 +34,7 @@ func withGuardDigits(digits *big.Int, scale, places int) Value {
 	for ten := big.NewInt(10); scale > places+1 && (!digits.IsInt64() || scale > maxScale); scale-- {
 		digits.Quo(digits, ten)
 	}
-	v := numeric(digits, scale, scale)
+	v := fitNumeric(digits, scale, scale)
 	if int(v.scale) < places || places > maxScale {
 		diag.Raise(diag.TooLarge, "a quotient exceeds the limit of 18 digits")
 	}
@@ -42,13 +42,13 @@ func withGuardDigits(digits *big.Int, scale, places int) Value {
 	return v
 }
 
-// Places returns how many decimal places of a number are shown.
-func Places(v Value) int { return int(v.scale) - int(v.months) }
+// DisplayScale returns how many decimal places of a number are shown.
+func DisplayScale(v Value) int { return int(v.scale) - int(v.months) }
 
-// Padded returns a decimal with at least so many places shown, and any other value unchanged.
-func Padded(v Value, places int) Value {
+// PadScale returns a decimal with at least so many places shown, and any other value unchanged.
+func PadScale(v Value, places int) Value {
 	switch {
-	case v.kind != Numeric || Places(v) >= places:
+	case v.kind != Numeric || DisplayScale(v) >= places:
 		return v
 	case int(v.scale) < places:
 		return Rescale(v, places)
@@ -57,10 +57,10 @@ func Padded(v Value, places int) Value {
 	return v
 }
 
-// Shown rounds away the guard digits, if there are any.
-func Shown(v Value) Value {
+// DropGuardDigits rounds away the guard digits, if there are any.
+func DropGuardDigits(v Value) Value {
 	if v.kind != Numeric || v.months == 0 {
 		return v
 	}
-	return Rescale(v, Places(v))
+	return Rescale(v, DisplayScale(v))
 }

@@ -29,8 +29,8 @@ func NewInterval(months, days, micros int64) Value {
 	return Value{kind: Interval, months: int16(months), days: int32(days), n: micros}
 }
 
-// Length is the interval in microseconds.
-func Length(v Value) int64 {
+// IntervalMicros is the interval in microseconds.
+func IntervalMicros(v Value) int64 {
 	return (int64(v.months)*daysPerMonth+int64(v.days))*MicrosPerDay + v.n
 }
 
@@ -101,7 +101,7 @@ func ParseInterval(text string) Value {
 			return sum
 		}
 	}
-	panic(diag.Refusal(-1, "the interval "+TextValue(text).Literal()+" (want numbers with units, such as '1 day 30 minutes')"))
+	panic(diag.Refusal(-1, "the interval "+NewText(text).Literal()+" (want numbers with units, such as '1 day 30 minutes')"))
 }
 
 func AddIntervals(a, b Value) Value {

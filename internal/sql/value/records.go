@@ -6,10 +6,10 @@ import (
 	"interleave/txnproto"
 )
 
-// Records keeps the columns of rows. To the database a row is one word (txnproto.Value), and is
+// RecordHeap keeps the columns of rows. To the database a row is one word (txnproto.Value), and is
 // locked, versioned and judged as one; the word says where its columns stand here. What has been
 // written stays: an older version may still be read.
-type Records struct {
+type RecordHeap struct {
 	chunks [][]byte // of recordChunk bytes, or of one longer record
 	texts  []string
 	ids    map[string]uint64 // of texts
@@ -22,7 +22,7 @@ const (
 )
 
 // Put returns the word of a row with those columns. It is above 0.
-func (r *Records) Put(row []Value) txnproto.Value {
+func (r *RecordHeap) Put(row []Value) txnproto.Value {
 	b := r.buffer[:0]
 	for i := range row {
 		v := &row[i]
@@ -52,7 +52,7 @@ func (r *Records) Put(row []Value) txnproto.Value {
 }
 
 // Get reads the columns of a row into row, which has as many as it.
-func (r *Records) Get(word txnproto.Value, row []Value) {
+func (r *RecordHeap) Get(word txnproto.Value, row []Value) {
 	word--
 	b := r.chunks[word>>recordBits][word&(recordChunk-1):]
 	for i := range row {
@@ -76,7 +76,7 @@ func (r *Records) Get(word txnproto.Value, row []Value) {
 }
 
 // text returns the number of a text, which is always the same.
-func (r *Records) text(s string) uint64 {
+func (r *RecordHeap) text(s string) uint64 {
 	id, ok := r.ids[s]
 	if !ok {
 		if r.ids == nil {

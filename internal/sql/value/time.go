@@ -61,7 +61,7 @@ func (t TimeType) Convert(v Value) Value {
 	}
 	text := at.Format(TimeLayouts[t.Kind])
 	t.mode.Rewritten = t.mode.Rewritten || text != v.s
-	return TextValue(text)
+	return NewText(text)
 }
 
 func (t TimeType) Parse(text string) (time.Time, bool) {
@@ -90,8 +90,8 @@ func (t TimeType) Parse(text string) (time.Time, bool) {
 	return rounded, err == nil && rounded.Year() >= 1 && rounded.Year() <= 9999 && (t.Kind != TimeOfDay || rounded.Day() == at.Day())
 }
 
-// Exact returns the type without its declared precision, which applies only to stored values.
-func (t TimeType) Exact() TimeType { return TimeType{Kind: t.Kind, mode: t.mode} }
+// WithoutPrecision returns the type without its declared precision, which applies only to stored values.
+func (t TimeType) WithoutPrecision() TimeType { return TimeType{Kind: t.Kind, mode: t.mode} }
 
 // TypeOf returns the date or time type of a kind. precision holds the fractional digits, if declared.
 func (m *TimeMode) TypeOf(kind TimeKind, precision []int) TimeType {
@@ -105,15 +105,15 @@ func (m *TimeMode) TypeOf(kind TimeKind, precision []int) TimeType {
 	return t
 }
 
-func FormatTime(at time.Time, kind TimeKind) Value {
+func FromTime(at time.Time, kind TimeKind) Value {
 	if at.Year() < 1 || at.Year() > 9999 {
 		panic(diag.Refusal(-1, "a date outside the years 1 to 9999"))
 	}
-	return TextValue(at.Format(TimeLayouts[kind]))
+	return NewText(at.Format(TimeLayouts[kind]))
 }
 
-// Instant reads a value of a date or time type.
-func Instant(v Value, kind TimeKind) time.Time {
+// ToTime reads a value of a date or time type.
+func ToTime(v Value, kind TimeKind) time.Time {
 	at, ok := TimeType{Kind: kind}.Parse(strings.TrimSpace(v.s))
 	if !ok {
 		panic(diag.Refusal(-1, "computing with the date or time "+v.Literal()))
@@ -121,8 +121,8 @@ func Instant(v Value, kind TimeKind) time.Time {
 	return at
 }
 
-// Shift adds an interval. A day that the resulting month lacks becomes its last one.
-func Shift(at time.Time, by Value) time.Time {
+// AddInterval adds an interval. A day that the resulting month lacks becomes its last one.
+func AddInterval(at time.Time, by Value) time.Time {
 	if by.kind != Interval {
 		panic(diag.Refusal(-1, "adding "+by.Literal()+" to a date or time without a cast"))
 	}
@@ -138,5 +138,5 @@ func TruncateTime(at time.Time, unit Value) time.Time {
 	if unit.months > 0 {
 		return time.Date(at.Year(), at.Month()-(at.Month()-1)%time.Month(unit.months), 1, 0, 0, 0, 0, time.UTC)
 	}
-	return at.Truncate(time.Duration(Length(unit)) * time.Microsecond) // the zero time is a Monday
+	return at.Truncate(time.Duration(IntervalMicros(unit)) * time.Microsecond) // the zero time is a Monday
 }

@@ -10,22 +10,22 @@ import (
 
 // Type is what a column holds.
 type Type struct {
-	Kind   Kind
-	Name   string // in messages
-	Bits   uint8  // of an Int
-	Most   int    // characters of a Text, digits of a Numeric; 0: any number
-	Scale  int    // of a Numeric; -1: as given
-	Pads   bool   // char(n)
-	Time   TimeType
-	Domain *Domain // further rules for the values; may be nil
+	Kind        Kind
+	Name        string // in messages
+	Bits        uint8  // of an Int
+	Size        int    // characters of a Text, digits of a Numeric; 0: any number
+	Scale       int    // of a Numeric; -1: as given
+	BlankPadded bool   // char(n)
+	Time        TimeType
+	Domain      *Domain // further rules for the values; may be nil
 }
 
-// Types are PostgreSQL's types by their internal names.
-var Types = map[string]Type{
+// BuiltinTypes are PostgreSQL's types by their internal names.
+var BuiltinTypes = map[string]Type{
 	"int2": {Kind: Int, Bits: 16, Name: "smallint"}, "int4": {Kind: Int, Bits: 32, Name: "integer"}, "int8": {Kind: Int, Bits: 64, Name: "bigint"},
 	"numeric": {Kind: Numeric, Scale: -1, Name: "numeric"}, "float4": {Kind: Float, Name: "real"}, "float8": {Kind: Float, Name: "double precision"},
 	"bool": {Kind: Bool, Name: "boolean"}, "text": {Kind: Text, Name: "text"}, "varchar": {Kind: Text, Name: "character varying"},
-	"bpchar": {Kind: Text, Name: "character", Pads: true}, "char": {Kind: Text, Name: "character", Pads: true}, "name": {Kind: Text, Name: "text"},
+	"bpchar": {Kind: Text, Name: "character", BlankPadded: true}, "char": {Kind: Text, Name: "character", BlankPadded: true}, "name": {Kind: Text, Name: "text"},
 	"timestamp": {Kind: Text, Name: "timestamp without time zone"}, "timestamptz": {Kind: Text, Name: "timestamp with time zone"},
 	"date": {Kind: Text, Name: "date"}, "time": {Kind: Text, Name: "time without time zone"}, "uuid": {Kind: Text, Name: "uuid"},
 }
@@ -34,13 +34,13 @@ var SerialTypes = map[string]string{
 	"smallserial": "int2", "serial2": "int2", "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
 }
 
-// Take returns v as the type holds it.
-func (t *Type) Take(v Value) Value {
+// Coerce returns v as the type holds it.
+func (t *Type) Coerce(v Value) Value {
 	if v.IsNull() {
 		return v
 	}
 	if t.Domain != nil {
-		return t.Domain.take(*t, v)
+		return t.Domain.coerce(*t, v)
 	}
 	v = Convert(v, t.Kind, t.Name)
 	switch t.Kind {
@@ -51,20 +51,20 @@ func (t *Type) Take(v Value) Value {
 	case Numeric:
 		if t.Scale >= 0 {
 			v = Rescale(v, t.Scale)
-			if t.Most > 0 && len(strings.TrimLeft(strconv.FormatInt(v.n, 10), "-")) > t.Most {
+			if t.Size > 0 && len(strings.TrimLeft(strconv.FormatInt(v.n, 10), "-")) > t.Size {
 				diag.Raise(diag.OutOfRange, "numeric field overflow")
 			}
 		}
 	case Text:
 		v = t.Time.Convert(v)
-		if t.Most > 0 && len([]rune(v.s)) > t.Most {
-			if cut := []rune(v.s); strings.TrimRight(string(cut[t.Most:]), " ") != "" {
-				diag.Raise(diag.TooLong, "value too long for type %s(%d)", t.Name, t.Most)
+		if t.Size > 0 && len([]rune(v.s)) > t.Size {
+			if cut := []rune(v.s); strings.TrimRight(string(cut[t.Size:]), " ") != "" {
+				diag.Raise(diag.TooLong, "value too long for type %s(%d)", t.Name, t.Size)
 			} else {
-				v.s = string(cut[:t.Most])
+				v.s = string(cut[:t.Size])
 			}
 		}
-		if t.Pads { // the blanks at its end count for nothing
+		if t.BlankPadded { // the blanks at its end count for nothing
 			v.s = strings.TrimRight(v.s, " ")
 		}
 	default:
@@ -94,8 +94,8 @@ const (
 
 // Domain holds the rules of a type that its kind does not imply.
 type Domain struct {
-	Labels []string // of an enum
-	MySQL  bool     // the labels match regardless of case
+	Labels      []string // of an enum
+	IgnoresCase bool     // the labels match regardless of case
 
 	Unsigned   bool
 	BitString  bool // BIT(n): a string stands for its bytes
@@ -103,8 +103,8 @@ type Domain struct {
 	Untyped    bool // a SQLite column that keeps any value as it is
 }
 
-// take is Type.take for a value that is not null.
-func (d *Domain) take(t Type, v Value) Value {
+// coerce is Type.take for a value that is not null.
+func (d *Domain) coerce(t Type, v Value) Value {
 	t.Domain = nil
 	switch {
 	case d.Untyped:
@@ -116,9 +116,9 @@ func (d *Domain) take(t Type, v Value) Value {
 		for _, b := range []byte(v.s) {
 			n = n<<8 | int64(b)
 		}
-		v = IntValue(n)
+		v = NewInt(n)
 	}
-	if v = t.Take(v); (d.Unsigned || d.BitString) && Order(v, IntValue(0)) < 0 {
+	if v = t.Coerce(v); (d.Unsigned || d.BitString) && Compare(v, NewInt(0)) < 0 {
 		if t.Name == "unsigned" { // MySQL wraps around
 			panic(diag.Refusal(-1, "casting a negative number to UNSIGNED"))
 		}
@@ -135,15 +135,15 @@ func (d *Domain) Label(v Value) Value {
 		panic(diag.Refusal(-1, "a number as the value of an enum"))
 	}
 	at := slices.Index(d.Labels, v.s)
-	if at < 0 && d.MySQL {
+	if at < 0 && d.IgnoresCase {
 		at = slices.IndexFunc(d.Labels, func(label string) bool { return strings.EqualFold(label, trimBlanks(v.s)) })
 	}
 	switch {
 	case at >= 0:
-		return TextValue(d.Labels[at])
-	case !d.MySQL:
+		return NewText(d.Labels[at])
+	case !d.IgnoresCase:
 		diag.Raise(diag.InvalidText, "invalid input value for enum: %q", v.s)
-	case ParseValue(v.s).kind == Int:
+	case Parse(v.s).kind == Int:
 		panic(diag.Refusal(-1, "a number as the value of an enum"))
 	}
 	panic(diag.Errorf(mysqlTruncated, "data truncated: %q is not a value of the enum", v.s))

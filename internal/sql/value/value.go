@@ -37,17 +37,17 @@ type Value struct {
 	s      string // Text
 }
 
-// IntValue returns a whole number.
-func IntValue(n int64) Value { return Value{kind: Int, n: n} }
+// NewInt returns a whole number.
+func NewInt(n int64) Value { return Value{kind: Int, n: n} }
 
-// FloatValue returns a floating-point number.
-func FloatValue(x float64) Value { return Value{kind: Float, n: int64(math.Float64bits(x))} }
+// NewFloat returns a floating-point number.
+func NewFloat(x float64) Value { return Value{kind: Float, n: int64(math.Float64bits(x))} }
 
-// TextValue returns a text.
-func TextValue(s string) Value { return Value{kind: Text, s: s} }
+// NewText returns a text.
+func NewText(s string) Value { return Value{kind: Text, s: s} }
 
-// BoolValue returns true or false.
-func BoolValue(b bool) Value {
+// NewBool returns true or false.
+func NewBool(b bool) Value {
 	if b {
 		return Value{kind: Bool, n: 1}
 	}
@@ -95,7 +95,7 @@ func (v Value) String() string {
 	case Int:
 		return strconv.FormatInt(v.n, 10)
 	case Numeric:
-		return pointed(v.n, int(v.scale))
+		return formatDecimal(v.n, int(v.scale))
 	case Float:
 		return formatFloat(v.Float())
 	case Text:
@@ -115,8 +115,8 @@ func (v Value) Literal() string {
 	return "'" + strings.ReplaceAll(v.String(), "'", "''") + "'"
 }
 
-// pointed writes n with so many of its digits behind a point.
-func pointed(n int64, scale int) string {
+// formatDecimal writes n with so many of its digits behind a point.
+func formatDecimal(n int64, scale int) string {
 	if scale == 0 {
 		return strconv.FormatInt(n, 10)
 	}
