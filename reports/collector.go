@@ -7,10 +7,10 @@ import "interleave/internal/analysis/collect"
 //
 //	go doc interleave/internal/analysis/collect Collector
 type (
-	Collector  = collect.Collector
-	Config     = collect.Config
-	ClockRange = collect.ClockRange
-	Open       = collect.Open
+	Collector  = collect.Collector  // accumulates the measurements
+	Config     = collect.Config     // what it measures
+	ClockRange = collect.ClockRange // a range of clock offsets
+	Open       = collect.Open       // a request that is unfinished at the end
 )
 
 // NewCollector returns a collector whose measurement window starts at time 0.

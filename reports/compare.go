@@ -12,11 +12,11 @@ import (
 	"interleave/internal/render/prose"
 )
 
-// Changes is how new results differ from old ones, run by run.
+// Changes is the outcome of comparing new results with old ones.
 type Changes struct {
-	Same, Different int  // runs, and seeds of a run, by whether everything happened alike
-	Worse           bool // a metric is, or a run fails that did not, or is missing
-	Unjudged        bool // a metric has changed, and single runs cannot tell whether by chance
+	Same, Different int  // the numbers of runs with equal and with different digests
+	Worse           bool // a metric has regressed, a run has started to fail, or a run is missing
+	Unjudged        bool // a metric has changed, but one seed gives no interval to test it
 	// Inconclusive says that a metric is much worse, but that the results cannot confirm it as a
 	// regression. Such a comparison is not a pass.
 	Inconclusive bool
@@ -24,15 +24,15 @@ type Changes struct {
 	report regress.Report
 }
 
-// Compare sets each of the new results beside its counterpart among the old: the run that
-// is told from the others of its side by the same settings. In what else they differ is
-// what is compared. Runs that differ in their seeds alone are taken together.
+// Compare pairs each new result with the old one that has the same values of the swept settings, and
+// tests the differences. Any other setting in which the two sides differ is reported as a change. Runs
+// that differ only in their seeds are tested together.
 //
-// A metric has regressed if it is worse by more than the tolerance, a share of the old value (for
-// a ratio: the difference itself), and the change is statistically significant. The tests use the
-// variation between seeds and the runs' own confidence intervals, and have a family-wise error
-// rate of 1% over all metrics and runs. A large change that they cannot confirm makes the
-// comparison Inconclusive. docs/nightly.md has the rules.
+// A metric has regressed if it is worse by more than the tolerance, a share of the old value (for a
+// ratio: the difference itself), and the change is statistically significant. The tests use the
+// variation between seeds and the runs' own confidence intervals, and have a family-wise error rate of
+// 1% over all metrics and runs. A large change that they cannot confirm makes the comparison
+// Inconclusive. docs/nightly.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	report, err := regress.Compare(old, new, tolerance)
 	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
@@ -92,10 +92,9 @@ func (c *Changes) Settings() string {
 // Markdown returns the comparison as a comment on a pull request.
 func (c *Changes) Markdown() string { return changes.Markdown(&c.report) }
 
-// JUnit returns the comparison as the JUnit XML that CI systems read: a test case for each
-// run, those that differ in their seeds alone as one. With exact, a run also fails when it is
-// not the same event by event. An inconclusive run is an error. Times and the host name are
-// constants, so the output is deterministic.
+// JUnit returns the comparison as JUnit XML, with a test case for each configuration. With exact, a
+// test case also fails if a digest differs. An inconclusive one is an error. Times and the host name
+// are constants, so the output is deterministic.
 func (c *Changes) JUnit(exact bool) (string, error) { return changes.JUnit(&c.report, exact) }
 
 // CompareNearest is Compare for results whose settings or seeds need not match, as after an edit

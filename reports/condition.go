@@ -35,8 +35,8 @@ func (c *Condition) comparisons() metric.Conjunction {
 	return *c.all
 }
 
-// Holds reports whether the condition holds for the mean of runs that differ in their
-// seeds, or one of them does not carry its load at all. A comparison holds if its metric is
+// Holds reports whether the condition holds for the mean of runs that differ only in their seeds, or
+// whether one of them fails or does not sustain its load. A comparison holds if its metric is
 // undefined, as latency is without commits.
 func (c *Condition) Holds(runs []*Result) bool {
 	if slices.ContainsFunc(runs, func(r *Result) bool { return runset.OverloadOf(r) != runset.Sustained }) {

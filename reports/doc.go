@@ -1,16 +1,25 @@
-// Package reports computes and prints what a run is measured by.
+// Package reports is the public interface to results: it reads, ranks, compares and writes them.
 //
-//	clients, hosts ── records ──> Collector ── Finish ──> Result ──> Table, JSON, CSV
-//	                                  └── digest of everything that happened
-//	JSON of two commands ── ReadJSON, Compare ──> Changes
+// Data flows one way, as typed values. Text is made last, and is not parsed again.
 //
-// A Collector is fed from the event loop while the run goes on. It keeps no
-// record of a request: histograms, counters and a bounded list of the worst, so
-// that its memory does not grow with the run, and it allocates nothing per
-// record. A Result holds every number of the report once, under the name it has
-// in JSON: times are whole nanoseconds and end in _ns; ratios lie between 0 and
-// 1 unless they say otherwise. All of it is virtual, and equal for equal runs,
-// but for Result.Wall, which is there only when asked for.
+//	events ──> Collector ──> Result ──> rankings, regression tests ──> text, JSON, CSV, JUnit
+//
+// This package has only the entry points. The work is done in these:
+//
+//	reports/result              the types of a result, the table of metrics, result files
+//	internal/analysis/collect   the Collector
+//	internal/analysis/stats     means, confidence intervals and hypothesis tests
+//	internal/analysis/runset    the settings that vary among runs, and means over seeds
+//	internal/analysis/rank      rankings, crossovers and the choice among fixes
+//	internal/analysis/regress   regression tests and thresholds
+//	internal/render/summary     the summary ([WriteAnswer])
+//	internal/render/details     all tables ([WriteTable])
+//	internal/render/changes     the report of [Compare]
+//	internal/render/export      JSON, CSV and the benchmark format
+//
+// [Result] and the types of its fields are aliases. To see their fields, run
+//
+//	go doc interleave/reports/result Result
 //
 // # Regression tests
 //

@@ -11,9 +11,8 @@ import (
 // ErrNewerFormat is the error of ReadJSON for results in a later format than it knows.
 var ErrNewerFormat = result.ErrNewerFormat
 
-// WriteJSON writes {"version": 1, "commit": "...", "runs": [...]}, indented, with the means
-// over the seeds where there are several. Equal runs of one commit give equal bytes; those of
-// several commits differ in that line alone.
+// WriteJSON writes {"version": 1, "commit": "...", "runs": [...]}, indented, with the means over seeds
+// if there are several. Equal runs give equal bytes, except for the line with the commit.
 func WriteJSON(w io.Writer, results []*Result, commit string) error {
 	return Ranking{}.WriteJSON(w, results, commit)
 }

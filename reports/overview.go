@@ -10,58 +10,60 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Overview is a comparison for those who draw it: the figures by scene, and what is to be
-// said in words.
+// Overview is a comparison prepared for charts and pages: the values by configuration, and the text of
+// the summary.
 type Overview struct {
 	Answer   []string // the ranking and the main overheads: sentences with protocols in `backquotes`
-	Settings string   // what all runs have in common
-	Kept     bool     // every run was checked, and kept what it promises
+	Settings string   // the settings that all runs share
+	Kept     bool     // every run was checked, and passed
 	Passed   string   // if Kept: the checks, as a heading
-	Failures string   // the runs that failed, in lines
-	Notes    []string // what else a reader should know
-	Starved  []string // who starved, and why; the first sentence is on the worst
-	Heads    []string // the settings that tell scenes apart
+	Failures string   // the description of the failed runs, in lines
+	Notes    []string // caveats and other remarks on the runs
+	Starved  []string // sentences on starvation and its causes, the worst case first
+	Heads    []string // the swept settings, which distinguish the scenes
 	Scenes   []Scene
 	Ranking  Ranking
 	// OwnSettings has a line for each protocol with settings of its own that its Entry.Label does not name.
 	OwnSettings []string
-	// Bounds says what a protocol without isolation bounds, unless that is all others or there is none.
+	// Bounds says for which protocols the run without isolation is an upper bound. It is "" if that
+	// holds for all of them, or if there is no such run.
 	Bounds string
 	// Placements has a line for each placement of leaders, followers and services in several zones.
 	Placements []string
 }
 
-// Scene is the protocols under one combination of the settings that take several values.
+// Scene is a configuration: one combination of the values of the swept settings, with the protocols
+// that ran under it.
 type Scene struct {
 	Title   string
-	Values  []string // of the settings in Overview.Heads
-	Entries []Entry  // those that promise serializable come first, each time the best first
+	Values  []string // one for each setting in Overview.Heads
+	Entries []Entry  // the serializable ones and then the weaker ones, each with the best first
 }
 
 // Entry is a protocol in a scene, over all seeds.
 type Entry struct {
-	Name         string // of the protocol, with its parameters where it runs with several
+	Name         string // the protocol, with its parameters if they vary
 	Label        string // Name for display, such as "calvin (stored procedures)"
-	Serializable bool   // it promises no less
+	Serializable bool   // it guarantees serializability or more
 	Runs         []*Result
-	Unsteady     bool // the runs are too short, or too unsteady, to know the figures
+	Unsteady     bool // the runs are not in steady state
 
 	Throughput, AbortRatio, P99NS, Starved Interval
-	Classes                                []ClassEntry // of transactions, where there are several
+	Classes                                []ClassEntry // by transaction class, if there are several
 
 	// Value is the metric of the overview's ranking, unless that is Undefined in one of the runs.
 	Value     Interval
 	Undefined bool
 }
 
-// ClassEntry is what became of one class of transactions.
+// ClassEntry has the metrics of one transaction class.
 type ClassEntry struct {
 	Name           string
 	Committed      uint64
 	P99NS, Starved Interval
 }
 
-// Class returns what became of a class, nil where there is none of that name.
+// Class returns the metrics of the named class, or nil.
 func (e *Entry) Class(name string) *ClassEntry {
 	for i := range e.Classes {
 		if e.Classes[i].Name == name {
@@ -71,36 +73,36 @@ func (e *Entry) Class(name string) *ClassEntry {
 	return nil
 }
 
-// NewOverview compares results, of which there is at least one.
+// NewOverview compares one or more results, and ranks them by throughput.
 func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(results) }
 
 // NewOverview is the function NewOverview with this ranking.
 func (by Ranking) NewOverview(results []*Result) *Overview {
-	a := rank.Compare(by.by, results)
-	text := summary.Narrate(a, results)
+	c := rank.Compare(by.by, results)
+	text := summary.Narrate(c, results)
 	o := &Overview{
-		Answer: text.Answer, Settings: text.Settings, Kept: a.Passed(), Passed: text.Passed, Failures: text.Failures,
-		Notes: text.Notes, Starved: text.Starved, Heads: a.Swept, Ranking: by,
+		Answer: text.Headline, Settings: text.Settings, Kept: c.Passed(), Passed: text.Passed, Failures: text.Failures,
+		Notes: text.Notes, Starved: text.Starved, Heads: c.Swept, Ranking: by,
 		OwnSettings: text.OwnSettings, Bounds: text.Bounds, Placements: text.Placements,
 	}
-	for i := range a.Configurations {
-		s := &a.Configurations[i]
-		scene := Scene{Title: ranktext.StableTitle(s), Values: s.Texts()}
-		for _, c := range s.InRankOrder() {
-			scene.Entries = append(scene.Entries, entryOf(&c))
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		scene := Scene{Title: ranktext.StableTitle(conf), Values: conf.Texts()}
+		for _, v := range conf.InRankOrder() {
+			scene.Entries = append(scene.Entries, entryOf(&v))
 		}
 		o.Scenes = append(o.Scenes, scene)
 	}
 	return o
 }
 
-func entryOf(c *rank.Variant) Entry {
+func entryOf(v *rank.Variant) Entry {
 	e := Entry{
-		Name: c.ID, Label: c.Name, Serializable: c.Serializable(), Runs: c.Runs, Unsteady: c.Unsteady(), Throughput: c.Throughput(),
-		Value: c.Value, Undefined: c.Undefined,
-		AbortRatio: c.OverSeeds(&result.AbortRateMetric, metric.All), P99NS: c.OverSeeds(&result.P99Metric, metric.All), Starved: c.OverSeeds(&result.StarvedMetric, metric.All),
+		Name: v.ID, Label: v.Name, Serializable: v.Serializable(), Runs: v.Runs, Unsteady: v.Unsteady(), Throughput: v.Throughput(),
+		Value: v.Value, Undefined: v.Undefined,
+		AbortRatio: v.OverSeeds(&result.AbortRateMetric, metric.All), P99NS: v.OverSeeds(&result.P99Metric, metric.All), Starved: v.OverSeeds(&result.StarvedMetric, metric.All),
 	}
-	for _, k := range c.Classes() {
+	for _, k := range v.Classes() {
 		e.Classes = append(e.Classes, ClassEntry(k))
 	}
 	return e

@@ -14,24 +14,22 @@ import (
 	"interleave/internal/render/summary"
 )
 
-// Width is the number of columns that text is made for where nobody asks for more. Nothing is
-// made for fewer.
+// Width is the default width of text, in columns. It is also the minimum.
 const Width = layout.ScreenWidth
 
-// WriteAnswer writes what a reader wants to know first, on one screen of width columns: which
-// protocol commits most, what that costs, and why the others are behind. WriteTable has the
-// rest.
+// WriteAnswer writes the summary, which fits one screen of width columns: the ranking by throughput,
+// with abort rates, latencies and the main overhead of each protocol. WriteTable has the details.
 //
-// Protocols are compared in each scene: under one combination of the settings that take
-// several values. A scene has a line for each protocol. Where that is too long, one
-// setting makes a table, two make a map of who is best, and more are counted.
+// Protocols are ranked within each configuration, with a line for each protocol. If that is too long,
+// one swept setting gives a table of values, two give a grid of the best protocols, and more give the
+// number of configurations in which each protocol is best.
 func WriteAnswer(w io.Writer, results []*Result, width int) error {
 	return Ranking{}.WriteAnswer(w, results, width)
 }
 
-// WriteTable writes the comparison of results for reading: first one row a run
-// with what matters most, then where time went, why attempts aborted, which
-// keys were hot and who starved. Tables that are wider than width columns are divided.
+// WriteTable writes all tables of a comparison: first the main metrics of each run, then the latency
+// breakdown, abort reasons, contended keys, starvation and others. It splits a table that is wider than
+// width columns.
 func WriteTable(w io.Writer, results []*Result, width int) error {
 	return Ranking{}.WriteTable(w, results, width)
 }
@@ -89,11 +87,11 @@ func AvailabilityMetrics() []AvailabilityMetric { return runtext.AvailabilityMet
 // Doubt marks a value of runs that are not in steady state.
 const Doubt = prose.UnsteadyMark
 
-// FormatTime writes nanoseconds with three significant digits and their unit.
+// FormatTime formats nanoseconds with three significant digits and a unit.
 func FormatTime(ns float64) string { return units.Time(int64(ns)) }
 
-// FormatRate writes a rate per second with three significant digits or more.
+// FormatRate formats a rate per second with at least three significant digits.
 func FormatRate(x float64) string { return units.Rate(x) }
 
-// FormatShare writes a number between 0 and 1 in percent.
+// FormatShare formats a number between 0 and 1 as a percentage.
 func FormatShare(x float64) string { return units.Share(x) }

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// Availability is what the faults of a run cost its clients. Times count from the start of the
+// Availability describes the effect of a run's faults on its clients. Times count from the start of the
 // clients, as in a fault plan. docs/faults.md has the definitions.
 type Availability struct {
-	Faults []Fault `json:"faults"` // those that started, in order
+	Faults []Fault `json:"faults"` // the faults that started, in order
 
 	UnavailableNS int64    `json:"unavailable_ns"` // total length of Outages
 	Outages       []Outage `json:"outages"`
-	MinOutageNS   int64    `json:"min_outage_ns"` // the threshold for outages; without one, above every gap
+	MinOutageNS   int64    `json:"min_outage_ns"` // the shortest gap that counts as an outage; above every gap if there was none
 
 	// DegradedNS is the time, outside Outages, in which throughput was below 70% of Baseline by more
 	// than the run's noise. It is nil if Baseline is 0, and in results from before version 0.4.0.
@@ -31,8 +31,8 @@ type Availability struct {
 	// ElectionTimeoutNS is the setting in effect. Each timeout is drawn from 1 to 2 times this.
 	ElectionTimeoutNS int64 `json:"election_timeout_ns"`
 
-	// ThroughputLost is 1 minus the ratio of the throughput to that of the same run without faults.
-	// It depends on another run, so only this package's writers set it, in their output.
+	// ThroughputLost is 1 minus the ratio of the throughput to that of the same run without faults. It
+	// depends on another run, so only WithLosses sets it, for output.
 	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
 	faultFree      float64  // the throughput of that run
 }
@@ -40,7 +40,7 @@ type Availability struct {
 // Fault is one fault that was injected.
 type Fault struct {
 	Name    string `json:"name"`    // kind and target, as in the plan
-	Targets string `json:"targets"` // with roles such as leader0 resolved
+	Targets string `json:"targets"` // the affected nodes, with roles such as leader0 resolved
 	FromNS  int64  `json:"from_ns"`
 	ToNS    int64  `json:"to_ns"` // when it healed, or the end of the window
 }
@@ -53,8 +53,8 @@ type Outage struct {
 
 // LastingLoss is a loss of throughput that outlasted the faults, and whose cause is known.
 type LastingLoss struct {
-	Before float64 `json:"throughput_before"` // the first fault
-	After  float64 `json:"throughput_after"`  // the last fault, failover and outage
+	Before float64 `json:"throughput_before"` // before the first fault
+	After  float64 `json:"throughput_after"`  // after the last fault, failover and outage
 	Cause  string  `json:"cause"`
 }
 
@@ -83,7 +83,7 @@ func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availabi
 // faultSettings are the fault plan, and the settings that have no effect without one.
 var faultSettings = []string{"fault", "crash", "election-timeout", "lease", "rpc-timeout"}
 
-// baselineKey is equal for runs that would be the same without their faults.
+// baselineKey returns a key that is equal for runs whose settings differ only in their faults.
 func (r *Result) baselineKey() string {
 	var settings map[string]json.RawMessage
 	if json.Unmarshal(r.Spec, &settings) != nil {
@@ -126,7 +126,7 @@ func WithLosses(results []*Result) []*Result {
 // FaultFreeThroughput returns the throughput of the run to which ThroughputLost refers, or 0.
 func (a *Availability) FaultFreeThroughput() float64 { return a.faultFree }
 
-// longestFailover is nil without a failover.
+// longestFailover returns the duration of the longest failover, or nil if there was none.
 func (a *Availability) longestFailover() (longest *int64) {
 	for i := range a.Failovers {
 		if ns := &a.Failovers[i].DurationNS; longest == nil || *ns > *longest {

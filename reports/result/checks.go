@@ -54,8 +54,8 @@ const (
 // CostCheck is the name of the Check that compares Result.Costs with their bounds.
 const CostCheck = "costs"
 
-// CostBound compares a total that the whole run was charged with the least that its committed transactions
-// can cost on the configured hardware.
+// CostBound compares a total that the whole run was charged with its lower bound: the least that the
+// committed transactions can cost on the configured hardware.
 type CostBound struct {
 	Name    string               `json:"name"`
 	Unit    txnproto.CounterUnit `json:"unit,omitempty"`

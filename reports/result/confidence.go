@@ -6,11 +6,11 @@ import (
 	"interleave/internal/analysis/stats"
 )
 
-// Confidence holds 95 % intervals by batch means: the window is cut into
-// batches of equal length, whose means are as many values as they are independent.
+// Confidence holds 95% confidence intervals by the method of batch means. The window is divided into
+// batches of equal length, and the intervals are corrected for the autocorrelation of their means.
 type Confidence struct {
-	Batches    int      `json:"batches"`  // 0: too few completions for an interval
-	BatchNS    int64    `json:"batch_ns"` // length of one
+	Batches    int      `json:"batches"`  // 0 if too few requests completed for an interval
+	BatchNS    int64    `json:"batch_ns"` // the length of a batch
 	Throughput Interval `json:"throughput"`
 	LatencyNS  Interval `json:"latency_ns"` // mean latency
 	AbortRatio Interval `json:"abort_ratio"`
@@ -19,6 +19,7 @@ type Confidence struct {
 	Starved *Interval `json:"starved,omitempty"`
 }
 
+// Withdraw marks every half-width as unknown, and keeps the means.
 func (c *Confidence) Withdraw() {
 	for _, i := range []*Interval{&c.Throughput, &c.LatencyNS, &c.AbortRatio, c.P99NS, c.Starved} {
 		if i != nil {
@@ -33,7 +34,7 @@ func (r *Result) MarkUnsteady(why string) {
 	r.Confidence.Withdraw()
 }
 
-// HasInterval reports whether the run has one of its throughput.
+// HasInterval reports whether the run has a confidence interval for its throughput.
 func (r *Result) HasInterval() bool {
 	return r.Confidence.Batches > 0 && r.Confidence.Throughput.Half != stats.NoInterval
 }
@@ -45,13 +46,13 @@ func orUnknown(i *Interval) Interval {
 	return *i
 }
 
-// Interval is a mean with the half width of its 95 % interval.
+// Interval is a mean with the half-width of its 95% confidence interval.
 type Interval struct {
 	Mean float64
-	Half float64 // stats.NoInterval (in JSON null): the run is not long or not steady enough to tell
+	Half float64 // -1 (null in JSON) if the run is too short, or not in steady state
 }
 
-// Known reports whether there is an interval, and not the mean alone.
+// Known reports whether the half-width is known.
 func (i Interval) Known() bool { return i.Half != stats.NoInterval }
 
 type intervalJSON struct {
@@ -59,7 +60,7 @@ type intervalJSON struct {
 	Half *float64 `json:"half_width"`
 }
 
-// MarshalJSON writes null for a half width that nobody knows.
+// MarshalJSON writes null for an unknown half-width.
 func (i Interval) MarshalJSON() ([]byte, error) {
 	out := intervalJSON{i.Mean, &i.Half}
 	if i.Half == stats.NoInterval {

@@ -20,8 +20,8 @@ const (
 	maxRunValues = 500_000
 )
 
-// ReadJSON reads what WriteJSON wrote, of this version of the format or an older one. It accepts
-// UTF-8 and UTF-16 with any line endings.
+// ReadJSON reads a result file in this or an older version of the format. It accepts UTF-8 and UTF-16
+// with any line endings.
 func ReadJSON(r io.Reader) ([]*Result, error) {
 	d := &resultDecoder{text: input.NewReader(r)}
 	d.json = json.NewDecoder(d)

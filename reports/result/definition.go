@@ -8,12 +8,12 @@ import (
 	"interleave/internal/analysis/stats"
 )
 
-// Definition is a row of the registry in metrics.go: a metric, and how to read it from a result.
+// Definition is a row of the table in metrics.go: a metric, and how to read it from a result.
 type Definition struct {
 	metric.Metric
 	source
 	interval func(*Confidence) Interval // within one run, for all requests; nil if there is none
-	sampled  func(*Class) bool          // there was an event that it is a statistic of; nil if it needs none
+	sampled  func(*Class) bool          // reports whether the class has a sample; nil if the metric needs none
 	jsonOnly bool
 }
 
@@ -58,7 +58,7 @@ type source struct {
 	get              func(*Result, *Class) float64
 	present          func(*Result, *Class) bool // nil if every result has the value
 	perClass, faults bool
-	serverSide       bool // a measured run lacks it
+	serverSide       bool // a run on real servers lacks the value
 }
 
 type number interface {
@@ -84,12 +84,12 @@ func ofFlag(of func(*Result) bool) source {
 	return ofRun(func(r *Result) int { return map[bool]int{true: 1}[of(r)] })
 }
 
-// ofOptional is absent where of returns nil.
+// ofOptional is ofRun for a value that is absent if of returns nil.
 func ofOptional[T number](of func(*Result) *T) source {
 	return ofRun(func(r *Result) T { return *of(r) }).onlyIf(func(r *Result, _ *Class) bool { return of(r) != nil })
 }
 
-// ofFaults is absent without faults, and where of returns nil.
+// ofFaults reads a value of Availability. It is absent without faults, and if of returns nil.
 func ofFaults[T number](of func(*Availability) *T) source {
 	s := ofOptional(func(r *Result) *T {
 		if !r.Faulted() {
@@ -125,7 +125,8 @@ func (d *Definition) Value(r *Result, class string) float64 {
 	return d.get(r, cmp.Or(r.Class(class), &Class{}))
 }
 
-// HalfWidth returns that of the run's own confidence interval for all requests, or -1 if it has none.
+// HalfWidth returns the half-width of the run's own confidence interval for all requests, or -1 if it
+// has none.
 func (d *Definition) HalfWidth(r *Result) float64 {
 	if d.interval == nil || r.Confidence.Batches == 0 {
 		return stats.NoInterval
@@ -133,7 +134,7 @@ func (d *Definition) HalfWidth(r *Result) float64 {
 	return d.interval(&r.Confidence).Half
 }
 
-// half is halfWidth for a class. Only all requests together have an interval.
+// half is HalfWidth for a class. Only the class of all requests has an interval.
 func (d *Definition) half(r *Result, k *Class) float64 {
 	if k.Name != metric.All {
 		return stats.NoInterval
@@ -141,12 +142,12 @@ func (d *Definition) half(r *Result, k *Class) float64 {
 	return d.HalfWidth(r)
 }
 
-// ofFollowerReads is absent under the other read paths.
+// ofFollowerReads reads a value of FollowerReads. It is absent under the other read paths.
 func ofFollowerReads[T number](of func(*FollowerReads) T) source {
 	return ofRun(func(r *Result) T { return of(r.FollowerReads) }).onlyIf(func(r *Result, _ *Class) bool { return r.FollowerReads != nil })
 }
 
-// ofZones is absent on a network of one zone.
+// ofZones reads a value of Zones. It is absent on a network of one zone.
 func ofZones[T number](of func(*Zones) T) source {
 	return ofRun(func(r *Result) T { return of(r.Zones) }).onlyIf(func(r *Result, _ *Class) bool { return r.Zones != nil })
 }

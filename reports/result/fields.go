@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Field describes one name of a run in the JSON output.
+// Field names and defines one field of a run in the JSON output.
 type Field struct{ Name, Help string }
 
-// Fields lists the names of a run in the JSON output with their definitions.
+// Fields lists the fields of a run in the JSON output, with their definitions.
 func Fields() (all []Field) {
 	for field := range reflect.TypeFor[Result]().Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
@@ -22,7 +22,7 @@ func Fields() (all []Field) {
 	return all
 }
 
-// fieldHelp defines the fields of Result that are not numbers. The others are in the registry.
+// fieldHelp defines the fields of Result that are not numbers. The table of metrics defines the others.
 var fieldHelp = map[string]string{
 	"spec":                "settings of the run, in spec file format",
 	"command":             "command line that reproduces the run",

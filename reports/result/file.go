@@ -1,8 +1,8 @@
 package result
 
-// FormatVersion is the version of the JSON that WriteJSON writes and ReadJSON reads. It goes
-// up when an older program would misread a newer file: when a name gets another meaning, not
-// when one is added. Files of 0.1.0 have none, and are of the first.
+// FormatVersion is the version of the format of result files. It increases when an older program would
+// misread a newer file: when a field changes its meaning, but not when one is added. Files of release
+// 0.1.0 state no version, and have version 1.
 const FormatVersion = 1
 
 // File is the content of a result file. The fields that may differ between builds come first.
@@ -14,26 +14,26 @@ type File struct {
 	Runs       []*Result   `json:"runs"`
 }
 
-// SeedMeans is what the runs that differ in nothing but their seed come to.
+// SeedMeans has the means of a group of runs that differ only in their seeds.
 type SeedMeans struct {
 	Protocol string `json:"protocol"`
-	// Settings are those that differ between the runs of the comparison.
+	// Settings has the group's values of the settings that vary in the comparison.
 	Settings map[string]string `json:"settings,omitempty"`
 	Seeds    []string          `json:"seeds"`
-	// Base is the protocol from which the differences are: the first with these settings.
+	// Base is the protocol to which the differences refer: the first that ran with these settings.
 	Base string `json:"difference_from,omitempty"`
-	// BaseParts are its values of commit, write-path and read-path, as far as these vary.
+	// BaseParts has the base's values of commit, write-path and read-path, if these vary.
 	BaseParts map[string]string `json:"difference_from_parts,omitempty"`
 	Figures   []SeedFigure      `json:"figures"`
 }
 
-// SeedFigure is one metric over the seeds, with 95 % intervals by Student's t.
+// SeedFigure is the mean of one metric over the seeds, with its 95% confidence interval by Student's t.
 type SeedFigure struct {
 	Class  string   `json:"class"`
 	Metric string   `json:"metric"`
 	Mean   Interval `json:"value"`
-	// Difference is the mean of the differences from the base, seed by seed: on the same
-	// seed, clients issue the same programs.
+	// Difference is the mean difference from the base. It is paired by seed, because a seed gives every
+	// protocol the same transactions.
 	Difference *Interval `json:"difference,omitempty"`
 }
 

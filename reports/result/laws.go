@@ -5,16 +5,16 @@ import (
 	"time"
 )
 
-// Law is a relation that must hold between the figures of every run.
+// Law is a consistency check: a relation that must hold between the measurements of every run.
 type Law struct {
 	Name      string  `json:"name"`
 	Expected  float64 `json:"expected"`
 	Measured  float64 `json:"measured"`
-	Tolerance float64 `json:"tolerance"` // largest |measured - expected| that the window's edges explain
+	Tolerance float64 `json:"tolerance"` // the largest error that the boundaries of the window explain
 	OK        bool    `json:"ok"`
 }
 
-// NewLaw returns the law with its outcome.
+// NewLaw returns a consistency check with its outcome.
 func NewLaw(name string, expected, measured, tolerance float64) Law {
 	diff := measured - expected
 	return Law{name, expected, measured, tolerance, diff <= tolerance && -diff <= tolerance}
@@ -28,16 +28,16 @@ const (
 	LawLockWaits    = "no latency has more of lock waits than there were, in ns (what is beyond)"
 )
 
-// ClientsLaw returns Little's law for a closed loop: each client has a request open or
-// pauses, at every moment of the window. spent is how long they did either, together.
+// ClientsLaw checks Little's law for a closed loop: at every moment of the window, each client either
+// has a request in progress or is thinking. spent is the total time of all clients in these two states.
 func ClientsLaw(clients int, window, spent time.Duration) Law {
 	const rounding = 1e-9
 	n := float64(clients)
 	return NewLaw("clients = throughput × (latency + think time)", n, float64(spent)/float64(window), float64(rounding*n))
 }
 
-// UtilisationLaw returns the law that processors are busy with what they are asked for.
-// busy is their time as they count it, work what branches and messages were charged with.
+// UtilisationLaw checks that the CPUs were busy for exactly the work that they were given. busy is the
+// time that the CPUs recorded, and work is the time charged to transactions and messages.
 func UtilisationLaw(busy, work time.Duration) Law {
 	return NewLaw(lawCPUTime, float64(work), float64(busy), 0)
 }

@@ -66,7 +66,7 @@ func (r *Result) Estimate(class, name string) (Interval, bool) {
 	}
 }
 
-// Definition finds a metric by its name in CSV.
+// Definition returns the metric with the given name in CSV, and whether the name is valid.
 func (r *Result) Definition(name string) (Definition, bool) {
 	if at := slices.IndexFunc(fixedMetrics, func(d Definition) bool { return d.Name == name }); at >= 0 {
 		return fixedMetrics[at], true
@@ -88,11 +88,11 @@ func (r *Result) Definition(name string) (Definition, bool) {
 type Value struct {
 	Class, Metric string
 	Value         float64
-	HalfWidth     float64 // of its 95 % interval within the run; stats.NoInterval: there is none
+	HalfWidth     float64 // that of the run's own 95% confidence interval, or -1
 }
 
-// CSVMetrics returns the metrics that CSV has for results. Abort reasons and counters that occur in
-// none of them would be rows of zeros.
+// CSVMetrics returns the metrics of the CSV output for results. It omits the abort reasons and counters
+// that occur in none of them.
 func CSVMetrics(results []*Result) []Definition {
 	return slices.DeleteFunc(definitions(ReasonsIn(results), countersIn(results)), func(d Definition) bool { return d.jsonOnly })
 }

@@ -13,9 +13,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// This file is the registry of metrics. One row gives a metric its CSV rows, its mean over seeds, its
-// entry in simulate list metrics, and its use in --metric, --require, --until and tune. Rows are in
-// the order of CSV.
+// This file is the table of metrics. One row gives a metric its CSV rows, its mean over seeds, its
+// entry in simulate list metrics, and its use in --metric, --require, --until and tune. Rows are in the
+// order of CSV.
 
 const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher
 

@@ -6,7 +6,7 @@ import (
 	"interleave/internal/analysis/tally"
 )
 
-// DescribeReason defines an abort reason of the run in a phrase.
+// DescribeReason returns a short definition of one of the run's abort reasons.
 func (r *Result) DescribeReason(name string) string {
 	return cmp.Or(tally.Predefined(name).Help(), r.ReasonHelp[name], "defined by the protocol")
 }

@@ -14,15 +14,15 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Verdict says whether a run is to be trusted, or what was wrong with it.
+// Verdict is the outcome of a run: ok, or the kind of failure.
 type Verdict string
 
 // The verdicts.
 const (
 	VerdictOK               Verdict = "ok"
-	VerdictIsolation        Verdict = "isolation"          // the promised isolation was broken
+	VerdictIsolation        Verdict = "isolation"          // the history violates the guaranteed isolation level
 	VerdictInvariant        Verdict = "invariant"          // the final state breaks the workload's invariant
-	VerdictReplicasDiffer   Verdict = "replicas-differ"    // two replicas of a shard ended unequal
+	VerdictReplicasDiffer   Verdict = "replicas-differ"    // two replicas of a shard have different final states
 	VerdictWrongRead        Verdict = "wrong-read"         // a read returned a value that its version does not hold
 	VerdictStaleRead        Verdict = "stale-read"         // a read missed a write that is older than the staleness bound
 	VerdictWrongWrite       Verdict = "wrong-write"        // an installed value is not the one written
@@ -31,10 +31,10 @@ const (
 	VerdictAtomicity        Verdict = "atomicity"          // a transaction was applied in part, or despite its abort
 	VerdictUnrecovered      Verdict = "unrecovered"        // requests stayed stuck after all faults had healed
 	VerdictCost             Verdict = "cost"               // less was charged than the committed transactions must cost
-	VerdictLaw              Verdict = "law"                // the figures contradict each other
-	VerdictDeadlocked       Verdict = "deadlocked"         // every open request waits, and nothing will end it
-	VerdictStalled          Verdict = "stalled"            // nothing is scheduled any more, or nothing completes
-	VerdictLivelocked       Verdict = "livelocked"         // attempts keep aborting, and next to no request completes
+	VerdictLaw              Verdict = "law"                // a consistency check failed; see Law
+	VerdictDeadlocked       Verdict = "deadlocked"         // all requests are blocked, and no event can unblock them
+	VerdictStalled          Verdict = "stalled"            // no event is scheduled, or no request completes
+	VerdictLivelocked       Verdict = "livelocked"         // attempts keep aborting, and almost no request completes
 	VerdictVirtualTimeBound Verdict = "virtual-time-bound" // --max-virtual-time was reached first
 	VerdictCutShort         Verdict = "cut-short"          // interrupted
 )
@@ -49,20 +49,21 @@ func (v Verdict) NoProgress() bool {
 
 // Result is everything measured in one run.
 type Result struct {
-	Spec    json.RawMessage `json:"spec"`              // the settings, as a spec file has them
+	Spec    json.RawMessage `json:"spec"`              // the settings, in the format of a spec file
 	Command string          `json:"command"`           // the command line that repeats the run
-	Version string          `json:"version,omitempty"` // of Interleave; "": 0.1.0
+	Version string          `json:"version,omitempty"` // the release of Interleave; "" for 0.1.0
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
 	// Measured is nil in a simulated run.
 	Measured *Measurement `json:"measured,omitempty"`
-	// FixedSettings are those that a system fixes. Spec omits them, so that runs are not grouped by them.
+	// FixedSettings are the settings that a system fixes. Spec omits them, so that runs are not grouped
+	// by them.
 	FixedSettings map[string]string `json:"fixed_settings,omitempty"`
 	// Execution is nil in a measured run, and in results before version 0.5.
 	Execution *Execution `json:"execution,omitempty"`
 	// ValueDigest is the SHA-256 of the written values, in hexadecimal. Older results have none.
 	ValueDigest string  `json:"value_digest,omitempty"`
 	Verdict     Verdict `json:"verdict"`
-	// Why says in one line what led to a verdict other than ok.
+	// Why explains a verdict other than ok, in one line.
 	Why   string   `json:"why,omitempty"`
 	Notes []string `json:"notes,omitempty"`
 	// NoteDetails has the kind and arguments of each note. It is nil before version 0.5: see TypedNotes.
@@ -77,13 +78,13 @@ type Result struct {
 
 	WarmupNS  int64 `json:"warmup_ns"`  // length of the warm-up, as given or as extended; 0 before version 0.3
 	WindowNS  int64 `json:"window_ns"`  // length of the window
-	VirtualNS int64 `json:"virtual_ns"` // of the whole run, the first elections and the warm-up included
+	VirtualNS int64 `json:"virtual_ns"` // length of the whole run, including the first elections and the warm-up
 
-	Committed  uint64 `json:"committed"`   // requests, in the window; so are the next three
-	RolledBack uint64 `json:"rolled_back"` // by the program
+	Committed  uint64 `json:"committed"`   // this and the next three fields count requests in the window
+	RolledBack uint64 `json:"rolled_back"` // by the transaction's own program
 	GivenUp    uint64 `json:"given_up"`
 	TurnedAway uint64 `json:"turned_away"` // open loop: arrivals beyond the limit
-	Unfinished uint64 `json:"unfinished"`  // requests open at the end
+	Unfinished uint64 `json:"unfinished"`  // requests in progress at the end
 	OldestNS   int64  `json:"oldest_unfinished_ns"`
 
 	Throughput      float64           `json:"throughput"`     // committed requests per virtual second
@@ -101,7 +102,7 @@ type Result struct {
 	Attempts      Attempts  `json:"attempts"`
 	Starved       float64   `json:"starved"` // share of all requests
 	StarvedCount  uint64    `json:"starved_count"`
-	StarvedBy     []Starved `json:"starved_requests"` // the worst of them
+	StarvedBy     []Starved `json:"starved_requests"` // the slowest starved requests
 	LongestWaitNS int64     `json:"longest_wait_ns"`
 	Fairness      Fairness  `json:"fairness"`
 	AgeRatio      float64   `json:"age_ratio"`
@@ -110,28 +111,28 @@ type Result struct {
 	Starvation *Starvation `json:"starvation,omitempty"`
 	// Overloaded says that the median request is over the starvation threshold.
 	Overloaded bool `json:"overloaded"`
-	// ClientGroups are quarters of the clients, or one client each, by their clocks at
-	// the start, the slowest first.
+	// ClientGroups divides the clients into quartiles by their initial clock offset, the slowest clocks
+	// first. With fewer than four clients, each is a group.
 	ClientGroups []ClientGroup `json:"client_groups,omitempty"`
 	// Zones is nil on a network of one zone, and in results before version 0.4.
 	Zones *Zones `json:"zones,omitempty"`
 	// FollowerReads is nil under the other read paths.
 	FollowerReads *FollowerReads `json:"follower_reads,omitempty"`
-	// Standard is nil where the workload has none.
+	// Standard is nil unless the workload is a benchmark that defines its own metrics.
 	Standard *Standard `json:"standard,omitempty"`
 
-	Operations     uint64            `json:"operations"` // at their shards, decided in the window
+	Operations     uint64            `json:"operations"` // processed by concurrency control in the window, once per shard
 	LockWaits      uint64            `json:"lock_waits"`
 	LockWaitNS     int64             `json:"lock_wait_time_ns"`
 	BlockingRatio  float64           `json:"blocking_ratio"`
-	QueueMean      float64           `json:"queue_mean"` // length met by an operation that waited
+	QueueMean      float64           `json:"queue_mean"` // mean length of the wait queue that a blocked operation found
 	QueueMax       int               `json:"queue_max"`
 	Deadlocks      uint64            `json:"deadlocks"`
 	FalseDeadlocks uint64            `json:"false_deadlocks"`
 	CycleLengths   []CycleLength     `json:"cycle_lengths"`
 	HottestKeys    []HotKey          `json:"hottest_keys"`
 	AccessPaths    []AccessPath      `json:"access_paths,omitempty"`      // of SQL statements
-	ProtocolExtra  map[string]uint64 `json:"protocol_counters,omitempty"` // a protocol's own, by name
+	ProtocolExtra  map[string]uint64 `json:"protocol_counters,omitempty"` // the protocol's own counters, by name
 	// Counters and ReasonHelp define the run's declared counters and registered abort reasons, for
 	// programs that do not link its protocol.
 	Counters   []txnproto.Counter `json:"counter_definitions,omitempty"`
@@ -139,31 +140,31 @@ type Result struct {
 
 	Resources  Resources  `json:"resources"`
 	Confidence Confidence `json:"confidence"`
-	// Unsteady says why the run is no sample of what would go on; "" when it may be one.
+	// Unsteady explains why the run is not in steady state. It is "" if there is no sign of that.
 	Unsteady string `json:"unsteady,omitempty"`
 	// Unstable says that the backlog of old requests kept growing. Unsteady has the details.
 	Unstable bool     `json:"unstable"`
 	OverTime OverTime `json:"over_time"`
 	Laws     []Law    `json:"laws"`
 
-	// Wall holds what depends on the machine; nil unless asked for.
+	// Wall has the measurements that depend on the machine. It is nil unless they were requested.
 	Wall *Wall `json:"wall,omitempty"`
 
 	missing int // see MissOthers
 
-	fromFile     bool                // see printable
-	commit       string              // of the program, as the file has it that the result was read from
+	fromFile     bool                // see Printable
+	commit       string              // see Commit
 	settings     map[string]string   // see readSettings
 	specRead     *byte               // the start of the Spec that settings were read from
-	paramsOf     map[string][]string // by the setting that holds them
+	paramsOf     map[string][]string // the names of the parameters, by the setting that holds them
 	settingOrder []string            // see settingNames
-	matrix       string              // the setting network, if settings has its label
+	matrix       string              // the full value of network, if settings has only its label
 }
 
-// Isolation is the checker's judgement.
+// Isolation is the outcome of the isolation check.
 type Isolation struct {
 	Promised     string    `json:"promised"`
-	Found        string    `json:"found"` // the strongest level kept; "unchecked" without a check
+	Found        string    `json:"found"` // the strongest level that the history satisfies, or Unchecked
 	Exact        bool      `json:"exact"` // the check covered the whole history
 	Note         string    `json:"note,omitempty"`
 	Transactions uint64    `json:"transactions"`
@@ -173,11 +174,11 @@ type Isolation struct {
 // Unchecked is Isolation.Found of a run whose history was not checked.
 const Unchecked = "unchecked"
 
-// Anomaly is one kind of breach, with its smallest cycle.
+// Anomaly is one kind of isolation anomaly, with its smallest dependency cycle.
 type Anomaly struct {
 	Name  string   `json:"name"`
 	Count uint64   `json:"count"`
-	Cycle []string `json:"cycle"` // one line an edge, with its because
+	Cycle []string `json:"cycle"` // a line for each edge, with its explanation
 	// AtLeast says that counting was stopped at a bound.
 	AtLeast bool `json:"at_least,omitempty"`
 }
@@ -190,8 +191,8 @@ const BrokenInvariant = "broken-invariant"
 // bound only for protocols that do the same work on the same request and commit path.
 func (r *Result) UpperBound() bool { return r.Isolation.Promised == history.NoLevel.String() }
 
-// Latency summarises a histogram of three significant digits. Count, sum, mean
-// and max are exact.
+// Latency summarizes a latency histogram. Percentiles have three significant digits; the count, sum,
+// mean and maximum are exact.
 type Latency struct {
 	Count  uint64 `json:"count"`
 	MeanNS int64  `json:"mean_ns"`
@@ -203,11 +204,11 @@ type Latency struct {
 	SumNS  int64  `json:"sum_ns"`
 }
 
-// Breakdown is the latency of all committed requests together, by part. Its
-// parts sum to Latency.SumNS.
+// Breakdown is the total latency of all committed requests, by component. The components sum to
+// Latency.SumNS.
 type Breakdown wire.Parts
 
-// Share returns a part's share of the whole, 0 when there is none.
+// Share returns a component's share of the total, or 0 if the total is 0.
 func (b *Breakdown) Share(p wire.Part) float64 {
 	sum := (*wire.Parts)(b).Sum()
 	if sum == 0 {
@@ -216,7 +217,7 @@ func (b *Breakdown) Share(p wire.Part) float64 {
 	return float64(b[p]) / float64(sum)
 }
 
-// MarshalJSON writes an object with one number for each part.
+// MarshalJSON writes an object with one number for each component.
 func (b Breakdown) MarshalJSON() ([]byte, error) {
 	var out bytes.Buffer
 	for p := range wire.NumParts {
@@ -247,24 +248,25 @@ type Attempts struct {
 	Mean float64 `json:"mean"`
 }
 
-// Starved is one request that the run treated badly.
+// Starved describes one starved request.
 type Starved struct {
 	Request  uint64 `json:"request"`
 	Client   int32  `json:"client"`
 	Class    string `json:"class"`
 	Attempts int    `json:"attempts"`
 	AgeNS    int64  `json:"age_ns"` // from arrival to its end, or to the end of the run
-	Ended    string `json:"ended"`  // committed, given up, unfinished
-	Reason   string `json:"reason"` // of its last abort; "none" when it never aborted
+	Ended    string `json:"ended"`  // the outcome, such as committed, given up or unfinished
+	Reason   string `json:"reason"` // the reason for its last abort, or "none"
 }
 
-// Fairness holds Jain's indices: 1 is equal, 1/n is one taking all.
+// Fairness holds Jain's fairness indices of commits. An index is 1 for equal shares, and 1/n if one of
+// n has all commits.
 type Fairness struct {
 	Clients *float64 `json:"clients"` // null in an open loop
 	Classes *float64 `json:"classes"` // null where the workload has one class
 }
 
-// Class is what befell one transaction class, or one group of clients.
+// Class has the metrics of one transaction class, or of one group of clients.
 type Class struct {
 	Name          string            `json:"name"`
 	Committed     uint64            `json:"committed"`
@@ -272,24 +274,24 @@ type Class struct {
 	GivenUp       uint64            `json:"given_up"`
 	Unfinished    uint64            `json:"unfinished"`
 	Starved       uint64            `json:"starved"`
-	StarvedAborts map[string]uint64 `json:"starved_aborts"` // of the starved requests, by reason
+	StarvedAborts map[string]uint64 `json:"starved_aborts"` // the aborts of the starved requests, by reason
 	Starvation    *Starvation       `json:"starvation,omitempty"`
 	AttemptsDone  uint64            `json:"attempts_done"` // finished attempts
 	Aborted       uint64            `json:"aborted_attempts"`
 	AbortRatio    float64           `json:"abort_ratio"`
 	Aborts        map[string]uint64 `json:"aborts"`
-	OpsMean       float64           `json:"ops_mean"` // operations of a committed transaction
+	OpsMean       float64           `json:"ops_mean"` // mean operations per committed transaction
 	Attempts      Attempts          `json:"attempts"`
 	Latency       Latency           `json:"latency"`
-	AttemptMean   int64             `json:"attempt_mean_ns"` // how long a finished attempt ran, aborted or not
+	AttemptMean   int64             `json:"attempt_mean_ns"` // mean duration of a finished attempt, aborted or not
 	Breakdown     Breakdown         `json:"breakdown"`
 }
 
-// ClientQuarters is how many groups the clients are divided into, where there are as many.
+// ClientQuarters is the number of groups in Result.ClientGroups, if there are that many clients.
 const ClientQuarters = 4
 
-// ClientGroup is what befell the clients whose clocks were, at the start, ahead of time
-// by no less and no more than these.
+// ClientGroup has the metrics of the clients whose initial clock offset lies between AheadFromNS and
+// AheadToNS, inclusive.
 type ClientGroup struct {
 	AheadFromNS int64 `json:"ahead_from_ns"`
 	AheadToNS   int64 `json:"ahead_to_ns"`
@@ -302,20 +304,19 @@ type CycleLength struct {
 	Count        uint64 `json:"count"`
 }
 
-// HotKey is a key where transactions met. Both counts are exact for a key that
-// stayed in the list of the hottest from its first conflict on, and at least
-// what is given otherwise.
+// HotKey is a contended key. Its counts are exact if the key has been tracked since its first conflict,
+// and are lower bounds otherwise.
 type HotKey struct {
 	Key    uint64 `json:"key"`
-	Name   string `json:"name,omitempty"` // of workloads that have names for keys
+	Name   string `json:"name,omitempty"` // set if the workload names its keys
 	Waits  uint64 `json:"waits"`
 	WaitNS int64  `json:"wait_ns"`
 	Aborts uint64 `json:"aborts"`
-	// MissedAtMost bounds how many of the key's conflicts came before it was listed.
+	// MissedAtMost is an upper bound on the key's conflicts before it was tracked.
 	MissedAtMost uint64 `json:"missed_at_most"`
 }
 
-// Resources is what the run used, in the window.
+// Resources is the run's resource usage in the window.
 type Resources struct {
 	Stations     []Station `json:"stations"`
 	Messages     []Traffic `json:"messages"` // by kind
@@ -353,7 +354,7 @@ type Measurement struct {
 	CPUUtilization float64 `json:"cpu_utilization"`
 }
 
-// Execution is what a run's protocol has decided beyond its Spec and its FixedSettings.
+// Execution records the choices of a run's protocol that are not in its Spec or its FixedSettings.
 type Execution struct {
 	// Commit is the atomic commit protocol, or NoCommitProtocol. It is "" for a system or a single shard.
 	Commit string `json:"commit,omitempty"`
@@ -378,26 +379,28 @@ type FollowerReads struct {
 	// Redirected counts the operations that a replica refused, because it was behind their snapshot.
 	Redirected uint64 `json:"redirected"`
 
-	Transactions uint64 `json:"transactions"` // that committed
+	Transactions uint64 `json:"transactions"` // the number that committed
 	Stale        uint64 `json:"stale"`        // those that missed a write acknowledged before they began
 	// A transaction's staleness is the age, when it began, of the oldest such write, or 0.
 	StalenessMeanNS int64 `json:"staleness_mean_ns"`
 	StalenessMaxNS  int64 `json:"staleness_max_ns"`
 }
 
+// Served returns the number of operations that followers and leaders served.
 func (f *FollowerReads) Served() uint64 { return f.AtFollowers + f.AtLeaders }
 
+// FollowerShare returns the share of the operations that followers served.
 func (f *FollowerReads) FollowerShare() float64 { return stats.Ratio(f.AtFollowers, f.Served()) }
 
-// OverTime counts what ended in each part of the window. There are at most 64 parts, of equal
-// length, and a shorter rest is left out.
+// OverTime is the time series of commits and aborts. It divides the window into at most 64 steps of
+// equal length, and omits a final partial step.
 type OverTime struct {
-	StepNS  int64    `json:"step_ns"` // length of a part
+	StepNS  int64    `json:"step_ns"` // the length of a step
 	Commits []uint64 `json:"commits"`
 	Aborts  []uint64 `json:"aborted_attempts"`
 }
 
-// Wall is what depends on the machine.
+// Wall has the measurements that depend on the machine that ran the simulation.
 type Wall struct {
 	ElapsedNS  int64   `json:"elapsed_ns"`
 	RequestsPS float64 `json:"requests_per_s"` // completed requests per wall second
@@ -411,17 +414,18 @@ type Wall struct {
 	Repeats int `json:"repeats"`
 }
 
-// Commit is that of the program that wrote the file from which the result was read; "": it
-// did not know its own.
+// Commit returns the source revision of the program that wrote the file from which the result was read,
+// or "" if it is unknown.
 func (r *Result) Commit() string { return r.commit }
 
-// MissOthers says that so many runs of the same comparison are not there: then nothing is said
-// of all of them.
+// MissOthers records that n runs of the same comparison are missing. Reports then make no claim about
+// all runs, such as that they passed their checks.
 func (r *Result) MissOthers(n int) { r.missing = n }
 
 // MissingRuns returns the number that was given to MissOthers.
 func (r *Result) MissingRuns() int { return r.missing }
 
+// Class returns the named transaction class, or nil.
 func (r *Result) Class(name string) *Class {
 	for i := range r.Classes {
 		if r.Classes[i].Name == name {
@@ -431,9 +435,10 @@ func (r *Result) Class(name string) *Class {
 	return nil
 }
 
-// Requests counts those of the window, whatever became of them.
+// Requests returns the number of requests in the window, with any outcome or none yet.
 func (r *Result) Requests() uint64 { return r.Committed + r.RolledBack + r.GivenUp + r.Unfinished }
 
+// Requests returns the number of the class's requests in the window, with any outcome or none yet.
 func (k *Class) Requests() uint64 { return k.Committed + k.RolledBack + k.GivenUp + k.Unfinished }
 
 // FinishedAttempts returns how many attempts ended in the window.
@@ -459,7 +464,8 @@ func (r *Result) neverCommits(k *Class) bool {
 	return k.Committed+k.RolledBack == 0 && k.Aborted >= fewestAborts
 }
 
-// SetOperations adds how many verdicts the controllers gave; see Metrics.
+// SetOperations records the number of operations that concurrency control processed, and derives
+// BlockingRatio.
 func (r *Result) SetOperations(n uint64) {
 	r.Operations, r.BlockingRatio = n, stats.Ratio(r.LockWaits, n)
 }
@@ -485,8 +491,8 @@ func (r *Result) SetControl(s *txnproto.ControlStats) {
 	}
 }
 
-// Finished divides runs into those that came to an end, whatever it was, and those that were
-// cut short. What the latter have counted is no result.
+// Finished separates the runs that ended, with any verdict, from those that were interrupted. The
+// measurements of an interrupted run are not valid.
 func Finished(results []*Result) (finished, cut []*Result) {
 	for _, r := range results {
 		if r.Verdict == VerdictCutShort {

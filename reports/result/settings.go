@@ -10,12 +10,12 @@ import (
 	"interleave/internal/base/zones"
 )
 
-// measuredSuffix follows the protocol in Result.Setting. So every report shows a measured run beside its
-// prediction, like another protocol, and none averages the two.
+// measuredSuffix follows the protocol of a measured run in Result.Setting. Reports therefore show such
+// a run beside its prediction, like another protocol, and never average the two.
 const measuredSuffix = " measured"
 
-// Setting returns the run's setting name as text, "" when it has none. A parameter that was
-// given is one, too. A network's matrix is shortened to a label such as 4-zones-3fa29c.
+// Setting returns the value of a setting, or of a parameter that was given, as text. It returns "" if
+// the run has none. A network's matrix is shortened to a label such as 4-zones-3fa29c.
 func (r *Result) Setting(name string) string {
 	r.readSettings()
 	return r.settings[name]
@@ -27,7 +27,7 @@ func (r *Result) Params(name string) []string {
 	return r.paramsOf[name]
 }
 
-// readSettings reads the spec once, and again if a copy of the result is given another.
+// readSettings decodes Spec on first use, and again if Spec has been replaced.
 func (r *Result) readSettings() {
 	if len(r.Spec) == 0 || r.specRead == &r.Spec[0] {
 		return
@@ -88,7 +88,7 @@ func settingText(v json.RawMessage) string {
 	return strings.Join(list, ", ")
 }
 
-// settingNames returns the names in a spec in the order in which it has them.
+// settingNames returns the names of the settings in a spec, in order of appearance.
 func settingNames(spec json.RawMessage) []string {
 	d := json.NewDecoder(strings.NewReader(string(spec)))
 	var names []string
@@ -135,7 +135,7 @@ func SettingNames(results []*Result) []string {
 		for i, n := range r.settingOrder {
 			switch {
 			case seen[n]:
-			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || n == "leaders" || n == "client-zones" || n == "admission") && i > 0: // earlier results may omit it, yet it precedes the seed
+			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || n == "leaders" || n == "client-zones" || n == "admission") && i > 0: // older results may omit it, but it belongs before the seed
 				names = slices.Insert(names, slices.Index(names, r.settingOrder[i-1])+1, n)
 			default:
 				names = append(names, n)

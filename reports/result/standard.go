@@ -6,23 +6,23 @@ import (
 	"interleave/txnproto"
 )
 
-// Standard is what the standard of a workload asks to be reported.
+// Standard has the metrics that the specification of a benchmark, such as TPC-C, requires.
 type Standard struct {
-	Counts    string  `json:"counts"`     // what is counted: new orders
+	Counts    string  `json:"counts"`     // what PerMinute counts, such as "new orders"
 	PerMinute float64 `json:"per_minute"` // committed or rolled back by the program, per virtual minute
 	// Responses are by transaction class.
 	Responses []Response `json:"response_times"`
 }
 
-// Response is the time within which nine of ten requests of a class committed.
+// Response is the 90th percentile of the response time of one class, with the benchmark's limit for it.
 type Response struct {
 	Class   string `json:"class"`
 	P90NS   int64  `json:"p90_ns"`
 	LimitNS int64  `json:"limit_ns"`
-	OK      bool   `json:"ok"` // within the limit; true where there was none to measure
+	OK      bool   `json:"ok"` // within the limit; also true without commits
 }
 
-// SetStandard works out what the standard of the run's workload asks for.
+// SetStandard computes the metrics that the workload's benchmark defines.
 func (r *Result) SetStandard(s txnproto.Standard) {
 	out := &Standard{Counts: s.Counts}
 	if r.WindowNS > 0 {

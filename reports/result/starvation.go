@@ -3,13 +3,13 @@ package result
 // Threshold is the response time beyond which a request of one class is starved.
 type Threshold struct {
 	UncontendedNS int64 `json:"uncontended_ns"` // mean latency of the class with a single client; 0: unknown
-	AfterNS       int64 `json:"after_ns"`       // 0: unknown, and no request is starved by time
+	AfterNS       int64 `json:"after_ns"`       // 0 if unknown; then no request starves by its response time
 }
 
 // Starvation describes the starved requests of a run or a class: those that were given up, or
 // whose response time (age, if unfinished) exceeds the threshold of their class.
 type Starvation struct {
-	// Threshold is nil where the requests are of several classes.
+	// Threshold is nil if the requests belong to several classes.
 	Threshold *Threshold `json:"threshold,omitempty"`
 	// OverThreshold counts the requests that exceeded it.
 	OverThreshold uint64 `json:"over_threshold"`
@@ -24,6 +24,7 @@ type Starvation struct {
 	ByAttempts uint64 `json:"by_attempts"`
 }
 
+// The values of Starvation.Cause.
 const (
 	CauseBlocking = "blocking"
 	CauseRestarts = "restarts"

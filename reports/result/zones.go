@@ -8,14 +8,14 @@ import (
 	"interleave/internal/analysis/stats"
 )
 
-// Zones is what a run on a network of several zones measured by zone.
+// Zones has the metrics by zone of a run on a network of several zones.
 type Zones struct {
-	// Clients are the requests of each zone that has clients, named after the zone.
+	// Clients has the metrics of the clients of each zone, under the name of the zone.
 	Clients []Class `json:"clients"`
 	// CrossZoneBytes were sent from one zone to another in the window, for any purpose.
 	CrossZoneBytes          uint64        `json:"cross_zone_bytes"`
 	CrossZoneBytesPerCommit float64       `json:"cross_zone_bytes_per_commit"`
-	Traffic                 []ZoneTraffic `json:"traffic"` // the parts of CrossZoneBytes that are not 0
+	Traffic                 []ZoneTraffic `json:"traffic"` // CrossZoneBytes by pair of zones, without zeros
 	// Placement has the shards, and then the services. It is nil before version 0.5.
 	Placement []Placement `json:"placement,omitempty"`
 }
@@ -30,8 +30,8 @@ type ZoneTraffic struct {
 // Placement says where the replicas of a shard are at the start of a run, or the machine of a service.
 type Placement struct {
 	Name  string   `json:"name"`            // such as s1 or oracle
-	Zones []string `json:"zones"`           // the leader's first
-	Nodes []string `json:"nodes,omitempty"` // likewise; a service has a machine of its own
+	Zones []string `json:"zones"`           // the zone of each replica, starting with the leader
+	Nodes []string `json:"nodes,omitempty"` // in the same order; nil for a service, which has its own machine
 }
 
 // SetZoneBytes records the bytes sent from each zone (row) to each zone (column). It does nothing
@@ -53,7 +53,8 @@ func (r *Result) SetZoneBytes(names []string, bytes [][]int64) {
 	z.CrossZoneBytesPerCommit = stats.Ratio(z.CrossZoneBytes, r.Committed)
 }
 
-// ZoneClasses returns the client zones under the names that metrics and CSV have for them.
+// ZoneClasses returns the client zones as classes, named as in metric expressions and CSV:
+// "zone:tokyo".
 func (r *Result) ZoneClasses() []Class {
 	if r.Zones == nil {
 		return nil
@@ -65,7 +66,7 @@ func (r *Result) ZoneClasses() []Class {
 	return classes
 }
 
-// zoneClass returns the one of zoneClasses that has a name, or nil.
+// zoneClass returns the named element of ZoneClasses, or nil.
 func (r *Result) zoneClass(name string) *Class {
 	if strings.HasPrefix(name, metric.ZonePrefix) {
 		for _, k := range r.ZoneClasses() {

@@ -10,18 +10,20 @@ import (
 
 const (
 	maxBatches   = 64
-	minBatches   = 10               // fewer give no interval
-	minPerBatch  = 10               // commits in a batch, on average, for an interval
+	minBatches   = 10               // the minimum number of batches for an interval
+	minPerBatch  = 10               // the minimum mean number of commits per batch
 	firstBatchNS = time.Microsecond // doubled as the window grows
 )
 
-// batches cuts the window into at most maxBatches parts of equal length for
-// confidence intervals by batch means. Its length being unknown in advance, the
-// parts start short, and when there are too many, neighbours are merged.
+// batches divides the window into at most maxBatches batches of equal length, for confidence intervals
+// by batch means. The length of the window is not known in advance, so the batches start short, and
+// adjacent ones are merged when there are too many.
+//
+// Methods with a value receiver work on a copy, which they may merge further.
 type batches struct {
 	start  event.Time
 	length time.Duration
-	n      int // batches begun
+	n      int // the number of batches in use
 	b      [maxBatches]batch
 }
 
@@ -85,7 +87,7 @@ func (s *batches) request(t event.Time, starved bool) {
 	}
 }
 
-// commits returns how many there are in the window.
+// commits returns the number of commits in the window.
 func (s *batches) commits() uint64 {
 	var n uint64
 	for i := range s.n {
@@ -94,9 +96,9 @@ func (s *batches) commits() uint64 {
 	return n
 }
 
-// regroup returns the batches for the intervals of the window that ends at now, nil if they are
-// too few. Batches are merged while they hold too few commits or are many, as longer ones are
-// less correlated; the last, partial one is left out.
+// regroup returns the batches from which to compute the intervals of the window that ends at now, or
+// nil if there are too few. It merges batches while they have too few commits or are numerous, because
+// longer batches are less correlated. It omits the last, partial batch.
 func (s *batches) regroup(now event.Time) []batch {
 	var full int
 	var commits uint64
@@ -116,7 +118,7 @@ func (s *batches) regroup(now event.Time) []batch {
 	return s.b[:full]
 }
 
-// confidence returns the intervals of the window that ends at now. s is a copy.
+// confidence returns the confidence intervals of the window that ends at now.
 func (s batches) confidence(now event.Time) result.Confidence {
 	full := s.regroup(now)
 	if full == nil {
@@ -125,9 +127,9 @@ func (s batches) confidence(now event.Time) result.Confidence {
 	return s.intervals(full)
 }
 
-// widen gives each interval the width that batches of twice the length give it, if that is more.
-// A run that stops once its interval is narrow tends to stop on an underestimated variance; the
-// stopping rule has not seen this second estimate. s is a copy.
+// widen raises each half-width to that obtained from batches of twice the length, if that is larger. A
+// run that stops once its interval is narrow tends to stop on an underestimated variance, and the
+// stopping rule has not seen this second estimate.
 func (s batches) widen(c *result.Confidence, now event.Time) {
 	n := len(s.regroup(now)) / 2
 	if n == 0 {
@@ -142,7 +144,7 @@ func (s batches) widen(c *result.Confidence, now event.Time) {
 	}
 }
 
-// intervals returns those of the batches full, which have the present length.
+// intervals computes the confidence intervals from complete batches of the current length.
 func (s *batches) intervals(full []batch) result.Confidence {
 	c := result.Confidence{Batches: len(full), BatchNS: int64(s.length)}
 	var throughput, aborts []float64
@@ -158,14 +160,14 @@ func (s *batches) intervals(full []batch) result.Confidence {
 	latency, _ := stats.Ratio95(full, func(b *batch) (uint64, uint64) { return uint64(b.latency), b.commits })
 	c.LatencyNS = result.Interval(latency)
 	if aborted == 0 && finished > 0 {
-		c.AbortRatio.Half = 3 / float64(finished) // the rule of three: none in n does not say never
+		c.AbortRatio.Half = 3 / float64(finished) // the rule of three bounds the rate of an event that was not observed
 	}
 	return c
 }
 
-// overTime returns the whole batches of the window that ends at now. s is a copy.
+// overTime returns the time series of the complete batches of the window that ends at now.
 func (s batches) overTime(now event.Time) result.OverTime {
-	for int64(now.Sub(s.start))/int64(s.length) > maxBatches { // nothing ended for long
+	for int64(now.Sub(s.start))/int64(s.length) > maxBatches { // no attempt has ended for a long time
 		s.merge()
 	}
 	o := result.OverTime{StepNS: int64(s.length), Commits: []uint64{}, Aborts: []uint64{}}

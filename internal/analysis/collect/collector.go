@@ -16,53 +16,54 @@ import (
 type Config struct {
 	Classes            []string // names by ClassID; at least one
 	Clients            int
-	OpenLoop           bool // clients are not a closed population
+	OpenLoop           bool // requests arrive independently of completions
 	StarvationAttempts int  // a request with more attempts counts in Starvation.ByAttempts
-	// Sequential says that the run chooses its length from its own results. Its confidence
-	// intervals are widened to make up for that.
+	// Sequential says that the run chooses its length from its own results. Its confidence intervals
+	// are widened to correct for that.
 	Sequential bool
-	// Thresholds are those of starvation, by ClassID. Without them, StarvationAttempts decides
+	// Thresholds are the starvation thresholds, by ClassID. Without them, StarvationAttempts decides
 	// which requests are starved, and the result has no Starvation.
 	Thresholds []result.Threshold
-	// Groups are clients that are reported apart, by how far their clocks are off, and
-	// GroupOf says by client which group it is in; both may be empty.
+	// Groups are the ranges of clock offsets that are reported separately, and GroupOf maps each client
+	// to its group. Both may be empty.
 	Groups  []ClockRange
 	GroupOf []uint8
-	// ClientZones names the zones that the clients are dealt to, in turn; nil on a network of one zone.
+	// ClientZones names the zones to which clients are assigned round-robin. It is nil on a network of
+	// one zone.
 	ClientZones []string
-	// Trace, when set, is given a line for everything that enters the digest. The
-	// line is valid during the call.
+	// Trace, if set, receives a line for each record of the digest. The line is valid only during the
+	// call.
 	Trace func(line []byte)
 
 	// Finite configured the check of Little's law, not a measurement.
 	//
-	// Deprecated: It is ignored; check the law with [ClientsLaw].
+	// Deprecated: It is ignored; check the law with [result.ClientsLaw].
 	Finite bool
 	// Think was the mean think time for the same check.
 	//
-	// Deprecated: It is ignored; check the law with [ClientsLaw].
+	// Deprecated: It is ignored; check the law with [result.ClientsLaw].
 	Think time.Duration
 }
 
-// ClockRange is by how much clocks are ahead of time: behind it below 0.
+// ClockRange is a range of clock offsets from true time. A negative offset is behind.
 type ClockRange struct{ From, To time.Duration }
 
-// Open is a request that has not ended when the run does.
+// Open is a request that is still in progress at the end of a run.
 type Open struct {
 	Request  txnproto.RequestID
-	Client   txnproto.ClientID // below 0: an arrival that no client is free for
+	Client   txnproto.ClientID // negative for an arrival that is still queued for a client
 	Class    txnproto.ClassID
-	Attempts int // begun
+	Attempts int // the number of attempts started
 	Arrival  event.Time
-	Reason   txnproto.AbortReason // of its last abort
+	Reason   txnproto.AbortReason // the reason for its last abort
 	// Blocked and Restarting are as in client.RequestRecord.
 	Blocked, Restarting time.Duration
 }
 
-// Collector turns what happens in a run into a Result. It is fed from the event
+// Collector turns the events of a run into a Result. It is fed from the event
 // loop in order of virtual time:
 //
-//	c := newCollector(cfg)
+//	c := New(cfg)
 //	c.AttemptEnded, c.RequestEnded, c.Waited, c.Installed, c.Work …
 //	c.ResetWindow(now) // when the warm-up is over
 //	…
@@ -79,51 +80,51 @@ type Collector struct {
 	clients []clientStats
 	keys    *hotKeys
 	batches batches
-	worst   worstList
-	start   event.Time // of the window
+	slowest slowestList
+	start   event.Time // the start of the window
 
-	lockWaits, turnedAway  uint64
-	lockWait               time.Duration
-	usefulWork, wastedWork time.Duration
-	longestWait            time.Duration
-	response               time.Duration // of the requests ended
-	open                   time.Duration // for which requests were, in the window, all together
-	partsWrong             uint64
-	waitedEver, partEver   time.Duration // waits of the whole run, and what latencies have of them
-	barren                 tally.Aborts  // aborts since a request ended
+	lockWaits, turnedAway            uint64
+	lockWait                         time.Duration
+	usefulWork, wastedWork           time.Duration
+	longestWait                      time.Duration
+	response                         time.Duration // the total response time of the completed requests
+	open                             time.Duration // the total time that requests were in progress within the window
+	badBreakdowns                    uint64
+	totalWait, totalWaitInBreakdowns time.Duration // over the whole run: all lock waits, and those in latency breakdowns
+	abortStreak                      tally.Aborts  // the aborts since the last request completed
 }
 
-// clientStats is what the collector keeps of a client.
+// clientStats is the collector's state for one client.
 type clientStats struct {
 	commits uint64
-	lastEnd event.Time    // of the client's last request
-	waited  time.Duration // with a request open, since the last commit
-	aborts  tally.Aborts  // of the open request
+	lastEnd event.Time    // when the client's last request ended
+	waited  time.Duration // the time with a request in progress since the last commit
+	aborts  tally.Aborts  // the aborts of the request in progress
 }
 
-// classStats counts what befell one class, or one group of clients, in the window.
+// classStats accumulates the metrics of one class, or one group of clients, over the window.
 type classStats struct {
 	endings       [client.NumEndings]uint64
 	starved       uint64
 	starvation    result.Starvation
-	starvedAborts tally.Aborts  // of the starved, all their attempts
-	finished      uint64        // attempts
-	between       uint64        // of these, transactions after which their request went on with another
-	ran           time.Duration // of these together
+	starvedAborts tally.Aborts  // the aborts of all attempts of the starved requests
+	finished      uint64        // the number of finished attempts
+	continued     uint64        // those after which the request continued with another transaction
+	attemptTime   time.Duration // the total duration of the finished attempts
 	aborts        tally.Aborts
-	goodOps       uint64 // of the committing attempts
+	committedOps  uint64 // the operations of the attempts that committed
 	latency       histogram
-	last          histogram // the committing attempts alone
+	lastAttempt   histogram // the latency of the attempts that committed
 	attempts      histogram
 	parts         wire.Parts
-	open          uint64 // unfinished at the end
+	open          uint64 // the requests that are unfinished at the end
 }
 
 func newClassStats() classStats {
-	return classStats{latency: newHistogram(longestLatency), last: newHistogram(longestLatency), attempts: newHistogram(mostAttempts)}
+	return classStats{latency: newHistogram(maxLatency), lastAttempt: newHistogram(maxLatency), attempts: newHistogram(maxAttempts)}
 }
 
-// New returns a collector whose window has begun at time 0.
+// New returns a collector whose measurement window starts at time 0.
 func New(cfg Config) *Collector {
 	if len(cfg.Classes) == 0 {
 		panic("reports: a workload has at least one class")
@@ -145,8 +146,8 @@ func New(cfg Config) *Collector {
 	return c
 }
 
-// ResetWindow starts measuring anew at now: what came before counts no more,
-// but for the digest, which covers the whole run.
+// ResetWindow starts a new measurement window at now, and discards all earlier measurements. The digest
+// still covers the whole run.
 func (c *Collector) ResetWindow(now event.Time) {
 	c.start = now
 	for i := range c.classes {
@@ -163,10 +164,10 @@ func (c *Collector) ResetWindow(now event.Time) {
 	}
 	c.keys.reset()
 	c.batches.init(now)
-	c.worst = worstList{}
+	c.slowest = slowestList{}
 	c.lockWaits, c.turnedAway = 0, 0
 	c.lockWait, c.usefulWork, c.wastedWork, c.longestWait = 0, 0, 0, 0
-	c.response, c.open, c.partsWrong = 0, 0, 0
+	c.response, c.open, c.badBreakdowns = 0, 0, 0
 }
 
 // AttemptEnded implements txnproto.Observer.
@@ -180,7 +181,7 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 	}
 	aborted := a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason
 	if aborted {
-		c.barren.Add(a.Reason, 1)
+		c.abortStreak.Add(a.Reason, 1)
 		c.client(a.Client).aborts.Add(a.Reason, 1)
 		if a.KeyKnown {
 			c.keys.aborted(a.Key)
@@ -191,23 +192,23 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 	}
 }
 
-// Barren returns how many attempts were aborted since a request ended last,
-// whatever the window, and what most of them were aborted for.
+// Barren returns the number of attempts that have aborted since the last request completed, regardless
+// of the window, and their most frequent abort reason.
 func (c *Collector) Barren() (n uint64, most txnproto.AbortReason) {
-	return c.barren.Total(), c.barren.Commonest()
+	return c.abortStreak.Total(), c.abortStreak.Commonest()
 }
 
 // RequestEnded implements txnproto.Observer.
 func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	c.digest.request(r)
-	c.barren.Reset()
+	c.abortStreak.Reset()
 	latency := r.End.Sub(r.Arrival)
 	if r.Parts.Sum() != latency {
-		c.partsWrong++
+		c.badBreakdowns++
 	}
-	c.partEver += r.Parts[wire.PartLockWait]
+	c.totalWaitInBreakdowns += r.Parts[wire.PartLockWait]
 	c.clientServed(r, latency)
-	starved := c.countStarvation(&sufferer{
+	starved := c.countStarvation(&slowRequest{
 		request: r.Request, client: r.Client, class: r.Class, attempts: r.Attempts,
 		age: latency, blocked: r.Blocked, restarting: r.Restarting, ended: r.Ending.String(), reason: r.Reason,
 	}, r.Ending == client.EndGivenUp)
@@ -225,7 +226,7 @@ func (c *Collector) RequestEnded(r *client.RequestRecord) {
 	}
 }
 
-// groupOf returns the client's group, nil when it is in none.
+// groupOf returns the statistics of the client's group, or nil if it is in none.
 func (c *Collector) groupOf(client txnproto.ClientID) *classStats {
 	if client < 0 || int(client) >= len(c.cfg.GroupOf) {
 		return nil
@@ -235,24 +236,24 @@ func (c *Collector) groupOf(client txnproto.ClientID) *classStats {
 
 func (s *classStats) reset() {
 	s.latency.reset()
-	s.last.reset()
+	s.lastAttempt.reset()
 	s.attempts.reset()
-	*s = classStats{latency: s.latency, last: s.last, attempts: s.attempts}
+	*s = classStats{latency: s.latency, lastAttempt: s.lastAttempt, attempts: s.attempts}
 }
 
 func (s *classStats) attemptEnded(a *client.AttemptRecord) {
 	s.finished++
 	if a.GoesOn {
-		s.between++
+		s.continued++
 	}
-	s.ran += a.End.Sub(a.Begin)
+	s.attemptTime += a.End.Sub(a.Begin)
 	if a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason {
 		s.aborts.Add(a.Reason, 1)
 	}
 }
 
-// starves counts a starved request with its aborts.
-func (s *classStats) starves(aborts tally.Aborts) {
+// addStarved counts a starved request with its aborts.
+func (s *classStats) addStarved(aborts tally.Aborts) {
 	s.starved++
 	s.starvedAborts.Merge(aborts)
 }
@@ -262,9 +263,9 @@ func (s *classStats) requestEnded(r *client.RequestRecord) {
 	switch r.Ending {
 	case client.EndCommitted:
 		s.latency.record(int64(r.End.Sub(r.Arrival)))
-		s.last.record(int64(r.End.Sub(r.LastTry)))
+		s.lastAttempt.record(int64(r.End.Sub(r.LastTry)))
 		s.attempts.record(int64(r.Attempts))
-		s.goodOps += uint64(r.Ops)
+		s.committedOps += uint64(r.Ops)
 		for p, d := range r.Parts {
 			s.parts[p] += d
 		}
@@ -274,21 +275,22 @@ func (s *classStats) requestEnded(r *client.RequestRecord) {
 	}
 }
 
-// client is what is kept of a client.
+// client returns the state of a client.
 func (c *Collector) client(id txnproto.ClientID) *clientStats {
 	return freelist.At(&c.clients, int(id))
 }
 
-// OpenTime is how long there were requests open in the window, all of them together.
-// REQUIRES: Finish was called.
+// OpenTime returns the total time that requests were in progress within the window. REQUIRES: Finish
+// was called.
 func (c *Collector) OpenTime() time.Duration { return c.open }
 
-// clientServed keeps what fairness and the laws need of the request's client.
+// clientServed records a completed request for the fairness index, the longest wait and the consistency
+// checks.
 func (c *Collector) clientServed(r *client.RequestRecord, latency time.Duration) {
 	cl := c.client(r.Client)
 	c.response += latency
 	c.open += r.End.Sub(max(r.Arrival, c.start))
-	if c.cfg.OpenLoop { // whoever asks is another each time, and may have queued for a session
+	if c.cfg.OpenLoop { // each request has a different user, who may have queued for a session
 		c.longestWait = max(c.longestWait, latency)
 		return
 	}
@@ -320,7 +322,7 @@ func (c *Collector) Conflicted(_ txnproto.ShardID, _ txnproto.TxnID, key txnprot
 func (c *Collector) waited(d time.Duration) {
 	c.lockWaits++
 	c.lockWait += d
-	c.waitedEver += d
+	c.totalWait += d
 }
 
 // Installed adds an installed version to the digest: the write of txn to key
@@ -329,8 +331,8 @@ func (c *Collector) Installed(shard txnproto.ShardID, index uint64, txn txnproto
 	c.digest.install(shard, index, txn, key, v)
 }
 
-// Work adds processor and disk time spent on attempts: useful unless they were
-// aborted. What a program rolled back itself is no waste.
+// Work adds CPU and disk time spent on attempts. It is useful unless the attempt was aborted; a
+// rollback by the program does not count as waste.
 func (c *Collector) Work(useful bool, d time.Duration) {
 	if useful {
 		c.usefulWork += d

@@ -354,7 +354,7 @@ func TestBatchMeans(t *testing.T) {
 }
 
 func TestHistogramKeepsThreeDigits(t *testing.T) {
-	h := newHistogram(longestLatency)
+	h := newHistogram(maxLatency)
 	for i := range int64(100_000) {
 		h.record(i * 1000)
 	}
@@ -363,8 +363,8 @@ func TestHistogramKeepsThreeDigits(t *testing.T) {
 			t.Errorf("p%v is %v, want %v", p, got, want)
 		}
 	}
-	h.record(2 * longestLatency)
-	if h.max != 2*longestLatency || h.at(100) < longestLatency*999/1000 {
+	h.record(2 * maxLatency)
+	if h.max != 2*maxLatency || h.at(100) < maxLatency*999/1000 {
 		t.Errorf("beyond the bound: max %d, p100 %d", h.max, h.at(100))
 	}
 }
@@ -418,7 +418,7 @@ func TestStartIsFound(t *testing.T) {
 				c.batches.commit(at(i)+1, ms)
 			}
 		}
-		start, before, after := c.batches.startUp(at(10_000))
+		start, before, after := c.batches.transient(at(10_000))
 		if found := start > 0; found != (rate > 1) || found && (start < time.Second/2 || start > 2*time.Second || before < 1.5*after) {
 			t.Errorf("rate %d: a start of %v with %.0f commits/s, then %.0f", rate, start, before, after)
 		}

@@ -11,16 +11,15 @@ import (
 	"interleave/txnproto/client"
 )
 
-// digestBuffer is how much is gathered before it is hashed.
+// digestBuffer is the number of bytes that are buffered before they are hashed.
 const digestBuffer = 4096
 
 // digestRecord bounds the bytes of one record.
 const digestRecord = 96
 
-// digest is the SHA-256 of everything that happened: every request's outcome in
-// order of completion and every version installed, in order of installation.
-// The records have a leading letter and fixed lengths or terminated names, so that no two sequences
-// of records make the same bytes.
+// digest is the SHA-256 of a run's events: the outcome of every request, in order of completion, and
+// every version, in order of installation. Each record has a leading letter, and fields of fixed length
+// or with a terminator, so no two sequences of records have the same bytes.
 type digest struct {
 	h     hash.Hash
 	buf   []byte
@@ -34,8 +33,8 @@ func (d *digest) init(trace func([]byte)) {
 	d.trace = trace
 }
 
-// room makes place for one record.
-func (d *digest) room() {
+// reserve flushes the buffer unless it has space for another record.
+func (d *digest) reserve() {
 	if len(d.buf)+digestRecord > cap(d.buf) {
 		d.h.Write(d.buf)
 		d.buf = d.buf[:0]
@@ -43,7 +42,7 @@ func (d *digest) room() {
 }
 
 func (d *digest) request(r *client.RequestRecord) {
-	d.room()
+	d.reserve()
 	le := binary.LittleEndian
 	b := append(d.buf, 'R', byte(r.Ending), byte(min(r.Reason, txnproto.NumReasons)))
 	if r.Reason > txnproto.NumReasons { // the number of a registered reason depends on what is linked
@@ -62,7 +61,7 @@ func (d *digest) request(r *client.RequestRecord) {
 }
 
 func (d *digest) install(shard txnproto.ShardID, index uint64, txn txnproto.TxnID, key txnproto.Key, v txnproto.Version) {
-	d.room()
+	d.reserve()
 	le := binary.LittleEndian
 	b := append(d.buf, 'I')
 	b = le.AppendUint32(b, uint32(shard))

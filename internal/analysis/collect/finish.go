@@ -13,9 +13,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Finish returns the result of the window that ends at now, with the requests
-// still open. The caller adds what it alone knows: spec, verdict, isolation,
-// resources, and the controllers' counters with SetControl.
+// Finish returns the result of the window that ends at now, given the requests that are still in
+// progress. The caller adds the spec, the verdict, the isolation check, the resources and, with
+// SetControl, the controllers' counters.
 func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 	all := newClassStats()
 	for i := range c.classes {
@@ -26,9 +26,9 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		WindowNS: int64(now.Sub(c.start)), VirtualNS: int64(now),
 		Committed: all.endings[client.EndCommitted], RolledBack: all.endings[client.EndRolledBack],
 		GivenUp: all.endings[client.EndGivenUp], TurnedAway: c.turnedAway,
-		Latency: all.latency.latencySummary(), AttemptLatency: all.last.latencySummary(),
+		Latency: all.latency.latencySummary(), AttemptLatency: all.lastAttempt.latencySummary(),
 		Breakdown: result.Breakdown(all.parts), Attempts: all.attempts.attemptsSummary(),
-		// An operation that waited and was then aborted is one too, and so is a wait for a place.
+		// Lock waits include those that ended in an abort, and those reported by WaitedForPlace.
 		LockWaits: c.lockWaits, LockWaitNS: int64(c.lockWait),
 		HottestKeys: c.keys.hottest(hotKeysShown), Confidence: c.batches.confidence(now), OverTime: c.batches.overTime(now),
 		CycleLengths: []result.CycleLength{},
@@ -41,7 +41,7 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		r.Throughput = float64(r.Committed) / seconds
 		r.AttemptsPerS = float64(all.finished) / seconds
 	}
-	r.AbortRatio = stats.Ratio(r.AbortedAttempts, all.judged())
+	r.AbortRatio = stats.Ratio(r.AbortedAttempts, all.decided())
 	r.AbortsPerCommit = stats.Ratio(r.AbortedAttempts, r.Committed)
 	r.WastedWork = stats.Ratio(c.wastedWork, c.wastedWork+c.usefulWork)
 	r.AgeRatio = stats.Ratio(r.Latency.P99NS, r.Latency.P50NS)
@@ -64,12 +64,12 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 		c.batches.widen(&r.Confidence, now)
 	}
 	c.batches.tailIntervals(r, now, &all.latency)
-	c.judgeSteadiness(r, now, old)
+	c.checkSteadyState(r, now, old)
 	r.Laws = c.laws(r, &all)
 	return r
 }
 
-// name is the range in words.
+// name returns the display name of the range.
 func (k *ClockRange) name() string {
 	if k.From == k.To {
 		return formatOffset(k.From)
@@ -87,25 +87,25 @@ func (s *classStats) add(o *classStats) {
 	}
 	s.starved += o.starved
 	s.starvedAborts.Merge(o.starvedAborts)
-	s.finished, s.between = s.finished+o.finished, s.between+o.between
-	s.goodOps += o.goodOps
+	s.finished, s.continued = s.finished+o.finished, s.continued+o.continued
+	s.committedOps += o.committedOps
 	s.latency.add(&o.latency)
-	s.last.add(&o.last)
+	s.lastAttempt.add(&o.lastAttempt)
 	s.attempts.add(&o.attempts)
 }
 
-// judged counts the finished attempts that committed or were aborted: what a
-// program rolls back itself says nothing of the concurrency control.
-func (s *classStats) judged() uint64 { return s.finished - s.endings[client.EndRolledBack] }
+// decided returns the number of attempts that committed or aborted, the denominator of the abort rate. A
+// rollback by the program says nothing about concurrency control.
+func (s *classStats) decided() uint64 { return s.finished - s.endings[client.EndRolledBack] }
 
 func (s *classStats) result(name string) result.Class {
 	return result.Class{
 		Name: name, Committed: s.endings[client.EndCommitted], RolledBack: s.endings[client.EndRolledBack],
 		GivenUp: s.endings[client.EndGivenUp], Unfinished: s.open, Starved: s.starved,
-		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: stats.Ratio(s.aborts.Total(), s.judged()),
-		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: stats.Ratio(s.goodOps, s.endings[client.EndCommitted]),
+		AttemptsDone: s.finished, Aborted: s.aborts.Total(), AbortRatio: stats.Ratio(s.aborts.Total(), s.decided()),
+		Aborts: s.aborts.ByName(), StarvedAborts: s.starvedAborts.ByName(), OpsMean: stats.Ratio(s.committedOps, s.endings[client.EndCommitted]),
 		Attempts: s.attempts.attemptsSummary(), Latency: s.latency.latencySummary(),
-		AttemptMean: int64(s.ran) / int64(max(s.finished, 1)), Breakdown: result.Breakdown(s.parts),
+		AttemptMean: int64(s.attemptTime) / int64(max(s.finished, 1)), Breakdown: result.Breakdown(s.parts),
 	}
 }
 
@@ -124,8 +124,8 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		}
 		c.open += now.Sub(max(o.Arrival, c.start))
 		r.OldestNS = max(r.OldestNS, int64(age))
-		c.stillWaits(o, now)
-		if c.countStarvation(&sufferer{
+		c.addUnfinishedWait(o, now)
+		if c.countStarvation(&slowRequest{
 			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
 			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: "unfinished", reason: o.Reason,
 		}, fallback[o.Class] > 0 && age > fallback[o.Class]) || o.Attempts > 2 && age > now.Sub(c.start)/2 {
@@ -139,8 +139,8 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 	return old
 }
 
-// stillWaits adds an open request to what its client has waited.
-func (c *Collector) stillWaits(o *Open, now event.Time) {
+// addUnfinishedWait adds the age of an unfinished request to its client's waiting time.
+func (c *Collector) addUnfinishedWait(o *Open, now event.Time) {
 	if c.cfg.OpenLoop {
 		c.longestWait = max(c.longestWait, now.Sub(o.Arrival))
 		return
@@ -169,14 +169,15 @@ func (c *Collector) fairness() result.Fairness {
 	return f
 }
 
-// laws checks what must hold between the figures of any run.
+// laws returns the consistency checks that every run must pass.
 func (c *Collector) laws(r *result.Result, all *classStats) []result.Law {
 	return []result.Law{
-		result.NewLaw(result.LawRequestParts, 0, float64(c.partsWrong), 0),
+		result.NewLaw(result.LawRequestParts, 0, float64(c.badBreakdowns), 0),
 		result.NewLaw(result.LawTotalParts, float64(r.Latency.SumNS), float64((*wire.Parts)(&r.Breakdown).Sum()), 0),
-		// Of the whole run: what a request waited for before the window ends with it, within.
-		result.NewLaw(result.LawLockWaits, 0, float64(max(c.partEver-c.waitedEver, 0)), 0),
-		result.NewLaw("finished attempts = aborted + committed + rolled back", float64(all.finished), float64(r.AbortedAttempts+r.Committed+r.RolledBack+all.between), 0),
+		// This covers the whole run, because a request that ends in the window may have waited before
+		// it.
+		result.NewLaw(result.LawLockWaits, 0, float64(max(c.totalWaitInBreakdowns-c.totalWait, 0)), 0),
+		result.NewLaw("finished attempts = aborted + committed + rolled back", float64(all.finished), float64(r.AbortedAttempts+r.Committed+r.RolledBack+all.continued), 0),
 	}
 }
 
@@ -195,7 +196,7 @@ func (c *Collector) zoneResults() *result.Zones {
 	return z
 }
 
-// defineReasons stores the help of the registered reasons among aborts.
+// defineReasons stores in r the help text of each registered reason among aborts.
 func defineReasons(r *result.Result, aborts tally.Aborts) {
 	for _, c := range aborts {
 		if c.Reason < txnproto.NumReasons {
@@ -208,7 +209,7 @@ func defineReasons(r *result.Result, aborts tally.Aborts) {
 	}
 }
 
-// formatOffset writes by how much something is ahead, with its sign: behind is minus.
+// formatOffset formats a clock offset with its sign.
 func formatOffset(d time.Duration) string {
 	return units.Signed(float64(d), units.Time(int64(d.Abs())))
 }

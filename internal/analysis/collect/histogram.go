@@ -10,12 +10,12 @@ import (
 )
 
 const (
-	longestLatency = int64(1000 * time.Hour)
-	mostAttempts   = int64(1) << 31
+	maxLatency  = int64(1000 * time.Hour)
+	maxAttempts = int64(1) << 31
 )
 
-// histogram counts values with three significant digits, from 1 to a bound;
-// values beyond count as the bound, but sum and max stay exact.
+// histogram records values from 1 to a bound, with three significant digits. Larger values are recorded
+// as the bound, but sum and max stay exact.
 type histogram struct {
 	h        *hdrhistogram.Histogram
 	bound    int64
@@ -49,8 +49,8 @@ func (h *histogram) add(o *histogram) {
 	h.max = max(h.max, o.max)
 }
 
-// at returns the value of a percentile, never above the exact maximum: the
-// histogram answers with the upper end of a bucket.
+// at returns a percentile. The histogram gives the upper end of a bucket, so the value is capped at the
+// exact maximum.
 func (h *histogram) at(percentile float64) int64 {
 	return min(h.h.ValueAtPercentile(percentile), h.max)
 }

@@ -10,26 +10,25 @@ import (
 )
 
 const (
-	hotKeysTracked = 512 // kept while the run goes on
-	hotKeysShown   = 10  // in the result
+	hotKeysTracked = 512 // the keys that are tracked during the run
+	hotKeysShown   = 10  // the keys that the result lists
 )
 
-// hotKeys finds the keys with the most conflicts (waits and aborts) in memory
-// that does not grow: Space-Saving (Metwally, Agrawal, El Abbadi 2005). When
-// all places are taken, a new key takes that of the key with the fewest
-// conflicts and inherits their number as the bound of what it may have had
-// before. Ties go to the place that was filled first, so that the list depends
-// on the sequence of conflicts only.
+// hotKeys finds the keys with the most conflicts (waits and aborts) in constant memory, with the
+// Space-Saving algorithm (Metwally, Agrawal and El Abbadi 2005). When all slots are in use, a new key
+// replaces the key with the fewest conflicts, and inherits its count as a bound on its own earlier
+// conflicts. Ties go to the slot that was filled first, so the result depends only on the sequence of
+// conflicts.
 //
-// The places form an implicit binary heap, the fewest conflicts on top.
+// The slots form a binary min-heap by number of conflicts.
 type hotKeys struct {
-	heap  []int32 // places by rank
-	rank  []int32 // of each place in heap
-	place []hotPlace
-	at    map[txnproto.Key]int32 // place of each key; never ranged over
+	heap  []int32 // slot indexes, in heap order
+	rank  []int32 // the position of each slot in heap
+	slots []hotSlot
+	at    map[txnproto.Key]int32 // the slot of each key; never ranged over
 }
 
-type hotPlace struct {
+type hotSlot struct {
 	key           txnproto.Key
 	count         uint64 // conflicts, inherited ones included
 	inherited     uint64
@@ -37,17 +36,17 @@ type hotPlace struct {
 	wait          time.Duration
 }
 
-func newHotKeys(places int) *hotKeys {
+func newHotKeys(slots int) *hotKeys {
 	return &hotKeys{
-		heap:  make([]int32, 0, places),
-		rank:  make([]int32, 0, places),
-		place: make([]hotPlace, 0, places),
-		at:    make(map[txnproto.Key]int32, places),
+		heap:  make([]int32, 0, slots),
+		rank:  make([]int32, 0, slots),
+		slots: make([]hotSlot, 0, slots),
+		at:    make(map[txnproto.Key]int32, slots),
 	}
 }
 
 func (h *hotKeys) reset() {
-	h.heap, h.rank, h.place = h.heap[:0], h.rank[:0], h.place[:0]
+	h.heap, h.rank, h.slots = h.heap[:0], h.rank[:0], h.slots[:0]
 	clear(h.at)
 }
 
@@ -59,33 +58,33 @@ func (h *hotKeys) waited(k txnproto.Key, d time.Duration) {
 
 func (h *hotKeys) aborted(k txnproto.Key) { h.conflict(k).aborts++ }
 
-// conflict counts one conflict at k and returns its place.
-func (h *hotKeys) conflict(k txnproto.Key) *hotPlace {
+// conflict counts one conflict at k and returns its slot.
+func (h *hotKeys) conflict(k txnproto.Key) *hotSlot {
 	i, known := h.at[k]
 	switch {
 	case known:
-	case len(h.place) < cap(h.place):
-		i = int32(len(h.place))
-		h.place = append(h.place, hotPlace{key: k})
+	case len(h.slots) < cap(h.slots):
+		i = int32(len(h.slots))
+		h.slots = append(h.slots, hotSlot{key: k})
 		h.rank = append(h.rank, i)
 		h.heap = append(h.heap, i)
 		h.at[k] = i
 		h.up(len(h.heap) - 1)
 	default:
 		i = h.heap[0]
-		p := &h.place[i]
+		p := &h.slots[i]
 		delete(h.at, p.key)
-		*p = hotPlace{key: k, count: p.count, inherited: p.count}
+		*p = hotSlot{key: k, count: p.count, inherited: p.count}
 		h.at[k] = i
 	}
-	p := &h.place[i]
+	p := &h.slots[i]
 	p.count++
 	h.down(int(h.rank[i]))
 	return p
 }
 
 func (h *hotKeys) less(a, b int32) bool {
-	pa, pb := &h.place[a], &h.place[b]
+	pa, pb := &h.slots[a], &h.slots[b]
 	if pa.count != pb.count {
 		return pa.count < pb.count
 	}
@@ -121,10 +120,10 @@ func (h *hotKeys) down(i int) {
 	}
 }
 
-// hottest returns the keys with the most conflicts that were surely theirs.
+// hottest returns the n keys with the most conflicts, not counting inherited ones.
 func (h *hotKeys) hottest(n int) []result.HotKey {
-	all := slices.Clone(h.place)
-	slices.SortFunc(all, func(a, b hotPlace) int {
+	all := slices.Clone(h.slots)
+	slices.SortFunc(all, func(a, b hotSlot) int {
 		return cmp.Or(cmp.Compare(b.waits+b.aborts, a.waits+a.aborts), cmp.Compare(a.key, b.key))
 	})
 	out := make([]result.HotKey, 0, n)

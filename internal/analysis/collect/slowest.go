@@ -7,11 +7,11 @@ import (
 	"interleave/txnproto"
 )
 
-// worstShown is how many starved requests are listed.
-const worstShown = 5
+// maxSlowest is the number of starved requests that a result lists.
+const maxSlowest = 5
 
-// sufferer is a starved request.
-type sufferer struct {
+// slowRequest describes a request that may be starved.
+type slowRequest struct {
 	request             txnproto.RequestID
 	client              txnproto.ClientID
 	class               txnproto.ClassID
@@ -22,9 +22,8 @@ type sufferer struct {
 	reason              txnproto.AbortReason
 }
 
-// compareSufferers puts the one that fared worse first: the longer response time,
-// then the more attempts.
-func compareSufferers(a, b *sufferer) int {
+// compareSlowest orders requests by descending response time, and then by descending attempts.
+func compareSlowest(a, b *slowRequest) int {
 	return cmp.Or(
 		cmp.Compare(b.age, a.age),
 		cmp.Compare(b.attempts, a.attempts),
@@ -32,21 +31,21 @@ func compareSufferers(a, b *sufferer) int {
 	)
 }
 
-// worstList holds the worst sufferers offered, worst first.
-type worstList struct {
+// slowestList holds the slowest of the requests offered to it, the slowest first.
+type slowestList struct {
 	n    int
-	list [worstShown]sufferer
+	list [maxSlowest]slowRequest
 }
 
-func (w *worstList) offer(s sufferer) {
+func (w *slowestList) offer(s slowRequest) {
 	i := w.n
-	for i > 0 && compareSufferers(&s, &w.list[i-1]) < 0 {
+	for i > 0 && compareSlowest(&s, &w.list[i-1]) < 0 {
 		i--
 	}
-	if i == worstShown {
+	if i == maxSlowest {
 		return
 	}
-	w.n = min(w.n+1, worstShown)
+	w.n = min(w.n+1, maxSlowest)
 	copy(w.list[i+1:w.n], w.list[i:w.n-1])
 	w.list[i] = s
 }

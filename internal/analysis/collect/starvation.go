@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// shortWait is the lock wait per attempt, in uncontended latencies, below which waits add up to
-// starvation only because restarts repeat them. They count as restarts then.
+// shortWait is a lock wait per attempt, in multiples of the uncontended latency. Shorter waits cause
+// starvation only because restarts repeat them, so they are attributed to restarts.
 const shortWait = 2
 
 func addStarvation(s *result.Starvation, o *result.Starvation) {
@@ -22,7 +22,7 @@ func addStarvation(s *result.Starvation, o *result.Starvation) {
 	s.OtherNS += o.OtherNS
 }
 
-// withCause returns a copy with its cause.
+// withCause returns a copy of s with Cause set.
 func withCause(s result.Starvation) *result.Starvation {
 	switch max(s.BlockingNS, s.RestartsNS, s.OtherNS) {
 	case 0:
@@ -36,9 +36,9 @@ func withCause(s result.Starvation) *result.Starvation {
 	return &s
 }
 
-// countStarvation classifies a request, ended or unfinished, and reports whether it is starved.
-// The caller may have a reason of its own, such as that the request was given up.
-func (c *Collector) countStarvation(s *sufferer, starved bool) bool {
+// countStarvation classifies a completed or unfinished request, and reports whether it is starved. The
+// caller passes starved as true if it has another reason, such as that the request was given up.
+func (c *Collector) countStarvation(s *slowRequest, starved bool) bool {
 	var one result.Starvation
 	if s.attempts > c.cfg.StarvationAttempts {
 		one.ByAttempts = 1
@@ -50,18 +50,18 @@ func (c *Collector) countStarvation(s *sufferer, starved bool) bool {
 	if !starved && one.ByAttempts == 0 {
 		return false
 	}
-	var aborts tally.Aborts // of an arrival that no client was free for
+	var aborts tally.Aborts // empty for an arrival that is still queued
 	if s.client >= 0 {
 		aborts = c.client(s.client).aborts
 	}
 	if starved {
 		blocking := min(s.blocked, s.age)
-		restarts := min(s.restarting, s.age-blocking) // a backoff is booked when it begins
+		restarts := min(s.restarting, s.age-blocking) // a backoff is counted in full when it begins
 		if c.cfg.Thresholds != nil && s.attempts > 1 && int64(blocking)/int64(s.attempts) < shortWait*c.cfg.Thresholds[s.class].UncontendedNS {
 			blocking, restarts = 0, restarts+blocking
 		}
 		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
-		c.worst.offer(*s)
+		c.slowest.offer(*s)
 	}
 	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client)} {
 		if group == nil {
@@ -69,7 +69,7 @@ func (c *Collector) countStarvation(s *sufferer, starved bool) bool {
 		}
 		addStarvation(&group.starvation, &one)
 		if starved {
-			group.starves(aborts)
+			group.addStarved(aborts)
 		}
 	}
 	return starved
@@ -94,7 +94,7 @@ func (c *Collector) fallbackAges(r *result.Result) []time.Duration {
 	return ages
 }
 
-// starvation sums up the starved requests. REQUIRES: r has its classes and client groups.
+// starvation sets the starvation metrics of r. REQUIRES: r has its classes and client groups.
 func (c *Collector) starvation(r *result.Result) {
 	var all result.Starvation
 	for i := range c.classes {
@@ -102,9 +102,9 @@ func (c *Collector) starvation(r *result.Result) {
 		addStarvation(&all, &c.classes[i].starvation)
 	}
 	r.Starved = stats.Ratio(r.StarvedCount, r.Requests())
-	r.StarvedBy = make([]result.Starved, c.worst.n)
+	r.StarvedBy = make([]result.Starved, c.slowest.n)
 	for i := range r.StarvedBy {
-		s := &c.worst.list[i]
+		s := &c.slowest.list[i]
 		r.StarvedBy[i] = result.Starved{
 			Request: uint64(s.request), Client: int32(s.client), Class: c.cfg.Classes[s.class],
 			Attempts: s.attempts, AgeNS: int64(s.age), Ended: s.ended, Reason: s.reason.String(),

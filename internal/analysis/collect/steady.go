@@ -10,14 +10,15 @@ import (
 	"interleave/sim/event"
 )
 
-// mostLeftOpen is the share of the time of requests in the window that may go to a growing
-// number and age of those that are open. Where nothing changes in the long run it stays
-// below, unless there are less than some twenty requests a client.
-const mostLeftOpen = 0.25
+// maxBacklogGrowth is the largest growth of the backlog in steady state. Growth is the increase over the
+// window of the summed age of the requests in progress, as a share of the total time that requests were
+// in progress. A stationary run stays below the limit unless it has fewer than about 20 requests per
+// client.
+const maxBacklogGrowth = 0.25
 
-// judgeSteadiness flags a run that is not in steady state. old is how many of its unfinished
-// requests are old.
-func (c *Collector) judgeSteadiness(r *result.Result, now event.Time, old uint64) {
+// checkSteadyState marks a run that is not in steady state. old is the number of its unfinished requests
+// that are starved, or have been restarting for most of the window.
+func (c *Collector) checkSteadyState(r *result.Result, now event.Time, old uint64) {
 	left := stats.Ratio(c.open-c.response, c.open)
 	backlog := units.Quantity(r.Unfinished, "request is", "requests are") + " unfinished (oldest: " + units.Time(r.OldestNS) + ")"
 	switch {
@@ -35,8 +36,8 @@ func (c *Collector) judgeSteadiness(r *result.Result, now event.Time, old uint64
 	if r.Confidence.Batches == 0 {
 		return
 	}
-	switch start, before, after := c.batches.startUp(now); {
-	case left > mostLeftOpen:
+	switch start, before, after := c.batches.transient(now); {
+	case left > maxBacklogGrowth:
 		r.MarkUnsteady(backlog)
 	case start > 0:
 		r.MarkUnsteady("throughput is " + units.Rate(before) + " txn/s for the first " + units.Time(int64(start)) + ", then " + units.Rate(after) +
@@ -50,12 +51,13 @@ func (c *Collector) judgeSteadiness(r *result.Result, now event.Time, old uint64
 // the summed age of open requests, as a share of the time for which requests were open.
 func (c *Collector) backlogGrows(r *result.Result, left float64, old uint64) bool {
 	const (
-		// Requests per client after which an ageing backlog is no longer put down to a short run,
-		// if it holds mostLeftOpen of the clients, or stuckShare of them for the whole window.
+		// A short run no longer explains an ageing backlog after fewRounds requests per client if the
+		// growth exceeds maxBacklogGrowth, or after manyRounds if stuckShare of the clients are stuck
+		// for the whole window.
 		fewRounds, manyRounds = 20, 400
 		stuckShare            = 0.05
-		// fullQueue is the queue per session from which turning arrivals away hides growth,
-		// rather than being the admission control of a stable system.
+		// fullQueue is the queue length per session above which rejecting arrivals hides a growing
+		// backlog. Below it, rejections are the admission control of a stable system.
 		fullQueue = 10
 	)
 	ended, clients := r.Requests()-r.Unfinished, uint64(c.cfg.Clients)
@@ -63,18 +65,18 @@ func (c *Collector) backlogGrows(r *result.Result, left float64, old uint64) boo
 		// At capacity, the queue is a random walk with a standard deviation near √ended.
 		queued := max(old, r.Unfinished-min(r.Unfinished, clients))
 		return float64(queued) > 3*math.Sqrt(float64(ended+1)) && left > 0 && r.TurnedAway == 0 ||
-			r.TurnedAway > 0 && queued >= min(fullQueue*clients, 1000) || old > 0 && left > mostLeftOpen && ended >= fewRounds*clients
+			r.TurnedAway > 0 && queued >= min(fullQueue*clients, 1000) || old > 0 && left > maxBacklogGrowth && ended >= fewRounds*clients
 	}
-	return old > 0 && (left > mostLeftOpen && (ended >= fewRounds*clients || r.OldestNS > r.WindowNS && left > 2*mostLeftOpen) ||
+	return old > 0 && (left > maxBacklogGrowth && (ended >= fewRounds*clients || r.OldestNS > r.WindowNS && left > 2*maxBacklogGrowth) ||
 		left > stuckShare && r.OldestNS > r.WindowNS && ended >= manyRounds*clients)
 }
 
-// startUp returns for how long the window begins with another throughput than the rest
-// has, and both; 0 when it does not. The rest begins where its mean is known best (MSER:
-// White 1997, An effective truncation heuristic for bias reduction in simulation output),
-// at half the window at most, and differs when its interval does not hold the mean of all.
-// s is a copy.
-func (s batches) startUp(now event.Time) (start time.Duration, before, after float64) {
+// transient detects an initial transient. It returns its length and the throughput during and after it,
+// or zeros if there is none. The truncation point minimizes the standard error of the remaining mean
+// (MSER: White 1997, An effective truncation heuristic for bias reduction in simulation output), within
+// the first half of the window. There is a transient if the confidence interval of the remainder
+// excludes the overall mean.
+func (s batches) transient(now event.Time) (start time.Duration, before, after float64) {
 	values := make([]float64, min(int(int64(now.Sub(s.start))/int64(s.length)), maxBatches))
 	for i := range values {
 		values[i] = float64(s.b[i].commits) / s.length.Seconds()
@@ -96,14 +98,14 @@ func (s batches) startUp(now event.Time) (start time.Duration, before, after flo
 	return time.Duration(cut) * s.length, before, rest.Mean
 }
 
-// minForPrecision is how many commits a run needs to end for its precision: an early interval
-// that is narrow by chance would end it, and be wrong more often than it says.
+// minForPrecision is the number of commits before a run may stop for its precision. An early interval
+// that is narrow by chance would stop the run, and would have less than its nominal coverage.
 const minForPrecision = 1000
 
-// Precise reports whether the throughput of the window is known well enough at now: the half
-// width of its interval is at most the share most of it.
+// Precise reports whether the half-width of the confidence interval of the throughput, at now, is at
+// most the fraction most of its mean.
 func (c *Collector) Precise(now event.Time, most float64) bool {
 	i := c.batches.confidence(now).Throughput
-	start, _, _ := c.batches.startUp(now)
+	start, _, _ := c.batches.transient(now)
 	return c.batches.commits() >= minForPrecision && start == 0 && i.Known() && i.Mean > 0 && i.Half <= most*i.Mean
 }

@@ -27,7 +27,7 @@ func (h *coarseHistogram) from(bin int) uint64 {
 	return n
 }
 
-// tailIntervals adds both intervals to r. s is a copy.
+// tailIntervals adds the confidence intervals of the p99 latency and of the starved share to r.
 func (s batches) tailIntervals(r *result.Result, now event.Time, latency *histogram) {
 	c := &r.Confidence
 	c.P99NS, c.Starved = &result.Interval{Mean: float64(r.Latency.P99NS), Half: stats.NoInterval}, &result.Interval{Mean: r.Starved, Half: stats.NoInterval}
@@ -51,8 +51,8 @@ func (s batches) tailIntervals(r *result.Result, now event.Time, latency *histog
 	}
 }
 
-// clusteredQuantile returns how many binomial standard errors the 95 % interval of a proportion
-// spans: 1.96 for independent events, and more if they cluster in some batches.
+// clusteredQuantile returns the half-width of the 95% confidence interval of a proportion, in binomial
+// standard errors: 1.96 for independent events, and more if they cluster in some batches.
 func clusteredQuantile(full []batch, of func(*batch) (events, trials uint64)) (z float64, ok bool) {
 	const normal = 1.96
 	i, trials := stats.Ratio95(full, of)

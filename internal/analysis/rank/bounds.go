@@ -10,12 +10,14 @@ import (
 	"interleave/reports/result"
 )
 
-// A run without isolation shows what another protocol could reach if concurrency control were free. That
-// holds only if the two differ in nothing else, so each pair is judged.
+// A run without isolation shows what another protocol could reach if concurrency control were free.
+// That holds only if the two differ in nothing else, so each pair is checked.
 
-// BoundStatus says whether a run without isolation bounds another protocol. Of several, the highest holds.
+// BoundStatus says whether a run without isolation is an upper bound for another protocol. If the
+// status differs between configurations, the highest applies.
 type BoundStatus int
 
+// The statuses.
 const (
 	Bounded   BoundStatus = iota
 	Exceeded              // the other has a significantly higher throughput
@@ -24,20 +26,21 @@ const (
 	NumBoundStatuses
 )
 
-// Bounds has the status of each protocol over all scenes that it shares with one without isolation.
+// Bounds has the status of each protocol, over all configurations that it shares with a protocol
+// without isolation.
 type Bounds struct {
 	Run    *result.Result // a run without isolation; nil if there is none
 	others []string
 	status map[string]BoundStatus
 }
 
-// judgeBounds sets a.bounds, and labels the contestants without isolation.
-func (a *Comparison) judgeBounds() {
+// checkBounds sets Bounds, and adds a suffix to the names of the variants without isolation.
+func (c *Comparison) checkBounds() {
 	b := Bounds{status: map[string]BoundStatus{}}
 	var unisolated []*Variant
-	for i := range a.Configurations {
+	for i := range c.Configurations {
 		var candidates []*Variant
-		all := a.Configurations[i].Variants
+		all := c.Configurations[i].Variants
 		for j := range all {
 			if all[j].UpperBound() {
 				candidates, b.Run = append(candidates, &all[j]), all[j].Runs[0]
@@ -54,26 +57,27 @@ func (a *Comparison) judgeBounds() {
 		unisolated = append(unisolated, candidates...)
 	}
 	suffix := runset.NoIsolationSuffix
-	if a.Bounds = b; b.All() {
+	if c.Bounds = b; b.All() {
 		suffix = runset.UpperBoundSuffix
 	}
-	for _, c := range unisolated {
-		c.Name += suffix
+	for _, v := range unisolated {
+		v.Name += suffix
 	}
 }
 
-// boundBy judges c against the first of the candidates that has its path, and marks those that did other work.
-func (c *Variant) boundBy(candidates []*Variant) BoundStatus {
+// boundBy returns the status of v against the first candidate with the same request and commit path. It
+// also marks the candidates that did different work.
+func (v *Variant) boundBy(candidates []*Variant) BoundStatus {
 	for _, n := range candidates {
-		n.OtherWork = n.OtherWork || n.didOtherWork(c)
+		n.OtherWork = n.OtherWork || n.didOtherWork(v)
 	}
-	at := slices.IndexFunc(candidates, func(n *Variant) bool { return samePath(n.Runs[0], c.Runs[0]) })
+	at := slices.IndexFunc(candidates, func(n *Variant) bool { return samePath(n.Runs[0], v.Runs[0]) })
 	switch {
 	case at < 0:
 		return OtherPath
-	case candidates[at].didOtherWork(c):
+	case candidates[at].didOtherWork(v):
 		return OtherWork
-	case c.exceeds(candidates[at]):
+	case v.exceeds(candidates[at]):
 		return Exceeded
 	default:
 		return Bounded
@@ -90,30 +94,31 @@ func samePath(x, y *result.Result) bool {
 		cmp.Or(e.Commit, x.Setting("commit")) == cmp.Or(f.Commit, y.Setting("commit")) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
 }
 
-// exceeds reports whether c has a significantly higher throughput than o or, without intervals, any higher one.
-func (c Variant) exceeds(other *Variant) bool {
+// exceeds reports whether v has a significantly higher throughput than other or, without intervals, any
+// higher one.
+func (v Variant) exceeds(other *Variant) bool {
 	o := *other
-	c.samples, o.samples = nil, nil
-	c.evaluate(By{})
+	v.samples, o.samples = nil, nil
+	v.evaluate(By{})
 	o.evaluate(By{})
-	if !c.Value.Known() || !o.Value.Known() {
-		return c.Value.Mean > o.Value.Mean
+	if !v.Value.Known() || !o.Value.Known() {
+		return v.Value.Mean > o.Value.Mean
 	}
-	return c.leads(&o)
+	return v.leads(&o)
 }
 
-// didOtherWork reports whether c gave up or rolled back more of its requests than o, or committed another mix
-// of classes.
-func (c *Variant) didOtherWork(o *Variant) bool {
+// didOtherWork reports whether v gave up or rolled back more of its requests than o, or committed a
+// different mix of classes.
+func (v *Variant) didOtherWork(o *Variant) bool {
 	sum := func(of *Variant, count func(*result.Result) uint64) (n uint64) {
 		for _, r := range of.Runs {
 			n += count(r)
 		}
 		return n
 	}
-	// excess is how far a share of c's exceeds that of o's, beyond three standard errors.
-	excess := func(c, o *Variant, part, whole func(*result.Result) uint64) float64 {
-		x, m, y, n := sum(c, part), max(sum(c, whole), 1), sum(o, part), max(sum(o, whole), 1)
+	// excess is the difference between the shares of two variants, minus three standard errors.
+	excess := func(v, o *Variant, part, whole func(*result.Result) uint64) float64 {
+		x, m, y, n := sum(v, part), max(sum(v, whole), 1), sum(o, part), max(sum(o, whole), 1)
 		pooled := stats.Ratio(x+y, m+n)
 		return stats.Ratio(x, m) - stats.Ratio(y, n) - float64(3*math.Sqrt(pooled*(1-pooled)*(1/float64(m)+1/float64(n))))
 	}
@@ -121,12 +126,13 @@ func (c *Variant) didOtherWork(o *Variant) bool {
 	committed := func(r *result.Result) uint64 { return r.Committed }
 	failed := func(r *result.Result) uint64 { return r.GivenUp + r.RolledBack }
 	ended := func(r *result.Result) uint64 { return r.Committed + failed(r) }
-	return excess(c, o, failed, ended) > negligible || slices.ContainsFunc(c.Runs[0].Classes, func(k result.Class) bool {
+	return excess(v, o, failed, ended) > negligible || slices.ContainsFunc(v.Runs[0].Classes, func(k result.Class) bool {
 		ofClass := func(r *result.Result) uint64 { return cmp.Or(r.Class(k.Name), &result.Class{}).Committed }
-		return sum(o, committed) > 0 && max(excess(c, o, ofClass, committed), excess(o, c, ofClass, committed)) > negligible
+		return sum(o, committed) > 0 && max(excess(v, o, ofClass, committed), excess(o, v, ofClass, committed)) > negligible
 	})
 }
 
+// With returns the names of the protocols that have the status.
 func (b *Bounds) With(status BoundStatus) []string {
 	return slices.DeleteFunc(slices.Clone(b.others), func(name string) bool { return b.status[name] != status })
 }

@@ -11,7 +11,8 @@ import (
 // By is the metric by which variants are ranked. The zero value ranks by throughput.
 type By struct{ chosen metric.Metric }
 
-// RankResultsBy is RankBy that also knows the abort reasons and counters of results.
+// Parse returns the ranking by a metric such as p99 or long.starved. It also accepts the abort reasons
+// and counters that occur in results.
 func Parse(name string, results []*result.Result) (By, error) {
 	m, err := result.KnownMetrics(results...).Parse(name)
 	switch {
@@ -47,5 +48,5 @@ func (by By) of(r *result.Result) (value result.Interval, defined bool) {
 	}
 }
 
-// Sign turns a difference in the metric into an improvement.
+// Sign returns 1 if higher values of the metric are better, and -1 if lower ones are.
 func (by By) Sign() float64 { return float64(by.Metric().Better) }

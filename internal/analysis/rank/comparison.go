@@ -21,50 +21,52 @@ type Comparison struct {
 	Bounds Bounds
 }
 
-// tuning is the settings that are a choice like that of the protocol, not circumstances under
-// which protocols are compared. Like the parts, each of their values makes another contestant.
-var tuning = []string{"param", "retry"}
+// designSettings lists the settings that are part of a design, not of the conditions under which designs are
+// compared. Each of their values makes another variant, as each choice of parts does.
+var designSettings = []string{"param", "retry"}
 
+// Compare arranges and ranks results. It first computes the throughput that each run with faults has
+// lost.
 func Compare(by By, results []*result.Result) *Comparison {
 	return Arrange(by, result.WithLosses(results))
 }
 
-// Arrange divides results into scenes and contestants.
+// Arrange is Compare for results that have been through result.WithLosses.
 func Arrange(by By, results []*result.Result) *Comparison {
-	a := &Comparison{Set: runset.New(results), By: by}
+	c := &Comparison{Set: runset.New(results), By: by}
 	if finished, cut := result.Finished(results); len(finished) > 0 {
-		a.Results, a.Interrupted = finished, cut
+		c.Results, c.Interrupted = finished, cut
 	} else {
-		return a // there are no scenes
+		return c // there are no configurations
 	}
-	heads := runset.Without(a.LabelHeads(), a.LabelHeads(), "seed")
-	groups := a.SeedGroups()
+	heads := runset.Without(c.LabelHeads(), c.LabelHeads(), "seed")
+	groups := c.SeedGroups()
 	for i := 1; i < len(heads); i++ {
-		if !slices.Contains(tuning, heads[i]) && !parts.Is(heads[i]) && slices.ContainsFunc(groups, func(g runset.SeedGroup) bool { return g.Label[i] != groups[0].Label[i] }) {
-			a.Swept = append(a.Swept, heads[i])
+		if !slices.Contains(designSettings, heads[i]) && !parts.Is(heads[i]) && slices.ContainsFunc(groups, func(g runset.SeedGroup) bool { return g.Label[i] != groups[0].Label[i] }) {
+			c.Swept = append(c.Swept, heads[i])
 		}
 	}
 	at := map[string]int{}
 	for i := range groups {
 		g := &groups[i]
-		c, protocol := Variant{Runs: g.Results()}, g.Label[0]
+		v, protocol := Variant{Runs: g.Results()}, g.Label[0]
 		var values []runset.Value
 		key := ""
-		for _, setting := range a.Swept {
-			v := runset.ValueOf(c.Runs[0], setting)
-			values, key = append(values, v), key+"\x00"+v.Text
+		for _, setting := range c.Swept {
+			value := runset.ValueOf(v.Runs[0], setting)
+			values, key = append(values, value), key+"\x00"+value.Text
 		}
 		if _, ok := at[key]; !ok {
-			at[key] = len(a.Configurations)
-			a.Configurations = append(a.Configurations, Configuration{Values: values})
+			at[key] = len(c.Configurations)
+			c.Configurations = append(c.Configurations, Configuration{Values: values})
 		}
-		s := &a.Configurations[at[key]]
-		c.ID = protocol + parts.Label(a.Varies, c.Runs[0].Setting)
-		if c.Name = c.ID; c.UpperBound() {
-			c.ID += runset.UpperBoundSuffix
+		conf := &c.Configurations[at[key]]
+		v.ID = protocol + parts.Label(c.Varies, v.Runs[0].Setting)
+		if v.Name = v.ID; v.UpperBound() {
+			v.ID += runset.UpperBoundSuffix
 		}
-		c.evaluate(by)
-		for _, t := range tuning {
+		v.evaluate(by)
+		for _, t := range designSettings {
 			i := slices.Index(heads, t)
 			if i < 1 || g.Label[i] == "" {
 				continue
@@ -73,32 +75,32 @@ func Arrange(by By, results []*result.Result) *Comparison {
 			if t != "param" {
 				value = t + "=" + value
 			}
-			c.ID, c.Name = c.ID+" "+value, c.Name+" "+value
+			v.ID, v.Name = v.ID+" "+value, v.Name+" "+value
 		}
-		c.PlainName, c.Name = c.Name, c.Name+a.Qualifier(c.Runs[0])
-		s.Variants = append(s.Variants, c)
+		v.PlainName, v.Name = v.Name, v.Name+c.Qualifier(v.Runs[0])
+		conf.Variants = append(conf.Variants, v)
 	}
-	a.shareBaselines()
-	a.judgeBounds()
-	return a
+	c.shareBaselines()
+	c.checkBounds()
+	return c
 }
 
 // Applicable returns the comparison without the runs that only serve as the baseline of an
 // availability metric.
-func (a *Comparison) Applicable() *Comparison {
-	planned := withFaultPlan(a.Results)
-	if !a.By.Metric().Faults || len(planned) == 0 || len(planned) == len(a.Results) {
-		return a
+func (c *Comparison) Applicable() *Comparison {
+	planned := withFaultPlan(c.Results)
+	if !c.By.Metric().Faults || len(planned) == 0 || len(planned) == len(c.Results) {
+		return c
 	}
-	return Arrange(a.By, planned)
+	return Arrange(c.By, planned)
 }
 
 // OnlyFaulted returns the comparison without the runs that have no fault plan, and without the
 // configurations in which no fault was injected.
-func (a *Comparison) OnlyFaulted() *Comparison {
-	b := *a
-	b.Set = a.With(withFaultPlan(a.Results))
-	b.Configurations = slices.DeleteFunc(slices.Clone(a.Configurations), func(s Configuration) bool { return !s.faulted() })
+func (c *Comparison) OnlyFaulted() *Comparison {
+	b := *c
+	b.Set = c.With(withFaultPlan(c.Results))
+	b.Configurations = slices.DeleteFunc(slices.Clone(c.Configurations), func(conf Configuration) bool { return !conf.faulted() })
 	return &b
 }
 
@@ -106,25 +108,26 @@ func withFaultPlan(results []*result.Result) []*result.Result {
 	return slices.DeleteFunc(slices.Clone(results), func(r *result.Result) bool { return r.Availability == nil })
 }
 
-func (a *Comparison) Faulted() bool {
-	return slices.ContainsFunc(a.Configurations, Configuration.faulted)
+// Faulted reports whether a fault was injected in any run.
+func (c *Comparison) Faulted() bool {
+	return slices.ContainsFunc(c.Configurations, Configuration.faulted)
 }
 
-// Passed reports whether every run was checked, and kept what it promises.
-func (a *Comparison) Passed() bool {
-	return a.Interrupted == nil && !slices.ContainsFunc(a.Results, func(r *result.Result) bool {
+// Passed reports whether every run is present, had its history checked, and passed.
+func (c *Comparison) Passed() bool {
+	return c.Interrupted == nil && !slices.ContainsFunc(c.Results, func(r *result.Result) bool {
 		return r.MissingRuns() > 0 || r.Verdict != result.VerdictOK || r.Isolation.Found == result.Unchecked
 	})
 }
 
-// AbsentFrom returns the contestants that only other scenes have, since s is incompatible with
-// their parts.
-func (a *Comparison) AbsentFrom(s *Configuration) []Variant {
+// AbsentFrom returns the variants that only other configurations have, because conf is incompatible
+// with their parts.
+func (c *Comparison) AbsentFrom(conf *Configuration) []Variant {
 	var absent Configuration
-	for i := range a.Configurations {
-		for _, c := range a.Configurations[i].Variants {
-			if s.Variant(c.Name) == nil && absent.Variant(c.Name) == nil {
-				absent.Variants = append(absent.Variants, c)
+	for i := range c.Configurations {
+		for _, v := range c.Configurations[i].Variants {
+			if conf.Variant(v.Name) == nil && absent.Variant(v.Name) == nil {
+				absent.Variants = append(absent.Variants, v)
 			}
 		}
 	}

@@ -14,39 +14,39 @@ type Configuration struct {
 }
 
 // Texts returns the values of the swept settings as text.
-func (s *Configuration) Texts() (texts []string) {
-	for _, v := range s.Values {
+func (conf *Configuration) Texts() (texts []string) {
+	for _, v := range conf.Values {
 		texts = append(texts, v.Text)
 	}
 	return texts
 }
 
-// Variant returns the one with this name, or nil.
-func (s *Configuration) Variant(name string) *Variant {
-	for i := range s.Variants {
-		if s.Variants[i].Name == name {
-			return &s.Variants[i]
+// Variant returns the variant with this name, or nil.
+func (conf *Configuration) Variant(name string) *Variant {
+	for i := range conf.Variants {
+		if conf.Variants[i].Name == name {
+			return &conf.Variants[i]
 		}
 	}
 	return nil
 }
 
-// Unsteady reports whether any of the scene's figures is no sample of what would go on.
-func (s Configuration) Unsteady() bool {
-	return slices.ContainsFunc(s.Variants, func(c Variant) bool { return c.Unsteady() })
+// Unsteady reports whether any variant is not in steady state.
+func (conf Configuration) Unsteady() bool {
+	return slices.ContainsFunc(conf.Variants, func(v Variant) bool { return v.Unsteady() })
 }
 
-func (s Configuration) faulted() bool {
-	return slices.ContainsFunc(s.Variants, func(c Variant) bool { return c.faulted() })
+func (conf Configuration) faulted() bool {
+	return slices.ContainsFunc(conf.Variants, func(v Variant) bool { return v.faulted() })
 }
 
-// ByRank returns the scene's contestants that promise serializable, or those that promise
-// less, the best first and those that are not ranked last.
-func (s *Configuration) ByRank(serializable bool) []Variant {
+// ByRank returns either the serializable variants or the weaker ones, with the best first and the
+// unranked ones last.
+func (conf *Configuration) ByRank(serializable bool) []Variant {
 	var out []Variant
-	for _, c := range s.Variants {
-		if c.Serializable() == serializable {
-			out = append(out, c)
+	for _, v := range conf.Variants {
+		if v.Serializable() == serializable {
+			out = append(out, v)
 		}
 	}
 	slices.SortStableFunc(out, func(x, y Variant) int {
@@ -63,25 +63,28 @@ func (s *Configuration) ByRank(serializable bool) []Variant {
 }
 
 // InRankOrder returns the serializable variants and then the weaker ones, each with the best first.
-func (s *Configuration) InRankOrder() []Variant { return append(s.ByRank(true), s.ByRank(false)...) }
+func (conf *Configuration) InRankOrder() []Variant {
+	return append(conf.ByRank(true), conf.ByRank(false)...)
+}
 
-// Contenders are those that are set against each other where there is no room for all: who
-// promises serializable or, where nobody does, everybody but the upper bound.
-func (s *Configuration) Contenders() []Variant {
-	if strong := s.ByRank(true); len(strong) > 0 {
+// Contenders returns the variants to compare if there is no room for all, the best first: the
+// serializable ones or, if there are none, all except the upper bound.
+func (conf *Configuration) Contenders() []Variant {
+	if strong := conf.ByRank(true); len(strong) > 0 {
 		return strong
 	}
-	weak := s.ByRank(false)
-	if others := slices.DeleteFunc(slices.Clone(weak), func(c Variant) bool { return c.UpperBound() }); len(others) > 0 {
+	weak := conf.ByRank(false)
+	if others := slices.DeleteFunc(slices.Clone(weak), func(v Variant) bool { return v.UpperBound() }); len(others) > 0 {
 		return others
 	}
 	return weak
 }
 
-// Best names the one of those that promise serializable that beats all others, or "".
-func (s *Configuration) Best() string { return Winner(s.ByRank(true)) }
+// Best names the serializable variant that is significantly better than all others, or returns "".
+func (conf *Configuration) Best() string { return Winner(conf.ByRank(true)) }
 
-// Winner names the first, if there are others and it beats them all.
+// Winner names the first of several variants if it is significantly better than all others, and
+// otherwise returns "".
 func Winner(all []Variant) string {
 	if len(all) < 2 {
 		return ""
@@ -94,10 +97,10 @@ func Winner(all []Variant) string {
 	return all[0].Name
 }
 
-// Leaders names those that promise serializable and that nobody beats, by more than chance
-// explains, in the order of their names. It is nil where that is everybody, or not known.
-func (s *Configuration) Leaders() []string {
-	all := s.ByRank(true)
+// Leaders returns the sorted names of the serializable variants that are not significantly worse than
+// the first. It returns nil if that applies to all of them, or if the first has no confidence interval.
+func (conf *Configuration) Leaders() []string {
+	all := conf.ByRank(true)
 	if len(all) < 2 || !all[0].Value.Known() {
 		return nil
 	}
@@ -115,4 +118,4 @@ func (s *Configuration) Leaders() []string {
 }
 
 // Testable reports whether the best value has a confidence interval.
-func (s *Configuration) Testable() bool { return s.Contenders()[0].Value.Known() }
+func (conf *Configuration) Testable() bool { return conf.Contenders()[0].Value.Known() }

@@ -18,9 +18,9 @@ func contender(name, promised string, mean, half float64) Variant {
 func TestBest(t *testing.T) {
 	weak := contender("weak", "read-committed", 900, 1)
 	unsteady := func(mean float64) Variant {
-		c := contender("c", "serializable", mean, stats.NoInterval)
-		c.Runs[0].Unsteady = "the run is too short"
-		return c
+		v := contender("c", "serializable", mean, stats.NoInterval)
+		v.Runs[0].Unsteady = "the run is too short"
+		return v
 	}
 	for _, c := range []struct {
 		name string

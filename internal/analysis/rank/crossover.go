@@ -41,10 +41,11 @@ func (c *Crossover) priority() int {
 // order never reverses along a series.
 const crossoverAlpha = 0.05
 
-// series is scenes that differ only in one numeric setting, in ascending order of it.
+// series is a sequence of configurations that differ only in one numeric setting, in ascending order of
+// it.
 type series struct {
-	head   int
-	scenes []*Configuration
+	head  int
+	confs []*Configuration
 }
 
 // UnlimitedAtZero are the settings for which 0 is above every other value.
@@ -60,27 +61,27 @@ func position(value runset.Value) (v runset.Position, ok bool) {
 	return v, v.Number != "" && !closedLoop
 }
 
-func (a *Comparison) series() []series {
+func (c *Comparison) series() []series {
 	var all []series
-	for head := range a.Swept {
+	for head := range c.Swept {
 		at, start := map[string]int{}, len(all)
-		for i := range a.Configurations {
-			s := &a.Configurations[i]
-			v, ok := position(s.Values[head])
+		for i := range c.Configurations {
+			conf := &c.Configurations[i]
+			v, ok := position(conf.Values[head])
 			if !ok {
 				continue
 			}
-			others := s.Texts()
+			others := conf.Texts()
 			others[head] = v.Prefix
 			key := strings.Join(others, "\x00")
 			if _, seen := at[key]; !seen {
 				at[key], all = len(all), append(all, series{head: head})
 			}
-			all[at[key]].scenes = append(all[at[key]].scenes, s)
+			all[at[key]].confs = append(all[at[key]].confs, conf)
 		}
 		for _, line := range all[start:] {
-			slices.SortStableFunc(line.scenes, func(s, t *Configuration) int {
-				x, _ := position(s.Values[head])
+			slices.SortStableFunc(line.confs, func(conf, t *Configuration) int {
+				x, _ := position(conf.Values[head])
 				y, _ := position(t.Values[head])
 				return cmp.Compare(x.Magnitude, y.Magnitude)
 			})
@@ -89,14 +90,14 @@ func (a *Comparison) series() []series {
 	return all
 }
 
-// Crossovers returns those of all pairs of protocols, with changes of the overall lead first.
-func (a *Comparison) Crossovers() []Crossover {
+// Crossovers returns the crossovers of all pairs of variants, with changes of the overall lead first.
+func (c *Comparison) Crossovers() []Crossover {
 	var all []Crossover
-	for _, line := range a.series() {
+	for _, line := range c.series() {
 		var names []string
-		for _, s := range line.scenes {
-			for i := range s.Variants {
-				if name := s.Variants[i].Name; !slices.Contains(names, name) {
+		for _, conf := range line.confs {
+			for i := range conf.Variants {
+				if name := conf.Variants[i].Name; !slices.Contains(names, name) {
 					names = append(names, name)
 				}
 			}
@@ -111,29 +112,29 @@ func (a *Comparison) Crossovers() []Crossover {
 	return all
 }
 
-// duel is the outcome of comparing two protocols in one scene.
-type duel struct {
-	scene         *Configuration
-	winner, loser string // "": no significant difference
+// pairwise is the outcome of comparing two variants in one configuration.
+type pairwise struct {
+	conf          *Configuration
+	winner, loser string // "" if there is no significant difference
 	p             float64
 }
 
-// duels compares two protocols in each scene where both have a valid result, unless only one of
+// comparePair compares two variants in each configuration where both have a valid result, unless only one of
 // them is serializable.
-func (l series) duels(x, y string) []duel {
-	valid := func(c *Variant) bool {
-		return c != nil && c.Ranked() && !slices.ContainsFunc(c.Runs, func(r *result.Result) bool { return r.Verdict.Failed() })
+func (l series) comparePair(x, y string) []pairwise {
+	valid := func(v *Variant) bool {
+		return v != nil && v.Ranked() && !slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Verdict.Failed() })
 	}
-	var all []duel
-	for _, s := range l.scenes {
-		switch c, o := s.Variant(x), s.Variant(y); {
-		case !valid(c) || !valid(o) || c.Serializable() != o.Serializable():
-		case c.Beats(o):
-			all = append(all, duel{s, x, y, c.pValue(o)})
-		case o.Beats(c):
-			all = append(all, duel{s, y, x, o.pValue(c)})
+	var all []pairwise
+	for _, conf := range l.confs {
+		switch v, o := conf.Variant(x), conf.Variant(y); {
+		case !valid(v) || !valid(o) || v.Serializable() != o.Serializable():
+		case v.Beats(o):
+			all = append(all, pairwise{conf, x, y, v.pValue(o)})
+		case o.Beats(v):
+			all = append(all, pairwise{conf, y, x, o.pValue(v)})
 		default:
-			all = append(all, duel{scene: s})
+			all = append(all, pairwise{conf: conf})
 		}
 	}
 	return all
@@ -145,35 +146,36 @@ func (l series) duels(x, y string) []duel {
 // crossover needs a lead that survives a Bonferroni correction over the points. From these two
 // leads the bracket narrows for as long as the next point has an uncorrected significant lead.
 func (l series) crossoversOf(x, y string) []Crossover {
-	duels := l.duels(x, y)
-	var leads []int // those that survive the correction
-	for i, d := range duels {
-		if d.winner != "" && d.p <= crossoverAlpha/float64(len(duels)) {
+	outcomes := l.comparePair(x, y)
+	var leads []int // the points whose lead is significant after the correction
+	for i, d := range outcomes {
+		if d.winner != "" && d.p <= crossoverAlpha/float64(len(outcomes)) {
 			leads = append(leads, i)
 		}
 	}
 	between := func(from, to int) Crossover {
-		for duels[from+1].winner == duels[from].winner {
+		for outcomes[from+1].winner == outcomes[from].winner {
 			from++
 		}
-		for duels[to-1].winner == duels[to].winner {
+		for outcomes[to-1].winner == outcomes[to].winner {
 			to--
 		}
-		return newCrossover(l.head, duels[from].scene, duels[to])
+		return newCrossover(l.head, outcomes[from].conf, outcomes[to])
 	}
 	var all []Crossover
 	for i := 1; i < len(leads); i++ {
-		if duels[leads[i-1]].winner != duels[leads[i]].winner {
+		if outcomes[leads[i-1]].winner != outcomes[leads[i]].winner {
 			all = append(all, between(leads[i-1], leads[i]))
 		}
 	}
 	if all != nil || leads == nil {
 		return all
 	}
-	// Only one protocol has such leads. The other's best lead before or after them is a hint.
+	// Only one variant has such leads. The other's most significant lead before or after them gives a
+	// tentative crossover.
 	first, last, hint := leads[0], leads[len(leads)-1], -1
-	for i, d := range duels {
-		if (i < first || i > last) && d.winner == duels[first].loser && (hint < 0 || d.p < duels[hint].p) {
+	for i, d := range outcomes {
+		if (i < first || i > last) && d.winner == outcomes[first].loser && (hint < 0 || d.p < outcomes[hint].p) {
 			hint = i
 		}
 	}
@@ -185,12 +187,12 @@ func (l series) crossoversOf(x, y string) []Crossover {
 	return []Crossover{c}
 }
 
-func newCrossover(head int, from *Configuration, d duel) Crossover {
-	c := Crossover{Winner: d.winner, Overtaken: d.loser, Axis: head, From: from, To: d.scene}
+func newCrossover(head int, from *Configuration, d pairwise) Crossover {
+	c := Crossover{Winner: d.winner, Overtaken: d.loser, Axis: head, From: from, To: d.conf}
 	if from.Contenders()[0].Name == c.Overtaken {
 		c.leading++
 	}
-	if d.scene.Contenders()[0].Name == c.Winner {
+	if d.conf.Contenders()[0].Name == c.Winner {
 		c.leading++
 	}
 	return c
@@ -215,8 +217,8 @@ func (c *Crossover) stored(m metric.Metric) result.Crossover {
 	return out
 }
 
-// Crossovers returns the confirmed crossovers among the results, with changes of the overall lead first.
-// docs/sweeps.md describes the test.
+// ConfirmedCrossovers returns the confirmed crossovers among the results, with changes of the overall
+// lead first. docs/sweeps.md describes the test.
 func ConfirmedCrossovers(by By, results []*result.Result) []result.Crossover {
 	const least = 4 // two protocols at two values
 	if len(results) < least {

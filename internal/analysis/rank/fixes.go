@@ -21,8 +21,9 @@ const (
 	abortRatioMargin  = 0.1
 )
 
-// Fixes sorts a copy of all, whose first is the baseline, by tier and throughput. It then moves
-// the preferred fix to the front.
+// Fixes ranks candidate fixes; all[0] must be the baseline. It returns a copy that is sorted by tier
+// and throughput, except that the recommended fix is first. deadlocking names the fixes that can
+// deadlock.
 func Fixes(all []Fix, deadlocking []string) []Fix {
 	baseline, listed := all[0], all
 	all = slices.Clone(all)
@@ -65,7 +66,7 @@ func withoutDeadlocks(all []Fix, deadlocking []string) []Fix {
 	return safe
 }
 
-// tierOf orders fixes by how far their results can be trusted; 0 is best.
+// tierOf classifies a fix by the reliability of its result; 0 is the most reliable.
 func tierOf(c Fix, baseline Fix) int {
 	switch {
 	case !c.Right:

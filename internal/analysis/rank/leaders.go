@@ -5,53 +5,53 @@ import (
 	"slices"
 )
 
-// Span is neighbouring scenes of one outcome.
+// Span is a range of consecutive configurations with the same leaders.
 type Span struct {
-	Leaders        []string // see scene.leaders
+	Leaders        []string // see Configuration.Leaders
 	Configurations []*Configuration
 }
 
-// Ascending returns the scenes, sorted by value if only one setting is swept.
-func (a *Comparison) Ascending() []*Configuration {
+// Ascending returns the configurations, sorted by value if only one setting is swept.
+func (c *Comparison) Ascending() []*Configuration {
 	var all []*Configuration
-	for i := range a.Configurations {
-		all = append(all, &a.Configurations[i])
+	for i := range c.Configurations {
+		all = append(all, &c.Configurations[i])
 	}
-	if len(a.Swept) != 1 {
+	if len(c.Swept) != 1 {
 		return all
 	}
 	firstSeen := map[string]int{}
-	for i, s := range slices.Backward(all) {
-		firstSeen[s.Values[0].Position().Prefix] = i
+	for i, conf := range slices.Backward(all) {
+		firstSeen[conf.Values[0].Position().Prefix] = i
 	}
-	slices.SortStableFunc(all, func(s, t *Configuration) int {
-		x, y := s.Values[0].Position(), t.Values[0].Position()
+	slices.SortStableFunc(all, func(conf, t *Configuration) int {
+		x, y := conf.Values[0].Position(), t.Values[0].Position()
 		return cmp.Or(firstSeen[x.Prefix]-firstSeen[y.Prefix], cmp.Compare(x.Magnitude, y.Magnitude))
 	})
 	return all
 }
 
-// Spans divides the scenes. Where a group leads, others may be level with it in some
-// scenes of the stretch, but one of the group has the best value in each.
-func (a *Comparison) Spans() []Span {
-	within := func(few, many []string, scenes ...*Configuration) bool {
+// Spans divides the configurations by their leaders. If a group of variants leads, others may tie with
+// it in part of the span, but a member of the group has the best value in each configuration.
+func (c *Comparison) Spans() []Span {
+	within := func(few, many []string, confs ...*Configuration) bool {
 		return len(few) > 1 && !slices.ContainsFunc(few, func(n string) bool { return !slices.Contains(many, n) }) &&
-			!slices.ContainsFunc(scenes, func(s *Configuration) bool { return !slices.Contains(few, s.ByRank(true)[0].Name) })
+			!slices.ContainsFunc(confs, func(conf *Configuration) bool { return !slices.Contains(few, conf.ByRank(true)[0].Name) })
 	}
 	var all []Span
-	for i, s := range a.Ascending() {
-		leaders := s.Leaders()
+	for i, conf := range c.Ascending() {
+		leaders := conf.Leaders()
 		if i > 0 {
 			last := &all[len(all)-1]
 			if within(leaders, last.Leaders, last.Configurations...) {
 				last.Leaders = leaders
 			}
-			if slices.Equal(leaders, last.Leaders) || within(last.Leaders, leaders, s) {
-				last.Configurations = append(last.Configurations, s)
+			if slices.Equal(leaders, last.Leaders) || within(last.Leaders, leaders, conf) {
+				last.Configurations = append(last.Configurations, conf)
 				continue
 			}
 		}
-		all = append(all, Span{leaders, []*Configuration{s}})
+		all = append(all, Span{leaders, []*Configuration{conf}})
 	}
 	return all
 }

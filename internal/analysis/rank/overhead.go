@@ -11,18 +11,18 @@ const minOverhead = 0.2
 // Overhead is a cost of conflicts.
 type Overhead struct {
 	Part  wire.Part // PartLockWait, PartBackoff or PartLostAttempts
-	Share float64   // of the latency of committed requests
+	Share float64   // its share of the latency of committed requests
 	// AllWaits says that the lock waits include those of aborted attempts.
 	AllWaits bool
 }
 
 // MainOverhead returns the largest cost of conflicts. Its share is 0 if conflicts are negligible.
-func (c *Variant) MainOverhead() Overhead {
+func (v *Variant) MainOverhead() Overhead {
 	share := func(p wire.Part) float64 {
-		return c.Mean(func(r *result.Result) float64 { return r.Breakdown.Share(p) })
+		return v.Mean(func(r *result.Result) float64 { return r.Breakdown.Share(p) })
 	}
 	wait, backoff, aborted := share(wire.PartLockWait), share(wire.PartBackoff), share(wire.PartLostAttempts)
-	abortedWait := c.Mean(abortedWaitShare)
+	abortedWait := v.Mean(abortedWaitShare)
 	switch {
 	case wait+backoff+aborted < minOverhead:
 		return Overhead{}

@@ -9,14 +9,14 @@ import (
 
 // WorstStarvation returns the run with the largest starved share and its class with the most
 // starved requests, or nil. Runs with faults are left out: an outage starves every open request.
-func (a *Comparison) WorstStarvation() (*result.Result, *result.Class) {
+func (c *Comparison) WorstStarvation() (*result.Result, *result.Class) {
 	var worst *result.Result
-	for _, r := range a.Results {
+	for _, r := range c.Results {
 		if r.StarvedCount > 0 && !r.Faulted() && (worst == nil || r.Starved > worst.Starved) {
 			worst = r
 		}
 	}
-	if worst == nil || len(a.Configurations) == 0 {
+	if worst == nil || len(c.Configurations) == 0 {
 		return nil, nil
 	}
 	k := slices.MaxFunc(worst.Classes, func(x, y result.Class) int { return cmp.Compare(x.Starved, y.Starved) })
@@ -38,14 +38,14 @@ type VariantOutcome struct {
 
 // StarvationRange compares the variants for the class and configuration with the largest starved
 // share. It returns nil unless their confidence intervals are disjoint.
-func (a *Comparison) StarvationRange() *StarvationRange {
+func (c *Comparison) StarvationRange() *StarvationRange {
 	var in *Configuration
 	class, most := "", 0.0
-	for i := range a.Configurations {
-		for _, c := range a.Configurations[i].Contenders() {
-			for _, k := range c.Classes() {
+	for i := range c.Configurations {
+		for _, v := range c.Configurations[i].Contenders() {
+			for _, k := range v.Classes() {
 				if k.Starved.Mean > most {
-					in, class, most = &a.Configurations[i], k.Name, k.Starved.Mean
+					in, class, most = &c.Configurations[i], k.Name, k.Starved.Mean
 				}
 			}
 		}
@@ -54,8 +54,8 @@ func (a *Comparison) StarvationRange() *StarvationRange {
 		return nil
 	}
 	var all []VariantOutcome
-	for _, c := range in.Contenders() {
-		all = append(all, VariantOutcome{c.Name, c.class(class)})
+	for _, v := range in.Contenders() {
+		all = append(all, VariantOutcome{v.Name, v.class(class)})
 	}
 	slices.SortStableFunc(all, func(x, y VariantOutcome) int { return cmp.Compare(x.Starved.Mean, y.Starved.Mean) })
 	below := func(x, y result.Interval) bool { return x.Known() && y.Known() && x.Mean+x.Half < y.Mean-y.Half }

@@ -10,74 +10,74 @@ import (
 	"interleave/txnproto/history"
 )
 
-// Variant is one protocol in a scene, over all seeds. With other parts or parameters it is
-// another one.
+// Variant is a protocol with one choice of parts and parameters, in one configuration, over all seeds.
 type Variant struct {
 	ID        string // its name in JSON, CSV and stored series, which stays the same between releases
 	PlainName string // its protocol, parts and parameters
-	Name      string // plain with its qualifiers, for display
+	Name      string // PlainName with qualifiers, for display; unique within a configuration
 	Runs      []*result.Result
 
 	By        By
-	Value     result.Interval   // of the ranking's metric
-	samples   []result.Interval // of the metric, by run
-	OtherWork bool              // it guarantees no isolation, and did less or different work than another in its scene
-	Undefined bool              // in at least one run
+	Value     result.Interval   // the mean of the ranking's metric
+	samples   []result.Interval // the metric in each run
+	OtherWork bool              // it guarantees no isolation, and did less or different work than another variant
+	Undefined bool              // the metric is undefined in at least one run
 }
 
-// evaluate sets the value by which c is ranked.
-func (c *Variant) evaluate(by By) {
-	c.By = by
+// evaluate sets the value by which v is ranked.
+func (v *Variant) evaluate(by By) {
+	v.By = by
 	var values []float64
-	for _, r := range c.Runs {
+	for _, r := range v.Runs {
 		i, defined := by.of(r)
 		if !defined {
-			c.Value, c.samples, c.Undefined = result.Interval{Half: stats.NoInterval}, nil, true
+			v.Value, v.samples, v.Undefined = result.Interval{Half: stats.NoInterval}, nil, true
 			return
 		}
-		c.Value, c.samples, values = i, append(c.samples, i), append(values, i.Mean)
+		v.Value, v.samples, values = i, append(v.samples, i), append(values, i.Mean)
 	}
-	if len(c.Runs) > 1 {
-		c.Value = runset.IntervalOver(c.Runs, values)
+	if len(v.Runs) > 1 {
+		v.Value = runset.IntervalOver(v.Runs, values)
 	}
 }
 
 // interval returns the mean of a value over the runs, with its confidence interval between seeds. A
 // single run gives no interval.
-func (c *Variant) interval(of func(*result.Result) float64) result.Interval {
-	if len(c.Runs) == 1 {
-		return result.Interval{Mean: of(c.Runs[0]), Half: stats.NoInterval}
+func (v *Variant) interval(of func(*result.Result) float64) result.Interval {
+	if len(v.Runs) == 1 {
+		return result.Interval{Mean: of(v.Runs[0]), Half: stats.NoInterval}
 	}
-	values := make([]float64, len(c.Runs))
-	for i, r := range c.Runs {
+	values := make([]float64, len(v.Runs))
+	for i, r := range v.Runs {
 		values[i] = of(r)
 	}
-	return runset.IntervalOver(c.Runs, values)
+	return runset.IntervalOver(v.Runs, values)
 }
 
-// Mean is the mean of a figure over c's runs.
-func (c *Variant) Mean(of func(*result.Result) float64) float64 { return c.interval(of).Mean }
+// Mean returns the mean of a value over the runs.
+func (v *Variant) Mean(of func(*result.Result) float64) float64 { return v.interval(of).Mean }
 
 // OverSeeds returns the mean of a metric of a class, which counts as 0 in a run without the class. The
 // interval is that between seeds or, for all requests of a single run, the run's own.
-func (c *Variant) OverSeeds(d *result.Definition, class string) result.Interval {
-	i := c.interval(func(r *result.Result) float64 { return d.Value(r, class) })
-	if only := c.Runs[0]; len(c.Runs) == 1 && class == metric.All && only.HasInterval() {
+func (v *Variant) OverSeeds(d *result.Definition, class string) result.Interval {
+	i := v.interval(func(r *result.Result) float64 { return d.Value(r, class) })
+	if only := v.Runs[0]; len(v.Runs) == 1 && class == metric.All && only.HasInterval() {
 		i.Half = d.HalfWidth(only)
 	}
 	return i
 }
 
-func (c *Variant) Throughput() result.Interval {
-	return c.OverSeeds(&result.ThroughputMetric, metric.All)
+// Throughput returns the mean throughput, with its confidence interval.
+func (v *Variant) Throughput() result.Interval {
+	return v.OverSeeds(&result.ThroughputMetric, metric.All)
 }
 
-// Unsteady reports whether the figures are no sample of what would go on.
-func (c *Variant) Unsteady() bool { return runset.NotSteady(c.Runs) }
+// Unsteady reports whether the runs are not in steady state.
+func (v *Variant) Unsteady() bool { return runset.NotSteady(v.Runs) }
 
-// Serializable reports whether the protocol promises no less.
-func (c *Variant) Serializable() bool {
-	switch c.Runs[0].Isolation.Promised {
+// Serializable reports whether the protocol guarantees serializability or strict serializability.
+func (v *Variant) Serializable() bool {
+	switch v.Runs[0].Isolation.Promised {
 	case history.Serializable.String(), history.StrictSerializable.String():
 		return true
 	default:
@@ -85,9 +85,10 @@ func (c *Variant) Serializable() bool {
 	}
 }
 
-func (c *Variant) UpperBound() bool { return c.Runs[0].UpperBound() }
+// UpperBound reports whether the protocol guarantees no isolation.
+func (v *Variant) UpperBound() bool { return v.Runs[0].UpperBound() }
 
-func (c *Variant) faulted() bool { return slices.ContainsFunc(c.Runs, (*result.Result).Faulted) }
+func (v *Variant) faulted() bool { return slices.ContainsFunc(v.Runs, (*result.Result).Faulted) }
 
 // Exclusion is the reason why a variant is not ranked.
 type Exclusion int
@@ -100,33 +101,34 @@ const (
 	NoIsolation           // the protocol guarantees no isolation
 )
 
-// Exclusion returns the reason why c is not ranked, if there is one.
-func (c *Variant) Exclusion() Exclusion {
+// Exclusion returns the reason why v is not ranked, if there is one.
+func (v *Variant) Exclusion() Exclusion {
 	switch {
-	case runset.FirstCollapsed(c.Runs) != nil:
+	case runset.FirstCollapsed(v.Runs) != nil:
 		return Collapsed
-	case c.Undefined:
+	case v.Undefined:
 		return Undefined
-	case c.UpperBound():
+	case v.UpperBound():
 		return NoIsolation
 	default:
 		return NotExcluded
 	}
 }
 
-func (c *Variant) Ranked() bool { return c.Exclusion() == NotExcluded }
+// Ranked reports whether v takes part in the ranking.
+func (v *Variant) Ranked() bool { return v.Exclusion() == NotExcluded }
 
-// ClassOutcome is what one transaction class experienced under a variant, over all seeds.
+// ClassOutcome has the metrics of one transaction class under a variant, over all seeds.
 type ClassOutcome struct {
 	Name           string
 	Committed      uint64
 	P99NS, Starved result.Interval
 }
 
-// class is what became of the class of that name.
-func (c *Variant) class(name string) ClassOutcome {
-	out := ClassOutcome{Name: name, P99NS: c.OverSeeds(&result.P99Metric, name), Starved: c.OverSeeds(&result.StarvedMetric, name)}
-	for _, r := range c.Runs {
+// class returns the outcome of the named class.
+func (v *Variant) class(name string) ClassOutcome {
+	out := ClassOutcome{Name: name, P99NS: v.OverSeeds(&result.P99Metric, name), Starved: v.OverSeeds(&result.StarvedMetric, name)}
+	for _, r := range v.Runs {
 		if k := r.Class(name); k != nil {
 			out.Committed += k.Committed
 		}
@@ -135,10 +137,10 @@ func (c *Variant) class(name string) ClassOutcome {
 }
 
 // Classes returns the outcome of each transaction class, or nil if the workload has only one.
-func (c *Variant) Classes() (all []ClassOutcome) {
-	if classes := c.Runs[0].Classes; len(classes) > 1 {
+func (v *Variant) Classes() (all []ClassOutcome) {
+	if classes := v.Runs[0].Classes; len(classes) > 1 {
 		for i := range classes {
-			all = append(all, c.class(classes[i].Name))
+			all = append(all, v.class(classes[i].Name))
 		}
 	}
 	return all

@@ -11,8 +11,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// minCause is the share of what was added to the latency that a part of it must have to be
-// named, minAbortCause the share of all attempts by which an abort reason must have grown.
+// A component is reported if it accounts for minCause of the added latency, and an abort reason if its
+// share of all attempts has grown by minAbortCause.
 const (
 	minCause      = 0.15
 	minAbortCause = 0.02
@@ -24,7 +24,8 @@ type Cause struct {
 	Latency time.Duration // the increase of the mean latency
 	Parts   []PartGrowth  // the components that explain most of it, the largest first
 	Aborts  []AbortGrowth
-	// OldAttempts and newAttempts are the p99 of attempts per request. They are 0 unless it has grown clearly.
+	// OldAttempts and NewAttempts are the p99 of attempts per request. They are 0 unless it has grown
+	// clearly.
 	OldAttempts, NewAttempts float64
 }
 

@@ -24,9 +24,9 @@ const (
 	DefinitionsDiffer                   // the two sides define the metric differently
 )
 
-// A large change keeps a comparison from passing, even if it is not confirmed. These are the
-// factors by which a metric is then worse, and the difference of a share. Percentiles and outages
-// vary more than means: two seeds of a leader crash often differ by largeFactor.
+// A large change keeps a comparison from passing, even if it is not confirmed. It is a factor of
+// largeFactor, or a difference of largeShare in a metric that is a share. Percentiles and outages vary
+// more than means, and need largeTailFactor: two seeds of a leader crash often differ by largeFactor.
 const largeFactor, largeTailFactor, largeShare = 1.5, 1.75, 0.2
 
 // minTailSeeds is how many seeds it takes to confirm a moderate change of a percentile, an
@@ -34,60 +34,59 @@ const largeFactor, largeTailFactor, largeShare = 1.5, 1.75, 0.2
 // so fewer seeds can agree by chance and leave the t-test without a variance.
 const minTailSeeds = 4
 
-// Change is a metric of runs that differ in their seeds alone, with its change.
+// Change is the change of one metric in one configuration, over all seeds.
 type Change struct {
 	*Metric
-	Seeds                int     // for which both sides have the metric
+	Seeds                int     // the number of seeds for which both sides have the metric
 	Old, New, Difference float64 // means over the seeds
-	Scale                float64 // what a change is a share of
+	Scale                float64 // the denominator of a relative change: Old, or 1 for a share
 	floor                float64 // the metric's resolution, if it has one
-	FewCommits           bool    // commits, in some run, for a statistic of them
+	FewCommits           bool    // some run has too few commits to test
 	sustained            bool    // the loss lasts throughout every run
 
 	shift float64 // the change on the scale of the test
 	err   float64 // standard error of shift
-	DF    int     // degrees of freedom of err; 0: the change cannot be tested
-	tests float64 // number of tests of which this is the most significant
+	DF    int     // degrees of freedom of err; 0 if the change cannot be tested
+	tests float64 // the number of alternative tests, for the Bonferroni correction
 	own   bool    // err includes the runs' own intervals
 
 	Assessment Assessment
 }
 
-// worthOfRun is how many seeds more the runs' own intervals count for when they and the
-// differences between seeds are made one variance, weighted by their degrees of freedom
-// (Smyth 2004, Linear models and empirical Bayes methods for assessing differential
-// expression; there the weight is estimated, here it is fixed). Five seeds alone have so few
-// degrees of freedom that among many figures hardly any change is beyond chance.
-const worthOfRun = 8
+// withinRunDF is the degrees of freedom that the runs' own intervals contribute when their variance is
+// pooled with that between seeds (Smyth 2004, Linear models and empirical Bayes methods for assessing
+// differential expression, where this weight is estimated and not fixed). Five seeds alone have so few
+// degrees of freedom that hardly any change is significant after the correction for multiple tests.
+const withinRunDF = 8
 
-// figure returns the metric with its change, not yet judged.
-func (m *Metric) figure(pairs []pair) Change {
-	f := Change{Metric: m, Scale: 1, tests: 1}
+// change estimates the change of the metric, without assessing it.
+func (m *Metric) change(pairs []pair) Change {
+	c := Change{Metric: m, Scale: 1, tests: 1}
 	pairs = slices.DeleteFunc(slices.Clone(pairs), func(p pair) bool {
 		_, inOld := m.of(p.old)
 		_, inNew := m.of(p.new)
 		return !inOld || !inNew
 	})
-	if f.Seeds = len(pairs); f.Seeds == 0 {
-		return f
+	if c.Seeds = len(pairs); c.Seeds == 0 {
+		return c
 	}
 	for _, p := range pairs {
 		was, _ := m.of(p.old)
 		is, _ := m.of(p.new)
-		f.Old, f.New = f.Old+was, f.New+is
-		f.FewCommits = f.FewCommits || m.samples != nil && min(m.samples(p.old), m.samples(p.new)) < minCommits
+		c.Old, c.New = c.Old+was, c.New+is
+		c.FewCommits = c.FewCommits || m.samples != nil && min(m.samples(p.old), m.samples(p.new)) < minCommits
 		if m.resolution != nil {
-			f.floor = max(f.floor, m.resolution(p.old), m.resolution(p.new))
+			c.floor = max(c.floor, m.resolution(p.old), m.resolution(p.new))
 		}
 	}
-	f.Old, f.New = f.Old/float64(f.Seeds), f.New/float64(f.Seeds)
-	f.Difference = f.New - f.Old
+	c.Old, c.New = c.Old/float64(c.Seeds), c.New/float64(c.Seeds)
+	c.Difference = c.New - c.Old
 	if !m.Share {
-		f.Scale = f.Old
+		c.Scale = c.Old
 	}
-	f.sustained = m.worseThroughout != nil && !slices.ContainsFunc(pairs, func(p pair) bool { return !m.worseThroughout(p) })
-	f.estimate(pairs)
-	return f
+	c.sustained = m.worseThroughout != nil && !slices.ContainsFunc(pairs, func(p pair) bool { return !m.worseThroughout(p) })
+	c.estimate(pairs)
+	return c
 }
 
 // estimate sets the shift and its standard error, for a t-test paired by seed.
@@ -95,139 +94,139 @@ func (m *Metric) figure(pairs []pair) Change {
 // Without the runs' own intervals, that test has few degrees of freedom. The two-sample test has
 // twice as many, and is more powerful if a change has decorrelated the pairs. The more
 // significant of the two is used, with a Bonferroni correction.
-func (f *Change) estimate(pairs []pair) {
+func (c *Change) estimate(pairs []pair) {
 	var was, is, by []float64
 	own, n := 0.0, float64(len(pairs))
-	f.own = true
+	c.own = true
 	for _, p := range pairs {
-		x, y := f.scaled(p.old), f.scaled(p.new)
+		x, y := c.scaled(p.old), c.scaled(p.new)
 		was, is, by = append(was, x), append(is, y), append(by, y-x)
-		v, known := f.variance(p)
-		own, f.own = own+v, f.own && known
+		v, known := c.variance(p)
+		own, c.own = own+v, c.own && known
 	}
 	var squares float64
-	f.shift, squares = stats.MeanAndSquares(by)
-	f.DF = len(pairs) - 1
-	if f.own {
-		squares += worthOfRun * own / n
-		f.DF += worthOfRun
+	c.shift, squares = stats.MeanAndSquares(by)
+	c.DF = len(pairs) - 1
+	if c.own {
+		squares += withinRunDF * own / n
+		c.DF += withinRunDF
 	}
-	if f.DF == 0 {
+	if c.DF == 0 {
 		return
 	}
-	f.err = math.Sqrt(squares / float64(f.DF) / n)
-	if f.own {
+	c.err = math.Sqrt(squares / float64(c.DF) / n)
+	if c.own {
 		return
 	}
 	_, oldSquares := stats.MeanAndSquares(was)
 	_, newSquares := stats.MeanAndSquares(is)
-	f.tests = 2
-	unpaired := *f
-	unpaired.err, unpaired.DF = math.Sqrt((oldSquares+newSquares)/(n-1)/n), 2*f.DF
-	if direction := math.Copysign(1, f.shift); unpaired.pValue(direction) < f.pValue(direction) {
-		*f = unpaired
+	c.tests = 2
+	unpaired := *c
+	unpaired.err, unpaired.DF = math.Sqrt((oldSquares+newSquares)/(n-1)/n), 2*c.DF
+	if direction := math.Copysign(1, c.shift); unpaired.pValue(direction) < c.pValue(direction) {
+		*c = unpaired
 	}
 }
 
 // pValue is the one-sided p-value of an increase (direction 1) or a decrease (-1).
-func (f *Change) pValue(direction float64) float64 {
-	if f.shift == 0 {
+func (c *Change) pValue(direction float64) float64 {
+	if c.shift == 0 {
 		return 0.5
 	}
-	return min(1, f.tests*stats.StudentAbove(direction*f.shift/f.err, f.DF))
+	return min(1, c.tests*stats.StudentAbove(direction*c.shift/c.err, c.DF))
 }
 
-// critical is the t statistic from which a change is significant as one of so many figures.
-func (f *Change) critical(figures, df int) float64 {
-	return stats.StudentQuantile(falseAlarms/f.tests/float64(figures), df)
+// critical returns the critical value of t in a family of the given number of tests.
+func (c *Change) critical(family, df int) float64 {
+	return stats.StudentQuantile(familyAlpha/c.tests/float64(family), df)
 }
 
-// loss is the smallest share of the old value that is found nine times in ten when it is
-// lost, as one of so many figures that are judged together; 1 where there is none.
-func (f *Change) loss(figures int, tolerance float64) float64 {
-	if f.DF == 0 || f.Old == 0 {
+// detectableLoss returns the smallest relative loss that is detected with 90% power in a family of the given
+// number of tests. It is 1 if no loss is detectable.
+func (c *Change) detectableLoss(family int, tolerance float64) float64 {
+	if c.DF == 0 || c.Old == 0 {
 		return 1
 	}
-	err := f.err / f.Old
-	least := max(tolerance, f.critical(figures, f.DF)*err)
-	return min(1, least+stats.StudentQuantile(0.1, f.DF)*err)
+	err := c.err / c.Old
+	least := max(tolerance, c.critical(family, c.DF)*err)
+	return min(1, least+stats.StudentQuantile(0.1, c.DF)*err)
 }
 
-// RequiredSeeds is how many seeds it takes to find a change like this nine times in ten, as one
-// of so many figures that are judged together.
-func (f *Change) RequiredSeeds(figures int) int {
+// RequiredSeeds returns the number of seeds that would detect a change of this size with 90% power, in
+// a family of the given number of tests.
+func (c *Change) RequiredSeeds(family int) int {
 	const usual, most = 5, 1000
-	if f.DF == 0 {
+	if c.DF == 0 {
 		return usual
 	}
-	n := f.Seeds + 1
+	n := c.Seeds + 1
 	for ; n < most; n++ {
-		df := f.DF + n - f.Seeds
-		err := f.err * math.Sqrt(float64(f.Seeds)/float64(n))
-		if (f.critical(figures, df)+stats.StudentQuantile(0.1, df))*err <= math.Abs(f.shift) {
+		df := c.DF + n - c.Seeds
+		err := c.err * math.Sqrt(float64(c.Seeds)/float64(n))
+		if (c.critical(family, df)+stats.StudentQuantile(0.1, df))*err <= math.Abs(c.shift) {
 			break
 		}
 	}
 	return n
 }
 
-func (f *Change) worsened() bool { return f.Difference*f.sign < 0 }
+func (c *Change) worsened() bool { return c.Difference*c.sign < 0 }
 
-func (f *Change) exceeds(tolerance float64) bool {
-	return math.Abs(f.Difference) > tolerance*f.Scale && max(f.Old, f.New) > f.floor
+func (c *Change) exceeds(tolerance float64) bool {
+	return math.Abs(c.Difference) > tolerance*c.Scale && max(c.Old, c.New) > c.floor
 }
 
-// large reports whether the metric is too much worse for the comparison to pass.
-func (f *Change) large(tolerance float64) bool {
+// large reports whether the loss is so large that the comparison must not pass.
+func (c *Change) large(tolerance float64) bool {
 	switch {
-	case !f.exceeds(tolerance), f.secondary:
+	case !c.exceeds(tolerance), c.secondary:
 		return false
-	case f.Share:
-		return -f.sign*f.Difference > largeShare
-	case f.sign > 0:
-		return f.New*largeFactor < f.Old
-	case f.resolution != nil:
-		return f.New > max(f.Old, f.floor)*largeTailFactor
+	case c.Share:
+		return -c.sign*c.Difference > largeShare
+	case c.sign > 0:
+		return c.New*largeFactor < c.Old
+	case c.resolution != nil:
+		return c.New > max(c.Old, c.floor)*largeTailFactor
 	default:
-		return f.New > f.Old*largeFactor
+		return c.New > c.Old*largeFactor
 	}
 }
 
 // suspect reports whether the metric is worse, and no test has either confirmed or dismissed it.
-func (f *Change) suspect(tolerance float64) bool {
-	return !f.secondary && f.worsened() && f.exceeds(tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, f.Assessment)
+func (c *Change) suspect(tolerance float64) bool {
+	return !c.secondary && c.worsened() && c.exceeds(tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, c.Assessment)
 }
 
-// judge returns the assessment of the change.
-func (f *Change) judge(significant bool, tolerance float64) Assessment {
+// assess returns the assessment of the change.
+func (c *Change) assess(significant bool, tolerance float64) Assessment {
 	switch {
-	case f.Difference == 0, f.sign == 0:
-		return f.Assessment
-	case f.sustained && f.large(tolerance):
+	case c.Difference == 0, c.sign == 0:
+		return c.Assessment
+	case c.sustained && c.large(tolerance):
 		return Regression
-	case f.DF == 0 && f.FewCommits:
+	case c.DF == 0 && c.FewCommits:
 		return TooFewCommits
-	case f.DF == 0:
+	case c.DF == 0:
 		return SeedsNeeded
-	case math.Abs(f.shift) <= stats.Student95(f.DF)*f.err && !f.large(tolerance):
+	case math.Abs(c.shift) <= stats.Student95(c.DF)*c.err && !c.large(tolerance):
 		return NotSignificant
-	case !f.exceeds(tolerance):
+	case !c.exceeds(tolerance):
 		return WithinTolerance
-	case !significant, (f.resolution != nil || f.secondary) && !f.own && f.Seeds < minTailSeeds && !f.large(tolerance):
+	case !significant, (c.resolution != nil || c.secondary) && !c.own && c.Seeds < minTailSeeds && !c.large(tolerance):
 		return TooFewSeeds
-	case f.worsened():
+	case c.worsened():
 		return Regression
 	default:
 		return Improvement
 	}
 }
 
-// HalfWidth is half of the uncorrected 95 % interval of the change. An interval on the logarithmic
-// scale is asymmetric, and this is its side towards the old value.
-func (f *Change) HalfWidth() float64 {
-	half := stats.Student95(f.DF) * f.err
-	if f.resolution == nil {
+// HalfWidth returns the half-width of the uncorrected 95% confidence interval of the change. An
+// interval on the logarithmic scale is asymmetric; this is its side towards the old value.
+func (c *Change) HalfWidth() float64 {
+	half := stats.Student95(c.DF) * c.err
+	if c.resolution == nil {
 		return half
 	}
-	return f.New * math.Abs(math.Expm1(math.Copysign(half, -f.Difference)))
+	return c.New * math.Abs(math.Expm1(math.Copysign(half, -c.Difference)))
 }

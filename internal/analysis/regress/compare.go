@@ -11,9 +11,9 @@ import (
 	"interleave/reports/result"
 )
 
-// falseAlarms is the share of comparisons that may call something worse although nothing but
-// chance has changed it.
-const falseAlarms = 0.01
+// familyAlpha is the family-wise error rate: the probability that a comparison reports a regression
+// although nothing has changed.
+const familyAlpha = 0.01
 
 // SeedMismatchError reports a configuration that both sides have, but without a common seed.
 type SeedMismatchError struct {
@@ -21,6 +21,7 @@ type SeedMismatchError struct {
 	Old, New []*result.Result
 }
 
+// Error returns a message without the names of the runs; package changes has the full one.
 func (*SeedMismatchError) Error() string { return "the old and the new runs have no seed in common" }
 
 // Compare pairs each new result with the old one that has the same values of the swept settings,
@@ -31,34 +32,34 @@ func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
 	old, new = result.Printable(old), result.Printable(new)
 	settings := result.SettingNames(slices.Concat(old, new))
 	apart := runset.Distinguishing(settings, old, new)
-	groups, added := matchUp(apart, old, new)
-	c := newChanges(old[0], new[0], tolerance)
-	c.diffSettings(settings, apart, groups, files)
-	c.Added = len(added)
+	groups, added := pairRuns(apart, old, new)
+	rep := newReport(old[0], new[0], tolerance)
+	rep.diffSettings(settings, apart, groups, files)
+	rep.Added = len(added)
 	matched := 0
 	for _, g := range groups {
 		if len(g.missing) > 0 {
-			c.Missing = append(c.Missing, newFinding(MissingRun, g.missing...))
+			rep.Missing = append(rep.Missing, newFinding(MissingRun, g.missing...))
 		}
 		if len(g.pairs) == 0 {
-			c.Runs = append(c.Runs, g.missing[0])
+			rep.Runs = append(rep.Runs, g.missing[0])
 			others := slices.DeleteFunc(slices.Clone(added), func(r *result.Result) bool {
 				return runset.Key(r, apart, "seed") != runset.Key(g.missing[0], apart, "seed")
 			})
 			if len(others) > 0 {
-				return nil, &SeedMismatchError{&c.Naming, g.missing, others}
+				return nil, &SeedMismatchError{&rep.Naming, g.missing, others}
 			}
 			continue
 		}
 		matched++
-		c.Runs = append(c.Runs, g.pairs[0].new)
-		c.compare(g.pairs)
+		rep.Runs = append(rep.Runs, g.pairs[0].new)
+		rep.compare(g.pairs)
 	}
 	if matched == 0 {
 		return nil, errors.New("no new run matches the settings of a baseline run" + firstMismatch(apart, old[0], new))
 	}
-	c.judge()
-	return c, nil
+	rep.assess()
+	return rep, nil
 }
 
 // firstMismatch names a setting in which a baseline run differs from all new ones, or returns "".
@@ -71,13 +72,13 @@ func firstMismatch(settings []string, old *result.Result, new []*result.Result) 
 	return ""
 }
 
-// newChanges starts a report, given a result of each side.
-func newChanges(old, new *result.Result, tolerance float64) *Report {
+// newReport starts a report, given a result of each side.
+func newReport(old, new *result.Result, tolerance float64) *Report {
 	return &Report{Tolerance: tolerance, Commits: [2]string{old.Commit(), new.Commit()}, Versions: [2]string{minorVersion(old), minorVersion(new)}}
 }
 
-// minorVersion is the version that made the result up to its second number, with which digests may
-// move: costs or defaults are others then.
+// minorVersion returns the major and minor version that produced a result, such as "0.4". Cost models
+// and defaults, and therefore digests, may change between minor versions.
 func minorVersion(r *result.Result) string {
 	numbers := strings.SplitN(r.Version, ".", 3)
 	if len(numbers) < 3 {
@@ -86,7 +87,7 @@ func minorVersion(r *result.Result) string {
 	return numbers[0] + "." + numbers[1]
 }
 
-// pair is a run of old results with its counterpart.
+// pair is an old run with its new counterpart.
 type pair struct{ old, new *result.Result }
 
 func sides(pairs []pair) (old, new []*result.Result) {
@@ -96,14 +97,14 @@ func sides(pairs []pair) (old, new []*result.Result) {
 	return old, new
 }
 
-// runGroup is the old runs that differ in nothing but their seed.
+// runGroup is a group of old runs that differ only in their seeds.
 type runGroup struct {
 	pairs   []pair
-	missing []*result.Result // those without a counterpart
+	missing []*result.Result // the runs without a counterpart
 }
 
-// matchUp returns the old runs with their counterparts, and the new ones that are none.
-func matchUp(apart []string, old, new []*result.Result) (groups []runGroup, added []*result.Result) {
+// pairRuns pairs the old runs with their counterparts. It also returns the new runs that have none.
+func pairRuns(apart []string, old, new []*result.Result) (groups []runGroup, added []*result.Result) {
 	news := map[string]*result.Result{}
 	for _, r := range new {
 		news[runset.Key(r, apart, "")] = r
@@ -128,75 +129,75 @@ func matchUp(apart []string, old, new []*result.Result) (groups []runGroup, adde
 }
 
 // compare counts the identical runs of one configuration and, unless all are, estimates its changes.
-func (c *Report) compare(pairs []pair) {
+func (rep *Report) compare(pairs []pair) {
 	different := 0
 	for _, p := range pairs {
 		switch {
 		case p.old.Digest != p.new.Digest:
 			different++
 		case !valuesComparable(p.old, p.new):
-			c.ValuesUnknown++
+			rep.ValuesUnknown++
 		case p.old.ValueDigest != p.new.ValueDigest:
 			different++
-			c.ValuesDiffer++
+			rep.ValuesDiffer++
 		}
 		if p.new.Verdict.Failed() && !p.old.Verdict.Failed() {
-			c.Findings = append(c.Findings, newFinding(NewlyFailed, p.new))
+			rep.Findings = append(rep.Findings, newFinding(NewlyFailed, p.new))
 		}
 	}
-	c.Same += len(pairs) - different
-	c.Different += different
+	rep.Same += len(pairs) - different
+	rep.Different += different
 	if different > 0 {
 		old, new := sides(pairs)
-		c.Changed = append(c.Changed, ChangedConfiguration{old: old, New: new, Changes: figuresOf(pairs, c.Tolerance)})
+		rep.Changed = append(rep.Changed, ChangedConfiguration{old: old, New: new, Changes: changesOf(pairs, rep.Tolerance)})
 	}
 }
 
-// judge assesses every change. Those that can be tested form one family of tests.
-func (c *Report) judge() {
+// assess assesses every change. Those that can be tested form one family of tests.
+func (rep *Report) assess() {
 	var worse, better []float64
-	for _, run := range c.Changed {
-		for _, f := range run.Changes {
-			if f.DF > 0 {
-				worse, better = append(worse, f.pValue(-f.sign)), append(better, f.pValue(f.sign))
+	for _, run := range rep.Changed {
+		for _, c := range run.Changes {
+			if c.DF > 0 {
+				worse, better = append(worse, c.pValue(-c.sign)), append(better, c.pValue(c.sign))
 			}
 		}
 	}
-	c.Tests = len(worse)
-	isWorse, isBetter := stats.Holm(worse, falseAlarms), stats.Holm(better, falseAlarms)
+	rep.Tests = len(worse)
+	isWorse, isBetter := stats.Holm(worse, familyAlpha), stats.Holm(better, familyAlpha)
 	at := 0
-	for r := range c.Changed {
-		run := &c.Changed[r]
-		run.DetectableLoss = run.Changes[0].loss(c.Tests, c.Tolerance)
+	for r := range rep.Changed {
+		run := &rep.Changed[r]
+		run.DetectableLoss = run.Changes[0].detectableLoss(rep.Tests, rep.Tolerance)
 		for i := range run.Changes {
-			f := &run.Changes[i]
+			c := &run.Changes[i]
 			significant := false
-			if f.DF > 0 {
-				significant = f.worsened() && isWorse[at] || !f.worsened() && isBetter[at]
+			if c.DF > 0 {
+				significant = c.worsened() && isWorse[at] || !c.worsened() && isBetter[at]
 				at++
 			}
-			f.Assessment = f.judge(significant, c.Tolerance)
-			if f.Assessment == Regression && !c.Comparable() {
-				f.Assessment = VersionsDiffer
+			c.Assessment = c.assess(significant, rep.Tolerance)
+			if c.Assessment == Regression && !rep.Comparable() {
+				c.Assessment = VersionsDiffer
 			}
-			c.Unjudged = c.Unjudged || f.Assessment == SeedsNeeded && !f.secondary
+			rep.Unjudged = rep.Unjudged || c.Assessment == SeedsNeeded && !c.secondary
 		}
-		c.conclude(run)
+		rep.conclude(run)
 	}
 }
 
 // conclude records the configuration's regressions or, if it has none, its large unconfirmed changes.
-func (c *Report) conclude(run *ChangedConfiguration) {
-	found := func(kind FindingKind, figures []*Change) Finding {
+func (rep *Report) conclude(run *ChangedConfiguration) {
+	found := func(kind FindingKind, changes []*Change) Finding {
 		f := newFinding(kind, run.New...)
-		f.Changes, f.Cause = figures, causeOf(run.old, run.New)
+		f.Changes, f.Cause = changes, causeOf(run.old, run.New)
 		return f
 	}
-	if worse := run.where(func(f *Change) bool { return f.Assessment == Regression }); worse != nil {
-		c.Findings = append(c.Findings, found(Regressed, worse))
-	} else if large := run.where(func(f *Change) bool { return f.large(c.Tolerance) }); large != nil {
-		c.Unconfirmed = append(c.Unconfirmed, found(LargeLoss, large))
+	if worse := run.where(func(c *Change) bool { return c.Assessment == Regression }); worse != nil {
+		rep.Findings = append(rep.Findings, found(Regressed, worse))
+	} else if large := run.where(func(c *Change) bool { return c.large(rep.Tolerance) }); large != nil {
+		rep.Unconfirmed = append(rep.Unconfirmed, found(LargeLoss, large))
 	} else {
-		run.Possible = run.where(func(f *Change) bool { return f.suspect(c.Tolerance) })
+		run.Possible = run.where(func(c *Change) bool { return c.suspect(rep.Tolerance) })
 	}
 }

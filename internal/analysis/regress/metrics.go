@@ -13,16 +13,17 @@ import (
 // shortest time series whose peak is meaningful.
 const minCommits, minSteps = 100, 10
 
-// Metric is a metric that two results are compared by.
+// Metric describes how the change of one metric is tested and formatted.
 type Metric struct {
 	Name    string
 	of      func(r *result.Result) (value float64, defined bool)
-	half    func(r *result.Result) float64 // of the run's own 95 % interval, or stats.NoInterval; nil: no run has one
-	samples func(r *result.Result) uint64  // commits that it is a statistic of; nil: it is none
+	half    func(r *result.Result) float64 // the half-width within a run, or stats.NoInterval; nil if no run has one
+	samples func(r *result.Result) uint64  // the number of commits that it summarizes; nil if that does not apply
 	Format  func(x float64) string
-	sign    float64 // 1: more is better; -1: less is; 0: it is only shown
-	Share   bool    // it is one, and its change is not taken relative to it
-	// secondary marks a protocol's own metric. Its spread is unknown, so only a confirmed change counts.
+	sign    float64 // 1 if higher is better, -1 if lower is, and 0 if it is not tested
+	Share   bool    // it is a share, so its change is absolute and not relative
+	// secondary marks a protocol's own metric. Its variance is unknown, so only a confirmed change
+	// counts.
 	secondary bool
 	// resolution is the smallest value that a run can measure. It is set for durations with a
 	// long right tail, which are tested on a logarithmic scale.
@@ -32,38 +33,39 @@ type Metric struct {
 	worseThroughout func(p pair) bool
 }
 
-// judgedAs returns a metric of all requests with the default test.
-func judgedAs(d *result.Definition) *Metric {
+// tested returns a metric of all requests with the default test.
+func tested(d *result.Definition) *Metric {
 	return &Metric{
 		Name: d.Title(), of: d.Lookup, Format: d.Format, sign: float64(d.Better), Share: d.Unit == metric.Share,
 		half: d.HalfWidth,
 	}
 }
 
-// ofCommitted is judgedAs for a metric that is compared only between runs with commits.
+// ofCommitted is tested for a metric that is compared only between runs with commits.
 func ofCommitted(d *result.Definition) *Metric {
-	m := judgedAs(d)
+	m := tested(d)
 	m.samples, m.of = commitsOf, func(r *result.Result) (float64, bool) { return d.Value(r, metric.All), r.Committed > 0 }
 	return m
 }
 
-// judgedBy are the metrics of every comparison.
-var judgedBy = func() []*Metric {
-	throughput, mean, p99 := judgedAs(&result.ThroughputMetric), ofCommitted(&result.MeanLatencyMetric), ofCommitted(&result.P99Metric)
-	throughput.half, throughput.worseThroughout = halfThroughput, peakBelowMean
+// mainMetrics are the metrics that every comparison tests.
+var mainMetrics = func() []*Metric {
+	throughput, mean, p99 := tested(&result.ThroughputMetric), ofCommitted(&result.MeanLatencyMetric), ofCommitted(&result.P99Metric)
+	throughput.half, throughput.worseThroughout = throughputHalfWidth, peakBelowMean
 	mean.worseThroughout, p99.resolution = medianAboveTail, nanosecond
 	return []*Metric{throughput, mean, p99, ofCommitted(&result.AbortRateMetric)}
 }()
 
-// starvedShare is judged where any request starved, and only between runs of one definition.
-var starvedShare = judgedAs(&result.StarvedMetric)
+// starvedShare is tested if any request starved, and only between runs that define starvation alike.
+var starvedShare = tested(&result.StarvedMetric)
 
 func commitsOf(r *result.Result) uint64 { return r.Committed }
 
 func nanosecond(*result.Result) float64 { return 1 }
 
-// classTail is the latency of a class's slowest requests: what the many short ones gain hides what a
-// few long ones lose. A class without commits is censored: its requests outlast the window.
+// classTail returns the p99 latency of a class. In the overall latency, a gain for many short requests
+// can hide a loss for a few long ones. The value of a class without commits is censored at the length
+// of the window.
 func classTail(name string) *Metric {
 	class := func(r *result.Result) *result.Class {
 		if k := r.Class(name); k != nil {
@@ -84,15 +86,15 @@ func classTail(name string) *Metric {
 	}
 }
 
-// outage is an availability metric. The time to recover of a run that ends degraded is censored
-// at the end of the run.
+// outage returns an availability metric. The time to recover of a run that ends degraded is censored at
+// the end of the run.
 func outage(d *result.Definition) *Metric {
 	return &Metric{
 		Name: d.Title(), sign: -1, Format: d.Format,
 		resolution: func(r *result.Result) float64 {
 			least := max(r.Availability.MinOutageNS, 1)
 			if d == &result.DegradedMetric {
-				// A slow spell beside a longer outage comes and goes with the seed.
+				// Whether a short degraded period accompanies a longer outage depends on the seed.
 				const shortestDrop = 100e6
 				least = max(least, shortestDrop, r.Availability.UnavailableNS)
 			}
@@ -111,55 +113,56 @@ func outage(d *result.Definition) *Metric {
 	}
 }
 
-// figuresOf returns the metrics of runs that differ in their seeds alone, throughput first.
-func figuresOf(pairs []pair, tolerance float64) (figures []Change) {
-	for i := range judgedBy {
-		figures = append(figures, judgedBy[i].figure(pairs))
+// changesOf returns the changes of all metrics of one configuration, throughput first.
+func changesOf(pairs []pair, tolerance float64) (changes []Change) {
+	for i := range mainMetrics {
+		changes = append(changes, mainMetrics[i].change(pairs))
 	}
 	switch {
 	case !slices.ContainsFunc(pairs, func(p pair) bool { return p.old.StarvedCount+p.new.StarvedCount > 0 }):
 	case slices.ContainsFunc(pairs, func(p pair) bool { return starvedDefinition(p.old) != starvedDefinition(p.new) }):
-		figures = append(figures, Change{Metric: starvedShare, Assessment: DefinitionsDiffer})
+		changes = append(changes, Change{Metric: starvedShare, Assessment: DefinitionsDiffer})
 	default:
-		figures = append(figures, starvedShare.figure(pairs))
+		changes = append(changes, starvedShare.change(pairs))
 	}
 	if classes := pairs[0].old.Classes; len(classes) > 1 {
 		for i := range classes {
-			figures = append(figures, classTail(classes[i].Name).figure(pairs))
+			changes = append(changes, classTail(classes[i].Name).change(pairs))
 		}
 	}
-	// The throughput lost is not tested: it derives from two throughputs, which both are.
+	// The throughput lost is not tested, because it derives from two throughputs that are.
 	for _, d := range []*result.Definition{&result.UnavailableMetric, &result.FailoverMetric, &result.RecoveryMetric, &result.DegradedMetric} {
-		if f := outage(d).figure(pairs); f.Seeds > 0 {
-			figures = append(figures, f)
+		if c := outage(d).change(pairs); c.Seeds > 0 {
+			changes = append(changes, c)
 		}
 	}
-	return append(figures, protocolFigures(pairs, tolerance)...)
+	return append(changes, protocolChanges(pairs, tolerance)...)
 }
 
-// protocolFigures returns the protocol's counters and registered abort reasons, totals per commit. A
-// counter is tested if it has a direction and occurs on both sides: a protocol may start to count
-// what it has always done. The rest are shown if they change by more than the tolerance.
-func protocolFigures(pairs []pair, tolerance float64) (figures []Change) {
+// protocolChanges returns the changes of the protocol's counters and registered abort reasons, with
+// totals taken per commit. A counter is tested if it has a direction and occurs on both sides, because
+// a new version may only have started to count an event. The others are included if they change by more
+// than the tolerance.
+func protocolChanges(pairs []pair, tolerance float64) (changes []Change) {
 	old, new := sides(pairs)
 	for _, d := range result.ProtocolMetrics(slices.Concat(new, old)) {
 		m := d.PerCommit()
 		j := &Metric{Name: m.Title(), of: func(r *result.Result) (float64, bool) { return m.Of(r) }, Format: m.Format, sign: float64(m.Better), secondary: true}
-		f := j.figure(pairs)
+		c := j.change(pairs)
 		counts := func(r *result.Result) bool { _, ok := r.ProtocolExtra[d.Alias]; return ok }
 		if m.Better == metric.Neither || !slices.ContainsFunc(old, counts) || !slices.ContainsFunc(new, counts) {
-			f.sign, f.DF = 0, 0
+			c.sign, c.DF = 0, 0
 		}
-		if f.sign != 0 || f.exceeds(tolerance) {
-			figures = append(figures, f)
+		if c.sign != 0 || c.exceeds(tolerance) {
+			changes = append(changes, c)
 		}
 	}
-	return figures
+	return changes
 }
 
-// halfThroughput is by batch means or, where there are too few commits for that, what the
-// number of independent events would have. Commits during faults are not independent.
-func halfThroughput(r *result.Result) float64 {
+// throughputHalfWidth returns the half-width of the run's throughput by batch means or, if there are too few
+// commits for that, under a Poisson model. That model does not apply to a run with faults.
+func throughputHalfWidth(r *result.Result) float64 {
 	if r.Confidence.Batches > 0 || r.WindowNS == 0 || r.Faulted() {
 		return result.ThroughputMetric.HalfWidth(r)
 	}
@@ -183,7 +186,7 @@ func medianAboveTail(p pair) bool {
 	return min(p.old.Committed, p.new.Committed) >= minCommits && p.new.AttemptLatency.P50NS > 2*p.old.Latency.P99NS
 }
 
-// intervalQuantile is by what the run's intervals are wider than the standard error.
+// intervalQuantile returns the ratio of the run's half-widths to their standard errors.
 func intervalQuantile(r *result.Result) float64 {
 	if r.Confidence.Batches == 0 {
 		return 1.96
@@ -191,7 +194,7 @@ func intervalQuantile(r *result.Result) float64 {
 	return stats.Student95(r.Confidence.Batches - 1)
 }
 
-// scaled is the run's value on the scale of the test.
+// scaled returns the run's value on the scale of the test.
 func (m *Metric) scaled(r *result.Result) float64 {
 	v, _ := m.of(r)
 	if m.resolution != nil {
@@ -200,8 +203,8 @@ func (m *Metric) scaled(r *result.Result) float64 {
 	return v
 }
 
-// variance is that of the difference between two runs by their own intervals, on the scale of the
-// test. An interval that spans the larger value is not used.
+// variance estimates the variance of the difference between two runs from their own intervals, on the
+// scale of the test. It rejects intervals whose combined width reaches the larger value.
 func (m *Metric) variance(p pair) (v float64, known bool) {
 	if m.half == nil || m.half(p.old) == stats.NoInterval || m.half(p.new) == stats.NoInterval {
 		return 0, false

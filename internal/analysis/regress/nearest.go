@@ -40,7 +40,7 @@ func nearest(settings []string, candidates [][]*result.Result, r *result.Result)
 
 // pairSeeds pairs equal seeds, and then the others in order, as far as both sides have any.
 func pairSeeds(old, new []*result.Result) []pair {
-	groups, added := matchUp([]string{"seed"}, old, new)
+	groups, added := pairRuns([]string{"seed"}, old, new)
 	pairs, removed := groups[0].pairs, groups[0].missing
 	for i := range min(len(removed), len(added)) {
 		pairs = append(pairs, pair{removed[i], added[i]})
@@ -48,9 +48,9 @@ func pairSeeds(old, new []*result.Result) []pair {
 	return pairs
 }
 
-// CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
-// of a spec. Each new configuration is compared with the old one that differs from it in the
-// fewest settings, and no run counts as missing. Each side must have a result.
+// CompareNearest is Compare for results whose settings or seeds need not match, as after an edit of a
+// spec. Each new configuration is compared with the old one that differs from it in the fewest
+// settings, and no run counts as missing. Each side must have a result.
 func CompareNearest(old, new []*result.Result, tolerance float64) *Report {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = result.Printable(old), result.Printable(new)
@@ -61,16 +61,17 @@ func CompareNearest(old, new []*result.Result, tolerance float64) *Report {
 		i := nearest(settings, candidates, runs[0])
 		chosen := candidates[i]
 		groups = append(groups, runGroup{pairs: pairSeeds(chosen, runs)})
-		// Moved to the end, it loses ties: the values of an edited list pair up in order.
+		// The chosen candidate moves to the end and loses later ties, so the values of an edited list
+		// pair up in order.
 		candidates = append(slices.Delete(candidates, i, i+1), chosen)
 	}
-	c := newChanges(old[0], new[0], tolerance)
-	c.diffSettings(settings, runset.Distinguishing(settings, new), groups, files)
-	c.Naming.Protocol = nil // it may have changed for only some of the runs
+	rep := newReport(old[0], new[0], tolerance)
+	rep.diffSettings(settings, runset.Distinguishing(settings, new), groups, files)
+	rep.Naming.Protocol = nil // it may have changed for only some of the runs
 	for _, g := range groups {
-		c.Runs = append(c.Runs, g.pairs[0].new)
-		c.compare(g.pairs)
+		rep.Runs = append(rep.Runs, g.pairs[0].new)
+		rep.compare(g.pairs)
 	}
-	c.judge()
-	return c
+	rep.assess()
+	return rep
 }

@@ -9,7 +9,7 @@ import (
 type Report struct {
 	Same, Different int // the numbers of runs whose digests are, and are not, those of their counterparts
 	Added           int // the number of runs that only the new results have
-	// Of the runs with equal event digests, valuesDiffer wrote different values, and valuesUnknown lack
+	// Of the runs with equal event digests, ValuesDiffer wrote different values, and ValuesUnknown lack
 	// a value digest on one side.
 	ValuesDiffer, ValuesUnknown int
 
@@ -31,13 +31,13 @@ type Report struct {
 }
 
 // Worse reports whether a metric has regressed, a run has started to fail, or a run is missing.
-func (c *Report) Worse() bool { return len(c.Findings)+len(c.Missing) > 0 }
+func (rep *Report) Worse() bool { return len(rep.Findings)+len(rep.Missing) > 0 }
 
 // Inconclusive reports whether there is a large loss that the results cannot confirm.
-func (c *Report) Inconclusive() bool { return len(c.Unconfirmed) > 0 }
+func (rep *Report) Inconclusive() bool { return len(rep.Unconfirmed) > 0 }
 
 // Comparable reports whether both sides have the same minor version, and so the same cost model and defaults.
-func (c *Report) Comparable() bool { return c.Versions[0] == c.Versions[1] }
+func (rep *Report) Comparable() bool { return rep.Versions[0] == rep.Versions[1] }
 
 // FindingKind classifies a finding.
 type FindingKind int
@@ -56,7 +56,7 @@ type Finding struct {
 	Kind    FindingKind
 	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
 	Changes []*Change        // the metrics of a regression, confirmed or not
-	Cause   *Cause           // likewise
+	Cause   *Cause           // set if Changes is
 	Command string           // repeats the runs
 }
 
@@ -72,7 +72,7 @@ type ChangedConfiguration struct {
 	DetectableLoss float64          // the smallest share of throughput whose loss is detected with 90% power
 }
 
-// where returns the figures for which keep is true.
+// where returns the changes for which keep is true.
 func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {
 	for i := range r.Changes {
 		if keep(&r.Changes[i]) {
@@ -83,13 +83,13 @@ func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {
 }
 
 // AddSpeed adds the speed of the two programs, and the command that measures it again.
-func (c *Report) AddSpeed(s Speed, command string) {
-	c.Speed, c.Runs = &s, append(c.Runs, nil)
-	if c.Slower() {
-		c.Findings = append(c.Findings, Finding{Kind: SlowerProgram, Command: command})
+func (rep *Report) AddSpeed(s Speed, command string) {
+	rep.Speed, rep.Runs = &s, append(rep.Runs, nil)
+	if rep.Slower() {
+		rep.Findings = append(rep.Findings, Finding{Kind: SlowerProgram, Command: command})
 	}
 }
 
 // Slower reports whether the speed of the new program is a regression. That of another version is
 // not, because its runs may do more work.
-func (c *Report) Slower() bool { return c.Speed != nil && c.Speed.Slower() && c.Comparable() }
+func (rep *Report) Slower() bool { return rep.Speed != nil && rep.Speed.Slower() && rep.Comparable() }

@@ -47,10 +47,10 @@ func (s SettingChange) equal(o SettingChange) bool {
 }
 
 // diffSettings records the settings in which the runs of each pair differ, and how runs are named.
-func (c *Report) diffSettings(settings, apart []string, groups []runGroup, files sqlFiles) {
-	c.Naming.Distinguishing = apart
+func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, files sqlFiles) {
+	rep.Naming.Distinguishing = apart
 	var compared []*result.Result
-	affected := map[int][]*result.Result{} // by index in c.Settings
+	affected := map[int][]*result.Result{} // by index in Settings
 	for _, g := range groups {
 		for _, p := range g.pairs {
 			compared = append(compared, p.new)
@@ -59,15 +59,15 @@ func (c *Report) diffSettings(settings, apart []string, groups []runGroup, files
 					continue
 				}
 				if !slices.Contains(apart, n) {
-					c.Naming.Changed = append(c.Naming.Changed, n)
+					rep.Naming.Changed = append(rep.Naming.Changed, n)
 				}
-				for _, change := range g.changesOf(n, p, files) {
-					at := slices.IndexFunc(c.Settings, change.equal)
+				for _, change := range g.settingChanges(n, p, files) {
+					at := slices.IndexFunc(rep.Settings, change.equal)
 					if at < 0 {
-						at, c.Settings = len(c.Settings), append(c.Settings, change)
+						at, rep.Settings = len(rep.Settings), append(rep.Settings, change)
 					}
 					if n == "protocol" {
-						c.Naming.Protocol = &change
+						rep.Naming.Protocol = &change
 					} else if n == "logic" || slices.Contains(parts.Conditional, n) {
 						affected[at] = append(affected[at], p.new)
 					}
@@ -75,15 +75,15 @@ func (c *Report) diffSettings(settings, apart []string, groups []runGroup, files
 			}
 		}
 	}
-	for i := range c.Settings {
+	for i := range rep.Settings {
 		if some := runset.Protocols(affected[i]); len(some) < len(runset.Protocols(compared)) {
-			c.Settings[i].Protocols = some
+			rep.Settings[i].Protocols = some
 		}
 	}
 }
 
-// changesOf describes a setting that differs within one pair of the group.
-func (g *runGroup) changesOf(setting string, p pair, files sqlFiles) []SettingChange {
+// settingChanges describes a setting that differs within one pair of the group.
+func (g *runGroup) settingChanges(setting string, p pair, files sqlFiles) []SettingChange {
 	was, is := p.old.Setting(setting), p.new.Setting(setting)
 	switch setting {
 	case sqlpack.Setting:

@@ -9,35 +9,33 @@ import (
 	"interleave/reports/result"
 )
 
-// Speed is how much processor time two programs take for the same runs.
+// Speed compares the CPU time that two programs take for the same runs.
 type Speed struct {
-	Old, New  time.Duration // medians
-	Factor    float64       // by which New is longer, estimated from the pairs
-	Low, High float64       // its 99 % interval or, of few pairs, the least and the greatest
+	Old, New  time.Duration // the median CPU times
+	Factor    float64       // the ratio of new to old time, estimated from the pairs
+	Low, High float64       // its 99% confidence interval or, with few pairs, its range
 	Pairs     int
-	Same      bool    // whether the runs were the same event by event
-	Events    float64 // by how many times the new ones had more events; 0: unknown
-	known     bool    // whether Low and High are an interval
+	Same      bool    // the runs had equal digests
+	Events    float64 // the ratio of new to old events; 0 if unknown
+	known     bool    // see HasInterval
 }
 
-// slowdown is the factor from which on a program counts as slower.
+// slowdown is the smallest ratio of CPU times that counts as slower.
 const slowdown = 1.1
 
-// chanceOfSpeed is the probability with which chance alone puts one end of the interval of
-// a factor on the wrong side of 1.
-const chanceOfSpeed = 0.005
+// speedAlpha is the error probability on each side of the confidence interval of Factor.
+const speedAlpha = 0.005
 
-// MeasureSpeed judges the times of pairs of processes, of which there is at least one. Each pair
-// was measured in one go: what else the machine does slows down both of it. The factor is
-// estimated as Hodges and Lehmann do (1963), its interval is by Wilcoxon's signed ranks:
-// single pairs that something has disturbed hardly move them. The results are those of one
-// pair.
+// MeasureSpeed compares the CPU times of one or more pairs of processes. The two of a pair ran
+// together, so other load on the machine affects both. The factor is the Hodges-Lehmann estimate of the
+// ratios on a logarithmic scale, which a few disturbed pairs hardly affect. The results are those of
+// one pair.
 func MeasureSpeed(old, new []time.Duration, oldResults, newResults []*result.Result) Speed {
 	logs := make([]float64, len(old))
 	for i := range old {
 		logs[i] = math.Log(float64(max(new[i], 1)) / float64(max(old[i], 1)))
 	}
-	center, low, high, known := stats.HodgesLehmann(logs, chanceOfSpeed)
+	center, low, high, known := stats.HodgesLehmann(logs, speedAlpha)
 	return Speed{
 		Old: stats.Median(old), New: stats.Median(new), Factor: math.Exp(center), Low: math.Exp(low), High: math.Exp(high), Pairs: len(old), known: known,
 		Same: slices.EqualFunc(oldResults, newResults, sameRun), Events: eventsOf(oldResults, newResults),
@@ -47,16 +45,18 @@ func MeasureSpeed(old, new []time.Duration, oldResults, newResults []*result.Res
 // collapse is the ratio of CPU times that a few pairs suffice to confirm.
 const collapse = 2
 
-// Slower reports whether the new program is slower by enough, and by more than chance. What
-// takes more than collapse times as long in each of several pairs needs no interval.
+// Slower reports whether the new program is significantly slower, by a factor of at least slowdown. A
+// collapse needs no confidence interval.
 func (s *Speed) Slower() bool {
 	return s.Factor >= slowdown && s.Low > 1 && (s.known || s.Collapsed())
 }
 
-// Collapsed reports whether more pairs would tell nothing new.
+// Collapsed reports whether the new program took more than twice as long in each of at least three
+// pairs, so that no more pairs are needed.
 func (s *Speed) Collapsed() bool { return s.Pairs >= 3 && s.Low > collapse }
 
-// eventsOf is by how many times the new runs have more events, 0 where results do not say.
+// eventsOf returns the ratio of the new runs' events to the old runs', or 0 if the results lack these
+// counts.
 func eventsOf(old, new []*result.Result) float64 {
 	count := func(runs []*result.Result) (sum float64) {
 		for _, r := range runs {

@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// MeansOverSeeds returns the means of all runs of which there are several seeds. Those that
-// were cut short are in none.
+// MeansOverSeeds returns the means of each group of runs that differ only in their seeds. It leaves out
+// interrupted runs, and groups with one seed.
 func MeansOverSeeds(results []*result.Result) []result.SeedMeans {
 	means, _ := MeansWithRuns(results)
 	return means
@@ -20,37 +20,37 @@ func MeansOverSeeds(results []*result.Result) []result.SeedMeans {
 // MeansWithRuns is MeansOverSeeds, and also returns the first run of each group.
 func MeansWithRuns(results []*result.Result) (out []result.SeedMeans, firstRuns []*result.Result) {
 	results, _ = result.Finished(result.WithLosses(results))
-	c := New(results)
-	groups, metrics, columns := c.SeedGroups(), result.CSVMetrics(results), c.Columns()
+	s := New(results)
+	groups, metrics, columns := s.SeedGroups(), result.CSVMetrics(results), s.Columns()
 	for i := range groups {
-		x := &groups[i]
-		if len(x.Seeds) < 2 {
+		g := &groups[i]
+		if len(g.Seeds) < 2 {
 			continue
 		}
-		base, first := BaseGroup(groups, x), x.runs[x.Seeds[0]]
-		m := result.SeedMeans{Protocol: x.Label[0], Seeds: x.Seeds, Settings: map[string]string{}}
+		base, first := BaseGroup(groups, g), g.runs[g.Seeds[0]]
+		m := result.SeedMeans{Protocol: g.Label[0], Seeds: g.Seeds, Settings: map[string]string{}}
 		for _, n := range columns {
 			if v := first.Setting(n); v != "" && n != "protocol" && n != "seed" {
 				m.Settings[n] = v
 			}
 		}
-		if x != base {
+		if g != base {
 			m.Base = base.Label[0]
-			m.BaseParts = c.partsOf(base.runs[base.Seeds[0]])
+			m.BaseParts = s.partsOf(base.runs[base.Seeds[0]])
 		}
-		m.Figures = x.means(base, metrics)
+		m.Figures = g.means(base, metrics)
 		out, firstRuns = append(out, m), append(firstRuns, first)
 	}
 	return out, firstRuns
 }
 
 // partsOf returns the run's value of each part that varies, or nil.
-func (c *Set) partsOf(r *result.Result) map[string]string {
-	if !slices.ContainsFunc(c.Varying, parts.Is) {
+func (s *Set) partsOf(r *result.Result) map[string]string {
+	if !slices.ContainsFunc(s.Varying, parts.Is) {
 		return nil
 	}
 	values := map[string]string{}
-	for _, n := range c.Varying {
+	for _, n := range s.Varying {
 		if parts.Is(n) {
 			values[n] = r.Setting(n)
 		}
@@ -58,29 +58,29 @@ func (c *Set) partsOf(r *result.Result) map[string]string {
 	return values
 }
 
-// means returns the means over the seeds, and those of the differences from base.
-func (x *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result.SeedFigure {
-	own, other := x.measures(metrics), base.measures(metrics)
+// means returns the means over the seeds, and the mean differences from base.
+func (g *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result.SeedFigure {
+	own, other := g.values(metrics), base.values(metrics)
 	var out []result.SeedFigure
-	for _, m := range x.runs[x.Seeds[0]].Values(metrics) {
+	for _, m := range g.runs[g.Seeds[0]].Values(metrics) {
 		key := [2]string{m.Class, m.Metric}
 		var values, differences []float64
-		for _, s := range x.Seeds {
+		for _, s := range g.Seeds {
 			v, ok := own[s][key]
 			if !ok {
 				continue
 			}
 			values = append(values, v)
-			if b, ok := other[s][key]; ok && x != base {
+			if b, ok := other[s][key]; ok && g != base {
 				differences = append(differences, v-b)
 			}
 		}
 		if len(values) < 2 {
 			continue
 		}
-		f := result.SeedFigure{Class: m.Class, Metric: m.Metric, Mean: IntervalOver(x.Results(), values)}
+		f := result.SeedFigure{Class: m.Class, Metric: m.Metric, Mean: IntervalOver(g.Results(), values)}
 		if len(differences) > 1 {
-			d := IntervalOver(append(x.Results(), base.Results()...), differences)
+			d := IntervalOver(append(g.Results(), base.Results()...), differences)
 			f.Difference = &d
 		}
 		out = append(out, f)
@@ -88,12 +88,12 @@ func (x *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result
 	return out
 }
 
-// measures returns the numbers of the group's runs by seed, class and metric.
-func (x *SeedGroup) measures(metrics []result.Definition) map[string]map[[2]string]float64 {
+// values returns the values of the group's runs, by seed and then by class and metric.
+func (g *SeedGroup) values(metrics []result.Definition) map[string]map[[2]string]float64 {
 	all := map[string]map[[2]string]float64{}
-	for _, s := range x.Seeds {
+	for _, s := range g.Seeds {
 		all[s] = map[[2]string]float64{}
-		for _, m := range x.runs[s].Values(metrics) {
+		for _, m := range g.runs[s].Values(metrics) {
 			all[s][[2]string{m.Class, m.Metric}] = m.Value
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"interleave/reports/result"
 )
 
-// keptUp is the share of the arrivals that must end for a load to be carried: of 2,000 that
-// arrive by chance, a tenth less is more than four standard deviations.
-const keptUp = 0.9
+// minCompletedShare is the share of the arrivals that must complete for a load to count as sustained. Of 2,000
+// Poisson arrivals, a shortfall of 10% is more than four standard deviations.
+const minCompletedShare = 0.9
 
 // Overload is the reason why a run does not sustain its load.
 type Overload int
@@ -21,13 +21,13 @@ const (
 	GrowingBacklog          // it is unstable
 )
 
-// OverloadOf reports whether a run sustains its load, regardless of any metric.
+// OverloadOf returns the reason why a run does not sustain its load, or Sustained.
 func OverloadOf(r *result.Result) Overload {
 	rate, _ := strconv.ParseFloat(r.Setting("rate"), 64) // 0 in a closed loop
 	switch {
 	case r.Verdict.Failed():
 		return Failed
-	case CompletionRate(r) < keptUp*rate:
+	case CompletionRate(r) < minCompletedShare*rate:
 		return Saturated
 	case r.Unstable:
 		return GrowingBacklog

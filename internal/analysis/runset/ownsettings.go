@@ -9,11 +9,11 @@ import (
 	"interleave/reports/result"
 )
 
-// A protocol can have settings of its own: a system fixes some, and a design has the defaults under which
-// its authors run it. They are part of the protocol, so they do not divide a ranking as swept settings do.
-// Reports name them beside the protocol instead.
+// A protocol can have settings of its own: a system fixes some, and a design has the defaults under
+// which its authors run it. They are part of the protocol, so unlike swept settings they do not define
+// configurations. Reports name them beside the protocol instead.
 
-// Execution is empty for a result that has none.
+// Execution returns r.Execution, or an empty one if that is nil.
 func Execution(r *result.Result) *result.Execution { return cmp.Or(r.Execution, &result.Execution{}) }
 
 // IsSystem reports whether the run's protocol is a whole system, which has its own commit protocol.
@@ -35,24 +35,25 @@ const StoredProcedures = "stored procedures"
 
 // followsProtocol reports whether a setting differs between the runs only because its default depends
 // on the protocol.
-func (c *Set) followsProtocol(setting string) bool {
+func (s *Set) followsProtocol(setting string) bool {
 	switch setting {
 	case "logic", "leader-sync":
-		return slices.ContainsFunc(c.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
-			splits(setting, []string{"workload"}, c.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, c.Results)
+		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
+			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
 	case "admission": // it applies only to stored procedures
-		return c.followsProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, c.Results)
-	case "leaders": // under version 0.4.0, only the runs that this places differently have by-node
-		return !slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Setting(setting) != zones.Any && r.Setting(setting) != "by-node" }) &&
-			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, c.Results)
+		return s.followsProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
+	case "leaders": // version 0.4.0 stored by-node only in the runs whose placement it changed
+		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Setting(setting) != zones.Any && r.Setting(setting) != "by-node" }) &&
+			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)
 	default:
 		return false
 	}
 }
 
-// Qualifier is what follows the name of the run's protocol if only some protocols run stored procedures.
-func (c *Set) Qualifier(r *result.Result) string {
-	if c.mixesLogic && r.Setting("logic") == "node" {
+// Qualifier returns the suffix for the name of a protocol that runs stored procedures while others do
+// not, and otherwise "".
+func (s *Set) Qualifier(r *result.Result) string {
+	if s.mixesLogic && r.Setting("logic") == "node" {
 		return " (" + StoredProcedures + ")"
 	}
 	return ""

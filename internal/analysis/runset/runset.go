@@ -8,72 +8,73 @@ import (
 	"interleave/reports/result"
 )
 
-// Set is a set of results with the settings in which they differ.
+// Set is a group of results, with the settings that vary among them.
 type Set struct {
 	Results    []*result.Result
-	names      []string // settings, in order
-	Varying    []string // those that differ, without protocol, distribution and theta
-	Covarying  []string // those that change whenever one of vary does
-	VariesKeys bool     // keys are chosen by several distributions, or it is not known whether they are
+	names      []string // all settings, in order
+	Varying    []string // the settings that vary, except protocol, distribution and theta
+	Covarying  []string // further settings, which vary in step with one of Varying
+	VariesKeys bool     // the key distribution or its theta varies
 
 	mixesLogic bool // some protocols run stored procedures, by their own default, and others do not
 }
 
+// New determines which settings vary among the results.
 func New(results []*result.Result) *Set {
-	c := &Set{Results: results, names: result.SettingNames(results)}
-	c.VariesKeys = slices.ContainsFunc(results, func(r *result.Result) bool { return DistributionOf(r) != DistributionOf(results[0]) })
-	for _, n := range c.names {
+	s := &Set{Results: results, names: result.SettingNames(results)}
+	s.VariesKeys = slices.ContainsFunc(results, func(r *result.Result) bool { return DistributionOf(r) != DistributionOf(results[0]) })
+	for _, n := range s.names {
 		switch n {
 		case "protocol", "distribution", "theta":
 			continue
-		case "param": // each protocol has its own; they tell runs apart where one has several
-			if !c.tunes() {
+		case "param": // it counts as varying only if one protocol has several values
+			if !s.variesParams() {
 				continue
 			}
 		}
-		if _, one := c.Shared(n); !one && !c.DerivedDefault(n) && !c.followsProtocol(n) {
-			c.Varying = append(c.Varying, n)
+		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.followsProtocol(n) {
+			s.Varying = append(s.Varying, n)
 		}
 	}
-	c.together()
-	c.mixesLogic = c.followsProtocol("logic")
-	return c
+	s.findCovarying()
+	s.mixesLogic = s.followsProtocol("logic")
+	return s
 }
 
-// With returns a set of other results, usually a subset, that keeps the varying settings of c.
-func (c *Set) With(results []*result.Result) *Set {
-	subset := *c
+// With returns a set of other results, usually a subset, with the same varying settings.
+func (s *Set) With(results []*result.Result) *Set {
+	subset := *s
 	subset.Results = results
 	return &subset
 }
 
-// together moves settings from vary to along that change whenever another one does, as the
-// clients of each machine do with the machines. One of them is enough to tell runs apart.
-func (c *Set) together() {
+// findCovarying finds the settings that vary in step, such as the numbers of machines and of clients. One of
+// each group identifies a run, so it moves the others from Varying to Covarying.
+func (s *Set) findCovarying() {
 	var groups [][]string
-	for _, n := range c.Varying {
-		i := slices.IndexFunc(groups, func(g []string) bool { return c.inStep(g[0], n) })
+	for _, n := range s.Varying {
+		i := slices.IndexFunc(groups, func(g []string) bool { return s.inStep(g[0], n) })
 		if i < 0 {
 			groups = append(groups, []string{n})
 			continue
 		}
 		groups[i] = append(groups[i], n)
 	}
-	c.Varying = nil
+	s.Varying = nil
 	for _, g := range groups {
-		if i := slices.Index(g, "machines"); i > 0 { // which say more than what there is on each
+		if i := slices.Index(g, "machines"); i > 0 { // it is more informative than a number per machine
 			g[0], g[i] = g[i], g[0]
 		}
-		c.Varying = append(c.Varying, g[0])
-		c.Covarying = append(c.Covarying, g[1:]...)
+		s.Varying = append(s.Varying, g[0])
+		s.Covarying = append(s.Covarying, g[1:]...)
 	}
 }
 
-// inStep reports whether each value of a setting comes with one of another, and the other way
-// round. Of two values that may be chance, and both are named.
-func (c *Set) inStep(a, b string) bool {
+// inStep reports whether the values of two settings correspond one to one. With only two values that
+// may be a coincidence, so it requires three.
+func (s *Set) inStep(a, b string) bool {
 	to, from := map[string]string{}, map[string]string{}
-	for _, r := range c.Results {
+	for _, r := range s.Results {
 		x, y := r.Setting(a), r.Setting(b)
 		if old, ok := to[x]; ok && old != y {
 			return false
@@ -86,20 +87,20 @@ func (c *Set) inStep(a, b string) bool {
 	return len(to) > 2 && a != "seed" && b != "seed" && !parts.Is(a) && !parts.Is(b)
 }
 
-// Varies reports whether a setting tells the runs apart.
-func (c *Set) Varies(setting string) bool { return slices.Contains(c.Varying, setting) }
+// Varies reports whether a setting is in Varying.
+func (s *Set) Varies(setting string) bool { return slices.Contains(s.Varying, setting) }
 
-// DerivedDefault reports whether a setting differs between the runs only because its default depends
-// on others, as the length of a run does on its clients.
-func (c *Set) DerivedDefault(name string) bool {
+// DerivedDefault reports whether a setting differs between the runs only because its default depends on
+// other settings, as the number of requests does on the number of clients.
+func (s *Set) DerivedDefault(name string) bool {
 	return (name == "requests" || name == "warmup" || name == "extend") &&
-		!slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Command == "" || WasGiven(r, name) })
+		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || WasGiven(r, name) })
 }
 
-// tunes reports whether a protocol runs with different parameters.
-func (c *Set) tunes() bool {
+// variesParams reports whether a protocol runs with different parameters.
+func (s *Set) variesParams() bool {
 	params := map[string]string{}
-	for _, r := range c.Results {
+	for _, r := range s.Results {
 		p := r.Setting("protocol")
 		if old, ok := params[p]; ok && old != r.Setting("param") {
 			return true
@@ -109,11 +110,10 @@ func (c *Set) tunes() bool {
 	return false
 }
 
-// Shared returns what the setting is in all runs that have it, and whether it is one
-// thing. Those that have no use for a setting do not have it, and differ from the others
-// in another one, which tells them apart.
-func (c *Set) Shared(name string) (value string, one bool) {
-	for _, r := range c.Results {
+// Shared returns the value of a setting, and whether all runs that have the setting agree on it. A run
+// lacks a setting that does not apply to it, and then differs from the others in another setting.
+func (s *Set) Shared(name string) (value string, one bool) {
+	for _, r := range s.Results {
 		switch v := r.Setting(name); {
 		case v == "" || v == value:
 		case value == "":
@@ -125,38 +125,40 @@ func (c *Set) Shared(name string) (value string, one bool) {
 	return value, true
 }
 
-// Label is what tells the run from the others, as cells.
-func (c *Set) Label(r *result.Result) []string {
+// Label returns the table cells that identify a run: its protocol and its values of the varying
+// settings.
+func (s *Set) Label(r *result.Result) []string {
 	cells := []string{r.Setting("protocol")}
-	if c.VariesKeys {
+	if s.VariesKeys {
 		cells = append(cells, DistributionOf(r).String())
 	}
-	for _, n := range c.Varying {
+	for _, n := range s.Varying {
 		cells = append(cells, r.Setting(n))
 	}
 	return cells
 }
 
-func (c *Set) LabelHeads() []string {
+// LabelHeads returns the column headings for the cells of Label.
+func (s *Set) LabelHeads() []string {
 	heads := []string{"protocol"}
-	if c.VariesKeys {
+	if s.VariesKeys {
 		heads = append(heads, "distribution")
 	}
-	return append(heads, c.Varying...)
+	return append(heads, s.Varying...)
 }
 
-// Columns returns the names of the settings that tell the runs apart, each parameter under
-// its own name: the protocol first, the seed last.
-func (c *Set) Columns() []string {
+// Columns returns the CSV columns that identify a run: the protocol, each varying setting or parameter
+// under its own name, and the seed.
+func (s *Set) Columns() []string {
 	columns := []string{"protocol"}
 	add := func(name string) {
-		if _, one := c.Shared(name); !one && !slices.Contains(columns, name) && name != "seed" {
+		if _, one := s.Shared(name); !one && !slices.Contains(columns, name) && name != "seed" {
 			columns = append(columns, name)
 		}
 	}
-	for _, n := range c.names {
+	for _, n := range s.names {
 		var params []string
-		for _, r := range c.Results {
+		for _, r := range s.Results {
 			params = append(params, r.Params(n)...)
 		}
 		slices.Sort(params)
@@ -171,11 +173,11 @@ func (c *Set) Columns() []string {
 }
 
 // Simulated returns the results that have server-side metrics.
-func (c *Set) Simulated() []*result.Result {
-	return slices.DeleteFunc(slices.Clone(c.Results), func(r *result.Result) bool { return r.Measured != nil })
+func (s *Set) Simulated() []*result.Result {
+	return slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Measured != nil })
 }
 
-// splits reports whether two runs that are alike in the settings apart differ in n.
+// splits reports whether two runs that agree on the settings apart differ in the setting n.
 func splits(n string, apart []string, runs []*result.Result) bool {
 	value := map[string]string{}
 	for _, r := range runs {
@@ -188,8 +190,8 @@ func splits(n string, apart []string, runs []*result.Result) bool {
 	return false
 }
 
-// Distinguishing returns those of the settings that it takes to tell the runs of each side
-// apart, the first that do.
+// Distinguishing returns the settings that are needed to distinguish the runs within each side. It
+// prefers those that come first in names.
 func Distinguishing(names []string, sides ...[]*result.Result) []string {
 	var apart []string
 	for _, n := range names {
@@ -200,7 +202,7 @@ func Distinguishing(names []string, sides ...[]*result.Result) []string {
 	return apart
 }
 
-// Key is the run's value of each of the settings but one.
+// Key joins the run's values of the settings, except the one named but, into a map key.
 func Key(r *result.Result, settings []string, but string) string {
 	var b strings.Builder
 	for _, n := range settings {
@@ -211,6 +213,7 @@ func Key(r *result.Result, settings []string, but string) string {
 	return b.String()
 }
 
+// Protocols returns the distinct protocols of the results, in order of appearance.
 func Protocols(results []*result.Result) (names []string) {
 	for _, r := range results {
 		if name := r.Setting("protocol"); !slices.Contains(names, name) {
@@ -220,7 +223,7 @@ func Protocols(results []*result.Result) (names []string) {
 	return names
 }
 
-// AnomalousUpperBound reports whether the run is an upper bound with anomalies.
+// AnomalousUpperBound reports whether the run guarantees no isolation, and has anomalies.
 func AnomalousUpperBound(r *result.Result) bool {
 	return r.UpperBound() && len(r.Isolation.Anomalies) > 0
 }

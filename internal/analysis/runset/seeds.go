@@ -10,26 +10,27 @@ import (
 	"interleave/reports/result"
 )
 
-// SeedGroup is the runs that differ in nothing but their seed.
+// SeedGroup is a group of runs that differ only in their seeds.
 type SeedGroup struct {
-	Label  []string
-	others string // the label without the protocol and its parts
-	runs   map[string]*result.Result
-	Seeds  []string // in order
+	Label      []string
+	conditions string // see Set.conditions
+	runs       map[string]*result.Result
+	Seeds      []string // in order
 }
 
-func (c *Set) SeedGroups() []SeedGroup {
+// SeedGroups groups the runs that differ only in their seeds, in order of appearance.
+func (s *Set) SeedGroups() []SeedGroup {
 	var groups []SeedGroup
 	at := map[string]int{}
-	heads := c.LabelHeads()
-	for _, r := range c.Results {
-		label := Without(c.Label(r), heads, "seed")
+	heads := s.LabelHeads()
+	for _, r := range s.Results {
+		label := Without(s.Label(r), heads, "seed")
 		key := strings.Join(label, "\x00")
 		i, ok := at[key]
 		if !ok {
 			i = len(groups)
 			at[key] = i
-			groups = append(groups, SeedGroup{Label: label, others: c.conditions(r), runs: map[string]*result.Result{}})
+			groups = append(groups, SeedGroup{Label: label, conditions: s.conditions(r), runs: map[string]*result.Result{}})
 		}
 		seed := r.Setting("seed")
 		if groups[i].runs[seed] == nil {
@@ -40,13 +41,14 @@ func (c *Set) SeedGroups() []SeedGroup {
 	return groups
 }
 
-// conditions is equal for the runs between which paired differences are taken.
-func (c *Set) conditions(r *result.Result) string {
+// conditions returns a key that is equal for runs that differ only in their protocol, parts and seed.
+// Paired differences are taken between such runs.
+func (s *Set) conditions(r *result.Result) string {
 	key := ""
-	if c.VariesKeys {
+	if s.VariesKeys {
 		key = DistributionOf(r).String()
 	}
-	for _, n := range c.Varying {
+	for _, n := range s.Varying {
 		if n != "seed" && !parts.Is(n) {
 			key += "\x00" + r.Setting(n)
 		}
@@ -54,7 +56,7 @@ func (c *Set) conditions(r *result.Result) string {
 	return key
 }
 
-// Without returns the cells whose head is not name.
+// Without returns the cells without the one in the column called name.
 func Without(cells, heads []string, name string) []string {
 	var out []string
 	for i, c := range cells {
@@ -65,47 +67,49 @@ func Without(cells, heads []string, name string) []string {
 	return out
 }
 
-// BaseGroup returns the first group with the settings of x but for the protocol and its parts.
-func BaseGroup(groups []SeedGroup, x *SeedGroup) *SeedGroup {
+// BaseGroup returns the first group that differs from x at most in its protocol and parts.
+func BaseGroup(groups []SeedGroup, g *SeedGroup) *SeedGroup {
 	for i := range groups {
-		if groups[i].others == x.others {
+		if groups[i].conditions == g.conditions {
 			return &groups[i]
 		}
 	}
-	return x
+	return g
 }
 
-// Results are the group's runs in the order of their seeds.
-func (x *SeedGroup) Results() []*result.Result {
+// Results returns the group's runs, in the order of Seeds.
+func (g *SeedGroup) Results() []*result.Result {
 	var all []*result.Result
-	for _, s := range x.Seeds {
-		all = append(all, x.runs[s])
+	for _, s := range g.Seeds {
+		all = append(all, g.runs[s])
 	}
 	return all
 }
 
-func (x *SeedGroup) Interval(of func(*result.Result) float64) result.Interval {
-	values := make([]float64, len(x.Seeds))
-	for i, s := range x.Seeds {
-		values[i] = of(x.runs[s])
+// Interval returns the mean of a value over the seeds, with its confidence interval.
+func (g *SeedGroup) Interval(of func(*result.Result) float64) result.Interval {
+	values := make([]float64, len(g.Seeds))
+	for i, s := range g.Seeds {
+		values[i] = of(g.runs[s])
 	}
-	return IntervalOver(x.Results(), values)
+	return IntervalOver(g.Results(), values)
 }
 
 // Difference returns the difference in throughput from base, paired by seed. ok is false if the groups
 // have fewer than two seeds in common.
-func (x *SeedGroup) Difference(base *SeedGroup) (i result.Interval, ok bool) {
+func (g *SeedGroup) Difference(base *SeedGroup) (i result.Interval, ok bool) {
 	var d []float64
-	for _, s := range x.Seeds {
+	for _, s := range g.Seeds {
 		if b, ok := base.runs[s]; ok {
-			d = append(d, x.runs[s].Throughput-b.Throughput)
+			d = append(d, g.runs[s].Throughput-b.Throughput)
 		}
 	}
-	return IntervalOver(append(x.Results(), base.Results()...), d), len(d) > 1
+	return IntervalOver(append(g.Results(), base.Results()...), d), len(d) > 1
 }
 
-// IntervalOver is intervalOf for values of runs that differ in their seeds. Runs that are all
-// too short are wrong in the same way, so that how little they differ says nothing.
+// IntervalOver returns the mean of values from runs that differ in their seeds, with its 95% confidence
+// interval. There is no interval if the runs are not in steady state: they then share a bias, which the
+// variation between them does not show.
 func IntervalOver(runs []*result.Result, values []float64) result.Interval {
 	i := result.Interval(stats.Mean95(values))
 	if NotSteady(runs) {
@@ -138,7 +142,8 @@ func FirstCollapsed(runs []*result.Result) *result.Result {
 	return nil
 }
 
-// Seeds lists the seeds in order, three or more that follow each other as a range: 1..5.
+// Seeds lists the seeds of the runs in ascending order. Three or more consecutive ones form a range:
+// 1..5.
 func Seeds(runs []*result.Result, separator string) string {
 	var seeds []uint64
 	for _, r := range runs {

@@ -45,8 +45,8 @@ func ValueOf(r *result.Result, setting string) Value {
 // Zipfian reports whether the value is a Zipfian distribution, which its theta identifies.
 func (v Value) Zipfian() bool { return v.Keys.Name == "zipfian" && v.Keys.Theta != "" }
 
-// Position is a setting's value, split before a final number or duration: "zipfian " and "0.8".
-// Values with the same prefix lie on one scale.
+// Position places a value on a numeric scale. It splits the value before a final number or duration:
+// "zipfian " and "0.8". Values with the same prefix lie on one scale. Number is "" for a value on none.
 type Position struct {
 	Prefix, Number string
 	Magnitude      float64

@@ -19,35 +19,35 @@ var findingHeadings = map[regress.FindingKind]string{
 type findingText struct {
 	kind    regress.FindingKind
 	run     string // the name of the run
-	what    string // follows the name
+	what    string // the description that follows the name
 	sized   string // what, with the size of each change; "" if what includes it
-	why     string // further lines
+	why     string // lines that explain the finding
 	command string
 }
 
 func (f *findingText) heading() string { return findingHeadings[f.kind] }
 
 // describeFindings puts findings into words.
-func describeFindings(c *regress.Report, findings ...[]regress.Finding) (texts []findingText) {
+func describeFindings(rep *regress.Report, findings ...[]regress.Finding) (texts []findingText) {
 	for _, f := range slices.Concat(findings...) {
 		var run *result.Result
 		if f.Runs != nil {
 			run = f.Runs[0]
 		}
-		t := findingText{kind: f.Kind, run: runName(&c.Naming, run), command: f.Command}
+		t := findingText{kind: f.Kind, run: runName(&rep.Naming, run), command: f.Command}
 		switch f.Kind {
 		case regress.Regressed:
-			t.what = ": " + listFigures(f.Changes, func(f *regress.Change) string { return f.Name })
-			t.sized, t.why = ": "+listFigures(f.Changes, sizedChange), causeText(f.Cause)
+			t.what = ": " + listChanges(f.Changes, func(c *regress.Change) string { return c.Name })
+			t.sized, t.why = ": "+listChanges(f.Changes, sizedChange), causeText(f.Cause)
 		case regress.LargeLoss:
-			t.what = ": " + listFigures(f.Changes, sizedChange)
-			t.why = strings.TrimSpace(remedy(c, f.Changes) + "\n" + causeText(f.Cause))
+			t.what = ": " + listChanges(f.Changes, sizedChange)
+			t.why = strings.TrimSpace(remedy(rep, f.Changes) + "\n" + causeText(f.Cause))
 		case regress.NewlyFailed:
 			t.what = ": " + label.Failure(run)
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:
-			t.what = ": " + Speed(c.Speed)
+			t.what = ": " + Speed(rep.Speed)
 		}
 		texts = append(texts, t)
 	}
@@ -56,9 +56,9 @@ func describeFindings(c *regress.Report, findings ...[]regress.Finding) (texts [
 
 // allMissing describes the runs that only the old results have. A comparison with part of a baseline
 // has many of them, so several share one line.
-func allMissing(c *regress.Report) []findingText {
+func allMissing(rep *regress.Report) []findingText {
 	const named = 3
-	missing := describeFindings(c, c.Missing)
+	missing := describeFindings(rep, rep.Missing)
 	if len(missing) < 2 {
 		return missing
 	}
@@ -91,15 +91,15 @@ func causeText(c *regress.Cause) string {
 }
 
 // FindingLines returns a line for each regression, failure and missing run.
-func FindingLines(c *regress.Report) []string {
-	return oneLineEach(append(describeFindings(c, c.Findings), allMissing(c)...))
+func FindingLines(rep *regress.Report) []string {
+	return oneLineEach(append(describeFindings(rep, rep.Findings), allMissing(rep)...))
 }
 
 // UnconfirmedLines returns a line for each loss that is not confirmed. Those that make the comparison
 // inconclusive come first.
-func UnconfirmedLines(c *regress.Report) []string {
-	lines := oneLineEach(describeFindings(c, c.Unconfirmed))
-	if possible := possibleLosses(c); possible != "" {
+func UnconfirmedLines(rep *regress.Report) []string {
+	lines := oneLineEach(describeFindings(rep, rep.Unconfirmed))
+	if possible := possibleLosses(rep); possible != "" {
 		lines = append(lines, possible)
 	}
 	return lines

@@ -39,16 +39,15 @@ type junitFailure struct {
 	Text    string `xml:",chardata"`
 }
 
-// JUnit returns the comparison as the JUnit XML that CI systems read: a test case for each
-// run, those that differ in their seeds alone as one. With exact, a run also fails when it is
-// not the same event by event. An inconclusive run is an error. Times and the host name are
+// JUnit returns the report as JUnit XML, with a test case for each configuration. With exact, a test
+// case also fails if a digest differs. An inconclusive one is an error. Times and the host name are
 // constants, so the output is deterministic.
-func JUnit(c *regress.Report, exact bool) (string, error) {
-	suite := junitSuite{Name: "simulate compare", Tests: len(c.Runs), Timestamp: "1970-01-01T00:00:00", Hostname: "localhost"}
-	suite.Stdout = possibleLosses(c)
-	failures, doubts := describeFindings(c, c.Findings, c.Missing), describeFindings(c, c.Unconfirmed)
-	for _, run := range c.Runs {
-		name, failureType := runName(&c.Naming, run), ""
+func JUnit(rep *regress.Report, exact bool) (string, error) {
+	suite := junitSuite{Name: "simulate compare", Tests: len(rep.Runs), Timestamp: "1970-01-01T00:00:00", Hostname: "localhost"}
+	suite.Stdout = possibleLosses(rep)
+	failures, doubts := describeFindings(rep, rep.Findings, rep.Missing), describeFindings(rep, rep.Unconfirmed)
+	for _, run := range rep.Runs {
+		name, failureType := runName(&rep.Naming, run), ""
 		var messages, commands []string
 		for _, f := range failures {
 			if f.run == name {
@@ -56,10 +55,10 @@ func JUnit(c *regress.Report, exact bool) (string, error) {
 				messages, commands = append(messages, f.heading()+f.what), append(commands, strings.TrimSpace(f.why+"\nreproduce: "+f.command))
 			}
 		}
-		if exact && slices.ContainsFunc(c.Changed, func(r regress.ChangedConfiguration) bool { return runName(&c.Naming, r.New[0]) == name }) {
+		if exact && slices.ContainsFunc(rep.Changed, func(r regress.ChangedConfiguration) bool { return runName(&rep.Naming, r.New[0]) == name }) {
 			messages = append(messages, "digest differs from the baseline")
 		}
-		test := junitCase{Class: "compare", Name: runID(&c.Naming, run)}
+		test := junitCase{Class: "compare", Name: runID(&rep.Naming, run)}
 		if messages != nil {
 			test.Failure = &junitFailure{strings.Join(messages, "; "), cmp.Or(failureType, "DIFFERENT"), strings.Join(commands, "\n")}
 			suite.Failures++

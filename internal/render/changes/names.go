@@ -68,10 +68,10 @@ func transition(s *regress.SettingChange) string {
 }
 
 // Settings lists the settings that differ between the sides, or returns "".
-func Settings(c *regress.Report) string {
+func Settings(rep *regress.Report) string {
 	edits := map[regress.FileEdit]string{regress.FileAdded: "added", regress.FileRemoved: "removed", regress.FileChanged: "changed"}
 	var items []string
-	for _, s := range c.Settings {
+	for _, s := range rep.Settings {
 		text := s.Setting + " " + transition(&s)
 		if s.Edit != regress.NotAFile {
 			text = "file " + input.Printable(s.File) + " " + edits[s.Edit]
@@ -90,7 +90,7 @@ func SeedMismatch(e *regress.SeedMismatchError) string {
 		runName(e.Naming, e.New[0]), runset.Seeds(e.Old, ", "), runset.Seeds(e.New, ", "))
 }
 
-// ofSeeds says which seeds the runs have.
+// ofSeeds lists the seeds of the runs, as a suffix for their name.
 func ofSeeds(runs []*result.Result) string {
 	if len(runs) == 1 {
 		return ", seed " + runs[0].Setting("seed")

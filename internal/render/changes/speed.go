@@ -5,7 +5,7 @@ import (
 	"interleave/internal/base/units"
 )
 
-// Speed says what has become of the programs' speed.
+// Speed describes the change in CPU time between two programs.
 func Speed(s *regress.Speed) string {
 	text := units.Digits(s.Factor) + "× the CPU time, " + units.Time(int64(s.Old)) + " → " + units.Time(int64(s.New))
 	between := " (99% CI "

@@ -23,10 +23,10 @@ var assessments = map[regress.Assessment]string{
 }
 
 // changeTable has a line with the name of each changed configuration, and a row for each of its metrics.
-func changeTable(c *regress.Report, style layout.Styler) *layout.Table {
+func changeTable(rep *regress.Report, style layout.Styler) *layout.Table {
 	t := &layout.Table{Heads: []string{"metric", "baseline", "new", "change", prose.CIHead, "assessment"}, Names: 1, Prose: 1}
-	for _, run := range c.Changed {
-		t.Add(runName(&c.Naming, run.New[0]))
+	for _, run := range rep.Changed {
+		t.Add(runName(&rep.Naming, run.New[0]))
 		for i := range run.Changes {
 			t.Add(changeCells(&run.Changes[i], style)...)
 		}
@@ -35,47 +35,47 @@ func changeTable(c *regress.Report, style layout.Styler) *layout.Table {
 }
 
 // changeCells returns the row of a metric.
-func changeCells(f *regress.Change, style layout.Styler) []string {
-	name, verdict := layout.NoBreak+layout.NoBreak+f.Name, assessments[f.Assessment] // indented below the name of the run
-	if f.Assessment == regress.Regression {
+func changeCells(c *regress.Change, style layout.Styler) []string {
+	name, verdict := layout.NoBreak+layout.NoBreak+c.Name, assessments[c.Assessment] // indented below the name of the run
+	if c.Assessment == regress.Regression {
 		verdict = style.Bad(verdict)
-	} else if f.Assessment == regress.Improvement {
+	} else if c.Assessment == regress.Improvement {
 		verdict = style.Good(verdict)
 	}
-	if f.Seeds == 0 {
+	if c.Seeds == 0 {
 		return []string{name, "–", "–", "–", "–", verdict}
 	}
 	half := "–"
-	if f.DF > 0 {
-		half = "±" + formatChange(f, f.HalfWidth())
+	if c.DF > 0 {
+		half = "±" + formatChange(c, c.HalfWidth())
 	}
-	return []string{name, f.Format(f.Old), f.Format(f.New), signedChange(f), half, verdict}
+	return []string{name, c.Format(c.Old), c.Format(c.New), signedChange(c), half, verdict}
 }
 
 // formatChange formats the size of a change: in percentage points for a share, and otherwise relative to
 // the old value, unless that is 0.
-func formatChange(f *regress.Change, x float64) string {
+func formatChange(c *regress.Change, x float64) string {
 	switch {
-	case f.Share:
+	case c.Share:
 		return units.Points(x)
-	case f.Scale == 0:
-		return f.Format(x)
+	case c.Scale == 0:
+		return c.Format(x)
 	default:
-		return units.Share(x / f.Scale)
+		return units.Share(x / c.Scale)
 	}
 }
 
-func signedChange(f *regress.Change) string {
-	return units.Signed(f.Difference, formatChange(f, math.Abs(f.Difference)))
+func signedChange(c *regress.Change) string {
+	return units.Signed(c.Difference, formatChange(c, math.Abs(c.Difference)))
 }
 
-// sizedChange is the metric's name with its change.
-func sizedChange(f *regress.Change) string { return f.Name + " " + prose.Unbroken(signedChange(f)) }
+// sizedChange returns the name of a metric with its change.
+func sizedChange(c *regress.Change) string { return c.Name + " " + prose.Unbroken(signedChange(c)) }
 
-func listFigures(figures []*regress.Change, text func(*regress.Change) string) string {
+func listChanges(changes []*regress.Change, text func(*regress.Change) string) string {
 	var all []string
-	for _, f := range figures {
-		all = append(all, text(f))
+	for _, c := range changes {
+		all = append(all, text(c))
 	}
 	return strings.Join(all, ", ")
 }

@@ -13,28 +13,28 @@ import (
 )
 
 // availability has a row for each run with faults.
-func (c runTables) availability() string {
-	g := c.Table(append([]string{"outages"}, runtext.AvailabilityHeads(runtext.AvailabilityMetrics())...)...)
-	for _, r := range c.Results {
+func (t runTables) availability() string {
+	g := t.Table(append([]string{"outages"}, runtext.AvailabilityHeads(runtext.AvailabilityMetrics())...)...)
+	for _, r := range t.Results {
 		if r.Faulted() {
-			g.Add(slices.Concat(c.Label(r), []string{strconv.Itoa(len(r.Availability.Outages))}, runtext.AvailabilityCells([]*result.Result{r}, runtext.AvailabilityMetrics()...))...)
+			g.Add(slices.Concat(t.Label(r), []string{strconv.Itoa(len(r.Availability.Outages))}, runtext.AvailabilityCells([]*result.Result{r}, runtext.AvailabilityMetrics()...))...)
 		}
 	}
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return c.Titled("Availability", g, "Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as starved.")
+	return t.Titled("Availability", g, "Runs with faults have no confidence intervals of their own. Requests that wait out an outage count as starved.")
 }
 
 // faultEvents lists the faults and leader changes of each run, in order of time.
-func (c runTables) faultEvents() string {
+func (t runTables) faultEvents() string {
 	type row struct {
 		from, to int64
 		event    string
 	}
-	g := c.Table("start", "duration", "event")
+	g := t.Table("start", "duration", "event")
 	g.Prose = 1
-	for _, r := range c.Results {
+	for _, r := range t.Results {
 		if !r.Faulted() {
 			continue
 		}
@@ -50,19 +50,19 @@ func (c runTables) faultEvents() string {
 		}
 		slices.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.from, y.from) })
 		for _, e := range rows {
-			g.Add(append(c.Label(r), units.Time(e.from), units.Time(e.to-e.from), e.event)...)
+			g.Add(append(t.Label(r), units.Time(e.from), units.Time(e.to-e.from), e.event)...)
 		}
 		if loss := r.Availability.LastingLoss; loss != nil {
-			g.Add(append(c.Label(r), "", "", runtext.LastingLoss(loss))...)
+			g.Add(append(t.Label(r), "", "", runtext.LastingLoss(loss))...)
 		}
 	}
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return c.Titled("Faults and failovers", g)
+	return t.Titled("Faults and failovers", g)
 }
 
-// faultLabel is the name, with the resolved targets if they add to it.
+// faultLabel returns the name of a fault, with its resolved targets unless the name includes them.
 func faultLabel(f *result.Fault) string {
 	if strings.HasSuffix(f.Name, ":"+f.Targets) {
 		return f.Name
@@ -70,14 +70,14 @@ func faultLabel(f *result.Fault) string {
 	return f.Name + " (" + f.Targets + ")"
 }
 
-// leaders shows what came of faults, where leaders were lost.
-func (c runTables) leaders() string {
-	if !slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Resources.Elections > 0 || r.Resources.LeaderlessNS > 0 }) {
+// elections shows the elections and the time without a leader.
+func (t runTables) elections() string {
+	if !slices.ContainsFunc(t.Results, func(r *result.Result) bool { return r.Resources.Elections > 0 || r.Resources.LeaderlessNS > 0 }) {
 		return ""
 	}
-	g := c.Table("elections", "leaderless time")
-	for _, r := range c.Results {
-		g.Add(append(c.Label(r), units.Count(r.Resources.Elections), units.Time(r.Resources.LeaderlessNS))...)
+	g := t.Table("elections", "leaderless time")
+	for _, r := range t.Results {
+		g.Add(append(t.Label(r), units.Count(r.Resources.Elections), units.Time(r.Resources.LeaderlessNS))...)
 	}
-	return c.Titled("Leader elections", g, "leaderless time: summed over all shards")
+	return t.Titled("Leader elections", g, "leaderless time: summed over all shards")
 }

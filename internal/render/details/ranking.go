@@ -12,50 +12,51 @@ import (
 	"interleave/internal/render/runtext"
 )
 
-// rankingTable has the value of every protocol in every scene, for a ranking that is not the default.
-func rankingTable(a *rank.Comparison, p prose.Printer) string {
-	if a.By.Default() {
+// rankingTable shows the value of every variant in every configuration, unless the ranking is by
+// throughput.
+func rankingTable(c *rank.Comparison, p prose.Printer) string {
+	if c.By.Default() {
 		return ""
 	}
-	g := runtext.LabelledTable(append([]string{"protocol"}, a.Swept...), a.By.Metric().String(), prose.CIHead, "rank")
-	for i := range a.Configurations {
-		s := &a.Configurations[i]
-		best := s.Best()
-		for j, c := range s.InRankOrder() {
+	g := runtext.LabelledTable(append([]string{"protocol"}, c.Swept...), c.By.Metric().String(), prose.CIHead, "rank")
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		best := conf.Best()
+		for j, v := range conf.InRankOrder() {
 			half, place := "–", strconv.Itoa(j+1)
-			if c.Value.Known() {
-				half = "±" + ranktext.FormatCell(a.By, c.Value.Half)
+			if v.Value.Known() {
+				half = "±" + ranktext.FormatCell(c.By, v.Value.Half)
 			}
 			switch {
-			case !c.Ranked():
-				place = ranktext.ExclusionText(&c)
-			case !c.Serializable():
+			case !v.Ranked():
+				place = ranktext.ExclusionText(&v)
+			case !v.Serializable():
 				place = "weaker"
-			case c.Name == best:
+			case v.Name == best:
 				place = p.Style.Good("best")
 			}
-			g.Add(slices.Concat([]string{c.Name}, s.Texts(), []string{ranktext.ValueText(&c), half, place})...)
+			g.Add(slices.Concat([]string{v.Name}, conf.Texts(), []string{ranktext.ValueText(&v), half, place})...)
 		}
 	}
 	notes := []string{"best: statistically significant lead; weaker: " + ranktext.WeakerHeading}
-	for _, note := range ranktext.Caveats(a) {
+	for _, note := range ranktext.Caveats(c) {
 		notes = append(notes, strings.ReplaceAll(note, "`", ""))
 	}
-	return p.Titled(ranktext.RankedBy(a.By), g, notes...)
+	return p.Titled(ranktext.RankedBy(c.By), g, notes...)
 }
 
 // crossoverTable lists every crossover.
-func crossoverTable(a *rank.Comparison, p prose.Printer) string {
+func crossoverTable(c *rank.Comparison, p prose.Printer) string {
 	g := &layout.Table{Heads: []string{"protocol", "overtakes", "confirmed", "between"}, Names: 3, Prose: 1}
-	for _, c := range a.Crossovers() {
+	for _, x := range c.Crossovers() {
 		confirmed := "yes"
-		if c.Tentative {
+		if x.Tentative {
 			confirmed = "no"
 		}
-		g.Add(c.Winner, c.Overtaken, confirmed, ranktext.Bracket(a, &c))
+		g.Add(x.Winner, x.Overtaken, confirmed, ranktext.Bracket(c, &x))
 	}
 	if len(g.Rows) == 0 {
 		return ""
 	}
-	return p.Titled("Crossovers in "+a.By.Metric().Title(), g, "confirmed: significant after correcting for the number of values compared")
+	return p.Titled("Crossovers in "+c.By.Metric().Title(), g, "confirmed: significant after correcting for the number of values compared")
 }

@@ -14,16 +14,16 @@ import (
 )
 
 // classTable has a row for each class of each run for which cells returns any.
-func (c runTables) classTable(heads []string, cells func(*result.Result, *result.Class) []string) *layout.Table {
-	several := slices.ContainsFunc(c.Results, func(r *result.Result) bool { return len(r.Classes) > 1 })
-	g := c.Table(heads...)
+func (t runTables) classTable(heads []string, cells func(*result.Result, *result.Class) []string) *layout.Table {
+	several := slices.ContainsFunc(t.Results, func(r *result.Result) bool { return len(r.Classes) > 1 })
+	g := t.Table(heads...)
 	if several {
 		g.Heads = slices.Insert(g.Heads, g.Names, "class")
 		g.Names++
 	}
-	for _, r := range c.Results {
+	for _, r := range t.Results {
 		for i := range r.Classes {
-			label := c.Label(r)
+			label := t.Label(r)
 			if several {
 				label = append(label, r.Classes[i].Name)
 			}
@@ -36,13 +36,13 @@ func (c runTables) classTable(heads []string, cells func(*result.Result, *result
 }
 
 // starvationTable has the threshold, the starved requests and their time by cause.
-func (c runTables) starvationTable() string {
-	if !slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+func (t runTables) starvationTable() string {
+	if !slices.ContainsFunc(t.Results, func(r *result.Result) bool {
 		return r.StarvedCount > 0 || r.Starvation != nil && r.Starvation.ByAttempts > 0
 	}) {
 		return ""
 	}
-	g := c.classTable([]string{"threshold", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
+	g := t.classTable([]string{"threshold", "starved", "lock wait", "retries", "other", "over attempt limit"}, func(r *result.Result, k *result.Class) []string {
 		s := k.Starvation
 		if s == nil || s.Threshold == nil {
 			return []string{runtext.AttemptLimit(r), units.Count(k.Starved), "–", "–", "–", "–"}
@@ -55,18 +55,18 @@ func (c runTables) starvationTable() string {
 		"retries: aborted attempts and backoff, including short, repeated lock waits",
 		"over attempt limit: requests with more than --starvation-attempts attempts",
 	}
-	for _, r := range c.Results {
+	for _, r := range t.Results {
 		if r.Overloaded {
-			notes = append(notes, "overloaded (most requests starved): "+c.Name(r))
+			notes = append(notes, "overloaded (most requests starved): "+t.Name(r))
 		}
 	}
-	return c.Titled("Starvation", g, notes...)
+	return t.Titled("Starvation", g, notes...)
 }
 
-// starvedAborts shows how exposed to conflicts the classes are that starve through aborts.
-func (c runTables) starvedAborts() string {
+// starvedAborts shows the exposure to conflicts of the classes that starve through repeated aborts.
+func (t runTables) starvedAborts() string {
 	notes := []string{opsNote, "concurrent commits: transactions that commit during an average attempt"}
-	g := c.classTable([]string{"ops per txn", "attempt duration", "concurrent commits", "abort reasons"}, func(r *result.Result, k *result.Class) []string {
+	g := t.classTable([]string{"ops per txn", "attempt duration", "concurrent commits", "abort reasons"}, func(r *result.Result, k *result.Class) []string {
 		if runtext.StarvingReason(k) == "" {
 			return nil
 		}
@@ -75,7 +75,7 @@ func (c runTables) starvedAborts() string {
 			reasons = append(reasons, reason+layout.NoBreak+units.Share(stats.Ratio(k.StarvedAborts[reason], tally.Sum(k.StarvedAborts))))
 		}
 		if hints := runtext.StarvationHints(r, k); hints != nil {
-			notes = append(notes, c.ClassName(r, k)+": "+strings.Join(hints, " "))
+			notes = append(notes, t.ClassName(r, k)+": "+strings.Join(hints, " "))
 		}
 		return []string{prose.OrDash(k.Committed, units.Digits(k.OpsMean)), units.Time(k.AttemptMean), units.Digits(r.Throughput * float64(k.AttemptMean) / 1e9), strings.Join(reasons, ", ")}
 	})
@@ -83,13 +83,13 @@ func (c runTables) starvedAborts() string {
 		return ""
 	}
 	g.Prose = 1
-	return c.Titled("Starvation caused by repeated aborts", g, notes...)
+	return t.Titled("Starvation caused by repeated aborts", g, notes...)
 }
 
 // slowestStarved shows each run's slowest starved request, and the command that traces it.
-func (c runTables) slowestStarved() string {
+func (t runTables) slowestStarved() string {
 	var commands strings.Builder
-	g := c.classTable([]string{"request", "attempts", "elapsed", "outcome", "last abort"}, func(r *result.Result, k *result.Class) []string {
+	g := t.classTable([]string{"request", "attempts", "elapsed", "outcome", "last abort"}, func(r *result.Result, k *result.Class) []string {
 		if len(r.StarvedBy) == 0 || r.StarvedBy[0].Class != k.Name {
 			return nil
 		}
@@ -103,5 +103,5 @@ func (c runTables) slowestStarved() string {
 		return ""
 	}
 	g.Prose = 2
-	return c.Titled("Slowest starved request", g) + commands.String()
+	return t.Titled("Slowest starved request", g) + commands.String()
 }

@@ -11,16 +11,16 @@ import (
 	"interleave/reports/result"
 )
 
-// benchmarked are the figures of a line in Go's benchmark format. benchstat reads the unit
-// ns as a time.
+// benchmarked are the metrics of a line in Go's benchmark format. benchstat reads the unit ns as a
+// time.
 var benchmarked = []struct {
 	unit string
 	*result.Definition
 }{{"commits/s", &result.ThroughputMetric}, {"mean-ns", &result.MeanLatencyMetric}, {"p99-ns", &result.P99Metric}, {"aborts/attempt", &result.AbortRateMetric}}
 
-// WriteBenchmark writes a line for each result in Go's benchmark format (proposal 14313),
-// which benchstat and others read. Its name has the protocol and the settings that the
-// results differ in, but not the seed: runs of several seeds are samples of one benchmark.
+// WriteBenchmark writes a line for each result in Go's benchmark format (proposal 14313), which
+// benchstat reads. The benchmark's name has the protocol and the varying settings except the seed, so
+// runs with different seeds are samples of one benchmark.
 func WriteBenchmark(w io.Writer, results []*result.Result) error {
 	var b strings.Builder
 	for _, f := range benchmarked {
@@ -39,7 +39,7 @@ func WriteBenchmark(w io.Writer, results []*result.Result) error {
 		fmt.Fprintf(&b, " %d", max(r.Committed, 1))
 		for _, f := range benchmarked {
 			if f.Definition != &result.ThroughputMetric && r.Committed == 0 {
-				continue // there is none
+				continue // undefined without commits
 			}
 			b.WriteString(" " + prose.Exact(f.Value(r, metric.All)) + " " + f.unit)
 		}
@@ -49,7 +49,7 @@ func WriteBenchmark(w io.Writer, results []*result.Result) error {
 	return err
 }
 
-// benchmarkName returns a value without the signs that end a part of a benchmark's name.
+// benchmarkName removes the characters that would end a component of a benchmark's name.
 func benchmarkName(value string) string {
 	return strings.NewReplacer(" ", "", "/", "_", "\n", "").Replace(prose.OrNone(value))
 }

@@ -13,14 +13,13 @@ import (
 
 // The kinds of a row of WriteCSV.
 const (
-	rowRun        = "run"        // a figure of one run
+	rowRun        = "run"        // a metric of one run
 	rowMean       = "mean"       // its mean over the seeds
-	rowDifference = "difference" // the mean of its differences from the first protocol, seed by seed
+	rowDifference = "difference" // its mean difference from the first protocol, paired by seed
 )
 
-// WriteCSV writes a row for each figure: of every run, of each of its transaction classes,
-// and over the seeds where there are several. A row begins with the settings that differ
-// between the runs, and with protocol and seed in any case.
+// WriteCSV writes a row for each metric of each run and transaction class, and for the means over
+// seeds. A row begins with the protocol, the settings that vary, and the seed.
 func WriteCSV(w io.Writer, results []*result.Result) error {
 	out := safecsv.NewWriter(w)
 	columns := runset.New(results).Columns()

@@ -41,7 +41,8 @@ var wideMetrics = []string{
 	"log_entries", "log_batches", "fsyncs", "elections",
 }
 
-// wideOnly are the columns that are no metric of the registry, or too large for its float64.
+// wideOnly are the columns that are not in the table of metrics, or whose values a float64 cannot hold
+// exactly.
 var wideOnly = map[string]func(*result.Result) string{
 	"verdict":                func(r *result.Result) string { return string(r.Verdict) },
 	"isolation_promised":     func(r *result.Result) string { return r.Isolation.Promised },
@@ -82,7 +83,7 @@ func utoa(n uint64) string { return strconv.FormatUint(n, 10) }
 
 func ftoa(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
 
-// throughputHalfWidth is empty where there is no interval.
+// throughputHalfWidth returns the half-width of the run's throughput, or "" if it has no interval.
 func throughputHalfWidth(r *result.Result) string {
 	if !r.HasInterval() {
 		return ""
@@ -107,9 +108,9 @@ func WideHeader(settings []string) []string {
 // setting or parameter that varies and that these lack.
 func WriteWideCSV(w io.Writer, results []*result.Result) error {
 	out := safecsv.NewWriter(w)
-	c := runset.New(results)
-	swept := slices.DeleteFunc(c.Columns(), func(name string) bool {
-		return slices.Contains(wideSettings, name) || c.DerivedDefault(name)
+	s := runset.New(results)
+	swept := slices.DeleteFunc(s.Columns(), func(name string) bool {
+		return slices.Contains(wideSettings, name) || s.DerivedDefault(name)
 	})
 	out.Write(append(WideHeader(wideSettings), swept...))
 	for _, r := range results {

@@ -28,9 +28,11 @@ var verdictLabels = map[result.Verdict]string{
 	result.VerdictCutShort:         "incomplete",
 }
 
+// Verdict returns the display name of a verdict.
 func Verdict(v result.Verdict) string { return cmp.Or(verdictLabels[v], string(v)) }
 
-// Failure is the verdict of a failed run, with its explanation.
+// Failure returns the verdict of a failed run with its explanation. It does not repeat a verdict with
+// which the stored explanation already begins.
 func Failure(r *result.Result) string {
 	label := Verdict(r.Verdict)
 	if strings.HasPrefix(r.Why, label) {
@@ -77,7 +79,8 @@ func ProtocolInText(r *result.Result) string {
 	return r.Setting("protocol")
 }
 
-// KeysOf says how the run chose its keys, "" where its workload has no choice.
+// KeysOf returns the display name of the run's key distribution, or "" if its workload has no choice of
+// one.
 func KeysOf(r *result.Result) string {
 	if r.Setting("distribution") == "" {
 		return ""
@@ -85,6 +88,7 @@ func KeysOf(r *result.Result) string {
 	return Keys(runset.DistributionOf(r))
 }
 
+// AnomalyCount formats the number of occurrences of an anomaly, which may be a lower bound.
 func AnomalyCount(a *result.Anomaly) string {
 	if a.AtLeast {
 		return units.Count(a.Count) + " or more"

@@ -12,20 +12,20 @@ import (
 // CIHead labels the half-width of the confidence interval of the column to its left.
 const CIHead = "95%" + layout.NoBreak + "CI"
 
-// UnsteadyMark marks a figure of runs that are too short, or too unsteady, to know it.
+// UnsteadyMark precedes a value of runs that are not in steady state.
 const UnsteadyMark = "~"
 
-// MarkUnsteady marks a figure if it is to be.
-func MarkUnsteady(is bool, text string) string {
-	if is {
+// MarkUnsteady puts UnsteadyMark before text if unsteady is true.
+func MarkUnsteady(unsteady bool, text string) string {
+	if unsteady {
 		return UnsteadyMark + text
 	}
 	return text
 }
 
-// OrDash returns text, a figure of the committed requests, if there are any.
-func OrDash(committed uint64, text string) string {
-	if committed == 0 {
+// OrDash returns the text of a statistic, or a dash if it has no samples.
+func OrDash(samples uint64, text string) string {
+	if samples == 0 {
 		return "–"
 	}
 	return text
@@ -34,7 +34,7 @@ func OrDash(committed uint64, text string) string {
 // Time formats nanoseconds with three significant digits and a unit.
 func Time(ns float64) string { return units.Time(int64(ns)) }
 
-// Fraction writes a number between 0 and 1.
+// Fraction formats a number between 0 and 1 with three decimals.
 func Fraction(x float64) string {
 	switch {
 	case x == 0:
@@ -46,7 +46,7 @@ func Fraction(x float64) string {
 	}
 }
 
-// Ratio writes a ratio that may exceed 1.
+// Ratio formats a ratio that may exceed 1.
 func Ratio(x float64) string {
 	if x >= 1 {
 		return units.Digits(x)
@@ -54,7 +54,7 @@ func Ratio(x float64) string {
 	return Fraction(x)
 }
 
-// Exact writes whole numbers without an exponent, and others as short as they are exact.
+// Exact formats a number with the fewest digits that preserve it. A whole number has no exponent.
 func Exact(x float64) string {
 	if x == math.Trunc(x) && math.Abs(x) < 1e15 {
 		return strconv.FormatFloat(x, 'f', 0, 64)
@@ -62,7 +62,7 @@ func Exact(x float64) string {
 	return strconv.FormatFloat(x, 'g', -1, 64)
 }
 
-// Interval writes the mean and, if known, the half-width: "110 ±24.8".
+// Interval formats the mean and, if it is known, the half-width: "110 ±24.8".
 func Interval(i result.Interval, number func(float64) string) string {
 	if !i.Known() {
 		return number(i.Mean)

@@ -21,15 +21,15 @@ func For(w io.Writer, width int) Printer {
 	return Printer{max(width, layout.ScreenWidth), layout.StylerFor(w)}
 }
 
-// MaxWidth is how wide lines of prose are at most: longer ones are hard to read.
+// MaxWidth is the maximum width of prose, in columns. Longer lines are hard to read.
 const MaxWidth = 120
 
-// Wrap breaks prose into lines that fit, each with its end.
+// Wrap breaks a paragraph into lines that fit, and ends it with a newline.
 func (c Printer) Wrap(text string) string {
 	return Wrap(text, min(c.Width, MaxWidth), "  ") + "\n"
 }
 
-// Sentences wraps each sentence separately.
+// Sentences wraps each sentence as its own paragraph, and removes the backquotes around names.
 func (c Printer) Sentences(sentences []string) string {
 	var b strings.Builder
 	for _, s := range sentences {
@@ -40,7 +40,7 @@ func (c Printer) Sentences(sentences []string) string {
 	return b.String()
 }
 
-// Titled is a table with a title above it and footnotes below.
+// Titled returns a table with a title above it and footnotes below.
 func (c Printer) Titled(title string, g *layout.Table, footnotes ...string) string {
 	text := c.Wrap(title) + g.Text(c.Width)
 	for _, note := range footnotes {
@@ -71,8 +71,7 @@ func Sections(blocks ...string) string {
 	return strings.Join(slices.DeleteFunc(blocks, func(s string) bool { return s == "" }), "\n")
 }
 
-// DotList joins those of the parts that are not empty. Lines break between them, not within one
-// that has room in a line.
+// DotList joins the non-empty items with dots. An item that fits on one line is not broken.
 func DotList(parts []string) string {
 	var out []string
 	for _, p := range parts {

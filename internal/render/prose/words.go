@@ -8,12 +8,13 @@ import (
 	"interleave/internal/base/units"
 )
 
-// MaxListed is how many protocols a list in the headline names.
+// MaxListed is the maximum number of protocols that a sentence names.
 const MaxListed = 4
 
+// Quoted puts a name in backquotes, which the HTML report shows as code.
 func Quoted(name string) string { return "`" + name + "`" }
 
-// QuotedList lists names: a, b and c.
+// QuotedList is JoinAnd with each name quoted.
 func QuotedList(names []string) string {
 	var all []string
 	for _, n := range names {
@@ -22,6 +23,7 @@ func QuotedList(names []string) string {
 	return JoinAnd(all)
 }
 
+// JoinAnd joins items as in "a, b and c".
 func JoinAnd(all []string) string {
 	if len(all) < 2 {
 		return strings.Join(all, "")
@@ -29,9 +31,10 @@ func JoinAnd(all []string) string {
 	return strings.Join(all[:len(all)-1], ", ") + " and " + all[len(all)-1]
 }
 
+// Capitalized returns a non-empty text with its first letter, which must be ASCII, in upper case.
 func Capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
-// OfAll says how many are shown, and "" where all are.
+// OfAll returns a phrase such as "3 of 8 columns", or "" if all are shown.
 func OfAll(shown, all int, what string) string {
 	if shown >= all {
 		return ""
@@ -39,10 +42,11 @@ func OfAll(shown, all int, what string) string {
 	return strconv.Itoa(shown) + " of " + strconv.Itoa(all) + " " + what
 }
 
+// OrNone returns the value of a setting, or a dash if it is empty.
 func OrNone(value string) string { return cmp.Or(value, "–") }
 
-// Counted writes a whole number with what it counts, one thing or many (by default
-// with an s), and nothing for "".
+// Counted formats the value of a numeric setting with a noun, whose plural adds an s by default. It
+// returns "" for an empty value.
 func Counted(number, one string, many ...string) string {
 	switch {
 	case number == "":

@@ -13,8 +13,8 @@ import (
 	"interleave/reports/result"
 )
 
-// BoundsSentence says for which protocols "it" is an upper bound, and why not for the others. It is "" if
-// there is no exception.
+// BoundsSentence says for which protocols the run without isolation is an upper bound, and why it is
+// none for the others. Its subject is "It". It is "" if there is no exception.
 func BoundsSentence(b *rank.Bounds) string {
 	var exceptions []string
 	reasons := [rank.NumBoundStatuses]string{rank.Exceeded: "higher throughput", rank.OtherPath: "another request or commit path", rank.OtherWork: "it did less or different work"}
@@ -36,7 +36,7 @@ func BoundsSentence(b *rank.Bounds) string {
 	}
 }
 
-// BoundsFootnote is sentence for where nothing else introduces the protocol.
+// BoundsFootnote is BoundsSentence, preceded by a sentence that introduces the protocol.
 func BoundsFootnote(b *rank.Bounds) string {
 	if sentence := BoundsSentence(b); sentence != "" {
 		return strings.ReplaceAll(label.Protocol(b.Run, b.Run.Setting("protocol"))+" guarantees no isolation. "+sentence, "`", "")
@@ -44,24 +44,25 @@ func BoundsFootnote(b *rank.Bounds) string {
 	return ""
 }
 
-// Passed is passedHeading, which speaks of an upper bound only where there is one.
-func Passed(a *rank.Comparison) string {
-	if !a.Bounds.All() && slices.ContainsFunc(a.Results, runset.AnomalousUpperBound) {
+// Passed returns the heading of runs that have all passed their checks. It mentions an upper bound only
+// if the run without isolation is one for all protocols.
+func Passed(c *rank.Comparison) string {
+	if !c.Bounds.All() && slices.ContainsFunc(c.Results, runset.AnomalousUpperBound) {
 		return "checks passed; anomalies without isolation"
 	}
-	return passedHeading(a)
+	return passedHeading(c)
 }
 
-// passedHeading is the heading of runs that have all passed their checks.
-func passedHeading(a *rank.Comparison) string {
+// passedHeading is Passed if the run without isolation, if any, is an upper bound.
+func passedHeading(c *rank.Comparison) string {
 	hasDataChecks := func(k result.Check) bool { return k.Name == result.ReadsCheck }
-	if slices.ContainsFunc(a.Results, func(r *result.Result) bool { return !slices.ContainsFunc(r.Checks, hasDataChecks) }) {
+	if slices.ContainsFunc(c.Results, func(r *result.Result) bool { return !slices.ContainsFunc(r.Checks, hasDataChecks) }) {
 		return "isolation check passed for all runs" // results before version 0.4
 	}
-	if slices.ContainsFunc(a.Results, func(r *result.Result) bool { return runtext.ChecksWith(r, result.CheckWarning) != "" }) {
+	if slices.ContainsFunc(c.Results, func(r *result.Result) bool { return runtext.ChecksWith(r, result.CheckWarning) != "" }) {
 		return "WARNING: the cost check failed"
 	}
-	if slices.ContainsFunc(a.Results, runset.AnomalousUpperBound) {
+	if slices.ContainsFunc(c.Results, runset.AnomalousUpperBound) {
 		return "checks passed; upper bound has anomalies"
 	}
 	return "isolation and data checks passed"

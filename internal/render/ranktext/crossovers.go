@@ -12,21 +12,21 @@ import (
 	"interleave/reports/result"
 )
 
-// maxCrossovers is how many sentences on crossovers a summary has.
+// maxCrossovers is the maximum number of sentences on crossovers in a summary.
 const maxCrossovers = 3
 
 // Bracket returns the two values around a crossover, as in "theta 0.7 and 0.8", and the other settings.
-func Bracket(a *rank.Comparison, c *rank.Crossover) string {
-	setting, from, to := c.Range()
+func Bracket(c *rank.Comparison, x *rank.Crossover) string {
+	setting, from, to := x.Range()
 	if to == "0" && slices.Contains(rank.UnlimitedAtZero, setting) {
 		to = "unlimited"
 	}
 	var others []string
-	keys := c.From.Values[c.Axis].Keys.Name
-	if keys != "" && slices.ContainsFunc(a.Results, func(r *result.Result) bool { return r.Setting("theta") != "" && r.Setting("distribution") != keys }) {
+	keys := x.From.Values[x.Axis].Keys.Name
+	if keys != "" && slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Setting("theta") != "" && r.Setting("distribution") != keys }) {
 		others = append(others, label.Keys(runset.Distribution{Name: keys}))
 	}
-	if title := TitleWithout(c.From, a.Swept[c.Axis]); title != "" {
+	if title := TitleWithout(x.From, c.Swept[x.Axis]); title != "" {
 		others = append(others, title)
 	}
 	text := setting + " " + from + " and " + to
@@ -38,15 +38,15 @@ func Bracket(a *rank.Comparison, c *rank.Crossover) string {
 
 // Crossovers states the first crossovers and counts the rest. A protocol that overtakes
 // several in one bracket takes one sentence.
-func Crossovers(a *rank.Comparison, all []rank.Crossover) []string {
+func Crossovers(c *rank.Comparison, all []rank.Crossover) []string {
 	var sentences []string
 	for all = slices.Clone(all); len(all) > 0 && len(sentences) < maxCrossovers; {
 		first := all[0]
 		var overtaken []string
-		all = slices.DeleteFunc(all, func(c rank.Crossover) bool {
-			same := c.Winner == first.Winner && c.From == first.From && c.To == first.To && c.Tentative == first.Tentative && len(overtaken) < prose.MaxListed
+		all = slices.DeleteFunc(all, func(x rank.Crossover) bool {
+			same := x.Winner == first.Winner && x.From == first.From && x.To == first.To && x.Tentative == first.Tentative && len(overtaken) < prose.MaxListed
 			if same {
-				overtaken = append(overtaken, c.Overtaken)
+				overtaken = append(overtaken, x.Overtaken)
 			}
 			return same
 		})
@@ -54,7 +54,7 @@ func Crossovers(a *rank.Comparison, all []rank.Crossover) []string {
 		if first.Tentative {
 			verb, end = " may overtake ", "; add seeds to confirm."
 		}
-		sentences = append(sentences, prose.Quoted(first.Winner)+verb+prose.QuotedList(overtaken)+" between "+Bracket(a, &first)+end)
+		sentences = append(sentences, prose.Quoted(first.Winner)+verb+prose.QuotedList(overtaken)+" between "+Bracket(c, &first)+end)
 	}
 	if len(all) > 0 {
 		sentences = append(sentences, "Further crossovers: "+units.Count(uint64(len(all)))+"; see --details.")

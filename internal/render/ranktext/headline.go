@@ -16,50 +16,51 @@ import (
 	"interleave/reports/result"
 )
 
-// mostSentences is how many an answer has at most: more outcomes are counted.
-const mostSentences = 4
+// maxSentences is the maximum number of sentences in a headline. Beyond it, the headline counts the
+// outcomes.
+const maxSentences = 4
 
 // Headline says which serializable protocols lead, and where. Names are in backquotes.
-func Headline(a *rank.Comparison) []string {
-	if len(a.Configurations) == 0 {
+func Headline(c *rank.Comparison) []string {
+	if len(c.Configurations) == 0 {
 		return nil // every run was interrupted
 	}
-	if text := WithoutRanking(a); text != "" {
+	if text := WithoutRanking(c); text != "" {
 		return []string{text}
 	}
-	all := a.Spans()
-	if len(all) > mostSentences || len(a.Swept) > 1 && len(a.Configurations) > mostSentences {
-		if peaks := Peaks(a); peaks != nil {
+	all := c.Spans()
+	if len(all) > maxSentences || len(c.Swept) > 1 && len(c.Configurations) > maxSentences {
+		if peaks := Peaks(c); peaks != nil {
 			return peaks
 		}
-		return []string{leadCounts(a)}
+		return []string{leadCounts(c)}
 	}
 	var leads, ties []string
 	for i := range all {
 		if all[i].Leaders != nil {
-			leads = append(leads, outcome(a, &all[i]))
+			leads = append(leads, outcome(c, &all[i]))
 		} else {
-			ties = append(ties, outcome(a, &all[i]))
+			ties = append(ties, outcome(c, &all[i]))
 		}
 	}
 	return append(leads, ties...)
 }
 
-// outcome is the sentence on a stretch.
-func outcome(a *rank.Comparison, t *rank.Span) string {
+// outcome states which protocols lead in a span.
+func outcome(c *rank.Comparison, t *rank.Span) string {
 	last := t.Configurations[len(t.Configurations)-1]
-	best := "the " + Superlative(a.By) + " among serializable protocols"
-	scope, strong := scope(a, t.Configurations...), last.ByRank(true)
+	best := "the " + Superlative(c.By) + " among serializable protocols"
+	scope, strong := scope(c, t.Configurations...), last.ByRank(true)
 	switch {
 	case len(t.Leaders) > 1:
 		return "Protocols " + prose.QuotedList(t.Leaders) + " have " + best + scope + ", with no statistically significant difference between them."
 	case len(t.Leaders) == 1:
 		if len(t.Configurations) == 1 {
-			scope += ": " + formatInSentence(a.By, strong[0].Value.Mean)
+			scope += ": " + formatInSentence(c.By, strong[0].Value.Mean)
 		}
 		return label.Protocol(strong[0].Runs[0], t.Leaders[0]) + " has " + best + scope + "."
-	case len(strong) > 0 && !a.By.Default() && !slices.ContainsFunc(t.Configurations, (*rank.Configuration).Testable):
-		return "Differences in " + a.By.Metric().Title() + " are not tested" + scope + ": the best value has no confidence interval."
+	case len(strong) > 0 && !c.By.Default() && !slices.ContainsFunc(t.Configurations, (*rank.Configuration).Testable):
+		return "Differences in " + c.By.Metric().Title() + " are not tested" + scope + ": the best value has no confidence interval."
 	case len(t.Configurations) == 1 && len(strong) > 0 && !strong[0].Ranked():
 		return "Protocols are not ranked" + scope + ": every serializable run has a growing backlog or stopped making progress."
 	case len(t.Configurations) == 1 && len(strong) > 0 && !strong[0].Value.Known():
@@ -69,63 +70,63 @@ func outcome(a *rank.Comparison, t *rank.Span) string {
 	}
 }
 
-// leadCounts says in how many scenes each protocol leads.
-func leadCounts(a *rank.Comparison) string {
+// leadCounts says in how many configurations each protocol leads.
+func leadCounts(c *rank.Comparison) string {
 	wins := map[string]int{}
 	var names, items []string
-	for _, s := range a.Ascending() {
-		name := cmp.Or(prose.QuotedList(s.Leaders()), "no significant lead")
+	for _, conf := range c.Ascending() {
+		name := cmp.Or(prose.QuotedList(conf.Leaders()), "no significant lead")
 		if wins[name] == 0 {
 			names = append(names, name)
 		}
 		wins[name]++
 	}
 	for _, n := range names {
-		items = append(items, n+" ("+strconv.Itoa(wins[n])+" of "+strconv.Itoa(len(a.Configurations))+")")
+		items = append(items, n+" ("+strconv.Itoa(wins[n])+" of "+strconv.Itoa(len(c.Configurations))+")")
 	}
 	lead := "Fastest serializable protocol"
-	if !a.By.Default() {
-		lead = "Serializable protocol with the " + Superlative(a.By)
+	if !c.By.Default() {
+		lead = "Serializable protocol with the " + Superlative(c.By)
 	}
 	return lead + ", by number of configurations: " + strings.Join(items, "; ") + "."
 }
 
-// loads are the settings that say how much is asked of a protocol at a time.
+// loads are the settings that determine the concurrency.
 var loads = []string{"mpl", "clients"}
 
-// peak is the load under which a contestant commits most.
+// peak is a variant at the load with its highest throughput.
 type peak struct {
 	rank.Variant
 	at string
 }
 
-// Peaks says for each combination of the other settings under which load most requests commit.
-// It is nil where no load takes several values, or there are too many combinations.
-func Peaks(a *rank.Comparison) []string {
-	load := slices.IndexFunc(a.Swept, func(h string) bool { return slices.Contains(loads, h) })
-	if load < 0 || !a.By.Default() {
+// Peaks states the peak throughput of each protocol and its load, for each combination of the other
+// settings. It returns nil if no load is swept, or if there are too many combinations.
+func Peaks(c *rank.Comparison) []string {
+	load := slices.IndexFunc(c.Swept, func(h string) bool { return slices.Contains(loads, h) })
+	if load < 0 || !c.By.Default() {
 		return nil
 	}
 	var titles []string
 	peaks := map[string][]peak{}
-	for i := range a.Configurations {
-		s := &a.Configurations[i]
-		title := TitleWithout(s, a.Swept[load])
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		title := TitleWithout(conf, c.Swept[load])
 		if !slices.Contains(titles, title) {
 			titles = append(titles, title)
 		}
-		for _, c := range s.ByRank(true) {
-			at := slices.IndexFunc(peaks[title], func(p peak) bool { return p.Name == c.Name })
+		for _, v := range conf.ByRank(true) {
+			at := slices.IndexFunc(peaks[title], func(p peak) bool { return p.Name == v.Name })
 			switch {
-			case !c.Ranked():
+			case !v.Ranked():
 			case at < 0:
-				peaks[title] = append(peaks[title], peak{c, s.Values[load].Text})
-			case c.Value.Mean > peaks[title][at].Value.Mean:
-				peaks[title][at] = peak{c, s.Values[load].Text}
+				peaks[title] = append(peaks[title], peak{v, conf.Values[load].Text})
+			case v.Value.Mean > peaks[title][at].Value.Mean:
+				peaks[title][at] = peak{v, conf.Values[load].Text}
 			}
 		}
 	}
-	if len(titles) > mostSentences {
+	if len(titles) > maxSentences {
 		return nil
 	}
 	var out []string
@@ -137,7 +138,7 @@ func Peaks(a *rank.Comparison) []string {
 		slices.SortStableFunc(all, func(x, y peak) int { return cmp.Compare(y.Value.Mean, x.Value.Mean) })
 		var items []string
 		for _, p := range all[:min(len(all), prose.MaxListed)] {
-			items = append(items, ValueText(&p.Variant)+layout.NoBreak+"("+prose.Quoted(p.Name)+prose.Unbroken(", "+a.Swept[load]+" "+p.at+")"))
+			items = append(items, ValueText(&p.Variant)+layout.NoBreak+"("+prose.Quoted(p.Name)+prose.Unbroken(", "+c.Swept[load]+" "+p.at+")"))
 		}
 		text := "Peak serializable throughput"
 		if title != "" {
@@ -154,35 +155,36 @@ func Peaks(a *rank.Comparison) []string {
 
 // ClassStarvation names the best and the worst protocol for the class that starves most, if they
 // differ significantly.
-func ClassStarvation(a *rank.Comparison) []string {
-	s := a.StarvationRange()
-	if s == nil || !a.By.Default() {
+func ClassStarvation(c *rank.Comparison) []string {
+	s := c.StarvationRange()
+	if s == nil || !c.By.Default() {
 		return nil
 	}
 	describe := func(o rank.VariantOutcome) string {
 		return prose.Quoted(o.Variant) + " (" + units.Share(o.Starved.Mean) + ", p99 " + prose.Time(o.P99NS.Mean) + ")"
 	}
-	text := "Starvation in class " + prose.Quoted(s.Best.Name) + scope(a, s.Configuration) + ": best with " + describe(s.Best) + ", worst with " + describe(s.Worst) + "."
+	text := "Starvation in class " + prose.Quoted(s.Best.Name) + scope(c, s.Configuration) + ": best with " + describe(s.Best) + ", worst with " + describe(s.Worst) + "."
 	if s.Tied > 1 {
 		text += " The lowest " + strconv.Itoa(s.Tied) + " rates do not differ significantly; p99 latency breaks the tie."
 	}
 	return []string{text}
 }
 
-// WithoutRanking is the headline if no scene has two serializable protocols to rank, and "" otherwise.
-func WithoutRanking(a *rank.Comparison) string {
+// WithoutRanking returns the headline if no configuration has two serializable protocols to rank, and
+// otherwise "".
+func WithoutRanking(c *rank.Comparison) string {
 	least, most, subject, text := math.Inf(1), math.Inf(-1), "", ""
-	for i := range a.Configurations {
-		s := &a.Configurations[i]
-		those := s.ByRank(true)
+	for i := range c.Configurations {
+		conf := &c.Configurations[i]
+		those := conf.ByRank(true)
 		switch {
 		case len(those) > 1:
 			return ""
-		case len(those) == 0 && len(s.Variants) > 1:
+		case len(those) == 0 && len(conf.Variants) > 1:
 			return "All of these protocols are weaker than serializable."
 		case len(those) == 0:
-			those = s.Variants
-		case len(s.Variants) > 1:
+			those = conf.Variants
+		case len(conf.Variants) > 1:
 			text = "; the other protocols are weaker than serializable"
 		}
 		subject = label.Protocol(those[0].Runs[0], those[0].Name)
@@ -190,12 +192,12 @@ func WithoutRanking(a *rank.Comparison) string {
 			least, most = min(least, those[0].Value.Mean), max(most, those[0].Value.Mean)
 		}
 	}
-	if !a.By.Default() {
+	if !c.By.Default() {
 		values := "undefined"
 		if least <= most {
-			values = strings.Join(slices.Compact([]string{formatInSentence(a.By, least), formatInSentence(a.By, most)}), " to ")
+			values = strings.Join(slices.Compact([]string{formatInSentence(c.By, least), formatInSentence(c.By, most)}), " to ")
 		}
-		return subject + ": " + a.By.Metric().Title() + " is " + values + text + "."
+		return subject + ": " + c.By.Metric().Title() + " is " + values + text + "."
 	}
 	rates := units.Rate(most) + " txn/s"
 	if least < most {
@@ -204,25 +206,25 @@ func WithoutRanking(a *rank.Comparison) string {
 	return subject + " has a throughput of " + rates + text + "."
 }
 
-// Caveats say what limits a ranking by another metric than throughput.
-func Caveats(a *rank.Comparison) []string {
-	if a.By.Default() {
+// Caveats states the limitations of a ranking by a metric other than throughput.
+func Caveats(c *rank.Comparison) []string {
+	if c.By.Default() {
 		return nil
 	}
 	var undefined, single, unequal, lossy bool
-	for i := range a.Configurations {
-		first := a.Configurations[i].Variants[0].Runs[0]
-		for _, c := range a.Configurations[i].Variants {
-			undefined = undefined || c.Undefined
-			single = single || len(c.Runs) == 1 && c.Ranked() && !c.Unsteady() && !c.Value.Known()
-			lossy = lossy || slices.ContainsFunc(c.Runs, func(r *result.Result) bool { return 100*(r.GivenUp+r.TurnedAway) > r.Committed })
-			unequal = unequal || slices.ContainsFunc(c.Runs, func(r *result.Result) bool {
+	for i := range c.Configurations {
+		first := c.Configurations[i].Variants[0].Runs[0]
+		for _, v := range c.Configurations[i].Variants {
+			undefined = undefined || v.Undefined
+			single = single || len(v.Runs) == 1 && v.Ranked() && !v.Unsteady() && !v.Value.Known()
+			lossy = lossy || slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return 100*(r.GivenUp+r.TurnedAway) > r.Committed })
+			unequal = unequal || slices.ContainsFunc(v.Runs, func(r *result.Result) bool {
 				return r.WindowNS != first.WindowNS && r.Committed+r.RolledBack+r.GivenUp != first.Committed+first.RolledBack+first.GivenUp
 			})
 		}
 	}
 	var all []string
-	m := a.By.Metric()
+	m := c.By.Metric()
 	if undefined {
 		all = append(all, "A dash marks a value that is undefined in at least one run.")
 	}
@@ -238,10 +240,10 @@ func Caveats(a *rank.Comparison) []string {
 	return all
 }
 
-// Unavailability state the range of the unavailable time, or nothing if no fault was injected.
-func Unavailability(a *rank.Comparison) []string {
+// Unavailability states the range of the unavailable time, or returns nil if no fault was injected.
+func Unavailability(c *rank.Comparison) []string {
 	var times []int64
-	for _, r := range a.Results {
+	for _, r := range c.Results {
 		if r.Faulted() {
 			times = append(times, r.Availability.UnavailableNS)
 		}

@@ -12,9 +12,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// OverheadCell is for example "lock wait 72%", or "".
-func OverheadCell(c *rank.Variant, style layout.Styler) string {
-	o := c.MainOverhead()
+// OverheadCell formats the main overhead of a variant, as in "lock wait 72%", or returns "".
+func OverheadCell(v *rank.Variant, style layout.Styler) string {
+	o := v.MainOverhead()
 	text := label.Part(o.Part) + " " + units.Share(o.Share)
 	switch {
 	case o.Share == 0:
@@ -45,13 +45,13 @@ func OverheadNote(shown []rank.Variant) string {
 	return strings.Join(notes, "")
 }
 
-// Overheads lists the overhead of the fastest protocols in the last scene, for output that has no
-// such column.
-func Overheads(a *rank.Comparison) []string {
-	if len(a.Configurations) == 0 || len(a.Swept) > 1 || a.Faulted() {
+// Overheads lists the main overhead of the best protocols in the last configuration, for output that
+// has no such column.
+func Overheads(c *rank.Comparison) []string {
+	if len(c.Configurations) == 0 || len(c.Swept) > 1 || c.Faulted() {
 		return nil
 	}
-	last := &a.Configurations[len(a.Configurations)-1]
+	last := &c.Configurations[len(c.Configurations)-1]
 	shown := last.Contenders()
 	shown = shown[:min(len(shown), prose.MaxListed)]
 	var items []string
@@ -63,5 +63,5 @@ func Overheads(a *rank.Comparison) []string {
 	if items == nil {
 		return nil
 	}
-	return []string{strings.TrimSpace("Main overhead" + scope(a, last) + ", as a share of latency: " + strings.Join(items, ", ") + ". " + strings.ReplaceAll(OverheadNote(shown), "\n", " "))}
+	return []string{strings.TrimSpace("Main overhead" + scope(c, last) + ", as a share of latency: " + strings.Join(items, ", ") + ". " + strings.ReplaceAll(OverheadNote(shown), "\n", " "))}
 }

@@ -10,17 +10,18 @@ import (
 	"interleave/internal/render/runtext"
 )
 
-// OwnSettingRows returns pairs of protocols and their other own settings. Protocols with the same share a row.
-func OwnSettingRows(a *rank.Comparison) (rows [][2]string) {
-	others, items := runtext.OtherOwnSettings(a.Set), map[string][]string{}
+// OwnSettingRows returns pairs of a protocol and its own settings, other than its qualifier. Protocols
+// with the same settings share a row.
+func OwnSettingRows(c *rank.Comparison) (rows [][2]string) {
+	others, items := runtext.OtherOwnSettings(c.Set), map[string][]string{}
 	var ids []string
-	for i := range a.Configurations {
-		for _, c := range a.Configurations[i].Variants {
-			for _, item := range others[c.Runs[0]] {
-				if items[c.PlainName] == nil {
-					ids = append(ids, c.PlainName)
+	for i := range c.Configurations {
+		for _, v := range c.Configurations[i].Variants {
+			for _, item := range others[v.Runs[0]] {
+				if items[v.PlainName] == nil {
+					ids = append(ids, v.PlainName)
 				}
-				items[c.PlainName] = append(items[c.PlainName], prose.Unbroken(item))
+				items[v.PlainName] = append(items[v.PlainName], prose.Unbroken(item))
 			}
 		}
 	}
@@ -35,9 +36,9 @@ func OwnSettingRows(a *rank.Comparison) (rows [][2]string) {
 	return rows
 }
 
-// OwnSettingLines shows ownSettingRows as text.
-func OwnSettingLines(a *rank.Comparison, columns int) string {
-	rows, width := OwnSettingRows(a), 0
+// OwnSettingLines lays out OwnSettingRows as text.
+func OwnSettingLines(c *rank.Comparison, columns int) string {
+	rows, width := OwnSettingRows(c), 0
 	if rows == nil {
 		return ""
 	}

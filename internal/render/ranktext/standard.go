@@ -12,34 +12,34 @@ import (
 	"interleave/reports/result"
 )
 
-// Standard is what the workload's standard asks for, in a sentence or two.
-func Standard(a *rank.Comparison) string {
+// Standard states the metrics that the workload's benchmark defines, in one or two sentences.
+func Standard(c *rank.Comparison) string {
 	var rates, late []string
 	var ranked, bounds []float64
 	counts := ""
-	for i := range a.Configurations {
-		for j := range a.Configurations[i].Variants {
-			c := &a.Configurations[i].Variants[j]
-			s := c.Runs[0].Standard
+	for i := range c.Configurations {
+		for j := range c.Configurations[i].Variants {
+			v := &c.Configurations[i].Variants[j]
+			s := v.Runs[0].Standard
 			if s == nil {
 				continue
 			}
 			counts = s.Counts
-			rate := c.Mean(func(r *result.Result) float64 {
+			rate := v.Mean(func(r *result.Result) float64 {
 				if r.Standard == nil {
 					return 0
 				}
 				return r.Standard.PerMinute
 			})
-			if c.UpperBound() {
+			if v.UpperBound() {
 				bounds = append(bounds, rate)
 			} else {
 				ranked = append(ranked, rate)
 			}
-			rates = append(rates, c.Name+layout.NoBreak+prose.MarkUnsteady(c.Unsteady(), units.Rate(rate)))
-			for _, r := range c.Runs {
+			rates = append(rates, v.Name+layout.NoBreak+prose.MarkUnsteady(v.Unsteady(), units.Rate(rate)))
+			for _, r := range v.Runs {
 				if l := lateClasses(r.Standard); l != "" {
-					late = append(late, c.Name+" ("+l+")")
+					late = append(late, v.Name+" ("+l+")")
 					break
 				}
 			}
@@ -48,9 +48,9 @@ func Standard(a *rank.Comparison) string {
 	if counts == "" {
 		return ""
 	}
-	const named = 4 // more are in the table
+	const named = 4 // with more, only the details list them
 	text := strings.ToUpper(counts[:1]) + counts[1:] + " per minute: "
-	if len(a.Configurations) == 1 && len(rates) <= named {
+	if len(c.Configurations) == 1 && len(rates) <= named {
 		text += strings.Join(rates, ", ")
 	} else {
 		if ranked == nil {
@@ -69,7 +69,7 @@ func Standard(a *rank.Comparison) string {
 	return text
 }
 
-// lateClasses names the classes whose requests took too long.
+// lateClasses names the classes that exceed the benchmark's limit on response time.
 func lateClasses(s *result.Standard) string {
 	if s == nil {
 		return ""

@@ -12,15 +12,15 @@ import (
 )
 
 // Title names a configuration by its values.
-func Title(s *rank.Configuration) string { return settingsTitle(s.Values, label.Keys) }
+func Title(conf *rank.Configuration) string { return settingsTitle(conf.Values, label.Keys) }
 
 // TitleWithout is Title without one of the settings.
-func TitleWithout(s *rank.Configuration, setting string) string {
-	return settingsTitle(slices.DeleteFunc(slices.Clone(s.Values), func(v runset.Value) bool { return v.Setting == setting }), label.Keys)
+func TitleWithout(conf *rank.Configuration, setting string) string {
+	return settingsTitle(slices.DeleteFunc(slices.Clone(conf.Values), func(v runset.Value) bool { return v.Setting == setting }), label.Keys)
 }
 
 // StableTitle is the form of Title that stays the same between releases, for the names of files.
-func StableTitle(s *rank.Configuration) string { return settingsTitle(s.Values, label.KeysID) }
+func StableTitle(conf *rank.Configuration) string { return settingsTitle(conf.Values, label.KeysID) }
 
 func settingsTitle(values []runset.Value, keys func(runset.Distribution) string) string {
 	var items []string
@@ -36,26 +36,26 @@ func settingsTitle(values []runset.Value, keys func(runset.Distribution) string)
 	return strings.Join(items, ", ")
 }
 
-// scope names consecutive scenes of ascending, as in " for uniform keys and theta 0.6–1.2".
-// It is "" if nothing is swept.
-func scope(a *rank.Comparison, scenes ...*rank.Configuration) string {
-	if len(a.Configurations) == 1 {
+// scope names consecutive configurations, as in " for uniform keys and theta 0.6–1.2". It is "" if
+// nothing is swept.
+func scope(c *rank.Comparison, confs ...*rank.Configuration) string {
+	if len(c.Configurations) == 1 {
 		return ""
 	}
 	var names []string
-	if len(a.Swept) > 1 {
-		if len(scenes) == len(a.Configurations) {
-			return " across all " + strconv.Itoa(len(scenes)) + " configurations"
+	if len(c.Swept) > 1 {
+		if len(confs) == len(c.Configurations) {
+			return " across all " + strconv.Itoa(len(confs)) + " configurations"
 		}
-		for _, s := range scenes {
-			names = append(names, Title(s))
+		for _, conf := range confs {
+			names = append(names, Title(conf))
 		}
 		return " for " + strings.Join(names, " and for ")
 	}
-	for i := 0; i < len(scenes); {
-		first, upTo := scenes[i].Values[0], ""
-		for i++; i < len(scenes); i++ {
-			next := scenes[i].Values[0].Position()
+	for i := 0; i < len(confs); {
+		first, upTo := confs[i].Values[0], ""
+		for i++; i < len(confs); i++ {
+			next := confs[i].Values[0].Position()
 			if next.Prefix != first.Position().Prefix {
 				break
 			}
@@ -63,7 +63,7 @@ func scope(a *rank.Comparison, scenes ...*rank.Configuration) string {
 		}
 		span := first
 		span.Text, span.Keys.Theta = first.Text+upTo, first.Keys.Theta+upTo
-		if first.Zipfian() && onlyZipfianSkew(a) {
+		if first.Zipfian() && onlyZipfianSkew(c) {
 			names = append(names, "theta "+span.Keys.Theta)
 		} else {
 			names = append(names, settingsTitle([]runset.Value{span}, label.Keys))
@@ -72,9 +72,9 @@ func scope(a *rank.Comparison, scenes ...*rank.Configuration) string {
 	return " for " + prose.JoinAnd(names)
 }
 
-// onlyZipfianSkew reports whether a theta alone identifies a scene of a one-setting sweep.
-func onlyZipfianSkew(a *rank.Comparison) bool {
-	return !slices.ContainsFunc(a.Configurations, func(s rank.Configuration) bool {
-		return s.Values[0].Text != "uniform" && !s.Values[0].Zipfian()
+// onlyZipfianSkew reports whether theta alone identifies a configuration in a sweep of one setting.
+func onlyZipfianSkew(c *rank.Comparison) bool {
+	return !slices.ContainsFunc(c.Configurations, func(conf rank.Configuration) bool {
+		return conf.Values[0].Text != "uniform" && !conf.Values[0].Zipfian()
 	})
 }

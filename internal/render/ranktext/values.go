@@ -24,7 +24,7 @@ func formatInSentence(by rank.By, v float64) string {
 	return by.Metric().Format(v)
 }
 
-// MetricHeading is "Throughput (txn/s)" or "p99 latency".
+// MetricHeading returns a heading such as "Throughput (txn/s)" or "p99 latency".
 func MetricHeading(by rank.By) string {
 	m := by.Metric()
 	title := m.Heading()
@@ -34,7 +34,7 @@ func MetricHeading(by rank.By) string {
 	return title
 }
 
-// Superlative is "highest throughput" or "lowest p99 latency".
+// Superlative returns a phrase such as "highest throughput" or "lowest p99 latency".
 func Superlative(by rank.By) string {
 	if by.Sign() > 0 {
 		return "highest " + by.Metric().Title()
@@ -47,28 +47,28 @@ func RankedBy(by rank.By) string {
 	return "Ranked by " + by.Metric().Title() + " (" + by.Metric().Better.String() + " is better)"
 }
 
-// ValueCell is c's value for a table, marked if it is not in steady state.
-func ValueCell(c *rank.Variant) string {
-	if c.Undefined {
+// ValueCell formats a variant's value for a table, and marks it if the runs are not in steady state.
+func ValueCell(v *rank.Variant) string {
+	if v.Undefined {
 		return "–"
 	}
-	return prose.MarkUnsteady(c.Unsteady(), FormatCell(c.By, c.Value.Mean))
+	return prose.MarkUnsteady(v.Unsteady(), FormatCell(v.By, v.Value.Mean))
 }
 
-// ValueText is cell with the unit of rates.
-func ValueText(c *rank.Variant) string {
-	if c.Undefined || c.By.Metric().Unit != metric.Rate {
-		return ValueCell(c)
+// ValueText is ValueCell with the unit of a rate.
+func ValueText(v *rank.Variant) string {
+	if v.Undefined || v.By.Metric().Unit != metric.Rate {
+		return ValueCell(v)
 	}
-	return ValueCell(c) + "/s"
+	return ValueCell(v) + "/s"
 }
 
 // ExclusionText returns the text that replaces the rank of a variant that has none, and otherwise "".
-func ExclusionText(c *rank.Variant) string {
-	switch c.Exclusion() {
+func ExclusionText(v *rank.Variant) string {
+	switch v.Exclusion() {
 	case rank.Collapsed:
-		if v := runset.FirstCollapsed(c.Runs).Verdict; v.NoProgress() {
-			return string(v)
+		if verdict := runset.FirstCollapsed(v.Runs).Verdict; verdict.NoProgress() {
+			return string(verdict)
 		}
 		return "unstable"
 	case rank.Undefined:
@@ -80,4 +80,5 @@ func ExclusionText(c *rank.Variant) string {
 	}
 }
 
+// WeakerHeading introduces the protocols that do not guarantee serializability.
 const WeakerHeading = "weaker than serializable"

@@ -8,15 +8,16 @@ import (
 	"interleave/reports/result"
 )
 
-// AvailabilityMetric is one number that runs with faults are compared by.
+// AvailabilityMetric is a metric of runs with faults, as a column of a table.
 type AvailabilityMetric struct {
-	Name  string // in CSV
+	Name  string // the name in CSV
 	Title string
 
 	of     func(*result.Result) (value float64, defined bool)
 	format func(float64) string
 }
 
+// The columns of the tables of runs with faults.
 var (
 	ThroughputLost      = availabilityMetric(&result.ThroughputLostMetric, formatLoss)
 	UnavailableTime     = availabilityMetric(&result.UnavailableMetric, prose.Time)
@@ -41,8 +42,8 @@ func AvailabilityMetrics() []AvailabilityMetric {
 	return []AvailabilityMetric{ThroughputLost, UnavailableTime, LongestFailover, TimeToRecover, DegradedTime}
 }
 
-// Mean returns the mean over the runs for which the metric is defined, for people and for
-// programs. raw is empty if there is none.
+// Mean returns the mean over the runs for which the metric is defined, as display text and as a plain
+// number. raw is empty if there is no mean.
 func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	if m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Degraded) {
 		return "still degraded", "" // a mean over the other runs would be too low
@@ -61,7 +62,7 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	case sum == 0 && m.Name == TimeToRecover.Name:
 		return "no drop", prose.Exact(0)
 	case sum == 0 && m.Name == UnavailableTime.Name:
-		var resolution int64 // shorter outages cannot be told from normal gaps
+		var resolution int64 // shorter outages are indistinguishable from normal gaps
 		for _, r := range runs {
 			if r.Faulted() {
 				resolution = max(resolution, r.Availability.MinOutageNS)
@@ -72,7 +73,7 @@ func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	return m.format(sum / n), prose.Exact(sum / n)
 }
 
-// formatLoss writes a share that is negative if the run with faults was faster.
+// formatLoss formats a share of throughput lost, which is negative if the run with faults was faster.
 func formatLoss(x float64) string {
 	if x <= -0.001 {
 		return "−" + units.Share(-x)
@@ -80,6 +81,7 @@ func formatLoss(x float64) string {
 	return units.Share(max(x, 0))
 }
 
+// AvailabilityHeads returns the column headings of the metrics.
 func AvailabilityHeads(metrics []AvailabilityMetric) (heads []string) {
 	for _, m := range metrics {
 		heads = append(heads, m.Title)
@@ -87,6 +89,7 @@ func AvailabilityHeads(metrics []AvailabilityMetric) (heads []string) {
 	return heads
 }
 
+// AvailabilityCells returns a cell with the mean of each metric over the runs.
 func AvailabilityCells(runs []*result.Result, metrics ...AvailabilityMetric) (cells []string) {
 	for _, m := range metrics {
 		text, _ := m.Mean(runs)
@@ -95,6 +98,7 @@ func AvailabilityCells(runs []*result.Result, metrics ...AvailabilityMetric) (ce
 	return cells
 }
 
+// LastingLoss describes a loss of throughput that outlasted the faults.
 func LastingLoss(l *result.LastingLoss) string {
 	return "throughput stayed at " + units.Rate(l.After) + "/s, down from " + units.Rate(l.Before) + "/s, because " + l.Cause
 }

@@ -11,21 +11,22 @@ import (
 	"interleave/reports/result"
 )
 
-func (c *Writer) FailedRuns() string {
+// FailedRuns describes each failed or interrupted run, with the command that reproduces it.
+func (w *Writer) FailedRuns() string {
 	var b strings.Builder
-	for _, r := range c.Results {
+	for _, r := range w.Results {
 		if r.Verdict == result.VerdictOK {
 			continue
 		}
-		text := c.Style.Bad("FAILED") + "  " + c.Name(r) + ": " + label.Failure(r)
+		text := w.Style.Bad("FAILED") + "  " + w.Name(r) + ": " + label.Failure(r)
 		if r.Verdict == result.VerdictCutShort {
-			text = c.Style.Bad("INCOMPLETE") + "  " + c.Name(r) + ": " + r.Why
+			text = w.Style.Bad("INCOMPLETE") + "  " + w.Name(r) + ": " + r.Why
 		}
-		b.WriteString(c.Wrap(strings.TrimRight(text, " ")))
-		b.WriteString(c.AnomalyExamples(r))
+		b.WriteString(w.Wrap(strings.TrimRight(text, " ")))
+		b.WriteString(w.AnomalyExamples(r))
 		for _, l := range r.Laws {
 			if !l.OK {
-				b.WriteString("  " + prose.Wrap("failed check: "+l.Label()+": "+units.Digits(l.Expected)+" expected, "+units.Digits(l.Measured)+" measured", c.Width-2, "    ") + "\n")
+				b.WriteString("  " + prose.Wrap("failed check: "+l.Label()+": "+units.Digits(l.Expected)+" expected, "+units.Digits(l.Measured)+" measured", w.Width-2, "    ") + "\n")
 			}
 		}
 		b.WriteString("  reproduce: " + r.Command + "\n")
@@ -33,24 +34,25 @@ func (c *Writer) FailedRuns() string {
 	return b.String()
 }
 
-func (c *Writer) AnomalyExamples(r *result.Result) string {
+// AnomalyExamples shows the smallest dependency cycle of each anomaly of a run.
+func (w *Writer) AnomalyExamples(r *result.Result) string {
 	var b strings.Builder
 	for _, a := range r.Isolation.Anomalies {
 		b.WriteString("  " + a.Name + " × " + label.AnomalyCount(&a) + ", smallest example:\n")
 		for _, edge := range a.Cycle {
-			b.WriteString("    " + prose.Wrap(edge, c.Width-4, "      ") + "\n")
+			b.WriteString("    " + prose.Wrap(edge, w.Width-4, "      ") + "\n")
 		}
 	}
 	return b.String()
 }
 
-// UpperBoundAnomalies describes the runs without isolation, if there are any: what they bound, in the
-// given sentence, and their anomalies.
-func (c *Writer) UpperBoundAnomalies(bounds string) []string {
+// UpperBoundAnomalies describes the runs without isolation and their anomalies, or returns nil if there
+// are no such runs. bounds is the sentence that says for which protocols they are an upper bound.
+func (w *Writer) UpperBoundAnomalies(bounds string) []string {
 	var sums []result.Anomaly
 	var last *result.Result
 	runs, checked := uint64(0), false
-	for _, r := range c.Results {
+	for _, r := range w.Results {
 		if !r.UpperBound() {
 			continue
 		}
@@ -96,14 +98,14 @@ func ChecksWith(r *result.Result, status result.CheckStatus) string {
 
 // Checks names the checks other than isolation that passed in all runs that made them, or those that
 // any of them skipped. Beside measured runs, a check has passed only if it was made on the real servers.
-func (c *Writer) Checks(status result.CheckStatus) string {
+func (w *Writer) Checks(status result.CheckStatus) string {
 	var names, others []string
 	notMeasured := func(name string) bool {
-		return slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+		return slices.ContainsFunc(w.Results, func(r *result.Result) bool {
 			return r.Measured != nil && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
 		})
 	}
-	for _, r := range c.Results {
+	for _, r := range w.Results {
 		for _, k := range r.Checks {
 			switch {
 			case k.Status != status || k.Name == result.IsolationCheck || k.Status == result.CheckSkipped && runset.AnomalousUpperBound(r) && k.Name == result.InvariantCheck:

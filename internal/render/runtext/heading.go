@@ -9,10 +9,10 @@ import (
 	"interleave/reports/result"
 )
 
-// Heading says what all the runs have in common.
-func (c *Writer) Heading() string {
+// Heading lists the settings that all the runs share.
+func (w *Writer) Heading() string {
 	get := func(name string) string {
-		value, _ := c.Shared(name)
+		value, _ := w.Shared(name)
 		return value
 	}
 	var parts []string
@@ -27,13 +27,13 @@ func (c *Writer) Heading() string {
 		add("mix ", m)
 	}
 	add("classes ", get("classes"))
-	if !c.VariesKeys {
-		add("distribution ", c.Results[0].Setting("distribution"))
-		add("theta ", c.Results[0].Setting("theta"))
+	if !w.VariesKeys {
+		add("distribution ", w.Results[0].Setting("distribution"))
+		add("theta ", w.Results[0].Setting("theta"))
 	}
 	add(prose.Counted(get("keys"), "key"))
-	// Classes have numbers of their own, which the table of classes shows.
-	if !slices.ContainsFunc(c.Results, func(r *result.Result) bool { return r.Setting("classes") != "" }) {
+	// Each class has its own number of operations, which the table of classes shows.
+	if !slices.ContainsFunc(w.Results, func(r *result.Result) bool { return r.Setting("classes") != "" }) {
 		add(prose.Counted(get("ops"), "operation per transaction", "operations per transaction"))
 	}
 	if rate := get("rate"); rate == "0" || rate == "" {
@@ -47,7 +47,7 @@ func (c *Writer) Heading() string {
 	if m := get("mpl"); m != "0" {
 		add("multiprogramming level ", m)
 	}
-	add(c.SharedLogic())
+	add(w.SharedLogic())
 	add(copies(get))
 	add("network ", get("network"))
 	if t := get("timestamps"); t != "counter" {
@@ -61,22 +61,21 @@ func (c *Writer) Heading() string {
 		}
 	}
 	add("seed ", get("seed"))
-	parts = append(parts, c.NonDefaultSettings("workload", "mix", "classes", "keys", "ops", "clients", "think", "rate", "mpl", "shards", "replicas",
+	parts = append(parts, w.NonDefaultSettings("workload", "mix", "classes", "keys", "ops", "clients", "think", "rate", "mpl", "shards", "replicas",
 		"replication", "machines", "network", "timestamps", "clock-skew", "clock-drift", "clock-catch-up", "seed")...)
-	return c.Wrap(prose.DotList(parts))
+	return w.Wrap(prose.DotList(parts))
 }
 
-// NonDefaultSettings returns the settings that are not at their default, as the runs' commands have them,
-// without those that are shown already or tell runs apart. Parameters of one protocol are among
-// them though the other runs have none.
-func (c *Writer) NonDefaultSettings(shown ...string) []string {
+// NonDefaultSettings lists the settings that the runs' commands give, except the varying ones and those
+// already shown. It includes the parameters of one protocol, although the other runs lack them.
+func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	shown = append(shown, "protocol", "distribution", "theta")
-	shown = slices.Concat(shown, c.Varying, c.Covarying)
+	shown = slices.Concat(shown, w.Varying, w.Covarying)
 	var out []string
-	if len(c.Covarying) > 0 {
-		out = append(out, "also varied: "+strings.Join(c.Covarying, ", "))
+	if len(w.Covarying) > 0 {
+		out = append(out, "also varied: "+strings.Join(w.Covarying, ", "))
 	}
-	for _, r := range c.Results {
+	for _, r := range w.Results {
 		for _, f := range runset.Flags(r) {
 			name, value := f.Name, f.Value
 			text := strings.TrimRight(name+" "+value, " ")
@@ -98,8 +97,8 @@ func (c *Writer) NonDefaultSettings(shown ...string) []string {
 	return out
 }
 
-// copies says how many there are of the data, and where: what all runs have in common of
-// 3 shards × 3 replicas (raft) on 3 nodes.
+// copies describes the shards, replicas and nodes, as in "3 shards × 3 replicas (raft) on 3 nodes". It
+// omits whatever varies between the runs.
 func copies(get func(string) string) string {
 	text, kind := prose.Counted(get("shards"), "shard"), get("replication")
 	if n := prose.Counted(get("replicas"), "replica"); n != "" {
@@ -119,12 +118,13 @@ func copies(get func(string) string) string {
 	return text
 }
 
-// SharedLogic is the heading's item for stored procedures that all runs have by default, or "".
-func (c *Writer) SharedLogic() string {
-	if slices.ContainsFunc(c.Results, func(r *result.Result) bool {
+// SharedLogic returns the heading's item for stored procedures if all runs use them by default, and
+// otherwise "".
+func (w *Writer) SharedLogic() string {
+	if slices.ContainsFunc(w.Results, func(r *result.Result) bool {
 		return runset.Execution(r).Defaults["logic"] != "node" && r.Measured == nil
 	}) ||
-		c.Results[0].Setting("logic") != "node" {
+		w.Results[0].Setting("logic") != "node" {
 		return ""
 	}
 	return runset.StoredProcedures

@@ -25,9 +25,9 @@ func namesProtocol(n result.Note) bool {
 	return n.Category == note.Server || n.Category == note.Departure || n.Category == note.Warning
 }
 
-// DecisiveNotes has each such note once, with the runs that it applies to.
-func (c *Writer) DecisiveNotes() []result.Note {
-	results, _ := result.Finished(c.Results)
+// DecisiveNotes returns each decisive note once, with the runs to which it applies.
+func (w *Writer) DecisiveNotes() []result.Note {
+	results, _ := result.Finished(w.Results)
 	var distinct, notes []result.Note
 	runs := map[string][]*result.Result{}
 	for _, r := range results {
@@ -60,7 +60,8 @@ func (c *Writer) DecisiveNotes() []result.Note {
 		case namesProtocol(n):
 			notes = append(notes, n)
 		case n.Kind == note.FreeTimestamps || n.Kind == note.CoordinatorLog:
-			// Beside systems alone, two-phase commit would be no fairer: they have their own commit protocols.
+			// If all other protocols are systems with their own commit protocols, two-phase commit
+			// would be no fairer.
 			twoPhaseRival := func(r *result.Result) bool {
 				return runset.OwnSettings(r)["commit"] == "" && !slices.Contains(runs[n.Text], r)
 			}
@@ -74,32 +75,32 @@ func (c *Writer) DecisiveNotes() []result.Note {
 				notes = append(notes, n)
 			}
 		default:
-			n.Text += c.among(runs[n.Text], results)
+			n.Text += w.among(runs[n.Text], results)
 			notes = append(notes, n)
 		}
 	}
 	return notes
 }
 
-// Notes returns all notes. Those that make figures wrong come first.
-func (c *Writer) Notes() []result.Note {
-	serious, others := c.runNotes()
-	return slices.Concat(serious, c.DecisiveNotes(), others)
+// Notes returns all notes. Those that invalidate the measurements come first.
+func (w *Writer) Notes() []result.Note {
+	serious, others := w.runNotes()
+	return slices.Concat(serious, w.DecisiveNotes(), others)
 }
 
 // Caveats returns what the workload accepts but does not model. A summary shows them all.
-func (c *Writer) Caveats() []string {
-	_, others := c.runNotes()
+func (w *Writer) Caveats() []string {
+	_, others := w.runNotes()
 	return note.Texts(slices.DeleteFunc(others, func(n result.Note) bool { return n.Category != note.Caveat }))
 }
 
 // OptionalNotes returns the notes that a summary may leave out: neither caveats nor decisive ones.
-func (c *Writer) OptionalNotes() []result.Note {
-	return slices.DeleteFunc(slices.Concat(c.runNotes()), func(n result.Note) bool { return n.Category == note.Caveat })
+func (w *Writer) OptionalNotes() []result.Note {
+	return slices.DeleteFunc(slices.Concat(w.runNotes()), func(n result.Note) bool { return n.Category == note.Caveat })
 }
 
 // runNotes returns the notes that are not decisive, each once. Those about one run begin with its name.
-func (c *Writer) runNotes() (serious, others []result.Note) {
+func (w *Writer) runNotes() (serious, others []result.Note) {
 	seen := map[string]bool{}
 	add := func(list *[]result.Note, n result.Note) {
 		if !seen[n.Text] {
@@ -107,7 +108,7 @@ func (c *Writer) runNotes() (serious, others []result.Note) {
 		}
 	}
 	remark := func(text string) result.Note { return note.Other.With(note.Args{Detail: text}) }
-	results, _ := result.Finished(c.Results)
+	results, _ := result.Finished(w.Results)
 	slices.SortStableFunc(results, func(x, y *result.Result) int { return cmp.Compare(unfinishedShare(y), unfinishedShare(x)) })
 	for _, r := range results {
 		if n := r.Isolation.Note; n != "" {
@@ -123,14 +124,14 @@ func (c *Writer) runNotes() (serious, others []result.Note) {
 			} else if r.RolledBack+r.GivenUp == 0 {
 				why += "; increase --duration"
 			}
-			others = append(others, remark(c.Name(r)+": "+why))
+			others = append(others, remark(w.Name(r)+": "+why))
 		}
 		if n := allowedAnomaly(r); n != "" {
-			serious = append(serious, remark(c.Name(r)+": "+n))
+			serious = append(serious, remark(w.Name(r)+": "+n))
 		}
 		for _, n := range slices.DeleteFunc(r.TypedNotes(), isDecisive) {
 			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {
-				n.Text = c.Name(r) + ": " + n.Text
+				n.Text = w.Name(r) + ": " + n.Text
 			}
 			if n.Kind == note.Unsteady {
 				add(&serious, n)
@@ -142,18 +143,20 @@ func (c *Writer) runNotes() (serious, others []result.Note) {
 	return serious, others
 }
 
-func (c *Writer) NoteLines(notes []result.Note) string {
+// NoteLines returns a paragraph for each note.
+func (w *Writer) NoteLines(notes []result.Note) string {
 	var b strings.Builder
 	for _, n := range notes {
 		if !isDecisive(n) { // it has its own label
 			n.Text = "note: " + n.Text
 		}
-		b.WriteString(c.Wrap(n.Text))
+		b.WriteString(w.Wrap(n.Text))
 	}
 	return b.String()
 }
 
-// allowedAnomaly says what somebody's own transactions do to each other that the protocol allows.
+// allowedAnomaly describes a lost update or write skew that occurred in the user's SQL transactions,
+// and that the isolation level allows. It returns "" if there is none.
 func allowedAnomaly(r *result.Result) string {
 	if r.Verdict != result.VerdictOK || r.Setting("sql") == "" || r.UpperBound() {
 		return ""
@@ -166,8 +169,8 @@ func allowedAnomaly(r *result.Result) string {
 	return ""
 }
 
-// unfinishedShare is how far a run is from telling what would go on, 0 where it may tell: the share of
-// its requests that had not ended.
+// unfinishedShare measures how far a run is from steady state, by the share of its requests that are
+// unfinished. It is 0 for a run in steady state.
 func unfinishedShare(r *result.Result) float64 {
 	if r.Unsteady == "" {
 		return 0

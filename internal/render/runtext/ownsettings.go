@@ -14,28 +14,29 @@ type OwnSettings struct {
 	Others    []string // such as "write-path buffered"
 }
 
-// OwnSettingsAmong returns those of each result, in order.
+// OwnSettingsAmong returns the own settings of each result, in order.
 func OwnSettingsAmong(results []*result.Result) []OwnSettings {
-	c := runset.New(results)
-	others, all := OtherOwnSettings(c), make([]OwnSettings, len(results))
+	s := runset.New(results)
+	others, all := OtherOwnSettings(s), make([]OwnSettings, len(results))
 	for i, r := range results {
-		all[i] = OwnSettings{c.Qualifier(r), others[r]}
+		all[i] = OwnSettings{s.Qualifier(r), others[r]}
 	}
 	return all
 }
 
 // OtherOwnSettings returns, for each run, its own settings that the qualifier does not cover. It leaves out
 // a value that the other runs have too.
-func OtherOwnSettings(c *runset.Set) map[*result.Result][]string {
-	// By setting, the values of the runs that take it from the spec, and of those that choose it.
+func OtherOwnSettings(s *runset.Set) map[*result.Result][]string {
+	// given has the values of each setting that came from a spec, and chosen those that a protocol
+	// chose.
 	given, chosen := map[string][]string{}, map[string][]string{}
 	add := func(values map[string][]string, setting, value string) {
 		if value != "" && !slices.Contains(values[setting], value) {
 			values[setting] = append(values[setting], value)
 		}
 	}
-	own := make([]map[string]string, len(c.Results))
-	for i, r := range c.Results {
+	own := make([]map[string]string, len(s.Results))
+	for i, r := range s.Results {
 		own[i] = runset.OwnSettings(r)
 		for setting, value := range own[i] { // order: into a map
 			add(chosen, setting, value)
@@ -43,7 +44,7 @@ func OtherOwnSettings(c *runset.Set) map[*result.Result][]string {
 	}
 	settings, texts := slices.Sorted(maps.Keys(chosen)), map[*result.Result][]string{}
 	for _, setting := range settings {
-		for i, r := range c.Results {
+		for i, r := range s.Results {
 			if own[i][setting] == "" {
 				add(given, setting, r.Setting(setting))
 			}
@@ -52,11 +53,11 @@ func OtherOwnSettings(c *runset.Set) map[*result.Result][]string {
 		if values == nil {
 			values = chosen[setting]
 		}
-		for i, r := range c.Results {
+		for i, r := range s.Results {
 			switch value := own[i][setting]; {
 			case value == "" || slices.Equal(values, []string{value}):
-			case runset.Execution(r).Defaults[setting] != "" && (setting == "logic" || c.Varies(setting)): // the row or its group names it
-			case setting == "commit" && runset.IsSystem(r): // that goes without saying, unless another was asked for
+			case runset.Execution(r).Defaults[setting] != "" && (setting == "logic" || s.Varies(setting)): // the row or its group names it
+			case setting == "commit" && runset.IsSystem(r): // worth stating only if a spec gave a commit protocol
 				if given[setting] != nil {
 					texts[r] = append(texts[r], "its own commit protocol")
 				}

@@ -43,10 +43,10 @@ func countedZones(zones []string) string {
 }
 
 // Placements describes each distinct placement, and the runs that have it.
-func (c *Writer) Placements() (lines []string) {
+func (w *Writer) Placements() (lines []string) {
 	var texts []string
 	runs := map[string][]*result.Result{}
-	for _, r := range c.Results {
+	for _, r := range w.Results {
 		if r.Zones == nil || r.Zones.Placement == nil {
 			continue
 		}
@@ -57,7 +57,7 @@ func (c *Writer) Placements() (lines []string) {
 		runs[text] = append(runs[text], r)
 	}
 	for _, text := range texts {
-		lines = append(lines, cmp.Or(strings.TrimSpace(c.among(runs[text], c.Results)), "in all runs")+": "+text)
+		lines = append(lines, cmp.Or(strings.TrimSpace(w.among(runs[text], w.Results)), "in all runs")+": "+text)
 	}
 	return lines
 }

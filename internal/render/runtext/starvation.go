@@ -40,6 +40,7 @@ func StarvedCount(r *result.Result, k *result.Class) string {
 	return text
 }
 
+// AttemptLimit formats the run's setting starvation-attempts.
 func AttemptLimit(r *result.Result) string {
 	return cmp.Or(prose.Counted(r.Setting("starvation-attempts"), "attempt"), "the attempt limit")
 }
@@ -71,6 +72,7 @@ func StarvedCause(k *result.Class, r *result.Result) string {
 	}
 }
 
+// StarvationShare formats a time as a share of the total response time of the starved requests.
 func StarvationShare(s *result.Starvation, ns int64) string {
 	return units.Share(stats.Ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS))
 }
@@ -103,14 +105,15 @@ func Explain(r *result.Result) []string {
 	return (&Writer{Set: runset.New([]*result.Result{r})}).Explain(r)
 }
 
-func (c *Writer) Explain(r *result.Result) []string {
+// Explain is the function Explain, with the run named by the settings that vary in the set.
+func (w *Writer) Explain(r *result.Result) []string {
 	if r.StarvedCount == 0 {
 		return nil
 	}
 	var lines []string
 	for i := range r.Classes {
 		if k := &r.Classes[i]; k.Starved > 0 {
-			lines = append(lines, c.ExplainClass(r, k))
+			lines = append(lines, w.ExplainClass(r, k))
 		}
 	}
 	if len(r.StarvedBy) == 0 {
@@ -124,8 +127,9 @@ func (c *Writer) Explain(r *result.Result) []string {
 	return append(lines, line)
 }
 
-func (c *Writer) ExplainClass(r *result.Result, k *result.Class) string {
-	parts := []string{c.ClassName(r, k) + ": " + StarvedCount(r, k) + "."}
+// ExplainClass says how many requests of a class starved, and why.
+func (w *Writer) ExplainClass(r *result.Result, k *result.Class) string {
+	parts := []string{w.ClassName(r, k) + ": " + StarvedCount(r, k) + "."}
 	if r.Overloaded {
 		parts = append(parts, "The system is overloaded.")
 	}
@@ -135,6 +139,7 @@ func (c *Writer) ExplainClass(r *result.Result, k *result.Class) string {
 	return strings.Join(append(parts, StarvationHints(r, k)...), " ")
 }
 
+// StarvedRequest identifies a starved request by its number, or as a queued arrival.
 func StarvedRequest(s *result.Starved) string {
 	if s.Client < 0 {
 		return "queued arrival"
@@ -150,8 +155,7 @@ func TraceCommand(r *result.Result, s *result.Starved) string {
 	return r.Command + " --follow " + strconv.FormatUint(s.Request, 10)
 }
 
-// ClocksMove reports whether the clients' clocks do not stay as far from time as they
-// were at the start.
+// ClocksMove reports whether the clients' clock offsets change during the run.
 func ClocksMove(r *result.Result) bool {
 	return r.Setting("clock-catch-up") == "true" || r.Setting("clock-drift") != "0" && r.Setting("clock-drift") != ""
 }

@@ -49,10 +49,10 @@ func mainReason(r *result.Result, aborts map[string]uint64) string {
 }
 
 // Uncommitted has a sentence for each distinct Uncommitted of the runs.
-func (c *Writer) Uncommitted() (sentences []string) {
+func (w *Writer) Uncommitted() (sentences []string) {
 	var texts []string
 	runs := map[string][]*result.Result{}
-	for _, r := range c.Results {
+	for _, r := range w.Results {
 		if text := Uncommitted(r); text != "" {
 			if runs[text] == nil {
 				texts = append(texts, text)
@@ -61,7 +61,7 @@ func (c *Writer) Uncommitted() (sentences []string) {
 		}
 	}
 	for _, text := range texts {
-		among := strings.TrimSpace(c.among(runs[text], c.Results))
+		among := strings.TrimSpace(w.among(runs[text], w.Results))
 		if among != "" {
 			text = among + ": " + text
 		}

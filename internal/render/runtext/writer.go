@@ -16,13 +16,13 @@ type Writer struct {
 	prose.Printer
 }
 
-// Name is what tells the run from the others, in a sentence.
-func (c *Writer) Name(r *result.Result) string {
+// Name names a run in a sentence, by its protocol and its values of the varying settings.
+func (w *Writer) Name(r *result.Result) string {
 	name := label.ProtocolInText(r)
-	if c.VariesKeys {
+	if w.VariesKeys {
 		name += " under " + label.Keys(runset.DistributionOf(r))
 	}
-	for _, n := range c.Varying {
+	for _, n := range w.Varying {
 		if v := r.Setting(n); v != "" {
 			name += ", " + n + " " + v
 		}
@@ -30,7 +30,7 @@ func (c *Writer) Name(r *result.Result) string {
 	return name
 }
 
-// Name is the protocol of a run and under which keys it ran, as in a sentence.
+// Name names a run in a sentence, by its protocol and key distribution.
 func Name(r *result.Result) string {
 	if keys := label.KeysOf(r); keys != "" {
 		return r.Setting("protocol") + " under " + keys
@@ -38,7 +38,7 @@ func Name(r *result.Result) string {
 	return r.Setting("protocol")
 }
 
-// NameAmong is Name, with the other settings that tell the run from those that it is compared with.
+// NameAmong is Name with the other settings that distinguish r among the results.
 func NameAmong(results []*result.Result, r *result.Result) string {
 	name := Name(r)
 	if len(results) > 1 {
@@ -55,15 +55,16 @@ func NameAmong(results []*result.Result, r *result.Result) string {
 }
 
 // ClassName names a run, and the class if the run has several.
-func (c *Writer) ClassName(r *result.Result, k *result.Class) string {
+func (w *Writer) ClassName(r *result.Result, k *result.Class) string {
 	if len(r.Classes) > 1 {
-		return c.Name(r) + ", class " + k.Name
+		return w.Name(r) + ", class " + k.Name
 	}
-	return c.Name(r)
+	return w.Name(r)
 }
 
-// among says which of all the runs are meant, and is "" for all of them.
-func (c *Writer) among(some, all []*result.Result) string {
+// among returns a phrase that identifies a subset of the runs, such as " for protocol occ". It is ""
+// for all of them.
+func (w *Writer) among(some, all []*result.Result) string {
 	protocols := runset.Protocols(some)
 	other := func(r *result.Result) bool { return !slices.Contains(protocols, r.Setting("protocol")) }
 	switch {
@@ -72,9 +73,9 @@ func (c *Writer) among(some, all []*result.Result) string {
 	case len(some) == len(slices.DeleteFunc(slices.Clone(all), other)) && len(protocols) <= prose.MaxListed:
 		return " for " + nameProtocols(protocols)
 	case len(some) == 1:
-		return " for " + c.Name(some[0])
+		return " for " + w.Name(some[0])
 	default:
-		return " in " + prose.OfAll(len(some), len(all), "runs") + ", such as " + c.Name(some[0])
+		return " in " + prose.OfAll(len(some), len(all), "runs") + ", such as " + w.Name(some[0])
 	}
 }
 
@@ -86,16 +87,16 @@ func nameProtocols(names []string) string {
 	return "protocols " + prose.JoinAnd(names)
 }
 
-// QualifiedLabel is label with the qualifier, for the tables that compare throughput.
-func (c *Writer) QualifiedLabel(r *result.Result) []string {
-	cells := c.Label(r)
-	cells[0] += c.Qualifier(r)
+// QualifiedLabel is Label with the protocol's qualifier, for the tables that compare throughput.
+func (w *Writer) QualifiedLabel(r *result.Result) []string {
+	cells := w.Label(r)
+	cells[0] += w.Qualifier(r)
 	return cells
 }
 
-// Table starts a table whose first columns tell the runs apart.
-func (c *Writer) Table(heads ...string) *layout.Table {
-	return LabelledTable(c.LabelHeads(), heads...)
+// Table starts a table whose first columns identify the runs.
+func (w *Writer) Table(heads ...string) *layout.Table {
+	return LabelledTable(w.LabelHeads(), heads...)
 }
 
 // LabelledTable starts a table whose rows are named by the values of settings.

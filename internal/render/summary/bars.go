@@ -13,27 +13,27 @@ import (
 	"interleave/reports/result"
 )
 
-// bars shows each scene by itself, with a line for each protocol. What has no room is
-// named behind the others with its value.
-func (a *bodyWriter) bars(room int) string {
-	rows := a.columns()
+// bars shows each configuration separately, with a line for each protocol. The protocols that do not
+// fit in room lines are listed afterwards with their values.
+func (w *bodyWriter) bars(room int) string {
+	rows := w.columns()
 	var listed []rank.Variant
 	var b strings.Builder
-	for i := range a.Configurations {
-		s := &a.Configurations[i]
+	for i := range w.Configurations {
+		conf := &w.Configurations[i]
 		if i > 0 {
 			b.WriteString("\n")
 		} else {
 			b.WriteString(rows.heads())
 		}
-		if len(a.Configurations) > 1 {
-			b.WriteString(ranktext.Title(s) + "\n")
+		if len(w.Configurations) > 1 {
+			b.WriteString(ranktext.Title(conf) + "\n")
 		}
-		strong, weak, best := s.ByRank(true), s.ByRank(false), s.Best()
-		shown, also, top := strong, "", &s.Contenders()[0]
+		strong, weak, best := conf.ByRank(true), conf.ByRank(false), conf.Best()
+		shown, also, top := strong, "", &conf.Contenders()[0]
 		if len(strong)+len(weak)+4 > room {
-			shown = strong[:min(len(strong), max(1, room-9))] // the heads and the rest take up to nine lines
-			also = a.rates("others", strong[len(shown):])
+			shown = strong[:min(len(strong), max(1, room-9))] // the headings and the lists take up to nine lines
+			also = w.listValues("others", strong[len(shown):])
 		}
 		for j := range shown {
 			b.WriteString(rows.line(&shown[j], top, shown[j].Name == best))
@@ -43,9 +43,9 @@ func (a *bodyWriter) bars(room int) string {
 		switch {
 		case len(weak) == 0:
 		case also != "":
-			b.WriteString(a.rates(ranktext.WeakerHeading, weak))
+			b.WriteString(w.listValues(ranktext.WeakerHeading, weak))
 		default:
-			b.WriteString(a.Style.Faint(ranktext.WeakerHeading) + "\n")
+			b.WriteString(w.Style.Faint(ranktext.WeakerHeading) + "\n")
 			listed = append(listed, weak...)
 			for j := range weak {
 				b.WriteString(rows.line(&weak[j], top, false))
@@ -53,13 +53,13 @@ func (a *bodyWriter) bars(room int) string {
 		}
 	}
 	if rows.overhead > 0 {
-		b.WriteString(a.Style.Faint(ranktext.OverheadNote(listed)))
+		b.WriteString(w.Style.Faint(ranktext.OverheadNote(listed)))
 	}
 	return b.String()
 }
 
-// rates names contestants with their values.
-func (a *bodyWriter) rates(lead string, all []rank.Variant) string {
+// listValues lists variants with their values.
+func (w *bodyWriter) listValues(lead string, all []rank.Variant) string {
 	if len(all) == 0 {
 		return ""
 	}
@@ -67,7 +67,7 @@ func (a *bodyWriter) rates(lead string, all []rank.Variant) string {
 	for i := range all {
 		parts = append(parts, all[i].Name+layout.NoBreak+ranktext.ValueText(&all[i]))
 	}
-	return a.Wrap(lead + ": " + strings.Join(parts, ", "))
+	return w.Wrap(lead + ": " + strings.Join(parts, ", "))
 }
 
 // contextColumn shows a metric beside the one that is ranked.
@@ -78,13 +78,13 @@ type contextColumn struct {
 }
 
 var (
-	abortColumn = contextColumn{[2]string{"abort", "rate"}, 5, func(c *rank.Variant) string {
-		return units.Share(c.Mean(func(r *result.Result) float64 { return r.AbortRatio }))
+	abortColumn = contextColumn{[2]string{"abort", "rate"}, 5, func(v *rank.Variant) string {
+		return units.Share(v.Mean(func(r *result.Result) float64 { return r.AbortRatio }))
 	}}
-	p99Column = contextColumn{[2]string{"p99", "latency"}, 8, func(c *rank.Variant) string {
-		return prose.OrDash(c.Runs[0].Committed, prose.Time(c.Mean(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })))
+	p99Column = contextColumn{[2]string{"p99", "latency"}, 8, func(v *rank.Variant) string {
+		return prose.OrDash(v.Runs[0].Committed, prose.Time(v.Mean(func(r *result.Result) float64 { return float64(r.Latency.P99NS) })))
 	}}
-	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(c *rank.Variant) string { return units.Rate(c.Throughput().Mean) }}
+	throughputColumn = contextColumn{[2]string{"", "txn/s"}, 7, func(v *rank.Variant) string { return units.Rate(v.Throughput().Mean) }}
 )
 
 func contextColumns(by rank.By) [2]contextColumn {
@@ -98,48 +98,49 @@ func contextColumns(by rank.By) [2]contextColumn {
 	}
 }
 
-// columns are the widths of the summary's cells. A bar or overhead of 0 is left out.
+// columns holds the widths of the columns of a bar chart. A bar or an overhead of width 0 is omitted.
 type columns struct {
-	name, rate, ratio, bar, overhead int
-	most                             float64 // value of the longest bar
-	by                               rank.By
-	context                          [2]contextColumn
-	style                            layout.Styler
+	name, value, ratio, bar, overhead int
+	maxValue                          float64 // value of the longest bar
+	by                                rank.By
+	context                           [2]contextColumn
+	style                             layout.Styler
 }
 
 const (
 	ratioHead    = "vs best"
 	overheadUnit = "(% of latency)"
-	leastBar     = 4
+	minBarWidth  = 4
 )
 
-// columns fits all contestants. If room is short, the bars go first, then the overhead.
-func (a *bodyWriter) columns() *columns {
-	w := &columns{ratio: len(ratioHead), style: a.Style, by: a.By, context: contextColumns(a.By)}
-	for _, s := range a.Configurations {
-		for i := range s.Variants {
-			c := &s.Variants[i]
-			w.name, w.rate = max(w.name, layout.Width(c.Name)), max(w.rate, layout.Width(ranktext.ValueText(c)))
-			if w.most = max(w.most, c.Value.Mean); c.Exclusion() != rank.NoIsolation {
-				w.ratio = max(w.ratio, len(ranktext.ExclusionText(c)))
+// columns chooses widths that fit all variants. If space is short, it omits the bars first, and then
+// the overhead.
+func (w *bodyWriter) columns() *columns {
+	cols := &columns{ratio: len(ratioHead), style: w.Style, by: w.By, context: contextColumns(w.By)}
+	for _, conf := range w.Configurations {
+		for i := range conf.Variants {
+			v := &conf.Variants[i]
+			cols.name, cols.value = max(cols.name, layout.Width(v.Name)), max(cols.value, layout.Width(ranktext.ValueText(v)))
+			if cols.maxValue = max(cols.maxValue, v.Value.Mean); v.Exclusion() != rank.NoIsolation {
+				cols.ratio = max(cols.ratio, len(ranktext.ExclusionText(v)))
 			}
-			if cell := ranktext.OverheadCell(c, a.Style); cell != "" && !a.Faulted() {
-				w.overhead = max(w.overhead, len(overheadUnit), layout.Width(cell))
+			if cell := ranktext.OverheadCell(v, w.Style); cell != "" && !w.Faulted() {
+				cols.overhead = max(cols.overhead, len(overheadUnit), layout.Width(cell))
 			}
 		}
 	}
-	w.rate = max(w.rate, layout.Width(a.By.Metric().String())-w.name)
-	room := a.Width - layout.Width(w.row("", "", "", "", "", "", ""))
+	cols.value = max(cols.value, layout.Width(w.By.Metric().String())-cols.name)
+	room := w.Width - layout.Width(cols.row("", "", "", "", "", "", ""))
 	if excess := -room - len("  "); excess > 0 { // the row ends in two spaces
-		w.name -= excess // longer names get a line of their own
+		cols.name -= excess // longer names get a line of their own
 	}
-	if w.overhead > room {
-		w.overhead = 0
+	if cols.overhead > room {
+		cols.overhead = 0
 	}
-	if room -= w.overhead; room >= leastBar {
-		w.bar = min(room, a.Width/5)
+	if room -= cols.overhead; room >= minBarWidth {
+		cols.bar = min(room, w.Width/5)
 	}
-	return w
+	return cols
 }
 
 func (w *columns) heads() string {
@@ -155,40 +156,40 @@ func endLine(line string) string { return strings.TrimRight(line, " ") + "\n" }
 
 func (w *columns) row(nameAndRate, half, ratio, bar, x, y, overhead string) string {
 	return strings.Join([]string{
-		layout.PadLeft(nameAndRate, w.name+1+w.rate), layout.PadLeft(half, 7), layout.PadLeft(ratio, w.ratio+1),
+		layout.PadLeft(nameAndRate, w.name+1+w.value), layout.PadLeft(half, 7), layout.PadLeft(ratio, w.ratio+1),
 		layout.Pad(bar, w.bar), layout.PadLeft(x, w.context[0].width), layout.PadLeft(y, w.context[1].width), "", overhead,
 	}, " ")
 }
 
-// line is one protocol, with its value relative to that of top.
-func (w *columns) line(c, top *rank.Variant, best bool) string {
+// line returns the line of one variant, with its value relative to that of top.
+func (w *columns) line(v, top *rank.Variant, best bool) string {
 	half, relative, overhead := "–", "–", ""
-	if t := c.Value; t.Known() && w.by.Metric().Unit == metric.Share { // a percentage of a percentage would mislead
+	if t := v.Value; t.Known() && w.by.Metric().Unit == metric.Share { // a percentage of a percentage would mislead
 		half = "±" + units.Percent(max(t.Half, 0.001))
 	} else if t.Known() && t.Mean > 0 {
 		half = "±" + units.Share(max(t.Half/t.Mean, 0.001))
 	}
 	switch {
-	case !c.Ranked() && c.Exclusion() != rank.NoIsolation:
-		relative = w.style.Bad(ranktext.ExclusionText(c))
-	case c.OtherWork: // a ratio would compare unlike things
+	case !v.Ranked() && v.Exclusion() != rank.NoIsolation:
+		relative = w.style.Bad(ranktext.ExclusionText(v))
+	case v.OtherWork: // the two did different work, so a ratio would mislead
 	case best:
 		relative = w.style.Good("best")
-	case top.Ranked() && top.Value.Mean > 0 && c.Value.Mean >= 0:
-		relative = prose.MarkUnsteady(c.Unsteady() || top.Unsteady(), units.Digits(c.Value.Mean/top.Value.Mean)+"×")
+	case top.Ranked() && top.Value.Mean > 0 && v.Value.Mean >= 0:
+		relative = prose.MarkUnsteady(v.Unsteady() || top.Unsteady(), units.Digits(v.Value.Mean/top.Value.Mean)+"×")
 	}
 	if w.overhead > 0 {
-		overhead = ranktext.OverheadCell(c, w.style)
+		overhead = ranktext.OverheadCell(v, w.style)
 	}
-	bar := w.style.Good(blocks(max(c.Value.Mean, 0) / max(w.most, 1e-9) * float64(w.bar)))
-	above, name := "", c.Name
+	bar := w.style.Good(blocks(max(v.Value.Mean, 0) / max(w.maxValue, 1e-9) * float64(w.bar)))
+	above, name := "", v.Name
 	if layout.Width(name) > w.name {
 		above, name = name+"\n", ""
 	}
-	return above + endLine(w.row(layout.Pad(name, w.name+1)+layout.PadLeft(ranktext.ValueText(c), w.rate), half, relative, bar, w.context[0].cell(c), w.context[1].cell(c), overhead))
+	return above + endLine(w.row(layout.Pad(name, w.name+1)+layout.PadLeft(ranktext.ValueText(v), w.value), half, relative, bar, w.context[0].cell(v), w.context[1].cell(v), overhead))
 }
 
-// blocks draws a length in eighths of a column.
+// blocks draws a bar of the given length, with a resolution of an eighth of a column.
 func blocks(length float64) string {
 	eighths := int(math.Round(length * 8))
 	return strings.Repeat("█", eighths/8) + []string{"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"}[eighths%8]

@@ -13,22 +13,22 @@ import (
 	"interleave/reports/result"
 )
 
-// maxFaultRows bounds the summary's table.
+// maxFaultRows is the maximum number of rows in the summary of runs with faults.
 const maxFaultRows = 40
 
 // faultSummary is the first screen of a comparison in which faults were injected. The runs
 // without faults appear only as baselines.
-func (a *screen) faultSummary() string {
-	faulted := a.OnlyFaulted()
-	scenes := faulted.Configurations
-	shown := layout.Sampled(scenes, max(2, maxFaultRows/(1+len(scenes[0].Variants))))
-	// A plan that all scenes share is named once, above the table.
-	planOf := func(s rank.Configuration) string { return s.Variants[0].Runs[0].Setting("fault") }
+func (s *screen) faultSummary() string {
+	faulted := s.OnlyFaulted()
+	confs := faulted.Configurations
+	shown := layout.Sampled(confs, max(2, maxFaultRows/(1+len(confs[0].Variants))))
+	// A plan that all configurations share is named once, above the table.
+	planOf := func(conf rank.Configuration) string { return conf.Variants[0].Runs[0].Setting("fault") }
 	title, omitted := "", ""
-	if first := planOf(scenes[0]); first != "" && !slices.ContainsFunc(scenes, func(s rank.Configuration) bool { return planOf(s) != first }) {
-		title, omitted = a.Wrap("Fault plan: "+breakable(first)), "fault"
+	if first := planOf(confs[0]); first != "" && !slices.ContainsFunc(confs, func(conf rank.Configuration) bool { return planOf(conf) != first }) {
+		title, omitted = s.Wrap("Fault plan: "+breakable(first)), "fault"
 	}
-	compared := slices.ContainsFunc(a.Results, func(r *result.Result) bool { return r.Faulted() && r.Availability.ThroughputLost != nil })
+	compared := slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Faulted() && r.Availability.ThroughputLost != nil })
 	g := &layout.Table{Heads: []string{"protocol", "throughput (txn/s)"}, Names: 1}
 	metrics := []runtext.AvailabilityMetric{runtext.UnavailableTime, runtext.DegradedTime, runtext.LongestFailover, runtext.TimeToRecover}
 	if compared {
@@ -36,32 +36,32 @@ func (a *screen) faultSummary() string {
 	}
 	g.Heads = append(g.Heads, runtext.AvailabilityHeads(metrics)...)
 	for i := range shown {
-		s := &shown[i]
-		if name := ranktext.TitleWithout(s, omitted); name != "" {
+		conf := &shown[i]
+		if name := ranktext.TitleWithout(conf, omitted); name != "" {
 			g.Add(breakable(name))
 		}
-		for _, c := range s.ByRank(true) {
-			g.Add(a.faultRow(&c, compared, metrics)...)
+		for _, v := range conf.ByRank(true) {
+			g.Add(s.faultRow(&v, compared, metrics)...)
 		}
-		for j, c := range s.ByRank(false) {
+		for j, v := range conf.ByRank(false) {
 			if j == 0 {
-				g.Add(a.Style.Faint(ranktext.WeakerHeading))
+				g.Add(s.Style.Faint(ranktext.WeakerHeading))
 			}
-			g.Add(a.faultRow(&c, compared, metrics)...)
+			g.Add(s.faultRow(&v, compared, metrics)...)
 		}
 	}
-	if compared && strings.Contains(g.Text(a.Width), "\n\n") { // the table would be split
+	if compared && strings.Contains(g.Text(s.Width), "\n\n") { // the table would be split
 		dropColumn(g, 1)
 	}
-	failures := a.failures()
-	table := title + g.Text(a.Width) + omissionNote(a.Printer, prose.OfAll(len(shown), len(scenes), "configurations"))
+	failures := s.failures()
+	table := title + g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(confs), "configurations"))
 	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
-	planned, remarks := newScreen(faulted, a.Printer), a.faultRemarks(compared)
-	if n := len(a.runs.Notes()) - len(planned.runs.Notes()); n > 0 && failures == "" {
+	planned, remarks := newScreen(faulted, s.Printer), s.faultRemarks(compared)
+	if n := len(s.runs.Notes()) - len(planned.runs.Notes()); n > 0 && failures == "" {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
-	return prose.Sections(a.heading("fault"), failures, table, ranktext.OwnSettingLines(a.Comparison, a.Width), a.Sentences(a.runs.Uncommitted())+a.lastingLosses(shown),
-		a.Sentences(ranktext.Crossovers(planned.Comparison, planned.Crossovers())), remarks+planned.closingRemarks(failures == "", fullDetail))
+	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.lastingLosses(shown),
+		s.Sentences(ranktext.Crossovers(planned.Comparison, planned.Crossovers())), remarks+planned.closingRemarks(failures == "", fullDetail))
 }
 
 func dropColumn(g *layout.Table, column int) {
@@ -74,16 +74,16 @@ func dropColumn(g *layout.Table, column int) {
 }
 
 // lastingLosses names the cause of the first loss that outlasted its faults, and counts the others.
-func (a *screen) lastingLosses(scenes []rank.Configuration) string {
+func (s *screen) lastingLosses(confs []rank.Configuration) string {
 	var text string
 	var others uint64
-	for _, s := range scenes {
-		for _, c := range s.Variants {
-			for _, r := range c.Runs {
+	for _, conf := range confs {
+		for _, v := range conf.Variants {
+			for _, r := range v.Runs {
 				switch {
 				case !r.Faulted() || r.Availability.LastingLoss == nil:
 				case text == "":
-					text = c.Name + ": " + runtext.LastingLoss(r.Availability.LastingLoss)
+					text = v.Name + ": " + runtext.LastingLoss(r.Availability.LastingLoss)
 				default:
 					others++
 				}
@@ -96,7 +96,7 @@ func (a *screen) lastingLosses(scenes []rank.Configuration) string {
 	case others > 0:
 		text += " (and " + units.Quantity(others, "more run", "more runs") + ": see --details)"
 	}
-	return a.Wrap(text)
+	return s.Wrap(text)
 }
 
 // breakable lets a line break between the faults of a plan.
@@ -104,36 +104,37 @@ func breakable(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, ", ", ","), ",", ", ")
 }
 
-func (a *screen) faultRow(c *rank.Variant, compared bool, metrics []runtext.AvailabilityMetric) []string {
-	row := []string{c.Name}
+func (s *screen) faultRow(v *rank.Variant, compared bool, metrics []runtext.AvailabilityMetric) []string {
+	row := []string{v.Name}
 	if compared {
-		row = append(row, runtext.AvailabilityCells(c.Runs, runtext.FaultFreeThroughput)...)
+		row = append(row, runtext.AvailabilityCells(v.Runs, runtext.FaultFreeThroughput)...)
 	}
-	rate := units.Rate(c.Value.Mean)
-	if slices.ContainsFunc(c.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }) {
-		rate = a.Style.Bad("FAILED")
+	rate := units.Rate(v.Value.Mean)
+	if slices.ContainsFunc(v.Runs, func(r *result.Result) bool { return r.Verdict.Failed() }) {
+		rate = s.Style.Bad("FAILED")
 	}
 	if row = append(row, rate); compared {
-		row = append(row, runtext.AvailabilityCells(c.Runs, runtext.ThroughputLost)...)
+		row = append(row, runtext.AvailabilityCells(v.Runs, runtext.ThroughputLost)...)
 	}
-	return append(row, runtext.AvailabilityCells(c.Runs, metrics...)...)
+	return append(row, runtext.AvailabilityCells(v.Runs, metrics...)...)
 }
 
 // faultRemarks explains the table, and names the checks.
-func (a *screen) faultRemarks(compared bool) string {
+func (s *screen) faultRemarks(compared bool) string {
 	text := "unavailable: a needed shard commits nothing; degraded: throughput is below 70% of the baseline before the fault, by more than noise; " +
 		"recover: from the start of a fault until both are over"
-	if timeout := electionTimeout(a.Results); timeout != "" {
+	if timeout := electionTimeout(s.Results); timeout != "" {
 		text += "; election timeout: " + timeout
 	}
-	text = a.Style.Faint(prose.Wrap(text, a.Width, "  ")) + "\n"
-	if !compared && !slices.ContainsFunc(a.Results, func(r *result.Result) bool { return r.Availability == nil || r.Setting("crash") != "" }) {
-		text += a.Style.Faint("To see the throughput lost, add --fault none.") + "\n"
+	text = s.Style.Faint(prose.Wrap(text, s.Width, "  ")) + "\n"
+	if !compared && !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Availability == nil || r.Setting("crash") != "" }) {
+		text += s.Style.Faint("To see the throughput lost, add --fault none.") + "\n"
 	}
-	return text + a.checkLines()
+	return text + s.checkLines()
 }
 
-// electionTimeout is the range of election timeouts, if all runs with faults have the same.
+// electionTimeout formats the range of election timeouts, or returns "" if it differs between the runs
+// with faults.
 func electionTimeout(results []*result.Result) string {
 	var ns int64
 	for _, r := range results {

@@ -16,8 +16,9 @@ import (
 	"interleave/reports/result"
 )
 
-// WriteFixes is WriteCures given the names of the fixes that can deadlock, even if they did
-// not in their runs. It prefers the others.
+// WriteFixes writes a table of fixes, best first; all[0] must be the baseline. deadlocking names the
+// fixes that can deadlock. It returns the name of the recommended fix, or "" if none works or none is
+// needed.
 func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []string, width int) (best string, err error) {
 	s := layout.StylerFor(w)
 	ranked := rank.Fixes(all, deadlocking)
@@ -56,18 +57,18 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 	if server, found := note.Find(all[0].Result.TypedNotes(), note.ModelledServer); found {
 		notes.Lines("", server.Text)
 	}
-	for _, caveat := range cureCaveats(ranked, all[0]) {
+	for _, caveat := range fixCaveats(ranked, all[0]) {
 		notes.Lines("", input.Printable(caveat))
 	}
 	notes.Line("")
 	notes.Wrap("", conclusion)
-	_, err = io.WriteString(w, curesTable(s, protocol, ranked).Text(width)+"\n"+notes.String())
+	_, err = io.WriteString(w, fixesTable(s, protocol, ranked).Text(width)+"\n"+notes.String())
 	return best, err
 }
 
-// cureCaveats has each caveat once, with the fixes that it applies to unless these are all that run
-// under the baseline's protocol.
-func cureCaveats(all []rank.Fix, baseline rank.Fix) (texts []string) {
+// fixCaveats returns each caveat once. It names the fixes to which a caveat applies, unless these are
+// all the fixes that run under the baseline's protocol.
+func fixCaveats(all []rank.Fix, baseline rank.Fix) (texts []string) {
 	all = slices.DeleteFunc(slices.Clone(all), func(c rank.Fix) bool { return rank.Approximates(c, baseline) })
 	var distinct []result.Note
 	fixes := map[string][]string{}
@@ -91,7 +92,7 @@ func cureCaveats(all []rank.Fix, baseline rank.Fix) (texts []string) {
 	return texts
 }
 
-func curesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Table {
+func fixesTable(s layout.Styler, protocol string, ranked []rank.Fix) *layout.Table {
 	t := &layout.Table{Heads: []string{"fix (" + protocol + ")", "correct", "txn/s", "retry rate", "p99 latency"}, Names: 1}
 	failures := firstScriptError(ranked) != ""
 	if failures {

@@ -18,8 +18,8 @@ import (
 // Limit is the highest load at which a condition does not hold, for one protocol and one
 // combination of settings.
 type Limit struct {
-	Load            string // the setting that is the load: clients or rate
-	Carried, Passed int    // the highest load found without the condition, the lowest with it; 0: none
+	Load            string // the setting that was raised: clients or rate
+	Carried, Passed int    // the highest load without the condition, and the lowest with it; 0 if none was found
 	At, Beyond      []*result.Result
 }
 
@@ -36,8 +36,8 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 	if len(s.Runs) == 0 {
 		return ""
 	}
-	a := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	return prose.Sections(a.heading(), a.failures(), s.Table(p.Width), ranktext.OwnSettingLines(a.Comparison, p.Width), p.Sentences(a.runs.UpperBoundAnomalies("")),
+	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
+	return prose.Sections(sc.heading(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width), p.Sentences(sc.runs.UpperBoundAnomalies("")),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 

@@ -14,57 +14,59 @@ import (
 	"interleave/reports/result"
 )
 
-// WriteTables is WriteAnswer without the limit of one screen. The last swept setting makes the
-// columns, and each combination of the others has its own table. Named rows come first, in order.
+// WriteNamedTables is Write without the limit of one screen. The last swept setting gives the columns,
+// and each combination of the others has its own table. Named rows come first, in order.
 func WriteNamedTables(w io.Writer, by rank.By, results []*result.Result, width int, named []namedrows.Row) error {
-	a := newScreen(rank.Compare(by, result.Printable(results)), prose.For(w, width))
-	heading, tables := NamedTables(a.Comparison, named)
+	s := newScreen(rank.Compare(by, result.Printable(results)), prose.For(w, width))
+	heading, tables := NamedTables(s.Comparison, named)
 	if tables == nil {
 		return Write(w, by, results, width)
 	}
-	failures := a.failures()
-	texts := []string{a.heading(), failures, a.Wrap(heading)}
+	failures := s.failures()
+	texts := []string{s.heading(), failures, s.Wrap(heading)}
 	for _, t := range tables {
 		g := layout.Table{Heads: t.Heads, Rows: t.Rows, Names: 2}
-		texts = append(texts, strings.TrimLeft(a.Wrap(t.Title), "\n")+g.Text(a.Width))
+		texts = append(texts, strings.TrimLeft(s.Wrap(t.Title), "\n")+g.Text(s.Width))
 	}
-	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(a.Comparison, a.Width), a.Sentences(a.runs.Uncommitted())+a.checkLines()+a.closingRemarks(failures == "", briefAll))...))
+	_, err := io.WriteString(w, prose.Sections(append(texts, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.checkLines()+s.closingRemarks(failures == "", briefAll))...))
 	return err
 }
 
-func NamedTables(a *rank.Comparison, named []namedrows.Row) (heading string, tables []namedrows.Table) {
-	if a.Faulted() {
+// NamedTables returns the tables of WriteNamedTables and their common heading. There are none with
+// faults.
+func NamedTables(c *rank.Comparison, named []namedrows.Row) (heading string, tables []namedrows.Table) {
+	if c.Faulted() {
 		return "", nil
 	}
-	rows := tableRows(a, named)
-	for _, t := range sceneTables(a.Configurations) {
-		if heading, tables = ranktext.MetricHeading(a.By), append(tables, t.fill(rows)); t.axis != "" {
+	rows := tableRows(c, named)
+	for _, t := range axisTables(c.Configurations) {
+		if heading, tables = ranktext.MetricHeading(c.By), append(tables, t.fill(rows)); t.axis != "" {
 			heading += " by " + t.axis
 		}
 	}
 	return heading, tables
 }
 
-// tableRow is a contestant with the cells that introduce it.
+// tableRow is a variant with the cells that name it.
 type tableRow struct {
 	namedrows.Row
-	contestant string
-	order      int
+	name  string
+	order int
 }
 
-func tableRows(a *rank.Comparison, named []namedrows.Row) []tableRow {
+func tableRows(c *rank.Comparison, named []namedrows.Row) []tableRow {
 	var rows []tableRow
-	for _, s := range a.Configurations {
-		for _, c := range s.Variants {
-			if slices.ContainsFunc(rows, func(r tableRow) bool { return r.contestant == c.Name }) {
+	for _, conf := range c.Configurations {
+		for _, v := range conf.Variants {
+			if slices.ContainsFunc(rows, func(r tableRow) bool { return r.name == v.Name }) {
 				continue
 			}
-			row := tableRow{namedrows.Row{Variant: c.Name}, c.Name, len(named)}
-			matches := func(c rank.Variant, n namedrows.Row) bool { return n.Matches(c.Runs[0].Setting) }
-			if i := slices.IndexFunc(named, func(n namedrows.Row) bool { return matches(c, n) }); i >= 0 {
+			row := tableRow{namedrows.Row{Variant: v.Name}, v.Name, len(named)}
+			matches := func(v rank.Variant, n namedrows.Row) bool { return n.Matches(v.Runs[0].Setting) }
+			if i := slices.IndexFunc(named, func(n namedrows.Row) bool { return matches(v, n) }); i >= 0 {
 				row.Name, row.order = named[i].Name, i
-				if !slices.ContainsFunc(s.Variants, func(o rank.Variant) bool { return o.Name != c.Name && matches(o, named[i]) }) {
-					row.Variant = named[i].Variant + a.Qualifier(c.Runs[0]) // it identifies the contestant
+				if !slices.ContainsFunc(conf.Variants, func(o rank.Variant) bool { return o.Name != v.Name && matches(o, named[i]) }) {
+					row.Variant = named[i].Variant + c.Qualifier(v.Runs[0]) // the row matches only this variant
 				}
 			}
 			rows = append(rows, row)
@@ -74,45 +76,45 @@ func tableRows(a *rank.Comparison, named []namedrows.Row) []tableRow {
 	return rows
 }
 
-// sceneTable is the scenes that differ only in one setting, the axis.
-type sceneTable struct {
-	title, axis string
-	values      []string
-	scenes      []*rank.Configuration
+// axisTable holds the configurations that differ only in one setting, the axis.
+type axisTable struct {
+	title, axis    string
+	values         []string
+	configurations []*rank.Configuration
 }
 
-func sceneTables(scenes []rank.Configuration) []*sceneTable {
-	var tables []*sceneTable
-	for i := range scenes {
+func axisTables(confs []rank.Configuration) []*axisTable {
+	var tables []*axisTable
+	for i := range confs {
 		var last runset.Value
 		var others []string
-		for j, v := range sweptIn(scenes, i) {
+		for j, v := range sweptIn(confs, i) {
 			if j > 0 && last.Setting != "" { // a run without workload parameters has an empty one
 				others = append(others, last.Setting+" "+last.Text)
 			}
 			last = v
 		}
 		title := strings.Join(others, ", ")
-		at := slices.IndexFunc(tables, func(t *sceneTable) bool { return t.title == title })
+		at := slices.IndexFunc(tables, func(t *axisTable) bool { return t.title == title })
 		if at < 0 {
-			at, tables = len(tables), append(tables, &sceneTable{title: title, axis: last.Setting})
+			at, tables = len(tables), append(tables, &axisTable{title: title, axis: last.Setting})
 		}
 		t := tables[at]
-		t.values, t.scenes = append(t.values, last.Text), append(t.scenes, &scenes[i])
+		t.values, t.configurations = append(t.values, last.Text), append(t.configurations, &confs[i])
 	}
 	return tables
 }
 
 // sweptIn returns the values of configuration i that not all configurations share.
-func sweptIn(scenes []rank.Configuration, i int) []runset.Value {
-	return slices.DeleteFunc(expandedValues(&scenes[i]), func(v runset.Value) bool {
-		return !slices.ContainsFunc(scenes, func(s rank.Configuration) bool { return !slices.Contains(expandedValues(&s), v) })
+func sweptIn(confs []rank.Configuration, i int) []runset.Value {
+	return slices.DeleteFunc(expandedValues(&confs[i]), func(v runset.Value) bool {
+		return !slices.ContainsFunc(confs, func(conf rank.Configuration) bool { return !slices.Contains(expandedValues(&conf), v) })
 	})
 }
 
 // expandedValues returns the configuration's values, with each workload parameter as a setting of its own.
-func expandedValues(s *rank.Configuration) (all []runset.Value) {
-	for _, v := range s.Values {
+func expandedValues(conf *rank.Configuration) (all []runset.Value) {
+	for _, v := range conf.Values {
 		if v.Setting != "workload-param" {
 			all = append(all, v)
 			continue
@@ -125,14 +127,14 @@ func expandedValues(s *rank.Configuration) (all []runset.Value) {
 	return all
 }
 
-func (t *sceneTable) fill(rows []tableRow) namedrows.Table {
+func (t *axisTable) fill(rows []tableRow) namedrows.Table {
 	g := namedrows.Table{Title: t.title, Heads: append([]string{"name", "protocol"}, t.values...)}
 	for _, row := range rows {
 		cells := []string{row.Name, row.Variant}
-		for _, s := range t.scenes {
+		for _, conf := range t.configurations {
 			cell := "–"
-			if c := s.Variant(row.contestant); c != nil {
-				cell = ranktext.ValueCell(c)
+			if v := conf.Variant(row.name); v != nil {
+				cell = ranktext.ValueCell(v)
 			}
 			cells = append(cells, cell)
 		}

@@ -14,48 +14,48 @@ import (
 )
 
 // Narrative is the text of a summary in separate pieces, for the HTML report and the web UI.
-// reports.Overview documents the fields.
+// reports.Overview documents the fields, and calls the headline Answer.
 type Narrative struct {
-	Settings, Passed, Failures, Bounds              string
-	Answer, Notes, Starved, OwnSettings, Placements []string
+	Settings, Passed, Failures, Bounds                string
+	Headline, Notes, Starved, OwnSettings, Placements []string
 }
 
-// starvedShown is of how many runs Overview.Starved tells, the worst ones.
+// starvedShown is the maximum number of runs whose starvation a narrative explains, the worst first.
 const starvedShown = 20
 
 // Narrate describes a comparison of results.
 func Narrate(c *rank.Comparison, results []*result.Result) *Narrative {
-	a := newScreen(c, prose.Printer{Width: layout.ScreenWidth})
+	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth})
 	n := &Narrative{
-		Settings: strings.Join(strings.Fields(a.runs.Heading()), " "), Passed: ranktext.Passed(a.Comparison), Failures: a.failures(),
-		Bounds: ranktext.BoundsFootnote(&a.Bounds), Notes: note.Texts(a.runs.Notes()), Placements: a.runs.Placements(),
+		Settings: strings.Join(strings.Fields(s.runs.Heading()), " "), Passed: ranktext.Passed(s.Comparison), Failures: s.failures(),
+		Bounds: ranktext.BoundsFootnote(&s.Bounds), Notes: note.Texts(s.runs.Notes()), Placements: s.runs.Placements(),
 	}
-	for _, s := range []string{a.seeds(), a.missing()} {
-		if s != "" {
-			n.Settings += " · " + s
+	for _, item := range []string{s.seeds(), s.missing()} {
+		if item != "" {
+			n.Settings += " · " + item
 		}
 	}
-	for _, row := range ranktext.OwnSettingRows(a.Comparison) {
+	for _, row := range ranktext.OwnSettingRows(s.Comparison) {
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
 	// Outages distort the latency breakdown and leave a single run without an interval to rank by.
-	ranked := a.Applicable()
+	ranked := s.Applicable()
 	crossovers := ranktext.Crossovers(ranked, ranked.Crossovers())
-	if a.Faulted() && a.By.Default() {
-		n.Answer = append(ranktext.Unavailability(a.Comparison), crossovers...)
+	if s.Faulted() && s.By.Default() {
+		n.Headline = append(ranktext.Unavailability(s.Comparison), crossovers...)
 	} else {
-		n.Answer = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked), crossovers, ranktext.Caveats(ranked), ranktext.Overheads(ranked))
+		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked), crossovers, ranktext.Caveats(ranked), ranktext.Overheads(ranked))
 	}
-	n.Answer = slices.Concat(a.runs.Uncommitted(), n.Answer, a.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&a.Bounds)))
-	if worst, class := a.WorstStarvation(); worst != nil {
-		n.Starved = append(n.Starved, "Starvation is worst with "+a.runs.ExplainClass(worst, class))
+	n.Headline = slices.Concat(s.runs.Uncommitted(), n.Headline, s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
+	if worst, class := s.WorstStarvation(); worst != nil {
+		n.Starved = append(n.Starved, "Starvation is worst with "+s.runs.ExplainClass(worst, class))
 		byShare := slices.SortedStableFunc(slices.Values(results), func(x, y *result.Result) int { return cmp.Compare(y.Starved, x.Starved) })
 		byShare = slices.DeleteFunc(byShare, (*result.Result).Faulted)
 		for _, r := range byShare[:min(starvedShown, len(byShare))] {
-			n.Starved = append(n.Starved, a.runs.Explain(r)...)
+			n.Starved = append(n.Starved, s.runs.Explain(r)...)
 		}
 	}
-	for _, texts := range [][]string{n.Answer, n.Notes, n.Starved} {
+	for _, texts := range [][]string{n.Headline, n.Notes, n.Starved} {
 		for i := range texts {
 			texts[i] = prose.BindUnits(texts[i])
 		}

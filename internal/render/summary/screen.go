@@ -24,61 +24,61 @@ type screen struct {
 	runs *runtext.Writer
 }
 
-func newScreen(a *rank.Comparison, p prose.Printer) *screen {
-	return &screen{a, p, &runtext.Writer{Set: a.Set, Printer: p}}
+func newScreen(c *rank.Comparison, p prose.Printer) *screen {
+	return &screen{c, p, &runtext.Writer{Set: c.Set, Printer: p}}
 }
 
 // heading says which settings the runs share, and whether their checks passed. It
 // leaves out the settings that are shown elsewhere.
-func (a *screen) heading(elsewhere ...string) string {
-	get := func(name string) string { v, _ := a.Shared(name); return v }
+func (s *screen) heading(elsewhere ...string) string {
+	get := func(name string) string { v, _ := s.Shared(name); return v }
 	parts := []string{get("workload")}
-	if d := runset.DistributionOf(a.Results[0]); !a.VariesKeys && d != (runset.Distribution{}) {
+	if d := runset.DistributionOf(s.Results[0]); !s.VariesKeys && d != (runset.Distribution{}) {
 		parts = append(parts, label.Keys(d))
 	}
 	if n := get("clients"); n != "" && (get("rate") == "0" || get("rate") == "") {
 		parts = append(parts, prose.Counted(n, "client"))
 	}
 	network := get("network")
-	if strings.ContainsAny(network, "0123456789") { // a latency
+	if strings.ContainsAny(network, "0123456789") { // a latency, not the name of a network
 		network = "network " + network
 	}
 	replication := get("replication")
 	if replication == "none" {
 		replication = "unreplicated"
 	}
-	parts = append(parts, a.runs.SharedLogic(), replication, network)
-	parts = append(parts, a.runs.NonDefaultSettings(append(elsewhere, "workload", "clients", "replication", "network")...)...)
-	parts = append(parts, a.seeds(), a.missing())
-	text := prose.Wrap(prose.DotList(parts), a.Width, "  ")
-	if !a.Passed() {
+	parts = append(parts, s.runs.SharedLogic(), replication, network)
+	parts = append(parts, s.runs.NonDefaultSettings(append(elsewhere, "workload", "clients", "replication", "network")...)...)
+	parts = append(parts, s.seeds(), s.missing())
+	text := prose.Wrap(prose.DotList(parts), s.Width, "  ")
+	if !s.Passed() {
 		return text + "\n"
 	}
-	passed := a.Style.Good(ranktext.Passed(a.Comparison))
+	passed := s.Style.Good(ranktext.Passed(s.Comparison))
 	last := text[strings.LastIndexByte(text, '\n')+1:]
-	if room := a.Width - layout.Width(last) - layout.Width(passed); room >= 3 {
+	if room := s.Width - layout.Width(last) - layout.Width(passed); room >= 3 {
 		return text + strings.Repeat(" ", room) + passed + "\n"
 	}
 	return text + "\n" + passed + "\n"
 }
 
 // rankingHeading names a ranking that is not the default, and a fault plan that all ranked runs share.
-func (a *screen) rankingHeading(ranked *rank.Comparison) string {
-	if a.By.Default() {
+func (s *screen) rankingHeading(ranked *rank.Comparison) string {
+	if s.By.Default() {
 		return ""
 	}
-	text := a.Wrap(ranktext.RankedBy(a.By))
-	if plan, one := ranked.Shared("fault"); one && plan != "" && slices.Contains(a.Swept, "fault") {
-		text += a.Wrap("Fault plan: " + breakable(plan))
+	text := s.Wrap(ranktext.RankedBy(s.By))
+	if plan, one := ranked.Shared("fault"); one && plan != "" && slices.Contains(s.Swept, "fault") {
+		text += s.Wrap("Fault plan: " + breakable(plan))
 	}
 	return text
 }
 
-// seeds says over how many seeds the figures are means, "" for one. Where runs are missing,
-// some have fewer.
-func (a *screen) seeds() string {
-	least, most := len(a.Results), 0
-	for _, g := range a.SeedGroups() {
+// seeds states the number of seeds that the means cover, or returns "" for one. It states a range if
+// some runs are missing.
+func (s *screen) seeds() string {
+	least, most := len(s.Results), 0
+	for _, g := range s.SeedGroups() {
 		least, most = min(least, len(g.Seeds)), max(most, len(g.Seeds))
 	}
 	switch {
@@ -91,71 +91,74 @@ func (a *screen) seeds() string {
 	}
 }
 
-// missing says how many runs of the comparison are not there, "" for none.
-func (a *screen) missing() string {
-	n := a.Results[0].MissingRuns()
+// missing states how many runs of the comparison are missing, or returns "".
+func (s *screen) missing() string {
+	n := s.Results[0].MissingRuns()
 	if n == 0 {
 		return ""
 	}
-	return strconv.Itoa(n) + " of " + strconv.Itoa(n+len(a.Results)+len(a.Interrupted)) + " runs missing"
+	return strconv.Itoa(n) + " of " + strconv.Itoa(n+len(s.Results)+len(s.Interrupted)) + " runs missing"
 }
 
-// failures has every run that failed, in full: nothing else matters then.
-func (a *screen) failures() string {
+// failures describes every failed or interrupted run in full, regardless of the size of the screen.
+func (s *screen) failures() string {
 	var failed []*result.Result
-	for _, r := range a.Results {
+	for _, r := range s.Results {
 		if r.Verdict != result.VerdictOK {
 			failed = append(failed, r)
 		}
 	}
-	failed = append(failed, a.Interrupted...)
+	failed = append(failed, s.Interrupted...)
 	if failed == nil {
 		return ""
 	}
-	c := &runtext.Writer{Set: a.With(failed), Printer: a.Printer}
-	return c.FailedRuns() + c.NoteLines(c.OptionalNotes())
+	w := &runtext.Writer{Set: s.With(failed), Printer: s.Printer}
+	return w.FailedRuns() + w.NoteLines(w.OptionalNotes())
 }
 
-// remarks are the lines below the comparison. Other notes are left out if the failures include theirs.
-func (a *screen) remarks(notes bool, level detail) string {
+// remarks returns the lines below the body. notes is false if the failures already include the optional
+// notes.
+func (s *screen) remarks(notes bool, level detail) string {
 	var b strings.Builder
-	b.WriteString(a.Sentences(a.runs.Uncommitted()))
-	if s := ranktext.Standard(a.Comparison); s != "" {
-		b.WriteString(a.Wrap(s))
+	b.WriteString(s.Sentences(s.runs.Uncommitted()))
+	if text := ranktext.Standard(s.Comparison); text != "" {
+		b.WriteString(s.Wrap(text))
 	}
-	b.WriteString(a.starvation(level >= briefStarvation))
-	if s := a.manyAttempts(); s != "" {
-		b.WriteString(a.Wrap(s))
+	b.WriteString(s.starvation(level >= briefStarvation))
+	if text := s.manyAttempts(); text != "" {
+		b.WriteString(s.Wrap(text))
 	}
-	if level < briefChecks || a.Faulted() {
-		b.WriteString(a.checkLines())
+	if level < briefChecks || s.Faulted() {
+		b.WriteString(s.checkLines())
 	}
-	return b.String() + a.closingRemarks(notes, level)
+	return b.String() + s.closingRemarks(notes, level)
 }
 
 // checkLines names the checks that passed and those that were skipped.
-func (a *screen) checkLines() (text string) {
+func (s *screen) checkLines() (text string) {
 	for _, status := range []result.CheckStatus{result.CheckPassed, result.CheckSkipped} {
-		if names := a.runs.Checks(status); names != "" {
-			text += a.Wrap(names)
+		if names := s.runs.Checks(status); names != "" {
+			text += s.Wrap(names)
 		}
 	}
 	return text
 }
 
-// closingRemarks are the caveats, the decisive notes, the first other note and the ways to see more.
-func (a *screen) closingRemarks(notes bool, level detail) string {
+// closingRemarks returns the caveats, the decisive notes, the first optional note, and the flags that
+// show more.
+func (s *screen) closingRemarks(notes bool, level detail) string {
 	var b strings.Builder
-	b.WriteString(a.Sentences(slices.Concat(a.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&a.Bounds)), a.runs.Caveats(), note.Texts(a.runs.DecisiveNotes()), followerReadsNote(a.Results))))
-	if all := a.runs.OptionalNotes(); len(all) > 0 && notes {
-		b.WriteString(a.Wrap(a.firstNote(all, level == briefAll)))
+	b.WriteString(s.Sentences(slices.Concat(s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(s.runs.DecisiveNotes()), followerReadsNote(s.Results))))
+	if all := s.runs.OptionalNotes(); len(all) > 0 && notes {
+		b.WriteString(s.Wrap(s.firstNote(all, level == briefAll)))
 	}
-	b.WriteString(a.Style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")
+	b.WriteString(s.Style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")
 	return b.String()
 }
 
-// firstNote shows the most important note, and explains the Doubt mark if any value has it.
-func (a *screen) firstNote(all []result.Note, brief bool) string {
+// firstNote shows the most important note, and explains the mark of unsteady values if any value has
+// it.
+func (s *screen) firstNote(all []result.Note, brief bool) string {
 	const unsteady = prose.UnsteadyMark + " not in steady state"
 	lead, text := "note: ", all[0].Text
 	switch {
@@ -165,7 +168,7 @@ func (a *screen) firstNote(all []result.Note, brief bool) string {
 		text += " " + prose.Unbroken("("+strconv.Itoa(len(all)-1)+" more in --details)")
 	}
 	switch {
-	case !slices.ContainsFunc(a.Configurations, rank.Configuration.Unsteady):
+	case !slices.ContainsFunc(s.Configurations, rank.Configuration.Unsteady):
 		return lead + text
 	case !brief && all[0].Kind == note.Unsteady:
 		return unsteady + ": " + text

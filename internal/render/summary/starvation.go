@@ -10,9 +10,9 @@ import (
 	"interleave/reports/result"
 )
 
-// starvation is the summary's block on the worst run.
-func (a *screen) starvation(brief bool) string {
-	r, k := a.WorstStarvation()
+// starvation describes the starvation in the run where it is worst.
+func (s *screen) starvation(brief bool) string {
+	r, k := s.WorstStarvation()
 	if r == nil {
 		return ""
 	}
@@ -20,27 +20,28 @@ func (a *screen) starvation(brief bool) string {
 	if r.Overloaded {
 		title = "Overloaded (most requests starved): "
 	}
-	title += a.runs.ClassName(r, k)
+	title += s.runs.ClassName(r, k)
 	if brief {
-		return a.Wrap(title + "; " + prose.Unbroken(units.Share(stats.Ratio(k.Starved, k.Requests()))+" starved"))
+		return s.Wrap(title + "; " + prose.Unbroken(units.Share(stats.Ratio(k.Starved, k.Requests()))+" starved"))
 	}
 	row := func(label, value string) string {
 		if value == "" {
 			return ""
 		}
 		lead := layout.Pad("  "+label, len("  starved  "))
-		return lead + prose.Wrap(value, a.Width-len(lead), layout.Pad("", len(lead))) + "\n"
+		return lead + prose.Wrap(value, s.Width-len(lead), layout.Pad("", len(lead))) + "\n"
 	}
 	if r.Measured == nil {
 		title += "; " + prose.Unbroken("trace with --follow worst")
 	}
-	return a.Wrap(title) + row("starved", runtext.StarvedCount(r, k)) + row("cause", runtext.StarvedCause(k, r))
+	return s.Wrap(title) + row("starved", runtext.StarvedCount(r, k)) + row("cause", runtext.StarvedCause(k, r))
 }
 
-// manyAttempts reports the attempt-based count, to a user who has set its limit.
-func (a *screen) manyAttempts() string {
+// manyAttempts reports the number of requests over --starvation-attempts, if the user gave that
+// setting.
+func (s *screen) manyAttempts() string {
 	var worst *result.Result
-	for _, r := range a.Results {
+	for _, r := range s.Results {
 		if r.Starvation != nil && runset.WasGiven(r, "starvation-attempts") &&
 			(worst == nil || stats.Ratio(r.Starvation.ByAttempts, r.Requests()) > stats.Ratio(worst.Starvation.ByAttempts, worst.Requests())) {
 			worst = r
@@ -50,5 +51,5 @@ func (a *screen) manyAttempts() string {
 		return ""
 	}
 	return "More than " + runtext.AttemptLimit(worst) + ": " + units.Count(worst.Starvation.ByAttempts) + " of " +
-		units.Quantity(worst.Requests(), "request", "requests") + " with " + a.runs.Name(worst)
+		units.Quantity(worst.Requests(), "request", "requests") + " with " + s.runs.Name(worst)
 }

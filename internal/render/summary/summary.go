@@ -11,14 +11,15 @@ import (
 	"interleave/reports/result"
 )
 
-// answerLines is what the answer takes at most, unless runs fail, protocols have settings of their own or
-// many notes must be shown: one screen.
-const answerLines = 24
+// screenLines is the height of one screen. A summary exceeds it only if runs fail, protocols have
+// settings of their own, or many notes must be shown.
+const screenLines = 24
 
-// leastBodyLines is the room that the comparison keeps however many remarks there are: eight rows.
-const leastBodyLines = 12
+// minBodyLines is the space that the body keeps regardless of the remarks. It is enough for eight
+// rows.
+const minBodyLines = 12
 
-// WriteAnswer is the function WriteAnswer with this ranking.
+// Write writes the summary of results under a ranking, for a screen of width columns.
 func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	if len(results) == 0 {
 		return nil
@@ -28,22 +29,22 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		_, err := io.WriteString(w, all.faultSummary())
 		return err
 	}
-	a := newScreen(all.Applicable(), all.Printer)
-	form := &bodyWriter{a.Comparison, a.Printer, a.Crossovers()}
-	heading, failures := all.heading()+all.rankingHeading(a.Comparison), all.failures()
-	findings := a.Sentences(append(ranktext.Crossovers(a.Comparison, form.crossings), ranktext.Caveats(a.Comparison)...))
-	remarks := func(level detail) string { return prose.Sections(findings, a.remarks(failures == "", level)) }
-	body := form.body(max(leastBodyLines, answerLines-strings.Count(heading+remarks(briefAll), "\n")-2)) // blank lines
-	sentences := ranktext.ClassStarvation(a.Comparison)
-	if !body.hasRanking && ranktext.WithoutRanking(a.Comparison) == "" {
-		sentences = append(sentences, ranktext.Headline(a.Comparison)...)
+	s := newScreen(all.Applicable(), all.Printer)
+	form := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}
+	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
+	findings := s.Sentences(append(ranktext.Crossovers(s.Comparison, form.crossovers), ranktext.Caveats(s.Comparison)...))
+	remarks := func(level detail) string { return prose.Sections(findings, s.remarks(failures == "", level)) }
+	body := form.body(max(minBodyLines, screenLines-strings.Count(heading+remarks(briefAll), "\n")-2)) // blank lines
+	sentences := ranktext.ClassStarvation(s.Comparison)
+	if !body.hasRanking && ranktext.WithoutRanking(s.Comparison) == "" {
+		sentences = append(sentences, ranktext.Headline(s.Comparison)...)
 	}
 	if !body.hasOverhead {
-		sentences = append(sentences, ranktext.Overheads(a.Comparison)...)
+		sentences = append(sentences, ranktext.Overheads(s.Comparison)...)
 	}
 	// To fit the screen, shorten the remarks first, then the headline.
 	level := fullDetail
-	for strings.Count(prose.Sections(heading, a.Sentences(sentences), body.text, remarks(level)), "\n") > answerLines {
+	for strings.Count(prose.Sections(heading, s.Sentences(sentences), body.text, remarks(level)), "\n") > screenLines {
 		if level < briefAll {
 			level++
 			continue
@@ -53,11 +54,11 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 		}
 		sentences, level = sentences[:len(sentences)-1], fullDetail
 	}
-	_, err := io.WriteString(w, prose.Sections(heading, failures, a.Sentences(sentences), body.text, ranktext.OwnSettingLines(a.Comparison, a.Width), remarks(level)))
+	_, err := io.WriteString(w, prose.Sections(heading, failures, s.Sentences(sentences), body.text, ranktext.OwnSettingLines(s.Comparison, s.Width), remarks(level)))
 	return err
 }
 
-// detail is how much the remarks below the comparison say.
+// detail is the level of detail of the remarks below the body.
 type detail int
 
 const (
@@ -67,7 +68,7 @@ const (
 	briefAll
 )
 
-// summaryBody is the comparison itself. What it does not show goes in the headline.
+// summaryBody is the bar chart or table of a summary. The headline states what it does not show.
 type summaryBody struct {
 	text                    string
 	hasRanking, hasOverhead bool
@@ -77,23 +78,23 @@ type summaryBody struct {
 type bodyWriter struct {
 	*rank.Comparison
 	prose.Printer
-	crossings []rank.Crossover // a table that omits columns keeps those around these
+	crossovers []rank.Crossover // a table that omits columns keeps those around these
 }
 
 // body chooses the most detailed form that fits in room lines.
-func (a *bodyWriter) body(room int) summaryBody {
-	bars := summaryBody{a.bars(math.MaxInt), true, a.columns().overhead > 0}
+func (w *bodyWriter) body(room int) summaryBody {
+	bars := summaryBody{w.bars(math.MaxInt), true, w.columns().overhead > 0}
 	switch {
-	case strings.Count(bars.text, "\n") <= room || len(a.Configurations) == 0:
+	case strings.Count(bars.text, "\n") <= room || len(w.Configurations) == 0:
 		return bars
-	case len(a.Swept) == 0:
-		bars.text = a.bars(room)
+	case len(w.Swept) == 0:
+		bars.text = w.bars(room)
 		return bars
-	case len(a.Swept) == 1:
-		return a.table(room)
-	case len(a.Swept) == 2:
-		return summaryBody{text: a.crossTable(room)}
+	case len(w.Swept) == 1:
+		return w.table(room)
+	case len(w.Swept) == 2:
+		return summaryBody{text: w.grid(room)}
 	default:
-		return summaryBody{text: a.count(), hasRanking: ranktext.Peaks(a.Comparison) == nil}
+		return summaryBody{text: w.leadCounts(), hasRanking: ranktext.Peaks(w.Comparison) == nil}
 	}
 }

@@ -13,21 +13,21 @@ import (
 
 func TestLeaderTablesUseWords(t *testing.T) {
 	configuration := func(ops, keys string, means ...float64) rank.Configuration {
-		s := rank.Configuration{Values: []runset.Value{{Setting: "ops", Text: ops}, {Setting: "keys", Text: keys}}}
+		conf := rank.Configuration{Values: []runset.Value{{Setting: "ops", Text: ops}, {Setting: "keys", Text: keys}}}
 		for i, name := range []string{"to", "2pl"} {
 			r := &result.Result{Isolation: result.Isolation{Promised: "serializable"}}
-			s.Variants = append(s.Variants, rank.Variant{Name: name, Runs: []*result.Result{r}, Value: result.Interval{Mean: means[i], Half: 1}})
+			conf.Variants = append(conf.Variants, rank.Variant{Name: name, Runs: []*result.Result{r}, Value: result.Interval{Mean: means[i], Half: 1}})
 		}
-		return s
+		return conf
 	}
-	a := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: &rank.Comparison{
+	w := &bodyWriter{Printer: prose.Printer{Width: layout.ScreenWidth}, Comparison: &rank.Comparison{
 		Swept:          []string{"ops", "keys"},
 		Configurations: []rank.Configuration{configuration("1", "5", 100, 100), configuration("1", "50", 100, 100), configuration("4", "5", 100, 50)},
 	}}
-	a.Configurations[1].Variants[0].Runs[0].Unsteady = "too short"
+	w.Configurations[1].Variants[0].Runs[0].Unsteady = "too short"
 	for text, want := range map[string]string{
-		a.count():        "no significant lead 1 not in steady state 1 to 1",
-		a.crossTable(20): "1 tie ~ 4 to",
+		w.leadCounts(): "no significant lead 1 not in steady state 1 to 1",
+		w.grid(20):     "1 tie ~ 4 to",
 	} {
 		if !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
 			t.Errorf("want %q in:\n%s", want, text)

@@ -11,55 +11,55 @@ import (
 	"interleave/internal/render/ranktext"
 )
 
-// table has the values, with a row for each protocol and a column for each scene, or for
-// some of them where room is short.
-func (a *bodyWriter) table(room int) summaryBody {
+// table returns a table of values, with a row for each protocol and a column for each configuration. It
+// omits rows and columns that do not fit.
+func (w *bodyWriter) table(room int) summaryBody {
 	for rows := max(1, room); ; rows-- {
-		if body := a.sweep(a.inOrder(rows)); rows == 1 || strings.Count(body.text, "\n") <= room {
+		if body := w.sweep(w.chooseRows(rows)); rows == 1 || strings.Count(body.text, "\n") <= room {
 			return body
 		}
 	}
 }
 
-// sweep is the table for the protocols of order, with an overhead column if that fits.
-func (a *bodyWriter) sweep(order []rank.Variant) summaryBody {
-	setting, values := axisOf(a.Configurations)
-	title, note := ranktext.MetricHeading(a.By)+" by "+setting, ""
-	g, n := a.fitting(order)
-	overhead := n == len(a.Configurations) && ranktext.Overheads(a.Comparison) != nil && a.tableOf(a.Configurations, order, true).OneLine(a.Width)
+// sweep returns the table for the given variants, with an overhead column if that fits.
+func (w *bodyWriter) sweep(order []rank.Variant) summaryBody {
+	setting, values := axisOf(w.Configurations)
+	title, note := ranktext.MetricHeading(w.By)+" by "+setting, ""
+	g, n := w.fitting(order)
+	overhead := n == len(w.Configurations) && ranktext.Overheads(w.Comparison) != nil && w.tableOf(w.Configurations, order, true).OneLine(w.Width)
 	if overhead {
-		g, note = a.tableOf(a.Configurations, order, true), a.Style.Faint(ranktext.OverheadNote(order))
+		g, note = w.tableOf(w.Configurations, order, true), w.Style.Faint(ranktext.OverheadNote(order))
 		last := values[n-1]
 		if setting != "distribution" { // the name of a distribution explains itself
 			last = setting + " " + last
 		}
 		title += "; main overhead (% of latency) at " + last
 	}
-	text := a.Wrap(title) + g.Text(a.Width) + omissionNote(a.Printer, prose.OfAll(n, len(a.Configurations), "columns")) + a.others(order) + note
+	text := w.Wrap(title) + g.Text(w.Width) + omissionNote(w.Printer, prose.OfAll(n, len(w.Configurations), "columns")) + w.others(order) + note
 	return summaryBody{text: text, hasOverhead: overhead}
 }
 
-// fitting is tableOf with as many scenes as there is room for, and their number.
-func (a *bodyWriter) fitting(order []rank.Variant) (*layout.Table, int) {
-	value := func(s rank.Configuration) runset.Value { return s.Values[0] }
-	for n := min(len(a.Configurations), a.Width/leastColumn); ; n-- {
-		if g := a.tableOf(sampledAround(a.Configurations, n, a.crossings, 0, value), order, false); n <= 2 || g.OneLine(a.Width) {
+// fitting calls tableOf with as many configurations as fit, and also returns their number.
+func (w *bodyWriter) fitting(order []rank.Variant) (*layout.Table, int) {
+	value := func(conf rank.Configuration) runset.Value { return conf.Values[0] }
+	for n := min(len(w.Configurations), w.Width/minColumnWidth); ; n-- {
+		if g := w.tableOf(sampledAround(w.Configurations, n, w.crossovers, 0, value), order, false); n <= 2 || g.OneLine(w.Width) {
 			return g, n
 		}
 	}
 }
 
-// inOrder returns at most that many contestants of the last scene, the best
-// first, and who is best in some scene rather than others. Those that promise less come last,
-// if there is room for all.
-func (a *bodyWriter) inOrder(most int) []rank.Variant {
-	last := &a.Configurations[len(a.Configurations)-1]
+// chooseRows chooses at most the given number of rows, in their order of rank in the last configuration.
+// It prefers variants that are best in some configuration. Those weaker than serializable come last,
+// and only if all rows fit.
+func (w *bodyWriter) chooseRows(most int) []rank.Variant {
+	last := &w.Configurations[len(w.Configurations)-1]
 	strong, weak := last.ByRank(true), last.ByRank(false)
-	for _, c := range a.AbsentFrom(last) {
-		if c.Serializable() {
-			strong = append(strong, c)
+	for _, v := range w.AbsentFrom(last) {
+		if v.Serializable() {
+			strong = append(strong, v)
 		} else {
-			weak = append(weak, c)
+			weak = append(weak, v)
 		}
 	}
 	if len(strong)+len(weak) <= most {
@@ -69,8 +69,8 @@ func (a *bodyWriter) inOrder(most int) []rank.Variant {
 		return weak[:most]
 	}
 	var best []string
-	for i := range a.Configurations {
-		best = append(best, a.Configurations[i].Best())
+	for i := range w.Configurations {
+		best = append(best, w.Configurations[i].Best())
 	}
 	for i := len(strong) - 1; i >= 0 && len(strong) > most; i-- {
 		if !slices.Contains(best, strong[i].Name) {
@@ -80,19 +80,19 @@ func (a *bodyWriter) inOrder(most int) []rank.Variant {
 	return strong[:min(len(strong), most)]
 }
 
-// others names those that are not in the table.
-func (a *bodyWriter) others(shown []rank.Variant) string {
-	last := &a.Configurations[len(a.Configurations)-1]
+// others lists the variants that the table omits.
+func (w *bodyWriter) others(shown []rank.Variant) string {
+	last := &w.Configurations[len(w.Configurations)-1]
 	text := ""
 	for _, serializable := range []bool{true, false} {
-		rest := slices.DeleteFunc(last.ByRank(serializable), func(c rank.Variant) bool {
-			return slices.ContainsFunc(shown, func(o rank.Variant) bool { return o.Name == c.Name })
+		rest := slices.DeleteFunc(last.ByRank(serializable), func(v rank.Variant) bool {
+			return slices.ContainsFunc(shown, func(o rank.Variant) bool { return o.Name == v.Name })
 		})
 		lead := "others"
 		if !serializable {
 			lead = ranktext.WeakerHeading
 		}
-		text += a.rates(lead+" (last column)", rest)
+		text += w.listValues(lead+" (last column)", rest)
 	}
 	return text
 }
@@ -111,47 +111,47 @@ func axis(values []runset.Value) (setting string, labels []string) {
 	return setting, labels
 }
 
-// axisOf is the axis of scenes that differ in one setting.
-func axisOf(scenes []rank.Configuration) (string, []string) {
+// axisOf is axis for configurations that differ in one setting.
+func axisOf(confs []rank.Configuration) (string, []string) {
 	var values []runset.Value
-	for i := range scenes {
-		values = append(values, scenes[i].Values[0])
+	for i := range confs {
+		values = append(values, confs[i].Values[0])
 	}
 	return axis(values)
 }
 
-// tableOf has a row for each protocol of order.
-func (a *bodyWriter) tableOf(scenes []rank.Configuration, order []rank.Variant, overhead bool) *layout.Table {
-	_, values := axisOf(scenes)
+// tableOf returns a table with a row for each variant in order.
+func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, overhead bool) *layout.Table {
+	_, values := axisOf(confs)
 	g := &layout.Table{Heads: append([]string{"protocol"}, values...), Names: 1}
 	if overhead {
 		g.Heads, g.Prose = append(g.Heads, "main overhead"), 1
 	}
 	for i, p := range order {
 		if !p.Serializable() && (i == 0 || order[i-1].Serializable()) {
-			g.Add(a.Style.Faint(ranktext.WeakerHeading))
+			g.Add(w.Style.Faint(ranktext.WeakerHeading))
 		}
 		cells := []string{p.Name}
-		for j := range scenes {
+		for j := range confs {
 			cell := "–"
-			if c := scenes[j].Variant(p.Name); c != nil {
-				cell = ranktext.ValueCell(c)
+			if v := confs[j].Variant(p.Name); v != nil {
+				cell = ranktext.ValueCell(v)
 			}
-			if scenes[j].Best() == p.Name {
-				cell = a.Style.Good("best " + cell)
+			if confs[j].Best() == p.Name {
+				cell = w.Style.Good("best " + cell)
 			}
 			cells = append(cells, cell)
 		}
-		if overhead && scenes[len(scenes)-1].Variant(p.Name) != nil {
-			cells = append(cells, ranktext.OverheadCell(&p, a.Style))
+		if overhead && confs[len(confs)-1].Variant(p.Name) != nil {
+			cells = append(cells, ranktext.OverheadCell(&p, w.Style))
 		}
 		g.Add(cells...)
 	}
 	return g
 }
 
-// leastColumn is how much room a column of a table takes at least, with the gap before it.
-const leastColumn = 3
+// minColumnWidth is the minimum width of a table column, including the gap before it.
+const minColumnWidth = 3
 
 // sampledAround returns n of the values of a swept setting, in order: the first and the last, the
 // two ends of as many crossovers as fit, and then those that fill the widest gaps.
@@ -165,8 +165,8 @@ func sampledAround[T any](all []T, n int, crossovers []rank.Crossover, head int,
 			continue
 		}
 		with := slices.Clone(kept)
-		for _, s := range []*rank.Configuration{c.From, c.To} {
-			with = append(with, slices.IndexFunc(all, func(x T) bool { return value(x) == s.Values[head] }))
+		for _, conf := range []*rank.Configuration{c.From, c.To} {
+			with = append(with, slices.IndexFunc(all, func(x T) bool { return value(x) == conf.Values[head] }))
 		}
 		slices.Sort(with)
 		if with = slices.Compact(with); len(with) <= n {
@@ -192,7 +192,8 @@ func sampledAround[T any](all []T, n int, crossovers []rank.Crossover, head int,
 	return sample
 }
 
-// omissionNote says that a table has only these parts of what was compared, those that are not "".
+// omissionNote states how much of a comparison a table shows. It ignores empty arguments, and returns
+// "" if all are empty.
 func omissionNote(a prose.Printer, parts ...string) string {
 	parts = slices.DeleteFunc(parts, func(p string) bool { return p == "" })
 	if len(parts) == 0 {

@@ -11,7 +11,7 @@ import (
 	"interleave/reports/result"
 )
 
-// maxMissesListed is how many runs are named for one threshold.
+// maxMissesListed is the maximum number of runs that are named for one threshold.
 const maxMissesListed = 20
 
 // CheckThresholds tests comparisons that every run must meet, and describes the
@@ -22,28 +22,28 @@ func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, wi
 	if len(results) == 0 {
 		return "MISSED  " + thresholds.String() + ": no run finished\n", false
 	}
-	c, met := &runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Width: max(width, layout.ScreenWidth)}}, true
+	w, met := &runtext.Writer{Set: runset.New(results), Printer: prose.Printer{Width: max(width, layout.ScreenWidth)}}, true
 	for _, t := range thresholds {
-		lines, ok := thresholdLines(c, t, len(cut)+results[0].MissingRuns())
+		lines, ok := thresholdLines(w, t, len(cut)+results[0].MissingRuns())
 		text, met = text+lines, met && ok
 	}
 	return text, met
 }
 
 // thresholdLines describes the outcome of one threshold. absent runs have no result, and miss it.
-func thresholdLines(c *runtext.Writer, t metric.Comparison, absent int) (text string, met bool) {
-	check := regress.CheckThreshold(t, c.Results)
+func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text string, met bool) {
+	check := regress.CheckThreshold(t, w.Results)
 	misses, runs := check.Misses, units.Quantity(uint64(check.Checked+absent), "run", "runs")
 	if len(misses)+absent == 0 {
 		if check.Unsteady > 0 {
 			runs += " (" + units.Count(uint64(check.Unsteady)) + " not in steady state)"
 		}
-		return c.Wrap("met     " + t.String() + " in " + runs), true
+		return w.Wrap("met     " + t.String() + " in " + runs), true
 	}
-	text = c.Wrap("MISSED  " + t.String() + " in " + units.Count(uint64(len(misses)+absent)) + " of " + runs)
-	line := func(s string) { text += "  " + prose.Wrap(s, c.Width-2, "    ") + "\n" }
+	text = w.Wrap("MISSED  " + t.String() + " in " + units.Count(uint64(len(misses)+absent)) + " of " + runs)
+	line := func(s string) { text += "  " + prose.Wrap(s, w.Width-2, "    ") + "\n" }
 	for _, m := range misses[:min(len(misses), maxMissesListed)] {
-		line(c.Name(m.Run) + ": " + missedValue(t, m))
+		line(w.Name(m.Run) + ": " + missedValue(t, m))
 	}
 	if more := len(misses) - maxMissesListed; more > 0 {
 		line("and " + units.Count(uint64(more)) + " more, closer to the threshold")
@@ -54,7 +54,8 @@ func thresholdLines(c *runtext.Writer, t metric.Comparison, absent int) (text st
 	return text, false
 }
 
-// missedValue adds the exact value if rounding makes it look like the bound.
+// missedValue formats the value of a run that misses a threshold. It adds the exact value if rounding
+// makes it look like the bound.
 func missedValue(t metric.Comparison, m regress.Miss) string {
 	if !m.Defined {
 		return "undefined"
