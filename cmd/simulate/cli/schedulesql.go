@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/sql/sqltext"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
 	"interleave/txnproto"
@@ -74,7 +73,7 @@ func (cmd *scheduleCommand) runScript(script *sessions.Script, names []string, g
 				cmd.env.fail()
 			}
 			byProtocol = append(byProtocol, runs)
-		case refused && i == 0 && strings.Contains(e.Text, sqltext.OtherSyntax):
+		case refused && i == 0 && e.OtherDialect:
 			foreign = err
 			notes.Wrap("simulate: ", fmt.Sprintf("note: the protocols with PostgreSQL's dialect are omitted: %v", firstRefusal(err)))
 		case refused && i > 0, foreign != nil:

@@ -88,6 +88,8 @@ type Error struct {
 	Code Code
 	Text string
 	At   int // where in the statement's text; -1: nowhere in particular
+	// OtherDialect is set in the refusal of a statement that only another dialect's grammar accepts.
+	OtherDialect bool
 }
 
 // Error returns the error as PostgreSQL's client shows it with its code.

@@ -31,11 +31,11 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 	}
 	t.Text = sqltext.Plain(t.Text)
 	o := sqltext.OutlineOf(t.Text)
-	at, feature := e.At, ""
+	feature := ""
 	switch word := diag.WordAt(t.Text, e.At); e.Code {
 	case diag.SyntaxError:
 		if diag.IsUnparsed(e) {
-			at, feature = d.unparsedFeature(t, o, e.At)
+			*err = cmp.Or(d.refuseUnparsed(t, o, e.At), e)
 		}
 	case diag.UndefinedTable:
 		if feature = d.DescribeNonTable(word); word == "ignore" || word == "low_priority" {
@@ -72,37 +72,39 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 		}
 	}
 	if feature != "" {
-		*err = diag.Refusal(at, feature)
+		*err = diag.Refusal(e.At, feature)
 	}
 }
 
-// unparsedFeature names the feature behind a syntax error at an offset, or returns "".
-func (d *Database) unparsedFeature(t diag.Source, o sqltext.Outline, failed int) (at int, feature string) {
+// refuseUnparsed returns a refusal of the feature behind a syntax error at an offset, or nil.
+func (d *Database) refuseUnparsed(t diag.Source, o sqltext.Outline, failed int) *diag.Error {
 	if feature := plan.OutOfScope(o); feature != "" {
-		return 0, feature
+		return diag.Refusal(0, feature)
 	}
 	verb, word := diag.WordAt(t.Text, 0), diag.WordAt(t.Text, failed)
 	if word != "" && diag.IsWordByte(word[0]) && ast.ParsesAsAlias(t.Text, failed, len(word)) {
-		return failed, "the keyword " + word + " as an alias without AS"
+		return diag.Refusal(failed, "the keyword "+word+" as an alias without AS")
 	}
 	if feature := d.otherSyntax(t.Text); feature != "" {
-		return failed, feature
+		refusal := diag.Refusal(failed, feature)
+		refusal.OtherDialect = true
+		return refusal
 	}
 	switch {
 	case o.Has("`") && d.rules.Syntax == sqltext.PostgreSQL:
 		_, at := o.Find("`")
-		return at, "an identifier in backticks"
+		return diag.Refusal(at, "an identifier in backticks")
 	case o.Has(`\`):
 		_, at := o.Find(`\`)
-		return at, "psql meta-command " + sqltext.Excerpt(t.Text[at:])
+		return diag.Refusal(at, "psql meta-command "+sqltext.Excerpt(t.Text[at:]))
 	case o.Has("?"):
-		return failed, "the parameter placeholder ?"
+		return diag.Refusal(failed, "the parameter placeholder ?")
 	case verb == "create" && o.Has("^ create table"): // never part of a run, and the error is more precise
-		return 0, ""
+		return nil
 	case slices.Contains(otherCommands, verb):
-		return failed, `the statement "` + sqltext.Excerpt(t.Text) + `"`
+		return diag.Refusal(failed, `the statement "`+sqltext.Excerpt(t.Text)+`"`)
 	}
-	return 0, ""
+	return nil
 }
 
 // Refusals returns the refusals of the statement that was prepared last, in order of position. They
