@@ -35,7 +35,8 @@ type Overview struct {
 // Scene is a configuration: one combination of the values of the swept settings, with the protocols
 // that ran under it.
 type Scene struct {
-	Title   string
+	Title   string   // names its values, and stays the same between releases: "zipfian 0.8 keys"
+	Label   string   // Title for display: "zipfian keys (theta 0.8)"
 	Values  []string // one for each setting in Overview.Heads
 	Entries []Entry  // the serializable ones and then the weaker ones, each with the best first
 }
@@ -87,7 +88,7 @@ func (by Ranking) NewOverview(results []*Result) *Overview {
 	}
 	for i := range c.Configurations {
 		conf := &c.Configurations[i]
-		scene := Scene{Title: ranktext.StableTitle(conf), Values: conf.Texts()}
+		scene := Scene{Title: ranktext.StableTitle(conf), Label: ranktext.Title(conf), Values: conf.Texts()}
 		for _, v := range conf.InRankOrder() {
 			scene.Entries = append(scene.Entries, entryOf(&v))
 		}

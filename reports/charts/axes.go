@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/stats"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
@@ -45,7 +46,7 @@ func withUnit(name, unit string) string {
 	return name + " (" + unit + ")"
 }
 
-func (a axis) label(v float64) string { return plainMark(v / cmp.Or(a.perUnit, 1)) }
+func (a axis) label(v float64) string { return tickLabel(v / cmp.Or(a.perUnit, 1)) }
 
 // labelStep returns the smallest n for which every n-th label of a horizontal axis fits.
 func (a axis) labelStep() int {
@@ -70,13 +71,13 @@ func (a axis) drawLabels(c *draw.Canvas, y float64) {
 	}
 }
 
-// plainMark formats a tick value compactly: 2.5 M for 2,500,000.
-func plainMark(x float64) string {
+// tickLabel formats a tick value compactly: 2.5 M for 2,500,000.
+func tickLabel(x float64) string {
 	if x >= 1e6 {
-		return plainMark(x/1e6) + " M"
+		return tickLabel(x/1e6) + " M"
 	}
 	if x >= 1e5 {
-		return plainMark(x/1e3) + " k"
+		return tickLabel(x/1e3) + " k"
 	}
 	if x >= 1000 {
 		return reports.FormatRate(x)
@@ -145,8 +146,7 @@ func (p *panel) xAxis() axis {
 // range and would crowd at the low end of a linear axis.
 func (p *panel) xScales() []*draw.Scale {
 	const start, end = plotLeft + 10, plotRight
-	n := len(p.xs)
-	from, median, to := p.xs[0], (p.xs[(n-1)/2]+p.xs[n/2])/2, p.xs[n-1]
+	from, median, to := p.xs[0], stats.Median(p.xs), p.xs[len(p.xs)-1]
 	var scales []*draw.Scale
 	if p.axis != "theta" && from > 0 && to >= 8*from && median-from < (to-from)/3 {
 		if marks := logTicks(p.xs); marks != nil {

@@ -3,24 +3,23 @@ package charts
 import (
 	"strings"
 
-	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
 
 const (
-	top       = 30.0 // below a picture's title
-	rowHeight = 22.0
-	barHeight = 14.0
-	foot      = 22.0 // for the marks of an axis
-	valueRoom = 62.0
-	nameMost  = 130.0
+	top          = 30.0 // the top of the plot, below the title
+	rowHeight    = 22.0
+	barHeight    = 14.0
+	axisHeight   = 22.0 // the height of the tick labels
+	valueWidth   = 62.0
+	maxNameWidth = 130.0
 )
 
 // draw compares the protocols by a measure.
 func (p *panel) draw(s *Set, m *measure) Chart {
-	ends := m.ends(s.panels, p.xs != nil)
-	c := Chart{Kind: m.file, Under: p.title, Title: m.title()}
+	ends := m.valueRange(s.panels, p.xs != nil)
+	c := Chart{Kind: m.file, Under: p.title, captions: s.captions, Title: m.title()}
 	if p.xs == nil {
 		c.Canvas, c.Height = s.bars(p.scenes[0], m, ends.most)
 		return c
@@ -30,15 +29,14 @@ func (p *panel) draw(s *Set, m *measure) Chart {
 	return c
 }
 
-// rows are those of a picture with bars. Names that are too long for their column have
-// several lines.
+// rows is the layout of a bar chart. Names that are too long for their column are wrapped.
 type rows struct {
-	names  [][]string
-	room   float64 // for the names
-	height float64 // of each
+	names     [][]string
+	nameWidth float64 // the width of the column of names
+	height    float64 // the height of each row
 }
 
-const nameLine = 13.0 // from a line of a name to the next
+const nameLine = 13.0 // the line spacing of a wrapped name
 
 func rowsOf(names []string) *rows {
 	r := &rows{height: rowHeight}
@@ -46,48 +44,48 @@ func rowsOf(names []string) *rows {
 		var lines []string
 		for _, word := range strings.Fields(name) {
 			last := len(lines) - 1
-			if last >= 0 && (word == "*" || draw.TextWidth(lines[last]+" "+word) <= nameMost) {
+			if last >= 0 && (word == "*" || draw.TextWidth(lines[last]+" "+word) <= maxNameWidth) {
 				lines[last] += " " + word
 			} else {
 				lines = append(lines, word)
 			}
 		}
 		for _, l := range lines {
-			r.room = max(r.room, draw.TextWidth(l)+8)
+			r.nameWidth = max(r.nameWidth, draw.TextWidth(l)+8)
 		}
 		r.names = append(r.names, lines)
 		r.height = max(r.height, float64(nameLine*float64(len(lines)))+5)
 	}
-	r.room = min(r.room, draw.Width/2)
+	r.nameWidth = min(r.nameWidth, draw.Width/2)
 	return r
 }
 
-// briefly are the rows of a scene's protocols.
-func (s *Set) briefly(scene *reports.Scene) *rows {
+// protocolRows returns a row for each protocol of a scene, labelled with its short name.
+func (s *Set) protocolRows(scene *reports.Scene) *rows {
 	var names []string
 	for i := range scene.Entries {
-		names = append(names, s.brief(&scene.Entries[i]))
+		names = append(names, s.shortName(&scene.Entries[i]))
 	}
 	return rowsOf(names)
 }
 
-// axis draws an axis below the rows, with a line for each mark.
+// axis draws an axis below the rows, with a grid line at each tick.
 func (r *rows) axis(c *draw.Canvas, x axis) (height float64) {
 	bottom := top + float64(float64(len(r.names))*r.height)
 	for _, v := range x.Marks {
 		c.Line("grid", x.At(v), top-2, x.At(v), bottom)
 	}
 	x.drawLabels(c, bottom+14)
-	return bottom + foot
+	return bottom + axisHeight
 }
 
-// write writes what stands beside a row's bar.
+// write draws the name and the value on either side of a row's bar.
 func (r *rows) write(c *draw.Canvas, row int, value string) {
 	lines := r.names[row]
 	y := r.middle(row) + 4
 	for i, l := range lines {
 		at := y + float64(nameLine*(float64(i)-float64(len(lines)-1)/2))
-		c.Text("", r.room-6, at, draw.End, draw.Shortened(l, r.room-6))
+		c.Text("", r.nameWidth-6, at, draw.End, draw.Shortened(l, r.nameWidth-6))
 	}
 	c.Text("", draw.Width, y, draw.End, value)
 }
@@ -96,14 +94,14 @@ func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.h
 
 // bars compares the protocols of a scene.
 func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas, float64) {
-	r := s.briefly(scene)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.room, draw.Width-valueRoom)
+	r := s.protocolRows(scene)
+	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, draw.Width-valueWidth)
 	c.Text("title", 0, 14, draw.Start, m.axis(x).title())
 	height := r.axis(c, m.axis(x))
 	for i := range scene.Entries {
 		e, y := &scene.Entries[i], r.middle(i)
 		v := m.of(e)
-		c.Begin(s.class(e), m.hint(e, label.Setting(scene.Title)))
+		c.Begin(s.class(e), m.tooltip(e, s.Caption(scene.Title)))
 		r.write(c, i, m.value(e))
 		class := "bar"
 		if !e.Serializable {

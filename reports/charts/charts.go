@@ -1,5 +1,6 @@
-// Package charts draws a comparison: each chart with the figures that are in it, for a page,
-// a file or a paper.
+// Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures.
+// Each chart comes with a table of its data. It reads only a reports.Overview, whose scenes are the
+// configurations of the comparison.
 package charts
 
 import (
@@ -9,59 +10,67 @@ import (
 
 	"interleave/internal/base/layout"
 	"interleave/internal/render/chartkind"
-	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/reports/draw"
 )
 
-// Kinds names what can be drawn, in order.
+// Kinds returns the names of the kinds of charts, in order.
 func Kinds() []string { return chartkind.All() }
 
 // Chart is one picture.
 type Chart struct {
 	Kind   string // one of Kinds, or "metric NAME" for a ranking that is not the default
-	Under  string // the settings it holds for, "" where there is one setting only
-	Of     string // what it shows alone of its kind, "" where that is everything
+	Under  string // the stable title of its configurations; "" if there is only one. See Caption
+	Of     string // what distinguishes it from other charts of its kind, such as a class
 	Title  string
 	Canvas *draw.Canvas
 	Height float64
-	Legend []Sample // what its colours and marks mean, where nothing in it says so
+	Legend []Sample // the meaning of its colours and markers, unless it has labels
 	Note   string   // a footnote, such as what its error bars are; may be empty
 	Data   Table
 
+	captions       captions
 	weak, unsteady bool     // it shows * or ~, which need footnotes
 	failed         int      // failed runs among those compared
-	remarks        []string // on the protocols, for a chart that stands alone
-	namesakes      int      // earlier charts of the comparison with the same base name
+	remarks        []string // remarks on the protocols, for a stand-alone figure
+	duplicates     int      // the number of earlier charts with the same base name
 }
 
-// SVG returns the chart as a part of a page.
+// SVG returns the chart as an inline element of an HTML page.
 func (c *Chart) SVG() string { return c.Canvas.SVG(draw.Width, c.Height, c.Label()) }
 
-// Label says what the chart shows, and under what.
+// Label returns the chart's title with its caption.
 func (c *Chart) Label() string {
 	if c.Under == "" {
 		return c.Title
 	}
-	return c.Title + ", " + label.Setting(c.Under)
+	return c.Title + ", " + c.Caption()
 }
+
+// Caption returns the display form of Under.
+func (c *Chart) Caption() string { return c.captions.of(c.Under) }
+
+// captions maps the stable titles of configurations, from which file names derive, to their display form.
+type captions map[string]string
+
+func (c captions) of(title string) string { return cmp.Or(c[title], title) }
 
 // Sample is one entry of a legend.
 type Sample struct {
 	Text   string
 	Canvas draw.Canvas
-	Width  float64 // of the canvas, which is SampleHeight high
+	Width  float64 // the width of the canvas, whose height is SampleHeight
 }
 
-// SampleHeight is that of a legend's samples.
+// SampleHeight is the height of a legend's samples.
 const SampleHeight = 16.0
 
-// Group is charts that belong together.
+// Group is a set of related charts, with a common legend and table.
 type Group struct {
 	Title  string
 	Charts []Chart
 	Legend []Sample
-	Data   Table // the figures of all of them, and of those that there was no room for
+	Data   Table // the data of all its charts, including omitted ones
 }
 
 // Set is a comparison to be drawn.
@@ -69,15 +78,16 @@ type Set struct {
 	Overview  *reports.Overview
 	Protocols []Protocol     // in order of first appearance
 	styles    map[string]int // by Protocol.Name; see assignStyles
+	captions  captions
 	panels    []panel
-	classes   []string // of transactions, where there are several
-	shared    string   // the words that all names of protocols begin with
+	classes   []string // the transaction classes, if there are several
+	shared    string   // the leading words that all protocol names share
 }
 
-// Protocol is one of those compared.
+// Protocol is one of the compared protocols.
 type Protocol struct {
 	Name         string
-	Serializable bool   // it promises no less
+	Serializable bool   // it guarantees serializability or more
 	Label        string // Name for display; see reports.Entry
 }
 
@@ -85,7 +95,7 @@ func protocolOf(e *reports.Entry) Protocol { return Protocol{e.Name, e.Serializa
 
 func (p *Protocol) label() string { return cmp.Or(p.Label, p.Name) }
 
-// Shown is the name, with a star where it promises less than serializable.
+// Shown returns the display name, with an asterisk if the protocol is weaker than serializable.
 func (p *Protocol) Shown() string {
 	if p.Serializable {
 		return p.label()
@@ -95,21 +105,25 @@ func (p *Protocol) Shown() string {
 
 // New divides a comparison into charts.
 func New(o *reports.Overview) *Set {
-	s := &Set{Overview: o}
+	s := &Set{Overview: o, captions: captions{}}
 	committed, bases := false, map[string]string{}
 	for i := range o.Scenes {
+		s.captions[o.Scenes[i].Title] = o.Scenes[i].Label
 		for j := range o.Scenes[i].Entries {
 			e := &o.Scenes[i].Entries[j]
 			committed = committed || e.Committed() > 0
-			if s.place(e) < 0 {
+			if s.indexOf(e) < 0 {
 				s.Protocols = append(s.Protocols, protocolOf(e))
-				bases[e.Name], _, _ = strings.Cut(e.Name, " ") // the rest names a variant
+				bases[e.Name] = e.Runs[0].Protocol()
 			}
 		}
 	}
 	s.styles = assignStyles(bases)
 	if committed {
 		s.panels = panelsOf(o)
+	}
+	for _, p := range s.panels {
+		s.captions[p.title] = p.caption
 	}
 	for _, k := range o.Scenes[0].Entries[0].Classes {
 		s.classes = append(s.classes, k.Name)
@@ -118,7 +132,10 @@ func New(o *reports.Overview) *Set {
 	return s
 }
 
-// sharedWords returns the words that all names begin with, and that leave something of each.
+// Caption returns the display form of the title of a scene or a group.
+func (s *Set) Caption(title string) string { return s.captions.of(title) }
+
+// sharedWords returns the leading words that all names share. It leaves at least one word of each name.
 func sharedWords(all []Protocol) string {
 	shared := all[0].Name
 	for _, p := range all {
@@ -132,50 +149,50 @@ func sharedWords(all []Protocol) string {
 	return shared
 }
 
-// brief is the name of a protocol beside its bar, where there is little room.
-func (s *Set) brief(e *reports.Entry) string { return strings.TrimPrefix(marked(e), s.shared) }
+// shortName returns the short name of a protocol, for the label of its bar.
+func (s *Set) shortName(e *reports.Entry) string { return strings.TrimPrefix(displayName(e), s.shared) }
 
-// place is the entry's index in Protocols.
-func (s *Set) place(e *reports.Entry) int {
+// indexOf returns the entry's index in Protocols.
+func (s *Set) indexOf(e *reports.Entry) int {
 	return slices.IndexFunc(s.Protocols, func(p Protocol) bool { return p.Name == e.Name })
 }
 
-// class is that of whatever belongs to a protocol: its colour, and a name to find it by.
+// class returns the CSS classes of a protocol's shapes: its colour and its Tag.
 func (s *Set) class(e *reports.Entry) string {
-	return draw.Protocol(s.styles[e.Name]) + " " + Tag(s.place(e))
+	return draw.Protocol(s.styles[e.Name]) + " " + Tag(s.indexOf(e))
 }
 
 // Class returns the i-th colour class with Tag(i). A Set chooses colours by protocol name instead.
 func Class(i int) string { return draw.Protocol(i) + " " + Tag(i) }
 
-// Tag is a class of all protocols, and one that only the i-th has.
+// Tag returns two CSS classes: one that all protocols have, and one that identifies the i-th.
 func Tag(i int) string { return "of p" + itoa(i) }
 
-// shown returns those of all that there is room for. The more protocols a picture has, the
-// fewer there are.
-func shown[T any](s *Set, all []T) []T {
+// sampleCharts returns an evenly spaced sample of the charts. The more protocols there are, the fewer charts
+// it keeps.
+func sampleCharts[T any](s *Set, all []T) []T {
 	return layout.Sampled(all, min(max(100/max(len(s.Protocols), 1), 3), 12))
 }
 
-// roomFor is shown for panels, whose lines may have many points.
-func (s *Set) roomFor(all []panel) []panel {
+// samplePanels is shown for panels. It also limits the total number of points on their lines.
+func (s *Set) samplePanels(all []panel) []panel {
 	const pointsShown = 500
 	points := 1
 	for i := range all {
 		points = max(points, len(all[i].xs)*len(s.Protocols))
 	}
-	return shown(s, layout.Sampled(all, max(pointsShown/points, 3)))
+	return sampleCharts(s, layout.Sampled(all, max(pointsShown/points, 3)))
 }
 
-// Omitted reports whether there are more settings than charts.
+// Omitted reports whether some configurations have no chart.
 func (s *Set) Omitted() bool {
-	return len(s.roomFor(s.panels)) < len(s.panels) || len(shown(s, s.Overview.Scenes)) < len(s.Overview.Scenes)
+	return len(s.samplePanels(s.panels)) < len(s.panels) || len(sampleCharts(s, s.Overview.Scenes)) < len(s.Overview.Scenes)
 }
 
-// Measures compares the protocols by throughput, abort ratio and latency: as lines over the
-// numeric setting that takes most values, or as bars.
+// Measures compares the protocols by throughput, abort rate and latency. It draws lines over the
+// numeric setting with the most values or, if there is none, bars.
 func (s *Set) Measures() []Group {
-	return s.compare(s.roomFor(s.panels), s.rankedFirst(s.compared()))
+	return s.compare(s.samplePanels(s.panels), s.rankedFirst(s.compared()))
 }
 
 // Throughput returns the throughput chart that includes a scene of the overview, or the first
@@ -191,7 +208,7 @@ func (s *Set) chartOf(scene *reports.Scene, by []measure) *Chart {
 	return nil
 }
 
-// compared are the measures of Measures.
+// compared returns the metrics that Measures draws.
 func (s *Set) compared() []measure {
 	if s.classes == nil {
 		return measures
@@ -199,11 +216,11 @@ func (s *Set) compared() []measure {
 	return append(slices.Clone(measures[:len(measures)-1]), s.latencies()...)
 }
 
-// Starvation compares the protocols by how many requests starved. It is empty where none did.
+// Starvation compares the protocols by their share of starved requests. It is empty if none starved.
 func (s *Set) Starvation() []Group {
 	for _, scene := range s.scenes() {
 		if slices.ContainsFunc(scene.Entries, func(e reports.Entry) bool { return e.Starved.Mean > 0 }) {
-			return s.compare(s.roomFor(s.panels), s.starvation())
+			return s.compare(s.samplePanels(s.panels), s.starvation())
 		}
 	}
 	return nil
@@ -233,7 +250,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 	return groups
 }
 
-// Figures is the table of all that Measures and Starvation show.
+// Figures returns the data of Measures and Starvation as one table.
 func (s *Set) Figures() Table {
 	all := append(slices.Clone(measures), starved)
 	if s.classes != nil {
@@ -255,8 +272,8 @@ func (s *Set) scenes() []*reports.Scene {
 	return all
 }
 
-// All returns the charts for files: Measures for all settings, and the others for as many as
-// a page has.
+// All returns the charts to be written as files: those of Measures for all configurations, and the
+// others for as many as the HTML report shows.
 func (s *Set) All() []Chart {
 	var all []Chart
 	groups := append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
@@ -269,16 +286,16 @@ func (s *Set) All() []Chart {
 		remarks = append(slices.Clone(remarks), s.Overview.Bounds)
 	}
 	for i := range all {
-		if all[i].Kind != "keys" { // those show one protocol each
+		if all[i].Kind != "keys" { // a chart of keys shows only one protocol
 			all[i].remarks = remarks
 		}
 	}
-	countNamesakes(all)
+	countDuplicates(all)
 	return all
 }
 
-// Alone returns the chart with its legend above it and its note below, for where nothing else
-// explains it.
+// Alone returns the chart as a stand-alone figure, with its legend above and its footnotes below, and
+// its height.
 func (c *Chart) Alone() (*draw.Canvas, float64) {
 	const gap, lineHeight = 12.0, 18.0
 	out := &draw.Canvas{}

@@ -8,8 +8,8 @@ import (
 	"interleave/reports/draw"
 )
 
-// faultsOf returns the faults of a scene's first seeds. All its runs have the same plan, but one
-// that stops early sees less of it.
+// faultsOf returns the faults in the runs with a scene's first seed. All runs have the same plan, but
+// one that stops early has fewer faults, so it returns the longest list.
 func faultsOf(scene *reports.Scene) []reports.Fault {
 	var faults []reports.Fault
 	for i := range scene.Entries {
@@ -59,10 +59,10 @@ func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []repo
 
 // timeScenes returns at most that many scenes to draw over time, those with faults first.
 func (s *Set) timeScenes(most int) []*reports.Scene {
-	scenes := layout.Sampled(shown(s, s.faultedScenes()), most)
+	scenes := layout.Sampled(sampleCharts(s, s.faultedScenes()), most)
 	if room := most - len(scenes); room >= 2 { // a sample has a first and a last
 		others := slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return faultsOf(scene) != nil })
-		scenes = append(scenes, layout.Sampled(shown(s, others), room)...)
+		scenes = append(scenes, layout.Sampled(sampleCharts(s, others), room)...)
 	}
 	return scenes
 }
@@ -71,7 +71,8 @@ func (s *Set) faultedScenes() []*reports.Scene {
 	return slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return faultsOf(scene) == nil })
 }
 
-// Availability is the table of what the faults cost each protocol. It has no rows without faults.
+// Availability returns the table of each protocol's availability metrics. It has no rows without
+// faults.
 func (s *Set) Availability() Table {
 	var columns []column
 	for _, m := range reports.AvailabilityMetrics() {

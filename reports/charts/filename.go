@@ -10,24 +10,24 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// longestName is how many bytes of a chart's name go into that of its file. File systems allow
-// 255, including suffixes.
-const longestName = 120
+// maxNameBytes is the maximum length of a file's base name, in bytes. File systems allow 255, including
+// suffixes.
+const maxNameBytes = 120
 
 // FileName is unique among the charts that Set.All returns, also on file systems that ignore case
 // or Unicode normalization.
 func (c *Chart) FileName() string {
-	if c.namesakes == 0 {
+	if c.duplicates == 0 {
 		return c.baseName()
 	}
-	return fmt.Sprintf("%s_%d", c.baseName(), c.namesakes+1) // no base name has an underscore
+	return fmt.Sprintf("%s_%d", c.baseName(), c.duplicates+1) // no base name has an underscore
 }
 
-func countNamesakes(all []Chart) {
+func countDuplicates(all []Chart) {
 	seen := map[string]int{}
 	for i := range all {
 		key := norm.NFD.String(cases.Fold().String(strings.ToUpper(all[i].baseName())))
-		all[i].namesakes = seen[key]
+		all[i].duplicates = seen[key]
 		seen[key]++
 	}
 }
@@ -36,16 +36,16 @@ func countNamesakes(all []Chart) {
 func (c *Chart) baseName() string {
 	words := func(text string, anyScript bool) []string {
 		return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {
-			if r > unicode.MaxASCII && (!anyScript || r == 'µ') { // of a duration in a protocol's name
+			if r > unicode.MaxASCII && (!anyScript || r == 'µ') { // µ comes from a duration in a protocol's name
 				return true
 			}
 			return r != '.' && !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Digit)
 		})
 	}
 	name := strings.Join(append(words(c.Kind+" "+norm.NFC.String(c.Of), true), words(c.Under, false)...), "-")
-	if len(name) > longestName {
+	if len(name) > maxNameBytes {
 		sum := sha256.Sum256([]byte(name))
-		name = fmt.Sprintf("%s-%x", strings.ToValidUTF8(name[:longestName], ""), sum[:6])
+		name = fmt.Sprintf("%s-%x", strings.ToValidUTF8(name[:maxNameBytes], ""), sum[:6])
 	}
 	return name
 }

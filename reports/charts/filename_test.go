@@ -26,7 +26,7 @@ func TestFileNames(t *testing.T) {
 	for _, c := range cases {
 		all = append(all, Chart{Kind: "latency", Of: c.of, Under: c.under})
 	}
-	countNamesakes(all)
+	countDuplicates(all)
 	for i, c := range cases {
 		if got := all[i].FileName(); got != c.want {
 			t.Errorf("%q, %q: got %q, want %q", c.of, c.under, got, c.want)

@@ -10,7 +10,7 @@ const (
 	weakNote     = "* weaker than serializable"
 	unsteadyNote = "run too short or not in steady state"
 
-	footnoteColumns = 66 // that fit the width of a chart
+	footnoteColumns = 66 // the number of characters that fit the width of a chart
 )
 
 // Footnotes returns the lines to print below the chart: its Note and the meaning of its symbols.

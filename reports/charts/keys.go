@@ -9,8 +9,8 @@ import (
 	"interleave/reports/draw"
 )
 
-// Keys shows the keys at which transactions met, under the setting with most conflicts: a
-// chart for each protocol. The table has all settings.
+// Keys shows the most contended keys in the configuration with the most conflicts, with a chart for
+// each protocol. The table covers all configurations.
 func (s *Set) Keys() Group {
 	const keysShown = 6
 	var out Group
@@ -53,17 +53,17 @@ func (s *Set) Keys() Group {
 		if len(keys) == 0 {
 			continue
 		}
-		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, Title: "Conflicts by key, " + marked(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
+		c := Chart{Kind: "keys", Of: e.Name, Under: out.Title, captions: s.captions, Title: "Conflicts by key, " + displayName(e), Legend: out.Legend, Data: s.keysTable([]*reports.Scene{scene}, e)}
 		c.weak = isWeak(*e)
 		c.Canvas, c.Height = s.keys(e, keys[:min(keysShown, len(keys))], float64(longest))
 		out.Charts = append(out.Charts, c)
 	}
-	out.Charts = shown(s, out.Charts)
+	out.Charts = sampleCharts(s, out.Charts)
 	out.Data = s.keysTable(s.scenes(), nil)
 	return out
 }
 
-// hottest adds up the hottest keys over the seeds, that with most conflicts first.
+// hottest sums the conflicts of the most contended keys over the seeds, and sorts the keys by them.
 func hottest(e *reports.Entry) []reports.HotKey {
 	var all []reports.HotKey
 	for _, r := range e.Runs {
@@ -86,20 +86,20 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 		labels = append(labels, "key "+strconv.FormatUint(k.Key, 10))
 	}
 	r := rowsOf(labels)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.room, draw.Width-valueRoom)
-	c.Begin(Tag(s.place(e)), "")
-	c.Text("title", 0, 14, draw.Start, "Conflicts by key, "+marked(e))
+	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, draw.Width-valueWidth)
+	c.Begin(Tag(s.indexOf(e)), "")
+	c.Text("title", 0, 14, draw.Start, "Conflicts by key, "+displayName(e))
 	height := r.axis(c, axis{Scale: x})
 	for i, k := range keys {
 		y, from := r.middle(i), x.Start
-		r.write(c, i, plainMark(float64(k.Waits+k.Aborts)))
+		r.write(c, i, tickLabel(float64(k.Waits+k.Aborts)))
 		for j, n := range []uint64{k.Waits, k.Aborts} {
 			if n == 0 {
 				continue
 			}
 			name := []string{"waits", "aborts"}[j]
 			to := from + x.At(float64(n)) - x.Start
-			c.Begin(draw.Part([]string{draw.Wait, draw.Lost}[j], 0), marked(e)+", "+labels[i]+": "+strconv.FormatUint(n, 10)+" "+name)
+			c.Begin(draw.Part([]string{draw.Wait, draw.Lost}[j], 0), displayName(e)+", "+labels[i]+": "+strconv.FormatUint(n, 10)+" "+name)
 			c.Box("part", from, y-barHeight/2, to-from, barHeight)
 			if to-from > 9 {
 				c.Text("letter", (from+to)/2, y+3.5, draw.Middle, name[:1])
@@ -112,7 +112,7 @@ func (s *Set) keys(e *reports.Entry, keys []reports.HotKey, most float64) (*draw
 	return c, height
 }
 
-// keysTable has the hottest keys of a protocol, or of all with nil.
+// keysTable lists the most contended keys of one protocol or, if only is nil, of all.
 func (s *Set) keysTable(scenes []*reports.Scene, only *reports.Entry) Table {
 	t := s.table(nil, []column{
 		{head: plain("key")}, {head: plain("waits")}, {head: Cell{"wait time", "wait_ns"}}, {head: plain("aborts")},

@@ -8,24 +8,24 @@ import (
 	"interleave/reports/draw"
 )
 
-// plot is lines over an axis.
+// plot is a line chart.
 type plot struct {
 	x, y  axis
 	lines []line
 }
 
-// line is one protocol's, broken where there is no value.
+// line is the series of one protocol. It has a gap wherever a value is missing.
 type line struct {
-	entry  *reports.Entry
-	points []point
-	bare   bool // without marks: there are many points
+	entry     *reports.Entry
+	points    []point
+	noMarkers bool // it is drawn without markers, because it has many points
 }
 
 type point struct {
-	x, y, half float64 // half the interval, 0 or less where there is none
-	hint       string
-	begins     bool // there is none before it
-	doubt      bool // its runs do not tell
+	x, y, half    float64 // half is the half-width of the interval; 0 or less if there is none
+	tooltip       string
+	startsSegment bool // it starts a new segment of the line
+	unsteady      bool // its runs are not in steady state
 }
 
 const (
@@ -52,7 +52,7 @@ func (p *plot) draw(s *Set) (*draw.Canvas, float64) {
 	c.Path("axis", frame)
 	p.x.drawLabels(c, plotBottom+17)
 	c.Text("", (plotLeft+draw.Width)/2, plotBottom+34, draw.Middle, p.x.title())
-	// With these, a script reads values off lines without marks.
+	// The page's script uses these attributes to read values from lines without markers.
 	c.Begin("", "", "bottom", ftoa(p.y.Start), "top", ftoa(p.y.End), "most", ftoa(p.y.To), "left", ftoa(p.x.Start), "right", ftoa(p.x.End), "last", ftoa(p.x.To))
 	for i := range p.lines {
 		p.line(c, s, &p.lines[i])
@@ -68,24 +68,24 @@ func (p *plot) line(c *draw.Canvas, s *Set, l *line) {
 	style := s.styles[l.entry.Name]
 	var path draw.Path
 	for _, at := range l.points {
-		if x, y := p.x.At(at.x), p.y.At(at.y); at.begins {
+		if x, y := p.x.At(at.x), p.y.At(at.y); at.startsSegment {
 			path.Move(x, y)
 		} else {
 			path.Line(x, y)
 		}
 	}
-	c.Begin(s.class(l.entry), marked(l.entry))
+	c.Begin(s.class(l.entry), displayName(l.entry))
 	c.Path("line "+draw.Dash(style), path)
 	for _, at := range l.points {
 		x, y := p.x.At(at.x), p.y.At(at.y)
 		if at.half > 0 {
 			c.Line("spread", x, p.y.At(at.y-at.half), x, p.y.At(at.y+at.half))
 		}
-		if at.doubt {
+		if at.unsteady {
 			c.Text("mark", x, y-7, draw.Middle, reports.Doubt)
 		}
-		if !l.bare {
-			c.Begin("", at.hint)
+		if !l.noMarkers {
+			c.Begin("", at.tooltip)
 			c.Path(pointClass(l.entry.Serializable), draw.Mark(style, x, y))
 			c.End()
 		}
@@ -101,9 +101,9 @@ func pointClass(serializable bool) string {
 }
 
 // lines compares the protocols over the values of a setting.
-func (p *panel) lines(s *Set, m *measure, e *ends) (*draw.Canvas, float64) {
+func (p *panel) lines(s *Set, m *measure, e *valueRange) (*draw.Canvas, float64) {
 	y := draw.UpTo(e.most, 6, plotBottom, top)
-	if m.logarithmic && e.apart {
+	if m.logarithmic && e.wide {
 		y = draw.ByFactors(e.least, e.most, plotBottom, top)
 	} else if e.negative < 0 {
 		y = draw.Covering(e.negative, e.most, 6, plotBottom, top)
@@ -120,7 +120,7 @@ func (p *panel) lines(s *Set, m *measure, e *ends) (*draw.Canvas, float64) {
 			}
 			l.entry = &scene.Entries[at]
 			v := m.of(l.entry)
-			l.points = append(l.points, point{p.xs[i], v.Mean, v.Half, m.hint(l.entry, p.axis+" "+p.ticks[i]), begins, l.entry.Unsteady})
+			l.points = append(l.points, point{p.xs[i], v.Mean, v.Half, m.tooltip(l.entry, p.axis+" "+p.ticks[i]), begins, l.entry.Unsteady})
 			begins = false
 		}
 		out.lines = append(out.lines, l)
@@ -140,7 +140,7 @@ func (s *Set) legend(scenes []*reports.Scene) []Sample {
 	return out
 }
 
-// Sample shows the line of the protocol at that place.
+// Sample returns the legend entry of the protocol with the given index in Protocols.
 func (s *Set) Sample(place int) Sample {
 	const width = 34.0
 	p := &s.Protocols[place]

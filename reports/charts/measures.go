@@ -9,16 +9,16 @@ import (
 	"interleave/reports/draw"
 )
 
-// measure is a figure that protocols are compared by.
+// measure is a metric that is charted, with its labels.
 type measure struct {
-	name, unit  string // no unit: a duration
-	file        string // a name for files
-	column      string // and one for columns
+	name, unit  string // unit is "" for a duration
+	file        string // its name in file names
+	column      string // its name in CSV columns
 	of          func(*reports.Entry) reports.Interval
 	text        func(float64) string
-	logarithmic bool   // as lines: it differs by powers of ten
-	share       bool   // none is greater than 1
-	class       string // of transactions, "" for all of them
+	logarithmic bool   // a line chart may use a logarithmic axis
+	share       bool   // its values do not exceed 1
+	class       string // the transaction class; "" for all requests
 	ranked      bool   // it is Entry.Value
 }
 
@@ -27,7 +27,7 @@ func measureOf(m metric.Metric, file string, of func(*reports.Entry) reports.Int
 	out := measure{
 		name: m.Heading(), file: file, column: m.Name, of: of,
 		unit:        [...]string{metric.Rate: "txn/s", metric.Time: "", metric.Share: "%", metric.Number: "ratio", metric.Count: "count"}[m.Unit],
-		text:        func(v float64) string { return strings.TrimSuffix(m.Format(v), "/s") },
+		text:        m.FormatCell,
 		logarithmic: strings.HasPrefix(m.Name, "latency_"), share: m.Unit == metric.Share,
 	}
 	if m.Class != metric.All {
@@ -48,7 +48,7 @@ var measures, starved = func() ([]measure, measure) {
 	return []measure{throughput, aborts, p99}, starved
 }()
 
-// in is the measure of one class of transactions.
+// in returns the measure for one transaction class.
 func (m measure) in(class string, of func(*reports.ClassEntry) reports.Interval) measure {
 	m.class = class
 	m.name += ", class " + class
@@ -62,8 +62,8 @@ func (m measure) in(class string, of func(*reports.ClassEntry) reports.Interval)
 	return m
 }
 
-// latencies is p99 of each class of transactions, where there are several: that of all
-// requests says little about the rare ones.
+// latencies returns the p99 latency of each transaction class. That of all requests says little about
+// rare classes.
 func (s *Set) latencies() []measure {
 	p99 := measures[len(measures)-1]
 	var out []measure
@@ -73,7 +73,7 @@ func (s *Set) latencies() []measure {
 	return out
 }
 
-// starvation is the share of requests that starved, by class where there are several.
+// starvation returns the share of starved requests, by class if there are several.
 func (s *Set) starvation() []measure {
 	var out []measure
 	for _, class := range s.classes {
@@ -85,7 +85,7 @@ func (s *Set) starvation() []measure {
 	return out
 }
 
-// absent reports whether there is no such figure: without a commit there is no latency.
+// absent reports whether the entry has no value, as latency has none without commits.
 func (m *measure) absent(e *reports.Entry) bool {
 	if m.ranked {
 		return e.Undefined
@@ -97,7 +97,7 @@ func (m *measure) absent(e *reports.Entry) bool {
 	return m.logarithmic && e.Committed() == 0
 }
 
-// value writes the mean.
+// value formats the mean.
 func (m *measure) value(e *reports.Entry) string {
 	if m.absent(e) {
 		return "–"
@@ -123,9 +123,9 @@ func (m *measure) axis(s *draw.Scale) axis {
 	}
 }
 
-// hint says all of one point.
-func (m *measure) hint(e *reports.Entry, under string) string {
-	text := marked(e)
+// tooltip returns the tooltip of one point.
+func (m *measure) tooltip(e *reports.Entry, under string) string {
+	text := displayName(e)
 	if under != "" {
 		text += ", " + under
 	}
@@ -139,7 +139,7 @@ func (m *measure) hint(e *reports.Entry, under string) string {
 	return text
 }
 
-// intervals says what the error bars of a chart are, "" where it has none.
+// intervals returns the footnote that explains the error bars, or "" if the chart has none.
 func (m *measure) intervals(scenes []*reports.Scene) string {
 	least, most := math.MaxInt, 0 // seeds
 	for _, s := range scenes {
@@ -153,7 +153,7 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 	switch {
 	case most == 0:
 		return ""
-	case most == 1: // a run has judged its own figures
+	case most == 1: // the intervals are by batch means
 		return lines + " within one run"
 	case least < most:
 		return lines + " over " + itoa(least) + " to " + itoa(most) + " seeds"
@@ -162,17 +162,17 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 	}
 }
 
-// ends are what an axis has to hold.
-type ends struct {
+// valueRange is the range of values that an axis must cover.
+type valueRange struct {
 	least, most float64 // intervals included
 	negative    float64 // the lowest mean if it is below 0, as the throughput lost can be
-	apart       bool    // the means differ so much that lines need a logarithmic axis
+	wide        bool    // the means differ so much that lines need a logarithmic axis
 }
 
-// ends returns those of m in all panels of one kind, with lines or with bars: these share
-// their axes.
-func (m *measure) ends(panels []panel, lines bool) ends {
-	out := ends{least: math.Inf(1)}
+// valueRange returns the range of m in all line charts or in all bar charts. Charts of one kind share their
+// axis.
+func (m *measure) valueRange(panels []panel, lines bool) valueRange {
+	out := valueRange{least: math.Inf(1)}
 	lowest, highest := math.Inf(1), 0.0
 	for i := range panels {
 		if (panels[i].xs != nil) != lines {
@@ -185,8 +185,8 @@ func (m *measure) ends(panels []panel, lines bool) ends {
 				highest, out.most = max(highest, v.Mean), max(out.most, v.Mean+half)
 				out.negative = min(out.negative, v.Mean)
 				if v.Mean > 0 {
-					// An interval may reach down to 0, which no logarithmic axis has: a tenth
-					// of the mean has to do.
+					// An interval may extend to 0, which a logarithmic axis cannot show, so it is cut
+					// at a tenth of the mean.
 					lowest, out.least = min(lowest, v.Mean), min(out.least, max(v.Mean-half, v.Mean/10))
 				}
 			}
@@ -195,6 +195,6 @@ func (m *measure) ends(panels []panel, lines bool) ends {
 	if m.share {
 		out.most = min(out.most, 1)
 	}
-	out.apart = highest > 8*lowest
+	out.wide = highest > 8*lowest
 	return out
 }

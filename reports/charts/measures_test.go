@@ -34,7 +34,7 @@ func TestAxesHoldIntervals(t *testing.T) {
 	}
 	panels := []panel{{scenes: []*reports.Scene{{Entries: []reports.Entry{entry(0.00373, 0.00224), entry(0.0001, 0.00005)}}}}}
 	for _, m := range append(measures[:len(measures):len(measures)], starved) {
-		e := m.ends(panels, false)
+		e := m.valueRange(panels, false)
 		for _, axis := range []*draw.Scale{draw.UpTo(e.most, 5, 0, 100), draw.ByFactors(e.least, e.most, 0, 100)} {
 			if axis.To < 0.00597 || axis.From > 0.00005 {
 				t.Errorf("%s: the axis is from %v to %v", m.name, axis.From, axis.To)
@@ -43,7 +43,7 @@ func TestAxesHoldIntervals(t *testing.T) {
 	}
 	// Nothing is below 0, nor is a share above 1.
 	panels[0].scenes[0].Entries = []reports.Entry{entry(0.5, 4)}
-	if e := starved.ends(panels, false); e.most != 1 || math.Abs(e.least-0.05) > 1e-9 {
+	if e := starved.valueRange(panels, false); e.most != 1 || math.Abs(e.least-0.05) > 1e-9 {
 		t.Errorf("0.5 ± 4 of all requests has an axis for %v to %v", e.least, e.most)
 	}
 }
@@ -51,7 +51,7 @@ func TestAxesHoldIntervals(t *testing.T) {
 // TestMarksHaveRoom: what stands at an axis is never longer than the room beside it.
 func TestMarksHaveRoom(t *testing.T) {
 	for x, want := range map[float64]string{0: "0", 0.25: "0.25", 1500: "1,500", 500_000: "500 k", 99_000: "99,000", 2_500_000: "2.5 M", 40e6: "40 M"} {
-		if got := plainMark(x); got != want {
+		if got := tickLabel(x); got != want {
 			t.Errorf("%g is marked %q, want %q", x, got, want)
 		}
 	}

@@ -8,16 +8,15 @@ import (
 	"interleave/reports/draw"
 )
 
-// OverTime shows how many requests committed, and how many attempts were aborted, in each
-// part of the window: where a leader is lost, both stop. There is a group for each of some
-// settings, with those protocols that commit most. Of several seeds it shows the first.
+// OverTime shows throughput and aborts over the window; both stop while a shard has no leader. It
+// returns a group for each of up to four configurations, with the best protocols and the first seed.
 func (s *Set) OverTime() []Group {
 	const most, protocols = 4, 8
 	var groups []Group
 	for _, whole := range s.timeScenes(most) {
 		scene := &reports.Scene{Title: whole.Title, Values: whole.Values, Entries: whole.Entries[:min(protocols, len(whole.Entries))]}
 		g := Group{Data: s.timeTable([]*reports.Scene{scene})}
-		if len(g.Data.Rows) == 0 { // results of an older version have none, and runs without a commit
+		if len(g.Data.Rows) == 0 { // older results, and runs without a commit, have no time series
 			continue
 		}
 		if len(s.Overview.Scenes) > 1 {
@@ -32,6 +31,7 @@ func (s *Set) OverTime() []Group {
 		commits.Of, aborts.Of = "commits", "aborts"
 		for _, c := range []Chart{commits, aborts} {
 			c.Kind, c.Under, c.Legend, c.Data = "over-time", g.Title, s.legend([]*reports.Scene{scene}), g.Data
+			c.captions = s.captions
 			g.Charts = append(g.Charts, c)
 		}
 		groups = append(groups, g)
@@ -45,11 +45,11 @@ func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.
 	for i := range scene.Entries {
 		e := &scene.Entries[i]
 		o := &e.Runs[0].OverTime
-		l := line{entry: e, bare: true}
+		l := line{entry: e, noMarkers: true}
 		step, origin := float64(o.StepNS), float64(timeOrigin(e.Runs[0]))
 		for j, n := range counts(o) {
 			rate := float64(n) / (step / 1e9)
-			l.points = append(l.points, point{x: origin + float64((float64(j)+0.5)*step), y: rate, begins: j == 0})
+			l.points = append(l.points, point{x: origin + float64((float64(j)+0.5)*step), y: rate, startsSegment: j == 0})
 			last, most = max(last, origin+float64(float64(j+1)*step)), max(most, rate)
 		}
 		p.lines = append(p.lines, l)
@@ -71,7 +71,7 @@ func (s *Set) overTime(scene *reports.Scene, title string, counts func(*reports.
 	return c
 }
 
-// timeTable has a row for each part of the window, with all protocols beside each other.
+// timeTable has a row for each step of the time series, and columns for each protocol.
 func (s *Set) timeTable(scenes []*reports.Scene) Table {
 	t := Table{Left: len(s.Overview.Heads)}
 	for _, h := range s.Overview.Heads {
@@ -91,7 +91,7 @@ func (s *Set) timeTable(scenes []*reports.Scene) Table {
 		t.Heads = append(t.Heads, Cell{p.Shown() + " commits", p.Name + " commits"}, Cell{"aborts", p.Name + " aborted_attempts"})
 	}
 	for _, scene := range scenes {
-		// Protocols may have ended at different times, and then their parts differ in length.
+		// Runs of different lengths have steps of different lengths.
 		var steps []int64
 		for i := range scene.Entries {
 			if o := &scene.Entries[i].Runs[0].OverTime; o.StepNS > 0 && !slices.Contains(steps, o.StepNS) {
@@ -105,7 +105,7 @@ func (s *Set) timeTable(scenes []*reports.Scene) Table {
 	return t
 }
 
-// timeRows has those protocols whose parts are so long.
+// timeRows returns the rows for the protocols whose time series has the given step.
 func timeRows(scene *reports.Scene, protocols []Protocol, step int64) []Row {
 	var rows []Row
 	for j := 0; ; j++ {

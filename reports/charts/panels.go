@@ -8,20 +8,22 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/runset"
+	"interleave/internal/render/label"
 	"interleave/reports"
 )
 
-// panel is scenes that differ in one numeric setting, or a single scene.
+// panel holds the scenes of one chart: those that differ in one numeric setting, or a single scene.
 type panel struct {
-	title  string
-	axis   string // the setting
-	scenes []*reports.Scene
-	xs     []float64 // the setting's values; nil for a single scene
-	ticks  []string  // as they were given
+	title, caption string // the stable name of its configurations, and its display form
+	axis           string // the setting on the x axis
+	scenes         []*reports.Scene
+	xs             []float64 // the setting's values; nil for a single scene
+	ticks          []string  // the same values as text
 }
 
-// panelsOf divides a comparison so that lines can be drawn against the numeric setting
-// that takes most values.
+// panelsOf divides a comparison into panels, with the numeric setting that has the most values on the x
+// axis.
 func panelsOf(o *reports.Overview) []panel {
 	axis := axisOf(o)
 	var panels []panel
@@ -29,14 +31,14 @@ func panelsOf(o *reports.Overview) []panel {
 		s := &o.Scenes[i]
 		x, ok := number(setting(s, axis))
 		if !ok {
-			panels = append(panels, panel{title: s.Title, scenes: []*reports.Scene{s}})
+			panels = append(panels, panel{title: s.Title, caption: s.Label, scenes: []*reports.Scene{s}})
 			continue
 		}
-		title := titleWithout(o, s, axis)
+		title := titleWithout(o, s, axis, label.KeysID)
 		at := slices.IndexFunc(panels, func(p panel) bool { return p.xs != nil && p.title == title })
 		if at < 0 {
 			at = len(panels)
-			panels = append(panels, panel{title: title, axis: axis})
+			panels = append(panels, panel{title: title, caption: titleWithout(o, s, axis, label.Keys), axis: axis})
 		}
 		p := &panels[at]
 		place, _ := slices.BinarySearchFunc(p.xs, x, cmp.Compare[float64])
@@ -45,13 +47,13 @@ func panelsOf(o *reports.Overview) []panel {
 	}
 	for i := range panels {
 		if p := &panels[i]; len(p.scenes) == 1 {
-			*p = panel{title: p.scenes[0].Title, scenes: p.scenes}
+			*p = panel{title: p.scenes[0].Title, caption: p.scenes[0].Label, scenes: p.scenes}
 		}
 	}
 	return panels
 }
 
-// swept is a column for the setting at the axis, where it has none yet.
+// swept returns a column for the setting on the x axis, unless the table already has one.
 func (p *panel) swept(s *Set) []column {
 	if p.xs == nil || slices.Contains(s.Overview.Heads, p.axis) {
 		return nil
@@ -69,11 +71,11 @@ func setting(s *reports.Scene, name string) string {
 	return ""
 }
 
-// axisOf names the numeric setting with most values, "" when there is none.
+// axisOf names the numeric setting with the most values, or returns "" if there is none.
 func axisOf(o *reports.Overview) string {
 	candidates := slices.Clone(o.Heads)
 	if at := slices.Index(candidates, "distribution"); at >= 0 {
-		candidates[at] = "theta" // which a distribution's label holds
+		candidates[at] = "theta" // the value of distribution includes it
 	}
 	axis, most := "", 1
 	for _, name := range candidates {
@@ -93,7 +95,7 @@ func axisOf(o *reports.Overview) string {
 	return axis
 }
 
-// number reads a setting's value, a duration in nanoseconds.
+// number parses a setting's value. It converts a duration to nanoseconds.
 func number(text string) (float64, bool) {
 	if d, err := time.ParseDuration(text); err == nil {
 		return float64(d), true
@@ -102,16 +104,18 @@ func number(text string) (float64, bool) {
 	return x, err == nil && !math.IsInf(x, 0) && !math.IsNaN(x)
 }
 
-// titleWithout names a scene by its settings but for one.
-func titleWithout(o *reports.Overview, s *reports.Scene, axis string) string {
+// titleWithout names a scene by its settings, except the one on the axis.
+func titleWithout(o *reports.Overview, s *reports.Scene, axis string, describe func(runset.Distribution) string) string {
 	var parts []string
 	for i, name := range o.Heads {
-		switch {
-		case name == axis:
-		case name == "distribution" && axis == "theta":
-			parts = append(parts, setting(s, name)+" keys")
-		case name == "distribution":
-			parts = append(parts, s.Values[i]+" keys")
+		switch name {
+		case axis:
+		case "distribution":
+			keys := runset.DistributionOf(s.Entries[0].Runs[0])
+			if axis == "theta" {
+				keys.Theta = ""
+			}
+			parts = append(parts, describe(keys))
 		default:
 			parts = append(parts, name+" "+s.Values[i])
 		}

@@ -80,7 +80,7 @@ func assignStyles(protocolOf map[string]string) map[string]int {
 	return styles
 }
 
-// leastSimilar returns the style that differs most from those in use, and of equals a preferred one.
+// leastSimilar returns the style that differs most from those in use. A preferred style wins a tie.
 func leastSimilar(preferred, used []int) (best int) {
 	for style := range numStyles {
 		preferred = append(preferred, style)
@@ -118,7 +118,8 @@ func gridStyles(protocolOf map[string]string) map[string]int {
 	colours, styles := assignStyles(alone), map[string]int{}
 	for name, protocol := range protocolOf { // order: each is assigned alone
 		variant := slices.Index(variants, strings.TrimPrefix(name, protocol))
-		// The dash tells apart both the variants of a colour and, in greyscale, the protocols of a marker.
+		// The dash distinguishes the variants that share a colour and, in greyscale, the protocols that
+		// share a marker.
 		dash := draw.Dash((variant + slices.Index(protocols, protocol)) % dashes)
 		style := colours[protocol] % draw.Colours
 		for style%draw.Markers != variant || draw.Dash(style) != dash {

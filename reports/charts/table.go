@@ -9,24 +9,24 @@ import (
 	"interleave/reports"
 )
 
-// Table is the figures of charts.
+// Table is the data of one or more charts.
 type Table struct {
-	Heads []Cell // those of its rows
-	Left  int    // so many columns are text
+	Heads []Cell // the column headings
+	Left  int    // the number of leading columns that are text
 	Rows  []Row
 }
 
-// Row is a row, of a protocol or of none.
+// Row is a row of a table. Class is the Tag of its protocol, if it has one.
 type Row struct {
 	Class string
 	Cells []Cell
-	Runs  []*reports.Result // that it is made of
+	Runs  []*reports.Result // the runs from which it was computed
 }
 
-// Cell is a value as people read it, and as programs do.
+// Cell is a value as display text, and in machine-readable form.
 type Cell struct{ Shown, Raw string }
 
-// CSV returns the table for programs, with what repeats the runs of each row.
+// CSV returns the machine-readable table, with the digests and commands of each row's runs.
 func (t *Table) CSV() string {
 	var b strings.Builder
 	w := safecsv.NewWriter(&b)
@@ -48,11 +48,11 @@ func (t *Table) CSV() string {
 		}
 		write(r.Cells, strings.Join(digests, " "), strings.Join(commands, "; "))
 	}
-	_ = w.Flush() // into memory
+	_ = w.Flush() // a Builder does not fail
 	return b.String()
 }
 
-// column is what a table has of a protocol.
+// column is a column of a table that has a row for each protocol.
 type column struct {
 	head Cell
 	of   func(*reports.Entry) Cell
@@ -70,11 +70,11 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 	for _, scene := range scenes {
 		for i := range scene.Entries {
 			e := &scene.Entries[i]
-			r := Row{Class: Tag(s.place(e)), Runs: e.Runs}
+			r := Row{Class: Tag(s.indexOf(e)), Runs: e.Runs}
 			for _, v := range scene.Values {
 				r.Cells = append(r.Cells, plain(v))
 			}
-			r.Cells = append(r.Cells, Cell{marked(e), e.Name})
+			r.Cells = append(r.Cells, Cell{displayName(e), e.Name})
 			for _, c := range columns {
 				r.Cells = append(r.Cells, c.of(e))
 			}
@@ -84,7 +84,7 @@ func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 	return t
 }
 
-func marked(e *reports.Entry) string {
+func displayName(e *reports.Entry) string {
 	p := protocolOf(e)
 	return p.Shown()
 }
@@ -95,7 +95,7 @@ func itoa(n int) string { return strconv.Itoa(n) }
 
 func ftoa(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
 
-// interval returns a column for the mean and one for the half width of its interval.
+// columns returns a column for the mean, and one for the half-width of its confidence interval.
 func (m *measure) columns() []column {
 	return []column{
 		{Cell{m.title(), m.column}, func(e *reports.Entry) Cell {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/stats"
-	"interleave/internal/base/layout"
 	"interleave/internal/render/tunereport"
 	"interleave/reports/draw"
 )
@@ -32,7 +31,7 @@ func Tuning(r *tunereport.Report) []Group {
 			}
 			c.Under = g.Title
 			all = append(all, *c)
-			countNamesakes(all)
+			countDuplicates(all)
 			g.Charts = append(g.Charts, all[len(all)-1])
 		}
 		groups = append(groups, g)
@@ -40,7 +39,7 @@ func Tuning(r *tunereport.Report) []Group {
 	return groups
 }
 
-// tuning is the searches of one scenario.
+// tuning holds the searches of one scenario.
 type tuning struct {
 	searches []*tunereport.Best
 	styles   map[string]int
@@ -90,10 +89,10 @@ func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, si
 		}
 	}
 	r := rowsOf(names)
-	r.room += 8 // a setting's name has more wide letters than TextWidth assumes
-	scale := draw.UpTo(most, 4, r.room, draw.Width-room)
+	r.nameWidth += 8 // a setting's name has more wide letters than TextWidth assumes
+	scale := draw.UpTo(most, 4, r.nameWidth, draw.Width-room)
 	if signed && least < 0 {
-		scale = draw.Covering(least, most, 4, r.room+8, draw.Width-room)
+		scale = draw.Covering(least, most, 4, r.nameWidth+8, draw.Width-room)
 	}
 	c, x := &draw.Canvas{}, metricAxis(title, m, scale)
 	if signed && m.Unit == tunereport.Share {
@@ -141,7 +140,8 @@ func (t *tuning) gains(m *tunereport.Metric) *Chart {
 	return c
 }
 
-// tunedLabel does not call a configuration tuned that misses a constraint.
+// tunedLabel returns the label of the tuned configuration: its status if it misses a constraint, and
+// otherwise "tuned".
 func tunedLabel(b *tunereport.Best) string {
 	if b.Status == tunereport.Infeasible || b.Status == tunereport.Inconclusive {
 		return string(b.Status)
@@ -161,7 +161,7 @@ func (t *tuning) effects(m *tunereport.Metric) *Chart {
 		for _, e := range b.Effects {
 			bar, mean, half := intervalBar{name: b.Name() + " " + e.Setting + "=" + e.Tuned, text: m.Effect(&e), search: b}, "", ""
 			if v, ok := e.Change[m.Name]; ok {
-				bar.text, _, _ = strings.Cut(m.Difference(v), layout.NoBreak+"±")
+				bar.text = m.MeanDifference(v)
 				bar.value, bar.pale, mean, half = &v, math.Abs(v.Mean) <= v.Half, ftoa(v.Mean), ftoa(v.Half)
 			}
 			bars = append(bars, bar)

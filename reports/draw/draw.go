@@ -1,30 +1,30 @@
-// Package draw makes the pictures of a comparison and of a run. One description of a
-// picture serves a page, a file and a printed figure, so that all of them look the same.
+// Package draw is a small vector drawing layer. One description of a picture serves for the HTML
+// report, for SVG files and for printed figures, so that they all look the same.
 //
 //	var c draw.Canvas
-//	x := draw.UpTo(3600, 4, 60, 340)                    // 0 to 4,000, between these places
+//	x := draw.UpTo(3600, 4, 60, 340)                    // 0 to 4,000, from x = 60 to 340
 //	c.Text("title", 0, 14, draw.Start, "Throughput (txn/s)")
-//	c.Begin(draw.Protocol(0), "2pl: 3,600/s")           // a colour, and what hovering reads
+//	c.Begin(draw.Protocol(0), "2pl: 3,600/s")           // a colour and a tooltip
 //	c.Box("bar", x.Start, 30, x.At(3600)-x.Start, 14)
 //	c.End()
-//	svg := c.SVG(draw.Width, 60, "Throughput of 2pl")   // beside draw.CSS() on the same page
+//	svg := c.SVG(draw.Width, 60, "Throughput of 2pl")   // the page must include draw.CSS()
 //
-// A shape names classes, never colours. The classes are in style.go, each with its looks on
-// a light screen and on a dark one. Colours alone tell nothing apart: on grey paper, lines
-// differ in dashes and marks, parts of bars in letters.
+// A shape names classes, never colours. style.go defines the classes, for a light and a dark theme. No
+// meaning depends on colour alone: in greyscale, lines differ in their dashes and markers, and the
+// segments of bars in their letters.
 //
-// The package reads no file and no clock: it draws in a browser, too. Equal pictures are
-// equal bytes, on every processor.
+// The package uses neither files nor the clock, so it also runs in a browser. Equal pictures give equal
+// bytes on every processor.
 package draw
 
 import "slices"
 
-// Width is how wide pictures are, unless there is a reason: as wide as a telephone, and as
-// a column of a paper, where a unit is two thirds of a point.
+// Width is the default width of a picture. It fits a phone screen, and a column of a paper at two
+// thirds of a point per unit.
 const Width = 360.0
 
-// Canvas collects the shapes of a picture, the first one at the bottom. Its unit is a pixel
-// at 100 %, x goes to the right and y down. The zero value is empty.
+// Canvas collects the shapes of a picture; later ones are drawn on top. Its unit is a CSS pixel. x
+// increases to the right, and y downwards. The zero value is empty.
 type Canvas struct{ items []item }
 
 // item is a path or a text, or the beginning or the end of a group.
@@ -32,7 +32,7 @@ type item struct {
 	kind  itemKind
 	class string
 	path  Path
-	text  string // of a text, or the hint of a group
+	text  string // the content of a text, or the tooltip of a group
 	x, y  float64
 	at    Anchor
 	data  []string
@@ -47,7 +47,7 @@ const (
 	textItem
 )
 
-// Anchor says which point of a text its place is.
+// Anchor is the horizontal alignment of a text with its position.
 type Anchor uint8
 
 // The anchors.
@@ -57,22 +57,22 @@ const (
 	End
 )
 
-// Begin starts a group, up to End. Its class gives the shapes in it their colour. The hint
-// is what hovering over them reads, "" for none. Data are pairs of a name and a value for
-// scripts: "protocol", "2pl" becomes data-protocol="2pl".
+// Begin starts a group, which End closes. The group's class gives its shapes their colour. hint is
+// their tooltip, or "" for none. data are pairs of a name and a value for scripts: "protocol", "2pl"
+// becomes data-protocol="2pl".
 func (c *Canvas) Begin(class, hint string, data ...string) {
 	c.items = append(c.items, item{kind: beginItem, class: class, text: hint, data: data})
 }
 
-// End closes the last group that is open.
+// End closes the innermost open group.
 func (c *Canvas) End() { c.items = append(c.items, item{kind: endItem}) }
 
-// Text writes one line, its foot at y.
+// Text writes one line, with its baseline at y.
 func (c *Canvas) Text(class string, x, y float64, at Anchor, text string) {
 	c.items = append(c.items, item{kind: textItem, class: class, x: x, y: y, at: at, text: text})
 }
 
-// Path draws p. Many pieces that look the same are best one path.
+// Path draws p. Shapes of the same style are best combined into one path.
 func (c *Canvas) Path(class string, p Path) {
 	c.items = append(c.items, item{kind: pathItem, class: class, path: p})
 }
@@ -95,7 +95,7 @@ func (c *Canvas) Box(class string, x, y, width, height float64) {
 // Add draws all of other on top.
 func (c *Canvas) Add(other *Canvas) { c.items = append(c.items, other.items...) }
 
-// Place draws all of other on top, moved by so much.
+// Place draws all of other on top, translated by right and down.
 func (c *Canvas) Place(other *Canvas, right, down float64) {
 	for _, it := range other.items {
 		it.x, it.y = it.x+right, it.y+down
@@ -108,7 +108,7 @@ func (c *Canvas) Place(other *Canvas, right, down float64) {
 	}
 }
 
-// Path is lines, boxes and circles, in any number. The zero value is empty.
+// Path is a sequence of lines, rectangles and circles. The zero value is empty.
 type Path struct{ steps []step }
 
 type step struct {
@@ -126,13 +126,13 @@ const (
 	circleStep
 )
 
-// Move begins a line at a point.
+// Move starts a new line at a point.
 func (p *Path) Move(x, y float64) { p.steps = append(p.steps, step{kind: moveStep, x: x, y: y}) }
 
-// Line goes on to a point.
+// Line extends the current line to a point.
 func (p *Path) Line(x, y float64) { p.steps = append(p.steps, step{kind: lineStep, x: x, y: y}) }
 
-// Close goes back to where the line began.
+// Close connects the current line to its starting point.
 func (p *Path) Close() { p.steps = append(p.steps, step{kind: closeStep}) }
 
 // Box adds a rectangle.

@@ -8,21 +8,21 @@ import (
 	"strings"
 )
 
-// Surface is what a picture is printed on. It gets plain colours, "" for none, as they are
-// on paper: neither a paper nor a program for drawings knows classes.
+// Surface is an output device without CSS, such as a PDF page. It receives literal colours of the light
+// theme, or "" for none.
 type Surface interface {
-	Move(x, y float64)               // begins a line at a point
-	Line(x, y float64)               // goes on to a point
-	Close()                          // goes back to where the line began
-	Box(x, y, width, height float64) // is a rectangle, from its upper left corner
-	Circle(x, y, radius float64)     // is one around a point
-	// Paint ends a path: it fills what the steps before it describe, and draws their lines.
+	Move(x, y float64)               // starts a new line at a point
+	Line(x, y float64)               // extends the line to a point
+	Close()                          // connects the line to its starting point
+	Box(x, y, width, height float64) // adds a rectangle, given its upper left corner
+	Circle(x, y, radius float64)     // adds a circle, given its centre
+	// Paint fills and strokes the path that the preceding calls have built, and ends it.
 	Paint(Ink)
-	// Text writes a line with its foot at y.
+	// Text writes a line with its baseline at y.
 	Text(x, y, size float64, at Anchor, colour, text string)
 }
 
-// Ink is how a path looks.
+// Ink is the fill and stroke style of a path.
 type Ink struct {
 	Fill, Stroke string // #rrggbb
 	Opacity      float64
@@ -52,7 +52,7 @@ func (c *Canvas) Print(s Surface) {
 			}
 			s.Paint(inkOf(it.class, own))
 		case textItem:
-			l := lookOf(it.class)
+			l := styleOf(it.class)
 			s.Text(it.x, it.y, l.size, it.at, l.paint(l.fill, own), it.text)
 		}
 	}
@@ -73,11 +73,11 @@ func (st *step) print(s Surface) {
 	}
 }
 
-// lookOf puts the looks of all classes over each other, as CSS does.
-func lookOf(classes string) look {
-	all := look{fill: "ink", stroke: "none", size: FontSize}
+// styleOf merges the styles of several classes, as the CSS cascade does.
+func styleOf(classes string) style {
+	all := style{fill: "ink", stroke: "none", size: FontSize}
 	named := strings.Fields(classes)
-	for _, l := range looks {
+	for _, l := range styles {
 		if !slices.Contains(named, l.class) {
 			continue
 		}
@@ -102,7 +102,7 @@ func lookOf(classes string) look {
 }
 
 func inkOf(classes, own string) Ink {
-	l := lookOf(classes)
+	l := styleOf(classes)
 	ink := Ink{Fill: l.paint(l.fill, own), Stroke: l.paint(l.stroke, own), Opacity: 1, Width: l.width}
 	if l.opacity != 0 {
 		ink.Opacity = l.opacity
@@ -117,8 +117,8 @@ func inkOf(classes, own string) Ink {
 	return ink
 }
 
-// paint is the colour on paper that a look names.
-func (l *look) paint(name, own string) string {
+// paint resolves the name of a colour to its value in the light theme.
+func (l *style) paint(name, own string) string {
 	switch name {
 	case "none":
 		return ""
@@ -131,7 +131,7 @@ func (l *look) paint(name, own string) string {
 	}
 }
 
-// hex is the colour of a class of groups on paper, "" where the class is none.
+// hex returns the colour of a group's class in the light theme, or "" if the class is not a colour.
 func hex(class string) string {
 	for _, c := range colours {
 		if c.name == class {
@@ -141,14 +141,14 @@ func hex(class string) string {
 	return ""
 }
 
-// svgSurface writes attributes instead of classes: programs that set papers know no other
-// SVG. Its first font is in the PDF, and those after it are as wide on other systems.
+// svgSurface writes presentation attributes instead of classes, because typesetting programs do not
+// support CSS. Its first font is the one in the PDF files, and the fallbacks have the same metrics.
 type svgSurface struct {
 	b    strings.Builder
 	path Path
 }
 
-// PrintSVG returns the picture as a file to be printed so many millimetres wide.
+// PrintSVG returns the picture as an SVG file for print, mm millimetres wide.
 func (c *Canvas) PrintSVG(width, height, mm float64, label string) string {
 	var s svgSurface
 	s.b.WriteString(`<svg xmlns="http://www.w3.org/2000/svg" width="` + num(mm) + `mm" height="` + num(height/width*mm) + `mm" viewBox="0 0 ` + num(width) + " " + num(height) +

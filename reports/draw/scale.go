@@ -2,15 +2,15 @@ package draw
 
 import "math"
 
-// Scale places values on an axis.
+// Scale maps values to positions on an axis.
 type Scale struct {
 	From, To    float64   // the values at its ends
-	Start, End  float64   // and their places: Start may be the greater one
-	Marks       []float64 // values to write at it
+	Start, End  float64   // the positions of its ends; Start may be the greater
+	Marks       []float64 // the values of the ticks
 	Logarithmic bool
 }
 
-// At returns the place of a value. Those beyond an end are at that end.
+// At returns the position of a value, clamped to the ends of the scale.
 func (s *Scale) At(v float64) float64 {
 	v = min(max(v, s.From), s.To)
 	share := (v - s.From) / (s.To - s.From)
@@ -20,23 +20,23 @@ func (s *Scale) At(v float64) float64 {
 	return s.Start + float64(share*(s.End-s.Start))
 }
 
-// UpTo makes a scale from 0 to most or a little more, with a mark at its end. It has at most
-// so many steps, each 1, 2 or 5 times a power of ten.
+// UpTo returns a linear scale from 0 to at least most, with a tick at its end. It has at most the given
+// number of steps, each 1, 2 or 5 times a power of ten.
 func UpTo(most, steps, start, end float64) *Scale {
 	if most <= 0 {
 		most = 1
 	}
 	step := roundUp(most / steps)
 	s := &Scale{Start: start, End: end, To: float64(step * math.Ceil(most/step-1e-9))}
-	s.mark(step)
+	s.addTicks(step)
 	return s
 }
 
-// Between makes a scale that ends at these values, with marks at round ones between them.
+// Between returns a linear scale that ends exactly at from and to, with ticks at round values.
 // REQUIRES: from < to.
 func Between(from, to, steps, start, end float64) *Scale {
 	s := &Scale{From: from, To: to, Start: start, End: end}
-	s.mark(roundUp((to - from) / steps))
+	s.addTicks(roundUp((to - from) / steps))
 	return s
 }
 
@@ -50,20 +50,20 @@ func Covering(from, to, steps, start, end float64) *Scale {
 	first := math.Floor(from/step + 1e-9)
 	last := max(math.Ceil(to/step-1e-9), first+1)
 	s := &Scale{From: float64(first * step), To: float64(last * step), Start: start, End: end}
-	s.mark(step)
+	s.addTicks(step)
 	return s
 }
 
-// mark puts marks at the multiples of step.
-func (s *Scale) mark(step float64) {
+// addTicks puts ticks at the multiples of step.
+func (s *Scale) addTicks(step float64) {
 	last := math.Floor(s.To/step + 1e-9)
 	for i := math.Ceil(s.From/step-1e-9) + 0; i <= last; i++ { // + 0: no negative zero
 		s.Marks = append(s.Marks, i*step)
 	}
 }
 
-// ByFactors makes a logarithmic scale that holds both values, with marks at 1, 2 and 5 times
-// powers of ten, or at these powers alone where there are many. REQUIRES: 0 < least.
+// ByFactors returns a logarithmic scale that includes both values. It has ticks at 1, 2 and 5 times the
+// powers of ten or, for a wide range, only at the powers. REQUIRES: 0 < least.
 func ByFactors(least, most, start, end float64) *Scale {
 	s := &Scale{Start: start, End: end, Logarithmic: true, From: roundDown(least), To: roundUp(most)}
 	if s.From == s.To {
@@ -82,7 +82,7 @@ func ByFactors(least, most, start, end float64) *Scale {
 	return s
 }
 
-// roundUp returns the next number that is 1, 2 or 5 times a power of ten.
+// roundUp rounds x up to 1, 2 or 5 times a power of ten.
 func roundUp(x float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(x)))
 	for _, n := range []float64{1, 2, 5} {
@@ -93,7 +93,7 @@ func roundUp(x float64) float64 {
 	return 10 * power
 }
 
-// roundDown returns the last number that is 1, 2 or 5 times a power of ten.
+// roundDown rounds x down to 1, 2 or 5 times a power of ten.
 func roundDown(x float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(x)))
 	for _, n := range []float64{10, 5, 2} {

@@ -5,18 +5,18 @@ import (
 	"strings"
 )
 
-// Classes of groups for what becomes of work. They mean the same in every picture.
+// The group classes for the outcome of work. They have the same meaning in every picture.
 const (
-	Work = "work" // green: it commits
-	Lost = "lost" // red: it is thrown away
-	Wait = "wait" // purple: it waits for somebody
+	Work = "work" // green: useful work, which commits
+	Lost = "lost" // red: wasted work, which aborts
+	Wait = "wait" // purple: blocked time
 )
 
-// colour is a class of groups: what it gives its colour to, and as which.
+// colour is a class for groups, with its values in the light and the dark theme.
 type colour struct{ name, light, dark string }
 
-// colours are also variables of CSS: --ink, --paper and so on. Work, Lost and Wait differ in
-// lightness, so that they differ on grey paper.
+// colours are also CSS variables: --ink, --paper and so on. Work, Lost and Wait differ in lightness, so
+// they can be distinguished in greyscale.
 var colours = []colour{
 	{"ink", "#1f2328", "#e6edf3"},
 	{"faint", "#59636e", "#9aa5b1"},
@@ -35,7 +35,7 @@ var colours = []colour{
 	{"c5", "#6b4423", "#c99a75"},
 	{"c6", "#5a96d2", "#a9c9f0"},
 	{"c7", "#555f6b", "#b5bec9"},
-	// Parts of bars, on which letters are legible. Neighbours differ in lightness.
+	// Segments of bars, light enough for black letters. Neighbours differ in lightness.
 	{"work0", "#8fd19e", "#8fd19e"},
 	{"work1", "#d3efc4", "#d3efc4"},
 	{"work2", "#a3cf7a", "#a3cf7a"},
@@ -59,17 +59,17 @@ const (
 
 const dashes = 4
 
-// Protocol is the class of the i-th protocol's group.
+// Protocol returns the colour class of the i-th protocol.
 func Protocol(i int) string { return "c" + strconv.Itoa(i%Colours) }
 
-// Dash is a class for the i-th protocol's line. With Mark, it tells 28 protocols apart on grey
-// paper. Indices with the same colour and mark have different dashes, four in all.
+// Dash returns the dash class of the i-th protocol's line. With Mark, it distinguishes 28 protocols in
+// greyscale. Up to four indices with the same colour and marker have different dashes.
 func Dash(i int) string {
 	return "d" + strconv.Itoa((i%Markers+i/Markers+i/(Colours*Markers))%dashes)
 }
 
-// marks are polygons around a point.
-var marks = [Markers][][2]float64{
+// markers are the markers, as polygons around the origin.
+var markers = [Markers][][2]float64{
 	nil, // a circle
 	{{-3.5, -3.5}, {3.5, -3.5}, {3.5, 3.5}, {-3.5, 3.5}},
 	{{0, -4.5}, {4.5, 3.5}, {-4.5, 3.5}},
@@ -79,9 +79,9 @@ var marks = [Markers][][2]float64{
 	{{-2, -4.5}, {2, -4.5}, {4.5, 0}, {2, 4.5}, {-2, 4.5}, {-4.5, 0}},
 }
 
-// Mark is the i-th protocol's mark around a point.
+// Mark returns the i-th protocol's marker, centred on a point.
 func Mark(i int, x, y float64) (p Path) {
-	corners := marks[i%len(marks)]
+	corners := markers[i%len(markers)]
 	if corners == nil {
 		p.Circle(x, y, 4)
 		return p
@@ -97,33 +97,33 @@ func Mark(i int, x, y float64) (p Path) {
 	return p
 }
 
-// Part is the class of the group of a bar's part, on which a "letter" is legible: the i-th
-// one that is Work, Lost or Wait.
+// Part returns the colour class of a bar's segment: the i-th shade of Work, Lost or Wait. Text of class
+// "letter" is legible on it.
 func Part(kind string, i int) string {
 	shades := map[string]int{Work: 4, Wait: 2, Lost: 6}
 	return kind + strconv.Itoa(i%shades[kind])
 }
 
-// own is the colour of the group that a shape is in.
+// own stands for the colour of the enclosing group.
 const own = "own"
 
-// look is a class of shapes or texts. Where a shape has several, a later one of the list
-// goes over the earlier ones. What is empty is left as it is.
-type look struct {
+// style is the style of a class of shapes or texts. If a shape has several classes, later entries of
+// looks override earlier ones. Empty fields override nothing.
+type style struct {
 	class        string
 	fill, stroke string // names of colours, own or "none"
 	width        float64
-	dash         string  // lengths of its strokes and gaps
-	opacity      float64 // of the fill, 0 for all of it
+	dash         string  // the lengths of the dashes and gaps
+	opacity      float64 // the opacity of the fill; 0 means opaque
 	size         float64
 	bold         bool
 }
 
-var looks = []look{
+var styles = []style{
 	{class: "heading", size: 15, bold: true},
 	{class: "title", size: 13, bold: true},
-	{class: "mark", size: 11, fill: "faint"},   // a number at an axis
-	{class: "letter", size: 11, fill: "black"}, // on the part of a bar
+	{class: "mark", size: 11, fill: "faint"},   // a tick label
+	{class: "letter", size: 11, fill: "black"}, // the label of a bar's segment
 	{class: "grid", fill: "none", stroke: "rule", width: 1},
 	{class: "axis", fill: "none", stroke: "faint", width: 1},
 	{class: "fill", fill: own},
@@ -131,8 +131,8 @@ var looks = []look{
 	{class: "part", fill: own, stroke: "paper", width: 0.8},
 	{class: "line", fill: "none", stroke: own, width: 2},
 	{class: "point", fill: own, stroke: own, width: 1.5},
-	{class: "range", fill: "none", stroke: "ink", width: 1.2}, // an interval
-	{class: "spread", fill: "none", stroke: own, width: 1.2},  // one at a line
+	{class: "range", fill: "none", stroke: "ink", width: 1.2}, // an error bar
+	{class: "spread", fill: "none", stroke: own, width: 1.2},  // an error bar in the colour of its line
 	{class: "pale", opacity: 0.25},
 	{class: "hollow", fill: "paper"},
 	{class: "d0"},
@@ -141,10 +141,10 @@ var looks = []look{
 	{class: "d3", dash: "9 3 2 3"},
 }
 
-// FontSize is that of a text without a class.
+// FontSize is the size of text without a class.
 const FontSize = 12.0
 
-// CSS returns the style of all pictures. A page may use its variables, too.
+// CSS returns the style sheet of all pictures. A page may also use its variables.
 func CSS() string {
 	var b strings.Builder
 	b.WriteString(":root { color-scheme: light dark;")
@@ -162,7 +162,7 @@ func CSS() string {
 		b.WriteString("." + c.name + " { color: var(--" + c.name + ") } ")
 	}
 	b.WriteByte('\n')
-	for _, l := range looks {
+	for _, l := range styles {
 		if text := l.css(); text != "" {
 			b.WriteString(".picture ." + l.class + " {" + text + " }\n")
 		}
@@ -170,7 +170,7 @@ func CSS() string {
 	return b.String()
 }
 
-func (l *look) css() string {
+func (l *style) css() string {
 	text := ""
 	add := func(name, value string) {
 		if value != "" {

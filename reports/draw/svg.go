@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// SVG returns the picture as an element of a page, whose style has CSS. The label says what
-// it shows to those who do not see it; without one, the text beside it does.
+// SVG returns the picture as an inline element of a page whose style sheet includes CSS. label is its
+// alternative text; without one, the picture is hidden from screen readers.
 func (c *Canvas) SVG(width, height float64, label string) string {
 	var b strings.Builder
 	b.WriteString(`<svg class="picture" viewBox="0 0 ` + num(width) + " " + num(height) + `"`)
@@ -22,8 +22,7 @@ func (c *Canvas) SVG(width, height float64, label string) string {
 	return b.String()
 }
 
-// File returns the picture as a file of its own, which follows the reader's choice of a
-// light or a dark screen.
+// File returns the picture as a stand-alone SVG file, which follows the reader's light or dark theme.
 func (c *Canvas) File(width, height float64, label string) string {
 	w, h := num(width), num(height)
 	var b strings.Builder
@@ -60,7 +59,7 @@ func (c *Canvas) elements(b *strings.Builder) {
 				b.WriteString(` text-anchor="middle"`)
 			case End:
 				b.WriteString(` text-anchor="end"`)
-			case Start: // as without it
+			case Start: // the default
 			}
 			b.WriteString(">" + html.EscapeString(it.text) + "</text>")
 		}
@@ -74,8 +73,8 @@ func classOf(class string) string {
 	return ` class="` + html.EscapeString(class) + `"`
 }
 
-// write writes the path as SVG has it. Ends are rounded, not lengths: boxes that touch
-// leave no gap.
+// write writes the path as SVG path data. It rounds corners and not lengths, so adjacent boxes leave no
+// gap.
 func (p *Path) write(b *strings.Builder) {
 	for _, s := range p.steps {
 		switch s.kind {
@@ -98,8 +97,8 @@ func (p *Path) write(b *strings.Builder) {
 
 func round(v float64) float64 { return math.Round(v*10) / 10 }
 
-// num writes a coordinate with one decimal at most: what an eye can tell, and the same
-// digits on every processor.
+// num formats a coordinate with at most one decimal. That is precise enough to look at, and gives the
+// same digits on every processor.
 func num(v float64) string {
 	return strconv.FormatFloat(round(v)+0, 'f', -1, 64) // + 0: no negative zero
 }

@@ -2,10 +2,10 @@ package draw
 
 import "interleave/internal/base/layout"
 
-// TextWidth is about how wide a text without a class is.
+// TextWidth estimates the width of a text without a class.
 func TextWidth(s string) float64 { return float64(float64(layout.Width(s)) * FontSize * 0.56) }
 
-// Shortened cuts a text that is wider than room.
+// Shortened truncates a text that is wider than room, and adds an ellipsis.
 func Shortened(s string, room float64) string {
 	if TextWidth(s) <= room {
 		return s

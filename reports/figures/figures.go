@@ -1,9 +1,8 @@
-// Package figures makes the charts of a comparison into files for a paper: each as SVG and
-// as PDF, with its figures as CSV beside them.
+// Package figures writes the charts of a comparison as figures for a paper: each as SVG and PDF, with
+// its data as CSV.
 //
-// They go into a column as they are: 85 mm wide, with texts of eight points. What colours
-// tell apart, dashes, marks and letters do as well, for grey print. Equal results give equal
-// bytes.
+// The figures fit a column without scaling: they are 85 mm wide, with 8-point text. Dashes, markers and
+// letters duplicate the colours, for printing in greyscale. Equal results give equal bytes.
 package figures
 
 import (
@@ -22,16 +21,16 @@ import (
 	"interleave/reports/draw"
 )
 
-// columnMM is the width of a figure: that of a column on a page with two.
+// columnMM is the width of a figure: that of one column in a two-column paper.
 const columnMM = 85.0
 
-// pointsPerMM converts to what PDF counts in.
+// pointsPerMM converts millimetres to the unit of PDF.
 const pointsPerMM = 72 / 25.4
 
-// File is one to be written.
+// File is the name and content of an output file.
 type File struct{ Name, Text string }
 
-// Files draws results, of which there is at least one. Without kinds it draws all.
+// Files draws one or more results. If no kinds are given, it draws all.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
 	return RankedFiles(results, reports.Ranking{}, kinds...)
 }
@@ -63,7 +62,7 @@ func selected(results []*reports.Result, by reports.Ranking, kinds []string) []c
 	})
 }
 
-// page draws on a page of PDF.
+// page is a draw.Surface for a PDF page.
 type page struct {
 	to    *fpdf.Fpdf
 	scale float64
@@ -73,7 +72,7 @@ func pdf(c *draw.Canvas, height float64, title string) (string, error) {
 	const width = columnMM * pointsPerMM
 	p := page{scale: width / draw.Width}
 	p.to = fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: width, Ht: height * p.scale}})
-	p.to.SetCreationDate(time.Unix(0, 0).UTC()) // or it would be now, and the bytes would differ
+	p.to.SetCreationDate(time.Unix(0, 0).UTC()) // a fixed date keeps the output deterministic
 	p.to.SetModificationDate(time.Unix(0, 0).UTC())
 	p.to.SetCatalogSort(true)
 	p.to.SetTitle(textString(title), false)
@@ -100,9 +99,9 @@ func (p *page) Box(x, y, width, height float64) {
 	p.Close()
 }
 
-// Circle is four curves, as PDF has no arcs.
+// Circle draws four Bézier curves, because PDF has no arcs.
 func (p *page) Circle(x, y, r float64) {
-	const bend = 0.5523 // of the radius: how far off the ends of a quarter its handles are
+	const bend = 0.5523 // the distance of the control points from the ends of a quarter, in radii
 	curve := func(x1, y1, x2, y2, x3, y3 float64) {
 		p.to.CurveBezierCubicTo((x+x1*r)*p.scale, (y+y1*r)*p.scale, (x+x2*r)*p.scale, (y+y2*r)*p.scale, (x+x3*r)*p.scale, (y+y3*r)*p.scale)
 	}
@@ -145,7 +144,7 @@ func (p *page) Text(x, y, size float64, at draw.Anchor, colour, text string) {
 		x -= p.to.GetStringWidth(text) / 2
 	case draw.End:
 		x -= p.to.GetStringWidth(text)
-	case draw.Start: // there it is
+	case draw.Start: // no adjustment
 	}
 	p.to.Text(x, y*p.scale, text)
 }

@@ -1,6 +1,6 @@
-// Package page draws a comparison as one HTML page that needs nothing else: no network and
-// no font. The charts are SVG in it, and each has its figures as a table below. Everything
-// can be read without its script, which adds what a pointer and the keyboard do.
+// Package page writes a comparison as a self-contained HTML page, which loads nothing from the network.
+// The charts are inline SVG, each with a table of its data. The page is fully readable without its
+// script, which adds pointer and keyboard interaction.
 //
 // Equal results give equal bytes.
 package page
@@ -14,7 +14,6 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/label"
 	"interleave/internal/render/namedrows"
 	"interleave/internal/render/sequence"
 	"interleave/reports"
@@ -32,30 +31,30 @@ var style string
 //go:embed page.js
 var script string
 
-var layoutOfPage = template.Must(template.New("page").Funcs(template.FuncMap{
-	"svg":     func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
-	"setting": label.Setting,
-	"sample":  sample,
-	"table":   newTable,
-	"short":   func(digest string) string { return digest[:min(12, len(digest))] },
+var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
+	"svg":    func(c charts.Chart) template.HTML { return template.HTML(c.SVG()) },
+	"sample": sample,
+	"table":  newTable,
+	"short":  func(digest string) string { return digest[:min(12, len(digest))] },
 }).Parse(source))
 
-// About is what a comparison is for. Without a question the page has a title of its own.
+// About has the question that a comparison answers, and its source. Without a question, the page has a
+// default title.
 type About struct{ Question, Source string }
 
-// content is what the template shows.
+// content is the data of the page's template.
 type content struct {
 	*charts.Set
 	About
 	Style      template.CSS
 	Script     template.JS
-	Opening    *charts.Chart // of the ranked metric; nil if nothing committed
-	Focus      string        // the setting of Headline and Clients, if there are several
+	Opening    *charts.Chart // the chart of the ranked metric; nil if nothing committed
+	Focus      string        // the configuration of Headline and Clients, if there are several
 	Headline   template.HTML
-	Summary    template.HTML // of all settings, if Headline covers only one
-	Clients    *lines        // what they did
+	Summary    template.HTML // the headline of all configurations, if Headline covers only one
+	Clients    *lines        // the timeline of the clients
 	Sequences  *sequences
-	Weak       bool // there are protocols that promise less than serializable
+	Weak       bool // some protocol is weaker than serializable
 	Protocols  []protocol
 	Comparison []charts.Group
 	Runs       charts.Table
@@ -64,7 +63,7 @@ type content struct {
 	Named        []namedrows.Table
 }
 
-// lines are the picture of what the clients did, with what its colours mean.
+// lines is the timeline of the clients, with its legend.
 type lines struct {
 	Title           string
 	Legend, Picture template.HTML
@@ -75,8 +74,7 @@ type protocol struct {
 	Shown charts.Sample
 }
 
-// Write writes the page of results, of which there is at least one. Clients is the timeline,
-// or nil.
+// Write writes the page for one or more results. clients is the timeline, or nil.
 func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About) error {
 	return WriteRanked(w, results, clients, about, reports.Ranking{})
 }
@@ -100,7 +98,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	focus := timeline.Focus(overview)
 	c.Opening = set.Ranked(focus)
 	if focus != nil && len(overview.Scenes) > 1 && by.Default() {
-		c.Focus, c.Headline, c.Summary = focus.Title, headline(focus), c.Headline
+		c.Focus, c.Headline, c.Summary = focus.Label, headline(focus), c.Headline
 	}
 	if len(c.Comparison) == 1 { // its first chart is Opening
 		c.Comparison[0].Charts = c.Comparison[0].Charts[1:]
@@ -121,7 +119,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 		}
 	}
 	c.Style = template.CSS(css)
-	return layoutOfPage.Execute(w, c)
+	return pageTemplate.Execute(w, c)
 }
 
 // headline summarizes one scene.
@@ -137,7 +135,7 @@ func sample(s charts.Sample) template.HTML {
 	return template.HTML(s.Canvas.SVG(s.Width, charts.SampleHeight, "") + html.EscapeString(s.Text))
 }
 
-// sentences makes HTML of sentences with names in backquotes.
+// sentences converts sentences to HTML paragraphs. Names in backquotes become bold.
 func sentences(all []string) template.HTML {
 	var b strings.Builder
 	for _, s := range all {
@@ -157,10 +155,10 @@ func sentences(all []string) template.HTML {
 	return template.HTML(b.String())
 }
 
-// mostRows of a table are on the page, which is to stay small.
-const mostRows = 120
+// maxRows is the maximum number of rows in a table, which keeps the page small.
+const maxRows = 120
 
-// table is one with its name, and with as many rows as there is room for.
+// table is a data table with its title, reduced to at most maxRows rows.
 type table struct {
 	charts.Table
 	Title, File string
@@ -170,8 +168,8 @@ type table struct {
 
 func newTable(t charts.Table, title, file string) table {
 	const few = 8
-	out := table{t, title, file, max(0, len(t.Rows)-mostRows), file == "runs" && len(t.Rows) <= few || file == "availability" || file == "zones"}
-	out.Rows = layout.Sampled(t.Rows, mostRows)
+	out := table{t, title, file, max(0, len(t.Rows)-maxRows), file == "runs" && len(t.Rows) <= few || file == "availability" || file == "zones"}
+	out.Rows = layout.Sampled(t.Rows, maxRows)
 	return out
 }
 

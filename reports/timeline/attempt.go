@@ -7,70 +7,70 @@ import (
 	"interleave/txnproto"
 )
 
-// Ending is how an attempt ended.
+// Ending is the outcome of an attempt.
 type Ending uint8
 
 // The endings.
 const (
 	Unfinished Ending = iota // the recording ended first
 	Committed
-	Aborted    // by the protocol, or since a node did not answer
+	Aborted    // by the protocol, or because a node did not reply
 	RolledBack // by the program itself
 )
 
-// Who is an attempt as others know it.
+// Who identifies an attempt.
 type Who struct {
 	Txn     txnproto.TxnID
-	Request txnproto.RequestID // 0: nothing but Txn is known
+	Request txnproto.RequestID // 0 if only Txn is known
 	Client  txnproto.ClientID
-	Number  int // of the attempt among those of its request, from 1
+	Number  int // the number of the attempt within its request, from 1
 }
 
-// Attempt is what happened in one attempt.
+// Attempt is the record of one attempt.
 type Attempt struct {
 	Who
 	Class      txnproto.ClassID
-	TS         txnproto.Timestamp // drawn at its begin
+	TS         txnproto.Timestamp // assigned when it began
 	Begin, End event.Time
 	Ending     Ending
-	Reason     txnproto.AbortReason // of Aborted
-	// Key is what it was aborted over, where that is known (KeyKnown).
+	Reason     txnproto.AbortReason // set if Ending is Aborted
+	// Key is the key whose conflict caused the abort, if KeyKnown.
 	Key      txnproto.Key
 	KeyKnown bool
 	Steps    []Step // in the order in which they were sent
 	Waits    []Wait // in the order in which they began
 }
 
-// Lost reports whether the work of the attempt was for nothing.
+// Lost reports whether the attempt was aborted, so that its work was wasted.
 func (a *Attempt) Lost() bool { return a.Ending == Aborted }
 
-// Step is one question of the attempt to a shard: an operation, or its commit. A client
-// that asks for several operations at once has a step for each, with the same times.
+// Step is one request from an attempt to a shard: an operation, or its commit. A message with several
+// operations has a step for each, with the same times.
 type Step struct {
 	Commit   bool
-	Op       txnproto.OpKind // but for Commit
-	Key, End txnproto.Key    // End: of a range
+	Op       txnproto.OpKind // unless Commit is set
+	Key, End txnproto.Key    // End is the end of a key range
 	Shard    txnproto.ShardID
-	Refused  txnproto.AbortReason // NoReason: granted, or without an answer
-	// When it was sent, when it reached the shard's node, when the answer left there and
-	// when it was back. The last two are 0 where no answer came.
+	Refused  txnproto.AbortReason // NoReason if it was granted, or had no reply
+	// The times at which the request was sent and reached the shard's node, and at which the reply left
+	// the node and reached the client. The last two are 0 if there was no reply.
 	Sent, Reached, Left, Answered event.Time
 }
 
-// Wait is a time for which a controller let the attempt wait for the same others.
+// Wait is a period during which an attempt was blocked by one set of other attempts.
 type Wait struct {
 	Shard      txnproto.ShardID
 	Begin, End event.Time
 	Key        txnproto.Key
-	// For is who was in the way. It is empty in a wait for a place in the global order:
-	// that is for the end of an epoch.
+	// For lists the blocking attempts. It is empty for a wait for the end of an epoch, which fixes the
+	// attempt's position in the global order.
 	For []Who
-	// Refused says that there was no wait: the attempt was aborted rather than let wait.
+	// Refused says that the attempt was aborted instead of being blocked.
 	Refused bool
 	open    bool
 }
 
-// Lasted is how long the wait was.
+// Lasted returns the duration of the wait.
 func (w *Wait) Lasted() time.Duration { return w.End.Sub(w.Begin) }
 
 // copyOf returns a copy of a that shares no memory with it.

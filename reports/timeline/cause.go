@@ -8,28 +8,28 @@ import (
 	"interleave/txnproto"
 )
 
-// cause says why the attempt was aborted, and who was in its way.
+// cause says why the attempt was aborted, and with whom it conflicted.
 func (l *Life) cause(a *Attempt) string {
-	text, at := label.Reason(a.Reason), a.stopped()
+	text, at := label.Reason(a.Reason), a.abortTime()
 	last := a.lastWait(at)
 	switch a.Reason {
 	case txnproto.Deadlock:
 		if last != nil && last.Refused {
 			text += fmt.Sprintf(" requesting %s, blocked by %s", l.key(last.Key), last.For[0].client())
 		}
-		if o, w := l.wanted(a, at); o != nil {
+		if o, w := l.waiterOn(a, at); o != nil {
 			text += fmt.Sprintf(" (was blocking %s on %s)", o.client(), l.key(w.Key))
 		}
 		return text
 	case txnproto.Wounded:
-		if o, w := l.wanted(a, at); o != nil {
+		if o, w := l.waiterOn(a, at); o != nil {
 			text += fmt.Sprintf(" by %s, which requested %s", o.client(), l.key(w.Key))
 		}
 		return text
 	case txnproto.LockTimeout:
 		return text
 	case txnproto.Validation:
-		if !a.asked() { // somebody else's commit has ended it: its last operation has nothing to do with that
+		if !a.requestedCommit() { // another transaction's commit aborted it, so its last operation is not the cause
 			if o, key := l.overwriter(a, at); o != nil {
 				text += fmt.Sprintf(" when %s committed a write to %s", o.client(), l.key(key))
 			}
@@ -39,7 +39,7 @@ func (l *Life) cause(a *Attempt) string {
 	}
 	if last != nil {
 		for _, who := range last.For {
-			if o := l.attempt(who.Txn); o != nil && o.decided() != 0 && o.decided() <= at {
+			if o := l.attempt(who.Txn); o != nil && o.commitTime() != 0 && o.commitTime() <= at {
 				return text + " after " + who.client() + " committed"
 			}
 		}
@@ -48,32 +48,32 @@ func (l *Life) cause(a *Attempt) string {
 		return text
 	}
 	text += " on " + l.key(a.Key)
-	o := l.culprit(a)
+	o := l.conflicting(a)
 	if o == nil {
 		return text
 	}
-	if done := o.decided(); done != 0 && done <= at {
+	if done := o.commitTime(); done != 0 && done <= at {
 		return text + fmt.Sprintf(" (%s committed %s earlier)", o.client(), short(at.Sub(done)))
 	}
 	s := o.access(a.Key, at)
-	return text + fmt.Sprintf(" (%s by %s, %s earlier)", s.deed(), o.client(), short(at.Sub(s.Reached)))
+	return text + fmt.Sprintf(" (%s by %s, %s earlier)", s.accessKind(), o.client(), short(at.Sub(s.Reached)))
 }
 
-// Quarrel returns the key over which the attempt was aborted, the first that cause names, and who
-// was in its way there, nil when nobody is known.
+// Quarrel returns the conflict that aborted the attempt: the key, and the other attempt or nil if that
+// is unknown. The key is the first that the text of the cause names.
 func (l *Life) Quarrel(a *Attempt) (key txnproto.Key, who *Attempt, known bool) {
-	at := a.stopped()
+	at := a.abortTime()
 	switch a.Reason {
 	case txnproto.Deadlock, txnproto.Wounded:
 		if last := a.lastWait(at); a.Reason == txnproto.Deadlock && last != nil && last.Refused {
 			return last.Key, l.attempt(last.For[0].Txn), true
 		}
-		if o, w := l.wanted(a, at); o != nil {
+		if o, w := l.waiterOn(a, at); o != nil {
 			return w.Key, o, true
 		}
 		return 0, nil, false
 	case txnproto.Validation:
-		if !a.asked() {
+		if !a.requestedCommit() {
 			o, key := l.overwriter(a, at)
 			return key, o, o != nil
 		}
@@ -82,11 +82,11 @@ func (l *Life) Quarrel(a *Attempt) (key txnproto.Key, who *Attempt, known bool) 
 	if !a.KeyKnown {
 		return 0, nil, false
 	}
-	return a.Key, l.culprit(a), true
+	return a.Key, l.conflicting(a), true
 }
 
-// lastWait returns the attempt's last wait for others, if it ended when the attempt was
-// aborted or shortly before; else nil.
+// lastWait returns the attempt's last lock wait if it ended at most shortly before the abort, and
+// otherwise nil.
 func (a *Attempt) lastWait(at event.Time) *Wait {
 	if n := len(a.Waits); n > 0 && len(a.Waits[n-1].For) > 0 && at.Sub(a.Waits[n-1].End) < at.Sub(a.Begin)/10 {
 		return &a.Waits[n-1]
@@ -94,11 +94,12 @@ func (a *Attempt) lastWait(at event.Time) *Wait {
 	return nil
 }
 
-// asked reports whether the attempt had asked to commit.
-func (a *Attempt) asked() bool { return len(a.Steps) > 0 && a.Steps[len(a.Steps)-1].Commit }
+// requestedCommit reports whether the attempt had requested its commit.
+func (a *Attempt) requestedCommit() bool { return len(a.Steps) > 0 && a.Steps[len(a.Steps)-1].Commit }
 
-// wanted returns who waited for a at the given time, with the wait: the last that began to.
-func (l *Life) wanted(a *Attempt, at event.Time) (who *Attempt, wait *Wait) {
+// waiterOn returns the attempt that was waiting for a at the given time, and its wait. Of several, it
+// returns the one that began to wait last.
+func (l *Life) waiterOn(a *Attempt, at event.Time) (who *Attempt, wait *Wait) {
 	for _, o := range l.Others {
 		for i := range o.Waits {
 			w := &o.Waits[i]
@@ -115,11 +116,11 @@ func (l *Life) wanted(a *Attempt, at event.Time) (who *Attempt, wait *Wait) {
 	return who, wait
 }
 
-// overwriter returns who was about to commit at the given time and had written what the
-// attempt had accessed, with the key.
+// overwriter returns an attempt that was committing at the given time and had written a key that a
+// accessed, and that key.
 func (l *Life) overwriter(a *Attempt, at event.Time) (*Attempt, txnproto.Key) {
 	for _, o := range l.Others {
-		if done := o.decided(); done == 0 || !o.asked() || o.Steps[len(o.Steps)-1].Reached > at || done < a.Begin {
+		if done := o.commitTime(); done == 0 || !o.requestedCommit() || o.Steps[len(o.Steps)-1].Reached > at || done < a.Begin {
 			continue
 		}
 		for i := range a.Steps {
@@ -132,10 +133,10 @@ func (l *Life) overwriter(a *Attempt, at event.Time) (*Attempt, txnproto.Key) {
 	return nil, 0
 }
 
-// culprit returns who was in the way of an aborted attempt over its key: one that was under
-// way, or the last that had committed a write; nil when nobody is known.
-func (l *Life) culprit(a *Attempt) *Attempt {
-	at := a.stopped()
+// conflicting returns the attempt that conflicted with an aborted one on its key: an active one, or the
+// last to commit a write. It returns nil if none is known.
+func (l *Life) conflicting(a *Attempt) *Attempt {
+	at := a.abortTime()
 	own := a.access(a.Key, at+1)
 	var committed, open *Attempt
 	for _, o := range l.Others {
@@ -143,12 +144,12 @@ func (l *Life) culprit(a *Attempt) *Attempt {
 		if s == nil || !s.writes() && (own == nil || !own.writes()) || a.Reason == txnproto.TSOrder && o.TS < a.TS {
 			continue
 		}
-		switch done := o.decided(); {
+		switch done := o.commitTime(); {
 		case done == 0 && o.End <= at: // aborted before
 		case o.End < a.Begin && (a.Reason == txnproto.NoWait || a.Reason == txnproto.WaitDie): // no longer holds the lock
 		case done == 0 || done > at:
 			open = o
-		case committed == nil || done > committed.decided():
+		case committed == nil || done > committed.commitTime():
 			committed = o
 		}
 	}

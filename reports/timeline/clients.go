@@ -11,24 +11,23 @@ import (
 	"interleave/txnproto"
 )
 
-// Clients is the picture of several runs over the same stretch of time: a line for each
-// client, green where it works on what commits, red where it works on what is thrown away,
-// purple where it waits for another.
+// Clients is the timeline of several runs over the same interval, with a line for each client: green
+// for useful work, red for wasted work, and purple for blocked time.
 type Clients struct {
 	Title    string
 	From, To event.Time
-	Runs     []Lines // below each other
+	Runs     []Lines // from top to bottom
 }
 
-// Lines are one run in the picture.
+// Lines is one run of a timeline.
 type Lines struct {
-	Name     string     // of the protocol
-	Note     string     // what came of it, such as its commits a second
-	Clients  int        // of the run
-	Attempts []*Attempt // those of a Stretch
+	Name     string     // the name of the protocol
+	Note     string     // a short result, such as the throughput
+	Clients  int        // the number of clients in the run
+	Attempts []*Attempt // the attempts that a Stretch kept
 }
 
-// Measures of the picture. A wait is thinner than work, so that they also differ in grey.
+// The dimensions of the timeline. A wait is thinner than work, so they also differ in greyscale.
 const (
 	picWidth   = 720.0
 	headHeight = 24.0
@@ -39,12 +38,12 @@ const (
 	footHeight = 20.0
 	legendRow  = 24.0
 	margin     = 16.0
-	mostLines  = 24
+	maxLines   = 24
 
-	sampleWidth = 22.0 // of a key
+	sampleWidth = 22.0 // the width of a legend's sample
 )
 
-// File returns the picture as a file of its own, with its title and what its colours mean.
+// File returns the timeline as a stand-alone SVG file, with its title and legend.
 func (p *Clients) File() string {
 	c := &draw.Canvas{}
 	c.Text("title", margin, 22, draw.Start, p.Title)
@@ -55,26 +54,26 @@ func (p *Clients) File() string {
 		x += sampleWidth + 26 + draw.TextWidth(k.Text)
 	}
 	height := p.lines(c, margin, 2*legendRow)
-	return c.File(picWidth+2*margin, height+margin/2, p.Title+": "+p.about())
+	return c.File(picWidth+2*margin, height+margin/2, p.Title+": "+p.altText())
 }
 
-// SVG returns the lines alone, for a page that has Title and Keys beside them.
+// SVG returns the timeline without its title and legend, for a page that shows Title and Keys itself.
 func (p *Clients) SVG() string {
 	c := &draw.Canvas{}
 	height := p.lines(c, 0, 0)
-	return c.SVG(picWidth, height, p.about())
+	return c.SVG(picWidth, height, p.altText())
 }
 
-// Lines returns the lines of the only run without a word beside them, for a page that has
-// room for its words elsewhere, and may stretch the lines. REQUIRES: there is one run.
+// Lines returns the lines of the only run without any text, so that a page can stretch them. REQUIRES:
+// there is one run.
 func (p *Clients) Lines() string {
 	c := &draw.Canvas{}
 	axis := draw.Between(0, float64(p.To.Sub(p.From)), 5, 0, picWidth)
-	return c.SVG(picWidth, p.Runs[0].lines(c, p, axis, 0), p.about())
+	return c.SVG(picWidth, p.Runs[0].lines(c, p, axis, 0), p.altText())
 }
 
-// about says what there is to see to those who do not see it.
-func (p *Clients) about() string {
+// altText returns the alternative text of the timeline.
+func (p *Clients) altText() string {
 	var runs []string
 	for i := range p.Runs {
 		runs = append(runs, p.Runs[i].Name+" "+p.Runs[i].Note)
@@ -82,19 +81,19 @@ func (p *Clients) about() string {
 	return "timeline with one row per client; " + strings.Join(runs, ", ")
 }
 
-// Key is what a colour means.
+// Key is an entry of the legend.
 type Key struct {
 	Text   string
 	class  string
 	height float64
 }
 
-// Keys are the meanings of the picture's colours.
+// Keys returns the legend of a timeline.
 func Keys() []Key {
 	return []Key{{"useful work", draw.Work, workHeight}, {"wasted work (aborted)", draw.Lost, workHeight}, {"blocked", draw.Wait, waitHeight}}
 }
 
-// Sample returns a piece of a line in the key's colour.
+// Sample returns a short line in the entry's colour, as inline SVG.
 func (k *Key) Sample() string {
 	c := &draw.Canvas{}
 	k.draw(c, 0, sampleWidth/4)
@@ -107,7 +106,7 @@ func (k *Key) draw(c *draw.Canvas, x, middle float64) {
 	c.End()
 }
 
-// lines draws the runs below each other, and returns where they end.
+// lines draws the runs from top to bottom, and returns the y at which they end.
 func (p *Clients) lines(c *draw.Canvas, x, y float64) float64 {
 	axis := draw.Between(0, float64(p.To.Sub(p.From)), 5, x, x+picWidth)
 	top := y
@@ -133,23 +132,24 @@ func (p *Clients) lines(c *draw.Canvas, x, y float64) float64 {
 	return y + footHeight
 }
 
-// draw adds the run's lines from y on, and returns where they end.
+// draw draws the run's heading and lines from y downwards, and returns the y at which they end.
 func (l *Lines) draw(c *draw.Canvas, p *Clients, axis *draw.Scale, y float64) float64 {
 	c.Text("title", axis.Start, y+headHeight-7, draw.Start, l.Name)
 	c.Text("", axis.End, y+headHeight-7, draw.End, l.Note)
 	return l.lines(c, p, axis, y+headHeight)
 }
 
-// Shown are the clients that have a line, from the top, of a run with so many.
+// Shown returns the clients that have a line, from top to bottom, in a run with the given number of
+// clients.
 func Shown(clients int) []txnproto.ClientID {
 	all := make([]txnproto.ClientID, clients)
 	for i := range all {
 		all[i] = txnproto.ClientID(i)
 	}
-	return layout.Sampled(all, mostLines)
+	return layout.Sampled(all, maxLines)
 }
 
-// lines adds the lines alone.
+// lines draws the lines without the heading.
 func (l *Lines) lines(c *draw.Canvas, p *Clients, axis *draw.Scale, y float64) float64 {
 	shown := Shown(l.Clients)
 	attempts := slices.Clone(l.Attempts)
@@ -167,7 +167,7 @@ func (l *Lines) lines(c *draw.Canvas, p *Clients, axis *draw.Scale, y float64) f
 	return y + float64(lineHeight*float64(len(shown)))
 }
 
-// attempt draws an attempt around the height y, and its waits in it.
+// attempt draws an attempt and its waits, centred on y.
 func (p *Clients) attempt(c *draw.Canvas, a *Attempt, axis *draw.Scale, y float64) {
 	box := func(to *draw.Path, from, until event.Time, height float64) {
 		if from, until = max(from, p.From), min(until, p.To); from < until {
@@ -199,7 +199,7 @@ func (p *Clients) attempt(c *draw.Canvas, a *Attempt, axis *draw.Scale, y float6
 	c.End()
 }
 
-// class says what became of the attempt's work.
+// class returns the colour class for the attempt's outcome.
 func (a *Attempt) class() string {
 	switch a.Ending {
 	case Committed, RolledBack:

@@ -1,13 +1,12 @@
-// Package timeline tells what happened when in a run: which client was at which attempt,
-// what it asked of which shard, and for whom it waited.
+// Package timeline records and shows the attempts of a run over time: their operations at each shard,
+// their lock waits, and the transactions that blocked them.
 //
 //	clients, nodes ──► Recorder ──► Keeper: Stretch, and others
 //
-// The Recorder puts together what clients and nodes tell of one attempt, and hands the
-// attempt to its Keeper when it has ended. So it needs memory for the attempts under way
-// alone, however long the run is. What is kept is up to the Keeper: a Stretch keeps what
-// happened between two moments.
+// The Recorder assembles each attempt from the events that clients and nodes report, and passes it to
+// its Keeper when it ends. It thus needs memory only for the attempts in progress, however long the run
+// is. The Keeper decides what to retain: a Stretch retains the attempts in a time interval.
 //
-// A run without a recorder does not pay for one, and one with a recorder is the same run,
-// event by event. All times count from when the clients began.
+// Recording costs nothing when it is off, and does not change the events of a run. All times count from
+// the start of the clients.
 package timeline

@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Life keeps one request: its attempts, and those of others that ran meanwhile, among them
-// all that were in its way. It implements Keeper, and the run may end when they have ended.
+// Life records one request: its attempts, and the concurrent attempts of other requests, which include
+// all that conflicted with it. It implements Keeper, and lets the run stop once these have ended.
 type Life struct {
 	Request txnproto.RequestID
 	KeyName func(txnproto.Key) string // nil: keys have numbers only
@@ -19,7 +19,7 @@ type Life struct {
 	newest  txnproto.RequestID
 }
 
-// key is how the text calls a key.
+// key returns the display name of a key.
 func (l *Life) key(k txnproto.Key) string {
 	if l.KeyName != nil {
 		return l.KeyName(k)
@@ -49,17 +49,17 @@ func (l *Life) Enough(now, oldest event.Time) bool {
 		l.Others = slices.DeleteFunc(l.Others, func(a *Attempt) bool { return a.End < oldest })
 		return false
 	}
-	return l.over && (oldest >= l.end() || now > l.end().Add(patience*l.lasted()))
+	return l.over && (oldest >= l.end() || now > l.end().Add(maxWaitFactor*l.lasted()))
 }
 
-// Newest is the newest request that the run has had.
+// Newest returns the highest request ID that the run has reached.
 func (l *Life) Newest() txnproto.RequestID { return l.newest }
 
 func (l *Life) begin() event.Time     { return l.Own[0].Begin }
 func (l *Life) end() event.Time       { return l.Own[len(l.Own)-1].End }
 func (l *Life) lasted() time.Duration { return l.end().Sub(l.begin()) }
 
-// attempt returns an attempt of another, or nil.
+// attempt returns the attempt txn of another request, or nil.
 func (l *Life) attempt(txn txnproto.TxnID) *Attempt {
 	for _, a := range l.Others {
 		if a.Txn == txn {
@@ -69,8 +69,8 @@ func (l *Life) attempt(txn txnproto.TxnID) *Attempt {
 	return nil
 }
 
-// stopped is when the attempt was told at a shard that it is aborted, or when it ended.
-func (a *Attempt) stopped() event.Time {
+// abortTime returns the time at which a shard aborted the attempt or, if none did, its end.
+func (a *Attempt) abortTime() event.Time {
 	for i := range a.Steps {
 		if s := &a.Steps[i]; s.Refused != txnproto.NoReason {
 			return s.Left
@@ -79,8 +79,8 @@ func (a *Attempt) stopped() event.Time {
 	return a.End
 }
 
-// decided is when the attempt's commit was done, 0 when it has none.
-func (a *Attempt) decided() event.Time {
+// commitTime returns the time at which the attempt committed, or 0 if it did not.
+func (a *Attempt) commitTime() event.Time {
 	if n := len(a.Steps); a.Ending == Committed && n > 0 {
 		if s := &a.Steps[n-1]; s.Commit && s.Left != 0 {
 			return s.Left
@@ -90,8 +90,8 @@ func (a *Attempt) decided() event.Time {
 	return 0
 }
 
-// access returns the attempt's first step that touched a key before the given time, one that
-// writes if there is any; nil when there is none.
+// access returns the attempt's first write to a key before the given time or, without one, its first
+// access. It returns nil if there is neither.
 func (a *Attempt) access(key txnproto.Key, before event.Time) *Step {
 	var first *Step
 	for i := range a.Steps {

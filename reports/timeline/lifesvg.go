@@ -13,38 +13,37 @@ import (
 	"interleave/txnproto/schedule"
 )
 
-// The lanes of the picture of a request's life.
+// The lanes in the picture of a request.
 const (
 	ownLane schedule.Txn = iota
 	otherLane
 )
 
-// deedMark is a mark with its moment, by which the marks are ordered.
-type deedMark struct {
+// timedMark is a mark with the time by which marks are sorted.
+type timedMark struct {
 	at event.Time
 	schedule.RunMark
 }
 
-// mostDrawn is how many attempts the picture has: beyond them, those in the middle are
-// left out.
-const mostDrawn = 12
+// maxDrawn is the maximum number of attempts in the picture. Those in the middle are omitted.
+const maxDrawn = 12
 
-// SVG draws the request's life as an executed schedule is drawn: its attempts, what it waited
-// for and why it was aborted, and below that what those in its way did. REQUIRES: the
-// request began.
+// SVG draws the request in the style of an executed schedule: its attempts, waits and aborts in one
+// lane, and the conflicting operations of others in a second. REQUIRES: the request began.
 func (l *Life) SVG(title string) string {
-	var marks []deedMark
+	var marks []timedMark
 	for i, a := range l.Own {
-		if i >= mostDrawn/2 && i < len(l.Own)-mostDrawn/2 {
-			if i == mostDrawn/2 {
-				marks = append(marks, deedMark{a.Begin, schedule.RunMark{Txn: ownLane, Text: fmt.Sprintf("%d more attempts", len(l.Own)-mostDrawn), Style: schedule.Begin}})
+		if i >= maxDrawn/2 && i < len(l.Own)-maxDrawn/2 {
+			if i == maxDrawn/2 {
+				marks = append(marks, timedMark{a.Begin, schedule.RunMark{Txn: ownLane, Text: fmt.Sprintf("%d more attempts", len(l.Own)-maxDrawn), Style: schedule.Begin}})
 			}
 			continue
 		}
-		marks = append(marks, l.drawn(a)...)
+		marks = append(marks, l.marksOf(a)...)
 	}
-	// What others did before an attempt may have been before the last one's end, or in its way, too.
-	slices.SortStableFunc(marks, func(x, y deedMark) int { return cmp.Compare(x.at, y.at) })
+	// A conflicting operation may precede the end of the previous attempt, or conflict with that
+	// attempt too.
+	slices.SortStableFunc(marks, func(x, y timedMark) int { return cmp.Compare(x.at, y.at) })
 	marks = slices.Compact(marks)
 	all := make([]schedule.RunMark, len(marks))
 	for i := range marks {
@@ -60,15 +59,15 @@ func (l *Life) SVG(title string) string {
 	return schedule.NamedTimelineSVG(title, strings.Join(l.summary(layout.Styler{}), "; "), name, all)
 }
 
-// drawn returns the marks of one attempt and of those in its way.
-func (l *Life) drawn(a *Attempt) []deedMark {
-	var marks []deedMark
-	add := func(at event.Time, m schedule.RunMark) { marks = append(marks, deedMark{at, m}) }
+// marksOf returns the marks of one attempt, and of the attempts that conflicted with it.
+func (l *Life) marksOf(a *Attempt) []timedMark {
+	var marks []timedMark
+	add := func(at event.Time, m schedule.RunMark) { marks = append(marks, timedMark{at, m}) }
 	add(a.Begin, schedule.RunMark{Txn: ownLane, Text: fmt.Sprintf("attempt %d", a.Number), Style: schedule.Begin, Label: clock(a.Begin)})
 	seen := map[txnproto.TxnID]bool{}
 	for i := range a.Waits {
 		w := &a.Waits[i]
-		if w.Refused || w.Lasted() < a.worthTelling(false) {
+		if w.Refused || w.Lasted() < a.minShownWait(false) {
 			continue
 		}
 		m := schedule.RunMark{Txn: ownLane, Text: "wait", Style: schedule.Begin, Waiting: true, Label: clock(w.Begin), Caption: short(w.Lasted()) + " for the epoch"}
@@ -79,15 +78,15 @@ func (l *Life) drawn(a *Attempt) []deedMark {
 			m.Caption = short(w.Lasted()) + " for " + w.For[0].client()
 			if o := l.attempt(w.For[0].Txn); o != nil && !seen[o.Txn] {
 				seen[o.Txn] = true
-				marks = append(marks, o.inTheWay(w.Key, w.Begin, w.End)...)
+				marks = append(marks, o.conflictMarks(w.Key, w.Begin, w.End)...)
 			}
 		}
 		add(w.Begin, m)
 	}
-	at := a.stopped()
+	at := a.abortTime()
 	key, o, known := l.Quarrel(a)
 	if a.Ending == Aborted && o != nil && !seen[o.Txn] {
-		marks = append(marks, o.inTheWay(key, at, at)...)
+		marks = append(marks, o.conflictMarks(key, at, at)...)
 	}
 	end := schedule.RunMark{Txn: ownLane, Text: "commit", Style: schedule.Commit, Label: clock(a.End)}
 	switch a.Ending {
@@ -111,24 +110,24 @@ func (l *Life) drawn(a *Attempt) []deedMark {
 	return marks
 }
 
-// inTheWay returns what the attempt did with a key before a time, and its commit if that came
-// by another.
-func (a *Attempt) inTheWay(key txnproto.Key, before, by event.Time) []deedMark {
-	var marks []deedMark
+// conflictMarks returns marks for the attempt's access to a key before the time before, and for its commit
+// if that happened by the time by.
+func (a *Attempt) conflictMarks(key txnproto.Key, before, by event.Time) []timedMark {
+	var marks []timedMark
 	if s := a.access(key, before); s != nil {
-		marks = append(marks, deedMark{s.Reached, schedule.RunMark{
+		marks = append(marks, timedMark{s.Reached, schedule.RunMark{
 			Txn: otherLane, Text: s.short(key), Style: s.style(), Label: clock(s.Reached), Caption: a.client(),
 		}})
 	}
-	if done := a.decided(); done != 0 && done <= by {
-		marks = append(marks, deedMark{done, schedule.RunMark{
+	if done := a.commitTime(); done != 0 && done <= by {
+		marks = append(marks, timedMark{done, schedule.RunMark{
 			Txn: otherLane, Text: "commit", Style: schedule.Commit, Label: clock(done), Caption: a.client(),
 		}})
 	}
 	return marks
 }
 
-// short writes the step as a schedule has it, for one of its keys.
+// short formats the step's access to one key in schedule notation, such as r(7).
 func (s *Step) short(key txnproto.Key) string {
 	switch s.style() {
 	case schedule.Write:
@@ -145,5 +144,5 @@ func (s *Step) style() schedule.Kind {
 	return schedule.Read
 }
 
-// clock writes a moment.
+// clock formats a point in time.
 func clock(at event.Time) string { return fmt.Sprintf("%.1f ms", float64(at)/1e6) }

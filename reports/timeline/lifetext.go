@@ -41,13 +41,13 @@ func (l *Life) text(s layout.Styler, title string, all bool) string {
 	told := make([][]string, len(l.Own))
 	lines := 0
 	for i, a := range l.Own {
-		told[i] = l.tell(s, a, all)
+		told[i] = l.describeAttempt(s, a, all)
 		lines += len(told[i])
 	}
 	room := screenLines - strings.Count(b.String(), "\n") - 1 // the prompt
-	from, to := 0, 0                                          // are left out
+	from, to := 0, 0                                          // the range of omitted attempts
 	if lines > room && len(told) > 2 && !all {
-		from, to = leaveOut(told, room-len(omitted(l.Own[1:len(told)-1])))
+		from, to = omittedRange(told, room-len(omitted(l.Own[1:len(told)-1])))
 	}
 	for i, t := range told {
 		switch {
@@ -60,9 +60,9 @@ func (l *Life) text(s layout.Styler, title string, all bool) string {
 	return b.String()
 }
 
-// leaveOut says which attempts in the middle are left out so that the others have room:
-// the first and the last are always told.
-func leaveOut(told [][]string, room int) (from, to int) {
+// omittedRange chooses the range of attempts to omit so that the others fit in room lines. It always keeps
+// the first and the last.
+func omittedRange(told [][]string, room int) (from, to int) {
 	from, to = 1, len(told)-1
 	room -= len(told[0]) + len(told[to])
 	for from < to {
@@ -131,7 +131,8 @@ func (l *Life) summary(s layout.Styler) []string {
 	}
 }
 
-// waited is for how long the attempt waited, at one shard or several.
+// waited returns the time for which the attempt was blocked. Overlapping waits at several shards count
+// once.
 func (a *Attempt) waited() time.Duration {
 	sum, until := time.Duration(0), a.Begin
 	for i := range a.Waits {
@@ -142,13 +143,13 @@ func (a *Attempt) waited() time.Duration {
 	return sum
 }
 
-// hang is where the lines of an attempt begin, below its number.
+// hang is the indentation of an attempt's lines, past its start time and number.
 const hang = 13
 
-// tell returns the lines of one attempt: what it waited for, and how it ended.
-func (l *Life) tell(s layout.Styler, a *Attempt, all bool) []string {
+// describeAttempt returns the lines that describe one attempt: its waits and its outcome.
+func (l *Life) describeAttempt(s layout.Styler, a *Attempt, all bool) []string {
 	var parts []string
-	least, more, rest := a.worthTelling(all), 0, time.Duration(0)
+	least, more, rest := a.minShownWait(all), 0, time.Duration(0)
 	for i := range a.Waits {
 		w := &a.Waits[i]
 		switch {
@@ -185,9 +186,9 @@ func (l *Life) tell(s layout.Styler, a *Attempt, all bool) []string {
 	return lines
 }
 
-// worthTelling is from which length on a wait is told: the longest few, or all that are not
-// short against the attempt.
-func (a *Attempt) worthTelling(all bool) time.Duration {
+// minShownWait returns the minimum duration of a wait that is shown: 5% of the attempt. Unless all is
+// set, only the three longest waits are shown.
+func (a *Attempt) minShownWait(all bool) time.Duration {
 	const few = 3
 	least := a.End.Sub(a.Begin) / 20
 	if len(a.Waits) <= few || all {
@@ -201,7 +202,7 @@ func (a *Attempt) worthTelling(all bool) time.Duration {
 	return max(least, lengths[len(lengths)-few])
 }
 
-// wait tells of a wait, and what the one in the way did.
+// wait describes a wait, and the operation of the attempt that caused it.
 func (l *Life) wait(a *Attempt, w *Wait) string {
 	text := w.describe(l.key(w.Key))
 	if len(w.For) == 0 {
@@ -212,7 +213,7 @@ func (l *Life) wait(a *Attempt, w *Wait) string {
 		return text
 	}
 	if s := o.access(w.Key, w.Begin); s != nil {
-		text += " (" + s.deed() + " " + short(w.Begin.Sub(s.Reached)) + " earlier)"
+		text += " (" + s.accessKind() + " " + short(w.Begin.Sub(s.Reached)) + " earlier)"
 	}
 	for i := range o.Waits {
 		x := &o.Waits[i]
@@ -223,8 +224,8 @@ func (l *Life) wait(a *Attempt, w *Wait) string {
 	return text
 }
 
-// deed is what the step did with its key.
-func (s *Step) deed() string {
+// accessKind says whether the step locked, wrote or read its key.
+func (s *Step) accessKind() string {
 	switch {
 	case s.Op == txnproto.LockExclusive, s.Op == txnproto.LockShared:
 		return "locked"
@@ -235,7 +236,7 @@ func (s *Step) deed() string {
 	}
 }
 
-// fill is layout.Fill for a text with noBreak in it.
+// fill wraps a text to the width of the screen. It keeps a client or a key on one line with its number.
 func fill(lead, indent, text string) []string {
 	text = strings.NewReplacer("client ", "client"+noBreak, "key ", "key"+noBreak).Replace(text)
 	lines := layout.Fill(lead, indent, strings.Split(text, " "), screenWidth)

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"interleave/internal/base/layout"
-	"interleave/internal/render/label"
 	"interleave/reports"
 	"interleave/sim/event"
 )
 
-// Plan says which runs of a comparison its picture shows, and which stretch of them: enough
-// to see how they differ, and no more than an eye takes in. Equal results give equal plans.
+// Plan selects the runs and the time interval of a comparison's timeline. The interval is long enough
+// to show how the runs differ, and short enough to distinguish attempts. Equal results give equal
+// plans.
 type Plan struct {
 	Runs     []*reports.Result
 	From, To event.Time
@@ -24,31 +24,30 @@ type Plan struct {
 }
 
 const (
-	mostRuns = 5
-	// attemptsInLine is how many attempts a line has at most, on average, of the run that has
-	// the most.
+	maxRuns = 5
+	// attemptsInLine is the maximum mean number of attempts per line, in the run with the most
+	// attempts.
 	attemptsInLine = 15
 )
 
-// NewPlan chooses from a comparison: its protocols under the settings under which they differ
-// most or, where there is but one protocol, that under several settings. It is nil when there
-// is nothing to see.
+// NewPlan selects the protocols of the configuration in which they differ most or, if there is only one
+// protocol, its runs in several configurations. It returns nil if no run has a measurement window.
 func NewPlan(o *reports.Overview) *Plan {
 	p := &Plan{}
 	if s := Focus(o); s != nil {
-		for _, e := range layout.Sampled(s.Entries, mostRuns) {
+		for _, e := range layout.Sampled(s.Entries, maxRuns) {
 			name := cmp.Or(e.Label, e.Name)
 			if !e.Serializable && s.Entries[0].Serializable {
 				name += " (weaker than serializable)"
 			}
 			p.add(name, &e)
 		}
-		p.title = cmp.Or(label.Setting(s.Title), reports.Keys(s.Entries[0].Runs[0]))
+		p.title = cmp.Or(s.Label, s.Title, reports.Keys(s.Entries[0].Runs[0]))
 	} else {
-		for _, s := range layout.Sampled(o.Scenes, mostRuns) {
+		for _, s := range layout.Sampled(o.Scenes, maxRuns) {
 			name := cmp.Or(s.Entries[0].Label, s.Entries[0].Name)
 			if s.Title != "" && len(o.Scenes) > 1 {
-				name += ", " + label.Setting(s.Title)
+				name += ", " + cmp.Or(s.Label, s.Title)
 			}
 			p.add(name, &s.Entries[0])
 		}
@@ -79,8 +78,8 @@ func Focus(o *reports.Overview) *reports.Scene {
 	return scene
 }
 
-// difference is how far the throughputs of a scene's protocols are apart: 0 where there is
-// one protocol.
+// difference returns 1 plus the relative range of the throughputs in a scene, or 0 if there is nothing
+// to compare.
 func difference(s *reports.Scene) float64 {
 	least, most := s.Entries[0].Throughput.Mean, s.Entries[0].Throughput.Mean
 	for i := range s.Entries {
@@ -99,7 +98,8 @@ func (p *Plan) add(name string, e *reports.Entry) {
 	}
 }
 
-// choose sets the stretch. It begins after the minimum warm-up, which all runs share, and its length is round.
+// choose sets the interval. It starts after the minimum warm-up, which all runs share, and has a round
+// length.
 func (p *Plan) choose() {
 	warmup, _ := time.ParseDuration(p.Runs[0].Setting("warmup")) // a run's own setting is well formed
 	longest := time.Duration(p.Runs[0].WindowNS)
@@ -127,10 +127,10 @@ func clientsOf(r *reports.Result) int {
 	return max(n, 1)
 }
 
-// Stretch returns what is to be kept of each run.
+// Stretch returns a Keeper for the plan's interval, to record one run.
 func (p *Plan) Stretch() *Stretch { return &Stretch{From: p.From, To: p.To} }
 
-// Picture returns the picture of what was kept, a stretch for each run.
+// Picture returns the timeline, given the recorded Stretch of each run.
 func (p *Plan) Picture(kept []*Stretch) *Clients {
 	c := &Clients{From: p.From, To: p.To}
 	for i, r := range p.Runs {
@@ -139,8 +139,8 @@ func (p *Plan) Picture(kept []*Stretch) *Clients {
 		if p.several {
 			note += ", seed " + r.Setting("seed")
 		}
-		if n > mostLines {
-			note = fmt.Sprintf("%d of %d clients, ", mostLines, n) + note
+		if n > maxLines {
+			note = fmt.Sprintf("%d of %d clients, ", maxLines, n) + note
 		}
 		c.Runs = append(c.Runs, Lines{Name: p.names[i], Note: note, Clients: n, Attempts: kept[i].Attempts})
 	}

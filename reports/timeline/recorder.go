@@ -9,17 +9,17 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Keeper decides what is kept of a run.
+// Keeper decides which attempts of a run to retain.
 type Keeper interface {
-	// Keep takes an attempt that has ended. It is valid during the call.
+	// Keep receives an attempt that has ended. The attempt is valid only during the call.
 	Keep(a *Attempt)
-	// Enough reports whether nothing more is wanted, so that the run may end here. All
-	// attempts that began before oldest have been handed to Keep.
+	// Enough reports whether the keeper needs no more attempts, so that the run may stop. All attempts
+	// that began before oldest have been passed to Keep.
 	Enough(now, oldest event.Time) bool
 }
 
-// Recorder puts attempts together from what clients and nodes tell. It is fed from the
-// event loop in order of virtual time:
+// Recorder assembles attempts from the events that clients and nodes report. It is fed from the event
+// loop in order of virtual time:
 //
 //	r := New(keeper)
 //	r.Start(now)     // the clients begin
@@ -31,25 +31,25 @@ type Recorder struct {
 	started     bool
 	start       event.Time
 	stopped     event.Time
-	lastWaitEnd event.Time // of the attempts that have ended
-	attempt     []Attempt  // by client: the one under way; Txn is 0 when there is none
-	known       []Who      // recent attempts, by Txn modulo their number
+	lastWaitEnd event.Time // the latest end of a wait among the finished attempts
+	attempt     []Attempt  // each client's attempt in progress; Txn is 0 if there is none
+	known       []Who      // recent attempts, indexed by Txn modulo recent
 }
 
-// recent is how many attempts are known by number: far more than can still be in
-// somebody's way.
+// recent is the number of attempts whose identity is remembered. It is far more than can still block
+// another.
 const recent = 1 << 14
 
 // New returns a recorder for one run.
 func New(k Keeper) *Recorder { return &Recorder{keeper: k, known: make([]Who, recent)} }
 
-// Start says that the clients begin now. All times count from here.
+// Start records that the clients start now. All times count from here.
 func (r *Recorder) Start(now event.Time) { r.start, r.started = now, true }
 
-// since turns a time of the run into one that counts from the start.
+// since converts a time of the run to one relative to the start.
 func (r *Recorder) since(t event.Time) event.Time { return event.Time(t.Sub(r.start)) }
 
-// Enough reports whether the keeper wants nothing more.
+// Enough reports whether the keeper needs no more attempts.
 func (r *Recorder) Enough(now event.Time) bool {
 	if !r.started {
 		return false
@@ -64,7 +64,7 @@ func (r *Recorder) Enough(now event.Time) bool {
 	return r.keeper.Enough(now, oldest)
 }
 
-// of returns the attempt tx, which begins with the first that is heard of it.
+// of returns the record of the attempt tx, and starts it on the attempt's first event.
 func (r *Recorder) of(tx *txnproto.Info, now event.Time) *Attempt {
 	for int(tx.Client) >= len(r.attempt) {
 		r.attempt = append(r.attempt, Attempt{})
@@ -78,8 +78,8 @@ func (r *Recorder) of(tx *txnproto.Info, now event.Time) *Attempt {
 	return a
 }
 
-// underWay returns the attempt txn of a client, or nil when it is over.
-func (r *Recorder) underWay(txn txnproto.TxnID) *Attempt {
+// inProgress returns the attempt txn, or nil if it is no longer in progress.
+func (r *Recorder) inProgress(txn txnproto.TxnID) *Attempt {
 	if who := r.known[txn%recent]; who.Txn == txn {
 		if a := &r.attempt[who.Client]; a.Txn == txn {
 			return a
@@ -127,7 +127,7 @@ func (r *Recorder) Answered(m *wire.Message, now event.Time) {
 		if m.Reason != txnproto.NoReason && (!m.Several || s.Key == m.Op.Key) {
 			s.Refused = m.Reason
 			if s.Commit {
-				s.Left = now // the parts are those until one shard objected
+				s.Left = now // the latency components only extend to the first vote against
 			}
 		}
 	}
@@ -136,7 +136,7 @@ func (r *Recorder) Answered(m *wire.Message, now event.Time) {
 	}
 }
 
-// refuseWaits marks what the attempt would have waited for at a shard that has aborted it
+// refuseWaits marks the attempt's open waits at a shard as refused, because the shard aborted it
 // instead.
 func (a *Attempt) refuseWaits(shard txnproto.ShardID) {
 	for i := range a.Waits {
@@ -149,8 +149,8 @@ func (a *Attempt) refuseWaits(shard txnproto.ShardID) {
 // Blocked implements nodes.BlockObserver.
 func (r *Recorder) Blocked(shard txnproto.ShardID, tx *txnproto.Info, key txnproto.Key, on []txnproto.TxnID, now event.Time) {
 	now = r.since(now)
-	if r.underWay(tx.ID) == nil {
-		return // its client has gone on, and the shard has yet to hear
+	if r.inProgress(tx.ID) == nil {
+		return // the client has abandoned the attempt, but the shard does not know yet
 	}
 	a := r.of(tx, now)
 	a.endWait(shard, now)
@@ -181,29 +181,29 @@ func (a *Attempt) endWait(shard txnproto.ShardID, now event.Time) {
 	}
 }
 
-// Waited says that the wait of txn at a shard is over.
+// Waited records the end of the wait of txn at a shard.
 func (r *Recorder) Waited(shard txnproto.ShardID, txn txnproto.TxnID, now event.Time) {
-	if a := r.underWay(txn); a != nil {
+	if a := r.inProgress(txn); a != nil {
 		a.endWait(shard, r.since(now))
 	}
 }
 
-// WaitedForPlace says that txn has waited from begin on, for d, until its epoch was over.
+// WaitedForPlace records that txn waited for the end of its epoch, from begin for the duration d.
 func (r *Recorder) WaitedForPlace(shard txnproto.ShardID, txn txnproto.TxnID, begin event.Time, d time.Duration) {
-	if a := r.underWay(txn); a != nil {
+	if a := r.inProgress(txn); a != nil {
 		begin = r.since(begin)
 		a.Waits = append(a.Waits, Wait{Shard: shard, Begin: begin, End: begin.Add(d)})
 	}
 }
 
-// Conflicted says over which key txn is aborted, which had asked to commit.
+// Conflicted records the key on which the commit of txn failed.
 func (r *Recorder) Conflicted(txn txnproto.TxnID, key txnproto.Key) {
-	if a := r.underWay(txn); a != nil {
+	if a := r.inProgress(txn); a != nil {
 		a.Key, a.KeyKnown = key, true
 	}
 }
 
-// AttemptEnded takes the end of an attempt at its client.
+// AttemptEnded records the end of an attempt at its client.
 func (r *Recorder) AttemptEnded(e *client.AttemptRecord) {
 	a := r.of(&txnproto.Info{ID: e.Txn, Request: e.Request, Client: e.Client, Class: e.Class, Attempt: e.Attempt}, r.since(e.Begin))
 	a.Begin = r.since(e.Begin)
@@ -221,7 +221,7 @@ func (r *Recorder) AttemptEnded(e *client.AttemptRecord) {
 	r.end(a, r.since(e.End))
 }
 
-// end hands an attempt on.
+// end closes an attempt's waits, and passes it to the keeper.
 func (r *Recorder) end(a *Attempt, now event.Time) {
 	a.End = now
 	for i := range a.Waits {
@@ -234,11 +234,11 @@ func (r *Recorder) end(a *Attempt, now event.Time) {
 	a.Txn = 0
 }
 
-// Stop says that the run ends now. What has asked to commit may still do so.
+// Stop records that the run ends now. Commits in progress may still complete.
 func (r *Recorder) Stop(now event.Time) { r.stopped = r.since(now) }
 
-// Close passes on the attempts that the end of the run has cut off. They all end at one time, when
-// the last wait is over, so that none ends before a wait for it does.
+// Close passes the unfinished attempts to the keeper. They all end at the same time, after the last
+// wait, so that no attempt ends before a wait for it does.
 func (r *Recorder) Close() {
 	at := max(r.stopped, r.lastWaitEnd)
 	for i := range r.attempt {

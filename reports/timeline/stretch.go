@@ -1,18 +1,17 @@
 package timeline
 
-import (
-	"interleave/sim/event"
-)
+import "interleave/sim/event"
 
-// Stretch keeps the attempts of which a part lies between two moments. It implements
-// Keeper, and the run may end when they have ended.
+// Stretch retains the attempts that overlap a time interval. It implements Keeper, and lets the run
+// stop once these have ended.
 type Stretch struct {
 	From, To event.Time
 	Attempts []*Attempt // in the order in which they ended
 }
 
-// patience is how many times its own length a stretch waits for attempts that do not end.
-const patience = 10
+// maxWaitFactor limits how long a keeper waits for unfinished attempts, in multiples of the length of its
+// interval.
+const maxWaitFactor = 10
 
 // Keep implements Keeper.
 func (s *Stretch) Keep(a *Attempt) {
@@ -23,5 +22,5 @@ func (s *Stretch) Keep(a *Attempt) {
 
 // Enough implements Keeper.
 func (s *Stretch) Enough(now, oldest event.Time) bool {
-	return oldest >= s.To || now >= s.To.Add(patience*s.To.Sub(s.From))
+	return oldest >= s.To || now >= s.To.Add(maxWaitFactor*s.To.Sub(s.From))
 }

@@ -12,61 +12,61 @@ import (
 	"interleave/txnproto"
 )
 
-// Trace writes all of a run in the trace event format of Chrome, which Perfetto reads:
+// Trace writes a whole run in Chrome's trace event format, which Perfetto reads:
 //
-//	clients    a thread for each: attempts, in them operations, in these waits,
-//	           and to each wait an arrow from the one that was waited for
-//	shards     operations and commits from when they reach a shard until the answer leaves
+//	clients    a thread for each, with nested attempts, operations and waits,
+//	           and an arrow from each blocker to the wait that it caused
+//	shards     operations and commits from their arrival at a shard until the reply leaves
 //
-// The format: "Trace Event Format", Google, 2016. Trace implements Keeper. It writes each
-// attempt when it has ended, so that it needs memory for the latest of each client alone.
+// See "Trace Event Format", Google, 2016. Trace implements Keeper. It writes each attempt when it ends,
+// so it needs memory only for each client's latest attempts.
 type Trace struct {
-	out     *bufio.Writer
-	began   bool
-	first   bool // the next event is the first of the file
-	open    bool // the event has arguments
-	clients []clientTrack
-	line    []byte
-	spans   []span       // of one attempt
-	around  []event.Time // where those end that the next is in
-	ids     uint64       // of arrows and of what a shard does
+	out       *bufio.Writer
+	began     bool
+	first     bool // the next event is the first of the file
+	open      bool // the event has arguments
+	clients   []clientTrack
+	line      []byte
+	spans     []span       // the spans of the current attempt
+	enclosing []event.Time // a stack with the ends of the enclosing spans
+	ids       uint64       // the last ID given to an arrow or to a step at a shard
 }
 
-// clientTrack is what is remembered of a client: its latest attempts, to draw arrows from.
+// clientTrack remembers a client's latest attempts, from which arrows may start.
 type clientTrack struct {
 	latest [4]Attempt // without steps and waits
 	n      int
 }
 
-// span is something on the thread of a client.
+// span is a step or a wait on the thread of a client.
 type span struct {
 	from, to event.Time
-	step     *Step // or
+	step     *Step // exactly one of step and wait is set
 	wait     *Wait
 }
 
-// mostNamed is how many of those that a wait is for are named and have an arrow: in a long
-// queue everybody waits for all before them.
-const mostNamed = 3
+// maxBlockers is the maximum number of blockers that are named, and have an arrow, for one wait. In a
+// long queue, each attempt waits for all those ahead of it.
+const maxBlockers = 3
 
-// The processes of the trace, and the one thread of the shards. No two threads have one
-// number, and none has 0: that is an idle processor to some viewers.
+// The process IDs of the trace, and the ID of the shards' single thread. Thread IDs are unique, and
+// none is 0, which some viewers take for an idle processor.
 const (
 	clientsProcess = 1
 	shardsProcess  = 2
 	shardsThread   = 1 << 30
 )
 
-// threadOf is the thread of a client.
+// threadOf returns the thread ID of a client.
 func threadOf(c txnproto.ClientID) int { return int(c) + 1 }
 
 // NewTrace returns a Trace that writes to w.
 func NewTrace(w io.Writer) *Trace { return &Trace{out: bufio.NewWriter(w)} }
 
-// Enough implements Keeper: a trace has all of the run.
+// Enough implements Keeper. A trace covers the whole run.
 func (*Trace) Enough(_, _ event.Time) bool { return false }
 
-// Close ends the file. It returns the first error of all that was written.
+// Close completes the file, and returns the first write error.
 func (t *Trace) Close() error {
 	t.start()
 	_, _ = t.out.WriteString("\n]}\n") // the error stays for Flush
@@ -112,7 +112,7 @@ func (t *Trace) Keep(a *Attempt) {
 	c.n++
 }
 
-// title is how the attempt ended. Viewers give equal titles one colour, numbers apart.
+// title returns the attempt's outcome. Viewers choose a colour by title, ignoring digits.
 func (a *Attempt) title() string {
 	switch a.Ending {
 	case Committed:
@@ -128,9 +128,8 @@ func (a *Attempt) title() string {
 	}
 }
 
-// nest lists the attempt's steps and waits so that each lies in those before it or begins
-// when they are over, as slices of one thread must. Of two waits at two shards, in one
-// commit, the second is cut.
+// nest sorts the attempt's steps and waits so that they nest properly, as the slices of one thread
+// must. If two waits at different shards overlap during a commit, it truncates the second.
 func (t *Trace) nest(a *Attempt) {
 	t.spans = t.spans[:0]
 	for i := range a.Steps {
@@ -149,16 +148,16 @@ func (t *Trace) nest(a *Attempt) {
 	slices.SortStableFunc(t.spans, func(x, y span) int {
 		return cmp.Or(cmp.Compare(x.from, y.from), cmp.Compare(y.to, x.to))
 	})
-	t.around = t.around[:0]
+	t.enclosing = t.enclosing[:0]
 	for i := range t.spans {
 		s := &t.spans[i]
-		for len(t.around) > 0 && t.around[len(t.around)-1] <= s.from {
-			t.around = t.around[:len(t.around)-1]
+		for len(t.enclosing) > 0 && t.enclosing[len(t.enclosing)-1] <= s.from {
+			t.enclosing = t.enclosing[:len(t.enclosing)-1]
 		}
-		if n := len(t.around); n > 0 {
-			s.to = min(s.to, t.around[n-1])
+		if n := len(t.enclosing); n > 0 {
+			s.to = min(s.to, t.enclosing[n-1])
 		}
-		t.around = append(t.around, s.to)
+		t.enclosing = append(t.enclosing, s.to)
 	}
 }
 
@@ -179,19 +178,19 @@ func (t *Trace) span(a *Attempt, s *span) {
 	if len(w.For) > 0 {
 		t.number("key", uint64(w.Key))
 		var names []string
-		for _, who := range w.For[:min(len(w.For), mostNamed)] {
+		for _, who := range w.For[:min(len(w.For), maxBlockers)] {
 			names = append(names, who.String())
 		}
 		t.text("for", strings.Join(names, "; "))
 		t.number("others", uint64(len(w.For)-len(names)))
 	}
 	t.end()
-	for _, who := range w.For[:min(len(w.For), mostNamed)] {
+	for _, who := range w.For[:min(len(w.For), maxBlockers)] {
 		t.arrow(who, a.Client, s)
 	}
 }
 
-// title is the kind of the step.
+// title returns the kind of the step.
 func (s *Step) title() string {
 	if s.Commit {
 		return "commit"
@@ -209,8 +208,8 @@ func (t *Trace) aboutStep(s *Step) {
 	}
 }
 
-// arrow draws an arrow to a wait's end from the one that was waited for: from its last
-// moment, or from where it is when the wait ends.
+// arrow draws an arrow from a blocking attempt to the end of a wait. The arrow starts at the end of the
+// blocker or of the wait, whichever is earlier.
 func (t *Trace) arrow(who Who, to txnproto.ClientID, wait *span) {
 	if who.Request == 0 {
 		return
@@ -230,11 +229,11 @@ func (t *Trace) arrow(who Who, to txnproto.ClientID, wait *span) {
 	t.end()
 }
 
-// lastMoment returns when an attempt was under way last, at most the given time. It reports
-// false for one that has been over for so long that it is forgotten.
+// lastMoment returns the latest time, up to most, at which an attempt was in progress. It returns false
+// if the attempt is too old to be remembered.
 func (t *Trace) lastMoment(who Who, most event.Time) (event.Time, bool) {
 	if int(who.Client) >= len(t.clients) {
-		return most, true // its client's first
+		return most, true // this is its client's first attempt
 	}
 	newest := txnproto.TxnID(0)
 	for i := range t.clients[who.Client].latest {
@@ -247,8 +246,8 @@ func (t *Trace) lastMoment(who Who, most event.Time) (event.Time, bool) {
 	return most, newest < who.Txn
 }
 
-// atShard writes the time that a step spent at its shard. Many do so side by side: they are
-// no slices of a thread.
+// atShard writes the time that a step spent at its shard. Steps overlap there, so they are asynchronous
+// events and not slices of a thread.
 func (t *Trace) atShard(a *Attempt, s *Step) {
 	if s.Left == 0 {
 		return

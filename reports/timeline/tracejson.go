@@ -7,7 +7,7 @@ import (
 	"interleave/txnproto"
 )
 
-// The events of a trace as JSON. An event is begun, may get arguments, and is ended.
+// This file encodes trace events as JSON. Each event is a call of begin, optional arguments, and end.
 
 // name names a process or a thread.
 func (t *Trace) name(what string, process, thread int, name string) {
@@ -17,7 +17,7 @@ func (t *Trace) name(what string, process, thread int, name string) {
 	t.end()
 }
 
-// slice begins an event that lasts, on the thread of a client, and its arguments.
+// slice begins an event with a duration on the thread of a client, and opens its arguments.
 func (t *Trace) slice(c txnproto.ClientID, from, to event.Time, title, category string) {
 	t.begin("X", clientsProcess, threadOf(c), from, title, category)
 	t.line = append(t.line, `,"dur":`...)
@@ -75,7 +75,7 @@ func (t *Trace) end() {
 	_, _ = t.out.Write(t.line[from:]) // an error stays for Flush
 }
 
-// appendMicroseconds writes a time as the format has it, with nanoseconds behind the point.
+// appendMicroseconds appends a time in microseconds, with nanoseconds as decimals.
 func appendMicroseconds(b []byte, at event.Time) []byte {
 	b = strconv.AppendInt(b, int64(at)/1000, 10)
 	if ns := int64(at) % 1000; ns != 0 {

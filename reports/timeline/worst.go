@@ -7,20 +7,20 @@ import (
 	"interleave/txnproto"
 )
 
-// Worst finds the request that fared worst of those that were open after From: the one that
-// needed most attempts or, among equals, the longest time. It implements Keeper.
+// Worst finds the request with the most attempts, among those in progress after From. The longest
+// response time breaks a tie. It implements Keeper.
 type Worst struct {
 	From    time.Duration
-	began   []event.Time // by client: its open request
+	began   []event.Time // the start of each client's current request
 	request txnproto.RequestID
 	number  int
 	lasted  time.Duration
 }
 
-// Request returns the worst request, 0 when there was none.
+// Request returns the worst request, or 0 if there was none.
 func (w *Worst) Request() txnproto.RequestID { return w.request }
 
-// Enough implements Keeper: the worst may be the last.
+// Enough implements Keeper. It needs the whole run, because the last request may be the worst.
 func (*Worst) Enough(_, _ event.Time) bool { return false }
 
 // Keep implements Keeper.

@@ -1,5 +1,5 @@
-// Package metric describes metrics and parses expressions over them. Package reports defines them
-// (reports.KnownMetrics). This is the one syntax of --metric, --require, --until, tuning objectives
+// Package metric describes metrics and parses expressions over them. Package result defines them
+// (result.KnownMetrics). This is the one syntax of --metric, --require, --until, tuning objectives
 // and constraints, and exercise goals.
 //
 //	metric      = [CLASS "."] NAME ["/commit"]        p99, long.starved, zone:tokyo.p99, fsyncs/commit
@@ -101,7 +101,7 @@ func (m Metric) PerCommit() Metric {
 	return m
 }
 
-// Run is the source of values. *reports.Result implements it.
+// Run is the source of values. *result.Result implements it.
 type Run interface {
 	Measure(class, name string) (value float64, defined bool)
 }
@@ -182,7 +182,7 @@ func Mean[R Run](m Metric, runs []R) (mean float64, defined bool) {
 	return sum / float64(max(len(runs), 1)), len(runs) > 0
 }
 
-// Format writes a value or a difference with its unit: "51.0 ms", "12.5%", "1,200/s".
+// Format formats a value or a difference with its unit: "51.0 ms", "12.5%", "1,200/s".
 func (m Metric) Format(v float64) string {
 	switch {
 	case v < 0:
@@ -200,4 +200,12 @@ func (m Metric) Format(v float64) string {
 	default:
 		return units.Rate(v)
 	}
+}
+
+// FormatCell is Format without the unit of a rate, for a table or a chart whose heading has it.
+func (m Metric) FormatCell(v float64) string {
+	if m.Unit == Rate {
+		m.Unit = Number
+	}
+	return m.Format(v)
 }

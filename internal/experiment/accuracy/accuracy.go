@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/stats"
-	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // Estimate is a mean with the half-width of its 95% confidence interval, which is NaN if it has none.
@@ -31,8 +31,8 @@ const (
 type Sample [NumMetrics]Estimate
 
 // Of returns the metrics of a run, with their intervals by batch means.
-func Of(r *reports.Result) Sample {
-	estimate := func(mean float64, i *reports.Interval, unit float64) Estimate {
+func Of(r *result.Result) Sample {
+	estimate := func(mean float64, i *result.Interval, unit float64) Estimate {
 		if r.Confidence.Batches == 0 || i == nil || !i.Known() {
 			return Estimate{mean / unit, math.NaN()}
 		}
@@ -91,7 +91,7 @@ func ErrorsOf(cells []Cell, m Metric) Errors {
 }
 
 // Median returns the middle error, or the mean of the two in the middle.
-func (e Errors) Median() float64 { return (e[(len(e)-1)/2] + e[len(e)/2]) / 2 }
+func (e Errors) Median() float64 { return stats.Median(e) }
 
 // Max returns the largest error.
 func (e Errors) Max() float64 { return e[len(e)-1] }

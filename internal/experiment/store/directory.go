@@ -13,7 +13,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -27,7 +27,7 @@ const (
 )
 
 // Missing returns how many runs the comparisons in directories ask for that are not among results.
-func Missing(paths []string, results []*reports.Result) int {
+func Missing(paths []string, results []*result.Result) int {
 	there := map[string]bool{}
 	for _, r := range results {
 		// An older version may have written the same run's command differently.
@@ -163,8 +163,8 @@ func SpecIn(dir string) *spec.Spec {
 }
 
 // Sort sorts results by the values of their settings: their files may come in any order.
-func Sort(results []*reports.Result) {
-	runs := map[*reports.Result]*spec.Run{}
+func Sort(results []*result.Result) {
+	runs := map[*result.Result]*spec.Run{}
 	for _, r := range results {
 		run, err := spec.StoredRun(r.Spec, r.Version)
 		if err != nil { // of another program: its order is as good as any
@@ -173,5 +173,5 @@ func Sort(results []*reports.Result) {
 		runs[r] = &run
 	}
 	order := spec.ByValue()
-	slices.SortStableFunc(results, func(x, y *reports.Result) int { return order(runs[x], runs[y]) })
+	slices.SortStableFunc(results, func(x, y *result.Result) int { return order(runs[x], runs[y]) })
 }

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -20,10 +20,10 @@ import (
 // build of the program made it, and a checksum. A result that somebody has changed since, or
 // a disk, must not pass for one that was measured.
 type runFile struct {
-	Build   string            `json:"build"` // first: see BuildIn
-	Sum     string            `json:"sum"`   // see Seal
-	Version int               `json:"version"`
-	Runs    []*reports.Result `json:"runs"` // one
+	Build   string           `json:"build"` // first: see BuildIn
+	Sum     string           `json:"sum"`   // see Seal
+	Version int              `json:"version"`
+	Runs    []*result.Result `json:"runs"` // one
 }
 
 // RunSuffix tells the files of runs from others in their directory.
@@ -37,8 +37,8 @@ func FileName(r *spec.Run) string {
 }
 
 // Save writes the run file path. part identifies the writer; see atomicfile.Create.
-func Save(path, build, part string, r *reports.Result) error {
-	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), reports.FormatVersion, []*reports.Result{r}}, "", "  ")
+func Save(path, build, part string, r *result.Result) error {
+	text, err := json.MarshalIndent(runFile{build, strings.Repeat("0", sumDigits), result.FormatVersion, []*result.Result{r}}, "", "  ")
 	if err != nil {
 		return err
 	}
@@ -65,14 +65,14 @@ func BuildIn(text []byte) string {
 var ErrDamaged = errors.New("was changed after it was written")
 
 // ReadRun returns the run in a file and the build that made it.
-func ReadRun(name string) (*reports.Result, string, error) {
+func ReadRun(name string) (*result.Result, string, error) {
 	text, err := ReadText(name)
 	var unreadable *fs.PathError
 	if errors.As(err, &unreadable) {
 		return nil, "", err
 	}
-	runs, err := reports.ReadJSON(bytes.NewReader(text))
-	if intact := sealed(text); err != nil && (intact || errors.Is(err, reports.ErrNewerFormat)) {
+	runs, err := result.ReadJSON(bytes.NewReader(text))
+	if intact := sealed(text); err != nil && (intact || errors.Is(err, result.ErrNewerFormat)) {
 		return nil, "", fmt.Errorf("%s: %w", name, err)
 	} else if !intact || len(runs) != 1 {
 		return nil, "", fmt.Errorf("%s %w", name, ErrDamaged)

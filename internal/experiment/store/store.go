@@ -19,7 +19,7 @@ import (
 	"interleave/internal/base/atomicfile"
 	"interleave/internal/base/exit"
 	"interleave/internal/base/units"
-	"interleave/reports"
+	"interleave/reports/result"
 	"interleave/sim/spec"
 )
 
@@ -40,11 +40,11 @@ func (s *Sweep) Path(r *spec.Run) string { return filepath.Join(s.Dir, FileName(
 
 // Resume returns the stored result of each run, or nil, and prepares the directory for the
 // missing ones. Runs of other builds and damaged files are never reused.
-func (s *Sweep) Resume(runs []spec.Run, build string) ([]*reports.Result, error) {
+func (s *Sweep) Resume(runs []spec.Run, build string) ([]*result.Result, error) {
 	if err := s.open(build); err != nil {
 		return nil, err
 	}
-	results := make([]*reports.Result, len(runs))
+	results := make([]*result.Result, len(runs))
 	remaining := 0
 	for i := range runs {
 		r, err := s.load(&runs[i], build)
@@ -87,7 +87,7 @@ func (s *Sweep) open(build string) error {
 }
 
 // load returns the stored result of r, or nil if it has to be executed and can then be saved.
-func (s *Sweep) load(r *spec.Run, build string) (*reports.Result, error) {
+func (s *Sweep) load(r *spec.Run, build string) (*result.Result, error) {
 	path := s.Path(r)
 	stored, by, err := ReadRun(path)
 	var unreadable *fs.PathError

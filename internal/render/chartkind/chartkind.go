@@ -1,4 +1,4 @@
-// Package chartkind names the kinds of charts. It is apart from package charts so that the
+// Package chartkind names the kinds of charts. It is separate from package charts so that the
 // settings, and with them the web UI's download, do not import the drawing code.
 package chartkind
 

@@ -1,9 +1,9 @@
-// Package label has the display names that reports, charts and timelines use for enumerated values.
+// Package label has the display names that reports, charts and timelines use for enumerated values,
+// protocols and key distributions.
 package label
 
 import (
 	"cmp"
-	"regexp"
 
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
@@ -53,9 +53,3 @@ var parts = [wire.NumParts]string{
 
 // Part returns the display name of a component of latency.
 func Part(p wire.Part) string { return cmp.Or(parts[p], p.String()) }
-
-var skewedKeys = regexp.MustCompile(`^(\S+) ([0-9][0-9.e-]*) keys`)
-
-// Setting returns the display form of a scene's title: "zipfian keys (theta 0.8)" for
-// "zipfian 0.8 keys". The title itself is stable, because file names derive from it.
-func Setting(title string) string { return skewedKeys.ReplaceAllString(title, "$1 keys (theta $2)") }

@@ -7,14 +7,8 @@ import (
 	"interleave/internal/render/prose"
 )
 
-// FormatCell formats a value of the ranking's metric. It omits the unit of a rate, which the heading has.
-func FormatCell(by rank.By, v float64) string {
-	m := by.Metric()
-	if m.Unit == metric.Rate {
-		m.Unit = metric.Number
-	}
-	return prose.Unbroken(m.Format(v))
-}
+// FormatCell formats a value of the ranking's metric for a table, whose heading has the unit of a rate.
+func FormatCell(by rank.By, v float64) string { return prose.Unbroken(by.Metric().FormatCell(v)) }
 
 // formatInSentence formats a value of the ranking's metric for a sentence.
 func formatInSentence(by rank.By, v float64) string {

@@ -25,13 +25,13 @@ type Counts struct {
 	Network, Log, Wait, DataDisk, CPU time.Duration
 
 	// LocksHeld is the longest time for which a shard holds locks, and LogWritesToRelease the number of
-	// sequential log writes until the last is released. LocksBound says that a controller is no
-	// txnproto.LockReporter, so that both are upper bounds.
+	// sequential log writes until the last is released. LocksBound says that a controller does not
+	// implement txnproto.LockReporter, so that both are upper bounds.
 	LocksHeld          time.Duration
 	LogWritesToRelease int
 	LocksBound         bool
 
-	// In all, on and off the critical path. Messages excludes those of replication.
+	// Totals, on and off the critical path. Messages excludes those of replication.
 	Messages, LogEntries int
 }
 

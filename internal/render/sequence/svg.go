@@ -22,7 +22,7 @@ const (
 	minWidth   = 440.0
 	rowHeight  = 16.0  // from one start to the next
 	minSlope   = 8.0   // from a start to an end
-	timeHeight = 220.0 // of the whole latency, where rows need less
+	timeHeight = 220.0 // the height of the whole latency, unless the rows need more
 	lineHeight = 16.0
 	barWidth   = 8.0
 )
@@ -45,7 +45,7 @@ type picture struct {
 	gap, width float64
 }
 
-// tick is the height of an instant.
+// tick is the vertical position of an instant.
 type tick struct {
 	at time.Duration
 	y  float64
@@ -141,7 +141,7 @@ func (p *picture) heads(y float64) float64 {
 	return bottom
 }
 
-// place gives each start and end its height, from y on, and returns the greatest.
+// place assigns a vertical position to each start and end, beginning at y, and returns the last one.
 func (p *picture) place(y float64) float64 {
 	type instant struct {
 		at    time.Duration

@@ -125,7 +125,7 @@ func (c *Chart) lifelines(r *row, gap int) string {
 	return string(cells)
 }
 
-// marks stand on a lifeline for a step that stays there.
+// marks are the symbols for steps that stay on one lifeline.
 var marks = [causality.NumKinds]rune{
 	causality.Message: '●', causality.LogWrite: '■', causality.Heartbeats: '◊', causality.Wait: '○', causality.DataDisk: '□', causality.CPU: '•',
 }

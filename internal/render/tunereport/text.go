@@ -1,7 +1,6 @@
 package tunereport
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -11,6 +10,7 @@ import (
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
 )
 
 // Title states the problem.
@@ -111,7 +111,7 @@ func (r *Report) Summary(group []*Best, style layout.Styler) *layout.Table {
 	return t
 }
 
-// Of writes the metric's value in a configuration, or why it has none.
+// Of formats the metric's value in a configuration, or says why it has none.
 func (m *Metric) Of(c *Configuration) string {
 	if c.Rejected != "" {
 		return "rejected"
@@ -119,19 +119,35 @@ func (m *Metric) Of(c *Configuration) string {
 	return m.interval(c.Metrics[m.Name], "%")
 }
 
-// interval writes a mean that is not negative. A share gets the unit percent.
+// interval formats a non-negative mean with its half-width. percent is the unit of a share.
 func (m *Metric) interval(i stats.Interval, percent string) string {
-	text := strings.TrimSuffix(m.Format(i.Mean), "/s") + " ± " + m.Format(i.Half)
+	half := m.Format(i.Half)
 	if m.Unit == Share {
-		text = fmt.Sprintf("%.2f ± %.2f%s", 100*i.Mean, 100*i.Half, percent)
+		half = m.mean(i.Half) + percent
 	}
-	return strings.ReplaceAll(text, " ", layout.NoBreak)
+	return prose.Unbroken(m.mean(i.Mean) + " ± " + half)
 }
 
-// Difference writes an interval with its sign; that of shares is in percentage points.
+// mean formats a non-negative mean. It omits the unit of a rate or a share, which follows the half-width.
+func (m *Metric) mean(v float64) string {
+	switch m.Unit {
+	case Share:
+		return fmt.Sprintf("%.2f", 100*v)
+	case Rate:
+		return units.Rate(v)
+	default:
+		return m.Format(v)
+	}
+}
+
+// Difference formats a difference with its sign. A difference of shares is in percentage points.
 func (m *Metric) Difference(i stats.Interval) string {
-	text := m.interval(stats.Interval{Mean: math.Abs(i.Mean), Half: i.Half}, " pp")
-	return []string{"−", "", "+"}[1+cmp.Compare(i.Mean, 0)] + text
+	return units.Signed(i.Mean, m.interval(stats.Interval{Mean: math.Abs(i.Mean), Half: i.Half}, " pp"))
+}
+
+// MeanDifference is Difference without the half-width.
+func (m *Metric) MeanDifference(i stats.Interval) string {
+	return units.Signed(i.Mean, prose.Unbroken(m.mean(math.Abs(i.Mean))))
 }
 
 // Lead says which tuned protocol is best in a scenario, or is empty.

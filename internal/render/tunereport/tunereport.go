@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/stats"
+	"interleave/txnproto/history"
 )
 
 // FormatVersion is the version of the JSON. It increases when a field changes its meaning, but not
@@ -51,7 +52,7 @@ type Status string
 // The statuses. The first four meet every constraint.
 const (
 	Improved       Status = "improved"        // significantly better than the default
-	Feasible       Status = "feasible"        // unlike the default, which is rejected or significantly misses a constraint
+	Feasible       Status = "feasible"        // feasible, whereas the default is rejected or significantly misses a constraint
 	NotSignificant Status = "not-significant" // the gain, or the default's miss of a constraint, may be noise
 	Unchanged      Status = "unchanged"       // the default is the best found
 	Inconclusive   Status = "inconclusive"    // misses a constraint, but within the noise
@@ -67,9 +68,9 @@ type Best struct {
 	Scenario          string `json:"scenario,omitempty"`
 	Status            Status `json:"status"`
 	Isolation         string `json:"isolation"`
-	Replication       string `json:"replication"` // of all reported values but Explored
+	Replication       string `json:"replication"` // applies to all reported values except Explored
 	SearchReplication string `json:"search_replication"`
-	Seeds             int    `json:"seeds"` // fresh ones
+	Seeds             int    `json:"seeds"` // the number of fresh seeds, which the search did not use
 	Runs              int    `json:"runs"`
 	// Qualifier and OwnSettings set the protocol apart from the others; see runtext.OwnSettings.
 	Qualifier   string   `json:"qualifier,omitempty"`
@@ -92,14 +93,14 @@ type Best struct {
 
 // Configuration is a choice of settings, measured on the fresh seeds.
 type Configuration struct {
-	Settings string                    `json:"settings"` // those that differ from the default
+	Settings string                    `json:"settings"` // the settings that differ from the default
 	Command  string                    `json:"command"`
 	Rejected string                    `json:"rejected,omitempty"`
 	Metrics  map[string]stats.Interval `json:"metrics,omitempty"`     // nil if rejected
-	Checks   []Check                   `json:"constraints,omitempty"` // and any safeguard that is missed
+	Checks   []Check                   `json:"constraints,omitempty"` // the constraints, and any safeguard that is missed
 }
 
-// Check is a constraint on the fresh seeds.
+// Check is the outcome of a constraint on the fresh seeds.
 type Check struct {
 	Constraint  string               `json:"constraint"`
 	Metric      string               `json:"metric,omitempty"`
@@ -111,7 +112,7 @@ type Check struct {
 	Format      func(float64) string `json:"-"`
 }
 
-// Effect compares the tuned configuration with the same one but for a setting at its default.
+// Effect compares the tuned configuration with one in which a single setting is reset to its default.
 type Effect struct {
 	Setting         string                    `json:"setting"`
 	Default         string                    `json:"default"`
@@ -145,10 +146,12 @@ type Lead struct {
 }
 
 // Serializable reports whether the protocol guarantees at least serializability.
-func (b *Best) Serializable() bool { return strings.HasSuffix(b.Isolation, "serializable") }
+func (b *Best) Serializable() bool {
+	return b.Isolation == history.Serializable.String() || b.Isolation == history.StrictSerializable.String()
+}
 
 // UpperBound reports whether the protocol guarantees no isolation. It then takes no part in a Lead.
-func (b *Best) UpperBound() bool { return b.Isolation == "none" }
+func (b *Best) UpperBound() bool { return b.Isolation == history.NoLevel.String() }
 
 // Label is the protocol with its swept parts.
 func (b *Best) Label() string { return strings.TrimSpace(b.Protocol + " " + b.Parts) }

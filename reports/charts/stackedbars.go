@@ -9,22 +9,22 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// part is one of those that bars are divided into.
-type part struct {
+// segment is one segment of a stacked bar.
+type segment struct {
 	name, column string
 	class        string
 	of           func(*reports.Entry) float64 // its share
 }
 
-// stacks is bars that are divided.
-type stacks struct {
+// stackedBars describes a stacked bar chart.
+type stackedBars struct {
 	name, title string
 	whole       column
-	parts       []part
+	parts       []segment
 	note        string
 }
 
-// Time shows where the time of committed requests went.
+// Time shows the latency breakdown of committed requests.
 func (s *Set) Time() Group {
 	count := map[string]int{}
 	class := func(p wire.Part) string {
@@ -34,14 +34,14 @@ func (s *Set) Time() Group {
 			kind = draw.Wait
 		case wire.PartBackoff, wire.PartLostAttempts:
 			kind = draw.Lost
-		default: // what a request cannot do without
+		default: // necessary work
 		}
 		count[kind]++
 		return draw.Part(kind, count[kind]-1)
 	}
-	var parts []part
+	var parts []segment
 	for p := range wire.NumParts {
-		parts = append(parts, part{
+		parts = append(parts, segment{
 			label.Part(p), "breakdown_" + p.String(), class(p),
 			func(e *reports.Entry) float64 {
 				all := e.Parts()
@@ -56,14 +56,14 @@ func (s *Set) Time() Group {
 		}
 		return Cell{reports.FormatTime(float64(all.Sum())), itoa(int(all.Sum()))}
 	}}
-	return s.stack(&stacks{"time", "Latency breakdown (%)", mean, parts, "Aborted attempts include the lock waits within them"})
+	return s.stack(&stackedBars{"time", "Latency breakdown (%)", mean, parts, "Aborted attempts include the lock waits within them"})
 }
 
 // Reasons shows why attempts were aborted.
 func (s *Set) Reasons() Group {
-	var parts []part
+	var parts []segment
 	for _, r := range reports.ReasonsIn(s.runs()) {
-		parts = append(parts, part{
+		parts = append(parts, segment{
 			label.ReasonNamed(r), "aborts_" + r, "",
 			func(e *reports.Entry) float64 { return e.Aborted(r) },
 		})
@@ -71,7 +71,7 @@ func (s *Set) Reasons() Group {
 	all := column{Cell{"abort rate", "abort_ratio"}, func(e *reports.Entry) Cell {
 		return Cell{reports.FormatShare(e.AbortRatio.Mean), ftoa(e.AbortRatio.Mean)}
 	}}
-	return s.stack(&stacks{"reasons", "Aborts by reason (% of attempts)", all, parts, ""})
+	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", all, parts, ""})
 }
 
 // runs returns the runs of all scenes.
@@ -84,9 +84,9 @@ func (s *Set) runs() (runs []*reports.Result) {
 	return runs
 }
 
-// stack draws a bar for each protocol in each scene, divided into those parts that occur.
-// Each has a letter: colours alone do not do on grey paper.
-func (s *Set) stack(k *stacks) Group {
+// stack draws a stacked bar for each protocol in each scene, with the segments that occur. Each segment
+// has a letter, so that the chart can be read in greyscale.
+func (s *Set) stack(k *stackedBars) Group {
 	most := 0.0
 	seen := map[string]bool{}
 	for _, scene := range s.scenes() {
@@ -100,7 +100,7 @@ func (s *Set) stack(k *stacks) Group {
 			most = max(most, sum)
 		}
 	}
-	k.parts = slices.DeleteFunc(k.parts, func(p part) bool { return !seen[p.name] })
+	k.parts = slices.DeleteFunc(k.parts, func(p segment) bool { return !seen[p.name] })
 	if len(k.parts) == 0 {
 		return Group{}
 	}
@@ -122,13 +122,13 @@ func (s *Set) stack(k *stacks) Group {
 		}})
 	}
 	out.Data = s.table(s.scenes(), columns)
-	for _, scene := range shown(s, s.scenes()) {
+	for _, scene := range sampleCharts(s, s.scenes()) {
 		c := Chart{Kind: k.name, Title: k.title, Legend: out.Legend, Data: s.table([]*reports.Scene{scene}, columns)}
 		if len(s.Overview.Scenes) > 1 {
-			c.Under = scene.Title
+			c.Under, c.captions = scene.Title, s.captions
 		}
 		c.Note, c.weak = k.note, anyEntry(isWeak, scene)
-		c.Canvas, c.Height = s.divided(scene, k, min(most, 1))
+		c.Canvas, c.Height = s.stackedBars(scene, k, min(most, 1))
 		out.Charts = append(out.Charts, c)
 	}
 	return out
@@ -136,15 +136,15 @@ func (s *Set) stack(k *stacks) Group {
 
 func letter(i int) string { return string(rune('a' + i)) }
 
-func (s *Set) divided(scene *reports.Scene, k *stacks, most float64) (*draw.Canvas, float64) {
-	r := s.briefly(scene)
-	c, x := &draw.Canvas{}, draw.UpTo(most, 5, r.room, draw.Width-valueRoom)
+func (s *Set) stackedBars(scene *reports.Scene, k *stackedBars, most float64) (*draw.Canvas, float64) {
+	r := s.protocolRows(scene)
+	c, x := &draw.Canvas{}, draw.UpTo(most, 5, r.nameWidth, draw.Width-valueWidth)
 	c.Text("title", 0, 14, draw.Start, k.title)
 	c.Text("mark", draw.Width, 14, draw.End, k.whole.head.Shown)
 	height := r.axis(c, axis{Scale: x, perUnit: 0.01})
 	for i := range scene.Entries {
 		e, sum, y := &scene.Entries[i], 0.0, r.middle(i)
-		c.Begin(Tag(s.place(e)), "")
+		c.Begin(Tag(s.indexOf(e)), "")
 		r.write(c, i, k.whole.of(e).Shown)
 		for j, p := range k.parts {
 			share := p.of(e)
@@ -153,7 +153,7 @@ func (s *Set) divided(scene *reports.Scene, k *stacks, most float64) (*draw.Canv
 			if to-from < 0.2 {
 				continue
 			}
-			c.Begin(p.class, marked(e)+", "+p.name+": "+reports.FormatShare(share))
+			c.Begin(p.class, displayName(e)+", "+p.name+": "+reports.FormatShare(share))
 			c.Box("part", from, y-barHeight/2, to-from, barHeight)
 			if to-from > 9 {
 				c.Text("letter", (from+to)/2, y+3.5, draw.Middle, letter(j))

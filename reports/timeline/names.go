@@ -10,9 +10,9 @@ import (
 	"interleave/txnproto"
 )
 
-// How attempts and waits are called, in pictures and in words.
+// This file has the display names of attempts and waits, for both pictures and text.
 
-// plain writes a round time without the digits that say nothing.
+// plain formats a round duration without trailing zeros.
 func plain(d time.Duration) string {
 	text, unit, _ := strings.Cut(reports.FormatTime(float64(d)), " ")
 	if strings.Contains(text, ".") {
@@ -55,10 +55,10 @@ func (a *Attempt) String() string {
 	}
 }
 
-// String says for how long, for whom and over what somebody waited.
+// String gives the duration of the wait, the blocker and the key.
 func (w *Wait) String() string { return "waited " + w.describe(numbered(w.Key)) }
 
-// numbered is how a key is called that has no name.
+// numbered returns the display name of a key that the workload does not name.
 func numbered(k txnproto.Key) string { return fmt.Sprintf("key %d", k) }
 
 // describe gives the duration of the wait, the blocker and the key.
@@ -78,7 +78,7 @@ func (w *Wait) describe(key string) string {
 	return s + " on " + key
 }
 
-// client is the one who made the attempt.
+// client names the attempt's client or, if that is unknown, its transaction.
 func (w Who) client() string {
 	if w.Request == 0 {
 		return w.Txn.String()
@@ -89,7 +89,7 @@ func (w Who) client() string {
 // noBreak keeps a number with its unit in one line.
 const noBreak = "\u00a0"
 
-// short writes a time in two digits.
+// short formats a duration with two significant digits.
 func short(d time.Duration) string {
 	digit := time.Duration(1)
 	for d >= 100*digit {
