@@ -1,33 +1,32 @@
-// Package sql runs SQL on any store of rows: the statements of a script, a schedule or a test.
+// Package sql runs SQL on a transactional key-value store: the statements of a script, a schedule or a test.
 //
-//	Source ── Split ──> one text for each statement
-//	   │
-//	Database.Exec       create table, insert: the rows that there are at the start
-//	Database.Prepare ─> Statement ── Session.Run(store, …) ──> Answer: rows, or an error
+//	Split             divides a text into statements
+//	Database.Exec     loads a schema and its initial rows
+//	Database.Prepare  compiles a Statement
+//	Session.Run       runs it in a Store, and returns an Answer: rows, or an error
 //
-// A Store is a transaction: workloads.Tx is one, and Memory another. A statement does the
-// operations there that the plan of a real server would do: it looks rows up by their keys or
-// an index where it can, and reads ranges where it cannot.
+// A Store is a transaction, such as a workloads.Tx or a Memory. A statement performs the operations in it that
+// the plan of a real server would: it looks rows up by primary key or by an index where it can, and scans
+// ranges otherwise.
 //
-// A Session is the state of one connection: whether a transaction is open, or has failed; its
-// savepoints and settings. It does not begin or end transactions of the store, but says when
-// they end:
+// A Session is the state of one connection: whether a transaction is open or has failed, its savepoints and
+// its settings. It does not begin or end the store's transactions, but tells the caller when to end them:
 //
 //	s := db.NewSession(nil)
 //	st, a := s.Ask(store, sql.Source{Text: "update t set n = n + 1 where id = 1"}, nil)
-//	a.Err    // nil, or an error with its SQLSTATE
-//	a.Rows   // with the columns st.Columns
-//	a.Ends   // Commit: nobody has said begin, so commit the store's transaction now
+//	a.Err      // nil, or an error with its SQLSTATE
+//	a.Rows     // with the columns st.Columns
+//	a.Ends     // Commit: there was no BEGIN, so commit the store's transaction now
 //
-// The isolation level that begin or set transaction asks for is Session.Level. Statements that
-// concern the session alone (Statement.Verb is Begins, SetsLevel or Sets) do not look at the store, so that it can
-// begin after them. A session is a value: what a copy was taken of can be gone back to. That is how a
-// transaction is run ahead, or again.
+// Session.Level returns the isolation level that BEGIN or SET TRANSACTION has requested. Statements that affect
+// only the session (Statement.Verb is Begins, SetsLevel or Sets) do not use the store, so its transaction can
+// begin after them. A Session is a value: assigning an earlier copy returns it to that state, which is how a
+// transaction is run ahead or retried.
 //
-// PostgreSQL's grammar is that of pgplex/pgparser. Package internal/sql/sqlgrammar builds the same syntax
-// trees for MySQL and SQLite, so all dialects share one executor. Tests compare results and error codes
-// with those of real servers. docs/sql.md lists the supported SQL, and docs/sql-locking.md the main locking
-// rules and the departures from the servers. The sections below have the finer rules.
+// This package is the public API of the engine in internal/sql; package internal/sql/frontend has an overview.
+// All dialects share one planner and one executor. Tests compare results and error codes with those of real
+// servers. docs/sql.md lists the supported SQL, and docs/sql-locking.md the main locking rules and the
+// departures from the servers. The sections below have the finer rules.
 //
 // # Values in MySQL and SQLite
 //

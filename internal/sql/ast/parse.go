@@ -22,7 +22,7 @@ func ParsePostgres(source string) (nodes.Node, *diag.Error) {
 		}
 	}
 	text := quoteVariables(hoistNotNull(source))
-	list, err := parser.Parse(text + " ") // so that the end of the last word is not that of the text
+	list, err := parser.Parse(text + " ") // the space distinguishes an error in the last word from one at the end of the input
 	if e, ok := errors.AsType[*parser.ParseError](err); ok {
 		return nil, SyntaxErrorAt(source, tokenBefore(source, e.Position-(len(text)-len(source))))
 	}

@@ -7,14 +7,14 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// quoteVariables puts the variables of a script, :name, between quotes, so that they are names of
-// columns to the grammar: ":name".
+// quoteVariables rewrites each script variable :name as the quoted identifier ":name", which the grammar
+// parses as a column.
 func quoteVariables(text string) string {
 	return Fill(text, func(name string) string { return `":` + name + `"` })
 }
 
-// Fill puts something else in the place of each variable of a statement, :name. What stands in
-// texts, comments and casts (::) is none.
+// Fill replaces each variable :name in a statement with value(name). It leaves strings, comments and casts
+// (::) unchanged.
 func Fill(text string, setting func(name string) string) string {
 	if !strings.Contains(text, ":") {
 		return text
@@ -40,11 +40,11 @@ func Fill(text string, setting func(name string) string) string {
 	return b.String()
 }
 
-// Skipped is how long the quoted text, name or comment is that s begins with; 0: with none.
+// Skipped returns the length of the string literal, quoted identifier or comment at the start of s, or 0.
 func Skipped(s string) int {
 	switch t := sqltext.Next(s); {
 	case strings.HasPrefix(s, "--"):
-		return min(len(t.Text)+1, len(s)) // with its newline
+		return min(len(t.Text)+1, len(s)) // includes the newline
 	case t.Kind == sqltext.Comment, t.Kind == sqltext.Quoted && !diag.IsWordByte(s[0]):
 		return len(t.Text)
 	default:

@@ -37,7 +37,7 @@ func Items(l *nodes.List) []nodes.Node {
 	return l.Items
 }
 
-// Names returns the texts of a list of names.
+// Names returns the strings in a list, such as the parts of a qualified name.
 func Names(l *nodes.List) []string {
 	var all []string
 	for _, n := range l.Items {
@@ -56,7 +56,7 @@ func LastName(n nodes.Node) string {
 	return ConstText(&nodes.A_Const{Val: list.Items[list.Len()-1]})
 }
 
-// ConstText is the value of a setting as text.
+// ConstText returns a string, integer or boolean constant as text. It returns "" for any other node.
 func ConstText(n nodes.Node) string {
 	k, ok := n.(*nodes.A_Const)
 	if !ok {
@@ -98,7 +98,7 @@ func IsStar(n nodes.Node) bool {
 	return ok && len(Names(ref.Fields)) < ref.Fields.Len()
 }
 
-// Conjuncts are the conditions that must all be true for n to be.
+// Conjuncts splits a condition into the operands of its top-level ANDs.
 func Conjuncts(n nodes.Node) []nodes.Node {
 	if b, ok := n.(*nodes.BoolExpr); ok && b.Boolop == nodes.AND_EXPR {
 		var all []nodes.Node

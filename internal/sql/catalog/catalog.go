@@ -34,13 +34,13 @@ type Catalog struct {
 // SetSemantics selects the value semantics of the schema's dialect.
 func (d *Catalog) SetSemantics(s *expr.Semantics) { d.Semantics, d.Times.Verbatim = s, s.TextTimes }
 
-// rangeOwner is a table's rows, or an index's entries.
+// rangeOwner says what a key range contains: the rows of a table, or the entries of an index.
 type rangeOwner struct {
 	Table *Table
-	Index *Index // nil: the rows
+	Index *Index // nil for the rows of the table
 }
 
-// Table returns the table of that name.
+// Table returns the table with the given name, or nil.
 func (d *Catalog) Table(name string) *Table {
 	for _, t := range d.Tables {
 		if t.Name == name {
@@ -50,8 +50,8 @@ func (d *Catalog) Table(name string) *Table {
 	return nil
 }
 
-// Spelling prefers an exact match, which matters if PostgreSQL's grammar created two names that
-// differ only in case.
+// Spelling implements sqlgrammar.Catalog. It prefers an exact match, which matters if PostgreSQL's grammar
+// created two names that differ only in case.
 func (d *Catalog) Spelling(name string, table bool) (spelling string) {
 	consider := func(candidate string) {
 		if spelling != name && strings.EqualFold(candidate, name) {
@@ -99,10 +99,7 @@ func (d *Catalog) RowName(k txnproto.Key) string {
 	}
 }
 
-// PostgreSQL reads rows at the statement's snapshot and locks only those that satisfy the condition,
-// in the order of the scan.
-
-// KeyFlags returns the flag for what a key holds.
+// KeyFlags returns the flag that says whether k is the key of a table row or of an index entry.
 func (d *Catalog) KeyFlags(k txnproto.Key) txnproto.SQLFlags {
 	if d.Ranges[k>>OffsetBits].Index == nil {
 		return txnproto.TableRow

@@ -7,20 +7,20 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// declarations is what a schema has declared besides tables and sequences.
+// declarations holds what a schema has declared besides tables and sequences, and the state of loading it.
 type declarations struct {
 	Enums        map[string]*value.Domain
-	Views        map[string]bool   // skipped, and refused where they are used
-	SkippedTypes map[string]string // likewise; the values are "type" and "domain"
-	Collations   map[*Table]string // defaults; the key nil is the database
+	Views        map[string]bool   // views are skipped, and refused where they are used
+	SkippedTypes map[string]string // "type" or "domain" by name; these are refused where they are used
+	Collations   map[*Table]string // the default of each table; the key nil is for the database
 
-	Functions     map[string]bool // the names of stored ones, even if dropped: another may have the same
+	Functions     map[string]bool // the names of stored functions, including dropped ones, which an overload may share
 	EventTriggers []string
 	RefusedTypes  map[string]bool
 
-	Loading            bool     // Exec is running
-	ForeignKeysOff     bool     // foreign-key checks are off
-	PendingForeignKeys []func() // each puts a foreign key into effect
+	Loading            bool     // a schema file is being loaded
+	ForeignKeysOff     bool     // foreign-key checks are turned off
+	PendingForeignKeys []func() // each function puts a postponed foreign key into effect
 	KeepZeros          bool     // sql_mode has NO_AUTO_VALUE_ON_ZERO
 }
 
@@ -33,7 +33,7 @@ func Put[K comparable, V any](m *map[K]V, key K, text V) {
 
 func (d *declarations) NoteView(name string) { Put(&d.Views, name, true) }
 
-// SetCollation does nothing if o is nil.
+// SetCollation sets the default collation of a table. It does nothing if o is nil.
 func (d *declarations) SetCollation(t *Table, o *nodes.DefElem) {
 	if o != nil {
 		Put(&d.Collations, t, ast.OptionText(o))

@@ -14,11 +14,11 @@ func (d *Catalog) Final(v txnproto.View) storage.Store {
 	return f
 }
 
-// FinalStore is a store that can only be read.
+// FinalStore is a read-only Store of the final state of a run.
 type FinalStore struct {
 	db       *Catalog
 	view     txnproto.View
-	inserted []txnproto.Row // in order of their keys
+	inserted []txnproto.Row // in key order
 }
 
 // Try implements Store.

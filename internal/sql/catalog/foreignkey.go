@@ -13,7 +13,7 @@ type ForeignKey struct {
 	Name               string
 	Child, Parent      *Table
 	Columns            []int
-	Index              *Index // of the referenced columns
+	Index              *Index // the unique index on the referenced columns
 	OnDelete, OnUpdate Action
 	Deferred           bool // INITIALLY DEFERRED
 }
@@ -36,7 +36,7 @@ func (f *ForeignKey) HasNull(child []value.Value) bool {
 	return slices.ContainsFunc(f.Columns, func(at int) bool { return child[at].IsNull() })
 }
 
-// ParentKey returns the key in f.index that a child references, or false if no parent can match.
+// ParentKey returns the key in f.Index that a child row references, or false if no parent can match.
 func (f *ForeignKey) ParentKey(child []value.Value) (txnproto.Key, bool) {
 	values := make([]value.Value, len(f.Columns))
 	for i, at := range f.Columns {
@@ -48,7 +48,7 @@ func (f *ForeignKey) ParentKey(child []value.Value) (txnproto.Key, bool) {
 	return f.Index.KeysOf(values).First, true
 }
 
-// References reports whether child references parent.
+// References reports whether a child row references a parent row.
 func (f *ForeignKey) References(child, parent []value.Value) bool {
 	for i, at := range f.Columns {
 		if child[at].IsNull() || !value.Equal(child[at], parent[f.Index.Columns[i]]) {
@@ -110,7 +110,7 @@ func (f *ForeignKey) Resume(d *Catalog) {
 // ResumeForeignKeys puts the pending foreign keys into effect.
 func (d *Catalog) ResumeForeignKeys() (err *diag.Error) {
 	defer func() {
-		if err != nil { // its position is in another statement
+		if err != nil { // the error's position refers to an earlier statement
 			err.At, err.Text = -1, "in a foreign key: "+err.Text
 		}
 	}()

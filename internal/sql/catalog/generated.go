@@ -9,16 +9,16 @@ import (
 	"interleave/txnproto"
 )
 
-// GeneratedRows is rows that insert … select … from generate_series makes and whose columns follow
-// from their keys. While nobody changes them, they take no memory.
+// GeneratedRows describes the rows of an INSERT … SELECT … FROM generate_series whose columns can be computed
+// from their keys. They take no memory until they are changed.
 type GeneratedRows struct {
 	Table     *Table
 	Series    []*expr.Expr // the arguments of generate_series
-	Values    []*expr.Expr // by column
-	KeyOffset int64        // from the number in the series to the primary key
+	Values    []*expr.Expr // the expression for each column
+	KeyOffset int64        // the primary key minus the number in the series
 }
 
-// FillRow fills in the columns of the row with that key.
+// FillRow computes the columns of the row with key k.
 func (g *GeneratedRows) FillRow(k txnproto.Key, row []value.Value) {
 	f := expr.Frame{Rows: [][]value.Value{{value.NewInt(int64(k&OffsetMask) - ZeroOffset - g.KeyOffset)}}}
 	for at, e := range g.Values {
@@ -29,7 +29,7 @@ func (g *GeneratedRows) FillRow(k txnproto.Key, row []value.Value) {
 	}
 }
 
-// Materialize has rows that were generated take memory, as rows with entries in an index must.
+// Materialize stores the generated rows of a table, which an index on it requires.
 func (d *Catalog) Materialize(t *Table) {
 	d.Rows.Series = slices.DeleteFunc(d.Rows.Series, func(s storage.Series) bool {
 		if d.Ranges[s.First>>OffsetBits].Table != t {

@@ -14,13 +14,13 @@ import (
 	"interleave/txnproto"
 )
 
-// Index leads from the values of some columns to rows. A table's own rows are the index of its
-// primary key; without one they are numbered.
+// Index maps the values of some columns to rows. A table's rows are stored in its primary index. Without a
+// primary key, they are numbered.
 //
-// An index has a range of keys, and an entry's place in it follows the order of its columns, with
+// An index has its own key range. The offset of an entry in that range follows the order of its columns, with
 // nulls first:
 //
-//	layout     index                        place (56 bits)
+//	layout     index                        offset (56 bits)
 //	direct     unique, one integer          the value
 //	narrow     other, one 32-bit integer    32: the value           24: the row
 //	labelled   unique                       38: the values' label   18: its rank
@@ -29,31 +29,31 @@ type Index struct {
 	Name    string
 	Columns []int
 	Unique  bool
-	RangeID int // of its range
+	RangeID int // the number of its key range
 
-	// A partial index has entries only for the rows that satisfy where.
+	// Where is the predicate of a partial index, which has entries only for the rows that satisfy it.
 	Where     *expr.Expr
 	WhereTree nodes.Node
 
 	Table          *Table
 	Direct, Narrow bool
 	Labels         storage.Labels
-	fold           value.Folder // for columns with FoldCase
-	LastSeen       txnproto.Key // where lastRecord starts its search
-	Nulls          uint64       // the set of the table's columns, as in part.used, in which an entry has had a null
-	tiedLowest     bool         // narrow: the lowest value, which shares the place of the next, has been used
+	fold           value.Folder // the collation of the columns that have FoldCase
+	LastSeen       txnproto.Key // a hint for backward scans: the last key that one has found
+	Nulls          uint64       // the bit set of the table's columns in which an entry has had a null; see MaxUsedColumn
+	tiedLowest     bool         // a narrow index has contained the lowest integer, which shares its offset with the next one
 }
 
 const (
 	OffsetBits = txnproto.RelationBits
 	OffsetMask = 1<<OffsetBits - 1
-	ZeroOffset = 1 << (OffsetBits - 1) // the place of 0
+	ZeroOffset = 1 << (OffsetBits - 1) // the offset of the value 0
 	rankBits   = 18
 	RowBits    = 24
 	MaxRanges  = 127
 )
 
-// AllocateRange gives the index its range of keys.
+// AllocateRange gives an index its key range. rows says that it is the primary index.
 func (d *Catalog) AllocateRange(t *Table, x *Index, rows bool) {
 	if len(d.Ranges) == MaxRanges {
 		diag.Raise(diag.NotSupported, "more than the limit of %d tables and indexes", MaxRanges)
@@ -77,18 +77,19 @@ func (x *Index) ChooseLayout(t *Table) {
 	}
 }
 
-// Primary reports whether the index holds the rows themselves.
+// Primary reports whether the index stores the table's rows.
 func (x *Index) Primary() bool { return x == &x.Table.Key }
 
-// Ordered reports whether keys follow the values strictly, so that a range holds no other entries.
+// Ordered reports whether the order of the keys is exactly that of the values, so that a key range contains no
+// extra entries.
 func (x *Index) Ordered() bool { return len(x.Labels.Counts) == 0 && !x.tiedLowest }
 
-// Start is the first key of the index's range, and end the one after its last.
+// Start returns the first key of the index's range. End returns the key after its last.
 func (x *Index) Start() txnproto.Key { return txnproto.Key(x.RangeID) << OffsetBits }
 
 func (x *Index) End() txnproto.Key { return txnproto.Key(x.RangeID+1) << OffsetBits }
 
-// lowBits is the number of bits that tell apart the entries with one label or narrow value.
+// lowBits returns the number of bits that distinguish the entries with the same label or narrow value.
 func (x *Index) lowBits() int {
 	if x.Unique {
 		return rankBits
@@ -100,7 +101,7 @@ func (x *Index) label(values []value.Value, s storage.Side) *storage.Label {
 	return x.Labels.LabelOf(x.Folded(values), s, 1<<(OffsetBits-x.lowBits()))
 }
 
-// Folded returns values as the index compares them.
+// Folded returns values in the form in which the index's collations compare them.
 func (x *Index) Folded(values []value.Value) []value.Value {
 	for i, at := range x.Columns[:min(len(values), len(x.Columns))] {
 		if x.Table.Columns[at].FoldCase && values[i].Kind() == value.Text {
@@ -111,14 +112,14 @@ func (x *Index) Folded(values []value.Value) []value.Value {
 	return values
 }
 
-// span returns the keys that have one label or narrow value.
+// span returns the range of the keys with the given label or narrow value.
 func (x *Index) span(n uint64) storage.KeyRange {
 	k := x.Start() | txnproto.Key(n)<<x.lowBits()
 	return storage.KeyRange{First: k, End: k + 1<<x.lowBits()}
 }
 
-// KeysOf returns the keys of the entries with those values in the first columns. Unless they are all
-// the columns of a unique index and none is null, the keys may include other entries.
+// KeysOf returns the key range of the entries whose leading columns have the given values. The range may
+// include other entries, unless the values are a complete unique key without nulls.
 func (x *Index) KeysOf(values []value.Value) storage.KeyRange {
 	switch {
 	case x.Direct && values[0].IsNull():
@@ -147,7 +148,7 @@ func (x *Index) KeysOf(values []value.Value) storage.KeyRange {
 // LowestDirect is the least value of a direct index. Entries with a null lie below it.
 const LowestDirect = -ZeroOffset + 1<<RowBits
 
-// DirectOffset is the place of an integer in a direct index.
+// DirectOffset returns the offset of an integer in a direct index.
 func (x *Index) DirectOffset(v value.Value) txnproto.Key {
 	if v.Int() >= ZeroOffset || v.Int() < LowestDirect {
 		diag.Raise(diag.TooLarge, "%s: key %d is out of range: want %d to %d", x.Name, v.Int(), LowestDirect, ZeroOffset-1)
@@ -155,14 +156,14 @@ func (x *Index) DirectOffset(v value.Value) txnproto.Key {
 	return txnproto.Key(v.Int() + ZeroOffset)
 }
 
-// RangeEnd is one end of a range of values. A null value means that there is none.
+// RangeEnd is the lower or upper bound of a range of values. A null value means that the range is unbounded.
 type RangeEnd struct {
 	Value value.Value
 	Open  bool // the value itself is excluded
 }
 
-// KeysBetween returns the keys that start with values and whose next column is not null and within the
-// limits. REQUIRES: the limits of a direct or narrow index are integers.
+// KeysBetween returns the key range of the entries that start with values, and whose next column is not null
+// and lies between low and high. REQUIRES: the bounds for a direct or narrow index are integers.
 func (x *Index) KeysBetween(values []value.Value, low, high RangeEnd) storage.KeyRange {
 	if x.Direct || x.Narrow {
 		return x.keysBetweenIntegers(low, high)
@@ -217,7 +218,7 @@ func (x *Index) Values(row []value.Value) ([]value.Value, bool) {
 	return values, !slices.ContainsFunc(values, value.Value.IsNull)
 }
 
-// Covers reports whether a row has an entry.
+// Covers reports whether the index has an entry for a row, which a partial index may not.
 func (x *Index) Covers(d *Catalog, row []value.Value) bool {
 	return x.Where == nil || x.Where.Eval(&expr.Frame{Env: d.NewEnv(), Rows: [][]value.Value{row}}).IsTrue()
 }
@@ -227,8 +228,8 @@ func (x *Index) Changes(d *Catalog, old, row []value.Value) bool {
 	return value.ColumnsDiffer(old, row, x.Columns) || x.Covers(d, old) != x.Covers(d, row)
 }
 
-// Entry returns the key of the entry that leads to a row, and false if the index omits the row.
-// Entries with a null never collide.
+// Entry returns the key of a row's index entry, and false if the index omits the row. Entries that contain a
+// null never conflict with each other.
 func (x *Index) Entry(d *Catalog, row []value.Value, key txnproto.Key) (txnproto.Key, bool) {
 	if !x.Covers(d, row) {
 		return 0, false
@@ -252,7 +253,7 @@ func (x *Index) Entry(d *Catalog, row []value.Value, key txnproto.Key) (txnproto
 	}
 }
 
-// shortRowID identifies a row in RowBits. Small integer keys keep their order.
+// shortRowID returns an ID for a row that fits in RowBits. Small integer keys keep their order.
 func (d *Catalog) shortRowID(key txnproto.Key) txnproto.Key {
 	const half = 1 << (RowBits - 1)
 	t := d.Ranges[key>>OffsetBits].Table
@@ -301,10 +302,11 @@ func (x *Index) describeKey(k txnproto.Key) string {
 
 const MaxUsedColumn = 63
 
-// EntryValue is the word of an index's entry: the key of the row that it leads to.
+// EntryValue returns the value of an index entry, which is the key of its row.
 func EntryValue(k txnproto.Key) txnproto.Value { return txnproto.Value(k) }
 
-// SearchKey returns v as the index's column has it, and false where none can be equal to it.
+// SearchKey converts v to the type of the index's column i. It reports false if no value of that column can
+// equal v.
 func (x *Index) SearchKey(i int, v value.Value) (value.Value, bool) {
 	t := &x.Table.Columns[x.Columns[i]].Type
 	if v.IsNull() {

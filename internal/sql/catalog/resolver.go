@@ -31,7 +31,7 @@ type Dialect interface {
 type TypeSpec struct {
 	Namespace, Name string
 	Limits          []int    // length, or precision and scale
-	Labels          []string // of an enum
+	Labels          []string // the values of an enum
 }
 
 func (r *Resolver) Table(n *nodes.RangeVar) *Table {
@@ -116,7 +116,7 @@ func (r *Resolver) PostgresType(name string, limits []int) value.Type {
 		return value.Type{Kind: value.Text, Name: value.EnumType, Domain: r.DB.Declared.Enums[name]}
 	case slices.Contains(value.OpaqueTypes, name):
 		return value.Type{Kind: value.Text, Name: name}
-	case r.DB.Declared.RefusedTypes[name]: // already reported
+	case r.DB.Declared.RefusedTypes[name]: // the type's definition has already been refused
 		r.Fail("42704", name, "type %q does not exist", name)
 	case !ok:
 		r.Unsupported(name, "type "+name)
@@ -136,7 +136,7 @@ func (r *Resolver) PostgresType(name string, limits []int) value.Type {
 	return t
 }
 
-// SkippedType returns "type" or "domain" if n names one that declareUnused has skipped, and else "".
+// SkippedType returns "type" or "domain" if n names one whose definition was skipped, and otherwise "".
 func (r *Resolver) SkippedType(n *nodes.TypeName) string {
 	path := ast.Names(n.Names)
 	name := path[len(path)-1]
@@ -146,7 +146,7 @@ func (r *Resolver) SkippedType(n *nodes.TypeName) string {
 	return r.DB.Declared.SkippedTypes[name]
 }
 
-// TypeSynonyms are the names in MySQL and SQLite of the types that PostgreSQL has too.
+// TypeSynonyms maps the type names of MySQL and SQLite to the equivalent ones of PostgreSQL.
 var TypeSynonyms = map[string]string{
 	"decimal": "numeric", "dec": "numeric", "fixed": "numeric", "boolean": "bool", "datetime": "timestamp",
 	"float": "float4", "real": "float8", "double": "float8", "double precision": "float8",

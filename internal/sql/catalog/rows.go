@@ -12,7 +12,7 @@ import (
 	"interleave/txnproto"
 )
 
-// ReadRow reads a row's columns.
+// ReadRow returns the column values of a stored row.
 func (d *Catalog) ReadRow(t *Table, r *txnproto.Row) []value.Value {
 	row := make([]value.Value, len(t.Columns))
 	if r.Value < 0 {
@@ -23,8 +23,8 @@ func (d *Catalog) ReadRow(t *Table, r *txnproto.Row) []value.Value {
 	return row
 }
 
-// AppendRow appends what the value v of key k refers to, as one line of text: the columns of
-// a row separated by commas, or the number that an index entry holds.
+// AppendRow appends the contents of key k with value v, as one line of text: the columns of a row, separated
+// by commas, or the number that an index entry holds.
 func (d *Catalog) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte {
 	r := d.Ranges[k>>OffsetBits]
 	if r.Index != nil {
@@ -46,21 +46,21 @@ func (d *Catalog) AppendRow(b []byte, k txnproto.Key, v txnproto.Value) []byte {
 	return b
 }
 
-// InitialKeys is the bound of all keys that rows of the start can have.
+// InitialKeys returns an upper bound on the keys of the initial rows.
 func (d *Catalog) InitialKeys() uint64 { return uint64(len(d.Ranges)) << OffsetBits }
 
-// Initial returns the word of a row of the start. REQUIRES: there is one.
+// Initial returns the value that represents an initial row in a store. REQUIRES: the row exists.
 func (d *Catalog) Initial(k txnproto.Key) txnproto.Value { return d.Rows.Get(k).Value }
 
-// From returns the first key from k on that holds a row at the start.
+// From returns the first key at or after k that has an initial row, and false if there is none.
 func (d *Catalog) From(k txnproto.Key) (txnproto.Key, bool) { return d.Rows.From(k) }
 
-// InitialRows counts the rows and index entries before a run, without reading them.
+// InitialRows counts the initial rows and index entries, without reading them.
 func (d *Catalog) InitialRows() int64 {
 	return int64(d.Rows.Rows.Len()) + d.Rows.CountGenerated(storage.KeyRange{First: 0, End: txnproto.Key(d.InitialKeys())})
 }
 
-// ScanInitial yields a table's rows before the run. It does not store generated rows.
+// ScanInitial yields a table's initial rows. It does not materialize generated rows.
 func (d *Catalog) ScanInitial(t *Table) iter.Seq2[txnproto.Key, []value.Value] {
 	return func(yield func(txnproto.Key, []value.Value) bool) {
 		storage.CheckExamined(d.Rows.CountGenerated(storage.KeyRange{First: t.Key.Start(), End: t.Key.End()}), storage.MaxAudited)
@@ -83,12 +83,12 @@ func (d *Catalog) HasAtMost(t *Table, n int) bool {
 	return t.Counted <= n
 }
 
-// StoredBytes estimates a table row with its index entries.
+// StoredBytes estimates the memory of a row and its index entries.
 func StoredBytes(t *Table, row []value.Value) int64 {
 	return int64(storage.EntryBytes*(1+len(t.Indexes))) + storage.RowBytes(row, 8)
 }
 
-// Truncate takes all rows of a table and their entries away.
+// Truncate deletes all initial rows of a table, and their index entries.
 func (d *Catalog) Truncate(t *Table) {
 	d.Materialize(t)
 	for i, r := range d.Ranges {

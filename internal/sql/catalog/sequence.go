@@ -6,12 +6,12 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Sequence gives numbers to rows. The zero value counts up from 1.
+// Sequence generates numbers for rows. The zero value counts up from 1.
 type Sequence struct {
 	Last      int64
-	Step      int64 // 0: 1, without bounds
+	Step      int64 // the increment; 0 means 1, without bounds
 	Low, High int64
-	Owner     *Table // dropping it drops the sequence
+	Owner     *Table // the table with which the sequence is dropped, or nil
 }
 
 func (q *Sequence) Next() int64 {
@@ -33,7 +33,7 @@ func (d *Catalog) NameSequence(name string, q *Sequence) {
 	d.Sequences[name] = q
 }
 
-// Sequence returns the sequence of that name, or nil.
+// Sequence returns the sequence with the given name, or nil.
 func (d *Catalog) Sequence(name string) *Sequence {
 	q := d.Sequences[name]
 	if q == nil || q.Owner != nil && d.Table(q.Owner.Name) != q.Owner {

@@ -12,26 +12,26 @@ import (
 	"interleave/txnproto"
 )
 
-// Table is one table.
+// Table is the definition of a table, with the statistics that planning and checking need.
 type Table struct {
-	Schema          string // as written in create table; may be empty
+	Schema          string // the schema name in CREATE TABLE, or ""
 	Name            string
 	Columns         []Column
-	Key             Index // the rows themselves, by their primary key
+	Key             Index // the primary index, which stores the rows
 	Indexes         []*Index
-	DeclaredIndexes int          // how many of them CREATE TABLE declared
-	TimesRead       int          // in compiled FROM clauses
-	Counted         int          // initial rows found so far by HasAtMost
-	countFrom       txnproto.Key // where that count resumes; 0: at the start
+	DeclaredIndexes int          // the number of Indexes that CREATE TABLE declared
+	TimesRead       int          // the number of compiled FROM items that name the table
+	Counted         int          // the initial rows that HasAtMost has counted so far
+	countFrom       txnproto.Key // the key at which that count resumes, or 0 before it begins
 	Checks          []CheckConstraint
 	Triggers        []Trigger
-	Unsupported     []string       // the refusals of the checks and indexes that an insert or update needs
-	ForeignKeys     []*ForeignKey  // to other tables
-	ReferencedBy    []*ForeignKey  // by others
-	Written         []txnproto.Key // rows that clients have tried to write; see NoteWrite
+	Unsupported     []string       // refusals of its checks and indexes, which apply to any insert or update
+	ForeignKeys     []*ForeignKey  // the foreign keys of which it is the child
+	ReferencedBy    []*ForeignKey  // the foreign keys of which it is the parent
+	Written         []txnproto.Key // the rows that clients have tried to write, for the final constraint check
 	Rowid           rowidState
 	Heap            heapStats
-	RowNumbers      Sequence                      // of rows without a primary key
+	RowNumbers      Sequence                      // numbers the rows if there is no primary key
 	ShortIDs        map[txnproto.Key]txnproto.Key // see shortRowID
 }
 
@@ -39,7 +39,7 @@ func (t *Table) Column(name string) int {
 	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
 }
 
-// AllIndexes yields the clustered index and then the others, in the order in which InnoDB writes them.
+// AllIndexes yields the primary index and then the others, in the order in which InnoDB writes them.
 func (t *Table) AllIndexes(yield func(*Index) bool) {
 	if yield(&t.Key) {
 		slices.Values(t.Indexes)(yield)
@@ -55,7 +55,8 @@ func (t *Table) LeadsIndex(column int) bool {
 	return false
 }
 
-// UpdateLockMode is the lock mode for changing the columns: FOR UPDATE if one is in a unique key.
+// UpdateLockMode returns the row lock that updating the columns takes: FOR UPDATE if one is in a unique key,
+// and otherwise FOR NO KEY UPDATE.
 func (t *Table) UpdateLockMode(columns []int) txnproto.Strength {
 	covers := func(x *Index) bool {
 		return x.Unique && x.Where == nil && slices.ContainsFunc(columns, func(at int) bool { return slices.Contains(x.Columns, at) })
@@ -99,11 +100,11 @@ func (t *Table) CompactWritten() {
 
 type Column struct {
 	expr.Attribute
-	DefaultExpr *expr.Expr // the default; nil: null
+	DefaultExpr *expr.Expr // if nil, the default is null
 	OnUpdate    *expr.Expr // MySQL's ON UPDATE; may be nil
-	Sequence    *Sequence  // of a serial column, or one that is generated as identity
+	Sequence    *Sequence  // set for a serial or identity column
 
-	UnsupportedDefault string // its refusal
+	UnsupportedDefault string // the refusal of its default, if that is not supported
 
 	GeneratedAlways bool
 	AutoIncrement   bool // null and 0 draw from the sequence, and a greater value advances it
@@ -128,33 +129,30 @@ type CheckConstraint struct {
 	Cond *expr.Expr
 }
 
-// rowidState is the state for SQLite's INTEGER PRIMARY KEY, which numbers rows inserted without a key.
+// rowidState describes SQLite's INTEGER PRIMARY KEY, which numbers the rows that are inserted without a key.
 type rowidState struct {
 	Aliased bool  // the primary key is one column of type INTEGER; INT does not count
-	Hint    int64 // the latest number assigned
+	Hint    int64 // the rowid that was assigned last
 
-	Counters *Table // with AUTOINCREMENT, sqlite_sequence
+	Counters *Table // sqlite_sequence, if the key has AUTOINCREMENT
 }
 
 const CounterTable = "sqlite_sequence"
 
-// Once ANALYZE has run, PostgreSQL scans a table instead of using its indexes if the table is small, or
-// if a statement reads much of it. A serializable transaction then takes a predicate lock on the whole
-// table, and conflicts with all its writers.
-
-// heapStats estimates the size of a table as the planner sees it, and records its serializable accesses.
+// heapStats estimates the size of a table as PostgreSQL's planner sees it, and records its serializable
+// accesses.
 type heapStats struct {
 	Sampled     bool
-	SampleRows  int // the first initial rows, and those inserted since
+	SampleRows  int // the sample consists of the first initial rows, and those written since
 	SampleBytes int64
-	Added       int // inserted rows less deleted ones
+	Added       int // rows inserted minus rows deleted
 	Resized     bool
-	Searched    bool // while it was small, where an index could be used
+	Searched    bool // an index was searched while the table was small
 	Written     bool
 }
 
 func (h *heapStats) Sample(row []value.Value) {
-	const rowHeader = 28 // with the line pointer
+	const rowHeader = 28 // bytes, including the line pointer
 	h.SampleRows++
 	h.SampleBytes += rowHeader + storage.RowBytes(row, 4)
 }
@@ -162,14 +160,14 @@ func (h *heapStats) Sample(row []value.Value) {
 // Stored functions and triggers are not executed. A schema may declare them, and a statement is
 // refused if it can reach one, whatever rows it finds.
 
-// Trigger is a declared trigger of a table.
+// Trigger is a trigger that the schema has declared.
 type Trigger struct {
 	sqltext.Routine
 	Line     int
 	Disabled bool
 }
 
-// SwitchTrigger runs ALTER TABLE … ENABLE or DISABLE TRIGGER. The name "" stands for all.
+// SwitchTrigger runs ALTER TABLE … ENABLE or DISABLE TRIGGER. The name "" selects all triggers.
 func (t *Table) SwitchTrigger(name string, on bool) {
 	for i := range t.Triggers {
 		if name == "" || t.Triggers[i].Name == name {

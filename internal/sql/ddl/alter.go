@@ -26,7 +26,7 @@ func (c *Compiler) AlterTable(n *nodes.AlterTableStmt) {
 	}
 }
 
-// alterCommand runs the statement's command i.
+// alterCommand runs the subcommand at position i of the statement.
 func (c *Compiler) alterCommand(t *catalog.Table, cmd *nodes.AlterTableCmd, i int) {
 	target := func() *catalog.Column { return &t.Columns[c.lookup.Columns(t, []string{cmd.Name})[0]] }
 	switch nodes.AlterTableType(cmd.Subtype) {
@@ -126,8 +126,8 @@ func (c *Compiler) setNotNull(t *catalog.Table, at int) {
 
 var alterColumn = regexp.MustCompile(`(?i)\balter\s+column\b`)
 
-// identityOptions returns the sequence options of the statement's command i. The parser discards
-// them after ALTER COLUMN, but keeps them if the optional word COLUMN is absent.
+// identityOptions returns the sequence options of the subcommand at position i. The parser discards them after
+// ALTER COLUMN, but keeps them if the optional word COLUMN is absent.
 func (c *Compiler) identityOptions(i int) *nodes.List {
 	short, err := ast.ParsePostgres(alterColumn.ReplaceAllString(c.Text, "alter"))
 	if err != nil {
@@ -154,7 +154,7 @@ func (c *Compiler) addPrimaryKey(t *catalog.Table, k *nodes.Constraint) {
 		t.Columns[at].NotNull = true
 	}
 	if len(old) == 0 {
-		d.AllocateRange(t, &t.Key, true) // a new range: the digests of stored runs depend on the keys
+		d.AllocateRange(t, &t.Key, true) // allocates a new range, because the digests of stored runs depend on the keys
 		return
 	}
 	d.Truncate(t)

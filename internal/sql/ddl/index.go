@@ -13,7 +13,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// AddIndex adds an index, with entries for the rows that are there.
+// AddIndex adds an index to a table, with entries for the existing rows.
 func (c *Compiler) AddIndex(t *catalog.Table, x *catalog.Index) {
 	if len(x.Columns) > 8 {
 		c.Unsupported("", "an index on more than 8 columns")
@@ -59,7 +59,7 @@ func (c *Compiler) CreateIndex(n *nodes.IndexStmt) {
 			suffix += "_" + e.Name
 		}
 	}
-	for _, p := range ast.Items(n.IndexIncludingParams) { // they affect neither the order nor uniqueness
+	for _, p := range ast.Items(n.IndexIncludingParams) { // included columns affect neither the order nor uniqueness
 		c.lookup.Columns(t, []string{p.(*nodes.IndexElem).Name})
 	}
 	if n.WhereClause != nil {
@@ -92,7 +92,8 @@ func (c *Compiler) checkKeyPart(e *nodes.IndexElem, col *catalog.Column, unique 
 	c.RefuseIf(col.Type.Kind == value.Null, e.Name, "an index on a column without a type")
 }
 
-// skipsIndex reports whether an index calls a stored function. Only a write needs such an index.
+// skipsIndex reports whether an index calls a stored function. Such an index is not created, and inserts and
+// updates of its table are refused.
 func (c *Compiler) skipsIndex(t *catalog.Table, n *nodes.IndexStmt) (skipped bool) {
 	ast.Walk(n, func(child nodes.Node) {
 		if call, ok := child.(*nodes.FuncCall); ok && c.DB.Declared.Functions[ast.LastName(call.Funcname)] {

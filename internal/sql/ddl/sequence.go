@@ -11,7 +11,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// CreateSequence serves CREATE SEQUENCE and ADD GENERATED … AS IDENTITY.
+// CreateSequence runs CREATE SEQUENCE, or creates the sequence of an identity column.
 func (c *Compiler) CreateSequence(name string, options *nodes.List) *catalog.Sequence {
 	q := &catalog.Sequence{}
 	given := map[string]int64{}
@@ -65,7 +65,7 @@ func (c *Compiler) optionValue(o *nodes.DefElem) int64 {
 	return v.Int()
 }
 
-// sequenceOwner reads OWNED BY table.column, or NONE.
+// sequenceOwner returns the table of OWNED BY table.column, or nil for OWNED BY NONE.
 func (c *Compiler) sequenceOwner(o *nodes.DefElem) *catalog.Table {
 	path := ast.Names(o.Arg.(*nodes.List))
 	if len(path) < 2 {

@@ -18,14 +18,14 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// checkSchema refuses a name that may denote another table than t. Tables share one namespace.
+// checkSchema refuses a schema name that differs from t's. All tables share one namespace.
 func (c *Compiler) checkSchema(t *catalog.Table, schema string) {
 	if cmp.Or(schema, "public") != cmp.Or(t.Schema, "public") {
 		c.Unsupported(t.Name, "using the same table name in two schemas")
 	}
 }
 
-// CreateTable makes a table.
+// CreateTable runs CREATE TABLE.
 func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 	name := n.Relation.Relname
 	if t := c.DB.Table(name); t != nil {
@@ -36,7 +36,7 @@ func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 		c.Fail(diag.DuplicateTable, name, "relation %q already exists", name)
 	}
 	if n.InhRelations != nil || n.OfTypename != nil {
-		c.Log.StopIfRefused() // a partition
+		c.Log.StopIfRefused() // a partition has already been refused
 		c.Unsupported("", "table inheritance")
 	}
 	t := &catalog.Table{Name: name, Schema: n.Relation.Schemaname}
@@ -53,11 +53,11 @@ func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 		}
 	}
 	elements = c.dialect.OrderKeys(t, elements)
-	c.Try(func() { c.DeclareKey(t, elements) }) // first, because the rows' own range depends on it
+	c.Try(func() { c.DeclareKey(t, elements) }) // comes first, because the layout of the primary index depends on it
 	c.DB.AllocateRange(t, &t.Key, true)
 	c.DB.Tables = append(c.DB.Tables, t)
 	defer func() {
-		if r := recover(); r != nil { // a table with a mistake is not there
+		if r := recover(); r != nil { // an invalid definition must not leave a table behind
 			c.DB.Tables = slices.DeleteFunc(c.DB.Tables, func(o *catalog.Table) bool { return o == t })
 			panic(r)
 		}
@@ -75,7 +75,7 @@ func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 // Element is a constraint, an inline index or a column attribute.
 type Element struct {
 	Node   nodes.Node
-	Column int // that it is declared with, or -1
+	Column int // the column that it is declared with, or -1
 }
 
 func (e Element) Is(kind nodes.ConstrType) bool {
@@ -162,8 +162,8 @@ func (c *Compiler) columnDefault(col *catalog.Column, n nodes.Node) *expr.Expr {
 	return &expr.Expr{Eval: func(*expr.Frame) value.Value { panic(&diag.Error{Code: diag.NotSupported, Text: text, At: -1}) }}
 }
 
-// checkCondition compiles a check constraint. If it is unsupported, the initial rows are taken to
-// satisfy it, and a statement that writes another is refused.
+// checkCondition compiles a check constraint. If it is unsupported, the initial rows are assumed to satisfy
+// it, and any later insert or update is refused.
 func (c *Compiler) checkCondition(t *catalog.Table, name string, n nodes.Node) *expr.Expr {
 	e, refused := unlessRefused(func() *expr.Expr { return c.rowCondition(t, n) })
 	if refused == nil {
@@ -174,7 +174,7 @@ func (c *Compiler) checkCondition(t *catalog.Table, name string, n nodes.Node) *
 	return expr.LiteralValue(value.Value{})
 }
 
-// unlessRefused returns a refusal, and lets any other error pass.
+// unlessRefused calls compile and returns a refusal that it raises. Any other error propagates.
 func unlessRefused(compile func() *expr.Expr) (e *expr.Expr, refused *diag.Error) {
 	defer func() {
 		if refused != nil && refused.Code != diag.NotSupported {
@@ -258,7 +258,7 @@ func (c *Compiler) rowCondition(t *catalog.Table, n nodes.Node) *expr.Expr {
 	return inner.Exprs.Condition(n)
 }
 
-// DropTable makes drop table.
+// DropTable runs DROP TABLE.
 func (c *Compiler) DropTable(n *nodes.DropStmt) {
 	if nodes.ObjectType(n.RemoveType) != nodes.OBJECT_TABLE {
 		c.Unsupported("drop", "DROP other than DROP TABLE")

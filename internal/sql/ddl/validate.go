@@ -11,8 +11,8 @@ import (
 	"interleave/txnproto"
 )
 
-// maxValidated bounds the generated rows of one insert that a new constraint is tested on. They
-// cost nothing to create, so there can be billions.
+// maxValidated is the number of generated rows per INSERT against which a new constraint is validated. Such
+// rows cost nothing to create, so there can be billions.
 const maxValidated = 20_000
 
 // rowsToValidate yields all stored rows of a table, and both ends of each generated series.

@@ -10,7 +10,7 @@ import (
 // Code is an SQLSTATE, as PostgreSQL's manual lists them in appendix A.
 type Code string
 
-// The codes that statements can end with here.
+// The error codes that a statement can return.
 const (
 	DivisionByZero      Code = "22012"
 	OutOfRange          Code = "22003"
@@ -48,18 +48,18 @@ const (
 	TooLarge            Code = "54000"
 	LimitExceeded       Code = "53400" // a resource limit of the simulator
 
-	// Of SQLite
+	// SQLite's result codes.
 	SQLiteBusy         Code = "SQLITE_BUSY"
 	SQLiteBusySnapshot Code = "SQLITE_BUSY_SNAPSHOT"
 
-	// Of MySQL and MariaDB
+	// The error numbers of MySQL and MariaDB.
 	RecordChanged   Code = "1020" // MariaDB only
 	LockWaitTimeout Code = "1205"
 	LockDeadlock    Code = "1213"
 )
 
-// abortErrors is the one table of what the simulator's reasons are in SQL. What a protocol does to
-// keep its promise is a serialization failure to its clients, whatever it is called inside.
+// abortErrors maps the simulator's abort reasons to SQL errors. Any abort with which a protocol enforces its
+// isolation level is a serialization failure to the client.
 var abortErrors = [txnproto.NumReasons]struct {
 	code Code
 	text string
@@ -83,19 +83,19 @@ var abortErrors = [txnproto.NumReasons]struct {
 	txnproto.ForwardValidation: {SerializationError, "could not serialize access due to read/write dependencies among transactions"},
 }
 
-// Error is how a statement ends that cannot be done.
+// Error is the error of a statement.
 type Error struct {
 	Code Code
 	Text string
-	At   int // where in the statement's text; -1: nowhere in particular
+	At   int // an offset in the statement's text, or -1 if the error has no position
 	// OtherDialect is set in the refusal of a statement that only another dialect's grammar accepts.
 	OtherDialect bool
 }
 
-// Error returns the error as PostgreSQL's client shows it with its code.
+// Error formats the error with its code, as psql does.
 func (e *Error) Error() string { return fmt.Sprintf("ERROR:  %s: %s", e.Code, input.Printable(e.Text)) }
 
-// Retry reports whether the same transaction may succeed when it is tried again.
+// Retry reports whether the transaction may succeed if it is retried.
 func (e *Error) Retry() bool {
 	switch e.Code {
 	case SerializationError, DeadlockDetected, SQLiteBusy, SQLiteBusySnapshot, RecordChanged, LockWaitTimeout, LockDeadlock:
@@ -105,8 +105,7 @@ func (e *Error) Retry() bool {
 	}
 }
 
-// AbortError is the error that a client gets when its transaction is aborted for a reason of
-// the protocol's.
+// AbortError returns the error that a client gets when the protocol aborts its transaction.
 func AbortError(r txnproto.AbortReason) *Error {
 	if r > txnproto.NumReasons {
 		return Errorf(SerializationError, "could not serialize access (%v): %s", r, r.Help())
@@ -118,12 +117,12 @@ func Errorf(c Code, format string, args ...any) *Error {
 	return &Error{Code: c, Text: fmt.Sprintf(format, args...), At: -1}
 }
 
-// Raise ends the statement under way. Expressions are evaluated by many small functions; the
-// error goes past them to the one place that has begun the statement (catch).
+// Raise ends the current statement with an error. It panics, so that the many small functions that evaluate
+// expressions need not return errors. Catch recovers the error.
 func Raise(c Code, format string, args ...any) { panic(Errorf(c, format, args...)) }
 
-// Catch takes up what was raised. It lets all else pass: a program that is cut off in the
-// middle of an operation is unwound by a panic of its own.
+// Catch, when deferred, stores a raised error in *err. It propagates any other panic, because a workload uses
+// its own panic to unwind a program that is aborted during an operation.
 func Catch(err **Error) {
 	switch r := recover().(type) {
 	case nil:

@@ -22,8 +22,8 @@ type Target struct {
 // dialect is known, so they carry the deviations of all dialects.
 type Deviation struct {
 	Systems    Systems
-	Text       string // the caveat, or the refused feature
-	Word       string // that a refusal points at; "" for a caveat
+	Text       string // the text of the caveat, or the name of the refused feature
+	Word       string // the word that a refusal points at, or "" for a caveat
 	persistent bool   // if found in the schema, it applies to all later statements
 }
 
@@ -31,7 +31,7 @@ type Deviation struct {
 type Log struct {
 	Deviations       []Deviation // of the statement; they start with those of the schema
 	schemaDeviations []Deviation
-	Refused          []*Error // of the statement
+	Refused          []*Error // the refusals of the statement
 	Incomplete       bool     // a statement of the schema was refused
 	compiled         int      // expressions of the statement
 }
@@ -41,17 +41,15 @@ func (l *Log) BeginStatement() {
 	l.Refused, l.compiled, l.Deviations = nil, 0, slices.Clone(l.schemaDeviations)
 }
 
-// KeepSchemaDeviations is called after each statement of a schema.
+// KeepSchemaDeviations saves the persistent deviations for later statements. It is called after each statement
+// of a schema.
 func (l *Log) KeepSchemaDeviations() {
 	const limit = 20
 	kept := slices.DeleteFunc(slices.Clone(l.Deviations), func(v Deviation) bool { return !v.persistent })
 	l.schemaDeviations = kept[:min(len(kept), limit)]
 }
 
-// A feature that the syntax tree alone shows is flagged before compilation, so that a statement
-// reports all of them, even if its tables were refused. The compiler stops at the first of the others.
-
-// Refuse records a refusal of the current statement, unless it is a repeat.
+// Refuse records a refusal of the current statement, unless it is a duplicate.
 func (l *Log) Refuse(e *Error) {
 	if !slices.ContainsFunc(l.Refused, func(o *Error) bool { return o.Text == e.Text }) && len(l.Refused) < 100 {
 		l.Refused = append(l.Refused, e)

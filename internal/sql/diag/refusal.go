@@ -6,16 +6,14 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// An error is reported as the server's only if a real server would raise it too. If the statement
-// may be valid there, the error becomes a refusal, which ends the run without a verdict.
-
 const RefusalSuffix = " is not supported (see docs/sql.md)"
 
 func Refusal(at int, feature string) *Error {
 	return &Error{Code: NotSupported, Text: feature + RefusalSuffix, At: at}
 }
 
-// IsRefusal reports whether the error is the simulator's own, and not one that a server would raise.
+// IsRefusal reports whether the error comes from a limitation of the simulator, as opposed to one that a
+// server would raise.
 func IsRefusal(e *Error) bool {
 	return e.Code == LimitExceeded || e.Code == TooLarge || e.Code == NotSupported && !sqltext.IsServerMessage(e.Text)
 }
@@ -28,7 +26,8 @@ func DependsOnTyping(c Code) bool {
 	return len(c) == 5 && c != UndefinedParameter && (c[:2] == "21" || c[:2] == "22" || c[:2] == "42")
 }
 
-// RefuseConversion refuses a statement that fails in PostgreSQL, but may succeed in this dialect.
+// RefuseConversion turns an error under PostgreSQL's rules into a refusal, because the statement may succeed
+// in this dialect.
 func (d Target) RefuseConversion(err *Error) *Error {
 	return Refusal(err.At, "under "+d.Name+", a statement that needs an implicit conversion or fails ("+err.Text+")")
 }

@@ -6,7 +6,7 @@ import "slices"
 type Reporter struct {
 	*Source
 	Log     *Log
-	Dialect Target // of the schema
+	Dialect Target // the dialect of the schema
 }
 
 // Find returns the offset of a word in the statement, or -1.
@@ -24,7 +24,7 @@ func (c *Reporter) Fail(code Code, word, format string, args ...any) {
 	panic(e)
 }
 
-// Unsupported ends it over something that is not understood here.
+// Unsupported raises a refusal of the feature what, which points at a word of the statement.
 func (c *Reporter) Unsupported(word, what string) {
 	c.Fail(NotSupported, word, "%s", Refusal(-1, what).Text)
 }
@@ -35,22 +35,23 @@ func (c *Reporter) RefuseIf(found bool, word, feature string) {
 	}
 }
 
-// RefuseUnder refuses a feature in these dialects at once, before it can cause a misleading error.
+// RefuseUnder raises a refusal at once if the schema's dialect is one of the given systems, before the feature
+// can cause a misleading error.
 func (c *Reporter) RefuseUnder(on Systems, word, feature string) {
 	if c.Dialect.System&on != 0 {
 		c.Unsupported(word, "under "+c.Dialect.Name+", "+feature)
 	}
 }
 
-// ReportIf is RefuseIf for a check after which others can continue.
+// ReportIf records a refusal if found is true. Unlike RefuseIf, it lets the caller continue.
 func (c *Reporter) ReportIf(found bool, word, feature string) {
 	if found {
 		c.Try(func() { c.Unsupported(word, feature) })
 	}
 }
 
-// Try runs a step that later ones can do without, and records its refusal. It drops an error
-// that may follow from an earlier refusal.
+// Try runs a step that later steps do not depend on. It records a refusal instead of raising it, and discards
+// an error that an earlier refusal may have caused.
 func (c *Reporter) Try(step func()) {
 	var err *Error
 	defer func() {
@@ -84,7 +85,8 @@ func (c *Reporter) RefuseOn(on Systems, word, feature string) {
 	c.addDeviation(Deviation{Systems: on, Text: feature, Word: word})
 }
 
-// CountExpression bounds compilation, which visits nested subqueries in conditions repeatedly.
+// CountExpression enforces a limit on the size of a plan. The planner compiles the subqueries of a condition
+// repeatedly, so nesting them takes exponential time.
 func (c *Reporter) CountExpression() {
 	limit := 200_000 + 4*len(c.Text)
 	if c.Log.compiled++; c.Log.compiled > limit {

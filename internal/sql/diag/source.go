@@ -7,21 +7,19 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// Syntax trees have no positions, so a message finds the word that it is about (Source.find).
-
-// Source is the text of a statement, or of several.
+// Source is the text of one or more statements.
 type Source struct {
 	Text string
-	Line int // of the file that it begins in, from 1; 0: of none
+	Line int // the line of the file on which the text begins, from 1, or 0 if there is no file
 }
 
-// Place returns line and column, from 1, of a place in the text.
+// Position converts an offset in the text to a line and a column, both from 1.
 func Position(s *Source, at int) (line, column int) {
 	before := s.Text[:min(max(at, 0), len(s.Text))]
 	return max(s.Line, 1) + strings.Count(before, "\n"), at - strings.LastIndexByte(before, '\n')
 }
 
-// Explain adds to an error of the statement where in the file that is.
+// Explain prefixes an error with its position in the file.
 func (s *Source) Explain(file string, err *Error) error {
 	if err.At < 0 {
 		line, _ := Position(s, 0)
@@ -31,7 +29,8 @@ func (s *Source) Explain(file string, err *Error) error {
 	return fmt.Errorf("%s:%d:%d: %w", file, line, column, err)
 }
 
-// Find returns where a word stands in the text, and -1 where it does not.
+// Find returns the offset of a word in the text, or -1. Syntax trees have no positions, so an error locates
+// the word that it is about.
 func Find(text, word string) int {
 	for at, t := range sqltext.Tokens(text) {
 		end := min(at+len(word), len(text))

@@ -24,7 +24,7 @@ type Accessor struct {
 // isInitial reports whether the statement runs directly on the initial rows.
 func (a *Accessor) isInitial() bool { return a.Store == storage.Store(&a.db.Rows) }
 
-// Do runs an operation. One that is refused ends the statement.
+// Do runs an operation, and raises an error if the store refuses it.
 func (a *Accessor) Do(op txnproto.Op) *txnproto.Result {
 	found := a.Try(op)
 	if found.Refused != txnproto.NoReason {
@@ -55,7 +55,7 @@ func (a *Accessor) Try(given txnproto.Op) *txnproto.Result {
 	return a.Store.Try(*op)
 }
 
-// doAlone runs an operation that belongs to no other statement.
+// doAlone runs an operation outside a query or write, and returns its error instead of raising it.
 func (a *Accessor) doAlone(op txnproto.Op) (err *diag.Error) {
 	defer diag.Catch(&err)
 	a.Do(op)
@@ -76,7 +76,7 @@ func (a *Accessor) deleteKey(k txnproto.Key) {
 	a.Do(txnproto.Op{Kind: txnproto.Delete, Key: k, Strength: txnproto.ForUpdate})
 }
 
-// lockToCommit locks the whole database where a commit does.
+// lockToCommit takes the database lock that a commit needs, if the dialect has one.
 func (a *Accessor) lockToCommit() *diag.Error {
 	if !a.run.Session.Options.CommitsLock || !a.run.Session.wrote || a.Store == nil {
 		return nil
@@ -84,15 +84,15 @@ func (a *Accessor) lockToCommit() *diag.Error {
 	return a.doAlone(txnproto.Op{Kind: txnproto.Begin, Key: a.run.Session.writtenKey, Database: txnproto.DatabaseToCommit})
 }
 
-// scanPath yields the rows that a path leads to, and reports whether it came to the end. wanted is how many rows will do,
-// as far as is known; 0: all. With lock, they are locked as they are read.
+// scanPath yields the rows on an access path, and reports whether it reached the end. wanted is the number of
+// rows that are probably needed, or 0 for all. If lock is set, rows are locked as they are read.
 func (a *Accessor) scanPath(p *plan.Path, f *expr.Frame, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	return a.EachRange(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
 		return a.scanIndex(p.Index, keys, wanted, lock, flags|p.Direction(), yield)
 	})
 }
 
-// EachRange calls read for each interval of a path, until it reports false.
+// EachRange calls read for each key range of a path, until read returns false.
 func (a *Accessor) EachRange(p *plan.Path, f *expr.Frame, wanted int, read func(keys storage.KeyRange, wanted int) bool) bool {
 	if p.IsSingleRow() {
 		keys, ok := p.SingleKey(f)
@@ -115,9 +115,9 @@ func (a *Accessor) EachRange(p *plan.Path, f *expr.Frame, wanted int, read func(
 	return true
 }
 
-// scanIndex yields the rows that entries of an index with those keys lead to.
+// scanIndex yields the rows of the index entries in a key range.
 func (a *Accessor) scanIndex(x *catalog.Index, keys storage.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	if a.db.Ranges[x.RangeID].Index == nil { // they are the rows themselves
+	if a.db.Ranges[x.RangeID].Index == nil { // the primary index stores the rows
 		return a.ReadRange(keys, wanted, lock, flags, yield)
 	}
 	return a.ReadRange(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
@@ -126,7 +126,7 @@ func (a *Accessor) scanIndex(x *catalog.Index, keys storage.KeyRange, wanted int
 	})
 }
 
-// ReadRange yields the rows there are with those keys.
+// ReadRange yields the rows in a key range.
 func (a *Accessor) ReadRange(keys storage.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	if keys.IsPoint() {
 		op := txnproto.Op{Kind: txnproto.Read, Key: keys.First, SQL: flags &^ txnproto.Backward}
@@ -139,10 +139,10 @@ func (a *Accessor) ReadRange(keys storage.KeyRange, wanted int, lock *plan.RowLo
 	return a.Scan(txnproto.Op{Kind: txnproto.Scan, SQL: flags}, keys, wanted, nil, yield)
 }
 
-// MaxBatch is the most rows that one scan operation asks for.
+// MaxBatch is the maximum number of rows that one scan operation requests.
 const MaxBatch = 1 << 16
 
-// Scan yields the rows of an interval in growing batches, each sorted by order unless that is nil.
+// Scan yields the rows of a key range in growing batches. Each batch is sorted by order, unless that is nil.
 func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
 	if wanted == 0 || wanted > storage.MaxExamined {
 		a.run.CheckExamined(a.db.Rows.CountGenerated(keys))
@@ -152,7 +152,7 @@ func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order
 	}
 	for keys.First < keys.End {
 		op.Key, op.End, op.Limit = keys.First, keys.End, uint32(wanted)
-		rows := slices.Clone(a.Do(op).Rows) // the next operation takes them away
+		rows := slices.Clone(a.Do(op).Rows) // the store reuses the slice for its next operation
 		if a.Scanned = int64(len(rows)); len(rows) == 0 {
 			break
 		}
@@ -174,14 +174,14 @@ func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order
 	return true
 }
 
-// scanFromEnd is scan in descending order.
+// scanFromEnd yields the rows of a key range in descending order.
 func (a *Accessor) scanFromEnd(op txnproto.Op, keys storage.KeyRange, wanted int, yield func(*txnproto.Row) bool) bool {
 	for wanted = max(wanted, 1); keys.First < keys.End; wanted = min(4*wanted, MaxBatch) {
 		op.Key, op.End, op.Value = keys.First, keys.End, txnproto.Value(wanted)
 		rows := a.withHidden(slices.Clone(a.Do(op).Rows))
 		keys.End = keys.First
 		for _, row := range rows {
-			if row.Skipped { // of several shards, the last counts
+			if row.Skipped { // marks where the scan stopped; with several shards, the last mark applies
 				keys.End = row.Key + 1
 			}
 		}
@@ -194,14 +194,14 @@ func (a *Accessor) scanFromEnd(op txnproto.Op, keys storage.KeyRange, wanted int
 	return true
 }
 
-// scansBackward reports whether the store shortens a backward scan. A protocol that declares its
-// ranges must know their start beforehand.
+// scansBackward reports whether the store can stop a backward scan early. A protocol that declares its ranges
+// in advance cannot, because it must know where they start.
 func (a *Accessor) scansBackward() bool {
 	p := a.db.Protocol
 	return p != nil && a.run.Simulated && !p.Declares && !p.Sequenced
 }
 
-// HiddenBy returns the snapshot's row that a row from the store hides.
+// HiddenBy returns the snapshot row that the transaction's own insert of the same key hides, if any.
 func (a *Accessor) HiddenBy(row *txnproto.Row) (txnproto.Row, bool) {
 	if row.Own && !a.newest {
 		for _, hidden := range a.run.Session.Txn.Hidden {
@@ -213,7 +213,7 @@ func (a *Accessor) HiddenBy(row *txnproto.Row) (txnproto.Row, bool) {
 	return txnproto.Row{}, false
 }
 
-// withHidden inserts the hidden rows before those that hide them.
+// withHidden inserts each hidden row before the row that hides it.
 func (a *Accessor) withHidden(rows []txnproto.Row) []txnproto.Row {
 	for i := len(rows) - 1; i >= 0 && len(a.run.Session.Txn.Hidden) > 0; i-- {
 		if hidden, ok := a.HiddenBy(&rows[i]); ok {

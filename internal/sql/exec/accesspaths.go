@@ -6,9 +6,9 @@ import (
 	"interleave/internal/sql/plan"
 )
 
-// AccessPath is how a statement has read a table, for itself or for a foreign key.
+// AccessPath says how a statement has read a table, for itself or for a foreign key.
 type AccessPath struct {
-	Statement string `json:"statement"` // an excerpt
+	Statement string `json:"statement"` // the start of the statement
 	Table     string `json:"table"`
 	Method    string `json:"method"` // "index scan" or "sequential scan"
 	Index     string `json:"index,omitempty"`
@@ -22,7 +22,8 @@ func (a AccessPath) Scan() string {
 	return input.Printable(a.Method + " using " + a.Index + " on " + a.Table)
 }
 
-// maxAccessPaths bounds the log, because variables inside quotes make new statements.
+// maxAccessPaths bounds the log, because a variable inside quotes makes a new statement for each of its
+// values.
 const maxAccessPaths = 200
 
 // accessLog holds the distinct paths.

@@ -19,7 +19,7 @@ type Database struct {
 	Journal journal
 	Locks   namedLocks
 
-	defaultDialect Dialect // of new sessions
+	defaultDialect Dialect // the dialect of new sessions
 	SchemaDialect  Dialect
 
 	// These describe the protocol. See connect.
@@ -34,7 +34,7 @@ type Database struct {
 	accesses  accessLog
 	Plans     planLog
 
-	idle []*Executor // for reuse
+	idle []*Executor // executors that can be reused
 }
 
 // NewDatabase returns an empty database whose sessions start in the given dialect.
@@ -63,10 +63,10 @@ func (d *Database) PlanCaveat() string {
 	return d.Server.ScanCaveat()
 }
 
-// journal is SQLite's journal mode as the SQL sets it. It belongs to the database, and is a
-// parameter of the protocol, so it cannot change once transactions have run.
+// journal is SQLite's journal mode, as set by PRAGMA journal_mode. It is a parameter of the protocol, so it
+// cannot change once transactions have run.
 type journal struct {
-	Mode    string // "delete" or "wal"; "": not set
+	Mode    string // "delete" or "wal", or "" if not set
 	Applied bool   // the pragma has run
 }
 
@@ -74,7 +74,7 @@ type journal struct {
 // zero time selects DefaultStart.
 func (d *Database) SetStart(at time.Time) { d.Clock.Start = at }
 
-// SetClock makes now() and its relatives follow the virtual time since the start.
+// SetClock makes now() and the other clock functions follow the virtual time since the start.
 func (d *Database) SetClock(elapsed func() time.Duration) { d.Clock.Elapsed = elapsed }
 
 // KeyName returns the display name of a row, index entry or named lock, such as accounts(17).
@@ -93,7 +93,7 @@ func (d *Database) Audit(state storage.Store, s *Statement, variable func(string
 	return x.Run(state, s, variable)
 }
 
-// constraintExecutor evaluates constraints outside the simulated transactions.
+// constraintExecutor returns an executor for evaluating constraints outside the simulated transactions.
 func (d *Database) constraintExecutor() *Executor {
 	s := d.NewSession(nil)
 	s.RowLimit = storage.MaxAudited

@@ -92,7 +92,8 @@ func Translate(d Dialect, err *diag.Error) *diag.Error {
 	return &own
 }
 
-// PrepareError returns the error of a statement that Prepare rejects under PostgreSQL's rules.
+// PrepareError translates an error of statement preparation, which follows PostgreSQL's rules, to the dialect.
+// It becomes a refusal if the server may accept the statement.
 func PrepareError(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 	if !dialect.ExecutionRules().ConvertsImplicitly {
 		return err
@@ -104,14 +105,14 @@ func PrepareError(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 		return diag.Refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
 	case strings.HasPrefix(err.Text, plan.MissingFrom):
 		return &diag.Error{Code: diag.UndefinedColumn, Text: err.Text, At: err.At}
-	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWordByte(word[0])): // else an unknown command
+	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWordByte(word[0])): // an error at the first word is an unknown command, which the server rejects too
 		if near, ok := strings.CutPrefix(err.Text, "syntax error"); ok {
 			return diag.Refusal(err.At, "under "+d.Name+", the syntax"+near)
 		}
 		return d.RefuseConversion(err)
 	case err.Code == diag.UndefinedColumn && strings.HasPrefix(word, `"`):
 		return diag.Refusal(err.At, "a string in double quotes")
-	case err.Code == diag.UndefinedColumn && o.Has("select") && o.Count(word) > 1: // perhaps an output alias
+	case err.Code == diag.UndefinedColumn && o.Has("select") && o.Count(word) > 1: // the name may be an output alias
 		return d.RefuseConversion(err)
 	}
 	return err

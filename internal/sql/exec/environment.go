@@ -14,7 +14,7 @@ import (
 	"interleave/txnproto"
 )
 
-// environment implements Env and subqueryRunner for a running statement.
+// environment implements expr.Env for a running statement, and runs its subqueries.
 type environment struct {
 	run      *Run
 	access   *Accessor

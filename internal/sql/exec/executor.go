@@ -63,7 +63,8 @@ func ReuseEngine[T any](x *Executor) *T {
 	return e
 }
 
-// runInTransaction runs a statement that reads or writes, or defines.
+// runInTransaction runs a statement other than transaction control. Outside a transaction block, it also ends
+// the statement's own transaction.
 func (s *Session) runInTransaction(x *Executor, st *Statement, a *Answer) {
 	undo := s.open && s.Options.KeepsTransaction && st.Write != nil
 	if undo {
@@ -71,7 +72,7 @@ func (s *Session) runInTransaction(x *Executor, st *Statement, a *Answer) {
 	}
 
 	if s.open && (!s.hasRun || s.onlyLocked) && st.Verb == Works && len(st.Tables) == 0 && st.Tag != LockTableTag && x.Run.engine.HasTransactionSnapshot() {
-		a.Err = x.Access.doAlone(txnproto.Op{Kind: txnproto.Read}) // any query takes it, even one that reads no row
+		a.Err = x.Access.doAlone(txnproto.Op{Kind: txnproto.Read}) // any query takes the snapshot, even one that reads no table
 	}
 	if a.Err == nil {
 		x.execute(st, a)

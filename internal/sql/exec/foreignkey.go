@@ -28,14 +28,14 @@ type KeyEnforcer struct {
 //	PostgreSQL  end of statement, or commit    end of statement
 //	SQLite      end of statement, or commit    each row
 //
-// For InnoDB, see innodbkeys.go.
+// Package innodb enforces them by its own rules.
 
 // KeyEvent is a write that a foreign key must check or propagate.
 type KeyEvent struct {
 	*catalog.ForeignKey
-	Old []value.Value // the parent before the write; nil: a child was written
-	Row []value.Value // the row after the write; nil: it was deleted
-	key txnproto.Key  // of the child
+	Old []value.Value // the parent row before the write, or nil if a child was written
+	Row []value.Value // the row after the write, or nil if it was deleted
+	key txnproto.Key  // the key of the child row
 }
 
 func (e *KeyEvent) Action() catalog.Action {
@@ -49,8 +49,8 @@ func (e *KeyEvent) Action() catalog.Action {
 	}
 }
 
-// checkParents schedules the checks for a written child: of all foreign keys if old is nil, and
-// otherwise of those that changed.
+// checkParents schedules the foreign-key checks for a child row that was written. It checks all foreign keys
+// if old is nil, and otherwise those that changed.
 func (fk *KeyEnforcer) checkParents(t *catalog.Table, key txnproto.Key, old, row []value.Value) {
 	for _, f := range t.ForeignKeys {
 		if !f.HasNull(row) && (old == nil || value.ColumnsDiffer(old, row, f.Columns)) {
@@ -87,7 +87,8 @@ func (fk *KeyEnforcer) schedule(e KeyEvent) {
 	}
 }
 
-// enforcePending ends a statement. Referential actions append further events.
+// enforcePending handles the pending events at the end of a statement. Referential actions append further
+// events.
 func (fk *KeyEnforcer) enforcePending() {
 	var deferred []KeyEvent
 	for i := 0; i < len(fk.pending); i++ {
@@ -113,7 +114,7 @@ func (fk *KeyEnforcer) enforceDeferred(events []KeyEvent) (err *diag.Error) {
 	return nil
 }
 
-// enforce handles one event. With stale, later writes may have superseded it.
+// enforce handles one event. stale means that later writes may have superseded it.
 func (fk *KeyEnforcer) enforce(e KeyEvent, stale bool) {
 	switch {
 	case e.Old == nil:
@@ -142,9 +143,9 @@ func (fk *KeyEnforcer) parentReplaced(e KeyEvent) bool {
 	return fk.access.Do(txnproto.Op{Kind: txnproto.Read, Key: target, Newest: true, SQL: fk.run.engine.SearchFlags(e.Index)}).Row.Exists
 }
 
-// lockParent locks the parent with the given key in f.index, and reports whether it exists.
+// lockParent locks the parent that has the given key in f.Index, and reports whether it exists.
 func (fk *KeyEnforcer) lockParent(f *catalog.ForeignKey, target txnproto.Key) bool {
-	if f.Index != &f.Parent.Key { // the row comes first, as it does for writers
+	if f.Index != &f.Parent.Key { // locks the row before its index entry, as writers do
 		if entry := fk.access.ReadNewest(target); entry.Exists && !fk.access.lockNewest(txnproto.Key(entry.Value), txnproto.ForKeyShare).Exists {
 			return false
 		}
@@ -174,7 +175,7 @@ func (fk *KeyEnforcer) children(e KeyEvent) []txnproto.Row {
 // lockChild locks a child and returns its columns, or nil if it no longer references the parent.
 func (fk *KeyEnforcer) lockChild(e KeyEvent, child *txnproto.Row, s txnproto.Strength) []value.Value {
 	if locked := fk.access.lockNewest(child.Key, s); !locked.Exists || locked.Value != child.Value {
-		// A child counts even if the snapshot cannot see it; writing it then fails.
+		// A child row counts even if it is not in the snapshot. Writing it then fails.
 		if *child = fk.access.ReadNewest(child.Key); !child.Exists {
 			return nil
 		}
@@ -227,7 +228,7 @@ func (fk *KeyEnforcer) propagate(e KeyEvent) {
 	fk.Depth--
 }
 
-// UpdatedChild returns a child with the foreign key that the event's action gives it.
+// UpdatedChild returns a copy of a child row to which the event's referential action has been applied.
 func (fk *KeyEnforcer) UpdatedChild(e KeyEvent, child []value.Value) []value.Value {
 	row := slices.Clone(child)
 	for i, at := range e.Columns {

@@ -36,7 +36,7 @@ func (w *Writer) Insert(m *plan.Write) (rows [][]value.Value, n int) {
 		}
 	}
 	if m.Rows == nil {
-		var all [][]value.Value // what is inserted must not be selected again
+		var all [][]value.Value // buffered, so that the query does not see the inserted rows
 		w.reader.Query(m.Query, nil, 0, func(f *expr.Frame, row []value.Value) bool {
 			if w.run.result.hold(f, row); streams {
 				add(row, func(int) bool { return false })
@@ -119,7 +119,7 @@ func (w *Writer) insertRow(m *plan.Write, f *expr.Frame, row []value.Value) bool
 	panic(diag.AbortError(txnproto.WriteConflict))
 }
 
-// Arbitrates reports whether ON CONFLICT handles duplicates in x.
+// Arbitrates reports whether x is an arbiter index, whose duplicates the conflict clause handles.
 func Arbitrates(c *plan.ConflictClause, x *catalog.Index) bool {
 	return c.Index == x || c.Index == nil && Handles(c)
 }
@@ -172,8 +172,8 @@ func (w *Writer) noteUpsert(m *plan.Write, key txnproto.Key) {
 	w.upserted[key] = true
 }
 
-// insertGenerated adds generated rows to those of the start. It reports false where they must be
-// inserted one by one: some have their keys already, or one does not fit.
+// insertGenerated adds generated rows to the initial rows. It reports false if they must be inserted one by
+// one, because the store is not the initial one or some of their keys are in use.
 func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 	if !w.access.isInitial() {
 		return 0, false
@@ -189,7 +189,7 @@ func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 	if k, ok := start.From(keys.First); ok && k < keys.End {
 		return 0, false
 	}
-	for _, k := range []txnproto.Key{keys.First, keys.End - 1} { // whatever is between them fits too
+	for _, k := range []txnproto.Key{keys.First, keys.End - 1} { // if both ends fit their columns, so do the rows between them
 		row := make([]value.Value, len(g.Table.Columns))
 		g.FillRow(k, row)
 		g.Table.AdvanceAutoIncrement(row)

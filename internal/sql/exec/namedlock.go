@@ -12,10 +12,10 @@ import (
 // therefore finds deadlocks between them and row locks.
 const namedKeys = txnproto.Key(catalog.MaxRanges) << catalog.OffsetBits
 
-// namedLocks is what the sessions of a database share about these locks.
+// namedLocks assigns keys to the table locks and advisory locks of a database.
 type namedLocks struct {
 	keys  map[string]txnproto.Key
-	names []string // by key
+	names []string // the display name of each key, in key order
 	// Weakest holds, for the tables named in any LOCK TABLE, the weakest mode of an ordinary statement
 	// that conflicts with it. Other locks could never block, and are not taken.
 	Weakest map[*catalog.Table]txnproto.NamedLock

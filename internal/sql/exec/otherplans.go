@@ -13,19 +13,22 @@ import (
 	"interleave/txnproto"
 )
 
-// There is no planner here, but these decisions of a server's can change a result:
+// The simulator has no cost-based planner, but these decisions of a server's planner can change a result:
 //
-//   - the order in which a statement locks or updates several rows (lockorder.go);
-//   - whether a locking subquery with LIMIT runs once, or again for each outer row, and which rows
-//     a LIMIT takes that ORDER BY leaves open (limitplans.go);
-//   - whether a serializable transaction scans a table, and so locks all of it (tablescans.go);
-//   - under InnoDB, which of several indexes a locking statement searches (innodbindexes.go).
+//   - the order in which a statement locks or updates several rows (postgres/lockorder.go);
+//   - whether a locking subquery with LIMIT runs once or for each outer row, and which rows a LIMIT
+//     takes if ORDER BY does not determine them (postgres/limitplans.go);
+//   - whether a serializable transaction scans a table, and so locks all of it (postgres/tablescans.go);
+//   - which of several indexes a locking statement searches (innodb/optimizer.go).
 //
-// A simulation records where it has assumed one of them. A single schedule can then be replayed with
-// the other decision, which shows whether it matters. A long run reports those that its statements
-// were exposed to.
+// An engine records each decision that it has assumed, with planLog.Add. A single schedule can then be
+// replayed with the other decision, which shows whether it matters. A long run reports the decisions that
+// affected its statements.
+//
+// To add a decision, add a planKind. Where the engine decides, call Add with the caveat, and take the
+// alternative if Run.Replays reports that kind.
 
-// planKind is one of these decisions.
+// planKind identifies one of these decisions.
 type planKind uint8
 
 const (
@@ -43,9 +46,9 @@ type OtherPlan struct {
 	Caveat string // names the cause, and a rewrite that has one result under all plans
 
 	kind      planKind
-	statement diag.Source  // zero for scannedTables
-	variant   int          // which lock order or index, from 0
-	wide      []WideSearch // of scannedTables
+	statement diag.Source  // the statement that is planned differently; zero for scannedTables
+	variant   int          // the number of the lock order or index, from 0
+	wide      []WideSearch // for scannedTables, the searches that become scans
 	likely    bool         // it matters to a long run
 }
 
@@ -54,18 +57,18 @@ func (p *OtherPlan) ScansTables() bool { return p.kind == scannedTables }
 
 // planLog is the plan that a simulation follows, and the alternatives that it has found.
 type planLog struct {
-	Adverse  bool      // the parameter plan
+	Adverse  bool      // the protocol has the parameter plan=adverse
 	Chosen   OtherPlan // see UsePlan
-	variants int       // of chosen, as far as its simulation has shown
-	shuffles uint64    // so far; each has its own random stream
+	variants int       // the number of variants of Chosen that the simulation has found so far
+	shuffles uint64    // the number of shuffles so far, each of which has its own random stream
 	Wide     []WideSearch
 	others   []OtherPlan
 }
 
-// MaxOtherPlans bounds the log, because variables inside quotes make new statements.
+// MaxOtherPlans bounds the log, because a variable inside quotes makes a new statement for each of its values.
 const MaxOtherPlans = 50
 
-// Replays reports whether UsePlan has changed a decision for the running statement.
+// Replays reports whether UsePlan has changed a decision of the given kind for the running statement.
 func (r *Run) Replays(kind planKind) bool {
 	chosen := &r.DB.Plans.Chosen
 	return chosen.kind == kind && r.Statement != nil && chosen.statement == r.Statement.Source
@@ -90,7 +93,7 @@ func (l *planLog) PickVariant(n int) int {
 	return l.Chosen.variant % n
 }
 
-// Excerpt is the start of a statement, on one line.
+// Excerpt returns the start of a statement, on one line.
 func Excerpt(s *Statement) string {
 	return strings.Replace(sqltext.Excerpt(strings.Join(strings.Fields(s.Text), " ")), "  …", " …", 1)
 }
@@ -151,7 +154,7 @@ type WideSearch struct {
 // maxOrders bounds the lock orders that a replay tries for one statement.
 const maxOrders = 8
 
-// distinctOrders is how many other orders are tried for n rows.
+// distinctOrders returns how many other lock orders are tried for n rows.
 func distinctOrders(n int) int {
 	if n <= 2 {
 		return 1

@@ -10,13 +10,13 @@ import (
 	"interleave/txnproto"
 )
 
-// resultSink is what becomes of the rows of a query.
+// resultSink applies sorting, locking, DISTINCT, OFFSET and LIMIT to the rows of a query.
 type resultSink struct {
 	q               *plan.Query
 	skip, remaining int
-	seen            map[string]bool // with distinct
-	held            RowBuffer       // of seen and lines
-	rows            []sortedRow     // to be sorted
+	seen            map[string]bool // the rows so far, with DISTINCT
+	held            RowBuffer       // the memory of seen and rows
+	rows            []sortedRow     // the rows waiting to be sorted
 	yield           func(*expr.Frame, []value.Value) bool
 }
 
@@ -25,7 +25,7 @@ type sortedRow struct {
 	frame *expr.Frame
 }
 
-// buffer puts a row aside until all are known.
+// buffer saves a row until all rows can be sorted.
 func (o *resultSink) buffer(f *expr.Frame) {
 	l := sortedRow{frame: o.held.HoldFrame(f, len(o.q.Sort))}
 	for _, s := range o.q.Sort {
@@ -34,8 +34,8 @@ func (o *resultSink) buffer(f *expr.Frame) {
 	o.rows = append(o.rows, l)
 }
 
-// flush adds the rows that were kept, and reports whether more are wanted. With reorders, those that
-// LIMIT needs are locked in another of the orders that ORDER BY allows.
+// flush emits the buffered rows, and reports whether more are wanted. With reorders, the rows within the LIMIT
+// are locked in another order that ORDER BY allows.
 func (o *resultSink) flush(r *Reader, reorders bool) bool {
 	lines := o.rows
 	if reorders {
@@ -60,7 +60,7 @@ func (o *resultSink) sort() {
 	})
 }
 
-// add locks a row if that is asked for, and passes it on. It reports false when no more are
+// add locks a row if the query has a locking clause, and emits it. It reports false when no more rows are
 // wanted.
 func (o *resultSink) add(r *Reader, f *expr.Frame) bool {
 	if len(o.q.Locks) > 0 && !r.lockRows(o.q, f) {
@@ -91,13 +91,13 @@ func (o *resultSink) add(r *Reader, f *expr.Frame) bool {
 	return o.remaining != 0
 }
 
-// sortByHeap puts the kept rows in heap order, as far as ORDER BY allows.
+// sortByHeap sorts the buffered rows by ORDER BY, and breaks ties by heap order.
 func (o *resultSink) sortByHeap() {
 	position := func(l sortedRow) txnproto.Value { return HeapPosition(l.frame.Refs[o.q.Steps[0].Relation].Version) }
 	slices.SortStableFunc(o.rows, func(a, b sortedRow) int { return cmp.Compare(position(a), position(b)) })
 	o.sort()
 }
 
-// HeapPosition orders row versions as a heap without free space does: as they were written.
-// Generated rows come first.
+// HeapPosition orders row versions as they lie in a heap without free space, which is the order in which they
+// were written. Generated rows come first.
 func HeapPosition(word txnproto.Value) txnproto.Value { return max(word, 0) }

@@ -28,8 +28,8 @@ func RefTo(row *txnproto.Row, locked bool) expr.RowRef {
 	return expr.RowRef{Key: row.Key, Version: row.Value, Locked: locked, Own: row.Own}
 }
 
-// Query yields the rows of a query's result, and what they were made of. wanted is how many rows
-// will do; 0: all.
+// Query yields each result row of q, with the frame that it was computed from. wanted is the number of rows
+// needed, or 0 for all.
 func (r *Reader) Query(q *plan.Query, outer *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool) {
 	if r.run.Session.readOnly {
 		r.run.checkReadOnly(q)
@@ -53,7 +53,7 @@ func (r *Reader) Query(q *plan.Query, outer *expr.Frame, wanted int, yield func(
 		return
 	}
 	if q.Rescannable && r.run.Replays(RescannedSubquery) {
-		limit = -1 // as many rows as repeated runs could find
+		limit = -1 // without the limit, it finds as many rows as repeated runs could
 	}
 	out := &resultSink{q: q, skip: offset, remaining: limit, yield: yield}
 	reorders := q.UnorderedLocks && r.run.engine.ReordersLocks()
@@ -91,7 +91,7 @@ func (r *Reader) Query(q *plan.Query, outer *expr.Frame, wanted int, yield func(
 	out.flush(r, reorders)
 }
 
-// OffsetAndLimit are offset and limit; -1: there is no limit.
+// OffsetAndLimit evaluates OFFSET and LIMIT. The limit is -1 if there is none.
 func (r *Reader) OffsetAndLimit(q *plan.Query, f *expr.Frame) (offset, limit int) {
 	number := func(e *expr.Expr, what string) int {
 		v := value.Convert(e.Eval(f), value.Int, "bigint")
@@ -113,18 +113,18 @@ func (r *Reader) OffsetAndLimit(q *plan.Query, f *expr.Frame) (offset, limit int
 	return offset, limit
 }
 
-// join calls yield with f filled in for each combination of rows that belong together. It
-// reports false when yield has.
+// join runs a nested-loop join. It loads each matching combination of rows into f and calls yield. It reports
+// false if yield has stopped it.
 func (r *Reader) join(q *plan.Query, f *expr.Frame, wanted int, yield func() bool) bool {
 	times := int64(1)
 	if wanted > 0 && wanted <= storage.MaxExamined {
-		times = 0 // it may stop early
+		times = 0 // the join may stop early, so its size is unknown
 	}
 	return !expr.AllTrue(q.ConstantConditions, f) || r.JoinFrom(q, f, 0, wanted, times, yield)
 }
 
-// JoinFrom is join from one step on. The step is known to be reached that many times in all, or 0
-// if that is unknown; an oversized join thus fails at its first row.
+// JoinFrom runs the join from step depth on. times is the total number of times that this step will run, or 0
+// if that is unknown. It lets an oversized join fail at its first row.
 func (r *Reader) JoinFrom(q *plan.Query, f *expr.Frame, depth, wanted int, times int64, yield func() bool) bool {
 	if depth == len(q.Steps) {
 		if !q.Grouped && !q.Distinct && q.Limit == nil && q.Offset == nil && q.Locks == nil {
@@ -160,8 +160,8 @@ func (r *Reader) JoinFrom(q *plan.Query, f *expr.Frame, depth, wanted int, times
 	return true
 }
 
-// relationRows calls next with each row of a part that may belong to the others. Its argument is the
-// number of these rows, or 1 if that is unknown.
+// relationRows loads each candidate row of a step's relation into f, and calls next with the number of such
+// rows, or 1 if that is unknown.
 func (r *Reader) relationRows(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	p := q.Relations[s.Relation]
 	switch {
@@ -198,7 +198,7 @@ func (r *Reader) relationRows(q *plan.Query, s *plan.Step, f *expr.Frame, wanted
 	}
 }
 
-// queryRows is relationRows for a subquery in FROM.
+// queryRows implements relationRows for a subquery in FROM.
 func (r *Reader) queryRows(q *plan.Query, s *plan.Step, f *expr.Frame, next func(rows int64) bool) bool {
 	more := true
 	r.Query(q.Relations[s.Relation].Query, f.Outer, 0, func(inner *expr.Frame, row []value.Value) bool {
@@ -209,7 +209,7 @@ func (r *Reader) queryRows(q *plan.Query, s *plan.Step, f *expr.Frame, next func
 	return more
 }
 
-// tableRows is relationRows for a table. It chooses the access path, and has the engine scan that.
+// tableRows implements relationRows for a table. It chooses the access path, and has the engine scan that.
 func (r *Reader) tableRows(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	if r.usesArms(s, wanted) {
 		return r.armRows(s, f, next)
@@ -242,8 +242,8 @@ func (r *Reader) pathRows(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Fra
 	})
 }
 
-// lockRows locks the rows of f that are to be locked, and reports whether they still belong to
-// the result: another transaction may have changed them before.
+// lockRows locks the rows of f that the query must lock. Another transaction may have changed them meanwhile,
+// so it reports whether they still satisfy the conditions.
 func (r *Reader) lockRows(q *plan.Query, f *expr.Frame) bool {
 	changed := false
 	for at, p := range q.Relations {
@@ -264,7 +264,7 @@ func (r *Reader) lockRows(q *plan.Query, f *expr.Frame) bool {
 	return !changed || expr.AllTrue(q.Conditions, f)
 }
 
-// groups calls yield for each group of rows, in the order of their first.
+// groups aggregates the rows, and calls yield for each group in order of first appearance.
 func (r *Reader) groups(q *plan.Query, f *expr.Frame, yield func(*expr.Frame)) {
 	type group struct {
 		frame  *expr.Frame
@@ -313,7 +313,8 @@ func (r *Reader) sourceRows(s *plan.RowSource, yield func(*expr.Frame, []value.V
 	r.RunOnce(s.Node, s.Query, 0).distinct(s.Fold).Each(r.run, yield)
 }
 
-// lockInQuery is lockFound for a row of q.
+// lockInQuery locks a row that q has found. If q's lock order depends on the plan, q becomes the current lock
+// site.
 func (r *Reader) lockInQuery(q *plan.Query, lock *plan.RowLock, was *expr.RowRef) (row txnproto.Row) {
 	if !q.UnorderedLocks {
 		return r.run.engine.LockRow(lock, was)
@@ -331,7 +332,7 @@ func (r *Reader) project(q *plan.Query, f *expr.Frame) (row []value.Value) {
 	return row
 }
 
-// planTopN returns q with the path of q.topN, if that can be used at present.
+// planTopN returns a copy of q that uses the path q.TopN if that is currently possible, and otherwise q.
 func (r *Reader) planTopN(q *plan.Query, f *expr.Frame) *plan.Query {
 	top := q.TopN
 	if r.run.engine.ScansSequentially(top.Path.Table) ||
@@ -346,7 +347,7 @@ func (r *Reader) planTopN(q *plan.Query, f *expr.Frame) *plan.Query {
 	return &planned
 }
 
-// usesArms reports whether a step searches its arms instead of scanning the table. A scan that can
+// usesArms reports whether a step uses its index searches for OR instead of a sequential scan. A scan that can
 // stop early is kept.
 func (r *Reader) usesArms(s *plan.Step, wanted int) bool {
 	if s.Arms == nil || r.run.Session.Txn.Hidden != nil || r.run.engine.ScansSequentially(s.Path.Table) {
@@ -356,8 +357,8 @@ func (r *Reader) usesArms(s *plan.Step, wanted int) bool {
 	return wanted == 0 && s.Path.Index.Primary() && !s.Path.Backward
 }
 
-// armRows is relationRows for such a step. Like a bitmap scan, it reads each row once, in key order, and
-// does not lock it.
+// armRows implements relationRows with a step's index searches for OR. Like a bitmap scan, it reads each row
+// once, in key order, and does not lock it.
 func (r *Reader) armRows(s *plan.Step, f *expr.Frame, next func(rows int64) bool) bool {
 	t := s.Path.Table
 	var rows []storage.KeyRange

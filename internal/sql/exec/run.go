@@ -16,14 +16,14 @@ type Run struct {
 	Session   *Session
 	DB        *Database
 	Statement *Statement      // nil outside Session.Run
-	Rules     *Rules          // of the session's dialect
-	semantics *expr.Semantics // of the session's dialect
+	Rules     *Rules          // the execution rules of the session's dialect
+	semantics *expr.Semantics // the semantics of the session's dialect
 	engine    Engine
 	env       expr.Env
 
 	Simulated     bool      // it belongs to a simulated transaction, not to the schema or a check of the final state
-	Writes        bool      // it is or contains a write
-	Examined      int64     // rows so far
+	Writes        bool      // the statement is or contains a write
+	Examined      int64     // the number of rows examined so far
 	result        RowBuffer // memory of the result
 	Site          LockSite  // the part that is locking rows in a plan-dependent order, or nil
 	FirstInsertID int64     // the first value that AUTO_INCREMENT has generated, or 0
@@ -63,7 +63,7 @@ func (r *Run) NoteUnchanged(key txnproto.Key) {
 
 // LockSite is a part of a statement that locks rows in an order that depends on the plan.
 type LockSite interface {
-	// OrderingAdvice says how to determine the order.
+	// OrderingAdvice tells the user how to make the order deterministic.
 	OrderingAdvice() string
 }
 
@@ -85,7 +85,7 @@ func (u *RowBuffer) hold(f *expr.Frame, row []value.Value) {
 	}
 }
 
-// HoldFrame returns a copy of f, and counts it with that many extra values.
+// HoldFrame returns a copy of f, and counts its memory plus that of extra further values.
 func (u *RowBuffer) HoldFrame(f *expr.Frame, extra int) *expr.Frame {
 	bytes := int64(256 + 32*extra)
 	for _, row := range f.Rows {

@@ -51,7 +51,7 @@ type Session struct {
 	draws        *[]drawnValue // shared by all copies of the session
 	drawsUsed    int           // how many of draws this copy has used
 
-	transactionTime, statementTime time.Duration // their start times
+	transactionTime, statementTime time.Duration // the start times of the transaction and the statement
 	clockFrozen                    bool
 }
 
@@ -72,12 +72,12 @@ type txnState struct {
 type savepoint struct {
 	name     string
 	deferred int  // length of Session.deferred when it was set
-	first    bool // no statement came before it
+	first    bool // it precedes the transaction's first query or write
 	settings sessionSettings
 }
 
-// drawnValue is a number that the session has taken from a sequence. A transaction that is run again
-// gets the same.
+// drawnValue is a number that the session has taken from a sequence. A transaction that is retried gets the
+// same number again.
 type drawnValue struct {
 	from expr.Counter
 	n    int64
@@ -85,7 +85,8 @@ type drawnValue struct {
 
 var defaultStream = rng.StreamOf(0, 0)
 
-// NewSession returns a session outside of any transaction. rand is where random() draws from.
+// NewSession returns a session outside any transaction. rand, if not nil, is the stream that random() draws
+// from.
 func (d *Database) NewSession(rand *rng.Stream) Session {
 	s := Session{db: d, Dialect: d.defaultDialect, RowLimit: storage.MaxExamined, draws: new([]drawnValue), rand: defaultStream}
 	if rand != nil {
@@ -94,23 +95,23 @@ func (d *Database) NewSession(rand *rng.Stream) Session {
 	return s
 }
 
-// Seed has random() draw from a stream.
+// Seed sets the stream that random() draws from.
 func (s *Session) Seed(rand rng.Stream) { s.rand = rand }
 
-// Open reports whether the session is in a transaction that begin has begun.
+// Open reports whether the session is in a transaction block.
 func (s *Session) Open() bool { return s.open }
 
 // Autocommit reports whether a statement outside a transaction commits by itself.
 func (s *Session) Autocommit() bool { return !s.autocommitOff }
 
-// OnlyReads reports whether its transaction has declared that.
+// OnlyReads reports whether the open transaction was declared READ ONLY.
 func (s *Session) OnlyReads() bool { return s.open && s.readOnly }
 
-// Failed reports whether an error has ended the transaction, which is not rolled back yet.
+// Failed reports whether an error has aborted the transaction, and the client has not yet rolled it back.
 func (s *Session) Failed() bool { return s.failed }
 
-// Level is the isolation level that the session's transaction has asked for, which begins with a
-// statement; nil: with a pause.
+// Level returns the isolation level that the session requests for its transaction. first is the transaction's
+// first statement, or nil if it begins with a pause.
 func (s *Session) Level(first *Statement) txnproto.Level {
 	l := s.Settings.DefaultLevel
 	if s.open {
@@ -122,24 +123,23 @@ func (s *Session) Level(first *Statement) txnproto.Level {
 		}
 	}
 	if l == txnproto.Serializable && !s.open && !s.autocommitOff && s.Options.SetsNext && first != nil && first.OnlyReads() {
-		return txnproto.RepeatableRead // a query by itself is serializable without locks
+		return txnproto.RepeatableRead // a single autocommit query is serializable without locks
 	}
 	return l
 }
 
-// Names of savepoints in the store, below those of the session's own.
+// The names of the internal savepoints in the store. The user's savepoints follow them.
 const (
 	statementSavepoint = iota
 	RowSavepoint
 	firstUserSavepoint
 )
 
-// Run runs one statement in store, which is the session's transaction: the one that is open or,
-// outside of any, a new one for this statement alone. Statements that only concern the session
-// (Begins, SetsLevel, Sets) do not look at store. variable gives the value of a script's :name.
+// Run runs one statement. store is the session's open transaction or, if it has none, a new transaction for
+// this statement alone. variable gives the value of a script's :name, and may be nil.
 //
-// What the store itself does not survive, such as a deadlock under most protocols, does not come
-// back here: the caller says so with Aborted.
+// If the protocol aborts the store's transaction, as most do on a deadlock, Run does not return. The caller
+// then reports the abort with Aborted.
 func (s *Session) Run(store storage.Store, st *Statement, variable func(string) (value.Value, bool)) Answer {
 	if s.failed && st.Verb != RollsBack && st.Verb != Commits && st.Verb != RollsBackTo {
 		return Answer{Err: Translate(s.Dialect, failedTransaction())}
@@ -223,8 +223,8 @@ func failedTransaction() *diag.Error {
 	return diag.Errorf(diag.FailedTransaction, "current transaction is aborted, commands ignored until end of transaction block")
 }
 
-// Aborted tells the session that its transaction is gone in the middle of a statement, and
-// returns the error that the client sees.
+// Aborted tells the session that the protocol has aborted its transaction during a statement. It returns the
+// error that the client sees.
 func (s *Session) Aborted(r txnproto.AbortReason) *diag.Error {
 	s.restore(s.initialSettings)
 	s.endTransaction()
@@ -250,12 +250,12 @@ func (s *Session) begin(x *Executor, st *Statement, a *Answer) {
 	s.databaseLock = databaseLocks[st.Mode]
 	var first txnproto.Op
 	switch {
-	case x.Access.Store == nil || a.Ends == Commit: // the first statement in the store does it
+	case x.Access.Store == nil || a.Ends == Commit: // the transaction's first operation will take the lock or snapshot
 		return
 	case st.LocksDatabase():
 		first.Kind = txnproto.Begin
 	case st.TakesSnapshot():
-		first.Kind = txnproto.Read // of no row: each read would do
+		first.Kind = txnproto.Read // any read takes the snapshot, so the key does not matter
 	default:
 		return
 	}
@@ -279,7 +279,7 @@ func (s *Session) setLevel(st *Statement, a *Answer) {
 		s.nextLevel = st.Level
 		return
 	case !s.open:
-		return // likewise
+		return // PostgreSQL only warns
 	}
 	if s.hasRun && st.Level != txnproto.DefaultLevel && st.Level != cmp.Or(s.Level(nil), txnproto.ReadCommitted) {
 		a.Err = diag.Errorf(diag.ActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query")
@@ -335,7 +335,7 @@ func (s *Session) commit(x *Executor, a *Answer) {
 	s.endTransaction()
 }
 
-// endTransaction forgets the transaction.
+// endTransaction resets the state of the transaction.
 func (s *Session) endTransaction() {
 	s.deferred = nil
 	s.Txn = txnState{}
@@ -385,11 +385,8 @@ func (s *Session) savepoint(x *Executor, st *Statement, a *Answer) {
 	s.deferred = slices.Clip(s.deferred[:s.savepoints[at].deferred])
 }
 
-// What somebody needs who types statements, and whose transaction may end under his hands.
-
-// Lost tells the session that its transaction is gone for a reason of the protocol's, and returns
-// the error that its next answer is. Whoever has said begin has still to say rollback, where the
-// dialect has it so.
+// Lost is Aborted for an interactive client. If errors abort transactions in the dialect, an open transaction
+// block stays open, in the failed state, until the client rolls it back.
 func (s *Session) Lost(r txnproto.AbortReason) *diag.Error {
 	if !s.open || s.Options.KeepsTransaction {
 		return s.Aborted(r)
@@ -398,7 +395,7 @@ func (s *Session) Lost(r txnproto.AbortReason) *diag.Error {
 	return Translate(s.Dialect, diag.AbortError(r))
 }
 
-// Revivable reports whether a transaction that has failed can go on from a savepoint.
+// Revivable reports whether a failed transaction can continue from a savepoint.
 func (s *Session) Revivable() bool { return len(s.savepoints) > 0 }
 
 // FreezeClock fixes the time that the session reads. A protocol that runs a transaction ahead, to
@@ -414,8 +411,8 @@ func (s *Session) readClock() time.Duration {
 	return s.db.Clock.Elapsed()
 }
 
-// NextValue returns the next number of a sequence. Numbers are not given back, and a transaction that
-// is run again has those that it had.
+// NextValue returns the next number of a sequence. A rollback does not return numbers to the sequence, and a
+// retried transaction gets the same numbers again.
 func (s *Session) NextValue(q expr.Counter) int64 {
 	if s.readOnly {
 		diag.Raise(diag.ReadOnlyTransaction, "cannot execute nextval() in a read-only transaction")

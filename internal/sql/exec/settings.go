@@ -6,14 +6,14 @@ import (
 	"interleave/txnproto"
 )
 
-// sessionSettings is what SET can change.
+// sessionSettings holds the settings that SET can change.
 type sessionSettings struct {
 	DefaultLevel              txnproto.Level
 	Timeouts, sessionTimeouts Timeouts
 	Scans, SessionScans       ScanSettings
 }
 
-// restore undoes SET on a rollback, which only PostgreSQL does.
+// restore undoes SET on a rollback, if the dialect's settings are transactional.
 func (s *Session) restore(to sessionSettings) {
 	if s.Dialect.ExecutionRules().TransactionalSettings {
 		s.Settings = to

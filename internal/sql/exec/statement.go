@@ -12,27 +12,26 @@ import (
 type StatementHeader struct {
 	diag.Source
 	Verb Verb
-	// Level is what begin or set transaction asks for; DefaultLevel: nothing.
+	// Level is the isolation level that BEGIN or SET TRANSACTION requests, or DefaultLevel.
 	Level txnproto.Level
-	// Mode is what MySQL or SQLite say in it and PostgreSQL does not know: immediate in begin
-	// immediate.
+	// Mode is a MySQL or SQLite modifier that PostgreSQL lacks, such as "immediate" in BEGIN IMMEDIATE.
 	Mode string
 }
 
 // Statement is a prepared statement. It can run any number of times, in any session.
 type Statement struct {
 	StatementHeader
-	// Columns are the names of the columns of its result; nil: it has none.
+	// Columns are the names of the result columns, or nil if there is no result.
 	Columns []string
 
-	Tag        string // of the answer, "INSERT 0"
+	Tag        string // the command tag without its row count, such as "INSERT 0"
 	Query      *plan.Query
 	Write      *plan.Write
-	Command    func(x *Executor) // of what concerns the session alone
-	ReadOnly   *bool             // what begin or set transaction says of it
-	Savepoint  string            // of a savepoint
+	Command    func(x *Executor) // runs a statement that has no plan, such as SET
+	ReadOnly   *bool             // the access mode that BEGIN or SET TRANSACTION specifies, or nil
+	Savepoint  string            // the name of a savepoint
 	Row        []value.Value     // the result of a pragma
-	Autocommit *bool             // what SET autocommit says
+	Autocommit *bool             // the value of SET autocommit, or nil
 	Define     func()            // runs DDL
 	NamedLock  string            // LOCK TABLE, or the advisory lock function that it calls
 
@@ -41,38 +40,38 @@ type Statement struct {
 	Assumed    innodbserver.Assumed
 }
 
-// Verb is what a statement does to its transaction.
+// Verb classifies a statement by its effect on the transaction.
 type Verb uint8
 
 // The verbs.
 const (
-	Works       Verb = iota // reads or writes
-	Begins                  // begin, start transaction
-	Commits                 // commit, end
-	RollsBack               // rollback
-	SetsLevel               // set transaction
-	Saves                   // savepoint
-	Releases                // release
-	RollsBackTo             // rollback to
-	Sets                    // set: it concerns the session alone
-	Defines                 // create, alter, drop
+	Works       Verb = iota // a query, a write or LOCK TABLE
+	Begins                  // BEGIN, START TRANSACTION
+	Commits                 // COMMIT, END
+	RollsBack               // ROLLBACK
+	SetsLevel               // SET TRANSACTION
+	Saves                   // SAVEPOINT
+	Releases                // RELEASE
+	RollsBackTo             // ROLLBACK TO
+	Sets                    // SET, and other statements that affect only the session
+	Defines                 // CREATE, ALTER, DROP
 )
 
-// Answer is what a statement has come to.
+// Answer is the result of a statement.
 type Answer struct {
-	// Rows are those of its result, with a value for each of Statement.Columns.
+	// Rows are the result rows, each with a value for each of Statement.Columns.
 	Rows [][]value.Value
-	Tag  string // "UPDATE 1", as psql shows it
+	Tag  string // the command tag, such as "UPDATE 1"
 	Err  *diag.Error
-	// Ends says that the transaction is over with the statement: the caller now commits it, or
-	// rolls it back.
+	// Ends says whether the statement has ended the transaction. If so, the caller must now commit the store's
+	// transaction or roll it back.
 	Ends End
 }
 
-// End is how a transaction is to end.
+// End says whether a statement has ended its transaction, and how.
 type End uint8
 
-// The ends.
+// The values of End.
 const (
 	GoesOn End = iota
 	Commit
@@ -86,20 +85,18 @@ func (s *Statement) OnlyReads() bool {
 
 func (s *Statement) writes() bool { return s.Write != nil || s.Modifying != nil }
 
-// ConcernsSession reports whether a statement does not look at the store.
+// ConcernsSession reports whether a statement with this verb runs without a store.
 func (v Verb) ConcernsSession() bool { return v == Begins || v == SetsLevel || v == Sets }
 
-// databaseLocks are what begin immediate and begin exclusive lock, as SQLite has them.
+// databaseLocks maps the modes of SQLite's BEGIN to the locks that they take.
 var databaseLocks = map[string]txnproto.DatabaseLock{
 	"immediate": txnproto.DatabaseToWrite, "exclusive": txnproto.DatabaseAlone,
 }
 
-// TakesSnapshot reports whether the statement begins a transaction with its snapshot. It wants to be
-// run in a store, too.
+// TakesSnapshot reports whether the statement is START TRANSACTION WITH CONSISTENT SNAPSHOT.
 func (s *Statement) TakesSnapshot() bool { return s.Mode == "snapshot" }
 
-// LocksDatabase reports whether the statement begins a transaction with a lock. It wants to be run
-// in a store, then.
+// LocksDatabase reports whether the statement is BEGIN IMMEDIATE or BEGIN EXCLUSIVE.
 func (s *Statement) LocksDatabase() bool {
 	return databaseLocks[s.Mode] != txnproto.DatabaseAsNeeded
 }
@@ -122,7 +119,7 @@ func ConcurrentDDL(s *Statement) *diag.Error {
 	return diag.Errorf(diag.NotSupported, "concurrent DDL (%s) is not supported: move it to the schema or setup statements", s.Tag)
 }
 
-// commentRefusal refuses a statement that was prepared with a comment that the server ignores.
+// commentRefusal refuses a statement that was prepared with an executable comment that the server ignores.
 func (d *Database) commentRefusal(s *Statement) *diag.Error {
 	if comment := s.Assumed.IgnoredBy(d.Protocol, d.Params); comment != "" {
 		return diag.Refusal(-1, "in a workload, "+comment+",")

@@ -30,7 +30,8 @@ func (r *Reader) Cached(n nodes.Node) *CachedRows {
 	return r.results[n]
 }
 
-// RunOnce evaluates q on the statement's first call. It keeps the wanted number of rows; 0: all.
+// RunOnce evaluates q the first time that the statement needs it, and caches the result. wanted is the number
+// of rows needed, or 0 for all.
 func (r *Reader) RunOnce(n nodes.Node, q *plan.Query, wanted int) *CachedRows {
 	result := r.Cached(n)
 	if !result.Complete {
@@ -70,7 +71,8 @@ func (c *CachedRows) distinct(fold value.Folder) *CachedRows {
 	return c
 }
 
-// cteRows yields the rows of a WITH query. Like PostgreSQL, a query evaluates, and so locks, only those that it needs.
+// cteRows yields the rows of a WITH query. As in PostgreSQL, a read-only statement evaluates, and so locks,
+// only the rows that it needs.
 func (r *Reader) cteRows(e *plan.CTE, yield func(*expr.Frame, []value.Value) bool) {
 	result := r.Cached(e.Node)
 	if !result.started && e.Query != nil && e.Readers == 1 && !r.run.Writes {
@@ -102,7 +104,7 @@ func (r *Reader) EvaluateCTE(e *plan.CTE) *CachedRows {
 	return r.RunOnce(e.Node, e.Query, 0)
 }
 
-// finishWith runs the data-modifying queries that nothing has read, the last first, as PostgreSQL does.
+// finishWith runs the data-modifying WITH queries that nothing has read, in reverse order, as PostgreSQL does.
 func (r *Reader) finishWith(st *Statement) {
 	for _, e := range slices.Backward(st.Modifying) {
 		r.EvaluateCTE(e)

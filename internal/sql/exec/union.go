@@ -10,10 +10,10 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// unionRows yields the rows, and reports false when yield has. wanted is as for running.query. Whether
-// LIMIT saves reads and locks depends on the server:
+// unionRows yields the rows of a union, and reports false if yield has stopped it. wanted is as for Query.
+// Whether LIMIT saves reads and locks depends on the engine's UnionBuffer:
 //
-//	PostgreSQL, SQLite  stop early, but first read all arms of which they remove duplicates
+//	PostgreSQL, SQLite  stop early, but first read all arms from which they remove duplicates
 //	MySQL               stops early
 //	MariaDB             reads all arms
 func (r *Reader) unionRows(u *plan.Union, outer *expr.Frame, wanted int, yield func([]value.Value) bool) bool {
@@ -65,7 +65,8 @@ func convertUnionRow(u *plan.Union, row []value.Value) []value.Value {
 	return converted
 }
 
-// unionKey is the same for rows that are duplicates: nulls are equal, and so are 1 and 1.0.
+// unionKey returns a key that is equal for duplicate rows. Nulls are equal to each other, and so are 1 and
+// 1.0.
 func unionKey(u *plan.Union, row []value.Value) string {
 	key := make([]value.Value, len(row))
 	for i, v := range row {
@@ -92,7 +93,7 @@ func compareUnionRows(u *plan.Union, a, b []value.Value, nullFirst bool) int {
 }
 
 func convertUnionValue(col *plan.UnionColumn, v value.Value) value.Value {
-	if v.Kind() == value.Text || v.Kind() < col.Kind { // a variable may be of a wider kind
+	if v.Kind() == value.Text || v.Kind() < col.Kind { // a script variable may have a wider kind, which is kept
 		v = value.Convert(v, cmp.Or(col.Kind, v.Kind()), col.Kind.String())
 	}
 	return col.Time.Convert(value.PadScale(v, col.Scale))

@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto"
 )
 
-// eachTarget calls do with each target row of an update or a delete, locked as q specifies.
+// eachTarget calls do with each target row of an UPDATE or DELETE, locked as q specifies.
 func (w *Writer) eachTarget(q *plan.Query, do func(*expr.Frame)) {
 	f := w.run.NewFrame(len(q.Relations), nil)
 	if len(q.Steps) == 1 && q.Steps[0].Path.IsSingleRow() { // at most one row
@@ -45,7 +45,7 @@ func (w *Writer) eachTarget(q *plan.Query, do func(*expr.Frame)) {
 	}
 }
 
-// AppendReturning adds what returning says of a row.
+// AppendReturning appends the RETURNING values for a row, if the statement has that clause.
 func AppendReturning(m *plan.Write, f *expr.Frame, row []value.Value, rows *[][]value.Value) {
 	if m.Returning != nil {
 		f.Rows[0] = row
@@ -67,7 +67,7 @@ func (w *Writer) update(m *plan.Write) (rows [][]value.Value, n int) {
 	return rows, n
 }
 
-// updateRow replaces the locked row in f's first part, and returns its new key.
+// updateRow replaces the locked row in f's first relation, and returns its new key.
 func (w *Writer) updateRow(t *catalog.Table, assigned []int, f *expr.Frame, row []value.Value) txnproto.Key {
 	if w.run.engine.SkipsUpdate(t, assigned, f.Rows[0], row) {
 		return f.Refs[0].Key

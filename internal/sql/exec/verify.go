@@ -50,10 +50,10 @@ func (d *Database) CheckConstraints(final txnproto.View) (err *diag.Error) {
 type verifier struct {
 	db    *Database
 	final txnproto.View
-	delta map[txnproto.Key]int // by unique index entry, the change in the number of rows with it
+	delta map[txnproto.Key]int // the change in the number of rows with each key of a unique index
 }
 
-// rowChange is a row before and after the run; nil means absent.
+// rowChange is a row before and after the run. Either is nil if the row did not exist then.
 type rowChange struct{ old, row []value.Value }
 
 func (v *verifier) columns(t *catalog.Table, r txnproto.Row) []value.Value {
@@ -74,7 +74,7 @@ func (v *verifier) changes(t *catalog.Table) iter.Seq2[txnproto.Key, rowChange] 
 	}
 }
 
-// entry returns the key of a row, which may be absent, in a unique index.
+// entry returns the key of a row in a unique index. It reports false if the row is nil or has no such key.
 func (v *verifier) entry(x *catalog.Index, row []value.Value) (txnproto.Key, bool) {
 	if row == nil {
 		return 0, false
@@ -85,7 +85,7 @@ func (v *verifier) entry(x *catalog.Index, row []value.Value) (txnproto.Key, boo
 	return x.Entry(v.db.Catalog, row, 0)
 }
 
-// count is the final number of rows with a key of a unique index.
+// count returns the final number of rows that have a given key of a unique index.
 func (v *verifier) count(k txnproto.Key) int {
 	row := v.db.Rows.Get(k)
 	if v.db.Ranges[k>>catalog.OffsetBits].Index == nil { // a primary key
@@ -121,7 +121,8 @@ func (v *verifier) checkUnique(t *catalog.Table, x *catalog.Index) {
 	}
 }
 
-// checkForeignKey tolerates the initial orphans of a NOT VALID constraint.
+// checkForeignKey checks the changed children and the removed parents. It tolerates the initial orphans of a
+// NOT VALID constraint.
 func (v *verifier) checkForeignKey(f *catalog.ForeignKey) {
 	for key, c := range v.changes(f.Child) {
 		if c.row == nil || f.HasNull(c.row) || c.old != nil && !value.ColumnsDiffer(c.old, c.row, f.Columns) {

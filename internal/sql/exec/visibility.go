@@ -14,14 +14,15 @@ import (
 	"interleave/txnproto"
 )
 
-// enter makes part the running one, and returns the previous.
+// enter makes a WITH query or subquery the current one, and returns the previous one.
 func (r *Reader) enter(node nodes.Node) nodes.Node {
 	previous := r.current
 	r.current = node
 	return previous
 }
 
-// visibilityStore hides the writes of each part of a statement from the others.
+// visibilityStore hides the writes of each part of a statement (the main statement, a WITH query or a
+// subquery) from the other parts, as PostgreSQL does. A plain store shows a transaction all its own writes.
 type visibilityStore struct {
 	storage.StoreWrapper
 	reader  *Reader
@@ -60,7 +61,7 @@ func (s *visibilityStore) Try(op txnproto.Op) *txnproto.Result {
 	panic(diag.Refusal(-1, "locking or writing a row that another part of the same statement has written"))
 }
 
-// write first saves the old row, if another part may still read its table.
+// write runs a write. It first saves the old row, if another part of the statement may still read its table.
 func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
 	r := s.reader
 	pending := func(scan plan.TableScan) bool {
@@ -87,7 +88,7 @@ func (s *visibilityStore) write(op txnproto.Op) *txnproto.Result {
 
 // scan replaces the written rows of a range with their old versions.
 func (s *visibilityStore) scan(op txnproto.Op, hidden []txnproto.Row) *txnproto.Result {
-	op.Limit, op.SQL = 0, op.SQL&^(txnproto.Backward|txnproto.OmitPurged) // which would count inserted rows
+	op.Limit, op.SQL = 0, op.SQL&^(txnproto.Backward|txnproto.OmitPurged) // a limit would count the hidden inserts
 	result := *s.Store.Try(op)
 	result.Rows = slices.Concat(hidden, result.Rows)
 	slices.SortStableFunc(result.Rows, func(a, b txnproto.Row) int { return cmp.Compare(a.Key, b.Key) })

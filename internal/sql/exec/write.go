@@ -23,7 +23,7 @@ type Writer struct {
 	upserted map[txnproto.Key]bool // the rows that ON CONFLICT DO UPDATE has written
 }
 
-// CheckRow looks at what a row must be by itself.
+// CheckRow enforces a row's NOT NULL and CHECK constraints.
 func (w *Writer) CheckRow(t *catalog.Table, row []value.Value) {
 	for i := range t.Columns {
 		if t.Columns[i].NotNull && row[i].IsNull() {
@@ -64,7 +64,7 @@ func (w *Writer) InsertWithEntries(t *catalog.Table, row []value.Value, on *plan
 	return nil, key
 }
 
-// insertEntry inserts a row's entry into an index, or returns the key of the row that has it.
+// insertEntry inserts a row's entry into an index. On a duplicate it returns the key of the existing row.
 func (w *Writer) insertEntry(x *catalog.Index, row []value.Value, key txnproto.Key, arbiter bool) (other txnproto.Key, taken bool) {
 	entry, ok := x.Entry(w.db.Catalog, row, key)
 	if !ok {
@@ -78,8 +78,8 @@ func (w *Writer) insertEntry(x *catalog.Index, row []value.Value, key txnproto.K
 	return txnproto.Key(word), taken
 }
 
-// insertKey inserts a key, or returns its existing value. With arbiter, that value must be visible to
-// the transaction.
+// insertKey inserts a key, or returns its existing value. If the key is in an arbiter index, that value must
+// be visible to the transaction.
 func (w *Writer) insertKey(k txnproto.Key, v txnproto.Value, arbiter bool) (existing txnproto.Value, taken bool) {
 	op := txnproto.Op{Kind: txnproto.Insert, Key: k, Value: v, Strength: txnproto.ForUpdate}
 	if arbiter {
@@ -166,7 +166,8 @@ func (w *Writer) deleteWithEntries(t *catalog.Table, key txnproto.Key, row []val
 	}
 }
 
-// StoreVersion stores a row version. All statements of a schema share one limit.
+// StoreVersion stores a row version and returns its address. All statements of a schema share one memory
+// limit.
 func (w *Writer) StoreVersion(t *catalog.Table, row []value.Value) txnproto.Value {
 	u := &w.stored
 	if w.access.isInitial() {

@@ -2,7 +2,7 @@ package expr
 
 import "interleave/internal/sql/value"
 
-// Aggregate is count, sum, min, max or avg over the rows of a group.
+// Aggregate is a call of count, sum, min, max or avg.
 type Aggregate struct {
 	Name     string
 	Args     []*Expr
@@ -11,18 +11,18 @@ type Aggregate struct {
 	Decimal  bool // avg uses decimal division; see semantics.DecimalDivision
 }
 
-// Accumulator is an aggregate's state over the rows so far.
+// Accumulator is the state of an aggregate for one group.
 type Accumulator struct {
 	n    int64
 	v    value.Value
-	seen map[string]bool // with distinct
+	seen map[string]bool // the values so far, with DISTINCT
 }
 
 func IsAggregate(name string) bool {
 	return name == "count" || name == "sum" || name == "min" || name == "max" || name == "avg"
 }
 
-// Add takes a row into the total.
+// Add adds the current row of f to an accumulator.
 func (a *Aggregate) Add(t *Accumulator, f *Frame) {
 	if len(a.Args) == 0 {
 		t.n++
@@ -53,7 +53,7 @@ func (a *Aggregate) Add(t *Accumulator, f *Frame) {
 	}
 }
 
-// Result is the aggregate's value.
+// Result returns the final value of an accumulator.
 func (a *Aggregate) Result(t *Accumulator) value.Value {
 	switch {
 	case a.Name == "count":
@@ -70,11 +70,6 @@ func (a *Aggregate) Result(t *Accumulator) value.Value {
 		return t.v
 	}
 }
-
-// The optimizer replaces MIN or MAX by one lookup in an index, if the conditions only fix the
-// preceding columns of that index and bound the aggregated one (opt_sum_query in MySQL's
-// sql/opt_sum.cc). The lookup locks the nearest record before it is compared with the conditions, so
-// an empty range locks its neighbour, at every isolation level.
 
 // IsExtreme reports whether a is MIN or MAX of a plain column.
 func (a *Aggregate) IsExtreme() bool {

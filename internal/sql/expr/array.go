@@ -12,7 +12,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Arrays are not values here. An array written in the statement becomes a list of expressions.
+// Arrays are not supported as values. An array in the text of a statement becomes a list of expressions.
 
 // ArrayElements returns the elements of ARRAY[…] or '{…}', cast to the element type if one is given.
 func (c *Compiler) ArrayElements(n nodes.Node) (elements []nodes.Node, ok bool) {

@@ -20,7 +20,7 @@ type Builder struct {
 // AdvisoryCalls records the calls of advisory lock functions that a statement contains.
 type AdvisoryCalls struct {
 	count    int
-	Function string // the last one compiled
+	Function string // the name of the function that was compiled last
 }
 
 // Calls returns the number of calls compiled so far. a may be nil.
@@ -31,7 +31,7 @@ func (a *AdvisoryCalls) Calls() int {
 	return a.count
 }
 
-// derive returns an expression that depends on what args depend on.
+// derive returns an expression that inherits the dependencies, scale and collation of args.
 func (eb *Builder) derive(args []*Expr, name string, eval func(*Frame) value.Value) *Expr {
 	e := &Expr{Eval: eval, Name: name, Infallible: true}
 	for _, a := range args {
@@ -44,7 +44,7 @@ func (eb *Builder) derive(args []*Expr, name string, eval func(*Frame) value.Val
 	return e
 }
 
-// strict returns a function of args that is null if any of them is.
+// strict returns a call of a strict function, which is null if any argument is null.
 func (eb *Builder) strict(name string, kind value.Kind, args []*Expr, apply func(*Frame, []value.Value) value.Value) *Expr {
 	e := eb.derive(args, name, func(f *Frame) value.Value {
 		values := Evaluate(args, f)
@@ -57,7 +57,7 @@ func (eb *Builder) strict(name string, kind value.Kind, args []*Expr, apply func
 	return e
 }
 
-// commonKind is the kind that values of several expressions have together.
+// commonKind returns the kind to which the values of several expressions are converted.
 func commonKind(args []*Expr) value.Kind {
 	k := value.Null
 	for _, a := range args {

@@ -19,7 +19,7 @@ import (
 func (c *Compiler) specialFunction(name string, fn function, list *nodes.List) *Expr {
 	var args []*Expr
 	for i, n := range ast.Items(list) {
-		if unit, ok := n.(*nodes.ColumnRef); ok && i == 0 && name == "timestampdiff" { // a keyword
+		if unit, ok := n.(*nodes.ColumnRef); ok && i == 0 && name == "timestampdiff" { // the unit is a keyword, which parses as a column
 			n = &nodes.A_Const{Val: &nodes.String{Str: strings.ToLower(ast.LastName(unit.Fields))}}
 		}
 		args = append(args, c.Compile(n))
@@ -89,7 +89,7 @@ func jsonValid(eb *Builder, name string, args []*Expr) *Expr {
 	return eb.strict(name, value.Bool, args, func(_ *Frame, v []value.Value) value.Value { return value.NewBool(json.Valid([]byte(v[0].String()))) })
 }
 
-// UnknownRowid stands for the rowid of a table without an INTEGER PRIMARY KEY, which is not modelled.
+// UnknownRowid represents the rowid in a table without an INTEGER PRIMARY KEY, which is not modelled.
 const UnknownRowid = math.MinInt64
 
 func lastInsertID(eb *Builder, name string, _ []*Expr) *Expr {
@@ -113,7 +113,7 @@ func advisoryLock(eb *Builder, name string, args []*Expr) *Expr {
 	if tries {
 		kind = value.Bool
 	}
-	if len(args) == 2 { // a key space of its own
+	if len(args) == 2 { // two 32-bit keys are distinct from any 64-bit key
 		keyType = value.BuiltinTypes["int4"]
 	}
 	for _, a := range args {
@@ -138,7 +138,8 @@ func sessionLock(eb *Builder, name string, _ []*Expr) *Expr {
 	return nil
 }
 
-// hashtext stands in for PostgreSQL's function, which commonly turns a name into an advisory key.
+// hashtext substitutes another hash for PostgreSQL's function, which is commonly used to turn a name into an
+// advisory key.
 func hashtext(eb *Builder, name string, args []*Expr) *Expr {
 	eb.RefuseIf(args[0].Kind != value.Text && args[0].Kind != value.Null, name, "function hashtext on "+args[0].Kind.String())
 	eb.Caveat(diag.AllSystems, "hashtext returns other numbers than PostgreSQL's")

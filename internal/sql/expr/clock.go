@@ -13,7 +13,7 @@ import (
 // DefaultStart is the date and time at which a run starts, in UTC.
 const DefaultStart = "2027-01-01 00:00:00"
 
-// ParseStart reads the date and time at which a run starts.
+// ParseStart parses the date and time at which a run starts.
 func ParseStart(text string) (time.Time, error) {
 	at, ok := value.TimeType{Kind: value.TimestampTZ}.Parse(text)
 	if !ok || at.Year() < 1970 || at.Year() > 9000 {
@@ -26,8 +26,8 @@ var defaultStart, _ = ParseStart(DefaultStart)
 
 // Clock maps virtual time to dates.
 type Clock struct {
-	Start   time.Time            // zero: defaultStart
-	Elapsed func() time.Duration // nil: the clock stands at start
+	Start   time.Time            // the zero time selects DefaultStart
+	Elapsed func() time.Duration // if nil, the clock stays at Start
 }
 
 func (k *Clock) at(elapsed time.Duration) time.Time {
@@ -62,8 +62,8 @@ func (eb *Builder) noteClock() {
 	eb.SchemaCaveat(diag.AllSystems, "the clock starts at "+eb.Clock.at(0).Format(value.TimeLayouts[value.Timestamp])+" UTC (--start-time) and follows virtual time")
 }
 
-// currentTime compiles a reading of the clock with that many fractional digits; -1: the default.
-// PostgreSQL rounds them. MySQL and SQLite truncate, have no time zone, and default to none.
+// currentTime compiles a reading of the clock with the given number of fractional digits, or the default if
+// that is -1. See Semantics.ZonedClock.
 func (eb *Builder) currentTime(name string, kind value.TimeKind, when Moment, digits int) *Expr {
 	eb.noteClock()
 	clock, rounds := eb.Clock, eb.Semantics.ZonedClock
@@ -102,7 +102,7 @@ func (c *Compiler) valueFunction(n *nodes.SQLValueFunction) *Expr {
 	return nil
 }
 
-// clockFunction returns the compiler of now() or a relative. MySQL's take a precision.
+// clockFunction returns the compile function of now() or a similar function. MySQL's accept a precision.
 func clockFunction(kind value.TimeKind, when Moment) func(*Builder, string, []*Expr) *Expr {
 	return func(c *Builder, name string, args []*Expr) *Expr {
 		if len(args) == 0 {

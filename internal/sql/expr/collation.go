@@ -5,11 +5,12 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// collation says whether comparisons of a text ignore case. In MySQL the greater one prevails.
+// collation says whether string comparisons ignore case. In MySQL, the greater of two collations takes
+// precedence.
 type collation uint8
 
 const (
-	noCollation collation = iota // a literal or variable, which takes that of the other operand
+	noCollation collation = iota // a literal or variable, which takes the collation of the other operand
 	caseInsensitive
 	caseSensitive
 )
@@ -25,7 +26,7 @@ func CollationOf(col *Attribute) collation {
 	}
 }
 
-// DeriveCollation gives e the collation of the texts it is computed from. In SQLite only a column has one.
+// DeriveCollation gives e the collation of its string operands, if the dialect derives collations.
 func (eb *Builder) DeriveCollation(e *Expr, from ...*Expr) {
 	for _, a := range from {
 		if a.Kind == value.Text && eb.Semantics.DerivesCollations {
@@ -34,7 +35,7 @@ func (eb *Builder) DeriveCollation(e *Expr, from ...*Expr) {
 	}
 }
 
-// Folder returns how values that are compared with each other are folded.
+// Folder returns the collation under which the given values are compared with each other.
 func (eb *Builder) Folder(values ...*Expr) value.Folder {
 	common := noCollation
 	for _, e := range values {

@@ -30,7 +30,7 @@ type nameResolver interface {
 	GeneratesInitialRows() bool
 }
 
-// Compile makes a tree ready.
+// Compile compiles the syntax tree of an expression.
 func (c *Compiler) Compile(n nodes.Node) *Expr {
 	c.CountExpression()
 	switch n := n.(type) {
@@ -73,7 +73,7 @@ func (c *Compiler) Compile(n nodes.Node) *Expr {
 	return nil
 }
 
-// CompileList makes all trees of a list ready.
+// CompileList compiles a list of expressions.
 func (c *Compiler) CompileList(l *nodes.List) []*Expr {
 	all := make([]*Expr, l.Len())
 	for i := range all {
@@ -119,7 +119,7 @@ func (c *Compiler) Constant(n *nodes.A_Const) *Expr {
 	}
 }
 
-// Variable is one of the script's.
+// Variable compiles a reference to a script variable.
 func (c *Compiler) Variable(name string) *Expr {
 	return &Expr{Name: "?column?", Foldable: true, Eval: func(f *Frame) value.Value {
 		v, ok := f.Env.Variable(name)

@@ -5,8 +5,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// UsesDecimalDivision reports whether / is MySQL's. A setup statement with generate_series cannot have
-// been written for MySQL, and keeps PostgreSQL's integer division.
+// UsesDecimalDivision reports whether / follows Semantics.DecimalDivision. A schema statement with
+// generate_series cannot have been written for MySQL, so it keeps PostgreSQL's integer division.
 func (c *Compiler) UsesDecimalDivision() bool {
 	return c.Build.Semantics.DecimalDivision && !c.Names.GeneratesInitialRows()
 }
@@ -18,7 +18,7 @@ func (eb *Builder) decimalDivision(op string, a, b *Expr) *Expr {
 		case x.IsNull() || y.IsNull():
 			return value.Value{}
 		case !value.IsNumber(x.Kind()) || !value.IsNumber(y.Kind()):
-			return value.Arithmetic('/', x, y) // for its error
+			return value.Arithmetic('/', x, y) // raises the type error
 		case value.Compare(y, value.NewInt(0)) == 0:
 			return f.divisionByZero()
 		case op == "%":
@@ -46,7 +46,7 @@ func (eb *Builder) decimalDivision(op string, a, b *Expr) *Expr {
 	return e
 }
 
-// divisionByZero returns null, or raises the error that strict mode gives a write.
+// divisionByZero returns null, or raises an error in a write under strict mode.
 func (f *Frame) divisionByZero() value.Value {
 	if f.hasEnv() && f.Env.StrictMode() {
 		diag.Raise(value.MySQLDivisionByZero, "Division by 0")
@@ -62,7 +62,7 @@ func (e *Expr) DisplayScale() int {
 	return max(e.Scale, 0)
 }
 
-// padded returns e with all decimal places of its type.
+// padded returns e padded to the scale of its type.
 func (e *Expr) padded() *Expr {
 	eval, places, wide := e.Eval, e.DisplayScale(), *e
 	wide.unpadded, wide.Eval = false, func(f *Frame) value.Value {
@@ -79,8 +79,8 @@ func (e *Expr) asOperand() *Expr {
 	return e
 }
 
-// withPlacesOf gives e the most decimal places of its branches. MySQL shows the value of IF or CASE
-// as it is, unless that is an operand.
+// withPlacesOf gives e the greatest scale of its branches. MySQL does not pad the value of IF or CASE unless
+// it is an operand.
 func (e *Expr) withPlacesOf(branches []*Expr) *Expr {
 	e.Scale = 0
 	for _, b := range branches {

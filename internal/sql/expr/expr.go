@@ -2,35 +2,35 @@ package expr
 
 import "interleave/internal/sql/value"
 
-// Expr is a part of a statement that has a value, ready to be evaluated.
+// Expr is a compiled expression.
 type Expr struct {
 	Eval       func(*Frame) value.Value
-	Kind       value.Kind // Null: as it turns out
-	Name       string     // of the column that it makes in a result
-	Literal    bool       // a text in quotes, which takes the type of what it is compared with
-	Relations  uint64     // of the from clause that it depends on, as a set
-	Correlated bool       // it depends on the query around this one
-	Infallible bool       // its value follows from the rows, and it never fails where they have no nulls
-	// Of a whole number from generate_series, or a fixed distance from it: the distance.
+	Kind       value.Kind // Null if the kind is known only at run time
+	Name       string     // its default name as a result column
+	Literal    bool       // it is a string literal, which takes the type of the other operand
+	Relations  uint64     // the bit set of the relations in FROM that it depends on
+	Correlated bool       // it depends on an outer query
+	Infallible bool       // its value depends only on the rows, and it cannot fail unless they have nulls
+	// FromSeries means that it is the value of generate_series plus the constant SeriesOffset.
 	FromSeries   bool
 	SeriesOffset int64
 
-	Origin   *Attribute // that it reads; of a cast or the clock, only the type is set
-	Is32Bit  bool       // an integer of at most 32 bits
-	Widened  bool       // an integer here, but numeric or double precision in PostgreSQL
+	Origin   *Attribute // the column that it reads; for a cast or the clock, only the type is set
+	Is32Bit  bool       // it is an integer of at most 32 bits
+	Widened  bool       // it is an integer here, but numeric or double precision in PostgreSQL
 	Integral bool       // it has no fractional part, whatever its kind
 	floored  bool       // it is the argument of floor
 
 	IsNullLiteral  bool // the constant NULL
 	HasGuardDigits bool // it may have the guard digits of MySQL's division
-	Foldable       bool // a fraction or script variable as written, which MySQL's optimizer compares with a column's type
+	Foldable       bool // it is a fractional literal or a script variable, which MySQL's optimizer folds with a column's type
 	unpadded       bool // it may show fewer decimal places than its type has
-	Scale          int  // see decimals
+	Scale          int  // see DisplayScale
 
 	Subquery  any  // the plan of a scalar subquery, which only the planner interprets
 	Semijoin  bool // it is IN with a subquery
 	Collation collation
-	wholeDays bool // an interval in days or a larger unit
+	wholeDays bool // it is an interval in days or a larger unit
 }
 
 // IsConstant reports whether e can be evaluated without a frame.
@@ -50,7 +50,7 @@ func LiteralValue(v value.Value) *Expr {
 	return &Expr{Eval: func(*Frame) value.Value { return v }, Kind: v.Kind(), Name: "?column?", Infallible: !v.IsNull(), Scale: value.DisplayScale(v)}
 }
 
-// fractionLiteral is fixed for a literal with a decimal point or an exponent.
+// fractionLiteral returns a literal that has a decimal point or an exponent.
 func fractionLiteral(v value.Value) *Expr {
 	e := LiteralValue(v)
 	e.Foldable = true

@@ -10,18 +10,18 @@ import (
 	"interleave/txnproto"
 )
 
-// Frame is what expressions are evaluated in: a row of each part of the from clause.
+// Frame is the context in which expressions are evaluated. It holds the current row of each relation in FROM.
 type Frame struct {
 	Env        Env             // nil for constants and generated rows
-	Rows       [][]value.Value // by part; nil: not known yet, or the empty side of an outer join
-	Refs       []RowRef        // likewise, for parts that are tables
-	Aggregates []value.Value   // of aggregates, by their number
+	Rows       [][]value.Value // by relation; nil if not yet read, or on the null side of an outer join
+	Refs       []RowRef        // the stored version of each row, for relations that are tables
+	Aggregates []value.Value   // the results of the query's aggregates
 	Outer      *Frame
 
 	MinRows int64 // a lower bound on the rows of the result
 }
 
-// RowRef is a row as the database has it.
+// RowRef identifies the stored version of a row.
 type RowRef struct {
 	Key     txnproto.Key
 	Version txnproto.Value
@@ -33,7 +33,7 @@ func NewFrame(r Env, relations int, outer *Frame) *Frame {
 	if relations > 2 {
 		return &Frame{Env: r, Rows: make([][]value.Value, relations), Refs: make([]RowRef, relations), Outer: outer}
 	}
-	f := &struct { // mostly there is one part, and one piece of memory does
+	f := &struct { // most queries have one or two relations, which then take a single allocation
 		Frame
 		rows  [2][]value.Value
 		found [2]RowRef
@@ -42,7 +42,7 @@ func NewFrame(r Env, relations int, outer *Frame) *Frame {
 	return &f.Frame
 }
 
-// Clone returns a copy that the next rows do not change.
+// Clone returns a copy of f that is not affected by reading further rows.
 func (f *Frame) Clone() *Frame {
 	k := NewFrame(f.Env, len(f.Rows), f.Outer)
 	copy(k.Rows, f.Rows)
@@ -109,12 +109,12 @@ func (f *Frame) server() ServerRules {
 	return f.Env.Server()
 }
 
-// chargeString counts a value that an expression has made, and returns it.
+// chargeString enforces the memory limits on a computed value, and returns it.
 func (f *Frame) chargeString(v value.Value) value.Value {
 	if len(v.Text()) > storage.MaxValue {
 		diag.Raise(diag.LimitExceeded, "a string is longer than the limit of %d MiB", storage.MaxValue>>20)
 	}
-	const short = 1024 // such texts count only in the rows that keep them
+	const short = 1024 // shorter strings are counted only in the rows that contain them
 	if len(v.Text()) > short && f.hasEnv() {
 		f.Env.CountText(len(v.Text()))
 	}

@@ -20,7 +20,7 @@ import (
 
 // function describes a built-in function. Use scalar or special to make one.
 type function struct {
-	systems          diag.Systems // that have it
+	systems          diag.Systems // the systems that have the function
 	minArgs, maxArgs int          // number of arguments
 
 	// A scalar function has apply, and any other has compile.
@@ -38,7 +38,7 @@ func scalar(minArgs, maxArgs int, result value.Kind, total bool, apply func(*Fra
 }
 
 // special describes a function that only some systems have, or that checks its own arguments: compile
-// builds its expression from theirs, usually with builder.strict.
+// builds its expression from theirs, usually with Builder.strict.
 func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, string, []*Expr) *Expr) function {
 	return function{systems: on, minArgs: minArgs, maxArgs: maxArgs, compile: compile}
 }
@@ -48,7 +48,7 @@ var functions map[string]function
 
 func init() {
 	if webcore.Enabled {
-		return // the table would link the whole engine
+		return // the table would link the whole engine into the web UI's core build
 	}
 	const many = 1000
 	text := func(v value.Value) string { return value.Convert(v, value.Text, "text").Text() }
@@ -150,7 +150,7 @@ func init() {
 	}
 }
 
-// roundWith makes a number whole.
+// roundWith returns a SQL function that rounds to an integer as f does.
 func roundWith(f func(float64) float64) func(*Frame, []value.Value) value.Value {
 	return func(_ *Frame, a []value.Value) value.Value {
 		switch v := a[0]; v.Kind() {
@@ -185,7 +185,7 @@ func round(f *Frame, a []value.Value) value.Value {
 	return value.NewFloat(math.RoundToEven(a[0].Float()))
 }
 
-// sleep is pg_sleep: a pause of the transaction, which keeps its locks.
+// sleep implements pg_sleep. The transaction keeps its locks during the pause.
 func sleep(f *Frame, a []value.Value) value.Value {
 	f.Env.Sleep(time.Duration(a[0].Float() * float64(time.Second)))
 	return value.NewText("")
@@ -237,7 +237,7 @@ func (c *Compiler) function(n *nodes.FuncCall) *Expr {
 		args[0].floored = true
 	}
 	e.Widened = e.Kind == value.Int && (name == "floor" || name == "ceil" || name == "round" || name == "div")
-	if eval := e.Eval; e.Integral && e.HasGuardDigits && e.Kind == value.Numeric { // an integer in MySQL
+	if eval := e.Eval; e.Integral && e.HasGuardDigits && e.Kind == value.Numeric { // the result is an integer in MySQL
 		e.Kind, e.HasGuardDigits, e.Eval = value.Int, false, func(f *Frame) value.Value { return value.Convert(eval(f), value.Int, "bigint") }
 	}
 	return e

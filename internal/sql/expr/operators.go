@@ -14,7 +14,7 @@ import (
 
 var SupportedOperators = strings.Fields(`+ - * / % || = <> != < <= > >= ~~ ~~* !~~ !~~*`)
 
-// CoerceLiterals gives literals the kind of what they stand beside.
+// CoerceLiterals converts the string literals among args to the common type of the other expressions.
 func CoerceLiterals(args ...*Expr) []*Expr {
 	k, widest := commonKind(args), WidestTime(args...)
 	out := make([]*Expr, len(args))
@@ -29,8 +29,8 @@ func CoerceLiterals(args ...*Expr) []*Expr {
 
 var quotedVariable = regexp.MustCompile(`:[A-Za-z_]`)
 
-// LiteralAs converts a string literal. If it contains a script's variable, as in ':id', the statement
-// is prepared again with the value, so an error must wait until it runs.
+// LiteralAs converts a string literal to kind k. If it contains a script variable, as in ':id', the statement
+// is prepared again with the variable's value, so an error is deferred to run time.
 func (e *Expr) LiteralAs(k value.Kind) *Expr {
 	text := e.Eval(nil)
 	if quotedVariable.MatchString(text.Text()) {
@@ -64,7 +64,7 @@ func (c *Compiler) operator(n *nodes.A_Expr) *Expr {
 	op := ops[len(ops)-1]
 	switch n.Kind {
 	case nodes.AEXPR_OP:
-		if like := strings.Trim(op, "!*") == "~~"; like && n.Lexpr != nil { // as pg_dump writes LIKE
+		if like := strings.Trim(op, "!*") == "~~"; like && n.Lexpr != nil { // pg_dump writes LIKE as this operator
 			return c.like(n, op)
 		}
 		return c.plainOperator(op, n)
@@ -170,7 +170,7 @@ func (c *Compiler) arithmetic(op string, a, b *Expr) *Expr {
 	a, b = c.Build.AsNumber(a).asOperand(), c.Build.AsNumber(b).asOperand()
 	c.checkArithmetic(op, a, b)
 	both := CoerceLiterals(a, b)
-	if op == "/" && c.UsesDecimalDivision() { // which reads a string as a float
+	if op == "/" && c.UsesDecimalDivision() { // MySQL converts a string operand to a float
 		both = CoerceLiterals(a, b, LiteralValue(value.NewFloat(0)))[:2]
 	}
 	a, b = both[0], both[1]
@@ -222,8 +222,8 @@ func (c *Compiler) arithmetic(op string, a, b *Expr) *Expr {
 	return e
 }
 
-// unsignedResult makes e, which is a op b, fail as in MySQL if an unsigned operand gives a negative
-// integer.
+// unsignedResult adds MySQL's range check to e, which is a op b: if an operand is unsigned, a negative result
+// is an error.
 func (eb *Builder) unsignedResult(e *Expr, op string, a, b *Expr) *Expr {
 	unsigned := func(x *Expr) bool {
 		return x.Kind == value.Int && x.Origin != nil && x.Origin.Type.Domain != nil && x.Origin.Type.Domain.Unsigned

@@ -22,7 +22,7 @@ func (c *Compiler) in(op string, n *nodes.A_Expr) *Expr {
 		c.Unsupported("any", "ANY with operator "+op)
 	}
 	all := CoerceLiterals(append([]*Expr{x}, c.CompileList(items)...)...)
-	if len(all) == 2 { // the same as =
+	if len(all) == 2 { // IN with one item is equivalent to =
 		all[0], all[1] = all[0].AsComparand(), all[1].AsComparand()
 	}
 	c.Build.checkComparison("in", all...)
@@ -57,7 +57,7 @@ func (c *Compiler) like(n *nodes.A_Expr, op string) *Expr {
 	fold, escapes := c.Build.Folder(a, b), !c.Build.Semantics.LikeLacksEscapes
 	if n.Kind == nodes.AEXPR_ILIKE || strings.HasSuffix(op, "*") {
 		fold = strings.ToLower
-	} else if c.Build.Semantics.LikeIgnoresCase { // whatever the collation
+	} else if c.Build.Semantics.LikeIgnoresCase { // regardless of the collation
 		fold = value.FoldASCII
 	}
 	e := c.Build.derive([]*Expr{a, b}, "?column?", func(f *Frame) value.Value {
@@ -75,7 +75,7 @@ func (c *Compiler) like(n *nodes.A_Expr, op string) *Expr {
 	return e
 }
 
-// likeMatches reports whether s is like the pattern.
+// likeMatches reports whether s matches a LIKE pattern.
 func likeMatches(s, pattern string) bool {
 	text, p := []rune(s), []rune(pattern)
 	i, j, star, mark := 0, 0, -1, 0
@@ -101,7 +101,7 @@ func likeMatches(s, pattern string) bool {
 	return j == len(p)
 }
 
-// Condition makes a tree ready that is true or false.
+// Condition compiles a boolean expression.
 func (c *Compiler) Condition(n nodes.Node) *Expr { return c.Build.asCondition(c.Compile(n)) }
 
 // asCondition converts e to a boolean. In MySQL and SQLite, any number other than zero is true.

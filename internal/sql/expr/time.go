@@ -33,7 +33,7 @@ func (e *Expr) AsTimeOf(other *Expr) *Expr {
 	converted.Kind, converted.Literal = value.Text, false
 	converted.Infallible = e.Infallible && e.Relations == 0
 	converted.InheritType(other)
-	var from, to value.Value // a scan converts the same value for every row
+	var from, to value.Value // caches the last conversion, because a scan converts the same value for every row
 	converted.Eval = func(f *Frame) value.Value {
 		v := e.Eval(f)
 		if v != from {
@@ -126,7 +126,7 @@ func (eb *Builder) timeDifference(a, b *Expr) *Expr {
 }
 
 func (eb *Builder) intervalOperator(op string, a, b *Expr) *Expr {
-	like := LiteralValue(value.NewFloat(0)) // what a literal becomes
+	like := LiteralValue(value.NewFloat(0)) // the type to which a string literal is converted
 	if op == "+" || op == "-" {
 		like = LiteralValue(value.NewInterval(0, 0, 0))
 	}
@@ -175,7 +175,7 @@ func extract(eb *Builder, name string, args []*Expr) *Expr {
 	return eb.strict(name, result, args[1:], func(_ *Frame, v []value.Value) value.Value {
 		var n value.Value
 		switch {
-		case kind == value.NotTime: // here a year has 365.25 days
+		case kind == value.NotTime: // the epoch of an interval, in which a year has 365.25 days
 			n = value.NewNumeric(value.IntervalMicros(v[0])+int64(value.MonthsOf(v[0])/12)*(value.MicrosPerDay*21/4), 6)
 		case of != nil:
 			n = value.NewInt(int64(of(value.ToTime(v[0], kind))))

@@ -11,7 +11,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// The date and time functions of MySQL and SQLite.
+// This file has the date and time functions of MySQL and SQLite.
 
 // inferTime gives a string the type that MySQL infers from its form.
 func (eb *Builder) inferTime(word string, e *Expr) *Expr {
@@ -79,7 +79,7 @@ func unixTimestamp(eb *Builder, name string, args []*Expr) *Expr {
 	})
 }
 
-// sqliteFormats are the strftime formats that SQLite's other functions stand for.
+// sqliteFormats holds the strftime format that each of SQLite's other time functions abbreviates.
 var sqliteFormats = map[string]string{"datetime": "%Y-%m-%d %H:%M:%S", "date": "%Y-%m-%d", "time": "%H:%M:%S", "unixepoch": "%s"}
 
 // sqliteTime compiles strftime(format, time, modifier…) and its shorthands.
@@ -117,8 +117,8 @@ func sqliteTime(eb *Builder, name string, args []*Expr) *Expr {
 
 var sqliteShift = regexp.MustCompile(`^([+-]?\d+(?:\.\d+)?) +(second|minute|hour|day|month|year)s?$`)
 
-// applyModifier applies one of SQLite's modifiers. Unlike the other systems, it carries a day that
-// the resulting month lacks into the next one.
+// applyModifier applies one of SQLite's date modifiers. Unlike in the other systems, a day beyond the end of
+// the resulting month overflows into the next month.
 func applyModifier(at time.Time, modifier string) time.Time {
 	switch modifier {
 	case "utc", "localtime":
@@ -140,7 +140,7 @@ var strftimeLayouts = map[byte]string{
 }
 
 func strftime(format string, at time.Time) string {
-	value.FromTime(at, value.Date) // checks the range
+	value.FromTime(at, value.Date) // refuses a year that is out of range
 	var b strings.Builder
 	for i := 0; i < len(format); i++ {
 		if format[i] != '%' {

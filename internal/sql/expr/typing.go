@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Values have fewer kinds than SQL has types. This file finds the places where that matters.
+// Values have fewer kinds than SQL has types. This file detects where that could change a result.
 
 // TextType returns the type of a value that is represented as text but is not a string, or "".
 func (e *Expr) TextType() string {
@@ -24,7 +24,7 @@ func (e *Expr) TextType() string {
 	return ""
 }
 
-// InheritType gives e the TextType of a value that it passes on.
+// InheritType gives e the TextType of an operand whose value it returns.
 func (e *Expr) InheritType(from *Expr) {
 	if from.TextType() != "" {
 		e.Origin = &Attribute{Type: from.Origin.Type}
@@ -35,7 +35,7 @@ var uuidForm = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
 // NeedsConversion reports whether a server may change e's text when it converts it to typ.
 func (e *Expr) NeedsConversion(typ string) bool {
-	if value.TimeKinds[typ] != value.NotTime { // converted here too
+	if value.TimeKinds[typ] != value.NotTime { // the simulator converts dates and times too
 		return false
 	}
 	if e.Literal {
@@ -49,13 +49,13 @@ func (e *Expr) NeedsConversion(typ string) bool {
 }
 
 func (eb *Builder) NoteKeptAsText(typ string) {
-	if typ == value.EnumType || typ == value.BlobType { // these are exact
+	if typ == value.EnumType || typ == value.BlobType { // these types are simulated exactly
 		return
 	}
 	eb.SchemaCaveat(diag.Postgres|diag.InnoDB, typ+" values are stored and compared as written, without validation or conversion")
 }
 
-// checkComparison examines values that are compared with each other.
+// checkComparison reports the deviations in comparing the given values with each other.
 func (eb *Builder) checkComparison(op string, values ...*Expr) {
 	eb.CheckOpaque(op, values...)
 	at := slices.IndexFunc(values, func(e *Expr) bool { return e.Origin != nil })
@@ -93,7 +93,7 @@ func (c *Compiler) checkArithmetic(op string, a, b *Expr) {
 	c.RefuseIf(a.Literal && b.Literal, op, "operator "+op+" on two strings")
 }
 
-// castValue is take for an explicit cast, which truncates a string that is too long.
+// castValue implements an explicit cast. Unlike Type.Coerce, it truncates a string that is too long.
 func castValue(t *value.Type, f *Frame, v value.Value) value.Value {
 	if t.Kind == value.Text && t.Size > 0 && !v.IsNull() {
 		text := []rune(value.Convert(v, value.Text, t.Name).Text())
@@ -105,7 +105,7 @@ func castValue(t *value.Type, f *Frame, v value.Value) value.Value {
 	return t.Coerce(v)
 }
 
-// checkConversion examines a value that is cast to, or stored in, the type of col.
+// checkConversion reports the deviations in casting or assigning e to the type of col.
 func (eb *Builder) checkConversion(col *Attribute, e *Expr) {
 	if typ := (&Expr{Kind: col.Type.Kind, Origin: col}).TextType(); typ != "" && e.NeedsConversion(typ) {
 		eb.NoteKeptAsText(typ)
@@ -115,7 +115,7 @@ func (eb *Builder) checkConversion(col *Attribute, e *Expr) {
 	}
 }
 
-// CheckAssignment examines a value for a column; nil is its default.
+// CheckAssignment reports the deviations in assigning e to a column. A nil e selects the default.
 func (eb *Builder) CheckAssignment(col *Attribute, e *Expr) {
 	if e == nil {
 		return
@@ -184,7 +184,8 @@ func (eb *Builder) CheckValues(rows [][]*Expr) {
 	}
 }
 
-// checkInteger examines the integer result v of x op y. See expression for the flags.
+// checkInteger checks the integer result v of x op y against the dialect's integer types. narrow and widened
+// are the operands' Expr.Is32Bit and Expr.Widened.
 func (f *Frame) checkInteger(op byte, x, y, v int64, narrow, widened bool) {
 	if narrow && (v > math.MaxInt32 || v < math.MinInt32) && f.semantics().SizedIntegers {
 		diag.Raise(diag.OutOfRange, "integer out of range")

@@ -10,7 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// checkTokens refuses the tokens that MySQL would read differently from the grammar that was used.
+// checkTokens refuses the tokens that MySQL would interpret differently from the grammar that parsed the
+// statement.
 func (c *statementParser) checkTokens() {
 	syntax, native := sqltext.PostgreSQL, c.db.rules.Syntax == sqltext.MySQL && c.db.env.Parsed != nil
 	if native {
@@ -41,7 +42,8 @@ func (c *statementParser) checkTokens() {
 
 const ansiQuotesCaveat = "double quotes enclose identifiers, as with sql_mode ANSI_QUOTES"
 
-// borrowedSyntax is accepted in every dialect, so that one script can compare protocols.
+// borrowedSyntax lists syntax that some systems lack. Every dialect accepts it, so that one script can compare
+// protocols.
 var borrowedSyntax = []struct {
 	missing diag.Systems
 	phrases []string

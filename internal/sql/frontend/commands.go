@@ -52,7 +52,7 @@ func (c *commandCompiler) transaction(s *exec.Statement, n *nodes.TransactionStm
 	}
 }
 
-// modes reads the modes of begin and set transaction.
+// modes compiles the transaction modes of BEGIN and SET TRANSACTION.
 func (c *commandCompiler) modes(s *exec.Statement, l *nodes.List) {
 	if l == nil {
 		return
@@ -75,14 +75,15 @@ func (c *commandCompiler) modes(s *exec.Statement, l *nodes.List) {
 	}
 }
 
-// weakestConflict maps a mode of LOCK TABLE to the weakest tableLock that conflicts with it.
+// weakestConflict maps a mode of LOCK TABLE to the weakest table lock of a query or write that conflicts with
+// it.
 var weakestConflict = map[txnproto.NamedLock]txnproto.NamedLock{
 	txnproto.Share: txnproto.RowExclusive, txnproto.ShareRowExclusive: txnproto.RowExclusive,
 	txnproto.Exclusive: txnproto.RowShare, txnproto.AccessExclusive: txnproto.AccessShare,
 }
 
 func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
-	mode, locks := txnproto.NamedLock(n.Mode), &c.db.Locks // the grammar numbers the modes alike
+	mode, locks := txnproto.NamedLock(n.Mode), &c.db.Locks // the grammar uses the same numbers for the modes
 	var tables []*catalog.Table
 	for _, item := range n.Relations.Items {
 		c.check.CheckRelation(item.(*nodes.RangeVar))
@@ -114,7 +115,7 @@ func (c *commandCompiler) lockTables(s *exec.Statement, n *nodes.LockStmt) {
 	}
 }
 
-// vacuum accepts VACUUM and ANALYZE, which have nothing to do here.
+// vacuum compiles VACUUM and ANALYZE, which have no effect in the simulator.
 func (c *commandCompiler) vacuum(s *exec.Statement, n *nodes.VacuumStmt) {
 	c.Caveat(diag.AllSystems, "VACUUM and ANALYZE are ignored: they take no locks and change no plans")
 	if sqltext.OutlineOf(c.Text).Has("full") {

@@ -35,7 +35,7 @@ func (c *setupCompiler) copyIn(x *exec.Executor, n *nodes.CopyStmt, data string,
 		c.Fail(diag.SyntaxError, "stdin", "text after COPY: want its rows to start on the next line")
 	}
 	at += len(rest) + 1
-	for line := range strings.Lines(data[:strings.LastIndexByte(data, '\n')+1]) { // without the \.
+	for line := range strings.Lines(data[:strings.LastIndexByte(data, '\n')+1]) { // excludes the end marker \.
 		if err := copyRow(x, m, strings.TrimRight(line, "\r\n")); err != nil {
 			err.At = at
 			panic(err)

@@ -18,8 +18,8 @@ import (
 // executor sees.
 type Database struct {
 	*exec.Database
-	dialect Dialect // of the schema
-	rules   *Rules  // of that dialect
+	dialect Dialect // the dialect of the schema
+	rules   *Rules  // the rules of that dialect
 	env     plan.Environment
 	log     diag.Log
 
@@ -71,7 +71,7 @@ func (d *Database) FinishSchema(dialect Dialect) (err *diag.Error) {
 func (d *Database) NewDDL() *ddl.Compiler { return d.newCompiler(&exec.Statement{}).ddl }
 
 // SelectParams returns the protocol's parameters with those that the SQL so far selects: SQLite's journal
-// mode, and the server that InnoDB belongs to. server is as for SetProtocol.
+// mode, and whether InnoDB's server is MySQL or MariaDB. server is as for SetProtocol.
 func (d *Database) SelectParams(p *txnproto.Protocol, params txnproto.Params, server Dialect) txnproto.Params {
 	if d.Journal.Mode != "" && exec.RulesOf(server).JournalModes {
 		return params.With("journal_mode", d.Journal.Mode)
@@ -79,11 +79,11 @@ func (d *Database) SelectParams(p *txnproto.Protocol, params txnproto.Params, se
 	return d.serverEvidence.Select(p, params)
 }
 
-// ReadDumpHeader tells Params of the comments at the start of a file that is not passed to Exec whole.
+// ReadDumpHeader records which server the comments at the start of a file name, for SelectParams.
 func (d *Database) ReadDumpHeader(text string) { d.serverEvidence.AddHeader(text) }
 
-// DescribeServer names the server that the protocol of SetProtocol models, if it has several, and how to
-// select another. It returns "" otherwise.
+// DescribeServer names the server that the protocol models, and says how to select another. It returns "" if
+// the protocol has no choice of servers.
 func (d *Database) DescribeServer() string {
 	if d.Protocol == nil {
 		return ""
@@ -101,14 +101,14 @@ func (d *Database) Ask(s *exec.Session, store storage.Store, text diag.Source, v
 	return st, s.Run(store, st, variable)
 }
 
-// Table is the rows of a table.
+// Table is the contents of a table.
 type Table struct {
 	Name    string
 	Columns []string
 	Rows    [][]value.Value
 }
 
-// ReadTables reads all tables in store, in the order in which they were made.
+// ReadTables reads all tables from a store, in order of creation.
 func (d *Database) ReadTables(store storage.Store) []Table {
 	s := d.NewSession(nil)
 	s.RowLimit, s.Unlimited = math.MaxInt64, true

@@ -41,8 +41,8 @@ type Rules struct {
 	IsolationIsSessionVariable bool
 }
 
-// Beginning is another way to begin a transaction.
+// Beginning is a way to begin a transaction.
 type Beginning struct {
 	Name, Words string
-	Level       txnproto.Level // that it asks for; DefaultLevel: none
+	Level       txnproto.Level // the isolation level that it requests, or DefaultLevel
 }

@@ -43,7 +43,7 @@ func (c *setupCompiler) isIrrelevant(n nodes.Node) bool {
 	case *nodes.GrantStmt, *nodes.GrantRoleStmt, *nodes.AlterDefaultPrivilegesStmt,
 		*nodes.AlterOwnerStmt, *nodes.CreateRoleStmt, *nodes.CreatedbStmt, *nodes.CreateExtensionStmt:
 		return true
-	case *nodes.ConstraintsSetStmt: // Django's, after adding a column
+	case *nodes.ConstraintsSetStmt: // Django emits this after adding a column
 		return !n.Deferred
 	case *nodes.CreateSchemaStmt:
 		return n.SchemaElts.Len() == 0
@@ -70,8 +70,8 @@ func (c *setupCompiler) isIrrelevant(n nodes.Node) bool {
 	return name == "search_path" || irrelevantSetting(name, ast.ConstText(call.Args.Items[1]))
 }
 
-// declareUnused reports whether a statement is about a view, type or operator that is not modelled,
-// and so is refused where it is used.
+// declareUnused records the definition of a view, type or operator that is not modelled, so that it can be
+// refused where it is used. It reports false for any other statement.
 func (c *setupCompiler) declareUnused(n nodes.Node) bool {
 	d := &c.db.Declared
 	isView := func(r *nodes.RangeVar) bool { return d.Views[r.Relname] && c.db.Table(r.Relname) == nil }
@@ -106,8 +106,8 @@ func (c *setupCompiler) declareUnused(n nodes.Node) bool {
 	return true
 }
 
-// checkOperator refuses an overload of a supported operator, unless no value can have its operand
-// types. A value of a domain's base type can, and a literal can take any type.
+// checkOperator refuses an overload of a supported operator, unless its operands have skipped types, which no
+// value can have. A domain is not such a type, because a value of its base type can match it.
 func (c *setupCompiler) checkOperator(n *nodes.DefineStmt) {
 	name := ast.LastName(n.Defnames)
 	for _, operand := range []string{"leftarg", "rightarg"} {

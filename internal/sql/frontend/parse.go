@@ -22,8 +22,8 @@ type statementParser struct {
 // A statement is parsed with the grammar of the database's dialect and, if that fails, with
 // PostgreSQL's, so that one script can compare protocols. All grammars produce the same trees.
 
-// parse returns the statement's tree and sets its Mode. Clauses without a place in the tree are left
-// in declarations.parsed.
+// parse returns the statement's syntax tree and sets its Mode. Clauses that the tree cannot express are left
+// in plan.Environment.Parsed.
 func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 	c.db.env.Parsed = nil
 	c.Text = sqltext.Plain(c.Text)
@@ -41,7 +41,7 @@ func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 			return c.adopt(st, p)
 		case err.Feature != "":
 			return c.parseWithRefusals(st, syntax)
-		case syntax == sqltext.Detect(c.Text): // it has tokens that PostgreSQL would misread
+		case syntax == sqltext.Detect(c.Text): // the text has tokens that PostgreSQL's grammar would misread
 			panic(ast.SyntaxErrorAt(c.Text, err.At))
 		}
 		furthest = err.At
@@ -117,8 +117,7 @@ var otherGrammars = []struct {
 	system, protocol string
 }{{sqltext.MySQL, "MySQL", "innodb"}, {sqltext.SQLite, "SQLite", "sqlite"}}
 
-// otherSyntax names the dialect whose grammar accepts a statement that this one's rejects, or
-// returns "".
+// otherSyntax returns a refusal that names the other dialects whose grammars accept a statement, or "".
 func (d *Database) otherSyntax(text string) string {
 	var systems, protocols []string
 	for _, other := range otherGrammars {
@@ -132,8 +131,9 @@ func (d *Database) otherSyntax(text string) string {
 	return "under " + d.dialect.Identity().Name + ", " + strings.Join(systems, " or ") + sqltext.OtherSyntax + strings.Join(protocols, " or ") + ")"
 }
 
-// Whether /*!80000 … */ is executed depends on the server. A session prepares its statements when that
-// is known. A schema and a workload's scripts come first, since they can select the server.
+// Whether an executable comment such as /*!80000 … */ runs depends on the server. A session prepares its
+// statements once the server is known. A schema and a workload's scripts are prepared before that, because
+// they can select the server.
 
 // blankComments removes from s the executable comments that the server ignores. It reports whether
 // they were the whole statement, which then does nothing.

@@ -14,7 +14,7 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// Prepare makes one statement ready, against the tables there are. The error names the place.
+// Prepare compiles one statement against the current schema. An error includes its position in the text.
 func (d *Database) Prepare(t diag.Source) (s *exec.Statement, err *diag.Error) {
 	defer d.reclassify(t, &err)
 	defer diag.Catch(&err)
@@ -61,7 +61,7 @@ func (d *Database) newCompiler(s *exec.Statement) *statementCompiler {
 
 func (c *statementCompiler) statement(s *exec.Statement, n nodes.Node) {
 	c.check.CheckClauses(n)
-	if _, creates := n.(*nodes.CreateStmt); !creates || !c.db.Declared.Loading { // later statements need the table
+	if _, creates := n.(*nodes.CreateStmt); !creates || !c.db.Declared.Loading { // a schema's table is created despite refusals, because later statements need it
 		c.Log.StopIfRefused()
 	}
 	if !c.utilityStatement(s, n) {

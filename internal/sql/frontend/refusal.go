@@ -14,7 +14,7 @@ import (
 	"interleave/txnproto"
 )
 
-// otherCommands start statements of which the parser knows only some forms, or none.
+// otherCommands are the first words of statements of which the parser knows only some forms, or none.
 var otherCommands = strings.Fields(`alter analyze attach call check checksum create deallocate declare delimiter desc
 	describe detach do drop execute explain flush get grant handler help kill load lock merge optimize pragma prepare reindex
 	rename repair reset revoke set show signal truncate unlock use vacuum with xa`)
@@ -26,7 +26,7 @@ var systemColumns = strings.Fields(`ctid xmin xmax cmin cmax tableoid oid rowid 
 // reclassify replaces an error of Prepare with a refusal where a server may accept the statement.
 func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 	e := *err
-	if e == nil || d.log.Incomplete && e.Code == diag.UndefinedColumn { // perhaps a refused one
+	if e == nil || d.log.Incomplete && e.Code == diag.UndefinedColumn { // the column's definition may have been refused
 		return
 	}
 	t.Text = sqltext.Plain(t.Text)
@@ -48,7 +48,7 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 			feature = "reading column " + word + " in VALUES, or from the SELECT in ON DUPLICATE KEY UPDATE,"
 		}
 	case diag.UndefinedFunction:
-		if strings.Contains(e.Text, "text") && strings.Contains(e.Text, "interval") { // such a column holds text here
+		if strings.Contains(e.Text, "text") && strings.Contains(e.Text, "interval") { // an interval column is represented as text
 			feature = "an operator on an interval column"
 		}
 	case diag.AmbiguousColumn:
@@ -99,7 +99,7 @@ func (d *Database) refuseUnparsed(t diag.Source, o sqltext.Outline, failed int) 
 		return diag.Refusal(at, "psql meta-command "+sqltext.Excerpt(t.Text[at:]))
 	case o.Has("?"):
 		return diag.Refusal(failed, "the parameter placeholder ?")
-	case verb == "create" && o.Has("^ create table"): // never part of a run, and the error is more precise
+	case verb == "create" && o.Has("^ create table"): // CREATE TABLE is never part of a run, and its syntax error is more precise
 		return nil
 	case slices.Contains(otherCommands, verb):
 		return diag.Refusal(failed, `the statement "`+sqltext.Excerpt(t.Text)+`"`)
@@ -145,7 +145,8 @@ func (d *Database) SessionError(t diag.Source, s *exec.Statement, err *diag.Erro
 	}
 }
 
-// NoteRefused is called for a refused statement of the schema.
+// NoteRefused records that a statement of the schema was refused, so that the errors that follow from it are
+// not reported.
 func (d *Database) NoteRefused(t diag.Source) {
 	d.log.Incomplete = true
 	if words := strings.Fields(strings.ToLower(sqltext.Excerpt(t.Text))); len(words) > 2 && words[0] == "create" && (words[1] == "domain" || words[1] == "type") {

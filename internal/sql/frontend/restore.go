@@ -14,17 +14,17 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// This file handles the statements with which mysqldump, mariadb-dump and SQLite's .dump surround
-// their tables. dump.go does so for pg_dump.
+// This file handles the statements that mysqldump, mariadb-dump and SQLite's .dump write around their tables.
+// dump.go handles those of pg_dump.
 
-// utf8Names are the client character sets that agree with how files are decoded.
+// utf8Names are the client character sets that are compatible with how input files are decoded.
 var utf8Names = map[string]bool{"utf8": true, "utf8mb3": true, "utf8mb4": true, "latin1": true, "ascii": true}
 
 // restoreSettings affect only the speed, logging or durability of the restoring session.
 var restoreSettings = strings.Fields(`autocommit unique_checks sql_notes note_verbosity sql_log_bin gtid_purged collation_connection
 	character_set_results writable_schema synchronous cache_size user_version application_id legacy_alter_table`)
 
-// restoreCommand reports whether n is such a statement, and makes s carry it out.
+// restoreCommand compiles such a statement into s. It reports false for any other statement.
 func (c *setupCompiler) restoreCommand(s *exec.Statement, n nodes.Node) bool {
 	if c.db.env.Parsed == nil {
 		return false
@@ -67,8 +67,8 @@ func (c *setupCompiler) administer(n *sqlgrammar.Administrative) {
 	}
 }
 
-// restoreSetting reports whether it accepts a setting. One that copies a variable is taken to
-// restore the default, which the dump has saved there.
+// restoreSetting compiles a dump's setting into s, and reports whether it is accepted. A setting that copies a
+// variable is assumed to restore the default, which the dump has saved in that variable.
 func (c *setupCompiler) restoreSetting(s *exec.Statement, v sqlgrammar.Setting) bool {
 	switch {
 	case strings.HasPrefix(v.Name, "@"), slices.Contains(restoreSettings, v.Name) && (!v.Global || v.Name == "gtid_purged"):
@@ -84,7 +84,7 @@ func (c *setupCompiler) restoreSetting(s *exec.Statement, v sqlgrammar.Setting) 
 	case v.Name != "foreign_key_checks" && v.Name != "foreign_keys":
 		return false
 	case v.Value == "0" || v.Value == "off" || v.Value == "false" || v.Value == "no":
-		s.Verb, s.Tag = exec.Defines, "ALTER TABLE" // the definitions that follow depend on it
+		s.Verb, s.Tag = exec.Defines, "ALTER TABLE" // it counts as DDL, because the definitions that follow depend on it
 		s.Command = func(x *exec.Executor) { x.Run.DB.SuspendForeignKeys() }
 	case !c.db.dialect.SchemaRules().BindsForeignKeysLate:
 		s.Command = func(x *exec.Executor) {

@@ -89,8 +89,8 @@ func (c *commandCompiler) levelNamed(setting, text string) txnproto.Level {
 	return l
 }
 
-// noteSetupSetting warns of a setting that was probably meant for the clients. It passes over the
-// preamble of pg_dump.
+// noteSetupSetting adds a caveat for a setting in the schema that was probably meant for the clients. It
+// ignores the preamble of pg_dump.
 func (c *setupCompiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 	switch strings.ToLower(n.Name) {
 	case "client_min_messages", "application_name", "search_path", "journal_mode":
@@ -101,7 +101,7 @@ func (c *setupCompiler) noteSetupSetting(n *nodes.VariableSetStmt) {
 	}
 }
 
-// journalMode compiles PRAGMA journal_mode. The rollback journal's variants lock alike.
+// journalMode compiles PRAGMA journal_mode. All variants of the rollback journal take the same locks.
 func (c *commandCompiler) journalMode(s *exec.Statement, text string) {
 	mode := strings.ToLower(text)
 	s.Columns, s.Row = []string{"journal_mode"}, []value.Value{value.NewText(mode)}
@@ -123,8 +123,8 @@ func (c *commandCompiler) journalMode(s *exec.Statement, text string) {
 	}
 }
 
-// setPlanner compiles PostgreSQL's settings for scan methods. Bitmap and index-only scans are not
-// modelled, so theirs have no effect.
+// setPlanner compiles PostgreSQL's settings for scan methods. Bitmap and index-only scans are not modelled, so
+// their settings have no effect.
 func (c *commandCompiler) setPlanner(s *exec.Statement, n *nodes.VariableSetStmt, name, text string) {
 	c.RefuseOn(diag.InnoDB|diag.SQLite, name, "SET "+name)
 	var to exec.Toggle

@@ -75,7 +75,7 @@ func (d *Database) prepareSetup(t diag.Source) (s *exec.Statement, err *diag.Err
 		c.setup.checkMetaCommand()
 		return skipped, nil
 	}
-	if c.WordAt(0) == "comment" && sqltext.OutlineOf(t.Text).Has("^ comment on") { // the parser lacks some of its forms
+	if c.WordAt(0) == "comment" && sqltext.OutlineOf(t.Text).Has("^ comment on") { // the parser lacks some forms of COMMENT ON
 		return skipped, nil
 	}
 	if d.blankComments(s) || c.ddl.DeclareRoutine() {

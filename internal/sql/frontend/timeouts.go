@@ -14,7 +14,7 @@ import (
 	"interleave/internal/sql/exec"
 )
 
-// noLockTimeout turns off the lock_timeout that a parameter of the protocol postgres has set.
+// noLockTimeout is long enough to disable a lock_timeout that a protocol parameter has set.
 const noLockTimeout = 1000 * time.Hour
 
 func (c *commandCompiler) setLockTimeout(s *exec.Statement, n *nodes.VariableSetStmt, name string) {

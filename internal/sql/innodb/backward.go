@@ -47,7 +47,7 @@ func (c *cursor) scanBackward(keys storage.KeyRange) bool {
 	if op.Index = describeAccess(c.Index, indexop.Lookup, 0); op.Wait == txnproto.WaitSkip {
 		op.Limit, op.Newest = 1, true
 	} else {
-		op.SQL = txnproto.Backward // without a count: lastRecord finds the start
+		op.SQL = txnproto.Backward // no row count is needed, because lastRecord finds the start
 	}
 	for ; keys.First < keys.End; keys.End = op.Key {
 		op.Key, op.End = c.lastRecord(keys), keys.End
@@ -61,14 +61,14 @@ func (c *cursor) scanBackward(keys storage.KeyRange) bool {
 	return true
 }
 
-// lockGap locks the gap before the first record from k on.
+// lockGap locks the gap before the first record at or after k.
 func (c *cursor) lockGap(k txnproto.Key) {
 	c.engine.Access.Do(txnproto.Op{Kind: txnproto.Scan, Key: k, End: k + 1, Strength: c.lock.Strength, Newest: true, Index: describeAccess(c.Index, indexop.Gap, 0)})
 }
 
-// lockPrevious reads the last of the records before a range, which is how a backward scan finds its end.
-// The server keeps that lock at every isolation level, unless MySQL has tested the range on the
-// index entry. A SELECT that finds no entry for an equality locks only the gap before the record.
+// lockPrevious reads and locks the last record before a range, which is how a backward scan finds its end. The
+// server keeps that lock at every isolation level, unless MySQL has tested the range on the index entry. A
+// SELECT that finds no entry for an equality locks only the gap before the record.
 func (c *cursor) lockPrevious(before storage.KeyRange) {
 	missed := c.selects && !c.extreme && !c.HasRange() && c.visited == 0
 	pushedDown := c.engine.server.mysql && c.selects && c.HasRange() && !c.extreme && !c.Index.Primary() && !isCovering(c.Index, c.used)
@@ -97,7 +97,7 @@ func (c *cursor) lockPrevious(before storage.KeyRange) {
 // lastRecord returns the key of the last record in a range, committed or not, or else the range's
 // first key. Stores scan only forwards, so it probes growing suffixes and then bisects.
 func (c *cursor) lastRecord(keys storage.KeyRange) txnproto.Key {
-	const probe = 8 // rows
+	const probe = 8 // rows per probe
 	last, found := keys.First, false
 	step := txnproto.Key(probe)
 	if c.Index.LastSeen >= keys.First && c.Index.LastSeen < keys.End {

@@ -13,14 +13,15 @@ import (
 	"interleave/txnproto"
 )
 
-// The first rows of a clustered range are locked one at a time. The rest come in growing batches,
-// because an operation costs more than a row of a scan. With LIMIT, a batch can lock too much.
+// The first rows of a range in the clustered index are locked one at a time. The rest are locked in growing
+// batches, because an operation costs more than a further row of a scan. With LIMIT, a batch can lock too many
+// rows, so batching starts later.
 const (
 	singleSteps        = 16
 	singleStepsOfLimit = 1000
 )
 
-// lockFor returns the lock that reading a part takes, or nil for a consistent read.
+// lockFor returns the lock that reading a relation takes, or nil for a consistent read.
 func (en *engine) lockFor(q *plan.Query, at int) *plan.RowLock {
 	level := en.level()
 	switch {
@@ -42,22 +43,22 @@ type cursor struct {
 	step    *plan.Step
 	frame   *expr.Frame
 	next    func(rows int64) bool
-	wanted  int          // rows that will do; 0: all
-	used    uint64       // see part.used
-	visited int          // records
-	skipTo  txnproto.Key // the keys before it are not read
+	wanted  int          // the number of rows needed, or 0 for all
+	used    uint64       // the bit set of the columns that the query reads
+	visited int          // the number of records visited so far
+	skipTo  txnproto.Key // the scan skips the keys before this one
 
-	gaps           bool // otherwise rows that fail the condition are unlocked
-	semiConsistent bool // a semi-consistent read: it waits only for rows whose committed version matches
+	gaps           bool // it locks gaps; otherwise it unlocks the rows that fail the conditions
+	semiConsistent bool // it waits only for rows whose committed version matches
 	covering       bool // the index has all columns used, and the rows are not locked
 	onlyTable      bool // the query has no other table
-	selects        bool // it is not the search of an UPDATE or DELETE
+	selects        bool // it belongs to a SELECT or a join, not to a single-table UPDATE or DELETE
 	semijoins      bool // IN with a subquery is a join, so a row that fails it stays locked
 	extreme        bool // it looks up MIN or MAX, and so reads the neighbour of an empty range
-	keepsLocks     bool // it unlocks nothing
+	keepsLocks     bool // it does not unlock the rows that fail the conditions
 }
 
-// lockingScan is relationRows for a table that is read with a lock.
+// lockingScan implements ScanTable for a locking read.
 func (en *engine) lockingScan(q *plan.Query, s *plan.Step, f *expr.Frame, lock *plan.RowLock, wanted int, next func(rows int64) bool) bool {
 	c := &cursor{
 		engine: en, Path: en.optimizer.withIntegerKeys(s.Path, f), lock: lock, step: s, frame: f, next: next, wanted: wanted, used: q.Relations[s.Relation].UsedColumns,
@@ -73,7 +74,7 @@ func (en *engine) lockingScan(q *plan.Query, s *plan.Step, f *expr.Frame, lock *
 	return c.read(q.Backward)
 }
 
-// read visits the rows of the path, and reports whether it came to the end.
+// read visits the rows of the path, and reports whether it reached the end.
 func (c *cursor) read(backward bool) bool {
 	c.gaps, c.covering = c.engine.locksGaps(), c.lock.Strength <= txnproto.ForShare && isCovering(c.Index, c.used)
 	c.engine.Run.NoteAccess(c.Path)
@@ -112,10 +113,10 @@ func renameNoWait() {
 
 const lockNoWait diag.Code = "3572"
 
-// isCovering reports whether a secondary index has a set of columns.
+// isCovering reports whether x is a secondary index that contains a bit set of columns.
 func isCovering(x *catalog.Index, columns uint64) bool { return !x.Primary() && hasColumns(x, columns) }
 
-// hasColumns reports whether a set of columns is among those of x and the primary key.
+// hasColumns reports whether x and the primary key together contain a bit set of columns.
 func hasColumns(x *catalog.Index, columns uint64) bool {
 	for _, at := range slices.Concat(x.Columns, x.Table.Key.Columns) {
 		if at < catalog.MaxUsedColumn {
@@ -132,7 +133,7 @@ func (c *cursor) lockRecord(x *catalog.Index, k txnproto.Key) txnproto.Row {
 	return c.engine.Access.Do(op).Row
 }
 
-// unlock releases a record that fails the condition, below repeatable read.
+// unlock releases the lock on a record that fails the conditions. That happens only below repeatable read.
 func (c *cursor) unlock(x *catalog.Index, k txnproto.Key) {
 	if !c.gaps && !c.keepsLocks {
 		c.engine.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Strength: c.lock.Strength, Newest: true, Index: describeAccess(x, indexop.Unlock, 0)})
@@ -158,7 +159,7 @@ func (c *cursor) scan(keys storage.KeyRange) bool {
 	}
 	if c.semiConsistent {
 		op.Index.Flags |= indexop.SemiConsistent | indexop.Instant
-		if c.engine.server.checksSnapshot { // it tests the uncommitted version
+		if c.engine.server.checksSnapshot { // the server then tests the uncommitted version
 			op.SQL |= txnproto.Dirty
 		}
 	}
@@ -265,7 +266,7 @@ func (c *cursor) lockRowOf(entry *txnproto.Row) {
 	c.engine.Access.Do(op)
 }
 
-// unlockEntry releases a secondary index's entry and its row, if that is not 0.
+// unlockEntry releases an entry of a secondary index, and its row unless that key is 0. Only MySQL does so.
 func (c *cursor) unlockEntry(entry, row txnproto.Key) {
 	if !c.engine.server.mysql {
 		return
@@ -276,7 +277,8 @@ func (c *cursor) unlockEntry(entry, row txnproto.Key) {
 	}
 }
 
-// visit passes on the row of a record if it satisfies the condition, and reports whether to go on.
+// visit emits the row of a record if it satisfies the conditions, and reports whether the scan should
+// continue.
 func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 	c.visited++
 	row := *record
@@ -287,7 +289,7 @@ func (c *cursor) visit(record *txnproto.Row, locked bool) bool {
 		row = c.lockRecord(&c.Table.Key, txnproto.Key(record.Value))
 	case !locked:
 		if !c.gaps && !c.matches(&row) {
-			if c.lock.Wait == txnproto.WaitSkip { // otherwise its lock was instant
+			if c.lock.Wait == txnproto.WaitSkip { // otherwise the lock was released as soon as it was granted
 				c.unlock(c.Index, row.Key)
 			}
 			return true
@@ -329,8 +331,8 @@ func (c *cursor) matches(row *txnproto.Row) bool {
 	return expr.AllTrue(c.step.On, c.frame) && (c.step.Outer || !slices.ContainsFunc(c.step.Filters, fails))
 }
 
-// checkSelectivity flags a search that has read so much of a large table through a secondary index
-// that the optimizer may scan the table. The share is MariaDB's, the lower of those in prefersScan.
+// checkSelectivity adds a caveat if a search has read so much of a large table through a secondary index that
+// the optimizer may scan the table instead. It uses MariaDB's threshold, the lower of the two in prefersScan.
 func (c *cursor) checkSelectivity() {
 	if !c.onlyTable || c.Index.Primary() || c.IsUniqueLookup() || c.covering || c.wanted > 0 || c.engine.DB.HasAtMost(c.Table, smallTable) {
 		return

@@ -16,7 +16,7 @@ func (en *engine) merges(d *plan.DerivedTable) bool {
 	return d.Query.Mergeable() && !readsTarget && !(en.target != nil && en.server.mysql) && (d.CTE == nil || d.CTE.Readers == 1)
 }
 
-// ScanDerived is relationRows for a derived table.
+// ScanDerived merges a derived table into its query or materializes it, as the server does.
 func (en *engine) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	d, more := q.Relations[s.Relation].Derived, true
 	yield := func(inner *expr.Frame, row []value.Value) bool {
@@ -38,7 +38,7 @@ func (en *engine) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, wanted
 	merged := pushDown(q, s, f, func(b *plan.Bound) bool {
 		return !slices.ContainsFunc(b.Values, func(e *expr.Expr) bool { return e.Relations&^known != 0 })
 	})
-	if len(merged.Steps) == 1 && len(s.Filters) > 0 && !s.Outer && !en.locksGaps() { // rows that fail them are unlocked
+	if len(merged.Steps) == 1 && len(s.Filters) > 0 && !s.Outer && !en.locksGaps() { // so that rows that fail the outer conditions are unlocked
 		merged = withFilter(merged, func(inner *expr.Frame) bool {
 			f.Rows[s.Relation] = expr.Evaluate(d.Query.Output, inner)
 			return expr.AllTrue(s.Filters, f)
@@ -78,15 +78,16 @@ func (en *engine) materialize(q *plan.Query, s *plan.Step, f *expr.Frame) *exec.
 	return result
 }
 
-// pushDown returns the query of a step's derived table, with its path narrowed by the usable bounds
-// that q has on its columns. q still tests its conditions.
+// pushDown returns the query of a step's derived table, with its path narrowed by the usable bounds that q has
+// on its columns. q still tests its own conditions.
 func pushDown(q *plan.Query, s *plan.Step, f *expr.Frame, usable func(*plan.Bound) bool) *plan.Query {
 	return narrowQuery(q.Relations[s.Relation].Derived.Query, slices.DeleteFunc(slices.Clone(q.Bounds), func(b plan.Bound) bool {
 		return b.Relation != s.Relation || !usable(&b)
 	}), f)
 }
 
-// narrowQuery returns q with bounds on its result columns, whose values are evaluated in f.
+// narrowQuery returns a copy of q whose path also uses bounds on its result columns. Their values are
+// evaluated in f.
 func narrowQuery(q *plan.Query, bounds []plan.Bound, f *expr.Frame) *plan.Query {
 	inner := *q
 	if len(inner.Steps) != 1 || inner.Source != nil || inner.Limit != nil || inner.Offset != nil {
@@ -117,13 +118,14 @@ func narrowQuery(q *plan.Query, bounds []plan.Bound, f *expr.Frame) *plan.Query 
 	return &inner
 }
 
-// stepWith returns a step that reads q's first part by the bounds that need no other part.
+// stepWith returns a step that reads q's first relation, using the bounds that depend on no other relation.
 func stepWith(q *plan.Query, bounds []plan.Bound, filters []*expr.Expr) plan.Step {
 	best, _ := plan.BestPath(q.Relations[0], 0, bounds, 0)
 	return plan.Step{Path: best, Candidates: plan.CandidatePaths(q.Relations[0], 0, bounds, 0), Filters: filters}
 }
 
-// columnOf returns the position of the column of p, the only part of its query, that e is, or -1.
+// columnOf returns the position of e among the columns of p, or -1 if e is not one of them. p must be the only
+// relation of its query.
 func columnOf(p *plan.Relation, e *expr.Expr) int {
 	at := p.Column(e.Name)
 	switch {
@@ -131,7 +133,7 @@ func columnOf(p *plan.Relation, e *expr.Expr) int {
 		return -1
 	case p.Table != nil && e.Origin == &p.Table.Columns[at].Attribute:
 		return at
-	case p.Derived != nil && e.Infallible && e.Kind == value.Int && p.Columns[at].Kind == value.Int: // a cast keeps the name
+	case p.Derived != nil && e.Infallible && e.Kind == value.Int && p.Columns[at].Kind == value.Int: // the name alone is not enough, because a cast keeps it
 		return at
 	default:
 		return -1

@@ -19,7 +19,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Dialect implements Dialect for MySQL and MariaDB with InnoDB.
+// Dialect implements frontend.Dialect for MySQL and MariaDB with InnoDB.
 type Dialect struct{}
 
 var (
@@ -155,7 +155,7 @@ func (Dialect) Engine(x *exec.Executor) exec.Engine {
 	return en
 }
 
-// server implements ProtocolServer. It describes the product and its configuration.
+// server implements exec.ProtocolServer. It describes the product and its configuration.
 type server struct {
 	mysql           bool           // the product is MySQL, not MariaDB
 	mysql9          bool           // it is MySQL 9.6

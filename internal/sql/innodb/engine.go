@@ -24,7 +24,7 @@ type engine struct {
 	locksRanges bool // locking reads use InnoDB's access paths; false while the schema loads
 
 	updating      *plan.Query    // the search of an UPDATE
-	target        *catalog.Table // of an UPDATE or DELETE
+	target        *catalog.Table // the table that an UPDATE or DELETE changes
 	rereadsTarget bool           // MariaDB: a subquery reads the target, so rows are changed after the search
 	joinsTarget   bool           // MariaDB: that makes an UPDATE run as a multiple-table one
 	locksReads    bool           // subqueries lock their rows at every isolation level
@@ -103,7 +103,7 @@ func (en *engine) level() txnproto.Level {
 
 func (en *engine) locksGaps() bool { return en.level() >= txnproto.RepeatableRead }
 
-// Annotate adds to an operation what depends on the rest of a locking statement.
+// Annotate applies the statement's NOWAIT and its read view to an operation.
 func (en *engine) Annotate(op *txnproto.Op) {
 	if !en.locksRanges || en.Run.Statement == nil {
 		return
@@ -120,7 +120,8 @@ func (en *engine) Annotate(op *txnproto.Op) {
 	}
 }
 
-// describeAccess describes an operation on the index.
+// describeAccess returns the description of an operation on an index, from which the lock manager derives its
+// locks.
 func describeAccess(x *catalog.Index, p indexop.Purpose, flags indexop.Flags) indexop.Access {
 	if !x.Primary() {
 		flags |= indexop.Secondary
@@ -128,7 +129,7 @@ func describeAccess(x *catalog.Index, p indexop.Purpose, flags indexop.Flags) in
 	return indexop.Access{Table: uint8(x.Table.Key.RangeID + 1), Purpose: p, Flags: flags}
 }
 
-// checkServer flags a write on which MariaDB and MySQL differ from the simulator in different ways.
+// checkServer rejects a write that the server does not accept, and adds a caveat for its AUTO-INC lock.
 func (en *engine) checkServer(m *plan.Write) {
 	if !en.native {
 		return

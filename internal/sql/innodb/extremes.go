@@ -8,7 +8,12 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// extremePath returns the path whose first or last row has the value of a, or nil.
+// extremePath returns the path whose first or last row has the value of a MIN or MAX aggregate, or nil.
+//
+// The optimizer replaces MIN or MAX by one index lookup if the conditions only fix the preceding columns of
+// that index and bound the aggregated one (opt_sum_query in MySQL's sql/opt_sum.cc). The lookup locks the
+// nearest record before it is compared with the conditions, so an empty range locks its neighbour, at every
+// isolation level.
 func extremePath(q *plan.Query, a *expr.Aggregate) (best *plan.Path) {
 	if !a.IsExtreme() || len(q.Groups) > 0 || len(q.Steps) != 1 || q.Residual ||
 		slices.ContainsFunc(q.Bounds, func(b plan.Bound) bool { return len(b.Values) != 1 || !b.IsConstant() }) {
@@ -67,7 +72,7 @@ func (en *engine) ReadExtremes(q *plan.Query, f *expr.Frame, yield func(*expr.Fr
 	return done
 }
 
-// readEnd loads the row that has the value of a into f, and reports whether there is one.
+// readEnd loads the row that has the value of aggregate a into f, and reports whether there is one.
 func (en *engine) readEnd(q *plan.Query, p *plan.Path, a *expr.Aggregate, f *expr.Frame) (found bool) {
 	s := &plan.Step{Path: p}
 	c := &cursor{engine: en, Path: p, lock: en.lockFor(q, 0), step: s, frame: f, wanted: 1}

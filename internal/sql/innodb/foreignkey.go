@@ -24,7 +24,7 @@ const (
 	maxCascadeDepth = 15
 )
 
-// requireParents locks the parents of the foreign keys that an index serves.
+// requireParents checks and locks the parent rows of the foreign keys that use an index.
 func (w *writer) requireParents(x *catalog.Index, row []value.Value) {
 	if w.server.checksKeysFirst {
 		return
@@ -65,7 +65,8 @@ func (w *writer) requireParent(f *catalog.ForeignKey, row []value.Value) {
 	}
 }
 
-// applyToChildren enforces the foreign keys that reference an index, after old has left it.
+// applyToChildren enforces the foreign keys that reference an index, after the record of old has been deleted
+// from it.
 func (w *writer) applyToChildren(x *catalog.Index, old, row []value.Value) {
 	if w.server.checksKeysFirst {
 		return
@@ -91,7 +92,7 @@ func (w *writer) applyAction(e exec.KeyEvent) {
 // eachChild locks the index records of an event's children, and calls do with the key of each row.
 func (w *writer) eachChild(e exec.KeyEvent, do func(txnproto.Key)) {
 	p := &plan.Path{Table: e.Child, Index: &e.Child.Key}
-	if x := e.ChildIndex(); x != nil { // there is none while the schema loads
+	if x := e.ChildIndex(); x != nil { // the index does not exist yet while the schema loads
 		p.Index = x
 		for _, at := range e.Index.Columns {
 			p.Equal = append(p.Equal, []*expr.Expr{expr.LiteralValue(e.Old[at])})
@@ -135,7 +136,7 @@ func (w *writer) cascade(e exec.KeyEvent, key txnproto.Key) {
 		diag.Raise(diag.LimitExceeded, "foreign key %q cascades through more than the limit of %d levels", e.Name, w.keys.Depth)
 	}
 	locked := w.access.Do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: key, Strength: txnproto.ForUpdate, Index: describeAccess(&e.Child.Key, indexop.Lookup, 0)}).Row
-	if !locked.Exists { // it is being deleted further up the cascade
+	if !locked.Exists { // an earlier step of the cascade is deleting the row
 		return
 	}
 	w.keys.Cascaded = true

@@ -13,7 +13,8 @@ import (
 // as id = 30 does, and then rejects the row. MySQL's optimizer first folds a comparison with a literal:
 // id = 29.5 is false and locks nothing, and id >= 29.5 is id > 29.
 
-// withIntegerKeys returns the path that the server reads for p, if that has fractions for integer columns.
+// withIntegerKeys returns the path that the server reads in place of p, which differs if p searches an integer
+// column for a fraction.
 func (o *optimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Path {
 	read := p
 	edit := func() *plan.Path {
@@ -55,7 +56,8 @@ func fractionFor(p *plan.Path, column int, e *expr.Expr, f *expr.Frame) (value.V
 	return v, (v.Kind() == value.Numeric || v.Kind() == value.Float) && v.Float() != math.Floor(v.Float())
 }
 
-// integerBound returns the bound that replaces b, an end of p's range, or nil if b is no fraction.
+// integerBound returns the integer bound that replaces b, which is one end of p's range. It returns nil if b
+// is not a fraction.
 func (o *optimizer) integerBound(p *plan.Path, b *plan.Bound, f *expr.Frame) *plan.Bound {
 	if b == nil {
 		return nil

@@ -27,7 +27,7 @@ type optimizer struct {
 // statement locks. So a locking statement on such a table counts the entries in each usable range, as
 // the optimizer does, and applies the thresholds that EXPLAIN shows on MariaDB 10.11 and MySQL 9.6.
 
-// smallTable is the most initial rows for which paths are chosen by counting.
+// smallTable is the maximum number of initial rows for which paths are chosen by counting.
 const smallTable = 100
 
 // planQuery returns q with the access path for the current contents of its table.
@@ -41,7 +41,7 @@ func (o *optimizer) planQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 	return o.choosePath(q, f)
 }
 
-// choosePath is planQuery for a locking read of one table.
+// choosePath chooses the access path for a locking read of one table.
 func (o *optimizer) choosePath(q *plan.Query, f *expr.Frame) *plan.Query {
 	s := q.Steps[0]
 	best := s.Path
@@ -118,7 +118,7 @@ func (o *optimizer) cheapestPath(q *plan.Query, f *expr.Frame) *plan.Path {
 	for _, p := range usable {
 		n := max(o.count(p, f), 1)
 		if p.Index.Primary() {
-			n = (n + 2) / 3 // no lookups
+			n = (n + 2) / 3 // the clustered index needs no row lookups
 		}
 		if n < entries || n == entries && len(p.Index.Columns) < len(best.Index.Columns) && !best.Index.Primary() && !o.server.mysql {
 			best, entries = p, n
@@ -181,7 +181,7 @@ func coveringIndex(t *catalog.Table, columns uint64) (best *catalog.Index) {
 	return best
 }
 
-// keyClass ranks an index as the server sorts them.
+// keyClass returns the rank of an index in the server's ordering: unique without nulls, unique, other.
 func keyClass(x *catalog.Index) int {
 	switch {
 	case !x.Unique:
@@ -193,8 +193,8 @@ func keyClass(x *catalog.Index) int {
 	}
 }
 
-// On a table too large for counting, InnoDB chooses among several usable indexes by statistics that
-// are not modelled. Each index gives other locks, in another order.
+// On a table that is too large for counting, InnoDB chooses among several usable indexes by statistics that
+// are not modelled. Each index leads to different locks, taken in a different order.
 
 // chooseIndex records the indexes that could serve q in place of its path. It returns one of them if
 // UsePlan says so, and otherwise that path.

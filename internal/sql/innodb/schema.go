@@ -25,7 +25,7 @@ func mysqlType(r *catalog.Resolver, declared string, limits []int, labels []stri
 		t = value.Type{Kind: value.Int, Name: declared, Bits: min(bits+1, 64)}
 	case bits > 0:
 		t = value.Type{Kind: value.Int, Name: declared, Bits: bits}
-	case name == "unsigned": // of a cast
+	case name == "unsigned": // the target of a cast
 		t = value.Type{Kind: value.Int, Name: name, Bits: 64, Domain: &value.Domain{Unsigned: true}}
 	case name == "enum":
 		t = value.Type{Kind: value.Text, Name: value.EnumType, Domain: &value.Domain{Labels: labels, IgnoresCase: true}}
@@ -80,7 +80,8 @@ func (Dialect) OrderKeys(t *catalog.Table, elements []ddl.Element) []ddl.Element
 	return sorted
 }
 
-// uniqueKey returns no columns unless e is an immediate unique key on whole columns.
+// uniqueKey returns the name and columns of e if it is an immediate unique key on whole columns, and otherwise
+// no columns.
 func uniqueKey(t *catalog.Table, e ddl.Element) (name string, columns []string) {
 	switch n := e.Node.(type) {
 	case *nodes.Constraint:

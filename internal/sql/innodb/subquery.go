@@ -10,13 +10,14 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// hasSubqueryRead reports whether a subquery of the statement reads t in a way that matches.
+// hasSubqueryRead reports whether a subquery of the statement has a read of t that satisfies matches.
 func (en *engine) hasSubqueryRead(t *catalog.Table, matches func(plan.SubqueryRead) bool) bool {
 	return en.Run.Statement != nil &&
 		slices.ContainsFunc(en.Run.Statement.Subqueries.Reads, func(read plan.SubqueryRead) bool { return read.Table == t && matches(read) })
 }
 
-// prepareChange does what the server does before it reads the first row of an UPDATE or DELETE.
+// prepareChange decides how the subqueries of an UPDATE or DELETE lock, and runs those that the server's
+// optimizer evaluates before the first row is read.
 func (en *engine) prepareChange(m *plan.Write) {
 	en.target, en.locksReads = m.Table, m.Values == nil
 	if en.server.mysql || en.Run.Statement == nil || !en.Run.Simulated {
@@ -32,7 +33,7 @@ func (en *engine) prepareChange(m *plan.Write) {
 	}
 }
 
-// readByOptimizer reports whether the optimizer computes q, which has one row at most, by lookups.
+// readByOptimizer reports whether q has at most one row, which the optimizer computes by index lookups.
 func readByOptimizer(q *plan.Query) bool {
 	if len(q.Steps) != 1 {
 		return false
@@ -44,7 +45,7 @@ func readByOptimizer(q *plan.Query) bool {
 	return q.Steps[0].Path != nil && q.Steps[0].Path.IsSingleRow() || len(q.Aggregates) > 0 && !slices.ContainsFunc(q.Aggregates, scans)
 }
 
-// derivedSource returns the derived table that is all of q's FROM clause, or nil.
+// derivedSource returns the derived table that is the only item of q's FROM clause, or nil.
 func derivedSource(q *plan.Query) *plan.DerivedTable {
 	if q == nil || len(q.Steps) != 1 {
 		return nil
@@ -52,8 +53,8 @@ func derivedSource(q *plan.Query) *plan.DerivedTable {
 	return q.Relations[0].Derived
 }
 
-// planSubqueries returns q, which locks its first part, as the server plans it if that differs from
-// looking up the rows that a subquery selects. Like other plans, it applies only to small tables.
+// planSubqueries returns the server's plan for q, which locks its first relation, if that differs from looking
+// up the rows that a subquery selects. Like the other run-time plans, it applies only to small tables.
 func (o *optimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Query {
 	t := q.Relations[0].Table
 	singleTable := o.engine.lacksSemijoin(q)
@@ -94,8 +95,9 @@ func (en *engine) lacksSemijoin(q *plan.Query) bool {
 	return q.IsWriteSearch && !en.server.mysql && !en.joinsTarget
 }
 
-// awaitsMaterialization reports whether e is a subquery that the optimizer of such a search does not
-// evaluate, because it reads a materialized table. One whose lookup has failed is known to be empty.
+// awaitsMaterialization reports whether e is a subquery that MariaDB's optimizer cannot evaluate for a
+// single-table write, because it reads a materialized table. If its lookup has found nothing, the optimizer
+// knows that it is empty.
 func (o *optimizer) awaitsMaterialization(e *expr.Expr) bool {
 	subquery, _ := e.Subquery.(*plan.Query)
 	d := derivedSource(subquery)
@@ -106,8 +108,9 @@ func (o *optimizer) awaitsMaterialization(e *expr.Expr) bool {
 	return !(rows.Complete && len(rows.Rows) == 0 && readByOptimizer(d.Query))
 }
 
-// membership returns MariaDB's test of a row for IN, whose values are the given step of q. It looks
-// the row's value up if only that lets the subquery use an index, and else materializes the subquery.
+// membership returns the function with which MariaDB tests a row for IN, whose values come from the given step
+// of q. It looks up the row's value if only that lets the subquery use an index, and otherwise materializes
+// the subquery.
 func (o *optimizer) membership(q *plan.Query, values plan.Step) func(*expr.Frame) bool {
 	p := q.Relations[values.Relation]
 	key := slices.IndexFunc(q.Bounds, func(b plan.Bound) bool {
@@ -131,7 +134,8 @@ func (o *optimizer) membership(q *plan.Query, values plan.Step) func(*expr.Frame
 	return func(f *expr.Frame) bool { return !o.reader.JoinFrom(test, f, 0, 0, 0, func() bool { return false }) }
 }
 
-// scansForKey reports whether q scans a whole table, and a column of its result leads an index there.
+// scansForKey reports whether q scans a whole table, although the given result column is the first column of
+// an index of that table.
 func (o *optimizer) scansForKey(q *plan.Query, column int) bool {
 	if !q.Mergeable() || len(q.Steps) != 1 {
 		return false
@@ -147,8 +151,8 @@ func (o *optimizer) scansForKey(q *plan.Query, column int) bool {
 	}
 }
 
-// readsTableFirst reports whether a semijoin reads the outer table by p and tests each row, instead
-// of looking up the subquery's values. That is cheaper on a few rows, if these are materialized.
+// readsTableFirst reports whether a semijoin reads the outer table by p and tests each row, instead of looking
+// up the subquery's values. That is cheaper if the table has few rows and the values are materialized.
 func (o *optimizer) readsTableFirst(subquery *plan.Query, p *plan.Path, f *expr.Frame) bool {
 	d := derivedSource(subquery)
 	if d == nil || d.Correlated || o.engine.merges(d) {
@@ -173,7 +177,7 @@ func (o *optimizer) readsTableFirst(subquery *plan.Query, p *plan.Path, f *expr.
 	if o.count(p, f) > max(most, 6) {
 		return false
 	}
-	if single && o.server.mysql { // its optimizer materializes a single row
+	if single && o.server.mysql { // MySQL's optimizer materializes a single row in advance
 		o.engine.materialize(subquery, &subquery.Steps[0], o.run.NewFrame(1, nil))
 	}
 	return true

@@ -128,8 +128,8 @@ func (w *writer) insertRecord(x *catalog.Index, row []value.Value, key txnproto.
 	}
 }
 
-// deleteRecord removes a row's record and applies the foreign keys that reference the index. row is
-// what an update makes of old, or nil.
+// deleteRecord deletes a row's record from an index, and enforces the foreign keys that reference the index.
+// row is the updated row, or nil for a delete.
 func (w *writer) deleteRecord(x *catalog.Index, old, row []value.Value, key txnproto.Key) {
 	if k, ok := w.recordKey(x, old, key); ok {
 		w.access.Do(txnproto.Op{Kind: txnproto.Delete, Key: k, Index: describeAccess(x, indexop.Lookup, 0)})
@@ -173,7 +173,7 @@ func (w *writer) updateRow(t *catalog.Table, key txnproto.Key, old, row []value.
 	return true
 }
 
-// insertRow is add for InnoDB.
+// insertRow inserts a row or resolves its conflict. It reports whether it wrote a row, which is then in f.
 func (w *writer) insertRow(m *plan.Write, f *expr.Frame, row []value.Value) (wrote bool) {
 	t, on := m.Table, &m.Conflict
 	generated := w.assignAutoIncrement(m, row)
@@ -209,7 +209,8 @@ func (w *writer) insertRow(m *plan.Write, f *expr.Frame, row []value.Value) (wro
 	}
 }
 
-// insertRecords adds a row to every index, up to the first in which it is a duplicate.
+// insertRecords adds a row to each index in turn. On a duplicate it stops, and returns the index and the key
+// of the existing row.
 func (w *writer) insertRecords(t *catalog.Table, row []value.Value, updates bool) (*catalog.Index, txnproto.Key) {
 	var flags indexop.Flags
 	if updates {
@@ -237,7 +238,7 @@ func (w *writer) resolveDuplicate(m *plan.Write, f *expr.Frame, x *catalog.Index
 			w.replaced++
 			return false
 		}
-		if w.server.mysql && slices.EqualFunc(old, row, value.Equal) { // it still writes an undo record, which adds to its weight
+		if w.server.mysql && slices.EqualFunc(old, row, value.Equal) { // MySQL still writes an undo record, which adds to the transaction's weight in choosing a deadlock victim
 			w.writer.NoteWrite(t, locked.Key)
 			w.access.Do(txnproto.Op{Kind: txnproto.Write, Key: locked.Key, Value: locked.Value, Index: describeAccess(&t.Key, indexop.Lookup, 0)})
 		}

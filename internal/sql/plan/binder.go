@@ -27,11 +27,11 @@ type binder struct {
 	aggregates     *[]*expr.Aggregate // of the select list being compiled, or nil where none are allowed
 	inAggregate    bool               // it is compiling the argument of an aggregate, or a grouping expression
 	ungrouped      bool               // a column has been used outside an aggregate
-	firstUngrouped string             // of the first such column
+	firstUngrouped string             // the name of the first such column
 	unaggregated   []*expr.Expr       // all such columns
 }
 
-// scope is the names that expressions can use.
+// scope holds the relations that the expressions of one query level can refer to.
 type scope struct {
 	relations []*Relation
 	outer     *scope
@@ -86,9 +86,9 @@ func (c *binder) ColumnRef(n *nodes.ColumnRef) *expr.Expr {
 
 const MissingFrom = "missing FROM-clause entry for table"
 
-// column is the value of one column, depth queries further out.
+// column compiles a reference to a column of the query that is depth levels further out.
 func (c *binder) column(s *scope, depth, at, column int) *expr.Expr {
-	c.CountExpression() // a * expands to many
+	c.CountExpression() // * expands to many columns without passing through Compile
 	p := s.relations[at]
 	p.UsedColumns |= 1 << min(column, catalog.MaxUsedColumn)
 	e := &expr.Expr{Name: p.Columns[column].name, Kind: p.Columns[column].Kind, Infallible: true}
@@ -126,7 +126,7 @@ func columnValue(f *expr.Frame, at, column int) value.Value {
 	if row := f.Rows[at]; row != nil {
 		return row[column]
 	}
-	return value.Value{} // the empty side of an outer join
+	return value.Value{} // the null side of an outer join
 }
 
 func (c *binder) Aggregate(name string, n *nodes.FuncCall) *expr.Expr {
@@ -163,7 +163,7 @@ func (c *binder) Aggregate(name string, n *nodes.FuncCall) *expr.Expr {
 	return e
 }
 
-// groupedExpr makes an expression ready that may be one of the group by clause.
+// groupedExpr compiles an output expression, which may be one of the GROUP BY expressions.
 func (c *binder) groupedExpr(n nodes.Node, groups []nodes.Node) *expr.Expr {
 	if slices.ContainsFunc(groups, func(g nodes.Node) bool { return reflect.DeepEqual(g, n) }) {
 		c.inAggregate = true

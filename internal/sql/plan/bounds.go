@@ -15,20 +15,20 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Bound is a condition that a path can use: column op value.
+// Bound is a condition that an access path can use, of the form column op value.
 type Bound struct {
 	Relation, Column int
-	Op               string // = < <= > >=
+	Op               string // one of = < <= > >=
 	Values           []*expr.Expr
-	condition        nodes.Node // set instead of the others: a whole condition, for partial indexes
+	condition        nodes.Node // if set, the bound is instead a whole condition, for matching partial indexes
 }
 
-// IsConstant reports whether the values of b depend on no row of its query or of one around it.
+// IsConstant reports whether the values of b depend on no row of its query or of an outer one.
 func (b *Bound) IsConstant() bool {
 	return !slices.ContainsFunc(b.Values, func(e *expr.Expr) bool { return e.Relations != 0 || e.Correlated })
 }
 
-// bounds finds those in a condition that must be true.
+// bounds returns the bounds that a condition implies.
 func (c *joinPlanner) bounds(n nodes.Node) []Bound {
 	all := c.comparisonBounds(n)
 	partial := func(x *catalog.Index) bool { return x.Where != nil }
@@ -115,7 +115,7 @@ func (c *joinPlanner) columnBounds(column nodes.Node, op string, values ...nodes
 	return []Bound{b}
 }
 
-// NullKey stands among a path's values for IS NULL, which finds the entries that = NULL does not.
+// NullKey represents IS NULL among the values of a path. Unlike = NULL, it matches the entries with a null.
 var NullKey = expr.LiteralValue(value.Value{})
 
 // findsNulls reports whether the path has IS NULL for one of its columns.
@@ -158,7 +158,8 @@ func (c *joinPlanner) likeBounds(n *nodes.A_Expr) []Bound {
 	return []Bound{low, high}
 }
 
-// disjunctionBounds turns a = 1 OR a = 2 into a IN (1, 2), for each column that every arm fixes.
+// disjunctionBounds turns a = 1 OR a = 2 into a IN (1, 2), for each column that every operand compares for
+// equality.
 func (c *joinPlanner) disjunctionBounds(n *nodes.BoolExpr) []Bound {
 	arms := c.arms(n)
 	var all []Bound
@@ -189,8 +190,8 @@ func (c *joinPlanner) arms(n *nodes.BoolExpr) [][]Bound {
 	return all
 }
 
-// checkTableScan adds a caveat if a part is scanned although a server could use an index for one of
-// the conditions. That changes what is locked.
+// checkTableScan adds a caveat if a table is scanned although a server could use an index for one of the
+// conditions, and so lock less.
 func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
 	t := c.binder.scope.relations[at].Table
 	indexed := func(bounds []Bound) bool {

@@ -37,7 +37,7 @@ func (c *Checker) CheckClauses(root nodes.Node) {
 			ast.Walk(&nodes.List{Items: []nodes.Node{p.OnDuplicate, p.Sort, p.Limit}}, c.checkQueryNode)
 		}
 	case *nodes.CreateStmt, *nodes.IndexStmt, *nodes.AlterTableStmt, *nodes.TruncateStmt:
-		// The parser drops some of these from the tree.
+		// The parser omits some of these clauses from the tree.
 		o := sqltext.OutlineOf(c.Text)
 		c.ReportIf(OutOfScope(o) != "", "partition", OutOfScope(o))
 		if name, at := o.Find("nulls not distinct", "^ create temp", "^ create temporary", "^ create local", "^ create global"); at >= 0 {
@@ -47,8 +47,8 @@ func (c *Checker) CheckClauses(root nodes.Node) {
 	}
 }
 
-// CheckExpression is CheckClauses for an expression in a definition. It stops at a refusal, which it
-// does not record.
+// CheckExpression checks an expression in a table definition. It raises the first refusal, and does not record
+// it.
 func (c *Checker) CheckExpression(n nodes.Node) {
 	d := c.Log
 	earlier := d.Refused
@@ -250,7 +250,7 @@ func (c *Checker) checkCollation(path *nodes.List) {
 
 var localeName = regexp.MustCompile(`^[a-z]{2}_[A-Z]{2}\b|^C\.|-x-icu$`)
 
-// checkSubqueryLimit fails as both servers do for LIMIT in the subquery of IN, ANY or ALL.
+// checkSubqueryLimit rejects LIMIT in the subquery of IN, ANY or ALL, if the server does.
 func (c *Checker) checkSubqueryLimit(n *nodes.SubLink) {
 	kind := nodes.SubLinkType(n.SubLinkType)
 	if (kind == nodes.ANY_SUBLINK || kind == nodes.ALL_SUBLINK) && c.db.Rules.SubqueryLimitError != "" && hasLimit(n.Subselect.(*nodes.SelectStmt)) {

@@ -14,8 +14,8 @@ type Environment struct {
 	*catalog.Catalog
 	Log     *diag.Log
 	Clock   *expr.Clock
-	dialect Dialect // of the schema
-	Rules   *Rules  // of that dialect
+	dialect Dialect // the dialect of the schema
+	Rules   *Rules  // the rules of that dialect
 	// Parsed holds the clauses of the current statement that PostgreSQL's syntax tree cannot express. It
 	// is nil if PostgreSQL's grammar parsed the statement.
 	Parsed *sqlgrammar.Statement

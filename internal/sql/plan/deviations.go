@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// These checks find where a compiled statement means something else on a real system.
+// This file finds the compiled statements that would behave differently on a real server.
 
 // checkQuery records the deviations of a compiled query.
 func (c *Compiler) checkQuery(q *Query) {
@@ -120,7 +120,7 @@ func (c *Compiler) checkIndexEnd(q *Query) {
 	}
 }
 
-// indexes reports whether e is a column in an index that one of the query's tables could be read by.
+// indexes reports whether e is an indexed column of a table that the query does not look up by a unique key.
 func (q *Query) indexes(e *expr.Expr) bool {
 	for _, s := range q.Steps {
 		if s.Path == nil || s.Path.IsUniqueLookup() {
@@ -135,8 +135,8 @@ func (q *Query) indexes(e *expr.Expr) bool {
 	return false
 }
 
-// CheckSeries refuses a query whose constant series alone are too long, so that its script fails
-// when it is read. The query may be nil.
+// CheckSeries refuses a query whose constant series alone exceed the row limit, so that its script fails when
+// it is loaded. q may be nil.
 func (q *Query) CheckSeries() {
 	if q == nil || q.Limit != nil || len(q.ConstantConditions) > 0 {
 		return

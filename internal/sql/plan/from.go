@@ -17,14 +17,14 @@ import (
 	"interleave/txnproto"
 )
 
-// joinItem is one in the from clause.
+// joinItem is an item of the FROM clause, with its join condition.
 type joinItem struct {
 	on       []nodes.Node
 	outer    bool
-	relation int // the part that it adds
+	relation int // the position of its relation
 }
 
-// from makes the from clause ready.
+// from compiles a FROM clause.
 func (c *Compiler) from(l *nodes.List) []joinItem {
 	var joins []joinItem
 	if l != nil {
@@ -171,7 +171,7 @@ func (c *Compiler) joinExpr(n *nodes.JoinExpr) []joinItem {
 	return append(joins, right...)
 }
 
-// indexHint returns the test for the indexes that a table's hints allow, or nil if it has none.
+// indexHint returns a function that reports whether a table's hints allow an index, or nil if it has no hints.
 func (c *Compiler) indexHint(n *nodes.RangeVar, t *catalog.Table) func(*catalog.Index) bool {
 	if c.DB.Parsed == nil || c.DB.Parsed.Hints[n] == nil {
 		return nil
@@ -218,8 +218,8 @@ type DerivedTable struct {
 	CTE        *CTE // nil for a subquery
 }
 
-// derivedTable describes a derived table, or returns nil in other dialects. reads is the number of the
-// statement's subquery reads that precede it.
+// derivedTable describes a subquery in FROM, or returns nil if the dialect does not merge derived tables.
+// reads is the number of the statement's subquery reads that precede it.
 func (c *Compiler) derivedTable(n nodes.Node, q *Query, reads int) *DerivedTable {
 	if !c.DB.Rules.MergesDerivedTables || c.info == nil {
 		return nil
@@ -228,7 +228,7 @@ func (c *Compiler) derivedTable(n nodes.Node, q *Query, reads int) *DerivedTable
 	return &DerivedTable{Node: n, Query: q, Correlated: isCorrelated(q)}
 }
 
-// deriveCTE is derive for a reference to a WITH query.
+// deriveCTE describes a reference to a WITH query as a derived table, or returns nil as derivedTable does.
 func (c *Compiler) deriveCTE(e *CTE) *DerivedTable {
 	if e.Query == nil || !c.DB.Rules.MergesDerivedTables {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// useIndexOrder avoids the sort if the first table's path has the order. With a limit, it prefers an
-// index with the order to a scan of the table. REQUIRES: the sort keys are plain columns.
+// useIndexOrder omits the sort if the first table's path yields the rows in order. With a LIMIT, it prefers an
+// index with that order to a sequential scan. REQUIRES: the sort keys are plain columns.
 func (q *Query) useIndexOrder(limited bool) {
 	first := &q.Steps[0]
 	if first.Path == nil {
@@ -28,7 +28,8 @@ func (q *Query) useIndexOrder(limited bool) {
 	}
 }
 
-// SortedBy reports whether the path yields the rows of a part in an order, provided InOrder holds.
+// SortedBy reports whether the path yields the rows of relation at in the given order, provided that
+// Query.InOrder holds.
 func (p *Path) SortedBy(sort []SortKey, at int) bool {
 	columns, determined := p.Index.Columns, p.Index.Primary()
 	if !p.Index.Unique && p.Table.Key.Direct { // equal entries are in primary-key order
@@ -41,7 +42,7 @@ func (p *Path) SortedBy(sort []SortKey, at int) bool {
 		}
 		is := func(i int) bool { return s.By.Origin == &p.Table.Columns[columns[i]].Attribute }
 		for next < len(p.Equal) && !is(next) && len(p.Equal[next]) == 1 {
-			next++ // a constant
+			next++ // skips a column that an equality makes constant
 		}
 		if next == len(columns) {
 			if determined && len(p.Table.Key.Columns) > 0 {
@@ -58,8 +59,8 @@ func (p *Path) SortedBy(sort []SortKey, at int) bool {
 	return true
 }
 
-// InOrder reports whether the rows of a query need no sort. That can end during a run, if an index
-// runs out of keys in the order of its values.
+// InOrder reports whether the rows of a query need no sort. That can change during a run, if an index runs out
+// of labels and so loses its order.
 func (q *Query) InOrder(f *expr.Frame) bool {
 	if !q.Sorted {
 		return false
@@ -79,8 +80,8 @@ func (q *Query) InOrder(f *expr.Frame) bool {
 	return false
 }
 
-// avoidsTies reports whether the path fixes the index's first column at a value whose entries are
-// still in order, as the pending jobs of a queue often are when the finished ones are not.
+// avoidsTies reports whether the path selects one value of the index's first column, and the entries with that
+// value are still in order. That is common in a queue, where only the finished jobs have run out of labels.
 func (p *Path) avoidsTies(f *expr.Frame) bool {
 	if p.Index.Narrow || len(p.Equal) == 0 || len(p.Equal[0]) != 1 || !p.Equal[0][0].Infallible {
 		return false
@@ -89,14 +90,14 @@ func (p *Path) avoidsTies(f *expr.Frame) bool {
 	return ok && !p.Index.Labels.MayTie(p.Index.Folded([]value.Value{v})[0])
 }
 
-// topN is a path that yields the first rows of ORDER BY … LIMIT without a sort, where the usual one
-// does not: it reads an index backwards, or another index, or relies on the absence of nulls.
+// topN is an alternative path that yields the first rows of ORDER BY … LIMIT without a sort. It reads an index
+// backwards, uses another index, or relies on the absence of nulls.
 type topN struct {
 	Path    *Path
-	Columns uint64 // the set of columns, as in part.used, whose nulls would be out of order
+	Columns uint64 // the bit set of the columns whose nulls would be out of order
 }
 
-// findTopN sets q.topN if there is one. REQUIRES: the sort keys are plain columns.
+// findTopN sets q.TopN if there is such a path. REQUIRES: the sort keys are plain columns.
 func (q *Query) findTopN() {
 	first := &q.Steps[0]
 	if first.Path == nil || first.Path.IsUniqueLookup() {

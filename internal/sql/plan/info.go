@@ -21,8 +21,8 @@ type Info struct {
 	Advisory   expr.AdvisoryCalls
 }
 
-// tableLock is the lock that a query or write takes on a table: ACCESS SHARE, ROW SHARE or ROW
-// EXCLUSIVE. Each conflicts with all that the previous one does.
+// tableLock is the lock that a query or write takes on a table: ACCESS SHARE, ROW SHARE or ROW EXCLUSIVE. Each
+// of these conflicts with a superset of the modes that the previous one conflicts with.
 type tableLock struct {
 	Table *catalog.Table
 	Mode  txnproto.NamedLock
@@ -41,10 +41,8 @@ func (c *Compiler) noteTableLock(t *catalog.Table, mode txnproto.NamedLock) {
 	*tables = append(*tables, tableLock{t, mode})
 }
 
-// In PostgreSQL, the WITH queries and subqueries of a statement do not see what it writes. A store,
-// however, shows a transaction all its own writes.
-
-// TableScan says that a part of a statement reads a table. See compiler.owner for the part.
+// TableScan records that a table is read by Owner, which is a WITH query, a subquery, or nil for the main
+// statement. It is needed for Rules.HidesOwnWrites.
 type TableScan struct {
 	Table *catalog.Table
 	Owner nodes.Node
@@ -56,13 +54,10 @@ func (c *Compiler) noteScan(t *catalog.Table) {
 	}
 }
 
-// When a subquery is evaluated, and whether its result can select an index, decides which rows a
-// statement locks and in which order. The rules reproduce EXPLAIN and the lock tables of the servers.
-
-// subqueries is what a statement records about its subqueries.
+// subqueries describes the subqueries of a statement, for an engine whose plans depend on them.
 type subqueries struct {
 	Reads   []SubqueryRead
-	Scalars []scalarSubquery // the uncorrelated ones
+	Scalars []scalarSubquery // the uncorrelated scalar subqueries
 }
 
 // SubqueryRead is a table in the FROM clause of a subquery.
@@ -70,7 +65,7 @@ type SubqueryRead struct {
 	Table        *catalog.Table
 	Aliased      bool
 	Derived      bool // it is inside a derived table
-	Materialized bool // that cannot be merged
+	Materialized bool // that derived table cannot be merged
 }
 
 type scalarSubquery struct {
@@ -92,7 +87,7 @@ func (c *Compiler) subqueryReads() int {
 	return len(c.info.Subqueries.Reads)
 }
 
-// markDerived records that the reads from the given number on are inside a derived table.
+// markDerived marks the reads at positions from and above as being inside a derived table.
 func (s *subqueries) markDerived(from int, materialized bool) {
 	for i := from; i < len(s.Reads); i++ {
 		s.Reads[i].Derived, s.Reads[i].Materialized = true, s.Reads[i].Materialized || materialized

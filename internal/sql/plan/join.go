@@ -20,7 +20,7 @@ type joinPlanner struct {
 	queries *Compiler
 }
 
-// plan decides in which order the parts are looked up, and how.
+// plan chooses the join order and the access path of each relation.
 func (c *joinPlanner) plan(q *Query, joins []joinItem, where nodes.Node) {
 	conditions := ast.Conjuncts(where)
 	for i := range conditions {
@@ -36,7 +36,7 @@ func (c *joinPlanner) plan(q *Query, joins []joinItem, where nodes.Node) {
 			conditions = append(conditions, j.on...)
 		}
 	}
-	var locking []*expr.Expr // PostgreSQL tests cheaper conditions first
+	var locking []*expr.Expr // these take advisory locks and go last, because PostgreSQL tests cheaper conditions first
 	for _, n := range conditions {
 		calls := c.build.Advisory.Calls()
 		e, before := c.exprs.Condition(n), len(bounds)
@@ -60,7 +60,7 @@ func (c *joinPlanner) plan(q *Query, joins []joinItem, where nodes.Node) {
 		for i, j := range left {
 			p := q.Relations[j.relation]
 			if j.outer && i > 0 || slices.ContainsFunc(left[:i], func(j joinItem) bool { return j.outer }) {
-				break // an outer join has its place
+				break // outer joins are not reordered
 			}
 			own := bounds
 			if j.outer {
@@ -122,9 +122,8 @@ func isComparison(n nodes.Node) bool {
 	return isNullTest || ok && e.Kind != nodes.AEXPR_LIKE
 }
 
-// PostgreSQL answers a = 1 OR b = 2 by combining a search for each arm, if all have an index.
-
-// armPaths returns these searches for the first such condition on a part, or nil.
+// armPaths returns an index search for each operand of the first OR condition on a relation that has one for
+// all its operands. It returns nil if there is none. See Rules.BitmapOr.
 func (c *joinPlanner) armPaths(at int, conditions []nodes.Node, known uint64) []*Path {
 	for _, n := range conditions {
 		or, ok := n.(*nodes.BoolExpr)

@@ -16,7 +16,7 @@ import (
 // PostgreSQL locks the rows of a statement one at a time, as its plan yields them: in the order of
 // an index, of the heap or of a hash table. Only ORDER BY on a unique key determines that order.
 
-// locksUnordered reports whether q can wait for several rows in an order that it leaves open.
+// locksUnordered reports whether q can wait for several row locks in an unspecified order.
 func (q *Query) locksUnordered() bool {
 	if q.Limit != nil && q.Offset == nil && q.Limit.IsConstant() && value.Equal(q.Limit.Eval(nil), value.NewInt(1)) {
 		return false
@@ -33,8 +33,8 @@ func (q *Query) locksUnordered() bool {
 	return waits && !lockedInOrder && !allInOrder
 }
 
-// sortsByKey reports whether ORDER BY covers a unique key of a step's table. In the first step, a
-// column that the path fixes at one value need not be named.
+// sortsByKey reports whether ORDER BY covers a unique key of a step's table. In the first step, it need not
+// name a column that the path restricts to one value.
 func (q *Query) sortsByKey(s *Step, first bool) bool {
 	t := s.Path.Table
 	open := func(at int) bool {
@@ -125,7 +125,7 @@ func (m *Write) InsertsUnordered() bool {
 //
 // A WITH query with a locking clause and an uncorrelated scalar subquery always run once.
 
-// mayRescan reports whether the query just compiled is such a subquery.
+// mayRescan reports whether PostgreSQL may run the subquery q repeatedly, as described above.
 func (c *Compiler) mayRescan(q *Query) bool {
 	switch owner := c.owner.(type) {
 	case *nodes.CommonTableExpr:
@@ -145,11 +145,11 @@ func (c *Compiler) mayRescan(q *Query) bool {
 	return false
 }
 
-// A LIMIT without a complete order takes the rows that the plan yields first. Here they come in key
-// order. On the server a sequential scan, and an index among its equal entries, follow the heap, in
-// which an update moves a row behind the others.
+// A LIMIT without a total order takes the rows that the plan yields first. The simulator yields them in key
+// order. On the server, a sequential scan and the equal entries of an index follow the heap order, in which an
+// update moves a row to the end.
 
-// LimitsUnordered reports whether q leaves open which rows of its first table its LIMIT takes.
+// LimitsUnordered reports whether it is unspecified which rows of its first table the LIMIT of q takes.
 func (q *Query) LimitsUnordered() bool {
 	if q.Limit == nil || q.Grouped || len(q.Steps) == 0 || q.Steps[0].Path == nil {
 		return false

@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/catalog"
 )
 
-// implies reports whether the conditions on a part include all those of a partial index.
+// implies reports whether the conditions on a relation include the whole predicate of a partial index.
 func implies(bounds []Bound, at int, x *catalog.Index) bool {
 	for _, n := range ast.Conjuncts(x.WhereTree) {
 		if !slices.ContainsFunc(bounds, func(b Bound) bool { return b.Relation == at && sameCondition(b.condition, n) }) {
@@ -46,7 +46,7 @@ func withoutTextCast(n nodes.Node) nodes.Node {
 	return n
 }
 
-// inferredWith reports whether ON CONFLICT (columns) WHERE condition can mean this index.
+// inferredWith reports whether ON CONFLICT (columns) WHERE condition can infer the index.
 func inferredWith(x *catalog.Index, condition nodes.Node) bool {
 	var bounds []Bound
 	for _, n := range ast.Conjuncts(condition) {

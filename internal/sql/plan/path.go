@@ -11,22 +11,21 @@ import (
 	"interleave/txnproto"
 )
 
-// Path is how a statement comes to the rows of a table: by their keys, by an index, or by
-// reading all of them, as the plan of a real server would.
+// Path is an access path: a lookup by primary key, an index scan or a sequential scan of a table.
 type Path struct {
 	Table *catalog.Table
-	Index *catalog.Index // &table.key: the rows themselves
-	// Equal has for the index's first columns the values that they can have; low and high are
-	// the bounds of the next.
+	Index *catalog.Index // the primary index for a sequential scan
+	// Equal lists the values to search for in each leading column of the index. Low and High bound the next
+	// column.
 	Equal     [][]*expr.Expr
 	Low, High *Bound
 	Ordered   bool // the query relies on the order of the index
-	Backward  bool // in descending order
-	Noted     bool // see NoteAccess
+	Backward  bool // the index is read in descending order
+	Noted     bool // the executor has added the path to its access log
 }
 
-// BestPath returns the best way to the rows of a part, when the rows of the parts in known are
-// known, and how good it is.
+// BestPath returns the most selective path to a relation, and its score. known is the bit set of the relations
+// that precede it in the join.
 func BestPath(p *Relation, at int, bounds []Bound, known uint64) (*Path, int) {
 	best, bestScore := &Path{Table: p.Table, Index: &p.Table.Key}, 0
 	for _, w := range CandidatePaths(p, at, bounds, known) {
@@ -68,10 +67,10 @@ func CandidatePaths(p *Relation, at int, bounds []Bound, known uint64) []*Path {
 	return all
 }
 
-// allows reports whether the part's index hint permits an index.
+// allows reports whether the relation's index hints permit an index.
 func (p *Relation) allows(x *catalog.Index) bool { return p.Hint == nil || p.Hint(x) }
 
-// Score estimates how selective a path is; 0: it reads the whole table.
+// Score estimates how selective a path is. It is 0 if the path reads the whole table.
 func (p *Path) Score() int {
 	score, perBound := 0, 10
 	switch {
@@ -90,12 +89,12 @@ func (p *Path) Score() int {
 		}
 	}
 	if score > 0 && p.Index.Primary() {
-		score++ // saves a lookup
+		score++ // the primary index needs no second lookup
 	}
 	return score
 }
 
-// IsUniqueLookup reports whether the path leads to single rows by their keys.
+// IsUniqueLookup reports whether the path looks rows up by complete unique keys.
 func (p *Path) IsUniqueLookup() bool {
 	return p.Index.Unique && len(p.Equal) == len(p.Index.Columns) && len(p.Equal) > 0 && !p.findsNulls()
 }
@@ -106,7 +105,7 @@ func (p *Path) IsUnbounded() bool { return len(p.Equal) == 0 && p.Low == nil && 
 // IsSequential reports whether the path is a sequential scan.
 func (p *Path) IsSequential() bool { return p.Index.Primary() && p.IsUnbounded() && !p.Ordered }
 
-// KeyRanges returns the keys to read, in their order.
+// KeyRanges returns the key ranges to read, in ascending order.
 func (p *Path) KeyRanges(f *expr.Frame) []storage.KeyRange {
 	if len(p.Equal) == 0 {
 		return p.appendRange(f, nil, nil)
@@ -116,14 +115,14 @@ func (p *Path) KeyRanges(f *expr.Frame) []storage.KeyRange {
 	return storage.Disjoint(all)
 }
 
-// IsSingleRow reports whether the path leads to one row at most.
+// IsSingleRow reports whether the path finds at most one row.
 func (p *Path) IsSingleRow() bool {
 	return p.IsUniqueLookup() && !slices.ContainsFunc(p.Equal, func(e []*expr.Expr) bool { return len(e) > 1 })
 }
 
-// SingleKey returns the key of the one row, or entry, of a path that is single; false: there is none.
+// SingleKey returns the key that a single-row path looks up, and false if no row can match.
 func (p *Path) SingleKey(f *expr.Frame) (storage.KeyRange, bool) {
-	if x := p.Index; x.Direct { // the usual case, without the allocation that a label needs
+	if x := p.Index; x.Direct { // the common case, which avoids the allocation that a label needs
 		v, ok := p.Index.SearchKey(0, p.Equal[0][0].Eval(f))
 		if !ok {
 			return storage.KeyRange{}, false
@@ -142,7 +141,7 @@ func (p *Path) SingleKey(f *expr.Frame) (storage.KeyRange, bool) {
 	return p.Index.KeysOf(values), true
 }
 
-// eachKey calls do for every combination of values.
+// eachKey calls do for every combination of the values in p.Equal.
 func (p *Path) eachKey(f *expr.Frame, values []value.Value, do func([]value.Value)) {
 	if len(values) == len(p.Equal) {
 		do(values)
@@ -155,7 +154,8 @@ func (p *Path) eachKey(f *expr.Frame, values []value.Value, do func([]value.Valu
 	}
 }
 
-// appendRange appends the keys with those values in the first columns, and within the bounds.
+// appendRange appends the key range whose leading columns have the given values, and whose next column is
+// within the bounds.
 func (p *Path) appendRange(f *expr.Frame, all []storage.KeyRange, values []value.Value) []storage.KeyRange {
 	r := storage.KeyRange{First: p.Index.Start(), End: p.Index.End()}
 	switch {
@@ -175,8 +175,8 @@ func (p *Path) appendRange(f *expr.Frame, all []storage.KeyRange, values []value
 	return append(all, r)
 }
 
-// evalBound evaluates a bound, and reports false if it is null. A value that the column cannot hold
-// widens the range: rows are tested again.
+// evalBound evaluates a bound, and reports false if it is null. A value that the column cannot represent
+// widens the range, which is safe because the conditions are tested on each row.
 func (p *Path) evalBound(b *Bound, f *expr.Frame) (catalog.RangeEnd, bool) {
 	if b == nil {
 		return catalog.RangeEnd{}, true
@@ -206,7 +206,7 @@ func (p *Path) evalBound(b *Bound, f *expr.Frame) (catalog.RangeEnd, bool) {
 	return catalog.RangeEnd{Value: w, Open: len(b.Op) == 1 && value.Compare(v, w) == 0}, true
 }
 
-// Direction is the flag that the path's scans have for their order.
+// Direction returns the scan flag for the path's direction.
 func (p *Path) Direction() txnproto.SQLFlags {
 	if p.Backward {
 		return txnproto.Backward
@@ -216,7 +216,7 @@ func (p *Path) Direction() txnproto.SQLFlags {
 
 func (p *Path) HasRange() bool { return p.Low != nil || p.High != nil }
 
-// ChildPath is the access path to the rows that may reference parent.
+// ChildPath returns the access path to the rows that may reference a parent row.
 func ChildPath(f *catalog.ForeignKey, parent []value.Value) *Path {
 	var bounds []Bound
 	for i, at := range f.Columns {

@@ -11,14 +11,14 @@ import (
 	"interleave/txnproto"
 )
 
-// Query is a select that is ready to run.
+// Query is the plan of a SELECT, or of the search of an UPDATE or DELETE.
 type Query struct {
 	Relations          []*Relation
-	ConstantConditions []*expr.Expr // conditions on nothing in it
+	ConstantConditions []*expr.Expr // the conditions that depend on none of its relations
 	Steps              []Step
-	Conditions         []*expr.Expr // all conditions, for a row that has changed
-	Bounds             []Bound      // of the conditions
-	Residual           bool         // a condition on its rows is not equivalent to bounds
+	Conditions         []*expr.Expr // all conditions, to recheck a row that has changed
+	Bounds             []Bound      // the bounds that the conditions imply
+	Residual           bool         // some condition on its rows is not equivalent to its bounds
 	Locks              map[int]*RowLock
 	Output             []*expr.Expr
 	Groups             []*expr.Expr
@@ -27,21 +27,21 @@ type Query struct {
 	Grouped            bool
 	Sort               []SortKey
 	ReadsIndexEnd      bool // it has MIN, MAX or ORDER BY … DESC with LIMIT on an indexed column
-	PlainSort          bool // the sort keys are columns
-	Planned            bool // by planQuery
-	Backward           bool // likewise: the path is read in descending order
-	Sorted             bool // rows come in order
+	PlainSort          bool // all sort keys are plain columns
+	Planned            bool // an engine has chosen its paths at run time
+	Backward           bool // that engine reads the first path in descending order
+	Sorted             bool // the first path yields the rows in sort order
 	IsWriteSearch      bool // it finds the rows of an UPDATE or DELETE
 	Advisory           bool // its select list takes advisory locks
-	UnorderedLocks     bool // see locksUnordered
-	Rescannable        bool // see mayRescan
+	UnorderedLocks     bool // it locks rows in an unspecified order
+	Rescannable        bool // PostgreSQL may run this locking subquery repeatedly; see mayRescan
 	TopN               *topN
 	Distinct           bool
-	folders            []value.Folder // of the output, with distinct
+	folders            []value.Folder // the collation of each output column, for DISTINCT
 	Limit              *expr.Expr
 	Offset             *expr.Expr
-	Values             [][]*expr.Expr // values (…), (…)
-	Union              *Union         // yields the rows of its only part
+	Values             [][]*expr.Expr // the rows of a VALUES list
+	Union              *Union         // if set, it yields the rows of the only relation
 
 	// Source, if set, yields rows that the statement computes only once.
 	Source *RowSource
@@ -58,55 +58,54 @@ type RowSource struct {
 	Fold  value.Folder
 }
 
-// Relation is one of the from clause: a table, generate_series, or a query in parentheses.
+// Relation is an item of the FROM clause: a table, generate_series or a subquery.
 type Relation struct {
 	Name        string
 	Columns     []relationColumn
 	Table       *catalog.Table
-	Hint        func(*catalog.Index) bool // the indexes that a hint allows; nil: all
-	Series      []*expr.Expr              // from, to and perhaps the step
+	Hint        func(*catalog.Index) bool // reports whether the index hints allow an index; nil allows all
+	Series      []*expr.Expr              // the start, stop and optional step of generate_series
 	Query       *Query
-	Derived     *DerivedTable // under InnoDB, of a query in parentheses
-	Subquery    *Query        // of a hidden part
-	UsedColumns uint64        // the set of columns read; all from MaxUsedColumn on count as that one
-	Hidden      bool          // from * and from the user's names: see semiJoin
+	Derived     *DerivedTable // set for a subquery if the dialect merges derived tables
+	Subquery    *Query        // the original subquery of a hidden relation
+	UsedColumns uint64        // the bit set of the columns read; see catalog.MaxUsedColumn
+	Hidden      bool          // it was added by semiJoin, and neither * nor a name can refer to it
 }
 
 type relationColumn struct {
 	name string
 	Kind value.Kind
-	from *expr.Expr // in a subquery, or nil
+	from *expr.Expr // the subquery's expression for the column, or nil
 }
 
 func (p *Relation) Column(name string) int {
 	return slices.IndexFunc(p.Columns, func(c relationColumn) bool { return c.name == name })
 }
 
-// Step looks up the rows of one part.
+// Step is one level of a nested-loop join. It reads the rows of one relation.
 type Step struct {
 	Relation   int
 	Path       *Path
-	Candidates []*Path      // of a query on one table: see planQuery
-	Arms       []*Path      // that can replace a scan: see armPaths
-	On         []*expr.Expr // of an outer join: which rows belong together
+	Candidates []*Path      // all usable paths, if the query has one table
+	Arms       []*Path      // the index searches that can replace a sequential scan; see armPaths
+	On         []*expr.Expr // the join condition of an outer join
 	Outer      bool
-	Filters    []*expr.Expr // what can be decided once it is known
+	Filters    []*expr.Expr // the conditions that can be tested once this relation's row is known
 }
 
-// RowLock is what a select for update, or a change, does with the rows it has found.
+// RowLock is the lock that a locking clause or a write takes on each row that it finds.
 type RowLock struct {
 	Strength txnproto.Strength
 	Wait     txnproto.WaitMode
 }
 
-// Op is the operation that reads a row and locks it.
+// Op returns the operation that reads and locks a row.
 func (l *RowLock) Op(k txnproto.Key) txnproto.Op {
 	return txnproto.Op{Kind: txnproto.ReadForUpdate, Strength: l.Strength, Key: k, Wait: l.Wait}
 }
 
 type SortKey struct {
 	By         *expr.Expr
-	output     int // or by this column of the result; -1: by the expression
 	Descending bool
 	NullsFirst bool
 }
@@ -136,7 +135,7 @@ func (q *Query) Column(i int) *expr.Expr {
 	return q.Output[i]
 }
 
-// DistinctKey identifies a row of the result for DISTINCT.
+// DistinctKey returns a key that is equal for rows that DISTINCT treats as duplicates.
 func (q *Query) DistinctKey(row []value.Value) string {
 	key := slices.Clone(row)
 	for i, fold := range q.folders {
@@ -145,7 +144,8 @@ func (q *Query) DistinctKey(row []value.Value) string {
 	return value.RowKey(key)
 }
 
-// RoundQuotients is for a query whose rows go to the client or into a temporary table.
+// RoundQuotients removes the guard digits from the output, as MySQL does when rows go to the client or into a
+// temporary table.
 func (q *Query) RoundQuotients() {
 	for i, e := range q.Output {
 		q.Output[i] = e.WithoutGuardDigits()

@@ -13,7 +13,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Query makes a select ready. It also returns the names of its columns.
+// Query compiles a SELECT. It also returns the names of the result columns.
 func (c *Compiler) Query(n *nodes.SelectStmt) (*Query, []string) {
 	if c.with(n.WithClause); n.Op == nodes.SETOP_UNION {
 		return c.union(n)
@@ -74,8 +74,7 @@ func (c *Compiler) limitClause(q *Query, n *nodes.SelectStmt) {
 	}
 }
 
-// groupByExprs are the trees of the group by clause, with names and numbers of the select list
-// resolved.
+// groupByExprs returns the expressions of GROUP BY, with references to the select list resolved.
 func (c *Compiler) groupByExprs(n *nodes.SelectStmt) []nodes.Node {
 	if n.GroupClause == nil {
 		return nil
@@ -87,8 +86,8 @@ func (c *Compiler) groupByExprs(n *nodes.SelectStmt) []nodes.Node {
 	return all
 }
 
-// resolveSelectItem returns what g stands for where it is a number or, not a column of a table, a name
-// in the select list.
+// resolveSelectItem returns the select-list expression that g refers to by position or alias, or g itself.
+// With columnsFirst, a table's column takes precedence over an alias.
 func (c *Compiler) resolveSelectItem(n *nodes.SelectStmt, g nodes.Node, columnsFirst bool) nodes.Node {
 	if k, ok := g.(*nodes.A_Const); ok {
 		if i, ok := k.Val.(*nodes.Integer); ok {
@@ -114,7 +113,7 @@ func (c *Compiler) resolveSelectItem(n *nodes.SelectStmt, g nodes.Node, columnsF
 	return g
 }
 
-// targets makes the select list ready, or what a change returns.
+// targets compiles a select list or a RETURNING list, and returns the column names.
 func (c *Compiler) targets(q *Query, l *nodes.List, groups []nodes.Node) []string {
 	var columnNames []string
 	if l == nil {
@@ -153,7 +152,7 @@ func (c *Compiler) targets(q *Query, l *nodes.List, groups []nodes.Node) []strin
 	return columnNames
 }
 
-// orderBy makes the order by clause ready.
+// orderBy compiles an ORDER BY clause.
 func (c *Compiler) orderBy(q *Query, n *nodes.SelectStmt, columnNames []string, groups []nodes.Node) {
 	if n.SortClause == nil {
 		return
@@ -177,7 +176,7 @@ func (c *Compiler) orderBy(q *Query, n *nodes.SelectStmt, columnNames []string, 
 }
 
 func (c *Compiler) sortKey(by *nodes.SortBy, key *expr.Expr) SortKey {
-	s := SortKey{By: c.build.FoldedKey(key.WithoutGuardDigits()), output: -1, Descending: by.SortbyDir == nodes.SORTBY_DESC}
+	s := SortKey{By: c.build.FoldedKey(key.WithoutGuardDigits()), Descending: by.SortbyDir == nodes.SORTBY_DESC}
 	s.NullsFirst = s.Descending != c.build.Semantics.NullsSortFirst
 	switch by.SortbyNulls {
 	case nodes.SORTBY_NULLS_FIRST:
@@ -189,7 +188,7 @@ func (c *Compiler) sortKey(by *nodes.SortBy, key *expr.Expr) SortKey {
 	return s
 }
 
-// lockingClause makes for update and its like ready.
+// lockingClause compiles FOR UPDATE and the other locking clauses.
 func (c *Compiler) lockingClause(q *Query, n *nodes.SelectStmt) {
 	if n.LockingClause == nil {
 		return

@@ -15,7 +15,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// subquery makes a query within an expression ready.
+// subquery compiles a subquery in an expression.
 func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expr {
 	inner := c.nested(c.binder.scope)
 	inner.owner = n
@@ -28,7 +28,7 @@ func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expr {
 		c.Fail(diag.SyntaxError, "(", "subquery must return only one column")
 	}
 	e := &expr.Expr{Name: "?column?", Correlated: isCorrelated(q)}
-	if e.Correlated { // it may depend on any part around it
+	if e.Correlated { // it may depend on any relation of the outer query
 		e.Relations = 1<<len(c.binder.scope.relations) - 1
 	}
 	correlated := e.Correlated
@@ -103,7 +103,7 @@ type subqueryRunner interface {
 	RunSubquery(n nodes.Node, q *Query, correlated bool, outer *expr.Frame, wanted int, yield func(*expr.Frame, []value.Value) bool)
 }
 
-// isCorrelated reports whether a query uses columns of the one around it.
+// isCorrelated reports whether a query refers to columns of an outer query.
 func isCorrelated(q *Query) bool {
 	if q.Union != nil && slices.ContainsFunc(q.Union.Arms, isCorrelated) {
 		return true
@@ -157,12 +157,12 @@ func (c *Compiler) semiJoin(joins []joinItem, condition nodes.Node) ([]joinItem,
 		fold = c.build.Semantics.Fold
 	}
 	values := &Query{Source: &RowSource{Node: n, Query: q, Fold: fold}}
-	name := "subquery\x00" + strconv.Itoa(len(c.binder.scope.relations)) // no statement can contain it
+	name := "subquery\x00" + strconv.Itoa(len(c.binder.scope.relations)) // the NUL byte prevents a clash with any name in a statement
 	at := c.addRelation(&Relation{Name: name, Hidden: true, Query: values, Subquery: q, Columns: c.derivedColumns(name, q, []string{name}, nil)})
 	return append(joins, joinItem{relation: at}), ast.Equality(n.Testexpr, ast.Qualified(name, name))
 }
 
-// isIndexed reports whether e is a column of this query with an index of its own.
+// isIndexed reports whether e is a column of this query that has a single-column index.
 func (c *binder) isIndexed(e *expr.Expr) bool {
 	if e.Relations == 0 {
 		return false

@@ -14,14 +14,14 @@ import (
 type tableEvent struct {
 	table   *catalog.Table
 	verb    string // insert, update, delete or truncate
-	columns []int  // that an update assigns
+	columns []int  // the columns that an update assigns
 }
 
 // triggerSearch finds the triggers and the unsupported checks and defaults that a statement's writes can reach.
 type triggerSearch struct {
 	*diag.Reporter
 	db      *Environment
-	verb    string // of the statement
+	verb    string // the command of the statement, for messages
 	target  *catalog.Table
 	visited []tableEvent
 }
@@ -59,7 +59,7 @@ func (m *Write) usesDefault(column int) bool {
 		slices.ContainsFunc(m.Rows, func(row []*expr.Expr) bool { return row[i] == nil })
 }
 
-// CheckEvent is checkTriggers for COPY and TRUNCATE.
+// CheckEvent refuses a COPY or TRUNCATE that can fire a trigger.
 func CheckEvent(c *diag.Reporter, db *Environment, t *catalog.Table, verb string) {
 	r := &triggerSearch{Reporter: c, db: db, verb: strings.ToUpper(c.WordAt(0)), target: t}
 	r.visit(tableEvent{table: t, verb: verb}, "")
@@ -69,7 +69,8 @@ func (r *triggerSearch) refuse(text string) {
 	r.Log.Refuse(&diag.Error{Code: diag.NotSupported, Text: text, At: r.Find(r.target.Name)})
 }
 
-// visit examines an event, which a foreign key may have caused.
+// visit refuses the triggers that an event fires, and follows its cascades. foreignKey names the key that
+// caused the event, if any.
 func (r *triggerSearch) visit(e tableEvent, foreignKey string) {
 	if slices.ContainsFunc(r.visited, func(o tableEvent) bool {
 		return o.table == e.table && o.verb == e.verb && slices.Equal(o.columns, e.columns)
@@ -86,7 +87,7 @@ func (r *triggerSearch) visit(e tableEvent, foreignKey string) {
 			r.refuse(diag.Refusal(-1, fmt.Sprintf("trigger %s on %s (line %d), fired by %s,", g.Name, e.table.Name, g.Line, cause)).Text)
 		}
 	}
-	if (e.verb == "insert" || e.verb == "update") && !r.db.Declared.Loading { // the initial rows are taken to be valid
+	if (e.verb == "insert" || e.verb == "update") && !r.db.Declared.Loading { // the initial rows are assumed to be valid
 		for _, text := range e.table.Unsupported {
 			r.refuse(text)
 		}

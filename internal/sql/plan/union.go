@@ -14,11 +14,11 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Union is a sequence of queries, its arms, joined by UNION or UNION ALL. It is the only row source
-// of a query, which applies the ORDER BY and LIMIT of the whole.
+// Union is a sequence of queries, called arms, joined by UNION or UNION ALL. It is the only row source of a
+// query, which applies the union's ORDER BY and LIMIT.
 type Union struct {
 	Arms     []*Query
-	Distinct int // how many of the first arms have their duplicates removed
+	Distinct int // the number of leading arms from which duplicates are removed
 	Columns  []UnionColumn
 	Filtered bool // it is in FROM, and the outer query has a condition on it
 }
@@ -36,7 +36,7 @@ func (c *Compiler) union(n *nodes.SelectStmt) (*Query, []string) {
 			c.Fail(c.DB.Rules.Union.ColumnCountError, "union", "each UNION query must have the same number of columns")
 		}
 	}
-	rows := &Relation{Name: "union\x00"} // no statement can contain it
+	rows := &Relation{Name: "union\x00"} // the NUL byte prevents a clash with any name in a statement
 	for i, name := range columnNames {
 		col := c.unionColumn(u.Arms, i)
 		u.Columns, rows.Columns = append(u.Columns, col), append(rows.Columns, relationColumn{name, col.Result.Kind, col.Result})
@@ -56,8 +56,8 @@ func (c *Compiler) union(n *nodes.SelectStmt) (*Query, []string) {
 	return q, columnNames
 }
 
-// unionArms returns the arms of n from left to right, and sets u.distinct. An arm is itself a union
-// if its parentheses matter.
+// unionArms returns the arms of n from left to right, and sets u.Distinct. An arm is itself a union if its
+// parentheses are significant.
 func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.SelectStmt) {
 	left := n
 	for ; left == n || left.Op == nodes.SETOP_UNION && !hasOwnClauses(left); left = left.Larg {
@@ -70,9 +70,9 @@ func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.Selec
 	arms = append(arms, left)
 	slices.Reverse(arms)
 	for i, arm := range arms {
-		own := *arm // a tree may be compiled again
+		own := *arm // a copy, because the tree may be compiled again
 		if i == len(arms)-1 && n.LockingClause != nil {
-			own.LockingClause = n.LockingClause // MySQL locks only there
+			own.LockingClause = n.LockingClause // MySQL applies a trailing locking clause only to the last arm
 		}
 		if own.LockingClause != nil && c.DB.Rules.Union.RejectsLocking {
 			c.Fail(diag.NotSupported, "for", sqltext.LockWithUnion)
@@ -81,7 +81,7 @@ func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.Selec
 			c.RefuseUnder(diag.SQLite, "for", "a locking clause in a UNION")
 		}
 		if c.DB.Rules.Union.DropsArmOrder && own.LimitCount == nil && own.LimitOffset == nil {
-			own.SortClause = nil // the server drops it
+			own.SortClause = nil
 		}
 		arms[i] = &own
 	}
@@ -127,14 +127,14 @@ func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expr {
 	return e
 }
 
-// UnionColumn says how the arms' values become those of one column.
+// UnionColumn describes how the values of the arms are converted to one result column.
 type UnionColumn struct {
-	Kind  value.Kind     // Null: they stay as they are
-	Scale int            // the fewest decimal places; MySQL pads to those of the widest arm
-	Time  value.TimeType // to convert to, if any
+	Kind  value.Kind     // the kind to convert to, or Null for none
+	Scale int            // the minimum scale; MySQL pads to that of the widest arm
+	Time  value.TimeType // the date or time type to convert to, if any
 	Fold  value.Folder
 
-	Result *expr.Expr // has only the type and collation
+	Result *expr.Expr // describes the type and collation, and cannot be evaluated
 }
 
 // unionColumn resolves the type of column i.
@@ -154,7 +154,7 @@ func (c *Compiler) unionColumn(arms []*Query, i int) (col UnionColumn) {
 	}
 	for _, e := range values {
 		if e.Literal && result.Kind != value.Text {
-			e.LiteralAs(result.Kind) // for its error
+			e.LiteralAs(result.Kind) // raises an error if the literal cannot be converted
 		}
 		if result.Collation = max(result.Collation, e.Collation); result.TextType() != "" && e.NeedsConversion(result.TextType()) {
 			c.build.NoteKeptAsText(result.TextType())

@@ -20,7 +20,7 @@ func (c *Checker) checkSelectFeatures(n *nodes.SelectStmt) {
 	c.ReportIf(n.DistinctClause.Len() > 0 && n.DistinctClause.Items[0] != nil, "distinct", "DISTINCT ON")
 }
 
-// checkExprNode flags a node of an expression that is unsupported wherever it stands.
+// checkExprNode reports an expression node that is unsupported in any context.
 func (c *Checker) checkExprNode(n nodes.Node) {
 	switch n := n.(type) {
 	case *nodes.FuncCall:
@@ -29,7 +29,7 @@ func (c *Checker) checkExprNode(n nodes.Node) {
 		op := ast.LastName(n.Name)
 		c.ReportIf(n.Kind == nodes.AEXPR_OP && n.Lexpr != nil && !slices.Contains(expr.SupportedOperators, op), op, "operator "+op)
 	case *nodes.TypeCast:
-		if n.TypeName.ArrayBounds.Len() == 0 && ast.LastName(n.TypeName.Names) != "regclass" { // the argument of nextval
+		if n.TypeName.ArrayBounds.Len() == 0 && ast.LastName(n.TypeName.Names) != "regclass" { // regclass is the type of the argument of nextval
 			c.Try(func() { c.lookup.TypeOf(n.TypeName) })
 		}
 	case *nodes.ParamRef:
@@ -61,7 +61,7 @@ func (c *Checker) checkCall(n *nodes.FuncCall) {
 		c.ReportIf(true, "escape", "LIKE … ESCAPE")
 	case name == "similar_to_escape":
 		c.ReportIf(true, "similar", "SIMILAR TO")
-	case name == "btrim" && c.Find(name) < 0: // the parser's name
+	case name == "btrim" && c.Find(name) < 0: // the parser has renamed trim
 		c.ReportIf(true, "trim", "function trim")
 	case builtin:
 		c.Try(func() { c.RefuseUnder(diag.AllSystems&^on, name, "function "+name) })
@@ -70,11 +70,11 @@ func (c *Checker) checkCall(n *nodes.FuncCall) {
 	}
 }
 
-// checkNonTable flags a view or system table in FROM.
+// checkNonTable reports a view or system table in FROM.
 func (c *Checker) checkNonTable(n *nodes.RangeVar) {
 	name := strings.ToLower(n.Relname)
 	if c.db.Table(n.Relname) != nil || c.db.DescribeNonTable(name) == "" || sqltext.OutlineOf(c.Text).Has(name+" as", name+" (", "with `", `with "`) {
-		return // or it may be a WITH query
+		return // the name is a table, is unknown, or may be a WITH query
 	}
 	at := c.Find(n.Relname)
 	if feature := c.db.DescribeNonTable(c.WordAt(at)); feature != "" && n.Schemaname != "pg_catalog" {
@@ -102,7 +102,7 @@ func OutOfScope(o sqltext.Outline) string {
 		return ""
 	case o.Has("partition by", "partition of", "attach partition", "detach partition") && !o.Has("over"):
 		return "table partitioning"
-	case o.Has("^ create table", "^ alter", "^ create operator", "^ create cast", "^ create type"): // which only name a function
+	case o.Has("^ create table", "^ alter", "^ create operator", "^ create cast", "^ create type"): // these can only refer to a function, not define one
 		return ""
 	}
 	if name, at := o.Find("create function", "replace function", "trigger", "function", "procedure"); at >= 0 {

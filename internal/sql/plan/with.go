@@ -12,8 +12,8 @@ import (
 type CTE struct {
 	Node    *nodes.CommonTableExpr
 	columns []relationColumn
-	Query   *Query // of a SELECT
-	Change  *Write // of a data-modifying statement
+	Query   *Query // set for a SELECT
+	Change  *Write // set for a data-modifying statement
 	Readers int
 }
 
@@ -72,7 +72,7 @@ func (c *Compiler) addCTE(e *CTE, n *nodes.RangeVar) int {
 	e.Readers++
 	p := &Relation{Name: n.Relname, Columns: e.columns, Query: &Query{Source: &RowSource{CTE: e}}, Derived: c.deriveCTE(e)}
 	if e.Query != nil && e.Query.Limit == nil {
-		p.Query.Union = e.Query.Union // for noteUnions
+		p.Query.Union = e.Query.Union // lets noteUnions find the union
 	}
 	if n.Alias != nil {
 		p.Name = n.Alias.Aliasname

@@ -25,19 +25,19 @@ type WriteCompiler struct {
 	queries *Compiler
 }
 
-// Write is an insert, update or delete that is ready to run.
+// Write is the plan of an INSERT, UPDATE or DELETE.
 type Write struct {
-	Tag         string // of its answer: UPDATE, DELETE or INSERT 0
+	Tag         string // the command tag: UPDATE, DELETE or INSERT 0
 	Table       *catalog.Table
-	Query       *Query // the rows to change, or to insert
+	Query       *Query // finds the rows to change, or yields the rows to insert
 	ColumnNames []string
 	Returning   *Query
-	Columns     []int          // that are given
-	Values      []*expr.Expr   // update: their new values; nil: the default
-	Rows        [][]*expr.Expr // insert … values; nil: the default
+	Columns     []int          // the columns that are assigned
+	Values      []*expr.Expr   // UPDATE: the new value of each column, or nil for its default
+	Rows        [][]*expr.Expr // INSERT … VALUES: the rows, with nil for a default
 	Conflict    ConflictClause
-	ReadsTarget bool                   // the source of an insert may read the table
-	Generated   *catalog.GeneratedRows // insert: rows that need no memory
+	ReadsTarget bool                   // the query of an INSERT may read the target table
+	Generated   *catalog.GeneratedRows // set if the rows of an INSERT can be generated instead of stored
 }
 
 // Compile compiles an INSERT, UPDATE or DELETE.
@@ -64,7 +64,7 @@ func (c *WriteCompiler) returning(l *nodes.List) (*Query, []string) {
 	return q, columnNames
 }
 
-// assignments makes the set clause of an update ready.
+// assignments compiles a SET clause.
 func (c *WriteCompiler) assignments(t *catalog.Table, l *nodes.List) (columns []int, values []*expr.Expr) {
 	for _, i := range l.Items {
 		a := i.(*nodes.ResTarget)
@@ -119,17 +119,18 @@ func (c *WriteCompiler) delete(n *nodes.DeleteStmt) *Write {
 	return m
 }
 
-// ConflictClause is what on conflict says.
+// ConflictClause describes how an INSERT handles a duplicate key.
 type ConflictClause struct {
 	Skip  bool
-	Index *catalog.Index // the one that is meant; nil: any
-	// AnyKey: ON DUPLICATE KEY UPDATE, which updates the row that conflicts on any unique key.
+	Index *catalog.Index // the conflict target; nil means any unique index
+	// AnyKey is set for ON DUPLICATE KEY UPDATE, which updates the row that conflicts on any unique key.
 	AnyKey bool
-	// Replace: REPLACE, which deletes the conflicting rows before it inserts.
+	// Replace is set for REPLACE, which deletes the conflicting rows before it inserts.
 	Replace bool
-	// Ignore: INSERT IGNORE or OR IGNORE, which implies skip and also covers some other errors.
+	// Ignore is set for INSERT IGNORE and OR IGNORE. It implies Skip, and also ignores some other errors.
 	Ignore bool
-	// On conflict do update: the row that is there is part 0, the one that was to come part 1.
+	// These are the assignments and the condition of DO UPDATE. In them, relation 0 is the existing row, and
+	// relation 1 the proposed row.
 	Columns []int
 	Values  []*expr.Expr
 	Where   *expr.Expr
@@ -152,7 +153,7 @@ func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Write {
 	width := len(m.Columns)
 	s, _ := n.SelectStmt.(*nodes.SelectStmt)
 	switch {
-	case s == nil: // default values
+	case s == nil: // DEFAULT VALUES
 		m.Rows, m.Columns, width = [][]*expr.Expr{{}}, nil, 0
 	case s.ValuesLists != nil:
 		c.RefuseIf(s.WithClause != nil, "with", "WITH between INSERT and VALUES")
@@ -234,7 +235,7 @@ func (c *WriteCompiler) onConflict(m *Write, n *nodes.OnConflictClause) {
 // AssignsKey reports whether an UPDATE assigns a column of a unique key.
 func (m *Write) AssignsKey() bool { return m.Query.Locks[0].Strength == txnproto.ForUpdate }
 
-// planGenerated returns how the rows of an insert are generated, or nil where they must be kept.
+// planGenerated describes the rows of an INSERT as generated rows, or returns nil if they must be stored.
 func planGenerated(m *Write) *catalog.GeneratedRows {
 	t, q := m.Table, m.Query
 	if !t.Key.Direct || len(t.Key.Columns) != 1 || len(t.Indexes)+len(t.Checks)+len(t.ForeignKeys) > 0 ||

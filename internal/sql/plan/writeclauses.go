@@ -59,8 +59,8 @@ func (c *WriteCompiler) limitClauses(m *Write, p *sqlgrammar.Statement) {
 	c.queries.checkQuery(m.Query)
 }
 
-// withOnUpdate adds assignments for the ON UPDATE columns that are not assigned. They come first, to
-// see the old row, and keep their value if no other assignment changes it.
+// withOnUpdate adds assignments for the ON UPDATE columns that are not assigned explicitly. They come first,
+// so that they see the old row. Such a column keeps its value if no other column changes.
 func withOnUpdate(t *catalog.Table, columns []int, values []*expr.Expr) ([]int, []*expr.Expr) {
 	changes := func(f *expr.Frame) bool {
 		for i, at := range columns {

@@ -15,7 +15,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Dialect implements Dialect for PostgreSQL.
+// Dialect implements frontend.Dialect for PostgreSQL.
 type Dialect struct{}
 
 var (
@@ -97,7 +97,7 @@ func (Dialect) Engine(x *exec.Executor) exec.Engine {
 	return en
 }
 
-// server implements ProtocolServer.
+// server implements exec.ProtocolServer.
 type server struct {
 	db           *exec.Database
 	serializable bool // it is the default isolation level

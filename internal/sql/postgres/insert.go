@@ -39,8 +39,8 @@ func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Confli
 	panic(diag.AbortError(txnproto.WriteConflict))
 }
 
-// findConflict returns the committed or own row that has the same values in an arbiter index. It
-// waits for the writers of any such row.
+// findConflict returns the committed or own row that has the same values in an arbiter index. It first waits
+// for any transaction that is writing such a row.
 func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (txnproto.Key, bool) {
 	settled := func(k txnproto.Key) txnproto.Row {
 		return en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true, SQL: txnproto.AwaitWriter}).Row
@@ -66,11 +66,12 @@ func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.Con
 	return 0, false
 }
 
-// Above read committed, PostgreSQL lets a transaction insert a key that another has deleted since its
-// snapshot, and then shows it both rows. The store has one row per key, so the transaction's own
-// write hides the snapshot's row, which the session keeps.
+// Above read committed, PostgreSQL lets a transaction insert a key that another transaction has deleted since
+// its snapshot, and then shows it both rows. The store has one row per key, so the insert hides the snapshot's
+// row. The session keeps that hidden row.
 
-// InsertKey runs an insert. If the key is taken only in the snapshot, it keeps that row and insists.
+// InsertKey runs an insert. If the key exists only in the snapshot, it keeps that row as hidden and forces the
+// insert.
 func (en *engine) InsertKey(op txnproto.Op) *txnproto.Result {
 	found := en.Access.Try(op)
 	if row := found.Row; found.Refused == txnproto.Constraint && row.Exists && !row.Own {
@@ -81,8 +82,8 @@ func (en *engine) InsertKey(op txnproto.Op) *txnproto.Result {
 	return found
 }
 
-// lockHidden fails, because another transaction has deleted the row. The protocol raises the error,
-// so that it counts as an abort.
+// lockHidden tries to lock a hidden row, which fails because another transaction has deleted it. The protocol
+// raises the error, so that it counts as an abort.
 func (en *engine) lockHidden(op txnproto.Op) {
 	op.SQL = txnproto.LeftSnapshot
 	en.Access.Do(op)

@@ -7,8 +7,8 @@ import (
 	"interleave/internal/sql/plan"
 )
 
-// LimitReached records the plans under which a query that has stopped at its LIMIT could have found
-// other rows. One that has run out of rows would find no more.
+// LimitReached records the plans under which a query that has stopped at its LIMIT could have found other
+// rows. A query that has run out of rows would find the same ones under any plan.
 func (en *engine) LimitReached(q *plan.Query) {
 	plans := &en.DB.Plans
 	if q.Rescannable {

@@ -9,36 +9,37 @@ import (
 	"interleave/txnproto"
 )
 
-// The order in which a statement locks its rows can matter only if another transaction asks for a lock
-// before the statement has them all. This file detects that.
+// The order in which a statement locks its rows can matter only if another transaction requests a lock before
+// the statement has acquired all of its own. This file detects that.
 
-// lockRequests records who asks for which row, while any statement is locking rows in an open order.
+// lockRequests records the latest request for each row, while any statement is locking rows in an unspecified
+// order.
 type lockRequests struct {
-	count   uint64 // of all requests so far, which numbers them
+	count   uint64 // the number of requests so far, which gives each request its sequence number
 	latest  map[txnproto.Key]lockRequest
-	pending int // statements with unorderedLocks
+	pending int // the statements that are locking rows in an unspecified order
 }
 
 type lockRequest struct {
 	number uint64
-	by     uint64 // the number of the first request of its statement
+	by     uint64 // identifies the statement, by the sequence number of its first request
 	shared bool
 }
 
-// unorderedLocks are the lock requests of a running statement.
+// unorderedLocks records the lock requests of a running statement whose lock order depends on the plan.
 type unorderedLocks struct {
-	first      exec.LockSite // that has locked any
-	id         uint64        // see lockRequest.by
-	since      uint64        // the number of the first request of first
-	own        uint64        // requests since then
-	held       int           // rows that the transaction had locked by then
+	first      exec.LockSite // the first lock site that has requested a lock
+	id         uint64        // identifies the statement; see lockRequest.by
+	since      uint64        // the sequence number of that site's first request
+	own        uint64        // the statement's own requests since then
+	held       int           // the number of rows that the transaction had locked by then
 	rows       []txnproto.Key
-	wanted     []txnproto.Key // those of rows that another statement had asked for since then
-	shared     bool           // the locks on rows
+	wanted     []txnproto.Key // the members of rows that another statement had requested since then
+	shared     bool           // the locks on rows are shared
 	assignsKey bool           // it is an UPDATE of a unique key
 }
 
-// noteLockRequest is called before each operation of a simulated PostgreSQL transaction.
+// noteLockRequest records an operation if it requests a lock.
 func (en *engine) noteLockRequest(op *txnproto.Op) {
 	if op.Named == txnproto.NotNamed && op.Kind != txnproto.ReadForUpdate && op.Kind != txnproto.Insert && !op.SQL.Has(txnproto.AwaitWriter) {
 		return
@@ -54,7 +55,7 @@ func (en *engine) noteLockRequest(op *txnproto.Op) {
 	if u.first != nil {
 		u.own++
 	}
-	if op.Strength == txnproto.ForKeyShare { // the checks of foreign keys do not conflict with each other
+	if op.Strength == txnproto.ForKeyShare { // foreign-key checks do not conflict with each other
 		return
 	}
 	shared := op.Kind == txnproto.ReadForUpdate && op.Strength == txnproto.ForShare || op.Named == txnproto.AdvisoryShared
@@ -78,7 +79,7 @@ func (l *lockRequests) wantedByOther(k txnproto.Key, u *unorderedLocks) bool {
 	return request.number > u.since && request.by != u.id && !(request.shared && u.shared)
 }
 
-// EndStatement ends a statement, successful or not, and records whether its lock order could matter.
+// EndStatement records whether the statement's lock order could have mattered.
 func (en *engine) EndStatement() {
 	plans, u := &en.DB.Plans, &en.unordered
 	if u.first == nil {
@@ -101,8 +102,8 @@ func (en *engine) EndStatement() {
 	}
 }
 
-// contended reports whether the statement needed several more rows of one table, and another
-// transaction asked for one of them meanwhile.
+// contended reports whether the statement needed several new locks in one table, and another transaction
+// requested one of them meanwhile.
 func (en *engine) contended() bool {
 	u := &en.unordered
 	wanted := func(k txnproto.Key) bool { return en.server.requests.wantedByOther(k, u) }

@@ -7,20 +7,20 @@ import (
 	"interleave/txnproto"
 )
 
-// maxMoves is how many changes of a row's primary key are remembered.
+// maxMoves is the number of changes of a row's primary key that are remembered.
 const maxMoves = 8
 
-// moves lets a statement follow a row whose primary key has changed, as PostgreSQL follows an update
-// chain. To the store, such an update is a delete and an insert. Moves that were rolled back stay
-// here, but no committed version refers to them.
+// moves lets a statement follow a row whose primary key has changed, as PostgreSQL follows an update chain. To
+// the store, such an update is a delete and an insert. A move that was rolled back stays recorded, but no
+// committed version refers to it.
 type moves struct {
-	destinations map[txnproto.Key][]txnproto.Key // of the latest rows that have left a key
-	history      map[txnproto.Value][]move       // by row version
+	destinations map[txnproto.Key][]txnproto.Key // by old key, the new keys of the rows that have recently moved from it
+	history      map[txnproto.Value][]move       // the earlier moves of each row version
 }
 
 type move struct {
 	from    txnproto.Key
-	version txnproto.Value // of the version that it created
+	version txnproto.Value // the row version that the move created
 }
 
 func appendRecent[T any](list []T, item T) []T {
@@ -43,7 +43,7 @@ func (m *moves) recordUpdate(old, word txnproto.Value) {
 	}
 }
 
-// movedTo returns the current key of a row that has left its key since the statement read it.
+// movedTo returns the current key of a row whose key has changed since the statement read it.
 func (en *engine) movedTo(was *expr.RowRef) (txnproto.Key, bool) {
 	m := &en.server.moves
 	since := func(step move) bool { return step.from == was.Key && step.version > was.Version }

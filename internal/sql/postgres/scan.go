@@ -12,7 +12,7 @@ import (
 	"interleave/txnproto"
 )
 
-// SearchFlags describe a lookup by an index's columns.
+// SearchFlags says whether a lookup is an index scan or a sequential scan, for predicate locking.
 func (en *engine) SearchFlags(x *catalog.Index) txnproto.SQLFlags {
 	if x.Primary() && en.ScansSequentially(x.Table) {
 		return txnproto.SeqScan | txnproto.TableRow
@@ -20,7 +20,8 @@ func (en *engine) SearchFlags(x *catalog.Index) txnproto.SQLFlags {
 	return txnproto.IndexScan | en.DB.KeyFlags(x.Start())
 }
 
-// ScanPath is relationRows for PostgreSQL.
+// ScanPath reads rows at the statement's snapshot. The executor then locks only those that satisfy the
+// conditions, in scan order.
 func (en *engine) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	lock := q.Locks[s.Relation]
 	if lock != nil && len(q.Steps) == 1 && p.IsSingleRow() && p.Index.Primary() && len(s.Filters) == len(p.Equal) && en.Run.Session.Txn.Hidden == nil {
@@ -48,8 +49,8 @@ func (en *engine) ScanPath(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Fr
 	})
 }
 
-// scanUnlocked yields a path's rows without locking them. With physical, their order is the heap's
-// where the index does not determine it.
+// scanUnlocked yields a path's rows without locking them. If physical is set, rows that the index does not
+// order are yielded in heap order.
 func (en *engine) scanUnlocked(p *plan.Path, f *expr.Frame, wanted int, physical bool, yield func(*txnproto.Row) bool) bool {
 	op := txnproto.Op{Kind: txnproto.Scan, SQL: en.SearchFlags(p.Index)}
 	if p.IsSequential() {

@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto"
 )
 
-// tableLockStore is the store of a statement in a script with LOCK TABLE. It locks the tables that
-// foreign keys lead to as the statement reaches them.
+// tableLockStore wraps the store of a statement in a script that has LOCK TABLE. It locks each table that a
+// foreign key leads to when the statement first accesses it.
 type tableLockStore struct {
 	storage.StoreWrapper
 	run  *exec.Run

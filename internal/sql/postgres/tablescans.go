@@ -12,20 +12,23 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// cheaperToScan compares a scan of a table with lookups in an index that find some rows, at
-// PostgreSQL's default costs (manual, sec. 20.7.2). It assumes that these rows are scattered.
+// cheaperToScan compares a sequential scan of a table with index lookups that find the given number of rows,
+// at PostgreSQL's default costs (manual, sec. 20.7.2). It assumes that these rows are scattered.
+//
+// Once ANALYZE has run, PostgreSQL scans a table if it is small, or if a statement reads much of it. A
+// serializable transaction then takes a predicate lock on the whole table, and conflicts with all its writers.
 func cheaperToScan(d *catalog.Catalog, t *catalog.Table, lookups, found int) bool {
 	const (
 		pageBytes    = 8168
-		indexPage    = 367    // entries
-		randomPage   = 4      // cost; a sequential one costs 1
-		descent      = 0.3    // of the index
-		scannedRow   = 0.0125 // cpu_tuple_cost and cpu_operator_cost
-		fetchedRow   = 0.0175 // and cpu_index_tuple_cost
+		indexPage    = 367    // entries per index page
+		randomPage   = 4      // random_page_cost; a sequential page costs 1
+		descent      = 0.3    // the cost of descending the index
+		scannedRow   = 0.0125 // cpu_tuple_cost plus cpu_operator_cost
+		fetchedRow   = 0.0175 // scannedRow plus cpu_index_tuple_cost
 		sampleOfRows = 100
 	)
 	h := &t.Heap
-	if !d.HasAtMost(t, indexPage*(lookups+1)+4*found-h.Added) { // beyond this an index always wins
+	if !d.HasAtMost(t, indexPage*(lookups+1)+4*found-h.Added) { // on a larger table an index is always cheaper
 		return false
 	}
 	for k, ok := d.From(t.Key.Start()); !h.Sampled && ok && k < t.Key.End() && h.SampleRows < sampleOfRows; k, ok = d.From(k + 1) {
@@ -54,7 +57,8 @@ func (en *engine) RowCounted(t *catalog.Table, row []value.Value, n int) {
 	h.Added, h.Resized = h.Added+n, true
 }
 
-// mayScan reports whether the planner is free to scan a table, in a transaction where that matters.
+// mayScan reports whether the planner may choose a sequential scan in a serializable transaction, where that
+// changes its predicate locks.
 func (en *engine) mayScan() bool {
 	return en.serializable() && en.Run.Session.Settings.Scans.Sequential != exec.Off && en.Run.Statement != nil
 }
@@ -66,7 +70,7 @@ func (en *engine) prefersTableScan(t *catalog.Table) bool {
 		(isSmall(en.DB.Catalog, t) || slices.Contains(plans.Wide, exec.WideSearch{Statement: en.Run.Statement.Source, Table: t.Name}))
 }
 
-// noteSearch records a complete search of an index, if the planner may prefer a scan.
+// noteSearch records a completed index search for which the planner may prefer a sequential scan.
 func (en *engine) noteSearch(t *catalog.Table, lookups, found int) {
 	if max(lookups, found) < 2 || !en.mayScan() {
 		return
@@ -86,7 +90,7 @@ func (s *server) ScanCaveat() string {
 		switch h := &t.Heap; {
 		case !h.Written:
 		case h.Searched && isSmall(d.Catalog, t):
-			if t.Counted > 1 || h.Resized { // a lock on a table of one row covers no more than one on the row
+			if t.Counted > 1 || h.Resized { // with one row, a table lock is equivalent to a row lock
 				small = append(small, t.Name)
 			}
 		case slices.ContainsFunc(d.Plans.Wide, func(w exec.WideSearch) bool { return w.Table == t.Name }):

@@ -21,7 +21,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Dialect implements Dialect for SQLite.
+// Dialect implements frontend.Dialect for SQLite.
 type Dialect struct{}
 
 var (
@@ -135,7 +135,7 @@ func sqliteType(r *catalog.Resolver, name string) value.Type {
 	case has("timestamp"):
 		name = "timestamp"
 	}
-	// The rest have numeric affinity, which keeps text that is not a number.
+	// The remaining types have numeric affinity, which keeps text that is not a number.
 	name = cmp.Or(catalog.TypeSynonyms[name], name)
 	if _, known := value.BuiltinTypes[name]; known || slices.Contains(value.OpaqueTypes, name) {
 		return r.PostgresType(name, nil)

@@ -86,7 +86,8 @@ func (en *engine) readCounter(t *catalog.Table) (key txnproto.Key, counter []val
 	return key, counter
 }
 
-// largestRowid returns 0 for an empty table. Stores scan only forwards, so it reads growing suffixes.
+// largestRowid returns the largest key of a table, or 0 if it is empty. Stores scan only forwards, so it reads
+// growing suffixes.
 func (en *engine) largestRowid(t *catalog.Table) int64 {
 	for back := int64(1); ; back *= 16 {
 		keys := t.Key.KeysBetween(nil, catalog.RangeEnd{Value: value.NewInt(t.Rowid.Hint - back)}, catalog.RangeEnd{})

@@ -10,22 +10,22 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Labels maps tuples of column values to integers in the same order, so that any range of an index
-// is a range of keys and gaps lie between the right entries.
+// Labels maps tuples of column values to integers, called labels, in the same order. Any range of an index is
+// thus a range of keys, and gap locks cover the right entries.
 //
-// A tuple gets its label when it is first used, between those of its neighbours, and keeps it. If
-// no integer is left there, it shares a neighbour's. The range between two labels then still holds
-// every tuple between them, present or future, but may hold others too.
+// A tuple gets its label when it is first used, between the labels of its neighbours, and keeps it. If no
+// integer is free there, it shares a neighbour's label. The range between two labels then still contains every
+// tuple between them, present or future, but may contain others too.
 type Labels struct {
 	tree   *btree.BTreeG[*Label]
 	hint   btree.PathHint
-	Counts map[uint64]uint64 // of the entries that share a label, beyond the first
+	Counts map[uint64]uint64 // by label, the number of entries after the first that share it
 	tied   []value.Value     // the first columns of those entries; beyond maxTied, the list is incomplete
 }
 
 const maxTied = 16
 
-// MayTie reports whether entries with that first column may share a label.
+// MayTie reports whether entries with the given first column may share a label.
 func (l *Labels) MayTie(first value.Value) bool {
 	return len(l.tied) > maxTied || slices.ContainsFunc(l.tied, func(v value.Value) bool { return compareNullsFirst(&v, &first) == 0 })
 }
@@ -35,15 +35,15 @@ type Label struct {
 	Tuple []value.Value
 	side  Side
 	Value uint64
-	Rank  uint64 // among the entries with the same value
-	age   int    // higher is newer
+	Rank  uint64 // distinguishes the entries that have the same Value
+	age   int    // the insertion order; higher is newer
 
-	// The number of insertions in a row that led here, each beside the one before; negative if
-	// they descend. groups counts only those that changed more than the last column.
+	// run counts the consecutive insertions up to this one that were each adjacent to the previous one. It is
+	// negative if they descend. groups counts only those that changed more than the last column.
 	run, groups int32
 }
 
-// Side places a bound relative to all the tuples that start with its values.
+// Side says whether a bound lies before or after all the tuples that start with its values.
 type Side int8
 
 const (
@@ -67,7 +67,7 @@ func compareNullsFirst(a, b *value.Value) int {
 	}
 }
 
-// commonColumns is the length of the common prefix, or -1 if b is nil.
+// commonColumns returns the length of the common prefix of two tuples, or -1 if b is nil.
 func (a *Label) commonColumns(b *Label) int {
 	if b == nil {
 		return -1
@@ -96,7 +96,7 @@ func (a *Label) Less(b *Label) bool {
 	}
 }
 
-// LabelOf returns the label of a tuple, which is below limit. The tuple is copied.
+// LabelOf returns the label of a tuple, and assigns one below limit if it has none. It copies the tuple.
 func (l *Labels) LabelOf(tuple []value.Value, s Side, limit uint64) *Label {
 	if l.tree == nil {
 		l.tree = btree.NewBTreeGOptions((*Label).Less, btree.Options{NoLocks: true})
@@ -119,10 +119,10 @@ func (l *Labels) LabelOf(tuple []value.Value, s Side, limit uint64) *Label {
 	return added
 }
 
-// place chooses a's value, and reports whether that is a neighbour's. Bisection would exhaust a gap
-// after a few dozen ascending keys, so the step shrinks with the length of the run.
+// place chooses the value of a new label, and reports whether it shares that with a neighbour. Bisection would
+// exhaust a gap after a few dozen ascending keys, so the step shrinks with the length of the run.
 func (a *Label) place(lower, upper *Label, limit uint64) (shares bool) {
-	first, end := uint64(0), limit // the free values
+	first, end := uint64(0), limit // the range of unused values
 	if lower != nil {
 		first = lower.Value + 1
 	}
@@ -175,7 +175,7 @@ func (a *Label) arrivesLate(lower, upper *Label) bool {
 // longRun is the length from which a run of insertions is expected to continue.
 const longRun = 4
 
-// rank numbers an entry among those with the same value.
+// rank gives an entry the next rank among the entries that share its label.
 func (l *Labels) rank(a *Label) {
 	shares := l.Counts[a.Value] > 0
 	visit := func(x *Label) bool {
@@ -197,7 +197,7 @@ func (l *Labels) rank(a *Label) {
 	a.Rank = l.Counts[a.Value]
 }
 
-// Find returns the tuple of an entry, or nil.
+// Find returns the tuple of the entry with the given label and rank, or nil.
 func (l *Labels) Find(text, rank uint64) []value.Value {
 	if l.tree == nil {
 		return nil

@@ -9,9 +9,9 @@ import (
 const (
 	MaxExamined  = 10_000_000  // rows that one statement examines
 	MaxAudited   = 200_000_000 // rows that a query on the initial or final state examines
-	MaxMemory    = 512 << 20   // estimated bytes of one usage
-	MaxValue     = 16 << 20    // bytes of a computed text
-	MaxColumns   = 1600        // of a table, as in PostgreSQL
+	MaxMemory    = 512 << 20   // estimated bytes that one Usage may reach
+	MaxValue     = 16 << 20    // bytes of a computed string
+	MaxColumns   = 1600        // columns of a table, as in PostgreSQL
 	MaxFromItems = 60
 )
 
@@ -22,7 +22,7 @@ func CheckExamined(rows, limit int64) {
 	}
 }
 
-// Usage estimates the memory of a growing set of rows or texts.
+// Usage estimates the memory of a growing set of rows or strings.
 type Usage struct{ items, bytes int64 }
 
 // Add counts one item. If the final number of items is known, it extrapolates from the first ones,
@@ -44,4 +44,4 @@ func RowBytes(row []value.Value, perColumn int) int64 {
 	return int64(n)
 }
 
-const EntryBytes = 48 // of a key in Memory
+const EntryBytes = 48 // the estimated memory of one key in a Memory

@@ -6,24 +6,24 @@ import (
 	"interleave/txnproto"
 )
 
-// Memory is a store for one transaction at a time, which is never refused anything but what
-// is there already. It holds the rows of the start, and tests.
+// Memory is an in-memory Store for one transaction at a time. It refuses no operation except the insert of an
+// existing key. A database keeps its initial rows in one.
 type Memory struct {
 	Rows       btree.Map[txnproto.Key, txnproto.Value]
-	Series     []Series                // rows that take no memory, in order of their keys
-	Overridden btree.Set[txnproto.Key] // rows of series that have been changed or deleted
+	Series     []Series                // ranges of generated rows, in key order
+	Overridden btree.Set[txnproto.Key] // the generated rows that have been updated or deleted
 	undo       []undoEntry
-	savepoints map[int]int // by name, how long undo was then
+	savepoints map[int]int // the length of undo at each savepoint
 	result     txnproto.Result
 }
 
-// Series is rows whose columns follow from their keys.
+// Series is a range of generated rows. Their columns are computed from their keys, so they take no memory.
 type Series struct {
 	KeyRange
 	Value txnproto.Value
 }
 
-// undoEntry is what a row was.
+// undoEntry is the state of a key before a write.
 type undoEntry struct {
 	key                 txnproto.Key
 	value               txnproto.Value
@@ -54,14 +54,14 @@ func (m *Memory) Try(op txnproto.Op) *txnproto.Result {
 				break
 			}
 		}
-	case txnproto.Begin, txnproto.LockShared: // there is nobody to lock out
+	case txnproto.Begin, txnproto.LockShared: // locks are unnecessary without concurrent transactions
 	default:
 		panic("sql: unexpected operation: " + op.Kind.String())
 	}
 	return r
 }
 
-// Get returns the row of k.
+// Get returns the row with key k.
 func (m *Memory) Get(k txnproto.Key) txnproto.Row {
 	if v, ok := m.Rows.Get(k); ok {
 		return txnproto.Row{Key: k, Value: v, Exists: true}
@@ -74,7 +74,7 @@ func (m *Memory) Get(k txnproto.Key) txnproto.Row {
 	return txnproto.Row{Key: k}
 }
 
-// From returns the first key from k on that holds a row, and false where there is none.
+// From returns the first key at or after k that has a row, and false if there is none.
 func (m *Memory) From(k txnproto.Key) (txnproto.Key, bool) {
 	best, found := txnproto.Key(0), false
 	m.Rows.Ascend(k, func(at txnproto.Key, _ txnproto.Value) bool {
@@ -135,7 +135,7 @@ func (m *Memory) undoTo(mark int) {
 	m.undo = m.undo[:mark]
 }
 
-// End ends the transaction; without commit, nothing of it stays.
+// End commits or rolls back the transaction.
 func (m *Memory) End(commit bool) {
 	if !commit {
 		m.undoTo(0)
@@ -144,7 +144,7 @@ func (m *Memory) End(commit bool) {
 	clear(m.savepoints)
 }
 
-// CountGenerated counts the keys in an interval that belong to series.
+// CountGenerated returns the number of keys in a range that belong to a Series.
 func (m *Memory) CountGenerated(keys KeyRange) (n int64) {
 	for _, s := range m.Series {
 		if first, end := max(s.First, keys.First), min(s.End, keys.End); first < end {

@@ -8,11 +8,11 @@ import (
 	"interleave/txnproto"
 )
 
-// Store is where a statement runs: a transaction of some database. workloads.Tx is one.
+// Store is a transaction in which statements run. workloads.Tx implements it.
 type Store interface {
-	// Try runs one operation. Where that is refused, the transaction lives on.
+	// Try runs one operation. If the operation is refused, the transaction continues.
 	Try(op txnproto.Op) *txnproto.Result
-	// Savepoint sets the savepoint of that name, RollbackTo undoes what was done since.
+	// Savepoint sets a savepoint, and RollbackTo undoes the operations since that savepoint.
 	Savepoint(name int)
 	RollbackTo(name int)
 }
@@ -20,7 +20,7 @@ type Store interface {
 // StoreWrapper is embedded by stores that intercept a statement's operations.
 type StoreWrapper struct{ Store }
 
-// Think forwards pg_sleep.
+// Think forwards a pause, such as that of pg_sleep, to the wrapped store.
 func (s StoreWrapper) Think(d time.Duration) { Think(s.Store, d) }
 
 func Think(store Store, d time.Duration) {
@@ -29,12 +29,12 @@ func Think(store Store, d time.Duration) {
 	}
 }
 
-// KeyRange is the keys from first to the one before end.
+// KeyRange is the half-open range of keys from First to End.
 type KeyRange struct{ First, End txnproto.Key }
 
 func (i KeyRange) IsPoint() bool { return i.End == i.First+1 }
 
-// Disjoint sorts intervals and merges those that overlap, in place.
+// Disjoint sorts ranges and merges those that overlap, in place.
 func Disjoint(all []KeyRange) []KeyRange {
 	slices.SortFunc(all, func(a, b KeyRange) int { return cmp.Compare(a.First, b.First) })
 	merged := all[:0]

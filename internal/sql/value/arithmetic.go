@@ -7,7 +7,7 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Arithmetic carries out one of + - * / % on two numbers.
+// Arithmetic applies one of the operators + - * / % to two numbers or intervals.
 func Arithmetic(op byte, a, b Value) Value {
 	switch {
 	case a.IsNull() || b.IsNull():
@@ -68,7 +68,8 @@ func floatArithmetic(op byte, x, y float64) Value {
 	}
 }
 
-// quotientDigits is how many significant digits a quotient of decimal numbers has at least.
+// quotientDigits is the number of decimal places to which a quotient of decimals is computed, unless an
+// operand has more.
 const quotientDigits = 16
 
 func numericArithmetic(op byte, a, b Value) Value {
@@ -102,15 +103,16 @@ func numericArithmetic(op byte, a, b Value) Value {
 	return fitNumeric(r, int(scale), int(scale))
 }
 
-// numericQuotient returns x/y with as many digits as fit, up to those that PostgreSQL shows.
+// numericQuotient returns x/y with as many digits as fit in 64 bits, up to the number that PostgreSQL
+// displays.
 func numericQuotient(x, y *big.Int, least uint8) Value {
 	scale := max(int(least), quotientDigits)
 	r := new(big.Int).Mul(x, power10(scale+1))
 	return fitNumeric(r.Quo(r, y), scale+1, scale)
 }
 
-// fitNumeric rounds the number with so many digits behind its point to want of them, or to as
-// many as fit.
+// fitNumeric rounds the decimal with digits r and the given scale to the scale want, or further if it does not
+// fit in 64 bits.
 func fitNumeric(r *big.Int, scale, want int) Value {
 	for scale > want || !r.IsInt64() {
 		if scale == 0 {
@@ -118,7 +120,7 @@ func fitNumeric(r *big.Int, scale, want int) Value {
 		}
 		last := new(big.Int)
 		r.QuoRem(r, big.NewInt(10), last)
-		if scale-1 > want { // only the first dropped digit decides
+		if scale-1 > want { // only the most significant dropped digit affects the rounding
 			last.SetInt64(0)
 		}
 		if d := last.Int64(); d >= 5 {

@@ -6,7 +6,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Folder maps a text to the form in which it is compared. The nil folder keeps it.
+// Folder maps a string to the form in which a collation compares it. A nil Folder leaves it unchanged.
 type Folder func(string) string
 
 func (f Folder) Fold(v Value) Value {
@@ -18,8 +18,7 @@ func (f Folder) Fold(v Value) Value {
 
 func (f Folder) Equal(a, b Value) bool { return Equal(CoercePair(f.Fold(a), f.Fold(b))) }
 
-// FoldText returns the form in which texts are equal under MySQL's default collations, which
-// ignore case and the accents of Latin letters.
+// FoldText implements MySQL's default collations, which ignore case and the accents of Latin letters.
 func FoldText(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r >= 0x300 && r <= 0x36f { // combining diacritical marks
@@ -29,7 +28,7 @@ func FoldText(s string) string {
 	}, norm.NFD.String(strings.ToUpper(s)))
 }
 
-// FoldASCII is SQLite's NOCASE.
+// FoldASCII implements SQLite's collation NOCASE.
 func FoldASCII(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r >= 'A' && r <= 'Z' {

@@ -9,7 +9,7 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Compare compares two values that are not null: -1, 0 or 1.
+// Compare returns -1, 0 or 1 as a is less than, equal to or greater than b. Neither may be null.
 func Compare(a, b Value) int {
 	switch {
 	case a.kind == Text && b.kind == Text:
@@ -29,13 +29,13 @@ func Compare(a, b Value) int {
 	}
 }
 
-// scaled returns the digits of a number that has so many of them behind its point, or fewer.
+// scaled returns the digits of v at the given scale, which must be at least v's own.
 func (v Value) scaled(scale uint8) *big.Int {
 	x := big.NewInt(v.n)
 	return x.Mul(x, power10(int(scale-v.scale)))
 }
 
-// Equal reports whether two values are the same; null is the same as null.
+// Equal reports whether two values are equal. Two nulls are equal.
 func Equal(a, b Value) bool {
 	if a.IsNull() || b.IsNull() {
 		return a.IsNull() && b.IsNull()
@@ -48,13 +48,14 @@ func ColumnsDiffer(a, b []Value, columns []int) bool {
 	return slices.ContainsFunc(columns, func(at int) bool { return !Equal(a[at], b[at]) })
 }
 
-// Comparisons say which outcomes of order make them true: below, equal, above.
+// Comparisons maps each comparison operator to its result when Compare returns -1, 0 and 1.
 var Comparisons = map[string][3]bool{
 	"=": {false, true, false}, "<>": {true, false, true}, "!=": {true, false, true},
 	"<": {true, false, false}, "<=": {true, true, false}, ">": {false, false, true}, ">=": {false, true, true},
 }
 
-// CoercePair makes two values comparable: a text beside a number is one that a script has set.
+// CoercePair converts a string to the kind of the other value. Such a string comes from a script variable,
+// whose type is unknown at compile time.
 func CoercePair(a, b Value) (Value, Value) {
 	switch {
 	case a.kind == Text && b.kind != Text && !b.IsNull():
@@ -65,7 +66,7 @@ func CoercePair(a, b Value) (Value, Value) {
 	return a, b
 }
 
-// Operate carries out one of + - * / % = <> != < <= > >= on two values.
+// Operate applies one of the operators + - * / % = <> != < <= > >= to two values.
 func Operate(op string, a, b Value) (v Value, err *diag.Error) {
 	defer diag.Catch(&err)
 	if outcomes, ok := Comparisons[op]; ok {
@@ -78,7 +79,7 @@ func Operate(op string, a, b Value) (v Value, err *diag.Error) {
 	return Arithmetic(op[0], a, b), nil
 }
 
-// RowKey tells rows of values apart.
+// RowKey encodes a row as a map key, for grouping and duplicate removal.
 func RowKey(row []Value) string {
 	var b strings.Builder
 	for _, v := range row {

@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Convert returns v as a value of kind k, which a message calls name.
+// Convert converts v to kind k. name is the target type in error messages.
 func Convert(v Value, k Kind, name string) Value {
 	if v.kind == k || v.IsNull() {
 		return v
@@ -85,7 +85,7 @@ func parseText(s string, k Kind, name string) Value {
 	return Value{}
 }
 
-// ParseNumeric reads a decimal number.
+// ParseNumeric parses a decimal number.
 func ParseNumeric(text string) (Value, bool) {
 	whole, part, _ := strings.Cut(text, ".")
 	if digits := strings.TrimLeft(whole, "+-") + part; digits == "" || strings.Trim(digits, "0123456789") != "" {
@@ -100,7 +100,7 @@ func ParseNumeric(text string) (Value, bool) {
 
 var specialNumber = regexp.MustCompile(`(?i)^[+-]?(nan|inf(inity)?|[\d.]+e[+-]?\d+|0[xob][\da-f_]+|\d+(_\d+)+|\d{19,})$`)
 
-// refuseUnreadInput refuses text that parseText cannot read, but PostgreSQL may.
+// refuseUnreadInput refuses input that parseText cannot parse, but that PostgreSQL may accept.
 func refuseUnreadInput(text string, k Kind) {
 	abbreviated := slices.Contains([]string{"tr", "tru", "fa", "fal", "fals", "ye", "of"}, strings.ToLower(text))
 	if k == Bool && abbreviated || IsNumber(k) && specialNumber.MatchString(text) {
@@ -108,7 +108,7 @@ func refuseUnreadInput(text string, k Kind) {
 	}
 }
 
-// Parse returns what a text stands for: a number where it is one.
+// Parse returns s as an integer or a floating-point number if it is one, and otherwise as a string.
 func Parse(s string) Value {
 	if n, err := strconv.ParseInt(s, 10, 64); err == nil {
 		return NewInt(n)

@@ -13,7 +13,7 @@ import (
 
 const (
 	DivPrecisionIncrement = 4
-	digitsPerWord         = 9 // the servers divide in whole words
+	digitsPerWord         = 9 // the servers compute a quotient in words of nine digits
 
 	MySQLDivisionByZero diag.Code = "1365"
 )
@@ -27,8 +27,8 @@ func GuardedQuotient(x, y Value) Value {
 	return withGuardDigits(q.Quo(q, big.NewInt(y.n)), scale, DisplayScale(x)+DivPrecisionIncrement)
 }
 
-// withGuardDigits returns a number of the given scale of which only some places are shown. It drops
-// the guard digits that do not fit.
+// withGuardDigits returns a decimal of the given scale that displays only places digits after the point. It
+// drops the guard digits that do not fit in 64 bits.
 func withGuardDigits(digits *big.Int, scale, places int) Value {
 	const maxScale = 38
 	for ten := big.NewInt(10); scale > places+1 && (!digits.IsInt64() || scale > maxScale); scale-- {
@@ -42,10 +42,11 @@ func withGuardDigits(digits *big.Int, scale, places int) Value {
 	return v
 }
 
-// DisplayScale returns how many decimal places of a number are shown.
+// DisplayScale returns the number of decimal places that are displayed, which excludes guard digits.
 func DisplayScale(v Value) int { return int(v.scale) - int(v.months) }
 
-// PadScale returns a decimal with at least so many places shown, and any other value unchanged.
+// PadScale pads a decimal to display at least the given number of places. It returns any other value
+// unchanged.
 func PadScale(v Value, places int) Value {
 	switch {
 	case v.kind != Numeric || DisplayScale(v) >= places:

@@ -13,7 +13,7 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// An Interval value has months, days and microseconds, as in PostgreSQL. No column holds one.
+// An Interval value has months, days and microseconds, as in PostgreSQL. It cannot be stored in a column.
 
 const (
 	MicrosPerSecond = 1_000_000
@@ -22,14 +22,14 @@ const (
 )
 
 func NewInterval(months, days, micros int64) Value {
-	const limit = 1 << 60 // sums of lengths cannot overflow
+	const limit = 1 << 60 // so that adding the fields cannot overflow
 	if months != int64(int16(months)) || max(days, -days) > limit/MicrosPerDay || micros > limit || micros < -limit {
 		panic(diag.Refusal(-1, "an interval of thousands of years"))
 	}
 	return Value{kind: Interval, months: int16(months), days: int32(days), n: micros}
 }
 
-// IntervalMicros is the interval in microseconds.
+// IntervalMicros returns the length of an interval in microseconds.
 func IntervalMicros(v Value) int64 {
 	return (int64(v.months)*daysPerMonth+int64(v.days))*MicrosPerDay + v.n
 }
@@ -71,12 +71,12 @@ func IntervalUnit(name string) (Value, bool) {
 // intervalField captures a sign with hours, minutes and seconds, or a number with its unit.
 var intervalField = regexp.MustCompile(`^(?:([+-]?)(\d+):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?|([+-]?(?:\d+\.?\d*|\.\d+)) *([a-z]*)) *`)
 
-// ParseInterval reads fields such as "1 day 02:30" or "5 min". A last number without a unit counts seconds.
+// ParseInterval parses fields such as "1 day 02:30" or "5 min". A final number without a unit is in seconds.
 func ParseInterval(text string) Value {
 	sum, seen := NewInterval(0, 0, 0), []Value(nil)
 	add := func(number, name string) bool {
 		unit, ok := IntervalUnit(name)
-		x, _ := strconv.ParseFloat(cmp.Or(number, "0"), 64) // the pattern has checked it
+		x, _ := strconv.ParseFloat(cmp.Or(number, "0"), 64) // intervalField has validated the number
 		if !ok || slices.Contains(seen, unit) || unit.months > 1 && x != math.Trunc(x) {
 			return false
 		}
@@ -128,7 +128,7 @@ func ScaleInterval(v Value, factor, divisor float64) Value {
 	return NewInterval(int64(months), int64(days+moreDays)+micros/MicrosPerDay, micros%MicrosPerDay+int64(math.RoundToEven(scale(v.n))))
 }
 
-// IntervalArithmetic is arithmetic where an operand is an interval.
+// IntervalArithmetic applies an arithmetic operator of which at least one operand is an interval.
 func IntervalArithmetic(op byte, a, b Value) Value {
 	switch {
 	case op == '+' && a.kind == b.kind:

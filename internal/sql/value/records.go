@@ -6,13 +6,13 @@ import (
 	"interleave/txnproto"
 )
 
-// RecordHeap keeps the columns of rows. To the database a row is one word (txnproto.Value), and is
-// locked, versioned and judged as one; the word says where its columns stand here. What has been
-// written stays: an older version may still be read.
+// RecordHeap stores the columns of all row versions. To a protocol, a row is a single txnproto.Value, which is
+// locked, versioned and checked as a unit. That value is the address of a record in the heap. Records are
+// never freed, because a snapshot may still read an old version.
 type RecordHeap struct {
-	chunks [][]byte // of recordChunk bytes, or of one longer record
+	chunks [][]byte // each has recordChunk bytes, or one longer record
 	texts  []string
-	ids    map[string]uint64 // of texts
+	ids    map[string]uint64 // the position of each string in texts
 	buffer []byte
 }
 
@@ -21,7 +21,7 @@ const (
 	recordChunk = 1 << recordBits
 )
 
-// Put returns the word of a row with those columns. It is above 0.
+// Put stores a row and returns its address, which is positive.
 func (r *RecordHeap) Put(row []Value) txnproto.Value {
 	b := r.buffer[:0]
 	for i := range row {
@@ -51,7 +51,7 @@ func (r *RecordHeap) Put(row []Value) txnproto.Value {
 	return txnproto.Value(last)<<recordBits | txnproto.Value(at) + 1
 }
 
-// Get reads the columns of a row into row, which has as many as it.
+// Get decodes the record at an address into row, which must have the record's number of columns.
 func (r *RecordHeap) Get(word txnproto.Value, row []Value) {
 	word--
 	b := r.chunks[word>>recordBits][word&(recordChunk-1):]
@@ -75,7 +75,7 @@ func (r *RecordHeap) Get(word txnproto.Value, row []Value) {
 	}
 }
 
-// text returns the number of a text, which is always the same.
+// text interns a string and returns its ID.
 func (r *RecordHeap) text(s string) uint64 {
 	id, ok := r.ids[s]
 	if !ok {

@@ -12,7 +12,7 @@ import (
 // Dates and times are text in PostgreSQL's output format, in which values of one type sort
 // chronologically. SQLite has no such types and keeps the text as written.
 
-// TimeKind is a date or time type. Two kinds are compared as the greater one.
+// TimeKind is a date or time type. Values of two different kinds are compared as the greater kind.
 type TimeKind uint8
 
 const (
@@ -37,7 +37,7 @@ var (
 // TimeType converts values to a date or time type.
 type TimeType struct {
 	Kind TimeKind
-	Unit time.Duration // of the declared precision, or 0
+	Unit time.Duration // the resolution of the declared precision, or 0 if there is none
 	mode *TimeMode
 }
 
@@ -83,7 +83,7 @@ func (t TimeType) Parse(text string) (time.Time, bool) {
 	}
 	full := m[1] + " " + cmp.Or(m[2], "0:0") + cmp.Or(m[3], ":0") + cmp.Or(m[4], "+00") + cmp.Or(m[5], "00")
 	at, err := time.ParseInLocation("2006-1-2 15:4:5-0700", full, time.UTC)
-	if at = at.UTC(); t.Unit > 0 && t.Kind != TimeOfDay && at.Year() < 2000 { // ties round away from 2000
+	if at = at.UTC(); t.Unit > 0 && t.Kind != TimeOfDay && at.Year() < 2000 { // PostgreSQL rounds ties away from the year 2000
 		at = at.Add(-1)
 	}
 	rounded := at.Round(t.Unit)
@@ -112,7 +112,7 @@ func FromTime(at time.Time, kind TimeKind) Value {
 	return NewText(at.Format(TimeLayouts[kind]))
 }
 
-// ToTime reads a value of a date or time type.
+// ToTime parses a value of a date or time type.
 func ToTime(v Value, kind TimeKind) time.Time {
 	at, ok := TimeType{Kind: kind}.Parse(strings.TrimSpace(v.s))
 	if !ok {
@@ -121,7 +121,7 @@ func ToTime(v Value, kind TimeKind) time.Time {
 	return at
 }
 
-// AddInterval adds an interval. A day that the resulting month lacks becomes its last one.
+// AddInterval adds an interval to a time. A day beyond the end of the resulting month becomes its last day.
 func AddInterval(at time.Time, by Value) time.Time {
 	if by.kind != Interval {
 		panic(diag.Refusal(-1, "adding "+by.Literal()+" to a date or time without a cast"))

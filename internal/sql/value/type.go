@@ -8,19 +8,19 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Type is what a column holds.
+// Type is the data type of a column or a cast.
 type Type struct {
 	Kind        Kind
-	Name        string // in messages
-	Bits        uint8  // of an Int
-	Size        int    // characters of a Text, digits of a Numeric; 0: any number
-	Scale       int    // of a Numeric; -1: as given
-	BlankPadded bool   // char(n)
+	Name        string // used in messages
+	Bits        uint8  // the width of an Int
+	Size        int    // the maximum length of a Text or precision of a Numeric, or 0 if unlimited
+	Scale       int    // the scale of a Numeric, or -1 if each value keeps its own
+	BlankPadded bool   // the type is char(n)
 	Time        TimeType
 	Domain      *Domain // further rules for the values; may be nil
 }
 
-// BuiltinTypes are PostgreSQL's types by their internal names.
+// BuiltinTypes holds PostgreSQL's types, by their internal names.
 var BuiltinTypes = map[string]Type{
 	"int2": {Kind: Int, Bits: 16, Name: "smallint"}, "int4": {Kind: Int, Bits: 32, Name: "integer"}, "int8": {Kind: Int, Bits: 64, Name: "bigint"},
 	"numeric": {Kind: Numeric, Scale: -1, Name: "numeric"}, "float4": {Kind: Float, Name: "real"}, "float8": {Kind: Float, Name: "double precision"},
@@ -34,7 +34,7 @@ var SerialTypes = map[string]string{
 	"smallserial": "int2", "serial2": "int2", "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
 }
 
-// Coerce returns v as the type holds it.
+// Coerce converts v to the type, as an assignment to a column does. It raises an error if v does not fit.
 func (t *Type) Coerce(v Value) Value {
 	if v.IsNull() {
 		return v
@@ -64,7 +64,7 @@ func (t *Type) Coerce(v Value) Value {
 				v.s = string(cut[:t.Size])
 			}
 		}
-		if t.BlankPadded { // the blanks at its end count for nothing
+		if t.BlankPadded { // trailing spaces are insignificant
 			v.s = strings.TrimRight(v.s, " ")
 		}
 	default:
@@ -74,18 +74,19 @@ func (t *Type) Coerce(v Value) Value {
 
 func trimBlanks(s string) string { return strings.TrimRight(s, " ") }
 
-// The names of two types whose values are text here.
+// The names of two types whose values are represented as Text.
 const (
 	EnumType = "enum"
-	BlobType = "blob" // MySQL's and SQLite's: the bytes themselves
+	BlobType = "blob" // a binary string in MySQL or SQLite
 )
 
-// OpaqueTypes are kept as written. Their values can be stored, read and tested for equality.
+// OpaqueTypes are the types whose values are kept as written. They can only be stored, read and tested for
+// equality.
 var OpaqueTypes = strings.Fields(`json jsonb xml bytea array set inet inet4 inet6 cidr macaddr tsvector hstore timetz oid interval`)
 
 func (t *Type) Opaque() bool { return t.Name == EnumType || slices.Contains(OpaqueTypes, t.Name) }
 
-// MySQL's errors for values outside a type.
+// MySQL's errors for values that a type cannot represent.
 const (
 	mysqlColumnRange diag.Code = "1264"
 	mysqlTruncated   diag.Code = "1265"
@@ -94,16 +95,16 @@ const (
 
 // Domain holds the rules of a type that its kind does not imply.
 type Domain struct {
-	Labels      []string // of an enum
+	Labels      []string // the values of an enum
 	IgnoresCase bool     // the labels match regardless of case
 
 	Unsigned   bool
-	BitString  bool // BIT(n): a string stands for its bytes
+	BitString  bool // the type is BIT(n), which interprets a string as its bytes
 	ZeroPadded int  // the length of BINARY(n)
 	Untyped    bool // a SQLite column that keeps any value as it is
 }
 
-// coerce is Type.take for a value that is not null.
+// coerce implements Type.Coerce for a value that is not null.
 func (d *Domain) coerce(t Type, v Value) Value {
 	t.Domain = nil
 	switch {
@@ -119,7 +120,7 @@ func (d *Domain) coerce(t Type, v Value) Value {
 		v = NewInt(n)
 	}
 	if v = t.Coerce(v); (d.Unsigned || d.BitString) && Compare(v, NewInt(0)) < 0 {
-		if t.Name == "unsigned" { // MySQL wraps around
+		if t.Name == "unsigned" { // MySQL would wrap the value around
 			panic(diag.Refusal(-1, "casting a negative number to UNSIGNED"))
 		}
 		diag.Raise(mysqlColumnRange, "out of range value for type %s", t.Name)

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Kind is what a value is.
+// Kind is the representation of a Value.
 type Kind uint8
 
-// The kinds. Times are texts: they sort alike.
+// The kinds of values. Dates and times are Text, in a format that sorts chronologically.
 const (
 	Null Kind = iota
 	Bool
@@ -27,26 +27,26 @@ func (k Kind) String() string { return kindNames[k] }
 
 func IsNumber(k Kind) bool { return k == Int || k == Numeric || k == Float }
 
-// Value is one value of a column or an expression. The zero Value is null.
+// Value is the value of a column or an expression. The zero Value is null.
 type Value struct {
 	kind   Kind
 	scale  uint8  // Numeric: digits after the point
-	months int16  // Interval; Numeric: how many of those digits are guard digits (see division.go)
-	days   int32  // Interval
-	n      int64  // Bool: 0 or 1; Int; Numeric: without its point; Float: its bits; Interval: microseconds
-	s      string // Text
+	months int16  // Interval: months; Numeric: the number of guard digits (see guarddigits.go)
+	days   int32  // Interval: days
+	n      int64  // Bool: 0 or 1; Int: the value; Numeric: the digits; Float: the bits; Interval: microseconds
+	s      string // Text: the string
 }
 
-// NewInt returns a whole number.
+// NewInt returns an integer.
 func NewInt(n int64) Value { return Value{kind: Int, n: n} }
 
 // NewFloat returns a floating-point number.
 func NewFloat(x float64) Value { return Value{kind: Float, n: int64(math.Float64bits(x))} }
 
-// NewText returns a text.
+// NewText returns a string.
 func NewText(s string) Value { return Value{kind: Text, s: s} }
 
-// NewBool returns true or false.
+// NewBool returns a boolean.
 func NewBool(b bool) Value {
 	if b {
 		return Value{kind: Bool, n: 1}
@@ -54,22 +54,22 @@ func NewBool(b bool) Value {
 	return Value{kind: Bool}
 }
 
-// Kind returns what the value is.
+// Kind returns the representation of the value.
 func (v Value) Kind() Kind { return v.kind }
 
-// IsNull reports whether it is null.
+// IsNull reports whether the value is null.
 func (v Value) IsNull() bool { return v.kind == Null }
 
-// IsBool reports whether it is true or false.
+// IsBool reports whether the value is a boolean.
 func (v Value) IsBool() bool { return v.kind == Bool }
 
-// IsTrue reports whether it is true: null is not.
+// IsTrue reports whether the value is the boolean true.
 func (v Value) IsTrue() bool { return v.kind == Bool && v.n != 0 }
 
-// Int returns a whole number's value.
+// Int returns the value of an integer.
 func (v Value) Int() int64 { return v.n }
 
-// Float returns a number's value.
+// Float returns any number as a float64.
 func (v Value) Float() float64 {
 	switch v.kind {
 	case Float:
@@ -82,7 +82,7 @@ func (v Value) Float() float64 {
 	}
 }
 
-// String returns the value as psql shows it; null is empty.
+// String formats the value as psql does. Null is the empty string.
 func (v Value) String() string {
 	switch v.kind {
 	case Null:
@@ -107,7 +107,7 @@ func (v Value) String() string {
 	}
 }
 
-// Literal returns the value as a statement has it.
+// Literal formats the value as a SQL literal.
 func (v Value) Literal() string {
 	if v.IsNull() {
 		return "null"
@@ -115,7 +115,7 @@ func (v Value) Literal() string {
 	return "'" + strings.ReplaceAll(v.String(), "'", "''") + "'"
 }
 
-// formatDecimal writes n with so many of its digits behind a point.
+// formatDecimal formats the digits n with scale of them after the decimal point.
 func formatDecimal(n int64, scale int) string {
 	if scale == 0 {
 		return strconv.FormatInt(n, 10)
