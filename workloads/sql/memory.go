@@ -1,13 +1,13 @@
 package sql
 
 import (
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
 // Memory is an in-memory Store for one transaction at a time. It refuses no operation except the insert of
 // an existing key. The zero value is empty.
-type Memory struct{ rows storage.Memory }
+type Memory struct{ rows rowstore.Memory }
 
 // Try implements Store.
 func (m *Memory) Try(op txnproto.Op) *txnproto.Result { return m.rows.Try(op) }

@@ -3,7 +3,7 @@ package sql
 import (
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/frontend"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 )
 
 // Store is a transaction in which statements run. workloads.Tx and Memory implement it:
@@ -11,7 +11,7 @@ import (
 //	Try(op txnproto.Op) *txnproto.Result  // runs an operation; a refusal does not end the transaction
 //	Savepoint(name int)                   // sets a savepoint
 //	RollbackTo(name int)                  // undoes the operations since that savepoint
-type Store = storage.Store
+type Store = rowstore.Store
 
 // Answer is the result of a statement. It has these fields:
 //

@@ -3,14 +3,14 @@ package sql
 import (
 	"testing"
 
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
 // memoryView is a final state of which only Get is used.
 type memoryView struct {
 	txnproto.View
-	rows *storage.Memory
+	rows *rowstore.Memory
 }
 
 func (v memoryView) Get(k txnproto.Key) txnproto.Row { return v.rows.Get(k) }
@@ -53,8 +53,8 @@ alter table c add foreign key (u) references p (u) on delete cascade not valid;`
 		if _, err := d.Exec("schema", Source{Text: schema}, nil); err != nil {
 			t.Fatal(err)
 		}
-		initial := func() *storage.Memory {
-			return &storage.Memory{Rows: *d.engine().Rows.Rows.Copy(), Series: d.engine().Rows.Series}
+		initial := func() *rowstore.Memory {
+			return &rowstore.Memory{Rows: *d.engine().Rows.Rows.Copy(), Series: d.engine().Rows.Series}
 		}
 		final := initial()
 		for _, text := range []string{c.first, c.second} {

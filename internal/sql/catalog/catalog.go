@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -21,9 +21,9 @@ type Catalog struct {
 	Declared  declarations
 
 	Records      value.RecordHeap
-	Rows         storage.Memory // the initial rows
+	Rows         rowstore.Memory // the initial rows
 	Generated    []GeneratedRows
-	InitialBytes storage.Usage // memory of the initial rows
+	InitialBytes rowstore.Usage // memory of the initial rows
 
 	Semantics *expr.Semantics // of the schema's dialect
 	Times     value.TimeMode

@@ -1,5 +1,5 @@
 // Package catalog holds the schema of a database (tables, columns, indexes, foreign keys and sequences) and
-// its initial rows, and maps rows and index entries to the keys of a storage.Store.
+// its initial rows, and maps rows and index entries to the keys of a rowstore.Store.
 //
 // Each table and each index owns one range of keys; see Index. The value of a row's key is the address of
 // its columns in Catalog.Records, and the value of an index entry is the key of its row. Keys are assigned

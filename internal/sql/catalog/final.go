@@ -3,12 +3,12 @@ package catalog
 import (
 	"slices"
 
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
 // Final returns a store that reads the final state of a run.
-func (d *Catalog) Final(v txnproto.View) storage.Store {
+func (d *Catalog) Final(v txnproto.View) rowstore.Store {
 	f := &FinalStore{db: d, view: v}
 	v.Inserted(func(r txnproto.Row) { f.inserted = append(f.inserted, r) })
 	return f

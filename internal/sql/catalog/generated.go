@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -31,13 +31,13 @@ func (g *GeneratedRows) FillRow(k txnproto.Key, row []value.Value) {
 
 // Materialize stores the generated rows of a table, which an index on it requires.
 func (d *Catalog) Materialize(t *Table) {
-	d.Rows.Series = slices.DeleteFunc(d.Rows.Series, func(s storage.Series) bool {
+	d.Rows.Series = slices.DeleteFunc(d.Rows.Series, func(s rowstore.Series) bool {
 		if d.Ranges[s.First>>OffsetBits].Table != t {
 			return false
 		}
 		row := make([]value.Value, len(t.Columns))
 		d.Generated[-s.Value-1].FillRow(s.First, row)
-		d.InitialBytes.Add("stored rows", StoredBytes(t, row)*int64(min(s.End-s.First, storage.MaxMemory)), 0)
+		d.InitialBytes.Add("stored rows", StoredBytes(t, row)*int64(min(s.End-s.First, rowstore.MaxMemory)), 0)
 		for k := s.First; k < s.End; k++ {
 			if !d.Rows.Overridden.Contains(k) {
 				d.Generated[-s.Value-1].FillRow(k, row)

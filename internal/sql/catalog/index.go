@@ -9,7 +9,7 @@ import (
 
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -37,7 +37,7 @@ type Index struct {
 
 	Table          *Table
 	Direct, Narrow bool
-	Labels         storage.Labels
+	Labels         rowstore.Labels
 	fold           value.Folder // the collation of the columns that have FoldCase
 	LastSeen       txnproto.Key // a hint for backward scans: the last key that one has found
 	Nulls          uint64       // the bit set of the table's columns in which an entry has had a null; see MaxUsedColumn
@@ -97,7 +97,7 @@ func (x *Index) lowBits() int {
 	return RowBits
 }
 
-func (x *Index) label(values []value.Value, s storage.Side) *storage.Label {
+func (x *Index) label(values []value.Value, s rowstore.Side) *rowstore.Label {
 	return x.Labels.LabelOf(x.Folded(values), s, 1<<(OffsetBits-x.lowBits()))
 }
 
@@ -113,28 +113,28 @@ func (x *Index) Folded(values []value.Value) []value.Value {
 }
 
 // span returns the range of the keys with the given label or narrow value.
-func (x *Index) span(n uint64) storage.KeyRange {
+func (x *Index) span(n uint64) rowstore.KeyRange {
 	k := x.Start() | txnproto.Key(n)<<x.lowBits()
-	return storage.KeyRange{First: k, End: k + 1<<x.lowBits()}
+	return rowstore.KeyRange{First: k, End: k + 1<<x.lowBits()}
 }
 
 // KeysOf returns the key range of the entries whose leading columns have the given values. The range may
 // include other entries, unless the values are a complete unique key without nulls.
-func (x *Index) KeysOf(values []value.Value) storage.KeyRange {
+func (x *Index) KeysOf(values []value.Value) rowstore.KeyRange {
 	switch {
 	case x.Direct && values[0].IsNull():
-		return storage.KeyRange{First: x.Start(), End: x.Start() + 1<<RowBits}
+		return rowstore.KeyRange{First: x.Start(), End: x.Start() + 1<<RowBits}
 	case x.Direct:
 		k := x.Start() | x.DirectOffset(values[0])
-		return storage.KeyRange{First: k, End: k + 1}
+		return rowstore.KeyRange{First: k, End: k + 1}
 	case x.Narrow && values[0].IsNull():
 		return x.span(0)
 	case x.Narrow:
 		return x.span(uint64(min(max(values[0].Int()+1<<31, 1), math.MaxUint32)))
 	case len(values) < len(x.Columns), x.Unique && len(values) == len(x.Columns) && slices.ContainsFunc(values, value.Value.IsNull):
-		return storage.KeyRange{First: x.span(x.label(values, storage.Before).Value).First, End: x.span(x.label(values, storage.After).Value).End}
+		return rowstore.KeyRange{First: x.span(x.label(values, rowstore.Before).Value).First, End: x.span(x.label(values, rowstore.After).Value).End}
 	}
-	l := x.label(values, storage.Exactly)
+	l := x.label(values, rowstore.Exactly)
 	if !x.Unique {
 		return x.span(l.Value)
 	}
@@ -142,7 +142,7 @@ func (x *Index) KeysOf(values []value.Value) storage.KeyRange {
 		diag.Raise(diag.TooLarge, "%s: more than the limit of 2^%d keys inserted between two neighbouring keys", x.Name, rankBits)
 	}
 	k := x.span(l.Value).First | txnproto.Key(l.Rank)
-	return storage.KeyRange{First: k, End: k + 1}
+	return rowstore.KeyRange{First: k, End: k + 1}
 }
 
 // LowestDirect is the least value of a direct index. Entries with a null lie below it.
@@ -164,31 +164,31 @@ type RangeEnd struct {
 
 // KeysBetween returns the key range of the entries that start with values, and whose next column is not null
 // and lies between low and high. REQUIRES: the bounds for a direct or narrow index are integers.
-func (x *Index) KeysBetween(values []value.Value, low, high RangeEnd) storage.KeyRange {
+func (x *Index) KeysBetween(values []value.Value, low, high RangeEnd) rowstore.KeyRange {
 	if x.Direct || x.Narrow {
 		return x.keysBetweenIntegers(low, high)
 	}
-	bound := func(l RangeEnd, closed storage.Side) *storage.Label {
+	bound := func(l RangeEnd, closed rowstore.Side) *rowstore.Label {
 		if l.Open {
 			closed = -closed
 		}
 		return x.label(append(slices.Clip(values), l.Value), closed)
 	}
 	low.Open = low.Open || low.Value.IsNull()
-	first := bound(low, storage.Before)
-	var last *storage.Label
+	first := bound(low, rowstore.Before)
+	var last *rowstore.Label
 	if high.Value.IsNull() {
-		last = x.label(values, storage.After)
+		last = x.label(values, rowstore.After)
 	} else {
-		last = bound(high, storage.After)
+		last = bound(high, rowstore.After)
 	}
 	if !first.Less(last) {
-		return storage.KeyRange{}
+		return rowstore.KeyRange{}
 	}
-	return storage.KeyRange{First: x.span(first.Value).First, End: x.span(last.Value).End}
+	return rowstore.KeyRange{First: x.span(first.Value).First, End: x.span(last.Value).End}
 }
 
-func (x *Index) keysBetweenIntegers(low, high RangeEnd) storage.KeyRange {
+func (x *Index) keysBetweenIntegers(low, high RangeEnd) rowstore.KeyRange {
 	first, last := int64(LowestDirect), int64(ZeroOffset-1)
 	if x.Narrow {
 		first, last = math.MinInt32, math.MaxInt32
@@ -204,9 +204,9 @@ func (x *Index) keysBetweenIntegers(low, high RangeEnd) storage.KeyRange {
 		}
 	}
 	if first > last {
-		return storage.KeyRange{}
+		return rowstore.KeyRange{}
 	}
-	return storage.KeyRange{First: x.KeysOf([]value.Value{value.NewInt(first)}).First, End: x.KeysOf([]value.Value{value.NewInt(last)}).End}
+	return rowstore.KeyRange{First: x.KeysOf([]value.Value{value.NewInt(first)}).First, End: x.KeysOf([]value.Value{value.NewInt(last)}).End}
 }
 
 // Values returns the row's values in the columns of the index, and whether none is null.

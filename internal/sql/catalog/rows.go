@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -57,13 +57,13 @@ func (d *Catalog) From(k txnproto.Key) (txnproto.Key, bool) { return d.Rows.From
 
 // InitialRows counts the initial rows and index entries, without reading them.
 func (d *Catalog) InitialRows() int64 {
-	return int64(d.Rows.Rows.Len()) + d.Rows.CountGenerated(storage.KeyRange{First: 0, End: txnproto.Key(d.InitialKeys())})
+	return int64(d.Rows.Rows.Len()) + d.Rows.CountGenerated(rowstore.KeyRange{First: 0, End: txnproto.Key(d.InitialKeys())})
 }
 
 // ScanInitial yields a table's initial rows. It does not materialize generated rows.
 func (d *Catalog) ScanInitial(t *Table) iter.Seq2[txnproto.Key, []value.Value] {
 	return func(yield func(txnproto.Key, []value.Value) bool) {
-		storage.CheckExamined(d.Rows.CountGenerated(storage.KeyRange{First: t.Key.Start(), End: t.Key.End()}), storage.MaxAudited)
+		rowstore.CheckExamined(d.Rows.CountGenerated(rowstore.KeyRange{First: t.Key.Start(), End: t.Key.End()}), rowstore.MaxAudited)
 		for k, ok := d.From(t.Key.Start()); ok && k < t.Key.End(); k, ok = d.From(k + 1) {
 			if row := d.Rows.Get(k); !yield(k, d.ReadRow(t, &row)) {
 				return
@@ -85,7 +85,7 @@ func (d *Catalog) HasAtMost(t *Table, n int) bool {
 
 // StoredBytes estimates the memory of a row and its index entries.
 func StoredBytes(t *Table, row []value.Value) int64 {
-	return int64(storage.EntryBytes*(1+len(t.Indexes))) + storage.RowBytes(row, 8)
+	return int64(rowstore.EntryBytes*(1+len(t.Indexes))) + rowstore.RowBytes(row, 8)
 }
 
 // Truncate deletes all initial rows of a table, and their index entries.
@@ -127,7 +127,7 @@ func (d *Catalog) RebuildIndexes() {
 // in another order can exhaust its labels.
 func (d *Catalog) rebuildIndex(x *Index) {
 	type indexed struct {
-		storage.Label
+		rowstore.Label
 		key txnproto.Key
 		row []value.Value
 	}
@@ -136,11 +136,11 @@ func (d *Catalog) rebuildIndex(x *Index) {
 		stored := d.Rows.Get(txnproto.Key(d.Rows.Get(k).Value))
 		row := slices.Clone(d.ReadRow(x.Table, &stored))
 		values, _ := x.Values(row)
-		all = append(all, indexed{storage.Label{Tuple: x.Folded(values)}, stored.Key, row})
+		all = append(all, indexed{rowstore.Label{Tuple: x.Folded(values)}, stored.Key, row})
 		d.Rows.Rows.Delete(k)
 	}
 	sort.SliceStable(all, func(i, j int) bool { return all[i].Less(&all[j].Label) })
-	x.Labels, x.LastSeen = storage.Labels{}, 0
+	x.Labels, x.LastSeen = rowstore.Labels{}, 0
 	for i := range all {
 		entry, _ := x.Entry(d, all[i].row, all[i].key)
 		d.Rows.Rows.Set(entry, EntryValue(all[i].key))

@@ -6,8 +6,8 @@ import (
 	"github.com/pgplex/pgparser/nodes"
 
 	"interleave/internal/sql/expr"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/sqltext"
-	"interleave/internal/sql/storage"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -154,7 +154,7 @@ type heapStats struct {
 func (h *heapStats) Sample(row []value.Value) {
 	const rowHeader = 28 // bytes, including the line pointer
 	h.SampleRows++
-	h.SampleBytes += rowHeader + storage.RowBytes(row, 4)
+	h.SampleBytes += rowHeader + rowstore.RowBytes(row, 4)
 }
 
 // Stored functions and triggers are not executed. A schema may declare them, and a statement is

@@ -9,7 +9,7 @@ import (
 	"interleave/internal/sql/ast"
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/diag"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 )
 
@@ -29,7 +29,7 @@ func (c *Compiler) AddIndex(t *catalog.Table, x *catalog.Index) {
 				t.Indexes = t.Indexes[:len(t.Indexes)-1]
 				c.Fail(diag.UniqueViolation, x.Name, "could not create unique index %q", x.Name)
 			}
-			c.DB.InitialBytes.Add("stored rows", storage.EntryBytes, 0)
+			c.DB.InitialBytes.Add("stored rows", rowstore.EntryBytes, 0)
 			s.Set(entry, catalog.EntryValue(k), true)
 		}
 	}

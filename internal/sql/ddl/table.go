@@ -12,9 +12,9 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/sqlgrammar"
 	"interleave/internal/sql/sqltext"
-	"interleave/internal/sql/storage"
 	"interleave/internal/sql/value"
 )
 
@@ -88,8 +88,8 @@ func (c *Compiler) addColumn(t *catalog.Table, def *nodes.ColumnDef) (elements [
 	if t.Column(def.Colname) >= 0 {
 		c.Fail(diag.DuplicateColumn, def.Colname, "column %q specified more than once", def.Colname)
 	}
-	if len(t.Columns) == storage.MaxColumns {
-		c.Fail(diag.LimitExceeded, def.Colname, "more than the limit of %d columns", storage.MaxColumns)
+	if len(t.Columns) == rowstore.MaxColumns {
+		c.Fail(diag.LimitExceeded, def.Colname, "more than the limit of %d columns", rowstore.MaxColumns)
 	}
 	t.Columns = append(t.Columns, c.newColumn(t, def))
 	return elementsOf(def, len(t.Columns)-1)

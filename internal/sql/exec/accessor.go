@@ -7,7 +7,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
@@ -15,14 +15,14 @@ import (
 type Accessor struct {
 	run     *Run
 	db      *Database
-	Store   storage.Store
+	Store   rowstore.Store
 	newest  bool        // reads see the latest committed versions instead of the snapshot
 	Scanned int64       // rows that the latest range scan returned
 	op      txnproto.Op // being sent; a local variable would escape to the heap through the engine
 }
 
 // isInitial reports whether the statement runs directly on the initial rows.
-func (a *Accessor) isInitial() bool { return a.Store == storage.Store(&a.db.Rows) }
+func (a *Accessor) isInitial() bool { return a.Store == rowstore.Store(&a.db.Rows) }
 
 // Do runs an operation, and raises an error if the store refuses it.
 func (a *Accessor) Do(op txnproto.Op) *txnproto.Result {
@@ -87,13 +87,13 @@ func (a *Accessor) lockToCommit() *diag.Error {
 // scanPath yields the rows on an access path, and reports whether it reached the end. wanted is the number of
 // rows that are probably needed, or 0 for all. If lock is set, rows are locked as they are read.
 func (a *Accessor) scanPath(p *plan.Path, f *expr.Frame, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
-	return a.EachRange(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
+	return a.EachRange(p, f, wanted, func(keys rowstore.KeyRange, wanted int) bool {
 		return a.scanIndex(p.Index, keys, wanted, lock, flags|p.Direction(), yield)
 	})
 }
 
 // EachRange calls read for each key range of a path, until read returns false.
-func (a *Accessor) EachRange(p *plan.Path, f *expr.Frame, wanted int, read func(keys storage.KeyRange, wanted int) bool) bool {
+func (a *Accessor) EachRange(p *plan.Path, f *expr.Frame, wanted int, read func(keys rowstore.KeyRange, wanted int) bool) bool {
 	if p.IsSingleRow() {
 		keys, ok := p.SingleKey(f)
 		return !ok || read(keys, 0)
@@ -116,18 +116,18 @@ func (a *Accessor) EachRange(p *plan.Path, f *expr.Frame, wanted int, read func(
 }
 
 // scanIndex yields the rows of the index entries in a key range.
-func (a *Accessor) scanIndex(x *catalog.Index, keys storage.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+func (a *Accessor) scanIndex(x *catalog.Index, keys rowstore.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	if a.db.Ranges[x.RangeID].Index == nil { // the primary index stores the rows
 		return a.ReadRange(keys, wanted, lock, flags, yield)
 	}
 	return a.ReadRange(keys, wanted, nil, flags, func(entry *txnproto.Row) bool {
 		row := txnproto.Key(entry.Value)
-		return a.ReadRange(storage.KeyRange{First: row, End: row + 1}, 0, lock, flags, yield)
+		return a.ReadRange(rowstore.KeyRange{First: row, End: row + 1}, 0, lock, flags, yield)
 	})
 }
 
 // ReadRange yields the rows in a key range.
-func (a *Accessor) ReadRange(keys storage.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
+func (a *Accessor) ReadRange(keys rowstore.KeyRange, wanted int, lock *plan.RowLock, flags txnproto.SQLFlags, yield func(*txnproto.Row) bool) bool {
 	if keys.IsPoint() {
 		op := txnproto.Op{Kind: txnproto.Read, Key: keys.First, SQL: flags &^ txnproto.Backward}
 		if lock != nil {
@@ -143,8 +143,8 @@ func (a *Accessor) ReadRange(keys storage.KeyRange, wanted int, lock *plan.RowLo
 const MaxBatch = 1 << 16
 
 // Scan yields the rows of a key range in growing batches. Each batch is sorted by order, unless that is nil.
-func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
-	if wanted == 0 || wanted > storage.MaxExamined {
+func (a *Accessor) Scan(op txnproto.Op, keys rowstore.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
+	if wanted == 0 || wanted > rowstore.MaxExamined {
 		a.run.CheckExamined(a.db.Rows.CountGenerated(keys))
 	}
 	if op.SQL.Has(txnproto.Backward) {
@@ -175,7 +175,7 @@ func (a *Accessor) Scan(op txnproto.Op, keys storage.KeyRange, wanted int, order
 }
 
 // scanFromEnd yields the rows of a key range in descending order.
-func (a *Accessor) scanFromEnd(op txnproto.Op, keys storage.KeyRange, wanted int, yield func(*txnproto.Row) bool) bool {
+func (a *Accessor) scanFromEnd(op txnproto.Op, keys rowstore.KeyRange, wanted int, yield func(*txnproto.Row) bool) bool {
 	for wanted = max(wanted, 1); keys.First < keys.End; wanted = min(4*wanted, MaxBatch) {
 		op.Key, op.End, op.Value = keys.First, keys.End, txnproto.Value(wanted)
 		rows := a.withHidden(slices.Clone(a.Do(op).Rows))

@@ -7,7 +7,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -87,16 +87,16 @@ func (d *Database) KeyName(k txnproto.Key) string {
 }
 
 // Audit runs a query outside the simulated transactions. It runs once, so it may examine more rows.
-func (d *Database) Audit(state storage.Store, s *Statement, variable func(string) (value.Value, bool)) Answer {
+func (d *Database) Audit(state rowstore.Store, s *Statement, variable func(string) (value.Value, bool)) Answer {
 	x := d.NewSession(nil)
-	x.RowLimit = storage.MaxAudited
+	x.RowLimit = rowstore.MaxAudited
 	return x.Run(state, s, variable)
 }
 
 // constraintExecutor returns an executor for evaluating constraints outside the simulated transactions.
 func (d *Database) constraintExecutor() *Executor {
 	s := d.NewSession(nil)
-	s.RowLimit = storage.MaxAudited
+	s.RowLimit = rowstore.MaxAudited
 	x := new(Executor)
 	x.start(&s, &d.Rows, nil, nil)
 	return x

@@ -1,4 +1,4 @@
-// Package exec runs prepared statements in sessions, as operations on a storage.Store.
+// Package exec runs prepared statements in sessions, as operations on a rowstore.Store.
 //
 // A Session implements transaction control. It neither begins nor ends the store's transaction: its Answer
 // tells the caller when to do so. For each statement it uses an Executor, which consists of these components:

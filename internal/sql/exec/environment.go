@@ -8,7 +8,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -20,7 +20,7 @@ type environment struct {
 	access   *Accessor
 	reader   *Reader
 	variable func(name string) (value.Value, bool) // may be nil
-	texts    storage.Usage                         // memory of the computed strings
+	texts    rowstore.Usage                        // memory of the computed strings
 }
 
 func (e *environment) DialectName() string { return e.run.Session.Dialect.Identity().Name }
@@ -33,7 +33,7 @@ func (e *environment) Draw(from expr.Counter) int64 { return e.run.Session.NextV
 
 func (e *environment) LastInsertID() int64 { return e.run.Session.LastInsertID }
 
-func (e *environment) Sleep(d time.Duration) { storage.Think(e.access.Store, d) }
+func (e *environment) Sleep(d time.Duration) { rowstore.Think(e.access.Store, d) }
 
 func (e *environment) Caveat(text string) { e.run.CaveatIf(true, text) }
 

@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -30,12 +30,12 @@ type Executor struct {
 }
 
 // start resets x for a statement. st is nil if x only evaluates constraints.
-func (x *Executor) start(s *Session, store storage.Store, st *Statement, variable func(string) (value.Value, bool)) {
+func (x *Executor) start(s *Session, store rowstore.Store, st *Statement, variable func(string) (value.Value, bool)) {
 	db, r := s.db, &x.Run
 	_, isFinal := store.(*catalog.FinalStore)
 	x.Run = Run{
 		Session: s, DB: db, Statement: st, Rules: s.Dialect.ExecutionRules(), semantics: s.Dialect.Semantics(), env: &x.env,
-		Simulated: !isFinal && store != storage.Store(&db.Rows),
+		Simulated: !isFinal && store != rowstore.Store(&db.Rows),
 	}
 	x.Access = Accessor{run: r, db: db, Store: store}
 	x.Reader = Reader{run: r, db: db, access: &x.Access, writer: &x.Writer}
@@ -108,10 +108,10 @@ func (x *Executor) execute(st *Statement, a *Answer) {
 		diag.Raise(diag.ReadOnlyTransaction, "cannot execute %s in a read-only transaction", strings.Fields(st.Tag)[0])
 	}
 	defer x.Run.engine.EndStatement()
-	defer func(plain storage.Store) { x.Access.Store = plain }(x.Access.Store)
+	defer func(plain rowstore.Store) { x.Access.Store = plain }(x.Access.Store)
 	x.Run.engine.BeginStatement()
 	if x.Run.Writes && slices.ContainsFunc(st.Scans, func(s plan.TableScan) bool { return s.Owner != nil }) {
-		x.Access.Store = &visibilityStore{StoreWrapper: storage.StoreWrapper{Store: x.Access.Store}, reader: &x.Reader, scans: st.Scans}
+		x.Access.Store = &visibilityStore{StoreWrapper: rowstore.StoreWrapper{Store: x.Access.Store}, reader: &x.Reader, scans: st.Scans}
 	}
 	n := 0
 	switch {

@@ -7,7 +7,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -185,7 +185,7 @@ func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 		return 0, true
 	}
 	x := &g.Table.Key
-	keys := storage.KeyRange{First: x.KeysOf([]value.Value{value.NewInt(from.Int() + g.KeyOffset)}).First, End: x.KeysOf([]value.Value{value.NewInt(to.Int() + g.KeyOffset)}).End}
+	keys := rowstore.KeyRange{First: x.KeysOf([]value.Value{value.NewInt(from.Int() + g.KeyOffset)}).First, End: x.KeysOf([]value.Value{value.NewInt(to.Int() + g.KeyOffset)}).End}
 	if k, ok := start.From(keys.First); ok && k < keys.End {
 		return 0, false
 	}
@@ -195,7 +195,7 @@ func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 		g.Table.AdvanceAutoIncrement(row)
 	}
 	w.db.Generated = append(w.db.Generated, *g)
-	start.Series = append(start.Series, storage.Series{KeyRange: keys, Value: txnproto.Value(-len(w.db.Generated))})
+	start.Series = append(start.Series, rowstore.Series{KeyRange: keys, Value: txnproto.Value(-len(w.db.Generated))})
 	return int(keys.End - keys.First), true
 }
 

@@ -8,7 +8,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -117,7 +117,7 @@ func (r *Reader) OffsetAndLimit(q *plan.Query, f *expr.Frame) (offset, limit int
 // false if yield has stopped it.
 func (r *Reader) join(q *plan.Query, f *expr.Frame, wanted int, yield func() bool) bool {
 	times := int64(1)
-	if wanted > 0 && wanted <= storage.MaxExamined {
+	if wanted > 0 && wanted <= rowstore.MaxExamined {
 		times = 0 // the join may stop early, so its size is unknown
 	}
 	return !expr.AllTrue(q.ConstantConditions, f) || r.JoinFrom(q, f, 0, wanted, times, yield)
@@ -361,22 +361,22 @@ func (r *Reader) usesArms(s *plan.Step, wanted int) bool {
 // once, in key order, and does not lock it.
 func (r *Reader) armRows(s *plan.Step, f *expr.Frame, next func(rows int64) bool) bool {
 	t := s.Path.Table
-	var rows []storage.KeyRange
+	var rows []rowstore.KeyRange
 	flags := r.run.engine.SearchFlags(&t.Key) & txnproto.TableRow
 	for _, p := range s.Arms {
 		r.run.NoteAccess(r.run.engine.ChoosePath(p))
-		r.access.EachRange(p, f, 0, func(keys storage.KeyRange, _ int) bool {
+		r.access.EachRange(p, f, 0, func(keys rowstore.KeyRange, _ int) bool {
 			if p.Index.Primary() {
 				rows, flags = append(rows, keys), r.run.engine.SearchFlags(p.Index)
 				return true
 			}
 			return r.access.ReadRange(keys, 0, nil, r.run.engine.SearchFlags(p.Index), func(entry *txnproto.Row) bool {
-				rows = append(rows, storage.KeyRange{First: txnproto.Key(entry.Value), End: txnproto.Key(entry.Value) + 1})
+				rows = append(rows, rowstore.KeyRange{First: txnproto.Key(entry.Value), End: txnproto.Key(entry.Value) + 1})
 				return true
 			})
 		})
 	}
-	return !slices.ContainsFunc(storage.Disjoint(rows), func(keys storage.KeyRange) bool {
+	return !slices.ContainsFunc(rowstore.Disjoint(rows), func(keys rowstore.KeyRange) bool {
 		return !r.access.ReadRange(keys, 0, nil, flags, func(row *txnproto.Row) bool {
 			f.Refs[s.Relation], f.Rows[s.Relation] = RefTo(row, false), r.db.ReadRow(t, row)
 			return next(1)

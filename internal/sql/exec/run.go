@@ -6,7 +6,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -36,7 +36,7 @@ func (r *Run) NewFrame(relations int, outer *expr.Frame) *expr.Frame {
 
 // CheckExamined ends a statement that examines, or is about to examine, too many rows.
 func (r *Run) CheckExamined(rows int64) {
-	storage.CheckExamined(rows, r.Session.RowLimit)
+	rowstore.CheckExamined(rows, r.Session.RowLimit)
 }
 
 // checkReadOnly rejects a locking read in a read-only transaction. InnoDB allows shared locks.
@@ -76,12 +76,12 @@ func (r *Run) lockAt(site LockSite, lock func()) {
 }
 
 // RowBuffer estimates the memory of rows that a statement buffers.
-type RowBuffer struct{ storage.Usage }
+type RowBuffer struct{ rowstore.Usage }
 
 // hold counts a row that the statement keeps in memory.
 func (u *RowBuffer) hold(f *expr.Frame, row []value.Value) {
 	if !f.Env.(*environment).run.Session.Unlimited {
-		u.Add("the statement's rows", 64+storage.RowBytes(row, 32), f.MinRows)
+		u.Add("the statement's rows", 64+rowstore.RowBytes(row, 32), f.MinRows)
 	}
 }
 
@@ -89,7 +89,7 @@ func (u *RowBuffer) hold(f *expr.Frame, row []value.Value) {
 func (u *RowBuffer) HoldFrame(f *expr.Frame, extra int) *expr.Frame {
 	bytes := int64(256 + 32*extra)
 	for _, row := range f.Rows {
-		bytes += storage.RowBytes(row, 32)
+		bytes += rowstore.RowBytes(row, 32)
 	}
 	u.Add("the statement's rows", bytes, f.MinRows)
 	return f.Clone()

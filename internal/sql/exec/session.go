@@ -9,7 +9,7 @@ import (
 	"interleave/internal/base/freelist"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -88,7 +88,7 @@ var defaultStream = rng.StreamOf(0, 0)
 // NewSession returns a session outside any transaction. rand, if not nil, is the stream that random() draws
 // from.
 func (d *Database) NewSession(rand *rng.Stream) Session {
-	s := Session{db: d, Dialect: d.defaultDialect, RowLimit: storage.MaxExamined, draws: new([]drawnValue), rand: defaultStream}
+	s := Session{db: d, Dialect: d.defaultDialect, RowLimit: rowstore.MaxExamined, draws: new([]drawnValue), rand: defaultStream}
 	if rand != nil {
 		s.rand = *rand
 	}
@@ -140,7 +140,7 @@ const (
 //
 // If the protocol aborts the store's transaction, as most do on a deadlock, Run does not return. The caller
 // then reports the abort with Aborted.
-func (s *Session) Run(store storage.Store, st *Statement, variable func(string) (value.Value, bool)) Answer {
+func (s *Session) Run(store rowstore.Store, st *Statement, variable func(string) (value.Value, bool)) Answer {
 	if s.failed && st.Verb != RollsBack && st.Verb != Commits && st.Verb != RollsBackTo {
 		return Answer{Err: Translate(s.Dialect, failedTransaction())}
 	}
@@ -179,7 +179,7 @@ func (s *Session) Run(store storage.Store, st *Statement, variable func(string) 
 }
 
 // Reject answers a statement that could not be prepared. The error aborts the transaction like any other.
-func (s *Session) Reject(store storage.Store, text diag.Source, err *diag.Error) Answer {
+func (s *Session) Reject(store rowstore.Store, text diag.Source, err *diag.Error) Answer {
 	a := Answer{Err: PrepareError(s.Dialect, text, err)}
 	switch {
 	case s.failed && err.Code != diag.SyntaxError:
@@ -199,7 +199,7 @@ func (s *Session) refusal(st *Statement) *diag.Error {
 
 // fail handles an error in an open transaction. PostgreSQL aborts the innermost subtransaction at
 // once, which releases its locks before the client rolls back to the savepoint.
-func (s *Session) fail(store storage.Store) {
+func (s *Session) fail(store rowstore.Store) {
 	if s.failed || s.Options.KeepsTransaction {
 		return
 	}

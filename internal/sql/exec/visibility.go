@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
@@ -24,7 +24,7 @@ func (r *Reader) enter(node nodes.Node) nodes.Node {
 // visibilityStore hides the writes of each part of a statement (the main statement, a WITH query or a
 // subquery) from the other parts, as PostgreSQL does. A plain store shows a transaction all its own writes.
 type visibilityStore struct {
-	storage.StoreWrapper
+	rowstore.StoreWrapper
 	reader  *Reader
 	scans   []plan.TableScan
 	written btree.Map[txnproto.Key, beforeImage]

@@ -5,7 +5,7 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -18,7 +18,7 @@ type Writer struct {
 	reader *Reader
 	keys   *KeyEnforcer
 
-	stored   storage.Usage         // memory of the row versions written
+	stored   rowstore.Usage        // memory of the row versions written
 	inserted bool                  // the statement has inserted a row
 	upserted map[txnproto.Key]bool // the rows that ON CONFLICT DO UPDATE has written
 }

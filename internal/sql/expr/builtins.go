@@ -10,7 +10,7 @@ import (
 
 	"interleave/internal/sql/ast"
 	"interleave/internal/sql/diag"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -39,7 +39,7 @@ func concat(eb *Builder, name string, args []*Expr) *Expr {
 			case rules.StrictConcat:
 				return v
 			}
-			if b.Len() > storage.MaxValue {
+			if b.Len() > rowstore.MaxValue {
 				break
 			}
 		}

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"interleave/internal/sql/diag"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -111,8 +111,8 @@ func (f *Frame) server() ServerRules {
 
 // chargeString enforces the memory limits on a computed value, and returns it.
 func (f *Frame) chargeString(v value.Value) value.Value {
-	if len(v.Text()) > storage.MaxValue {
-		diag.Raise(diag.LimitExceeded, "a string is longer than the limit of %d MiB", storage.MaxValue>>20)
+	if len(v.Text()) > rowstore.MaxValue {
+		diag.Raise(diag.LimitExceeded, "a string is longer than the limit of %d MiB", rowstore.MaxValue>>20)
 	}
 	const short = 1024 // shorter strings are counted only in the rows that contain them
 	if len(v.Text()) > short && f.hasEnv() {

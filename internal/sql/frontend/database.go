@@ -9,7 +9,7 @@ import (
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/innodbserver"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -93,7 +93,7 @@ func (d *Database) DescribeServer() string {
 
 // Ask prepares a statement and runs it, as a server does with a statement that it receives as text. The
 // statement is nil if it could not be prepared.
-func (d *Database) Ask(s *exec.Session, store storage.Store, text diag.Source, variable func(string) (value.Value, bool)) (*exec.Statement, exec.Answer) {
+func (d *Database) Ask(s *exec.Session, store rowstore.Store, text diag.Source, variable func(string) (value.Value, bool)) (*exec.Statement, exec.Answer) {
 	st, err := d.Prepare(text)
 	if err != nil {
 		return nil, s.Reject(store, text, err)
@@ -109,7 +109,7 @@ type Table struct {
 }
 
 // ReadTables reads all tables from a store, in order of creation.
-func (d *Database) ReadTables(store storage.Store) []Table {
+func (d *Database) ReadTables(store rowstore.Store) []Table {
 	s := d.NewSession(nil)
 	s.RowLimit, s.Unlimited = math.MaxInt64, true
 	var all []Table

@@ -5,7 +5,7 @@
 // The engine's packages import only those above them in this list:
 //
 //	diag, ast                 errors and caveats; syntax trees
-//	value, storage            values and types; the key-value interface
+//	value, rowstore           values and types; the key-value interface
 //	expr                      expressions and functions
 //	catalog                   tables, indexes and their keys
 //	plan                      queries and writes, with their access paths

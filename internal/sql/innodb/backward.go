@@ -6,7 +6,7 @@ import (
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/indexop"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
@@ -39,7 +39,7 @@ func planIndexEnd(q *plan.Query) {
 
 // scanBackward visits the records of a range in descending order. It locks the gap after them first,
 // and the record before them last.
-func (c *cursor) scanBackward(keys storage.KeyRange) bool {
+func (c *cursor) scanBackward(keys rowstore.KeyRange) bool {
 	op := txnproto.Op{Kind: txnproto.Scan, Strength: c.lock.Strength, Wait: c.lock.Wait}
 	if c.gaps {
 		c.lockGap(min(keys.End, c.Index.End()-1))
@@ -57,7 +57,7 @@ func (c *cursor) scanBackward(keys storage.KeyRange) bool {
 			}
 		}
 	}
-	c.lockPrevious(storage.KeyRange{First: c.Index.Start(), End: keys.First})
+	c.lockPrevious(rowstore.KeyRange{First: c.Index.Start(), End: keys.First})
 	return true
 }
 
@@ -69,7 +69,7 @@ func (c *cursor) lockGap(k txnproto.Key) {
 // lockPrevious reads and locks the last record before a range, which is how a backward scan finds its end. The
 // server keeps that lock at every isolation level, unless MySQL has tested the range on the index entry. A
 // SELECT that finds no entry for an equality locks only the gap before the record.
-func (c *cursor) lockPrevious(before storage.KeyRange) {
+func (c *cursor) lockPrevious(before rowstore.KeyRange) {
 	missed := c.selects && !c.extreme && !c.HasRange() && c.visited == 0
 	pushedDown := c.engine.server.mysql && c.selects && c.HasRange() && !c.extreme && !c.Index.Primary() && !isCovering(c.Index, c.used)
 	for before.First < before.End && (c.gaps || !missed) {
@@ -96,7 +96,7 @@ func (c *cursor) lockPrevious(before storage.KeyRange) {
 
 // lastRecord returns the key of the last record in a range, committed or not, or else the range's
 // first key. Stores scan only forwards, so it probes growing suffixes and then bisects.
-func (c *cursor) lastRecord(keys storage.KeyRange) txnproto.Key {
+func (c *cursor) lastRecord(keys rowstore.KeyRange) txnproto.Key {
 	const probe = 8 // rows per probe
 	last, found := keys.First, false
 	step := txnproto.Key(probe)

@@ -9,7 +9,7 @@ import (
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/indexop"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
@@ -81,7 +81,7 @@ func (c *cursor) read(backward bool) bool {
 	if c.lock.Wait == txnproto.WaitNot && c.engine.server.mysql {
 		defer renameNoWait()
 	}
-	read := func(keys storage.KeyRange, _ int) bool {
+	read := func(keys rowstore.KeyRange, _ int) bool {
 		switch keys.First = max(keys.First, c.skipTo); {
 		case c.IsUniqueLookup() && !c.extreme:
 			return c.lookup(keys.First)
@@ -94,10 +94,10 @@ func (c *cursor) read(backward bool) bool {
 	if !backward {
 		return c.engine.Access.EachRange(c.Path, c.frame, 0, read)
 	}
-	var all []storage.KeyRange
-	c.engine.Access.EachRange(c.Path, c.frame, 0, func(keys storage.KeyRange, _ int) bool { all = append(all, keys); return true })
+	var all []rowstore.KeyRange
+	c.engine.Access.EachRange(c.Path, c.frame, 0, func(keys rowstore.KeyRange, _ int) bool { all = append(all, keys); return true })
 	slices.Reverse(all)
-	return !slices.ContainsFunc(all, func(keys storage.KeyRange) bool { return !read(keys, 0) })
+	return !slices.ContainsFunc(all, func(keys rowstore.KeyRange) bool { return !read(keys, 0) })
 }
 
 // renameNoWait is deferred to give a failed NOWAIT the code that it has in MySQL.
@@ -147,7 +147,7 @@ func (c *cursor) lookup(k txnproto.Key) bool {
 }
 
 // scan visits the records of a range.
-func (c *cursor) scan(keys storage.KeyRange) bool {
+func (c *cursor) scan(keys rowstore.KeyRange) bool {
 	// MySQL compares a clustered record with the end of a range before it locks it.
 	overruns := keys.End != c.Index.End() && (c.extreme || c.HasRange() && !(c.engine.server.mysql && c.Index.Primary() && c.gaps))
 	op := txnproto.Op{
@@ -205,7 +205,7 @@ func (c *cursor) scan(keys storage.KeyRange) bool {
 }
 
 // exactStart returns the primary key at which a range starts, if the range includes that key.
-func (c *cursor) exactStart(keys storage.KeyRange) (txnproto.Key, bool) {
+func (c *cursor) exactStart(keys rowstore.KeyRange) (txnproto.Key, bool) {
 	switch {
 	case !c.Index.Primary():
 		return 0, false

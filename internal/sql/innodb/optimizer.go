@@ -9,7 +9,7 @@ import (
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
@@ -159,7 +159,7 @@ func (o *optimizer) prefersScan(q *plan.Query, f *expr.Frame, p *plan.Path, entr
 // count returns the number of entries on a path, or more than smallTable. Like the optimizer's index
 // dive it takes no locks, and includes uncommitted changes and the entries that they delete.
 func (o *optimizer) count(p *plan.Path, f *expr.Frame) (n int) {
-	o.access.EachRange(p, f, 0, func(keys storage.KeyRange, _ int) bool {
+	o.access.EachRange(p, f, 0, func(keys rowstore.KeyRange, _ int) bool {
 		op := txnproto.Op{Kind: txnproto.Scan, Key: keys.First, End: keys.End, Limit: smallTable + 1, Newest: true, SQL: txnproto.Dirty}
 		for _, row := range o.access.Do(op).Rows {
 			if row.Exists || (row.Dirty || row.Own) && !p.IsUnbounded() {

@@ -6,7 +6,7 @@ import (
 
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 )
 
@@ -152,7 +152,7 @@ func (q *Query) CheckSeries() {
 			return
 		}
 		rows *= SeriesLength(v[0].Int(), v[1].Int(), v[2].Int())
-		storage.CheckExamined(rows, storage.MaxExamined)
+		rowstore.CheckExamined(rows, rowstore.MaxExamined)
 		if len(s.On)+len(s.Filters) > 0 {
 			return
 		}

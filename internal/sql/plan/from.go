@@ -11,8 +11,8 @@ import (
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/sqlgrammar"
-	"interleave/internal/sql/storage"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -36,8 +36,8 @@ func (c *Compiler) from(l *nodes.List) []joinItem {
 }
 
 func (c *Compiler) fromItem(n nodes.Node) []joinItem {
-	if len(c.binder.scope.relations) >= storage.MaxFromItems {
-		c.Unsupported("from", fmt.Sprintf("a FROM clause with more than %d tables", storage.MaxFromItems))
+	if len(c.binder.scope.relations) >= rowstore.MaxFromItems {
+		c.Unsupported("from", fmt.Sprintf("a FROM clause with more than %d tables", rowstore.MaxFromItems))
 	}
 	switch n := n.(type) {
 	case *nodes.RangeVar:

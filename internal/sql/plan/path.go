@@ -6,7 +6,7 @@ import (
 
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -106,13 +106,13 @@ func (p *Path) IsUnbounded() bool { return len(p.Equal) == 0 && p.Low == nil && 
 func (p *Path) IsSequential() bool { return p.Index.Primary() && p.IsUnbounded() && !p.Ordered }
 
 // KeyRanges returns the key ranges to read, in ascending order.
-func (p *Path) KeyRanges(f *expr.Frame) []storage.KeyRange {
+func (p *Path) KeyRanges(f *expr.Frame) []rowstore.KeyRange {
 	if len(p.Equal) == 0 {
 		return p.appendRange(f, nil, nil)
 	}
-	var all []storage.KeyRange
+	var all []rowstore.KeyRange
 	p.eachKey(f, nil, func(values []value.Value) { all = p.appendRange(f, all, values) })
-	return storage.Disjoint(all)
+	return rowstore.Disjoint(all)
 }
 
 // IsSingleRow reports whether the path finds at most one row.
@@ -121,20 +121,20 @@ func (p *Path) IsSingleRow() bool {
 }
 
 // SingleKey returns the key that a single-row path looks up, and false if no row can match.
-func (p *Path) SingleKey(f *expr.Frame) (storage.KeyRange, bool) {
+func (p *Path) SingleKey(f *expr.Frame) (rowstore.KeyRange, bool) {
 	if x := p.Index; x.Direct { // the common case, which avoids the allocation that a label needs
 		v, ok := p.Index.SearchKey(0, p.Equal[0][0].Eval(f))
 		if !ok {
-			return storage.KeyRange{}, false
+			return rowstore.KeyRange{}, false
 		}
 		k := x.Start() | x.DirectOffset(v)
-		return storage.KeyRange{First: k, End: k + 1}, true
+		return rowstore.KeyRange{First: k, End: k + 1}, true
 	}
 	values := make([]value.Value, 0, len(p.Equal))
 	for i, e := range p.Equal {
 		v, ok := p.Index.SearchKey(i, e[0].Eval(f))
 		if !ok {
-			return storage.KeyRange{}, false
+			return rowstore.KeyRange{}, false
 		}
 		values = append(values, v)
 	}
@@ -156,8 +156,8 @@ func (p *Path) eachKey(f *expr.Frame, values []value.Value, do func([]value.Valu
 
 // appendRange appends the key range whose leading columns have the given values, and whose next column is
 // within the bounds.
-func (p *Path) appendRange(f *expr.Frame, all []storage.KeyRange, values []value.Value) []storage.KeyRange {
-	r := storage.KeyRange{First: p.Index.Start(), End: p.Index.End()}
+func (p *Path) appendRange(f *expr.Frame, all []rowstore.KeyRange, values []value.Value) []rowstore.KeyRange {
+	r := rowstore.KeyRange{First: p.Index.Start(), End: p.Index.End()}
 	switch {
 	case p.Low != nil || p.High != nil:
 		low, lowOK := p.evalBound(p.Low, f)

@@ -11,7 +11,7 @@ import (
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/value"
 )
 
@@ -132,7 +132,7 @@ func isCorrelated(q *Query) bool {
 func (c *Compiler) semiJoin(joins []joinItem, condition nodes.Node) ([]joinItem, nodes.Node) {
 	n, ok := condition.(*nodes.SubLink)
 	if !ok || nodes.SubLinkType(n.SubLinkType) != nodes.ANY_SUBLINK || n.OperName != nil && ast.LastName(n.OperName) != "=" ||
-		!c.DB.Rules.SemiJoins || len(c.binder.scope.relations) >= storage.MaxFromItems || slices.ContainsFunc(joins, func(j joinItem) bool { return j.outer }) {
+		!c.DB.Rules.SemiJoins || len(c.binder.scope.relations) >= rowstore.MaxFromItems || slices.ContainsFunc(joins, func(j joinItem) bool { return j.outer }) {
 		return joins, condition
 	}
 	if _, ok := n.Testexpr.(*nodes.ColumnRef); !ok {

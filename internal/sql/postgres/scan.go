@@ -8,7 +8,7 @@ import (
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
@@ -85,7 +85,7 @@ func (en *engine) scanUnlocked(p *plan.Path, f *expr.Frame, wanted int, physical
 		}
 		defer func() { en.noteSearch(p.Table, lookups, found) }()
 	}
-	return en.Access.EachRange(p, f, wanted, func(keys storage.KeyRange, wanted int) bool {
+	return en.Access.EachRange(p, f, wanted, func(keys rowstore.KeyRange, wanted int) bool {
 		if lookups++; !keys.IsPoint() {
 			scan := op
 			scan.SQL |= p.Direction()

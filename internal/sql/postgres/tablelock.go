@@ -4,21 +4,21 @@ import (
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/exec"
-	"interleave/internal/sql/storage"
+	"interleave/internal/sql/rowstore"
 	"interleave/txnproto"
 )
 
 // tableLockStore wraps the store of a statement in a script that has LOCK TABLE. It locks each table that a
 // foreign key leads to when the statement first accesses it.
 type tableLockStore struct {
-	storage.StoreWrapper
+	rowstore.StoreWrapper
 	run  *exec.Run
 	held map[*catalog.Table]txnproto.NamedLock
 }
 
 // lockStatementTables takes the locks of the tables that the statement names, and wraps its store.
 func (en *engine) lockStatementTables(st *exec.Statement) {
-	s := &tableLockStore{storage.StoreWrapper{Store: en.Access.Store}, en.Run, map[*catalog.Table]txnproto.NamedLock{}}
+	s := &tableLockStore{rowstore.StoreWrapper{Store: en.Access.Store}, en.Run, map[*catalog.Table]txnproto.NamedLock{}}
 	for _, l := range st.Tables {
 		s.lock(l.Table, l.Mode)
 	}

@@ -11,8 +11,8 @@ import (
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
+	"interleave/internal/sql/rowstore"
 	"interleave/internal/sql/sqlgrammar"
-	"interleave/internal/sql/storage"
 	"interleave/internal/sql/value"
 	"interleave/txnproto"
 )
@@ -76,7 +76,7 @@ func (en *engine) assignRowid(t *catalog.Table, row []value.Value) {
 // readCounter returns t's row of sqlite_sequence, or nil.
 func (en *engine) readCounter(t *catalog.Table) (key txnproto.Key, counter []value.Value) {
 	if counters := t.Rowid.Counters; counters != nil {
-		en.Access.ReadRange(storage.KeyRange{First: counters.Key.Start(), End: counters.Key.End()}, 0, nil, 0, func(row *txnproto.Row) bool {
+		en.Access.ReadRange(rowstore.KeyRange{First: counters.Key.Start(), End: counters.Key.End()}, 0, nil, 0, func(row *txnproto.Row) bool {
 			if values := en.DB.ReadRow(counters, row); strings.EqualFold(values[0].Text(), t.Name) {
 				key, counter = row.Key, values
 			}

@@ -1,4 +1,4 @@
-package storage
+package rowstore
 
 import (
 	"interleave/internal/sql/diag"

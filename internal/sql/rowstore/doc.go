@@ -1,4 +1,4 @@
-// Package storage defines the key-value interface on which SQL runs, and the data structures beneath the
+// Package rowstore defines the key-value interface on which SQL runs, and the data structures beneath the
 // catalog.
 //
 // A Store is one transaction of an ordered key-value store, normally that of a simulated protocol. The
@@ -7,4 +7,4 @@
 //
 // The package also defines the engine's resource limits. They count rows and estimated bytes, never time or
 // real memory, so a statement has the same outcome on every machine.
-package storage
+package rowstore

@@ -1,4 +1,4 @@
-package storage
+package rowstore
 
 import (
 	"math/rand/v2"
