@@ -64,7 +64,8 @@ var qualified = regexp.MustCompile(`\w+\.\w+`)
 func (p printer) rename(text string) string {
 	return qualified.ReplaceAllStringFunc(text, func(name string) string {
 		for t, alias := range p.moves { // order: at most one matches
-			if name == t.Pkg().Name()+"."+t.Name() {
+			// Two packages can have one name, but a file imports only one of them.
+			if p.imports[t.Pkg().Path()] && name == t.Pkg().Name()+"."+t.Name() {
 				return p.typ(alias.Type())
 			}
 		}
