@@ -110,7 +110,7 @@ func (s *Step) describeWait(style layout.Styler) string {
 // waitTarget names the item and the transactions that block the step: " on x, waiting for T2".
 func (s *Step) waitTarget() string {
 	out := ""
-	if s.Over == endOfKeys {
+	if s.overGap {
 		out = " on the last gap"
 	} else if s.Over != "" {
 		out = " on " + s.Over

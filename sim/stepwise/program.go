@@ -77,11 +77,14 @@ func (w *workload) key(it schedule.Item) txnproto.Key {
 
 // name is what a key is called; what lies past the last is the end.
 func (w *workload) name(k txnproto.Key) string {
-	if uint64(k) < uint64(len(w.items)) {
-		return string(w.items[k])
+	if w.isGap(k) {
+		return endOfKeys
 	}
-	return endOfKeys
+	return string(w.items[k])
 }
+
+// isGap reports whether k stands for the gap after the last item.
+func (w *workload) isGap(k txnproto.Key) bool { return uint64(k) >= uint64(len(w.items)) }
 
 func (w *workload) Classes() []string                     { return []string{"schedule"} }
 func (w *workload) InitialKeys() uint64                   { return uint64(len(w.items)) }

@@ -100,6 +100,7 @@ type Step struct {
 	first   uint64         // the timestamp of the transaction's first attempt, in a begin
 	value   *big.Rat       // of a granted write
 	answer  bool           // an abort that answers the operation at once
+	overGap bool           // Over is the gap after the last item, and not an item of that name
 	claim   string         // what By did to Over, if it was the first committer
 	wounds  []schedule.Txn // the members of For that this lock request aborted, under wound-wait
 }

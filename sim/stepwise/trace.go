@@ -188,7 +188,7 @@ func (h *tracedHost) Blocked(tx *txnproto.Txn, key txnproto.Key, on []txnproto.T
 		h.r.blocked[tx.ID] = b // told when it is clear that it waits
 		return
 	}
-	h.r.note(p, Step{Event: StepWaits, Late: true, For: h.r.txnsOf(b.on), Over: h.r.workload.name(key)})
+	h.r.note(p, Step{Event: StepWaits, Late: true, For: h.r.txnsOf(b.on), Over: h.r.workload.name(key), overGap: h.r.workload.isGap(key)})
 }
 
 // ask calls the controller for tx's operation, or its commit when op is nil, and notes
@@ -202,7 +202,7 @@ func (r *execution) ask(tx *txnproto.Txn, op *txnproto.Op, call func() txnproto.
 	delete(r.blocked, tx.ID)
 	step := Step{For: r.txnsOf(b.on)}
 	if isBlocked {
-		step.Over = r.workload.name(b.key)
+		step.Over, step.overGap = r.workload.name(b.key), r.workload.isGap(b.key)
 	}
 	if op != nil {
 		p.lock = lockText(r, op)
@@ -221,7 +221,7 @@ func (r *execution) ask(tx *txnproto.Txn, op *txnproto.Op, call func() txnproto.
 		r.note(p, step)
 	case op != nil:
 		r.goesOn(p.txn, false)
-		step.Event, step.For, step.Over = StepGranted, nil, ""
+		step.Event, step.For, step.Over, step.overGap = StepGranted, nil, "", false
 		r.note(p, step)
 	}
 	later := r.after

@@ -166,3 +166,9 @@ func TestScheduleExamples(t *testing.T) {
 		t.Errorf("%d examples in\n%s", n, help)
 	}
 }
+
+func TestItemNamedLikeTheLastGap(t *testing.T) {
+	if out, _, _ := command(sim.Run, "", "schedule", "w1(end) w2(end)", "--protocol", "2pl"); !strings.Contains(out, "blocks on end") {
+		t.Errorf("want a wait for the item:\n%s", out)
+	}
+}

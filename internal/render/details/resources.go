@@ -21,7 +21,7 @@ import (
 func saturatedCPUs(r *result.Result) string {
 	var names []string
 	for i := range r.Resources.Stations {
-		if s := &r.Resources.Stations[i]; s.Utilisation >= note.Saturated && s.Device() != result.StationLogDisk {
+		if s := &r.Resources.Stations[i]; s.Utilisation >= note.Saturated && (s.Device() == result.StationCPU || s.Device() == result.StationOracle) {
 			names = append(names, s.Name)
 		}
 	}
