@@ -29,7 +29,7 @@ func New(o Options) (*Workload, error) {
 		if err == nil {
 			return w, nil
 		}
-		if failed.under[dialect] = err; read > furthest || read == furthest && strings.Contains(failed.Error(), sqltext.OtherSyntax) {
+		if failed.under[dialect] = err; read > furthest || read == furthest && needsOtherDialect(failed.error) {
 			failed.error, furthest = err, read
 		}
 		if e, ok := errors.AsType[*sql.Error](err); ok && e.Code == sql.LimitExceeded {
@@ -37,6 +37,12 @@ func New(o Options) (*Workload, error) {
 		}
 	}
 	return nil, failed
+}
+
+// needsOtherDialect reports whether err refuses a statement that another dialect's grammar accepts.
+func needsOtherDialect(err error) bool {
+	e, ok := errors.AsType[*sql.Error](err)
+	return ok && e.OtherDialect
 }
 
 // loadError is the error of the dialect that read the most.
