@@ -51,6 +51,9 @@ func (r *requestFlag) allowed() string { return "a request number or worst" }
 
 // followRequest implements --follow. It replays a run to print the attempts of one request.
 func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requestFlag) error {
+	if len(runs) == 0 { // --part has selected none, and has said so.
+		return nil
+	}
 	run, number := runs[0], request.number
 	var candidates []*reports.Result // the results that the run was chosen from
 	if request.worst {

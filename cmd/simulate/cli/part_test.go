@@ -191,3 +191,10 @@ func TestAbandonedFilesGo(t *testing.T) {
 		t.Errorf("left behind: %v", left)
 	}
 }
+
+func TestFollowInAnEmptyPart(t *testing.T) {
+	out, errs, code := command(sim.Run, "", "run", "--protocol", "2pl", "--distribution", "uniform", "--part", "2/2", "--out", t.TempDir(), "--follow", "worst")
+	if code != 0 || out != "" || !strings.Contains(errs, "part 2/2 is empty") {
+		t.Errorf("exit %d with %q and %q, want only a note", code, out, errs)
+	}
+}

@@ -53,7 +53,7 @@ differently are listed, but do not fail the check.`,
   simulate verify results   # after simulate run --out results`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
-				return noArgs(nil, args[1:])
+				return badf("argument: %q is not expected: verify takes one directory, or settings as flags", args[1])
 			}
 			return nil
 		},
