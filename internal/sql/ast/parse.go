@@ -99,6 +99,7 @@ func hoistNotNull(text string) string {
 	return b.String() + text[copied:]
 }
 
+// SyntaxErrorAt returns a syntax error for the token at an offset, or for the end of the text.
 func SyntaxErrorAt(text string, at int) *diag.Error {
 	if at >= len(text) {
 		return &diag.Error{Code: diag.SyntaxError, Text: "syntax error at end of input", At: len(text)}

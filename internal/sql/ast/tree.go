@@ -30,6 +30,7 @@ func Walk(n nodes.Node, visit func(nodes.Node)) {
 	}
 }
 
+// Items returns the items of a list, which may be nil.
 func Items(l *nodes.List) []nodes.Node {
 	if l == nil {
 		return nil
@@ -48,6 +49,7 @@ func Names(l *nodes.List) []string {
 	return all
 }
 
+// LastName returns the last part of a qualified name, or "" if n is not a list of names.
 func LastName(n nodes.Node) string {
 	list, _ := n.(*nodes.List)
 	if list.Len() == 0 {
@@ -84,6 +86,7 @@ func Option(l *nodes.List, name string) (found *nodes.DefElem) {
 	return found
 }
 
+// OptionText returns the value of an attribute as text, or "" if o is nil.
 func OptionText(o *nodes.DefElem) string {
 	if o == nil {
 		return ""
@@ -91,8 +94,10 @@ func OptionText(o *nodes.DefElem) string {
 	return ConstText(&nodes.A_Const{Val: o.Arg})
 }
 
+// NodeName returns the Go type of a node, for messages.
 func NodeName(n nodes.Node) string { return reflect.TypeOf(n).String() }
 
+// IsStar reports whether n is * or table.*.
 func IsStar(n nodes.Node) bool {
 	ref, ok := n.(*nodes.ColumnRef)
 	return ok && len(Names(ref.Fields)) < ref.Fields.Len()
@@ -113,10 +118,12 @@ func Conjuncts(n nodes.Node) []nodes.Node {
 	return []nodes.Node{n}
 }
 
+// Qualified returns the reference table.column.
 func Qualified(table, column string) nodes.Node {
 	return &nodes.ColumnRef{Fields: &nodes.List{Items: []nodes.Node{&nodes.String{Str: table}, &nodes.String{Str: column}}}}
 }
 
+// Equality returns the expression a = b.
 func Equality(a, b nodes.Node) nodes.Node {
 	return &nodes.A_Expr{Name: &nodes.List{Items: []nodes.Node{&nodes.String{Str: "="}}}, Lexpr: a, Rexpr: b}
 }

@@ -84,6 +84,7 @@ func (d *Catalog) DescribeNonTable(word string) string {
 	}
 }
 
+// RowName returns the display name of a row or index entry, such as accounts(17).
 func (d *Catalog) RowName(k txnproto.Key) string {
 	if int(k>>OffsetBits) >= len(d.Ranges) {
 		return fmt.Sprint(uint64(k))
@@ -107,6 +108,7 @@ func (d *Catalog) KeyFlags(k txnproto.Key) txnproto.SQLFlags {
 	return txnproto.IndexEntry
 }
 
+// IsUniqueKey reports whether k belongs to a primary or unique index.
 func (d *Catalog) IsUniqueKey(k txnproto.Key) bool {
 	x := d.Ranges[k>>OffsetBits].Index
 	return x == nil || x.Unique

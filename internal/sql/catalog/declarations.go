@@ -24,11 +24,12 @@ type declarations struct {
 	KeepZeros          bool     // sql_mode has NO_AUTO_VALUE_ON_ZERO
 }
 
-func Put[K comparable, V any](m *map[K]V, key K, text V) {
+// Put sets a key of a map, which it allocates if necessary.
+func Put[K comparable, V any](m *map[K]V, key K, v V) {
 	if *m == nil {
 		*m = map[K]V{}
 	}
-	(*m)[key] = text
+	(*m)[key] = v
 }
 
 func (d *declarations) NoteView(name string) { Put(&d.Views, name, true) }

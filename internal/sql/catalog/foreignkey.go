@@ -21,6 +21,7 @@ type ForeignKey struct {
 // Action is a referential action, encoded as in the parse tree.
 type Action byte
 
+// The referential actions.
 const (
 	NoAction   Action = 'a'
 	restrict   Action = 'r'
@@ -29,6 +30,7 @@ const (
 	SetDefault Action = 'd'
 )
 
+// Writes reports whether the action changes or deletes the child rows.
 func (a Action) Writes() bool { return a != NoAction && a != restrict }
 
 // HasNull reports whether a child has a null in the foreign key, and so needs no parent.
@@ -68,18 +70,22 @@ func (f *ForeignKey) ChildIndex() *Index {
 	return nil
 }
 
+// MissingParentError returns the error for a child row that references no parent.
 func (f *ForeignKey) MissingParentError(code diag.Code) *diag.Error {
 	return diag.Errorf(code, "insert or update on table %q violates foreign key constraint %q", f.Child.Name, f.Name)
 }
 
+// StillReferencedError returns the error for removing a key that a child row references.
 func (f *ForeignKey) StillReferencedError(code diag.Code) *diag.Error {
 	return diag.Errorf(code, "update or delete on table %q violates foreign key constraint %q on table %q", f.Parent.Name, f.Name, f.Child.Name)
 }
 
+// OrderingAdvice tells the user how to make a cascade lock its rows in a fixed order.
 func (f *ForeignKey) OrderingAdvice() string {
 	return "lock the referencing rows of " + f.Child.Name + " first, ordered by a unique key"
 }
 
+// OrphanError returns the error for an existing child row that violates a foreign key.
 func (d *Catalog) OrphanError(f *ForeignKey, child txnproto.Key) *diag.Error {
 	return diag.Errorf(diag.ForeignKeyViolation, "row %s violates foreign key constraint %q", d.RowName(child), f.Name)
 }
@@ -99,6 +105,7 @@ func (d *Catalog) SuspendForeignKeys() {
 	}
 }
 
+// Resume puts the foreign key into effect. It raises a refusal if the parent table has been dropped.
 func (f *ForeignKey) Resume(d *Catalog) {
 	if d.Table(f.Parent.Name) != f.Parent {
 		diag.Raise(diag.NotSupported, "dropping table %q, which foreign key %q references, is not supported", f.Parent.Name, f.Name)

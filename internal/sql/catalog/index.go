@@ -44,6 +44,7 @@ type Index struct {
 	tiedLowest     bool         // a narrow index has contained the lowest integer, which shares its offset with the next one
 }
 
+// The layout of a key: the number of its range, and then OffsetBits of offset. See Index.
 const (
 	OffsetBits = txnproto.RelationBits
 	OffsetMask = 1<<OffsetBits - 1
@@ -84,9 +85,10 @@ func (x *Index) Primary() bool { return x == &x.Table.Key }
 // extra entries.
 func (x *Index) Ordered() bool { return len(x.Labels.Counts) == 0 && !x.tiedLowest }
 
-// Start returns the first key of the index's range. End returns the key after its last.
+// Start returns the first key of the index's range.
 func (x *Index) Start() txnproto.Key { return txnproto.Key(x.RangeID) << OffsetBits }
 
+// End returns the key after the last one of the index's range.
 func (x *Index) End() txnproto.Key { return txnproto.Key(x.RangeID+1) << OffsetBits }
 
 // lowBits returns the number of bits that distinguish the entries with the same label or narrow value.
@@ -300,6 +302,7 @@ func (x *Index) describeKey(k txnproto.Key) string {
 	return strings.Join(texts, ", ")
 }
 
+// MaxUsedColumn is the highest bit in a bit set of columns. It represents all later columns too.
 const MaxUsedColumn = 63
 
 // EntryValue returns the value of an index entry, which is the key of its row.
@@ -323,6 +326,7 @@ func (x *Index) SearchKey(i int, v value.Value) (value.Value, bool) {
 	return w, v.Kind() == value.Text || value.Compare(v, w) == 0
 }
 
+// DuplicateKeyError returns the error for a row that violates a unique index.
 func DuplicateKeyError(t *Table, x *Index, row []value.Value) *diag.Error {
 	var columns, values []string
 	for _, at := range x.Columns {

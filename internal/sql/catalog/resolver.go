@@ -34,6 +34,7 @@ type TypeSpec struct {
 	Labels          []string // the values of an enum
 }
 
+// Table returns the table that n names.
 func (r *Resolver) Table(n *nodes.RangeVar) *Table {
 	t := r.DB.Table(n.Relname)
 	if t == nil {
@@ -42,6 +43,7 @@ func (r *Resolver) Table(n *nodes.RangeVar) *Table {
 	return t
 }
 
+// Columns returns the positions of the named columns of a table.
 func (r *Resolver) Columns(t *Table, list []string) []int {
 	var all []int
 	for _, name := range list {
@@ -54,6 +56,7 @@ func (r *Resolver) Columns(t *Table, list []string) []int {
 	return all
 }
 
+// Sequence returns the sequence with the given name.
 func (r *Resolver) Sequence(name string) *Sequence {
 	q := r.DB.Sequence(name)
 	if q == nil {
@@ -80,6 +83,7 @@ func (r *Resolver) SequenceArgument(call *nodes.FuncCall) *Sequence {
 	return r.Sequence(name)
 }
 
+// TypeOf returns the type that n names.
 func (r *Resolver) TypeOf(n *nodes.TypeName) value.Type {
 	if n.ArrayBounds.Len() > 0 {
 		r.Unsupported("[", "an array type")
@@ -109,6 +113,8 @@ func (r *Resolver) TypeOf(n *nodes.TypeName) value.Type {
 	return r.PostgresType(name, limits)
 }
 
+// PostgresType returns an enum, or a built-in type by its internal name. limits are its length, or its
+// precision and scale.
 func (r *Resolver) PostgresType(name string, limits []int) value.Type {
 	t, ok := value.BuiltinTypes[cmp.Or(value.SerialTypes[name], name)]
 	switch kind, isTime := value.TimeKinds[name]; {

@@ -14,6 +14,7 @@ type Sequence struct {
 	Owner     *Table // the table with which the sequence is dropped, or nil
 }
 
+// Next advances the sequence and returns its new value. It raises an error at the end of the sequence.
 func (q *Sequence) Next() int64 {
 	n := q.Last + cmp.Or(q.Step, 1)
 	if q.Step != 0 && (n < q.Low || n > q.High) {
@@ -26,6 +27,7 @@ func (q *Sequence) Next() int64 {
 // Restart makes n the next number.
 func (q *Sequence) Restart(n int64) { q.Last = n - cmp.Or(q.Step, 1) }
 
+// NameSequence adds a sequence to the catalog.
 func (d *Catalog) NameSequence(name string, q *Sequence) {
 	if d.Sequences == nil {
 		d.Sequences = map[string]*Sequence{}

@@ -35,6 +35,7 @@ type Table struct {
 	ShortIDs        map[txnproto.Key]txnproto.Key // see shortRowID
 }
 
+// Column returns the position of the named column, or -1.
 func (t *Table) Column(name string) int {
 	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
 }
@@ -46,6 +47,7 @@ func (t *Table) AllIndexes(yield func(*Index) bool) {
 	}
 }
 
+// LeadsIndex reports whether a column is the first one of an index.
 func (t *Table) LeadsIndex(column int) bool {
 	for x := range t.AllIndexes {
 		if len(x.Columns) > 0 && x.Columns[0] == column {
@@ -76,6 +78,7 @@ func (t *Table) SetAutoIncrement(o *nodes.DefElem) {
 	}
 }
 
+// ResetAutoIncrement restarts the table's AUTO_INCREMENT counter.
 func (t *Table) ResetAutoIncrement() {
 	for i := range t.Columns {
 		if col := &t.Columns[i]; col.AutoIncrement {
@@ -93,11 +96,13 @@ func (t *Table) AdvanceAutoIncrement(row []value.Value) {
 	}
 }
 
+// CompactWritten sorts Written and removes its duplicates.
 func (t *Table) CompactWritten() {
 	slices.Sort(t.Written)
 	t.Written = slices.Compact(t.Written)
 }
 
+// Column is the definition of a table's column.
 type Column struct {
 	expr.Attribute
 	DefaultExpr *expr.Expr // if nil, the default is null
@@ -124,6 +129,7 @@ func (col *Column) DefaultValue(f *expr.Frame) value.Value {
 	}
 }
 
+// CheckConstraint is a named CHECK constraint.
 type CheckConstraint struct {
 	Name string
 	Cond *expr.Expr
@@ -137,6 +143,7 @@ type rowidState struct {
 	Counters *Table // sqlite_sequence, if the key has AUTOINCREMENT
 }
 
+// CounterTable is the name of the table that holds SQLite's AUTOINCREMENT counters.
 const CounterTable = "sqlite_sequence"
 
 // heapStats estimates the size of a table as PostgreSQL's planner sees it, and records its serializable

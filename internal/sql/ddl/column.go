@@ -38,6 +38,7 @@ func (c *Compiler) newColumn(t *catalog.Table, def *nodes.ColumnDef) catalog.Col
 	return col
 }
 
+// CreateEnum runs CREATE TYPE … AS ENUM.
 func (c *Compiler) CreateEnum(n *nodes.CreateEnumStmt) {
 	name := ast.LastName(n.TypeName)
 	if c.DB.Declared.Enums[name] != nil {
@@ -48,6 +49,7 @@ func (c *Compiler) CreateEnum(n *nodes.CreateEnumStmt) {
 	catalog.Put(&c.DB.Declared.Enums, name, &value.Domain{Labels: ast.Names(&nodes.List{Items: ast.Items(n.Vals)})})
 }
 
+// AlterEnum runs ALTER TYPE … ADD VALUE.
 func (c *Compiler) AlterEnum(n *nodes.AlterEnumStmt) {
 	name := ast.LastName(n.Typname)
 	d := c.DB.Declared.Enums[name]

@@ -29,6 +29,7 @@ func NewCompiler(c *plan.Compiler, dialect Dialect) *Compiler {
 
 // Dialect is the role of a dialect in defining tables.
 type Dialect interface {
+	// SchemaRules returns the same rules on every call.
 	SchemaRules() *Rules
 	// IgnoresCase reports whether a collation is case-insensitive. The name "" is the default collation.
 	IgnoresCase(r *diag.Reporter, collation string) bool

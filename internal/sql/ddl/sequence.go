@@ -74,6 +74,7 @@ func (c *Compiler) sequenceOwner(o *nodes.DefElem) *catalog.Table {
 	return c.lookup.Table(&nodes.RangeVar{Relname: path[len(path)-2]})
 }
 
+// AlterSequence runs ALTER SEQUENCE.
 func (c *Compiler) AlterSequence(n *nodes.AlterSeqStmt) {
 	q := c.lookup.Sequence(n.Sequence.Relname)
 	for _, item := range ast.Items(n.Options) {

@@ -78,6 +78,7 @@ type Element struct {
 	Column int // the column that it is declared with, or -1
 }
 
+// Is reports whether e is a constraint of the given kind.
 func (e Element) Is(kind nodes.ConstrType) bool {
 	k, ok := e.Node.(*nodes.Constraint)
 	return ok && k.Contype == kind
@@ -102,6 +103,7 @@ func elementsOf(def *nodes.ColumnDef, at int) (elements []Element) {
 	return elements
 }
 
+// DeclareKey sets the primary key of a new table from its elements, which may have none.
 func (c *Compiler) DeclareKey(t *catalog.Table, elements []Element) {
 	for _, e := range elements {
 		if !e.Is(nodes.CONSTR_PRIMARY) {

@@ -113,6 +113,7 @@ func AbortError(r txnproto.AbortReason) *Error {
 	return &Error{Code: abortErrors[r].code, Text: abortErrors[r].text, At: -1}
 }
 
+// Errorf returns an error without a position.
 func Errorf(c Code, format string, args ...any) *Error {
 	return &Error{Code: c, Text: fmt.Sprintf(format, args...), At: -1}
 }

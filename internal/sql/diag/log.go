@@ -5,6 +5,7 @@ import "slices"
 // Systems is a set of dialects.
 type Systems uint8
 
+// The systems.
 const (
 	Postgres Systems = 1 << iota
 	InnoDB

@@ -6,8 +6,10 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
+// RefusalSuffix follows the name of the feature in the text of a refusal.
 const RefusalSuffix = " is not supported (see docs/sql.md)"
 
+// Refusal returns the refusal of a feature at an offset in the statement, or at -1 for no position.
 func Refusal(at int, feature string) *Error {
 	return &Error{Code: NotSupported, Text: feature + RefusalSuffix, At: at}
 }
@@ -18,6 +20,7 @@ func IsRefusal(e *Error) bool {
 	return e.Code == LimitExceeded || e.Code == TooLarge || e.Code == NotSupported && !sqltext.IsServerMessage(e.Text)
 }
 
+// IsUnparsed reports whether no grammar accepts the statement.
 func IsUnparsed(e *Error) bool { return strings.HasPrefix(e.Text, "syntax error") }
 
 // DependsOnTyping reports whether an error follows from PostgreSQL's rules for types and names.

@@ -29,6 +29,7 @@ func (c *Reporter) Unsupported(word, what string) {
 	c.Fail(NotSupported, word, "%s", Refusal(-1, what).Text)
 }
 
+// RefuseIf calls Unsupported if found is true.
 func (c *Reporter) RefuseIf(found bool, word, feature string) {
 	if found {
 		c.Unsupported(word, feature)
@@ -73,14 +74,17 @@ func (c *Reporter) addDeviation(v Deviation) {
 	}
 }
 
+// Caveat records a caveat of the statement for the given systems.
 func (c *Reporter) Caveat(on Systems, text string) {
 	c.addDeviation(Deviation{Systems: on, Text: text})
 }
 
+// SchemaCaveat is Caveat, except that a caveat of the schema also applies to all later statements.
 func (c *Reporter) SchemaCaveat(on Systems, text string) {
 	c.addDeviation(Deviation{Systems: on, Text: text, persistent: true})
 }
 
+// RefuseOn records a feature that is refused if the statement runs in a session of one of the given systems.
 func (c *Reporter) RefuseOn(on Systems, word, feature string) {
 	c.addDeviation(Deviation{Systems: on, Text: feature, Word: word})
 }

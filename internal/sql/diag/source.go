@@ -52,6 +52,7 @@ func WordAt(text string, at int) string {
 	return strings.ToLower(sqltext.Next(text[at:]).Text)
 }
 
+// IsWordByte reports whether c can be part of an unquoted identifier.
 func IsWordByte(c byte) bool {
 	return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0x80
 }

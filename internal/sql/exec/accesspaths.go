@@ -38,6 +38,7 @@ type access struct {
 	scan      bool
 }
 
+// NoteAccess adds a path to the database's AccessPaths, if it is new.
 func (r *Run) NoteAccess(p *plan.Path) {
 	log := &r.DB.accesses
 	if r.DB.Protocol == nil || r.Statement == nil || !r.Simulated {

@@ -12,6 +12,7 @@ import (
 
 // Dialect is the role of a dialect in execution.
 type Dialect interface {
+	// Identity, Semantics and ExecutionRules describe the dialect, and return the same on every call.
 	Identity() diag.Target
 	Semantics() *expr.Semantics
 	ExecutionRules() *Rules
@@ -25,6 +26,7 @@ type Dialect interface {
 
 // ProtocolServer is the state of a simulated server: its parameters, and what it has observed in a run.
 type ProtocolServer interface {
+	// Rules describes how the server evaluates expressions.
 	Rules() expr.ServerRules
 	// ScanCaveat names the tables for which a sequential scan could change the results, or returns "".
 	ScanCaveat() string

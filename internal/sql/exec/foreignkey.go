@@ -38,6 +38,7 @@ type KeyEvent struct {
 	key txnproto.Key  // the key of the child row
 }
 
+// Action returns the referential action that applies to the event.
 func (e *KeyEvent) Action() catalog.Action {
 	switch {
 	case e.Old == nil:

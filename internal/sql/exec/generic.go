@@ -95,40 +95,56 @@ func (g *Generic) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
 	g.Access.scanPath(p, g.Run.NewFrame(1, nil), 0, nil, 0, yield)
 }
 
-// The generic engine omits the remaining steps.
-
+// HasTransactionSnapshot returns false, because the first read takes the snapshot.
 func (*Generic) HasTransactionSnapshot() bool { return false }
 
+// BeginStatement does nothing.
 func (*Generic) BeginStatement() {}
 
+// EndStatement does nothing.
 func (*Generic) EndStatement() {}
 
+// Annotate adds nothing.
 func (*Generic) Annotate(*txnproto.Op) {}
 
+// RestartTransaction keeps the transaction.
 func (*Generic) RestartTransaction() bool { return false }
 
+// ReordersLocks returns false: rows are locked in scan order.
 func (*Generic) ReordersLocks() bool { return false }
 
+// ReadExtremes leaves all aggregates to the Reader.
 func (*Generic) ReadExtremes(*plan.Query, *expr.Frame, func(*expr.Frame)) bool { return false }
 
+// SearchFlags returns no flags.
 func (*Generic) SearchFlags(*catalog.Index) txnproto.SQLFlags { return 0 }
 
+// BeginInsert buffers the rows of a query before they are inserted.
 func (*Generic) BeginInsert(*plan.Write) bool { return false }
 
+// SkipsUpdate returns false: every update writes its row.
 func (*Generic) SkipsUpdate(*catalog.Table, []int, []value.Value, []value.Value) bool { return false }
 
+// UpdateFlags returns no flags.
 func (*Generic) UpdateFlags(*catalog.Table, []value.Value, []value.Value) txnproto.SQLFlags { return 0 }
 
+// SearchesReplacedParent returns false: the search happens only if the key may have been reused.
 func (*Generic) SearchesReplacedParent() bool { return false }
 
+// TableWritten does nothing.
 func (*Generic) TableWritten(*catalog.Table) {}
 
+// RowCounted does nothing.
 func (*Generic) RowCounted(*catalog.Table, []value.Value, int) {}
 
+// RowInserted does nothing.
 func (*Generic) RowInserted(*catalog.Table, []value.Value) {}
 
+// RowUpdated does nothing.
 func (*Generic) RowUpdated(_, _ txnproto.Value) {}
 
+// RowMoved does nothing.
 func (*Generic) RowMoved(expr.RowRef, txnproto.Key) {}
 
+// LimitReached does nothing.
 func (*Generic) LimitReached(*plan.Query) {}

@@ -12,6 +12,7 @@ import (
 	"interleave/txnproto"
 )
 
+// Insert runs an INSERT, and returns the rows of RETURNING and the number of rows affected.
 func (w *Writer) Insert(m *plan.Write) (rows [][]value.Value, n int) {
 	streams := w.run.engine.BeginInsert(m)
 	if m.Generated != nil {

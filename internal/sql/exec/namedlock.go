@@ -58,4 +58,5 @@ func (s *Statement) NamedLockRefusal(p *txnproto.Protocol, server Dialect) *diag
 	return nil
 }
 
+// LockTableTag is the command tag of LOCK TABLE.
 const LockTableTag = "LOCK TABLE"

@@ -31,6 +31,7 @@ import (
 // planKind identifies one of these decisions.
 type planKind uint8
 
+// The kinds of decisions.
 const (
 	assumedPlan planKind = iota
 	OtherLockOrder

@@ -24,6 +24,7 @@ type Reader struct {
 	current nodes.Node                 // the WITH query or subquery that is running, or nil for the statement itself
 }
 
+// RefTo returns a reference to the stored version of a row.
 func RefTo(row *txnproto.Row, locked bool) expr.RowRef {
 	return expr.RowRef{Key: row.Key, Version: row.Value, Locked: locked, Own: row.Own}
 }

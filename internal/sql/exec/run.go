@@ -48,6 +48,7 @@ func (r *Run) checkReadOnly(q *plan.Query) {
 	}
 }
 
+// CaveatIf adds a caveat to the database's RuntimeCaveats if the condition holds in a simulated transaction.
 func (r *Run) CaveatIf(condition bool, text string) {
 	if condition && r.Simulated && !slices.Contains(r.DB.Caveats, text) {
 		r.DB.Caveats = append(r.DB.Caveats, text)

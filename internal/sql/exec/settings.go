@@ -26,6 +26,7 @@ type Timeouts struct {
 	DeadlockMs uint32
 }
 
+// Apply sets the timeouts of an operation.
 func (t Timeouts) Apply(op *txnproto.Op) { op.Timeout, op.DeadlockTimeoutMs = t.Lock, t.DeadlockMs }
 
 // SetTimeouts applies a change for the session or, if local, until the transaction ends.
@@ -41,6 +42,7 @@ func (s *Session) SetTimeouts(local bool, change func(*Timeouts)) {
 // Toggle is a session's value of a Boolean setting.
 type Toggle uint8
 
+// The values of a Toggle. Unset selects the protocol's parameter.
 const (
 	Unset Toggle = iota
 	On

@@ -115,6 +115,7 @@ func (s *Statement) LockOrder(quote func(name string) string) (keys string, mode
 	}
 }
 
+// ConcurrentDDL returns the refusal of DDL outside a schema.
 func ConcurrentDDL(s *Statement) *diag.Error {
 	return diag.Errorf(diag.NotSupported, "concurrent DDL (%s) is not supported: move it to the schema or setup statements", s.Tag)
 }

@@ -45,11 +45,13 @@ func (r *Reader) RunOnce(n nodes.Node, q *plan.Query, wanted int) *CachedRows {
 	return result
 }
 
+// Add appends a row, and counts its memory.
 func (c *CachedRows) Add(f *expr.Frame, row []value.Value) {
 	c.held.hold(f, row)
 	c.Rows = append(c.Rows, row)
 }
 
+// Each yields the rows, and counts them as examined.
 func (c *CachedRows) Each(r *Run, yield func(*expr.Frame, []value.Value) bool) {
 	f := &expr.Frame{Env: r.env}
 	for _, row := range c.Rows {

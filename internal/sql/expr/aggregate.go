@@ -18,6 +18,7 @@ type Accumulator struct {
 	seen map[string]bool // the values so far, with DISTINCT
 }
 
+// IsAggregate reports whether name is that of a supported aggregate function.
 func IsAggregate(name string) bool {
 	return name == "count" || name == "sum" || name == "min" || name == "max" || name == "avg"
 }

@@ -40,6 +40,7 @@ func (k *Clock) at(elapsed time.Duration) time.Time {
 // Moment is the point in a transaction at which a function reads the clock.
 type Moment uint8
 
+// The moments.
 const (
 	TransactionStart Moment = iota
 	StatementStart

@@ -15,6 +15,7 @@ const (
 	caseSensitive
 )
 
+// CollationOf returns the collation of a column.
 func CollationOf(col *Attribute) collation {
 	switch {
 	case col.Type.Kind != value.Text:

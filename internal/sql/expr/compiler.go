@@ -82,6 +82,7 @@ func (c *Compiler) CompileList(l *nodes.List) []*Expr {
 	return all
 }
 
+// Constant compiles a literal.
 func (c *Compiler) Constant(n *nodes.A_Const) *Expr {
 	if n.Isnull {
 		e := LiteralValue(value.Value{})

@@ -46,6 +46,7 @@ type Attribute struct {
 	Collation string // as declared, or "" for the default
 }
 
+// LiteralValue returns an expression with a constant value.
 func LiteralValue(v value.Value) *Expr {
 	return &Expr{Eval: func(*Frame) value.Value { return v }, Kind: v.Kind(), Name: "?column?", Infallible: !v.IsNull(), Scale: value.DisplayScale(v)}
 }
@@ -57,6 +58,7 @@ func fractionLiteral(v value.Value) *Expr {
 	return e
 }
 
+// Evaluate returns the values of a list of expressions.
 func Evaluate(list []*Expr, f *Frame) []value.Value {
 	row := make([]value.Value, len(list))
 	for i, e := range list {
@@ -65,6 +67,7 @@ func Evaluate(list []*Expr, f *Frame) []value.Value {
 	return row
 }
 
+// AllTrue reports whether all conditions are true. It stops at the first that is not.
 func AllTrue(conditions []*Expr, f *Frame) bool {
 	for _, c := range conditions {
 		if !c.Eval(f).IsTrue() {

@@ -29,16 +29,18 @@ type RowRef struct {
 	Own     bool // written by this transaction
 }
 
-func NewFrame(r Env, relations int, outer *Frame) *Frame {
+// NewFrame returns an empty frame for a query with the given number of relations. outer is the frame of the
+// enclosing query, or nil.
+func NewFrame(env Env, relations int, outer *Frame) *Frame {
 	if relations > 2 {
-		return &Frame{Env: r, Rows: make([][]value.Value, relations), Refs: make([]RowRef, relations), Outer: outer}
+		return &Frame{Env: env, Rows: make([][]value.Value, relations), Refs: make([]RowRef, relations), Outer: outer}
 	}
 	f := &struct { // most queries have one or two relations, which then take a single allocation
 		Frame
 		rows  [2][]value.Value
 		found [2]RowRef
 	}{}
-	f.Frame = Frame{Env: r, Rows: f.rows[:relations], Refs: f.found[:relations], Outer: outer}
+	f.Frame = Frame{Env: env, Rows: f.rows[:relations], Refs: f.found[:relations], Outer: outer}
 	return &f.Frame
 }
 
@@ -64,9 +66,11 @@ type Env interface {
 
 	// Variable returns the value of a script variable, and false if it is not set.
 	Variable(name string) (value.Value, bool)
+	// Random returns the session's random stream.
 	Random() *rng.Stream
 	// Draw returns the next value of a sequence.
 	Draw(from Counter) int64
+	// LastInsertID returns the value of last_insert_id().
 	LastInsertID() int64
 	// Elapsed returns the virtual time at a moment of the transaction.
 	Elapsed(when Moment) time.Duration

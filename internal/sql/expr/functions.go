@@ -32,9 +32,9 @@ type function struct {
 
 // scalar describes a strict function that every dialect has: apply computes it from the values of its
 // arguments, and it is null if any of them is. A result kind of Null means that of the first argument.
-// total says that apply never fails. typeArguments derives the argument types from the result kind.
-func scalar(minArgs, maxArgs int, result value.Kind, total bool, apply func(*Frame, []value.Value) value.Value) function {
-	return function{systems: diag.AllSystems, minArgs: minArgs, maxArgs: maxArgs, kind: result, infallible: total, apply: apply}
+// infallible says that apply never fails. typeArguments derives the argument types from the result kind.
+func scalar(minArgs, maxArgs int, result value.Kind, infallible bool, apply func(*Frame, []value.Value) value.Value) function {
+	return function{systems: diag.AllSystems, minArgs: minArgs, maxArgs: maxArgs, kind: result, infallible: infallible, apply: apply}
 }
 
 // special describes a function that only some systems have, or that checks its own arguments: compile

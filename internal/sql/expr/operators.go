@@ -12,6 +12,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
+// SupportedOperators lists the binary operators, by the names that the parser gives them.
 var SupportedOperators = strings.Fields(`+ - * / % || = <> != < <= > >= ~~ ~~* !~~ !~~*`)
 
 // CoerceLiterals converts the string literals among args to the common type of the other expressions.

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
+// TimeType returns the date or time type of e, whose kind is NotTime if it has none.
 func (e *Expr) TimeType() value.TimeType {
 	if e.Origin == nil {
 		return value.TimeType{}

@@ -48,6 +48,7 @@ func (e *Expr) NeedsConversion(typ string) bool {
 	return e.Kind != value.Null && e.TextType() != typ
 }
 
+// NoteKeptAsText adds the caveat that the values of a type are neither validated nor converted.
 func (eb *Builder) NoteKeptAsText(typ string) {
 	if typ == value.EnumType || typ == value.BlobType { // these types are simulated exactly
 		return
@@ -208,6 +209,7 @@ func (eb *Builder) AsNumber(e *Expr) *Expr {
 	return &number
 }
 
+// PrecisionCaveat applies to fractions in a dialect that computes them differently.
 const PrecisionCaveat = "fractions are computed and printed as in PostgreSQL, not as in MySQL or SQLite"
 
 // CheckOpaque refuses an operator, function or clause whose result would be wrong if computed on

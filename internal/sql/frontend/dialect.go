@@ -17,6 +17,7 @@ type Dialect interface {
 	ddl.Dialect
 	exec.Dialect
 
+	// FrontendRules returns the same rules on every call.
 	FrontendRules() *Rules
 	// DecodeDumpedRows rewrites the values that the system's dump tool writes as function calls.
 	DecodeDumpedRows(n *nodes.InsertStmt)

@@ -59,16 +59,22 @@ var errorCodes = map[diag.Code]diag.Error{
 	diag.ReadOnlyTransaction: {Code: "1792"},
 }
 
+// Identity implements plan.Dialect.
 func (Dialect) Identity() diag.Target { return diag.Target{Name: "innodb", System: diag.InnoDB} }
 
+// Semantics implements plan.Dialect.
 func (Dialect) Semantics() *expr.Semantics { return &semantics }
 
+// PlanningRules implements plan.Dialect.
 func (Dialect) PlanningRules() *plan.Rules { return &planningRules }
 
+// SchemaRules implements ddl.Dialect.
 func (Dialect) SchemaRules() *ddl.Rules { return &schemaRules }
 
+// FrontendRules implements frontend.Dialect.
 func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 
+// ExecutionRules implements exec.Dialect.
 func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
 // DeclareCounters does nothing, because AUTO_INCREMENT uses a sequence.

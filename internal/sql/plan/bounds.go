@@ -217,6 +217,7 @@ func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
 	}
 }
 
+// ScanCaveat returns the caveat for a condition with an operator for which the simulator scans a table.
 func ScanCaveat(operator string, t *catalog.Table) string {
 	return "a condition with " + operator + " scans all of " + t.Name + "; the server may use an index and lock less"
 }

@@ -106,6 +106,7 @@ func (c *Checker) checkQueryNode(n nodes.Node) {
 	}
 }
 
+// CheckRelation reports the unsupported forms of a table name, such as a system table.
 func (c *Checker) CheckRelation(n *nodes.RangeVar) {
 	c.ReportIf(n.Alias != nil && n.Alias.Colnames.Len() > 0, n.Relname, "a table alias with column names")
 	switch t := c.db.Table(n.Relname); {

@@ -48,6 +48,7 @@ func (c *Compiler) checkQuery(q *Query) {
 	}
 }
 
+// HasColumn reports whether one of the expressions reads the column.
 func HasColumn(list []*expr.Expr, col *expr.Attribute) bool {
 	return slices.ContainsFunc(list, func(e *expr.Expr) bool { return e.Origin == col })
 }

@@ -9,6 +9,7 @@ import (
 // Dialect is the role of a dialect in planning.
 type Dialect interface {
 	catalog.Dialect
+	// Identity, Semantics and PlanningRules describe the dialect, and return the same on every call.
 	Identity() diag.Target
 	Semantics() *expr.Semantics
 	PlanningRules() *Rules

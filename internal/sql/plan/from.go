@@ -79,6 +79,7 @@ func (c *Compiler) derivedColumns(item string, q *Query, columnNames []string, a
 	return columns
 }
 
+// AddTable adds a table to the FROM clause, and returns the position of its relation.
 func (c *Compiler) AddTable(n *nodes.RangeVar) int {
 	t := c.Lookup.Table(n)
 	c.noteTableLock(t, txnproto.AccessShare)
@@ -236,6 +237,7 @@ func (c *Compiler) deriveCTE(e *CTE) *DerivedTable {
 	return &DerivedTable{Node: e.Node, Query: e.Query, CTE: e}
 }
 
+// Mergeable reports whether q is simple enough to be merged into an outer query.
 func (q *Query) Mergeable() bool {
 	return len(q.Steps) > 0 && q.Source == nil && q.Union == nil && !q.Grouped && !q.Distinct && q.Limit == nil && q.Offset == nil
 }

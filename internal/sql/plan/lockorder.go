@@ -86,6 +86,7 @@ func (q *Query) LockOrder(quote func(name string) string) string {
 	return strings.Join(keys, ", ")
 }
 
+// OrderingAdvice tells the user how to make the query lock its rows in a fixed order.
 func (q *Query) OrderingAdvice() string {
 	keys := q.LockOrder(sqlshape.Identifier)
 	switch {
@@ -106,6 +107,7 @@ func (q *Query) OrderingAdvice() string {
 	}
 }
 
+// OrderingAdvice tells the user how to make an INSERT … SELECT insert its rows in a fixed order.
 func (m *Write) OrderingAdvice() string {
 	return "order its query by the keys that it inserts into " + m.Table.Name
 }

@@ -214,6 +214,7 @@ func (p *Path) Direction() txnproto.SQLFlags {
 	return 0
 }
 
+// HasRange reports whether the path has a lower or upper bound.
 func (p *Path) HasRange() bool { return p.Low != nil || p.High != nil }
 
 // ChildPath returns the access path to the rows that may reference a parent row.

@@ -52,7 +52,7 @@ type Query struct {
 type RowSource struct {
 	CTE *CTE
 
-	// If cte is nil, these describe the subquery.
+	// If CTE is nil, these describe the subquery.
 	Node  nodes.Node
 	Query *Query
 	Fold  value.Folder
@@ -78,6 +78,7 @@ type relationColumn struct {
 	from *expr.Expr // the subquery's expression for the column, or nil
 }
 
+// Column returns the position of the named column, or -1.
 func (p *Relation) Column(name string) int {
 	return slices.IndexFunc(p.Columns, func(c relationColumn) bool { return c.name == name })
 }
@@ -104,12 +105,14 @@ func (l *RowLock) Op(k txnproto.Key) txnproto.Op {
 	return txnproto.Op{Kind: txnproto.ReadForUpdate, Strength: l.Strength, Key: k, Wait: l.Wait}
 }
 
+// SortKey is an item of ORDER BY.
 type SortKey struct {
 	By         *expr.Expr
 	Descending bool
 	NullsFirst bool
 }
 
+// Compare returns -1, 0 or 1 as x sorts before, with or after y.
 func (s SortKey) Compare(x, y value.Value) int {
 	switch {
 	case x.IsNull() && y.IsNull():
@@ -128,6 +131,7 @@ func (s SortKey) Compare(x, y value.Value) int {
 
 func (q *Query) kind(i int) value.Kind { return q.Column(i).Kind }
 
+// Column returns the expression of a result column. For VALUES, it is that of the first row.
 func (q *Query) Column(i int) *expr.Expr {
 	if q.Values != nil {
 		return q.Values[0][i]

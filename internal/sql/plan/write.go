@@ -136,6 +136,7 @@ type ConflictClause struct {
 	Where   *expr.Expr
 }
 
+// Insert compiles an INSERT.
 func (c *WriteCompiler) Insert(n *nodes.InsertStmt) *Write {
 	c.queries.with(n.WithClause)
 	t := c.lookup.Table(n.Relation)

@@ -37,32 +37,42 @@ var (
 	}
 )
 
+// Identity implements plan.Dialect.
 func (Dialect) Identity() diag.Target { return diag.Target{Name: "postgres", System: diag.Postgres} }
 
+// Semantics implements plan.Dialect.
 func (Dialect) Semantics() *expr.Semantics { return &semantics }
 
+// PlanningRules implements plan.Dialect.
 func (Dialect) PlanningRules() *plan.Rules { return &planningRules }
 
+// SchemaRules implements ddl.Dialect.
 func (Dialect) SchemaRules() *ddl.Rules { return &schemaRules }
 
+// FrontendRules implements frontend.Dialect.
 func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 
+// ExecutionRules implements exec.Dialect.
 func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
-// The shared packages follow PostgreSQL's rules for types and schemas, so these steps add nothing.
-
+// ResolveType reports false, because package catalog resolves PostgreSQL's types.
 func (Dialect) ResolveType(*catalog.Resolver, catalog.TypeSpec) (value.Type, bool) {
 	return value.Type{}, false
 }
 
+// IgnoresCase returns false, because no supported collation is case-insensitive.
 func (Dialect) IgnoresCase(*diag.Reporter, string) bool { return false }
 
+// OrderKeys keeps the order of the definition.
 func (Dialect) OrderKeys(_ *catalog.Table, elements []ddl.Element) []ddl.Element { return elements }
 
+// DeclareCounters does nothing, because rows are numbered by sequences.
 func (Dialect) DeclareCounters(*ddl.Compiler, *catalog.Table, *nodes.CreateStmt) {}
 
+// DecodeDumpedRows does nothing, because pg_dump writes only literals.
 func (Dialect) DecodeDumpedRows(*nodes.InsertStmt) {}
 
+// FinishSchema does nothing.
 func (Dialect) FinishSchema(*frontend.Database) {}
 
 // StricterBeginnings returns repeatable read and serializable.

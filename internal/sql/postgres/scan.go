@@ -122,7 +122,6 @@ func entryOrder(d *catalog.Catalog, a, b txnproto.Row) int {
 // LockRow locks a row that the statement has read, and returns its current version.
 func (en *engine) LockRow(lock *plan.RowLock, was *expr.RowRef) txnproto.Row {
 	op := lock.Op(was.Key)
-
 	op.SQL, op.Value = txnproto.Recheck, was.Version
 	row := en.Access.Do(op).Row
 	if hidden, ok := en.Access.HiddenBy(&row); ok && hidden.Value == was.Version {

@@ -46,6 +46,7 @@ type Label struct {
 // Side says whether a bound lies before or after all the tuples that start with its values.
 type Side int8
 
+// The sides. Exactly is the position of an entry itself.
 const (
 	Before Side = iota - 1
 	Exactly
@@ -79,6 +80,7 @@ func (a *Label) commonColumns(b *Label) int {
 	return n
 }
 
+// Less orders labels by their tuples and sides.
 func (a *Label) Less(b *Label) bool {
 	n := min(len(a.Tuple), len(b.Tuple))
 	for i := range n {

@@ -36,6 +36,7 @@ func (u *Usage) Add(what string, bytes, expected int64) {
 	}
 }
 
+// RowBytes estimates the memory of a row: perColumn for each value, plus the length of its strings.
 func RowBytes(row []value.Value, perColumn int) int64 {
 	n := perColumn * len(row)
 	for i := range row {

@@ -93,6 +93,7 @@ func (m *Memory) From(k txnproto.Key) (txnproto.Key, bool) {
 	return best, found
 }
 
+// Set writes a row, or deletes it if exists is false.
 func (m *Memory) Set(k txnproto.Key, v txnproto.Value, exists bool) {
 	old := undoEntry{key: k, overridden: m.Overridden.Contains(k)}
 	old.value, old.existed = m.Rows.Get(k)

@@ -23,6 +23,7 @@ type StoreWrapper struct{ Store }
 // Think forwards a pause, such as that of pg_sleep, to the wrapped store.
 func (s StoreWrapper) Think(d time.Duration) { Think(s.Store, d) }
 
+// Think pauses a transaction, if its store simulates time.
 func Think(store Store, d time.Duration) {
 	if s, ok := store.(interface{ Think(time.Duration) }); ok && d > 0 {
 		s.Think(d)
@@ -32,6 +33,7 @@ func Think(store Store, d time.Duration) {
 // KeyRange is the half-open range of keys from First to End.
 type KeyRange struct{ First, End txnproto.Key }
 
+// IsPoint reports whether the range contains exactly one key.
 func (i KeyRange) IsPoint() bool { return i.End == i.First+1 }
 
 // Disjoint sorts ranges and merges those that overlap, in place.

@@ -56,16 +56,22 @@ var errorCodes = map[diag.Code]diag.Error{
 	diag.UndefinedColumn:     {Code: "SQLITE_ERROR"},
 }
 
+// Identity implements plan.Dialect.
 func (Dialect) Identity() diag.Target { return diag.Target{Name: "sqlite", System: diag.SQLite} }
 
+// Semantics implements plan.Dialect.
 func (Dialect) Semantics() *expr.Semantics { return &semantics }
 
+// PlanningRules implements plan.Dialect.
 func (Dialect) PlanningRules() *plan.Rules { return &planningRules }
 
+// SchemaRules implements ddl.Dialect.
 func (Dialect) SchemaRules() *ddl.Rules { return &schemaRules }
 
+// FrontendRules implements frontend.Dialect.
 func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 
+// ExecutionRules implements exec.Dialect.
 func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
 // OrderKeys keeps the order of the definition.

@@ -133,6 +133,7 @@ func fitNumeric(r *big.Int, scale, want int) Value {
 	return Value{kind: Numeric, n: r.Int64(), scale: uint8(scale)}
 }
 
+// Rescale rounds or pads a decimal or an integer to the given scale.
 func Rescale(v Value, scale int) Value {
 	r := big.NewInt(v.n)
 	if scale > int(v.scale) {

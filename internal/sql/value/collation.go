@@ -9,6 +9,7 @@ import (
 // Folder maps a string to the form in which a collation compares it. A nil Folder leaves it unchanged.
 type Folder func(string) string
 
+// Fold returns a string in its folded form, and any other value unchanged.
 func (f Folder) Fold(v Value) Value {
 	if f != nil && v.kind == Text {
 		v.s = f(v.s)
@@ -16,6 +17,7 @@ func (f Folder) Fold(v Value) Value {
 	return v
 }
 
+// Equal reports whether two values are equal under the collation.
 func (f Folder) Equal(a, b Value) bool { return Equal(CoercePair(f.Fold(a), f.Fold(b))) }
 
 // FoldText implements MySQL's default collations, which ignore case and the accents of Latin letters.

@@ -11,6 +11,7 @@ import (
 // assignment use the guard digits. They are rounded away in a result, a temporary table or a string,
 // and by MariaDB in a comparison. MySQL 9.6 keeps them only for AVG.
 
+// The constants of MySQL's division.
 const (
 	DivPrecisionIncrement = 4
 	digitsPerWord         = 9 // the servers compute a quotient in words of nine digits

@@ -15,12 +15,14 @@ import (
 
 // An Interval value has months, days and microseconds, as in PostgreSQL. It cannot be stored in a column.
 
+// The lengths of time units.
 const (
 	MicrosPerSecond = 1_000_000
 	MicrosPerDay    = 86_400 * MicrosPerSecond
 	daysPerMonth    = 30 // when intervals are compared or scaled
 )
 
+// NewInterval returns an interval. It refuses one of thousands of years.
 func NewInterval(months, days, micros int64) Value {
 	const limit = 1 << 60 // so that adding the fields cannot overflow
 	if months != int64(int16(months)) || max(days, -days) > limit/MicrosPerDay || micros > limit || micros < -limit {
@@ -104,10 +106,12 @@ func ParseInterval(text string) Value {
 	panic(diag.Refusal(-1, "the interval "+NewText(text).Literal()+" (want numbers with units, such as '1 day 30 minutes')"))
 }
 
+// AddIntervals returns the sum of two intervals, field by field.
 func AddIntervals(a, b Value) Value {
 	return NewInterval(int64(a.months)+int64(b.months), int64(a.days)+int64(b.days), a.n+b.n)
 }
 
+// NegateInterval returns the interval with the opposite sign.
 func NegateInterval(v Value) Value { return NewInterval(-int64(v.months), -int64(v.days), -v.n) }
 
 // ScaleInterval returns v × factor ÷ divisor. A fraction of a month becomes days, and one of a day

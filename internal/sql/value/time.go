@@ -15,6 +15,7 @@ import (
 // TimeKind is a date or time type. Values of two different kinds are compared as the greater kind.
 type TimeKind uint8
 
+// The kinds of dates and times.
 const (
 	NotTime TimeKind = iota
 	TimeOfDay
@@ -24,10 +25,12 @@ const (
 )
 
 var (
+	// TimeLayouts holds the output format of each kind.
 	TimeLayouts = [...]string{
 		TimeOfDay: "15:04:05.999999", Date: time.DateOnly,
 		Timestamp: "2006-01-02 15:04:05.999999", TimestampTZ: "2006-01-02 15:04:05.999999-07",
 	}
+	// TimeKinds maps the names of the date and time types to their kinds.
 	TimeKinds = map[string]TimeKind{"time": TimeOfDay, "date": Date, "timestamp": Timestamp, "timestamptz": TimestampTZ}
 
 	// isoTime captures the date, the hours and minutes, the seconds, and the offset's hours and minutes.
@@ -64,6 +67,7 @@ func (t TimeType) Convert(v Value) Value {
 	return NewText(text)
 }
 
+// Parse parses a date or time, and rounds it to the type's precision. It reports false if the text is invalid.
 func (t TimeType) Parse(text string) (time.Time, bool) {
 	if t.Kind == TimeOfDay && strings.Index(text, ":") <= 2 {
 		text = "2000-01-01 " + text
@@ -105,6 +109,7 @@ func (m *TimeMode) TypeOf(kind TimeKind, precision []int) TimeType {
 	return t
 }
 
+// FromTime formats a time as a value of the given kind. It refuses a year outside 1 to 9999.
 func FromTime(at time.Time, kind TimeKind) Value {
 	if at.Year() < 1 || at.Year() > 9999 {
 		panic(diag.Refusal(-1, "a date outside the years 1 to 9999"))

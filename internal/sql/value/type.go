@@ -30,6 +30,7 @@ var BuiltinTypes = map[string]Type{
 	"date": {Kind: Text, Name: "date"}, "time": {Kind: Text, Name: "time without time zone"}, "uuid": {Kind: Text, Name: "uuid"},
 }
 
+// SerialTypes maps the serial types to their integer types.
 var SerialTypes = map[string]string{
 	"smallserial": "int2", "serial2": "int2", "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
 }
@@ -84,6 +85,7 @@ const (
 // equality.
 var OpaqueTypes = strings.Fields(`json jsonb xml bytea array set inet inet4 inet6 cidr macaddr tsvector hstore timetz oid interval`)
 
+// Opaque reports whether the values of the type can only be stored, read and tested for equality.
 func (t *Type) Opaque() bool { return t.Name == EnumType || slices.Contains(OpaqueTypes, t.Name) }
 
 // MySQL's errors for values that a type cannot represent.
@@ -131,6 +133,7 @@ func (d *Domain) coerce(t Type, v Value) Value {
 	return v
 }
 
+// Label returns the label of an enum that v denotes, or raises an error.
 func (d *Domain) Label(v Value) Value {
 	if v.kind != Text {
 		panic(diag.Refusal(-1, "a number as the value of an enum"))

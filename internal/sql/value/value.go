@@ -25,6 +25,7 @@ var kindNames = [...]string{"unknown", "boolean", "bigint", "numeric", "double p
 // String returns the kind's name in SQL.
 func (k Kind) String() string { return kindNames[k] }
 
+// IsNumber reports whether k is Int, Numeric or Float.
 func IsNumber(k Kind) bool { return k == Int || k == Numeric || k == Float }
 
 // Value is the value of a column or an expression. The zero Value is null.
