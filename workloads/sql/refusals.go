@@ -80,7 +80,7 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 			return all, r.Unless(part.Explain(file, failure))
 		case r.add(db, file, part, failure):
 			db.NoteRefused(part)
-		case failure != nil && diag.IsUnparsed(failure): // an earlier refusal cannot cause a syntax error
+		case failure != nil && diag.CauseOf(failure) == diag.Unparsed: // an earlier refusal cannot cause a syntax error
 			r.Add(file, part, failure)
 		}
 	}

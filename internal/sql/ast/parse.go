@@ -18,13 +18,13 @@ func ParsePostgres(source string) (nodes.Node, *diag.Error) {
 			return nil, &diag.Error{Code: diag.SyntaxError, Text: t.Problem(), At: at}
 		}
 		if t.Text[0] == '`' {
-			return nil, SyntaxErrorAt(source, at)
+			return nil, diag.SyntaxErrorAt(source, at)
 		}
 	}
 	text := quoteVariables(hoistNotNull(source))
 	list, err := parser.Parse(text + " ") // the space distinguishes an error in the last word from one at the end of the input
 	if e, ok := errors.AsType[*parser.ParseError](err); ok {
-		return nil, SyntaxErrorAt(source, tokenBefore(source, e.Position-(len(text)-len(source))))
+		return nil, diag.SyntaxErrorAt(source, tokenBefore(source, e.Position-(len(text)-len(source))))
 	}
 	switch {
 	case err != nil:
@@ -97,20 +97,6 @@ func hoistNotNull(text string) string {
 		not = -1
 	}
 	return b.String() + text[copied:]
-}
-
-// SyntaxErrorAt returns a syntax error for the token at an offset, or for the end of the text.
-func SyntaxErrorAt(text string, at int) *diag.Error {
-	if at >= len(text) {
-		return &diag.Error{Code: diag.SyntaxError, Text: "syntax error at end of input", At: len(text)}
-	}
-	word := text[at:]
-	if n := strings.IndexAny(word, " \t\r\n;"); n > 0 {
-		word = word[:n]
-	}
-	e := diag.Errorf(diag.SyntaxError, "syntax error at or near %q", word)
-	e.At = at
-	return e
 }
 
 // ParsesAsAlias reports whether AS before a word removes the syntax error there. PostgreSQL accepts

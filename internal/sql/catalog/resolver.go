@@ -49,7 +49,7 @@ func (r *Resolver) Columns(t *Table, list []string) []int {
 	for _, name := range list {
 		at := t.Column(name)
 		if at < 0 {
-			r.Fail(diag.UndefinedColumn, name, "column %q of relation %q does not exist", name, t.Name)
+			r.FailBecause(diag.UnknownTableColumn, diag.UndefinedColumn, name, "column %q of relation %q does not exist", name, t.Name)
 		}
 		all = append(all, at)
 	}

@@ -2,6 +2,7 @@ package diag
 
 import (
 	"fmt"
+	"strings"
 
 	"interleave/internal/base/input"
 	"interleave/txnproto"
@@ -90,6 +91,41 @@ type Error struct {
 	At   int // an offset in the statement's text, or -1 if the error has no position
 	// OtherDialect is set in the refusal of a statement that only another dialect's grammar accepts.
 	OtherDialect bool
+
+	cause Cause
+}
+
+// Cause distinguishes errors that have the same SQLSTATE, where that decides whether another dialect's
+// server would raise them too.
+type Cause uint8
+
+// The causes.
+const (
+	Unspecified        Cause = iota
+	Unparsed                 // no grammar accepts the statement
+	MissingFrom              // a column's qualifier is not in the FROM clause
+	UnknownTableColumn       // a column list names a column that its table does not have
+	UngroupedColumn          // a column is neither aggregated nor grouped
+	TextWithInterval         // a string is compared with an interval
+	LockWithAggregate        // a query with aggregates, GROUP BY or DISTINCT has a locking clause
+)
+
+// CauseOf returns the cause of an error. It is a function because Error is part of the public API.
+func CauseOf(e *Error) Cause { return e.cause }
+
+// syntaxErrorPrefix starts the text of every error with the cause Unparsed.
+const syntaxErrorPrefix = "syntax error"
+
+// SyntaxErrorAt returns the error for a text that no grammar accepts beyond an offset.
+func SyntaxErrorAt(text string, at int) *Error {
+	if at >= len(text) {
+		return &Error{Code: SyntaxError, Text: syntaxErrorPrefix + " at end of input", At: len(text), cause: Unparsed}
+	}
+	word := text[at:]
+	if n := strings.IndexAny(word, " \t\r\n;"); n > 0 {
+		word = word[:n]
+	}
+	return &Error{Code: SyntaxError, Text: fmt.Sprintf("%s at or near %q", syntaxErrorPrefix, word), At: at, cause: Unparsed}
 }
 
 // Error formats the error with its code, as psql does.

@@ -1,10 +1,6 @@
 package diag
 
-import (
-	"strings"
-
-	"interleave/internal/sql/sqltext"
-)
+import "interleave/internal/sql/sqltext"
 
 // RefusalSuffix follows the name of the feature in the text of a refusal.
 const RefusalSuffix = " is not supported (see docs/sql.md)"
@@ -19,9 +15,6 @@ func Refusal(at int, feature string) *Error {
 func IsRefusal(e *Error) bool {
 	return e.Code == LimitExceeded || e.Code == TooLarge || e.Code == NotSupported && !sqltext.IsServerMessage(e.Text)
 }
-
-// IsUnparsed reports whether no grammar accepts the statement.
-func IsUnparsed(e *Error) bool { return strings.HasPrefix(e.Text, "syntax error") }
 
 // DependsOnTyping reports whether an error follows from PostgreSQL's rules for types and names.
 // MySQL and SQLite often convert the value or return null instead.
@@ -43,4 +36,10 @@ func (d Target) Refusals(s *Source, deviations []Deviation) (all []*Error) {
 		}
 	}
 	return all
+}
+
+// RefuseSyntax turns an error with the cause Unparsed into a refusal, because this dialect's grammar is
+// incomplete.
+func (d Target) RefuseSyntax(err *Error) *Error {
+	return Refusal(err.At, "under "+d.Name+", the syntax"+err.Text[len(syntaxErrorPrefix):])
 }

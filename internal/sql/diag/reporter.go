@@ -17,7 +17,13 @@ func (c *Reporter) WordAt(at int) string { return WordAt(c.Text, at) }
 
 // Fail raises an error that points at a word of the statement.
 func (c *Reporter) Fail(code Code, word, format string, args ...any) {
+	c.FailBecause(Unspecified, code, word, format, args...)
+}
+
+// FailBecause is Fail for an error that has a Cause.
+func (c *Reporter) FailBecause(cause Cause, code Code, word, format string, args ...any) {
 	e := Errorf(code, format, args...)
+	e.cause = cause
 	if word != "" {
 		e.At = c.Find(word)
 	}

@@ -6,7 +6,6 @@ import (
 
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
-	"interleave/internal/sql/plan"
 	"interleave/internal/sql/sqltext"
 )
 
@@ -103,13 +102,13 @@ func PrepareError(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 	d := dialect.Identity()
 	o, word := sqltext.OutlineOf(t.Text), diag.WordAt(t.Text, err.At)
 	switch {
-	case err.Text == sqltext.LockWithAggregate:
+	case diag.CauseOf(err) == diag.LockWithAggregate:
 		return diag.Refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
-	case strings.HasPrefix(err.Text, plan.MissingFrom):
+	case diag.CauseOf(err) == diag.MissingFrom:
 		return &diag.Error{Code: diag.UndefinedColumn, Text: err.Text, At: err.At}
 	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWordByte(word[0])): // an error at the first word is an unknown command, which the server rejects too
-		if near, ok := strings.CutPrefix(err.Text, "syntax error"); ok {
-			return diag.Refusal(err.At, "under "+d.Name+", the syntax"+near)
+		if diag.CauseOf(err) == diag.Unparsed {
+			return d.RefuseSyntax(err)
 		}
 		return d.RefuseConversion(err)
 	case err.Code == diag.UndefinedColumn && strings.HasPrefix(word, `"`):

@@ -44,7 +44,11 @@ func (eb *Builder) comparison(op string, a, b *Expr) *Expr {
 	both := CoerceLiterals(eb.AsNumber(a), eb.AsNumber(b))
 	a, b = both[0], both[1]
 	if a.Kind != b.Kind && a.Kind != value.Null && b.Kind != value.Null && !(value.IsNumber(a.Kind) && value.IsNumber(b.Kind)) {
-		eb.Fail(diag.UndefinedFunction, op, "operator does not exist: %v %s %v", a.Kind, op, b.Kind)
+		cause := diag.Unspecified
+		if min(a.Kind, b.Kind) == value.Text && max(a.Kind, b.Kind) == value.Interval {
+			cause = diag.TextWithInterval
+		}
+		eb.FailBecause(cause, diag.UndefinedFunction, op, "operator does not exist: %v %s %v", a.Kind, op, b.Kind)
 	}
 	eb.checkComparison(op, a, b)
 	outcomes, fold := value.Comparisons[op], eb.Folder(a, b)

@@ -42,7 +42,7 @@ func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 		case err.Feature != "":
 			return c.parseWithRefusals(st, syntax)
 		case syntax == sqltext.Detect(c.Text): // the text has tokens that PostgreSQL's grammar would misread
-			panic(ast.SyntaxErrorAt(c.Text, err.At))
+			panic(diag.SyntaxErrorAt(c.Text, err.At))
 		}
 		furthest = err.At
 	}
@@ -51,7 +51,7 @@ func (c *statementParser) parse(st *exec.Statement) nodes.Node {
 	}
 	tree, err := ast.ParsePostgres(c.Text)
 	if err != nil && err.At >= 0 && err.At < furthest {
-		err = ast.SyntaxErrorAt(c.Text, furthest)
+		err = diag.SyntaxErrorAt(c.Text, furthest)
 	}
 	if err != nil {
 		panic(err)

@@ -34,7 +34,7 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 	feature := ""
 	switch word := diag.WordAt(t.Text, e.At); e.Code {
 	case diag.SyntaxError:
-		if diag.IsUnparsed(e) {
+		if diag.CauseOf(e) == diag.Unparsed {
 			*err = cmp.Or(d.refuseUnparsed(t, o, e.At), e)
 		}
 	case diag.UndefinedTable:
@@ -44,11 +44,12 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 	case diag.UndefinedColumn:
 		if slices.Contains(systemColumns, word) {
 			feature = "system column or keyword " + word
-		} else if d.rules.ValuesReadColumns && o.Has("^ insert", "^ replace") && !strings.Contains(e.Text, "of relation") && d.Spelling(strings.Trim(word, "`"), false) != "" {
+		} else if d.rules.ValuesReadColumns && o.Has("^ insert", "^ replace") && diag.CauseOf(e) != diag.UnknownTableColumn &&
+			d.Spelling(strings.Trim(word, "`"), false) != "" {
 			feature = "reading column " + word + " in VALUES, or from the SELECT in ON DUPLICATE KEY UPDATE,"
 		}
 	case diag.UndefinedFunction:
-		if strings.Contains(e.Text, "text") && strings.Contains(e.Text, "interval") { // an interval column is represented as text
+		if diag.CauseOf(e) == diag.TextWithInterval { // an interval column is represented as text
 			feature = "an operator on an interval column"
 		}
 	case diag.AmbiguousColumn:
@@ -60,7 +61,7 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 			feature = "generate_series with a non-integer value"
 		}
 	case diag.GroupingError:
-		if o.Has("group by") && strings.HasPrefix(e.Text, "column") {
+		if o.Has("group by") && diag.CauseOf(e) == diag.UngroupedColumn {
 			feature = "an output expression that is neither an aggregate nor repeated exactly in GROUP BY"
 		}
 	default:
@@ -138,7 +139,7 @@ func (d *Database) SessionError(t diag.Source, s *exec.Statement, err *diag.Erro
 		return exec.ConcurrentDDL(s)
 	case s != nil:
 		return s.NamedLockRefusal(p, server)
-	case err != nil && (!d.log.Incomplete || diag.IsUnparsed(err)):
+	case err != nil && (!d.log.Incomplete || diag.CauseOf(err) == diag.Unparsed):
 		return exec.Translate(dialect, exec.PrepareError(dialect, t, err))
 	default:
 		return nil

@@ -75,7 +75,7 @@ func (c *binder) ColumnRef(n *nodes.ColumnRef) *expr.Expr {
 	c.RefuseIf(qualifier == "" && c.scope.hasRelation(name), name, "a whole-row reference")
 	c.RefuseIf(qualifier != "" && !c.scope.hasRelation(qualifier) && (qualifier == "old" || qualifier == "new"), qualifier, "OLD or NEW")
 	if qualifier != "" && !c.scope.hasRelation(qualifier) {
-		c.Fail(diag.UndefinedTable, qualifier, MissingFrom+" %q", qualifier)
+		c.FailBecause(diag.MissingFrom, diag.UndefinedTable, qualifier, "missing FROM-clause entry for table %q", qualifier)
 	}
 	if qualifier != "" {
 		c.Fail(diag.UndefinedColumn, name, "column %s.%s does not exist", qualifier, name)
@@ -83,8 +83,6 @@ func (c *binder) ColumnRef(n *nodes.ColumnRef) *expr.Expr {
 	c.Fail(diag.UndefinedColumn, name, "column %q does not exist", name)
 	return nil
 }
-
-const MissingFrom = "missing FROM-clause entry for table"
 
 // column compiles a reference to a column of the query that is depth levels further out.
 func (c *binder) column(s *scope, depth, at, column int) *expr.Expr {
@@ -173,7 +171,8 @@ func (c *binder) groupedExpr(n nodes.Node, groups []nodes.Node) *expr.Expr {
 	loose := c.ungrouped
 	e := c.exprs.Compile(n)
 	if len(groups) > 0 && c.ungrouped && !loose {
-		c.Fail(diag.GroupingError, c.firstUngrouped, "column %q must appear in the GROUP BY clause as a plain column or be used in an aggregate function", c.firstUngrouped)
+		c.FailBecause(diag.UngroupedColumn, diag.GroupingError, c.firstUngrouped,
+			"column %q must appear in the GROUP BY clause as a plain column or be used in an aggregate function", c.firstUngrouped)
 	}
 	return e
 }

@@ -50,7 +50,8 @@ func (c *Compiler) Query(n *nodes.SelectStmt) (*Query, []string) {
 	c.binder.aggregates = nil
 	q.Grouped = q.Grouped || len(q.Aggregates) > 0
 	if q.Grouped && c.binder.ungrouped && len(q.Groups) == 0 {
-		c.Fail(diag.GroupingError, c.binder.firstUngrouped, "column %q must appear in the GROUP BY clause or be used in an aggregate function", c.binder.firstUngrouped)
+		c.FailBecause(diag.UngroupedColumn, diag.GroupingError, c.binder.firstUngrouped,
+			"column %q must appear in the GROUP BY clause or be used in an aggregate function", c.binder.firstUngrouped)
 	}
 	if n.DistinctClause != nil {
 		q.Distinct = true
@@ -194,7 +195,7 @@ func (c *Compiler) lockingClause(q *Query, n *nodes.SelectStmt) {
 		return
 	}
 	if (q.Grouped || q.Distinct) && !c.DB.Rules.LocksAggregates {
-		c.Fail(diag.NotSupported, "for", sqltext.LockWithAggregate)
+		c.FailBecause(diag.LockWithAggregate, diag.NotSupported, "for", sqltext.LockWithAggregate)
 	}
 	q.Locks = map[int]*RowLock{}
 	if c.info != nil {
