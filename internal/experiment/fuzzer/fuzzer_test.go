@@ -134,11 +134,11 @@ func TestLackOfProgress(t *testing.T) {
 
 // The measurement stalls, a livelock follows the healing, and only an open loop shows it without faults.
 func TestLivelockAfterAStallIsContention(t *testing.T) {
-	for detail, want := range map[string]excuse{"every attempt loses a conflict": contention, "no leader": noExcuse} {
+	for verdict, want := range map[reports.Verdict]excuse{reports.VerdictLivelocked: contention, reports.VerdictStalled: noExcuse} {
 		engine := pool.Engine(func(_ context.Context, r spec.Run, _ sim.Options) (*reports.Result, error) {
 			switch {
 			case r.HasFaults():
-				progress := reports.Check{Name: "progress", Status: reports.CheckFailed, Detail: detail}
+				progress := reports.Check{Name: "progress", Status: reports.CheckFailed, Verdict: verdict}
 				return &reports.Result{Verdict: reports.VerdictStalled, Why: "no leader", Checks: []reports.Check{progress}}, nil
 			case r.Rate > 0:
 				return &reports.Result{Verdict: reports.VerdictLivelocked}, nil
@@ -147,7 +147,7 @@ func TestLivelockAfterAStallIsContention(t *testing.T) {
 		})
 		o, err := judge{engine, defaultTimeout}.try(t.Context(), caseOf(t, "protocol=to rate=100", "pause:n1+n2@0s"))
 		if err != nil || o.excuse != want || (o.failure == nil) != (want == contention) {
-			t.Errorf("%s: excuse %d, failure %v, %v", detail, o.excuse, o.failure, err)
+			t.Errorf("%s: excuse %d, failure %v, %v", verdict, o.excuse, o.failure, err)
 		}
 	}
 }
