@@ -8,7 +8,7 @@ import "interleave/internal/analysis/collect"
 //	go doc interleave/internal/analysis/collect Collector
 type (
 	Collector  = collect.Collector  // accumulates the measurements
-	Config     = collect.Config     // what it measures
+	Config     = collect.Config     // configures what a Collector measures
 	ClockRange = collect.ClockRange // a range of clock offsets
 	Open       = collect.Open       // a request that is unfinished at the end
 )

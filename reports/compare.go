@@ -16,7 +16,7 @@ import (
 type Changes struct {
 	Same, Different int  // the numbers of runs with equal and with different digests
 	Worse           bool // a metric has regressed, a run has started to fail, or a run is missing
-	Unjudged        bool // a metric has changed, but one seed gives no interval to test it
+	Unjudged        bool // a metric has changed, but a single seed gives no confidence interval to test the change
 	// Inconclusive says that a metric is much worse, but that the results cannot confirm it as a
 	// regression. Such a comparison is not a pass.
 	Inconclusive bool
@@ -28,11 +28,11 @@ type Changes struct {
 // tests the differences. Any other setting in which the two sides differ is reported as a change. Runs
 // that differ only in their seeds are tested together.
 //
-// A metric has regressed if it is worse by more than the tolerance, a share of the old value (for a
-// ratio: the difference itself), and the change is statistically significant. The tests use the
-// variation between seeds and the runs' own confidence intervals, and have a family-wise error rate of
-// 1% over all metrics and runs. A large change that they cannot confirm makes the comparison
-// Inconclusive. docs/nightly.md has the rules.
+// A metric has regressed if it is worse by more than the tolerance and the change is statistically significant.
+// The tolerance is relative to the old value, except for a metric that is itself a ratio, where it is an absolute
+// difference. The tests use the variation between seeds and the runs' own confidence intervals, and have a
+// family-wise error rate of 1% over all metrics and runs. A large change that the tests cannot confirm makes the
+// comparison Inconclusive. docs/nightly.md has the rules.
 func Compare(old, new []*Result, tolerance float64) (*Changes, error) {
 	report, err := regress.Compare(old, new, tolerance)
 	if mismatch, ok := errors.AsType[*regress.SeedMismatchError](err); ok {
@@ -57,8 +57,8 @@ func (c *Changes) AddSpeed(s Speed, command string) {
 	c.Worse = c.Worse || c.report.Worse()
 }
 
-// Comparable reports whether a change can count as a regression. It cannot between versions whose cost
-// models or defaults differ.
+// Comparable reports whether a change can count as a regression. It returns false if the two sides come from
+// versions whose cost models or defaults differ.
 func (c *Changes) Comparable() bool { return c.report.Comparable() }
 
 // Text returns the comparison in lines of width columns.
@@ -73,7 +73,7 @@ func (c *Changes) WriteText(w io.Writer, width int) error {
 // Findings returns a line for each regression, failure and missing run.
 func (c *Changes) Findings() []string { return changes.FindingLines(&c.report) }
 
-// Unconfirmed returns a line for each loss that is not confirmed as a regression. Those that make the
+// Unconfirmed returns a line for each metric that is worse but not confirmed as a regression. Those that make the
 // comparison Inconclusive come first.
 func (c *Changes) Unconfirmed() []string { return changes.UnconfirmedLines(&c.report) }
 
@@ -92,9 +92,9 @@ func (c *Changes) Settings() string {
 // Markdown returns the comparison as a comment on a pull request.
 func (c *Changes) Markdown() string { return changes.Markdown(&c.report) }
 
-// JUnit returns the comparison as JUnit XML, with a test case for each configuration. With exact, a
-// test case also fails if a digest differs. An inconclusive one is an error. Times and the host name
-// are constants, so the output is deterministic.
+// JUnit returns the comparison as JUnit XML, with a test case for each configuration. If exact is set, a test case
+// also fails if a digest differs. An inconclusive test case is reported as an error. Times and the host name are
+// constants, so the output is deterministic.
 func (c *Changes) JUnit(exact bool) (string, error) { return changes.JUnit(&c.report, exact) }
 
 // CompareNearest is Compare for results whose settings or seeds need not match, as after an edit
@@ -104,14 +104,15 @@ func CompareNearest(old, new []*Result, tolerance float64) *Changes {
 	return changesOf(regress.CompareNearest(old, new, tolerance))
 }
 
-// Speed compares the CPU time that two programs take for the same runs. Old and New are the median
-// times. Factor estimates their ratio, from Pairs pairs of processes. Low and High are its 99%
-// confidence interval or, with few pairs, its range. Same says that the runs had equal digests, and
-// Events is the ratio of their numbers of events, or 0 if that is unknown.
+// Speed compares the CPU time that two programs take for the same runs. Old and New are the median times. Factor
+// is the ratio of new to old time, estimated from pairs of processes; Pairs is the number of pairs. Low and High
+// are the 99% confidence interval of Factor or, with few pairs, its range. Same says that the runs had equal
+// digests. Events is the ratio of the new to the old number of events, or 0 if that is unknown.
 type Speed regress.Speed
 
-// NewSpeed compares the CPU times of one or more pairs of processes. The two of a pair must have run
-// together, so that other load on the machine affects both. The results are those of one pair.
+// NewSpeed compares the CPU times of one or more pairs of processes. The two processes of a pair must have run at
+// the same time, so that other load on the machine affects both. oldResults and newResults are the results of one
+// such pair.
 func NewSpeed(old, new []time.Duration, oldResults, newResults []*Result) Speed {
 	return Speed(regress.MeasureSpeed(old, new, oldResults, newResults))
 }
@@ -119,7 +120,8 @@ func NewSpeed(old, new []time.Duration, oldResults, newResults []*Result) Speed 
 // Slower reports whether the new program is significantly slower, by at least 10%.
 func (s *Speed) Slower() bool { return (*regress.Speed)(s).Slower() }
 
-// Collapsed reports whether the new program is so much slower that no more pairs are needed.
+// Collapsed reports whether the new program is so much slower that there is no need to time more pairs of
+// processes.
 func (s *Speed) Collapsed() bool { return (*regress.Speed)(s).Collapsed() }
 
 // String describes the change in speed.

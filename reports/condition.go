@@ -35,9 +35,9 @@ func (c *Condition) comparisons() metric.Conjunction {
 	return *c.all
 }
 
-// Holds reports whether the condition holds for the mean of runs that differ only in their seeds, or
-// whether one of them fails or does not sustain its load. A comparison holds if its metric is
-// undefined, as latency is without commits.
+// Holds evaluates the condition on the means of runs that differ only in their seeds. It always returns true if
+// one of the runs fails or does not sustain its load. A comparison whose metric is undefined, such as latency when
+// nothing committed, counts as true.
 func (c *Condition) Holds(runs []*Result) bool {
 	if slices.ContainsFunc(runs, func(r *Result) bool { return runset.OverloadOf(r) != runset.Sustained }) {
 		return true
@@ -50,9 +50,10 @@ func (c *Condition) Holds(runs []*Result) bool {
 	return c.all != nil
 }
 
-// Limit is the highest load at which a condition does not hold, for one protocol and one combination of
-// settings. Load is the setting that was raised, clients or rate. Carried is the highest load found
-// without the condition and Passed the lowest with it, or 0 if there is none. At and Beyond are their runs.
+// Limit is the highest load at which a condition does not hold, for one protocol and one combination of settings.
+// Load names the setting that was raised, clients or rate. Carried is the highest load found at which the
+// condition is false, and Passed is the lowest at which it is true; each is 0 if no such load was found. At has
+// the runs at the load Carried, and Beyond has those at the load Passed.
 type Limit = summary.Limit
 
 // WriteLimits writes LimitsText to w.

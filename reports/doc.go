@@ -23,14 +23,13 @@
 //
 // # Regression tests
 //
-// The t-test of [Compare] pools the variation between seeds with the runs' own confidence intervals.
-// Without those, it is the more significant of a paired and a two-sample test, with a Bonferroni
-// correction. Percentiles and availability are tested on a logarithmic scale. If a run ends before it
-// recovers, or a class starves without a commit, the time until the end of the run stands in for the
-// value.
+// The t-test of [Compare] pools the variation between seeds with the runs' own confidence intervals. If the runs
+// have no confidence intervals, Compare uses the more significant of a paired and a two-sample t-test, with a
+// Bonferroni correction. Percentiles and availability are tested on a logarithmic scale. If a run ends before it
+// recovers, or a class starves without a commit, the time until the end of the run stands in for the value.
 //
-// A large change is also a regression if the runs of every seed are clearly separated, which a few
-// chance stalls such as deadlock timeouts do not achieve:
+// A large change is also a regression if, for every seed, the old and the new run are clearly separated. The
+// criteria below are too strict to be met by a few chance stalls, such as deadlock timeouts:
 //
 //   - Throughput: the baseline has 100 commits, and its mean exceeds the peak of the new run's time
 //     series.

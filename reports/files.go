@@ -25,12 +25,12 @@ func ReadJSON(r io.Reader) ([]*Result, error) { return result.ReadJSON(r) }
 // seeds. A row begins with the protocol, the settings that vary, and the seed.
 func WriteCSV(w io.Writer, results []*Result) error { return export.WriteCSV(w, results) }
 
-// WriteWideCSV writes one row per run, with the 126 columns of version 0.1. A column follows for each
-// setting or parameter that varies and that these lack.
+// WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each setting
+// or parameter that varies and is not among those 126.
 func WriteWideCSV(w io.Writer, results []*Result) error { return export.WriteWideCSV(w, results) }
 
-// CSVHeader returns the given setting names, followed by the other columns of WriteWideCSV:
-// metrics, aborts by reason, the latency breakdown and the command that repeats the run.
+// CSVHeader returns the given setting names, followed by the other columns of WriteWideCSV: metrics, aborts by
+// reason, the latency breakdown and the command that reproduces the run.
 func CSVHeader(settings []string) []string { return export.WideHeader(settings) }
 
 // WriteBenchmark writes a line for each result in Go's benchmark format, which benchstat reads. Runs that

@@ -13,20 +13,21 @@ import (
 // Overview is a comparison prepared for charts and pages: the values by configuration, and the text of
 // the summary.
 type Overview struct {
-	Answer   []string // the ranking and the main overheads: sentences with protocols in `backquotes`
+	Answer   []string // the summary's sentences on the ranking and main overheads; protocols are in `backquotes`
 	Settings string   // the settings that all runs share
 	Kept     bool     // every run was checked, and passed
-	Passed   string   // if Kept: the checks, as a heading
+	Passed   string   // a heading that names the checks that passed, if Kept is true
 	Failures string   // the description of the failed runs, in lines
 	Notes    []string // caveats and other remarks on the runs
 	Starved  []string // sentences on starvation and its causes, the worst case first
-	Heads    []string // the swept settings, which distinguish the scenes
+	Heads    []string // the names of the swept settings, whose values distinguish the Scenes
 	Scenes   []Scene
 	Ranking  Ranking
-	// OwnSettings has a line for each protocol with settings of its own that its Entry.Label does not name.
+	// OwnSettings has a line for each protocol that ran with protocol-specific settings which its Entry.Label does
+	// not show.
 	OwnSettings []string
-	// Bounds says for which protocols the run without isolation is an upper bound. It is "" if that
-	// holds for all of them, or if there is no such run.
+	// Bounds names the protocols whose performance is bounded from above by the run without isolation. It is "" if
+	// the bound applies to all protocols, or if there is no such run.
 	Bounds string
 	// Placements has a line for each placement of leaders, followers and services in several zones.
 	Placements []string
@@ -35,13 +36,13 @@ type Overview struct {
 // Scene is a configuration: one combination of the values of the swept settings, with the protocols
 // that ran under it.
 type Scene struct {
-	Title   string   // names its values, and stays the same between releases: "zipfian 0.8 keys"
+	Title   string   // names the values in a form that is stable between releases: "zipfian 0.8 keys"
 	Label   string   // Title for display: "zipfian keys (theta 0.8)"
 	Values  []string // one for each setting in Overview.Heads
-	Entries []Entry  // the serializable ones and then the weaker ones, each with the best first
+	Entries []Entry  // serializable protocols, then weaker ones; each group is sorted best first
 }
 
-// Entry is a protocol in a scene, over all seeds.
+// Entry holds the results of one protocol in one configuration, over all seeds.
 type Entry struct {
 	Name         string // the protocol, with its parameters if they vary
 	Label        string // Name for display, such as "calvin (stored procedures)"
@@ -52,7 +53,8 @@ type Entry struct {
 	Throughput, AbortRatio, P99NS, Starved Interval
 	Classes                                []ClassEntry // by transaction class, if there are several
 
-	// Value is the metric of the overview's ranking, unless that is Undefined in one of the runs.
+	// Value is the value of the metric by which protocols are ranked. It is not valid if Undefined is set, which
+	// means that the metric is undefined in at least one run.
 	Value     Interval
 	Undefined bool
 }
@@ -77,7 +79,7 @@ func (e *Entry) Class(name string) *ClassEntry {
 // NewOverview compares one or more results, and ranks them by throughput.
 func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(results) }
 
-// NewOverview is the function NewOverview with this ranking.
+// NewOverview compares one or more results, and ranks the protocols by the metric of this ranking.
 func (by Ranking) NewOverview(results []*Result) *Overview {
 	c := rank.Compare(by.by, results)
 	text := summary.Narrate(c, results)
@@ -115,7 +117,7 @@ func (e *Entry) Committed() uint64 { return runset.Committed(e.Runs) }
 // Parts returns the mean latency of a committed request, by component.
 func (e *Entry) Parts() (parts wire.Parts) { return runset.MeanBreakdown(e.Runs) }
 
-// Aborted returns the share of finished attempts that were aborted for a reason.
+// Aborted returns the share of finished attempts that were aborted for the given reason.
 func (e *Entry) Aborted(reason string) float64 { return runset.AbortShare(e.Runs, reason) }
 
 // ProtocolMetrics returns the registered abort reasons and the counters that occur in the entry's

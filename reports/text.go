@@ -20,9 +20,9 @@ const Width = layout.ScreenWidth
 // WriteAnswer writes the summary, which fits one screen of width columns: the ranking by throughput,
 // with abort rates, latencies and the main overhead of each protocol. WriteTable has the details.
 //
-// Protocols are ranked within each configuration, with a line for each protocol. If that is too long,
-// one swept setting gives a table of values, two give a grid of the best protocols, and more give the
-// number of configurations in which each protocol is best.
+// Protocols are ranked within each configuration, with a line for each protocol. If that does not fit, the layout
+// depends on the number of swept settings. With one, it is a table of values. With two, it is a grid of the best
+// protocols. With more, it gives the number of configurations in which each protocol is best.
 func WriteAnswer(w io.Writer, results []*Result, width int) error {
 	return Ranking{}.WriteAnswer(w, results, width)
 }
@@ -34,8 +34,8 @@ func WriteTable(w io.Writer, results []*Result, width int) error {
 	return Ranking{}.WriteTable(w, results, width)
 }
 
-// Cure is a candidate fix for the transactions of a run. It has a Name for the table, its Result, and
-// Right, which says that the run was correct.
+// Cure is a candidate fix for the transactions of a run. Name is its label in the table, Result is the run with
+// the fix applied, and Right says that this run was correct.
 type Cure = rank.Fix
 
 // CuresText returns what WriteCures writes, as plain text, and the name of the recommended fix.
@@ -51,15 +51,15 @@ func WriteCures(w io.Writer, protocol string, all []Cure, width int) (best strin
 	return summary.WriteFixes(w, protocol, all, nil, width)
 }
 
-// WriteCuresAvoiding is WriteCures given the names of the fixes that can deadlock, even if they did
-// not in their runs. It prefers the others.
+// WriteCuresAvoiding is like WriteCures, but prefers fixes that cannot deadlock. deadlocking names the fixes that
+// can deadlock, whether or not they did in their runs.
 func WriteCuresAvoiding(w io.Writer, protocol string, all []Cure, deadlocking []string, width int) (best string, err error) {
 	return summary.WriteFixes(w, protocol, all, deadlocking, width)
 }
 
-// CheckThresholds tests comparisons that every run must meet, and describes the outcome in lines of at
-// most width columns. A run misses a threshold if its value is undefined or if the run itself is
-// missing. Availability metrics apply only to runs with a fault plan.
+// CheckThresholds tests whether every run meets the thresholds, and describes the outcome in lines of at most
+// width columns. A run fails a threshold if its value is undefined or if the run itself is missing. Availability
+// metrics apply only to runs with a fault plan.
 func CheckThresholds(thresholds metric.Conjunction, results []*Result, width int) (text string, met bool) {
 	return summary.CheckThresholds(thresholds, results, width)
 }
@@ -68,13 +68,13 @@ func CheckThresholds(thresholds metric.Conjunction, results []*Result, width int
 // the slowest starved request. It returns nil if none starved.
 func Explain(r *Result) []string { return runtext.Explain(r) }
 
-// Name names a run by its protocol and key distribution, for a sentence.
+// Name names a run by its protocol and key distribution, in a form that can be used in a sentence.
 func Name(r *Result) string { return runtext.Name(r) }
 
-// NameAmong is Name with the other settings that distinguish r among the results.
+// NameAmong is like Name, but adds the settings that distinguish r from the other results.
 func NameAmong(results []*Result, r *Result) string { return runtext.NameAmong(results, r) }
 
-// Keys names the key distribution of a run, or returns "" if its workload has no choice of one.
+// Keys names the key distribution of a run, or returns "" if the workload has no configurable key distribution.
 func Keys(r *Result) string { return label.KeysOf(r) }
 
 // AvailabilityMetric is a metric of runs with faults, with its Name in CSV and its Title. The method Mean
@@ -84,7 +84,7 @@ type AvailabilityMetric = runtext.AvailabilityMetric
 // AvailabilityMetrics returns the metrics of runs with faults, in the order of their columns.
 func AvailabilityMetrics() []AvailabilityMetric { return runtext.AvailabilityMetrics() }
 
-// Doubt marks a value of runs that are not in steady state.
+// Doubt is the symbol that marks a value from runs that are not in steady state.
 const Doubt = prose.UnsteadyMark
 
 // FormatTime formats nanoseconds with three significant digits and a unit.

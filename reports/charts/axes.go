@@ -48,7 +48,7 @@ func withUnit(name, unit string) string {
 
 func (a axis) label(v float64) string { return tickLabel(v / cmp.Or(a.perUnit, 1)) }
 
-// labelStep returns the smallest n for which every n-th label of a horizontal axis fits.
+// labelStep returns the smallest n such that a horizontal axis can label every n-th tick without overlap.
 func (a axis) labelStep() int {
 	for n := 1; ; n++ {
 		free, fits := math.Inf(-1), true
@@ -85,7 +85,7 @@ func tickLabel(x float64) string {
 	return strconv.FormatFloat(math.Round(x*1e9)/1e9, 'f', -1, 64)
 }
 
-// settingTitles has the axis title and unit of settings. Others are titled by their own name.
+// settingTitles maps a setting to its axis title and unit. A setting that is not listed is titled by its name.
 var settingTitles = map[string][2]string{
 	"backoff":        {"Initial backoff"},
 	"backoff-max":    {"Maximum backoff"},
@@ -164,8 +164,9 @@ func (p *panel) xScales() []*draw.Scale {
 	return scales
 }
 
-// logTicks returns ticks with a constant ratio that include all values: the values themselves or
-// doublings of the first. It returns nil if neither does. REQUIRES: xs is ascending and positive.
+// logTicks returns ticks for a logarithmic axis such that every value of xs falls on a tick. The ticks are xs
+// itself if it is a geometric sequence, and otherwise successive doublings of xs[0]. It returns nil if the
+// doublings miss a value. REQUIRES: xs is ascending and positive.
 func logTicks(xs []float64) []float64 {
 	if geometric(xs) {
 		return xs

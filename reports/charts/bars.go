@@ -16,7 +16,7 @@ const (
 	maxNameWidth = 130.0
 )
 
-// draw compares the protocols by a measure.
+// draw charts the measure m for the panel's protocols: as lines if the panel sweeps a setting, otherwise as bars.
 func (p *panel) draw(s *Set, m *measure) Chart {
 	ends := m.valueRange(s.panels, p.xs != nil)
 	c := Chart{Kind: m.file, Under: p.title, captions: s.captions, Title: m.title()}
@@ -60,7 +60,7 @@ func rowsOf(names []string) *rows {
 	return r
 }
 
-// protocolRows returns a row for each protocol of a scene, labelled with its short name.
+// protocolRows returns a row for each protocol of a configuration, labelled with its short name.
 func (s *Set) protocolRows(scene *reports.Scene) *rows {
 	var names []string
 	for i := range scene.Entries {
@@ -92,7 +92,7 @@ func (r *rows) write(c *draw.Canvas, row int, value string) {
 
 func (r *rows) middle(i int) float64 { return top + float64((float64(i)+0.5)*r.height) }
 
-// bars compares the protocols of a scene.
+// bars draws a bar of the measure m for each protocol of a configuration, on an axis that reaches at least most.
 func (s *Set) bars(scene *reports.Scene, m *measure, most float64) (*draw.Canvas, float64) {
 	r := s.protocolRows(scene)
 	c, x := &draw.Canvas{}, draw.UpTo(most, 4, r.nameWidth, draw.Width-valueWidth)

@@ -1,6 +1,6 @@
-// Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures.
-// Each chart comes with a table of its data. It reads only a reports.Overview, whose scenes are the
-// configurations of the comparison.
+// Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures. Each chart
+// comes with a table of its data. The package's input is a reports.Overview. A scene (reports.Scene) is one
+// configuration of the comparison: one combination of the values of the swept settings.
 package charts
 
 import (
@@ -19,19 +19,21 @@ func Kinds() []string { return chartkind.All() }
 
 // Chart is one picture.
 type Chart struct {
-	Kind   string // one of Kinds, or "metric NAME" for a ranking that is not the default
-	Under  string // the stable title of its configurations; "" if there is only one. See Caption
-	Of     string // what distinguishes it from other charts of its kind, such as a class
+	Kind string // one of Kinds, or "metric NAME" for the chart of a ranking metric other than throughput
+	// Under names the configurations that the chart shows, in a form that is stable between releases. It is "" if
+	// there is no need to tell configurations apart. Caption returns its display form.
+	Under  string
+	Of     string // what distinguishes the chart from others of its kind, such as a transaction class
 	Title  string
 	Canvas *draw.Canvas
 	Height float64
-	Legend []Sample // the meaning of its colours and markers, unless it has labels
+	Legend []Sample // explains the colours and markers; empty if the chart labels them directly
 	Note   string   // a footnote, such as what its error bars are; may be empty
 	Data   Table
 
 	captions       captions
-	weak, unsteady bool     // it shows * or ~, which need footnotes
-	failed         int      // failed runs among those compared
+	weak, unsteady bool     // the chart shows * (weak isolation) or ~ (no steady state), which need footnotes
+	failed         int      // the number of compared runs that failed
 	remarks        []string // remarks on the protocols, for a stand-alone figure
 	duplicates     int      // the number of earlier charts with the same base name
 }
@@ -77,7 +79,7 @@ type Group struct {
 type Set struct {
 	Overview  *reports.Overview
 	Protocols []Protocol     // in order of first appearance
-	styles    map[string]int // by Protocol.Name; see assignStyles
+	styles    map[string]int // the style of each protocol, by Protocol.Name; see assignStyles
 	captions  captions
 	panels    []panel
 	classes   []string // the transaction classes, if there are several
@@ -132,7 +134,7 @@ func New(o *reports.Overview) *Set {
 	return s
 }
 
-// Caption returns the display form of the title of a scene or a group.
+// Caption returns the display form of a reports.Scene.Title or a Group.Title.
 func (s *Set) Caption(title string) string { return s.captions.of(title) }
 
 // sharedWords returns the leading words that all names share. It leaves at least one word of each name.
@@ -162,7 +164,8 @@ func (s *Set) class(e *reports.Entry) string {
 	return draw.Protocol(s.styles[e.Name]) + " " + Tag(s.indexOf(e))
 }
 
-// Class returns the i-th colour class with Tag(i). A Set chooses colours by protocol name instead.
+// Class returns the CSS class of the i-th colour, followed by Tag(i). A Set does not use this function: it chooses
+// colours by protocol name.
 func Class(i int) string { return draw.Protocol(i) + " " + Tag(i) }
 
 // Tag returns two CSS classes: one that all protocols have, and one that identifies the i-th.
@@ -174,7 +177,7 @@ func sampleCharts[T any](s *Set, all []T) []T {
 	return layout.Sampled(all, min(max(100/max(len(s.Protocols), 1), 3), 12))
 }
 
-// samplePanels is shown for panels. It also limits the total number of points on their lines.
+// samplePanels is like sampleCharts for panels, but it also limits the total number of points on their lines.
 func (s *Set) samplePanels(all []panel) []panel {
 	const pointsShown = 500
 	points := 1
@@ -195,8 +198,8 @@ func (s *Set) Measures() []Group {
 	return s.compare(s.samplePanels(s.panels), s.rankedFirst(s.compared()))
 }
 
-// Throughput returns the throughput chart that includes a scene of the overview, or the first
-// one if scene is nil. It returns nil if nothing committed.
+// Throughput returns the throughput chart that includes the configuration scene, or the first throughput chart if
+// scene is nil. It returns nil if nothing committed.
 func (s *Set) Throughput(scene *reports.Scene) *Chart { return s.chartOf(scene, measures[:1]) }
 
 func (s *Set) chartOf(scene *reports.Scene, by []measure) *Chart {
@@ -233,7 +236,7 @@ func (s *Set) compare(panels []panel, by []measure) []Group {
 		for i := range by {
 			m := &by[i]
 			if m.ranked && len(by) > 1 && !anyEntry(func(e reports.Entry) bool { return !e.Undefined }, p.scenes...) {
-				continue // such as an availability metric without faults
+				continue // no run defines the metric, such as an availability metric in runs without faults
 			}
 			c := p.draw(s, m)
 			c.Of, c.Note = m.class, m.intervals(p.scenes)
@@ -272,8 +275,8 @@ func (s *Set) scenes() []*reports.Scene {
 	return all
 }
 
-// All returns the charts to be written as files: those of Measures for all configurations, and the
-// others for as many as the HTML report shows.
+// All returns the charts to be written as files. The charts of Measures and Starvation cover every configuration.
+// The other kinds cover only the sample of configurations that the HTML report shows.
 func (s *Set) All() []Chart {
 	var all []Chart
 	groups := append(s.compare(s.panels, append(s.ranked(), s.compared()...)), s.compare(s.panels, s.starvation())...)
@@ -294,8 +297,8 @@ func (s *Set) All() []Chart {
 	return all
 }
 
-// Alone returns the chart as a stand-alone figure, with its legend above and its footnotes below, and
-// its height.
+// Alone draws the chart as a stand-alone figure, with its legend above and its footnotes below. It returns the
+// figure and its height.
 func (c *Chart) Alone() (*draw.Canvas, float64) {
 	const gap, lineHeight = 12.0, 18.0
 	out := &draw.Canvas{}

@@ -8,8 +8,8 @@ import (
 	"interleave/reports/draw"
 )
 
-// faultsOf returns the faults in the runs with a scene's first seed. All runs have the same plan, but
-// one that stops early has fewer faults, so it returns the longest list.
+// faultsOf returns the faults that were injected in a configuration's runs with the first seed. All these runs
+// have the same fault plan, but a run that stops early has fewer faults, so faultsOf returns the longest list.
 func faultsOf(scene *reports.Scene) []reports.Fault {
 	var faults []reports.Fault
 	for i := range scene.Entries {
@@ -20,8 +20,9 @@ func faultsOf(scene *reports.Scene) []reports.Fault {
 	return faults
 }
 
-// timeOrigin is where the window of r starts on the time axis. With faults, the axis counts from
-// the start of the clients, as the plan does.
+// timeOrigin returns where the measurement window of r starts on the time axis. That is 0 without a fault plan.
+// With one, the axis counts from the start of the clients, as the fault plan does, so the window starts after the
+// warm-up.
 func timeOrigin(r *reports.Result) int64 {
 	if r.Availability == nil {
 		return 0
@@ -29,8 +30,9 @@ func timeOrigin(r *reports.Result) int64 {
 	return r.WarmupNS
 }
 
-// shadeFaults returns the plot on top of a band for each fault, with a labelled bar for each below
-// it, and the new height. Labels inside the plot would collide with the lines and each other.
+// shadeFaults adds the faults to a plot, and returns the new picture and its height. Each fault is a shaded band
+// behind the plot and a labelled bar below the plot. Labels inside the plot would collide with the lines and with
+// each other.
 func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []reports.Fault) (*draw.Canvas, float64) {
 	const mostLabels, rowHeight, barHeight = 12, 22.0, 4.0
 	c := &draw.Canvas{}
@@ -57,10 +59,11 @@ func shadeFaults(plot *draw.Canvas, height float64, x *draw.Scale, faults []repo
 	return c, height
 }
 
-// timeScenes returns at most that many scenes to draw over time, those with faults first.
+// timeScenes selects the configurations that get a time series chart, those with faults first. The argument most
+// limits their number.
 func (s *Set) timeScenes(most int) []*reports.Scene {
 	scenes := layout.Sampled(sampleCharts(s, s.faultedScenes()), most)
-	if room := most - len(scenes); room >= 2 { // a sample has a first and a last
+	if room := most - len(scenes); room >= 2 { // layout.Sampled needs room for the first and last element
 		others := slices.DeleteFunc(s.scenes(), func(scene *reports.Scene) bool { return faultsOf(scene) != nil })
 		scenes = append(scenes, layout.Sampled(sampleCharts(s, others), room)...)
 	}

@@ -14,8 +14,8 @@ import (
 // suffixes.
 const maxNameBytes = 120
 
-// FileName is unique among the charts that Set.All returns, also on file systems that ignore case
-// or Unicode normalization.
+// FileName returns the chart's file name, without an extension. The name is unique among the charts that Set.All
+// returns, even on file systems that ignore case or Unicode normalization.
 func (c *Chart) FileName() string {
 	if c.duplicates == 0 {
 		return c.baseName()
@@ -32,7 +32,8 @@ func countDuplicates(all []Chart) {
 	}
 }
 
-// baseName keeps the letters of any script in the name of a class, and ASCII elsewhere.
+// baseName joins the words of Kind, Of and Under with hyphens. Kind and Of may name a transaction class, so they
+// keep letters of any script; Under keeps only ASCII. A name that is too long is truncated and ends in a hash.
 func (c *Chart) baseName() string {
 	words := func(text string, anyScript bool) []string {
 		return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {

@@ -63,7 +63,8 @@ func (s *Set) Keys() Group {
 	return out
 }
 
-// hottest sums the conflicts of the most contended keys over the seeds, and sorts the keys by them.
+// hottest returns the entry's most contended keys, with their waits and aborts summed over the seeds. The key with
+// the most waits and aborts is first.
 func hottest(e *reports.Entry) []reports.HotKey {
 	var all []reports.HotKey
 	for _, r := range e.Runs {

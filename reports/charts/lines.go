@@ -22,7 +22,7 @@ type line struct {
 }
 
 type point struct {
-	x, y, half    float64 // half is the half-width of the interval; 0 or less if there is none
+	x, y, half    float64 // half is the half-width of y's confidence interval; 0 or less if there is none
 	tooltip       string
 	startsSegment bool // it starts a new segment of the line
 	unsteady      bool // its runs are not in steady state
@@ -128,7 +128,7 @@ func (p *panel) lines(s *Set, m *measure, e *valueRange) (*draw.Canvas, float64)
 	return out.draw(s)
 }
 
-// legend shows the line of each protocol that is in one of the scenes.
+// legend returns a legend entry for each protocol that ran in any of the given configurations.
 func (s *Set) legend(scenes []*reports.Scene) []Sample {
 	var out []Sample
 	for place, p := range s.Protocols {

@@ -19,7 +19,7 @@ type measure struct {
 	logarithmic bool   // a line chart may use a logarithmic axis
 	share       bool   // its values do not exceed 1
 	class       string // the transaction class; "" for all requests
-	ranked      bool   // it is Entry.Value
+	ranked      bool   // it is the metric by which protocols are ranked, Entry.Value
 }
 
 // measureOf returns the measure of a metric, with the given file name and values.
@@ -36,7 +36,8 @@ func measureOf(m metric.Metric, file string, of func(*reports.Entry) reports.Int
 	return out
 }
 
-// measures are charted for every comparison, and starved if any request starved.
+// measures are the metrics that are charted for every comparison. The measure starved is charted only if some
+// request starved.
 var measures, starved = func() ([]measure, measure) {
 	known := reports.KnownMetrics()
 	throughput := measureOf(known.MustParse("throughput"), "throughput", func(e *reports.Entry) reports.Interval { return e.Throughput })
@@ -62,8 +63,8 @@ func (m measure) in(class string, of func(*reports.ClassEntry) reports.Interval)
 	return m
 }
 
-// latencies returns the p99 latency of each transaction class. That of all requests says little about
-// rare classes.
+// latencies returns a measure for the p99 latency of each transaction class. The p99 latency over all requests
+// says little about rare classes.
 func (s *Set) latencies() []measure {
 	p99 := measures[len(measures)-1]
 	var out []measure
@@ -85,7 +86,8 @@ func (s *Set) starvation() []measure {
 	return out
 }
 
-// absent reports whether the entry has no value, as latency has none without commits.
+// absent reports whether the entry has no value for the measure. For example, latency is undefined if nothing
+// committed.
 func (m *measure) absent(e *reports.Entry) bool {
 	if m.ranked {
 		return e.Undefined
@@ -153,7 +155,7 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 	switch {
 	case most == 0:
 		return ""
-	case most == 1: // the intervals are by batch means
+	case most == 1: // with one seed, the confidence intervals come from batch means
 		return lines + " within one run"
 	case least < most:
 		return lines + " over " + itoa(least) + " to " + itoa(most) + " seeds"
@@ -164,13 +166,13 @@ func (m *measure) intervals(scenes []*reports.Scene) string {
 
 // valueRange is the range of values that an axis must cover.
 type valueRange struct {
-	least, most float64 // intervals included
-	negative    float64 // the lowest mean if it is below 0, as the throughput lost can be
+	least, most float64 // the extremes, including confidence intervals
+	negative    float64 // the lowest mean if it is negative (throughput lost can be); otherwise 0
 	wide        bool    // the means differ so much that lines need a logarithmic axis
 }
 
-// valueRange returns the range of m in all line charts or in all bar charts. Charts of one kind share their
-// axis.
+// valueRange returns the range of m over all line charts if lines is set, and otherwise over all bar charts.
+// Charts of one kind use the same value axis.
 func (m *measure) valueRange(panels []panel, lines bool) valueRange {
 	out := valueRange{least: math.Inf(1)}
 	lowest, highest := math.Inf(1), 0.0
@@ -185,8 +187,8 @@ func (m *measure) valueRange(panels []panel, lines bool) valueRange {
 				highest, out.most = max(highest, v.Mean), max(out.most, v.Mean+half)
 				out.negative = min(out.negative, v.Mean)
 				if v.Mean > 0 {
-					// An interval may extend to 0, which a logarithmic axis cannot show, so it is cut
-					// at a tenth of the mean.
+					// A confidence interval may extend to 0, which a logarithmic axis cannot show, so its lower
+					// end is cut off at a tenth of the mean.
 					lowest, out.least = min(lowest, v.Mean), min(out.least, max(v.Mean-half, v.Mean/10))
 				}
 			}

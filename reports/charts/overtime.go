@@ -8,8 +8,9 @@ import (
 	"interleave/reports/draw"
 )
 
-// OverTime shows throughput and aborts over the window; both stop while a shard has no leader. It
-// returns a group for each of up to four configurations, with the best protocols and the first seed.
+// OverTime draws time series of throughput and aborts over the measurement window. Both drop to zero while a shard
+// has no leader. It returns a group for each of up to four configurations. A group shows the runs of the eight
+// best protocols with the first seed.
 func (s *Set) OverTime() []Group {
 	const most, protocols = 4, 8
 	var groups []Group

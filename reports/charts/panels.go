@@ -13,12 +13,13 @@ import (
 	"interleave/reports"
 )
 
-// panel holds the scenes of one chart: those that differ in one numeric setting, or a single scene.
+// panel holds the configurations that one chart shows: either several that differ in one numeric setting (a line
+// chart), or a single one (a bar chart).
 type panel struct {
 	title, caption string // the stable name of its configurations, and its display form
 	axis           string // the setting on the x axis
 	scenes         []*reports.Scene
-	xs             []float64 // the setting's values; nil for a single scene
+	xs             []float64 // the setting's values; nil for a single configuration
 	ticks          []string  // the same values as text
 }
 
@@ -61,7 +62,8 @@ func (p *panel) swept(s *Set) []column {
 	return []column{{plain(p.axis), func(e *reports.Entry) Cell { return plain(e.Runs[0].Setting(p.axis)) }}}
 }
 
-// setting returns a scene's value of a setting, which some of its protocols may not use.
+// setting returns the value of a setting in a configuration. Some protocols may not use the setting, so the value
+// comes from the first protocol that does.
 func setting(s *reports.Scene, name string) string {
 	for i := range s.Entries {
 		if value := s.Entries[i].Runs[0].Setting(name); value != "" {
@@ -75,7 +77,7 @@ func setting(s *reports.Scene, name string) string {
 func axisOf(o *reports.Overview) string {
 	candidates := slices.Clone(o.Heads)
 	if at := slices.Index(candidates, "distribution"); at >= 0 {
-		candidates[at] = "theta" // the value of distribution includes it
+		candidates[at] = "theta" // theta is the numeric parameter within the distribution setting
 	}
 	axis, most := "", 1
 	for _, name := range candidates {
@@ -104,7 +106,7 @@ func number(text string) (float64, bool) {
 	return x, err == nil && !math.IsInf(x, 0) && !math.IsNaN(x)
 }
 
-// titleWithout names a scene by its settings, except the one on the axis.
+// titleWithout names a configuration by its swept settings, except the setting on the x axis.
 func titleWithout(o *reports.Overview, s *reports.Scene, axis string, describe func(runset.Distribution) string) string {
 	var parts []string
 	for i, name := range o.Heads {

@@ -10,8 +10,9 @@ import (
 	"interleave/reports/draw"
 )
 
-// pareto plots every accepted configuration by two metrics, with the front of each protocol. The
-// default and the tuned configurations have their values from the fresh seeds.
+// pareto plots by two metrics every configuration that the tuner did not reject, with the Pareto front of each
+// protocol. The values of the default and the tuned configuration come from fresh seeds, which the search did not
+// use.
 func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 	c := &Chart{Kind: "pareto", Title: "Pareto front of " + my.Title + " and " + mx.Title, Note: "Dots and Pareto fronts: search estimates. Markers: 95% CI"}
 	c.Data = Table{Heads: plainRow("protocol", "kind", "settings", "on_front", "runs", mx.Name, my.Name).Cells, Left: 4}
@@ -56,7 +57,7 @@ func (t *tuning) pareto(mx, my *tunereport.Metric) *Chart {
 	return c
 }
 
-// markers draws the default and the tuned configuration, with their intervals and legend entries.
+// markers draws the default and the tuned configuration, with their confidence intervals and legend entries.
 func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunereport.Metric) {
 	style := t.styles[b.Label()]
 	for i, config := range []*tunereport.Configuration{&b.Default, &b.Tuned} {
@@ -81,8 +82,8 @@ func (t *tuning) markers(c *Chart, p *plot, b *tunereport.Best, mx, my *tunerepo
 	}
 }
 
-// scale covers a metric on the fronts and at the markers, and leaves out dominated outliers. Times
-// that span a wide range get a log scale.
+// scale returns a scale for the metric m that covers the Pareto fronts and the default and tuned configurations.
+// Dominated outliers may fall outside it. Times that span a wide range get a log scale.
 func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Scale {
 	least, most := math.Inf(1), 0.0
 	for _, b := range t.searches {
@@ -103,7 +104,7 @@ func (t *tuning) scale(m, other *tunereport.Metric, start, end float64) *draw.Sc
 
 func covers(a axis, v float64) bool { return a.From <= v && v <= a.To }
 
-// frontOf returns the accepted points that no other dominates, from the best x to the best y.
+// frontOf returns the Pareto front, ordered from the best x to the best y. It ignores rejected configurations.
 func frontOf(points []tunereport.Point, mx, my *tunereport.Metric) []tunereport.Point {
 	loss := func(p tunereport.Point, m *tunereport.Metric) float64 {
 		if m.Maximize {

@@ -6,7 +6,8 @@ import (
 	"interleave/reports"
 )
 
-// ranked returns the measure of the overview's ranking, or none for the default.
+// ranked returns a slice with the measure by which protocols are ranked, or nil for the default ranking by
+// throughput.
 func (s *Set) ranked() []measure {
 	if s.Overview.Ranking.Default() {
 		return nil
@@ -17,7 +18,8 @@ func (s *Set) ranked() []measure {
 	return []measure{out}
 }
 
-// rankedFirst puts the measure of the ranking before the others, in place of an equal one.
+// rankedFirst returns the measure by which protocols are ranked, followed by the measures in others that do not
+// duplicate it.
 func (s *Set) rankedFirst(others []measure) []measure {
 	first := s.ranked()
 	return append(first, slices.DeleteFunc(slices.Clone(others), func(m measure) bool {
@@ -25,7 +27,8 @@ func (s *Set) rankedFirst(others []measure) []measure {
 	})...)
 }
 
-// Ranked is Throughput for the metric of the overview's ranking. It prefers a chart with values.
+// Ranked is like Throughput, but charts the metric by which protocols are ranked. If scene is nil or has no value
+// for that metric, Ranked uses the first configuration that has a value.
 func (s *Set) Ranked(scene *reports.Scene) *Chart {
 	defined := func(e reports.Entry) bool { return !e.Undefined }
 	if scene == nil || !anyEntry(defined, scene) {

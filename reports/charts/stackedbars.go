@@ -13,7 +13,7 @@ import (
 type segment struct {
 	name, column string
 	class        string
-	of           func(*reports.Entry) float64 // its share
+	of           func(*reports.Entry) float64 // returns the segment's share of an entry's bar
 }
 
 // stackedBars describes a stacked bar chart.
@@ -74,7 +74,7 @@ func (s *Set) Reasons() Group {
 	return s.stack(&stackedBars{"reasons", "Aborts by reason (% of attempts)", all, parts, ""})
 }
 
-// runs returns the runs of all scenes.
+// runs returns the runs of all configurations.
 func (s *Set) runs() (runs []*reports.Result) {
 	for _, scene := range s.scenes() {
 		for i := range scene.Entries {
@@ -84,8 +84,8 @@ func (s *Set) runs() (runs []*reports.Result) {
 	return runs
 }
 
-// stack draws a stacked bar for each protocol in each scene, with the segments that occur. Each segment
-// has a letter, so that the chart can be read in greyscale.
+// stack draws a stacked bar for each protocol in each configuration. It omits segments that are zero everywhere.
+// Each segment has a letter, so that the chart can be read in greyscale.
 func (s *Set) stack(k *stackedBars) Group {
 	most := 0.0
 	seen := map[string]bool{}

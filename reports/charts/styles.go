@@ -11,15 +11,16 @@ import (
 	"interleave/reports/draw"
 )
 
-// A style is the argument of draw.Protocol, draw.Mark and draw.Dash. Those below numStyles all differ.
+// A style is an integer that selects a colour, a marker and a dash pattern through draw.Protocol, draw.Mark and
+// draw.Dash. All styles below numStyles look different.
 const (
 	dashes    = 4
 	numStyles = draw.Colours * draw.Markers * dashes
 )
 
-// reservedStyles fixes the style of each built-in protocol: its index here.
-// Protocols that are often compared differ in colour.
-// Published figures depend on these positions, so entries must not move.
+// reservedStyles fixes the style of each built-in protocol: the style is the protocol's index in this array.
+// Protocols that are often compared differ in colour. Published figures depend on these positions, so entries must
+// not move.
 var reservedStyles = [draw.Colours * draw.Markers]string{
 	"2pl", "to", "occ", "si", "2pl-nowait", "2pl-waitdie", "mvto", "calvin",
 	"silo", "2pl-woundwait", "sqlite", "tictoc", "ssi", "rc", "occ-version", "occ-forward",
@@ -27,8 +28,9 @@ var reservedStyles = [draw.Colours * draw.Markers]string{
 	"", "innodb", "", "2pl-ordered",
 }
 
-// systemStyles are those of the systems. They differ in colour from each other, and from 2pl, occ and calvin.
-// In a chart without the system they are spare, since older figures use them for other series.
+// systemStyles are the styles of the protocols that model real systems. They differ in colour from each other, and
+// from 2pl, occ and calvin. In a chart that does not show a system, its style is free for other series, because
+// older figures use it that way.
 var systemStyles = map[string]int{"spanner": 33, "percolator": 43, "cockroach": 30, "foundationdb": 53, "etcd": 52}
 
 // fixedStyle returns the style of a built-in protocol, or -1.
@@ -41,10 +43,10 @@ func fixedStyle(protocol string) int {
 
 // assignStyles maps series names to styles, given the protocol of each series.
 //
-// A built-in protocol prefers its reserved style, and any other protocol a spare one derived from its
-// name. The first series of each protocol gets that style, unless it could be mistaken for an earlier
-// one. The rest get the styles that differ most from those in use. So up to 8 series differ in colour,
-// up to 32 in colour or dash, and up to 224 in colour, dash or marker.
+// Each protocol has a preferred style: the reserved one for a built-in protocol, and otherwise an unreserved one
+// derived from its name. The first series of each protocol gets the preferred style, unless it could then be
+// mistaken for an earlier series. The remaining series get the styles that differ most from those in use. So up to
+// 8 series differ in colour, up to 32 in colour or dash, and up to 224 in colour, dash or marker.
 func assignStyles(protocolOf map[string]string) map[string]int {
 	if styles := gridStyles(protocolOf); styles != nil {
 		return styles
@@ -60,7 +62,7 @@ func assignStyles(protocolOf map[string]string) map[string]int {
 	for _, name := range names {
 		style := fixedStyle(protocolOf[name])
 		if style < 0 {
-			const common = 4 // the colours of 2pl, to, occ and si, beside which it should keep its style
+			const common = 4 // skip the colours of 2pl, to, occ and si, so that charts with those keep this style
 			spare := spareStyles(protocolOf[name])
 			style = spare[slices.IndexFunc(spare, func(s int) bool { return s%draw.Colours >= common })]
 		}
@@ -98,8 +100,8 @@ func leastSimilar(preferred, used []int) (best int) {
 	return best
 }
 
-// gridStyles gives each protocol its colour and each variant one marker, if several protocols share several
-// variants. Otherwise it returns nil.
+// gridStyles assigns styles when several protocols are each run in the same few variants: the colour identifies
+// the protocol, and the marker identifies the variant. It returns nil if the series do not form such a grid.
 func gridStyles(protocolOf map[string]string) map[string]int {
 	var protocols, variants []string
 	alone := map[string]string{}
@@ -116,7 +118,7 @@ func gridStyles(protocolOf map[string]string) map[string]int {
 		return nil
 	}
 	colours, styles := assignStyles(alone), map[string]int{}
-	for name, protocol := range protocolOf { // order: each is assigned alone
+	for name, protocol := range protocolOf { // order: each style is computed independently of the others
 		variant := slices.Index(variants, strings.TrimPrefix(name, protocol))
 		// The dash distinguishes the variants that share a colour and, in greyscale, the protocols that
 		// share a marker.
@@ -142,12 +144,13 @@ func spareStyles(name string) []int {
 	return slices.Concat(spare[first:], spare[:first])
 }
 
-// Scores of similarity. Each outweighs the lower ones of all other series together.
+// The scores that similarity returns. They are far apart, so that one higher score outweighs the sum of the lower
+// scores against all other series.
 const (
 	sameMarker = 1
-	sameInGrey = 50 // marker and dash
+	sameInGrey = 50 // same marker and dash, so identical in greyscale
 	sameColour = 1000
-	sameLine   = 100_000 // colour and dash, which is all that a line without markers has
+	sameLine   = 100_000 // same colour and dash, so identical if drawn without markers
 )
 
 // similarity scores how easily two styles are confused.

@@ -35,7 +35,7 @@ func (t *Table) CSV() string {
 		for _, c := range cells {
 			raw = append(raw, c.Raw)
 		}
-		if len(t.Rows) == 0 || t.Rows[0].Runs != nil { // the rows of a tuning have no runs
+		if len(t.Rows) == 0 || t.Rows[0].Runs != nil { // tables of tuning results have no runs
 			raw = append(raw, more...)
 		}
 		w.Write(raw)
@@ -58,7 +58,7 @@ type column struct {
 	of   func(*reports.Entry) Cell
 }
 
-// table makes a table with a row for each protocol in each scene.
+// table makes a table with a row for each protocol in each configuration.
 func (s *Set) table(scenes []*reports.Scene, columns []column) Table {
 	t := Table{Left: len(s.Overview.Heads) + 1}
 	for _, h := range append(slices.Clone(s.Overview.Heads), "protocol") {

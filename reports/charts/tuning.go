@@ -70,7 +70,7 @@ func plainRow(texts ...string) Row {
 	return r
 }
 
-// intervalBar is a row of a bar chart. Without a value it shows only its texts.
+// intervalBar is a row of a bar chart. If value is nil, the row shows its name and text but no bar.
 type intervalBar struct {
 	name, text string
 	search     *tunereport.Best
@@ -78,7 +78,7 @@ type intervalBar struct {
 	pale       bool
 }
 
-// bars draws bars from zero, with their intervals.
+// bars draws bars that start at zero, with their confidence intervals.
 func (t *tuning) bars(title string, m *tunereport.Metric, bars []intervalBar, signed bool) (*draw.Canvas, float64) {
 	var names []string
 	least, most, room := 0.0, 0.0, 0.0

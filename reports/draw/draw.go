@@ -19,8 +19,8 @@ package draw
 
 import "slices"
 
-// Width is the default width of a picture. It fits a phone screen, and a column of a paper at two
-// thirds of a point per unit.
+// Width is the default width of a picture. It fits a phone screen. Printed at two thirds of a point per unit, it
+// fits one column of a paper.
 const Width = 360.0
 
 // Canvas collects the shapes of a picture; later ones are drawn on top. Its unit is a CSS pixel. x
@@ -57,9 +57,9 @@ const (
 	End
 )
 
-// Begin starts a group, which End closes. The group's class gives its shapes their colour. hint is
-// their tooltip, or "" for none. data are pairs of a name and a value for scripts: "protocol", "2pl"
-// becomes data-protocol="2pl".
+// Begin starts a group, which End closes. The group's class gives its shapes their colour. hint is their tooltip,
+// or "" for none. data alternates names and values, which become attributes for scripts: "protocol", "2pl" becomes
+// data-protocol="2pl".
 func (c *Canvas) Begin(class, hint string, data ...string) {
 	c.items = append(c.items, item{kind: beginItem, class: class, text: hint, data: data})
 }

@@ -20,8 +20,8 @@ func (s *Scale) At(v float64) float64 {
 	return s.Start + float64(share*(s.End-s.Start))
 }
 
-// UpTo returns a linear scale from 0 to at least most, with a tick at its end. It has at most the given
-// number of steps, each 1, 2 or 5 times a power of ten.
+// UpTo returns a linear scale from 0 to a tick at or above the value most. The ticks are 1, 2 or 5 times a power
+// of ten apart, and steps limits the number of gaps between them.
 func UpTo(most, steps, start, end float64) *Scale {
 	if most <= 0 {
 		most = 1
@@ -57,7 +57,7 @@ func Covering(from, to, steps, start, end float64) *Scale {
 // addTicks puts ticks at the multiples of step.
 func (s *Scale) addTicks(step float64) {
 	last := math.Floor(s.To/step + 1e-9)
-	for i := math.Ceil(s.From/step-1e-9) + 0; i <= last; i++ { // + 0: no negative zero
+	for i := math.Ceil(s.From/step-1e-9) + 0; i <= last; i++ { // adding 0 turns -0 into 0
 		s.Marks = append(s.Marks, i*step)
 	}
 }

@@ -15,8 +15,8 @@ const (
 // colour is a class for groups, with its values in the light and the dark theme.
 type colour struct{ name, light, dark string }
 
-// colours are also CSS variables: --ink, --paper and so on. Work, Lost and Wait differ in lightness, so
-// they can be distinguished in greyscale.
+// colours lists the colour classes. Each is also a CSS variable: --ink, --paper and so on. Work, Lost and Wait
+// differ in lightness, so they can be distinguished in greyscale.
 var colours = []colour{
 	{"ink", "#1f2328", "#e6edf3"},
 	{"faint", "#59636e", "#9aa5b1"},
@@ -26,7 +26,7 @@ var colours = []colour{
 	{Work, "#4bb862", "#5fd07a"},
 	{Lost, "#a31515", "#e0524d"},
 	{Wait, "#7c4fc6", "#7950c8"},
-	// Protocols: none is green, red or purple.
+	// The colours of protocols. They avoid the green, red and purple of Work, Lost and Wait.
 	{"c0", "#0b5394", "#6cb2ff"},
 	{"c1", "#d96a00", "#ffa64d"},
 	{"c2", "#0a8ca3", "#5fd7e8"},
@@ -50,8 +50,8 @@ var colours = []colour{
 	{"lost5", "#f5c6d0", "#f5c6d0"},
 }
 
-// The numbers of distinct results of Protocol and Mark. They are coprime, so the first
-// Colours*Markers indices all differ in colour or marker.
+// Colours and Markers are the numbers of distinct values that Protocol and Mark return. They are coprime, so the
+// first Colours*Markers indices all differ in colour or marker.
 const (
 	Colours = 8
 	Markers = 7
@@ -68,7 +68,7 @@ func Dash(i int) string {
 	return "d" + strconv.Itoa((i%Markers+i/Markers+i/(Colours*Markers))%dashes)
 }
 
-// markers are the markers, as polygons around the origin.
+// markers holds the shape of each marker, as a polygon around the origin.
 var markers = [Markers][][2]float64{
 	nil, // a circle
 	{{-3.5, -3.5}, {3.5, -3.5}, {3.5, 3.5}, {-3.5, 3.5}},
@@ -107,8 +107,8 @@ func Part(kind string, i int) string {
 // own stands for the colour of the enclosing group.
 const own = "own"
 
-// style is the style of a class of shapes or texts. If a shape has several classes, later entries of
-// looks override earlier ones. Empty fields override nothing.
+// style is the style of a class of shapes or texts. If a shape has several classes, later entries of styles
+// override earlier ones. Empty fields override nothing.
 type style struct {
 	class        string
 	fill, stroke string // names of colours, own or "none"

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// SVG returns the picture as an inline element of a page whose style sheet includes CSS. label is its
-// alternative text; without one, the picture is hidden from screen readers.
+// SVG returns the picture as an inline element for a page whose style sheet includes the output of [CSS]. label is
+// the alternative text; if it is empty, the picture is hidden from screen readers.
 func (c *Canvas) SVG(width, height float64, label string) string {
 	var b strings.Builder
 	b.WriteString(`<svg class="picture" viewBox="0 0 ` + num(width) + " " + num(height) + `"`)
@@ -73,8 +73,8 @@ func classOf(class string) string {
 	return ` class="` + html.EscapeString(class) + `"`
 }
 
-// write writes the path as SVG path data. It rounds corners and not lengths, so adjacent boxes leave no
-// gap.
+// write writes the path as SVG path data. It rounds the corners of a box rather than its width and height, so that
+// adjacent boxes leave no gap.
 func (p *Path) write(b *strings.Builder) {
 	for _, s := range p.steps {
 		switch s.kind {
@@ -100,5 +100,5 @@ func round(v float64) float64 { return math.Round(v*10) / 10 }
 // num formats a coordinate with at most one decimal. That is precise enough to look at, and gives the
 // same digits on every processor.
 func num(v float64) string {
-	return strconv.FormatFloat(round(v)+0, 'f', -1, 64) // + 0: no negative zero
+	return strconv.FormatFloat(round(v)+0, 'f', -1, 64) // adding 0 turns -0 into 0
 }

@@ -2,7 +2,7 @@ package draw
 
 import "interleave/internal/base/layout"
 
-// TextWidth estimates the width of a text without a class.
+// TextWidth estimates the width of a text at the default font size, FontSize.
 func TextWidth(s string) float64 { return float64(float64(layout.Width(s)) * FontSize * 0.56) }
 
 // Shortened truncates a text that is wider than room, and adds an ellipsis.

@@ -30,13 +30,14 @@ const pointsPerMM = 72 / 25.4
 // File is the name and content of an output file.
 type File struct{ Name, Text string }
 
-// Files draws one or more results. If no kinds are given, it draws all.
+// Files returns the figures for one or more results. kinds selects among charts.Kinds; if it is empty, all kinds
+// are drawn.
 func Files(results []*reports.Result, kinds ...string) ([]File, error) {
 	return RankedFiles(results, reports.Ranking{}, kinds...)
 }
 
-// RankedFiles is Files with protocols in the order of a ranking. Unless that is the default, it adds
-// the charts of its metric.
+// RankedFiles is like Files, but orders the protocols by the given ranking. Unless the ranking is the default, it
+// also draws the charts of the ranking's metric.
 func RankedFiles(results []*reports.Result, by reports.Ranking, kinds ...string) ([]File, error) {
 	return filesOf(selected(results, by, kinds))
 }
@@ -101,7 +102,7 @@ func (p *page) Box(x, y, width, height float64) {
 
 // Circle draws four Bézier curves, because PDF has no arcs.
 func (p *page) Circle(x, y, r float64) {
-	const bend = 0.5523 // the distance of the control points from the ends of a quarter, in radii
+	const bend = 0.5523 // the distance of a control point from its end of a quarter circle, in radii
 	curve := func(x1, y1, x2, y2, x3, y3 float64) {
 		p.to.CurveBezierCubicTo((x+x1*r)*p.scale, (y+y1*r)*p.scale, (x+x2*r)*p.scale, (y+y2*r)*p.scale, (x+x3*r)*p.scale, (y+y3*r)*p.scale)
 	}

@@ -38,8 +38,8 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"short":  func(digest string) string { return digest[:min(12, len(digest))] },
 }).Parse(source))
 
-// About has the question that a comparison answers, and its source. Without a question, the page has a
-// default title.
+// About holds the question that a comparison answers, and the source of the comparison. If Question is empty, the
+// page has a default title.
 type About struct{ Question, Source string }
 
 // content is the data of the page's template.
@@ -49,7 +49,7 @@ type content struct {
 	Style      template.CSS
 	Script     template.JS
 	Opening    *charts.Chart // the chart of the ranked metric; nil if nothing committed
-	Focus      string        // the configuration of Headline and Clients, if there are several
+	Focus      string        // the configuration that Headline and Clients describe; "" unless there are several
 	Headline   template.HTML
 	Summary    template.HTML // the headline of all configurations, if Headline covers only one
 	Clients    *lines        // the timeline of the clients
@@ -79,12 +79,14 @@ func Write(w io.Writer, results []*reports.Result, clients *timeline.Clients, ab
 	return WriteRanked(w, results, clients, about, reports.Ranking{})
 }
 
-// WriteRanked is Write with a ranking, whose metric opens the page.
+// WriteRanked is like Write, but ranks the protocols by the given metric. The first chart of the page shows that
+// metric.
 func WriteRanked(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking) error {
 	return WriteWith(w, results, clients, about, by, nil, sequence.Examples{})
 }
 
-// WriteWith is WriteRanked with an experiment's named rows, whose tables come first, and with sequence charts.
+// WriteWith is like WriteRanked, with two additions. If rows gives an experiment's names for its protocol
+// variants, the tables of those variants come first. The sequence charts in examples get their own section.
 func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients, about About, by reports.Ranking, rows []namedrows.Row, examples sequence.Examples) error {
 	overview := by.NewOverview(results)
 	set := charts.New(overview)
@@ -122,7 +124,7 @@ func WriteWith(w io.Writer, results []*reports.Result, clients *timeline.Clients
 	return pageTemplate.Execute(w, c)
 }
 
-// headline summarizes one scene.
+// headline returns the summary sentences for one configuration.
 func headline(scene *reports.Scene) template.HTML {
 	var results []*reports.Result
 	for i := range scene.Entries {

@@ -6,7 +6,7 @@ import (
 	"interleave/internal/render/sequence"
 )
 
-// sequences is the section on one uncontended transaction.
+// sequences is the section of the page that shows sequence charts of a single uncontended transaction.
 type sequences struct {
 	Heads    []string
 	Rows     [][]string
@@ -15,7 +15,7 @@ type sequences struct {
 	Pictures []template.HTML
 }
 
-// newSequences returns nil if there is no chart.
+// newSequences prepares the section for the examples. It returns nil if they have no chart.
 func newSequences(e sequence.Examples) *sequences {
 	if len(e.Charts) == 0 {
 		return nil

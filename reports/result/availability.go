@@ -12,7 +12,9 @@ type Availability struct {
 
 	UnavailableNS int64    `json:"unavailable_ns"` // total length of Outages
 	Outages       []Outage `json:"outages"`
-	MinOutageNS   int64    `json:"min_outage_ns"` // the shortest gap that counts as an outage; above every gap if there was none
+	// MinOutageNS is the shortest gap between completed transactions that counts as an outage. If there was no
+	// outage, it is an upper bound on every gap since the first fault.
+	MinOutageNS int64 `json:"min_outage_ns"`
 
 	// DegradedNS is the time, outside Outages, in which throughput was below 70% of Baseline by more
 	// than the run's noise. It is nil if Baseline is 0, and in results from before version 0.4.0.
@@ -28,13 +30,14 @@ type Availability struct {
 	Failovers []Failover `json:"failovers"`
 	// Transfers are the leader changes that returned a shard to a preferred zone.
 	Transfers []Failover `json:"leader_transfers,omitempty"`
-	// ElectionTimeoutNS is the setting in effect. Each timeout is drawn from 1 to 2 times this.
+	// ElectionTimeoutNS is the election timeout setting in effect. Each actual timeout is drawn at random between
+	// this value and twice this value.
 	ElectionTimeoutNS int64 `json:"election_timeout_ns"`
 
-	// ThroughputLost is 1 minus the ratio of the throughput to that of the same run without faults. It
-	// depends on another run, so only WithLosses sets it, for output.
+	// ThroughputLost is 1 - (throughput / throughput of the same run without faults). Because it depends on
+	// another run, it is nil until WithLosses sets it for output.
 	ThroughputLost *float64 `json:"throughput_lost,omitempty"`
-	faultFree      float64  // the throughput of that run
+	faultFree      float64  // the throughput of the same run without faults
 }
 
 // Fault is one fault that was injected.
@@ -67,8 +70,9 @@ type Failover struct {
 	DurationNS int64  `json:"duration_ns"` // since the old leader stopped committing
 }
 
-// SetAvailability marks r as a run with faults. Such a run is not stationary by design, so it
-// has no batch-means intervals, and is neither unsteady nor overloaded.
+// SetAvailability stores a in r. If a fault was injected, the run is not expected to reach a steady state.
+// SetAvailability then discards its batch-means confidence intervals, and clears Unsteady, Unstable and
+// Overloaded.
 func (r *Result) SetAvailability(a *Availability) {
 	r.Availability = a
 	if r.Faulted() {
@@ -92,12 +96,12 @@ func (r *Result) baselineKey() string {
 	for _, name := range faultSettings {
 		delete(settings, name)
 	}
-	key, _ := json.Marshal(settings) // it was decoded from JSON
+	key, _ := json.Marshal(settings) // cannot fail: the value was decoded from JSON
 	return string(key)
 }
 
-// WithLosses returns the results with ThroughputLost set, on copies, where the run without faults
-// is among them and both runs passed their checks.
+// WithLosses returns the results with ThroughputLost set for each run with faults, provided that the same run
+// without faults is also in results and both passed their checks. It changes copies, not the original results.
 func WithLosses(results []*Result) []*Result {
 	if !slices.ContainsFunc(results, (*Result).Faulted) {
 		return results
@@ -123,7 +127,8 @@ func WithLosses(results []*Result) []*Result {
 	return results
 }
 
-// FaultFreeThroughput returns the throughput of the run to which ThroughputLost refers, or 0.
+// FaultFreeThroughput returns the throughput of the run without faults from which ThroughputLost was computed, or
+// 0 if ThroughputLost was not computed.
 func (a *Availability) FaultFreeThroughput() float64 { return a.faultFree }
 
 // longestFailover returns the duration of the longest failover, or nil if there was none.

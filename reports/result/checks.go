@@ -12,7 +12,7 @@ type Check struct {
 	Name   string      `json:"name"`
 	Status CheckStatus `json:"status"`
 	Detail string      `json:"detail,omitempty"` // why it failed or was skipped
-	// Verdict is that of a failed check, and Reason that of a skipped one. Both are "" before version 0.5.
+	// Verdict is set if the check failed, and Reason if it was skipped. Both are "" before version 0.5.
 	Verdict Verdict    `json:"verdict,omitempty"`
 	Reason  SkipReason `json:"reason,omitempty"`
 }
@@ -33,8 +33,8 @@ const (
 	CheckPassed  CheckStatus = "passed"
 	CheckFailed  CheckStatus = "failed"
 	CheckSkipped CheckStatus = "skipped"
-	// CheckWarning is a failure that does not fail the run: that of the cost check under a protocol, commit
-	// protocol or workload of another module.
+	// CheckWarning is a failed check that does not fail the run. The cost check has this status if it fails with a
+	// protocol, commit protocol or workload that comes from another Go module.
 	CheckWarning CheckStatus = "warning"
 )
 
@@ -54,8 +54,8 @@ const (
 // CostCheck is the name of the Check that compares Result.Costs with their bounds.
 const CostCheck = "costs"
 
-// CostBound compares a total that the whole run was charged with its lower bound: the least that the
-// committed transactions can cost on the configured hardware.
+// CostBound compares a total cost that the simulator charged over the whole run with its lower bound: the least
+// that the committed transactions can cost on the configured hardware.
 type CostBound struct {
 	Name    string               `json:"name"`
 	Unit    txnproto.CounterUnit `json:"unit,omitempty"`
@@ -63,7 +63,7 @@ type CostBound struct {
 	Charged uint64               `json:"charged"`
 }
 
-// String states both totals.
+// String describes a violation of the bound, with the charged total and the bound.
 func (b CostBound) String() string {
 	format := func(n uint64) string {
 		if b.Unit == txnproto.UnitNanoseconds {

@@ -9,7 +9,7 @@ import (
 // Confidence holds 95% confidence intervals by the method of batch means. The window is divided into
 // batches of equal length, and the intervals are corrected for the autocorrelation of their means.
 type Confidence struct {
-	Batches    int      `json:"batches"`  // 0 if too few requests completed for an interval
+	Batches    int      `json:"batches"`  // 0 if too few requests completed for a confidence interval
 	BatchNS    int64    `json:"batch_ns"` // the length of a batch
 	Throughput Interval `json:"throughput"`
 	LatencyNS  Interval `json:"latency_ns"` // mean latency
@@ -28,7 +28,7 @@ func (c *Confidence) Withdraw() {
 	}
 }
 
-// MarkUnsteady records why the run is not in steady state, and withdraws its confidence intervals.
+// MarkUnsteady records why the run is not in steady state, and marks its confidence intervals as unknown.
 func (r *Result) MarkUnsteady(why string) {
 	r.Unsteady = why
 	r.Confidence.Withdraw()

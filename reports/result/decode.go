@@ -13,7 +13,8 @@ import (
 // ErrNewerFormat is the error of ReadJSON for results of a later format than it knows.
 var ErrNewerFormat = errors.New("unsupported result format")
 
-// Limits of a result file. A typical run has 12 kB and 500 values; the largest contain their SQL.
+// Limits of a result file. A typical run has 12 kB and 500 values; the largest runs are those that include their
+// SQL text.
 const (
 	maxFileRuns  = 100_000
 	maxRunBytes  = 32 << 20
@@ -52,12 +53,12 @@ func ReadJSON(r io.Reader) ([]*Result, error) {
 type resultDecoder struct {
 	text  io.Reader
 	json  *json.Decoder
-	read  int64 // bytes of text
+	read  int64 // the number of bytes read from text so far
 	start int64 // offset of the current list element
 	file  File
 }
 
-// Read feeds the JSON decoder and enforces the size limits. It fills p, because the decoder
+// Read feeds the JSON decoder and enforces the size limits. It fills p completely if it can, because the decoder
 // rescans white space after each read.
 func (d *resultDecoder) Read(p []byte) (int, error) {
 	left := d.start + maxRunBytes - d.read
@@ -144,7 +145,7 @@ func (d *resultDecoder) readRun() error {
 	return nil
 }
 
-// checkRanges refuses values that no run has, and that statistics and charts are undefined for.
+// checkRanges rejects values that no real run can produce. Statistics and charts are undefined for such values.
 func (r *Result) checkRanges() error {
 	const maxThroughput = 1e30
 	switch n := r.Confidence.Batches; {
@@ -173,8 +174,8 @@ func inField(name string, err error) error {
 	return fmt.Errorf("%s: unexpected %.40s", name, mismatch.Value)
 }
 
-// countValues counts the scalars and empty containers of valid JSON. A value of two bytes can
-// take hundreds once decoded.
+// countValues counts the scalars and empty containers in valid JSON. Their number needs its own limit, because a
+// value of two bytes can take hundreds of bytes of memory once decoded.
 func countValues(text []byte) int {
 	n := 1
 	for i := 0; i < len(text); i++ {
@@ -188,7 +189,7 @@ func countValues(text []byte) int {
 	return n
 }
 
-// closingQuote returns where the string that opens at text[i] closes. REQUIRES: valid JSON.
+// closingQuote returns the index of the quote that ends the string starting at text[i]. REQUIRES: valid JSON.
 func closingQuote(text []byte, i int) int {
 	for i++; text[i] != '"'; i++ {
 		if text[i] == '\\' {

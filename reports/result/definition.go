@@ -8,23 +8,26 @@ import (
 	"interleave/internal/analysis/stats"
 )
 
-// Definition is a row of the table in metrics.go: a metric, and how to read it from a result.
+// Definition is a row of the table in metrics.go: a metric, and how to read it from a result. A metric may have a
+// batch-means confidence interval, which covers all requests of one run.
 type Definition struct {
 	metric.Metric
 	source
-	interval func(*Confidence) Interval // within one run, for all requests; nil if there is none
-	sampled  func(*Class) bool          // reports whether the class has a sample; nil if the metric needs none
+	interval func(*Confidence) Interval // selects the run's own confidence interval; nil if there is none
+	sampled  func(*Class) bool          // whether the class has data for the metric; nil if always defined
 	jsonOnly bool
 }
 
-// define returns a row. Its short name and title derive from name, and help defaults to the title.
+// define returns the Definition of a metric. Its short name and title derive from name, and help defaults to the
+// title.
 func define(name string, unit metric.Unit, better metric.Direction, help string, s source) Definition {
 	m := metric.Named(name)
 	m.Unit, m.Better, m.Help, m.PerClass, m.Faults = unit, better, help, s.perClass, s.faults
 	return Definition{Metric: m, source: s}
 }
 
-// defineTotal is define for a count, or a time if name ends in _ns, that is summed over the window.
+// defineTotal defines a metric that is summed over the measurement window. The metric is a time if name ends in
+// _ns, and otherwise a count.
 func defineTotal(name string, better metric.Direction, help string, s source) Definition {
 	d := define(name, metric.Count, better, help, s)
 	if d.Total = true; strings.HasSuffix(name, "_ns") {
@@ -50,10 +53,11 @@ func hasCommits(k *Class) bool { return k.Committed > 0 }
 
 func hasRequests(k *Class) bool { return k.Name == metric.All || k.Requests() > 0 }
 
-// hasStarvation is false for results before version 0.3, which lack several metrics.
+// hasStarvation reports whether the class has starvation data. It returns false for results before version 0.3, so
+// it also guards the other metrics that those results lack.
 func hasStarvation(_ *Result, k *Class) bool { return k.Starvation != nil }
 
-// source reads a value from a class of a result, or from Result.whole.
+// source says how to read a metric's value from a result, for one class or for all requests (Result.whole).
 type source struct {
 	get              func(*Result, *Class) float64
 	present          func(*Result, *Class) bool // nil if every result has the value
@@ -77,19 +81,20 @@ func ofRun[T number](of func(*Result) T) source {
 	return source{get: func(r *Result, _ *Class) float64 { return float64(of(r)) }}
 }
 
-// ofNodes is ofRun for a value that clients cannot observe.
+// ofNodes is like ofRun for a value that only the servers can observe. A run on real servers lacks it.
 func ofNodes[T number](of func(*Result) T) source { return ofRun(of).simulatedOnly() }
 
 func ofFlag(of func(*Result) bool) source {
 	return ofRun(func(r *Result) int { return map[bool]int{true: 1}[of(r)] })
 }
 
-// ofOptional is ofRun for a value that is absent if of returns nil.
+// ofOptional is like ofRun, but the value is absent if the callback returns nil.
 func ofOptional[T number](of func(*Result) *T) source {
 	return ofRun(func(r *Result) T { return *of(r) }).onlyIf(func(r *Result, _ *Class) bool { return of(r) != nil })
 }
 
-// ofFaults reads a value of Availability. It is absent without faults, and if of returns nil.
+// ofFaults reads a value of Availability. The value is absent if the run has no faults or the callback returns
+// nil.
 func ofFaults[T number](of func(*Availability) *T) source {
 	s := ofOptional(func(r *Result) *T {
 		if !r.Faulted() {
@@ -116,8 +121,8 @@ func (s *source) read(r *Result, k *Class) (value float64, present bool) {
 // Lookup returns the run's value for all requests, or 0 and false if the run lacks the metric.
 func (d *Definition) Lookup(r *Result) (value float64, present bool) { return d.read(r, r.whole()) }
 
-// Value returns the value for a transaction class or for "all", even if there is no sample. A class
-// that the run lacks counts as empty. REQUIRES: the run has the metric.
+// Value returns the metric's value for a transaction class or for "all", even if there is no data behind it, such
+// as latency when nothing committed. A class that the run lacks counts as empty. REQUIRES: the run has the metric.
 func (d *Definition) Value(r *Result, class string) float64 {
 	if class == metric.All {
 		return d.get(r, r.whole())
@@ -134,7 +139,7 @@ func (d *Definition) HalfWidth(r *Result) float64 {
 	return d.interval(&r.Confidence).Half
 }
 
-// half is HalfWidth for a class. Only the class of all requests has an interval.
+// half is like HalfWidth for the class k. Only the class of all requests has a confidence interval.
 func (d *Definition) half(r *Result, k *Class) float64 {
 	if k.Name != metric.All {
 		return stats.NoInterval
@@ -142,7 +147,7 @@ func (d *Definition) half(r *Result, k *Class) float64 {
 	return d.HalfWidth(r)
 }
 
-// ofFollowerReads reads a value of FollowerReads. It is absent under the other read paths.
+// ofFollowerReads reads a value of FollowerReads. The value is absent unless the run has --read-path follower.
 func ofFollowerReads[T number](of func(*FollowerReads) T) source {
 	return ofRun(func(r *Result) T { return of(r.FollowerReads) }).onlyIf(func(r *Result, _ *Class) bool { return r.FollowerReads != nil })
 }

@@ -6,7 +6,7 @@
 // values are in virtual time, and are equal for equal runs, except for Result.Wall. JSON names and their
 // meanings do not change; see [FormatVersion] and docs/result-json.md.
 //
-// A result decodes its settings on first use, so it is not safe for concurrent use until then.
+// A result decodes its settings lazily, so it is not safe for concurrent use until a setting has been read once.
 //
 // To add a metric, add a row to the table in metrics.go. That row defines its CSV rows, its mean over
 // seeds, its help text, and its use in rankings, thresholds and tuning.

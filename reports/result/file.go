@@ -1,8 +1,8 @@
 package result
 
-// FormatVersion is the version of the format of result files. It increases when an older program would
-// misread a newer file: when a field changes its meaning, but not when one is added. Files of release
-// 0.1.0 state no version, and have version 1.
+// FormatVersion is the version of the format of result files. It increases when an older program would misread a
+// newer file: when a field changes its meaning, but not when one is added. Files written by release 0.1.0 have no
+// version field, and count as version 1.
 const FormatVersion = 1
 
 // File is the content of a result file. The fields that may differ between builds come first.
@@ -20,9 +20,10 @@ type SeedMeans struct {
 	// Settings has the group's values of the settings that vary in the comparison.
 	Settings map[string]string `json:"settings,omitempty"`
 	Seeds    []string          `json:"seeds"`
-	// Base is the protocol to which the differences refer: the first that ran with these settings.
+	// Base is the protocol from which each SeedFigure.Difference is measured: the first protocol that ran with
+	// these settings.
 	Base string `json:"difference_from,omitempty"`
-	// BaseParts has the base's values of commit, write-path and read-path, if these vary.
+	// BaseParts has the base protocol's values of the settings commit, write-path and read-path, if these vary.
 	BaseParts map[string]string `json:"difference_from_parts,omitempty"`
 	Figures   []SeedFigure      `json:"figures"`
 }

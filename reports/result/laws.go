@@ -10,7 +10,7 @@ type Law struct {
 	Name      string  `json:"name"`
 	Expected  float64 `json:"expected"`
 	Measured  float64 `json:"measured"`
-	Tolerance float64 `json:"tolerance"` // the largest error that the boundaries of the window explain
+	Tolerance float64 `json:"tolerance"` // the largest error that requests crossing the window's edges can explain
 	OK        bool    `json:"ok"`
 }
 

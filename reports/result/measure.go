@@ -9,7 +9,7 @@ import (
 	"interleave/txnproto"
 )
 
-// whole returns all requests as one class.
+// whole returns the totals over all requests, in the form of a Class.
 func (r *Result) whole() *Class {
 	return &Class{
 		Name: metric.All, Committed: r.Committed, RolledBack: r.RolledBack, GivenUp: r.GivenUp, Unfinished: r.Unfinished,
@@ -32,16 +32,16 @@ func (r *Result) starvedOf(k *Class) float64 {
 	return stats.Ratio(k.Starved, k.Requests())
 }
 
-// Measure returns a metric of a transaction class, of "all", or of a client zone such as "zone:tokyo". name is a CSV metric or a
-// top-level number of the JSON result; a total may be followed by /commit. The value is undefined if
-// the run lacks the class or the metric, or if it has no sample, as latency has none without commits.
-// An abort reason or a counter that did not occur is 0.
+// Measure returns a metric of a transaction class, of "all", or of a client zone such as "zone:tokyo". name is a
+// CSV metric or a top-level number of the JSON result; the name of a total may be followed by /commit to divide it
+// by the number of commits. The value is undefined if the run lacks the class or the metric, or has no data for
+// the metric, such as latency when nothing committed. An abort reason or a counter that did not occur is 0.
 func (r *Result) Measure(class, name string) (value float64, defined bool) {
 	i, defined := r.Estimate(class, name)
 	return i.Mean, defined
 }
 
-// Estimate is Measure with the run's own confidence interval, if it has one.
+// Estimate is like Measure, but also returns the run's own confidence interval, if it has one.
 func (r *Result) Estimate(class, name string) (Interval, bool) {
 	undefined := Interval{Half: stats.NoInterval}
 	k := r.Class(class)
@@ -71,8 +71,8 @@ func (r *Result) Definition(name string) (Definition, bool) {
 	if at := slices.IndexFunc(fixedMetrics, func(d Definition) bool { return d.Name == name }); at >= 0 {
 		return fixedMetrics[at], true
 	}
-	// Another run of a comparison may have a reason or a counter that this one lacks. No declared
-	// name has an underscore.
+	// Another run of a comparison may have an abort reason or a counter that this run lacks, so any name that
+	// could have been declared is valid. Declared names never contain an underscore.
 	if reason, ok := strings.CutPrefix(name, metric.ReasonPrefix); ok {
 		return defineReason(reason), !strings.Contains(reason, "_")
 	}
@@ -88,7 +88,7 @@ func (r *Result) Definition(name string) (Definition, bool) {
 type Value struct {
 	Class, Metric string
 	Value         float64
-	HalfWidth     float64 // that of the run's own 95% confidence interval, or -1
+	HalfWidth     float64 // the half-width of the run's own 95% confidence interval, or -1 if it has none
 }
 
 // CSVMetrics returns the metrics of the CSV output for results. It omits the abort reasons and counters

@@ -19,7 +19,7 @@ import (
 
 const lower, neither, higher = metric.Lower, metric.Neither, metric.Higher
 
-// The metrics that summaries, charts and compare select.
+// The metrics that summaries, charts and simulate compare refer to directly.
 var (
 	ThroughputMetric = define("throughput", metric.Rate, higher, "committed requests per virtual second (txn/s)",
 		ofClassIn((*Result).throughputOf)).within(func(c *Confidence) Interval { return c.Throughput })
@@ -165,7 +165,7 @@ func definitions(reasons []string, counters []txnproto.Counter) []Definition {
 	return all
 }
 
-// fixedMetrics are those that do not depend on protocols.
+// fixedMetrics are all metrics except abort reasons and counters, which depend on the protocol.
 var fixedMetrics = definitions(nil, nil)
 
 // KnownMetrics returns the metrics that expressions can name: the fixed ones, and the abort reasons
@@ -185,15 +185,16 @@ func KnownMetrics(results ...*Result) (set metric.Set) {
 	return set
 }
 
-// countersIn returns the counters that occur in results, and more, in order of name. A result's own
-// declaration comes first, then the registered one. An undeclared counter is a total without a direction.
+// countersIn returns the counters that occur in results and the additional counters in more, sorted by name. A
+// declaration stored in a result takes precedence over the registered one. An undeclared counter is treated as a
+// total for which neither higher nor lower is better.
 func countersIn(results []*Result, more ...*txnproto.Counter) []txnproto.Counter {
 	byName := map[string]txnproto.Counter{}
 	for _, c := range more {
 		byName[c.Name] = *c
 	}
 	for _, r := range results {
-		for name := range r.ProtocolExtra { // order: into a map
+		for name := range r.ProtocolExtra { // order: each iteration sets a different map key
 			byName[name] = *cmp.Or(new(txnproto.ControlStats).Declaration(name), &txnproto.Counter{Name: name})
 		}
 	}

@@ -11,8 +11,8 @@ func (r *Result) AddNotes(notes ...Note) {
 	r.Notes, r.NoteDetails = append(r.Notes, note.Texts(notes)...), append(r.NoteDetails, notes...)
 }
 
-// TypedNotes returns a Note for each element of Notes. One that NoteDetails lacks is decoded from
-// its text, which recovers at least its category.
+// TypedNotes returns a Note for each element of Notes. A note that is missing from NoteDetails is reconstructed
+// from its text, which recovers at least its category.
 func (r *Result) TypedNotes() []Note {
 	if len(r.Notes) == 0 {
 		return nil

@@ -8,15 +8,15 @@ import (
 	"interleave/internal/base/input"
 )
 
-// Printable returns the results with control characters escaped in those that ReadJSON read.
-// The originals keep the exact text, for WriteJSON.
+// Printable returns results that are safe to print: each result that was read by ReadJSON has its control
+// characters escaped, in a copy. The originals keep the exact text, for WriteJSON.
 func Printable(results []*Result) []*Result {
 	results = slices.Clone(results)
 	for i, r := range results {
 		if !r.fromFile {
 			continue
 		}
-		text, _ := json.Marshal(r) // it was decoded from JSON
+		text, _ := json.Marshal(r) // cannot fail: the value was decoded from JSON
 		escaped := &Result{commit: r.commit, missing: r.missing}
 		if text = escapeStrings(text); text != nil && json.Unmarshal(text, escaped) == nil {
 			results[i] = escaped

@@ -16,7 +16,7 @@ func (r *Result) DescribeReason(name string) string {
 func ReasonsIn(results []*Result) []string {
 	all := map[string]uint64{}
 	for _, r := range results {
-		for name, n := range r.Aborts { // order: into a map
+		for name, n := range r.Aborts { // order: a bitwise OR does not depend on iteration order
 			all[name] |= n
 		}
 	}

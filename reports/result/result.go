@@ -30,7 +30,7 @@ const (
 	VerdictExactlyOnce      Verdict = "exactly-once"       // a transaction was applied twice
 	VerdictAtomicity        Verdict = "atomicity"          // a transaction was applied in part, or despite its abort
 	VerdictUnrecovered      Verdict = "unrecovered"        // requests stayed stuck after all faults had healed
-	VerdictCost             Verdict = "cost"               // less was charged than the committed transactions must cost
+	VerdictCost             Verdict = "cost"               // the simulator charged less than a lower bound; see CostBound
 	VerdictLaw              Verdict = "law"                // a consistency check failed; see Law
 	VerdictDeadlocked       Verdict = "deadlocked"         // all requests are blocked, and no event can unblock them
 	VerdictStalled          Verdict = "stalled"            // no event is scheduled, or no request completes
@@ -53,12 +53,12 @@ type Result struct {
 	Command string          `json:"command"`           // the command line that repeats the run
 	Version string          `json:"version,omitempty"` // the release of Interleave; "" for 0.1.0
 	Digest  string          `json:"digest"`            // SHA-256 in hexadecimal
-	// Measured is nil in a simulated run.
+	// Measured is set for a run on real servers, and nil for a simulated run.
 	Measured *Measurement `json:"measured,omitempty"`
-	// FixedSettings are the settings that a system fixes. Spec omits them, so that runs are not grouped
-	// by them.
+	// FixedSettings are the settings that the protocol fixes because it models a real system. Spec omits them, so
+	// that runs are not grouped by them.
 	FixedSettings map[string]string `json:"fixed_settings,omitempty"`
-	// Execution is nil in a measured run, and in results before version 0.5.
+	// Execution is nil for a run on real servers, and in results before version 0.5.
 	Execution *Execution `json:"execution,omitempty"`
 	// ValueDigest is the SHA-256 of the written values, in hexadecimal. Older results have none.
 	ValueDigest string  `json:"value_digest,omitempty"`
@@ -69,7 +69,7 @@ type Result struct {
 	// NoteDetails has the kind and arguments of each note. It is nil before version 0.5: see TypedNotes.
 	NoteDetails []Note    `json:"note_details,omitempty"`
 	Isolation   Isolation `json:"isolation"`
-	// Checks is nil in a result before version 0.4 without a fault plan.
+	// Checks is nil in results before version 0.4, unless the run had a fault plan.
 	Checks []Check `json:"checks,omitempty"`
 	// Costs is nil before version 0.5, and in a run that did not reach a final state.
 	Costs []CostBound `json:"costs,omitempty"`
@@ -77,13 +77,13 @@ type Result struct {
 	Availability *Availability `json:"availability,omitempty"`
 
 	WarmupNS  int64 `json:"warmup_ns"`  // length of the warm-up, as given or as extended; 0 before version 0.3
-	WindowNS  int64 `json:"window_ns"`  // length of the window
+	WindowNS  int64 `json:"window_ns"`  // length of the measurement window, which follows the warm-up
 	VirtualNS int64 `json:"virtual_ns"` // length of the whole run, including the first elections and the warm-up
 
 	Committed  uint64 `json:"committed"`   // this and the next three fields count requests in the window
-	RolledBack uint64 `json:"rolled_back"` // by the transaction's own program
+	RolledBack uint64 `json:"rolled_back"` // rolled back by the transaction's own program
 	GivenUp    uint64 `json:"given_up"`
-	TurnedAway uint64 `json:"turned_away"` // open loop: arrivals beyond the limit
+	TurnedAway uint64 `json:"turned_away"` // open loop: arrivals rejected at the --max-open limit
 	Unfinished uint64 `json:"unfinished"`  // requests in progress at the end
 	OldestNS   int64  `json:"oldest_unfinished_ns"`
 
@@ -107,7 +107,8 @@ type Result struct {
 	Fairness      Fairness  `json:"fairness"`
 	AgeRatio      float64   `json:"age_ratio"`
 	Classes       []Class   `json:"classes"`
-	// Starvation is nil in results before version 0.3, whose Starved counts attempts and not time.
+	// Starvation is nil in results before version 0.3. In those results, Starved is based on a request's number of
+	// attempts rather than on its response time.
 	Starvation *Starvation `json:"starvation,omitempty"`
 	// Overloaded says that the median request is over the starvation threshold.
 	Overloaded bool `json:"overloaded"`
@@ -116,12 +117,13 @@ type Result struct {
 	ClientGroups []ClientGroup `json:"client_groups,omitempty"`
 	// Zones is nil on a network of one zone, and in results before version 0.4.
 	Zones *Zones `json:"zones,omitempty"`
-	// FollowerReads is nil under the other read paths.
+	// FollowerReads is nil unless the run has --read-path follower.
 	FollowerReads *FollowerReads `json:"follower_reads,omitempty"`
 	// Standard is nil unless the workload is a benchmark that defines its own metrics.
 	Standard *Standard `json:"standard,omitempty"`
 
-	Operations     uint64            `json:"operations"` // processed by concurrency control in the window, once per shard
+	// Operations counts the operations that concurrency control processed in the window, once per shard.
+	Operations     uint64            `json:"operations"`
 	LockWaits      uint64            `json:"lock_waits"`
 	LockWaitNS     int64             `json:"lock_wait_time_ns"`
 	BlockingRatio  float64           `json:"blocking_ratio"`
@@ -131,10 +133,10 @@ type Result struct {
 	FalseDeadlocks uint64            `json:"false_deadlocks"`
 	CycleLengths   []CycleLength     `json:"cycle_lengths"`
 	HottestKeys    []HotKey          `json:"hottest_keys"`
-	AccessPaths    []AccessPath      `json:"access_paths,omitempty"`      // of SQL statements
+	AccessPaths    []AccessPath      `json:"access_paths,omitempty"`      // how SQL statements read each table
 	ProtocolExtra  map[string]uint64 `json:"protocol_counters,omitempty"` // the protocol's own counters, by name
-	// Counters and ReasonHelp define the run's declared counters and registered abort reasons, for
-	// programs that do not link its protocol.
+	// Counters and ReasonHelp define the run's declared counters and registered abort reasons, so that a program
+	// built without the run's protocol can still describe them.
 	Counters   []txnproto.Counter `json:"counter_definitions,omitempty"`
 	ReasonHelp map[string]string  `json:"reason_definitions,omitempty"`
 
@@ -179,7 +181,7 @@ type Anomaly struct {
 	Name  string   `json:"name"`
 	Count uint64   `json:"count"`
 	Cycle []string `json:"cycle"` // a line for each edge, with its explanation
-	// AtLeast says that counting was stopped at a bound.
+	// AtLeast says that counting stopped at a limit, so Count is a lower bound.
 	AtLeast bool `json:"at_least,omitempty"`
 }
 
@@ -187,8 +189,8 @@ type Anomaly struct {
 // guarantees no isolation. In any other run, the violation is a failure.
 const BrokenInvariant = "broken-invariant"
 
-// UpperBound reports whether the run's protocol guarantees no isolation. That makes it an upper
-// bound only for protocols that do the same work on the same request and commit path.
+// UpperBound reports whether the run's protocol guarantees no isolation. Such a run is an upper bound on
+// performance, but only for protocols that do the same work on the same request and commit path.
 func (r *Result) UpperBound() bool { return r.Isolation.Promised == history.NoLevel.String() }
 
 // Latency summarizes a latency histogram. Percentiles have three significant digits; the count, sum,
@@ -259,8 +261,8 @@ type Starved struct {
 	Reason   string `json:"reason"` // the reason for its last abort, or "none"
 }
 
-// Fairness holds Jain's fairness indices of commits. An index is 1 for equal shares, and 1/n if one of
-// n has all commits.
+// Fairness holds Jain's fairness indices of commits. An index is 1 for equal shares, and 1/n if one of n clients
+// or classes has all commits.
 type Fairness struct {
 	Clients *float64 `json:"clients"` // null in an open loop
 	Classes *float64 `json:"classes"` // null where the workload has one class
@@ -287,7 +289,7 @@ type Class struct {
 	Breakdown     Breakdown         `json:"breakdown"`
 }
 
-// ClientQuarters is the number of groups in Result.ClientGroups, if there are that many clients.
+// ClientQuarters is the number of groups in Result.ClientGroups, unless there are fewer clients than groups.
 const ClientQuarters = 4
 
 // ClientGroup has the metrics of the clients whose initial clock offset lies between AheadFromNS and
@@ -300,7 +302,7 @@ type ClientGroup struct {
 
 // CycleLength counts the deadlocks of one length.
 type CycleLength struct {
-	Transactions int    `json:"transactions"` // 15 stands for that many or more
+	Transactions int    `json:"transactions"` // the length of the cycle; 15 means 15 or more
 	Count        uint64 `json:"count"`
 }
 
@@ -337,7 +339,8 @@ type Traffic struct {
 	Bytes uint64 `json:"bytes"`
 }
 
-// AccessPath is how a SQL statement has read a table, for itself or for a foreign key.
+// AccessPath records how a SQL statement read a table, either to evaluate the statement or to enforce a foreign
+// key.
 type AccessPath struct {
 	Statement string `json:"statement"` // an excerpt
 	Table     string `json:"table"`
@@ -345,18 +348,19 @@ type AccessPath struct {
 	Index     string `json:"index,omitempty"`
 }
 
-// Measurement marks a result that comes from real servers. Its Spec is that of the simulated run that
-// predicts it. It has only what clients can observe; see docs/result-json.md.
+// Measurement marks a result that comes from real servers. The result's Spec is that of the simulated run that
+// predicts it. The result has only the metrics that clients can observe; see docs/result-json.md.
 type Measurement struct {
 	System  string `json:"system"`   // name and version of the servers
-	DelayNS int64  `json:"delay_ns"` // injected on every link, in each direction
-	// CPUUtilization is that of the machine, which all servers and clients shared.
+	DelayNS int64  `json:"delay_ns"` // the network delay injected on every link, in each direction
+	// CPUUtilization is the CPU utilization of the one machine that all servers and clients shared.
 	CPUUtilization float64 `json:"cpu_utilization"`
 }
 
 // Execution records the choices of a run's protocol that are not in its Spec or its FixedSettings.
 type Execution struct {
-	// Commit is the atomic commit protocol, or NoCommitProtocol. It is "" for a system or a single shard.
+	// Commit is the atomic commit protocol, or NoCommitProtocol. It is "" if the protocol models a real system, or
+	// if there is only one shard.
 	Commit string `json:"commit,omitempty"`
 	// Predeclared says that transactions lock or sequence their read/write sets before they execute.
 	Predeclared bool `json:"predeclared,omitempty"`
@@ -364,7 +368,7 @@ type Execution struct {
 	Pipelined bool `json:"pipelined,omitempty"`
 	// Defaults are the protocol's own defaults that are in effect.
 	Defaults map[string]string `json:"defaults,omitempty"`
-	// Unused lists those of leader-sync, service-failover and batch-checks that cannot affect the run.
+	// Unused names the settings, among leader-sync, service-failover and batch-checks, that cannot affect the run.
 	Unused []string `json:"unused,omitempty"`
 }
 
@@ -381,7 +385,8 @@ type FollowerReads struct {
 
 	Transactions uint64 `json:"transactions"` // the number that committed
 	Stale        uint64 `json:"stale"`        // those that missed a write acknowledged before they began
-	// A transaction's staleness is the age, when it began, of the oldest such write, or 0.
+	// A transaction's staleness is the age, at its start, of the oldest acknowledged write that it missed. It is 0
+	// if the transaction missed none.
 	StalenessMeanNS int64 `json:"staleness_mean_ns"`
 	StalenessMaxNS  int64 `json:"staleness_max_ns"`
 }
@@ -418,8 +423,8 @@ type Wall struct {
 // or "" if it is unknown.
 func (r *Result) Commit() string { return r.commit }
 
-// MissOthers records that n runs of the same comparison are missing. Reports then make no claim about
-// all runs, such as that they passed their checks.
+// MissOthers records that n runs of the same comparison are missing. Reports then avoid statements about all runs,
+// such as "all runs passed their checks".
 func (r *Result) MissOthers(n int) { r.missing = n }
 
 // MissingRuns returns the number that was given to MissOthers.
@@ -435,10 +440,10 @@ func (r *Result) Class(name string) *Class {
 	return nil
 }
 
-// Requests returns the number of requests in the window, with any outcome or none yet.
+// Requests returns the number of requests in the window, finished or not.
 func (r *Result) Requests() uint64 { return r.Committed + r.RolledBack + r.GivenUp + r.Unfinished }
 
-// Requests returns the number of the class's requests in the window, with any outcome or none yet.
+// Requests returns the number of the class's requests in the window, finished or not.
 func (k *Class) Requests() uint64 { return k.Committed + k.RolledBack + k.GivenUp + k.Unfinished }
 
 // FinishedAttempts returns how many attempts ended in the window.
@@ -450,12 +455,13 @@ func (r *Result) FinishedAttempts() uint64 {
 	return n
 }
 
-// NeverCommitted returns the classes of which no request committed in the window, despite repeated attempts.
+// NeverCommitted returns the classes in which no request committed during the window, despite repeated attempts.
 func (r *Result) NeverCommitted() []Class {
 	return slices.DeleteFunc(slices.Clone(r.Classes), func(k Class) bool { return !r.neverCommits(&k) })
 }
 
-// neverCommits reports whether all attempts of a class were aborted, in a window with time for several.
+// neverCommits reports whether all attempts of a class were aborted, although the window was long enough for
+// several of its transactions to complete.
 func (r *Result) neverCommits(k *Class) bool {
 	const fewestAborts, fewestLatencies = 5, 3
 	if s := k.Starvation; s != nil && s.Threshold != nil && r.WindowNS < fewestLatencies*s.Threshold.UncontendedNS {
@@ -470,7 +476,7 @@ func (r *Result) SetOperations(n uint64) {
 	r.Operations, r.BlockingRatio = n, stats.Ratio(r.LockWaits, n)
 }
 
-// SetControl adds the controllers' counters, merged over the shards.
+// SetControl records the statistics of the concurrency controllers. s is their total over all shards.
 func (r *Result) SetControl(s *txnproto.ControlStats) {
 	r.QueueMean = stats.Ratio(s.QueueSum, s.QueueCount)
 	r.QueueMax = s.QueueMax

@@ -10,18 +10,19 @@ import (
 	"interleave/internal/base/zones"
 )
 
-// measuredSuffix follows the protocol of a measured run in Result.Setting. Reports therefore show such
-// a run beside its prediction, like another protocol, and never average the two.
+// measuredSuffix is appended to the protocol name that Result.Setting returns for a run on real servers. Reports
+// therefore show such a run beside its simulated prediction, as if it were another protocol, and never average the
+// two.
 const measuredSuffix = " measured"
 
-// Setting returns the value of a setting, or of a parameter that was given, as text. It returns "" if
-// the run has none. A network's matrix is shortened to a label such as 4-zones-3fa29c.
+// Setting returns the value of a setting, or of an explicitly given parameter, as text. It returns "" if the run
+// has no such value. A network that is given as a latency matrix is shortened to a label such as 4-zones-3fa29c.
 func (r *Result) Setting(name string) string {
 	r.readSettings()
 	return r.settings[name]
 }
 
-// Params returns the names of the parameters that the setting name holds.
+// Params returns the names of the parameters within the given setting, if its value is a set of parameters.
 func (r *Result) Params(name string) []string {
 	r.readSettings()
 	return r.paramsOf[name]
@@ -51,14 +52,14 @@ func (r *Result) readSettings() {
 			delete(r.settings, name)
 		}
 	}
-	for k, v := range raw { // order: into a map
+	for k, v := range raw { // order: the keys set are distinct, unless two settings share a parameter name
 		r.settings[k] = settingText(v)
 		var params map[string]json.RawMessage
 		if json.Unmarshal(v, &params) != nil {
 			continue
 		}
 		r.paramsOf[k] = slices.Sorted(maps.Keys(params))
-		for p, v := range params { // order: into a map
+		for p, v := range params { // order: each iteration sets a different map key
 			if _, taken := raw[p]; !taken {
 				r.settings[p] = settingText(v)
 			}
@@ -109,8 +110,8 @@ func settingNames(spec json.RawMessage) []string {
 	return names
 }
 
-// Protocol returns the name of the run's protocol. Unlike the setting, it is the same for a measured run
-// and for its prediction.
+// Protocol returns the name of the run's protocol. Unlike Setting("protocol"), it is the same for a run on real
+// servers and for its simulated prediction.
 func (r *Result) Protocol() string {
 	if r.Measured != nil {
 		return strings.TrimSuffix(r.Setting("protocol"), measuredSuffix)
@@ -118,7 +119,7 @@ func (r *Result) Protocol() string {
 	return r.Setting("protocol")
 }
 
-// ExactSetting is Setting with a network's matrix in place of its label.
+// ExactSetting is like Setting, but returns a network's full latency matrix instead of its label.
 func (r *Result) ExactSetting(name string) string {
 	if value := r.Setting(name); name != "network" || r.matrix == "" {
 		return value
@@ -135,7 +136,9 @@ func SettingNames(results []*Result) []string {
 		for i, n := range r.settingOrder {
 			switch {
 			case seen[n]:
-			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || n == "leaders" || n == "client-zones" || n == "admission") && i > 0: // older results may omit it, but it belongs before the seed
+			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || n == "leaders" || n == "client-zones" || n == "admission") && i > 0:
+				// Older results may omit this setting. Appending it would put it after the seed, so insert it
+				// after the setting that precedes it in this result.
 				names = slices.Insert(names, slices.Index(names, r.settingOrder[i-1])+1, n)
 			default:
 				names = append(names, n)

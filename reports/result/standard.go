@@ -9,7 +9,7 @@ import (
 // Standard has the metrics that the specification of a benchmark, such as TPC-C, requires.
 type Standard struct {
 	Counts    string  `json:"counts"`     // what PerMinute counts, such as "new orders"
-	PerMinute float64 `json:"per_minute"` // committed or rolled back by the program, per virtual minute
+	PerMinute float64 `json:"per_minute"` // requests that committed or rolled themselves back, per virtual minute
 	// Responses are by transaction class.
 	Responses []Response `json:"response_times"`
 }

@@ -2,17 +2,18 @@ package result
 
 import "strings"
 
-// Station is the use of one queueing station.
+// Station has the utilization and queue lengths of one queueing station, such as a CPU or a disk.
 type Station struct {
 	Name        string      `json:"name"`           // such as "n1 cpu"
 	Kind        StationKind `json:"kind,omitempty"` // "" before version 0.5
 	Utilisation float64     `json:"utilisation"`
-	// Useful is the utilization by attempts that committed. It covers CPUs and the disks of leaders:
-	// what followers write is attributed to no attempt.
+	// Useful is the part of the utilization that is due to attempts that committed. It is measured for CPUs and
+	// for the disks of leaders; the writes of followers are not attributed to any attempt.
 	Useful    float64 `json:"useful"`
 	QueueMean float64 `json:"queue_mean"`
 	QueueMax  int     `json:"queue_max"`
-	// Service marks the station of a service, whose work is not attributed to attempts: Useful is 0.
+	// Service says that the station belongs to a service, such as the timestamp oracle. A service's work is not
+	// attributed to attempts, so Useful is 0.
 	Service bool `json:"service,omitempty"`
 }
 

@@ -16,7 +16,7 @@ type Zones struct {
 	CrossZoneBytes          uint64        `json:"cross_zone_bytes"`
 	CrossZoneBytesPerCommit float64       `json:"cross_zone_bytes_per_commit"`
 	Traffic                 []ZoneTraffic `json:"traffic"` // CrossZoneBytes by pair of zones, without zeros
-	// Placement has the shards, and then the services. It is nil before version 0.5.
+	// Placement has an entry for each shard, followed by one for each service. It is nil before version 0.5.
 	Placement []Placement `json:"placement,omitempty"`
 }
 
@@ -27,7 +27,7 @@ type ZoneTraffic struct {
 	Bytes uint64 `json:"bytes"`
 }
 
-// Placement says where the replicas of a shard are at the start of a run, or the machine of a service.
+// Placement gives the location, at the start of a run, of a shard's replicas or of a service's machine.
 type Placement struct {
 	Name  string   `json:"name"`            // such as s1 or oracle
 	Zones []string `json:"zones"`           // the zone of each replica, starting with the leader

@@ -48,12 +48,13 @@ func (a *Attempt) Lost() bool { return a.Ending == Aborted }
 // operations has a step for each, with the same times.
 type Step struct {
 	Commit   bool
-	Op       txnproto.OpKind // unless Commit is set
+	Op       txnproto.OpKind // valid only if Commit is false
 	Key, End txnproto.Key    // End is the end of a key range
 	Shard    txnproto.ShardID
-	Refused  txnproto.AbortReason // NoReason if it was granted, or had no reply
-	// The times at which the request was sent and reached the shard's node, and at which the reply left
-	// the node and reached the client. The last two are 0 if there was no reply.
+	Refused  txnproto.AbortReason // why the shard aborted the step; NoReason if it was granted or had no reply
+	// Sent is when the client sent the request, and Reached is when it arrived at the shard's node. Left is when
+	// the reply left the node, and Answered is when it arrived at the client. Left and Answered are 0 if there was
+	// no reply.
 	Sent, Reached, Left, Answered event.Time
 }
 
@@ -62,8 +63,8 @@ type Wait struct {
 	Shard      txnproto.ShardID
 	Begin, End event.Time
 	Key        txnproto.Key
-	// For lists the blocking attempts. It is empty for a wait for the end of an epoch, which fixes the
-	// attempt's position in the global order.
+	// For lists the blocking attempts. It is empty if the attempt waited for the end of an epoch, at which its
+	// position in the global order is decided.
 	For []Who
 	// Refused says that the attempt was aborted instead of being blocked.
 	Refused bool

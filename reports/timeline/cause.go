@@ -59,8 +59,8 @@ func (l *Life) cause(a *Attempt) string {
 	return text + fmt.Sprintf(" (%s by %s, %s earlier)", s.accessKind(), o.client(), short(at.Sub(s.Reached)))
 }
 
-// Quarrel returns the conflict that aborted the attempt: the key, and the other attempt or nil if that
-// is unknown. The key is the first that the text of the cause names.
+// Quarrel returns the conflict that aborted the attempt: the key, and the other attempt or nil if that is unknown.
+// If the description of the abort in Text names several keys, this key is the first of them.
 func (l *Life) Quarrel(a *Attempt) (key txnproto.Key, who *Attempt, known bool) {
 	at := a.abortTime()
 	switch a.Reason {
@@ -85,8 +85,8 @@ func (l *Life) Quarrel(a *Attempt) (key txnproto.Key, who *Attempt, known bool) 
 	return a.Key, l.conflicting(a), true
 }
 
-// lastWait returns the attempt's last lock wait if it ended at most shortly before the abort, and
-// otherwise nil.
+// lastWait returns the attempt's last lock wait, provided that it ended within the last tenth of the time from the
+// attempt's start to its abort at the given time. Otherwise it returns nil.
 func (a *Attempt) lastWait(at event.Time) *Wait {
 	if n := len(a.Waits); n > 0 && len(a.Waits[n-1].For) > 0 && at.Sub(a.Waits[n-1].End) < at.Sub(a.Begin)/10 {
 		return &a.Waits[n-1]
@@ -97,8 +97,8 @@ func (a *Attempt) lastWait(at event.Time) *Wait {
 // requestedCommit reports whether the attempt had requested its commit.
 func (a *Attempt) requestedCommit() bool { return len(a.Steps) > 0 && a.Steps[len(a.Steps)-1].Commit }
 
-// waiterOn returns the attempt that was waiting for a at the given time, and its wait. Of several, it
-// returns the one that began to wait last.
+// waiterOn returns the attempt that was waiting for the attempt a at the given time, and its wait. If there are
+// several, it returns the one that began to wait last.
 func (l *Life) waiterOn(a *Attempt, at event.Time) (who *Attempt, wait *Wait) {
 	for _, o := range l.Others {
 		for i := range o.Waits {
@@ -116,8 +116,8 @@ func (l *Life) waiterOn(a *Attempt, at event.Time) (who *Attempt, wait *Wait) {
 	return who, wait
 }
 
-// overwriter returns an attempt that was committing at the given time and had written a key that a
-// accessed, and that key.
+// overwriter looks for an attempt that was committing at the given time and had written a key that the attempt a
+// accessed. It returns that attempt and the key, or nil if there is none.
 func (l *Life) overwriter(a *Attempt, at event.Time) (*Attempt, txnproto.Key) {
 	for _, o := range l.Others {
 		if done := o.commitTime(); done == 0 || !o.requestedCommit() || o.Steps[len(o.Steps)-1].Reached > at || done < a.Begin {
@@ -133,8 +133,8 @@ func (l *Life) overwriter(a *Attempt, at event.Time) (*Attempt, txnproto.Key) {
 	return nil, 0
 }
 
-// conflicting returns the attempt that conflicted with an aborted one on its key: an active one, or the
-// last to commit a write. It returns nil if none is known.
+// conflicting returns the attempt that conflicted with the aborted attempt a on a.Key: either an attempt that was
+// still active, or the last one to commit a conflicting access. It returns nil if none is known.
 func (l *Life) conflicting(a *Attempt) *Attempt {
 	at := a.abortTime()
 	own := a.access(a.Key, at+1)
@@ -145,7 +145,7 @@ func (l *Life) conflicting(a *Attempt) *Attempt {
 			continue
 		}
 		switch done := o.commitTime(); {
-		case done == 0 && o.End <= at: // aborted before
+		case done == 0 && o.End <= at: // o had already aborted
 		case o.End < a.Begin && (a.Reason == txnproto.NoWait || a.Reason == txnproto.WaitDie): // no longer holds the lock
 		case done == 0 || done > at:
 			open = o

@@ -27,7 +27,7 @@ type Lines struct {
 	Attempts []*Attempt // the attempts that a Stretch kept
 }
 
-// The dimensions of the timeline. A wait is thinner than work, so they also differ in greyscale.
+// The dimensions of the timeline. A wait is drawn thinner than work, so that the two differ in greyscale too.
 const (
 	picWidth   = 720.0
 	headHeight = 24.0
@@ -64,8 +64,8 @@ func (p *Clients) SVG() string {
 	return c.SVG(picWidth, height, p.altText())
 }
 
-// Lines returns the lines of the only run without any text, so that a page can stretch them. REQUIRES:
-// there is one run.
+// Lines returns an SVG with only the clients' lines and no text, so that a page can scale it to any shape.
+// REQUIRES: there is exactly one run.
 func (p *Clients) Lines() string {
 	c := &draw.Canvas{}
 	axis := draw.Between(0, float64(p.To.Sub(p.From)), 5, 0, picWidth)

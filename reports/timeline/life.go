@@ -8,8 +8,9 @@ import (
 	"interleave/txnproto"
 )
 
-// Life records one request: its attempts, and the concurrent attempts of other requests, which include
-// all that conflicted with it. It implements Keeper, and lets the run stop once these have ended.
+// Life records the history of one request: its own attempts, and the concurrent attempts of other requests, which
+// include all that conflicted with it. It implements Keeper, and lets the run stop once all these attempts have
+// ended.
 type Life struct {
 	Request txnproto.RequestID
 	KeyName func(txnproto.Key) string // nil: keys have numbers only
@@ -36,7 +37,7 @@ func (l *Life) Keep(a *Attempt) {
 		return
 	}
 	if len(l.Own) > 0 && a.Client == l.Own[0].Client {
-		l.over = true // it was given up
+		l.over = true // the client has moved on to another request, so it gave this one up
 	}
 	if !l.over || a.Begin < l.end() {
 		l.Others = append(l.Others, copyOf(a))
@@ -90,8 +91,8 @@ func (a *Attempt) commitTime() event.Time {
 	return 0
 }
 
-// access returns the attempt's first write to a key before the given time or, without one, its first
-// access. It returns nil if there is neither.
+// access returns the attempt's first write to key before the given time. If there is no such write, it returns the
+// first other access to key before that time, or nil if there is none.
 func (a *Attempt) access(key txnproto.Key, before event.Time) *Step {
 	var first *Step
 	for i := range a.Steps {

@@ -28,8 +28,8 @@ type timedMark struct {
 // maxDrawn is the maximum number of attempts in the picture. Those in the middle are omitted.
 const maxDrawn = 12
 
-// SVG draws the request in the style of an executed schedule: its attempts, waits and aborts in one
-// lane, and the conflicting operations of others in a second. REQUIRES: the request began.
+// SVG draws the request as a schedule diagram with two lanes. One lane has the request's attempts, waits and
+// aborts, and the other has the conflicting operations of other requests. REQUIRES: the request began.
 func (l *Life) SVG(title string) string {
 	var marks []timedMark
 	for i, a := range l.Own {
@@ -41,8 +41,8 @@ func (l *Life) SVG(title string) string {
 		}
 		marks = append(marks, l.marksOf(a)...)
 	}
-	// A conflicting operation may precede the end of the previous attempt, or conflict with that
-	// attempt too.
+	// Sort the marks, because a conflicting operation may precede the end of the previous attempt. Remove
+	// duplicates, because the operation may conflict with that attempt too.
 	slices.SortStableFunc(marks, func(x, y timedMark) int { return cmp.Compare(x.at, y.at) })
 	marks = slices.Compact(marks)
 	all := make([]schedule.RunMark, len(marks))
@@ -110,8 +110,8 @@ func (l *Life) marksOf(a *Attempt) []timedMark {
 	return marks
 }
 
-// conflictMarks returns marks for the attempt's access to a key before the time before, and for its commit
-// if that happened by the time by.
+// conflictMarks returns up to two marks for the attempt. One is for its access to key, if that happened earlier
+// than the argument before. The other is for its commit, if that happened no later than the argument by.
 func (a *Attempt) conflictMarks(key txnproto.Key, before, by event.Time) []timedMark {
 	var marks []timedMark
 	if s := a.access(key, before); s != nil {

@@ -44,7 +44,7 @@ func (l *Life) text(s layout.Styler, title string, all bool) string {
 		told[i] = l.describeAttempt(s, a, all)
 		lines += len(told[i])
 	}
-	room := screenLines - strings.Count(b.String(), "\n") - 1 // the prompt
+	room := screenLines - strings.Count(b.String(), "\n") - 1 // leave one line for the shell prompt
 	from, to := 0, 0                                          // the range of omitted attempts
 	if lines > room && len(told) > 2 && !all {
 		from, to = omittedRange(told, room-len(omitted(l.Own[1:len(told)-1])))
@@ -143,7 +143,7 @@ func (a *Attempt) waited() time.Duration {
 	return sum
 }
 
-// hang is the indentation of an attempt's lines, past its start time and number.
+// hang is the hanging indent of an attempt's lines: the width of the columns for its start time and number.
 const hang = 13
 
 // describeAttempt returns the lines that describe one attempt: its waits and its outcome.
@@ -202,7 +202,7 @@ func (a *Attempt) minShownWait(all bool) time.Duration {
 	return max(least, lengths[len(lengths)-few])
 }
 
-// wait describes a wait, and the operation of the attempt that caused it.
+// wait describes a wait of the attempt a, and the operation of the blocking attempt that caused it.
 func (l *Life) wait(a *Attempt, w *Wait) string {
 	text := w.describe(l.key(w.Key))
 	if len(w.For) == 0 {
@@ -236,7 +236,7 @@ func (s *Step) accessKind() string {
 	}
 }
 
-// fill wraps a text to the width of the screen. It keeps a client or a key on one line with its number.
+// fill wraps a text to the width of the screen. It never breaks a line within "client 3" or "key 7".
 func fill(lead, indent, text string) []string {
 	text = strings.NewReplacer("client ", "client"+noBreak, "key ", "key"+noBreak).Replace(text)
 	lines := layout.Fill(lead, indent, strings.Split(text, " "), screenWidth)

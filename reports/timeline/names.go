@@ -33,7 +33,7 @@ func (w Who) String() string {
 	return s
 }
 
-// String says how the attempt ended, and after which time.
+// String says how the attempt ended, and how long it lasted.
 func (a *Attempt) String() string {
 	s := a.Who.String()
 	lasted := short(a.End.Sub(a.Begin))
@@ -86,7 +86,7 @@ func (w Who) client() string {
 	return fmt.Sprintf("client %d", w.Client)
 }
 
-// noBreak keeps a number with its unit in one line.
+// noBreak is a no-break space, which keeps a number and its unit on one line.
 const noBreak = "\u00a0"
 
 // short formats a duration with two significant digits.

@@ -20,18 +20,19 @@ type Plan struct {
 	From, To event.Time
 	title    string
 	names    []string
-	several  bool // the comparison has several seeds, and the picture has the first
+	several  bool // the comparison has several seeds; the timeline shows only the first
 }
 
 const (
 	maxRuns = 5
-	// attemptsInLine is the maximum mean number of attempts per line, in the run with the most
-	// attempts.
+	// attemptsInLine limits the length of the time interval: even in the run with the most attempts, a client's
+	// line has at most 15 attempts on average.
 	attemptsInLine = 15
 )
 
-// NewPlan selects the protocols of the configuration in which they differ most or, if there is only one
-// protocol, its runs in several configurations. It returns nil if no run has a measurement window.
+// NewPlan selects the runs for a timeline. With several protocols, it takes their runs in the configuration where
+// they differ most. With one protocol, it takes that protocol's runs in several configurations. It returns nil if
+// no run has a measurement window.
 func NewPlan(o *reports.Overview) *Plan {
 	p := &Plan{}
 	if s := Focus(o); s != nil {
@@ -59,11 +60,11 @@ func NewPlan(o *reports.Overview) *Plan {
 	return p
 }
 
-// Focus returns the scene that the timeline shows: the one with the largest relative difference
-// in throughput between protocols, preferring scenes with a run in steady state.
-// It is nil if no scene has protocols to compare.
+// Focus returns the configuration that the timeline shows: the one with the largest relative difference in
+// throughput between protocols, preferring configurations with a run in steady state. It returns nil if no
+// configuration has protocols to compare.
 func Focus(o *reports.Overview) *reports.Scene {
-	const steadyBonus = 2 // the largest possible difference
+	const steadyBonus = 2 // the maximum of difference, so that steady state always takes precedence
 	var scene *reports.Scene
 	most := 0.0
 	for i := range o.Scenes {
@@ -78,8 +79,8 @@ func Focus(o *reports.Overview) *reports.Scene {
 	return scene
 }
 
-// difference returns 1 plus the relative range of the throughputs in a scene, or 0 if there is nothing
-// to compare.
+// difference returns 1 + (max - min) / max over the throughputs in a configuration, or 0 if there is nothing to
+// compare.
 func difference(s *reports.Scene) float64 {
 	least, most := s.Entries[0].Throughput.Mean, s.Entries[0].Throughput.Mean
 	for i := range s.Entries {
@@ -98,10 +99,10 @@ func (p *Plan) add(name string, e *reports.Entry) {
 	}
 }
 
-// choose sets the interval. It starts after the minimum warm-up, which all runs share, and has a round
-// length.
+// choose sets the time interval, From and To. It starts after the minimum warm-up, which all runs share, and its
+// length is 1, 2 or 5 times a power of ten.
 func (p *Plan) choose() {
-	warmup, _ := time.ParseDuration(p.Runs[0].Setting("warmup")) // a run's own setting is well formed
+	warmup, _ := time.ParseDuration(p.Runs[0].Setting("warmup")) // the setting was validated before the run
 	longest := time.Duration(p.Runs[0].WindowNS)
 	length := time.Duration(1<<63 - 1)
 	for _, r := range p.Runs {

@@ -13,8 +13,8 @@ import (
 type Keeper interface {
 	// Keep receives an attempt that has ended. The attempt is valid only during the call.
 	Keep(a *Attempt)
-	// Enough reports whether the keeper needs no more attempts, so that the run may stop. All attempts
-	// that began before oldest have been passed to Keep.
+	// Enough reports whether the Keeper needs no more attempts, so that the run may stop. All attempts that began
+	// before oldest have been passed to Keep.
 	Enough(now, oldest event.Time) bool
 }
 
@@ -36,8 +36,8 @@ type Recorder struct {
 	known       []Who      // recent attempts, indexed by Txn modulo recent
 }
 
-// recent is the number of attempts whose identity is remembered. It is far more than can still block
-// another.
+// recent is the number of latest attempts whose identity the recorder remembers. It is far larger than the number
+// of attempts that could still block another attempt.
 const recent = 1 << 14
 
 // New returns a recorder for one run.
@@ -46,10 +46,10 @@ func New(k Keeper) *Recorder { return &Recorder{keeper: k, known: make([]Who, re
 // Start records that the clients start now. All times count from here.
 func (r *Recorder) Start(now event.Time) { r.start, r.started = now, true }
 
-// since converts a time of the run to one relative to the start.
+// since converts an absolute virtual time to the time since the clients started.
 func (r *Recorder) since(t event.Time) event.Time { return event.Time(t.Sub(r.start)) }
 
-// Enough reports whether the keeper needs no more attempts.
+// Enough reports whether the recorder's Keeper needs no more attempts, so that the run may stop.
 func (r *Recorder) Enough(now event.Time) bool {
 	if !r.started {
 		return false
@@ -64,7 +64,7 @@ func (r *Recorder) Enough(now event.Time) bool {
 	return r.keeper.Enough(now, oldest)
 }
 
-// of returns the record of the attempt tx, and starts it on the attempt's first event.
+// of returns the record of the attempt tx. If this is the attempt's first event, it creates the record.
 func (r *Recorder) of(tx *txnproto.Info, now event.Time) *Attempt {
 	for int(tx.Client) >= len(r.attempt) {
 		r.attempt = append(r.attempt, Attempt{})
@@ -127,7 +127,7 @@ func (r *Recorder) Answered(m *wire.Message, now event.Time) {
 		if m.Reason != txnproto.NoReason && (!m.Several || s.Key == m.Op.Key) {
 			s.Refused = m.Reason
 			if s.Commit {
-				s.Left = now // the latency components only extend to the first vote against
+				s.Left = now // m.Parts covers only the time until the first abort vote
 			}
 		}
 	}
@@ -136,8 +136,8 @@ func (r *Recorder) Answered(m *wire.Message, now event.Time) {
 	}
 }
 
-// refuseWaits marks the attempt's open waits at a shard as refused, because the shard aborted it
-// instead.
+// refuseWaits marks the attempt's open waits at a shard as refused, because the shard aborted the attempt instead
+// of blocking it.
 func (a *Attempt) refuseWaits(shard txnproto.ShardID) {
 	for i := range a.Waits {
 		if w := &a.Waits[i]; w.open && w.Shard == shard {
@@ -221,7 +221,7 @@ func (r *Recorder) AttemptEnded(e *client.AttemptRecord) {
 	r.end(a, r.since(e.End))
 }
 
-// end closes an attempt's waits, and passes it to the keeper.
+// end closes an attempt's waits, and passes the attempt to the Keeper.
 func (r *Recorder) end(a *Attempt, now event.Time) {
 	a.End = now
 	for i := range a.Waits {
@@ -237,8 +237,8 @@ func (r *Recorder) end(a *Attempt, now event.Time) {
 // Stop records that the run ends now. Commits in progress may still complete.
 func (r *Recorder) Stop(now event.Time) { r.stopped = r.since(now) }
 
-// Close passes the unfinished attempts to the keeper. They all end at the same time, after the last
-// wait, so that no attempt ends before a wait for it does.
+// Close passes the unfinished attempts to the Keeper. It gives them all the same end time, no earlier than the end
+// of the last wait, so that no attempt ends while another is still shown as waiting for it.
 func (r *Recorder) Close() {
 	at := max(r.stopped, r.lastWaitEnd)
 	for i := range r.attempt {

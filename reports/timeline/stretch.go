@@ -9,8 +9,8 @@ type Stretch struct {
 	Attempts []*Attempt // in the order in which they ended
 }
 
-// maxWaitFactor limits how long a keeper waits for unfinished attempts, in multiples of the length of its
-// interval.
+// maxWaitFactor limits how long Stretch and Life keep the run going to let unfinished attempts end. The limit is a
+// multiple of the length of the interval that they record.
 const maxWaitFactor = 10
 
 // Keep implements Keeper.

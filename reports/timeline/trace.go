@@ -24,7 +24,7 @@ type Trace struct {
 	out       *bufio.Writer
 	began     bool
 	first     bool // the next event is the first of the file
-	open      bool // the event has arguments
+	open      bool // the current event has an "args" object that is not closed yet
 	clients   []clientTrack
 	line      []byte
 	spans     []span       // the spans of the current attempt
@@ -38,15 +38,15 @@ type clientTrack struct {
 	n      int
 }
 
-// span is a step or a wait on the thread of a client.
+// span is the time interval of a step or a wait, which is drawn as a slice on the thread of its client.
 type span struct {
 	from, to event.Time
 	step     *Step // exactly one of step and wait is set
 	wait     *Wait
 }
 
-// maxBlockers is the maximum number of blockers that are named, and have an arrow, for one wait. In a
-// long queue, each attempt waits for all those ahead of it.
+// maxBlockers is the maximum number of blocking attempts that the trace names and draws arrows from for one wait.
+// The limit is needed because, in a long queue, each attempt waits for all those ahead of it.
 const maxBlockers = 3
 
 // The process IDs of the trace, and the ID of the shards' single thread. Thread IDs are unique, and
@@ -69,7 +69,7 @@ func (*Trace) Enough(_, _ event.Time) bool { return false }
 // Close completes the file, and returns the first write error.
 func (t *Trace) Close() error {
 	t.start()
-	_, _ = t.out.WriteString("\n]}\n") // the error stays for Flush
+	_, _ = t.out.WriteString("\n]}\n") // bufio.Writer errors are sticky, so Flush reports them
 	return t.out.Flush()
 }
 
@@ -112,7 +112,8 @@ func (t *Trace) Keep(a *Attempt) {
 	c.n++
 }
 
-// title returns the attempt's outcome. Viewers choose a colour by title, ignoring digits.
+// title returns the name of the attempt's slice, which is its outcome. Trace viewers choose a slice's colour by
+// its name, ignoring digits.
 func (a *Attempt) title() string {
 	switch a.Ending {
 	case Committed:
@@ -214,7 +215,7 @@ func (t *Trace) arrow(who Who, to txnproto.ClientID, wait *span) {
 	if who.Request == 0 {
 		return
 	}
-	end := wait.to - 1 // within the slice
+	end := wait.to - 1 // 1 ns early, so that the arrow ends inside the wait's slice
 	from, known := t.lastMoment(who, end)
 	if !known {
 		return
@@ -229,8 +230,8 @@ func (t *Trace) arrow(who Who, to txnproto.ClientID, wait *span) {
 	t.end()
 }
 
-// lastMoment returns the latest time, up to most, at which an attempt was in progress. It returns false
-// if the attempt is too old to be remembered.
+// lastMoment returns the latest time at which the attempt who was in progress, but no later than the argument
+// most. It returns false if the attempt is too old to be remembered.
 func (t *Trace) lastMoment(who Who, most event.Time) (event.Time, bool) {
 	if int(who.Client) >= len(t.clients) {
 		return most, true // this is its client's first attempt

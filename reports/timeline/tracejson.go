@@ -7,7 +7,7 @@ import (
 	"interleave/txnproto"
 )
 
-// This file encodes trace events as JSON. Each event is a call of begin, optional arguments, and end.
+// This file encodes trace events as JSON. To write an event, call begin, optionally add arguments, and call end.
 
 // name names a process or a thread.
 func (t *Trace) name(what string, process, thread int, name string) {
@@ -43,7 +43,7 @@ func (t *Trace) raw(name string, n uint64) {
 	t.line = strconv.AppendUint(append(t.line, name...), n, 10)
 }
 
-// args begins the arguments, which end with the event.
+// args opens the event's "args" object. The method end closes it.
 func (t *Trace) args() { t.line, t.open = append(t.line, `,"args":{`...), true }
 
 func (t *Trace) number(name string, n uint64) {
@@ -72,7 +72,7 @@ func (t *Trace) end() {
 	if t.first {
 		t.first, from = false, 1 // without the comma
 	}
-	_, _ = t.out.Write(t.line[from:]) // an error stays for Flush
+	_, _ = t.out.Write(t.line[from:]) // bufio.Writer errors are sticky, so Close reports them
 }
 
 // appendMicroseconds appends a time in microseconds, with nanoseconds as decimals.
