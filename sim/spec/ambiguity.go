@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// A comma separates the values of a sweep, but users also write 1,000 and 0,8. Such text is always
-// parsed as a sweep, and 1.000 always as the number one. This file finds the other interpretation,
-// to warn of it.
+// A comma separates the values of a sweep, but users also write it as a thousands separator (1,000) or a decimal
+// mark (0,8). Such text is always parsed as a sweep, and 1.000 always as the number one. This file detects input
+// that may have been meant differently, and warns about it.
 
 var (
 	digitGroups   = regexp.MustCompile(`^(\d+(?:,\d+)+)( ?[\pL%]*)$`)
@@ -23,7 +23,8 @@ var (
 	decimalPairs  = regexp.MustCompile(`(\d+),(\d+)`)
 )
 
-// warnOfCommas notes the other interpretations of text, or adds them to err if text was rejected.
+// warnOfCommas adds a note if the commas in text could be thousands separators or decimal marks. values and err
+// are the result of parsing text. If err is not nil, the hint is appended to the returned error instead.
 func (n *notes) warnOfCommas(f *Field, text string, values []string, err error) error {
 	others := strings.Join(f.otherReadings(text), " or ")
 	switch {
@@ -36,9 +37,9 @@ func (n *notes) warnOfCommas(f *Field, text string, values []string, err error) 
 	return err
 }
 
-// warnOfDots notes values such as 1.500, which is fifteen hundred in some locales. It skips integer
-// settings, which reject such values, and those without a maximum, such as theta, whose values are
-// small.
+// warnOfDots adds a note for values such as 1.500, which is fifteen hundred in some locales. It skips integer
+// settings, which reject such values. It also skips settings whose values are small: those with a maximum below
+// 1000, and unbounded ones such as theta.
 func (n *notes) warnOfDots(f *Field, text string) {
 	if f.Kind != KindNumber || f.Max < 1000 || math.IsInf(f.Max, 1) {
 		return
@@ -87,8 +88,9 @@ func (f *Field) otherReadings(text string) []string {
 	return valid
 }
 
-// commaReadings rewrites text with its commas as thousands separators, and as decimal marks. If an
-// interpretation is implausible, as both are for 100,200,400, it returns text unchanged in its place.
+// commaReadings returns two rewrites of text: grouped treats its commas as thousands separators, and decimal
+// treats them as decimal marks. Where an interpretation is implausible, as both are for 100,200,400, the
+// corresponding result is text unchanged.
 func commaReadings(text string) (grouped, decimal string) {
 	m := digitGroups.FindStringSubmatch(text)
 	if m == nil {

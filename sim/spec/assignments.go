@@ -70,12 +70,13 @@ func (a assignments) get(name string) string {
 	}
 }
 
-// paramKeys returns the sorted keys of the parameters given under f.
+// paramKeys returns the sorted keys of the given parameters of f, which is the setting param or workload-param.
 func (a assignments) paramKeys(f *Field) []string {
 	return slices.DeleteFunc(sortedKeys(a), func(k string) bool { return !strings.HasPrefix(k, f.Name+".") })
 }
 
-// paramPairs returns the parameters given under f, with one name=value pair for each value.
+// paramPairs returns the given parameters of f (param or workload-param), with one name=value pair for each
+// value.
 func (a assignments) paramPairs(f *Field) []string {
 	var all []string
 	for _, k := range a.paramKeys(f) {
@@ -86,7 +87,7 @@ func (a assignments) paramPairs(f *Field) []string {
 	return all
 }
 
-// hasProtocolParam reports whether the parameter PROTOCOL.NAME is given, with or without its protocol.
+// hasProtocolParam reports whether the parameter PROTOCOL.NAME is given, under that name or as plain NAME.
 func (a assignments) hasProtocolParam(name string) bool {
 	_, short, _ := strings.Cut(name, ".")
 	return a.has("param."+name) || a.has("param."+short)

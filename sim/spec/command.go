@@ -18,7 +18,7 @@ func (r *Run) Command() string {
 // commandLine builds the command of a run.
 type commandLine struct {
 	run       *Run
-	defaultOf func(*Field, *Run) string // returns the value that needs no flag
+	defaultOf func(*Field, *Run) string // returns a setting's default, for which no flag is written
 	text      strings.Builder
 }
 
@@ -59,9 +59,9 @@ func (c *commandLine) needsFlag(f *Field, value string) bool {
 	return !(f.shorthand && f.Default == "" && value == r.workload().declaredDefault(f.Name) && value == r.workload().defaultOf(f.Name))
 }
 
-// writeLength writes the flags that keep the length of the run, beyond those of writeSettings.
-// A setting is extended by default unless it is given, and a fault plan implies a duration unless
-// requests is given.
+// writeLength writes any further flags that the command needs to reproduce the length of the run. They are
+// needed because giving a flag changes other defaults: warmup and requests are extended automatically unless
+// they are given, and a fault plan implies a duration unless requests is given.
 func (c *commandLine) writeLength() {
 	r := c.run
 	requests, _ := fieldNamed("requests")
@@ -83,9 +83,10 @@ func (c *commandLine) writeLength() {
 // Identity returns the command of the run, followed by the contents of its embedded files. Two runs
 // with the same identity are the same run.
 func (r *Run) Identity() string {
-	// The name of a stored run is derived from its identity, which must therefore be stable. A run of
-	// fixed length has the same identity as in releases without the setting extend. A protocol's own
-	// defaults are written out, so that no run takes the identity of one from before they existed.
+	// The name of a stored run is derived from its identity, which must therefore be stable across releases. A
+	// run of fixed length has the same identity as in releases without the setting extend. Protocol-specific
+	// defaults are written as explicit flags, so that a run cannot be confused with one that was stored before
+	// those defaults were introduced.
 	c := commandLine{run: r, defaultOf: (*Field).commonDefaultIn}
 	c.writeSettings()
 	id := c.text.String()

@@ -24,7 +24,8 @@ func commitNames() []string {
 	return names
 }
 
-// commitName returns the setting commit, or the deprecated parameter if that is in effect.
+// commitName returns the name of the selected commit protocol: the value of the deprecated parameter
+// calvin.commit if that parameter is in effect, and otherwise the value of the setting commit.
 func (r *Run) commitName() string {
 	if name := r.Param[calvinCommit]; name != "" && name != commit.Default && registry.Is(registry.Protocol, r.Protocol, "calvin") {
 		return name
@@ -51,7 +52,8 @@ func (r *Run) CommitProtocol() nodes.Commit {
 	return nodes.Commit(max(0, slices.Index(nodes.CommitNames, r.commitName())))
 }
 
-// controller returns p adapted to the run's parameters, if they are valid, and to its write path.
+// controller returns the concurrency control protocol p as adapted to the run's parameters and write path.
+// Invalid parameters are ignored.
 func (r *Run) controller(p *txnproto.Protocol) *txnproto.Protocol {
 	if params, err := r.ProtocolParams(); err == nil {
 		p = p.Under(params)

@@ -17,7 +17,7 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// compatibility checks that the parts of a run work together: its protocol, commit protocol, write
+// compatibility checks that the components of a run work together: its protocol, commit protocol, write
 // path, read path, page writes and timestamp source.
 type compatibility struct {
 	run      *Run
@@ -26,12 +26,12 @@ type compatibility struct {
 	controller *txnproto.Protocol
 }
 
-// checkCompatibility returns an error that wraps a parts.IncompatibleError if the parts of a run do
+// checkCompatibility returns an error that wraps a parts.IncompatibleError if the components of a run do
 // not work together. A sweep skips such a run.
 func checkCompatibility(r *Run) error {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	if !ok {
-		return nil // the validator reports it
+		return nil // the validator reports the unknown protocol
 	}
 	c := compatibility{r, p, r.controller(p)}
 	if err := c.checkCommit(); err != nil {
@@ -40,7 +40,7 @@ func checkCompatibility(r *Run) error {
 	return cmp.Or(c.checkSystem(), c.checkWritePath(), c.checkReadPath(), c.checkPageWrites(), c.checkTimestampSource())
 }
 
-// checkCommit asks the commit protocol whether it is safe with the controller.
+// checkCommit asks the commit protocol whether it is safe with the run's concurrency control protocol.
 func (c *compatibility) checkCommit() error {
 	r, p := c.run, c.controller
 	chosen, ok := commit.Named(r.Commit)
@@ -61,7 +61,8 @@ func (c *compatibility) checkCommit() error {
 	return c.incompatible("commit", "protocol", reason, strings.Join(safe, " or "))
 }
 
-// checkSystem rejects the SQL workload for a system, since no system models it.
+// checkSystem rejects the SQL workload for a model of a whole system, such as spanner, since those models have
+// no SQL layer.
 func (c *compatibility) checkSystem() error {
 	if systemNamed(c.run.Protocol) != nil && c.run.Workload == pgbench.Name {
 		return c.incompatible("workload", "protocol", "models the key-value layer of a system, not its SQL locking", "another workload")
@@ -130,7 +131,8 @@ func (c *compatibility) checkFollowerReads() error {
 	return c.incompatible("read-path", other, reason, readPathNames[nodes.ReadLease])
 }
 
-// checkPageWrites rejects forced page writes if no commit waits for the data disks.
+// checkPageWrites rejects page-writes=commit (the force policy) if the protocol's commits never wait for the
+// data disks.
 func (c *compatibility) checkPageWrites() error {
 	r := c.run
 	if r.PageWrites != "commit" || r.PageIO.IsZero() {
@@ -142,7 +144,7 @@ func (c *compatibility) checkPageWrites() error {
 	return nil
 }
 
-// checkTimestampSource rejects clocks if the protocol is not correct with them.
+// checkTimestampSource rejects timestamps from local clocks if the protocol is not correct with such timestamps.
 func (c *compatibility) checkTimestampSource() error {
 	if p := c.protocol; c.run.Timestamps == client.FromClock && p.Draws != 0 && !p.OnClocks() {
 		return c.incompatible("timestamps", "protocol", "needs the timestamps of its snapshots in real-time order", "counter or oracle")
@@ -150,14 +152,14 @@ func (c *compatibility) checkTimestampSource() error {
 	return nil
 }
 
-// incompatible returns the error for a value of setting that the value of other rules out.
+// incompatible returns the error for two settings, named by setting and other, whose values cannot be combined.
 func (c *compatibility) incompatible(setting, other, reason, want string) error {
 	return conflictf([]string{setting, other}, "%w", &parts.IncompatibleError{
 		Setting: setting, Value: c.run.Get(setting), Other: other, OtherValue: c.run.Get(other), Reason: reason, Want: want,
 	})
 }
 
-// skipIncompatible drops the runs whose parts do not work together, and returns a note for each
+// skipIncompatible drops the runs whose components are incompatible, and returns a note for each
 // reason. If no run remains, it returns the first run's error.
 func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
 	var reasons []parts.IncompatibleError // with OtherValue cleared, so that equal reasons are grouped

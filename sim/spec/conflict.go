@@ -12,9 +12,9 @@ import (
 type conflict struct {
 	error
 	overridable []string // keys that may be dropped, in order of preference
-	overriders  []string // keys in whose favour they may be dropped
-	// unused means that a setting merely has no effect. That is never an error in a YCSB property
-	// file, which was written for another program.
+	overriders  []string // keys that may override those in overridable
+	// unused means that a setting merely has no effect. Such a setting is dropped without an error if it comes
+	// from a YCSB property file, since that file was written for another program.
 	unused bool
 }
 
@@ -78,8 +78,8 @@ func (o overrides) resolve(err error, given assignments) (note string, ok bool) 
 	return "", false
 }
 
-// rootCause returns the error to report for err. If err involves a setting that was dropped, its
-// default did not resolve the original conflict, so that conflict is reported.
+// rootCause returns the error to report for err. If err involves a setting that was dropped, then falling back
+// to that setting's default did not help, so rootCause returns the original conflict.
 func (o overrides) rootCause(err error) error {
 	if c, ok := errors.AsType[*conflict](err); ok {
 		for _, key := range slices.Concat(c.overridable, c.overriders) {

@@ -103,7 +103,8 @@ func (d defaults) complete(r *Run) error {
 		return err
 	}
 	if d.given.has(versionName) {
-		// Releases that placed leaders by node called that placement "any".
+		// In releases that placed leaders by node number, leaders=any meant that placement, so an explicit "any"
+		// also gets the former default.
 		d.former.applySettings(r, func(name string) bool { return d.given.has(name) && (name != "leaders" || r.Leaders != zones.Any) })
 	}
 	d.chooseExtension(r)
@@ -122,7 +123,7 @@ func (t table) resetUnused(r *Run) error {
 			return err
 		}
 	}
-	for name := range r.WorkloadParam { // order: the entries are independent
+	for name := range r.WorkloadParam { // order: each entry is kept or deleted independently of the others
 		if !r.workload().uses(name) {
 			delete(r.WorkloadParam, name)
 		}
@@ -138,12 +139,12 @@ func (t table) completeParams(r *Run) error {
 		return err
 	}
 	params := map[string]string{}
-	for k, v := range r.Param { // order: into a map; a full name takes precedence, below
+	for k, v := range r.Param { // order: each entry sets a distinct map key; full names override these below
 		if !strings.Contains(k, ".") && hasParam(p.Params, k) {
 			params[r.Protocol+"."+k] = v
 		}
 	}
-	for k, v := range r.Param { // order: into a map
+	for k, v := range r.Param { // order: each entry sets a distinct map key, so iteration order is irrelevant
 		if owner, _, ok := strings.Cut(k, "."); ok && owner == r.Protocol {
 			params[k] = v
 		}
@@ -176,9 +177,10 @@ func (t table) reset(r *Run, selected func(*Field) bool) {
 // requested.
 var oneServer = map[string]string{"shards": "1", "machines": "1", "replication": "none"}
 
-// clusterRequested reports whether replicas is given, or a setting of oneServer has another value.
+// clusterRequested reports whether the spec asks for a cluster: it gives replicas, or it gives a setting in
+// oneServer a value other than the one listed there.
 func (d defaults) clusterRequested() bool {
-	for name, one := range oneServer { // order: any match gives the same result
+	for name, one := range oneServer { // order: the result is true whichever entry matches first
 		if g, ok := d.given[name]; ok && !slices.Equal(g.values, []string{one}) {
 			return true
 		}
@@ -260,10 +262,10 @@ const (
 	maxRequestsForPrecision = 200_000
 )
 
-// manyClients reports whether the load is a closed loop of more clients than the base values suit.
+// manyClients reports whether the load is a closed loop with more than baseClients clients.
 func manyClients(clients int, rate float64) bool { return rate == 0 && clients > baseClients }
 
-// scaledRequests returns the default number of requests, or 0 if the base value applies.
+// scaledRequests returns the default number of requests, or 0 if baseRequests applies.
 func scaledRequests(clients int, rate float64) int {
 	n := min(requestsPerClient*clients, maxScaledRequests)
 	if !manyClients(clients, rate) || n <= baseRequests {
@@ -272,8 +274,8 @@ func scaledRequests(clients int, rate float64) int {
 	return n
 }
 
-// scaledWarmup returns the default warm-up, or 0 if the base value applies. A run of a given duration
-// keeps most of it for the measurement window.
+// scaledWarmup returns the default warm-up, or 0 if baseWarmup applies. If the run has a fixed duration, the
+// scaled warm-up is at most a quarter of it, which leaves the rest for measurement.
 func scaledWarmup(clients int, rate float64, duration time.Duration) time.Duration {
 	w := min(time.Duration(clients)*warmupPerClient, maxScaledWarmup)
 	if duration > 0 {

@@ -43,7 +43,8 @@ func (r *Run) BuffersWrites() bool { return r.WritePath == writeBuffered }
 // SyncsInParallel reports whether a leader replicates an entry while it writes it to its own log.
 func (r *Run) SyncsInParallel() bool { return r.LeaderSync == syncParallel }
 
-// ChecksInBackground reports whether the operations of one message proceed without waiting for their checks.
+// ChecksInBackground reports whether each operation in a message proceeds without waiting for the CPU time of
+// the concurrency control checks (locks, validation, timestamps) of the operations before it.
 func (r *Run) ChecksInBackground() bool { return r.BatchChecks == checksBackground }
 
 // LeaderReads returns the run's read path. An empty ReadPath is the default.
@@ -59,8 +60,8 @@ func (r *Run) MaxStaleness() time.Duration {
 	return cmp.Or(r.Staleness, defaultStaleness)
 }
 
-// Avoids returns the reason why the run's protocol or commit protocol does not incur a cost, or "" if
-// it does. REQUIRES: the protocol is registered.
+// Avoids returns the reason why the run's protocol or commit protocol does not incur the cost c, or "" if the
+// cost is incurred. REQUIRES: the protocol is registered.
 func (r *Run) Avoids(c txnproto.Cost) string {
 	p := r.controller(txnproto.MustProtocol(r.Protocol))
 	reason := cmp.Or(p.Avoids[c], r.AtomicCommit().Avoids[c])
@@ -71,7 +72,7 @@ func (r *Run) Avoids(c txnproto.Cost) string {
 }
 
 // ClockBound returns the maximum clock error under which the run's protocol keeps its guarantee. It
-// reports false if the protocol declares none; see commit.System.ClockBound.
+// reports false if the protocol declares no such bound; see commit.System.ClockBound.
 func (r *Run) ClockBound() (time.Duration, bool) {
 	s := systemNamed(r.Protocol)
 	if s == nil || s.ClockBound == nil {
@@ -101,8 +102,8 @@ func (r *Run) Services() []commit.ServiceType {
 	return declare(params)
 }
 
-// HasOracle reports whether the run gets its timestamps from an oracle. The oracle is numbered after
-// the other services.
+// HasOracle reports whether the run gets its timestamps from a timestamp oracle. In the numbering of services,
+// the oracle comes after those that Services returns.
 func (r *Run) HasOracle() bool {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	return ok && r.Timestamps == client.FromOracle && r.controller(p).Draws != 0

@@ -37,8 +37,8 @@ func splitDists(text string) []string {
 // duration.
 var startsWithName = regexp.MustCompile(`^[\s'"]*[a-zA-Z]`)
 
-// warnOfConstants notes a list such as exp:1ms,2ms, whose 2ms may be meant as a second mean or as
-// another argument. values is the result of parsing text.
+// warnOfConstants adds a note for a list such as exp:1ms,2ms. Its 2ms is parsed as a constant, but the user may
+// have meant exp:2ms, or a second argument of the distribution. values is the result of parsing text.
 func (n *notes) warnOfConstants(f *Field, text string, values []string) {
 	parts := splitDists(text)
 	for i := 1; i < len(parts); i++ {

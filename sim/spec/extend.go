@@ -10,9 +10,9 @@ const (
 	extendBoth     = "both"
 )
 
-// extension records which of Run.Warmup and Run.Requests are minimums that the run may extend. It also
-// holds their values, so that a program that assigns another value to either field gets exactly that
-// value.
+// extension records which of Run.Warmup and Run.Requests are minimums that the run may extend. It also records
+// the values that they had when they were marked as minimums. If a program later assigns a different value to
+// either field, the mismatch turns off extension, and the run uses exactly the assigned value.
 type extension struct {
 	warmup, requests bool
 	minWarmup        time.Duration
@@ -92,7 +92,8 @@ func (d defaults) chooseExtension(r *Run) {
 	warmup, requests := !d.given.has("warmup"), !d.given.has("requests")
 	if d.given.has("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
-	} else if d.former.value("extend", r) == extendNone || d.given.hasFaultPlan() { // the plan none must be comparable with the other plans
+	} else if d.former.value("extend", r) == extendNone || d.given.hasFaultPlan() {
+		// Runs with faults are never extended, and a --fault none run must be comparable with them.
 		warmup, requests = false, false
 	}
 	r.extend(warmup && r.canExtend(extendWarmup), requests && r.canExtend(extendRequests))

@@ -93,9 +93,9 @@ func (a assignments) hasFaultPlan() bool {
 	return slices.ContainsFunc(a["fault"].values, func(v string) bool { return v != fault.None })
 }
 
-// faultPlanDuration returns the default duration of r in a spec with fault plans, or "" if there is
-// none. It covers the last fault and the recovery from it. It is the same for all plans and timeouts
-// of a sweep, including the plan none, so that their results are comparable.
+// faultPlanDuration returns the default duration of r in a spec with fault plans, or "" if no such default
+// applies. The duration covers the last fault and the recovery from it. It is the same for all fault plans and
+// timeouts of a sweep, including --fault none, so that their results are comparable.
 func (d defaults) faultPlanDuration(r *Run) string {
 	if !d.given.hasFaultPlan() || d.given.has("requests") || r.FiniteRequests() > 0 {
 		return ""

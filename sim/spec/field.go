@@ -42,24 +42,24 @@ type Field struct {
 	Choices func() []string // returns the allowed values of a KindChoice
 	Times   bool            // the KindChoice also accepts a distribution of durations
 	Want    string          // describes the allowed values, if the kind and bounds do not
-	Many    bool            // it accepts several values, which are swept unless About is set
-	Outside bool            // it is not part of a run's identity, as the path of a file is not
-	About   bool            // it is metadata of the whole comparison, which a Run does not store
+	Many    bool            // the setting accepts several values, which are swept unless About is set
+	Outside bool            // the setting is excluded from a run's identity; file paths are an example
+	About   bool            // the setting is metadata of the whole comparison, which a Run does not store
 
-	requires    []requirement // it has an effect only if all are met; errors name the first that is not
-	neutral     string        // the value in effect while a requirement is not met, if not the default
-	single      bool          // it cannot be swept
-	embedded    bool          // other settings fill it in: it has no flag, and commands omit it
-	shorthand   bool          // it is a shorthand for the workload parameter of the same name
-	omitDefault bool          // a run's JSON omits the default value, so that of older runs is unchanged
-	commaFree   bool          // its KindText values have no commas, so commas separate values
+	requires    []requirement // conditions for the setting to have an effect; errors name the first unmet one
+	neutral     string        // the effective value when a requirement is unmet; "" means the default
+	single      bool          // the setting cannot be swept
+	embedded    bool          // the setting holds the files that others name; it has no flag, and commands omit it
+	shorthand   bool          // the setting is a shorthand for the workload parameter of the same name
+	omitDefault bool          // a run's JSON omits the default value, which keeps the JSON of older runs unchanged
+	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
 	param       string        // the name of the parameter, in a field made by paramAsField
 	set         func(*Run, string) error
 	get         func(*Run) string
 }
 
-// declaration returns the setting as a parameter, which implements parsing, bounds and the description
-// of the allowed values. A kind that parameters lack is a string.
+// declaration converts the setting to a param.Param, which implements parsing, bounds and the description of the
+// allowed values. A FieldKind without a counterpart in package param becomes param.String.
 func (f *Field) declaration() param.Param {
 	d := param.Param{Name: f.Name, Kind: param.String, Min: f.Min, Max: f.Max, MaxOpen: math.IsInf(f.Max, 1)}
 	switch f.Kind {
@@ -107,7 +107,7 @@ func (f *Field) Allowed() string {
 	}
 }
 
-// orLatency follows the choices of a setting that also accepts a distribution of durations.
+// orLatency is appended, in messages, to the choices of a setting that also accepts a distribution of durations.
 const orLatency = ", or a latency such as 0s, 2ms or exp:2ms"
 
 // firstDefault returns the default, or its first value if it has several.
@@ -124,7 +124,7 @@ func (f *Field) splitDefault(text string) []string {
 // hasCommas reports whether a single value of the field can contain commas.
 func (f *Field) hasCommas() bool { return f.Kind == KindDist || f.isFreeText() }
 
-// isFreeText reports whether any text is a single value of the field, whatever it contains.
+// isFreeText reports whether the field takes arbitrary text as a single value, which is never split at commas.
 func (f *Field) isFreeText() bool { return f.Kind == KindText && !f.commaFree }
 
 // takesDists reports whether a value of the field can be a distribution of durations.
@@ -136,7 +136,8 @@ func (f *Field) invalid(value string) error {
 
 // Each function below completes a Field with its kind, and with accessors for the Run field that p returns.
 
-// scalarField completes a field whose text is parsed by Field.parse, and converted by the two functions.
+// scalarField completes a field whose text is parsed by Field.parse. from converts the parsed value to the type
+// of the Run field, and to converts it back.
 func scalarField[T any](f Field, kind FieldKind, p func(*Run) *T, from func(param.Value) T, to func(T) param.Value) Field {
 	f.Kind = kind
 	f.set = func(r *Run, s string) error {
@@ -281,7 +282,7 @@ func bandwidthField(f Field, p func(*Run) *int64) Field {
 	return f
 }
 
-// mapField completes a field of name=value pairs. Its text omits the names in hide.
+// mapField completes a field of name=value pairs. Its getter omits the pairs whose names are in hide.
 func mapField(f Field, p func(*Run) *map[string]string, hide map[string]bool) Field {
 	f.Kind = KindMap
 	f.set = func(r *Run, s string) error {

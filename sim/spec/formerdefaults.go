@@ -16,7 +16,7 @@ import (
 // that the release lacked, it is the value that matches the release's behaviour.
 type defaultChange struct {
 	until   string
-	setting string // or a protocol's parameter, as PROTOCOL.NAME
+	setting string // the name of a setting, or of a protocol's parameter as PROTOCOL.NAME
 	value   string
 	applies func(assignments, *Run) bool // nil if it applies to every run
 }
@@ -88,7 +88,7 @@ func (c *defaultChange) isParamOf(r *Run) bool {
 // formerDefaults applies the defaults of a spec's version where they differ from the current ones.
 type formerDefaults struct {
 	given   assignments
-	changes []defaultChange // those made after the version; none if the spec has no version
+	changes []defaultChange // the changes made after the spec's version; empty if the spec has no version
 }
 
 func formerDefaultsOf(given assignments) formerDefaults {
@@ -125,8 +125,8 @@ func (d formerDefaults) applyParams(r *Run) {
 	}
 }
 
-// applySettings applies the former defaults to the settings that a run's JSON can omit, except those
-// that isSet reports.
+// applySettings applies the former defaults to the settings that a run's JSON can omit. It skips the settings
+// for which isSet returns true.
 func (d formerDefaults) applySettings(r *Run, isSet func(setting string) bool) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.omitDefault && !isSet(f.Name) && f.usedIn(r) {

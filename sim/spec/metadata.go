@@ -7,8 +7,8 @@ import (
 	"interleave/internal/render/chartkind"
 )
 
-// metadataFields returns the settings that describe the experiment as a whole, which a Run does not
-// store. Besides version, only together and rows affect the runs.
+// metadataFields returns the settings that describe the experiment as a whole, which a Run does not store. Of
+// these, only the settings "version", "together" and "rows" affect the runs.
 func metadataFields() []Field {
 	metadata := func(f Field) Field {
 		f.Group, f.Outside, f.About = groupMetadata, true, true
@@ -41,8 +41,8 @@ const noFigures = "none"
 
 func figureChoices() []string { return append(chartkind.All(), noFigures) }
 
-// Figures returns the kinds of chart to write to an output directory. Up to version 0.3.0, only those
-// that the spec named were written.
+// Figures returns the kinds of chart to write to an output directory. A spec of version 0.3.0 or earlier has no
+// default figures, so it gets only those that it names.
 func (s *Spec) Figures() []string {
 	if !s.given.has("figures") && s.given.versionAtMost("0.3.0") {
 		return nil

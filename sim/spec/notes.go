@@ -13,13 +13,13 @@ import (
 // notes collects the warnings about a spec.
 type notes struct {
 	texts []string
-	// ambiguous lists the parameters whose values have another interpretation. Parameters are
-	// validated only once the runs are known, so this may explain a later error.
+	// ambiguous lists the parameters whose values were parsed as a sweep but may have been meant as one value.
+	// Parameters are validated only once the runs are known, so the list is kept to explain a later error.
 	ambiguous []ambiguousParam
 }
 
 type ambiguousParam struct {
-	name           string // without its protocol
+	name           string // without the PROTOCOL. prefix
 	interpretation string // how the value was parsed, for a message
 }
 
@@ -40,15 +40,15 @@ func (n *notes) addAmbiguous(f *Field, interpretation string) {
 	}
 }
 
-// explain adds to an error about an ambiguous parameter how its value was parsed. workloads are the
-// values of the setting workload.
+// explain extends err with how a parameter's value was parsed, if err concerns an ambiguous parameter. Otherwise
+// it returns err unchanged. workloads are the values of the setting workload.
 func (n *notes) explain(err error, workloads []string) error {
 	external := slices.ContainsFunc(workloads, func(name string) bool {
 		_, ok := registry.Extended(registry.Workload, name)
 		return ok
 	})
 	for _, a := range n.ambiguous {
-		// A workload of another module can name the parameter only in the text of its error.
+		// A workload from another module cannot return a param.Error, so search its error text for the name.
 		if concernsParam(err, a.name) || external && strings.Contains(err.Error(), a.name) {
 			return fmt.Errorf("%w (%s)", err, a.interpretation)
 		}

@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// ByValue returns a comparison function that sorts runs as Expand would order them if the values of
-// every setting were given in ascending order. Names are ordered as in the default, and then as in
-// their registry.
+// ByValue returns a comparison function that sorts runs as Expand would order them if the values of every
+// setting were given in ascending order. Among named choices, such as protocols, those in the setting's default
+// come first, in that order, followed by the others in registry order.
 func ByValue() func(a, b *Run) int {
 	fields := sweptFields()
 	for i := range fieldTable {

@@ -30,9 +30,9 @@ func separateOutputFiles(runs []Run) {
 	}
 }
 
-// CheckFiles calls CheckFiles for each run. The runs of a sweep write separate history files, next to
-// the one that the setting history names. If that file already exists, it could be mistaken for their
-// output, so this is an error too.
+// CheckFiles calls Run.CheckFiles for each run. The runs of a sweep write separate history files, next to the
+// path that the setting history names. An existing file at that path is also an error, because it could be
+// mistaken for the output of the sweep.
 func (s *Spec) CheckFiles(runs []Run) error {
 	if name := s.Get("history"); name != "" && len(runs) > 1 {
 		if err := checkHistoryPath(name); err != nil {

@@ -20,8 +20,8 @@ func (p *parser) setParam(f *Field, name string, texts []string, add bool) error
 		return p.setAll(name, texts, add) // the parameter has a setting of its own
 	}
 	for _, k := range p.given.paramKeys(f) {
-		// victim applies to every protocol that has it, so it replaces 2pl.victim from a source
-		// of lower precedence.
+		// An unqualified name such as victim applies to every protocol that has the parameter, so it replaces a
+		// qualified one such as 2pl.victim from a source of lower precedence.
 		if strings.HasSuffix(k, "."+name) && p.given[k].source < p.source {
 			delete(p.given, k)
 		}
@@ -33,7 +33,8 @@ func (p *parser) setParam(f *Field, name string, texts []string, add bool) error
 		if pair := name + "=" + text; name == "" || strings.ContainsFunc(pair, unicode.IsControl) {
 			return f.invalid(pair)
 		}
-		// Operation fractions are string parameters, so digits and commas form a list there too.
+		// Operation fractions are declared as string parameters, so a string of only digits, dots and commas is
+		// parsed as a list of numbers, not as one text.
 		isText := def.Kind == txnproto.ParamString && len(def.Choices) == 0 && strings.Trim(text, "0123456789.,") != ""
 		if def.Dist {
 			isText = len(splitDists(text)) == 1
@@ -62,7 +63,7 @@ func paramAsField(owner, name string, def txnproto.Param) *Field {
 	if def.Dist {
 		kind, want = KindDist, ""
 	}
-	def.Min, def.Max = 0, 0 // bounds differ between owners, and are checked for each run
+	def.Min, def.Max = 0, 0 // bounds differ between protocols or workloads, and are checked for each run
 	var value string
 	return &Field{
 		Name: label, Kind: kind, Many: true, Want: want, param: name[strings.LastIndex(name, ".")+1:],
@@ -81,9 +82,9 @@ func paramAsField(owner, name string, def txnproto.Param) *Field {
 	}
 }
 
-// paramNamed returns the registered spelling of a parameter's name, and its declaration with the
-// choices of all protocols or workloads that have it. An unknown parameter is treated as a string, and
-// rejected once the runs are known.
+// paramNamed returns the registered spelling of a parameter's name, and its declaration. The declaration's
+// Choices are the union of the choices in all protocols or workloads that have the parameter. An unknown
+// parameter is treated as a string, and rejected once the runs are known.
 func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param) {
 	var defs []txnproto.Param
 	prefix := ""
@@ -117,9 +118,9 @@ func (f *Field) paramNamed(name string, texts []string) (string, txnproto.Param)
 	return prefix + name, def
 }
 
-// defFitting chooses the declaration by which to parse the values of a parameter, since an extension
-// may declare it with another kind than a built-in does. It takes the first kind that accepts all
-// values. Booleans come last, because they would rewrite 1 and off.
+// defFitting chooses which of several declarations of a parameter to use for parsing texts. The declarations can
+// differ in kind, because an extension may reuse the name of a built-in parameter. The first kind that accepts
+// all the values is chosen. Bool is tried last, because it would normalize 1 to true and off to false.
 func defFitting(defs []txnproto.Param, texts []string) txnproto.Param {
 	if !slices.ContainsFunc(defs, func(d txnproto.Param) bool { return d.Kind != defs[0].Kind }) {
 		return defs[0]

@@ -39,7 +39,7 @@ func (p *parser) setAll(name string, texts []string, add bool) error {
 		}
 		switch {
 		case text == "":
-			// An unset shell variable expands to this, so it must not silently select the default.
+			// An empty value usually comes from an unset shell variable, so it must not select the default.
 			return f.invalid(text)
 		case strings.ContainsFunc(text, isTerminalControl):
 			return fmt.Errorf("%s: %q has control characters: want %s without them", name, text, f.Allowed())
@@ -66,7 +66,7 @@ func (p *parser) setAll(name string, texts []string, add bool) error {
 			return err
 		}
 	}
-	if values == nil { // setSQL has assigned them
+	if values == nil { // setSQL has already assigned the values
 		return nil
 	}
 	if err := p.given.assign(name, name, values, p.source, add && f.Many); err != nil {

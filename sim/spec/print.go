@@ -54,7 +54,7 @@ func (p printer) field(f *Field) string {
 	}
 	if len(values) == 0 && (f.Name == "read" || f.Name == "rmw") &&
 		anyRun(p.runs, func(r *Run) bool { return p.given.hasDefaultFractions(r) && r.WorkloadParam["read"] == "" }) {
-		values = []string{"0.5"} // the workload applies these itself
+		values = []string{"0.5"} // the workload's implicit default, which the run does not store
 	}
 	if len(values) == 0 {
 		return ""
@@ -81,7 +81,8 @@ func (p printer) params(f *Field) string {
 	return f.Name + ":\n" + b.String()
 }
 
-// paramDefaults returns the values of the parameters under f that are not given, by name.
+// paramDefaults returns, by name, the default values of the parameters that the spec does not give. f is the
+// setting param or workload-param.
 func (p printer) paramDefaults(f *Field) map[string][]string {
 	defaults := map[string][]string{}
 	add := func(name, value string) {
@@ -98,7 +99,7 @@ func (p printer) paramDefaults(f *Field) map[string][]string {
 			protocol, _ := txnproto.ProtocolNamed(r.Protocol)
 			for _, d := range protocol.Params {
 				if name := protocol.Name + "." + d.Name; !p.given.hasProtocolParam(name) {
-					add(name, cmp.Or(r.Param[name], d.Default)) // the spec's version may have set it
+					add(name, cmp.Or(r.Param[name], d.Default)) // r.Param may hold an earlier release's default
 				}
 			}
 			continue

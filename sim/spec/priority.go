@@ -60,8 +60,9 @@ type priorityTable []txnproto.Priority
 
 func (t priorityTable) Priority(c txnproto.ClassID) txnproto.Priority { return t[c] }
 
-// Priorities returns the priorities of w's classes: the workload's own, overridden by the setting
-// priority. The value none discards the workload's. It returns nil if all are 0.
+// Priorities returns the priorities of w's classes: those that the workload declares, overridden by the setting
+// priority. If the setting is "none", the workload's priorities are ignored. It returns nil if all priorities
+// are 0.
 func (r *Run) Priorities(w txnproto.Workload) (txnproto.Prioritized, error) {
 	given, err := parsePriorities(r.Priority)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 type requirement struct {
 	setting string
 	want    string // describes the condition in an error
-	heading string // if not empty, precedes the help of a field whose first requirement this is
+	heading string // optional prefix for a field's help; used only for the field's first requirement
 	met     func(*Run) bool
 }
 
@@ -40,8 +40,8 @@ var (
 		met: func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower },
 	}
 
-	// batchedOperations holds if a message can carry several operations. TPC-C always batches some,
-	// and a workload of another module may.
+	// batchedOperations holds if a message can carry several operations. TPC-C always batches some operations,
+	// and a workload from another module may do so.
 	batchedOperations = requirement{
 		setting: "protocol", want: "pipeline, buffered writes, predeclared locks or workload tpcc",
 		met: func(r *Run) bool {

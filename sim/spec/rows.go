@@ -52,8 +52,8 @@ func (s *Spec) Rows() []namedrows.Row {
 	return rows
 }
 
-// checkRowParts validates the values that rows assign to parts. parseRow cannot do so without an
-// initialization cycle, since the table of settings refers to it.
+// checkRowParts validates the values that rows assign to the settings commit, write-path and read-path. parseRow
+// cannot do this, because fieldTable refers to parseRow, which would create an initialization cycle.
 func checkRowParts(rows []namedrows.Row) error {
 	for _, row := range rows {
 		for _, word := range strings.Fields(row.Variant)[1:] {
@@ -67,8 +67,8 @@ func checkRowParts(rows []namedrows.Row) error {
 	return nil
 }
 
-// selectRows drops the runs that match no row. A protocol keeps all its runs if none of them matches,
-// so that flags can select other protocols and settings.
+// selectRows drops the runs that match no row. If none of a protocol's runs matches a row, all of them are kept,
+// so that flags can select protocols and settings that the rows do not mention.
 func selectRows(rows []namedrows.Row, runs []Run) []Run {
 	if rows == nil {
 		return runs

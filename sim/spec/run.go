@@ -167,7 +167,7 @@ func (r *Run) ProtocolParams() (txnproto.Params, error) {
 		return txnproto.Params{}, err
 	}
 	given := map[string]string{}
-	for k, v := range r.Param { // order: into a map
+	for k, v := range r.Param { // order: each entry sets a distinct map key, so iteration order is irrelevant
 		owner, name, _ := strings.Cut(k, ".")
 		if owner == r.Protocol {
 			given[name] = v

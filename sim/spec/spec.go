@@ -16,9 +16,9 @@
 //	yamlLoader     reads a spec file, and passes its entries to the parser
 //	parser         turns text into assignments; inputFiles opens the files that they name
 //	sweep          enumerates the combinations of values
-//	defaults       completes each run; formerDefaults has those of earlier releases
+//	defaults       completes each run; formerDefaults supplies the defaults of earlier releases
 //	usage          rejects settings that have no effect in any run
-//	compatibility  finds runs whose parts do not work together, which a sweep skips
+//	compatibility  finds runs whose components do not work together, which a sweep skips
 //	validator      checks the remaining constraints on one run
 //	overrides      drops a file's setting if it conflicts with a flag; the sweep is then repeated
 //	printer        writes a Spec as YAML; commandLine writes a Run as a command
@@ -36,7 +36,8 @@ type Spec struct {
 	// Files contains the SQL and network files that settings name. If it is nil, they are read
 	// from the file system.
 	Files fs.FS
-	// MaxRuns lowers the number of runs above which Expand returns ErrTooManyRuns; 0 means 100,000.
+	// MaxRuns is the maximum number of runs; Expand returns ErrTooManyRuns for a larger sweep. 0 means 100,000,
+	// which is also the highest possible limit.
 	MaxRuns int
 
 	given     assignments
@@ -63,7 +64,7 @@ func (s *Spec) parser(from source) *parser {
 }
 
 // Get returns a setting's value as text. Several values are separated by commas, and parameters by
-// newlines. A setting that was not set has its default, or "" if that depends on the run.
+// newlines. A setting that was not set has its default, or "" if the default depends on the run.
 func (s *Spec) Get(name string) string { return s.given.get(name) }
 
 // Texts returns the arguments of the calls to Add that reproduce a setting in a new spec. It returns

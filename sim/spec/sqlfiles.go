@@ -46,7 +46,7 @@ func (p *parser) packSQL(setting, value string) error {
 		}
 		delete(texts, name)
 		remaining := int64(sqltext.MaxBytes)
-		for _, text := range texts { // order: a sum does not depend on it
+		for _, text := range texts { // order: a sum does not depend on iteration order
 			remaining -= int64(len(text))
 		}
 		if texts[name], err = p.files.readSQL(name, remaining); err != nil {
@@ -75,8 +75,8 @@ func sqlFileNames(setting, value string, exists func(string) bool) ([]string, er
 	return names, err
 }
 
-// readSQL returns the text of a file of at most limit bytes. Plain UTF-8 keeps its line endings until
-// the workload reads it, because the names of stored runs are derived from these bytes.
+// readSQL returns the text of a file of at most limit bytes. The line endings of a plain UTF-8 file are not
+// normalized here, but later by the workload, because the names of stored runs are derived from these bytes.
 func (in *inputFiles) readSQL(name string, limit int64) (string, error) {
 	f, err := in.open(name)
 	if err != nil {

@@ -15,8 +15,8 @@ type sweep struct {
 	limit    int      // maximum number of runs
 	fields   []*Field // the settings that can be swept, from the outermost loop to the innermost
 
-	// together lists the keys that are swept in lockstep. position is the index of their current
-	// values, or -1 until the first of them has been chosen.
+	// together lists the keys that are swept in lockstep. position is the index of the current value in each of
+	// their value lists, or -1 until a value has been chosen for one of the keys.
 	together []string
 	position int
 
@@ -79,8 +79,8 @@ type root struct {
 	position int // see sweep.position
 }
 
-// roots returns a root for each combination of the parameters' values. Parameters in lockstep count as
-// one.
+// roots returns a root for each combination of the parameters' values. Parameters that are swept in lockstep
+// form a single dimension of the cross product.
 func (w *sweep) roots() []root {
 	roots := []root{{w.base(), -1}}
 	for _, name := range []string{"workload-param", "param"} {
@@ -115,8 +115,8 @@ func (w *sweep) roots() []root {
 // settings are outside them, in the order of Fields.
 var nesting = []string{"distribution", "theta", "seed", "protocol"}
 
-// sweptFields returns the fields that can be swept, in the order of nesting, except that a field comes
-// after those that it requires.
+// sweptFields returns the fields that can be swept, from the outermost loop to the innermost (see nesting). A
+// field always comes after the fields on which its requirements depend.
 func sweptFields() []*Field {
 	var fields []*Field
 	var add func(f *Field)

@@ -11,8 +11,9 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// A system fixes some settings; see commit.System. Its runs have those values, but treat the settings
-// as unused: the JSON form and the command omit them, and a sweep does not vary them.
+// A system is a protocol that models a whole database, such as spanner, and fixes the values of some settings;
+// see commit.System. Its runs have those values, but treat the settings as unused: the JSON form and the command
+// omit them, and a sweep does not vary them.
 
 // fixable lists the settings that a system can fix.
 var fixable = []string{"commit", "timestamps", "write-path", "read-path", "pipeline", "logic", "shards"}
@@ -21,7 +22,8 @@ var fixable = []string{"commit", "timestamps", "write-path", "read-path", "pipel
 // clocks. It is TrueTime's average uncertainty (Corbett et al. 2012, section 3).
 const systemClockSkew = 4 * time.Millisecond
 
-// systemNamed returns the system of a protocol, or nil if the protocol is only a controller.
+// systemNamed returns the whole-system model of a protocol, or nil if the protocol only does concurrency
+// control.
 func systemNamed(protocol string) *commit.System {
 	if p, ok := txnproto.ProtocolNamed(protocol); ok {
 		s, _ := p.System.(*commit.System)

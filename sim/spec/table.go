@@ -76,8 +76,8 @@ var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(),
 // table is a list of settings.
 type table []Field
 
-// newTable concatenates groups of fields. It makes the settings that affect a run sweepable, and
-// renders the heading of each field's first requirement into its help.
+// newTable concatenates groups of fields. It makes the settings that affect a run sweepable, and prefixes each
+// field's help with the heading of its first requirement.
 func newTable(groups ...[]Field) table {
 	t := slices.Concat(groups...)
 	for i := range t {

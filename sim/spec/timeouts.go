@@ -59,8 +59,8 @@ func timeoutField(f Field, p func(*Run) *time.Duration) Field {
 	return f
 }
 
-// Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. It needs the RPC
-// timeout only if another candidate deposes one of the first leaders, on a very slow network.
+// Timeouts returns the timeouts in effect. A run without faults sends no heartbeats. Such a run needs the RPC
+// timeout only on a very slow network, where another candidate can depose an initially elected leader.
 func (r *Run) Timeouts() Timeouts {
 	t := delaysOf(r).timeouts(r.ElectionTimeout, r.Lease, r.RPCTimeout)
 	if !r.HasFaults() {
@@ -78,7 +78,7 @@ func newTimeouts(election, lease, rpc time.Duration) Timeouts {
 type delays struct {
 	roundTrip  time.Duration // the longest mean round trip between a node and any other site
 	retransmit time.Duration // the minimum delay of a lost message, or 0 without packet loss
-	fsync      time.Duration // the mean, capped so that multiples of a heavy-tailed one cannot overflow
+	fsync      time.Duration // the mean fsync latency, capped so that its multiples cannot overflow for a heavy tail
 }
 
 func delaysOf(r *Run) delays {

@@ -25,7 +25,7 @@ func (f *Field) ShapesLoad() bool {
 	}
 }
 
-// ExpandUncontended is like Expand, but drops the settings that shape the load, with a note for each.
+// ExpandUncontended is like Expand, but drops the load settings (see Field.ShapesLoad), with a note for each.
 // The default transaction is a short one that needs an atomic commit: a read-modify-write of one row
 // on each of two shards.
 func (s *Spec) ExpandUncontended() ([]Run, error) {
@@ -60,7 +60,8 @@ func Titles(runs []Run) []string {
 	for i := range runs {
 		titles[i] = runs[i].Protocol
 		for _, s := range settings[i] {
-			// The protocol's name implies its own defaults. Of those, only logic=node is shown.
+			// Protocol-specific defaults are implied by the protocol's name, so the title omits them, except
+			// logic=node.
 			own := slices.Contains(defaultable, s[0]) && !anyRun(runs, func(r *Run) bool { return r.Changes(s[0]) })
 			if len(values[s[0]]) > 1 && s[0] != "protocol" && (!own || s == [2]string{"logic", "node"}) {
 				titles[i] += " " + strings.TrimPrefix(s[0], runs[i].Protocol+".") + "=" + s[1]
@@ -71,7 +72,7 @@ func Titles(runs []Run) []string {
 }
 
 // titleSettings returns the names and values of the settings and parameters that the run uses, except
-// those that shape the load.
+// the load settings (see Field.ShapesLoad).
 func (t table) titleSettings(r *Run) (all [][2]string) {
 	for i := range t {
 		switch f := &t[i]; {
@@ -90,13 +91,13 @@ func (t table) titleSettings(r *Run) (all [][2]string) {
 	return all
 }
 
-// Uncontended returns the run with defaults for the settings that shape its load.
+// Uncontended returns a copy of the run with its load settings (see Field.ShapesLoad) reset to their defaults.
 func (r *Run) Uncontended() Run {
 	u := r.Clone()
 	u.Duration = 0 // it has no default, so reset leaves it unchanged
 	fieldTable.reset(&u, (*Field).ShapesLoad)
-	// A short epoch needs a smaller time limit than the default. Even the shortest epoch allows
-	// several minutes.
+	// Keep a time limit below the default, which could overflow the epoch counter of a protocol with short
+	// epochs. One minute is always safe: even the shortest epoch allows several minutes.
 	u.MaxVirtualTime = min(u.MaxVirtualTime, max(r.MaxVirtualTime, time.Minute))
 	return u
 }

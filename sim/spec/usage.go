@@ -54,8 +54,8 @@ func anyRun(runs []Run, is func(*Run) bool) bool {
 	return false
 }
 
-// checkRequirements returns an error that names the first requirement of f that no run meets together
-// with the preceding ones.
+// checkRequirements returns an error if no run meets all the requirements of f. It applies the requirements in
+// order, and names the first one after which no run remains.
 func (u usage) checkRequirements(f *Field) error {
 	for i, req := range f.requires {
 		switch {
@@ -70,7 +70,7 @@ func (u usage) checkRequirements(f *Field) error {
 	return nil
 }
 
-// checkWorkloadParam rejects a workload parameter that no run uses. It was given under key.
+// checkWorkloadParam rejects a workload parameter that no run uses. key is its key in u.given.
 func (u usage) checkWorkloadParam(key, name string) error {
 	if anyRun(u.runs, func(r *Run) bool { return r.workload().uses(name) }) {
 		return nil
@@ -92,7 +92,7 @@ func (u usage) checkWorkloadParam(key, name string) error {
 	return inapplicablef(key, "workload", "%w", err)
 }
 
-// checkParam rejects a protocol parameter that no selected protocol has. It was given under key.
+// checkParam rejects a protocol parameter that no selected protocol has. key is its key in u.given.
 func (u usage) checkParam(key, name string) error {
 	owner, short, full := strings.Cut(name, ".")
 	if !full {
@@ -161,9 +161,8 @@ func (u usage) checkExtend() error {
 	return nil
 }
 
-// notes returns a note for each given setting that some protocols ignore. A setting that a system
-// fixes gets one only if no run uses it; otherwise the report shows the difference between the
-// protocols.
+// notes returns a note for each given setting that some protocols ignore. A setting that a system fixes gets a
+// note only if no run uses the setting; otherwise the report already shows the difference between the protocols.
 func (u usage) notes() (texts []string) {
 	for i := range fieldTable {
 		f := &fieldTable[i]

@@ -98,7 +98,7 @@ func (f *Field) expandRange(text string) ([]string, error) {
 	var numbers [3]big.Rat
 	ok := true
 	for i, s := range []string{from, to, step} {
-		// Parse it as a float first: a rational number with a billion digits would exhaust memory.
+		// Parse it as a float first: an exponent such as 1e999999999 would make big.Rat exhaust memory.
 		s = f.normalize(s)
 		if x, err := strconv.ParseFloat(s, 64); err != nil || len(s) > 100 || x == 0 && strings.Trim(s, "-+0.") != "" {
 			ok = false

@@ -9,8 +9,9 @@ import (
 	"interleave/internal/base/registry"
 )
 
-// A spec's version selects the defaults of that release. Defaults can depend on other settings,
-// so listing their values would not pin a sweep: keys is 100,000 for ycsb and 1,000 for bank.
+// A spec's version selects the defaults of that release. Writing the default values into the spec would not have
+// the same effect, because within one sweep a default can depend on other settings: keys is 100,000 for ycsb and
+// 1,000 for bank.
 //
 // To change a default, add a release and record the old value in defaultChanges. When you
 // add a release, list the protocols of the previous one in releasedProtocols.
@@ -66,7 +67,8 @@ func (a assignments) versionAtMost(release string) bool {
 	return slices.Index(releases, a.version()) <= slices.Index(releases, release)
 }
 
-// setVersion accepts 0.2, 0.2.0 and v0.2.1 alike: patch releases do not change defaults.
+// setVersion sets the spec's version. It treats 0.2, 0.2.0 and v0.2.1 alike, because patch releases do not
+// change defaults.
 func (a assignments) setVersion(text string, from source) error {
 	for _, release := range releases {
 		if strings.HasPrefix(strings.TrimPrefix(text, "v")+".", strings.TrimSuffix(release, "0")) {

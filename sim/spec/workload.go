@@ -66,10 +66,11 @@ func (w workloadConfig) uses(name string) bool {
 	}
 	owners := distributionsWith[name]
 	return len(owners) == 0 || slices.Contains(owners, w.values["distribution"]) ||
-		!hasParam(w.declared, "distribution") // the name then has another meaning
+		!hasParam(w.declared, "distribution") // without a key distribution, name is an ordinary workload parameter
 }
 
-// defaultOf returns the default of a parameter in the run. A core mix implies YCSB's theta.
+// defaultOf returns the default of a parameter in the run. For a YCSB core workload (mix a to f), theta defaults
+// to the value that YCSB uses.
 func (w workloadConfig) defaultOf(name string) string {
 	if name == "theta" && workloads.CoreDistribution(w.values["mix"]) != "" {
 		return coreTheta

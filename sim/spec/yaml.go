@@ -92,8 +92,9 @@ func (l *yamlLoader) loadBody(body ast.Node, sql string) error {
 	default:
 		return l.errorAt(body, "want a mapping of setting to value, with a space after each colon, as in \"keys: 1000\"")
 	}
-	// Two settings are read first: the version, whose error explains any setting unknown to this
-	// release, and the embedded SQL, which replaces the files that other settings name.
+	// Two settings are read first. One is the version, so that a spec from a newer release fails on its version
+	// and not on an unknown setting. The other is the embedded SQL, which replaces the files that other settings
+	// name.
 	first := []string{pgbench.FilesName, versionName}
 	slices.SortStableFunc(entries, func(a, b *ast.MappingValueNode) int {
 		return slices.Index(first, keyOf(b)) - slices.Index(first, keyOf(a))
@@ -178,9 +179,9 @@ func keyOf(e *ast.MappingValueNode) string {
 	return e.Key.GetToken().Value
 }
 
-// scalars returns a single value, or the values of a list. Integers with only a comma between them are
-// kept as one text, so that [1,000, 2,000] gets the same warning as 1,000. So are the arguments of a
-// distribution: [empirical:1ms,3ms] is one value.
+// scalars returns a single value, or the values of a list. Integers separated by a comma without a space are
+// rejoined into one text, so that [1,000, 2,000] gets the same warning as 1,000. The arguments of a distribution
+// are rejoined too: [empirical:1ms,3ms] is one value.
 func (l *yamlLoader) scalars(field string, n ast.Node) ([]string, error) {
 	nodes := []ast.Node{n}
 	if list, ok := n.(*ast.SequenceNode); ok {

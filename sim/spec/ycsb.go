@@ -62,9 +62,9 @@ func (p *parser) loadYCSB(path string) error {
 	return nil
 }
 
-// tunableDistribution returns the distribution to use when a core mix or a property file implies d.
-// YCSB's zipfian has no parameters, so an explicit theta or salt selects scrambled-zipfian, in which
-// theta is the exponent over the keys themselves.
+// tunableDistribution returns the distribution to use when a YCSB core workload or a property file implies d.
+// YCSB's zipfian has no parameters, so an explicit theta or salt selects scrambled-zipfian instead, in which
+// theta is the Zipf exponent over the actual key space.
 func (a assignments) tunableDistribution(d string) string {
 	if d == "ycsb-zipfian" && (a.has("theta") || a.has("workload-param.salt")) {
 		return "scrambled-zipfian"
@@ -94,7 +94,8 @@ func resolveYCSBSkew(given assignments, dropped overrides, n *notes) {
 	}
 }
 
-// warnOfMixE notes the only difference from YCSB that changes which operations conflict.
+// warnOfMixE adds a note if a run uses YCSB workload E, whose inserts are appended here but hashed in YCSB. This
+// is the only difference from YCSB that changes which operations conflict.
 func (n *notes) warnOfMixE(runs []Run) {
 	const note = "mix e: inserts are appended, so they conflict with scans less often than YCSB's hashed inserts"
 	if anyRun(runs, func(r *Run) bool { return r.WorkloadParam["mix"] == "e" }) {

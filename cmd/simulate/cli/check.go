@@ -79,8 +79,8 @@ func (cmd *checkCommand) run(_ *cobra.Command, args []string) error {
 	return nil
 }
 
-// wholeHistoryBytes is the largest size in memory at which a history is checked as a whole. A larger
-// one is checked online, in windows.
+// wholeHistoryBytes is the maximum in-memory size of a history that is checked all at once. A larger history is
+// checked online, in windows of transactions.
 var wholeHistoryBytes int64 = history.DefaultWindowBytes
 
 // checkFile checks a history file. It reads the file again if the online check is undecided.

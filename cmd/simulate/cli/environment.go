@@ -19,7 +19,7 @@ import (
 type environment struct {
 	in       io.Reader
 	out, err io.Writer
-	terminal terminal // describes out
+	terminal terminal // the capabilities of standard output
 	program  program
 	engine   pool.Engine
 	exitCode int // applies if the command returns no error
@@ -59,7 +59,7 @@ func (e *environment) show(text string) {
 	} else {
 		text = layout.Plain(text)
 	}
-	_, _ = io.WriteString(e.out, text) // execute reports the error
+	_, _ = io.WriteString(e.out, text) // the function execute reports write errors
 }
 
 // showJSON prints v as indented JSON on standard output. An encoding error begins with subject.

@@ -24,13 +24,13 @@ type executor struct {
 	noBar    bool        // The caller shows the progress instead.
 }
 
-// pool returns the worker pool. From then on, an interrupted command has time to print the runs that
-// have finished.
+// pool returns the worker pool. It also sets the grace period, so that an interrupted command has time to print
+// the runs that have finished.
 func (e *executor) pool() pool.Pool {
 	e.env.setGracePeriod(reportGrace)
 	p := pool.Pool{Engine: e.env.engine, Parallel: e.parallel, Log: e.env.err, Isolate: e.isolate}
 	if e.noBar {
-		p.Log = struct{ io.Writer }{p.Log} // The pool draws its bar only on a terminal.
+		p.Log = struct{ io.Writer }{p.Log} // Hide the *os.File: the pool draws its bar only on a terminal.
 	}
 	return p
 }
@@ -57,8 +57,8 @@ func (e *executor) runJobs(ctx context.Context, jobs []pool.Job) ([]*reports.Res
 	return e.pool().Resume(ctx, jobs, &e.store, build)
 }
 
-// replay repeats a run in this process to record its timeline. The run stops as soon as keeper has
-// recorded enough.
+// replay repeats a run in this process to record its timeline. keeper selects which transaction attempts to
+// retain, and the run stops as soon as keeper needs no more of them.
 func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Keeper) (*reports.Result, error) {
 	run.DataDir, run.History, run.Check = "", "", false
 	meter := pool.NewMeter(e.env.err, 1)

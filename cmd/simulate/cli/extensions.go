@@ -53,8 +53,9 @@ func programOf(info *debug.BuildInfo, arg0 string) program {
 	return p
 }
 
-// inCommands rewrites the reproduction commands in a text so that they invoke this program. Stored
-// results keep the name simulate, so that they do not depend on how the program was started.
+// inCommands rewrites the reproduction commands in a text so that they invoke this program. It applies only to
+// printed text: stored results keep the name simulate, so that they do not depend on how the program was
+// started.
 func (p program) inCommands(text string) string {
 	if p.invocation == "" {
 		return text

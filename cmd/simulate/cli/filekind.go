@@ -105,7 +105,7 @@ func wrongKindError(c *cobra.Command, stdin []byte) error {
 		}
 		subject := strings.TrimPrefix(name, "--") + ": "
 		if name == c.Root().Name() {
-			subject = "" // Every error message already begins with it.
+			subject = "" // Every error message already begins with the program's name.
 		}
 		return badf("%s%s is %s: want %s; %s", subject, shown, kind.what, in.want, strings.ReplaceAll(kind.use, "PATH", shell.Quote(path)))
 	}

@@ -19,7 +19,8 @@ import (
 	"interleave/workloads/sql"
 )
 
-// Optimistic locking with a version column is simulated by a protocol instead of a rewrite.
+// The fix "optimistic locking with a version column" is simulated by switching to the protocol occ-version, not
+// by rewriting the scripts.
 const (
 	versionColumn    = "occ-version"
 	versionColumnFix = "version column"
@@ -47,7 +48,7 @@ type fix struct {
 	name      string
 	run       spec.Run
 	scripts   []pgbench.File // the rewritten scripts; nil if they are unchanged
-	level     txnproto.Level // the isolation level that it requests; DefaultLevel if that is unchanged
+	level     txnproto.Level // the isolation level that the fix requests; DefaultLevel if unchanged
 	splitRead bool           // A write depends on a query in another transaction.
 	deadlocks bool           // Its transactions can lock rows in opposite orders.
 	result    *reports.Result
@@ -167,14 +168,14 @@ func onPostgres(r *spec.Run) bool {
 	return registry.Is(registry.Protocol, r.Protocol, sql.Postgres.Name)
 }
 
-// newFix analyzes the scripts of a run. Deadlocks count only under postgres, where each one stalls its
-// transactions for deadlock_timeout.
+// newFix returns a fix with the results of statically analyzing the run's scripts. Possible deadlocks are
+// recorded only under postgres, where each deadlock stalls its transactions for deadlock_timeout.
 func newFix(name string, r spec.Run, w *pgbench.Workload) fix {
 	return fix{name: name, run: r, splitRead: w.Loose(), deadlocks: onPostgres(&r) && r.Clients > 1 && w.CanDeadlock(r.Protocol)}
 }
 
-// underAdversePlans makes a run on postgres use adverse query plans, so that no fix depends on a
-// particular plan. A plan that the user has chosen is kept.
+// underAdversePlans sets postgres.plan=adverse in a run on postgres, so that no fix relies on a favourable query
+// plan. Adverse plans lock unordered rows in random order, for example. A value that the user has given is kept.
 func underAdversePlans(r spec.Run) spec.Run {
 	if !onPostgres(&r) {
 		return r
@@ -185,7 +186,8 @@ func underAdversePlans(r spec.Run) spec.Run {
 	return r
 }
 
-// packWith returns a pack of SQL files with some scripts replaced.
+// packWith replaces some scripts in pack, which holds SQL files as encoded by pgbench.Pack, and returns the
+// result.
 func packWith(pack string, scripts []pgbench.File) string {
 	texts := pgbench.Unpack(pack)
 	for _, f := range scripts {
@@ -194,8 +196,8 @@ func packWith(pack string, scripts []pgbench.File) string {
 	return pgbench.Pack(slices.Sorted(maps.Keys(texts)), texts)
 }
 
-// anomalous reports whether the run violated its invariant or, without one, serializability. A run
-// that did not finish does not count as anomalous.
+// anomalous reports whether the run violated its invariant (--holds) or, if it has no invariant,
+// serializability. A run that did not finish does not count as anomalous.
 func (f *fix) anomalous() bool {
 	if v := f.result.Verdict; v.Failed() {
 		return v == reports.VerdictInvariant || v == reports.VerdictIsolation
@@ -207,8 +209,8 @@ func (f *fix) anomalous() bool {
 	return f.splitRead || found != history.Serializable.String() && found != history.StrictSerializable.String()
 }
 
-// canDeadlock reports whether the static analysis found a deadlock, or the run had one. The analysis
-// misses some, such as those of three transactions.
+// canDeadlock reports whether the static analysis found a possible deadlock, or one occurred in the run. The
+// analysis misses some deadlocks, such as cycles of three transactions.
 func (f *fix) canDeadlock() bool {
 	return f.deadlocks || onPostgres(&f.run) && f.result.Aborts[txnproto.Deadlock.String()] > 0
 }
@@ -218,7 +220,8 @@ func (f *fix) hasInvariant() bool {
 	return rule != "" && rule != "none"
 }
 
-// failsConcurrently reports whether more scripts failed than serial execution explains.
+// failsConcurrently reports whether significantly more script executions failed than would fail if the scripts
+// ran serially.
 func (t *fixTrial) failsConcurrently(f *fix) bool {
 	r := f.result
 	failures, _ := note.Find(r.TypedNotes(), note.ScriptFailures)

@@ -28,7 +28,7 @@ func conflictText(r *spec.Run, w *pgbench.Workload) string {
 		if err != nil {
 			continue
 		}
-		s.AssumePlans = true // Its tables have only some of the rows.
+		s.AssumePlans = true // Skip the checks of query plans: the example's tables have only some of the rows.
 		search := conflictSearch{script: s, assumed: example.Assumed, protocol: p, params: params, dialect: sql.DialectOf(p.Name)}
 		if worst := search.worst(); worst != nil {
 			var steps layout.Styled
@@ -75,8 +75,8 @@ func (c *conflictSearch) worst() *sessions.Result {
 	return worst
 }
 
-// run executes an interleaving as the scripts would: a session rolls back at its first error. The
-// result is marked impossible if a script would have sent other statements.
+// run executes an interleaving as the scripts would: a session rolls back at its first error. The result is
+// marked impossible if a statement returned rows that would have made its script continue differently.
 func (c *conflictSearch) run(order []int) (*sessions.Result, error) {
 	r, err := c.script.Run(c.protocol, c.params, c.dialect, order)
 	if err != nil {
@@ -100,7 +100,7 @@ func (c *conflictSearch) run(order []int) (*sessions.Result, error) {
 	return r, nil
 }
 
-// abandon replaces the steps of a session that follow a failed one with ROLLBACK.
+// abandon returns order with a ROLLBACK in place of the steps that follow the failed step in the same session.
 func (c *conflictSearch) abandon(order []int, failed int, leftOpen bool) []int {
 	session := c.script.Steps[failed].Session
 	later := func(step int) bool { return step > failed && c.script.Steps[step].Session == session }

@@ -48,8 +48,9 @@ func labelScripts(results []*reports.Result) ([]*reports.Result, error) {
 
 func sqlText(r *reports.Result) string { return r.Setting(pgbench.FilesName) }
 
-// versionNames maps each SQL text to a suffix for the protocol's name. The original is the text from
-// which the most others can be derived as fixes, and has no suffix. Unrelated texts are numbered.
+// versionNames maps each SQL text to a suffix for the protocol's name. The text that has the most other texts
+// among its fixes is taken to be the original, and gets no suffix. Its fixes get their labels, and unrelated
+// texts are numbered.
 func versionNames(versions []*reports.Result) map[string]string {
 	best, byOriginal := map[string]string{}, map[string]map[string]string{}
 	for _, r := range versions {

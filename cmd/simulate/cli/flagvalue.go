@@ -45,13 +45,13 @@ func allowedValues(f *pflag.Flag) string {
 	}
 }
 
-// textFlag is a flag that takes a string. It rejects the empty string, which usually comes from an
-// unset shell variable. It also rejects - unless that means standard input, because few commands
-// can remove a file of that name.
+// textFlag is a flag that takes a string. It rejects the empty string, which usually comes from an unset shell
+// variable. It also rejects "-" unless the flag can read standard input, because an output file named "-" is
+// awkward to remove.
 type textFlag struct {
 	text  *string
 	want  string // describes the allowed values
-	stdin bool   // - is allowed
+	stdin bool   // "-" is allowed, and means standard input
 	given []string
 }
 
@@ -60,7 +60,7 @@ func textVar(c *cobra.Command, text *string, name, want, help string) {
 	c.Flags().Var(&textFlag{text: text, want: want}, name, help)
 }
 
-// inputVar is like textVar for an input file, which may be - for standard input.
+// inputVar is like textVar for an input file, which may be "-" for standard input.
 func inputVar(c *cobra.Command, path *string, name, want, help string) {
 	c.Flags().Var(&textFlag{text: path, want: want, stdin: true}, name, help)
 }

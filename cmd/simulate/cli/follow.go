@@ -51,7 +51,7 @@ func (r *requestFlag) allowed() string { return "a request number or worst" }
 
 // followRequest implements --follow. It replays a run to print the attempts of one request.
 func followRequest(ctx context.Context, sw *sweep, runs []spec.Run, request requestFlag) error {
-	if len(runs) == 0 { // --part has selected none, and has said so.
+	if len(runs) == 0 { // --part selected no runs, and has already printed a note.
 		return nil
 	}
 	run, number := runs[0], request.number

@@ -8,8 +8,8 @@ import (
 	"interleave/workloads/sql"
 )
 
-// withSelectedServer sets the server parameter of an InnoDB run to the server that the syntax of its
-// SQL implies. The server then also applies to rewritten scripts, which may lack that syntax.
+// withSelectedServer sets the parameter "server" of an InnoDB run to the database server (MySQL or MariaDB) that
+// the syntax of its SQL implies. Rewritten scripts then run on the same server, even if they lack that syntax.
 func withSelectedServer(r spec.Run) spec.Run {
 	const param = "server"
 	if !registry.Is(registry.Protocol, r.Protocol, sql.InnoDB.Name) {

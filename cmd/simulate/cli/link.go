@@ -17,8 +17,8 @@ type linkReporter struct {
 	baseURL string // set by --print-link
 }
 
-// preparePrinting replaces the link with one to the runs of s, which report will print. The exercise
-// of the old link is kept.
+// preparePrinting implements --print-link: it replaces l.link with a link to the runs of s, which the report
+// method will print. If the old link (from --link) defines an exercise, the new link keeps it.
 func (l *linkReporter) preparePrinting(baseURL string, s *spec.Spec, runs []spec.Run) error {
 	task := l.link.Task
 	l.link, l.baseURL = live.LinkTo(s), baseURL
@@ -33,8 +33,8 @@ func (l *linkReporter) preparePrinting(baseURL string, s *spec.Spec, runs []spec
 	return nil
 }
 
-// report prints the link of --print-link, and reports whether it did. Otherwise, it says whether the
-// results match those of --link, and whether they solve its exercise.
+// report prints the link if --print-link was given, and returns true in that case. Otherwise, it prints whether
+// the results match those recorded in --link, and whether they solve that link's exercise.
 func (l *linkReporter) report(s *spec.Spec, results []*reports.Result) (printed bool) {
 	if l.baseURL != "" {
 		fmt.Fprintln(l.env.out, l.baseURL+"#"+l.link.Ran(results).String())

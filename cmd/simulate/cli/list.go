@@ -108,8 +108,8 @@ func (cmd *listCommand) describeItem(l listing, name string) error {
 	return nil
 }
 
-// describeMetric prints a metric in full, and accepts any of its spellings. For compatibility with
-// releases without list fields, it also accepts the name of a JSON field.
+// describeMetric prints a metric in full, and accepts any of its spellings. It also accepts the name of a JSON
+// field, for compatibility with releases that lacked the command "simulate list fields".
 func (cmd *listCommand) describeMetric(name string) error {
 	m, err := reports.KnownMetrics().Parse(name)
 	if err == nil {

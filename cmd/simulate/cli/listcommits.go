@@ -29,7 +29,8 @@ func commitItems() []item {
 	return items
 }
 
-// refusalsOf lists the protocols that are incompatible with c at their defaults, grouped by reason.
+// refusalsOf lists the protocols that, with default settings, are incompatible with the commit protocol c. They
+// are grouped by reason.
 func refusalsOf(c *atomiccommit.Protocol) []string {
 	var reasons, texts []string
 	protocols := map[string][]string{}

@@ -11,9 +11,9 @@ import (
 
 // Go cannot recover from a failed allocation. Three guards report a memory shortage as bad input:
 //
-//   - The pool rejects runs whose estimate exceeds the limit, before any starts.
+//   - The pool rejects runs whose estimated memory use exceeds the limit, before any run starts.
 //   - exitOnExhaustion ends a process that has nearly used up the machine's or container's memory.
-//   - The parent of a process whose allocation has failed replaces the runtime's crash report:
+//   - If an allocation fails, the parent process replaces the runtime's crash report with an error message:
 //     see package pool and supervise.
 //
 // guardMemory installs the last two.

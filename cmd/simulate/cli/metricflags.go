@@ -24,8 +24,8 @@ func (f *metricFlags) define(c *cobra.Command) {
 	_ = c.RegisterFlagCompletionFunc("metric", completeMetric)
 }
 
-// deferProtocolMetrics postpones the validation of abort reasons and counters until resolve is
-// called, because result files define their own.
+// deferProtocolMetrics postpones the validation of protocol-specific metrics (abort reasons and counters) until
+// resolve is called, because a result file can define such metrics that this build does not know.
 func (f *metricFlags) deferProtocolMetrics() { f.rank.deferred, f.require.deferred = true, true }
 
 // resolve parses the flags against the metrics of results, and rejects those that no result has.
@@ -45,7 +45,7 @@ func (f *metricFlags) resolve(results []*reports.Result) (err error) {
 	return f.check(scopeOfResults(results))
 }
 
-// check rejects a metric that is outside the scope.
+// check rejects a metric in either flag that the runs described by scope do not measure.
 func (f *metricFlags) check(scope metricScope) error {
 	if err := scope.check("metric", f.rank.by.Metric()); err != nil {
 		return err

@@ -101,7 +101,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	benchmark := nightlyBenchmark
 	if cmd.speed != "" {
 		benchmark = []string{"--spec", cmd.speed}
-		// The benchmark first runs when the executable changes, which may be months from now.
+		// Validate the spec now: the benchmark runs only when the executable changes, which may be months away.
 		if _, _, err := (&settingsFlags{file: cmd.speed}).expand(cmd.env, (*spec.Spec).Expand); err != nil {
 			cmd.env.note("--speed is unusable, so the CPU time benchmark will fail: " + err.Error())
 		}

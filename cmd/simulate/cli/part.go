@@ -11,9 +11,9 @@ import (
 	"interleave/sim/spec"
 )
 
-// partFlag is the value of --part. The value i/n selects every n-th run, starting with the i-th.
-// Adjacent runs take similar time, so this balances the parts. The value auto takes i and n from
-// environment variables.
+// partFlag is the value of --part, which splits a sweep among several jobs. The value i/n selects every n-th
+// run, starting with the i-th. Adjacent runs take similar time, so this balances the jobs. The value auto takes
+// i and n from environment variables.
 type partFlag struct {
 	i, n int
 	auto bool
@@ -123,16 +123,17 @@ func (p *partFlag) resolve(getenv func(string) string) error {
 	return nil
 }
 
-// unknownPart is the part of a Slurm task that cannot tell which part the other tasks leave to it.
+// unknownPart is returned by slurmPart for a task that cannot determine its position in the array.
 const unknownPart = math.MinInt
 
 // slurmPart returns the position of a task among the count tasks of its array, starting at 1.
 //
-// A task knows only its own index, the lowest and the highest. SLURM_ARRAY_TASK_STEP cannot be used:
-// it is the number after the first colon of --array, or else 1, so it is 1 for 1,3,5 and 2 for
-// 0,1,4-6:2 (_create_job_array in slurmctld/job_mgr.c). Instead, the tasks assume equal spacing.
-// If every index fits that, the positions are distinct. Otherwise a position is vacant, and a task
-// that does not fit gets unknownPart. Either all tasks return an error or none does.
+// A task knows only its own index, and the lowest and highest indexes of the array. SLURM_ARRAY_TASK_STEP cannot
+// be used: it is the number after the first colon of --array, or else 1, so it is 1 for 1,3,5 and 2 for
+// 0,1,4-6:2 (_create_job_array in slurmctld/job_mgr.c). Instead, each task assumes that the indexes are evenly
+// spaced. If they are, every task gets a distinct position. Otherwise some position belongs to no task, and a
+// task whose index is off the even spacing gets unknownPart, which makes it execute all missing runs. Either all
+// tasks return an error or none does.
 func slurmPart(id, count int, getenv func(string) string) (int, error) {
 	low, errLow := strconv.Atoi(getenv("SLURM_ARRAY_TASK_MIN"))
 	high, errHigh := strconv.Atoi(getenv("SLURM_ARRAY_TASK_MAX"))

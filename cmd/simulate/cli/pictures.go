@@ -13,7 +13,7 @@ import (
 	"interleave/sim/spec"
 )
 
-// pagePictures are the parts of the HTML report that need additional simulations. Each is optional.
+// pagePictures are the parts of the HTML report that need additional simulations. Each field is optional.
 type pagePictures struct {
 	clients   *timeline.Clients
 	sequences sequence.Examples

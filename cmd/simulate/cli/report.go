@@ -158,8 +158,8 @@ func (cmd *reportCommand) noteMixedBuilds(sources []provenance) {
 	}
 }
 
-// isTuning reports whether a file is the JSON output of simulate tune. The path - means standard
-// input, which remains readable from its start.
+// isTuning reports whether a file is the JSON output of simulate tune. The path "-" means standard input, which
+// isTuning peeks at without consuming it.
 func (cmd *reportCommand) isTuning(path string) bool {
 	if path != "-" {
 		return kindAt(path) == tuningFile

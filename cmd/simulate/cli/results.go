@@ -11,7 +11,7 @@ import (
 	"interleave/reports"
 )
 
-// readResults reads stored results from a JSON file, a run file or an --out directory. The path -
+// readResults reads stored results from a JSON file, a run file or an --out directory. The path "-"
 // means standard input.
 func readResults(env *environment, path string) ([]*reports.Result, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {

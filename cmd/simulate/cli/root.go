@@ -13,8 +13,8 @@ type subcommand struct {
 	new   func(*environment) *cobra.Command
 }
 
-// subcommands lists every subcommand. The help shows the groups in this order. This is not a
-// variable, because the man command refers to it.
+// subcommands lists every subcommand. The help shows the groups in this order. It is a function because the man
+// command refers to it, so a variable would cause an initialization cycle.
 func subcommands() []subcommand {
 	return []subcommand{
 		{"Simulation", newRunCommand},

@@ -103,7 +103,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	return sw.compare(ctx, runs)
 }
 
-// newSweep returns the sweep of s. all are its runs, including those of other parts.
+// newSweep returns the sweep of s. all holds every run of s, including those that --part does not select.
 func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
 	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Log: cmd.env.err}
 	if cmd.until.isSet() {
@@ -157,7 +157,7 @@ func (cmd *runCommand) showSpec(c *cobra.Command, s *spec.Spec) error {
 }
 
 // checkMetrics rejects a metric in --metric, --require or --until that the runs will not measure. It
-// also rejects the first two flags in the modes that ignore them.
+// also rejects --metric and --require in the modes that ignore them.
 func (cmd *runCommand) checkMetrics(c *cobra.Command, runs []spec.Run) error {
 	given, mode := givenFlags(c, "metric", "require"), firstEnabled(c, "until", "cures", "follow", "print-link")
 	if len(given) > 0 && mode != "" {

@@ -175,7 +175,7 @@ func (cmd *scheduleCommand) runTextbook(text string, repCRecResults []*repcrec.R
 		}
 		return err
 	}
-	if cmd.protocols.isSet() && cmd.format != "json" { // Otherwise the classification includes them.
+	if cmd.protocols.isSet() && cmd.format != "json" { // Otherwise the classification includes the warnings.
 		for _, w := range s.Warnings() {
 			cmd.env.note(w)
 		}
@@ -190,7 +190,7 @@ func (cmd *scheduleCommand) runTextbook(text string, repCRecResults []*repcrec.R
 		}
 	}
 	class := schedule.Classify(s, schedule.Options{})
-	// The files are written first, because a reader such as head(1) may terminate the command.
+	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
 	filesErr := cmd.diagrams.write(class, runs, cmd.protocols.isSet())
 	if cmd.format == "json" {
 		err = cmd.env.showJSON("schedule", struct {

@@ -15,7 +15,7 @@ import (
 
 // diagramFlags are the flags of simulate schedule that request diagrams.
 type diagramFlags struct {
-	dir                         string // receives all diagrams
+	dir                         string // the directory of --svg, to which all diagrams are written
 	precedence, timeline, waits string
 }
 
@@ -30,7 +30,7 @@ func (f *diagramFlags) define(c *cobra.Command) {
 // diagramFile is the file that one flag requests.
 type diagramFile struct {
 	flag, path string
-	extensions []string // those that the flag allows
+	extensions []string // the file name extensions that the flag allows
 }
 
 // files returns the individual files that were requested.
@@ -40,7 +40,7 @@ func (f *diagramFlags) files() []diagramFile {
 	return slices.DeleteFunc(all, func(d diagramFile) bool { return d.path == "" })
 }
 
-// uses returns the flags, for the kinds of input that support none of them.
+// uses reports which diagram flags were given, so that they can be rejected for input that has no diagrams.
 func (f *diagramFlags) uses() []flagUse {
 	return []flagUse{{"svg", f.dir != ""}, {"precedence", f.precedence != ""}, {"timeline", f.timeline != ""}, {"waits", f.waits != ""}}
 }

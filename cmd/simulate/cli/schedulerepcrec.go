@@ -9,9 +9,9 @@ import (
 
 // runRepCRec runs text if it is a RepCRec test, and reports whether that completes the command.
 //
-// A test that is also a valid textbook schedule supports the flags and JSON fields of one. The caller
-// therefore runs it as a textbook schedule if a flag applies only to those, or if the format is JSON.
-// In the latter case, the caller adds the returned results to its output.
+// Some RepCRec tests are also valid textbook schedules. For such a test, done is false if a flag applies only to
+// textbook schedules, or if the format is JSON, and the caller then runs the text as a textbook schedule. With
+// JSON, the caller also adds the returned results to its output.
 func (cmd *scheduleCommand) runRepCRec(text string) (results []*repcrec.Result, done bool, err error) {
 	kind := cmd.repCRecKind(text)
 	protocols := strings.Split(strings.ReplaceAll(cmd.protocols.list, " ", ""), ",")

@@ -53,8 +53,8 @@ func (cmd *scheduleCommand) runSessions(file, text string) error {
 	return nil
 }
 
-// runScript runs the script under each protocol. Without --protocol, it omits those whose dialect
-// refuses a script that is valid in another.
+// runScript runs the script under each protocol. Without --protocol, it skips the protocols whose SQL dialect
+// does not support the script, provided that another dialect does.
 func (cmd *scheduleCommand) runScript(script *sessions.Script, names []string, given map[string]map[string]string, orders [][]int) ([][]*sessions.Result, error) {
 	var byProtocol [][]*sessions.Result
 	var notes layout.Text

@@ -26,7 +26,7 @@ type settingsFlags struct {
 	given    []setting
 
 	// These are set by expand if there is a link.
-	parsedLink live.Link // only its exercise, if flags override its settings
+	parsedLink live.Link // the parsed --link; only its exercise is kept if flags override its settings
 	linkNotes  []string
 }
 
@@ -186,7 +186,8 @@ func (f *fieldFlag) Set(v string) error {
 
 func (f *fieldFlag) allowed() string { return f.field.Allowed() }
 
-// values returns nil for a setting that uses all its values.
+// values implements singleValued. It returns nil for a setting that uses all the given values, not just the
+// last.
 func (f *fieldFlag) values() []string {
 	if f.field.Many || f.field.Kind == spec.KindMap {
 		return nil

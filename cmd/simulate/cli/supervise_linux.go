@@ -17,11 +17,12 @@ import (
 )
 
 const (
-	// stderrVariable gives a supervised process the descriptor of the real standard error.
+	// stderrVariable is the environment variable that gives a supervised process the file descriptor of the real
+	// standard error.
 	stderrVariable = "SIMULATE_SUPERVISED_STDERR"
-	// limitLine tells the supervisor how much memory the process has at its start.
+	// limitLine is the format of the line that tells the supervisor how much memory is available at startup.
 	limitLine = "limit %q %d\n"
-	// unfinishedLine tells the supervisor whether a path is unfinished.
+	// unfinishedLine is the format of the line that tells the supervisor whether a path is still being written.
 	unfinishedLine = "unfinished %q %t\n"
 )
 
@@ -29,9 +30,9 @@ const (
 // descriptor 2, to which the Go runtime writes its crash reports.
 var supervisor *os.File
 
-// supervise runs the command in a child process if ulimit bounds its memory, and exits with the
-// child's status. Polling the heap is not enough under such a limit: one growing table can cross
-// it from far below. supervise returns in the process that is to run the command.
+// supervise runs the command in a child process if ulimit bounds its memory, and exits with the child's status.
+// Polling the heap is not enough under such a limit, because a single large allocation can exceed the limit
+// between two polls. supervise returns only in the process that is to run the command.
 func supervise() {
 	if fd, err := strconv.Atoi(os.Getenv(stderrVariable)); err == nil {
 		_ = os.Unsetenv(stderrVariable)
@@ -102,8 +103,8 @@ func forwardSignals(to *os.Process) {
 	}()
 }
 
-// relay copies what the child's runtime prints, up to a failed allocation, and reports whether
-// there was one. It records the child's unfinished files, so that this process can remove them.
+// relay copies the output of the child's Go runtime until it ends or reports a failed allocation, in which case
+// exhausted is true. It also records the child's unfinished files, so that this process can remove them.
 func relay(from io.Reader, to io.Writer) (limit memlimit.Limit, exhausted bool) {
 	for lines := bufio.NewReader(from); ; {
 		line, readErr := lines.ReadString('\n')

@@ -21,8 +21,8 @@ type sweep struct {
 	output   *output
 	link     linkReporter
 	svg      string // the file of --svg
-	// experiment is set if the --out directory gets the files of experimentFiles once it has all the
-	// runs. That requires that the spec alone can reproduce them.
+	// experiment says whether to write the files of experimentFiles to the --out directory once it has all the
+	// runs. It is set only if the spec alone can reproduce those runs, so not with --part or --until.
 	experiment bool
 }
 
@@ -70,7 +70,7 @@ func (s *sweep) compare(ctx context.Context, runs []spec.Run) error {
 // if a signal arrived, or else runErr, or else an error from writing the files.
 func (s *sweep) publish(ctx context.Context, results []*reports.Result, runErr error, interruptMessage string, show func() error) error {
 	s.env.failOnVerdicts(results...)
-	// The files are written first, because a reader such as head(1) may terminate the command.
+	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
 	experiment := s.experiment && runErr == nil && ctx.Err() == nil && s.executor.store.Whole()
 	filesErr := s.writeFiles(ctx, results, experiment)
 	printedLink := runErr == nil && ctx.Err() == nil && s.link.report(s.spec, results)

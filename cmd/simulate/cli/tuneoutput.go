@@ -13,7 +13,7 @@ func showTuning(env *environment, r *tunereport.Report, format outputFormat, fil
 	if r.Failed() {
 		env.fail()
 	}
-	// The files are written first, because a reader such as head(1) may terminate the command.
+	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
 	filesErr := files.writeHTML(func(w io.Writer) error { return page.WriteTuning(w, r) })
 	if filesErr == nil {
 		filesErr = files.writeFigures(func() ([]figures.File, error) { return figures.Tuning(r) })

@@ -29,7 +29,7 @@ func (f *conditionFlag) String() string {
 
 func (f *conditionFlag) Set(text string) error {
 	f.condition, f.err = reports.ParseCondition(text)
-	f.all, _ = metric.Until.Parse(reports.KnownMetrics(), text) // It fails with the same error.
+	f.all, _ = metric.Until.Parse(reports.KnownMetrics(), text) // Any error here equals f.err.
 	return f.err
 }
 
@@ -46,10 +46,10 @@ const (
 	resolution = 100
 )
 
-// loadSearch finds the highest load at which a condition does not hold, for one protocol and one
-// combination of settings. It doubles the load until the condition holds, or halves it until it does
-// not, and then bisects the interval. If the condition changes at several loads, it finds the first
-// change that doubling or halving steps over.
+// loadSearch finds the highest load at which a condition does not hold, for one protocol and one combination of
+// settings. It doubles the load until the condition holds, or halves it until it does not, and then bisects the
+// interval. If the condition is not monotonic in the load, the search finds a boundary within the first interval
+// that doubling or halving brackets.
 type loadSearch struct {
 	runs   []spec.Run // They differ only in their seed.
 	start  int

@@ -7,9 +7,10 @@ import (
 	"interleave/reports"
 )
 
-// adoptWording replaces the settings and explanations of a stored result, which versions may word
-// differently, with those of its repetition. It also fills in the fields that older versions lack.
-// stored must be a copy. Metrics, digests and verdicts are still compared.
+// adoptWording removes the differences between a stored result and its repetition that are due only to the
+// program's version. It copies from repeated to stored the settings and explanations, whose wording may have
+// changed, and the fields that older versions lack. It modifies stored, which must therefore be a copy. Metrics,
+// digests and verdicts are left unchanged, so they are still compared.
 func adoptWording(stored, repeated *reports.Result) {
 	stored.Spec, stored.Command, stored.Why, stored.Notes = repeated.Spec, repeated.Command, repeated.Why, repeated.Notes
 	stored.NoteDetails = repeated.NoteDetails
@@ -53,16 +54,17 @@ func adoptWording(stored, repeated *reports.Result) {
 	if stored.Unsteady != "" && repeated.Unsteady != "" {
 		stored.Unsteady = repeated.Unsteady
 	}
-	// A bounded search selects the cycles that are shown and counted, and older versions checked long
-	// histories in windows. Only the observed isolation level must be the same.
+	// The anomalies listed may differ between versions: a bounded search selects the dependency cycles to show
+	// and count, and older versions checked long histories in windows. Only the observed isolation level must
+	// match.
 	stored.Isolation.Exact = repeated.Isolation.Exact
 	if len(stored.Isolation.Anomalies) > 0 && len(repeated.Isolation.Anomalies) > 0 {
 		stored.Isolation.Anomalies = repeated.Isolation.Anomalies
 	}
 }
 
-// adoptRedefinedMetrics reports whether the stored result predates version 0.3. If so, it gives the
-// repetition the stored values of the metrics that this version added or redefined. Digests,
+// adoptRedefinedMetrics reports whether the stored result predates version 0.3. If so, it copies from stored to
+// repeated the metrics that version 0.3 added or redefined, which excludes them from the comparison. Digests,
 // verdicts and all other metrics are still compared.
 func adoptRedefinedMetrics(repeated, stored *reports.Result) bool {
 	if stored.Starvation != nil || stored.Version == repeated.Version || stored.Digest != repeated.Digest ||

@@ -179,7 +179,9 @@ func readExperiment(dir string) (*experiment, error) {
 			if err := store.Refusal(filepath.Join(dir, name)); err != nil {
 				return nil, mismatchf("%s cannot be repeated: %v", input.Printable(name), err)
 			}
-			// A run that another version named differently is matched only if it can be read.
+			// Another version may have named a run's file differently, and such a file is matched by its
+			// contents. If a run has no file, this file may be the missing one, so report it if it is
+			// unreadable.
 			if slices.Contains(names, "") {
 				if _, _, err := store.ReadRun(filepath.Join(dir, name)); err != nil {
 					return nil, unreadableRun(name, err)

@@ -82,8 +82,8 @@ func (e *experiment) compareFiles(rendered map[string]string) (changed []string,
 	return changed, nil
 }
 
-// sameData reports whether two versions of data.csv have the same rows, apart from metrics that
-// were added since and the apostrophes that escape formulas.
+// sameData reports whether two versions of data.csv have the same rows. It ignores metrics that only the newer
+// version has, and the leading apostrophes that keep spreadsheets from treating a cell as a formula.
 func sameData(stored, rendered string) bool {
 	old, errOld := csv.NewReader(strings.NewReader(stored)).ReadAll()
 	now, errNow := csv.NewReader(strings.NewReader(rendered)).ReadAll()

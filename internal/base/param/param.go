@@ -1,8 +1,8 @@
 // Package param declares, parses, validates and describes parameters. Protocols, workloads, key
 // distributions and the settings of a run all use it. Other modules reach it through txnproto.Param.
 //
-// Values are passed as text. [Normalize] rewrites the other spellings that users type, [Parse] and
-// [Check] accept only the result of that, and [Param.Canonical] gives equal values the same text.
+// Values are passed as text. [Normalize] rewrites alternative spellings, such as 10k, in a standard form.
+// [Parse] and [Check] accept only that form, and [Param.Canonical] gives equal values the same text.
 //
 // Help text is output only. Whatever a program needs to know about a parameter, such as its
 // dependency on another, is a field of [Param], from which [Param.Description] renders the text.
@@ -31,7 +31,7 @@ type Param struct {
 	Help    string  // one line, which does not repeat Requires or Deprecated
 	Dist    bool    // the String is a distribution of durations, and can be swept
 
-	MinOpen, MaxOpen bool      // the bound of a Float is itself not allowed
+	MinOpen, MaxOpen bool      // Min or Max, respectively, is an exclusive bound (Float only)
 	Requires         Condition // the parameter has an effect only if this holds; the zero value always holds
 	Deprecated       string    // if not empty, the parameter is deprecated, and this says what to use instead
 }
@@ -51,7 +51,7 @@ const (
 	Unsigned
 )
 
-// MaxDuration is the upper bound of a duration that declares none.
+// MaxDuration is the upper bound of a Duration parameter that declares no bounds.
 const MaxDuration = 1000 * time.Hour
 
 // Condition is a condition on the value of another parameter of the same protocol or workload.
@@ -109,7 +109,7 @@ func (d Param) Allowed() string {
 	}
 }
 
-// Interval is a range of numbers. An open end is not part of it.
+// Interval is a range of numbers. MinOpen and MaxOpen make the respective bound exclusive.
 type Interval struct {
 	Min, Max         float64
 	MinOpen, MaxOpen bool
@@ -127,7 +127,7 @@ func Bounds(d Param) (Interval, bool) {
 	}
 }
 
-// Contains reports whether x is in the interval. NaN is in none.
+// Contains reports whether x is in the interval. It returns false for NaN.
 func (i Interval) Contains(x float64) bool {
 	return (x > i.Min || x == i.Min && !i.MinOpen) && (x < i.Max || x == i.Max && !i.MaxOpen)
 }
@@ -168,7 +168,7 @@ func Names(params []Param) []string {
 
 // Find returns the parameter with the given name, or nil.
 func Find(params []Param, name string) *Param {
-	for i := range params { // slices.IndexFunc would copy each, which is slow in a large sweep
+	for i := range params { // slices.IndexFunc would copy each Param, which is slow in a large sweep
 		if params[i].Name == name {
 			return &params[i]
 		}

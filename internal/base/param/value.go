@@ -11,8 +11,8 @@ import (
 	"interleave/internal/base/units"
 )
 
-// Value is a parsed value. Only the field for the parameter's kind is set, and none for a Choice or
-// a String.
+// Value is a parsed value. Only the field for the parameter's kind is set. For a Choice or a String, no field is
+// set, because the text itself is the value.
 type Value struct {
 	Int      int64
 	Unsigned uint64
@@ -65,7 +65,7 @@ func Parse(d Param, text string) (Value, error) {
 	return v, nil
 }
 
-// Check returns the error of Parse.
+// Check validates text as a value of d. It returns the same error as Parse.
 func Check(d Param, text string) error {
 	_, err := Parse(d, text)
 	return err
@@ -91,8 +91,8 @@ func Normalize(d Param, text string) string {
 	}
 }
 
-// Accept returns the normalized form of what a user typed. If that is not valid, it returns text
-// itself and the result of checking it, so that an error quotes the original.
+// Accept normalizes and validates what a user typed. If the normalized form is invalid, it returns the original
+// text and the result of checking that text, so that the error quotes what was typed.
 func Accept(d Param, text string) (string, error) {
 	if normalized := Normalize(d, text); Check(d, normalized) == nil {
 		return normalized, nil
