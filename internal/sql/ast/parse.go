@@ -55,7 +55,7 @@ func tokenBefore(text string, end int) int {
 // hoistNotNull rewrites a column's REFERENCES … NOT NULL as NOT NULL REFERENCES …, because the
 // parser accepts only NOT DEFERRABLE and NOT VALID there.
 func hoistNotNull(text string) string {
-	start, not, depth := -1, -1, 0 // offsets of the clause and of a directly preceding NOT
+	start, not, depth := -1, -1, 0 // offsets of the REFERENCES clause, and of the previous token if it is NOT
 	var b strings.Builder
 	copied := 0
 	var words []string
@@ -99,8 +99,8 @@ func hoistNotNull(text string) string {
 	return b.String() + text[copied:]
 }
 
-// ParsesAsAlias reports whether AS before a word removes the syntax error there. PostgreSQL accepts
-// most keywords as bare column aliases, but the parser does not.
+// ParsesAsAlias reports whether inserting AS before the word at offset at removes the syntax error at that word.
+// PostgreSQL accepts most keywords as column aliases without AS, but pgparser does not.
 func ParsesAsAlias(text string, at, length int) bool {
 	head := quoteVariables(text[:at] + "as " + text[at:min(at+length, len(text))])
 	rest := text[min(at+length, len(text)):]

@@ -13,8 +13,8 @@ func quoteVariables(text string) string {
 	return Fill(text, func(name string) string { return `":` + name + `"` })
 }
 
-// Fill replaces each variable :name in a statement with value(name). It leaves strings, comments and casts
-// (::) unchanged.
+// Fill replaces each variable :name in a statement with setting(name). It leaves strings, comments and casts (::)
+// unchanged.
 func Fill(text string, setting func(name string) string) string {
 	if !strings.Contains(text, ":") {
 		return text

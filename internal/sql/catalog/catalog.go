@@ -12,8 +12,8 @@ import (
 
 // Catalog holds the definitions of a database and its initial rows.
 //
-// Each table and each index has its own key range. An index entry is a row whose value is the key of a
-// table row. See index for the layout of the keys within a range.
+// Each table and each index has its own key range. An index entry is a row whose value is the key of a table row.
+// See Index for the layout of the keys within a range.
 type Catalog struct {
 	Tables    []*Table // in order of creation
 	Ranges    []rangeOwner
@@ -50,8 +50,8 @@ func (d *Catalog) Table(name string) *Table {
 	return nil
 }
 
-// Spelling implements sqlgrammar.Catalog. It prefers an exact match, which matters if PostgreSQL's grammar
-// created two names that differ only in case.
+// Spelling implements sqlgrammar.Catalog. It prefers an exact match, which matters if a schema in PostgreSQL
+// syntax has two names that differ only in case.
 func (d *Catalog) Spelling(name string, table bool) (spelling string) {
 	consider := func(candidate string) {
 		if spelling != name && strings.EqualFold(candidate, name) {
@@ -70,7 +70,8 @@ func (d *Catalog) Spelling(name string, table bool) (spelling string) {
 	return spelling
 }
 
-// DescribeNonTable describes a relation that a server may have, but that is not a table here, or returns "".
+// DescribeNonTable returns a description for a refusal if word names a system table, a view or a sequence. A real
+// server can query these, but the simulator cannot. For any other word it returns "".
 func (d *Catalog) DescribeNonTable(word string) string {
 	switch {
 	case strings.HasPrefix(word, "pg_"), strings.HasPrefix(word, "sqlite_"), word == "dual":

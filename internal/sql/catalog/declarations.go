@@ -11,10 +11,10 @@ import (
 type declarations struct {
 	Enums        map[string]*value.Domain
 	Views        map[string]bool   // views are skipped, and refused where they are used
-	SkippedTypes map[string]string // "type" or "domain" by name; these are refused where they are used
-	Collations   map[*Table]string // the default of each table; the key nil is for the database
+	SkippedTypes map[string]string // maps a skipped type's name to "type" or "domain"; using it is refused
+	Collations   map[*Table]string // each table's default collation; the key nil holds the database's
 
-	Functions     map[string]bool // the names of stored functions, including dropped ones, which an overload may share
+	Functions     map[string]bool // names of stored functions; DROP keeps a name, as an overload may remain
 	EventTriggers []string
 	RefusedTypes  map[string]bool
 

@@ -29,7 +29,7 @@ func (g *GeneratedRows) FillRow(k txnproto.Key, row []value.Value) {
 	}
 }
 
-// Materialize stores the generated rows of a table, which an index on it requires.
+// Materialize converts the generated rows of a table to stored rows. A secondary index needs stored rows.
 func (d *Catalog) Materialize(t *Table) {
 	d.Rows.Series = slices.DeleteFunc(d.Rows.Series, func(s rowstore.Series) bool {
 		if d.Ranges[s.First>>OffsetBits].Table != t {

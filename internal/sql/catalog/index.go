@@ -14,11 +14,12 @@ import (
 	"interleave/txnproto"
 )
 
-// Index maps the values of some columns to rows. A table's rows are stored in its primary index. Without a
-// primary key, they are numbered.
+// Index maps the values of some columns to rows. A table's rows are stored in its primary index. If the table has
+// no primary key, its rows are keyed by row number.
 //
-// An index has its own key range. The offset of an entry in that range follows the order of its columns, with
-// nulls first:
+// Each index has its own key range. Entries are ordered within it by their column values, with nulls first. An
+// entry's offset in the range has one of the layouts below. Labels and ranks are explained at rowstore.Labels, and
+// "the row" is the result of shortRowID.
 //
 //	layout     index                        offset (56 bits)
 //	direct     unique, one integer          the value
@@ -39,9 +40,9 @@ type Index struct {
 	Direct, Narrow bool
 	Labels         rowstore.Labels
 	fold           value.Folder // the collation of the columns that have FoldCase
-	LastSeen       txnproto.Key // a hint for backward scans: the last key that one has found
-	Nulls          uint64       // the bit set of the table's columns in which an entry has had a null; see MaxUsedColumn
-	tiedLowest     bool         // a narrow index has contained the lowest integer, which shares its offset with the next one
+	LastSeen       txnproto.Key // a hint for backward scans: the last key that such a scan found
+	Nulls          uint64       // bit set of the columns that have been null in some entry; see MaxUsedColumn
+	tiedLowest     bool         // a narrow index has held MinInt32, which shares its offset with MinInt32+1
 }
 
 // The layout of a key: the number of its range, and then OffsetBits of offset. See Index.
@@ -54,7 +55,7 @@ const (
 	MaxRanges  = 127
 )
 
-// AllocateRange gives an index its key range. rows says that it is the primary index.
+// AllocateRange gives an index its key range. The argument rows is true for the primary index.
 func (d *Catalog) AllocateRange(t *Table, x *Index, rows bool) {
 	if len(d.Ranges) == MaxRanges {
 		diag.Raise(diag.NotSupported, "more than the limit of %d tables and indexes", MaxRanges)
@@ -158,7 +159,8 @@ func (x *Index) DirectOffset(v value.Value) txnproto.Key {
 	return txnproto.Key(v.Int() + ZeroOffset)
 }
 
-// RangeEnd is the lower or upper bound of a range of values. A null value means that the range is unbounded.
+// RangeEnd is the lower or upper bound of a range of values. A null Value means that the range is unbounded on
+// that side.
 type RangeEnd struct {
 	Value value.Value
 	Open  bool // the value itself is excluded
@@ -302,7 +304,7 @@ func (x *Index) describeKey(k txnproto.Key) string {
 	return strings.Join(texts, ", ")
 }
 
-// MaxUsedColumn is the highest bit in a bit set of columns. It represents all later columns too.
+// MaxUsedColumn is the highest bit in a bit set of columns. That bit stands for column 63 and all later columns.
 const MaxUsedColumn = 63
 
 // EntryValue returns the value of an index entry, which is the key of its row.

@@ -21,7 +21,7 @@ type Resolver struct {
 	Dialect Dialect
 }
 
-// Dialect is the role of a dialect that has its own type names.
+// Dialect is the part of a SQL dialect that resolves the dialect's own type names.
 type Dialect interface {
 	// ResolveType reports false if the type is not in the dialect's namespace.
 	ResolveType(r *Resolver, spec TypeSpec) (value.Type, bool)
@@ -142,7 +142,8 @@ func (r *Resolver) PostgresType(name string, limits []int) value.Type {
 	return t
 }
 
-// SkippedType returns "type" or "domain" if n names one whose definition was skipped, and otherwise "".
+// SkippedType returns "type" or "domain" if n names a type or domain whose definition was skipped when the schema
+// was loaded. Otherwise it returns "".
 func (r *Resolver) SkippedType(n *nodes.TypeName) string {
 	path := ast.Names(n.Names)
 	name := path[len(path)-1]

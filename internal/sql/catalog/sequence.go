@@ -9,9 +9,9 @@ import (
 // Sequence generates numbers for rows. The zero value counts up from 1.
 type Sequence struct {
 	Last      int64
-	Step      int64 // the increment; 0 means 1, without bounds
+	Step      int64 // the increment; if 0, the sequence counts by 1 and ignores Low and High
 	Low, High int64
-	Owner     *Table // the table with which the sequence is dropped, or nil
+	Owner     *Table // the owning table, or nil; dropping that table drops the sequence
 }
 
 // Next advances the sequence and returns its new value. It raises an error at the end of the sequence.

@@ -25,9 +25,9 @@ type Table struct {
 	countFrom       txnproto.Key // the key at which that count resumes, or 0 before it begins
 	Checks          []CheckConstraint
 	Triggers        []Trigger
-	Unsupported     []string       // refusals of its checks and indexes, which apply to any insert or update
-	ForeignKeys     []*ForeignKey  // the foreign keys of which it is the child
-	ReferencedBy    []*ForeignKey  // the foreign keys of which it is the parent
+	Unsupported     []string       // why a check or index is unsupported; if set, inserts and updates are refused
+	ForeignKeys     []*ForeignKey  // the foreign keys from this table
+	ReferencedBy    []*ForeignKey  // the foreign keys that reference this table
 	Written         []txnproto.Key // the rows that clients have tried to write, for the final constraint check
 	Rowid           rowidState
 	Heap            heapStats
@@ -57,8 +57,8 @@ func (t *Table) LeadsIndex(column int) bool {
 	return false
 }
 
-// UpdateLockMode returns the row lock that updating the columns takes: FOR UPDATE if one is in a unique key,
-// and otherwise FOR NO KEY UPDATE.
+// UpdateLockMode returns the row lock that an update of the given columns takes: FOR UPDATE if any of them is part
+// of a unique key, and otherwise FOR NO KEY UPDATE.
 func (t *Table) UpdateLockMode(columns []int) txnproto.Strength {
 	covers := func(x *Index) bool {
 		return x.Unique && x.Where == nil && slices.ContainsFunc(columns, func(at int) bool { return slices.Contains(x.Columns, at) })
@@ -109,16 +109,16 @@ type Column struct {
 	OnUpdate    *expr.Expr // MySQL's ON UPDATE; may be nil
 	Sequence    *Sequence  // set for a serial or identity column
 
-	UnsupportedDefault string // the refusal of its default, if that is not supported
+	UnsupportedDefault string // if the default is unsupported, the message with which its use is refused
 
 	GeneratedAlways bool
-	AutoIncrement   bool // null and 0 draw from the sequence, and a greater value advances it
+	AutoIncrement   bool // inserting null or 0 takes the next number; a larger explicit value advances Sequence
 }
 
 // DefaultValue evaluates the column's default.
 func (col *Column) DefaultValue(f *expr.Frame) value.Value {
 	switch {
-	case col.AutoIncrement: // the engine replaces the 0
+	case col.AutoIncrement: // the insert later replaces the 0 with the next AUTO_INCREMENT value
 		return value.NewInt(0)
 	case col.Sequence != nil:
 		return value.NewInt(f.Env.Draw(col.Sequence))
@@ -146,8 +146,8 @@ type rowidState struct {
 // CounterTable is the name of the table that holds SQLite's AUTOINCREMENT counters.
 const CounterTable = "sqlite_sequence"
 
-// heapStats estimates the size of a table as PostgreSQL's planner sees it, and records its serializable
-// accesses.
+// heapStats estimates the size of a table as PostgreSQL's planner sees it. It also records whether serializable
+// transactions have searched or written the table.
 type heapStats struct {
 	Sampled     bool
 	SampleRows  int // the sample consists of the first initial rows, and those written since
@@ -164,8 +164,8 @@ func (h *heapStats) Sample(row []value.Value) {
 	h.SampleBytes += rowHeader + rowstore.RowBytes(row, 4)
 }
 
-// Stored functions and triggers are not executed. A schema may declare them, and a statement is
-// refused if it can reach one, whatever rows it finds.
+// Stored functions and triggers are not executed. A schema may declare them, but a statement that could invoke one
+// is refused, even if it would match no rows.
 
 // Trigger is a trigger that the schema has declared.
 type Trigger struct {

@@ -15,7 +15,7 @@ import (
 	"interleave/txnproto"
 )
 
-// AlterTable runs the forms of ALTER TABLE with which dumps and migrations complete a table.
+// AlterTable runs ALTER TABLE. It supports the forms that dumps and migrations use to finish defining a table.
 func (c *Compiler) AlterTable(n *nodes.AlterTableStmt) {
 	if n.Missing_ok && c.DB.Table(n.Relation.Relname) == nil {
 		return
@@ -93,7 +93,8 @@ func (c *Compiler) completeColumn(t *catalog.Table, elements []Element, at int) 
 	c.ownSequence(t, at)
 }
 
-// modifyColumn runs MySQL's MODIFY, with which phpMyAdmin adds AUTO_INCREMENT after the rows.
+// modifyColumn runs MySQL's ALTER TABLE … MODIFY. phpMyAdmin's dumps use it to add AUTO_INCREMENT after loading
+// the rows.
 func (c *Compiler) modifyColumn(t *catalog.Table, cmd *nodes.AlterTableCmd) {
 	def, _ := cmd.Def.(*nodes.ColumnDef)
 	c.RefuseIf(cmd.Name != "" || def == nil, "type", "changing a column's type")
@@ -154,7 +155,7 @@ func (c *Compiler) addPrimaryKey(t *catalog.Table, k *nodes.Constraint) {
 		t.Columns[at].NotNull = true
 	}
 	if len(old) == 0 {
-		d.AllocateRange(t, &t.Key, true) // allocates a new range, because the digests of stored runs depend on the keys
+		d.AllocateRange(t, &t.Key, true) // the digests of stored runs rely on a new range being allocated here
 		return
 	}
 	d.Truncate(t)

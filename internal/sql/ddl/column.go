@@ -13,7 +13,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// newColumn applies the type and the attributes of a definition, but not its constraints.
+// newColumn builds a column from the type and attributes in its definition. It does not add the constraints.
 func (c *Compiler) newColumn(t *catalog.Table, def *nodes.ColumnDef) catalog.Column {
 	col := catalog.Column{Attribute: expr.Attribute{Name: def.Colname, Type: value.Type{Kind: value.Text, Name: "array"}}}
 	if def.TypeName.ArrayBounds.Len() == 0 {

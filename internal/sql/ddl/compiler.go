@@ -20,14 +20,14 @@ type Compiler struct {
 	Check   *plan.Checker
 }
 
-// NewCompiler returns the DDL compiler of the statement that c compiles.
+// NewCompiler returns a DDL compiler for the same statement as the query compiler c.
 func NewCompiler(c *plan.Compiler, dialect Dialect) *Compiler {
 	return &Compiler{
 		Reporter: c.Reporter, DB: c.DB, dialect: dialect, rules: dialect.SchemaRules(), lookup: c.Lookup, exprs: c.Exprs, Check: plan.NewChecker(c),
 	}
 }
 
-// Dialect is the role of a dialect in defining tables.
+// Dialect is the part of a SQL dialect that affects table definitions.
 type Dialect interface {
 	// SchemaRules returns the same rules on every call.
 	SchemaRules() *Rules
@@ -48,8 +48,8 @@ type Rules struct {
 	InheritsCollation bool
 	// BindsForeignKeysLate resolves a foreign key when it is used, so that its parent may be created later.
 	BindsForeignKeysLate bool
-	// AllowsNonUniqueParents means that the server accepts a foreign key to columns that are not unique.
-	// The simulator does not, so it refuses the key instead of raising an error.
+	// AllowsNonUniqueParents means that the server accepts a foreign key to columns that are not unique. The
+	// simulator does not support such a key, so it reports a refusal instead of an SQL error.
 	AllowsNonUniqueParents bool
 	// TruncateEvent is the trigger event that TRUNCATE fires, or "" if it fires none.
 	TruncateEvent string

@@ -11,8 +11,8 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// declareForeignKey adds a foreign key. While checks are off, and in SQLite if the parent does not exist yet, it
-// takes effect later and existing rows are not validated.
+// declareForeignKey adds a foreign key. The key is postponed if foreign-key checks are off or, in SQLite, if the
+// parent table does not exist yet. A postponed key is not validated against existing rows.
 func (c *Compiler) declareForeignKey(t *catalog.Table, k *nodes.Constraint, at int, name func(string) string) {
 	d := c.DB
 	if !d.Declared.ForeignKeysOff && (!c.rules.BindsForeignKeysLate || d.Table(k.Pktable.Relname) != nil) {

@@ -53,7 +53,7 @@ func (c *Compiler) CreateTable(n *nodes.CreateStmt) {
 		}
 	}
 	elements = c.dialect.OrderKeys(t, elements)
-	c.Try(func() { c.DeclareKey(t, elements) }) // comes first, because the layout of the primary index depends on it
+	c.Try(func() { c.DeclareKey(t, elements) }) // must precede AllocateRange, which derives the key layout from it
 	c.DB.AllocateRange(t, &t.Key, true)
 	c.DB.Tables = append(c.DB.Tables, t)
 	defer func() {
@@ -103,7 +103,7 @@ func elementsOf(def *nodes.ColumnDef, at int) (elements []Element) {
 	return elements
 }
 
-// DeclareKey sets the primary key of a new table from its elements, which may have none.
+// DeclareKey sets the primary key of a new table from its PRIMARY KEY element, if it has one.
 func (c *Compiler) DeclareKey(t *catalog.Table, elements []Element) {
 	for _, e := range elements {
 		if !e.Is(nodes.CONSTR_PRIMARY) {
@@ -121,7 +121,8 @@ func (c *Compiler) DeclareKey(t *catalog.Table, elements []Element) {
 	t.Key.Unique, t.Key.Name = true, cmp.Or(t.Key.Name, t.Name+"_pkey")
 }
 
-// addConstraints adds foreign keys last, because one may reference a unique key of its own table.
+// addConstraints adds the constraints and indexes among elements. Foreign keys come last, because a foreign key
+// may reference a unique key of the same table.
 func (c *Compiler) addConstraints(t *catalog.Table, elements []Element) {
 	for _, references := range []bool{false, true} {
 		for _, e := range elements {
@@ -176,7 +177,8 @@ func (c *Compiler) checkCondition(t *catalog.Table, name string, n nodes.Node) *
 	return expr.LiteralValue(value.Value{})
 }
 
-// unlessRefused calls compile and returns a refusal that it raises. Any other error propagates.
+// unlessRefused calls compile. If compile raises a refusal, unlessRefused catches and returns it. Any other error
+// propagates.
 func unlessRefused(compile func() *expr.Expr) (e *expr.Expr, refused *diag.Error) {
 	defer func() {
 		if refused != nil && refused.Code != diag.NotSupported {

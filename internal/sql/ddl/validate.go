@@ -11,11 +11,12 @@ import (
 	"interleave/txnproto"
 )
 
-// maxValidated is the number of generated rows per INSERT against which a new constraint is validated. Such
-// rows cost nothing to create, so there can be billions.
+// maxValidated limits how many generated rows of each INSERT a new constraint is checked against. Such rows cost
+// nothing to create, so there can be billions.
 const maxValidated = 20_000
 
-// rowsToValidate yields all stored rows of a table, and both ends of each generated series.
+// rowsToValidate yields all stored rows of a table, and the first and last maxValidated/2 rows of each generated
+// series.
 func (c *Compiler) rowsToValidate(t *catalog.Table) iter.Seq2[txnproto.Key, []value.Value] {
 	return func(yield func(txnproto.Key, []value.Value) bool) {
 		rows, more := &c.DB.Rows, true

@@ -59,8 +59,8 @@ const (
 	LockDeadlock    Code = "1213"
 )
 
-// abortErrors maps the simulator's abort reasons to SQL errors. Any abort with which a protocol enforces its
-// isolation level is a serialization failure to the client.
+// abortErrors maps the simulator's abort reasons to SQL errors. When a protocol aborts a transaction to enforce
+// its isolation level, the client sees a serialization failure.
 var abortErrors = [txnproto.NumReasons]struct {
 	code Code
 	text string
@@ -95,8 +95,8 @@ type Error struct {
 	cause Cause
 }
 
-// Cause distinguishes errors that have the same SQLSTATE, where that decides whether another dialect's
-// server would raise them too.
+// Cause distinguishes errors that share an SQLSTATE. It is set where the engine needs the exact cause to decide
+// whether another dialect's server would raise the error too.
 type Cause uint8
 
 // The causes.
@@ -110,13 +110,14 @@ const (
 	LockWithAggregate        // a query with aggregates, GROUP BY or DISTINCT has a locking clause
 )
 
-// CauseOf returns the cause of an error. It is a function because Error is part of the public API.
+// CauseOf returns the cause of an error. It is not a method, because the methods of Error are part of the public
+// API.
 func CauseOf(e *Error) Cause { return e.cause }
 
 // syntaxErrorPrefix starts the text of every error with the cause Unparsed.
 const syntaxErrorPrefix = "syntax error"
 
-// SyntaxErrorAt returns the error for a text that no grammar accepts beyond an offset.
+// SyntaxErrorAt returns the syntax error for a text whose parsing failed at the given offset.
 func SyntaxErrorAt(text string, at int) *Error {
 	if at >= len(text) {
 		return &Error{Code: SyntaxError, Text: syntaxErrorPrefix + " at end of input", At: len(text), cause: Unparsed}

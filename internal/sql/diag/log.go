@@ -13,7 +13,7 @@ const (
 	AllSystems = Postgres | InnoDB | SQLite
 )
 
-// Target identifies a dialect in messages and among the systems of a deviation.
+// Target identifies a dialect. Name is used in messages, and System is matched against Deviation.Systems.
 type Target struct {
 	Name   string
 	System Systems
@@ -28,13 +28,14 @@ type Deviation struct {
 	persistent bool   // if found in the schema, it applies to all later statements
 }
 
-// Log collects the diagnostics of the statement being prepared. Those of the schema persist.
+// Log collects the diagnostics of the statement being prepared. Persistent deviations found in the schema carry
+// over to later statements.
 type Log struct {
-	Deviations       []Deviation // of the statement; they start with those of the schema
+	Deviations       []Deviation // the schema's deviations, followed by the current statement's
 	schemaDeviations []Deviation
 	Refused          []*Error // the refusals of the statement
 	Incomplete       bool     // a statement of the schema was refused
-	compiled         int      // expressions of the statement
+	compiled         int      // the number of expressions compiled for the current statement
 }
 
 // BeginStatement discards the diagnostics of the previous statement.

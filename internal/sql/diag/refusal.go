@@ -22,13 +22,14 @@ func DependsOnTyping(c Code) bool {
 	return len(c) == 5 && c != UndefinedParameter && (c[:2] == "21" || c[:2] == "22" || c[:2] == "42")
 }
 
-// RefuseConversion turns an error under PostgreSQL's rules into a refusal, because the statement may succeed
-// in this dialect.
+// RefuseConversion converts an error that was raised under PostgreSQL's typing rules into a refusal, because this
+// dialect's server may accept the statement.
 func (d Target) RefuseConversion(err *Error) *Error {
 	return Refusal(err.At, "under "+d.Name+", a statement that needs an implicit conversion or fails ("+err.Text+")")
 }
 
-// Refusals returns the errors for a statement that this dialect would simulate wrongly.
+// Refusals returns a refusal for each of the deviations that this dialect refuses, because the statement would be
+// simulated wrongly.
 func (d Target) Refusals(s *Source, deviations []Deviation) (all []*Error) {
 	for _, v := range deviations {
 		if v.Word != "" && v.Systems&d.System != 0 {

@@ -42,8 +42,8 @@ func (c *Reporter) RefuseIf(found bool, word, feature string) {
 	}
 }
 
-// RefuseUnder raises a refusal at once if the schema's dialect is one of the given systems, before the feature
-// can cause a misleading error.
+// RefuseUnder raises a refusal if the schema's dialect is one of the given systems. Unlike RefuseOn, it raises the
+// refusal immediately, before the feature can cause a misleading error.
 func (c *Reporter) RefuseUnder(on Systems, word, feature string) {
 	if c.Dialect.System&on != 0 {
 		c.Unsupported(word, "under "+c.Dialect.Name+", "+feature)

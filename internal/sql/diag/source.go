@@ -29,8 +29,8 @@ func (s *Source) Explain(file string, err *Error) error {
 	return fmt.Errorf("%s:%d:%d: %w", file, line, column, err)
 }
 
-// Find returns the offset of a word in the text, or -1. Syntax trees have no positions, so an error locates
-// the word that it is about.
+// Find returns the offset of a word in the text, or -1. Syntax trees have no positions, so an error's position is
+// found by searching for the word that it concerns.
 func Find(text, word string) int {
 	for at, t := range sqltext.Tokens(text) {
 		end := min(at+len(word), len(text))

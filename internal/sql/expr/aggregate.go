@@ -8,7 +8,7 @@ type Aggregate struct {
 	Args     []*Expr
 	Distinct bool
 	Fold     value.Folder
-	Decimal  bool // avg uses decimal division; see semantics.DecimalDivision
+	Decimal  bool // avg uses decimal division; see Semantics.DecimalDivision
 }
 
 // Accumulator is the state of an aggregate for one group.

@@ -71,7 +71,7 @@ func conditional(eb *Builder, name string, args []*Expr) *Expr {
 	}), args[1:])
 }
 
-// uuid draws a version 4 UUID from the session's stream.
+// uuid compiles a call that generates a version 4 UUID from the session's random stream.
 func uuid(eb *Builder, name string, _ []*Expr) *Expr {
 	e := &Expr{Name: name, Kind: value.Text, Eval: func(f *Frame) value.Value {
 		a, b := f.Env.Random().Uint64(), f.Env.Random().Uint64()
@@ -132,14 +132,14 @@ func advisoryLock(eb *Builder, name string, args []*Expr) *Expr {
 	})
 }
 
-// sessionLock refuses the locks that outlive a transaction.
+// sessionLock refuses a call of a session-level lock function, whose locks outlive the transaction.
 func sessionLock(eb *Builder, name string, _ []*Expr) *Expr {
 	eb.Unsupported(name, "the session-level lock function "+name)
 	return nil
 }
 
-// hashtext substitutes another hash for PostgreSQL's function, which is commonly used to turn a name into an
-// advisory key.
+// hashtext compiles PostgreSQL's hashtext, which is commonly used to turn a name into an advisory lock key. It
+// uses a different hash function from PostgreSQL's.
 func hashtext(eb *Builder, name string, args []*Expr) *Expr {
 	eb.RefuseIf(args[0].Kind != value.Text && args[0].Kind != value.Null, name, "function hashtext on "+args[0].Kind.String())
 	eb.Caveat(diag.AllSystems, "hashtext returns other numbers than PostgreSQL's")

@@ -63,8 +63,8 @@ func (eb *Builder) noteClock() {
 	eb.SchemaCaveat(diag.AllSystems, "the clock starts at "+eb.Clock.at(0).Format(value.TimeLayouts[value.Timestamp])+" UTC (--start-time) and follows virtual time")
 }
 
-// currentTime compiles a reading of the clock with the given number of fractional digits, or the default if
-// that is -1. See Semantics.ZonedClock.
+// currentTime compiles an expression that reads the clock. digits is the number of fractional digits, or -1 for
+// the dialect's default. See Semantics.ZonedClock.
 func (eb *Builder) currentTime(name string, kind value.TimeKind, when Moment, digits int) *Expr {
 	eb.noteClock()
 	clock, rounds := eb.Clock, eb.Semantics.ZonedClock
@@ -103,7 +103,8 @@ func (c *Compiler) valueFunction(n *nodes.SQLValueFunction) *Expr {
 	return nil
 }
 
-// clockFunction returns the compile function of now() or a similar function. MySQL's accept a precision.
+// clockFunction returns the compile function of now() or a similar function. In MySQL, these functions accept a
+// precision argument.
 func clockFunction(kind value.TimeKind, when Moment) func(*Builder, string, []*Expr) *Expr {
 	return func(c *Builder, name string, args []*Expr) *Expr {
 		if len(args) == 0 {

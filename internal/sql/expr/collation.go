@@ -5,8 +5,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// collation says whether string comparisons ignore case. In MySQL, the greater of two collations takes
-// precedence.
+// collation says whether string comparisons ignore case. When operands differ in MySQL, the collation with the
+// higher constant takes precedence.
 type collation uint8
 
 const (

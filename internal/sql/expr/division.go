@@ -11,7 +11,7 @@ func (c *Compiler) UsesDecimalDivision() bool {
 	return c.Build.Semantics.DecimalDivision && !c.Names.GeneratesInitialRows()
 }
 
-// decimalDivision compiles a / b, a % b or, as "div", the integer quotient.
+// decimalDivision compiles MySQL's division operators. op is "/", "%", or "div" for the integer quotient.
 func (eb *Builder) decimalDivision(op string, a, b *Expr) *Expr {
 	e := eb.derive([]*Expr{a, b}, "?column?", func(f *Frame) value.Value {
 		switch x, y := value.CoercePair(a.Eval(f), b.Eval(f)); {
@@ -79,8 +79,8 @@ func (e *Expr) asOperand() *Expr {
 	return e
 }
 
-// withPlacesOf gives e the greatest scale of its branches. MySQL does not pad the value of IF or CASE unless
-// it is an operand.
+// withPlacesOf gives e the largest scale among its branches, and pads its value to that scale. MySQL pads the
+// value of IF or CASE only when it is an operand of arithmetic.
 func (e *Expr) withPlacesOf(branches []*Expr) *Expr {
 	e.Scale = 0
 	for _, b := range branches {
@@ -101,7 +101,8 @@ func (e *Expr) withPlacesOf(branches []*Expr) *Expr {
 	return result
 }
 
-// WithoutGuardDigits returns e without guard digits.
+// WithoutGuardDigits returns e rounded to its displayed scale. Guard digits are the hidden extra digits of a MySQL
+// quotient; see value/guarddigits.go.
 func (e *Expr) WithoutGuardDigits() *Expr {
 	if !e.HasGuardDigits {
 		return e
@@ -111,7 +112,8 @@ func (e *Expr) WithoutGuardDigits() *Expr {
 	return &rounded
 }
 
-// AsComparand returns e as an operand of a binary comparison.
+// AsComparand prepares e to be an operand of a binary comparison: it rounds away e's guard digits, unless the
+// server compares them.
 func (e *Expr) AsComparand() *Expr {
 	if !e.HasGuardDigits {
 		return e

@@ -23,7 +23,7 @@ type Expr struct {
 
 	IsNullLiteral  bool // the constant NULL
 	HasGuardDigits bool // it may have the guard digits of MySQL's division
-	Foldable       bool // it is a fractional literal or a script variable, which MySQL's optimizer folds with a column's type
+	Foldable       bool // a fractional literal or script variable; MySQL constant-folds comparisons with it
 	unpadded       bool // it may show fewer decimal places than its type has
 	Scale          int  // see DisplayScale
 

@@ -30,15 +30,16 @@ type function struct {
 	compile    func(eb *Builder, name string, args []*Expr) *Expr
 }
 
-// scalar describes a strict function that every dialect has: apply computes it from the values of its
-// arguments, and it is null if any of them is. A result kind of Null means that of the first argument.
-// infallible says that apply never fails. typeArguments derives the argument types from the result kind.
+// scalar describes a strict function that every dialect has. apply computes the result from the argument values,
+// and the result is null if any argument is null. If result is value.Null, the result has the kind of the first
+// argument. infallible is true if apply never fails. typeArguments derives the argument types from the result
+// kind.
 func scalar(minArgs, maxArgs int, result value.Kind, infallible bool, apply func(*Frame, []value.Value) value.Value) function {
 	return function{systems: diag.AllSystems, minArgs: minArgs, maxArgs: maxArgs, kind: result, infallible: infallible, apply: apply}
 }
 
-// special describes a function that only some systems have, or that checks its own arguments: compile
-// builds its expression from theirs, usually with Builder.strict.
+// special describes a function that only some systems have, or that checks its own arguments. compile builds the
+// expression for the call from the compiled arguments, usually with Builder.strict.
 func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, string, []*Expr) *Expr) function {
 	return function{systems: on, minArgs: minArgs, maxArgs: maxArgs, compile: compile}
 }

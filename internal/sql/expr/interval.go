@@ -35,8 +35,8 @@ func (c *Compiler) intervalCast(x *Expr, typ *nodes.TypeName) *Expr {
 	return c.Build.strict("interval", value.Interval, []*Expr{x}, func(_ *Frame, v []value.Value) value.Value { return value.Convert(v[0], value.Interval, "interval") })
 }
 
-// intervalOf compiles a number of units. Only seconds may have a fraction, because the systems
-// round the others differently.
+// intervalOf compiles an interval of count times the named unit. The count may be fractional only for seconds,
+// because the systems round fractions of other units differently.
 func (eb *Builder) intervalOf(count *Expr, name string) *Expr {
 	unit, ok := value.IntervalUnit(name)
 	if name == "quarter" {

@@ -37,7 +37,8 @@ type Semantics struct {
 	LikeLacksEscapes bool
 	// LengthInBytes makes length count bytes instead of characters.
 	LengthInBytes bool
-	// StrictConcat and StrictExtremes make concat, and greatest and least, null if any argument is.
+	// StrictConcat makes concat return null if any argument is null. StrictExtremes does the same for greatest and
+	// least.
 	StrictConcat, StrictExtremes bool
 
 	// TextTimes means that there are no date or time types. Such values are text, kept as written.

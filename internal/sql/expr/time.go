@@ -10,7 +10,7 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// TimeType returns the date or time type of e, whose kind is NotTime if it has none.
+// TimeType returns the date or time type of e. If e is not a date or time, the result's Kind is NotTime.
 func (e *Expr) TimeType() value.TimeType {
 	if e.Origin == nil {
 		return value.TimeType{}
@@ -18,13 +18,14 @@ func (e *Expr) TimeType() value.TimeType {
 	return e.Origin.Type.Time.WithoutPrecision()
 }
 
-// WidestTime returns the value whose date or time type the others are converted to.
+// WidestTime returns the expression with the widest date or time type, which is the type that the other
+// expressions are converted to.
 func WidestTime(values ...*Expr) *Expr {
 	return slices.MaxFunc(values, func(a, b *Expr) int { return cmp.Compare(a.TimeType().Kind, b.TimeType().Kind) })
 }
 
-// AsTimeOf converts e to the date or time type of other, if it has one. The conversion happens at
-// run time, when the dialect is known.
+// AsTimeOf converts e to the date or time type of other, if other has such a type. The conversion happens at run
+// time, when the dialect is known.
 func (e *Expr) AsTimeOf(other *Expr) *Expr {
 	t := other.TimeType()
 	if t.Kind == value.NotTime || t.Kind == e.TimeType().Kind || e.Kind != value.Text && e.Kind != value.Null {
@@ -64,7 +65,7 @@ func (e *Expr) isTemporal() bool {
 	return e.Kind == value.Interval || e.TimeType().Kind != value.NotTime
 }
 
-// timeArithmetic compiles an operator of which an operand is a date, a time or an interval.
+// timeArithmetic compiles a op b, where at least one operand is a date, a time or an interval.
 func (eb *Builder) timeArithmetic(op string, a, b *Expr) *Expr {
 	eb.RefuseUnder(diag.SQLite, op, "operator "+op+" on a date or time")
 	if op == "+" && (b.TimeType().Kind != value.NotTime || a.Kind == value.Interval && b.Kind == value.Text) {
@@ -147,7 +148,7 @@ func (eb *Builder) timeArgument(function string, e *Expr) value.TimeKind {
 	return kind
 }
 
-// keyword returns an argument that must be a string literal, in lower case.
+// keyword returns the lower-case text of a function argument, which must be a string literal.
 func (eb *Builder) keyword(function string, e *Expr) string {
 	eb.RefuseIf(!e.Literal, function, "function "+function+" with a computed unit or time zone")
 	return strings.ToLower(e.Eval(nil).Text())

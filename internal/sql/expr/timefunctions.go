@@ -79,7 +79,7 @@ func unixTimestamp(eb *Builder, name string, args []*Expr) *Expr {
 	})
 }
 
-// sqliteFormats holds the strftime format that each of SQLite's other time functions abbreviates.
+// sqliteFormats maps SQLite's date and time functions to their equivalent strftime formats.
 var sqliteFormats = map[string]string{"datetime": "%Y-%m-%d %H:%M:%S", "date": "%Y-%m-%d", "time": "%H:%M:%S", "unixepoch": "%s"}
 
 // sqliteTime compiles strftime(format, time, modifier…) and its shorthands.

@@ -10,9 +10,10 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Values have fewer kinds than SQL has types. This file detects where that could change a result.
+// Several SQL types share one value.Kind. This file detects the cases in which that could change a result.
 
-// TextType returns the type of a value that is represented as text but is not a string, or "".
+// TextType returns the name of e's type if that is a non-string type represented as text, such as date or uuid.
+// Otherwise it returns "".
 func (e *Expr) TextType() string {
 	if e.Origin == nil || e.Kind != value.Text {
 		return ""
@@ -24,7 +25,7 @@ func (e *Expr) TextType() string {
 	return ""
 }
 
-// InheritType gives e the TextType of an operand whose value it returns.
+// InheritType gives e the type of from, if from has a TextType. It is used when e returns from's value unchanged.
 func (e *Expr) InheritType(from *Expr) {
 	if from.TextType() != "" {
 		e.Origin = &Attribute{Type: from.Origin.Type}
@@ -116,7 +117,8 @@ func (eb *Builder) checkConversion(col *Attribute, e *Expr) {
 	}
 }
 
-// CheckAssignment reports the deviations in assigning e to a column. A nil e selects the default.
+// CheckAssignment reports the deviations in assigning e to a column. A nil e stands for the column's default, and
+// is not checked.
 func (eb *Builder) CheckAssignment(col *Attribute, e *Expr) {
 	if e == nil {
 		return

@@ -66,8 +66,8 @@ var borrowedSyntax = []struct {
 	}},
 }
 
-// Lacks returns the caveats of a statement and its schema, one per line: what the system does not
-// have, and what the simulator accepts but does not model. It returns "" if there are none.
+// StatementCaveats returns the caveats of a statement and its schema, one per line, or "" if there are none. They
+// name syntax that the dialect's real server lacks, and features that the simulator accepts but does not model.
 func StatementCaveats(dialect Dialect, s *exec.Statement) string {
 	d := dialect.Identity()
 	var all []string

@@ -75,8 +75,8 @@ func (c *commandCompiler) modes(s *exec.Statement, l *nodes.List) {
 	}
 }
 
-// weakestConflict maps a mode of LOCK TABLE to the weakest table lock of a query or write that conflicts with
-// it.
+// weakestConflict maps a LOCK TABLE mode to the weakest conflicting mode among the table locks that queries and
+// writes take implicitly.
 var weakestConflict = map[txnproto.NamedLock]txnproto.NamedLock{
 	txnproto.Share: txnproto.RowExclusive, txnproto.ShareRowExclusive: txnproto.RowExclusive,
 	txnproto.Exclusive: txnproto.RowShare, txnproto.AccessExclusive: txnproto.AccessShare,

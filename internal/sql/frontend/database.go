@@ -23,7 +23,7 @@ type Database struct {
 	env     plan.Environment
 	log     diag.Log
 
-	execs          uint64 // calls of Exec, each of which has its own random stream
+	execs          uint64 // the number of BeginSetup calls; it selects each call's random stream
 	serverEvidence innodbserver.Evidence
 	assumed        innodbserver.Assumed // the executable comments that the schema was loaded with
 }
@@ -67,11 +67,11 @@ func (d *Database) FinishSchema(dialect Dialect) (err *diag.Error) {
 	return nil
 }
 
-// NewDDL returns a compiler for schema changes that no statement has requested.
+// NewDDL returns a compiler for schema changes that the engine makes itself, outside any SQL statement.
 func (d *Database) NewDDL() *ddl.Compiler { return d.newCompiler(&exec.Statement{}).ddl }
 
-// SelectParams returns the protocol's parameters with those that the SQL so far selects: SQLite's journal
-// mode, and whether InnoDB's server is MySQL or MariaDB. server is as for SetProtocol.
+// SelectParams returns params plus the protocol parameters implied by the SQL seen so far: SQLite's journal mode,
+// and whether InnoDB's server is MySQL or MariaDB. server has the same meaning as in SetProtocol.
 func (d *Database) SelectParams(p *txnproto.Protocol, params txnproto.Params, server Dialect) txnproto.Params {
 	if d.Journal.Mode != "" && exec.RulesOf(server).JournalModes {
 		return params.With("journal_mode", d.Journal.Mode)
@@ -79,7 +79,8 @@ func (d *Database) SelectParams(p *txnproto.Protocol, params txnproto.Params, se
 	return d.serverEvidence.Select(p, params)
 }
 
-// ReadDumpHeader records which server the comments at the start of a file name, for SelectParams.
+// ReadDumpHeader looks for a server version in the header comments of a dump file, and records it for
+// SelectParams.
 func (d *Database) ReadDumpHeader(text string) { d.serverEvidence.AddHeader(text) }
 
 // DescribeServer names the server that the protocol models, and says how to select another. It returns "" if

@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Dialect is everything in which SQL systems differ. Packages postgres, innodb and sqlite implement
-// it. Each role is declared by the package that calls it.
+// Dialect covers all the differences between SQL systems. Packages postgres, innodb and sqlite implement it. Each
+// embedded interface is declared by the package that calls it.
 type Dialect interface {
 	plan.Dialect
 	ddl.Dialect
@@ -31,8 +31,9 @@ type Dialect interface {
 type Rules struct {
 	// Syntax selects the grammar. PostgreSQL's grammar is the fallback in every dialect.
 	Syntax sqltext.Syntax
-	// ServerVariants means that several server products share the dialect. A statement is then evidence
-	// for one of them, and whether its executable comments run depends on the product.
+	// ServerVariants means that several server products, such as MySQL and MariaDB, share the dialect. Each
+	// statement is then checked for signs of which product it was written for, and the product decides which of
+	// its executable comments run.
 	ServerVariants bool
 	// LacksLockingClause means that the server has no SELECT … FOR UPDATE.
 	LacksLockingClause bool

@@ -14,12 +14,12 @@
 //	postgres, innodb, sqlite  the implementations of Dialect
 //
 // None of the shared packages tests which dialect it serves. Where systems differ, a package declares a named
-// rule or a method in its role of Dialect. The exception is data: a caveat, a refusal or a built-in function
-// lists the diag.Systems to which it applies.
+// rule, or a method in its own Dialect interface. The exception is data: a caveat, a refusal or a built-in
+// function lists the diag.Systems to which it applies.
 //
-// Three dialects can apply to one statement. That of the schema (Database.SetDialect) governs parsing and
-// compilation, that of the session governs execution, and that of the protocol (Database.SetProtocol)
-// supplies the state of the server. In a simulation they are normally the same.
+// Three dialects can apply to one statement. The schema's dialect (Database.SetDialect) governs parsing and
+// compilation, the session's dialect governs execution, and the protocol's dialect (Database.SetProtocol) supplies
+// the state of the server. In a simulation they are normally the same.
 //
 // A Database is not safe for concurrent use, and prepares one statement at a time.
 package frontend

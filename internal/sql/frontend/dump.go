@@ -14,7 +14,7 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// checkMetaCommand accepts the psql commands that can be skipped.
+// checkMetaCommand refuses a psql meta-command unless it can safely be skipped.
 func (c *setupCompiler) checkMetaCommand() {
 	words := append(strings.Fields(c.Text), "")
 	harmless := false
@@ -106,8 +106,9 @@ func (c *setupCompiler) declareUnused(n nodes.Node) bool {
 	return true
 }
 
-// checkOperator refuses an overload of a supported operator, unless its operands have skipped types, which no
-// value can have. A domain is not such a type, because a value of its base type can match it.
+// checkOperator refuses a CREATE OPERATOR that overloads a supported operator. The overload is allowed if all its
+// operand types were skipped when the schema was loaded, because no value can then match it. Skipped domains do
+// not qualify, because a value of the base type can match a domain.
 func (c *setupCompiler) checkOperator(n *nodes.DefineStmt) {
 	name := ast.LastName(n.Defnames)
 	for _, operand := range []string{"leftarg", "rightarg"} {

@@ -117,7 +117,8 @@ var otherGrammars = []struct {
 	system, protocol string
 }{{sqltext.MySQL, "MySQL", "innodb"}, {sqltext.SQLite, "SQLite", "sqlite"}}
 
-// otherSyntax returns a refusal that names the other dialects whose grammars accept a statement, or "".
+// otherSyntax returns the text for a refusal that names the other dialects whose grammars accept the statement. It
+// returns "" if there are none.
 func (d *Database) otherSyntax(text string) string {
 	var systems, protocols []string
 	for _, other := range otherGrammars {
@@ -135,8 +136,8 @@ func (d *Database) otherSyntax(text string) string {
 // statements once the server is known. A schema and a workload's scripts are prepared before that, because
 // they can select the server.
 
-// blankComments removes from s the executable comments that the server ignores. It reports whether
-// they were the whole statement, which then does nothing.
+// blankComments removes from s the executable comments that the server ignores. If nothing else remains, it makes
+// s a no-op and reports true.
 func (d *Database) blankComments(s *exec.Statement) (empty bool) {
 	if !d.rules.ServerVariants {
 		return false

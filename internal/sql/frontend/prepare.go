@@ -155,7 +155,7 @@ func (c *statementCompiler) utilityStatement(s *exec.Statement, n nodes.Node) bo
 	return true
 }
 
-// defines makes s a DDL statement. It fails if do has recorded a refusal.
+// defines makes s a DDL statement that calls do when it runs. The statement fails if do records a refusal.
 func (c *statementCompiler) defines(s *exec.Statement, tag string, do func()) {
 	s.Verb, s.Tag = exec.Defines, tag
 	s.Define = func() {

@@ -14,12 +14,13 @@ import (
 	"interleave/txnproto"
 )
 
-// otherCommands are the first words of statements of which the parser knows only some forms, or none.
+// otherCommands lists the first words of the statements that the parser supports only partly or not at all.
 var otherCommands = strings.Fields(`alter analyze attach call check checksum create deallocate declare delimiter desc
 	describe detach do drop execute explain flush get grant handler help kill load lock merge optimize pragma prepare reindex
 	rename repair reset revoke set show signal truncate unlock use vacuum with xa`)
 
-// systemColumns includes the MySQL keywords that PostgreSQL's grammar reads as columns.
+// systemColumns lists the servers' system columns, and the MySQL keywords that PostgreSQL's grammar reads as
+// column names.
 var systemColumns = strings.Fields(`ctid xmin xmax cmin cmax tableoid oid rowid _rowid _rowid_ utc_timestamp utc_date
 	utc_time sql_no_cache sql_cache sql_calc_found_rows high_priority straight_join distinctrow`)
 
@@ -77,7 +78,8 @@ func (d *Database) reclassify(t diag.Source, err **diag.Error) {
 	}
 }
 
-// refuseUnparsed returns a refusal of the feature behind a syntax error at an offset, or nil.
+// refuseUnparsed returns a refusal if an unsupported feature explains the syntax error at offset failed. Otherwise
+// it returns nil.
 func (d *Database) refuseUnparsed(t diag.Source, o sqltext.Outline, failed int) *diag.Error {
 	if feature := plan.OutOfScope(o); feature != "" {
 		return diag.Refusal(0, feature)
@@ -108,8 +110,8 @@ func (d *Database) refuseUnparsed(t diag.Source, o sqltext.Outline, failed int) 
 	return nil
 }
 
-// Refusals returns the refusals of the statement that was prepared last, in order of position. They
-// include err, which may be nil, if that is a refusal.
+// Refusals returns the refusals of the most recently prepared statement, in order of position. If err is a
+// refusal, it is included. err may be nil.
 func (d *Database) Refusals(err *diag.Error) []*diag.Error {
 	if err != nil && diag.IsRefusal(err) {
 		d.log.Refuse(err)
@@ -118,8 +120,8 @@ func (d *Database) Refusals(err *diag.Error) []*diag.Error {
 	return d.log.Refused
 }
 
-// PrepareFor is Prepare for a session of a dialect. It adds what that dialect would simulate wrongly to
-// the statement's refusals. The statement is nil if there is an error.
+// PrepareFor is Prepare for a session in the given dialect. It also records a refusal for each feature that would
+// be simulated wrongly in that dialect. The statement is nil if there is an error.
 func (d *Database) PrepareFor(dialect Dialect, t diag.Source) (*exec.Statement, *diag.Error) {
 	s, err := d.Prepare(t)
 	if err != nil {

@@ -24,7 +24,8 @@ var utf8Names = map[string]bool{"utf8": true, "utf8mb3": true, "utf8mb4": true, 
 var restoreSettings = strings.Fields(`autocommit unique_checks sql_notes note_verbosity sql_log_bin gtid_purged collation_connection
 	character_set_results writable_schema synchronous cache_size user_version application_id legacy_alter_table`)
 
-// restoreCommand compiles such a statement into s. It reports false for any other statement.
+// restoreCommand compiles n into s if n is one of the statements that dump tools write around their tables. It
+// reports false for any other statement.
 func (c *setupCompiler) restoreCommand(s *exec.Statement, n nodes.Node) bool {
 	if c.db.env.Parsed == nil {
 		return false

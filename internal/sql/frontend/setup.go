@@ -22,7 +22,7 @@ type setupSession struct {
 	session exec.Session
 }
 
-// BeginSetup starts loading a file with the given text. The caller must call end.
+// BeginSetup starts loading a file with the given text. The caller must call End on the result.
 func (d *Database) BeginSetup(text string) *setupSession {
 	d.execs++
 	d.Declared.Loading = true

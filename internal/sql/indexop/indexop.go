@@ -5,7 +5,7 @@ package indexop
 // Access describes one operation. The zero value is that of a workload without SQL: a lookup or
 // scan in a single clustered index.
 type Access struct {
-	Table   uint8 // from 1
+	Table   uint8 // the table's number, starting at 1
 	Purpose Purpose
 	Flags   Flags
 }
@@ -18,8 +18,8 @@ const (
 	Lookup     Purpose = iota // also locks the gap before the record that follows the range
 	Range                     // also locks the first live record that follows the range
 	Gap                       // locks only the gap before the first record at or after the key
-	ForeignKey                // as Lookup, but locks a live record without its gap
-	Unlock                    // releases the lock that the last search took on the key without waiting
+	ForeignKey                // like Lookup, but locks a live record without its gap
+	Unlock                    // releases the last search's lock on the key, unless the search waited for it
 	Restart                   // releases all locks and the snapshot, after all writes have been undone
 )
 
@@ -31,11 +31,11 @@ const (
 	Secondary      Flags = 1 << iota // the keys are entries of a secondary index
 	Unique                           // an insert checks a secondary index for duplicates
 	Replaces                         // an insert locks a duplicate exclusively
-	ExactStart                       // the gap before a record at the first key is outside the range
+	ExactStart                       // if a record has the range's first key, the gap before it is not locked
 	Instant                          // locks are kept only if they were waited for
 	SemiConsistent                   // a locked record is read at its last committed version
-	OpensView                        // below repeatable read, the first consistent read of a statement that locks rows
-	HasView                          // that read or a later operation of its statement
+	OpensView                        // opens a locking statement's read view, below repeatable read
+	HasView                          // the statement has a read view, opened by this or an earlier operation
 )
 
 // Has reports whether a flag is set.

@@ -10,7 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// release is a modelled server, with its version as executable comments write it.
+// release is a server release that the simulator models. version is in the format of executable comments, such as
+// 80402 for 8.4.2.
 type release struct {
 	server, name string
 	version      int
@@ -18,8 +19,8 @@ type release struct {
 
 var releases = [...]release{{mariadb, "MariaDB 10.11", 101119}, {mysql8, "MySQL 8.4", 80402}, {mysql9, "MySQL 9.6", 90600}}
 
-// executes reports whether the server runs the comment with an opening such as /*!50503 or /*M!.
-// MariaDB skips the versions of MySQL 5.7 and later.
+// executes reports whether the server runs an executable comment, given its opening delimiter, such as /*!50503 or
+// /*M!. MariaDB skips comments that require MySQL 5.7 or later.
 func (r release) executes(opening string) bool {
 	prefix, digits, _ := strings.Cut(opening, "!")
 	version, _ := strconv.Atoi(digits)
@@ -29,7 +30,7 @@ func (r release) executes(opening string) bool {
 	return version <= r.version && (r.server != mariadb || version < 50700 || version > 99999)
 }
 
-// modelled returns the position in releases of a protocol's server, or -1. p may be nil.
+// modelled returns the index in releases of the server that the protocol models, or -1. p may be nil.
 func modelled(p *txnproto.Protocol, params txnproto.Params) int {
 	if p == nil || !isInnoDB(p) {
 		return -1
@@ -37,10 +38,12 @@ func modelled(p *txnproto.Protocol, params txnproto.Params) int {
 	return slices.IndexFunc(releases[:], func(r release) bool { return r.server == params.Choice(serverParam) })
 }
 
-// Assumed has, for each server, the opening of a comment that was executed although it ignores it.
+// Assumed records executable comments that were run before the server was known. For each release, it holds the
+// opening delimiter of one such comment that the release would have ignored, or "".
 type Assumed [len(releases)]string
 
-// IgnoredBy describes such a comment of the protocol's server, or returns "".
+// IgnoredBy describes an executable comment that was run although the protocol's server ignores it. It returns ""
+// if there is none.
 func (a *Assumed) IgnoredBy(p *txnproto.Protocol, params txnproto.Params) string {
 	if *a == (Assumed{}) {
 		return ""
@@ -68,7 +71,7 @@ func BlankComments(text string, p *txnproto.Protocol, params txnproto.Params) (_
 	if at := modelled(p, params); at >= 0 {
 		servers = servers[at : at+1]
 	}
-	out, from := []byte(text), -1 // from is the start of the open comment, if that is ignored
+	out, from := []byte(text), -1 // from is the start of the current comment if it is being blanked, else -1
 	for at, t := range sqltext.MySQL.Tokens(text) {
 		switch {
 		case !t.Executable():

@@ -1,7 +1,7 @@
 // Package innodbserver decides which server the protocol innodb models, and names it in results.
 //
-// The default is MariaDB. SQL that is specific to MySQL selects MySQL, unless a parameter has chosen
-// the server. SQL that is specific to the other server than the modelled one gets a caveat.
+// The default is MariaDB. SQL that is specific to MySQL selects MySQL, unless a parameter has chosen the server.
+// If the SQL is specific to one server but the other is modelled, the result gets a caveat.
 package innodbserver
 
 import (
@@ -22,7 +22,7 @@ const (
 
 func isInnoDB(p *txnproto.Protocol) bool { return registry.Is(registry.Protocol, p.Name, protocol) }
 
-// Evidence is what SQL reveals of the server that it was written for. The zero value has none.
+// Evidence collects the signs of which server some SQL was written for. The zero value is empty.
 type Evidence struct{ mysql, mariadb mark }
 
 // mark is a feature that only one server has.
@@ -32,17 +32,17 @@ type mark struct {
 	strength strength
 }
 
-// strength decides between marks of both servers.
+// strength ranks marks. If the SQL has marks of both servers, the stronger mark decides.
 type strength uint8
 
 const (
-	bySyntax strength = iota + 1 // which may have been written for yet another system
+	bySyntax strength = iota + 1 // the weakest, because the SQL may have been written for a third system
 	byCollation
 	byDumpTool
 	byServerVersion
 )
 
-// add keeps the first of the strongest marks of each server.
+// add records m if it is stronger than the mark already recorded for its server.
 func (e *Evidence) add(m mark) {
 	kept := &e.mysql
 	if m.server == mariadb {
@@ -53,8 +53,8 @@ func (e *Evidence) add(m mark) {
 	}
 }
 
-// Select returns the parameters with the server that the SQL was written for. It respects a given
-// server, and innodb_snapshot_isolation, which only MariaDB has.
+// Select returns params with the server set to the one that the SQL was written for. It changes nothing if the
+// user has set the server, or has set innodb_snapshot_isolation, which only MariaDB has.
 func (e *Evidence) Select(p *txnproto.Protocol, params txnproto.Params) txnproto.Params {
 	if !isInnoDB(p) || params.Given(serverParam) || params.Given(snapshotParam) || e.mysql.strength <= e.mariadb.strength {
 		return params
@@ -62,8 +62,8 @@ func (e *Evidence) Select(p *txnproto.Protocol, params txnproto.Params) txnproto
 	return params.With(serverParam, e.mysql.server)
 }
 
-// Describe names the server that the result of Select models and how to choose another. It returns
-// "" for other protocols.
+// Describe names the modelled server and says how to choose another. params is the result of Select. Describe
+// returns "" for protocols other than innodb.
 func (e *Evidence) Describe(p *txnproto.Protocol, params txnproto.Params) string {
 	if !isInnoDB(p) {
 		return ""
@@ -89,7 +89,8 @@ func Describe(p *txnproto.Protocol, params txnproto.Params) string {
 	return new(Evidence).Describe(p, params)
 }
 
-// Caveat reports SQL that is specific to the other server than the modelled one, or returns "".
+// Caveat returns a warning if the SQL has a feature specific to the server that is not being modelled. Otherwise
+// it returns "".
 func (e *Evidence) Caveat(p *txnproto.Protocol, params txnproto.Params) string {
 	if !isInnoDB(p) {
 		return ""

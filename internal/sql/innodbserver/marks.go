@@ -8,9 +8,9 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// syntax lists what the simulator accepts and only one of MySQL 8.4 and MariaDB 10.11 does, as tried
-// on both. In a pattern, ^ is the start of the statement, * any one token and … any number of them.
-// A pattern that starts with ^ does not look inside parentheses.
+// syntax lists the constructs that the simulator accepts but that only one of MySQL 8.4 and MariaDB 10.11 accepts.
+// Each was tested on both servers. In a pattern, ^ matches the start of the statement, * any one token, and … any
+// number of tokens. A pattern that starts with ^ does not look inside parentheses.
 var syntax = []struct {
 	server, name string
 	patterns     []string
@@ -47,7 +47,7 @@ var syntax = []struct {
 	{mariadb, "IF NOT EXISTS for an index or column", []string{"index if not exists", "column if not exists"}},
 }
 
-// AddStatement looks for the syntax and the collations of one server.
+// AddStatement records any syntax or collation in the statement that only one of the servers supports.
 func (e *Evidence) AddStatement(text string) {
 	all, outer := words(text)
 	for _, s := range syntax {
@@ -72,7 +72,8 @@ func (e *Evidence) AddStatement(text string) {
 // maxWords bounds the work for the INSERT statements of a dump.
 const maxWords = 10_000
 
-// words returns ^ and a statement's first tokens in lower case: all, and those outside parentheses.
+// words returns up to maxWords tokens of a statement in lower case, starting with the marker ^. all has every
+// token, and outer omits the tokens inside parentheses.
 func words(text string) (all, outer []string) {
 	all, outer = []string{"^"}, []string{"^"}
 	depth := 0
@@ -97,7 +98,8 @@ func words(text string) (all, outer []string) {
 	return all, outer
 }
 
-// occurs reports whether a pattern matches. Each run between its … is found at its first place.
+// occurs reports whether a pattern matches. The pattern is split at each … into runs of tokens, and each run is
+// matched at its earliest position, without backtracking.
 func occurs(pattern string, words, outer []string) bool {
 	if pattern[0] == '^' {
 		words = outer

@@ -10,8 +10,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Labels maps tuples of column values to integers, called labels, in the same order. Any range of an index is
-// thus a range of keys, and gap locks cover the right entries.
+// Labels is an order-preserving map from tuples of column values to integers, called labels. Any range of an index
+// is thus a range of keys, and gap locks cover the right entries.
 //
 // A tuple gets its label when it is first used, between the labels of its neighbours, and keeps it. If no
 // integer is free there, it shares a neighbour's label. The range between two labels then still contains every
@@ -20,7 +20,7 @@ type Labels struct {
 	tree   *btree.BTreeG[*Label]
 	hint   btree.PathHint
 	Counts map[uint64]uint64 // by label, the number of entries after the first that share it
-	tied   []value.Value     // the first columns of those entries; beyond maxTied, the list is incomplete
+	tied   []value.Value     // first-column values of those entries; incomplete if longer than maxTied
 }
 
 const maxTied = 16
@@ -38,8 +38,9 @@ type Label struct {
 	Rank  uint64 // distinguishes the entries that have the same Value
 	age   int    // the insertion order; higher is newer
 
-	// run counts the consecutive insertions up to this one that were each adjacent to the previous one. It is
-	// negative if they descend. groups counts only those that changed more than the last column.
+	// run is the length of the sequence of adjacent insertions that ends with this label, as when keys are
+	// inserted in order. It is positive for an ascending sequence and negative for a descending one. groups is
+	// like run, but counts only the insertions that differ from their predecessor before the last column.
 	run, groups int32
 }
 
@@ -98,7 +99,8 @@ func (a *Label) Less(b *Label) bool {
 	}
 }
 
-// LabelOf returns the label of a tuple, and assigns one below limit if it has none. It copies the tuple.
+// LabelOf returns the label of a tuple. If the tuple has no label yet, LabelOf copies the tuple and assigns it a
+// label less than limit.
 func (l *Labels) LabelOf(tuple []value.Value, s Side, limit uint64) *Label {
 	if l.tree == nil {
 		l.tree = btree.NewBTreeGOptions((*Label).Less, btree.Options{NoLocks: true})
@@ -121,8 +123,9 @@ func (l *Labels) LabelOf(tuple []value.Value, s Side, limit uint64) *Label {
 	return added
 }
 
-// place chooses the value of a new label, and reports whether it shares that with a neighbour. Bisection would
-// exhaust a gap after a few dozen ascending keys, so the step shrinks with the length of the run.
+// place chooses the value of a new label, and reports whether a neighbour has the same value. It normally takes
+// the midpoint of the gap. That would exhaust a gap after a few dozen ascending keys, so during a run of adjacent
+// insertions it takes smaller steps as the run grows.
 func (a *Label) place(lower, upper *Label, limit uint64) (shares bool) {
 	first, end := uint64(0), limit // the range of unused values
 	if lower != nil {
@@ -167,14 +170,14 @@ func (a *Label) place(lower, upper *Label, limit uint64) (shares bool) {
 	return false
 }
 
-// arrivesLate reports whether a falls between two steps of an ascending run, as when concurrent
-// clients insert slightly out of order. That gap is too small to continue the run in.
+// arrivesLate reports whether a falls between two labels of an ascending run, as when concurrent clients insert
+// slightly out of order. Such a gap is too small for the run to continue there.
 func (a *Label) arrivesLate(lower, upper *Label) bool {
 	return lower != nil && upper != nil && lower.run >= longRun && upper.age > lower.age &&
 		len(upper.Tuple) == len(a.Tuple) && a.commonColumns(upper) >= len(a.Tuple)-1
 }
 
-// longRun is the length from which a run of insertions is expected to continue.
+// longRun is the length at which a run of adjacent insertions is assumed to continue.
 const longRun = 4
 
 // rank gives an entry the next rank among the entries that share its label.

@@ -63,7 +63,8 @@ func (p *parser) columnDefinition() nodes.Node {
 	}
 }
 
-// columnAttribute consumes an attribute, if there is one. It returns nil unless the attribute matters.
+// columnAttribute consumes a column attribute, if there is one. It returns nil if there is none, or if the
+// simulator ignores the attribute.
 func (p *parser) columnAttribute() nodes.Node {
 	k := &nodes.Constraint{}
 	if p.accept("constraint") && !p.at("check") {

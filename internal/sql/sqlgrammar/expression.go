@@ -6,7 +6,7 @@ import (
 	"github.com/pgplex/pgparser/nodes"
 )
 
-// Precedence levels, from the loosest.
+// Operator precedence levels, from lowest to highest.
 const (
 	levelOr = iota + 1
 	levelAnd

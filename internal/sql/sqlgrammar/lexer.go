@@ -61,7 +61,8 @@ func lex(source string, syntax sqltext.Syntax) []token {
 	return append(all, token{at: len(source)})
 }
 
-// scan reads the token of s that starts with t. The size is 0 if it is malformed.
+// scan reads the first token of s. t is the first token that package sqltext finds in s, which may be only a
+// prefix of the result. The size is 0 if the token is malformed.
 func scan(s string, t sqltext.Token, syntax sqltext.Syntax) (_ token, size int) {
 	rest := s[len(t.Text):]
 	switch {

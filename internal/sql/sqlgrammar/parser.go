@@ -17,7 +17,7 @@ type parser struct {
 	catalog   Catalog
 	spellings map[identifier]string
 	upsert    *upsert   // set inside ON DUPLICATE KEY UPDATE
-	refused   *[]*Error // set in a survey
+	refused   *[]*Error // collects unsupported features during Survey; nil during Parse
 }
 
 // identifier is a name in lower case. Tables and their aliases have a namespace of their own.
@@ -34,8 +34,8 @@ func set(words string) map[string]bool {
 	return m
 }
 
-// These words are never identifiers without quotes. They include PostgreSQL's keywords that could
-// otherwise be mistaken for an alias or a column, so that its syntax is an error here.
+// These words are never identifiers without quotes. They include PostgreSQL's keywords that could otherwise be
+// mistaken for an alias or a column, so that PostgreSQL-only syntax fails to parse here.
 var (
 	reserved = set(`all and array as asc between by case check collate constraint create cross current_user default delete desc
 		distinct else except exists false for foreign from group having ilike in inner insert intersect into is isnull join
@@ -58,8 +58,8 @@ func (p *parser) take() token {
 	return t
 }
 
-// match returns the number of tokens of a phrase, keywords and symbols separated by spaces, if the
-// input continues with it, and otherwise 0.
+// match returns the number of tokens in phrase if the input continues with it, and otherwise 0. A phrase is a list
+// of keywords and symbols separated by spaces.
 func (p *parser) match(phrase string) (n int) {
 	for part := range strings.SplitSeq(phrase, " ") {
 		if !p.ahead(n).is(part) {
@@ -100,7 +100,8 @@ func (p *parser) fail() { panic(&Error{At: p.peek().at}) }
 
 func (p *parser) refuse(feature string) { panic(&Error{p.peek().at, feature}) }
 
-// refuseAny refuses the first phrase that matches, under its own name.
+// refuseAny raises a refusal if the input continues with one of the phrases. The refusal names the feature as
+// prefix followed by that phrase in upper case.
 func (p *parser) refuseAny(prefix string, phrases ...string) {
 	for _, phrase := range phrases {
 		if p.at(phrase) {
@@ -139,9 +140,9 @@ func (p *parser) expectName() {
 	}
 }
 
-// spell consumes an identifier. Its spelling is that of the catalog, or else of its first use. That
-// is in lower case unless it is a quoted table name or in double quotes, so that \gset sets the same
-// variables as under PostgreSQL.
+// spell consumes an identifier and returns its canonical spelling: the catalog's if the catalog has the name, and
+// otherwise the spelling of its first use in the statement. A first use is converted to lower case unless it is a
+// quoted table name or is in double quotes, so that \gset sets the same variables as under PostgreSQL.
 func (p *parser) spell(table bool) string {
 	t := p.peek()
 	if t.text == "" || t.text[0] == ':' {

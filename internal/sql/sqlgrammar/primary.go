@@ -55,8 +55,9 @@ func (p *parser) primary() nodes.Node {
 	return p.column()
 }
 
-// isString decides what the double quotes ahead enclose. In MySQL that is a string, but the name of
-// a column is read as in standard SQL, so that one script can run in all dialects.
+// isString reports whether the next token, which is in double quotes, is a string rather than an identifier. MySQL
+// reads it as a string. But if it names a column, it is read as an identifier, as in standard SQL, so that one
+// script can run in all dialects.
 func (p *parser) isString() bool {
 	if next := p.ahead(1); !p.mysql || next.kind == symbol && next.text == "." {
 		return false
@@ -97,7 +98,8 @@ func (p *parser) punctuated() nodes.Node {
 	return &nodes.RowExpr{Args: items, RowFormat: nodes.COERCE_IMPLICIT_CAST}
 }
 
-// keywordExpression returns nil, and consumes nothing, if the word starts no special form.
+// keywordExpression reads an expression that starts with a keyword, such as CASE or CAST. If the keyword starts no
+// such expression, it consumes nothing and returns nil.
 func (p *parser) keywordExpression(keyword string) nodes.Node {
 	if op, ok := clocks[keyword]; ok {
 		return p.clock(op)
@@ -154,7 +156,7 @@ func (p *parser) clock(op nodes.SVFOp) nodes.Node {
 	p.next++
 	f := &nodes.SQLValueFunction{Op: op, Typmod: -1}
 	if !p.accept("( )") && op != nodes.SVFOP_CURRENT_DATE && p.accept("(") {
-		f.Op, f.Typmod = op+1, int32(min(p.integer(), 6)) // the variant with a precision follows
+		f.Op, f.Typmod = op+1, int32(min(p.integer(), 6)) // op+1 is the variant of op that takes a precision
 		p.expect(")")
 	}
 	return f

@@ -33,7 +33,7 @@ func (p *parser) atSubquery() bool {
 
 func (p *parser) subquery() *nodes.SelectStmt {
 	outer := p.upsert
-	p.upsert = nil // the subquery's own tables come first
+	p.upsert = nil // in a subquery, column names refer to its own tables first
 	p.expect("(")
 	q := p.query(p.with())
 	p.expect(")")
@@ -58,7 +58,8 @@ func (p *parser) with() *nodes.WithClause {
 	return w
 }
 
-// query reads a query with its set operations. A locking clause after the last arm is left on the whole.
+// query reads a query with its set operations. A locking clause after the last operand is attached to the whole
+// query.
 func (p *parser) query(with *nodes.WithClause) *nodes.SelectStmt {
 	q, enclosed := p.arm()
 	combined := false
@@ -93,7 +94,8 @@ func (p *parser) query(with *nodes.WithClause) *nodes.SelectStmt {
 
 var setOperations = map[string]nodes.SetOperation{"union": nodes.SETOP_UNION, "intersect": nodes.SETOP_INTERSECT, "except": nodes.SETOP_EXCEPT}
 
-// arm reads a query in parentheses, or a SELECT up to its HAVING clause.
+// arm reads one operand of a set operation: a query in parentheses, or a SELECT up to and including its HAVING
+// clause.
 func (p *parser) arm() (q *nodes.SelectStmt, enclosed bool) {
 	if p.at("(") {
 		return p.subquery(), true
@@ -278,7 +280,7 @@ func (p *parser) indexHint() (hint IndexHint, ok bool) {
 		if p.accept("indexed by") {
 			return IndexHint{Indexes: []string{p.label()}}, true
 		}
-		return IndexHint{Indexes: []string{"primary"}}, p.accept("not indexed") // which still uses the rowid
+		return IndexHint{Indexes: []string{"primary"}}, p.accept("not indexed") // NOT INDEXED still uses the rowid
 	}
 	verb := p.oneOf("use", "force", "ignore")
 	if verb == "" {

@@ -6,9 +6,9 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// Survey is Parse for a statement that has an unsupported feature. It skips each expression, table
-// element or table option that has one, and returns all features. The statement is what remains, or
-// nil if parsing could not continue.
+// Survey is like Parse, but continues after an unsupported feature by skipping the expression, table element or
+// table option that contains it. It returns the statement without the skipped parts, and an error for each
+// unsupported feature. The statement is nil if parsing could not continue.
 func Survey(text string, syntax sqltext.Syntax, catalog Catalog) (*Statement, []*Error) {
 	var refused []*Error
 	s, err := parse(text, syntax, catalog, &refused)
@@ -18,11 +18,11 @@ func Survey(text string, syntax sqltext.Syntax, catalog Catalog) (*Statement, []
 	return s, refused
 }
 
-// These words end an expression that is skipped.
+// clauseWords are the keywords at which Survey stops skipping an unsupported expression.
 var clauseWords = set(`as asc desc else end except for from group having inner intersect join left limit lock on order returning then union when where`)
 
-// resuming reads an item. In a survey, it returns nil for one with an unsupported feature, which it
-// skips up to a comma, a closing parenthesis or one of the words.
+// resuming calls item and returns its result. During Survey, if the item has an unsupported feature, resuming
+// records the feature, skips to the next comma, closing parenthesis or word in ends, and returns nil.
 func (p *parser) resuming(item func() nodes.Node, ends map[string]bool) nodes.Node {
 	if p.refused == nil {
 		return item()

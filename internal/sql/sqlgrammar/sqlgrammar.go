@@ -25,8 +25,8 @@ type Statement struct {
 	Mode string
 
 	Ignore, Replace bool        // INSERT IGNORE or OR IGNORE; REPLACE or OR REPLACE
-	OnDuplicate     *nodes.List // assignments, in which the table "excluded" is the new row
-	Sort            *nodes.List // of an UPDATE or DELETE
+	OnDuplicate     *nodes.List // the assignments of ON DUPLICATE KEY UPDATE; "excluded" is the new row
+	Sort            *nodes.List // the ORDER BY clause of an UPDATE or DELETE
 	Limit           nodes.Node
 	Hints           map[*nodes.RangeVar][]IndexHint
 
@@ -43,7 +43,7 @@ type IndexHint struct {
 // Administrative is a statement that dumps contain and that changes no table, such as USE.
 type Administrative struct {
 	Command string // in upper case
-	Name    string // of the database or view, if any
+	Name    string // the database of USE, the view of CREATE VIEW, or the collation of CREATE DATABASE
 }
 
 // Settings is a MySQL SET statement with several variables, a user variable or a global one.
@@ -70,15 +70,16 @@ const (
 
 // The names of the DefElem nodes in table definitions.
 const (
-	AutoIncrement = "auto_increment" // of a table, with the next value
-	OnUpdate      = "on_update"      // with an expression
-	Collation     = "collation"      // with a name; a character set implies its default collation
+	AutoIncrement = "auto_increment" // as a table option, Arg is the next value; on a column, Arg is nil
+	OnUpdate      = "on_update"      // Arg is the expression of ON UPDATE
+	Collation     = "collation"      // Arg is the collation's name; a character set implies its default collation
 	WithoutRowid  = "without_rowid"
 )
 
 // Catalog resolves identifiers, which are case-insensitive in these dialects.
 type Catalog interface {
-	// Spelling returns the name of a table, or else of a column, that equals name but for case, or "".
+	// Spelling returns the declared name that matches name case-insensitively, or "". It searches the table names
+	// if table is true, and otherwise the column names.
 	Spelling(name string, table bool) string
 }
 

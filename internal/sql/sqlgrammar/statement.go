@@ -73,7 +73,7 @@ func (p *parser) begin() nodes.Node {
 	return n
 }
 
-// characteristics reads the modes of a transaction. It returns nil if the only one is the snapshot.
+// characteristics reads the modes of a transaction. It returns nil if the only mode is WITH CONSISTENT SNAPSHOT.
 func (p *parser) characteristics(snapshot bool) *nodes.List {
 	var modes []nodes.Node
 	for more := true; more; more = p.accept(",") || p.at("isolation", "read", "with") {
@@ -127,7 +127,7 @@ func assignment(name, value string) *nodes.VariableSetStmt {
 	return &nodes.VariableSetStmt{Name: name, Args: list(stringConstant(value))}
 }
 
-// pragma returns PRAGMA name = value as SET. The name of busy_timeout becomes lock_timeout.
+// pragma parses PRAGMA name = value into a SET statement. It renames busy_timeout to lock_timeout.
 func (p *parser) pragma() nodes.Node {
 	p.accept("main .")
 	name := p.label()
@@ -154,7 +154,7 @@ func (p *parser) set() nodes.Node {
 		}
 		return &nodes.VariableSetStmt{Kind: nodes.VAR_SET_MULTI, Name: "TRANSACTION", Args: p.characteristics(false)}
 	}
-	nextOnly := p.at("@@") && p.ahead(2).text != "." // applies to the isolation level alone
+	nextOnly := p.at("@@") && p.ahead(2).text != "." // SET @@transaction_isolation affects only the next transaction
 	all := &Settings{}
 	for more := true; more; more = p.accept(",") {
 		all.Items = append(all.Items, p.setting())

@@ -34,7 +34,7 @@ func (p *parser) create() nodes.Node {
 	return view
 }
 
-// createDatabase returns the default collation as the name.
+// createDatabase reads the rest of CREATE DATABASE. The Name of the result is the database's default collation.
 func (p *parser) createDatabase() nodes.Node {
 	p.accept("if not exists")
 	p.name()
@@ -96,7 +96,8 @@ func (p *parser) tableOptions() (options []nodes.Node) {
 	}
 }
 
-// tableOption consumes an option, if there is one. It returns nil unless the option matters.
+// tableOption consumes a table option, if there is one. It returns nil if there is none, or if the simulator
+// ignores the option.
 func (p *parser) tableOption() nodes.Node {
 	if !p.mysql {
 		if p.oneOf("without rowid", "strict") == "without rowid" {
@@ -266,7 +267,7 @@ func (p *parser) check(name string) nodes.Node {
 	return k
 }
 
-// actions are encoded as in PostgreSQL's tree.
+// actions maps each referential action to its code in PostgreSQL's syntax tree.
 var actions = map[string]byte{"no action": 'a', "restrict": 'r', "cascade": 'c', "set null": 'n', "set default": 'd'}
 
 func (p *parser) references(k *nodes.Constraint) nodes.Node {

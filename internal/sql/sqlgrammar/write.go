@@ -10,8 +10,8 @@ import (
 
 // upsert holds the names that ON DUPLICATE KEY UPDATE can use.
 type upsert struct {
-	table, alias string            // the existing row and the new one
-	columns      map[string]string // of the new row, by their aliases
+	table, alias string            // the qualifiers of the existing row and of the new row
+	columns      map[string]string // maps each column alias of the new row to its column
 }
 
 func (p *parser) insert(with *nodes.WithClause) nodes.Node {
@@ -134,7 +134,7 @@ func (p *parser) onConflict(table *nodes.RangeVar) *nodes.OnConflictClause {
 		return n
 	}
 	n.Action = pg.ONCONFLICT_UPDATE
-	if !p.mysql { // where an unqualified column is that of the existing row
+	if !p.mysql { // in SQLite, an unqualified column refers to the existing row
 		p.upsert = &upsert{table: table.Relname, alias: "excluded"}
 		if table.Alias != nil {
 			p.upsert.table = table.Alias.Aliasname
@@ -146,7 +146,7 @@ func (p *parser) onConflict(table *nodes.RangeVar) *nodes.OnConflictClause {
 	return n
 }
 
-// targetColumn reads a column that is written. MySQL lets its table qualify it.
+// targetColumn reads a column that is written. MySQL allows the table's name or alias as a qualifier.
 func (p *parser) targetColumn(table *nodes.RangeVar) string {
 	name := p.name()
 	if p.mysql && (name == table.Relname || table.Alias != nil && name == table.Alias.Aliasname) && p.accept(".") {
@@ -208,7 +208,8 @@ func (p *parser) delete(with *nodes.WithClause) nodes.Node {
 	return n
 }
 
-// writeTail reads ORDER BY, LIMIT and RETURNING, which SQLite puts first and MariaDB last.
+// writeTail reads the ORDER BY, LIMIT and RETURNING clauses of an UPDATE or DELETE. SQLite puts RETURNING before
+// the other two, and MariaDB after them.
 func (p *parser) writeTail(oneTable bool) (returning *nodes.List) {
 	returning = p.returning()
 	if !oneTable {

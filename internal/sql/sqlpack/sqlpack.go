@@ -22,8 +22,8 @@ type file struct{ name, text string }
 //	quoted   a line for each file: its name and its text as Go string literals
 //	headed   each text follows a line "==== name"
 //
-// Version 0.2 wrote only headed packs, and stored runs are named after a hash of the pack. Pack
-// therefore keeps that encoding for exactly those files that Unpack is seen to restore from it.
+// Version 0.2 wrote only headed packs, and stored runs are named after a hash of the pack. Pack therefore uses the
+// headed encoding whenever the files survive a round trip through it, and the quoted encoding otherwise.
 const header = "==== "
 
 // Pack encodes several files as one text, whatever they contain. It adds a missing final newline.
@@ -35,7 +35,7 @@ func Pack(names []string, texts map[string]string) string {
 		files[name], parts[i] = text+"\n", header+name+"\n"+text
 	}
 	headed := strings.Join(parts, "\n")
-	control := func(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) } // which specs refuse
+	control := func(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) } // not allowed in a spec
 	if len(sections(headed)) == len(names) && maps.Equal(Unpack(headed), files) && !strings.ContainsFunc(headed, control) {
 		return headed
 	}
@@ -55,7 +55,7 @@ func Unpack(pack string) map[string]string {
 		return texts
 	}
 	for line := range strings.Lines(pack) {
-		first, _ := strconv.QuotedPrefix(line) // empty on error, which Unquote refuses
+		first, _ := strconv.QuotedPrefix(line) // on error, first is empty and Unquote fails
 		name, nameErr := strconv.Unquote(first)
 		if text, err := strconv.Unquote(strings.TrimSpace(line[len(first):])); err == nil && nameErr == nil {
 			texts[name] = text

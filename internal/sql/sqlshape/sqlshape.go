@@ -33,17 +33,17 @@ const (
 // Statement is the summary of a statement. Names have no quotes or qualifiers.
 type Statement struct {
 	Kind   Kind
-	Tables []string // all that it mentions; the target of a write or of DDL is first
-	Table  string   // the only row source, subqueries aside; "" for a join
+	Tables []string // every table that it mentions; the target of a write or of DDL is first
+	Table  string   // the single table that it reads or writes, ignoring subqueries; "" for a join
 	Schema string   // the qualifier of Table
 
-	Outputs   []string // per result column, the table column; "" for an expression
+	Outputs   []string // the table column behind each result column, or "" for an expression
 	Queried   []string // columns mentioned in the select list, or "*"
 	Locks     bool     // it has a locking clause
 	Skips     bool     // it has SKIP LOCKED
 	Grouped   bool     // it has an aggregate, GROUP BY or DISTINCT
 	OuterJoin bool
-	Union     bool // at any depth; a locking clause would be invalid, or cover only one arm
+	Union     bool // it has a set operation at any depth, so a locking clause cannot cover all its rows
 	ReadOnly  bool // BEGIN READ ONLY
 
 	Equalities  []Equality // conjuncts of WHERE
@@ -58,8 +58,8 @@ type Equality struct{ Column, Value string }
 // Assignment is an item of SET, in an UPDATE or an upsert.
 type Assignment struct {
 	Column    string
-	Reads     []string // columns of the updated row, outside subqueries
-	Variables []string // outside subqueries
+	Reads     []string // the columns of the updated row that the value reads, outside subqueries
+	Variables []string // the script variables that the value uses, outside subqueries
 	Subquery  bool
 }
 
@@ -239,7 +239,7 @@ func (s *Statement) assign(table *nodes.RangeVar, targets *nodes.List) {
 	}
 }
 
-// column returns empty strings unless n is a column reference.
+// column returns the qualifier and name of a column reference, or empty strings for any other node.
 func column(n nodes.Node) (qualifier, name string) {
 	if ref, ok := n.(*nodes.ColumnRef); ok && value(n) == "" {
 		return namePart(ref.Fields, 2), namePart(ref.Fields, 1)
@@ -267,7 +267,7 @@ func value(n nodes.Node) string {
 	return ""
 }
 
-// namePart returns a part of a dotted name; the last is 1.
+// namePart returns a part of a dotted name, counting from the end: fromEnd is 1 for the last part.
 func namePart(name *nodes.List, fromEnd int) string {
 	if parts := items(name); len(parts) >= fromEnd {
 		if s, ok := parts[len(parts)-fromEnd].(*nodes.String); ok {

@@ -8,7 +8,7 @@ const MaxBytes = 16 << 20
 // These bound the size and the depth of a syntax tree, which is compiled recursively.
 const (
 	maxTokens           = 4_000_000
-	maxExpressionTokens = 20_000 // of a list item together with the items that enclose it
+	maxExpressionTokens = 20_000 // tokens in one list item, including those of the items that enclose it
 	maxNesting          = 1000
 )
 
@@ -18,7 +18,7 @@ func CheckSize(text string) error {
 		return nil
 	}
 	total, length := 0, 0
-	opened := []int{0} // length at each open bracket
+	opened := []int{0} // the value of length at each open bracket
 	for _, t := range Tokens(text) {
 		if t.Blank() {
 			continue

@@ -10,7 +10,7 @@ const (
 	UnionOrder        = "invalid UNION/INTERSECT/EXCEPT ORDER BY clause: want the names or positions of result columns"
 )
 
-// IsServerMessage reports whether text is one of those messages.
+// IsServerMessage reports whether text is one of the 0A000 messages that PostgreSQL itself raises.
 func IsServerMessage(text string) bool {
 	return text == LockWithAggregate || text == LockWithUnion || text == UnionOrder
 }

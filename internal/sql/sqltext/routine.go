@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// The body of a stored function, procedure or trigger is never parsed. This file finds where one ends
-// and reads its heading, in the syntax of PostgreSQL, MySQL or SQLite.
+// The body of a stored function, procedure or trigger is never parsed. This file finds where the body ends and
+// reads the heading before it, in the syntax of PostgreSQL, MySQL or SQLite.
 
 // Routine is the heading of a CREATE, ALTER or DROP statement for a function, procedure or trigger.
 // Names have no qualifiers, and are in lower case unless they were quoted.
@@ -16,9 +16,9 @@ type Routine struct {
 	Kind string // function, aggregate, procedure, trigger or event trigger
 	Name string
 
-	Table   string   // of a trigger, if the statement names it
+	Table   string   // the trigger's table, if the statement names it
 	Events  []string // insert, update, delete or truncate
-	Columns []string // of UPDATE OF
+	Columns []string // the columns in a trigger's UPDATE OF clause
 }
 
 // heading reads the tokens of a statement one at a time.
@@ -66,7 +66,8 @@ func (h *heading) name() string {
 	return name
 }
 
-// kind reads up to the name of the routine. It returns "" for any other statement.
+// kind reads the words before the routine's name and returns the kind of routine. It returns "" if the statement
+// is not about a routine.
 func (h *heading) kind() string {
 	for h.accept("or", "replace", "temp", "temporary", "constraint") != "" {
 	}
@@ -78,7 +79,7 @@ func (h *heading) kind() string {
 		}
 	}
 	kind := h.accept("function", "aggregate", "procedure", "trigger", "event")
-	if kind == "event" { // MySQL's runs by itself
+	if kind == "event" { // a MySQL EVENT runs on its own schedule, so it does not count as a routine
 		if h.accept("trigger") == "" {
 			return ""
 		}
@@ -90,7 +91,7 @@ func (h *heading) kind() string {
 	return kind
 }
 
-// RoutineOf reads the heading of a statement. It reports false if that is about something else.
+// RoutineOf reads the heading of a statement. It reports false if the statement is not about a routine.
 func RoutineOf(statement string) (r Routine, ok bool) {
 	h := &heading{PostgreSQL, statement}
 	if r.Verb = h.accept("create", "alter", "drop"); r.Verb == "" {
@@ -125,11 +126,11 @@ type blocks struct {
 	previous string
 }
 
-// add takes a token that is not blank, and the text after it.
+// add updates the depth for the next non-blank token t. rest is the text after t.
 func (b *blocks) add(t Token, rest string) {
 	word := strings.ToLower(t.Text)
 	after := func(words string) bool { return slices.Contains(strings.Fields(words), b.previous) }
-	switch { // both words can also be names
+	switch { // BEGIN and END can also be identifiers, so the previous token decides
 	case word == "begin" && (b.depth == 0 && !after(". , ( of set") || after("; : begin then else do loop repeat found sqlexception sqlwarning") || b.previous[0] == '\''):
 		b.depth++
 	case word == "end" && after("; begin atomic") && (&heading{MySQL, rest}).accept("if", "case", "loop", "while", "for") == "":
@@ -140,14 +141,15 @@ func (b *blocks) add(t Token, rest string) {
 
 var delimiterCommand = regexp.MustCompile(`^(?i:delimiter)[ \t]+(\S+)`)
 
-// IsDelimited reports whether a statement of Split is a section that starts with the DELIMITER
-// command of MySQL's client.
+// IsDelimited reports whether a statement returned by Split is a section that starts with the MySQL client's
+// DELIMITER command.
 func IsDelimited(statement string) bool {
 	return statement != "" && statement[0]|0x20 == 'd' && delimiterCommand.MatchString(statement)
 }
 
-// delimited divides such a section, which ends after DELIMITER ; or where starts reports true between
-// two statements. The lines of its statements count from 0.
+// delimited splits the DELIMITER section at the start of text into statements, and returns the offset of its end.
+// The section ends after "DELIMITER ;", or before a line between statements for which starts reports true. The
+// statements' line numbers count from 0.
 func delimited(text string, starts func(string) bool) (all []Statement, end int) {
 	delimiter, from, line := "", -1, 0 // from is the offset of the pending statement
 	finish := func() {

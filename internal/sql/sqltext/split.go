@@ -46,8 +46,8 @@ func Split(text string, line int, starts func(line string) bool) ([]Statement, e
 	return all, nil
 }
 
-// statementEnd returns the end of the first statement and the offset after its terminator, or the
-// offset of a problem.
+// statementEnd returns the end of the first statement and the offset after its terminator. If the statement is
+// malformed, problem describes the error and end is its offset.
 func (x Syntax) statementEnd(text string, starts func(string) bool) (end, next int, problem string) {
 	if text[0] == '\\' {
 		end = len(firstLine(text))
@@ -107,7 +107,7 @@ func EndsInComment(text string) bool {
 	if !strings.Contains(text, "/*") {
 		return false
 	}
-	all, err := Split(text, 1, nil) // which passes over COPY data
+	all, err := Split(text, 1, nil) // Split skips COPY data, which is not SQL
 	if err == nil {
 		return false
 	}

@@ -38,7 +38,7 @@ func hasMySQLToken(text string) bool {
 		case t.Text == `\` && len(rest) > 1 && inWord(rune(rest[1])): // a meta-command
 			t.Text = firstLine(rest)
 		case t.Kind == Word && (strings.EqualFold(t.Text, "stdin") || strings.EqualFold(t.Text, "pragma")):
-			return false // COPY data follows, or SQLite's backticks may
+			return false // what follows may be COPY data or SQLite's backticks, not MySQL
 		case t.Text[0] == '`', t.Kind == Comment && executableDelimiter(rest) > 0:
 			return true
 		case t.Text == "#" && (at == 0 || text[at-1] == '\n' || !strings.HasPrefix(rest, "#>") && !strings.HasPrefix(rest, "#-")):
@@ -64,8 +64,9 @@ func (x Syntax) misquotes(text string) bool {
 	return false
 }
 
-// executableDelimiter returns the length of the /*!50503, /*M!100616 or */ that s begins with, or 0.
-// MySQL runs the text between them unless the version is a future one, which 999999 always is.
+// executableDelimiter returns the length of the /*!50503, /*M!100616 or */ that s begins with, or 0. These delimit
+// an executable comment, which MySQL runs unless it requires a later version. No server runs version 999999, so
+// that counts as an ordinary comment.
 func executableDelimiter(s string) int {
 	if strings.HasPrefix(s, "*/") && !strings.HasPrefix(s, "*/*") {
 		return 2

@@ -1,6 +1,6 @@
-// Package sqltext handles SQL as text, before it is parsed: tokens, statement boundaries and size
-// limits. Scripts, schemas and session scripts share it, so they agree on where comments and literals
-// end. The lexical rules are those of a Syntax, extended by typographic quotes, minus signs and spaces.
+// Package sqltext handles SQL as text, before it is parsed: tokens, statement boundaries and size limits. Scripts,
+// schemas and session scripts share it, so they agree on where comments and literals end. A Syntax selects the
+// lexical rules. Every Syntax also accepts typographic quotes, minus signs and spaces.
 package sqltext
 
 import (

@@ -111,8 +111,8 @@ func numericQuotient(x, y *big.Int, least uint8) Value {
 	return fitNumeric(r.Quo(r, y), scale+1, scale)
 }
 
-// fitNumeric rounds the decimal with digits r and the given scale to the scale want, or further if it does not
-// fit in 64 bits.
+// fitNumeric rounds the decimal r × 10^-scale to want decimal places, or to fewer if its digits do not fit in 64
+// bits.
 func fitNumeric(r *big.Int, scale, want int) Value {
 	for scale > want || !r.IsInt64() {
 		if scale == 0 {

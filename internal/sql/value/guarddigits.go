@@ -6,10 +6,10 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// MySQL's / gives a decimal with four more places than the dividend, but computes guard digits beyond
-// them: 1/3 is shown as 0.3333 and held as 0.333333333, so 1/3*3 is shown as 1.0000. Arithmetic and
-// assignment use the guard digits. They are rounded away in a result, a temporary table or a string,
-// and by MariaDB in a comparison. MySQL 9.6 keeps them only for AVG.
+// MySQL's / returns a decimal with four more places than the dividend, but computes further hidden digits, called
+// guard digits: 1/3 is shown as 0.3333 and held as 0.333333333, so 1/3*3 is shown as 1.0000. Arithmetic and
+// assignment use the guard digits. They are rounded away in a query result, a temporary table or a string. MariaDB
+// also rounds them away in a comparison. MySQL 9.6 keeps them only for AVG.
 
 // The constants of MySQL's division.
 const (

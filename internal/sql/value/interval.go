@@ -22,7 +22,7 @@ const (
 	daysPerMonth    = 30 // when intervals are compared or scaled
 )
 
-// NewInterval returns an interval. It refuses one of thousands of years.
+// NewInterval returns an interval. It raises a refusal if the interval spans thousands of years.
 func NewInterval(months, days, micros int64) Value {
 	const limit = 1 << 60 // so that adding the fields cannot overflow
 	if months != int64(int16(months)) || max(days, -days) > limit/MicrosPerDay || micros > limit || micros < -limit {
@@ -114,8 +114,8 @@ func AddIntervals(a, b Value) Value {
 // NegateInterval returns the interval with the opposite sign.
 func NegateInterval(v Value) Value { return NewInterval(-int64(v.months), -int64(v.days), -v.n) }
 
-// ScaleInterval returns v × factor ÷ divisor. A fraction of a month becomes days, and one of a day
-// becomes time.
+// ScaleInterval returns v × factor ÷ divisor. Fractional months carry into days, and fractional days into
+// microseconds.
 func ScaleInterval(v Value, factor, divisor float64) Value {
 	scale := func(n int64) float64 {
 		x := float64(n) * factor / divisor
@@ -132,7 +132,7 @@ func ScaleInterval(v Value, factor, divisor float64) Value {
 	return NewInterval(int64(months), int64(days+moreDays)+micros/MicrosPerDay, micros%MicrosPerDay+int64(math.RoundToEven(scale(v.n))))
 }
 
-// IntervalArithmetic applies an arithmetic operator of which at least one operand is an interval.
+// IntervalArithmetic returns a op b, where at least one operand is an interval.
 func IntervalArithmetic(op byte, a, b Value) Value {
 	switch {
 	case op == '+' && a.kind == b.kind:
@@ -151,7 +151,8 @@ func IntervalArithmetic(op byte, a, b Value) Value {
 	panic(diag.Refusal(-1, fmt.Sprintf("the operator %v %c %v", a.kind, op, b.kind)))
 }
 
-// formatInterval follows PostgreSQL's default style, in which a field after a negative one has a sign.
+// formatInterval formats an interval in PostgreSQL's default style, in which a positive field that follows a
+// negative field has an explicit plus sign.
 func formatInterval(v Value) string {
 	var fields []string
 	plus := ""

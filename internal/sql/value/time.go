@@ -12,7 +12,8 @@ import (
 // Dates and times are text in PostgreSQL's output format, in which values of one type sort
 // chronologically. SQLite has no such types and keeps the text as written.
 
-// TimeKind is a date or time type. Values of two different kinds are compared as the greater kind.
+// TimeKind is a date or time type. To compare values of two kinds, both are converted to the kind with the higher
+// constant.
 type TimeKind uint8
 
 // The kinds of dates and times.

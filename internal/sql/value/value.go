@@ -116,7 +116,7 @@ func (v Value) Literal() string {
 	return "'" + strings.ReplaceAll(v.String(), "'", "''") + "'"
 }
 
-// formatDecimal formats the digits n with scale of them after the decimal point.
+// formatDecimal formats the decimal n × 10^-scale.
 func formatDecimal(n int64, scale int) string {
 	if scale == 0 {
 		return strconv.FormatInt(n, 10)
@@ -162,7 +162,7 @@ func Display(v Value, numericBooleans bool) string {
 // Text returns the contents of a string value, and "" for any other kind.
 func (v Value) Text() string { return v.s }
 
-// NewNumeric returns the decimal that has the given digits, scale of them after the point.
+// NewNumeric returns the decimal digits × 10^-scale.
 func NewNumeric(digits int64, scale uint8) Value {
 	return Value{kind: Numeric, n: digits, scale: scale}
 }
