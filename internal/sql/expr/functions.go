@@ -24,18 +24,31 @@ type function struct {
 	minArgs, maxArgs int          // number of arguments
 
 	// A scalar function has apply, and any other has compile.
+	params     params
 	kind       value.Kind
 	infallible bool
+	isLength   bool // it counts characters, or bytes in a binary string
 	apply      func(f *Frame, args []value.Value) value.Value
 	compile    func(eb *Builder, name string, args []*Expr) *Expr
 }
 
-// scalar describes a strict function that every dialect has. apply computes the result from the argument values,
-// and the result is null if any argument is null. If result is value.Null, the result has the kind of the first
-// argument. infallible is true if apply never fails. typeArguments derives the argument types from the result
-// kind.
-func scalar(minArgs, maxArgs int, result value.Kind, infallible bool, apply func(*Frame, []value.Value) value.Value) function {
-	return function{systems: diag.AllSystems, minArgs: minArgs, maxArgs: maxArgs, kind: result, infallible: infallible, apply: apply}
+// param is the type of a scalar function's parameter.
+type param uint8
+
+const (
+	textParam    param = iota
+	integerParam       // only an integer
+	numberParam        // any number; a quoted literal is read as a floating-point number
+	exactParam         // any number; a quoted literal is read as an integer
+)
+
+type params = []param
+
+// scalar describes a strict function that every dialect has. The first minArgs of its parameters are required.
+// apply computes the result from the argument values, and the result is null if any argument is null. If result is
+// value.Null, the result has the kind of the first argument. infallible is true if apply never fails.
+func scalar(minArgs int, p params, result value.Kind, infallible bool, apply func(*Frame, []value.Value) value.Value) function {
+	return function{systems: diag.AllSystems, minArgs: minArgs, maxArgs: len(p), params: p, kind: result, infallible: infallible, apply: apply}
 }
 
 // special describes a function that only some systems have, or that checks its own arguments. compile builds the
@@ -44,7 +57,8 @@ func special(on diag.Systems, minArgs, maxArgs int, compile func(*Builder, strin
 	return function{systems: on, minArgs: minArgs, maxArgs: maxArgs, compile: compile}
 }
 
-// functions is the table of all built-in functions but the aggregates. To add a function, add an entry.
+// functions is the table of all built-in functions but the aggregates. To add a function, add an entry, list
+// it in docs/sql.md, and test it in workloads/sql/testdata/basics.sql.
 var functions map[string]function
 
 func init() {
@@ -53,36 +67,37 @@ func init() {
 	}
 	const many = 1000
 	text := func(v value.Value) string { return value.Convert(v, value.Text, "text").Text() }
-	characters := func(_ *Frame, a []value.Value) value.Value {
+	length := scalar(1, params{textParam}, value.Int, true, func(_ *Frame, a []value.Value) value.Value {
 		return value.NewInt(int64(utf8.RuneCountInString(text(a[0]))))
-	}
+	})
+	length.isLength = true
 	functions = map[string]function{
-		"abs": scalar(1, 1, value.Null, false, func(_ *Frame, a []value.Value) value.Value {
+		"abs": scalar(1, params{numberParam}, value.Null, false, func(_ *Frame, a []value.Value) value.Value {
 			if a[0].Float() < 0 {
 				return value.Arithmetic('-', value.NewInt(0), a[0])
 			}
 			return a[0]
 		}),
-		"mod":              scalar(2, 2, value.Null, false, func(_ *Frame, a []value.Value) value.Value { return value.Arithmetic('%', a[0], a[1]) }),
-		"div":              scalar(2, 2, value.Null, false, func(_ *Frame, a []value.Value) value.Value { return value.Arithmetic('/', a[0], a[1]) }),
-		"floor":            scalar(1, 1, value.Null, false, roundWith(math.Floor)),
-		"ceil":             scalar(1, 1, value.Null, false, roundWith(math.Ceil)),
-		"round":            scalar(1, 2, value.Null, false, round),
-		"length":           scalar(1, 1, value.Int, true, characters),
-		"char_length":      scalar(1, 1, value.Int, true, characters),
-		"character_length": scalar(1, 1, value.Int, true, characters),
-		"lower":            scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.NewText(strings.ToLower(text(a[0]))) }),
-		"upper":            scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.NewText(strings.ToUpper(text(a[0]))) }),
-		"md5": scalar(1, 1, value.Text, true, func(_ *Frame, a []value.Value) value.Value {
+		"mod":              scalar(2, params{exactParam, exactParam}, value.Null, false, func(_ *Frame, a []value.Value) value.Value { return value.Arithmetic('%', a[0], a[1]) }),
+		"div":              scalar(2, params{exactParam, exactParam}, value.Null, false, func(_ *Frame, a []value.Value) value.Value { return value.Arithmetic('/', a[0], a[1]) }),
+		"floor":            scalar(1, params{numberParam}, value.Null, false, roundWith(math.Floor)),
+		"ceil":             scalar(1, params{numberParam}, value.Null, false, roundWith(math.Ceil)),
+		"round":            scalar(1, params{numberParam, exactParam}, value.Null, false, round),
+		"length":           length,
+		"char_length":      length,
+		"character_length": length,
+		"lower":            scalar(1, params{textParam}, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.NewText(strings.ToLower(text(a[0]))) }),
+		"upper":            scalar(1, params{textParam}, value.Text, true, func(_ *Frame, a []value.Value) value.Value { return value.NewText(strings.ToUpper(text(a[0]))) }),
+		"md5": scalar(1, params{textParam}, value.Text, true, func(_ *Frame, a []value.Value) value.Value {
 			return value.NewText(fmt.Sprintf("%x", md5.Sum([]byte(text(a[0])))))
 		}),
-		"repeat": scalar(2, 2, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
+		"repeat": scalar(2, params{textParam, integerParam}, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
 			if min(max(a[1].Int(), 0), 1<<21)*int64(len(text(a[0]))) > 1<<20 {
 				diag.Raise(diag.TooLarge, "the result of repeat is longer than the limit of 1 MiB")
 			}
 			return value.NewText(strings.Repeat(text(a[0]), int(max(a[1].Int(), 0))))
 		}),
-		"lpad": scalar(2, 3, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
+		"lpad": scalar(2, params{textParam, integerParam, textParam}, value.Text, false, func(_ *Frame, a []value.Value) value.Value {
 			s, fill := []rune(text(a[0])), " "
 			if len(a) > 2 {
 				fill = text(a[2])
@@ -94,8 +109,8 @@ func init() {
 			pad := []rune(strings.Repeat(fill, n/utf8.RuneCountInString(fill)+1))
 			return value.NewText(string(pad[:n-len(s)]) + string(s))
 		}),
-		"random":   scalar(0, 0, value.Float, false, func(f *Frame, _ []value.Value) value.Value { return value.NewFloat(f.Env.Random().Float64()) }),
-		"pg_sleep": scalar(1, 1, value.Text, false, sleep),
+		"random":   scalar(0, nil, value.Float, false, func(f *Frame, _ []value.Value) value.Value { return value.NewFloat(f.Env.Random().Float64()) }),
+		"pg_sleep": scalar(1, params{numberParam}, value.Text, false, sleep),
 
 		"now":                   special(diag.AllSystems, 0, 1, clockFunction(value.TimestampTZ, TransactionStart)),
 		"transaction_timestamp": special(diag.Postgres, 0, 0, clockFunction(value.TimestampTZ, TransactionStart)),
@@ -216,13 +231,13 @@ func (c *Compiler) function(n *nodes.FuncCall) *Expr {
 		c.Fail(diag.UndefinedFunction, name, "function %s does not exist with %d arguments", name, len(args))
 	}
 	c.Build.CheckOpaque(name, args...)
-	c.Build.typeArguments(name, args)
+	c.Build.typeArguments(name, fn.params, args)
 	switch {
 	case (name == "div" || name == "mod") && c.Build.Semantics.DecimalDivision:
 		e := c.Build.decimalDivision(strings.Replace(name, "mod", "%", 1), args[0], args[1])
 		e.Name = name
 		return e
-	case fn.kind == value.Int && (args[0].TextType() == value.BlobType || name == "length" && c.Build.Semantics.LengthInBytes):
+	case fn.isLength && (args[0].TextType() == value.BlobType || name == "length" && c.Build.Semantics.LengthInBytes):
 		fn.apply = byteLength(args[0])
 	}
 	e := c.Build.strict(name, fn.kind, args, func(f *Frame, values []value.Value) value.Value { return f.chargeString(fn.apply(f, values)) })
@@ -258,13 +273,12 @@ func byteLength(e *Expr) func(*Frame, []value.Value) value.Value {
 }
 
 // typeArguments converts a function's literal arguments, and refuses those of another type.
-func (eb *Builder) typeArguments(name string, args []*Expr) {
+func (eb *Builder) typeArguments(name string, p params, args []*Expr) {
 	if name == "round" || name == "mod" {
 		eb.Caveat(diag.SQLite, PrecisionCaveat)
 	}
-	onText := functions[name].kind == value.Int || functions[name].kind == value.Text && name != "pg_sleep"
 	for i, a := range args {
-		wantsText := onText && i != 1
+		wantsText := p[i] == textParam
 		if wantsText {
 			args[i] = a.WithoutGuardDigits()
 		}
@@ -273,12 +287,12 @@ func (eb *Builder) typeArguments(name string, args []*Expr) {
 		case wantsText && a.Kind != value.Text:
 			eb.RefuseOn(diag.Postgres, name, feature)
 		case wantsText:
-		case a.Literal && (i == 1 || name == "mod" || name == "div"):
+		case a.Literal && p[i] != numberParam:
 			args[i] = CoerceLiterals(a, LiteralValue(value.NewInt(0)))[0]
 		case a.Literal:
 			args[i] = CoerceLiterals(a, LiteralValue(value.NewFloat(0)))[0]
 		default:
-			eb.RefuseIf(!value.IsNumber(a.Kind) || (name == "div" && !a.HasGuardDigits || onText) && a.Kind != value.Int, name, feature)
+			eb.RefuseIf(!value.IsNumber(a.Kind) || (name == "div" && !a.HasGuardDigits || p[i] == integerParam) && a.Kind != value.Int, name, feature)
 		}
 	}
 }
