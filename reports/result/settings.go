@@ -52,7 +52,9 @@ func (r *Result) readSettings() {
 			delete(r.settings, name)
 		}
 	}
-	for k, v := range raw { // order: the keys set are distinct, unless two settings share a parameter name
+	// If a protocol and a workload have a parameter of the same name, the workload's is read last, and wins.
+	for _, k := range slices.Sorted(maps.Keys(raw)) {
+		v := raw[k]
 		r.settings[k] = settingText(v)
 		var params map[string]json.RawMessage
 		if json.Unmarshal(v, &params) != nil {
