@@ -26,9 +26,8 @@
 // Each subcommand is a type, such as labCommand in lab.go. Its fields are its flags, its
 // constructor returns the cobra command, and its run method does the work. To add a subcommand,
 // write such a file and add one line to subcommands in root.go. The help, the manual page and shell
-// completion are derived from that list. Then update docs/cli.md and the golden files:
-//
-//	go test ./cmd/simulate/cli -run 'TestScenarios|TestReference' -rewrite
+// completion are derived from that list. Then regenerate docs/cli.md and the golden files, as
+// CONTRIBUTING.md describes.
 //
 // Subcommands share these components:
 //

@@ -241,8 +241,8 @@ func TestHelpFitsAScreen(t *testing.T) {
 	for _, args := range [][]string{{"--help"}, {"-h"}, {"help"}} {
 		out, errs, code := command(sim.Run, "", args...)
 		lines := strings.Split(strings.TrimSpace(out), "\n")
-		if code != 0 || errs != "" || len(lines) > 40 {
-			t.Errorf("%v: exit %d, %d lines, %q", args, code, len(lines), errs)
+		if most := 23 + len(subcommands()); code != 0 || errs != "" || len(lines) > most {
+			t.Errorf("%v: exit %d, %q, %d lines; want at most %d, with one for each command", args, code, errs, len(lines), most)
 		}
 		if first := strings.Index(out, "Examples:"); first < 0 || first > strings.Index(out, "commands:") {
 			t.Errorf("%v: examples do not come first", args)

@@ -61,6 +61,9 @@ func newRootCommand(env *environment) *cobra.Command {
 		}
 		c := s.new(env)
 		c.GroupID = s.group
+		if validate := c.Args; validate != nil { // Every error in the arguments is bad input.
+			c.Args = func(c *cobra.Command, args []string) error { return bad(validate(c, args)) }
+		}
 		c.Flags().VisitAll(extendBoolFlag)
 		root.AddCommand(c)
 		if c.Name() == defaultCommand {

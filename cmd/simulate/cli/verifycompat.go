@@ -7,11 +7,11 @@ import (
 	"interleave/reports"
 )
 
-// adoptWording removes the differences between a stored result and its repetition that are due only to the
+// ignoreVersionDifferences removes the differences between a stored result and its repetition that are due only to the
 // program's version. It copies from repeated to stored the settings and explanations, whose wording may have
 // changed, and the fields that older versions lack. It modifies stored, which must therefore be a copy. Metrics,
 // digests and verdicts are left unchanged, so they are still compared.
-func adoptWording(stored, repeated *reports.Result) {
+func ignoreVersionDifferences(stored, repeated *reports.Result) {
 	stored.Spec, stored.Command, stored.Why, stored.Notes = repeated.Spec, repeated.Command, repeated.Why, repeated.Notes
 	stored.NoteDetails = repeated.NoteDetails
 	stored.Isolation.Note = repeated.Isolation.Note

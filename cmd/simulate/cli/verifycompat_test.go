@@ -102,7 +102,7 @@ func TestOlderOracleStationVerifies(t *testing.T) {
 		return &reports.Result{Resources: reports.Resources{Stations: []reports.Station{{Name: reports.OracleStation, Utilisation: utilisation, Service: service}}}}
 	}
 	stored, again := oracle(0.5, false), oracle(0.6, true)
-	adoptWording(stored, again)
+	ignoreVersionDifferences(stored, again)
 	want := reports.Station{Name: reports.OracleStation, Kind: reports.StationOracle, Utilisation: 0.5, Service: true}
 	if got := stored.Resources.Stations[0]; got != want {
 		t.Errorf("station %+v, want %+v: only the kind and the mark may be adopted", got, want)

@@ -132,7 +132,7 @@ func (e *experiment) compareRun(i int, repeated *reports.Result) error {
 	stored, name := *e.stored[i], e.names[i]
 	stored.Version = repeated.Version // The version describes the program, not the run.
 	if e.otherSource {
-		adoptWording(&stored, repeated)
+		ignoreVersionDifferences(&stored, repeated)
 	}
 	stored.ValueDigest = cmp.Or(stored.ValueDigest, repeated.ValueDigest)
 	if stored.Digest == repeated.Digest && stored.ValueDigest != repeated.ValueDigest {

@@ -43,8 +43,9 @@ type Args struct {
 // Category groups kinds by how reports treat them.
 type Category string
 
-// The categories. A summary shows every note except those of the first two categories. It merges
-// equal notes of several runs, so the arguments of the others depend on settings, and not on measurements.
+// The categories. Of the first two, a summary shows only the first note, and --details shows all. Of the
+// others it shows every note, and merges equal notes of several runs. Their arguments must therefore depend on
+// settings, and not on measurements.
 const (
 	Remark         Category = "remark"     // about one run
 	ProtocolRemark Category = "protocol"   // about every run of the protocol that it names
