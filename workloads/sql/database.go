@@ -33,9 +33,9 @@ func (d *Database) SetStart(at time.Time) { d.engine().SetStart(at) }
 // SetClock makes now() and the other clock functions follow the virtual time since the start.
 func (d *Database) SetClock(elapsed func() time.Duration) { d.engine().SetClock(elapsed) }
 
-// Exec runs the statements of a schema, such as CREATE TABLE and INSERT, on the initial rows, and returns
-// their answers. It stops at the first error, which includes its position in the file. After an
-// unsupported feature it continues, to report them all; see Refusals. variable gives the value of :name.
+// Exec runs the statements of a schema, such as CREATE TABLE and INSERT, on the initial rows, and returns their
+// results. It stops at the first error, which includes its position in the file. After an unsupported feature it
+// continues, so that it can report all such features; see Refusals. variable gives the value of :name.
 func (d *Database) Exec(file string, t Source, variable func(string) (Value, bool)) ([]Answer, error) {
 	var refused Refusals
 	all, err := refused.Exec(d, file, t, variable)
@@ -49,10 +49,11 @@ func (d *Database) FinishSchema(dialect *Dialect) (err *Error) {
 	return d.engine().FinishSchema(dialect.implementation())
 }
 
-// ReadDumpHeader passes to Params the comments at the start of a file that Exec does not get as a whole.
+// ReadDumpHeader records which server the comments at the start of a dump file name, so that Params can select that
+// server. Call it if the file is passed to Exec in pieces instead of as a whole.
 func (d *Database) ReadDumpHeader(text string) { d.engine().ReadDumpHeader(text) }
 
-// Params returns the protocol's parameters with those that the SQL so far selects: SQLite's journal
+// Params returns params with the settings added that the SQL seen so far implies for protocol p: SQLite's journal
 // mode, and whether InnoDB's server is MySQL or MariaDB.
 func (d *Database) Params(p *txnproto.Protocol, params txnproto.Params) txnproto.Params {
 	return d.engine().SelectParams(p, params, serverOf(p))
@@ -64,8 +65,8 @@ func (d *Database) SetProtocol(p *txnproto.Protocol, params txnproto.Params) {
 	d.engine().SetProtocol(p, params, serverOf(p))
 }
 
-// Server names the server that the protocol of SetProtocol models, and says how to select another. It
-// returns "" if the protocol has no choice of servers.
+// Server returns a text that names the simulated server, such as MariaDB, and says how to select another. It returns
+// "" if the protocol given to SetProtocol has no choice of servers.
 func (d *Database) Server() string { return d.engine().DescribeServer() }
 
 // Prepare compiles one statement against the current schema. An error includes its position in the text.
@@ -110,7 +111,7 @@ func (d *Database) Tables(store Store) []Table { return d.engine().ReadTables(st
 // Start reads the initial rows of all tables.
 func (d *Database) Start() []Table { return d.Tables(&d.engine().Rows) }
 
-// AskStart is Audit on the initial rows.
+// AskStart runs a query on the initial rows, with the same higher row limit as Audit.
 func (d *Database) AskStart(s *Statement, variable func(string) (Value, bool)) Answer {
 	return d.Audit(&d.engine().Rows, s, variable)
 }
@@ -144,15 +145,16 @@ func (d *Database) RuntimeCaveats() []string { return d.engine().RuntimeCaveats(
 // may scan sequentially after ANALYZE. Otherwise it returns "".
 func (d *Database) PlanCaveat() string { return d.engine().PlanCaveat() }
 
-// PlanCaveats returns the caveats of the OtherPlans that matter to a long run with that many clients.
+// PlanCaveats returns the caveats of the OtherPlans that matter to a long run with the given number of clients.
 func (d *Database) PlanCaveats(clients int) []string { return d.engine().PlanCaveats(clients) }
 
-// OtherPlans returns the plans under which the statements so far may have had other results.
+// OtherPlans returns the alternative query plans that could have changed the results of the statements run so far.
 func (d *Database) OtherPlans() []OtherPlan { return d.engine().OtherPlans() }
 
 // UsePlan makes the statements follow one of the OtherPlans of an earlier simulation of the same
 // script. Call it after SetProtocol.
 func (d *Database) UsePlan(p OtherPlan) { d.engine().UsePlan(p) }
 
-// NextPlan returns a further variant of the plan given to UsePlan, if its simulation has found one.
+// NextPlan returns the next variant of the plan given to UsePlan, such as another lock order or index. It returns
+// false if the simulation has found no further variant.
 func (d *Database) NextPlan() (OtherPlan, bool) { return d.engine().NextPlan() }

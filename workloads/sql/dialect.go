@@ -15,8 +15,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Dialect describes a SQL system. Its fields are the rules of transaction control. The rules for syntax,
-// types and plans come with Postgres, InnoDB and SQLite; any other Dialect has PostgreSQL's.
+// Dialect describes a SQL system. Its fields are the rules of transaction control. The built-in dialects Postgres,
+// InnoDB and SQLite also have their own rules for syntax, types and plans; any other Dialect uses PostgreSQL's.
 type Dialect struct {
 	Name string
 	// KeepsTransaction makes an error roll back only its statement. Otherwise all statements fail until
@@ -99,8 +99,8 @@ func (d *Dialect) Stricter(protocol string) []Beginning {
 // Text returns a value as the system's client displays it.
 func (d *Dialect) Text(v Value) string { return value.Display(v, d.CountsTruth) }
 
-// Lacks returns the caveats of a statement and its schema, one per line: what the system does not
-// have, and what the simulator accepts but does not model. It returns "" if there are none.
+// Lacks returns the caveats of a statement and its schema, one per line. They name the features that the real system
+// lacks, and those that the simulator accepts but does not model. It returns "" if there are none.
 func (d *Dialect) Lacks(s *Statement) string {
 	return frontend.StatementCaveats(d.implementation(), s.compiled())
 }
@@ -126,8 +126,8 @@ func (d *Dialect) options() exec.SessionOptions {
 	}
 }
 
-// customDialect implements a Dialect that the caller has defined. It compiles statements as PostgreSQL does,
-// but has none of its execution rules.
+// customDialect implements a Dialect that the caller has defined. It compiles statements as PostgreSQL does, but has
+// none of PostgreSQL's execution rules.
 type customDialect struct {
 	postgres.Dialect
 	name      string

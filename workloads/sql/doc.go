@@ -5,9 +5,9 @@
 //	Database.Prepare  compiles a Statement
 //	Session.Run       runs it in a Store, and returns an Answer: rows, or an error
 //
-// A Store is a transaction, such as a workloads.Tx or a Memory. A statement performs the operations in it that
-// the plan of a real server would: it looks rows up by primary key or by an index where it can, and scans
-// ranges otherwise.
+// A Store is a transaction, such as a workloads.Tx or a Memory. A statement performs the same operations on the store
+// as the plan of a real server would: it looks rows up by primary key or by an index where it can, and scans ranges
+// otherwise.
 //
 // A Session is the state of one connection: whether a transaction is open or has failed, its savepoints and
 // its settings. It does not begin or end the store's transactions, but tells the caller when to end them:
@@ -18,10 +18,10 @@
 //	a.Rows     // with the columns st.Columns
 //	a.Ends     // Commit: there was no BEGIN, so commit the store's transaction now
 //
-// Session.Level returns the isolation level that BEGIN or SET TRANSACTION has requested. Statements that affect
-// only the session (Statement.Verb is Begins, SetsLevel or Sets) do not use the store, so its transaction can
-// begin after them. A Session is a value: assigning an earlier copy returns it to that state, which is how a
-// transaction is run ahead or retried.
+// Session.Level returns the isolation level that BEGIN or SET TRANSACTION has requested. Statements that affect only
+// the session (Statement.Verb is Begins, SetsLevel or Sets) do not use the store, so the store's transaction can
+// begin after them. A Session is a value: assigning an earlier copy returns it to that state. This is how a
+// transaction is retried, or run in advance to predict its keys.
 //
 // This package is the public API of the engine in internal/sql; package internal/sql/frontend has an overview.
 // All dialects share one planner and one executor. Tests compare results and error codes with those of real
@@ -42,7 +42,7 @@
 //   - SET @@transaction_isolation affects the next transaction; without @@ it affects the session.
 //   - Without a primary key, the first unique key on NOT NULL columns orders the rows.
 //
-// Their / and AVG return a decimal with four more places than the dividend (div_precision_increment = 4),
+// In both servers, / and AVG return a decimal with four more places than the dividend (div_precision_increment = 4),
 // and at most 18 digits:
 //
 //	5 / 2               2.5000; 3 when stored in an integer column
@@ -78,8 +78,8 @@
 // Foreign keys that are declared under foreign_key_checks = 0 or PRAGMA foreign_keys = off take effect
 // after the rows are loaded.
 //
-// A schema may declare functions, procedures and triggers, with or without DELIMITER. A statement is refused
-// if it can reach one:
+// A schema may declare functions, procedures and triggers, with or without DELIMITER. They are not executed, and a
+// statement is refused if it could invoke one. The table lists what invokes each kind:
 //
 //	function                      a call by its name, even if a built-in function has that name too
 //	function in a default         a write that uses the default
@@ -88,9 +88,10 @@
 //	                              and foreign-key actions
 //	event trigger                 later DDL in the schema
 //
-// Setup statements count from the trigger's creation on; dump tools write a table's rows before it.
-// UPDATE OF, DROP TRIGGER and ALTER TABLE … DISABLE TRIGGER are respected, but WHEN is not. As on the servers,
-// foreign-key actions fire no trigger under InnoDB, and SQLite's REPLACE fires no delete trigger on its own table.
+// A trigger affects only the setup statements after its creation; dump tools write a table's rows before its
+// triggers. UPDATE OF, DROP TRIGGER and ALTER TABLE … DISABLE TRIGGER are respected, but WHEN is not. As on the
+// servers, foreign-key actions fire no trigger under InnoDB, and SQLite's REPLACE fires no delete trigger on its own
+// table.
 //
 // # Locks in PostgreSQL
 //
@@ -112,18 +113,20 @@
 //   - A statement's table lock costs one operation, and is taken only if some LOCK TABLE in the scripts could
 //     conflict with it.
 //   - A holder that requests another mode joins the queue ahead of the first waiter that it blocks. If that
-//     waiter blocks it too, it gets 40P01 at once. As in PostgreSQL 15, NOWAIT and the try functions pass no waiter.
+//     waiter blocks it too, it gets 40P01 at once. As in PostgreSQL 15, NOWAIT and the pg_try_advisory functions
+//     never overtake a waiter.
 //
 // # Other plans
 //
-// The lock order depends on the plan also for inserts from a query, foreign-key cascades, advisory locks in
-// a select list and updates of a unique key. The choice of a sequential scan uses the server's default
-// costs, and counts the inserts and deletes during the run.
+// The lock order also depends on the plan for inserts from a query, foreign-key cascades, advisory locks in a select
+// list and updates of a unique key. To decide whether PostgreSQL may choose a sequential scan, the simulator uses the
+// server's default costs, and counts the inserts and deletes during the run.
 //
-// A schedule is replayed with up to eight lock orders per statement, and one decision changed at a time. It
-// gets a caveat if an error, a wait, a result or the final state differs. A run gets one if another
-// transaction asked for one of the rows while the statement was locking them, if the repeatable subquery
-// reached its limit, or if several clients used the table.
+// A schedule is replayed with one planner decision changed at a time, and with up to eight lock orders per statement.
+// It gets a caveat if an error, a wait, a result or the final state differs. A long run is not replayed. It gets a
+// caveat if another transaction requested one of a statement's rows while the statement was locking them, if a
+// subquery that PostgreSQL may run repeatedly reached its LIMIT, or if several clients used a table whose access path
+// depends on the plan.
 //
 // # Locks in InnoDB
 //
@@ -137,14 +140,15 @@
 //
 // # Access paths in InnoDB
 //
-// An index also serves a LIKE prefix. ORDER BY … DESC reads it backwards, up to the record before the range.
-// MIN and MAX read one end of it if the conditions only fix its preceding columns and bound the aggregated one.
+// An index also serves a LIKE prefix. ORDER BY … DESC reads an index backwards, up to the record before the range.
+// MIN and MAX read one end of an index if the conditions consist only of equalities on its preceding columns and
+// bounds on the aggregated column.
 //
 // A fraction is rounded to search an integer column, so id = 59/2 locks as id = 30 does. MySQL first
 // simplifies a comparison with a literal: id = 29.5 locks nothing, and id >= 29.5 locks as id > 29.
 //
-// On a table that starts with at most 100 rows, a locking statement counts the entries in each usable range.
-// It takes the smallest, or scans the table's n rows if that range has more entries than:
+// On a table that starts with at most 100 rows, a locking statement counts the entries in each usable index range,
+// and uses the smallest range. It scans the table's n rows instead if that range has more entries than:
 //
 //	MariaDB  (n + 14) / 6
 //	MySQL    2 (n + 21) / 7; never for the equality of a SELECT
@@ -153,12 +157,12 @@
 // order of ORDER BY. On a larger table, a search that reads over a sixth of the rows through a secondary
 // index gets a note.
 //
-// A derived table (a subquery in FROM, or a WITH query) is merged into the outer query, whose conditions then
-// select an index. It is instead materialized, which locks all its rows once, if it has LIMIT, DISTINCT, UNION
-// or aggregates. So is any in an UPDATE or DELETE on MySQL, and one on the target of an UPDATE on MariaDB. An
-// outer FOR UPDATE does not lock a derived table's rows.
+// A derived table (a subquery in FROM, or a WITH query) is merged into the outer query, whose conditions then select
+// an index. It is instead materialized, which locks all its rows once, if it has LIMIT, DISTINCT, UNION or
+// aggregates. MySQL also materializes every derived table in an UPDATE or DELETE, and MariaDB every one that reads
+// the target of an UPDATE. An outer FOR UPDATE does not lock a derived table's rows.
 //
-// A statement that selects the rows of a small table with a subquery can scan it, with a note:
+// A statement that selects the rows of a small table with a subquery may scan that table, and then gets a note:
 //
 //	                       MariaDB,                 MariaDB,              MySQL
 //	                       UPDATE or DELETE         locking SELECT
@@ -170,13 +174,14 @@
 //
 // MariaDB plans an UPDATE like a SELECT if a subquery reads its target, other than through LIMIT or aggregates.
 //
-// Outside a derived table, LIMIT in the subquery of IN, ANY or ALL is error 1235. Under MySQL, a subquery
-// there that reads the target of an UPDATE, DELETE or INSERT … VALUES is error 1093; an alias avoids it for INSERT.
+// LIMIT in the subquery of IN, ANY or ALL is error 1235, except inside a derived table. Under MySQL, a subquery
+// outside a derived table that reads the target of an UPDATE, DELETE or INSERT … VALUES is error 1093. For INSERT, a
+// table alias avoids that error.
 //
 // # Detection of the server
 //
-// Unless a parameter names the server, this SQL selects it. If both kinds occur, a dump header takes
-// precedence over a collation, and that over syntax. A tie means MariaDB.
+// Unless a parameter names the server, the SQL in the table below selects it. If there is evidence for both servers,
+// a dump header takes precedence over a collation, and a collation over syntax. A tie selects MariaDB.
 //
 //	             MySQL 8.4                              MariaDB 10.11
 //	dump header  -- Server version 8.…                  -- Server version …-MariaDB

@@ -13,9 +13,9 @@ import (
 	"interleave/txnproto"
 )
 
-// Refusals collects the unsupported features of a schema and its scripts, so that one error reports
-// them all. After the first, it drops other errors, which may only follow from a refused statement.
-// The zero value is empty.
+// Refusals collects the unsupported features of a schema and its scripts, so that one error reports them all. A
+// refusal is the error for one such feature. After the first refusal, other kinds of errors are dropped, because they
+// may be mere consequences of the refused statement. The zero value is empty.
 type Refusals struct {
 	// Indent, if set, returns how many characters precede a statement on its first line.
 	Indent func(Source) int
@@ -33,8 +33,8 @@ type locatedRefusal struct {
 // Len returns the number of refusals so far.
 func (r *Refusals) Len() int { return len(r.all) }
 
-// add records the refusals of the statement that d has last prepared, and err if it is one. It
-// reports whether there were any.
+// add records the refusals of the statement that d has last prepared, including err if err is a refusal. It reports
+// whether there were any.
 func (r *Refusals) add(d *frontend.Database, file string, t Source, err *Error) bool {
 	found := d.Refusals(err)
 	for _, e := range found {
@@ -58,8 +58,8 @@ func (r *Refusals) Add(file string, t Source, e *Error) {
 	r.all = append(r.all, locatedRefusal{file, line, column, &moved, t.Explain(file, &moved)})
 }
 
-// Exec is Database.Exec, except that it records a refusal and continues. It returns the answers up
-// to the first refusal, and an error only if that precedes all refusals.
+// Exec is like Database.Exec, but records each refusal in r and continues. It returns the results of the statements
+// up to the first refusal. It returns an error only if that error occurs before any refusal.
 func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string) (Value, bool)) ([]Answer, error) {
 	db := d.engine()
 	setup := db.BeginSetup(t.Text)
@@ -90,8 +90,8 @@ func (r *Refusals) Exec(d *Database, file string, t Source, variable func(string
 	return all, nil
 }
 
-// Prepare is Database.Prepare for a session of a dialect, and records what that refuses. The
-// statement is nil if it could not be prepared; err is then set unless it was refused.
+// Prepare compiles a statement for a session of the given dialect, and records its unsupported features in r. s is
+// nil if the statement could not be prepared. In that case err is set, unless the cause was an unsupported feature.
 func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source) (s *Statement, err *Error) {
 	compiled, err := d.engine().PrepareFor(dialect.implementation(), t)
 	if r.add(d.engine(), file, t, err) {
@@ -100,8 +100,9 @@ func (r *Refusals) Prepare(d *Database, dialect *Dialect, file string, t Source)
 	return publish(compiled), err
 }
 
-// Check records what Session.Ask would refuse without running the statement, which it returns if it
-// can be prepared. An error that a server would raise is left for the run.
+// Check records the unsupported features that Session.Ask would report for a statement, but does not run it. It
+// returns the prepared statement, or nil if it cannot be prepared. Errors that a real server would also raise are not
+// recorded; they appear when the statement runs.
 func (r *Refusals) Check(d *Database, p *txnproto.Protocol, dialect *Dialect, file string, t Source) *Statement {
 	s, err := r.Prepare(d, dialect, file, t)
 	if err := d.engine().SessionError(t, s.compiled(), err, dialect.implementation(), p, serverOf(p)); err != nil && diag.IsRefusal(err) {
@@ -118,7 +119,8 @@ func (r *Refusals) Unless(err error) error {
 	return err
 }
 
-// Err returns nil, the only refusal with its position, or r.
+// Err returns nil if nothing was refused. For a single refusal, it returns that error with its position. For several,
+// it returns r, which lists them all.
 func (r *Refusals) Err() error {
 	switch len(r.all) {
 	case 0:

@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Session is the state of one connection. It is a value: assigning an earlier copy returns the session to
-// that state, which is how a transaction is run ahead or retried.
+// Session is the state of one connection. It is a value: assigning an earlier copy returns the session to that state.
+// This is how a transaction is retried, or run in advance to predict its keys.
 type Session struct {
 	Dialect *Dialect
 	// LastInsertID is the value of last_insert_id() and last_insert_rowid().
@@ -28,7 +28,8 @@ func (s *Session) current() *exec.Session {
 	return &s.state
 }
 
-// export updates LastInsertID. It is deferred, because the store may unwind a statement with a panic.
+// export copies LastInsertID from the internal state to the exported field. Callers defer it, because the store may
+// unwind a statement with a panic.
 func (s *Session) export() { s.LastInsertID = s.state.LastInsertID }
 
 // Run runs one statement. store is the session's open transaction or, if it has none, a new transaction
@@ -54,12 +55,13 @@ func (s *Session) Ask(store Store, text Source, variable func(string) (Value, bo
 // the error that the client sees.
 func (s *Session) Aborted(r txnproto.AbortReason) *Error { return s.current().Aborted(r) }
 
-// Lost is Aborted for an interactive client. If errors abort transactions in the dialect, an open
-// transaction block stays open, in the failed state, until the client rolls it back.
+// Lost is like Aborted, but for an interactive client, which must end its transaction block itself. In a dialect
+// where an error aborts the transaction, an open block stays open, in the failed state, until the client rolls it
+// back.
 func (s *Session) Lost(r txnproto.AbortReason) *Error { return s.current().Lost(r) }
 
-// Level returns the isolation level that the session requests for its transaction. first is the
-// transaction's first statement, or nil if it begins with a pause.
+// Level returns the isolation level that the session requests for its transaction. first is the transaction's first
+// statement, or nil if the transaction begins with think time.
 func (s *Session) Level(first *Statement) txnproto.Level { return s.current().Level(first.compiled()) }
 
 // Open reports whether the session is in a transaction block.
@@ -80,6 +82,6 @@ func (s *Session) Autocommit() bool { return s.state.Autocommit() }
 // Seed sets the stream that random() draws from.
 func (s *Session) Seed(rand rng.Stream) { s.state.Seed(rand) }
 
-// FreezeClock fixes the time that the session reads. A protocol that runs a transaction ahead, to
-// predict its keys, needs both runs to read the same time.
+// FreezeClock fixes the time that the session reads. Some protocols run a transaction once in advance, to predict its
+// keys, and both runs must read the same time.
 func (s *Session) FreezeClock(elapsed time.Duration) { s.state.FreezeClock(elapsed) }

@@ -5,9 +5,8 @@ import (
 	"interleave/internal/sql/diag"
 )
 
-// Source is the text of one or more statements. It has the fields Text and Line, which is the line of the
-// file on which the text begins, from 1, or 0 if there is no file. Its method Explain adds the position in
-// the file to an error.
+// Source is the text of one or more statements. It has the fields Text and Line. Line is the 1-based line of the file
+// on which the text begins, or 0 if there is no file. Its method Explain adds the position in the file to an error.
 type Source = diag.Source
 
 // Split divides a text at the semicolons that end its statements. An unclosed comment or quotation

@@ -16,7 +16,7 @@ type Statement struct {
 	// Columns are the names of the result columns, or nil if there is no result.
 	Columns []string
 
-	prepared *exec.Statement // nil if the caller has made the statement
+	prepared *exec.Statement // nil if the caller built the Statement without preparing it
 }
 
 // publish returns the public form of a statement, which may be nil.
@@ -60,9 +60,9 @@ func (s *Statement) LocksDatabase() bool { return s.compiled().LocksDatabase() }
 // protocol postgres runs these.
 func (s *Statement) TakesNamedLock() bool { return s.compiled().TakesNamedLock() }
 
-// LockOrder returns the ORDER BY keys that would make a query, UPDATE or DELETE lock its rows in the
-// same order under every plan, and the lock mode of a write. It returns "" if the statement needs no
-// such keys, or its table has none. quote writes an identifier as SQL.
+// LockOrder returns the ORDER BY keys that would make a query, UPDATE or DELETE lock its rows in the same order under
+// every plan. For a write, it also returns the lock mode. keys is "" if the order is already fixed, or if a table has
+// no unique key to sort by. quote formats an identifier as SQL.
 func (s *Statement) LockOrder(quote func(name string) string) (keys string, mode txnproto.Strength) {
 	return s.compiled().LockOrder(quote)
 }

@@ -56,12 +56,12 @@ type Table = frontend.Table
 // the isolation level that it requests, or DefaultLevel.
 type Beginning = frontend.Beginning
 
-// AccessPath says how a statement has read a table, for itself or for a foreign key. It has the fields
-// Statement (an excerpt), Table, Method ("index scan" or "sequential scan") and Index. Its method Scan
+// AccessPath says how a statement has read a table, either in its own query or to enforce a foreign key. It has the
+// fields Statement (an excerpt), Table, Method ("index scan" or "sequential scan") and Index. Its method Scan
 // describes it in the style of EXPLAIN.
 type AccessPath = exec.AccessPath
 
-// OtherPlan is a plan that the server may choose in place of the simulated one. Its field Change says how
-// it differs, such as "with a sequential scan". Its field Caveat names the cause, and a rewrite that has one
-// result under all plans. Its method ScansTables reports whether it differs by its sequential scans.
+// OtherPlan is a plan that the server may choose in place of the simulated one. Its field Change says how it differs,
+// such as "with a sequential scan". Its field Caveat explains the cause, and how to rewrite the SQL so that all plans
+// give the same result. Its method ScansTables reports whether it differs by its sequential scans.
 type OtherPlan = exec.OtherPlan

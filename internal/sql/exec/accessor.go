@@ -17,8 +17,8 @@ type Accessor struct {
 	db      *Database
 	Store   rowstore.Store
 	newest  bool        // reads see the latest committed versions instead of the snapshot
-	Scanned int64       // rows that the latest range scan returned
-	op      txnproto.Op // being sent; a local variable would escape to the heap through the engine
+	Scanned int64       // the number of rows that the latest range scan returned
+	op      txnproto.Op // the operation being sent; a local variable would escape to the heap
 }
 
 // isInitial reports whether the statement runs directly on the initial rows.
@@ -67,7 +67,8 @@ func (a *Accessor) ReadNewest(k txnproto.Key) txnproto.Row {
 	return a.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true}).Row
 }
 
-// lockNewest locks a key as a new statement would. A transaction-level snapshot still applies.
+// lockNewest locks a key and reads it with a fresh statement snapshot. If the transaction has a snapshot of its own,
+// that still applies.
 func (a *Accessor) lockNewest(k txnproto.Key, s txnproto.Strength) txnproto.Row {
 	return a.Do(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: k, Strength: s, Newest: true}).Row
 }
@@ -142,7 +143,8 @@ func (a *Accessor) ReadRange(keys rowstore.KeyRange, wanted int, lock *plan.RowL
 // MaxBatch is the maximum number of rows that one scan operation requests.
 const MaxBatch = 1 << 16
 
-// Scan yields the rows of a key range in growing batches. Each batch is sorted by order, unless that is nil.
+// Scan yields the rows of a key range, which it reads in batches of growing size. If the comparison function order is
+// not nil, each batch is sorted with it.
 func (a *Accessor) Scan(op txnproto.Op, keys rowstore.KeyRange, wanted int, order func(a, b txnproto.Row) int, yield func(*txnproto.Row) bool) bool {
 	if wanted == 0 || wanted > rowstore.MaxExamined {
 		a.run.CheckExamined(a.db.Rows.CountGenerated(keys))
@@ -201,7 +203,8 @@ func (a *Accessor) scansBackward() bool {
 	return p != nil && a.run.Simulated && !p.Declares && !p.Sequenced
 }
 
-// HiddenBy returns the snapshot row that the transaction's own insert of the same key hides, if any.
+// HiddenBy handles a row that the transaction has inserted under a key that its snapshot still shows for a deleted
+// row. It returns that older, hidden row, and false if there is none. See InsertKey in package postgres.
 func (a *Accessor) HiddenBy(row *txnproto.Row) (txnproto.Row, bool) {
 	if row.Own && !a.newest {
 		for _, hidden := range a.run.Session.Txn.Hidden {
@@ -213,7 +216,7 @@ func (a *Accessor) HiddenBy(row *txnproto.Row) (txnproto.Row, bool) {
 	return txnproto.Row{}, false
 }
 
-// withHidden inserts each hidden row before the row that hides it.
+// withHidden inserts each hidden snapshot row (see HiddenBy) before the row that hides it.
 func (a *Accessor) withHidden(rows []txnproto.Row) []txnproto.Row {
 	for i := len(rows) - 1; i >= 0 && len(a.run.Session.Txn.Hidden) > 0; i-- {
 		if hidden, ok := a.HiddenBy(&rows[i]); ok {

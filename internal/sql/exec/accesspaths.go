@@ -6,7 +6,7 @@ import (
 	"interleave/internal/sql/plan"
 )
 
-// AccessPath says how a statement has read a table, for itself or for a foreign key.
+// AccessPath says how a statement has read a table, either in its own query or to enforce a foreign key.
 type AccessPath struct {
 	Statement string `json:"statement"` // the start of the statement
 	Table     string `json:"table"`
@@ -22,11 +22,11 @@ func (a AccessPath) Scan() string {
 	return input.Printable(a.Method + " using " + a.Index + " on " + a.Table)
 }
 
-// maxAccessPaths bounds the log, because a variable inside quotes makes a new statement for each of its
-// values.
+// maxAccessPaths limits the size of the access log. A limit is needed because a script variable inside a quoted
+// string produces a different statement text for each of its values.
 const maxAccessPaths = 200
 
-// accessLog holds the distinct paths.
+// accessLog holds the distinct access paths that statements have used.
 type accessLog struct {
 	paths []AccessPath
 	seen  map[access]bool

@@ -22,11 +22,11 @@ type Database struct {
 	defaultDialect Dialect // the dialect of new sessions
 	SchemaDialect  Dialect
 
-	// These describe the protocol. See connect.
+	// These fields describe the protocol. Connect sets them.
 	Protocol        *txnproto.Protocol
 	Params          txnproto.Params
 	protocolDialect Dialect        // nil unless the protocol models a SQL system
-	ProtocolRules   *Rules         // of that dialect; never nil
+	ProtocolRules   *Rules         // the rules of protocolDialect; never nil
 	Server          ProtocolServer // may be nil
 
 	Caveats   []string       // see RuntimeCaveats
@@ -44,8 +44,8 @@ func NewDatabase(dialect Dialect) *Database {
 	return d
 }
 
-// Connect names the protocol that sessions run under. dialect is that of the system that the protocol
-// models, or nil.
+// Connect sets the protocol that sessions run under. dialect belongs to the SQL system that the protocol models, and
+// is nil if it models none.
 func (d *Database) Connect(p *txnproto.Protocol, params txnproto.Params, dialect Dialect) {
 	d.Protocol, d.Params, d.protocolDialect, d.ProtocolRules = p, params, dialect, RulesOf(dialect)
 	if dialect == nil {
@@ -86,7 +86,8 @@ func (d *Database) KeyName(k txnproto.Key) string {
 	return input.Printable(name)
 }
 
-// Audit runs a query outside the simulated transactions. It runs once, so it may examine more rows.
+// Audit runs a query outside the simulated transactions. Such a query runs only once, so it has a higher limit on the
+// rows that it examines.
 func (d *Database) Audit(state rowstore.Store, s *Statement, variable func(string) (value.Value, bool)) Answer {
 	x := d.NewSession(nil)
 	x.RowLimit = rowstore.MaxAudited

@@ -9,14 +9,14 @@ import (
 	"interleave/internal/sql/sqltext"
 )
 
-// Dialect is the role of a dialect in execution.
+// Dialect is what the executor needs from a SQL dialect.
 type Dialect interface {
 	// Identity, Semantics and ExecutionRules describe the dialect, and return the same on every call.
 	Identity() diag.Target
 	Semantics() *expr.Semantics
 	ExecutionRules() *Rules
-	// Connect is called when d's protocol is the model of the dialect's own system. It returns the state
-	// that the engines of all sessions share, or nil if they need none.
+	// Connect is called if d's protocol models this dialect's database system. It returns the state that the engines
+	// of all sessions share, or nil if they need none.
 	Connect(d *Database) ProtocolServer
 	// Engine returns the engine for the statement that x is about to run, or nil if the dialect has none
 	// for it.
@@ -33,10 +33,10 @@ type ProtocolServer interface {
 
 // Rules describes how a dialect runs statements and reports errors.
 type Rules struct {
-	// Errors maps SQLSTATEs to the system's own errors. An empty text keeps the original one.
+	// Errors maps SQLSTATEs to the system's own errors. An entry with an empty Text keeps the original message.
 	Errors map[diag.Code]diag.Error
-	// ConvertsImplicitly means that the server accepts much that PostgreSQL's rules for types and names
-	// reject. Such an error therefore becomes a refusal.
+	// ConvertsImplicitly means that the server accepts many statements that PostgreSQL's rules for types and names
+	// reject. A statement that breaks those rules is therefore reported as unsupported, not as invalid.
 	ConvertsImplicitly bool
 
 	// BeginSetsLevel means that the server accepts BEGIN ISOLATION LEVEL.
@@ -48,8 +48,8 @@ type Rules struct {
 
 	// ActsOnEachRow runs a referential action after each row, not at the end of the statement.
 	ActsOnEachRow bool
-	// RechecksOwnRows checks an update's unchanged foreign keys if the transaction wrote the old row
-	// version. Otherwise they are checked if the primary key changes.
+	// RechecksOwnRows decides when an update checks the foreign keys whose columns it has not changed. If set, it
+	// checks them when the same transaction wrote the old row version. If not, when the primary key changes.
 	RechecksOwnRows bool
 	// WeakensKeyLocks takes FOR NO KEY UPDATE if an update assigns a referenced key its current value.
 	WeakensKeyLocks bool
@@ -76,7 +76,7 @@ func RulesOf(d Dialect) *Rules {
 	return d.ExecutionRules()
 }
 
-// Translate returns an error, which may be nil, as the dialect's system reports it.
+// Translate converts an error to the code and text that the dialect's system reports. err may be nil.
 func Translate(d Dialect, err *diag.Error) *diag.Error {
 	if err == nil {
 		return nil
@@ -93,8 +93,8 @@ func Translate(d Dialect, err *diag.Error) *diag.Error {
 	return &own
 }
 
-// PrepareError translates an error of statement preparation, which follows PostgreSQL's rules, to the dialect.
-// It becomes a refusal if the server may accept the statement.
+// PrepareError adapts an error from statement preparation, which follows PostgreSQL's rules, to the dialect. If the
+// dialect's server may accept the statement, the result reports it as unsupported instead of invalid.
 func PrepareError(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 	if !dialect.ExecutionRules().ConvertsImplicitly {
 		return err
@@ -106,7 +106,8 @@ func PrepareError(dialect Dialect, t diag.Source, err *diag.Error) *diag.Error {
 		return diag.Refusal(err.At, "a locking read with aggregates, GROUP BY or DISTINCT")
 	case diag.CauseOf(err) == diag.MissingFrom:
 		return &diag.Error{Code: diag.UndefinedColumn, Text: err.Text, At: err.At}
-	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWordByte(word[0])): // an error at the first word is an unknown command, which the server rejects too
+	case err.Code == diag.SyntaxError && (err.At != 0 || word == "" || !diag.IsWordByte(word[0])):
+		// An error at the first word is excluded: it is an unknown command, which the server rejects too.
 		if diag.CauseOf(err) == diag.Unparsed {
 			return d.RefuseSyntax(err)
 		}

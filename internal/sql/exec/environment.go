@@ -20,7 +20,7 @@ type environment struct {
 	access   *Accessor
 	reader   *Reader
 	variable func(name string) (value.Value, bool) // may be nil
-	texts    rowstore.Usage                        // memory of the computed strings
+	texts    rowstore.Usage                        // the memory used by computed strings
 }
 
 func (e *environment) DialectName() string { return e.run.Session.Dialect.Identity().Name }

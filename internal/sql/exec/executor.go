@@ -44,7 +44,7 @@ func (x *Executor) start(s *Session, store rowstore.Store, st *Statement, variab
 	x.env = environment{run: r, access: &x.Access, reader: &x.Reader, variable: variable}
 	x.Generic = Generic{Run: r, DB: db, Access: &x.Access, Reader: &x.Reader, Writer: &x.Writer, Keys: &x.Keys}
 
-	// The setup statements run in the default dialect, but need the engine of the schema's.
+	// Setup statements run in the default dialect, but need the engine of the schema's dialect.
 	if r.engine = s.Dialect.Engine(x); r.engine == nil {
 		r.engine = db.SchemaDialect.Engine(x)
 	}
@@ -53,7 +53,8 @@ func (x *Executor) start(s *Session, store rowstore.Store, st *Statement, variab
 	}
 }
 
-// ReuseEngine returns memory for the engine of x's statement. The caller must overwrite all of it.
+// ReuseEngine returns a T for use as the engine of x's statement. To avoid an allocation, it reuses the T of an
+// earlier statement if there is one, so the caller must overwrite every field.
 func ReuseEngine[T any](x *Executor) *T {
 	e, ok := x.spare.(*T)
 	if !ok {

@@ -17,9 +17,9 @@ type KeyEnforcer struct {
 	access *Accessor
 	writer *Writer
 
-	pending  []KeyEvent // due at the end of the statement
+	pending  []KeyEvent // the events to enforce at the end of the statement
 	Cascaded bool       // a referential action has written a row
-	Depth    int        // of nested referential actions
+	Depth    int        // the current nesting depth of referential actions
 }
 
 // Foreign keys are enforced at these times:
@@ -115,7 +115,7 @@ func (fk *KeyEnforcer) enforceDeferred(events []KeyEvent) (err *diag.Error) {
 	return nil
 }
 
-// enforce handles one event. stale means that later writes may have superseded it.
+// enforce checks or propagates one event. stale means that later writes may have superseded the event.
 func (fk *KeyEnforcer) enforce(e KeyEvent, stale bool) {
 	switch {
 	case e.Old == nil:
@@ -176,7 +176,7 @@ func (fk *KeyEnforcer) children(e KeyEvent) []txnproto.Row {
 // lockChild locks a child and returns its columns, or nil if it no longer references the parent.
 func (fk *KeyEnforcer) lockChild(e KeyEvent, child *txnproto.Row, s txnproto.Strength) []value.Value {
 	if locked := fk.access.lockNewest(child.Key, s); !locked.Exists || locked.Value != child.Value {
-		// A child row counts even if it is not in the snapshot. Writing it then fails.
+		// A child row must be handled even if it is not in the snapshot. An attempt to write it then fails.
 		if *child = fk.access.ReadNewest(child.Key); !child.Exists {
 			return nil
 		}

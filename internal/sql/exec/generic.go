@@ -40,7 +40,7 @@ func (g *Generic) ScansSequentially(*catalog.Table) bool {
 	return g.Run.Session.Settings.Scans.Index == Off
 }
 
-// UnionBuffer sorts the arms from which duplicates are removed.
+// UnionBuffer buffers and sorts the rows of the arms from which duplicates are removed.
 func (g *Generic) UnionBuffer(u *plan.Union) (arms int, sorted bool) { return u.Distinct, true }
 
 // ScanTable chooses an access path and calls ScanPath.
@@ -107,7 +107,7 @@ func (*Generic) EndStatement() {}
 // Annotate adds nothing.
 func (*Generic) Annotate(*txnproto.Op) {}
 
-// RestartTransaction keeps the transaction.
+// RestartTransaction returns false: the transaction keeps its snapshot and locks.
 func (*Generic) RestartTransaction() bool { return false }
 
 // ReordersLocks returns false: rows are locked in scan order.
@@ -119,7 +119,7 @@ func (*Generic) ReadExtremes(*plan.Query, *expr.Frame, func(*expr.Frame)) bool {
 // SearchFlags returns no flags.
 func (*Generic) SearchFlags(*catalog.Index) txnproto.SQLFlags { return 0 }
 
-// BeginInsert buffers the rows of a query before they are inserted.
+// BeginInsert returns false: all rows of the query are read before any is inserted.
 func (*Generic) BeginInsert(*plan.Write) bool { return false }
 
 // SkipsUpdate returns false: every update writes its row.
@@ -128,7 +128,7 @@ func (*Generic) SkipsUpdate(*catalog.Table, []int, []value.Value, []value.Value)
 // UpdateFlags returns no flags.
 func (*Generic) UpdateFlags(*catalog.Table, []value.Value, []value.Value) txnproto.SQLFlags { return 0 }
 
-// SearchesReplacedParent returns false: the search happens only if the key may have been reused.
+// SearchesReplacedParent returns false: NO ACTION searches for another parent only if the key may have been reused.
 func (*Generic) SearchesReplacedParent() bool { return false }
 
 // TableWritten does nothing.

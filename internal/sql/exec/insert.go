@@ -94,7 +94,9 @@ func (w *Writer) insertRow(m *plan.Write, f *expr.Frame, row []value.Value) bool
 			w.keys.checkParents(t, key, nil, row)
 			w.noteUpsert(m, key)
 			w.run.engine.RowInserted(t, row)
-			w.inserted = true // SQLite checks a single row's foreign keys before it modifies a page
+			// SQLite checks the foreign keys of a single-row insert before it modifies a page. Such an insert
+			// therefore sets dirtyPages only later, in enforcePending.
+			w.inserted = true
 			w.run.Session.Txn.dirtyPages = w.run.Session.Txn.dirtyPages || len(m.Rows) != 1
 			return true
 		}
@@ -125,10 +127,11 @@ func Arbitrates(c *plan.ConflictClause, x *catalog.Index) bool {
 	return c.Index == x || c.Index == nil && Handles(c)
 }
 
-// Handles reports whether the statement handles any duplicates.
+// Handles reports whether the conflict clause handles duplicate keys in any index, instead of failing.
 func Handles(c *plan.ConflictClause) bool { return c.Index != nil || c.Skip || c.Replace }
 
-// TryInsert returns the key of the new row, or that of the row to which ON CONFLICT applies.
+// TryInsert tries to insert a row. It returns the key of the new row and true, or the key of the existing row to
+// which ON CONFLICT applies and false.
 func (w *Writer) TryInsert(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (key txnproto.Key, inserted bool) {
 	undo := len(t.Indexes) > 0 && Handles(on)
 	if undo {
@@ -173,8 +176,8 @@ func (w *Writer) noteUpsert(m *plan.Write, key txnproto.Key) {
 	w.upserted[key] = true
 }
 
-// insertGenerated adds generated rows to the initial rows. It reports false if they must be inserted one by
-// one, because the store is not the initial one or some of their keys are in use.
+// insertGenerated adds generated rows to the initial rows, without storing each one. It returns false if they must be
+// inserted one by one, because the statement is not loading initial rows or some of the keys are in use.
 func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 	if !w.access.isInitial() {
 		return 0, false
@@ -190,7 +193,8 @@ func (w *Writer) insertGenerated(g *catalog.GeneratedRows) (int, bool) {
 	if k, ok := start.From(keys.First); ok && k < keys.End {
 		return 0, false
 	}
-	for _, k := range []txnproto.Key{keys.First, keys.End - 1} { // if both ends fit their columns, so do the rows between them
+	// If the values of the first and last rows fit their columns, so do those of the rows between them.
+	for _, k := range []txnproto.Key{keys.First, keys.End - 1} {
 		row := make([]value.Value, len(g.Table.Columns))
 		g.FillRow(k, row)
 		g.Table.AdvanceAutoIncrement(row)
@@ -217,7 +221,7 @@ func (w *Writer) ignoresRow(t *catalog.Table, row []value.Value) bool {
 	return true
 }
 
-// defaultNulls gives NOT NULL columns their defaults, as INSERT OR REPLACE does.
+// defaultNulls replaces each null in a NOT NULL column with the column's default, as INSERT OR REPLACE does.
 func (w *Writer) defaultNulls(t *catalog.Table, f *expr.Frame, row []value.Value) {
 	for at := range t.Columns {
 		if t.Columns[at].NotNull && row[at].IsNull() {

@@ -16,8 +16,9 @@ const namedKeys = txnproto.Key(catalog.MaxRanges) << catalog.OffsetBits
 type namedLocks struct {
 	keys  map[string]txnproto.Key
 	names []string // the display name of each key, in key order
-	// Weakest holds, for the tables named in any LOCK TABLE, the weakest mode of an ordinary statement
-	// that conflicts with it. Other locks could never block, and are not taken.
+	// Weakest has an entry for each table that some LOCK TABLE names. The entry is the weakest table lock of a query
+	// or write that conflicts with such a LOCK TABLE. Weaker locks, and locks on other tables, could never block and
+	// are not taken.
 	Weakest map[*catalog.Table]txnproto.NamedLock
 }
 
@@ -49,7 +50,8 @@ func (n *namedLocks) Op(name string, mode txnproto.NamedLock) txnproto.Op {
 // protocol postgres runs these.
 func (s *Statement) TakesNamedLock() bool { return s.NamedLock != "" }
 
-// NamedLockRefusal returns the refusal of a statement whose lock the protocol lacks, or nil.
+// NamedLockRefusal returns an error if the statement takes a table or advisory lock that protocol p does not support.
+// Otherwise it returns nil.
 func (s *Statement) NamedLockRefusal(p *txnproto.Protocol, server Dialect) *diag.Error {
 	if s.TakesNamedLock() && p != nil && !RulesOf(server).NamedLocks {
 		word, _, _ := strings.Cut(s.NamedLock, " ")

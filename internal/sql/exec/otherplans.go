@@ -21,14 +21,14 @@ import (
 //   - whether a serializable transaction scans a table, and so locks all of it (postgres/tablescans.go);
 //   - which of several indexes a locking statement searches (innodb/optimizer.go).
 //
-// An engine records each decision that it has assumed, with planLog.Add. A single schedule can then be
-// replayed with the other decision, which shows whether it matters. A long run reports the decisions that
-// affected its statements.
+// An engine records each decision that it has assumed, with planLog.Add. A schedule (one fixed interleaving of
+// statements) can then be replayed with the other decision, which shows whether the decision matters. A long run
+// reports the decisions that affected its statements.
 //
 // To add a decision, add a planKind. Where the engine decides, call Add with the caveat, and take the
 // alternative if Run.Replays reports that kind.
 
-// planKind identifies one of these decisions.
+// planKind identifies one of the planner decisions listed above.
 type planKind uint8
 
 // The kinds of decisions.
@@ -44,19 +44,19 @@ const (
 // OtherPlan is a plan that the server may choose in place of the simulated one.
 type OtherPlan struct {
 	Change string // how it differs, such as "with a sequential scan"
-	Caveat string // names the cause, and a rewrite that has one result under all plans
+	Caveat string // explains the cause, and how to rewrite the SQL so that all plans give the same result
 
 	kind      planKind
 	statement diag.Source  // the statement that is planned differently; zero for scannedTables
 	variant   int          // the number of the lock order or index, from 0
 	wide      []WideSearch // for scannedTables, the searches that become scans
-	likely    bool         // it matters to a long run
+	likely    bool         // the difference matters to a long run, not only to one schedule
 }
 
 // ScansTables reports whether the plan differs by its sequential scans.
 func (p *OtherPlan) ScansTables() bool { return p.kind == scannedTables }
 
-// planLog is the plan that a simulation follows, and the alternatives that it has found.
+// planLog holds the plan that a simulation uses, and the alternative plans that it has found.
 type planLog struct {
 	Adverse  bool      // the protocol has the parameter plan=adverse
 	Chosen   OtherPlan // see UsePlan
@@ -66,7 +66,8 @@ type planLog struct {
 	others   []OtherPlan
 }
 
-// MaxOtherPlans bounds the log, because a variable inside quotes makes a new statement for each of its values.
+// MaxOtherPlans limits the number of alternative plans that are recorded. A limit is needed because a script variable
+// inside a quoted string produces a different statement text for each of its values.
 const MaxOtherPlans = 50
 
 // Replays reports whether UsePlan has changed a decision of the given kind for the running statement.
@@ -75,7 +76,7 @@ func (r *Run) Replays(kind planKind) bool {
 	return chosen.kind == kind && r.Statement != nil && chosen.statement == r.Statement.Source
 }
 
-// Add records that the server may decide otherwise for a statement. likely says that this matters to a long
+// Add records that the server may plan a statement differently. likely says that the difference matters to a long
 // run, not only to one schedule. describe is called only for a new alternative.
 func (l *planLog) Add(kind planKind, statement diag.Source, likely bool, describe func() (change, caveat string)) {
 	at := slices.IndexFunc(l.others, func(o OtherPlan) bool { return o.kind == kind && o.statement == statement })
@@ -88,7 +89,7 @@ func (l *planLog) Add(kind planKind, statement diag.Source, likely bool, describ
 	}
 }
 
-// PickVariant returns which of n alternatives the replay takes, and records their number for NextPlan.
+// PickVariant returns the index of the alternative, out of n, that the replay takes. It records n for NextPlan.
 func (l *planLog) PickVariant(n int) int {
 	l.variants = max(l.variants, n)
 	return l.Chosen.variant % n
@@ -99,7 +100,7 @@ func Excerpt(s *Statement) string {
 	return strings.Replace(sqltext.Excerpt(strings.Join(strings.Fields(s.Text), " ")), "  …", " …", 1)
 }
 
-// OtherPlans returns the plans under which the statements so far may have had other results.
+// OtherPlans returns the alternative query plans that could have changed the results of the statements run so far.
 func (d *Database) OtherPlans() []OtherPlan {
 	plans := slices.Clone(d.Plans.others)
 	if caveat := d.PlanCaveat(); caveat != "" {
@@ -114,14 +115,15 @@ func (d *Database) UsePlan(p OtherPlan) {
 	d.Plans.Chosen, d.Plans.Wide = p, slices.Clone(p.wide)
 }
 
-// NextPlan returns a further variant of the plan given to UsePlan, if its simulation has found one.
+// NextPlan returns the next variant of the plan given to UsePlan, such as another lock order or index. It returns
+// false if the simulation has found no further variant.
 func (d *Database) NextPlan() (OtherPlan, bool) {
 	next := d.Plans.Chosen
 	next.variant++
 	return next, next.variant < d.Plans.variants
 }
 
-// PlanCaveats returns the caveats of the OtherPlans that matter to a long run of that many clients.
+// PlanCaveats returns the caveats of the OtherPlans that matter to a long run with the given number of clients.
 func (d *Database) PlanCaveats(clients int) []string {
 	var caveats []string
 	var reported []OtherPlan
@@ -163,8 +165,9 @@ func distinctOrders(n int) int {
 	return min(n, maxOrders)
 }
 
-// reorder puts rows in the order in which they are to be locked. An adverse plan shuffles them. Order
-// 0 of a replay reverses them, and the others rotate them, so that different rows come first.
+// reorder puts rows in the order in which they are to be locked. With plan=adverse, it shuffles them. In a replay
+// with another lock order, variant 0 reverses them, and each later variant rotates them so that a different row comes
+// first.
 func reorder[T *expr.Frame | sortedRow | []value.Value | txnproto.Row](r *Run, rows []T) {
 	switch log, n := &r.DB.Plans, len(rows); {
 	case n < 2 || !r.engine.ReordersLocks():

@@ -14,8 +14,8 @@ import (
 type resultSink struct {
 	q               *plan.Query
 	skip, remaining int
-	seen            map[string]bool // the rows so far, with DISTINCT
-	held            RowBuffer       // the memory of seen and rows
+	seen            map[string]bool // for DISTINCT, the keys of the rows seen so far
+	held            RowBuffer       // the memory used by the fields seen and rows
 	rows            []sortedRow     // the rows waiting to be sorted
 	yield           func(*expr.Frame, []value.Value) bool
 }
@@ -34,8 +34,8 @@ func (o *resultSink) buffer(f *expr.Frame) {
 	o.rows = append(o.rows, l)
 }
 
-// flush emits the buffered rows, and reports whether more are wanted. With reorders, the rows within the LIMIT
-// are locked in another order that ORDER BY allows.
+// flush emits the buffered rows, and reports whether more are wanted. If reorders is set, it first permutes the rows
+// within the LIMIT, as far as ORDER BY allows, so that they are locked in a different order.
 func (o *resultSink) flush(r *Reader, reorders bool) bool {
 	lines := o.rows
 	if reorders {
@@ -98,6 +98,6 @@ func (o *resultSink) sortByHeap() {
 	o.sort()
 }
 
-// HeapPosition orders row versions as they lie in a heap without free space, which is the order in which they
-// were written. Generated rows come first.
+// HeapPosition returns a sort key for the position of a row version in PostgreSQL's heap. It assumes that no space is
+// reused, so versions lie in the order in which they were written. Generated rows come first.
 func HeapPosition(word txnproto.Value) txnproto.Value { return max(word, 0) }

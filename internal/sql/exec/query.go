@@ -20,7 +20,7 @@ type Reader struct {
 	access *Accessor
 	writer *Writer // for data-modifying WITH queries
 
-	results map[nodes.Node]*CachedRows // of the uncorrelated subqueries and WITH queries
+	results map[nodes.Node]*CachedRows // the cached results of uncorrelated subqueries and WITH queries
 	current nodes.Node                 // the WITH query or subquery that is running, or nil for the statement itself
 }
 
@@ -54,7 +54,7 @@ func (r *Reader) Query(q *plan.Query, outer *expr.Frame, wanted int, yield func(
 		return
 	}
 	if q.Rescannable && r.run.Replays(RescannedSubquery) {
-		limit = -1 // without the limit, it finds as many rows as repeated runs could
+		limit = -1 // without the limit, the subquery finds as many rows as repeated runs could
 	}
 	out := &resultSink{q: q, skip: offset, remaining: limit, yield: yield}
 	reorders := q.UnorderedLocks && r.run.engine.ReordersLocks()
@@ -124,8 +124,8 @@ func (r *Reader) join(q *plan.Query, f *expr.Frame, wanted int, yield func() boo
 	return !expr.AllTrue(q.ConstantConditions, f) || r.JoinFrom(q, f, 0, wanted, times, yield)
 }
 
-// JoinFrom runs the join from step depth on. times is the total number of times that this step will run, or 0
-// if that is unknown. It lets an oversized join fail at its first row.
+// JoinFrom runs the join, starting at q.Steps[depth]. times is the total number of times that this step will run, or
+// 0 if that is unknown. With that number, a join that will exceed the row limit can fail at its first row.
 func (r *Reader) JoinFrom(q *plan.Query, f *expr.Frame, depth, wanted int, times int64, yield func() bool) bool {
 	if depth == len(q.Steps) {
 		if !q.Grouped && !q.Distinct && q.Limit == nil && q.Offset == nil && q.Locks == nil {
@@ -210,7 +210,7 @@ func (r *Reader) queryRows(q *plan.Query, s *plan.Step, f *expr.Frame, next func
 	return more
 }
 
-// tableRows implements relationRows for a table. It chooses the access path, and has the engine scan that.
+// tableRows implements relationRows for a table. It chooses the access path, and lets the engine scan it.
 func (r *Reader) tableRows(q *plan.Query, s *plan.Step, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	if r.usesArms(s, wanted) {
 		return r.armRows(s, f, next)
@@ -220,8 +220,8 @@ func (r *Reader) tableRows(q *plan.Query, s *plan.Step, f *expr.Frame, wanted in
 	return r.run.engine.ScanPath(q, s, p, f, wanted, next)
 }
 
-// pathRows reads the rows on an access path. It locks those that it looks up by a unique key, and leaves
-// the others to secure.
+// pathRows reads the rows on an access path. For a locking query, it locks the rows that it looks up by a unique key.
+// lockRows locks the other rows later.
 func (r *Reader) pathRows(q *plan.Query, s *plan.Step, p *plan.Path, f *expr.Frame, wanted int, next func(rows int64) bool) bool {
 	lock := q.Locks[s.Relation]
 	locked := lock != nil && p.IsUniqueLookup() && !(r.run.Session.Options.ReadsFirst && len(s.Filters) > len(p.Equal))
@@ -314,8 +314,7 @@ func (r *Reader) sourceRows(s *plan.RowSource, yield func(*expr.Frame, []value.V
 	r.RunOnce(s.Node, s.Query, 0).distinct(s.Fold).Each(r.run, yield)
 }
 
-// lockInQuery locks a row that q has found. If q's lock order depends on the plan, q becomes the current lock
-// site.
+// lockInQuery locks a row that q has found. If q's lock order depends on the plan, Run.Site is q during the request.
 func (r *Reader) lockInQuery(q *plan.Query, lock *plan.RowLock, was *expr.RowRef) (row txnproto.Row) {
 	if !q.UnorderedLocks {
 		return r.run.engine.LockRow(lock, was)
@@ -348,8 +347,8 @@ func (r *Reader) planTopN(q *plan.Query, f *expr.Frame) *plan.Query {
 	return &planned
 }
 
-// usesArms reports whether a step uses its index searches for OR instead of a sequential scan. A scan that can
-// stop early is kept.
+// usesArms reports whether a step should answer an OR condition with one index search per operand (Step.Arms) instead
+// of a sequential scan. The scan is kept if it can stop early.
 func (r *Reader) usesArms(s *plan.Step, wanted int) bool {
 	if s.Arms == nil || r.run.Session.Txn.Hidden != nil || r.run.engine.ScansSequentially(s.Path.Table) {
 		return false

@@ -21,15 +21,15 @@ type Run struct {
 	engine    Engine
 	env       expr.Env
 
-	Simulated     bool      // it belongs to a simulated transaction, not to the schema or a check of the final state
+	Simulated     bool      // the statement is in a simulated transaction, not in the schema or a final check
 	Writes        bool      // the statement is or contains a write
 	Examined      int64     // the number of rows examined so far
-	result        RowBuffer // memory of the result
-	Site          LockSite  // the part that is locking rows in a plan-dependent order, or nil
+	result        RowBuffer // the memory used by the result rows
+	Site          LockSite  // the query, insert or cascade now locking rows in a plan-dependent order, or nil
 	FirstInsertID int64     // the first value that AUTO_INCREMENT has generated, or 0
 }
 
-// NewFrame returns an empty frame for a query of that many relations.
+// NewFrame returns an empty frame for a query with the given number of relations.
 func (r *Run) NewFrame(relations int, outer *expr.Frame) *expr.Frame {
 	return expr.NewFrame(r.env, relations, outer)
 }
@@ -62,13 +62,14 @@ func (r *Run) NoteUnchanged(key txnproto.Key) {
 	}
 }
 
-// LockSite is a part of a statement that locks rows in an order that depends on the plan.
+// LockSite is a query, an INSERT … SELECT or a foreign-key cascade that locks rows in an order that depends on the
+// plan.
 type LockSite interface {
 	// OrderingAdvice tells the user how to make the order deterministic.
 	OrderingAdvice() string
 }
 
-// lockAt runs a function that locks rows on behalf of a site.
+// lockAt calls lock with r.Site set to site, so that the locks that it requests are attributed to site.
 func (r *Run) lockAt(site LockSite, lock func()) {
 	outer := r.Site
 	r.Site = site
@@ -86,7 +87,7 @@ func (u *RowBuffer) hold(f *expr.Frame, row []value.Value) {
 	}
 }
 
-// HoldFrame returns a copy of f, and counts its memory plus that of extra further values.
+// HoldFrame returns a copy of f, and counts its memory. extra is the number of additional values to count with it.
 func (u *RowBuffer) HoldFrame(f *expr.Frame, extra int) *expr.Frame {
 	bytes := int64(256 + 32*extra)
 	for _, row := range f.Rows {

@@ -15,8 +15,8 @@ import (
 	"interleave/txnproto"
 )
 
-// Session is the state of one connection. It is a value: assigning an earlier copy returns the session
-// to that state, which is how a transaction is run ahead or retried.
+// Session is the state of one connection. It is a value: assigning an earlier copy returns the session to that state.
+// This is how a transaction is retried, or run in advance to predict its keys.
 type Session struct {
 	db        *Database
 	Dialect   Dialect
@@ -25,13 +25,13 @@ type Session struct {
 	Unlimited bool  // results are exempt from the memory limit
 
 	Settings        sessionSettings
-	initialSettings sessionSettings // at the start of the transaction
+	initialSettings sessionSettings // the settings at the start of the transaction
 	autocommitOff   bool            // autocommit is off
 
 	open       bool // a transaction block is open
 	failed     bool // an error has aborted the transaction
 	hasRun     bool // the transaction has run a query, a write or LOCK TABLE
-	onlyLocked bool // it has run only LOCK TABLE
+	onlyLocked bool // the transaction has run only LOCK TABLE
 	readOnly   bool
 
 	level          txnproto.Level // requested for this transaction
@@ -43,13 +43,13 @@ type Session struct {
 	wrote            bool
 	deferred         []KeyEvent  // foreign-key checks that are due at commit
 	savepoints       []savepoint // oldest first
-	begunBySavepoint bool        // the first savepoint began the transaction, and its release commits
+	begunBySavepoint bool        // a SAVEPOINT began the transaction, so releasing it commits
 	Txn              txnState
 
 	LastInsertID int64
 	rand         rng.Stream
-	draws        *[]drawnValue // shared by all copies of the session
-	drawsUsed    int           // how many of draws this copy has used
+	draws        *[]drawnValue // the sequence values taken so far; shared by all copies of the session
+	drawsUsed    int           // the number of entries in draws that this copy has used
 
 	transactionTime, statementTime time.Duration // the start times of the transaction and the statement
 	clockFrozen                    bool
@@ -66,13 +66,13 @@ type SessionOptions struct {
 type txnState struct {
 	Locked     []txnproto.Key // rows that the transaction has locked
 	Hidden     []txnproto.Row // rows of its snapshot that its own inserts hide
-	dirtyPages bool           // it has modified a database page
+	dirtyPages bool           // the transaction has modified a database page
 }
 
 type savepoint struct {
 	name     string
-	deferred int  // length of Session.deferred when it was set
-	first    bool // it precedes the transaction's first query or write
+	deferred int  // the length of Session.deferred when the savepoint was set
+	first    bool // the savepoint precedes the transaction's first query or write
 	settings sessionSettings
 }
 
@@ -110,8 +110,8 @@ func (s *Session) OnlyReads() bool { return s.open && s.readOnly }
 // Failed reports whether an error has aborted the transaction, and the client has not yet rolled it back.
 func (s *Session) Failed() bool { return s.failed }
 
-// Level returns the isolation level that the session requests for its transaction. first is the transaction's
-// first statement, or nil if it begins with a pause.
+// Level returns the isolation level that the session requests for its transaction. first is the transaction's first
+// statement, or nil if the transaction begins with think time.
 func (s *Session) Level(first *Statement) txnproto.Level {
 	l := s.Settings.DefaultLevel
 	if s.open {
@@ -128,7 +128,8 @@ func (s *Session) Level(first *Statement) txnproto.Level {
 	return l
 }
 
-// The names of the internal savepoints in the store. The user's savepoints follow them.
+// The store names savepoints by number. These numbers are for internal savepoints, and the user's start at
+// firstUserSavepoint.
 const (
 	statementSavepoint = iota
 	RowSavepoint
@@ -178,7 +179,8 @@ func (s *Session) Run(store rowstore.Store, st *Statement, variable func(string)
 	return *a
 }
 
-// Reject answers a statement that could not be prepared. The error aborts the transaction like any other.
+// Reject returns the result of a statement that could not be prepared. The error aborts the transaction like any
+// other.
 func (s *Session) Reject(store rowstore.Store, text diag.Source, err *diag.Error) Answer {
 	a := Answer{Err: PrepareError(s.Dialect, text, err)}
 	switch {
@@ -385,8 +387,9 @@ func (s *Session) savepoint(x *Executor, st *Statement, a *Answer) {
 	s.deferred = slices.Clip(s.deferred[:s.savepoints[at].deferred])
 }
 
-// Lost is Aborted for an interactive client. If errors abort transactions in the dialect, an open transaction
-// block stays open, in the failed state, until the client rolls it back.
+// Lost is like Aborted, but for an interactive client, which must end its transaction block itself. In a dialect
+// where an error aborts the transaction, an open block stays open, in the failed state, until the client rolls it
+// back.
 func (s *Session) Lost(r txnproto.AbortReason) *diag.Error {
 	if !s.open || s.Options.KeepsTransaction {
 		return s.Aborted(r)
@@ -398,8 +401,8 @@ func (s *Session) Lost(r txnproto.AbortReason) *diag.Error {
 // Revivable reports whether a failed transaction can continue from a savepoint.
 func (s *Session) Revivable() bool { return len(s.savepoints) > 0 }
 
-// FreezeClock fixes the time that the session reads. A protocol that runs a transaction ahead, to
-// predict its keys, needs both runs to read the same time.
+// FreezeClock fixes the time that the session reads. Some protocols run a transaction once in advance, to predict its
+// keys, and both runs must read the same time.
 func (s *Session) FreezeClock(elapsed time.Duration) {
 	s.statementTime, s.clockFrozen = elapsed, true
 }

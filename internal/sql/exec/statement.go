@@ -33,7 +33,7 @@ type Statement struct {
 	Row        []value.Value     // the result of a pragma
 	Autocommit *bool             // the value of SET autocommit, or nil
 	Define     func()            // runs DDL
-	NamedLock  string            // LOCK TABLE, or the advisory lock function that it calls
+	NamedLock  string            // "LOCK TABLE", or the advisory lock function that the statement calls
 
 	plan.Info
 	Deviations []diag.Deviation
@@ -101,9 +101,9 @@ func (s *Statement) LocksDatabase() bool {
 	return databaseLocks[s.Mode] != txnproto.DatabaseAsNeeded
 }
 
-// LockOrder returns the ORDER BY keys that would make a query, UPDATE or DELETE lock its rows in the
-// same order under every plan, and the lock mode of a write. It returns "" if the statement needs no
-// such keys, or its table has none. quote writes an identifier as SQL.
+// LockOrder returns the ORDER BY keys that would make a query, UPDATE or DELETE lock its rows in the same order under
+// every plan. For a write, it also returns the lock mode. keys is "" if the order is already fixed, or if a table has
+// no unique key to sort by. quote formats an identifier as SQL.
 func (s *Statement) LockOrder(quote func(name string) string) (keys string, mode txnproto.Strength) {
 	switch m := s.Write; {
 	case s.Query != nil && s.Query.UnorderedLocks:
@@ -115,12 +115,13 @@ func (s *Statement) LockOrder(quote func(name string) string) (keys string, mode
 	}
 }
 
-// ConcurrentDDL returns the refusal of DDL outside a schema.
+// ConcurrentDDL returns the error for DDL outside the schema and the setup statements, which is not supported.
 func ConcurrentDDL(s *Statement) *diag.Error {
 	return diag.Errorf(diag.NotSupported, "concurrent DDL (%s) is not supported: move it to the schema or setup statements", s.Tag)
 }
 
-// commentRefusal refuses a statement that was prepared with an executable comment that the server ignores.
+// commentRefusal returns an error if s was prepared with the contents of an executable comment (/*! … */) that the
+// simulated server would ignore.
 func (d *Database) commentRefusal(s *Statement) *diag.Error {
 	if comment := s.Assumed.IgnoredBy(d.Protocol, d.Params); comment != "" {
 		return diag.Refusal(-1, "in a workload, "+comment+",")

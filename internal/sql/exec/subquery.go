@@ -18,8 +18,8 @@ type CachedRows struct {
 	started, Complete, sorted bool
 }
 
-// Cached returns the statement's cache entry for a query. The key is its node, because the planner
-// compiles a condition more than once.
+// Cached returns the statement's cache entry for a query. The cache is keyed by the query's syntax node, not by its
+// plan, because the planner compiles a condition more than once.
 func (r *Reader) Cached(n nodes.Node) *CachedRows {
 	if r.results[n] == nil {
 		if r.results == nil {
@@ -63,7 +63,7 @@ func (c *CachedRows) Each(r *Run, yield func(*expr.Frame, []value.Value) bool) {
 	}
 }
 
-// distinct sorts the rows of one column, and removes nulls and duplicates.
+// distinct sorts a single-column result, and removes its nulls and duplicates.
 func (c *CachedRows) distinct(fold value.Folder) *CachedRows {
 	if !c.sorted {
 		c.Rows = slices.DeleteFunc(c.Rows, func(row []value.Value) bool { return row[0].IsNull() })
@@ -89,8 +89,8 @@ func (r *Reader) cteRows(e *plan.CTE, yield func(*expr.Frame, []value.Value) boo
 	r.EvaluateCTE(e).Each(r.run, yield)
 }
 
-// EvaluateCTE returns all rows of a WITH query. After a partial evaluation it starts again: the snapshot is the same,
-// and the statement already holds its locks.
+// EvaluateCTE returns all rows of a WITH query. If the query was evaluated only partially, it runs again from the
+// start. That is safe because the snapshot is the same, and the statement already holds the locks of the first run.
 func (r *Reader) EvaluateCTE(e *plan.CTE) *CachedRows {
 	result := r.Cached(e.Node)
 	if result.Complete {

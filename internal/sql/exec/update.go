@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto"
 )
 
-// eachTarget calls do with each target row of an UPDATE or DELETE, locked as q specifies.
+// eachTarget calls the function do with each target row of an UPDATE or DELETE, locked as q specifies.
 func (w *Writer) eachTarget(q *plan.Query, do func(*expr.Frame)) {
 	f := w.run.NewFrame(len(q.Relations), nil)
 	if len(q.Steps) == 1 && q.Steps[0].Path.IsSingleRow() { // at most one row
@@ -75,8 +75,9 @@ func (w *Writer) updateRow(t *catalog.Table, assigned []int, f *expr.Frame, row 
 	return w.replaceRow(t, f.Refs[0], f.Rows[0], row)
 }
 
-// computeThenLock computes and checks each new row before it locks the old one, as PostgreSQL does.
-// Assigning a key its current value takes the weaker lock, and a violation is raised without a wait.
+// computeThenLock computes and checks each new row before it locks the old one, as PostgreSQL does. As a result, an
+// update that assigns a key its current value takes only FOR NO KEY UPDATE, and a constraint violation is raised
+// without waiting for the lock.
 func (w *Writer) computeThenLock(m *plan.Write, write func(*expr.Frame, []value.Value)) {
 	search, recheck, lock := *m.Query, *m.Query, &plan.RowLock{}
 	search.Locks, recheck.Locks = nil, map[int]*plan.RowLock{0: lock}

@@ -10,7 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// NoteWrite records a row for CheckConstraints. Duplicates are removed before the list grows.
+// NoteWrite records a written row for CheckConstraints. When the list of written rows is full, NoteWrite removes its
+// duplicates before growing it.
 func (w *Writer) NoteWrite(t *catalog.Table, key txnproto.Key) {
 	if w.access.isInitial() {
 		return
@@ -121,8 +122,8 @@ func (v *verifier) checkUnique(t *catalog.Table, x *catalog.Index) {
 	}
 }
 
-// checkForeignKey checks the changed children and the removed parents. It tolerates the initial orphans of a
-// NOT VALID constraint.
+// checkForeignKey checks the child rows that the run changed and the parent rows that it removed. It tolerates
+// initial rows without a parent, which a NOT VALID constraint allows.
 func (v *verifier) checkForeignKey(f *catalog.ForeignKey) {
 	for key, c := range v.changes(f.Child) {
 		if c.row == nil || f.HasNull(c.row) || c.old != nil && !value.ColumnsDiffer(c.old, c.row, f.Columns) {

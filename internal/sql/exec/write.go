@@ -18,7 +18,7 @@ type Writer struct {
 	reader *Reader
 	keys   *KeyEnforcer
 
-	stored   rowstore.Usage        // memory of the row versions written
+	stored   rowstore.Usage        // the memory used by the row versions written
 	inserted bool                  // the statement has inserted a row
 	upserted map[txnproto.Key]bool // the rows that ON CONFLICT DO UPDATE has written
 }
@@ -71,15 +71,16 @@ func (w *Writer) insertEntry(x *catalog.Index, row []value.Value, key txnproto.K
 		return 0, false
 	}
 	word, taken := w.insertKey(entry, catalog.EntryValue(key), arbiter)
-	if taken && !x.Unique { // the row was stale, so an optimistic protocol aborts at validation
+	if taken && !x.Unique {
+		// The row was read from a stale version, so an optimistic protocol will abort the transaction at validation.
 		w.access.Do(txnproto.Op{Kind: txnproto.Write, Key: entry, Value: catalog.EntryValue(key)})
 		return 0, false
 	}
 	return txnproto.Key(word), taken
 }
 
-// insertKey inserts a key, or returns its existing value. If the key is in an arbiter index, that value must
-// be visible to the transaction.
+// insertKey inserts a key or, if the key exists, returns its value. If the key is in an arbiter index of ON CONFLICT,
+// the existing value must be visible to the transaction.
 func (w *Writer) insertKey(k txnproto.Key, v txnproto.Value, arbiter bool) (existing txnproto.Value, taken bool) {
 	op := txnproto.Op{Kind: txnproto.Insert, Key: k, Value: v, Strength: txnproto.ForUpdate}
 	if arbiter {
@@ -186,7 +187,8 @@ func (w *Writer) NewRowKey(t *catalog.Table, row []value.Value) txnproto.Key {
 	return t.Key.KeysOf(values).First
 }
 
-// repeatEntry checks the predicate locks on an index to which an update adds an unchanged entry.
+// repeatEntry checks the predicate locks on index x for an update that leaves x's key unchanged, but still adds an
+// entry to x because it is not a heap-only (HOT) update.
 func (w *Writer) repeatEntry(x *catalog.Index, row []value.Value, key txnproto.Key) {
 	if entry, ok := x.Entry(w.db.Catalog, row, key); ok {
 		w.access.Do(txnproto.Op{Kind: txnproto.Read, Key: entry, Newest: true, SQL: txnproto.NewVersion})

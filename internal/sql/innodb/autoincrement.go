@@ -8,8 +8,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// reservedIDs holds the AUTO_INCREMENT values that a statement has reserved but not used. The server reserves
-// one for each row of VALUES, or batches of doubling size for a SELECT, and discards the unused ones.
+// reservedIDs holds the AUTO_INCREMENT values that a statement has reserved but not used. The server reserves one
+// value for each row of VALUES, or batches of doubling size for a SELECT, and discards the unused values.
 type reservedIDs struct {
 	unused []int64
 	batch  int
@@ -40,7 +40,7 @@ func (w *writer) assignAutoIncrement(m *plan.Write, row []value.Value) int64 {
 	return row[at].Int()
 }
 
-// giveBack makes the value of a row that was not inserted available to the statement's next row.
+// giveBack returns the AUTO_INCREMENT value of a row that was not inserted, so that the statement's next row uses it.
 func (ids *reservedIDs) giveBack(id int64) {
 	if id != 0 {
 		ids.unused = slices.Insert(ids.unused, 0, id)

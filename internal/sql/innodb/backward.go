@@ -10,7 +10,8 @@ import (
 	"interleave/txnproto"
 )
 
-// reversedSort returns the ascending order whose reverse is q's, or nil if there is none.
+// reversedSort returns the reverse of q's sort order if all its keys are plain columns in descending order. Otherwise
+// it returns nil.
 func reversedSort(q *plan.Query) (ascending []plan.SortKey) {
 	if !q.PlainSort || slices.ContainsFunc(q.Sort, func(s plan.SortKey) bool { return !s.Descending }) {
 		return nil
@@ -21,7 +22,8 @@ func reversedSort(q *plan.Query) (ascending []plan.SortKey) {
 	return ascending
 }
 
-// planIndexEnd makes a query with ORDER BY … DESC read its index backwards. q is a copy with one step.
+// planIndexEnd makes a query with ORDER BY … DESC read its index backwards. It modifies q, which must be a copy of
+// the plan and have one step.
 func planIndexEnd(q *plan.Query) {
 	ascending := reversedSort(q)
 	if ascending == nil {
@@ -37,8 +39,8 @@ func planIndexEnd(q *plan.Query) {
 	}
 }
 
-// scanBackward visits the records of a range in descending order. It locks the gap after them first,
-// and the record before them last.
+// scanBackward visits the records of a range in descending order. It first locks the gap after the range, and finally
+// the record before the range.
 func (c *cursor) scanBackward(keys rowstore.KeyRange) bool {
 	op := txnproto.Op{Kind: txnproto.Scan, Strength: c.lock.Strength, Wait: c.lock.Wait}
 	if c.gaps {
@@ -66,9 +68,9 @@ func (c *cursor) lockGap(k txnproto.Key) {
 	c.engine.Access.Do(txnproto.Op{Kind: txnproto.Scan, Key: k, End: k + 1, Strength: c.lock.Strength, Newest: true, Index: describeAccess(c.Index, indexop.Gap, 0)})
 }
 
-// lockPrevious reads and locks the last record before a range, which is how a backward scan finds its end. The
-// server keeps that lock at every isolation level, unless MySQL has tested the range on the index entry. A
-// SELECT that finds no entry for an equality locks only the gap before the record.
+// lockPrevious reads and locks the last record before a range, which is how a backward scan finds its end. The server
+// keeps that lock at every isolation level, unless MySQL has tested the range condition on the index entry (index
+// condition pushdown). If a SELECT finds no entry for an equality, it locks only the gap before the record.
 func (c *cursor) lockPrevious(before rowstore.KeyRange) {
 	missed := c.selects && !c.extreme && !c.HasRange() && c.visited == 0
 	pushedDown := c.engine.server.mysql && c.selects && c.HasRange() && !c.extreme && !c.Index.Primary() && !isCovering(c.Index, c.used)
@@ -94,8 +96,9 @@ func (c *cursor) lockPrevious(before rowstore.KeyRange) {
 	}
 }
 
-// lastRecord returns the key of the last record in a range, committed or not, or else the range's
-// first key. Stores scan only forwards, so it probes growing suffixes and then bisects.
+// lastRecord returns the key of the last record in a range, committed or not. If the range is empty, it returns the
+// range's first key. Stores scan only forwards, so it scans ever longer stretches at the end of the range until it
+// finds a record, and then uses binary search.
 func (c *cursor) lastRecord(keys rowstore.KeyRange) txnproto.Key {
 	const probe = 8 // rows per probe
 	last, found := keys.First, false

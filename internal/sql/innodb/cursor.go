@@ -13,9 +13,9 @@ import (
 	"interleave/txnproto"
 )
 
-// The first rows of a range in the clustered index are locked one at a time. The rest are locked in growing
-// batches, because an operation costs more than a further row of a scan. With LIMIT, a batch can lock too many
-// rows, so batching starts later.
+// A scan of the clustered index locks its first rows one at a time. It locks the rest in batches of growing size,
+// because a separate operation costs more than one more row in a batch. With LIMIT, a batch can lock too many rows,
+// so batching starts later.
 const (
 	singleSteps        = 16
 	singleStepsOfLimit = 1000
@@ -48,14 +48,14 @@ type cursor struct {
 	visited int          // the number of records visited so far
 	skipTo  txnproto.Key // the scan skips the keys before this one
 
-	gaps           bool // it locks gaps; otherwise it unlocks the rows that fail the conditions
-	semiConsistent bool // it waits only for rows whose committed version matches
+	gaps           bool // gaps are locked; if not, rows that fail the conditions are unlocked
+	semiConsistent bool // the scan waits only for rows whose committed version matches
 	covering       bool // the index has all columns used, and the rows are not locked
 	onlyTable      bool // the query has no other table
-	selects        bool // it belongs to a SELECT or a join, not to a single-table UPDATE or DELETE
+	selects        bool // the scan is for a SELECT or a join, not a single-table UPDATE or DELETE
 	semijoins      bool // IN with a subquery is a join, so a row that fails it stays locked
-	extreme        bool // it looks up MIN or MAX, and so reads the neighbour of an empty range
-	keepsLocks     bool // it does not unlock the rows that fail the conditions
+	extreme        bool // the scan looks up MIN or MAX, and so reads the neighbour of an empty range
+	keepsLocks     bool // rows that fail the conditions stay locked
 }
 
 // lockingScan implements ScanTable for a locking read.
@@ -100,7 +100,7 @@ func (c *cursor) read(backward bool) bool {
 	return !slices.ContainsFunc(all, func(keys rowstore.KeyRange) bool { return !read(keys, 0) })
 }
 
-// renameNoWait is deferred to give a failed NOWAIT the code that it has in MySQL.
+// renameNoWait changes the error of a failed NOWAIT to MySQL's error 3572. It must be called with defer.
 func renameNoWait() {
 	p := recover()
 	if err, ok := p.(*diag.Error); ok && err.Code == diag.LockNotAvailable {
@@ -113,10 +113,10 @@ func renameNoWait() {
 
 const lockNoWait diag.Code = "3572"
 
-// isCovering reports whether x is a secondary index that contains a bit set of columns.
+// isCovering reports whether x is a secondary index that contains all the given columns, which are a bit set.
 func isCovering(x *catalog.Index, columns uint64) bool { return !x.Primary() && hasColumns(x, columns) }
 
-// hasColumns reports whether x and the primary key together contain a bit set of columns.
+// hasColumns reports whether x and the primary key together contain all the given columns, which are a bit set.
 func hasColumns(x *catalog.Index, columns uint64) bool {
 	for _, at := range slices.Concat(x.Columns, x.Table.Key.Columns) {
 		if at < catalog.MaxUsedColumn {
@@ -225,15 +225,15 @@ func (c *cursor) exactStart(keys rowstore.KeyRange) (txnproto.Key, bool) {
 	return 0, false
 }
 
-// locksAllAtOnce reports whether nothing can happen between two rows of the scan, so that one
-// operation takes the same locks in the same order.
+// locksAllAtOnce reports whether one operation can lock the whole range. It can if the statement does nothing between
+// two rows of the scan, because the operation then takes the same locks in the same order.
 func (c *cursor) locksAllAtOnce() bool {
 	stopsAtBound := c.engine.server.mysql && c.High != nil && c.High.Op == "<="
 	return c.onlyTable && !c.engine.Run.Writes && c.gaps && c.wanted == 0 && c.Index.Primary() && c.lock.Wait != txnproto.WaitSkip && !stopsAtBound
 }
 
-// lockNext reads the first record after a range, which is how the server finds the range's end. A
-// SELECT tests that on the index entry; other statements lock the entry's row first.
+// lockNext reads and locks the first record after a range, which is how the server finds the range's end. In a
+// secondary index, a SELECT detects the end from the entry alone; other statements first lock the entry's row too.
 func (c *cursor) lockNext(op txnproto.Op) {
 	op.Index.Purpose = indexop.Lookup
 	switch record, ok := c.firstRecord(op); {
@@ -259,14 +259,15 @@ func (c *cursor) firstRecord(op txnproto.Op) (txnproto.Row, bool) {
 	return txnproto.Row{}, false
 }
 
-// lockRowOf locks the row of an index entry outside the range. It is not a read of the transaction.
+// lockRowOf locks the row of an index entry outside the range. This does not count as a read by the transaction.
 func (c *cursor) lockRowOf(entry *txnproto.Row) {
 	op := c.lock.Op(txnproto.Key(entry.Value))
 	op.Index, op.Newest, op.Kind = describeAccess(&c.Table.Key, indexop.Lookup, 0), true, txnproto.Read
 	c.engine.Access.Do(op)
 }
 
-// unlockEntry releases an entry of a secondary index, and its row unless that key is 0. Only MySQL does so.
+// unlockEntry unlocks an entry of a secondary index and, if row is not 0, the row with that key. Only MySQL releases
+// these locks.
 func (c *cursor) unlockEntry(entry, row txnproto.Key) {
 	if !c.engine.server.mysql {
 		return
@@ -331,8 +332,8 @@ func (c *cursor) matches(row *txnproto.Row) bool {
 	return expr.AllTrue(c.step.On, c.frame) && (c.step.Outer || !slices.ContainsFunc(c.step.Filters, fails))
 }
 
-// checkSelectivity adds a caveat if a search has read so much of a large table through a secondary index that
-// the optimizer may scan the table instead. It uses MariaDB's threshold, the lower of the two in prefersScan.
+// checkSelectivity adds a caveat if a search has read so much of a large table through a secondary index that the
+// optimizer may scan the table instead. It uses MariaDB's threshold, which is lower than MySQL's (see prefersScan).
 func (c *cursor) checkSelectivity() {
 	if !c.onlyTable || c.Index.Primary() || c.IsUniqueLookup() || c.covering || c.wanted > 0 || c.engine.DB.HasAtMost(c.Table, smallTable) {
 		return

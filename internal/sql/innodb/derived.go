@@ -9,8 +9,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// merges reports whether the server merges d. MySQL merges none in an UPDATE or DELETE, and MariaDB
-// none that reads the target of an UPDATE.
+// merges reports whether the server merges derived table d into the outer query. MySQL never does so in an UPDATE or
+// DELETE. MariaDB does not if d reads the target table of an UPDATE.
 func (en *engine) merges(d *plan.DerivedTable) bool {
 	readsTarget := en.joinsTarget && slices.ContainsFunc(d.Query.Relations, func(p *plan.Relation) bool { return p.Table == en.target })
 	return d.Query.Mergeable() && !readsTarget && !(en.target != nil && en.server.mysql) && (d.CTE == nil || d.CTE.Readers == 1)
@@ -38,7 +38,8 @@ func (en *engine) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, wanted
 	merged := pushDown(q, s, f, func(b *plan.Bound) bool {
 		return !slices.ContainsFunc(b.Values, func(e *expr.Expr) bool { return e.Relations&^known != 0 })
 	})
-	if len(merged.Steps) == 1 && len(s.Filters) > 0 && !s.Outer && !en.locksGaps() { // so that rows that fail the outer conditions are unlocked
+	// Test the outer conditions during the inner scan, so that it unlocks the rows that fail them.
+	if len(merged.Steps) == 1 && len(s.Filters) > 0 && !s.Outer && !en.locksGaps() {
 		merged = withFilter(merged, func(inner *expr.Frame) bool {
 			f.Rows[s.Relation] = expr.Evaluate(d.Query.Output, inner)
 			return expr.AllTrue(s.Filters, f)
@@ -48,7 +49,7 @@ func (en *engine) ScanDerived(q *plan.Query, s *plan.Step, f *expr.Frame, wanted
 	return more
 }
 
-// withFilter returns a copy of a query with one step, whose rows must also pass a test.
+// withFilter returns a copy of q, which has one step, with test as an additional filter on its rows.
 func withFilter(q *plan.Query, test func(*expr.Frame) bool) *plan.Query {
 	filtered, s := *q, q.Steps[0]
 	s.Filters = append(slices.Clip(s.Filters), &expr.Expr{Kind: value.Bool, Eval: func(f *expr.Frame) value.Value { return value.NewBool(test(f)) }})
@@ -78,16 +79,16 @@ func (en *engine) materialize(q *plan.Query, s *plan.Step, f *expr.Frame) *exec.
 	return result
 }
 
-// pushDown returns the query of a step's derived table, with its path narrowed by the usable bounds that q has
-// on its columns. q still tests its own conditions.
+// pushDown returns the query of step s's derived table, with q's bounds on that table pushed down into its access
+// path. It pushes down only the bounds that satisfy usable. q still tests its own conditions.
 func pushDown(q *plan.Query, s *plan.Step, f *expr.Frame, usable func(*plan.Bound) bool) *plan.Query {
 	return narrowQuery(q.Relations[s.Relation].Derived.Query, slices.DeleteFunc(slices.Clone(q.Bounds), func(b plan.Bound) bool {
 		return b.Relation != s.Relation || !usable(&b)
 	}), f)
 }
 
-// narrowQuery returns a copy of q whose path also uses bounds on its result columns. Their values are
-// evaluated in f.
+// narrowQuery returns a copy of q whose access path also uses the given bounds, which refer to q's result columns.
+// The values of the bounds are evaluated in f.
 func narrowQuery(q *plan.Query, bounds []plan.Bound, f *expr.Frame) *plan.Query {
 	inner := *q
 	if len(inner.Steps) != 1 || inner.Source != nil || inner.Limit != nil || inner.Offset != nil {
@@ -133,14 +134,16 @@ func columnOf(p *plan.Relation, e *expr.Expr) int {
 		return -1
 	case p.Table != nil && e.Origin == &p.Table.Columns[at].Attribute:
 		return at
-	case p.Derived != nil && e.Infallible && e.Kind == value.Int && p.Columns[at].Kind == value.Int: // the name alone is not enough, because a cast keeps it
+	case p.Derived != nil && e.Infallible && e.Kind == value.Int && p.Columns[at].Kind == value.Int:
+		// The name alone does not identify a column, because a cast of the column has the same name.
 		return at
 	default:
 		return -1
 	}
 }
 
-// narrowUnion applies bounds on the union's columns to each arm that compares their values alike.
+// narrowUnion returns a copy of u with the bounds pushed down into its arms. An arm gets a bound only if its column
+// has the same type and collation as the union's.
 func narrowUnion(u *plan.Union, bounds []plan.Bound, f *expr.Frame) *plan.Union {
 	narrow := *u
 	narrow.Arms = nil

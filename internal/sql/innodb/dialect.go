@@ -91,7 +91,7 @@ func (Dialect) ResolveType(r *catalog.Resolver, spec catalog.TypeSpec) (value.Ty
 	return mysqlType(r, spec.Name, spec.Limits, spec.Labels), true
 }
 
-// IgnoresCase holds for the default collation, and for those whose names end in _ci.
+// IgnoresCase returns true for the default collation, and for collations whose names end in _ci.
 func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 	if strings.HasSuffix(collation, "_as_ci") {
 		r.SchemaCaveat(diag.InnoDB, "collation "+collation+" is simulated as accent-insensitive")
@@ -119,7 +119,7 @@ func (Dialect) FinishSchema(d *frontend.Database) {
 	}
 }
 
-// StricterBeginnings returns serializable.
+// StricterBeginnings returns the statements that begin a serializable transaction.
 func (Dialect) StricterBeginnings() []frontend.Beginning {
 	return []frontend.Beginning{{Name: "serializable, with retry", Words: "set transaction isolation level serializable; begin", Level: txnproto.Serializable}}
 }
@@ -140,8 +140,9 @@ func (Dialect) Connect(d *exec.Database) exec.ProtocolServer {
 	return s
 }
 
-// Engine returns InnoDB's engine for a session that locks ranges, under any protocol. The engine also
-// loads an InnoDB schema, but then reads as the generic engine does.
+// Engine returns InnoDB's engine for a session with the option LocksRanges, under any protocol. It also returns the
+// engine outside simulated transactions, such as to load an InnoDB schema; without LocksRanges, the engine reads rows
+// as the generic engine does.
 func (Dialect) Engine(x *exec.Executor) exec.Engine {
 	r := &x.Run
 	if r.Simulated && !r.Session.Options.LocksRanges {
@@ -164,10 +165,10 @@ func (Dialect) Engine(x *exec.Executor) exec.Engine {
 // server implements exec.ProtocolServer. It describes the product and its configuration.
 type server struct {
 	mysql           bool           // the product is MySQL, not MariaDB
-	mysql9          bool           // it is MySQL 9.6
+	mysql9          bool           // the product is MySQL 9.6
 	checksKeysFirst bool           // foreign keys are enforced above the storage engine, before a row is written
 	checksSnapshot  bool           // innodb_snapshot_isolation is on, which disables semi-consistent reads
-	level           txnproto.Level // the default isolation level, unless that is repeatable read
+	level           txnproto.Level // the default isolation level; unset for repeatable read
 }
 
 // defaultServer is MariaDB with its defaults. It applies while no protocol is set, and under other protocols.

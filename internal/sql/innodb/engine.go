@@ -20,13 +20,13 @@ type engine struct {
 	optimizer optimizer
 	modifier  writer
 
-	native      bool // the session's dialect is this one
+	native      bool // the session's dialect is InnoDB
 	locksRanges bool // locking reads use InnoDB's access paths; false while the schema loads
 
 	updating      *plan.Query    // the search of an UPDATE
 	target        *catalog.Table // the table that an UPDATE or DELETE changes
 	rereadsTarget bool           // MariaDB: a subquery reads the target, so rows are changed after the search
-	joinsTarget   bool           // MariaDB: that makes an UPDATE run as a multiple-table one
+	joinsTarget   bool           // MariaDB: such a subquery makes the UPDATE a multiple-table update
 	locksReads    bool           // subqueries lock their rows at every isolation level
 	hasView       bool           // below repeatable read: a consistent read has taken the statement's snapshot
 }
@@ -41,7 +41,7 @@ func (en *engine) RestartTransaction() bool {
 	return true
 }
 
-// PlanQuery leaves a locking read to the optimizer.
+// PlanQuery lets InnoDB's optimizer plan a locking read, and the generic engine plan any other read.
 func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 	if !en.locksRanges {
 		return en.Generic.PlanQuery(q, f)
@@ -78,14 +78,16 @@ func (en *engine) Update(m *plan.Write) ([][]value.Value, int) { return en.modif
 
 func (en *engine) Delete(m *plan.Write) ([][]value.Value, int) { return en.modifier.change(m) }
 
-// BeginInsert streams the rows of a query unless that reads the target. Subqueries in VALUES lock their rows.
+// BeginInsert reports that the rows of INSERT … SELECT are inserted as they are read, unless the query reads the
+// target table. For INSERT … VALUES, it makes subqueries lock the rows that they read.
 func (en *engine) BeginInsert(m *plan.Write) (streams bool) {
 	en.checkServer(m)
 	en.locksReads = en.locksReads || m.Rows != nil
 	return !m.ReadsTarget
 }
 
-// InsertRow also counts the rows that REPLACE or ON DUPLICATE KEY UPDATE has replaced.
+// InsertRow inserts a row and returns the number of rows affected, which includes the rows that REPLACE or ON
+// DUPLICATE KEY UPDATE has replaced.
 func (en *engine) InsertRow(m *plan.Write, f *expr.Frame, row []value.Value) int {
 	w := &en.modifier
 	if !w.insertRow(m, f, row) {

@@ -10,10 +10,10 @@ import (
 
 // extremePath returns the path whose first or last row has the value of a MIN or MAX aggregate, or nil.
 //
-// The optimizer replaces MIN or MAX by one index lookup if the conditions only fix the preceding columns of
-// that index and bound the aggregated one (opt_sum_query in MySQL's sql/opt_sum.cc). The lookup locks the
-// nearest record before it is compared with the conditions, so an empty range locks its neighbour, at every
-// isolation level.
+// The optimizer replaces MIN or MAX by one index lookup if the conditions consist only of equalities on the index's
+// preceding columns and bounds on the aggregated column (opt_sum_query in MySQL's sql/opt_sum.cc). The lookup locks
+// the nearest record before it tests the conditions. If the range is empty, it therefore locks the neighbouring
+// record, at every isolation level.
 func extremePath(q *plan.Query, a *expr.Aggregate) (best *plan.Path) {
 	if !a.IsExtreme() || len(q.Groups) > 0 || len(q.Steps) != 1 || q.Residual ||
 		slices.ContainsFunc(q.Bounds, func(b plan.Bound) bool { return len(b.Values) != 1 || !b.IsConstant() }) {
@@ -44,8 +44,8 @@ func endsWith(p *plan.Path, e *expr.Expr, bounds []plan.Bound) bool {
 	return !slices.ContainsFunc(bounds, func(b plan.Bound) bool { return !slices.Contains(columns, b.Column) })
 }
 
-// ReadExtremes looks up the MIN and MAX aggregates of a locking read. It reports whether that has
-// determined the result, which it passes to yield.
+// ReadExtremes computes the MIN and MAX aggregates of a locking read by index lookups. If the lookups determine the
+// whole result, it passes the result to yield and returns true.
 func (en *engine) ReadExtremes(q *plan.Query, f *expr.Frame, yield func(*expr.Frame)) (done bool) {
 	if !en.locksRanges || len(q.Aggregates) == 0 || len(q.Steps) != 1 || !en.Run.Simulated || en.lockFor(q, 0) == nil {
 		return false
@@ -90,7 +90,7 @@ func (en *engine) readEnd(q *plan.Query, p *plan.Path, a *expr.Aggregate, f *exp
 		c.read(false)
 		return found
 	}
-	// Nulls come first. The server skips them, and looks for one if there is no other value.
+	// Nulls sort first. MIN skips them, and searches for a null only if there is no other value.
 	nulls := &plan.Path{Table: p.Table, Index: p.Index, Equal: append(slices.Clip(p.Equal), []*expr.Expr{plan.NullKey})}
 	for _, keys := range nulls.KeyRanges(f) {
 		c.skipTo = keys.End

@@ -36,8 +36,8 @@ func (w *writer) requireParents(x *catalog.Index, row []value.Value) {
 	}
 }
 
-// enforceKeysFirst enforces all foreign keys for a row that is about to change, if the server does
-// that. old is nil for an insert, and row for a delete.
+// enforceKeysFirst enforces all foreign keys for a row that is about to change, if the server checks them before it
+// writes the row (server.checksKeysFirst). old is nil for an insert, and row is nil for a delete.
 func (w *writer) enforceKeysFirst(t *catalog.Table, old, row []value.Value) {
 	if !w.server.checksKeysFirst {
 		return
@@ -65,8 +65,8 @@ func (w *writer) requireParent(f *catalog.ForeignKey, row []value.Value) {
 	}
 }
 
-// applyToChildren enforces the foreign keys that reference an index, after the record of old has been deleted
-// from it.
+// applyToChildren enforces the foreign keys that reference index x. It is called after the record of the parent row
+// old has been deleted from x.
 func (w *writer) applyToChildren(x *catalog.Index, old, row []value.Value) {
 	if w.server.checksKeysFirst {
 		return
@@ -89,7 +89,8 @@ func (w *writer) applyAction(e exec.KeyEvent) {
 	})
 }
 
-// eachChild locks the index records of an event's children, and calls do with the key of each row.
+// eachChild locks the index records of the rows that reference the event's parent, and calls the function do with the
+// key of each row.
 func (w *writer) eachChild(e exec.KeyEvent, do func(txnproto.Key)) {
 	p := &plan.Path{Table: e.Child, Index: &e.Child.Key}
 	if x := e.ChildIndex(); x != nil { // the index does not exist yet while the schema loads

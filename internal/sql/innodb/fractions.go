@@ -9,12 +9,12 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// The servers convert a search key to its column's type before they read an index, so id = 59/2 locks
-// as id = 30 does, and then rejects the row. MySQL's optimizer first folds a comparison with a literal:
-// id = 29.5 is false and locks nothing, and id >= 29.5 is id > 29.
+// The servers convert a search key to its column's type before they read an index, so id = 59/2 takes the same locks
+// as id = 30, and then rejects the row. MySQL's optimizer first simplifies a comparison with a literal: id = 29.5 is
+// false and locks nothing, and id >= 29.5 becomes id > 29.
 
-// withIntegerKeys returns the path that the server reads in place of p, which differs if p searches an integer
-// column for a fraction.
+// withIntegerKeys returns the path that the server reads in place of p. If p searches an integer column for a
+// fractional value, the result has that value rounded. Otherwise the result is p.
 func (o *optimizer) withIntegerKeys(p *plan.Path, f *expr.Frame) *plan.Path {
 	read := p
 	edit := func() *plan.Path {

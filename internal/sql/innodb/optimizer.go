@@ -23,9 +23,9 @@ type optimizer struct {
 	engine *engine
 }
 
-// On a small table InnoDB's choice of access path depends on a few rows, and it decides what a
-// statement locks. So a locking statement on such a table counts the entries in each usable range, as
-// the optimizer does, and applies the thresholds that EXPLAIN shows on MariaDB 10.11 and MySQL 9.6.
+// On a small table, a few rows can change InnoDB's choice of access path, and the path decides what a statement
+// locks. So a locking statement on such a table counts the entries in each usable range, as the optimizer does, and
+// applies the thresholds that EXPLAIN shows on MariaDB 10.11 and MySQL 9.6.
 
 // smallTable is the maximum number of initial rows for which paths are chosen by counting.
 const smallTable = 100
@@ -64,8 +64,8 @@ func (o *optimizer) choosePath(q *plan.Query, f *expr.Frame) *plan.Query {
 	return &planned
 }
 
-// coveringScan returns a scan of an index that has all columns of q, if that is preferred to p, a
-// path in the primary key. On a table of a few rows it even replaces a range or several lookups.
+// coveringScan returns a full scan of a covering index for q if the optimizer prefers that to p, and otherwise p. p
+// is a path in the primary key. On a table of a few rows, the full scan replaces even a range or several lookups.
 func (o *optimizer) coveringScan(q *plan.Query, p *plan.Path, f *expr.Frame) *plan.Path {
 	t, used := p.Table, q.Relations[0].UsedColumns
 	scan := &plan.Path{Table: t, Index: coveringIndex(t, used)}
@@ -92,7 +92,7 @@ func (o *optimizer) coveringScan(q *plan.Query, p *plan.Path, f *expr.Frame) *pl
 	return p
 }
 
-// needsSort reports whether q has a sort key that no condition fixes.
+// needsSort reports whether q has a sort key that no equality condition makes constant.
 func needsSort(q *plan.Query) bool {
 	return slices.ContainsFunc(q.Sort, func(s plan.SortKey) bool {
 		at := columnOf(q.Relations[0], s.By)
@@ -100,7 +100,7 @@ func needsSort(q *plan.Query) bool {
 	})
 }
 
-// followsOrder reports whether reading p forwards or backwards yields the rows of q in their order.
+// followsOrder reports whether reading p forwards or backwards yields the rows in q's ORDER BY order.
 func followsOrder(q *plan.Query, p *plan.Path) bool {
 	reversed := reversedSort(q)
 	return q.PlainSort && p.SortedBy(q.Sort, 0) || reversed != nil && p.SortedBy(reversed, 0)
@@ -134,7 +134,8 @@ func (o *optimizer) cheapestPath(q *plan.Query, f *expr.Frame) *plan.Path {
 	return best
 }
 
-// prefersScan reports whether the optimizer reads all rows of a table instead of some entries of p.
+// prefersScan reports whether the optimizer scans the whole table instead of reading path p. entries is the number of
+// index entries on p, and rows is the number of rows in the table.
 func (o *optimizer) prefersScan(q *plan.Query, f *expr.Frame, p *plan.Path, entries, rows int) bool {
 	ranged := p.HasRange()
 	all := plan.Path{Table: p.Table, Index: &p.Table.Key}
@@ -156,8 +157,9 @@ func (o *optimizer) prefersScan(q *plan.Query, f *expr.Frame, p *plan.Path, entr
 	return 6*entries > rows+14
 }
 
-// count returns the number of entries on a path, or more than smallTable. Like the optimizer's index
-// dive it takes no locks, and includes uncommitted changes and the entries that they delete.
+// count returns the number of entries on a path. It may stop counting once it exceeds smallTable. Like the
+// optimizer's index dive, it takes no locks, and includes the entries that uncommitted transactions have inserted or
+// deleted.
 func (o *optimizer) count(p *plan.Path, f *expr.Frame) (n int) {
 	o.access.EachRange(p, f, 0, func(keys rowstore.KeyRange, _ int) bool {
 		op := txnproto.Op{Kind: txnproto.Scan, Key: keys.First, End: keys.End, Limit: smallTable + 1, Newest: true, SQL: txnproto.Dirty}
@@ -181,7 +183,8 @@ func coveringIndex(t *catalog.Table, columns uint64) (best *catalog.Index) {
 	return best
 }
 
-// keyClass returns the rank of an index in the server's ordering: unique without nulls, unique, other.
+// keyClass returns the rank of an index in the server's ordering: 0 for a unique index on NOT NULL columns, 1 for any
+// other unique index, and 2 for a non-unique index.
 func keyClass(x *catalog.Index) int {
 	switch {
 	case !x.Unique:
@@ -196,8 +199,8 @@ func keyClass(x *catalog.Index) int {
 // On a table that is too large for counting, InnoDB chooses among several usable indexes by statistics that
 // are not modelled. Each index leads to different locks, taken in a different order.
 
-// chooseIndex records the indexes that could serve q in place of its path. It returns one of them if
-// UsePlan says so, and otherwise that path.
+// chooseIndex records the other indexes that the server could use for q. In a replay with another index (see
+// UsePlan), it returns the path of one of them. Otherwise it returns q's own path.
 func (o *optimizer) chooseIndex(q *plan.Query) *plan.Path {
 	best, plans := q.Steps[0].Path, &o.db.Plans
 	if best.IsUniqueLookup() || len(q.Steps[0].Candidates) < 2 {

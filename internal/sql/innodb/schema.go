@@ -50,9 +50,9 @@ func mysqlType(r *catalog.Resolver, declared string, limits []int, labels []stri
 	return t
 }
 
-// OrderKeys sorts a new table's indexes as MySQL does, which is the order in which a write locks
-// them: unique keys without nulls, other unique keys, then the rest. If there is no primary key, the
-// first unique key without nulls takes its place.
+// OrderKeys sorts a new table's indexes as MySQL does, which is the order in which a write locks them: unique keys on
+// NOT NULL columns, other unique keys, then the rest. If there is no primary key, the first unique key on NOT NULL
+// columns takes its place.
 func (Dialect) OrderKeys(t *catalog.Table, elements []ddl.Element) []ddl.Element {
 	notNull := func(name string) bool {
 		at := t.Column(name)
@@ -80,8 +80,8 @@ func (Dialect) OrderKeys(t *catalog.Table, elements []ddl.Element) []ddl.Element
 	return sorted
 }
 
-// uniqueKey returns the name and columns of e if it is an immediate unique key on whole columns, and otherwise
-// no columns.
+// uniqueKey returns the name and columns of e if it is a unique key that is not deferrable and has no expressions or
+// column prefixes. Otherwise columns is nil.
 func uniqueKey(t *catalog.Table, e ddl.Element) (name string, columns []string) {
 	switch n := e.Node.(type) {
 	case *nodes.Constraint:

@@ -53,8 +53,9 @@ func derivedSource(q *plan.Query) *plan.DerivedTable {
 	return q.Relations[0].Derived
 }
 
-// planSubqueries returns the server's plan for q, which locks its first relation, if that differs from looking
-// up the rows that a subquery selects. Like the other run-time plans, it applies only to small tables.
+// planSubqueries handles a query q that locks its first relation, and selects those rows with a subquery. By default,
+// the subquery's values are looked up in an index. If the server uses another plan, planSubqueries returns that plan,
+// and otherwise q. Like the other run-time planning, it applies only to small tables.
 func (o *optimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Query {
 	t := q.Relations[0].Table
 	singleTable := o.engine.lacksSemijoin(q)
@@ -90,14 +91,15 @@ func (o *optimizer) planSubqueries(q *plan.Query, f *expr.Frame) *plan.Query {
 	return &planned
 }
 
-// lacksSemijoin reports whether q is the search of a single-table write in MariaDB 10.11.
+// lacksSemijoin reports whether q is the search of a single-table UPDATE or DELETE in MariaDB 10.11, which does not
+// turn IN into a semijoin there.
 func (en *engine) lacksSemijoin(q *plan.Query) bool {
 	return q.IsWriteSearch && !en.server.mysql && !en.joinsTarget
 }
 
-// awaitsMaterialization reports whether e is a subquery that MariaDB's optimizer cannot evaluate for a
-// single-table write, because it reads a materialized table. If its lookup has found nothing, the optimizer
-// knows that it is empty.
+// awaitsMaterialization reports whether e is a subquery that MariaDB's optimizer cannot evaluate while it plans a
+// single-table write, because the subquery reads a materialized derived table. The exception is a derived table that
+// the optimizer has already found to be empty by an index lookup.
 func (o *optimizer) awaitsMaterialization(e *expr.Expr) bool {
 	subquery, _ := e.Subquery.(*plan.Query)
 	d := derivedSource(subquery)
@@ -108,9 +110,9 @@ func (o *optimizer) awaitsMaterialization(e *expr.Expr) bool {
 	return !(rows.Complete && len(rows.Rows) == 0 && readByOptimizer(d.Query))
 }
 
-// membership returns the function with which MariaDB tests a row for IN, whose values come from the given step
-// of q. It looks up the row's value if only that lets the subquery use an index, and otherwise materializes
-// the subquery.
+// membership returns a function that tests a row for IN (subquery) as MariaDB does. values is the step of q that
+// yields the subquery's values. If the subquery can use an index only when it is given the row's value, it runs for
+// each row with that value. Otherwise it is materialized once.
 func (o *optimizer) membership(q *plan.Query, values plan.Step) func(*expr.Frame) bool {
 	p := q.Relations[values.Relation]
 	key := slices.IndexFunc(q.Bounds, func(b plan.Bound) bool {

@@ -27,7 +27,7 @@ type writer struct {
 
 	cascading *catalog.ForeignKey // the foreign key being cascaded, whose parent is not yet written
 	reserved  reservedIDs
-	replaced  int // rows that count as affected in addition to the one being inserted
+	replaced  int // the number of replaced rows, which count as affected too
 }
 
 // change runs an UPDATE or DELETE. It changes each row before it locks the next, unless the
@@ -93,7 +93,7 @@ func (w *writer) refresh(t *catalog.Table, f *expr.Frame) bool {
 	return row.Exists
 }
 
-// recordKey returns the key of a row's record in an index, and false if the index omits the row.
+// recordKey returns the key of a row's record in an index, and false if the index has no record for the row.
 func (w *writer) recordKey(x *catalog.Index, row []value.Value, key txnproto.Key) (txnproto.Key, bool) {
 	if x.Primary() {
 		return key, true
@@ -226,19 +226,22 @@ func (w *writer) insertRecords(t *catalog.Table, row []value.Value, updates bool
 	return nil, 0
 }
 
-// resolveDuplicate applies REPLACE or ON DUPLICATE KEY UPDATE to the locked row that conflicts in x
-// with the one in f. It reports false if it has deleted the row and the insert must be repeated.
+// resolveDuplicate applies REPLACE or ON DUPLICATE KEY UPDATE to the locked row, which conflicts in index x with the
+// new row in f. It returns false if it has deleted the locked row and the insert must be repeated.
 func (w *writer) resolveDuplicate(m *plan.Write, f *expr.Frame, x *catalog.Index, locked *txnproto.Row, wrote *bool) (done bool) {
 	t, on := m.Table, &m.Conflict
 	old, row := w.db.ReadRow(t, locked), f.Rows[0]
 	if on.Replace {
-		referenced := len(t.ReferencedBy) > 0 && !w.server.checksKeysFirst // MySQL 9.6 updates such a row in place too
+		// REPLACE deletes a row of a referenced table, except in MySQL 9.6, which can update it in place too.
+		referenced := len(t.ReferencedBy) > 0 && !w.server.checksKeysFirst
 		if referenced || slices.ContainsFunc(t.Indexes[slices.Index(t.Indexes, x)+1:], func(y *catalog.Index) bool { return y.Unique }) {
 			w.deleteRow(t, locked.Key, old)
 			w.replaced++
 			return false
 		}
-		if w.server.mysql && slices.EqualFunc(old, row, value.Equal) { // MySQL still writes an undo record, which adds to the transaction's weight in choosing a deadlock victim
+		if w.server.mysql && slices.EqualFunc(old, row, value.Equal) {
+			// For an unchanged row, MySQL still writes an undo record, which adds to the transaction's weight in
+			// choosing a deadlock victim.
 			w.writer.NoteWrite(t, locked.Key)
 			w.access.Do(txnproto.Op{Kind: txnproto.Write, Key: locked.Key, Value: locked.Value, Index: describeAccess(&t.Key, indexop.Lookup, 0)})
 		}
@@ -256,7 +259,8 @@ func (w *writer) resolveDuplicate(m *plan.Write, f *expr.Frame, x *catalog.Index
 	return true
 }
 
-// ignoreViolation is deferred by INSERT IGNORE, which skips a row that violates a constraint.
+// ignoreViolation recovers from a constraint violation and undoes the row, so that INSERT IGNORE skips it. It must be
+// called with defer.
 func (w *writer) ignoreViolation(wrote *bool) {
 	p := recover()
 	err, _ := p.(*diag.Error)

@@ -24,11 +24,11 @@ type binder struct {
 	queries *Compiler
 
 	scope          *scope
-	aggregates     *[]*expr.Aggregate // of the select list being compiled, or nil where none are allowed
-	inAggregate    bool               // it is compiling the argument of an aggregate, or a grouping expression
+	aggregates     *[]*expr.Aggregate // collects the select list's aggregates; nil where none are allowed
+	inAggregate    bool               // an aggregate's argument or a grouping expression is being compiled
 	ungrouped      bool               // a column has been used outside an aggregate
-	firstUngrouped string             // the name of the first such column
-	unaggregated   []*expr.Expr       // all such columns
+	firstUngrouped string             // the name of the first column used outside an aggregate
+	unaggregated   []*expr.Expr       // all columns used outside an aggregate
 }
 
 // scope holds the relations that the expressions of one query level can refer to.

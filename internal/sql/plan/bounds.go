@@ -143,7 +143,8 @@ func likePrefix(n *nodes.A_Expr) string {
 	return pattern[:strings.IndexAny(pattern+"%", `%_\`)]
 }
 
-// likeBounds turns a prefix into a range, as InnoDB does. In PostgreSQL that depends on the collation.
+// likeBounds turns the literal prefix of a LIKE pattern into an index range, as InnoDB does. Whether PostgreSQL can
+// do the same depends on the collation.
 func (c *joinPlanner) likeBounds(n *nodes.A_Expr) []Bound {
 	prefix, all := likePrefix(n), c.columnBounds(n.Lexpr, ">=")
 	if prefix == "" || all == nil || !c.db.Rules.LikePrefixRanges || c.binder.scope.relations[all[0].Relation].Table == nil {
@@ -217,7 +218,8 @@ func (c *joinPlanner) checkTableScan(at int, conditions []nodes.Node) {
 	}
 }
 
-// ScanCaveat returns the caveat for a condition with an operator for which the simulator scans a table.
+// ScanCaveat returns the caveat that the simulator scans all of t for a condition with the given operator, whereas a
+// server may use an index.
 func ScanCaveat(operator string, t *catalog.Table) string {
 	return "a condition with " + operator + " scans all of " + t.Name + "; the server may use an index and lock less"
 }

@@ -47,8 +47,8 @@ func (c *Checker) CheckClauses(root nodes.Node) {
 	}
 }
 
-// CheckExpression checks an expression in a table definition. It raises the first refusal, and does not record
-// it.
+// CheckExpression checks an expression in a table definition. It raises an error for the first unsupported feature,
+// and leaves the log's list of refusals unchanged.
 func (c *Checker) CheckExpression(n nodes.Node) {
 	d := c.Log
 	earlier := d.Refused

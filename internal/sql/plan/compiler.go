@@ -50,11 +50,11 @@ type Compiler struct {
 	planner *joinPlanner
 	Writes  *WriteCompiler
 
-	inner     bool           // it compiles a subquery
-	owner     nodes.Node     // the WITH query or subquery that it compiles, or nil for the main statement
-	target    *catalog.Table // of the enclosing UPDATE or DELETE
+	inner     bool           // this compiler is for a subquery
+	owner     nodes.Node     // the WITH query or subquery being compiled, or nil for the main statement
+	target    *catalog.Table // the table that the enclosing UPDATE or DELETE changes
 	ctes      []*CTE         // the visible WITH queries, innermost last
-	lockingIn bool           // it has compiled IN with a subquery that locks rows
+	lockingIn bool           // this level contains IN with a subquery that locks rows
 }
 
 func newQueryCompiler(db *Environment, build *expr.Builder, lookup *catalog.Resolver, info *Info, outer *scope) *Compiler {
@@ -70,7 +70,7 @@ func newQueryCompiler(db *Environment, build *expr.Builder, lookup *catalog.Reso
 	return c
 }
 
-// nested returns the compiler of a subquery. It can refer to the columns of around, which may be nil.
+// nested returns the compiler of a subquery. The subquery can refer to the columns of outer, which may be nil.
 func (c *Compiler) nested(outer *scope) *Compiler {
 	inner := newQueryCompiler(c.DB, c.build, c.Lookup, c.info, outer)
 	inner.inner, inner.owner, inner.target, inner.ctes = true, c.owner, c.target, c.ctes

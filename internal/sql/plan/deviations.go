@@ -121,7 +121,8 @@ func (c *Compiler) checkIndexEnd(q *Query) {
 	}
 }
 
-// indexes reports whether e is an indexed column of a table that the query does not look up by a unique key.
+// indexes reports whether e is an indexed column of one of q's tables. It ignores the tables that q looks up by a
+// unique key.
 func (q *Query) indexes(e *expr.Expr) bool {
 	for _, s := range q.Steps {
 		if s.Path == nil || s.Path.IsUniqueLookup() {
@@ -136,8 +137,8 @@ func (q *Query) indexes(e *expr.Expr) bool {
 	return false
 }
 
-// CheckSeries refuses a query whose constant series alone exceed the row limit, so that its script fails when
-// it is loaded. q may be nil.
+// CheckSeries raises an error if the generate_series calls of q have constant arguments and alone exceed the limit on
+// examined rows. The script then fails when it is loaded, not when it runs. q may be nil.
 func (q *Query) CheckSeries() {
 	if q == nil || q.Limit != nil || len(q.ConstantConditions) > 0 {
 		return

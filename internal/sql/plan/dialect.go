@@ -6,7 +6,7 @@ import (
 	"interleave/internal/sql/expr"
 )
 
-// Dialect is the role of a dialect in planning.
+// Dialect is what the planner needs from a SQL dialect.
 type Dialect interface {
 	catalog.Dialect
 	// Identity, Semantics and PlanningRules describe the dialect, and return the same on every call.
@@ -30,7 +30,7 @@ type Rules struct {
 	BitmapOr bool
 	// LikePrefixRanges turns the literal prefix of a LIKE pattern into an index range.
 	LikePrefixRanges bool
-	// InequalityRanges means that the server can use an index for <>. The simulator cannot, and reports it.
+	// InequalityRanges means that the server can use an index for <>. The simulator cannot, and adds a caveat.
 	InequalityRanges bool
 	// SemiJoins turns IN (subquery) into a join that can use an index of the outer table.
 	// SemiJoinsUnions also does so if the subquery is a UNION.

@@ -219,8 +219,8 @@ type DerivedTable struct {
 	CTE        *CTE // nil for a subquery
 }
 
-// derivedTable describes a subquery in FROM, or returns nil if the dialect does not merge derived tables.
-// reads is the number of the statement's subquery reads that precede it.
+// derivedTable describes a subquery in FROM, or returns nil if the dialect does not merge derived tables. reads is
+// the length that Info.Subqueries.Reads had before the subquery was compiled.
 func (c *Compiler) derivedTable(n nodes.Node, q *Query, reads int) *DerivedTable {
 	if !c.DB.Rules.MergesDerivedTables || c.info == nil {
 		return nil
@@ -229,7 +229,8 @@ func (c *Compiler) derivedTable(n nodes.Node, q *Query, reads int) *DerivedTable
 	return &DerivedTable{Node: n, Query: q, Correlated: isCorrelated(q)}
 }
 
-// deriveCTE describes a reference to a WITH query as a derived table, or returns nil as derivedTable does.
+// deriveCTE describes a reference to a WITH query as a derived table. It returns nil if the WITH query modifies data,
+// or if the dialect does not merge derived tables.
 func (c *Compiler) deriveCTE(e *CTE) *DerivedTable {
 	if e.Query == nil || !c.DB.Rules.MergesDerivedTables {
 		return nil

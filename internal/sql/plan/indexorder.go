@@ -8,8 +8,9 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// useIndexOrder omits the sort if the first table's path yields the rows in order. With a LIMIT, it prefers an
-// index with that order to a sequential scan. REQUIRES: the sort keys are plain columns.
+// useIndexOrder omits the sort if the first table's path already yields the rows in ORDER BY order. If the query has
+// a LIMIT, it also replaces a sequential scan with an index that yields that order. REQUIRES: the sort keys are plain
+// columns.
 func (q *Query) useIndexOrder(limited bool) {
 	first := &q.Steps[0]
 	if first.Path == nil {
@@ -59,8 +60,8 @@ func (p *Path) SortedBy(sort []SortKey, at int) bool {
 	return true
 }
 
-// InOrder reports whether the rows of a query need no sort. That can change during a run, if an index runs out
-// of labels and so loses its order.
+// InOrder reports whether the rows of a query need no sort. The result can change during a run: an index loses its
+// exact order if it runs out of labels, the integers that encode its values as ordered keys (see rowstore.Labels).
 func (q *Query) InOrder(f *expr.Frame) bool {
 	if !q.Sorted {
 		return false
@@ -80,8 +81,9 @@ func (q *Query) InOrder(f *expr.Frame) bool {
 	return false
 }
 
-// avoidsTies reports whether the path selects one value of the index's first column, and the entries with that
-// value are still in order. That is common in a queue, where only the finished jobs have run out of labels.
+// avoidsTies reports whether the path selects one value of the index's first column, and no entries with that value
+// share a label (see rowstore.Labels), so that they are still in order. This is common in a job queue, where only the
+// entries of finished jobs have run out of labels.
 func (p *Path) avoidsTies(f *expr.Frame) bool {
 	if p.Index.Narrow || len(p.Equal) == 0 || len(p.Equal[0]) != 1 || !p.Equal[0][0].Infallible {
 		return false
@@ -97,7 +99,8 @@ type topN struct {
 	Columns uint64 // the bit set of the columns whose nulls would be out of order
 }
 
-// findTopN sets q.TopN if there is such a path. REQUIRES: the sort keys are plain columns.
+// findTopN sets q.TopN if some path yields the first rows of ORDER BY … LIMIT without a sort. REQUIRES: the sort keys
+// are plain columns.
 func (q *Query) findTopN() {
 	first := &q.Steps[0]
 	if first.Path == nil || first.Path.IsUniqueLookup() {

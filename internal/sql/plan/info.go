@@ -12,17 +12,17 @@ import (
 
 // Info is what planning records about a statement as a whole, including its subqueries.
 type Info struct {
-	Tables     []tableLock // the tables that it names
+	Tables     []tableLock // the tables that the statement names, with their lock modes
 	Scans      []TableScan
-	Modifying  []*CTE // the data-modifying queries of its WITH clause
-	LocksRows  bool   // it has a locking clause
-	NoWait     bool   // it has NOWAIT
+	Modifying  []*CTE // the data-modifying queries of the statement's WITH clause
+	LocksRows  bool   // the statement has a locking clause
+	NoWait     bool   // the statement has NOWAIT
 	Subqueries subqueries
 	Advisory   expr.AdvisoryCalls
 }
 
-// tableLock is the lock that a query or write takes on a table: ACCESS SHARE, ROW SHARE or ROW EXCLUSIVE. Each
-// of these conflicts with a superset of the modes that the previous one conflicts with.
+// tableLock is the lock that a query or write takes on a table. Its mode is, from weakest to strongest, ACCESS SHARE,
+// ROW SHARE or ROW EXCLUSIVE. A stronger mode conflicts with every mode that a weaker one conflicts with.
 type tableLock struct {
 	Table *catalog.Table
 	Mode  txnproto.NamedLock
@@ -64,7 +64,7 @@ type subqueries struct {
 type SubqueryRead struct {
 	Table        *catalog.Table
 	Aliased      bool
-	Derived      bool // it is inside a derived table
+	Derived      bool // the table is read inside a derived table
 	Materialized bool // that derived table cannot be merged
 }
 
@@ -87,7 +87,7 @@ func (c *Compiler) subqueryReads() int {
 	return len(c.info.Subqueries.Reads)
 }
 
-// markDerived marks the reads at positions from and above as being inside a derived table.
+// markDerived marks s.Reads[from:] as being inside a derived table.
 func (s *subqueries) markDerived(from int, materialized bool) {
 	for i := from; i < len(s.Reads); i++ {
 		s.Reads[i].Derived, s.Reads[i].Materialized = true, s.Reads[i].Materialized || materialized

@@ -36,7 +36,8 @@ func (c *joinPlanner) plan(q *Query, joins []joinItem, where nodes.Node) {
 			conditions = append(conditions, j.on...)
 		}
 	}
-	var locking []*expr.Expr // these take advisory locks and go last, because PostgreSQL tests cheaper conditions first
+	// Conditions that take advisory locks go last, because PostgreSQL tests cheaper conditions first.
+	var locking []*expr.Expr
 	for _, n := range conditions {
 		calls := c.build.Advisory.Calls()
 		e, before := c.exprs.Condition(n), len(bounds)
@@ -115,15 +116,15 @@ func (c *joinPlanner) plan(q *Query, joins []joinItem, where nodes.Node) {
 	q.noteUnions()
 }
 
-// isComparison reports whether the bounds of a condition, if it has any, are equivalent to it.
+// isComparison reports whether n is a kind of condition that its bounds express exactly, if it has any bounds.
 func isComparison(n nodes.Node) bool {
 	e, ok := n.(*nodes.A_Expr)
 	_, isNullTest := n.(*nodes.NullTest)
 	return isNullTest || ok && e.Kind != nodes.AEXPR_LIKE
 }
 
-// armPaths returns an index search for each operand of the first OR condition on a relation that has one for
-// all its operands. It returns nil if there is none. See Rules.BitmapOr.
+// armPaths looks for the first OR condition in which every operand can use an index of relation at. It returns one
+// index search per operand, or nil if there is no such condition. See Rules.BitmapOr.
 func (c *joinPlanner) armPaths(at int, conditions []nodes.Node, known uint64) []*Path {
 	for _, n := range conditions {
 		or, ok := n.(*nodes.BoolExpr)

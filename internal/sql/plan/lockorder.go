@@ -33,8 +33,8 @@ func (q *Query) locksUnordered() bool {
 	return waits && !lockedInOrder && !allInOrder
 }
 
-// sortsByKey reports whether ORDER BY covers a unique key of a step's table. In the first step, it need not
-// name a column that the path restricts to one value.
+// sortsByKey reports whether ORDER BY covers a unique key of a step's table. For the first step of the join, ORDER BY
+// may omit a key column that the path restricts to one value.
 func (q *Query) sortsByKey(s *Step, first bool) bool {
 	t := s.Path.Table
 	open := func(at int) bool {
@@ -51,7 +51,7 @@ func (q *Query) sortsByKey(s *Step, first bool) bool {
 	return covered(&t.Key) || slices.ContainsFunc(t.Indexes, covered)
 }
 
-// orderingKey returns the columns of the primary key, or else of a unique key without nulls.
+// orderingKey returns the columns of the primary key, or else of a unique key on NOT NULL columns.
 func orderingKey(t *catalog.Table) []int {
 	for _, x := range slices.Concat([]*catalog.Index{&t.Key}, t.Indexes) {
 		nullable := slices.ContainsFunc(x.Columns, func(at int) bool { return !t.Columns[at].NotNull })
@@ -62,7 +62,8 @@ func orderingKey(t *catalog.Table) []int {
 	return nil
 }
 
-// LockOrder lists the sort keys to add for the rows that q locks. It returns "" if a table has no key.
+// LockOrder returns the keys to add to ORDER BY so that q locks its rows in a fixed order. It returns "" if a locked
+// table has neither a primary key nor a unique key on NOT NULL columns.
 func (q *Query) LockOrder(quote func(name string) string) string {
 	var keys []string
 	for at, p := range q.Relations {
@@ -118,9 +119,9 @@ func (m *Write) InsertsUnordered() bool {
 	return len(q.Sort) == 0 && slices.ContainsFunc(q.Relations, func(p *Relation) bool { return p.Table != nil })
 }
 
-// PostgreSQL turns the subquery of IN or EXISTS, or one in FROM, into a join. As the inner side of a
-// nested loop it runs again for each outer row. If it locks rows, it then passes over those that the
-// statement has already changed, so that its LIMIT no longer bounds the change:
+// PostgreSQL turns the subquery of IN or EXISTS, or a subquery in FROM, into a join. As the inner side of a nested
+// loop, the subquery runs again for each outer row. If it locks rows, each run skips the rows that the statement has
+// already changed, so the statement can change more rows than the subquery's LIMIT:
 //
 //	update jobs set taken = true
 //	where id in (select id from jobs where not taken limit 1 for update skip locked)
@@ -151,7 +152,8 @@ func (c *Compiler) mayRescan(q *Query) bool {
 // order. On the server, a sequential scan and the equal entries of an index follow the heap order, in which an
 // update moves a row to the end.
 
-// LimitsUnordered reports whether it is unspecified which rows of its first table the LIMIT of q takes.
+// LimitsUnordered reports whether q has a LIMIT, but no ORDER BY that determines which rows of its first table are
+// returned.
 func (q *Query) LimitsUnordered() bool {
 	if q.Limit == nil || q.Grouped || len(q.Steps) == 0 || q.Steps[0].Path == nil {
 		return false

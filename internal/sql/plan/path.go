@@ -122,7 +122,7 @@ func (p *Path) IsSingleRow() bool {
 
 // SingleKey returns the key that a single-row path looks up, and false if no row can match.
 func (p *Path) SingleKey(f *expr.Frame) (rowstore.KeyRange, bool) {
-	if x := p.Index; x.Direct { // the common case, which avoids the allocation that a label needs
+	if x := p.Index; x.Direct { // the common case; the key is computed without allocating a tuple
 		v, ok := p.Index.SearchKey(0, p.Equal[0][0].Eval(f))
 		if !ok {
 			return rowstore.KeyRange{}, false
@@ -141,7 +141,7 @@ func (p *Path) SingleKey(f *expr.Frame) (rowstore.KeyRange, bool) {
 	return p.Index.KeysOf(values), true
 }
 
-// eachKey calls do for every combination of the values in p.Equal.
+// eachKey calls the function do for every combination of the values in p.Equal.
 func (p *Path) eachKey(f *expr.Frame, values []value.Value, do func([]value.Value)) {
 	if len(values) == len(p.Equal) {
 		do(values)

@@ -18,7 +18,7 @@ type Query struct {
 	Steps              []Step
 	Conditions         []*expr.Expr // all conditions, to recheck a row that has changed
 	Bounds             []Bound      // the bounds that the conditions imply
-	Residual           bool         // some condition on its rows is not equivalent to its bounds
+	Residual           bool         // the bounds do not fully express some condition on the rows
 	Locks              map[int]*RowLock
 	Output             []*expr.Expr
 	Groups             []*expr.Expr
@@ -26,14 +26,14 @@ type Query struct {
 	Having             *expr.Expr
 	Grouped            bool
 	Sort               []SortKey
-	ReadsIndexEnd      bool // it has MIN, MAX or ORDER BY … DESC with LIMIT on an indexed column
+	ReadsIndexEnd      bool // the query has MIN, MAX or ORDER BY … DESC LIMIT on an indexed column
 	PlainSort          bool // all sort keys are plain columns
-	Planned            bool // an engine has chosen its paths at run time
-	Backward           bool // that engine reads the first path in descending order
+	Planned            bool // an engine has chosen the access paths at run time
+	Backward           bool // the engine reads the first path in descending order
 	Sorted             bool // the first path yields the rows in sort order
-	IsWriteSearch      bool // it finds the rows of an UPDATE or DELETE
-	Advisory           bool // its select list takes advisory locks
-	UnorderedLocks     bool // it locks rows in an unspecified order
+	IsWriteSearch      bool // the query finds the rows of an UPDATE or DELETE
+	Advisory           bool // the select list takes advisory locks
+	UnorderedLocks     bool // the query locks rows in an unspecified order
 	Rescannable        bool // PostgreSQL may run this locking subquery repeatedly; see mayRescan
 	TopN               *topN
 	Distinct           bool
@@ -41,7 +41,7 @@ type Query struct {
 	Limit              *expr.Expr
 	Offset             *expr.Expr
 	Values             [][]*expr.Expr // the rows of a VALUES list
-	Union              *Union         // if set, it yields the rows of the only relation
+	Union              *Union         // if set, the union supplies the rows of the query's only relation
 
 	// Source, if set, yields rows that the statement computes only once.
 	Source *RowSource
@@ -69,7 +69,7 @@ type Relation struct {
 	Derived     *DerivedTable // set for a subquery if the dialect merges derived tables
 	Subquery    *Query        // the original subquery of a hidden relation
 	UsedColumns uint64        // the bit set of the columns read; see catalog.MaxUsedColumn
-	Hidden      bool          // it was added by semiJoin, and neither * nor a name can refer to it
+	Hidden      bool          // semiJoin added the relation; neither * nor a name can refer to it
 }
 
 type relationColumn struct {
@@ -131,7 +131,7 @@ func (s SortKey) Compare(x, y value.Value) int {
 
 func (q *Query) kind(i int) value.Kind { return q.Column(i).Kind }
 
-// Column returns the expression of a result column. For VALUES, it is that of the first row.
+// Column returns the expression of result column i. For VALUES, it returns the expression in the first row.
 func (q *Query) Column(i int) *expr.Expr {
 	if q.Values != nil {
 		return q.Values[0][i]
@@ -148,8 +148,8 @@ func (q *Query) DistinctKey(row []value.Value) string {
 	return value.RowKey(key)
 }
 
-// RoundQuotients removes the guard digits from the output, as MySQL does when rows go to the client or into a
-// temporary table.
+// RoundQuotients rounds the output to its displayed scale, which drops the extra (guard) digits of a division. MySQL
+// does so when rows go to the client or into a temporary table.
 func (q *Query) RoundQuotients() {
 	for i, e := range q.Output {
 		q.Output[i] = e.WithoutGuardDigits()

@@ -28,7 +28,7 @@ func (c *Compiler) subquery(n *nodes.SubLink) *expr.Expr {
 		c.Fail(diag.SyntaxError, "(", "subquery must return only one column")
 	}
 	e := &expr.Expr{Name: "?column?", Correlated: isCorrelated(q)}
-	if e.Correlated { // it may depend on any relation of the outer query
+	if e.Correlated { // a correlated subquery may depend on any relation of the outer query
 		e.Relations = 1<<len(c.binder.scope.relations) - 1
 	}
 	correlated := e.Correlated
@@ -127,8 +127,8 @@ func isCorrelated(q *Query) bool {
 	return slices.ContainsFunc(all, func(e *expr.Expr) bool { return e != nil && e.Correlated })
 }
 
-// semiJoin rewrites the condition "column IN (uncorrelated subquery)" as a join with the subquery's
-// distinct values, if an index on the column can look them up. It returns others unchanged.
+// semiJoin rewrites the condition "column IN (uncorrelated subquery)" as a join with the subquery's distinct values,
+// if an index on the column can look them up. It returns any other condition unchanged.
 func (c *Compiler) semiJoin(joins []joinItem, condition nodes.Node) ([]joinItem, nodes.Node) {
 	n, ok := condition.(*nodes.SubLink)
 	if !ok || nodes.SubLinkType(n.SubLinkType) != nodes.ANY_SUBLINK || n.OperName != nil && ast.LastName(n.OperName) != "=" ||

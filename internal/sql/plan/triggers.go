@@ -26,7 +26,7 @@ type triggerSearch struct {
 	visited []tableEvent
 }
 
-// checkTriggers refuses a write that can reach something unsupported.
+// checkTriggers refuses a write that can fire a trigger, or evaluate an unsupported check or default.
 func (c *WriteCompiler) checkTriggers(m *Write) {
 	t := m.Table
 	r := &triggerSearch{Reporter: c.Reporter, db: c.db, verb: strings.Fields(m.Tag)[0], target: t}
@@ -69,8 +69,8 @@ func (r *triggerSearch) refuse(text string) {
 	r.Log.Refuse(&diag.Error{Code: diag.NotSupported, Text: text, At: r.Find(r.target.Name)})
 }
 
-// visit refuses the triggers that an event fires, and follows its cascades. foreignKey names the key that
-// caused the event, if any.
+// visit refuses the statement if event e fires a trigger, and then follows e's referential actions. foreignKey names
+// the foreign key whose action caused e, or is "".
 func (r *triggerSearch) visit(e tableEvent, foreignKey string) {
 	if slices.ContainsFunc(r.visited, func(o tableEvent) bool {
 		return o.table == e.table && o.verb == e.verb && slices.Equal(o.columns, e.columns)
@@ -102,7 +102,7 @@ func firesOn(g *catalog.Trigger, e tableEvent) bool {
 	return !g.Disabled && slices.Contains(g.Events, e.verb) && (e.verb != "update" || g.Columns == nil || slices.ContainsFunc(e.columns, listed))
 }
 
-// cascade visits the events that the referential actions on e cause.
+// cascade visits the writes to child tables that event e causes through referential actions.
 func (r *triggerSearch) cascade(e tableEvent) {
 	for _, f := range e.table.ReferencedBy {
 		assignsKey := slices.ContainsFunc(e.columns, func(at int) bool { return slices.Contains(f.Index.Columns, at) })

@@ -14,13 +14,13 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// Union is a sequence of queries, called arms, joined by UNION or UNION ALL. It is the only row source of a
-// query, which applies the union's ORDER BY and LIMIT.
+// Union is a sequence of queries, called arms, joined by UNION or UNION ALL. It is wrapped in a Query, which reads
+// only the union and applies the union's ORDER BY and LIMIT.
 type Union struct {
 	Arms     []*Query
 	Distinct int // the number of leading arms from which duplicates are removed
 	Columns  []UnionColumn
-	Filtered bool // it is in FROM, and the outer query has a condition on it
+	Filtered bool // the union is in FROM, and the outer query has a condition on its rows
 }
 
 // union compiles a UNION, whose WITH clause is already visible.
@@ -56,8 +56,8 @@ func (c *Compiler) union(n *nodes.SelectStmt) (*Query, []string) {
 	return q, columnNames
 }
 
-// unionArms returns the arms of n from left to right, and sets u.Distinct. An arm is itself a union if its
-// parentheses are significant.
+// unionArms returns the arms of n from left to right, and sets u.Distinct. It flattens a nested union on the left,
+// unless that has clauses of its own, such as LIMIT. Any other nested union stays a single arm.
 func (c *Compiler) unionArms(n *nodes.SelectStmt, u *Union) (arms []*nodes.SelectStmt) {
 	left := n
 	for ; left == n || left.Op == nodes.SETOP_UNION && !hasOwnClauses(left); left = left.Larg {
@@ -95,7 +95,8 @@ func hasOwnClauses(n *nodes.SelectStmt) bool {
 	return n.WithClause != nil || n.SortClause != nil || n.LimitCount != nil || n.LimitOffset != nil || n.LockingClause != nil
 }
 
-// unionSortKey compiles a position or the name of a result column. MySQL also accepts expressions.
+// unionSortKey compiles an ORDER BY key of a union: the position or the name of a result column. MySQL also accepts
+// expressions.
 func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expr {
 	if k, ok := key.(*nodes.A_Const); ok {
 		if at, ok := k.Val.(*nodes.Integer); ok {
@@ -130,7 +131,7 @@ func (c *Compiler) unionSortKey(q *Query, key nodes.Node) *expr.Expr {
 // UnionColumn describes how the values of the arms are converted to one result column.
 type UnionColumn struct {
 	Kind  value.Kind     // the kind to convert to, or Null for none
-	Scale int            // the minimum scale; MySQL pads to that of the widest arm
+	Scale int            // the minimum scale; MySQL pads to the largest scale of any arm
 	Time  value.TimeType // the date or time type to convert to, if any
 	Fold  value.Folder
 
@@ -167,8 +168,8 @@ func (c *Compiler) unionColumn(arms []*Query, i int) (col UnionColumn) {
 	return col
 }
 
-// unionType returns an expression that has only the common type of two arms' columns. Like
-// PostgreSQL, it resolves two untyped values as text, whatever follows them.
+// unionType returns a placeholder expression that carries the common type of two arms' columns. With
+// UnionRules.StrictTypes, two untyped values resolve to text regardless of later arms, as in PostgreSQL.
 func (c *Compiler) unionType(a, b *expr.Expr) *expr.Expr {
 	strict := c.DB.Rules.Union.StrictTypes
 	untyped := func(e *expr.Expr) bool { return e.Kind == value.Null || e.Literal && strict }
@@ -196,7 +197,7 @@ func (c *Compiler) unionType(a, b *expr.Expr) *expr.Expr {
 	return e
 }
 
-// noteUnions marks the unions in the FROM clause of q on which it has conditions.
+// noteUnions sets Union.Filtered for each union in q's FROM clause whose rows q filters by a condition.
 func (q *Query) noteUnions() {
 	for _, s := range q.Steps {
 		if from := q.Relations[s.Relation].Query; from != nil && from.Union != nil {

@@ -82,7 +82,8 @@ func (c *Checker) checkNonTable(n *nodes.RangeVar) {
 	}
 }
 
-// storedFunction returns the name of the stored function that n calls, or "". It may hide a built-in one.
+// storedFunction returns the name of the stored function that n calls, or "". A stored function may shadow a built-in
+// function.
 func (c *Checker) storedFunction(n *nodes.FuncCall) string {
 	path := ast.Names(n.Funcname)
 	switch {
@@ -95,14 +96,16 @@ func (c *Checker) storedFunction(n *nodes.FuncCall) string {
 	}
 }
 
-// OutOfScope names a feature that is deliberately not modelled, in any dialect's syntax.
+// OutOfScope returns the name of a deliberately unmodelled feature that a CREATE or ALTER statement uses, such as
+// table partitioning, or "". It recognizes the syntax of all dialects.
 func OutOfScope(o sqltext.Outline) string {
 	switch {
 	case !o.Has("^ create", "^ alter"):
 		return ""
 	case o.Has("partition by", "partition of", "attach partition", "detach partition") && !o.Has("over"):
 		return "table partitioning"
-	case o.Has("^ create table", "^ alter", "^ create operator", "^ create cast", "^ create type"): // these can only refer to a function, not define one
+	case o.Has("^ create table", "^ alter", "^ create operator", "^ create cast", "^ create type"):
+		// These statements can refer to a function, but cannot define one.
 		return ""
 	}
 	if name, at := o.Find("create function", "replace function", "trigger", "function", "procedure"); at >= 0 {

@@ -236,7 +236,8 @@ func (c *WriteCompiler) onConflict(m *Write, n *nodes.OnConflictClause) {
 // AssignsKey reports whether an UPDATE assigns a column of a unique key.
 func (m *Write) AssignsKey() bool { return m.Query.Locks[0].Strength == txnproto.ForUpdate }
 
-// planGenerated describes the rows of an INSERT as generated rows, or returns nil if they must be stored.
+// planGenerated describes the rows of an INSERT … SELECT from generate_series as rows that are computed on demand. It
+// returns nil if the rows must be stored.
 func planGenerated(m *Write) *catalog.GeneratedRows {
 	t, q := m.Table, m.Query
 	if !t.Key.Direct || len(t.Key.Columns) != 1 || len(t.Indexes)+len(t.Checks)+len(t.ForeignKeys) > 0 ||

@@ -12,8 +12,8 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// DialectClauses applies to a compiled statement the clauses that PostgreSQL's syntax tree cannot
-// express.
+// DialectClauses adds to a compiled write the MySQL and SQLite clauses that PostgreSQL's syntax tree cannot express,
+// such as ON DUPLICATE KEY UPDATE.
 func (c *WriteCompiler) DialectClauses(m *Write) {
 	if p := c.db.Parsed; p != nil {
 		c.insertClauses(m, p)
@@ -59,8 +59,8 @@ func (c *WriteCompiler) limitClauses(m *Write, p *sqlgrammar.Statement) {
 	c.queries.checkQuery(m.Query)
 }
 
-// withOnUpdate adds assignments for the ON UPDATE columns that are not assigned explicitly. They come first,
-// so that they see the old row. Such a column keeps its value if no other column changes.
+// withOnUpdate adds assignments for the ON UPDATE columns that are not assigned explicitly. The added assignments
+// come first, so that they see the old row. An ON UPDATE column keeps its value if no other column changes.
 func withOnUpdate(t *catalog.Table, columns []int, values []*expr.Expr) ([]int, []*expr.Expr) {
 	changes := func(f *expr.Frame) bool {
 		for i, at := range columns {

@@ -63,7 +63,7 @@ func (Dialect) ResolveType(*catalog.Resolver, catalog.TypeSpec) (value.Type, boo
 // IgnoresCase returns false, because no supported collation is case-insensitive.
 func (Dialect) IgnoresCase(*diag.Reporter, string) bool { return false }
 
-// OrderKeys keeps the order of the definition.
+// OrderKeys keeps the indexes in the order in which they are declared.
 func (Dialect) OrderKeys(_ *catalog.Table, elements []ddl.Element) []ddl.Element { return elements }
 
 // DeclareCounters does nothing, because rows are numbered by sequences.
@@ -75,7 +75,7 @@ func (Dialect) DecodeDumpedRows(*nodes.InsertStmt) {}
 // FinishSchema does nothing.
 func (Dialect) FinishSchema(*frontend.Database) {}
 
-// StricterBeginnings returns repeatable read and serializable.
+// StricterBeginnings returns the statements that begin a repeatable read and a serializable transaction.
 func (Dialect) StricterBeginnings() []frontend.Beginning {
 	return []frontend.Beginning{
 		{Name: "repeatable read, with retry", Words: "begin isolation level repeatable read", Level: txnproto.RepeatableRead},
@@ -83,7 +83,8 @@ func (Dialect) StricterBeginnings() []frontend.Beginning {
 	}
 }
 
-// Connect reads the parameters of the protocol postgres. A second call keeps what has been observed.
+// Connect reads the parameters of the protocol postgres. A second call keeps the row moves and lock requests that the
+// server has recorded.
 func (Dialect) Connect(d *exec.Database) exec.ProtocolServer {
 	s, ok := d.Server.(*server)
 	if !ok {
@@ -110,7 +111,7 @@ func (Dialect) Engine(x *exec.Executor) exec.Engine {
 // server implements exec.ProtocolServer.
 type server struct {
 	db           *exec.Database
-	serializable bool // it is the default isolation level
+	serializable bool // serializable is the default isolation level
 	sequential   bool // enable_indexscan is off by default
 	moves        moves
 	requests     lockRequests

@@ -36,7 +36,8 @@ func (en *engine) BeginStatement() {
 	}
 }
 
-// Annotate marks an operation as SQL, tells a row from an index entry in a write, and logs lock requests.
+// Annotate marks an operation as coming from SQL, flags a write as that of a table row or of an index entry, and logs
+// lock requests.
 func (en *engine) Annotate(op *txnproto.Op) {
 	op.SQL |= txnproto.FromSQL
 	if op.Kind.Writes() {
@@ -45,7 +46,8 @@ func (en *engine) Annotate(op *txnproto.Op) {
 	en.noteLockRequest(op)
 }
 
-// PlanQuery adds a caveat if the server would answer a serializable query from one end of an index.
+// PlanQuery plans q as the generic engine does. It adds a caveat if the server would answer a serializable query from
+// one end of an index.
 func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 	q = en.Generic.PlanQuery(q, f)
 	en.Run.CaveatIf(q.ReadsIndexEnd && en.serializable(),
@@ -53,7 +55,8 @@ func (en *engine) PlanQuery(q *plan.Query, f *expr.Frame) *plan.Query {
 	return q
 }
 
-// ChoosePath records an index search of a small table, which the server may scan instead.
+// ChoosePath chooses the path as the generic engine does. It also records an index search of a small table, because
+// the server may scan that table instead.
 func (en *engine) ChoosePath(p *plan.Path) *plan.Path {
 	if !p.IsSequential() && !p.Table.Heap.Searched && en.mayScan() && !en.disablesIndexes() && isSmall(en.DB.Catalog, p.Table) {
 		p.Table.Heap.Searched = true
@@ -61,7 +64,8 @@ func (en *engine) ChoosePath(p *plan.Path) *plan.Path {
 	return en.Generic.ChoosePath(p)
 }
 
-// ScansSequentially follows enable_indexscan, and the plan that the simulation was told to use.
+// ScansSequentially reports whether t is read without its indexes, because enable_indexscan is off or because the
+// simulation uses a plan that scans t.
 func (en *engine) ScansSequentially(t *catalog.Table) bool {
 	return en.disablesIndexes() || en.prefersTableScan(t)
 }
@@ -72,12 +76,13 @@ func (en *engine) disablesIndexes() bool {
 	return setting == exec.Off || setting == exec.Unset && en.server.sequential
 }
 
-// ReordersLocks reports whether the plan is adverse, or is a replay with another lock order.
+// ReordersLocks reports whether the protocol has plan=adverse, or the statement is replayed with another lock order.
 func (en *engine) ReordersLocks() bool {
 	return en.DB.Plans.Adverse || en.Run.Replays(exec.OtherLockOrder)
 }
 
-// UnionBuffer adds a caveat if the server could push a condition down into the arms of the union.
+// UnionBuffer buffers as the generic engine does. It adds a caveat if the server could push a condition down into the
+// arms of the union.
 func (en *engine) UnionBuffer(u *plan.Union) (arms int, sorted bool) {
 	en.Run.CaveatIf(u.Filtered && en.serializable(),
 		"a condition on a UNION in FROM is tested after its queries have run; PostgreSQL may read less and abort less: write it in each query")
@@ -103,7 +108,7 @@ func (en *engine) ScanChildren(p *plan.Path, yield func(*txnproto.Row) bool) {
 	en.scanUnlocked(p, en.Run.NewFrame(1, nil), 0, true, yield)
 }
 
-// SearchesReplacedParent holds at serializable, where the search takes a predicate lock.
+// SearchesReplacedParent returns true at serializable, where the search takes a predicate lock.
 func (en *engine) SearchesReplacedParent() bool { return en.serializable() }
 
 // TableWritten records a serializable write for ScanCaveat.
@@ -111,7 +116,7 @@ func (en *engine) TableWritten(t *catalog.Table) {
 	t.Heap.Written = t.Heap.Written || en.serializable()
 }
 
-// RowUpdated passes the row's history of keys on to its new version.
+// RowUpdated passes the record of the row's earlier primary keys on to its new version.
 func (en *engine) RowUpdated(old, current txnproto.Value) { en.server.moves.recordUpdate(old, current) }
 
 // RowMoved records the new key, so that a statement that waits for the row can follow it.

@@ -39,8 +39,8 @@ func (en *engine) TryInsert(t *catalog.Table, row []value.Value, on *plan.Confli
 	panic(diag.AbortError(txnproto.WriteConflict))
 }
 
-// findConflict returns the committed or own row that has the same values in an arbiter index. It first waits
-// for any transaction that is writing such a row.
+// findConflict returns the key of a row that has the same values in an arbiter index, and was committed or written by
+// this transaction. It first waits for any other transaction that is writing such a row.
 func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.ConflictClause) (txnproto.Key, bool) {
 	settled := func(k txnproto.Key) txnproto.Row {
 		return en.Access.Do(txnproto.Op{Kind: txnproto.Read, Key: k, Newest: true, SQL: txnproto.AwaitWriter}).Row
@@ -66,9 +66,9 @@ func (en *engine) findConflict(t *catalog.Table, row []value.Value, on *plan.Con
 	return 0, false
 }
 
-// Above read committed, PostgreSQL lets a transaction insert a key that another transaction has deleted since
-// its snapshot, and then shows it both rows. The store has one row per key, so the insert hides the snapshot's
-// row. The session keeps that hidden row.
+// Above read committed, PostgreSQL lets a transaction insert a key whose row is in its snapshot, if another
+// transaction has since deleted that row. The inserting transaction then sees both rows. The store has one row per
+// key, so there the insert hides the snapshot's row. The session keeps the hidden row in Txn.Hidden.
 
 // InsertKey runs an insert. If the key exists only in the snapshot, it keeps that row as hidden and forces the
 // insert.

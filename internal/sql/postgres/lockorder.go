@@ -9,15 +9,15 @@ import (
 	"interleave/txnproto"
 )
 
-// The order in which a statement locks its rows can matter only if another transaction requests a lock before
-// the statement has acquired all of its own. This file detects that.
+// The order in which a statement locks its rows can matter only if another transaction requests a lock before the
+// statement has acquired all of its own locks. This file detects such overlaps.
 
 // lockRequests records the latest request for each row, while any statement is locking rows in an unspecified
 // order.
 type lockRequests struct {
 	count   uint64 // the number of requests so far, which gives each request its sequence number
 	latest  map[txnproto.Key]lockRequest
-	pending int // the statements that are locking rows in an unspecified order
+	pending int // the number of statements that are locking rows in an unspecified order
 }
 
 type lockRequest struct {
@@ -28,15 +28,15 @@ type lockRequest struct {
 
 // unorderedLocks records the lock requests of a running statement whose lock order depends on the plan.
 type unorderedLocks struct {
-	first      exec.LockSite // the first lock site that has requested a lock
+	first      exec.LockSite // the first query, insert or cascade to request a lock in such an order
 	id         uint64        // identifies the statement; see lockRequest.by
-	since      uint64        // the sequence number of that site's first request
-	own        uint64        // the statement's own requests since then
-	held       int           // the number of rows that the transaction had locked by then
+	since      uint64        // the sequence number of the first request in such an order
+	own        uint64        // the number of the statement's own requests since that request
+	held       int           // the number of rows that the transaction had locked before that request
 	rows       []txnproto.Key
-	wanted     []txnproto.Key // the members of rows that another statement had requested since then
+	wanted     []txnproto.Key // the keys in rows that another statement had requested after that request
 	shared     bool           // the locks on rows are shared
-	assignsKey bool           // it is an UPDATE of a unique key
+	assignsKey bool           // the statement is an UPDATE of a unique key
 }
 
 // noteLockRequest records an operation if it requests a lock.

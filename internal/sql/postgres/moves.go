@@ -14,7 +14,7 @@ const maxMoves = 8
 // the store, such an update is a delete and an insert. A move that was rolled back stays recorded, but no
 // committed version refers to it.
 type moves struct {
-	destinations map[txnproto.Key][]txnproto.Key // by old key, the new keys of the rows that have recently moved from it
+	destinations map[txnproto.Key][]txnproto.Key // for each old key, the new keys of the rows that recently had it
 	history      map[txnproto.Value][]move       // the earlier moves of each row version
 }
 

@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto"
 )
 
-// tableLockStore wraps the store of a statement in a script that has LOCK TABLE. It locks each table that a
-// foreign key leads to when the statement first accesses it.
+// tableLockStore wraps the store of a statement in a script that has LOCK TABLE. When the statement first accesses a
+// table to enforce a foreign key, the wrapper takes the lock on that table.
 type tableLockStore struct {
 	rowstore.StoreWrapper
 	run  *exec.Run

@@ -12,8 +12,9 @@ import (
 	"interleave/internal/sql/value"
 )
 
-// cheaperToScan compares a sequential scan of a table with index lookups that find the given number of rows,
-// at PostgreSQL's default costs (manual, sec. 20.7.2). It assumes that these rows are scattered.
+// cheaperToScan reports whether a sequential scan of t costs no more than the given number of index lookups, which
+// together find found rows. It uses PostgreSQL's default costs (manual, sec. 20.7.2), and assumes that the rows are
+// scattered over the table.
 //
 // Once ANALYZE has run, PostgreSQL scans a table if it is small, or if a statement reads much of it. A
 // serializable transaction then takes a predicate lock on the whole table, and conflicts with all its writers.
@@ -63,7 +64,7 @@ func (en *engine) mayScan() bool {
 	return en.serializable() && en.Run.Session.Settings.Scans.Sequential != exec.Off && en.Run.Statement != nil
 }
 
-// prefersTableScan reports whether an adverse plan, or the one given to UsePlan, scans a table.
+// prefersTableScan reports whether t is scanned sequentially because of plan=adverse or the plan given to UsePlan.
 func (en *engine) prefersTableScan(t *catalog.Table) bool {
 	plans := &en.DB.Plans
 	return (plans.Adverse || plans.Chosen.ScansTables()) && en.mayScan() &&

@@ -74,7 +74,7 @@ func (Dialect) FrontendRules() *frontend.Rules { return &frontendRules }
 // ExecutionRules implements exec.Dialect.
 func (Dialect) ExecutionRules() *exec.Rules { return &executionRules }
 
-// OrderKeys keeps the order of the definition.
+// OrderKeys keeps the indexes in the order in which they are declared.
 func (Dialect) OrderKeys(_ *catalog.Table, elements []ddl.Element) []ddl.Element { return elements }
 
 // ResolveType resolves the type names of the SQLite grammar.
@@ -85,7 +85,7 @@ func (Dialect) ResolveType(r *catalog.Resolver, spec catalog.TypeSpec) (value.Ty
 	return sqliteType(r, spec.Name), true
 }
 
-// IgnoresCase holds for NOCASE. It refuses any collation other than that and BINARY.
+// IgnoresCase returns true for NOCASE. It refuses any collation other than NOCASE and BINARY.
 func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 	if collation == "nocase" {
 		r.SchemaCaveat(diag.SQLite, "collation NOCASE also ignores accents and the case of non-ASCII letters, unlike SQLite's")
@@ -95,10 +95,11 @@ func (Dialect) IgnoresCase(r *diag.Reporter, collation string) bool {
 	return false
 }
 
-// DecodeDumpedRows evaluates the calls with which .dump writes control characters.
+// DecodeDumpedRows evaluates the function calls, such as char(10), that .dump uses to write control characters.
 func (Dialect) DecodeDumpedRows(n *nodes.InsertStmt) { ast.Walk(n.SelectStmt, decodeStrings) }
 
-// FinishSchema adopts a schema that was loaded in another dialect, unless that has converted its dates.
+// FinishSchema switches the database to the SQLite dialect, in case its schema was loaded in another one. It fails if
+// loading has reformatted any dates, because SQLite keeps them as written.
 func (dialect Dialect) FinishSchema(d *frontend.Database) {
 	if d.Times.Rewritten {
 		diag.Raise(diag.NotSupported, "the schema's dates were converted, but SQLite keeps them as written: want SetDialect before Exec")

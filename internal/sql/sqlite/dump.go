@@ -9,7 +9,7 @@ import (
 	"interleave/internal/sql/ast"
 )
 
-// decodeStrings evaluates the calls with which SQLite's .dump writes control characters in VALUES.
+// decodeStrings evaluates the function calls in VALUES that SQLite's .dump uses to write control characters.
 func decodeStrings(n nodes.Node) {
 	if s, ok := n.(*nodes.SelectStmt); ok {
 		for _, row := range ast.Items(s.ValuesLists) {

@@ -14,17 +14,18 @@ import (
 // engine adds rowids and in-place updates to the generic engine.
 type engine struct {
 	*exec.Generic
-	native bool // the session's dialect is this one; otherwise, as in a schema, the engine only assigns rowids
+	native bool // the session's dialect is SQLite; if not, as in a schema, the engine only assigns rowids
 }
 
-// BeginStatement refuses a statement that would run in the journal mode of a later pragma.
+// BeginStatement refuses a query or write that runs before the script's PRAGMA journal_mode. The simulator uses one
+// journal mode for the whole run, so the statement would run in a mode that is not yet set.
 func (en *engine) BeginStatement() {
 	if j := en.DB.Journal; j.Mode != "" && !j.Applied && en.native && en.Run.Simulated && en.Run.Statement.Verb == exec.Works {
 		panic(diag.Refusal(-1, "a query or write before PRAGMA journal_mode (move the pragma to the schema or setup)"))
 	}
 }
 
-// InsertRow first gives the row its rowid.
+// InsertRow assigns the row's rowid, and then inserts it as the generic engine does.
 func (en *engine) InsertRow(m *plan.Write, f *expr.Frame, row []value.Value) int {
 	en.assignRowid(m.Table, row)
 	return en.Generic.InsertRow(m, f, row)

@@ -49,8 +49,8 @@ func counterTable(c *ddl.Compiler) *catalog.Table {
 	return t
 }
 
-// assignRowid replaces a null key with the largest key plus one. With AUTOINCREMENT, that includes
-// the keys of deleted rows.
+// assignRowid replaces a null key with the table's largest key plus one. With AUTOINCREMENT, the keys of deleted rows
+// count too.
 func (en *engine) assignRowid(t *catalog.Table, row []value.Value) {
 	if !t.Rowid.Aliased {
 		return
@@ -86,8 +86,8 @@ func (en *engine) readCounter(t *catalog.Table) (key txnproto.Key, counter []val
 	return key, counter
 }
 
-// largestRowid returns the largest key of a table, or 0 if it is empty. Stores scan only forwards, so it reads
-// growing suffixes.
+// largestRowid returns the largest key of a table, or 0 if it is empty. Stores scan only forwards, so it scans ever
+// longer stretches at the end of the key range until it finds a row.
 func (en *engine) largestRowid(t *catalog.Table) int64 {
 	for back := int64(1); ; back *= 16 {
 		keys := t.Key.KeysBetween(nil, catalog.RangeEnd{Value: value.NewInt(t.Rowid.Hint - back)}, catalog.RangeEnd{})
