@@ -10,9 +10,9 @@ import (
 
 const (
 	maxBatches   = 64
-	minBatches   = 10               // the minimum number of batches for an interval
+	minBatches   = 10               // the minimum number of batches for a confidence interval
 	minPerBatch  = 10               // the minimum mean number of commits per batch
-	firstBatchNS = time.Microsecond // doubled as the window grows
+	firstBatchNS = time.Microsecond // the initial batch length, doubled as the window grows
 )
 
 // batches divides the window into at most maxBatches batches of equal length, for confidence intervals
@@ -29,7 +29,7 @@ type batches struct {
 
 type batch struct {
 	commits, finished, aborted uint64
-	ended, starved             uint64 // requests
+	ended, starved             uint64 // the requests that ended, and the starved ones among them
 	latency                    time.Duration
 	latencies                  coarseHistogram
 }
@@ -96,9 +96,9 @@ func (s *batches) commits() uint64 {
 	return n
 }
 
-// regroup returns the batches from which to compute the intervals of the window that ends at now, or
-// nil if there are too few. It merges batches while they have too few commits or are numerous, because
-// longer batches are less correlated. It omits the last, partial batch.
+// regroup returns the batches from which to compute the confidence intervals of the window that ends at now, or
+// nil if there are too few. It merges adjacent batches while there are many batches or too few commits per
+// batch, because longer batches are less correlated. It omits the last, partial batch.
 func (s *batches) regroup(now event.Time) []batch {
 	var full int
 	var commits uint64
@@ -127,9 +127,9 @@ func (s batches) confidence(now event.Time) result.Confidence {
 	return s.intervals(full)
 }
 
-// widen raises each half-width to that obtained from batches of twice the length, if that is larger. A
-// run that stops once its interval is narrow tends to stop on an underestimated variance, and the
-// stopping rule has not seen this second estimate.
+// widen recomputes the confidence intervals from batches of twice the length, and keeps the larger of the two
+// half-widths of each. A run that stops as soon as its interval is narrow tends to stop when the variance is
+// underestimated; the second estimate played no part in that decision.
 func (s batches) widen(c *result.Confidence, now event.Time) {
 	n := len(s.regroup(now)) / 2
 	if n == 0 {

@@ -18,8 +18,8 @@ type Config struct {
 	Clients            int
 	OpenLoop           bool // requests arrive independently of completions
 	StarvationAttempts int  // a request with more attempts counts in Starvation.ByAttempts
-	// Sequential says that the run chooses its length from its own results. Its confidence intervals
-	// are widened to correct for that.
+	// Sequential says that the run uses a sequential stopping rule: its results so far decide when it ends. Its
+	// confidence intervals are widened to correct for the resulting bias.
 	Sequential bool
 	// Thresholds are the starvation thresholds, by ClassID. Without them, StarvationAttempts decides
 	// which requests are starved, and the result has no Starvation.
@@ -35,11 +35,11 @@ type Config struct {
 	// call.
 	Trace func(line []byte)
 
-	// Finite configured the check of Little's law, not a measurement.
+	// Finite used to configure the check of Little's law. It never affected a measurement.
 	//
 	// Deprecated: It is ignored; check the law with [result.ClientsLaw].
 	Finite bool
-	// Think was the mean think time for the same check.
+	// Think used to be the mean think time for the check of Little's law.
 	//
 	// Deprecated: It is ignored; check the law with [result.ClientsLaw].
 	Think time.Duration
@@ -109,7 +109,7 @@ type classStats struct {
 	starvation    result.Starvation
 	starvedAborts tally.Aborts  // the aborts of all attempts of the starved requests
 	finished      uint64        // the number of finished attempts
-	continued     uint64        // those after which the request continued with another transaction
+	continued     uint64        // the finished attempts after which the request ran another transaction
 	attemptTime   time.Duration // the total duration of the finished attempts
 	aborts        tally.Aborts
 	committedOps  uint64 // the operations of the attempts that committed
@@ -192,8 +192,8 @@ func (c *Collector) AttemptEnded(a *client.AttemptRecord) {
 	}
 }
 
-// Barren returns the number of attempts that have aborted since the last request completed, regardless
-// of the window, and their most frequent abort reason.
+// Barren returns the number of attempts that have aborted since the last request completed, and their most
+// frequent abort reason. ResetWindow does not reset the count.
 func (c *Collector) Barren() (n uint64, most txnproto.AbortReason) {
 	return c.abortStreak.Total(), c.abortStreak.Commonest()
 }

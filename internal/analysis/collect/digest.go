@@ -45,7 +45,7 @@ func (d *digest) request(r *client.RequestRecord) {
 	d.reserve()
 	le := binary.LittleEndian
 	b := append(d.buf, 'R', byte(r.Ending), byte(min(r.Reason, txnproto.NumReasons)))
-	if r.Reason > txnproto.NumReasons { // the number of a registered reason depends on what is linked
+	if r.Reason > txnproto.NumReasons { // a registered reason's number varies between builds, so hash its name
 		b = append(append(b, r.Reason.String()...), 0)
 	}
 	b = le.AppendUint32(b, uint32(r.Attempts))

@@ -174,8 +174,8 @@ func (c *Collector) laws(r *result.Result, all *classStats) []result.Law {
 	return []result.Law{
 		result.NewLaw(result.LawRequestParts, 0, float64(c.badBreakdowns), 0),
 		result.NewLaw(result.LawTotalParts, float64(r.Latency.SumNS), float64((*wire.Parts)(&r.Breakdown).Sum()), 0),
-		// This covers the whole run, because a request that ends in the window may have waited before
-		// it.
+		// The lock wait check covers the whole run, because a request that ends in the window may have waited
+		// before the window began.
 		result.NewLaw(result.LawLockWaits, 0, float64(max(c.totalWaitInBreakdowns-c.totalWait, 0)), 0),
 		result.NewLaw("finished attempts = aborted + committed + rolled back", float64(all.finished), float64(r.AbortedAttempts+r.Committed+r.RolledBack+all.continued), 0),
 	}

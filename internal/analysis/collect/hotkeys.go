@@ -30,7 +30,7 @@ type hotKeys struct {
 
 type hotSlot struct {
 	key           txnproto.Key
-	count         uint64 // conflicts, inherited ones included
+	count         uint64 // conflicts, including those inherited from the evicted key
 	inherited     uint64
 	waits, aborts uint64
 	wait          time.Duration

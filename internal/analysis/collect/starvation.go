@@ -10,8 +10,9 @@ import (
 	"interleave/txnproto"
 )
 
-// shortWait is a lock wait per attempt, in multiples of the uncontended latency. Shorter waits cause
-// starvation only because restarts repeat them, so they are attributed to restarts.
+// shortWait is the mean lock wait per attempt, in multiples of the uncontended latency, below which a starved
+// request's lock waits are attributed to restarts. Such short waits cause starvation only because restarts
+// repeat them.
 const shortWait = 2
 
 func addStarvation(s *result.Starvation, o *result.Starvation) {
@@ -36,8 +37,8 @@ func withCause(s result.Starvation) *result.Starvation {
 	return &s
 }
 
-// countStarvation classifies a completed or unfinished request, and reports whether it is starved. The
-// caller passes starved as true if it has another reason, such as that the request was given up.
+// countStarvation classifies a completed or unfinished request, and reports whether it is starved. If starved is
+// true, the request counts as starved regardless of the thresholds, for example because it was given up.
 func (c *Collector) countStarvation(s *slowRequest, starved bool) bool {
 	var one result.Starvation
 	if s.attempts > c.cfg.StarvationAttempts {
@@ -82,8 +83,8 @@ func (c *Collector) threshold(class txnproto.ClassID) time.Duration {
 	return time.Duration(c.cfg.Thresholds[class].AfterNS)
 }
 
-// fallbackAges returns, for a collector without thresholds, the age from which an unfinished
-// request of each class is starved: ten times the median latency. 0 is never.
+// fallbackAges returns, for each class, the age above which an unfinished request counts as starved if the
+// collector has no thresholds: ten times the median latency. An age of 0 means no limit.
 func (c *Collector) fallbackAges(r *result.Result) []time.Duration {
 	ages := make([]time.Duration, len(c.classes))
 	if c.cfg.Thresholds == nil {

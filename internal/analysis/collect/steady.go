@@ -51,13 +51,14 @@ func (c *Collector) checkSteadyState(r *result.Result, now event.Time, old uint6
 // the summed age of open requests, as a share of the time for which requests were open.
 func (c *Collector) backlogGrows(r *result.Result, left float64, old uint64) bool {
 	const (
-		// A short run no longer explains an ageing backlog after fewRounds requests per client if the
-		// growth exceeds maxBacklogGrowth, or after manyRounds if stuckShare of the clients are stuck
-		// for the whole window.
+		// In a short run, the backlog ages even if the system is stable. A run is long enough to be called
+		// unstable after fewRounds requests per client if the growth exceeds maxBacklogGrowth, or after
+		// manyRounds requests per client if stuckShare of the clients are stuck for the whole window.
 		fewRounds, manyRounds = 20, 400
 		stuckShare            = 0.05
-		// fullQueue is the queue length per session above which rejecting arrivals hides a growing
-		// backlog. Below it, rejections are the admission control of a stable system.
+		// fullQueue is a number of queued requests per session. A run that rejects arrivals is unstable if its
+		// queue is at least this long: only the rejections keep the backlog from growing. With a shorter queue,
+		// rejections are the normal admission control of a stable system.
 		fullQueue = 10
 	)
 	ended, clients := r.Requests()-r.Unfinished, uint64(c.cfg.Clients)
@@ -71,11 +72,11 @@ func (c *Collector) backlogGrows(r *result.Result, left float64, old uint64) boo
 		left > stuckShare && r.OldestNS > r.WindowNS && ended >= manyRounds*clients)
 }
 
-// transient detects an initial transient. It returns its length and the throughput during and after it,
-// or zeros if there is none. The truncation point minimizes the standard error of the remaining mean
-// (MSER: White 1997, An effective truncation heuristic for bias reduction in simulation output), within
-// the first half of the window. There is a transient if the confidence interval of the remainder
-// excludes the overall mean.
+// transient detects an initial transient in the throughput. It returns the transient's length and the throughput
+// during and after it, or zeros if there is none. The truncation point minimizes the standard error of the
+// remaining mean (MSER: White 1997, An effective truncation heuristic for bias reduction in simulation output),
+// within the first half of the window. There is a transient if the confidence interval of the remainder excludes
+// the overall mean.
 func (s batches) transient(now event.Time) (start time.Duration, before, after float64) {
 	values := make([]float64, min(int(int64(now.Sub(s.start))/int64(s.length)), maxBatches))
 	for i := range values {
@@ -98,12 +99,13 @@ func (s batches) transient(now event.Time) (start time.Duration, before, after f
 	return time.Duration(cut) * s.length, before, rest.Mean
 }
 
-// minForPrecision is the number of commits before a run may stop for its precision. An early interval
-// that is narrow by chance would stop the run, and would have less than its nominal coverage.
+// minForPrecision is the number of commits that a run needs before it may stop because its confidence interval
+// is narrow enough. Otherwise an early interval that is narrow by chance would stop the run, and would have less
+// than its nominal coverage.
 const minForPrecision = 1000
 
-// Precise reports whether the half-width of the confidence interval of the throughput, at now, is at
-// most the fraction most of its mean.
+// Precise reports whether the throughput at now is known precisely enough to stop the run: there are enough
+// commits and no initial transient, and the half-width of the confidence interval does not exceed most × mean.
 func (c *Collector) Precise(now event.Time, most float64) bool {
 	i := c.batches.confidence(now).Throughput
 	start, _, _ := c.batches.transient(now)

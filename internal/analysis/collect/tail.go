@@ -38,8 +38,8 @@ func (s batches) tailIntervals(r *result.Result, now event.Time, latency *histog
 	if z, ok := clusteredQuantile(full, func(b *batch) (uint64, uint64) { return b.starved, b.ended }); ok {
 		c.Starved.Half = stats.WilsonHalf(r.Starved, float64(r.Requests()), z)
 	}
-	// The interval of the share of latencies above p99 is mapped back through their distribution.
-	// The result is asymmetric, and the longer side is reported.
+	// Compute a confidence interval for the share of latencies above p99, and convert its ends to latencies with
+	// the histogram. The resulting interval is asymmetric, and its longer side is reported.
 	bin := coarseBin(time.Duration(r.Latency.P99NS))
 	if bin == coarseBin(time.Duration(latency.at(97))) {
 		bin++ // a light tail: this bin holds ordinary requests too

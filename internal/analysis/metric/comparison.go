@@ -19,15 +19,17 @@ type WantError string
 // Error implements error.
 func (e WantError) Error() string { return "want " + string(e) }
 
-// Dialect says which values a comparison may have. All dialects share the rest of the syntax.
+// Dialect says which bounds a comparison accepts. All dialects share the rest of the syntax.
 type Dialect int
 
 // The dialects.
 const (
 	Threshold  Dialect = iota // absolute values in the metric's range
-	Constraint                // also percentages of a best value
-	Goal                      // as Threshold, but any number, as in released links
-	Until                     // as Goal, and N% is N/100 on every metric but times, as released
+	Constraint                // like Threshold, but also percentages of the best value
+	Goal                      // like Threshold, but without the range check, so that existing exercise links work
+	// Until is like Goal, but rejects negative bounds. For compatibility with earlier releases, it reads N% as
+	// N/100 for every metric that is not a time.
+	Until
 )
 
 // Operator is one of <, <=, >, >= and =.
@@ -88,7 +90,8 @@ func (d Dialect) comparison(s Set, text string) (Comparison, error) {
 	return c, nil
 }
 
-// readBound sets Bound and Relative from Value. If the value is invalid, it says what is allowed.
+// readBound sets Bound and Relative from Value. It returns "" or, if the value is invalid, a description of the
+// allowed values.
 func (d Dialect) readBound(c *Comparison) (want string) {
 	unit := c.Metric.Unit
 	text, ofBest := strings.CutSuffix(strings.ToLower(c.Value), " of best")
@@ -163,8 +166,8 @@ func (op Operator) holds(value, bound float64) bool {
 	return value < bound && op[0] == '<' || value > bound && op[0] == '>' || value == bound && op[len(op)-1] == '='
 }
 
-// Resolve returns c with an absolute bound, given the best value of its metric. A negative best
-// value gets the same margin as a positive one.
+// Resolve returns c with an absolute bound, given the best value of its metric. If best is negative, the
+// percentage is mirrored (90% becomes 110%), so that the bound still lies on the worse side of best.
 func (c Comparison) Resolve(best float64) Comparison {
 	if c.Relative {
 		if best < 0 {
@@ -186,7 +189,7 @@ func (c Comparison) Holds(value float64) bool {
 // String returns the comparison as written, with normalized spacing.
 func (c Comparison) String() string { return c.Name + " " + string(c.Op) + " " + c.Value }
 
-// MetBy reports whether every comparison holds in a run. An undefined value meets none.
+// MetBy reports whether every comparison holds in a run. A comparison fails if its metric is undefined.
 func (all Conjunction) MetBy(r Run) bool {
 	return !slices.ContainsFunc(all, func(c Comparison) bool {
 		v, defined := c.Metric.Of(r)

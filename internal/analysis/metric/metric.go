@@ -37,7 +37,7 @@ type Direction int
 // The directions.
 const (
 	Lower   Direction = -1
-	Neither Direction = 0 // describes the run, as window_ns does
+	Neither Direction = 0 // the metric only describes the run, as window_ns does
 	Higher  Direction = 1
 )
 
@@ -67,7 +67,7 @@ type Metric struct {
 
 	PerClass bool   // measured for each class as well
 	Short    string // as users write it: p99
-	Alias    string // a further spelling, unless another metric has that name
+	Alias    string // an alternative name; ignored if another metric has that name
 	Label    string // for headings: p99 latency
 	Help     string // a definition, if Label is not enough
 }
@@ -77,7 +77,7 @@ const (
 	ReasonPrefix    = "aborts_"
 	CounterPrefix   = "counter_"
 	PerCommitSuffix = "/commit"
-	ZonePrefix      = "zone:" // makes a class of a client zone
+	ZonePrefix      = "zone:" // "zone:tokyo" is the class of the requests from clients in zone tokyo
 )
 
 // Named returns a metric of class All whose short name and label derive from its name in CSV.
@@ -101,7 +101,7 @@ func (m Metric) PerCommit() Metric {
 	return m
 }
 
-// Run is the source of values. *result.Result implements it.
+// Run supplies the metric values of one run. *result.Result implements it.
 type Run interface {
 	Measure(class, name string) (value float64, defined bool)
 }
@@ -149,7 +149,9 @@ func (m Metric) NeedsZones() bool {
 	return strings.HasPrefix(m.Name, "cross_zone_") || strings.HasPrefix(m.Class, ZonePrefix)
 }
 
-// CheckZones is CheckClass for a metric that NeedsZones. clientZones is empty on a network of one zone.
+// CheckZones returns an error unless the network has several zones and the zone that the metric names, if any,
+// has clients. It replaces CheckClass for a metric for which NeedsZones is true. clientZones is empty on a
+// network of one zone.
 func (m Metric) CheckZones(clientZones []string) error {
 	switch zone, named := strings.CutPrefix(m.Class, ZonePrefix); {
 	case len(clientZones) == 0:
@@ -168,8 +170,8 @@ func (m Metric) NeedsBaseline() bool { return m.Name == "throughput_lost" }
 // Of returns the value in a run. It is undefined if the run lacks the metric or the class.
 func (m Metric) Of(r Run) (value float64, defined bool) { return r.Measure(m.Class, m.Name) }
 
-// Mean returns the mean over runs. It is undefined if any value is, because the mean of the others
-// would be biased.
+// Mean returns the mean of m over runs. It is undefined if m is undefined in any run, because the mean of the
+// remaining runs would be biased.
 func Mean[R Run](m Metric, runs []R) (mean float64, defined bool) {
 	sum := 0.0
 	for _, r := range runs {
@@ -202,7 +204,8 @@ func (m Metric) Format(v float64) string {
 	}
 }
 
-// FormatCell is Format without the unit of a rate, for a table or a chart whose heading has it.
+// FormatCell is like Format, but omits the "/s" of a rate. It is for tables and charts whose heading shows the
+// unit.
 func (m Metric) FormatCell(v float64) string {
 	if m.Unit == Rate {
 		m.Unit = Number

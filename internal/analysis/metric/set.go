@@ -106,7 +106,7 @@ func (s Set) choices(perClass bool) []string {
 	return slices.Compact(list)
 }
 
-// MustParse is Parse for a name in the program's source.
+// MustParse is like Parse, but panics on an error. It is for names that are constants in the source code.
 func (s Set) MustParse(name string) Metric {
 	m, err := s.Parse(name)
 	if err != nil {
@@ -115,8 +115,9 @@ func (s Set) MustParse(name string) Metric {
 	return m
 }
 
-// ParseStored is Parse for a name in a file, whose writer may have had other protocols. Of an abort
-// reason or a counter that is not in s, only the name is known.
+// ParseStored is like Parse, for a name that was read from a file. The program that wrote the file may have had
+// other protocols, so ParseStored also accepts an abort reason or a counter that is not in s, and derives the
+// metric from its name alone.
 func (s Set) ParseStored(name string) (Metric, error) {
 	m, err := s.Parse(name)
 	if err != nil && MayBeOfProtocol(name) {

@@ -7,13 +7,15 @@ import (
 	"interleave/internal/base/parts"
 )
 
-// A baseline is a run that a swept setting does not affect: 2pl in a sweep of spanner's clock-skew, or etcd
-// in one of shards. It is simulated once, and compared with the others at every value.
+// A baseline is a run that a swept setting does not affect, such as 2pl in a sweep of spanner's clock-skew, or
+// etcd in a sweep of shards. It is simulated once, and compared with the other runs at every value of the
+// setting.
 
-// ConditionalSettings are absent from a run whose protocol or parts do not use them.
+// ConditionalSettings lists the settings that a result omits if its protocol and parts do not use them.
 var ConditionalSettings = append([]string{"clock-skew", "clock-drift", "clock-catch-up", "oracle-service", "staleness"}, parts.Conditional...)
 
-// shareBaselines moves each baseline from a configuration of its own to all those that it represents.
+// shareBaselines copies each baseline into every configuration in which it would have the same result. It
+// removes the baseline from its original configuration, in which the unused setting has an empty value.
 func (c *Comparison) shareBaselines() {
 	blanks := func(conf *Configuration) (n int) {
 		for _, value := range conf.Values {
@@ -46,8 +48,8 @@ func (c *Comparison) shareBaselines() {
 	c.Configurations = slices.DeleteFunc(c.Configurations, func(conf Configuration) bool { return len(conf.Variants) == 0 })
 }
 
-// represents reports whether v, a variant of from, is missing from to and would have the same result
-// there.
+// represents reports whether v, a variant of the configuration from, can stand in for a run in the configuration
+// to: that configuration lacks v, and differs only in settings that v does not use.
 func (c *Comparison) represents(v *Variant, from, to *Configuration) bool {
 	for i, setting := range c.Swept {
 		unused := from.Values[i].Text == "" && (v.Runs[0].FixedSettings[setting] != "" || slices.Contains(ConditionalSettings, setting))

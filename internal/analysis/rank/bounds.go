@@ -13,21 +13,21 @@ import (
 // A run without isolation shows what another protocol could reach if concurrency control were free.
 // That holds only if the two differ in nothing else, so each pair is checked.
 
-// BoundStatus says whether a run without isolation is an upper bound for another protocol. If the
-// status differs between configurations, the highest applies.
+// BoundStatus says whether a run without isolation is an upper bound for another protocol. If the status differs
+// between configurations, the numerically largest status applies.
 type BoundStatus int
 
 // The statuses.
 const (
 	Bounded   BoundStatus = iota
-	Exceeded              // the other has a significantly higher throughput
-	OtherPath             // the other's requests or commits take another path
+	Exceeded              // the other protocol has a significantly higher throughput
+	OtherPath             // the other protocol's requests or commits take different steps
 	OtherWork             // the run without isolation did less or different work
 	NumBoundStatuses
 )
 
-// Bounds has the status of each protocol, over all configurations that it shares with a protocol
-// without isolation.
+// Bounds records the BoundStatus of each protocol, combined over all configurations in which a protocol without
+// isolation also ran.
 type Bounds struct {
 	Run    *result.Result // a run without isolation; nil if there is none
 	others []string
@@ -65,8 +65,8 @@ func (c *Comparison) checkBounds() {
 	}
 }
 
-// boundBy returns the status of v against the first candidate with the same request and commit path. It
-// also marks the candidates that did different work.
+// boundBy returns the status of v relative to the first of the candidates, the variants without isolation, that
+// has the same request and commit path. It also sets OtherWork on each candidate that did different work than v.
 func (v *Variant) boundBy(candidates []*Variant) BoundStatus {
 	for _, n := range candidates {
 		n.OtherWork = n.OtherWork || n.didOtherWork(v)
@@ -94,8 +94,8 @@ func samePath(x, y *result.Result) bool {
 		cmp.Or(e.Commit, x.Setting("commit")) == cmp.Or(f.Commit, y.Setting("commit")) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
 }
 
-// exceeds reports whether v has a significantly higher throughput than other or, without intervals, any
-// higher one.
+// exceeds reports whether v has a significantly higher throughput than other. If either throughput has no
+// confidence interval, it simply compares the means.
 func (v Variant) exceeds(other *Variant) bool {
 	o := *other
 	v.samples, o.samples = nil, nil
@@ -137,5 +137,6 @@ func (b *Bounds) With(status BoundStatus) []string {
 	return slices.DeleteFunc(slices.Clone(b.others), func(name string) bool { return b.status[name] != status })
 }
 
-// All reports whether there are other protocols, and all are bounded.
+// All reports whether the run without isolation is an upper bound for every other protocol. It is false if there
+// are no other protocols.
 func (b *Bounds) All() bool { return len(b.others) > 0 && len(b.With(Bounded)) == len(b.others) }

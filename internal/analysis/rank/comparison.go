@@ -9,8 +9,8 @@ import (
 	"interleave/reports/result"
 )
 
-// Comparison arranges runs by configuration and variant, and ranks the variants of each configuration.
-// Its embedded set has the finished runs, unless there are none.
+// Comparison arranges runs by configuration and variant, and ranks the variants of each configuration. The
+// embedded Set holds only the finished runs or, if no run finished, all runs.
 type Comparison struct {
 	*runset.Set
 	Interrupted    []*result.Result // the interrupted runs, which have no values to compare
@@ -21,8 +21,8 @@ type Comparison struct {
 	Bounds Bounds
 }
 
-// designSettings lists the settings that are part of a design, not of the conditions under which designs are
-// compared. Each of their values makes another variant, as each choice of parts does.
+// designSettings lists the settings that belong to the design being compared, rather than to the conditions of
+// the comparison. Each of their values makes a separate variant, not a separate configuration.
 var designSettings = []string{"param", "retry"}
 
 // Compare arranges and ranks results. It first computes the throughput that each run with faults has
@@ -31,7 +31,7 @@ func Compare(by By, results []*result.Result) *Comparison {
 	return Arrange(by, result.WithLosses(results))
 }
 
-// Arrange is Compare for results that have been through result.WithLosses.
+// Arrange is like Compare, for results to which result.WithLosses has already been applied.
 func Arrange(by By, results []*result.Result) *Comparison {
 	c := &Comparison{Set: runset.New(results), By: by}
 	if finished, cut := result.Finished(results); len(finished) > 0 {
@@ -85,8 +85,8 @@ func Arrange(by By, results []*result.Result) *Comparison {
 	return c
 }
 
-// Applicable returns the comparison without the runs that only serve as the baseline of an
-// availability metric.
+// Applicable returns the comparison restricted to the runs to which the ranking's metric applies. For an
+// availability metric, it drops the runs without a fault plan, which serve only as baselines.
 func (c *Comparison) Applicable() *Comparison {
 	planned := withFaultPlan(c.Results)
 	if !c.By.Metric().Faults || len(planned) == 0 || len(planned) == len(c.Results) {
@@ -120,8 +120,8 @@ func (c *Comparison) Passed() bool {
 	})
 }
 
-// AbsentFrom returns the variants that only other configurations have, because conf is incompatible
-// with their parts.
+// AbsentFrom returns the variants that ran in other configurations but not in conf, because conf's settings are
+// incompatible with their parts.
 func (c *Comparison) AbsentFrom(conf *Configuration) []Variant {
 	var absent Configuration
 	for i := range c.Configurations {

@@ -67,8 +67,9 @@ func (conf *Configuration) InRankOrder() []Variant {
 	return append(conf.ByRank(true), conf.ByRank(false)...)
 }
 
-// Contenders returns the variants to compare if there is no room for all, the best first: the
-// serializable ones or, if there are none, all except the upper bound.
+// Contenders returns the main variants to compare, best first, for output that cannot show every variant. These
+// are the serializable variants or, if there are none, the weaker ones. Variants without isolation are returned
+// only if there are no others.
 func (conf *Configuration) Contenders() []Variant {
 	if strong := conf.ByRank(true); len(strong) > 0 {
 		return strong
@@ -97,8 +98,9 @@ func Winner(all []Variant) string {
 	return all[0].Name
 }
 
-// Leaders returns the sorted names of the serializable variants that are not significantly worse than
-// the first. It returns nil if that applies to all of them, or if the first has no confidence interval.
+// Leaders returns the sorted names of the serializable variants that are not significantly worse than the
+// top-ranked one. It returns nil if no variant is significantly worse, or if the top-ranked variant has no
+// confidence interval.
 func (conf *Configuration) Leaders() []string {
 	all := conf.ByRank(true)
 	if len(all) < 2 || !all[0].Value.Known() {

@@ -20,8 +20,8 @@ type Crossover struct {
 	leading           int  // how many of the two variants rank first where they lead
 }
 
-// Range returns the setting along which the order reverses, and its two values. Along the
-// distribution, that setting is theta.
+// Range returns the setting along which the order reverses, and its values before and after the crossover. If
+// the swept setting is the key distribution, Range returns its parameter theta instead.
 func (c *Crossover) Range() (setting, from, to string) {
 	x, y := c.From.Values[c.Axis], c.To.Values[c.Axis]
 	if x.Setting == "distribution" {
@@ -32,7 +32,7 @@ func (c *Crossover) Range() (setting, from, to string) {
 
 func (c *Crossover) priority() int {
 	if c.Tentative {
-		return c.leading - 3 // after all others
+		return c.leading - 3 // tentative crossovers sort after all confirmed ones
 	}
 	return c.leading
 }
@@ -41,17 +41,18 @@ func (c *Crossover) priority() int {
 // order never reverses along a series.
 const crossoverAlpha = 0.05
 
-// series is a sequence of configurations that differ only in one numeric setting, in ascending order of
-// it.
+// series is a sequence of configurations that differ only in one numeric setting, sorted by ascending value of
+// that setting.
 type series struct {
 	head  int
 	confs []*Configuration
 }
 
-// UnlimitedAtZero are the settings for which 0 is above every other value.
+// UnlimitedAtZero lists the settings for which 0 means unlimited, and therefore sorts above every other value.
 var UnlimitedAtZero = []string{"mpl", "max-attempts", "per-client", "bandwidth", "disk-bandwidth", "cpus", "data-disks"}
 
-// position places a value of a setting on its scale, if it is on one.
+// position returns the position of a setting's value on a numeric scale. ok is false if the value is not
+// numeric, or is the rate 0, which selects a closed loop.
 func position(value runset.Value) (v runset.Position, ok bool) {
 	v = value.Position()
 	if v.Magnitude == 0 && slices.Contains(UnlimitedAtZero, value.Setting) {
@@ -90,7 +91,8 @@ func (c *Comparison) series() []series {
 	return all
 }
 
-// Crossovers returns the crossovers of all pairs of variants, with changes of the overall lead first.
+// Crossovers returns the crossovers of all pairs of variants. Those in which first place changes come first, and
+// the tentative ones last.
 func (c *Comparison) Crossovers() []Crossover {
 	var all []Crossover
 	for _, line := range c.series() {
@@ -142,9 +144,10 @@ func (l series) comparePair(x, y string) []pairwise {
 
 // crossoversOf finds where the order of two protocols reverses.
 //
-// Many points of a sweep are ties, and some of those look significant by chance. So each side of a
-// crossover needs a lead that survives a Bonferroni correction over the points. From these two
-// leads the bracket narrows for as long as the next point has an uncorrected significant lead.
+// Many points of a sweep are ties, and some of those look significant by chance. So each side of a crossover
+// needs a lead that survives a Bonferroni correction over the points. The reported range starts between these
+// two points. Each end then moves inwards while the same variant still leads significantly, without the
+// correction, at the next point.
 func (l series) crossoversOf(x, y string) []Crossover {
 	outcomes := l.comparePair(x, y)
 	var leads []int // the points whose lead is significant after the correction
@@ -171,8 +174,8 @@ func (l series) crossoversOf(x, y string) []Crossover {
 	if all != nil || leads == nil {
 		return all
 	}
-	// Only one variant has such leads. The other's most significant lead before or after them gives a
-	// tentative crossover.
+	// Only one variant has leads that survive the correction. If the other variant leads at a point before or
+	// after all of them, its most significant such lead gives a tentative crossover.
 	first, last, hint := leads[0], leads[len(leads)-1], -1
 	for i, d := range outcomes {
 		if (i < first || i > last) && d.winner == outcomes[first].loser && (hint < 0 || d.p < outcomes[hint].p) {
@@ -198,7 +201,7 @@ func newCrossover(head int, from *Configuration, d pairwise) Crossover {
 	return c
 }
 
-// stored returns the crossover as result files have it.
+// stored converts the crossover to the form that result files store.
 func (c *Crossover) stored(m metric.Metric) result.Crossover {
 	out := result.Crossover{
 		Protocol: c.To.Variant(c.Winner).ID, Overtaken: c.To.Variant(c.Overtaken).ID,
@@ -217,8 +220,8 @@ func (c *Crossover) stored(m metric.Metric) result.Crossover {
 	return out
 }
 
-// ConfirmedCrossovers returns the confirmed crossovers among the results, with changes of the overall
-// lead first. docs/sweeps.md describes the test.
+// ConfirmedCrossovers returns the crossovers among the results that are not tentative. Those in which first
+// place changes come first. docs/sweeps.md describes the test.
 func ConfirmedCrossovers(by By, results []*result.Result) []result.Crossover {
 	const least = 4 // two protocols at two values
 	if len(results) < least {

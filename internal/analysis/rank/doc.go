@@ -6,10 +6,11 @@
 //	Configuration   one combination of the values of the swept settings
 //	Variant         a protocol with one choice of parts and parameters, over all seeds
 //
-// Variants are compared only within a configuration, and serializable ones only with each other. A
-// variant is not ranked if a run collapsed, if the metric is undefined, or if it guarantees no
-// isolation. Tests are paired by seed if there are several seeds, and otherwise use the runs' own
-// confidence intervals. docs/sweeps.md describes them.
+// A part is a setting that, like the protocol, selects a component of the transaction system, such as its commit
+// protocol. Variants are compared only within a configuration, and serializable ones only with each other. A
+// variant is not ranked if a run collapsed (it stopped making progress or had a growing backlog), if the metric
+// is undefined, or if the variant guarantees no isolation. Tests are paired by seed if there are several seeds,
+// and otherwise use the runs' own confidence intervals. docs/sweeps.md describes them.
 //
 // The package also finds crossovers, main overheads and the recommended fix. It returns typed values,
 // and no text except the names of variants; package ranktext puts them into words.

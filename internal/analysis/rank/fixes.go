@@ -15,15 +15,17 @@ type Fix struct {
 	Result *result.Result
 }
 
-// Smaller differences between fixes do not matter, even if they are statistically significant.
+// These thresholds define when two fixes perform alike, even if their difference is statistically significant:
+// the slower reaches similarThroughput of the faster's throughput, or their abort ratios differ by at most
+// abortRatioMargin.
 const (
 	similarThroughput = 0.95
 	abortRatioMargin  = 0.1
 )
 
-// Fixes ranks candidate fixes; all[0] must be the baseline. It returns a copy that is sorted by tier
-// and throughput, except that the recommended fix is first. deadlocking names the fixes that can
-// deadlock.
+// Fixes ranks candidate fixes; all[0] must be the baseline. It returns a copy that is sorted by the reliability
+// of the results (see tierOf) and then by throughput, except that the recommended fix is first. deadlocking
+// names the fixes that can deadlock.
 func Fixes(all []Fix, deadlocking []string) []Fix {
 	baseline, listed := all[0], all
 	all = slices.Clone(all)
@@ -40,7 +42,8 @@ func Fixes(all []Fix, deadlocking []string) []Fix {
 	}
 	chosen := baseline
 	if len(candidates) > 0 {
-		// Of the fixes that match the fastest, take the first listed, unless another retries less.
+		// Among the fixes that are about as fast as the fastest, take the first in the caller's order, unless
+		// another one has a clearly lower abort ratio.
 		fastest := candidates[0].Result
 		chosen = listed[slices.IndexFunc(listed, func(c Fix) bool {
 			return slices.Contains(candidates, c) && c.Result.Throughput >= similarThroughput*fastest.Throughput
@@ -55,8 +58,8 @@ func Fixes(all []Fix, deadlocking []string) []Fix {
 	return slices.Insert(slices.Delete(all, at, at+1), 0, chosen)
 }
 
-// withoutDeadlocks drops the fixes that can deadlock, unless all others are far slower. The fastest
-// must be first.
+// withoutDeadlocks drops the fixes that can deadlock, unless all other fixes are far slower. REQUIRES: all is
+// sorted by descending throughput.
 func withoutDeadlocks(all []Fix, deadlocking []string) []Fix {
 	const farSlower = 0.25
 	safe := slices.DeleteFunc(slices.Clone(all), func(c Fix) bool { return slices.Contains(deadlocking, c.Name) })
@@ -80,8 +83,8 @@ func tierOf(c Fix, baseline Fix) int {
 	}
 }
 
-// Approximates reports whether another protocol stands in for the fix. Its result then lacks the
-// lock waits and deadlocks of the baseline's system.
+// Approximates reports whether the fix was simulated with a different protocol than the baseline, as an
+// approximation. Its result then lacks the lock waits and deadlocks of the baseline's system.
 func Approximates(c Fix, baseline Fix) bool {
 	return c.Result.Setting("protocol") != baseline.Result.Setting("protocol")
 }
@@ -94,7 +97,8 @@ func clearlyFaster(a, b *result.Result) bool {
 	return similarThroughput*a.Throughput > b.Throughput && a.Throughput-b.Throughput > math.Hypot(throughputNoise(a), throughputNoise(b))
 }
 
-// throughputNoise is the half-width of the 95% confidence interval, or a cautious substitute.
+// throughputNoise returns the half-width of the 95% confidence interval of the throughput or, if the run has no
+// interval, a conservative 20% of the throughput.
 func throughputNoise(r *result.Result) float64 {
 	const withoutInterval = 0.2
 	if r.HasInterval() {

@@ -31,8 +31,9 @@ func (c *Comparison) Ascending() []*Configuration {
 	return all
 }
 
-// Spans divides the configurations by their leaders. If a group of variants leads, others may tie with
-// it in part of the span, but a member of the group has the best value in each configuration.
+// Spans splits the configurations, in ascending order, into ranges with the same leaders. If a span has several
+// leaders, further variants may tie with them in some of its configurations, as long as one of the span's
+// leaders has the best value in each configuration.
 func (c *Comparison) Spans() []Span {
 	within := func(few, many []string, confs ...*Configuration) bool {
 		return len(few) > 1 && !slices.ContainsFunc(few, func(n string) bool { return !slices.Contains(many, n) }) &&

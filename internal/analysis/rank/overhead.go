@@ -5,7 +5,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// minOverhead is the share of latency that conflicts must take, in total, to be reported.
+// minOverhead is the share of latency that lock waits, backoff and aborted attempts must reach together before
+// an overhead is reported.
 const minOverhead = 0.2
 
 // Overhead is a cost of conflicts.

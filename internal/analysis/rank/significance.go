@@ -9,8 +9,8 @@ import (
 	"interleave/reports/result"
 )
 
-// clearLead is the ratio of throughputs that counts as a lead over a run without a confidence
-// interval.
+// clearLead is the factor by which a throughput must exceed that of a run without a confidence interval to count
+// as a significant lead.
 const clearLead = 2
 
 // Beats reports whether v has a statistically significant lead over o. A seed gives every protocol the
@@ -25,14 +25,15 @@ func (v *Variant) Beats(o *Variant) bool {
 	return v.leads(o)
 }
 
-// leads is Beats regardless of whether the variants are ranked. REQUIRES: v's value has an interval.
+// leads is like Beats, but ignores whether the variants are ranked. REQUIRES: v's value has a confidence
+// interval.
 func (v *Variant) leads(o *Variant) bool {
 	if !o.Value.Known() {
 		return v.By.Default() && v.Value.Mean > clearLead*o.Value.Mean
 	}
 	if d, pairs := v.lead(o); pairs > 1 {
-		// Counts often repeat by chance, which leaves the t-test without a variance. The sign test
-		// needs six equal signs.
+		// A count often has the same difference for every seed by chance. The sample variance is then 0 and the
+		// t-test does not apply, so use the sign test, which needs six differences of the same sign.
 		const signTestPairs = 6
 		return d.Mean-d.Half > 0 && (d.Half > 0 || v.By.Metric().Unit != metric.Count || pairs >= signTestPairs)
 	}
@@ -56,8 +57,9 @@ func (v *Variant) lead(o *Variant) (d result.Interval, pairs int) {
 
 // pValue returns the one-sided p-value of v's lead. REQUIRES: v beats o, and o is ranked.
 //
-// A paired test over three seeds has two degrees of freedom, and little power at a strict level. The
-// runs' own intervals have many more. If both tests are possible, the smaller p-value is doubled.
+// A paired test over three seeds has two degrees of freedom, and little power at a strict significance level. A
+// test based on the batch means within the runs has many more. If both tests are possible, the result is twice
+// the smaller p-value (a Bonferroni correction).
 func (v *Variant) pValue(o *Variant) float64 {
 	if !o.Value.Known() {
 		return 0 // the lead exceeds clearLead
@@ -100,8 +102,8 @@ func (v *Variant) degrees() int {
 	return max(v.Runs[0].Confidence.Batches-1, 1)
 }
 
-// varianceWithinRuns estimates the variance of v's mean from the batch means of its runs. df is 0 if
-// one of them has no interval.
+// varianceWithinRuns estimates the variance of v's mean from the batch means of its runs. df is 0 if any run has
+// no confidence interval.
 func (v *Variant) varianceWithinRuns() (variance float64, df int) {
 	n := float64(len(v.Runs))
 	for i, r := range v.Runs {

@@ -36,8 +36,8 @@ type VariantOutcome struct {
 	ClassOutcome
 }
 
-// StarvationRange compares the variants for the class and configuration with the largest starved
-// share. It returns nil unless their confidence intervals are disjoint.
+// StarvationRange compares the variants for the class and configuration with the largest starved share. It
+// returns nil unless the confidence intervals of the lowest and the highest starved share are disjoint.
 func (c *Comparison) StarvationRange() *StarvationRange {
 	var in *Configuration
 	class, most := "", 0.0

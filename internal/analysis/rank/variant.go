@@ -57,8 +57,9 @@ func (v *Variant) interval(of func(*result.Result) float64) result.Interval {
 // Mean returns the mean of a value over the runs.
 func (v *Variant) Mean(of func(*result.Result) float64) float64 { return v.interval(of).Mean }
 
-// OverSeeds returns the mean of a metric of a class, which counts as 0 in a run without the class. The
-// interval is that between seeds or, for all requests of a single run, the run's own.
+// OverSeeds returns the mean over the runs of a metric of one class. A run that lacks the class contributes 0.
+// With several runs, the confidence interval comes from the variation between seeds. With a single run, it is
+// the run's own interval if class is metric.All, and absent otherwise.
 func (v *Variant) OverSeeds(d *result.Definition, class string) result.Interval {
 	i := v.interval(func(r *result.Result) float64 { return d.Value(r, class) })
 	if only := v.Runs[0]; len(v.Runs) == 1 && class == metric.All && only.HasInterval() {

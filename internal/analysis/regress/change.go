@@ -17,21 +17,22 @@ const (
 	Improvement                         // significantly better, beyond the tolerance
 	NotSignificant                      // the uncorrected confidence interval includes 0
 	WithinTolerance                     // the change is too small to matter
-	TooFewSeeds                         // not significant after the correction, or with too few seeds
-	SeedsNeeded                         // not tested: there is one seed, and no interval
+	TooFewSeeds                         // not significant after Holm's correction, or too few seeds to confirm
+	SeedsNeeded                         // not tested: there is one seed, and no confidence interval
 	TooFewCommits                       // not tested: a run has too few commits
 	VersionsDiffer                      // worse, but under another cost model or other defaults
 	DefinitionsDiffer                   // the two sides define the metric differently
 )
 
-// A large change keeps a comparison from passing, even if it is not confirmed. It is a factor of
-// largeFactor, or a difference of largeShare in a metric that is a share. Percentiles and outages vary
-// more than means, and need largeTailFactor: two seeds of a leader crash often differ by largeFactor.
+// A large loss keeps a comparison from passing, even if it is not statistically confirmed. A loss is large if
+// the metric is worse by a factor of largeFactor or, if the metric is a share, by a difference of largeShare.
+// Percentiles and outage durations vary more than means, so they use largeTailFactor: two seeds of a leader
+// crash often differ by largeFactor.
 const largeFactor, largeTailFactor, largeShare = 1.5, 1.75, 0.2
 
-// minTailSeeds is how many seeds it takes to confirm a moderate change of a percentile, an
-// outage or a counter without the runs' own intervals. Such metrics often take a few distinct values,
-// so fewer seeds can agree by chance and leave the t-test without a variance.
+// minTailSeeds is the number of seeds needed to confirm a moderate change of a percentile, an outage duration or
+// a counter when the runs have no confidence intervals of their own. Such metrics often take only a few distinct
+// values, so fewer seeds can agree by chance, and give the t-test a sample variance of 0.
 const minTailSeeds = 4
 
 // Change is the change of one metric in one configuration, over all seeds.
@@ -40,23 +41,23 @@ type Change struct {
 	Seeds                int     // the number of seeds for which both sides have the metric
 	Old, New, Difference float64 // means over the seeds
 	Scale                float64 // the denominator of a relative change: Old, or 1 for a share
-	floor                float64 // the metric's resolution, if it has one
+	floor                float64 // the smallest value that a run can measure; 0 if there is no such limit
 	FewCommits           bool    // some run has too few commits to test
 	sustained            bool    // the loss lasts throughout every run
 
-	shift float64 // the change on the scale of the test
+	shift float64 // the change as tested: a difference of logarithms if the metric has a resolution
 	err   float64 // standard error of shift
 	DF    int     // degrees of freedom of err; 0 if the change cannot be tested
 	tests float64 // the number of alternative tests, for the Bonferroni correction
-	own   bool    // err includes the runs' own intervals
+	own   bool    // err includes the variance within runs, from their own confidence intervals
 
 	Assessment Assessment
 }
 
-// withinRunDF is the degrees of freedom that the runs' own intervals contribute when their variance is
-// pooled with that between seeds (Smyth 2004, Linear models and empirical Bayes methods for assessing
-// differential expression, where this weight is estimated and not fixed). Five seeds alone have so few
-// degrees of freedom that hardly any change is significant after the correction for multiple tests.
+// withinRunDF is the number of degrees of freedom given to the variance within runs when it is pooled with the
+// variance between seeds (Smyth 2004, Linear models and empirical Bayes methods for assessing differential
+// expression, where this weight is estimated and not fixed). Five seeds alone have so few degrees of freedom
+// that hardly any change is significant after the correction for multiple tests.
 const withinRunDF = 8
 
 // change estimates the change of the metric, without assessing it.
@@ -91,9 +92,9 @@ func (m *Metric) change(pairs []pair) Change {
 
 // estimate sets the shift and its standard error, for a t-test paired by seed.
 //
-// Without the runs' own intervals, that test has few degrees of freedom. The two-sample test has
-// twice as many, and is more powerful if a change has decorrelated the pairs. The more
-// significant of the two is used, with a Bonferroni correction.
+// If the runs have no confidence intervals of their own, the paired test has few degrees of freedom. The
+// two-sample test has twice as many, and is more powerful if a change has decorrelated the pairs. The more
+// significant of the two tests is then used, with a Bonferroni correction.
 func (c *Change) estimate(pairs []pair) {
 	var was, is, by []float64
 	own, n := 0.0, float64(len(pairs))
@@ -192,7 +193,8 @@ func (c *Change) large(tolerance float64) bool {
 	}
 }
 
-// suspect reports whether the metric is worse, and no test has either confirmed or dismissed it.
+// suspect reports whether the metric is worse by more than the tolerance, but no test has either confirmed or
+// ruled out a regression.
 func (c *Change) suspect(tolerance float64) bool {
 	return !c.secondary && c.worsened() && c.exceeds(tolerance) && slices.Contains([]Assessment{TooFewSeeds, SeedsNeeded, TooFewCommits, VersionsDiffer}, c.Assessment)
 }
@@ -221,8 +223,9 @@ func (c *Change) assess(significant bool, tolerance float64) Assessment {
 	}
 }
 
-// HalfWidth returns the half-width of the uncorrected 95% confidence interval of the change. An
-// interval on the logarithmic scale is asymmetric; this is its side towards the old value.
+// HalfWidth returns the half-width of the uncorrected 95% confidence interval of the change. For a metric that
+// is tested on a logarithmic scale, the interval is asymmetric, and HalfWidth returns the side that points
+// towards the old value.
 func (c *Change) HalfWidth() float64 {
 	half := stats.Student95(c.DF) * c.err
 	if c.resolution == nil {

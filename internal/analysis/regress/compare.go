@@ -15,18 +15,20 @@ import (
 // although nothing has changed.
 const familyAlpha = 0.01
 
-// SeedMismatchError reports a configuration that both sides have, but without a common seed.
+// SeedMismatchError reports a configuration that is in both the old and the new results, but with no seed in
+// common.
 type SeedMismatchError struct {
 	Naming   *Naming
 	Old, New []*result.Result
 }
 
-// Error returns a message without the names of the runs; package changes has the full one.
+// Error returns a message without the names of the runs. changes.SeedMismatch returns the full message.
 func (*SeedMismatchError) Error() string { return "the old and the new runs have no seed in common" }
 
-// Compare pairs each new result with the old one that has the same values of the swept settings,
-// and tests the differences. tolerance is the change that does not count as a regression: a share of
-// the old value or, for a metric that is a share, the difference itself. Each side must have a result.
+// Compare pairs each new result with the old one that has the same values of the swept settings, and tests the
+// differences. tolerance is the largest change that does not count as a regression. It is relative to the old
+// value, except for a metric that is itself a share, where it is an absolute difference. Neither old nor new may
+// be empty.
 func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = result.Printable(old), result.Printable(new)
@@ -128,7 +130,8 @@ func pairRuns(apart []string, old, new []*result.Result) (groups []runGroup, add
 	return groups, slices.DeleteFunc(slices.Clone(new), func(r *result.Result) bool { return news[runset.Key(r, apart, "")] != r })
 }
 
-// compare counts the identical runs of one configuration and, unless all are, estimates its changes.
+// compare counts the identical and the different pairs of one configuration. If any pair differs, it estimates
+// the change of each metric.
 func (rep *Report) compare(pairs []pair) {
 	different := 0
 	for _, p := range pairs {
@@ -153,7 +156,8 @@ func (rep *Report) compare(pairs []pair) {
 	}
 }
 
-// assess assesses every change. Those that can be tested form one family of tests.
+// assess sets the Assessment of every change. All changes that can be tested form one family for Holm's
+// correction.
 func (rep *Report) assess() {
 	var worse, better []float64
 	for _, run := range rep.Changed {

@@ -9,21 +9,21 @@ import (
 	"interleave/reports/result"
 )
 
-// minCommits is the number of commits below which a run has no batch-means intervals, and minSteps the
-// shortest time series whose peak is meaningful.
+// minCommits is the number of commits below which a run has no batch-means confidence intervals. minSteps is the
+// number of points that a time series needs for its peak to be meaningful.
 const minCommits, minSteps = 100, 10
 
 // Metric describes how the change of one metric is tested and formatted.
 type Metric struct {
 	Name    string
 	of      func(r *result.Result) (value float64, defined bool)
-	half    func(r *result.Result) float64 // the half-width within a run, or stats.NoInterval; nil if no run has one
+	half    func(r *result.Result) float64 // a run's own half-width, or stats.NoInterval; nil if runs never have one
 	samples func(r *result.Result) uint64  // the number of commits that it summarizes; nil if that does not apply
 	Format  func(x float64) string
 	sign    float64 // 1 if higher is better, -1 if lower is, and 0 if it is not tested
 	Share   bool    // it is a share, so its change is absolute and not relative
-	// secondary marks a protocol's own metric. Its variance is unknown, so only a confirmed change
-	// counts.
+	// secondary marks a metric that a protocol defines itself. Its variance is unknown, so only a statistically
+	// confirmed change affects the outcome of the comparison.
 	secondary bool
 	// resolution is the smallest value that a run can measure. It is set for durations with a
 	// long right tail, which are tested on a logarithmic scale.
@@ -33,7 +33,7 @@ type Metric struct {
 	worseThroughout func(p pair) bool
 }
 
-// tested returns a metric of all requests with the default test.
+// tested returns the Metric that tests d, over all requests, with the default test.
 func tested(d *result.Definition) *Metric {
 	return &Metric{
 		Name: d.Title(), of: d.Lookup, Format: d.Format, sign: float64(d.Better), Share: d.Unit == metric.Share,
@@ -41,7 +41,7 @@ func tested(d *result.Definition) *Metric {
 	}
 }
 
-// ofCommitted is tested for a metric that is compared only between runs with commits.
+// ofCommitted is like tested, but the metric is undefined in a run without commits.
 func ofCommitted(d *result.Definition) *Metric {
 	m := tested(d)
 	m.samples, m.of = commitsOf, func(r *result.Result) (float64, bool) { return d.Value(r, metric.All), r.Committed > 0 }
@@ -56,7 +56,8 @@ var mainMetrics = func() []*Metric {
 	return []*Metric{throughput, mean, p99, ofCommitted(&result.AbortRateMetric)}
 }()
 
-// starvedShare is tested if any request starved, and only between runs that define starvation alike.
+// starvedShare is the share of starved requests. It is tested only if some request starved, and only between
+// runs that use the same definition of starvation.
 var starvedShare = tested(&result.StarvedMetric)
 
 func commitsOf(r *result.Result) uint64 { return r.Committed }
@@ -130,7 +131,7 @@ func changesOf(pairs []pair, tolerance float64) (changes []Change) {
 			changes = append(changes, classTail(classes[i].Name).change(pairs))
 		}
 	}
-	// The throughput lost is not tested, because it derives from two throughputs that are.
+	// The metric throughput_lost is not tested, because it is derived from two throughputs that are both tested.
 	for _, d := range []*result.Definition{&result.UnavailableMetric, &result.FailoverMetric, &result.RecoveryMetric, &result.DegradedMetric} {
 		if c := outage(d).change(pairs); c.Seeds > 0 {
 			changes = append(changes, c)
@@ -139,10 +140,10 @@ func changesOf(pairs []pair, tolerance float64) (changes []Change) {
 	return append(changes, protocolChanges(pairs, tolerance)...)
 }
 
-// protocolChanges returns the changes of the protocol's counters and registered abort reasons, with
-// totals taken per commit. A counter is tested if it has a direction and occurs on both sides, because
-// a new version may only have started to count an event. The others are included if they change by more
-// than the tolerance.
+// protocolChanges returns the changes of the protocol's counters and registered abort reasons, with totals
+// divided by the number of commits. A counter is tested only if higher or lower is known to be better, and if
+// both sides have it: a new version may merely have started to count an event. Untested metrics are included if
+// they change by more than the tolerance.
 func protocolChanges(pairs []pair, tolerance float64) (changes []Change) {
 	old, new := sides(pairs)
 	for _, d := range result.ProtocolMetrics(slices.Concat(new, old)) {
@@ -179,9 +180,9 @@ func peakBelowMean(p pair) bool {
 	return float64(slices.Max(series.Commits))*1e9 < p.old.Throughput*float64(series.StepNS)
 }
 
-// medianAboveTail reports whether the new run's median attempt takes over twice the old run's p99
-// latency. One stall can delay most requests in the admission queue, which attempts exclude. The
-// margin allows for the higher contention while that queue drains.
+// medianAboveTail reports whether the new run's median attempt latency is over twice the old run's p99 request
+// latency. It uses the attempt latency because that excludes time in the admission queue, where a single stall
+// can delay most requests. The factor of two allows for the higher contention while that queue drains.
 func medianAboveTail(p pair) bool {
 	return min(p.old.Committed, p.new.Committed) >= minCommits && p.new.AttemptLatency.P50NS > 2*p.old.Latency.P99NS
 }
@@ -194,7 +195,8 @@ func intervalQuantile(r *result.Result) float64 {
 	return stats.Student95(r.Confidence.Batches - 1)
 }
 
-// scaled returns the run's value on the scale of the test.
+// scaled returns the run's value as it is tested: its logarithm if the metric has a resolution, and otherwise
+// the value itself.
 func (m *Metric) scaled(r *result.Result) float64 {
 	v, _ := m.of(r)
 	if m.resolution != nil {
@@ -203,8 +205,9 @@ func (m *Metric) scaled(r *result.Result) float64 {
 	return v
 }
 
-// variance estimates the variance of the difference between two runs from their own intervals, on the
-// scale of the test. It rejects intervals whose combined width reaches the larger value.
+// variance estimates the variance of the difference between the scaled values of two runs, from the runs' own
+// confidence intervals. known is false if a run has no interval, or if the combined width of the intervals is at
+// least the larger of the two values.
 func (m *Metric) variance(p pair) (v float64, known bool) {
 	if m.half == nil || m.half(p.old) == stats.NoInterval || m.half(p.new) == stats.NoInterval {
 		return 0, false

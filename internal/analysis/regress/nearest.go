@@ -38,7 +38,8 @@ func nearest(settings []string, candidates [][]*result.Result, r *result.Result)
 	return index
 }
 
-// pairSeeds pairs equal seeds, and then the others in order, as far as both sides have any.
+// pairSeeds pairs the runs that have equal seeds. It then pairs the remaining runs in order, until one side has
+// none left.
 func pairSeeds(old, new []*result.Result) []pair {
 	groups, added := pairRuns([]string{"seed"}, old, new)
 	pairs, removed := groups[0].pairs, groups[0].missing
@@ -48,9 +49,9 @@ func pairSeeds(old, new []*result.Result) []pair {
 	return pairs
 }
 
-// CompareNearest is Compare for results whose settings or seeds need not match, as after an edit of a
-// spec. Each new configuration is compared with the old one that differs from it in the fewest
-// settings, and no run counts as missing. Each side must have a result.
+// CompareNearest is like Compare, for results whose settings or seeds need not match, as after an edit of a
+// spec. Each new configuration is compared with the old one that differs from it in the fewest settings, and no
+// run counts as missing. Neither old nor new may be empty.
 func CompareNearest(old, new []*result.Result, tolerance float64) *Report {
 	files := sqlFilesOf(slices.Concat(old, new))
 	old, new = result.Printable(old), result.Printable(new)

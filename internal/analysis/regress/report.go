@@ -7,10 +7,10 @@ import (
 
 // Report is the outcome of comparing new results with old ones.
 type Report struct {
-	Same, Different int // the numbers of runs whose digests are, and are not, those of their counterparts
+	Same, Different int // the numbers of paired runs with equal digests, and with different digests
 	Added           int // the number of runs that only the new results have
-	// Of the runs with equal event digests, ValuesDiffer wrote different values, and ValuesUnknown lack
-	// a value digest on one side.
+	// Among the pairs with equal event digests, ValuesDiffer counts those that wrote different values, and
+	// ValuesUnknown those that lack a value digest on one side.
 	ValuesDiffer, ValuesUnknown int
 
 	Tolerance float64
@@ -19,10 +19,10 @@ type Report struct {
 	Settings  []SettingChange
 	Naming    Naming
 
-	Runs     []*result.Result       // one run of each configuration; nil stands for the speed of the programs
+	Runs     []*result.Result       // one run of each configuration; a nil entry stands for the CPU time test
 	Changed  []ChangedConfiguration // the configurations in which a digest differs
 	Tests    int                    // the number of hypothesis tests in the family
-	Unjudged bool                   // a metric has changed, but a single seed gives no interval to test it
+	Unjudged bool                   // a metric has changed, but cannot be tested with a single seed
 
 	Findings    []Finding // the confirmed regressions and the new failures
 	Unconfirmed []Finding // the large losses that are not confirmed
@@ -56,8 +56,8 @@ type Finding struct {
 	Kind    FindingKind
 	Runs    []*result.Result // they differ only in their seeds; nil for SlowerProgram
 	Changes []*Change        // the metrics of a regression, confirmed or not
-	Cause   *Cause           // set if Changes is
-	Command string           // repeats the runs
+	Cause   *Cause           // nil unless Changes is set
+	Command string           // the command that repeats the runs
 }
 
 func newFinding(kind FindingKind, runs ...*result.Result) Finding {
@@ -82,7 +82,7 @@ func (r *ChangedConfiguration) where(keep func(*Change) bool) (kept []*Change) {
 	return kept
 }
 
-// AddSpeed adds the speed of the two programs, and the command that measures it again.
+// AddSpeed adds the comparison of the two programs' CPU times to the report. command repeats that measurement.
 func (rep *Report) AddSpeed(s Speed, command string) {
 	rep.Speed, rep.Runs = &s, append(rep.Runs, nil)
 	if rep.Slower() {
@@ -90,6 +90,6 @@ func (rep *Report) AddSpeed(s Speed, command string) {
 	}
 }
 
-// Slower reports whether the speed of the new program is a regression. That of another version is
-// not, because its runs may do more work.
+// Slower reports whether the new program is slow enough to count as a regression. It is always false between
+// different minor versions, because their runs may do different amounts of work.
 func (rep *Report) Slower() bool { return rep.Speed != nil && rep.Speed.Slower() && rep.Comparable() }

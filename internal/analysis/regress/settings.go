@@ -11,8 +11,8 @@ import (
 	"interleave/reports/result"
 )
 
-// Naming says which settings identify the runs of a report. A setting that differs between the two
-// sides has two values, and is in no name.
+// Naming says which settings identify the runs of a report. A setting that differs between the old and the new
+// side has no single value, so it is left out of the names of runs.
 type Naming struct {
 	Distinguishing []string       // the settings that distinguish the runs of one side
 	Changed        []string       // the other settings that differ between the sides
@@ -23,11 +23,12 @@ type Naming struct {
 type SettingChange struct {
 	Setting  string
 	Old, New string // "" if that side lacks the setting
-	// For the setting that holds the SQL files, there is a change for each file, without values.
+	// File and Edit are set only for the setting that holds the SQL files. That setting gives one SettingChange
+	// for each file that differs, with Old and New empty.
 	File string
 	Edit FileEdit
-	// Protocols lists the affected protocols if the setting has defaults by protocol, and others are
-	// unaffected.
+	// Protocols lists the protocols that the change affects. It is set only if the setting's default depends on
+	// the protocol, and some of the compared protocols are unaffected.
 	Protocols []string
 }
 
@@ -95,8 +96,9 @@ func (g *runGroup) settingChanges(setting string, p pair, files sqlFiles) []Sett
 	return []SettingChange{{Setting: setting, Old: was, New: is}}
 }
 
-// sqlFiles maps a value of the setting sql-files, the only one that holds file contents, to its
-// files by name. Keys are escaped by input.Printable, after which a value cannot be unpacked.
+// sqlFiles maps each value of the setting sql-files, the only setting that holds file contents, to its files by
+// name. Reports see the value only after input.Printable has escaped it, when it can no longer be unpacked. So
+// it is unpacked in advance, and the escaped value is the key.
 type sqlFiles map[string]map[string]string
 
 func sqlFilesOf(results []*result.Result) sqlFiles {

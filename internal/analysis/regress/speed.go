@@ -26,10 +26,10 @@ const slowdown = 1.1
 // speedAlpha is the error probability on each side of the confidence interval of Factor.
 const speedAlpha = 0.005
 
-// MeasureSpeed compares the CPU times of one or more pairs of processes. The two of a pair ran
-// together, so other load on the machine affects both. The factor is the Hodges-Lehmann estimate of the
-// ratios on a logarithmic scale, which a few disturbed pairs hardly affect. The results are those of
-// one pair.
+// MeasureSpeed compares the CPU times of one or more pairs of processes. The two processes of a pair ran
+// concurrently, so other load on the machine affects both. Factor is the Hodges-Lehmann estimate of the ratios
+// on a logarithmic scale, which a few outliers hardly affect. oldResults and newResults are the output of one of
+// the pairs.
 func MeasureSpeed(old, new []time.Duration, oldResults, newResults []*result.Result) Speed {
 	logs := make([]float64, len(old))
 	for i := range old {
@@ -42,11 +42,11 @@ func MeasureSpeed(old, new []time.Duration, oldResults, newResults []*result.Res
 	}
 }
 
-// collapse is the ratio of CPU times that a few pairs suffice to confirm.
+// collapse is a slowdown factor so large that a few pairs suffice to confirm it.
 const collapse = 2
 
-// Slower reports whether the new program is significantly slower, by a factor of at least slowdown. A
-// collapse needs no confidence interval.
+// Slower reports whether the new program is significantly slower, by a factor of at least slowdown. If Collapsed
+// is true, no confidence interval is needed.
 func (s *Speed) Slower() bool {
 	return s.Factor >= slowdown && s.Low > 1 && (s.known || s.Collapsed())
 }

@@ -7,8 +7,8 @@ import (
 	"interleave/reports/result"
 )
 
-// A result records which settings were given explicitly only in its command line. This file is the one
-// place that reads it.
+// A result's command line is its only record of which settings were given explicitly. This file is the one place
+// that parses that command line.
 
 // Flag is a flag of a run's command line.
 type Flag struct{ Name, Value string }

@@ -17,7 +17,7 @@ func MeansOverSeeds(results []*result.Result) []result.SeedMeans {
 	return means
 }
 
-// MeansWithRuns is MeansOverSeeds, and also returns the first run of each group.
+// MeansWithRuns is like MeansOverSeeds, but also returns the first run of each group.
 func MeansWithRuns(results []*result.Result) (out []result.SeedMeans, firstRuns []*result.Result) {
 	results, _ = result.Finished(result.WithLosses(results))
 	s := New(results)

@@ -9,9 +9,10 @@ import (
 	"interleave/reports/result"
 )
 
-// A protocol can have settings of its own: a system fixes some, and a design has the defaults under
-// which its authors run it. They are part of the protocol, so unlike swept settings they do not define
-// configurations. Reports name them beside the protocol instead.
+// A protocol can choose some settings itself, which are called its own settings. A model of a whole system, such
+// as spanner, fixes some settings, and a published design defaults to the settings that its authors use. Own
+// settings are part of the protocol, so unlike swept settings they do not define configurations. Reports list
+// them beside the protocol instead.
 
 // Execution returns r.Execution, or an empty one if that is nil.
 func Execution(r *result.Result) *result.Execution { return cmp.Or(r.Execution, &result.Execution{}) }
@@ -30,18 +31,18 @@ func OwnSettings(r *result.Result) map[string]string {
 	return own
 }
 
-// StoredProcedures is the display name of the logic "node".
+// StoredProcedures is the display name for the value "node" of the setting logic.
 const StoredProcedures = "stored procedures"
 
-// followsProtocol reports whether a setting differs between the runs only because its default depends
-// on the protocol.
-func (s *Set) followsProtocol(setting string) bool {
+// variesOnlyByProtocol reports whether a setting differs between the runs only because its default depends on
+// the protocol.
+func (s *Set) variesOnlyByProtocol(setting string) bool {
 	switch setting {
 	case "logic", "leader-sync":
 		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
 			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
 	case "admission": // it applies only to stored procedures
-		return s.followsProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
+		return s.variesOnlyByProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
 	case "leaders": // version 0.4.0 stored by-node only in the runs whose placement it changed
 		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Setting(setting) != zones.Any && r.Setting(setting) != "by-node" }) &&
 			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)

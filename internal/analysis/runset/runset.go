@@ -32,12 +32,12 @@ func New(results []*result.Result) *Set {
 				continue
 			}
 		}
-		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.followsProtocol(n) {
+		if _, one := s.Shared(n); !one && !s.DerivedDefault(n) && !s.variesOnlyByProtocol(n) {
 			s.Varying = append(s.Varying, n)
 		}
 	}
 	s.findCovarying()
-	s.mixesLogic = s.followsProtocol("logic")
+	s.mixesLogic = s.variesOnlyByProtocol("logic")
 	return s
 }
 
@@ -48,8 +48,9 @@ func (s *Set) With(results []*result.Result) *Set {
 	return &subset
 }
 
-// findCovarying finds the settings that vary in step, such as the numbers of machines and of clients. One of
-// each group identifies a run, so it moves the others from Varying to Covarying.
+// findCovarying finds groups of settings that vary in step, such as the numbers of machines and of clients. One
+// setting of each group is enough to identify a run, so findCovarying moves the others from Varying to
+// Covarying.
 func (s *Set) findCovarying() {
 	var groups [][]string
 	for _, n := range s.Varying {
@@ -62,7 +63,7 @@ func (s *Set) findCovarying() {
 	}
 	s.Varying = nil
 	for _, g := range groups {
-		if i := slices.Index(g, "machines"); i > 0 { // it is more informative than a number per machine
+		if i := slices.Index(g, "machines"); i > 0 { // prefer the number of machines to a per-machine number
 			g[0], g[i] = g[i], g[0]
 		}
 		s.Varying = append(s.Varying, g[0])
@@ -70,8 +71,8 @@ func (s *Set) findCovarying() {
 	}
 }
 
-// inStep reports whether the values of two settings correspond one to one. With only two values that
-// may be a coincidence, so it requires three.
+// inStep reports whether the values of two settings correspond one to one. It requires at least three distinct
+// values, because a correspondence of two may be a coincidence.
 func (s *Set) inStep(a, b string) bool {
 	to, from := map[string]string{}, map[string]string{}
 	for _, r := range s.Results {
@@ -110,8 +111,9 @@ func (s *Set) variesParams() bool {
 	return false
 }
 
-// Shared returns the value of a setting, and whether all runs that have the setting agree on it. A run
-// lacks a setting that does not apply to it, and then differs from the others in another setting.
+// Shared returns the value of a setting, and whether all runs that have the setting agree on it. A run lacks a
+// setting that does not apply to it. Such a run is ignored here, because some other setting already
+// distinguishes it from the rest.
 func (s *Set) Shared(name string) (value string, one bool) {
 	for _, r := range s.Results {
 		switch v := r.Setting(name); {
@@ -172,12 +174,14 @@ func (s *Set) Columns() []string {
 	return append(columns, "seed")
 }
 
-// Simulated returns the results that have server-side metrics.
+// Simulated returns the results of simulated runs. It omits runs that were measured on real servers, which have
+// no server-side metrics.
 func (s *Set) Simulated() []*result.Result {
 	return slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Measured != nil })
 }
 
-// splits reports whether two runs that agree on the settings apart differ in the setting n.
+// splits reports whether any two runs differ in the setting n although they agree on every setting listed in
+// apart.
 func splits(n string, apart []string, runs []*result.Result) bool {
 	value := map[string]string{}
 	for _, r := range runs {
@@ -190,8 +194,8 @@ func splits(n string, apart []string, runs []*result.Result) bool {
 	return false
 }
 
-// Distinguishing returns the settings that are needed to distinguish the runs within each side. It
-// prefers those that come first in names.
+// Distinguishing returns the settings that are needed to tell apart the runs within each of the given lists of
+// results. It prefers the settings that come first in names.
 func Distinguishing(names []string, sides ...[]*result.Result) []string {
 	var apart []string
 	for _, n := range names {
@@ -202,7 +206,7 @@ func Distinguishing(names []string, sides ...[]*result.Result) []string {
 	return apart
 }
 
-// Key joins the run's values of the settings, except the one named but, into a map key.
+// Key joins the run's values of the settings into a map key. The argument but names a setting to leave out.
 func Key(r *result.Result, settings []string, but string) string {
 	var b strings.Builder
 	for _, n := range settings {
@@ -230,6 +234,6 @@ func AnomalousUpperBound(r *result.Result) bool {
 
 // Suffixes of the name of a protocol that guarantees no isolation.
 const (
-	UpperBoundSuffix  = " (upper bound)"  // if it bounds all other protocols, and always in stored names
+	UpperBoundSuffix  = " (upper bound)"  // if it is an upper bound for all others; always used in stored names
 	NoIsolationSuffix = " (no isolation)" // otherwise
 )

@@ -56,7 +56,7 @@ func (s *Set) conditions(r *result.Result) string {
 	return key
 }
 
-// Without returns the cells without the one in the column called name.
+// Without returns a copy of the row cells that omits the column whose heading in heads is name.
 func Without(cells, heads []string, name string) []string {
 	var out []string
 	for i, c := range cells {
@@ -67,7 +67,7 @@ func Without(cells, heads []string, name string) []string {
 	return out
 }
 
-// BaseGroup returns the first group that differs from x at most in its protocol and parts.
+// BaseGroup returns the first group that differs from g at most in its protocol and parts.
 func BaseGroup(groups []SeedGroup, g *SeedGroup) *SeedGroup {
 	for i := range groups {
 		if groups[i].conditions == g.conditions {
@@ -118,9 +118,9 @@ func IntervalOver(runs []*result.Result, values []float64) result.Interval {
 	return i
 }
 
-// NotSteady reports whether runs that differ only in their seeds do not represent a steady state: one
-// has collapsed, or at least half are marked as unsteady. The test for a transient has false positives,
-// so a few marked runs among many do not count.
+// NotSteady reports whether runs that differ only in their seeds do not represent a steady state: one of them
+// has collapsed (see FirstCollapsed), or at least half are marked as unsteady. The test for a transient has
+// false positives, so a few marked runs among many do not count.
 func NotSteady(runs []*result.Result) bool {
 	n := 0
 	for _, r := range runs {
@@ -131,8 +131,9 @@ func NotSteady(runs []*result.Result) bool {
 	return n > 0 && 2*n >= len(runs) || FirstCollapsed(runs) != nil
 }
 
-// FirstCollapsed returns the first run that stopped making progress or had a growing backlog, or nil.
-// One seed that collapses shows that the others can, so such runs are not ranked.
+// FirstCollapsed returns the first run that collapsed, that is, stopped making progress or had a growing
+// backlog. It returns nil if no run did. A collapse with one seed shows that the other seeds could collapse too,
+// so none of the runs is ranked.
 func FirstCollapsed(runs []*result.Result) *result.Result {
 	for _, r := range runs {
 		if r.Verdict.NoProgress() || r.Unstable {

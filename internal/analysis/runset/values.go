@@ -19,7 +19,7 @@ func DistributionOf(r *result.Result) Distribution {
 	return Distribution{r.Setting("distribution"), r.Setting("theta")}
 }
 
-// String returns the form that table cells have: "zipfian 0.8".
+// String formats the distribution for a table cell: "zipfian 0.8".
 func (d Distribution) String() string {
 	if d.Theta == "" {
 		return d.Name
@@ -45,8 +45,9 @@ func ValueOf(r *result.Result, setting string) Value {
 // Zipfian reports whether the value is a Zipfian distribution, which its theta identifies.
 func (v Value) Zipfian() bool { return v.Keys.Name == "zipfian" && v.Keys.Theta != "" }
 
-// Position places a value on a numeric scale. It splits the value before a final number or duration:
-// "zipfian " and "0.8". Values with the same prefix lie on one scale. Number is "" for a value on none.
+// Position is the place of a setting's value on a numeric scale. The value is split into a prefix and a trailing
+// number or duration, such as "zipfian " and "0.8". Values with the same prefix lie on the same scale. Number is
+// "" if the value does not end in a number or duration.
 type Position struct {
 	Prefix, Number string
 	Magnitude      float64

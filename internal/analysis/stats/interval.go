@@ -18,7 +18,7 @@ func MeanInterval(values []float64, alpha float64) Interval {
 	return Interval{mean, StudentQuantile(alpha/2, len(values)-1) * standardError}
 }
 
-// PairedInterval is MeanInterval of the differences a[i] − b[i].
+// PairedInterval returns the MeanInterval of the differences a[i] − b[i].
 func PairedInterval(a, b []float64, alpha float64) Interval {
 	differences := make([]float64, len(a))
 	for i := range a {
@@ -42,10 +42,10 @@ func Mean95(values []float64) Interval {
 	return Interval{Mean: mean, Half: float64(Student95(len(values)-1)*sd) / math.Sqrt(n)}
 }
 
-// Series95 is Mean95 for an autocorrelated series, such as batch means. With a lag-1 autocorrelation
-// of r, n values have an effective sample size of n(1−r)/(1+r) (Law, Simulation Modeling and Analysis,
-// section 9.5, for a first-order process). If that is below 4, as when a shard has no leader for much
-// of a run, the half-width is NoInterval.
+// Series95 is like Mean95, for an autocorrelated series such as batch means. With a lag-1 autocorrelation of r,
+// n values have an effective sample size of n(1−r)/(1+r) (Law, Simulation Modeling and Analysis, section 9.5,
+// for a first-order process). If the effective size is below 4, as when a shard has no leader for much of a run,
+// the half-width is NoInterval.
 func Series95(values []float64) Interval {
 	const minEffective = 4
 	i := Mean95(values)

@@ -38,9 +38,9 @@ func StudentQuantile(above float64, df int) float64 {
 	return high
 }
 
-// Student95 returns the quantile of a two-sided 95% interval, to the precision that results use. The
-// last bits of StudentQuantile differ between processors, so it is rounded to three decimals. Above 30
-// degrees of freedom, the first terms of its expansion in 1/df stand in for it.
+// Student95 returns the critical value of Student's t for a two-sided 95% confidence interval. The last bits of
+// StudentQuantile differ between processors, so the value is rounded to three decimals. Above 30 degrees of
+// freedom, it is approximated by the first terms of the quantile's series expansion in 1/df.
 func Student95(df int) float64 {
 	if df <= len(rounded95) {
 		return rounded95[df-1]

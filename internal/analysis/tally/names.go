@@ -36,7 +36,7 @@ func NamesByCount(counts map[string]uint64) []string {
 // Sum returns the number of aborts for all reasons.
 func Sum(counts map[string]uint64) uint64 {
 	sum := uint64(0)
-	for _, n := range counts { // order: a sum
+	for _, n := range counts { // order: a sum does not depend on iteration order
 		sum += n
 	}
 	return sum

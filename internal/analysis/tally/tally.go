@@ -30,7 +30,7 @@ func (a *Aborts) Add(reason txnproto.AbortReason, n uint64) {
 	*a = slices.Insert(*a, at, Count{reason, n})
 }
 
-// Merge adds all of other.
+// Merge adds all the counts of other to a.
 func (a *Aborts) Merge(other Aborts) {
 	for _, c := range other {
 		a.Add(c.Reason, c.N)
@@ -48,7 +48,8 @@ func (a Aborts) Total() (n uint64) {
 	return n
 }
 
-// Commonest returns the first of the most frequent reasons, or NoReason without aborts.
+// Commonest returns the most frequent reason, or NoReason if there are no aborts. A tie goes to the reason that
+// is listed first.
 func (a Aborts) Commonest() txnproto.AbortReason {
 	if len(a) == 0 {
 		return txnproto.NoReason

@@ -20,7 +20,7 @@ type findingText struct {
 	kind    regress.FindingKind
 	run     string // the name of the run
 	what    string // the description that follows the name
-	sized   string // what, with the size of each change; "" if what includes it
+	sized   string // like what, but with the size of each change; "" if what already has the sizes
 	why     string // lines that explain the finding
 	command string
 }
@@ -54,8 +54,8 @@ func describeFindings(rep *regress.Report, findings ...[]regress.Finding) (texts
 	return texts
 }
 
-// allMissing describes the runs that only the old results have. A comparison with part of a baseline
-// has many of them, so several share one line.
+// allMissing describes the runs that only the old results have. There are many if only part of a baseline was
+// rerun, so two or more are combined into one line.
 func allMissing(rep *regress.Report) []findingText {
 	const named = 3
 	missing := describeFindings(rep, rep.Missing)
@@ -72,7 +72,7 @@ func allMissing(rep *regress.Report) []findingText {
 	return []findingText{{kind: regress.MissingRun, what: units.Count(uint64(len(missing))) + " configurations are only in the baseline: " + strings.Join(items, "; ")}}
 }
 
-// causeText has a line for each symptom of a regression.
+// causeText returns a line for each symptom of a regression: added latency, more aborts and more attempts.
 func causeText(c *regress.Cause) string {
 	var lines, grown []string
 	for _, p := range c.Parts {

@@ -39,9 +39,9 @@ type junitFailure struct {
 	Text    string `xml:",chardata"`
 }
 
-// JUnit returns the report as JUnit XML, with a test case for each configuration. With exact, a test
-// case also fails if a digest differs. An inconclusive one is an error. Times and the host name are
-// constants, so the output is deterministic.
+// JUnit returns the report as JUnit XML, with a test case for each configuration. If exact is true, a test case
+// also fails if a digest differs. An inconclusive test case is reported as a JUnit error. Times and the host
+// name are constants, so the output is deterministic.
 func JUnit(rep *regress.Report, exact bool) (string, error) {
 	suite := junitSuite{Name: "simulate compare", Tests: len(rep.Runs), Timestamp: "1970-01-01T00:00:00", Hostname: "localhost"}
 	suite.Stdout = possibleLosses(rep)

@@ -57,7 +57,8 @@ func formatName(n *regress.Naming, r *result.Result, protocol string, describe f
 	return name
 }
 
-// sqlChecksum stands for the setting in the names of runs that differ only in their SQL text.
+// sqlChecksum returns a short hash of packed SQL files. It replaces the SQL text in the names of runs that
+// differ only in that text.
 func sqlChecksum(pack string) string {
 	sum := sha256.Sum256([]byte(input.Printable(pack)))
 	return fmt.Sprintf("sha256:%x", sum[:4])

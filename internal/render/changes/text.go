@@ -134,7 +134,7 @@ func possibleLosses(rep *regress.Report) string {
 	return text + ". " + remedy(rep, changes)
 }
 
-// remedy says why the changes are not confirmed, and which runs would settle them.
+// remedy says why the changes are not confirmed, and what to rerun to confirm or rule them out.
 func remedy(rep *regress.Report, changes []*regress.Change) string {
 	if !rep.Comparable() {
 		return "The versions differ; rerun the baseline with the new version."
@@ -161,7 +161,7 @@ func power(rep *regress.Report) string {
 		}
 	}
 	name := func(run regress.ChangedConfiguration) string {
-		if run.New == nil { // no loss is above 0
+		if run.New == nil { // every DetectableLoss is 0, so no configuration was selected
 			return ""
 		}
 		return runName(&rep.Naming, run.New[0])

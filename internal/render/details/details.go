@@ -66,12 +66,12 @@ func (t runTables) summary() string {
 
 func shortDigest(d string) string { return d[:min(len(d), 8)] }
 
-// verdicts describes the failed runs and the anomalies of the upper bound, and lists all notes.
+// verdicts describes the failed runs and the anomalies of the runs without isolation, and lists all notes.
 func (t runTables) verdicts() string {
 	return t.FailedRuns() + t.Sentences(t.Uncommitted()) + t.upperBoundExamples() + t.NoteLines(t.Notes())
 }
 
-// upperBoundExamples shows the anomalies of the upper bound's first run that has any.
+// upperBoundExamples shows the anomalies of the first run without isolation that has any.
 func (t runTables) upperBoundExamples() string {
 	for _, r := range t.Results {
 		if runset.AnomalousUpperBound(r) && r.Verdict == result.VerdictOK {
@@ -142,7 +142,7 @@ func (t runTables) overSeeds() string {
 	return t.Titled("Means over seeds, with 95% confidence intervals", table, "difference: throughput minus that of "+base+", paired by seed")
 }
 
-// differenceCell shows the paired difference in throughput of x from base.
+// differenceCell formats the throughput of g minus that of base, paired by seed.
 func differenceCell(g, base *runset.SeedGroup) string {
 	switch i, ok := g.Difference(base); {
 	case g == base:
@@ -170,7 +170,8 @@ func (t runTables) intervals() string {
 	return t.Titled("Latency and starvation, with 95% confidence intervals", g)
 }
 
-// serverSide returns the table cell of a metric that a measured run lacks.
+// serverSide returns the table cell of a server-side metric: cell for a simulated run, and a dash for a run that
+// was measured on real servers, which lacks such metrics.
 func serverSide(r *result.Result, cell string) string {
 	if r.Measured != nil {
 		return "–"

@@ -129,8 +129,8 @@ func (t runTables) hotKeys() string {
 	return t.Titled("Most contended keys", g)
 }
 
-// accessPaths lists the paths of all runs by statement. It names the runs that used a path only if
-// others did not.
+// accessPaths lists the access paths of each SQL statement, over all runs. If only some runs used a path, it
+// names those runs.
 func (t runTables) accessPaths() string {
 	var statements []string
 	var paths []result.AccessPath

@@ -13,7 +13,8 @@ import (
 	"interleave/reports/result"
 )
 
-// classTable has a row for each class of each run for which cells returns any.
+// classTable returns a table with a row for each class of each run. It skips a class if cells returns nil for
+// it.
 func (t runTables) classTable(heads []string, cells func(*result.Result, *result.Class) []string) *layout.Table {
 	several := slices.ContainsFunc(t.Results, func(r *result.Result) bool { return len(r.Classes) > 1 })
 	g := t.Table(heads...)
@@ -35,7 +36,8 @@ func (t runTables) classTable(heads []string, cells func(*result.Result, *result
 	return g
 }
 
-// starvationTable has the threshold, the starved requests and their time by cause.
+// starvationTable shows, for each class, the starvation threshold, the number of starved requests, and how their
+// latency divides among the causes.
 func (t runTables) starvationTable() string {
 	if !slices.ContainsFunc(t.Results, func(r *result.Result) bool {
 		return r.StarvedCount > 0 || r.Starvation != nil && r.Starvation.ByAttempts > 0
@@ -63,7 +65,8 @@ func (t runTables) starvationTable() string {
 	return t.Titled("Starvation", g, notes...)
 }
 
-// starvedAborts shows the exposure to conflicts of the classes that starve through repeated aborts.
+// starvedAborts covers the classes that starve through repeated aborts. It shows their abort reasons and what
+// makes them prone to conflicts: the size and duration of an attempt, and the commits concurrent with it.
 func (t runTables) starvedAborts() string {
 	notes := []string{opsNote, "concurrent commits: transactions that commit during an average attempt"}
 	g := t.classTable([]string{"ops per txn", "attempt duration", "concurrent commits", "abort reasons"}, func(r *result.Result, k *result.Class) []string {

@@ -10,7 +10,7 @@ import (
 	"interleave/reports/result"
 )
 
-// placementLines shows placements as text.
+// placementLines lists the zones in which the leaders, followers and services were placed at the start.
 func (t runTables) placementLines() (text string) {
 	for _, line := range t.Placements() {
 		text += t.Wrap(line)
@@ -38,7 +38,7 @@ func (t runTables) clientZones() string {
 	return t.Titled("By client zone", g)
 }
 
-// zoneTraffic shows what a commit sends between zones.
+// zoneTraffic shows the bytes sent between zones per commit, and the busiest link.
 func (t runTables) zoneTraffic() string {
 	g := t.Table("bytes per commit", "share of all bytes", "busiest link")
 	g.Prose = 1

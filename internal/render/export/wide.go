@@ -13,8 +13,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// The wide table starts with the columns of version 0.1. Programs read them by position, so later
-// abort reasons and latency parts get none, and later settings get one at the end if they are swept.
+// The wide table starts with the columns of version 0.1, which programs read by position. Abort reasons and
+// latency components that were added later therefore get no column. A setting that was added later gets a column
+// at the end if it is swept.
 const (
 	wideReasons txnproto.AbortReason = 17
 	wideParts   wire.Part            = 12
@@ -41,8 +42,7 @@ var wideMetrics = []string{
 	"log_entries", "log_batches", "fsyncs", "elections",
 }
 
-// wideOnly are the columns that are not in the table of metrics, or whose values a float64 cannot hold
-// exactly.
+// wideOnly formats the columns that have no result.Definition, or whose values a float64 cannot hold exactly.
 var wideOnly = map[string]func(*result.Result) string{
 	"verdict":                func(r *result.Result) string { return string(r.Verdict) },
 	"isolation_promised":     func(r *result.Result) string { return r.Isolation.Promised },
@@ -71,7 +71,7 @@ func wideCell(r *result.Result, name string) string {
 	}
 }
 
-// serverSideCSV returns the cell of a server-side metric, which is empty in a measured run.
+// serverSideCSV returns the cell of a server-side metric, which is empty for a run on real servers.
 func serverSideCSV(r *result.Result, cell string) string {
 	if r.Measured != nil {
 		return ""
@@ -104,8 +104,8 @@ func WideHeader(settings []string) []string {
 	return append(head, "command")
 }
 
-// WriteWideCSV writes one row per run, with the 126 columns of version 0.1. A column follows for each
-// setting or parameter that varies and that these lack.
+// WriteWideCSV writes one row per run, with the 126 columns of version 0.1. It appends a column for each varying
+// setting or parameter that is not among those columns.
 func WriteWideCSV(w io.Writer, results []*result.Result) error {
 	out := safecsv.NewWriter(w)
 	s := runset.New(results)

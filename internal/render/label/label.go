@@ -29,7 +29,8 @@ var reasons = map[txnproto.AbortReason]string{
 // Reason returns the display name of an abort reason.
 func Reason(r txnproto.AbortReason) string { return cmp.Or(reasons[r], r.String()) }
 
-// ReasonNamed is Reason for a name in a result, which this program may not know.
+// ReasonNamed returns the display name of an abort reason, given the name that a result stores. It returns name
+// unchanged unless it is a predefined reason.
 func ReasonNamed(name string) string {
 	for r := range txnproto.NumReasons {
 		if r.String() == name {

@@ -31,8 +31,8 @@ var verdictLabels = map[result.Verdict]string{
 // Verdict returns the display name of a verdict.
 func Verdict(v result.Verdict) string { return cmp.Or(verdictLabels[v], string(v)) }
 
-// Failure returns the verdict of a failed run with its explanation. It does not repeat a verdict with
-// which the stored explanation already begins.
+// Failure returns the verdict of a failed run, followed by its explanation. If the explanation already begins
+// with the verdict, it returns only the explanation.
 func Failure(r *result.Result) string {
 	label := Verdict(r.Verdict)
 	if strings.HasPrefix(r.Why, label) {
@@ -41,7 +41,7 @@ func Failure(r *result.Result) string {
 	return strings.TrimSuffix(label+": "+r.Why, ": ")
 }
 
-// textbookNames spells out common abbreviations in the headline. A protocol needs no entry.
+// textbookNames has the full names of common protocols, for the headline. Entries are optional.
 var textbookNames = map[string]string{
 	"2pl":  "Two-phase locking",
 	"to":   "Timestamp ordering",
@@ -79,8 +79,7 @@ func ProtocolInText(r *result.Result) string {
 	return r.Setting("protocol")
 }
 
-// KeysOf returns the display name of the run's key distribution, or "" if its workload has no choice of
-// one.
+// KeysOf returns the display name of the run's key distribution, or "" if its workload has no such setting.
 func KeysOf(r *result.Result) string {
 	if r.Setting("distribution") == "" {
 		return ""

@@ -1,4 +1,5 @@
-// Package namedrows has the rows that an experiment names in its setting rows, and their tables.
+// Package namedrows defines the table rows to which an experiment gives names with its "rows" setting, and the
+// tables that hold them.
 package namedrows
 
 import (

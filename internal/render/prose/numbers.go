@@ -23,7 +23,7 @@ func MarkUnsteady(unsteady bool, text string) string {
 	return text
 }
 
-// OrDash returns the text of a statistic, or a dash if it has no samples.
+// OrDash returns text, a formatted statistic, or a dash if the statistic has no samples.
 func OrDash(samples uint64, text string) string {
 	if samples == 0 {
 		return "–"

@@ -45,8 +45,8 @@ func OfAll(shown, all int, what string) string {
 // OrNone returns the value of a setting, or a dash if it is empty.
 func OrNone(value string) string { return cmp.Or(value, "–") }
 
-// Counted formats the value of a numeric setting with a noun, whose plural adds an s by default. It
-// returns "" for an empty value.
+// Counted formats the value of a numeric setting with a noun, as in "3 clients". one is the singular; the plural
+// is many[0] or, by default, the singular with an s. It returns "" for an empty value.
 func Counted(number, one string, many ...string) string {
 	switch {
 	case number == "":

@@ -13,8 +13,9 @@ import (
 	"interleave/reports/result"
 )
 
-// BoundsSentence says for which protocols the run without isolation is an upper bound, and why it is
-// none for the others. Its subject is "It". It is "" if there is no exception.
+// BoundsSentence says for which protocols the run without isolation is an upper bound, and why it is not one for
+// the others. The sentence begins with "It", so the caller must introduce the run first. The result is "" if the
+// run is an upper bound for every protocol.
 func BoundsSentence(b *rank.Bounds) string {
 	var exceptions []string
 	reasons := [rank.NumBoundStatuses]string{rank.Exceeded: "higher throughput", rank.OtherPath: "another request or commit path", rank.OtherWork: "it did less or different work"}
@@ -36,7 +37,7 @@ func BoundsSentence(b *rank.Bounds) string {
 	}
 }
 
-// BoundsFootnote is BoundsSentence, preceded by a sentence that introduces the protocol.
+// BoundsFootnote returns BoundsSentence, preceded by a sentence that introduces the protocol without isolation.
 func BoundsFootnote(b *rank.Bounds) string {
 	if sentence := BoundsSentence(b); sentence != "" {
 		return strings.ReplaceAll(label.Protocol(b.Run, b.Run.Setting("protocol"))+" guarantees no isolation. "+sentence, "`", "")
@@ -44,8 +45,8 @@ func BoundsFootnote(b *rank.Bounds) string {
 	return ""
 }
 
-// Passed returns the heading of runs that have all passed their checks. It mentions an upper bound only
-// if the run without isolation is one for all protocols.
+// Passed returns the heading for runs that have all passed their checks. The heading calls the run without
+// isolation an upper bound only if that is true for all other protocols.
 func Passed(c *rank.Comparison) string {
 	if !c.Bounds.All() && slices.ContainsFunc(c.Results, runset.AnomalousUpperBound) {
 		return "checks passed; anomalies without isolation"
@@ -53,7 +54,7 @@ func Passed(c *rank.Comparison) string {
 	return passedHeading(c)
 }
 
-// passedHeading is Passed if the run without isolation, if any, is an upper bound.
+// passedHeading returns the heading of Passed, assuming that any run without isolation is an upper bound.
 func passedHeading(c *rank.Comparison) string {
 	hasDataChecks := func(k result.Check) bool { return k.Name == result.ReadsCheck }
 	if slices.ContainsFunc(c.Results, func(r *result.Result) bool { return !slices.ContainsFunc(r.Checks, hasDataChecks) }) {

@@ -15,7 +15,8 @@ import (
 // maxCrossovers is the maximum number of sentences on crossovers in a summary.
 const maxCrossovers = 3
 
-// Bracket returns the two values around a crossover, as in "theta 0.7 and 0.8", and the other settings.
+// Bracket describes where a crossover lies: the two values of the swept setting on either side of it, as in
+// "theta 0.7 and 0.8", followed by the values of the other swept settings.
 func Bracket(c *rank.Comparison, x *rank.Crossover) string {
 	setting, from, to := x.Range()
 	if to == "0" && slices.Contains(rank.UnlimitedAtZero, setting) {
@@ -36,8 +37,8 @@ func Bracket(c *rank.Comparison, x *rank.Crossover) string {
 	return text
 }
 
-// Crossovers states the first crossovers and counts the rest. A protocol that overtakes
-// several in one bracket takes one sentence.
+// Crossovers returns sentences that describe the first few crossovers and count the rest. If a protocol
+// overtakes several others between the same two configurations, one sentence covers them.
 func Crossovers(c *rank.Comparison, all []rank.Crossover) []string {
 	var sentences []string
 	for all = slices.Clone(all); len(all) > 0 && len(sentences) < maxCrossovers; {

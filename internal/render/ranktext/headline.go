@@ -16,8 +16,8 @@ import (
 	"interleave/reports/result"
 )
 
-// maxSentences is the maximum number of sentences in a headline. Beyond it, the headline counts the
-// outcomes.
+// maxSentences is the maximum number of sentences in a headline. A headline that would need more gives the peak
+// throughputs instead, or the number of configurations in which each protocol leads.
 const maxSentences = 4
 
 // Headline says which serializable protocols lead, and where. Names are in backquotes.
@@ -46,7 +46,7 @@ func Headline(c *rank.Comparison) []string {
 	return append(leads, ties...)
 }
 
-// outcome states which protocols lead in a span.
+// outcome states which protocols lead in a range of consecutive configurations.
 func outcome(c *rank.Comparison, t *rank.Span) string {
 	last := t.Configurations[len(t.Configurations)-1]
 	best := "the " + Superlative(c.By) + " among serializable protocols"
@@ -100,8 +100,8 @@ type peak struct {
 	at string
 }
 
-// Peaks states the peak throughput of each protocol and its load, for each combination of the other
-// settings. It returns nil if no load is swept, or if there are too many combinations.
+// Peaks states the peak throughput of each protocol and the load at which it occurs, for each combination of the
+// other settings. It returns nil if no load is swept, or if there are too many combinations.
 func Peaks(c *rank.Comparison) []string {
 	load := slices.IndexFunc(c.Swept, func(h string) bool { return slices.Contains(loads, h) })
 	if load < 0 || !c.By.Default() {

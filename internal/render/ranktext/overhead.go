@@ -45,8 +45,8 @@ func OverheadNote(shown []rank.Variant) string {
 	return strings.Join(notes, "")
 }
 
-// Overheads lists the main overhead of the best protocols in the last configuration, for output that
-// has no such column.
+// Overheads lists the main overhead of the best protocols in the last configuration. It is for output that has
+// no overhead column.
 func Overheads(c *rank.Comparison) []string {
 	if len(c.Configurations) == 0 || len(c.Swept) > 1 || c.Faulted() {
 		return nil

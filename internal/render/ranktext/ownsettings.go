@@ -10,8 +10,9 @@ import (
 	"interleave/internal/render/runtext"
 )
 
-// OwnSettingRows returns pairs of a protocol and its own settings, other than its qualifier. Protocols
-// with the same settings share a row.
+// OwnSettingRows returns rows of two cells: a protocol, and the settings that it chose itself. It omits the use
+// of stored procedures, which a suffix of the protocol's name already shows. Protocols with the same settings
+// share a row.
 func OwnSettingRows(c *rank.Comparison) (rows [][2]string) {
 	others, items := runtext.OtherOwnSettings(c.Set), map[string][]string{}
 	var ids []string

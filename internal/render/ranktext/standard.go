@@ -48,7 +48,7 @@ func Standard(c *rank.Comparison) string {
 	if counts == "" {
 		return ""
 	}
-	const named = 4 // with more, only the details list them
+	const named = 4 // the most variants to name; beyond that, only --details lists them
 	text := strings.ToUpper(counts[:1]) + counts[1:] + " per minute: "
 	if len(c.Configurations) == 1 && len(rates) <= named {
 		text += strings.Join(rates, ", ")

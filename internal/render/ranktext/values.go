@@ -49,7 +49,7 @@ func ValueCell(v *rank.Variant) string {
 	return prose.MarkUnsteady(v.Unsteady(), FormatCell(v.By, v.Value.Mean))
 }
 
-// ValueText is ValueCell with the unit of a rate.
+// ValueText is like ValueCell, but appends "/s" if the metric is a rate.
 func ValueText(v *rank.Variant) string {
 	if v.Undefined || v.By.Metric().Unit != metric.Rate {
 		return ValueCell(v)
@@ -57,7 +57,7 @@ func ValueText(v *rank.Variant) string {
 	return ValueCell(v) + "/s"
 }
 
-// ExclusionText returns the text that replaces the rank of a variant that has none, and otherwise "".
+// ExclusionText returns the text to show instead of a rank for an unranked variant, or "" for a ranked one.
 func ExclusionText(v *rank.Variant) string {
 	switch v.Exclusion() {
 	case rank.Collapsed:

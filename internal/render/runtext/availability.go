@@ -46,7 +46,7 @@ func AvailabilityMetrics() []AvailabilityMetric {
 // number. raw is empty if there is no mean.
 func (m AvailabilityMetric) Mean(runs []*result.Result) (text, raw string) {
 	if m.Name == TimeToRecover.Name && slices.ContainsFunc(runs, (*result.Result).Degraded) {
-		return "still degraded", "" // a mean over the other runs would be too low
+		return "still degraded", "" // a mean over only the runs that recovered would be too low
 	}
 	var sum, n float64
 	for _, r := range runs {

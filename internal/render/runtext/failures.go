@@ -96,8 +96,9 @@ func ChecksWith(r *result.Result, status result.CheckStatus) string {
 	return strings.Join(names, ", ")
 }
 
-// Checks names the checks other than isolation that passed in all runs that made them, or those that
-// any of them skipped. Beside measured runs, a check has passed only if it was made on the real servers.
+// Checks returns a line that names checks other than the isolation check. For CheckPassed, it names the checks
+// that passed in every run that made them; for CheckSkipped, those that any run skipped. If some runs were
+// measured on real servers, a check counts as passed only if those runs made it too.
 func (w *Writer) Checks(status result.CheckStatus) string {
 	var names, others []string
 	notMeasured := func(name string) bool {

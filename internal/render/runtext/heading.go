@@ -66,8 +66,8 @@ func (w *Writer) Heading() string {
 	return w.Wrap(prose.DotList(parts))
 }
 
-// NonDefaultSettings lists the settings that the runs' commands give, except the varying ones and those
-// already shown. It includes the parameters of one protocol, although the other runs lack them.
+// NonDefaultSettings lists the settings that the runs' command lines give explicitly, except the varying ones
+// and those named in shown. It includes a protocol's parameters even if the runs of other protocols lack them.
 func (w *Writer) NonDefaultSettings(shown ...string) []string {
 	shown = append(shown, "protocol", "distribution", "theta")
 	shown = slices.Concat(shown, w.Varying, w.Covarying)
@@ -118,8 +118,8 @@ func copies(get func(string) string) string {
 	return text
 }
 
-// SharedLogic returns the heading's item for stored procedures if all runs use them by default, and
-// otherwise "".
+// SharedLogic returns "stored procedures", as an item of the heading, if all runs use them by default. Otherwise
+// it returns "".
 func (w *Writer) SharedLogic() string {
 	if slices.ContainsFunc(w.Results, func(r *result.Result) bool {
 		return runset.Execution(r).Defaults["logic"] != "node" && r.Measured == nil

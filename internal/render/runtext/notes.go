@@ -14,18 +14,20 @@ import (
 	"interleave/reports/result"
 )
 
-// isDecisive reports whether a note names a saturated resource, a setting that distorts the result
-// or the modelled server. Unlike other notes, a summary shows them all.
+// isDecisive reports whether a note is needed to interpret the result: it names a saturated resource, a setting
+// that distorts the result or was ignored, the modelled server, a departure from the published design, or a
+// warning. A summary shows all such notes, but may omit others.
 func isDecisive(n result.Note) bool {
 	return n.Category == note.Bottleneck || n.Category == note.Bias || n.Category == note.Ignored || namesProtocol(n)
 }
 
-// namesProtocol reports whether a note says itself which protocol it is about.
+// namesProtocol reports whether the text of a note already names the protocol to which it applies.
 func namesProtocol(n result.Note) bool {
 	return n.Category == note.Server || n.Category == note.Departure || n.Category == note.Warning
 }
 
-// DecisiveNotes returns each decisive note once, with the runs to which it applies.
+// DecisiveNotes returns the notes that are needed to interpret the results (see isDecisive). Each appears once,
+// and its text names the runs to which it applies.
 func (w *Writer) DecisiveNotes() []result.Note {
 	results, _ := result.Finished(w.Results)
 	var distinct, notes []result.Note
@@ -41,7 +43,7 @@ func (w *Writer) DecisiveNotes() []result.Note {
 			runs[n.Text] = append(runs[n.Text], r)
 		}
 	}
-	// Departures come last, by protocol.
+	// Notes on departures from a published design come last, ordered by protocol.
 	protocols := runset.Protocols(results)
 	place := func(n result.Note) int {
 		if n.Category != note.Departure {
@@ -50,8 +52,9 @@ func (w *Writer) DecisiveNotes() []result.Note {
 		return slices.Index(protocols, runs[n.Text][0].Setting("protocol"))
 	}
 	slices.SortStableFunc(distinct, func(a, b result.Note) int { return place(a) - place(b) })
-	// A run without commits, or on real servers, has no such note, whether or not its protocol draws timestamps.
-	// An upper bound is not ranked, so no bias for or against it matters.
+	// A note on a bias matters only if it applies to some of the ranked protocols and not to others. Runs
+	// without commits or on real servers are left out, because they never have such a note, even if their
+	// protocol allocates timestamps. Runs without isolation are left out because they are not ranked.
 	ranked := slices.DeleteFunc(slices.Clone(results), func(r *result.Result) bool { return r.Committed == 0 || r.Measured != nil || r.UpperBound() })
 	for _, n := range distinct {
 		affected := runset.Protocols(slices.DeleteFunc(slices.Clone(runs[n.Text]), (*result.Result).UpperBound))
@@ -60,8 +63,8 @@ func (w *Writer) DecisiveNotes() []result.Note {
 		case namesProtocol(n):
 			notes = append(notes, n)
 		case n.Kind == note.FreeTimestamps || n.Kind == note.CoordinatorLog:
-			// If all other protocols are systems with their own commit protocols, two-phase commit
-			// would be no fairer.
+			// Omit the note on the coordinator log if every other protocol is a system with its own commit
+			// protocol: switching to two-phase commit would not make that comparison fairer.
 			twoPhaseRival := func(r *result.Result) bool {
 				return runset.OwnSettings(r)["commit"] == "" && !slices.Contains(runs[n.Text], r)
 			}
@@ -88,7 +91,7 @@ func (w *Writer) Notes() []result.Note {
 	return slices.Concat(serious, w.DecisiveNotes(), others)
 }
 
-// Caveats returns what the workload accepts but does not model. A summary shows them all.
+// Caveats returns the notes on features that the workload accepts but does not model. A summary shows them all.
 func (w *Writer) Caveats() []string {
 	_, others := w.runNotes()
 	return note.Texts(slices.DeleteFunc(others, func(n result.Note) bool { return n.Category != note.Caveat }))
@@ -99,7 +102,8 @@ func (w *Writer) OptionalNotes() []result.Note {
 	return slices.DeleteFunc(slices.Concat(w.runNotes()), func(n result.Note) bool { return n.Category == note.Caveat })
 }
 
-// runNotes returns the notes that are not decisive, each once. Those about one run begin with its name.
+// runNotes returns the notes for which isDecisive is false, each once. serious holds those that invalidate the
+// measurements. A note about a single run begins with the run's name.
 func (w *Writer) runNotes() (serious, others []result.Note) {
 	seen := map[string]bool{}
 	add := func(list *[]result.Note, n result.Note) {
@@ -147,7 +151,7 @@ func (w *Writer) runNotes() (serious, others []result.Note) {
 func (w *Writer) NoteLines(notes []result.Note) string {
 	var b strings.Builder
 	for _, n := range notes {
-		if !isDecisive(n) { // it has its own label
+		if !isDecisive(n) { // the text of a decisive note already begins with a label
 			n.Text = "note: " + n.Text
 		}
 		b.WriteString(w.Wrap(n.Text))

@@ -8,7 +8,8 @@ import (
 	"interleave/reports/result"
 )
 
-// OwnSettings are the choices of a run's protocol that set it apart from others in a comparison.
+// OwnSettings describes the settings that a run's protocol chose itself, and in which the run differs from the
+// others in a comparison.
 type OwnSettings struct {
 	Qualifier string   // follows the protocol's name: " (stored procedures)" or ""
 	Others    []string // such as "write-path buffered"
@@ -24,8 +25,9 @@ func OwnSettingsAmong(results []*result.Result) []OwnSettings {
 	return all
 }
 
-// OtherOwnSettings returns, for each run, its own settings that the qualifier does not cover. It leaves out
-// a value that the other runs have too.
+// OtherOwnSettings returns, for each run, the settings that its protocol chose itself. It leaves out the use of
+// stored procedures, which the qualifier after the protocol's name shows, and values that the other runs have
+// too.
 func OtherOwnSettings(s *runset.Set) map[*result.Result][]string {
 	// given has the values of each setting that came from a spec, and chosen those that a protocol
 	// chose.
@@ -38,7 +40,7 @@ func OtherOwnSettings(s *runset.Set) map[*result.Result][]string {
 	own := make([]map[string]string, len(s.Results))
 	for i, r := range s.Results {
 		own[i] = runset.OwnSettings(r)
-		for setting, value := range own[i] { // order: into a map
+		for setting, value := range own[i] { // order: each key updates only its own entry in chosen
 			add(chosen, setting, value)
 		}
 	}
@@ -56,7 +58,7 @@ func OtherOwnSettings(s *runset.Set) map[*result.Result][]string {
 		for i, r := range s.Results {
 			switch value := own[i][setting]; {
 			case value == "" || slices.Equal(values, []string{value}):
-			case runset.Execution(r).Defaults[setting] != "" && (setting == "logic" || s.Varies(setting)): // the row or its group names it
+			case runset.Execution(r).Defaults[setting] != "" && (setting == "logic" || s.Varies(setting)): // already in the row's label
 			case setting == "commit" && runset.IsSystem(r): // worth stating only if a spec gave a commit protocol
 				if given[setting] != nil {
 					texts[r] = append(texts[r], "its own commit protocol")

@@ -77,7 +77,7 @@ func StarvationShare(s *result.Starvation, ns int64) string {
 	return units.Share(stats.Ratio(ns, s.BlockingNS+s.RestartsNS+s.OtherNS))
 }
 
-// StarvationHints names the settings that contribute to the class's starvation.
+// StarvationHints returns sentences that point to the settings that contribute to the class's starvation.
 func StarvationHints(r *result.Result, k *result.Class) (hints []string) {
 	reason := StarvingReason(k)
 	if reason == txnproto.Deadlock.String() {
@@ -105,7 +105,8 @@ func Explain(r *result.Result) []string {
 	return (&Writer{Set: runset.New([]*result.Result{r})}).Explain(r)
 }
 
-// Explain is the function Explain, with the run named by the settings that vary in the set.
+// Explain returns a line for each class of r in which requests starved, and a last line on the slowest starved
+// request. Unlike the function Explain, it names the run by the settings that vary in the set.
 func (w *Writer) Explain(r *result.Result) []string {
 	if r.StarvedCount == 0 {
 		return nil

@@ -15,8 +15,8 @@ func mostlyGivenUp(k *result.Class) bool {
 	return k.Aborted > 0 && k.GivenUp > k.Committed+k.RolledBack
 }
 
-// Uncommitted names the main abort reason if the requests of some class never commit, or are mostly given
-// up. It is "" otherwise, and for a failed run, whose Why explains it.
+// Uncommitted names the main abort reason if the requests of some class never commit, or are mostly given up.
+// Otherwise it returns "". It also returns "" for a failed run, because Result.Why already explains that.
 func Uncommitted(r *result.Result) string {
 	classes, subject, predicate := r.NeverCommitted(), "no request", " committed"
 	if len(classes) == 0 {
@@ -26,7 +26,7 @@ func Uncommitted(r *result.Result) string {
 	aborts := map[string]uint64{}
 	for i := range classes {
 		names = append(names, classes[i].Name)
-		for reason, n := range classes[i].Aborts { // order: sums
+		for reason, n := range classes[i].Aborts { // order: sums do not depend on iteration order
 			aborts[reason] += n
 		}
 	}
@@ -48,7 +48,8 @@ func mainReason(r *result.Result, aborts map[string]uint64) string {
 	return "main abort reason: " + reason + " (" + r.DescribeReason(reason) + ")"
 }
 
-// Uncommitted has a sentence for each distinct Uncommitted of the runs.
+// Uncommitted calls the function Uncommitted for each run, and returns a sentence for each distinct text, with
+// the runs to which it applies.
 func (w *Writer) Uncommitted() (sentences []string) {
 	var texts []string
 	runs := map[string][]*result.Result{}

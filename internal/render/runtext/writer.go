@@ -38,13 +38,13 @@ func Name(r *result.Result) string {
 	return r.Setting("protocol")
 }
 
-// NameAmong is Name with the other settings that distinguish r among the results.
+// NameAmong is like Name, but adds the other settings that distinguish r from the rest of the results.
 func NameAmong(results []*result.Result, r *result.Result) string {
 	name := Name(r)
 	if len(results) > 1 {
 		for _, n := range runset.New(results).Varying {
 			if v := r.Setting(n); v != "" {
-				if n != "param" { // the value of param includes the names
+				if n != "param" { // the value of param already has the form name=value
 					v = n + " " + v
 				}
 				name += ", " + v
@@ -62,8 +62,8 @@ func (w *Writer) ClassName(r *result.Result, k *result.Class) string {
 	return w.Name(r)
 }
 
-// among returns a phrase that identifies a subset of the runs, such as " for protocol occ". It is ""
-// for all of them.
+// among returns a phrase that identifies a subset of the runs, such as " for protocol occ". It returns "" if the
+// subset is all the runs.
 func (w *Writer) among(some, all []*result.Result) string {
 	protocols := runset.Protocols(some)
 	other := func(r *result.Result) bool { return !slices.Contains(protocols, r.Setting("protocol")) }
@@ -79,7 +79,8 @@ func (w *Writer) among(some, all []*result.Result) string {
 	}
 }
 
-// nameProtocols keeps a name such as "to" from reading as a word of the sentence.
+// nameProtocols lists names after the word "protocol" or "protocols", so that a name such as "to" is not read as
+// an ordinary word of the sentence.
 func nameProtocols(names []string) string {
 	if len(names) == 1 {
 		return "protocol " + names[0]
@@ -87,7 +88,8 @@ func nameProtocols(names []string) string {
 	return "protocols " + prose.JoinAnd(names)
 }
 
-// QualifiedLabel is Label with the protocol's qualifier, for the tables that compare throughput.
+// QualifiedLabel is like Label, but appends the qualifier, such as " (stored procedures)", to the protocol's
+// name. It is for the tables that compare throughput.
 func (w *Writer) QualifiedLabel(r *result.Result) []string {
 	cells := w.Label(r)
 	cells[0] += w.Qualifier(r)

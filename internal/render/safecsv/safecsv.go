@@ -30,7 +30,7 @@ func (w Writer) Write(row []string) {
 		}
 		cells[i] = cell
 	}
-	_ = w.csv.Write(cells) // the buffer retains the error
+	_ = w.csv.Write(cells) // bufio.Writer errors are sticky, so Flush reports them
 }
 
 // Flush writes buffered rows and returns the first error of any write.
@@ -39,12 +39,14 @@ func (w Writer) Flush() error {
 	return w.csv.Error()
 }
 
-// control matches the control characters other than tab and line feed, which cells may contain.
+// control matches all control characters except tab and line feed, which are allowed in cells.
 var control = regexp.MustCompile(`[^\P{Cc}\t\n]`)
 
 var signedNumber = regexp.MustCompile(`^[-+](\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$`)
 
-// isFormula allows for importers that trim white space or fold full-width characters.
+// isFormula reports whether a spreadsheet might evaluate the cell as a formula: it starts with =, +, - or @ and
+// is not a signed number. Leading white space is skipped and the full-width forms of these characters count too,
+// because some importers trim white space or convert full-width characters to ASCII.
 func isFormula(cell string) bool {
 	first, _ := utf8.DecodeRuneInString(strings.TrimSpace(cell))
 	return strings.ContainsRune("=+-@＝＋－＠", first) && !signedNumber.MatchString(cell)

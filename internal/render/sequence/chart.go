@@ -30,12 +30,12 @@ type Chart struct {
 	trace   causality.Trace
 	lanes   []lane // from left to right
 	outcome string // "committed"
-	class   string // "" if the workload has only one
+	class   string // the transaction class; "" if the workload has only one class
 }
 
 type lane struct {
 	causality.Lane
-	zone string // "" if the network has only one
+	zone string // "" if the network has only one zone
 }
 
 // New returns the chart of a request in a workload with the given classes.
@@ -83,10 +83,10 @@ type row struct {
 	note string
 }
 
-// maxRows is the length beyond which the middle of a chart is omitted.
+// maxRows is the number of rows beyond which the middle of a chart is omitted.
 const maxRows = 80
 
-// rows returns the lines of the chart. CPU time has one only if it exceeds a tenth of the latency.
+// rows returns the lines of the chart. A CPU step gets a line only if it exceeds a tenth of the latency.
 func (c *Chart) rows(all bool) []row {
 	var before, after []row
 	for _, s := range c.trace.Steps {

@@ -16,22 +16,24 @@ import (
 type Counts struct {
 	Latency time.Duration
 
-	// On the critical path.
+	// These three fields count the steps on the critical path.
 	RoundTrips float64 // half the messages between machines, plus the rounds of heartbeats
 	LogWrites  int     // each includes its round of replication
 	Waits      int     // for timers and periodic tasks
 
-	// The critical path's time, which sums to Latency. Network includes the rounds of heartbeats.
+	// These durations break down the time on the critical path, and sum to Latency. Network includes the rounds
+	// of heartbeats.
 	Network, Log, Wait, DataDisk, CPU time.Duration
 
-	// LocksHeld is the longest time for which a shard holds locks, and LogWritesToRelease the number of
-	// sequential log writes until the last is released. LocksBound says that a controller does not
-	// implement txnproto.LockReporter, so that both are upper bounds.
+	// LocksHeld is the longest time for which a shard holds locks. LogWritesToRelease is the number of
+	// sequential log writes until the last lock is released. If LocksBound is true, both are only upper bounds,
+	// because a controller does not implement txnproto.LockReporter.
 	LocksHeld          time.Duration
 	LogWritesToRelease int
 	LocksBound         bool
 
-	// Totals, on and off the critical path. Messages excludes those of replication.
+	// Messages and LogEntries count all steps, on and off the critical path. Messages excludes replication
+	// messages.
 	Messages, LogEntries int
 }
 
@@ -174,7 +176,7 @@ func Table(charts []*Chart) (heads []string, rows [][]string) {
 // TableNote explains the columns of Table.
 const TableNote = "Round trips, log writes and waits are those on the critical path. A log write includes its round of replication."
 
-// TableText is Table in lines of at most width columns.
+// TableText formats Table as text, in lines of at most width columns.
 func TableText(charts []*Chart, width int) string {
 	t := layout.Table{Names: 1}
 	t.Heads, t.Rows = Table(charts)

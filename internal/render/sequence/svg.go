@@ -15,19 +15,19 @@ import (
 
 // Dimensions, in pixels.
 const (
-	timeMargin = 62.0  // for the start times
-	laneMargin = 34.0  // from there to the first lifeline
-	laneWidth  = 124.0 // unless that exceeds lanesWidth
+	timeMargin = 62.0  // the width of the column of start times
+	laneMargin = 34.0  // from the column of start times to the first lifeline
+	laneWidth  = 124.0 // between lifelines; less if all lanes together would exceed lanesWidth
 	lanesWidth = 720.0
 	minWidth   = 440.0
-	rowHeight  = 16.0  // from one start to the next
-	minSlope   = 8.0   // from a start to an end
+	rowHeight  = 16.0  // the least vertical distance between the starts of two steps
+	minSlope   = 8.0   // the least vertical distance from a step's start to its end
 	timeHeight = 220.0 // the height of the whole latency, unless the rows need more
 	lineHeight = 16.0
 	barWidth   = 8.0
 )
 
-// The classes of steps. Bars have a colour for each kind.
+// The CSS classes of steps and of held locks.
 const (
 	criticalClass = "c1"
 	otherClass    = "faint"
@@ -51,14 +51,14 @@ type tick struct {
 	y  float64
 }
 
-// SVG returns the chart and its summary as an element of a page that has draw.CSS.
+// SVG returns the chart and its summary as an inline SVG element. The page must include draw.CSS.
 func (c *Chart) SVG() string {
 	p, height := c.draw(false)
 	svg := p.Canvas.SVG(p.width, height, c.description())
 	return strings.Replace(svg, "<svg ", `<svg width="`+strconv.Itoa(int(p.width))+`" `, 1)
 }
 
-// File returns an SVG file with the charts in a grid. Without all, the middle of a long chart is omitted.
+// File returns an SVG file with the charts in a grid. If all is false, the middle of a long chart is omitted.
 func File(charts []*Chart, all bool) string {
 	const maxWidth, margin = 1500, 12
 	var canvas draw.Canvas
@@ -123,7 +123,8 @@ func (p *picture) x(column int) float64 {
 	return timeMargin + laneMargin + float64(float64(column)*p.gap)
 }
 
-// heads writes the lanes' names and zones from y on, and returns where the lifelines start.
+// heads writes the lanes' names and zones, starting at the vertical position y, and returns the position at
+// which the lifelines start.
 func (p *picture) heads(y float64) float64 {
 	bottom := y
 	for i, l := range p.lanes {
@@ -141,7 +142,8 @@ func (p *picture) heads(y float64) float64 {
 	return bottom
 }
 
-// place assigns a vertical position to each start and end, beginning at y, and returns the last one.
+// place assigns a vertical position to the start and the end of each row, beginning at y, and returns the last
+// position.
 func (p *picture) place(y float64) float64 {
 	type instant struct {
 		at    time.Duration
@@ -179,7 +181,7 @@ func (p *picture) place(y float64) float64 {
 	return y
 }
 
-// y returns the height of the first tick at t, or else of the last before it.
+// y returns the vertical position of the first tick at time t or, if there is none, of the last tick before t.
 func (p *picture) y(t time.Duration) float64 {
 	i, found := slices.BinarySearchFunc(p.ticks, t, func(k tick, t time.Duration) int { return cmp.Compare(k.at, t) })
 	if !found {
@@ -188,7 +190,8 @@ func (p *picture) y(t time.Duration) float64 {
 	return p.ticks[i].y
 }
 
-// joinCriticalPath fills the gaps between its steps: CPU time, and the room for labels.
+// joinCriticalPath draws vertical lines between consecutive steps of the critical path, so that the path is
+// continuous. The gaps come from omitted CPU steps and from the space left for labels.
 func (p *picture) joinCriticalPath() {
 	var gaps draw.Path
 	last := -1
@@ -283,7 +286,8 @@ func (p *picture) caption(i int) {
 	}
 }
 
-// footer writes the legend and the summary from y on, and returns the picture's height.
+// footer writes the legend and the summary, starting at the vertical position y, and returns the picture's
+// height.
 func (p *picture) footer(y float64) float64 {
 	x := 0.0
 	key := func(class, text string, sample func()) {

@@ -14,8 +14,8 @@ const (
 	textLegend             = "* ═══► critical path   ───► other message   ■ log write   ○ wait   ┃ locks held"
 )
 
-// WriteText writes the chart and its summary in lines of at most width columns, unless it has too many
-// lanes for that. Without all, the middle of a long chart is omitted.
+// WriteText writes the chart and its summary in lines of at most width columns, unless the chart has too many
+// lanes to fit. If all is false, the middle of a long chart is omitted.
 func (c *Chart) WriteText(w io.Writer, width int, all bool) error {
 	style, rows := layout.StylerFor(w), c.rows(all)
 	const startHead, tookHead = "at ms", "took"

@@ -13,8 +13,8 @@ import (
 	"interleave/reports/result"
 )
 
-// bars shows each configuration separately, with a line for each protocol. The protocols that do not
-// fit in room lines are listed afterwards with their values.
+// bars returns a bar chart for each configuration, with a line for each protocol. room is the number of lines
+// available; protocols that do not fit are listed afterwards with their values.
 func (w *bodyWriter) bars(room int) string {
 	rows := w.columns()
 	var listed []rank.Variant
@@ -98,7 +98,8 @@ func contextColumns(by rank.By) [2]contextColumn {
 	}
 }
 
-// columns holds the widths of the columns of a bar chart. A bar or an overhead of width 0 is omitted.
+// columns holds the widths of the columns of a bar chart. The bar and overhead columns are omitted if their
+// width is 0.
 type columns struct {
 	name, value, ratio, bar, overhead int
 	maxValue                          float64 // value of the longest bar

@@ -16,8 +16,8 @@ import (
 // maxFaultRows is the maximum number of rows in the summary of runs with faults.
 const maxFaultRows = 40
 
-// faultSummary is the first screen of a comparison in which faults were injected. The runs
-// without faults appear only as baselines.
+// faultSummary returns the summary of a comparison in which faults were injected. The runs without faults appear
+// only as baselines.
 func (s *screen) faultSummary() string {
 	faulted := s.OnlyFaulted()
 	confs := faulted.Configurations
@@ -73,7 +73,8 @@ func dropColumn(g *layout.Table, column int) {
 	}
 }
 
-// lastingLosses names the cause of the first loss that outlasted its faults, and counts the others.
+// lastingLosses describes the first run whose throughput stayed low after its faults ended, with the cause, and
+// counts the other such runs.
 func (s *screen) lastingLosses(confs []rank.Configuration) string {
 	var text string
 	var others uint64
@@ -99,7 +100,7 @@ func (s *screen) lastingLosses(confs []rank.Configuration) string {
 	return s.Wrap(text)
 }
 
-// breakable lets a line break between the faults of a plan.
+// breakable puts a space after each comma, so that a line can break between the faults of a plan.
 func breakable(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, ", ", ","), ",", ", ")
 }

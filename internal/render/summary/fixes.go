@@ -66,8 +66,8 @@ func WriteFixes(w io.Writer, protocol string, all []rank.Fix, deadlocking []stri
 	return best, err
 }
 
-// fixCaveats returns each caveat once. It names the fixes to which a caveat applies, unless these are
-// all the fixes that run under the baseline's protocol.
+// fixCaveats returns each caveat once, for the fixes that run under the baseline's protocol. If a caveat applies
+// to only some of these fixes, its text names them.
 func fixCaveats(all []rank.Fix, baseline rank.Fix) (texts []string) {
 	all = slices.DeleteFunc(slices.Clone(all), func(c rank.Fix) bool { return rank.Approximates(c, baseline) })
 	var distinct []result.Note

@@ -15,12 +15,12 @@ import (
 // tie is the cell of a configuration in which no protocol has a significant lead.
 const tie = "tie"
 
-// gridCell is the outcome of a configuration, for a narrow cell and for a row of its own.
+// gridCell is the outcome of a configuration in two forms: short for a grid cell, and long for a table row.
 type gridCell struct{ short, long string }
 
-// gridCells returns the title of a grid of configurations, and the function that gives their cells. If
-// ranking is true, a cell names the best protocol. Otherwise there is only one contender, and a cell
-// has its value.
+// gridCells returns the title of a grid of configurations, and a function that returns the cell of each
+// configuration. If ranking is true, a cell names the best protocol. Otherwise there is only one protocol to
+// rank, and a cell shows its value.
 func (w *bodyWriter) gridCells() (title string, cell func(*rank.Configuration) gridCell, ranking bool) {
 	several, weak := false, false
 	for i := range w.Configurations {

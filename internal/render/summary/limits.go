@@ -15,15 +15,17 @@ import (
 	"interleave/reports/result"
 )
 
-// Limit is the highest load at which a condition does not hold, for one protocol and one
-// combination of settings.
+// Limit is the highest load that a search reached before its stop condition became true, for one protocol and
+// one combination of settings.
 type Limit struct {
-	Load            string // the setting that was raised: clients or rate
-	Carried, Passed int    // the highest load without the condition, and the lowest with it; 0 if none was found
+	Load string // the setting that was raised: clients or rate
+	// Carried is the highest load at which the condition was false, and Passed the lowest at which it was true.
+	// Each is 0 if no such load was found. At and Beyond are the runs at those two loads.
+	Carried, Passed int
 	At, Beyond      []*result.Result
 }
 
-// LoadSearch is the outcome of a search for the highest load before a condition holds.
+// LoadSearch is the outcome of raising the load until a condition becomes true.
 type LoadSearch struct {
 	Condition string             // as the user gave it
 	Until     metric.Conjunction // its comparisons

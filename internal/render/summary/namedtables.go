@@ -14,8 +14,8 @@ import (
 	"interleave/reports/result"
 )
 
-// WriteNamedTables is Write without the limit of one screen. The last swept setting gives the columns,
-// and each combination of the others has its own table. Named rows come first, in order.
+// WriteNamedTables is like Write, but is not limited to one screen. The last swept setting gives the columns,
+// and each combination of the other swept settings has its own table. Named rows come first, in order.
 func WriteNamedTables(w io.Writer, by rank.By, results []*result.Result, width int, named []namedrows.Row) error {
 	s := newScreen(rank.Compare(by, result.Printable(results)), prose.For(w, width))
 	heading, tables := NamedTables(s.Comparison, named)
@@ -32,8 +32,8 @@ func WriteNamedTables(w io.Writer, by rank.By, results []*result.Result, width i
 	return err
 }
 
-// NamedTables returns the tables of WriteNamedTables and their common heading. There are none with
-// faults.
+// NamedTables returns the tables of WriteNamedTables and their common heading. It returns no tables if a fault
+// was injected in any run.
 func NamedTables(c *rank.Comparison, named []namedrows.Row) (heading string, tables []namedrows.Table) {
 	if c.Faulted() {
 		return "", nil
@@ -89,7 +89,7 @@ func axisTables(confs []rank.Configuration) []*axisTable {
 		var last runset.Value
 		var others []string
 		for j, v := range sweptIn(confs, i) {
-			if j > 0 && last.Setting != "" { // a run without workload parameters has an empty one
+			if j > 0 && last.Setting != "" { // a run without workload parameters yields an empty setting name
 				others = append(others, last.Setting+" "+last.Text)
 			}
 			last = v

@@ -38,7 +38,8 @@ func Narrate(c *rank.Comparison, results []*result.Result) *Narrative {
 	for _, row := range ranktext.OwnSettingRows(s.Comparison) {
 		n.OwnSettings = append(n.OwnSettings, row[0]+": "+row[1])
 	}
-	// Outages distort the latency breakdown and leave a single run without an interval to rank by.
+	// Outages distort the latency breakdown, and a single run with faults has no confidence interval. So a
+	// comparison with faults states the unavailable time instead of a ranking by throughput and its overheads.
 	ranked := s.Applicable()
 	crossovers := ranktext.Crossovers(ranked, ranked.Crossovers())
 	if s.Faulted() && s.By.Default() {

@@ -116,8 +116,8 @@ func (s *screen) failures() string {
 	return w.FailedRuns() + w.NoteLines(w.OptionalNotes())
 }
 
-// remarks returns the lines below the body. notes is false if the failures already include the optional
-// notes.
+// remarks returns the lines below the body. The caller passes notes as false if the description of the failures
+// already includes the optional notes.
 func (s *screen) remarks(notes bool, level detail) string {
 	var b strings.Builder
 	b.WriteString(s.Sentences(s.runs.Uncommitted()))
@@ -144,8 +144,8 @@ func (s *screen) checkLines() (text string) {
 	return text
 }
 
-// closingRemarks returns the caveats, the decisive notes, the first optional note, and the flags that
-// show more.
+// closingRemarks returns the caveats, the notes that are needed to interpret the results, the first optional
+// note, and a line with the flags that show more.
 func (s *screen) closingRemarks(notes bool, level detail) string {
 	var b strings.Builder
 	b.WriteString(s.Sentences(slices.Concat(s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(s.runs.DecisiveNotes()), followerReadsNote(s.Results))))
@@ -156,8 +156,8 @@ func (s *screen) closingRemarks(notes bool, level detail) string {
 	return b.String()
 }
 
-// firstNote shows the most important note, and explains the mark of unsteady values if any value has
-// it.
+// firstNote shows the most important note. If any value is marked as not in steady state, it also explains that
+// mark.
 func (s *screen) firstNote(all []result.Note, brief bool) string {
 	const unsteady = prose.UnsteadyMark + " not in steady state"
 	lead, text := "note: ", all[0].Text

@@ -63,12 +63,13 @@ type detail int
 
 const (
 	fullDetail  detail = iota
-	briefChecks        // the heading names them
+	briefChecks        // omit the list of checks, which the heading summarizes
 	briefStarvation
 	briefAll
 )
 
-// summaryBody is the bar chart or table of a summary. The headline states what it does not show.
+// summaryBody is the bar chart or table of a summary. If it does not show the ranking or the main overheads, the
+// headline states them instead.
 type summaryBody struct {
 	text                    string
 	hasRanking, hasOverhead bool
@@ -78,7 +79,7 @@ type summaryBody struct {
 type bodyWriter struct {
 	*rank.Comparison
 	prose.Printer
-	crossovers []rank.Crossover // a table that omits columns keeps those around these
+	crossovers []rank.Crossover // a table that must omit columns keeps those next to a crossover
 }
 
 // body chooses the most detailed form that fits in room lines.

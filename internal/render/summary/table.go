@@ -49,9 +49,10 @@ func (w *bodyWriter) fitting(order []rank.Variant) (*layout.Table, int) {
 	}
 }
 
-// chooseRows chooses at most the given number of rows, in their order of rank in the last configuration.
-// It prefers variants that are best in some configuration. Those weaker than serializable come last,
-// and only if all rows fit.
+// chooseRows chooses the variants for a table whose number of rows is limited to most, and orders them by their
+// rank in the last configuration. If all variants fit, those weaker than serializable follow the serializable
+// ones. Otherwise it keeps only serializable variants, if there are any, and prefers those that are best in some
+// configuration.
 func (w *bodyWriter) chooseRows(most int) []rank.Variant {
 	last := &w.Configurations[len(w.Configurations)-1]
 	strong, weak := last.ByRank(true), last.ByRank(false)
@@ -111,7 +112,7 @@ func axis(values []runset.Value) (setting string, labels []string) {
 	return setting, labels
 }
 
-// axisOf is axis for configurations that differ in one setting.
+// axisOf calls axis on the values of configurations that differ in only one setting.
 func axisOf(confs []rank.Configuration) (string, []string) {
 	var values []runset.Value
 	for i := range confs {
@@ -153,8 +154,9 @@ func (w *bodyWriter) tableOf(confs []rank.Configuration, order []rank.Variant, o
 // minColumnWidth is the minimum width of a table column, including the gap before it.
 const minColumnWidth = 3
 
-// sampledAround returns n of the values of a swept setting, in order: the first and the last, the
-// two ends of as many crossovers as fit, and then those that fill the widest gaps.
+// sampledAround selects n of the values of a swept setting, and returns them in order. It takes the first and
+// the last value, then the values on both sides of as many crossovers as fit, and then values from the middle of
+// the widest remaining gaps.
 func sampledAround[T any](all []T, n int, crossovers []rank.Crossover, head int, value func(T) runset.Value) []T {
 	if len(all) <= n {
 		return all

@@ -30,7 +30,8 @@ func CheckThresholds(thresholds metric.Conjunction, results []*result.Result, wi
 	return text, met
 }
 
-// thresholdLines describes the outcome of one threshold. absent runs have no result, and miss it.
+// thresholdLines describes the outcome of one threshold. absent is the number of runs without a result, which
+// count as missing the threshold.
 func thresholdLines(w *runtext.Writer, t metric.Comparison, absent int) (text string, met bool) {
 	check := regress.CheckThreshold(t, w.Results)
 	misses, runs := check.Misses, units.Quantity(uint64(check.Checked+absent), "run", "runs")

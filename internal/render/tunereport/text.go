@@ -13,7 +13,7 @@ import (
 	"interleave/internal/render/prose"
 )
 
-// Title states the problem.
+// Title states the optimization problem: the objective and its constraints.
 func (r *Report) Title() string {
 	title := "Minimize " + r.Objective
 	if r.Metrics[0].Maximize {
@@ -62,7 +62,8 @@ func indent(text string) string {
 	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
 }
 
-// wrapCommand breaks a command before flags, never within quotes, so that a shell reads it whole.
+// wrapCommand wraps a command with backslash continuations. It breaks only before a flag and never within
+// quotes, so that a shell still reads one command.
 func wrapCommand(command string, width int) string {
 	out, line, start, quoted := "", " ", 0, false
 	for i := range len(command) + 1 {
@@ -163,7 +164,8 @@ func (r *Report) Lead(scenario string) string {
 	return fmt.Sprintf("Tuned, %s leads %s by %s.", l.First, l.Second, r.Metrics[0].interval(stats.Interval{Mean: math.Abs(l.Difference.Mean), Half: l.Difference.Half}, " percentage points"))
 }
 
-// Search says how much was searched, and what was rejected.
+// Search says how many configurations and runs the search tried, and how many configurations it rejected and
+// why.
 func (b *Best) Search() string {
 	if len(b.Varied) == 0 {
 		return "no setting is left to vary"
@@ -182,7 +184,7 @@ func (b *Best) Search() string {
 	return text
 }
 
-// FailureText describes the runs that failed a check. REQUIRES: there is one.
+// FailureText describes the runs that failed a check. REQUIRES: b.Failures is not empty.
 func (b *Best) FailureText() string {
 	return units.Plural(len(b.Failures), "run") + " failed a correctness check, the first with the verdict " + b.Failures[0].Verdict + ":"
 }
@@ -233,8 +235,9 @@ func (c *Check) outcome() string {
 	return fmt.Sprintf("%s (%s, bound %s)", outcome, c.Format(c.Value), c.Format(c.Bound))
 }
 
-// whyDiscarded says what the fresh seeds showed of the search's choice. Its objective was not
-// tested against the default's.
+// whyDiscarded explains why the configuration that the search chose was discarded after it was measured on fresh
+// seeds. The text claims no significance, because that configuration's objective was not tested against the
+// default's.
 func (r *Report) whyDiscarded(b *Best) string {
 	if b.Discarded.Rejected != "" {
 		return "was rejected on fresh seeds: " + b.Discarded.Rejected
@@ -247,8 +250,8 @@ func (r *Report) whyDiscarded(b *Best) string {
 	return "showed no gain over the default on fresh seeds (" + r.Metrics[0].Of(b.Discarded) + ")"
 }
 
-// effectSeeds returns the number of seeds behind each measured effect. The budget can leave fewer
-// than Best.Seeds.
+// effectSeeds returns the number of seeds used for each measured effect. That is less than Best.Seeds if the
+// budget ran short.
 func effectSeeds(searches ...*Best) (seeds []int) {
 	for _, b := range searches {
 		for _, e := range b.Effects {
@@ -287,7 +290,7 @@ func (r *Report) Details(b *Best) *layout.Table {
 	return t
 }
 
-// Effect writes the change of the metric that a setting causes, in brackets unless it is significant.
+// Effect formats the change of the metric that a setting causes, in parentheses unless it is significant.
 func (m *Metric) Effect(e *Effect) string {
 	change, measured := e.Change[m.Name]
 	switch {

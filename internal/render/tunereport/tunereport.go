@@ -72,7 +72,8 @@ type Best struct {
 	SearchReplication string `json:"search_replication"`
 	Seeds             int    `json:"seeds"` // the number of fresh seeds, which the search did not use
 	Runs              int    `json:"runs"`
-	// Qualifier and OwnSettings set the protocol apart from the others; see runtext.OwnSettings.
+	// Qualifier and OwnSettings describe the settings that the protocol chose itself, and in which it differs
+	// from the other protocols; see runtext.OwnSettings.
 	Qualifier   string   `json:"qualifier,omitempty"`
 	OwnSettings []string `json:"own_settings,omitempty"`
 	// Lost is the share of requests that Tuned gives up (in the worst class) or turns away.
@@ -82,8 +83,8 @@ type Best struct {
 	Tuned   Configuration `json:"tuned"`
 	// Discarded is the search's choice, if it lost to the default on the fresh seeds.
 	Discarded *Configuration `json:"discarded,omitempty"`
-	// Change is the objective of Tuned minus that of Default, paired by seed. The intervals of
-	// all searches hold together with 95% confidence. It is nil if either was rejected.
+	// Change is the objective of Tuned minus that of Default, paired by seed. The confidence intervals of all
+	// searches are simultaneous, at the 95% level. Change is nil if either configuration was rejected.
 	Change   *stats.Interval     `json:"change"`
 	Effects  []Effect            `json:"effects"`
 	Failures []Failure           `json:"failures,omitempty"`
@@ -91,7 +92,7 @@ type Best struct {
 	Explored []Point             `json:"explored"`
 }
 
-// Configuration is a choice of settings, measured on the fresh seeds.
+// Configuration is a choice of settings, measured on fresh seeds: seeds that the search did not use.
 type Configuration struct {
 	Settings string                    `json:"settings"` // the settings that differ from the default
 	Command  string                    `json:"command"`
@@ -108,7 +109,7 @@ type Check struct {
 	Bound       float64              `json:"bound"`
 	Met         bool                 `json:"met"`
 	Significant bool                 `json:"significant"`
-	BestCommand string               `json:"best_command,omitempty"` // what a relative bound refers to
+	BestCommand string               `json:"best_command,omitempty"` // reproduces the best value of a relative bound
 	Format      func(float64) string `json:"-"`
 }
 
@@ -156,7 +157,7 @@ func (b *Best) UpperBound() bool { return b.Isolation == history.NoLevel.String(
 // Label is the protocol with its swept parts.
 func (b *Best) Label() string { return strings.TrimSpace(b.Protocol + " " + b.Parts) }
 
-// Name is the label with its qualifier, starred if the protocol is weaker than serializable.
+// Name returns Label followed by Qualifier, with an asterisk if the protocol is weaker than serializable.
 func (b *Best) Name() string {
 	if b.Serializable() {
 		return b.Label() + b.Qualifier
