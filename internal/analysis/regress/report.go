@@ -25,7 +25,7 @@ type Report struct {
 	Unjudged bool                   // a metric has changed, but cannot be tested with a single seed
 
 	Findings    []Finding // the confirmed regressions and the new failures
-	Unconfirmed []Finding // the large losses that are not confirmed
+	Unconfirmed []Finding // metrics that got much worse, but could not be confirmed as regressions
 	Missing     []Finding // the runs that only the old results have
 	Speed       *Speed    // nil unless it was measured
 }

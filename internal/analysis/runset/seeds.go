@@ -56,7 +56,7 @@ func (s *Set) conditions(r *result.Result) string {
 	return key
 }
 
-// Without returns a copy of the row cells that omits the column whose heading in heads is name.
+// Without returns a copy of a table row with the named column removed. heads holds the column headings.
 func Without(cells, heads []string, name string) []string {
 	var out []string
 	for i, c := range cells {

@@ -120,7 +120,7 @@ func (s *screen) faultRow(v *rank.Variant, compared bool, metrics []runtext.Avai
 	return append(row, runtext.AvailabilityCells(v.Runs, metrics...)...)
 }
 
-// faultRemarks explains the table, and names the checks.
+// faultRemarks returns the legend of the fault table, followed by the lists of checks that passed or were skipped.
 func (s *screen) faultRemarks(compared bool) string {
 	text := "unavailable: a needed shard commits nothing; degraded: throughput is below 70% of the baseline before the fault, by more than noise; " +
 		"recover: from the start of a fault until both are over"

@@ -47,7 +47,8 @@ const (
 	evaluation
 )
 
-// now reads the clock. Generated rows have no session, and see the start time.
+// now returns the time at the given moment. Outside a session, as when initial rows are computed from their
+// keys, it returns the clock's initial time (--start-time).
 func (k *Clock) now(f *Frame, when Moment) time.Time {
 	var elapsed time.Duration
 	if f.hasEnv() {

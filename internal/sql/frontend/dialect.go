@@ -19,7 +19,7 @@ type Dialect interface {
 
 	// FrontendRules returns the same rules on every call.
 	FrontendRules() *Rules
-	// DecodeDumpedRows rewrites the values that the system's dump tool writes as function calls.
+	// DecodeDumpedRows replaces the function calls with which a dump tool encodes values by literals.
 	DecodeDumpedRows(n *nodes.InsertStmt)
 	// FinishSchema applies the system's rules to a complete schema. It may raise an error.
 	FinishSchema(d *Database)
