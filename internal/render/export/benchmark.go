@@ -11,8 +11,8 @@ import (
 	"interleave/reports/result"
 )
 
-// benchmarked are the metrics of a line in Go's benchmark format. benchstat reads the unit ns as a
-// time.
+// benchmarked lists the metrics on each line of Go benchmark output. The latency units end in "-ns", so that
+// benchstat formats them as durations.
 var benchmarked = []struct {
 	unit string
 	*result.Definition

@@ -47,7 +47,7 @@ func (c *Compiler) declareTrigger(r sqltext.Routine) {
 			t.Triggers = slices.DeleteFunc(t.Triggers, func(g catalog.Trigger) bool { return g.Name == r.Name && cmp.Or(r.Table, t.Name) == t.Name })
 		}
 	}
-	if r.Verb == "create" && (c.DB.Table(r.Table) != nil || !c.DB.Declared.Views[r.Table]) { // a view is refused where it is used
+	if r.Verb == "create" && (c.DB.Table(r.Table) != nil || !c.DB.Declared.Views[r.Table]) { // a trigger on a view is ignored, because every statement that uses the view is refused
 		t := c.lookup.Table(&nodes.RangeVar{Relname: r.Table})
 		t.Triggers = append(t.Triggers, catalog.Trigger{Routine: r, Line: c.Line})
 	}
