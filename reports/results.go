@@ -73,6 +73,7 @@ const (
 	VerdictIsolation        = result.VerdictIsolation
 	VerdictInvariant        = result.VerdictInvariant
 	VerdictReplicasDiffer   = result.VerdictReplicasDiffer
+	VerdictModelDiffers     = result.VerdictModelDiffers
 	VerdictWrongRead        = result.VerdictWrongRead
 	VerdictStaleRead        = result.VerdictStaleRead
 	VerdictWrongWrite       = result.VerdictWrongWrite
@@ -125,6 +126,7 @@ const (
 	IsolationCheck   = result.IsolationCheck
 	NoCommitProtocol = result.NoCommitProtocol
 	OracleStation    = result.OracleStation
+	ReplicasCheck    = result.ReplicasCheck
 	ProgressCheck    = result.ProgressCheck
 	ReadsCheck       = result.ReadsCheck
 	Unchecked        = result.Unchecked

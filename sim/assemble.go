@@ -30,11 +30,12 @@ const rowCPU = time.Microsecond
 
 // run assembles the simulated system and takes it through the phases of one run.
 type run struct {
-	ctx    context.Context
-	spec   spec.Run
-	opt    Options
-	bubble *vtime.Bubble // raft only
-	trace  *bufio.Writer // nil: not wanted
+	ctx     context.Context
+	spec    spec.Run
+	opt     Options
+	library bool          // hashicorp/raft replicates the logs
+	bubble  *vtime.Bubble // with the library only
+	trace   *bufio.Writer // nil: not wanted
 
 	loop       *event.Loop
 	net        *netsim.Net
@@ -209,13 +210,16 @@ func (r *run) generators() int {
 // replicate puts the logs under the cluster.
 func (r *run) replicate() error {
 	s := &r.spec
-	if s.Replication == "raft" {
+	switch {
+	case r.library:
 		repl, err := replication.NewRaft(r.raftConfig())
 		if err != nil {
 			return err
 		}
 		r.repl, r.madeData = repl, s.DataDir != ""
-	} else {
+	case s.ElectsLeaders() && r.pilot == nil:
+		r.repl = replication.NewRaftModel(r.raftConfig())
+	default:
 		r.repl = replication.NewQuorum(replication.Under(r.cluster))
 	}
 	r.cluster.SetReplication(r.repl)

@@ -26,9 +26,10 @@ type finalChecks struct {
 	ledger   *audit.Ledger // nil in a pilot run or a replay
 	promise  string        // the guaranteed isolation level
 
-	settled bool // the final state was checked
-	bounded bool // staleness was checked
-	excused skip // why a violated invariant is no failure
+	replicated bool // every replica has a state machine, as only under the library
+	settled    bool // the final state was checked
+	bounded    bool // staleness was checked
+	excused    skip // why a violated invariant is no failure
 }
 
 // checkState runs the checks that need every commit to have finished. An error means that the
@@ -134,8 +135,8 @@ func (c *finalChecks) list(progressSkipped skip) {
 	add("durability", unsettled, reports.VerdictDurability)
 	add("exactly-once", always, reports.VerdictExactlyOnce)
 	add("atomicity", unsettled, reports.VerdictAtomicity)
-	if c.spec.Replication == "raft" { // the other modes keep one copy
-		add("replicas", unsettled, reports.VerdictReplicasDiffer)
+	if c.replicated {
+		add(reports.ReplicasCheck, unsettled, reports.VerdictReplicasDiffer)
 	}
 	add(reports.InvariantCheck, cmp.Or(unsettled, c.excused), reports.VerdictInvariant)
 	c.report.result.Checks = append(c.report.result.Checks, c.costCheck())

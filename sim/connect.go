@@ -28,7 +28,7 @@ func (r *run) connect() {
 	r.progress = progressMonitor{
 		spec: s, loop: r.loop, driver: &r.driver, window: &r.window, faults: &r.faults, report: report,
 		clients: r.clients, cluster: r.cluster, collector: r.collector,
-		slowestUncontended: r.slowestUncontended, lockTimer: longestLockTimer(s, r.workload, protocolTimer),
+		slowestUncontended: r.slowestUncontended, lockTimer: longestLockTimer(r.workload, protocolTimer),
 	}
 	r.liveness = liveness{
 		spec: s, loop: r.loop, driver: &r.driver, faults: &r.faults, report: report,
@@ -36,5 +36,5 @@ func (r *run) connect() {
 		slowestUncontended: r.slowestUncontended, protocolTimer: protocolTimer,
 		detectionOff: detectionOff(r.protocol, r.params), skipped: skip{reports.SkipNoFinalState, "the run stopped early"},
 	}
-	r.checks = finalChecks{spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, promise: r.promise}
+	r.checks = finalChecks{spec: s, report: report, cluster: r.cluster, workload: r.workload, ledger: r.ledger, promise: r.promise, replicated: r.library}
 }

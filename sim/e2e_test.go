@@ -329,7 +329,7 @@ func TestDemonstrationsHoldTheLaws(t *testing.T) {
 // and commits are still under way.
 func TestInterruptedInTheDrain(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
-	spec := specOf(t, "protocol=2pl", "replication=quorum", "distribution=uniform", "duration=200ms")[0]
+	spec := specOf(t, "protocol=2pl", "replication=quorum", "initial-leaders=preset", "distribution=uniform", "duration=200ms")[0]
 	res, err := sim.Run(ctx, spec, sim.Options{Progress: func(done, all int64) {
 		if done == all {
 			cancel()

@@ -41,7 +41,7 @@ func Example() {
 			run.Protocol, result.Verdict, result.Digest, result.Committed, result.AbortRatio)
 	}
 	// Output:
-	// 2pl  ok, digest e9aa2b0c, 200 committed, abort ratio 0.462
-	// to   ok, digest f377532e, 200 committed, abort ratio 0.492
-	// occ  ok, digest bf7d4d41, 200 committed, abort ratio 0.667
+	// 2pl  ok, digest 68b67470, 200 committed, abort ratio 0.454
+	// to   ok, digest 07bb73f5, 200 committed, abort ratio 0.534
+	// occ  ok, digest abba6085, 200 committed, abort ratio 0.660
 }

@@ -62,8 +62,8 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 		return nil, err
 	}
 	defer leave()
-	e := &explanation{run: &run{ctx: ctx, spec: s}}
-	if s.Replication == "raft" {
+	e := &explanation{run: &run{ctx: ctx, spec: s, library: s.Replication == "raft"}}
+	if e.run.library {
 		err = vtime.Run(func(b *vtime.Bubble) error {
 			e.run.bubble = b
 			return e.execute()

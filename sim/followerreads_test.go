@@ -26,7 +26,7 @@ func TestFollowerReadsStayInTheRegion(t *testing.T) {
 // A read takes one to arrive. So under a bound below two delays it is redirected, and takes two round trips.
 func TestLaggingFollowerRedirects(t *testing.T) {
 	for staleness, slowest := range map[string]time.Duration{"15ms": 4 * delay, "40ms": 2 * delay} {
-		r := runSettings(t, followerPath+onlyLinks+"protocol=si timestamps=clock replication=quorum shards=1 clients=3 read=1 ops=1 duration=400ms staleness="+staleness)
+		r := runSettings(t, followerPath+onlyLinks+"protocol=si timestamps=clock replication=quorum initial-leaders=preset shards=1 clients=3 read=1 ops=1 duration=400ms staleness="+staleness)
 		mustBeOK(t, r)
 		if got := time.Duration(r.Latency.MaxNS); got != slowest || (r.FollowerReads.Redirected > 0) != (slowest > 2*delay) || r.AbortedAttempts > 0 {
 			t.Errorf("staleness %s: the longest latency is %v, want %v; reads are %+v", staleness, got, slowest, r.FollowerReads)

@@ -90,6 +90,9 @@ func (r *run) interrupted() bool {
 
 // finish closes the window, drains in-flight commits and checks the final state.
 func (r *run) finish() error {
+	if err := r.checkModel(); err != nil {
+		return err
+	}
 	now := r.loop.Now()
 	if r.opt.Timeline != nil {
 		r.opt.Timeline.Stop(now)
@@ -137,6 +140,9 @@ func (r *run) finish() error {
 			}
 		}
 		return nil
+	}
+	if err := r.checkModel(); err != nil {
+		return err
 	}
 	if err := r.checks.checkState(); err != nil {
 		return err

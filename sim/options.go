@@ -7,7 +7,7 @@ import (
 	"interleave/txnproto"
 )
 
-// Options selects additional outputs of Run. They do not affect the simulation.
+// Options selects additional outputs of Run, and how it executes. They do not affect the simulation.
 type Options struct {
 	// Progress, if not nil, is called periodically with a count of requests, or of virtual
 	// nanoseconds for a fixed-duration run. With raft, it is called on a separate goroutine.
@@ -24,4 +24,8 @@ type Options struct {
 	Final func(w txnproto.Workload, final txnproto.View)
 	// Wall adds wall-clock metrics to the result.
 	Wall bool
+	// RaftModel lets the quorum model execute a raft run if HasExactModel allows it and there is no
+	// Trace or Timeline. The result then has RaftModel set and lacks the check of replicas. It is
+	// otherwise the same, and takes about a third of the time.
+	RaftModel bool
 }

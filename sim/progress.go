@@ -371,8 +371,8 @@ func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 }
 
 // longestLockTimer bounds the lock timeouts and detection intervals of a run.
-func longestLockTimer(s *spec.Run, w txnproto.Workload, protocolTimer time.Duration) time.Duration {
-	if _, ok := w.(sqlWorkload); ok || s.WaitClause() != "" {
+func longestLockTimer(w txnproto.Workload, protocolTimer time.Duration) time.Duration {
+	if _, ok := w.(sqlWorkload); ok {
 		return max(stallTimeout, protocolTimer) // programs set their own, so only a stall can be detected
 	}
 	return protocolTimer

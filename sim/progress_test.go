@@ -13,7 +13,7 @@ func TestNoProgressIsAVerdict(t *testing.T) {
 	for settings, want := range map[string]reports.Verdict{
 		"protocol=to retry=immediate":                                                        reports.VerdictLivelocked,
 		"protocol=to retry=immediate duration=20s warmup=15s clients=8 keys=20":              reports.VerdictLivelocked,
-		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms":                        reports.VerdictLivelocked, // ends before two rounds
+		"protocol=to retry=immediate seed=6 duration=3s warmup=100ms initial-leaders=preset": reports.VerdictLivelocked, // ends before two rounds
 		"protocol=to retry=immediate theta=0 keys=5 ops=5 requests=200":                      reports.VerdictLivelocked, // with rare commits
 		"protocol=2pl theta=1 param=detect=wait param=detect-after=1m duration=4s warmup=2s": reports.VerdictStalled,
 	} {
@@ -87,6 +87,20 @@ func TestStarvationIsALivelock(t *testing.T) {
 		workload-param=remote-payments=0.9 workload-param=transactions=new-order=1,payment=1 workload-param=value-bytes=50 workload-param=warehouses=3
 		clients=12 logic=node write-path=buffered retry=immediate shards=2 replication=quorum read-path=read-index network=lognormal:100µs,1.5
 		bandwidth=0 cpus=8 serve=granted cpu-op=0s cpu-commit=0s cpu-check=0s cpu-step=25ns fsync=0s requests=200 warmup=0s seed=808564`)...)[0]
+	r, err := sim.Run(t.Context(), s, sim.Options{})
+	if err != nil || r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "starved: T") {
+		t.Errorf("%v: %s: %s", err, r.Verdict, r.Why)
+	}
+}
+
+// A wait clause sets no timer, so it must not delay the test that tells starvation from a stall.
+func TestStarvationWithAWaitClause(t *testing.T) {
+	s := specOf(t, strings.Fields(`protocol=ssi param=conflict=first-committer param=detect=wait param=detect-after=50ms param=detect-interval=5ms
+		timestamps=oracle workload-param=op-think=lognormal:250µs,2 workload-param=scan-length-min=2 workload-param=scan-lengths=uniform
+		workload-param=delete=0.2 workload-param=undo=0.2 workload-param=value-bytes=250 workload-param=wait=skip-locked distribution=zipfian
+		keys=6 ops=4 rmw=0.2 classes=reader:1:ops=2-3,read=1;writer:1:ops=1,rmw=1;mixed:1:ops=2-4,read=0.3,scan=0.2,update=0.3,insert=0.1,delete=0.1
+		clients=16 backoff=2.5ms backoff-max=10ms shards=2 machines=5 replication=none commit=two-phase network=uniform:0s,2ms cpu-op=5µs
+		cpu-commit=exp:500µs cpu-check=0s fsync=1ms disk-bandwidth=0 requests=3000 warmup=0s seed=173184`)...)[0]
 	r, err := sim.Run(t.Context(), s, sim.Options{})
 	if err != nil || r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "starved: T") {
 		t.Errorf("%v: %s: %s", err, r.Verdict, r.Why)

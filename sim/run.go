@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"time"
 
+	"interleave/internal/base/note"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
@@ -26,8 +27,8 @@ var ErrInterrupted = errors.New("the run was interrupted")
 // docs/limits.md). If ctx is cancelled mid-run, Run returns ErrInterrupted and an unchecked
 // partial result with the verdict cut-short.
 //
-// Run is safe for concurrent use. Runs with replication quorum or none execute in parallel;
-// a raft run excludes all other runs in the process. If ctx is cancelled while a run is
+// Run is safe for concurrent use. Runs on the quorum model or without replication execute in parallel;
+// one on hashicorp/raft excludes all other runs in the process. If ctx is cancelled while a run is
 // queued, the result is nil and the error wraps the cause.
 //
 // Run changes process-wide runtime settings and restores them on return, which can slow the
@@ -47,13 +48,24 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if err := estimate.Check(); err != nil {
 		return nil, err
 	}
-	leave, err := shared.enter(ctx, s.Replication == "raft", estimate.Bytes)
+	result, err := runOn(ctx, s, opt, estimate, needsLibrary(&s, &opt))
+	if errors.Is(err, errInexactModel) && opt.canRepeat() {
+		if result, err = runOn(ctx, s, opt, estimate, true); result != nil && s.Replication != "raft" {
+			result.AddNotes(note.ModelInexact.Note())
+		}
+	}
+	return result, err
+}
+
+// runOn is Run for a valid spec, on hashicorp/raft if library is set.
+func runOn(ctx context.Context, s spec.Run, opt Options, estimate footprint.Estimate, library bool) (*reports.Result, error) {
+	leave, err := shared.enter(ctx, library, estimate.Bytes)
 	if err != nil {
 		return nil, err
 	}
 	defer leave()
 	began := time.Now()
-	r := &run{ctx: ctx, spec: s, opt: opt}
+	r := &run{ctx: ctx, spec: s, opt: opt, library: library}
 	if err := r.measureUncontended(); err != nil {
 		return nil, err
 	}
@@ -63,7 +75,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if err := r.simulate(); err != nil {
 		return nil, cmp.Or(err, r.removeData())
 	}
-	r.result.ValueDigest = r.values.sum()
+	r.result.ValueDigest, r.result.RaftModel = r.values.sum(), s.Replication == "raft" && !library
 	if r.trace != nil {
 		if err := r.trace.Flush(); err != nil {
 			return nil, cmp.Or(fmt.Errorf("writing the trace: %w", err), r.removeData())
@@ -92,9 +104,9 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	return r.result, nil
 }
 
-// simulate executes the run. With raft, it does so in a virtual-time bubble.
+// simulate executes the run. With the library, it does so in a virtual-time bubble.
 func (r *run) simulate() error {
-	if r.spec.Replication != "raft" {
+	if !r.library {
 		return r.execute()
 	}
 	if r.opt.Progress != nil {

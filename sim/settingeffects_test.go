@@ -78,6 +78,7 @@ func probes() []probe {
 		{"cpus", "1", "8", busy + "cpu-op=2ms", faster},
 		{"serve", "arrived", "granted", conflicts + "cpu-op=1ms", changes},
 		{"admission", "immediate", "idle-cpu", busy + "logic=node cpus=1 cpu-op=2ms", changes},
+		{"initial-leaders", "elected", "preset", "replication=quorum", changes},
 		{"fsync", "500us", "10ms", "", slower},
 		{"disk-bandwidth", "500MB", "100kB", "", slower},
 		{"page-io", "0s", "5ms", "read=1", slower},

@@ -12,8 +12,8 @@ func warnsOfScans(r *reports.Result) bool {
 	return slices.ContainsFunc(r.Notes, func(n string) bool { return strings.Contains(n, "index scans are assumed") })
 }
 
-// TestSequentialScansAtSerializable compares with pgbench on PostgreSQL 15, which runs this script on
-// ten rows at 96/s with index scans and at 19/s after ANALYZE.
+// TestSequentialScansAtSerializable compares with pgbench on an unreplicated PostgreSQL 15, which runs this script
+// on ten rows at 96/s with index scans and at 19/s after ANALYZE.
 func TestSequentialScansAtSerializable(t *testing.T) {
 	const script = `\set a random(1, 10)
 \set b random(1, 10)
@@ -42,7 +42,7 @@ insert into accounts select i, 1000 from generate_series(1, 10 * :scale) i;`,
 		{[]string{"sql=serializable.sql", "scale=100"}, 0, "index scan", false},
 		{[]string{"sql=repeatable.sql"}, 0, "index scan", false},
 	} {
-		r := runWith(t, append(c.settings, "schema=bank.sql", "protocol=postgres", "clients=16", "requests=300")...)
+		r := runWith(t, append(c.settings, "schema=bank.sql", "protocol=postgres", "clients=16", "replication=none", "requests=300")...)
 		if r.Verdict != reports.VerdictOK || c.rate > 0 && (r.Throughput < 0.8*c.rate || r.Throughput > 1.2*c.rate) {
 			t.Errorf("%v: %s at %.1f/s, want %.0f/s", c.settings, r.Verdict, r.Throughput, c.rate)
 		}

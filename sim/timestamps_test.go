@@ -264,9 +264,9 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 		{"protocol=si", "timestamps=clock", "clock-skew=3m"},
 		{"protocol=to", "timestamps=oracle", "oracle-service=3m"},
 		{"protocol=si", "timestamps=oracle", "oracle-service=3m", "clients=4"},
-		{"protocol=2pl", "fsync=3m"},
+		{"protocol=2pl", "fsync=3m", "initial-leaders=preset"}, // an election would exceed its time limit
 		{"protocol=2pl", "cpu-op=3m"},
-		{"protocol=2pl", "loss=0.9"},
+		{"protocol=2pl", "loss=0.9", "initial-leaders=preset"},
 		{"protocol=2pl", "bandwidth=30B"},
 		{"protocol=2pl", "cpu-op=4s", "cpu-commit=40s", "distribution=zipfian", "requests=60"}, // few come far
 		{"protocol=2pl", "workload-param=op-think=4s", "ops=60", "clients=1"},                  // slow altogether, and no step of it

@@ -1,9 +1,8 @@
 // Package replication replicates the logs of a cluster's shards. It has two implementations.
 // Raft runs hashicorp/raft in virtual time, with elections, crashes and restarts. Quorum models
-// the messages that Raft sends in the absence of failures as plain events, and also serves
-// for a single copy.
+// it with plain events in the absence of failures, and also serves for a single copy.
 //
-// Both follow the same steps, and a test checks that their latencies agree:
+// Both follow the same steps. Sweeps and the fuzzer check that their results are equal:
 //
 //	leader     gathers proposals while its disk writes the previous batch
 //	           writes the batch ─► sends it to each follower, and writes the next

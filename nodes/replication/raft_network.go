@@ -10,26 +10,12 @@ import (
 	"interleave/internal/base/freelist"
 	"interleave/sim/event"
 	"interleave/sim/netsim"
-	"interleave/sim/rng"
 	"interleave/txnproto/wire"
 )
 
 // Heartbeats and pre-votes are datagrams: they can be lost, reordered and duplicated. RPCs
 // travel over TCP: a lost packet is retransmitted until the call timeout, and the packets of a
 // pipeline are delivered once and in order.
-
-type packetKind uint8
-
-const (
-	packetRequest packetKind = iota
-	packetResponse
-	packetHeartbeat
-	packetHeartbeatReply
-	packetPreVote
-	packetPreVoteReply
-	packetChunk // of a snapshot
-	packetTimeoutNow
-)
 
 // packet is one message between two replicas of a shard.
 type packet struct {
@@ -123,7 +109,7 @@ func (n *raftNetwork) release(i uint64) packet {
 
 // sendDatagram sends p once.
 func (n *raftNetwork) sendDatagram(p *packet) {
-	p.key = rng.Hash(uint64(p.from.index)<<8|uint64(p.kind), uint64(n.cfg.Loop.Now()))
+	p.key = datagramKey(p.from.index, p.kind, n.cfg.Loop.Now())
 	n.transmit(p)
 }
 

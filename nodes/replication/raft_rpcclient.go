@@ -76,8 +76,7 @@ func (cl *rpcClient) start(c *call) {
 	}
 }
 
-// nextKey returns the key from which the network derives the latency of c. It is a hash of the shard,
-// the kind, the term, the index and the number of repeats. The network adds the link.
+// nextKey returns the key from which the network derives the latency of c.
 func (cl *rpcClient) nextKey(c *call) uint64 {
 	last := &cl.lastSent[c.to.ordinal]
 	if last.kind == c.kind && last.term == c.term && last.index == c.index {
@@ -85,8 +84,7 @@ func (cl *rpcClient) nextKey(c *call) uint64 {
 	} else {
 		*last = lastRequest{c.kind, c.term, c.index, 0}
 	}
-	k := rng.Hash(uint64(cl.rep.shard.id)<<8|uint64(c.kind), c.term)
-	return rng.Hash(rng.Hash(k, c.index), last.repeats)
+	return callKey(cl.rep.shard.id, c.kind, c.term, c.index, last.repeats)
 }
 
 // transmit puts a request on the network and sets its deadline, unless its call has ended.

@@ -2,11 +2,6 @@
 
 package replication
 
-import "time"
-
-// settleEvery is how often a leader sends the commit index while Settle waits for a slow follower.
-const settleEvery = 10 * time.Millisecond
-
 // Settle implements Replication. Each leader proposes two no-ops. When the first is applied, all earlier
 // entries are committed, and the second carries that commit index to the followers. Further no-ops
 // follow at intervals while a follower lags.

@@ -68,11 +68,6 @@ var (
 	_ raft.MonotonicLogStore = (*raftStore)(nil)
 )
 
-const (
-	internalEntryBytes = 24 // the size of a library-internal entry, on disk and in messages
-	varBytes           = 32 // the size of a term or a vote on disk
-)
-
 func newRaftStore(valueBytes int) *raftStore {
 	return &raftStore{vars: map[string][]byte{}, valueBytes: valueBytes}
 }

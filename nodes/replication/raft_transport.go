@@ -22,17 +22,6 @@ var errCallAbandoned = errors.New("call abandoned")
 // errDeposed rejects the entries that an instance sends after it has lost its leadership.
 var errDeposed = errors.New("leadership lost")
 
-// callKind is the type of an RPC. Calls that one input causes to one peer are sent in this order.
-type callKind uint8
-
-const (
-	callVote callKind = iota
-	callPreVote
-	callTimeoutNow
-	callAppend
-	callSnapshot
-)
-
 // call is one RPC from an instance to another. A pipelined call is also the library's AppendFuture.
 type call struct {
 	kind     callKind

@@ -57,8 +57,14 @@ type quorumHeartbeat struct {
 
 func newQuorumReads(q *Quorum) *quorumReads {
 	r := &quorumReads{q: q, rounds: make([]readRound, q.cfg.Shards)}
-	r.hArrive = q.cfg.Loop.HandleKind("quorum.heartbeat", event.KindReplication, func(i uint64) { r.send(i, true) })
-	r.hAck = q.cfg.Loop.HandleKind("quorum.heartbeat-ack", event.KindReplication, func(i uint64) {
+	r.hArrive = q.handle("quorum.heartbeat", func(i uint64) {
+		b := r.heartbeats[i]
+		if follower := &q.groups[b.shard].replicas[b.replica]; !follower.hasTerm {
+			q.election.learnTerm(follower)
+		}
+		r.send(i, true)
+	})
+	r.hAck = q.handle("quorum.heartbeat-ack", func(i uint64) {
 		b := r.heartbeats[i]
 		r.free = append(r.free, uint32(i))
 		r.rounds[b.shard].acknowledge(b.round, b.replica)
@@ -88,8 +94,13 @@ func (r *quorumReads) send(i uint64, reply bool) {
 		From: netsim.Site(replicas[0].node), To: netsim.Site(replicas[b.replica].node), Kind: netsim.Kind(wire.MsgHeartbeat),
 		Bytes: appendHeaderBytes, Key: rng.Hash(uint64(b.shard), b.round), Handler: r.hArrive, Arg: i,
 	}
+	sender, kind := int(b.shard)*len(replicas), packetHeartbeat
 	if reply {
 		p.From, p.To, p.Handler = p.To, p.From, r.hAck
+		sender, kind = sender+b.replica, packetHeartbeatReply
+	}
+	if r.q.election != nil { // otherwise see preElectedKey
+		p.Key = datagramKey(sender, kind, r.q.cfg.Loop.Now())
 	}
 	r.q.cfg.Net.SendReliably(&p)
 }

@@ -22,6 +22,7 @@ const (
 	IsolationCheck = "isolation"
 	ReadsCheck     = "reads"
 	InvariantCheck = "invariant"
+	ReplicasCheck  = "replicas"
 	ProgressCheck  = "progress"
 )
 

@@ -30,6 +30,7 @@ var fieldHelp = map[string]string{
 	"digest":              "SHA-256 over the outcome of every request and every version written; equal digests mean the same events",
 	"measured":            "for a run on real servers: their name and version, and the injected network delay",
 	"fixed_settings":      "settings that the protocol fixes, if it is a system; spec omits them",
+	"raft_model":          "true if the exact model executed this raft run in place of hashicorp/raft",
 	"execution":           "what the protocol decided: its commit protocol, whether it predeclared or pipelined, its own defaults that are in effect, and unused settings",
 	"value_digest":        "SHA-256 over the key and value of every committed write; absent from older results",
 	"verdict":             "ok, or the kind of failure",

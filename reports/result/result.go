@@ -23,6 +23,7 @@ const (
 	VerdictIsolation        Verdict = "isolation"          // the history violates the guaranteed isolation level
 	VerdictInvariant        Verdict = "invariant"          // the final state breaks the workload's invariant
 	VerdictReplicasDiffer   Verdict = "replicas-differ"    // two replicas of a shard have different final states
+	VerdictModelDiffers     Verdict = "model-differs"      // the quorum model and hashicorp/raft gave different results
 	VerdictWrongRead        Verdict = "wrong-read"         // a read returned a value that its version does not hold
 	VerdictStaleRead        Verdict = "stale-read"         // a read missed a write that is older than the staleness bound
 	VerdictWrongWrite       Verdict = "wrong-write"        // an installed value is not the one written
@@ -58,6 +59,8 @@ type Result struct {
 	// FixedSettings are the settings that the protocol fixes because it models a real system. Spec omits them, so
 	// that runs are not grouped by them.
 	FixedSettings map[string]string `json:"fixed_settings,omitempty"`
+	// RaftModel reports that the exact model executed this raft run in place of hashicorp/raft.
+	RaftModel bool `json:"raft_model,omitempty"`
 	// Execution is nil for a run on real servers, and in results before version 0.5.
 	Execution *Execution `json:"execution,omitempty"`
 	// ValueDigest is the SHA-256 of the written values, in hexadecimal. Older results have none.

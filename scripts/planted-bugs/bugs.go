@@ -252,8 +252,8 @@ var bugs = []bug{
 		"time.Duration(counted.Checks-charged.Checks)*h.c.cfg.CPUCheck + ", "",
 	},
 	{ // followers acknowledge entries without writing them
-		"followers-skip-sync", "nodes/replication/quorum.go",
-		"	r.write(w)\n", "	_ = w\n	q.send(g, int(a.replica), wire.MsgAppendReply, appendHeaderBytes, q.hAck, i)\n",
+		"followers-skip-sync", "nodes/replication/quorum_append.go",
+		"	r.write(followerWrite{int(m.entries), int(m.bytes), a.hSynced, i})\n", "	a.q.cfg.Loop.After(0, a.hSynced, i)\n",
 	},
 	{ // a leader commits without waiting for any follower
 		"commit-without-quorum", "nodes/replication/quorum.go",
@@ -262,5 +262,13 @@ var bugs = []bug{
 	{ // a log entry is as small as if it had no rows
 		"entries-without-rows", "nodes/internal/shardlog/entry.go",
 		"len(e.Puts)*(e.perPut()+valueBytes)", "len(e.Puts)*e.perPut()",
+	},
+	{ // the model's responses are a few bytes too short, and so arrive nanoseconds early
+		"model-short-response", "nodes/replication/quorum_append.go",
+		"wire.MsgAppendReply, appendHeaderBytes, key", "wire.MsgAppendReply, appendHeaderBytes-8, key",
+	},
+	{ // under parallel sync, the model commits before the leader has synced
+		"model-early-commit", "nodes/replication/quorum_append.go",
+		"if m.stored > g.replicas[0].matched {", "if false {",
 	},
 }

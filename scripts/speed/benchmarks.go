@@ -11,12 +11,14 @@ import (
 // benchmark is one command line.
 type benchmark struct {
 	name       string
+	command    string // the subcommand; "" means run
 	flags      string
 	repeated   bool   // it has a speed target, so it runs -pairs times
 	scaling    bool   // it may take too long, so -timeout applies
 	reference  string // the benchmark that its cost is divided by, if any
 	perMessage bool   // that ratio is of the CPU time per simulated message; it skips the baseline
-	long       bool   // it needs -long, and skips the baseline
+	long       bool   // it needs -long
+	noBaseline bool // the baseline would take too long
 }
 
 const (
@@ -57,11 +59,16 @@ func system(name string) benchmark {
 }
 
 var benchmarks = []benchmark{
+	{name: "default", repeated: true},
+	{name: "skew-sweep", flags: "--distribution zipfian --theta 0..1.2:0.3 --seed 1..5", long: true},
+	{name: "regions-sweep", flags: "--protocol spanner,percolator,cockroach,foundationdb --network five-regions --machines 5 " +
+		"--distribution zipfian --theta 0..0.9:0.3 --seed 1..3", long: true},
+	{name: "tune", command: "tune", flags: "--protocol 2pl,occ --distribution zipfian --subject-to p99<200ms", long: true},
 	{name: "quorum", flags: quorum1M + "--requests 200000", repeated: true},
 	{name: "raft", flags: uniform + "--requests 100000", repeated: true},
 	{name: "tpcc", flags: "--protocol 2pl --replication quorum --workload tpcc --clients 40 --warmup 100ms --requests 50000", repeated: true},
 	{name: "quorum-2M", flags: quorum1M + "--requests 2000000"},
-	{name: "quorum-20M", flags: quorum1M + "--requests 20000000 --max-virtual-time 10h", reference: "quorum-2M", long: true},
+	{name: "quorum-20M", flags: quorum1M + "--requests 20000000 --max-virtual-time 10h", reference: "quorum-2M", long: true, noBaseline: true},
 	{name: "clients-24", flags: manyClients(24), repeated: true},
 	{name: "clients-24k", flags: manyClients(24_000), repeated: true, reference: "clients-24"},
 	system("2pl"), system("spanner"), system("percolator"), system("cockroach"), system("foundationdb"), system("etcd"),

@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -38,10 +39,10 @@ func measure(ctx context.Context, programs [sides]string, b benchmark, opt optio
 	for pair := range pairs {
 		for turn := range sides {
 			side := (pair + turn) % sides // neither side always runs first
-			if side == baseline && (b.long || b.perMessage) {
+			if side == baseline && (b.noBaseline || b.perMessage) {
 				continue
 			}
-			s, err := runOnce(ctx, programs[side], b.flags, timeout)
+			s, err := runOnce(ctx, programs[side], b, timeout)
 			if err != nil {
 				return r, err
 			}
@@ -52,14 +53,15 @@ func measure(ctx context.Context, programs [sides]string, b benchmark, opt optio
 }
 
 // runOnce runs a simulation in one process. A timeout of 0 is unlimited.
-func runOnce(ctx context.Context, program, flags string, timeout time.Duration) (sample, error) {
+func runOnce(ctx context.Context, program string, b benchmark, timeout time.Duration) (sample, error) {
 	limited := ctx
 	if timeout > 0 {
 		var cancel context.CancelFunc
 		limited, cancel = context.WithTimeout(ctx, timeout)
 		defer cancel()
 	}
-	c := exec.CommandContext(limited, program, strings.Fields("run --jobs 1 --format json "+flags)...)
+	args := cmp.Or(b.command, "run") + " --jobs 1 --format json " + b.flags
+	c := exec.CommandContext(limited, program, strings.Fields(args)...)
 	var stdout, stderr bytes.Buffer
 	c.Stdout, c.Stderr = &stdout, &stderr
 	err := c.Run()
@@ -68,7 +70,7 @@ func runOnce(ctx context.Context, program, flags string, timeout time.Duration) 
 	}
 	state := c.ProcessState
 	if state == nil || err != nil && limited.Err() == nil && state.ExitCode() != 1 {
-		return sample{}, fmt.Errorf("simulate run %s: %w\n%s", flags, err, &stderr)
+		return sample{}, fmt.Errorf("simulate %s: %w\n%s", args, err, &stderr)
 	}
 	s := sample{cpu: state.UserTime() + state.SystemTime(), timedOut: err != nil && limited.Err() != nil, failed: state.ExitCode() == 1}
 	if usage, ok := state.SysUsage().(*syscall.Rusage); ok {
@@ -76,7 +78,7 @@ func runOnce(ctx context.Context, program, flags string, timeout time.Duration) 
 			s.peakBytes *= 1024
 		}
 	}
-	if s.complete() {
+	if s.complete() && b.perMessage {
 		s.messages, err = countMessages(stdout.Bytes())
 		return s, err
 	}

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"strings"
 	"testing"
 	"time"
 )
@@ -51,7 +52,8 @@ func TestSettingsAreValid(t *testing.T) {
 	t.Chdir("../..")
 	all := profiledFlags
 	for _, b := range benchmarks {
-		all = append(all, b.flags)
+		settings, _, _ := strings.Cut(b.flags, " --subject-to") // a flag of tune
+		all = append(all, settings)
 	}
 	for _, flags := range all {
 		if runs, err := expand(flags); err != nil || len(runs) == 0 {

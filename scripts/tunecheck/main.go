@@ -27,6 +27,7 @@ import (
 	"syscall"
 	"time"
 
+	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/tune"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
@@ -79,10 +80,10 @@ func simulate(r spec.Run) *reports.Result {
 // search tunes one protocol, executing each run with engine.
 func search(s *spec.Spec, o tune.Options, engine func(spec.Run) *reports.Result) *tunereport.Best {
 	plan := must(tune.New(s, must(tune.Expand(s)), o))
-	return &must(plan.Run(func(runs []spec.Run) ([]*reports.Result, error) {
+	return &must(plan.Run(func(jobs []pool.Job) ([]*reports.Result, error) {
 		var results []*reports.Result
-		for _, r := range runs {
-			results = append(results, engine(r))
+		for _, job := range jobs {
+			results = append(results, engine(job.Spec))
 		}
 		return results, nil
 	})).Best[0]

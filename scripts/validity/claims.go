@@ -319,9 +319,9 @@ var order = section{
 var replication = section{
 	title: "Replication",
 	claims: []claim{{
-		says:   "Latency under the `quorum` model is within 3% of `raft`",
+		says:   "Latency under the `quorum` model equals that under `raft`",
 		source: "hashicorp/raft, run in virtual time",
 		runs:   []string{"--protocol 2pl --replication raft,quorum --ops 4 --distribution uniform --keys 1000000 --requests 1000"},
-		judge:  within(0.03, latency),
+		judge:  within(0, latency),
 	}},
 }

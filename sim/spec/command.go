@@ -8,9 +8,12 @@ import (
 
 // Command returns the command line that repeats the run. It has the settings that differ from
 // their defaults.
-func (r *Run) Command() string {
+func (r *Run) Command() string { return r.CommandOf("run") }
+
+// CommandOf is Command for another subcommand that takes the settings of a run, such as verify.
+func (r *Run) CommandOf(subcommand string) string {
 	c := commandLine{run: r, defaultOf: (*Field).defaultIn}
-	c.writeSettings()
+	c.writeSettings(subcommand)
 	c.writeLength()
 	return c.text.String()
 }
@@ -27,8 +30,8 @@ func (c *commandLine) writeFlag(name, value string) {
 }
 
 // writeSettings writes the command's name and a flag for each changed setting, except extend.
-func (c *commandLine) writeSettings() {
-	c.text.WriteString("simulate run")
+func (c *commandLine) writeSettings(subcommand string) {
+	c.text.WriteString("simulate " + subcommand)
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		switch value := f.get(c.run); {
@@ -88,7 +91,7 @@ func (r *Run) Identity() string {
 	// defaults are written as explicit flags, so that a run cannot be confused with one that was stored before
 	// those defaults were introduced.
 	c := commandLine{run: r, defaultOf: (*Field).commonDefaultIn}
-	c.writeSettings()
+	c.writeSettings("run")
 	id := c.text.String()
 	if extend := r.Get("extend"); extend != extendNone {
 		id += " --extend " + extend

@@ -108,3 +108,8 @@ func (r *Run) HasOracle() bool {
 	p, ok := txnproto.ProtocolNamed(r.Protocol)
 	return ok && r.Timestamps == client.FromOracle && r.controller(p).Draws != 0
 }
+
+// ElectsLeaders reports whether the run begins with Raft elections. Otherwise its leaders are in place from the start.
+func (r *Run) ElectsLeaders() bool {
+	return r.Replication == "raft" || r.Replication == "quorum" && r.InitialLeaders != leadersPreset
+}

@@ -47,6 +47,7 @@ var defaultChanges = []defaultChange{
 	{"0.4.0", leaderSyncName, syncSerial, func(_ assignments, r *Run) bool { return protocolDefault(r.Protocol, leaderSyncName) != "" }},
 	{"0.4.0", "leaders", byNode, zonesChangePlacement},
 	{"0.4.0", batchChecksName, checksBackground, nil},
+	{"0.4.0", initialLeadersName, leadersPreset, nil},
 	{"0.4.0", serviceFailoverName, "false", nil},
 	{"0.4.0", "2pl-woundwait.queue", "fifo", nil},
 	{"0.4.0", "spanner.queue", "fifo", nil},

@@ -40,35 +40,36 @@ type Run struct {
 	MPL       int      // maximum requests admitted concurrently; 0 means unlimited
 	KeepPlace bool     // a request holds its MPL slot during retry backoff
 
-	Shards        int
-	Replicas      int // per shard
-	Machines      int
-	Replication   string        // raft, quorum or none
-	LeaderSync    string        // serial or parallel; see SyncsInParallel
-	Placement     string        // hash or range
-	Commit        string        // atomic commit protocol, such as default, two-phase or coordinator-log
-	ReadPath      string        // lease, read-index or follower
-	Staleness     time.Duration // staleness bound of follower reads; see MaxStaleness
-	Network       string        // a preset, a latency or a matrix; see netsim.Preset
-	Leaders       string        // zones joined by +; "" or "any" means no preference
-	ClientZones   string        // zones joined by +; "" or "all" means every zone
-	Loss          float64
-	Bandwidth     int64  // bytes per second per link direction; 0 means unlimited, and Unset the network's default
-	CPUs          int    // per node; 0 means unlimited
-	Serve         string // when an operation is served: arrived or granted
-	Admission     string // when a node starts a new stored procedure: immediate or idle-cpu
-	CPUOp         rng.Dist
-	CPUCommit     rng.Dist
-	CPUCheck      time.Duration
-	CPUStep       time.Duration
-	BatchChecks   string // serial or background; see ChecksInBackground
-	Fsync         rng.Dist
-	DiskBandwidth int64    // bytes per second; 0 means unlimited
-	PageIO        rng.Dist // data disk latency; zero means an in-memory database
-	DataDisks     int      // per node; 0 means unlimited
-	BufferHits    float64  // buffer pool hit ratio
-	PageWrites    string   // later or commit
-	Crash         string   // node crashes, if any; see CrashPlan
+	Shards         int
+	Replicas       int // per shard
+	Machines       int
+	Replication    string        // raft, quorum or none
+	InitialLeaders string        // elected or preset; see ElectsLeaders
+	LeaderSync     string        // serial or parallel; see SyncsInParallel
+	Placement      string        // hash or range
+	Commit         string        // atomic commit protocol, such as default, two-phase or coordinator-log
+	ReadPath       string        // lease, read-index or follower
+	Staleness      time.Duration // staleness bound of follower reads; see MaxStaleness
+	Network        string        // a preset, a latency or a matrix; see netsim.Preset
+	Leaders        string        // zones joined by +; "" or "any" means no preference
+	ClientZones    string        // zones joined by +; "" or "all" means every zone
+	Loss           float64
+	Bandwidth      int64  // bytes per second per link direction; 0 means unlimited, and Unset the network's default
+	CPUs           int    // per node; 0 means unlimited
+	Serve          string // when an operation is served: arrived or granted
+	Admission      string // when a node starts a new stored procedure: immediate or idle-cpu
+	CPUOp          rng.Dist
+	CPUCommit      rng.Dist
+	CPUCheck       time.Duration
+	CPUStep        time.Duration
+	BatchChecks    string // serial or background; see ChecksInBackground
+	Fsync          rng.Dist
+	DiskBandwidth  int64    // bytes per second; 0 means unlimited
+	PageIO         rng.Dist // data disk latency; zero means an in-memory database
+	DataDisks      int      // per node; 0 means unlimited
+	BufferHits     float64  // buffer pool hit ratio
+	PageWrites     string   // later or commit
+	Crash          string   // node crashes, if any; see CrashPlan
 
 	Fault           string        // fault plan; "" or "none" means no faults; see FaultPlan
 	ElectionTimeout time.Duration // 0 means the default; see Timeouts

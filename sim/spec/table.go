@@ -37,6 +37,10 @@ const (
 	writeImmediate = "immediate"
 	writeBuffered  = "buffered"
 
+	initialLeadersName = "initial-leaders"
+	leadersElected     = "elected"
+	leadersPreset      = "preset"
+
 	leaderSyncName = "leader-sync"
 	syncSerial     = "serial"
 	syncParallel   = "parallel"
@@ -293,8 +297,13 @@ func clusterFields() []Field {
 		choiceField(Field{
 			Name: "replication", Group: groupCluster, Default: "raft",
 			Choices: oneOf("raft", "quorum", "none"),
-			Help:    "log replication: raft (hashicorp/raft in virtual time), quorum (a faster model without failures) or none",
+			Help:    "log replication: raft (hashicorp/raft in virtual time), quorum (its exact, faster model, without failures) or none",
 		}, func(r *Run) *string { return &r.Replication }),
+		choiceField(Field{
+			Name: initialLeadersName, Group: groupCluster, Default: leadersElected, omitDefault: true,
+			Choices: oneOf(leadersElected, leadersPreset), requires: []requirement{quorumModel},
+			Help: "elected (the run equals that under raft) or preset (no election, which only approximates raft; the default up to version 0.4)",
+		}, func(r *Run) *string { return &r.InitialLeaders }),
 		choiceField(Field{
 			Name: leaderSyncName, Group: groupCluster, Default: syncSerial, omitDefault: true,
 			Choices: oneOf(syncSerial, syncParallel), requires: []requirement{replicated, severalReplicas},

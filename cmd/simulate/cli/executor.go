@@ -18,6 +18,7 @@ type executor struct {
 	env      *environment
 	parallel int
 	store    store.Sweep // If its Dir is set, stored runs are reused and new ones are stored.
+	modes    pool.Modes  // These say which runs the model of Raft executes.
 	wall     bool        // Results include wall-clock measurements.
 	trace    string      // Events are written to this file, if it is set.
 	isolate  bool        // Each job gets a process of its own.
@@ -40,7 +41,7 @@ func (e *executor) pool() pool.Pool {
 func (e *executor) run(ctx context.Context, runs []spec.Run) ([]*reports.Result, error) {
 	jobs := pool.NewJobs(runs)
 	for i := range jobs {
-		jobs[i].Wall, jobs[i].Events = e.wall, e.trace
+		jobs[i].Mode, jobs[i].Wall, jobs[i].Events = e.modes.Of(&runs[i]), e.wall, e.trace
 	}
 	return e.runJobs(ctx, jobs)
 }

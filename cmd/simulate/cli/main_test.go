@@ -410,6 +410,7 @@ func TestCSVTellsRunsApart(t *testing.T) {
 		"schema": "--sql a.sql", "holds": "--sql tpcb-like", "start-time": "--sql tpcb-like", "scale": "--sql tpcb-like",
 		"election-timeout": "--crash n1@1s", "lease": "--fault pause:n1@1s", "rpc-timeout": "--fault pause:n1@1s",
 		"batch-checks":     "--pipeline",
+		"initial-leaders":  "--replication quorum",
 		"service-failover": "--fault pause:service=oracle@1s --timestamps oracle",
 		"staleness":        "--read-path follower --protocol si", "leaders": "--network five-regions", "client-zones": "--network five-regions",
 	}

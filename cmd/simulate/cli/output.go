@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
@@ -125,6 +126,9 @@ func (o *output) noteCaveats(results []*reports.Result) {
 				o.env.note(n.Text)
 			}
 		}
+	}
+	for _, n := range runset.LibraryShare(results) {
+		o.env.note(n.Text)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/sim/spec"
 )
@@ -109,10 +110,14 @@ func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
 	if cmd.until.isSet() {
 		stored.Runs = nil // The search chooses its runs as it goes, so the directory may have others.
 	}
+	var modes pool.Modes
+	if s.Texts("replication") == nil && cmd.trace == "" && !cmd.wall { // --wall measures the library too.
+		modes = pool.ChooseModes(all)
+	}
 	return &sweep{
 		env:        cmd.env,
 		spec:       s,
-		executor:   &executor{env: cmd.env, parallel: cmd.jobs, store: stored, wall: cmd.wall, trace: cmd.trace},
+		executor:   &executor{env: cmd.env, parallel: cmd.jobs, store: stored, modes: modes, wall: cmd.wall, trace: cmd.trace},
 		output:     &cmd.output,
 		link:       linkReporter{env: cmd.env},
 		svg:        cmd.svg,

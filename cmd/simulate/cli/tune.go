@@ -86,8 +86,8 @@ func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Pla
 	defer status.Stop()
 	e := &executor{env: cmd.env, parallel: cmd.jobs, store: store.Sweep{Dir: cmd.out, Spec: s, Log: cmd.env.err}, noBar: true}
 	done := 0
-	return plan.Run(func(runs []spec.Run) ([]*reports.Result, error) {
-		results, err := e.run(ctx, runs)
+	return plan.Run(func(jobs []pool.Job) ([]*reports.Result, error) {
+		results, err := e.runJobs(ctx, jobs)
 		if ctx.Err() != nil {
 			advice := "use --out to make it resumable"
 			if cmd.out != "" {
@@ -95,7 +95,7 @@ func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Pla
 			}
 			return nil, exit.Interrupted("search interrupted after " + plural(done, "run") + ": " + advice)
 		}
-		done += len(runs)
+		done += len(jobs)
 		status.Show(fmt.Sprintf("tuning: %d of at most %d runs", done, plan.Budget()))
 		return results, err
 	})

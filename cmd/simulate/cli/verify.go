@@ -141,6 +141,7 @@ func (cmd *verifyCommand) verifyRun(ctx context.Context, r *spec.Run, dir string
 		jobs[n] = pool.NewJob(repetition(r, n))
 		jobs[n].Trace = filepath.Join(dir, strconv.Itoa(n))
 	}
+	jobs[0].Mode = pool.OnBoth
 	e := &executor{env: cmd.env, parallel: cmd.parallel, isolate: true}
 	var first *reports.Result
 	for from := 0; from < len(jobs); from += cmd.parallel {
@@ -153,6 +154,10 @@ func (cmd *verifyCommand) verifyRun(ctx context.Context, r *spec.Run, dir string
 			return nil, err
 		}
 		for n, res := range results {
+			if res.Verdict == reports.VerdictModelDiffers {
+				fmt.Fprintln(cmd.env.out, res.Why)
+				return nil, nil
+			}
 			if first == nil {
 				first = res
 				continue

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -68,7 +69,13 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 			e.otherSource = e.otherSource || !sameSource(b, build)
 		}
 	}
-	results, err := x.run(ctx, e.runs)
+	jobs := pool.NewJobs(e.runs)
+	for i, stored := range e.stored {
+		if stored.RaftModel {
+			jobs[i].Mode = pool.OnModel
+		}
+	}
+	results, err := x.runJobs(ctx, jobs)
 	if ctx.Err() != nil {
 		return errInterrupted
 	}

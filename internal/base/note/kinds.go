@@ -47,6 +47,7 @@ var (
 	WaitClauseIgnored = define("wait-clause-ignored", Remark, func(a Args) string {
 		return fmt.Sprintf("wait clauses have no effect: %s treats wait=%s as wait=block", a.Protocol, a.Value)
 	})
+	ModelInexact   = define("model-inexact", Remark, fixed("hashicorp/raft executed this run, because a follower needed a snapshot, which quorum does not model"))
 	SettingIgnored = define("setting-ignored", Ignored, func(a Args) string {
 		return fmt.Sprintf("ignored: --%s has no effect %s", a.Setting, a.Detail)
 	})
@@ -105,6 +106,9 @@ var (
 	})
 	Unmodelled = define("unmodelled", Caveat, func(a Args) string {
 		return "caveat" + optional(" (", a.Scope, ")") + ": " + a.Detail
+	})
+	LibraryRuns = define("library-runs", Replication, func(a Args) string {
+		return fmt.Sprintf("replication: hashicorp/raft executed %d of %d runs, its exact model the others", a.Count, a.Total)
 	})
 	ModelledServer  = define("modelled-server", Server, detail("innodb models "))
 	DesignDeparture = define("design-departure", Departure, func(a Args) string {

@@ -47,15 +47,16 @@ type Category string
 // others it shows every note, and merges equal notes of several runs. Their arguments must therefore depend on
 // settings, and not on measurements.
 const (
-	Remark         Category = "remark"     // about one run
-	ProtocolRemark Category = "protocol"   // about every run of the protocol that it names
-	Caveat         Category = "caveat"     // something that a workload accepts but does not model
-	Bottleneck     Category = "bottleneck" // a saturated resource
-	Bias           Category = "bias"       // a setting, often a default, that distorts the result
-	Ignored        Category = "ignored"    // a setting that made no difference to the run
-	Departure      Category = "departure"  // a difference from the published design that the run exercised
-	Warning        Category = "warning"    // a failed check that does not fail the run
-	Server         Category = "server"     // which of several servers the protocol models
+	Remark         Category = "remark"      // about one run
+	ProtocolRemark Category = "protocol"    // about every run of the protocol that it names
+	Caveat         Category = "caveat"      // something that a workload accepts but does not model
+	Bottleneck     Category = "bottleneck"  // a saturated resource
+	Bias           Category = "bias"        // a setting, often a default, that distorts the result
+	Ignored        Category = "ignored"     // a setting that made no difference to the run
+	Departure      Category = "departure"   // a difference from the published design that the run exercised
+	Warning        Category = "warning"     // a failed check that does not fail the run
+	Replication    Category = "replication" // what executed the runs of a comparison
+	Server         Category = "server"      // which of several servers the protocol models
 )
 
 // Kind identifies what a note says.

@@ -12,6 +12,7 @@ import (
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
+	"interleave/sim/rng"
 	"interleave/sim/spec"
 	_ "interleave/txnproto/broken"
 )
@@ -213,8 +214,12 @@ func TestInterruptedSearchKeepsItsCounts(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	runs := 0
-	r := mustRun(ctx, t, searchWith(verdicts(func(*spec.Run) reports.Verdict {
-		if runs++; runs <= 3 {
+	var last rng.Seed
+	r := mustRun(ctx, t, searchWith(verdicts(func(r *spec.Run) reports.Verdict {
+		if r.Seed != last { // A case without faults runs twice, on the model and on the library.
+			runs, last = runs+1, r.Seed
+		}
+		if runs <= 3 {
 			return reports.VerdictOK
 		}
 		cancel()

@@ -152,7 +152,9 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 	}
 	limited, cancel := context.WithTimeout(ctx, j.timeout)
 	defer cancel()
-	result, err := j.executor.Execute(limited, pool.NewJob(r), nil)
+	job := pool.NewJob(r)
+	job.Mode = pool.OnBoth // if the case has no faults
+	result, err := j.executor.Execute(limited, job, nil)
 	o, f := outcome{run: r}, &Failure{Command: r.Command(), Faults: len(c.plan), c: c}
 	switch {
 	case ctx.Err() != nil:
@@ -163,6 +165,9 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 		f.Kind, f.Message = describeError(err, f.Command)
 	case result.Verdict.Failed():
 		o.result, f.Kind, f.Message = result, string(result.Verdict), result.Why
+		if result.Verdict == reports.VerdictModelDiffers {
+			f.Command = r.CommandOf("verify")
+		}
 	default:
 		o.result, f = result, nil
 	}

@@ -49,9 +49,10 @@ var settingRules = map[string]rule{
 	"fault": derived, "think": derived, "rate": derived, "duration": derived, "requests": derived, "seed": derived,
 	"leaders": derived, "client-zones": derived, "service-failover": derived,
 
-	"replication": excluded("only raft models faults; see faultFreeRules"),
-	"crash":       excluded("the fault plan has the crashes"),
-	"warmup":      excluded("faults start at once"),
+	"replication":     excluded("only raft models faults; see faultFreeRules"),
+	"initial-leaders": excluded("only elected leaders can be compared with hashicorp/raft"),
+	"crash":           excluded("the fault plan has the crashes"),
+	"warmup":          excluded("faults start at once"),
 
 	"precision": endsEarly, "per-client": endsEarly, "extend": endsEarly, "max-virtual-time": endsEarly,
 	"check": weakerCheck, "check-window": weakerCheck,

@@ -18,6 +18,7 @@ import (
 // Job is one run with where its files go, as it is given to a worker process.
 type Job struct {
 	Spec    spec.Run `json:"spec"`
+	Mode    Mode     `json:"mode,omitempty"`
 	DataDir string   `json:"data-dir,omitempty"`
 	History string   `json:"history,omitempty"`
 	Trace   string   `json:"trace,omitempty"`  // what the digest covers, in lines
@@ -91,7 +92,7 @@ func (e Engine) attempt(ctx context.Context, j Job, progress func(done, total in
 		opt.Timeline = timeline.New(events)
 		files = append(files, f)
 	}
-	r, err := e(ctx, j.Spec, opt)
+	r, err := e.execute(ctx, j.Spec, opt, j.Mode)
 	switch {
 	case errors.Is(err, sim.ErrInterrupted):
 		return r, nil

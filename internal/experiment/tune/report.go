@@ -45,11 +45,14 @@ func (s *search) report(g *goal) tunereport.Best {
 	o := s.outcome
 	b := tunereport.Best{
 		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario, Status: status(o, s.Changed(o.Winner.Point) == nil),
-		Isolation: guarantees(&s.base)[0], Replication: s.base.Replication, SearchReplication: s.replication,
+		Isolation: guarantees(&s.base)[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
 		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
 	}
 	b.Lost = s.lost(g)
+	if s.onModel {
+		b.SearchReplication = "quorum"
+	}
 	for _, one := range s.settings {
 		b.Varied[one.name] = one.values
 	}

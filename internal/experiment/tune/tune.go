@@ -31,9 +31,11 @@ import (
 
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/racing"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
+	"interleave/sim"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
 )
@@ -65,8 +67,10 @@ type search struct {
 	*space
 	scenario    string // the swept settings, but for the parts
 	parts       string // see parts.Label
-	replication string // of the runs that select; base has that of the runs that measure
-	shortest    int    // requests of a screening run; 0 if every run has the length of base
+	onModel     bool   // the model of Raft executes its runs
+	replayed    bool   // the default and the winner have been replayed on hashicorp/raft
+	libraryRuns int
+	shortest    int // requests of a screening run; 0 if every run has the length of base
 	outcome     *racing.Outcome
 	results     map[string]*reports.Result // of the fresh seeds, by trial
 	failures    []tunereport.Failure
@@ -107,13 +111,10 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		if err := g.check(&r); err != nil {
 			return nil, err
 		}
-		one := &search{scenario: scenarioOf(s, runs, &r), replication: r.Replication, results: map[string]*reports.Result{}}
+		one := &search{scenario: scenarioOf(s, runs, &r), results: map[string]*reports.Result{}}
 		one.parts = parts.Label(func(name string) bool { return strings.Contains(s.Get(name), ",") }, r.Get)
-		if r = r.Clone(); allowsQuorum(s, &r) {
-			if one.replication = "quorum"; s.Texts("replication") == nil {
-				r.Replication = "quorum"
-			}
-		}
+		r = r.Clone()
+		one.onModel = s.Texts("replication") == nil && r.Replication == "raft" && sim.HasExactModel(&r)
 		one.chooseLengths(&r, s.Texts("extend") != nil, g.totals())
 		if one.space, err = newSpace(s, r, vary); err != nil {
 			return nil, err
@@ -121,15 +122,6 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 		p.searches = append(p.searches, one)
 	}
 	return p, nil
-}
-
-// allowsQuorum reports whether the faster model can stand in for Raft. It has no failure detection.
-func allowsQuorum(s *spec.Spec, r *spec.Run) bool {
-	model := r.Clone()
-	model.Replication = "quorum"
-	given := func(name string) bool { return s.Texts(name) != nil }
-	return r.Replication == "raft" && !r.HasFaults() && model.Validate() == nil &&
-		!slices.ContainsFunc([]string{"fault", "election-timeout", "lease", "rpc-timeout"}, given)
 }
 
 // chooseLengths replaces the automatic window of r, which takes up to twenty times its minimum
@@ -173,9 +165,6 @@ func (s *search) seed(seed racing.Seed) rng.Seed {
 func (s *search) runOf(t racing.Trial) spec.Run {
 	r := s.run(t.Point)
 	r.Seed = s.seed(t.Seed)
-	if t.Seed.Stage != racing.Fresh {
-		r.Replication = s.replication
-	}
 	switch {
 	case s.shortest == 0:
 	case t.Seed.Stage == racing.Screening:
@@ -188,8 +177,26 @@ func (s *search) runOf(t racing.Trial) spec.Run {
 	return r
 }
 
-// Executor returns the result of each run, in order.
-type Executor func([]spec.Run) ([]*reports.Result, error)
+// jobsOf returns the jobs of a batch of trials. The first batch on fresh seeds measures the default and the
+// winner, one of which is recommended: their first seed is replayed on hashicorp/raft.
+func (s *search) jobsOf(trials []racing.Trial) (jobs []pool.Job) {
+	replayed := s.replayed
+	for _, t := range trials {
+		job := pool.NewJob(s.runOf(t))
+		switch {
+		case !s.onModel:
+		case !replayed && t.Seed == racing.Seed{Stage: racing.Fresh}:
+			job.Mode, s.replayed = pool.OnBoth, true
+		default:
+			job.Mode = pool.OnModel
+		}
+		jobs = append(jobs, job)
+	}
+	return jobs
+}
+
+// Executor returns the result of each job, in order.
+type Executor func([]pool.Job) ([]*reports.Result, error)
 
 // Run executes the searches in lockstep, so that each batch has the runs of all of them. It returns
 // the first error of execute.
@@ -201,17 +208,15 @@ func (p *Plan) Run(execute Executor) (*tunereport.Report, error) {
 		defer stop()
 	}
 	for {
-		var runs []spec.Run
+		var jobs []pool.Job
 		for i, s := range p.searches {
 			steps[i].trials, _ = steps[i].next()
-			for _, t := range steps[i].trials {
-				runs = append(runs, s.runOf(t))
-			}
+			jobs = append(jobs, s.jobsOf(steps[i].trials)...)
 		}
-		if len(runs) == 0 {
+		if len(jobs) == 0 {
 			return p.report(), nil
 		}
-		results, err := execute(runs)
+		results, err := execute(jobs)
 		if err != nil {
 			return nil, err
 		}
@@ -252,10 +257,17 @@ func (s *search) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if t.Seed.Stage == racing.Fresh {
 		s.results[fmt.Sprint(t)] = r
 	}
+	if s.base.Replication == "raft" && !r.RaftModel {
+		s.libraryRuns++
+	}
 	// Timeouts that fail every SQL script give the verdict invariant, but are only a bad choice.
 	noProgress := r.Verdict.NoProgress() || r.Verdict == reports.VerdictVirtualTimeBound || r.Verdict == reports.VerdictInvariant && r.Committed == 0
 	if r.Verdict.Failed() && !noProgress {
-		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: r.Command})
+		failure := tunereport.Failure{Verdict: string(r.Verdict), Command: r.Command}
+		if r.Verdict == reports.VerdictModelDiffers {
+			failure.Command = new(s.runOf(t)).CommandOf("verify")
+		}
+		s.failures = append(s.failures, failure)
 	}
 	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/experiment/pool"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -56,15 +57,17 @@ func tuned(t *testing.T, flags string, o Options, model func(*spec.Run, *reports
 		t.Fatal(err)
 	}
 	var all []spec.Run
-	report, err := plan.Run(func(runs []spec.Run) (results []*reports.Result, _ error) {
-		for _, r := range runs {
+	report, err := plan.Run(func(jobs []pool.Job) (results []*reports.Result, _ error) {
+		for _, job := range jobs {
+			r := job.Spec
+			all = append(all, r)
 			result := &reports.Result{Verdict: reports.VerdictOK, Committed: 1000, WindowNS: 1e9, Latency: reports.Latency{Count: 1000, P99NS: 1e8}}
+			result.RaftModel = job.Mode == pool.OnModel
 			model(&r, result)
 			result.Throughput = float64(result.Committed) / (float64(result.WindowNS) / 1e9)
 			result.Classes = []reports.Class{{Name: "all", Committed: result.Committed, GivenUp: result.GivenUp}}
 			results = append(results, result)
 		}
-		all = append(all, runs...)
 		return results, nil
 	})
 	if err != nil {
@@ -150,23 +153,30 @@ func TestObjectiveCannotBeMetByDoingLess(t *testing.T) {
 }
 
 func TestReplicationOfSearchAndMeasurement(t *testing.T) {
-	for flags, want := range map[string][2]string{
-		"":                     {"quorum", "quorum"},
-		" --replication raft":  {"quorum", "raft"},
-		" --replication none":  {"none", "none"},
-		" --crash n1@300ms+2s": {"raft", "raft"},
+	const all = -1
+	for flags, want := range map[string]struct {
+		search, reported string
+		libraryRuns      int
+	}{
+		"":                      {"quorum", "raft", 1}, // the recommended configuration is replayed
+		" --replication raft":   {"raft", "raft", all},
+		" --replication quorum": {"quorum", "quorum", 0},
+		" --replication none":   {"none", "none", 0},
+		" --crash n1@300ms+2s":  {"raft", "raft", all},
 	} {
 		report, runs := tuned(t, "--protocol occ"+flags, Options{Budget: 40}, func(*spec.Run, *reports.Result) {})
 		b := report.Best[0]
 		_, again := specOf(t, strings.TrimPrefix(b.Command, "simulate run "))
-		for _, r := range runs {
-			fresh := slices.ContainsFunc(again, func(o spec.Run) bool { return o.Seed == r.Seed })
-			if r.Replication != want[map[bool]int{true: 1}[fresh]] {
+		for _, r := range append(runs, again...) {
+			if r.Replication != want.reported {
 				t.Errorf("%q: ran %s", flags, r.Command())
 			}
 		}
-		if [2]string{b.SearchReplication, b.Replication} != want || again[0].Replication != want[1] || b.Status != tunereport.Unchanged {
-			t.Errorf("%q: %s, searched on %s: %s", flags, b.Status, b.SearchReplication, b.Command)
+		if want.libraryRuns == all {
+			want.libraryRuns = len(runs)
+		}
+		if b.SearchReplication != want.search || b.Replication != want.reported || b.LibraryRuns != want.libraryRuns || b.Status != tunereport.Unchanged {
+			t.Errorf("%q: %s, searched on %s, %d runs on the library: %s", flags, b.Status, b.SearchReplication, b.LibraryRuns, b.Command)
 		}
 	}
 }

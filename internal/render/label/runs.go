@@ -15,6 +15,7 @@ var verdictLabels = map[result.Verdict]string{
 	result.VerdictIsolation:        "isolation check failed",
 	result.VerdictInvariant:        "invariant violated",
 	result.VerdictReplicasDiffer:   "replicas diverged",
+	result.VerdictModelDiffers:     "replay on hashicorp/raft failed",
 	result.VerdictWrongRead:        "wrong value read",
 	result.VerdictStaleRead:        "stale read",
 	result.VerdictWrongWrite:       "wrong value installed",

@@ -98,12 +98,12 @@ func ChecksWith(r *result.Result, status result.CheckStatus) string {
 
 // Checks returns a line that names checks other than the isolation check. For CheckPassed, it names the checks
 // that passed in every run that made them; for CheckSkipped, those that any run skipped. If some runs were
-// measured on real servers, a check counts as passed only if those runs made it too.
+// measured on real servers or executed by the model of Raft, a check counts as passed only if those runs made it too.
 func (w *Writer) Checks(status result.CheckStatus) string {
 	var names, others []string
-	notMeasured := func(name string) bool {
+	notMade := func(name string) bool {
 		return slices.ContainsFunc(w.Results, func(r *result.Result) bool {
-			return r.Measured != nil && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
+			return (r.Measured != nil || r.RaftModel) && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
 		})
 	}
 	for _, r := range w.Results {
@@ -118,7 +118,7 @@ func (w *Writer) Checks(status result.CheckStatus) string {
 	}
 	lead := "Skipped (see --details): "
 	if status == result.CheckPassed {
-		lead, names = "Passed: ", slices.DeleteFunc(names, func(n string) bool { return slices.Contains(others, n) || notMeasured(n) })
+		lead, names = "Passed: ", slices.DeleteFunc(names, func(n string) bool { return slices.Contains(others, n) || notMade(n) })
 	}
 	if len(names) == 0 {
 		return ""

@@ -18,7 +18,7 @@ import (
 // that distorts the result or was ignored, the modelled server, a departure from the published design, or a
 // warning. A summary shows all such notes, but may omit others.
 func isDecisive(n result.Note) bool {
-	return n.Category == note.Bottleneck || n.Category == note.Bias || n.Category == note.Ignored || namesProtocol(n)
+	return n.Category == note.Bottleneck || n.Category == note.Bias || n.Category == note.Ignored || n.Category == note.Replication || namesProtocol(n)
 }
 
 // namesProtocol reports whether the text of a note already names the protocol to which it applies.
@@ -82,7 +82,7 @@ func (w *Writer) DecisiveNotes() []result.Note {
 			notes = append(notes, n)
 		}
 	}
-	return notes
+	return append(notes, runset.LibraryShare(results)...)
 }
 
 // Notes returns all notes. Those that invalidate the measurements come first.

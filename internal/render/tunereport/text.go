@@ -319,12 +319,17 @@ func (r *Report) Notes() []string {
 	}
 	seeds := EffectSeeds(slices.Concat(r.Scenarios()...))
 	add(seeds != "", "Effect: tuned, minus tuned with that one setting at its default, over "+seeds+"; in brackets if not significant (95%, uncorrected).")
+	var library, all int
+	for i := range r.Best {
+		library, all = library+r.Best[i].LibraryRuns, all+r.Best[i].Runs
+	}
+	add(0 < library && library < all, fmt.Sprintf("Replication: hashicorp/raft executed %d of %d runs, its exact model the others.", library, all))
 	for i := range r.Best {
 		b := &r.Best[i]
 		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.RejectedWithout != "" }), "required: the configuration is rejected without that setting.")
 		add(slices.ContainsFunc(b.Effects, func(e Effect) bool { return e.Seeds == 0 }), "An effect of – was not measured: --budget ran out, or that setting cannot be reset alone.")
-		add(b.Replication == "quorum", "Replication: the quorum model; tune --replication raft measures on Raft.")
-		add(b.Replication != b.SearchReplication, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
+		add(b.Replication == "quorum", "Replication: the quorum model, without a replay on hashicorp/raft.")
+		add(b.Replication != b.SearchReplication && b.LibraryRuns == 0, "Replication: searched on "+b.SearchReplication+", measured on "+b.Replication+".")
 		add(b.OwnSettings != nil, b.Label()+" runs with "+strings.Join(b.OwnSettings, ", ")+".")
 		add(!b.Serializable(), "* weaker than serializable")
 	}

@@ -72,6 +72,8 @@ type Best struct {
 	SearchReplication string `json:"search_replication"`
 	Seeds             int    `json:"seeds"` // the number of fresh seeds, which the search did not use
 	Runs              int    `json:"runs"`
+	// LibraryRuns is how many of Runs hashicorp/raft executed. It is 0 in reports before version 0.5.
+	LibraryRuns int `json:"library_runs,omitempty"`
 	// Qualifier and OwnSettings describe the settings that the protocol chose itself, and in which it differs
 	// from the other protocols; see runtext.OwnSettings.
 	Qualifier   string   `json:"qualifier,omitempty"`

@@ -36,7 +36,7 @@ func protocol(name string) *txnproto.Protocol {
 
 func run(t *testing.T, protocol string) *reports.Result {
 	s := sim.NewSpec()
-	if err := s.Load("spec", []byte("{replication: quorum, requests: 100, warmup: 0s, keys: 1000, clients: 4, seed: 1, protocol: "+protocol+"}")); err != nil {
+	if err := s.Load("spec", []byte("{replication: quorum, initial-leaders: preset, requests: 100, warmup: 0s, keys: 1000, clients: 4, seed: 1, protocol: "+protocol+"}")); err != nil {
 		t.Fatal(err)
 	}
 	r := must(s.Expand())[0]

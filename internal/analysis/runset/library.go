@@ -1,0 +1,22 @@
+package runset
+
+import (
+	"interleave/internal/base/note"
+	"interleave/reports/result"
+)
+
+// LibraryShare returns a note on how many of the raft runs hashicorp/raft executed, unless that is all of them.
+func LibraryShare(results []*result.Result) []note.Note {
+	var counts note.Args
+	for _, r := range results {
+		if r.Measured == nil && r.Setting("replication") == "raft" {
+			if counts.Total++; !r.RaftModel {
+				counts.Count++
+			}
+		}
+	}
+	if counts.Count == counts.Total {
+		return nil
+	}
+	return []note.Note{note.LibraryRuns.With(counts)}
+}

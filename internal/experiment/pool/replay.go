@@ -1,0 +1,117 @@
+package pool
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+// Mode says what executes the replication of a job. The result's metrics and digests do not depend on it.
+type Mode string
+
+// The modes. A run without an exact model (see sim.HasExactModel) always executes as specified.
+const (
+	AsSpecified Mode = ""
+	OnModel     Mode = "model" // the quorum model stands in for hashicorp/raft
+	OnBoth      Mode = "both"  // a difference between the two gives the verdict model-differs
+)
+
+const (
+	// maxLibraryRuns is the size of the largest sweep that hashicorp/raft executes entirely.
+	maxLibraryRuns = 8
+	// replayEvery is one in how many of the model's runs is replayed on the library.
+	replayEvery = 25
+)
+
+// Modes holds the mode of each run of a sweep, by its command.
+type Modes map[string]Mode
+
+// ChooseModes lets the model execute the Raft runs of a large sweep, and samples those to replay. The
+// choice depends only on the set of runs, so that all parts of a sweep agree on it.
+func ChooseModes(runs []spec.Run) Modes {
+	if len(runs) <= maxLibraryRuns {
+		return nil
+	}
+	modes, hashes := Modes{}, map[string][]byte{}
+	for i := range runs {
+		if r := &runs[i]; r.Replication == "raft" && sim.HasExactModel(r) {
+			command := r.Command()
+			hash := sha256.Sum256([]byte(command))
+			modes[command], hashes[command] = OnModel, hash[:]
+		}
+	}
+	shuffled := slices.SortedFunc(maps.Keys(modes), func(a, b string) int { return bytes.Compare(hashes[a], hashes[b]) })
+	for _, command := range shuffled[:(len(shuffled)+replayEvery-1)/replayEvery] {
+		modes[command] = OnBoth
+	}
+	return modes
+}
+
+// Of returns the mode of a run of the sweep.
+func (m Modes) Of(r *spec.Run) Mode {
+	if len(m) == 0 {
+		return AsSpecified
+	}
+	return m[r.Command()]
+}
+
+// execute runs s in the given mode. The outputs of opt come from the execution that s specifies.
+func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode Mode) (*reports.Result, error) {
+	opt.RaftModel = mode == OnModel
+	result, err := e(ctx, s, opt)
+	if err != nil || mode != OnBoth || !sim.HasExactModel(&s) {
+		return result, err
+	}
+	other := s.Clone()
+	other.Replication, other.History = "raft", ""
+	replayed, err := e(ctx, other, sim.Options{RaftModel: s.Replication == "raft"})
+	if err != nil {
+		return replayed, err
+	}
+	field, err := firstDifference(result, replayed)
+	if field != "" {
+		result.Verdict = reports.VerdictModelDiffers
+		result.Why = fmt.Sprintf("the quorum model and hashicorp/raft differ in %s; use --replication raft, and report this bug: %s",
+			field, s.CommandOf("verify"))
+	}
+	return result, err
+}
+
+// firstDifference names a JSON field in which two results of a run differ, or returns "". It prefers the digest.
+func firstDifference(a, b *reports.Result) (string, error) {
+	if a.Digest != b.Digest {
+		return "digest", nil
+	}
+	x, errX := comparableFields(*a)
+	y, errY := comparableFields(*b)
+	if err := cmp.Or(errX, errY); err != nil {
+		return "", err
+	}
+	for _, field := range slices.Sorted(maps.Keys(x)) {
+		if !bytes.Equal(x[field], y[field]) {
+			return field, nil
+		}
+		delete(y, field)
+	}
+	return cmp.Or(slices.Sorted(maps.Keys(y))...), nil
+}
+
+// comparableFields returns the JSON fields of r without those that say what executed it.
+func comparableFields(r reports.Result) (fields map[string]json.RawMessage, err error) {
+	r.Spec, r.Command, r.RaftModel, r.Wall = nil, "", false, nil
+	r.Checks = slices.DeleteFunc(slices.Clone(r.Checks), func(c reports.Check) bool { return c.Name == reports.ReplicasCheck })
+	text, err := json.Marshal(&r)
+	if err == nil {
+		err = json.Unmarshal(text, &fields)
+	}
+	return fields, err
+}

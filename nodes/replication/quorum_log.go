@@ -1,0 +1,52 @@
+package replication
+
+import (
+	"slices"
+	"time"
+
+	"interleave/nodes"
+	"interleave/sim/event"
+)
+
+// quorumLog holds the entries after base and up to last.
+type quorumLog struct {
+	ring       []quorumEntry // its size is a power of two
+	base, last uint64
+}
+
+// quorumEntry is a log entry with its size and timing.
+type quorumEntry struct {
+	*nodes.Entry
+	syncedAt  event.Time    // when the leader's disk synced it
+	diskShare time.Duration // its share of that sync
+	bytes     int32         // on disk and in messages
+	decoded   bool          // from the backlog; the host's original is already released
+}
+
+func (l *quorumLog) entry(index uint64) *quorumEntry { return &l.ring[index&uint64(len(l.ring)-1)] }
+
+func (l *quorumLog) add(e *nodes.Entry, bytes int, decoded bool) {
+	if int(l.last-l.base) == len(l.ring) {
+		l.ring = slices.Repeat(l.ring, 2) // each index finds its entry in one of the halves
+	}
+	l.last++
+	slot := l.entry(l.last)
+	slot.Entry, slot.bytes, slot.decoded = e, int32(bytes), decoded
+}
+
+// bytes returns the size of the entries after from and up to to.
+func (l *quorumLog) bytes(from, to uint64) (sum int) {
+	for i := from + 1; i <= to; i++ {
+		sum += int(l.entry(i).bytes)
+	}
+	return sum
+}
+
+// markSynced records that the entries after from and up to to were synced together, in the given disk time.
+func (l *quorumLog) markSynced(from, to uint64, now event.Time, diskTime time.Duration) {
+	share := diskTime / time.Duration(to-from)
+	for i := from + 1; i <= to; i++ {
+		e := l.entry(i)
+		e.syncedAt, e.diskShare = now, share
+	}
+}

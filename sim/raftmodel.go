@@ -1,0 +1,39 @@
+package sim
+
+import (
+	"errors"
+
+	"interleave/nodes/replication"
+	"interleave/sim/spec"
+)
+
+// errInexactModel stops a run on the model of Raft that the library would have executed differently.
+var errInexactModel = errors.New("the quorum model cannot follow hashicorp/raft in this run, because a follower " +
+	"needs a snapshot after the first election: use --replication raft")
+
+// HasExactModel reports whether the quorum model can execute a run with the result that hashicorp/raft
+// gives. It cannot inject faults, detect failures or write data files.
+func HasExactModel(s *spec.Run) bool {
+	if !s.ElectsLeaders() || s.HasFaults() || s.DataDir != "" {
+		return false
+	}
+	model := s.Clone()
+	model.Replication = "quorum"
+	return model.Validate() == nil
+}
+
+// needsLibrary reports whether hashicorp/raft must execute a run.
+func needsLibrary(s *spec.Run, opt *Options) bool {
+	return s.Replication == "raft" && !(opt.RaftModel && opt.canRepeat() && HasExactModel(s))
+}
+
+// canRepeat reports whether a run writes no output before it ends, so that it can start again.
+func (o *Options) canRepeat() bool { return o.Trace == nil && o.Timeline == nil }
+
+// checkModel returns errInexactModel if the run has left what the model covers.
+func (r *run) checkModel() error {
+	if model, ok := r.repl.(*replication.Quorum); ok && !model.Exact() {
+		return errInexactModel
+	}
+	return nil
+}
