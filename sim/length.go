@@ -188,13 +188,26 @@ func (l *runLength) checkWindow(n uint64) {
 		// Slow requests appeared only after the warm-up. The window so far becomes part of it.
 		l.window.open = false
 		l.checkWarmupAt(l.driver.elapsed())
-	case n >= l.leastRequests() && l.rareClass() < 0 && now.Sub(l.window.from)/windowAges >= age && l.collector.Precise(now, windowPrecision):
+	case l.sampled(n) && l.rareClass() < 0 && now.Sub(l.window.from)/windowAges >= age:
 		l.driver.end(stopDone)
-	case n < tailRequests:
+	case n < tailRequests && !l.spec.PoolsSeeds():
 		l.requests = min(2*n, tailRequests)
 	default:
 		l.requests = n + n/4
 	}
+}
+
+// sampled reports whether a window of n requests is a large enough sample. A pooled run needs only its share of
+// the sample, and no confidence interval of its own.
+func (l *runLength) sampled(n uint64) bool {
+	least := l.leastRequests()
+	if !l.spec.PoolsSeeds() {
+		return n >= least && l.collector.Precise(l.loop.Now(), windowPrecision)
+	}
+	if least < metastableRequests { // a collapse depends on how long each run lasts
+		least /= spec.PooledSeeds
+	}
+	return n >= least && !l.collector.HasTransient(l.loop.Now())
 }
 
 // leastRequests is how long the window must be however steady it looks.

@@ -45,7 +45,7 @@ func (r *Result) readSettings() {
 		}
 	}
 	r.settings["leaders"], r.settings["client-zones"] = zones.Any, zones.All
-	r.settings["batch-checks"], r.settings["initial-leaders"] = "serial", "elected"
+	r.settings["batch-checks"], r.settings["initial-leaders"], r.settings["run-length"] = "serial", "elected", "single"
 	r.settings["admission"], r.settings["leader-sync"], r.settings["service-failover"] = "immediate", "serial", "true"
 	if r.Execution != nil {
 		for _, name := range r.Execution.Unused {
@@ -129,6 +129,9 @@ func (r *Result) ExactSetting(name string) string {
 	return r.matrix
 }
 
+// omittedByDefault lists the settings, other than parts, that a result's spec omits at their default.
+var omittedByDefault = []string{"leaders", "client-zones", "admission", "initial-leaders", "run-length"}
+
 // SettingNames returns the names of the settings that any of the results has, in order.
 func SettingNames(results []*Result) []string {
 	var names []string
@@ -138,7 +141,7 @@ func SettingNames(results []*Result) []string {
 		for i, n := range r.settingOrder {
 			switch {
 			case seen[n]:
-			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || n == "leaders" || n == "client-zones" || n == "admission" || n == "initial-leaders") && i > 0:
+			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || slices.Contains(omittedByDefault, n)) && i > 0:
 				// Older results may omit this setting. Appending it would put it after the seed, so insert it
 				// after the setting that precedes it in this result.
 				names = slices.Insert(names, slices.Index(names, r.settingOrder[i-1])+1, n)

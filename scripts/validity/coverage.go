@@ -1,144 +1,150 @@
 package main
 
 import (
-	"encoding/csv"
 	"fmt"
-	"io"
 	"math"
-	"slices"
-	"strconv"
-	"strings"
+	"math/rand/v2"
 
+	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/stats"
 	"interleave/reports"
 )
 
-// Coverage: how often the 95 % confidence interval of one run with the default warm-up and
-// length contains the value of a long run.
+// Coverage: how often a 95% confidence interval, with the default warm-up and run length, contains the
+// value of long runs.
 
 const (
-	coverageTitle     = "\n## Coverage of the confidence intervals\n"
-	coverageSettings  = "--replication quorum --distribution zipfian --check false"
-	coverageSeeds     = 200
-	referenceRequests = 600_000
-	mixedClasses      = "short:9:ops=4;long:1:ops=40"
+	coverageSettings = "--replication quorum --check false "
+
+	// The reference is a mean over several seeds, because a seed has a lasting effect that one long run
+	// does not average out.
+	referenceRuns, referenceRequests = 10, 100_000
+	firstReferenceSeed               = 1001
+
+	// sampledGroups is how many random subsets of the seeds stand for the commands with several seeds.
+	sampledGroups = 2000
 )
 
-var (
-	coverageProtocols = []string{"2pl", "to", "occ", "si", "2pl-nowait"}
-	coverageWorkloads = []struct{ name, flags string }{
-		{"theta 0.6", "--theta 0.6"},
-		{"theta 0.8", "--theta 0.8"},
-		{"theta 0.99", "--theta 0.99"},
-		{"short/long", "--theta 0.8 --classes " + mixedClasses},
-	}
+// metric is a value that a run reports with a confidence interval.
+type metric int
+
+const (
+	throughputMetric metric = iota
+	latencyMetric
+	p99Metric
+	starvedMetric
+	metrics
 )
 
-// tally counts the intervals of one metric.
-type tally struct{ printed, covering int }
-
-func (t *tally) add(i reports.Interval, value, truth float64) {
-	if i.Known() {
-		t.printed++
-		if math.Abs(value-truth) <= i.Half {
-			t.covering++
-		}
-	}
+func (e metric) value(r *reports.Result) float64 {
+	return [metrics]float64{r.Throughput, float64(r.Latency.MeanNS), float64(r.Latency.P99NS), r.Starved}[e]
 }
 
-func (t tally) share() float64 { return float64(t.covering) / float64(max(t.printed, 1)) }
+func (e metric) values(runs []*reports.Result) []float64 {
+	values := make([]float64, len(runs))
+	for i, r := range runs {
+		values[i] = e.value(r)
+	}
+	return values
+}
+
+// interval returns what a command with these runs reports: the interval of a single run, or that over the seeds.
+func (e metric) interval(group []*reports.Result) (interval reports.Interval, known bool) {
+	if len(group) > 1 {
+		interval = runset.IntervalOver(group, e.values(group))
+		return interval, interval.Known()
+	}
+	own := &group[0].Confidence
+	if own.Batches == 0 {
+		return interval, false
+	}
+	interval = [metrics]reports.Interval{own.Throughput, own.LatencyNS, *own.P99NS, *own.Starved}[e]
+	interval.Mean = e.value(group[0])
+	return interval, interval.Known()
+}
+
+// reference holds the values that the intervals should contain.
+type reference [metrics]float64
+
+// referenceOf executes n long runs of a configuration.
+func referenceOf(flags string, n int) (truth reference, err error) {
+	runs, err := resultsOf(fmt.Sprintf("%s --seed %d..%d --warmup 30s --requests %d --max-virtual-time 100h",
+		flags, firstReferenceSeed, firstReferenceSeed+n-1, referenceRequests))
+	if err != nil {
+		return truth, err
+	}
+	for e := range metrics {
+		truth[e], _ = stats.MeanAndSquares(e.values(runs))
+	}
+	return truth, nil
+}
+
+// sampleOf executes seeds 1 to n of a configuration, with the automatic window of the given run-length.
+func sampleOf(flags, runLength string, n int) ([]*reports.Result, error) {
+	return resultsOf(fmt.Sprintf("%s --seed 1..%d --run-length %s", flags, n, runLength))
+}
+
+func resultsOf(flags string) ([]*reports.Result, error) {
+	runs, err := runsOf(coverageSettings + flags)
+	if err != nil {
+		return nil, err
+	}
+	return carryOut(runs)
+}
+
+// tally counts the intervals of one metric.
+type tally struct{ reported, covering int }
+
+func (t tally) share() float64 { return float64(t.covering) / float64(max(t.reported, 1)) }
 
 // coverage is the result of one or more configurations.
 type coverage struct {
-	runs, withIntervals               int // of both throughput and mean latency
-	throughput, latency, p99, starved tally
-	p99Ratios                         float64 // to the long run's, summed
-	requests                          uint64
+	commands, withIntervals int // of both throughput and mean latency
+	tallies                 [metrics]tally
+	runs                    int
+	p99Ratios               float64 // to the reference, summed over the runs
+	requests                uint64
 }
 
 func (c *coverage) p99Bias() float64 { return c.p99Ratios/float64(c.runs) - 1 }
 
-// measure adds seeds 1 to n of a configuration, against a long run with seed 0.
-func (c *coverage) measure(flags string, n, longRequests int) error {
-	flags = coverageSettings + " " + flags
-	long, err := runsOf(fmt.Sprintf("%s --seed 0 --warmup 30s --requests %d", flags, longRequests))
-	if err != nil {
-		return err
+// add counts commands with the given number of seeds: each run alone, or random subsets of the runs.
+func (c *coverage) add(runs []*reports.Result, seeds int, truth reference) {
+	for _, r := range runs {
+		c.runs++
+		c.requests += r.Committed
+		c.p99Ratios += p99Metric.value(r) / truth[p99Metric]
+		if seeds == 1 {
+			c.addCommand([]*reports.Result{r}, truth)
+		}
 	}
-	short, err := runsOf(fmt.Sprintf("%s --seed 1..%d", flags, n))
-	if err != nil {
-		return err
-	}
-	results, err := carryOut(append(long, short...))
-	if err != nil {
-		return err
-	}
-	for _, r := range results[1:] {
-		c.add(r, results[0])
-	}
-	return nil
-}
-
-func (c *coverage) add(r, truth *reports.Result) {
-	c.runs++
-	c.requests += r.Committed
-	c.p99Ratios += float64(r.Latency.P99NS) / float64(truth.Latency.P99NS)
-	own := &r.Confidence
-	if own.Batches == 0 {
+	if seeds == 1 {
 		return
 	}
-	if own.Throughput.Known() && own.LatencyNS.Known() {
+	random := rand.New(rand.NewPCG(1, uint64(seeds)))
+	group := make([]*reports.Result, seeds)
+	for range sampledGroups {
+		for i, chosen := range random.Perm(len(runs))[:seeds] {
+			group[i] = runs[chosen]
+		}
+		c.addCommand(group, truth)
+	}
+}
+
+func (c *coverage) addCommand(group []*reports.Result, truth reference) {
+	c.commands++
+	var known [metrics]bool
+	for e := range metrics {
+		var interval reports.Interval
+		if interval, known[e] = e.interval(group); !known[e] {
+			continue
+		}
+		c.tallies[e].reported++
+		if math.Abs(interval.Mean-truth[e]) <= interval.Half {
+			c.tallies[e].covering++
+		}
+	}
+	if known[throughputMetric] && known[latencyMetric] {
 		c.withIntervals++
 	}
-	c.throughput.add(own.Throughput, r.Throughput, truth.Throughput)
-	c.latency.add(own.LatencyNS, float64(r.Latency.MeanNS), float64(truth.Latency.MeanNS))
-	c.p99.add(*own.P99NS, float64(r.Latency.P99NS), float64(truth.Latency.P99NS))
-	c.starved.add(*own.Starved, r.Starved, truth.Starved)
-}
-
-// coverageFile has one row for each configuration. Shares are in percent.
-const (
-	coverageFile    = "docs/coverage.csv"
-	coverageColumns = "workload,protocol,mean_requests,runs_with_intervals,throughput,mean_latency,p99,p99_intervals,starved_share,p99_bias"
-)
-
-// String returns the columns of coverageFile after the protocol.
-func (c *coverage) String() string {
-	return fmt.Sprintf("%d,%.1f,%.1f,%.1f,%.1f,%d,%.1f,%+.1f", c.requests/uint64(c.runs), 100*float64(c.withIntervals)/float64(c.runs),
-		100*c.throughput.share(), 100*c.latency.share(), 100*c.p99.share(), c.p99.printed, 100*c.starved.share(), 100*c.p99Bias())
-}
-
-// writeCoverage measures all configurations and writes the text of coverageFile.
-func writeCoverage(w io.Writer) error {
-	fmt.Fprintln(w, coverageColumns)
-	for _, workload := range coverageWorkloads {
-		for _, protocol := range coverageProtocols {
-			var c coverage
-			if err := c.measure("--protocol "+protocol+" "+workload.flags, coverageSeeds, referenceRequests); err != nil {
-				return err
-			}
-			fmt.Fprintf(w, "%s,%s,%v\n", workload.name, protocol, &c)
-		}
-	}
-	return nil
-}
-
-// coverageSection returns the section of the page that summarizes the text of coverageFile.
-func coverageSection(table string) (string, error) {
-	rows, err := csv.NewReader(strings.NewReader(table)).ReadAll()
-	if err != nil {
-		return "", err
-	}
-	section := coverageTitle + fmt.Sprintf(coverageText, referenceRequests, coverageSeeds, mixedClasses) + "|"
-	for _, name := range []string{"runs_with_intervals", "throughput", "mean_latency", "p99", "starved_share", "p99_bias"} {
-		least, most := math.Inf(1), math.Inf(-1)
-		for _, row := range rows[1:] {
-			value, err := strconv.ParseFloat(row[slices.Index(rows[0], name)], 64)
-			if err != nil {
-				return "", err
-			}
-			least, most = min(least, value), max(most, value)
-		}
-		section += fmt.Sprintf(" %.1f to %.1f |", least, most)
-	}
-	return section + "\n", nil
 }

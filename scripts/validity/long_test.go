@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"math"
 	"testing"
 
@@ -29,23 +30,31 @@ func TestClaimsHold(t *testing.T) {
 // TestCoverage is a reduced version of the page's table, pooled over the configurations that
 // initialization bias affects most. With --extend none, it fails on latency and on p99.
 func TestCoverage(t *testing.T) {
-	var c coverage
-	for _, flags := range []string{"--protocol to", "--protocol si", "--protocol occ", "--protocol 2pl-nowait --theta 0.99"} {
-		if err := c.measure(flags, 30, 200_000); err != nil {
+	var oneSeed, fiveSeeds coverage
+	for _, protocol := range []string{"to", "si", "occ", "2pl-nowait --theta 0.99"} {
+		flags := "--distribution zipfian --protocol " + protocol
+		truth, referenceErr := referenceOf(flags, 4)
+		single, singleErr := sampleOf(flags, "single", 30)
+		pooled, pooledErr := sampleOf(flags, "pooled", 30)
+		if err := errors.Join(referenceErr, singleErr, pooledErr); err != nil {
 			t.Fatal(err)
 		}
+		oneSeed.add(single, 1, truth)
+		fiveSeeds.add(pooled, 5, truth)
 	}
-	t.Log(&c)
-	for name, share := range map[string]float64{
-		"runs with intervals": float64(c.withIntervals) / float64(c.runs), "coverage of throughput": c.throughput.share(),
-		"coverage of mean latency": c.latency.share(), "coverage of p99": c.p99.share(), "coverage of the starved share": c.starved.share(),
-	} {
-		if share < 0.9 {
-			t.Errorf("%s: %.3f, want at least 0.9", name, share)
+	for name, c := range map[string]*coverage{"one seed": &oneSeed, "five seeds": &fiveSeeds} {
+		t.Log(name, c)
+		if share := float64(c.withIntervals) / float64(c.commands); share < 0.9 {
+			t.Errorf("%s: commands with intervals: %.3f, want at least 0.9", name, share)
 		}
-	}
-	if math.Abs(c.p99Bias()) >= 0.1 {
-		t.Errorf("p99 bias: %+.3f, want under 0.1", c.p99Bias())
+		for e, metric := range []string{"throughput", "mean latency", "p99", "the starved share"} {
+			if share := c.tallies[e].share(); share < 0.9 {
+				t.Errorf("%s: coverage of %s: %.3f, want at least 0.9", name, metric, share)
+			}
+		}
+		if math.Abs(c.p99Bias()) >= 0.1 {
+			t.Errorf("%s: p99 bias: %+.3f, want under 0.1", name, c.p99Bias())
+		}
 	}
 }
 

@@ -13,7 +13,7 @@
 //	theory.go    what theory expects, in formulas
 //	figures.go   what is measured
 //	measure.go   the runs, and means with their intervals
-//	coverage.go  the coverage of confidence intervals
+//	coverage*.go the coverage of confidence intervals, and its table
 //	page.go      the page, with its fixed text in text/
 //	measuredruns.go, real*.go  runs of real servers, their predictions, tables and figure
 package main

@@ -108,6 +108,7 @@ func (d defaults) complete(r *Run) error {
 		d.former.applySettings(r, func(name string) bool { return d.given.has(name) && (name != "leaders" || r.Leaders != zones.Any) })
 	}
 	d.chooseExtension(r)
+	d.chooseRunLength(r)
 	return nil
 }
 

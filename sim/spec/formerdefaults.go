@@ -48,6 +48,7 @@ var defaultChanges = []defaultChange{
 	{"0.4.0", "leaders", byNode, zonesChangePlacement},
 	{"0.4.0", batchChecksName, checksBackground, nil},
 	{"0.4.0", initialLeadersName, leadersPreset, nil},
+	{"0.4.0", runLengthName, lengthSingle, func(a assignments, r *Run) bool { return a.hasPooledSeeds() && r.ExtendsRequests() }},
 	{"0.4.0", serviceFailoverName, "false", nil},
 	{"0.4.0", "2pl-woundwait.queue", "fifo", nil},
 	{"0.4.0", "spanner.queue", "fifo", nil},

@@ -33,6 +33,7 @@ var (
 	diskResident    = requirement{setting: "page-io", want: "a page-io above 0s", met: func(r *Run) bool { return !r.PageIO.IsZero() }}
 	replicated      = requirement{setting: "replication", want: "raft or quorum", met: func(r *Run) bool { return r.Replication != "none" }}
 	quorumModel     = requirement{setting: "replication", want: "replication quorum", heading: "with --replication quorum", met: func(r *Run) bool { return r.Replication == "quorum" }}
+	automaticWindow = requirement{setting: "extend", want: "extend requests or both", met: (*Run).ExtendsRequests}
 	severalReplicas = requirement{setting: "replicas", want: "more than one replica", met: func(r *Run) bool { return r.Replicas > 1 }}
 	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: "with faults", met: (*Run).HasFaults}
 

@@ -429,6 +429,7 @@ func measureFields() []Field {
 			Help: "virtual time before measurement starts; the default is a minimum, raised to 8ms per client above 24 clients and extended as needed",
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
 		extendField(),
+		runLengthField(),
 		durationField(Field{
 			Name: "max-virtual-time", Group: groupMeasure, Default: "1h",
 			Help: "limit on virtual time after the clients start; a run that reaches it ends with the verdict virtual-time-bound",

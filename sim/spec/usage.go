@@ -19,6 +19,9 @@ type usage struct {
 
 // check rejects the settings that no run uses.
 func (u usage) check() error {
+	if err := u.checkRunLength(); err != nil {
+		return err
+	}
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		for _, k := range u.given.paramKeys(f) {

@@ -111,3 +111,9 @@ func (c *Collector) Precise(now event.Time, most float64) bool {
 	start, _, _ := c.batches.transient(now)
 	return c.batches.commits() >= minForPrecision && start == 0 && i.Known() && i.Mean > 0 && i.Half <= most*i.Mean
 }
+
+// HasTransient reports whether the throughput up to now has an initial transient.
+func (c *Collector) HasTransient(now event.Time) bool {
+	start, _, _ := c.batches.transient(now)
+	return start > 0
+}

@@ -32,7 +32,17 @@ func CommandFor(runs []*result.Result) string {
 	if len(runs) == 1 {
 		return runs[0].Command
 	}
-	return seedFlag.ReplaceAllString(runs[0].Command, "") + " --seed " + Seeds(runs, ",")
+	command := seedFlag.ReplaceAllString(runs[0].Command, "")
+	if len(runs) > 2 && hasWindowOfItsOwn(runs[0]) {
+		command += " --run-length single" // the default with this many seeds is pooled
+	}
+	return command + " --seed " + Seeds(runs, ",")
+}
+
+// hasWindowOfItsOwn reports whether a run has an automatic window that is not pooled with those of other seeds.
+func hasWindowOfItsOwn(r *result.Result) bool {
+	extend := r.Setting("extend")
+	return (extend == "both" || extend == "requests") && r.Setting("run-length") == "single"
 }
 
 var seedFlag = regexp.MustCompile(` --seed \d+`)

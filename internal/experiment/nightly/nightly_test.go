@@ -187,7 +187,7 @@ func TestChangedSpec(t *testing.T) {
 	const baseline = "nights/2027-01-02T020000-unknown/results.json"
 	before := f.file(baseline)
 	f.spec = smallSpec + "protocol: [2pl, to]\nseed: [1..3]\n"
-	wantText(t, verdictOf(f.expect(nil, "3 runs, identical")), "Changes to review", "Added to the spec: simulate run --protocol to ", "--seed 1,2,3")
+	wantText(t, verdictOf(f.expect(nil, "3 runs, identical")), "Changes to review", "Added to the spec: simulate run --protocol to ", "--seed 1..3")
 	f.spec = smallSpec + "protocol: [2pl, to]\nseed: [1..2]\n"
 	wantText(t, verdictOf(f.expect(nil, "4 runs, identical")), "Changes to review", "Removed from the spec: simulate run --protocol 2pl ", "--seed 3")
 	f.engine = withFsync("5ms")

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/base/units"
@@ -66,17 +67,16 @@ func (r *report) editedSpec(removed, added []*reports.Result) {
 func listRuns(prefix string, runs []*reports.Result) (lines []string) {
 	const listed = 4
 	var commands []string
-	seeds := map[string][]string{}
+	groups := map[string][]*reports.Result{}
 	for _, x := range runs {
-		seed := x.Setting("seed")
-		command := strings.TrimSpace(strings.Replace(x.Command+" ", " --seed "+seed+" ", " ", 1))
-		if seeds[command] == nil {
+		command := strings.TrimSpace(strings.Replace(x.Command+" ", " --seed "+x.Setting("seed")+" ", " ", 1))
+		if groups[command] == nil {
 			commands = append(commands, command)
 		}
-		seeds[command] = append(seeds[command], seed)
+		groups[command] = append(groups[command], x)
 	}
 	for _, command := range commands[:min(listed, len(commands))] {
-		lines = append(lines, prefix+input.Printable(command+" --seed "+strings.Join(seeds[command], ",")))
+		lines = append(lines, prefix+input.Printable(runset.CommandFor(groups[command])))
 	}
 	if more := len(commands) - listed; more > 0 {
 		lines = append(lines, prefix+units.Plural(more, "more configuration"))

@@ -12,7 +12,7 @@ func TestBaselineWithFormerDefaults(t *testing.T) {
 	const pin, runs = "version: 0.4.0\n", smallSpec + "protocol: [2pl, calvin]\n"
 	for tonight, want := range map[string]string{
 		pin + runs: "2 runs, identical to the baseline",
-		runs:       "settings that differ: logic client → node (calvin)",
+		runs:       "settings that differ: initial-leaders preset → elected · logic client → node",
 	} {
 		f := newFixture(t)
 		f.spec, f.engine = pin+runs, after(f.engine, func(_ spec.Run, r *reports.Result) {

@@ -89,21 +89,23 @@ func (p Pool) Run(ctx context.Context, jobs []Job) ([]*reports.Result, error) {
 	}
 	meter := NewMeter(p.Log, len(jobs))
 	defer meter.Stop()
-	var mu sync.Mutex // guards results, failed and next
+	var mu sync.Mutex // guards results, failed and waiting
 	var failed error
-	next := 0
+	waiting := newQueue(jobs, parallel)
 	ForEach(ctx, min(parallel, len(jobs)), p.executorsFor(jobs), func(e Executor) bool {
 		mu.Lock()
-		i, stop := next, next >= len(jobs) || failed != nil
-		next++
+		i, ok := waiting.next()
+		ok = ok && failed == nil
 		mu.Unlock()
-		if stop {
+		if !ok {
 			return false
 		}
+		began := time.Now()
 		r, err := e.Execute(ctx, jobs[i], func(done, total int64) { meter.Progress(i, done, total) })
 		meter.Progress(i, 1, 1)
 		mu.Lock()
 		defer mu.Unlock()
+		waiting.ended(i, time.Since(began))
 		results[i], failed = r, cmp.Or(failed, err)
 		return true
 	})

@@ -51,6 +51,33 @@ func (s *Sweep) archiveOtherBuilds(build string) (bool, error) {
 	return len(runs) > 0, nil
 }
 
+// archiveUnpooled makes way for a sweep that has gained enough seeds to pool them: it moves the stored runs that the
+// sweep repeats with shorter windows. It moves nothing if dir also has runs of another experiment.
+func (s *Sweep) archiveUnpooled(build string) error {
+	superseded := map[string]bool{}
+	for _, r := range s.Runs {
+		if r.PoolsSeeds() {
+			r.RunLength = "single"
+			superseded[FileName(&r)] = true
+		}
+	}
+	if len(superseded) == 0 {
+		return nil
+	}
+	held := atomicfile.Lock(s.Dir)
+	defer held.Close()
+	_, others, err := SplitRuns(s.Dir, s.Runs)
+	if err != nil || len(others) == 0 || slices.ContainsFunc(others, func(name string) bool { return !superseded[name] }) {
+		return err
+	}
+	to, err := archive(s.Dir, ArchiveName(build), append(derivedFiles(s.Dir), others...))
+	if err != nil {
+		return exit.Badf("out: cannot preserve the stored runs: %w: want another directory, or --run-length single", err)
+	}
+	fmt.Fprintf(s.Log, "simulate: note: moved %s to %s, because pooled seeds have shorter runs\n", units.Plural(len(others), "run"), to)
+	return nil
+}
+
 // BuildOf returns the build that a run file names in its first lines, or "".
 func BuildOf(name string) string {
 	if statStored(name, maxStoredBytes) != nil {

@@ -83,6 +83,9 @@ func (s *Sweep) open(build string) error {
 	if err == nil && !moved && s.Runs != nil {
 		err = s.archiveUserFiles()
 	}
+	if err == nil {
+		err = s.archiveUnpooled(build)
+	}
 	return err
 }
 
@@ -117,8 +120,11 @@ func (s *Sweep) rejectForeignRuns() error {
 		return err
 	}
 	hint := ""
-	if stored := plannedIn(s.Dir); len(stored) > 0 && len(s.Runs) > 0 && stored[0].Get("extend") != s.Runs[0].Get("extend") {
-		hint = " (the stored runs use --extend " + stored[0].Get("extend") + ")"
+	stored := plannedIn(s.Dir)
+	for _, setting := range []string{"run-length", "extend"} {
+		if len(stored) > 0 && len(s.Runs) > 0 && stored[0].Get(setting) != s.Runs[0].Get(setting) {
+			hint = " (the stored runs use --" + setting + " " + stored[0].Get(setting) + ")"
+		}
 	}
 	return exit.Badf("out: %s contains %s outside this sweep, such as %s: want another directory, or a sweep that includes all stored runs%s",
 		s.Dir, units.Plural(len(foreign), "run"), foreign[0], hint)

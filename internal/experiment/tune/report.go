@@ -157,7 +157,11 @@ func (s *search) changes(p racing.Point) string {
 func (s *search) command(p racing.Point) string {
 	r := s.run(p)
 	r.Seed = 1 // the default, which Command leaves out
-	return fmt.Sprintf("%s --seed %d..%d", r.Command(), s.seed(racing.Seed{Stage: racing.Fresh}), s.seed(racing.Seed{Stage: racing.Fresh, Index: s.outcome.Seeds - 1}))
+	command := r.Command()
+	if r.ExtendsRequests() && !r.PoolsSeeds() {
+		command += " --run-length single" // the default with several seeds is pooled
+	}
+	return fmt.Sprintf("%s --seed %d..%d", command, s.seed(racing.Seed{Stage: racing.Fresh}), s.seed(racing.Seed{Stage: racing.Fresh, Index: s.outcome.Seeds - 1}))
 }
 
 // lead compares the two best tuned protocols of a scenario, if there are two. Because the data

@@ -82,6 +82,8 @@ func (w *Writer) NonDefaultSettings(shown ...string) []string {
 			switch name {
 			case "param":
 				text = value
+			case "run-length":
+				continue // it follows from the number of seeds, and their intervals show its effect
 			case "check":
 				text = "isolation not checked"
 			case "machines":

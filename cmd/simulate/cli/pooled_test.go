@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const shortWindows = "run --protocol 2pl --distribution uniform --keys 300 --clients 4 --replication none --requests 200 --extend both --jobs 1"
+
+// A stored sweep that gains its third seed ends with the same files as a fresh one, and keeps its former runs.
+func TestExtendingASweepToPooledSeeds(t *testing.T) {
+	t.Chdir(t.TempDir())
+	wantOutput(t, shortWindows+" --seed 1..2 --out grown", exitOK)
+	wantOutput(t, shortWindows+" --seed 2..4 --out grown", exitBadInput, "outside this sweep")
+	wantOutput(t, shortWindows+" --seed 1..3 --out grown", exitOK, "moved 2 runs to grown/previous/")
+	wantOutput(t, shortWindows+" --seed 1..4 --out grown", exitOK, "3 of 4 runs stored")
+	wantOutput(t, shortWindows+" --seed 1 --out grown", exitBadInput, "the stored runs use --run-length pooled")
+	wantOutput(t, shortWindows+" --seed 1..4 --out fresh", exitOK)
+	grown, previous := contents(t, "grown"), 0
+	for name := range grown { // order: any
+		if strings.HasPrefix(name, "previous/") {
+			delete(grown, name)
+			if strings.HasSuffix(name, ".run.json") {
+				previous++
+			}
+		}
+	}
+	if d := cmp.Diff(contents(t, "fresh"), grown); d != "" || previous != 2 {
+		t.Errorf("%d former runs; %s", previous, d)
+	}
+}
+
+// The parts of a sweep on the model of Raft replay the same runs as the whole, and so store the same files.
+func TestPartsOfASweepOnTheModel(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1"
+	wantOutput(t, sweep+" --out whole", exitOK, "1 of 10 runs")
+	wantOutput(t, sweep+" --out parts --part 2/2", exitOK)
+	wantOutput(t, sweep+" --out parts --part 1/2", exitOK)
+	wantOutput(t, sweep+" --out parts", exitOK, "1 of 10 runs")
+	if d := cmp.Diff(contents(t, "whole"), contents(t, "parts")); d != "" {
+		t.Error(d)
+	}
+	wantOutput(t, sweep+" --replication raft --out library", exitOK)
+	wantOutput(t, "compare --exact library whole", exitOK, "identical to the baseline")
+}

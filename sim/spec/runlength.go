@@ -1,0 +1,45 @@
+package spec
+
+const (
+	runLengthName = "run-length"
+	lengthSingle  = "single"
+	lengthPooled  = "pooled"
+)
+
+// PooledSeeds is the number of seeds from which a sweep pools them: their windows together, rather than each one,
+// must be long enough for a reliable confidence interval.
+const PooledSeeds = 3
+
+// PoolsSeeds reports whether the automatic window is sized for a mean over at least PooledSeeds seeds.
+func (r *Run) PoolsSeeds() bool { return r.RunLength == lengthPooled && r.ExtendsRequests() }
+
+func runLengthField() Field {
+	return choiceField(Field{
+		Name: runLengthName, Group: groupMeasure, Default: lengthSingle, omitDefault: true, single: true,
+		Choices: oneOf(lengthSingle, lengthPooled), requires: []requirement{automaticWindow},
+		Help: "size the automatic window for a single run, or for a mean over seeds (pooled: the default with three or more seeds)",
+	}, func(r *Run) *string { return &r.RunLength })
+}
+
+// chooseRunLength sets run-length in a run whose extension is chosen.
+func (d defaults) chooseRunLength(r *Run) {
+	switch r.RunLength = lengthSingle; {
+	case !r.ExtendsRequests():
+	case d.given.has(runLengthName):
+		r.RunLength = d.given.get(runLengthName)
+	case d.given.hasPooledSeeds() && d.former.value(runLengthName, r) == "":
+		r.RunLength = lengthPooled
+	}
+}
+
+func (a assignments) hasPooledSeeds() bool { return len(a["seed"].values) >= PooledSeeds }
+
+// checkRunLength rejects a pooled run length if no run has an automatic window.
+func (u usage) checkRunLength() error {
+	if u.given.get(runLengthName) == lengthPooled && !anyRun(u.runs, (*Run).PoolsSeeds) {
+		const format = "run-length: pooled has no effect without an automatic window: want single " +
+			"(requests, duration, precision, faults and finite workloads all fix the window)"
+		return conflictf([]string{runLengthName, "extend", "requests", "crash", "fault", "per-client", "workload", "duration", "precision"}, format)
+	}
+	return nil
+}
