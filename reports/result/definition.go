@@ -47,6 +47,8 @@ func (d Definition) within(interval func(*Confidence) Interval) Definition {
 
 func (d Definition) sampledIf(sampled func(*Class) bool) Definition { d.sampled = sampled; return d }
 
+func (d Definition) ofRequests() Definition { d.OfRequests = true; return d.sampledIf(hasRequests) }
+
 func (d Definition) notInCSV() Definition { d.jsonOnly = true; return d }
 
 func hasCommits(k *Class) bool { return k.Committed > 0 }

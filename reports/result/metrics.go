@@ -31,7 +31,7 @@ var (
 	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(c *Confidence) Interval { return orUnknown(c.P99NS) })
 	StarvedMetric = define("starved", metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
 		"exceeds --starvation-after: by default 50 times the uncontended latency of their class",
-		ofClassIn((*Result).starvedOf)).titled("starved share").sampledIf(hasRequests).
+		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().
 		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
 
 	ThroughputLostMetric = define("throughput_lost", metric.Share, lower, "share of throughput lost against the same run under --fault none",
@@ -56,7 +56,7 @@ var classMetrics = []Definition{
 	define("unfinished", metric.Count, lower, "requests still in progress at the end of the run", ofClass(func(k *Class) uint64 { return k.Unfinished })),
 	StarvedMetric,
 	define("starved_by_attempts", metric.Share, lower, "share of requests over --starvation-attempts",
-		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.Requests()) })).sampledIf(hasRequests),
+		ofStarvation(func(k *Class) float64 { return stats.Ratio(k.Starvation.ByAttempts, k.Requests()) })).ofRequests(),
 	defineTotal("starved_count", lower, "number of starved requests", ofClass(func(k *Class) uint64 { return k.Starved })).notInCSV(),
 	defineTotal("starved_blocking_ns", lower, "time that starved requests spent blocked", ofStarvation(func(k *Class) int64 { return k.Starvation.BlockingNS }).simulatedOnly()),
 	defineTotal("starved_restarts_ns", lower, "time that starved requests lost to restarts", ofStarvation(func(k *Class) int64 { return k.Starvation.RestartsNS }).simulatedOnly()),

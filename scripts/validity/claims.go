@@ -210,7 +210,7 @@ var timestamps = section{
 		{
 			says:   "The Thomas write rule reduces aborts with blind writes",
 			source: "Thomas 1979",
-			runs:   []string{"--protocol to-thomas,to --read 0.5 --update 0.5" + skewed},
+			runs:   []string{"--protocol to-thomas,to --read 0.5 --update 0.5 --distribution zipfian --replication quorum --requests 5000"},
 			judge:  less(aborts),
 		},
 		{
@@ -319,9 +319,9 @@ var order = section{
 var replication = section{
 	title: "Replication",
 	claims: []claim{{
-		says:   "Latency under the `quorum` model equals that under `raft`",
+		says:   "The `quorum` model gives the same results as `raft`",
 		source: "hashicorp/raft, run in virtual time",
 		runs:   []string{"--protocol 2pl --replication raft,quorum --ops 4 --distribution uniform --keys 1000000 --requests 1000"},
-		judge:  within(0, latency),
+		judge:  same,
 	}},
 }

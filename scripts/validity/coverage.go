@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/reports"
+	"interleave/reports/result"
 )
 
 // Coverage: how often a 95% confidence interval, with the default warm-up and run length, contains the
@@ -51,7 +52,8 @@ func (e metric) values(runs []*reports.Result) []float64 {
 // interval returns what a command with these runs reports: the interval of a single run, or that over the seeds.
 func (e metric) interval(group []*reports.Result) (interval reports.Interval, known bool) {
 	if len(group) > 1 {
-		interval = runset.IntervalOver(group, e.values(group))
+		d := [metrics]result.Definition{result.ThroughputMetric, result.MeanLatencyMetric, result.P99Metric, result.StarvedMetric}[e]
+		interval = runset.MetricOver(&d.Metric, d.Class, group, e.values(group))
 		return interval, interval.Known()
 	}
 	own := &group[0].Confidence

@@ -65,6 +65,8 @@ type Metric struct {
 	Total  bool // a sum over the window, so it grows with the length of the run
 	Faults bool // defined only in runs with faults
 
+	OfRequests bool // a share of the requests, so its precision is limited by their number
+
 	PerClass bool   // measured for each class as well
 	Short    string // as users write it: p99
 	Alias    string // an alternative name; ignored if another metric has that name

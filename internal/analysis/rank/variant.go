@@ -37,35 +37,38 @@ func (v *Variant) evaluate(by By) {
 		v.Value, v.samples, values = i, append(v.samples, i), append(values, i.Mean)
 	}
 	if len(v.Runs) > 1 {
-		v.Value = runset.IntervalOver(v.Runs, values)
+		m := by.Metric()
+		v.Value = runset.MetricOver(&m, m.Class, v.Runs, values)
 	}
 }
 
-// interval returns the mean of a value over the runs, with its confidence interval between seeds. A
-// single run gives no interval.
-func (v *Variant) interval(of func(*result.Result) float64) result.Interval {
-	if len(v.Runs) == 1 {
-		return result.Interval{Mean: of(v.Runs[0]), Half: stats.NoInterval}
-	}
+// values returns a value of each run.
+func (v *Variant) values(of func(*result.Result) float64) []float64 {
 	values := make([]float64, len(v.Runs))
 	for i, r := range v.Runs {
 		values[i] = of(r)
 	}
-	return runset.IntervalOver(v.Runs, values)
+	return values
 }
 
 // Mean returns the mean of a value over the runs.
-func (v *Variant) Mean(of func(*result.Result) float64) float64 { return v.interval(of).Mean }
+func (v *Variant) Mean(of func(*result.Result) float64) float64 {
+	return stats.Mean95(v.values(of)).Mean
+}
 
 // OverSeeds returns the mean over the runs of a metric of one class. A run that lacks the class contributes 0.
 // With several runs, the confidence interval comes from the variation between seeds. With a single run, it is
 // the run's own interval if class is metric.All, and absent otherwise.
 func (v *Variant) OverSeeds(d *result.Definition, class string) result.Interval {
-	i := v.interval(func(r *result.Result) float64 { return d.Value(r, class) })
-	if only := v.Runs[0]; len(v.Runs) == 1 && class == metric.All && only.HasInterval() {
-		i.Half = d.HalfWidth(only)
+	values := v.values(func(r *result.Result) float64 { return d.Value(r, class) })
+	switch only := v.Runs[0]; {
+	case len(v.Runs) > 1:
+		return runset.MetricOver(&d.Metric, class, v.Runs, values)
+	case class == metric.All && only.HasInterval():
+		return result.Interval{Mean: values[0], Half: d.HalfWidth(only)}
+	default:
+		return result.Interval{Mean: values[0], Half: stats.NoInterval}
 	}
-	return i
 }
 
 // Throughput returns the mean throughput, with its confidence interval.

@@ -78,7 +78,8 @@ func (g *SeedGroup) means(base *SeedGroup, metrics []result.Definition) []result
 		if len(values) < 2 {
 			continue
 		}
-		f := result.SeedFigure{Class: m.Class, Metric: m.Metric, Mean: IntervalOver(g.Results(), values)}
+		defined := &metrics[slices.IndexFunc(metrics, func(d result.Definition) bool { return d.Name == m.Metric })]
+		f := result.SeedFigure{Class: m.Class, Metric: m.Metric, Mean: MetricOver(&defined.Metric, m.Class, g.Results(), values)}
 		if len(differences) > 1 {
 			d := IntervalOver(append(g.Results(), base.Results()...), differences)
 			f.Difference = &d

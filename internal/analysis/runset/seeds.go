@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/parts"
 	"interleave/reports/result"
@@ -114,6 +115,24 @@ func IntervalOver(runs []*result.Result, values []float64) result.Interval {
 	i := result.Interval(stats.Mean95(values))
 	if NotSteady(runs) {
 		i.Half = stats.NoInterval
+	}
+	return i
+}
+
+// MetricOver is like IntervalOver, for the values of a metric in a class. A share of the requests gets at least the
+// Wilson score interval of all the runs' requests: if its events are rare, the seeds often agree by chance.
+func MetricOver(m *metric.Metric, class string, runs []*result.Result, values []float64) result.Interval {
+	const normal95 = 1.96
+	i := IntervalOver(runs, values)
+	if !m.OfRequests || !i.Known() {
+		return i
+	}
+	var requests uint64
+	for _, r := range runs {
+		requests += r.RequestsOf(class)
+	}
+	if requests > 0 {
+		i.Half = max(i.Half, stats.WilsonHalf(i.Mean, float64(requests), normal95))
 	}
 	return i
 }
