@@ -69,6 +69,9 @@ func (r *run) closeWorkload() {
 // drain runs events after the end of the run, until done or a timeout.
 func (r *run) drain(done func() bool, batch int) bool {
 	bound := max(drainTimeout, timeoutFactor*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)), timeoutFactor*r.net.LongestRetransmission())
+	// A distant follower that lags gets only a few entries in each round trip.
+	const catchUpRoundTrips = 1000
+	bound = max(bound, catchUpRoundTrips*min(r.net.Config().LongestRoundTrip(), time.Hour))
 	return r.driver.drive(done, batch, bound+r.faults.healingTime())
 }
 

@@ -44,7 +44,7 @@ func (r *Result) Measure(class, name string) (value float64, defined bool) {
 // Estimate is like Measure, but also returns the run's own confidence interval, if it has one.
 func (r *Result) Estimate(class, name string) (Interval, bool) {
 	undefined := Interval{Half: stats.NoInterval}
-	k := r.measuredClass(class)
+	k := r.MeasuredClass(class)
 	name, perCommit := strings.CutSuffix(name, metric.PerCommitSuffix)
 	d, known := r.Definition(name)
 	if k == nil || !known {
@@ -61,8 +61,8 @@ func (r *Result) Estimate(class, name string) (Interval, bool) {
 	}
 }
 
-// measuredClass returns a transaction class, "all" or a client zone, or nil if the run lacks it.
-func (r *Result) measuredClass(class string) *Class {
+// MeasuredClass returns a transaction class, "all" or a client zone, or nil if the run lacks it.
+func (r *Result) MeasuredClass(class string) *Class {
 	switch k := r.Class(class); {
 	case class == metric.All, k != nil && len(r.Classes) == 1:
 		return r.whole()
@@ -71,14 +71,6 @@ func (r *Result) measuredClass(class string) *Class {
 	default:
 		return k
 	}
-}
-
-// RequestsOf is like Requests, for a class as Measure takes it. It returns 0 if the run lacks the class.
-func (r *Result) RequestsOf(class string) uint64 {
-	if k := r.measuredClass(class); k != nil {
-		return k.Requests()
-	}
-	return 0
 }
 
 // Definition returns the metric with the given name in CSV, and whether the name is valid.

@@ -22,6 +22,8 @@ type Starvation struct {
 	// ByAttempts counts the requests, starved or not, that took more attempts than the setting
 	// starvation-attempts.
 	ByAttempts uint64 `json:"by_attempts"`
+	// Unfinished counts the starved requests that were still in progress at the end. It is 0 before version 0.5.
+	Unfinished uint64 `json:"unfinished,omitempty"`
 }
 
 // The values of Starvation.Cause.

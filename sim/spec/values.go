@@ -36,6 +36,9 @@ func (f *Field) normalize(text string) string {
 // parseValues parses a value, a list or a range, and returns the values in canonical form.
 func (f *Field) parseValues(text string) ([]string, error) {
 	values := []string{text}
+	if f.single && f.Kind == KindChoice && strings.Contains(text, ",") {
+		return nil, fmt.Errorf("%s: %q is a list, which cannot be swept: want %s", f.Name, text, f.Allowed())
+	}
 	if f.Many && !f.isFreeText() {
 		var err error
 		if values, err = f.split(text); err != nil {

@@ -17,12 +17,12 @@ import (
 type executor struct {
 	env      *environment
 	parallel int
-	store    store.Sweep // If its Dir is set, stored runs are reused and new ones are stored.
-	modes    pool.Modes  // These say which runs the model of Raft executes.
-	wall     bool        // Results include wall-clock measurements.
-	trace    string      // Events are written to this file, if it is set.
-	isolate  bool        // Each job gets a process of its own.
-	noBar    bool        // The caller shows the progress instead.
+	store    store.Sweep  // If its Dir is set, stored runs are reused and new ones are stored.
+	modes    pool.Chooser // It says which runs the model of Raft executes; nil means none.
+	wall     bool         // Results include wall-clock measurements.
+	trace    string       // Events are written to this file, if it is set.
+	isolate  bool         // Each job gets a process of its own.
+	noBar    bool         // The caller shows the progress instead.
 }
 
 // pool returns the worker pool. It also sets the grace period, so that an interrupted command has time to print
@@ -41,7 +41,9 @@ func (e *executor) pool() pool.Pool {
 func (e *executor) run(ctx context.Context, runs []spec.Run) ([]*reports.Result, error) {
 	jobs := pool.NewJobs(runs)
 	for i := range jobs {
-		jobs[i].Mode, jobs[i].Wall, jobs[i].Events = e.modes.Of(&runs[i]), e.wall, e.trace
+		if jobs[i].Wall, jobs[i].Events = e.wall, e.trace; e.modes != nil {
+			jobs[i].Mode = e.modes.Of(&runs[i])
+		}
 	}
 	return e.runJobs(ctx, jobs)
 }
@@ -61,6 +63,7 @@ func (e *executor) runJobs(ctx context.Context, jobs []pool.Job) ([]*reports.Res
 // replay repeats a run in this process to record its timeline. keeper selects which transaction attempts to
 // retain, and the run stops as soon as keeper needs no more of them.
 func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Keeper) (*reports.Result, error) {
+	command := run.Command()
 	run.DataDir, run.History, run.Check = "", "", false
 	meter := pool.NewMeter(e.env.err, 1)
 	defer meter.Stop()
@@ -70,7 +73,7 @@ func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Kee
 	case ctx.Err() != nil:
 		return nil, errInterrupted
 	case err != nil && !errors.Is(err, sim.ErrInterrupted):
-		return nil, pool.RunError(err, run.Command())
+		return nil, pool.RunError(err, command)
 	}
 	return result, nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"interleave/internal/base/note"
 	"interleave/internal/render/sequence"
 	"interleave/reports"
 	"interleave/reports/page"
@@ -54,6 +55,9 @@ func drawClientTimeline(ctx context.Context, e *executor, results []*reports.Res
 	}
 	stretches := make([]*timeline.Stretch, len(runs))
 	for i, run := range runs {
+		if _, inexact := note.Find(plan.Runs[i].TypedNotes(), note.ModelInexact); inexact {
+			run.Replication = "raft" // A replay cannot start again on the library, as the run did.
+		}
 		stretches[i] = plan.Stretch()
 		if _, err := e.replay(ctx, run, stretches[i]); err != nil {
 			return nil, err

@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"interleave/sim/spec"
 )
 
 const shortWindows = "run --protocol 2pl --distribution uniform --keys 300 --clients 4 --replication none --requests 200 --extend both --jobs 1"
@@ -45,4 +48,32 @@ func TestPartsOfASweepOnTheModel(t *testing.T) {
 	}
 	wantOutput(t, sweep+" --replication raft --out library", exitOK)
 	wantOutput(t, "compare --exact library whole", exitOK, "identical to the baseline")
+}
+
+func TestLibraryRepeatsStoredRunsOfTheModel(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const sweep = "run --protocol 2pl,occ --distribution uniform --requests 50 --warmup 0s --seed 1..5 --jobs 1 --out kept"
+	wantOutput(t, sweep, exitOK, "1 of 10 runs")
+	wantOutput(t, sweep+" --replication raft", exitOK, "1 of 10 runs stored, 9 remaining", "atomicity, replicas")
+}
+
+func TestSummariesCountTheRunsOfTheLibrary(t *testing.T) {
+	const run = "run --protocol 2pl --distribution uniform --clients 2 --warmup 0s --jobs 1"
+	wantOutput(t, run+" --requests 50 --until p99>1us --seed 1..2", exitOK, "executed 1 of 4 runs")
+	wantOutput(t, run+" --duration 50ms --fault none --fault pause:n1@10ms+10ms --seed 1..5", exitOK, "executed 6 of 10 runs")
+	wantOutput(t, "verify --protocol 2pl --distribution uniform --requests 50 --warmup 0s --runs 2", exitOK, "its model agree on 1 run")
+}
+
+func TestFixesDoNotPoolSeeds(t *testing.T) {
+	s := spec.New()
+	if err := s.Set("seed", "1..3"); err != nil {
+		t.Fatal(err)
+	}
+	if runs, err := (&runCommand{fixes: true}).expand(s); err != nil || runs[0].PoolsSeeds() {
+		t.Errorf("pooled, or %v", err)
+	}
+}
+
+func TestPageOfAnEarlierVersionNotesItsDefaults(t *testing.T) {
+	wantOutput(t, "report fixtures/0.4.0/out --html "+filepath.Join(t.TempDir(), "page.html"), exitOK, "add --defaults 0.4.0 to their commands")
 }

@@ -10,9 +10,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/internal/base/shell"
+	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
 	"interleave/reports"
+	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -75,6 +77,9 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 		return err
 	}
 	o.noteUnusedMetric()
+	if at := slices.IndexFunc(all, formerdefaults.Needed); at >= 0 && o.files.html != "" { // The page shows the commands.
+		cmd.noteFormerDefaults(all[at].Version)
+	}
 	labelled, err := labelScripts(all)
 	if err != nil {
 		return err
@@ -104,6 +109,11 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	}
 	o.checkThresholds(labelled)
 	return nil
+}
+
+// noteFormerDefaults warns that the stored commands of an earlier version now select other runs.
+func (cmd *reportCommand) noteFormerDefaults(version string) {
+	cmd.env.notef("defaults have changed since version %s: to reproduce its results, add --defaults %[1]s to their commands", cmp.Or(version, "0.1.0"))
 }
 
 // mergeResults reads the runs of all paths, without duplicates.
@@ -193,6 +203,9 @@ func (cmd *reportCommand) reportTuning(c *cobra.Command, path string) error {
 	}
 	if err := cmd.output.files.prepare(); err != nil {
 		return err
+	}
+	if r.Version != sim.Version {
+		cmd.noteFormerDefaults(cmp.Or(r.Version, "0.3.0"))
 	}
 	return showTuning(cmd.env, r, cmd.output.format, &cmd.output.files)
 }

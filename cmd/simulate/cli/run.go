@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -64,7 +65,7 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	if err := cmd.resolveFlags(c); err != nil {
 		return err
 	}
-	s, all, err := cmd.settings.expand(cmd.env, (*spec.Spec).Expand)
+	s, all, err := cmd.settings.expand(cmd.env, cmd.expand)
 	if err != nil {
 		return err
 	}
@@ -104,14 +105,28 @@ func (cmd *runCommand) run(c *cobra.Command, _ []string) error {
 	return sw.compare(ctx, runs)
 }
 
+// expand returns the runs of s. --fixes shows each seed on its own, so it does not pool them.
+func (cmd *runCommand) expand(s *spec.Spec) ([]spec.Run, error) {
+	if cmd.fixes && s.Texts("run-length") == nil && strings.Count(s.Get("seed"), ",")+1 >= spec.PooledSeeds {
+		if err := s.Set("run-length", "single"); err != nil {
+			return nil, err
+		}
+	}
+	return s.Expand()
+}
+
 // newSweep returns the sweep of s. all holds every run of s, including those that --part does not select.
 func (cmd *runCommand) newSweep(s *spec.Spec, all []spec.Run) *sweep {
 	stored := store.Sweep{Dir: cmd.out, Spec: s, Runs: all, Variants: cmd.fixes, Log: cmd.env.err}
 	if cmd.until.isSet() {
 		stored.Runs = nil // The search chooses its runs as it goes, so the directory may have others.
 	}
-	var modes pool.Modes
-	if s.Texts("replication") == nil && cmd.trace == "" && !cmd.wall { // --wall measures the library too.
+	var modes pool.Chooser
+	switch {
+	case s.Texts("replication") != nil || cmd.trace != "" || cmd.fixes || cmd.wall: // --wall measures the library too.
+	case cmd.until.isSet():
+		modes = &pool.SearchModes{}
+	default:
 		modes = pool.ChooseModes(all)
 	}
 	return &sweep{

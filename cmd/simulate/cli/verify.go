@@ -20,6 +20,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
+	"interleave/sim"
 	"interleave/sim/spec"
 )
 
@@ -99,7 +100,7 @@ func (cmd *verifyCommand) verifyRuns(ctx context.Context, runs []spec.Run) error
 	}
 	defer os.RemoveAll(dir)
 	events, values := sha256.New(), sha256.New()
-	equal := true
+	equal, compared := true, 0
 	for i := range runs {
 		res, err := cmd.verifyRun(ctx, &runs[i], filepath.Join(dir, strconv.Itoa(i)))
 		if err != nil {
@@ -109,12 +110,18 @@ func (cmd *verifyCommand) verifyRuns(ctx context.Context, runs []spec.Run) error
 			equal = false
 			continue
 		}
+		if sim.HasExactModel(&runs[i]) {
+			compared++
+		}
 		io.WriteString(events, res.Digest)
 		io.WriteString(values, res.ValueDigest)
 	}
 	if !equal {
 		cmd.env.fail()
 		return nil
+	}
+	if compared > 0 {
+		cmd.env.notef("hashicorp/raft and its model agree on %s", plural(compared, "run"))
 	}
 	fmt.Fprintf(cmd.env.out, "value digest %x\n", values.Sum(nil))
 	fmt.Fprintf(cmd.env.out, "all identical: %s × %d repetitions, digest\n%s\n", plural(len(runs), "run"), cmd.repetitions, hex.EncodeToString(events.Sum(nil)))

@@ -63,6 +63,26 @@ func ignoreVersionDifferences(stored, repeated *reports.Result) {
 	}
 }
 
+// dropUnfinishedStarved removes from a repeated result the counts of unfinished starved requests, if it repeats a
+// result of an earlier version that lacks them.
+func dropUnfinishedStarved(repeated, stored *reports.Result) {
+	if stored.Version == repeated.Version || stored.Starvation == nil || stored.Starvation.Unfinished > 0 {
+		return
+	}
+	classes := slices.Clone(repeated.Classes) // The copies share their Starvation with the result.
+	for _, g := range repeated.ClientGroups {
+		classes = append(classes, g.Class)
+	}
+	if repeated.Zones != nil {
+		classes = append(classes, repeated.Zones.Clients...)
+	}
+	for _, k := range append(classes, reports.Class{Starvation: repeated.Starvation}) {
+		if k.Starvation != nil {
+			k.Starvation.Unfinished = 0
+		}
+	}
+}
+
 // adoptRedefinedMetrics reports whether the stored result predates version 0.3. If so, it copies from stored to
 // repeated the metrics that version 0.3 added or redefined, which excludes them from the comparison. Digests,
 // verdicts and all other metrics are still compared.

@@ -113,6 +113,7 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 	var differences []error
 	older, valuesUnknown := false, 0
 	for i, r := range results {
+		dropUnfinishedStarved(r, e.stored[i])
 		older = adoptRedefinedMetrics(r, e.stored[i]) || older
 		if err := e.compareRun(i, r); err != nil {
 			differences = append(differences, err)

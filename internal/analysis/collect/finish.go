@@ -127,7 +127,7 @@ func (c *Collector) unfinished(r *result.Result, now event.Time, open []Open) (o
 		c.addUnfinishedWait(o, now)
 		if c.countStarvation(&slowRequest{
 			request: o.Request, client: o.Client, class: o.Class, attempts: o.Attempts,
-			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: "unfinished", reason: o.Reason,
+			age: age, blocked: o.Blocked, restarting: o.Restarting, ended: stillOpen, reason: o.Reason,
 		}, fallback[o.Class] > 0 && age > fallback[o.Class]) || o.Attempts > 2 && age > now.Sub(c.start)/2 {
 			old++
 		}

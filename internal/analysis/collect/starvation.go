@@ -15,9 +15,13 @@ import (
 // repeat them.
 const shortWait = 2
 
+// stillOpen is the ending of an unfinished request.
+const stillOpen = "unfinished"
+
 func addStarvation(s *result.Starvation, o *result.Starvation) {
 	s.OverThreshold += o.OverThreshold
 	s.ByAttempts += o.ByAttempts
+	s.Unfinished += o.Unfinished
 	s.BlockingNS += o.BlockingNS
 	s.RestartsNS += o.RestartsNS
 	s.OtherNS += o.OtherNS
@@ -62,6 +66,9 @@ func (c *Collector) countStarvation(s *slowRequest, starved bool) bool {
 			blocking, restarts = 0, restarts+blocking
 		}
 		one.BlockingNS, one.RestartsNS, one.OtherNS = int64(blocking), int64(restarts), int64(s.age-blocking-restarts)
+		if s.ended == stillOpen {
+			one.Unfinished = 1
+		}
 		c.slowest.offer(*s)
 	}
 	for _, group := range [...]*classStats{&c.classes[s.class], c.groupOf(s.client), c.zoneOf(s.client)} {

@@ -1,6 +1,7 @@
 package runset
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -121,18 +122,22 @@ func IntervalOver(runs []*result.Result, values []float64) result.Interval {
 
 // MetricOver is like IntervalOver, for the values of a metric in a class. A share of the requests gets at least the
 // Wilson score interval of all the runs' requests: if its events are rare, the seeds often agree by chance.
+// It is then widened by a bias that all seeds share: a window counts the starved requests at both of its ends.
 func MetricOver(m *metric.Metric, class string, runs []*result.Result, values []float64) result.Interval {
 	const normal95 = 1.96
 	i := IntervalOver(runs, values)
 	if !m.OfRequests || !i.Known() {
 		return i
 	}
-	var requests uint64
+	var requests, unfinished uint64
 	for _, r := range runs {
-		requests += r.RequestsOf(class)
+		k := cmp.Or(r.MeasuredClass(class), &result.Class{})
+		if requests += k.Requests(); k.Starvation != nil {
+			unfinished += k.Starvation.Unfinished
+		}
 	}
 	if requests > 0 {
-		i.Half = max(i.Half, stats.WilsonHalf(i.Mean, float64(requests), normal95))
+		i.Half = max(i.Half, stats.WilsonHalf(i.Mean, float64(requests), normal95)) + stats.Ratio(unfinished, requests)
 	}
 	return i
 }

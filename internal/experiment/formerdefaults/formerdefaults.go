@@ -41,6 +41,12 @@ func Explicit(old, new []*reports.Result) (_, _ []*reports.Result) {
 	return all[:len(old):len(old)], all[len(old):]
 }
 
+// Needed reports whether the command of a stored result repeats it only with the defaults of the result's version.
+func Needed(r *reports.Result) bool {
+	then, err := spec.StoredRun(r.Spec, r.Version)
+	return err == nil && r.Measured == nil && then.Command() != r.Command
+}
+
 func explicit(r *reports.Result, run *spec.Run, changed map[string]bool) *reports.Result {
 	c, stated, params := *r, map[string]string{}, maps.Clone(run.Param)
 	if p, ok := txnproto.ProtocolNamed(run.Protocol); ok {

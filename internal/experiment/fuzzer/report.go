@@ -8,10 +8,12 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
 	"interleave/reports"
+	"interleave/sim"
 	"interleave/sim/rng"
 	"interleave/txnproto/wire"
 )
@@ -24,6 +26,7 @@ type Report struct {
 
 	seed         rng.Seed
 	shrinkRuns   int
+	compared     int              // runs that both hashicorp/raft and its model executed
 	inDoubt      int              // runs in which a client or a participant had to ask for a commit's outcome
 	undercharged []int            // numbers of the cases whose cost check gave a warning
 	excused      map[excuse][]int // case numbers
@@ -81,6 +84,9 @@ func (r *Report) add(number int, o outcome) {
 		if slices.ContainsFunc(res.Checks, func(c reports.Check) bool { return c.Status == reports.CheckWarning }) {
 			r.undercharged = append(r.undercharged, number)
 		}
+		if _, inexact := note.Find(res.NoteDetails, note.ModelInexact); !inexact && sim.HasExactModel(&o.run) {
+			r.compared++
+		}
 		r.events["commits"] += res.Committed
 		if a := res.Availability; a != nil {
 			r.events["leader changes"] += uint64(len(a.Failovers) + len(a.Transfers))
@@ -134,6 +140,9 @@ func (r *Report) String() string {
 	row("by protocol", r.protocols.items()...)
 	row("by workload", r.workloads.items()...)
 	row("by replication", r.replication.items()...)
+	if r.compared > 0 {
+		row("model of Raft", units.Plural(r.compared, "run")+" compared with hashicorp/raft")
+	}
 	row("by part", r.parts.items()...)
 	row("by fault kind", r.faults.items()...)
 	row("unhealed", r.unhealed.items()...)

@@ -32,6 +32,26 @@ const (
 	replayEvery = 25
 )
 
+// Chooser gives the mode of each run of a command.
+type Chooser interface{ Of(*spec.Run) Mode }
+
+// SearchModes is the Chooser of a command that decides on its runs as it goes. The model executes them, and the
+// first of every replayEvery is replayed. The zero value is ready to use.
+type SearchModes struct{ chosen int }
+
+// Of returns the mode of the next run.
+func (m *SearchModes) Of(r *spec.Run) Mode {
+	if !suitsModel(r) {
+		return AsSpecified
+	}
+	if m.chosen++; m.chosen%replayEvery == 1 {
+		return OnBoth
+	}
+	return OnModel
+}
+
+func suitsModel(r *spec.Run) bool { return r.Replication == "raft" && sim.HasExactModel(r) }
+
 // Modes holds the mode of each run of a sweep, by its command.
 type Modes map[string]Mode
 
@@ -43,7 +63,7 @@ func ChooseModes(runs []spec.Run) Modes {
 	}
 	modes, hashes := Modes{}, map[string][]byte{}
 	for i := range runs {
-		if r := &runs[i]; r.Replication == "raft" && sim.HasExactModel(r) {
+		if r := &runs[i]; suitsModel(r) {
 			command := r.Command()
 			hash := sha256.Sum256([]byte(command))
 			modes[command], hashes[command] = OnModel, hash[:]

@@ -74,7 +74,7 @@ func (s *Sweep) archiveUnpooled(build string) error {
 	if err != nil {
 		return exit.Badf("out: cannot preserve the stored runs: %w: want another directory, or --run-length single", err)
 	}
-	fmt.Fprintf(s.Log, "simulate: note: moved %s to %s, because pooled seeds have shorter runs\n", units.Plural(len(others), "run"), to)
+	fmt.Fprintf(s.Log, "simulate: note: moved %s to %s, because three or more seeds have pooled windows\n", units.Plural(len(others), "run"), to)
 	return nil
 }
 

@@ -100,6 +100,7 @@ func (s *Sweep) load(r *spec.Run, build string) (*result.Result, error) {
 		return nil, cmp.Or(atomicfile.CheckWritable("out", path), exit.Badf("out: %w", err))
 	case err != nil || stored.Command != r.Command():
 		fmt.Fprintf(s.Log, "simulate: note: %s is damaged: moving it to %s and repeating the run\n", path, filepath.Join(s.Dir, previousDir))
+	case stored.RaftModel && s.Spec != nil && s.Spec.Texts("replication") != nil: // the command asks for the library
 	default:
 		return stored, nil
 	}

@@ -103,7 +103,7 @@ func (w *Writer) Checks(status result.CheckStatus) string {
 	var names, others []string
 	notMade := func(name string) bool {
 		return slices.ContainsFunc(w.Results, func(r *result.Result) bool {
-			return (r.Measured != nil || r.RaftModel) && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
+			return (r.Measured != nil || r.RaftModel || r.Setting("replication") == "quorum") && !slices.ContainsFunc(r.Checks, func(k result.Check) bool { return k.Name == name })
 		})
 	}
 	for _, r := range w.Results {

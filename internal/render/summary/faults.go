@@ -5,7 +5,9 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -57,7 +59,9 @@ func (s *screen) faultSummary() string {
 	table := title + g.Text(s.Width) + omissionNote(s.Printer, prose.OfAll(len(shown), len(confs), "configurations"))
 	// Advice on a baseline, such as a longer warm-up, does not apply to the runs with faults.
 	planned, remarks := newScreen(faulted, s.Printer), s.faultRemarks(compared)
-	if n := len(s.runs.Notes()) - len(planned.runs.Notes()); n > 0 && failures == "" {
+	library := runset.LibraryShare(s.Results)
+	remarks += s.Sentences(note.Texts(library))
+	if n := len(s.runs.Notes()) - len(library) - len(planned.runs.Notes()); n > 0 && failures == "" {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
 	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.lastingLosses(shown),

@@ -7,6 +7,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -39,7 +40,8 @@ func (s *LoadSearch) Text(p prose.Printer) string {
 		return ""
 	}
 	sc := newScreen(rank.Compare(rank.By{}, s.Runs), p)
-	return prose.Sections(sc.heading(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width), p.Sentences(sc.runs.UpperBoundAnomalies("")),
+	return prose.Sections(sc.heading(), sc.failures(), s.Table(p.Width), ranktext.OwnSettingLines(sc.Comparison, p.Width),
+		p.Sentences(append(sc.runs.UpperBoundAnomalies(""), note.Texts(runset.LibraryShare(sc.Results))...)),
 		p.Style.Faint("All runs: --details    JSON: --format json")+"\n")
 }
 
