@@ -42,7 +42,7 @@ func coverageConfigurations() (all []configuration) {
 		}
 	}
 	return append(all,
-		configuration{"held-out", "five regions", "spanner", zipfian + "0.7 --network five-regions --nodes 5"},
+		configuration{"held-out", "five regions", "spanner", zipfian + "0.7 --network five-regions --machines 5"},
 		configuration{"held-out", "48 clients", "2pl-woundwait", zipfian + "0.7 --clients 48"},
 		configuration{"held-out", "SmallBank", "ssi", zipfian + "0.7 --workload smallbank"},
 		configuration{"held-out", "TPC-C", "2pl", "--workload tpcc"},
