@@ -33,7 +33,7 @@ func main() {
 	var opt options
 	flag.IntVar(&opt.pairs, "pairs", 5, "pairs of alternating runs for each speed target")
 	flag.StringVar(&opt.only, "only", "", "run only the benchmarks whose name matches this `regexp`")
-	flag.BoolVar(&opt.long, "long", false, "also run 20 million requests, which takes minutes")
+	flag.BoolVar(&opt.long, "long", false, "also run the sweeps, tune and 20 million requests, which take minutes each")
 	flag.BoolVar(&opt.pgo, "pgo", true, "build with profile-guided optimization")
 	flag.DurationVar(&opt.timeout, "timeout", time.Minute, "stop a run of a scaling benchmark after this time")
 	profile := flag.Bool("profile", false, "rewrite "+releaseProfile+" instead of comparing")
