@@ -18,7 +18,7 @@ type benchmark struct {
 	reference  string // the benchmark that its cost is divided by, if any
 	perMessage bool   // that ratio is of the CPU time per simulated message; it skips the baseline
 	long       bool   // it needs -long
-	noBaseline bool // the baseline would take too long
+	noBaseline bool   // the baseline would take too long
 }
 
 const (
