@@ -13,7 +13,6 @@ var (
 	aborts     = figure{"aborts per commit", func(r *reports.Result) float64 { return r.AbortsPerCommit }}
 	waits      = figure{"lock waits per commit", func(r *reports.Result) float64 { return float64(r.LockWaits) / float64(r.Committed) }}
 	deadlocks  = figure{"deadlocks per run", func(r *reports.Result) float64 { return float64(r.Deadlocks) }}
-	latency    = figure{"mean latency, ms", func(r *reports.Result) float64 { return milliseconds(r.Latency.MeanNS) }}
 
 	readerAborts  = figure{"reader aborts per run", func(r *reports.Result) float64 { return float64(readers(r).Aborted) }}
 	readerWaits   = figure{"mean reader wait, ms", func(r *reports.Result) float64 { return readerPart(r, wire.PartLockWait) }}
