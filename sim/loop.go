@@ -93,7 +93,7 @@ func (r *run) interrupted() bool {
 
 // finish closes the window, drains in-flight commits and checks the final state.
 func (r *run) finish() error {
-	if err := r.checkModel(); err != nil {
+	if err := checkModel(r.repl); err != nil {
 		return err
 	}
 	now := r.loop.Now()
@@ -144,7 +144,7 @@ func (r *run) finish() error {
 		}
 		return nil
 	}
-	if err := r.checkModel(); err != nil {
+	if err := checkModel(r.repl); err != nil {
 		return err
 	}
 	if err := r.checks.checkState(); err != nil {

@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 
+	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/sim/spec"
 )
@@ -31,8 +32,8 @@ func needsLibrary(s *spec.Run, opt *Options) bool {
 func (o *Options) canRepeat() bool { return o.Trace == nil && o.Timeline == nil }
 
 // checkModel returns errInexactModel if the run has left what the model covers.
-func (r *run) checkModel() error {
-	if model, ok := r.repl.(*replication.Quorum); ok && !model.Exact() {
+func checkModel(repl nodes.Replication) error {
+	if model, ok := repl.(*replication.Quorum); ok && !model.Exact() {
 		return errInexactModel
 	}
 	return nil
