@@ -2,37 +2,19 @@ package sim
 
 import (
 	"strings"
-	"time"
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
-	"interleave/internal/base/zones"
 	"interleave/sim/netsim"
 	"interleave/sim/spec"
-	"interleave/txnproto"
 	"interleave/txnproto/client"
-	"interleave/txnproto/commit"
-	"interleave/workloads/pgbench"
 )
 
-// biases returns a note for each setting, usually a default, that distorts the run's result.
+// biases returns a note for each setting that does not suit the others, and so distorts the run's result.
 func biases(r *run) (notes []note.Note) {
 	s, net := &r.spec, r.net.Config()
 	if zones := len(net.Zones); s.Machines < zones && r.zones.Clients == nil {
 		notes = append(notes, note.ZonesWithoutNodes.With(note.Args{Total: uint64(zones)}))
-	}
-	// An oracle matters if a round trip to it adds this share to the uncontended latency. A single
-	// node would have its counter in memory.
-	const noticeable = 0.05
-	if alone := meanUncontended(r); r.protocol.Draws != 0 && r.protocol.System == nil && s.Timestamps == client.FromCounter && s.Machines > 1 &&
-		alone > 0 && share(oracleRoundTrip(net, r.zones), alone) >= noticeable {
-		notes = append(notes, note.FreeTimestamps.Note())
-	}
-	if paysForWrites(r) {
-		notes = append(notes, note.ImmediateWrites.Note())
-	}
-	if r.protocol.CoordinatorLog && s.Commit == commit.Default && s.AtomicCommit().Name == "coordinator-log" && s.Shards > 1 && (!r.protocol.Sequenced || s.Logic != "node") {
-		notes = append(notes, note.CoordinatorLog.Note())
 	}
 	if r.protocol.AwaitsRetries && r.result.AbortedAttempts > 0 && (s.Retry != client.RetryImmediate || s.MaxAttempts > 0) {
 		notes = append(notes, note.AwaitsRetries.Note())
@@ -45,40 +27,6 @@ func biases(r *run) (notes []note.Note) {
 		}
 	}
 	return notes
-}
-
-// paysForWrites reports whether a protocol that has no use for writes before the commit spends a
-// tenth of the uncontended latency on sending them.
-func paysForWrites(r *run) bool {
-	const noticeable = 0.1
-	s, alone := &r.spec, meanUncontended(r)
-	if r.protocol.Writes != txnproto.WritesAtPrepare || s.BuffersWrites() || s.Workload == pgbench.Name ||
-		alone == 0 || s.Logic == "node" && s.Machines == 1 {
-		return false
-	}
-	trips := float64(r.values.puts) / float64(r.clients.Ended())
-	if s.Pipeline {
-		trips = min(trips, 1)
-	}
-	return float64(trips*share(r.net.Config().LongestRoundTrip(), alone)) >= noticeable
-}
-
-// meanUncontended weights the classes' uncontended latencies by their commits.
-func meanUncontended(r *run) time.Duration {
-	var sum float64
-	for i := range min(len(r.result.Classes), len(r.uncontended)) {
-		sum += float64(float64(r.uncontended[i]) * float64(r.result.Classes[i].Committed))
-	}
-	return time.Duration(sum / float64(max(r.result.Committed, 1)))
-}
-
-// oracleRoundTrip is the mean over the clients' zones of the round trip to an oracle.
-func oracleRoundTrip(net *netsim.Config, l *zones.Layout) (mean time.Duration) {
-	from := l.ClientZones(len(l.Names))
-	for _, zone := range from {
-		mean += net.RoundTrip(netsim.Zone(zone), netsim.Zone(l.Primary())) / time.Duration(len(from))
-	}
-	return mean
 }
 
 // shortBackoff reports whether even the longest backoff is below a round trip, so that a retry meets

@@ -63,13 +63,7 @@ func TestBottleneckIsNamed(t *testing.T) {
 func TestBiasIsNamed(t *testing.T) {
 	const wide = "network=five-regions machines=5 ops=2 "
 	for _, c := range [][2]string{
-		{"protocol=to", ""}, // a round trip is 2% of the latency
-		{wide + "protocol=to", note.FreeTimestamps.Note().Text},
-		{wide + "protocol=to timestamps=oracle", ""},
 		{wide, ""},
-		{"protocol=aria", note.CoordinatorLog.Note().Text},
-		{"protocol=calvin logic=client", note.CoordinatorLog.Note().Text},
-		{"protocol=calvin", ""},
 		{"protocol=aria commit=two-phase keys=100 param=fallback=true", "all transactions wait for each retry"},
 		{"protocol=aria commit=two-phase keys=100 param=fallback=true retry=immediate", ""},
 		{"network=five-regions ops=2", "--machines 5"},

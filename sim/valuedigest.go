@@ -16,7 +16,6 @@ import (
 type valueDigest struct {
 	hash  hash.Hash
 	buf   []byte
-	puts  int           // added so far
 	rows  rowFormatter  // nil: a value is the row itself
 	trace *bufio.Writer // nil: no trace
 }
@@ -39,7 +38,6 @@ func newValueDigest(w txnproto.Workload, trace *bufio.Writer) *valueDigest {
 // add hashes one write. Records are self-delimiting, so distinct sequences of writes have
 // distinct encodings.
 func (d *valueDigest) add(p *txnproto.Put) {
-	d.puts++
 	b := binary.LittleEndian.AppendUint64(d.buf, uint64(p.Key))
 	switch {
 	case p.Deleted:

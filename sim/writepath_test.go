@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"interleave/internal/base/note"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/workloads"
@@ -108,21 +107,6 @@ func TestBufferedWritesAreInvisible(t *testing.T) {
 			if seen[0][i] != seen[1][i] {
 				t.Fatalf("%s: result %d is %q with immediate writes and %q with buffered ones", settings, i, seen[0][i], seen[1][i])
 			}
-		}
-	}
-}
-
-func TestImmediateWritesAreNoted(t *testing.T) {
-	for settings, want := range map[string]bool{
-		"protocol=occ": true,
-		"protocol=si param=conflict=first-committer": true,
-		"protocol=si":                      false,
-		"protocol=occ write-path=buffered": false,
-		"protocol=occ mix=c":               false, // read-only
-	} {
-		r := runWith(t, strings.Fields(settings+" clients=2 requests=20 distribution=uniform")...)
-		if _, noted := note.Find(r.NoteDetails, note.ImmediateWrites); noted != want {
-			t.Errorf("%s: notes %q: want the one on immediate writes: %t", settings, r.Notes, want)
 		}
 	}
 }

@@ -32,6 +32,9 @@ import (
 //	                            only then; the zero value always holds
 //	Deprecated  string          if not empty, the parameter is deprecated and tune leaves it out;
 //	                            it says what to use instead, such as "use --commit"
+//	Alternatives []string       the plausible values that simulate sensitivity tries; if it is nil, a
+//	                            protocol's parameter gets every choice, or a quarter and four times its
+//	                            default, and a workload's parameter stays fixed
 //
 // Its methods are:
 //

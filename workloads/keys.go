@@ -105,7 +105,7 @@ const opThinkName = "op-think"
 // opThinkParam is the pause inside a transaction.
 func opThinkParam(pause string) txnproto.Param {
 	return txnproto.Param{
-		Name: opThinkName, Kind: txnproto.ParamString, Dist: true, Default: pause,
+		Name: opThinkName, Kind: txnproto.ParamString, Dist: true, Default: pause, Alternatives: []string{"0s", "1ms"},
 		Help: "think time between the operations of a transaction, as a distribution such as exp:1ms",
 	}
 }

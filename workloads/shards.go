@@ -31,12 +31,12 @@ type part struct {
 func (p *part) row(i uint64) txnproto.Key { return p.first + txnproto.Key(i)*p.step }
 
 func txnShardsParam(help string) txnproto.Param {
-	return txnproto.Param{Name: "txn-shards", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps, Help: help}
+	return txnproto.Param{Name: "txn-shards", Kind: txnproto.ParamInt, Default: "0", Min: 0, Max: maxOps, Help: help, Alternatives: []string{"1", "2"}}
 }
 
 func remoteParam(fractionOf string) txnproto.Param {
 	return txnproto.Param{
-		Name: "remote", Kind: txnproto.ParamFloat, Default: "1", Min: 0, Max: 1,
+		Name: "remote", Kind: txnproto.ParamFloat, Default: "1", Min: 0, Max: 1, Alternatives: []string{"0.1", "1"},
 		Requires: txnproto.ParamCondition{Param: "txn-shards", Value: "1", Above: true},
 		Help:     "fraction of " + fractionOf + "; the rest use only the client's home shard",
 	}

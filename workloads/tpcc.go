@@ -15,9 +15,9 @@ var tpccInfo = Info{
 	Name: "tpcc",
 	Help: "the TPC-C order-entry benchmark, checked against its consistency conditions",
 	Params: []txnproto.Param{
-		{Name: "warehouses", Kind: txnproto.ParamInt, Default: "4", Min: 1, Max: tpccMostWarehouses, Help: "number of warehouses; each has 10 districts, 30,000 customers and 100,000 stock rows on one shard"},
+		{Name: "warehouses", Kind: txnproto.ParamInt, Default: "4", Min: 1, Max: tpccMostWarehouses, Alternatives: []string{"1", "16"}, Help: "number of warehouses; each has 10 districts, 30,000 customers and 100,000 stock rows on one shard"},
 		{Name: "transactions", Kind: txnproto.ParamString, Default: tpccMix, Help: "transaction mix, as comma-separated NAME=WEIGHT pairs"},
-		{Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Help: "fraction of order lines supplied by a remote warehouse"},
+		{Name: "remote-lines", Kind: txnproto.ParamFloat, Default: "0.01", Min: 0, Max: 1, Alternatives: []string{"0", "0.1"}, Help: "fraction of order lines supplied by a remote warehouse"},
 		{Name: "remote-payments", Kind: txnproto.ParamFloat, Default: "0.15", Min: 0, Max: 1, Help: "fraction of payments by a customer of a remote warehouse"},
 		{Name: "terminals", Kind: txnproto.ParamChoice, Default: "busy", Choices: []string{"busy", "standard"}, Help: "delay between transactions: busy = only --think; standard = the keying and think times of clause 5.2.5"},
 		valueBytesParam(100),

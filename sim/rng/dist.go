@@ -7,6 +7,8 @@ import (
 	"sort"
 	"time"
 
+	"interleave/internal/base/units"
+
 	"interleave/internal/base/param"
 )
 
@@ -94,6 +96,27 @@ func (d Dist) WithMedian(median time.Duration) Dist {
 	}
 	d.a = median
 	return d
+}
+
+// Scaled returns d with its durations multiplied by a factor, rounded to three digits and at most LongestParam.
+// REQUIRES: factor >= 0.
+func (d Dist) Scaled(factor float64) Dist {
+	scale := func(x time.Duration) time.Duration {
+		return min(units.ThreeDigits(time.Duration(math.Round(min(float64(float64(x)*factor), float64(LongestParam))))), LongestParam)
+	}
+	switch d.shape {
+	case ShapeUniform:
+		return Uniform(scale(d.a), scale(d.a+time.Duration(d.b)))
+	case ShapeEmpirical:
+		values := make([]Weighted, len(d.table.values))
+		for i, v := range d.table.values {
+			values[i] = Weighted{scale(v), d.table.weights[i]}
+		}
+		return Empirical(values...)
+	default:
+		d.a = scale(d.a)
+		return d
+	}
 }
 
 // Uniform returns the uniform distribution over the whole nanoseconds from

@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/internal/base/shell"
@@ -13,25 +14,74 @@ func (r *Run) Command() string { return r.CommandOf("run") }
 // CommandOf is Command for another subcommand that takes the settings of a run, such as verify.
 func (r *Run) CommandOf(subcommand string) string {
 	c := commandLine{run: r, defaultOf: (*Field).defaultIn}
-	c.writeSettings(subcommand)
+	c.writeSettings()
 	c.writeLength()
-	return c.text.String()
+	return c.text(subcommand)
+}
+
+// CommandFor returns a command whose sweep includes the runs on several seeds, such as 1..5. The runs
+// come from s or Vary, and differ only in their protocols and in other settings that s sweeps.
+func (s *Spec) CommandFor(runs []Run, seeds string) string {
+	var protocols []string
+	var merged commandLine
+	for i := range runs {
+		r := &runs[i]
+		if !slices.Contains(protocols, r.Protocol) {
+			protocols = append(protocols, r.Protocol)
+		}
+		c := commandLine{run: r, defaultOf: func(f *Field, r *Run) string {
+			if len(s.given[f.Name].values) > 1 && anyRun(runs, func(o *Run) bool { return f.get(o) != f.get(r) }) {
+				return "" // the default is one value of a list
+			}
+			return f.defaultIn(r)
+		}}
+		c.writeSettings()
+		c.writeLength()
+		for _, flag := range c.flags {
+			if !slices.Contains(merged.flags, flag) && !slices.Contains([]string{"protocol", "seed", runLengthName}, flag.name) {
+				merged.flags = append(merged.flags, flag)
+			}
+		}
+	}
+	merged.flags = slices.Insert(merged.flags, 0, commandFlag{name: "protocol", value: strings.Join(protocols, ",")})
+	if runs[0].ExtendsRequests() && !runs[0].PoolsSeeds() {
+		merged.writeFlag(runLengthName, lengthSingle)
+	}
+	merged.writeFlag("seed", seeds)
+	return merged.text("run")
 }
 
 // commandLine builds the command of a run.
 type commandLine struct {
 	run       *Run
 	defaultOf func(*Field, *Run) string // returns a setting's default, for which no flag is written
-	text      strings.Builder
+	flags     []commandFlag
+}
+
+type commandFlag struct {
+	name, value string
+	boolean     bool
 }
 
 func (c *commandLine) writeFlag(name, value string) {
-	c.text.WriteString(" --" + name + " " + shell.Quote(value))
+	c.flags = append(c.flags, commandFlag{name: name, value: value})
 }
 
-// writeSettings writes the command's name and a flag for each changed setting, except extend.
-func (c *commandLine) writeSettings(subcommand string) {
-	c.text.WriteString("simulate " + subcommand)
+func (c *commandLine) text(subcommand string) string {
+	var b strings.Builder
+	b.WriteString("simulate " + subcommand)
+	for _, f := range c.flags {
+		if f.boolean {
+			b.WriteString(" --" + f.name + "=" + f.value)
+		} else {
+			b.WriteString(" --" + f.name + " " + shell.Quote(f.value))
+		}
+	}
+	return b.String()
+}
+
+// writeSettings writes a flag for each changed setting, except extend.
+func (c *commandLine) writeSettings() {
 	for i := range fieldTable {
 		f := &fieldTable[i]
 		switch value := f.get(c.run); {
@@ -40,10 +90,8 @@ func (c *commandLine) writeSettings(subcommand string) {
 			for pair := range strings.SplitSeq(value, "\n") {
 				c.writeFlag(f.Name, pair)
 			}
-		case f.Kind == KindBool:
-			c.text.WriteString(" --" + f.Name + "=" + value)
 		default:
-			c.writeFlag(f.Name, value)
+			c.flags = append(c.flags, commandFlag{f.Name, value, f.Kind == KindBool})
 		}
 	}
 }
@@ -91,8 +139,8 @@ func (r *Run) Identity() string {
 	// defaults are written as explicit flags, so that a run cannot be confused with one that was stored before
 	// those defaults were introduced.
 	c := commandLine{run: r, defaultOf: (*Field).commonDefaultIn}
-	c.writeSettings("run")
-	id := c.text.String()
+	c.writeSettings()
+	id := c.text("run")
 	if extend := r.Get("extend"); extend != extendNone {
 		id += " --extend " + extend
 	}

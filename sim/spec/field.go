@@ -54,8 +54,10 @@ type Field struct {
 	omitDefault bool          // a run's JSON omits the default value, which keeps the JSON of older runs unchanged
 	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
 	param       string        // the name of the parameter, in a field made by paramAsField
-	set         func(*Run, string) error
-	get         func(*Run) string
+	// alternatives gives the plausible other values, if the default is an assumption that a ranking may depend on.
+	alternatives alternativesFunc
+	set          func(*Run, string) error
+	get          func(*Run) string
 }
 
 // declaration converts the setting to a param.Param, which implements parsing, bounds and the description of the

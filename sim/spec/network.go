@@ -25,7 +25,7 @@ const (
 
 func networkField() Field {
 	f := choiceField(Field{
-		Name: networkName, Group: groupCluster, Default: "lan", Choices: networkNames, Times: true,
+		Name: networkName, Group: groupCluster, alternatives: otherNetworks, Default: "lan", Choices: networkNames, Times: true,
 		Help: "network preset (see: simulate list networks), CSV file of round-trip times between zones in ms, or one-way message latency (distribution)",
 	}, func(r *Run) *string { return &r.Network })
 	setNamed := f.set

@@ -123,11 +123,11 @@ func timestampFields() []Field {
 	clocks := timestampsFrom(client.FromClock)
 	return []Field{
 		enumField(Field{
-			Name: "timestamps", Group: groupTimestamps, Default: "counter",
+			Name: "timestamps", Group: groupTimestamps, alternatives: usualValues, Default: "counter",
 			Help: "timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)",
 		}, client.TimestampSourceNames, func(r *Run) *client.TimestampSource { return &r.Timestamps }),
 		durationField(Field{
-			Name: "clock-skew", Group: groupTimestamps, Default: "0s", requires: []requirement{clocks},
+			Name: "clock-skew", Group: groupTimestamps, alternatives: usualValues, Default: "0s", requires: []requirement{clocks},
 			Help: "maximum clock offset; each client's offset is uniform within ± this value",
 		}, func(r *Run) *time.Duration { return &r.ClockSkew }),
 		floatField(Field{
@@ -139,7 +139,7 @@ func timestampFields() []Field {
 			Help: "after a timestamp-order abort, a client advances its clock past the shard's highest observed timestamp",
 		}, func(r *Run) *bool { return &r.ClockCatchUp }),
 		distField(Field{
-			Name: "oracle-service", Group: groupTimestamps, Default: "10µs", requires: []requirement{timestampsFrom(client.FromOracle)},
+			Name: "oracle-service", Group: groupTimestamps, alternatives: usualValues, Default: "10µs", requires: []requirement{timestampsFrom(client.FromOracle)},
 			Help: "CPU time per timestamp request (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.OracleService }),
 	}
@@ -149,6 +149,8 @@ func workloadFields() []Field {
 	fraction := func(name, what string) Field {
 		return shorthandField(KindNumber, Field{Name: name, Group: groupWorkload, Max: 1, Help: "fraction of operations that " + what})
 	}
+	rmw := fraction("rmw", "are read-modify-writes; locking protocols take the exclusive lock at the read")
+	rmw.alternatives = otherReadShares
 	return []Field{
 		choiceField(Field{
 			Name: "workload", Group: groupWorkload, Default: "ycsb", Choices: workloadNames,
@@ -167,14 +169,14 @@ func workloadFields() []Field {
 			Help: "key access distribution (see: simulate list distributions)",
 		}),
 		shorthandField(KindNumber, Field{
-			Name: "theta", Group: groupWorkload, Max: math.Inf(1), Want: "a number of at least 0",
+			Name: "theta", Group: groupWorkload, alternatives: listed("0.6", "0.99"), Max: math.Inf(1), Want: "a number of at least 0",
 			Help: "Zipfian skew: 0.5 is low, 0.8 medium, 0.99 high, 1.2 extreme (the hottest of 100,000 keys gets 0.16%, 2.2%, 7.8% and 20% of accesses)",
 		}),
-		shorthandField(KindWhole, Field{Name: "keys", Group: groupWorkload, Min: 1, Max: float64(rng.MaxKeys), Help: "initial number of rows"}),
-		shorthandField(KindWhole, Field{Name: "ops", Group: groupWorkload, Min: 1, Max: 1e6, Help: "operations per transaction"}),
+		shorthandField(KindWhole, Field{Name: "keys", Group: groupWorkload, alternatives: scaledBy(10), Min: 1, Max: float64(rng.MaxKeys), Help: "initial number of rows"}),
+		shorthandField(KindWhole, Field{Name: "ops", Group: groupWorkload, alternatives: scaledBy(2.5), Min: 1, Max: 1e6, Help: "operations per transaction"}),
 		fraction("read", "are reads"),
 		fraction("update", "are blind writes"),
-		fraction("rmw", "are read-modify-writes; locking protocols take the exclusive lock at the read"),
+		rmw,
 		fraction("insert", "are inserts"),
 		fraction("scan", "are range scans"),
 		shorthandField(KindText, Field{
@@ -215,20 +217,20 @@ func workloadFields() []Field {
 func clientFields() []Field {
 	return []Field{
 		intField(Field{
-			Name: "clients", Group: groupClients, Default: "24", Min: 1, Max: maxClients,
+			Name: "clients", Group: groupClients, alternatives: usualValues, Default: "24", Min: 1, Max: maxClients,
 			Help: "number of clients, each running one request at a time; in an open loop, the maximum number of requests in service",
 		}, func(r *Run) *int { return &r.Clients }),
 		choiceField(Field{
-			Name: "logic", Group: groupClients, Default: "client", Many: true,
+			Name: "logic", Group: groupClients, alternatives: usualValues, Default: "client", Many: true,
 			Choices: oneOf("client", "node"),
 			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction; the default of calvin, aria and SQL)",
 		}, func(r *Run) *string { return &r.Logic }),
 		boolField(Field{
-			Name: "pipeline", Group: groupClients, Default: "false",
+			Name: "pipeline", Group: groupClients, alternatives: usualValues, Default: "false",
 			Help: "send a transaction's independent operations to their shards in parallel",
 		}, func(r *Run) *bool { return &r.Pipeline }),
 		choiceField(Field{
-			Name: "write-path", Group: groupClients, Default: writeImmediate, omitDefault: true,
+			Name: "write-path", Group: groupClients, alternatives: usualValues, Default: writeImmediate, omitDefault: true,
 			Choices: oneOf(writeImmediate, writeBuffered),
 			Help:    "when writes are sent to their shards: immediate (one round trip each) or buffered (with the commit request)",
 		}, func(r *Run) *string { return &r.WritePath }),
@@ -250,7 +252,7 @@ func clientFields() []Field {
 			Help: "requests per client, with all clients starting together; 0 = unlimited",
 		}, func(r *Run) *int { return &r.PerClient }),
 		intField(Field{
-			Name: "mpl", Group: groupClients, Default: "0", Max: maxClients,
+			Name: "mpl", Group: groupClients, alternatives: otherLimits, Default: "0", Max: maxClients,
 			Help: "multiprogramming level: maximum requests admitted concurrently; with --mpl-keep, the connection pool size; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MPL }),
 		boolField(Field{
@@ -263,15 +265,15 @@ func clientFields() []Field {
 func retryFields() []Field {
 	return []Field{
 		enumField(Field{
-			Name: "retry", Group: groupRetry, Default: "exponential",
+			Name: "retry", Group: groupRetry, alternatives: usualValues, Default: "exponential",
 			Help: "retry policy after an abort: immediate, fixed, exponential or adaptive (backoff follows the mean latency, up to --backoff-max)",
 		}, client.RetryPolicyNames, func(r *Run) *client.RetryPolicy { return &r.Retry }),
 		durationField(Field{
-			Name: "backoff", Group: groupRetry, Default: "1ms", requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential, client.RetryAdaptive)},
+			Name: "backoff", Group: groupRetry, alternatives: scaledBy(10), Default: "1ms", requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential, client.RetryAdaptive)},
 			Help: "delay before the first retry",
 		}, func(r *Run) *time.Duration { return &r.Backoff }),
 		durationField(Field{
-			Name: "backoff-max", Group: groupRetry, Default: "100ms", requires: []requirement{retryIsOneOf(client.RetryExponential, client.RetryAdaptive)},
+			Name: "backoff-max", Group: groupRetry, alternatives: scaledBy(10), Default: "100ms", requires: []requirement{retryIsOneOf(client.RetryExponential, client.RetryAdaptive)},
 			Help: "maximum delay before a retry",
 		}, func(r *Run) *time.Duration { return &r.BackoffMax }),
 		floatField(Field{
@@ -291,9 +293,9 @@ func retryFields() []Field {
 
 func clusterFields() []Field {
 	return []Field{
-		intField(Field{Name: "shards", Group: groupCluster, Default: "3", Min: 1, Max: maxMachines, Help: "number of shards, each with its own replicated log"}, func(r *Run) *int { return &r.Shards }),
-		intField(Field{Name: "replicas", Group: groupCluster, Default: "3", Min: 1, Max: 99, neutral: "1", requires: []requirement{replicated}, Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
-		intField(Field{Name: "machines", Group: groupCluster, Default: "3", Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
+		intField(Field{Name: "shards", Group: groupCluster, alternatives: usualValues, Default: "3", Min: 1, Max: maxMachines, Help: "number of shards, each with its own replicated log"}, func(r *Run) *int { return &r.Shards }),
+		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Default: "3", Min: 1, Max: 99, neutral: "1", requires: []requirement{replicated}, Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
+		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Default: "3", Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choiceField(Field{
 			Name: "replication", Group: groupCluster, Default: "raft",
 			Choices: oneOf("raft", "quorum", "none"),
@@ -305,22 +307,22 @@ func clusterFields() []Field {
 			Help: "elected (the run equals that under raft) or preset (no election, which only approximates raft; the default up to version 0.4)",
 		}, func(r *Run) *string { return &r.InitialLeaders }),
 		choiceField(Field{
-			Name: leaderSyncName, Group: groupCluster, Default: syncSerial, omitDefault: true,
+			Name: leaderSyncName, Group: groupCluster, alternatives: usualValues, Default: syncSerial, omitDefault: true,
 			Choices: oneOf(syncSerial, syncParallel), requires: []requirement{replicated, severalReplicas},
 			Help: "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
 		}, func(r *Run) *string { return &r.LeaderSync }),
 		choiceField(Field{
-			Name: "placement", Group: groupCluster, Default: "hash",
+			Name: "placement", Group: groupCluster, alternatives: usualValues, Default: "hash",
 			Choices: oneOf("hash", "range"),
 			Help:    "partitioning of keys across shards: hash or range",
 		}, func(r *Run) *string { return &r.Placement }),
 		choiceField(Field{
-			Name: "commit", Group: groupCluster, Default: "default",
+			Name: "commit", Group: groupCluster, alternatives: otherCommits, Default: "default",
 			Choices: commitNames,
 			Help:    "atomic commit protocol (see: simulate list commits); default is two-phase, or coordinator-log for calvin",
 		}, func(r *Run) *string { return &r.Commit }),
 		choiceField(Field{
-			Name: "read-path", Group: groupCluster, Default: readPathNames[nodes.ReadLease], omitDefault: true,
+			Name: "read-path", Group: groupCluster, alternatives: usualValues, Default: readPathNames[nodes.ReadLease], omitDefault: true,
 			Choices: oneOf(readPathNames...),
 			Help:    "who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)",
 		}, func(r *Run) *string { return &r.ReadPath }),
@@ -333,33 +335,33 @@ func clusterFields() []Field {
 		clientZonesField(),
 		floatField(Field{Name: "loss", Group: groupCluster, Default: "0", Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
 		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, Help: "link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by --network)"}, func(r *Run) *int64 { return &r.Bandwidth }),
-		intField(Field{Name: "cpus", Group: groupCluster, Default: "4", Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
+		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Default: "4", Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
 		choiceField(Field{
 			Name: "serve", Group: groupCluster, Default: "arrived",
 			Choices: oneOf("arrived", "granted"),
 			Help:    "when an operation uses CPU and data disks: arrived (before concurrency control) or granted (after it)",
 		}, func(r *Run) *string { return &r.Serve }),
 		choiceField(Field{
-			Name: "admission", Group: groupCluster, Default: "immediate", omitDefault: true,
+			Name: "admission", Group: groupCluster, alternatives: usualValues, Default: "immediate", omitDefault: true,
 			Choices: oneOf("immediate", "idle-cpu"), requires: []requirement{nodeLogic, limitedCPUs},
 			Help: "when a node starts a new transaction: immediate, or idle-cpu (running transactions and retries go first)",
 		}, func(r *Run) *string { return &r.Admission }),
-		distField(Field{Name: "cpu-op", Group: groupCluster, Default: "exp:20µs", Help: "CPU time per operation (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
-		distField(Field{Name: "cpu-commit", Group: groupCluster, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
-		durationField(Field{Name: "cpu-check", Group: groupCluster, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
+		distField(Field{Name: "cpu-op", Group: groupCluster, alternatives: usualValues, Default: "exp:20µs", Help: "CPU time per operation (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUOp }),
+		distField(Field{Name: "cpu-commit", Group: groupCluster, alternatives: usualValues, Default: "exp:20µs", Help: "CPU time per commit, prepare or commit decision (distribution)"}, func(r *Run) *rng.Dist { return &r.CPUCommit }),
+		durationField(Field{Name: "cpu-check", Group: groupCluster, alternatives: usualValues, Default: "3µs", Help: "CPU time per row lock, validation or timestamp check"}, func(r *Run) *time.Duration { return &r.CPUCheck }),
 		durationField(Field{Name: "cpu-step", Group: groupCluster, Default: "100ns", Help: "CPU time per entry traversed in a lock queue, version chain or conflict list"}, func(r *Run) *time.Duration { return &r.CPUStep }),
 		choiceField(Field{
 			Name: batchChecksName, Group: groupCluster, Default: checksSerial, omitDefault: true,
 			Choices: oneOf(checksSerial, checksBackground), requires: []requirement{batchedOperations},
 			Help: "when one message has several operations: serial (each waits for the CPU time of the checks before it) or background (those checks only occupy a CPU)",
 		}, func(r *Run) *string { return &r.BatchChecks }),
-		distField(Field{Name: "fsync", Group: groupCluster, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
+		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
 		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
 		distField(Field{Name: "page-io", Group: groupCluster, Default: "0s", Help: "data disk latency per page read or write (distribution); 0s = in-memory database"}, func(r *Run) *rng.Dist { return &r.PageIO }),
-		intField(Field{Name: "data-disks", Group: groupCluster, Default: "1", Max: 4096, requires: []requirement{diskResident}, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks }),
+		intField(Field{Name: "data-disks", Group: groupCluster, alternatives: listed("0"), Default: "1", Max: 4096, requires: []requirement{diskResident}, Help: "data disks per node, each with its own queue; 0 = unlimited"}, func(r *Run) *int { return &r.DataDisks }),
 		floatField(Field{Name: "buffer-hits", Group: groupCluster, Default: "0", Max: 1, requires: []requirement{diskResident}, Help: "buffer pool hit ratio"}, func(r *Run) *float64 { return &r.BufferHits }),
 		choiceField(Field{
-			Name: "page-writes", Group: groupCluster, Default: "later",
+			Name: "page-writes", Group: groupCluster, alternatives: usualValues, Default: "later",
 			Choices: oneOf("later", "commit"), requires: []requirement{diskResident},
 			Help: "when dirty pages are written: later (in the background, no-force) or commit (before the commit, force)",
 		}, func(r *Run) *string { return &r.PageWrites }),

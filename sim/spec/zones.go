@@ -32,6 +32,7 @@ func clientZonesField() Field {
 func zoneList(f Field, p func(*Run) *string) Field {
 	f = textField(f, p)
 	f.Group, f.Want, f.omitDefault, f.commaFree = groupCluster, "zone names joined by +, or "+f.Default, true, true
+	f.alternatives = otherZones
 	f.set = func(r *Run, s string) error {
 		var list []string
 		for part := range strings.SplitSeq(s, "+") {

@@ -89,7 +89,8 @@ func (p *detection) Timeout(op *txnproto.Op) (time.Duration, bool) {
 var detectionParams = []txnproto.Param{
 	{
 		Name: "detect", Kind: txnproto.ParamChoice, Default: "immediate",
-		Choices: []string{"immediate", "interval", "wait", "probe", "off"},
+		Choices:      []string{"immediate", "interval", "wait", "probe", "off"},
+		Alternatives: []string{"immediate", "interval", "wait", "probe"}, // with off, a deadlock lasts forever
 		Help: "deadlock detection: immediate (on every lock wait, with a central detector across shards, as in TiDB), " +
 			"interval (periodic), wait (after detect-after), probe (on every lock wait, with edge chasing across shards) or off",
 	},

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 
+	"interleave/internal/base/exit"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -76,4 +77,36 @@ func (e *executor) replay(ctx context.Context, run spec.Run, keeper timeline.Kee
 		return nil, pool.RunError(err, command)
 	}
 	return result, nil
+}
+
+// searchExecutor executes the batches of a command that chooses its runs as it goes. One status line replaces the
+// progress bars of the batches.
+type searchExecutor struct {
+	executor
+	status *pool.Status
+	done   int // runs of the completed batches
+}
+
+// newSearchExecutor returns an executor that stores its runs in the directory out, unless that is "". The caller
+// must stop its status.
+func newSearchExecutor(env *environment, s *spec.Spec, parallel int, out string) *searchExecutor {
+	env.setGracePeriod(reportGrace)
+	return &searchExecutor{
+		executor: executor{env: env, parallel: parallel, store: store.Sweep{Dir: out, Spec: s, Log: env.err}, noBar: true},
+		status:   pool.NewStatus(env.err),
+	}
+}
+
+// runBatch is like runJobs, but an interrupt is an error.
+func (e *searchExecutor) runBatch(ctx context.Context, jobs []pool.Job) ([]*reports.Result, error) {
+	results, err := e.runJobs(ctx, jobs)
+	if ctx.Err() != nil {
+		advice := "use --out to make it resumable"
+		if e.store.Dir != "" {
+			advice = "repeat the command to resume"
+		}
+		return nil, exit.Interrupted("search interrupted after " + plural(e.done, "run") + ": " + advice)
+	}
+	e.done += len(jobs)
+	return results, err
 }

@@ -32,6 +32,7 @@ type fileKind struct {
 var (
 	resultsFile  = &fileKind{"a JSON result of simulate run", "read it with simulate report PATH or simulate compare"}
 	tuningFile   = &fileKind{"a JSON result of simulate tune", "read it with simulate report PATH"}
+	analysisFile = &fileKind{"a JSON result of simulate sensitivity", "read it with simulate report PATH"}
 	historyFile  = &fileKind{"a transaction history", "read it with simulate check PATH"}
 	specFile     = &fileKind{"a spec file", "run it with simulate run --spec PATH"}
 	sqlFile      = &fileKind{"a SQL file", "run it with simulate run --sql PATH or simulate schedule --file PATH"}
@@ -46,7 +47,7 @@ var (
 	labOutput    = &fileKind{"JSON output of simulate lab", "no command reads it"}
 	scheduleJSON = &fileKind{"JSON output of simulate schedule", "no command reads it"}
 	sweepDir     = &fileKind{"an --out directory of simulate run", "read it with simulate report PATH, simulate verify PATH or simulate compare"}
-	searchDir    = &fileKind{"a directory of stored runs without a spec, as simulate tune --out writes", "read it with simulate report PATH, or repeat the command that wrote it"}
+	searchDir    = &fileKind{"a directory of stored runs without a spec, as simulate tune --out and sensitivity --out write", "read it with simulate report PATH, or repeat the command that wrote it"}
 	nightlyDir   = &fileKind{"the directory of a nightly job", "use it with simulate nightly --dir PATH"}
 	labDir       = &fileKind{"a lab", "run it with simulate lab PATH"}
 	elleEDN      = &fileKind{"a Jepsen or Elle history in EDN", foreignHistory}
@@ -72,8 +73,8 @@ var (
 // fileInputs is keyed by the command's name for arguments, and by --flag for flags. An entry is
 // optional: it only improves the error message for a file of the wrong kind.
 var fileInputs = map[string]fileInput{
-	"simulate": {want: "a command"}, "run": noInput, "tune": noInput, "nightly": noInput, "fuzz": noInput,
-	"report":   {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile)},
+	"simulate": {want: "a command"}, "run": noInput, "tune": noInput, "sensitivity": noInput, "nightly": noInput, "fuzz": noInput,
+	"report":   {"JSON results, or an --out directory", append(slices.Clip(resultsInput.kinds), tuningFile, analysisFile)},
 	"compare":  resultsInput,
 	"check":    {"a history written by simulate run --history", []*fileKind{historyFile}},
 	"verify":   {"an --out directory of simulate run", []*fileKind{sweepDir}},
@@ -192,6 +193,8 @@ var jsonKinds = []struct {
 }{
 	{[]string{"objective"}, tuningFile},
 	{[]string{"best"}, tuningFile}, // This key comes first if a tool has sorted the keys.
+	{[]string{"format_version", "reversals"}, analysisFile},
+	{[]string{"format_version", "questions"}, analysisFile}, // Likewise.
 	{[]string{"history"}, historyFile},
 	{[]string{"id", "runs"}, nightlyFile},
 	{[]string{"id", "verdict"}, nightlyFile},

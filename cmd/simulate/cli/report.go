@@ -13,6 +13,7 @@ import (
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
+	"interleave/internal/render/sensreport"
 	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -57,8 +58,10 @@ func (cmd *reportCommand) run(c *cobra.Command, paths []string) error {
 	if err := cmd.output.resolve(); err != nil {
 		return err
 	}
-	if at := slices.IndexFunc(paths, cmd.isTuning); at >= 0 {
-		return cmd.reportTuning(c, paths[at])
+	for _, path := range paths {
+		if kind := cmd.kindOf(path); kind == tuningFile || kind == analysisFile {
+			return cmd.reportSearch(c, path, kind)
+		}
 	}
 	return cmd.reportRuns(paths)
 }
@@ -168,44 +171,61 @@ func (cmd *reportCommand) noteMixedBuilds(sources []provenance) {
 	}
 }
 
-// isTuning reports whether a file is the JSON output of simulate tune. The path "-" means standard input, which
-// isTuning peeks at without consuming it.
-func (cmd *reportCommand) isTuning(path string) bool {
+// kindOf returns the kind of a file, or nil. The path "-" means standard input, which kindOf peeks at without
+// consuming it.
+func (cmd *reportCommand) kindOf(path string) *fileKind {
 	if path != "-" {
-		return kindAt(path) == tuningFile
+		return kindAt(path)
 	}
 	in := bufio.NewReaderSize(cmd.env.in, headBytes)
 	cmd.env.in = in
 	head, _ := in.Peek(headBytes) // Peek returns all of a shorter input.
-	return kindOfText(head) == tuningFile
+	return kindOfText(head)
 }
 
-// reportTuning presents a stored result as simulate tune does.
-func (cmd *reportCommand) reportTuning(c *cobra.Command, path string) error {
-	for _, flag := range []string{"metric", "require", "charts", "details"} {
+// reportSearch presents a stored result as simulate tune or simulate sensitivity does.
+func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *fileKind) error {
+	o, allowed := &cmd.output, "--format, --html or --figures"
+	refused, formats := []string{"metric", "require", "charts"}, []outputFormat{formatAnswer, formatJSON}
+	if kind == tuningFile {
+		refused = append(refused, "details")
+	} else {
+		allowed, formats = "--details, "+allowed, append(formats, formatTable)
+	}
+	for _, flag := range refused {
 		if c.Flags().Changed(flag) {
-			return badf("%s: does not apply to %s, which is %s: want only --format, --html or --figures", flag, path, tuningFile.what)
+			return badf("%s: does not apply to %s, which is %s: want only %s", flag, path, kind.what, allowed)
 		}
 	}
 	switch {
 	case c.Flags().NArg() > 1:
-		return badf("%s is %s, and cannot be merged with other results: want simulate report %s", path, tuningFile.what, shell.Quote(path))
-	case cmd.output.format != formatAnswer && cmd.output.format != formatJSON:
-		return badf("format: %s does not apply to %s, which is %s: want answer or json", cmd.output.format, path, tuningFile.what)
+		return badf("%s is %s, and cannot be merged with other results: want simulate report %s", path, kind.what, shell.Quote(path))
+	case !slices.Contains(formats, o.format):
+		return badf("format: %s does not apply to %s, which is %s: want answer or json", o.format, path, kind.what)
 	}
 	text, err := readInput(path, cmd.env.in, tune.MaxReportBytes)
 	if err != nil {
 		return bad(err)
 	}
+	if kind == analysisFile {
+		r, err := sensreport.Read(text)
+		if err != nil {
+			return badf("%s: cannot read this result of simulate sensitivity: %w", path, err)
+		}
+		if err := o.files.prepare(); err != nil {
+			return err
+		}
+		return showSensitivity(cmd.env, r, o.format, &o.files)
+	}
 	r, err := tune.ReadReport(text)
 	if err != nil {
 		return badf("%s: cannot read this result of simulate tune: %w", path, err)
 	}
-	if err := cmd.output.files.prepare(); err != nil {
+	if err := o.files.prepare(); err != nil {
 		return err
 	}
 	if r.Version != sim.Version {
 		cmd.noteFormerDefaults(cmp.Or(r.Version, "0.3.0"))
 	}
-	return showTuning(cmd.env, r, cmd.output.format, &cmd.output.files)
+	return showTuning(cmd.env, r, o.format, &o.files)
 }

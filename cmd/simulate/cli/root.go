@@ -20,6 +20,7 @@ func subcommands() []subcommand {
 		{"Simulation", newRunCommand},
 		{"Simulation", newExplainCommand},
 		{"Simulation", newTuneCommand},
+		{"Simulation", newSensitivityCommand},
 		{"Simulation", newFuzzCommand},
 		{"Simulation", newListCommand},
 		{"Simulation", newServeCommand},

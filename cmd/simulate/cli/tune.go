@@ -6,9 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/base/exit"
 	"interleave/internal/experiment/pool"
-	"interleave/internal/experiment/store"
 	"interleave/internal/experiment/tune"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
@@ -80,23 +78,11 @@ func (cmd *tuneCommand) run(c *cobra.Command, _ []string) error {
 
 // search executes the runs of a plan, or reuses those that --out has stored.
 func (cmd *tuneCommand) search(ctx context.Context, s *spec.Spec, plan *tune.Plan) (*tunereport.Report, error) {
-	cmd.env.setGracePeriod(reportGrace)
-	// One status line replaces the progress bars of the batches.
-	status := pool.NewStatus(cmd.env.err)
-	defer status.Stop()
-	e := &executor{env: cmd.env, parallel: cmd.jobs, store: store.Sweep{Dir: cmd.out, Spec: s, Log: cmd.env.err}, noBar: true}
-	done := 0
+	e := newSearchExecutor(cmd.env, s, cmd.jobs, cmd.out)
+	defer e.status.Stop()
 	return plan.Run(func(jobs []pool.Job) ([]*reports.Result, error) {
-		results, err := e.runJobs(ctx, jobs)
-		if ctx.Err() != nil {
-			advice := "use --out to make it resumable"
-			if cmd.out != "" {
-				advice = "repeat the command to resume"
-			}
-			return nil, exit.Interrupted("search interrupted after " + plural(done, "run") + ": " + advice)
-		}
-		done += len(jobs)
-		status.Show(fmt.Sprintf("tuning: %d of at most %d runs", done, plan.Budget()))
+		results, err := e.runBatch(ctx, jobs)
+		e.status.Show(fmt.Sprintf("tuning: %d of at most %d runs", e.done, plan.Budget()))
 		return results, err
 	})
 }

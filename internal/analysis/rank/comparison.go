@@ -25,6 +25,11 @@ type Comparison struct {
 // the comparison. Each of their values makes a separate variant, not a separate configuration.
 var designSettings = []string{"param", "retry"}
 
+// IsDesign reports whether the values of a setting make separate variants, rather than separate configurations.
+func IsDesign(setting string) bool {
+	return setting == "protocol" || slices.Contains(designSettings, setting) || parts.Is(setting)
+}
+
 // Compare arranges and ranks results. It first computes the throughput that each run with faults has
 // lost.
 func Compare(by By, results []*result.Result) *Comparison {
@@ -42,7 +47,7 @@ func Arrange(by By, results []*result.Result) *Comparison {
 	heads := runset.Without(c.LabelHeads(), c.LabelHeads(), "seed")
 	groups := c.SeedGroups()
 	for i := 1; i < len(heads); i++ {
-		if !slices.Contains(designSettings, heads[i]) && !parts.Is(heads[i]) && slices.ContainsFunc(groups, func(g runset.SeedGroup) bool { return g.Label[i] != groups[0].Label[i] }) {
+		if !IsDesign(heads[i]) && slices.ContainsFunc(groups, func(g runset.SeedGroup) bool { return g.Label[i] != groups[0].Label[i] }) {
 			c.Swept = append(c.Swept, heads[i])
 		}
 	}

@@ -190,6 +190,22 @@ func (l series) crossoversOf(x, y string) []Crossover {
 	return []Crossover{c}
 }
 
+// CrossoverAlong finds where two variants change their order along a series of points, each of which has both
+// under the same names. It returns the indexes of the points on either side of the first confirmed crossover, or
+// the ends of the series if there is none.
+func CrossoverAlong(points [][2]*Variant) (from, to int) {
+	var line series
+	for _, p := range points {
+		line.confs = append(line.confs, &Configuration{Variants: []Variant{*p[0], *p[1]}})
+	}
+	for _, c := range line.crossoversOf(points[0][0].Name, points[0][1].Name) {
+		if !c.Tentative {
+			return slices.Index(line.confs, c.From), slices.Index(line.confs, c.To)
+		}
+	}
+	return 0, len(points) - 1
+}
+
 func newCrossover(head int, from *Configuration, d pairwise) Crossover {
 	c := Crossover{Winner: d.winner, Overtaken: d.loser, Axis: head, From: from, To: d.conf}
 	if from.Contenders()[0].Name == c.Overtaken {

@@ -24,6 +24,13 @@ type Variant struct {
 	Undefined bool              // the metric is undefined in at least one run
 }
 
+// NewVariant returns the variant of runs that differ only in their seeds. REQUIRES: there is at least one.
+func NewVariant(name string, by By, runs []*result.Result) *Variant {
+	v := &Variant{ID: name, PlainName: name, Name: name, Runs: runs}
+	v.evaluate(by)
+	return v
+}
+
 // evaluate sets the value by which v is ranked.
 func (v *Variant) evaluate(by By) {
 	v.By = by

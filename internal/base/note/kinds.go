@@ -137,7 +137,8 @@ var (
 	})
 )
 
-// Notes on settings that distort a comparison. The first three matter only beside protocols without them.
+// Notes on settings that distort a comparison. Only stored results have the first three, which matter only
+// beside protocols without them; simulate sensitivity measures their effects.
 var (
 	// FreeTimestamps marks a run that would be noticeably slower with a timestamp oracle.
 	FreeTimestamps = define("free-timestamps", Bias, func(a Args) string {

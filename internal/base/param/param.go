@@ -34,6 +34,9 @@ type Param struct {
 	MinOpen, MaxOpen bool      // Min or Max, respectively, is an exclusive bound (Float only)
 	Requires         Condition // the parameter has an effect only if this holds; the zero value always holds
 	Deprecated       string    // if not empty, the parameter is deprecated, and this says what to use instead
+	// Alternatives are the plausible values that simulate sensitivity tries. If it is nil, a protocol's parameter
+	// gets every choice, or a quarter and four times its default; a workload's parameter stays fixed.
+	Alternatives []string
 }
 
 // Kind is the type of a parameter's value.

@@ -36,15 +36,18 @@ const (
 type Chooser interface{ Of(*spec.Run) Mode }
 
 // SearchModes is the Chooser of a command that decides on its runs as it goes. The model executes them, and the
-// first of every replayEvery is replayed. The zero value is ready to use.
-type SearchModes struct{ chosen int }
+// first of every so many is replayed. The zero value is ready to use.
+type SearchModes struct {
+	Every  int // 0 means as often as in a sweep
+	chosen int
+}
 
 // Of returns the mode of the next run.
 func (m *SearchModes) Of(r *spec.Run) Mode {
 	if !suitsModel(r) {
 		return AsSpecified
 	}
-	if m.chosen++; m.chosen%replayEvery == 1 {
+	if m.chosen++; m.chosen%cmp.Or(m.Every, replayEvery) == 1 {
 		return OnBoth
 	}
 	return OnModel

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
+	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/racing"
 	"interleave/reports"
 	"interleave/sim/spec"
@@ -18,7 +20,7 @@ const (
 	mostExtraLoss   = 0.01 // share of a class's requests, above what the default gives up or turns away
 )
 
-// goal is the objective and the constraints. A sample has a value for each metric, then lostShare.
+// goal is the objective and the constraints. A sample has a value for each metric, then runset.LostShare.
 type goal struct {
 	metrics     []metric.Metric // the objective, those of the constraints, throughput and p99 latency
 	constraints []racing.Constraint
@@ -122,24 +124,9 @@ func (g *goal) totals() bool {
 
 // check refuses metrics that the runs of r cannot have.
 func (g *goal) check(r *spec.Run) error {
-	workload, err := r.NewWorkload()
-	if err != nil {
-		return err
-	}
 	for _, m := range g.metrics {
-		err := m.CheckClass(workload.Classes())
-		if m.NeedsZones() {
-			err = m.CheckZones(r.ReportedZones())
-		}
-		switch {
-		case err != nil:
+		if err := pool.CheckMetric(m, r); err != nil {
 			return err
-		case m.NeedsBaseline():
-			return errors.New("metric throughput_lost compares two runs and cannot be tuned: want throughput")
-		case m.Faults && !r.HasFaults():
-			return fmt.Errorf("metric %s is measured only under faults: want --fault", m)
-		case m.Total && r.Precision > 0:
-			return fmt.Errorf("metric %s grows with the length of a run, which --precision varies: want --requests or --duration", m)
 		}
 	}
 	return nil
@@ -155,7 +142,7 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		}
 		s.Values = append(s.Values, v)
 	}
-	s.Values = append(s.Values, lostShare(r))
+	s.Values = append(s.Values, runset.LostShare(r))
 	switch {
 	case r.Verdict.Failed():
 		s.Rejected = string(r.Verdict)
@@ -169,16 +156,4 @@ func (g *goal) sample(r *reports.Result, transient bool) racing.Sample {
 		s.Suspect = "not in steady state"
 	}
 	return s
-}
-
-// lostShare is the largest share of a class's requests that were given up, plus the share of
-// arrivals that were turned away. Latencies leave both out.
-func lostShare(r *reports.Result) float64 {
-	share := func(lost, others uint64) float64 { return float64(lost) / float64(max(lost+others, 1)) }
-	worst := 0.0
-	for i := range r.Classes {
-		k := &r.Classes[i]
-		worst = max(worst, share(k.GivenUp, k.Committed+k.RolledBack))
-	}
-	return worst + share(r.TurnedAway, r.Committed+r.RolledBack+r.GivenUp)
 }

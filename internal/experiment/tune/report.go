@@ -45,7 +45,7 @@ func (s *search) report(g *goal) tunereport.Best {
 	o := s.outcome
 	b := tunereport.Best{
 		Protocol: s.base.Protocol, Parts: strings.TrimSpace(s.parts), Command: s.command(o.Winner.Point), Scenario: s.scenario, Status: status(o, s.Changed(o.Winner.Point) == nil),
-		Isolation: guarantees(&s.base)[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
+		Isolation: s.base.Guarantees()[0], Replication: s.base.Replication, SearchReplication: s.base.Replication, LibraryRuns: s.libraryRuns,
 		Seeds: o.Seeds, Runs: o.Trials, Varied: map[string][]string{}, Effects: []tunereport.Effect{},
 		Default: s.configuration(g, &o.Default), Tuned: s.configuration(g, &o.Winner), Failures: s.failures,
 	}
@@ -84,7 +84,7 @@ func (s *search) report(g *goal) tunereport.Best {
 	return b
 }
 
-// lost is the winner's lostShare on the fresh seeds.
+// lost is the winner's runset.LostShare on the fresh seeds.
 func (s *search) lost(g *goal) float64 { return s.outcome.Winner.Values[len(g.metrics)].Mean }
 
 func status(o *racing.Outcome, untuned bool) tunereport.Status {
@@ -191,7 +191,7 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 		return cmp.Compare(sign*b.outcome.Winner.Values[0].Mean, sign*a.outcome.Winner.Values[0].Mean)
 	})
 	first, second := field[0], field[1]
-	if !serializable && guarantees(&first.base)[0] != guarantees(&second.base)[0] ||
+	if !serializable && first.base.Guarantees()[0] != second.base.Guarantees()[0] ||
 		objective != (reports.Ranking{}).Metric() && first.lost(p.goal) > second.lost(p.goal)+mostExtraLoss {
 		return nil
 	}

@@ -213,17 +213,3 @@ func (s *setting) set(r *spec.Run, value string) error {
 func (s *setting) activeIn(r *spec.Run) bool {
 	return s.dependsOn == "" || s.enabledBy(valueIn(r, s.dependsOn, s.param))
 }
-
-// guarantees returns the isolation level that a run guarantees for each level that a transaction
-// can request, or nil if its parameters are invalid.
-func guarantees(r *spec.Run) []string {
-	params, err := r.ProtocolParams()
-	if err != nil {
-		return nil
-	}
-	var levels []string
-	for l := range txnproto.NumLevels {
-		levels = append(levels, txnproto.MustProtocol(r.Protocol).PromisedTo(l, params))
-	}
-	return levels
-}

@@ -128,13 +128,13 @@ func (sp *space) addChosen(one setting, v variation) error {
 func (sp *space) selectsIsolation(one *setting) bool {
 	return one.param && slices.ContainsFunc(one.values, func(v string) bool {
 		r := sp.base.Clone()
-		return one.set(&r, v) == nil && guarantees(&r) != nil && !sp.keepsIsolation(one, v)
+		return one.set(&r, v) == nil && r.Guarantees() != nil && !sp.keepsIsolation(one, v)
 	})
 }
 
 func (sp *space) keepsIsolation(one *setting, value string) bool {
 	r := sp.base.Clone()
-	return one.set(&r, value) == nil && slices.Equal(guarantees(&r), guarantees(&sp.base))
+	return one.set(&r, value) == nil && slices.Equal(r.Guarantees(), sp.base.Guarantees())
 }
 
 // dropInactive removes the settings that have an effect in no configuration, or refuses them.
@@ -179,7 +179,7 @@ func (sp *space) normalize(p racing.Point) bool {
 	if !known {
 		r = sp.run(p)
 		valid = !slices.ContainsFunc(sp.fixed, func(one setting) bool { return !one.activeIn(&r) }) &&
-			slices.Equal(guarantees(&r), guarantees(&sp.base)) && r.Validate() == nil
+			slices.Equal(r.Guarantees(), sp.base.Guarantees()) && r.Validate() == nil
 		sp.valid[key] = valid
 	}
 	return valid

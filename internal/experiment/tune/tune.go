@@ -260,14 +260,8 @@ func (s *search) record(g *goal, t racing.Trial, r *reports.Result) racing.Sampl
 	if s.base.Replication == "raft" && !r.RaftModel {
 		s.libraryRuns++
 	}
-	// Timeouts that fail every SQL script give the verdict invariant, but are only a bad choice.
-	noProgress := r.Verdict.NoProgress() || r.Verdict == reports.VerdictVirtualTimeBound || r.Verdict == reports.VerdictInvariant && r.Committed == 0
-	if r.Verdict.Failed() && !noProgress {
-		failure := tunereport.Failure{Verdict: string(r.Verdict), Command: r.Command}
-		if r.Verdict == reports.VerdictModelDiffers {
-			failure.Command = new(s.runOf(t)).CommandOf("verify")
-		}
-		s.failures = append(s.failures, failure)
+	if pool.FailedCheck(r) {
+		s.failures = append(s.failures, tunereport.Failure{Verdict: string(r.Verdict), Command: pool.FailureCommand(s.runOf(t), r)})
 	}
 	return g.sample(r, s.base.HasFaults() || s.base.FiniteRequests() > 0)
 }

@@ -85,7 +85,7 @@ func TestRegisteredProtocolIsTunedAtItsIsolationLevel(t *testing.T) {
 		}
 	})
 	for _, r := range runs {
-		if level := guarantees(&r)[0]; level != "serializable" {
+		if level := r.Guarantees()[0]; level != "serializable" {
 			t.Fatalf("%s is %s", r.Command(), level)
 		}
 	}
@@ -111,7 +111,7 @@ func TestOnlyOpenSettingsVaryAndCommandsAreValid(t *testing.T) {
 			}
 		}
 		if r.Get("retry") == "immediate" || r.Protocol == "2pl" && r.Param["2pl.victim"] != "oldest" || r.Param[r.Protocol+".detect"] == "off" ||
-			guarantees(&r)[0] != txnproto.MustProtocol(r.Protocol).Promise {
+			r.Guarantees()[0] != txnproto.MustProtocol(r.Protocol).Promise {
 			t.Fatalf("%s overrides a given setting or weakens the protocol", r.Command())
 		}
 	}

@@ -145,7 +145,7 @@ func (s *screen) checkLines() (text string) {
 }
 
 // closingRemarks returns the caveats, the notes that are needed to interpret the results, the first optional
-// note, and a line with the flags that show more.
+// note, and the flags and the command that show more.
 func (s *screen) closingRemarks(notes bool, level detail) string {
 	var b strings.Builder
 	b.WriteString(s.Sentences(slices.Concat(s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)), s.runs.Caveats(), note.Texts(s.runs.DecisiveNotes()), followerReadsNote(s.Results))))
@@ -153,7 +153,17 @@ func (s *screen) closingRemarks(notes bool, level detail) string {
 		b.WriteString(s.Wrap(s.firstNote(all, level == briefAll)))
 	}
 	b.WriteString(s.Style.Faint("All tables: --details    HTML report: --html FILE    JSON: --format json") + "\n")
+	if s.ranksSimulations() {
+		b.WriteString(s.Style.Faint("Test the ranking under other defaults: simulate sensitivity [the same flags]") + "\n")
+	}
 	return b.String()
+}
+
+// ranksSimulations reports whether the results rank two simulated variants under the same conditions.
+func (s *screen) ranksSimulations() bool {
+	return slices.ContainsFunc(s.Configurations, func(conf rank.Configuration) bool {
+		return len(slices.DeleteFunc(slices.Clone(conf.Variants), func(v rank.Variant) bool { return v.UpperBound() || v.Runs[0].Measured != nil })) > 1
+	})
 }
 
 // firstNote shows the most important note. If any value is marked as not in steady state, it also explains that

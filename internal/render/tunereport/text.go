@@ -45,9 +45,9 @@ func (r *Report) Text(style layout.Styler, width int) string {
 			if t := r.Details(b); len(t.Rows) > 0 {
 				out += indent(t.Text(width - 2))
 			}
-			out += wrapCommand(b.Command, width)
+			out += prose.WrapCommand(b.Command, width)
 			for _, f := range b.Failures[:min(1, len(b.Failures))] {
-				out += wrap("  ", style.Bad("FAILED")+" "+b.FailureText()) + wrapCommand(f.Command, width)
+				out += wrap("  ", style.Bad("FAILED")+" "+b.FailureText()) + prose.WrapCommand(f.Command, width)
 			}
 		}
 	}
@@ -60,26 +60,6 @@ func (r *Report) Text(style layout.Styler, width int) string {
 
 func indent(text string) string {
 	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
-}
-
-// wrapCommand wraps a command with backslash continuations. It breaks only before a flag and never within
-// quotes, so that a shell still reads one command.
-func wrapCommand(command string, width int) string {
-	out, line, start, quoted := "", " ", 0, false
-	for i := range len(command) + 1 {
-		if i < len(command) && command[i] == '\'' && (quoted || i == 0 || command[i-1] != '\\') {
-			quoted = !quoted
-		}
-		if i < len(command) && (quoted || !strings.HasPrefix(command[i:], " --")) {
-			continue
-		}
-		flag := command[start:i]
-		if start > 0 && layout.Width(line+" "+flag+` \`) > width {
-			out, line = out+line+" \\\n", "   "
-		}
-		line, start = line+" "+flag, i+1
-	}
-	return out + line + "\n"
 }
 
 var statusTexts = map[Status]string{

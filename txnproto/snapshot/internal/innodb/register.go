@@ -85,7 +85,8 @@ func init() {
 			},
 			{
 				Name: serverParam, Kind: txnproto.ParamChoice, Default: "mariadb", Choices: []string{"mariadb", "mysql", "mysql8"},
-				Help: "whose rules apply where the servers differ: those of MariaDB 10.11, MySQL 9.6 or MySQL 8.4; if not given, SQL that only MySQL accepts selects MySQL",
+				Alternatives: []string{}, // another server is another product
+				Help:         "whose rules apply where the servers differ: those of MariaDB 10.11, MySQL 9.6 or MySQL 8.4; if not given, SQL that only MySQL accepts selects MySQL",
 			},
 		},
 		Reads: txnproto.ReadsLocked,

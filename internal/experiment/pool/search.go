@@ -1,0 +1,49 @@
+package pool
+
+import (
+	"fmt"
+
+	"interleave/internal/analysis/metric"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// This file has what the commands that search over settings, tune and sensitivity, ask of their runs.
+
+// CheckMetric refuses a metric by which runs like r cannot be compared.
+func CheckMetric(m metric.Metric, r *spec.Run) error {
+	workload, err := r.NewWorkload()
+	if err != nil {
+		return err
+	}
+	if err = m.CheckClass(workload.Classes()); m.NeedsZones() {
+		err = m.CheckZones(r.ReportedZones())
+	}
+	switch {
+	case err != nil:
+		return err
+	case m.NeedsBaseline():
+		return fmt.Errorf("metric %s compares two runs, so a search cannot use it: want throughput", m)
+	case m.Faults && !r.HasFaults():
+		return fmt.Errorf("metric %s is measured only under faults: want --fault", m)
+	case m.Total && r.Precision > 0:
+		return fmt.Errorf("metric %s grows with the length of a run, which --precision varies: want --requests or --duration", m)
+	default:
+		return nil
+	}
+}
+
+// FailedCheck reports whether a run is incorrect. One that merely makes no progress has only a bad choice of
+// settings, as have timeouts that fail every SQL script, although they give the verdict invariant.
+func FailedCheck(r *reports.Result) bool {
+	noProgress := r.Verdict.NoProgress() || r.Verdict == reports.VerdictVirtualTimeBound || r.Verdict == reports.VerdictInvariant && r.Committed == 0
+	return r.Verdict.Failed() && !noProgress
+}
+
+// FailureCommand returns the command that shows the failure of a run again.
+func FailureCommand(run spec.Run, r *reports.Result) string {
+	if r.Verdict == reports.VerdictModelDiffers {
+		return run.CommandOf("verify")
+	}
+	return r.Command
+}

@@ -1,0 +1,238 @@
+package sensitivity
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/base/exit"
+	"interleave/internal/render/sensreport"
+)
+
+// question is the ranking of some protocols under one combination of the swept settings.
+type question struct {
+	lab      *lab
+	scenario string
+	rows     []row
+
+	given      *trial // changes nothing
+	trials     []*trial
+	identities map[string]bool // of given and of the trials
+
+	order []int  // of the rows, best first
+	leads []pair // the significant ones, those of the best row first
+	focus pair   // the two leading rows; twice the same if there is only one
+}
+
+// pair is two rows, in their order under the given settings.
+type pair struct{ first, second int }
+
+// finding is what a trial does to one lead.
+type finding struct {
+	state     state
+	reason    string                // why it is undecided
+	threshold *sensreport.Threshold // of a reversal along a numeric setting
+}
+
+type state uint8
+
+const (
+	open      state = iota // the screening needs more seeds
+	holds                  // which includes a lead that the alternative does not affect
+	refused                // by one of the rows
+	undecided              // a tie, or a lead that does not count
+	candidate              // the screening suggests a reversal
+	reversed
+)
+
+const (
+	// clearErrors is the number of standard errors from zero at which the screening needs no more seeds.
+	clearErrors = 2
+	// seedsPerRound is how many seeds the screening adds at a time.
+	seedsPerRound = 2
+	// refinedMovers is how many of the alternatives with the largest effect get all screening seeds.
+	refinedMovers = 4
+)
+
+func (q *question) answer() error {
+	for _, step := range []func() error{
+		q.rank,
+		func() error { return q.screen("screening", q.trials) },
+		func() error { return q.screen("combinations", q.combine()) },
+		q.confirm, q.findThresholds, q.refineMovers,
+	} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (q *question) variant(t *trial, row int, s stage, seeds int) *rank.Variant {
+	return q.lab.variant(q.rows[row].name, sample{t.runs[row], s, seeds})
+}
+
+// screening compares a pair on the screening seeds that both rows have. A pair of one row compares the trial with
+// the given settings.
+func (q *question) screening(t *trial, p pair) *contest {
+	seeds, other := min(t.screened[p.first], t.screened[p.second]), t
+	if p.first == p.second {
+		other = q.given
+	}
+	return newContest(q.variant(t, p.first, screening, seeds), q.variant(other, p.second, screening, seeds))
+}
+
+// confirmation compares a pair on the fresh seeds that both rows have.
+func (q *question) confirmation(t *trial, p pair) *contest {
+	seeds := min(t.confirmed[p.first], t.confirmed[p.second])
+	return newContest(q.variant(t, p.first, t.confirmation, seeds), q.variant(t, p.second, t.confirmation, seeds))
+}
+
+// noise returns the standard deviation of a pair's screening scores under the given settings.
+func (q *question) noise(p pair) float64 {
+	if p.first != p.second {
+		return q.screening(q.given, p).deviation()
+	}
+	c := q.screening(q.given, p)
+	c.b.Runs = slices.Concat(c.b.Runs[1:], c.b.Runs[:1]) // compare each seed with the next
+	return newContest(c.a, c.b).deviation()
+}
+
+// rank measures the given settings, and finds the significant leads.
+func (q *question) rank() error {
+	var samples []sample
+	for i := range q.rows {
+		q.order = append(q.order, i)
+		samples = slices.Concat(samples, q.given.confirmPair(pair{i, i}, freshSeeds), q.given.screenPair(pair{i, i}, screeningSeeds))
+	}
+	if err := q.lab.measure("ranking", samples); err != nil {
+		return err
+	}
+	variants := make([]*rank.Variant, len(q.rows))
+	for i := range variants {
+		variants[i] = q.variant(q.given, i, fresh, freshSeeds)
+	}
+	if !slices.ContainsFunc(variants, func(v *rank.Variant) bool { return !v.Undefined }) {
+		return exit.Badf("metric: %s is undefined for every protocol: want a metric that these runs have", q.lab.by.Metric())
+	}
+	slices.SortStableFunc(q.order, func(i, j int) int {
+		a, b := variants[i], variants[j]
+		return cmp.Or(cmp.Compare(a.Exclusion(), b.Exclusion()), cmp.Compare(a.By.Sign()*b.Value.Mean, a.By.Sign()*a.Value.Mean))
+	})
+	// A protocol without isolation is not ranked, and cannot win.
+	field := slices.DeleteFunc(slices.Clone(q.order), func(i int) bool { return variants[i].UpperBound() })
+	level := alpha / float64(len(field)*(len(field)-1)) // two-sided, since the data chose the order
+	for i, first := range field {
+		for _, second := range field[i+1:] {
+			if newContest(variants[first], variants[second]).leads(level) {
+				q.leads = append(q.leads, pair{first, second})
+			}
+		}
+	}
+	serializable := slices.DeleteFunc(slices.Clone(field), func(i int) bool { return !variants[i].Serializable() })
+	for _, rows := range [][]int{serializable, field, q.order, {0, 0}} {
+		if len(rows) >= 2 {
+			q.focus = pair{rows[0], rows[1]}
+			break
+		}
+	}
+	return nil
+}
+
+// screen adds seeds to each trial until every lead clearly holds or appears reversed, or the seeds run out.
+func (q *question) screen(purpose string, trials []*trial) error {
+	var samples []sample
+	for _, t := range trials {
+		t.findings = make([]finding, len(q.leads))
+		for i, p := range q.leads {
+			t.findings[i].state = t.initialState(i, p)
+		}
+		if t.has(q.focus) {
+			samples = append(samples, t.screenPair(q.focus, seedsPerRound)...)
+		}
+	}
+	for seeds := seedsPerRound; seeds <= screeningSeeds; seeds += seedsPerRound {
+		q.each(trials, open, func(t *trial, p pair, _ *finding) { samples = append(samples, t.screenPair(p, seeds)...) })
+		if err := q.lab.measure(purpose, samples); err != nil {
+			return err
+		}
+		samples = nil
+		q.each(trials, open, func(t *trial, p pair, f *finding) { *f = judge(q.screening(t, p), q.noise(p)) })
+	}
+	return nil
+}
+
+func (t *trial) initialState(lead int, p pair) state {
+	switch {
+	case !t.has(p):
+		return refused
+	case !t.changed[p.first] && !t.changed[p.second]:
+		return holds
+	case slices.ContainsFunc(t.parts, func(part *trial) bool { return part.findings[lead].state == candidate }):
+		return refused // one part is enough, so the combination adds nothing
+	default:
+		return open
+	}
+}
+
+// each visits the findings that are in a state.
+func (q *question) each(trials []*trial, s state, visit func(*trial, pair, *finding)) {
+	for _, t := range trials {
+		for i, p := range q.leads {
+			if t.findings[i].state == s {
+				visit(t, p, &t.findings[i])
+			}
+		}
+	}
+}
+
+// judge interprets the screening of a lead. noise is a lower bound on the standard deviation of its scores.
+func judge(c *contest, noise float64) finding {
+	n := len(c.scores)
+	score, clear := c.score(), float64(clearErrors*max(noise, c.deviation()))/math.Sqrt(float64(n))
+	switch {
+	case score > clear:
+		return finding{state: holds}
+	case score < -tieScore && (score < -clear || n == screeningSeeds):
+		if reason := c.swapped().disqualification(); reason != "" {
+			return finding{state: undecided, reason: reason}
+		}
+		return finding{state: candidate}
+	case n < screeningSeeds:
+		return finding{state: open}
+	default:
+		return tie(c)
+	}
+}
+
+func tie(c *contest) finding {
+	reason := c.a.Name + " and " + c.b.Name + " do not differ significantly"
+	if !c.a.Ranked() && !c.b.Ranked() {
+		reason = "neither " + c.a.Name + " nor " + c.b.Name + " makes steady progress"
+	}
+	return finding{state: undecided, reason: reason}
+}
+
+// refineMovers gives all screening seeds to the alternatives that move the margin most, whose first estimates are
+// biased by their selection.
+func (q *question) refineMovers() error {
+	movers := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool {
+		return t.parts != nil || !t.has(q.focus) || t.isConfirmed(q.focus)
+	})
+	shifts, given := map[*trial]float64{}, q.screening(q.given, q.focus).score()
+	for _, t := range movers {
+		shifts[t] = math.Abs(q.screening(t, q.focus).score() - given)
+	}
+	slices.SortStableFunc(movers, func(a, b *trial) int { return cmp.Compare(shifts[b], shifts[a]) })
+	var samples []sample
+	for _, t := range movers[:min(len(movers), refinedMovers)] {
+		samples = append(samples, t.screenPair(q.focus, screeningSeeds)...)
+	}
+	return q.lab.measure("margins", samples)
+}
+
+// isConfirmed reports whether both rows of a pair have fresh seeds.
+func (t *trial) isConfirmed(p pair) bool {
+	return t.confirmed[p.first] > 0 && t.confirmed[p.second] > 0
+}

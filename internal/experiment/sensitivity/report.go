@@ -1,0 +1,129 @@
+package sensitivity
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/stats"
+	"interleave/internal/render/runtext"
+	"interleave/internal/render/sensreport"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+func (q *question) report() sensreport.Question {
+	out := sensreport.Question{
+		Scenario: q.scenario, Command: q.command(q.given), Ranking: q.ranking(), Leads: len(q.leads),
+		First: q.rows[q.focus.first].name, Margin: q.confirmation(q.given, q.focus).ratio(0),
+		Alternatives: []sensreport.Alternative{},
+	}
+	if len(q.rows) > 1 {
+		out.Second = q.rows[q.focus.second].name
+	}
+	for _, t := range q.trials {
+		out.Alternatives = append(out.Alternatives, q.alternative(t))
+	}
+	return out
+}
+
+// command returns the command that repeats a trial on the fresh seeds.
+func (q *question) command(t *trial) string {
+	var runs []spec.Run
+	for _, r := range t.runs {
+		if r != nil {
+			runs = append(runs, *r)
+		}
+	}
+	return q.lab.spec.CommandFor(runs, q.lab.freshRange())
+}
+
+func (q *question) ranking() (rows []sensreport.Row) {
+	var firstRuns []*reports.Result
+	for at, i := range q.order {
+		v := q.variant(q.given, i, fresh, freshSeeds)
+		firstRuns = append(firstRuns, v.Runs[0])
+		rows = append(rows, sensreport.Row{
+			Protocol: v.Name, Value: stats.Interval(v.Value), Isolation: v.Runs[0].Isolation.Promised, Unranked: exclusion(v),
+			Weaker:    slices.ContainsFunc(q.order, func(other int) bool { return weaker(v, q.variant(q.given, other, fresh, 1)) }),
+			LeadsNext: at+1 < len(q.order) && slices.Contains(q.leads, pair{i, q.order[at+1]}),
+		})
+	}
+	for i, own := range runtext.OwnSettingsAmong(firstRuns) {
+		rows[i].Qualifier, rows[i].OwnSettings = own.Qualifier, own.Others
+	}
+	return rows
+}
+
+func (t *trial) assumption() sensreport.Assumption {
+	a := sensreport.Assumption{Flags: t.flags()}
+	var names, values []string
+	for _, c := range t.Changes {
+		names, values = append(names, c.Name()), append(values, c.Value)
+		a.Changes = append(a.Changes, sensreport.Change{Setting: c.Name(), Value: c.Value})
+	}
+	a.Setting, a.Value = strings.Join(names, " + "), strings.Join(values, " + ")
+	return a
+}
+
+func (q *question) alternative(t *trial) sensreport.Alternative {
+	a := sensreport.Alternative{Assumption: t.assumption(), Combined: t.parts != nil, Status: sensreport.NotTried}
+	for i, r := range t.runs {
+		if r == nil {
+			a.Skipped, a.Refusal = append(a.Skipped, q.rows[i].name), t.refusal.Error()
+		}
+	}
+	in := func(s state) int { return slices.IndexFunc(t.findings, func(f finding) bool { return f.state == s }) }
+	switch {
+	case !slices.Contains(t.changed, true):
+		return a
+	case in(reversed) >= 0:
+		a.Status = sensreport.Reverses
+	case in(undecided) >= 0:
+		a.Status, a.Reason = sensreport.Undecided, t.findings[in(undecided)].reason
+	case in(holds) >= 0, len(q.leads) == 0 && t.has(q.focus):
+		a.Status = sensreport.Holds
+	}
+	switch {
+	case t.isConfirmed(q.focus):
+		a.Margin = new(q.confirmation(t, q.focus).ratio(0))
+	case t.has(q.focus):
+		c := q.screening(t, q.focus)
+		a.Margin = new(c.ratio(q.noise(q.focus)))
+		if len(q.rows) == 1 {
+			a.Result, a.Reason = c.a.Value.Mean, exclusion(c.a)
+		}
+	}
+	return a
+}
+
+// reversalReports returns the reversals of the best rows first. Among those of one pair, a single setting precedes
+// a protocol's parameter and a combination, and otherwise the larger lead comes first.
+func (q *question) reversalReports() (all []sensreport.Reversal) {
+	for lead, p := range q.leads {
+		trials := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool { return t.findings[lead].state != reversed })
+		contests := map[*trial]*contest{}
+		for _, t := range trials {
+			contests[t] = q.confirmation(t, p).swapped()
+		}
+		slices.SortStableFunc(trials, func(a, b *trial) int {
+			return cmp.Or(cmp.Compare(a.complexity(), b.complexity()), cmp.Compare(contests[b].score(), contests[a].score()))
+		})
+		for _, t := range trials {
+			c := contests[t]
+			all = append(all, sensreport.Reversal{
+				Scenario: q.scenario, Assumption: t.assumption(), Winner: c.a.Name, Loser: c.b.Name, FirstPlace: p.first == q.order[0],
+				Lead: c.ratio(0), PValue: c.pValue(), Collapse: cmp.Or(exclusion(c.b), exclusion(q.variant(t, p.first, fresh, 1))), Overhead: c.overhead(),
+				Threshold: t.findings[lead].threshold, Command: q.command(t),
+			})
+		}
+	}
+	return all
+}
+
+func (t *trial) complexity() int {
+	if t.Changes[0].Setting == "param" {
+		return len(t.parts) + 1
+	}
+	return len(t.parts)
+}

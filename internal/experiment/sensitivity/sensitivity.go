@@ -1,0 +1,172 @@
+// Package sensitivity tests whether a ranking of protocols survives other values of the settings that a spec
+// leaves at their defaults.
+//
+//	Spec, Options ─ New ─► Plan ─ Run ─► sensreport.Report
+//
+// Each combination of swept settings is a question, whose rows are the protocols. A trial is a question under one
+// alternative. The same plan asks for the same runs in the same order, so a caller that stores results can resume
+// it.
+//
+// # Stages
+//
+//	stage         runs                                seeds       window
+//	ranking       every row                           8 fresh     as in simulate run
+//	screening     every row under each alternative    2, 4 or 6   the minimum
+//	combinations  pairs of alternatives, likewise     2, 4 or 6   the minimum
+//	confirmation  the apparent reversals              8 fresh     as in simulate run
+//	thresholds    three values on the way to each     3           the minimum
+//
+// The fresh seeds take no part in choosing what to confirm. docs/sensitivity.md has the tests.
+package sensitivity
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/analysis/rank"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/sensreport"
+	"interleave/reports"
+	"interleave/sim"
+	"interleave/sim/spec"
+)
+
+const (
+	maxQuestions = 20
+	maxRuns      = 10_000 // of the spec, which may list many seeds
+	maxSeed      = 1_000_000_000
+)
+
+// Options are the flags of simulate sensitivity, as typed.
+type Options struct {
+	Metric string
+	Vary   []string
+}
+
+// Plan has a question for each combination of swept settings.
+type Plan struct {
+	lab       *lab
+	questions []*question
+	// Notes say which of the given settings do not apply.
+	Notes []string
+}
+
+// Expand returns the runs of s. It refuses an oversized sweep without building it.
+func Expand(s *spec.Spec) ([]spec.Run, error) {
+	s.MaxRuns = maxRuns
+	return s.Expand()
+}
+
+// New validates the options. runs come from Expand.
+func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
+	by, err := parseMetric(o.Metric, runs)
+	seed := runs[0].Seed
+	switch {
+	case err != nil:
+		return nil, err
+	case seed > maxSeed:
+		return nil, fmt.Errorf("seed: %d is not allowed: want a seed up to %d, from which sensitivity derives the seeds of its runs", seed, maxSeed)
+	case runs[0].History != "" || runs[0].DataDir != "":
+		return nil, errors.New("history, data-dir: cannot be used with sensitivity: add them to a command that it prints")
+	}
+	p := &Plan{lab: newLab(s, by, seed)}
+	if first := slices.DeleteFunc(slices.Clone(runs), func(r spec.Run) bool { return r.Seed != seed }); len(first) < len(runs) {
+		runs, p.Notes = first, []string{fmt.Sprintf("seed: only %d applies, because sensitivity derives the seeds of its runs from it", seed)}
+	}
+	if p.questions, err = questionsOf(p.lab, runs); err != nil {
+		return nil, err
+	}
+	return p, chooseTrials(p.questions, o.Vary)
+}
+
+func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
+	if name == "" {
+		return by, nil
+	}
+	if by, err = rank.Parse(name, nil); err != nil {
+		return by, fmt.Errorf("metric: %w", err)
+	}
+	for i := range runs {
+		if err := pool.CheckMetric(by.Metric(), &runs[i]); err != nil {
+			return by, err
+		}
+	}
+	return by, nil
+}
+
+// questionsOf groups runs by the swept settings that are conditions of the comparison, rather than designs.
+func questionsOf(l *lab, runs []spec.Run) (all []*question, err error) {
+	var conditions, designs []string
+	for _, name := range spec.RunSettings() {
+		switch {
+		case name == "protocol" || !sweeps(l.spec, runs, name):
+		case rank.IsDesign(name):
+			designs = append(designs, name)
+		default:
+			conditions = append(conditions, name)
+		}
+	}
+	for _, r := range runs {
+		scenario := strings.Join(describe(&r, conditions, " "), ", ")
+		at := slices.IndexFunc(all, func(q *question) bool { return q.scenario == scenario })
+		if at < 0 {
+			at, all = len(all), append(all, &question{lab: l, scenario: scenario})
+		}
+		name := strings.Join(append([]string{r.Protocol}, describe(&r, designs, "=")...), " ")
+		all[at].rows = append(all[at].rows, row{name, r})
+	}
+	if len(all) > maxQuestions {
+		return nil, fmt.Errorf("%s: the lists make %d separate analyses: want at most %d; use --vary for the values to try",
+			strings.Join(conditions, ", "), len(all), maxQuestions)
+	}
+	return all, nil
+}
+
+// sweeps reports whether two runs of a protocol differ in a setting that was given several values.
+func sweeps(s *spec.Spec, runs []spec.Run, name string) bool {
+	if s.Texts(name) == nil && name != "distribution" { // whose default is a list
+		return false
+	}
+	first := map[string]string{}
+	return slices.ContainsFunc(runs, func(r spec.Run) bool {
+		if _, seen := first[r.Protocol]; !seen {
+			first[r.Protocol] = r.Get(name)
+		}
+		return first[r.Protocol] != r.Get(name)
+	})
+}
+
+// describe returns the values that a run has for some settings, each after its name and a separator.
+func describe(r *spec.Run, settings []string, separator string) (texts []string) {
+	for _, name := range settings {
+		switch value := r.Get(name); {
+		case value == "":
+		case name == "param" || name == "workload-param":
+			texts = append(texts, strings.Split(strings.ReplaceAll(value, r.Protocol+".", ""), "\n")...)
+		default:
+			texts = append(texts, name+separator+value)
+		}
+	}
+	return texts
+}
+
+// Executor returns the result of each job, in order. purpose names the stage.
+type Executor func(purpose string, jobs []pool.Job) ([]*reports.Result, error)
+
+// Run answers the questions. It returns the first error of execute.
+func (p *Plan) Run(execute Executor) (*sensreport.Report, error) {
+	p.lab.execute = execute
+	report := &sensreport.Report{FormatVersion: sensreport.FormatVersion, Version: sim.Version, Reversals: []sensreport.Reversal{}}
+	report.SetMetric(p.lab.by.Metric())
+	for _, q := range p.questions {
+		if err := q.answer(); err != nil {
+			return nil, err
+		}
+		report.Questions, report.Reversals = append(report.Questions, q.report()), append(report.Reversals, q.reversalReports()...)
+		clear(p.lab.results) // no run belongs to two questions
+	}
+	report.RunCount, report.ModelRuns, report.Failures = p.lab.executed, p.lab.onModel, p.lab.failures
+	return report, nil
+}

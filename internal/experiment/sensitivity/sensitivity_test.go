@@ -1,0 +1,348 @@
+package sensitivity
+
+import (
+	"bytes"
+	"encoding/json"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"interleave/internal/base/layout"
+	"interleave/internal/experiment/pool"
+	"interleave/internal/render/sensreport"
+	"interleave/reports"
+	"interleave/sim/spec"
+)
+
+// specOf reads flags, each followed by its value or with one after =.
+func specOf(t *testing.T, flags string) *spec.Spec {
+	t.Helper()
+	s := spec.New()
+	for _, flag := range strings.Split(" "+flags, " --")[1:] {
+		at := strings.IndexAny(flag, " =")
+		if err := s.Add(flag[:at], strings.Trim(flag[at+1:], "'")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return s
+}
+
+func planOf(t *testing.T, flags string, o Options) (*Plan, error) {
+	t.Helper()
+	s := specOf(t, flags)
+	runs, err := Expand(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return New(s, runs, o)
+}
+
+// model stands in for the simulator: it changes a result whose throughput is 1,000/s.
+type model func(r *spec.Run, out *reports.Result)
+
+// noisy executes jobs with a model, and independent noise of about 3%.
+func noisy(m model) Executor {
+	return func(_ string, jobs []pool.Job) (results []*reports.Result, err error) {
+		for _, j := range jobs {
+			r := &j.Spec
+			out := &reports.Result{Command: r.Command(), Verdict: reports.VerdictOK, Throughput: 1000, Committed: 1000}
+			out.Classes, out.Isolation.Promised = []reports.Class{{Name: "all", Committed: 1000}}, r.Guarantees()[0]
+			if out.Spec, err = json.Marshal(r); err != nil {
+				return nil, err
+			}
+			m(r, out)
+			out.Throughput *= 0.95 + 0.1*r.Seed.Stream(out.Command).Float64()
+			out.Latency.P99NS = int64(1e9 / out.Throughput)
+			results = append(results, out)
+		}
+		return results, nil
+	}
+}
+
+func analyze(t *testing.T, flags string, o Options, execute Executor) *sensreport.Report {
+	t.Helper()
+	p, err := planOf(t, flags, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	report, err := p.Run(execute)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return report
+}
+
+const twoProtocols = "--protocol 2pl,occ --distribution zipfian"
+
+// occGets gives occ a multiple of the others' throughput.
+func occGets(factor func(*spec.Run) float64) Executor {
+	return noisy(func(r *spec.Run, out *reports.Result) {
+		if r.Protocol == "occ" {
+			out.Throughput *= factor(r)
+		}
+	})
+}
+
+func vary(texts ...string) Options { return Options{Vary: texts} }
+
+func reversalsOf(r *sensreport.Report) string {
+	var all []string
+	for _, x := range r.Reversals {
+		all = append(all, x.Winner+" "+x.Flags)
+	}
+	return strings.Join(all, "; ")
+}
+
+func wantText(t *testing.T, r *sensreport.Report, detail sensreport.Detail, parts ...string) {
+	t.Helper()
+	text := r.Text(layout.Styler{}, layout.ScreenWidth, detail)
+	for _, part := range parts {
+		if !strings.Contains(strings.Join(strings.Fields(text), " "), part) {
+			t.Errorf("want %q in:\n%s", part, text)
+		}
+	}
+	for line := range strings.Lines(text) {
+		if layout.Width(strings.TrimSuffix(line, "\n")) > layout.ScreenWidth {
+			t.Errorf("too wide: %s", line)
+		}
+	}
+}
+
+func TestFindsAReversalAndItsThreshold(t *testing.T) {
+	// The two are equal at 48 clients.
+	execute := occGets(func(r *spec.Run) float64 { return math.Sqrt(float64(r.Clients) / 48) })
+	for _, metric := range []string{"", "p99"} {
+		r := analyze(t, twoProtocols, Options{Metric: metric}, execute)
+		if got := reversalsOf(r); got != "occ --clients 96" {
+			t.Fatalf("metric %q: got %s", metric, got)
+		}
+		x := r.Reversals[0]
+		estimate, _ := strconv.Atoi(x.Threshold.Estimate)
+		if x.Setting != "clients" || x.Value != "96" || !x.FirstPlace || x.Lead.Low > math.Sqrt2 || x.Lead.High < math.Sqrt2 || estimate < 43 || estimate > 53 {
+			t.Errorf("metric %q: got %+v, %+v", metric, x, x.Threshold)
+		}
+		wantText(t, r, sensreport.Brief, "occ overtakes 2pl", "first place under 1", "moves most with: --clients 6")
+	}
+	// A given setting stays fixed, unless --vary names it.
+	wantText(t, analyze(t, twoProtocols+" --clients 24", Options{}, execute), sensreport.Brief, "holds under all")
+	if got := reversalsOf(analyze(t, twoProtocols+" --clients 96", vary("clients=12,200"), execute)); got != "2pl --clients 12" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestFindsAReversalThatNeedsTwoChanges(t *testing.T) {
+	r := analyze(t, twoProtocols, Options{}, occGets(func(r *spec.Run) float64 {
+		factor := 0.6
+		if r.Pipeline {
+			factor *= 1.45
+		}
+		if r.CPUs == 0 {
+			factor *= 1.45
+		}
+		return factor
+	}))
+	if got := reversalsOf(r); got != "occ --pipeline --cpus 0" || r.Reversals[0].Setting != "pipeline + cpus" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestWhatCannotWin(t *testing.T) {
+	for reason, with := range map[string]func(*reports.Result){
+		"occ has weaker isolation":                func(r *reports.Result) { r.Isolation.Promised = "snapshot" },
+		"occ loses more requests":                 func(r *reports.Result) { r.Classes[0].GivenUp = 100 },
+		"the runs are not in steady state":        func(r *reports.Result) { r.Unsteady = "still rising" },
+		"a run failed a check":                    func(r *reports.Result) { r.Verdict = reports.VerdictDurability },
+		"2pl and occ do not differ significantly": func(r *reports.Result) { r.Throughput = 1020 },
+	} {
+		r := analyze(t, twoProtocols, vary("pipeline"), noisy(func(r *spec.Run, out *reports.Result) {
+			if r.Protocol == "occ" {
+				if out.Throughput = 500; r.Pipeline {
+					out.Throughput = 2000
+					with(out)
+				}
+			}
+		}))
+		if len(r.Reversals) > 0 || (r.Failures != nil) != strings.Contains(reason, "failed") {
+			t.Errorf("%s: got %+v", reason, r)
+		}
+		wantText(t, r, sensreport.Full, "No reversal", "Undecided ("+reason+"): --pipeline")
+	}
+}
+
+func TestCollapse(t *testing.T) {
+	for winnerCollapsesLater, want := range map[bool]string{false: "occ --retry immediate", true: ""} {
+		r := analyze(t, twoProtocols, vary("retry"), noisy(func(r *spec.Run, out *reports.Result) {
+			if r.Protocol == "occ" {
+				out.Throughput = 500
+			}
+			if r.Get("retry") == "immediate" && (r.Protocol == "2pl" || winnerCollapsesLater && r.ExtendsRequests()) {
+				out.Verdict = reports.VerdictLivelocked
+			}
+		}))
+		if got := reversalsOf(r); got != want || r.Failures != nil || want != "" && r.Reversals[0].Collapse != "livelocked" {
+			t.Errorf("got %+v, want %q", r, want)
+		}
+	}
+}
+
+// An alternative that decides a tie reverses nothing.
+func TestATieIsNoRanking(t *testing.T) {
+	r := analyze(t, twoProtocols, vary("clients"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
+	wantText(t, r, sensreport.Brief, "level with", "no ranking to reverse", "--clients 96")
+}
+
+// Here the given settings have a real lead, and every alternative is an exact tie.
+func TestFalsePositivesAreCorrected(t *testing.T) {
+	const trials = 40
+	found := 0
+	for seed := range trials {
+		r := analyze(t, twoProtocols+" --seed "+strconv.Itoa(seed), vary("clients=1..12"), occGets(func(r *spec.Run) float64 {
+			return map[bool]float64{true: 0.5, false: 1}[r.Clients == 24]
+		}))
+		found += min(len(r.Reversals), 1)
+	}
+	if found > trials/20 {
+		t.Errorf("%d of %d analyses have a reversal", found, trials)
+	}
+}
+
+func TestSingleProtocol(t *testing.T) {
+	r := analyze(t, "--protocol occ --distribution zipfian", Options{}, occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
+	movers := r.Questions[0].Movers()
+	if len(movers) < 2 || movers[0].Setting != "clients" || movers[1].Setting != "clients" || math.Abs(r.Questions[0].Shift(&movers[0])-4) > 0.3 {
+		t.Errorf("got %+v", movers)
+	}
+	wantText(t, r, sensreport.Brief, "these move it most", "× better", "× worse")
+}
+
+func TestListsMakeQuestionsAndRows(t *testing.T) {
+	r := analyze(t, "--protocol 2pl --param detect=immediate,probe --ops 4,8 --seed 1..3", vary("pipeline"), noisy(func(*spec.Run, *reports.Result) {}))
+	var got []string
+	for _, q := range r.Questions {
+		got = append(got, q.Scenario)
+		if len(q.Ranking) != 2 || !strings.HasPrefix(q.First, "2pl detect=") {
+			t.Errorf("%s: got %+v", q.Scenario, q.Ranking)
+		}
+	}
+	if want := "distribution uniform, ops 4"; len(got) != 4 || got[0] != want {
+		t.Errorf("got %q, want four, starting with %q", got, want)
+	}
+}
+
+// The command of a trial, and that of its question with the trial's flags, both include the trial's runs.
+func TestCommandsRepeatTheRuns(t *testing.T) {
+	for _, flags := range []string{
+		twoProtocols,
+		twoProtocols + " --requests 300 --write-path immediate,buffered --param 2pl.detect=immediate,probe",
+		"--protocol spanner,calvin,foundationdb,2pl --network five-regions --machines 5 --theta 0.6",
+		"--protocol postgres,innodb --sql tpcb-like --clients 4",
+		"--protocol 2pl,si --workload tpcc --page-io 1ms --run-length single",
+	} {
+		p, err := planOf(t, flags, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		q := p.questions[0]
+		for _, trial := range q.trials {
+			if !slices.Contains(trial.changed, true) {
+				continue
+			}
+			extended := q.command(q.given) + " " + strings.Replace(trial.flags()+" ", "--pipeline ", "--pipeline=true ", 1)
+			for _, command := range []string{q.command(trial), strings.TrimSpace(extended)} {
+				first := strings.Replace(strings.TrimPrefix(command, "simulate run "), "1001..1008", "1001..1003", 1)
+				runs, err := specOf(t, first).Expand()
+				if err != nil {
+					t.Errorf("%s: %v", command, err)
+					continue
+				}
+				for _, want := range trial.runs {
+					if want != nil && !slices.ContainsFunc(runs, func(r spec.Run) bool { return r.Seed == want.Seed && r.Identity() == want.Identity() }) {
+						t.Errorf("%s lacks %s", command, want.Identity())
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestAlternatives(t *testing.T) {
+	for _, c := range []struct{ flags, has, lacks string }{
+		{twoProtocols, "--logic node|--timestamps oracle|--commit parallel|--mpl 6|--replicas 5 --machines 5|--rmw 0.1|--param 2pl.detect=probe", "detect=off|--leaders|--seed|--commit two-phase"},
+		{twoProtocols + " --machines 3 --update 0.5 --param detect=probe", "--replicas 1", "--machines|--rmw|2pl.detect="},
+		{twoProtocols + " --network three-zones", "--client-zones tokyo-1 --leaders tokyo-1|--workload-param txn-shards=1", "--network"},
+		{twoProtocols + " --page-io 1ms", "--cpus 0 --data-disks 0", "--page-io"},
+		{"--protocol innodb --distribution uniform", "innodb_lock_wait_timeout", "transaction_isolation|server"},
+	} {
+		p, err := planOf(t, c.flags, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var all string
+		for _, trial := range p.questions[0].trials {
+			all += trial.flags() + "\n"
+		}
+		for want, list := range map[bool]string{true: c.has, false: c.lacks} {
+			for flag := range strings.SplitSeq(list, "|") {
+				if strings.Contains(all, flag) != want {
+					t.Errorf("%s: want %s: %t", c.flags, flag, want)
+				}
+			}
+		}
+	}
+}
+
+func TestBadOptions(t *testing.T) {
+	for _, c := range []struct {
+		flags string
+		o     Options
+		want  string
+	}{
+		{"", vary("clinets"), `"clinets" is unknown (did you mean`},
+		{"", vary("clients=0"), "clients"},
+		{"", vary("clients=24"), "changes no run"},
+		{"", vary("clients="), "want NAME,NAME or NAME=VALUES"},
+		{"", vary("clients,ops=3"), "want NAME,NAME or NAME=VALUES"},
+		{"", vary("seed=1,2"), "seed is not an assumption"},
+		{"", vary("protocol"), "protocol is not an assumption"},
+		{"", vary("think"), "no usual alternative"},
+		{"", vary("replicas=1,7"), "replicas: 7 exceeds"},
+		{"", vary("detect=sometimes"), "sometimes"},
+		{"", Options{Metric: "speed"}, "metric:"},
+		{"", Options{Metric: "long.p99"}, `class "long"`},
+		{"", Options{Metric: "unavailable"}, "want --fault"},
+		{" --clients 1..21", Options{}, "21 separate analyses"},
+		{" --history h.jsonl", Options{}, "cannot be used with sensitivity"},
+	} {
+		if _, err := planOf(t, twoProtocols+c.flags, c.o); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s %+v: got %v, want %q", c.flags, c.o, err, c.want)
+		}
+	}
+}
+
+func TestReportIsReadBack(t *testing.T) {
+	r := analyze(t, twoProtocols, vary("clients,read-path"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 48 }))
+	var stored bytes.Buffer
+	if err := r.WriteJSON(&stored); err != nil {
+		t.Fatal(err)
+	}
+	again, err := sensreport.Read(stored.Bytes())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if a, b := r.Text(layout.Styler{}, 80, sensreport.Full), again.Text(layout.Styler{}, 80, sensreport.Full); a != b {
+		t.Errorf("%s\nbecame\n%s", a, b)
+	}
+	for _, c := range [][3]string{
+		{`"format_version": 1`, `"format_version": 2`, "upgrade Interleave"},
+		{`"metric": "throughput"`, `"metric": 3`, "metric: unexpected number"},
+		{`"status": "holds"`, `"status": "fine"`, `status "fine" is unknown`},
+		{`"low": `, `"low": -`, "are not allowed"},
+		{`"questions"`, `"answers"`, "questions is empty"},
+	} {
+		if _, err := sensreport.Read([]byte(strings.Replace(stored.String(), c[0], c[1], 1))); err == nil || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("%s: got %v, want %q", c[1], err, c[2])
+		}
+	}
+}

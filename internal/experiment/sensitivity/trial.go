@@ -1,0 +1,179 @@
+package sensitivity
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/sim/spec"
+)
+
+// row is one of the protocols of a question.
+type row struct {
+	name string
+	base spec.Run
+}
+
+// trial is a question under one alternative.
+type trial struct {
+	spec.Alternative
+	parts []*trial // the two alternatives of a combination
+
+	runs     []*spec.Run // by row; nil if the row refuses the alternative
+	changed  []bool      // by row: its run differs from that under the given settings
+	refusal  error       // of the first row that refuses
+	screened []int       // by row: the number of screening seeds
+	findings []finding   // by lead
+	// confirmation is the stage at which the apparent reversals are tested, and confirmed has its seeds by row.
+	confirmation stage
+	confirmed    []int
+}
+
+func (t *trial) flags() string {
+	var flags []string
+	for _, c := range t.Changes {
+		flags = append(flags, c.Flag())
+	}
+	return strings.Join(flags, " ")
+}
+
+// identity is the same for trials that have the same runs.
+func (t *trial) identity() string {
+	var all []string
+	for _, r := range t.runs {
+		if r == nil {
+			all = append(all, t.flags())
+		} else {
+			all = append(all, r.Identity())
+		}
+	}
+	return strings.Join(all, "\x00")
+}
+
+func (t *trial) has(p pair) bool { return t.runs[p.first] != nil && t.runs[p.second] != nil }
+
+// screenPair returns the samples that give the rows of a pair at least so many screening seeds.
+func (t *trial) screenPair(p pair, seeds int) []sample {
+	return t.samples(p, screening, t.screened, seeds)
+}
+
+// confirmPair is like screenPair, for the fresh seeds.
+func (t *trial) confirmPair(p pair, seeds int) []sample {
+	return t.samples(p, t.confirmation, t.confirmed, seeds)
+}
+
+func (t *trial) samples(p pair, s stage, counts []int, seeds int) (all []sample) {
+	for _, row := range []int{p.first, p.second} {
+		counts[row], all = max(counts[row], seeds), append(all, sample{t.runs[row], s, seeds})
+	}
+	return all
+}
+
+// newTrial applies an alternative to each row.
+func (q *question) newTrial(a spec.Alternative) *trial {
+	n := len(q.rows)
+	t := &trial{Alternative: a, runs: make([]*spec.Run, n), changed: make([]bool, n), screened: make([]int, n), confirmation: fresh, confirmed: make([]int, n)}
+	for i := range q.rows {
+		r, err := q.lab.vary(&q.rows[i].base, a.Changes)
+		switch {
+		case err == nil:
+			t.runs[i], t.changed[i] = &r, q.given != nil && r.Identity() != q.given.runs[i].Identity()
+		case t.refusal == nil:
+			t.refusal = err
+		}
+	}
+	return t
+}
+
+// add adds a trial, unless it has no effect or repeats another.
+func (q *question) add(t *trial) bool {
+	id := t.identity()
+	if q.identities[id] {
+		return false
+	}
+	q.identities[id], q.trials = true, append(q.trials, t)
+	return true
+}
+
+// chooseTrials gives each question the alternatives that the texts of --vary name or, without any, all that its
+// settings and parameters declare.
+func chooseTrials(questions []*question, vary []string) error {
+	for _, q := range questions {
+		if q.given = q.newTrial(spec.Alternative{}); q.given.refusal != nil {
+			return q.given.refusal
+		}
+		q.identities = map[string]bool{q.given.identity(): true}
+		if vary != nil {
+			continue
+		}
+		for i := range q.rows {
+			q.addAll(q.lab.spec.Alternatives(&q.rows[i].base))
+		}
+	}
+	for _, text := range vary {
+		list, values, hasValues := strings.Cut(input.Unquote(text), "=")
+		if hasValues && (strings.Contains(list, ",") || values == "") {
+			return fmt.Errorf("vary: %q is not allowed: want NAME,NAME or NAME=VALUES; repeat the flag for more", text)
+		}
+		for name := range strings.SplitSeq(list, ",") {
+			if err := addNamed(questions, strings.TrimSpace(name), values); err != nil {
+				return fmt.Errorf("vary: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
+// addAll adds the trials of the alternatives that the question does not have yet, and returns them.
+func (q *question) addAll(alternatives []spec.Alternative) (added []*trial) {
+	for _, a := range alternatives {
+		if slices.ContainsFunc(q.trials, func(t *trial) bool { return slices.Equal(t.Changes, a.Changes) }) {
+			continue
+		}
+		if t := q.newTrial(a); q.add(t) {
+			added = append(added, t)
+		}
+	}
+	return added
+}
+
+// addNamed adds the alternatives to one setting or parameter. It must change a run, and some row must accept each
+// value that the user lists.
+func addNamed(questions []*question, name, values string) error {
+	var unknown error
+	known, effective := false, false
+	for _, q := range questions {
+		var added []*trial
+		for i := range q.rows {
+			alternatives, err := q.lab.spec.AlternativesTo(&q.rows[i].base, name, values)
+			switch {
+			case errors.Is(err, spec.ErrNotUsed):
+				unknown = err
+			case err != nil:
+				return err
+			default:
+				known, added = true, append(added, q.addAll(alternatives)...)
+			}
+		}
+		for _, t := range added {
+			switch {
+			case slices.Contains(t.changed, true):
+				effective = true
+			case values != "":
+				return t.refusal
+			}
+		}
+	}
+	switch {
+	case !known:
+		return unknown
+	case !effective && values == "":
+		return fmt.Errorf("%s has no usual alternative that changes a run: want %[1]s=VALUES, or another setting", name)
+	case !effective:
+		return fmt.Errorf("%s=%s changes no run, or is named twice: want other values, or a setting that these runs use", name, values)
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,350 @@
+package sensreport
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/layout"
+	"interleave/internal/base/units"
+	"interleave/internal/render/prose"
+)
+
+// Detail selects how much of a report is shown.
+type Detail struct{ reversals, pairs, listed int }
+
+// Brief fits a question on one screen. Full shows every reversal and every alternative without a verdict.
+var (
+	Brief = Detail{reversals: 8, pairs: 3, listed: 3}
+	Full  = Detail{math.MaxInt, math.MaxInt, math.MaxInt}
+)
+
+// Text returns the report in lines of at most width columns.
+func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
+	var b strings.Builder
+	wrap := func(text string) {
+		if text != "" {
+			b.WriteString(prose.Wrap(text, width, "  ") + "\n")
+		}
+	}
+	for i := range r.Questions {
+		q := &r.Questions[i]
+		wrap(r.Heading(q))
+		wrap(r.Conclusion(q))
+		if table := r.ReversalTable(q, detail); len(table.Rows) > 0 {
+			b.WriteString("\n" + indented(table).Text(width))
+		}
+		if table := r.EffectTable(q, detail); len(table.Rows) > 0 {
+			b.WriteString("\n" + table.Text(width))
+		}
+		b.WriteString("\n")
+		for _, line := range q.Findings(detail) {
+			wrap(line)
+		}
+		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(q.Command, width))
+		if i < len(r.Questions)-1 {
+			b.WriteString("\n")
+		}
+	}
+	for _, f := range r.Failures[:min(len(r.Failures), detail.listed)] {
+		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(f.Command, width))
+	}
+	if detail == Full {
+		for _, note := range r.Notes() {
+			wrap(note)
+		}
+	} else {
+		b.WriteString(style.Faint(r.Effort()+"    More: --details") + "\n")
+	}
+	return b.String()
+}
+
+// ReproductionAdvice introduces the command of a question.
+const ReproductionAdvice = "To reproduce an alternative, add its flags to:"
+
+// Heading states the ranking of a question.
+func (r *Report) Heading(q *Question) string {
+	text := prose.Capitalized(r.Title)
+	if r.Title[0] == 'p' && r.Title[1] <= '9' { // p99
+		text = r.Title
+	}
+	if q.Scenario != "" {
+		text += " with " + q.Scenario
+	}
+	text += ":"
+	for i, row := range q.Ranking {
+		value := cmp.Or(row.Unranked, r.Format(row.Value.Mean))
+		if row.Weaker {
+			value += " (" + row.Isolation + ")"
+		}
+		text += " " + prose.Unbroken(row.Protocol+row.Qualifier+" "+value)
+		switch {
+		case i == len(q.Ranking)-1:
+		case row.LeadsNext:
+			text += ", ahead of"
+		default:
+			text += ", level with"
+		}
+	}
+	return text
+}
+
+func (q *Question) count(statuses ...Status) (n int) {
+	for _, a := range q.Alternatives {
+		if slices.Contains(statuses, a.Status) {
+			n++
+		}
+	}
+	return n
+}
+
+// Conclusion says whether the ranking of a question holds.
+func (r *Report) Conclusion(q *Question) string {
+	tried, reversing := q.count(Holds, Reverses, Undecided), q.count(Reverses)
+	all := units.Plural(tried, "alternative")
+	switch {
+	case tried == 0:
+		return "No alternative could be tried."
+	case q.Second == "":
+		return "Of " + all + ", these move it most:"
+	case q.Leads == 0:
+		return "No protocol has a significant lead, so there is no ranking to reverse."
+	case q.count(Holds) == 1 && tried == 1:
+		return "The ranking holds under the one alternative."
+	case reversing == 0 && q.count(Undecided) == 0:
+		return "The ranking holds under all " + all + "."
+	case reversing == 0:
+		return fmt.Sprintf("No reversal: the ranking holds under %d of %s, and is undecided under %d.", q.count(Holds), all, q.count(Undecided))
+	}
+	firstPlace := map[string]bool{}
+	for _, x := range r.ReversalsOf(q) {
+		if x.FirstPlace {
+			firstPlace[x.Flags] = true
+		}
+	}
+	count := "none"
+	if len(firstPlace) > 0 {
+		count = strconv.Itoa(len(firstPlace))
+	}
+	return fmt.Sprintf("The ranking changes under %d of %s, and first place under %s.", reversing, all, count)
+}
+
+// byPair groups reversals by their two protocols, in the order of their first occurrence.
+func byPair(all []Reversal) (groups [][]Reversal) {
+	for _, x := range all {
+		at := slices.IndexFunc(groups, func(g []Reversal) bool { return g[0].Winner == x.Winner && g[0].Loser == x.Loser })
+		if at < 0 {
+			at, groups = len(groups), append(groups, nil)
+		}
+		groups[at] = append(groups[at], x)
+	}
+	return groups
+}
+
+// shareRows divides a number of rows evenly among the groups that can use them.
+func shareRows(groups [][]Reversal, rows int) []int {
+	shown := make([]int, len(groups))
+	for added := true; added; {
+		added = false
+		for i, g := range groups {
+			if rows > 0 && shown[i] < len(g) {
+				shown[i], rows, added = shown[i]+1, rows-1, true
+			}
+		}
+	}
+	return shown
+}
+
+// ReversalTable lists the reversals of a question by pair of protocols.
+func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
+	t := &layout.Table{Heads: []string{"alternative", "lead", "reverses at", "loser's main overhead"}, Names: 1, Prose: 1}
+	all := byPair(r.ReversalsOf(q))
+	groups := all[:min(len(all), detail.pairs)]
+	for i, shown := range shareRows(groups, detail.reversals) {
+		g := groups[i]
+		title := g[0].Winner + " overtakes " + g[0].Loser
+		if shown < len(g) {
+			title += fmt.Sprintf(" (%d of %d alternatives)", shown, len(g))
+		}
+		t.Add(title)
+		for _, x := range g[:shown] {
+			lead := x.Lead.String()
+			if x.Collapse != "" {
+				lead = "–"
+			}
+			t.Add(x.Flags, lead, x.Threshold.String(), x.Cause())
+		}
+	}
+	if more := len(all) - len(groups); more > 0 {
+		t.Add("and reversals of " + units.Plural(more, "more pair"))
+	}
+	return t
+}
+
+// indented indents the rows of a table under their titles, and wraps the flags in its first column.
+func indented(t *layout.Table) *layout.Table {
+	const flagsWidth = 34 // leaves room for the other columns
+	out := &layout.Table{Heads: t.Heads, Names: t.Names, Prose: t.Prose}
+	for _, row := range t.Rows {
+		if len(row) > 1 {
+			lines := layout.Fill("  ", "    ", strings.Split(unbrokenFlags(row[0]), " "), flagsWidth)
+			for _, line := range lines[:len(lines)-1] {
+				out.Add(line)
+			}
+			row = append(lines[len(lines)-1:], row[1:]...)
+		}
+		out.Add(row...)
+	}
+	return out
+}
+
+// unbrokenFlags keeps each flag on one line with its value.
+func unbrokenFlags(flags string) string {
+	return strings.ReplaceAll(prose.Unbroken(flags), layout.NoBreak+"--", " --")
+}
+
+// Cause says why the loser falls behind.
+func (x *Reversal) Cause() string {
+	if x.Collapse != "" || x.Overhead == nil {
+		return x.Collapse
+	}
+	return x.Overhead.Component + " " + units.Share(math.Round(100*x.Overhead.Share)/100)
+}
+
+// String returns the estimate, or else the range, or "" for nil.
+func (t *Threshold) String() string {
+	switch {
+	case t == nil:
+		return ""
+	case t.Estimate != "":
+		return "≈ " + t.Estimate
+	default:
+		return t.From + " to " + t.To
+	}
+}
+
+// String returns the ratio as a factor.
+func (x Ratio) String() string {
+	switch {
+	case x.Value >= MaxRatio:
+		return "≥" + strconv.Itoa(MaxRatio) + "×"
+	case x.Value <= 1.0/MaxRatio:
+		return "≤0.01×"
+	case x.Value >= 10:
+		return fmt.Sprintf("%.0f×", x.Value)
+	default:
+		return fmt.Sprintf("%.2f×", x.Value)
+	}
+}
+
+// Movers returns the single alternatives that change the margin significantly, the largest change first.
+func (q *Question) Movers() []Alternative {
+	all := slices.DeleteFunc(slices.Clone(q.Alternatives), func(a Alternative) bool {
+		return a.Combined || a.Margin == nil || a.Margin.Low <= q.Margin.High && a.Margin.High >= q.Margin.Low
+	})
+	slices.SortStableFunc(all, func(a, b Alternative) int { return cmp.Compare(q.Shift(&b), q.Shift(&a)) })
+	return all
+}
+
+// Shift returns the factor, at least 1, by which an alternative changes the margin. REQUIRES: it has a margin.
+func (q *Question) Shift(a *Alternative) float64 {
+	return max(a.Margin.Value/q.Margin.Value, q.Margin.Value/a.Margin.Value)
+}
+
+// EffectTable lists the alternatives that move the metric of a single protocol most. It is empty for several.
+func (r *Report) EffectTable(q *Question, detail Detail) *layout.Table {
+	const moreThanReversals = 4 // the table has no titles
+	t := &layout.Table{Heads: []string{"alternative", r.Title, "change"}, Names: 1}
+	if q.Second != "" {
+		return t
+	}
+	for i, a := range q.Movers() {
+		if i-moreThanReversals < detail.reversals {
+			t.Add(a.Flags, cmp.Or(a.Reason, r.Format(a.Result)), a.Margin.asChange())
+		}
+	}
+	return t
+}
+
+func (x Ratio) asChange() string {
+	if x.Value >= 1 {
+		return x.String() + " better"
+	}
+	return Ratio{Value: 1 / x.Value}.String() + " worse"
+}
+
+// Findings returns sentences on the margin, and on the alternatives without a verdict.
+func (q *Question) Findings(detail Detail) (lines []string) {
+	add := func(title string, items []string) {
+		if more := len(items) - detail.listed; more > 0 {
+			items = append(items[:detail.listed], "and "+strconv.Itoa(more)+" more")
+		}
+		if len(items) > 0 {
+			lines = append(lines, title+": "+strings.Join(items, "; "))
+		}
+	}
+	var movers []string
+	for _, a := range q.Movers() {
+		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) {
+			movers = append(movers, prose.Unbroken(a.Flags+" ("+a.Margin.String()+")"))
+		}
+	}
+	add(fmt.Sprintf("The margin %s/%s (%v) moves most with", q.First, q.Second, q.Margin), movers)
+
+	// In full, each reason has a line.
+	var titles []string
+	items := map[string][]string{}
+	list := func(title, reason, item string) {
+		if detail == Full {
+			title += " (" + reason + ")"
+		}
+		if items[title] == nil {
+			titles = append(titles, title)
+		}
+		items[title] = append(items[title], item)
+	}
+	margin := func(a Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
+	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
+		if a.Status == Undecided {
+			list("Undecided", a.Reason, unbrokenFlags(a.Flags))
+		}
+	}
+	for _, a := range q.Alternatives {
+		switch {
+		case a.Skipped == nil || a.Combined:
+		case len(a.Skipped) == len(q.Ranking):
+			list("Not possible", a.Refusal, unbrokenFlags(a.Flags))
+		default:
+			list("Not possible", a.Refusal, unbrokenFlags(a.Flags)+" with "+prose.JoinAnd(a.Skipped))
+		}
+	}
+	for _, title := range titles {
+		add(title, items[title])
+	}
+	return lines
+}
+
+// Effort says how many runs were executed, and by what.
+func (r *Report) Effort() string {
+	text := units.Quantity(uint64(r.RunCount), "run", "runs")
+	if r.ModelRuns > 0 {
+		text += " (" + units.Count(uint64(r.RunCount-r.ModelRuns)) + " on hashicorp/raft, the rest on its model)"
+	}
+	return text
+}
+
+// Notes returns sentences on the protocols' own settings and on the method.
+func (r *Report) Notes() (notes []string) {
+	for _, row := range r.Questions[0].Ranking {
+		if row.OwnSettings != nil {
+			notes = append(notes, row.Protocol+" runs with "+strings.Join(row.OwnSettings, ", ")+".")
+		}
+	}
+	return append(notes,
+		"A reversal is significant on fresh seeds, at 5% with a Bonferroni correction for the number of alternatives. "+
+			"Other margins and the values at which an order reverses are estimates from short runs.",
+		r.Effort()+".")
+}

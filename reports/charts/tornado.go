@@ -1,0 +1,165 @@
+package charts
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"interleave/internal/render/sensreport"
+	"interleave/reports/draw"
+)
+
+// maxTornadoRows is the number of settings that a tornado chart shows. Its table has all alternatives.
+const maxTornadoRows = 14
+
+// Tornadoes draws the result of simulate sensitivity, with one chart for each question.
+func Tornadoes(r *sensreport.Report) (all []Chart) {
+	for i := range r.Questions {
+		all = append(all, tornado(r, &r.Questions[i]))
+		countDuplicates(all)
+	}
+	return all
+}
+
+// swing is the range of the margin over the alternatives to one setting.
+type swing struct {
+	setting         string
+	least, greatest *sensreport.Alternative // nil if no alternative is on that side of the given margin
+}
+
+// ends returns the margins at the two ends of the swing.
+func (s *swing) ends(given float64) (least, greatest float64) {
+	least, greatest = given, given
+	if s.least != nil {
+		least = s.least.Margin.Value
+	}
+	if s.greatest != nil {
+		greatest = s.greatest.Margin.Value
+	}
+	return least, greatest
+}
+
+// swingsOf returns the widest swings of a question, the widest first.
+func swingsOf(q *sensreport.Question) (all []swing) {
+	given := q.Margin.Value
+	for i := range q.Alternatives {
+		a := &q.Alternatives[i]
+		if a.Margin == nil || a.Combined && a.Margin.High >= 1 { // a combination matters only if it reverses the order
+			continue
+		}
+		at := slices.IndexFunc(all, func(s swing) bool { return s.setting == a.Setting })
+		if at < 0 {
+			at, all = len(all), append(all, swing{setting: a.Setting})
+		}
+		switch least, greatest := all[at].ends(given); {
+		case a.Margin.Value < least:
+			all[at].least = a
+		case a.Margin.Value > greatest:
+			all[at].greatest = a
+		}
+	}
+	width := func(s swing) float64 { least, greatest := s.ends(given); return greatest / least }
+	slices.SortStableFunc(all, func(a, b swing) int { return cmp.Compare(width(b), width(a)) })
+	return all[:min(len(all), maxTornadoRows)]
+}
+
+// valueRoom is the least width of the label at the end of a bar.
+const valueRoom = 66
+
+// tornado draws a bar from the given margin to that under each setting's most extreme alternatives.
+func tornado(r *sensreport.Report, q *sensreport.Question) Chart {
+	c := Chart{
+		Kind: "sensitivity", Of: r.Metric, Under: q.Scenario, Canvas: &draw.Canvas{}, Data: tornadoTable(q),
+		Title: "Margin " + q.First + "/" + q.Second + " in " + r.Title,
+		Note:  "Below 1, " + q.Second + " leads. Solid: confirmed reversal. Error bars: 95% CI",
+	}
+	if q.Second == "" {
+		c.Title, c.Note = "Relative "+r.Title+" of "+q.First, "Above 1 is better. Error bars: 95% CI"
+	}
+	swings, given := swingsOf(q), q.Margin.Value
+	var names []string
+	for _, s := range swings {
+		names = append(names, s.setting)
+	}
+	rows := rowsOf(names)
+	rows.nameWidth += 8 // a setting's name has more wide letters than TextWidth assumes
+	x := axis{Scale: marginScale(swings, given, rows.nameWidth+valueRoom, draw.Width-valueRoom), name: c.Title}
+	c.Canvas.Text("title", 0, 14, draw.Start, draw.Shortened(x.title(), draw.Width))
+	c.Height = rows.axis(c.Canvas, x)
+	c.Canvas.Line("axis", x.At(1), top-2, x.At(1), c.Height-axisHeight)
+	for i, s := range swings {
+		y := rows.middle(i)
+		rows.write(c.Canvas, i, "")
+		for side, a := range []*sensreport.Alternative{s.least, s.greatest} {
+			if a == nil {
+				continue
+			}
+			class, m := "bar", a.Margin
+			if q.Second != "" && (a.Status != sensreport.Reverses || m.High >= 1) {
+				class += " pale"
+			}
+			if m.Value < x.From || m.Value > x.To {
+				c.remarks = append(c.remarks, "The bar of "+a.Flags+" extends to "+m.String()+".")
+			}
+			c.Canvas.Begin(draw.Protocol(1-side), a.Flags+": "+m.String())
+			c.Canvas.Box(class, min(x.At(given), x.At(m.Value)), y-barHeight/2, max(math.Abs(x.At(m.Value)-x.At(given)), 0.5), barHeight)
+			c.Canvas.Line("range", x.At(m.Low), y, x.At(m.High), y)
+			c.Canvas.End()
+			if side == 0 {
+				end := x.At(min(m.Low, cmp.Or(s.greatest, a).Margin.Low)) - 3
+				c.Canvas.Text("mark", end, y+4, draw.End, draw.Shortened(a.Value, end-rows.nameWidth+4))
+			} else {
+				start := x.At(max(m.High, cmp.Or(s.least, a).Margin.High)) + 3
+				c.Canvas.Text("mark", start, y+4, draw.Start, draw.Shortened(a.Value, draw.Width-start))
+			}
+		}
+	}
+	return c
+}
+
+// marginScale returns a logarithmic scale that covers the given margin, 1 and the swings. A protocol that collapses
+// would leave no room for the other bars, so a bar that is far longer than all others ends at the edge.
+func marginScale(swings []swing, given, start, end float64) *draw.Scale {
+	const outlier = 4
+	lows, highs := []float64{min(given, 1), min(given, 1)}, []float64{max(given, 1), max(given, 1)}
+	for _, s := range swings {
+		low, high := s.ends(given)
+		lows, highs = append(lows, low), append(highs, high)
+	}
+	slices.Sort(lows)
+	slices.Sort(highs)
+	least, most := lows[0], highs[len(highs)-1]
+	if least < lows[1]/outlier {
+		least = lows[1] / 2
+	}
+	if second := highs[len(highs)-2]; most > second*outlier {
+		most = second * 2
+	}
+	const padding = 1.05
+	s := &draw.Scale{Start: start, End: end, Logarithmic: true, From: least / padding, To: most * padding}
+	marks := []float64{0.01, 0.1, 1, 10, 100}
+	switch span := s.To / s.From; {
+	case span < 2:
+		marks = []float64{0.6, 0.8, 1, 1.25, 1.6}
+	case span < 10:
+		marks = []float64{0.125, 0.25, 0.5, 1, 2, 4, 8}
+	case span < 100:
+		marks = []float64{0.03, 0.1, 0.3, 1, 3, 10, 30}
+	}
+	s.Marks = slices.DeleteFunc(marks, func(v float64) bool { return v < s.From || v > s.To })
+	return s
+}
+
+func tornadoTable(q *sensreport.Question) Table {
+	t := Table{Heads: plainRow("setting", "value", "status", "ratio", "low", "high", "seeds").Cells, Left: 3}
+	add := func(setting, value, status string, m *sensreport.Ratio) {
+		t.Rows = append(t.Rows, plainRow(setting, value, status, ftoa(m.Value), ftoa(m.Low), ftoa(m.High), itoa(m.Seeds)))
+	}
+	add("", "", "given", &q.Margin)
+	for _, a := range q.Alternatives {
+		if a.Margin != nil {
+			add(a.Setting, a.Value, string(a.Status), a.Margin)
+		}
+	}
+	return t
+}

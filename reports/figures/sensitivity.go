@@ -1,0 +1,9 @@
+package figures
+
+import (
+	"interleave/internal/render/sensreport"
+	"interleave/reports/charts"
+)
+
+// Sensitivity draws a result of simulate sensitivity.
+func Sensitivity(r *sensreport.Report) ([]File, error) { return filesOf(charts.Tornadoes(r)) }

@@ -1,0 +1,279 @@
+package spec
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/internal/base/param"
+	"interleave/internal/base/quantity"
+	"interleave/internal/base/shell"
+	"interleave/sim/netsim"
+	"interleave/txnproto"
+)
+
+// This file has the plausible alternatives to a run's settings, which simulate sensitivity tries. A setting
+// declares them in its row of the table, and a parameter in Param.Alternatives.
+
+// Change gives another value to one setting or parameter.
+type Change struct {
+	Setting string // param or workload-param for a parameter
+	Param   string // PROTOCOL.NAME, or the name of a workload parameter; "" for another setting
+	Value   string
+}
+
+// Name returns the name of the changed setting or parameter.
+func (c Change) Name() string { return cmp.Or(c.Param, c.Setting) }
+
+// Flag returns the change as a flag of simulate run.
+func (c Change) Flag() string {
+	if f, err := fieldNamed(c.Setting); err == nil && f.Kind == KindBool {
+		return "--" + c.Setting + strings.TrimSuffix("="+c.Value, "=true")
+	}
+	return "--" + c.Setting + " " + shell.Quote(c.argument())
+}
+
+func (c Change) argument() string {
+	if c.Param == "" {
+		return c.Value
+	}
+	return c.Param + "=" + c.Value
+}
+
+// Alternative is an assumption other than the one that a run makes.
+type Alternative struct {
+	Changes []Change // the first is the subject; any others accompany it, as more nodes do more replicas
+	From    string   // the subject's value in the run, as a number if it has that form
+	Whole   bool     // the subject's values are integers
+}
+
+// usualFactor is how far a cost or a size varies, down and up.
+const usualFactor = 4
+
+// alternativesFunc returns the alternatives to the setting f in the run r. Some may equal r or be invalid.
+type alternativesFunc func(f *Field, r *Run) []Alternative
+
+func (f *Field) alternative(r *Run, value string, with ...Change) Alternative {
+	return Alternative{append([]Change{{Setting: f.Name, Value: value}}, with...), f.get(r), f.Kind == KindWhole}
+}
+
+func listed(values ...string) alternativesFunc {
+	return func(f *Field, r *Run) (all []Alternative) {
+		for _, v := range values {
+			all = append(all, f.alternative(r, v))
+		}
+		return all
+	}
+}
+
+func scaledBy(factor float64) alternativesFunc {
+	return func(f *Field, r *Run) []Alternative {
+		return listed(quantity.DownAndUp(f.get(r), f.Kind == KindWhole, factor)...)(f, r)
+	}
+}
+
+// usualValues gives every choice, or a number down and up.
+func usualValues(f *Field, r *Run) []Alternative {
+	switch f.Kind {
+	case KindChoice:
+		return listed(f.Choices()...)(f, r)
+	case KindBool:
+		return listed("false", "true")(f, r)
+	default:
+		return scaledBy(usualFactor)(f, r)
+	}
+}
+
+// otherCommits gives the commit protocols other than the one that the run's default stands for.
+func otherCommits(f *Field, r *Run) []Alternative {
+	return listed(slices.DeleteFunc(f.Choices(), func(name string) bool { return name == f.Default || name == r.AtomicCommit().Name })...)(f, r)
+}
+
+// otherReadShares varies the share of writes in the default mix, whose other operations are reads.
+func otherReadShares(f *Field, r *Run) []Alternative {
+	for _, other := range []string{"read", "update", "insert", "scan", "delete", "read-for-update", "classes"} {
+		if r.WorkloadParam[other] != "" {
+			return nil
+		}
+	}
+	if mix := r.WorkloadParam["mix"]; mix != "" && mix != "custom" {
+		return nil
+	}
+	const defaultShare = "0.5"
+	all := listed("0.1", "1")(f, r)
+	for i := range all {
+		all[i].From = cmp.Or(all[i].From, defaultShare)
+	}
+	return all
+}
+
+// otherLimits admits a quarter or half of the clients.
+func otherLimits(f *Field, r *Run) []Alternative {
+	return listed(strconv.Itoa(r.Clients/4), strconv.Itoa(r.Clients/2))(f, r)
+}
+
+// otherReplicas gives one and five replicas, with enough nodes.
+func otherReplicas(f *Field, r *Run) []Alternative {
+	const many = 5
+	more := f.alternative(r, strconv.Itoa(many))
+	if r.Machines < many {
+		more.Changes = append(more.Changes, Change{Setting: "machines", Value: strconv.Itoa(many)})
+	}
+	return []Alternative{f.alternative(r, "1"), more}
+}
+
+// otherCPUs gives scarce and unlimited CPUs, the latter also together with unlimited disks.
+func otherCPUs(f *Field, r *Run) []Alternative {
+	all := listed("1", "0")(f, r)
+	if diskResident.met(r) {
+		all = append(all, f.alternative(r, "0", Change{Setting: "data-disks", Value: "0"}))
+	}
+	return all
+}
+
+// otherNetworks scales the latency of a network of one zone, and gives the presets.
+func otherNetworks(f *Field, r *Run) []Alternative {
+	var all []Alternative
+	if net, err := netsim.Preset(r.Network, 1); err == nil && len(net.Zones) == 1 {
+		latency := net.Latency[0][0].String()
+		all = listed(quantity.DownAndUp(latency, false, usualFactor)...)(f, r)
+		for i := range all {
+			all[i].From = latency
+		}
+	}
+	return append(all, listed(f.Choices()...)(f, r)...)
+}
+
+// otherZones gathers the leaders or the clients in the first zone, or both.
+func otherZones(f *Field, r *Run) []Alternative {
+	l, err := r.Zones()
+	if err != nil || len(l.Names) < 2 {
+		return nil
+	}
+	all := listed(l.Names[0])(f, r)
+	switch {
+	case f.Name == "leaders":
+	case namesZones(r.Leaders) && r.Leaders != byNode:
+		all = append(all, f.alternative(r, r.Leaders))
+	default:
+		all = append(all, f.alternative(r, l.Names[0], Change{Setting: "leaders", Value: l.Names[0]}))
+	}
+	return all
+}
+
+// Alternatives returns the plausible alternatives to the settings and parameters that s leaves at their defaults
+// in its run r. None changes a parameter that selects the isolation level. Pass them to Vary, which may find that
+// one is invalid or has no effect.
+func (s *Spec) Alternatives(r *Run) (all []Alternative) {
+	for i := range fieldTable {
+		if f := &fieldTable[i]; f.alternatives != nil && f.usedIn(r) {
+			all = append(all, f.alternatives(f, r)...)
+		}
+	}
+	for _, p := range parametersOf(r) {
+		if p.Alternatives != nil || p.change.Setting == "param" {
+			all = append(all, p.usualAlternatives(r)...)
+		}
+	}
+	return slices.DeleteFunc(all, func(a Alternative) bool {
+		return a.Changes[0].Value == a.From || slices.ContainsFunc(a.Changes, s.gives)
+	})
+}
+
+func (s *Spec) gives(c Change) bool {
+	switch c.Setting {
+	case "param":
+		return s.given.hasProtocolParam(c.Param)
+	case "workload-param":
+		return s.given.has(c.Setting + "." + c.Param)
+	default:
+		return s.given.has(c.Setting)
+	}
+}
+
+// parameter is a parameter of a run's protocol or workload.
+type parameter struct {
+	param.Param
+	change Change // its current value
+	active bool   // its requirement is met
+}
+
+// parametersOf returns the parameters of r that have no setting of their own.
+func parametersOf(r *Run) (all []parameter) {
+	add := func(setting, prefix string, declared []param.Param, values map[string]string) {
+		valueOf := func(d *param.Param) string { return d.Canonical(cmp.Or(values[prefix+d.Name], d.Default)) }
+		for _, d := range declared {
+			p := parameter{d, Change{setting, prefix + d.Name, valueOf(&d)}, true}
+			if other := param.Find(declared, d.Requires.Param); other != nil {
+				p.active = meets(d.Requires, valueOf(other))
+			}
+			if prefix != "" || !shorthands[d.Name] {
+				all = append(all, p)
+			}
+		}
+	}
+	add("workload-param", "", workloadParams(r.Workload), r.WorkloadParam)
+	add("param", r.Protocol+".", txnproto.MustProtocol(r.Protocol).Params, r.Param)
+	return all
+}
+
+func meets(c param.Condition, value string) bool {
+	if !c.Above {
+		return value == c.Value
+	}
+	x, _ := quantity.Parse(value, false)
+	bound, _ := quantity.Parse(c.Value, false)
+	return x.Size > bound.Size
+}
+
+func (p *parameter) alternative(value string) Alternative {
+	c := p.change
+	c.Value = p.Canonical(value)
+	return Alternative{[]Change{c}, p.change.Value, p.Kind == param.Int}
+}
+
+// usualAlternatives returns the declared alternatives, or else every choice, or a number down and up.
+func (p *parameter) usualAlternatives(r *Run) (all []Alternative) {
+	values := p.Alternatives
+	switch {
+	case p.Deprecated != "" || !p.active:
+		return nil
+	case values != nil:
+	case p.Kind == param.Choice:
+		values = p.Choices
+	case p.Kind == param.Bool:
+		values = []string{"false", "true"}
+	case p.Kind != param.String || p.Dist:
+		values = quantity.DownAndUp(p.change.Value, p.Kind == param.Int, usualFactor)
+	}
+	for _, v := range values {
+		if _, err := param.Accept(p.Param, v); err == nil {
+			all = append(all, p.alternative(v))
+		}
+	}
+	// A declared level is only a lower bound, so the values that keep it may still allow other anomalies.
+	if slices.ContainsFunc(all, func(a Alternative) bool { return changesGuarantees(r, a.Changes[0]) }) {
+		return nil
+	}
+	return all
+}
+
+func changesGuarantees(r *Run, c Change) bool {
+	changed := r.Clone()
+	return changed.Set(c.Setting, c.argument()) == nil && changed.Guarantees() != nil && !slices.Equal(changed.Guarantees(), r.Guarantees())
+}
+
+// Guarantees returns the isolation level that the run guarantees for each level that a transaction
+// can request, or nil if its parameters are invalid.
+func (r *Run) Guarantees() []string {
+	params, err := r.ProtocolParams()
+	if err != nil {
+		return nil
+	}
+	var levels []string
+	for l := range txnproto.NumLevels {
+		levels = append(levels, txnproto.MustProtocol(r.Protocol).PromisedTo(l, params))
+	}
+	return levels
+}

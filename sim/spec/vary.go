@@ -1,0 +1,139 @@
+package spec
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/input"
+	"interleave/internal/base/names"
+)
+
+// Vary returns the run that s would have in place of its run r if the changes were given too. Defaults that
+// depend on a changed setting follow it, and a change that the run does not use has no effect.
+func (s *Spec) Vary(r *Run, changes ...Change) (Run, error) {
+	one := Spec{Files: s.Files, given: s.given.narrowedTo(r)}
+	for _, c := range changes {
+		if err := one.Set(c.Setting, c.argument()); err != nil {
+			return Run{}, err
+		}
+	}
+	sweep, err := newSweep(one.given, 0)
+	if err != nil {
+		return Run{}, err
+	}
+	runs, err := sweep.expand()
+	if err != nil {
+		return Run{}, err
+	}
+	return runs[0], cmp.Or(checkCompatibility(&runs[0]), validateRun(&runs[0], &s.workloads))
+}
+
+// narrowedTo returns assignments that have only the run r of their sweep.
+func (a assignments) narrowedTo(r *Run) assignments {
+	one := maps.Clone(a)
+	delete(one, togetherName)
+	for _, name := range []string{"protocol", "distribution"} { // their defaults are lists too
+		if value := r.Get(name); value != "" {
+			one[name] = assignment{values: []string{value}, source: a[name].source}
+		}
+	}
+	for _, key := range sortedKeys(one) {
+		entry := one[key]
+		setting, name, _ := strings.Cut(key, ".")
+		if f, err := fieldNamed(setting); err != nil || f.About || len(entry.values) < 2 {
+			continue
+		}
+		at := slices.IndexFunc(entry.values, func(value string) bool { return r.has(Change{setting, name, value}) })
+		entry.values = []string{entry.values[max(at, 0)]} // if r has none of the values, it ignores the setting
+		one[key] = entry
+	}
+	return one
+}
+
+// has reports whether the run already has the value of a change.
+func (r *Run) has(c Change) bool {
+	switch c.Setting {
+	case "param":
+		return cmp.Or(r.Param[c.Param], r.Param[r.Protocol+"."+c.Param]) == c.Value
+	case "workload-param":
+		return r.WorkloadParam[c.Param] == c.Value
+	default:
+		changed := r.Clone()
+		return changed.Set(c.Setting, c.Value) == nil && changed.Get(c.Setting) == r.Get(c.Setting)
+	}
+}
+
+// ErrNotUsed is wrapped by the error of AlternativesTo for a parameter that the run does not have.
+var ErrNotUsed = errors.New("is unknown")
+
+// AlternativesTo returns the alternatives to one setting or parameter of the run r, even if s gives it. A
+// protocol's parameter is PROTOCOL.NAME or NAME. values is a list or a range, as in a sweep, or "" for the usual
+// values.
+func (s *Spec) AlternativesTo(r *Run, name, values string) ([]Alternative, error) {
+	parameters := parametersOf(r)
+	known := variableSettings()
+	for _, p := range parameters {
+		known = append(known, p.change.Param)
+	}
+	name = input.Choice(names.Resolve(name), known)
+	if f, err := fieldNamed(name); err == nil {
+		return s.alternativesToSetting(r, f, values)
+	}
+	at := slices.IndexFunc(parameters, func(p parameter) bool { return name == p.change.Param || name == p.Name })
+	if at < 0 {
+		return nil, fmt.Errorf("%q %w%s: want a setting of simulate run, or a parameter of a selected protocol or of the workload",
+			name, ErrNotUsed, names.Suggestion(name, known))
+	}
+	p := &parameters[at]
+	if values == "" {
+		return p.usualAlternatives(r), nil
+	}
+	list, err := s.parseValues(Change{p.change.Setting, p.change.Param, values})
+	all := make([]Alternative, len(list))
+	for i, v := range list {
+		all[i] = p.alternative(v)
+	}
+	return all, err
+}
+
+func (s *Spec) alternativesToSetting(r *Run, f *Field, values string) ([]Alternative, error) {
+	switch {
+	case !f.variable():
+		return nil, fmt.Errorf("%s is not an assumption that can vary: want a setting of the workload, the clients or the cluster, or a parameter", f.Name)
+	case values != "":
+		list, err := s.parseValues(Change{Setting: f.Name, Value: values})
+		return listed(list...)(f, r), err
+	case f.alternatives != nil:
+		return f.alternatives(f, r), nil
+	default:
+		return usualValues(f, r), nil
+	}
+}
+
+// parseValues splits the value of a change into those of a sweep.
+func (s *Spec) parseValues(c Change) ([]string, error) {
+	parsed := Spec{Files: s.Files, given: assignments{}}
+	if err := parsed.Set(c.Setting, c.argument()); err != nil {
+		return nil, err
+	}
+	return parsed.given[strings.TrimSuffix(c.Setting+"."+c.Param, ".")].values, nil
+}
+
+// variable reports whether the setting is an assumption of a comparison, rather than its subject or method.
+func (f *Field) variable() bool {
+	return f.Many && !f.About && !f.embedded && f.Kind != KindMap && f.Group != groupProtocol && f.Group != groupMeasure &&
+		f.Name != "workload" && f.Name != "sql" && f.Name != "schema"
+}
+
+func variableSettings() (all []string) {
+	for i := range fieldTable {
+		if fieldTable[i].variable() {
+			all = append(all, fieldTable[i].Name)
+		}
+	}
+	return all
+}
