@@ -36,7 +36,7 @@ func newSensitivityCommand(env *environment) *cobra.Command {
 		Long: `Rank the protocols, then try plausible alternatives to each setting that was not
 given: execution, retries, costs, load, cluster, workload and the protocols'
 parameters, singly and in some pairs. Report the alternatives that reverse the
-ranking on fresh seeds. For one protocol, report those that move its metric most.
+ranking on fresh seeds. For one protocol, report those that matter most.
 
 All settings of simulate run apply, and stay fixed if given. A list of values
 makes one analysis for each. The exit code is 1 if a run fails a check; a
