@@ -13,7 +13,7 @@ import (
 //go:embed sensitivity.html
 var sensitivitySource string
 
-// sensitivityPage shares the template of a table with tuningPage.
+// sensitivityPage shares the templates of a table and of the notes with tuningPage.
 var sensitivityPage = template.Must(template.Must(tuningPage.Clone()).New("sensitivity").Parse(sensitivitySource))
 
 // WriteSensitivity writes the page of a result of simulate sensitivity.

@@ -7,9 +7,8 @@ import (
 	"sort"
 	"time"
 
-	"interleave/internal/base/units"
-
 	"interleave/internal/base/param"
+	"interleave/internal/base/units"
 )
 
 // Shape is the family a Dist belongs to.

@@ -32,6 +32,22 @@ func loaded(t *testing.T, text string) Run {
 	return runs[0]
 }
 
+// formsOf returns the first run of some settings, and what each of its written forms gives when it is read again.
+func formsOf(t *testing.T, settings string) (Run, map[string]Run) {
+	t.Helper()
+	s := New()
+	run := firstRun(t, s, settings)
+	text, _ := json.Marshal(run)
+	var decoded Run
+	if err := json.Unmarshal(text, &decoded); err != nil {
+		t.Fatal(err)
+	}
+	flags := regexp.MustCompile(`--(\S+) `).ReplaceAllString(strings.TrimPrefix(run.Command(), "simulate run "), "$1=")
+	return run, map[string]Run{
+		"flags": run, "JSON": decoded, "JSON as a file": loaded(t, string(text)), "YAML": loaded(t, s.YAML()), "command": firstRun(t, New(), flags),
+	}
+}
+
 // An explicit value is not extended, and the command, the JSON form and the printed spec preserve
 // that.
 func TestExtend(t *testing.T) {
@@ -40,17 +56,8 @@ func TestExtend(t *testing.T) {
 		"extend=none": "none", "requests=5000 extend=both": "both", "warmup=1s extend=warmup": "warmup",
 		"duration=2s": "warmup", "precision=5%": "warmup", "crash=n1@1s": "none", "per-client=3": "none", "workload=queue": "none",
 	} {
-		s := New()
-		run := firstRun(t, s, settings)
-		text, _ := json.Marshal(run)
-		var decoded Run
-		if err := json.Unmarshal(text, &decoded); err != nil {
-			t.Fatal(err)
-		}
-		flags := regexp.MustCompile(`--(\S+) `).ReplaceAllString(strings.TrimPrefix(run.Command(), "simulate run "), "$1=")
-		for from, r := range map[string]Run{
-			"flags": run, "JSON": decoded, "JSON as a file": loaded(t, string(text)), "YAML": loaded(t, s.YAML()), "command": firstRun(t, New(), flags),
-		} {
+		run, forms := formsOf(t, settings)
+		for from, r := range forms {
 			if r.Get("extend") != want || r.Identity() != run.Identity() {
 				t.Errorf("%s, from %s: %s, want extend %s", settings, from, r.Identity(), want)
 			}

@@ -1,8 +1,6 @@
 package spec
 
 import (
-	"encoding/json"
-	"regexp"
 	"strings"
 	"testing"
 )
@@ -14,15 +12,8 @@ func TestRunLength(t *testing.T) {
 		"run-length=pooled": true, "seed=1..3 run-length=single": false, "seed=1..3 version=0.4.0": false,
 		"seed=1..3 requests=500": false, "seed=1..3 duration=1s": false, "seed=1..3 workload=queue": false, "seed=1..3 crash=n1@1s": false,
 	} {
-		s := New()
-		run := firstRun(t, s, settings)
-		text, _ := json.Marshal(run)
-		var decoded Run
-		if err := json.Unmarshal(text, &decoded); err != nil {
-			t.Fatal(err)
-		}
-		flags := regexp.MustCompile(`--(\S+) `).ReplaceAllString(strings.TrimPrefix(run.Command(), "simulate run "), "$1=")
-		for from, r := range map[string]Run{"flags": run, "JSON": decoded, "YAML": loaded(t, s.YAML()), "command": firstRun(t, New(), flags)} {
+		run, forms := formsOf(t, settings)
+		for from, r := range forms {
 			if r.PoolsSeeds() != want || r.Identity() != run.Identity() {
 				t.Errorf("%s, from %s: %s, want pooled %t", settings, from, r.Identity(), want)
 			}

@@ -42,7 +42,8 @@ func (e *executor) pool() pool.Pool {
 func (e *executor) run(ctx context.Context, runs []spec.Run) ([]*reports.Result, error) {
 	jobs := pool.NewJobs(runs)
 	for i := range jobs {
-		if jobs[i].Wall, jobs[i].Events = e.wall, e.trace; e.modes != nil {
+		jobs[i].Wall, jobs[i].Events = e.wall, e.trace
+		if e.modes != nil {
 			jobs[i].Mode = e.modes.Of(&runs[i])
 		}
 	}

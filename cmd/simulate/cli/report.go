@@ -80,8 +80,10 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 		return err
 	}
 	o.noteUnusedMetric()
-	if at := slices.IndexFunc(all, formerdefaults.Needed); at >= 0 && o.files.html != "" { // The page shows the commands.
-		cmd.noteFormerDefaults(all[at].Version)
+	if o.files.html != "" { // The page shows the commands.
+		if at := slices.IndexFunc(all, formerdefaults.Needed); at >= 0 {
+			cmd.noteFormerDefaults(all[at].Version)
+		}
 	}
 	labelled, err := labelScripts(all)
 	if err != nil {

@@ -49,6 +49,15 @@ func (f *reportFiles) prepare() error {
 	return checkWritable("figures", filepath.Join(f.figures, "throughput.svg"))
 }
 
+// write writes the page and then the charts, as far as they were requested. Commands call it before they print,
+// because printing to a closed pipe, as with head(1), kills the process.
+func (f *reportFiles) write(page func(io.Writer) error, charts func() ([]figures.File, error)) error {
+	if err := f.writeHTML(page); err != nil {
+		return err
+	}
+	return f.writeFigures(charts)
+}
+
 // writeHTML writes the page that render produces, if --html was given.
 func (f *reportFiles) writeHTML(render func(io.Writer) error) error {
 	if f.html == "" {

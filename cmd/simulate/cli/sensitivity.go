@@ -61,7 +61,8 @@ reversal is not a failure.`,
 func (cmd *sensitivityCommand) run(c *cobra.Command, _ []string) error {
 	if cmd.details && cmd.format != formatAnswer {
 		return badf("details: cannot be used with --format %s: want only one of them", cmd.format)
-	} else if cmd.details {
+	}
+	if cmd.details {
 		cmd.format = formatTable
 	}
 	s, runs, err := cmd.settings.expand(cmd.env, sensitivity.Expand)
@@ -100,11 +101,8 @@ func showSensitivity(env *environment, r *sensreport.Report, format outputFormat
 	if len(r.Failures) > 0 {
 		env.fail()
 	}
-	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
-	filesErr := files.writeHTML(func(w io.Writer) error { return page.WriteSensitivity(w, r) })
-	if filesErr == nil {
-		filesErr = files.writeFigures(func() ([]figures.File, error) { return figures.Sensitivity(r) })
-	}
+	filesErr := files.write(func(w io.Writer) error { return page.WriteSensitivity(w, r) },
+		func() ([]figures.File, error) { return figures.Sensitivity(r) })
 	switch format {
 	case formatJSON:
 		if err := r.WriteJSON(env.out); err != nil {

@@ -13,11 +13,8 @@ func showTuning(env *environment, r *tunereport.Report, format outputFormat, fil
 	if r.Failed() {
 		env.fail()
 	}
-	// The files are written first, because printing to a closed pipe, as with head(1), kills the process.
-	filesErr := files.writeHTML(func(w io.Writer) error { return page.WriteTuning(w, r) })
-	if filesErr == nil {
-		filesErr = files.writeFigures(func() ([]figures.File, error) { return figures.Tuning(r) })
-	}
+	filesErr := files.write(func(w io.Writer) error { return page.WriteTuning(w, r) },
+		func() ([]figures.File, error) { return figures.Tuning(r) })
 	if format != formatJSON {
 		env.show(r.Text(styler, env.terminal.width))
 	} else if err := r.WriteJSON(env.out); err != nil {

@@ -33,14 +33,14 @@ func CommandFor(runs []*result.Result) string {
 		return runs[0].Command
 	}
 	command := seedFlag.ReplaceAllString(runs[0].Command, "")
-	if len(runs) > 2 && hasWindowOfItsOwn(runs[0]) {
+	if len(runs) > 2 && hasUnpooledWindow(runs[0]) {
 		command += " --run-length single" // the default with this many seeds is pooled
 	}
 	return command + " --seed " + Seeds(runs, ",")
 }
 
-// hasWindowOfItsOwn reports whether a run has an automatic window that is not pooled with those of other seeds.
-func hasWindowOfItsOwn(r *result.Result) bool {
+// hasUnpooledWindow reports whether a run has an automatic window that is not pooled with those of other seeds.
+func hasUnpooledWindow(r *result.Result) bool {
 	extend := r.Setting("extend")
 	return (extend == "both" || extend == "requests") && r.Setting("run-length") == "single"
 }

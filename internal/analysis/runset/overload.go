@@ -41,6 +41,9 @@ func CompletionRate(r *result.Result) float64 {
 	return float64(r.Committed+r.RolledBack+r.GivenUp) / (float64(max(r.WindowNS, 1)) / 1e9)
 }
 
+// MaxExtraLoss is how much more LostShare a winner may have than what it is compared with.
+const MaxExtraLoss = 0.01
+
 // LostShare is the largest share of a class's requests that were given up, plus the share of
 // arrivals that were turned away. Latencies leave both out.
 func LostShare(r *result.Result) float64 {

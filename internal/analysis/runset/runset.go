@@ -95,7 +95,7 @@ func (s *Set) Varies(setting string) bool { return slices.Contains(s.Varying, se
 // other settings, as the number of requests does on the number of clients.
 func (s *Set) DerivedDefault(name string) bool {
 	if name == "run-length" { // only an automatic window can be pooled
-		return !slices.ContainsFunc(s.Results, hasWindowOfItsOwn)
+		return !slices.ContainsFunc(s.Results, hasUnpooledWindow)
 	}
 	return (name == "requests" || name == "warmup" || name == "extend") &&
 		!slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Command == "" || WasGiven(r, name) })

@@ -165,9 +165,7 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 		f.Kind, f.Message = describeError(err, f.Command)
 	case result.Verdict.Failed():
 		o.result, f.Kind, f.Message = result, string(result.Verdict), result.Why
-		if result.Verdict == reports.VerdictModelDiffers {
-			f.Command = r.CommandOf("verify")
-		}
+		f.Command = pool.FailureCommand(r, result)
 	default:
 		o.result, f = result, nil
 	}

@@ -10,13 +10,23 @@ import (
 
 // This file has what the commands that search over settings, tune and sensitivity, ask of their runs.
 
-// CheckMetric refuses a metric by which runs like r cannot be compared.
-func CheckMetric(m metric.Metric, r *spec.Run) error {
+// CheckMetrics refuses a metric by which runs like r cannot be compared.
+func CheckMetrics(r *spec.Run, metrics ...metric.Metric) error {
 	workload, err := r.NewWorkload()
 	if err != nil {
 		return err
 	}
-	if err = m.CheckClass(workload.Classes()); m.NeedsZones() {
+	for _, m := range metrics {
+		if err := checkMetric(m, r, workload.Classes()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func checkMetric(m metric.Metric, r *spec.Run, classes []string) error {
+	err := m.CheckClass(classes)
+	if m.NeedsZones() {
 		err = m.CheckZones(r.ReportedZones())
 	}
 	switch {
@@ -45,5 +55,5 @@ func FailureCommand(run spec.Run, r *reports.Result) string {
 	if r.Verdict == reports.VerdictModelDiffers {
 		return run.CommandOf("verify")
 	}
-	return r.Command
+	return run.Command()
 }

@@ -46,7 +46,7 @@ func (q *question) combine() []*trial {
 		}
 	}
 	const drawsPerCombination = 10
-	random, limit := q.lab.block.Stream("combinations"), len(q.trials)+randomCombinations
+	random, limit := q.sampler.block.Stream("combinations"), len(q.trials)+randomCombinations
 	draw := func() *trial { return singles[random.Uint64n(uint64(len(singles)))] }
 	for range randomCombinations * drawsPerCombination {
 		if len(q.trials) < limit {

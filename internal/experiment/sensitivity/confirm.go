@@ -5,15 +5,15 @@ import "math"
 const (
 	// largeScore is the score of a lead by a factor of two.
 	largeScore = 1.0 / 3
-	// promisingErrors is the t statistic that a candidate must be heading for, to get more seeds.
-	promisingErrors = 2
+	// promisingT is the t statistic that a candidate must be heading for, to get more seeds.
+	promisingT = 2
 )
 
 // confirm tests the candidates on the fresh seeds. One that is not promising after two or four of them is dropped,
 // which cannot cause a false positive.
 func (q *question) confirm() error {
 	tests := 0
-	q.each(q.trials, candidate, func(t *trial, _ pair, _ *finding) { tests, t.confirmation = tests+1, freshBrief })
+	q.each(q.trials, candidate, func(t *trial, _ pair, _ *finding) { tests, t.confirmation = tests+1, freshMinimum })
 	q.each(q.trials, candidate, func(t *trial, p pair, _ *finding) {
 		if q.screening(t, p).score() > -largeScore {
 			t.confirmation = fresh
@@ -28,7 +28,7 @@ func (q *question) confirm() error {
 				samples = append(samples, sample{t.runs[p.first], fresh, 1}, sample{t.runs[p.second], fresh, 1})
 			}
 		})
-		if err := q.lab.measure("confirmation", samples); err != nil {
+		if err := q.sampler.measure("confirmation", samples); err != nil {
 			return err
 		}
 		q.each(q.trials, candidate, func(t *trial, p pair, f *finding) {
@@ -37,7 +37,7 @@ func (q *question) confirm() error {
 				*f = finding{state: holds}
 			case seeds == freshSeeds:
 				*f = q.verdict(t, p, level)
-			case c.score() >= -tieScore, seeds > 2 && -c.score() < promisingErrors*c.deviation()/math.Sqrt(freshSeeds):
+			case c.score() >= -tieScore, seeds > 2 && -c.score() < promisingT*c.deviation()/math.Sqrt(freshSeeds):
 				*f = tie(c)
 			}
 		})
@@ -45,18 +45,18 @@ func (q *question) confirm() error {
 	return nil
 }
 
-// verdict interprets the confirmation of a reversal. A brief one must agree with one seed at full length.
+// verdict interprets the confirmation of a reversal. One with the minimum window must agree with one seed at full length.
 func (q *question) verdict(t *trial, p pair, level float64) finding {
 	c := q.confirmation(t, p)
-	challenge, full := c.swapped(), newContest(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
+	challenge, full := c.swapped(), newComparison(q.variant(t, p.first, fresh, 1), q.variant(t, p.second, fresh, 1))
 	switch reason := challenge.disqualification(); {
 	case !challenge.leads(level):
 		return tie(c)
 	case reason != "":
 		return finding{state: undecided, reason: reason}
-	case t.confirmation == freshBrief && (full.score() >= -tieScore || !full.b.Ranked()):
+	case t.confirmation == freshMinimum && (full.score() >= -tieScore || !full.b.Ranked()):
 		return tie(full)
-	case full.b.Unsteady() && t.confirmation == freshBrief, !c.b.Beats(c.a) && t.confirmation == fresh: // simulate run would not confirm it
+	case full.b.Unsteady() && t.confirmation == freshMinimum, !c.b.Beats(c.a) && t.confirmation == fresh: // simulate run would not confirm it
 		return finding{state: undecided, reason: "the runs are not in steady state"}
 	default:
 		return finding{state: reversed}

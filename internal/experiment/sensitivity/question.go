@@ -12,7 +12,7 @@ import (
 
 // question is the ranking of some protocols under one combination of the swept settings.
 type question struct {
-	lab      *lab
+	sampler  *sampler
 	scenario string
 	rows     []row
 
@@ -47,20 +47,20 @@ const (
 )
 
 const (
-	// clearErrors is the number of standard errors from zero at which the screening needs no more seeds.
-	clearErrors = 2
+	// conclusiveT is the number of standard errors from zero at which the screening needs no more seeds.
+	conclusiveT = 2
 	// seedsPerRound is how many seeds the screening adds at a time.
 	seedsPerRound = 2
-	// refinedMovers is how many of the alternatives with the largest effect get all screening seeds.
-	refinedMovers = 4
+	// refinedEffects is how many of the alternatives with the largest effect get all screening seeds.
+	refinedEffects = 4
 )
 
-func (q *question) answer() error {
+func (q *question) analyze() error {
 	for _, step := range []func() error{
 		q.rank,
 		func() error { return q.screen("screening", q.trials) },
 		func() error { return q.screen("combinations", q.combine()) },
-		q.confirm, q.findThresholds, q.refineMovers,
+		q.confirm, q.findThresholds, q.refineLargestEffects,
 	} {
 		if err := step(); err != nil {
 			return err
@@ -70,33 +70,33 @@ func (q *question) answer() error {
 }
 
 func (q *question) variant(t *trial, row int, s stage, seeds int) *rank.Variant {
-	return q.lab.variant(q.rows[row].name, sample{t.runs[row], s, seeds})
+	return q.sampler.variant(q.rows[row].name, sample{t.runs[row], s, seeds})
 }
 
 // screening compares a pair on the screening seeds that both rows have. A pair of one row compares the trial with
 // the given settings.
-func (q *question) screening(t *trial, p pair) *contest {
+func (q *question) screening(t *trial, p pair) *comparison {
 	seeds, other := min(t.screened[p.first], t.screened[p.second]), t
 	if p.first == p.second {
 		other = q.given
 	}
-	return newContest(q.variant(t, p.first, screening, seeds), q.variant(other, p.second, screening, seeds))
+	return newComparison(q.variant(t, p.first, screening, seeds), q.variant(other, p.second, screening, seeds))
 }
 
 // confirmation compares a pair on the fresh seeds that both rows have.
-func (q *question) confirmation(t *trial, p pair) *contest {
+func (q *question) confirmation(t *trial, p pair) *comparison {
 	seeds := min(t.confirmed[p.first], t.confirmed[p.second])
-	return newContest(q.variant(t, p.first, t.confirmation, seeds), q.variant(t, p.second, t.confirmation, seeds))
+	return newComparison(q.variant(t, p.first, t.confirmation, seeds), q.variant(t, p.second, t.confirmation, seeds))
 }
 
 // noise returns the standard deviation of a pair's screening scores under the given settings.
 func (q *question) noise(p pair) float64 {
-	if p.first != p.second {
-		return q.screening(q.given, p).deviation()
-	}
 	c := q.screening(q.given, p)
+	if p.first != p.second {
+		return c.deviation()
+	}
 	c.b.Runs = slices.Concat(c.b.Runs[1:], c.b.Runs[:1]) // compare each seed with the next
-	return newContest(c.a, c.b).deviation()
+	return newComparison(c.a, c.b).deviation()
 }
 
 // rank measures the given settings, and finds the significant leads.
@@ -106,7 +106,7 @@ func (q *question) rank() error {
 		q.order = append(q.order, i)
 		samples = slices.Concat(samples, q.given.confirmPair(pair{i, i}, freshSeeds), q.given.screenPair(pair{i, i}, screeningSeeds))
 	}
-	if err := q.lab.measure("ranking", samples); err != nil {
+	if err := q.sampler.measure("ranking", samples); err != nil {
 		return err
 	}
 	variants := make([]*rank.Variant, len(q.rows))
@@ -114,24 +114,24 @@ func (q *question) rank() error {
 		variants[i] = q.variant(q.given, i, fresh, freshSeeds)
 	}
 	if !slices.ContainsFunc(variants, func(v *rank.Variant) bool { return !v.Undefined }) {
-		return exit.Badf("metric: %s is undefined for every protocol: want a metric that these runs have", q.lab.by.Metric())
+		return exit.Badf("metric: %s is undefined for every protocol: want a metric that these runs have", q.sampler.by.Metric())
 	}
 	slices.SortStableFunc(q.order, func(i, j int) int {
 		a, b := variants[i], variants[j]
 		return cmp.Or(cmp.Compare(a.Exclusion(), b.Exclusion()), cmp.Compare(a.By.Sign()*b.Value.Mean, a.By.Sign()*a.Value.Mean))
 	})
 	// A protocol without isolation is not ranked, and cannot win.
-	field := slices.DeleteFunc(slices.Clone(q.order), func(i int) bool { return variants[i].UpperBound() })
-	level := alpha / float64(len(field)*(len(field)-1)) // two-sided, since the data chose the order
-	for i, first := range field {
-		for _, second := range field[i+1:] {
-			if newContest(variants[first], variants[second]).leads(level) {
+	ranked := slices.DeleteFunc(slices.Clone(q.order), func(i int) bool { return variants[i].UpperBound() })
+	level := alpha / float64(len(ranked)*(len(ranked)-1)) // two-sided, since the data chose the order
+	for i, first := range ranked {
+		for _, second := range ranked[i+1:] {
+			if newComparison(variants[first], variants[second]).leads(level) {
 				q.leads = append(q.leads, pair{first, second})
 			}
 		}
 	}
-	serializable := slices.DeleteFunc(slices.Clone(field), func(i int) bool { return !variants[i].Serializable() })
-	for _, rows := range [][]int{serializable, field, q.order, {0, 0}} {
+	serializable := slices.DeleteFunc(slices.Clone(ranked), func(i int) bool { return !variants[i].Serializable() })
+	for _, rows := range [][]int{serializable, ranked, q.order, {0, 0}} {
 		if len(rows) >= 2 {
 			q.focus = pair{rows[0], rows[1]}
 			break
@@ -154,11 +154,11 @@ func (q *question) screen(purpose string, trials []*trial) error {
 	}
 	for seeds := seedsPerRound; seeds <= screeningSeeds; seeds += seedsPerRound {
 		q.each(trials, open, func(t *trial, p pair, _ *finding) { samples = append(samples, t.screenPair(p, seeds)...) })
-		if err := q.lab.measure(purpose, samples); err != nil {
+		if err := q.sampler.measure(purpose, samples); err != nil {
 			return err
 		}
 		samples = nil
-		q.each(trials, open, func(t *trial, p pair, f *finding) { *f = judge(q.screening(t, p), q.noise(p)) })
+		q.each(trials, open, func(t *trial, p pair, f *finding) { *f = screeningOutcome(q.screening(t, p), q.noise(p)) })
 	}
 	return nil
 }
@@ -187,14 +187,14 @@ func (q *question) each(trials []*trial, s state, visit func(*trial, pair, *find
 	}
 }
 
-// judge interprets the screening of a lead. noise is a lower bound on the standard deviation of its scores.
-func judge(c *contest, noise float64) finding {
+// screeningOutcome interprets the screening of a lead. noise is a lower bound on the standard deviation of its scores.
+func screeningOutcome(c *comparison, noise float64) finding {
 	n := len(c.scores)
-	score, clear := c.score(), float64(clearErrors*max(noise, c.deviation()))/math.Sqrt(float64(n))
+	score, bound := c.score(), float64(conclusiveT*max(noise, c.deviation()))/math.Sqrt(float64(n))
 	switch {
-	case score > clear:
+	case score > bound:
 		return finding{state: holds}
-	case score < -tieScore && (score < -clear || n == screeningSeeds):
+	case score < -tieScore && (score < -bound || n == screeningSeeds):
 		if reason := c.swapped().disqualification(); reason != "" {
 			return finding{state: undecided, reason: reason}
 		}
@@ -206,7 +206,7 @@ func judge(c *contest, noise float64) finding {
 	}
 }
 
-func tie(c *contest) finding {
+func tie(c *comparison) finding {
 	reason := c.a.Name + " and " + c.b.Name + " do not differ significantly"
 	if !c.a.Ranked() && !c.b.Ranked() {
 		reason = "neither " + c.a.Name + " nor " + c.b.Name + " makes steady progress"
@@ -214,22 +214,22 @@ func tie(c *contest) finding {
 	return finding{state: undecided, reason: reason}
 }
 
-// refineMovers gives all screening seeds to the alternatives that move the margin most, whose first estimates are
+// refineLargestEffects gives all screening seeds to the alternatives that move the margin most, whose first estimates are
 // biased by their selection.
-func (q *question) refineMovers() error {
-	movers := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool {
+func (q *question) refineLargestEffects() error {
+	largest := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool {
 		return t.parts != nil || !t.has(q.focus) || t.isConfirmed(q.focus)
 	})
 	shifts, given := map[*trial]float64{}, q.screening(q.given, q.focus).score()
-	for _, t := range movers {
+	for _, t := range largest {
 		shifts[t] = math.Abs(q.screening(t, q.focus).score() - given)
 	}
-	slices.SortStableFunc(movers, func(a, b *trial) int { return cmp.Compare(shifts[b], shifts[a]) })
+	slices.SortStableFunc(largest, func(a, b *trial) int { return cmp.Compare(shifts[b], shifts[a]) })
 	var samples []sample
-	for _, t := range movers[:min(len(movers), refinedMovers)] {
+	for _, t := range largest[:min(len(largest), refinedEffects)] {
 		samples = append(samples, t.screenPair(q.focus, screeningSeeds)...)
 	}
-	return q.lab.measure("margins", samples)
+	return q.sampler.measure("margins", samples)
 }
 
 // isConfirmed reports whether both rows of a pair have fresh seeds.

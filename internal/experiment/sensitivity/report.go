@@ -35,7 +35,7 @@ func (q *question) command(t *trial) string {
 			runs = append(runs, *r)
 		}
 	}
-	return q.lab.spec.CommandFor(runs, q.lab.freshRange())
+	return q.sampler.spec.CommandFor(runs, q.sampler.freshRange())
 }
 
 func (q *question) ranking() (rows []sensreport.Row) {
@@ -102,15 +102,15 @@ func (q *question) alternative(t *trial) sensreport.Alternative {
 func (q *question) reversalReports() (all []sensreport.Reversal) {
 	for lead, p := range q.leads {
 		trials := slices.DeleteFunc(slices.Clone(q.trials), func(t *trial) bool { return t.findings[lead].state != reversed })
-		contests := map[*trial]*contest{}
+		comparisons := map[*trial]*comparison{}
 		for _, t := range trials {
-			contests[t] = q.confirmation(t, p).swapped()
+			comparisons[t] = q.confirmation(t, p).swapped()
 		}
 		slices.SortStableFunc(trials, func(a, b *trial) int {
-			return cmp.Or(cmp.Compare(a.complexity(), b.complexity()), cmp.Compare(contests[b].score(), contests[a].score()))
+			return cmp.Or(cmp.Compare(a.complexity(), b.complexity()), cmp.Compare(comparisons[b].score(), comparisons[a].score()))
 		})
 		for _, t := range trials {
-			c := contests[t]
+			c := comparisons[t]
 			all = append(all, sensreport.Reversal{
 				Scenario: q.scenario, Assumption: t.assumption(), Winner: c.a.Name, Loser: c.b.Name, FirstPlace: p.first == q.order[0],
 				Lead: c.ratio(0), PValue: c.pValue(), Collapse: cmp.Or(exclusion(c.b), exclusion(q.variant(t, p.first, fresh, 1))), Overhead: c.overhead(),

@@ -47,7 +47,7 @@ type Options struct {
 
 // Plan has a question for each combination of swept settings.
 type Plan struct {
-	lab       *lab
+	sampler   *sampler
 	questions []*question
 	// Notes say which of the given settings do not apply.
 	Notes []string
@@ -61,8 +61,9 @@ func Expand(s *spec.Spec) ([]spec.Run, error) {
 
 // New validates the options. runs come from Expand.
 func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
-	by, err := parseMetric(o.Metric, runs)
 	seed := runs[0].Seed
+	ofFirstSeed := slices.DeleteFunc(slices.Clone(runs), func(r spec.Run) bool { return r.Seed != seed })
+	by, err := parseMetric(o.Metric, ofFirstSeed)
 	switch {
 	case err != nil:
 		return nil, err
@@ -71,11 +72,11 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	case runs[0].History != "" || runs[0].DataDir != "":
 		return nil, errors.New("history, data-dir: cannot be used with sensitivity: add them to a command that it prints")
 	}
-	p := &Plan{lab: newLab(s, by, seed)}
-	if first := slices.DeleteFunc(slices.Clone(runs), func(r spec.Run) bool { return r.Seed != seed }); len(first) < len(runs) {
-		runs, p.Notes = first, []string{fmt.Sprintf("seed: only %d applies, because sensitivity derives the seeds of its runs from it", seed)}
+	p := &Plan{sampler: newSampler(s, by, seed)}
+	if len(ofFirstSeed) < len(runs) {
+		p.Notes = []string{fmt.Sprintf("seed: only %d applies, because sensitivity derives the seeds of its runs from it", seed)}
 	}
-	if p.questions, err = questionsOf(p.lab, runs); err != nil {
+	if p.questions, err = questionsOf(p.sampler, ofFirstSeed); err != nil {
 		return nil, err
 	}
 	return p, chooseTrials(p.questions, o.Vary)
@@ -89,7 +90,7 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 		return by, fmt.Errorf("metric: %w", err)
 	}
 	for i := range runs {
-		if err := pool.CheckMetric(by.Metric(), &runs[i]); err != nil {
+		if err := pool.CheckMetrics(&runs[i], by.Metric()); err != nil {
 			return by, err
 		}
 	}
@@ -97,7 +98,7 @@ func parseMetric(name string, runs []spec.Run) (by rank.By, err error) {
 }
 
 // questionsOf groups runs by the swept settings that are conditions of the comparison, rather than designs.
-func questionsOf(l *lab, runs []spec.Run) (all []*question, err error) {
+func questionsOf(l *sampler, runs []spec.Run) (all []*question, err error) {
 	var conditions, designs []string
 	for _, name := range spec.RunSettings() {
 		switch {
@@ -112,7 +113,7 @@ func questionsOf(l *lab, runs []spec.Run) (all []*question, err error) {
 		scenario := strings.Join(describe(&r, conditions, " "), ", ")
 		at := slices.IndexFunc(all, func(q *question) bool { return q.scenario == scenario })
 		if at < 0 {
-			at, all = len(all), append(all, &question{lab: l, scenario: scenario})
+			at, all = len(all), append(all, &question{sampler: l, scenario: scenario})
 		}
 		name := strings.Join(append([]string{r.Protocol}, describe(&r, designs, "=")...), " ")
 		all[at].rows = append(all[at].rows, row{name, r})
@@ -157,16 +158,16 @@ type Executor func(purpose string, jobs []pool.Job) ([]*reports.Result, error)
 
 // Run answers the questions. It returns the first error of execute.
 func (p *Plan) Run(execute Executor) (*sensreport.Report, error) {
-	p.lab.execute = execute
+	p.sampler.execute = execute
 	report := &sensreport.Report{FormatVersion: sensreport.FormatVersion, Version: sim.Version, Reversals: []sensreport.Reversal{}}
-	report.SetMetric(p.lab.by.Metric())
+	report.SetMetric(p.sampler.by.Metric())
 	for _, q := range p.questions {
-		if err := q.answer(); err != nil {
+		if err := q.analyze(); err != nil {
 			return nil, err
 		}
 		report.Questions, report.Reversals = append(report.Questions, q.report()), append(report.Reversals, q.reversalReports()...)
-		clear(p.lab.results) // no run belongs to two questions
+		clear(p.sampler.results) // no run belongs to two questions
 	}
-	report.RunCount, report.ModelRuns, report.Failures = p.lab.executed, p.lab.onModel, p.lab.failures
+	report.RunCount, report.ModelRuns, report.Failures = p.sampler.executed, p.sampler.onModel, p.sampler.failures
 	return report, nil
 }

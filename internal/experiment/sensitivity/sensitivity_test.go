@@ -210,7 +210,7 @@ func TestFalsePositivesAreCorrected(t *testing.T) {
 
 func TestSingleProtocol(t *testing.T) {
 	r := analyze(t, "--protocol occ --distribution zipfian", Options{}, occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
-	movers := r.Questions[0].Movers()
+	movers := r.Questions[0].LargestEffects()
 	if len(movers) < 2 || movers[0].Setting != "clients" || movers[1].Setting != "clients" || math.Abs(r.Questions[0].Shift(&movers[0])-4) > 0.3 {
 		t.Errorf("got %+v", movers)
 	}

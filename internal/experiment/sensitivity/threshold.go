@@ -33,7 +33,7 @@ func (q *question) findThresholds() error {
 			}
 		}
 	})
-	if err := q.lab.measure("thresholds", samples); err != nil {
+	if err := q.sampler.measure("thresholds", samples); err != nil {
 		return err
 	}
 	q.each(q.trials, reversed, func(t *trial, p pair, f *finding) {
@@ -76,7 +76,7 @@ func (q *question) thresholdAlong(path []step, p pair, t *trial) *sensreport.Thr
 	var points [][2]*rank.Variant
 	var scores []float64
 	for i, s := range path {
-		var c *contest
+		var c *comparison
 		if i == 0 || i == len(path)-1 {
 			c = q.confirmation(s.trial, p)
 		} else {

@@ -76,7 +76,7 @@ func (q *question) newTrial(a spec.Alternative) *trial {
 	n := len(q.rows)
 	t := &trial{Alternative: a, runs: make([]*spec.Run, n), changed: make([]bool, n), screened: make([]int, n), confirmation: fresh, confirmed: make([]int, n)}
 	for i := range q.rows {
-		r, err := q.lab.vary(&q.rows[i].base, a.Changes)
+		r, err := q.sampler.vary(&q.rows[i].base, a.Changes)
 		switch {
 		case err == nil:
 			t.runs[i], t.changed[i] = &r, q.given != nil && r.Identity() != q.given.runs[i].Identity()
@@ -109,7 +109,7 @@ func chooseTrials(questions []*question, vary []string) error {
 			continue
 		}
 		for i := range q.rows {
-			q.addAll(q.lab.spec.Alternatives(&q.rows[i].base))
+			q.addAll(q.sampler.spec.Alternatives(&q.rows[i].base))
 		}
 	}
 	for _, text := range vary {
@@ -147,7 +147,7 @@ func addNamed(questions []*question, name, values string) error {
 	for _, q := range questions {
 		var added []*trial
 		for i := range q.rows {
-			alternatives, err := q.lab.spec.AlternativesTo(&q.rows[i].base, name, values)
+			alternatives, err := q.sampler.spec.AlternativesTo(&q.rows[i].base, name, values)
 			switch {
 			case errors.Is(err, spec.ErrNotUsed):
 				unknown = err

@@ -8,17 +8,13 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/units"
-	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/racing"
 	"interleave/reports"
-	"interleave/sim/spec"
 )
 
-// Safeguards against meeting an objective by doing less work.
-const (
-	leastThroughput = 0.5  // of the default's, unless a constraint bounds throughput
-	mostExtraLoss   = 0.01 // share of a class's requests, above what the default gives up or turns away
-)
+// leastThroughput is a safeguard against meeting an objective by doing less work. It is a share of the default's
+// throughput, and applies unless a constraint bounds throughput.
+const leastThroughput = 0.5
 
 // goal is the objective and the constraints. A sample has a value for each metric, then runset.LostShare.
 type goal struct {
@@ -50,8 +46,8 @@ func newGoal(o *Options) (*goal, error) {
 		g.add("throughput >= "+units.Share(leastThroughput)+" of the default",
 			racing.Constraint{Metric: throughput, Sign: 1, Of: racing.OfDefault, Factor: leastThroughput})
 	}
-	g.add("lost requests <= the default + "+units.Share(mostExtraLoss),
-		racing.Constraint{Metric: len(g.metrics), Sign: -1, Of: racing.OfDefault, Factor: 1, Offset: mostExtraLoss})
+	g.add("lost requests <= the default + "+units.Share(runset.MaxExtraLoss),
+		racing.Constraint{Metric: len(g.metrics), Sign: -1, Of: racing.OfDefault, Factor: 1, Offset: runset.MaxExtraLoss})
 	return g, nil
 }
 
@@ -120,16 +116,6 @@ func (g *goal) references() (n int) {
 // totals reports whether a metric grows with the length of a run, which must then be fixed.
 func (g *goal) totals() bool {
 	return slices.ContainsFunc(g.metrics, func(m metric.Metric) bool { return m.Total })
-}
-
-// check refuses metrics that the runs of r cannot have.
-func (g *goal) check(r *spec.Run) error {
-	for _, m := range g.metrics {
-		if err := pool.CheckMetric(m, r); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // sample judges one run. transient says that it has no steady state to reach.

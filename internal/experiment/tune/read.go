@@ -12,6 +12,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/base/units"
+	"interleave/internal/render/reportjson"
 	"interleave/internal/render/tunereport"
 	"interleave/reports"
 )
@@ -21,33 +22,15 @@ const MaxReportBytes = 256 << 20
 
 // ReadReport reads what Report.WriteJSON wrote, in this release or an earlier one.
 func ReadReport(text []byte) (*tunereport.Report, error) {
-	// The version is read alone, since a newer format may change the type of any other field.
-	version := struct {
-		Format int `json:"format_version"`
-	}{1}
-	if err := json.Unmarshal(text, &version); err != nil {
-		return nil, jsonError(err)
-	}
-	if version.Format < 1 || version.Format > tunereport.FormatVersion {
-		return nil, fmt.Errorf("unsupported format_version %d: want 1 to %d; upgrade Interleave to read a newer format", version.Format, tunereport.FormatVersion)
-	}
 	r := &tunereport.Report{}
-	if err := json.Unmarshal(text, r); err != nil {
-		return nil, jsonError(err)
+	if err := reportjson.Read(text, r, 1, tunereport.FormatVersion); err != nil {
+		return nil, err
 	}
 	if err := checkMagnitudes(text); err != nil {
 		return nil, err
 	}
 	r.FormatVersion = tunereport.FormatVersion
 	return r, restore(r)
-}
-
-func jsonError(err error) error {
-	var mismatch *json.UnmarshalTypeError
-	if errors.As(err, &mismatch) {
-		return fmt.Errorf("%s: unexpected %s", mismatch.Field, mismatch.Value)
-	}
-	return fmt.Errorf("invalid JSON: %w", err)
 }
 
 // checkMagnitudes refuses numbers that no run produces, and that no axis can be scaled to.
@@ -58,7 +41,7 @@ func checkMagnitudes(text []byte) error {
 		if errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
-			return jsonError(err)
+			return reportjson.DecodingError(err)
 		}
 		if x, ok := token.(float64); ok && x != 0 && (math.Abs(x) > 1e100 || math.Abs(x) < 1e-100) {
 			return fmt.Errorf("the number %g is out of range", x)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
@@ -192,7 +193,7 @@ func (p *Plan) lead(r *tunereport.Report, scenario string) []tunereport.Lead {
 	})
 	first, second := field[0], field[1]
 	if !serializable && first.base.Guarantees()[0] != second.base.Guarantees()[0] ||
-		objective != (reports.Ranking{}).Metric() && first.lost(p.goal) > second.lost(p.goal)+mostExtraLoss {
+		objective != (reports.Ranking{}).Metric() && first.lost(p.goal) > second.lost(p.goal)+runset.MaxExtraLoss {
 		return nil
 	}
 	var values [2][]float64

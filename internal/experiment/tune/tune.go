@@ -108,7 +108,7 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	}
 	p := &Plan{goal: g, budget: o.Budget}
 	for _, r := range runs {
-		if err := g.check(&r); err != nil {
+		if err := pool.CheckMetrics(&r, g.metrics...); err != nil {
 			return nil, err
 		}
 		one := &search{scenario: scenarioOf(s, runs, &r), results: map[string]*reports.Result{}}

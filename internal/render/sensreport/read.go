@@ -1,29 +1,19 @@
 package sensreport
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/render/reportjson"
 	"interleave/reports/result"
 )
 
 // Read reads what Report.WriteJSON wrote.
 func Read(text []byte) (*Report, error) {
-	// The version is read alone, since a newer format may change the type of any other field.
-	var version struct {
-		Format int `json:"format_version"`
-	}
-	if err := decode(text, &version); err != nil {
-		return nil, err
-	}
-	if version.Format < 1 || version.Format > FormatVersion {
-		return nil, fmt.Errorf("unsupported format_version %d: want 1 to %d; upgrade Interleave to read a newer format", version.Format, FormatVersion)
-	}
 	r := &Report{}
-	if err := decode(text, r); err != nil {
+	if err := reportjson.Read(text, r, 0, FormatVersion); err != nil {
 		return nil, err
 	}
 	m, err := result.KnownMetrics().ParseStored(r.Metric)
@@ -37,16 +27,6 @@ func Read(text []byte) (*Report, error) {
 // SetMetric sets the fields that describe the ranking's metric.
 func (r *Report) SetMetric(m metric.Metric) {
 	r.Metric, r.Title, r.Format = m.String(), m.Title(), m.Format
-}
-
-func decode(text []byte, into any) error {
-	err := json.Unmarshal(text, into)
-	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return fmt.Errorf("%s: unexpected %s", mismatch.Field, mismatch.Value)
-	} else if err != nil {
-		return fmt.Errorf("invalid JSON: %w", err)
-	}
-	return nil
 }
 
 func (r *Report) validate() error {

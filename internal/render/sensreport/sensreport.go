@@ -3,10 +3,10 @@
 package sensreport
 
 import (
-	"encoding/json"
 	"io"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/reportjson"
 )
 
 // FormatVersion is the version of the JSON format.
@@ -137,12 +137,7 @@ type Failure struct {
 }
 
 // WriteJSON writes the report in the form that Read reads.
-func (r *Report) WriteJSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", "  ")
-	e.SetEscapeHTML(false)
-	return e.Encode(r)
-}
+func (r *Report) WriteJSON(w io.Writer) error { return reportjson.Write(w, r) }
 
 // ReversalsOf returns the reversals of one question.
 func (r *Report) ReversalsOf(q *Question) (all []Reversal) {

@@ -240,8 +240,8 @@ func (x Ratio) String() string {
 	}
 }
 
-// Movers returns the single alternatives that change the margin significantly, the largest change first.
-func (q *Question) Movers() []Alternative {
+// LargestEffects returns the single alternatives that change the margin significantly, the largest change first.
+func (q *Question) LargestEffects() []Alternative {
 	all := slices.DeleteFunc(slices.Clone(q.Alternatives), func(a Alternative) bool {
 		return a.Combined || a.Margin == nil || a.Margin.Low <= q.Margin.High && a.Margin.High >= q.Margin.Low
 	})
@@ -261,7 +261,7 @@ func (r *Report) EffectTable(q *Question, detail Detail) *layout.Table {
 	if q.Second != "" {
 		return t
 	}
-	for i, a := range q.Movers() {
+	for i, a := range q.LargestEffects() {
 		if i-moreThanReversals < detail.reversals {
 			t.Add(a.Flags, cmp.Or(a.Reason, r.Format(a.Result)), a.Margin.asChange())
 		}
@@ -286,13 +286,13 @@ func (q *Question) Findings(detail Detail) (lines []string) {
 			lines = append(lines, title+": "+strings.Join(items, "; "))
 		}
 	}
-	var movers []string
-	for _, a := range q.Movers() {
+	var largest []string
+	for _, a := range q.LargestEffects() {
 		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) {
-			movers = append(movers, prose.Unbroken(a.Flags+" ("+a.Margin.String()+")"))
+			largest = append(largest, prose.Unbroken(a.Flags+" ("+a.Margin.String()+")"))
 		}
 	}
-	add(fmt.Sprintf("The margin %s/%s (%v) moves most with", q.First, q.Second, q.Margin), movers)
+	add(fmt.Sprintf("The margin %s/%s (%v) moves most with", q.First, q.Second, q.Margin), largest)
 
 	// In full, each reason has a line.
 	var titles []string

@@ -3,12 +3,12 @@
 package tunereport
 
 import (
-	"encoding/json"
 	"io"
 	"slices"
 	"strings"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/render/reportjson"
 	"interleave/txnproto/history"
 )
 
@@ -190,9 +190,4 @@ func (r *Report) Scenarios() [][]*Best {
 }
 
 // WriteJSON writes the report as indented JSON.
-func (r *Report) WriteJSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", "  ")
-	e.SetEscapeHTML(false)
-	return e.Encode(r)
-}
+func (r *Report) WriteJSON(w io.Writer) error { return reportjson.Write(w, r) }

@@ -30,19 +30,19 @@ type sample struct {
 
 // stage selects the seeds and the measurement window of a sample.
 type stage struct {
-	fresh bool
-	brief bool // an automatic window is replaced by its minimum
+	fresh         bool
+	minimumWindow bool // an automatic window is replaced by its minimum
 }
 
 var (
-	screening = stage{brief: true}
+	screening = stage{minimumWindow: true}
 	fresh     = stage{fresh: true}
-	// freshBrief is enough to confirm a very large lead, whose runs of full length would be the slowest.
-	freshBrief = stage{fresh: true, brief: true}
+	// freshMinimum is enough to confirm a very large lead, whose runs of full length would be the slowest.
+	freshMinimum = stage{fresh: true, minimumWindow: true}
 )
 
-// lab executes samples, and each distinct run only once.
-type lab struct {
+// sampler executes samples, and each distinct run only once.
+type sampler struct {
 	spec    *spec.Spec
 	by      rank.By
 	block   rng.Seed
@@ -54,15 +54,15 @@ type lab struct {
 	failures          []sensreport.Failure
 }
 
-func newLab(s *spec.Spec, by rank.By, seed rng.Seed) *lab {
-	return &lab{spec: s, by: by, block: seed * seedsPerBlock, modes: pool.SearchModes{Every: replayEvery}, results: map[string]*reports.Result{}}
+func newSampler(s *spec.Spec, by rank.By, seed rng.Seed) *sampler {
+	return &sampler{spec: s, by: by, block: seed * seedsPerBlock, modes: pool.SearchModes{Every: replayEvery}, results: map[string]*reports.Result{}}
 }
 
 // freshRange returns the fresh seeds as a value of --seed.
-func (l *lab) freshRange() string { return fmt.Sprintf("%d..%d", l.block+1, l.block+freshSeeds) }
+func (l *sampler) freshRange() string { return fmt.Sprintf("%d..%d", l.block+1, l.block+freshSeeds) }
 
 // vary returns the run that simulate run would execute for a row with further flags, on the fresh seeds.
-func (l *lab) vary(base *spec.Run, changes []spec.Change) (spec.Run, error) {
+func (l *sampler) vary(base *spec.Run, changes []spec.Change) (spec.Run, error) {
 	method := []spec.Change{{Setting: "seed", Value: l.freshRange()}}
 	if l.by.Metric().Total && base.ExtendsRequests() { // totals are comparable only over equal lengths
 		method = append(method, spec.Change{Setting: "requests", Value: strconv.Itoa(base.Requests)})
@@ -70,12 +70,12 @@ func (l *lab) vary(base *spec.Run, changes []spec.Change) (spec.Run, error) {
 	return l.spec.Vary(base, append(method, changes...)...)
 }
 
-func (l *lab) runsOf(s sample) []spec.Run {
+func (l *sampler) runsOf(s sample) []spec.Run {
 	r, first := s.run.Clone(), l.block+1
 	if !s.stage.fresh {
 		first += screeningOffset
 	}
-	if s.stage.brief && r.ExtendsRequests() {
+	if s.stage.minimumWindow && r.ExtendsRequests() {
 		_ = r.Set("requests", strconv.Itoa(r.Requests)) // a valid count, which is then not extended
 		_ = r.Set("run-length", "single")
 	}
@@ -88,12 +88,13 @@ func (l *lab) runsOf(s sample) []spec.Run {
 }
 
 // measure executes the runs of the samples that have no result yet.
-func (l *lab) measure(purpose string, samples []sample) error {
+func (l *sampler) measure(purpose string, samples []sample) error {
 	var missing []spec.Run
 	for _, s := range samples {
 		for _, r := range l.runsOf(s) {
-			if _, known := l.results[r.Identity()]; !known {
-				l.results[r.Identity()], missing = nil, append(missing, r)
+			id := r.Identity()
+			if _, known := l.results[id]; !known {
+				l.results[id], missing = nil, append(missing, r)
 			}
 		}
 	}
@@ -116,7 +117,7 @@ func (l *lab) measure(purpose string, samples []sample) error {
 	return nil
 }
 
-func (l *lab) record(run *spec.Run, r *reports.Result) {
+func (l *sampler) record(run *spec.Run, r *reports.Result) {
 	l.results[run.Identity()] = r
 	l.executed++
 	if r.RaftModel {
@@ -128,7 +129,7 @@ func (l *lab) record(run *spec.Run, r *reports.Result) {
 }
 
 // variant returns the results of a sample. REQUIRES: it has been measured.
-func (l *lab) variant(name string, s sample) *rank.Variant {
+func (l *sampler) variant(name string, s sample) *rank.Variant {
 	var results []*reports.Result
 	for _, r := range l.runsOf(s) {
 		results = append(results, l.results[r.Identity()])

@@ -10,7 +10,6 @@ import (
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/label"
 	"interleave/internal/render/sensreport"
-	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/txnproto/history"
 	"interleave/txnproto/wire"
@@ -20,20 +19,18 @@ const (
 	alpha = 0.05
 	// tieScore is the score of a lead of 2%. A smaller lead is a tie, however significant.
 	tieScore = 0.01
-	// mostExtraLoss is the share of requests that a winner may lose beyond those that the loser does.
-	mostExtraLoss = 0.01
 )
 
-// contest compares two variants on the same seeds.
-type contest struct {
+// comparison compares two variants on the same seeds.
+type comparison struct {
 	a, b *rank.Variant
 	// scores has a's advantage on each seed: the difference of the two values over their sum, which is about half
 	// the logarithm of their ratio, but stays between −1 and 1. A run that collapses gets the worst score.
 	scores []float64
 }
 
-func newContest(a, b *rank.Variant) *contest {
-	c := &contest{a: a, b: b}
+func newComparison(a, b *rank.Variant) *comparison {
+	c := &comparison{a: a, b: b}
 	for i := range a.Runs {
 		x, xValid := valueOf(a.By, a.Runs[i])
 		y, yValid := valueOf(b.By, b.Runs[i])
@@ -51,24 +48,24 @@ func newContest(a, b *rank.Variant) *contest {
 	return c
 }
 
-func valueOf(by rank.By, r *reports.Result) (value float64, valid bool) {
+func valueOf(by rank.By, r *result.Result) (value float64, valid bool) {
 	value, defined := by.Metric().Of(r)
-	return value, defined && runset.FirstCollapsed([]*reports.Result{r}) == nil
+	return value, defined && runset.FirstCollapsed([]*result.Result{r}) == nil
 }
 
-func (c *contest) swapped() *contest { return newContest(c.b, c.a) }
+func (c *comparison) swapped() *comparison { return newComparison(c.b, c.a) }
 
 // score returns a's mean advantage.
-func (c *contest) score() float64 { return stats.Mean95(c.scores).Mean }
+func (c *comparison) score() float64 { return stats.Mean95(c.scores).Mean }
 
 // deviation returns the standard deviation of the scores.
-func (c *contest) deviation() float64 {
+func (c *comparison) deviation() float64 {
 	_, standardError := stats.MeanAndError(c.scores)
 	return standardError * math.Sqrt(float64(len(c.scores)))
 }
 
 // pValue returns the one-sided p-value of a's lead, from a paired t-test.
-func (c *contest) pValue() float64 {
+func (c *comparison) pValue() float64 {
 	mean, standardError := stats.MeanAndError(c.scores)
 	switch {
 	case standardError > 0:
@@ -85,13 +82,13 @@ func (c *contest) pValue() float64 {
 }
 
 // leads reports whether a's lead exceeds a tie, and is significant at the given level.
-func (c *contest) leads(level float64) bool {
+func (c *comparison) leads(level float64) bool {
 	return c.a.Ranked() && c.score() > tieScore && c.pValue() <= level
 }
 
 // ratio returns the factor by which a is better. deviation is a lower bound on that of the scores, for samples that
 // are too small to estimate their own.
-func (c *contest) ratio(deviation float64) sensreport.Ratio {
+func (c *comparison) ratio(deviation float64) sensreport.Ratio {
 	bounded := func(x float64) float64 { return min(max(x, 1.0/sensreport.MaxRatio), sensreport.MaxRatio) }
 	of := func(score float64) float64 {
 		score = min(max(score, -1), 1)
@@ -114,13 +111,13 @@ func (c *contest) ratio(deviation float64) sensreport.Ratio {
 }
 
 // disqualification returns why a cannot win over b whatever its lead, or "".
-func (c *contest) disqualification() string {
+func (c *comparison) disqualification() string {
 	switch {
 	case slices.ContainsFunc(slices.Concat(c.a.Runs, c.b.Runs), pool.FailedCheck):
 		return "a run failed a check"
 	case weaker(c.a, c.b):
 		return c.a.Name + " has weaker isolation"
-	case c.a.Mean(runset.LostShare) > c.b.Mean(runset.LostShare)+mostExtraLoss:
+	case c.a.Mean(runset.LostShare) > c.b.Mean(runset.LostShare)+runset.MaxExtraLoss:
 		return c.a.Name + " loses more requests"
 	default:
 		return ""
@@ -138,7 +135,7 @@ func weaker(a, b *rank.Variant) bool {
 }
 
 // overhead returns the component of latency in which b exceeds a most, or nil if there is none.
-func (c *contest) overhead() *sensreport.Overhead {
+func (c *comparison) overhead() *sensreport.Overhead {
 	winner, loser := runset.MeanBreakdown(c.a.Runs), runset.MeanBreakdown(c.b.Runs)
 	var most wire.Part
 	for p := range wire.NumParts {
