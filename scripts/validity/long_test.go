@@ -33,9 +33,9 @@ func TestCoverage(t *testing.T) {
 	var oneSeed, fiveSeeds coverage
 	for _, protocol := range []string{"to", "si", "occ", "2pl-nowait --theta 0.99"} {
 		flags := "--distribution zipfian --protocol " + protocol
-		truth, referenceErr := referenceOf(flags, 4)
+		truth, referenceErr := referenceOf(flags, referenceRuns)
 		single, singleErr := sampleOf(flags, "single", 30)
-		pooled, pooledErr := sampleOf(flags, "pooled", 30)
+		pooled, pooledErr := sampleOf(flags, "pooled", pooledSeeds)
 		if err := errors.Join(referenceErr, singleErr, pooledErr); err != nil {
 			t.Fatal(err)
 		}
