@@ -223,7 +223,7 @@ func clientFields() []Field {
 		choiceField(Field{
 			Name: "logic", Group: groupClients, alternatives: usualValues, Default: "client", Many: true,
 			Choices: oneOf("client", "node"),
-			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction; the default of calvin, aria, slog, detock and SQL)",
+			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction or SQL statement; the default of calvin, aria, slog, detock and SQL)",
 		}, func(r *Run) *string { return &r.Logic }),
 		boolField(Field{
 			Name: "pipeline", Group: groupClients, alternatives: usualValues, Default: "false",
