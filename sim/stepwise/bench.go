@@ -1,6 +1,7 @@
 package stepwise
 
 import (
+	"interleave/internal/engine/servicenode"
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/sim/event"
@@ -36,32 +37,46 @@ type BenchConfig struct {
 
 // NewBench makes a bench. Call Start before anything else.
 func NewBench(c BenchConfig) *Bench {
-	short := rng.Constant(schedulePath)
-	net, err := netsim.New(c.Loop, 1, netsim.Config{
-		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
-		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: wire.MsgKindNames[:], NeverCut: true,
-	})
-	if err != nil {
-		panic("stepwise: " + err.Error())
-	}
-	place, err := nodes.Place(c.Workload, "range", 1)
-	if err != nil {
-		panic("stepwise: " + err.Error())
-	}
 	b := &Bench{loop: c.Loop}
-	b.Cluster = nodes.NewCluster(nodes.Config{
-		Loop: c.Loop, Net: net, Seed: 1, Workload: c.Workload, Placement: place,
-		Shards: 1, Replicas: 1, Machines: 1, Protocol: c.Protocol, Params: c.Params,
-		CPUs: 1, Disk: station.DiskConfig{Sync: short},
-		ClientSite: func(txnproto.ClientID) netsim.Site { return 1 }, RPCTimeout: downTimeout,
-		Installs: c.Installs, Blocks: c.Blocks,
-	})
-	b.repl = replication.NewQuorum(replication.Under(b.Cluster))
-	b.Cluster.SetReplication(b.repl)
+	config := nodes.Config{Workload: c.Workload, Protocol: c.Protocol, Params: c.Params, Installs: c.Installs, Blocks: c.Blocks}
+	if err := b.buildCluster(benchNetwork(wire.MsgKindNames[:]), config, nil); err != nil {
+		panic("stepwise: " + err.Error())
+	}
 	c.Clients.RPCTimeout = downTimeout
 	b.Clients = client.New(c.Loop, 1, c.Workload, b.Cluster, c.Clients)
 	b.Cluster.SetClients(b.Clients)
 	return b
+}
+
+// benchClientSite is the site of all clients. The node is at site 0.
+const benchClientSite = 1
+
+// benchNetwork returns a network of the node and the clients. kinds are the names of its messages.
+func benchNetwork(kinds []string) netsim.Config {
+	short := rng.Constant(schedulePath)
+	return netsim.Config{
+		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
+		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: kinds, NeverCut: true,
+	}
+}
+
+// buildCluster sets b.Cluster. c has the workload, the protocol and its parts; the bench supplies the hardware.
+func (b *Bench) buildCluster(network netsim.Config, c nodes.Config, services []servicenode.Config) (err error) {
+	if c.Net, err = netsim.New(b.loop, 1, network); err != nil {
+		return err
+	}
+	if c.Placement, err = nodes.Place(c.Workload, "range", 1); err != nil {
+		return err
+	}
+	c.Loop, c.Seed, c.RPCTimeout = b.loop, 1, downTimeout
+	c.Shards, c.Replicas, c.Machines, c.CPUs = 1, 1, 1, 1
+	c.Disk = station.DiskConfig{Sync: rng.Constant(schedulePath)}
+	c.ClientSite = func(txnproto.ClientID) netsim.Site { return benchClientSite }
+	b.Cluster = nodes.NewCluster(c)
+	b.Cluster.StartServices(services)
+	b.repl = replication.NewQuorum(replication.Under(b.Cluster))
+	b.Cluster.SetReplication(b.repl)
+	return nil
 }
 
 // Start sets the machine going, and returns when it can be asked.

@@ -10,12 +10,9 @@ import (
 	"interleave/internal/engine/commitwire"
 	"interleave/internal/engine/servicenode"
 	"interleave/nodes"
-	"interleave/nodes/replication"
 	"interleave/sim/clock"
 	"interleave/sim/netsim"
-	"interleave/sim/rng"
 	"interleave/sim/spec"
-	"interleave/sim/station"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/commit"
@@ -141,15 +138,11 @@ func fixedSettings(p *txnproto.Protocol, params txnproto.Params) (*spec.Run, err
 
 // newSystemBench is NewBench with a system's commit protocol, services and source of timestamps.
 func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *systemTrace) (*Bench, error) {
-	const clientSite = 1
-	short, atomicCommit, protocol := rng.Constant(schedulePath), s.AtomicCommit(), r.protocol
+	atomicCommit, protocol := s.AtomicCommit(), r.protocol
 	if s.BuffersWrites() {
 		protocol = commitpath.Buffered(protocol)
 	}
-	network := netsim.Config{
-		Zones: []string{"here"}, Sites: []netsim.Zone{0, 0}, Machines: 1,
-		Latency: [][]rng.Dist{{short}}, Loopback: short, Kinds: commitwire.KindNames(atomicCommit), NeverCut: true,
-	}
+	network := benchNetwork(commitwire.KindNames(atomicCommit))
 	newSite := func() netsim.Site {
 		network.Sites = append(network.Sites, 0)
 		return netsim.Site(len(network.Sites) - 1)
@@ -164,32 +157,21 @@ func newSystemBench(r *execution, s *spec.Run, params txnproto.Params, trace *sy
 		stamping.Clocks = clock.New(1, "clocks", len(r.programs), clock.Config{})
 		stamping.NodeClocks = clock.New(1, "clocks/nodes", 1, clock.Config{})
 	}
-	net, err := netsim.New(r.loop, 1, network)
-	if err != nil {
-		return nil, err
-	}
-	place, err := nodes.Place(r.workload, "range", 1)
-	if err != nil {
-		return nil, err
-	}
 	b, traced := &Bench{loop: r.loop}, *protocol
 	traced.New = func(h txnproto.Host, p txnproto.Params) txnproto.Controller {
 		return protocol.New(systemHost{h, trace}, p)
 	}
 	config := nodes.Config{
-		Loop: r.loop, Net: net, Seed: 1, Workload: r.workload, Placement: place, Shards: 1, Replicas: 1, Machines: 1,
-		Protocol: &traced, Params: params, CommitProtocol: atomicCommit, ReadPath: s.LeaderReads(), BufferedWrites: s.BuffersWrites(),
-		CPUs: 1, Disk: station.DiskConfig{Sync: short}, Oracle: oracle, Installs: trace,
-		ClientSite: func(txnproto.ClientID) netsim.Site { return clientSite }, RPCTimeout: downTimeout,
+		Workload: r.workload, Protocol: &traced, Params: params, CommitProtocol: atomicCommit,
+		ReadPath: s.LeaderReads(), BufferedWrites: s.BuffersWrites(), Oracle: oracle, Installs: trace,
 	}
 	if stamping.NodeClocks != nil {
 		config.ClockCommit = protocol.ClockCommit
 		config.NodeClock = func(n txnproto.NodeID) commit.LocalClock { return b.Clients.NodeClock(n) }
 	}
-	b.Cluster = nodes.NewCluster(config)
-	b.Cluster.StartServices(services)
-	b.repl = replication.NewQuorum(replication.Under(b.Cluster))
-	b.Cluster.SetReplication(b.repl)
+	if err := b.buildCluster(network, config, services); err != nil {
+		return nil, err
+	}
 
 	setting := commitwire.NewSetting(protocol, stamping.NodeClocks != nil, oracle != nil)
 	setting.Params, trace.kinds = params, network.Kinds
