@@ -1,6 +1,7 @@
 // @ts-check
 // One web worker with the full build of the simulator.
 
+import {messageOf} from './dom.js'
 import {loadModule} from './modules.js'
 import {known} from './registry.js'
 import {words} from './words.js'
@@ -16,7 +17,7 @@ export async function fullBuild(progress) {
 	try {
 		return await loadModule('simulator.bin', bytes => progress(bytes / known.fullBytes))
 	} catch (cause) {
-		throw new Error(words.experiment.cannotLoad(cause instanceof Error ? cause.message : String(cause)), {cause})
+		throw new Error(words.experiment.cannotLoad(messageOf(cause)), {cause})
 	}
 }
 

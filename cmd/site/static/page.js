@@ -3,7 +3,7 @@
 
 import {unbroken} from './dom.js'
 import {words} from './words.js'
-import {known, protocolHelp, protocolTitle, runName, runsSchedules, settingLabel} from './registry.js'
+import {known, protocolHelp, protocolTitle, runName, runsSchedules, settingLabel, settingNamed} from './registry.js'
 import {Link} from './link.js'
 import {FullBuildError, Simulator} from './simulator.js'
 import {showSettings} from './settings.js'
@@ -149,7 +149,7 @@ function sync() {
 	$('theta').disabled = link.stays('theta')
 	$('verdict').textContent = ''
 	$('asked').textContent = goal && words.exercise(goal.split(',').map(goalText), link.free.map(settingLabel), [...link.fixed].map(([name, value]) =>
-		`${settingLabel(name)} = ${value || known.settings.find(s => s.name === name)?.default}`))
+		`${settingLabel(name)} = ${value || settingNamed(name)?.default}`))
 }
 
 // goalText says a condition of a goal in the words of the pictures.

@@ -2,7 +2,7 @@
 // The form that describes an experiment. It converts the user's choices to a link, and back.
 
 import {byID, create} from './dom.js'
-import {known, protocolHelp, protocolLabel} from './registry.js'
+import {known, protocolHelp, protocolLabel, settingNamed} from './registry.js'
 import {words} from './words.js'
 
 /** @import {Link} from './link.js' */
@@ -157,7 +157,7 @@ export class Planner {
 
 	#suggestValues() {
 		const name = this.#setting.value
-		const setting = known.settings.find((/** @type {{name: string}} */ s) => s.name === name)
+		const setting = settingNamed(name)
 		const suggested = suggestions[name] ?? {sweep: setting?.choices?.join(', ') ?? '', single: setting?.default ?? ''}
 		this.#setValues(this.#entered.get(this.#valuesKey) ?? (this.#command === 'run' ? suggested.sweep : suggested.single))
 	}
@@ -165,7 +165,7 @@ export class Planner {
 	/** @param {string} values one on each line, or separated by commas */
 	#setValues(values) {
 		const name = this.#setting.value
-		const setting = known.settings.find((/** @type {{name: string}} */ s) => s.name === name)
+		const setting = settingNamed(name)
 		this.#values.value = values.replaceAll('\n', setting?.lines ? ' | ' : ', ')
 		this.#entered.set(this.#valuesKey, this.#values.value)
 		this.#values.disabled = name === ''

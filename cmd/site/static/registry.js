@@ -11,7 +11,8 @@ export const protocolHelp = name => words.protocols[name]?.[1] ?? registered(nam
 export const runsSchedules = name => !registered(name).system
 export const protocolLabel = name => `${name} (${protocolTitle(name)})`
 
-export const settingLabel = name => known.settings.find(s => s.name === name)?.label ?? name
+export const settingNamed = name => known.settings.find(s => s.name === name)
+export const settingLabel = name => settingNamed(name)?.label ?? name
 
 // runName labels a run with its protocol and the settings that vary between runs.
 export const runName = run => [run.protocol + (run.qualifier ?? ''), ...run.differs.map(d => differing(settingLabel(d.name), d.value))].join(', ')
