@@ -95,14 +95,15 @@ func Number(text string) ([]Edit, []string, *Error) {
 	return edits, letters, nil
 }
 
+var lowerName = lazyregexp.New(`\b(?:t_?)?[a-z]\b`)
+
 // Capitalize returns the text with capitals for its single letters, and an error for the first of them that then
 // names a transaction, or nil. A lower-case letter is not accepted as a name, since it may be an operation or an item.
 func Capitalize(text string) (string, *Error) {
 	if numbered().MatchString(text) {
 		return text, nil
 	}
-	lowerName := regexp.MustCompile(`\b(?:t_?)?[a-z]\b`)
-	capitals := lowerName.ReplaceAllStringFunc(text, func(name string) string { return strings.ToUpper(name[:1]) + name[1:] })
+	capitals := lowerName().ReplaceAllStringFunc(text, func(name string) string { return strings.ToUpper(name[:1]) + name[1:] })
 	heads, rows, inner := definingMentions(capitals)
 	names := slices.DeleteFunc(slices.Concat(heads, rows, inner, find(capitals, onlyArg(), false)), func(m mention) bool {
 		letter := text[m.from]

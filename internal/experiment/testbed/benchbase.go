@@ -2,11 +2,12 @@ package testbed
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"interleave/internal/base/lazyregexp"
 )
 
 // benchBase converts a configuration of BenchBase (cmu-db/benchbase) or of its predecessor, OLTP-Bench.
@@ -80,11 +81,11 @@ func (b *benchBase) child(parent *element, name string) *element {
 	return nil
 }
 
-var plainValue = regexp.MustCompile(`^[\w.,+%$&;{} -]{0,60}$`)
+var plainValue = lazyregexp.New(`^[\w.,+%$&;{} -]{0,60}$`)
 
 // quote formats a value for an error. A value that looks like anything but a name or a number is left out.
 func quote(value string) string {
-	if !plainValue.MatchString(value) {
+	if !plainValue().MatchString(value) {
 		return "not valid"
 	}
 	return strconv.Quote(value)

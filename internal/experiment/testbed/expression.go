@@ -198,7 +198,7 @@ func (e *evaluator) unary() value {
 		return value{x: -e.nested(false, e.unary).x - 1}
 	case t == "(":
 		return e.parenthesized()
-	case macroName.MatchString(t):
+	case macroName().MatchString(t):
 		return e.identifier(t)
 	default:
 		v, ok := parseLiteral(t)

@@ -2,10 +2,11 @@ package testbed
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"interleave/internal/base/lazyregexp"
 )
 
 // header gives typed access to the macros of a config.h. Reading a macro marks it as used.
@@ -123,7 +124,7 @@ func (h *header) symbol(name, otherwise string, known ...string) string {
 			break
 		}
 		next := strings.Trim(m.body, "() \t")
-		if m.used = true; next == "" || macroName.FindString(next) != next {
+		if m.used = true; next == "" || macroName().FindString(next) != next {
 			break
 		}
 		last = next
@@ -152,10 +153,10 @@ func (h *header) choice(name, otherwise string, supported ...string) string {
 }
 
 // workloadWords matches the names of macros that are likely to describe a workload or the hardware.
-var workloadWords = regexp.MustCompile(`(^|_)(PERC|PERCENT|PERCENTAGE|RATIO|THETA|SKEW|ZIPF|HOTSPOT|NODES|THREADS)(_|$)`)
+var workloadWords = lazyregexp.New(`(^|_)(PERC|PERCENT|PERCENTAGE|RATIO|THETA|SKEW|ZIPF|HOTSPOT|NODES|THREADS)(_|$)`)
 
 // knownUnused matches those macros of the supported testbeds that can remain unread without changing the experiment.
-var knownUnused = regexp.MustCompile(`^(SCAN_PERC|(READ|WRITE|DATA|ACCESS|TXN_WRITE|TUP_WRITE)_PERC|PERC_(MULTI_PART|PAYMENT|NEWORDER|DELIVERY|ORDERSTATUS|STOCKLEVEL|PPS_\w+)|` +
+var knownUnused = lazyregexp.New(`^(SCAN_PERC|(READ|WRITE|DATA|ACCESS|TXN_WRITE|TUP_WRITE)_PERC|PERC_(MULTI_PART|PAYMENT|NEWORDER|DELIVERY|ORDERSTATUS|STOCKLEVEL|PPS_\w+)|` +
 	`ZIPF|ZIPF_THETA|SKEW_METHOD|(LONG_TXN|LONG_TXN_READ|SPECIFIED|FLIP|HIGH_PRIO)_RATIO)$`)
 
 // reportUnread counts the macros that had no effect, and notes what the conversion may have missed.
@@ -164,7 +165,7 @@ func (h *header) reportUnread() {
 	for _, name := range slices.Sorted(maps.Keys(h.source.macros)) {
 		if m := h.source.macros[name]; !m.used && m.body != "" {
 			h.Ignored, h.IgnoredNames = h.Ignored+1, append(h.IgnoredNames, name)
-			if workloadWords.MatchString(name) && !knownUnused.MatchString(name) && len(name) <= 60 {
+			if workloadWords().MatchString(name) && !knownUnused().MatchString(name) && len(name) <= 60 {
 				suspects = append(suspects, name)
 			}
 		}

@@ -3,9 +3,10 @@ package testbed
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"interleave/internal/base/lazyregexp"
 )
 
 // macro is a #define.
@@ -49,8 +50,8 @@ type directive struct {
 const expansionBudget = 100_000
 
 var (
-	directiveLine = regexp.MustCompile(`^\s*#\s*([A-Z]+)(.*)`)
-	macroName     = regexp.MustCompile(`^[A-Z_]\w*`)
+	directiveLine = lazyregexp.New(`^\s*#\s*([A-Z]+)(.*)`)
+	macroName     = lazyregexp.New(`^[A-Z_]\w*`)
 )
 
 // preprocess returns the macros that are defined at the end of a header. With an error, the result has its line.
@@ -63,7 +64,7 @@ func preprocess(text string) (*preprocessor, error) {
 	}
 	for _, d := range directives {
 		if d.name == "DEFINE" {
-			p.anywhere[macroName.FindString(d.rest)] = true
+			p.anywhere[macroName().FindString(d.rest)] = true
 		}
 	}
 	for _, d := range directives {
@@ -95,7 +96,7 @@ func splitDirectives(text string) (directives []directive, openComment int) {
 		case c == '\n' && inComment:
 			line++
 		case c == '\n':
-			if m := directiveLine.FindStringSubmatch(logical.String()); m != nil {
+			if m := directiveLine().FindStringSubmatch(logical.String()); m != nil {
 				directives = append(directives, directive{m[1], strings.TrimSpace(m[2]), first})
 			}
 			logical.Reset()
@@ -123,7 +124,7 @@ func splitDirectives(text string) (directives []directive, openComment int) {
 			logical.WriteByte(c)
 		}
 	}
-	if m := directiveLine.FindStringSubmatch(logical.String()); m != nil { // the file ends in a backslash
+	if m := directiveLine().FindStringSubmatch(logical.String()); m != nil { // the file ends in a backslash
 		directives = append(directives, directive{m[1], strings.TrimSpace(m[2]), first})
 	}
 	return directives, openComment
@@ -152,7 +153,7 @@ func (p *preprocessor) execute(d directive) error {
 	if !p.active() {
 		return nil
 	}
-	name := macroName.FindString(d.rest)
+	name := macroName().FindString(d.rest)
 	switch d.name {
 	case "DEFINE":
 		if name == "" {
@@ -174,7 +175,7 @@ func (p *preprocessor) execute(d directive) error {
 func (p *preprocessor) enterBranch(d directive) error {
 	b := &p.branches[len(p.branches)-1]
 	b.active, b.inElse = false, d.name == "ELSE"
-	switch defined := p.macros[macroName.FindString(d.rest)] != nil; {
+	switch defined := p.macros[macroName().FindString(d.rest)] != nil; {
 	case b.decided:
 		return nil
 	case b.inElse:
@@ -194,7 +195,7 @@ func (p *preprocessor) enterBranch(d directive) error {
 	return nil
 }
 
-var token = regexp.MustCompile(`\.?\d(?:E[-+]\d|[\w.'])*|\w+|<<|>>|<=|>=|==|!=|&&|\|\||\S`)
+var token = lazyregexp.New(`\.?\d(?:E[-+]\d|[\w.'])*|\w+|<<|>>|<=|>=|==|!=|&&|\|\||\S`)
 
 // maxNesting limits the depth of macros within macros, and of parentheses.
 const maxNesting = 100
@@ -208,7 +209,7 @@ func (p *preprocessor) expand(out []string, text string, open []string) ([]strin
 		return nil, errTooComplex
 	}
 	operandOfDefined := false
-	for _, t := range token.FindAllString(text, -1) {
+	for _, t := range token().FindAllString(text, -1) {
 		m := p.macros[t]
 		if m == nil || m.function || operandOfDefined || slices.Contains(open, t) {
 			operandOfDefined = t == "DEFINED" || operandOfDefined && t == "("

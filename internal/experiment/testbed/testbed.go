@@ -14,9 +14,9 @@ package testbed
 import (
 	"bytes"
 	"io"
-	"regexp"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/lazyregexp"
 )
 
 // MaxBytes is the maximum size of a configuration.
@@ -34,11 +34,11 @@ const (
 
 var (
 	// A #define is a comment in YAML, so the first line without # decides whether a file is YAML.
-	yamlStart = regexp.MustCompile(`^(?:[ \t]*(?:#.*)?\n)*[ \t]*(?:[a-z][\w-]*:\s|---|\{|%YAML)`)
-	xmlRoot   = regexp.MustCompile(`(?im)^[ \t]*<parameters[\s>]`)
-	xmlStart  = regexp.MustCompile(`(?i)^\s*<|<parameters\b|</(?:url|password|works)>`)
+	yamlStart = lazyregexp.New(`^(?:[ \t]*(?:#.*)?\n)*[ \t]*(?:[a-z][\w-]*:\s|---|\{|%YAML)`)
+	xmlRoot   = lazyregexp.New(`(?im)^[ \t]*<parameters[\s>]`)
+	xmlStart  = lazyregexp.New(`(?i)^\s*<|<parameters\b|</(?:url|password|works)>`)
 	// The space in "# define the keys" suggests a comment, unless the name is in capitals.
-	definition = regexp.MustCompile(`(?m)^[ \t]*#(?:(?i:define)[ \t]+\w|[ \t]+define[ \t]+[A-Z_][A-Z0-9_]+\s)`)
+	definition = lazyregexp.New(`(?m)^[ \t]*#(?:(?i:define)[ \t]+\w|[ \t]+define[ \t]+[A-Z_][A-Z0-9_]+\s)`)
 )
 
 // detectBytes is the length of the prefix that Detect examines.
@@ -50,13 +50,13 @@ func Detect(data []byte) Format {
 	n, _ := io.ReadFull(input.NewReader(bytes.NewReader(data)), head) // Read reports a decoding error.
 	text := input.Plain(string(head[:n]))
 	switch {
-	case xmlRoot.MatchString(text):
+	case xmlRoot().MatchString(text):
 		return BenchBaseXML
-	case yamlStart.MatchString(text):
+	case yamlStart().MatchString(text):
 		return None
-	case definition.MatchString(text):
+	case definition().MatchString(text):
 		return Header
-	case xmlStart.MatchString(text):
+	case xmlStart().MatchString(text):
 		return BenchBaseXML
 	default:
 		return None

@@ -2,13 +2,13 @@ package testbed
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/lazyregexp"
 )
 
 // benchmark is a benchmark of BenchBase that the simulator has. The names are the simulator's.
@@ -156,7 +156,7 @@ func (b *benchBase) identify(names []string, line int) {
 	b.failf(line, "the simulator lacks the BenchBase benchmark with the transaction type %s: %s", quote(names[0]), want)
 }
 
-var weightSeparator = regexp.MustCompile(`\s*,\s*`)
+var weightSeparator = lazyregexp.New(`\s*,\s*`)
 
 // readWeights fills in the weights of the phase.
 func (b *benchBase) readWeights(phase *element, types []transactionType) {
@@ -165,7 +165,7 @@ func (b *benchBase) readWeights(phase *element, types []transactionType) {
 		b.failf(phase.line, "<work> has no <weights>: want one for each transaction type")
 		return
 	}
-	texts, sum := weightSeparator.Split(strings.TrimRight(e.value(), ","), len(types)+1), 0.0
+	texts, sum := weightSeparator().Split(strings.TrimRight(e.value(), ","), len(types)+1), 0.0
 	valid := len(texts) == len(types)
 	for i := 0; valid && i < len(types); i++ {
 		x, err := strconv.ParseFloat(texts[i], 64)

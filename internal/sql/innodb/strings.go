@@ -2,11 +2,11 @@ package innodb
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"interleave/internal/base/lazyregexp"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/plan"
@@ -25,7 +25,7 @@ const (
 const whitespace = " \t\n\v\f\r"
 
 // leadingNumber matches the number at the start of a string, and an exponent without digits after it.
-var leadingNumber = regexp.MustCompile(`^([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)([eE][+-]$)?`)
+var leadingNumber = lazyregexp.New(`^([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)([eE][+-]$)?`)
 
 // stringToNumber implements expr.Semantics.StringToNumber. The result is the number at the start of s, or 0 if there
 // is none. Any other text in s is an error in strict mode. MariaDB compares a string with an integer exactly, as a
@@ -37,7 +37,7 @@ func stringToNumber(f *expr.Frame, s string, other value.Value) value.Value {
 	}
 	exact := !mysql && (other.Kind() == value.Int || other.IsBool())
 	text, read, number := strings.Trim(s, whitespace), "", ""
-	if m := leadingNumber.FindStringSubmatch(text); m != nil {
+	if m := leadingNumber().FindStringSubmatch(text); m != nil {
 		read, number = m[0], m[1]
 	}
 	x, _ := strconv.ParseFloat(number, 64) // 0 if there is no number, and infinite if it is out of range
