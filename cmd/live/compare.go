@@ -81,8 +81,8 @@ func (l Link) Open() (*spec.Spec, []spec.Run, error) {
 	if err != nil {
 		return s, nil, err
 	}
-	if most := weblink.MaxRuns; len(runs) > most || l.Goal != "" && len(runs) > maxTimelines {
-		return s, runs, fmt.Errorf("link: the settings expand to %d runs: want at most %d in the web UI, or %d in an exercise", len(runs), most, maxTimelines)
+	if len(runs) > weblink.MaxRuns || l.Goal != "" && len(runs) > maxTimelines {
+		return s, runs, fmt.Errorf("link: the settings expand to %d runs: want at most %d in the web UI, or %d in an exercise", len(runs), weblink.MaxRuns, maxTimelines)
 	}
 	if l.point == "" {
 		return s, runs, nil
@@ -121,9 +121,9 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 	for _, text := range s.Notes() {
 		c.Notes = append(c.Notes, webtext.ForBrowser(text))
 	}
-	var least time.Duration
+	var minSpan time.Duration
 	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }) {
-		least = faultSpan
+		minSpan = faultSpan
 	}
 	var results []*reports.Result
 	var kept []played
@@ -139,7 +139,7 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 		if err != nil {
 			return nil, err
 		}
-		recorder.shorten(max(spanOf(&runs[i], r), least))
+		recorder.shorten(max(spanOf(&runs[i], r), minSpan))
 		results, kept = append(results, r), append(kept, played{runs[i], recorder})
 	}
 	differ, own := differences(runs, results), runtext.OwnSettingsAmong(results)

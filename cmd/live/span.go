@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// latenciesInSpan is the least number of uncontended transactions that fit in a row of a timeline.
+	// latenciesInSpan is the minimum number of uncontended transactions that fit in a row of a timeline.
 	latenciesInSpan = 30
 	// maxSpanRatio is the largest ratio between the spans of runs that share a time axis.
 	maxSpanRatio = 5
@@ -64,13 +64,13 @@ func spanOf(run *spec.Run, r *reports.Result) time.Duration {
 	if latency == 0 && r.Throughput > 0 { // The run had no pilot; by Little's law, this is the time per request.
 		latency = time.Duration(float64(run.Clients) / r.Throughput * float64(time.Second))
 	}
-	least := latenciesInSpan * latency
+	minSpan := latenciesInSpan * latency
 	if latency == 0 || run.Rate > 0 || run.Changes("think") {
-		least = max(least, idleSpan)
+		minSpan = max(minSpan, idleSpan)
 	}
 	for unit := time.Microsecond; ; unit *= 10 {
 		for _, n := range []time.Duration{1, 2, 5} {
-			if n*unit >= least {
+			if n*unit >= minSpan {
 				return n * unit
 			}
 		}

@@ -145,7 +145,7 @@ func (c *compatibility) checkHomes() error {
 	return nil
 }
 
-// Homes returns the home regions of the run, whose rows have the placement p. It returns nil unless hasHomes.
+// Homes returns the home regions of the run, whose rows have the placement p. It returns nil if the run has none.
 func (r *Run) Homes(p nodes.Placement) (*txnproto.Homes, error) {
 	if !r.hasHomes() {
 		return nil, nil

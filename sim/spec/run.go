@@ -51,7 +51,7 @@ type Run struct {
 	ReadPath       string        // lease, read-index or follower
 	Staleness      time.Duration // staleness bound of follower reads; see MaxStaleness
 	Network        string        // a preset, a latency or a matrix; see netsim.Preset
-	Regions        string        // "", or the same as Network; see hasHomes
+	Regions        string        // "", or the same as Network, if its zones are home regions
 	RegionDelay    time.Duration // added to the round trip between different zones
 	Leaders        string        // zones joined by +; "" or "any" means no preference
 	ClientZones    string        // zones joined by +, each with an optional :WEIGHT; "" or "all" means every zone

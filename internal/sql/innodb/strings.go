@@ -41,10 +41,10 @@ func stringToNumber(f *expr.Frame, s string, other value.Value) value.Value {
 		read, number = m[0], m[1]
 	}
 	x, _ := strconv.ParseFloat(number, 64) // 0 if there is no number, and infinite if it is out of range
-	const mostDecimal = 1e81
+	const maxDecimal = 1e81
 	switch {
 	case !strict:
-	case exact && math.Abs(x) >= mostDecimal:
+	case exact && math.Abs(x) >= maxDecimal:
 		diag.Raise(mariadbOverflow, "Got overflow when converting '%s' to DECIMAL", s)
 	case math.IsInf(x, 0), mysql && read != text, !mysql && (number != text || text == ""):
 		typ := "DOUBLE"
