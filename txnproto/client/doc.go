@@ -2,6 +2,9 @@
 // request at a time: it drives the request's program, sends its operations to the shard
 // leaders, commits, and retries after an abort.
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// run clients against a cluster, use [interleave/sim].
+//
 //	Generator → Program
 //	               ↕ Result, Action
 //	request ──→ attempt ──→ committer      request:   admission and retry
