@@ -154,21 +154,8 @@ var (
 	})
 )
 
-// Notes on settings that distort a comparison. Only stored results have the first three, which matter only
-// beside protocols without them; simulate sensitivity measures their effects.
+// Notes on settings that distort a comparison.
 var (
-	// FreeTimestamps marks a run that would be noticeably slower with a timestamp oracle.
-	FreeTimestamps = define("free-timestamps", Bias, func(a Args) string {
-		return "bias: the timestamp counter is free" + optional(", which favours ", a.Scope, "") + "; --timestamps oracle adds a round trip"
-	})
-	// ImmediateWrites marks a run whose protocol gains nothing from the round trips of its writes.
-	ImmediateWrites = define("immediate-writes", Bias, func(a Args) string {
-		return "bias: a round trip per write" + optional(" handicaps ", a.Scope, "") + "; try --write-path buffered"
-	})
-	// CoordinatorLog marks a run whose protocol has chosen a faster commit protocol than two-phase commit.
-	CoordinatorLog = define("coordinator-log", Bias, func(a Args) string {
-		return "bias: coordinator-log commit by default" + optional(", which favours ", a.Scope, "") + "; --commit two-phase compares like with like"
-	})
 	ZonesWithoutNodes = define("zones-without-nodes", Bias, func(a Args) string {
 		return fmt.Sprintf("bias: some of the %d zones have clients but no node (--nodes %[1]d covers all)", a.Total)
 	})
