@@ -10,7 +10,6 @@ import (
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/note"
 	"interleave/internal/render/label"
-	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
 
@@ -52,29 +51,13 @@ func (w *Writer) DecisiveNotes() []result.Note {
 		return slices.Index(protocols, runs[n.Text][0].Setting("protocol"))
 	}
 	slices.SortStableFunc(distinct, func(a, b result.Note) int { return place(a) - place(b) })
-	// A note on a bias matters only if it applies to some of the ranked protocols and not to others. Runs
-	// without commits or on real servers are left out, because they never have such a note, even if their
-	// protocol allocates timestamps. Runs without isolation are left out because they are not ranked.
-	ranked := slices.DeleteFunc(slices.Clone(results), func(r *result.Result) bool { return r.Committed == 0 || r.Measured != nil || r.UpperBound() })
 	for _, n := range distinct {
-		affected := runset.Protocols(slices.DeleteFunc(slices.Clone(runs[n.Text]), (*result.Result).UpperBound))
-		unfair := len(affected) > 0 && len(affected) < len(runset.Protocols(ranked))
-		switch {
+		switch scopeOf, retired := retiredNotes[n.Kind]; {
 		case namesProtocol(n):
 			notes = append(notes, n)
-		case n.Kind == note.FreeTimestamps || n.Kind == note.CoordinatorLog:
-			// Omit the note on the coordinator log if every other protocol is a system with its own commit
-			// protocol: switching to two-phase commit would not make that comparison fairer.
-			twoPhaseRival := func(r *result.Result) bool {
-				return runset.OwnSettings(r)["commit"] == "" && !slices.Contains(runs[n.Text], r)
-			}
-			if unfair && (n.Kind == note.FreeTimestamps || slices.ContainsFunc(ranked, twoPhaseRival)) {
-				n.Text = n.For(nameProtocols(affected))
-				notes = append(notes, n)
-			}
-		case n.Kind == note.ImmediateWrites:
-			if unfair && !slices.ContainsFunc(results, func(r *result.Result) bool { return r.Setting("write-path") == "buffered" }) {
-				n.Text = n.For(prose.JoinAnd(affected))
+		case retired:
+			if scope := scopeOf(runs[n.Text], results); scope != "" {
+				n.Text = n.For(scope)
 				notes = append(notes, n)
 			}
 		default:
