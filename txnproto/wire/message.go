@@ -1,88 +1,11 @@
 package wire
 
 import (
-	"slices"
-	"strconv"
 	"time"
 
 	"interleave/sim/event"
 	"interleave/txnproto"
 )
-
-// MsgKind is what a message is for; reports count messages and bytes by it.
-type MsgKind uint8
-
-// The messages. Those of replication are sent by the replication, not as Msg.
-const (
-	MsgOp             MsgKind = iota // client → leader: run an operation, or several
-	MsgReply                         // leader → client: what it found, or that the attempt is aborted
-	MsgCommit                        // client → coordinator: commit
-	MsgOutcome                       // coordinator → client: how it ended
-	MsgAbort                         // client → leader: the attempt is over
-	MsgStatus                        // client → coordinator: how did it end?
-	MsgKilled                        // leader → client: a controller aborted the attempt
-	MsgPrepare                       // coordinator → participant
-	MsgVote                          // participant → coordinator
-	MsgDecide                        // coordinator → participant: the outcome
-	MsgAck                           // participant → coordinator: carried out
-	MsgInquire                       // participant in doubt → coordinator
-	MsgControl                       // controller → controller
-	MsgAppend                        // replication: leader → follower
-	MsgAppendReply                   // replication: follower → leader
-	MsgElection                      // replication: votes
-	MsgSnapshot                      // replication: state transfer
-	MsgRelease                       // client → leader: the attempt is past its lock point
-	MsgRecover                       // new leader → other shards: which commits am I in?
-	MsgPending                       // other shard → new leader: one of them
-	MsgRecovered                     // other shard → new leader: how many they are
-	MsgTimestamp                     // client or coordinator → oracle: a timestamp
-	MsgTimestampReply                // oracle → client or coordinator: Tx.TS is it
-	MsgEnd                           // client → leader: the attempt, which has written nothing, has committed
-	MsgRequest                       // client → node: a whole request, which the node runs
-	MsgResult                        // node → client: its result
-	MsgRows                          // shard → shard: what it has read for a transaction that both run; see Ran
-	NumMsgKinds
-)
-
-// Further messages, mostly of failure detection. They follow NumMsgKinds because its value is part
-// of the released API.
-const (
-	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: I am alive; do you lead this shard?
-	MsgKeepaliveReply                              // node → client
-	MsgProbe                                       // leader → replicas of another shard: I lead mine; do you lead yours?
-	MsgProbeReply                                  // leader → leader
-	MsgHeartbeat                                   // replication: leader → follower, and the reply
-	MsgWound                                       // participant → coordinator: abort this commit if possible
-	MsgReset                                       // host of a killed node → client or node: the connection is reset or refused
-)
-
-// FirstProtocolKind and the kinds after it belong to the run's commit protocol.
-const FirstProtocolKind MsgKind = 64
-
-var laterKindNames = []string{"keepalive", "keepalive-reply", "probe", "probe-reply", "heartbeat", "wound", "reset"}
-
-// AllKindNames returns MsgKindNames followed by the names of the engine's other messages.
-func AllKindNames() []string { return slices.Concat(MsgKindNames[:], laterKindNames) }
-
-// MsgKindNames are the kinds' names in reports, indexed by MsgKind.
-var MsgKindNames = [NumMsgKinds]string{
-	"op", "reply", "commit", "outcome", "abort", "status", "killed", "prepare", "vote",
-	"decide", "ack", "inquire", "control", "append", "append-reply", "election", "snapshot",
-	"release", "recover", "pending", "recovered", "timestamp", "timestamp-reply", "end",
-	"request", "result", "rows",
-}
-
-// String returns the kind's name in reports.
-func (k MsgKind) String() string {
-	switch {
-	case k >= FirstProtocolKind:
-		return "protocol-" + strconv.Itoa(int(k-FirstProtocolKind))
-	case k >= NumMsgKinds:
-		return laterKindNames[k-NumMsgKinds]
-	default:
-		return MsgKindNames[k]
-	}
-}
 
 // Participant is one shard's share in an attempt, as its client knows it.
 type Participant struct {
@@ -168,20 +91,6 @@ type Link struct {
 	Ack uint64 // in a probe reply: all control messages up to here have arrived
 }
 
-// reset empties x, whose slices and batch keep their memory.
-func (x *Extra) reset() {
-	x.Vote, x.Term, x.Link, x.Series = txnproto.Vote{}, 0, Link{}, 0
-	x.Ops, x.Results = x.Ops[:0], x.Results[:0]
-	x.Ahead, x.Participants, x.Puts = x.Ahead[:0], x.Participants[:0], x.Puts[:0]
-	x.Presumed, x.Shards, x.Payload = false, x.Shards[:0], nil
-	txns := x.Control.Txns[:0]
-	x.Control = txnproto.PeerMessage{}
-	x.Control.Txns = txns
-	if x.Batch != nil {
-		x.Batch.Reset()
-	}
-}
-
 // Bill returns the processor time that m took, for whoever is to be charged with it. What
 // has been charged is owed no more.
 func (m *Message) Bill() time.Duration {
@@ -195,43 +104,6 @@ func (m *Message) SetPayload(p interface{ Bytes() int }) { m.Payload, m.Annotate
 
 // Index names the message in its pool, for the argument of an event.
 func (m *Message) Index() uint64 { return uint64(m.index) }
-
-// Pool keeps messages by index, so that an event can carry one.
-type Pool struct {
-	all  []*Message
-	free []*Message
-}
-
-// New returns an empty message.
-func (p *Pool) New(k MsgKind) *Message {
-	if n := len(p.free); n > 0 {
-		m := p.free[n-1]
-		p.free = p.free[:n-1]
-		m.Kind = k
-		return m
-	}
-	m := &Message{Kind: k, index: uint32(len(p.all)), Extra: new(Extra)}
-	p.all = append(p.all, m)
-	return m
-}
-
-// At returns the message with the given index.
-func (p *Pool) At(index uint64) *Message { return p.all[index] }
-
-// Free takes m back. Its slices keep their memory.
-func (p *Pool) Free(m *Message) {
-	index, rows, extra := m.index, m.Result.Rows[:0], m.Extra
-	// An operation, or the reply that it became, has extras when it is one of several, at a
-	// lock point and when it asks for a place; to look at the extras themselves would cost
-	// what it saves.
-	plain := (m.Kind == MsgOp || m.Kind == MsgReply) && !m.Several && !m.LockPoint && !m.Annotated && m.Op.Kind != txnproto.Sequence
-	*m = Message{} // in place: a literal with these fields would be built elsewhere and copied
-	m.index, m.Result.Rows, m.Extra = index, rows, extra
-	if !plain {
-		extra.reset()
-	}
-	p.free = append(p.free, m)
-}
 
 // Carry makes m carry operations that its shard runs one after another, and answers
 // together. One that has to wait holds up those behind it. Where one is refused the attempt
@@ -266,9 +138,3 @@ func (m *Message) OwnBatch() *txnproto.Batch {
 	}
 	return m.Batch
 }
-
-// All are the messages, those included that are not in use.
-func (p *Pool) All() []*Message { return p.all }
-
-// Live is the number of messages in use.
-func (p *Pool) Live() int { return len(p.all) - len(p.free) }

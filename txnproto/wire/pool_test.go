@@ -1,0 +1,78 @@
+package wire
+
+import (
+	"encoding/json"
+	"testing"
+
+	"interleave/txnproto"
+)
+
+func TestCloneSurvivesReuseOfTheOriginal(t *testing.T) {
+	var p Pool
+	fill := func(m *Message, k txnproto.Key) {
+		m.Tx.ID, m.LeaderTerm, m.Link = txnproto.TxnID(k), uint32(k), Link{Seq: uint64(k)}
+		m.Carry([]txnproto.Op{{Key: k}, {Key: k + 1}})
+		m.Result.Rows = append(m.Result.Rows, txnproto.Row{Key: k})
+		m.Turn()
+		m.Result.Rows = append(m.Result.Rows, txnproto.Row{Key: k + 1})
+		m.Ahead, m.Puts = append(m.Ahead, txnproto.Op{Key: k}), append(m.Puts, txnproto.Put{Key: k})
+		m.Participants = append(m.Participants, Participant{Slot: int32(k)})
+		m.Control.Txns = append(m.Control.Txns, txnproto.TxnID(k))
+		m.Control.Batch = m.OwnBatch()
+		m.Batch.Add(txnproto.BatchTxn{ID: txnproto.TxnID(k)}, []txnproto.Claim{{Key: k}})
+	}
+	text := func(m *Message) string {
+		b, err := json.Marshal(m)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(b)
+	}
+	m := p.New(MsgControl)
+	fill(m, 1)
+	want, c := text(m), p.Clone(m)
+	p.Free(m)
+	fill(p.New(MsgControl), 7)
+	if got := text(c); got != want || c.Index() == m.Index() {
+		t.Errorf("clone is\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestPool(t *testing.T) {
+	var p Pool
+	a, b := p.New(MsgOp), p.New(MsgVote)
+	if p.At(a.Index()) != a || p.At(b.Index()) != b || p.Live() != 2 {
+		t.Fatalf("two messages, %d live", p.Live())
+	}
+	for _, kind := range []MsgKind{MsgOp, MsgReply, MsgCommit, MsgVote, MsgControl} {
+		a.Kind = kind
+		a.Result.Rows = append(a.Result.Rows, txnproto.Row{Key: 1})
+		a.Tx.ID, a.Outcome, a.ReadOnly, a.Wrote = 4, txnproto.Committed, true, 2
+		switch kind {
+		case MsgOp: // at its lock point
+			a.LockPoint, a.Ahead = true, append(a.Ahead, txnproto.Op{Key: 2})
+		case MsgReply: // to a request for a place
+			a.Op.Kind = txnproto.Sequence
+			a.OwnBatch().Claims = append(a.OwnBatch().Claims, txnproto.Claim{})
+		case MsgCommit:
+			a.Participants = append(a.Participants, Participant{Shard: 1})
+		case MsgVote:
+			a.Vote[1], a.Puts = 3, append(a.Puts, txnproto.Put{Key: 2})
+		default:
+			a.Control.Txns = append(a.Control.Txns, 5)
+		}
+		index := a.Index()
+		p.Free(a)
+		c := p.New(MsgDecide)
+		if c.Index() != index || c.Kind != MsgDecide || p.Live() != 2 {
+			t.Errorf("a freed message is not used again: %+v", c)
+		}
+		if c.Tx != (txnproto.Info{}) || c.Op != (txnproto.Op{}) || c.Outcome != txnproto.Undecided || c.ReadOnly || c.LockPoint || c.Wrote != 0 || c.Vote != (txnproto.Vote{}) ||
+			len(c.Participants)+len(c.Control.Txns)+len(c.Result.Rows)+len(c.Ahead)+len(c.Puts) != 0 || c.Batch != nil && len(c.Batch.Claims) != 0 {
+			t.Errorf("a message used again is not empty: %+v, %+v", c, c.Extra)
+		}
+	}
+	if cap(a.Participants) == 0 || cap(a.Control.Txns) == 0 || cap(a.Result.Rows) == 0 || cap(a.Ahead) == 0 || cap(a.Puts) == 0 {
+		t.Error("a freed message loses its memory")
+	}
+}
