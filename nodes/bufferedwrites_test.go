@@ -21,10 +21,10 @@ func TestBufferedWritesOpenOneBranch(t *testing.T) {
 	commitAfterRead := func(h *leadership, m *wire.Message) { commit(h, m); m.Slot = 0 }
 	status := func(_ *leadership, m *wire.Message) { m.Kind = wire.MsgStatus }
 	prepare := func(h *leadership, m *wire.Message) {
-		m.Kind, m.Term, m.Ops = wire.MsgPrepare, h.term, append(m.Ops, write)
+		m.Kind, m.OpenTerm, m.Ops = wire.MsgPrepare, uint32(h.term), append(m.Ops, write)
 	}
-	prepareOtherTerm := func(h *leadership, m *wire.Message) { prepare(h, m); m.Term++ }
-	prepareAfterRead := func(h *leadership, m *wire.Message) { prepare(h, m); m.Term = 0 }
+	prepareOtherTerm := func(h *leadership, m *wire.Message) { prepare(h, m); m.OpenTerm++ }
+	prepareAfterRead := func(h *leadership, m *wire.Message) { prepare(h, m); m.OpenTerm = 0 }
 	abort := func(_ *leadership, m *wire.Message) { m.Kind, m.Outcome = wire.MsgDecide, txnproto.Aborted }
 
 	for _, c := range []struct {

@@ -90,15 +90,21 @@ func (n *Node) intercept(m *wire.Message) bool {
 // onKeepalive reuses m as its reply. A keepalive without a shard only asks whether the node is
 // up, and possibly whether it reaches another.
 func (n *Node) onKeepalive(m *wire.Message) {
-	if m.Coord == topology.HopOut || m.Coord == topology.HopReturn {
-		m.Coord++
+	switch m.Hop {
+	case wire.HopOut:
+		m.Hop = wire.HopReturn
+		n.toNode(m.Target, m)
+		return
+	case wire.HopReturn:
+		m.Hop = wire.HopDone
 		n.toNode(m.Peer, m)
 		return
+	case wire.HopDirect, wire.HopDone:
 	}
 	m.Kind = wire.MsgKeepaliveReply
 	if m.Shard >= 0 {
 		if l := n.leaderships[m.Shard]; l != nil && l.host != nil {
-			m.Busy, m.LeaderTerm = l.host.OnKeepalive(m), uint32(l.term)
+			m.Busy, m.Leader = l.host.OnKeepalive(m), l.name()
 		} else {
 			n.redirect(m)
 		}
@@ -132,6 +138,5 @@ func (n *Node) announce(l *leadership) {
 
 // redirect adds the newest leader that this node knows of to an answer.
 func (n *Node) redirect(m *wire.Message) {
-	hint := n.hints[m.Shard]
-	m.Redirect, m.Peer, m.LeaderTerm = true, hint.Node, hint.Term
+	m.Redirect, m.Leader = true, n.hints[m.Shard]
 }

@@ -31,7 +31,7 @@ import (
 type handover struct {
 	l        *leadership
 	answered []bool           // by shard
-	answers  []handoverAnswer // by query; messages carry the index in OpSeq
+	answers  []handoverAnswer // by query; messages carry the index in Query
 	pending  []commit.Pending // from one complete answer per shard
 	ticks    int
 }
@@ -58,9 +58,9 @@ func (ho *handover) query(peer txnproto.ShardID) {
 	l := ho.l
 	m := l.c.pool.New(wire.MsgRecover)
 	m.Shard, m.From, m.Term = peer, l.shard, l.term
-	m.OpSeq = int32(len(ho.answers))
+	m.Query = int32(len(ho.answers))
 	ho.answers = append(ho.answers, handoverAnswer{total: -1})
-	m.Key = rng.Hash(l.term<<32|uint64(m.OpSeq), uint64(wire.MsgRecover)<<32|uint64(l.shard)<<16|uint64(peer))
+	m.Key = rng.Hash(l.term<<32|uint64(m.Query), uint64(wire.MsgRecover)<<32|uint64(l.shard)<<16|uint64(peer))
 	l.ToShard(m)
 }
 
@@ -96,9 +96,9 @@ func (ho *handover) handle(m *wire.Message) bool {
 
 // record adds a message to the answer that it is part of.
 func (ho *handover) record(m *wire.Message) {
-	a := &ho.answers[m.OpSeq]
+	a := &ho.answers[m.Query]
 	if m.Kind == wire.MsgRecovered {
-		a.total = int(m.Wrote)
+		a.total = int(m.Commits)
 	} else if !slices.ContainsFunc(a.commits, func(p commit.Pending) bool { return p.Tx.ID == m.Tx.ID }) {
 		a.commits = append(a.commits, commit.Pending{Tx: m.Tx, Coordinator: m.From, Committed: m.Outcome == txnproto.Committed, Puts: slices.Clone(m.Puts)})
 	}

@@ -62,6 +62,7 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
+	m.ReadDeprecated()
 	if (m.Op.Kind == txnproto.Sequence || host.CarriesWrites(m)) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
 		m.LeaderTerm = uint32(c.serving[m.Shard].term) // the client has just looked it up; see commit.Intake
 	}
@@ -101,7 +102,7 @@ func (c *Cluster) registerHandlers() {
 	c.events.read = atNode("node.read", event.KindDataDisk, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].read(m) })
 	c.events.atClient = c.net.handleAt("client.deliver", event.KindTimer,
 		func(i uint64) txnproto.NodeID { return c.net.nodeAt(c.net.siteOf(at(i).Tx.Client, at(i))) },
-		func(i uint64) { c.clients.Deliver(c.pool.At(i)) })
+		c.deliver)
 
 	// What a stored procedure sends while its node is paused.
 	c.events.result = c.loop.Handle("procedure.result", func(i uint64) { c.nodes[at(i).Node].toClient(at(i)) })
@@ -109,4 +110,11 @@ func (c *Cluster) registerHandlers() {
 		m := at(i)
 		c.net.send(m, 0, netsim.Site(m.Peer), netsim.Site(m.Node), c.events.atNode, false)
 	})
+}
+
+// deliver passes message i to the clients.
+func (c *Cluster) deliver(i uint64) {
+	m := c.pool.At(i)
+	m.WriteDeprecated()
+	c.clients.Deliver(m)
 }

@@ -16,7 +16,7 @@ import (
 type peerTable struct {
 	l      *leadership
 	peers  []peer // by shard
-	probes int32  // sent so far; a probe and its reply carry its number in OpSeq
+	probes int32  // sent so far; a probe and its reply carry its number in Query
 }
 
 type peer struct {
@@ -130,7 +130,7 @@ func (t *peerTable) newProbe(s txnproto.ShardID) *wire.Message {
 	l := t.l
 	m := l.c.pool.New(wire.MsgProbe)
 	t.probes++
-	m.Shard, m.From, m.OpSeq, m.Link = s, l.shard, t.probes, t.header()
+	m.Shard, m.From, m.Query, m.Link = s, l.shard, t.probes, t.header()
 	sender := l.term<<16 | uint64(l.shard)
 	m.Key, m.Series = rng.Hash(sender, uint64(t.probes)), sender
 	return m
@@ -171,7 +171,7 @@ func (t *peerTable) onProbeReply(m *wire.Message) {
 	if m.Link.Term != p.leader.Term || m.LeaderTerm != uint32(t.l.term) {
 		return
 	}
-	p.silence, p.answered = 0, max(p.answered, m.OpSeq)
+	p.silence, p.answered = 0, max(p.answered, m.Query)
 	p.greeted = p.greeted || m.Link.Greeted
 	if !m.Link.Greeted || m.Link.Term != p.channel.term {
 		return

@@ -340,7 +340,7 @@ func (a *attempt) resend() {
 // last counts towards latency, since the others overlap with it.
 func (a *attempt) onPartialReply(m *wire.Message) {
 	a.s.branches.noteReply(m)
-	a.s.reads.noteValidAt(m.Met)
+	a.s.reads.noteValidAt(m.ReadsAt)
 	if a.phase == phaseBatch {
 		a.s.batch.collect(m)
 	}
@@ -356,7 +356,7 @@ func (a *attempt) onReply(m *wire.Message) {
 	}
 	if a.phase != phaseReconnaissance && a.phase != phaseDryRun { // these create no branch
 		s.branches.noteReply(m)
-		s.reads.noteValidAt(m.Met)
+		s.reads.noteValidAt(m.ReadsAt)
 		if m.Refused {
 			a.onRefused(m)
 			return

@@ -370,6 +370,7 @@ func (c *Clients) meanLatency() time.Duration {
 
 // Deliver takes a message that has reached its client, and frees it.
 func (c *Clients) Deliver(m *wire.Message) {
+	m.ReadDeprecated()
 	c.sessions[m.Tx.Client].router.receive(m)
 	c.pool.Free(m)
 }

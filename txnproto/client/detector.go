@@ -296,7 +296,7 @@ func (d *detector) accept(m *wire.Message) bool {
 		}
 		return true
 	case fromHost:
-		d.onHostReply(m.Node, m.Coord == topology.HopDone)
+		d.onHostReply(m.Node, m.Hop == wire.HopDone)
 		return false
 	}
 	d.leaders.learn(m)
@@ -370,7 +370,7 @@ func (d *detector) chooseHost() txnproto.NodeID {
 	}
 	m := d.newKeepalive(noShard, preferred)
 	if d.missed != noShard {
-		m.Coord, m.Peer = topology.HopOut, d.leaders.entries[d.missed].Node
+		m.Hop, m.Target = wire.HopOut, d.leaders.entries[d.missed].Node
 	}
 	d.s.router.send(m)
 	return d.host

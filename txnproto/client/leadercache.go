@@ -97,11 +97,11 @@ func (lc *leaderCache) learn(m *wire.Message) {
 	e := &lc.entries[m.Shard]
 	switch {
 	case !m.Redirect:
-		if m.LeaderTerm >= e.Term {
-			lc.found(m.Shard, m.Node, m.LeaderTerm)
+		if m.Leader.Term >= e.Term {
+			lc.found(m.Shard, m.Node, m.Leader.Term)
 		}
-	case m.LeaderTerm > e.Term:
-		lc.found(m.Shard, m.Peer, m.LeaderTerm)
+	case m.Leader.Term > e.Term:
+		lc.found(m.Shard, m.Leader.Node, m.Leader.Term)
 	case m.Node == e.Node:
 		e.suspect = true
 	}

@@ -31,7 +31,7 @@ func (readValidation) start(s *session) {
 	for i := range s.branches.list {
 		b := &s.branches.list[i]
 		m := s.branches.newMessage(wire.MsgCommit, b)
-		m.Met = s.reads.validAt
+		m.ReadsAt = s.reads.validAt
 		m.Participants = append(m.Participants, b.Participant)
 		s.router.addParallel()
 		s.router.call(m)

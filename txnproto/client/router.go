@@ -107,11 +107,13 @@ func (r *router) send(m *wire.Message) event.Time {
 	if s.detector != nil && !s.detector.address(m) {
 		return event.Never
 	}
+	m.WriteDeprecated()
 	return s.c.cluster.FromClient(s.id, m)
 }
 
 // sendWatched is separate from call because its copy of the message escapes to the heap.
 func (r *router) sendWatched(m *wire.Message) event.Time {
+	m.WriteDeprecated()
 	sent := *m
 	at := r.send(m)
 	r.s.c.cfg.Watcher.Sent(&sent, r.sentAt, at)
@@ -139,7 +141,8 @@ func (r *router) callOracle() {
 func (r *router) sendToOracle() {
 	c := r.s.c
 	m := r.newMessage(wire.MsgTimestamp, -1, r.oracle)
-	m.Coord, r.oracle = -1, topology.EveryMember
+	m.WriteDeprecated()
+	r.oracle = topology.EveryMember
 	if c.cfg.Stamping.OracleMayFail {
 		c.loop.After(c.cfg.RPCTimeout, c.hOracle, r.timeoutToken())
 		if w := c.cfg.Watcher; w != nil {

@@ -156,6 +156,6 @@ func (t *timestamper) observeCommit(ts txnproto.Timestamp) {
 func (t *timestamper) catchUp(m *wire.Message) {
 	s := t.s
 	if st := &s.c.cfg.Stamping; st.CatchUp && (m.Reason == txnproto.TSOrder || m.Reason == txnproto.WriteConflict || m.Reason == txnproto.LeaderChange) {
-		st.Clocks.MoveOn(int(s.id), s.now(), s.c.readingOf(m.Met)+1)
+		st.Clocks.MoveOn(int(s.id), s.now(), s.c.readingOf(m.MaxSeenTS)+1)
 	}
 }

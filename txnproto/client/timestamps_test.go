@@ -167,7 +167,7 @@ func TestCatchUp(t *testing.T) {
 			if m.Kind == wire.MsgOp {
 				if m.Tx.TS < met {
 					refused++
-					m.Met = met
+					m.MaxSeenTS = met
 					return refuse(m, txnproto.TSOrder)
 				}
 				met = m.Tx.TS

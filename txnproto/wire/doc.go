@@ -1,12 +1,46 @@
-// Package wire is what clients and nodes say to each other: the messages of a run, the
-// pool they come from, and the parts of a request's latency that they collect on their
-// way.
+// Package wire defines the messages that clients and nodes exchange, the pool that they come from, and the
+// latency components that they accumulate.
 //
 // This package is part of the simulator's implementation, and its API is kept for compatibility. A
 // commit protocol defines and sends its own messages through [interleave/txnproto/commit].
 //
-// A message carries everything that its receiver needs, as on a real network: nothing
-// else connects a client with a node, or two shards.
+// A message carries everything that its receiver needs, as on a real network. Messages are never serialized:
+// package nodes computes the size that each would have.
 //
-// Invariant: every message comes from the cluster's Pool and goes back to it.
+// # The exchange for one request
+//
+// A transaction that reads a row of shard 1 and writes a row of shard 2 exchanges these messages. The shard of
+// its first write coordinates the commit.
+//
+//	client                            shard 1                      shard 2
+//
+//	MsgOp (read, Slot -1) ──────────► opens a branch
+//	◄────────── MsgReply (row, Slot)
+//	MsgOp (write, Slot -1) ──────────────────────────────────────► opens a branch
+//	◄───────────────────────────────────────────── MsgReply (Slot)
+//	MsgCommit (Participants) ────────────────────────────────────► coordinates
+//	                                  ◄──────────────── MsgPrepare
+//	                                  MsgVote ───────────────────►
+//	◄─────────────────────────────────────── MsgOutcome (Committed)
+//	                                  ◄───────────────── MsgDecide
+//
+// A shard that aborts the attempt says so in the Reason of its reply, or sends MsgKilled if it has no operation
+// to reply to. The client then sends MsgAbort to its other shards.
+//
+// # The life of a message
+//
+//  1. The sender takes an empty message from [Pool.New] and fills it in.
+//  2. The network delivers it in an event whose argument is [Message.Index].
+//  3. The receiver queues it for a CPU, and adds each delay to Message.Parts.
+//  4. The receiver either passes it to [Pool.Free], or changes its Kind and sends it back as the reply. A reply
+//     made in this way keeps the fields of its request.
+//
+// # Ownership
+//
+// Invariant: a message in use has exactly one owner, which must send it or free it. Sending transfers
+// ownership. The sender must not touch the message afterwards, because the network frees one that it loses. Code
+// that needs a second copy, for retransmission or duplication, calls [Pool.Clone].
+//
+// Invariant: a message from Pool.New has only its Kind set. Its slices are empty, but keep their capacity, so a
+// slice of a message is valid only until the message is freed.
 package wire

@@ -5,49 +5,49 @@ import (
 	"strconv"
 )
 
-// MsgKind is what a message is for; reports count messages and bytes by it.
+// MsgKind is the type of a message. Reports count messages and bytes by kind.
 type MsgKind uint8
 
-// The messages. Those of replication are sent by the replication, not as Msg.
+// The kinds of messages. Those of replication only label traffic, and are never the Kind of a Message.
 const (
-	MsgOp             MsgKind = iota // client → leader: run an operation, or several
-	MsgReply                         // leader → client: what it found, or that the attempt is aborted
-	MsgCommit                        // client → coordinator: commit
-	MsgOutcome                       // coordinator → client: how it ended
-	MsgAbort                         // client → leader: the attempt is over
-	MsgStatus                        // client → coordinator: how did it end?
-	MsgKilled                        // leader → client: a controller aborted the attempt
-	MsgPrepare                       // coordinator → participant
-	MsgVote                          // participant → coordinator
-	MsgDecide                        // coordinator → participant: the outcome
-	MsgAck                           // participant → coordinator: carried out
-	MsgInquire                       // participant in doubt → coordinator
-	MsgControl                       // controller → controller
-	MsgAppend                        // replication: leader → follower
-	MsgAppendReply                   // replication: follower → leader
-	MsgElection                      // replication: votes
+	MsgOp             MsgKind = iota // client → leader: execute one or more operations
+	MsgReply                         // leader → client: their results, or the reason for an abort
+	MsgCommit                        // client → coordinator: commit the attempt
+	MsgOutcome                       // coordinator → client: the outcome of the commit
+	MsgAbort                         // client → leader: abort the attempt's branch
+	MsgStatus                        // client → coordinator: query the outcome after a timeout
+	MsgKilled                        // leader → client: the controller has aborted the attempt between operations
+	MsgPrepare                       // coordinator → participant: prepare to commit
+	MsgVote                          // participant → coordinator: its vote
+	MsgDecide                        // coordinator → participant: the decision
+	MsgAck                           // participant → coordinator: it has applied the decision
+	MsgInquire                       // in-doubt participant → coordinator: query the decision
+	MsgControl                       // controller → controller: a txnproto.PeerMessage
+	MsgAppend                        // replication: log entries, leader → follower
+	MsgAppendReply                   // replication: their acknowledgement, follower → leader
+	MsgElection                      // replication: vote requests and votes
 	MsgSnapshot                      // replication: state transfer
-	MsgRelease                       // client → leader: the attempt is past its lock point
-	MsgRecover                       // new leader → other shards: which commits am I in?
-	MsgPending                       // other shard → new leader: one of them
-	MsgRecovered                     // other shard → new leader: how many they are
-	MsgTimestamp                     // client or coordinator → oracle: a timestamp
-	MsgTimestampReply                // oracle → client or coordinator: Tx.TS is it
-	MsgEnd                           // client → leader: the attempt, which has written nothing, has committed
-	MsgRequest                       // client → node: a whole request, which the node runs
-	MsgResult                        // node → client: its result
-	MsgRows                          // shard → shard: what it has read for a transaction that both run; see Ran
+	MsgRelease                       // client → leader: the attempt has passed its lock point
+	MsgRecover                       // new leader → other shard: query the commits that involve its shard
+	MsgPending                       // other shard → new leader: one of those commits
+	MsgRecovered                     // other shard → new leader: the number of those commits
+	MsgTimestamp                     // client or coordinator → oracle: request a timestamp
+	MsgTimestampReply                // oracle → client or coordinator: the timestamp; see Message.Tx
+	MsgEnd                           // client → leader: the attempt has committed, and has no writes at this shard
+	MsgRequest                       // client → node: execute a whole request as a stored procedure
+	MsgResult                        // node → client: the result of that request
+	MsgRows                          // shard → shard: rows read for a deterministic transaction; see Extra.Execution
 	NumMsgKinds
 )
 
 // Further messages, mostly of failure detection. They follow NumMsgKinds because its value is part
 // of the released API.
 const (
-	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: I am alive; do you lead this shard?
+	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: renew the attempt, and ask who leads Shard
 	MsgKeepaliveReply                              // node → client
-	MsgProbe                                       // leader → replicas of another shard: I lead mine; do you lead yours?
+	MsgProbe                                       // leader → replicas of another shard: announce itself, and find their leader
 	MsgProbeReply                                  // leader → leader
-	MsgHeartbeat                                   // replication: leader → follower, and the reply
+	MsgHeartbeat                                   // replication, or an elected service: a heartbeat or its reply
 	MsgWound                                       // participant → coordinator: abort this commit if possible
 	MsgReset                                       // host of a killed node → client or node: the connection is reset or refused
 )

@@ -7,79 +7,212 @@ import (
 	"interleave/txnproto"
 )
 
-// Participant is one shard's share in an attempt, as its client knows it.
+// Message is a message between a client and a node, or between two nodes. A field is zero in the kinds that its
+// comment does not mention, unless a reply has kept it from its request.
+//
+// A commit message is one that a commit protocol sends: MsgPrepare to MsgInquire, or a kind from
+// FirstProtocolKind on. Its content is that of a commit.Message.
+type Message struct {
+	Kind MsgKind
+
+	// Addressing.
+
+	// Node is the destination of a message to a node, and the sender of a message to a client.
+	Node txnproto.NodeID
+	// Peer is the sender of a message between two nodes.
+	Peer txnproto.NodeID
+	// Shard is the shard to which a request is addressed. It is negative for a service, or for the node or the
+	// client itself. A MsgReply keeps that of its operation.
+	Shard txnproto.ShardID
+	// From is the shard or service that sends the message, or commit.Client. It is set in messages between
+	// shards or services, in commit messages, and in a MsgOutcome from a coordinator.
+	From txnproto.ShardID
+	// LeaderTerm, unless 0, is the term of the leader to which the message is addressed. Any other leader rejects
+	// it, so a delayed or duplicated message never takes effect in a later term.
+	LeaderTerm uint32
+
+	// Identity.
+
+	// Slot is the index of the attempt's branch at Shard. The host assigns it to the first operation, and the
+	// client repeats it in later messages. It is -1 while the client does not know it.
+	Slot int32
+	// OpSeq numbers a client's calls within an attempt, from 1. A reply has the number of its call, so that the
+	// client can discard stale replies. Parallel calls share a number.
+	OpSeq int32
+	// Tx describes the attempt that the message is about. In a MsgTimestampReply the oracle has filled in Tx.TS
+	// for a client, or Tx.CommitTS for a coordinator.
+	Tx txnproto.Info
+	// Key identifies the message across protocols. Its latency and service time are drawn from it. It is not the
+	// key of a row.
+	Key uint64
+
+	// Operations and their replies.
+
+	// Op is the operation of a MsgOp, or the current one if there are Several. The reply returns it as it was
+	// executed; txnproto.Op says which fields the controller and the host may change.
+	Op txnproto.Op
+	// Result is the result of Op. The host sets it once Op is granted.
+	Result txnproto.Result
+	// ReadsAt is the earliest timestamp at which the reads are valid; see txnproto.Txn.ReadsAt. A successful
+	// MsgReply has that of its branch, and the MsgCommit of a read-only validation the maximum of all branches.
+	ReadsAt txnproto.Timestamp
+	// Save is the number of savepoints that the attempt had set when the client sent the message.
+	Save int32
+	// Several says that Extra.Ops are executed in turn, with Op as the current one. Carry sets it.
+	Several bool
+	// LockPoint says that the attempt needs no further lock once this MsgOp is granted; see Extra.Ahead.
+	LockPoint bool
+	// Annotated says that a MsgOp or MsgReply has an Extra.Payload. SetPayload sets it.
+	Annotated bool
+	// Refused says that the operation of a MsgReply has failed for Reason, but that the attempt continues.
+	// Invariant: it implies Op.Try.
+	Refused bool
+
+	// Outcomes.
+
+	// Reason is the cause of an abort, or of a Refused operation. It is NoReason after a success, and if the
+	// program itself has rolled back.
+	Reason txnproto.AbortReason
+	// Outcome is the state of the attempt in a MsgOutcome, a MsgPending or a commit message. A client that
+	// receives Undecided must query it again.
+	Outcome txnproto.Outcome
+	// ReadOnly and OutOfBand are those of a commit message; see commit.Message.
+	ReadOnly, OutOfBand bool
+	// Wrote is the number of rows that the attempt has written: at the voting shard in a vote, and at all shards
+	// in a MsgOutcome. It is -1 if the coordinator no longer knows.
+	Wrote int32
+
+	// Failure detection.
+
+	// Redirect marks a reply from a node that does not lead Shard in the term addressed; see Extra.Leader.
+	Redirect bool
+	// Busy says, in a MsgKeepaliveReply, that the leader is still processing the client's call OpSeq.
+	Busy bool
+
+	// Bookkeeping of the receiving node, which a real message would not carry.
+
+	// Granted says that a MsgOp has been executed, and only waits for its CPU time; see nodes.Config.ServeGranted.
+	Granted bool
+	// Epoch is the node's number of crashes when the message arrived. If that has changed by the time the message
+	// is served, it was lost in the crash.
+	Epoch uint32
+	// Served is when the CPU finishes serving the message.
+	Served event.Time
+	// Service is the CPU time of the message that is not yet charged to an attempt; see Bill.
+	Service time.Duration
+	// Parts is the latency that the request has accumulated at the node. The client counts the rest of the round
+	// trip as network time.
+	Parts Parts
+
+	// Met holds one of three timestamps, depending on Kind.
+	//
+	// Deprecated: Use ReadsAt, MaxSeenTS or PrepareTS.
+	Met txnproto.Timestamp
+	// Coord is -1 in a client's MsgTimestamp, and the hop of a keepalive.
+	//
+	// Deprecated: Use Hop. A MsgTimestamp that is passed to client.Cluster.AskOracle is always a client's.
+	Coord int32
+
+	index  uint32 // in its Pool
+	*Extra        // never nil in a message from a Pool
+}
+
+// Extra holds the rarely used fields of a Message, so that operations and their replies stay small.
+//
+// Pool.Free must clear every field, and Pool.Clone must copy it. TestPoolHandlesEveryField checks both.
+type Extra struct {
+	// Operations and their replies.
+
+	// Ops are all operations of a message that has Several. In a MsgCommit or a commit message, they are the
+	// writes that the client has buffered.
+	Ops []txnproto.Op
+	// Results are those of the Ops that have been executed, in order. Turn appends to them.
+	Results []txnproto.Result
+	// Ahead are the attempt's remaining operations, whose locks the shard must keep. They are set in a MsgOp with
+	// LockPoint, and in a MsgRelease.
+	Ahead []txnproto.Op
+	// Batch holds the claims of a Sequence operation, or the batch of Control. Once allocated it is kept for
+	// reuse, so an empty batch means the same as nil.
+	Batch *txnproto.Batch
+	// Payload is the commit protocol's or the executor's own content; see commit.Payload.
+	Payload interface{ Bytes() int }
+	// MaxSeenTS is the highest timestamp that the shard has seen. It is set in a MsgReply that aborts the attempt
+	// and in a MsgOutcome, so that a client whose clock is behind can advance it.
+	MaxSeenTS txnproto.Timestamp
+
+	// Commit.
+
+	// Participants are the attempt's branches, the coordinator's first. They are set in MsgCommit and MsgStatus.
+	Participants []Participant
+	// Vote and PrepareTS are those of a commit message's commit.Ballot: the branch's in a vote, and the merged
+	// ones in a decision.
+	Vote      txnproto.Vote
+	PrepareTS txnproto.Timestamp
+	// Puts are the writes in a commit message or a MsgPending.
+	Puts []txnproto.Put
+	// Shards and Presumed are those of a commit message; see commit.Message.
+	Shards   []txnproto.ShardID
+	Presumed bool
+	// OpenTerm is the term of the only leader that may open a branch for the buffered writes in Ops. A
+	// coordinator sets it for a participant that the attempt has not accessed.
+	OpenTerm uint32
+
+	// Controllers and executors.
+
+	// Control is the content of a MsgControl. Invariant: Control.Batch is nil or Batch.
+	Control txnproto.PeerMessage
+	// Execution is set in a MsgRows that a host schedules for itself. It is the index of the deterministic
+	// execution whose next step the message triggers.
+	Execution int32
+
+	// Failure detection and recovery.
+
+	// Hop is the position of a MsgKeepalive on its route. The reply keeps it.
+	Hop Hop
+	// Target is the node to which a MsgKeepalive is forwarded at HopOut.
+	Target txnproto.NodeID
+	// Leader is the newest leader of Shard that the sender knows of. It is set in a Redirect and in the
+	// MsgKeepaliveReply for a shard.
+	Leader Leader
+	// Query numbers a leader's MsgProbe or MsgRecover. The replies have the same number.
+	Query int32
+	// Commits is the number of MsgPending in the answer that a MsgRecovered completes.
+	Commits int32
+	// Term is the term of the recovering leader in MsgRecover, MsgPending and MsgRecovered.
+	Term uint64
+	// Link is the header of MsgProbe, MsgProbeReply and, under failure detection, MsgControl.
+	Link Link
+	// Series, unless 0, identifies a message that is repeated; see commit.Message.Series. Keepalives and probes
+	// also have one.
+	Series uint64
+
+	written deprecatedValues // by the latest WriteDeprecated
+}
+
+// Participant is an attempt's branch at one shard, as its client knows it.
 type Participant struct {
 	Shard txnproto.ShardID
-	Slot  int32 // at the shard's host; -1: not known yet
-	Wrote bool
+	Slot  int32 // see Message.Slot
+	Wrote bool  // the attempt has written a row of the shard
 }
 
-// Message is a message between a client and a node, or between two nodes. Messages
-// come from a Pool and go back to it; whoever has handled one frees it or sends
-// it on.
-type Message struct {
-	Kind      MsgKind
-	Outcome   txnproto.Outcome // of a vote or a decision, as is ReadOnly
-	ReadOnly  bool
-	LockPoint bool // the attempt needs no lock beyond those that it holds once the operation is done; see Extra.Ahead
-	index     uint32
-	Epoch     uint32          // of the receiving node, when it began to serve the message
-	Node      txnproto.NodeID // the node it goes to or comes from
-	Peer      txnproto.NodeID // node to node: the sender
-	Shard     txnproto.ShardID
-	From      txnproto.ShardID // node to node: the sender's shard
-	Slot      int32            // of the branch at the receiving host, or of the sender's in a reply
-	Coord     int32            // timestamp: -1 if a client asks; keepalive: its hop
-	OpSeq     int32
-	Save      int32 // savepoints set so far
-	Wrote     int32 // rows written: at the sender's shard in a vote, in all in an outcome; -1: not known
-	Reason    txnproto.AbortReason
-	Several   bool // it carries several operations, Op being the one whose turn it is; see Carry
-	Granted   bool // of an operation: it is granted, and is being served; see nodes.PageConfig
-	Refused   bool // of a reply: the operation was not done, for Reason, and the attempt goes on
-	// Redirect marks an answer from a node that does not lead Shard in the term addressed. Peer
-	// and LeaderTerm are the leader that it knows of; LeaderTerm is 0 if there is none.
-	Redirect bool
-	// Busy, in a keepalive reply, says that the client's request OpSeq is still being processed.
-	Busy bool
-	// Annotated says that an operation or its reply has an Extra.Payload; see SetPayload.
-	Annotated bool
-	// OutOfBand is commit.Message.OutOfBand.
-	OutOfBand bool
-	// LeaderTerm is the leadership that the message is addressed to; any other rejects it, so a
-	// delayed or duplicated message never takes effect under a later leader. 0: any.
-	LeaderTerm uint32
-	Tx         txnproto.Info
-	Key        uint64 // what the message is: its latency and service time are drawn from it
-	Op         txnproto.Op
-	Result     txnproto.Result
-	Met        txnproto.Timestamp // of a refusal: the newest timestamp that the shard has met; else see txnproto.Txn.ReadsAt
-	Parts      Parts              // latency spent at the node
-	Served     event.Time         // when the node's processor is done with it
-	Service    time.Duration      // processor time that it takes and nothing has been charged with; see Bill
-	*Extra                        // never nil
+// Leader identifies the leader of a shard in one term. Term is 0 if none is known.
+type Leader struct {
+	Node txnproto.NodeID
+	Term uint32
 }
 
-// Extra is what few messages carry. It is kept apart so that the many, operations
-// and their replies, are small.
-type Extra struct {
-	Ops          []txnproto.Op     // under Several: all operations
-	Results      []txnproto.Result // of those that are done
-	Vote         txnproto.Vote     // of a vote: the branch's; of a decision: what all came to
-	Ahead        []txnproto.Op     // at the lock point: the operations ahead whose locks are kept; see Growth
-	Participants []Participant
-	Puts         []txnproto.Put // of a vote or a pending commit, where the coordinator's log has all writes
-	Term         uint64         // of the leader that recovers: recover, pending, recovered
-	Link         Link           // of probes and control messages, under failure detection
-	Series       uint64         // is commit.Message.Series; keepalives and probes have one too
-	Control      txnproto.PeerMessage
-	Batch        *txnproto.Batch // of a control message that has one; of Sequence: the attempt and its claims; kept for reuse
+// Hop is a position on the route of a keepalive. A client tests whether a node can reach another one, the
+// Extra.Target, by sending it a keepalive at HopOut.
+type Hop uint8
 
-	// Of a commit protocol's message; see commit.Message.
-	Presumed bool
-	Shards   []txnproto.ShardID
-	Payload  interface{ Bytes() int }
-}
+// The hops.
+const (
+	HopDirect Hop = iota // the node replies to the client at once
+	HopOut               // the node forwards it to the target
+	HopReturn            // the target sends it back
+	HopDone              // the node replies to the client, which shows that it can reach the target
+)
 
 // Link is the header of a message between the leaders of two shards.
 type Link struct {
@@ -91,8 +224,10 @@ type Link struct {
 	Ack uint64 // in a probe reply: all control messages up to here have arrived
 }
 
-// Bill returns the processor time that m took, for whoever is to be charged with it. What
-// has been charged is owed no more.
+// Index identifies the message in its pool, for the argument of an event.
+func (m *Message) Index() uint64 { return uint64(m.index) }
+
+// Bill returns Service and resets it, so that the CPU time of m is charged only once.
 func (m *Message) Bill() time.Duration {
 	d := m.Service
 	m.Service = 0
@@ -102,27 +237,23 @@ func (m *Message) Bill() time.Duration {
 // SetPayload replaces the payload of an operation or its reply. p may be nil.
 func (m *Message) SetPayload(p interface{ Bytes() int }) { m.Payload, m.Annotated = p, p != nil }
 
-// Index names the message in its pool, for the argument of an event.
-func (m *Message) Index() uint64 { return uint64(m.index) }
-
-// Carry makes m carry operations that its shard runs one after another, and answers
-// together. One that has to wait holds up those behind it. Where one is refused the attempt
-// is aborted, and the answer has it as Op. REQUIRES: there is one.
+// Carry puts several operations in m. The shard executes them in order and sends one reply, so one that blocks
+// delays the rest. If one fails, it is the Op of the reply. REQUIRES: ops is not empty.
 func (m *Message) Carry(ops []txnproto.Op) {
 	m.Several = true
 	m.Ops = append(m.Ops[:0], ops...)
 	m.Op = ops[0]
 }
 
-// Turn keeps the result of the operation whose turn it was, and turns to the next. It
-// reports false when that was the last. REQUIRES: m carries several.
+// Turn moves Result to Results and makes the next operation the current one. It reports false if there is none.
+// REQUIRES: m.Several.
 func (m *Message) Turn() bool {
 	n := len(m.Results)
 	if n == cap(m.Results) {
 		m.Results = append(m.Results, txnproto.Result{})
 	}
 	m.Results = m.Results[:n+1]
-	rows := m.Results[n].Rows[:0] // their memory is used again
+	rows := m.Results[n].Rows[:0] // reuses their memory
 	m.Results[n], m.Result = m.Result, txnproto.Result{Rows: rows}
 	if n+1 == len(m.Ops) {
 		return false
@@ -131,7 +262,7 @@ func (m *Message) Turn() bool {
 	return true
 }
 
-// OwnBatch returns m's batch, which is made when there is none yet.
+// OwnBatch returns m.Batch, and allocates it if necessary.
 func (m *Message) OwnBatch() *txnproto.Batch {
 	if m.Batch == nil {
 		m.Batch = &txnproto.Batch{}

@@ -2,24 +2,24 @@ package wire
 
 import "time"
 
-// Part is a share of a request's latency. The parts of a committed request sum
+// Part is a component of a request's latency. The parts of a committed request sum
 // to its latency exactly.
 type Part uint8
 
 // The parts, in the order in which reports show them.
 const (
 	PartNetwork      Part = iota // messages between client and nodes
-	PartCPUQueue                 // waiting for a processor
-	PartCPUService               // being served by one
+	PartCPUQueue                 // waiting for a CPU
+	PartCPUService               // CPU service time
 	PartLockWait                 // any wait that a controller imposed
-	PartDisk                     // the leader's own log write, of the deciding entry
-	PartReplication              // from there until a majority had it
+	PartDisk                     // the leader's own log write of the commit record
+	PartReplication              // the further wait until a majority has logged it
 	PartCommit                   // two-phase commit: from the coordinator's start to the last vote
 	PartBackoff                  // between attempts
-	PartAdmission                // from intended arrival to the first begin
+	PartAdmission                // from the request's arrival to the start of its first attempt
 	PartThink                    // pauses of the program inside the transaction
 	PartLostAttempts             // attempts that aborted
-	PartTimestamp                // asking the oracle for timestamps: the way, its queue, its service; or until a machine's clock shows one
+	PartTimestamp                // round trips to the timestamp oracle, and waits for a clock to reach a timestamp
 	PartDataDisk                 // waiting for data disks, and reading or writing pages
 	NumParts
 )
@@ -32,10 +32,10 @@ var partNames = [NumParts]string{
 // String returns the part's name in reports.
 func (p Part) String() string { return partNames[p] }
 
-// Parts is a latency divided.
+// Parts is a latency, broken down by Part.
 type Parts [NumParts]time.Duration
 
-// Sum returns the whole.
+// Sum returns the total latency.
 func (p *Parts) Sum() time.Duration {
 	var s time.Duration
 	for _, d := range p {

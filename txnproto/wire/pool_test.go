@@ -2,6 +2,7 @@ package wire
 
 import (
 	"encoding/json"
+	"reflect"
 	"testing"
 
 	"interleave/txnproto"
@@ -9,7 +10,7 @@ import (
 
 func TestCloneSurvivesReuseOfTheOriginal(t *testing.T) {
 	var p Pool
-	fill := func(m *Message, k txnproto.Key) {
+	set := func(m *Message, k txnproto.Key) {
 		m.Tx.ID, m.LeaderTerm, m.Link = txnproto.TxnID(k), uint32(k), Link{Seq: uint64(k)}
 		m.Carry([]txnproto.Op{{Key: k}, {Key: k + 1}})
 		m.Result.Rows = append(m.Result.Rows, txnproto.Row{Key: k})
@@ -29,10 +30,10 @@ func TestCloneSurvivesReuseOfTheOriginal(t *testing.T) {
 		return string(b)
 	}
 	m := p.New(MsgControl)
-	fill(m, 1)
+	set(m, 1)
 	want, c := text(m), p.Clone(m)
 	p.Free(m)
-	fill(p.New(MsgControl), 7)
+	set(p.New(MsgControl), 7)
 	if got := text(c); got != want || c.Index() == m.Index() {
 		t.Errorf("clone is\n%s\nwant\n%s", got, want)
 	}
@@ -74,5 +75,86 @@ func TestPool(t *testing.T) {
 	}
 	if cap(a.Participants) == 0 || cap(a.Control.Txns) == 0 || cap(a.Result.Rows) == 0 || cap(a.Ahead) == 0 || cap(a.Puts) == 0 {
 		t.Error("a freed message loses its memory")
+	}
+}
+
+// fill gives v, and everything that it contains, a value other than zero.
+func fill(v reflect.Value) {
+	v = reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem() // unexported fields too
+	switch v.Kind() {
+	case reflect.Struct:
+		for i := range v.NumField() {
+			fill(v.Field(i))
+		}
+	case reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		fill(v.Index(0))
+	case reflect.Array:
+		for i := range v.Len() {
+			fill(v.Index(i))
+		}
+	case reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		fill(v.Elem())
+	case reflect.Interface:
+		v.Set(reflect.ValueOf(&txnproto.Batch{}))
+	case reflect.Bool:
+		v.SetBool(true)
+	default:
+		v.Set(reflect.ValueOf(1).Convert(v.Type()))
+	}
+}
+
+// walk calls leaf with the path of each slice, interface and scalar in v, and of the elements of its slices.
+func walk(path string, v reflect.Value, leaf func(string, reflect.Value)) {
+	switch v.Kind() {
+	case reflect.Struct:
+		for i := range v.NumField() {
+			walk(path+"."+v.Type().Field(i).Name, v.Field(i), leaf)
+		}
+	case reflect.Pointer:
+		if !v.IsNil() {
+			walk(path, v.Elem(), leaf)
+		}
+	case reflect.Slice:
+		leaf(path, v)
+		for i := range v.Len() {
+			walk(path+"[]", v.Index(i), leaf)
+		}
+	default:
+		leaf(path, v)
+	}
+}
+
+// TestPoolHandlesEveryField fails if a new field is missing from Extra.reset, or a new slice from Pool.Clone.
+func TestPoolHandlesEveryField(t *testing.T) {
+	for _, kind := range []MsgKind{MsgOp, MsgReply, MsgVote, MsgControl} {
+		var p Pool
+		m := p.New(kind)
+		fill(reflect.ValueOf(m).Elem())
+		m.Kind, m.index, m.Control.Batch = kind, 0, m.Batch
+
+		c := p.Clone(m)
+		if c.index = m.index; !reflect.DeepEqual(c, m) {
+			t.Errorf("%v: the clone is\n%+v %+v\nwant\n%+v %+v", kind, c, c.Extra, m, m.Extra)
+		}
+		arrays := map[uintptr]bool{}
+		walk("m", reflect.ValueOf(m), func(_ string, v reflect.Value) {
+			if v.Kind() == reflect.Slice {
+				arrays[v.Pointer()] = true
+			}
+		})
+		walk("m", reflect.ValueOf(c), func(path string, v reflect.Value) {
+			if v.Kind() == reflect.Slice && arrays[v.Pointer()] {
+				t.Errorf("%v: Clone shares %s with the original", kind, path)
+			}
+		})
+
+		p.Free(m)
+		walk("m", reflect.ValueOf(m), func(path string, v reflect.Value) {
+			if !v.IsZero() && (v.Kind() != reflect.Slice || v.Len() > 0) {
+				t.Errorf("%v: Free leaves %s set", kind, path)
+			}
+		})
 	}
 }

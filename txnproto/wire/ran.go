@@ -6,10 +6,10 @@ import (
 	"interleave/txnproto"
 )
 
-// Ran is what came of a program that ran on rows that were there.
+// Ran is the result of a program that a shard has executed on rows read in advance.
 type Ran struct {
-	Outcome txnproto.Outcome     // Aborted, with NoReason: it has rolled back
+	Outcome txnproto.Outcome     // Aborted with NoReason if the program rolled back
 	Reason  txnproto.AbortReason // of an abort
-	Puts    []txnproto.Put       // what it has written, by key
-	Pause   time.Duration        // for how long it has paused in all
+	Puts    []txnproto.Put       // its writes, in key order
+	Pause   time.Duration        // its total think time
 }

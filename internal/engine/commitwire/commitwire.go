@@ -16,7 +16,7 @@ func PackAs(m *wire.Message, out *commit.Message, tx *txnproto.Info, b *commit.B
 	m.Tx = *tx // alone: a tuple assignment copies it twice
 	m.Vote = b.Vote
 	m.Outcome, m.Reason, m.ReadOnly, m.Presumed, m.OutOfBand = out.Outcome, out.Reason, out.ReadOnly, out.Presumed, out.OutOfBand
-	m.Key, m.Series, m.Wrote, m.Met = out.Seed, out.Series, b.Wrote, b.PrepareTS
+	m.Key, m.Series, m.Wrote, m.PrepareTS = out.Seed, out.Series, b.Wrote, b.PrepareTS
 	if len(out.Shards)+len(out.Puts) > 0 || out.Payload != nil { // few have any
 		m.Shards, m.Puts, m.Payload = append(m.Shards, out.Shards...), append(m.Puts, out.Puts...), out.Payload
 	}
@@ -27,7 +27,7 @@ func Unpack(in *commit.Message, m *wire.Message) {
 	in.Tx = m.Tx
 	in.Ballot.Vote = m.Vote
 	in.Kind, in.Outcome, in.Reason, in.ReadOnly, in.Presumed, in.OutOfBand = commit.Kind(m.Kind), m.Outcome, m.Reason, m.ReadOnly, m.Presumed, m.OutOfBand
-	in.From, in.To, in.Seed, in.Ballot.Wrote, in.Ballot.PrepareTS = m.From, m.Shard, m.Key, m.Wrote, m.Met
+	in.From, in.To, in.Seed, in.Ballot.Wrote, in.Ballot.PrepareTS = m.From, m.Shard, m.Key, m.Wrote, m.PrepareTS
 	in.Shards, in.Puts, in.Payload, in.Series = m.Shards, m.Puts, m.Payload, m.Series
 }
 

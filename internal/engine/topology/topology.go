@@ -7,13 +7,11 @@ import (
 
 	"interleave/internal/engine/fault"
 	"interleave/txnproto"
+	"interleave/txnproto/wire"
 )
 
-// Leader names one leadership of a shard. Term 0 means that none is known.
-type Leader struct {
-	Node txnproto.NodeID
-	Term uint32
-}
+// Leader identifies the leader of a shard in one term.
+type Leader = wire.Leader
 
 // Cluster describes the nodes to their clients.
 type Cluster struct {
@@ -32,15 +30,6 @@ type Cluster struct {
 // EveryMember, in Message.Node of a message to a service, sends a copy to each of its machines. Only the
 // one that runs the service answers.
 const EveryMember txnproto.NodeID = -2
-
-// The hops of a keepalive that asks whether a node reaches another, in Message.Coord. The node
-// replies to the client, as to any keepalive, once the message is back.
-const (
-	HopReply  int32 = iota // at the node: reply
-	HopOut                 // at the node: forward it to Message.Peer
-	HopReturn              // at that peer: send it back
-	HopDone                // back at the node: reply, which shows that it reaches the peer
-)
 
 // TicksPerTimeout is how many keepalives or probes are sent within one RPC timeout.
 const TicksPerTimeout = 4

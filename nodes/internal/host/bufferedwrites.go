@@ -110,7 +110,7 @@ func (w *bufferedWrites) mayOpen(m *wire.Message) bool {
 	if m.Kind == wire.MsgCommit || m.From == commit.Client {
 		return m.Slot < 0 // Message.LeaderTerm has bound it to this term
 	}
-	return m.Term == h.term
+	return m.OpenTerm == uint32(h.term)
 }
 
 // start passes this shard's writes in m to the executor, and keeps the others for their shards.
@@ -191,7 +191,7 @@ func (w *bufferedWrites) attach(m *wire.Message) {
 	if r.opens && r.term == 0 {
 		r.term = h.lead.TermOf(r.shard)
 	}
-	m.Term = r.term
+	m.OpenTerm = uint32(r.term)
 	for _, op := range state.remote {
 		if h.c.cfg.Placement.ShardOf(op.Key) == r.shard {
 			m.Ops = append(m.Ops, op)

@@ -149,7 +149,7 @@ func (co *coordination) Prepare() bool {
 	b.tx.CommitTS = cmp.Or(co.tx.CommitTS, b.tx.CommitTS)
 	b.tx.Alone = len(co.participants) == 1 && h.c.commit.setting.Timestamps != commit.Oracle && !h.validator.flusher.needed(b)
 	if co.request != nil {
-		b.tx.ReadsAt = max(b.tx.ReadsAt, co.request.Met)
+		b.tx.ReadsAt = max(b.tx.ReadsAt, co.request.ReadsAt)
 	}
 	h.validator.validate(b)
 	return co.tx.ID == txn
@@ -306,7 +306,7 @@ func (co *coordination) tellClient(reason txnproto.AbortReason) {
 	m.Tx = co.tx // alone: a tuple assignment copies it twice
 	m.Parts = co.request.Parts
 	m.OpSeq, m.Outcome, m.Reason, m.From, m.Wrote, m.Key = co.request.OpSeq, co.outcome, reason, h.shard, co.merged.Wrote, co.seed
-	m.Met = h.clock.maxSeen // for a client whose buffered write came too late
+	m.MaxSeenTS = h.clock.maxSeen
 	co.dropRequest()
 	h.router.replyOutcome(m)
 }

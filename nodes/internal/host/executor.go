@@ -266,7 +266,7 @@ func (x *executor) reply(b *branch, m *wire.Message) {
 	h := x.h
 	h.cpu.chargeController(b)
 	departs := bookTurn(&m.Parts, h.node.BookSendDelay(&m.Parts, h.Now()), b.tx.Turn)
-	m.Slot, m.Met = int32(b.tx.Slot), b.tx.ReadsAt
+	m.Slot, m.ReadsAt = int32(b.tx.Slot), b.tx.ReadsAt
 	if h.c.cfg.ServeGranted && !m.Refused {
 		b.state, m.Granted = branchServing, true
 		h.lead.ServeAt(departs, m)
@@ -278,7 +278,7 @@ func (x *executor) reply(b *branch, m *wire.Message) {
 
 // reject replies to an operation that its attempt has aborted at this shard.
 func (x *executor) reject(m *wire.Message, reason txnproto.AbortReason) {
-	m.Kind, m.Reason, m.Refused, m.Met = wire.MsgReply, reason, false, x.h.clock.maxSeen
+	m.Kind, m.Reason, m.Refused, m.MaxSeenTS = wire.MsgReply, reason, false, x.h.clock.maxSeen
 	x.h.router.toClient(m)
 }
 

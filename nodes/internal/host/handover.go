@@ -31,7 +31,7 @@ func answerHandover(h *Host, query *wire.Message) {
 // sendPending sends one commit of the answer to a handover query.
 func sendPending(pool *wire.Pool, net Network, query *wire.Message, tx *txnproto.Info, o txnproto.Outcome, puts []txnproto.Put) {
 	m := pool.New(wire.MsgPending)
-	m.Tx, m.Outcome, m.Shard, m.From, m.Term, m.OpSeq = *tx, o, query.From, query.Shard, query.Term, query.OpSeq
+	m.Tx, m.Outcome, m.Shard, m.From, m.Term, m.Query = *tx, o, query.From, query.Shard, query.Term, query.Query
 	m.Puts = append(m.Puts, puts...)
 	m.Key = rng.Hash(query.Key, uint64(tx.ID))
 	net.ToShard(m)
@@ -39,7 +39,7 @@ func sendPending(pool *wire.Pool, net Network, query *wire.Message, tx *txnproto
 
 // sendPendingCount reuses a handover query as the last message of its answer.
 func sendPendingCount(net Network, m *wire.Message, commits int32) {
-	m.Kind, m.Wrote = wire.MsgRecovered, commits
+	m.Kind, m.Commits = wire.MsgRecovered, commits
 	m.Shard, m.From = m.From, m.Shard
 	m.Key = rng.Hash(m.Key, uint64(wire.MsgRecovered))
 	net.ToShard(m)

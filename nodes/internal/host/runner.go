@@ -16,7 +16,7 @@ type runner struct {
 	h        *Host
 	executor commit.Executor // nil under full replication, where Host.replica takes its place
 
-	executions []*execution // by Slot of their messages
+	executions []*execution // by wire.Extra.Execution
 	free       []*execution
 	arriving   *wire.Message // from another shard, while it is handled
 	ticking    bool          // the executor has asked for another Tick
@@ -35,18 +35,14 @@ func newRunner(h *Host) *runner {
 // receive handles a message of another shard's executor, or the next step of an execution.
 func (r *runner) receive(m *wire.Message) {
 	h := r.h
-	switch {
-	case m.From != h.shard:
+	if m.From == h.shard {
+		r.executions[m.Execution].step()
+	} else {
 		h.node.Work.SharedCPU += m.Bill()
 		r.arriving = m
 		r.executor.Receive(h.env.unpack(m))
 		r.arriving = nil
 		h.c.pool.Free(m)
-	case m.Coord != int32(h.term): // from an earlier term of this node
-		h.node.Work.LostCPU += m.Bill()
-		h.c.pool.Free(m)
-	default:
-		r.executions[m.Slot].step()
 	}
 	h.effects.drain()
 }
@@ -96,7 +92,7 @@ func (r *runner) Execute(in *commit.Input, t commit.Task) {
 	if m.Key = rng.Hash(in.Seed, uint64(h.shard)); r.arriving != nil {
 		m.Parts = r.arriving.Parts
 	}
-	m.Shard, m.From, m.Node, m.Coord, m.Slot = h.shard, h.shard, h.node.ID, int32(h.term), x.slot
+	m.Shard, m.From, m.Node, m.LeaderTerm, m.Execution = h.shard, h.shard, h.node.ID, uint32(h.term), x.slot
 	x.in, x.task, x.m, x.b = in, t, m, nil
 	x.stepAfter(0, stepStart)
 }
@@ -117,7 +113,7 @@ func (r *runner) RowBytes() int { return r.h.c.cfg.RowBytes }
 // that asks for its place.
 func (r *runner) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
 	if m.Kind == wire.MsgRows {
-		r.executions[m.Slot].idle().Locked(v.IsGranted())
+		r.executions[m.Execution].idle().Locked(v.IsGranted())
 		return
 	}
 	r.h.sequencer.onSequenced(b, m)

@@ -1,0 +1,83 @@
+package wire
+
+import "interleave/txnproto"
+
+// The engine no longer uses Met and Coord, nor Peer and LeaderTerm in their former meanings of Leader and Target.
+// Another module's code may, if it implements or wraps client.Cluster, client.Watcher or nodes.Clients. So
+// the clients and the nodes translate each message that crosses one of those interfaces.
+
+// deprecatedValues are the fields that WriteDeprecated sets.
+type deprecatedValues struct {
+	met        txnproto.Timestamp
+	coord      int32
+	peer       txnproto.NodeID
+	leaderTerm uint32
+}
+
+// WriteDeprecated sets the deprecated fields of m from their replacements. The clients and the nodes call it
+// before they pass m to an interface. Other code need not.
+func (m *Message) WriteDeprecated() {
+	if m.hasDeprecated() {
+		m.writeDeprecated()
+	}
+}
+
+// ReadDeprecated copies the deprecated fields that have changed since WriteDeprecated to their replacements. The
+// clients and the nodes call it when they are given m. Other code need not.
+func (m *Message) ReadDeprecated() {
+	if m.hasDeprecated() {
+		m.readDeprecated()
+	}
+}
+
+// hasDeprecated is false for most operations and replies, which have nothing to translate.
+func (m *Message) hasDeprecated() bool {
+	return m.Kind > MsgReply || m.Reason != txnproto.NoReason || m.Met|m.ReadsAt != 0
+}
+
+func (m *Message) writeDeprecated() {
+	m.Met, m.Coord = *m.replacementOfMet(), int32(m.Hop)
+	switch {
+	case m.Kind == MsgTimestamp:
+		m.Coord = -1
+	case m.Kind == MsgKeepalive:
+		m.Peer = m.Target
+	case m.Redirect:
+		m.Peer, m.LeaderTerm = m.Leader.Node, m.Leader.Term
+	case m.Kind == MsgKeepaliveReply:
+		m.LeaderTerm = m.Leader.Term
+	}
+	m.written = deprecatedValues{m.Met, m.Coord, m.Peer, m.LeaderTerm}
+}
+
+func (m *Message) readDeprecated() {
+	if m.Met != m.written.met {
+		*m.replacementOfMet() = m.Met
+	}
+	if m.Coord != m.written.coord && (m.Kind == MsgKeepalive || m.Kind == MsgKeepaliveReply) {
+		m.Hop = Hop(m.Coord)
+	}
+	if m.Peer != m.written.peer && m.Kind == MsgKeepalive {
+		m.Target = m.Peer
+	}
+	if m.Peer == m.written.peer && m.LeaderTerm == m.written.leaderTerm {
+		return
+	}
+	if m.Redirect {
+		m.Leader = Leader{m.Peer, m.LeaderTerm}
+	} else if m.Kind == MsgKeepaliveReply {
+		m.Leader = Leader{m.Node, m.LeaderTerm}
+	}
+}
+
+// replacementOfMet returns the field that Met stands for in m.
+func (m *Message) replacementOfMet() *txnproto.Timestamp {
+	switch {
+	case m.Kind == MsgOutcome, m.Kind == MsgReply && m.Reason != txnproto.NoReason && !m.Refused:
+		return &m.MaxSeenTS
+	case m.Kind == MsgOp, m.Kind == MsgReply, m.Kind == MsgCommit:
+		return &m.ReadsAt
+	default:
+		return &m.PrepareTS
+	}
+}
