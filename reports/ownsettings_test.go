@@ -71,6 +71,16 @@ func TestOwnDefaultsDoNotDivideARanking(t *testing.T) {
 			[]string{"leaders"},
 			[]string{"a"},
 		},
+		"swept ordering zone": {
+			[]*Result{executed("a", 100, result.Execution{}), executed("a", 200, result.Execution{}, "ordering-zone", "london")},
+			[]string{"ordering-zone"},
+			[]string{"a"},
+		},
+		"ordering zone that one protocol lacks": {
+			[]*Result{executed("a", 100, result.Execution{}), executed("b", 200, result.Execution{}, "ordering-zone", "london")},
+			nil,
+			[]string{"b", "a"},
+		},
 		"failover of a service that one lacks": {
 			[]*Result{executed("a", 100, result.Execution{Unused: []string{"service-failover"}}), executed("b", 200, result.Execution{}, "service-failover", false)},
 			nil,

@@ -47,7 +47,7 @@ func (r *Result) readSettings() {
 	r.settings["leaders"], r.settings["client-zones"], r.settings["region-delay"] = zones.Any, zones.All, "0s"
 	r.settings["batch-checks"], r.settings["initial-leaders"], r.settings["run-length"] = "serial", "elected", "single"
 	r.settings["admission"], r.settings["leader-sync"], r.settings["service-failover"] = "immediate", "serial", "true"
-	r.settings["full-replication"] = "off"
+	r.settings["full-replication"], r.settings["ordering-zone"] = "off", "first"
 	if r.Execution != nil {
 		for _, name := range r.Execution.Unused {
 			delete(r.settings, name)

@@ -44,6 +44,8 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
 	case "full-replication":
 		return !splits(setting, []string{"protocol"}, s.Results)
+	case "ordering-zone":
+		return s.variesOnlyWhereUnused(setting, "first", []string{"protocol", "full-replication"})
 	case "admission": // it applies only to stored procedures
 		return s.variesOnlyByProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
 	case "leaders": // version 0.4.0 stored by-node only in the runs whose placement it changed
@@ -52,6 +54,13 @@ func (s *Set) variesOnlyByProtocol(setting string) bool {
 	default:
 		return false
 	}
+}
+
+// variesOnlyWhereUnused reports whether a setting has one value in the runs that use it, and its default in the others.
+func (s *Set) variesOnlyWhereUnused(setting, byDefault string, requires []string) bool {
+	changed := slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Setting(setting) == byDefault })
+	_, one := s.With(changed).Shared(setting)
+	return one && !splits(setting, requires, s.Results)
 }
 
 // Qualifier returns the suffix for the name of a protocol that runs stored procedures, or replicates asynchronously,
