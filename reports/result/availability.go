@@ -85,7 +85,7 @@ func (r *Result) SetAvailability(a *Availability) {
 func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
 
 // faultSettings are the fault plan, and the settings that have no effect without one.
-var faultSettings = []string{"fault", "crash", "election-timeout", "lease", "rpc-timeout"}
+var faultSettings = []string{"fault", "crash", "election-timeout", "lease", "rpc-timeout", "service-failover"}
 
 // baselineKey returns a key that is equal for runs whose settings differ only in their faults.
 func (r *Result) baselineKey() string {

@@ -2,6 +2,17 @@ package result
 
 import "testing"
 
+func TestBaselineIgnoresSettingsThatNeedFaults(t *testing.T) {
+	faultFree := &Result{Spec: []byte(`{"fault":"none"}`), Verdict: VerdictOK, Throughput: 100}
+	faulted := &Result{
+		Spec:    []byte(`{"fault":"crash:service=oracle@1s","rpc-timeout":"50ms","service-failover":false}`),
+		Verdict: VerdictOK, Throughput: 75, Availability: &Availability{Faults: []Fault{{}}},
+	}
+	if lost := WithLosses([]*Result{faultFree, faulted})[1].Availability.ThroughputLost; lost == nil || *lost != 0.25 {
+		t.Errorf("the lost throughput is %v, want 0.25", lost)
+	}
+}
+
 func TestSharedParameterNameHasOneValue(t *testing.T) {
 	for range 50 { // Each result iterates over new maps, in another order.
 		r := Result{Spec: []byte(`{"param":{"batch":"1"},"workload-param":{"batch":"2"}}`)}
