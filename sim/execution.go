@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -13,7 +13,7 @@ func (r *run) execution() *result.Execution {
 	s, p := &r.spec, r.protocol
 	e := &result.Execution{Predeclared: p.Declares || p.Sequenced, Pipelined: r.clients.Pipelined(), Defaults: maps.Clone(p.Defaults)}
 	maps.DeleteFunc(e.Defaults, func(name, value string) bool { return !s.Uses(name) || s.Get(name) != value }) // order: each is judged alone
-	e.Unused = slices.DeleteFunc(slices.Clone(parts.Conditional), s.Uses)
+	e.Unused = slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), s.Uses)
 	switch {
 	case r.cluster.Config().InOrder:
 		e.Commit = result.NoCommitProtocol

@@ -3,6 +3,8 @@ package result
 import (
 	"encoding/json"
 	"slices"
+
+	"interleave/internal/base/settingtable"
 )
 
 // Availability describes the effect of a run's faults on its clients. Times count from the start of the
@@ -84,17 +86,17 @@ func (r *Result) SetAvailability(a *Availability) {
 // Faulted reports whether a fault was injected during the run.
 func (r *Result) Faulted() bool { return r.Availability != nil && len(r.Availability.Faults) > 0 }
 
-// faultSettings are the fault plan, and the settings that have no effect without one.
-var faultSettings = []string{"fault", "crash", "election-timeout", "lease", "rpc-timeout", "service-failover"}
-
-// baselineKey returns a key that is equal for runs whose settings differ only in their faults.
+// baselineKey returns a key that is equal for runs whose settings differ only in their faults, and in the
+// settings that have no effect without faults.
 func (r *Result) baselineKey() string {
 	var settings map[string]json.RawMessage
 	if json.Unmarshal(r.Spec, &settings) != nil {
 		return string(r.Spec)
 	}
-	for _, name := range faultSettings {
-		delete(settings, name)
+	for _, row := range settingtable.Rows {
+		if row.Name == "fault" || row.Name == "crash" || slices.Contains(row.Requires, "fault") {
+			delete(settings, row.Name)
+		}
 	}
 	key, _ := json.Marshal(settings) // cannot fail: the value was decoded from JSON
 	return string(key)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
 )
 
@@ -39,15 +40,11 @@ func (r *Result) readSettings() {
 	if json.Unmarshal(r.Spec, &raw) != nil {
 		return
 	}
-	for _, p := range parts.All {
-		if r.FixedSettings[p.Setting] == "" {
-			r.settings[p.Setting] = p.Default
+	for _, row := range settingtable.Rows {
+		if impliesDefault(row) && r.FixedSettings[row.Name] == "" {
+			r.settings[row.Name] = row.Default
 		}
 	}
-	r.settings["leaders"], r.settings["client-zones"], r.settings["region-delay"] = zones.Any, zones.All, "0s"
-	r.settings["batch-checks"], r.settings["initial-leaders"], r.settings["run-length"] = "serial", "elected", "single"
-	r.settings["admission"], r.settings["leader-sync"], r.settings["service-failover"] = "immediate", "serial", "true"
-	r.settings["full-replication"], r.settings["ordering-zone"] = "off", "first"
 	if r.Execution != nil {
 		for _, name := range r.Execution.Unused {
 			delete(r.settings, name)
@@ -78,6 +75,10 @@ func (r *Result) readSettings() {
 		}
 	}
 }
+
+// impliesDefault reports whether a spec that lacks a setting stands for its default. Every run has all the parts, so
+// that also holds for a part.
+func impliesDefault(row settingtable.Row) bool { return row.OmitDefault || parts.Is(row.Name) }
 
 func settingText(v json.RawMessage) string {
 	var s string
@@ -133,9 +134,6 @@ func (r *Result) ExactSetting(name string) string {
 	return r.matrix
 }
 
-// omittedByDefault lists the settings, other than parts, that a result's spec omits at their default.
-var omittedByDefault = []string{"regions", "region-delay", "leaders", "client-zones", "admission", "initial-leaders", "run-length", "full-replication", "ordering-zone"}
-
 // SettingNames returns the names of the settings that any of the results has, in order.
 func SettingNames(results []*Result) []string {
 	var names []string
@@ -145,8 +143,8 @@ func SettingNames(results []*Result) []string {
 		for i, n := range r.settingOrder {
 			switch {
 			case seen[n]:
-			case (parts.Is(n) || slices.Contains(parts.Conditional, n) || slices.Contains(omittedByDefault, n)) && i > 0:
-				// Older results may omit this setting. Appending it would put it after the seed, so insert it
+			case impliesDefault(settingtable.Named(n)) && i > 0:
+				// The preceding results omit this setting. Appending it would put it after the seed, so insert it
 				// after the setting that precedes it in this result.
 				names = slices.Insert(names, slices.Index(names, r.settingOrder[i-1])+1, n)
 			default:

@@ -26,7 +26,7 @@ func defaultsOf(given assignments) defaults { return defaults{given, formerDefau
 
 // defaultable lists the settings for which a protocol can declare its own default in
 // txnproto.Protocol.Defaults.
-var defaultable = []string{"logic", leaderSyncName, fullReplicationName}
+var defaultable = fieldTable.names(func(f *Field) bool { return f.defaultable })
 
 // protocolDefault returns a protocol's own default for a setting, or "" if it has none.
 func protocolDefault(protocol, setting string) string {

@@ -53,6 +53,9 @@ type Field struct {
 	embedded    bool          // the setting holds the files that others name; it has no flag, and commands omit it
 	shorthand   bool          // the setting is a shorthand for the workload parameter of the same name
 	omitDefault bool          // a run's JSON omits the default value, which keeps the JSON of older runs unchanged
+	defaultable bool          // a protocol can declare its own default, in txnproto.Protocol.Defaults
+	fixable     bool          // a system can fix the value, in commit.System.Settings
+	load        bool          // the setting has no effect on one transaction in an idle cluster; see ShapesLoad
 	commaFree   bool          // a single KindText value never contains a comma, so commas separate values
 	param       string        // the name of the parameter, in a field made by paramAsField
 	// alternatives gives the plausible other values, if the default is an assumption that a ranking may depend on.

@@ -18,7 +18,7 @@ const (
 
 func priorityField() Field {
 	f := textField(Field{
-		Name: "priority", Group: groupClients, Want: priorityForm,
+		Name: "priority", Group: groupClients, Want: priorityForm, load: true,
 		Help: "priorities of transaction classes, such as long=2,short=1, or none; the higher one wins a conflict, and the default is 0; repeat to compare",
 	}, func(r *Run) *string { return &r.Priority })
 	f.set = func(r *Run, s string) error {

@@ -25,7 +25,7 @@ const (
 
 func regionsField() Field {
 	f := networkField()
-	f.Name, f.Default, f.alternatives = regionsName, "", otherRegions
+	f.Name, f.Default, f.omitDefault, f.alternatives = regionsName, "", true, otherRegions
 	f.Help = "a multi-region run with locality on this network (see --network); by default, each zone then has one node, one shard and 5 clients, and multi-home is 0.1"
 	return networkValued(f, func(r *Run) *string { return &r.Regions })
 }

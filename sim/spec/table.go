@@ -13,6 +13,7 @@ import (
 	"interleave/sim/clock"
 	"interleave/sim/rng"
 	"interleave/txnproto/client"
+	"interleave/txnproto/commit"
 	"interleave/workloads"
 	"interleave/workloads/pgbench"
 	"interleave/workloads/sql"
@@ -96,11 +97,14 @@ func newTable(groups ...[]Field) table {
 
 // RunSettings returns the names of the settings that define a run, which excludes metadata and file
 // paths.
-func RunSettings() []string {
+func RunSettings() []string { return fieldTable.names(func(f *Field) bool { return !f.Outside }) }
+
+// names returns the names of the selected settings.
+func (t table) names(selected func(*Field) bool) []string {
 	var names []string
-	for i := range fieldTable {
-		if !fieldTable[i].Outside {
-			names = append(names, fieldTable[i].Name)
+	for i := range t {
+		if selected(&t[i]) {
+			names = append(names, t[i].Name)
 		}
 	}
 	return names
@@ -123,7 +127,7 @@ func timestampFields() []Field {
 	clocks := timestampsFrom(client.FromClock)
 	return []Field{
 		enumField(Field{
-			Name: "timestamps", Group: groupTimestamps, alternatives: usualValues, Default: "counter",
+			Name: "timestamps", Group: groupTimestamps, alternatives: usualValues, Default: "counter", fixable: true,
 			Help: "timestamp source: counter (global, zero cost), clock (each client's local clock) or oracle (a central timestamp server)",
 		}, client.TimestampSourceNames, func(r *Run) *client.TimestampSource { return &r.Timestamps }),
 		durationField(Field{
@@ -217,46 +221,46 @@ func workloadFields() []Field {
 func clientFields() []Field {
 	return []Field{
 		intField(Field{
-			Name: "clients", Group: groupClients, alternatives: usualValues, Default: "24", Min: 1, Max: maxClients,
+			Name: "clients", Group: groupClients, alternatives: usualValues, Default: "24", Min: 1, Max: maxClients, load: true,
 			Help: "number of clients, each running one request at a time; in an open loop, the maximum number of requests in service",
 		}, func(r *Run) *int { return &r.Clients }),
 		choiceField(Field{
-			Name: "logic", Group: groupClients, alternatives: usualValues, Default: "client", Many: true,
+			Name: "logic", Group: groupClients, alternatives: usualValues, Default: "client", defaultable: true, fixable: true,
 			Choices: oneOf("client", "node"),
 			Help:    "where transaction logic runs: client (interactive, one round trip per operation) or node (stored procedure, one per transaction or SQL statement; the default of calvin, aria, slog, detock and SQL)",
 		}, func(r *Run) *string { return &r.Logic }),
 		boolField(Field{
-			Name: "pipeline", Group: groupClients, alternatives: usualValues, Default: "false",
+			Name: "pipeline", Group: groupClients, alternatives: usualValues, Default: "false", fixable: true,
 			Help: "send a transaction's independent operations to their shards in parallel",
 		}, func(r *Run) *bool { return &r.Pipeline }),
 		choiceField(Field{
-			Name: "write-path", Group: groupClients, alternatives: usualValues, Default: writeImmediate, omitDefault: true,
+			Name: "write-path", Group: groupClients, alternatives: usualValues, Default: writeImmediate, omitDefault: true, fixable: true,
 			Choices: oneOf(writeImmediate, writeBuffered),
 			Help:    "when writes are sent to their shards: immediate (one round trip each) or buffered (with the commit request)",
 		}, func(r *Run) *string { return &r.WritePath }),
 		priorityField(),
 		distField(Field{
-			Name: "think", Group: groupClients, Default: "0s", requires: []requirement{closedLoop},
+			Name: "think", Group: groupClients, Default: "0s", requires: []requirement{closedLoop}, load: true,
 			Help: "think time between a client's requests (distribution)",
 		}, func(r *Run) *rng.Dist { return &r.Think }),
 		floatField(Field{
-			Name: "rate", Group: groupClients, Default: "0", Max: 1e9,
+			Name: "rate", Group: groupClients, Default: "0", Max: 1e9, load: true,
 			Help: "open-loop Poisson arrival rate, in requests per virtual second; 0 = closed loop",
 		}, func(r *Run) *float64 { return &r.Rate }),
 		intField(Field{
-			Name: "max-open", Group: groupClients, Default: "10000", Min: 1, Max: maxClients, requires: []requirement{openLoop},
+			Name: "max-open", Group: groupClients, Default: "10000", Min: 1, Max: maxClients, requires: []requirement{openLoop}, load: true,
 			Help: "maximum outstanding requests; further arrivals are rejected and counted",
 		}, func(r *Run) *int { return &r.MaxOpen }),
 		intField(Field{
-			Name: "per-client", Group: groupClients, Default: "0", Max: 1e6, requires: []requirement{closedLoop},
+			Name: "per-client", Group: groupClients, Default: "0", Max: 1e6, requires: []requirement{closedLoop}, load: true,
 			Help: "requests per client, with all clients starting together; 0 = unlimited",
 		}, func(r *Run) *int { return &r.PerClient }),
 		intField(Field{
-			Name: "mpl", Group: groupClients, alternatives: otherLimits, Default: "0", Max: maxClients,
+			Name: "mpl", Group: groupClients, alternatives: otherLimits, Default: "0", Max: maxClients, load: true,
 			Help: "multiprogramming level: maximum requests admitted concurrently; with --mpl-keep, the connection pool size; 0 = unlimited",
 		}, func(r *Run) *int { return &r.MPL }),
 		boolField(Field{
-			Name: "mpl-keep", Group: groupClients, Default: "false", requires: []requirement{limitedMPL},
+			Name: "mpl-keep", Group: groupClients, Default: "false", requires: []requirement{limitedMPL}, load: true,
 			Help: "a request holds its slot during retry backoff instead of queueing again",
 		}, func(r *Run) *bool { return &r.KeepPlace }),
 	}
@@ -293,7 +297,10 @@ func retryFields() []Field {
 
 func clusterFields() []Field {
 	return []Field{
-		intField(Field{Name: "shards", Group: groupCluster, alternatives: usualValues, Default: "3", Min: 1, Max: maxMachines, Help: "number of shards, each with its own replicated log"}, func(r *Run) *int { return &r.Shards }),
+		intField(Field{
+			Name: "shards", Group: groupCluster, alternatives: usualValues, Default: "3", Min: 1, Max: maxMachines, fixable: true,
+			Help: "number of shards, each with its own replicated log",
+		}, func(r *Run) *int { return &r.Shards }),
 		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Default: "3", Min: 1, Max: 99, neutral: "1", requires: []requirement{replicated}, Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
 		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Default: "3", Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choiceField(Field{
@@ -307,7 +314,7 @@ func clusterFields() []Field {
 			Help: "elected (the run equals that under raft) or preset (no election, which only approximates raft; the default up to version 0.4)",
 		}, func(r *Run) *string { return &r.InitialLeaders }),
 		choiceField(Field{
-			Name: leaderSyncName, Group: groupCluster, alternatives: usualValues, Default: syncSerial, omitDefault: true,
+			Name: leaderSyncName, Group: groupCluster, alternatives: usualValues, Default: syncSerial, omitDefault: true, defaultable: true,
 			Choices: oneOf(syncSerial, syncParallel), requires: []requirement{replicated, severalReplicas},
 			Help: "when a leader syncs its log: serial (before it replicates, as hashicorp/raft does) or parallel (while it replicates; the default of systems that do)",
 		}, func(r *Run) *string { return &r.LeaderSync }),
@@ -317,12 +324,12 @@ func clusterFields() []Field {
 			Help:    "partitioning of keys across shards: hash or range",
 		}, func(r *Run) *string { return &r.Placement }),
 		choiceField(Field{
-			Name: "commit", Group: groupCluster, alternatives: otherCommits, Default: "default",
+			Name: "commit", Group: groupCluster, alternatives: otherCommits, Default: commit.Default, fixable: true,
 			Choices: commitNames,
 			Help:    "atomic commit protocol (see: simulate list commits); default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with --logic client",
 		}, func(r *Run) *string { return &r.Commit }),
 		choiceField(Field{
-			Name: "read-path", Group: groupCluster, alternatives: usualValues, Default: readPathNames[nodes.ReadLease], omitDefault: true,
+			Name: "read-path", Group: groupCluster, alternatives: usualValues, Default: readPathNames[nodes.ReadLease], omitDefault: true, fixable: true,
 			Choices: oneOf(readPathNames...),
 			Help:    "who serves reads: the leader, under its lease or after a round of heartbeats (read-index); or, for read-only transactions, the nearest replica (follower)",
 		}, func(r *Run) *string { return &r.ReadPath }),
@@ -346,7 +353,7 @@ func clusterFields() []Field {
 			Help:    "when an operation costs --cpu-op and --page-io: arrived (before concurrency control) or granted (only once it is allowed to proceed)",
 		}, func(r *Run) *string { return &r.Serve }),
 		choiceField(Field{
-			Name: "admission", Group: groupCluster, alternatives: usualValues, Default: "immediate", omitDefault: true,
+			Name: "admission", Group: groupCluster, alternatives: usualValues, Default: "immediate", omitDefault: true, load: true,
 			Choices: oneOf("immediate", "idle-cpu"), requires: []requirement{nodeLogic, limitedCPUs},
 			Help: "when a node starts a new transaction: immediate, or idle-cpu (running transactions and retries go first)",
 		}, func(r *Run) *string { return &r.Admission }),
@@ -496,13 +503,7 @@ func fieldNamed(name string) (*Field, error) {
 	return nil, &UnknownField{name, names.Nearest(name, known)}
 }
 
-func fieldNames() []string {
-	known := make([]string, len(fieldTable))
-	for i := range fieldTable {
-		known[i] = fieldTable[i].Name
-	}
-	return known
-}
+func fieldNames() []string { return fieldTable.names(func(*Field) bool { return true }) }
 
 // UnknownField is the error for a setting that does not exist.
 type UnknownField struct{ Name, Nearest string }

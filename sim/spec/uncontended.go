@@ -22,7 +22,7 @@ func (f *Field) ShapesLoad() bool {
 	case groupMeasure:
 		return f.Name != "seed"
 	default:
-		return slices.Contains([]string{"clients", "priority", "think", "rate", "max-open", "per-client", "mpl", "mpl-keep", "admission"}, f.Name)
+		return f.load
 	}
 }
 

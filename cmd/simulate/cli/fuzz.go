@@ -60,8 +60,8 @@ while commits are in flight.`,
 	c.Flags().Var(minutesFlag(&cmd.minutes), "minutes", "start no case after this much wall-clock time")
 	c.Flags().Var(seedFlag(&cmd.seed), "seed", "random seed that the cases are drawn from")
 	c.Flags().StringSliceVar(&cmd.protocols, "protocol", nil, "protocols to test (default: all)")
-	for _, p := range parts.All {
-		c.Flags().StringSlice(p.Setting, nil, "values of this setting of simulate run to test (default: drawn at random)")
+	for _, part := range parts.All {
+		c.Flags().StringSlice(part, nil, "values of this setting of simulate run to test (default: drawn at random)")
 	}
 	c.Flags().StringSliceVar(&cmd.faultKinds, "fault-kinds", nil, "kinds of fault to draw from; none adds cases without faults (default: all, including none; see: simulate list faults)")
 	c.Flags().Var(&cmd.part, "part", "execute one part of the cases, such as 2/4 for the second of four, or auto as in simulate run")
@@ -156,9 +156,9 @@ func (cmd *fuzzCommand) newSearch(c *cobra.Command) (fuzzer.Search, error) {
 	}
 	s.Seed, s.Protocols = cmd.seed, strings.Split(protocols.Get("protocol"), ",")
 	s.Parts = map[string]string{}
-	for _, p := range parts.All {
-		if values, _ := c.Flags().GetStringSlice(p.Setting); c.Flags().Changed(p.Setting) { // The flag exists, so there is no error.
-			s.Parts[p.Setting] = strings.Join(values, ",")
+	for _, part := range parts.All {
+		if values, _ := c.Flags().GetStringSlice(part); c.Flags().Changed(part) { // The flag exists, so there is no error.
+			s.Parts[part] = strings.Join(values, ",")
 		}
 	}
 	var err error

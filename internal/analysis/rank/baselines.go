@@ -4,15 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 )
 
 // A baseline is a run that a swept setting does not affect, such as 2pl in a sweep of spanner's clock-skew, or
 // etcd in a sweep of shards. It is simulated once, and compared with the other runs at every value of the
 // setting.
 
-// ConditionalSettings lists the settings that a result omits if its protocol and parts do not use them.
-var ConditionalSettings = append([]string{"clock-skew", "clock-drift", "clock-catch-up", "oracle-service", "staleness"}, parts.Conditional...)
+// IsConditional reports whether a result can lack a setting because its protocol and parts do not use it.
+func IsConditional(setting string) bool {
+	return settingtable.Named(setting).DependsOnProtocol || slices.Contains(settingtable.ListedIfUnused, setting)
+}
 
 // shareBaselines copies each baseline into every configuration in which it would have the same result. It
 // removes the baseline from its original configuration, in which the unused setting has an empty value.
@@ -52,7 +54,7 @@ func (c *Comparison) shareBaselines() {
 // to: that configuration lacks v, and differs only in settings that v does not use.
 func (c *Comparison) represents(v *Variant, from, to *Configuration) bool {
 	for i, setting := range c.Swept {
-		unused := from.Values[i].Text == "" && (v.Runs[0].FixedSettings[setting] != "" || slices.Contains(ConditionalSettings, setting))
+		unused := from.Values[i].Text == "" && (v.Runs[0].FixedSettings[setting] != "" || IsConditional(setting))
 		if from.Values[i] != to.Values[i] && !unused {
 			return false
 		}

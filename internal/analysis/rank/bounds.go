@@ -7,6 +7,8 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -88,9 +90,13 @@ func (v *Variant) boundBy(candidates []*Variant) BoundStatus {
 // 0.5 are judged by their settings alone.
 func samePath(x, y *result.Result) bool {
 	e, f := runset.Execution(x), runset.Execution(y)
-	differs := func(setting string) bool { return x.Setting(setting) != y.Setting(setting) }
+	// The steps depend on the parts, and on the settings that a protocol may choose. The commit protocol is compared
+	// below, since its default stands for different ones.
+	changesPath := func(row settingtable.Row) bool {
+		return (row.Defaultable || parts.Is(row.Name) && row.Name != "commit") && x.Setting(row.Name) != y.Setting(row.Name)
+	}
 	return !runset.IsSystem(x) && !runset.IsSystem(y) && x.Measured == nil && y.Measured == nil &&
-		!slices.ContainsFunc([]string{"logic", "write-path", "read-path", "leader-sync", "full-replication"}, differs) &&
+		!slices.ContainsFunc(settingtable.Rows, changesPath) &&
 		cmp.Or(e.Commit, x.Setting("commit")) == cmp.Or(f.Commit, y.Setting("commit")) && e.Predeclared == f.Predeclared && e.Pipelined == f.Pipelined
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
-	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/sql/sqlpack"
 	"interleave/reports/result"
 )
@@ -69,7 +69,7 @@ func (rep *Report) diffSettings(settings, apart []string, groups []runGroup, fil
 					}
 					if n == "protocol" {
 						rep.Naming.Protocol = &change
-					} else if n == "logic" || slices.Contains(parts.Conditional, n) {
+					} else if n == "logic" || slices.Contains(settingtable.ListedIfUnused, n) {
 						affected[at] = append(affected[at], p.new)
 					}
 				}

@@ -7,17 +7,18 @@ import (
 	"interleave/reports/result"
 )
 
+// The two lists below record where released versions put the CSV columns of settings that differ only by default.
+// A new setting is in neither, so such a column of it comes last.
+
 // derivedColumns lists the settings whose defaults follow from other settings, as the number of requests does from
-// the number of clients. Their columns have always preceded the seed. Do not extend the list: that would move the
-// columns of existing commands.
+// the number of clients. Their columns precede the seed.
 var derivedColumns = []string{
 	"clients", "requests", "warmup", "extend", "duration", "logic", "clock-skew",
 	"shards", "machines", "replicas", "replication", "network",
 	"distribution", "theta", "keys", "ops", "read", "update", "rmw", "insert", "scan", "scale",
 }
 
-// appendedColumns lists the other settings that can differ between runs by default, in the order in which their
-// columns were introduced. Add new ones at the end.
+// appendedColumns lists the other settings, in the order in which their columns were introduced.
 var appendedColumns = []string{"logic", "admission", "leader-sync", "leaders", "full-replication", "run-length"}
 
 // CSVColumns divides Columns by their position in a CSV file, which a new default must not change. The leading

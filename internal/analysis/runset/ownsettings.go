@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/zones"
 	"interleave/reports/result"
 )
@@ -35,32 +36,33 @@ func OwnSettings(r *result.Result) map[string]string {
 // StoredProcedures is the display name for the value "node" of the setting logic.
 const StoredProcedures = "stored procedures"
 
-// variesOnlyByProtocol reports whether a setting differs between the runs only because its default depends on
-// the protocol.
+// variesOnlyByProtocol reports whether a setting differs between the runs only because its default, or whether it has
+// an effect, depends on the protocol.
 func (s *Set) variesOnlyByProtocol(setting string) bool {
-	switch setting {
-	case "logic", "leader-sync":
-		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
-			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
-	case "full-replication":
+	switch row := settingtable.Named(setting); {
+	case setting == "full-replication":
 		return !splits(setting, []string{"protocol"}, s.Results)
-	case "ordering-zone":
-		return s.variesOnlyWhereUnused(setting, "first", []string{"protocol", "full-replication"})
-	case "admission": // it applies only to stored procedures
+	case setting == "admission": // it applies only to stored procedures
 		return s.variesOnlyByProtocol("logic") && !splits(setting, []string{"protocol", "logic", "cpus"}, s.Results)
-	case "leaders": // version 0.4.0 stored by-node only in the runs whose placement it changed
+	case setting == "leaders": // version 0.4.0 stored by-node only in the runs whose placement it changed
 		return !slices.ContainsFunc(s.Results, func(r *result.Result) bool { return r.Setting(setting) != zones.Any && r.Setting(setting) != "by-node" }) &&
 			!splits(setting, []string{"protocol", "shards", "replicas", "replication", "machines", "network"}, s.Results)
+	case row.Defaultable:
+		return slices.ContainsFunc(s.Results, func(r *result.Result) bool { return Execution(r).Defaults[setting] != "" }) &&
+			splits(setting, []string{"workload"}, s.Results) && !splits(setting, []string{"protocol", "workload", "replicas", "replication"}, s.Results)
+	case row.OmitDefault && row.DependsOnProtocol && !slices.Contains(settingtable.ListedIfUnused, setting):
+		return s.variesOnlyWhereUnused(row)
 	default:
 		return false
 	}
 }
 
 // variesOnlyWhereUnused reports whether a setting has one value in the runs that use it, and its default in the others.
-func (s *Set) variesOnlyWhereUnused(setting, byDefault string, requires []string) bool {
-	changed := slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Setting(setting) == byDefault })
-	_, one := s.With(changed).Shared(setting)
-	return one && !splits(setting, requires, s.Results)
+// A result does not say whether it uses the setting, so the others are recognized by the settings that it requires.
+func (s *Set) variesOnlyWhereUnused(row settingtable.Row) bool {
+	changed := slices.DeleteFunc(slices.Clone(s.Results), func(r *result.Result) bool { return r.Setting(row.Name) == row.Default })
+	_, one := s.With(changed).Shared(row.Name)
+	return one && !splits(row.Name, row.Requires, s.Results)
 }
 
 // Qualifier returns the suffix for the name of a protocol that runs stored procedures, or replicates asynchronously,

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -65,7 +65,7 @@ func explicit(r *reports.Result, run *spec.Run, changed map[string]bool) *report
 		}
 	}
 	if r.Execution == nil {
-		c.Execution = &result.Execution{Unused: slices.DeleteFunc(slices.Clone(parts.Conditional), run.Uses)}
+		c.Execution = &result.Execution{Unused: slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), run.Uses)}
 	}
 	c.Spec = rewrite(r.Spec, params, stated)
 	return &c

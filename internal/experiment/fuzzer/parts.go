@@ -40,9 +40,9 @@ func (s Space) combinations(protocols []string) (runs []spec.Run, notes []string
 	}
 	runs, err = sweep.Expand()
 	runs = slices.DeleteFunc(runs, func(r spec.Run) bool { // a system may have parts of its own
-		return slices.ContainsFunc(parts.All, func(p parts.Part) bool {
-			wanted := s.Parts[p.Setting]
-			return wanted != "" && r.FixedSettings()[p.Setting] != "" && !slices.Contains(strings.Split(wanted, ","), r.Get(p.Setting))
+		return slices.ContainsFunc(parts.All, func(part string) bool {
+			wanted := s.Parts[part]
+			return wanted != "" && r.FixedSettings()[part] != "" && !slices.Contains(strings.Split(wanted, ","), r.Get(part))
 		})
 	})
 	return runs, sweep.Notes(), err
@@ -58,9 +58,9 @@ func (d *drawer) pinParts(protocol string) error {
 		return err
 	}
 	r := pick(d.random, runs)
-	for _, p := range parts.All {
-		if d.Parts[p.Setting] != "" {
-			d.c = d.c.with(setting{p.Setting, r.Get(p.Setting), true})
+	for _, part := range parts.All {
+		if d.Parts[part] != "" {
+			d.c = d.c.with(setting{part, r.Get(part), true})
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/layout"
 	"interleave/internal/base/note"
 	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
 	"interleave/reports"
@@ -50,8 +51,8 @@ func (r *Report) add(number int, o outcome) {
 	r.Runs++
 	r.protocols[o.run.Protocol]++
 	r.workloads[o.run.Workload]++
-	for _, p := range parts.All {
-		if value := o.run.Get(p.Setting); value != p.Default {
+	for _, part := range parts.All {
+		if value := o.run.Get(part); value != settingtable.Default(part) {
 			r.parts[value]++
 		}
 	}

@@ -26,7 +26,7 @@ func settingsTitle(values []runset.Value, naming label.Naming) string {
 	var items []string
 	for _, v := range values {
 		switch {
-		case v.Text == "" && slices.Contains(rank.ConditionalSettings, v.Setting):
+		case v.Text == "" && rank.IsConditional(v.Setting):
 		case v.Setting == "distribution":
 			items = append(items, naming.Keys(v.Keys))
 		default:
