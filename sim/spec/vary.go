@@ -2,14 +2,13 @@ package spec
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	"interleave/internal/base/input"
 	"interleave/internal/base/names"
+	"interleave/internal/base/vary"
 )
 
 // Vary returns the run that s would have in place of its run r if the changes were given too. Defaults that
@@ -68,27 +67,28 @@ func (r *Run) has(c Change) bool {
 }
 
 // ErrNotUsed is wrapped by the error of AlternativesTo for a parameter that the run does not have.
-var ErrNotUsed = errors.New("is unknown")
+var ErrNotUsed = vary.ErrUnknown
 
 // AlternativesTo returns the alternatives to one setting or parameter of the run r, even if s gives it. A
-// protocol's parameter is PROTOCOL.NAME or NAME. values is a list or a range, as in a sweep, or "" for the usual
-// values.
+// protocol's parameter is PROTOCOL.NAME, or NAME unless a setting or a workload parameter has that name. values is a
+// list or a range, as in a sweep, or "" for the usual values.
 func (s *Spec) AlternativesTo(r *Run, name, values string) ([]Alternative, error) {
 	parameters := parametersOf(r)
-	known := variableSettings()
+	known := fieldTable.names((*Field).variable)
 	for _, p := range parameters {
 		known = append(known, p.change.Param)
 	}
-	name = input.Choice(names.Resolve(name), known)
-	if f, err := fieldNamed(name); err == nil {
+	matches, unknown := vary.Match(name, known)
+	if unknown == nil {
+		name = matches[0]
+	}
+	if f, err := fieldNamed(names.Resolve(name)); err == nil {
 		return s.alternativesToSetting(r, f, values)
 	}
-	at := slices.IndexFunc(parameters, func(p parameter) bool { return name == p.change.Param || name == p.Name })
-	if at < 0 {
-		return nil, fmt.Errorf("%q %w%s: want a setting of simulate run, or a parameter of a selected protocol or of the workload",
-			name, ErrNotUsed, names.Suggestion(name, names.AllShown(known)))
+	if unknown != nil {
+		return nil, fmt.Errorf("%w: want a setting of simulate run, or a parameter of a selected protocol or of the workload", unknown)
 	}
-	p := &parameters[at]
+	p := &parameters[slices.IndexFunc(parameters, func(p parameter) bool { return p.change.Param == name })]
 	if values == "" {
 		return p.usualAlternatives(r), nil
 	}
@@ -127,13 +127,4 @@ func (s *Spec) parseValues(c Change) ([]string, error) {
 func (f *Field) variable() bool {
 	return f.Many && !f.About && !f.embedded && f.Kind != KindMap && f.Group != groupProtocol && f.Group != groupMeasure &&
 		f.Name != "workload" && f.Name != "sql" && f.Name != "schema"
-}
-
-func variableSettings() (all []string) {
-	for i := range fieldTable {
-		if fieldTable[i].variable() {
-			all = append(all, fieldTable[i].Name)
-		}
-	}
-	return all
 }

@@ -38,7 +38,7 @@ func TestEqualProtocolsAreNotReversed(t *testing.T) {
 			leads, reversals := 0, 0
 			for seed := range trials {
 				r := analyze(t, "--protocol occ,silo --distribution zipfian --theta 0.7 --clients 6 --ops 4 --requests 200 --warmup 10ms --replication none --seed "+strconv.Itoa(seed),
-					vary("pipeline,logic,fsync,shards,backoff"), execute)
+					varying("pipeline,logic,fsync,shards,backoff"), execute)
 				leads, reversals = leads+r.Questions[0].Leads, reversals+min(len(r.Reversals), 1)
 			}
 			t.Logf("of %d analyses, %d have a significant lead and %d a reversal", trials, leads, reversals)

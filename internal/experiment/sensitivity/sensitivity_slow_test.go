@@ -16,7 +16,7 @@ func TestFalsePositivesAreCorrected(t *testing.T) {
 	const trials = 40
 	found := 0
 	for seed := range trials {
-		r := analyze(t, twoProtocols+" --seed "+strconv.Itoa(seed), vary("clients=1..12"), occGets(func(r *spec.Run) float64 {
+		r := analyze(t, twoProtocols+" --seed "+strconv.Itoa(seed), varying("clients=1..12"), occGets(func(r *spec.Run) float64 {
 			return map[bool]float64{true: 0.5, false: 1}[r.Clients == 24]
 		}))
 		found += min(len(r.Reversals), 1)

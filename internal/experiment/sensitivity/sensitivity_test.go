@@ -85,7 +85,7 @@ func occGets(factor func(*spec.Run) float64) Executor {
 	})
 }
 
-func vary(texts ...string) Options { return Options{Vary: texts} }
+func varying(texts ...string) Options { return Options{Vary: texts} }
 
 func reversalsOf(r *sensreport.Report) string {
 	var all []string
@@ -127,7 +127,7 @@ func TestFindsAReversalAndItsThreshold(t *testing.T) {
 	}
 	// A given setting stays fixed, unless --vary names it.
 	wantText(t, analyze(t, twoProtocols+" --clients 24", Options{}, execute), sensreport.Brief, "holds under all")
-	if got := reversalsOf(analyze(t, twoProtocols+" --clients 96", vary("clients=12,200"), execute)); got != "2pl --clients 12" {
+	if got := reversalsOf(analyze(t, twoProtocols+" --clients 96", varying("clients=12,200"), execute)); got != "2pl --clients 12" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -156,7 +156,7 @@ func TestWhatCannotWin(t *testing.T) {
 		"a run failed a check":                    func(r *reports.Result) { r.Verdict = reports.VerdictDurability },
 		"2pl and occ do not differ significantly": func(r *reports.Result) { r.Throughput = 1020 },
 	} {
-		r := analyze(t, twoProtocols, vary("pipeline"), noisy(func(r *spec.Run, out *reports.Result) {
+		r := analyze(t, twoProtocols, varying("pipeline"), noisy(func(r *spec.Run, out *reports.Result) {
 			if r.Protocol == "occ" {
 				if out.Throughput = 500; r.Pipeline {
 					out.Throughput = 2000
@@ -173,7 +173,7 @@ func TestWhatCannotWin(t *testing.T) {
 
 func TestCollapse(t *testing.T) {
 	for winnerCollapsesLater, want := range map[bool]string{false: "occ --retry immediate", true: ""} {
-		r := analyze(t, twoProtocols, vary("retry"), noisy(func(r *spec.Run, out *reports.Result) {
+		r := analyze(t, twoProtocols, varying("retry"), noisy(func(r *spec.Run, out *reports.Result) {
 			if r.Protocol == "occ" {
 				out.Throughput = 500
 			}
@@ -188,7 +188,7 @@ func TestCollapse(t *testing.T) {
 }
 
 func TestAsynchronousReplicationCannotWin(t *testing.T) {
-	r := analyze(t, twoProtocols, vary("clients=96"), noisy(func(r *spec.Run, out *reports.Result) {
+	r := analyze(t, twoProtocols, varying("clients=96"), noisy(func(r *spec.Run, out *reports.Result) {
 		if r.Protocol == "occ" {
 			out.Throughput, out.RegionLoss = 20*float64(r.Clients), &result.RegionLoss{}
 		}
@@ -209,7 +209,7 @@ func TestAnUndefinedMetricIsNeitherBetterNorWorse(t *testing.T) {
 
 // The lead is that of the printed command, even if the short runs of the screening collapse.
 func TestACollapseInShortRunsIsNotReported(t *testing.T) {
-	r := analyze(t, twoProtocols, vary("ops=25"), noisy(func(r *spec.Run, out *reports.Result) {
+	r := analyze(t, twoProtocols, varying("ops=25"), noisy(func(r *spec.Run, out *reports.Result) {
 		switch long := r.Get("ops") == "25"; {
 		case r.Protocol == "occ" && !long:
 			out.Throughput /= 2
@@ -226,7 +226,7 @@ func TestACollapseInShortRunsIsNotReported(t *testing.T) {
 
 // An alternative that decides a tie reverses nothing.
 func TestATieIsNoRanking(t *testing.T) {
-	r := analyze(t, twoProtocols, vary("clients"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
+	r := analyze(t, twoProtocols, varying("clients"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 24 }))
 	wantText(t, r, sensreport.Brief, "level with", "no ranking to reverse", "--clients 96")
 	for _, a := range r.Questions[0].Alternatives {
 		if a.Status != sensreport.NoLead {
@@ -245,12 +245,12 @@ func TestSingleProtocol(t *testing.T) {
 		t.Errorf("the values differ by a factor of %v, but the change is %v", got, movers[0].Margin.Value)
 	}
 	wantText(t, r, sensreport.Brief, "these move it most", "× better", "× worse")
-	r = analyze(t, "--protocol occ --distribution zipfian", vary("fsync"), occGets(func(*spec.Run) float64 { return 1 }))
+	r = analyze(t, "--protocol occ --distribution zipfian", varying("fsync"), occGets(func(*spec.Run) float64 { return 1 }))
 	wantText(t, r, sensreport.Brief, "None of 2 alternatives moves it significantly")
 }
 
 func TestListsMakeQuestionsAndRows(t *testing.T) {
-	r := analyze(t, "--protocol 2pl --param detect=immediate,probe --ops 4,8 --seed 1..3", vary("pipeline"), noisy(func(*spec.Run, *reports.Result) {}))
+	r := analyze(t, "--protocol 2pl --param detect=immediate,probe --ops 4,8 --seed 1..3", varying("pipeline"), noisy(func(*spec.Run, *reports.Result) {}))
 	var got []string
 	for _, q := range r.Questions {
 		got = append(got, q.Scenario)
@@ -295,16 +295,16 @@ func TestBadOptions(t *testing.T) {
 		o     Options
 		want  string
 	}{
-		{"", vary("clinets"), `"clinets" is unknown (did you mean`},
-		{"", vary("clients=0"), "clients"},
-		{"", vary("clients=24"), "changes no run"},
-		{"", vary("clients="), "want NAME,NAME or NAME=VALUES"},
-		{"", vary("clients,ops=3"), "want NAME,NAME or NAME=VALUES"},
-		{"", vary("seed=1,2"), "seed is not an assumption"},
-		{"", vary("protocol"), "protocol is not an assumption"},
-		{"", vary("think"), "no usual alternative"},
-		{"", vary("replicas=1,7"), "replicas: 7 exceeds"},
-		{"", vary("detect=sometimes"), "sometimes"},
+		{"", varying("clinets"), `"clinets" is unknown (did you mean`},
+		{"", varying("clients=0"), "clients"},
+		{"", varying("clients=24"), "changes no run"},
+		{"", varying("clients="), "want NAME,NAME or NAME=VALUES"},
+		{"", varying("clients,ops=3"), "want NAME,NAME or NAME=VALUES"},
+		{"", varying("seed=1,2"), "seed is not an assumption"},
+		{"", varying("protocol"), "protocol is not an assumption"},
+		{"", varying("think"), "no usual alternative"},
+		{"", varying("replicas=1,7"), "replicas: 7 exceeds"},
+		{"", varying("detect=sometimes"), "sometimes"},
 		{"", Options{Metric: "speed"}, "metric:"},
 		{"", Options{Metric: "long.p99"}, `class "long"`},
 		{"", Options{Metric: "unavailable"}, "want --fault"},
@@ -318,7 +318,7 @@ func TestBadOptions(t *testing.T) {
 }
 
 func TestReportIsReadBack(t *testing.T) {
-	r := analyze(t, twoProtocols, vary("clients,read-path"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 48 }))
+	r := analyze(t, twoProtocols, varying("clients,read-path"), occGets(func(r *spec.Run) float64 { return float64(r.Clients) / 48 }))
 	var stored bytes.Buffer
 	if err := r.WriteJSON(&stored); err != nil {
 		t.Fatal(err)

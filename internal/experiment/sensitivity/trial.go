@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/base/input"
+	"interleave/internal/base/vary"
 	"interleave/sim/spec"
 )
 
@@ -97,30 +97,28 @@ func (q *question) add(t *trial) bool {
 	return true
 }
 
-// chooseTrials gives each question the alternatives that the texts of --vary name or, without any, all that its
+// chooseTrials gives each question the alternatives that the arguments of --vary name or, without any, all that its
 // settings and parameters declare.
-func chooseTrials(questions []*question, vary []string) error {
+func chooseTrials(questions []*question, args []string) error {
 	for _, q := range questions {
 		if q.given = q.newTrial(spec.Alternative{}); q.given.refusal != nil {
 			return q.given.refusal
 		}
 		q.identities = map[string]bool{q.given.identity(): true}
-		if vary != nil {
+		if args != nil {
 			continue
 		}
 		for i := range q.rows {
 			q.addAll(q.sampler.spec.Alternatives(&q.rows[i].base))
 		}
 	}
-	for _, text := range vary {
-		list, values, hasValues := strings.Cut(input.Unquote(text), "=")
-		if hasValues && (strings.Contains(list, ",") || values == "") {
-			return fmt.Errorf("vary: %q is not allowed: want NAME,NAME or NAME=VALUES; repeat the flag for more", text)
-		}
-		for name := range strings.SplitSeq(list, ",") {
-			if err := addNamed(questions, strings.TrimSpace(name), values); err != nil {
-				return fmt.Errorf("vary: %w", err)
-			}
+	items, err := vary.Parse(args)
+	if err != nil {
+		return fmt.Errorf("vary: %w", err)
+	}
+	for _, item := range items {
+		if err := addNamed(questions, item.Name, item.Values); err != nil {
+			return fmt.Errorf("vary: %w", err)
 		}
 	}
 	return nil

@@ -29,6 +29,14 @@ type setting struct {
 	enabledBy func(value string) bool
 }
 
+// fullName returns the name of the setting, or PROTOCOL.NAME for a parameter.
+func (s *setting) fullName(protocol string) string {
+	if s.param {
+		return protocol + "." + s.name
+	}
+	return s.name
+}
+
 func oneOf(values ...string) func(string) bool {
 	return func(v string) bool { return slices.Contains(values, v) }
 }
@@ -205,7 +213,7 @@ func (s *setting) set(r *spec.Run, value string) error {
 	if r.Param == nil {
 		r.Param = map[string]string{}
 	}
-	r.Param[r.Protocol+"."+s.name] = value
+	r.Param[s.fullName(r.Protocol)] = value
 	return nil
 }
 

@@ -22,42 +22,42 @@ type space struct {
 
 // newSpace returns the space around base: of the settings that vary names or, without any, of all
 // that the spec leaves open.
-func newSpace(s *spec.Spec, base spec.Run, vary []variation) (*space, error) {
+func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 	sp := &space{base: base, valid: map[string]bool{}}
 	all := slices.Concat(clientSettings(base.Clients), paramSettings(txnproto.MustProtocol(base.Protocol)), partSettings())
 	for _, one := range all {
-		at := slices.IndexFunc(vary, func(v variation) bool { return v.selects(base.Protocol, &one) })
-		_, given := base.Param[base.Protocol+"."+one.name]
+		listed, named := vary[one.fullName(base.Protocol)]
+		_, given := base.Param[one.fullName(base.Protocol)]
 		if !one.param {
 			given = s.Texts(one.name) != nil
 		}
 		switch {
-		case given && at >= 0:
+		case given && named:
 			return nil, fmt.Errorf("vary: %s is also given a value, which fixes it: want only one of them", one.name)
 		case given && one.activeIn(&base):
 			sp.fixed = append(sp.fixed, one)
 		case given:
 		case !one.param && parts.Is(one.name):
-			if at >= 0 && vary[at].values != nil {
-				one.values = vary[at].values
+			if listed != nil {
+				one.values = listed
 			}
-			if at >= 0 || vary == nil { // a protocol that allows no alternative keeps its default
+			if named || len(vary) == 0 { // a protocol that allows no alternative keeps its default
 				one.values = usableParts(&base, one.name, one.values)
 				sp.add(one)
 			}
 		case sp.selectsIsolation(&one):
-			if at >= 0 {
+			if named {
 				return nil, fmt.Errorf("vary: %s changes the isolation that %s guarantees: want --param %[1]s=VALUES, for a search of each", one.name, base.Protocol)
 			}
-		case at >= 0:
-			if err := sp.addChosen(one, vary[at]); err != nil {
+		case named:
+			if err := sp.addChosen(one, listed); err != nil {
 				return nil, err
 			}
-		case vary == nil:
+		case len(vary) == 0:
 			sp.add(one)
 		}
 	}
-	if err := sp.dropInactive(vary != nil); err != nil {
+	if err := sp.dropInactive(len(vary) > 0); err != nil {
 		return nil, err
 	}
 	for _, one := range sp.settings {
@@ -65,22 +65,22 @@ func newSpace(s *spec.Spec, base spec.Run, vary []variation) (*space, error) {
 		sp.Dimensions = append(sp.Dimensions, racing.Dimension{Size: len(one.values), Default: usual, Ordered: one.ordered, Weight: one.weight})
 	}
 	sp.Normalize = sp.normalize
-	return sp, sp.checkBackoff(vary)
+	return sp, sp.checkBackoff(vary["backoff"])
 }
 
 // checkBackoff refuses a listed backoff that no configuration could use.
-func (sp *space) checkBackoff(vary []variation) error {
+func (sp *space) checkBackoff(listed []string) error {
 	choices := func(name string) []string {
 		if at := slices.IndexFunc(sp.settings, func(s setting) bool { return s.name == name && !s.param }); at >= 0 {
 			return sp.settings[at].values
 		}
 		return []string{sp.base.Get(name)}
 	}
-	at, limits := slices.IndexFunc(vary, func(v variation) bool { return v.name == "backoff" && v.values != nil }), choices("backoff-max")
-	if at < 0 || slices.Contains(choices("retry"), "fixed") {
+	if slices.Contains(choices("retry"), "fixed") {
 		return nil
 	}
-	for _, v := range vary[at].values {
+	limits := choices("backoff-max")
+	for _, v := range listed {
 		if !slices.ContainsFunc(limits, func(limit string) bool { return magnitude(v) <= magnitude(limit) }) {
 			return fmt.Errorf("vary: backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer --backoff-max", v, strings.Join(limits, ","))
 		}
@@ -97,9 +97,9 @@ func (sp *space) add(one setting) bool {
 	return true
 }
 
-func (sp *space) addChosen(one setting, v variation) error {
-	if v.values != nil {
-		one.values = v.values
+func (sp *space) addChosen(one setting, listed []string) error {
+	if listed != nil {
+		one.values = listed
 	}
 	for _, value := range one.values {
 		r := sp.base.Clone()
@@ -109,7 +109,7 @@ func (sp *space) addChosen(one setting, v variation) error {
 		if _, err := r.ProtocolParams(); err != nil {
 			return fmt.Errorf("vary: %w", err)
 		}
-		if v.values != nil && !sp.keepsIsolation(&one, value) {
+		if listed != nil && !sp.keepsIsolation(&one, value) {
 			return fmt.Errorf("vary: %s=%s changes the isolation that %s guarantees: want --param %s=%[2]s, for a search of its own", one.name, value, r.Protocol, one.name)
 		}
 	}

@@ -97,10 +97,10 @@ func New(s *spec.Spec, runs []spec.Run, o Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	vary, err := parseVariations(o.Vary, runs)
+	vary, err := parseVariations(s, runs, o.Vary)
 	switch least := racing.MinBudget(g.references()); {
 	case err != nil:
-		return nil, err
+		return nil, fmt.Errorf("vary: %w", err)
 	case o.Budget < least:
 		return nil, fmt.Errorf("budget: %d is too small: want at least %d runs (%d, and as many again for each relative constraint)", o.Budget, least, racing.MinBudget(0))
 	case runs[0].History != "" || runs[0].DataDir != "":

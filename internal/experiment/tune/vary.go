@@ -1,61 +1,51 @@
 package tune
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"interleave/internal/base/input"
 	"interleave/internal/base/names"
 	"interleave/internal/base/parts"
+	"interleave/internal/base/vary"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
 
-// variation is one setting that --vary names.
-type variation struct {
-	protocol string // "" for every protocol that has the setting
-	name     string
-	values   []string // nil for the usual ones
-}
+// variations maps each setting that --vary names, and each parameter as PROTOCOL.NAME, to the values that it lists.
+// The values are nil if it lists none.
+type variations map[string][]string
 
-func (v variation) selects(protocol string, s *setting) bool {
-	if v.protocol == "" && parts.Is(v.name) { // not a parameter of the same name, such as calvin.commit
-		return v.name == s.name && !s.param
+// parseVariations reads the arguments of --vary for the runs of s.
+func parseVariations(s *spec.Spec, runs []spec.Run, args []string) (variations, error) {
+	items, err := vary.Parse(args)
+	if err != nil {
+		return nil, err
 	}
-	return v.name == s.name && (v.protocol == "" || v.protocol == protocol && s.param)
-}
-
-// parseVariations reads texts of the form NAME,NAME or NAME=VALUES, for the protocols of runs.
-func parseVariations(texts []string, runs []spec.Run) ([]variation, error) {
-	known := variable(runs)
-	var all []variation
-	for _, text := range texts {
-		list, values, hasValues := strings.Cut(input.Unquote(text), "=")
-		for name := range strings.SplitSeq(list, ",") {
-			v, err := variationNamed(strings.TrimSpace(name), known)
-			switch {
-			case err != nil:
-				return nil, err
-			case hasValues && (strings.Contains(list, ",") || strings.Contains(values, "=")):
-				return nil, fmt.Errorf("vary: %q is not allowed: want NAME,NAME or NAME=VALUES; repeat the flag for more", text)
-			case slices.ContainsFunc(all, func(o variation) bool {
-				return o.name == v.name && (o.protocol == v.protocol || o.protocol == "" || v.protocol == "")
-			}):
-				return nil, fmt.Errorf("vary: %s is named twice: want one list of its values", v.name)
-			case hasValues:
-				if v.values, err = v.parseValues(values, known); err != nil {
-					return nil, fmt.Errorf("vary: %w", err)
-				}
+	known, all := tunable(runs), variations{}
+	for _, item := range items {
+		matches, err := vary.Match(item.Name, known)
+		if err != nil {
+			return nil, notTunable(item.Name, known, err)
+		}
+		if parts.Is(matches[0]) {
+			matches = matches[:1] // not a parameter of the same name, such as calvin.commit
+		}
+		for _, name := range matches {
+			if _, named := all[name]; named {
+				return nil, fmt.Errorf("%s is named twice: want one list of its values", item.Name)
 			}
-			all = append(all, v)
+			if all[name], err = listedValues(s, runs, name, item.Values); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return all, nil
 }
 
-// variable lists the client settings and the parts, then the parameters as PROTOCOL.NAME.
-func variable(runs []spec.Run) []string {
+// tunable lists the client settings and the parts, then the parameters as PROTOCOL.NAME.
+func tunable(runs []spec.Run) []string {
 	var known []string
 	for _, s := range append(clientSettings(1), partSettings()...) {
 		known = append(known, s.name)
@@ -70,41 +60,29 @@ func variable(runs []spec.Run) []string {
 	return known
 }
 
-func variationNamed(name string, known []string) (variation, error) {
-	name = input.Choice(name, known)
-	for _, k := range known {
-		protocol, short, param := strings.Cut(k, ".")
-		switch {
-		case param && name == k:
-			return variation{protocol: protocol, name: short}, nil
-		case name == k, param && name == short:
-			return variation{name: name}, nil
-		}
-	}
+// notTunable completes the error for a name that is not in known.
+func notTunable(name string, known []string, unknown error) error {
 	want := "want one of " + strings.Join(known, ", ")
-	if slices.Contains(spec.RunSettings(), name) {
-		return variation{}, fmt.Errorf("vary: %s cannot be tuned, because it defines the workload, the system or the measurement: %s; "+
+	if slices.Contains(spec.RunSettings(), names.Resolve(name)) {
+		return fmt.Errorf("%s cannot be tuned, because it defines the workload, the system or the measurement: %s; "+
 			"or list values with --%[1]s, for one search each", name, want)
 	}
-	return variation{}, fmt.Errorf("vary: %q is unknown%s: %s", name, names.Suggestion(name, known), want)
+	return fmt.Errorf("%w: %s", unknown, want)
 }
 
-// parseValues reads a list or range as a sweep does.
-func (v variation) parseValues(text string, known []string) ([]string, error) {
-	s := spec.New()
-	if v.protocol == "" && slices.Contains(known, v.name) {
-		if err := s.Set(v.name, text); err != nil {
-			return nil, err
+// listedValues parses the values of a setting or parameter, under the first of the runs that has it.
+func listedValues(s *spec.Spec, runs []spec.Run, name, text string) (values []string, err error) {
+	if text == "" {
+		return nil, nil
+	}
+	var alternatives []spec.Alternative
+	for i := range runs {
+		if alternatives, err = s.AlternativesTo(&runs[i], name, text); !errors.Is(err, spec.ErrNotUsed) {
+			break
 		}
-		return strings.Split(s.Get(v.name), ","), nil
 	}
-	if err := s.Set("param", strings.TrimPrefix(v.protocol+"."+v.name, ".")+"="+text); err != nil {
-		return nil, err
+	for _, a := range alternatives {
+		values = append(values, a.Changes[0].Value)
 	}
-	var values []string
-	for _, pair := range s.Texts("param") {
-		_, value, _ := strings.Cut(pair, "=")
-		values = append(values, value)
-	}
-	return values, nil
+	return values, err
 }
