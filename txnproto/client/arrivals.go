@@ -107,3 +107,26 @@ func (c *Clients) queued() (n int) {
 	}
 	return n
 }
+
+// arrive is one arrival of the open loop.
+func (c *Clients) arrive(uint64) {
+	if c.closing {
+		return
+	}
+	now := c.loop.Now()
+	c.loop.After(c.gap.Draw(c.arrivals), c.hArrive, 0)
+	p := c.drawPool()
+	// Only this pool's backlog counts. Otherwise that of a failed region would grow until all arrivals are rejected.
+	if c.cfg.MaxOpen > 0 && c.open-c.openAtDead()+p.backlog.len() >= c.cfg.MaxOpen {
+		c.turnedAway++
+		if c.OnTurnedAway != nil {
+			c.OnTurnedAway()
+		}
+		return
+	}
+	if p.idle.len() > 0 {
+		c.serve(p, c.takeIdle(p), now)
+		return
+	}
+	p.backlog.push(now)
+}

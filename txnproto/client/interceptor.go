@@ -2,51 +2,14 @@ package client
 
 import (
 	"fmt"
-	"time"
 
-	"interleave/internal/engine/commitwire"
-	"interleave/sim/event"
-	"interleave/sim/rng"
 	"interleave/txnproto"
-	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
 )
-
-// driverSession is the part of commit.Attempt that a driver can use at any time: commit.Session. It also
-// passes operations to a commit.Interceptor.
-type driverSession struct {
-	s           *session
-	interceptor commit.Interceptor // nil if the driver is none
-
-	beginning     bool       // it has yet to call Proceed
-	began         event.Time // when it was told to begin
-	outOfBandSent uint64     // sent so far; seeds their keys
-	// silentSince is, by shard, when the oldest unanswered out-of-band message was sent; 0 if there is none.
-	silentSince []event.Time
-
-	timers    []driverTimer // pending, of the current attempt
-	lastTimer uint32
-	ops       [1]txnproto.Op // scratch space
-}
-
-type driverTimer struct {
-	id     uint32
-	arg    uint64
-	handle event.Timer
-}
 
 // intercepts reports whether a commit.Interceptor sees the current attempt.
 func (s *session) intercepts() bool {
 	return s.commit.driven != nil && s.commit.driven.interceptor != nil && !s.readsStale()
-}
-
-// reset forgets the previous attempt.
-func (d *driverSession) reset() {
-	for _, t := range d.timers {
-		d.s.c.loop.Cancel(t.handle)
-	}
-	d.timers, d.beginning = d.timers[:0], false
-	clear(d.silentSince)
 }
 
 // begin lets the interceptor prepare an attempt.
@@ -86,84 +49,4 @@ func (d *driverSession) opsOf(m *wire.Message) []txnproto.Op {
 	}
 	d.ops[0] = m.Op
 	return d.ops[:]
-}
-
-// active reports whether the driver takes part in the attempt now.
-func (d *driverSession) active() bool {
-	s := d.s
-	if s.state == stateCommit {
-		return s.commit.isDriven()
-	}
-	return d.interceptor != nil && s.state.inAttempt() && (d.beginning || s.state != stateTimestamp)
-}
-
-func (d *driverSession) Tx() *txnproto.Info      { return &d.s.tx }
-func (d *driverSession) Setting() commit.Setting { return *d.s.c.cfg.Setting }
-func (d *driverSession) Now() event.Time         { return d.s.now() }
-func (d *driverSession) MayFail() bool           { return d.s.detector != nil }
-func (d *driverSession) Timeout() time.Duration  { return d.s.c.cfg.RPCTimeout }
-
-func (d *driverSession) LocalClock() commit.LocalClock { return clientClock{clockUnits{d.s.c}, d.s.id} }
-
-func (d *driverSession) SendOutOfBand(out commit.Message) {
-	s := d.s
-	d.watchLeader(out.To)
-	node, ok := s.router.leader(out.To)
-	if !ok {
-		return
-	}
-	m := s.router.newMessage(wire.MsgKind(out.Kind), out.To, node)
-	if d.outOfBandSent++; out.Seed == 0 {
-		out.Seed = rng.Hash(commit.Seed(m.Key, out.Kind, out.To), d.outOfBandSent)
-	}
-	out.Tx, out.OutOfBand = s.tx, true
-	commitwire.Pack(m, &out)
-	m.From, m.OpSeq, m.Slot = commit.Client, 0, 0
-	s.router.send(m)
-}
-
-// watchLeader starts a search for a shard's leader if it has not answered an out-of-band message for
-// an RPC timeout.
-func (d *driverSession) watchLeader(shard txnproto.ShardID) {
-	s := d.s
-	if s.detector == nil {
-		return
-	}
-	if d.silentSince == nil {
-		d.silentSince = make([]event.Time, s.c.cluster.Shards())
-	}
-	switch since := &d.silentSince[shard]; {
-	case *since == 0:
-		*since = s.now()
-	case s.now().Sub(*since) >= s.c.cfg.RPCTimeout:
-		s.detector.leaders.suspect(shard)
-		*since = s.now()
-	default: // a node that no longer leads drops the out-of-band message, but redirects this
-		s.detector.keepAlive(shard)
-	}
-}
-
-// heardFrom records that a shard's leader is reachable.
-func (d *driverSession) heardFrom(shard txnproto.ShardID) {
-	if shard >= 0 && int(shard) < len(d.silentSince) {
-		d.silentSince[shard] = 0
-	}
-}
-
-func (d *driverSession) After(delay time.Duration, arg uint64) {
-	s := d.s
-	d.lastTimer++
-	handle := s.c.loop.Schedule(s.now().Add(delay), s.c.hDriverTimer, uint64(s.id)<<32|uint64(d.lastTimer))
-	d.timers = append(d.timers, driverTimer{d.lastTimer, arg, handle})
-}
-
-// takeTimer removes a timer that has expired, and returns its argument.
-func (d *driverSession) takeTimer(id uint32) (arg uint64, ok bool) {
-	for i, t := range d.timers {
-		if t.id == id {
-			d.timers = append(d.timers[:i], d.timers[i+1:]...)
-			return t.arg, d.active()
-		}
-	}
-	return 0, false
 }

@@ -89,3 +89,41 @@ type Observer interface {
 	// RequestEnded takes a request, after its last attempt.
 	RequestEnded(r *RequestRecord)
 }
+
+// ReadVersion is a row as a committed attempt read it.
+type ReadVersion struct {
+	Key     txnproto.Key
+	Version txnproto.Version
+}
+
+// ScanRecord is one shard's part of a scan: of the shard's keys in [Lo, Hi),
+// those Seen had the given versions and every other one version 0.
+type ScanRecord struct {
+	Lo, Hi txnproto.Key
+	Shard  txnproto.ShardID
+	Seen   []ReadVersion
+}
+
+// CommitRecord is what a committed attempt read. What it wrote is known where
+// the versions are installed.
+type CommitRecord struct {
+	Txn        txnproto.TxnID
+	Request    txnproto.RequestID
+	Client     txnproto.ClientID
+	Class      txnproto.ClassID
+	Begin, End event.Time
+	Wrote      int // rows written on all shards; -1: not known
+	Reads      []ReadVersion
+	Scans      []ScanRecord
+	Level      txnproto.Level // that it has asked for
+	Earlier    int            // transactions of the request that have ended before it
+	// LeftSnapshot says that it saw a change made after its snapshot; see txnproto.LeftSnapshot.
+	LeftSnapshot bool
+	// DirtyReads says that it read uncommitted writes. They have no version, and are not in Reads.
+	DirtyReads bool
+}
+
+// Recorder keeps the history that isolation is judged by. The record is valid during the call.
+type Recorder interface {
+	Committed(c *CommitRecord)
+}

@@ -63,18 +63,3 @@ func (c *rowCache) apply(op *txnproto.Op, at int) (*txnproto.Result, txnproto.Ab
 	s.attempt.countOps(1)
 	return s.c.result(txnproto.Result{Row: row}), txnproto.NoReason
 }
-
-// afterWrite returns the row that op produces from the value before.
-func afterWrite(op *txnproto.Op, before txnproto.Value) txnproto.Row {
-	r := txnproto.Row{Key: op.Key, Value: op.Value, Exists: true, Own: true}
-	switch op.Kind {
-	case txnproto.Write, txnproto.Insert:
-	case txnproto.Modify:
-		r.Value += before
-	case txnproto.Delete:
-		r.Value, r.Exists = 0, false
-	default:
-		panic("client: not a write: " + op.Kind.String())
-	}
-	return r
-}

@@ -1,10 +1,6 @@
 package client
 
 import (
-	"cmp"
-	"slices"
-	"sort"
-
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -87,28 +83,4 @@ func nextShard(cluster Cluster, scan *txnproto.Op, after txnproto.ShardID) txnpr
 		}
 	}
 	return -1
-}
-
-// searchRows returns the place of key k among sorted rows, and whether it is there.
-func searchRows(rows []txnproto.Row, k txnproto.Key) (int, bool) {
-	return slices.BinarySearchFunc(rows, k, func(r txnproto.Row, k txnproto.Key) int { return cmp.Compare(r.Key, k) })
-}
-
-func sortRows(rows []txnproto.Row) {
-	sort.Slice(rows, func(i, j int) bool { return rows[i].Key < rows[j].Key })
-}
-
-// firstRows cuts sorted rows after the limit-th that exists, and reports whether there are that
-// many. A limit of 0 cuts nothing.
-func firstRows(rows []txnproto.Row, limit uint32) (_ []txnproto.Row, reached bool) {
-	n := uint32(0)
-	for i := range rows {
-		if !rows[i].Exists {
-			continue
-		}
-		if n++; n == limit {
-			return rows[:i+1], true
-		}
-	}
-	return rows, false
 }

@@ -1,0 +1,116 @@
+package client
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"interleave/sim/event"
+	"interleave/txnproto"
+)
+
+// Requests is how many requests have been opened; Ended how many have ended.
+func (c *Clients) Requests() uint64 { return c.requests }
+
+// Ended is how many requests have ended.
+func (c *Clients) Ended() uint64 { return c.ended }
+
+// Slowest is how long the slowest request took that has ended.
+func (c *Clients) Slowest() time.Duration { return c.slowest }
+
+// Txns is the newest TxnID.
+func (c *Clients) Txns() uint64 { return c.txns }
+
+// TurnedAway is how many arrivals the open loop refused.
+func (c *Clients) TurnedAway() uint64 { return c.turnedAway }
+
+// OpenRequest is a request that is open: it arrived and has not ended.
+type OpenRequest struct {
+	Request txnproto.RequestID // 0: it waits for a session
+	Client  txnproto.ClientID
+	Class   txnproto.ClassID
+	Arrival event.Time
+	Attempt int
+	Reason  txnproto.AbortReason // of its last aborted attempt
+	Doing   string               // what it is at
+	// Blocked and Restarting are as in RequestRecord, without Pending: the time for which its
+	// operation or commit in flight has been unanswered.
+	Blocked, Restarting, Pending time.Duration
+}
+
+// Open returns the open requests in order of arrival.
+func (c *Clients) Open() []OpenRequest {
+	open := slices.Grow([]OpenRequest(nil), c.open+c.queued())
+	for _, s := range c.sessions {
+		if s.state == stateIdle {
+			continue
+		}
+		blocked, restarting := s.request.delays()
+		open = append(open, OpenRequest{
+			Request: s.tx.Request, Client: s.id, Class: s.tx.Class, Arrival: s.request.arrival,
+			Attempt: s.tx.Attempt, Reason: s.request.lastAbort, Doing: s.activity(),
+			Blocked: blocked, Restarting: restarting, Pending: s.router.pending(),
+		})
+	}
+	for i := range c.pools {
+		for _, at := range c.pools[i].backlog.all() {
+			open = append(open, OpenRequest{Client: -1, Arrival: at, Doing: "queued"})
+		}
+	}
+	slices.SortStableFunc(open, func(a, b OpenRequest) int { return cmp.Compare(a.Arrival, b.Arrival) })
+	return open
+}
+
+// Pausing reports whether a program pauses inside its transaction, for at least d.
+func (c *Clients) Pausing(d time.Duration) bool {
+	for _, s := range c.sessions {
+		if s.state == stateThink && s.attempt.act.Think >= d {
+			return true
+		}
+	}
+	return false
+}
+
+// Furthest is how many operations the attempt has completed that has completed most of
+// those under way.
+func (c *Clients) Furthest() int {
+	most := 0
+	for _, s := range c.sessions {
+		if s.state.inAttempt() {
+			most = max(most, s.attempt.opsDone)
+		}
+	}
+	return most
+}
+
+// AnyOpen reports whether a request is open.
+func (c *Clients) AnyOpen() bool { return c.open > 0 || c.queued() > 0 }
+
+// DoingTimestamp is OpenRequest.Doing of an attempt that has asked the oracle.
+const DoingTimestamp = "waiting for a timestamp"
+
+// activity describes the state for OpenRequest.Doing.
+func (s *session) activity() string {
+	switch s.state {
+	case stateIdle:
+		return "idle"
+	case stateAdmission:
+		return "waiting for admission"
+	case stateTimestamp:
+		return DoingTimestamp
+	case stateOp:
+		return s.attempt.op.Kind.String()
+	case stateThink:
+		return "thinking"
+	case stateStatement:
+		return "between two statements"
+	case stateCommit:
+		return "committing"
+	case stateBackoff:
+		return "backing off"
+	case stateInTransit:
+		return "on its way"
+	default:
+		panic("client: unknown session state")
+	}
+}
