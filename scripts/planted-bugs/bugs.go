@@ -147,8 +147,8 @@ var bugs = []bug{
 	},
 	{ // deterministic execution installs, and counts, only two writes of a transaction
 		"calvin-drops-write", "txnproto/client/executor.go",
-		"	return ran\n}\n\n// deterministicExecutor",
-		"	ran.Puts = ran.Puts[:min(len(ran.Puts), 2)]\n	return ran\n}\n\n// deterministicExecutor",
+		"	return ran\n}\n\n// runProgram",
+		"	ran.Puts = ran.Puts[:min(len(ran.Puts), 2)]\n	return ran\n}\n\n// runProgram",
 	},
 	{ // a new leader sends other shards rows that later transactions have overwritten
 		"calvin-no-undo", "txnproto/commit/calvin/task.go",

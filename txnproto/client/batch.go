@@ -8,33 +8,29 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// batch runs independent operations of the program (txnproto.StepOps) with one message per
+// shardBatch runs independent operations of the program (txnproto.StepOps) with one message per
 // shard. It visits the shards one after another or, with Config.Pipeline, in parallel.
-type batch struct {
+type shardBatch struct {
 	s       *session
+	then    resultHandler
 	ops     []txnproto.Op
-	rows    []txnproto.Row // results, parallel to ops
+	rows    []txnproto.Row // the results, parallel to ops
 	unsent  []int32        // indexes into ops
-	current int32          // index of the operation in flight, if they run singly
+	message []txnproto.Op  // the operations of the latest message
+	// locksFirst makes parallel messages start with the shard of the first operation that locks.
+	locksFirst bool
 }
 
-// reset drops the operations, including those not yet sent.
-func (b *batch) reset() { b.ops, b.unsent = b.ops[:0], b.unsent[:0] }
-
-func (b *batch) active() bool { return len(b.ops) > 0 }
-
 // start runs ops.
-func (b *batch) start(ops []txnproto.Op) {
-	s := b.s
-	b.ops = append(b.ops[:0], ops...)
+func (b *shardBatch) start(ops []txnproto.Op, then resultHandler) {
+	b.then, b.ops = then, append(b.ops[:0], ops...)
+	b.s.timestamps.setBatchSnapshot(b.ops)
 	b.rows, b.unsent = b.rows[:0], b.unsent[:0]
-	s.timestamps.beginStatement()
 	for i := range ops {
-		b.ops[i].Snapshot = s.timestamps.statement
 		b.rows, b.unsent = append(b.rows, txnproto.Row{}), append(b.unsent, int32(i))
 	}
 	// If an operation can be refused without an abort, those after it must wait for its result.
-	if s.c.cfg.Pipeline && !b.runsSingly() && !anyTry(ops) {
+	if b.s.c.cfg.Pipeline && !anyTry(ops) {
 		b.sendParallel()
 		return
 	}
@@ -45,21 +41,23 @@ func anyTry(ops []txnproto.Op) bool {
 	return slices.ContainsFunc(ops, func(op txnproto.Op) bool { return op.Try })
 }
 
-// runsSingly reports whether each operation needs individual handling: it may run at the client,
-// is displayed, may reach the lock point, or needs its own snapshot from the oracle.
-func (b *batch) runsSingly() bool {
-	s, cfg := b.s, &b.s.c.cfg
-	return s.dryRun.active || s.cache.active() || s.buffer != nil && s.buffer.batch == nil || cfg.OneByOne || cfg.Protocol.Exposes() ||
-		cfg.Stamping.Source == FromOracle && cfg.Protocol.Draws&txnproto.DrawsStatement != 0 && !s.readsStale()
+// sendNext sends the operations of the next shard or, after the last, passes all rows on.
+func (b *shardBatch) sendNext() {
+	if len(b.unsent) == 0 {
+		b.then.onResult(b.s.c.result(txnproto.Result{Rows: b.rows}))
+		return
+	}
+	shard := b.takeShardOf(b.unsent[0])
+	b.s.ops.sendSeveral(shard, b.message, blameKey, b)
 }
 
 // sendParallel sends to all shards at once, or waits until each has a leader.
-func (b *batch) sendParallel() {
+func (b *shardBatch) sendParallel() {
 	s := b.s
 	for i := range b.ops {
 		if _, ok := s.router.route(s.c.cluster.ShardOf(b.ops[i].Key), s.readsStale()); !ok {
-			s.attempt.setOp(phaseBatch, &b.ops[i])
-			s.attempt.awaitLeader(phaseBatch)
+			s.attempt.setOp(&b.ops[i], blameKey)
+			s.router.awaitLeader(b.sendParallel)
 			return
 		}
 	}
@@ -70,22 +68,28 @@ func (b *batch) sendParallel() {
 			b.ops[i].Beside = true
 		}
 	}
-	if s.intercepts() { // the other messages can then name the shard of the attempt's first lock
+	if b.locksFirst {
 		locks := func(op txnproto.Op) bool { return op.Kind.Writes() || commitpath.Locks(op.Kind) }
 		if i := slices.IndexFunc(b.ops, locks); i > 0 {
-			s.attempt.issueParallel(phaseBatch, b.carryShardOf(int32(i)))
+			b.sendShardOf(int32(i))
 		}
 	}
 	for len(b.unsent) > 0 {
-		s.attempt.issueParallel(phaseBatch, b.carryNextShard())
+		b.sendShardOf(b.unsent[0])
 	}
+}
+
+// sendShardOf sends one of the parallel messages: that with ops[index].
+func (b *shardBatch) sendShardOf(index int32) {
+	shard := b.takeShardOf(index)
+	b.s.ops.sendParallel(shard, b.message, blameKey, b)
 }
 
 // Pipelined reports whether Config.Pipeline has sent several operations together.
 func (c *Clients) Pipelined() bool { return c.pipelined }
 
 // spansShards reports whether the operations are on more than one shard.
-func (b *batch) spansShards() bool {
+func (b *shardBatch) spansShards() bool {
 	cluster := b.s.c.cluster
 	for i := 1; i < len(b.ops); i++ {
 		if cluster.ShardOf(b.ops[i].Key) != cluster.ShardOf(b.ops[0].Key) {
@@ -95,37 +99,16 @@ func (b *batch) spansShards() bool {
 	return false
 }
 
-// sendNext runs the next operation or shard or, after the last, passes all rows to the program.
-func (b *batch) sendNext() {
-	s := b.s
-	switch {
-	case len(b.unsent) == 0 && s.locker.retries(txnproto.Row{}):
-	case len(b.unsent) == 0 && s.buffer != nil && s.buffer.batch != nil:
-		b.reset()
-		s.buffer.finishBatch(b.rows)
-	case len(b.unsent) == 0:
-		b.reset()
-		s.attempt.advance(s.c.result(txnproto.Result{Rows: b.rows}))
-	case b.runsSingly():
-		b.current = b.unsent[0]
-		b.unsent = slices.Delete(b.unsent, 0, 1)
-		s.attempt.beginSingle(&b.ops[b.current])
-	default:
-		s.attempt.issueCarried(phaseBatch, b.carryNextShard())
-	}
-}
-
-func (b *batch) carryNextShard() txnproto.ShardID { return b.carryShardOf(b.unsent[0]) }
-
-// carryShardOf puts an unsent operation, and all others on its shard, into the next message. It
+// takeShardOf moves ops[index], and all other unsent operations on its shard, to message. It
 // returns the shard.
-func (b *batch) carryShardOf(index int32) txnproto.ShardID {
-	s := b.s
-	shard := s.c.cluster.ShardOf(b.ops[index].Key)
+func (b *shardBatch) takeShardOf(index int32) txnproto.ShardID {
+	cluster := b.s.c.cluster
+	shard := cluster.ShardOf(b.ops[index].Key)
 	rest := b.unsent[:0]
+	b.message = b.message[:0]
 	for _, i := range b.unsent {
-		if op := &b.ops[i]; s.c.cluster.ShardOf(op.Key) == shard {
-			s.attempt.carry(op)
+		if cluster.ShardOf(b.ops[i].Key) == shard {
+			b.message = append(b.message, b.ops[i])
 		} else {
 			rest = append(rest, i)
 		}
@@ -134,15 +117,22 @@ func (b *batch) carryShardOf(index int32) txnproto.ShardID {
 	return shard
 }
 
-// onReply handles the last reply of a call.
-func (b *batch) onReply(m *wire.Message) {
+func (b *shardBatch) onPartialReply(m *wire.Message) { b.collect(m) }
+
+func (b *shardBatch) onReply(m *wire.Message) {
 	b.collect(m)
+	if m.Refused {
+		r := b.s.ops.refusal(m)
+		r.Rows = b.rows
+		b.then.onResult(r)
+		return
+	}
 	b.s.router.endParallel()
 	b.sendNext()
 }
 
 // collect stores one shard's results.
-func (b *batch) collect(m *wire.Message) {
+func (b *shardBatch) collect(m *wire.Message) {
 	s := b.s
 	n := 0
 	for i := range b.ops {
@@ -158,16 +148,4 @@ func (b *batch) collect(m *wire.Message) {
 		n++
 	}
 	s.attempt.countOps(n)
-}
-
-// onResult handles the result of an operation that ran singly, or a refusal, which ends the batch.
-func (b *batch) onResult(r *txnproto.Result) {
-	if r.Refused != txnproto.NoReason {
-		b.reset()
-		r.Rows = b.rows
-		b.s.attempt.advance(r)
-		return
-	}
-	b.rows[b.current] = r.Row
-	b.sendNext()
 }

@@ -156,13 +156,13 @@ func (bs *branchSet) endReadOnly() {
 
 // abortAll aborts every branch. NoReason means a rollback by the program.
 func (bs *branchSet) abortAll(reason txnproto.AbortReason) {
-	if bs.s.readsStale() { // the shards do not know it
+	if bs.s.readsStale() { // the shards keep no state for follower reads
 		bs.clear()
 	}
 	for i := range bs.list {
 		b := &bs.list[i]
 		if b.node == noNode {
-			bs.releaseClaims(b.Shard, reason)
+			bs.abortUnvisited(b.Shard, reason)
 			continue
 		}
 		m := bs.newMessage(wire.MsgAbort, b)
@@ -172,23 +172,23 @@ func (bs *branchSet) abortAll(reason txnproto.AbortReason) {
 	bs.clear()
 }
 
-// releaseUnused removes the branches that were claimed but never accessed. They take no part in
+// releaseUnvisited removes the branches to which no operation has been sent. They take no part in
 // the commit.
-func (bs *branchSet) releaseUnused() {
+func (bs *branchSet) releaseUnvisited() {
 	kept := bs.list[:0]
 	for i := range bs.list {
 		if b := &bs.list[i]; b.node != noNode {
 			kept = append(kept, *b)
 		} else {
-			bs.releaseClaims(b.Shard, txnproto.NoReason)
+			bs.abortUnvisited(b.Shard, txnproto.NoReason)
 		}
 	}
 	bs.list = kept
 }
 
-// releaseClaims tells a shard that the attempt will not access it. A shard without a leader
-// needs no message, because its next leader does not know the claims.
-func (bs *branchSet) releaseClaims(shard txnproto.ShardID, reason txnproto.AbortReason) {
+// abortUnvisited tells a shard that expects the attempt that no operation will come. A shard without
+// a leader needs no message, because its next leader does not expect the attempt.
+func (bs *branchSet) abortUnvisited(shard txnproto.ShardID, reason txnproto.AbortReason) {
 	rt := &bs.s.router
 	if node, ok := rt.leader(shard); ok {
 		m := rt.newMessage(wire.MsgAbort, shard, node)

@@ -54,8 +54,6 @@ type Clients struct {
 	// OnTurnedAway, when set, is called for each arrival that is refused.
 	OnTurnedAway func()
 
-	noLookahead lookahead
-
 	// Buffers shared by all sessions, each valid until its next use.
 	scratch       txnproto.Result
 	declared      []txnproto.Op
@@ -91,8 +89,8 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	c.hOracle = loop.Handle("client.oracle", func(token uint64) { c.sessions[token>>32].router.repeatToOracle(token) })
 	c.hTimeout = loop.Handle("client.timeout", func(token uint64) { c.sessions[token>>32].router.onTimeout(token) })
 	c.hCutOff = loop.Handle("client.cut-off", c.cutOff)
-	if cfg.Commit != nil && cfg.Commit.NewDriver != nil {
-		c.hDriverTimer = loop.Handle("client.driver-timer", func(x uint64) { c.sessions[x>>32].commit.driven.onTimer(uint32(x)) })
+	if cfg.hasDriver() {
+		c.hDriverTimer = loop.Handle("client.driver-timer", func(x uint64) { c.sessions[x>>32].driver.onTimer(uint32(x)) })
 	}
 	c.sessions = make([]*session, cfg.Clients)
 	c.wakes = make([]event.Time, cfg.Clients)

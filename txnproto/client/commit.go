@@ -6,13 +6,11 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// commitStrategy is one way of obtaining an attempt's outcome:
+// commitStrategy is one way of obtaining an attempt's outcome. Interactive execution has three:
 //
-//	localCommit          read-only, and the reads cannot be invalidated: no round trip
-//	readValidation       read-only on several shards, if the protocol allows: one parallel round
-//	coordinatedCommit    single-shard commit, two-phase commit or coordinator log
-//	drivenCommit         in its place, the commit protocol's own commit.Driver
-//	deterministicCommit  Calvin: the shards execute the whole attempt in a global order
+//	localCommit         read-only, and the reads cannot be invalidated: no round trip
+//	readValidation      read-only on several shards, if the protocol allows: one parallel round
+//	coordinatedCommit   single-shard commit, two-phase commit or coordinator log
 //
 // Each ends in request.onFinished or attempt.abort.
 type commitStrategy interface {
@@ -24,74 +22,55 @@ type commitStrategy interface {
 	resolve(s *session)
 }
 
-// committer chooses an attempt's commit strategy, runs it, and records the commit.
+// rejectable is a commitStrategy that sends its request as an operation, which a shard can reject.
+type rejectable interface {
+	onRejected(s *session, m *wire.Message)
+}
+
+// committer runs an attempt's commit strategy, and records the commit in the history.
 type committer struct {
 	s           *session
-	strategy    commitStrategy // valid in stateCommit and phaseSubmitting
-	driven      *drivenCommit  // nil unless Config.Commit has a driver
-	rowsWritten int32          // as reported with the outcome; -1: unknown
+	strategy    commitStrategy // valid once the attempt has started to commit
+	rowsWritten int32          // as reported with the outcome; -1 if unknown
 	overdue     bool           // the commit request has timed out
 }
 
-func (c *committer) reset() {
-	c.rowsWritten, c.overdue, c.s.tx.CommitTS = 0, false, 0
-	if c.driven != nil {
-		c.driven.reset()
+func (c *committer) reset() { c.rowsWritten, c.overdue, c.s.tx.CommitTS = 0, false, 0 }
+
+// choosePath returns the cheapest way to commit that is correct for the attempt.
+func (c *committer) choosePath() commitpath.Path {
+	switch s := c.s; {
+	case s.readsStale():
+		return commitpath.Local
+	case s.branches.firstWriter() >= 0:
+		return commitpath.Coordinated
+	default:
+		return commitpath.ReadOnly(s.c.cfg.Protocol, len(s.branches.list), s.tx.ReadOnly)
 	}
 }
 
-// start commits an attempt whose program has run to its end.
-func (c *committer) start() {
-	if c.s.c.cfg.Protocol.Sequenced {
-		c.s.branches.releaseUnused()
+// start commits an attempt whose program has finished. It uses the strategy oneRound or
+// coordinated if the path has that name.
+func (c *committer) start(path commitpath.Path, oneRound, coordinated commitStrategy) {
+	s, protocol := c.s, c.s.c.cfg.Protocol
+	if s.readsStale() { // the shards keep no state for follower reads
+		s.branches.clear()
+	} else if protocol.ComputesCommitTS {
+		s.tx.CommitTS = max(s.reads.validAt, 1)
 	}
-	if w := c.s.buffer; w != nil {
-		w.seal()
-	}
-	if c.s.c.cfg.Protocol.ComputesCommitTS {
-		c.s.tx.CommitTS = max(c.s.reads.validAt, 1)
-	}
-	c.startWith(c.choose())
-}
-
-// choose returns the cheapest strategy that is correct for the attempt.
-func (c *committer) choose() commitStrategy {
-	s := c.s
-	if s.branches.firstWriter() >= 0 || s.locker.hasLocks() {
-		return c.coordinated()
-	}
-	if len(s.branches.list) == 0 && s.buffer != nil && s.buffer.usedCache { // only the driver can validate its reads
-		return c.driven
-	}
-	switch commitpath.ReadOnly(s.c.cfg.Protocol, len(s.branches.list), s.tx.ReadOnly) {
+	switch path {
 	case commitpath.Local:
-		return localCommit{}
+		c.startWith(localCommit{})
 	case commitpath.OneRound:
-		if c.driven != nil { // its role takes no commit requests
-			return c.driven
-		}
-		return readValidation{}
+		c.startWith(oneRound)
 	case commitpath.Coordinated:
-		return c.coordinated()
+		if commitpath.SkipsReaders(protocol) {
+			s.branches.endReadOnly()
+		}
+		c.startWith(coordinated)
 	default:
 		panic("client: unknown commit path")
 	}
-}
-
-// coordinated returns the strategy for an atomic commit, and ends the branches that take no part in it.
-func (c *committer) coordinated() commitStrategy {
-	if commitpath.SkipsReaders(c.s.c.cfg.Protocol) {
-		c.s.branches.endReadOnly()
-	}
-	if c.driven != nil {
-		return c.driven
-	}
-	return coordinatedCommit{}
-}
-
-// isDriven reports whether a commit.Driver is committing the attempt.
-func (c *committer) isDriven() bool {
-	return c.s.state == stateCommit && c.strategy == commitStrategy(c.driven)
 }
 
 // startWith commits with the given strategy.
@@ -106,14 +85,29 @@ func (c *committer) restart() {
 	c.strategy.start(c.s)
 }
 
+// awaitLeader postpones a commit whose request has no leader to go to. Nothing has been sent, so
+// the attempt leaves stateCommit and can still abort.
+func (c *committer) awaitLeader() {
+	c.s.attempt.setBlame(blameNone)
+	c.s.router.awaitLeader(c.restart)
+}
+
 func (c *committer) onReply(m *wire.Message) { c.strategy.onReply(c.s, m) }
+
+// onOpReply handles the reply to an operation that arrives during the commit. Under most strategies,
+// it can only be a duplicate.
+func (c *committer) onOpReply(m *wire.Message) {
+	if r, ok := c.strategy.(rejectable); ok {
+		r.onRejected(c.s, m)
+	}
+}
 
 func (c *committer) resolve() {
 	c.overdue = true
 	c.strategy.resolve(c.s)
 }
 
-// onCommitted handles the news that the attempt has committed.
+// onCommitted handles the outcome that the attempt has committed.
 func (c *committer) onCommitted(rowsWritten int32, ts txnproto.Timestamp) {
 	c.rowsWritten = rowsWritten
 	c.s.timestamps.observeCommit(ts)

@@ -78,3 +78,6 @@ type Config struct {
 	// Setting is what its Driver is told. It may be nil without a Driver.
 	Setting *commit.Setting
 }
+
+// hasDriver reports whether the clients coordinate their own commits.
+func (cfg *Config) hasDriver() bool { return cfg.Commit != nil && cfg.Commit.NewDriver != nil }

@@ -47,8 +47,6 @@ type pendingCall struct {
 	deadline event.Time
 }
 
-const noShard txnproto.ShardID = -1
-
 // DetectFailures makes the clients rely on messages and timeouts instead of Cluster.Leader,
 // Cluster.HostOf and Unanswered. A nodes.Cluster calls it.
 func (c *Clients) DetectFailures(t topology.Cluster) {
@@ -108,7 +106,7 @@ func (d *detector) adoptCalls() {
 	case s.state == stateCommit:
 		d.expect(s.branches.list[0].Shard, s.router.waitNode)
 	default:
-		d.expect(s.attempt.shard, s.router.waitNode)
+		d.expect(s.ops.shard, s.router.waitNode)
 	}
 	d.hostDeadline = d.deadline()
 	d.wake()

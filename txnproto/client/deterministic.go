@@ -5,42 +5,74 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// deterministicCommit submits the attempt and its claims to a sequencer before the program has
-// run (txnproto.Protocol.Sequenced with Config.AtNodes). The shards then execute it in the
-// global order, even if the client or the node that submitted it fails; see
-// deterministicExecutor. The sequencer's shard reports the outcome as a coordinator does.
-type deterministicCommit struct{ coordinatedCommit }
+// deterministic submits the whole attempt to a sequencer before the program has run, as Calvin
+// does. The shards then execute it in the global order, even if the client or the node that
+// submitted it fails. They call back into Clients.Run for the program's logic.
+//
+//	claim     the read and write set; see claimSet
+//	submit    the claims, to the nearest sequencer; see deterministicCommit
+//	execute   at the shards; see deterministicExecutor
+type deterministic struct {
+	accessSet
+	claims     claimSet
+	submission deterministicCommit
+}
 
-func (deterministicCommit) start(s *session) {
-	shard := nearestSequencer(s)
+func newDeterministic(s *session, inner execution) *deterministic {
+	d := &deterministic{accessSet: newAccessSet(s, inner, txnproto.Reconnaissance)}
+	d.claims = claimSet{s: s, handler: d}
+	d.submission = deterministicCommit{
+		claims:   &d.claims,
+		executor: deterministicExecutor{s: s, claims: &d.claims, cache: rowCache{s: s}},
+	}
+	return d
+}
+
+func (d *deterministic) begin() { d.find(&d.claims) }
+
+// onClaims submits the attempt. A program that accesses no rows needs no shard, and runs here.
+func (d *deterministic) onClaims(first txnproto.ShardID) {
+	if first == noShard {
+		d.execution.begin()
+		return
+	}
+	d.s.commit.startWith(&d.submission)
+}
+
+// deterministicCommit submits an attempt and waits for its outcome, which the sequencer's shard
+// reports as a coordinator does.
+type deterministicCommit struct {
+	coordinatedCommit
+	claims   *claimSet
+	executor deterministicExecutor
+}
+
+func (d *deterministicCommit) start(s *session) {
+	shard := d.nearestSequencer(s)
 	node, ok := s.router.leader(shard)
 	if !ok {
-		s.attempt.awaitLeader(phaseSubmitting) // nothing is submitted, so it can still abort
+		s.commit.awaitLeader()
 		return
 	}
 	s.branches.replaceWith(shard, node)
 	s.router.nextCall()
 	m := s.router.newMessage(wire.MsgOp, shard, node)
-	m.Op = s.sequencer.op()
-	s.sequencer.attachClaims(m)
+	m.Op = d.claims.sequenceOp()
+	d.claims.attachTo(m)
 	s.router.call(m)
 }
 
-// onReply handles an outcome, or the reply that no sequencer has accepted the attempt.
-func (d deterministicCommit) onReply(s *session, m *wire.Message) {
-	if m.Kind == wire.MsgOutcome {
-		d.coordinatedCommit.onReply(s, m)
-		return
-	}
+// onRejected handles the reply that no sequencer has accepted the attempt.
+func (d *deterministicCommit) onRejected(s *session, m *wire.Message) {
 	s.router.stopWaiting()
-	s.router.cancelTimer() // it may have timed out already, and be polling for a leader
+	s.router.cancelTimer() // the call may have timed out already, and be waiting for a leader
 	s.attempt.chargeCall(m)
 	s.branches.clear()
 	s.attempt.abort(m.Reason)
 }
 
 // nearestSequencer returns a shard led by the executing node, or else the first claimed shard.
-func nearestSequencer(s *session) txnproto.ShardID {
+func (d *deterministicCommit) nearestSequencer(s *session) txnproto.ShardID {
 	shards := s.c.cluster.Shards()
 	for i := range shards {
 		shard := txnproto.ShardID((int(s.id) + i) % shards)
@@ -48,5 +80,5 @@ func nearestSequencer(s *session) txnproto.ShardID {
 			return shard
 		}
 	}
-	return s.remote.localCopy(s.sequencer.claims[0].Shard)
+	return s.remote.localCopy(d.claims.list[0].Shard)
 }

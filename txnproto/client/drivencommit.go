@@ -17,6 +17,7 @@ import (
 type drivenCommit struct {
 	driverSession
 	driver commit.Driver
+	buffer *writeBuffer // nil unless writes are buffered
 	inbox  commit.Message
 
 	participants []commit.Participant // parallel to the session's branches, as is calls
@@ -45,9 +46,9 @@ type drivenCall struct {
 
 var _ commit.Attempt = (*drivenCommit)(nil)
 
-func newDrivenCommit(s *session, driver commit.Driver) *drivenCommit {
-	interceptor, _ := driver.(commit.Interceptor)
-	return &drivenCommit{driverSession: driverSession{s: s, interceptor: interceptor}, driver: driver}
+func newDrivenCommit(s *session, driver commit.Driver, buffer *writeBuffer) *drivenCommit {
+	_, intercepts := driver.(commit.Interceptor)
+	return &drivenCommit{driverSession: driverSession{s: s, intercepts: intercepts}, driver: driver, buffer: buffer}
 }
 
 func (d *drivenCommit) start(s *session) {
@@ -63,6 +64,13 @@ func (d *drivenCommit) start(s *session) {
 	}
 	d.driver.Start(d)
 	d.returned()
+}
+
+// receive handles a message of the commit protocol, unless it is stale.
+func (d *drivenCommit) receive(m *wire.Message) {
+	if s := d.s; m.Tx.ID == s.tx.ID && d.active() && (m.OutOfBand || s.state == stateCommit) {
+		d.onReply(s, m)
+	}
 }
 
 func (d *drivenCommit) onReply(s *session, m *wire.Message) {
@@ -166,10 +174,10 @@ func (d *drivenCommit) Release() {
 }
 
 func (d *drivenCommit) Writes() []txnproto.Op {
-	if d.s.buffer == nil {
+	if d.buffer == nil {
 		return nil
 	}
-	return d.s.buffer.writes
+	return d.buffer.writes
 }
 
 // pack returns out addressed to participant i, or nil if its shard has no leader.
@@ -190,8 +198,8 @@ func (d *drivenCommit) pack(i int, out *commit.Message) *wire.Message {
 	} else {
 		call.sent, call.first = true, out.Kind
 	}
-	if s.buffer != nil && out.Kind == call.first && out.Outcome == txnproto.Undecided {
-		s.buffer.attachOwn(m)
+	if d.buffer != nil && out.Kind == call.first && out.Outcome == txnproto.Undecided {
+		d.buffer.attachShard(m)
 	}
 	return m
 }
@@ -229,7 +237,7 @@ func (d *drivenCommit) Submit() bool {
 		return !known
 	}
 	if slices.ContainsFunc(d.participants, leaderless) {
-		s.attempt.awaitLeader(phaseSubmitting)
+		s.commit.awaitLeader()
 		return false
 	}
 	s.commit.startWith(coordinatedCommit{})
@@ -246,7 +254,7 @@ func (d *drivenCommit) SingleShard() bool {
 	return !slices.ContainsFunc(ops, func(op txnproto.Op) bool {
 		home := cluster.ShardOf(ops[0].Key)
 		if op.Kind == txnproto.Scan {
-			return nextShard(cluster, &op, -1) != home || nextShard(cluster, &op, home) >= 0
+			return nextShard(cluster, &op, noShard) != home || nextShard(cluster, &op, home) != noShard
 		}
 		return cluster.ShardOf(op.Key) != home
 	})

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"fmt"
 	"time"
 
 	"interleave/internal/engine/commitwire"
@@ -11,21 +12,19 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// driverSession is the part of commit.Attempt that a driver can use at any time: commit.Session. It also
-// passes operations to a commit.Interceptor.
+// driverSession implements commit.Session, the part of commit.Attempt that a driver can use at any time.
 type driverSession struct {
-	s           *session
-	interceptor commit.Interceptor // nil if the driver is none
+	s          *session
+	intercepts bool // the driver is a commit.Interceptor
 
-	beginning     bool       // it has yet to call Proceed
-	began         event.Time // when it was told to begin
-	outOfBandSent uint64     // sent so far; seeds their keys
+	beginning     bool       // the interceptor has yet to call Proceed
+	began         event.Time // when its Begin was called
+	outOfBandSent uint64     // the number of out-of-band messages so far, which seeds their keys
 	// silentSince is, by shard, when the oldest unanswered out-of-band message was sent; 0 if there is none.
 	silentSince []event.Time
 
 	timers    []driverTimer // pending, of the current attempt
 	lastTimer uint32
-	ops       [1]txnproto.Op // scratch space
 }
 
 type driverTimer struct {
@@ -43,13 +42,30 @@ func (d *driverSession) reset() {
 	clear(d.silentSince)
 }
 
+// awaitProceed holds the attempt until the interceptor calls Proceed.
+func (d *driverSession) awaitProceed() {
+	s := d.s
+	s.state, d.beginning, d.began = stateTimestamp, true, s.now()
+	s.router.nextCall() // a duplicate of the oracle's reply is stale
+}
+
+func (d *driverSession) Proceed() {
+	s := d.s
+	if !d.beginning {
+		panic(fmt.Sprintf("client: %v: the commit driver calls Proceed out of turn: want one call after Begin", s.tx.ID))
+	}
+	d.beginning = false
+	s.attempt.charge(wire.PartTimestamp, s.now().Sub(d.began))
+	s.attempt.advance(nil)
+}
+
 // active reports whether the driver takes part in the attempt now.
 func (d *driverSession) active() bool {
 	s := d.s
 	if s.state == stateCommit {
-		return s.commit.isDriven()
+		return s.commit.strategy == commitStrategy(s.driver)
 	}
-	return d.interceptor != nil && s.state.inAttempt() && (d.beginning || s.state != stateTimestamp)
+	return d.intercepts && s.state.inAttempt() && (d.beginning || s.state != stateTimestamp)
 }
 
 func (d *driverSession) Tx() *txnproto.Info      { return &d.s.tx }

@@ -14,106 +14,148 @@ import (
 // the dry run. This is optimistic lock location prediction (Thomson et al., "Calvin: fast
 // distributed transactions for partitioned database systems", SIGMOD 2012, 3.2.1).
 type dryRun struct {
-	s            *session
-	active, done bool
-	ops          []txnproto.Op        // the program's operations so far
-	writes       []txnproto.Row       // oldest first
-	latest       map[txnproto.Key]int // key -> the number of writes up to its latest
-	scanRows     []txnproto.Row       // of the shards that the current scan has visited
+	s       *session
+	handler accessSetHandler
+	done    bool                 // the current attempt has completed a dry run
+	ops     []txnproto.Op        // the program's operations so far
+	writes  []dryWrite           // oldest first
+	latest  map[txnproto.Key]int // by key: 1 + the index of its latest write
+
+	// The operation in progress.
+	op       *txnproto.Op
+	then     resultHandler
+	scanRows []txnproto.Row // from the shards that a scan has visited
 }
 
-func (d *dryRun) reset() { d.active, d.done = false, false }
-
-// start begins the dry run.
-func (d *dryRun) start() {
-	d.active = true
-	d.ops = d.ops[:0]
-	d.undoTo(0)
-	d.s.attempt.advance(nil)
+// dryWrite is a row as the dry run has written it.
+type dryWrite struct {
+	txnproto.Row
+	savepoint savepointID
 }
 
-// finish restarts the program for its real execution.
+func (d *dryRun) reset() { d.done = false }
+
+// start begins the dry run, which passes the program's operations to h when it ends.
+func (d *dryRun) start(h accessSetHandler) {
+	d.handler, d.ops = h, d.ops[:0]
+	d.rollBackTo(0)
+	d.advance(nil)
+}
+
+// advance is attempt.advance for a dry run, which takes no think time, makes no round trips between
+// statements and is hidden from Config.Programs.
+func (d *dryRun) advance(last *txnproto.Result) {
+	s, act := d.s, &d.s.attempt.act
+	for ; ; last = nil {
+		switch s.request.prog.Next(last, act) {
+		case txnproto.StepOp:
+			d.run(&act.Op, d)
+			return
+		case txnproto.StepOps:
+			s.serial.start(act.Ops, d, d)
+			return
+		case txnproto.StepCommit, txnproto.StepRollback:
+			d.finish()
+			return
+		case txnproto.StepSavepoint:
+			s.savepoints.set(act.Savepoint)
+		case txnproto.StepRollbackTo:
+			d.rollBackTo(s.savepoints.rewind(act.Savepoint))
+		case txnproto.StepTalk:
+			s.timestamps.endStatement()
+		case txnproto.StepThink:
+		default:
+			panic("client: unknown step")
+		}
+	}
+}
+
+func (d *dryRun) onResult(r *txnproto.Result) { d.advance(r) }
+
+// finish rewinds the program for its real execution.
 func (d *dryRun) finish() {
-	d.active, d.done = false, true
+	d.done = true
 	d.s.savepoints.clear()
 	d.s.attempt.startProgram()
-	d.s.attempt.execute()
+	d.handler.onAccessSet(d.ops)
 }
 
-// undoTo undoes all writes but the first n.
-func (d *dryRun) undoTo(n int) {
+// rollBackTo undoes the writes since a savepoint, or all writes if target is 0.
+func (d *dryRun) rollBackTo(target savepointID) {
+	d.writes = slices.DeleteFunc(d.writes, func(w dryWrite) bool { return w.savepoint >= target })
 	if d.latest == nil {
 		d.latest = map[txnproto.Key]int{}
 	}
 	clear(d.latest)
-	d.writes = d.writes[:n]
 	for i := range d.writes {
 		d.latest[d.writes[i].Key] = i + 1
 	}
 }
 
-// run runs the program's operation without concurrency control.
-func (d *dryRun) run(op *txnproto.Op) {
+// run performs an operation of the program without concurrency control.
+func (d *dryRun) run(op *txnproto.Op, then resultHandler) {
+	d.op, d.then = op, then
 	d.ops = append(d.ops, *op)
 	d.ops[len(d.ops)-1].Limit = 0
 	if op.Kind == txnproto.Scan {
 		d.scanRows = d.scanRows[:0]
-		d.continueScan(op, -1)
+		d.continueScan(noShard)
 		return
 	}
 	if own, ok := d.lastWrite(op.Key); ok || !op.Kind.Reads() || op.Kind == txnproto.Insert && !op.Try {
-		d.completeRow(op, own)
+		d.completeRow(own)
 		return
 	}
-	d.read(op, d.s.c.cluster.ShardOf(op.Key), op.Key+1)
+	d.read(d.s.c.cluster.ShardOf(op.Key), op.Key+1)
 }
 
-// read reads a shard's rows from op.Key up to end.
-func (d *dryRun) read(op *txnproto.Op, shard txnproto.ShardID, end txnproto.Key) {
-	d.s.attempt.issue(phaseDryRun, shard, &txnproto.Op{Kind: txnproto.Reconnoitre, Key: op.Key, End: end, Limit: d.shardLimit(op), SQL: op.SQL & txnproto.OmitPurged})
+// read reads a shard's rows from the operation's key up to end.
+func (d *dryRun) read(shard txnproto.ShardID, end txnproto.Key) {
+	op := txnproto.Op{Kind: txnproto.Reconnoitre, Key: d.op.Key, End: end, Limit: d.shardLimit(d.op), SQL: d.op.SQL & txnproto.OmitPurged}
+	reconnoitre(d.s, shard, &op, d)
 }
 
 // onReply handles the rows that read has requested.
 func (d *dryRun) onReply(m *wire.Message) {
-	a := &d.s.attempt
-	op := &a.act.Op
-	a.setOp(phaseDryRun, op)
-	if op.Kind == txnproto.Scan {
+	if d.op.Kind == txnproto.Scan {
 		d.scanRows = append(d.scanRows, m.Result.Rows...)
-		d.continueScan(op, a.shard)
+		d.continueScan(d.s.ops.shard)
 		return
 	}
 	var row txnproto.Row
 	if len(m.Result.Rows) > 0 {
 		row = m.Result.Rows[0]
 	}
-	d.completeRow(op, row)
+	d.completeRow(row)
 }
 
-// completeRow completes a single-row operation, given the row before it.
-func (d *dryRun) completeRow(op *txnproto.Op, row txnproto.Row) {
+// completeRow completes a single-row operation, given the row as it was before.
+func (d *dryRun) completeRow(row txnproto.Row) {
+	op := d.op
 	row.Key = op.Key
 	result := txnproto.Result{Row: row}
 	switch {
 	case op.Kind == txnproto.Insert && op.Try && row.Exists:
 		result.Refused = txnproto.Constraint
 	case op.Kind.Writes():
-		d.writes = append(d.writes, afterWrite(op, row.Value))
+		d.writes = append(d.writes, dryWrite{afterWrite(op, row.Value), d.s.savepoints.latest})
 		d.latest[op.Key] = len(d.writes)
 	}
-	d.s.attempt.complete(d.s.c.result(result))
+	d.then.onResult(d.s.c.result(result))
 }
 
-// continueScan reads the next shard after the given one, or completes the scan.
-func (d *dryRun) continueScan(op *txnproto.Op, after txnproto.ShardID) {
-	if shard := nextShard(d.s.c.cluster, op, after); shard >= 0 {
-		d.read(op, shard, op.End)
+// continueScan reads the next shard after the given one. After the last, it merges the dry run's
+// own writes into the rows and completes the scan.
+func (d *dryRun) continueScan(after txnproto.ShardID) {
+	op := d.op
+	if shard := nextShard(d.s.c.cluster, op, after); shard != noShard {
+		d.read(shard, op.End)
 		return
 	}
 	d.scanRows = slices.DeleteFunc(d.scanRows, func(r txnproto.Row) bool { return d.latest[r.Key] > 0 })
 	for i := range d.writes {
 		if k := d.writes[i].Key; k >= op.Key && k < op.End && d.latest[k] == i+1 {
-			d.scanRows = append(d.scanRows, d.writes[i])
+			d.scanRows = append(d.scanRows, d.writes[i].Row)
 		}
 	}
 	sortRows(d.scanRows)
@@ -121,13 +163,13 @@ func (d *dryRun) continueScan(op *txnproto.Op, after txnproto.ShardID) {
 		d.scanRows = rows
 		d.ops[len(d.ops)-1].End = rows[len(rows)-1].Key + 1 // the rest of the range is not needed
 	}
-	d.s.attempt.complete(d.s.c.result(txnproto.Result{Rows: d.scanRows}))
+	d.then.onResult(d.s.c.result(txnproto.Result{Rows: d.scanRows}))
 }
 
 // lastWrite returns the program's latest write to key k.
 func (d *dryRun) lastWrite(k txnproto.Key) (txnproto.Row, bool) {
 	if n := d.latest[k]; n > 0 {
-		return d.writes[n-1], true
+		return d.writes[n-1].Row, true
 	}
 	return txnproto.Row{}, false
 }

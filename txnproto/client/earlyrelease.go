@@ -2,91 +2,143 @@ package client
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// lockPoint detects an attempt's lock point and announces it to the branches, for protocols
-// that release locks early.
-type lockPoint struct {
-	s           *session
-	held        Growth
-	ahead       []txnproto.Op // operations that may follow the current one
-	reached     bool          // with the current operation or earlier
-	unannounced bool          // reached, but the other branches do not know yet
+// earlyRelease detects an attempt's lock point and announces it to the branches, for protocols that
+// release locks before the commit. It needs a program that predicts its remaining operations
+// (txnproto.Foreteller); any other reaches its lock point with the commit request.
+//
+// The last operation that needs a lock carries the announcement to its own shard. The other
+// branches get a MsgRelease when that lock has been granted.
+type earlyRelease struct {
+	execution
+	s     *session
+	held  Growth
+	tags  []savepointID // parallel to the locks in held
+	ahead []txnproto.Op // the operations that may follow the current one
+
+	then  resultHandler    // of the current operation
+	shard txnproto.ShardID // where it has last been sent at or past the lock point, or noShard
+
+	reached     bool // the lock point is the current operation or an earlier one
+	unannounced bool // it is the current operation, so the other branches do not know yet
 }
 
-func (l *lockPoint) reset() {
-	l.held.Reset()
-	l.reached, l.unannounced = false, false
+func newEarlyRelease(s *session, inner execution) *earlyRelease {
+	e := &earlyRelease{execution: inner, s: s}
+	s.hooks.prepend(e)
+	return e
 }
 
-// undoTo forgets the locks acquired since mark.
-func (l *lockPoint) undoTo(mark int) { l.held.Undo(mark) }
+func (e *earlyRelease) reset() {
+	e.held.Reset()
+	e.tags, e.reached, e.unannounced = e.tags[:0], false, false
+	e.execution.reset()
+}
 
-// beforeOp determines whether op is the last operation that needs a lock.
-func (l *lockPoint) beforeOp(op *txnproto.Op) {
-	s := l.s
+func (e *earlyRelease) run(op *txnproto.Op, then resultHandler) {
+	e.then, e.shard = then, noShard
+	e.detectLockPoint(op)
+	e.execution.run(op, e)
+}
+
+// runBatch runs the operations separately, since any of them may be the lock point.
+func (e *earlyRelease) runBatch(ops []txnproto.Op, then resultHandler) {
+	e.s.serial.start(ops, &e.s.attempt, then)
+}
+
+func (e *earlyRelease) rollBackTo(target savepointID) {
+	kept, _ := slices.BinarySearch(e.tags, target)
+	e.held.Undo(kept)
+	e.tags = e.tags[:kept]
+	e.execution.rollBackTo(target)
+}
+
+// detectLockPoint determines whether op is the last operation that needs a lock.
+func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
+	s := e.s
 	p, ok := s.request.prog.(txnproto.Foreteller)
 	if !ok {
 		return
 	}
-	l.ahead = p.Ahead(l.ahead[:0])
-	for _, i := range s.batch.unsent {
-		l.ahead = append(l.ahead, s.batch.ops[i])
-	}
-	if l.reached {
-		if !l.held.Covers(op) {
+	e.ahead = append(p.Ahead(e.ahead[:0]), s.serial.remaining()...)
+	if e.reached {
+		if !e.held.Covers(op) {
 			panic(fmt.Sprintf("client: %v attempts to %v key %d, which its program %T did not predeclare", s.tx.ID, op.Kind, op.Key, p))
 		}
 		return
 	}
 	if op.Try {
-		return // it may not obtain its lock; the next operation decides
+		return // it may not obtain its lock, so the next operation decides
 	}
-	mark := l.held.Mark()
+	mark := e.held.Mark()
 	if op.Wait != txnproto.WaitSkip { // a skipped row is not locked
-		l.held.Note(op, false) // whether a read for update finds a row is not known yet
+		e.held.Note(op, false) // whether a read for update finds a row is not known yet
 	}
-	l.reached = l.held.CoversAll(l.ahead)
-	l.held.Undo(mark)
-	l.unannounced = l.reached
+	if e.held.CoversAll(e.ahead) {
+		e.reached, e.unannounced = true, true
+		s.attempt.setMustFinish()
+	}
+	e.held.Undo(mark)
 }
 
-// annotate marks the current operation's message as at or past the lock point. A scan reaches
-// it at its last shard. REQUIRES: reached.
-func (l *lockPoint) annotate(m *wire.Message) {
-	if op := &l.s.attempt.op; op.Kind == txnproto.Scan && l.unannounced && nextShard(l.s.c.cluster, op, m.Shard) >= 0 {
+// beforeSend marks an operation at or past the lock point. A scan reaches the lock point at its
+// last shard.
+func (e *earlyRelease) beforeSend(m *wire.Message) {
+	if m.Kind != wire.MsgOp || !e.reached {
 		return
 	}
-	l.announceIn(m)
+	e.shard = m.Shard
+	if m.Op.Kind == txnproto.Scan && e.unannounced && nextShard(e.s.c.cluster, &m.Op, m.Shard) != noShard {
+		return
+	}
+	e.announceIn(m)
 }
 
-// announceIn marks m and adds the operations that may still come at its shard.
-func (l *lockPoint) announceIn(m *wire.Message) {
+func (e *earlyRelease) afterReceive(*wire.Message) {}
+
+// announceIn marks m, and adds the remaining operations at its shard, whose locks must be kept.
+func (e *earlyRelease) announceIn(m *wire.Message) {
 	m.LockPoint = true
-	for i := range l.ahead {
-		if l.s.c.cluster.ShardOf(l.ahead[i].Key) == m.Shard {
-			m.Ahead = append(m.Ahead, l.ahead[i])
+	for i := range e.ahead {
+		if e.s.c.cluster.ShardOf(e.ahead[i].Key) == m.Shard {
+			m.Ahead = append(m.Ahead, e.ahead[i])
 		}
 	}
 }
 
-// afterOp records the lock that op has obtained. At the lock point, it tells the other branches.
-func (l *lockPoint) afterOp(op *txnproto.Op, row *txnproto.Row) {
+// onResult records the lock that the operation has obtained.
+func (e *earlyRelease) onResult(r *txnproto.Result) {
+	if r.Refused == txnproto.NoReason {
+		e.noteLock(&e.s.attempt.op, &r.Row)
+		if e.unannounced {
+			e.announceToOthers()
+		}
+	}
+	e.then.onResult(r)
+}
+
+func (e *earlyRelease) noteLock(op *txnproto.Op, row *txnproto.Row) {
 	if !row.Skipped {
-		l.held.Note(op, row.Exists)
+		e.held.Note(op, row.Exists)
 	}
-	if !l.unannounced {
-		return
+	if len(e.tags) < e.held.Mark() {
+		e.tags = append(e.tags, e.s.savepoints.latest)
 	}
-	l.unannounced = false
-	s := l.s
+}
+
+// announceToOthers tells the branches at all shards but that of the current operation.
+func (e *earlyRelease) announceToOthers() {
+	s := e.s
+	e.unannounced = false
 	for i := range s.branches.list {
-		if b := &s.branches.list[i]; b.Shard != s.attempt.shard {
+		if b := &s.branches.list[i]; b.Shard != e.shard {
 			m := s.branches.newMessage(wire.MsgRelease, b)
-			l.announceIn(m)
+			e.announceIn(m)
 			s.router.send(m)
 		}
 	}

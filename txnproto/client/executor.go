@@ -9,9 +9,10 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Run executes an attempt's program on the rows that its shards have read, sorted by key and
-// followed by any Purged placeholders. An operation outside the attempt's claims aborts it, at every shard alike: the rows have changed
-// since the reconnaissance.
+// Run executes an attempt's program for its shards, under deterministic execution. rows are the
+// rows that they have read, sorted by key and followed by any Purged placeholders. If the rows have
+// changed since the reconnaissance, a shard may have refused the attempt, or an operation may fall
+// outside its claims. The attempt then aborts at every shard.
 func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran {
 	s := c.sessions[tx.Client]
 	if s.tx.ID != tx.ID || s.state != stateCommit {
@@ -20,28 +21,35 @@ func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire
 	if refused {
 		return wire.Ran{Outcome: txnproto.Aborted, Reason: txnproto.Reconnaissance}
 	}
+	return s.commit.strategy.(*deterministicCommit).executor.execute(rows)
+}
+
+// deterministicExecutor runs a submitted attempt's program on the rows that its shards have read.
+// It sends no messages; see deterministic.
+type deterministicExecutor struct {
+	s                   *session
+	claims              *claimSet
+	cache               rowCache
+	purged              []txnproto.Row // placeholders for the purged rows in the claimed ranges
+	batchRows, scanRows []txnproto.Row // reused for results
+}
+
+// execute runs the program, and returns its outcome and its writes.
+func (e *deterministicExecutor) execute(rows []txnproto.Row) wire.Ran {
 	n := len(rows)
 	for n > 0 && rows[n-1].Purged {
 		n--
 	}
-	rows, s.executor.purged = rows[:n], rows[n:]
-	s.cache.load(rows)
-	ran := s.executor.runProgram()
-	s.cache.load(nil)
+	rows, e.purged = rows[:n], rows[n:]
+	e.cache.load(rows)
+	ran := e.runProgram()
+	e.cache.load(nil)
 	for i := range rows {
 		if r := &rows[i]; r.Own && ran.Outcome == txnproto.Committed {
 			ran.Puts = append(ran.Puts, txnproto.Put{Key: r.Key, Value: r.Value, Deleted: !r.Exists})
 		}
 	}
 	return ran
-}
-
-// deterministicExecutor runs a submitted attempt's program on the row cache, on behalf of its
-// shards. It sends no messages; see deterministicCommit.
-type deterministicExecutor struct {
-	s                   *session
-	batchRows, scanRows []txnproto.Row // reused for results
-	purged              []txnproto.Row // placeholders of what the shards have omitted from the claimed ranges
 }
 
 // runProgram runs the program from start to end.
@@ -68,7 +76,7 @@ func (e *deterministicExecutor) runProgram() wire.Ran {
 		case txnproto.StepSavepoint:
 			s.savepoints.set(a.act.Savepoint)
 		case txnproto.StepRollbackTo:
-			s.cache.undoTo(s.savepoints.rewind(a.act.Savepoint).cachedWrites)
+			e.cache.rollBackTo(s.savepoints.rewind(a.act.Savepoint))
 		case txnproto.StepTalk:
 		default:
 			panic("client: unknown step")
@@ -101,16 +109,16 @@ func (e *deterministicExecutor) runBatch(ops []txnproto.Op) (*txnproto.Result, t
 // runOp returns an operation's result, or the reason why it aborts the attempt.
 func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnproto.AbortReason) {
 	s := e.s
-	s.attempt.setOp(phaseSubmitting, op)
+	s.attempt.setOp(op, blameNone)
 	if op.Kind == txnproto.Scan {
 		return e.runScan(op)
 	}
-	claim := s.sequencer.claimOf(op.Key)
+	claim := e.claims.claimOf(op.Key)
 	writes := op.Kind.Writes() || op.Kind == txnproto.ReadForUpdate
 	if claim == nil || writes && !claim.Exclusive {
 		return nil, txnproto.Reconnaissance
 	}
-	at, found := s.cache.search(op.Key)
+	at, found := e.cache.search(op.Key)
 	if !found { // a gap in a range
 		s.attempt.countOps(1)
 		if !slices.ContainsFunc(e.purged, func(run txnproto.Row) bool { return run.Key <= op.Key && op.Key < txnproto.Key(run.Value) }) {
@@ -118,7 +126,7 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 		}
 		return s.c.result(txnproto.Result{Row: txnproto.Row{Key: op.Key}}), txnproto.NoReason
 	}
-	return s.cache.apply(op, at)
+	return e.cache.apply(op, at)
 }
 
 // runScan runs a scan. With a limit, the claim may cover only the part of the range that the
@@ -127,15 +135,15 @@ func (e *deterministicExecutor) runScan(op *txnproto.Op) (*txnproto.Result, txnp
 	s := e.s
 	e.scanRows = e.scanRows[:0]
 	if op.Key < op.End {
-		claim := s.sequencer.rangeOver(op.Key)
+		claim := e.claims.rangeOver(op.Key)
 		if claim == nil {
 			return nil, txnproto.Reconnaissance
 		}
 		end := min(op.End, claim.End)
-		from, _ := s.cache.search(op.Key)
+		from, _ := e.cache.search(op.Key)
 		present := uint32(0)
-		for i := from; i < len(s.cache.rows) && s.cache.rows[i].Key < end; i++ {
-			r := s.cache.rows[i]
+		for i := from; i < len(e.cache.rows) && e.cache.rows[i].Key < end; i++ {
+			r := e.cache.rows[i]
 			if r.Exists {
 				present++
 			}

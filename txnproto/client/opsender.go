@@ -5,180 +5,116 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// issue sends a component's operation to shard.
-func (a *attempt) issue(phase opPhase, shard txnproto.ShardID, op *txnproto.Op) {
-	a.setOp(phase, op)
-	a.send(a.s.remote.localCopy(shard))
+// replyHandler receives a shard's reply to an operation, unless the shard has aborted the attempt.
+// m is valid during the call.
+type replyHandler interface {
+	onReply(m *wire.Message)
 }
 
-// carry adds op to the next message.
-func (a *attempt) carry(op *txnproto.Op) { a.carried = append(a.carried, *op) }
-
-// issueCarried sends the carried operations to shard. REQUIRES: there is one.
-func (a *attempt) issueCarried(phase opPhase, shard txnproto.ShardID) {
-	a.issue(phase, shard, &a.carried[0])
+// parallelHandler receives the replies to parallel calls. Only the last one goes to onReply.
+type parallelHandler interface {
+	replyHandler
+	onPartialReply(m *wire.Message)
 }
 
-// issueParallel is issueCarried for one of several messages in the same call.
-// REQUIRES: shard has a leader.
-func (a *attempt) issueParallel(phase opPhase, shard txnproto.ShardID) {
-	a.setOp(phase, &a.carried[0])
-	a.shard = shard
-	a.s.router.addParallel()
-	a.transmit()
+// opSender sends the attempt's operations to the shard leaders. It does what all replies have in
+// common (latency, branches and aborts), and passes the rest to the handler that the caller names.
+type opSender struct {
+	s       *session
+	handler replyHandler
+	shard   txnproto.ShardID // the destination of the latest message
+	// several are the operations of that message, or nil if it has only attempt.op. The caller
+	// keeps them unchanged until the reply.
+	several []txnproto.Op
+	// inBranch is false for a read that bypasses concurrency control, of which the shard keeps no state.
+	inBranch bool
 }
 
-// send sends the current operation to shard, as a new call.
-func (a *attempt) send(shard txnproto.ShardID) {
-	a.shard = shard
-	a.s.router.nextCall()
-	a.transmit()
+// send sends the attempt's current operation to a shard.
+func (o *opSender) send(shard txnproto.ShardID, h replyHandler) {
+	o.shard, o.handler, o.several, o.inBranch = shard, h, nil, true
+	o.s.router.nextCall()
+	o.transmit()
 }
 
-// transmit sends the current operation to its shard's leader, or waits until there is one.
-func (a *attempt) transmit() {
-	s := a.s
-	node, ok := s.router.route(a.shard, s.readsStale())
+// sendWithoutBranch is send for a read that bypasses concurrency control.
+func (o *opSender) sendWithoutBranch(shard txnproto.ShardID, h replyHandler) {
+	o.shard, o.handler, o.several, o.inBranch = shard, h, nil, false
+	o.s.router.nextCall()
+	o.transmit()
+}
+
+// sendSeveral sends operations to a shard in one message. The first becomes the current operation.
+func (o *opSender) sendSeveral(shard txnproto.ShardID, ops []txnproto.Op, b blame, h replyHandler) {
+	o.shard, o.handler, o.several, o.inBranch = shard, h, ops, true
+	o.s.attempt.setOp(&ops[0], b)
+	o.s.router.nextCall()
+	o.transmit()
+}
+
+// sendParallel is sendSeveral for one of the parallel messages of a call. The message leaves at
+// once, so ops may be reused. REQUIRES: router.nextCall has begun the call, and shard has a leader.
+func (o *opSender) sendParallel(shard txnproto.ShardID, ops []txnproto.Op, b blame, h parallelHandler) {
+	o.shard, o.handler, o.several, o.inBranch = shard, h, ops, true
+	o.s.attempt.setOp(&ops[0], b)
+	o.s.router.addParallel()
+	o.transmit()
+}
+
+// transmit builds the message and sends it to the shard's leader. If there is none, it is called
+// again later.
+func (o *opSender) transmit() {
+	s := o.s
+	node, ok := s.router.route(o.shard, s.readsStale())
 	if !ok {
-		a.awaitLeader(a.phase)
+		s.router.awaitLeader(o.transmit)
 		return
 	}
 	s.state = stateOp
-	m := s.router.newMessage(wire.MsgOp, a.shard, node)
-	m.Op = a.op
-	if a.op.Kind == txnproto.Reconnoitre { // creates no branch
+	m := s.router.newMessage(wire.MsgOp, o.shard, node)
+	m.Op = s.attempt.op
+	if o.several != nil {
+		m.Carry(o.several)
+	}
+	s.hooks.beforeSend(m)
+	if o.inBranch {
+		s.branches.callOp(m)
+	} else {
 		s.router.call(m)
-		return
-	}
-	if a.op.Kind == txnproto.Sequence {
-		s.sequencer.attachClaims(m)
-	}
-	if a.op.Limit > 0 && s.buffer != nil {
-		s.buffer.widenScan(m)
-	}
-	if len(a.carried) > 0 {
-		m.Carry(a.carried)
-		a.carried = a.carried[:0]
-	}
-	if s.lockPoint.reached {
-		s.lockPoint.annotate(m)
-	}
-	if s.intercepts() {
-		s.commit.driven.onRequest(m)
-	}
-	s.branches.callOp(m)
-}
-
-// awaitLeader postpones the operation of the given phase; resend continues it.
-func (a *attempt) awaitLeader(phase opPhase) {
-	a.phase, a.s.state = phase, stateOp
-	a.s.router.pollLeader()
-}
-
-// resend retries what awaitLeader postponed.
-func (a *attempt) resend() {
-	switch {
-	case a.phase == phaseBatch && len(a.carried) == 0:
-		a.s.batch.sendParallel()
-	case a.phase == phaseSubmitting:
-		a.s.commit.restart()
-	default:
-		a.transmit()
 	}
 }
 
-// onPartialReply handles a successful reply to parallel calls that is not the last. Only the
-// last counts towards latency, since the others overlap with it.
-func (a *attempt) onPartialReply(m *wire.Message) {
-	a.s.branches.noteReply(m)
-	a.s.reads.noteValidAt(m.ReadsAt)
-	if a.phase == phaseBatch {
-		a.s.batch.collect(m)
-	}
-}
-
-// onReply passes the reply that ends the current call to the component that issued the operation.
-func (a *attempt) onReply(m *wire.Message) {
-	s := a.s
-	a.chargeCall(m)
+// onReply handles a reply to the current call. Of parallel calls, only the last reply counts
+// towards latency, since the others overlap with it.
+func (o *opSender) onReply(m *wire.Message) {
+	s := o.s
 	if m.Reason != txnproto.NoReason && !m.Refused {
-		a.onAborted(m)
+		s.router.stopWaiting()
+		s.attempt.chargeCall(m)
+		s.attempt.onAbortReply(m)
 		return
 	}
-	if a.phase != phaseReconnaissance && a.phase != phaseDryRun { // these create no branch
+	s.hooks.afterReceive(m)
+	if o.inBranch {
 		s.branches.noteReply(m)
 		s.reads.noteValidAt(m.ReadsAt)
-		if m.Refused {
-			a.onRefused(m)
-			return
-		}
 	}
-	if a.phase != phaseProgram {
-		a.onComponentReply(m)
+	if s.router.awaitsOtherReplies() {
+		s.router.countReply()
+		o.handler.(parallelHandler).onPartialReply(m)
 		return
 	}
-	row := &m.Result.Row
-	if m.Op.SQL != 0 {
-		s.reads.noteSQL(&m.Op, row, s.c.cluster)
-	}
-	s.reads.noteRead(&a.op, &m.Op, row)
-	a.opsDone++
-	if s.c.cfg.Protocol.Exposes() {
-		s.lockPoint.afterOp(&a.op, row)
-	}
-	if !s.locker.retries(*row) {
-		a.deliver(&m.Result)
-	}
+	s.router.stopWaiting()
+	s.attempt.chargeCall(m)
+	o.handler.onReply(m)
 }
 
-// onComponentReply handles a successful reply in any phase but phaseProgram.
-func (a *attempt) onComponentReply(m *wire.Message) {
-	switch s := a.s; a.phase {
-	case phaseScan:
-		a.onScanReply(m)
-	case phaseBatch:
-		s.batch.onReply(m)
-	case phaseLocking:
-		s.locks.onLockReply(m)
-	case phaseFetching:
-		s.locks.onFetchReply(m)
-		a.setOp(phaseProgram, &a.act.Op)
-		a.run()
-	case phaseFlushing:
-		a.phase = phaseProgram
-		s.router.endParallel()
-		s.commit.start()
-	case phaseRollingBack:
-		s.savepoints.rollBackNextBranch()
-	case phaseDryRun:
-		s.dryRun.onReply(m)
-	case phaseReconnaissance:
-		s.sequencer.onReconnaissanceReply(m)
-	case phaseSequencing:
-		s.tx.Place = txnproto.Place(m.Op.Value)
-		a.advance(nil)
-	default:
-		panic("client: unknown phase of a session")
-	}
-}
-
-// onAborted handles the reply of a shard that has aborted the attempt.
-func (a *attempt) onAborted(m *wire.Message) {
-	a.op = m.Op // in a batch, the operation that failed
-	a.s.branches.remove(m.Shard)
-	a.s.timestamps.catchUp(m)
-	a.abort(m.Reason)
-}
-
-// onRefused tells the program that an operation failed without aborting the attempt. The row
-// that caused a constraint violation counts as read.
-func (a *attempt) onRefused(m *wire.Message) {
-	s := a.s
-	if a.phase == phaseBatch {
-		s.batch.collect(m)
-	}
+// refusal returns the result of an operation that has failed without aborting the attempt; see
+// txnproto.Op.Try. The row that caused a constraint violation counts as read.
+func (o *opSender) refusal(m *wire.Message) *txnproto.Result {
+	s := o.s
 	if m.Reason == txnproto.Constraint && !m.Op.SQL.Has(txnproto.FromSQL) { // see txnproto.LeftSnapshot
 		s.reads.noteRead(&m.Op, &m.Op, &m.Result.Row)
 	}
-	a.complete(s.c.result(txnproto.Result{Row: m.Result.Row, Refused: m.Reason}))
+	return s.c.result(txnproto.Result{Row: m.Result.Row, Refused: m.Reason})
 }

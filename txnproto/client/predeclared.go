@@ -7,114 +7,201 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// predeclaredLocks locks the program's read and write set before it runs
-// (txnproto.Protocol.Declares):
+// predeclared locks the program's read and write set before the program runs, as conservative
+// two-phase locking does:
 //
 //	lock      one message per shard, in shard order, which prevents deadlocks
 //	execute   on the rows returned with the locks, without messages; a row declared for a
 //	          blind write is not returned
-//	flush     the buffered writes, to all their shards in parallel
+//	flush     the cached writes, to all their shards in parallel
 //	commit
 //
-// A program that scans runs its operations at the shards, as under any other protocol: only
-// they know which rows a range contains, including the program's own writes.
-type predeclaredLocks struct {
-	s       *session
-	list    []ShardLock // parallel to rowCache.rows, if caching
-	caching bool        // the program runs on the rows returned with the locks
-	next    int         // the next lock to request, or the one whose row is being fetched
+// A program that scans runs interactively once it has its locks: only the shards know which rows a
+// range contains, including the program's own writes.
+type predeclared struct {
+	accessSet
+	locks lockRequests
+	fetch rowFetch
+	flush writeFlush
+
+	list    []ShardLock   // in the order of acquisition; parallel to cache.rows if the cache is active
+	cache   rowCache      // the rows returned with the locks
+	message []txnproto.Op // the operations of the latest message
 }
 
-// acquire requests the locks for the declared operations; see LockSet.
-func (p *predeclaredLocks) acquire(declared []txnproto.Op) {
-	s := p.s
-	p.list, p.next = LockSet(p.list, declared, s.c.cluster), 0
-	p.caching = !s.c.cfg.OneByOne && !slices.ContainsFunc(p.list, func(l ShardLock) bool { return l.Op.LocksRange() })
-	s.cache.clear()
-	if !p.caching {
+func newPredeclared(s *session, inner execution) *predeclared {
+	p := &predeclared{accessSet: newAccessSet(s, inner, txnproto.CannotLock), cache: rowCache{s: s}}
+	p.locks.p, p.fetch.p, p.flush.p = p, p, p
+	return p
+}
+
+func (p *predeclared) begin() { p.find(p) }
+
+// onAccessSet requests the locks for the declared operations; see LockSet.
+func (p *predeclared) onAccessSet(declared []txnproto.Op) {
+	p.list = LockSet(p.list, declared, p.s.c.cluster)
+	p.cache.clear()
+	p.locks.start()
+}
+
+func (p *predeclared) run(op *txnproto.Op, then resultHandler) {
+	at, ok := p.cachedRow(op)
+	switch {
+	case !ok:
+		p.accessSet.run(op, then)
+	case op.Kind.Reads() && p.list[at].Op.LockOnly && !p.cache.rows[at].Own:
+		p.fetch.start(op, at, then)
+	default:
+		p.runCached(op, at, then)
+	}
+}
+
+// cachedRow returns the index of op's row in the cache. It reports false if the cache is not in
+// use, or if no declared lock covers op, which the shard will then refuse.
+func (p *predeclared) cachedRow(op *txnproto.Op) (int, bool) {
+	if !p.cache.active() || op.Kind == txnproto.Scan {
+		return 0, false
+	}
+	at, found := slices.BinarySearchFunc(p.list, ShardLock{Op: *op, Shard: p.s.c.cluster.ShardOf(op.Key)}, compareLocks)
+	return at, found && (!op.Kind.Writes() || p.list[at].Op.Kind == txnproto.LockExclusive)
+}
+
+// runCached performs op on the cached row with the given index.
+func (p *predeclared) runCached(op *txnproto.Op, at int, then resultHandler) {
+	result, reason := p.cache.apply(op, at)
+	if reason != txnproto.NoReason {
+		p.s.attempt.abortOp(reason)
+		return
+	}
+	then.onResult(result)
+}
+
+func (p *predeclared) runBatch(ops []txnproto.Op, then resultHandler) {
+	if p.cache.active() {
+		p.s.serial.start(ops, &p.s.attempt, then)
+		return
+	}
+	p.execution.runBatch(ops, then)
+}
+
+func (p *predeclared) rollBackTo(target savepointID) {
+	if p.cache.active() { // the shards have seen none of the writes
+		p.cache.rollBackTo(target)
+		p.s.attempt.advance(nil)
+		return
+	}
+	p.execution.rollBackTo(target)
+}
+
+func (p *predeclared) commit() {
+	if p.cache.dirty() {
+		p.flush.start()
+		return
+	}
+	p.execution.commit()
+}
+
+// lockRequests acquires the declared locks, one shard after another.
+type lockRequests struct {
+	p       *predeclared
+	next    int  // the index of the next lock to request
+	caching bool // the rows are returned with the locks
+}
+
+func (l *lockRequests) start() {
+	p := l.p
+	l.next = 0
+	l.caching = !p.s.c.cfg.OneByOne && !slices.ContainsFunc(p.list, func(lock ShardLock) bool { return lock.Op.LocksRange() })
+	if !l.caching {
 		for i := range p.list {
 			p.list[i].Op.LockOnly = true
 		}
 	}
-	p.lockNextShard()
+	l.sendNext()
 }
 
-// lockNextShard requests all locks at the next shard or, after the last, starts the program.
-func (p *predeclaredLocks) lockNextShard() {
-	a := &p.s.attempt
-	if p.next == len(p.list) {
-		a.advance(nil)
+// sendNext requests all locks at the next shard or, after the last, starts the program.
+func (l *lockRequests) sendNext() {
+	p := l.p
+	if l.next == len(p.list) {
+		p.execution.begin()
 		return
 	}
-	shard := p.list[p.next].Shard
-	for ; p.next < len(p.list) && p.list[p.next].Shard == shard; p.next++ {
-		a.carry(&p.list[p.next].Op)
+	shard := p.list[l.next].Shard
+	p.message = p.message[:0]
+	for ; l.next < len(p.list) && p.list[l.next].Shard == shard; l.next++ {
+		p.message = append(p.message, p.list[l.next].Op)
 	}
-	a.issueCarried(phaseLocking, shard)
+	p.s.ops.sendSeveral(shard, p.message, blameKey, l)
 }
 
-// onLockReply caches the rows returned with one shard's locks.
-func (p *predeclaredLocks) onLockReply(m *wire.Message) {
-	if p.caching {
+func (l *lockRequests) onReply(m *wire.Message) {
+	if l.caching {
 		for i := range m.Results {
-			p.s.cache.add(&m.Results[i].Row)
+			l.p.cache.add(&m.Results[i].Row)
 		}
 	}
-	p.lockNextShard()
+	l.sendNext()
 }
 
-// runLocally runs op on its cached row. It reports false if no declared lock covers op, which
-// the shard will then refuse.
-func (p *predeclaredLocks) runLocally(op *txnproto.Op) bool {
-	s := p.s
-	at, found := slices.BinarySearchFunc(p.list, ShardLock{Op: *op, Shard: s.c.cluster.ShardOf(op.Key)}, compareLocks)
-	if !found || op.Kind == txnproto.Scan || op.Kind.Writes() && p.list[at].Op.Kind != txnproto.LockExclusive {
-		return false
-	}
-	if op.Kind.Reads() && p.list[at].Op.LockOnly && !s.cache.rows[at].Own {
-		// The row was declared for a blind write, so its value must be fetched.
-		p.next = at
-		s.attempt.issue(phaseFetching, p.list[at].Shard, &txnproto.Op{Kind: txnproto.Read, Key: op.Key})
-		return true
-	}
-	if result, reason := s.cache.apply(op, at); reason != txnproto.NoReason {
-		s.attempt.abortOp(reason)
-	} else {
-		s.attempt.complete(result)
-	}
-	return true
+// rowFetch reads a row that was declared for a blind write, and so locked without its value, if
+// the program reads it after all.
+type rowFetch struct {
+	p    *predeclared
+	op   txnproto.Op // the program's operation
+	at   int         // the index of its row in the cache
+	then resultHandler
 }
 
-// onFetchReply caches the row that runLocally has fetched.
-func (p *predeclaredLocks) onFetchReply(m *wire.Message) {
-	p.s.cache.set(p.next, &m.Result.Row)
-	p.list[p.next].Op.LockOnly = false
+func (f *rowFetch) start(op *txnproto.Op, at int, then resultHandler) {
+	s := f.p.s
+	f.op, f.at, f.then = *op, at, then
+	s.attempt.setOp(&txnproto.Op{Kind: txnproto.Read, Key: f.op.Key}, blameNone)
+	s.ops.send(f.p.list[at].Shard, f)
 }
 
-// flushWrites sends the buffered writes to their shards in parallel. The commit follows the last
-// reply. REQUIRES: the cache is dirty.
-func (p *predeclaredLocks) flushWrites() {
-	s, a, rows := p.s, &p.s.attempt, p.s.cache.rows
+func (f *rowFetch) onReply(m *wire.Message) {
+	p := f.p
+	p.cache.set(f.at, &m.Result.Row)
+	p.list[f.at].Op.LockOnly = false
+	p.s.attempt.setOp(&f.op, blameKey)
+	p.runCached(&f.op, f.at, f.then)
+}
+
+// writeFlush sends the cached writes to their shards in parallel, and then commits.
+type writeFlush struct{ p *predeclared }
+
+// start sends the writes. REQUIRES: the cache is dirty.
+func (f *writeFlush) start() {
+	p, s, rows := f.p, f.p.s, f.p.cache.rows
 	s.router.nextCall()
 	for i := 0; i < len(rows); {
 		shard := p.list[i].Shard
+		p.message = p.message[:0]
 		for ; i < len(rows) && p.list[i].Shard == shard; i++ {
 			switch r := &rows[i]; {
 			case !r.Own:
 			case r.Exists:
-				a.carry(&txnproto.Op{Kind: txnproto.Write, Key: r.Key, Value: r.Value})
+				p.message = append(p.message, txnproto.Op{Kind: txnproto.Write, Key: r.Key, Value: r.Value})
 			default:
-				a.carry(&txnproto.Op{Kind: txnproto.Delete, Key: r.Key})
+				p.message = append(p.message, txnproto.Op{Kind: txnproto.Delete, Key: r.Key})
 			}
 		}
-		if len(a.carried) == 0 {
+		if len(p.message) == 0 {
 			continue
 		}
-		if _, ok := s.router.leader(shard); !ok { // the locks there are lost
-			a.setOp(phaseFlushing, &a.carried[0])
-			a.abortOp(txnproto.LeaderChange)
+		if _, ok := s.router.leader(shard); !ok { // the locks at that shard are lost
+			s.attempt.setOp(&p.message[0], blameNone)
+			s.attempt.abortOp(txnproto.LeaderChange)
 			return
 		}
-		a.issueParallel(phaseFlushing, shard)
+		s.ops.sendParallel(shard, p.message, blameNone, f)
 	}
+}
+
+func (f *writeFlush) onPartialReply(*wire.Message) {}
+
+func (f *writeFlush) onReply(*wire.Message) {
+	f.p.s.router.endParallel()
+	f.p.execution.commit()
 }

@@ -43,7 +43,7 @@ func (readValidation) onReply(s *session, m *wire.Message) {
 	if !s.router.isCurrent(m) || duplicate {
 		return
 	}
-	if m.Outcome == txnproto.Committed && s.router.outstanding > 1 {
+	if m.Outcome == txnproto.Committed && s.router.awaitsOtherReplies() {
 		s.branches.remove(m.From)
 		s.router.countParallel(m.From, s.branches.list[0].node)
 		return

@@ -14,7 +14,7 @@ import (
 const leaderPoll = 5 * time.Millisecond
 
 // router is a session's only connection to the network. It looks up leaders, sends every
-// message, discards stale replies, dispatches the others to the roles, and owns the timers.
+// message, discards stale replies, dispatches the others to the components, and owns the timers.
 // Under failure detection, the detector supplies its leaders and deadlines.
 //
 // A session has one call in flight, or several parallel calls that share a sequence number.
@@ -28,11 +28,12 @@ type router struct {
 	outstanding   int             // replies still due from parallel calls; 0 for a single call
 	timer         event.Timer     // the latest think, backoff or leader-poll timer
 	oracle        txnproto.NodeID // the oracle's machine that answered last; topology.EveryMember while one owes an answer
+	postponed     func()          // sends what awaitLeader has postponed; nil if there is nothing
 }
 
 // reset restarts the sequence numbers, for a new request or attempt.
 func (r *router) reset() {
-	r.opSeq, r.minValidOpSeq, r.outstanding = 0, 0, 0
+	r.opSeq, r.minValidOpSeq, r.outstanding, r.postponed = 0, 0, 0, nil
 	r.s.detector.cancelCalls()
 }
 
@@ -81,7 +82,7 @@ func (r *router) newMessage(k wire.MsgKind, shard txnproto.ShardID, node txnprot
 	m.Shard = shard
 	m.Node = node
 	m.OpSeq = r.opSeq
-	m.Save = s.savepoints.seq
+	m.Save = int32(s.savepoints.latest)
 	m.Slot = -1
 	m.Key = rng.Hash(s.request.key(), uint64(s.request.attempts)<<32|uint64(r.opSeq)<<8|uint64(shard)&0xff)
 	return m
@@ -178,6 +179,12 @@ func (r *router) sendResult(from txnproto.NodeID) {
 // addParallel counts the next message as one of several parallel calls.
 func (r *router) addParallel() { r.outstanding++ }
 
+// awaitsOtherReplies reports whether the reply that has arrived is not the last of parallel calls.
+func (r *router) awaitsOtherReplies() bool { return r.outstanding > 1 }
+
+// countReply counts a reply to parallel operations that is not the last.
+func (r *router) countReply() { r.outstanding-- }
+
 // countParallel counts the reply of shard, which is not the last. The node next still owes one.
 func (r *router) countParallel(shard txnproto.ShardID, next txnproto.NodeID) {
 	if d := r.s.detector; d != nil {
@@ -233,7 +240,7 @@ func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
 
 // Receiving.
 
-// receive dispatches m to the role that waits for it, unless it is stale. The caller keeps m.
+// receive dispatches m to the component that waits for it, unless it is stale. The caller keeps m.
 func (r *router) receive(m *wire.Message) {
 	switch s := r.s; {
 	case s.detector != nil && !s.detector.accept(m):
@@ -244,18 +251,9 @@ func (r *router) receive(m *wire.Message) {
 	case s.state == stateOp && m.Redirect && s.readsStale() && r.redirectRead(m):
 	case s.state == stateOp:
 		r.watch(m)
-		if s.intercepts() && (m.Reason == txnproto.NoReason || m.Refused) {
-			s.commit.driven.onResponse(m)
-		}
-		if r.outstanding > 1 && m.Reason == txnproto.NoReason {
-			r.outstanding--
-			s.attempt.onPartialReply(m)
-			return
-		}
-		r.stopWaiting()
-		s.attempt.onReply(m)
-	case s.state == stateCommit && m.Op.Kind == txnproto.Sequence:
-		s.commit.onReply(m)
+		s.ops.onReply(m)
+	case s.state == stateCommit:
+		s.commit.onOpReply(m)
 	}
 }
 
@@ -278,24 +276,16 @@ func (r *router) receiveOther(m *wire.Message) {
 		}
 		if s.state == stateTimestamp && r.isCurrent(m) {
 			s.timestamps.onReply(m.Tx.TS)
-		} else {
-			r.receiveForDriver(m)
+		} else if s.driver != nil {
+			s.driver.receive(m)
 		}
 	case wire.MsgRequest, wire.MsgResult:
 		r.receiveRemote(m)
 	default:
-		if s.commit.driven == nil {
+		if s.driver == nil {
 			panic("client: message to a client of kind " + m.Kind.String())
 		}
-		r.receiveForDriver(m)
-	}
-}
-
-// receiveForDriver dispatches a message to the commit driver, if that is active for its attempt.
-func (r *router) receiveForDriver(m *wire.Message) {
-	s := r.s
-	if d := s.commit.driven; d != nil && m.Tx.ID == s.tx.ID && d.active() && (m.OutOfBand || s.state == stateCommit) {
-		d.onReply(s, m)
+		s.driver.receive(m)
 	}
 }
 
@@ -347,6 +337,13 @@ func (r *router) setTimer(d time.Duration, h event.HandlerID) {
 // cancelTimer cancels the latest timer, if it is still pending.
 func (r *router) cancelTimer() { r.s.c.loop.Cancel(r.timer) }
 
+// awaitLeader postpones an operation, or a commit request, whose shard has no leader. It calls send
+// after the next poll, unless the attempt has timed out by then.
+func (r *router) awaitLeader(send func()) {
+	r.s.state, r.postponed = stateOp, send
+	r.pollLeader()
+}
+
 // pollLeader postpones a call that has no destination yet. The delay counts as replication
 // time: it is the client's cost of an election.
 func (r *router) pollLeader() {
@@ -364,7 +361,10 @@ func (r *router) onLeaderPoll() {
 			s.attempt.abort(txnproto.RPCTimeout)
 			return
 		}
-		s.attempt.resend()
+		if send := r.postponed; send != nil {
+			r.postponed = nil
+			send()
+		}
 	case stateCommit:
 		s.commit.resolve()
 	case stateInTransit:

@@ -12,8 +12,9 @@ type rowCache struct {
 
 // undoRecord is the before-image of rows[at].
 type undoRecord struct {
-	at  int
-	row txnproto.Row
+	at        int
+	row       txnproto.Row
+	savepoint savepointID
 }
 
 // active reports whether the program runs on cached rows.
@@ -32,10 +33,11 @@ func (c *rowCache) set(at int, row *txnproto.Row) { c.rows[at] = *row }
 // search returns the index of key k. REQUIRES: the rows are sorted by key.
 func (c *rowCache) search(k txnproto.Key) (int, bool) { return searchRows(c.rows, k) }
 
-// undoTo undoes all writes but the first n.
-func (c *rowCache) undoTo(n int) {
-	for i := len(c.undo) - 1; i >= n; i-- {
-		c.rows[c.undo[i].at] = c.undo[i].row
+// rollBackTo undoes the writes since a savepoint.
+func (c *rowCache) rollBackTo(target savepointID) {
+	n := len(c.undo)
+	for ; n > 0 && c.undo[n-1].savepoint >= target; n-- {
+		c.rows[c.undo[n-1].at] = c.undo[n-1].row
 	}
 	c.undo = c.undo[:n]
 }
@@ -54,7 +56,7 @@ func (c *rowCache) apply(op *txnproto.Op, at int) (*txnproto.Result, txnproto.Ab
 		return s.c.result(txnproto.Result{Row: row, Refused: txnproto.Constraint}), txnproto.NoReason
 	}
 	if op.Kind.Writes() {
-		c.undo = append(c.undo, undoRecord{at, row})
+		c.undo = append(c.undo, undoRecord{at, row, s.savepoints.latest})
 		c.rows[at] = afterWrite(op, row.Value)
 	}
 	if !op.Kind.Reads() {

@@ -5,28 +5,30 @@ import (
 	"slices"
 
 	"interleave/txnproto"
+	"interleave/txnproto/wire"
 )
 
-// savepoint records the lengths of the attempt's logs when the program set it.
+// savepointID numbers an attempt's savepoints from 1, in the order in which they are set.
+//
+// Whoever keeps state that a rollback must undo, at the client or at a shard, tags each change with
+// the latest ID. A rollback to a savepoint undoes the changes whose tag is its ID or higher.
+type savepointID int32
+
+// savepoint is a savepoint that the program can roll back to.
 type savepoint struct {
-	name         int
-	seq          int32
-	reads, scans int // in readSet
-	locks        int // in lockPoint
-	cachedWrites int // in rowCache
-	dryRunWrites int // in dryRun
-	buffered     bufferMark
+	name         int // as the program calls it
+	id           savepointID
+	reads, scans int // the size of the read set when it was set
 }
 
-// savepoints holds an attempt's savepoints and rolls back to them.
+// savepoints holds an attempt's savepoints.
 type savepoints struct {
-	s          *session
-	stack      []savepoint
-	seq        int32 // savepoints set so far; every message carries it
-	nextBranch int   // during a rollback
+	s      *session
+	stack  []savepoint
+	latest savepointID // 0 before the first; every message carries it
 }
 
-func (sp *savepoints) reset() { sp.stack, sp.seq = sp.stack[:0], 0 }
+func (sp *savepoints) reset() { sp.stack, sp.latest = sp.stack[:0], 0 }
 
 // clear drops the savepoints but continues their numbering.
 func (sp *savepoints) clear() { sp.stack = sp.stack[:0] }
@@ -37,40 +39,17 @@ func (sp *savepoints) index(name int) int {
 
 // set sets or moves a savepoint. The branches learn of it with their next operation.
 func (sp *savepoints) set(name int) {
-	s := sp.s
 	if i := sp.index(name); i >= 0 {
 		sp.stack = slices.Delete(sp.stack, i, i+1)
 	}
-	sp.seq++
-	sp.stack = append(sp.stack, savepoint{
-		name: name, seq: sp.seq, reads: len(s.reads.rows), scans: len(s.reads.scans),
-		locks: s.lockPoint.held.Mark(), cachedWrites: len(s.cache.undo), dryRunWrites: len(s.dryRun.writes),
-	})
-	if s.buffer != nil {
-		sp.stack[len(sp.stack)-1].buffered = s.buffer.mark()
-	}
+	sp.latest++
+	reads := &sp.s.reads
+	sp.stack = append(sp.stack, savepoint{name: name, id: sp.latest, reads: len(reads.rows), scans: len(reads.scans)})
 }
 
-// rollBackTo undoes everything since the named savepoint, which remains set.
-func (sp *savepoints) rollBackTo(name int) {
-	s, target := sp.s, sp.rewind(name)
-	switch {
-	case s.dryRun.active:
-		s.dryRun.undoTo(target.dryRunWrites)
-		s.attempt.advance(nil)
-	case s.cache.active(): // the shards have seen none of the writes
-		s.cache.undoTo(target.cachedWrites)
-		s.attempt.advance(nil)
-	default:
-		s.attempt.setOp(phaseRollingBack, &txnproto.Op{Kind: txnproto.RollbackTo, Value: txnproto.Value(target.seq)})
-		sp.nextBranch = 0
-		sp.rollBackNextBranch()
-	}
-}
-
-// rewind returns the named savepoint and drops later ones. Later reads are no longer part of
-// the attempt, because their locks may be released.
-func (sp *savepoints) rewind(name int) savepoint {
+// rewind returns the ID of the named savepoint, which remains set, and drops later ones. It also
+// removes later reads from the read set, because their locks may be released.
+func (sp *savepoints) rewind(name int) savepointID {
 	i := sp.index(name)
 	if i < 0 {
 		panic(fmt.Sprintf("client: %v rolls back to savepoint %d, which it has not set", sp.s.tx.ID, name))
@@ -78,21 +57,31 @@ func (sp *savepoints) rewind(name int) savepoint {
 	target := sp.stack[i]
 	sp.stack = sp.stack[:i+1]
 	sp.s.reads.truncate(target.reads, target.scans)
-	sp.s.lockPoint.undoTo(target.locks)
-	if w := sp.s.buffer; w != nil {
-		w.undoTo(target.buffered)
-	}
-	return target
+	return target.id
 }
 
-// rollBackNextBranch sends the rollback to the next branch or, after the last, resumes the program.
-func (sp *savepoints) rollBackNextBranch() {
-	s := sp.s
-	for sp.nextBranch < len(s.branches.list) {
-		b := &s.branches.list[sp.nextBranch]
-		sp.nextBranch++
+// rollback rolls the attempt's branches back to a savepoint, one after another.
+type rollback struct {
+	s    *session
+	next int // the index of the next branch
+}
+
+func (r *rollback) start(target savepointID) {
+	r.s.attempt.setOp(&txnproto.Op{Kind: txnproto.RollbackTo, Value: txnproto.Value(target)}, blameNone)
+	r.next = 0
+	r.sendNext()
+}
+
+func (r *rollback) onReply(*wire.Message) { r.sendNext() }
+
+// sendNext sends the rollback to the next branch or, after the last, resumes the program.
+func (r *rollback) sendNext() {
+	s := r.s
+	for r.next < len(s.branches.list) {
+		b := &s.branches.list[r.next]
+		r.next++
 		if b.node != noNode {
-			s.attempt.send(b.Shard)
+			s.ops.send(b.Shard, r)
 			return
 		}
 	}

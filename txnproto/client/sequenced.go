@@ -5,76 +5,64 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// sequencerClient obtains the attempt's position in the global order, under
-// txnproto.Protocol.Sequenced. The sequencer needs the complete read and write set as claims, so
-// an unprotected reconnaissance first finds the rows in each declared range.
-type sequencerClient struct {
-	s        *session
-	claims   []txnproto.Claim
-	declared int // claims from the program; the reconnaissance appends the others
-	next     int // the claim under reconnaissance
+// sequenced obtains the attempt's position in a global order before the program runs. The shards
+// grant the claimed locks in that order. The program then runs interactively, at the client:
+//
+//	claim     the read and write set; see claimSet
+//	sequence  one call to the sequencer of the first declared shard, which returns the position
+//	execute   interactively
+//	commit    at the shards that were accessed; the other claimed shards are released
+type sequenced struct {
+	accessSet
+	claims claimSet
 }
 
-// start claims the declared operations.
-func (q *sequencerClient) start(declared []txnproto.Op) {
-	q.claims = txnproto.Claims(q.claims, declared, q.s.c.cluster)
-	if len(q.claims) == 0 {
-		q.s.attempt.advance(nil)
-		return
-	}
-	q.declared, q.next = len(q.claims), 0
-	q.reconnoitre()
+func newSequenced(s *session, inner execution) *sequenced {
+	q := &sequenced{accessSet: newAccessSet(s, inner, txnproto.Reconnaissance)}
+	q.claims = claimSet{s: s, handler: q}
+	s.hooks.prepend(q)
+	return q
 }
 
-// reconnoitre reads the next declared range or, after the last, contacts the sequencer.
-func (q *sequencerClient) reconnoitre() {
-	for ; q.next < q.declared; q.next++ {
-		if c := &q.claims[q.next]; c.Ranged() {
-			q.s.attempt.issue(phaseReconnaissance, c.Shard, &txnproto.Op{Kind: txnproto.Reconnoitre, Key: c.Key, End: c.End, SQL: c.SQL})
-			return
-		}
-	}
-	q.sequence()
+func (q *sequenced) reset() {
+	q.s.tx.Place = 0
+	q.accessSet.reset()
 }
 
-// onReconnaissanceReply claims the rows found in a range.
-func (q *sequencerClient) onReconnaissanceReply(m *wire.Message) {
-	shard, rows := q.claims[q.next].Shard, int32(0)
-	for i := range m.Result.Rows {
-		if r := &m.Result.Rows[i]; r.Exists {
-			rows++
-			q.claims = append(q.claims, txnproto.Claim{Key: r.Key, Shard: shard, InRange: true})
-		}
-	}
-	q.claims[q.next].Rows = rows
-	q.next++
-	q.reconnoitre()
-}
+func (q *sequenced) begin() { q.find(&q.claims) }
 
-// sequence sends the claims to a sequencer. If the program runs at the client, that is the
-// sequencer of the first declared shard.
-func (q *sequencerClient) sequence() {
-	s, home := q.s, q.claims[0].Shard
-	q.claims = txnproto.SortClaims(q.claims)
-	if s.c.cfg.AtNodes {
-		s.commit.startWith(deterministicCommit{})
+// onClaims requests the position.
+func (q *sequenced) onClaims(first txnproto.ShardID) {
+	s := q.s
+	if first == noShard {
+		q.execution.begin()
 		return
 	}
 	// Every claimed shard must learn of the attempt's end, even if no operation goes there.
-	s.branches.add(home)
-	for i := range q.claims {
-		s.branches.add(q.claims[i].Shard)
+	s.branches.add(first)
+	for i := range q.claims.list {
+		s.branches.add(q.claims.list[i].Shard)
 	}
-	op := q.op()
-	s.attempt.issue(phaseSequencing, home, &op)
+	op := q.claims.sequenceOp()
+	s.attempt.setOp(&op, blameNone)
+	s.ops.send(first, q)
 }
 
-// op returns the operation that requests a position.
-func (q *sequencerClient) op() txnproto.Op {
-	return txnproto.Op{Kind: txnproto.Sequence, Key: q.claims[0].Key}
+func (q *sequenced) beforeSend(m *wire.Message) {
+	if m.Op.Kind == txnproto.Sequence {
+		q.claims.attachTo(m)
+	}
 }
 
-// attachClaims adds the claims to m.
-func (q *sequencerClient) attachClaims(m *wire.Message) {
-	m.OwnBatch().Add(txnproto.BatchTxn{ID: q.s.tx.ID}, q.claims)
+func (q *sequenced) afterReceive(*wire.Message) {}
+
+// onReply starts the program at the position that the sequencer has assigned.
+func (q *sequenced) onReply(m *wire.Message) {
+	q.s.tx.Place = txnproto.Place(m.Op.Value)
+	q.execution.begin()
+}
+
+func (q *sequenced) commit() {
+	q.s.branches.releaseUnvisited()
+	q.execution.commit()
 }

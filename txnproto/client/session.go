@@ -3,7 +3,6 @@ package client
 import (
 	"interleave/sim/event"
 	"interleave/txnproto"
-	"interleave/txnproto/commit"
 )
 
 // sessionState is the state of a session's state machine.
@@ -39,83 +38,59 @@ func (st sessionState) inAttempt() bool {
 // noNode stands for the absence of a node.
 const noNode txnproto.NodeID = -1
 
+// noShard stands for the absence of a shard.
+const noShard txnproto.ShardID = -1
+
 // session runs one client's requests, one at a time, each as one or more attempts.
 //
-// The roles share state and tx. They may read each other's fields, but only a role's own
-// methods change them.
+// Its components share state and tx. They may read each other's fields, but a component changes
+// only its own.
 type session struct {
 	c        *Clients
 	id       txnproto.ClientID
 	state    sessionState
-	admitted bool          // it holds a slot; see admission
+	admitted bool          // the request holds a slot; see admission
 	tx       txnproto.Info // the current attempt, as its messages describe it
 
-	// What every operation touches comes first, to share cache lines.
-	detector *detector    // nil without failure detection
-	buffer   *writeBuffer // nil without Config.BufferWrites
-	locker   *locker      // nil without a commit.Locker, or without buffer
-	*lookahead
-	router     router
-	branches   branchSet
-	reads      readSet
-	attempt    attempt
-	savepoints savepoints
-	batch      batch
-	commit     committer
-	request    request
+	// The fields that every operation uses come first, so that they share cache lines.
+	execution   execution // chosen once, by newExecution
+	hooks       messageHooks
+	detector    *detector // nil without failure detection
+	router      router
+	ops         opSender
+	branches    branchSet
+	reads       readSet
+	attempt     attempt
+	savepoints  savepoints
+	interactive interactive // the innermost execution
+	commit      committer
+	request     request
 
 	remote     remote
 	timestamps timestamper
+	serial     serialBatch
+	driver     *drivenCommit // receives the commit protocol's own messages; nil without a commit.Driver
 }
 
-// lookahead has the components for protocols that need an attempt's operations in advance. Under
-// any other protocol they stay inactive, and all sessions share one.
-type lookahead struct {
-	lockPoint lockPoint
-	dryRun    dryRun
-	cache     rowCache
-	locks     predeclaredLocks
-	sequencer sequencerClient
-	executor  deterministicExecutor
-}
-
-func newLookahead(s *session) *lookahead {
-	if p := s.c.cfg.Protocol; !p.Declares && !p.Sequenced && !p.Exposes() {
-		return &s.c.noLookahead
-	}
-	return &lookahead{
-		lockPoint: lockPoint{s: s}, dryRun: dryRun{s: s}, cache: rowCache{s: s},
-		locks: predeclaredLocks{s: s}, sequencer: sequencerClient{s: s}, executor: deterministicExecutor{s: s},
-	}
-}
-
-// init connects the roles. The session must not be copied afterwards.
+// init connects the components. The session must not be copied afterwards.
 func (s *session) init(c *Clients, id txnproto.ClientID, gen txnproto.Generator) {
 	*s = session{
-		c:          c,
-		id:         id,
-		request:    request{s: s, gen: gen},
-		router:     router{s: s, waitNode: noNode},
-		attempt:    attempt{s: s},
-		commit:     committer{s: s},
-		remote:     remote{s: s, node: noNode},
-		branches:   branchSet{s: s, list: make([]branch, 0, min(c.cluster.Shards(), 4))},
-		reads:      readSet{rows: make([]ReadVersion, 0, 16)},
-		timestamps: timestamper{s: s},
-		batch:      batch{s: s},
-		savepoints: savepoints{s: s},
+		c:           c,
+		id:          id,
+		router:      router{s: s, waitNode: noNode},
+		ops:         opSender{s: s},
+		branches:    branchSet{s: s, list: make([]branch, 0, min(c.cluster.Shards(), 4))},
+		reads:       readSet{rows: make([]ReadVersion, 0, 16)},
+		attempt:     attempt{s: s},
+		savepoints:  savepoints{s: s},
+		interactive: interactive{s: s, batch: shardBatch{s: s}, scan: scan{s: s}, rollback: rollback{s: s}},
+		commit:      committer{s: s},
+		request:     request{s: s, gen: gen},
+		remote:      remote{s: s, node: noNode},
+		timestamps:  timestamper{s: s},
+		serial:      serialBatch{s: s},
 	}
-	s.lookahead = newLookahead(s)
-	if c.cfg.BufferWrites {
-		s.buffer = &writeBuffer{s: s, index: map[txnproto.Key]int32{}}
-	}
-	if p := c.cfg.Commit; p != nil && p.NewDriver != nil {
-		s.commit.driven = newDrivenCommit(s, p.NewDriver())
-		if s.buffer != nil {
-			s.buffer.cache, _ = s.commit.driven.driver.(commit.Cache)
-			s.locker = newLocker(s)
-		}
-	}
+	s.execution = newExecution(s)
 }
 
 func (s *session) now() event.Time { return s.c.loop.Now() }

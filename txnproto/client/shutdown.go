@@ -53,7 +53,7 @@ func (c *Clients) Busy() bool {
 // a commit, is past its lock point, or has a result in transit.
 func (s *session) mustFinish() bool {
 	return s.state == stateCommit || s.remote.returning() ||
-		s.lockPoint.reached && (s.state == stateOp || s.state == stateThink)
+		s.attempt.mustFinish && (s.state == stateOp || s.state == stateThink)
 }
 
 // close cancels the open request at the end of the run, unless it must finish.

@@ -6,20 +6,25 @@ import (
 	"interleave/txnproto/wire"
 )
 
+// timestampHandler receives a timestamp from the oracle.
+type timestampHandler interface {
+	onTimestamp(ts txnproto.Timestamp)
+}
+
 // timestamper gives a session's attempts their timestamps, and statements their snapshots.
 type timestamper struct {
 	s              *session
 	lastReading    event.Time       // of the client's clock, at its latest timestamp
-	stamped        bool             // the attempt has its timestamp
+	waiter         timestampHandler // receives the timestamp that has been requested from the oracle
 	tableLocksOnly bool             // the attempt has run only LOCK TABLE, and has no snapshot yet
 	statement      txnproto.Version // snapshot of a conductor's current statement, or of all follower reads; 0: none
 }
 
-// stampAttempt gives a new attempt its timestamp. It reports false if it has asked the oracle;
-// until the reply, tx.TS is a lower bound.
+// stampAttempt gives a new attempt its timestamp. It reports false if the oracle must be asked;
+// until its reply, tx.TS is a lower bound.
 func (t *timestamper) stampAttempt() bool {
 	s := t.s
-	t.stamped, t.tableLocksOnly, t.statement = false, false, 0
+	t.tableLocksOnly, t.statement = false, 0
 	draws := s.c.cfg.Protocol.Draws
 	ts := txnproto.Timestamp(s.tx.ID)
 	switch s.c.cfg.Stamping.Source {
@@ -35,7 +40,6 @@ func (t *timestamper) stampAttempt() bool {
 		}
 		if draws&txnproto.DrawsBegin != 0 || draws&txnproto.DrawsFirst != 0 && s.tx.FirstTS == 0 || draws&txnproto.DrawsReader != 0 && s.tx.ReadOnly {
 			s.tx.TS = ts
-			t.askOracle()
 			return false
 		}
 	default:
@@ -51,7 +55,7 @@ func (t *timestamper) stampAttempt() bool {
 // assign makes ts the attempt's timestamp.
 func (t *timestamper) assign(ts txnproto.Timestamp) {
 	tx := &t.s.tx
-	t.stamped, tx.TS = true, ts
+	tx.TS = ts
 	if tx.FirstTS == 0 { // also if the first attempt was lost while it waited for the oracle
 		tx.FirstTS = ts
 	}
@@ -66,7 +70,7 @@ func (t *timestamper) setsSnapshots() bool {
 	return t.s.readsStale() || t.s.c.cfg.Protocol.Draws&txnproto.DrawsStatement != 0
 }
 
-// setSnapshot sets the snapshot that op reads, or reports false if it has asked the oracle.
+// setSnapshot sets the snapshot that op reads, or reports false if the oracle must be asked for one.
 // REQUIRES: setsSnapshots.
 func (t *timestamper) setSnapshot(op *txnproto.Op) bool {
 	c := t.s.c
@@ -80,10 +84,31 @@ func (t *timestamper) setSnapshot(op *txnproto.Op) bool {
 	case t.statement != 0:
 		op.Snapshot = t.statement
 	case c.cfg.Stamping.Source == FromOracle && c.cfg.Protocol.Draws&txnproto.DrawsStatement != 0 && (op.Kind == txnproto.Read || op.Kind == txnproto.Scan):
-		t.askOracle()
 		return false
 	}
 	return true
+}
+
+// setOracleSnapshot makes the oracle's timestamp the snapshot of op, and of the rest of its statement.
+func (t *timestamper) setOracleSnapshot(op *txnproto.Op, ts txnproto.Timestamp) {
+	op.Snapshot = txnproto.Version(ts)
+	if t.s.request.conductor != nil {
+		t.statement = op.Snapshot
+	}
+}
+
+// asksOraclePerStatement reports whether each statement needs its own snapshot from the oracle.
+func (t *timestamper) asksOraclePerStatement() bool {
+	cfg := &t.s.c.cfg
+	return cfg.Stamping.Source == FromOracle && cfg.Protocol.Draws&txnproto.DrawsStatement != 0 && !t.s.readsStale()
+}
+
+// setBatchSnapshot gives all operations of a batch the snapshot of the current statement, if there is one.
+func (t *timestamper) setBatchSnapshot(ops []txnproto.Op) {
+	t.beginStatement()
+	for i := range ops {
+		ops[i].Snapshot = t.statement
+	}
 }
 
 // beginStatement takes the snapshot of a conductor's statement at its first operation, if the
@@ -119,28 +144,16 @@ func (t *timestamper) beforeTableLock(op *txnproto.Op) {
 	t.statement = open
 }
 
-func (t *timestamper) askOracle() {
-	t.s.state = stateTimestamp
+// askOracle requests a timestamp for h.
+func (t *timestamper) askOracle(h timestampHandler) {
+	t.s.state, t.waiter = stateTimestamp, h
 	t.s.router.callOracle()
 }
 
-// onReply resumes the attempt or operation that has waited for the oracle.
+// onReply handles the oracle's reply.
 func (t *timestamper) onReply(ts txnproto.Timestamp) {
-	s := t.s
-	s.attempt.charge(wire.PartTimestamp, s.router.elapsed())
-	if !t.stamped {
-		t.assign(ts)
-		s.attempt.execute()
-		return
-	}
-	if s.locker != nil {
-		s.locker.onTimestamp(ts)
-		return
-	}
-	if s.request.conductor != nil {
-		t.statement = txnproto.Version(ts)
-	}
-	s.attempt.runAt(txnproto.Version(ts))
+	t.s.attempt.charge(wire.PartTimestamp, t.s.router.elapsed())
+	t.waiter.onTimestamp(ts)
 }
 
 // observeCommit makes the session's next timestamp newer than that of its own commit, unless that is

@@ -5,67 +5,64 @@ import (
 	"slices"
 
 	"interleave/txnproto"
-	"interleave/txnproto/commit"
 	"interleave/txnproto/wire"
 )
 
-// writeBuffer keeps an attempt's writes at the client until they leave with the commit request
-// (Config.BufferWrites):
-//
-//	Write, Delete       no message
-//	Modify, Insert      a ReadForUpdate now, which also protects the row; a Write at the commit
-//	any access to a row in the buffer    no message
-//	a read of a row in the driver's commit.Cache    no message
-//	Scan                at the shards, overlaid with the buffer
-//
-// The shards never receive an Insert or Modify, because an optimistic controller may block their
-// reads in a way that is free of deadlocks only before the first branch has prepared.
+// writeBuffer holds the writes that an attempt has not sent yet; see buffered.
 type writeBuffer struct {
 	s      *session
 	writes []txnproto.Op          // one Write or Delete per key, in order of first write until seal
-	index  map[txnproto.Key]int32 // 1 + the index in writes
-	undo   []bufferUndo           // only under a savepoint; oldest first
-
-	cache     commit.Cache // the commit driver, if it is one; else nil
+	index  map[txnproto.Key]int32 // by key: 1 + the index in writes
+	undo   []bufferUndo           // the changes since the first savepoint, oldest first
+	// usedCache says that the attempt has read a row from the commit driver's commit.Cache.
 	usedCache bool
-
-	// The program's batch whose reads are in flight.
-	batch []txnproto.Op
-	reads []txnproto.Op
-	from  []int32 // by operation of batch: its index in reads, or -1
-	rows  []txnproto.Row
 }
 
-// bufferUndo is writes[at] before it was overwritten.
+// bufferUndo records how to undo a change of writes[at].
 type bufferUndo struct {
-	at  int32
-	old txnproto.Op
+	savepoint savepointID
+	at        int32
+	added     bool        // the change added the key
+	old       txnproto.Op // otherwise, the write that it replaced
 }
 
-// bufferMark is the state of the buffer at a savepoint.
-type bufferMark struct{ writes, undo int }
+func newWriteBuffer(s *session) *writeBuffer {
+	return &writeBuffer{s: s, index: map[txnproto.Key]int32{}}
+}
 
 func (w *writeBuffer) reset() {
-	w.undo, w.batch, w.usedCache = w.undo[:0], nil, false
+	w.undo, w.usedCache = w.undo[:0], false
 	w.truncate(0)
 }
 
-func (w *writeBuffer) mark() bufferMark { return bufferMark{len(w.writes), len(w.undo)} }
+// has reports whether the attempt has written k.
+func (w *writeBuffer) has(k txnproto.Key) bool { return w.index[k] != 0 }
 
-func (w *writeBuffer) undoTo(m bufferMark) {
-	for _, u := range slices.Backward(w.undo[m.undo:]) {
-		w.writes[u.at] = u.old
+func (w *writeBuffer) noteCachedRead() { w.usedCache = true }
+
+// rollBackTo undoes the writes since a savepoint.
+func (w *writeBuffer) rollBackTo(target savepointID) {
+	n := len(w.undo)
+	for ; n > 0 && w.undo[n-1].savepoint >= target; n-- {
+		if u := &w.undo[n-1]; u.added {
+			w.truncate(int(u.at))
+		} else {
+			w.writes[u.at] = u.old
+		}
 	}
-	w.undo = w.undo[:m.undo]
-	w.truncate(m.writes)
+	w.undo = w.undo[:n]
 }
 
+// truncate keeps only the first n writes.
 func (w *writeBuffer) truncate(n int) {
 	for i := n; i < len(w.writes); i++ {
 		delete(w.index, w.writes[i].Key)
 	}
 	w.writes = w.writes[:n]
 }
+
+// onOneRow reports whether op reads or writes a single row. The other kinds are scans and locks.
+func onOneRow(op *txnproto.Op) bool { return op.Kind <= txnproto.Delete }
 
 // ownRow returns the row that a buffered write leaves.
 func ownRow(write *txnproto.Op) txnproto.Row { return afterWrite(write, 0) }
@@ -79,57 +76,23 @@ func (w *writeBuffer) set(op *txnproto.Op, row txnproto.Row) {
 	if op.Wait == txnproto.WaitNot {
 		write.Wait = op.Wait
 	}
-	at := w.index[row.Key]
-	if at == 0 {
-		w.writes = append(w.writes, write)
-		w.index[row.Key] = int32(len(w.writes))
-		return
+	at := w.index[row.Key] - 1
+	added := at < 0
+	if added {
+		at = int32(len(w.writes))
+		w.writes, w.index[row.Key] = append(w.writes, write), at+1
 	}
-	if len(w.s.savepoints.stack) > 0 {
-		w.undo = append(w.undo, bufferUndo{at - 1, w.writes[at-1]})
+	if latest := w.s.savepoints.latest; latest > 0 {
+		w.undo = append(w.undo, bufferUndo{savepoint: latest, at: at, added: added, old: w.writes[at]})
 	}
-	w.writes[at-1] = write
-}
-
-// needsShard reports whether op cannot be answered at the client.
-func (w *writeBuffer) needsShard(op *txnproto.Op) bool {
-	switch {
-	case op.Kind > txnproto.Delete:
-		return true
-	case w.index[op.Key] != 0:
-		return false
-	default: // the program may want to know whether a blind write gets its lock
-		return op.Kind.Reads() || w.s.locker.needsLock(op.Key) || w.s.c.cfg.Protocol.WaitClauses && (op.Try || op.Wait == txnproto.WaitSkip)
-	}
-}
-
-// fetchLocally reports whether op needs no message. The row is zero unless it comes from the cache.
-func (w *writeBuffer) fetchLocally(op *txnproto.Op) (row txnproto.Row, ok bool) {
-	if !w.needsShard(op) {
-		return row, true
-	}
-	if w.cache == nil || op.Kind > txnproto.Delete || !op.Kind.Reads() {
-		return row, false
-	}
-	if row, ok = w.cache.Cached(op.Key); ok {
-		w.usedCache = true
-		w.s.reads.noteRead(op, op, &row)
-	}
-	return row, ok
-}
-
-// asRead turns a write into the read that precedes it.
-func asRead(op *txnproto.Op) {
-	if op.Kind.Writes() {
-		op.Kind, op.Value = txnproto.ReadForUpdate, 0
-	}
+	w.writes[at] = write
 }
 
 // apply performs op. fetched is the row that its shard has returned, if it needed one. It reports
 // false for an insert of a row that exists.
 func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.Row, ok bool) {
 	row := fetched
-	if at := w.index[op.Key]; at != 0 && op.Kind <= txnproto.Delete {
+	if at := w.index[op.Key]; at != 0 && onOneRow(op) {
 		row = ownRow(&w.writes[at-1])
 	}
 	switch {
@@ -145,73 +108,6 @@ func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.R
 	return row, true
 }
 
-// runLocally completes the current operation if it needs no message. Otherwise it leaves in op
-// what to send, and reports false.
-func (w *writeBuffer) runLocally(op *txnproto.Op) bool {
-	row, ok := w.fetchLocally(op)
-	if !ok {
-		asRead(op)
-		return false
-	}
-	w.s.attempt.countOps(1)
-	w.complete(op, row)
-	return true
-}
-
-// complete performs a single operation, and passes its result on.
-func (w *writeBuffer) complete(op *txnproto.Op, fetched txnproto.Row) {
-	s := w.s
-	switch row, ok := w.apply(op, fetched); {
-	case ok:
-		s.attempt.complete(s.c.result(txnproto.Result{Row: row}))
-	case op.Try:
-		s.attempt.complete(s.c.result(txnproto.Result{Row: row, Refused: txnproto.Constraint}))
-	default:
-		s.attempt.abortOp(txnproto.Constraint)
-	}
-}
-
-// startBatch sends together the reads that ops need. REQUIRES: none has Try.
-func (w *writeBuffer) startBatch(ops []txnproto.Op) {
-	w.batch, w.reads, w.from, w.rows = ops, w.reads[:0], w.from[:0], w.rows[:0]
-	for i := range ops {
-		at := int32(-1)
-		row, local := w.fetchLocally(&ops[i])
-		if !local {
-			at = int32(len(w.reads))
-			w.reads = append(w.reads, ops[i])
-			asRead(&w.reads[at])
-		}
-		w.from, w.rows = append(w.from, at), append(w.rows, row)
-	}
-	if len(w.reads) == 0 {
-		w.finishBatch(nil)
-		return
-	}
-	w.s.batch.start(w.reads)
-}
-
-// finishBatch performs the batch in order, given the results of its reads.
-func (w *writeBuffer) finishBatch(fetched []txnproto.Row) {
-	s, ops := w.s, w.batch
-	w.batch = nil
-	for i, at := range w.from {
-		row := w.rows[i]
-		if at >= 0 {
-			row = fetched[at]
-		}
-		row, ok := w.apply(&ops[i], row)
-		if !ok {
-			s.attempt.setOp(phaseBatch, &ops[i])
-			s.attempt.abortOp(txnproto.Constraint)
-			return
-		}
-		w.rows[i] = row
-	}
-	s.attempt.countOps(len(ops) - len(fetched))
-	s.attempt.advance(s.c.result(txnproto.Result{Rows: w.rows}))
-}
-
 // widenScan raises the limit of m, a scan, by the number of rows that the buffer may hide.
 func (w *writeBuffer) widenScan(m *wire.Message) {
 	for i := range w.writes {
@@ -221,7 +117,7 @@ func (w *writeBuffer) widenScan(m *wire.Message) {
 	}
 }
 
-// overlayScan lays the buffered writes over m, a shard's reply to a scan from lo.
+// overlayScan applies the buffered writes to m, a shard's reply to a scan from lo.
 func (w *writeBuffer) overlayScan(m *wire.Message, lo txnproto.Key) {
 	rows := m.Result.Rows
 	for i := range w.writes {
@@ -238,13 +134,16 @@ func (w *writeBuffer) overlayScan(m *wire.Message, lo txnproto.Key) {
 	m.Result.Rows = rows
 }
 
-// covers reports whether k is in the part of a scan that m stands for.
+// covers reports whether k is in the part of a scan that m requests or answers.
 func (w *writeBuffer) covers(m *wire.Message, lo, k txnproto.Key) bool {
 	return lo <= k && k < m.Op.End && w.s.c.cluster.ShardOf(k) == m.Shard
 }
 
-// attachOwn adds to m the writes of its shard.
-func (w *writeBuffer) attachOwn(m *wire.Message) {
+// attachAll adds all writes to m.
+func (w *writeBuffer) attachAll(m *wire.Message) { m.Ops = append(m.Ops, w.writes...) }
+
+// attachShard adds to m the writes of its shard.
+func (w *writeBuffer) attachShard(m *wire.Message) {
 	for _, write := range w.writes {
 		if w.s.c.cluster.ShardOf(write.Key) == m.Shard {
 			write.Beside = len(w.s.branches.list) > 1

@@ -1,0 +1,62 @@
+// Package execmode classifies protocols by how their transactions execute, and states what follows
+// from each mode. Package client has one implementation for each. Other code asks for the property
+// that it depends on, and does not test the protocol's flags.
+package execmode
+
+import (
+	"time"
+
+	"interleave/txnproto"
+)
+
+// Mode is a way to execute a transaction.
+type Mode uint8
+
+const (
+	// Interactive sends each operation to its shard when the program issues it.
+	Interactive Mode = iota
+	// Predeclared locks the whole read and write set before the program runs.
+	Predeclared
+	// Sequenced obtains a position in a global order for the read and write set before the
+	// program runs.
+	Sequenced
+)
+
+// Of returns the mode of a protocol.
+func Of(p *txnproto.Protocol) Mode {
+	switch {
+	case p.Declares:
+		return Predeclared
+	case p.Sequenced:
+		return Sequenced
+	default:
+		return Interactive
+	}
+}
+
+// NeedsAccessSet reports whether a transaction's read and write set must be known, and is locked,
+// before it runs. That rules out SQL sessions, backward scans and buffered writes.
+func (m Mode) NeedsAccessSet() bool { return m != Interactive }
+
+// BatchesLocks reports whether a transaction requests all its locks at a shard in one message.
+func (m Mode) BatchesLocks() bool { return m == Predeclared }
+
+// LogsReads reports whether read-only transactions also pass through the replicated log, which
+// confirms the leadership of their shard.
+func (m Mode) LogsReads() bool { return m == Sequenced }
+
+// CanRunAtShards reports whether the shards execute whole transactions in the global order if
+// transaction logic runs at the nodes. They then log only inputs, and need no commit protocol.
+func (m Mode) CanRunAtShards() bool { return m == Sequenced }
+
+// Epoch returns the interval at which p's sequencers close a batch, or 0 if it has none.
+func Epoch(p *txnproto.Protocol, params txnproto.Params) time.Duration {
+	if !p.Sequenced {
+		return 0
+	}
+	return params.Duration("epoch")
+}
+
+// ReleasesEarly reports whether p releases locks at a transaction's lock point, before the commit.
+// This is independent of the mode.
+func ReleasesEarly(p *txnproto.Protocol) bool { return p.Exposes() }

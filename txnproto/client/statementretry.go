@@ -1,0 +1,87 @@
+package client
+
+import (
+	"interleave/txnproto"
+	"interleave/txnproto/commit"
+)
+
+// statementRetry lets a commit.Locker retry a statement at a new timestamp, which the program does
+// not notice. A statement is an operation on one row, or a batch of them. It wraps the execution
+// below buffered, so it sees only reads, which are safe to repeat.
+type statementRetry struct {
+	execution
+	s      *session
+	single retriedOp
+	batch  retriedBatch
+}
+
+func newStatementRetry(s *session, inner execution, locker commit.Locker) *statementRetry {
+	return &statementRetry{
+		execution: inner, s: s,
+		single: retriedOp{statement: statement{s: s, locker: locker}},
+		batch:  retriedBatch{statement: statement{s: s, locker: locker}, inner: inner},
+	}
+}
+
+func (e *statementRetry) run(op *txnproto.Op, then resultHandler) {
+	if op.Kind == txnproto.Scan {
+		e.execution.run(op, then)
+		return
+	}
+	e.single.then = then
+	e.execution.run(op, &e.single)
+}
+
+func (e *statementRetry) runBatch(ops []txnproto.Op, then resultHandler) {
+	e.batch.then, e.batch.ops = then, ops
+	e.execution.runBatch(ops, &e.batch)
+}
+
+// statement is a statement in progress.
+type statement struct {
+	s      *session
+	locker commit.Locker
+	then   resultHandler
+	result txnproto.Result // kept while it waits for the oracle
+}
+
+// end passes r on, unless the locker asks for a retry. The new timestamp then goes to h.
+func (st *statement) end(r *txnproto.Result, h timestampHandler) {
+	if r.Refused != txnproto.NoReason || !st.locker.EndStatement() {
+		st.then.onResult(r)
+		return
+	}
+	st.result = *r
+	st.s.router.nextCall()
+	st.s.timestamps.askOracle(h)
+}
+
+// retriedOp is a statement on one row. Its result stands, and only its timestamp changes.
+type retriedOp struct{ statement }
+
+func (o *retriedOp) onResult(r *txnproto.Result) { o.end(r, o) }
+
+func (o *retriedOp) onTimestamp(ts txnproto.Timestamp) {
+	o.s.state = stateOp
+	o.locker.Retry(ts)
+	o.then.onResult(&o.result)
+}
+
+// retriedBatch is a statement on several rows, which the locker may have sent again.
+type retriedBatch struct {
+	statement
+	inner execution
+	ops   []txnproto.Op
+}
+
+func (b *retriedBatch) onResult(r *txnproto.Result) { b.end(r, b) }
+
+func (b *retriedBatch) onTimestamp(ts txnproto.Timestamp) {
+	b.s.state = stateOp
+	if resend := b.locker.Retry(ts); resend {
+		b.s.attempt.countOps(-len(b.ops))
+		b.inner.runBatch(b.ops, b)
+		return
+	}
+	b.end(&b.result, b)
+}
