@@ -22,7 +22,7 @@ type earlyRelease struct {
 	ahead []txnproto.Op // the operations that may follow the current one
 
 	then  resultHandler    // of the current operation
-	shard txnproto.ShardID // where it has last been sent at or past the lock point, or noShard
+	shard txnproto.ShardID // where it has last been sent, or noShard
 
 	reached     bool // the lock point is the current operation or an earlier one
 	unannounced bool // it is the current operation, so the other branches do not know yet
@@ -89,10 +89,12 @@ func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
 // beforeSend marks an operation at or past the lock point. A scan reaches the lock point at its
 // last shard.
 func (e *earlyRelease) beforeSend(m *wire.Message) {
-	if m.Kind != wire.MsgOp || !e.reached {
+	if m.Kind != wire.MsgOp {
 		return
 	}
-	e.shard = m.Shard
+	if e.shard = m.Shard; !e.reached {
+		return
+	}
 	if m.Op.Kind == txnproto.Scan && e.unannounced && nextShard(e.s.c.cluster, &m.Op, m.Shard) != noShard {
 		return
 	}
@@ -111,10 +113,13 @@ func (e *earlyRelease) announceIn(m *wire.Message) {
 	}
 }
 
-// onResult records the lock that the operation has obtained.
+// onResult records the lock that the operation has obtained. An operation on a cached row announces
+// nothing, because the writes in the cache still need their locks.
 func (e *earlyRelease) onResult(r *txnproto.Result) {
-	if r.Refused == txnproto.NoReason {
-		e.noteLock(&e.s.attempt.op, &r.Row)
+	op := &e.s.attempt.op
+	cached := e.shard == noShard && op.Kind != txnproto.Scan
+	if r.Refused == txnproto.NoReason && !cached {
+		e.noteLock(op, &r.Row)
 		if e.unannounced {
 			e.announceToOthers()
 		}

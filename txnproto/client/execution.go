@@ -64,21 +64,18 @@ func (hs messageHooks) afterReceive(m *wire.Message) {
 // newExecution chooses a session's execution for the whole run. Each line of this table wraps
 // those above it:
 //
-//	interactive    always                  sends each operation to its shard
-//	earlyRelease   early lock release      announces the lock point
-//	driven         a commit.Driver         the client coordinates the commit
-//	one mode, or none:
-//	  intercepted    a commit.Interceptor    the driver also takes part in the operations
-//	  predeclared    execmode.Predeclared    locks the read and write set first
-//	  sequenced      execmode.Sequenced      obtains a position in the global order first
-//	  deterministic  the same, at the nodes  the shards execute the program in that order
-//	buffered       Config.BufferWrites     keeps the writes until the commit
+//	interactive       always                   sends each operation to its shard
+//	driven            a commit.Driver          the client coordinates the commit
+//	at most one of:
+//	  intercepted     a commit.Interceptor     the driver also takes part in the operations
+//	  predeclared     execmode.Predeclared     locks the read and write set first
+//	  sequenced       execmode.Sequenced       obtains a position in the global order first
+//	  deterministic   the same, at the nodes   the shards execute the program in that order
+//	earlyRelease      execmode.ReleasesEarly   announces the lock point
+//	buffered          Config.BufferWrites      keeps the writes until the commit
 func newExecution(s *session) execution {
 	cfg := &s.c.cfg
 	var e execution = &s.interactive
-	if execmode.ReleasesEarly(cfg.Protocol) {
-		e = newEarlyRelease(s, e)
-	}
 	var driver commit.Driver
 	var buffer *writeBuffer
 	if cfg.BufferWrites {
@@ -98,6 +95,9 @@ func newExecution(s *session) execution {
 		e = newDeterministic(s, e)
 	case mode == execmode.Sequenced:
 		e = newSequenced(s, e)
+	}
+	if execmode.ReleasesEarly(cfg.Protocol) {
+		e = newEarlyRelease(s, e)
 	}
 	if buffer != nil {
 		e = newBuffered(s, e, buffer, driver)

@@ -13,20 +13,20 @@ import (
 
 const fakeOneWay = time.Millisecond
 
-// fake is the nodes as clients see them: it answers every message after a
-// service time, as a test's answer function says.
+// fake is a Cluster that replies to every message after a fixed service time. The function answer decides
+// the reply.
 type fake struct {
 	tb      testing.TB
 	loop    *event.Loop
 	clients *Clients
 	pool    wire.Pool
-	leaders []txnproto.NodeID // by shard; -1: none
+	leaders []txnproto.NodeID // by shard; -1 if it has none
 	service time.Duration
-	// answer turns a message at its node into the client's answer. It reports
-	// false when the node keeps the message: then held has it.
+	// answer turns a message at its node into the reply. If it reports false, the
+	// message is appended to held instead.
 	answer func(m *wire.Message) bool
 	held   []*wire.Message
-	hears  func(m *wire.Message) // of each message sent; nil: nobody
+	hears  func(m *wire.Message) // if set, is called with each message sent
 	sent   []sentMsg
 	aborts map[txnproto.TxnID]int // abort messages that have arrived, by attempt
 
@@ -37,7 +37,7 @@ type fake struct {
 	commits  []CommitRecord
 }
 
-// sentMsg is what a test looks at of a message that a client has sent.
+// sentMsg holds the fields of a sent message that tests check.
 type sentMsg struct {
 	at      event.Time
 	kind    wire.MsgKind
@@ -45,9 +45,9 @@ type sentMsg struct {
 	opSeq   int32
 	shard   txnproto.ShardID
 	key     uint64
-	ops     []txnproto.Op // where it carries several
+	ops     []txnproto.Op // the operations, if it carries several
 	nBranch int
-	first   txnproto.ShardID // of the branches
+	first   txnproto.ShardID // the shard of its first participant
 }
 
 func newFake(tb testing.TB, shards int) *fake {
@@ -67,7 +67,7 @@ func newFake(tb testing.TB, shards int) *fake {
 	return f
 }
 
-// start makes the clients and sets them going.
+// start creates the clients and starts them.
 func (f *fake) start(w txnproto.Workload, cfg Config) {
 	cfg.Observer, cfg.Recorder = f, f
 	if cfg.Protocol == nil {
@@ -82,7 +82,7 @@ func (f *fake) start(w txnproto.Workload, cfg Config) {
 
 func (f *fake) run(d time.Duration) { f.loop.RunUntil(f.loop.Now().Add(d)) }
 
-// finish closes the clients and checks that nothing is left behind.
+// finish closes the clients, and checks that no message has leaked and that latency components add up.
 func (f *fake) finish() {
 	f.tb.Helper()
 	f.clients.Close()
@@ -109,7 +109,7 @@ func (f *fake) finish() {
 	}
 }
 
-// grant makes m the answer of a node that has nothing against it.
+// grant turns m into a successful reply.
 func grant(m *wire.Message) {
 	switch m.Kind {
 	case wire.MsgOp:
@@ -124,7 +124,7 @@ func grant(m *wire.Message) {
 	}
 }
 
-// refuse makes m an answer that aborts its attempt.
+// refuse turns m into a reply that aborts its attempt.
 func refuse(m *wire.Message, r txnproto.AbortReason) bool {
 	if m.Kind == wire.MsgOp {
 		m.Kind = wire.MsgReply
@@ -163,7 +163,7 @@ func (f *fake) served(i uint64) {
 
 func (f *fake) reply(m *wire.Message) { f.loop.After(fakeOneWay, f.hClient, m.Index()) }
 
-// letGo answers what is held, granting it.
+// letGo grants all held messages.
 func (f *fake) letGo() {
 	for _, m := range f.held {
 		grant(m)
@@ -196,7 +196,7 @@ func (f *fake) HostOf(txnproto.ClientID) (txnproto.NodeID, bool) { return 0, tru
 func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)         {}
 func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message)    { f.reply(m) }
 
-// AskOracle answers with the counter's next, fakeOneWay each way.
+// AskOracle replies with the counter's next timestamp, after fakeOneWay in each direction.
 func (f *fake) AskOracle(_ txnproto.ClientID, m *wire.Message) {
 	f.sent = append(f.sent, sentMsg{at: f.loop.Now(), kind: m.Kind, tx: m.Tx, opSeq: m.OpSeq, shard: m.Shard, key: m.Key})
 	f.loop.After(fakeOneWay, f.hOracle, m.Index())
@@ -226,7 +226,7 @@ func (f *fake) Committed(c *CommitRecord) {
 	f.commits = append(f.commits, r)
 }
 
-// kinds returns what has been sent about an attempt.
+// kinds returns the kinds of the messages that an attempt has sent.
 func (f *fake) kinds(t txnproto.TxnID) (ks []wire.MsgKind) {
 	for i := range f.sent {
 		if f.sent[i].tx.ID == t {
@@ -236,7 +236,7 @@ func (f *fake) kinds(t txnproto.TxnID) (ks []wire.MsgKind) {
 	return ks
 }
 
-// steps is a workload in which every request of a client is the given steps.
+// steps is a workload. It returns the steps of a client's nth request.
 type steps func(c txnproto.ClientID, n int) []step
 
 // step is one step of a program.
@@ -245,6 +245,8 @@ type step struct {
 	op    txnproto.Op
 	ops   []txnproto.Op
 	think time.Duration
+
+	savepoint int
 
 	undeclared bool
 }
@@ -264,7 +266,7 @@ var (
 	toRollback = step{s: txnproto.StepRollback}
 )
 
-// always is the workload of one program.
+// always returns a workload whose requests all have the given steps.
 func always(ss ...step) steps { return func(txnproto.ClientID, int) []step { return ss } }
 
 func (steps) Classes() []string                   { return []string{"only"} }
@@ -291,7 +293,7 @@ func (g *stepGen) Next(txnproto.Program) txnproto.Program {
 type stepProgram struct {
 	steps []step
 	at    int
-	fresh []bool // of each start
+	fresh []bool // the argument of each call of Start
 	last  []txnproto.Result
 }
 
@@ -305,7 +307,7 @@ func (p *stepProgram) Next(last *txnproto.Result, a *txnproto.Action) txnproto.S
 	}
 	s := &p.steps[p.at]
 	p.at++
-	a.Op, a.Ops, a.Think = s.op, s.ops, s.think
+	a.Op, a.Ops, a.Think, a.Savepoint = s.op, s.ops, s.think, s.savepoint
 	return s.s
 }
 
