@@ -19,8 +19,8 @@ func (a *admission) acquire(s *session) {
 	s.request.startAttempt()
 }
 
-// release passes the session's slot to the request that has waited longest. A client that has
-// been dead may hold none.
+// release passes the session's slot to the request that has waited longest. It does nothing if the
+// session holds no slot, as after a crash of its client.
 func (a *admission) release(s *session) {
 	if !s.admitted {
 		return

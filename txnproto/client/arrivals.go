@@ -14,7 +14,7 @@ import (
 // under Config.ArrivalRegions.
 type arrivalPool struct {
 	source  txnproto.Generator      // nil if the region has no session
-	members []txnproto.ClientID     // its sessions in the first cycle; nil without regions
+	members []txnproto.ClientID     // its sessions among the first Clients.cycle; nil without regions
 	backlog fifo[event.Time]        // arrivals waiting for a free session
 	idle    fifo[txnproto.ClientID] // sessions without a request, in the order in which they were freed
 }
@@ -108,7 +108,7 @@ func (c *Clients) queued() (n int) {
 	return n
 }
 
-// arrive is one arrival of the open loop.
+// arrive handles one arrival of the open loop, and schedules the next.
 func (c *Clients) arrive(uint64) {
 	if c.closing {
 		return

@@ -11,13 +11,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// together is a step of several operations.
+// together returns a step with a batch of operations.
 func together(ops ...txnproto.Op) step { return step{s: txnproto.StepOps, ops: ops} }
 
 func op(kind txnproto.OpKind, k txnproto.Key) txnproto.Op { return txnproto.Op{Kind: kind, Key: k} }
 
-// TestSeveral: operations that do not need each other's results take one message for each
-// shard, and the program gets their rows in its own order.
+// TestSeveral checks that a batch takes one message per shard, and that the program gets the rows in the
+// order of its operations.
 func TestSeveral(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(always(
@@ -46,7 +46,8 @@ func TestSeveral(t *testing.T) {
 	}
 }
 
-// TestSeveralRefused: the abort is about the operation that was refused, not the first.
+// TestSeveralRefused checks that an abort is attributed to the operation that failed, not to the first of
+// its message.
 func TestSeveralRefused(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool {
@@ -86,8 +87,8 @@ func (g plainGen) Next(txnproto.Program) txnproto.Program {
 	return plain{&stepProgram{steps: g.steps(0, 0)}}
 }
 
-// TestRehearsal: a program that cannot say what it will access is run ahead. What it has
-// written is there for its own reads, pauses are left out, and what it undid is locked too.
+// TestRehearsal checks the dry run of a program that declares nothing. It reads its own writes and skips
+// think times, and the rows of operations that it rolled back are locked too.
 func TestRehearsal(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(plainSteps{always(
@@ -107,8 +108,8 @@ func TestRehearsal(t *testing.T) {
 `)
 }
 
-// TestPipeline: the messages to all shards go out at once, and the program goes on when all
-// have answered.
+// TestPipeline checks that the messages to all shards are sent at once, and that the program continues
+// after the last reply.
 func TestPipeline(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(always(
@@ -134,8 +135,8 @@ func TestPipeline(t *testing.T) {
 	}
 }
 
-// TestPipelineRefused: one shard refuses its part while another lets its own wait. That one is
-// told, and the word does not come before what it is about.
+// TestPipelineRefused has one shard abort the attempt while its operation at another is blocked. The other
+// shard gets an abort message, which does not overtake the operation.
 func TestPipelineRefused(t *testing.T) {
 	f := newFake(t, 2)
 	f.answer = func(m *wire.Message) bool {
@@ -153,7 +154,7 @@ func TestPipelineRefused(t *testing.T) {
 	}
 }
 
-// TestSeveralWithoutLeader: operations wait until their shard is led, and are all sent then.
+// TestSeveralWithoutLeader checks that a batch waits until its shard has a leader, and is then sent whole.
 func TestSeveralWithoutLeader(t *testing.T) {
 	for _, pipeline := range []bool{false, true} {
 		f := newFake(t, 2)
@@ -170,8 +171,8 @@ func TestSeveralWithoutLeader(t *testing.T) {
 	}
 }
 
-// TestSeveralOneByOne: where the session sees to each operation, the program gets the rows in
-// its own order, too.
+// TestSeveralOneByOne checks that the program also gets the rows in order if a batch runs one operation at
+// a time.
 func TestSeveralOneByOne(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(always(together(op(txnproto.Read, 3), op(txnproto.Read, 0), op(txnproto.Read, 5)), toCommit),

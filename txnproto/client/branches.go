@@ -9,12 +9,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// branch is the part of an attempt at one shard.
+// branch is the part of an attempt at one shard. The shard opens it with the first operation there.
 type branch struct {
 	wire.Participant
 	node     txnproto.NodeID // the leader at the latest operation; noNode if none has been sent
 	arriveAt event.Time      // arrival time of the latest operation
-	locked   bool            // it has asked for a lock other than by writing
+	locked   bool            // it holds a lock from a locking read, or from an explicit lock request
 }
 
 // noteOp records a successful operation and the row that it returned.
@@ -30,7 +30,7 @@ func (b *branch) noteOp(kind txnproto.OpKind, row *txnproto.Row) {
 type branchSet struct {
 	s     *session
 	list  []branch
-	hints [8]uint8 // by shard, modulo 8: its likely index in list, which saves an unpredictable search
+	hints [8]uint8 // by shard modulo 8: the likely index of its branch in list, which avoids a search
 }
 
 func (bs *branchSet) clear() { bs.list = bs.list[:0] }
@@ -93,7 +93,7 @@ func (bs *branchSet) locate(b *branch) bool {
 }
 
 // noteReply records the slot that the shard has assigned and the operations that it has performed.
-// Only m can tell which these are, since parallel calls are answered in any order.
+// It takes the operations from m, because the replies to parallel calls arrive in any order.
 func (bs *branchSet) noteReply(m *wire.Message) {
 	b := bs.find(m.Shard)
 	b.Slot = m.Slot
@@ -197,7 +197,7 @@ func (bs *branchSet) abortUnvisited(shard txnproto.ShardID, reason txnproto.Abor
 	}
 }
 
-// replaceWith makes the shard that reports a submitted attempt's outcome its only branch.
+// replaceWith replaces all branches by one at the given shard and node.
 func (bs *branchSet) replaceWith(shard txnproto.ShardID, node txnproto.NodeID) {
 	bs.clear()
 	bs.add(shard).node = node

@@ -16,42 +16,49 @@ import (
 type Clients struct {
 	loop       *event.Loop
 	cluster    Cluster
-	pool       *wire.Pool // the cluster's
+	pool       *wire.Pool // the cluster's message pool
 	cfg        Config
 	seed       rng.Seed
 	sessions   []*session
 	backoffKey uint64
 	topology   topology.Cluster // set by DetectFailures
-	dead       []*session       // between Kill and Revive
+	dead       []*session       // the sessions that have been killed and not yet revived
 
 	hThought, hRetry, hAdmitted, hStart, hArrive, hNoLeader, hSendLate, hTimeout, hOracle, hCutOff, hTick, hDriverTimer event.HandlerID
 
-	requests   uint64             // opened so far
-	txns       uint64             // attempts begun so far, and timestamps drawn from the counter beside
-	newest     txnproto.Timestamp // drawn from a clock
-	stale      staleSnapshots     // under Config.Staleness
-	ended      uint64             // requests ended so far
-	open       int
-	admission  admission
-	wakes      []event.Time // closed loop: by client, the end of its latest pause between requests
-	thinkKey   uint64
-	originKey  uint64
-	arrivals   *rng.Stream
-	gap        rng.Dist
-	pools      []arrivalPool // open loop
-	turnedAway uint64
-	closing    bool
-	pipelined  bool
-	cut        int // clients cut off since Close
-	rested     int // after Close: so many sessions, from the first on, have nothing under way
-	latencySum time.Duration
-	latencyN   int64
-	slowest    time.Duration // request that has ended
-	pauses     time.Duration // closed loop: drawn so far
+	txns   uint64             // the counter that attempt IDs and timestamps share
+	newest txnproto.Timestamp // the newest timestamp drawn from a clock
+	stale  staleSnapshots     // under Config.Staleness
 
-	// OnRequestEnd, when set, is called after each request's end.
+	admission  admission
+	requests   uint64 // the number of requests opened so far
+	ended      uint64 // the number of requests ended so far
+	open       int
+	pipelined  bool
+	latencySum time.Duration // of the committed requests
+	latencyN   int64
+	slowest    time.Duration // the highest latency of a request that has ended
+
+	// Closed loop.
+	wakes    []event.Time  // by client: when its latest think time between requests ends
+	pauses   time.Duration // the sum of all think times drawn so far
+	thinkKey uint64
+
+	// Open loop.
+	arrivals   *rng.Stream
+	gap        rng.Dist // the interarrival time
+	originKey  uint64
+	pools      []arrivalPool
+	turnedAway uint64
+
+	// Shutdown.
+	closing bool
+	cut     int // the sessions below this index have been closed
+	rested  int // the sessions below this index have also finished their work
+
+	// OnRequestEnd, if set, is called after each request has ended.
 	OnRequestEnd func(ended uint64)
-	// OnTurnedAway, when set, is called for each arrival that is refused.
+	// OnTurnedAway, if set, is called for each arrival that is rejected.
 	OnTurnedAway func()
 
 	// Buffers shared by all sessions, each valid until its next use.
@@ -62,7 +69,7 @@ type Clients struct {
 	commitRecord  CommitRecord
 }
 
-// New makes the clients of workload w. Call Start to set them going.
+// New returns the clients that run workload w. They are idle until Start is called.
 func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, cfg Config) *Clients {
 	c := &Clients{loop: loop, cluster: cluster, pool: cluster.Pool(), cfg: cfg, seed: seed}
 	c.admission.c = c
@@ -114,10 +121,10 @@ func New(loop *event.Loop, seed rng.Seed, w txnproto.Workload, cluster Cluster, 
 	return c
 }
 
-// Len is how many sessions there are.
+// Len returns the number of sessions.
 func (c *Clients) Len() int { return len(c.sessions) }
 
-// Start sets the clients going.
+// Start schedules the first arrival of an open loop, or the first request of each client of a closed one.
 func (c *Clients) Start() {
 	if c.cfg.Rate > 0 {
 		c.fillPools()
@@ -131,13 +138,13 @@ func (c *Clients) Start() {
 			continue
 		}
 		at := time.Duration(rng.Hash(key, uint64(i)) % uint64(startSpread))
-		// A client begins by thinking, or all of them would have a request open at once.
+		// A client begins with a think time. Otherwise all of them would have a request open at once.
 		at += c.cfg.Think.At(rng.Hash(c.thinkKey, uint64(i)<<40))
 		c.pause(c.sessions[i], at)
 	}
 }
 
-// scheduleNext arranges the next request of a session that has ended one.
+// scheduleNext schedules the next request of a session whose request has ended.
 func (c *Clients) scheduleNext(s *session) {
 	switch {
 	case c.closing:
@@ -200,28 +207,27 @@ func (c *Clients) meanLatency() time.Duration {
 	return c.latencySum / time.Duration(c.latencyN)
 }
 
-// Deliver takes a message that has reached its client, and frees it.
+// Deliver handles a message that has reached its client, and frees it.
 func (c *Clients) Deliver(m *wire.Message) {
 	m.ReadDeprecated()
 	c.sessions[m.Tx.Client].router.receive(m)
 	c.pool.Free(m)
 }
 
-// NodeDown says that node has crashed, and with it the requests that it was executing. Without
-// DetectFailures, it also makes the calls to that node time out.
+// NodeDown reports that node has crashed. The requests that it was executing return to their clients.
+// Without DetectFailures, the calls to that node also time out.
 func (c *Clients) NodeDown(node txnproto.NodeID) {
 	for _, s := range c.sessions {
 		s.router.onNodeDown(node)
 	}
 }
 
-// Unanswered says that m, a client's question or the answer to it, does not
-// arrive. If the client still waits for that, it waits for its timeout and then
-// goes on without. The caller keeps m. It has no effect after DetectFailures.
+// Unanswered reports that m, a client's call or its reply, has been lost. If the client is still waiting
+// for that reply, the call times out. The caller keeps m. Unanswered has no effect after DetectFailures.
 func (c *Clients) Unanswered(m *wire.Message) { c.sessions[m.Tx.Client].router.onLost(m) }
 
-// Wake ends the pause that a client's program makes inside its transaction. It reports false
-// where there is none.
+// Wake ends the think time of a client's program inside its transaction. It reports false if the
+// program is not in one.
 func (c *Clients) Wake(id txnproto.ClientID) bool {
 	s := c.sessions[id]
 	if s.state != stateThink {

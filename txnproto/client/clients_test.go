@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestAdmission: with a multiprogramming limit requests execute in the order
-// they came, and the wait for it is the admission part.
+// TestAdmission checks that requests execute in order of arrival under a multiprogramming limit, and that
+// their wait counts as admission time.
 func TestAdmission(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(writeKey(0), toCommit), Config{Clients: 8, PerClient: 6, MPL: 2, Think: rng.Exponential(ms)})
@@ -46,7 +46,7 @@ func TestAdmission(t *testing.T) {
 	}
 }
 
-// TestThink: a closed loop's client pauses between its requests.
+// TestThink checks the think time between the requests of a closed loop's client.
 func TestThink(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(writeKey(0), toCommit), Config{Clients: 3, Think: rng.Constant(4 * ms)})
@@ -65,8 +65,8 @@ func TestThink(t *testing.T) {
 	}
 }
 
-// TestOpenLoop: arrivals go by the clock, whatever the nodes do. What finds no
-// session waits; its latency counts from its arrival.
+// TestOpenLoop checks that arrivals do not depend on the nodes' speed. A request that finds no idle session
+// is queued, and its latency counts from its arrival.
 func TestOpenLoop(t *testing.T) {
 	arrivals := func(service time.Duration) ([]event.Time, *fake) {
 		f := newFake(t, 1)
@@ -134,8 +134,8 @@ func TestOpenLoopTurnsAway(t *testing.T) {
 	f.finish()
 }
 
-// TestAdaptiveBeforeAnyCommit: while nobody has committed there is no latency to adapt to,
-// and waits grow with the age of the request.
+// TestAdaptiveBeforeAnyCommit checks that the adaptive backoff grows with the age of the request until a
+// first commit provides a mean latency.
 func TestAdaptiveBeforeAnyCommit(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool { return refuse(m, txnproto.NoWait) }
@@ -147,11 +147,11 @@ func TestAdaptiveBeforeAnyCommit(t *testing.T) {
 	f.finish()
 }
 
-// TestManyAreCutOffInTurn: at the end the messages of so many clients are never under way
-// together, and each of them is cut off.
+// TestManyAreCutOffInTurn checks that Close cancels the attempts of many clients in groups, so that their
+// abort messages are never all in flight.
 func TestManyAreCutOffInTurn(t *testing.T) {
 	f := newFake(t, 2)
-	f.answer = func(m *wire.Message) bool { return m.Kind != wire.MsgOp } // nobody gets an answer
+	f.answer = func(m *wire.Message) bool { return m.Kind != wire.MsgOp } // no operation gets a reply
 	f.start(always(writeKey(0), writeKey(1), toCommit), Config{Clients: 10 * closeAtOnce})
 	f.run(20 * ms)
 	asked := f.pool.Live()
@@ -163,8 +163,8 @@ func TestManyAreCutOffInTurn(t *testing.T) {
 	f.finish()
 }
 
-// TestClose closes the clients in every state they can be in. Nothing is left
-// behind, and what the end cut off is not counted as aborted.
+// TestClose closes the clients in every state. No message leaks, and cancelled attempts do not count as
+// aborted.
 func TestClose(t *testing.T) {
 	wait := func(k wire.MsgKind) func(*fake) {
 		return func(f *fake) {
@@ -219,7 +219,7 @@ func TestClose(t *testing.T) {
 				t.Errorf("busy: %v", busy)
 			}
 			f.run(50 * ms)
-			f.letGo() // what was asked before the end is answered
+			f.letGo() // the calls made before Close get their replies
 			f.finish()
 			if busy {
 				attempts, requests = attempts+3, requests+3

@@ -7,11 +7,11 @@ import (
 	"interleave/txnproto"
 )
 
-// startSpread is over how long a closed loop's clients begin, so that they do
-// not march in step from the first nanosecond.
+// startSpread is the interval over which the start times of a closed loop's clients are spread, so
+// that they do not run in lockstep.
 const startSpread = time.Millisecond
 
-// pause has a client of a closed loop begin its next request after d.
+// pause schedules the next request of a closed loop's client after the think time d.
 func (c *Clients) pause(s *session, d time.Duration) {
 	now := c.loop.Now()
 	c.wakes[s.id] = now + min(event.Time(d), event.Never-now)
@@ -19,7 +19,7 @@ func (c *Clients) pause(s *session, d time.Duration) {
 	c.loop.At(c.wakes[s.id], c.hStart, uint64(s.id))
 }
 
-// Paused is how long the clients of a closed loop have paused between requests, together.
+// Paused returns the total think time that the clients of a closed loop have spent between requests.
 func (c *Clients) Paused() time.Duration {
 	sum := c.pauses
 	for _, wake := range c.wakes {
@@ -28,8 +28,8 @@ func (c *Clients) Paused() time.Duration {
 	return sum
 }
 
-// StartClient sets one client of a closed loop going now. It is for whoever decides
-// the order of arrivals, instead of Start.
+// StartClient starts one client of a closed loop now. A caller that controls the order of arrivals
+// uses it instead of Start.
 func (c *Clients) StartClient(id txnproto.ClientID) { c.start(uint64(id)) }
 
 func (c *Clients) start(i uint64) {

@@ -11,57 +11,60 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Cluster is what the clients need of the nodes.
+// Cluster is the interface through which the clients reach the nodes.
 type Cluster interface {
-	// ShardOf is the shard that holds k; Shards how many there are.
+	// ShardOf returns the shard that holds k.
 	ShardOf(k txnproto.Key) txnproto.ShardID
+	// Shards returns the number of shards.
 	Shards() int
 	// Covers reports whether shard may hold keys of [lo, hi).
 	Covers(shard txnproto.ShardID, lo, hi txnproto.Key) bool
-	// Leader is the node that leads shard. It is not called after Clients.DetectFailures.
+	// Leader returns the node that leads shard, or false if there is none. It is not called after
+	// Clients.DetectFailures.
 	Leader(shard txnproto.ShardID) (txnproto.NodeID, bool)
-	// Pool is where messages come from.
+	// Pool returns the pool from which all messages are allocated.
 	Pool() *wire.Pool
-	// FromClient sends m to m.Node and returns when it arrives. When the node is
-	// down or goes down before it answers, Clients.NodeDown tells.
+	// FromClient sends m to m.Node and returns its arrival time. If the node is down, or crashes
+	// before it replies, the cluster calls Clients.NodeDown.
 	FromClient(c txnproto.ClientID, m *wire.Message) event.Time
-	// HostOf is the node that runs a client's transactions under Config.AtNodes, false
-	// where none is up. Place says that the client's messages leave from a node from now on, and
-	// come there; or, for a node below 0, that they are the client's own again, as after ToClient,
-	// which takes m from the node to the client.
+	// HostOf returns the node that executes a client's transactions under Config.AtNodes, or false
+	// if no node is up.
 	HostOf(c txnproto.ClientID) (txnproto.NodeID, bool)
+	// Place makes node n the endpoint of the client's messages. A negative n makes the client their
+	// endpoint again.
 	Place(c txnproto.ClientID, n txnproto.NodeID)
+	// ToClient sends m from that node to the client, and makes the client the endpoint again.
 	ToClient(c txnproto.ClientID, m *wire.Message)
-	// AskOracle sends m to the timestamp oracle, which answers with Tx.TS set. An oracle with several
-	// machines finds in m.Node that of its latest answer, or a negative value if that is overdue.
+	// AskOracle sends m to the timestamp oracle, which replies with Tx.TS set. If the oracle has
+	// several machines, m.Node is the one that replied last, or negative if a reply is overdue.
 	AskOracle(c txnproto.ClientID, m *wire.Message)
 }
 
-// Config is how the clients behave.
+// Config describes the clients of a run.
 type Config struct {
-	Clients    int      // closed loop: how many clients; open loop: how many requests at once
-	Think      rng.Dist // closed loop: between a client's requests
-	Rate       float64  // open loop: arrivals per second; 0: closed loop
-	MaxOpen    int      // open loop: requests open or queued beyond which arrivals are turned away; 0: no limit
-	MPL        int      // requests that may be executing at once; 0: no limit
-	KeepPlace  bool     // a request that waits for its next attempt counts as executing
+	Clients    int      // the number of clients; in an open loop, the limit on concurrent requests
+	Think      rng.Dist // closed loop: the think time between a client's requests
+	Rate       float64  // the arrivals per second of an open loop; 0 selects a closed loop
+	MaxOpen    int      // open loop: arrivals are rejected once this many requests are open or queued; 0 is unlimited
+	MPL        int      // the multiprogramming limit: how many requests may execute at once; 0 is unlimited
+	KeepPlace  bool     // a request keeps its slot under that limit during a backoff
 	Retry      Retry
-	RPCTimeout time.Duration // how long a client waits for a silent node
-	PerClient  int           // closed loop: requests after which a client stops; 0: none
-	AtOnce     bool          // closed loop: all clients begin at the same moment, without thinking first
-	Total      int           // closed loop: requests of all clients together after which none begins; 0: no limit
-	OneByOne   bool          // every operation of a program goes to its shard when it comes, also where its row is known; for who shows each
-	AtNodes    bool          // transactions run at the nodes; see remote.go
+	RPCTimeout time.Duration // how long a client waits for a node that does not reply
+	PerClient  int           // closed loop: each client stops after this many requests; 0 is unlimited
+	AtOnce     bool          // closed loop: all clients start at the same time, without an initial think time
+	Total      int           // closed loop: the clients stop after this many requests in total; 0 is unlimited
+	OneByOne   bool          // each operation gets its own message, even if its row is cached, so that a schedule can show it
+	AtNodes    bool          // requests execute at the nodes, as stored procedures
 	Regions    int           // under full replication, the number of regions; otherwise 0
-	Pipeline   bool          // operations that do not need each other's results go to all their shards at once
+	Pipeline   bool          // independent operations are sent to their shards in parallel
 	Protocol   *txnproto.Protocol
 	Stamping   Stamping
 	Observer   Observer
-	Recorder   Recorder                   // nil: none
-	Watcher    Watcher                    // nil: none
-	Programs   clienthook.ProgramObserver // nil: none
-	Priorities txnproto.Prioritized       // nil: all are 0
-	Stamper    clienthook.Stamper         // nil: none
+	Recorder   Recorder                   // optional
+	Watcher    Watcher                    // optional
+	Programs   clienthook.ProgramObserver // optional
+	Priorities txnproto.Prioritized       // if nil, all priorities are 0
+	Stamper    clienthook.Stamper         // optional
 
 	// ArrivalRegions, if set, gives each region of an open loop its own arrivals, which only its sessions serve.
 	ArrivalRegions interface{ OfClient(client int) int }
@@ -70,12 +73,13 @@ type Config struct {
 	// BufferWrites sends an attempt's writes with its commit request. The nodes need the same setting,
 	// and Protocol must allow it; see txnproto.WriteRule.
 	BufferWrites bool
-	// Staleness, if positive, makes declared read-only transactions follower reads with that bound.
-	// The nodes need nodes.ReadFollower. Under clocks it must exceed twice their skew.
+	// Staleness, if positive, runs declared read-only transactions as follower reads that are at most
+	// this stale. The nodes need nodes.ReadFollower. With timestamps from clocks, it must exceed twice
+	// the clock skew.
 	Staleness time.Duration
 	// Commit is the nodes' commit protocol. It may be nil unless that has a Driver.
 	Commit *commit.Protocol
-	// Setting is what its Driver is told. It may be nil without a Driver.
+	// Setting describes the run to that Driver. It may be nil without a Driver.
 	Setting *commit.Setting
 }
 

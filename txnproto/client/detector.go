@@ -25,16 +25,16 @@ type detector struct {
 	leaders  leaderCache
 	replicas replicaChooser
 
-	calls      []pendingCall // of the current sequence number
+	calls      []pendingCall // the unanswered messages of the current call
 	ticking    bool
-	tickAt     event.Time // of the pending tick; any other has been superseded
+	tickAt     event.Time // the time of the pending tick; a tick at any other time is stale
 	resetAt    event.Time // the earliest time at which a reset may fail a call
-	keepalives uint64     // sent so far; seeds their keys
+	keepalives uint64     // the number sent so far, which seeds their keys
 	orphaned   bool       // the node that executed the attempt is gone, so no keepalives are sent
 
 	host         txnproto.NodeID  // the latest node chosen to execute a request
-	hostDeadline event.Time       // for a reply from it
-	diverted     bool             // the preferred node has failed, so host is another
+	hostDeadline event.Time       // the deadline for a keepalive reply from that node
+	diverted     bool             // the preferred node has failed, so host is a different one
 	missed       txnproto.ShardID // the shard that the preferred node could not reach, or noShard
 
 	dead bool // the client's process is down
@@ -81,8 +81,8 @@ func (c *Clients) Revive(id txnproto.ClientID) {
 	s.request.unpark()
 }
 
-// openAtDead counts the open requests of dead clients. Config.MaxOpen leaves them out, or they
-// could keep all arrivals from the live ones.
+// openAtDead counts the open requests of dead clients. They do not count towards Config.MaxOpen, or all
+// arrivals could be rejected although live clients are idle.
 func (c *Clients) openAtDead() (n int) {
 	for _, s := range c.dead {
 		if s.state != stateIdle {
@@ -121,7 +121,7 @@ func (d *detector) expect(shard txnproto.ShardID, node txnproto.NodeID) {
 	d.wake()
 }
 
-// expectReplyTo is expect for the call m.
+// expectReplyTo arms the deadline of the call m.
 func (d *detector) expectReplyTo(m *wire.Message) {
 	if m.Kind == wire.MsgRequest {
 		d.expect(noShard, m.Node)
@@ -130,7 +130,7 @@ func (d *detector) expectReplyTo(m *wire.Message) {
 	}
 }
 
-// address sets the term that m is for. If the sender is dead, it frees m and reports false.
+// address sets the term of the leader to which m is addressed. If the sender is dead, it frees m and reports false.
 func (d *detector) address(m *wire.Message) bool {
 	toHost := m.Kind == wire.MsgRequest || m.Shard == noShard
 	if d.isDown() || d.dead && toHost {
@@ -181,12 +181,13 @@ func (d *detector) tick() {
 	if !d.ticking || s.now() != d.tickAt {
 		return
 	}
-	// A node goes on without its client, unless it is paused: its attempt would hold back OldestTS.
+	// A node continues a request whose client is dead, so its deadline is extended. That of a paused node
+	// must expire, or its attempt would hold back OldestTS.
 	if d.dead && !(s.remote.active() && s.c.topology.Faults.Paused(int(s.remote.node))) {
 		d.hostDeadline = d.deadline()
 	}
 	if d.isDown() {
-		s.c.admission.release(s) // or a dead client could keep all others out
+		s.c.admission.release(s) // a dead client must not keep its slot from the others
 	}
 	switch {
 	case s.state == stateIdle:
@@ -209,7 +210,8 @@ func (d *detector) expire() {
 	case stateStatement:
 		d.takeOver()
 	case stateInTransit:
-		// The same sequence number: whichever copy arrives first executes, or fetches the result.
+		// The request is resent with the same sequence number. The copy that arrives first is executed, and
+		// a later one fetches the result.
 		d.nextHost()
 		d.cancelCalls()
 		d.expect(noShard, d.host)
@@ -229,8 +231,8 @@ func (d *detector) expire() {
 	}
 }
 
-// takeOver moves the request from its node back to the client. It is assumed that a silent node,
-// which has not heard from the client either, stops executing it by then.
+// takeOver moves the request from its node back to the client. The model assumes that an unreachable node
+// has stopped executing it by then, because that node has not heard from the client either.
 func (d *detector) takeOver() {
 	d.nextHost()
 	d.s.remote.onHostDown()
@@ -256,7 +258,7 @@ func (d *detector) sendKeepalives() {
 		d.keepAlive(s.branches.list[i].Shard)
 	}
 	for _, c := range d.calls {
-		if c.shard != noShard && s.branches.find(c.shard) == nil { // reconnaissance has no branch
+		if c.shard != noShard && s.branches.find(c.shard) == nil { // a read that bypasses concurrency control has no branch
 			d.keepAlive(c.shard)
 		}
 	}
@@ -274,7 +276,7 @@ func (d *detector) newKeepalive(shard txnproto.ShardID, node txnproto.NodeID) *w
 	return m
 }
 
-// accept learns from m, and reports whether the router should dispatch it.
+// accept updates the leader cache and the deadlines from m, and reports whether the router should dispatch it.
 func (d *detector) accept(m *wire.Message) bool {
 	s := d.s
 	fromHost := m.Kind == wire.MsgResult || (m.Kind == wire.MsgKeepaliveReply || m.Kind == wire.MsgReset) && m.Shard == noShard
@@ -284,7 +286,7 @@ func (d *detector) accept(m *wire.Message) bool {
 	case d.isDown() || d.dead && fromHost:
 		return false
 	case m.Kind == wire.MsgReset:
-		if !fromHost || !s.remote.active() { // the node that executes the request gets its own
+		if !fromHost || !s.remote.active() { // an executing node receives resets of its own
 			d.onReset(m.Node)
 		}
 		return false
@@ -307,7 +309,7 @@ func (d *detector) accept(m *wire.Message) bool {
 	return false
 }
 
-// onReset handles the news that a node's process is dead. Its calls time out now, but at most once per
+// onReset handles a connection reset, which shows that a node's process is dead. The calls to it time out now, but at most once per
 // reconnect interval, or a client whose nodes all refuse would spin.
 func (d *detector) onReset(node txnproto.NodeID) {
 	s := d.s
@@ -325,8 +327,8 @@ func (d *detector) onReset(node txnproto.NodeID) {
 	d.wake()
 }
 
-// reconnectInterval is the period of retries after a reset. A refusal needs no timeout, so a long one
-// does not slow them down.
+// reconnectInterval returns the interval between retries after a reset. A refused connection is noticed
+// at once, so the interval is capped and does not grow with a long RPC timeout.
 func reconnectInterval(rpcTimeout time.Duration) time.Duration {
 	return min(topology.Tick(rpcTimeout), 50*time.Millisecond)
 }
@@ -355,10 +357,10 @@ func (d *detector) preferredHost() txnproto.NodeID {
 	return txnproto.NodeID(int(s.id) % s.c.topology.Nodes)
 }
 
-// chooseHost returns the node to submit a request to. If that is not the preferred node, it also
-// asks whether that one is back, and reaches the leader that it could not.
+// chooseHost returns the node to submit a request to. If it is not the preferred node, a keepalive
+// asks whether the preferred one is up again, and can now reach the leader that it had lost.
 func (d *detector) chooseHost() txnproto.NodeID {
-	if d.leaders.unreachable != noShard { // the node has said so with its last result
+	if d.leaders.unreachable != noShard { // the node reported this with its last result
 		d.nextHost()
 	}
 	preferred := d.preferredHost()
@@ -374,7 +376,7 @@ func (d *detector) chooseHost() txnproto.NodeID {
 	return d.host
 }
 
-// nextHost passes over a node that is silent or cannot reach a leader.
+// nextHost moves on to the next node, because the current one does not reply or cannot reach a leader.
 func (d *detector) nextHost() {
 	if d.host == d.preferredHost() {
 		d.missed = d.leaders.unreachable

@@ -5,19 +5,79 @@
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // run clients against a cluster, use [interleave/sim].
 //
-//	Generator → Program
-//	               ↕ Result, Action
-//	request ──→ attempt ──→ committer      request:   admission and retry
-//	   ↕           ↕            ↕          attempt:   execution of the program
-//	remote ←──→ router ←────────┘          committer: one commitStrategy per attempt
-//	               ↕ wire.Message          remote:    requests that run at a node
-//	             nodes                     router:    messages, leaders and timers
-//	                                       detector:  deadlines and keepalives, with faults
+// # The parts of a session
 //
-// Under Config.BufferWrites, a writeBuffer stands between the attempt and the router.
+// Each part calls those below it, and receives their replies in later events. Nothing blocks.
 //
-// Invariants: an attempt has one outcome, whoever asks and however often. The parts of a
-// committed request's latency sum to it. The messages of a request's first attempt do not
-// depend on the protocol: a message's Key is derived from the client, request count, attempt
-// and operation, so that protocols are compared on the same random draws.
+//	request                 admission, retries and backoff        request.go
+//	   │
+//	attempt                 runs the program, step by step        attempt.go
+//	   │
+//	execution               performs each step                    interactive.go
+//	   │         │
+//	opSender  committer     operations; the commit                opsender.go, commit.go
+//	   │         │
+//	router                  leaders, stale replies, timeouts      router.go
+//	   │
+//	Cluster                 the network and the nodes             package nodes
+//
+// These files are all that a transaction under 2pl, to, occ or si passes through. The other ways of
+// executing a transaction wrap the interactive one; newExecution lists them. Three features apply
+// to all of them: remote executes a request at a node, detector handles faults, and timestamper
+// obtains timestamps and snapshots.
+//
+// # The path of a request
+//
+// The numbers are those of "The path of a request" in docs/how-it-works.md. The example is a
+// transfer under 2pl, which updates x at shard 1 and then y at shard 2.
+//
+// Step 1. request.open takes a program from the workload's generator, and admission.acquire waits
+// for a slot under the multiprogramming limit.
+//
+// Step 2. request.startAttempt draws a transaction ID. attempt.start rewinds the program and
+// obtains a timestamp. attempt.advance then asks the program for its first step, the update of x.
+// interactive.run passes it to opSender.send, which looks up the leader of shard 1 and opens a
+// branch there: the record that this shard must learn how the attempt ends. router.send hands the
+// MsgOp to the Cluster.
+//
+// Steps 3 to 5 happen at the shard; see packages nodes and nodes/internal/host. If x is locked, the
+// shard delays its reply. The client does not know that it is blocked.
+//
+// The MsgReply arrives in Clients.Deliver. router.receive discards it if it belongs to an earlier
+// call. opSender.onReply charges its latency, and interactive.onReply adds the version of x to the
+// read set and calls attempt.advance with the row. The update of y takes the same path to shard 2.
+//
+// Step 6. The program's last step is StepCommit. committer.choosePath finds that the attempt has
+// written, so coordinatedCommit.start sends MsgCommit with the list of branches to shard 1, which
+// runs two-phase commit. The MsgOutcome leads to request.onFinished, which gives the read set to the
+// isolation checker, reports the request and schedules the client's next one.
+//
+// Step 7. Now suppose that another transfer holds y and waits for x:
+//
+//	client                      shard 1                shard 2
+//
+//	MsgOp (x) ────────────────► locks x
+//	◄───────────────── MsgReply
+//	MsgOp (y) ───────────────────────────────────────► blocks: y is locked
+//	                                                   the deadlock is detected, and
+//	                                                   this attempt is the victim
+//	◄───────────────────── MsgReply (Reason: Deadlock)
+//	MsgAbort ─────────────────► releases x, and grants
+//	                            it to the other transfer
+//	backoff, then MsgOp (x) with a new transaction ID
+//
+// The reply's Reason takes opSender.onReply to attempt.onAbortReply. Shard 2 has already ended its
+// branch, so attempt.abort sends MsgAbort only to shard 1. request.onAborted counts the attempt as
+// lost time, and request.backOff sets a timer. When that fires, request.retry returns to step 2, with
+// the same keys. A shard can also abort an attempt that has no operation there, as wound-wait does.
+// It then sends MsgKilled, which leads to attempt.onKilled and to the same abort.
+//
+// # Invariants
+//
+//   - An attempt has one outcome, however often it is queried. Once a coordinator may have
+//     received the commit request, the client queries it after a timeout, and never presumes an abort.
+//   - The latency components of a committed request sum to its latency.
+//   - The messages of a request's first attempt do not depend on the protocol. A message's Key is
+//     derived from the client, the request's number, the attempt and the call, so that protocols are
+//     compared on the same random draws.
 package client

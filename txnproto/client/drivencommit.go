@@ -12,35 +12,35 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// drivenCommit runs the commit protocol's own driver in place of coordinatedCommit. It implements
-// commit.Attempt for it.
+// drivenCommit is the commitStrategy that runs a commit.Driver. It implements commit.Attempt, the
+// interface through which the driver sends its messages and reports the outcome.
 type drivenCommit struct {
 	driverSession
 	driver commit.Driver
 	buffer *writeBuffer // nil unless writes are buffered
 	inbox  commit.Message
 
-	participants []commit.Participant // parallel to the session's branches, as is calls
-	calls        []drivenCall
+	participants []commit.Participant // parallel to the session's branches
+	calls        []drivenCall         // parallel to participants
 	merged       commit.Ballot
 	ballots      int
-	drawn        txnproto.Timestamp // by the latest Stamp
+	drawn        txnproto.Timestamp // the timestamp that the latest call of Stamp has drawn
 
 	unanswered int
-	stamping   bool // it waits for the oracle
-	released   bool // see Release
+	stamping   bool // Stamp is waiting for the oracle
+	released   bool // the driver has called Release
 
-	// During a call of the driver:
-	reply      *wire.Message // being handled, and not yet charged
-	inRound    bool          // it has begun a round
-	leaderless bool          // a call of that round has no leader to go to
+	// These fields are valid while a method of the driver runs.
+	reply      *wire.Message // the reply being handled, whose latency has not been charged yet
+	inRound    bool          // the driver has begun a round of calls
+	leaderless bool          // a shard called in that round has no leader
 }
 
 // drivenCall is the state of the messages to one participant.
 type drivenCall struct {
 	kind    commit.Kind
 	pending bool
-	first   commit.Kind // of the messages that carry its buffered writes; valid if sent
+	first   commit.Kind // the kind of the first message, which carries the buffered writes; valid if sent is set
 	sent    bool
 }
 
@@ -52,7 +52,7 @@ func newDrivenCommit(s *session, driver commit.Driver, buffer *writeBuffer) *dri
 }
 
 func (d *drivenCommit) start(s *session) {
-	if len(s.branches.list) > 0 { // see commit.Cache
+	if len(s.branches.list) > 0 { // there are none if all reads came from a commit.Cache
 		s.branches.chooseCoordinator()
 	}
 	d.merged, d.ballots, d.drawn, d.unanswered, d.stamping, d.released = commit.Ballot{}, 0, 0, 0, false, false
@@ -108,7 +108,7 @@ func (d *drivenCommit) interrupt(reason txnproto.AbortReason) {
 	d.returned()
 }
 
-// returned follows each call of the driver.
+// returned must be called after each method of the driver has returned.
 func (d *drivenCommit) returned() {
 	if d.leaderless {
 		d.s.router.pollLeader()
@@ -116,7 +116,7 @@ func (d *drivenCommit) returned() {
 	d.reply, d.inRound, d.leaderless = nil, false, false
 }
 
-// endRound gives up the unanswered calls. The reply that ends a round accounts for its latency,
+// endRound abandons the unanswered calls. The reply that ends a round accounts for its latency,
 // since the others overlap with it.
 func (d *drivenCommit) endRound() {
 	s := d.s
@@ -144,7 +144,7 @@ func (d *drivenCommit) Join(shard txnproto.ShardID) int {
 	return len(d.participants) - 1
 }
 
-// SendOutOfBand adds services to driverSession.SendOutOfBand. They have neither leaders nor terms.
+// SendOutOfBand extends driverSession.SendOutOfBand to services, which have neither leaders nor terms.
 func (d *drivenCommit) SendOutOfBand(out commit.Message) {
 	switch s := d.s; {
 	case out.To >= commit.Client:
@@ -206,7 +206,7 @@ func (d *drivenCommit) pack(i int, out *commit.Message) *wire.Message {
 
 func (d *drivenCommit) Send(i int, out commit.Message) {
 	if m := d.pack(i, &out); m != nil {
-		m.OpSeq = 0 // not a call
+		m.OpSeq = 0 // it is not a call, so no reply is expected
 		d.s.router.send(m)
 	}
 }
@@ -317,7 +317,7 @@ func (d *drivenCommit) Finish(o txnproto.Outcome, reason txnproto.AbortReason) {
 		panic(fmt.Sprintf("client: %v: the commit driver calls Finish(%v, %v): want one call, committed or aborted with a reason", d.s.tx.ID, o, reason))
 	}
 	d.endRound()
-	s.branches.clear() // the driver has told them
+	s.branches.clear() // the driver notifies the participants
 	if d.released {
 		s.attempt.charge(wire.PartCommit, s.now().Sub(s.attempt.begin)-s.attempt.parts.Sum())
 	}

@@ -23,7 +23,7 @@ type driverSession struct {
 	// silentSince is, by shard, when the oldest unanswered out-of-band message was sent; 0 if there is none.
 	silentSince []event.Time
 
-	timers    []driverTimer // pending, of the current attempt
+	timers    []driverTimer // the pending timers of the current attempt
 	lastTimer uint32
 }
 

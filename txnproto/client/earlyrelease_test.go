@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// foretelling is a stepProgram that says what is to come.
+// foretelling is a stepProgram that predicts its remaining operations.
 type foretelling struct{ *stepProgram }
 
 func (p foretelling) Ahead(ops []txnproto.Op) []txnproto.Op {
@@ -28,7 +28,7 @@ func (p foretelling) Ahead(ops []txnproto.Op) []txnproto.Op {
 	return ops
 }
 
-// stepsThatForetell are steps whose programs do.
+// stepsThatForetell is a workload of such programs.
 type stepsThatForetell struct{ steps }
 
 func (w stepsThatForetell) Generator(_ rng.Seed, _ string, c txnproto.ClientID) txnproto.Generator {
@@ -45,8 +45,8 @@ func opOf(k txnproto.OpKind, key txnproto.Key) step {
 	return step{op: txnproto.Op{Kind: k, Key: key, End: key + 2, Value: 1}}
 }
 
-// TestLockPoint has one client with the keys on two shards, by parity: what is
-// sent, with LP where a message says that the lock point is passed, and what is ahead then.
+// TestLockPoint checks the messages of one client, with even keys on shard 0 and odd keys on shard 1. LP
+// marks a message at or past the lock point, followed by the remaining operations at its shard.
 func TestLockPoint(t *testing.T) {
 	type told struct {
 		kind  wire.MsgKind
@@ -99,7 +99,7 @@ func TestLockPoint(t *testing.T) {
 	}
 }
 
-// TestNobodyForetells has a program that foretells nothing: it commits, and that is all.
+// TestNobodyForetells checks that a program that predicts nothing commits without announcing a lock point.
 func TestNobodyForetells(t *testing.T) {
 	f := newFake(t, 2)
 	f.hears = func(m *wire.Message) {
@@ -112,7 +112,7 @@ func TestNobodyForetells(t *testing.T) {
 	f.finish()
 }
 
-// TestForetoldWrongly has a program that does what it has not foretold.
+// TestForetoldWrongly checks the panic when a program needs a lock that it has not predicted.
 func TestForetoldWrongly(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(toCommit), Config{Clients: 1, PerClient: 1, Protocol: &txnproto.Protocol{Versioning: txnproto.VersionByExposure}})
@@ -135,7 +135,7 @@ type liar struct{ *stepProgram }
 
 func (liar) Ahead(ops []txnproto.Op) []txnproto.Op { return ops }
 
-// TestGrowth: what is held covers what, and a rollback to a savepoint takes it back.
+// TestGrowth checks which operations each lock covers, and that Undo forgets a lock.
 func TestGrowth(t *testing.T) {
 	var g Growth
 	op := func(k txnproto.OpKind) *txnproto.Op { return &txnproto.Op{Kind: k, Key: 7, End: 8} }
@@ -156,7 +156,7 @@ func TestGrowth(t *testing.T) {
 	}{
 		{txnproto.Read, true, reads},
 		{txnproto.ReadForUpdate, true, all},
-		{txnproto.ReadForUpdate, false, reads}, // to make the row present takes the gap too
+		{txnproto.ReadForUpdate, false, reads}, // inserting the row also needs a lock on its gap
 		{txnproto.Write, false, all},
 		{txnproto.Delete, false, all},
 		{txnproto.Scan, true, nil},

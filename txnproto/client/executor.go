@@ -119,7 +119,7 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 		return nil, txnproto.Reconnaissance
 	}
 	at, found := e.cache.search(op.Key)
-	if !found { // a gap in a range
+	if !found { // an absent row in a claimed range
 		s.attempt.countOps(1)
 		if !slices.ContainsFunc(e.purged, func(run txnproto.Row) bool { return run.Key <= op.Key && op.Key < txnproto.Key(run.Value) }) {
 			s.reads.add(op.Key, 0)

@@ -26,7 +26,8 @@ const initialSnapshot txnproto.Timestamp = 1
 func (s *session) readsStale() bool { return s.tx.ReadOnly && s.c.cfg.Staleness > 0 }
 
 // staleSnapshots chooses the snapshots of follower reads. A real oracle's timestamps contain the physical
-// time, so a client computes an old one from its clock; here that takes the counter's history.
+// time, so a client can compute a past timestamp from its clock. The simulator's counter contains no
+// time, so staleSnapshots remembers when its recent timestamps were drawn.
 type staleSnapshots struct {
 	draws fifo[event.Time] // when the counter's latest timestamps were drawn
 }
@@ -39,7 +40,8 @@ func (ss *staleSnapshots) recordDraw(c *Clients) {
 }
 
 // choose returns a snapshot that has every commit acknowledged more than Config.Staleness ago.
-// Under clocks, now is the reader's timestamp. Its clock may be slow, and a committer's fast.
+// With timestamps from clocks, now is the reader's timestamp. The snapshot is newer by twice the skew,
+// because the reader's clock may be slow and a writer's fast.
 func (ss *staleSnapshots) choose(c *Clients, now txnproto.Timestamp) txnproto.Timestamp {
 	if c.fromClock() {
 		units := clockUnits{c}
@@ -110,8 +112,8 @@ func (rc *replicaChooser) onAlive(node txnproto.NodeID) {
 	rc.avoided = slices.DeleteFunc(rc.avoided, func(n txnproto.NodeID) bool { return n == node })
 }
 
-// redirectRead sends the follower read that refusal answers to the leader, within the same call. It
-// reports false if no leader is known. The retry then tries another replica.
+// redirectRead resends a follower read that a replica has refused to the shard's leader, within the same
+// call. It reports false if no leader is known. The attempt then aborts, and the next one tries another replica.
 func (r *router) redirectRead(refusal *wire.Message) bool {
 	s, d := r.s, r.s.detector
 	leader, ok := r.leader(refusal.Shard)

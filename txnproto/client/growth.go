@@ -6,34 +6,32 @@ import (
 	"interleave/txnproto"
 )
 
-// Growth is what a session knows of the locks that its attempt holds: enough to say when
-// it has reached its lock point, from which on it needs no other (Bernstein,
-// Hadzilacos, Goodman 1987, ch. 3: a scheduler that does not learn of it must wait for the
-// commit request). That is when every operation that may still come is on a row that
-// an earlier one has locked as strongly.
+// Growth tracks the locks that an attempt acquires in its growing phase, in order to detect its lock
+// point: the moment after which it needs no further lock. A scheduler that does not know the lock point
+// must wait for the commit request (Bernstein, Hadzilacos and Goodman 1987, chapter 3). It is reached
+// when every remaining operation is on a row that is already locked in a sufficient mode.
 //
-// A scan that may still come is in the way of it, since what it locks depends on the rows
-// that are there by then; and so is a rollback to a savepoint, after which the program
-// may do anything. A program that foretells nothing is at its lock point when it asks to commit.
+// A remaining scan prevents that, because its locks depend on the rows that exist when it runs. So does
+// a remaining rollback to a savepoint, after which the program may do anything.
 type Growth struct{ held []heldRow }
 
-// heldRow is a row that is locked, exclusively or shared.
+// heldRow is a shared or exclusive lock on a row.
 type heldRow struct {
 	key       txnproto.Key
 	exclusive bool
 }
 
-// Reset forgets everything.
+// Reset forgets all locks.
 func (g *Growth) Reset() { g.held = g.held[:0] }
 
-// Mark returns where the growth stands; Undo goes back there: locks taken since are given up.
+// Mark returns the current position in the list of locks, for Undo.
 func (g *Growth) Mark() int { return len(g.held) }
 
-// Undo goes back to a mark.
+// Undo forgets the locks acquired since mark.
 func (g *Growth) Undo(mark int) { g.held = g.held[:mark] }
 
-// Note takes an operation that is granted. present says that a row was found there: of an
-// absent row nobody holds what it takes to write it, which is the gap around.
+// Note records the lock of a granted operation. present says whether the row exists. A read for update
+// of an absent row counts as a shared lock, because inserting the row also needs a lock on its gap.
 func (g *Growth) Note(op *txnproto.Op, present bool) {
 	switch op.Kind {
 	case txnproto.Read, txnproto.LockShared:
@@ -48,7 +46,7 @@ func (g *Growth) Note(op *txnproto.Op, present bool) {
 	}
 }
 
-// Covers reports whether op needs no lock that is not held.
+// Covers reports whether the locks held are sufficient for op.
 func (g *Growth) Covers(op *txnproto.Op) bool {
 	exclusive := false
 	switch op.Kind {
@@ -68,7 +66,7 @@ func (g *Growth) Covers(op *txnproto.Op) bool {
 	return false
 }
 
-// CoversAll reports whether none of ops needs a lock that is not held.
+// CoversAll reports whether the locks held are sufficient for all of ops.
 func (g *Growth) CoversAll(ops []txnproto.Op) bool {
 	for i := range ops {
 		if !g.Covers(&ops[i]) {

@@ -7,14 +7,15 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// leaderCache is a session's belief about each shard's leader under failure detection. A
-// redirect replaces an entry. After a timeout, a reset or a redirect to nobody, the session asks all of
-// the shard's replicas until one says that it leads: once per tick or, after a reset, per reconnect interval.
+// leaderCache holds the last known leader of each shard, under failure detection. A redirect replaces
+// an entry. An entry becomes suspect after a timeout, a connection reset or a redirect that names no
+// leader. The session then asks all of the shard's replicas until one says that it leads. It repeats
+// this search once per tick or, after a reset, once per reconnect interval.
 type leaderCache struct {
 	s       *session
 	entries []cachedLeader // by shard
-	// unreachable is a shard whose leader the executing node has searched for in vain for an RPC
-	// timeout, or noShard.
+	// unreachable is a shard whose leader the executing node has not found within an RPC timeout, or
+	// noShard.
 	unreachable txnproto.ShardID
 }
 
@@ -23,7 +24,7 @@ type cachedLeader struct {
 	suspect  bool
 	reset    bool       // its node has reset the connection
 	searchAt event.Time // earliest time of the next periodic search
-	searches int        // periodic ones by the executing node, since the leader was last known
+	searches int        // the number of periodic searches by the executing node since the leader was last known
 	retryAt  event.Time // earliest time of a further search after a reset
 }
 

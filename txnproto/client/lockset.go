@@ -7,22 +7,22 @@ import (
 	"interleave/txnproto"
 )
 
-// ShardLock is one lock that a session asks for before its program begins: of
-// kind LockShared or LockExclusive on a row of the shard, or, with Op.End,
-// LockShared on the shard's rows of [Key, End).
+// ShardLock is a lock that a session requests before its program begins. Op is a LockShared or
+// LockExclusive on one row of the shard or, if Op.End is set, a LockShared on its rows in [Key, End).
 type ShardLock struct {
 	Op    txnproto.Op
 	Shard txnproto.ShardID
 }
 
-// LockSet appends to dst[:0] the locks that a program's declared operations need, in
-// the order of shard and key in which everybody asks for them, the stronger where
-// a key is declared twice. A range is cut at the keys in it that are locked
-// exclusively, so no lock is strengthened later: ranges would be out of order. The lock of a
-// row that is written whatever it holds comes without the row.
+// LockSet appends to dst[:0] the locks that a program's declared operations need. They are sorted by
+// shard and key, the global order in which all transactions acquire them.
 //
-// The order goes by shard first because a range that spans shards is locked in
-// one shard after another, and its keys there interleave.
+// No lock is upgraded later, since that would break the order. A key that is declared twice therefore
+// gets the stronger mode, and a range is split around its exclusively locked keys. The lock for a blind
+// write is LockOnly, so that the row is not returned.
+//
+// The order is by shard first because a range that spans shards is locked at one shard after another,
+// although their keys interleave.
 func LockSet(dst []ShardLock, declared []txnproto.Op, at txnproto.Sharding) []ShardLock {
 	d := dst[:0]
 	ranges := false
@@ -67,7 +67,7 @@ func compareLocks(a, b ShardLock) int {
 	return cmp.Or(cmp.Compare(a.Shard, b.Shard), cmp.Compare(a.Op.Key, b.Op.Key))
 }
 
-// cutRanges takes the keys that are locked exclusively out of the ranges.
+// cutRanges splits the ranges around the keys that are locked exclusively.
 func cutRanges(d []ShardLock) []ShardLock {
 	var exclusive []ShardLock
 	for i := range d {
@@ -76,7 +76,7 @@ func cutRanges(d []ShardLock) []ShardLock {
 		}
 	}
 	slices.SortFunc(exclusive, compareLocks)
-	for i := 0; i < len(d); i++ { // d grows by what is cut off
+	for i := 0; i < len(d); i++ { // each split appends its upper part to d
 		if d[i].Op.End == 0 {
 			continue
 		}

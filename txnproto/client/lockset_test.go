@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto"
 )
 
-// modShards has key k in shard k mod n.
+// modShards assigns key k to shard k mod n.
 type modShards int
 
 func (n modShards) ShardOf(k txnproto.Key) txnproto.ShardID {
@@ -56,8 +56,7 @@ func TestLockSet(t *testing.T) {
 	}
 }
 
-// What LockSet asks for covers every operation, locks nothing twice in two modes,
-// and is in order.
+// The locks from LockSet must cover every operation, include no key in two modes, and be sorted.
 func TestLockSetCoversAll(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		at := modShards(rapid.IntRange(1, 3).Draw(t, "shards"))

@@ -14,8 +14,8 @@ type Ending uint8
 // The endings.
 const (
 	EndCommitted  Ending = iota
-	EndRolledBack        // by the program's own logic: a completion
-	EndGivenUp           // its retry bound was reached
+	EndRolledBack        // the program chose to roll back, which completes the request
+	EndGivenUp           // it was aborted and is not retried, usually because of the retry limit
 	NumEndings
 )
 
@@ -42,9 +42,9 @@ type AttemptRecord struct {
 	Attempt    int
 	Begin, End event.Time
 	Outcome    txnproto.Outcome
-	Reason     txnproto.AbortReason // Aborted; NoReason there means the program rolled back
+	Reason     txnproto.AbortReason // the cause of an abort; NoReason if the program rolled back
 	GoesOn     bool                 // it has committed or rolled back, and another transaction of its request follows
-	// Key is the key of the operation that was aborted, where one was (KeyKnown).
+	// Key is the key of the operation during which the attempt was aborted. It is valid if KeyKnown is set.
 	Key      txnproto.Key
 	KeyKnown bool
 	Ops      int // operations completed
@@ -59,71 +59,71 @@ type RequestRecord struct {
 	Ending   Ending
 	Attempts int
 	Ops      int        // operations of the last attempt
-	Arrival  event.Time // when it was meant to begin
+	Arrival  event.Time // when it arrived, before any wait for a session or for admission
 	Begin    event.Time // when its first attempt began
 	LastTry  event.Time // when its last attempt began
 	End      event.Time
-	Parts    wire.Parts           // of End - Arrival
+	Parts    wire.Parts           // the components of its latency, End - Arrival
 	Reason   txnproto.AbortReason // of the last abort, if any attempt aborted
-	// Blocked is its lock waits, those of aborted attempts included. Restarting is the rest of
-	// its aborted attempts, and its backoff.
+	// Blocked is the time that it waited for locks, in all attempts. Restarting is the remaining time
+	// of its aborted attempts, plus its backoff.
 	Blocked, Restarting time.Duration
 }
 
-// Watcher hears of every question to a shard as it is sent and as it is answered, for
-// those who want to know what happened when. Messages are valid during the call.
+// Watcher observes each call to a shard and its reply, for timelines and traces. Messages are valid
+// during the call.
 type Watcher interface {
-	// Sent takes an operation, a commit, or the question how a commit ended. It reaches its
-	// node at the time given, or never. It also takes, without a time, a message to an oracle or a
-	// service that can fail.
+	// Sent is called with an operation, a commit request or a status query. reaches is its arrival
+	// time, or event.Never if it is lost. Sent is also called, always with event.Never, for messages
+	// to an oracle or a service that can fail.
 	Sent(m *wire.Message, now, reaches event.Time)
-	// Answered takes the answer that the client has waited for.
+	// Answered is called with each reply that the client accepts.
 	Answered(m *wire.Message, now event.Time)
 }
 
-// Observer hears of everything the clients finish. Records are valid during the call.
+// Observer is notified of every attempt and request that ends. Records are valid during the call.
 type Observer interface {
-	// AttemptEnded takes an attempt when its client knows how it ended; what the
-	// end of the run cuts off does not end.
+	// AttemptEnded is called when the client learns an attempt's outcome. It is not called for an
+	// attempt that the end of the run cancels.
 	AttemptEnded(a *AttemptRecord)
-	// RequestEnded takes a request, after its last attempt.
+	// RequestEnded is called after a request's last attempt.
 	RequestEnded(r *RequestRecord)
 }
 
-// ReadVersion is a row as a committed attempt read it.
+// ReadVersion identifies the version of a row that an attempt has read.
 type ReadVersion struct {
 	Key     txnproto.Key
 	Version txnproto.Version
 }
 
-// ScanRecord is one shard's part of a scan: of the shard's keys in [Lo, Hi),
-// those Seen had the given versions and every other one version 0.
+// ScanRecord is one shard's part of a scan of [Lo, Hi). Seen has the versions that it read. All other
+// keys of the shard in that range had version 0.
 type ScanRecord struct {
 	Lo, Hi txnproto.Key
 	Shard  txnproto.ShardID
 	Seen   []ReadVersion
 }
 
-// CommitRecord is what a committed attempt read. What it wrote is known where
-// the versions are installed.
+// CommitRecord holds the reads of a committed attempt. Its writes are recorded by the shards that
+// install them.
 type CommitRecord struct {
 	Txn        txnproto.TxnID
 	Request    txnproto.RequestID
 	Client     txnproto.ClientID
 	Class      txnproto.ClassID
 	Begin, End event.Time
-	Wrote      int // rows written on all shards; -1: not known
+	Wrote      int // rows written on all shards; -1 if unknown
 	Reads      []ReadVersion
 	Scans      []ScanRecord
-	Level      txnproto.Level // that it has asked for
-	Earlier    int            // transactions of the request that have ended before it
+	Level      txnproto.Level // the isolation level that it requested
+	Earlier    int            // the number of earlier transactions of the same request
 	// LeftSnapshot says that it saw a change made after its snapshot; see txnproto.LeftSnapshot.
 	LeftSnapshot bool
 	// DirtyReads says that it read uncommitted writes. They have no version, and are not in Reads.
 	DirtyReads bool
 }
 
-// Recorder keeps the history that isolation is judged by. The record is valid during the call.
+// Recorder records the history for the isolation checker. The record is valid during the call.
 type Recorder interface {
 	Committed(c *CommitRecord)
 }

@@ -5,9 +5,9 @@ import (
 	"interleave/txnproto"
 )
 
-// OldestTS is a timestamp that nothing which runs, or begins later, is older than:
-// that of the oldest running attempt, or the newest drawn when none is running. With
-// clocks the next attempt may be as old as the slowest clock allowed makes it.
+// OldestTS returns a lower bound on the timestamps of all running and future attempts, which is the
+// watermark for garbage collection. It is that of the oldest running attempt, or the newest one drawn if
+// none is running. With timestamps from clocks, it also allows for the slowest possible clock.
 func (c *Clients) OldestTS() txnproto.Timestamp {
 	oldest := c.earliestNextTS()
 	for _, s := range c.sessions {
@@ -52,7 +52,8 @@ func awaitsOnlyOutcome(s *session) bool {
 }
 
 // OldestAttempt returns when the oldest running attempt began, or the current time if there is
-// none. Unlike OldestTS, it counts every attempt whose commit may still be recorded. It takes time proportional to the number of sessions.
+// none. Unlike OldestTS, it counts every attempt whose commit may still be recorded.
+// It takes time proportional to the number of sessions.
 func (c *Clients) OldestAttempt() event.Time {
 	oldest := c.loop.Now()
 	for _, s := range c.sessions {

@@ -13,7 +13,7 @@ import (
 
 var declares = &txnproto.Protocol{Declares: true, Reads: txnproto.ReadsLocked}
 
-// messagesOf returns an attempt's messages, one a line: when it was sent, what, where to.
+// messagesOf returns an attempt's messages, one per line, with their time, kind and destination.
 func (f *fake) messagesOf(txn txnproto.TxnID) string {
 	var b strings.Builder
 	first := -1
@@ -44,8 +44,9 @@ func compareText(t *testing.T, got, want string) {
 	}
 }
 
-// TestDeclared: locks shard after shard, the program without a message, its writes to their
-// shards at once. What it has read is recorded, its own writes and what it undid are not.
+// TestDeclared checks that locks are acquired one shard after another, that the program runs without
+// messages, and that its writes are sent in parallel. The read set omits its own writes and the reads that
+// it rolled back.
 func TestDeclared(t *testing.T) {
 	add := func(k txnproto.Key, v txnproto.Value) step {
 		return step{op: txnproto.Op{Kind: txnproto.Modify, Key: k, Value: v}}
@@ -85,8 +86,8 @@ func TestDeclared(t *testing.T) {
 	}
 }
 
-// TestDeclaredScan: which rows a range holds is known at its shard, and so the program
-// runs there.
+// TestDeclaredScan checks that a program that scans runs its operations at the shards, since only they know
+// the rows in a range.
 func TestDeclaredScan(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(writeKey(7), scanKeys(0, 3), toCommit), Config{Clients: 1, PerClient: 1, Protocol: declares})
@@ -100,7 +101,8 @@ func TestDeclaredScan(t *testing.T) {
 `)
 }
 
-// TestUndeclared: what was not declared, or not as strongly, is left to its shard to refuse.
+// TestUndeclared checks that an operation without a sufficient declared lock is sent to its shard, which
+// refuses it.
 func TestUndeclared(t *testing.T) {
 	for _, op := range []txnproto.Op{
 		{Kind: txnproto.Read, Key: 1}, {Kind: txnproto.Write, Key: 0}, {Kind: txnproto.Scan, Key: 0, End: 2},
@@ -122,7 +124,7 @@ func TestUndeclared(t *testing.T) {
 	}
 }
 
-// TestDeclaredConstraint: that a row is there is found out without a message.
+// TestDeclaredConstraint checks that a duplicate insert is detected on the cached row, without a message.
 func TestDeclaredConstraint(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(step{op: txnproto.Op{Kind: txnproto.Insert, Key: 7}}, toCommit), Config{Clients: 1, PerClient: 1, Protocol: declares})
@@ -137,8 +139,8 @@ func TestDeclaredConstraint(t *testing.T) {
 `)
 }
 
-// TestRefusedAmongSeveral: the key of the operation that is refused is reported, not that of
-// the first of its message.
+// TestRefusedAmongSeveral checks that an abort is attributed to the lock that failed, not to the first of
+// its message.
 func TestRefusedAmongSeveral(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool {
@@ -153,8 +155,8 @@ func TestRefusedAmongSeveral(t *testing.T) {
 	}
 }
 
-// TestHandInFails: a shard has lost the attempt's locks while writes are on their way to
-// two. The others hear of the abort, after the writes.
+// TestHandInFails has one of two shards lose the attempt's locks while the writes are in flight. The other
+// shards get the abort after the writes.
 func TestHandInFails(t *testing.T) {
 	for _, c := range []struct {
 		name     string
@@ -199,7 +201,7 @@ func TestHandInFails(t *testing.T) {
 	}
 }
 
-// TestHandInTimesOut: one of two shards does not answer.
+// TestHandInTimesOut has one of two shards not reply to the writes.
 func TestHandInTimesOut(t *testing.T) {
 	f := newFake(t, 2)
 	lose := true
@@ -221,8 +223,8 @@ func TestHandInTimesOut(t *testing.T) {
 	}
 }
 
-// TestReadsWhatItWouldOnlyWrite: the row of a write that does not depend on it has not come
-// with its lock. Who reads it all the same has it from its shard, once.
+// TestReadsWhatItWouldOnlyWrite checks that a row declared for a blind write, which is not returned with
+// its lock, is fetched once if the program reads it.
 func TestReadsWhatItWouldOnlyWrite(t *testing.T) {
 	read := readKey(1)
 	read.undeclared = true

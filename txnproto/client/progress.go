@@ -9,32 +9,32 @@ import (
 	"interleave/txnproto"
 )
 
-// Requests is how many requests have been opened; Ended how many have ended.
+// Requests returns the number of requests that have been opened.
 func (c *Clients) Requests() uint64 { return c.requests }
 
-// Ended is how many requests have ended.
+// Ended returns the number of requests that have ended.
 func (c *Clients) Ended() uint64 { return c.ended }
 
-// Slowest is how long the slowest request took that has ended.
+// Slowest returns the highest latency of a request that has ended.
 func (c *Clients) Slowest() time.Duration { return c.slowest }
 
-// Txns is the newest TxnID.
+// Txns returns the newest TxnID.
 func (c *Clients) Txns() uint64 { return c.txns }
 
-// TurnedAway is how many arrivals the open loop refused.
+// TurnedAway returns the number of arrivals that the open loop has rejected.
 func (c *Clients) TurnedAway() uint64 { return c.turnedAway }
 
-// OpenRequest is a request that is open: it arrived and has not ended.
+// OpenRequest describes a request that has arrived and not yet ended.
 type OpenRequest struct {
-	Request txnproto.RequestID // 0: it waits for a session
+	Request txnproto.RequestID // 0 while it is queued for a session
 	Client  txnproto.ClientID
 	Class   txnproto.ClassID
 	Arrival event.Time
 	Attempt int
 	Reason  txnproto.AbortReason // of its last aborted attempt
-	Doing   string               // what it is at
-	// Blocked and Restarting are as in RequestRecord, without Pending: the time for which its
-	// operation or commit in flight has been unanswered.
+	Doing   string               // its current activity, such as "committing"
+	// Blocked and Restarting are as in RequestRecord. Neither includes Pending, the time for which
+	// the current operation or commit has waited for its reply.
 	Blocked, Restarting, Pending time.Duration
 }
 
@@ -61,7 +61,7 @@ func (c *Clients) Open() []OpenRequest {
 	return open
 }
 
-// Pausing reports whether a program pauses inside its transaction, for at least d.
+// Pausing reports whether any program is in a think time of at least d inside its transaction.
 func (c *Clients) Pausing(d time.Duration) bool {
 	for _, s := range c.sessions {
 		if s.state == stateThink && s.attempt.act.Think >= d {
@@ -71,8 +71,7 @@ func (c *Clients) Pausing(d time.Duration) bool {
 	return false
 }
 
-// Furthest is how many operations the attempt has completed that has completed most of
-// those under way.
+// Furthest returns the highest number of operations that an attempt in progress has completed.
 func (c *Clients) Furthest() int {
 	most := 0
 	for _, s := range c.sessions {
@@ -86,7 +85,7 @@ func (c *Clients) Furthest() int {
 // AnyOpen reports whether a request is open.
 func (c *Clients) AnyOpen() bool { return c.open > 0 || c.queued() > 0 }
 
-// DoingTimestamp is OpenRequest.Doing of an attempt that has asked the oracle.
+// DoingTimestamp is OpenRequest.Doing for an attempt that waits for the timestamp oracle.
 const DoingTimestamp = "waiting for a timestamp"
 
 // activity describes the state for OpenRequest.Doing.

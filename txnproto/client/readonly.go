@@ -51,7 +51,7 @@ func (readValidation) onReply(s *session, m *wire.Message) {
 	s.router.stopWaiting()
 	s.router.endParallel()
 	s.attempt.chargeCall(m) // the other calls overlap with this one
-	s.branches.clear()      // each ends by itself
+	s.branches.clear()      // each shard ends its branch when it replies
 	switch m.Outcome {
 	case txnproto.Committed:
 		s.request.onFinished(EndCommitted)

@@ -8,9 +8,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestWhoAgreesToAWritersCommit: where reads stand whatever others do, a shard where a
-// writer has only read is left at once and has no part in the commit. One where it may hold
-// a lock has, and so has every shard where reads have to be asked for, or votes are merged.
+// TestWhoAgreesToAWritersCommit checks which shards take part in the commit of a writer. If reads cannot be
+// invalidated, a shard that was only read is released at once. A shard takes part if it may hold a lock, if
+// reads need validation, or if votes are merged.
 func TestWhoAgreesToAWritersCommit(t *testing.T) {
 	agree := func(sum, _ txnproto.Vote) (txnproto.Vote, txnproto.AbortReason) { return sum, txnproto.NoReason }
 	for _, c := range []struct {

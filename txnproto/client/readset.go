@@ -28,9 +28,10 @@ func (rs *readSet) add(k txnproto.Key, v txnproto.Version) {
 // noteValidAt records the timestamp from which a shard's reads are valid.
 func (rs *readSet) noteValidAt(ts txnproto.Timestamp) { rs.validAt = max(rs.validAt, ts) }
 
-// unrecorded reports whether op, which a shard has executed as ran, is left out of the history: a
-// constraint check, which depends on the existence of a key and not on the version of its row, or
-// an unlocked search for txnproto.Candidate rows. A controller cannot exempt any other read.
+// unrecorded reports whether a read is left out of the history. op is the read as it was requested, and
+// ran as the shard executed it. Two kinds are left out: a constraint check, which depends only on whether
+// a key exists, and a search for txnproto.Candidate rows that takes no locks. A controller cannot exempt
+// any other read.
 func unrecorded(op, ran *txnproto.Op) bool {
 	return op.Newest || op.SQL.Has(txnproto.Candidate) && ran.Newest
 }
@@ -45,8 +46,8 @@ func (rs *readSet) noteRead(op, ran *txnproto.Op, row *txnproto.Row) {
 }
 
 // noteScan records one shard's part of the scan op. ran is the scan as the shard executed it,
-// which a limit may have shortened. The attempt's own writes are not reads, so they leave gaps, as
-// do purged rows.
+// which a limit may have shortened. The recorded range is split around the attempt's own writes,
+// which are not reads, and around purged rows.
 func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows []txnproto.Row) {
 	if unrecorded(op, ran) {
 		return
@@ -65,7 +66,7 @@ func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows [
 				scan.Hi = r.Key
 				scan = rs.addScan(r.Key+1, shard)
 			}
-		case r.Version != 0 && r.Key < scan.Lo: // among purged rows, such as an exposed write
+		case r.Version != 0 && r.Key < scan.Lo: // a row inside a purged range, such as an uncommitted write that was exposed
 			rs.add(r.Key, r.Version)
 		case r.Version != 0:
 			scan.Seen = append(scan.Seen, ReadVersion{r.Key, r.Version})
@@ -85,7 +86,7 @@ func (rs *readSet) addScan(lo txnproto.Key, shard txnproto.ShardID) *ScanRecord 
 	return scan
 }
 
-// noteSQL records what an operation's SQL flags mean for the history.
+// noteSQL applies an operation's SQL flags to the read set; see txnproto.LeftSnapshot and txnproto.Recheck.
 func (rs *readSet) noteSQL(op *txnproto.Op, row *txnproto.Row, cluster Cluster) {
 	if op.SQL.Has(txnproto.LeftSnapshot) {
 		rs.leftSnapshot = true
@@ -95,8 +96,8 @@ func (rs *readSet) noteSQL(op *txnproto.Op, row *txnproto.Row, cluster Cluster) 
 	}
 }
 
-// replaceRead replaces one recorded read of a key. If the transaction has read the key more than
-// once, a stale read remains.
+// replaceRead replaces the latest recorded read of a key. Any earlier read of that key stays in the
+// history, with its older version.
 func (rs *readSet) replaceRead(read ReadVersion, shard txnproto.ShardID) {
 	for i := len(rs.rows) - 1; i >= 0; i-- {
 		if rs.rows[i].Key == read.Key {

@@ -33,7 +33,7 @@ func (r *remote) localCopy(shard txnproto.ShardID) txnproto.ShardID {
 	if regions == 0 {
 		return shard
 	}
-	return shard - shard%regions + txnproto.ShardID(r.node)%regions // nodes and shards are both dealt to the regions in turn
+	return shard - shard%regions + txnproto.ShardID(r.node)%regions // nodes and shards are both assigned to regions round-robin
 }
 
 // returning reports whether a result is in transit to the client.

@@ -11,27 +11,27 @@ import (
 
 // request takes a session's open request through admission and retries, and reports its end.
 //
-// A request is one transaction, unless its program is a txnproto.Conductor, which decides
-// itself what follows each transaction. It decides at the client, so under Config.AtNodes
-// every outcome travels there first.
+// A request is one transaction, unless its program is a txnproto.Conductor, such as a SQL script. A
+// conductor decides after each transaction whether to retry it, run another or stop. It does so at the
+// client, so under Config.AtNodes every outcome is sent there first.
 type request struct {
 	s         *session
 	gen       txnproto.Generator
 	prog      txnproto.Program
-	conductor txnproto.Conductor // prog, if it is one
+	conductor txnproto.Conductor // prog, if it implements that interface; otherwise nil
 	seq       uint64             // the client's count of requests, which is the same under every protocol
 	attempts  int                // attempts begun, over all transactions
 
 	arrival  event.Time
-	begin    event.Time    // of the first attempt
+	begin    event.Time    // when the first attempt began
 	queuedAt event.Time    // start of the current wait for admission
 	parts    wire.Parts    // latency so far, without the current attempt
 	lostWait time.Duration // lock waits of aborted attempts
 
 	finishedTxns int                  // transactions committed, or rolled back by the program
 	lastAbort    txnproto.AbortReason // of the latest aborted attempt
-	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation; 0: none
-	parked       bool                 // its next attempt waits for the client's restart
+	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation, or 0
+	parked       bool                 // the client is down, and the next attempt waits for its restart
 }
 
 // key identifies the request in random draws.
@@ -248,7 +248,7 @@ func (r *request) end(e Ending) {
 // charge adds d to one part of the request's latency.
 func (r *request) charge(p wire.Part, d time.Duration) { r.parts[p] += d }
 
-// chargeTransit adds the latency of m, a request or a result.
+// chargeTransit adds the latency of m, which travelled between the client and the executing node.
 func (r *request) chargeTransit(m *wire.Message) { r.s.router.addLatency(&r.parts, m) }
 
 // chargeLostWait counts d as lock wait of an aborted attempt.
@@ -261,7 +261,7 @@ func (r *request) addAttemptParts() {
 	}
 }
 
-// delays returns the request's lock waits, and the remaining cost of its restarts.
+// delays returns the request's Blocked and Restarting times so far; see RequestRecord.
 func (r *request) delays() (blocked, restarting time.Duration) {
 	blocked = r.parts[wire.PartLockWait] + r.lostWait
 	if st := r.s.state; st.inAttempt() && st != stateTimestamp {

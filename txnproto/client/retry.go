@@ -8,21 +8,21 @@ import (
 	"interleave/sim/rng"
 )
 
-// RetryPolicy says how long a client waits before it tries an aborted request again.
+// RetryPolicy determines the backoff before a client retries an aborted request.
 type RetryPolicy uint8
 
 // The policies.
 const (
-	RetryImmediate   RetryPolicy = iota // at once
-	RetryFixed                          // after Base
-	RetryExponential                    // after Base, twice that, … up to Max
-	RetryAdaptive                       // after an exponential time whose mean is the mean latency so far (Agrawal, Carey, Livny 1987), at most Max
+	RetryImmediate   RetryPolicy = iota // no backoff
+	RetryFixed                          // a backoff of Base
+	RetryExponential                    // a backoff of Base that doubles with each retry, up to Max
+	RetryAdaptive                       // an exponentially distributed backoff whose mean is the mean latency so far, up to Max (Agrawal, Carey and Livny 1987)
 )
 
 // RetryPolicyNames are the policies' names in a spec, indexed by RetryPolicy.
 var RetryPolicyNames = []string{"immediate", "fixed", "exponential", "adaptive"}
 
-// ParseRetryPolicy reads a policy's name.
+// ParseRetryPolicy returns the policy with the given name.
 func ParseRetryPolicy(s string) (RetryPolicy, error) {
 	for i, n := range RetryPolicyNames {
 		if n == s {
@@ -32,19 +32,19 @@ func ParseRetryPolicy(s string) (RetryPolicy, error) {
 	return 0, fmt.Errorf("retry: unknown policy %q: want one of %s", s, strings.Join(RetryPolicyNames, ", "))
 }
 
-// Retry is a client's way with aborted attempts.
+// Retry configures how a client retries aborted attempts.
 type Retry struct {
 	Policy      RetryPolicy
-	Base        time.Duration // fixed, exponential: the first wait
-	Max         time.Duration // exponential, adaptive: the longest wait
-	Jitter      float64       // fixed, exponential: share of the wait that is random, 0 to 1
-	MaxAttempts int           // 0: no bound
-	FreshKeys   bool          // a retry draws new keys instead of repeating its own
+	Base        time.Duration // the first backoff, under RetryFixed and RetryExponential
+	Max         time.Duration // the longest backoff, under RetryExponential and RetryAdaptive
+	Jitter      float64       // the random fraction of a backoff, from 0 to 1, under RetryFixed and RetryExponential
+	MaxAttempts int           // 0 is unlimited
+	FreshKeys   bool          // a retry draws new keys instead of repeating those of the first attempt
 }
 
-// Delay returns the wait before attempt number next (2 for the first retry),
-// from the 64 random bits u; mean is the mean latency of committed requests so far, or
-// what stands in for it before the first.
+// Delay returns the backoff before attempt number next, which is 2 for the first retry. mean is the
+// mean latency of the committed requests so far, or an estimate if there are none. u supplies 64
+// random bits.
 func (r Retry) Delay(next int, mean time.Duration, u uint64) time.Duration {
 	var d time.Duration
 	switch r.Policy {
@@ -62,14 +62,14 @@ func (r Retry) Delay(next int, mean time.Duration, u uint64) time.Duration {
 		if mean <= 0 {
 			mean = r.Base
 		}
-		// Unbounded, the wait would feed on the latency that it makes longer itself.
+		// The backoff raises the mean latency, which raises the backoff, so it needs an upper bound.
 		d := rng.Exponential(mean)
 		return min(d.At(u), r.Max)
 	default:
 		panic("client: unknown retry policy")
 	}
-	// The random part is d × jitter × [0, 1), computed in integers so that every
-	// processor gets the same: jitter in millionths, the random in 2^-32.
+	// The random part is d × jitter × a fraction in [0, 1). The jitter is converted to millionths and
+	// the fraction to 31 bits, so that the result is the same on every architecture.
 	random := int64(d) / 1000 * int64(r.Jitter*1e6) / 1000
 	hi := int64(u >> 33)
 	return d - time.Duration(random) + time.Duration(float64(random)*float64(float64(hi)/(1<<31)))

@@ -32,7 +32,7 @@ func TestRetryDelay(t *testing.T) {
 	}
 }
 
-// TestRetryJitter: the random share is taken off, evenly distributed.
+// TestRetryJitter checks that the jitter is subtracted from the backoff, and is uniformly distributed.
 func TestRetryJitter(t *testing.T) {
 	r := Retry{Policy: RetryFixed, Base: 8 * ms, Jitter: 0.25}
 	var sum, least, most time.Duration
@@ -50,7 +50,7 @@ func TestRetryJitter(t *testing.T) {
 	}
 }
 
-// TestRetryAdaptive: the wait has the mean of the latency so far.
+// TestRetryAdaptive checks that the mean backoff is the mean latency so far.
 func TestRetryAdaptive(t *testing.T) {
 	r := Retry{Policy: RetryAdaptive, Base: 5 * ms, Max: time.Minute}
 	for u := range uint64(1000) {

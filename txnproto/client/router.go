@@ -22,12 +22,12 @@ type router struct {
 	s *session
 
 	opSeq         int32           // sequence number of the current call; restarts with each attempt
-	minValidOpSeq int32           // outcomes of earlier calls were addressed to a node that has crashed
-	waitNode      txnproto.NodeID // the node that owes a reply, or noNode
+	minValidOpSeq int32           // outcomes with a lower number were addressed to an executing node that has crashed
+	waitNode      txnproto.NodeID // the node whose reply is outstanding, or noNode
 	sentAt        event.Time      // when the current call was sent
 	outstanding   int             // replies still due from parallel calls; 0 for a single call
 	timer         event.Timer     // the latest think, backoff or leader-poll timer
-	oracle        txnproto.NodeID // the oracle's machine that answered last; topology.EveryMember while one owes an answer
+	oracle        txnproto.NodeID // the oracle's machine that replied last, or topology.EveryMember while a reply is due
 	postponed     func()          // sends what awaitLeader has postponed; nil if there is nothing
 }
 
@@ -130,7 +130,8 @@ func (r *router) sendAfter(arrival event.Time, m *wire.Message) {
 	r.send(m)
 }
 
-// callOracle requests a timestamp. A commit driver's request times out, and any other is repeated.
+// callOracle requests a timestamp. If the oracle does not reply, the request is repeated, except that
+// a commit driver's request times out.
 func (r *router) callOracle() {
 	if r.s.c.cfg.Stamping.OracleMayFail {
 		r.nextCall() // a second reply to the previous request is stale
@@ -185,7 +186,7 @@ func (r *router) awaitsOtherReplies() bool { return r.outstanding > 1 }
 // countReply counts a reply to parallel operations that is not the last.
 func (r *router) countReply() { r.outstanding-- }
 
-// countParallel counts the reply of shard, which is not the last. The node next still owes one.
+// countParallel counts a shard's reply to parallel commit requests. The reply of node next is still outstanding.
 func (r *router) countParallel(shard txnproto.ShardID, next txnproto.NodeID) {
 	if d := r.s.detector; d != nil {
 		d.answered(shard)
@@ -203,18 +204,18 @@ func (r *router) stopWaiting() {
 	r.s.detector.cancelCalls()
 }
 
-// waiting reports whether a node owes a reply.
+// waiting reports whether a reply from a node is outstanding.
 func (r *router) waiting() bool { return r.waitNode >= 0 }
 
-// waitsFor reports whether node may owe a reply.
+// waitsFor reports whether a reply from node may be outstanding.
 func (r *router) waitsFor(node txnproto.NodeID) bool {
 	return r.waitNode == node || r.outstanding > 0 && r.s.branches.anyAt(node)
 }
 
-// elapsed is the time since the current call was sent.
+// elapsed returns the time since the current call was sent.
 func (r *router) elapsed() time.Duration { return r.s.now().Sub(r.sentAt) }
 
-// pending is how long the operation or commit in flight has been unanswered, 0 without one.
+// pending returns how long the current operation or commit has waited for its reply, or 0 if there is none.
 func (r *router) pending() time.Duration {
 	if !r.waiting() || r.s.state != stateOp && r.s.state != stateCommit {
 		return 0
@@ -301,7 +302,7 @@ func (r *router) receiveRemote(m *wire.Message) {
 		r.stopWaiting()
 		s.remote.onStatement(m)
 	case s.state != stateInTransit || !r.isCurrent(m) || m.Tx.Request != s.tx.Request:
-		// Stale. Requests that have not begun an attempt differ only in Tx.Request.
+		// m is stale. Before their first attempt, requests have no Tx.ID, so Tx.Request tells them apart.
 	case m.Kind == wire.MsgResult:
 		if s.remote.returning() {
 			r.stopWaiting()
@@ -321,7 +322,7 @@ func (r *router) isCurrent(m *wire.Message) bool { return m.Tx.ID == r.s.tx.ID &
 // watch reports an accepted reply to the watcher.
 func (r *router) watch(m *wire.Message) {
 	if r.s.c.cfg.Watcher != nil {
-		r.reportAnswer(m) // a function of its own, so that watch is inlined
+		r.reportAnswer(m) // a separate function, so that watch can be inlined
 	}
 }
 

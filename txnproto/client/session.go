@@ -8,7 +8,8 @@ import (
 // sessionState is the state of a session's state machine.
 //
 //	idle → admission → (timestamp →) op ⇄ think → commit → idle
-//	          ↑                       └─ aborted ─┴→ backoff ─┘ (next attempt)
+//	          ↑                      │              │
+//	          └────── backoff ←──────┴── aborted ───┘
 type sessionState uint8
 
 const (

@@ -13,8 +13,8 @@ import (
 
 const ms = time.Millisecond
 
-// TestPartsOfARequest checks every part of a request's latency exactly: two
-// operations, a pause and a commit on the second try.
+// TestPartsOfARequest checks every latency component of a request with two operations and a think time,
+// which commits in its second attempt.
 func TestPartsOfARequest(t *testing.T) {
 	f := newFake(t, 2)
 	f.answer = func(m *wire.Message) bool {
@@ -62,7 +62,8 @@ func TestPartsOfARequest(t *testing.T) {
 	}
 }
 
-// TestCommitRecord: reads with versions, own writes left out, the written shard first.
+// TestCommitRecord checks that the record has the versions read but not the attempt's own writes, and that
+// the written shard coordinates.
 func TestCommitRecord(t *testing.T) {
 	f := newFake(t, 3)
 	f.answer = func(m *wire.Message) bool {
@@ -175,8 +176,8 @@ func TestKilled(t *testing.T) {
 		f.clients.Deliver(m)
 	})
 	f.start(always(readKey(0), pause(20*ms), readKey(1), toCommit), Config{Clients: 1, PerClient: 1, Retry: Retry{Policy: RetryFixed, Base: ms}})
-	f.loop.After(10*ms, kill, 0) // while it pauses
-	f.loop.After(12*ms, kill, 0) // again: of an attempt that is over
+	f.loop.After(10*ms, kill, 0) // during its think time
+	f.loop.After(12*ms, kill, 0) // a duplicate, after the attempt has ended
 	f.run(time.Second)
 	f.finish()
 	if len(f.attempts) != 2 || f.attempts[0].Reason != txnproto.Wounded || f.attempts[0].End != event.Time(10*ms) || f.attempts[1].Outcome != txnproto.Committed {
@@ -187,8 +188,8 @@ func TestKilled(t *testing.T) {
 	}
 }
 
-// TestAbortDoesNotOvertake: an attempt is killed while its operation is on its
-// way: the abort reaches that shard after the operation.
+// TestAbortDoesNotOvertake kills an attempt while its operation is in flight. The abort must reach that
+// shard after the operation.
 func TestAbortDoesNotOvertake(t *testing.T) {
 	f := newFake(t, 2)
 	kill := f.loop.Handle("test.kill", func(uint64) {
@@ -196,7 +197,7 @@ func TestAbortDoesNotOvertake(t *testing.T) {
 		m.Tx, m.Reason = f.sent[0].tx, txnproto.Wounded
 		f.clients.Deliver(m)
 	})
-	f.answer = func(m *wire.Message) bool { grant(m); return m.Shard == 0 } // s2 keeps what it gets
+	f.answer = func(m *wire.Message) bool { grant(m); return m.Shard == 0 } // the second shard does not reply
 	f.start(always(readKey(0), readKey(1), toCommit), Config{Clients: 1, PerClient: 1, Retry: Retry{MaxAttempts: 1}})
 	for len(f.sent) < 2 {
 		f.loop.Step()
@@ -229,7 +230,7 @@ func TestTimeout(t *testing.T) {
 		t.Fatalf("%d held", len(f.held))
 	}
 	sent := f.sent[1].at
-	f.clients.NodeDown(0) // nothing is expected of it
+	f.clients.NodeDown(0) // the client is not waiting for this node
 	f.clients.NodeDown(1)
 	f.clients.NodeDown(1)
 	lose = false
@@ -243,9 +244,8 @@ func TestTimeout(t *testing.T) {
 	}
 }
 
-// TestTimeoutOfSomethingElse: what is lost belongs to an attempt, or to a shard's
-// part of a scan, that is over; what the client waits for now may take as long
-// as it likes.
+// TestTimeoutOfSomethingElse loses a message of an earlier attempt, or of an earlier shard of a scan. That
+// must not make the current call time out.
 func TestTimeoutOfSomethingElse(t *testing.T) {
 	f := newFake(t, 2)
 	f.answer = func(m *wire.Message) bool {
@@ -259,7 +259,7 @@ func TestTimeoutOfSomethingElse(t *testing.T) {
 	for len(f.sent) < 1 {
 		f.loop.Step()
 	}
-	f.run(fakeOneWay + f.service + fakeOneWay/2) // the answer of s1 is on its way
+	f.run(fakeOneWay + f.service + fakeOneWay/2) // the first shard's reply is in flight
 	f.clients.NodeDown(0)
 	stale := wire.Message{Kind: wire.MsgOp, Tx: f.sent[0].tx, OpSeq: f.sent[0].opSeq}
 	f.run(5 * ms)
@@ -276,8 +276,8 @@ func TestTimeoutOfSomethingElse(t *testing.T) {
 	}
 }
 
-// TestStatus: the coordinator falls with the commit in doubt. The client asks,
-// first in vain, and hears the one outcome.
+// TestStatus crashes the coordinator while the commit is in doubt. The client queries the outcome until it
+// learns it.
 func TestStatus(t *testing.T) {
 	for _, outcome := range []txnproto.Outcome{txnproto.Committed, txnproto.Aborted} {
 		f := newFake(t, 2)
@@ -324,8 +324,8 @@ func TestStatus(t *testing.T) {
 	}
 }
 
-// TestOutcomeWhileAsking: the answer to the commit itself comes when the client
-// has begun to ask. The question must not disturb the next request.
+// TestOutcomeWhileAsking delivers the reply to a commit after the client has begun to query its outcome.
+// The query must not disturb the next request.
 func TestOutcomeWhileAsking(t *testing.T) {
 	f := newFake(t, 1)
 	held := true
@@ -386,8 +386,8 @@ func TestNoLeader(t *testing.T) {
 	}
 }
 
-// TestSameMessages: whatever a run's nodes do, and however long they take, the
-// n-th request of a client has the same messages in its first attempt.
+// TestSameMessages checks that the first attempt of a client's nth request sends the same messages,
+// regardless of the nodes' replies and speed.
 func TestSameMessages(t *testing.T) {
 	type name struct {
 		client txnproto.ClientID

@@ -6,10 +6,9 @@ import (
 	"interleave/txnproto"
 )
 
-// Close ends the run for the clients: no request and no attempt begins any
-// more, attempts that have not asked to commit are cut off. Those that have
-// asked hear their outcome, and those past their lock point, whose writes others may
-// have seen, go on to it; Busy reports whether any is still under way.
+// Close ends the run for the clients. No request or attempt begins afterwards, and most attempts in
+// progress are cancelled. Two kinds run to their outcome: those that have asked to commit, and those
+// past their lock point, whose writes others may have read. Busy reports whether any of them remains.
 func (c *Clients) Close() {
 	c.closing = true
 	c.cutOff(0)
@@ -18,14 +17,14 @@ func (c *Clients) Close() {
 // StopAttempts is the first step of Close: no attempt begins any more, but those in progress continue.
 func (c *Clients) StopAttempts() { c.closing = true }
 
-// Clients are cut off closeAtOnce at a time, closeEvery apart: the messages that end the
-// attempts of a hundred thousand would take more memory than all the run before.
+// Sessions are closed in groups of closeAtOnce, one group every closeEvery. The abort messages of
+// 100,000 sessions at once would take more memory than the rest of the run.
 const (
 	closeAtOnce = 1000
 	closeEvery  = 5 * time.Millisecond
 )
 
-// cutOff cuts off the clients from the given one on.
+// cutOff closes the group of sessions that starts at the given index, and schedules the next group.
 func (c *Clients) cutOff(from uint64) {
 	c.cut = min(int(from)+closeAtOnce, len(c.sessions))
 	for _, s := range c.sessions[from:c.cut] {
@@ -36,9 +35,8 @@ func (c *Clients) cutOff(from uint64) {
 	}
 }
 
-// Busy reports whether a client still waits for the outcome of a commit, or is on its
-// way there although the run has ended. Whoever has come to rest stays so, and is not
-// looked at again: however often Busy is called, it looks at each client once in all.
+// Busy reports whether a session has yet to be closed, or to finish its attempt. A finished session
+// stays idle and is not examined again, so all calls together take linear time.
 // REQUIRES: Close was called.
 func (c *Clients) Busy() bool {
 	for ; c.rested < c.cut; c.rested++ {

@@ -14,10 +14,10 @@ type timestampHandler interface {
 // timestamper gives a session's attempts their timestamps, and statements their snapshots.
 type timestamper struct {
 	s              *session
-	lastReading    event.Time       // of the client's clock, at its latest timestamp
+	lastReading    event.Time       // the clock reading in the client's latest timestamp
 	waiter         timestampHandler // receives the timestamp that has been requested from the oracle
 	tableLocksOnly bool             // the attempt has run only LOCK TABLE, and has no snapshot yet
-	statement      txnproto.Version // snapshot of a conductor's current statement, or of all follower reads; 0: none
+	statement      txnproto.Version // the snapshot of a txnproto.Conductor's current statement, or of all follower reads; 0 if none
 }
 
 // stampAttempt gives a new attempt its timestamp. It reports false if the oracle must be asked;
@@ -65,7 +65,7 @@ func (t *timestamper) assign(ts txnproto.Timestamp) {
 }
 
 // setsSnapshots reports whether operations get their snapshots from the client: in a follower
-// read, or under a protocol with one for each statement.
+// read, or under a protocol that takes a snapshot for each statement.
 func (t *timestamper) setsSnapshots() bool {
 	return t.s.readsStale() || t.s.c.cfg.Protocol.Draws&txnproto.DrawsStatement != 0
 }
@@ -111,7 +111,7 @@ func (t *timestamper) setBatchSnapshot(ops []txnproto.Op) {
 	}
 }
 
-// beginStatement takes the snapshot of a conductor's statement at its first operation, if the
+// beginStatement takes the snapshot of a txnproto.Conductor's statement at its first operation, if the
 // protocol has one per statement. It applies to all shards. The first statement's snapshot is
 // also the transaction's: as in PostgreSQL, BEGIN takes none.
 func (t *timestamper) beginStatement() {
@@ -156,8 +156,8 @@ func (t *timestamper) onReply(ts txnproto.Timestamp) {
 	t.waiter.onTimestamp(ts)
 }
 
-// observeCommit makes the session's next timestamp newer than that of its own commit, unless that is
-// a logical one.
+// observeCommit makes the session's next timestamp greater than its latest commit timestamp. That does
+// not apply to a computed commit timestamp, which is not a clock reading.
 func (t *timestamper) observeCommit(ts txnproto.Timestamp) {
 	if c := t.s.c; c.fromClock() && ts != 0 && !c.cfg.Protocol.ComputesCommitTS {
 		t.lastReading = max(t.lastReading, c.readingOf(ts))

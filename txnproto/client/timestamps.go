@@ -17,11 +17,11 @@ type TimestampSource uint8
 
 // The sources.
 const (
-	// FromCounter is one counter for the whole run, which costs nothing.
+	// FromCounter is a global counter that clients read without any delay.
 	FromCounter TimestampSource = iota
-	// FromClock is each client's own clock, with the client's number behind the reading.
+	// FromClock is each client's own clock. The client's number breaks ties.
 	FromClock
-	// FromOracle is a counter at one machine, which has to be asked.
+	// FromOracle is a counter on a separate machine, so each timestamp takes a round trip.
 	FromOracle
 )
 
@@ -31,7 +31,7 @@ var TimestampSourceNames = []string{"counter", "clock", "oracle"}
 // String returns the source's name in a spec.
 func (s TimestampSource) String() string { return TimestampSourceNames[s] }
 
-// ParseTimestampSource returns the source of that name.
+// ParseTimestampSource returns the source with the given name.
 func ParseTimestampSource(name string) (TimestampSource, error) {
 	if i := slices.Index(TimestampSourceNames, name); i >= 0 {
 		return TimestampSource(i), nil
@@ -39,31 +39,30 @@ func ParseTimestampSource(name string) (TimestampSource, error) {
 	return 0, fmt.Errorf("timestamps: %q is unknown: want one of %s", name, strings.Join(TimestampSourceNames, ", "))
 }
 
-// Stamping is how clients come to their timestamps.
+// Stamping configures how clients obtain timestamps.
 type Stamping struct {
 	Source TimestampSource
-	// Clocks are the clients' own, with FromClock.
+	// Clocks are the clients' clocks, under FromClock.
 	Clocks *clock.Clocks
-	// CatchUp lets a client whose attempt was refused as too old move its clock on past
-	// the newest timestamp that the shard has met.
+	// CatchUp applies when a shard rejects an attempt's timestamp as too old. The client then advances
+	// its clock past the highest timestamp that the shard has seen.
 	CatchUp bool
-	// NodeClocks are the machines' own, under Protocol.ClockCommit with FromClock.
+	// NodeClocks are the nodes' clocks, under FromClock and Protocol.ClockCommit.
 	NodeClocks *clock.Clocks
-	// OracleMayFail makes clients repeat their requests after each RPC timeout, with FromOracle.
+	// OracleMayFail makes clients repeat their requests after each RPC timeout, under FromOracle.
 	OracleMayFail bool
 }
 
-// A clock's timestamps are made as Bernstein and Goodman have it (1981, sec. 4), after
-// Lamport: the reading above, the number of the client below. A client's readings are
-// made to increase, by a nanosecond where the clock stands, so that its timestamps are
-// unique and in the order of its attempts. Machines have the number behind the last
-// client's, so that a commit never has the timestamp of a snapshot.
+// A timestamp from a clock has the clock's reading in its high bits and the client's number in its
+// low bits (Bernstein and Goodman 1981, section 4, after Lamport). A client's readings increase by at
+// least a nanosecond each, so its timestamps are unique and in the order of its attempts. Nodes use the
+// number after the last client's, so that a commit timestamp never equals a snapshot timestamp.
 
-// clientBits is how many low bits of a clock's timestamp name one of n clients, or none.
+// clientBits returns the number of low bits needed for the numbers of n clients and that of the nodes.
 func clientBits(n int) int { return bits.Len(uint(n)) }
 
-// LongestClocked is the longest run for which the timestamps of n clients' clocks
-// have room: they stay below 2^63, as versions must.
+// LongestClocked returns the longest run in which the timestamps from the clocks of n clients stay
+// below 2^63, as version numbers must.
 func LongestClocked(n int) time.Duration {
 	return time.Duration(uint64(1)<<(63-clientBits(n)) - 1)
 }
@@ -73,7 +72,8 @@ func (c *Clients) fromClock() bool {
 	return c.cfg.Stamping.Source == FromClock && c.cfg.Protocol.Draws != 0
 }
 
-// clockStamp is the least timestamp of a reading. Readings from -Bound on have one.
+// clockStamp returns the lowest timestamp for a clock reading. A slow clock can read as little as minus
+// the skew bound, so readings are offset by that bound.
 func (c *Clients) clockStamp(reading event.Time) txnproto.Timestamp {
 	st := &c.cfg.Stamping
 	ns := uint64(reading.Add(st.Clocks.Bound() + 1))
@@ -90,7 +90,7 @@ func (c *Clients) newClockTS(id txnproto.ClientID, reading event.Time) txnproto.
 	return ts
 }
 
-// readingOf is the reading that a clock's timestamp was made of.
+// readingOf returns the clock reading that ts contains.
 func (c *Clients) readingOf(ts txnproto.Timestamp) event.Time {
 	return event.Time(ts >> clientBits(len(c.sessions))).Add(-c.cfg.Stamping.Clocks.Bound() - 1)
 }
@@ -102,22 +102,22 @@ func (c *Clients) nodeClock(n txnproto.NodeID) event.Time {
 	return max(reading, event.Time(-clocks.Bound()))
 }
 
-// NodeStamp draws a timestamp from a machine's clock, newer than met.
-func (c *Clients) NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.Timestamp {
+// NodeStamp draws a timestamp from node n's clock. The result is greater than after.
+func (c *Clients) NodeStamp(n txnproto.NodeID, after txnproto.Timestamp) txnproto.Timestamp {
 	reading := c.nodeClock(n)
-	if met != 0 {
-		reading = max(reading, c.readingOf(met)+1)
+	if after != 0 {
+		reading = max(reading, c.readingOf(after)+1)
 	}
 	return c.clockStamp(reading) + txnproto.Timestamp(len(c.sessions))
 }
 
-// Behind is about how long a machine's clock takes until it shows what a client's did
-// when it drew ts; 0 when it is past that.
+// Behind returns approximately how long node n's clock will take to reach the reading in ts, or 0 if
+// it already has.
 func (c *Clients) Behind(n txnproto.NodeID, ts txnproto.Timestamp) time.Duration {
 	return max(c.readingOf(ts).Sub(c.nodeClock(n)), 0)
 }
 
-// NewTS draws a timestamp from the counter: newer than all drawn from it before.
+// NewTS draws the next timestamp from the counter.
 func (c *Clients) NewTS() txnproto.Timestamp {
 	if c.txns++; c.cfg.Staleness > 0 {
 		c.stale.recordDraw(c)
@@ -125,7 +125,7 @@ func (c *Clients) NewTS() txnproto.Timestamp {
 	return txnproto.Timestamp(c.txns)
 }
 
-// NewestTS is the newest timestamp drawn.
+// NewestTS returns the newest timestamp drawn so far.
 func (c *Clients) NewestTS() txnproto.Timestamp {
 	if c.fromClock() {
 		return c.newest

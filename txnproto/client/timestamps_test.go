@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestOracleIsAskedAtBegin follows a request whose first attempt is refused: each
-// attempt asks anew, or only the first where a request keeps its age.
+// TestOracleIsAskedAtBegin follows a request whose first attempt is aborted. Each attempt asks the oracle,
+// or only the first if a request keeps its timestamp.
 func TestOracleIsAskedAtBegin(t *testing.T) {
 	for _, c := range []struct {
 		draws     txnproto.Draws
@@ -51,7 +51,8 @@ func TestOracleIsAskedAtBegin(t *testing.T) {
 	}
 }
 
-// TestOracleIsAskedPerStatement: before each read and scan, not before a write.
+// TestOracleIsAskedPerStatement checks that the oracle is asked before each read and scan, but not before a
+// write.
 func TestOracleIsAskedPerStatement(t *testing.T) {
 	f := newFake(t, 2)
 	var snapshots []txnproto.Version
@@ -78,8 +79,8 @@ func TestOracleIsAskedPerStatement(t *testing.T) {
 	}
 }
 
-// TestAbortedWhileAsking: a controller ends the attempt while its statement's timestamp
-// is on its way. The answer, which comes late, is nobody's.
+// TestAbortedWhileAsking aborts an attempt while its statement's timestamp is in flight. The late reply
+// must be discarded.
 func TestAbortedWhileAsking(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool {
@@ -104,9 +105,8 @@ func TestAbortedWhileAsking(t *testing.T) {
 	}
 }
 
-// TestClockTimestamps draws from many clocks: none twice, each client's in order, none
-// further from the time than the bound, and none older than what was promised to be
-// the oldest before.
+// TestClockTimestamps draws timestamps from many clocks. They must be unique, increasing for each client,
+// within the skew bound of the true time, and no older than an earlier result of OldestTS.
 func TestClockTimestamps(t *testing.T) {
 	const clients = 5
 	f := newFake(t, 1)
@@ -152,7 +152,7 @@ func TestClockTimestamps(t *testing.T) {
 	}
 }
 
-// TestCatchUp has a client that was too late move its clock on, as far as the bound allows.
+// TestCatchUp checks that a client whose timestamp was too old advances its clock, within the skew bound.
 func TestCatchUp(t *testing.T) {
 	for _, catchUp := range []bool{false, true} {
 		f := newFake(t, 1)
