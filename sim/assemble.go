@@ -10,6 +10,7 @@ import (
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/commitpath"
 	"interleave/internal/engine/commitwire"
+	"interleave/internal/engine/execmode"
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/reports"
@@ -196,7 +197,7 @@ func (r *run) assemble() error {
 		RPCTimeout: r.faults.timeouts.RPC, Faults: r.faults.conditions,
 		Installs: r, Waits: r.collector,
 		Oracle: oracle, ClockCommit: r.stamping.NodeClocks != nil && protocol.ClockCommit,
-		InOrder: s.Logic == "node" && protocol.Sequenced, Geography: geography,
+		InOrder: s.Logic == "node" && execmode.Of(protocol).CanRunAtShards(), Geography: geography,
 	}
 	if r.stamping.NodeClocks != nil {
 		config.NodeClock = func(n txnproto.NodeID) commit.LocalClock { return r.clients.NodeClock(n) }

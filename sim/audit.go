@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/check/audit"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/txnproto"
@@ -33,7 +34,7 @@ func (r *run) startAudit(cfg *client.Config) {
 func ledgerConfig(r *run) audit.Config {
 	cfg := audit.Config{
 		Workload: r.workload, Clients: r.spec.Clients, ShardOf: r.placement.ShardOf, Now: r.loop.Now,
-		LogsInput: r.spec.Logic == "node" && r.protocol.Sequenced,
+		LogsInput: r.spec.Logic == "node" && execmode.Of(r.protocol).CanRunAtShards(),
 		KeyName:   r.keyName, ValueName: valueNamer(r.workload),
 	}
 	var jumps time.Duration

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/internal/engine/execmode"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/event"
@@ -35,9 +36,7 @@ func loadOf(r *run) load {
 		s := r.cluster.Disk(txnproto.NodeID(n)).Stats()
 		l.logTransfer = max(l.logTransfer, share(event.TransferTime(s.Bytes, r.spec.DiskBandwidth), s.Window))
 	}
-	if r.protocol.Sequenced && slices.ContainsFunc(r.protocol.Params, func(p txnproto.Param) bool { return p.Name == "epoch" && p.Kind == txnproto.ParamDuration }) {
-		l.epoch = r.params.Duration("epoch")
-	}
+	l.epoch, _ = execmode.Epoch(r.protocol, r.params)
 	return l
 }
 

@@ -5,13 +5,14 @@ import (
 	"slices"
 
 	"interleave/internal/base/settingtable"
+	"interleave/internal/engine/execmode"
 	"interleave/reports/result"
 )
 
 // execution returns what the run's protocol has decided beyond its settings.
 func (r *run) execution() *result.Execution {
 	s, p := &r.spec, r.protocol
-	e := &result.Execution{Predeclared: p.Declares || p.Sequenced, Pipelined: r.clients.Pipelined(), Defaults: maps.Clone(p.Defaults)}
+	e := &result.Execution{Predeclared: execmode.Of(p).NeedsAccessSet(), Pipelined: r.clients.Pipelined(), Defaults: maps.Clone(p.Defaults)}
 	maps.DeleteFunc(e.Defaults, func(name, value string) bool { return !s.Uses(name) || s.Get(name) != value }) // order: each is judged alone
 	e.Unused = slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), s.Uses)
 	switch {

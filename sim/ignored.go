@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/txnproto"
@@ -91,7 +92,7 @@ func whyNotPipelined(r *run) string {
 		return "(SQL statements access one row at a time)"
 	case r.cluster.Config().InOrder:
 		return "(--logic node sends whole transactions)"
-	case p.Exposes(), p.Declares:
+	case execmode.ReleasesEarly(p), execmode.Of(p).BatchesLocks():
 		return "(the order of operations matters)"
 	case r.spec.Timestamps == client.FromOracle && p.Draws&txnproto.DrawsStatement != 0:
 		return "(each operation needs its own snapshot from the oracle)"

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/engine/execmode"
 	"interleave/internal/sql/sqltext"
 	"interleave/nodes"
 	"interleave/sim/event"
@@ -49,7 +50,7 @@ func (s *Script) Run(protocol *txnproto.Protocol, params txnproto.Params, dialec
 
 // simulate is Run under one plan, without the comparisons with other runs.
 func (s *Script) simulate(protocol *txnproto.Protocol, params txnproto.Params, dialect *sql.Dialect, order []int, plan sql.OtherPlan) (*run, error) {
-	if protocol.Declares || protocol.Sequenced {
+	if execmode.Of(protocol).NeedsAccessSet() {
 		return nil, fmt.Errorf("protocol: %s needs predeclared read/write sets: want a protocol that supports interactive transactions", protocol.Name)
 	}
 	r := &run{

@@ -10,6 +10,7 @@ import (
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/commitwire"
+	"interleave/internal/engine/execmode"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -78,9 +79,9 @@ func (c *compatibility) checkWritePath() error {
 	}
 	other, reason := "protocol", ""
 	switch {
-	case p.Declares, p.Sequenced:
+	case execmode.Of(p).NeedsAccessSet():
 		reason = "locks its write set before execution"
-	case p.Exposes():
+	case execmode.ReleasesEarly(p):
 		reason = "exposes uncommitted writes"
 	case p.LocksDatabase:
 		reason = "takes the database's write lock at the first write"
@@ -99,7 +100,7 @@ func (c *compatibility) checkReadPath() error {
 	if c.run.LeaderReads() == nodes.ReadFollower {
 		return c.checkFollowerReads()
 	}
-	if c.protocol.Sequenced && c.run.LeaderReads() == nodes.ReadIndex {
+	if execmode.Of(c.protocol).LogsReads() && c.run.LeaderReads() == nodes.ReadIndex {
 		return c.incompatible("read-path", "protocol", "orders its reads through the replicated log", readPathNames[nodes.ReadLease])
 	}
 	return nil

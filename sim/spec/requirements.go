@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/registry"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
 	"interleave/txnproto"
@@ -49,7 +50,7 @@ var (
 		met: func(r *Run) bool {
 			p, ok := txnproto.ProtocolNamed(r.Protocol)
 			_, external := registry.Extended(registry.Workload, r.Workload)
-			return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || r.controller(p).Declares)
+			return ok && (external || r.Workload == "tpcc" || r.Pipeline || r.BuffersWrites() || execmode.Of(r.controller(p)).BatchesLocks())
 		},
 	}
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
+	"interleave/internal/engine/execmode"
 	"interleave/nodes"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
@@ -78,9 +79,11 @@ func (v *validator) checkProtocol() error {
 	if r.Commit != commit.Default && r.Commit != r.commitName() {
 		return conflictf([]string{"param.commit", "param." + calvinCommit, "commit"}, "commit: %s contradicts the deprecated parameter %s=%s: remove the parameter", r.Commit, calvinCommit, r.Param[calvinCommit])
 	}
-	if p != nil && p.Sequenced {
+	if p == nil {
+		return nil
+	}
+	if epoch, ok := execmode.Epoch(p, params); ok {
 		// Allow only half the range, since clients start after time 0 and can overrun the limit.
-		epoch := params.Duration("epoch")
 		if limit := epoch * (txnproto.MaxEpoch / 2); r.MaxVirtualTime > limit {
 			return conflictf([]string{"max-virtual-time", "param.epoch", "param." + p.Name + ".epoch"}, "max-virtual-time: %s would overflow the epoch counter with epoch %s: want at most %s, or a longer epoch",
 				units.Duration(r.MaxVirtualTime), units.Duration(epoch), units.Duration(limit))

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"slices"
 
+	"interleave/internal/engine/execmode"
 	"interleave/txnproto"
 	"interleave/txnproto/client"
 	"interleave/txnproto/schedule"
@@ -49,7 +50,7 @@ func (r *execution) execute(view txnproto.View) {
 		}
 	}
 	orders := []bool{true, false}
-	if r.protocol.Family == txnproto.FamilyLocking || r.protocol.Sequenced {
+	if r.protocol.Family == txnproto.FamilyLocking || execmode.Of(r.protocol).NeedsAccessSet() {
 		orders = []bool{false, true}
 	}
 	for _, deferred := range orders {

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/base/webcore"
 	"interleave/internal/course/trace"
+	"interleave/internal/engine/execmode"
 	"interleave/sim/event"
 	"interleave/sim/recording"
 	"interleave/txnproto"
@@ -112,9 +113,7 @@ func newExecution(p *txnproto.Protocol, params txnproto.Params, s *schedule.Sche
 	if err != nil {
 		return nil, err
 	}
-	if p.Sequenced {
-		r.epoch = params.Duration("epoch")
-	}
+	r.epoch, _ = execmode.Epoch(p, params)
 	if p.System != nil && !webcore.Enabled {
 		return r, r.assembleSystem(params)
 	}
@@ -183,8 +182,8 @@ func (r *execution) plan() {
 	gap := r.stepTime
 	if r.s.Timed {
 		gap = scheduleSame
-	} else if r.protocol.Sequenced {
-		gap = max(gap, 4*r.epoch) // what an operation sets going lasts for an epoch and more
+	} else {
+		gap = max(gap, 4*r.epoch) // under a sequencer, an operation takes more than an epoch
 	}
 	next := r.base
 	for i := range r.s.Ops {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/engine/execmode"
 	"interleave/txnproto"
 	"interleave/workloads/sql"
 )
@@ -17,7 +18,7 @@ func (w *Workload) Params(p *txnproto.Protocol, params txnproto.Params) txnproto
 // their keys, an attempt sees one time throughout, or a key that contains it would never match.
 func (w *Workload) SetClock(p *txnproto.Protocol, elapsed func() time.Duration) {
 	w.db.SetClock(elapsed)
-	if p.Declares || p.Sequenced {
+	if execmode.Of(p).NeedsAccessSet() {
 		w.frozen = elapsed
 	}
 }

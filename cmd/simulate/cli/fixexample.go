@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/sql/sqltext"
 	"interleave/sim/sessions"
 	"interleave/sim/spec"
@@ -20,7 +21,7 @@ func conflictText(r *spec.Run, w *pgbench.Workload) string {
 	p := txnproto.MustProtocol(r.Protocol)
 	pinned := withSelectedServer(*r)
 	params, err := pinned.ProtocolParams()
-	if err != nil || p.Declares || p.Sequenced {
+	if err != nil || execmode.Of(p).NeedsAccessSet() {
 		return ""
 	}
 	for _, example := range w.Examples(r.Protocol) {

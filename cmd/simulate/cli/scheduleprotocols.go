@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/course/textbook"
+	"interleave/internal/engine/execmode"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 )
@@ -104,7 +105,7 @@ func (f *protocolFlags) forSessions() ([]string, error) {
 	}
 	names := []string{defaultSQLProtocol}
 	for _, p := range txnproto.Protocols() {
-		if !p.Declares && !p.Sequenced && p.Name != defaultSQLProtocol {
+		if !execmode.Of(p).NeedsAccessSet() && p.Name != defaultSQLProtocol {
 			names = append(names, p.Name)
 		}
 	}

@@ -6,6 +6,7 @@ package execmode
 import (
 	"time"
 
+	"interleave/internal/base/param"
 	"interleave/txnproto"
 )
 
@@ -49,12 +50,12 @@ func (m Mode) LogsReads() bool { return m == Sequenced }
 // transaction logic runs at the nodes. They then log only inputs, and need no commit protocol.
 func (m Mode) CanRunAtShards() bool { return m == Sequenced }
 
-// Epoch returns the interval at which p's sequencers close a batch, or 0 if it has none.
-func Epoch(p *txnproto.Protocol, params txnproto.Params) time.Duration {
-	if !p.Sequenced {
-		return 0
+// Epoch returns the interval at which p's sequencers close a batch, or false if it has no sequencers.
+func Epoch(p *txnproto.Protocol, params txnproto.Params) (time.Duration, bool) {
+	if d := param.Find(p.Params, "epoch"); !p.Sequenced || d == nil || d.Kind != txnproto.ParamDuration {
+		return 0, false
 	}
-	return params.Duration("epoch")
+	return params.Duration("epoch"), true
 }
 
 // ReleasesEarly reports whether p releases locks at a transaction's lock point, before the commit.

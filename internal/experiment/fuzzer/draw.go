@@ -14,6 +14,7 @@ import (
 
 	"interleave/internal/base/parts"
 	"interleave/internal/base/registry"
+	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -92,7 +93,7 @@ func (d *drawer) drawCase(protocol *txnproto.Protocol) error {
 	if err := d.pinParts(protocol.Name); err != nil {
 		return err
 	}
-	if protocol.Sequenced && d.testsCommit() { // at the nodes it needs no commit protocol
+	if execmode.Of(protocol).CanRunAtShards() && d.testsCommit() { // at the nodes it needs no commit protocol
 		d.c = d.c.with(setting{"logic", "client", true})
 	}
 	if err := d.rebuild(); err != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/base/parts"
+	"interleave/internal/engine/execmode"
 	"interleave/sim/spec"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -40,7 +41,7 @@ func sameAsDefault(r *spec.Run, name string) bool {
 		return r.CopiesOfShard() == 1
 	case name != "commit":
 		return false
-	case r.Shards == 1, p.Sequenced && r.Logic == "node":
+	case r.Shards == 1, execmode.Of(p).CanRunAtShards() && r.Logic == "node":
 		return true
 	default:
 		usual := r.Clone()

@@ -3,6 +3,7 @@ package exec
 import (
 	"slices"
 
+	"interleave/internal/engine/execmode"
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
@@ -200,7 +201,7 @@ func (a *Accessor) scanFromEnd(op txnproto.Op, keys rowstore.KeyRange, wanted in
 // in advance cannot, because it must know where they start.
 func (a *Accessor) scansBackward() bool {
 	p := a.db.Protocol
-	return p != nil && a.run.Simulated && !p.Declares && !p.Sequenced
+	return p != nil && a.run.Simulated && !execmode.Of(p).NeedsAccessSet()
 }
 
 // HiddenBy handles a row that the transaction has inserted under a key that its snapshot still shows for a deleted
