@@ -103,7 +103,7 @@ func (cmd *compareCommand) compareResults(before, after string, tolerance float6
 		return nil, err
 	}
 	for _, r := range slices.Concat(old, new) {
-		r.Command = repeatCommand(r)
+		r.Command = formerdefaults.PinnedCommand(r)
 	}
 	old, new = formerdefaults.Explicit(old, new)
 	c, err := reports.Compare(old, new, tolerance)

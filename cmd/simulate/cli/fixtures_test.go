@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/experiment/store"
 	"interleave/sim"
 )
@@ -72,7 +73,7 @@ func wasCorrected(protocol, release string) bool {
 func TestFixturesAreFromTheirReleases(t *testing.T) {
 	eachRelease(t, "results.json", func(t *testing.T, path string) {
 		results, err := readResults(&environment{}, path)
-		if err != nil || releaseOf(results[0]) != filepath.Dir(path) {
+		if err != nil || upgrade.Result(results[0]).Version != filepath.Dir(path) {
 			t.Errorf("error %v, or the results are from another release", err)
 		}
 	})

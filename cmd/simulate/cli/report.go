@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/htmlreport"
@@ -84,7 +84,7 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 	o.noteUnusedMetric()
 	if o.files.html != "" { // The page shows the commands.
 		if at := slices.IndexFunc(all, formerdefaults.Needed); at >= 0 {
-			cmd.noteFormerDefaults(all[at].Version)
+			cmd.noteFormerDefaults(upgrade.Result(all[at]).Version)
 		}
 	}
 	labelled, err := labelScripts(all)
@@ -124,10 +124,11 @@ func (cmd *reportCommand) reportRuns(paths []string) error {
 
 // noteFormerDefaults warns that the stored commands of an earlier version now select other runs.
 func (cmd *reportCommand) noteFormerDefaults(version string) {
-	cmd.env.notef("defaults have changed since version %s: to reproduce its results, add --defaults %[1]s to their commands", cmp.Or(version, "0.1.0"))
+	cmd.env.notef("defaults have changed since version %s: to reproduce its results, add --defaults %[1]s to their commands", version)
 }
 
-// mergeResults reads the runs of all paths, without duplicates.
+// mergeResults reads the runs of all paths, without duplicates. It returns them as they were stored, because the JSON,
+// CSV and HTML output must reproduce their fields.
 func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error) {
 	var all []*reports.Result
 	seen := map[string]bool{}
@@ -138,11 +139,11 @@ func (cmd *reportCommand) mergeResults(paths []string) ([]*reports.Result, error
 			return nil, err
 		}
 		build := buildAt(path)
-		for _, r := range results {
-			if key := runset.CurrentCommand(r) + "\n" + r.Digest; !seen[key] {
+		for i, r := range upgrade.Results(results) {
+			if key := r.Command + "\n" + r.Digest; !seen[key] {
 				seen[key] = true
-				all = append(all, r)
-				sources = append(sources, provenance{path, releaseOf(r), r.Commit(), build})
+				all = append(all, results[i])
+				sources = append(sources, provenance{path, r.Version, r.Commit(), build})
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 
 // suggestions gives the renderers the commands that take the place of flags, because report runs nothing.
 func (cmd *reportCommand) suggestions(paths []string, results []*reports.Result) suggest.Context {
-	context := suggest.Context{Command: suggest.Report, CommandOf: repeatCommand}
+	context := suggest.Context{Command: suggest.Report, CommandOf: formerdefaults.PinnedCommand}
 	if arguments := storedSweep(paths, results); arguments != "" {
 		context.Rerun = "simulate run " + arguments
 	}
@@ -57,18 +57,10 @@ func (cmd *reportCommand) suggestions(paths []string, results []*reports.Result)
 	return context
 }
 
-// repeatCommand returns the command that repeats a stored run, with the defaults of its version if they have changed.
-func repeatCommand(r *reports.Result) string {
-	if formerdefaults.Needed(r) {
-		return runset.CurrentCommand(r) + " --defaults " + releaseOf(r)
-	}
-	return runset.CurrentCommand(r)
-}
-
 // storedSweep returns the arguments of simulate run that repeat stored results. If those are not of one sweep, it
 // returns the arguments of the first run. It returns "" for measurements of a real system.
 func storedSweep(paths []string, results []*reports.Result) string {
-	first := runset.Arguments(repeatCommand(results[0]))
+	first := runset.Arguments(formerdefaults.PinnedCommand(results[0]))
 	switch {
 	case results[0].Measured != nil:
 		return ""

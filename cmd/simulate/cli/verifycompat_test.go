@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"interleave/internal/experiment/store"
-	"interleave/reports"
-	runresult "interleave/reports/result"
 )
 
 // olderDirectory copies a directory of 0.2.0 to "old" in a new working directory. It returns the
@@ -82,16 +80,4 @@ func TestOlderRunsAreFoundByTheirSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantOutput(t, "verify old", exitOK, "results unchanged")
-}
-
-func TestOlderOracleStationVerifies(t *testing.T) {
-	oracle := func(utilisation float64, service bool) *reports.Result {
-		return &reports.Result{Resources: reports.Resources{Stations: []reports.Station{{Name: reports.OracleStation, Utilisation: utilisation, Service: service}}}}
-	}
-	stored, again := oracle(0.5, false), oracle(0.6, true)
-	ignoreVersionDifferences(stored, again)
-	want := reports.Station{Name: reports.OracleStation, Kind: runresult.StationOracle, Utilisation: 0.5, Service: true}
-	if got := stored.Resources.Stations[0]; got != want {
-		t.Errorf("station %+v, want %+v: only the kind and the mark may be adopted", got, want)
-	}
 }

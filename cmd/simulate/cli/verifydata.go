@@ -7,16 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
 )
-
-// correctedIntervals lists the metrics whose confidence interval over seeds a release has corrected, with the releases
-// that computed it differently. Their data.csv cannot be regenerated in those cells.
-var correctedIntervals = []struct{ metrics, releases []string }{
-	{[]string{"starved", "starved_by_attempts"}, []string{"0.2.0", "0.3.0", "0.4.0"}},
-}
 
 // dataRow is a row of data.csv.
 type dataRow struct {
@@ -73,12 +68,7 @@ func (c dataChange) onlyInterval() bool {
 
 // isCorrectionOf reports whether the change is to an interval that the given release computed differently.
 func (c dataChange) isCorrectionOf(release string) bool {
-	for _, known := range correctedIntervals {
-		if slices.Contains(known.metrics, c.stored.metric) && slices.Contains(known.releases, release) {
-			return c.stored.kind == "mean" && c.onlyInterval()
-		}
-	}
-	return false
+	return c.stored.kind == "mean" && c.onlyInterval() && upgrade.IntervalCorrected(c.stored.metric, release)
 }
 
 // String describes the change in three lines.
@@ -127,7 +117,7 @@ func diffData(stored, regenerated string) (changes []dataChange, err error) {
 // dataChanges compares the experiment's data.csv with its stored runs.
 func (e *experiment) dataChanges() ([]dataChange, error) {
 	var regenerated strings.Builder
-	if err := reports.WriteCSV(&regenerated, e.stored); err != nil {
+	if err := reports.WriteCSV(&regenerated, e.original); err != nil {
 		return nil, err
 	}
 	changes, err := diffData(e.files[store.DataFile], regenerated.String())

@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
@@ -29,8 +31,10 @@ type experiment struct {
 	spec   *spec.Spec        // nil except for a sweep
 	runs   []spec.Run
 	names  []string          // the file name or the number of each run
-	stored []*reports.Result // the stored result of each run
+	stored []*reports.Result // the stored result of each run, upgraded
 	builds []string          // the distinct build IDs of the stored results; nil for a JSON file
+	// original has the same results as they were stored. The files of a sweep are regenerated from them.
+	original []*reports.Result
 	// otherSource is set unless the results are known to come from the same source as this program.
 	otherSource bool
 }
@@ -103,7 +107,7 @@ func (e *experiment) reproduce(ctx context.Context, x *executor) error {
 	if err != nil {
 		return err
 	}
-	files, err := experimentFiles(e.spec, e.stored, pictures)
+	files, err := experimentFiles(e.spec, e.original, pictures)
 	if err != nil {
 		return err
 	}
@@ -141,12 +145,15 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 	}
 	var differences []error
 	var changed []*reports.Result
-	older, olderFaults, sameEvents, valuesUnknown := false, false, 0, 0
+	var redefined []upgrade.Redefinition
+	sameEvents, valuesUnknown := 0, 0
 	for i, r := range results {
-		dropUnfinishedStarved(r, e.stored[i])
-		older = adoptRedefinedMetrics(r, e.stored[i]) || older
-		olderFaults = adoptRedefinedAvailability(r, e.stored[i]) || olderFaults
-		if err := e.compareRun(i, r); err != nil {
+		stored, skipped, err := e.comparable(e.stored[i], r)
+		if err != nil {
+			return err
+		}
+		redefined = append(redefined, skipped...)
+		if err := compareRepetition(e.names[i], stored, r); err != nil {
 			differences, changed = append(differences, err), append(changed, e.stored[i])
 			if r.Digest == e.stored[i].Digest {
 				sameEvents++
@@ -159,11 +166,9 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 	if differences != nil {
 		return e.changedResults(changed, sameEvents, differences[0])
 	}
-	if older {
-		env.note("starvation, confidence intervals and notes were not compared: version 0.3 redefined them")
-	}
-	if olderFaults {
-		env.note("outages and recovery times were not compared: version 0.4 redefined them")
+	slices.SortStableFunc(redefined, func(a, b upgrade.Redefinition) int { return cmp.Compare(a.Release, b.Release) })
+	for _, r := range slices.Compact(redefined) {
+		env.notef("%s were not compared: version %s redefined them", r.Measurements, r.Release)
 	}
 	if valuesUnknown > 0 {
 		env.notef("written values were not compared for %s: older results have no value digest", plural(valuesUnknown, "run"))
@@ -188,18 +193,27 @@ func (e *experiment) changedResults(changed []*reports.Result, sameEvents int, f
 	}
 }
 
-// compareRun compares the i-th stored result with its repetition.
-func (e *experiment) compareRun(i int, repeated *reports.Result) error {
-	stored, name := *e.stored[i], e.names[i]
-	stored.Version, stored.Wall = repeated.Version, nil // They describe the program and the machine, not the run.
+// comparable returns a copy of a stored result that must equal its repetition. It also returns the redefined
+// measurements, which the copy takes from the repetition.
+func (e *experiment) comparable(stored, repeated *reports.Result) (r *reports.Result, redefined []upgrade.Redefinition, err error) {
+	r = new(*stored)
 	if e.otherSource {
-		ignoreVersionDifferences(&stored, repeated)
+		if r, redefined, err = upgrade.Comparable(stored, repeated); err != nil {
+			return nil, nil, err
+		}
+		ignoreBuildDifferences(r, repeated)
 	}
-	stored.ValueDigest = cmp.Or(stored.ValueDigest, repeated.ValueDigest)
+	r.Version, r.Wall = repeated.Version, nil // They describe the program and the machine, not the run.
+	r.ValueDigest = cmp.Or(r.ValueDigest, repeated.ValueDigest)
+	return r, redefined, nil
+}
+
+// compareRepetition returns a mismatchError if the stored result of the named run differs from its repetition.
+func compareRepetition(name string, stored, repeated *reports.Result) error {
 	if stored.Digest == repeated.Digest && stored.ValueDigest != repeated.ValueDigest {
 		return mismatchf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.ValueDigest), repeated.ValueDigest, input.Printable(repeated.Command))
 	}
-	x, errX := json.Marshal(&stored)
+	x, errX := json.Marshal(stored)
 	y, errY := json.Marshal(repeated)
 	if err := errors.Join(errX, errY); err != nil || bytes.Equal(x, y) {
 		return err

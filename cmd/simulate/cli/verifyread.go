@@ -10,8 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/store"
+	"interleave/reports"
 	"interleave/sim"
 	"interleave/sim/spec"
 )
@@ -25,11 +27,12 @@ func readExperiment(env *environment, path string) (*experiment, error) {
 	case err != nil && path != "-":
 		return nil, badf("%s: %w: want an --out directory, or JSON results of simulate run", input.Printable(path), errors.Unwrap(err))
 	case path == "-" || !info.IsDir():
-		if e.stored, err = readResults(env, path); err != nil {
+		results, err := readResults(env, path)
+		if err != nil {
 			return nil, err
 		}
-		for i := range e.stored {
-			e.names = append(e.names, fmt.Sprintf("run %d", i+1))
+		for i, r := range results {
+			e.add(fmt.Sprintf("run %d", i+1), r)
 		}
 	case kindOfDir(path) == searchDir && !store.Exists(path, store.SumsFile) && !store.Exists(path, store.DataFile):
 		_, names, err := store.SplitRuns(path, nil)
@@ -42,6 +45,13 @@ func readExperiment(env *environment, path string) (*experiment, error) {
 	return e, e.restoreRuns()
 }
 
+// add appends a result that was read.
+func (e *experiment) add(name string, r *reports.Result) {
+	e.names = append(e.names, name)
+	e.original = append(e.original, r)
+	e.stored = append(e.stored, upgrade.Result(r))
+}
+
 // restoreRuns takes the runs from the settings of the stored results, which have no spec.
 func (e *experiment) restoreRuns() error {
 	if len(e.stored) == 0 {
@@ -51,7 +61,7 @@ func (e *experiment) restoreRuns() error {
 		if stored.Measured != nil {
 			return badf("%s: %s was measured on real servers: want only simulated runs", input.Printable(e.dir), e.names[i])
 		}
-		if !isKnownRelease(releaseOf(stored)) {
+		if !isKnownRelease(stored.Version) {
 			return newerReleaseError(e.dir, stored.Version)
 		}
 		run, err := spec.StoredRun(stored.Spec, stored.Version)
@@ -121,7 +131,7 @@ func (e *experiment) readRuns(names []string) error {
 		if err != nil {
 			return unreadableRun(name, err)
 		}
-		e.names, e.stored = append(e.names, name), append(e.stored, stored)
+		e.add(name, stored)
 		if !slices.Contains(e.builds, build) {
 			e.builds = append(e.builds, build)
 		}

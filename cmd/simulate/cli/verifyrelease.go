@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -66,7 +65,7 @@ func (e *experiment) madeByOtherRelease() bool {
 // needsItsRelease returns the error for an experiment of another release that this one does not reproduce.
 // REQUIRES: the stored files were checked.
 func (e *experiment) needsItsRelease(format string, args ...any) error {
-	err := &otherReleaseError{release: releaseOf(e.stored[0]), isSweep: e.files != nil, reason: fmt.Sprintf(format, args...)}
+	err := &otherReleaseError{release: e.stored[0].Version, isSweep: e.files != nil, reason: fmt.Sprintf(format, args...)}
 	if len(e.builds) > 0 {
 		err.build = e.builds[0]
 	}
@@ -99,9 +98,6 @@ func explainUnplanned(dir string, files map[string]string, cause error) error {
 	}
 	return e.needsItsRelease("%s refuses its settings: %v", sim.Version, cause)
 }
-
-// releaseOf returns the release that made a result. The first one did not record its version.
-func releaseOf(r *reports.Result) string { return cmp.Or(r.Version, "0.1.0") }
 
 // isKnownRelease reports whether a version is that of this release or of an earlier one.
 func isKnownRelease(version string) bool { return spec.New().Set("version", version) == nil }

@@ -8,6 +8,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
+	"interleave/internal/analysis/upgrade"
 	"interleave/reports/result"
 )
 
@@ -34,7 +35,7 @@ func (*SeedMismatchError) Error() string { return "the old and the new runs have
 // be empty.
 func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
 	files := sqlFilesOf(slices.Concat(old, new))
-	old, new = result.Printable(old), result.Printable(new)
+	old, new = prepare(old), prepare(new)
 	settings := result.SettingNames(slices.Concat(old, new))
 	apart := runset.Distinguishing(settings, old, new)
 	groups, added := pairRuns(apart, old, new)
@@ -67,6 +68,12 @@ func Compare(old, new []*result.Result, tolerance float64) (*Report, error) {
 	return rep, nil
 }
 
+// prepare returns results in the current form that are safe to print. A program that embeds the simulator passes them
+// as they were stored.
+func prepare(results []*result.Result) []*result.Result {
+	return result.Printable(upgrade.Results(results))
+}
+
 // firstMismatch names a setting in which a baseline run differs from all new ones, or returns "".
 func firstMismatch(settings []string, old *result.Result, new []*result.Result) string {
 	for _, name := range settings {
@@ -86,10 +93,7 @@ func newReport(old, new *result.Result, tolerance float64) *Report {
 // and defaults, and therefore digests, may change between minor versions.
 func minorVersion(r *result.Result) string {
 	numbers := strings.SplitN(r.Version, ".", 3)
-	if len(numbers) < 3 {
-		return "0.1"
-	}
-	return numbers[0] + "." + numbers[1]
+	return strings.Join(numbers[:min(2, len(numbers))], ".")
 }
 
 // pair is an old run with its new counterpart.

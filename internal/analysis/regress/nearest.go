@@ -54,7 +54,7 @@ func pairSeeds(old, new []*result.Result) []pair {
 // run counts as missing. Neither old nor new may be empty.
 func CompareNearest(old, new []*result.Result, tolerance float64) *Report {
 	files := sqlFilesOf(slices.Concat(old, new))
-	old, new = result.Printable(old), result.Printable(new)
+	old, new = prepare(old), prepare(new)
 	settings := result.SettingNames(slices.Concat(old, new))
 	candidates := configurations(settings, old)
 	var groups []runGroup

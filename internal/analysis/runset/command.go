@@ -2,6 +2,7 @@ package runset
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"interleave/internal/base/names"
@@ -23,28 +24,17 @@ func Flags(r *result.Result) (flags []Flag) {
 	return flags
 }
 
-// CurrentCommand returns the run's command with the current names of its flags. A result of an earlier version
-// has the original names.
-func CurrentCommand(r *result.Result) string {
-	command := r.Command
-	for _, a := range names.Aliases {
-		command = strings.ReplaceAll(command, " --"+a.Name+" ", " --"+a.Alias+" ")
-	}
-	return command
-}
-
 // WasGiven reports whether the run's command gives a value for the setting.
 func WasGiven(r *result.Result, setting string) bool {
-	command, flag := CurrentCommand(r), " --"+names.Shown(setting)
-	return strings.Contains(command, flag+" ") || strings.Contains(command, flag+"=")
+	return slices.ContainsFunc(Flags(r), func(f Flag) bool { return f.Name == names.Resolve(setting) })
 }
 
 // CommandFor returns the command that repeats runs that differ only in their seeds.
 func CommandFor(runs []*result.Result) string {
 	if len(runs) == 1 {
-		return CurrentCommand(runs[0])
+		return runs[0].Command
 	}
-	command := seedFlag.ReplaceAllString(CurrentCommand(runs[0]), "")
+	command := seedFlag.ReplaceAllString(runs[0].Command, "")
 	if len(runs) > 2 && hasUnpooledWindow(runs[0]) {
 		command += " --run-length single" // the default with this many seeds is pooled
 	}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/analysis/runset"
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/reports/result"
@@ -41,12 +41,6 @@ func Explicit(old, new []*reports.Result) (_, _ []*reports.Result) {
 		all[i] = explicit(r, &runs[i], changed)
 	}
 	return all[:len(old):len(old)], all[len(old):]
-}
-
-// Needed reports whether the command of a stored result repeats it only with the defaults of the result's version.
-func Needed(r *reports.Result) bool {
-	then, err := spec.StoredRun(r.Spec, r.Version)
-	return err == nil && r.Measured == nil && then.Command() != runset.CurrentCommand(r)
 }
 
 func explicit(r *reports.Result, run *spec.Run, changed map[string]bool) *reports.Result {
@@ -97,7 +91,22 @@ func rewrite(settings json.RawMessage, params, appended map[string]string) json.
 	return json.RawMessage("{" + strings.Join(members, ",") + "}")
 }
 
-// Command returns the command with which this release repeats a result's run.
+// Needed reports whether the command of a stored result repeats it only with the defaults of the result's version.
+func Needed(r *reports.Result) bool {
+	then, err := spec.StoredRun(r.Spec, r.Version)
+	return err == nil && r.Measured == nil && then.Command() != upgrade.Result(r).Command
+}
+
+// PinnedCommand returns the command of a stored result, with --defaults if that is needed to repeat its run.
+func PinnedCommand(stored *reports.Result) string {
+	r := upgrade.Result(stored)
+	if Needed(r) {
+		return r.Command + " --defaults " + r.Version
+	}
+	return r.Command
+}
+
+// Command returns the command that repeats a result's run without --defaults: it has a flag for each former default.
 func Command(r *reports.Result) string {
 	run, err := spec.StoredRun(r.Spec, r.Version)
 	if err != nil {

@@ -1,14 +1,12 @@
 package nightly
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"slices"
 
 	"interleave/internal/analysis/regress"
-	"interleave/internal/analysis/runset"
 	"interleave/internal/base/input"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/formerdefaults"
@@ -104,7 +102,7 @@ func (n *night) compareWith(which string, e *entry) outcome {
 	}
 	old := slices.Concat(own, addedBefore)
 	if !sameSeries(old[0], n.results[0]) {
-		r.paragraph(title, "The stored results are from version "+input.Printable(cmp.Or(old[0].Version, "0.1"))+"; this is version "+sim.Version+".")
+		r.paragraph(title, "The stored results are from version "+input.Printable(old[0].Version)+"; this is version "+sim.Version+".")
 		if !isBaseline {
 			return otherVersion
 		}
@@ -179,15 +177,15 @@ func repeatsAll(old, tonight []*reports.Result) bool {
 func compareVersions(old, tonight []*reports.Result, tolerance float64) *regress.Report {
 	commands, matched := map[string]bool{}, map[string]bool{}
 	for _, r := range tonight {
-		commands[runset.CurrentCommand(r)] = true
+		commands[r.Command] = true
 	}
 	kept := slices.DeleteFunc(slices.Clone(old), func(r *reports.Result) bool {
 		repeat := formerdefaults.Command(r)
-		matched[runset.CurrentCommand(r)], matched[repeat] = true, true
-		return !commands[runset.CurrentCommand(r)] && !commands[repeat]
+		matched[r.Command], matched[repeat] = true, true
+		return !commands[r.Command] && !commands[repeat]
 	})
 	if len(kept) > 0 {
-		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[runset.CurrentCommand(r)] })
+		old, tonight = kept, slices.DeleteFunc(slices.Clone(tonight), func(r *reports.Result) bool { return !matched[r.Command] })
 	}
 	old, tonight = formerdefaults.Explicit(old, tonight)
 	return regress.CompareNearest(old, tonight, tolerance)
@@ -220,10 +218,10 @@ func sameSeries(a, b *reports.Result) bool {
 func split(results, others []*reports.Result) (only, both []*reports.Result) {
 	commands := map[string]bool{}
 	for _, r := range others {
-		commands[runset.CurrentCommand(r)] = true
+		commands[r.Command] = true
 	}
 	for _, r := range results {
-		if commands[runset.CurrentCommand(r)] {
+		if commands[r.Command] {
 			both = append(both, r)
 		} else {
 			only = append(only, r)

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/upgrade"
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/store"
 	"interleave/reports"
@@ -141,7 +142,7 @@ func readResults(path string) ([]*reports.Result, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	return results, nil
+	return upgrade.Results(results), nil
 }
 
 func (d *directory) writeResults(name string, results []*reports.Result, commit string) error {

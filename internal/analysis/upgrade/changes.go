@@ -1,0 +1,152 @@
+package upgrade
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"interleave/internal/base/names"
+	"interleave/reports/result"
+)
+
+// A change is one way in which the results of a release differ from those of the release before it. It has one of
+// convert, added, redefined and correctedIntervals.
+type change struct {
+	release string // the major and minor version that made the change
+
+	// convert derives the current form from the earlier one. r is a shallow copy, so convert must clone a slice
+	// before it changes an element.
+	convert func(r *result.Result)
+
+	// added copies a new field from repeated, if stored lacks it. It applies to a result of any version, because
+	// a build between two releases may lack the field as well.
+	added func(stored, repeated *result.Result)
+
+	// redefined copies from repeated the fields whose meaning changed. It reports whether stored had any of them.
+	redefined func(stored, repeated *result.Result) bool
+	// measurements names the redefined fields for the user. It is "" if they are not worth a mention.
+	measurements string
+
+	// correctedIntervals are the metrics whose confidence interval over seeds is now computed differently.
+	correctedIntervals []string
+}
+
+// changes is in ascending order of release. A new field of a result needs a row like that of Costs.
+var changes = []change{
+	{release: "0.2", convert: func(r *result.Result) { r.Version = "0.1.0" }},
+
+	{release: "0.3", added: field(func(r *result.Result) *[]result.AccessPath { return &r.AccessPaths })},
+	{release: "0.3", redefined: copyStarvation, measurements: "starvation, confidence intervals and notes"},
+
+	{release: "0.4", added: field(func(r *result.Result) **result.Zones { return &r.Zones })},
+	{release: "0.4", redefined: copyAvailability, measurements: "outages and recovery times"},
+
+	{release: "0.5", convert: renameFlags("cures", "holds", "machines")},
+	{release: "0.5", convert: classifyStations},
+	{release: "0.5", added: field(func(r *result.Result) **result.Execution { return &r.Execution })},
+	{release: "0.5", added: field(func(r *result.Result) *[]result.CostBound { return &r.Costs })},
+	{release: "0.5", added: copyPlacement},
+	{release: "0.5", added: copyCheckOutcomes},
+	{release: "0.5", redefined: copyUnfinishedStarved},
+	{release: "0.5", correctedIntervals: []string{"starved", "starved_by_attempts"}},
+}
+
+// field returns change.added for the field that of selects. A result lacks the field if it has the zero value.
+func field[T any](of func(*result.Result) *T) func(stored, repeated *result.Result) {
+	return func(stored, repeated *result.Result) {
+		if reflect.ValueOf(of(stored)).Elem().IsZero() {
+			*of(stored) = *of(repeated)
+		}
+	}
+}
+
+// copyStarvation covers release 0.3, which based starvation on the response time instead of the number of attempts,
+// added the automatic warm-up, and changed the confidence intervals and the test for steady state.
+func copyStarvation(stored, repeated *result.Result) bool {
+	stored.Starvation, stored.Overloaded = repeated.Starvation, repeated.Overloaded
+	stored.Starved, stored.StarvedCount, stored.StarvedBy = repeated.Starved, repeated.StarvedCount, repeated.StarvedBy
+	stored.WarmupNS, stored.Confidence = repeated.WarmupNS, repeated.Confidence
+	stored.Unsteady, stored.Unstable = repeated.Unsteady, repeated.Unstable
+	eachClass(stored, repeated, func(stored, repeated *result.Class) {
+		stored.Starvation, stored.Starved, stored.StarvedAborts = repeated.Starvation, repeated.Starved, repeated.StarvedAborts
+	})
+	return true
+}
+
+func copyAvailability(stored, repeated *result.Result) bool {
+	if stored.Availability == nil {
+		return false
+	}
+	stored.Availability = repeated.Availability
+	return true
+}
+
+// renameFlags returns change.convert for flags that got the new names in names.Aliases.
+func renameFlags(flags ...string) func(*result.Result) {
+	return func(r *result.Result) {
+		for _, flag := range flags {
+			r.Command = strings.ReplaceAll(r.Command, " --"+flag+" ", " --"+names.Shown(flag)+" ")
+		}
+	}
+}
+
+// classifyStations derives the kind of each station from its name, and marks the timestamp oracle as a service.
+func classifyStations(r *result.Result) {
+	r.Resources.Stations = slices.Clone(r.Resources.Stations)
+	for i := range r.Resources.Stations {
+		s := &r.Resources.Stations[i]
+		s.Kind = s.Device()
+		s.Service = s.Service || s.Kind == result.StationOracle
+	}
+}
+
+func copyPlacement(stored, repeated *result.Result) {
+	if stored.Zones != nil && repeated.Zones != nil && stored.Zones.Placement == nil {
+		stored.Zones.Placement = repeated.Zones.Placement
+	}
+}
+
+// copyCheckOutcomes copies the verdict of a failed check and the reason for a skipped one, which were only text.
+func copyCheckOutcomes(stored, repeated *result.Result) {
+	for i := range min(len(stored.Checks), len(repeated.Checks)) {
+		if c := &stored.Checks[i]; c.Verdict == "" && c.Reason == "" {
+			c.Verdict, c.Reason = repeated.Checks[i].Verdict, repeated.Checks[i].Reason
+		}
+	}
+}
+
+// copyUnfinishedStarved copies Starvation.Unfinished, which was always 0. It cannot be treated as an added field,
+// because 0 is also a valid count.
+func copyUnfinishedStarved(stored, repeated *result.Result) bool {
+	copyCount := func(stored, repeated *result.Starvation) {
+		if stored != nil && repeated != nil {
+			stored.Unfinished = repeated.Unfinished
+		}
+	}
+	copyCount(stored.Starvation, repeated.Starvation)
+	eachClass(stored, repeated, func(stored, repeated *result.Class) { copyCount(stored.Starvation, repeated.Starvation) })
+	return true
+}
+
+// eachClass calls f with the corresponding transaction classes, client groups and zones of two results.
+func eachClass(stored, repeated *result.Result, f func(stored, repeated *result.Class)) {
+	x, y := classesOf(stored), classesOf(repeated)
+	for i := range min(len(x), len(y)) {
+		f(x[i], y[i])
+	}
+}
+
+func classesOf(r *result.Result) (classes []*result.Class) {
+	for i := range r.Classes {
+		classes = append(classes, &r.Classes[i])
+	}
+	for i := range r.ClientGroups {
+		classes = append(classes, &r.ClientGroups[i].Class)
+	}
+	if r.Zones != nil {
+		for i := range r.Zones.Clients {
+			classes = append(classes, &r.Zones.Clients[i])
+		}
+	}
+	return classes
+}
