@@ -72,30 +72,6 @@ func (r *Run) UnmarshalJSON(data []byte) error {
 	return r.ApplyFixedSettings()
 }
 
-// StoredRun returns the run of a stored result, from its settings in JSON and the version that wrote it.
-// Settings and parameters that the JSON omits get the defaults of that version. It does not validate.
-func StoredRun(settings []byte, version string) (Run, error) {
-	var r Run
-	var present map[string]json.RawMessage
-	if err := r.UnmarshalJSON(settings); err != nil {
-		return r, err
-	}
-	_ = json.Unmarshal(settings, &present) // UnmarshalJSON has validated it
-	given := assignments{}
-	if version == "" {
-		version = releases[0]
-	}
-	if given.setVersion(version, fromSpecFile) != nil { // the result is from a later release
-		return r, nil
-	}
-	former := formerDefaultsOf(given)
-	former.applyParams(&r)
-	err := r.ApplyFixedSettings() // the fixed settings depend on the parameters
-	former.applySettings(&r, func(setting string) bool { return present[setting] != nil })
-	former.dropIgnored(&r)
-	return r, err
-}
-
 // json returns the field's value in r as a JSON value of the matching type.
 func (f *Field) json(r *Run) ([]byte, error) {
 	text := f.get(r)

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"bytes"
 	"fmt"
 	"regexp"
 	"slices"
@@ -59,12 +58,6 @@ type yamlLoader struct {
 }
 
 var embeddedSQL = regexp.MustCompile(`(?m)(^` + pgbench.FilesName + `|"` + pgbench.FilesName + `"): *"`)
-
-// escapeEmbeddedCRs repairs specs printed by 0.2.0, which escaped only the LF of each CRLF in
-// their SQL. The bare CR would be read as a line ending of the spec.
-func escapeEmbeddedCRs(data []byte) []byte {
-	return bytes.ReplaceAll(data, []byte("\r\\n"), []byte(`\r\n`))
-}
 
 // cutEmbeddedSQL extracts the SQL from a saved spec that is too large for the YAML parser, and leaves
 // an empty string in its place.

@@ -1,85 +1,15 @@
 package spec
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
-	"interleave/workloads"
-	"interleave/workloads/pgbench"
 )
-
-// defaultChange records the default that a setting had up to and including a release. For a setting
-// that the release lacked, it is the value that matches the release's behaviour.
-type defaultChange struct {
-	until   string
-	setting string // the name of a setting, or of a protocol's parameter as PROTOCOL.NAME
-	value   string
-	applies func(assignments, *Run) bool // nil if it applies to every run
-}
-
-// formerStart is the fixed value that the SQL clock had before it became a setting.
-const formerStart = "2000-01-01 00:00:00"
-
-// defaultChanges lists the changes in ascending order of release.
-var defaultChanges = []defaultChange{
-	{"0.1.0", "protocol", "2pl,to,occ", nil},
-	{"0.1.0", "theta", "0.99", nil},
-	{"0.1.0", "keys", "10000", func(_ assignments, r *Run) bool { return registry.Is(registry.Workload, r.Workload, "ycsb") }},
-	{"0.1.0", "read", "0.5", assignments.hasDefaultFractions},
-	{"0.1.0", "update", "0.5", assignments.hasDefaultFractions},
-	{"0.1.0", "mpl-keep", "true", nil},
-	{"0.1.0", "cpu-check", "0s", nil},
-	{"0.1.0", "cpu-step", "0s", nil},
-	{"0.1.0", "requests", "2000", lengthScalesWithClients},
-	{"0.1.0", "warmup", "100ms", lengthScalesWithClients},
-	{"0.2.0", "distribution", "scrambled-zipfian", func(_ assignments, r *Run) bool {
-		return workloads.CoreDistribution(r.WorkloadParam["mix"]) == "ycsb-zipfian"
-	}},
-	{"0.2.0", "extend", extendNone, nil},
-	{"0.2.0", pgbench.StartName, formerStart, nil},
-	{"0.4.0", "logic", "client", func(_ assignments, r *Run) bool {
-		return protocolDefault(r.Protocol, "logic") != "" && !isSQL(r.Workload)
-	}},
-	{"0.4.0", leaderSyncName, syncSerial, func(_ assignments, r *Run) bool { return protocolDefault(r.Protocol, leaderSyncName) != "" }},
-	{"0.4.0", "leaders", byNode, zonesChangePlacement},
-	{"0.4.0", batchChecksName, checksBackground, nil},
-	{"0.4.0", initialLeadersName, leadersPreset, nil},
-	{"0.4.0", runLengthName, lengthSingle, func(a assignments, r *Run) bool { return a.hasPooledSeeds() && r.ExtendsRequests() }},
-	{"0.4.0", serviceFailoverName, "false", nil},
-	{"0.4.0", "2pl-woundwait.queue", "fifo", nil},
-	{"0.4.0", "spanner.queue", "fifo", nil},
-	{"0.4.0", "spanner.blind-writes", "exclusive", nil},
-	{"0.4.0", "cockroach.one-phase", "false", nil},
-	{"0.4.0", "percolator.statement-retry", "false", func(_ assignments, r *Run) bool {
-		pessimistic, _ := strconv.ParseBool(r.Param["percolator.pessimistic"])
-		return pessimistic
-	}},
-}
-
-// hasDefaultFractions reports whether r is a YCSB run whose operation fractions are set neither
-// explicitly nor by a core mix.
-func (a assignments) hasDefaultFractions(r *Run) bool {
-	fractions := workloadParamKeys([]string{"read", "read-for-update", "update", "rmw", "insert", "delete", "scan"})
-	return registry.Is(registry.Workload, r.Workload, "ycsb") && workloads.CoreDistribution(r.WorkloadParam["mix"]) == "" && !slices.ContainsFunc(fractions, a.has)
-}
-
-func lengthScalesWithClients(_ assignments, r *Run) bool {
-	return manyClients(r.Clients, r.Rate) && r.FiniteRequests() == 0 && r.Precision == 0
-}
-
-// zonesChangePlacement reports whether placing replicas by zone differs from placing them by node
-// number. The protocol must be known, because it may fix the number of shards.
-func zonesChangePlacement(_ assignments, r *Run) bool {
-	if r.Protocol == "" {
-		return false
-	}
-	l, err := r.Zones()
-	return err == nil && r.CopiesOfShard() <= r.Machines && l.ZonesMatter(r.Shards, r.CopiesOfShard())
-}
 
 // isParamOf reports whether the change concerns a parameter of the run's protocol.
 func (c *defaultChange) isParamOf(r *Run) bool {
@@ -173,4 +103,57 @@ func (d formerDefaults) notes(runs []Run) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("using the defaults of version %s: %s", d.given.version(), strings.Join(used, " "))}
+}
+
+// StoredRun returns the run of a stored result, from its settings in JSON and the version that wrote it.
+// Settings and parameters that the JSON omits get the defaults of that version. It does not validate.
+func StoredRun(settings []byte, version string) (Run, error) {
+	var r Run
+	var present map[string]json.RawMessage
+	if err := r.UnmarshalJSON(settings); err != nil {
+		return r, err
+	}
+	_ = json.Unmarshal(settings, &present) // UnmarshalJSON has validated it
+	given := assignments{}
+	if version == "" {
+		version = releases[0]
+	}
+	if given.setVersion(version, fromSpecFile) != nil { // the result is from a later release
+		return r, nil
+	}
+	former := formerDefaultsOf(given)
+	former.applyParams(&r)
+	err := r.ApplyFixedSettings() // the fixed settings depend on the parameters
+	former.applySettings(&r, func(setting string) bool { return present[setting] != nil })
+	former.dropIgnored(&r)
+	return r, err
+}
+
+// unversionedHeader begins the specs printed by releases that did not record their version.
+const unversionedHeader = "# A setting behind a # has its default, shown as the runs have it."
+
+// printedBy returns the release that printed an unversioned spec file, or "" for a hand-written one.
+// It recognises comments that only that release printed. One match is enough, since users delete
+// lines.
+func printedBy(text []byte) string {
+	has := func(marks ...string) bool {
+		return slices.ContainsFunc(marks, func(m string) bool { return bytes.Contains(text, []byte(m)) })
+	}
+	switch {
+	case has("#protocol: [2pl, to, occ] # concurrency", "#keys: 10000 # rows in the database", "0 is uniform, 1.2 is extreme",
+		"wait for their next attempt included", "# a retry draws new keys", "completed after the warm-up\n"):
+		return "0.1.0"
+	case has("# which of warmup and requests are minimums"):
+		return "0.3.0"
+	case has(unversionedHeader, "for each of them unless it is given", "needed more attempts counts as starved"):
+		return "0.2.0"
+	default:
+		return ""
+	}
+}
+
+// escapeEmbeddedCRs repairs specs printed by 0.2.0, which escaped only the LF of each CRLF in
+// their SQL. The bare CR would be read as a line ending of the spec.
+func escapeEmbeddedCRs(data []byte) []byte {
+	return bytes.ReplaceAll(data, []byte("\r\\n"), []byte(`\r\n`))
 }
