@@ -68,7 +68,7 @@ func (a assignments) get(name string) string {
 	case f.Default == "":
 		return ""
 	default:
-		return cmp.Or(formerDefaultsOf(a).value(name, &Run{}), f.Default)
+		return cmp.Or(upgraderOf(a).formerDefault(name, &Run{}), f.Default)
 	}
 }
 

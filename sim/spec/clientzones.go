@@ -13,9 +13,6 @@ import (
 // so, because that reading is older than weights.
 const clientZonesName = "client-zones"
 
-// weightsFirstRelease is the one release that always read a number after a colon as a weight.
-const weightsFirstRelease = "0.5.0"
-
 var clientZonesSyntax = fmt.Sprintf("zone names joined by +, each with an optional integer weight from 1 to %d as in east:3+west:1, or %s", zones.MaxWeight, zones.All)
 
 func clientZonesField() Field {
@@ -53,7 +50,7 @@ func (d defaults) resolveClientZones(r *Run) (note string) {
 	weighted, err := parseClientZones(text, net.Zones)
 	canWeigh := err == nil && weighted.Within(net.Zones)
 	switch {
-	case plain.Within(net.Zones) && !(canWeigh && d.given.version() == weightsFirstRelease):
+	case plain.Within(net.Zones) && !(canWeigh && d.upgrade.release.prefersZoneWeights):
 		r.ClientZones = plain.String()
 		if canWeigh && weighted.Weights != nil {
 			return fmt.Sprintf("%s: %s is read as the names %s; for weights, write %s", clientZonesName, text, plain, withoutZoneNames(weighted, net.Zones))

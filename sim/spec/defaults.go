@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"interleave/internal/base/units"
-	"interleave/internal/base/zones"
 	"interleave/txnproto"
 	"interleave/workloads"
 )
@@ -18,11 +17,11 @@ import (
 // defaults supplies the values of the settings that a spec does not give. A default can depend on the
 // spec's version, on the other given settings, and on the values already chosen for a run.
 type defaults struct {
-	given  assignments
-	former formerDefaults
+	given   assignments
+	upgrade upgrader
 }
 
-func defaultsOf(given assignments) defaults { return defaults{given, formerDefaultsOf(given)} }
+func defaultsOf(given assignments) defaults { return defaults{given, upgraderOf(given)} }
 
 // defaultable lists the settings for which a protocol can declare its own default in
 // txnproto.Protocol.Defaults.
@@ -61,7 +60,7 @@ func (d defaults) values(f *Field, r *Run) []string {
 	if g, ok := d.given[f.Name]; ok {
 		return g.values
 	}
-	if v := d.former.value(f.Name, r); v != "" {
+	if v := d.upgrade.formerDefault(f.Name, r); v != "" {
 		return f.splitDefault(v)
 	}
 	if f.Name == "duration" {
@@ -94,7 +93,7 @@ func (d defaults) complete(r *Run) error {
 	if err := fieldTable.completeParams(r); err != nil {
 		return err
 	}
-	d.former.applyParams(r)
+	d.upgrade.applyParams(r)
 	d.keepSmallBankMix(r)
 	if r.Duration > 0 {
 		r.Requests = 0
@@ -103,11 +102,7 @@ func (d defaults) complete(r *Run) error {
 	if err := cmp.Or(r.ApplyFixedSettings(), fieldTable.resetUnused(r), fieldTable.completeParams(r)); err != nil {
 		return err
 	}
-	if d.given.has(versionName) {
-		// In releases that placed leaders by node number, leaders=any meant that placement, so an explicit "any"
-		// also gets the former default.
-		d.former.applySettings(r, func(name string) bool { return d.given.has(name) && (name != "leaders" || r.Leaders != zones.Any) })
-	}
+	d.upgrade.applySettings(r)
 	d.chooseExtension(r)
 	d.chooseRunLength(r)
 	return nil

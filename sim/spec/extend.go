@@ -92,7 +92,7 @@ func (d defaults) chooseExtension(r *Run) {
 	warmup, requests := !d.given.has("warmup"), !d.given.has("requests")
 	if d.given.has("extend") {
 		warmup, requests = r.extension.warmup, r.extension.requests
-	} else if d.former.value("extend", r) == extendNone || d.given.hasFaultPlan() {
+	} else if d.upgrade.formerDefault("extend", r) == extendNone || d.given.hasFaultPlan() {
 		// Runs with faults are never extended, and a --fault none run must be comparable with them.
 		warmup, requests = false, false
 	}

@@ -45,7 +45,7 @@ func figureChoices() []string { return append(chartkind.All(), noFigures) }
 // Figures returns the kinds of chart to write to an output directory. A spec of version 0.3.0 or earlier has no
 // default figures, so it gets only those that it names.
 func (s *Spec) Figures() []string {
-	if !s.given.has("figures") && s.given.versionAtMost("0.3.0") {
+	if !s.given.has("figures") && upgraderOf(s.given).release.noDefaultFigures {
 		return nil
 	}
 	return slices.DeleteFunc(strings.Split(s.Get("figures"), ","), func(kind string) bool { return kind == noFigures })

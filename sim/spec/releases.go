@@ -9,68 +9,104 @@ import (
 	"interleave/workloads/pgbench"
 )
 
-// releases lists the releases in ascending order. The last is the version of this build.
-var releases = []string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"}
+// A release records how the specs of one version differ from those of the next. upgrade.go applies these facts.
+type release struct {
+	version string
+	// protocols are the built-in protocols that the release added. Those of the current one need not be listed.
+	protocols string
+	// defaults are those that the next release changed. They apply to this release and to all earlier ones.
+	defaults []formerDefault
 
-func currentRelease() string { return releases[len(releases)-1] }
+	// The remaining fields describe behaviour that is not the default of a setting. They apply only to the releases
+	// that set them.
 
-// releasedProtocols lists the built-in protocols by the release that added them. All others are new in
-// this build.
-var releasedProtocols = map[string]string{
-	"0.1.0": "2pl 2pl-basic 2pl-nowait 2pl-ordered 2pl-timeout 2pl-waitdie 2pl-woundwait calvin mv2pl mvto occ occ-forward " +
-		"occ-parallel occ-version rc si silo ssi tictoc to to-strict to-thomas",
-	"0.2.0": "innodb postgres sqlite",
-	"0.4.0": "aria bamboo cockroach etcd foundationdb maat none percolator polaris spanner",
-	"0.5.0": "detock slog tidb",
+	ownYCSBDistributions bool // the skewed distributions of a ycsb-file differed from those of YCSB
+	noDefaultFigures     bool // --out wrote only the figures that the spec named
+	ignoresForcedPages   bool // page-writes=commit was accepted, and ignored, where it cannot take effect
+	prefersZoneWeights   bool // in client-zones, dc:2 was a weight even if the network had a zone dc-2
 }
 
-// defaultChange records the default that a setting had up to and including a release. For a setting
-// that the release lacked, it is the value that matches the release's behaviour.
-type defaultChange struct {
-	until   string
+// A formerDefault is the default that a setting had in a release. For a setting that the release lacked, it is the
+// value that matches the release's behaviour.
+type formerDefault struct {
 	setting string // the name of a setting, or of a protocol's parameter as PROTOCOL.NAME
 	value   string
 	applies func(assignments, *Run) bool // nil if it applies to every run
 }
 
+// releases is in ascending order. The last is the version of this build.
+//
+// To change a default, add its old value to the previous release. To start a new version, list the protocols that the
+// last one added, and append a row.
+var releases = []release{{
+	version: "0.1.0",
+	protocols: "2pl 2pl-basic 2pl-nowait 2pl-ordered 2pl-timeout 2pl-waitdie 2pl-woundwait calvin mv2pl mvto occ occ-forward " +
+		"occ-parallel occ-version rc si silo ssi tictoc to to-strict to-thomas",
+	defaults: []formerDefault{
+		{"protocol", "2pl,to,occ", nil},
+		{"theta", "0.99", nil},
+		{"keys", "10000", func(_ assignments, r *Run) bool { return registry.Is(registry.Workload, r.Workload, "ycsb") }},
+		{"read", "0.5", assignments.hasDefaultFractions},
+		{"update", "0.5", assignments.hasDefaultFractions},
+		{"mpl-keep", "true", nil},
+		{"cpu-check", "0s", nil},
+		{"cpu-step", "0s", nil},
+		{"requests", "2000", lengthScalesWithClients},
+		{"warmup", "100ms", lengthScalesWithClients},
+	},
+	ownYCSBDistributions: true,
+	noDefaultFigures:     true,
+	ignoresForcedPages:   true,
+}, {
+	version:   "0.2.0",
+	protocols: "innodb postgres sqlite",
+	defaults: []formerDefault{
+		{"distribution", "scrambled-zipfian", func(_ assignments, r *Run) bool {
+			return workloads.CoreDistribution(r.WorkloadParam["mix"]) == "ycsb-zipfian"
+		}},
+		{"extend", extendNone, nil},
+		{pgbench.StartName, formerStart, nil},
+	},
+	ownYCSBDistributions: true,
+	noDefaultFigures:     true,
+	ignoresForcedPages:   true,
+}, {
+	version:            "0.3.0",
+	noDefaultFigures:   true,
+	ignoresForcedPages: true,
+}, {
+	version:   "0.4.0",
+	protocols: "aria bamboo cockroach etcd foundationdb maat none percolator polaris spanner",
+	defaults: []formerDefault{
+		{"logic", "client", func(_ assignments, r *Run) bool {
+			return protocolDefault(r.Protocol, "logic") != "" && !isSQL(r.Workload)
+		}},
+		{leaderSyncName, syncSerial, func(_ assignments, r *Run) bool { return protocolDefault(r.Protocol, leaderSyncName) != "" }},
+		{"leaders", byNode, zonesChangePlacement},
+		{batchChecksName, checksBackground, nil},
+		{initialLeadersName, leadersPreset, nil},
+		{runLengthName, lengthSingle, func(a assignments, r *Run) bool { return a.hasPooledSeeds() && r.ExtendsRequests() }},
+		{serviceFailoverName, "false", nil},
+		{"2pl-woundwait.queue", "fifo", nil},
+		{"spanner.queue", "fifo", nil},
+		{"spanner.blind-writes", "exclusive", nil},
+		{"cockroach.one-phase", "false", nil},
+		{"percolator.statement-retry", "false", func(_ assignments, r *Run) bool {
+			pessimistic, _ := strconv.ParseBool(r.Param["percolator.pessimistic"])
+			return pessimistic
+		}},
+	},
+	ignoresForcedPages: true,
+}, {
+	version:            "0.5.0",
+	protocols:          "detock slog tidb",
+	prefersZoneWeights: true,
+}, {
+	version: "0.6.0",
+}}
+
 // formerStart is the fixed value that the SQL clock had before it became a setting.
 const formerStart = "2000-01-01 00:00:00"
-
-// defaultChanges lists the changes in ascending order of release.
-var defaultChanges = []defaultChange{
-	{"0.1.0", "protocol", "2pl,to,occ", nil},
-	{"0.1.0", "theta", "0.99", nil},
-	{"0.1.0", "keys", "10000", func(_ assignments, r *Run) bool { return registry.Is(registry.Workload, r.Workload, "ycsb") }},
-	{"0.1.0", "read", "0.5", assignments.hasDefaultFractions},
-	{"0.1.0", "update", "0.5", assignments.hasDefaultFractions},
-	{"0.1.0", "mpl-keep", "true", nil},
-	{"0.1.0", "cpu-check", "0s", nil},
-	{"0.1.0", "cpu-step", "0s", nil},
-	{"0.1.0", "requests", "2000", lengthScalesWithClients},
-	{"0.1.0", "warmup", "100ms", lengthScalesWithClients},
-	{"0.2.0", "distribution", "scrambled-zipfian", func(_ assignments, r *Run) bool {
-		return workloads.CoreDistribution(r.WorkloadParam["mix"]) == "ycsb-zipfian"
-	}},
-	{"0.2.0", "extend", extendNone, nil},
-	{"0.2.0", pgbench.StartName, formerStart, nil},
-	{"0.4.0", "logic", "client", func(_ assignments, r *Run) bool {
-		return protocolDefault(r.Protocol, "logic") != "" && !isSQL(r.Workload)
-	}},
-	{"0.4.0", leaderSyncName, syncSerial, func(_ assignments, r *Run) bool { return protocolDefault(r.Protocol, leaderSyncName) != "" }},
-	{"0.4.0", "leaders", byNode, zonesChangePlacement},
-	{"0.4.0", batchChecksName, checksBackground, nil},
-	{"0.4.0", initialLeadersName, leadersPreset, nil},
-	{"0.4.0", runLengthName, lengthSingle, func(a assignments, r *Run) bool { return a.hasPooledSeeds() && r.ExtendsRequests() }},
-	{"0.4.0", serviceFailoverName, "false", nil},
-	{"0.4.0", "2pl-woundwait.queue", "fifo", nil},
-	{"0.4.0", "spanner.queue", "fifo", nil},
-	{"0.4.0", "spanner.blind-writes", "exclusive", nil},
-	{"0.4.0", "cockroach.one-phase", "false", nil},
-	{"0.4.0", "percolator.statement-retry", "false", func(_ assignments, r *Run) bool {
-		pessimistic, _ := strconv.ParseBool(r.Param["percolator.pessimistic"])
-		return pessimistic
-	}},
-}
 
 // hasDefaultFractions reports whether r is a YCSB run whose operation fractions are set neither
 // explicitly nor by a core mix.

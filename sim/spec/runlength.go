@@ -27,7 +27,7 @@ func (d defaults) chooseRunLength(r *Run) {
 	case !r.ExtendsRequests():
 	case d.given.has(runLengthName):
 		r.RunLength = d.given.get(runLengthName)
-	case d.given.hasPooledSeeds() && d.former.value(runLengthName, r) == "":
+	case d.given.hasPooledSeeds() && d.upgrade.formerDefault(runLengthName, r) == "":
 		r.RunLength = lengthPooled
 	}
 }

@@ -16,7 +16,8 @@
 //	yamlLoader     reads a spec file, and passes its entries to the parser
 //	parser         turns text into assignments; inputFiles opens the files that they name
 //	sweep          enumerates the combinations of values
-//	defaults       completes each run; formerDefaults supplies the defaults of earlier releases
+//	defaults       completes each run
+//	upgrader       applies the defaults and rules of an earlier release, which releases.go lists
 //	usage          rejects settings that have no effect in any run
 //	compatibility  finds runs whose components do not work together, which a sweep skips
 //	validator      checks the remaining constraints on one run
@@ -116,7 +117,7 @@ func (s *Spec) Expand() ([]Run, error) {
 	}
 	s.notes.warnOfMixE(runs)
 	s.notes.warnOfClassSweep(s.given["classes"].values)
-	s.notes.add(formerDefaultsOf(s.given).notes(runs)...)
+	s.notes.add(upgraderOf(s.given).notes(runs)...)
 	s.notes.add(usage{s.given, runs}.notes()...)
 	separateOutputFiles(runs)
 	return runs, nil

@@ -46,7 +46,7 @@ func (w *sweep) expand() ([]Run, error) {
 	}
 	w.runs = make([]Run, 0, atLeast)
 	roots := w.roots()
-	if len(roots) > 1 || w.variesByProtocol() || w.defaults.former.ignoresForcedPages() {
+	if len(roots) > 1 || w.variesByProtocol() || w.defaults.upgrade.release.ignoresForcedPages {
 		w.seen = map[string]bool{}
 	}
 	for _, root := range roots {
@@ -159,7 +159,7 @@ func (w *sweep) cross(base Run, depth int) error {
 		if err := w.defaults.complete(&base); err != nil {
 			return err
 		}
-		for _, note := range []string{w.defaults.resolveClientZones(&base), w.defaults.former.dropIgnored(&base)} {
+		for _, note := range []string{w.defaults.resolveClientZones(&base), w.defaults.upgrade.dropIgnored(&base)} {
 			if note != "" {
 				w.notes.add(note)
 			}

@@ -8,37 +8,43 @@ import (
 	"strings"
 
 	"interleave/internal/base/registry"
+	"interleave/internal/base/zones"
 	"interleave/txnproto"
 )
 
-// isParamOf reports whether the change concerns a parameter of the run's protocol.
-func (c *defaultChange) isParamOf(r *Run) bool {
+// An upgrader makes the runs of a spec follow the release that its version names. For a spec of the current release,
+// it changes nothing.
+type upgrader struct {
+	given   assignments
+	release *release
+	// defaults are the former defaults of that release and of the later ones. If a default changed twice, the
+	// first entry is the one that applies.
+	defaults []formerDefault
+}
+
+func upgraderOf(given assignments) upgrader {
+	since := releases[given.releaseIndex():]
+	u := upgrader{given: given, release: &since[0]}
+	for i := range since {
+		u.defaults = append(u.defaults, since[i].defaults...)
+	}
+	return u
+}
+
+func (u upgrader) applies(c *formerDefault, r *Run) bool {
+	return c.applies == nil || c.applies(u.given, r)
+}
+
+// isParamOf reports whether c is the default of a parameter of the run's protocol.
+func (c *formerDefault) isParamOf(r *Run) bool {
 	owner, name, isParam := strings.Cut(c.setting, ".")
 	return isParam && registry.Is(registry.Protocol, r.Protocol, owner) && hasParam(txnproto.MustProtocol(owner).Params, name)
 }
 
-// formerDefaults applies the defaults of a spec's version where they differ from the current ones.
-type formerDefaults struct {
-	given   assignments
-	changes []defaultChange // the changes made after the spec's version; empty if the spec has no version
-}
-
-func formerDefaultsOf(given assignments) formerDefaults {
-	first := len(defaultChanges)
-	for given.has(versionName) && first > 0 && given.versionAtMost(defaultChanges[first-1].until) {
-		first--
-	}
-	return formerDefaults{given, defaultChanges[first:]}
-}
-
-func (d formerDefaults) applies(c *defaultChange, r *Run) bool {
-	return c.applies == nil || c.applies(d.given, r)
-}
-
-// value returns the former default of a setting in r, or "" if the current default applies.
-func (d formerDefaults) value(setting string, r *Run) string {
-	for i := range d.changes {
-		if c := &d.changes[i]; c.setting == setting && d.applies(c, r) {
+// formerDefault returns the former default of a setting in r, or "" if the current default applies.
+func (u upgrader) formerDefault(setting string, r *Run) string {
+	for i := range u.defaults {
+		if c := &u.defaults[i]; c.setting == setting && u.applies(c, r) {
 			return c.value
 		}
 	}
@@ -46,9 +52,9 @@ func (d formerDefaults) value(setting string, r *Run) string {
 }
 
 // applyParams applies the former defaults to the protocol parameters that r leaves unset.
-func (d formerDefaults) applyParams(r *Run) {
-	for i := range d.changes {
-		if c := &d.changes[i]; c.isParamOf(r) && d.applies(c, r) && r.Param[c.setting] == "" {
+func (u upgrader) applyParams(r *Run) {
+	for i := range u.defaults {
+		if c := &u.defaults[i]; c.isParamOf(r) && u.applies(c, r) && r.Param[c.setting] == "" {
 			if r.Param == nil {
 				r.Param = map[string]string{}
 			}
@@ -57,52 +63,66 @@ func (d formerDefaults) applyParams(r *Run) {
 	}
 }
 
-// applySettings applies the former defaults to the settings that a run's JSON can omit. It skips the settings
-// for which isSet returns true.
-func (d formerDefaults) applySettings(r *Run, isSet func(setting string) bool) {
+// applySettings applies the former defaults to the settings that a run's JSON can omit, unless the spec gives them.
+// In releases that placed leaders by node number, leaders=any meant that placement, so an explicit "any" also gets the
+// former default.
+func (u upgrader) applySettings(r *Run) {
+	if len(u.defaults) > 0 {
+		u.applySettingsExcept(r, func(name string) bool { return u.given.has(name) && (name != "leaders" || r.Leaders != zones.Any) })
+	}
+}
+
+// applySettingsExcept is like applySettings, but skips the settings for which isSet returns true.
+func (u upgrader) applySettingsExcept(r *Run, isSet func(setting string) bool) {
 	for i := range fieldTable {
 		if f := &fieldTable[i]; f.omitDefault && !isSet(f.Name) && f.usedIn(r) {
-			if value := d.value(f.Name, r); value != "" {
+			if value := u.formerDefault(f.Name, r); value != "" {
 				_ = f.set(r, value) // a default is valid
 			}
 		}
 	}
 }
 
-// ignoresForcedPages reports whether the spec's version accepted page-writes=commit under every protocol, and
-// ignored it where it cannot take effect.
-func (d formerDefaults) ignoresForcedPages() bool { return d.given.versionAtMost("0.4.0") }
+// ycsbNotes returns a note if the distribution of a ycsb-file was another one in the spec's version.
+func (u upgrader) ycsbNotes(distribution string) []string {
+	corrected := []string{"ycsb-zipfian", "latest", "latest-exponential"}
+	if !u.release.ownYCSBDistributions || !slices.Contains(corrected, u.given.tunableDistribution(distribution)) {
+		return nil
+	}
+	const format = "ycsb-file: distribution %s follows YCSB, which version %s did not: set distribution and theta to repeat its runs"
+	return []string{fmt.Sprintf(format, distribution, u.release.version)}
+}
 
 // dropIgnored resets a setting that is now refused in r, if the spec's version ignored it. It returns a note if so.
-func (d formerDefaults) dropIgnored(r *Run) (note string) {
-	if !d.ignoresForcedPages() || r.cannotForcePages() == "" {
+func (u upgrader) dropIgnored(r *Run) (note string) {
+	if !u.release.ignoresForcedPages || r.cannotForcePages() == "" {
 		return ""
 	}
 	r.PageWrites = "later"
-	return fmt.Sprintf("page-writes commit has no effect with protocol %s, as in version %s", r.Protocol, d.given.version())
+	return fmt.Sprintf("page-writes commit has no effect with protocol %s, as in version %s", r.Protocol, u.release.version)
 }
 
 // affects reports whether r has the former value of c only because of the spec's version.
-func (d formerDefaults) affects(c *defaultChange, r *Run) bool {
+func (u upgrader) affects(c *formerDefault, r *Run) bool {
 	if strings.Contains(c.setting, ".") {
-		return c.isParamOf(r) && d.applies(c, r) && !d.given.hasProtocolParam(c.setting)
+		return c.isParamOf(r) && u.applies(c, r) && !u.given.hasProtocolParam(c.setting)
 	}
 	f, _ := fieldNamed(c.setting)
-	return !d.given.has(f.Name) && d.value(f.Name, r) == c.value && f.usedIn(r) && f.get(r) != ""
+	return !u.given.has(f.Name) && u.formerDefault(f.Name, r) == c.value && f.usedIn(r) && f.get(r) != ""
 }
 
 // notes returns a note that lists the former defaults in the runs, or nil if there are none.
-func (d formerDefaults) notes(runs []Run) []string {
+func (u upgrader) notes(runs []Run) []string {
 	var used []string
-	for i := range d.changes {
-		if c := &d.changes[i]; anyRun(runs, func(r *Run) bool { return d.affects(c, r) }) {
+	for i := range u.defaults {
+		if c := &u.defaults[i]; anyRun(runs, func(r *Run) bool { return u.affects(c, r) }) {
 			used = append(used, c.setting+"="+c.value)
 		}
 	}
 	if len(used) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("using the defaults of version %s: %s", d.given.version(), strings.Join(used, " "))}
+	return []string{fmt.Sprintf("using the defaults of version %s: %s", u.release.version, strings.Join(used, " "))}
 }
 
 // StoredRun returns the run of a stored result, from its settings in JSON and the version that wrote it.
@@ -116,16 +136,16 @@ func StoredRun(settings []byte, version string) (Run, error) {
 	_ = json.Unmarshal(settings, &present) // UnmarshalJSON has validated it
 	given := assignments{}
 	if version == "" {
-		version = releases[0]
+		version = releases[0].version
 	}
 	if given.setVersion(version, fromSpecFile) != nil { // the result is from a later release
 		return r, nil
 	}
-	former := formerDefaultsOf(given)
-	former.applyParams(&r)
+	u := upgraderOf(given)
+	u.applyParams(&r)
 	err := r.ApplyFixedSettings() // the fixed settings depend on the parameters
-	former.applySettings(&r, func(setting string) bool { return present[setting] != nil })
-	former.dropIgnored(&r)
+	u.applySettingsExcept(&r, func(setting string) bool { return present[setting] != nil })
+	u.dropIgnored(&r)
 	return r, err
 }
 

@@ -10,21 +10,20 @@ import (
 
 // A spec's version selects the defaults of that release. Writing the default values into the spec would not have
 // the same effect, because within one sweep a default can depend on other settings: keys is 100,000 for ycsb and
-// 1,000 for bank.
-//
-// To change a default, add a release and record the old value in defaultChanges. When you
-// add a release, list the protocols of the previous one in releasedProtocols.
+// 1,000 for bank. So a spec keeps its version, and each run is upgraded when the sweep builds it.
 const versionName = "version"
+
+func currentRelease() string { return releases[len(releases)-1].version }
 
 // allProtocols returns what "all" means under the spec's version: the built-in protocols of that
 // release, and those of other modules.
 func (a assignments) allProtocols() []string {
-	if !a.versionAtMost(releases[len(releases)-2]) {
+	if a.version() == currentRelease() {
 		return protocolNames()
 	}
 	var released []string
-	for _, release := range releases[:slices.Index(releases, a.version())+1] {
-		released = append(released, strings.Fields(releasedProtocols[release])...)
+	for _, release := range releases[:a.releaseIndex()+1] {
+		released = append(released, strings.Fields(release.protocols)...)
 	}
 	return slices.DeleteFunc(protocolNames(), func(name string) bool {
 		_, external := registry.Extended(registry.Protocol, name)
@@ -48,19 +47,23 @@ func (a assignments) version() string {
 	return currentRelease()
 }
 
-func (a assignments) versionAtMost(release string) bool {
-	return slices.Index(releases, a.version()) <= slices.Index(releases, release)
+// releaseIndex returns the position of the spec's version in releases.
+func (a assignments) releaseIndex() int {
+	version := a.version()
+	return slices.IndexFunc(releases, func(r release) bool { return r.version == version })
 }
 
 // setVersion sets the spec's version. It treats 0.2, 0.2.0 and v0.2.1 alike, because patch releases do not
 // change defaults.
 func (a assignments) setVersion(text string, from source) error {
+	var known []string
 	for _, release := range releases {
-		if strings.HasPrefix(strings.TrimPrefix(text, "v")+".", strings.TrimSuffix(release, "0")) {
-			a[versionName] = assignment{values: []string{release}, source: from}
+		known = append(known, release.version)
+		if strings.HasPrefix(strings.TrimPrefix(text, "v")+".", strings.TrimSuffix(release.version, "0")) {
+			a[versionName] = assignment{values: []string{release.version}, source: from}
 			a.resolveAll()
 			return nil
 		}
 	}
-	return fmt.Errorf("version: the defaults of %q are unknown to this release: want one of %s, or a newer Interleave", text, strings.Join(releases, ", "))
+	return fmt.Errorf("version: the defaults of %q are unknown to this release: want one of %s, or a newer Interleave", text, strings.Join(known, ", "))
 }

@@ -18,10 +18,11 @@ func printedByRelease(t testing.TB, release string) string {
 }
 
 // Each file is the output of that release's --print-spec. If a new default fails this test,
-// record the old one in defaultChanges; do not regenerate the file.
+// record the old one in releases; do not regenerate the file.
 func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 	listed := regexp.MustCompile(`(?m)^#(  )?[\w.-]+: [^#\n]+`)
-	for _, release := range releases {
+	for _, r := range releases {
+		release := r.version
 		text := printedByRelease(t, release)
 		want := listed.FindAllString(text, -1)
 		if len(want) < 30 {
@@ -40,7 +41,7 @@ func TestPrintedSpecKeepsItsDefaults(t *testing.T) {
 					t.Errorf("%s: no longer %s", release, line)
 				}
 			}
-			if noted := len(s.Notes()) > 0; noted != (release <= defaultChanges[len(defaultChanges)-1].until) {
+			if noted := len(s.Notes()) > 0; noted != (len(upgraderOf(s.given).defaults) > 0) {
 				t.Errorf("%s: notes %q", release, s.Notes())
 			}
 		}

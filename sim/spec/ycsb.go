@@ -88,9 +88,7 @@ func resolveYCSBSkew(given assignments, dropped overrides, n *notes) {
 	}
 	d := given["distribution"]
 	if d.source == fromYCSBFile {
-		if given.versionAtMost("0.2.0") && slices.Contains([]string{"ycsb-zipfian", "latest", "latest-exponential"}, given.tunableDistribution(d.values[0])) {
-			n.add("ycsb-file: distribution " + d.values[0] + " follows YCSB, which version " + given.version() + " did not: set distribution and theta to repeat its runs")
-		}
+		n.add(upgraderOf(given).ycsbNotes(d.values[0])...)
 		d.values = []string{given.tunableDistribution(d.values[0])}
 		given["distribution"] = d
 	}
