@@ -77,6 +77,53 @@ func (n *Node) enqueue(m *wire.Message) {
 	n.begin(m)
 }
 
+// begin has m served: its pages are read, and then it is a processor's turn.
+func (n *Node) begin(m *wire.Message) {
+	if m.Kind == wire.MsgControl && n.leaderships[m.Shard] != nil {
+		n.leaderships[m.Shard].coalescersOf(m.From).toCPU.pass(m)
+		return
+	}
+	n.beginNow(m)
+}
+
+func (n *Node) beginNow(m *wire.Message) {
+	if m.Op.Beside && n.deferBehindOrphan(m) {
+		return
+	}
+	if n.hw.Data != nil && m.Kind == wire.MsgOp {
+		now := n.c.loop.Now()
+		if done := n.readPages(m); done > now {
+			m.Parts[wire.PartDataDisk] += done.Sub(now)
+			n.occupy(m, done, wire.PartDataDisk)
+			n.c.loop.At(done, n.c.events.read, m.Index())
+			return
+		}
+	}
+	d := n.c.costs.service(m)
+	if n.c.cfg.BufferedWrites && host.CarriesWrites(m) {
+		d += n.c.costs.bufferedService(m)
+	}
+	n.serve(m, d)
+}
+
+// read goes on with m, whose pages have been read.
+func (n *Node) read(m *wire.Message) {
+	if m.Epoch != n.hw.Epoch || n.hw.Down {
+		n.c.pool.Free(m)
+		return
+	}
+	n.serve(m, n.c.costs.service(m))
+}
+
+// beginGranted has an operation served that was granted before, unless its node has crashed.
+func (n *Node) beginGranted(m *wire.Message) {
+	if m.Epoch != n.hw.Epoch || n.hw.Down {
+		n.c.pool.Free(m)
+		return
+	}
+	n.begin(m)
+}
+
 // serve gives the processor m, which takes it for d.
 func (n *Node) serve(m *wire.Message, d time.Duration) {
 	m.Epoch = n.hw.Epoch
@@ -96,22 +143,6 @@ func (n *Node) serve(m *wire.Message, d time.Duration) {
 	m.Served = done
 	n.occupy(m, done, wire.PartCPUQueue)
 	n.c.loop.At(done, n.c.events.served, m.Index())
-}
-
-// leads returns this node's host of shard, or nil.
-func (n *Node) leads(s txnproto.ShardID) *host.Leader {
-	if l := n.leaderships[s]; l != nil {
-		return l.host
-	}
-	return nil
-}
-
-// addressee returns the host that m is for, or nil if the node does not serve that term.
-func (n *Node) addressee(m *wire.Message) *host.Leader {
-	if l := n.leaderships[m.Shard]; l != nil && (m.LeaderTerm == 0 || m.LeaderTerm == uint32(l.term)) {
-		return l.host
-	}
-	return nil
 }
 
 // served handles a message that the processor is done with.
@@ -157,4 +188,20 @@ func (n *Node) notLeader(m *wire.Message) {
 	}
 	n.redirect(m)
 	n.toClient(m)
+}
+
+// leads returns this node's host of shard, or nil.
+func (n *Node) leads(s txnproto.ShardID) *host.Leader {
+	if l := n.leaderships[s]; l != nil {
+		return l.host
+	}
+	return nil
+}
+
+// addressee returns the host that m is for, or nil if the node does not serve that term.
+func (n *Node) addressee(m *wire.Message) *host.Leader {
+	if l := n.leaderships[m.Shard]; l != nil && (m.LeaderTerm == 0 || m.LeaderTerm == uint32(l.term)) {
+		return l.host
+	}
+	return nil
 }

@@ -3,7 +3,6 @@ package nodes
 import (
 	"time"
 
-	"interleave/nodes/internal/host"
 	"interleave/sim/event"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -40,51 +39,4 @@ func (n *Node) readPage(account *time.Duration, s txnproto.ShardID, op *txnproto
 		scanBytes = int(n.c.costs.scanned(s, op)) * n.c.costs.valueBytes
 	}
 	return n.hw.ReadPages(op.Key, scanBytes, draw, account)
-}
-
-// begin has m served: its pages are read, and then it is a processor's turn.
-func (n *Node) begin(m *wire.Message) {
-	if m.Kind == wire.MsgControl && n.leaderships[m.Shard] != nil {
-		n.leaderships[m.Shard].coalescersOf(m.From).toCPU.pass(m)
-		return
-	}
-	n.beginNow(m)
-}
-
-func (n *Node) beginNow(m *wire.Message) {
-	if m.Op.Beside && n.deferBehindOrphan(m) {
-		return
-	}
-	if n.hw.Data != nil && m.Kind == wire.MsgOp {
-		now := n.c.loop.Now()
-		if done := n.readPages(m); done > now {
-			m.Parts[wire.PartDataDisk] += done.Sub(now)
-			n.occupy(m, done, wire.PartDataDisk)
-			n.c.loop.At(done, n.c.events.read, m.Index())
-			return
-		}
-	}
-	d := n.c.costs.service(m)
-	if n.c.cfg.BufferedWrites && host.CarriesWrites(m) {
-		d += n.c.costs.bufferedService(m)
-	}
-	n.serve(m, d)
-}
-
-// beginGranted has an operation served that was granted before, unless its node has crashed.
-func (n *Node) beginGranted(m *wire.Message) {
-	if m.Epoch != n.hw.Epoch || n.hw.Down {
-		n.c.pool.Free(m)
-		return
-	}
-	n.begin(m)
-}
-
-// read goes on with m, whose pages have been read.
-func (n *Node) read(m *wire.Message) {
-	if m.Epoch != n.hw.Epoch || n.hw.Down {
-		n.c.pool.Free(m)
-		return
-	}
-	n.serve(m, n.c.costs.service(m))
 }

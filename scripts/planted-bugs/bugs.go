@@ -106,7 +106,7 @@ var bugs = []bug{
 		"		case own != nil && op.Kind == txnproto.Insert:\n",
 	},
 	{ // the host does not ask the controller about reads
-		"reads-unlocked", "nodes/internal/host/executor.go",
+		"reads-unlocked", "nodes/internal/host/interactive.go",
 		"	x.onAnswer(b, m, x.count(h.ctl.Access(&b.tx, &m.Op)))\n",
 		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = h.ctl.Access(&b.tx, &m.Op)\n	}\n	x.onAnswer(b, m, x.count(v))\n",
 	},
@@ -240,7 +240,7 @@ var bugs = []bug{
 		"for h.c.cfg.PagesAtCommit && h.node.Data != nil &&", "for false &&",
 	},
 	{ // buffered writes cost no CPU time
-		"buffered-writes-no-cpu", "nodes/pages.go",
+		"buffered-writes-no-cpu", "nodes/node.go",
 		"d += n.c.costs.bufferedService(m)", "d += 0",
 	},
 	{ // a message with several operations is charged for the first only

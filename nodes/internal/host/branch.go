@@ -1,7 +1,6 @@
 package host
 
 import (
-	"slices"
 	"time"
 
 	"interleave/sim/event"
@@ -200,37 +199,6 @@ func (b *branch) recordOp(op *txnproto.Op) {
 		}
 	}
 	b.tx.Ops++
-}
-
-// mayOverlap reports whether op may access what the branch has accessed. Inserts, deletes and
-// scans also affect neighbouring rows, so they always count as overlapping.
-func (b *branch) mayOverlap(op *txnproto.Op) bool {
-	if b.state == branchServing || b.state == branchWaitingOp {
-		return true // its current operation is not recorded yet
-	}
-	switch op.Kind {
-	case txnproto.Insert, txnproto.Delete, txnproto.Scan, txnproto.Reconnoitre:
-		return true
-	default:
-	}
-	if b.ranges {
-		return true
-	}
-	s := spanOf(op)
-	return slices.ContainsFunc(b.accessed, s.contains) || b.extra != nil && slices.ContainsFunc(b.extra.lockedRanges, s.overlaps)
-}
-
-// mayOverlapAny is mayOverlap for all operations of m.
-func (b *branch) mayOverlapAny(m *wire.Message) bool {
-	if !m.Several {
-		return b.mayOverlap(&m.Op)
-	}
-	for i := range m.Ops {
-		if b.mayOverlap(&m.Ops[i]) {
-			return true
-		}
-	}
-	return false
 }
 
 // expires reports whether b is aborted when its client falls silent.

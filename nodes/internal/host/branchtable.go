@@ -1,7 +1,10 @@
 package host
 
 import (
+	"fmt"
+
 	"interleave/internal/base/freelist"
+	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -165,19 +168,6 @@ func (t *branchTable) free(b *branch, o txnproto.Outcome) {
 	t.live--
 }
 
-// resumeDeferred reschedules the operations that wait for b. Their wait counts as commit
-// latency if b was prepared, and otherwise as the network latency of its abort message.
-func (t *branchTable) resumeDeferred(b *branch) {
-	part := wire.PartNetwork
-	if b.state == branchPrepared {
-		part = wire.PartCommit
-	}
-	for _, o := range b.takeDeferred() {
-		o.m.Parts[part] += t.h.Now().Sub(o.since)
-		t.h.lead.Redeliver(0, o.m)
-	}
-}
-
 // tick ages the branches.
 func (t *branchTable) tick() {
 	for _, b := range t.slots {
@@ -200,4 +190,47 @@ func (t *branchTable) abandonAll() {
 			h.executor.abandon(o.m)
 		}
 	}
+}
+
+// kill aborts a branch at the controller's request. REQUIRES: b is not blocked.
+func (x *executor) kill(b *branch, reason txnproto.AbortReason) {
+	h := x.h
+	switch b.state {
+	case branchIdle:
+		h.branches.markDead(b, reason)
+		m := h.c.pool.New(wire.MsgKilled)
+		m.Tx, m.Reason = b.tx.Info, reason
+		m.Key = rng.Hash(b.key, uint64(wire.MsgKilled)<<32|uint64(h.shard))
+		h.router.toClient(m)
+	case branchServing: // the operation's reply notifies the client
+		h.branches.markDead(b, reason)
+	case branchPrepared, branchDead, branchFree: // too late
+	case branchWaitingOp, branchWaitingPrepare:
+		panic("nodes: a blocked branch is killed without an answer")
+	default:
+		panic("nodes: unknown branch state")
+	}
+}
+
+// abort ends a branch whose client has given it up.
+func (x *executor) abort(b *branch) {
+	h := x.h
+	switch b.state {
+	case branchServing:
+		h.branches.markDead(b, txnproto.LeaderChange)
+	case branchWaitingOp:
+		x.endWait(b)
+		h.c.pool.Free(b.msg)
+		b.msg = nil
+		h.branches.end(b, txnproto.Aborted)
+	case branchIdle:
+		h.branches.end(b, txnproto.Aborted)
+	case branchDead:
+		h.branches.free(b, txnproto.Aborted)
+	case branchWaitingPrepare, branchPrepared, branchFree:
+		panic(fmt.Sprintf("nodes: at %v: %v: client aborts %v in commit", h.Now(), h.shard, b.tx.ID))
+	default:
+		panic("nodes: unknown branch state")
+	}
+	h.effects.drain()
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/txnproto"
+	"interleave/txnproto/wire"
 )
 
 // Uncommitted writes that other transactions can read. The controller holds them (see
@@ -81,4 +82,23 @@ func (c *Shared) TakeBackLost() {
 		c.takeBack(l.shard, l.txn, l.puts)
 	}
 	c.lost = nil
+}
+
+// onRelease handles a client's notice that its attempt has passed its lock point.
+func (x *executor) onRelease(m *wire.Message) {
+	h := x.h
+	b := h.branches.find(m.Tx.ID, m.Slot)
+	if b == nil {
+		return
+	}
+	switch b.state {
+	case branchIdle, branchServing: // m.Ahead includes the operation being served
+		h.exposer.Shrink(&b.tx, m.Ahead)
+		h.effects.drain()
+	case branchWaitingOp, branchWaitingPrepare, branchPrepared, branchDead:
+	case branchFree:
+		panic("nodes: a free branch was found")
+	default:
+		panic("nodes: unknown branch state")
+	}
 }

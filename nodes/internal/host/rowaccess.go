@@ -132,3 +132,18 @@ func (x *executor) readDirty(reader *branch, op *txnproto.Op, result *txnproto.R
 		}
 	}
 }
+
+// reconnoitre scans a range, without concurrency control, for a client that needs its keys.
+func (x *executor) reconnoitre(m *wire.Message) {
+	h := x.h
+	if x.deferBehindOlder(m) {
+		return
+	}
+	if m.Op.Limit != 0 {
+		storage.LimitScan(h.machine.Store, m)
+	}
+	m.Result.Rows, _ = storage.ScanOp(h.machine.Store, &m.Op, m.Result.Rows)
+	h.cpu.chargeReconnaissance(m)
+	m.Kind = wire.MsgReply
+	h.router.toClient(m)
+}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"interleave/nodes/internal/storage"
-	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
@@ -302,74 +301,6 @@ func (x *executor) abandon(m *wire.Message) {
 	x.reject(m, txnproto.LeaderChange)
 }
 
-// reconnoitre scans a range, without concurrency control, for a client that needs its keys.
-func (x *executor) reconnoitre(m *wire.Message) {
-	h := x.h
-	if x.deferBehindOlder(m) {
-		return
-	}
-	if m.Op.Limit != 0 {
-		storage.LimitScan(h.machine.Store, m)
-	}
-	m.Result.Rows, _ = storage.ScanOp(h.machine.Store, &m.Op, m.Result.Rows)
-	h.cpu.chargeReconnaissance(m)
-	m.Kind = wire.MsgReply
-	h.router.toClient(m)
-}
-
-// deferBehindOlder postpones operation m and reports true if it may conflict with an older
-// attempt of the same client. The client knows that attempt's outcome, but m has overtaken the
-// commit decision or the abort. Waiting for it gives the client read-your-writes, and keeps it
-// from blocking on or aborting because of itself.
-func (x *executor) deferBehindOlder(m *wire.Message) bool {
-	h := x.h
-	for b := h.branches.newestOf(m.Tx.Client); b != nil; b = h.branches.olderThan(b) {
-		if b.tx.ID < m.Tx.ID && b.state != branchDead && !b.retained && (h.c.commit.UnloggedWrites || x.mayEscalate(b, m) || b.mayOverlapAny(m)) {
-			b.deferOp(m, h.Now())
-			return true
-		}
-	}
-	return false
-}
-
-// mayEscalate reports whether b or m's attempt has enough operations here to conflict on rows
-// that it did not access; see txnproto.Protocol.Coarse.
-func (x *executor) mayEscalate(b *branch, m *wire.Message) bool {
-	threshold := x.h.c.coarse
-	if threshold == 0 {
-		return false
-	}
-	most := b.tx.Ops
-	if m.Slot >= 0 {
-		ops := 1
-		if m.Several {
-			ops = len(m.Ops)
-		}
-		most = max(most, x.h.branches.slots[m.Slot].tx.Ops+ops)
-	}
-	return most >= threshold
-}
-
-// kill aborts a branch at the controller's request. REQUIRES: b is not blocked.
-func (x *executor) kill(b *branch, reason txnproto.AbortReason) {
-	h := x.h
-	switch b.state {
-	case branchIdle:
-		h.branches.markDead(b, reason)
-		m := h.c.pool.New(wire.MsgKilled)
-		m.Tx, m.Reason = b.tx.Info, reason
-		m.Key = rng.Hash(b.key, uint64(wire.MsgKilled)<<32|uint64(h.shard))
-		h.router.toClient(m)
-	case branchServing: // the operation's reply notifies the client
-		h.branches.markDead(b, reason)
-	case branchPrepared, branchDead, branchFree: // too late
-	case branchWaitingOp, branchWaitingPrepare:
-		panic("nodes: a blocked branch is killed without an answer")
-	default:
-		panic("nodes: unknown branch state")
-	}
-}
-
 // onAbort handles a client's abort.
 func (x *executor) onAbort(m *wire.Message) {
 	h := x.h
@@ -391,52 +322,10 @@ func (x *executor) onAbort(m *wire.Message) {
 	x.abort(b)
 }
 
-// abort ends a branch whose client has given it up.
-func (x *executor) abort(b *branch) {
-	h := x.h
-	switch b.state {
-	case branchServing:
-		h.branches.markDead(b, txnproto.LeaderChange)
-	case branchWaitingOp:
-		x.endWait(b)
-		h.c.pool.Free(b.msg)
-		b.msg = nil
-		h.branches.end(b, txnproto.Aborted)
-	case branchIdle:
-		h.branches.end(b, txnproto.Aborted)
-	case branchDead:
-		h.branches.free(b, txnproto.Aborted)
-	case branchWaitingPrepare, branchPrepared, branchFree:
-		panic(fmt.Sprintf("nodes: at %v: %v: client aborts %v in commit", h.Now(), h.shard, b.tx.ID))
-	default:
-		panic("nodes: unknown branch state")
-	}
-	h.effects.drain()
-}
-
 // onEnd ends a read-only branch whose client has committed. If the controller has killed it
 // meanwhile, that was too late.
 func (x *executor) onEnd(m *wire.Message) {
 	x.h.branches.close(x.h.branches.find(m.Tx.ID, m.Slot), txnproto.Committed)
-}
-
-// onRelease handles a client's notice that its attempt has passed its lock point.
-func (x *executor) onRelease(m *wire.Message) {
-	h := x.h
-	b := h.branches.find(m.Tx.ID, m.Slot)
-	if b == nil {
-		return
-	}
-	switch b.state {
-	case branchIdle, branchServing: // m.Ahead includes the operation being served
-		h.exposer.Shrink(&b.tx, m.Ahead)
-		h.effects.drain()
-	case branchWaitingOp, branchWaitingPrepare, branchPrepared, branchDead:
-	case branchFree:
-		panic("nodes: a free branch was found")
-	default:
-		panic("nodes: unknown branch state")
-	}
 }
 
 // onControl delivers another controller's message.

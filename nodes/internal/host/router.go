@@ -1,0 +1,28 @@
+package host
+
+import (
+	"interleave/sim/event"
+	"interleave/sim/rng"
+	"interleave/txnproto/wire"
+)
+
+// router sends a host's replies to clients.
+type router struct{ h *Host }
+
+// toClient sends m to the client of its attempt.
+func (r router) toClient(m *wire.Message) { r.toClientAt(r.h.Now().Add(r.h.node.SendDelay()), m) }
+
+// toClientAt is toClient with an explicit departure time.
+func (r router) toClientAt(at event.Time, m *wire.Message) {
+	if r.h.c.Detecting && (m.Kind == wire.MsgReply || m.Kind == wire.MsgOutcome) {
+		r.h.sessions.onReply(m, at)
+	}
+	r.h.lead.ToClientAt(at, m)
+}
+
+// replyOutcome reuses m, whose Outcome is set, as the reply to its client.
+func (r router) replyOutcome(m *wire.Message) {
+	m.Kind = wire.MsgOutcome
+	m.Key = rng.Hash(m.Key, uint64(wire.MsgOutcome))
+	r.toClient(m)
+}
