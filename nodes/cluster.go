@@ -23,6 +23,7 @@ type Cluster struct {
 	cfg    Config
 	loop   *event.Loop
 	pool   wire.Pool
+	exec   execution
 	costs  costModel
 	net    transport
 	events handlers
@@ -68,7 +69,8 @@ func NewCluster(cfg Config) *Cluster {
 		loop: c.loop, net: cfg.Net, faults: cfg.Faults, pool: &c.pool, costs: &c.costs, nodes: cfg.Machines,
 		services: &c.services, onUnanswered: c.onUnanswered,
 	}
-	c.shared = host.NewShared(cfg.forHosts(&c.costs), c.loop, &c.pool)
+	c.exec = cfg.execution()
+	c.shared = host.NewShared(cfg.forHosts(c.exec, &c.costs), c.loop, &c.pool)
 	c.registerHandlers()
 	for id := range txnproto.NodeID(cfg.Machines) {
 		c.nodes = append(c.nodes, newNode(c, id))
@@ -266,17 +268,22 @@ func (c *Cluster) Applied(a Applied) {
 		if installs && len(e.Puts) > 0 && c.cfg.Installs != nil {
 			c.cfg.Installs.Installed(a.Shard, a.Index, e.Txn, e.Puts)
 		}
-		if installs && c.shared.Detecting && c.cfg.Protocol.Exposes() {
-			c.shared.ForgetLost(a.Shard, e.Txn)
-			for _, n := range c.nodes { // a paused leader may still have the branch
-				if h := n.leads(a.Shard); h != nil {
-					h.OnInstalled(e.Txn)
-				}
-			}
+		if installs && c.shared.Detecting && c.exec.exposesWrites {
+			c.keepExposedWrites(a.Shard, e.Txn)
 		}
 	}
 	if h := c.nodes[a.Node].leads(a.Shard); a.Leader && h != nil {
 		h.OnApplied(&a)
+	}
+}
+
+// keepExposedWrites records that the exposed writes of txn are committed, so that no leader change retracts them.
+func (c *Cluster) keepExposedWrites(s txnproto.ShardID, txn txnproto.TxnID) {
+	c.shared.ForgetLost(s, txn)
+	for _, n := range c.nodes { // a paused leader may still have the branch
+		if h := n.leads(s); h != nil {
+			h.OnInstalled(txn)
+		}
 	}
 }
 

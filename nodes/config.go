@@ -119,14 +119,11 @@ func (cfg *Config) ReplicaNode(shard, j int) txnproto.NodeID {
 }
 
 // forHosts returns the settings that the shards' leaders follow.
-func (cfg *Config) forHosts(costs *costModel) host.Config {
-	commitProtocol := cfg.CommitProtocol
-	if cfg.InOrder { // the executor takes its place, so it must make no demands
-		commitProtocol = CommitTwoPhase.Protocol(cfg.Protocol)
-	}
+func (cfg *Config) forHosts(e execution, costs *costModel) host.Config {
 	return host.Config{
-		Seed: cfg.Seed, Shards: cfg.Shards, Placement: cfg.Placement, Protocol: cfg.Protocol, Params: cfg.Params, Commit: commitProtocol, Geography: cfg.Geography,
-		Oracle: cfg.Oracle != nil, ClockCommit: cfg.ClockCommit, InOrder: cfg.InOrder, BufferedWrites: cfg.BufferedWrites,
+		Seed: cfg.Seed, Shards: cfg.Shards, Placement: cfg.Placement, Protocol: cfg.Protocol, Params: cfg.Params, Geography: cfg.Geography,
+		Mode: e.mode, ExposesWrites: e.exposesWrites, Commit: e.commit,
+		Oracle: cfg.Oracle != nil, ClockCommit: cfg.ClockCommit, BufferedWrites: cfg.BufferedWrites,
 		ServeGranted: cfg.ServeGranted, NodeClock: cfg.NodeClock, RPCTimeout: cfg.RPCTimeout, PagesAtCommit: cfg.Pages.AtCommit, MayPause: cfg.Faults != nil,
 		CPUOp: costs.cpuOp, CPURow: cfg.CPURow, CPUCheck: cfg.CPUCheck, CPUStep: cfg.CPUStep, RowBytes: costs.rowBytes(),
 		BackgroundChecks: cfg.BackgroundChecks, ChargeInstalls: costs.classesDiffer && cfg.CommitProtocol.Services != nil,

@@ -53,7 +53,7 @@ func (c *Cluster) Lead(s txnproto.ShardID, n txnproto.NodeID, term uint64) {
 
 	first := !c.led[s]
 	c.led[s] = true
-	promises := c.cfg.CommitProtocol.UnloggedWrites && !c.cfg.InOrder || !c.cfg.Protocol.DropReadOnly && !c.cfg.CommitProtocol.LoggedReads
+	promises := c.exec.commit.UnloggedWrites || !c.cfg.Protocol.DropReadOnly && !c.cfg.CommitProtocol.LoggedReads
 	if promises && !first && c.cfg.Shards > 1 {
 		l.handover = newHandover(l)
 		l.peers.greetAll()

@@ -175,9 +175,8 @@ func (n *Node) served(m *wire.Message) {
 // are dropped, and their senders repeat them.
 func (n *Node) notLeader(m *wire.Message) {
 	n.hw.Work.LostCPU += m.Bill()
-	input := m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence && n.c.cfg.InOrder
 	switch {
-	case input, m.Kind == wire.MsgCommit, m.Kind == wire.MsgStatus:
+	case n.c.exec.commits(m), m.Kind == wire.MsgStatus:
 		// This may be a duplicate of a request that an earlier leader has committed.
 		m.Kind, m.Outcome = wire.MsgOutcome, txnproto.Undecided
 	case m.Kind == wire.MsgOp:

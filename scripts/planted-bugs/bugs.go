@@ -92,8 +92,8 @@ var bugs = []bug{
 	},
 	{ // a read has the right version but the initial value
 		"initial-value", "nodes/internal/host/rowaccess.go",
-		"			storage.Read(h.machine.Store, row, op.Snapshot)\n",
-		"			storage.Read(h.machine.Store, row, op.Snapshot)\n			row.Value = storage.Empty(h.machine.Store).Get(op.Key).Value\n",
+		"	storage.Read(p.machine.Store, row, op.Snapshot)\n",
+		"	storage.Read(p.machine.Store, row, op.Snapshot)\n	row.Value = storage.Empty(p.machine.Store).Get(op.Key).Value\n",
 	},
 	{ // an install keeps the old value
 		"install-old-value", "nodes/internal/storage/store.go",
@@ -102,13 +102,13 @@ var bugs = []bug{
 	},
 	{ // a read ignores the transaction's own write
 		"own-write-ignored", "nodes/internal/host/rowaccess.go",
-		"		case own != nil:\n",
-		"		case own != nil && op.Kind == txnproto.Insert:\n",
+		"own != nil {",
+		"own != nil && op.Kind == txnproto.Insert {",
 	},
 	{ // the host does not ask the controller about reads
 		"reads-unlocked", "nodes/internal/host/interactive.go",
-		"	x.onAnswer(b, m, x.count(h.ctl.Access(&b.tx, &m.Op)))\n",
-		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = h.ctl.Access(&b.tx, &m.Op)\n	}\n	x.onAnswer(b, m, x.count(v))\n",
+		"	x.onAnswer(b, m, x.count(x.h.ctl.Access(&b.tx, &m.Op)))\n",
+		"	v := txnproto.Granted\n	if m.Op.Kind != txnproto.Read {\n		v = x.h.ctl.Access(&b.tx, &m.Op)\n	}\n	x.onAnswer(b, m, x.count(v))\n",
 	},
 	{ // one shard omits one shared lock in a hundred
 		"rare-missing-lock", "txnproto/locking/twophase.go",

@@ -14,10 +14,10 @@ type branchState uint8
 const (
 	branchFree           branchState = iota
 	branchServing                    // its operation is queued for the CPU or being served
-	branchIdle                       // its last operation is answered
+	branchIdle                       // it is between operations, or the controller is being asked about one
 	branchWaitingOp                  // the controller has blocked its operation
 	branchWaitingPrepare             // the controller has blocked its prepare
-	branchPrepared                   // only the decision can end it
+	branchPrepared                   // only the commit protocol's decision can end it
 	branchDead                       // aborted by the controller; its client does not know yet
 	numBranchStates
 )
@@ -31,9 +31,9 @@ type branch struct {
 
 // branchRecord is the state of a branch that the controller does not see.
 type branchRecord struct {
-	msg       *wire.Message // the blocked operation
-	waitSince event.Time
-	extra     *branchExtra // nil until a branch in this slot needs it; see extras
+	msg       *wire.Message // the blocked operation; in branchWaitingOp, never nil
+	waitSince event.Time    // when its current wait began
+	extra     *branchExtra  // nil until a branch in this slot needs it; see extras
 
 	disk  time.Duration // log disk time
 	pages time.Duration // data disk time
@@ -56,15 +56,15 @@ type branchRecord struct {
 	// or, once it is asked to prepare, from then.
 	ticks int32
 
-	// What every operation touches comes last, next to branch.tx, to share cache lines.
+	// The fields that every operation uses come last, next to branch.tx, to share cache lines.
 	state    branchState
 	reason   txnproto.AbortReason // for branchDead, or if wounded
 	ranges   bool                 // it has scanned, inserted or deleted
 	older    int32                // slot + 1 of the client's next older live branch; 0: none
 	accessed []txnproto.Key       // by single-row operations
-	key      uint64               // of the last message about it; seeds the keys of its own messages
-	waitKey  txnproto.Key
-	cpu      time.Duration // CPU time spent on it here
+	seed     uint64               // the Key of the latest message about it, from which those of its own messages derive
+	waitKey  txnproto.Key         // the row for which it waits, or waited last
+	cpu      time.Duration        // CPU time spent on it here
 }
 
 // branchExtra is the state that most branches never need.
@@ -74,7 +74,7 @@ type branchExtra struct {
 	clockAt  event.Time         // when the node's clock reaches the attempt's timestamp
 	floor    txnproto.Timestamp // under follower reads: below its commit timestamp; 0 if restored
 
-	deferred     []deferredOp // of the client's later attempts; see executor.deferBehindOlder
+	deferred     []deferredOp // of the client's later attempts; see branchTable.deferBehindOlder
 	undo         []undoPut    // for rollback to a savepoint, newest last
 	lockedRanges []span
 }
@@ -156,6 +156,11 @@ func (b *branch) rollbackTo(save int) {
 
 // alive reports whether the result of a lookup is a branch that has not been aborted.
 func (b *branch) alive() bool { return b != nil && b.state != branchDead }
+
+// awaitsAccess reports whether the result of a lookup is a branch whose operation m has yet to go to the controller.
+func (b *branch) awaitsAccess(m *wire.Message) bool {
+	return b != nil && b.state == branchServing && !b.restored && !m.Granted
+}
 
 // killable reports whether the controller may still abort the branch.
 func (b *branch) killable() bool {

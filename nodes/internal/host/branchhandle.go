@@ -42,7 +42,7 @@ func (x *branchHandle) Prepare(m *commit.Message) {
 	if b.state != branchIdle {
 		panic(x.h.c.commit.misuse(&m.Tx, "Prepare of a branch that is not Active; messages can be duplicated"))
 	}
-	b.coordinator, b.key, b.ticks = m.From, cmp.Or(m.Seed, b.key), 0 // a seed of 0 would give every branch the same draws
+	b.coordinator, b.seed, b.ticks = m.From, cmp.Or(m.Seed, b.seed), 0 // a seed of 0 would give every branch the same draws
 	b.tx.CommitTS = cmp.Or(m.Tx.CommitTS, b.tx.CommitTS)
 	x.h.validator.validate(b)
 }
@@ -54,14 +54,14 @@ func (x *branchHandle) Ballot() commit.Ballot {
 func (x *branchHandle) Send(m commit.Message) {
 	h, b := x.h, x.b
 	if m.Seed == 0 {
-		m.Seed = commit.Seed(b.key, m.Kind, h.shard)
+		m.Seed = commit.Seed(b.seed, m.Kind, h.shard)
 	}
 	h.env.transmit(h.env.packAs(&m, b.coordinator, &b.tx.Info, &m.Ballot))
 }
 
 func (x *branchHandle) Learn(m *commit.Message) {
 	b := x.b
-	b.tx.CommitTS, b.tx.Agreed, b.key = m.Tx.CommitTS, m.Ballot.Vote, cmp.Or(m.Seed, b.key)
+	b.tx.CommitTS, b.tx.Agreed, b.seed = m.Tx.CommitTS, m.Ballot.Vote, cmp.Or(m.Seed, b.seed)
 }
 
 func (x *branchHandle) Retain()    { x.b.retained = true }
@@ -75,7 +75,7 @@ func (x *branchHandle) End(o txnproto.Outcome) {
 	case o == txnproto.Undecided, o == txnproto.Committed && b.state != branchPrepared:
 		panic(h.c.commit.misuse(&b.tx.Info, "End as %v: want aborted, or committed after the controller's grant", o))
 	case b.state == branchWaitingPrepare:
-		h.executor.endWait(b)
+		h.branches.recordLockWait(b)
 	case b.state != branchPrepared && b.state != branchIdle:
 		panic(h.c.commit.misuse(&b.tx.Info, "End during an operation"))
 	}

@@ -2,6 +2,7 @@ package host
 
 import (
 	"fmt"
+	"time"
 
 	"interleave/internal/base/freelist"
 	"interleave/sim/rng"
@@ -100,19 +101,19 @@ func (t *branchTable) olderThan(b *branch) *branch {
 	return t.slots[b.older-1]
 }
 
-// end finishes b at the controller and frees it.
+// end reports the outcome of b to the controller, which releases its locks, and frees b.
 func (t *branchTable) end(b *branch, o txnproto.Outcome) {
 	h := t.h
 	if h.node.Data != nil && o == txnproto.Committed && !h.c.cfg.PagesAtCommit {
-		h.node.WriteBehind(b.tx.Puts, b.key, &b.pages)
+		h.node.WriteBehind(b.tx.Puts, b.seed, &b.pages)
 	}
-	t.finish(b, o)
+	h.mode.finish(b, o)
 	t.free(b, o)
 }
 
 // markDead aborts b at the controller, but keeps its slot until the client is notified.
 func (t *branchTable) markDead(b *branch, reason txnproto.AbortReason) {
-	t.finish(b, txnproto.Aborted)
+	t.h.mode.finish(b, txnproto.Aborted)
 	t.resumeDeferred(b)
 	b.state, b.reason = branchDead, reason
 }
@@ -139,19 +140,6 @@ func (t *branchTable) close(b *branch, o txnproto.Outcome) {
 	}
 }
 
-// finish reports b's outcome to the controller.
-func (t *branchTable) finish(b *branch, o txnproto.Outcome) {
-	h := t.h
-	if h.exposer != nil && o == txnproto.Aborted {
-		h.c.retractExposed(h.shard, b, h.exposer.Seen(&b.tx))
-	}
-	if !h.sessions.idle() {
-		h.sessions.onFinished(b.tx.ID)
-	}
-	h.ctl.Finish(&b.tx, o)
-	h.cpu.chargeController(b)
-}
-
 // free releases b's slot and accounts for its cost by outcome.
 func (t *branchTable) free(b *branch, o txnproto.Outcome) {
 	t.h.cpu.closeBranch(b, o)
@@ -168,6 +156,60 @@ func (t *branchTable) free(b *branch, o txnproto.Outcome) {
 	t.live--
 }
 
+// kill aborts a branch at the controller's request. REQUIRES: b is not blocked.
+func (t *branchTable) kill(b *branch, reason txnproto.AbortReason) {
+	h := t.h
+	switch b.state {
+	case branchIdle:
+		t.markDead(b, reason)
+		m := h.c.pool.New(wire.MsgKilled)
+		m.Tx, m.Reason = b.tx.Info, reason
+		m.Key = rng.Hash(b.seed, uint64(wire.MsgKilled)<<32|uint64(h.shard))
+		h.router.toClient(m)
+	case branchServing: // the operation's reply notifies the client
+		t.markDead(b, reason)
+	case branchPrepared, branchDead, branchFree: // too late
+	case branchWaitingOp, branchWaitingPrepare:
+		panic("nodes: a blocked branch is killed without an answer")
+	default:
+		panic("nodes: unknown branch state")
+	}
+}
+
+// abort ends a branch that its client has aborted, or whose client is silent.
+func (t *branchTable) abort(b *branch) {
+	h := t.h
+	switch b.state {
+	case branchServing:
+		t.markDead(b, txnproto.LeaderChange)
+	case branchWaitingOp:
+		h.mode.endWait(b)
+		h.c.pool.Free(b.msg)
+		b.msg = nil
+		t.end(b, txnproto.Aborted)
+	case branchIdle:
+		t.end(b, txnproto.Aborted)
+	case branchDead:
+		t.free(b, txnproto.Aborted)
+	case branchWaitingPrepare, branchPrepared, branchFree:
+		panic(fmt.Sprintf("nodes: at %v: %v: client aborts %v in commit", h.Now(), h.shard, b.tx.ID))
+	default:
+		panic("nodes: unknown branch state")
+	}
+	h.effects.drain()
+}
+
+// recordLockWait reports the wait of b, which ends now, to the observer, and returns its length.
+func (t *branchTable) recordLockWait(b *branch) time.Duration {
+	h := t.h
+	h.c.decided++
+	d := h.Now().Sub(b.waitSince)
+	if waits := h.c.cfg.Waits; waits != nil {
+		waits.Waited(h.shard, b.tx.ID, b.waitKey, d)
+	}
+	return d
+}
+
 // tick ages the branches.
 func (t *branchTable) tick() {
 	for _, b := range t.slots {
@@ -178,59 +220,20 @@ func (t *branchTable) tick() {
 // abandonAll gives up every branch and its waiting operations at the end of the leadership.
 func (t *branchTable) abandonAll() {
 	h := t.h
+	abandon := h.mode.abandon
+	if h.node.Down {
+		abandon = h.c.pool.Free // a node that has crashed answers nothing
+	}
 	for _, b := range t.slots {
-		if b.state != branchFree && b.state != branchDead && !b.installed && h.exposer != nil && h.exposer.Seen(&b.tx) {
-			h.c.recordLost(h.shard, b)
+		if b.state != branchFree && b.alive() {
+			h.rows.visibility.onLeaderLost(b)
 		}
 		if b.msg != nil {
-			h.executor.abandon(b.msg)
+			abandon(b.msg)
 			b.msg = nil
 		}
 		for _, o := range b.takeDeferred() {
-			h.executor.abandon(o.m)
+			abandon(o.m)
 		}
 	}
-}
-
-// kill aborts a branch at the controller's request. REQUIRES: b is not blocked.
-func (x *executor) kill(b *branch, reason txnproto.AbortReason) {
-	h := x.h
-	switch b.state {
-	case branchIdle:
-		h.branches.markDead(b, reason)
-		m := h.c.pool.New(wire.MsgKilled)
-		m.Tx, m.Reason = b.tx.Info, reason
-		m.Key = rng.Hash(b.key, uint64(wire.MsgKilled)<<32|uint64(h.shard))
-		h.router.toClient(m)
-	case branchServing: // the operation's reply notifies the client
-		h.branches.markDead(b, reason)
-	case branchPrepared, branchDead, branchFree: // too late
-	case branchWaitingOp, branchWaitingPrepare:
-		panic("nodes: a blocked branch is killed without an answer")
-	default:
-		panic("nodes: unknown branch state")
-	}
-}
-
-// abort ends a branch whose client has given it up.
-func (x *executor) abort(b *branch) {
-	h := x.h
-	switch b.state {
-	case branchServing:
-		h.branches.markDead(b, txnproto.LeaderChange)
-	case branchWaitingOp:
-		x.endWait(b)
-		h.c.pool.Free(b.msg)
-		b.msg = nil
-		h.branches.end(b, txnproto.Aborted)
-	case branchIdle:
-		h.branches.end(b, txnproto.Aborted)
-	case branchDead:
-		h.branches.free(b, txnproto.Aborted)
-	case branchWaitingPrepare, branchPrepared, branchFree:
-		panic(fmt.Sprintf("nodes: at %v: %v: client aborts %v in commit", h.Now(), h.shard, b.tx.ID))
-	default:
-		panic("nodes: unknown branch state")
-	}
-	h.effects.drain()
 }

@@ -9,12 +9,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// bufferedWrites executes the writes that clients send with their commit requests
+// bufferedWrites is the layer that executes the writes that clients send with their commit requests
 // (Config.BufferedWrites). The commit protocol does not know of them:
 //
 //	client ── commit, all writes ──► coordinator ── first request, its writes ──► participant
 //
-// A message that carries writes goes to the executor first, and to the commit protocol when the
+// A message that carries writes is first treated as an operation, and goes to the commit protocol when the
 // controller has granted them all or aborted the branch. The protocol then finds the branch as it
 // would after immediate writes.
 //
@@ -24,6 +24,7 @@ import (
 //   - Only the leader of one term may open it: the one that the sender first addressed.
 //   - That leader closes itself to an attempt at the first message about it, with or without writes.
 type bufferedWrites struct {
+	mode
 	h        *Host
 	closed   []txnproto.TxnID // by client: no branch is opened for this attempt or an earlier one
 	branches []bufferedBranch // by slot
@@ -32,7 +33,7 @@ type bufferedWrites struct {
 // bufferedBranch is the state of a branch whose writes have arrived.
 type bufferedBranch struct {
 	txn     txnproto.TxnID
-	running bool // a message with its writes is at the executor
+	running bool // its writes are being executed
 
 	// At the coordinator:
 	remote   []txnproto.Op // the other shards' writes
@@ -51,7 +52,7 @@ type writeRequest struct {
 
 // forCommitProtocol reports whether a shard passes messages of kind k to its commit protocol.
 func forCommitProtocol(k wire.MsgKind) bool {
-	return k == wire.MsgCommit || k == wire.MsgStatus || k >= wire.MsgPrepare && k <= wire.MsgInquire || k >= wire.FirstProtocolKind
+	return k == wire.MsgCommit || k == wire.MsgStatus || isRoleKind(k)
 }
 
 // CarriesWrites reports whether m is a message of the commit protocol with buffered writes.
@@ -65,6 +66,36 @@ func (w *bufferedWrites) stateOf(b *branch) *bufferedBranch {
 	return &w.branches[b.tx.Slot]
 }
 
+func (w *bufferedWrites) handle(m *wire.Message) {
+	if !w.intercept(m) {
+		w.mode.handle(m)
+	}
+}
+
+func (w *bufferedWrites) complete(b *branch, m *wire.Message) {
+	if m.Kind == wire.MsgOp {
+		w.mode.complete(b, m)
+	} else {
+		w.passOn(b, m, txnproto.NoReason)
+	}
+}
+
+func (w *bufferedWrites) fail(b *branch, m *wire.Message, reason txnproto.AbortReason) {
+	if m.Kind == wire.MsgOp {
+		w.mode.fail(b, m, reason)
+	} else {
+		w.passOn(b, m, reason)
+	}
+}
+
+func (w *bufferedWrites) abandon(m *wire.Message) {
+	if CarriesWrites(m) {
+		w.h.lead.Redirect(m)
+	} else {
+		w.mode.abandon(m)
+	}
+}
+
 // intercept reports whether it has consumed m, which the CPU has served.
 func (w *bufferedWrites) intercept(m *wire.Message) bool {
 	if !forCommitProtocol(m.Kind) || m.OutOfBand {
@@ -72,7 +103,7 @@ func (w *bufferedWrites) intercept(m *wire.Message) bool {
 	}
 	h, b := w.h, w.h.branches.of(&m.Tx)
 	if m.Several && b.alive() { // between two of its writes
-		h.executor.onOp(m)
+		h.interactive.onOp(m)
 		return true
 	}
 	if b == nil && w.mayOpen(m) {
@@ -113,7 +144,7 @@ func (w *bufferedWrites) mayOpen(m *wire.Message) bool {
 	return m.OpenTerm == uint32(h.term)
 }
 
-// start passes this shard's writes in m to the executor, and keeps the others for their shards.
+// start executes this shard's writes in m, and keeps the others for their shards.
 func (w *bufferedWrites) start(b *branch, m *wire.Message) {
 	h := w.h
 	state := txnproto.BySlot(&w.branches, &b.tx)
@@ -137,13 +168,13 @@ func (w *bufferedWrites) start(b *branch, m *wire.Message) {
 	}
 	m.Carry(local)
 	m.Slot = int32(b.tx.Slot)
-	b.state, b.key = branchServing, m.Key
-	h.executor.onOp(m)
+	b.state, b.seed = branchServing, m.Key
+	h.interactive.onOp(m)
 }
 
-// finish passes m on to the commit protocol when its writes are done, or when one has failed for the
+// passOn passes m on to the commit protocol when its writes are done, or when one has failed for the
 // given reason.
-func (w *bufferedWrites) finish(b *branch, m *wire.Message, reason txnproto.AbortReason) {
+func (w *bufferedWrites) passOn(b *branch, m *wire.Message, reason txnproto.AbortReason) {
 	h := w.h
 	w.stateOf(b).running = false
 	if reason == txnproto.NoReason {
@@ -155,14 +186,14 @@ func (w *bufferedWrites) finish(b *branch, m *wire.Message, reason txnproto.Abor
 		h.branches.markDead(b, reason)
 	}
 	dropWrites(m)
-	h.executor.next(b, m)
+	h.interactive.continueLater(b, m)
 }
 
-// interrupt aborts a branch whose writes are at the executor.
+// interrupt aborts a branch whose writes are being executed.
 func (w *bufferedWrites) interrupt(b *branch) {
 	h := w.h
 	if m := b.msg; m != nil {
-		m.Parts[wire.PartLockWait] += h.executor.endWait(b)
+		h.mode.endWait(b)
 		b.msg = nil
 		h.lead.Redeliver(0, m)
 	}

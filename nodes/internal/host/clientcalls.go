@@ -8,9 +8,10 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// clientCalls matches a role's messages to clients with the calls of their commit drivers, so that a
-// client can tell a slow call from a lost one, and attribute its latency.
+// clientCalls is the layer for a commit protocol that the client drives. It matches a role's messages to clients
+// with the calls of their drivers, so that a client can tell a slow call from a lost one, and attribute its latency.
 type clientCalls struct {
+	mode
 	h      *Host
 	latest []clientCall // by client
 }
@@ -24,6 +25,17 @@ type clientCall struct {
 
 // IsDriverCall reports whether m comes from a commit driver that waits for the answer.
 func IsDriverCall(m *wire.Message) bool { return m.From == commit.Client && m.OpSeq > 0 }
+
+func (c *clientCalls) handle(m *wire.Message) {
+	if IsDriverCall(m) {
+		c.onCall(m)
+	}
+	c.mode.handle(m)
+}
+
+func (c *clientCalls) onKeepalive(m *wire.Message) (busy bool) {
+	return c.mode.onKeepalive(m) && !c.isAbandoned(m)
+}
 
 // onCall is called when the role receives m.
 func (c *clientCalls) onCall(m *wire.Message) {

@@ -32,9 +32,6 @@ func (e *commitEnv) receive(m *wire.Message) {
 			h.cpu.chargeMessage(b, m)
 		}
 	}
-	if IsDriverCall(m) {
-		h.clientCalls.onCall(m)
-	}
 	h.role.Receive(e.unpack(m))
 	h.c.pool.Free(m)
 	h.effects.drain()

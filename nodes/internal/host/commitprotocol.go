@@ -20,6 +20,11 @@ type commitProtocol struct {
 	logged   commit.Record
 }
 
+// isRoleKind reports whether k is a kind of message that the roles of a commit protocol send.
+func isRoleKind(k wire.MsgKind) bool {
+	return k >= wire.MsgPrepare && k <= wire.MsgInquire || k >= wire.FirstProtocolKind
+}
+
 // misuse returns the message of a panic for a role that breaks the contract of package commit.
 func (p *commitProtocol) misuse(tx *txnproto.Info, format string, args ...any) string {
 	return fmt.Sprintf("nodes: commit protocol %s: %v: %s", p.Name, tx.ID, fmt.Sprintf(format, args...))

@@ -96,17 +96,18 @@ func (t *coordinationTable) onStatus(m *wire.Message) {
 	if b := h.branches.of(&m.Tx); b != nil && !b.committing() && t.byTxn.Get(m.Tx.ID) == nil {
 		h.branches.close(b, txnproto.Aborted)
 	}
-	for _, p := range m.Participants {
-		m.Shards = append(m.Shards, p.Shard)
+	query := h.env.unpack(m)
+	query.Shards = make([]txnproto.ShardID, len(m.Participants))
+	for i, p := range m.Participants {
+		query.Shards[i] = p.Shard
 	}
-	switch m.Outcome = h.role.Status(h.env.unpack(m)); m.Outcome {
+	switch m.Outcome = h.role.Status(query); m.Outcome {
 	case txnproto.Committed:
 		m.Wrote = -1 // the row count is no longer known
 	case txnproto.Aborted:
 		m.Reason = txnproto.LeaderChange
 	default:
 	}
-	m.Shards = m.Shards[:0]
 	h.router.replyOutcome(m)
 	h.effects.drain()
 }
@@ -117,6 +118,13 @@ func (t *coordinationTable) onTimestamp(m *wire.Message) {
 		co.latency.onTimestamp(t.h)
 		co.onStamped(m.Tx.CommitTS)
 	}
+	t.h.c.pool.Free(m)
+	t.h.effects.drain()
+}
+
+// onWound handles a participant's request to abort a commit.
+func (t *coordinationTable) onWound(m *wire.Message) {
+	t.abort(m.Tx.ID, m.Reason)
 	t.h.c.pool.Free(m)
 	t.h.effects.drain()
 }

@@ -73,7 +73,7 @@ func (q *effectQueue) applyAll() {
 		}
 		switch {
 		case e.b.state == branchWaitingOp:
-			h.executor.onUnblocked(e.b, e.answer)
+			h.mode.onUnblocked(e.b, e.answer)
 		case e.b.state == branchWaitingPrepare:
 			h.validator.onUnblocked(e.b, e.answer)
 		case e.wound && e.b.state == branchPrepared:
@@ -81,7 +81,7 @@ func (q *effectQueue) applyAll() {
 			h.validator.wound(e.b, reason)
 		case e.kill:
 			reason, _ := e.answer.Aborted()
-			h.executor.kill(e.b, reason)
+			h.branches.kill(e.b, reason)
 		case e.b.state == branchDead:
 		default:
 			panic(fmt.Sprintf("nodes: at %v: shard %v: Resolve called for %v, which is not waiting", h.Now(), h.shard, e.txn))

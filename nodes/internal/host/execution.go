@@ -3,7 +3,6 @@ package host
 import (
 	"time"
 
-	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
 	"interleave/sim/event"
 	"interleave/sim/rng"
@@ -51,7 +50,7 @@ func (x *execution) step() {
 	h, m := x.r.h, x.m
 	if x.next == stepStart {
 		x.b = h.branches.open(&m.Tx)
-		x.b.key = m.Key
+		x.b.seed = m.Key
 	}
 	x.b.cpu += m.Bill()
 	switch x.next {
@@ -113,8 +112,15 @@ func (x *execution) Lock(claims []txnproto.Claim) {
 	h, m := x.r.h, x.busy()
 	m.Op = txnproto.Op{Kind: txnproto.Begin, Key: claims[0].Key}
 	x.b.waitKey = m.Op.Key
-	h.executor.onAnswer(x.b, m, h.executor.count(h.ctl.Access(&x.b.tx, &m.Op)))
+	if v := h.interactive.count(h.ctl.Access(&x.b.tx, &m.Op)); v.IsWaiting() {
+		h.interactive.block(x.b, m)
+	} else {
+		x.onLocked(v)
+	}
 }
+
+// onLocked passes the controller's final answer to the task.
+func (x *execution) onLocked(v txnproto.Answer) { x.idle().Locked(v.IsGranted()) }
 
 // Read implements commit.Execution.
 func (x *execution) Read(claims []txnproto.Claim, set *commit.ReadSet) {
@@ -144,7 +150,7 @@ func (x *execution) readPages() event.Time {
 	done := h.Now()
 	for i := 0; i < len(x.claims) && h.node.Data != nil; i++ {
 		if c := &x.claims[i]; !c.InRange {
-			done = max(done, h.node.ReadPages(c.Key, int(c.Rows)*h.c.cfg.RowBytes, h.node.PageDraw(x.b.key, uint64(i)), &x.b.pages))
+			done = max(done, h.node.ReadPages(c.Key, int(c.Rows)*h.c.cfg.RowBytes, h.node.PageDraw(x.b.seed, uint64(i)), &x.b.pages))
 		}
 	}
 	return done
@@ -156,7 +162,7 @@ func (x *execution) flushNext() bool {
 	for h.c.cfg.PagesAtCommit && h.node.Data != nil && x.flushed < len(x.result.Puts) {
 		k := x.result.Puts[x.flushed].Key
 		if x.flushed++; x.isLocal(k) {
-			d := h.node.WritePage(k, h.node.PageDraw(^x.b.key, uint64(x.flushed)), &x.b.pages).Sub(h.Now())
+			d := h.node.WritePage(k, h.node.PageDraw(^x.b.seed, uint64(x.flushed)), &x.b.pages).Sub(h.Now())
 			x.m.Parts[wire.PartDataDisk] += d
 			h.c.Recorder.Describe(event.KindDataDisk)
 			x.stepAfter(d, stepRan)
@@ -245,16 +251,9 @@ func (x *execution) runService() time.Duration {
 func (x *execution) Write(puts []txnproto.Put, n commit.Note) {
 	h := x.r.h
 	if h.node.Data != nil && !h.c.cfg.PagesAtCommit {
-		h.node.WriteBehind(puts, x.b.key, &x.b.pages)
+		h.node.WriteBehind(puts, x.b.seed, &x.b.pages)
 	}
-	if h.replica != nil {
-		replicaHost{h}.install(x.in.Tx.ID, puts)
-		return
-	}
-	e := h.proposer.newEntry(shardlog.EntryRan, &x.in.Tx)
-	e.Puts = append(e.Puts, puts...)
-	shardlog.SetNote(e, n)
-	h.proposer.applyAndPropose(e)
+	x.r.results.install(x.in, puts, n)
 }
 
 // End implements commit.Execution.
@@ -262,9 +261,7 @@ func (x *execution) End(r commit.Result) { x.r.h.c.pool.Free(x.end(r)) }
 
 // Reply implements commit.Execution.
 func (x *execution) Reply(r commit.Result) {
-	if h := x.r.h; h.replica != nil {
-		replicaHost{h}.onReply(x.in, r)
-	}
+	x.r.results.onReply(x.in, r)
 	m := x.end(r)
 	for i := range m.Parts {
 		m.Parts[i] += x.in.Latency[i]
@@ -276,9 +273,7 @@ func (x *execution) Reply(r commit.Result) {
 func (x *execution) end(r commit.Result) *wire.Message {
 	m := x.busy()
 	x.b.rolledBack = r.Outcome == txnproto.Aborted && r.Reason == txnproto.NoReason
-	if regions := x.r.h.c.Regions; regions != nil {
-		regions.onEnd(x.in.Tx.ID)
-	}
+	x.r.results.onExecuted(x.in)
 	x.r.h.branches.end(x.b, r.Outcome)
 	x.b, x.r.free = nil, append(x.r.free, x)
 	return m

@@ -1,51 +1,17 @@
 package host
 
 import (
-	"slices"
-
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// Uncommitted writes that other transactions can read. The controller holds them (see
-// txnproto.Exposer). The host reads through it, logs the versions that it assigned, and reports
-// to the history the writes that were read and then rolled back.
-
-// lostWrites are an attempt's uncommitted writes that had been read when its leader was lost.
-type lostWrites struct {
-	shard txnproto.ShardID
-	txn   txnproto.TxnID
-	puts  []txnproto.Put
-}
-
-// retractExposed reports the writes of aborting branch b if they were seen, under this leader or
-// an earlier one.
-func (c *Shared) retractExposed(s txnproto.ShardID, b *branch, seen bool) {
-	if len(c.lost) > 0 && c.ForgetLost(s, b.tx.ID) {
-		seen = true
-	}
-	if seen {
-		c.takeBack(s, b.tx.ID, b.tx.Puts)
-	}
-}
-
-// branchID identifies an attempt's branch across leaders.
-type branchID struct {
-	shard txnproto.ShardID
-	txn   txnproto.TxnID
-}
-
-// takeBack reports undone writes, once. If a leader fails before its log has the abort of a prepared
-// branch, its successor exposes the writes and aborts them again.
-func (c *Shared) takeBack(s txnproto.ShardID, txn txnproto.TxnID, puts []txnproto.Put) {
-	id := branchID{s, txn}
-	if c.cfg.Installs == nil || c.takenBack[id] {
-		return
-	}
-	if c.Detecting {
-		c.takenBack[id] = true
-	}
-	c.cfg.Installs.TakenBack(s, txn, puts)
+// exposedWrites is the layer for a controller that lets transactions read uncommitted writes; see
+// txnproto.Exposer. It reads rows through the controller, passes on the lock points that clients announce, and
+// reports to the history the writes that were read and then undone.
+type exposedWrites struct {
+	mode
+	h       *Host
+	exposer txnproto.Exposer
 }
 
 // supersededObserver is an observer of installs that also checks the reads of aborted attempts.
@@ -55,50 +21,54 @@ type supersededObserver interface {
 	Superseded(txn txnproto.TxnID, p txnproto.Put)
 }
 
-// reportSuperseded reports b's write p, which may be nil, if others can have read it.
-func (h *Host) reportSuperseded(b *branch, p *txnproto.Put) {
-	if o, ok := h.c.cfg.Installs.(supersededObserver); ok && p != nil && p.Version != 0 && h.exposer.Seen(&b.tx) {
+func (e *exposedWrites) handle(m *wire.Message) {
+	if m.Kind != wire.MsgRelease {
+		e.mode.handle(m)
+		return
+	}
+	// The operation being served, if any, is part of m.Ahead.
+	if b := e.h.branches.find(m.Tx.ID, m.Slot); b != nil && (b.state == branchIdle || b.state == branchServing) {
+		e.exposer.Shrink(&b.tx, m.Ahead)
+		e.h.effects.drain()
+	}
+	e.h.c.pool.Free(m)
+}
+
+func (e *exposedWrites) complete(b *branch, m *wire.Message) {
+	if m.LockPoint {
+		e.exposer.Shrink(&b.tx, m.Ahead)
+	}
+	e.mode.complete(b, m)
+}
+
+// finish reports the writes of an aborted branch if they were read, under this leader or an earlier one.
+func (e *exposedWrites) finish(b *branch, o txnproto.Outcome) {
+	if h := e.h; o == txnproto.Aborted {
+		seen := e.exposer.Seen(&b.tx)
+		if seenEarlier := h.c.ForgetLost(h.shard, b.tx.ID); seen || seenEarlier {
+			h.c.takeBack(h.shard, b.tx.ID, b.tx.Puts)
+		}
+	}
+	e.mode.finish(b, o)
+}
+
+func (e *exposedWrites) read(b *branch, op *txnproto.Op, row *txnproto.Row) {
+	*row = e.exposer.See(&b.tx, op.Key)
+}
+
+func (e *exposedWrites) overlayRange(b *branch, op *txnproto.Op, committed []txnproto.Row) []txnproto.Row {
+	return e.exposer.SeeRange(&b.tx, op.Key, op.End, committed)
+}
+
+func (e *exposedWrites) onOverwrite(b *branch, k txnproto.Key) {
+	p := b.tx.Put(k)
+	if o, ok := e.h.c.cfg.Installs.(supersededObserver); ok && p != nil && p.Version != 0 && e.exposer.Seen(&b.tx) {
 		o.Superseded(b.tx.ID, *p)
 	}
 }
 
-// recordLost remembers b's exposed writes when its leader is lost. The log may still hold them.
-func (c *Shared) recordLost(s txnproto.ShardID, b *branch) {
-	c.lost = append(c.lost, lostWrites{s, b.tx.ID, slices.Clone(b.tx.Puts)})
-}
-
-// ForgetLost forgets the lost writes of txn, whose outcome is now known, and reports whether
-// there were any.
-func (c *Shared) ForgetLost(s txnproto.ShardID, txn txnproto.TxnID) bool {
-	n := len(c.lost)
-	c.lost = slices.DeleteFunc(c.lost, func(l lostWrites) bool { return l.shard == s && l.txn == txn })
-	return len(c.lost) < n
-}
-
-// TakeBackLost tells the history of the writes that others had seen and that were lost
-// with leaders. REQUIRES: the cluster is quiet and the replication has settled.
-func (c *Shared) TakeBackLost() {
-	for _, l := range c.lost {
-		c.takeBack(l.shard, l.txn, l.puts)
-	}
-	c.lost = nil
-}
-
-// onRelease handles a client's notice that its attempt has passed its lock point.
-func (x *executor) onRelease(m *wire.Message) {
-	h := x.h
-	b := h.branches.find(m.Tx.ID, m.Slot)
-	if b == nil {
-		return
-	}
-	switch b.state {
-	case branchIdle, branchServing: // m.Ahead includes the operation being served
-		h.exposer.Shrink(&b.tx, m.Ahead)
-		h.effects.drain()
-	case branchWaitingOp, branchWaitingPrepare, branchPrepared, branchDead:
-	case branchFree:
-		panic("nodes: a free branch was found")
-	default:
-		panic("nodes: unknown branch state")
+func (e *exposedWrites) onLeaderLost(b *branch) {
+	if !b.installed && e.exposer.Seen(&b.tx) {
+		e.h.c.recordLost(e.h.shard, b)
 	}
 }

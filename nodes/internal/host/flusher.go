@@ -62,7 +62,7 @@ func (fl *flusher) step(i uint64) {
 	if !cancelled && f.next < len(b.tx.Puts) {
 		k := b.tx.Puts[f.next].Key
 		f.next++
-		h.c.loop.At(h.node.WritePage(k, h.node.PageDraw(b.key, uint64(f.next)), &b.pages), fl.hStep, i)
+		h.c.loop.At(h.node.WritePage(k, h.node.PageDraw(b.seed, uint64(f.next)), &b.pages), fl.hStep, i)
 		return
 	}
 	if !cancelled {

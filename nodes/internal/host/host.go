@@ -27,30 +27,27 @@ type Host struct {
 	stopped bool       // the leadership has ended
 	machine *shardlog.Machine
 
-	ctl      txnproto.Controller
-	replica  commit.Replica      // ctl, under full replication; else nil
-	exposer  txnproto.Exposer    // ctl, if it exposes uncommitted writes; else nil
-	observer txnproto.OpObserver // ctl, if it is one; else nil
+	mode     mode                // see assemble
+	ctl      txnproto.Controller // the shard's concurrency control
+	role     commit.Role         // the shard's part in the commit protocol
+	env      commitEnv           // the host as role sees it
+	executor commit.Executor     // nil unless the mode is Deterministic
 	rand     *rng.Stream         // nil until Rand is called
 
-	role commit.Role      // of the commit protocol
-	ops  commit.OpHandler // role, if it is one; else nil
-	env  commitEnv
-
+	interactive   interactive
 	branches      branchTable
-	sessions      sessionTable
-	timers        timers
+	rows          rowAccess
 	effects       effectQueue
 	cpu           cpuAccount
 	clock         hostClock
-	executor      executor
-	clientCalls   clientCalls
-	buffered      bufferedWrites
+	timers        timers
 	validator     validator
 	coordinations coordinationTable
 	proposer      proposer
-	sequencer     sequencer
-	runner        *runner // nil unless Config.InOrder
+	batches       batchLog
+	sessions      sessionTable
+	clientCalls   clientCalls    // zero unless the commit protocol has a driver
+	buffered      bufferedWrites // zero without Config.BufferedWrites
 }
 
 var (
@@ -138,32 +135,22 @@ func (h *Host) Send(to txnproto.ShardID, msg *txnproto.PeerMessage) {
 		m.Control.Batch = m.OwnBatch()
 		m.Control.Batch.Set(msg.Batch)
 	}
-	if h.runner != nil {
-		m.Payload = h.runner.executor.Attach(to, msg.Batch)
-	}
-	h.sendControl(to, m)
-}
-
-func (h *Host) sendControl(to txnproto.ShardID, m *wire.Message) {
-	m.Shard, m.From = to, h.shard
-	h.c.controlSeq++
-	m.Key = rng.Hash(h.c.controlKey, h.c.controlSeq)
-	h.lead.ToShard(m)
+	h.mode.sendControl(to, m)
 }
 
 // Log implements txnproto.Host.
-func (h *Host) Log(batch *txnproto.Batch) { h.sequencer.logBatch(batch) }
+func (h *Host) Log(batch *txnproto.Batch) { h.batches.propose(batch) }
 
 // Runs implements txnproto.Runner.
-func (h *Host) Runs() bool { return h.c.cfg.InOrder }
+func (h *Host) Runs() bool { return h.c.cfg.Mode.AtShards() }
 
 // Undone implements txnproto.Runner.
 func (h *Host) Undone(shard txnproto.ShardID) []txnproto.Batch {
-	if h.runner == nil {
+	if h.executor == nil {
 		return nil
 	}
-	return h.runner.executor.Undone(shard)
+	return h.executor.Undone(shard)
 }
 
 // Take implements txnproto.Runner.
-func (h *Host) Take(b *txnproto.Batch) { h.runner.executor.Take(b) }
+func (h *Host) Take(b *txnproto.Batch) { h.executor.Take(b) }

@@ -91,13 +91,8 @@ func (l *Leader) Coordinations(yield func(commit.Coordination) bool) {
 	}
 }
 
-// Executor returns the executor, or nil unless Config.InOrder.
-func (l *Leader) Executor() commit.Executor {
-	if l.host.runner == nil {
-		return nil
-	}
-	return l.host.runner.executor
-}
+// Executor returns the executor, or nil unless the mode is Deterministic.
+func (l *Leader) Executor() commit.Executor { return l.host.executor }
 
 // LeakedRecord returns a kept record that is not being forgotten, and has neither a coordination nor a
 // branch.

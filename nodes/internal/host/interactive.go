@@ -4,59 +4,84 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
+	"interleave/sim/rng"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// executor runs the operations of attempts: it submits each to the controller, performs it once
-// granted (rowaccess.go), and replies to the client.
-type executor struct {
-	h       *Host
-	rowRead [1]txnproto.Row // scratch space of notifyObserver
+// interactive is the mode in which a client sends its operations one by one. It submits each to the controller,
+// executes it once it is granted, and replies. The package documentation follows an operation through it.
+//
+// A call through h.mode is a step that another mode may override. In an interactive run it reaches the method of
+// the same name in this file.
+type interactive struct{ h *Host }
+
+// handle dispatches m by its kind.
+func (x *interactive) handle(m *wire.Message) {
+	switch h := x.h; m.Kind {
+	case wire.MsgOp:
+		x.onOp(m)
+	case wire.MsgAbort:
+		x.onAbort(m)
+	case wire.MsgEnd:
+		x.onEnd(m)
+	case wire.MsgControl:
+		x.onControl(m)
+	case wire.MsgCommit:
+		h.coordinations.onCommit(m)
+	case wire.MsgStatus:
+		h.coordinations.onStatus(m)
+	case wire.MsgTimestampReply:
+		h.coordinations.onTimestamp(m)
+	case wire.MsgWound:
+		h.coordinations.onWound(m)
+	case wire.MsgRecover:
+		answerHandover(h, m)
+	case wire.MsgPending, wire.MsgRecovered:
+		h.c.pool.Free(m) // the handover that asked for it is over
+	default:
+		h.env.receive(m)
+	}
 }
 
-// onArrival is called when an operation reaches the node, before it is served. Its branch must
+// onArrival is called when an operation reaches the node, before it waits for the CPU. Its branch must
 // exist from then on, so that an abort can find it.
-func (x *executor) onArrival(m *wire.Message) {
+func (x *interactive) onArrival(m *wire.Message) {
 	if m.Op.Kind.Reads() {
 		storage.Prefetch(x.h.machine.Store, m.Op.Key)
 	}
 	if m.Op.Kind == txnproto.Reconnoitre {
-		return // not part of the attempt
+		return // it needs no branch
 	}
 	if m.Slot < 0 {
 		b := x.h.branches.open(&m.Tx)
-		b.state, b.key = branchServing, m.Key
+		b.state, b.seed = branchServing, m.Key
 		m.Slot = int32(b.tx.Slot)
 		return
 	}
 	if b := x.h.branches.find(m.Tx.ID, m.Slot); b != nil && b.state == branchIdle {
-		b.state, b.key = branchServing, m.Key
+		b.state, b.seed = branchServing, m.Key
 	}
 }
 
-// onOp handles an operation that the CPU has served, and submits it to the controller if it is ready.
-func (x *executor) onOp(m *wire.Message) {
+// onOp handles an operation that the CPU has served. An operation that is postponed here comes back later.
+func (x *interactive) onOp(m *wire.Message) {
 	h := x.h
 	if m.Op.Kind == txnproto.Reconnoitre {
-		x.reconnoitre(m)
+		h.rows.reconnoitre(m)
 		return
 	}
 	b := h.branches.find(m.Tx.ID, m.Slot)
-	switch {
-	case b == nil || b.state != branchServing || b.restored || m.Granted:
+	if !b.awaitsAccess(m) {
 		x.replyWithoutAccess(b, m)
 		return
-	case m.Op.Kind == txnproto.Sequence && h.replica != nil:
-		replicaHost{h}.submit(b, m)
+	}
+	if h.c.cfg.ClockCommit && h.clock.waitForClock(b, m) {
 		return
-	case m.Op.Kind == txnproto.Sequence:
-		if !h.sequencer.admit(b, m) {
-			return
-		}
-		b.tx.Claims = m.Batch.Claims
-	case h.c.cfg.ClockCommit && h.clock.waitForClock(b, m), !h.branches.isOnly(b) && x.deferBehindOlder(m):
+	}
+	if !h.branches.isOnly(b) && h.branches.deferBehindOlder(m) {
 		return
 	}
 	if m.Op.Limit != 0 {
@@ -64,136 +89,107 @@ func (x *executor) onOp(m *wire.Message) {
 	} else if m.Op.SQL.Has(txnproto.Backward) {
 		storage.LimitBackward(h.machine.Store, m)
 	}
-	x.adopt(b, m)
-	if m.Annotated {
-		h.ops.Request(&b.handle, m.Payload)
-		m.SetPayload(nil)
-	}
-	if (m.Op.Kind == txnproto.RollbackTo || m.Op.Kind == txnproto.Begin) && x.bypassAccess(b, m) {
-		return
-	}
-	x.onAnswer(b, m, x.count(h.ctl.Access(&b.tx, &m.Op)))
-	h.effects.drain()
+	x.beginOp(b, m)
+	h.mode.access(b, m)
 }
 
-// replyWithoutAccess answers an operation whose branch has ended, or that has already run.
-func (x *executor) replyWithoutAccess(b *branch, m *wire.Message) {
+// replyWithoutAccess answers an operation whose branch has ended, or that has already been executed.
+func (x *interactive) replyWithoutAccess(b *branch, m *wire.Message) {
 	h := x.h
 	h.cpu.chargeMessage(b, m)
 	switch {
 	case !b.alive():
-		x.reject(m, h.branches.reap(b))
+		x.replyAborted(m, h.branches.reap(b))
 	case m.Granted: // under Config.ServeGranted, only the reply is left
 		b.state, m.Kind = branchIdle, wire.MsgReply
 		h.router.toClient(m)
 	case b.restored: // its reads were lost with the leader that logged its writes
-		x.reject(m, txnproto.LeaderChange)
+		x.replyAborted(m, txnproto.LeaderChange)
 	default:
 		panic(fmt.Sprintf("nodes: at %v: %v: operation of %v out of turn", h.Now(), h.shard, m.Tx.ID))
 	}
 }
 
-// count counts the controller's first answer to an operation if it is final, and returns it.
-func (x *executor) count(v txnproto.Answer) txnproto.Answer {
-	if !v.IsWaiting() {
-		x.h.c.decided++
-	}
-	return v
+// beginOp makes m the current operation of b, and charges its CPU time to b.
+func (x *interactive) beginOp(b *branch, m *wire.Message) {
+	b.state = branchIdle
+	b.cpu += m.Bill()
+	b.waitKey = m.Op.Key
+	b.tx.Save = int(m.Save)
+	b.tx.TS = max(b.tx.TS, m.Tx.TS) // the snapshot may be taken after a LOCK TABLE
+	x.h.clock.observe(m.Tx.TS)
 }
 
-// bypassAccess runs an operation that is not for Controller.Access, and reports whether m is one.
-func (x *executor) bypassAccess(b *branch, m *wire.Message) bool {
-	switch h := x.h; m.Op.Kind {
-	case txnproto.RollbackTo:
-		for i := 0; h.exposer != nil && i < len(b.tx.Puts); i++ {
-			h.reportSuperseded(b, &b.tx.Puts[i])
-		}
-		b.rollbackTo(int(m.Op.Value))
+// access calls Controller.Access, acts on its answer, and then applies the effects on other branches.
+func (x *interactive) access(b *branch, m *wire.Message) {
+	if (m.Op.Kind == txnproto.RollbackTo || m.Op.Kind == txnproto.Begin) && x.bypassAccess(b, m) {
+		return
+	}
+	x.onAnswer(b, m, x.count(x.h.ctl.Access(&b.tx, &m.Op)))
+	x.h.effects.drain()
+}
+
+// bypassAccess executes a RollbackTo or a Begin, and reports false if Controller.Access must still see it.
+func (x *interactive) bypassAccess(b *branch, m *wire.Message) bool {
+	h := x.h
+	if m.Op.Kind == txnproto.RollbackTo {
+		h.rows.rollbackTo(b, int(m.Op.Value))
 		if s, ok := h.ctl.(txnproto.Savepointer); ok {
 			s.RollbackTo(&b.tx, int(m.Op.Value))
 		}
 		x.onAnswer(b, m, txnproto.Granted)
 		h.effects.drain()
 		return true
-	case txnproto.Begin:
-		if c, ok := h.ctl.(txnproto.Beginner); ok {
-			c.Begin(&b.tx)
-		}
-		if m.Op.Database == txnproto.DatabaseAsNeeded || !h.c.cfg.Protocol.LocksDatabase {
-			x.onAnswer(b, m, txnproto.Granted)
-			return true
-		}
-	default:
 	}
-	return false
+	if c, ok := h.ctl.(txnproto.Beginner); ok {
+		c.Begin(&b.tx)
+	}
+	if m.Op.Database != txnproto.DatabaseAsNeeded && h.c.cfg.Protocol.LocksDatabase {
+		return false
+	}
+	x.onAnswer(b, m, txnproto.Granted)
+	return true
 }
 
-// adopt makes m the current operation of b.
-func (x *executor) adopt(b *branch, m *wire.Message) {
-	b.state = branchIdle
-	b.cpu += m.Bill()
-	b.waitKey = m.Op.Key
-	b.tx.Save = int(m.Save)
-	b.tx.TS = max(b.tx.TS, m.Tx.TS) // the snapshot may follow a LOCK TABLE
-	x.h.clock.observe(m.Tx.TS)
+// count returns the result of Controller.Access, and counts it unless it is Waiting; see Shared.Decided.
+func (x *interactive) count(v txnproto.Answer) txnproto.Answer {
+	if !v.IsWaiting() {
+		x.h.c.decided++
+	}
+	return v
 }
 
-// block makes operation m wait until onUnblocked.
-func (x *executor) block(b *branch, m *wire.Message) {
-	x.h.cpu.chargeController(b)
-	b.state, b.msg, b.waitSince = branchWaitingOp, m, x.h.Now()
-}
-
-// onAnswer acts on the controller's answer to operation m: it blocks, performs or fails the operation.
-// It then replies, unless m has more operations or the commit protocol holds the reply.
-func (x *executor) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
-	h := x.h
-	switch {
+// onAnswer acts on the controller's answer to the current operation of m: it blocks, fails or executes it.
+func (x *interactive) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
+	switch h := x.h; {
 	case v.IsWaiting():
 		x.block(b, m)
-		return
-	case h.runner != nil:
-		h.runner.onAnswer(b, m, v)
-		return
-	case !v.IsGranted() || !x.perform(b, m):
-		if !x.fail(b, m, v) {
-			return
+	case !v.IsGranted():
+		reason, refused := v.Refused()
+		if refused {
+			m.Result.Row = txnproto.Row{Key: m.Op.Key, Skipped: true} // the row was not read
 		}
+		x.onError(b, m, reason, refused)
+	case !h.rows.execute(b, m):
+		x.onError(b, m, txnproto.Constraint, true)
 	default:
-		if m.Op.SQL.Has(txnproto.Dirty) {
-			x.readDirty(b, &m.Op, &m.Result)
-		}
 		b.recordOp(&m.Op)
-		if m.Op.Limit != 0 && storage.ContinueScan(m) {
+		switch {
+		case m.Op.Limit != 0 && storage.ContinueScan(m):
 			b.state, m.Service = branchServing, 0
-			h.lead.Redeliver(0, m) // see next
-			return
-		}
-		if m.Several && m.Turn() {
+			h.lead.Redeliver(0, m) // in a separate event, for the same reason as in continueLater
+		case m.Several && m.Turn():
 			b.state, m.Service = branchServing, 0
-			x.next(b, m)
-			return
+			x.continueLater(b, m)
+		default:
+			h.mode.complete(b, m)
 		}
 	}
-	if m.Kind != wire.MsgOp {
-		h.buffered.finish(b, m, txnproto.NoReason)
-		return
-	}
-	if m.LockPoint {
-		h.exposer.Shrink(&b.tx, m.Ahead)
-	}
-	if h.ops != nil {
-		if m.SetPayload(h.ops.Response(&b.handle)); b.replyHeld {
-			x.block(b, m)
-			return
-		}
-	}
-	x.reply(b, m)
 }
 
-// next continues with a message that carries several operations, after the CPU time of the checks so far.
-// That is a separate event, so that the controller's pending effects, which may abort b, come first.
-func (x *executor) next(b *branch, m *wire.Message) {
+// continueLater redelivers m for its next operation, after the CPU time of the controller's checks so far. That
+// is a separate event, so that the controller's pending effects, which may abort b, are applied first.
+func (x *interactive) continueLater(b *branch, m *wire.Message) {
 	h, wait := x.h, time.Duration(0)
 	h.c.BatchesHadChecks = h.c.BatchesHadChecks || *h.cpu.counted != *h.cpu.charged
 	if !h.c.cfg.BackgroundChecks {
@@ -203,65 +199,8 @@ func (x *executor) next(b *branch, m *wire.Message) {
 	h.lead.Redeliver(wait, m)
 }
 
-// fail ends an operation that the controller has denied or, if v grants it, that violates a constraint.
-// It aborts b, unless the program handles the failure, and reports whether b continues.
-func (x *executor) fail(b *branch, m *wire.Message, v txnproto.Answer) bool {
-	reason, refused := v.Refused()
-	if refused {
-		m.Result.Row = txnproto.Row{Key: m.Op.Key, Skipped: true} // the row was not read
-	} else if v.IsGranted() {
-		reason, refused = txnproto.Constraint, true
-	}
-	switch h := x.h; {
-	case refused && m.Op.Try:
-		b.recordOp(&m.Op)
-		m.Refused, m.Reason = true, reason
-		return true
-	case m.Kind != wire.MsgOp:
-		h.buffered.finish(b, m, reason)
-	default:
-		h.branches.end(b, txnproto.Aborted)
-		x.reject(m, reason)
-	}
-	return false
-}
-
-// onUnblocked continues a blocked operation with the controller's answer.
-func (x *executor) onUnblocked(b *branch, v txnproto.Answer) {
-	d := x.endWait(b)
-	m, held := b.msg, b.replyHeld
-	b.state, b.msg, b.replyHeld = branchIdle, nil, false
-	if !held {
-		m.Parts[wire.PartLockWait] += d
-	} else if m.Parts[wire.PartReplication] += d; v.IsGranted() {
-		x.reply(b, m)
-		return
-	}
-	x.onAnswer(b, m, v)
-}
-
-// endWait reports b's wait to the observer and returns its length. A wait for a place in the
-// global order excludes the time spent logging the batch.
-func (x *executor) endWait(b *branch) time.Duration {
-	h := x.h
-	h.c.decided++
-	d := h.Now().Sub(b.waitSince)
-	sequencing := b.msg != nil && b.msg.Op.Kind == txnproto.Sequence
-	if sequencing {
-		d = h.sequencer.bookLogWait(b, &b.msg.Parts, d)
-	}
-	switch waits := h.c.cfg.Waits; {
-	case waits == nil, b.replyHeld:
-	case sequencing:
-		waits.WaitedForPlace(h.shard, b.tx.ID, b.waitSince, d)
-	default:
-		waits.Waited(h.shard, b.tx.ID, b.waitKey, d)
-	}
-	return d
-}
-
-// reply answers the operations of m, which have been performed.
-func (x *executor) reply(b *branch, m *wire.Message) {
+// complete sends the results of m to the client. They leave when the CPU has done the controller's work.
+func (x *interactive) complete(b *branch, m *wire.Message) {
 	h := x.h
 	h.cpu.chargeController(b)
 	departs := bookTurn(&m.Parts, h.node.BookSendDelay(&m.Parts, h.Now()), b.tx.Turn)
@@ -275,73 +214,123 @@ func (x *executor) reply(b *branch, m *wire.Message) {
 	h.router.toClientAt(departs, m)
 }
 
-// reject replies to an operation that its attempt has aborted at this shard.
-func (x *executor) reject(m *wire.Message, reason txnproto.AbortReason) {
+// block keeps operation m in its branch until the controller calls Host.Resolve.
+func (x *interactive) block(b *branch, m *wire.Message) {
+	x.h.cpu.chargeController(b)
+	b.state, b.msg, b.waitSince = branchWaitingOp, m, x.h.Now()
+}
+
+// onUnblocked continues a blocked operation as if Controller.Access had just returned v.
+func (x *interactive) onUnblocked(b *branch, v txnproto.Answer) { x.onAnswer(b, x.unblock(b), v) }
+
+// unblock ends the wait of b, and returns its operation.
+func (x *interactive) unblock(b *branch) *wire.Message {
+	x.h.mode.endWait(b)
+	m := b.msg
+	b.state, b.msg = branchIdle, nil
+	return m
+}
+
+// endWait counts the wait as a lock wait.
+func (x *interactive) endWait(b *branch) {
+	b.msg.Parts[wire.PartLockWait] += x.h.branches.recordLockWait(b)
+}
+
+// onError handles an operation that has failed. After a statement error, the attempt continues if its program
+// handles the error. Any other failure aborts it.
+func (x *interactive) onError(b *branch, m *wire.Message, reason txnproto.AbortReason, statementError bool) {
+	if !statementError || !m.Op.Try {
+		x.h.mode.fail(b, m, reason)
+		return
+	}
+	b.recordOp(&m.Op)
+	m.Refused, m.Reason = true, reason
+	x.h.mode.complete(b, m)
+}
+
+// fail ends the branch, which releases its locks, and tells the client.
+func (x *interactive) fail(b *branch, m *wire.Message, reason txnproto.AbortReason) {
+	x.h.branches.end(b, txnproto.Aborted)
+	x.replyAborted(m, reason)
+}
+
+// replyAborted turns operation m into the reply that its attempt has aborted at this shard, and sends it.
+func (x *interactive) replyAborted(m *wire.Message, reason txnproto.AbortReason) {
 	m.Kind, m.Reason, m.Refused, m.MaxSeenTS = wire.MsgReply, reason, false, x.h.clock.maxSeen
 	x.h.router.toClient(m)
 }
 
-// abandon gives up an operation that is waiting when the leadership ends.
-func (x *executor) abandon(m *wire.Message) {
-	h := x.h
-	if h.node.Down || m.Kind == wire.MsgRows { // an execution's step has no client to reply to
-		h.c.pool.Free(m)
-		return
-	}
-	if CarriesWrites(m) {
-		h.lead.Redirect(m)
-		return
-	}
-	h.node.Work.LostCPU += m.Bill()
-	if h.runner != nil && m.Op.Kind == txnproto.Sequence {
-		m.Kind, m.Outcome = wire.MsgOutcome, txnproto.Undecided // the input may be in the log
-		h.router.toClient(m)
-		return
-	}
-	x.reject(m, txnproto.LeaderChange)
+// finish calls Controller.Finish.
+func (x *interactive) finish(b *branch, o txnproto.Outcome) {
+	x.h.ctl.Finish(&b.tx, o)
+	x.h.cpu.chargeController(b)
 }
 
-// onAbort handles a client's abort.
-func (x *executor) onAbort(m *wire.Message) {
+// onAbort handles a client's abort. The branch may have ended while the message was in flight. A restored
+// branch has logged its writes, so only the commit protocol can end it.
+func (x *interactive) onAbort(m *wire.Message) {
 	h := x.h
-	b := h.branches.findForClient(m)
-	if b == nil {
-		if !h.c.cfg.Protocol.Sequenced {
-			return // it has already ended, and the messages crossed
-		}
-		// The attempt may have claims here without having sent an operation. The controller
-		// must release them, now or when they arrive.
-		b = h.branches.open(&m.Tx)
-	} else {
+	if b := h.branches.findForClient(m); b != nil {
 		b.cpu += m.Bill()
+		if !b.restored {
+			b.rolledBack = m.Reason == txnproto.NoReason
+			h.branches.abort(b)
+		}
 	}
-	if b.restored { // its writes were logged before the commit, and only the role can end it
-		return
-	}
-	b.rolledBack = m.Reason == txnproto.NoReason
-	x.abort(b)
+	h.c.pool.Free(m)
 }
 
-// onEnd ends a read-only branch whose client has committed. If the controller has killed it
-// meanwhile, that was too late.
-func (x *executor) onEnd(m *wire.Message) {
+// onEnd ends a read-only branch whose client has committed, even if the controller has killed it since.
+func (x *interactive) onEnd(m *wire.Message) {
 	x.h.branches.close(x.h.branches.find(m.Tx.ID, m.Slot), txnproto.Committed)
+	x.h.c.pool.Free(m)
 }
 
-// onControl delivers another controller's message.
-func (x *executor) onControl(m *wire.Message) {
+// onControl handles the message of another shard's controller.
+func (x *interactive) onControl(m *wire.Message) {
 	h := x.h
 	h.node.Work.SharedCPU += m.Service
-	if h.lead.IsStale(m) {
-		return
+	if !h.lead.IsStale(m) {
+		h.mode.receiveControl(m)
+		h.effects.drain()
 	}
-	if m.Control.Batch != nil {
-		h.sessions.onClaims(m.Control.Batch)
+	h.c.pool.Free(m)
+}
+
+func (x *interactive) receiveControl(m *wire.Message) {
+	x.h.ctl.(txnproto.Messenger).Receive(m.From, &m.Control)
+}
+
+func (x *interactive) sendControl(to txnproto.ShardID, m *wire.Message) {
+	h := x.h
+	m.Shard, m.From = to, h.shard
+	h.c.controlSeq++
+	m.Key = rng.Hash(h.c.controlKey, h.c.controlSeq)
+	h.lead.ToShard(m)
+}
+
+// onApplied passes a record to the commit protocol, and a batch of Host.Log to the controller.
+func (x *interactive) onApplied(a shardlog.Applied) {
+	switch a.Entry.Kind {
+	case shardlog.EntryCommit, shardlog.EntryCommitAll, shardlog.EntryPrepare, shardlog.EntryFinish, shardlog.EntryInstall, shardlog.EntryKeep:
+		x.h.env.onApplied(&a)
+	case shardlog.EntryBatch:
+		x.h.batches.onLogged(&a)
+	default:
+		panic("nodes: unknown entry kind")
 	}
-	if h.runner != nil {
-		h.runner.onControl(m)
-	} else {
-		h.ctl.(txnproto.Messenger).Receive(m.From, &m.Control)
-	}
-	h.effects.drain()
+}
+
+func (x *interactive) onKeepalive(m *wire.Message) (busy bool) { return x.h.sessions.onKeepalive(m) }
+
+func (x *interactive) tick() { x.h.sessions.expireSilent() }
+
+func (x *interactive) needsTicks() bool { return false }
+
+func (x *interactive) onPeerServing(txnproto.ShardID) {}
+
+// abandon aborts the attempt of m.
+func (x *interactive) abandon(m *wire.Message) {
+	x.h.node.Work.LostCPU += m.Bill()
+	x.replyAborted(m, txnproto.LeaderChange)
 }

@@ -17,7 +17,7 @@ type Leader struct {
 	pendingCloses int
 }
 
-// New creates the roles and the controller for a term. Call TakeOver next.
+// New creates the host of a shard for one term. Call TakeOver next.
 func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, term uint64, m *shardlog.Machine) *Leader {
 	leader := &Leader{host: Host{c: c, node: node, lead: l, shard: s, term: term, machine: m}}
 	h := &leader.host
@@ -30,43 +30,31 @@ func New(c *Shared, node *hardware.Server, l Leadership, s txnproto.ShardID, ter
 	h.effects = effectQueue{h: h}
 	h.cpu = cpuAccount{h: h, counted: &c.control[s].Work, charged: &c.charged[s]}
 	h.clock = hostClock{h: h, maxSeen: c.clients.NewestTS()}
-	h.executor = executor{h: h}
-	h.clientCalls = clientCalls{h: h}
-	h.buffered = bufferedWrites{h: h}
+	h.interactive = interactive{h: h}
+	h.rows = rowAccess{h: h, visibility: privateWrites{m}}
 	h.coordinations = coordinationTable{h: h}
 	h.proposer = proposer{h: h, hDue: l.Register("log.propose", event.KindCPU, h.proposer.onDue)}
 	h.validator = validator{h: h, flusher: flusher{h: h}}
 	if c.cfg.PagesAtCommit {
 		h.validator.flusher.hStep = l.Register("pages.flush", event.KindDataDisk, h.validator.flusher.step)
 	}
-	h.sequencer = sequencer{h: h}
+	h.batches = batchLog{h: h}
 	h.env = commitEnv{h: h, commitLog: commitLog{h: h}}
-	if c.cfg.InOrder {
-		h.runner = newRunner(h)
-	}
-	if c.Regions != nil {
-		h.replica = c.cfg.Protocol.NewReplica(replicaHost{h}, c.cfg.Params).(commit.Replica)
-		h.ctl = h.replica
-	} else {
-		h.ctl = c.cfg.Protocol.New(h, c.cfg.Params)
-	}
-	h.observer, _ = h.ctl.(txnproto.OpObserver)
-	if c.cfg.Protocol.Exposes() {
-		h.exposer = h.ctl.(txnproto.Exposer)
-	}
-	h.role = c.commit.New(&h.env)
-	h.ops, _ = h.role.(commit.OpHandler)
+	h.assemble()
 	return leader
 }
 
 // OnArrival is called when an operation reaches the node, before it waits for the CPU.
-func (l *Leader) OnArrival(m *wire.Message) { l.host.executor.onArrival(m) }
+func (l *Leader) OnArrival(m *wire.Message) { l.host.interactive.onArrival(m) }
 
 // Admit reports false for a client's message that is a duplicate or has been overtaken.
 func (l *Leader) Admit(m *wire.Message) bool { return l.host.sessions.admit(m) }
 
-// OnKeepalive renews the attempt of m, and reports whether its request is in progress.
-func (l *Leader) OnKeepalive(m *wire.Message) (busy bool) { return l.host.sessions.onKeepalive(m) }
+// OnKeepalive renews the attempt of m, and reports whether its request is in progress. A keepalive without an
+// attempt only searches for the leader.
+func (l *Leader) OnKeepalive(m *wire.Message) (busy bool) {
+	return m.Tx.ID != 0 && l.host.mode.onKeepalive(m)
+}
 
 // TakeOver restores what the log holds, and the commits that other shards reported in the handover.
 func (l *Leader) TakeOver(pending []commit.Pending) {
@@ -92,63 +80,16 @@ func (l *Leader) ResetPeer(peer txnproto.ShardID) {
 // OnPeerServing repeats what is unanswered by peer, whose leader is new to this host.
 func (l *Leader) OnPeerServing(peer txnproto.ShardID) {
 	h := &l.host
-	if h.runner != nil && h.replica == nil {
-		h.runner.executor.PeerChanged(peer)
-	}
+	h.mode.onPeerServing(peer)
 	h.validator.onPeerServing(peer)
 	h.coordinations.onPeerServing(peer)
 	h.effects.drain()
 }
 
-// Handle passes a message that the CPU has served to its role, which frees or reuses it.
-func (l *Leader) Handle(m *wire.Message) {
-	h := &l.host
-	if h.c.cfg.BufferedWrites && h.buffered.intercept(m) {
-		return
-	}
-	switch m.Kind {
-	case wire.MsgOp:
-		h.executor.onOp(m)
-	case wire.MsgAbort:
-		h.executor.onAbort(m)
-		h.c.pool.Free(m)
-	case wire.MsgEnd:
-		h.executor.onEnd(m)
-		h.c.pool.Free(m)
-	case wire.MsgRelease:
-		h.executor.onRelease(m)
-		h.c.pool.Free(m)
-	case wire.MsgControl:
-		h.executor.onControl(m)
-		h.c.pool.Free(m)
-	case wire.MsgRecover:
-		answerHandover(h, m)
-	case wire.MsgPending, wire.MsgRecovered:
-		h.c.pool.Free(m) // for an earlier leader
-	case wire.MsgCommit:
-		h.coordinations.onCommit(m)
-	case wire.MsgStatus:
-		if h.runner != nil {
-			h.runner.onStatus(m)
-		} else {
-			h.coordinations.onStatus(m)
-		}
-	case wire.MsgTimestampReply:
-		h.coordinations.onTimestamp(m)
-	case wire.MsgWound:
-		h.coordinations.abort(m.Tx.ID, m.Reason)
-		h.c.pool.Free(m)
-		h.effects.drain()
-	default:
-		if h.runner != nil {
-			h.runner.receive(m)
-		} else {
-			h.env.receive(m)
-		}
-	}
-}
+// Handle takes ownership of a message that the CPU has served.
+func (l *Leader) Handle(m *wire.Message) { l.host.mode.handle(m) }
 
-// OnApplied passes a committed and applied log entry to the role that proposed it.
+// OnApplied passes a committed and applied log entry to the component that proposed it.
 func (l *Leader) OnApplied(a *shardlog.Applied) {
 	h := &l.host
 	if a.Entry.Kind == shardlog.EntryClose {
@@ -159,21 +100,7 @@ func (l *Leader) OnApplied(a *shardlog.Applied) {
 		return
 	}
 	h.c.Recorder.End(h.shard, causality.LogWrite)
-	switch a.Entry.Kind {
-	case shardlog.EntryCommit, shardlog.EntryCommitAll, shardlog.EntryPrepare, shardlog.EntryFinish, shardlog.EntryInstall, shardlog.EntryKeep:
-		h.env.onApplied(a)
-	case shardlog.EntryRan:
-		h.node.Work.UsefulDisk += a.DiskShare
-		h.runner.executor.Written(a.Entry.Txn)
-	case shardlog.EntryBatch:
-		if h.replica != nil {
-			replicaHost{h}.onBatchLogged(a)
-		} else {
-			h.sequencer.onBatchLogged(a)
-		}
-	default:
-		panic("nodes: unknown entry kind")
-	}
+	h.mode.onApplied(*a)
 	h.effects.drain()
 }
 
@@ -191,10 +118,7 @@ func (l *Leader) OnPeerUnreachable(peer txnproto.ShardID) {
 func (l *Leader) Tick() {
 	h := &l.host
 	h.branches.tick()
-	h.sessions.tick()
-	if h.runner != nil && h.replica == nil {
-		h.runner.ticking = h.runner.executor.Tick()
-	}
+	h.mode.tick()
 	h.validator.tick()
 	h.coordinations.tick()
 	h.effects.drain()
@@ -218,8 +142,7 @@ func (l *Leader) Idle() bool {
 
 // NeedsTicks reports whether anything may time out.
 func (l *Leader) NeedsTicks() bool {
-	h := &l.host
-	return !l.Idle() || !h.sessions.idle() || h.runner != nil && h.runner.ticking
+	return !l.Idle() || l.host.mode.needsTicks()
 }
 
 // OnInstalled records that txn's exposed writes are committed, so that they are not retracted if

@@ -11,10 +11,10 @@ import (
 // attempt of the same client. The client knows that attempt's outcome, but m has overtaken the
 // commit decision or the abort. Waiting for it gives the client read-your-writes, and keeps it
 // from blocking on or aborting because of itself.
-func (x *executor) deferBehindOlder(m *wire.Message) bool {
-	h := x.h
-	for b := h.branches.newestOf(m.Tx.Client); b != nil; b = h.branches.olderThan(b) {
-		if b.tx.ID < m.Tx.ID && b.state != branchDead && !b.retained && (h.c.commit.UnloggedWrites || x.mayEscalate(b, m) || b.mayOverlapAny(m)) {
+func (t *branchTable) deferBehindOlder(m *wire.Message) bool {
+	h := t.h
+	for b := t.newestOf(m.Tx.Client); b != nil; b = t.olderThan(b) {
+		if b.tx.ID < m.Tx.ID && b.state != branchDead && !b.retained && (h.c.commit.UnloggedWrites || t.mayEscalate(b, m) || b.mayOverlapAny(m)) {
 			b.deferOp(m, h.Now())
 			return true
 		}
@@ -24,8 +24,8 @@ func (x *executor) deferBehindOlder(m *wire.Message) bool {
 
 // mayEscalate reports whether b or m's attempt has enough operations here to conflict on rows
 // that it did not access; see txnproto.Protocol.Coarse.
-func (x *executor) mayEscalate(b *branch, m *wire.Message) bool {
-	threshold := x.h.c.coarse
+func (t *branchTable) mayEscalate(b *branch, m *wire.Message) bool {
+	threshold := t.h.c.coarse
 	if threshold == 0 {
 		return false
 	}
@@ -35,7 +35,7 @@ func (x *executor) mayEscalate(b *branch, m *wire.Message) bool {
 		if m.Several {
 			ops = len(m.Ops)
 		}
-		most = max(most, x.h.branches.slots[m.Slot].tx.Ops+ops)
+		most = max(most, t.slots[m.Slot].tx.Ops+ops)
 	}
 	return most >= threshold
 }

@@ -29,7 +29,7 @@ const unforcedDelay = 200 * time.Millisecond
 func (p *proposer) newEntry(k shardlog.EntryKind, i *txnproto.Info) *shardlog.Entry {
 	e := p.h.c.newEntry(k)
 	shardlog.SetInfo(e, i)
-	e.Versioned = p.h.exposer != nil
+	e.Versioned = p.h.c.cfg.ExposesWrites
 	return e
 }
 

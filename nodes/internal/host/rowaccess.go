@@ -3,51 +3,89 @@ package host
 import (
 	"slices"
 
+	"interleave/nodes/internal/shardlog"
 	"interleave/nodes/internal/storage"
 	"interleave/txnproto"
 	"interleave/txnproto/wire"
 )
 
-// How the executor reads and writes rows for a granted operation.
+// rowAccess executes granted operations. A read returns the branch's own write, or else the version that is
+// visible to it. A write goes to the branch's workspace, txnproto.Txn.Puts, and reaches the store only through the log.
+type rowAccess struct {
+	h          *Host
+	visibility visibility
+	observer   txnproto.OpObserver // the controller, if it is one; else nil
+	rowRead    [1]txnproto.Row     // scratch space of notifyObserver
+}
 
-// perform executes a granted operation. It reports false on a constraint violation.
-func (x *executor) perform(b *branch, m *wire.Message) bool {
-	h := x.h
+// visibility decides whether a branch's writes are visible to others before it commits.
+type visibility interface {
+	// read sets row to the version of op.Key that b sees. REQUIRES: b has not written the key.
+	read(b *branch, op *txnproto.Op, row *txnproto.Row)
+	// overlayRange returns the committed rows of a scan, merged with the uncommitted writes that b sees.
+	overlayRange(b *branch, op *txnproto.Op, committed []txnproto.Row) []txnproto.Row
+	// onOverwrite is called before b may replace or undo its write of k, if it has one.
+	onOverwrite(b *branch, k txnproto.Key)
+	// onLeaderLost is called for each branch that is alive when the term ends.
+	onLeaderLost(b *branch)
+}
+
+// privateWrites is the usual visibility: branches read only committed versions.
+type privateWrites struct{ machine *shardlog.Machine }
+
+func (p privateWrites) read(_ *branch, op *txnproto.Op, row *txnproto.Row) {
+	storage.Read(p.machine.Store, row, op.Snapshot)
+}
+
+func (privateWrites) overlayRange(_ *branch, _ *txnproto.Op, committed []txnproto.Row) []txnproto.Row {
+	return committed
+}
+
+func (privateWrites) onOverwrite(*branch, txnproto.Key) {}
+
+func (privateWrites) onLeaderLost(*branch) {}
+
+// execute executes the current operation of m, and sets m.Result. It reports false on a constraint violation.
+func (r *rowAccess) execute(b *branch, m *wire.Message) bool {
 	op := &m.Op
 	if op.Newest && op.SQL.Has(txnproto.Candidate) {
-		h.c.SearchedUnlocked = true
+		r.h.c.SearchedUnlocked = true
 	}
+	from := len(m.Result.Rows) // a continued scan already has rows
 	if op.Kind == txnproto.Scan {
-		from := len(m.Result.Rows) // a continued scan already has rows
-		x.scan(b, m, from)
-		if h.observer != nil {
-			x.notifyObserver(b, m, from)
-		}
-		return true
+		r.scan(b, m, from)
+	} else if !r.accessRow(b, op, &m.Result.Row) {
+		return false
 	}
-	row := &m.Result.Row // a row built elsewhere would have to be copied
-	*row = txnproto.Row{}
+	if op.SQL.Has(txnproto.Dirty) {
+		r.readDirty(b, op, &m.Result)
+	}
+	if r.observer != nil && (op.Kind == txnproto.Scan || !op.Skip) {
+		r.notifyObserver(b, m, from)
+	}
+	return true
+}
+
+// accessRow executes an operation on a single row. It reports false for an insert of a row that exists.
+func (r *rowAccess) accessRow(b *branch, op *txnproto.Op, row *txnproto.Row) bool {
+	*row = txnproto.Row{} // in place: a row built elsewhere would have to be copied
 	row.Key = op.Key
 	if op.Skip {
 		row.Skipped = true
 		return true
 	}
 	if op.Kind.Reads() && !op.OnlyLocks() {
-		own := b.tx.Put(op.Key)
-		switch {
-		case own != nil:
+		if own := b.tx.Put(op.Key); own != nil {
 			row.Value, row.Exists, row.Own = own.Value, !own.Deleted, true
-		case h.exposer != nil:
-			*row = h.exposer.See(&b.tx, op.Key)
-		default:
-			storage.Read(h.machine.Store, row, op.Snapshot)
+		} else {
+			r.visibility.read(b, op, row)
 		}
 	}
-	if h.exposer != nil && op.Kind.Writes() {
-		h.reportSuperseded(b, b.tx.Put(op.Key))
+	if op.Kind.Writes() {
+		r.visibility.onOverwrite(b, op.Key)
 	}
 	switch op.Kind {
-	case txnproto.Read, txnproto.ReadForUpdate, txnproto.Scan, txnproto.LockShared, txnproto.LockExclusive,
+	case txnproto.Read, txnproto.ReadForUpdate, txnproto.LockShared, txnproto.LockExclusive,
 		txnproto.RollbackTo, txnproto.Sequence, txnproto.Begin:
 	case txnproto.Write:
 		b.put(txnproto.Put{Key: op.Key, Value: op.Value})
@@ -63,18 +101,20 @@ func (x *executor) perform(b *branch, m *wire.Message) bool {
 	default:
 		panic("nodes: unknown operation")
 	}
-	if h.observer != nil {
-		x.notifyObserver(b, m, 0)
-	}
 	return true
 }
 
-// notifyObserver reports a performed operation to the controller. A scan's rows start at from.
-func (x *executor) notifyObserver(b *branch, m *wire.Message, from int) {
-	op := &m.Op
-	if op.SQL.Has(txnproto.Dirty) {
-		x.readDirty(b, op, &m.Result) // the result is incomplete without it; repeating it is harmless
+// rollbackTo undoes the writes of b since a savepoint.
+func (r *rowAccess) rollbackTo(b *branch, savepoint int) {
+	for i := range b.tx.Puts {
+		r.visibility.onOverwrite(b, b.tx.Puts[i].Key)
 	}
+	b.rollbackTo(savepoint)
+}
+
+// notifyObserver reports an executed operation to the controller. A scan's rows start at from.
+func (r *rowAccess) notifyObserver(b *branch, m *wire.Message, from int) {
+	op := &m.Op
 	var rows []txnproto.Row
 	switch {
 	case op.Kind == txnproto.Sequence, op.Kind == txnproto.Begin, op.Kind == txnproto.RollbackTo:
@@ -82,20 +122,18 @@ func (x *executor) notifyObserver(b *branch, m *wire.Message, from int) {
 	case op.Kind == txnproto.Scan:
 		rows = m.Result.Rows[from:]
 	case op.Kind.Reads() && !op.OnlyLocks():
-		x.rowRead[0] = m.Result.Row
-		rows = x.rowRead[:]
+		r.rowRead[0] = m.Result.Row
+		rows = r.rowRead[:]
 	}
-	x.h.observer.Performed(&b.tx, op, rows)
+	r.observer.Performed(&b.tx, op, rows)
 }
 
 // scan appends the range's rows to the result, overlaid with the branch's own writes.
-func (x *executor) scan(b *branch, m *wire.Message, from int) {
-	h := x.h
+func (r *rowAccess) scan(b *branch, m *wire.Message, from int) {
+	h := r.h
 	all, omitted := storage.ScanOp(h.machine.Store, &m.Op, m.Result.Rows)
 	rows := all[from:]
-	if h.exposer != nil {
-		rows = h.exposer.SeeRange(&b.tx, m.Op.Key, m.Op.End, rows)
-	}
+	rows = r.visibility.overlayRange(b, &m.Op, rows)
 	for i := range b.tx.Puts {
 		p := &b.tx.Puts[i]
 		if p.Key < m.Op.Key || p.Key >= m.Op.End {
@@ -114,8 +152,8 @@ func (x *executor) scan(b *branch, m *wire.Message, from int) {
 
 // readDirty lays the other branches' uncommitted writes over the result of a read or scan. Their
 // write locks ensure that a key has at most one.
-func (x *executor) readDirty(reader *branch, op *txnproto.Op, result *txnproto.Result) {
-	for _, b := range x.h.branches.slots {
+func (r *rowAccess) readDirty(reader *branch, op *txnproto.Op, result *txnproto.Result) {
+	for _, b := range r.h.branches.slots {
 		if b == reader || b.state == branchFree || b.state == branchDead {
 			continue
 		}
@@ -134,9 +172,9 @@ func (x *executor) readDirty(reader *branch, op *txnproto.Op, result *txnproto.R
 }
 
 // reconnoitre scans a range, without concurrency control, for a client that needs its keys.
-func (x *executor) reconnoitre(m *wire.Message) {
-	h := x.h
-	if x.deferBehindOlder(m) {
+func (r *rowAccess) reconnoitre(m *wire.Message) {
+	h := r.h
+	if h.branches.deferBehindOlder(m) {
 		return
 	}
 	if m.Op.Limit != 0 {

@@ -8,70 +8,36 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// runner is a host as its commit.Executor sees it, under Config.InOrder. It delivers the executor's
-// messages and holds its executions.
+// runner holds the executions of a host whose shard executes programs. It implements commit.ExecutorEnv.
 type runner struct {
 	commit.Network
 	commit.Journal
-	h        *Host
-	executor commit.Executor // nil under full replication, where Host.replica takes its place
+	h       *Host
+	results resultHandler
 
 	executions []*execution // by wire.Extra.Execution
 	free       []*execution
-	arriving   *wire.Message // from another shard, while it is handled
-	ticking    bool          // the executor has asked for another Tick
+	arriving   *wire.Message // the message from another shard that is being handled, or nil
+}
+
+// resultHandler is the mode that takes the results of executions.
+type resultHandler interface {
+	// install commits the writes of an execution at this shard.
+	install(in *commit.Input, puts []txnproto.Put, n commit.Note)
+	// onReply is called before an execution sends its result to the client.
+	onReply(in *commit.Input, r commit.Result)
+	// onExecuted is called before the branch of an execution ends.
+	onExecuted(in *commit.Input)
 }
 
 var _ commit.ExecutorEnv = (*runner)(nil)
 
-func newRunner(h *Host) *runner {
-	r := &runner{Network: &h.env, Journal: h.machine, h: h}
-	if h.c.Regions == nil {
-		r.executor = commit.NewExecutor(h.c.cfg.Protocol.Name, r)
-	}
-	return r
+func newRunner(h *Host, results resultHandler) *runner {
+	return &runner{Network: &h.env, Journal: h.machine, h: h, results: results}
 }
 
-// receive handles a message of another shard's executor, or the next step of an execution.
-func (r *runner) receive(m *wire.Message) {
-	h := r.h
-	if m.From == h.shard {
-		r.executions[m.Execution].step()
-	} else {
-		h.node.Work.SharedCPU += m.Bill()
-		r.arriving = m
-		r.executor.Receive(h.env.unpack(m))
-		r.arriving = nil
-		h.c.pool.Free(m)
-	}
-	h.effects.drain()
-}
-
-// onControl delivers another controller's message, and what its executor has attached.
-func (r *runner) onControl(m *wire.Message) {
-	r.arriving = m
-	switch {
-	case r.h.replica != nil:
-		r.h.replica.Deliver(m.From, m.Payload)
-	case m.Payload != nil:
-		r.executor.Attached(m.From, m.Payload)
-		fallthrough
-	default:
-		r.h.ctl.(txnproto.Messenger).Receive(m.From, &m.Control)
-	}
-	r.arriving = nil
-}
-
-// onStatus answers a client whose input has timed out.
-func (r *runner) onStatus(m *wire.Message) {
-	if r.h.replica != nil {
-		r.reply(m, r.h.replica.Status(&m.Tx))
-		return
-	}
-	r.ticking = true
-	r.h.lead.Wake()
-	r.reply(m, r.executor.Status(&m.Tx))
-}
+// isStep reports whether m is the message by which one of the executions advances.
+func (r *runner) isStep(m *wire.Message) bool { return m.Kind == wire.MsgRows && m.From == r.h.shard }
 
 // reply reuses m to send an outcome to its client.
 func (r *runner) reply(m *wire.Message, result commit.Result) {
@@ -108,13 +74,3 @@ func (r *runner) ShardOf(k txnproto.Key) txnproto.ShardID { return r.h.c.cfg.Pla
 
 // RowBytes implements commit.ExecutorEnv.
 func (r *runner) RowBytes() int { return r.h.c.cfg.RowBytes }
-
-// onAnswer passes on the controller's final answer to m: an execution's request for locks, or an input
-// that asks for its place.
-func (r *runner) onAnswer(b *branch, m *wire.Message, v txnproto.Answer) {
-	if m.Kind == wire.MsgRows {
-		r.executions[m.Execution].idle().Locked(v.IsGranted())
-		return
-	}
-	r.h.sequencer.onSequenced(b, m)
-}

@@ -2,7 +2,6 @@ package host
 
 import (
 	"math"
-	"slices"
 
 	"interleave/internal/base/freelist"
 	"interleave/sim/event"
@@ -17,7 +16,6 @@ import (
 type sessionTable struct {
 	h      *Host
 	latest []lastRequest // by client
-	claims []claim
 }
 
 // lastRequest is a client's newest request at this leader. A client numbers its attempts, and
@@ -30,12 +28,6 @@ type lastRequest struct {
 
 // attemptOver is the opSeq of an attempt that takes no more requests.
 const attemptOver = math.MaxInt32
-
-// claim is a sequenced attempt whose locks the controller holds, possibly without a branch.
-type claim struct {
-	txn     txnproto.TxnID
-	silence int // ticks since its client's last keepalive
-}
 
 // admit reports whether a client's message is to be processed.
 func (t *sessionTable) admit(m *wire.Message) bool {
@@ -75,17 +67,9 @@ func (t *sessionTable) onReply(m *wire.Message, at event.Time) {
 
 // onKeepalive renews the attempt of m, and reports whether its request is in progress.
 func (t *sessionTable) onKeepalive(m *wire.Message) (busy bool) {
-	if m.Tx.ID == 0 {
-		return false // only a search for the leader
-	}
 	t.heardFrom(m)
-	for i := range t.claims {
-		if t.claims[i].txn == m.Tx.ID {
-			t.claims[i].silence = 0
-		}
-	}
 	last := freelist.At(&t.latest, int(m.Tx.Client))
-	return last.txn == m.Tx.ID && last.opSeq == m.OpSeq && t.h.Now() < last.replyAt && !t.h.clientCalls.isAbandoned(m)
+	return last.txn == m.Tx.ID && last.opSeq == m.OpSeq && t.h.Now() < last.replyAt
 }
 
 func (t *sessionTable) heardFrom(m *wire.Message) {
@@ -94,29 +78,10 @@ func (t *sessionTable) heardFrom(m *wire.Message) {
 	}
 }
 
-// onClaims records the attempts of a batch that the controller receives. Their clients release
-// the claims, unless the shards execute the transactions themselves.
-func (t *sessionTable) onClaims(batch *txnproto.Batch) {
-	if !t.h.c.Keepalives || t.h.c.cfg.InOrder {
-		return
-	}
-	for i := range batch.Txns {
-		t.claims = append(t.claims, claim{txn: batch.Txns[i].ID})
-	}
-	t.h.lead.Wake()
-}
-
-// onFinished is called when the controller has released everything of txn.
-func (t *sessionTable) onFinished(txn txnproto.TxnID) {
-	t.claims = slices.DeleteFunc(t.claims, func(c claim) bool { return c.txn == txn })
-}
-
-func (t *sessionTable) idle() bool { return len(t.claims) == 0 }
-
-// tick aborts the branches and claims of silent clients.
-func (t *sessionTable) tick() {
+// expireSilent aborts the branches of silent clients.
+func (t *sessionTable) expireSilent() {
 	h := t.h
-	if !h.c.Keepalives || h.c.cfg.InOrder {
+	if !h.c.Keepalives {
 		return
 	}
 	for _, b := range h.branches.slots {
@@ -126,17 +91,7 @@ func (t *sessionTable) tick() {
 			h.role.InDoubt(&b.handle)
 		default:
 			t.endAttempt(&b.tx.Info)
-			h.executor.abort(b)
+			h.branches.abort(b)
 		}
-	}
-	var expired []txnproto.TxnID
-	for i := range t.claims {
-		c := &t.claims[i]
-		if c.silence++; c.silence > expiryTicks && h.branches.find(c.txn, -1) == nil {
-			expired = append(expired, c.txn)
-		}
-	}
-	for _, txn := range expired {
-		h.executor.abort(h.branches.open(&txnproto.Info{ID: txn}))
 	}
 }

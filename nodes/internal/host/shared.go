@@ -26,9 +26,12 @@ type Config struct {
 	Commit    *commit.Protocol
 	Geography *commit.Geography // nil without full replication
 
-	Oracle, ClockCommit                   bool
-	InOrder, BufferedWrites, ServeGranted bool
-	BackgroundChecks                      bool // see executor.next
+	Mode          Mode
+	ExposesWrites bool // the controller is a txnproto.Exposer, and numbers the versions
+
+	Oracle, ClockCommit          bool
+	BufferedWrites, ServeGranted bool
+	BackgroundChecks             bool // see interactive.continueLater
 	// ChargeInstalls charges the CPU time of a service's writes when they are installed, where their class is
 	// known. Otherwise the message that carries them is charged.
 	ChargeInstalls bool
@@ -78,7 +81,7 @@ type Shared struct {
 	// SearchedUnlocked is set when a search for SKIP LOCKED runs without its usual locks.
 	SearchedUnlocked bool
 	Purges           storage.PurgeLog
-	Programs         programs.Results    // empty unless Config.InOrder
+	Programs         programs.Results    // empty unless the shards execute the programs
 	Regions          *Regions            // nil without full replication
 	Recorder         *causality.Recorder // nil unless the run is explained
 	// OldestSnapshot is a lower bound on the snapshots of follower reads. It is 0 without them.

@@ -33,7 +33,7 @@ func (v *validator) validate(b *branch) {
 
 // onUnblocked continues a blocked prepare with the controller's answer.
 func (v *validator) onUnblocked(b *branch, answer txnproto.Answer) {
-	waited := v.h.executor.endWait(b)
+	waited := v.h.branches.recordLockWait(b)
 	if co := b.coordination; co != nil {
 		co.latency.parts[wire.PartLockWait] += waited
 	}
@@ -66,7 +66,7 @@ func (v *validator) restore(info *txnproto.Info, coordinator txnproto.ShardID, p
 	b := h.branches.open(info)
 	b.state, b.restored = branchPrepared, true
 	b.ranges = true // its read set is unknown, so it may overlap anything
-	b.coordinator, b.local, b.key = coordinator, coordinator == h.shard, rng.Hash(uint64(info.ID), h.term)
+	b.coordinator, b.local, b.seed = coordinator, coordinator == h.shard, rng.Hash(uint64(info.ID), h.term)
 	b.tx.Puts = append(b.tx.Puts, puts...)
 	b.wrote = int32(len(puts))
 	if r, ok := h.ctl.(txnproto.Recoverer); ok {
@@ -116,6 +116,6 @@ func (v *validator) sendWound(b *branch) {
 	h := v.h
 	m := h.c.pool.New(wire.MsgWound)
 	m.Tx, m.Reason, m.Shard, m.From = b.tx.Info, b.reason, b.coordinator, h.shard
-	m.Key = commit.Seed(b.key, commit.Kind(wire.MsgWound), h.shard)
+	m.Key = commit.Seed(b.seed, commit.Kind(wire.MsgWound), h.shard)
 	h.env.transmit(m)
 }

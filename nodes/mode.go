@@ -1,0 +1,40 @@
+package nodes
+
+import (
+	"interleave/nodes/internal/host"
+	"interleave/txnproto"
+	"interleave/txnproto/commit"
+	"interleave/txnproto/wire"
+)
+
+// execution is what the nodes need to know about how transactions execute.
+type execution struct {
+	mode          host.Mode
+	exposesWrites bool             // see txnproto.Exposer
+	commit        *commit.Protocol // that the hosts run
+}
+
+// execution is the only place where the nodes derive that from their configuration.
+func (cfg *Config) execution() execution {
+	e := execution{exposesWrites: cfg.Protocol.Exposes(), commit: cfg.CommitProtocol}
+	switch {
+	case cfg.Geography != nil:
+		e.mode = host.Replicated
+	case cfg.InOrder:
+		e.mode = host.Deterministic
+	case cfg.Protocol.Sequenced:
+		e.mode = host.Sequenced
+	default:
+		e.mode = host.Interactive
+	}
+	if e.mode.AtShards() { // no commit protocol runs, so take one that demands nothing of the host
+		e.commit = CommitTwoPhase.Protocol(cfg.Protocol)
+	}
+	return e
+}
+
+// commits reports whether a client's message m may commit its attempt: it is a commit request, or the input of a
+// transaction that the shards execute.
+func (e *execution) commits(m *wire.Message) bool {
+	return m.Kind == wire.MsgCommit || m.Kind == wire.MsgOp && m.Op.Kind == txnproto.Sequence && e.mode.AtShards()
+}
