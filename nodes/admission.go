@@ -61,7 +61,7 @@ func (q *admissionQueue) admit() {
 		next := q.waiting[0]
 		q.waiting = q.waiting[1:]
 		next.m.Parts[wire.PartAdmission] += now.Sub(next.arrival)
-		n.begin(next.m)
+		n.enqueue(next.m)
 	}
 }
 

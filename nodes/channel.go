@@ -94,7 +94,7 @@ func (ch *channel) receive(n *Node, m *wire.Message) {
 	next := 0
 	for ; next < len(ch.early) && ch.early[next].Link.Seq == ch.received+1; next++ {
 		ch.received++
-		n.begin(ch.early[next])
+		n.enqueue(ch.early[next])
 	}
 	ch.early = slices.Delete(ch.early, 0, next)
 }

@@ -43,9 +43,7 @@ type Cluster struct {
 	serving  []*leadership         // by shard: the newest that serves, or nil; for observers, and for routing without failures
 	led      []bool                // by shard: it has had a leader
 
-	// See detection.go.
-	drainedAt        event.Time       // when the messages that were in flight at its start have arrived
-	detectingClients detectingClients // nil: the clients cannot detect failures
+	detectingClients detectingClients // nil: the clients cannot detect failures; see detection.go
 }
 
 var _ ReplicationHost = (*Cluster)(nil)
@@ -272,7 +270,7 @@ func (c *Cluster) Applied(a Applied) {
 			c.keepExposedWrites(a.Shard, e.Txn)
 		}
 	}
-	if h := c.nodes[a.Node].leads(a.Shard); a.Leader && h != nil {
+	if h := c.nodes[a.Node].hostOf(a.Shard); a.Leader && h != nil {
 		h.OnApplied(&a)
 	}
 }
@@ -281,7 +279,7 @@ func (c *Cluster) Applied(a Applied) {
 func (c *Cluster) keepExposedWrites(s txnproto.ShardID, txn txnproto.TxnID) {
 	c.shared.ForgetLost(s, txn)
 	for _, n := range c.nodes { // a paused leader may still have the branch
-		if h := n.leads(s); h != nil {
+		if h := n.hostOf(s); h != nil {
 			h.OnInstalled(txn)
 		}
 	}

@@ -9,10 +9,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// coalescer stands before a queue, a link or a CPU, on the way from one controller to another. While a periodic
-// message waits in that queue for longer than its period, the coalescer holds back the next, and lets each later one
+// coalescer keeps one controller's periodic messages to another from piling up at a link or a CPU. While one
+// waits in that queue for longer than its period, the coalescer holds back the next, and lets each later one
 // replace it; see txnproto.PeerMessage.Period. Any other message first releases the one that is held, so their
 // order is kept.
+//
+// Unlike a seriesFilter, it always delivers the newest message. That one implies the earlier ones, and its sender
+// never repeats it.
 type coalescer struct {
 	lead    *leadership
 	name    string            // of its timer
@@ -36,7 +39,7 @@ func (l *leadership) coalescersOf(peer txnproto.ShardID) *coalescers {
 	if l.coalescers[peer] == nil {
 		l.coalescers[peer] = &coalescers{
 			toLink: coalescer{lead: l, name: fmt.Sprint("coalesce.to/", peer), forward: l.toShard, freeAt: func() event.Time { return l.linkIdleAt(peer) }},
-			toCPU:  coalescer{lead: l, name: fmt.Sprint("coalesce.from/", peer), forward: l.node.beginNow, freeAt: l.node.cpuFreeAt},
+			toCPU:  coalescer{lead: l, name: fmt.Sprint("coalesce.from/", peer), forward: l.node.enqueueNow, freeAt: l.node.cpuFreeAt},
 		}
 	}
 	return l.coalescers[peer]

@@ -117,8 +117,8 @@ func (c *costModel) resultBytes(op *txnproto.Op, r *txnproto.Result) int {
 // rowBytes returns what a row adds to the size of a reply.
 func (c *costModel) rowBytes() int { return 8 + c.valueBytes }
 
-// scanned is about how many rows a shard has in the range of the scan op: as many as
-// an even spread gives it, and no more than there are. Where keys have gaps, they are counted.
+// scanned estimates how many rows of shard s a scan covers. It assumes that keys are spread evenly over the
+// shards, and counts the rows if the keys have gaps.
 func (c *costModel) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 	store := c.storeOf(s)
 	if store == nil {
@@ -139,9 +139,8 @@ func (c *costModel) scanned(s txnproto.ShardID, op *txnproto.Op) uint64 {
 	return storage.EstimateRows(store, op.Key, op.End, uint64(shards), most)
 }
 
-// serviceDraw is the draw that m's processor time is made of. Like a latency it comes
-// from the seed and from what m is, and from nothing that happened before: another
-// protocol's times for the same operation are the same.
+// serviceDraw returns the random number from which the service time of m is drawn. It depends only on the seed
+// and on the identity of m, so the same operation takes the same time under every protocol.
 func (c *costModel) serviceDraw(m *wire.Message) uint64 {
 	return rng.Hash(c.serviceKey+uint64(m.Kind), m.Key)
 }
@@ -174,8 +173,8 @@ func (c *costModel) cpuOp(tx *txnproto.Info) *rng.Dist {
 	return &c.classCPUOp[tx.Class]
 }
 
-// opService is the processor time of one operation, which is drawn by draw. A lock alone is
-// paid for as what it is, a row that the controller checks.
+// opService returns the CPU time of one operation. One that only takes a lock has none: it costs just the
+// controller's check.
 func (c *costModel) opService(m *wire.Message, op *txnproto.Op, draw uint64) time.Duration {
 	if op.OnlyLocks() {
 		return 0

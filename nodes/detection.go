@@ -27,7 +27,7 @@ func (c *Cluster) DetectFailures() {
 	if c.shared.Detecting {
 		return
 	}
-	c.shared.Detecting, c.drainedAt = true, c.loop.Now().Add(c.cfg.Net.Backlog())
+	c.shared.Detecting, c.net.drainedAt = true, c.loop.Now().Add(c.cfg.Net.Backlog())
 	leaders := make([]topology.Leader, c.cfg.Shards)
 	for s, h := range c.serving {
 		if h != nil {
@@ -58,9 +58,9 @@ func (c *Cluster) DetectFailures() {
 	}
 }
 
-// intercept handles the messages of failure detection, which use no CPU, and filters the others.
+// filterArrival handles the messages of failure detection, which use no CPU, and filters the others.
 // It reports whether it has consumed m.
-func (n *Node) intercept(m *wire.Message) bool {
+func (n *Node) filterArrival(m *wire.Message) bool {
 	switch {
 	case m.Kind == wire.MsgKeepalive:
 		n.onKeepalive(m)
@@ -75,11 +75,11 @@ func (n *Node) intercept(m *wire.Message) bool {
 		return false
 	case m.LeaderTerm == 0: // between shards, and idempotent
 		return n.c.costs.usesCommitCPU(m.Kind) && n.dropRepeated(m)
-	case n.addressee(m) == nil:
-		n.notLeader(m)
+	case n.hostFor(m) == nil:
+		n.redirectOrDrop(m)
 	case m.Kind == wire.MsgControl:
 		n.leaderships[m.Shard].peers.onControl(m)
-	case n.leads(m.Shard).Admit(m):
+	case n.hostOf(m.Shard).Admit(m):
 		return false
 	default:
 		n.c.pool.Free(m)

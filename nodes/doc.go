@@ -16,6 +16,28 @@
 // A leadership is one term of a shard at a node. It owns the peerTable, the handover and the
 // readBarrier. See detection.go for how failures are detected.
 //
+// # The path of a message
+//
+// An operation takes these steps from its client to the host of its shard, and back:
+//
+//  1. [Cluster.FromClient] calls transport.send. That computes the size of the message (costModel.bytes), applies
+//     link faults, and has the simulated network schedule its arrival.
+//  2. Cluster.arrive passes it to Node.receive, which drops it if the node is down, and announces it to the host.
+//  3. Node.admit and Node.enqueue read its pages, if the node has data disks. Node.submitToCPU then queues it for
+//     its service time (costModel.service).
+//  4. Node.onServed passes it to the host, whose package comment continues from here. If the node does not lead
+//     the shard, Node.redirectOrDrop answers instead.
+//  5. The host turns the message into its reply, and sends it through Node.toClientAt and transport.send. It leaves
+//     when the CPU has done the controller's work; see hardware.Server.SendDelay.
+//  6. Cluster.deliver passes it to the clients.
+//
+// Messages between shards take the same steps, but begin at Node.toNode and need no reply. So every message is
+// sent by transport.send, and received by either Cluster.arrive or Cluster.deliver. A delay or a cost for each
+// message belongs there.
+//
+// Replication is the exception. Its appends, votes, heartbeats and snapshots are not wire.Messages: package
+// replication puts them on the simulated network itself.
+//
 // # Elections and leases
 //
 // A run without faults sends none of the following messages. docs/faults.md gives the timeouts.

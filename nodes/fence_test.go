@@ -36,7 +36,7 @@ func TestInputFenceSurvivesLeaderChange(t *testing.T) {
 	w.script.depose(0)
 	wait()
 	next := c.serving[0]
-	if next == first || next.node.addressee(delayed) != nil || next.node.addressee(message(wire.MsgOp, 8, next.term)) != next.host {
+	if next == first || next.node.hostFor(delayed) != nil || next.node.hostFor(message(wire.MsgOp, 8, next.term)) != next.host {
 		t.Error("in the next term: want T7 fenced and its retry T8 accepted")
 	}
 }

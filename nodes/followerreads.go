@@ -86,21 +86,21 @@ func (f *followerReads) covers(n *Node, m *wire.Message) bool {
 
 // receive takes a snapshot read off the network.
 func (f *followerReads) receive(n *Node, m *wire.Message) {
-	switch leader := n.addressee(m); {
+	switch leader := n.hostFor(m); {
 	case leader == nil && !f.covers(n, m):
 		f.redirect(n, m)
 	case leader != nil && m.LeaderTerm != 0 && !leader.Admit(m):
 		f.c.pool.Free(m)
 	default:
 		m.Op.Beside = false // no shard aborts the attempt, so it leaves no orphaned operations
-		n.begin(m)
+		n.enqueue(m)
 	}
 }
 
 // served answers a snapshot read that the CPU is done with.
 func (f *followerReads) served(n *Node, m *wire.Message) {
 	ops := operations(m)
-	switch leader := n.addressee(m); {
+	switch leader := n.hostFor(m); {
 	case leader != nil:
 		if leader.ServeSnapshotRead(m) {
 			f.stats.atLeaders += ops
@@ -116,7 +116,7 @@ func (f *followerReads) served(n *Node, m *wire.Message) {
 
 func (f *followerReads) redirect(n *Node, m *wire.Message) {
 	f.stats.redirected += operations(m)
-	n.notLeader(m)
+	n.redirectOrDrop(m)
 }
 
 func operations(m *wire.Message) uint64 {

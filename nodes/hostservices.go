@@ -51,7 +51,7 @@ func (l *leadership) ToOracle(m *wire.Message, again bool) {
 	l.node.toNode(l.c.oracle.route(to), m)
 }
 
-func (l *leadership) Redirect(m *wire.Message)          { l.node.notLeader(m) }
+func (l *leadership) Redirect(m *wire.Message)          { l.node.redirectOrDrop(m) }
 func (l *leadership) Reachable(s txnproto.ShardID) bool { return l.peers.reachable(s) }
 func (l *leadership) Probe(s txnproto.ShardID)          { l.peers.want(s) }
 func (l *leadership) MayRepeat(s txnproto.ShardID) bool { return l.peers.mayRepeat(s) }
@@ -72,7 +72,7 @@ func (l *leadership) Redeliver(d time.Duration, m *wire.Message) {
 	l.c.loop.After(d, l.c.events.served, m.Index())
 }
 
-func (l *leadership) Serve(m *wire.Message, d time.Duration) { l.node.serve(m, d) }
+func (l *leadership) Serve(m *wire.Message, d time.Duration) { l.node.submitToCPU(m, d) }
 
 func (l *leadership) ServeAt(at event.Time, m *wire.Message) {
 	l.c.loop.At(at, l.c.events.granted, m.Index())

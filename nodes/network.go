@@ -11,9 +11,14 @@ import (
 
 // The clients' connection to the cluster, and the events that carry messages.
 
-// handlers are the events that carry a message.
+// handlers are the events that carry a message within a node. Their argument is its index.
 type handlers struct {
-	atNode, served, atClient, resume, granted, read, call, result event.HandlerID
+	served  event.HandlerID // Node.onServed
+	read    event.HandlerID // Node.onPagesRead
+	granted event.HandlerID // Node.onGranted
+	resume  event.HandlerID // Node.resume
+
+	call, result event.HandlerID // send a stored procedure's message when its paused node resumes
 }
 
 // HostOf implements client.Cluster: clients without a home are spread over the nodes. Under
@@ -63,8 +68,8 @@ func (c *Cluster) ToClient(client txnproto.ClientID, m *wire.Message) {
 // FromClient implements client.Cluster.
 func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Time {
 	m.ReadDeprecated()
-	if (m.Op.Kind == txnproto.Sequence || host.CarriesWrites(m)) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
-		m.LeaderTerm = uint32(c.serving[m.Shard].term) // the client has just looked it up; see commit.Intake
+	if needsTerm(m) && !c.shared.Keepalives && c.serving[m.Shard] != nil {
+		m.LeaderTerm = uint32(c.serving[m.Shard].term) // of the leader that the client has just looked up
 	}
 	if m.Shard < commit.Client {
 		m.Node = c.services.at(m.Shard).node()
@@ -75,8 +80,12 @@ func (c *Cluster) FromClient(client txnproto.ClientID, m *wire.Message) event.Ti
 		c.cfg.Faults.Defer(int(n), c.events.call, m.Index())
 		return event.Never
 	}
-	return c.net.send(m, 0, from, netsim.Site(m.Node), c.events.atNode, false)
+	return c.net.toNode(m, from, 0)
 }
+
+// needsTerm reports whether a client's message must name a term even without failure detection. Such a message can
+// commit an attempt that has no branch at the shard, so a later leader could not tell that it is stale.
+func needsTerm(m *wire.Message) bool { return m.Op.Kind == txnproto.Sequence || host.CarriesWrites(m) }
 
 // registerHandlers registers the events that carry a message.
 func (c *Cluster) registerHandlers() {
@@ -89,18 +98,12 @@ func (c *Cluster) registerHandlers() {
 			return -1 // a pause stops the process, not its host
 		}, fn)
 	}
-	c.events.atNode = atNode("node.arrive", event.KindTimer, func(i uint64) {
-		if m := c.pool.At(i); m.Shard < commit.Client {
-			c.services.at(m.Shard).on(m.Node).receive(m)
-		} else {
-			c.nodes[m.Node].receive(m)
-		}
-	})
-	c.events.served = atNode("node.served", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].served(m) })
+	c.net.atNode = atNode("node.arrive", event.KindTimer, c.arrive)
+	c.events.served = atNode("node.served", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].onServed(m) })
 	c.events.resume = atNode("node.resume", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].resume(m) })
-	c.events.granted = atNode("node.granted", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].beginGranted(m) })
-	c.events.read = atNode("node.read", event.KindDataDisk, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].read(m) })
-	c.events.atClient = c.net.handleAt("client.deliver", event.KindTimer,
+	c.events.granted = atNode("node.granted", event.KindCPU, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].onGranted(m) })
+	c.events.read = atNode("node.read", event.KindDataDisk, func(i uint64) { m := c.pool.At(i); c.nodes[m.Node].onPagesRead(m) })
+	c.net.atClient = c.net.handleAt("client.deliver", event.KindTimer,
 		func(i uint64) txnproto.NodeID { return c.net.nodeAt(c.net.siteOf(at(i).Tx.Client, at(i))) },
 		c.deliver)
 
@@ -108,11 +111,20 @@ func (c *Cluster) registerHandlers() {
 	c.events.result = c.loop.Handle("procedure.result", func(i uint64) { c.nodes[at(i).Node].toClient(at(i)) })
 	c.events.call = c.loop.Handle("procedure.call", func(i uint64) {
 		m := at(i)
-		c.net.send(m, 0, netsim.Site(m.Peer), netsim.Site(m.Node), c.events.atNode, false)
+		c.net.toNode(m, netsim.Site(m.Peer), 0)
 	})
 }
 
-// deliver passes message i to the clients.
+// arrive passes message i from the network to its node or service.
+func (c *Cluster) arrive(i uint64) {
+	if m := c.pool.At(i); m.Shard < commit.Client {
+		c.services.at(m.Shard).on(m.Node).receive(m)
+	} else {
+		c.nodes[m.Node].receive(m)
+	}
+}
+
+// deliver passes message i from the network to its client.
 func (c *Cluster) deliver(i uint64) {
 	m := c.pool.At(i)
 	m.WriteDeprecated()

@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Node is a machine: processors, a log disk, and the replicas placed on it.
+// Node is a machine: CPUs, a log disk, and the replicas placed on it.
 type Node struct {
 	c  *Cluster
 	hw hardware.Server
@@ -35,8 +35,7 @@ func newNode(c *Cluster, id txnproto.NodeID) *Node {
 	return n
 }
 
-// receive takes a message off the network: it waits for a processor and is
-// served. Messages that cost no processor time are handled at once.
+// receive takes a message off the network. Every message for a node passes through it, except those of replication.
 func (n *Node) receive(m *wire.Message) {
 	if n.hw.Down {
 		if n.c.cfg.Faults.Refuses(int(n.hw.ID)) {
@@ -50,43 +49,43 @@ func (n *Node) receive(m *wire.Message) {
 		f.receive(n, m)
 		return
 	}
-	if n.c.shared.Detecting && n.intercept(m) {
+	if n.c.shared.Detecting && n.filterArrival(m) {
 		return
 	}
 	if m.Kind == wire.MsgOp {
-		if h := n.leads(m.Shard); h != nil {
+		if h := n.hostOf(m.Shard); h != nil {
 			h.OnArrival(m)
 		}
 	}
 	if n.c.cfg.ReadPath == ReadIndex && n.holdRead(m) {
 		return
 	}
-	n.enqueue(m)
+	n.admit(m)
 }
 
-// enqueue passes a message that has arrived to the data disks and the processor.
-func (n *Node) enqueue(m *wire.Message) {
-	if m.Kind == wire.MsgOp && n.c.cfg.ServeGranted && m.Op.Kind != txnproto.Reconnoitre {
-		n.served(m)
-		return
-	}
-	if n.admission.holds(m) {
+// admit passes m to enqueue, unless Config.ServeGranted or Config.AdmitWhenIdle postpones that.
+func (n *Node) admit(m *wire.Message) {
+	switch {
+	case n.c.cfg.ServeGranted && m.Kind == wire.MsgOp && m.Op.Kind != txnproto.Reconnoitre:
+		n.onServed(m) // the controller sees it first, and onGranted follows
+	case n.admission.holds(m):
 		n.admission.push(m)
-		return
+	default:
+		n.enqueue(m)
 	}
-	n.begin(m)
 }
 
-// begin has m served: its pages are read, and then it is a processor's turn.
-func (n *Node) begin(m *wire.Message) {
+// enqueue queues m for the data disks and the CPU. A controller's message passes a coalescer first.
+func (n *Node) enqueue(m *wire.Message) {
 	if m.Kind == wire.MsgControl && n.leaderships[m.Shard] != nil {
 		n.leaderships[m.Shard].coalescersOf(m.From).toCPU.pass(m)
 		return
 	}
-	n.beginNow(m)
+	n.enqueueNow(m)
 }
 
-func (n *Node) beginNow(m *wire.Message) {
+// enqueueNow reads the pages that m needs, if any, and then submits it to the CPU.
+func (n *Node) enqueueNow(m *wire.Message) {
 	if m.Op.Beside && n.deferBehindOrphan(m) {
 		return
 	}
@@ -103,33 +102,29 @@ func (n *Node) beginNow(m *wire.Message) {
 	if n.c.cfg.BufferedWrites && host.CarriesWrites(m) {
 		d += n.c.costs.bufferedService(m)
 	}
-	n.serve(m, d)
+	n.submitToCPU(m, d)
 }
 
-// read goes on with m, whose pages have been read.
-func (n *Node) read(m *wire.Message) {
-	if m.Epoch != n.hw.Epoch || n.hw.Down {
-		n.c.pool.Free(m)
-		return
+// onPagesRead continues enqueueNow when the data disks are done.
+func (n *Node) onPagesRead(m *wire.Message) {
+	if !n.dropIfCrashed(m) {
+		n.submitToCPU(m, n.c.costs.service(m))
 	}
-	n.serve(m, n.c.costs.service(m))
 }
 
-// beginGranted has an operation served that was granted before, unless its node has crashed.
-func (n *Node) beginGranted(m *wire.Message) {
-	if m.Epoch != n.hw.Epoch || n.hw.Down {
-		n.c.pool.Free(m)
-		return
+// onGranted queues an operation that has been granted under Config.ServeGranted.
+func (n *Node) onGranted(m *wire.Message) {
+	if !n.dropIfCrashed(m) {
+		n.enqueue(m)
 	}
-	n.begin(m)
 }
 
-// serve gives the processor m, which takes it for d.
-func (n *Node) serve(m *wire.Message, d time.Duration) {
+// submitToCPU queues m for a CPU with the service time d, and schedules onServed. If d is 0, m does not queue.
+func (n *Node) submitToCPU(m *wire.Message, d time.Duration) {
 	m.Epoch = n.hw.Epoch
 	m.Service = d
 	if d == 0 {
-		n.served(m)
+		n.onServed(m)
 		return
 	}
 	now := n.c.loop.Now()
@@ -145,13 +140,12 @@ func (n *Node) serve(m *wire.Message, d time.Duration) {
 	n.c.loop.At(done, n.c.events.served, m.Index())
 }
 
-// served handles a message that the processor is done with.
-func (n *Node) served(m *wire.Message) {
-	if m.Epoch != n.hw.Epoch || n.hw.Down {
-		n.c.pool.Free(m) // the node crashed meanwhile
+// onServed passes a message that the CPU has served to the host of its shard.
+func (n *Node) onServed(m *wire.Message) {
+	if n.dropIfCrashed(m) {
 		return
 	}
-	if m.Kind == wire.MsgRequest {
+	if m.Kind == wire.MsgRequest { // a stored procedure, which the client's session executes at this node
 		n.hw.Work.SharedCPU += m.Bill()
 		n.c.clients.Deliver(m)
 		return
@@ -160,20 +154,27 @@ func (n *Node) served(m *wire.Message) {
 		f.served(n, m)
 		return
 	}
-	h := n.addressee(m)
-	if h == nil {
-		if l := n.leaderships[m.Shard]; l != nil && l.handover != nil && l.handover.handle(m) {
-			return
-		}
-		n.notLeader(m)
+	if h := n.hostFor(m); h != nil {
+		h.Handle(m)
 		return
 	}
-	h.Handle(m)
+	if l := n.leaderships[m.Shard]; l == nil || l.handover == nil || !l.handover.handle(m) {
+		n.redirectOrDrop(m)
+	}
 }
 
-// notLeader redirects a client's request that is not for a leader on this node. Other messages
+// dropIfCrashed frees m and reports true if the node has crashed since m arrived.
+func (n *Node) dropIfCrashed(m *wire.Message) bool {
+	if m.Epoch == n.hw.Epoch && !n.hw.Down {
+		return false
+	}
+	n.c.pool.Free(m)
+	return true
+}
+
+// redirectOrDrop redirects a client's request that is not for a leader on this node. Other messages
 // are dropped, and their senders repeat them.
-func (n *Node) notLeader(m *wire.Message) {
+func (n *Node) redirectOrDrop(m *wire.Message) {
 	n.hw.Work.LostCPU += m.Bill()
 	switch {
 	case n.c.exec.commits(m), m.Kind == wire.MsgStatus:
@@ -189,16 +190,16 @@ func (n *Node) notLeader(m *wire.Message) {
 	n.toClient(m)
 }
 
-// leads returns this node's host of shard, or nil.
-func (n *Node) leads(s txnproto.ShardID) *host.Leader {
+// hostOf returns the host of shard s, or nil unless this node leads and serves it.
+func (n *Node) hostOf(s txnproto.ShardID) *host.Leader {
 	if l := n.leaderships[s]; l != nil {
 		return l.host
 	}
 	return nil
 }
 
-// addressee returns the host that m is for, or nil if the node does not serve that term.
-func (n *Node) addressee(m *wire.Message) *host.Leader {
+// hostFor returns the host that m is addressed to, or nil if the node does not serve that shard and term.
+func (n *Node) hostFor(m *wire.Message) *host.Leader {
 	if l := n.leaderships[m.Shard]; l != nil && (m.LeaderTerm == 0 || m.LeaderTerm == uint32(l.term)) {
 		return l.host
 	}

@@ -72,7 +72,7 @@ func (o *oracle) Receive(m *commit.Message) {
 // AskOracle implements client.Cluster.
 func (c *Cluster) AskOracle(client txnproto.ClientID, m *wire.Message) {
 	m.From, m.Shard, m.Node = commit.Client, c.oracle.address, c.oracle.route(m.Node)
-	c.net.send(m, 0, c.net.sites[client], netsim.Site(m.Node), c.events.atNode, false)
+	c.net.toNode(m, c.net.sites[client], 0)
 }
 
 // Oracle returns the CPU of the oracle's first machine, or nil if there is no oracle.

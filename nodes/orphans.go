@@ -63,11 +63,11 @@ func (n *Node) deferBehindOrphan(m *wire.Message) bool {
 
 // resume serves a postponed operation if its attempt is still alive.
 func (n *Node) resume(m *wire.Message) {
-	if h := n.leads(m.Shard); h != nil && m.Epoch == n.hw.Epoch {
+	if h := n.hostOf(m.Shard); h != nil && m.Epoch == n.hw.Epoch {
 		if h.IsAlive(m) {
-			n.begin(m)
+			n.enqueue(m)
 			return
 		}
 	}
-	n.served(m) // refuses or drops it
+	n.onServed(m) // aborts or drops it
 }

@@ -9,14 +9,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// readPages returns when the pages are in memory that m's operations read. Those of operations
-// that travel together are read at the same time.
+// readPages reads the pages of all operations in m in parallel, and returns when they are in memory.
 func (n *Node) readPages(m *wire.Message) event.Time {
 	done := n.c.loop.Now()
 	account := &n.hw.Work.WastedPages
 	if n.c.followerReads.handles(m) {
 		account = &n.hw.Work.UsefulPages
-	} else if h := n.leads(m.Shard); h != nil {
+	} else if h := n.hostOf(m.Shard); h != nil {
 		account = h.PageAccount(m)
 	}
 	draw := n.hw.PageDraw(0, m.Key)

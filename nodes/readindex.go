@@ -135,8 +135,8 @@ func (r *readBarrier) releaseAll(reads []heldRead) []heldRead {
 func (r *readBarrier) release(index uint64) {
 	n, m := r.lead.node, r.lead.c.pool.At(index)
 	if r.lead.ended {
-		n.served(m) // redirects or drops it
+		n.onServed(m) // redirects or drops it
 		return
 	}
-	n.enqueue(m)
+	n.admit(m)
 }

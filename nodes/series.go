@@ -13,6 +13,9 @@ import (
 
 // seriesFilter keeps heartbeats and retransmissions from queueing behind themselves at a link or a CPU. It drops a
 // message while an earlier one of its series is in that queue; see commit.Message.Series.
+//
+// It may drop the newest message, because the sender repeats it. A controller's messages must not be lost, so they
+// pass a coalescer instead.
 type seriesFilter struct {
 	leaves  map[seriesID]event.Time // when the latest message of each series leaves its queue
 	pruneAt int                     // the size at which past times are removed
@@ -43,7 +46,7 @@ func (f *seriesFilter) record(id seriesID, now, leaves event.Time) {
 	f.leaves[id] = leaves
 }
 
-// submitOnce gives the CPU m, which takes it for d. It reports false instead if an earlier message of the
+// submitOnce queues m for the CPU with the service time d. It reports false instead if an earlier message of the
 // series is still there.
 func (f *seriesFilter) submitOnce(cpu *station.CPU, m *wire.Message, d time.Duration, now event.Time) (start, done event.Time, ok bool) {
 	if !inSeries(m) {

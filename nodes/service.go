@@ -206,7 +206,7 @@ func (e *serviceEnv) Send(out commit.Message) {
 		if !out.OutOfBand { // the oracle's reply
 			m.OpSeq = e.call
 		}
-		c.net.send(m, e.hw.SendDelay(), e.cfg.Site, c.net.siteOf(m.Tx.Client, m), c.events.atClient, false)
+		c.net.toClient(m, e.cfg.Site, e.hw.SendDelay())
 		return
 	}
 	var known bool
@@ -217,7 +217,7 @@ func (e *serviceEnv) Send(out commit.Message) {
 		c.pool.Free(m)
 		return
 	}
-	c.net.send(m, e.hw.SendDelay(), e.cfg.Site, netsim.Site(m.Node), c.events.atNode, false)
+	c.net.toNode(m, e.cfg.Site, e.hw.SendDelay())
 }
 
 func (e *serviceEnv) After(d time.Duration, arg uint64) {

@@ -46,7 +46,7 @@ func (g *serviceGroup) send(from, to int, msg election.Message) {
 	e, receiver := &g.members[from].env, g.members[to]
 	m := e.pack(&commit.Message{Kind: commit.Kind(wire.MsgHeartbeat), To: e.address, Payload: msg})
 	m.Node = receiver.env.hw.ID
-	e.c.net.send(m, 0, e.cfg.Site, receiver.Site(), e.c.events.atNode, false)
+	e.c.net.toNode(m, e.cfg.Site, 0)
 }
 
 func (s *serviceMachine) Group() (servicenode.Group, bool) {

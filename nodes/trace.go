@@ -67,12 +67,12 @@ func (t *tracer) laneAt(site netsim.Site, s txnproto.ShardID) causality.Lane {
 }
 
 // onSend takes the arguments of transport.send.
-func (t *tracer) onSend(m *wire.Message, delay time.Duration, from, to netsim.Site, h event.HandlerID) {
+func (t *tracer) onSend(m *wire.Message, from, to netsim.Site, delay time.Duration, h event.HandlerID) {
 	sender, receiver := m.From, m.Shard
 	if m.Kind == wire.MsgReply {
 		sender = m.Shard
 	}
-	if h == t.c.events.atClient || m.Kind == wire.MsgRequest {
+	if h == t.c.net.atClient || m.Kind == wire.MsgRequest {
 		receiver = -1
 	}
 	t.Send(t.laneAt(from, sender), t.laneAt(to, receiver), t.messageName(m), delay, m.Tx.ID != 0)

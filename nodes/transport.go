@@ -22,6 +22,9 @@ type transport struct {
 	tracer *tracer // nil unless Trace was called
 	series seriesFilter
 
+	atNode, atClient event.HandlerID // the events of a message's arrival
+	drainedAt        event.Time      // when the messages that were in flight at the start of failure detection have arrived
+
 	sites        []netsim.Site // by client: where its request executes
 	homes        []netsim.Site // by client: its own site
 	services     *serviceSet
@@ -45,10 +48,21 @@ func (t *transport) nodeAt(s netsim.Site) txnproto.NodeID {
 	return -1
 }
 
-// send sends m, which leaves after delay, and returns when it arrives.
-func (t *transport) send(m *wire.Message, delay time.Duration, from, to netsim.Site, h event.HandlerID, fifo bool) event.Time {
+// toNode sends m to m.Node, where it arrives at Cluster.arrive.
+func (t *transport) toNode(m *wire.Message, from netsim.Site, delay time.Duration) event.Time {
+	return t.send(m, from, netsim.Site(m.Node), delay, t.atNode)
+}
+
+// toClient sends m to the client of its attempt, where it arrives at Cluster.deliver.
+func (t *transport) toClient(m *wire.Message, from netsim.Site, delay time.Duration) {
+	t.send(m, from, t.siteOf(m.Tx.Client, m), delay, t.atClient)
+}
+
+// send puts m on the network after delay, and returns when it arrives at handler h, or event.Never. Every message
+// of a client, a node or a service passes through it, except those of replication.
+func (t *transport) send(m *wire.Message, from, to netsim.Site, delay time.Duration, h event.HandlerID) event.Time {
 	if to == netsim.Site(topology.EveryMember) {
-		t.multicast(m, delay, from, h)
+		t.multicast(m, from, delay)
 		return event.Never
 	}
 	if inSeries(m) && !t.series.admitToLink(m, from, to, t.loop.Now(), t.net.IdleAt(from, to)) {
@@ -56,14 +70,14 @@ func (t *transport) send(m *wire.Message, delay time.Duration, from, to netsim.S
 		return event.Never
 	}
 	var p netsim.Parcel // field by field: a literal would be built elsewhere and copied
-	p.From, p.To, p.Delay, p.FIFO = from, to, delay, fifo
+	p.From, p.To, p.Delay, p.FIFO = from, to, delay, t.keepsOrder(m)
 	p.Kind, p.Key, p.Handler, p.Arg = netsim.Kind(m.Kind), m.Key, h, m.Index()
 	p.Bytes = t.costs.bytes(m)
 	if t.faults != nil && !t.applyFaults(&p, m) {
 		return event.Never
 	}
 	if t.tracer != nil {
-		t.tracer.onSend(m, delay, from, to, h)
+		t.tracer.onSend(m, from, to, delay, h)
 	}
 	at := t.net.SendReliably(&p)
 	if at == event.Never {
@@ -72,12 +86,19 @@ func (t *transport) send(m *wire.Message, delay time.Duration, from, to netsim.S
 	return at
 }
 
+// keepsOrder reports whether m must not overtake earlier messages on its link. Only messages between controllers
+// keep their order. A channel restores that by itself, but must not overtake what was sent before failure
+// detection began.
+func (t *transport) keepsOrder(m *wire.Message) bool {
+	return m.Kind == wire.MsgControl && (m.Link.Seq == 0 || t.loop.Now() <= t.drainedAt)
+}
+
 // multicast sends a copy of m to each machine of the service that it is for.
-func (t *transport) multicast(m *wire.Message, delay time.Duration, from netsim.Site, h event.HandlerID) {
+func (t *transport) multicast(m *wire.Message, from netsim.Site, delay time.Duration) {
 	for _, member := range t.services.at(m.Shard).group.members {
 		duplicate := t.pool.Clone(m)
 		duplicate.Node = member.env.hw.ID
-		t.send(duplicate, delay, from, member.Site(), h, false)
+		t.toNode(duplicate, from, delay)
 	}
 	t.pool.Free(m)
 }

@@ -23,7 +23,7 @@ func (n *Node) pendingCPU() time.Duration {
 		sum += n.servedSoFar(m)
 	}
 	for s := range txnproto.ShardID(len(n.leaderships)) {
-		if h := n.leads(s); h != nil {
+		if h := n.hostOf(s); h != nil {
 			sum += h.PendingCPU()
 		}
 	}
