@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/units"
 	"interleave/internal/check/audit"
 	"interleave/internal/engine/fault"
@@ -141,7 +142,7 @@ func (l *liveness) drainVerdict() reports.Verdict {
 // backoff, and a queue of all other clients.
 func (l *liveness) limit() time.Duration {
 	turn := time.Duration(float64(l.slowestUncontended) * l.faults.injector.Slowdown())
-	queue := time.Duration(max(starvationFactor, 4*l.spec.Clients)) * turn
+	queue := time.Duration(max(metric.StarvationFactor, 4*l.spec.Clients)) * turn
 	return l.faults.healingTime() + 2*l.protocolTimer + max(l.spec.Backoff, l.spec.BackoffMax) + queue
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/units"
@@ -47,7 +48,7 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 	}
 	if r.slowestUncontended == 0 && r.spec.StarvationAfter == 0 && r.result.Latency.MaxNS > 0 {
 		typical := time.Duration(cmp.Or(r.result.Latency.P50NS, r.result.Latency.MeanNS, r.result.Latency.MaxNS))
-		r.note(note.NoStarvationThreshold, note.Args{Changes: note.Changes{}.Set("starvation-after", oneDigit(starvationFactor*typical))})
+		r.note(note.NoStarvationThreshold, note.Args{Changes: note.Changes{}.Set("starvation-after", oneDigit(metric.StarvationFactor*typical))})
 	}
 	if p := r.spec.Precision; p > 0 && longerHelps && !r.collector.Precise(r.loop.Now(), p) {
 		args := note.Args{Share: p}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/tally"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
@@ -80,7 +81,9 @@ type progressMonitor struct {
 }
 
 // longWait is a time without completions that no single request explains.
-func (p *progressMonitor) longWait() time.Duration { return starvationFactor * p.slowestUncontended }
+func (p *progressMonitor) longWait() time.Duration {
+	return metric.StarvationFactor * p.slowestUncontended
+}
 
 // requestEnded records a completion.
 func (p *progressMonitor) requestEnded(r *client.RequestRecord) {

@@ -6,6 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"interleave/internal/analysis/metric"
+	"interleave/internal/base/settingtable"
 	"interleave/reports"
 	"interleave/sim/rng"
 	"interleave/sim/spec"
@@ -18,11 +20,6 @@ import (
 // starvation threshold is the same for every protocol in one execution mode, and depends on no other run.
 
 const (
-	// starvationFactor times its class's uncontended latency is the response time beyond which a
-	// request is starved, by default. It exceeds the default number of clients, so that waiting
-	// one's turn in a fair queue behind all of them is not starvation.
-	starvationFactor = 50
-
 	pilotProtocol = "2pl"
 	pilotSamples  = 200     // requests of each class,
 	pilotOps      = 20_000  // or as many as take this number of operations
@@ -32,12 +29,12 @@ const (
 
 // pilotSpec returns the pilot run of s.
 func pilotSpec(s *spec.Run) spec.Run {
-	p := s.Clone()
-	p.Protocol, p.Param, p.Commit, p.Timestamps = pilotProtocol, nil, "default", client.FromCounter
-	p.WritePath, p.Admission, p.LeaderSync = "immediate", "immediate", "serial"
-	p.FullReplication, p.OrderingZone = "off", "first"
+	p, byDefault := s.Clone(), settingtable.Default
+	p.Protocol, p.Param, p.Commit, p.Timestamps = pilotProtocol, nil, byDefault("commit"), client.FromCounter
+	p.WritePath, p.Admission, p.LeaderSync = byDefault("write-path"), byDefault("admission"), byDefault("leader-sync")
+	p.FullReplication, p.OrderingZone = byDefault("full-replication"), byDefault("ordering-zone")
 	if p.MaxStaleness() > 0 {
-		p.ReadPath = "lease"
+		p.ReadPath = byDefault("read-path")
 	}
 	p.Clients, p.Rate, p.Think, p.MPL, p.PerClient = 1, 0, rng.Dist{}, 0, 0
 	p.Priority, p.ClientZones = "", pilotZone(s)
@@ -140,7 +137,7 @@ func (r *run) thresholds() []reports.Threshold {
 	for _, latency := range r.uncontended {
 		after := r.spec.StarvationAfter
 		if after == 0 {
-			after = starvationFactor * cmp.Or(latency, r.slowestUncontended)
+			after = metric.StarvationFactor * cmp.Or(latency, r.slowestUncontended)
 		}
 		all = append(all, reports.Threshold{UncontendedNS: int64(latency), AfterNS: int64(after)})
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/internal/analysis/metric"
@@ -30,7 +31,7 @@ var (
 				within(func(c *Confidence) Interval { return c.LatencyNS })
 	P99Metric     = defineLatency("p99", func(k *Class) int64 { return k.Latency.P99NS }).within(func(c *Confidence) Interval { return orUnknown(c.P99NS) })
 	StarvedMetric = define("starved", metric.Share, lower, "share of requests that were given up, or whose response time (age, if unfinished) "+
-		"exceeds --starvation-after: by default 50 times the uncontended latency of their class",
+		"exceeds --starvation-after: by default "+strconv.Itoa(metric.StarvationFactor)+" times the uncontended latency of their class",
 		ofClassIn((*Result).starvedOf)).titled("starved share").ofRequests().
 		within(func(c *Confidence) Interval { return orUnknown(c.Starved) })
 

@@ -101,7 +101,6 @@ func otherReadShares(f *Field, r *Run) []Alternative {
 	if mix := r.WorkloadParam["mix"]; mix != "" && mix != "custom" {
 		return nil
 	}
-	const defaultShare = "0.5"
 	all := listed("0.1", "1")(f, r)
 	for i := range all {
 		all[i].From = cmp.Or(all[i].From, defaultShare)

@@ -55,7 +55,7 @@ func (p printer) field(f *Field) string {
 	}
 	if len(values) == 0 && (f.Name == "read" || f.Name == "rmw") &&
 		anyRun(p.runs, func(r *Run) bool { return p.given.hasDefaultFractions(r) && r.WorkloadParam["read"] == "" }) {
-		values = []string{"0.5"} // the workload's implicit default, which the run does not store
+		values = []string{defaultShare}
 	}
 	if len(values) == 0 {
 		return ""

@@ -20,7 +20,6 @@ const (
 
 	clientsPerRegion = 5
 	regionsMultiHome = 0.1
-	usualReplicas    = 3
 )
 
 func regionsField() Field {
@@ -79,7 +78,7 @@ func (r *Run) regionalDefault(setting string) string {
 		}
 	case "replicas": // two nodes cannot hold three
 		if r.needsShardPerZone() && replicated.met(r) {
-			n = min(zoneCount(cmp.Or(r.Regions, r.Network)), usualReplicas)
+			n = min(zoneCount(cmp.Or(r.Regions, r.Network)), defaultReplicas)
 		}
 	}
 	if n < 2 {

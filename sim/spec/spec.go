@@ -7,7 +7,7 @@
 // simulation; pass it to sim.Run.
 //
 // [Fields] is the single definition of the settings, from which the flags, JSON Schema, help
-// and errors are derived. To add a setting, add a field to Run and a row to table.go.
+// and errors are derived. The comment of fieldTable in table.go says how to add one.
 //
 // # Implementation
 //

@@ -1,12 +1,14 @@
 package spec
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"interleave/internal/analysis/metric"
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
 	"interleave/nodes"
@@ -56,7 +58,11 @@ const (
 // readPathNames lists the values of the setting read-path, indexed by nodes.ReadPath.
 var readPathNames = []string{"lease", "read-index", "follower"}
 
-const defaultStaleness = time.Second
+// These are the defaults that other code computes with.
+const (
+	defaultStaleness = time.Second
+	defaultReplicas  = 3
+)
 
 // These limits keep a typing error from creating a run that does not fit in memory.
 const (
@@ -75,7 +81,20 @@ func Fields() []Field {
 	return slices.DeleteFunc(slices.Clone(fieldTable), func(f Field) bool { return f.About || f.embedded })
 }
 
-// fieldTable is the single list of settings and their defaults.
+// fieldTable is the single list of settings and their defaults. The flags, spec files, schema, help, web UI, results,
+// comparisons, --vary and the fuzzer all follow from it.
+//
+// To add a setting:
+//
+//  1. Add a field to Run, and a row to one of the functions below. Choose a default that keeps the current
+//     behaviour, and set omitDefault, so that the results of existing commands do not change. If the setting has an
+//     effect only beside others, say so in requires: a spec in which no run uses it is then refused.
+//  2. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
+//     add a rule to ignoreRules in sim/ignored.go, which gives the run a note.
+//  3. Test it. TestNoSettingIsIgnoredSilently in package sim tries a new cost or delay under several protocols; add
+//     a probe there to state its effect, or the other settings that it needs.
+//  4. Run go generate ./internal/base/settingtable, which copies the row for the packages that read results, and
+//     regenerate the golden files and the reference (see CONTRIBUTING.md).
 var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
 
 // table is a list of settings.
@@ -301,7 +320,7 @@ func clusterFields() []Field {
 			Name: "shards", Group: groupCluster, alternatives: usualValues, Default: "3", Min: 1, Max: maxMachines, fixable: true,
 			Help: "number of shards, each with its own replicated log",
 		}, func(r *Run) *int { return &r.Shards }),
-		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Default: "3", Min: 1, Max: 99, neutral: "1", requires: []requirement{replicated}, Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
+		intField(Field{Name: "replicas", Group: groupCluster, alternatives: otherReplicas, Default: strconv.Itoa(defaultReplicas), Min: 1, Max: 99, neutral: "1", requires: []requirement{replicated}, Help: "replicas per shard, each on a different node"}, func(r *Run) *int { return &r.Replicas }),
 		intField(Field{Name: "machines", Group: groupCluster, alternatives: listed("12"), Default: "3", Min: 1, Max: maxMachines, Help: "number of nodes, each with its own CPUs and log disk"}, func(r *Run) *int { return &r.Machines }),
 		choiceField(Field{
 			Name: "replication", Group: groupCluster, Default: "raft",
@@ -388,7 +407,7 @@ func faultFields() []Field {
 		}, func(r *Run) *string { return &r.Crash }),
 		timeoutField(Field{
 			Name: "election-timeout", Min: float64(minElectionTimeout),
-			Help: "a follower starts an election after 1 to 2 times this long without a heartbeat (default: 1s, more on slow networks)",
+			Help: "a follower starts an election after 1 to 2 times this long without a heartbeat (default: " + units.Duration(defaultElectionTimeout) + ", more on slow networks)",
 		}, func(r *Run) *time.Duration { return &r.ElectionTimeout }),
 		timeoutField(Field{
 			Name: "lease", Min: float64(minLease),
@@ -396,7 +415,7 @@ func faultFields() []Field {
 		}, func(r *Run) *time.Duration { return &r.Lease }),
 		timeoutField(Field{
 			Name: "rpc-timeout", Min: float64(minRPCTimeout),
-			Help: "how long a client or coordinator waits for a silent node (default: 200ms, more on slow or lossy networks)",
+			Help: "how long a client or coordinator waits for a silent node (default: " + units.Duration(defaultRPCTimeout) + ", more on slow or lossy networks)",
 		}, func(r *Run) *time.Duration { return &r.RPCTimeout }),
 		boolField(Field{
 			Name: serviceFailoverName, Group: groupFaults, Default: "true", omitDefault: true, requires: []requirement{serviceFault, servicesWithStandbys},
@@ -408,7 +427,7 @@ func faultFields() []Field {
 func measureFields() []Field {
 	requests := intField(Field{
 		Name: "requests", Group: groupMeasure, Default: strconv.Itoa(baseRequests), Min: 1, Max: maxCount,
-		Help: "requests to measure after the warm-up; the default is a minimum, raised to 40 per client and extended as needed",
+		Help: fmt.Sprintf("requests to measure after the warm-up; the default is a minimum, raised to %d per client and extended as needed", requestsPerClient),
 	}, func(r *Run) *int { return &r.Requests })
 	requests.get = unsetIfZero(requests.get, "0")
 	length := durationField(Field{
@@ -430,7 +449,7 @@ func measureFields() []Field {
 	}
 	starvation := durationField(Field{
 		Name: "starvation-after", Group: groupMeasure, Min: 1,
-		Help: "latency above which a request counts as starved (default: 50 times the uncontended latency of its class)",
+		Help: fmt.Sprintf("latency above which a request counts as starved (default: %d times the uncontended latency of its class)", metric.StarvationFactor),
 	}, func(r *Run) *time.Duration { return &r.StarvationAfter })
 	starvation.get = unsetIfZero(starvation.get, "0s")
 	return []Field{
@@ -439,7 +458,7 @@ func measureFields() []Field {
 		length,
 		durationField(Field{
 			Name: "warmup", Group: groupMeasure, Default: units.Duration(baseWarmup),
-			Help: "virtual time before measurement starts; the default is a minimum, raised to 8ms times the clients if there are over 24, and extended as needed",
+			Help: fmt.Sprintf("virtual time before measurement starts; the default is a minimum, raised to %v times the clients if there are over %d, and extended as needed", warmupPerClient, baseClients),
 		}, func(r *Run) *time.Duration { return &r.Warmup }),
 		extendField(),
 		runLengthField(),

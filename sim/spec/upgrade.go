@@ -98,7 +98,7 @@ func (u upgrader) dropIgnored(r *Run) (note string) {
 	if !u.release.ignoresForcedPages || r.cannotForcePages() == "" {
 		return ""
 	}
-	r.PageWrites = "later"
+	r.PageWrites = "later" // value: the commits did not wait for the pages
 	return fmt.Sprintf("page-writes commit has no effect with protocol %s, as in version %s", r.Protocol, u.release.version)
 }
 

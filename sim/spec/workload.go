@@ -45,6 +45,10 @@ func (r *Run) WaitClause() string {
 	return ""
 }
 
+// defaultShare is the fraction of reads, and that of read-modify-writes, if a YCSB run gives no fractions. The workload
+// chooses it, and a Run does not store it.
+const defaultShare = "0.5"
+
 // isSQL reports whether a workload is the built-in one that runs SQL scripts.
 func isSQL(workload string) bool { return registry.Is(registry.Workload, workload, pgbench.Name) }
 

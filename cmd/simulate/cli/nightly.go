@@ -18,7 +18,7 @@ import (
 
 // These are the built-in specs of simulate nightly. scripts/nightly has the same specs as files.
 var (
-	nightlySettings  = []setting{{"protocol", "all"}, {"distribution", "uniform,zipfian"}, {"seed", "1..5"}}
+	nightlySettings  = []setting{{"protocol", "all"}, {"distribution", "uniform,zipfian"}, {"seed", "1..5"}} // value: a stored baseline needs the same runs
 	nightlyBenchmark = []string{"--protocol", "2pl,to,occ,si", "--distribution", "zipfian", "--replication", "quorum"}
 )
 

@@ -13,16 +13,16 @@ const text = words.experiment
 /** The protocols that always have a check box. The first three are checked at first. */
 const commonProtocols = ['2pl', 'to', 'occ', 'mvto', 'si']
 
-/** @type {Record<string, {sweep: string, single: string}>} The suggested values of the settings in text.settings. */
+/** @type {Record<string, {sweep: string, single?: string}>} The suggested values of the settings in text.settings. Without single, a search uses the default. */
 const suggestions = {
 	theta: {sweep: '0, 0.3, 0.6, 0.9, 1.2', single: '0.9'},
-	clients: {sweep: '4, 8, 16, 32, 64', single: '24'},
+	clients: {sweep: '4, 8, 16, 32, 64'},
 	ops: {sweep: '2, 4, 8, 16', single: '4'},
 	keys: {sweep: '100, 1000, 10000, 100000', single: '100000'},
 	mpl: {sweep: '2, 4, 8, 16, 24', single: '8'},
-	backoff: {sweep: '100us, 1ms, 10ms, 100ms', single: '1ms'},
-	shards: {sweep: '1, 2, 3, 6', single: '3'},
-	network: {sweep: '100us, 1ms, 10ms', single: 'lan'},
+	backoff: {sweep: '100us, 1ms, 10ms, 100ms'},
+	shards: {sweep: '1, 2, 3, 6'},
+	network: {sweep: '100us, 1ms, 10ms'},
 	fsync: {sweep: '100us, 1ms, 10ms', single: '1ms'},
 }
 
@@ -158,7 +158,7 @@ export class Planner {
 	#suggestValues() {
 		const name = this.#setting.value
 		const setting = settingNamed(name)
-		const suggested = suggestions[name] ?? {sweep: setting?.choices?.join(', ') ?? '', single: setting?.default ?? ''}
+		const suggested = {sweep: suggestions[name]?.sweep ?? setting?.choices?.join(', ') ?? '', single: suggestions[name]?.single ?? setting?.default ?? ''}
 		this.#setValues(this.#entered.get(this.#valuesKey) ?? (this.#command === 'run' ? suggested.sweep : suggested.single))
 	}
 

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/parts"
+	"interleave/internal/base/settingtable"
 	"interleave/reports/result"
 )
 
@@ -73,7 +74,7 @@ func Arrange(by By, results []*result.Result) *Comparison {
 		v.evaluate(by)
 		for _, t := range designSettings {
 			i := slices.Index(heads, t)
-			if i < 1 || g.Label[i] == "" || t == "full-replication" && g.Label[i] == "off" {
+			if i < 1 || g.Label[i] == "" || t == "full-replication" && g.Label[i] == settingtable.Default(t) {
 				continue
 			}
 			value := strings.ReplaceAll(g.Label[i], protocol+".", "")

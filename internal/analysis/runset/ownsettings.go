@@ -27,7 +27,7 @@ func OwnSettings(r *result.Result) map[string]string {
 	own, e := map[string]string{}, Execution(r)
 	maps.Copy(own, e.Defaults)
 	maps.Copy(own, r.FixedSettings)
-	if e.Commit == result.NoCommitProtocol || e.Commit != "" && e.Commit != "two-phase" && r.Setting("commit") == "default" {
+	if e.Commit == result.NoCommitProtocol || e.Commit != "" && e.Commit != "two-phase" && r.Setting("commit") == settingtable.Default("commit") {
 		own["commit"] = e.Commit
 	}
 	return own

@@ -96,7 +96,7 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 		return r, err
 	}
 	other := s.Clone()
-	other.Replication, other.History = "raft", ""
+	other.Replication, other.History = "raft", "" // value: the model is compared with the library
 	replayed, err := e(ctx, other, sim.Options{RaftModel: s.Replication == "raft"})
 	if err != nil {
 		return replayed, err

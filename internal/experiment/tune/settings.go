@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/registry"
 	"interleave/sim/spec"
 	"interleave/txnproto"
+	"interleave/txnproto/client"
 )
 
 // setting is a dimension of the search space: a client setting, a part of the system such as the
@@ -54,7 +55,7 @@ func clientSettings(clients int) []setting {
 	return []setting{
 		{name: "mpl", values: append(limits, "0"), ordered: true, weight: 1},
 		{name: "mpl-keep", values: []string{"false", "true"}, weight: 1, dependsOn: "mpl", enabledBy: func(v string) bool { return v != "0" }},
-		{name: "retry", values: []string{"immediate", "fixed", "exponential", "adaptive"}, weight: 0.8},
+		{name: "retry", values: client.RetryPolicyNames, weight: 0.8},
 		{
 			name: "backoff", values: strings.Fields("100µs 300µs 1ms 3ms 10ms 30ms 100ms"), ordered: true, weight: 1,
 			dependsOn: "retry", enabledBy: oneOf("fixed", "exponential", "adaptive"),

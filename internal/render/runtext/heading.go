@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
+	"interleave/internal/base/settingtable"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
 )
@@ -15,6 +16,12 @@ func (w *Writer) Heading() string {
 	get := func(name string) string {
 		value, _ := w.Shared(name)
 		return value
+	}
+	unlessDefault := func(name string) string {
+		if value := get(name); value != settingtable.Default(name) {
+			return value
+		}
+		return ""
 	}
 	var parts []string
 	add := func(format ...string) {
@@ -39,24 +46,18 @@ func (w *Writer) Heading() string {
 	}
 	if rate := get("rate"); rate == "0" || rate == "" {
 		add(prose.Counted(get("clients"), "client"))
-		if t := get("think"); t != "0s" {
-			add("think time ", t)
-		}
+		add("think time ", unlessDefault("think"))
 	} else {
 		add("open loop at ", rate, "/s")
 	}
-	if m := get("mpl"); m != "0" {
-		add("multiprogramming level ", m)
-	}
+	add("multiprogramming level ", unlessDefault("mpl"))
 	add(w.SharedLogic())
 	add(copies(get))
 	add("network ", get("network"))
-	if t := get("timestamps"); t != "counter" {
+	if t := get("timestamps"); t != settingtable.Default("timestamps") {
 		add("timestamps ", t)
 		add("clock skew ", get("clock-skew"))
-		if d := get("clock-drift"); d != "0" {
-			add("drift ", d, " ppm")
-		}
+		add("drift ", unlessDefault("clock-drift"), " ppm")
 		if get("clock-catch-up") == "true" {
 			add("clock catch-up")
 		}

@@ -85,7 +85,7 @@ func StarvationHints(r *result.Result, k *result.Class) (hints []string) {
 	if reason == txnproto.Deadlock.String() {
 		// By Little's law, this many attempts are in progress on average.
 		running := r.AttemptsPerS * time.Duration(k.AttemptMean).Seconds()
-		if cmp.Or(r.Setting("mpl"), "0") == "0" && running >= 4 {
+		if mpl := r.Setting("mpl"); (mpl == "" || mpl == "0") && running >= 4 {
 			limit := note.Changes{}.Set("mpl", strconv.Itoa(min(max(2, int(running/4)), 8)))
 			hints = append(hints, "Limiting concurrency ("+limit.String()+") reduces deadlocks.")
 		}
