@@ -39,6 +39,7 @@ func Rules() []Rule {
 		{"float-fma", "a floating-point product is rounded explicitly", checkFMA},
 		{"float-math", "floating-point functions are those that agree on every processor", checkMath},
 		{"methods", "no type of nodes, txnproto/client or sim has over 50 methods", checkMethods},
+		{"setting-default", "the default of a setting is written only in the table of settings", checkDefaults},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
 		{"skip-reason", "a skipped test says why", checkSkips},
 		{"text", "committed text has no machine-specific paths or unfinished-work markers", checkText},

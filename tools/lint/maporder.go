@@ -37,7 +37,7 @@ func checkMapOrder(m *Module) []Finding {
 	var out []Finding
 	for _, p := range m.Packages {
 		for _, f := range p.Files {
-			reasons, empty := orderMarks(m, f)
+			reasons, empty := markedLines(m, f, orderMark)
 			for _, pos := range empty {
 				out = append(out, m.at(pos, "an order comment without a reason", "explain why iteration order cannot affect the result"))
 			}
@@ -54,12 +54,12 @@ func checkMapOrder(m *Module) []Finding {
 	return out
 }
 
-// orderMarks returns the lines with a mark, and the marks that give no reason.
-func orderMarks(m *Module, f *File) (lines map[int]bool, empty []token.Pos) {
+// markedLines returns the lines with a comment that begins with mark, and the marks that give no reason.
+func markedLines(m *Module, f *File, mark string) (lines map[int]bool, empty []token.Pos) {
 	lines = map[int]bool{}
 	for _, g := range f.AST.Comments {
 		for _, c := range g.List {
-			reason, ok := strings.CutPrefix(c.Text, orderMark)
+			reason, ok := strings.CutPrefix(c.Text, mark)
 			if !ok {
 				continue
 			}
