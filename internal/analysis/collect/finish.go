@@ -18,10 +18,7 @@ import (
 // progress. The caller adds the spec, the verdict, the isolation check, the resources and, with
 // SetControl, the controllers' counters.
 func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
-	all := newClassStats()
-	for i := range c.classes {
-		all.add(&c.classes[i])
-	}
+	all := c.total()
 	r := &result.Result{
 		Digest: c.digest.sum(), Verdict: result.VerdictOK,
 		WindowNS: int64(now.Sub(c.start)), VirtualNS: int64(now),
@@ -66,8 +63,20 @@ func (c *Collector) Finish(now event.Time, open []Open) *result.Result {
 	}
 	c.batches.tailIntervals(r, now, &all.latency)
 	c.checkSteadyState(r, now, old)
-	r.Laws = c.laws(r, &all)
+	r.Laws = c.laws(r, all)
 	return r
+}
+
+// total returns the statistics of all classes together. The caller must not change them.
+func (c *Collector) total() *classStats {
+	if len(c.classes) == 1 {
+		return &c.classes[0] // Merging histograms takes as long as hundreds of requests.
+	}
+	all := newClassStats()
+	for i := range c.classes {
+		all.add(&c.classes[i])
+	}
+	return &all
 }
 
 // name returns the display name of the range.
