@@ -1,9 +1,6 @@
 package cli
 
 import (
-	"go/constant"
-	"go/token"
-	"go/types"
 	"os"
 	"regexp"
 	"slices"
@@ -54,13 +51,20 @@ func TestLimitsPage(t *testing.T) {
 		{"textbook", "txnproto/schedule/schedule.go", "MaxOps MaxTouches MaxTxns MaxTxn MaxText"},
 	} {
 		for _, name := range strings.Fields(c.constants) {
-			_, expr, _ := strings.Cut(regexp.MustCompile(`\b`+name+` += .*`).FindString(read(c.file)), "=")
-			v, err := types.Eval(token.NewFileSet(), nil, token.NoPos, expr)
-			if err != nil {
-				t.Fatalf("%s: %s: %v", c.file, name, err)
-			}
-			limit, _ := constant.Float64Val(v.Value)
-			want(c.row, limit)
+			want(c.row, constantIn(t, read(c.file), name))
 		}
 	}
+}
+
+// constantIn returns the value of a constant that source defines as N or as N << M. Package go/types
+// could evaluate any expression, but compiling it takes longer than most packages' tests.
+func constantIn(t *testing.T, source, name string) float64 {
+	t.Helper()
+	m := regexp.MustCompile(`(?m)\b` + name + ` += ([\d_]+)(?: << (\d+))? *(?://|$)`).FindStringSubmatch(source)
+	if m == nil {
+		t.Fatalf("%s is not defined as N or N << M", name)
+	}
+	n, _ := strconv.ParseInt(m[1], 0, 64)
+	shift, _ := strconv.Atoi(m[2])
+	return float64(n << shift)
 }
