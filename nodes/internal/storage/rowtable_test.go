@@ -52,8 +52,10 @@ func testRows(t *testing.T, placement string, v txnproto.Versioning) {
 				version = txnproto.Version(step + 1)
 			}
 			a := store.Install(&put, version)
-			if _, ok := Differs(store, hashed); step%1000 == 50 && !ok {
-				t.Fatalf("shard %d: a store that lacks a version of key %d is said to be the same", shard, k)
+			if step%1000 == 50 {
+				if _, ok := Differs(store, hashed); !ok {
+					t.Fatalf("shard %d: a store that lacks a version of key %d is said to be the same", shard, k)
+				}
 			}
 			if b := hashed.Install(&put, version); a != b {
 				t.Fatalf("shard %d installs key %d as version %d, want %d", shard, k, a, b)
