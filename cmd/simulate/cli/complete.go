@@ -113,17 +113,43 @@ func workloadParams(list string) []txnproto.Param {
 	return defs
 }
 
-// completeSettings registers the completions of the settings' flags. Only a completion request
-// calls it, because cobra keeps registered flags in a global map and never frees them.
-func completeSettings(root *cobra.Command) {
+// registerCompletions registers the completions of all flags. Only a completion request calls it, because
+// cobra keeps registered flags in a global map, and so never frees the commands that they belong to.
+func registerCompletions(root *cobra.Command) {
 	for _, c := range root.Commands() {
 		c.Flags().VisitAll(func(flag *pflag.Flag) {
-			if f, ok := flag.Value.(*fieldFlag); ok {
-				if complete := f.completion(); complete != nil {
-					_ = c.RegisterFlagCompletionFunc(flag.Name, complete)
-				}
+			if complete := completionOf(c, flag); complete != nil {
+				_ = c.RegisterFlagCompletionFunc(flag.Name, complete)
 			}
 		})
+	}
+}
+
+// choicesAnnotation is the flag annotation that lists the values to complete.
+const choicesAnnotation = "choices"
+
+// completeWith makes the shell complete the named flag of c with choices.
+func completeWith(c *cobra.Command, name string, choices []string) {
+	_ = c.Flags().SetAnnotation(name, choicesAnnotation, choices)
+}
+
+// completionOf returns the function that completes the value of a flag of c, or nil to complete file names.
+func completionOf(c *cobra.Command, flag *pflag.Flag) cobra.CompletionFunc {
+	switch value := flag.Value.(type) {
+	case *fieldFlag:
+		return value.completion()
+	case *rankingFlag:
+		return completeMetric
+	}
+	switch choices := flag.Annotations[choicesAnnotation]; {
+	case choices != nil:
+		return cobra.FixedCompletions(choices, cobra.ShellCompDirectiveNoFileComp)
+	case c.Name() == "schedule" && flag.Name == "protocol":
+		return completeList(append(scheduleProtocols(), "all"))
+	case c.Name() == "schedule" && flag.Name == "param":
+		return completeParam(func() []txnproto.Param { return protocolParams(c.Flag("protocol").Value.String()) })
+	default:
+		return nil
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/pflag"
+
 	"interleave/sim"
 )
 
@@ -36,5 +38,16 @@ func TestCompletion(t *testing.T) {
 		if out, _, code := command(sim.Run, "", "completion", shell); code != 0 || len(out) < 1000 {
 			t.Errorf("%s: exit %d, %d bytes", shell, code, len(out))
 		}
+	}
+}
+
+// Cobra never frees a command with a registered completion, so a process that executes many commands would keep them all.
+func TestCompletionsAreRegisteredOnRequest(t *testing.T) {
+	for _, c := range newRootCommand(&environment{}).Commands() {
+		c.Flags().VisitAll(func(flag *pflag.Flag) {
+			if _, registered := c.GetFlagCompletionFunc(flag.Name); registered {
+				t.Errorf("%s --%s: add its completion to completionOf instead", c.Name(), flag.Name)
+			}
+		})
 	}
 }

@@ -118,7 +118,7 @@ func choiceVar[T ~string](c *cobra.Command, chosen *T, name string, choices []T,
 		return T(s), slices.Contains(names, s)
 	}
 	c.Flags().Var(&scalarFlag[T]{chosen, "string", "one of " + strings.Join(names, ", "), parse}, name, help)
-	_ = c.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+	completeWith(c, name, names)
 }
 
 // countFlag returns a flag that takes an integer from lowest to highest, optionally followed by unit.

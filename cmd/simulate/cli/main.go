@@ -40,7 +40,7 @@ func execute(ctx context.Context, env *environment, args []string) int {
 	env.in, env.out = stdin, stdout
 	root := newRootCommand(env)
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
-		completeSettings(root)
+		registerCompletions(root)
 	}
 	env.args = restoreHyphens(root, args)
 	root.SetArgs(env.args)

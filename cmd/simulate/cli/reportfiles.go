@@ -32,7 +32,7 @@ func (f *reportFiles) define(c *cobra.Command) {
 // defineCharts adds --charts to c.
 func (f *reportFiles) defineCharts(c *cobra.Command) {
 	c.Flags().Var(&f.charts, "charts", "with --figures, write only these charts (comma-separated): "+strings.Join(charts.Kinds(), ", "))
-	_ = c.RegisterFlagCompletionFunc("charts", cobra.FixedCompletions(charts.Kinds(), cobra.ShellCompDirectiveNoFileComp))
+	completeWith(c, "charts", charts.Kinds())
 }
 
 // prepare creates the directory of the charts, and checks that the files can be written. Commands

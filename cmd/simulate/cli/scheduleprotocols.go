@@ -24,8 +24,6 @@ type protocolFlags struct {
 func (f *protocolFlags) define(c *cobra.Command) {
 	textVar(c, &f.list, "protocol", "comma-separated protocol names, or all", "run the schedule under these `protocols` (comma-separated, or all), which may include "+textbook.CommitBit)
 	c.Flags().StringArrayVar(&f.params, "param", nil, "set a protocol parameter, `name=value` (victim=oldest, 2pl.victim=oldest); may be repeated")
-	_ = c.RegisterFlagCompletionFunc("protocol", completeList(append(scheduleProtocols(), "all")))
-	_ = c.RegisterFlagCompletionFunc("param", completeParam(func() []txnproto.Param { return protocolParams(f.list) }))
 }
 
 func protocolNames() []string {
