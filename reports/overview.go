@@ -82,7 +82,7 @@ func NewOverview(results []*Result) *Overview { return Ranking{}.NewOverview(res
 // NewOverview compares one or more results, and ranks the protocols by the metric of this ranking.
 func (by Ranking) NewOverview(results []*Result) *Overview {
 	c := rank.Compare(by.by, results)
-	text := summary.Narrate(c, results)
+	text := summary.Narrate(c, results, nil)
 	o := &Overview{
 		Answer: text.Headline, Settings: text.Settings, Kept: c.Passed(), Passed: text.Passed, Failures: text.Failures,
 		Notes: text.Notes, Starved: text.Starved, Heads: c.Swept, Ranking: by,

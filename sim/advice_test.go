@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
@@ -294,7 +295,7 @@ func (a advice) try(t *testing.T, settings string) (prompted bool) {
 func (a advice) find(r *reports.Result) string {
 	texts := note.Texts(slices.DeleteFunc(r.TypedNotes(), func(n note.Note) bool { return n.Kind != a.kind }))
 	if a.kind == "" {
-		texts = append(runtext.StarvationHints(r, &r.Classes[0]), r.Why)
+		texts = append(message.Strings(runtext.StarvationHints(r, &r.Classes[0])), r.Why)
 	}
 	for _, text := range texts {
 		if strings.Contains(text, a.phrase) && strings.Contains(text, "--") {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/tally"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/units"
 	"interleave/reports"
@@ -68,7 +69,7 @@ func oneDigit(d time.Duration) string {
 // livelockAdvice returns the settings that end a livelock, and the reason for a longer backoff if they include
 // one. Neither measure is enough alone: two transactions can abort each other forever if they retry at once, and
 // many would need a backoff of minutes.
-func livelockAdvice(s *spec.Run, net *netsim.Config) string {
+func livelockAdvice(s *spec.Run, net *netsim.Config) message.Message {
 	args, short := shortBackoff(s, net)
 	switch concurrent := min(s.Clients, cmp.Or(s.MPL, s.Clients)); {
 	case concurrent > 2:
@@ -79,5 +80,5 @@ func livelockAdvice(s *spec.Run, net *netsim.Config) string {
 	if short {
 		return note.BackoffAdvice(args)
 	}
-	return "try " + args.Changes.String()
+	return args.Changes.Advise("try")
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/engine/execmode"
 	"interleave/reports"
@@ -137,17 +138,17 @@ func (l load) share(parts ...wire.Part) (sum float64) {
 	return sum
 }
 
-// fallingBehind names a device whose queue of background work has grown throughout the run, or returns "".
+// fallingBehind names a device whose queue of background work has grown throughout the run, or returns nil.
 // No request waits for that work, so the throughput can be far above what the device sustains.
-func fallingBehind(r *run) string {
+func fallingBehind(r *run) message.Message {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for n := range txnproto.NodeID(r.spec.Machines) {
 		if r.cluster.CPU(n).Backlog() > limit {
-			return "CPUs (--cpus)"
+			return message.Sprintf("CPUs (%v)", message.Setting("cpus"))
 		}
 		if slices.ContainsFunc(r.cluster.DataDisks(n), func(d *station.CPU) bool { return d.Backlog() > limit }) {
-			return "data disks (--data-disks, --page-io)"
+			return message.Sprintf("data disks (%v, %v)", message.Setting("data-disks"), message.Setting("page-io"))
 		}
 	}
-	return ""
+	return nil
 }

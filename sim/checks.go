@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/check/audit"
 	"interleave/nodes"
@@ -27,10 +28,11 @@ type finalChecks struct {
 	ledger   *audit.Ledger // nil in a pilot run or a replay
 	promise  string        // the guaranteed isolation level
 
-	replicated bool // several state machines have each row: under the library, or under full replication
-	settled    bool // the final state was checked
-	bounded    bool // staleness was checked
-	excused    skip // why a violated invariant is no failure
+	replicated bool  // several state machines have each row: under the library, or under full replication
+	settled    bool  // the final state was checked
+	bounded    bool  // staleness was checked
+	excused    skip  // why a violated invariant is no failure
+	violation  error // of the workload's invariant, if it fails the run
 }
 
 // checkState runs the checks that need every commit to have finished. An error means that the
@@ -64,6 +66,7 @@ func (c *finalChecks) checkState() error {
 		if errors.Is(err, workloads.ErrProgram) {
 			why = ""
 		}
+		c.violation = err
 		c.report.fail(reports.VerdictInvariant, "%v%s", err, why)
 	}
 	return nil
@@ -122,7 +125,7 @@ func (c *finalChecks) list(progressSkipped skip) {
 	}
 	var always, unchecked, unsettled skip
 	if !c.spec.Check {
-		unchecked = skip{result.SkipDisabled, "--check is off"}
+		unchecked = skip{result.SkipDisabled, c.report.text(message.Sprintf("%v is off", message.Setting("check")))}
 	}
 	if !c.settled {
 		unsettled = notSettled

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/engine/fault"
 	"interleave/reports"
@@ -27,7 +28,7 @@ func (r *run) explainClockBound() {
 	args := note.Args{Subject: owner, Duration: offset, Protocol: r.spec.Protocol, Limit: bound}
 	switch r.verdict() {
 	case reports.VerdictIsolation, reports.VerdictWrongRead, reports.VerdictInvariant, reports.VerdictStaleRead:
-		r.result.Why += "; " + note.ClockBoundExceeded.With(args).Text
+		r.result.Why = r.text(message.Sprintf("%v; %s", r.result.Messages().Lookup(r.result.Why), note.ClockBoundExceeded.With(args).Text))
 	default:
 		args.Detail = "its isolation level is not guaranteed"
 		if r.protocol.FreshReads && r.checks.promise != history.StrictSerializable.String() {

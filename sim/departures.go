@@ -19,7 +19,7 @@ func departureNotes(r *run) (notes []note.Note) {
 	}
 	for _, d := range r.protocol.Departures {
 		if d.Applies == nil || d.Applies(&summary) {
-			notes = append(notes, note.DesignDeparture.With(note.Args{Protocol: s.Protocol, Detail: d.Text}))
+			notes = append(notes, note.DesignDeparture.With(note.Args{Protocol: s.Protocol, Detail: r.text(d.Message())}))
 		}
 	}
 	return notes

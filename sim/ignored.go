@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/execmode"
@@ -36,7 +37,7 @@ var ignoreRules = []struct {
 	{"cpu-check", func(r *run) string { return when(r.cluster.Control().Checks == 0, "(no row was checked)") }},
 	{"cpu-step", func(r *run) string { return when(r.cluster.Control().Steps == 0, "(no list was traversed)") }},
 	{"cpu-commit", func(r *run) string {
-		return when(r.cluster.Config().InOrder && r.spec.Shards == 1, "(--logic node needs no commit protocol)")
+		return when(r.cluster.Config().InOrder && r.spec.Shards == 1, whyLogicNode(r, "needs no commit protocol"))
 	}},
 	{"serve", func(r *run) string {
 		return when(r.result.LockWaits+r.result.AbortedAttempts == 0, "(no operation waited or aborted)")
@@ -47,7 +48,8 @@ var ignoreRules = []struct {
 	{"staleness", whyNoReadPath},
 	{"replicas leader-sync", whyReplicasDoNotMatter},
 	{"replicas", func(r *run) string {
-		return when(r.spec.CopiesOfShard() < r.spec.Replicas, "beyond the nodes of one zone (a log stays in its zone under --full-replication async)")
+		why := message.Sprintf("beyond the nodes of one zone (a log stays in its zone under %v)", message.SettingValue("full-replication", "async"))
+		return when(r.spec.CopiesOfShard() < r.spec.Replicas, r.text(why))
 	}},
 	{"replication", func(r *run) string { return when(r.spec.Replication == "none", whyReplicasDoNotMatter(r)) }},
 	{"fault", func(r *run) string { return when(slowsOnlyReplicas(r.faults.plan), whyReplicasDoNotMatter(r)) }},
@@ -84,6 +86,11 @@ func ignoredSettings(r *run) (notes []note.Note) {
 	return notes
 }
 
+// whyLogicNode gives a property of stored procedures as the reason.
+func whyLogicNode(r *run, property string) string {
+	return r.text(message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property))
+}
+
 func whyNotPipelined(r *run) string {
 	switch p := r.protocol; {
 	case r.clients.Pipelined():
@@ -91,7 +98,7 @@ func whyNotPipelined(r *run) string {
 	case registry.Is(registry.Workload, r.spec.Workload, "sql"):
 		return "(SQL statements access one row at a time)"
 	case r.cluster.Config().InOrder:
-		return "(--logic node sends whole transactions)"
+		return whyLogicNode(r, "sends whole transactions")
 	case execmode.ReleasesEarly(p), execmode.Of(p).BatchesLocks():
 		return "(the order of operations matters)"
 	case r.spec.Timestamps == client.FromOracle && p.Draws&txnproto.DrawsStatement != 0:
@@ -104,7 +111,7 @@ func whyNotPipelined(r *run) string {
 func whyNoCommitProtocol(r *run) string {
 	_, builtin := commit.Named(r.spec.Commit)
 	builtin = builtin && len(registry.Selected(r.spec.Get)) == 0 // another module's may log differently
-	return cmp.Or(when(r.cluster.Config().InOrder, "(--logic node needs no commit protocol)"),
+	return cmp.Or(when(r.cluster.Config().InOrder, whyLogicNode(r, "needs no commit protocol")),
 		when(r.spec.Shards == 1 && builtin, "(there is one shard)"))
 }
 

@@ -5,6 +5,7 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes"
 	"interleave/reports"
@@ -83,18 +84,23 @@ func (r *run) replayFailed() bool { return r.retain > 0 && r.recorder.Undecided(
 // reportIsolation adds the checker's findings to the result.
 func (r *run) reportIsolation(h *history.Result) {
 	iso := &r.result.Isolation
-	iso.Found, iso.Exact, iso.Note, iso.Transactions = h.Found.String(), h.Exact, h.Note, uint64(h.Transactions)
-	note := func(text string) { iso.Note = strings.TrimPrefix(iso.Note+"; "+text, "; ") }
+	iso.Found, iso.Exact, iso.Transactions = h.Found.String(), h.Exact, uint64(h.Transactions)
+	var notes []message.Message
+	note := func(format string, args ...any) { notes = append(notes, message.Sprintf(format, args...)) }
+	if h.Note != "" {
+		note("%s", h.Note)
+	}
 	if r.cluster.InsertedAmongPurged() {
 		iso.Exact = false
 		note("rows were inserted among long-deleted ones that scans with a limit omit, so the isolation check may miss a phantom there")
 	}
 	if r.cluster.SearchedUnlocked() {
-		note(nodes.UnlockedSearchNote)
+		note("%s", nodes.UnlockedSearchNote)
 	}
 	if n := r.spec.CheckWindow; n > 0 && iso.Exact {
-		note(fmt.Sprintf("the isolation check covered the whole history; --check-window %d only sets how much it retains", n))
+		note("the isolation check covered the whole history; %v only sets how much it retains", message.SettingValue("check-window", fmt.Sprint(n)))
 	}
+	iso.Note = r.text(message.Join(notes, "; "))
 	counts, more := map[history.Kind]int{}, map[history.Kind]bool{}
 	for _, c := range h.Counts {
 		counts[c.Kind], more[c.Kind] = c.N, c.AtLeast
@@ -111,7 +117,9 @@ func (r *run) reportIsolation(h *history.Result) {
 	}
 	if counts[history.Inconsistent] > 0 {
 		// Writes are lost, or from nowhere: that is no matter of what the protocol promises.
-		r.result.Why = strings.TrimSuffix(r.result.Why, isolationAdvice(r.spec.Protocol, r.promise))
+		if r.verdict() == reports.VerdictInvariant {
+			r.result.Why = r.checks.violation.Error() // without the advice on isolation levels
+		}
 		h.OK = false // even if it promises nothing
 	}
 	if !h.OK {

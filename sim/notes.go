@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/units"
@@ -29,8 +30,8 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 		res.Overloaded = res.Overloaded && res.Committed > 0
 	case r.driver.total > 0, len(r.faults.injector.Log()) > 0, res.Resources.LeaderlessNS > 0, res.Resources.Elections > 0:
 		res.Unsteady, res.Unstable = "", false // finite work, faults and failovers are transients by design
-	case fallingBehind(r) != "":
-		res.MarkUnsteady("unstable: background writes fall ever further behind, so the " + fallingBehind(r) + " cannot sustain this throughput")
+	case fallingBehind(r) != nil:
+		res.MarkUnsteady(r.text(message.Sprintf("unstable: background writes fall ever further behind, so the %v cannot sustain this throughput", fallingBehind(r))))
 		res.Unstable = true
 		r.note(note.Unsteady, note.Args{Detail: res.Unsteady})
 	case res.Unsteady != "":
@@ -64,7 +65,7 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 
 // noteServer says which server the protocol models, if it has several.
 func (r *run) noteServer() {
-	server := innodbserver.Describe(r.protocol, r.params)
+	server := r.text(innodbserver.Describe(r.protocol, r.params))
 	if w, ok := r.workload.(sqlWorkload); ok {
 		server = w.Server()
 	}
@@ -90,6 +91,11 @@ func (r *run) noteWorkload() {
 			texts = append(texts, strings.TrimSpace(line))
 		}
 		notes = note.Match(texts, notes, r.spec.Protocol)
+	}
+	if w, ok := r.workload.(interface{ Messages() message.Catalog }); ok {
+		for _, m := range w.Messages() { // order: each has its own key
+			r.result.Messages().Add(m)
+		}
 	}
 	r.result.AddNotes(notes...)
 }

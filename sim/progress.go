@@ -7,7 +7,7 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/tally"
-	"interleave/internal/base/note"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
 	"interleave/nodes"
@@ -143,17 +143,17 @@ func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, abor
 	if completed > 0 {
 		done = fmt.Sprintf("only %d of the requests", completed)
 	}
-	p.report.fail(reports.VerdictLivelocked, "%s completed in the last %s of %s of virtual time, while %d attempts were aborted %s",
+	p.report.fail(reports.VerdictLivelocked, "%s completed in the last %s of %s of virtual time, while %d attempts were aborted %v",
 		done, p.since(from), p.since(p.driver.began), aborts.Total(), p.explainAborts(aborts.Commonest()))
 }
 
-func (p *progressMonitor) advice() string {
+func (p *progressMonitor) advice() message.Message {
 	return livelockAdvice(p.spec, p.cluster.Config().Net.Config())
 }
 
 // explainAborts names the main abort reason, and the class if only one never commits. Advice against
 // contention follows, as far as contention can be the cause.
-func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) string {
+func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Message {
 	text, own := "(main reason: "+reason.String(), reason >= txnproto.NumReasons
 	if own {
 		text += ", " + reason.Help()
@@ -163,11 +163,11 @@ func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) string {
 	}
 	switch {
 	case p.spec.Clients == 1, p.spec.MPL == 1, reason == txnproto.RPCTimeout, reason == txnproto.LeaderChange:
-		return text + ")"
+		return message.Text(text + ")")
 	case own: // such as a limit on the age of a transaction
-		return text + "); if contention causes that, " + p.advice()
+		return message.Sprintf("%s); if contention causes that, %v", text, p.advice())
 	default:
-		return text + "): " + p.advice()
+		return message.Sprintf("%s): %v", text, p.advice())
 	}
 }
 
@@ -228,12 +228,12 @@ func (p *progressMonitor) checkAtEnd(open []client.OpenRequest, waiting int) {
 }
 
 // outlastStall advises a duration in which a stall either ends or is detected by the watchdog.
-func (p *progressMonitor) outlastStall() string {
+func (p *progressMonitor) outlastStall() message.Message {
 	longer := (p.spec.Duration + 2*max(stallTimeout, p.lockTimer)).Round(time.Minute)
 	if p.spec.Duration == 0 || longer > p.spec.MaxVirtualTime {
-		return ""
+		return nil
 	}
-	return " (" + note.Changes{}.Set("duration", units.Duration(longer)).String() + " shows whether a timeout or a restart ends the stall)"
+	return message.Sprintf(" (%v shows whether a timeout or a restart ends the stall)", message.SettingValue("duration", units.Duration(longer)))
 }
 
 // start schedules the watchdog, which also calls onTick. The clients start now.
@@ -335,14 +335,14 @@ func (p *progressMonitor) stallCause() string {
 }
 
 // nearLivelock describes a run in which some requests completed but almost all attempts aborted.
-func (p *progressMonitor) nearLivelock() string {
+func (p *progressMonitor) nearLivelock() message.Message {
 	if p.report.result.AbortRatio < 0.95 {
-		return ""
+		return nil
 	}
 	if l := p.cluster.Leaderless(); l != "" {
-		return "; " + l // the outage explains the aborts
+		return message.Text("; " + l) // the outage explains the aborts
 	}
-	return "; near livelock, with at least 95% of attempts aborted " + p.explainAborts(p.abortsEver.Commonest())
+	return message.Sprintf("; near livelock, with at least 95%% of attempts aborted %v", p.explainAborts(p.abortsEver.Commonest()))
 }
 
 // explainStop gives the verdict of a run that did not end as planned.
@@ -368,8 +368,8 @@ func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 		p.report.fail(reports.VerdictStalled, "few or no requests completed for %s of virtual time; outstanding requests: %d, blocked operations: %d%s",
 			units.Duration(p.stalledFor), len(open), waiting, p.whyIdle(open))
 	case stopTimeLimit:
-		p.report.fail(reports.VerdictVirtualTimeBound, "reached --max-virtual-time %s; outstanding requests: %d, blocked operations: %d%s%s",
-			units.Duration(p.spec.MaxVirtualTime), len(open), waiting, timestampWaiters(open), p.nearLivelock())
+		p.report.fail(reports.VerdictVirtualTimeBound, "reached %v; outstanding requests: %d, blocked operations: %d%s%v",
+			message.SettingValue("max-virtual-time", units.Duration(p.spec.MaxVirtualTime)), len(open), waiting, timestampWaiters(open), p.nearLivelock())
 	case stopZeroTimeLoop:
 		p.report.fail(reports.VerdictStalled, "virtual time stopped advancing at %v because requests take zero time; outstanding requests: %d%s", p.loop.Now(), len(open), p.stallCause())
 	case stopNoLeader:

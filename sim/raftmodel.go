@@ -1,16 +1,15 @@
 package sim
 
 import (
-	"errors"
-
+	"interleave/internal/base/message"
 	"interleave/nodes"
 	"interleave/nodes/replication"
 	"interleave/sim/spec"
 )
 
 // errInexactModel stops a run on the model of Raft that the library would have executed differently.
-var errInexactModel = errors.New("the quorum model cannot follow hashicorp/raft in this run, because a follower " +
-	"needs a snapshot after the first election: use --replication raft")
+var errInexactModel = message.Errorf("the quorum model cannot follow hashicorp/raft in this run, because a follower "+
+	"needs a snapshot after the first election: %v", message.Use("replication", "raft"))
 
 // HasExactModel reports whether the quorum model can execute a run with the result that hashicorp/raft
 // gives. It cannot inject faults, detect failures or write data files.

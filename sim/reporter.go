@@ -2,8 +2,8 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/reports"
 )
@@ -18,11 +18,14 @@ type reporter struct {
 // note adds a remark that is not a failure.
 func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
 
+// text returns m as a string for a field of the result, which keeps the references of m.
+func (r *reporter) text(m message.Message) string { return r.result.Messages().Add(m) }
+
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }
 
 // fail records a failure. It becomes the verdict if it is the first, or overrides the current one.
 func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
-	why := fmt.Sprintf(format, args...)
+	why := r.text(message.Sprintf(format, args...))
 	r.failures[v] = cmp.Or(r.failures[v], why)
 	if r.overrides(v) || r.verdict() == reports.VerdictOK {
 		r.result.Verdict, r.result.Why = v, why

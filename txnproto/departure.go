@@ -1,5 +1,9 @@
 package txnproto
 
+import (
+	"interleave/internal/base/message"
+)
+
 // Departure is a difference between a model and the design that it follows, which can change a
 // comparison. A run that exercises it says so in its output.
 type Departure struct {
@@ -8,7 +12,20 @@ type Departure struct {
 	Text string
 	// Applies reports whether a run exercised the departure. If nil, every run does.
 	Applies func(run *RunSummary) bool
+
+	messages message.Catalog // has the reference in Text, if WithSetting made one
 }
+
+// WithSetting returns d with the %v in its Text replaced by a reference to a setting, and to its value unless that is
+// "". The command line shows the reference as a flag, and the web UI by the label of the setting.
+func (d Departure) WithSetting(name, value string) Departure {
+	d.messages = nil
+	d.Text = d.messages.Add(message.Sprintf(d.Text, message.SettingValue(name, value)))
+	return d
+}
+
+// Message returns Text with its reference to a setting.
+func (d Departure) Message() message.Message { return d.messages.Lookup(d.Text) }
 
 // RunSummary describes a finished run. Its counts cover the measurement window.
 type RunSummary struct {

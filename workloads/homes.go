@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/sim/rng"
 	"interleave/txnproto"
 )
@@ -84,7 +85,8 @@ func (h *homeChoice) calibrate(free, forced float64, why string, params ...strin
 // locate groups the shards by home, and checks that the requested transactions are possible.
 func (h *homeChoice) locate(at *txnproto.Homes) error {
 	if len(at.Regions) < 2 {
-		return clashf([]string{h.given}, "%s needs a network of several zones, but this one has a single zone: want --regions or a --network such as five-regions", h.given)
+		return clashf([]string{h.given}, "%s needs a network of several zones, but this one has a single zone: want %v or a %v such as five-regions",
+			h.given, message.Setting("regions"), message.Setting("network"))
 	}
 	h.regionalClients, h.shards, h.homes = newRegionalClients(at), make([][]int, len(at.Regions)), nil
 	for shard, home := range at.OfShard {
@@ -98,12 +100,12 @@ func (h *homeChoice) locate(at *txnproto.Homes) error {
 			empty = append(empty, name)
 		}
 	}
-	const remedy = "want a shard's leader in every zone: at least %d shards and nodes, and no --leaders"
+	remedy := message.Sprintf("want a shard's leader in every zone: at least %d shards and nodes, and no %v", len(at.Regions), message.Setting("leaders"))
 	switch {
 	case len(empty) > 0:
-		return clashf([]string{h.given}, "%s needs rows in each client's zone, but no row has its home in %s: "+remedy, h.given, strings.Join(empty, ", "), len(at.Regions))
+		return clashf([]string{h.given}, "%s needs rows in each client's zone, but no row has its home in %s: %v", h.given, strings.Join(empty, ", "), remedy)
 	case len(h.homes) == 1 && h.multi+h.pForeign > 0:
-		return clashf([]string{h.given}, "%s needs a second home, but all rows have their home in %s: "+remedy, h.given, at.Regions[h.homes[0]], len(at.Regions))
+		return clashf([]string{h.given}, "%s needs a second home, but all rows have their home in %s: %v", h.given, at.Regions[h.homes[0]], remedy)
 	}
 	return nil
 }

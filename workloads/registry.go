@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
@@ -58,8 +59,11 @@ type Clash struct {
 // Error implements error.
 func (c *Clash) Error() string { return c.Err.Error() }
 
+// Message returns the error with its references to settings, for the web UI.
+func (c *Clash) Message() message.Message { return message.Of(c.Err) }
+
 func clashf(params []string, format string, args ...any) error {
-	return &Clash{params, fmt.Errorf(format, args...)}
+	return &Clash{params, message.Errorf(format, args...)}
 }
 
 // New returns the workload named name. Parameters not given have their

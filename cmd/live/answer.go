@@ -52,7 +52,7 @@ func (p *Page) Answer(ctx context.Context, question string, progress func(done, 
 		}
 	}
 	if err != nil {
-		answer = map[string]string{"error": webtext.ForBrowser(err.Error())}
+		answer = map[string]string{"error": webtext.Error(err)}
 	}
 	text, err := json.Marshal(answer)
 	if err != nil {

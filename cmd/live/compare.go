@@ -10,12 +10,11 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/runset"
 	"interleave/internal/base/names"
-	"interleave/internal/base/note"
 	"interleave/internal/base/zones"
 	"interleave/internal/render/runtext"
 	"interleave/reports"
-	"interleave/reports/result"
 	"interleave/reports/timeline"
 	"interleave/sim"
 	"interleave/sim/spec"
@@ -27,15 +26,19 @@ const maxTimelines = 50
 
 // A Comparison is what the page shows of some runs.
 type Comparison struct {
-	Link    string    `json:"link"`    // to exactly these runs
-	Command string    `json:"command"` // that repeats them
-	Version string    `json:"version"`
-	Same    Sameness  `json:"same"`    // as the link that was asked for says
-	Theta   string    `json:"theta"`   // skew of the keys: 0 where all are alike
-	SpanNS  int64     `json:"span_ns"` // of the first run
-	Runs    []Run     `json:"runs"`
-	Notes   []string  `json:"notes,omitempty"` // on the settings and the runs, each once
-	Asked   *Exercise `json:"asked,omitempty"` // by a link that is an exercise
+	Link    string   `json:"link"`    // to exactly these runs
+	Command string   `json:"command"` // that repeats them
+	Version string   `json:"version"`
+	Same    Sameness `json:"same"`    // as the link that was asked for says
+	Theta   string   `json:"theta"`   // skew of the keys: 0 where all are alike
+	SpanNS  int64    `json:"span_ns"` // of the first run
+	Runs    []Run    `json:"runs"`
+	Notes   []string `json:"notes,omitempty"` // on the settings and the runs, each once
+	// MoreNotes has the remarks on single runs whose kind already occurs in Notes.
+	MoreNotes []string `json:"more_notes,omitempty"`
+	// NamesSettings reports that a note refers to a setting.
+	NamesSettings bool      `json:"names_settings,omitempty"`
+	Asked         *Exercise `json:"asked,omitempty"` // by a link that is an exercise
 }
 
 // A Run is one run on the page.
@@ -118,9 +121,6 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 		return nil, fmt.Errorf("link: the settings expand to %d runs: want at most %d timelines", len(runs), maxTimelines)
 	}
 	c := &Comparison{Version: sim.Version}
-	for _, text := range s.Notes() {
-		c.Notes = append(c.Notes, webtext.ForBrowser(text))
-	}
 	var minSpan time.Duration
 	if slices.ContainsFunc(runs, func(r spec.Run) bool { return r.HasFaults() }) {
 		minSpan = faultSpan
@@ -143,12 +143,11 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 		results, kept = append(results, r), append(kept, played{runs[i], recorder})
 	}
 	differ, own := differences(runs, results), runtext.OwnSettingsAmong(results)
-	var notes []webtext.RunNotes
 	for i, r := range results {
-		d := describe(&runs[i], differ[i], own[i], r)
-		c.Runs, notes = append(c.Runs, d), append(notes, webtext.RunNotes{Name: d.Name, Protocol: d.Protocol, Notes: notesOn(r, own[i])})
+		c.Runs = append(c.Runs, describe(&runs[i], differ[i], own[i], r))
 	}
-	c.Notes = append(c.Notes, webtext.MergeNotes(notes)...)
+	notes := listNotes(s, results, own)
+	c.Notes, c.MoreNotes, c.NamesSettings = notes.Notes, notes.MoreNotes, notes.NamesSettings
 	if c.Theta = runs[0].Get("theta"); c.Theta == "" || runs[0].Get("distribution") == "uniform" {
 		c.Theta = "0"
 	}
@@ -166,18 +165,35 @@ func (p *Page) Compare(ctx context.Context, l Link, progress func(done, total fl
 	return c, nil
 }
 
-// notesOn returns the notes of a result, and those that the command line would print with it.
-func notesOn(r *reports.Result, own runtext.OwnSettings) (notes []result.Note) {
-	add := func(text string) { notes = append(notes, note.Other.With(note.Args{Detail: text})) }
-	if why := runtext.Uncommitted(r); why != "" {
-		add(why)
-	} else if r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
-		add("no request finished in the measurement window: the run is too short")
+// listNotes returns the notes on the settings and on the runs. own has an element for each result.
+func listNotes(s *spec.Spec, results []*reports.Result, own []runtext.OwnSettings) (list webtext.NoteList) {
+	list.Add(s.NoteMessages()...)
+	w := runtext.Writer{Set: runset.New(results)}
+	list.AddText(w.Describe(whyUnfinished)...)
+	for i, r := range results {
+		if text := describeOwnSettings(r, own[i]); text != "" {
+			list.AddText(text)
+		}
 	}
-	if own.Others != nil {
-		add(r.Protocol() + " runs with " + strings.Join(own.Others, ", "))
+	list.AddResults(results)
+	return list
+}
+
+// whyUnfinished explains a run in which the requests of some class do not finish. It returns "" for other runs.
+func whyUnfinished(r *reports.Result) string {
+	why := runtext.Uncommitted(r)
+	if why == "" && r.Verdict == reports.VerdictOK && r.Committed+r.RolledBack+r.GivenUp == 0 {
+		return "no request finished in the measurement window: the run is too short"
 	}
-	return append(notes, r.TypedNotes()...)
+	return why
+}
+
+// describeOwnSettings names the settings of a run's protocol that its label does not show, or returns "".
+func describeOwnSettings(r *reports.Result, own runtext.OwnSettings) string {
+	if own.Others == nil {
+		return ""
+	}
+	return r.Protocol() + " runs with " + strings.Join(own.Others, ", ")
 }
 
 func describe(run *spec.Run, differs []Setting, own runtext.OwnSettings, r *reports.Result) Run {
@@ -185,8 +201,13 @@ func describe(run *spec.Run, differs []Setting, own runtext.OwnSettings, r *repo
 		Name: run.Protocol + own.Qualifier, Protocol: run.Protocol, Qualifier: own.Qualifier, Differs: differs, Throughput: r.Throughput, Commits: reports.FormatRate(r.Throughput), Aborts: reports.FormatShare(r.AbortRatio),
 		Starved: r.StarvedCount, Digest: r.Digest, Promise: r.Isolation.Promised, Notes: []string{},
 	}
-	for _, n := range notesOn(r, own) {
-		d.Notes = append(d.Notes, webtext.ForBrowser(n.Text))
+	for _, text := range []string{whyUnfinished(r), describeOwnSettings(r, own)} {
+		if text != "" {
+			d.Notes = append(d.Notes, text)
+		}
+	}
+	for _, n := range r.TypedNotes() {
+		d.Notes = append(d.Notes, webtext.Browser.Render(n.Message(*r.Messages())))
 	}
 	if r.Unsteady != "" {
 		d.Commits, d.Unsteady = reports.Doubt+d.Commits, true
@@ -198,7 +219,7 @@ func describe(run *spec.Run, differs []Setting, own runtext.OwnSettings, r *repo
 		d.Help = protocol.Help
 	}
 	if r.Verdict.Failed() {
-		d.Failed = string(r.Verdict) + ": " + webtext.ForBrowser(r.Why)
+		d.Failed = string(r.Verdict) + ": " + webtext.Browser.Render(r.Messages().Lookup(r.Why))
 	}
 	return d
 }

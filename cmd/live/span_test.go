@@ -17,7 +17,7 @@ func TestTimelinesScaleToLatency(t *testing.T) {
 
 func TestSharedNoteAppearsOnce(t *testing.T) {
 	c := compare(t, &Page{}, "protocol=2pl,to,occ&distribution=uniform&replication=none&warmup=0s&duration=1us")
-	if notes := slices.DeleteFunc(c.Notes, func(n string) bool { return !strings.Contains(n, "no request finished") }); len(notes) != 1 {
+	if notes := slices.DeleteFunc(c.Notes, func(n string) bool { return !strings.Contains(n, "No request finished") }); len(notes) != 1 {
 		t.Errorf("got %q, want one note", notes)
 	}
 }

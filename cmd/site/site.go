@@ -138,7 +138,7 @@ func complete(ctx context.Context, page []byte, fullBytes int) ([]byte, error) {
 			continue
 		}
 		s := setting{
-			Name: f.Name, Label: names.Shown(f.Name), Group: f.Group, Help: webtext.ForBrowser(f.Help), Default: f.Default, Allowed: webtext.ForBrowser(f.Allowed()), Many: f.Many, Pairs: f.Kind == spec.KindMap,
+			Name: f.Name, Label: names.Shown(f.Name), Group: f.Group, Help: webtext.Browser.Render(f.HelpMessage()), Default: f.Default, Allowed: f.Allowed(), Many: f.Many, Pairs: f.Kind == spec.KindMap,
 			Lines: f.Many && f.Kind == spec.KindText,
 		}
 		if f.Choices != nil {

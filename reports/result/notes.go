@@ -1,6 +1,9 @@
 package result
 
-import "interleave/internal/base/note"
+import (
+	"interleave/internal/base/message"
+	"interleave/internal/base/note"
+)
 
 // Note is a remark on a run, with the fields Kind, Category, Args and Text. docs/result-json.md
 // lists the kinds and their arguments.
@@ -10,6 +13,10 @@ type Note = note.Note
 func (r *Result) AddNotes(notes ...Note) {
 	r.Notes, r.NoteDetails = append(r.Notes, note.Texts(notes)...), append(r.NoteDetails, notes...)
 }
+
+// Messages returns the references to settings in Why, Isolation.Note and the details of the notes, which the web UI
+// needs to name those settings as its page does. JSON has only the text, so a result that was read has none.
+func (r *Result) Messages() *message.Catalog { return &r.messages }
 
 // TypedNotes returns a Note for each element of Notes. A note that is missing from NoteDetails is reconstructed
 // from its text, which recovers at least its category.

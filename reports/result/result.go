@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/message"
 	"interleave/txnproto"
 	"interleave/txnproto/history"
 	"interleave/txnproto/wire"
@@ -157,7 +158,8 @@ type Result struct {
 	// Wall has the measurements that depend on the machine. It is nil unless they were requested.
 	Wall *Wall `json:"wall,omitempty"`
 
-	missing int // see MissOthers
+	missing  int             // see MissOthers
+	messages message.Catalog // see Messages
 
 	fromFile     bool                // see Printable
 	commit       string              // see Commit

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/quantity"
@@ -28,11 +29,16 @@ type Change struct {
 func (c Change) Name() string { return cmp.Or(c.Param, c.Setting) }
 
 // Flag returns the change as a flag of simulate run.
-func (c Change) Flag() string {
+func (c Change) Flag() string { return c.Message().String() }
+
+// Message returns the change as a reference to its setting.
+func (c Change) Message() message.Message {
+	name := names.Shown(c.Setting)
+	flag := message.SettingValue(name, shell.Quote(c.argument()))
 	if f, err := fieldNamed(c.Setting); err == nil && f.Kind == KindBool {
-		return "--" + c.Setting + strings.TrimSuffix("="+c.Value, "=true")
+		flag = message.Sprintf("%v%s", message.Setting(name), strings.TrimSuffix("="+c.Value, "=true"))
 	}
-	return "--" + names.Shown(c.Setting) + " " + shell.Quote(c.argument())
+	return message.Either(flag, message.SettingValue(name, c.argument()))
 }
 
 func (c Change) argument() string {

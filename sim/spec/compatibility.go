@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/commitwire"
@@ -159,6 +160,11 @@ func (c *compatibility) checkTimestampSource() error {
 
 // incompatible returns the error for two settings, named by setting and other, whose values cannot be combined.
 func (c *compatibility) incompatible(setting, other, reason, want string) error {
+	return c.incompatibleWanting(setting, other, reason, message.Text(want))
+}
+
+// incompatibleWanting is incompatible for a remedy that refers to settings.
+func (c *compatibility) incompatibleWanting(setting, other, reason string, want message.Message) error {
 	return conflictf([]string{setting, other}, "%w", &parts.IncompatibleError{
 		Setting: setting, Value: c.run.Get(setting), Other: other, OtherValue: c.run.Get(other), Reason: reason, Want: want,
 	})
@@ -167,8 +173,9 @@ func (c *compatibility) incompatible(setting, other, reason, want string) error 
 // skipIncompatible drops the runs whose components are incompatible, and returns a note for each
 // reason. If no run remains, it returns the first run's error.
 func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
-	var reasons []parts.IncompatibleError // with OtherValue cleared, so that equal reasons are grouped
-	others := map[parts.IncompatibleError][]string{}
+	type cause struct{ setting, value, other, reason, want string }
+	var causes []cause
+	others := map[cause][]string{} // the values of the other setting
 	kept = runs[:0]
 	for i := range runs {
 		var e *parts.IncompatibleError
@@ -177,12 +184,12 @@ func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
 			kept = append(kept, runs[i])
 			continue
 		}
-		reason := *e
-		if reason.OtherValue = ""; others[reason] == nil {
-			reasons = append(reasons, reason)
+		c := cause{e.Setting, e.Value, e.Other, e.Reason, e.Want.String()}
+		if others[c] == nil {
+			causes = append(causes, c)
 		}
-		if !slices.Contains(others[reason], e.OtherValue) {
-			others[reason] = append(others[reason], e.OtherValue)
+		if !slices.Contains(others[c], e.OtherValue) {
+			others[c] = append(others[c], e.OtherValue)
 		}
 		if err == nil {
 			err = failure
@@ -191,12 +198,12 @@ func skipIncompatible(runs []Run) (kept []Run, notes []string, err error) {
 	if len(kept) == 0 {
 		return nil, nil, err
 	}
-	for _, e := range reasons {
+	for _, c := range causes {
 		subject := "it"
-		if len(others[e]) > 1 {
+		if len(others[c]) > 1 {
 			subject = "each"
 		}
-		notes = append(notes, fmt.Sprintf("skipping %s %s with %s %s: %s %s", e.Setting, e.Value, e.Other, strings.Join(others[e], ", "), subject, e.Reason))
+		notes = append(notes, fmt.Sprintf("skipping %s %s with %s %s: %s %s", c.setting, c.value, c.other, strings.Join(others[c], ", "), subject, c.reason))
 	}
 	return kept, notes, nil
 }

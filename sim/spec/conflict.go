@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"interleave/internal/base/message"
 )
 
 // conflict is the error for settings that are valid individually, but not together. If one of them
@@ -23,20 +25,20 @@ func (c *conflict) Unwrap() error { return c.error }
 
 // conflictf returns a conflict in which any of the keys may override another.
 func conflictf(keys []string, format string, args ...any) error {
-	return &conflict{error: fmt.Errorf(format, args...), overridable: keys, overriders: keys}
+	return &conflict{error: message.Errorf(format, args...), overridable: keys, overriders: keys}
 }
 
 // unusedf returns the conflict for a setting that has no effect with the value of another. Either may
 // override the other.
 func unusedf(key, other, format string, args ...any) error {
 	keys := []string{key, other}
-	return &conflict{error: fmt.Errorf(format, args...), overridable: keys, overriders: keys, unused: true}
+	return &conflict{error: message.Errorf(format, args...), overridable: keys, overriders: keys, unused: true}
 }
 
 // inapplicablef returns the conflict for a setting that does not apply to its owner, which is the
 // workload or the protocol. The owner may override the setting, but not the reverse.
 func inapplicablef(key, owner, format string, args ...any) error {
-	return &conflict{error: fmt.Errorf(format, args...), overridable: []string{key}, overriders: []string{owner}, unused: true}
+	return &conflict{error: message.Errorf(format, args...), overridable: []string{key}, overriders: []string{owner}, unused: true}
 }
 
 // overrides records the settings that were dropped to resolve conflicts, by key.

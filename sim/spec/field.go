@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/units"
@@ -46,6 +47,9 @@ type Field struct {
 	Many    bool            // the setting accepts several values, which are swept unless About is set
 	Outside bool            // the setting is excluded from a run's identity; file paths are an example
 	About   bool            // the setting is metadata of the whole comparison, which a Run does not store
+
+	// help is Help with its references to other settings. A row sets one of the two, and newTable derives the other.
+	help message.Message
 
 	requires    []requirement // conditions for the setting to have an effect; errors name the first unmet one
 	neutral     string        // the effective value when a requirement is unmet; "" means the default
@@ -92,6 +96,9 @@ func (f *Field) parse(text string) (param.Value, error) {
 	}
 	return v, nil
 }
+
+// HelpMessage returns Help with its references to other settings, for the web UI.
+func (f *Field) HelpMessage() message.Message { return f.help }
 
 // Allowed describes the valid values, for help and error messages.
 func (f *Field) Allowed() string {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
@@ -52,7 +53,7 @@ func orderingZoneField() Field {
 	f := textField(Field{
 		Name: "ordering-zone", Group: groupCluster, Default: firstZone, omitDefault: true, commaFree: true, Want: "the name of a zone, or " + firstZone,
 		requires: []requirement{ordersGlobally, fullyReplicated},
-		Help:     "with --full-replication: the zone of calvin's log, and of slog's order of multi-home transactions",
+		help:     message.Sprintf("with %v: the zone of calvin's log, and of slog's order of multi-home transactions", message.Setting("full-replication")),
 	}, func(r *Run) *string { return &r.OrderingZone })
 	f.set = func(r *Run, s string) error {
 		if r.OrderingZone = zones.Name(s); r.OrderingZone == "" {
@@ -111,7 +112,8 @@ func (c *compatibility) checkFullReplication() error {
 	case r.Workload == pgbench.Name:
 		return c.incompatible("workload", "protocol", "has no SQL layer under full replication", "another workload")
 	case r.Leaders != "" && r.Leaders != zones.Any:
-		return c.incompatible("leaders", "protocol", "has leaders in every zone under full replication", zones.Any+", and perhaps --ordering-zone")
+		return c.incompatibleWanting("leaders", "protocol", "has leaders in every zone under full replication",
+			message.Sprintf("%s, and perhaps %v", zones.Any, message.Setting("ordering-zone")))
 	}
 	const stops = "cannot rebuild the rows of a node that has lost its memory under full replication"
 	const instead = "another kind of fault; partition:zone=NAME measures what the loss of a zone loses"
@@ -141,7 +143,7 @@ func (c *compatibility) checkSynchronousLogs() error {
 		if local := slices.DeleteFunc(nodes, func(node int) bool { return l.OfNode(node) != l.OfNode(leader) }); len(local) > n/2 {
 			return conflictf([]string{fullReplicationName, "replicas", "replication"}, "%w", &parts.IncompatibleError{
 				Setting: fullReplicationName, Value: copiesSync, Other: "replicas", OtherValue: strconv.Itoa(n),
-				Reason: "leaves a majority of a log's replicas in one zone", Want: copiesAsync + ", or another number of replicas",
+				Reason: "leaves a majority of a log's replicas in one zone", Want: message.Text(copiesAsync + ", or another number of replicas"),
 			})
 		}
 	}
@@ -155,11 +157,11 @@ func (c *compatibility) checkGeography() error {
 	case g == nil:
 		return nil
 	case r.Machines < g.Regions:
-		want := fmt.Sprint("at least ", g.Regions)
+		want := message.Sprintf("at least %d", g.Regions)
 		if r.Regions == "" {
-			want += ", or --regions in place of --network"
+			want = message.Sprintf("%v, or %v in place of %v", want, message.Setting(regionsName), message.Setting("network"))
 		}
-		return c.incompatible("machines", "protocol", "has a copy of all rows in every zone", want)
+		return c.incompatibleWanting("machines", "protocol", "has a copy of all rows in every zone", want)
 	case r.Shards%g.Regions != 0:
 		return c.incompatible("shards", "protocol", "has a copy of every partition in every zone",
 			fmt.Sprintf("a multiple of %d, such as %d for %s", g.Regions, r.Shards*g.Regions, units.Plural(r.Shards, "partition")))

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/rtttable"
 	"interleave/internal/base/units"
 	"interleave/internal/base/webcore"
@@ -118,7 +119,7 @@ func (p *parser) embedMatrices(f *Field, text string) (string, error) {
 			return "", fmt.Errorf("%s: %w", f.Name, err)
 		}
 		for _, note := range notes {
-			p.notes.add(fmt.Sprintf("%s: %s: %s", f.Name, value, note))
+			p.notes.addf("%s: %s: %v", f.Name, value, note)
 		}
 		if parts[i] = m.String(); len(parts) > 1 || p.given[f.Name].values != nil {
 			p.notes.add(fmt.Sprintf("%s: %s is shown as %s", f.Name, value, zones.Label(parts[i])))
@@ -154,7 +155,7 @@ func hasExtension(name string) bool {
 	return letters != "" && !strings.ContainsFunc(letters, func(c rune) bool { return !unicode.IsLetter(c) })
 }
 
-func (in *inputFiles) readMatrix(name, selection string) (m zones.Matrix, notes []string, err error) {
+func (in *inputFiles) readMatrix(name, selection string) (m zones.Matrix, notes []message.Message, err error) {
 	file, err := in.open(name)
 	if err != nil {
 		return m, nil, fmt.Errorf("%s cannot be read: %w", name, withoutPath(err))

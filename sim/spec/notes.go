@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/internal/base/registry"
@@ -13,7 +14,7 @@ import (
 
 // notes collects the warnings about a spec.
 type notes struct {
-	texts []string
+	messages []message.Message
 	// ambiguous lists the parameters whose values were parsed as a sweep but may have been meant as one value.
 	// Parameters are validated only once the runs are known, so the list is kept to explain a later error.
 	ambiguous []ambiguousParam
@@ -34,12 +35,18 @@ type ambiguousParam struct {
 	interpretation string // how the value was parsed, for a message
 }
 
-// add appends the notes that are not yet present.
+// add appends notes that have no references to settings, unless they are already present.
 func (n *notes) add(texts ...string) {
 	for _, text := range texts {
-		if !slices.Contains(n.texts, text) {
-			n.texts = append(n.texts, text)
-		}
+		n.addf("%s", text)
+	}
+}
+
+// addf appends a note, unless it is already present.
+func (n *notes) addf(format string, args ...any) {
+	note := message.Sprintf(format, args...)
+	if !slices.ContainsFunc(n.messages, func(m message.Message) bool { return m.String() == note.String() }) {
+		n.messages = append(n.messages, note)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 	"interleave/nodes"
 	"interleave/sim/netsim"
@@ -25,7 +26,7 @@ const (
 func regionsField() Field {
 	f := networkField()
 	f.Name, f.Default, f.omitDefault, f.alternatives = regionsName, "", true, otherRegions
-	f.Help = "a multi-region run with locality on this network (see --network); by default, each zone then has one node, one shard and 5 clients, and multi-home is 0.1"
+	f.help = message.Sprintf("a multi-region run with locality on this network (see %v); by default, each zone then has one node, one shard and 5 clients, and multi-home is 0.1", message.Setting("network"))
 	return networkValued(f, func(r *Run) *string { return &r.Regions })
 }
 

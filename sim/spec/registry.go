@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/param"
 	"interleave/sim/netsim"
@@ -75,17 +76,20 @@ func unknownName(field, name string, known []string) error {
 			"want to-thomas or to-strict, or use simulate schedule 'w1(x) r2(x)' --protocol %[1]s", names.CommitBitRules)
 	}
 	if known, ok := protocolHints[strings.ToLower(name)]; ok && field == "protocol" {
-		return fmt.Errorf("protocol: %q is unknown: want %s", name, known)
+		return message.Errorf("protocol: %q is unknown: want %v", name, known)
 	}
 	hint := names.Suggestion(name, known)
 	return fmt.Errorf("%s: %q is unknown%s: want one of %s", field, name, hint, strings.Join(known, ", "))
 }
 
 // protocolHints maps common names of systems and algorithms to the protocols to suggest for them.
-var protocolHints = map[string]string{
-	"postgresql": "postgres", "pg": "postgres", "sqlite3": "sqlite", "mariadb": "innodb",
-	"mvcc":  "mvto, mv2pl, si or ssi, which all use MVCC",
-	"mysql": "innodb, with --param innodb.innodb_snapshot_isolation=false",
+var protocolHints = map[string]message.Message{
+	"postgresql": message.Text("postgres"),
+	"pg":         message.Text("postgres"),
+	"sqlite3":    message.Text("sqlite"),
+	"mariadb":    message.Text("innodb"),
+	"mvcc":       message.Text("mvto, mv2pl, si or ssi, which all use MVCC"),
+	"mysql":      message.Sprintf("innodb, with %v", message.SettingValue("param", "innodb.innodb_snapshot_isolation=false")),
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

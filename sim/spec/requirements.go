@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
 	"interleave/internal/engine/execmode"
 	"interleave/internal/engine/fault"
@@ -16,30 +17,35 @@ import (
 // requirement is a condition on one setting that must hold for another setting to have an effect.
 type requirement struct {
 	setting string
-	want    string // describes the condition in an error
-	heading string // optional prefix for a field's help; used only for the field's first requirement
+	want    string          // describes the condition in an error
+	heading message.Message // optional prefix for a field's help; used only for the field's first requirement
 	met     func(*Run) bool
+}
+
+// with returns the heading of a requirement on a setting, and on its value unless that is "".
+func with(setting, value string) message.Message {
+	return message.Sprintf("with %v", message.SettingValue(setting, value))
 }
 
 // The requirements in the table of settings.
 var (
 	closedLoop = requirement{setting: "rate", want: "rate 0, a closed loop", met: func(r *Run) bool { return r.Rate == 0 }}
-	openLoop   = requirement{setting: "rate", want: "a rate above 0", heading: "open loop", met: func(r *Run) bool { return r.Rate > 0 }}
-	limitedMPL = requirement{setting: "mpl", want: "an mpl above 0", heading: "with --mpl", met: func(r *Run) bool { return r.MPL > 0 }}
-	nodeLogic  = requirement{setting: "logic", want: "logic node", heading: "with --logic node", met: func(r *Run) bool { return r.Logic == "node" }}
+	openLoop   = requirement{setting: "rate", want: "a rate above 0", heading: message.Text("open loop"), met: func(r *Run) bool { return r.Rate > 0 }}
+	limitedMPL = requirement{setting: "mpl", want: "an mpl above 0", heading: with("mpl", ""), met: func(r *Run) bool { return r.MPL > 0 }}
+	nodeLogic  = requirement{setting: "logic", want: "logic node", heading: with("logic", "node"), met: func(r *Run) bool { return r.Logic == "node" }}
 	checked    = requirement{setting: "check", want: "check true", met: func(r *Run) bool { return r.Check }}
 
 	skewedClocks    = requirement{setting: "clock-skew", want: "a clock-skew above 0s", met: func(r *Run) bool { return r.ClockSkew > 0 }}
 	limitedCPUs     = requirement{setting: "cpus", want: "cpus above 0", met: func(r *Run) bool { return r.CPUs > 0 }}
 	diskResident    = requirement{setting: "page-io", want: "a page-io above 0s", met: func(r *Run) bool { return !r.PageIO.IsZero() }}
 	replicated      = requirement{setting: "replication", want: "raft or quorum", met: func(r *Run) bool { return r.Replication != "none" }}
-	quorumModel     = requirement{setting: "replication", want: "replication quorum", heading: "with --replication quorum", met: func(r *Run) bool { return r.Replication == "quorum" }}
+	quorumModel     = requirement{setting: "replication", want: "replication quorum", heading: with("replication", "quorum"), met: func(r *Run) bool { return r.Replication == "quorum" }}
 	automaticWindow = requirement{setting: "extend", want: "extend requests or both", met: (*Run).ExtendsRequests}
 	severalReplicas = requirement{setting: "replicas", want: "more than one replica", met: func(r *Run) bool { return r.Replicas > 1 }}
-	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: "with faults", met: (*Run).HasFaults}
+	anyFault        = requirement{setting: "fault", want: "a fault plan or a crash", heading: message.Text("with faults"), met: (*Run).HasFaults}
 
 	followerReads = requirement{
-		setting: "read-path", want: "read-path follower", heading: "with --read-path follower",
+		setting: "read-path", want: "read-path follower", heading: with("read-path", "follower"),
 		met: func(r *Run) bool { return r.LeaderReads() == nodes.ReadFollower },
 	}
 
@@ -55,7 +61,7 @@ var (
 	}
 
 	serviceFault = requirement{
-		setting: "fault", want: "a fault of a service or a zone", heading: "with faults of services or zones",
+		setting: "fault", want: "a fault of a service or a zone", heading: message.Text("with faults of services or zones"),
 		met: func(r *Run) bool {
 			if !isPlan(r.Fault) {
 				return false
@@ -75,7 +81,7 @@ var (
 
 func timestampsFrom(t client.TimestampSource) requirement {
 	return requirement{
-		setting: "timestamps", want: "timestamps " + t.String(), heading: "with --timestamps " + t.String(),
+		setting: "timestamps", want: "timestamps " + t.String(), heading: with("timestamps", t.String()),
 		met: func(r *Run) bool { return r.Timestamps == t },
 	}
 }

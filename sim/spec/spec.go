@@ -29,6 +29,8 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+
+	"interleave/internal/base/message"
 )
 
 // Spec holds all settings of one comparison. Settings with several values are swept: there is one
@@ -112,7 +114,7 @@ func (s *Spec) Expand() ([]Run, error) {
 		if !ok {
 			return nil, s.notes.explain(s.overrides.rootCause(err), s.given["workload"].values)
 		}
-		s.notes.texts = append(s.notes.texts, note)
+		s.notes.messages = append(s.notes.messages, message.Text(note))
 		runs, err = s.tryExpand()
 	}
 	s.notes.warnOfMixE(runs)
@@ -152,10 +154,15 @@ func (s *Spec) tryExpand() ([]Run, error) {
 			return nil, err
 		}
 	}
-	s.notes.add(sweep.notes.texts...)
+	for _, m := range sweep.notes.messages {
+		s.notes.addf("%v", m)
+	}
 	s.notes.add(skipped...)
 	return runs, nil
 }
 
 // Notes returns warnings about the settings, such as those that have no effect or were overridden.
-func (s *Spec) Notes() []string { return s.notes.texts }
+func (s *Spec) Notes() []string { return message.Strings(s.notes.messages) }
+
+// NoteMessages returns Notes with their references to settings, for the web UI.
+func (s *Spec) NoteMessages() []message.Message { return s.notes.messages }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
 	"interleave/nodes"
@@ -107,9 +108,13 @@ func newTable(groups ...[]Field) table {
 	for i := range t {
 		f := &t[i]
 		f.Many = f.Many || !f.Outside && !f.single && f.Kind != KindMap
-		if len(f.requires) > 0 && f.requires[0].heading != "" {
-			f.Help = f.requires[0].heading + ": " + f.Help
+		if f.help == nil {
+			f.help = message.Text(f.Help)
 		}
+		if len(f.requires) > 0 && f.requires[0].heading != nil {
+			f.help = message.Sprintf("%v: %v", f.requires[0].heading, f.help)
+		}
+		f.Help = f.help.String()
 	}
 	return t
 }
@@ -216,16 +221,16 @@ func workloadFields() []Field {
 		}),
 		shorthandField(KindText, Field{
 			Name: pgbench.SchemaName, Group: groupWorkload, Want: "a file",
-			Help: "with --sql: file that creates and populates the tables (default: the pgbench tables)",
+			help: message.Sprintf("with %v: file that creates and populates the tables (default: the pgbench tables)", message.Setting("sql")),
 		}),
 		shorthandField(KindWhole, Field{Name: "scale", Group: groupWorkload, Min: 1, Max: 1e6, Help: "scale factor: sets :scale in SQL scripts; the pgbench tables have 100,000 accounts per unit"}),
 		shorthandField(KindText, Field{
 			Name: "holds", Group: groupWorkload, Want: "an SQL query",
-			Help: "with --sql: invariant to check after the run, as a query that returns true, such as 'select sum(balance) = 3000 from accounts'",
+			help: message.Sprintf("with %v: invariant to check after the run, as a query that returns true, such as 'select sum(balance) = 3000 from accounts'", message.Setting("sql")),
 		}),
 		shorthandField(KindText, Field{
 			Name: pgbench.StartName, Group: groupWorkload, Want: "a date and time",
-			Help: "with --sql: date and time at which now() starts, in UTC (default: " + sql.DefaultStart + ")",
+			help: message.Sprintf("with %v: date and time at which now() starts, in UTC (default: %s)", message.Setting("sql"), sql.DefaultStart),
 		}),
 		{
 			Name: "ycsb-file", Group: groupWorkload, Kind: KindText, Outside: true, Want: "a file",
@@ -276,7 +281,7 @@ func clientFields() []Field {
 		}, func(r *Run) *int { return &r.PerClient }),
 		intField(Field{
 			Name: "mpl", Group: groupClients, alternatives: otherLimits, Default: "0", Max: maxClients, load: true,
-			Help: "multiprogramming level: maximum requests admitted concurrently; with --mpl-keep, the connection pool size; 0 = unlimited",
+			help: message.Sprintf("multiprogramming level: maximum requests admitted concurrently; with %v, the connection pool size; 0 = unlimited", message.Setting("mpl-keep")),
 		}, func(r *Run) *int { return &r.MPL }),
 		boolField(Field{
 			Name: "mpl-keep", Group: groupClients, Default: "false", requires: []requirement{limitedMPL}, load: true,
@@ -289,11 +294,11 @@ func retryFields() []Field {
 	return []Field{
 		enumField(Field{
 			Name: "retry", Group: groupRetry, alternatives: usualValues, Default: "exponential",
-			Help: "retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to --backoff-max)",
+			help: message.Sprintf("retry policy after an abort: immediate, fixed, exponential or adaptive (a random delay whose mean is the mean latency so far, up to %v)", message.Setting("backoff-max")),
 		}, client.RetryPolicyNames, func(r *Run) *client.RetryPolicy { return &r.Retry }),
 		durationField(Field{
 			Name: "backoff", Group: groupRetry, alternatives: scaledBy(10), Default: "1ms", requires: []requirement{retryIsOneOf(client.RetryFixed, client.RetryExponential, client.RetryAdaptive)},
-			Help: "delay before the first retry, before --jitter shortens it",
+			help: message.Sprintf("delay before the first retry, before %v shortens it", message.Setting("jitter")),
 		}, func(r *Run) *time.Duration { return &r.Backoff }),
 		durationField(Field{
 			Name: "backoff-max", Group: groupRetry, alternatives: scaledBy(10), Default: "100ms", requires: []requirement{retryIsOneOf(client.RetryExponential, client.RetryAdaptive)},
@@ -345,7 +350,7 @@ func clusterFields() []Field {
 		choiceField(Field{
 			Name: "commit", Group: groupCluster, alternatives: otherCommits, Default: commit.Default, fixable: true,
 			Choices: commitNames,
-			Help:    "atomic commit protocol (see: simulate list commits); default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with --logic client",
+			help:    message.Sprintf("atomic commit protocol (see: simulate list commits); default is two-phase, or coordinator-log for aria; calvin has none, or coordinator-log with %v", message.SettingValue("logic", "client")),
 		}, func(r *Run) *string { return &r.Commit }),
 		choiceField(Field{
 			Name: "read-path", Group: groupCluster, alternatives: usualValues, Default: readPathNames[nodes.ReadLease], omitDefault: true, fixable: true,
@@ -364,12 +369,12 @@ func clusterFields() []Field {
 		fullReplicationField(),
 		orderingZoneField(),
 		floatField(Field{Name: "loss", Group: groupCluster, Default: "0", Max: 0.9, Help: "packet loss probability; lost messages are retransmitted"}, func(r *Run) *float64 { return &r.Loss }),
-		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, Help: "link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by --network)"}, func(r *Run) *int64 { return &r.Bandwidth }),
+		bandwidthField(Field{Name: "bandwidth", Group: groupCluster, help: message.Sprintf("link bandwidth per direction, in bytes/s; 0 = unlimited (default: set by %v)", message.Setting("network"))}, func(r *Run) *int64 { return &r.Bandwidth }),
 		intField(Field{Name: "cpus", Group: groupCluster, alternatives: otherCPUs, Default: "4", Max: 4096, Help: "CPUs per node; 0 = unlimited"}, func(r *Run) *int { return &r.CPUs }),
 		choiceField(Field{
 			Name: "serve", Group: groupCluster, Default: "arrived",
 			Choices: oneOf("arrived", "granted"),
-			Help:    "when an operation costs --cpu-op and --page-io: arrived (before concurrency control) or granted (only once it is allowed to proceed)",
+			help:    message.Sprintf("when an operation costs %v and %v: arrived (before concurrency control) or granted (only once it is allowed to proceed)", message.Setting("cpu-op"), message.Setting("page-io")),
 		}, func(r *Run) *string { return &r.Serve }),
 		choiceField(Field{
 			Name: "admission", Group: groupCluster, alternatives: usualValues, Default: "immediate", omitDefault: true, load: true,
@@ -383,7 +388,7 @@ func clusterFields() []Field {
 		choiceField(Field{
 			Name: batchChecksName, Group: groupCluster, Default: checksSerial, omitDefault: true,
 			Choices: oneOf(checksSerial, checksBackground), requires: []requirement{batchedOperations},
-			Help: "when one message has several operations: serial (each waits for the --cpu-check time of those before it) or background (the CPU spends that time, but they do not wait)",
+			help: message.Sprintf("when one message has several operations: serial (each waits for the %v time of those before it) or background (the CPU spends that time, but they do not wait)", message.Setting("cpu-check")),
 		}, func(r *Run) *string { return &r.BatchChecks }),
 		distField(Field{Name: "fsync", Group: groupCluster, alternatives: usualValues, Default: "lognormal:500µs,0.3", Help: "log disk fsync latency (distribution)"}, func(r *Run) *rng.Dist { return &r.Fsync }),
 		bandwidthField(Field{Name: "disk-bandwidth", Group: groupCluster, Default: "500MB", Help: "log disk bandwidth, in bytes/s; 0 = unlimited"}, func(r *Run) *int64 { return &r.DiskBandwidth }),
@@ -432,7 +437,7 @@ func measureFields() []Field {
 	requests.get = unsetIfZero(requests.get, "0")
 	length := durationField(Field{
 		Name: "duration", Group: groupMeasure, Min: 1,
-		Help: "run for this much virtual time, including the warm-up, instead of --requests (default with --fault: until the last fault has healed, plus time to recover)",
+		help: message.Sprintf("run for this much virtual time, including the warm-up, instead of %v (default with %v: until the last fault has healed, plus time to recover)", message.Setting("requests"), message.Setting("fault")),
 	}, func(r *Run) *time.Duration { return &r.Duration })
 	length.get = unsetIfZero(length.get, "0s")
 	precision := floatField(Field{

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/message"
 	"interleave/internal/experiment/testbed"
 )
 
@@ -44,23 +45,23 @@ func (s *Spec) loadTestbed(name string, data []byte) (bool, error) {
 	case 1:
 		ignored = "1 of its settings is ignored"
 	}
-	shown := "the result"
-	if s.unread != nil {
-		shown = "them and the result"
+	shown := message.Text("the result")
+	if s.unread != nil { // The web UI lists them in a note of their own.
+		shown = message.Sprintf("%v%v", message.CommandLineOnly("them and "), shown)
 	}
-	s.notes.add(fmt.Sprintf("%s: read as a %s configuration; %s (--print-spec shows %s)", name, config.Testbed, ignored, shown))
+	s.notes.addf("%s: read as a %s configuration; %s (%v shows %v)", name, config.Testbed, ignored, message.Option("print-spec"), shown)
 	if config.Long {
-		s.notes.add(name + ": the file asks for a long run; --requests 20000 gives a quicker estimate")
+		s.notes.addf("%s: the file asks for a long run; %v gives a quicker estimate", name, message.SettingValue("requests", "20000"))
 	}
 	if config.ManyClients > 0 {
-		s.notes.add(fmt.Sprintf("%s: with --requests, the default warm-up for %d clients takes long to simulate; "+
-			"add --warmup 100ms, and fewer --clients if the result is unstable", name, config.ManyClients))
+		s.notes.addf("%s: with %v, the default warm-up for %d clients takes long to simulate; add %v, and fewer %v if the result is unstable",
+			name, message.Setting("requests"), config.ManyClients, message.SettingValue("warmup", "100ms"), message.Setting("clients"))
 	}
 	// A saved spec does not refer to the file, so it keeps the approximations in the setting setup.
 	setup := "Converted from a " + config.Testbed + " configuration, with these approximations:"
-	for i, text := range config.Approximations {
-		s.notes.add(name + ": approximated: " + text)
-		setup += fmt.Sprintf(" (%d) %s.", i+1, text)
+	for i, m := range config.Approximations {
+		s.notes.addf("%s: approximated: %v", name, m)
+		setup += fmt.Sprintf(" (%d) %s.", i+1, m.String())
 	}
 	return true, p.setKey("setup", setup)
 }

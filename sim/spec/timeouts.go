@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/sim/rng"
 )
@@ -125,8 +126,8 @@ func (d delays) check(t Timeouts) error {
 	}
 	if t.Election < minElectionRetransmissions*d.retransmit {
 		return conflictf([]string{"election-timeout", "loss"},
-			"election-timeout: %s is too short for --loss, which retransmits after %s: want at least %s, or the fault kind loss instead",
-			units.Duration(t.Election), units.Duration(d.retransmit), units.Duration(minElectionRetransmissions*d.retransmit))
+			"election-timeout: %s is too short for %v, which retransmits after %s: want at least %s, or the fault kind loss instead",
+			units.Duration(t.Election), message.Setting("loss"), units.Duration(d.retransmit), units.Duration(minElectionRetransmissions*d.retransmit))
 	}
 	if t.Lease >= t.Election {
 		return conflictf([]string{"lease", "election-timeout"}, "lease: %s is not below the election timeout, so two leaders could serve at once: want less than %s",

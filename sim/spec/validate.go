@@ -6,6 +6,7 @@ import (
 	"maps"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/execmode"
 	"interleave/nodes"
@@ -47,7 +48,8 @@ func (v *validator) checkLimits() error {
 	r := v.run
 	switch {
 	case r.Replicas > r.Machines && r.Replication != "none":
-		return conflictf([]string{"replicas", "machines"}, "replicas: %d exceeds the number of nodes: want at most %d, or raise --nodes", r.Replicas, r.Machines)
+		return conflictf([]string{"replicas", "machines"}, "replicas: %d exceeds the number of nodes: want at most %d, or raise %v",
+			r.Replicas, r.Machines, message.Setting("nodes"))
 	case r.Requests == 0 && r.Duration == 0:
 		return errors.New("duration: 0s is not allowed without requests: want one of them above 0")
 	case r.Rate > 0 && r.Rate < minRate:

@@ -1,7 +1,6 @@
 package spec
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/input/yamlfile"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/workloads/pgbench"
 )
@@ -240,5 +240,5 @@ func (l *yamlLoader) scalar(field string, n ast.Node) (string, error) {
 }
 
 func (l *yamlLoader) errorAt(n ast.Node, format string, args ...any) error {
-	return yamlfile.At(l.path, n.GetToken(), fmt.Errorf(format, args...))
+	return yamlfile.At(l.path, n.GetToken(), message.Errorf(format, args...))
 }

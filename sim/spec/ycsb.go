@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/internal/base/message"
 	"interleave/workloads"
 )
 
@@ -48,7 +49,7 @@ func (p *parser) loadYCSB(path string) error {
 		}
 	}
 	for _, n := range file.Notes {
-		p.notes.texts = append(p.notes.texts, n.In(path))
+		p.notes.messages = append(p.notes.messages, message.Text(n.In(path)))
 	}
 	return nil
 }
@@ -105,8 +106,8 @@ func (n *notes) warnOfYCSBClient(given assignments) {
 		return given.has(key) && given[key].source == fromYCSBFile && given[key].values[0] != "0"
 	}
 	if slices.ContainsFunc([]string{"update", "rmw", "insert", "classes"}, hasShare) && !given.has("max-attempts") {
-		n.add("ycsb-file: aborted requests are retried, whereas YCSB counts them as failed unless its database binding retries; " +
-			"for that effect, add --max-attempts 1")
+		n.addf("ycsb-file: aborted requests are retried, whereas YCSB counts them as failed unless its database binding retries; "+
+			"for that effect, add %v", message.SettingValue("max-attempts", "1"))
 	}
 	if hasShare("rmw") {
 		n.add("ycsb-file: a read-modify-write is one transaction, whereas YCSB sends a separate read and update")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/zones"
 	"interleave/sim/netsim"
@@ -62,11 +63,11 @@ func (r *Run) Zones() (*zones.Layout, error) {
 	}
 	for _, z := range l.Leaders {
 		if z >= r.Machines {
-			hint := ""
+			var hint message.Message
 			if zones.IsMatrix(r.Network) {
-				hint = ", or fewer zones, selected with --network FILE:ZONE+ZONE"
+				hint = message.Sprintf(", or fewer zones, selected with %v", message.SettingValue("network", "FILE:ZONE+ZONE"))
 			}
-			return nil, conflictf([]string{"leaders", "machines"}, "leaders: zone %s has none of the %d nodes: want at least %d nodes%s",
+			return nil, conflictf([]string{"leaders", "machines"}, "leaders: zone %s has none of the %d nodes: want at least %d nodes%v",
 				l.Names[z], r.Machines, slices.Max(l.Leaders)+1, hint)
 		}
 	}
@@ -101,8 +102,8 @@ func findZones(setting string, list zones.List, known []string) (indexes []int, 
 	for _, name := range list.Names {
 		z := slices.Index(known, name)
 		if z < 0 {
-			return nil, conflictf([]string{setting, "network"}, "%s: the network has no zone %q%s: want one of %s, or another --network",
-				setting, name, names.Suggestion(name, known), strings.Join(known, ", "))
+			return nil, conflictf([]string{setting, "network"}, "%s: the network has no zone %q%s: want one of %s, or another %v",
+				setting, name, names.Suggestion(name, known), strings.Join(known, ", "), message.Setting("network"))
 		}
 		indexes = append(indexes, z)
 	}

@@ -270,7 +270,7 @@ func Run(protocol string, param map[string]string, s *schedule.Schedule, opt Opt
 	out.Input, out.Param, out.schedule = s.String(), param, s
 	out.Trace = out.model()
 	out.compareWithTextbook(opt)
-	out.Server = innodbserver.Describe(p, params)
+	out.Server = innodbserver.Describe(p, params).String()
 	out.Notes = append(notesOn(s, full, out.Steps), out.Notes...)
 	if !p.WaitClauses && slices.ContainsFunc(s.Ops, func(op schedule.Op) bool { return op.Wait != schedule.Wait }) {
 		out.Notes = append(out.Notes, fmt.Sprintf("NOWAIT, SKIP LOCKED and WAIT have no effect under %s.", p.Name))

@@ -56,16 +56,20 @@ var (
 	})
 )
 
-var departures = []txnproto.Departure{{
-	Text:    "logs its writes before it replies; the paper replicates only the input",
-	Applies: func(run *txnproto.RunSummary) bool { return run.WriteCommits > 0 },
-}, {
-	Text: "backs off after an abort; the paper reruns in the next batch (--retry immediate)",
-	Applies: func(run *txnproto.RunSummary) bool {
-		aborts := run.Aborts[abortWAW.String()] + run.Aborts[abortRAW.String()] + run.Aborts[abortRAWAndWAR.String()]
-		return aborts > 0 && run.Setting("retry") != "immediate"
+var departures = []txnproto.Departure{
+	{
+		Text:    "logs its writes before it replies; the paper replicates only the input",
+		Applies: func(run *txnproto.RunSummary) bool { return run.WriteCommits > 0 },
 	},
-}, {
-	Text:    "waits for client round trips within a batch; the paper has only stored procedures (--logic node)",
-	Applies: func(run *txnproto.RunSummary) bool { return run.Setting("logic") != "node" },
-}}
+	txnproto.Departure{
+		Text: "backs off after an abort; the paper reruns in the next batch (%v)",
+		Applies: func(run *txnproto.RunSummary) bool {
+			aborts := run.Aborts[abortWAW.String()] + run.Aborts[abortRAW.String()] + run.Aborts[abortRAWAndWAR.String()]
+			return aborts > 0 && run.Setting("retry") != "immediate"
+		},
+	}.WithSetting("retry", "immediate"),
+	txnproto.Departure{
+		Text:    "waits for client round trips within a batch; the paper has only stored procedures (%v)",
+		Applies: func(run *txnproto.RunSummary) bool { return run.Setting("logic") != "node" },
+	}.WithSetting("logic", "node"),
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/frontend"
 	"interleave/sim/rng"
 	"interleave/txnproto"
@@ -67,7 +68,10 @@ func (d *Database) SetProtocol(p *txnproto.Protocol, params txnproto.Params) {
 
 // Server returns a text that names the simulated server, such as MariaDB, and says how to select another. It returns
 // "" if the protocol given to SetProtocol has no choice of servers.
-func (d *Database) Server() string { return d.engine().DescribeServer() }
+func (d *Database) Server() string { return d.engine().DescribeServer().String() }
+
+// Messages returns the references to settings in the text of Server and of the caveats, for the web UI.
+func (d *Database) Messages() message.Catalog { return d.engine().Messages() }
 
 // Prepare compiles one statement against the current schema. An error includes its position in the text.
 func (d *Database) Prepare(t Source) (s *Statement, err *Error) {
@@ -143,7 +147,7 @@ func (d *Database) RuntimeCaveats() []string { return d.engine().RuntimeCaveats(
 
 // PlanCaveat warns if serializable transactions have searched and written a table that PostgreSQL
 // may scan sequentially after ANALYZE. Otherwise it returns "".
-func (d *Database) PlanCaveat() string { return d.engine().PlanCaveat() }
+func (d *Database) PlanCaveat() string { return d.engine().PlanCaveat().String() }
 
 // PlanCaveats returns the caveats of the OtherPlans that matter to a long run with the given number of clients.
 func (d *Database) PlanCaveats(clients int) []string { return d.engine().PlanCaveats(clients) }

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/weblink"
-	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
+	"interleave/internal/base/message"
 	"interleave/internal/experiment/pool"
 	"interleave/reports"
 	"interleave/sim"
@@ -58,6 +58,7 @@ type experiment struct {
 	link    live.Link // in canonical form
 	next    func() ([]pool.Job, bool)
 	stop    func()
+	notes   []message.Message // on the settings
 	batch   []*reports.Result // nil for a job that has not finished
 	digests []*reports.Result // of the earlier batches; they have no other field
 	outcome *outcome
@@ -79,7 +80,7 @@ func newExperiment(address string) (*experiment, error) {
 	if e.plan, err = planners[e.kind.Command](s, e.kind); err != nil {
 		return nil, err
 	}
-	e.link, e.plan.notes = live.LinkTo(s), slices.Concat(s.Notes(), e.plan.notes)
+	e.link, e.notes = live.LinkTo(s), s.NoteMessages()
 	e.next, e.stop = iter.Pull(func(yield func([]pool.Job) bool) {
 		e.outcome, e.err = e.plan.run(func(jobs []pool.Job) ([]*reports.Result, error) {
 			if e.batch = make([]*reports.Result, len(jobs)); len(jobs) > 0 && !yield(jobs) {
@@ -124,7 +125,8 @@ func (e *experiment) record(results map[int]string) (*step, error) {
 		if i < 0 || i >= len(e.batch) {
 			return nil, fmt.Errorf("results: %d is not allowed: want the index of one of the %d jobs", i, len(e.batch))
 		}
-		if err := json.Unmarshal([]byte(text), &e.batch[i]); err != nil {
+		var err error
+		if e.batch[i], err = decodeResult(text); err != nil {
 			return nil, err
 		}
 	}
@@ -151,7 +153,10 @@ func (e *experiment) step(o *outcome) *step {
 	}
 	if o != nil {
 		s.View = o.view()
-		s.View.Notes = append(forBrowser(e.plan.notes), s.View.Notes...)
+		s.View.Add(e.notes...)
+		s.View.AddText(e.plan.notes...)
+		s.View.AddText(o.notes...)
+		s.View.AddResults(o.results)
 	}
 	return s
 }
@@ -167,12 +172,4 @@ func (e *experiment) download(ctx context.Context, name string) (*file, error) {
 	}
 	data, err := e.outcome.file(ctx, name)
 	return &file{data}, err
-}
-
-func forBrowser(messages []string) []string {
-	all := []string{}
-	for _, m := range messages {
-		all = append(all, webtext.ForBrowser(m))
-	}
-	return all
 }

@@ -10,8 +10,10 @@ import (
 	"testing/fstest"
 
 	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webtext"
 	"interleave/cmd/live"
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/rtttable"
 	"interleave/internal/base/zones"
 	"interleave/internal/experiment/testbed"
@@ -42,7 +44,7 @@ func (u uploads) Open(name string) (fs.File, error) {
 type imported struct {
 	Link  string   `json:"link"`
 	Table bool     `json:"table"` // the file was a latency table, so the link keeps the other settings
-	Notes []string `json:"notes"`
+	Notes []string `json:"notes,omitempty"`
 }
 
 // importFiles converts files to a link. If one of them is a spec or a testbed configuration, it replaces all settings,
@@ -86,11 +88,8 @@ func linkToSpec(s *spec.Spec) (*imported, error) {
 	if _, _, err := link.Open(); err != nil {
 		return nil, err
 	}
-	notes := s.Notes()
+	notes := webtext.Browser.RenderAll(s.NoteMessages())
 	if ignored := s.IgnoredTestbedSettings(); len(ignored) > 0 {
-		for i := range notes { // More settings, which stands for --print-spec, does not name them.
-			notes[i] = strings.Replace(notes[i], "--print-spec shows them and the result", "--print-spec shows the result", 1)
-		}
 		notes = append(notes, "ignored: "+strings.Join(ignored, ", "))
 	}
 	for _, name := range []string{"history", "data-dir", "question", "source", "figures"} {
@@ -98,7 +97,7 @@ func linkToSpec(s *spec.Spec) (*imported, error) {
 			notes = append(notes, name+" has no effect in the web UI")
 		}
 	}
-	return &imported{Link: link.String(), Notes: forBrowser(notes)}, nil
+	return &imported{Link: link.String(), Notes: notes}, nil
 }
 
 // selection returns the part of a latency table that the form's fields select. Commas or + separate the regions.
@@ -112,8 +111,16 @@ func selection(table int, regions string) rtttable.Selection {
 	return part
 }
 
-// formFields replaces the command line's syntax for a selection with the labels of the form's fields.
-var formFields = strings.NewReplacer("FILE#NUMBER", "“Table number”", "FILE:ZONE+ZONE", "“Regions to keep”")
+// formFields has the label of the form's field for each syntax with which the command line selects a part of a table.
+var formFields = map[string]string{rtttable.TableForm: "“Table number”", rtttable.ZonesForm: "“Regions to keep”"}
+
+// onForm renders the messages about a table that was given to the form.
+var onForm message.Renderer = func(p message.Part) string {
+	if p.Kind == message.KindSyntax {
+		return formFields[p.Text]
+	}
+	return webtext.Browser(p)
+}
 
 // readTable returns the value of the setting network for a latency table.
 func readTable(f upload, part rtttable.Selection) (matrix string, notes []string, err error) {
@@ -121,14 +128,11 @@ func readTable(f upload, part rtttable.Selection) (matrix string, notes []string
 	if err != nil {
 		return "", nil, err
 	}
-	m, notes, err := rtttable.Read(string(text), part)
+	m, messages, err := rtttable.Read(string(text), part)
 	if err != nil {
-		return "", nil, errors.New(formFields.Replace(err.Error()))
+		return "", nil, errors.New(onForm.Render(message.Of(err)))
 	}
-	for i := range notes {
-		notes[i] = formFields.Replace(notes[i])
-	}
-	return m.String(), notes, nil
+	return m.String(), onForm.RenderAll(messages), nil
 }
 
 // withNetwork returns the current link with another network.
@@ -150,7 +154,7 @@ func withNetwork(current, matrix string, notes []string) (*imported, error) {
 		return nil, err
 	}
 	if n, nodes := zones.Count(matrix), runs[0].Machines; n > nodes {
-		notes = append(notes, fmt.Sprintf("only %d of the %d regions have a node: raise --nodes to put one in each", nodes, n))
+		notes = append(notes, webtext.Browser.Sprintf("only %d of the %d regions have a node: raise %v to put one in each", nodes, n, message.Setting("nodes")))
 	}
-	return &imported{Link: address, Table: true, Notes: forBrowser(notes)}, nil
+	return &imported{Link: address, Table: true, Notes: notes}, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/layout"
+	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/draw"
 	"interleave/reports/figures"
@@ -22,6 +23,7 @@ type outcome struct {
 	summary []block
 	details []block
 	notes   []string
+	results []*reports.Result // whose notes follow those in notes
 
 	figures func(kind string) ([]figures.File, error) // the files of the charts of at least that kind
 	files   []resultFile
@@ -38,8 +40,8 @@ type view struct {
 	Charts  []chart  `json:"charts"`
 	Summary []block  `json:"summary"`
 	Details []block  `json:"details"`
-	Notes   []string `json:"notes"`
 	Files   []string `json:"files"`
+	webtext.NoteList
 }
 
 type chart struct {
@@ -68,9 +70,6 @@ type block struct {
 // blocks returns a block of the given kind for each text that is not empty.
 func blocks(kind string, texts ...string) (all []block) {
 	for _, text := range texts {
-		if text != "" && kind != "command" {
-			text = webtext.ForBrowser(text)
-		}
 		if text != "" {
 			all = append(all, block{Kind: kind, Text: text})
 		}
@@ -83,15 +82,11 @@ func table(t *layout.Table) []block {
 	if t == nil || len(t.Rows) == 0 {
 		return nil
 	}
-	b := block{Kind: "table", Rows: [][]string{t.Heads}}
-	for _, row := range t.Rows {
-		b.Rows = append(b.Rows, forBrowser(row))
-	}
-	return []block{b}
+	return []block{{Kind: "table", Rows: append([][]string{t.Heads}, t.Rows...)}}
 }
 
 func (o *outcome) view() *view {
-	v := &view{Charts: []chart{}, Summary: append([]block{}, o.summary...), Details: append([]block{}, o.details...), Notes: o.notes}
+	v := &view{Charts: []chart{}, Summary: append([]block{}, o.summary...), Details: append([]block{}, o.details...)}
 	for i := range o.charts {
 		c := &o.charts[i]
 		canvas, height := c.Alone()

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webtext"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/sensitivity"
 	"interleave/internal/render/sensreport"
@@ -37,7 +38,7 @@ func planSensitivity(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 func sensitivityOutcome(r *sensreport.Report) *outcome {
 	o := &outcome{
 		charts:  charts.Tornadoes(r),
-		notes:   forBrowser(r.Notes()),
+		notes:   r.Notes(),
 		figures: func(string) ([]figures.File, error) { return figures.Sensitivity(r) },
 		files: []resultFile{
 			{"report.html", func(_ context.Context, w io.Writer) error { return page.WriteSensitivity(w, r) }},
@@ -47,11 +48,13 @@ func sensitivityOutcome(r *sensreport.Report) *outcome {
 	for _, f := range r.Failures {
 		o.summary = slices.Concat(o.summary, blocks("failure", f.Verdict), blocks("command", f.Command))
 	}
+	detail := sensreport.Full
+	detail.Wording = webtext.Browser
 	for i := range r.Questions {
 		q := &r.Questions[i]
 		o.summary = slices.Concat(o.summary, blocks("heading", q.Scenario), blocks("text", r.Heading(q), r.Conclusion(q)),
-			table(r.ReversalTable(q, sensreport.Full)), table(r.EffectTable(q, sensreport.Full)))
-		o.details = slices.Concat(o.details, blocks("heading", q.Scenario), blocks("text", q.Findings(sensreport.Full)...), blocks("command", q.Command))
+			table(r.ReversalTable(q, detail)), table(r.EffectTable(q, detail)))
+		o.details = slices.Concat(o.details, blocks("heading", q.Scenario), blocks("text", q.Findings(detail)...), blocks("command", q.Command))
 	}
 	return o
 }

@@ -9,11 +9,13 @@ import (
 
 	"interleave/cmd/internal/weblink"
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/experiment/store"
 	"interleave/internal/render/runtext"
+	"interleave/internal/render/summary"
 	"interleave/reports"
 	"interleave/reports/charts"
 	"interleave/reports/figures"
@@ -95,15 +97,11 @@ func drawSweep(overview *reports.Overview, results []*reports.Result, name func(
 }
 
 func (s *sweep) outcome(results []*reports.Result) *outcome {
-	overview, name := reports.NewOverview(results), namer(results)
-	o := drawSweep(overview, results, name)
-	o.summary = slices.Concat(blocks("text", overview.Settings), blocks("failure", overview.Failures), blocks("text", overview.Answer...))
-	o.details = blocks("text", slices.Concat([]string{overview.Passed}, overview.OwnSettings, overview.Placements, overview.Starved)...)
-	notes := make([]webtext.RunNotes, len(results))
-	for i, r := range results {
-		notes[i] = webtext.RunNotes{Name: name(r), Protocol: r.Protocol(), Notes: r.TypedNotes()}
-	}
-	o.notes = webtext.MergeNotes(notes)
+	o := drawSweep(reports.NewOverview(results), results, namer(results))
+	text := summary.Narrate(rank.Compare(rank.By{}, results), results, webtext.Browser)
+	o.summary = slices.Concat(blocks("text", text.Settings), blocks("failure", text.Failures), blocks("text", text.Headline...))
+	o.details = blocks("text", slices.Concat([]string{text.Passed}, text.OwnSettings, text.Placements, text.Starved)...)
+	o.results = results
 	o.figures = func(kind string) ([]figures.File, error) { return figures.Files(results, kind) }
 	o.files = []resultFile{
 		{store.ReportFile, func(ctx context.Context, w io.Writer) error {

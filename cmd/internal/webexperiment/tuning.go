@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"interleave/cmd/internal/weblink"
+	"interleave/cmd/internal/webtext"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/tune"
 	"interleave/internal/render/tunereport"
@@ -48,7 +49,7 @@ func planTuning(s *spec.Spec, e weblink.Experiment) (*plan, error) {
 func tuningOutcome(r *tunereport.Report) *outcome {
 	o := &outcome{
 		summary: blocks("heading", r.Title()),
-		notes:   forBrowser(r.Notes()),
+		notes:   r.Notes(),
 		figures: func(string) ([]figures.File, error) { return figures.Tuning(r) },
 		files: []resultFile{
 			{"report.html", func(_ context.Context, w io.Writer) error { return page.WriteTuning(w, r) }},
@@ -62,7 +63,7 @@ func tuningOutcome(r *tunereport.Report) *outcome {
 		scenario := searches[0].Scenario
 		o.summary = slices.Concat(o.summary, blocks("heading", scenario), table(r.Summary(searches, layout.Styler{})), blocks("text", r.Lead(scenario)))
 		for _, b := range searches {
-			o.summary = slices.Concat(o.summary, blocks("heading", b.Name()), blocks("text", r.Findings(b)...), table(r.Details(b)))
+			o.summary = slices.Concat(o.summary, blocks("heading", b.Name()), blocks("text", webtext.Browser.RenderAll(r.Findings(b))...), table(r.Details(b)))
 			if len(b.Failures) > 0 {
 				o.summary = slices.Concat(o.summary, blocks("failure", b.FailureText()), blocks("command", b.Failures[0].Command))
 			}

@@ -19,7 +19,9 @@ import (
 	"errors"
 
 	"interleave/cmd/internal/webtext"
+	"interleave/internal/base/message"
 	"interleave/internal/experiment/pool"
+	"interleave/reports"
 	"interleave/sim"
 )
 
@@ -64,7 +66,7 @@ func (w *Worker) Answer(ctx context.Context, text string, progress func(done, to
 		answer, err = w.experiment.download(ctx, q.File)
 	}
 	if err != nil {
-		answer = map[string]string{"error": webtext.ForBrowser(err.Error())}
+		answer = map[string]string{"error": webtext.Error(err)}
 	}
 	encoded, err := json.Marshal(answer)
 	if err != nil {
@@ -102,6 +104,25 @@ func execute(ctx context.Context, text string, progress func(done, total float64
 	if err != nil {
 		return nil, err
 	}
-	encoded, err := json.Marshal(result)
+	encoded, err := json.Marshal(executed{result, *result.Messages()})
 	return &execution{string(encoded)}, err
+}
+
+// executed is a result on its way from a worker to the coordinator. The JSON of a result has only the command line's
+// text, so its references to settings travel with it.
+type executed struct {
+	Result   *reports.Result `json:"result"`
+	Messages message.Catalog `json:"messages,omitempty"`
+}
+
+func decodeResult(text string) (*reports.Result, error) {
+	var e executed
+	if err := json.Unmarshal([]byte(text), &e); err != nil {
+		return nil, err
+	}
+	if e.Result == nil {
+		return nil, errors.New("results: one has no result: want the answer to execute")
+	}
+	*e.Result.Messages() = e.Messages
+	return e.Result, nil
 }

@@ -1,38 +1,31 @@
-// Package webtext adapts the simulator's messages to the web UI.
+// Package webtext renders the simulator's messages for the web UI, which has no flags.
 package webtext
 
-import (
-	"regexp"
-	"slices"
-	"strings"
+import "interleave/internal/base/message"
 
-	"interleave/internal/base/names"
-	"interleave/sim/spec"
-)
+// Browser is the web UI's renderer. It names a setting by its label under More settings, in quotation marks.
+var Browser message.Renderer = render
 
-var (
-	flagInText = regexp.MustCompile(`(^|[\s(])--([a-z][a-z-]*)`)
-	flagValue  = regexp.MustCompile(`\b(use|and) (“[a-z-]+”) (\d)`)
-	// otherFlags are the flags other than settings that have a counterpart on the page.
-	otherFlags = map[string]string{"budget": "budget", "print-spec": "More settings"}
-)
+// optionLabels has the controls of the page that correspond to options of the command line. An option without one is
+// shown as its flag.
+var optionLabels = map[string]string{"budget": "budget", "print-spec": "More settings"}
 
-// ForBrowser rewrites a message of the simulator for the web UI, which has no flags: --requests
-// becomes “requests”, the label of that setting. A command that the message quotes is unchanged.
-func ForBrowser(message string) string {
-	text, command := message, ""
-	if at := strings.Index(message, "simulate run --"); at >= 0 {
-		text, command = message[:at], message[at:]
+func render(p message.Part) string {
+	switch {
+	case !p.ShownBy(message.Browser):
+		return ""
+	case p.Kind == message.KindSetting && p.Value == "":
+		return "“" + p.Text + "”"
+	case p.Kind == message.KindSetting:
+		return "“" + p.Text + "” " + p.Value
+	case p.Kind == message.KindOption && optionLabels[p.Text] != "":
+		return optionLabels[p.Text]
+	case p.Kind == message.KindOption:
+		return message.OptionValue(p.Text, p.Value).String()
+	default:
+		return p.Text
 	}
-	text = flagInText.ReplaceAllStringFunc(text, func(match string) string {
-		before, name, _ := strings.Cut(match, "--")
-		if label, ok := otherFlags[name]; ok {
-			return before + label
-		}
-		if !slices.Contains(spec.RunSettings(), names.Resolve(name)) {
-			return match
-		}
-		return before + "“" + name + "”"
-	})
-	return strings.ReplaceAll(flagValue.ReplaceAllString(text, "$1 $2 to $3"), "use “", "set “") + command
 }
+
+// Error returns the text of an error for the page.
+func Error(err error) string { return Browser.Render(message.Of(err)) }

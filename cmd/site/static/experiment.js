@@ -9,7 +9,7 @@ import {Instance, Stopped} from './instance.js'
  * @typedef {{kind: 'heading' | 'text' | 'failure' | 'command' | 'table', text?: string, rows?: string[][]}} Block
  * @typedef {{series: string, run: number, name: string}} Point
  * @typedef {{kind: string, file: string, caption: string, svg: string, points?: Point[], table: Block}} Chart
- * @typedef {{charts: Chart[], summary: Block[], details: Block[], notes: string[], files: string[] | null}} View
+ * @typedef {{charts: Chart[], summary: Block[], details: Block[], files: string[] | null} & import('./notes.js').NoteList} View
  * @typedef {{index: number, job: string}} Job
  * @typedef {object} Step
  * @property {Job[]} [jobs]

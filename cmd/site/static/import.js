@@ -1,9 +1,10 @@
 // @ts-check
 // Reads a spec, a latency table or a testbed configuration that the user pastes or uploads.
 
-import {byID, create, messageOf} from './dom.js'
+import {byID, messageOf} from './dom.js'
 import {fullBuild, Instance} from './instance.js'
 import {Link} from './link.js'
+import {noteItems} from './notes.js'
 import {words} from './words.js'
 
 const text = words.import
@@ -46,7 +47,7 @@ export function showImport(current, open) {
 			regions: byID('import-regions', HTMLInputElement).value, table: byID('import-table', HTMLInputElement).valueAsNumber || 0}
 		const worker = new Instance(await fullBuild(fraction => { status.textContent = words.loadingFull(Math.floor(100 * fraction)) }))
 		try {
-			return /** @type {{link: string, table: boolean, notes: string[]}} */ (await worker.ask(question))
+			return /** @type {{link: string, table: boolean, notes?: string[]}} */ (await worker.ask(question))
 		} finally {
 			worker.close()
 		}
@@ -62,7 +63,7 @@ export function showImport(current, open) {
 		try {
 			const answer = await read()
 			status.textContent = answer.table ? text.usedTable : text.usedSpec
-			notes.append(...answer.notes.map(note => create('li', {}, note)))
+			notes.append(...noteItems(answer))
 			open(new Link(answer.link), answer.table)
 		} catch (error) {
 			status.className = 'bad'

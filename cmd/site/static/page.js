@@ -5,6 +5,7 @@ import {unbroken} from './dom.js'
 import {words} from './words.js'
 import {known, protocolHelp, protocolTitle, runName, runsSchedules, settingLabel, settingNamed} from './registry.js'
 import {Link} from './link.js'
+import {noteItems} from './notes.js'
 import {FullBuildError, Simulator} from './simulator.js'
 import {showSettings} from './settings.js'
 import {showSteps} from './steps.js'
@@ -118,11 +119,9 @@ function draw(comparison) {
 }
 
 // showNotes lists the simulator's warnings, such as a run that is too short.
-function showNotes({runs, notes: merged = []}) {
-	const notes = [...merged]
-	if (runs.some(run => run.unsteady)) notes.unshift(words.unsteady)
-	if (notes.some(note => note.includes('“'))) notes.push(words.quotedSettings)
-	$('notes').replaceChildren(...notes.map(note => element('li', '', note)))
+function showNotes(comparison) {
+	$('notes').replaceChildren(...noteItems(comparison))
+	if (comparison.runs.some(run => run.unsteady)) $('notes').prepend(element('li', '', words.unsteady))
 }
 
 // judge says whether the runs solve the exercise of their link, if it has one.

@@ -2,6 +2,7 @@
 // Shows the result of an experiment: its charts, text and downloads. The simulator draws the charts.
 
 import {byID, create, unbroken} from './dom.js'
+import {noteItems} from './notes.js'
 import {words} from './words.js'
 
 /** @import {Block, Chart, Point, View} from './experiment.js' */
@@ -59,7 +60,7 @@ export class Results {
 		byID('download-status', HTMLElement).textContent = ''
 		byID('result', HTMLElement).dataset.kind = isSweep ? 'sweep' : 'search'
 		byID('result-command', HTMLElement).replaceChildren(...unbroken(command))
-		this.show({charts: [], summary: [], details: [], notes: [], files: null}, false)
+		this.show({charts: [], summary: [], details: [], files: null}, false)
 	}
 
 	/**
@@ -71,8 +72,7 @@ export class Results {
 		this.#complete = complete
 		this.#drawCharts()
 		byID('summary', HTMLElement).replaceChildren(...view.summary.map(block))
-		const notes = view.notes.some(note => note.includes('“')) ? [...view.notes, words.quotedSettings] : view.notes
-		byID('result-notes', HTMLElement).replaceChildren(...notes.map(note => create('li', {}, note)))
+		byID('result-notes', HTMLElement).replaceChildren(...noteItems(view))
 		byID('result-details', HTMLElement).replaceChildren(...view.details.map(block))
 		byID('result-more', HTMLElement).hidden = view.details.length === 0
 		byID('files', HTMLElement).replaceChildren(...(view.files ?? []).map(file => this.#downloadButton(file, text.files[file] ?? file)))

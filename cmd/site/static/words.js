@@ -93,6 +93,7 @@ export const words = {
 	starved: n => `${n} starved`,
 	two: 'Inspect a conflict',
 	notes: 'Notes on the runs',
+	moreNotes: (/** @type {number} */ n) => n === 1 ? '1 more note' : `${n} more notes`,
 	quotedSettings: 'The settings in quotation marks are under More settings.',
 	unsteady: '~ marks a run that is too short or has not reached steady state.',
 	copy: 'Copy link',

@@ -25,6 +25,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/base/zones"
 )
@@ -115,7 +116,7 @@ type Run interface {
 func (m Metric) CheckClass(classes []string) error {
 	if m.Name == CommitShare && !slices.Contains(classes, zones.LocalityNames[zones.MultiHome]) ||
 		slices.Contains(zones.LocalityNames, m.Class) && !slices.Contains(classes, m.Class) {
-		return fmt.Errorf("%s is measured only with home regions: want --regions, or the workload parameter multi-home or foreign-home", m)
+		return message.Errorf("%s is measured only with home regions: want %v, or the workload parameter multi-home or foreign-home", m, message.Setting("regions"))
 	}
 	if m.Class == All || slices.Contains(classes, m.Class) {
 		return nil
@@ -168,7 +169,7 @@ func (m Metric) NeedsZones() bool {
 func (m Metric) CheckZones(clientZones []string) error {
 	switch zone, named := strings.CutPrefix(m.Class, ZonePrefix); {
 	case len(clientZones) == 0:
-		return fmt.Errorf("%s is measured only on a network of several zones: want a --network such as five-regions", m)
+		return message.Errorf("%s is measured only on a network of several zones: want a %v such as five-regions", m, message.Setting("network"))
 	case named && !slices.Contains(clientZones, zone):
 		return fmt.Errorf("zone %q in %q has no clients: want one of %s", zone, m.String(),
 			input.Printable(strings.Join(slices.Compact(slices.Sorted(slices.Values(clientZones))), ", ")))

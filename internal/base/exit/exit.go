@@ -1,7 +1,9 @@
 // Package exit defines the exit codes of the simulate command and the errors that select them.
 package exit
 
-import "fmt"
+import (
+	"interleave/internal/base/message"
+)
 
 // Exit codes.
 const (
@@ -18,6 +20,9 @@ type InputError struct{ error }
 // Cause returns the error that was marked.
 func (e InputError) Cause() error { return e.error }
 
+// Message returns the error with its references to settings.
+func (e InputError) Message() message.Message { return message.Of(e.error) }
+
 // Bad marks err as an InputError. It returns nil for nil.
 func Bad(err error) error {
 	if err == nil {
@@ -27,7 +32,7 @@ func Bad(err error) error {
 }
 
 // Badf formats an InputError.
-func Badf(format string, args ...any) error { return InputError{fmt.Errorf(format, args...)} }
+func Badf(format string, args ...any) error { return InputError{message.Errorf(format, args...)} }
 
 // Interrupted is the error of a command that a signal stopped. It says how far the command got.
 type Interrupted string

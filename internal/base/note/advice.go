@@ -3,7 +3,8 @@ package note
 import (
 	"encoding/json"
 	"slices"
-	"strings"
+
+	"interleave/internal/base/message"
 )
 
 // Change is a setting that a note advises changing.
@@ -30,17 +31,34 @@ func (c Changes) List() []Change {
 	return slices.DeleteFunc(c[:], func(x Change) bool { return x.Setting == "" })
 }
 
-// String returns the flags, as in "--retry immediate without --backoff and --max-attempts".
-func (c Changes) String() string {
-	var set, omitted []string
+// Message lists the changes, as in "--retry immediate without --backoff and --max-attempts".
+func (c Changes) Message() message.Message {
+	var set, omitted []message.Message
 	for _, x := range c.List() {
 		if x.Value == "" {
-			omitted = append(omitted, "--"+x.Setting)
+			omitted = append(omitted, message.Setting(x.Setting))
 		} else {
-			set = append(set, "--"+x.Setting+" "+x.Value)
+			set = append(set, message.SettingValue(x.Setting, x.Value))
 		}
 	}
-	return strings.Join(set, " ") + optional(" without ", strings.Join(omitted, " and "), "")
+	return slices.Concat(message.Join(set, " "), optional(" without ", message.Join(omitted, " and "), ""))
+}
+
+// String returns the flags that make the changes.
+func (c Changes) String() string { return c.Message().String() }
+
+// Advise returns the changes as an instruction. On the command line, that is the verb followed by the flags. In the
+// web UI, it is a step for each setting, as in "set “retry” to immediate and clear “backoff”".
+func (c Changes) Advise(verb string) message.Message {
+	var steps []message.Message
+	for _, x := range c.List() {
+		if x.Value == "" {
+			steps = append(steps, message.Sprintf("clear %v", message.Setting(x.Setting)))
+		} else {
+			steps = append(steps, message.Sprintf("set %v to %s", message.Setting(x.Setting), x.Value))
+		}
+	}
+	return message.Either(message.Sprintf("%s %v", verb, c.Message()), message.Join(steps, " and "))
 }
 
 // MarshalJSON leaves out the unused elements.

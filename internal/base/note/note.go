@@ -16,6 +16,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"interleave/internal/base/message"
 )
 
 // Note is one remark on a run.
@@ -67,16 +69,25 @@ const (
 // Kind identifies what a note says.
 type Kind string
 
+// template makes the message of a note.
+type template func(fields) message.Message
+
+// fields are the arguments of a note, with Detail as a message.
+type fields struct {
+	Args
+	Detail message.Message
+}
+
 type definition struct {
 	kind     Kind
 	category Category
-	text     func(Args) string
+	text     template
 }
 
 // definitions is in the order of kinds.go.
 var definitions []definition
 
-func define(kind Kind, category Category, text func(Args) string) Kind {
+func define(kind Kind, category Category, text template) Kind {
 	definitions = append(definitions, definition{kind, category, text})
 	return kind
 }
@@ -97,7 +108,18 @@ func (k Kind) With(args Args) Note {
 		panic("note: undefined kind " + string(k))
 	}
 	args.Advice = cmp.Or(args.Changes.String(), args.Advice)
-	return Note{Kind: k, Category: d.category, Args: args, Text: d.text(args)}
+	return Note{Kind: k, Category: d.category, Args: args, Text: d.text(fields{args, message.Text(args.Detail)}).String()}
+}
+
+// Message returns the text of the note with its references to settings. details has those of Args.Detail. A note
+// that another release or module worded has no references.
+func (n Note) Message(details message.Catalog) message.Message {
+	if d := n.Kind.definition(); d != nil {
+		if m := d.text(fields{n.Args, details.Lookup(n.Args.Detail)}); m.String() == n.Text {
+			return m
+		}
+	}
+	return message.Text(n.Text)
 }
 
 func (k Kind) definition() *definition {

@@ -1,8 +1,7 @@
 package parts
 
 import (
-	"fmt"
-
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 )
 
@@ -10,13 +9,16 @@ import (
 // protocol that is unsafe with a concurrency control protocol. spec.Run.Validate returns it.
 // spec.Spec.Expand skips such runs with a note, and returns it only if no run remains.
 type IncompatibleError struct {
-	Setting, Value    string // the part that is refused: commit, coordinator-log
-	Other, OtherValue string // the part that rules it out: protocol, bamboo
-	Reason            string // a predicate of the other part: "exposes uncommitted writes"
-	Want              string // a value of Setting that works
+	Setting, Value    string          // the part that is refused: commit, coordinator-log
+	Other, OtherValue string          // the part that rules it out: protocol, bamboo
+	Reason            string          // a predicate of the other part: "exposes uncommitted writes"
+	Want              message.Message // a value of Setting that works
 }
 
 // Error implements error.
-func (e *IncompatibleError) Error() string {
-	return fmt.Sprintf("%s: %s cannot be used with %s %s, which %s: want %s", names.Shown(e.Setting), e.Value, e.Other, e.OtherValue, e.Reason, e.Want)
+func (e *IncompatibleError) Error() string { return e.Message().String() }
+
+// Message returns the error with its references to settings.
+func (e *IncompatibleError) Message() message.Message {
+	return message.Sprintf("%s: %s cannot be used with %s %s, which %s: want %v", names.Shown(e.Setting), e.Value, e.Other, e.OtherValue, e.Reason, e.Want)
 }

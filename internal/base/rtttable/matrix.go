@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 )
 
@@ -39,7 +40,7 @@ func (t *table) matrix(selected []string) (m zones.Matrix, notes []string, err e
 			notes = append(notes, "dropped "+abridge(dropped, maxListed))
 		}
 		if len(used) > zones.MaxZones {
-			return m, nil, fmt.Errorf("%d zones are too many: want at most %d, selected with %s", len(used), zones.MaxZones, zonesForm)
+			return m, nil, message.Errorf("%d zones are too many: want at most %d, selected with %s", len(used), zones.MaxZones, zonesForm)
 		}
 	}
 	for _, z := range used {
@@ -166,7 +167,7 @@ func (t *table) fill(m *zones.Matrix, used []int) (mirrored []string, err error)
 				if t.isJoined || !t.zones[to].hasColumn {
 					z.line = 0
 				}
-				return nil, fmt.Errorf("%s: the value is missing or 0%s: want a round-trip time in milliseconds, or other zones, selected with %s",
+				return nil, message.Errorf("%s: the value is missing or 0%s: want a round-trip time in milliseconds, or other zones, selected with %s",
 					t.position(z.line, from, to), t.otherGaps(used, from, to), zonesForm)
 			}
 		}

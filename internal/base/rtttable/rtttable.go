@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/zones"
 )
@@ -38,22 +39,24 @@ type Selection struct {
 
 // Forms of a selection, for messages.
 const (
-	zonesForm = "FILE:ZONE+ZONE"
-	tableForm = "FILE#NUMBER"
+	ZonesForm = "FILE:ZONE+ZONE"
+	TableForm = "FILE#NUMBER"
 )
+
+var zonesForm, tableForm = message.Syntax(ZonesForm), message.Syntax(TableForm)
 
 // ParseSelection reads what may follow a file name: #2 for a table, :east+west for zones, or #2:east+west.
 func ParseSelection(suffix string) (s Selection, err error) {
 	number, list, hasZones := strings.Cut(suffix, ":")
 	if number != "" {
 		if s.Table, err = strconv.Atoi(strings.TrimPrefix(number, "#")); err != nil || s.Table < 1 {
-			return Selection{}, fmt.Errorf("%q is not the number of a table: want %s, counting from 1", number, tableForm)
+			return Selection{}, message.Errorf("%q is not the number of a table: want %s, counting from 1", number, tableForm)
 		}
 	}
 	if hasZones {
 		l := zones.ParseList(list)
 		if s.Zones = l.Names; slices.Contains(s.Zones, "") {
-			return Selection{}, fmt.Errorf("%q has an empty zone name: want %s", suffix, zonesForm)
+			return Selection{}, message.Errorf("%q has an empty zone name: want %s", suffix, zonesForm)
 		}
 	}
 	return s, nil
@@ -61,7 +64,7 @@ func ParseSelection(suffix string) (s Selection, err error) {
 
 // Read returns the selected round-trip times of a text, and notes on what was mirrored or left out.
 // An error names the cell.
-func Read(text string, s Selection) (m zones.Matrix, notes []string, err error) {
+func Read(text string, s Selection) (m zones.Matrix, notes []message.Message, err error) {
 	if len(text) > MaxBytes {
 		return zones.Matrix{}, nil, &input.TooLargeError{Limit: MaxBytes}
 	}
@@ -89,7 +92,11 @@ func Read(text string, s Selection) (m zones.Matrix, notes []string, err error) 
 		err = cmp.Or(t.checkTriangles(lines), err)
 	}
 	if err == nil {
-		m, notes, err = t.matrix(s.Zones)
+		var texts []string
+		m, texts, err = t.matrix(s.Zones)
+		for _, text := range texts {
+			notes = append(notes, message.Text(text))
+		}
 	}
 	switch {
 	case len(tables) == 1 || s.Table != 0:
@@ -102,11 +109,11 @@ func Read(text string, s Selection) (m zones.Matrix, notes []string, err error) 
 		if err != nil {
 			return m, nil, fmt.Errorf("%s: %w", joined, err)
 		}
-		notes = slices.Insert(notes, 0, joined)
+		notes = slices.Insert(notes, 0, message.Text(joined))
 	case err != nil:
-		err = fmt.Errorf("%w; this is table %d of %d, and %s selects another", err, i+1, len(tables), tableForm)
+		err = message.Errorf("%w; this is table %d of %d, and %s selects another", err, i+1, len(tables), tableForm)
 	default:
-		notes = slices.Insert(notes, 0, fmt.Sprintf("read table %d of %d, at line %d, and ignored the others; select another with %s or %s",
+		notes = slices.Insert(notes, 0, message.Sprintf("read table %d of %d, at line %d, and ignored the others; select another with %s or %s",
 			i+1, len(tables), t.firstLine, tableForm, zonesForm))
 	}
 	return m, notes, err

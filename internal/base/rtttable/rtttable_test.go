@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 )
 
@@ -91,14 +92,14 @@ func check(t *testing.T, text, selection, want string, wantNotes ...string) {
 	t.Helper()
 	s, err := ParseSelection(selection)
 	var m zones.Matrix
-	var notes []string
+	var notes []message.Message
 	if err == nil {
 		m, notes, err = Read(text, s)
 	}
 	if err != nil && (zones.IsMatrix(want) || !strings.Contains(err.Error(), want)) || err == nil && m.String() != want {
 		t.Errorf("%q%s: got %v, %v, want %s", text, selection, m, err, want)
 	}
-	if !slices.EqualFunc(notes, wantNotes, strings.Contains) {
+	if !slices.EqualFunc(message.Strings(notes), wantNotes, strings.Contains) {
 		t.Errorf("%q%s: got the notes %q, want %q", text, selection, notes, wantNotes)
 	}
 }
@@ -266,7 +267,7 @@ func pairs(n int, omit func(from, to int) bool) string {
 func TestLargeTables(t *testing.T) {
 	gaps := func(from, to int) bool { return from == 7 && to < 3 }
 	m, notes, err := Read(pairs(largeTable, gaps), Selection{})
-	if err != nil || len(m.Names) != largeTable-1 || notes[0] != "dropped z7 (missing values)" {
+	if err != nil || len(m.Names) != largeTable-1 || notes[0].String() != "dropped z7 (missing values)" {
 		t.Errorf("got %v, %q, %v, want all zones but z7", m.Names, notes, err)
 	}
 	check(t, pairs(largeTable, gaps), ":z1+z7", "from z1 to z7: the value is missing")

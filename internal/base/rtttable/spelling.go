@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/zones"
 )
@@ -42,7 +43,7 @@ func (t *table) checkSpelling() error {
 	if mistakes == nil {
 		return nil
 	}
-	return fmt.Errorf("%s: want one spelling for each zone; if these are different zones, add the missing times, or select zones with %s",
+	return message.Errorf("%s: want one spelling for each zone; if these are different zones, add the missing times, or select zones with %s",
 		strings.Join(mistakes, "; "), zonesForm)
 }
 

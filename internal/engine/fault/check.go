@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/zones"
 )
 
@@ -20,50 +21,53 @@ type Shape struct {
 type ShapeError struct {
 	Fault   Fault
 	Setting string // that would have to change, such as machines
-	Reason  string
+	Reason  message.Message
 }
 
 // Error implements error.
-func (e *ShapeError) Error() string { return fmt.Sprintf("%q: %s", e.Fault, e.Reason) }
+func (e *ShapeError) Error() string { return e.Message().String() }
+
+// Message returns the error with its references to settings.
+func (e *ShapeError) Message() message.Message { return message.Sprintf("%q: %v", e.Fault, e.Reason) }
 
 // Check returns a *ShapeError for the first fault that is meaningless in a cluster of shape s.
 func (p Plan) Check(s Shape) error {
 	for _, f := range p {
-		if setting, reason := f.misfit(s); reason != "" {
+		if setting, reason := f.misfit(s); reason != nil {
 			return &ShapeError{f, setting, reason}
 		}
 	}
 	return nil
 }
 
-func (f Fault) misfit(s Shape) (setting, reason string) {
+func (f Fault) misfit(s Shape) (setting string, reason message.Message) {
 	for _, t := range slices.Concat(f.A, f.B) {
 		switch {
 		case t.Role == RoleNode && t.Index >= s.Nodes:
-			return "machines", fmt.Sprintf("there is no node %v: want %s", t, upTo(RoleNode, s.Nodes))
+			return "machines", message.Sprintf("there is no node %v: want %s", t, upTo(RoleNode, s.Nodes))
 		case t.Role == RoleClient && t.Index >= s.Clients:
-			return "clients", fmt.Sprintf("there is no client %v: want %s", t, upTo(RoleClient, s.Clients))
+			return "clients", message.Sprintf("there is no client %v: want %s", t, upTo(RoleClient, s.Clients))
 		case (t.Role == RoleLeader || t.Role == RoleFollower) && t.Index >= s.Shards:
-			return "shards", fmt.Sprintf("there is no shard %d, since targets number shards from 0: want %s", t.Index, upTo(t.Role, s.Shards))
+			return "shards", message.Sprintf("there is no shard %d, since targets number shards from 0: want %s", t.Index, upTo(t.Role, s.Shards))
 		case t.Role == RoleFollower && s.Replicas < 2:
-			return "replicas", "a shard with one replica has no follower: want at least 2 replicas"
+			return "replicas", message.Text("a shard with one replica has no follower: want at least 2 replicas")
 		case t.Role == RoleService:
-			if reason = s.serviceMisfit(t, f.Kind); reason != "" {
+			if reason = s.serviceMisfit(t, f.Kind); reason != nil {
 				return "protocol", reason
 			}
 		case t.Role == RoleZone:
-			if setting, reason = s.zoneMisfit(t, f.Kind.Scope); reason != "" {
+			if setting, reason = s.zoneMisfit(t, f.Kind.Scope); reason != nil {
 				return setting, reason
 			}
 		}
 	}
 	switch scope := f.Kind.Scope; {
 	case scope == ScopeBridge && s.Nodes < 3:
-		return "machines", fmt.Sprintf("a bridge needs a node on each side: want at least 3 nodes, not %d", s.Nodes)
+		return "machines", message.Sprintf("a bridge needs a node on each side: want at least 3 nodes, not %d", s.Nodes)
 	case scope.hasSides() && f.B != nil && isOneNode(slices.Concat(f.A, f.B), s):
-		return "machines", "both sides are the same node: want a link between different sites"
+		return "machines", message.Text("both sides are the same node: want a link between different sites")
 	}
-	return "", ""
+	return "", nil
 }
 
 func upTo(r Role, n int) string {

@@ -69,7 +69,7 @@ func (k *Kind) Draw(r *rng.Stream, s Shape, b Bounds) (Fault, bool) {
 		if k.Scope.hasSides() && intn(r, 2) == 0 {
 			f.B = drawSide(r, k.Scope, s)
 		}
-		if _, reason := f.misfit(s); reason == "" {
+		if _, reason := f.misfit(s); reason == nil {
 			return f, true
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/units"
 	"interleave/sim/rng"
@@ -113,7 +114,7 @@ func Parse(text string) (Plan, error) {
 		case part == "":
 			return nil, fmt.Errorf("%q has an empty fault: want %s, or %s", text, Form, None)
 		case isNone(part):
-			return nil, fmt.Errorf("%q: a comma joins faults into one plan, which cannot include %s: to compare plans, repeat --fault", text, None)
+			return nil, message.Errorf("%q: a comma joins faults into one plan, which cannot include %s: to compare plans, repeat %v", text, None, message.Setting("fault"))
 		case len(plan) == maxTerms:
 			return nil, fmt.Errorf("the plan has too many faults: want at most %d", maxTerms)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 )
 
@@ -41,18 +42,18 @@ func (t Target) selects(instance string) bool {
 }
 
 // serviceMisfit is Fault.misfit for a service.
-func (s Shape) serviceMisfit(t Target, k *Kind) (reason string) {
+func (s Shape) serviceMisfit(t Target, k *Kind) (reason message.Message) {
 	switch {
 	case len(s.Services) == 0:
-		return "protocol " + s.Protocol + " has no services: want a node, a protocol with services, or --timestamps oracle"
+		return message.Sprintf("protocol %s has no services: want a node, a protocol with services, or %v", s.Protocol, message.SettingValue("timestamps", "oracle"))
 	case !slices.ContainsFunc(s.Services, t.selects):
-		return fmt.Sprintf("protocol %s has no service %q%s: want one of %s", s.Protocol, t.Name, names.Suggestion(t.Name, s.Services), strings.Join(s.Services, ", "))
+		return message.Sprintf("protocol %s has no service %q%s: want one of %s", s.Protocol, t.Name, names.Suggestion(t.Name, s.Services), strings.Join(s.Services, ", "))
 	case k == ClockJump:
-		return "services have no clocks: want a node"
+		return message.Text("services have no clocks: want a node")
 	case k == Kill:
-		return "the connection resets of services are not modelled: want a node, or the kind crash"
+		return message.Text("the connection resets of services are not modelled: want a node, or the kind crash")
 	}
-	return ""
+	return nil
 }
 
 func (in *Injector) firstService() int { return in.cfg.Shape.Nodes + in.cfg.ClientSites }

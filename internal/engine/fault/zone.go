@@ -1,28 +1,28 @@
 package fault
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 )
 
 // zoneMisfit is Fault.misfit for a zone, which must exist and have something to act on.
-func (s Shape) zoneMisfit(t Target, scope Scope) (setting, reason string) {
+func (s Shape) zoneMisfit(t Target, scope Scope) (setting string, reason message.Message) {
 	if s.Zones == nil {
-		return "network", "the network has no zones"
+		return "network", message.Text("the network has no zones")
 	}
 	known := s.Zones.Names
 	switch z := slices.Index(known, t.Name); {
 	case z < 0:
-		return "network", fmt.Sprintf("the network has no zone %q%s: want one of %s", t.Name, names.Suggestion(t.Name, known), strings.Join(known, ", "))
+		return "network", message.Sprintf("the network has no zone %q%s: want one of %s", t.Name, names.Suggestion(t.Name, known), strings.Join(known, ", "))
 	case scope == ScopeClients && !slices.Contains(s.Zones.ClientZones(s.Clients), z):
-		return "client-zones", fmt.Sprintf("zone %s has no clients: want another zone, or clients there", t.Name)
+		return "client-zones", message.Sprintf("zone %s has no clients: want another zone, or clients there", t.Name)
 	case scope != ScopeClients && z >= s.Nodes && (scope == ScopeNodes || !s.isClientZone(z)):
-		return "machines", fmt.Sprintf("zone %s has no node: want at least %d nodes", t.Name, z+1)
+		return "machines", message.Sprintf("zone %s has no node: want at least %d nodes", t.Name, z+1)
 	}
-	return "", ""
+	return "", nil
 }
 
 // isClientZone reports whether clients are dealt to a zone.

@@ -86,7 +86,7 @@ func (r *report) briefReasons(limit int) []string {
 	var lines []string
 	shown := min(len(r.failed), (limit+1)/2)
 	for _, x := range r.failed[:shown] {
-		lines = append(lines, "FAILED  "+runtext.NameAmong(r.failed, x)+": "+label.Failure(x))
+		lines = append(lines, "FAILED  "+runtext.NameAmong(r.failed, x)+": "+label.Failure(x).String())
 	}
 	if more := len(r.failed) - shown; more > 0 {
 		lines = append(lines, "and "+units.Plural(more, "more failed run"))

@@ -6,10 +6,10 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 
+	"interleave/internal/base/message"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -104,8 +104,8 @@ func (e Engine) execute(ctx context.Context, s spec.Run, opt sim.Options, mode M
 	field, err := firstDifference(r, replayed)
 	if field != "" {
 		r.Verdict = result.VerdictModelDiffers
-		r.Why = fmt.Sprintf("the quorum model and hashicorp/raft differ in %s; use --replication raft, and report this bug: %s",
-			field, s.CommandOf("verify"))
+		r.Why = r.Messages().Add(message.Sprintf("the quorum model and hashicorp/raft differ in %s; %v, and report this bug: %s",
+			field, message.Use("replication", "raft"), s.CommandOf("verify")))
 	}
 	return r, err
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/internal/analysis/metric"
+	"interleave/internal/base/message"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim/spec"
@@ -37,9 +38,10 @@ func checkMetric(m metric.Metric, r *spec.Run, classes []string) error {
 	case m.NeedsBaseline():
 		return fmt.Errorf("metric %s compares two runs, so a search cannot use it: want throughput", m)
 	case m.Faults && !r.HasFaults():
-		return fmt.Errorf("metric %s is measured only under faults: want --fault", m)
+		return message.Errorf("metric %s is measured only under faults: want %v", m, message.Setting("fault"))
 	case m.Total && r.Precision > 0:
-		return fmt.Errorf("metric %s grows with the length of a run, which --precision varies: want --requests or --duration", m)
+		return message.Errorf("metric %s grows with the length of a run, which %v varies: want %v or %v",
+			m, message.Setting("precision"), message.Setting("requests"), message.Setting("duration"))
 	default:
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/render/runtext"
 	"interleave/internal/render/sensreport"
@@ -24,6 +25,10 @@ func (q *question) report() sensreport.Question {
 	}
 	for _, t := range q.trials {
 		out.Alternatives = append(out.Alternatives, q.alternative(t))
+		out.Messages.Add(t.settings())
+		if t.refusal != nil {
+			out.Messages.Add(message.Of(t.refusal))
+		}
 	}
 	return out
 }

@@ -26,6 +26,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/rank"
+	"interleave/internal/base/message"
 	"interleave/internal/experiment/pool"
 	"interleave/internal/render/sensreport"
 	"interleave/reports"
@@ -135,8 +136,8 @@ func questionsOf(l *sampler, runs []spec.Run) (all []*question, err error) {
 		all[at].rows = append(all[at].rows, row{name, r})
 	}
 	if len(all) > maxQuestions {
-		return nil, fmt.Errorf("%s: the lists make %d separate analyses: want at most %d; use --vary for the values to try",
-			strings.Join(conditions, ", "), len(all), maxQuestions)
+		return nil, message.Errorf("%s: the lists make %d separate analyses: want at most %d; use %v for the values to try",
+			strings.Join(conditions, ", "), len(all), maxQuestions, message.Option("vary"))
 	}
 	return all, nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/vary"
 	"interleave/sim/spec"
 )
@@ -31,12 +32,15 @@ type trial struct {
 	confirmed    []int
 }
 
-func (t *trial) flags() string {
-	var flags []string
+func (t *trial) flags() string { return t.settings().String() }
+
+// settings refers to the settings that the trial changes, with their values.
+func (t *trial) settings() message.Message {
+	var all []message.Message
 	for _, c := range t.Changes {
-		flags = append(flags, c.Flag())
+		all = append(all, c.Message())
 	}
-	return strings.Join(flags, " ")
+	return message.Join(all, " ")
 }
 
 // identity is the same for trials that have the same runs.

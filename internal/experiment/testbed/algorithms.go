@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 )
 
@@ -28,7 +29,8 @@ func (h *header) algorithm() (name, protocol string) {
 	protocol, ok := known[name]
 	switch {
 	case !ok:
-		h.failf(h.line("CC_ALG"), "CC_ALG is %.40s, a protocol that the simulator lacks: want one of %s, or --protocol", name, strings.Join(supported, ", "))
+		h.failf(h.line("CC_ALG"), "CC_ALG is %.40s, a protocol that the simulator lacks: want one of %s, or %v",
+			name, strings.Join(supported, ", "), message.Setting("protocol"))
 	case protocol == "to" && h.flag("TS_TWR", false):
 		protocol = "to-thomas"
 	case protocol == "occ" && !h.flag("PER_ROW_VALID", true):
@@ -56,7 +58,8 @@ func (h *header) isolationLevel() string {
 }
 
 func (h *header) refuseIsolation(level, algorithm string) {
-	h.failf(h.line("ISOLATION_LEVEL"), "ISOLATION_LEVEL is %.40s, which is not simulated for %s: want SERIALIZABLE, or --protocol with a weaker protocol such as rc or si", level, algorithm)
+	h.failf(h.line("ISOLATION_LEVEL"), "ISOLATION_LEVEL is %.40s, which is not simulated for %s: want SERIALIZABLE, or %v with a weaker protocol such as rc or si",
+		level, algorithm, message.Setting("protocol"))
 }
 
 // workloads returns the workloads whose macros apply: ycsb, tpcc or both, or none if the user has chosen another.
@@ -71,7 +74,7 @@ func (h *header) workloads() []string {
 	h.require("WORKLOAD")
 	name := h.symbol("WORKLOAD", "YCSB", "YCSB", "TPCC")
 	if name != "YCSB" && name != "TPCC" {
-		h.failf(h.line("WORKLOAD"), "WORKLOAD is %.40s, a benchmark that the simulator lacks: want YCSB or TPCC, or --workload", name)
+		h.failf(h.line("WORKLOAD"), "WORKLOAD is %.40s, a benchmark that the simulator lacks: want YCSB or TPCC, or %v", name, message.Setting("workload"))
 	}
 	return []string{strings.ToLower(name)}
 }

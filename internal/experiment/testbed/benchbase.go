@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/message"
 )
 
 // benchBase converts a configuration of BenchBase (cmu-db/benchbase) or of its predecessor, OLTP-Bench.
@@ -149,7 +150,8 @@ func (b *benchBase) setServer() string {
 		protocol = "postgres"
 		b.approximatef("the file has no <type>, so the protocol is postgres")
 	case !known:
-		b.failf(e.line, "<type> is %s: want a database that is simulated (POSTGRES, MYSQL, MARIADB, SQLITE, COCKROACHDB, SPANNER or TIDB), or --protocol", quote(database))
+		b.failf(e.line, "<type> is %s: want a database that is simulated (POSTGRES, MYSQL, MARIADB, SQLITE, COCKROACHDB, SPANNER or TIDB), or %v",
+			quote(database), message.Setting("protocol"))
 	}
 	level := "SERIALIZABLE"
 	if e := b.child(b.root, "isolation"); e != nil {
@@ -241,7 +243,7 @@ func (b *benchBase) setRate(phase *element, rate float64) {
 	if phase.attrs["arrival"] != "poisson" {
 		b.approximatef("<rate> becomes Poisson arrivals, which conflict and queue more often than BenchBase's evenly spaced ones")
 	}
-	b.approximatef("latency includes the wait for a free terminal, which BenchBase omits; if <rate> is only an upper limit, use --rate 0")
+	b.approximatef("latency includes the wait for a free terminal, which BenchBase omits; if <rate> is only an upper limit, %v", message.Use("rate", "0"))
 }
 
 // setLoad sets the clients, their rate or waits, and the run length. converted reports whether the file's benchmark
@@ -273,7 +275,8 @@ func (b *benchBase) setLoad(phase *element, types []transactionType, converted b
 		case wait > 0 && rate >= expected:
 			b.approximatef("<rate> does not apply: the terminals' waits set the pace")
 		case b.outOfReach(rate, expected):
-			b.approximatef("<rate> is far above the estimated capacity, so the terminals run in a closed loop; --rate %s makes it an arrival rate", format(rate))
+			b.approximatef("<rate> is far above the estimated capacity, so the terminals run in a closed loop; %v makes it an arrival rate",
+				message.SettingValue("rate", format(rate)))
 		default:
 			if wait > 0 {
 				b.approximatef("the terminals' waits do not apply: <rate> is lower, and sets the pace")

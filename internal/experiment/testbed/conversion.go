@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 )
 
@@ -39,13 +40,13 @@ func (c *conversion) failf(line int, format string, args ...any) {
 	if line > 0 {
 		place += ":" + strconv.Itoa(line)
 	}
-	c.err = fmt.Errorf("%s: %s", place, fmt.Sprintf(format, args...))
+	c.err = message.Errorf("%s: %v", place, message.Sprintf(format, args...))
 }
 
 // approximatef records a difference from the testbed.
 func (c *conversion) approximatef(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); !slices.Contains(c.Approximations, text) {
-		c.Approximations = append(c.Approximations, text)
+	if m := message.Sprintf(format, args...); !slices.Contains(message.Strings(c.Approximations), m.String()) {
+		c.Approximations = append(c.Approximations, m)
 	}
 }
 
@@ -136,7 +137,8 @@ func (c *conversion) setOneServer(shards int64) {
 func (c *conversion) setShards(shards int64) {
 	c.set("shards", shards)
 	if !c.overridden("shards") && !c.replicated() && c.largest("machines") > float64(shards) {
-		c.approximatef("--nodes does not change the file's number of shards, %d, so some nodes are idle: give --shards too", shards)
+		c.approximatef("%v does not change the file's number of shards, %d, so some nodes are idle: give %v too",
+			message.Setting("nodes"), shards, message.Setting("shards"))
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"interleave/internal/base/message"
 )
 
 // dbx1000 converts the header of DBx1000 (yxymit/DBx1000), and of its forks Bamboo (ScarletGuo/Bamboo-Public)
@@ -44,7 +46,7 @@ func (d dbx1000) convert() {
 			d.approximatef("TPC-C follows the specification, whereas DBx1000 omits its rollbacks, its inserts and some of its reads")
 		}
 		if d.share("HIGH_PRIO_RATIO", 0) > 0 {
-			d.approximatef("HIGH_PRIO_RATIO does not apply to TPC-C: --priority sets priorities by transaction type")
+			d.approximatef("HIGH_PRIO_RATIO does not apply to TPC-C: %v sets priorities by transaction type", message.Setting("priority"))
 		}
 	}
 	for _, protocol := range protocols {
@@ -202,7 +204,7 @@ func (d dbx1000) setMix(protocols []string) {
 func (d dbx1000) setHotRow(ops int64) {
 	if d.integer("NUM_HS", 0, maxOps, 1) > 1 || d.symbol("FIRST_HS", "WR", "WR", "RD") != "WR" || d.share("READ_PERC", 1) < 1 || d.share("LONG_TXN_RATIO", 0) > 0 {
 		d.failf(d.line("SYNTHETIC_YCSB"), "SYNTHETIC_YCSB is simulated only with one written hot row among reads: "+
-			"want NUM_HS 1, FIRST_HS WR, READ_PERC 1 and LONG_TXN_RATIO 0, or --workload ycsb to run without hot rows")
+			"want NUM_HS 1, FIRST_HS WR, READ_PERC 1 and LONG_TXN_RATIO 0, or %v to run without hot rows", message.SettingValue("workload", "ycsb"))
 	}
 	var index int64
 	switch d.choice("POS_HS", "TOP", "TOP", "MID", "BOT", "SPECIFIED") {
@@ -229,9 +231,9 @@ func (d dbx1000) setHardware(partitions int64) {
 	d.set("cpu-op", 3900*time.Nanosecond)
 	d.set("cpu-commit", time.Microsecond)
 	d.set("cpu-check", 150*time.Nanosecond)
-	d.approximatef("CPU costs are those of --spec skew, not your machine's; latches, caches and timestamp allocation are not modelled")
+	d.approximatef("CPU costs are those of %v, not your machine's; latches, caches and timestamp allocation are not modelled", message.OptionValue("spec", "skew"))
 	if d.symbol("LOG_ALGORITHM", "LOG_NO", "LOG_NO") != "LOG_NO" {
-		d.approximatef("LOG_ALGORITHM is not simulated: there is no log unless --fsync is given")
+		d.approximatef("LOG_ALGORITHM is not simulated: there is no log unless %v is given", message.Setting("fsync"))
 	}
 	if d.number("THINKTIME", bounds{0, maxSeconds * 1e6, false}, 0) > 0 {
 		d.approximatef("THINKTIME, a pause before each commit, is not simulated")

@@ -1,9 +1,12 @@
 package testbed
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"time"
+
+	"interleave/internal/base/message"
 )
 
 // deneva converts the header of Deneva (mitdbg/deneva). Its clients send whole transactions to servers, which
@@ -45,7 +48,8 @@ func (d deneva) convert() partitioning {
 			d.approximatef("MPR scales the share of remote order lines, whereas Deneva concentrates them in that share of the New-Orders")
 		}
 		if partitions > 1 && d.integer("PART_PER_TXN", 0, maxOps, partitions) == 1 && !d.overridden(remoteLinesKey) {
-			d.approximatef("PART_PER_TXN is 1, so Deneva's New-Orders stay in one partition; for that effect, add --workload-param remote-lines=0")
+			d.approximatef("PART_PER_TXN is 1, so Deneva's New-Orders stay in one partition; for that effect, add %v",
+				message.SettingValue("workload-param", "remote-lines=0"))
 		}
 		d.approximatef("TPC-C follows the specification, whereas Deneva omits its rollbacks and some of its reads")
 	}
@@ -189,7 +193,7 @@ func (d deneva) setRetry() {
 	}
 	if longest > penalty && !d.overridden("retry", "backoff") {
 		d.approximatef("BACKOFF doubles the delay from ABORT_PENALTY, whereas Deneva's published source always waits at least ABORT_PENALTY_MAX; "+
-			"for that effect, add --retry fixed --backoff %s", longest)
+			"for that effect, add %v %v", message.SettingValue("retry", "fixed"), message.SettingValue("backoff", fmt.Sprint(longest)))
 	}
 	switch {
 	case penalty == 0:

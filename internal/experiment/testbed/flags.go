@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 )
 
@@ -26,7 +27,7 @@ func (h *header) follow(name, key string, per int64) {
 // reportCondition notes that an #if has used the file's value of a macro that the user overrides.
 func (h *header) reportCondition(name, key string) {
 	if h.overridden(key) && h.has(name) && h.source.macros[name].tested {
-		h.approximatef("#if conditions use the file's %s, not %s", name, flagName(key))
+		h.approximatef("#if conditions use the file's %s, not %v", name, reference(key))
 	}
 }
 
@@ -40,23 +41,23 @@ func reportSweeps(c *conversion, text string) {
 		smallest := &conversion{overrides: maps.Clone(c.overrides)}
 		smallest.overrides[key] = []string{format(slices.Min(c.numbers(key)))}
 		convertHeader(smallest, text)
-		var derived []string
+		var derived []message.Message
 		for _, s := range c.Settings {
 			if !slices.Contains(smallest.Settings, s) {
-				derived = append(derived, flagName(s.Key))
+				derived = append(derived, reference(s.Key))
 			}
 		}
 		if derived != nil {
-			c.approximatef("all runs derive %s from the largest value of %s, %s; give one value at a time for them to follow it",
-				list(derived), flagName(key), format(c.largest(key)))
+			c.approximatef("all runs derive %v from the largest value of %v, %s; give one value at a time for them to follow it",
+				message.Join(derived, ", "), reference(key), format(c.largest(key)))
 		}
 	}
 }
 
-// flagName returns the flag or the parameter that a Setting.Key refers to.
-func flagName(key string) string {
+// reference refers to the setting of a Setting.Key, or names its parameter.
+func reference(key string) message.Message {
 	if i := strings.LastIndex(key, "."); i >= 0 {
-		return key[i+1:]
+		return message.Text(key[i+1:])
 	}
-	return "--" + names.Shown(key)
+	return message.Setting(names.Shown(key))
 }

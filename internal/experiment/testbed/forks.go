@@ -6,6 +6,9 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"interleave/internal/base/message"
+	"interleave/internal/base/names"
 )
 
 // forks notes the macros that change the workload in a fork of Deneva, but are not converted. A header does not name
@@ -95,19 +98,19 @@ func (f forks) probability(name string) (float64, bool) {
 
 // advise notes the effect that a macro has in some forks, with the settings that have the same effect here.
 func (f forks) advise(where, effect string, settings ...Setting) {
-	var flags []string
+	var flags []message.Message
 	for _, s := range settings {
 		if f.overridden(s.Key) {
 			continue
 		}
 		if name, ok := strings.CutPrefix(s.Key, "workload-param."); ok {
-			flags = append(flags, "--workload-param "+name+"="+s.Value)
+			flags = append(flags, message.SettingValue("workload-param", name+"="+s.Value))
 		} else {
-			flags = append(flags, strings.TrimSpace(flagName(s.Key)+" "+s.Value))
+			flags = append(flags, message.SettingValue(names.Shown(s.Key), s.Value))
 		}
 	}
 	if flags != nil {
-		f.approximatef("in %s, %s; for that effect, add %s", where, effect, strings.Join(flags, " "))
+		f.approximatef("in %s, %s; for that effect, add %v", where, effect, message.Join(flags, " "))
 	}
 }
 

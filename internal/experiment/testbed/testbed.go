@@ -17,6 +17,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/message"
 )
 
 // MaxBytes is the maximum size of a configuration.
@@ -68,7 +69,7 @@ type Config struct {
 	Testbed  string // the name of the program that the file configures
 	Settings []Setting
 	// Approximations describes where the simulation differs from what the testbed would run.
-	Approximations []string
+	Approximations []message.Message
 	// Ignored counts the settings of the file that had no effect.
 	Ignored int
 	// IgnoredNames names them, except for connection details.

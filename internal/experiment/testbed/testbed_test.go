@@ -9,6 +9,7 @@ import (
 	"unicode/utf16"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 )
 
 const dbx1000Header = `#ifndef _CONFIG_H_
@@ -80,7 +81,7 @@ func describe(text string) string {
 	for _, s := range config.Settings {
 		lines = append(lines, s.Key+"="+s.Value+"\n")
 	}
-	return strings.Join(lines, "") + strings.Join(slices.Concat(config.Approximations, config.IgnoredNames), "\n")
+	return strings.Join(lines, "") + strings.Join(slices.Concat(message.Strings(config.Approximations), config.IgnoredNames), "\n")
 }
 
 // define replaces or adds macros, each given as "NAME VALUE".

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/base/input"
 	"interleave/internal/base/lazyregexp"
+	"interleave/internal/base/message"
 )
 
 // benchmark is a benchmark of BenchBase that the simulator has. The names are the simulator's.
@@ -101,7 +102,7 @@ func (b *benchBase) transactionTypes() []transactionType {
 	elements := groups[0].all("transactiontype")
 	if elements == nil && groups[0].all("transaction") != nil {
 		b.failf(groups[0].line, "the file is for YugabyteDB's fork of OLTP-Bench, which takes the terminals and warehouses from its command line: "+
-			"want a BenchBase configuration, or --workload tpcc instead of the file")
+			"want a BenchBase configuration, or %v instead of the file", message.SettingValue("workload", "tpcc"))
 		return nil
 	}
 	names := make([]string, len(elements))
@@ -151,7 +152,7 @@ func (b *benchBase) identify(names []string, line int) {
 		}
 	}
 	if b.root.all("query_templates_file") != nil {
-		b.failf(line, "the BenchBase benchmark is Templated, which the simulator lacks: %s, or your own SQL with --sql", want)
+		b.failf(line, "the BenchBase benchmark is Templated, which the simulator lacks: %s, or your own SQL with %v", want, message.Setting("sql"))
 	}
 	b.failf(line, "the simulator lacks the BenchBase benchmark with the transaction type %s: %s", quote(names[0]), want)
 }

@@ -1,12 +1,12 @@
 package tune
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/racing"
 	"interleave/reports"
@@ -55,7 +55,8 @@ func parseObjective(o *Options) (metric.Metric, error) {
 	flag, text, better := "maximize", o.Maximize, metric.Higher
 	switch {
 	case o.Maximize != "" && o.Minimize != "":
-		return metric.Metric{}, errors.New("minimize: cannot be used with --maximize: want one objective, and --subject-to for the other metric")
+		return metric.Metric{}, message.Errorf("minimize: cannot be used with %v: want one objective, and %v for the other metric",
+			message.Option("maximize"), message.Option("subject-to"))
 	case o.Minimize != "":
 		flag, text, better = "minimize", o.Minimize, metric.Lower
 	case o.Maximize == "":
@@ -68,9 +69,9 @@ func parseObjective(o *Options) (metric.Metric, error) {
 	case m.Better == metric.Neither:
 		return m, fmt.Errorf("%s: %s has no best value: want a metric of performance, such as throughput, p99 or starved", flag, m)
 	case m.Better != better && better == metric.Higher:
-		return m, fmt.Errorf("maximize: lower is better for %s: want --minimize %[1]s", m)
+		return m, message.Errorf("maximize: lower is better for %s: want %v", m, message.OptionValue("minimize", m.String()))
 	case m.Better != better:
-		return m, fmt.Errorf("minimize: higher is better for %s: want --maximize %[1]s", m)
+		return m, message.Errorf("minimize: higher is better for %s: want %v", m, message.OptionValue("maximize", m.String()))
 	}
 	return m, nil
 }

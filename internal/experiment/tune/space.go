@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
 	"interleave/internal/experiment/racing"
 	"interleave/sim/spec"
@@ -47,7 +48,8 @@ func newSpace(s *spec.Spec, base spec.Run, vary variations) (*space, error) {
 			}
 		case sp.selectsIsolation(&one):
 			if named {
-				return nil, fmt.Errorf("vary: %s changes the isolation that %s guarantees: want --param %[1]s=VALUES, for a search of each", one.name, base.Protocol)
+				return nil, message.Errorf("vary: %s changes the isolation that %s guarantees: want %v, for a search of each",
+					one.name, base.Protocol, message.SettingValue("param", one.name+"=VALUES"))
 			}
 		case named:
 			if err := sp.addChosen(one, listed); err != nil {
@@ -82,7 +84,8 @@ func (sp *space) checkBackoff(listed []string) error {
 	limits := choices("backoff-max")
 	for _, v := range listed {
 		if !slices.ContainsFunc(limits, func(limit string) bool { return magnitude(v) <= magnitude(limit) }) {
-			return fmt.Errorf("vary: backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer --backoff-max", v, strings.Join(limits, ","))
+			return message.Errorf("vary: backoff %s exceeds backoff-max %s: want a shorter backoff, or a longer %v",
+				v, strings.Join(limits, ","), message.Setting("backoff-max"))
 		}
 	}
 	return nil
@@ -110,7 +113,8 @@ func (sp *space) addChosen(one setting, listed []string) error {
 			return fmt.Errorf("vary: %w", err)
 		}
 		if listed != nil && !sp.keepsIsolation(&one, value) {
-			return fmt.Errorf("vary: %s=%s changes the isolation that %s guarantees: want --param %s=%[2]s, for a search of its own", one.name, value, r.Protocol, one.name)
+			return message.Errorf("vary: %s=%s changes the isolation that %s guarantees: want %v, for a search of its own",
+				one.name, value, r.Protocol, message.SettingValue("param", one.name+"="+value))
 		}
 	}
 	if one.name == "mpl" && !one.param { // a limit that no client ever meets is no limit

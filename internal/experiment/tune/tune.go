@@ -29,6 +29,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/units"
 	"interleave/internal/experiment/pool"
@@ -86,7 +87,7 @@ func Expand(s *spec.Spec) ([]spec.Run, error) {
 	s.MaxRuns = maxSearches
 	runs, err := s.Expand()
 	if errors.Is(err, spec.ErrTooManyRuns) {
-		return nil, fmt.Errorf("%w, since each is a search; use --vary for values to choose from", err)
+		return nil, message.Errorf("%w, since each is a search; use %v for values to choose from", err, message.Option("vary"))
 	}
 	return runs, err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/parts"
 	"interleave/internal/base/vary"
@@ -64,8 +65,8 @@ func tunable(runs []spec.Run) []string {
 func notTunable(name string, known []string, unknown error) error {
 	want := "want one of " + strings.Join(known, ", ")
 	if slices.Contains(spec.RunSettings(), names.Resolve(name)) {
-		return fmt.Errorf("%s cannot be tuned, because it defines the workload, the system or the measurement: %s; "+
-			"or list values with --%[1]s, for one search each", name, want)
+		return message.Errorf("%s cannot be tuned, because it defines the workload, the system or the measurement: %s; "+
+			"or list values with %v, for one search each", name, want, message.Setting(name))
 	}
 	return fmt.Errorf("%w: %s", unknown, want)
 }

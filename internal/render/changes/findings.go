@@ -44,7 +44,7 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 			t.what = ": " + listChanges(f.Changes, sizedChange)
 			t.why = strings.TrimSpace(v.remedy(f.Changes) + "\n" + causeText(f.Cause))
 		case regress.NewlyFailed:
-			t.what = ": " + label.Failure(run)
+			t.what = ": " + label.Failure(run).String()
 		case regress.MissingRun:
 			t.what = ofSeeds(f.Runs)
 		case regress.SlowerProgram:

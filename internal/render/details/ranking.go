@@ -39,7 +39,7 @@ func rankingTable(c *rank.Comparison, p prose.Printer) string {
 		}
 	}
 	notes := []string{"best: statistically significant lead; weaker: " + ranktext.WeakerHeading}
-	for _, note := range ranktext.Caveats(c) {
+	for _, note := range ranktext.Caveats(c, nil) {
 		notes = append(notes, strings.ReplaceAll(note, "`", ""))
 	}
 	return p.Titled(ranktext.RankedBy(c.By), g, notes...)

@@ -77,7 +77,7 @@ func (t runTables) starvedAborts() string {
 		for _, reason := range tally.NamesByCount(k.StarvedAborts) {
 			reasons = append(reasons, reason+layout.NoBreak+units.Share(stats.Ratio(k.StarvedAborts[reason], tally.Sum(k.StarvedAborts))))
 		}
-		if hints := runtext.StarvationHints(r, k); hints != nil {
+		if hints := t.Wording.RenderAll(runtext.StarvationHints(r, k)); hints != nil {
 			notes = append(notes, t.ClassName(r, k)+": "+strings.Join(hints, " "))
 		}
 		return []string{prose.OrDash(k.Committed, units.Digits(k.OpsMean)), units.Time(k.AttemptMean), units.Digits(r.Throughput * float64(k.AttemptMean) / 1e9), strings.Join(reasons, ", ")}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/message"
 	"interleave/internal/base/names"
 	"interleave/internal/base/registry"
 	"interleave/internal/base/units"
@@ -35,12 +36,15 @@ func Verdict(v result.Verdict) string { return cmp.Or(verdictLabels[v], string(v
 
 // Failure returns the verdict of a failed run, followed by its explanation. If the explanation already begins
 // with the verdict, it returns only the explanation.
-func Failure(r *result.Result) string {
-	label := Verdict(r.Verdict)
-	if strings.HasPrefix(r.Why, label) {
-		return r.Why
+func Failure(r *result.Result) message.Message {
+	switch label, why := Verdict(r.Verdict), r.Messages().Lookup(r.Why); {
+	case r.Why == "":
+		return message.Text(label)
+	case strings.HasPrefix(r.Why, label):
+		return why
+	default:
+		return message.Sprintf("%s: %v", label, why)
 	}
-	return strings.TrimSuffix(label+": "+r.Why, ": ")
 }
 
 // textbookNames has the full names of common protocols, for the headline. Entries are optional.

@@ -8,7 +8,7 @@ import (
 
 func TestFailureStatesTheTimeLimitOnce(t *testing.T) {
 	r := result.Result{Verdict: result.VerdictVirtualTimeBound, Why: "reached --max-virtual-time 5s"}
-	if got, want := Failure(&r), "timed out: reached --max-virtual-time 5s"; got != want {
+	if got, want := Failure(&r).String(), "timed out: reached --max-virtual-time 5s"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/render/suggest"
 )
@@ -16,6 +17,7 @@ type Printer struct {
 	Width   int // in columns
 	Style   layout.Styler
 	Suggest suggest.Context
+	Wording message.Renderer // names the settings that the text refers to; nil names their flags
 }
 
 // Output collects the styled output of a command, and tells the renderers which command that is.
@@ -26,7 +28,7 @@ type Output struct {
 
 // For returns a printer for w, with a width of at least layout.ScreenWidth.
 func For(w io.Writer, width int) Printer {
-	p := Printer{max(width, layout.ScreenWidth), layout.StylerFor(w), suggest.Library}
+	p := Printer{Width: max(width, layout.ScreenWidth), Style: layout.StylerFor(w), Suggest: suggest.Library}
 	if out, ok := w.(*Output); ok {
 		p.Style, p.Suggest = layout.StylerFor(&out.Styled), out.Suggest
 	}

@@ -6,6 +6,7 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -39,7 +40,7 @@ func Bracket(c *rank.Comparison, x *rank.Crossover) string {
 
 // Crossovers returns sentences that describe the first few crossovers and count the rest. If a protocol
 // overtakes several others between the same two configurations, one sentence covers them.
-func Crossovers(c *rank.Comparison, all []rank.Crossover) []string {
+func Crossovers(c *rank.Comparison, all []rank.Crossover, wording message.Renderer) []string {
 	var sentences []string
 	for all = slices.Clone(all); len(all) > 0 && len(sentences) < maxCrossovers; {
 		first := all[0]
@@ -58,7 +59,7 @@ func Crossovers(c *rank.Comparison, all []rank.Crossover) []string {
 		sentences = append(sentences, prose.Quoted(first.Winner)+verb+prose.QuotedList(overtaken)+" between "+Bracket(c, &first)+end)
 	}
 	if len(all) > 0 {
-		sentences = append(sentences, "Further crossovers: "+units.Count(uint64(len(all)))+"; see --details.")
+		sentences = append(sentences, wording.Sprintf("Further crossovers: %s%v.", units.Count(uint64(len(all))), message.CommandLineOnly("; see --details")))
 	}
 	return sentences
 }

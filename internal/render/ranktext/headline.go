@@ -10,6 +10,7 @@ import (
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -207,7 +208,7 @@ func WithoutRanking(c *rank.Comparison) string {
 }
 
 // Caveats states the limitations of a ranking by a metric other than throughput.
-func Caveats(c *rank.Comparison) []string {
+func Caveats(c *rank.Comparison, wording message.Renderer) []string {
 	if c.By.Default() {
 		return nil
 	}
@@ -229,13 +230,16 @@ func Caveats(c *rank.Comparison) []string {
 		all = append(all, "A dash marks a value that is undefined in at least one run.")
 	}
 	if single {
-		all = append(all, "Some runs have no confidence interval for "+prose.Quoted(m.String())+"; to test differences, use several seeds "+prose.Unbroken("(--seed 1..5)."))
+		seeds := prose.Unbroken(wording.Render(message.SettingValue("seed", "1..5")))
+		all = append(all, "Some runs have no confidence interval for "+prose.Quoted(m.String())+"; to test differences, use several seeds ("+seeds+").")
 	}
 	if lossy && m.Unit == metric.Time {
-		all = append(all, "Some runs gave up or turned away over 1% of their requests. Latencies leave these out, which favours such runs; see --details.")
+		all = append(all, wording.Sprintf("Some runs gave up or turned away over 1%% of their requests. Latencies leave these out, which favours such runs%v.",
+			message.CommandLineOnly("; see --details")))
 	}
 	if unequal && m.Total {
-		all = append(all, "Totals such as "+prose.Quoted(m.String())+" are not comparable between runs of different lengths; set --requests or --duration.")
+		all = append(all, wording.Sprintf("Totals such as %s are not comparable between runs of different lengths; set %v or %v.",
+			prose.Quoted(m.String()), message.Setting("requests"), message.Setting("duration")))
 	}
 	return all
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/internal/analysis/runset"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -18,7 +19,7 @@ func (w *Writer) FailedRuns() string {
 		if r.Verdict == result.VerdictOK {
 			continue
 		}
-		text := w.Style.Bad("FAILED") + "  " + w.Name(r) + ": " + label.Failure(r)
+		text := w.Style.Bad("FAILED") + "  " + w.Name(r) + ": " + w.Wording.Render(label.Failure(r))
 		if r.Verdict == result.VerdictCutShort {
 			text = w.Style.Bad("INCOMPLETE") + "  " + w.Name(r) + ": " + r.Why
 		}
@@ -116,7 +117,7 @@ func (w *Writer) Checks(status result.CheckStatus) string {
 			}
 		}
 	}
-	lead := "Skipped (see --details): "
+	lead := w.Wording.Sprintf("Skipped%v: ", message.CommandLineOnly(" (see --details)"))
 	if status == result.CheckPassed {
 		lead, names = "Passed: ", slices.DeleteFunc(names, func(n string) bool { return slices.Contains(others, n) || notMade(n) })
 	}

@@ -8,6 +8,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/render/label"
 	"interleave/reports/result"
@@ -25,6 +26,15 @@ func namesProtocol(n result.Note) bool {
 	return n.Category == note.Server || n.Category == note.Departure || n.Category == note.Warning
 }
 
+// notesOf returns the notes of one run, in the writer's wording.
+func (w *Writer) notesOf(r *result.Result) []result.Note {
+	notes := r.TypedNotes()
+	for i, n := range notes {
+		notes[i].Text = w.Wording.Render(n.Message(*r.Messages()))
+	}
+	return notes
+}
+
 // DecisiveNotes returns the notes that are needed to interpret the results (see isDecisive). Each appears once,
 // and its text names the runs to which it applies.
 func (w *Writer) DecisiveNotes() []result.Note {
@@ -32,7 +42,7 @@ func (w *Writer) DecisiveNotes() []result.Note {
 	var distinct, notes []result.Note
 	runs := map[string][]*result.Result{}
 	for _, r := range results {
-		for _, n := range r.TypedNotes() {
+		for _, n := range w.notesOf(r) {
 			if !isDecisive(n) {
 				continue
 			}
@@ -99,7 +109,7 @@ func (w *Writer) runNotes() (serious, others []result.Note) {
 	slices.SortStableFunc(results, func(x, y *result.Result) int { return cmp.Compare(unfinishedShare(y), unfinishedShare(x)) })
 	for _, r := range results {
 		if n := r.Isolation.Note; n != "" {
-			add(&others, remark(n))
+			add(&others, remark(w.Wording.Render(r.Messages().Lookup(n))))
 		}
 		_, noted := note.Find(r.TypedNotes(), note.NothingCommitted)
 		if r.Verdict == result.VerdictOK && r.Committed == 0 && Uncommitted(r) == "" && !noted {
@@ -112,10 +122,10 @@ func (w *Writer) runNotes() (serious, others []result.Note) {
 			}
 			others = append(others, remark(w.Name(r)+": "+why))
 		}
-		if n := allowedAnomaly(r); n != "" {
-			serious = append(serious, remark(w.Name(r)+": "+n))
+		if n := allowedAnomaly(r); n != nil {
+			serious = append(serious, remark(w.Wording.Sprintf("%s: %v", w.Name(r), n)))
 		}
-		for _, n := range slices.DeleteFunc(r.TypedNotes(), isDecisive) {
+		for _, n := range slices.DeleteFunc(w.notesOf(r), isDecisive) {
 			if n.Category != note.Caveat && n.Category != note.ProtocolRemark {
 				n.Text = w.Name(r) + ": " + n.Text
 			}
@@ -142,17 +152,18 @@ func (w *Writer) NoteLines(notes []result.Note) string {
 }
 
 // allowedAnomaly describes a lost update or write skew that occurred in the user's SQL transactions,
-// and that the isolation level allows. It returns "" if there is none.
-func allowedAnomaly(r *result.Result) string {
+// and that the isolation level allows. It returns nil if there is none.
+func allowedAnomaly(r *result.Result) message.Message {
 	if r.Verdict != result.VerdictOK || r.Setting("sql") == "" || r.UpperBound() {
-		return ""
+		return nil
 	}
 	for _, a := range r.Isolation.Anomalies {
 		if a.Name == "lost-update" || a.Name == "G2-item" {
-			return a.Name + " × " + label.AnomalyCount(&a) + ", which " + r.Isolation.Promised + " allows; --fixes shows an example and compares fixes"
+			return message.Sprintf("%s × %s, which %s allows%v",
+				a.Name, label.AnomalyCount(&a), r.Isolation.Promised, message.CommandLineOnly("; --fixes shows an example and compares fixes"))
 		}
 	}
-	return ""
+	return nil
 }
 
 // unfinishedShare measures how far a run is from steady state, by the share of its requests that are

@@ -10,7 +10,7 @@ import (
 	"interleave/internal/analysis/runset"
 	"interleave/internal/analysis/stats"
 	"interleave/internal/analysis/tally"
-	"interleave/internal/base/note"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/prose"
 	"interleave/reports/result"
@@ -80,27 +80,27 @@ func StarvationShare(s *result.Starvation, ns int64) string {
 }
 
 // StarvationHints returns sentences that point to the settings that contribute to the class's starvation.
-func StarvationHints(r *result.Result, k *result.Class) (hints []string) {
+func StarvationHints(r *result.Result, k *result.Class) (hints []message.Message) {
 	reason := StarvingReason(k)
 	if reason == txnproto.Deadlock.String() {
 		// By Little's law, this many attempts are in progress on average.
 		running := r.AttemptsPerS * time.Duration(k.AttemptMean).Seconds()
 		if mpl := r.Setting("mpl"); (mpl == "" || mpl == "0") && running >= 4 {
-			limit := note.Changes{}.Set("mpl", strconv.Itoa(min(max(2, int(running/4)), 8)))
-			hints = append(hints, "Limiting concurrency ("+limit.String()+") reduces deadlocks.")
+			limit := message.SettingValue("mpl", strconv.Itoa(min(max(2, int(running/4)), 8)))
+			hints = append(hints, message.Sprintf("Limiting concurrency (%v) reduces deadlocks.", limit))
 		}
 		if policy := r.Setting(r.Setting("protocol") + ".victim"); slices.Contains([]string{"oldest", "fewest-locks", "least-work"}, policy) {
-			youngest := note.Changes{}.Set("param", r.Setting("protocol")+".victim=youngest")
-			hints = append(hints, "The policy victim="+policy+" can abort the same request repeatedly; try "+youngest.String()+".")
+			youngest := message.SettingValue("param", r.Setting("protocol")+".victim=youngest")
+			hints = append(hints, message.Sprintf("The policy victim=%s can abort the same request repeatedly; try %v.", policy, youngest))
 		}
 	}
 	if groups := r.ClientGroups; reason == txnproto.TSOrder.String() && len(groups) > 1 && !ClocksMove(r) {
 		if slow, fast := groups[0].AbortRatio, groups[len(groups)-1].AbortRatio; slow > fast {
-			hints = append(hints, "Clock skew: the abort rate is "+units.Share(slow)+" with the slowest clocks and "+units.Share(fast)+" with the fastest.")
+			hints = append(hints, message.Sprintf("Clock skew: the abort rate is %s with the slowest clocks and %s with the fastest.", units.Share(slow), units.Share(fast)))
 		}
 	}
 	if reason != "" && k.Breakdown.Share(wire.PartBackoff) > 0.5 && r.Setting("retry") == "exponential" {
-		hints = append(hints, "Exponential backoff (--backoff-max "+r.Setting("backoff-max")+") is over half of the mean latency.")
+		hints = append(hints, message.Sprintf("Exponential backoff (%v) is over half of the mean latency.", message.SettingValue("backoff-max", r.Setting("backoff-max"))))
 	}
 	return hints
 }
@@ -143,7 +143,7 @@ func (w *Writer) ExplainClass(r *result.Result, k *result.Class) string {
 	if cause := StarvedCause(k, r); cause != "" {
 		parts = append(parts, "Cause: "+cause+".")
 	}
-	return strings.Join(append(parts, StarvationHints(r, k)...), " ")
+	return strings.Join(append(parts, w.Wording.RenderAll(StarvationHints(r, k))...), " ")
 }
 
 // StarvedRequest identifies a starved request by its number, or as a queued arrival.

@@ -48,13 +48,16 @@ func mainReason(r *result.Result, aborts map[string]uint64) string {
 	return "main abort reason: " + reason + " (" + r.DescribeReason(reason) + ")"
 }
 
-// Uncommitted calls the function Uncommitted for each run, and returns a sentence for each distinct text, with
-// the runs to which it applies.
-func (w *Writer) Uncommitted() (sentences []string) {
+// Uncommitted describes the runs for which the function Uncommitted returns a text.
+func (w *Writer) Uncommitted() []string { return w.Describe(Uncommitted) }
+
+// Describe calls describe for each run, and returns a sentence for each distinct text other than "", with the runs
+// to which it applies.
+func (w *Writer) Describe(describe func(*result.Result) string) (sentences []string) {
 	var texts []string
 	runs := map[string][]*result.Result{}
 	for _, r := range w.Results {
-		if text := Uncommitted(r); text != "" {
+		if text := describe(r); text != "" {
 			if runs[text] == nil {
 				texts = append(texts, text)
 			}

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"interleave/internal/analysis/stats"
+	"interleave/internal/base/message"
 	"interleave/internal/render/reportjson"
 )
 
@@ -40,6 +41,9 @@ type Question struct {
 	Margin       Ratio         `json:"margin"`
 	Leads        int           `json:"significant_leads"` // the pairs of protocols whose order could be reversed
 	Alternatives []Alternative `json:"alternatives"`
+
+	// Messages has the references to settings in the Flags and the Refusal of each alternative. It is not stored.
+	Messages message.Catalog `json:"-"`
 }
 
 // Row is a protocol under the given settings.

@@ -9,18 +9,24 @@ import (
 	"strings"
 
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
 )
 
-// Detail selects how much of a report is shown.
-type Detail struct{ reversals, pairs, listed int }
+// Detail selects how much of a report is shown, and how it names settings.
+type Detail struct {
+	Wording message.Renderer // nil names their flags
+
+	reversals, pairs, listed int
+	full                     bool
+}
 
 // Brief fits a question on one screen. Full shows every reversal and every alternative without a verdict.
 var (
 	Brief = Detail{reversals: 8, pairs: 3, listed: 3}
-	Full  = Detail{math.MaxInt, math.MaxInt, math.MaxInt}
+	Full  = Detail{reversals: math.MaxInt, pairs: math.MaxInt, listed: math.MaxInt, full: true}
 )
 
 // Text returns the report in lines of at most width columns.
@@ -53,7 +59,7 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 	for _, f := range r.Failures[:min(len(r.Failures), detail.listed)] {
 		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(f.Command, width))
 	}
-	if detail == Full {
+	if detail.full {
 		for _, note := range r.Notes() {
 			wrap(note)
 		}
@@ -91,6 +97,11 @@ func (r *Report) Heading(q *Question) string {
 		}
 	}
 	return text
+}
+
+// render returns the Flags or the Refusal of an alternative in the wording of detail.
+func (q *Question) render(text string, detail Detail) string {
+	return detail.Wording.Render(q.Messages.Lookup(text))
 }
 
 func (q *Question) count(statuses ...Status) (n int) {
@@ -180,7 +191,7 @@ func (r *Report) ReversalTable(q *Question, detail Detail) *layout.Table {
 			if x.Collapse != "" {
 				lead = "–"
 			}
-			t.Add(x.Flags, lead, x.Threshold.String(), x.Cause())
+			t.Add(q.render(x.Flags, detail), lead, x.Threshold.String(), x.Cause())
 		}
 	}
 	if more := len(all) - len(groups); more > 0 {
@@ -276,8 +287,8 @@ func (r *Report) EffectTable(q *Question, detail Detail) *layout.Table {
 		return t
 	}
 	for i, a := range q.LargestEffects() {
-		if i-moreThanReversals < detail.reversals && (detail == Full || a.Margin.Seeds == q.Margin.Seeds) { // the others are estimates
-			t.Add(a.Flags, cmp.Or(a.Reason, r.Format(a.Result)), a.Margin.asChange())
+		if i-moreThanReversals < detail.reversals && (detail.full || a.Margin.Seeds == q.Margin.Seeds) { // the others are estimates
+			t.Add(q.render(a.Flags, detail), cmp.Or(a.Reason, r.Format(a.Result)), a.Margin.asChange())
 		}
 	}
 	return t
@@ -303,7 +314,7 @@ func (q *Question) Findings(detail Detail) (lines []string) {
 	var largest []string
 	for _, a := range q.LargestEffects() {
 		if q.Second != "" && (a.Margin.Value >= 1 || q.Leads == 0) {
-			largest = append(largest, prose.Unbroken(a.Flags+" ("+a.Margin.String()+")"))
+			largest = append(largest, prose.Unbroken(q.render(a.Flags, detail)+" ("+a.Margin.String()+")"))
 		}
 	}
 	add(fmt.Sprintf("The margin %s/%s (%v) moves most with", q.First, q.Second, q.Margin), largest)
@@ -312,7 +323,7 @@ func (q *Question) Findings(detail Detail) (lines []string) {
 	var titles []string
 	items := map[string][]string{}
 	list := func(title, reason, item string) {
-		if detail == Full {
+		if detail.full {
 			title += " (" + reason + ")"
 		}
 		if items[title] == nil {
@@ -320,19 +331,20 @@ func (q *Question) Findings(detail Detail) (lines []string) {
 		}
 		items[title] = append(items[title], item)
 	}
+	unbroken := func(a Alternative) string { return unbrokenFlags(q.render(a.Flags, detail)) }
 	margin := func(a Alternative) float64 { return cmp.Or(a.Margin, &q.Margin).Value }
 	for _, a := range slices.SortedStableFunc(slices.Values(q.Alternatives), func(a, b Alternative) int { return cmp.Compare(margin(a), margin(b)) }) {
 		if a.Status == Undecided {
-			list("Undecided", a.Reason, unbrokenFlags(a.Flags))
+			list("Undecided", a.Reason, unbroken(a))
 		}
 	}
 	for _, a := range q.Alternatives {
 		switch {
 		case a.Skipped == nil || a.Combined:
 		case len(a.Skipped) == len(q.Ranking):
-			list("Not possible", a.Refusal, unbrokenFlags(a.Flags))
+			list("Not possible", q.render(a.Refusal, detail), unbroken(a))
 		default:
-			list("Not possible", a.Refusal, unbrokenFlags(a.Flags)+" with "+prose.JoinAnd(a.Skipped))
+			list("Not possible", q.render(a.Refusal, detail), unbroken(a)+" with "+prose.JoinAnd(a.Skipped))
 		}
 	}
 	for _, title := range titles {

@@ -66,7 +66,7 @@ func (s *screen) faultSummary() string {
 		remarks += units.Quantity(uint64(n), "note", "notes") + " on the runs without faults: see --details\n"
 	}
 	return prose.Sections(s.heading("fault"), failures, table, ranktext.OwnSettingLines(s.Comparison, s.Width), s.Sentences(s.runs.Uncommitted())+s.lastingLosses(shown),
-		s.Sentences(ranktext.Crossovers(planned.Comparison, planned.Crossovers())), remarks+planned.closingRemarks(failures == "", fullDetail))
+		s.Sentences(ranktext.Crossovers(planned.Comparison, planned.Crossovers(), s.Wording)), remarks+planned.closingRemarks(failures == "", fullDetail))
 }
 
 func dropColumn(g *layout.Table, column int) {

@@ -7,6 +7,7 @@ import (
 
 	"interleave/internal/analysis/rank"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
 	"interleave/internal/base/note"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/ranktext"
@@ -24,8 +25,8 @@ type Narrative struct {
 const starvedShown = 20
 
 // Narrate describes a comparison of results.
-func Narrate(c *rank.Comparison, results []*result.Result) *Narrative {
-	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth})
+func Narrate(c *rank.Comparison, results []*result.Result, wording message.Renderer) *Narrative {
+	s := newScreen(c, prose.Printer{Width: layout.ScreenWidth, Wording: wording})
 	n := &Narrative{
 		Settings: strings.Join(strings.Fields(s.runs.Heading()), " "), Passed: ranktext.Passed(s.Comparison), Failures: s.failures(),
 		Bounds: ranktext.BoundsFootnote(&s.Bounds), Notes: note.Texts(s.runs.Notes()), Placements: s.runs.Placements(),
@@ -41,11 +42,11 @@ func Narrate(c *rank.Comparison, results []*result.Result) *Narrative {
 	// Outages distort the latency breakdown, and a single run with faults has no confidence interval. So a
 	// comparison with faults states the unavailable time instead of a ranking by throughput and its overheads.
 	ranked := s.Applicable()
-	crossovers := ranktext.Crossovers(ranked, ranked.Crossovers())
+	crossovers := ranktext.Crossovers(ranked, ranked.Crossovers(), wording)
 	if s.Faulted() && s.By.Default() {
 		n.Headline = append(ranktext.Unavailability(s.Comparison), crossovers...)
 	} else {
-		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked), crossovers, ranktext.Caveats(ranked), ranktext.Overheads(ranked))
+		n.Headline = slices.Concat(ranktext.ClassStarvation(ranked), ranktext.Headline(ranked), crossovers, ranktext.Caveats(ranked, wording), ranktext.Overheads(ranked))
 	}
 	n.Headline = slices.Concat(s.runs.Uncommitted(), n.Headline, s.runs.UpperBoundAnomalies(ranktext.BoundsSentence(&s.Bounds)))
 	if worst, class := s.WorstStarvation(); worst != nil {

@@ -31,7 +31,7 @@ func Write(w io.Writer, by rank.By, results []*result.Result, width int) error {
 	s := newScreen(all.Applicable(), all.Printer)
 	form := &bodyWriter{s.Comparison, s.Printer, s.Crossovers()}
 	heading, failures := all.heading()+all.rankingHeading(s.Comparison), all.failures()
-	findings := s.Sentences(append(ranktext.Crossovers(s.Comparison, form.crossovers), ranktext.Caveats(s.Comparison)...))
+	findings := s.Sentences(append(ranktext.Crossovers(s.Comparison, form.crossovers, s.Wording), ranktext.Caveats(s.Comparison, s.Wording)...))
 	// The layout does not depend on the suggestions, so that run and report show the same results.
 	plain := newScreen(s.Comparison, prose.Printer{Width: s.Width, Style: s.Style, Suggest: suggest.Library})
 	remarks := func(s *screen, level detail) string {

@@ -9,6 +9,7 @@ import (
 
 	"interleave/internal/analysis/stats"
 	"interleave/internal/base/layout"
+	"interleave/internal/base/message"
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
@@ -41,7 +42,7 @@ func (r *Report) Text(style layout.Styler, width int) string {
 		for _, b := range group {
 			out += "\n" + wrap("", b.Name()+": "+b.Search())
 			for _, line := range r.Findings(b) {
-				out += wrap("  ", line)
+				out += wrap("  ", line.String())
 			}
 			if t := r.Details(b); len(t.Rows) > 0 {
 				out += indent(t.Text(width - 2))
@@ -171,28 +172,29 @@ func (b *Best) FailureText() string {
 }
 
 // Findings explains the status, and gives the outcome of each constraint.
-func (r *Report) Findings(b *Best) []string {
-	var lines []string
+func (r *Report) Findings(b *Best) (lines []message.Message) {
+	add := func(format string, args ...any) { lines = append(lines, message.Sprintf(format, args...)) }
+	repeat := message.Sprintf("repeat simulate tune with a larger %v", message.Option("budget"))
 	switch {
 	case b.Status == Unstable:
-		lines = append(lines, "No stable configuration was found. The command shows one that is rejected: "+b.Tuned.Rejected+".")
+		add("No stable configuration was found. The command shows one that is rejected: %s.", b.Tuned.Rejected)
 	case b.Status == Infeasible:
-		lines = append(lines, "No configuration was found that meets the constraints. The closest follows.")
+		add("No configuration was found that meets the constraints. The closest follows.")
 	case b.Status == Inconclusive:
-		lines = append(lines, "The constraints were not confirmed on fresh seeds; repeat simulate tune with a larger --budget.")
+		add("The constraints were not confirmed on fresh seeds; %v.", repeat)
 	case b.Discarded != nil:
-		lines = append(lines, "The search chose "+b.Discarded.Settings+", which "+r.whyDiscarded(b)+".")
+		add("The search chose %s, which %s.", b.Discarded.Settings, r.whyDiscarded(b))
 	}
 	if b.Default.Rejected != "" && b.Tuned.Settings != "" {
-		lines = append(lines, "The default is rejected: "+b.Default.Rejected+".")
+		add("The default is rejected: %s.", b.Default.Rejected)
 	}
 	if b.Lost >= 0.01 {
-		lines = append(lines, "It gives up or turns away "+units.Percent(b.Lost)+" of the requests, which its latencies leave out.")
+		add("It gives up or turns away %s of the requests, which its latencies leave out.", units.Percent(b.Lost))
 	}
 	for _, e := range b.Effects {
 		m := &r.Metrics[0]
 		if c, measured := e.Change[m.Name]; measured && len(r.Constraints) == 0 && math.Abs(c.Mean) > c.Half && (c.Mean < 0) == m.Maximize {
-			lines = append(lines, "On "+units.Plural(e.Seeds, "fresh seed")+", "+e.Setting+"="+e.Tuned+" made the objective worse: leave it at "+e.Default+", or repeat simulate tune with a larger --budget.")
+			add("On %s, %s=%s made the objective worse: leave it at %s, or %v.", units.Plural(e.Seeds, "fresh seed"), e.Setting, e.Tuned, e.Default, repeat)
 		}
 	}
 	for i, c := range b.Tuned.Checks {
@@ -200,10 +202,10 @@ func (r *Report) Findings(b *Best) []string {
 		if c.Met && i < len(b.Default.Checks) && !b.Default.Checks[i].Met {
 			line += ". Default: " + b.Default.Checks[i].outcome()
 		}
-		lines = append(lines, line)
+		add("%s", line)
 	}
 	if seeds := effectSeeds(b); seeds != nil && seeds[0] < b.Seeds {
-		lines = append(lines, fmt.Sprintf("The effects use only %d of the %d fresh seeds; for narrower intervals, repeat simulate tune with a larger --budget.", seeds[0], b.Seeds))
+		add("The effects use only %d of the %d fresh seeds; for narrower intervals, %v.", seeds[0], b.Seeds, repeat)
 	}
 	return lines
 }

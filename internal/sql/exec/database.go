@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/rowstore"
@@ -56,9 +57,9 @@ func (d *Database) Connect(p *txnproto.Protocol, params txnproto.Params, dialect
 }
 
 // PlanCaveat returns the caveat on tables that the server may scan sequentially, or "".
-func (d *Database) PlanCaveat() string {
+func (d *Database) PlanCaveat() message.Message {
 	if d.Server == nil {
-		return ""
+		return nil
 	}
 	return d.Server.ScanCaveat()
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/expr"
 	"interleave/internal/sql/sqltext"
@@ -27,8 +28,8 @@ type Dialect interface {
 type ProtocolServer interface {
 	// Rules describes how the server evaluates expressions.
 	Rules() expr.ServerRules
-	// ScanCaveat names the tables for which a sequential scan could change the results, or returns "".
-	ScanCaveat() string
+	// ScanCaveat names the tables for which a sequential scan could change the results, or returns nil.
+	ScanCaveat() message.Message
 }
 
 // Rules describes how a dialect runs statements and reports errors.

@@ -103,8 +103,8 @@ func Excerpt(s *Statement) string {
 // OtherPlans returns the alternative query plans that could have changed the results of the statements run so far.
 func (d *Database) OtherPlans() []OtherPlan {
 	plans := slices.Clone(d.Plans.others)
-	if caveat := d.PlanCaveat(); caveat != "" {
-		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat, kind: scannedTables, wide: d.Plans.Wide, likely: true})
+	if caveat := d.PlanCaveat(); caveat != nil {
+		plans = append(plans, OtherPlan{Change: "with a sequential scan", Caveat: caveat.String(), kind: scannedTables, wide: d.Plans.Wide, likely: true})
 	}
 	return plans
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/value"
 )
@@ -60,9 +61,12 @@ func (k *Clock) now(f *Frame, when Moment) time.Time {
 	return k.at(elapsed).Truncate(time.Microsecond)
 }
 
-func (eb *Builder) noteClock() {
-	eb.SchemaCaveat(diag.AllSystems, "the clock starts at "+eb.Clock.at(0).Format(value.TimeLayouts[value.Timestamp])+" UTC (--start-time) and follows virtual time")
+// Caveat is that of a statement that reads the clock.
+func (k *Clock) Caveat() message.Message {
+	return message.Sprintf("the clock starts at %s UTC (%v) and follows virtual time", k.at(0).Format(value.TimeLayouts[value.Timestamp]), message.Setting("start-time"))
 }
+
+func (eb *Builder) noteClock() { eb.SchemaCaveat(diag.AllSystems, eb.Clock.Caveat().String()) }
 
 // currentTime compiles an expression that reads the clock. digits is the number of fractional digits, or -1 for
 // the dialect's default. See Semantics.ZonedClock.

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/ddl"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/exec"
@@ -85,11 +86,20 @@ func (d *Database) ReadDumpHeader(text string) { d.serverEvidence.AddHeader(text
 
 // DescribeServer names the server that the protocol models, and says how to select another. It returns "" if
 // the protocol has no choice of servers.
-func (d *Database) DescribeServer() string {
+func (d *Database) DescribeServer() message.Message {
 	if d.Protocol == nil {
-		return ""
+		return nil
 	}
 	return d.serverEvidence.Describe(d.Protocol, d.Params)
+}
+
+// Messages returns the references to settings in the description of the server and in the caveats, which package sql
+// publishes as strings.
+func (d *Database) Messages() (c message.Catalog) {
+	for _, m := range []message.Message{d.DescribeServer(), d.PlanCaveat(), d.Clock.Caveat(), zeroTimeoutCaveat} {
+		c.Add(m)
+	}
+	return c
 }
 
 // Ask prepares a statement and runs it, as a server does with a statement that it receives as text. The

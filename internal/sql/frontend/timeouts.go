@@ -10,6 +10,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/diag"
 	"interleave/internal/sql/exec"
 )
@@ -28,7 +29,7 @@ func (c *commandCompiler) setLockTimeout(s *exec.Statement, n *nodes.VariableSet
 	}
 	disables := d == 0 && !resets(n)
 	if disables {
-		c.Caveat(diag.InnoDB|diag.SQLite, "a lock timeout of 0 selects the protocol's timeout (--param)")
+		c.Caveat(diag.InnoDB|diag.SQLite, zeroTimeoutCaveat.String())
 	}
 	s.Command = func(x *exec.Executor) {
 		d := d
@@ -103,3 +104,5 @@ func parseMilliseconds(text string) (float64, bool) {
 	}
 	return math.RoundToEven(ms), err == nil && (unit >= 0 || parts[2] == "")
 }
+
+var zeroTimeoutCaveat = message.Sprintf("a lock timeout of 0 selects the protocol's timeout (%v)", message.Setting("param"))

@@ -6,6 +6,7 @@ import (
 
 	"github.com/pgplex/pgparser/nodes"
 
+	"interleave/internal/base/message"
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/ddl"
 	"interleave/internal/sql/diag"
@@ -181,4 +182,4 @@ func (s *server) Rules() expr.ServerRules {
 	}
 }
 
-func (*server) ScanCaveat() string { return "" }
+func (*server) ScanCaveat() message.Message { return nil }

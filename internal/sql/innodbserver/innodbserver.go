@@ -5,6 +5,7 @@
 package innodbserver
 
 import (
+	"interleave/internal/base/message"
 	"interleave/internal/base/registry"
 	"interleave/txnproto"
 )
@@ -63,10 +64,10 @@ func (e *Evidence) Select(p *txnproto.Protocol, params txnproto.Params) txnproto
 }
 
 // Describe names the modelled server and says how to choose another. params is the result of Select. Describe
-// returns "" for protocols other than innodb.
-func (e *Evidence) Describe(p *txnproto.Protocol, params txnproto.Params) string {
+// returns nil for protocols other than innodb.
+func (e *Evidence) Describe(p *txnproto.Protocol, params txnproto.Params) message.Message {
 	if !isInnoDB(p) {
-		return ""
+		return nil
 	}
 	name := "MySQL 8.4"
 	switch params.Choice(serverParam) {
@@ -74,18 +75,18 @@ func (e *Evidence) Describe(p *txnproto.Protocol, params txnproto.Params) string
 		if name = "MariaDB 10.11"; params.Bool(snapshotParam) {
 			name += " (snapshot isolation)"
 		}
-		return name + "; MySQL: --param server=" + mysql8
+		return message.Sprintf("%s; MySQL: %v", name, message.SettingValue("param", serverParam+"="+mysql8))
 	case mysql9:
 		name = "MySQL 9.6"
 	}
 	if !params.Given(serverParam) && e.mysql.name != "" {
 		name += ", as the SQL has " + e.mysql.name
 	}
-	return name + "; MariaDB: --param server=" + mariadb
+	return message.Sprintf("%s; MariaDB: %v", name, message.SettingValue("param", serverParam+"="+mariadb))
 }
 
 // Describe is Evidence.Describe for a workload without SQL.
-func Describe(p *txnproto.Protocol, params txnproto.Params) string {
+func Describe(p *txnproto.Protocol, params txnproto.Params) message.Message {
 	return new(Evidence).Describe(p, params)
 }
 

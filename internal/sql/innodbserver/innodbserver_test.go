@@ -120,7 +120,7 @@ func FuzzEvidence(f *testing.F) {
 		p, params := paramsOf(t, nil)
 		e := evidenceOf(text)
 		params = e.Select(p, params)
-		if line := e.Describe(p, params) + e.Caveat(p, params); strings.ContainsFunc(line, func(r rune) bool { return r < ' ' }) {
+		if line := e.Describe(p, params).String() + e.Caveat(p, params); strings.ContainsFunc(line, func(r rune) bool { return r < ' ' }) {
 			t.Errorf("unprintable description %q", line)
 		}
 	})

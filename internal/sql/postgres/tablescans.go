@@ -1,12 +1,12 @@
 package postgres
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
 
 	"interleave/internal/base/input"
+	"interleave/internal/base/message"
 	"interleave/internal/sql/catalog"
 	"interleave/internal/sql/exec"
 	"interleave/internal/sql/value"
@@ -83,8 +83,8 @@ func (en *engine) noteSearch(t *catalog.Table, lookups, found int) {
 }
 
 // ScanCaveat warns if serializable transactions have searched and written a table that PostgreSQL
-// may scan sequentially after ANALYZE. Otherwise it returns "".
-func (s *server) ScanCaveat() string {
+// may scan sequentially after ANALYZE. Otherwise it returns nil.
+func (s *server) ScanCaveat() message.Message {
 	d := s.db
 	var small, wide, kinds []string
 	for _, t := range d.Tables {
@@ -105,14 +105,14 @@ func (s *server) ScanCaveat() string {
 		kinds = append(kinds, "tables of which a statement reads much ("+strings.Join(wide, ", ")+")")
 	}
 	if kinds == nil {
-		return ""
+		return nil
 	}
-	text := "index scans are assumed, but after ANALYZE PostgreSQL scans %s sequentially " +
-		"and aborts more serializable transactions (compare with --param enable_indexscan=off)"
+	const remark = "Row locks at read committed do not depend on the scan; SET enable_seqscan = off avoids it"
+	tables := input.Printable(strings.Join(kinds, " and "))
 	if d.Plans.Adverse {
-		text = "%s were scanned sequentially, as PostgreSQL does after ANALYZE; " +
-			"with index scans fewer serializable transactions abort (compare with --param plan=assumed)"
+		return message.Sprintf("%s were scanned sequentially, as PostgreSQL does after ANALYZE; "+
+			"with index scans fewer serializable transactions abort (compare with %v). %s", tables, message.SettingValue("param", "plan=assumed"), remark)
 	}
-	return input.Printable(fmt.Sprintf(text, strings.Join(kinds, " and ")) +
-		". Row locks at read committed do not depend on the scan; SET enable_seqscan = off avoids it")
+	return message.Sprintf("index scans are assumed, but after ANALYZE PostgreSQL scans %s sequentially "+
+		"and aborts more serializable transactions (compare with %v). %s", tables, message.SettingValue("param", "enable_indexscan=off"), remark)
 }

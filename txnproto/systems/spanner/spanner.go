@@ -65,10 +65,10 @@ var departures = []txnproto.Departure{
 			return run.ReadOnlyCommits > 0 && run.Zones > 1 && run.Replicas > 1 && run.Setting("read-path") != "follower"
 		},
 	},
-	{
-		Text:    "replaces a failed leader after --election-timeout; the paper waits for its 10 s lease to expire",
+	txnproto.Departure{
+		Text:    "replaces a failed leader after %v; the paper waits for its 10 s lease to expire",
 		Applies: func(run *txnproto.RunSummary) bool { return run.Faults && run.LeaderChanges > 0 },
-	},
+	}.WithSetting("election-timeout", ""),
 	{
 		Text:    "locks whole rows; Cloud Spanner locks columns, so New-Order and Payment conflict less",
 		Applies: func(run *txnproto.RunSummary) bool { return run.LockWaits > 0 && run.Setting("workload") == "tpcc" },
