@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"interleave/internal/base/process"
 	"interleave/internal/engine/causality"
 	"interleave/internal/experiment/footprint"
 	"interleave/internal/render/sequence"
@@ -35,7 +36,7 @@ type ExplainCounts = sequence.Counts
 // The network, CPUs and disks take their mean times, so that one sample is enough to compare
 // protocols. The run is not checked. See spec.Examples for a short request.
 //
-// Its effects on the process, and its requirements, are those of Run.
+// On hashicorp/raft, it has the same requirements as Run.
 func Explain(ctx context.Context, s spec.Run) (ExplainCounts, error) {
 	chart, err := sequenceChart(ctx, s)
 	if err != nil {
@@ -57,12 +58,9 @@ func sequenceChart(ctx context.Context, s spec.Run) (*sequence.Chart, error) {
 	if err := estimate.Check(); err != nil {
 		return nil, err
 	}
-	leave, err := shared.enter(ctx, s.Replication == "raft", estimate.Bytes)
-	if err != nil {
-		return nil, err
-	}
-	defer leave()
+	defer process.BeginRun(estimate.Bytes)()
 	e := &explanation{run: &run{ctx: ctx, spec: s, library: s.Replication == "raft"}}
+	var err error
 	if e.run.library {
 		err = vtime.Run(func(b *vtime.Bubble) error {
 			e.run.bubble = b

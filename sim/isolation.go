@@ -2,10 +2,11 @@ package sim
 
 import (
 	"fmt"
-	"runtime/debug"
 	"strings"
 
+	"interleave/internal/base/memlimit"
 	"interleave/internal/base/message"
+	"interleave/internal/base/process"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes"
 	"interleave/reports"
@@ -20,6 +21,8 @@ const (
 	historyBytesPerRequest = 100
 	// The search for the oldest attempt visits every client, but at most this many per commit.
 	clientsPerCommit = 16
+	// largeRun is the memory estimate from which the cluster's memory is released before the check.
+	largeRun = 8 * memlimit.MB
 )
 
 // newRecorder returns the recorder of the run's history.
@@ -136,7 +139,7 @@ func (r *run) checkIsolation() error {
 	r.cluster.Forget()
 	r.repl, r.net, r.faults.logs = nil, nil, nil
 	if footprint.Of(&r.spec).Bytes >= largeRun {
-		debug.FreeOSMemory() // the freed pages are too scattered for the checker's arrays
+		process.ReleaseMemory() // the freed pages are too scattered for the checker's arrays
 	}
 	if r.spec.Check {
 		res, err := r.checkHistory()

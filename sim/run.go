@@ -7,10 +7,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"runtime"
 	"time"
 
 	"interleave/internal/base/note"
+	"interleave/internal/base/process"
 	"interleave/internal/experiment/footprint"
 	"interleave/nodes/replication"
 	"interleave/reports"
@@ -21,25 +21,27 @@ import (
 // ErrInterrupted is returned, with a partial result, when a run's context is cancelled.
 var ErrInterrupted = errors.New("the run was interrupted")
 
+// TuneProcess lets later runs adjust the Go runtime of the whole process, as they do in the simulate
+// command. They then take less time and memory, and give the same results. It suits a program that
+// does little besides simulating, and cannot be undone.
+//
+// While any run is in progress, GOGC is 40. While a run on hashicorp/raft is the only one, GOMAXPROCS
+// is 1, the memory limit is off, and garbage is collected only between simulation steps. These settings
+// are restored when the last run ends. A heap ballast of 64 MB and a reservation of huge pages remain,
+// but take only address space.
+func TuneProcess() { process.Tune() }
+
 // Run simulates s and checks the outcome. A failed check, stall or livelock is reported in
 // the result's Verdict, not as an error. An error means that the simulation could not be
 // completed, for example because s is invalid or would not fit in memory (see
 // docs/limits.md). If ctx is cancelled mid-run, Run returns ErrInterrupted and an unchecked
 // partial result with the verdict cut-short.
 //
-// Run is safe for concurrent use. Runs on the quorum model or without replication execute in parallel;
-// one on hashicorp/raft excludes all other runs in the process. If ctx is cancelled while a run is
-// queued, the result is nil and the error wraps the cause.
-//
-// Run changes process-wide runtime settings and restores them on return, which can slow the
-// rest of the program. With quorum or none, GOGC is 40. With raft, GOMAXPROCS is 1, the
-// memory limit is off, and garbage is collected only between simulation steps. A 64 MB heap
-// ballast stays allocated but uses no physical memory.
+// Run is safe for concurrent use, and leaves the settings of the Go runtime unchanged; see
+// [TuneProcess]. The package comment lists what a run on hashicorp/raft requires of its caller.
 //
 // Run panics if an internal invariant of the simulator or a protocol is violated. Raft
 // goroutines may then leak.
-//
-// REQUIRES: the caller is not in a testing/synctest bubble.
 func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) {
 	if err := cmp.Or(s.ApplyFixedSettings(), s.Validate()); err != nil {
 		return nil, err
@@ -48,9 +50,10 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	if err := estimate.Check(); err != nil {
 		return nil, err
 	}
-	result, err := runOn(ctx, s, opt, estimate, needsLibrary(&s, &opt))
+	defer process.BeginRun(estimate.Bytes)()
+	result, err := runOn(ctx, s, opt, needsLibrary(&s, &opt))
 	if errors.Is(err, errInexactModel) && opt.canRepeat() {
-		if result, err = runOn(ctx, s, opt, estimate, true); result != nil && s.Replication != "raft" {
+		if result, err = runOn(ctx, s, opt, true); result != nil && s.Replication != "raft" {
 			result.AddNotes(note.ModelInexact.Note())
 		}
 	}
@@ -58,12 +61,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 }
 
 // runOn is Run for a valid spec, on hashicorp/raft if library is set.
-func runOn(ctx context.Context, s spec.Run, opt Options, estimate footprint.Estimate, library bool) (*reports.Result, error) {
-	leave, err := shared.enter(ctx, library, estimate.Bytes)
-	if err != nil {
-		return nil, err
-	}
-	defer leave()
+func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports.Result, error) {
 	began := time.Now()
 	r := &run{ctx: ctx, spec: s, opt: opt, library: library}
 	if err := r.measureUncontended(); err != nil {
@@ -86,7 +84,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, estimate footprint.Esti
 	}
 	var heap uint64
 	if opt.Wall {
-		heap = heapBytes() // before the check releases the cluster's memory
+		heap = process.HeapBytes() // before the check releases the cluster's memory
 	}
 	checkBegan := time.Now()
 	r.checks.checkMeasurements()
@@ -99,7 +97,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, estimate footprint.Esti
 	r.explainClockBound()
 	r.checks.list(r.liveness.skipped)
 	if opt.Wall {
-		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan), max(heap, heapBytes()))
+		r.result.Wall = r.wall(time.Since(began), time.Since(checkBegan), max(heap, process.HeapBytes()))
 	}
 	return r.result, nil
 }
@@ -159,13 +157,6 @@ func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 		CheckNS:    check.Nanoseconds(),
 		HeapBytes:  heap,
 	}
-}
-
-// heapBytes returns the heap memory that the process holds, without the ballast.
-func heapBytes() uint64 {
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return m.HeapSys - m.HeapReleased - uint64(shared.ballast.Cap())
 }
 
 // describe fills in which run the result is of.

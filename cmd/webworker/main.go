@@ -9,12 +9,14 @@ import (
 	"time"
 
 	"interleave/cmd/live"
+	"interleave/sim"
 )
 
 // newsEvery is how often the page hears of progress.
 const newsEvery = 50 * time.Millisecond
 
 func main() {
+	sim.TuneProcess()
 	page := &live.Page{}
 	told := js.Global().Get("told")
 	questions := make(chan string)

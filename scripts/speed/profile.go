@@ -35,6 +35,7 @@ func writeProfile(ctx context.Context) error {
 		}
 		runs = append(runs, expanded...)
 	}
+	sim.TuneProcess() // the profile is for the command
 	var profile bytes.Buffer
 	if err := pprof.StartCPUProfile(&profile); err != nil {
 		return err

@@ -36,6 +36,7 @@ import (
 )
 
 func main() {
+	sim.TuneProcess()
 	switch args := os.Args[1:]; {
 	case len(args) == 1 && args[0] == "null":
 		falseClaims()

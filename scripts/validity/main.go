@@ -30,11 +30,14 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+
+	"interleave/sim"
 )
 
 const pageFile = "docs/validity.md"
 
 func main() {
+	sim.TuneProcess()
 	only := flag.String("only", "", "print the claims that match this `regexp`, and write nothing")
 	intervals := flag.Bool("coverage", false, "measure the coverage of the confidence intervals instead of the claims")
 	servers := flag.Bool("real", false, "predict the stored runs of real servers instead of measuring the claims")

@@ -31,7 +31,7 @@ type Options struct {
 // the first failed check, failure to recover, panic or hang, it shrinks the case and fails t with
 // a command that reproduces it.
 //
-// The simulations run in this process, with the side effects described at sim.Run.
+// The simulations run in this process. They are faster if TestMain calls sim.TuneProcess.
 func Run(t testing.TB, protocol string, o Options) {
 	t.Helper()
 	if o.Runs < 0 {

@@ -1,38 +1,29 @@
-// Package vtime runs ordinary goroutine code, with its channels, mutexes and
-// timers, in virtual time and with a repeatable outcome.
+// Package vtime runs ordinary goroutine code, with its channels, mutexes and timers, in virtual
+// time and with a deterministic result. The simulator uses it for hashicorp/raft.
 //
-// The code runs in a bubble of testing/synctest: in it the clock of package
-// time is virtual and moves only when every goroutine is durably blocked, and
-// Settle waits for that state. One goroutine, the driver (the function given to
-// Run), pokes the code and looks at what came of it:
+// The code runs in a bubble of package testing/synctest. In a bubble, the clock of package time is
+// virtual, and advances only when every goroutine is durably blocked. One goroutine, the driver,
+// executes the function passed to [Run]. It gives the code one input at a time, waits until the
+// bubble is quiescent, and then examines the output:
 //
-//	inbox <- message // a stimulus: one message, or one batch to one receiver
-//	b.Settle()       // every goroutine has gone as far as it can
+//	inbox <- message // one input: a message, or a batch for one receiver
+//	b.Settle()       // returns when every other goroutine is blocked
 //
-// # Why the outcome repeats
+// # Determinism
 //
-// Within a stimulus goroutines may run in any order: the scheduler can take the
-// processor from one of them at any time, and on a busy machine it does. So the
-// caller must see to it that the outcome is the same in every order:
+// While they process an input, the goroutines may run in any order and on any number of processors.
+// The caller must ensure that every order gives the same result:
 //
-//   - There is one stimulus at a time, so that no select has two channels ready
-//     where it matters which of them is taken.
-//   - What the goroutines send is taken up when all have settled, in an order that
-//     depends on what it is, and is completed then: a goroutine that ran before
-//     another may not have seen what that one did.
-//   - Nothing depends on the order of a map.
+//   - It gives one input at a time, so that no select whose choice matters has two ready channels.
+//   - It collects the goroutines' messages only after Settle, and sorts them by content. It also
+//     normalizes any field whose value depends on which goroutine ran first.
+//   - Nothing depends on the iteration order of a map.
 //
-// Shuffle tests it: after it, the goroutines run at the same time.
-//
-// # What makes it fast
-//
-// GOMAXPROCS is 1 for the run: goroutines that wake each other in turn gain nothing
-// from a second processor, and lose time by moving to it. Garbage is collected
-// between stimuli, along with the timers that no goroutine waits for any more.
+// Tests check this with [Bubble.Shuffle], which runs the goroutines in parallel.
 //
 // # The two clocks
 //
-// The bubble's clock need not follow the simulator's. AdvanceTo moves it there,
-// which runs what timers are due. As long as no timer of the code matters it may
-// be left behind: each advance is a stimulus and costs as much.
+// The bubble's clock is separate from the simulator's. [Bubble.AdvanceTo] moves it forward and fires
+// the timers that are due. An advance costs as much as an input, so a caller that does not need the
+// code's timers can leave the clock at zero.
 package vtime

@@ -5,17 +5,16 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"interleave/internal/base/process"
 	"interleave/sim/event"
 )
 
-// ErrBusy is returned by Run while another Run of the process is under way:
-// they would share the one processor.
-var ErrBusy = errors.New("vtime: another run is in progress in this process")
+// ErrBusy is returned by Run if its caller is already in a bubble. Bubbles cannot be nested.
+var ErrBusy = errors.New("vtime: the caller is already in a testing/synctest bubble")
 
 var errAsyncTimers = errors.New("GODEBUG: raft cannot run in virtual time with asynctimerchan enabled: want asynctimerchan=0 or unset, or replication quorum")
 
@@ -27,13 +26,13 @@ func asyncTimers() bool {
 	return cap(t.C) != 0
 }
 
-// Panic is what Run panics with when the function it runs does.
+// Panic is the value that Run panics with if its function panics.
 type Panic struct {
 	Value any
 	Stack []byte // of the panic
 }
 
-// Error gives the value and where it came from.
+// Error returns the panic's value and stack trace.
 func (p *Panic) Error() string { return fmt.Sprintf("%v\n\n%s", p.Value, p.Stack) }
 
 // Unwrap returns the value of the panic when it is an error, and otherwise nil.
@@ -42,66 +41,61 @@ func (p *Panic) Unwrap() error {
 	return err
 }
 
-// Bubble is a run under way. Its methods are for the driver, the goroutine that
-// Run calls its function on.
+// Bubble is the handle of a call of Run. Only the driver, the goroutine that executes Run's function,
+// may call its methods.
 type Bubble struct {
-	start     time.Time // the bubble's clock when the run began
-	stimuli   uint64
-	collector collector
+	start  time.Time // the bubble's clock when the driver started
+	inputs uint64    // calls of Settle so far
+	procs  int       // GOMAXPROCS before Shuffle; 0 if Shuffle was not called
 }
 
-var busy atomic.Bool
-
-// Run calls f in a new bubble and returns when f has returned and no goroutine
-// is left in the bubble. For the time of the run, GOMAXPROCS is 1 and the
-// garbage collector runs between stimuli only.
+// Run calls f in a new bubble, and returns f's error once f and all other goroutines in the bubble
+// have ended. Calls on different goroutines are independent. Run changes no runtime settings unless
+// the program has called sim.TuneProcess.
 //
-// It fails with ErrBusy, with f's error, or if GODEBUG enables asynctimerchan.
-// When f panics, Run panics with a
-// *Panic, and when f calls runtime.Goexit (as testing.T.FailNow does) so does
-// Run. After each of these, goroutines that f left behind stay blocked for ever;
-// left behind by an f that returned nil they are a fault of f's, and Run panics.
-// REQUIRES: the caller is not in a bubble.
+// Run fails without calling f if the caller is in a bubble (ErrBusy), or if GODEBUG enables
+// asynctimerchan.
+//
+// If f panics, Run panics with a *Panic. If f calls runtime.Goexit, as testing.T.FailNow does, so
+// does Run. In these cases, and if f returns an error, any goroutines that f leaves behind stay
+// blocked forever. If f returns nil and leaves goroutines behind, Run panics.
 func Run(f func(*Bubble) error) error {
 	if asyncTimers() {
 		return errAsyncTimers
 	}
-	if !busy.CompareAndSwap(false, true) {
-		return ErrBusy
-	}
-	defer busy.Store(false)
-
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	defer debug.SetGCPercent(debug.SetGCPercent(-1))
-	// A memory limit would start the collector in spite of the percentage.
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(noMemoryLimit))
-
+	defer process.BeginBubble()()
 	b := &Bubble{}
+	defer b.endShuffle()
+
 	out := b.enter(f)
 	switch {
+	case !out.started:
+		return ErrBusy
 	case out.panicked != nil:
 		panic(out.panicked)
 	case out.exited:
 		runtime.Goexit()
-	case out.left != nil && out.err == nil:
-		panic(out.left)
+	case out.synctestPanic != nil && out.err == nil:
+		panic(out.synctestPanic)
 	}
 	return out.err
 }
 
-// outcome is how f ended.
+// outcome describes how Run's function ended.
 type outcome struct {
-	err      error
-	panicked *Panic
-	exited   bool // by runtime.Goexit
-	left     any  // the bubble's complaint that goroutines are left
+	started       bool // false if synctest refused to create the bubble
+	err           error
+	panicked      *Panic
+	exited        bool // by runtime.Goexit
+	synctestPanic any  // synctest panics if the bubble is nested, or if goroutines remain in it
 }
 
-// enter runs f in a bubble. f has a goroutine of its own, so that whatever it
-// does to end, the bubble's main goroutine returns in good order.
+// enter runs f in a bubble. f has its own goroutine, so that the bubble's main goroutine returns
+// normally even if f panics or calls runtime.Goexit.
 func (b *Bubble) enter(f func(*Bubble) error) (out outcome) {
-	defer func() { out.left = recover() }()
+	defer func() { out.synctestPanic = recover() }()
 	synctest.Test(new(testing.T), func(*testing.T) {
+		out.started = true
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
@@ -113,7 +107,6 @@ func (b *Bubble) enter(f func(*Bubble) error) (out outcome) {
 				}
 			}()
 			b.start = time.Now()
-			b.collector.reset()
 			out.err = f(b)
 			out.exited = false
 		}()
@@ -129,24 +122,37 @@ func asPanic(v any) *Panic {
 	return &Panic{Value: v, Stack: debug.Stack()}
 }
 
-// Settle ends a stimulus: it returns when every goroutine of the bubble is
-// blocked on something only the driver, or the clock, can give it.
+// The numbers of inputs between calls of dropAbandonedTimers and of process.CollectIfDue.
+const dropTimersEvery, collectEvery = 2048, 512
+
+// Settle waits until the bubble is quiescent: every other goroutine in it is blocked, and only the
+// driver or the clock can wake it.
 func (b *Bubble) Settle() {
 	synctest.Wait()
-	b.stimuli++
-	if b.stimuli%collectEvery == 0 && b.collector.due() {
-		b.collector.collect()
+	b.inputs++
+	if b.inputs%dropTimersEvery == 0 {
+		dropAbandonedTimers()
+	}
+	if b.inputs%collectEvery == 0 {
+		process.CollectIfDue()
 	}
 }
 
-// Now returns the bubble's clock. It starts at 0 and never passes what AdvanceTo
-// was given.
+// dropAbandonedTimers frees the timers that no goroutine waits for any more, such as that of a
+// time.After in a select that has ended. The runtime keeps them in the bubble's timer heap until
+// they are due, which never happens while the clock stands still. However, it sweeps the heap when a
+// timer that was reset to an earlier time becomes due.
+func dropAbandonedTimers() {
+	time.AfterFunc(time.Hour, func() {}).Reset(0)
+	synctest.Wait()
+}
+
+// Now returns the bubble's clock, which starts at 0 and moves only in AdvanceTo.
 func (b *Bubble) Now() event.Time { return event.Time(time.Since(b.start)) }
 
-// AdvanceTo moves the bubble's clock to t, running every timer that is due on
-// the way, each when the goroutines woken by the one before have settled. It is
-// a stimulus of its own and settles. When the clock is at t or later it does
-// nothing.
+// AdvanceTo moves the bubble's clock to t, and then calls Settle. The timers that are due fire in
+// order, and the bubble becomes quiescent after each. If the clock has already reached t, AdvanceTo
+// does nothing.
 func (b *Bubble) AdvanceTo(t event.Time) {
 	d := t.Sub(b.Now())
 	if d <= 0 {
@@ -155,11 +161,3 @@ func (b *Bubble) AdvanceTo(t event.Time) {
 	time.Sleep(d)
 	b.Settle()
 }
-
-// shuffleProcs is GOMAXPROCS of a shuffled run.
-const shuffleProcs = 4
-
-// Shuffle lets the goroutines of the bubble run at once from now on. It is for
-// tests of the claim that any order will do: a run must come to the same outcome
-// with it.
-func (b *Bubble) Shuffle() { runtime.GOMAXPROCS(shuffleProcs) }

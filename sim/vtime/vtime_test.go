@@ -3,7 +3,6 @@ package vtime
 import (
 	"errors"
 	"runtime"
-	"runtime/debug"
 	"strings"
 	"testing"
 	"time"
@@ -11,7 +10,7 @@ import (
 	"interleave/sim/event"
 )
 
-// echo starts a goroutine that answers n+1 to n, and returns how to stop it.
+// echo starts a goroutine that replies to each n with n+1, until stop is called.
 func echo() (in chan int, out chan int, stop func()) {
 	in, out = make(chan int, 1), make(chan int, 1)
 	done := make(chan struct{})
@@ -68,7 +67,7 @@ func TestAdvanceToRunsTimers(t *testing.T) {
 		if first, second := <-fired, <-fired; first != 10_000_000 || second != 20_000_000 {
 			t.Errorf("fired at %v and %v, want 10ms and 20ms", first, second)
 		}
-		b.AdvanceTo(event.Time(5_000_000)) // back: nothing
+		b.AdvanceTo(event.Time(5_000_000)) // an earlier time has no effect
 		if b.Now() != 20_000_000 {
 			t.Errorf("the clock went to %v", b.Now())
 		}
@@ -83,7 +82,7 @@ func TestAdvanceToRunsTimers(t *testing.T) {
 	}
 }
 
-func TestOneRunAtATime(t *testing.T) {
+func TestRunsCannotBeNested(t *testing.T) {
 	err := Run(func(*Bubble) error {
 		err := Run(func(*Bubble) error { return nil })
 		return err
@@ -96,27 +95,23 @@ func TestOneRunAtATime(t *testing.T) {
 	}
 }
 
-func TestRunRestoresTheProcess(t *testing.T) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
-	defer debug.SetGCPercent(debug.SetGCPercent(123))
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(1 << 40))
-	err := Run(func(*Bubble) error {
-		if n := runtime.GOMAXPROCS(0); n != 1 {
-			t.Errorf("GOMAXPROCS is %d in the run", n)
-		}
-		return errors.New("as it is")
-	})
-	if err == nil || err.Error() != "as it is" {
-		t.Errorf("error %v", err)
+func TestBubblesRunConcurrently(t *testing.T) {
+	entered, release := make(chan struct{}), make(chan struct{})
+	first := make(chan error)
+	go func() {
+		first <- Run(func(*Bubble) error {
+			close(entered)
+			<-release
+			return nil
+		})
+	}()
+	<-entered
+	if err := Run(func(b *Bubble) error { b.Settle(); return nil }); err != nil {
+		t.Errorf("a run during another goroutine's run gave %v", err)
 	}
-	if n := runtime.GOMAXPROCS(0); n != 2 {
-		t.Errorf("GOMAXPROCS is %d after the run, want 2", n)
-	}
-	if p := debug.SetGCPercent(123); p != 123 {
-		t.Errorf("GC percentage is %d after the run, want 123", p)
-	}
-	if l := debug.SetMemoryLimit(-1); l != 1<<40 {
-		t.Errorf("memory limit is %d after the run", l)
+	close(release)
+	if err := <-first; err != nil {
+		t.Error(err)
 	}
 }
 
@@ -131,7 +126,7 @@ func TestPanicKeepsItsStack(t *testing.T) {
 	cause := errors.New("broken invariant")
 	v := recovered(func() {
 		_ = Run(func(*Bubble) error {
-			echo() // left behind: must not hide the panic
+			echo() // a leaked goroutine must not hide the panic
 			deepPanic(cause)
 			return nil
 		})
@@ -184,30 +179,9 @@ func TestGoroutineLeftBehind(t *testing.T) {
 	}
 }
 
-var sink []byte
-
-func TestGarbageIsCollected(t *testing.T) {
-	var before, after runtime.MemStats
-	err := Run(func(b *Bubble) error {
-		runtime.ReadMemStats(&before)
-		defer runtime.ReadMemStats(&after)
-		for range 4 * collectEvery {
-			sink = make([]byte, 256<<10)
-			b.Settle()
-		}
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if after.NumGC == before.NumGC {
-		t.Errorf("no collection in %d MB of garbage", 4*collectEvery/4)
-	}
-}
-
-// Like a leader of hashicorp/raft, each goroutine abandons a timer at every stimulus.
+// Like a leader of hashicorp/raft, each goroutine abandons a timer at every input.
 func TestAbandonedTimersAreFreed(t *testing.T) {
-	const stimuli = 20 * collectEvery
+	const inputs = 5 * dropTimersEvery
 	var before, after runtime.MemStats
 	err := Run(func(b *Bubble) error {
 		defer time.AfterFunc(time.Minute, func() {}).Stop() // the runtime does free the earliest timer
@@ -225,19 +199,19 @@ func TestAbandonedTimersAreFreed(t *testing.T) {
 		}
 		runtime.GC()
 		runtime.ReadMemStats(&before)
-		for range stimuli {
+		for range inputs {
 			in <- true
 			b.Settle()
 		}
-		b.collector.collect()
+		runtime.GC()
 		runtime.ReadMemStats(&after)
 		return nil
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if kept := int64(after.HeapObjects - before.HeapObjects); kept > stimuli/10 {
-		t.Errorf("%d objects are live after %d abandoned timers", kept, stimuli)
+	if kept := int64(after.HeapObjects - before.HeapObjects); kept > inputs/10 {
+		t.Errorf("%d objects are live after %d abandoned timers", kept, inputs)
 	}
 }
 
@@ -258,7 +232,7 @@ func TestShuffleEndsWithTheRun(t *testing.T) {
 	}
 }
 
-func BenchmarkStimulus(bm *testing.B) {
+func BenchmarkInput(bm *testing.B) {
 	err := Run(func(b *Bubble) error {
 		in, out, stop := echo()
 		defer stop()

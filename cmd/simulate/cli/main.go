@@ -19,7 +19,8 @@ import (
 )
 
 // Main runs the simulate command on the process's arguments and exits with its exit code.
-// The command knows every protocol and workload registered so far.
+// The command knows every protocol and workload registered so far. It takes over the process: it
+// handles signals, monitors memory and calls [sim.TuneProcess].
 //
 // Sweeps start the executable again as worker processes, so the program must reach Main
 // with the same registrations whatever its arguments.
@@ -27,6 +28,7 @@ func Main() { runProcess(sim.Run) }
 
 func runProcess(engine pool.Engine) {
 	guardMemory()
+	sim.TuneProcess()
 	ctx, stop := signalContext()
 	defer stop()
 	env := &environment{engine: engine, program: thisProgram(), in: os.Stdin, out: os.Stdout, err: os.Stderr}

@@ -45,7 +45,7 @@ type Options struct {
 // Run tests the registered commit protocol of that name, and skips the settings that it refuses. At
 // the first failure, it fails t with the step and a command that reproduces it.
 //
-// The simulations run in this process, with the side effects described at sim.Run.
+// The simulations run in this process. They are faster if TestMain calls sim.TuneProcess.
 func Run(t testing.TB, name string, o Options) {
 	t.Helper()
 	commitSuite(name, o).test(t)

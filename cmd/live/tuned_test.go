@@ -1,0 +1,3 @@
+package live
+
+import _ "interleave/internal/testutil/tuned"

@@ -1,0 +1,3 @@
+package cli
+
+import _ "interleave/internal/testutil/tuned"

@@ -1,0 +1,3 @@
+package fuzzer
+
+import _ "interleave/internal/testutil/tuned"

@@ -1,0 +1,3 @@
+package nightly
+
+import _ "interleave/internal/testutil/tuned"

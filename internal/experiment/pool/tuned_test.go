@@ -1,0 +1,3 @@
+package pool
+
+import _ "interleave/internal/testutil/tuned"

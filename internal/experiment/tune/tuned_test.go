@@ -1,0 +1,3 @@
+package tune
+
+import _ "interleave/internal/testutil/tuned"

@@ -1,0 +1,3 @@
+package replication
+
+import _ "interleave/internal/testutil/tuned"

@@ -1,0 +1,3 @@
+package labs
+
+import _ "interleave/internal/testutil/tuned"

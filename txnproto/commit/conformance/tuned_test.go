@@ -1,0 +1,3 @@
+package conformance
+
+import _ "interleave/internal/testutil/tuned"

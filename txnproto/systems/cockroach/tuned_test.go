@@ -1,0 +1,3 @@
+package cockroach_test
+
+import _ "interleave/internal/testutil/tuned"

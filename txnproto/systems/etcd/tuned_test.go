@@ -1,0 +1,3 @@
+package etcd_test
+
+import _ "interleave/internal/testutil/tuned"

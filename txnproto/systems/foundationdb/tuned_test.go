@@ -1,0 +1,3 @@
+package foundationdb_test
+
+import _ "interleave/internal/testutil/tuned"

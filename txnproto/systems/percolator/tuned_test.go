@@ -1,0 +1,3 @@
+package percolator_test
+
+import _ "interleave/internal/testutil/tuned"

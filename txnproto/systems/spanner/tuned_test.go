@@ -1,0 +1,3 @@
+package spanner_test
+
+import _ "interleave/internal/testutil/tuned"
