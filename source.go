@@ -1,5 +1,3 @@
-// Package interleave embeds the simulator's source, so that an installed simulate command
-// can build its WebAssembly module without a checkout. To run simulations, see package sim.
 package interleave
 
 import (
@@ -19,5 +17,6 @@ import (
 //go:embed txnproto/*.go txnproto/*/*.go txnproto/commit/*/*.go txnproto/systems/*/*.go workloads/*.go workloads/*/*.go
 var source embed.FS
 
-// Source returns a module that suffices to build cmd/webworker for js/wasm.
+// Source returns the part of this module that is needed to build cmd/webworker for js/wasm. With it,
+// an installed simulate command can build the web UI without a checkout.
 func Source() fs.FS { return source }

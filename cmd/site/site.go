@@ -8,6 +8,9 @@
 //	index.html       has the pictures of a first comparison, so that there is something to
 //	                 see before the simulator has come over the network
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// serve the web UI, use the command "simulate serve".
+//
 // A program built with the tag page carries the folder. Without it, the folder is made
 // from the embedded source with the installed Go toolchain.
 package site

@@ -1,6 +1,9 @@
 // Package charts draws the charts of a comparison, for the HTML report, the web UI and printed figures. Each chart
 // comes with a table of its data. The package's input is a reports.Overview. A scene (reports.Scene) is one
 // configuration of the comparison: one combination of the values of the swept settings.
+//
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// draw charts, use the command "simulate report"; to read results, use [interleave/reports].
 package charts
 
 import (

@@ -1,6 +1,9 @@
 // Package figures writes the charts of a comparison as figures for a paper: each as SVG and PDF, with
 // its data as CSV.
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// write figures, use the command "simulate report --figures".
+//
 // The figures fit a column without scaling: they are 85 mm wide, with 8-point text. Dashes, markers and
 // letters duplicate the colours, for printing in greyscale. Equal results give equal bytes.
 package figures

@@ -1,6 +1,9 @@
 // Package clock is clocks that are only loosely synchronized: each differs from
 // virtual time by an offset that never exceeds a bound.
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// skew the clocks of a run, use the setting "clock-skew" of [interleave/sim/spec].
+//
 // An offset is drawn from the clock's own place in a named stream, uniform within
 // the bound, so that it is the same in every run of a seed and grows in proportion
 // with the bound. Without drift it stays. With drift each clock has a rate of its

@@ -1,5 +1,8 @@
 // Package labs runs textbook experiments on transactions.
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// run a lab, use the command "simulate lab".
+//
 // A lab is a directory with a lab.yaml and SQL files. It asks a question and answers it with
 // cases of three kinds:
 //

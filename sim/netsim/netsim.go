@@ -2,6 +2,9 @@
 // distribution of one-way latency, per directed link a transmitter of bounded
 // speed, loss under a reliable transport, and sites that can be cut off.
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// configure the network of a run, use the setting "network" of [interleave/sim/spec].
+//
 // A message's life:
 //
 //	Send ── waits for the link's transmitter ── latency ── arrival: Handler(Arg)

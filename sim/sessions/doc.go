@@ -1,6 +1,9 @@
 // Package sessions runs interleaved SQL sessions statement by statement, and reports each
 // statement's result, the lock waits, the final state and any anomalies.
 //
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To
+// run SQL sessions, use the command "simulate schedule".
+//
 // Parse reads labelled statements ("A: begin;" or "begin; -- T1"), the unlabelled statements of a
 // single session, or a spec for PostgreSQL's isolation tester
 // (src/test/isolation in its source). Script.Run executes one interleaving, called an order in

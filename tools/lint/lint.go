@@ -41,6 +41,8 @@ func Rules() []Rule {
 		{"methods", "no type of nodes, txnproto/client or sim has over 50 methods", checkMethods},
 		{"setting-default", "the default of a setting is written only in the table of settings", checkDefaults},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
+		{"public-packages", "each public package is either listed in the root package or kept for compatibility", checkPublicPackages},
+		{"process", "library code changes no process-wide setting", checkProcessCalls},
 		{"skip-reason", "a skipped test says why", checkSkips},
 		{"text", "committed text has no machine-specific paths or unfinished-work markers", checkText},
 	}

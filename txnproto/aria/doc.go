@@ -8,6 +8,9 @@
 //	fallback.go      matches clients' retries with reruns
 //	branches.go, reservations.go, lockqueues.go    data structures
 //
+// This package is built into the simulator, and its import path is kept for compatibility. Programs
+// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+//
 // # Algorithm
 //
 // Transactions run in batches, ordered by TID. They declare nothing beforehand.

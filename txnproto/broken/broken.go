@@ -23,6 +23,9 @@
 //	broken-si-no-wait             reads do not wait for what is being decided
 //	broken-ssi-no-pivot           pivots of dangerous structures commit
 //	broken-calvin-out-of-turn     operations do not wait for their transaction's turn
+//
+// This package serves the simulator's own tests, and its API is kept for compatibility. To test a
+// protocol, use [interleave/txnproto/conformance].
 package broken
 
 import (

@@ -1,5 +1,8 @@
 // Package optimistic implements optimistic concurrency control (OCC).
 //
+// This package is built into the simulator, and its import path is kept for compatibility. Programs
+// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+//
 // A transaction has three phases. In the read phase (Access) it reads committed rows without
 // locks, and the host buffers its writes. The validation phase (Prepare) tests whether it can be
 // serialized. In the write phase the host installs its writes through the shard's replicated log,

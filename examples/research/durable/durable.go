@@ -9,7 +9,7 @@ import (
 	"maps"
 
 	_ "interleave/txnproto/commit/calvin" // the default executor
-	_ "interleave/txnproto/deterministic" // the controller calvin
+	_ "interleave/txnproto/protocols"     // the controller calvin
 )
 
 func init() {

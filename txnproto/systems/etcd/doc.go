@@ -10,6 +10,9 @@
 //	                                applies it: evaluates the guards, as each follower does
 //	succeeded, or fresh rows ◄─────
 //
+// This package is built into the simulator, and its import path is kept for compatibility. Programs
+// select a protocol by name, with the setting "protocol" of [interleave/sim/spec].
+//
 // The parameters select one of four clients:
 //
 //	client  reads         first get  later gets   guards          read-only commit  after a failure
