@@ -1,12 +1,49 @@
-// Package sim runs one simulation and checks its result. Build the settings with package
-// spec, then call [Run] for each spec.Run; see the example. A run has three phases:
+// Package sim runs one simulation and checks its result. Build the settings with package spec, and
+// then call [Run] for each spec.Run, as in the example.
 //
-//	assemble  build the network, nodes, replicated logs and clients
-//	simulate  elect leaders, warm up, measure, drain in-flight commits
-//	check     isolation, invariants, replica consistency, operational laws
+// # The phases of a run
 //
-// The subpackages event, clock, netsim, rng, station and vtime form the discrete-event
-// simulation kernel, which is independent of transactions.
+// Run validates the settings, and runOn then takes a value of type run through these phases.
+//
+// Pilot. measureUncontended simulates the same workload and hardware with a single client. The
+// resulting latencies define when a request counts as starved, and when the run counts as stalled.
+//
+// Assembly. simulate calls execute, which begins with assemble. That builds the event loop, the
+// network, the nodes, the replicated logs and the clients. connect then creates the components that
+// control and observe the run. From here on, driver.drive executes all events on one goroutine.
+//
+// Election. execute runs events until every shard has a leader. It then starts the fault plan
+// (faults.start), the watchdog (progressMonitor.start) and the clients.
+//
+// Warm-up and measurement. runLength ends the warm-up in openWindow, which resets all statistics. It
+// ends the measurement window when enough requests have ended, unless the run has a fixed duration or
+// the progressMonitor has found a stall. In each case, driver.end records the reason.
+//
+// Drain. finish creates the result from the window's statistics (measure), and adds the notes. If
+// the run has faults, liveness.checkAndHeal heals them and checks that the cluster recovers. The
+// clients then start no more attempts, drain waits for the commits in progress, and awaitReplicas
+// waits until every replica has applied its log.
+//
+// Checks. finalChecks.checkState compares the final data with the writes of the committed
+// transactions, and evaluates the workload's invariant. After execute has returned, runOn calls
+// finalChecks.checkMeasurements for the reads and the operational laws, and checkIsolation for the
+// history. A failed check calls reporter.fail, which sets the result's verdict.
+//
+// # The calling process
+//
+// A run changes no setting of the Go runtime unless the program has called [TuneProcess]. Its result
+// does not depend on GOMAXPROCS, on the garbage collector or on concurrent runs.
+//
+// With the setting replication=raft, which is the default, execute runs in a testing/synctest bubble.
+// That lets it wait until all goroutines of hashicorp/raft are blocked, and has these consequences:
+//
+//   - The caller must not be in a bubble, because bubbles cannot be nested. GODEBUG must not enable
+//     asynctimerchan, which bubbles do not support. Run returns an error in both cases.
+//   - Protocols, workloads, Options.Final and the writer in Options.Trace are called inside the bubble.
+//     There, time.Now does not advance, and a channel or timer that they create must not be used
+//     outside it.
+//   - hashicorp/raft reports to the global sink of go-metrics. A program that installs one also
+//     receives the metrics of the simulated replicas.
 //
 // # Run length
 //

@@ -22,8 +22,8 @@ import (
 var ErrInterrupted = errors.New("the run was interrupted")
 
 // TuneProcess lets later runs adjust the Go runtime of the whole process, as they do in the simulate
-// command. They then take less time and memory, and give the same results. It suits a program that
-// does little besides simulating, and cannot be undone.
+// command. The results are the same. Runs on hashicorp/raft take little more than half the CPU time, and
+// others gain a few percent. It suits a program that does little besides simulating, and cannot be undone.
 //
 // While any run is in progress, GOGC is 40. While a run on hashicorp/raft is the only one, GOMAXPROCS
 // is 1, the memory limit is off, and garbage is collected only between simulation steps. These settings
