@@ -2,8 +2,12 @@ package spec
 
 import (
 	"encoding/json"
+	"os"
+	"regexp"
 	"strings"
 	"testing"
+
+	"interleave/internal/base/names"
 )
 
 func TestProtocolDefaults(t *testing.T) {
@@ -25,6 +29,24 @@ func TestProtocolDefaults(t *testing.T) {
 		stored, _ := json.Marshal(r)
 		if again := loaded(t, string(stored)); again.Identity() != r.Identity() {
 			t.Errorf("%q: its JSON gives %s, want %s", text, again.Identity(), r.Identity())
+		}
+	}
+}
+
+// A setting that was added after version 0.5.0 must not appear in the results of commands that do not give it.
+func TestLaterSettingsOmitTheirDefault(t *testing.T) {
+	released, err := os.ReadFile("testdata/printed/0.5.0.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored, _ := json.Marshal(loaded(t, "protocol: 2pl"))
+	var settings map[string]json.RawMessage
+	if err := json.Unmarshal(stored, &settings); err != nil {
+		t.Fatal(err)
+	}
+	for name := range settings {
+		if !regexp.MustCompile(`(?m)^#?` + names.Shown(name) + `:`).Match(released) {
+			t.Errorf("%s is in the result of a default run: set omitDefault in its row", name)
 		}
 	}
 }

@@ -26,7 +26,8 @@ const (
 func regionsField() Field {
 	f := networkField()
 	f.Name, f.Default, f.omitDefault, f.alternatives = regionsName, "", true, otherRegions
-	f.help = message.Sprintf("a multi-region run with locality on this network (see %v); by default, each zone then has one node, one shard and 5 clients, and multi-home is 0.1", message.Setting("network"))
+	f.help = message.Sprintf("a multi-region run with locality on this network (see %v); by default, each zone then has one node, one shard and %d clients, and multi-home is %v",
+		message.Setting("network"), clientsPerRegion, regionsMultiHome)
 	return networkValued(f, func(r *Run) *string { return &r.Regions })
 }
 

@@ -93,7 +93,8 @@ func Fields() []Field {
 //  2. Use the field, usually in sim/assemble.go. If only the finished run can tell that the setting had no effect,
 //     add a rule to ignoreRules in sim/ignored.go, which gives the run a note.
 //  3. Test it. TestNoSettingIsIgnoredSilently in package sim tries a new cost or delay under several protocols; add
-//     a probe there to state its effect, or the other settings that it needs.
+//     a probe there to state its effect. If a default run does not meet its requirements, give the probe, and
+//     TestCSVTellsRunsApart in package cli, the settings that do.
 //  4. Run go generate ./internal/base/settingtable, which copies the row for the packages that read results, and
 //     regenerate the golden files and the reference (see CONTRIBUTING.md).
 var fieldTable = newTable(metadataFields(), protocolFields(), timestampFields(), workloadFields(), clientFields(), retryFields(), clusterFields(), faultFields(), measureFields(), fileFields())
