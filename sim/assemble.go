@@ -27,27 +27,28 @@ import (
 	"interleave/workloads/sql"
 )
 
-// rowCPU is the processor time of each row that a scan covers.
+// rowCPU is the CPU time that a scan takes for each row.
 const rowCPU = time.Microsecond
 
-// run assembles the simulated system and takes it through the phases of one run.
+// run holds the simulated system and the components that control it. The package comment describes the
+// phases that it goes through.
 type run struct {
 	ctx     context.Context
 	spec    spec.Run
 	opt     Options
 	library bool          // hashicorp/raft replicates the logs
-	bubble  *vtime.Bubble // with the library only
-	trace   *bufio.Writer // nil: not wanted
+	bubble  *vtime.Bubble // nil unless library is set
+	trace   *bufio.Writer // nil unless Options.Trace is set
 
 	loop       *event.Loop
 	net        *netsim.Net
 	zones      *zones.Layout
 	workload   txnproto.Workload
-	indexed    indexedWorkload      // workload, if it is one
-	priorities txnproto.Prioritized // nil: all are 0
+	indexed    indexedWorkload      // the same workload if it maintains an index; otherwise nil
+	priorities txnproto.Prioritized // nil if every transaction has priority 0
 	protocol   *txnproto.Protocol
 	params     txnproto.Params
-	promise    string // the level that it promises with its parameters
+	promise    string // the isolation level that the run is checked against
 	placement  nodes.Placement
 	homes      homes
 	cluster    *nodes.Cluster
@@ -56,10 +57,10 @@ type run struct {
 	collector  *reports.Collector
 	values     *valueDigest
 	stamping   client.Stamping
-	recorder   *recording.Recorder // nil: the history is not wanted
-	retain     int                 // in a replay for the isolation check: the transactions to retain; otherwise 0
+	recorder   *recording.Recorder // nil if the history is neither checked nor written
+	retain     int                 // number of transactions that a replay retains; 0 unless this is a replay (see checkHistory)
 
-	madeData bool // the data files there are this run's
+	madeData bool // this run has created the files in the data directory
 
 	ledger *audit.Ledger // nil in a pilot run or a replay
 
@@ -67,7 +68,7 @@ type run struct {
 	uncontended        []time.Duration // mean latency with a single client, by class
 	slowestUncontended time.Duration
 
-	// See connect for what each of these uses.
+	// These components control and observe the run. connect initializes them.
 	reporter
 	driver   driver
 	window   window
@@ -79,7 +80,8 @@ type run struct {
 	checks   finalChecks
 }
 
-// sqlWorkload is a workload whose statements read the clock, and choose parameters and isolation levels.
+// sqlWorkload is a workload of SQL statements, which can read the clock, set protocol parameters and
+// choose isolation levels.
 type sqlWorkload interface {
 	SetProtocol(*txnproto.Protocol, txnproto.Params)
 	AccessPaths() []sql.AccessPath
@@ -92,7 +94,7 @@ type sqlWorkload interface {
 // indexedWorkload is a workload that maintains an index of the committed rows.
 type indexedWorkload interface{ Committed(puts []txnproto.Put) }
 
-// assemble makes the cluster and its clients.
+// assemble builds the event loop, the workload, the network, the cluster and the clients.
 func (r *run) assemble() error {
 	s := &r.spec
 	info, err := workloads.Find(s.Workload)
@@ -215,7 +217,8 @@ func (r *run) assemble() error {
 	return nil
 }
 
-// generators is how many sources of requests the workload is made for.
+// generators returns the number of request generators: one for each client of a closed loop, or a single
+// one for an open loop. A pilot run uses the number of the run that it belongs to.
 func (r *run) generators() int {
 	switch {
 	case r.pilot != nil:
@@ -227,7 +230,7 @@ func (r *run) generators() int {
 	}
 }
 
-// replicate puts the logs under the cluster.
+// replicate creates the cluster's replicated logs, on hashicorp/raft or on a model of it.
 func (r *run) replicate() error {
 	s := &r.spec
 	switch {
@@ -246,7 +249,7 @@ func (r *run) replicate() error {
 	return nil
 }
 
-// snapshotEvery is after how many entries a replica on raft shortens its log.
+// snapshotEvery is the number of entries after which a Raft replica takes a snapshot and compacts its log.
 const snapshotEvery = 16384
 
 func (r *run) makeClients(info workloads.Info) {
@@ -255,7 +258,7 @@ func (r *run) makeClients(info workloads.Info) {
 	cfg := client.Config{
 		Clients: s.Clients, Think: s.Think, Rate: s.Rate, MaxOpen: s.MaxOpen, MPL: s.MPL, KeepPlace: s.KeepPlace,
 		Retry: s.RetryPolicy(), RPCTimeout: r.faults.timeouts.RPC, Observer: r.collector,
-		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // each an equal part
+		Total: total, PerClient: (total + s.Clients - 1) / s.Clients, // divided equally, rounding up
 		AtOnce:  s.PerClient > 0,
 		AtNodes: s.Logic == "node", Pipeline: s.Pipeline, BufferWrites: s.BuffersWrites(), Commit: s.AtomicCommit(),
 		Protocol: r.protocol, Stamping: r.stamping, Priorities: r.priorities, Staleness: s.MaxStaleness(),
@@ -290,7 +293,8 @@ func (r *run) makeClients(info workloads.Info) {
 	r.cluster.SetClients(r.clientsOfCluster())
 }
 
-// Installed implements nodes.InstallRecorder: versions go to the digests and to the history.
+// Installed implements nodes.InstallRecorder. It passes the installed versions to both digests, the
+// history, the workload's index and the ledger.
 func (r *run) Installed(shard txnproto.ShardID, index uint64, txn txnproto.TxnID, puts []txnproto.Put) {
 	for i := range puts {
 		r.collector.Installed(shard, index, txn, puts[i].Key, puts[i].Version)
@@ -317,23 +321,25 @@ func (r *run) TakenBack(shard txnproto.ShardID, txn txnproto.TxnID, puts []txnpr
 	}
 }
 
-// Superseded tells the ledger of an exposed write that may never be installed. The history needs no
-// entry: a committed reader of such a version makes it inconsistent.
+// Superseded tells the ledger about an uncommitted write that other transactions could read, but that may
+// never be installed. The history needs no record of it: if a committed transaction has read such a
+// version, the checker reports the history as inconsistent.
 func (r *run) Superseded(txn txnproto.TxnID, p txnproto.Put) {
 	if l := r.ledger; l != nil {
 		l.TakenBack(txn, []txnproto.Put{p})
 	}
 }
 
-// tracer returns what writes a line of the trace, or nil.
+// tracer returns a function that writes one line of the trace, or nil if there is no trace.
 func (r *run) tracer() func([]byte) {
 	if r.trace == nil {
 		return nil
 	}
-	return func(line []byte) { _, _ = r.trace.Write(line) } // a failure is seen at the end
+	return func(line []byte) { _, _ = r.trace.Write(line) } // runOn reports a write error when it flushes
 }
 
-// homeOf is where a workload's clients have most of their rows, as stored procedures are sent there.
+// homeOf returns a function that gives a key in a client's home partition, or nil if the workload defines
+// none. A client sends its stored procedures to the shard of that key.
 func homeOf(w txnproto.Workload) func(txnproto.ClientID) (txnproto.Key, bool) {
 	if h, ok := w.(interface {
 		Home(txnproto.ClientID) (txnproto.Key, bool)

@@ -14,7 +14,8 @@ import (
 	"interleave/txnproto/history"
 )
 
-// startAudit has the clients report to a ledger and, in a run with faults, to an auditor.
+// startAudit makes the clients report to a ledger for the data checks. In a run with faults, they also
+// report to an auditor.
 func (r *run) startAudit(cfg *client.Config) {
 	if r.pilot == nil && r.retain == 0 {
 		r.ledger = audit.NewLedger(ledgerConfig(r))
@@ -30,7 +31,7 @@ func (r *run) startAudit(cfg *client.Config) {
 	r.faults.auditor, cfg.Observer, cfg.Watcher = a, a, a
 }
 
-// ledgerConfig describes r to its ledger.
+// ledgerConfig returns the configuration of the run's ledger.
 func ledgerConfig(r *run) audit.Config {
 	cfg := audit.Config{
 		Workload: r.workload, Clients: r.spec.Clients, ShardOf: r.placement.ShardOf, Now: r.loop.Now,
@@ -57,14 +58,15 @@ func valueNamer(w txnproto.Workload) func(txnproto.Key, txnproto.Value) string {
 	return func(k txnproto.Key, v txnproto.Value) (name string) {
 		name = fmt.Sprint("value ", v)
 		if rows != nil {
-			defer func() { _ = recover() }() // a wrong value may refer to no row
+			defer func() { _ = recover() }() // AppendRow panics if a corrupt value refers to no row
 			name = "row (" + string(rows.AppendRow(nil, k, v)) + ")"
 		}
 		return name
 	}
 }
 
-// clientsOfCluster returns the clients as the cluster calls them.
+// clientsOfCluster returns the interface through which the cluster calls the clients. In a run with
+// faults, the auditor intercepts these calls.
 func (r *run) clientsOfCluster() nodes.Clients {
 	if a := r.faults.auditor; a != nil {
 		return auditedClients{r.clients, a}
@@ -79,9 +81,12 @@ func (r *run) keyName(k txnproto.Key) string {
 	return fmt.Sprint("key ", k)
 }
 
-// checkedProtocol returns the protocol with the guarantees that the run is checked against. Under
-// faults that includes real-time order where it holds: a read at a deposed leader is stale, but
-// still serializable. Follower reads have no real-time order.
+// checkedProtocol returns the protocol, with its isolation levels adjusted to those that the run is
+// checked against.
+//
+// In a run with faults, serializable becomes strict serializable if the protocol preserves real-time
+// order. That detects stale reads at a deposed leader, which are still serializable. With follower reads,
+// which do not preserve real-time order, strict serializable becomes serializable.
 func (r *run) checkedProtocol() *txnproto.Protocol {
 	p := r.protocol
 	from, to := history.Serializable, history.StrictSerializable
@@ -103,13 +108,14 @@ func (r *run) checkedProtocol() *txnproto.Protocol {
 	return &checked
 }
 
-// ordersInRealTime reports whether txnproto.Protocol.RealTime holds with the run's timestamps.
+// ordersInRealTime reports whether the protocol preserves real-time order in this run. It does not if it
+// takes its begin timestamps from the clients' clocks.
 func (r *run) ordersInRealTime() bool {
 	return r.protocol.RealTime && (r.protocol.Draws&txnproto.DrawsBegin == 0 || r.spec.Timestamps != client.FromClock)
 }
 
-// explainPanic adds a failed data check to a panic, since a program that is given a wrong row can
-// panic before the run ends. It must be deferred.
+// explainPanic adds the first failed data check to the message of a panic. A program that has read a wrong
+// row can panic before the checks are reported. The caller must defer explainPanic.
 func explainPanic(l *audit.Ledger) {
 	if l == nil {
 		return

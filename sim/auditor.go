@@ -9,11 +9,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// auditor feeds an audit.Service with what the clients observe, and passes every event on. Only
-// runs with a fault plan have one.
+// auditor records the clients' operations and their outcomes in an audit.Service, which finds outages and
+// checks progress. It forwards the events to the next observer and watcher. Only a run with a fault plan
+// has an auditor.
 type auditor struct {
 	client.Observer
-	watcher client.Watcher // nil: none
+	watcher client.Watcher // nil unless a timeline is recorded
 
 	loop    *event.Loop
 	shardOf func(txnproto.Key) txnproto.ShardID
@@ -27,7 +28,7 @@ func (a *auditor) Sent(m *wire.Message, now, reaches event.Time) {
 		a.service.Asked(&m.Tx, m.Shard, m.Op.Key, now)
 	case m.Kind == wire.MsgRequest:
 		a.service.Submitted(&m.Tx, now)
-	case m.Kind == wire.MsgTimestamp, m.Shard < commit.Client: // to the oracle or a service; timelines have no step for it
+	case m.Kind == wire.MsgTimestamp, m.Shard < commit.Client: // to the oracle or a service, which timelines do not show
 		a.service.Submitted(&m.Tx, now)
 		return
 	}
@@ -49,7 +50,7 @@ func (a *auditor) Answered(m *wire.Message, now event.Time) {
 // AttemptEnded implements client.Observer.
 func (a *auditor) AttemptEnded(r *client.AttemptRecord) {
 	reason := r.Reason
-	if reason == txnproto.Constraint { // the program's own outcome, like a rollback
+	if reason == txnproto.Constraint { // a constraint violation counts as a rollback, not as a failure
 		reason = txnproto.NoReason
 	}
 	a.service.AttemptEnded(&txnproto.Info{ID: r.Txn, Request: r.Request, Client: r.Client}, reason, r.End)
@@ -62,8 +63,8 @@ func (a *auditor) RequestEnded(r *client.RequestRecord) {
 	a.Observer.RequestEnded(r)
 }
 
-// auditedClients reports the programs that deterministic execution runs at the shards, whose
-// operations are not messages.
+// auditedClients reports to the auditor which shards a deterministically executed program has used. Such a
+// program runs at the shards, so the auditor sees no messages for its operations.
 type auditedClients struct {
 	*client.Clients
 	auditor *auditor

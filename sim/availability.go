@@ -16,29 +16,29 @@ import (
 	"interleave/txnproto"
 )
 
-// minOutage is the shortest gap between commits that can be an outage.
+// minOutage returns the shortest gap between commits that can count as an outage.
 func minOutage(slowestUncontended time.Duration) time.Duration {
 	const latencies = 3
 	return max(latencies*slowestUncontended, 10*time.Millisecond)
 }
 
-// leaderRecorder records leader changes on their way from the replication to the cluster.
+// leaderRecorder sits between the replication layer and the cluster, and records every leader change.
 type leaderRecorder struct {
 	*nodes.Cluster
 	loop    *event.Loop
-	last    []txnproto.NodeID // by shard: the newest leader, also while there is none
+	last    []txnproto.NodeID // by shard: the most recent leader, even if it no longer leads
 	active  []event.Time      // by shard: when that leader was elected or last committed an entry
 	changes []leaderChange
 
-	successors   map[txnproto.ShardID]txnproto.NodeID // of the leadership transfers in progress
-	lastTransfer event.Time                           // 0: none
+	successors   map[txnproto.ShardID]txnproto.NodeID // the targets of the leadership transfers in progress
+	lastTransfer event.Time                           // when the latest transfer began; 0 if there was none
 }
 
 type leaderChange struct {
-	of       string // a shard or a service
+	of       string // the name of the shard or service
 	from, to string
 	gap      audit.Interval // from the old leader's last commit to the election
-	transfer bool           // the old leader asked for it
+	transfer bool           // a leadership transfer, as opposed to a failover
 }
 
 func newLeaderRecorder(c *nodes.Cluster) *leaderRecorder {
@@ -92,7 +92,9 @@ func (l *leaderRecorder) allChanges() []leaderChange {
 	return all
 }
 
-// availability measures the effect of the faults up to now. REQUIRES: there is a fault plan.
+// availability measures the outages, the failovers and the recovery up to now.
+//
+// REQUIRES: the run has a fault plan.
 func (f *faults) availability(now event.Time, lockTimer time.Duration) *reports.Availability {
 	a := &reports.Availability{Faults: []reports.Fault{}, Outages: []reports.Outage{}, Failovers: []reports.Failover{}}
 	a.ElectionTimeoutNS = int64(f.timeouts.Election)
@@ -151,8 +153,8 @@ func interrupts(f fault.Fault) bool {
 	}
 }
 
-// displaced describes how failovers have left the leaders worse placed than at the start: crowded
-// on one node, or in another zone. It returns "" if they have not.
+// displaced describes how failovers have made the placement of leaders worse than at the start: more of
+// them share one node, or one has moved to another zone. It returns "" if neither is the case.
 func (l *leaderRecorder) displaced() string {
 	const cause = "leaders did not move back: "
 	cfg := l.Config()
@@ -180,8 +182,9 @@ func (l *leaderRecorder) displaced() string {
 	return ""
 }
 
-// leaderChanges times the failovers or the transfers since the clients started. An idle leader
-// commits nothing, so a failover starts with the first fault after its last commit, if there is one.
+// leaderChanges returns the failovers since the clients started or, if transfers is set, the leadership
+// transfers. A failover is timed from the first fault after the old leader's last commit, because that
+// leader may have been idle until then. Without such a fault, it is timed from the last commit.
 func (f *faults) leaderChanges(log []fault.Record, transfers bool) []reports.Failover {
 	all := []reports.Failover{}
 	for _, c := range f.leaders.allChanges() {

@@ -16,13 +16,15 @@ import (
 	"interleave/txnproto/client"
 )
 
-// retriesInterfere reports whether retries abort other transactions so often that throughput suffers. Only then
-// does a longer backoff raise it. Under timestamp ordering, a retry's reads abort older writers, and under
-// no-wait locking, the locks that it gets before it aborts again do the same. Elsewhere a failed attempt
-// costs the others little, and a backoff only replaces it with idle time.
+// retriesInterfere reports whether retries abort other transactions so often that throughput suffers. A
+// longer backoff raises throughput only in that case.
+//
+// Under timestamp ordering, the reads of a retry abort older writers. Under no-wait locking, the locks
+// that a retry acquires abort other transactions. Under the other protocols, a failed attempt does little
+// harm, and a backoff only replaces it with idle time.
 func retriesInterfere(res *reports.Result) bool {
 	const (
-		timestampAborts, noWaitAborts, wasted = 0.8, 0.97, 0.2 // below these, the gain was within the noise
+		timestampAborts, noWaitAborts, wasted = 0.8, 0.97, 0.2 // below these ratios, a longer backoff had no measurable benefit
 		severalOps                            = 3              // a retry on a single row has little chance to interfere before it fails
 	)
 	mostly := func(reason txnproto.AbortReason) bool { return 2*res.Aborts[reason.String()] > tally.Sum(res.Aborts) }
@@ -30,16 +32,16 @@ func retriesInterfere(res *reports.Result) bool {
 		res.WastedWork >= wasted && slices.ContainsFunc(res.Classes, func(k reports.Class) bool { return k.OpsMean >= severalOps })
 }
 
-// shortBackoff reports whether even the longest backoff is below a round trip, so that a retry meets
-// the same conflict again. args names the setting and what to change.
+// shortBackoff reports whether even the longest backoff is shorter than a round trip, so that a retry runs
+// into the same conflict again. args names the responsible setting and the advised changes.
 func shortBackoff(s *spec.Run, net *netsim.Config) (args note.Args, short bool) {
-	const trips = 10 // about the length of a transaction
+	const trips = 10 // a transaction takes about this many round trips
 	trip := units.ThreeDigits(net.LongestRoundTrip())
 	args = note.Args{Setting: "backoff-max", Value: units.Duration(s.BackoffMax), Duration: s.BackoffMax, Limit: trip}
 	switch {
 	case s.Retry == client.RetryImmediate:
 		args.Setting, args.Value, args.Duration = "retry", "immediate", 0
-	case s.Retry == client.RetryFixed, s.Retry == client.RetryExponential && s.Backoff == 0: // doubling leaves it there
+	case s.Retry == client.RetryFixed, s.Retry == client.RetryExponential && s.Backoff == 0: // doubling a backoff of 0 leaves it at 0
 		args.Setting, args.Value, args.Duration = "backoff", units.Duration(s.Backoff), s.Backoff
 	}
 	if args.Duration >= trip {
@@ -66,9 +68,9 @@ func oneDigit(d time.Duration) string {
 	return units.Duration(d.Round(unit))
 }
 
-// livelockAdvice returns the settings that end a livelock, and the reason for a longer backoff if they include
-// one. Neither measure is enough alone: two transactions can abort each other forever if they retry at once, and
-// many would need a backoff of minutes.
+// livelockAdvice advises settings that end a livelock: a lower multiprogramming level and, if the backoff
+// is short, a longer one. Neither is enough alone. Even two transactions can abort each other forever if
+// they retry immediately, and many transactions would need a backoff of minutes.
 func livelockAdvice(s *spec.Run, net *netsim.Config) message.Message {
 	args, short := shortBackoff(s, net)
 	switch concurrent := min(s.Clients, cmp.Or(s.MPL, s.Clients)); {

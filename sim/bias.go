@@ -13,7 +13,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// biases returns a note for each setting that does not suit the others, and so distorts the run's result.
+// biases returns a note for each combination of settings that distorts the run's result.
 func biases(r *run) (notes []note.Note) {
 	s, net := &r.spec, r.net.Config()
 	// More nodes help only if there are replicas to put on them.
@@ -27,7 +27,7 @@ func biases(r *run) (notes []note.Note) {
 	if r.protocol.AwaitsRetries && retriesAreLate(r.result, s) {
 		notes = append(notes, note.AwaitsRetries.With(note.Args{Changes: immediateRetries(s)}))
 	}
-	// The verdict of a failed run says this itself.
+	// In a failed run, the verdict's explanation already gives this advice.
 	if res := r.result; retriesInterfere(res) && !res.Verdict.Failed() && !res.Faulted() && s.Retry != client.RetryImmediate {
 		if args, short := shortBackoff(s, net); short {
 			notes = append(notes, note.ShortBackoff.With(args))
@@ -42,20 +42,22 @@ func clientsForAllZones(l *zones.Layout) int {
 	return sort.Search(l.Cycle(), func(n int) bool { return len(l.ClientZones(n)) == all })
 }
 
-// retriesAreLate reports whether a protocol that waits for every retry loses much time by it: a request has reached
-// the retry limit and so never returns, or backoffs fill a fifth of the window.
+// retriesAreLate reports whether backoffs slow down a protocol that waits for every aborted request to be
+// retried. That is the case if a request has reached the retry limit, and so is never retried, or if
+// backoffs take a fifth of the window.
 func retriesAreLate(res *reports.Result, s *spec.Run) bool {
 	if res.AbortedAttempts == 0 {
 		return false
 	}
 	backoffs := float64(res.Breakdown.Share(wire.PartBackoff) * float64(res.Latency.SumNS))
-	// The backoffs of one batch overlap, so each must also be long beside the latency.
+	// The backoffs within a batch overlap, so their sum is not enough. The mean backoff must also be a
+	// large part of the mean latency.
 	return s.MaxAttempts > 0 && res.GivenUp > 0 ||
 		backoffs >= float64(res.WindowNS)/5 && backoffs/float64(res.AbortedAttempts) >= float64(0.4*float64(res.Latency.MeanNS))
 }
 
-// immediateRetries returns the settings that retry at once and without limit. A run refuses the settings of a
-// backoff that it does not use.
+// immediateRetries returns the changes that make clients retry immediately and without limit. They remove
+// the backoff settings, which a run with immediate retries would reject.
 func immediateRetries(s *spec.Run) note.Changes {
 	c := note.Changes{}.Set("retry", "immediate")
 	for _, name := range []string{"backoff", "backoff-max", "jitter", "max-attempts"} {

@@ -18,17 +18,17 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// minAttempts is the number of attempts below which utilization says little.
+// minAttempts is the minimum number of attempts for which utilization is meaningful.
 const minAttempts = 100
 
-// load is what a run's window asked of the cluster.
+// load describes the load on the cluster's resources during the measurement window.
 type load struct {
 	spec   *spec.Run
 	result *reports.Result
 	net    *netsim.Net
-	// Of the busiest log disk: the share of the window spent transferring bytes.
+	// logTransfer is the largest fraction of the window that any log disk spent transferring bytes.
 	logTransfer float64
-	epoch       time.Duration // of the protocol's sequencer, if it has one
+	epoch       time.Duration // the epoch of the protocol's sequencer; 0 if it has none
 }
 
 func loadOf(r *run) load {
@@ -59,16 +59,18 @@ func (l load) bottlenecks() (notes []note.Note) {
 	add(l.net.BusiestLink() >= note.Saturated, note.LinkSaturated.Note())
 	add(l.saturated(result.StationOracle), note.OracleSaturated.Note())
 	if notes != nil {
-		return notes // the queues below are their effect
+		return notes // saturation would also cause the queueing that is tested below
 	}
-	// With group commit, a log disk is busy at any moderate load, and absorbs more in larger batches.
-	// It counts only if requests do little else than wait for it.
+	// With group commit, a log disk is busy even at moderate load, and handles more load with larger
+	// batches. It is a bottleneck only if requests spend almost all their time waiting for it.
 	add(logBusy && l.share(wire.PartDisk, wire.PartReplication, wire.PartCommit) >= 0.97 && l.spec.Fsync.Mean() > l.net.Config().LongestRoundTrip() && !l.result.Faulted(),
 		note.FsyncBound.Note())
-	// The wait for an epoch counts as a lock wait. Real conflicts would add more than an epoch.
+	// Waiting for the end of an epoch is counted as a lock wait. If the mean latency is at most two
+	// epochs, that wait comes from the epoch and not from conflicts.
 	add(l.share(wire.PartLockWait) >= 1.0/3 && time.Duration(l.result.Latency.MeanNS) <= 2*l.epoch,
 		note.EpochBound.With(note.Args{Protocol: l.spec.Protocol}))
-	// Where conflicts slow the admitted requests, admitting more would not help.
+	// A long admission queue is a bottleneck only if the admitted requests rarely conflict. Otherwise,
+	// admitting more of them would not help.
 	queued := l.share(wire.PartAdmission)
 	if queued >= 0.5 && l.share(wire.PartLockWait, wire.PartBackoff, wire.PartLostAttempts) < (1-queued)/4 && !l.result.Faulted() {
 		limited := l.spec.MPL > 0 && l.spec.MPL < l.spec.Clients
@@ -78,8 +80,9 @@ func (l load) bottlenecks() (notes []note.Note) {
 	return notes
 }
 
-// busyZone names the slowest zone whose arrivals queue, and advises enough clients for it. It returns no
-// arguments if they queue in every zone.
+// busyZone finds the zones in which arrivals queue for a client. It names the slowest of them, and advises
+// a number of clients that is sufficient for it. It returns empty arguments if arrivals queue in all zones
+// or in none.
 func (l load) busyZone() (args note.Args) {
 	if l.result.Zones == nil {
 		return args
@@ -97,7 +100,7 @@ func (l load) busyZone() (args note.Args) {
 		return note.Args{}
 	}
 	// A zone has the same share of the clients as of the arrivals, so Little's law applies to the totals.
-	// Doubling lets the runs of a comparison share one note.
+	// The advice grows by doubling, so that similar runs in a comparison get the same note.
 	const headroom = 1.5
 	clients := 2 * l.spec.Clients
 	for float64(clients) < headroom*l.spec.Rate*longest {
@@ -130,7 +133,7 @@ func (l load) saturated(kind result.StationKind) bool {
 	})
 }
 
-// share is that of the parts in the latency of committed requests.
+// share returns the fraction of the committed requests' latency that the given parts account for.
 func (l load) share(parts ...wire.Part) (sum float64) {
 	for _, p := range parts {
 		sum += l.result.Breakdown.Share(p)
@@ -138,8 +141,8 @@ func (l load) share(parts ...wire.Part) (sum float64) {
 	return sum
 }
 
-// fallingBehind names a device whose queue of background work has grown throughout the run, or returns nil.
-// No request waits for that work, so the throughput can be far above what the device sustains.
+// fallingBehind names the kind of device whose queue of background work has grown throughout the run, or returns nil.
+// No request waits for that work, so the measured throughput can be far higher than the device can sustain.
 func fallingBehind(r *run) message.Message {
 	limit := max(time.Duration(r.result.VirtualNS)/4, 10*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)))
 	for n := range txnproto.NodeID(r.spec.Machines) {

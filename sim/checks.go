@@ -28,10 +28,10 @@ type finalChecks struct {
 	ledger   *audit.Ledger // nil in a pilot run or a replay
 	promise  string        // the guaranteed isolation level
 
-	replicated bool  // several state machines have each row: under the library, or under full replication
+	replicated bool  // each row is in several state machines: on hashicorp/raft, or with full replication
 	settled    bool  // the final state was checked
 	bounded    bool  // staleness was checked
-	excused    skip  // why a violated invariant is no failure
+	excused    skip  // why a violated invariant does not fail the run
 	violation  error // of the workload's invariant, if it fails the run
 }
 
@@ -72,8 +72,8 @@ func (c *finalChecks) checkState() error {
 	return nil
 }
 
-// checkMeasurements runs the checks that also apply to a run without a final state: the ledger's
-// and the operational laws.
+// checkMeasurements runs the checks that do not need a final state. It reports the violations that the
+// ledger found during the run, and checks the operational laws.
 func (c *finalChecks) checkMeasurements() {
 	c.failFindings(c.ledger.Findings())
 	c.bounded = c.ledger.MaxStaleness != nil
@@ -85,7 +85,8 @@ func (c *finalChecks) checkMeasurements() {
 	}
 }
 
-// failFindings fails the run with the likeliest cause first: wrong storage also leads to wrong reads.
+// failFindings fails the run for each of the ledger's findings. It reports the most likely root cause
+// first: a wrong write, for example, also leads to wrong reads.
 func (c *finalChecks) failFindings(f audit.Findings) {
 	report := func(v reports.Verdict, why audit.Violation) {
 		if why != "" {
@@ -100,7 +101,7 @@ func (c *finalChecks) failFindings(f audit.Findings) {
 	report(reports.VerdictStaleRead, f.Staleness)
 }
 
-// skip is why a check was not made. The zero value means that it was.
+// skip is the reason why a check was skipped. The zero value means that the check ran.
 type skip struct {
 	reason result.SkipReason
 	detail string
@@ -112,7 +113,8 @@ func (s skip) of(check string) reports.Check {
 	return reports.Check{Name: check, Status: reports.CheckSkipped, Reason: s.reason, Detail: s.detail}
 }
 
-// list adds the outcome of each check to the result. progressSkipped is liveness.skipped.
+// list adds the outcome of each check to the result. progressSkipped is the reason why the progress check
+// was skipped, if it was.
 func (c *finalChecks) list(progressSkipped skip) {
 	add := func(name string, skipped skip, verdicts ...reports.Verdict) {
 		check := reports.Check{Name: name, Status: reports.CheckPassed}
@@ -146,7 +148,7 @@ func (c *finalChecks) list(progressSkipped skip) {
 	c.report.result.Checks = append(c.report.result.Checks, c.costCheck())
 	if c.report.hasFaults {
 		verdicts := []reports.Verdict{reports.VerdictUnrecovered, reports.VerdictLivelocked}
-		if progressSkipped.reason == "" { // a recovery after the measurement does not make up for a stall in it
+		if progressSkipped.reason == "" { // a stall during the measurement fails the check, even if the cluster recovered later
 			verdicts = append(verdicts, reports.VerdictStalled, reports.VerdictDeadlocked)
 		}
 		add(result.ProgressCheck, progressSkipped, verdicts...)

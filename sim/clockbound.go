@@ -14,8 +14,8 @@ import (
 	"interleave/txnproto/history"
 )
 
-// explainClockBound reports a clock that was further from true time than the run's protocol assumes. A
-// failed check still fails the run.
+// explainClockBound reports a clock whose offset from true time exceeded the bound that the protocol
+// assumes. If a check has failed, it adds this to the explanation, but does not change the verdict.
 func (r *run) explainClockBound() {
 	bound, ok := r.spec.ClockBound()
 	if !ok || r.stamping.NodeClocks == nil {
@@ -42,7 +42,7 @@ func (r *run) explainClockBound() {
 func (r *run) worstClock() (owner string, worst time.Duration) {
 	consider := func(name string, clocks *clock.Clocks, i int, jump time.Duration) {
 		offset := (clocks.Offset(i, r.loop.Now()) + jump).Abs()
-		if r.spec.ClockDrift > 0 { // it may have been anywhere within the skew
+		if r.spec.ClockDrift > 0 { // a drifting clock may have had any offset within the bound
 			offset = clocks.Bound() + jump.Abs()
 		}
 		if offset > worst {
@@ -64,7 +64,8 @@ func (r *run) worstClock() (owner string, worst time.Duration) {
 	return owner, worst
 }
 
-// clockShifts returns the total shifts that jumps have given a node's clock at some time, 0 included.
+// clockShifts returns every total offset that clock jumps have given a node's clock during the run,
+// including 0.
 func clockShifts(log []fault.Record, node int) []time.Duration {
 	jumps := slices.DeleteFunc(slices.Clone(log), func(j fault.Record) bool {
 		return j.Fault.Kind != fault.ClockJump || !slices.Contains(j.Nodes, node)

@@ -5,8 +5,10 @@ import (
 	"interleave/reports/result"
 )
 
-// connect gives each component of the run the parts that it uses. REQUIRES: the cluster and the
-// clients exist.
+// connect initializes the components that control and observe the run. Each gets only the parts of the run
+// that it uses.
+//
+// REQUIRES: the cluster and the clients exist.
 func (r *run) connect() {
 	s, report := &r.spec, &r.reporter
 	protocolTimer := longestProtocolTimer(r.protocol, r.params)

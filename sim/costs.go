@@ -19,8 +19,8 @@ import (
 	"interleave/txnproto"
 )
 
-// costMeter sums what the devices have done since the start of the run. Their own statistics restart with
-// each measurement window.
+// costMeter accumulates the work of the devices since the start of the run. The devices' own statistics
+// are reset whenever a measurement window opens.
 type costMeter struct {
 	cluster       *nodes.Cluster
 	logs          nodes.Replication
@@ -28,7 +28,8 @@ type costMeter struct {
 	leaderChanges uint64
 }
 
-// collect adds the current window. Call it before the statistics are reset, and at the end.
+// collect adds the devices' current statistics to the totals. It must be called before they are reset, and
+// once at the end of the run.
 func (m *costMeter) collect() {
 	add := func(cpu *station.CPU, disk *station.Disk) {
 		d := disk.Stats()
@@ -49,7 +50,9 @@ func (m *costMeter) collect() {
 	m.leaderChanges += m.logs.Stats().Elections
 }
 
-// costBounds compares the charges of a run that has reached its final state with their lower bounds.
+// costBounds returns the work that the devices were charged for, together with its lower bounds.
+//
+// REQUIRES: the run has reached its final state.
 func costBounds(r *run) (bounds []result.CostBound) {
 	s, meter := &r.spec, &r.window.costs
 	meter.collect()
@@ -58,7 +61,7 @@ func costBounds(r *run) (bounds []result.CostBound) {
 		Fsync: s.Fsync, ValueBytes: r.workload.ValueBytes(), Replicas: s.CopiesOfShard(),
 		QuorumLink: quorumLink(r.cluster.Config(), meter.leaderChanges > 0), Interrupted: meter.leaderChanges * uint64(s.Clients),
 	}
-	if s.FullyReplicated() { // the log has a claim in place of each written row
+	if s.FullyReplicated() { // the log holds a declared key (a claim) instead of each written row
 		h.ValueBytes = min(h.ValueBytes, txnproto.ClaimBytes)
 	}
 	for class := range txnproto.ClassID(len(r.workload.Classes())) {
@@ -73,7 +76,8 @@ func costBounds(r *run) (bounds []result.CostBound) {
 	return bounds
 }
 
-// operationTime returns the CPU time of an operation of a class, which may have its own.
+// operationTime returns the distribution of the CPU time of an operation in a transaction class: the
+// class's own if the workload defines one, and otherwise byDefault.
 func operationTime(w txnproto.Workload, class txnproto.ClassID, byDefault rng.Dist) rng.Dist {
 	if w, ok := w.(interface {
 		CPUOp(txnproto.ClassID) (rng.Dist, bool)
@@ -85,7 +89,9 @@ func operationTime(w txnproto.Workload, class txnproto.ClassID, byDefault rng.Di
 	return byDefault
 }
 
-// quorumLink returns audit.Hardware.QuorumLink. After a leader change, any replica may have led.
+// quorumLink returns the one-way latencies between a leader and the follower that completes its quorum,
+// for the shard where that round trip is shortest. If anyLeader is set, it considers every replica as the
+// leader, since any of them may have led after a leader change.
 func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 	net, shortest := cfg.Net.Config(), time.Duration(-1)
 	for shard := 0; shard < cfg.Shards && cfg.Replicas > 1; shard++ {
@@ -105,8 +111,8 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 	return link
 }
 
-// costCheck returns the outcome of the cost check. A violation fails the run, unless a part of it comes
-// from another module, which may be older than the check.
+// costCheck returns the outcome of the cost check. A violated bound fails the run. If the run uses a
+// protocol or workload from another module, which may predate the check, it is only a warning.
 func (c *finalChecks) costCheck() reports.Check {
 	check := reports.Check{Name: result.CostCheck, Status: reports.CheckPassed}
 	if !c.settled {

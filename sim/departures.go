@@ -5,7 +5,8 @@ import (
 	"interleave/txnproto"
 )
 
-// departureNotes names the departures from the protocol's design that the run exercised.
+// departureNotes returns a note for each difference from the protocol's published design that affected
+// this run.
 func departureNotes(r *run) (notes []note.Note) {
 	res, s := r.result, &r.spec
 	summary := txnproto.RunSummary{

@@ -25,8 +25,8 @@ const (
 const (
 	// pollEvery is the number of events between checks for an interrupt.
 	pollEvery = 512
-	// A run stops after this many events at one instant. If nothing takes time, an attempt that
-	// aborts and is retried immediately loops forever.
+	// A run stops after this many events without an advance of virtual time. That happens if all costs are
+	// zero, and an attempt keeps aborting and retrying immediately.
 	zeroTimeEvents, zeroTimeEventsPerClient = 1_000_000, 100
 )
 
@@ -35,9 +35,9 @@ type driver struct {
 	loop            *event.Loop
 	clients         *client.Clients
 	clientCount     int
-	total           uint64 // requests of a finite workload; 0: unlimited
+	total           uint64 // number of requests in a finite workload; 0 if there is no limit
 	interrupted     func() bool
-	onLateInterrupt func() // called if the run had already ended
+	onLateInterrupt func() // called on an interrupt that arrives after the run has ended
 
 	began event.Time // when the clients started; the warm-up and the fault plan count from here
 	stop  stopReason
@@ -60,9 +60,9 @@ func (d *driver) end(why stopReason) {
 	}
 }
 
-// drive runs batches of events until done returns true, and reports whether it did. Stopping the
-// loop ends a batch. It gives up when no event is left, after timeout (unless 0), in a zero-time
-// loop, and on an interrupt.
+// drive runs events in batches until done returns true, and reports whether it did. A batch ends early if
+// the loop is stopped. drive gives up if no event is left, if timeout is not 0 and has passed, if virtual
+// time stops advancing, or if the run is interrupted.
 func (d *driver) drive(done func() bool, batch int, timeout time.Duration) bool {
 	limit := event.Never
 	if timeout > 0 {
@@ -89,7 +89,8 @@ func (d *driver) drive(done func() bool, batch int, timeout time.Duration) bool 
 	}
 }
 
-// interrupt ends the run, or replaces the reason for which it has ended.
+// interrupt ends the run with stopInterrupted. If the run has already ended, this replaces the earlier
+// reason.
 func (d *driver) interrupt() {
 	if !d.ended() {
 		d.end(stopInterrupted)

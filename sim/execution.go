@@ -9,11 +9,12 @@ import (
 	"interleave/reports/result"
 )
 
-// execution returns what the run's protocol has decided beyond its settings.
+// execution describes how the run executed its transactions, as far as that follows from the protocol and
+// not from the settings.
 func (r *run) execution() *result.Execution {
 	s, p := &r.spec, r.protocol
 	e := &result.Execution{Predeclared: execmode.Of(p).NeedsAccessSet(), Pipelined: r.clients.Pipelined(), Defaults: maps.Clone(p.Defaults)}
-	maps.DeleteFunc(e.Defaults, func(name, value string) bool { return !s.Uses(name) || s.Get(name) != value }) // order: each is judged alone
+	maps.DeleteFunc(e.Defaults, func(name, value string) bool { return !s.Uses(name) || s.Get(name) != value }) // order: each entry is tested independently
 	e.Unused = slices.DeleteFunc(slices.Clone(settingtable.ListedIfUnused), s.Uses)
 	switch {
 	case r.cluster.Config().InOrder:

@@ -19,8 +19,9 @@ import (
 )
 
 const (
-	// The cluster is left alone before and after the request: for this long, and for this many of its
-	// longest round trips. That outlasts the effects of the elections, and unforced log writes.
+	// The cluster is idle before and after the request, for idleTime plus idleRoundTrips of its longest
+	// round trips. That is enough for the traffic of the elections, and for unforced log writes, to
+	// finish.
 	idleTime, idleRoundTrips = 500 * time.Millisecond, 10
 	// startSpread randomizes the request's start, so that it is not aligned with periodic timers.
 	startSpread = 100 * time.Millisecond
@@ -85,11 +86,11 @@ func ExplainAll(ctx context.Context, runs []spec.Run) ([]*sequence.Chart, error)
 	return charts, nil
 }
 
-// explanation is a run of one request. It observes the client.
+// explanation executes a run of a single request, and records its sequence chart.
 type explanation struct {
 	run      *run
 	recorder *causality.Recorder
-	request  *client.RequestRecord // nil until it has ended
+	request  *client.RequestRecord // nil until the request has ended
 	chart    *sequence.Chart
 }
 
@@ -101,7 +102,7 @@ func (e *explanation) execute() (err error) {
 	defer r.closeWorkload()
 	r.net.RemoveJitter()
 	r.stats.Observer, r.clients.OnRequestEnd = e, nil
-	r.window.byClass = make([]uint64, len(r.workload.Classes())) // there was no pilot run to count them
+	r.window.byClass = make([]uint64, len(r.workload.Classes())) // connect sized it from the pilot run, which Explain omits
 	if err := r.repl.Start(); err != nil {
 		return err
 	}
@@ -129,7 +130,8 @@ func (e *explanation) execute() (err error) {
 	return nil
 }
 
-// runUntil runs events until done returns true. failure describes the alternative.
+// runUntil runs events until done returns true. If that never happens, it returns an error with the text
+// failure.
 func (e *explanation) runUntil(done func() bool, failure string) error {
 	r := e.run
 	full := func() bool { return r.loop.Processed() >= maxExplainedEvents }

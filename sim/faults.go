@@ -17,7 +17,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// faults is the fault injection of a run. Without a plan, the pointers are nil.
+// faults injects the planned faults into a run. In a run without a plan, conditions, leaders, injector and
+// auditor are nil.
 type faults struct {
 	spec     *spec.Run
 	timeouts spec.Timeouts
@@ -34,7 +35,7 @@ type faults struct {
 	falseTimeouts int // attempts that timed out although no fault explains it
 }
 
-// planFaults reads the plan.
+// planFaults parses the run's fault plan.
 func (r *run) planFaults() (err error) {
 	if r.faults.plan, err = r.spec.FaultPlan(); len(r.faults.plan) > 0 {
 		r.faults.conditions = fault.NewConditions(r.loop, r.spec.Seed, r.spec.Machines)
@@ -59,12 +60,12 @@ func (r *run) raftConfig() replication.RaftConfig {
 	return cfg
 }
 
-// start schedules the plan. Its times count from now.
+// start schedules the planned faults, whose times are relative to the current time.
 func (f *faults) start(clients *client.Clients) (err error) {
 	if len(f.plan) == 0 {
 		return nil
 	}
-	if webcore.Enabled { // faults need Raft, which that build omits
+	if webcore.Enabled { // faults need Raft, which the web UI's core build omits
 		return webcore.Exit()
 	}
 	f.cluster.DetectFailures()
@@ -130,7 +131,7 @@ func (t *faultTarget) Restart(node int) {
 	if s := t.service(node); s != nil {
 		s.Restart()
 	} else if err := t.cluster.Restart(txnproto.NodeID(node)); err != nil {
-		panic(err) // a store that the run created cannot be reopened
+		panic(err) // the replica could not reopen its own store
 	}
 }
 
@@ -159,7 +160,7 @@ func (c faultClients) Revive(id int) {
 	c.clients.Revive(txnproto.ClientID(id))
 }
 
-// recoveryTime is how long a lack of progress is tolerated after a fault. It is generous, since
+// recoveryTime returns how long a lack of progress is tolerated after a fault. It is generous, because
 // exceeding it fails the run.
 func (f *faults) recoveryTime() time.Duration {
 	var catchUp time.Duration
@@ -172,19 +173,20 @@ func (f *faults) recoveryTime() time.Duration {
 // recovering reports whether a planned fault explains a lack of progress.
 func (f *faults) recovering() bool { return f.plan.Disrupts(f.driver.elapsed(), f.recoveryTime()) }
 
-// countTimeout records an attempt that has timed out.
+// countTimeout counts a timed-out attempt as a false timeout, unless a fault or a leadership transfer
+// explains it.
 func (f *faults) countTimeout() {
 	if plan := f.plan; !plan.Disrupts(f.driver.elapsed(), f.timeouts.Recovery()+plan.Lag()) && !f.leaders.transferredWithin(f.timeouts.Recovery()) {
 		f.falseTimeouts++
 	}
 }
 
-// healingTime bounds how long the effects of the faults outlast their healing.
+// healingTime returns an upper bound on how long the effects of a fault last after it has healed.
 func (f *faults) healingTime() time.Duration {
 	if len(f.plan) == 0 {
 		return 0
 	}
-	var sync time.Duration // a slowed one may still be in progress
+	var sync time.Duration // a sync on a slowed disk may still be in progress
 	for n := range f.spec.Machines {
 		sync = max(sync, f.cluster.Disk(txnproto.NodeID(n)).Backlog())
 	}
@@ -202,8 +204,9 @@ func (f *faults) describeActive() string {
 	return ""
 }
 
-// longerTimeout advises a timeout, of at least the default, for a run in which attempts timed out without a fault.
-// On a lossy network it gives no advice, because a retry can be faster than waiting for the retransmission.
+// longerTimeout advises a longer RPC timeout, at least the default, for a run in which attempts timed out
+// without a fault. On a lossy network it gives no advice, because a retry can be faster than waiting for
+// the retransmission.
 func (f *faults) longerTimeout() (c note.Changes) {
 	const factor = 10
 	if f.spec.Loss > 0 {
@@ -214,7 +217,8 @@ func (f *faults) longerTimeout() (c note.Changes) {
 	return c.Set("rpc-timeout", oneDigit(max(factor*f.timeouts.RPC, byDefault.Timeouts().RPC)))
 }
 
-// note reports the faults that did not act as planned, and clock jumps that leases do not survive.
+// note adds notes on faults that did not act as planned, on timeouts that no fault explains, and on clock
+// jumps that are large enough to make leases unsafe.
 func (f *faults) note(report *reporter) {
 	in := f.injector
 	for _, late := range in.NotStarted() {

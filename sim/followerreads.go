@@ -9,16 +9,19 @@ import (
 	"interleave/txnproto/history"
 )
 
-// maxStaleness returns audit.Config.MaxStaleness. clockJumps is the total of the run's clock jumps.
+// maxStaleness returns a function that gives the largest staleness allowed for a transaction's reads, or
+// false if there is no limit. It returns nil if no transaction has a limit. clockJumps is the total size
+// of the run's clock jumps.
 func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.Duration, bool) {
 	bound, fresh := r.spec.MaxStaleness(), r.protocol.FreshReads
 	if bound == 0 && !fresh {
 		return nil
 	}
 	if bound > 0 {
-		// The isolation check no longer covers the real-time order of the other transactions.
+		// With follower reads, the isolation check ignores real-time order (see checkedProtocol). The
+		// staleness check must therefore verify that the read-write transactions read fresh data.
 		fresh = fresh || r.ordersInRealTime() && r.protocol.Promised(r.params) == history.Serializable.String()
-		if r.stamping.NodeClocks != nil { // a clock that is ahead commits into later snapshots
+		if r.stamping.NodeClocks != nil { // a fast clock gives later commit timestamps, which snapshots include later
 			bound += clockJumps
 		}
 	}
@@ -30,7 +33,8 @@ func (r *run) maxStaleness(clockJumps time.Duration) func(*txnproto.Info) (time.
 	}
 }
 
-// followerReads returns the window's follower reads, or nil under another read path.
+// followerReads returns the statistics of the follower reads in the window, or nil if the run does not use
+// follower reads.
 func (r *run) followerReads() *reports.FollowerReads {
 	if r.spec.MaxStaleness() == 0 || r.ledger == nil {
 		return nil

@@ -13,11 +13,13 @@ import (
 // homes holds the home regions of a run.
 type homes struct {
 	*txnproto.Homes                  // nil if the run has none
-	chosen          bool             // the workload chooses its rows by home
+	chosen          bool             // the workload chooses its rows by their home region
 	tracker         *localityTracker // nil unless the result reports localities
 }
 
-// place finds the run's home regions, and tells the workload. REQUIRES: the rows are placed.
+// place determines the run's home regions, and passes them to the workload.
+//
+// REQUIRES: r.placement is set.
 func (h *homes) place(r *run) (err error) {
 	h.Homes, err = r.spec.Homes(r.placement)
 	if w, ok := r.workload.(txnproto.Homed); ok && h.Homes != nil {
@@ -32,7 +34,7 @@ func (h *homes) place(r *run) (err error) {
 // homeOfRow returns the home region of the row with key k.
 func (h *homes) homeOfRow(k txnproto.Key) int { return h.OfShard[h.ShardOf(k)] }
 
-// classifier returns collect.Config.Locality.
+// classifier returns the classifier of requests by locality, or nil if the run does not report localities.
 func (h *homes) classifier() collect.Classifier {
 	if h.tracker == nil {
 		return nil
@@ -47,8 +49,10 @@ func (h *homes) observe(cfg *client.Config) {
 	}
 }
 
-// makePilotForeign replaces the local transactions of a pilot run by foreign ones, unless all are local. They can be a
-// hundred times as fast as the others, which would all count as starved if they were rare.
+// makePilotForeign changes a pilot run so that its single-home transactions access a foreign region
+// instead of the client's own. It does nothing if the workload has only local transactions. These can be a
+// hundred times as fast as the others, so a starvation threshold derived from them would count all others
+// as starved.
 func makePilotForeign(p *spec.Run) {
 	params := p.WorkloadParam
 	positive := func(name string) bool { return params[name] != "" && params[name] != "0" }

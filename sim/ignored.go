@@ -16,11 +16,12 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// Package spec refuses the settings that cannot have an effect. These rules find those that had none with
-// this protocol, or in this run.
+// Package spec rejects settings that can never have an effect. The rules in this file find the settings
+// that had no effect with this protocol, or in this particular run.
 
-// ignoreRules return what follows "has no effect" if a setting made no difference, and otherwise "". A rule is asked only if the run has
-// changed one of its settings.
+// ignoreRules explain why a setting had no effect. A rule returns the text that follows "has no effect" in
+// the note, or "" if the setting did have an effect. It is evaluated only if the run sets one of its
+// settings to a value other than the default.
 var ignoreRules = []struct {
 	settings string // separated by spaces
 	why      func(*run) string
@@ -110,7 +111,7 @@ func whyNotPipelined(r *run) string {
 
 func whyNoCommitProtocol(r *run) string {
 	_, builtin := commit.Named(r.spec.Commit)
-	builtin = builtin && len(registry.Selected(r.spec.Get)) == 0 // another module's may log differently
+	builtin = builtin && len(registry.Selected(r.spec.Get)) == 0 // an external commit protocol may log differently even on one shard
 	return cmp.Or(when(r.cluster.Config().InOrder, whyLogicNode(r, "needs no commit protocol")),
 		when(r.spec.Shards == 1 && builtin, "(there is one shard)"))
 }
@@ -122,7 +123,8 @@ func whyNoReadPath(r *run) string {
 	return when(r.spec.LeaderReads() == nodes.ReadIndex && r.spec.CopiesOfShard() == 1, "(a single replica needs no confirmation)")
 }
 
-// whyReplicasDoNotMatter is about commits. The replicas still take their share of the network and the disks.
+// whyReplicasDoNotMatter explains why the replicas had no effect on commits. They still use the network
+// and the disks.
 func whyReplicasDoNotMatter(r *run) string {
 	reason := r.spec.Avoids(txnproto.CostReplication)
 	return when(reason != "", "on commits (it "+reason+")")

@@ -19,7 +19,8 @@ const (
 	// historyBytesPerRequest converts --check-window to bytes of recorded history: the size of a
 	// request of ten operations.
 	historyBytesPerRequest = 100
-	// The search for the oldest attempt visits every client, but at most this many per commit.
+	// Finding the oldest attempt visits every client. It is repeated only so often that it visits at most
+	// this many clients per commit, on average.
 	clientsPerCommit = 16
 	// largeRun is the memory estimate from which the cluster's memory is released before the check.
 	largeRun = 8 * memlimit.MB
@@ -35,7 +36,7 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 		opt.KeyName = func(k history.Key) string { return w.KeyName(txnproto.Key(k)) }
 	}
 	if r.opt.History != nil {
-		opt.WindowBytes = 1 << 50 // a file needs the whole
+		opt.WindowBytes = 1 << 50 // a history file needs every transaction, so discard none
 	} else {
 		opt.WindowBytes = int64(r.spec.CheckWindow) * historyBytesPerRequest
 		opt.Online = &history.Online{Retain: max(r.spec.CheckWindow, r.retain), OldestBegin: r.oldestBegin()}
@@ -43,8 +44,9 @@ func (r *run) newRecorder(params txnproto.Params) (*recording.Recorder, error) {
 	return recording.New(opt, r.checkedProtocol(), params)
 }
 
-// oldestBegin returns history.Online.OldestBegin. An earlier answer remains a lower bound. A follower
-// read counts from its snapshot.
+// oldestBegin returns a function that gives a lower bound on the begin time of every attempt in progress.
+// The function caches its result, which remains a valid bound as time passes. A follower read is taken to
+// begin at its snapshot time.
 func (r *run) oldestBegin() func() history.Time {
 	var oldest history.Time
 	due := 0
@@ -112,18 +114,19 @@ func (r *run) reportIsolation(h *history.Result) {
 	for i := range h.Anomalies {
 		a := &h.Anomalies[i]
 		if shown[a.Kind] {
-			continue // the smallest of a kind is enough here
+			continue // report only the smallest example of each kind
 		}
 		shown[a.Kind] = true
 		lines := strings.Split(strings.TrimRight(a.Explain(), "\n"), "\n")
 		iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: a.Kind.String(), Count: uint64(counts[a.Kind]), Cycle: lines, AtLeast: more[a.Kind]})
 	}
 	if counts[history.Inconsistent] > 0 {
-		// Writes are lost, or from nowhere: that is no matter of what the protocol promises.
+		// An inconsistent history has lost writes, or versions that nobody wrote. A stronger isolation
+		// level would not prevent that, so remove the advice to use one.
 		if r.verdict() == reports.VerdictInvariant {
 			r.result.Why = r.checks.violation.Error() // without the advice on isolation levels
 		}
-		h.OK = false // even if it promises nothing
+		h.OK = false // this fails even a protocol that guarantees no isolation
 	}
 	if !h.OK {
 		r.fail(reports.VerdictIsolation, "%s violated its isolation level (%v): %s", r.spec.Protocol, h.Broken(), h.Verdict())

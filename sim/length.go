@@ -12,46 +12,49 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// The rules that end the warm-up and the measurement window. docs/measurement.md describes
-// them, and scripts/validity measures the coverage that they achieve. They only observe: a run
-// has the digest of the same run with its warm-up and requests given explicitly.
+// This file has the rules that end the warm-up and the measurement window. docs/measurement.md describes
+// them, and scripts/validity measures the coverage of the resulting confidence intervals. The rules do not
+// affect the simulation: a run has the same digest if its warm-up and its number of requests are given
+// explicitly.
 
 const (
-	// Lengths in multiples of requestStats.meanAge: what an extended run aims for, and what is too
-	// short in any run.
+	// These lengths are multiples of requestStats.meanAge. The first of each pair is the target of an
+	// automatically extended run. The second is the length below which any run gets a warning.
 	warmupAges, shortWarmupAges = 8, 3
 	windowAges, shortWindowAges = 24, 12
 
-	// warmupRounds is how many requests each client completes in the warm-up, on average.
+	// warmupRounds is the number of requests that each client must complete in the warm-up, on average.
 	warmupRounds = 4
 	// rateTolerance is the relative change of the completion rate that counts as a trend.
 	rateTolerance = 0.25
 
 	// windowPrecision is the relative half-width of the throughput's interval at which a window may end.
 	windowPrecision = 0.1
-	// A run whose requests lose contendedShare of their time to conflicts has a heavy latency
-	// tail. It gets tailRequests however steady it looks: a short run that has not seen the tail
-	// yet has a narrow interval around the wrong value.
+	// If requests lose more than contendedShare of their time to conflicts, the latency has a heavy tail.
+	// The window then needs tailRequests even if it looks steady, because a short run that has not yet
+	// sampled the tail has a narrow confidence interval around the wrong value.
 	contendedShare, tailRequests = 0.03, 6000
-	// Restarts that take less than occasionalShare come in rare bursts, which need more still.
+	// If there are restarts, but conflicts take less than occasionalShare of the time, the restarts come
+	// in rare bursts. The window then needs burstRequests.
 	occasionalShare, burstRequests = 0.3, 20_000
-	// Two kinds of run can look steady for long and then collapse: one in which a request needs
-	// longRestartChain attempts, and an open loop whose requests queue.
+	// Two kinds of run can look steady for a long time and then collapse: one in which a request needs
+	// longRestartChain attempts, and an open loop whose requests queue. They need metastableRequests.
 	longRestartChain, metastableRequests = 100, 30_000
 	// classSamples is how many requests of each class a window needs.
 	classSamples = 10
 
-	// Upper bounds of the extension, in requests and in requestStats.work. Those in requests grow
-	// with the minimum length, which grows with the clients.
+	// These bound the automatic extension, in requests and in units of requestStats.work. The bounds in
+	// requests are raised for a run whose minimum number of requests is large.
 	maxWarmupRequests, maxWarmupWork = 20_000, 1_500_000
 	maxWindowRequests, maxWindowWork = 40_000, 3_000_000
 
-	// firstPrecisionCheck is the length of the window at which a run with a precision first checks it.
-	// Each further check is at 1.5 times the length: frequent checks stop on a lucky interval.
+	// firstPrecisionCheck is the window length at which a run with --precision first checks its confidence
+	// interval. Each later check is at 1.5 times the previous length. More frequent checks would tend to
+	// stop the run when the interval is narrow by chance.
 	firstPrecisionCheck = 100 * time.Millisecond
 )
 
-// runLength ends the warm-up and the measurement window.
+// runLength decides when the warm-up and the measurement window end.
 type runLength struct {
 	spec        *spec.Run
 	loop        *event.Loop
@@ -63,12 +66,12 @@ type runLength struct {
 	uncontended []time.Duration // by class
 
 	check       event.HandlerID
-	checkedAt   event.Time // the last check of the warm-up
-	checkedEnd  uint64     // requests ended by then
-	checkedRate float64    // per second, up to that check from the one before
+	checkedAt   event.Time // when the warm-up was last checked
+	checkedEnd  uint64     // number of requests that had ended by checkedAt
+	checkedRate float64    // requests per second between the last two checks
 
 	extensible bool   // the window may grow beyond the spec's requests
-	requests   uint64 // of the window, at which it ends or is checked again; 0: it ends by time
+	requests   uint64 // number of requests at which the window ends or is checked again; 0 if it ends by time
 	workBefore uint64 // requestStats.work when the window opened
 }
 
@@ -93,7 +96,8 @@ func (l *runLength) checkWarmupAt(elapsed time.Duration) {
 	l.loop.At(l.driver.began.Add(next), l.check, 0)
 }
 
-// longestWarmup leaves most of a run's virtual time to its window.
+// longestWarmup returns the upper bound on the warm-up, which leaves most of the run's virtual time for
+// the window.
 func (l *runLength) longestWarmup() time.Duration {
 	if l.spec.Duration > 0 {
 		return l.spec.Duration / 3
@@ -101,8 +105,9 @@ func (l *runLength) longestWarmup() time.Duration {
 	return l.spec.MaxVirtualTime / 10
 }
 
-// warmupExhausted reports whether the warm-up has reached an upper bound. With a fixed number
-// of requests it is twice that number, so that a short run stays short.
+// warmupExhausted reports whether the warm-up has reached an upper bound in time, requests or work. If the
+// run has a fixed number of requests, the bound in requests is twice that number, so that a short run
+// stays short.
 func (l *runLength) warmupExhausted() bool {
 	most := 2 * uint64(l.spec.Requests)
 	if l.spec.ExtendsRequests() || l.spec.Duration > 0 {
@@ -111,7 +116,8 @@ func (l *runLength) warmupExhausted() bool {
 	return l.driver.elapsed() >= l.longestWarmup() || l.clients.Ended() >= most || l.stats.work >= maxWarmupWork
 }
 
-// warm reports whether the initial transient is over, or will never be.
+// warm reports whether the warm-up can end, because the initial transient is over or because the run will
+// never reach a steady state.
 func (l *runLength) warm() bool {
 	now, open, ended := l.loop.Now(), l.clients.Open(), l.clients.Ended()
 	level := l.rateIsLevel(now, ended)
@@ -124,8 +130,8 @@ func (l *runLength) warm() bool {
 		level && turnedOver && ended >= uint64(warmupRounds*population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
 }
 
-// rateIsLevel records a check, and reports whether requests ended at about the same rate as
-// before the previous one, allowing for Poisson noise.
+// rateIsLevel reports whether the completion rate since the last check is about the same as in the
+// interval before it, allowing for Poisson noise. It also records the current check.
 func (l *runLength) rateIsLevel(now event.Time, ended uint64) bool {
 	seconds, n := now.Sub(l.checkedAt).Seconds(), float64(ended-l.checkedEnd)
 	if seconds == 0 {
@@ -136,13 +142,13 @@ func (l *runLength) rateIsLevel(now event.Time, ended uint64) bool {
 	return first || math.Abs(n-expected) <= max(float64(rateTolerance*expected), float64(3*math.Sqrt(n+expected)))
 }
 
-// swamped reports whether arrivals so far outnumber completions that no steady state will come.
+// swamped reports whether arrivals exceed completions by so much that the run cannot reach a steady state.
 func (l *runLength) swamped(open []client.OpenRequest) bool {
 	queued := len(open) - l.spec.Clients
 	return queued > 1000 && uint64(queued) > l.clients.Ended()/10
 }
 
-// openWindow starts the measurement: what was before was the warm-up.
+// openWindow ends the warm-up and starts the measurement.
 func (l *runLength) openWindow() {
 	l.window.open = true
 	l.window.reset()
@@ -155,7 +161,8 @@ func (l *runLength) openWindow() {
 	}
 }
 
-// requestEnded ends the window after its last request, or extends it.
+// requestEnded is called after each request, with the number of requests ended so far. After the window's
+// last request, it ends the run or extends the window.
 func (l *runLength) requestEnded(ended uint64) {
 	n := ended - l.window.endedBefore
 	switch {
@@ -170,13 +177,14 @@ func (l *runLength) requestEnded(ended uint64) {
 	}
 }
 
-// windowExhausted reports whether a window of n requests, at least its minimum, may grow no more.
+// windowExhausted reports whether a window of n requests has reached an upper bound, or cannot be extended
+// at all.
 func (l *runLength) windowExhausted(n uint64) bool {
 	return !l.extensible || n >= max(maxWindowRequests, 4*uint64(l.spec.Requests)) ||
 		l.stats.work-l.workBefore >= maxWindowWork || l.driver.elapsed() >= l.spec.MaxVirtualTime/2
 }
 
-// checkWindow decides what becomes of an extensible window of n requests.
+// checkWindow decides whether to end an extensible window of n requests, extend it, or resume the warm-up.
 func (l *runLength) checkWindow(n uint64) {
 	now, open := l.loop.Now(), l.clients.Open()
 	age := l.stats.meanAge(now, open)
@@ -184,7 +192,8 @@ func (l *runLength) checkWindow(n uint64) {
 	case l.swamped(open):
 		l.driver.end(stopDone)
 	case l.warmupTooShort(age) && l.spec.ExtendsWarmup() && !l.warmupExhausted():
-		// Slow requests appeared only after the warm-up. The window so far becomes part of it.
+		// Slow requests appeared only after the warm-up had ended. Resume the warm-up, and discard the
+		// window so far.
 		l.window.open = false
 		l.checkWarmupAt(l.driver.elapsed())
 	case l.sampled(n) && l.rareClass() < 0 && now.Sub(l.window.from)/windowAges >= age:
@@ -196,20 +205,21 @@ func (l *runLength) checkWindow(n uint64) {
 	}
 }
 
-// sampled reports whether a window of n requests is a large enough sample. A pooled run needs only its share of
-// the sample, and no confidence interval of its own.
+// sampled reports whether a window of n requests is a large enough sample. A run that is pooled with other
+// seeds needs only its share of the sample, and no confidence interval of its own.
 func (l *runLength) sampled(n uint64) bool {
 	least := l.leastRequests()
 	if !l.spec.PoolsSeeds() {
 		return n >= least && l.collector.Precise(l.loop.Now(), windowPrecision)
 	}
-	if least < metastableRequests { // a collapse depends on how long each run lasts
+	if least < metastableRequests { // pooling does not help to see a collapse, which needs a long run
 		least /= spec.PooledSeeds
 	}
 	return n >= least && !l.collector.HasTransient(l.loop.Now())
 }
 
-// leastRequests is how long the window must be however steady it looks.
+// leastRequests returns the minimum number of requests in the window, which applies even if the run looks
+// steady.
 func (l *runLength) leastRequests() uint64 {
 	m := l.stats
 	switch noticeable := float64(contendedShare * m.response); {
@@ -234,8 +244,8 @@ func (l *runLength) rareClass() int {
 	return -1
 }
 
-// warmupTooShort reports whether the initial transient reaches into the window, and the window
-// is not long enough to dilute it.
+// warmupTooShort reports whether the initial transient extends into the window, and the window is too
+// short to make its effect negligible.
 func (l *runLength) warmupTooShort(age time.Duration) bool {
 	const dilutingAges = 100
 	return l.window.from.Sub(l.driver.began)/shortWarmupAges < age && l.loop.Now().Sub(l.window.from)/dilutingAges < age
@@ -263,12 +273,13 @@ func (l *runLength) advisor(res *reports.Result, open []client.OpenRequest) leng
 	return lengthAdvisor{l.spec, time.Duration(res.WarmupNS), time.Duration(res.WindowNS), l.collector.Ended(), l.stats.meanAge(l.loop.Now(), open)}
 }
 
-// noteUnsteady repeats why the run is not in steady state, with advice if a longer run can reach one. It cannot if
-// the backlog grows without bound, if a class never commits, or if an open loop is at capacity.
+// noteUnsteady adds a note that explains why the run is not in a steady state. It advises a longer run if
+// that can help. A longer run cannot help if the backlog grows without bound, if a class never commits, or
+// if an open loop is at capacity.
 func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 	res := report.result
 	args := note.Args{Detail: res.Unsteady}
-	a.age = max(a.age, time.Duration(res.OldestNS)) // ages are still growing, so their mean is too low
+	a.age = max(a.age, time.Duration(res.OldestNS)) // the ages are still growing, so their mean is an underestimate
 	switch {
 	case res.Unstable, len(res.NeverCommitted()) > 0, l.spec.Rate > 0 && res.Breakdown.Share(wire.PartAdmission) >= 0.5:
 	case l.collector.HasTransient(l.loop.Now()):
@@ -281,7 +292,8 @@ func (l *runLength) noteUnsteady(report *reporter, a lengthAdvisor) {
 	res.AddNotes(n)
 }
 
-// noteTooShort warns of a warm-up or a window that is short for the age of the run's requests.
+// noteTooShort warns if the warm-up or the window is short relative to the mean age of the requests. It
+// also warns of a class with too few samples, and of drifting latency in an open loop.
 func (l *runLength) noteTooShort(report *reporter, a lengthAdvisor) {
 	const classMargin = 3
 	switch c, rare := &report.result.Confidence, l.rareClass(); {
@@ -295,6 +307,6 @@ func (l *runLength) noteTooShort(report *reporter, a lengthAdvisor) {
 			Subject: report.result.Classes[rare].Name, Count: uint64(n), Changes: a.times(classMargin * classSamples / float64(max(n, 1))),
 		})
 	case l.spec.Rate > 0 && c.Batches > 0 && !c.LatencyNS.Known():
-		report.note(note.LatencyDrifts, note.Args{}) // at capacity, no length is enough
+		report.note(note.LatencyDrifts, note.Args{}) // no advice: an open loop at capacity never settles
 	}
 }

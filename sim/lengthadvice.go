@@ -11,16 +11,16 @@ import (
 	"interleave/sim/spec"
 )
 
-// lengthAdvisor proposes the length of a run that was too short.
+// lengthAdvisor advises settings that lengthen a run that was too short.
 type lengthAdvisor struct {
 	spec           *spec.Run
-	warmup, window time.Duration // of the run
-	requests       uint64        // that ended in the window
+	warmup, window time.Duration // their lengths in the finished run
+	requests       uint64        // number of requests that ended in the window
 	age            time.Duration // see requestStats.meanAge
 }
 
-// lasting returns the settings for a warm-up and a window of at least these lengths, in seconds. It returns
-// none if the run would take longer than anyone waits.
+// lasting returns the settings for a warm-up and a window of at least the given lengths, in seconds. It
+// returns no settings if such a run would be impractically long.
 func (a lengthAdvisor) lasting(warmup, window float64) (c note.Changes) {
 	const maxRequests, maxSeconds = 10e6, 1e6
 	warmup, window = max(warmup, a.warmup.Seconds()), max(window, a.window.Seconds())
@@ -37,7 +37,7 @@ func (a lengthAdvisor) lasting(warmup, window float64) (c note.Changes) {
 	case window > a.window.Seconds():
 		c = c.Set("requests", strconv.Itoa((int(requests)/100+1)*100))
 	}
-	// The throughput of the longer run may be lower, so its requests need a margin.
+	// The longer run may have a lower throughput, so allow it twice the expected virtual time.
 	if total := 2 * (warmup + window); total > a.spec.MaxVirtualTime.Seconds() {
 		c = c.Set("max-virtual-time", strconv.Itoa(int(math.Ceil(total/1800)))+"h")
 	}
@@ -53,13 +53,14 @@ func roundedUp(seconds float64) string {
 	return units.Duration((d + unit - 1) / unit * unit)
 }
 
-// times returns the settings for a window that is longer by a factor. A precision would end it early again.
+// times returns the settings for a window that is longer by the given factor. They remove --precision,
+// which would end the window early again.
 func (a lengthAdvisor) times(factor float64) note.Changes {
 	return a.withoutPrecision(a.lasting(0, float64(factor*a.window.Seconds())))
 }
 
-// steady returns the settings for a warm-up of at least the given length, and for a warm-up and a window
-// that suit the age of the requests.
+// steady returns the settings for a run that can reach a steady state. Its warm-up and window are long
+// enough for the mean age of the requests, and its warm-up lasts at least the given time.
 func (a lengthAdvisor) steady(warmup time.Duration) note.Changes {
 	return a.withoutPrecision(a.lasting(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
@@ -71,8 +72,9 @@ func (a lengthAdvisor) withoutPrecision(c note.Changes) note.Changes {
 	return c
 }
 
-// precise returns the settings for a run that reaches its precision. The width of an interval falls with the
-// square root of the length. A margin costs nothing, because the run stops once it is precise.
+// precise returns the settings for a run that reaches the requested precision. The width of a confidence
+// interval is inversely proportional to the square root of the length. A generous margin costs nothing,
+// because the run stops as soon as it is precise enough.
 func (a lengthAdvisor) precise(res *reports.Result) note.Changes {
 	const margin, minCommits = 4, 1000 // see Collector.Precise
 	factor := max(1, minCommits/float64(max(res.Committed, 1)))
@@ -83,8 +85,8 @@ func (a lengthAdvisor) precise(res *reports.Result) note.Changes {
 	return a.lasting(0, float64(margin*factor*a.window.Seconds()))
 }
 
-// firstCommits returns the settings for a run in which no request has ended. uncontended is the latency of the
-// slowest class.
+// firstCommits advises a longer window for a run in which no request has ended. uncontended is the latency
+// of the slowest class.
 func (a lengthAdvisor) firstCommits(uncontended time.Duration) note.Changes {
 	gap := max(uncontended, a.age, a.spec.Think.Mean(), a.window/2).Seconds()
 	if a.spec.Rate > 0 {

@@ -19,9 +19,9 @@ import (
 	"interleave/txnproto/client"
 )
 
-// liveness is the progress check of a run with faults. It requires progress whenever the faults
-// in effect allow it: during the measurement, under the faults that outlast the
-// measurement, and once these have healed too. docs/faults.md states the conditions.
+// liveness is the progress check of a run with faults. It requires progress whenever the active faults
+// allow it. It checks at three stages: during the measurement, after the temporary faults have healed, and
+// after the remaining faults have healed too. docs/faults.md states the conditions.
 type liveness struct {
 	spec    *spec.Run
 	loop    *event.Loop
@@ -47,8 +47,8 @@ const (
 	harmlessDelayDivisor = 8
 )
 
-// checkPeriod records a request that has got stuck since the faults last changed. It is
-// called at intervals during the measurement.
+// checkPeriod records the first request that has been stuck since a fault last started or healed. The
+// watchdog calls it periodically during the measurement.
 func (l *liveness) checkPeriod() {
 	if l.faults.injector == nil || l.stuck != "" {
 		return
@@ -62,8 +62,8 @@ func (l *liveness) checkPeriod() {
 	}
 }
 
-// checkAndHeal checks progress at the end of the measurement, and heals all faults but permanent
-// crashes and kills.
+// checkAndHeal runs after the measurement. It heals the temporary faults and checks progress. It then
+// heals the remaining faults, except permanent crashes and kills, and checks progress again.
 func (l *liveness) checkAndHeal() {
 	in := l.faults.injector
 	if in == nil {
@@ -80,8 +80,8 @@ func (l *liveness) checkAndHeal() {
 	l.skipped = skipped
 }
 
-// check judges progress under the faults in effect, or returns why it cannot. If the measurement
-// ended too early to tell, the clients go on, unmeasured, until it is clear.
+// check verifies progress under the active faults, or returns the reason for skipping the check. If the
+// measurement ended too early for a decision, the clients continue, unmeasured, until there is one.
 func (l *liveness) check() (skipped skip) {
 	if skipped = l.whyNotRequired(); skipped.reason != "" {
 		return skipped
@@ -130,7 +130,7 @@ func (l *liveness) obstacle() string {
 	return l.faults.injector.Obstacle(min(t.RPC, t.Lease) / harmlessDelayDivisor)
 }
 
-// drainVerdict is the verdict of a cluster that does not become quiet after the run.
+// drainVerdict returns the verdict for a cluster that fails to finish its work after the measurement.
 func (l *liveness) drainVerdict() reports.Verdict {
 	if l.obstacle() != "" || len(l.faults.injector.Log()) == 0 {
 		return reports.VerdictStalled
@@ -138,8 +138,8 @@ func (l *liveness) drainVerdict() reports.Verdict {
 	return reports.VerdictUnrecovered
 }
 
-// limit is how long a request may fail to advance: recovery, the protocol's own timers, a
-// backoff, and a queue of all other clients.
+// limit returns how long a request may go without advancing. It is the sum of the recovery time, the
+// protocol's timers, the longest backoff, and the time spent queueing behind all other clients.
 func (l *liveness) limit() time.Duration {
 	turn := time.Duration(float64(l.slowestUncontended) * l.faults.injector.Slowdown())
 	queue := time.Duration(max(metric.StarvationFactor, 4*l.spec.Clients)) * turn
@@ -157,8 +157,9 @@ func (l *liveness) lastChange() event.Time {
 	return l.driver.began.Add(last)
 }
 
-// judgedFrom returns the time after which requests must advance. Commits just after the start of a
-// fault do not show that the cluster can live with it: an election and lock expiry come first.
+// judgedFrom returns the time after which requests must advance. Commits just after the start of a fault
+// do not show that the cluster tolerates it, so this time allows for an election and for the expiry of
+// locks.
 func (l *liveness) judgedFrom() event.Time {
 	from := l.lastChange()
 	if l.driver.allDone() {
@@ -172,7 +173,7 @@ func (l *liveness) judgedFrom() event.Time {
 
 func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progress, audit.Violation) {
 	service := l.faults.auditor.service
-	// A request that waits for admission is stuck only if no other holds a slot.
+	// A request that waits for admission counts as stuck only if no other request has been admitted.
 	var running, queued []audit.OpenRequest
 	for _, o := range l.clients.Open() {
 		request := audit.OpenRequest{Client: o.Client, Request: o.Request, Arrival: o.Arrival, State: o.Doing}
@@ -194,7 +195,8 @@ func (l *liveness) progress(from event.Time, limit time.Duration) (audit.Progres
 	return progress, why
 }
 
-// explain places a lack of progress in the history of the faults.
+// explain describes a lack of progress, with the time since a fault last started or healed, and the active
+// faults.
 func (l *liveness) explain(why audit.Violation, details string) string {
 	active, change := l.faults.describeActive(), "healed"
 	if active != "" {
@@ -204,7 +206,7 @@ func (l *liveness) explain(why audit.Violation, details string) string {
 	return fmt.Sprintf("%s after the last fault %s, %s%s%s", units.Duration(since), change, why, details, active)
 }
 
-// whyStuck returns the cluster's view of a failure to recover.
+// whyStuck names the leaderless shards or the blocked transactions of a cluster that has not recovered.
 func (l *liveness) whyStuck(limit time.Duration) string {
 	if shards := l.cluster.Leaderless(); shards != "" {
 		return "; " + shards

@@ -7,22 +7,24 @@ import (
 	"interleave/txnproto/client"
 )
 
-// localityTracker classifies each request by the homes of the rows that its program accesses. It observes the
-// programs rather than their messages, so the result is the same under every protocol. It passes all events on.
+// localityTracker classifies each request by the home regions of the rows that its program accesses. It
+// observes the programs rather than their messages, so the result is the same under every protocol. It
+// forwards all events to next.
 type localityTracker struct {
-	next    clienthook.ProgramObserver // nil: none
+	next    clienthook.ProgramObserver // nil if there is no other observer
 	homes   *homes
 	clients []accessedHomes
 }
 
-// accessedHomes has the homes that a client's current request has accessed.
+// accessedHomes records the home regions that a client's current request has accessed.
 type accessedHomes struct {
 	attempt  homeSet
 	finished homeSet // in the attempts that have committed or rolled back
 	aborted  homeSet // in the other attempts
 }
 
-// homeSet is a set of regions. It does not tell apart the sets of more than one.
+// homeSet represents a set of regions: the empty set, one particular region, or several unspecified
+// regions.
 type homeSet int32
 
 const noHome, severalHomes homeSet = 0, -1
@@ -89,7 +91,7 @@ func (t *localityTracker) Ended(tx *txnproto.Info, o txnproto.Outcome, more bool
 // AttemptEnded implements collect.Classifier.
 func (t *localityTracker) AttemptEnded(a client.AttemptRecord) {
 	c := &t.clients[a.Client]
-	if a.KeyKnown { // the operation that failed has not returned
+	if a.KeyKnown { // Returned was not called for the failed operation, so add its key here
 		c.attempt.add(onlyHome(t.homes.homeOfRow(a.Key)))
 	}
 	if a.Outcome == txnproto.Aborted && a.Reason != txnproto.NoReason {
@@ -99,8 +101,8 @@ func (t *localityTracker) AttemptEnded(a client.AttemptRecord) {
 	}
 }
 
-// RequestEnded implements collect.Classifier. A request that is given up has no complete attempt, so the rows of
-// all its attempts count.
+// RequestEnded implements collect.Classifier. A request that was given up has no complete attempt, so it
+// is classified by the rows of all its attempts.
 func (t *localityTracker) RequestEnded(r client.RequestRecord) zones.Locality {
 	c := t.clients[r.Client]
 	t.clients[r.Client] = accessedHomes{}

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// drainTimeout is how long in-flight commits may take after the run, or timeoutFactor times the
-	// slowest request or retransmission if that is longer.
+	// drainTimeout is the minimum time that in-flight commits are given to finish after the measurement.
+	// drain allows more in a run with slow requests, slow links or faults.
 	drainTimeout = time.Minute
 	// drainBatch is the number of events between checks for the end of the drain. A check visits
 	// every client.
@@ -34,7 +34,7 @@ func (r *run) execute() (err error) {
 		}
 	}()
 	if !r.driver.drive(r.cluster.Led, 1, spec.ElectionBound) {
-		r.driver.end(stopNoLeader) // unless it was interrupted
+		r.driver.end(stopNoLeader) // no effect if the run was interrupted
 		return r.finish()
 	}
 	from := r.loop.Now()
@@ -66,10 +66,12 @@ func (r *run) closeWorkload() {
 	}
 }
 
-// drain runs events after the end of the run, until done or a timeout.
+// drain runs events after the measurement until done returns true or a timeout expires. It reports whether
+// done returned true.
 func (r *run) drain(done func() bool, batch int) bool {
 	bound := max(drainTimeout, timeoutFactor*time.Duration(max(r.result.Latency.MaxNS, r.result.OldestNS)), timeoutFactor*r.net.LongestRetransmission())
-	// A distant follower that lags gets only a few entries in each round trip.
+	// A distant follower that is behind receives only a few entries per round trip, so it needs many round
+	// trips to catch up.
 	const catchUpRoundTrips = 1000
 	bound = max(bound, catchUpRoundTrips*min(r.net.Config().LongestRoundTrip(), time.Hour))
 	return r.driver.drive(done, batch, bound+r.faults.healingTime())
@@ -102,7 +104,7 @@ func (r *run) finish() error {
 	}
 	open := r.clients.Open()
 	waiting := r.cluster.Waiting()
-	r.snapshot(now, open, waiting)
+	r.measure(now, open, waiting)
 	if r.hasFaults && !webcore.Enabled { // see faults.start
 		r.result.SetAvailability(r.faults.availability(now, r.progress.lockTimer))
 	}
@@ -119,7 +121,7 @@ func (r *run) finish() error {
 		r.recorder.MarkUnfinished()
 	}
 	if r.driver.stop == stopInterrupted || r.driver.stop == stopNoLeader || r.driver.stop == stopZeroTimeLoop {
-		return nil // nothing to wait for, or no time
+		return nil // the run is cancelled, never started, or cannot advance: skip the drain
 	}
 	if r.liveness.checkAndHeal(); r.driver.stop == stopInterrupted {
 		return nil
@@ -135,7 +137,7 @@ func (r *run) finish() error {
 		}
 		return nil
 	}
-	if !r.settle() {
+	if !r.awaitReplicas() {
 		if r.driver.stop != stopInterrupted {
 			r.fail(r.liveness.drainVerdict(), "the replicas did not converge after the run")
 			if r.recorder != nil { // a leader may have served writes that its log never committed
@@ -157,9 +159,10 @@ func (r *run) finish() error {
 	return nil
 }
 
-// settle waits until all replicas have applied their logs, at a moment when every shard has a leader to
-// read the final state from. A lossy network can depose one meanwhile, even without a fault.
-func (r *run) settle() bool {
+// awaitReplicas runs events until all replicas have applied their logs and every shard has a leader, from
+// which the final state can be read. It reports whether that succeeded. It retries because a lossy network
+// can depose a leader during the wait, even without a fault.
+func (r *run) awaitReplicas() bool {
 	const attempts = 20
 	for range attempts {
 		settled := false
@@ -177,7 +180,8 @@ func (r *run) settle() bool {
 	return false
 }
 
-// reportFinalState adds what the workload says about the final state to the result.
+// reportFinalState passes the final state to Options.Final. It adds the workload's notes, the SQL access
+// paths and the digest to the result.
 func (r *run) reportFinalState() {
 	if r.opt.Final != nil {
 		r.opt.Final(r.workload, r.cluster.View())
@@ -188,6 +192,6 @@ func (r *run) reportFinalState() {
 			r.result.AccessPaths = append(r.result.AccessPaths, reports.AccessPath(a))
 		}
 	}
-	// The digest also covers what ended and was installed after the window.
+	// The digest also covers the attempts and the writes that completed during the drain.
 	r.result.Digest = r.collector.Digest()
 }

@@ -12,8 +12,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// snapshot takes the figures of the window that ends at now.
-func (r *run) snapshot(now event.Time, open []client.OpenRequest, waiting int) {
+// measure creates the result from the statistics of the window, which ends at now.
+func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 	var busy, work time.Duration
 	for n := range r.spec.Machines {
 		w := r.cluster.Work(txnproto.NodeID(n))
@@ -32,7 +32,7 @@ func (r *run) snapshot(now event.Time, open []client.OpenRequest, waiting int) {
 		res.SetZoneBytes(r.zones.Names, r.net.ZoneBytes())
 		res.Zones.Placement = placementOf(r.cluster)
 	}
-	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 { // else clients come and go
+	if r.window.open && res.WindowNS > 0 && r.spec.Rate == 0 && r.driver.total == 0 { // the law needs a constant number of active clients
 		res.Laws = append(res.Laws, reports.ClientsLaw(r.spec.Clients, time.Duration(res.WindowNS), r.collector.OpenTime()+r.clients.Paused()-r.window.pausedBefore))
 	}
 	res.Laws = append(res.Laws, reports.UtilisationLaw(busy, work))
@@ -51,8 +51,9 @@ func (r *run) snapshot(now event.Time, open []client.OpenRequest, waiting int) {
 	r.result = res
 }
 
-// openRecords describes the unfinished requests. A client cannot tell why an operation is
-// unanswered, so that time counts as blocking in the share of operations that wait at the nodes.
+// openRecords describes the unfinished requests. waiting is the number of operations that are blocked at
+// the nodes. A client cannot tell whether its pending operation is one of them, so each pending time is
+// counted as blocked in proportion to their share of all pending operations.
 func openRecords(open []client.OpenRequest, waiting int) []reports.Open {
 	pending := 0
 	for i := range open {
@@ -71,7 +72,7 @@ func openRecords(open []client.OpenRequest, waiting int) []reports.Open {
 	return records
 }
 
-// resources is what the window used of stations, network and logs.
+// resources returns the use of CPUs, disks, network and logs during the window.
 func (r *run) resources() reports.Resources {
 	res := reports.Resources{Stations: []reports.Station{}, Messages: []reports.Traffic{}}
 	for n := range r.spec.Machines {
@@ -114,9 +115,9 @@ func (r *run) resources() reports.Resources {
 	return res
 }
 
-// usefulPart is the share of whole that committed attempts used. An attempt's
-// time is booked when it ends, that of before the window with it: a station that
-// does little else would seem to do more than it can.
+// usefulPart returns useful as a fraction of whole, but at most the station's utilization. The limit is
+// needed because an attempt's work is counted when the attempt ends, including any work that it did before
+// the window opened.
 func usefulPart(useful, whole time.Duration, utilisation float64) float64 {
 	return min(share(useful, whole), utilisation)
 }

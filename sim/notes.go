@@ -18,7 +18,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// noteOutgrown says which settings are too short for how long requests took.
+// noteOutgrown adds notes on lengths and limits that were too small for the run's requests, such as the
+// warm-up, the window and the longest backoff. It also decides whether the run is reported as unsteady.
 func (r *run) noteOutgrown(open []client.OpenRequest) {
 	mean := units.ThreeDigits(time.Duration(r.result.Latency.MeanNS))
 	longerHelps := len(r.result.NeverCommitted()) == 0
@@ -53,7 +54,7 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 	}
 	if p := r.spec.Precision; p > 0 && longerHelps && !r.collector.Precise(r.loop.Now(), p) {
 		args := note.Args{Share: p}
-		if r.result.Unsteady == "" { // otherwise the reason for that comes first
+		if r.result.Unsteady == "" { // an unsteady run has its own advice, which takes precedence
 			args.Changes = advisor.precise(r.result)
 		}
 		r.note(note.PrecisionMissed, args)
@@ -63,7 +64,7 @@ func (r *run) noteOutgrown(open []client.OpenRequest) {
 	}
 }
 
-// noteServer says which server the protocol models, if it has several.
+// noteServer notes which database server the protocol models, if it can model several.
 func (r *run) noteServer() {
 	server := r.text(innodbserver.Describe(r.protocol, r.params))
 	if w, ok := r.workload.(sqlWorkload); ok {
@@ -74,8 +75,9 @@ func (r *run) noteServer() {
 	}
 }
 
-// noteWorkload adds the workload's notes on the final state. Left is the released method, which has
-// only their text: it takes precedence, because another module may have overridden it.
+// noteWorkload adds the workload's notes on the final state. Notes returns typed notes, and the older
+// method Left returns only their text. Left takes precedence, because another module may have overridden
+// it.
 func (r *run) noteWorkload() {
 	var notes []note.Note
 	if w, ok := r.workload.(interface {
@@ -100,7 +102,7 @@ func (r *run) noteWorkload() {
 	r.result.AddNotes(notes...)
 }
 
-// noteUnused says which settings made no difference to the run.
+// noteUnused adds notes on the settings that had no effect on the run.
 func (r *run) noteUnused() {
 	p := r.protocol
 	r.result.FixedSettings = r.spec.FixedSettings()
@@ -118,7 +120,8 @@ func (r *run) noteUnused() {
 	r.result.AddNotes(ignoredSettings(r)...)
 }
 
-// replacementNotes names the parts of a run that would otherwise be mistaken for built-in ones.
+// replacementNotes returns a note for each protocol, workload or other part of the run that another module
+// has registered in place of a built-in one.
 func replacementNotes(s *spec.Run) (notes []note.Note) {
 	for _, e := range registry.Selected(s.Get) {
 		if e.Replaces {

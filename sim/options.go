@@ -7,15 +7,16 @@ import (
 	"interleave/txnproto"
 )
 
-// Options selects additional outputs of Run, and how it executes. They do not affect the simulation.
+// Options selects the additional outputs of Run, and how it executes the run. No option changes the
+// simulated events.
 type Options struct {
 	// Progress, if not nil, is called periodically with a count of requests, or of virtual
 	// nanoseconds for a fixed-duration run. With raft, it is called on a separate goroutine.
 	Progress func(done, total int64)
-	// History receives the recorded history; nil records none beyond the checker's need.
+	// History, if not nil, receives the complete history of the run.
 	History io.Writer
-	// Trace, if not nil, receives one line per input to either digest, in order. Compare traces
-	// to find where two runs diverge.
+	// Trace, if not nil, receives one line for each event or write that goes into the run's digests, in
+	// order. Comparing two traces shows where the runs diverge.
 	Trace io.Writer
 	// Timeline, if not nil, records operations and waits. Once its Enough method returns true,
 	// the run stops unchecked with ErrInterrupted.
@@ -24,8 +25,8 @@ type Options struct {
 	Final func(w txnproto.Workload, final txnproto.View)
 	// Wall adds wall-clock metrics to the result.
 	Wall bool
-	// RaftModel lets the quorum model execute a raft run if HasExactModel allows it and there is no
-	// Trace or Timeline. The result then has RaftModel set and lacks the check of replicas. It is
-	// otherwise the same, and takes about a third of the time.
+	// RaftModel allows the quorum model to execute a run with replication=raft, provided that
+	// HasExactModel is true and that Trace and Timeline are nil. The run then takes about a third of the
+	// time. Its result is the same, except that RaftModel is set and the replicas are not compared.
 	RaftModel bool
 }

@@ -23,37 +23,42 @@ const (
 	// slowest request if that is longer.
 	stallTimeout  = 2 * time.Minute
 	timeoutFactor = 10
-	// watchdogInterval is the time between checks for a stall. An interval does not count towards
-	// stallTimeout if a think time, a message, a station or a clock wait lasts as long, if a fault
-	// is yet to heal, or if an attempt got further than any since the last completion.
+	// watchdogInterval is the time between checks for a stall. The watchdog restarts its count towards
+	// stallTimeout if it finds a reason for the lack of completions: a think time, message, station or
+	// clock wait that lasts a whole interval, a fault that has yet to heal, or an attempt that has
+	// executed more operations than any other since the last completion.
 	watchdogInterval = 5 * time.Second
-	// maxAttemptsPerCommit is the ratio above which completions do not count as progress. In a
-	// livelock, a request still gets through now and then.
+	// Completions do not count as progress if each takes maxAttemptsPerCommit attempts or more. Even in a
+	// livelock, a request succeeds occasionally.
 	maxAttemptsPerCommit = 10_000
 
-	// A round lasts for roundAborts aborted attempts, or roundAbortsPerClient for each client if
-	// that is more, and for at least longWait.
+	// A round ends after roundAborts aborted attempts, or roundAbortsPerClient for each client if that is
+	// more. It lasts at least progressMonitor.longWait.
 	roundAborts, roundAbortsPerClient = 25_000, 20
-	// A round is futile if it takes futileAborts for each completion, and all clients together
-	// are futileSlowdown times slower than one alone. The second condition spares clients that
-	// spin on a lock while its holders commit one after another. For holders that are slow,
-	// the successful attempts must also fill less than that fraction of the round.
+	// A round is futile if all of these hold:
+	//
+	//   - It has at least futileAborts aborts for each completion.
+	//   - Its throughput is at most 1/futileSlowdown of that of a single uncontended client.
+	//   - Successful attempts take less than 1/futileSlowdown of its time.
+	//
+	// The last two conditions exclude clients that spin on a lock while its holders, fast or slow, commit
+	// one after another.
 	futileAborts, futileSlowdown = 1000, 10
-	// futileRounds in a row are a livelock.
+	// futileRounds is the number of consecutive futile rounds that constitute a livelock.
 	futileRounds = 2
 
-	// livelockAborts for each open request, since the last completion, tell a livelock from a
-	// stall at the end of a run.
+	// A run that has stopped completing requests is livelocked, as opposed to stalled, if it has had
+	// livelockAborts aborts for each open request since the last completion.
 	livelockAborts = 10
 )
 
-// round is a stretch of a run over which the work per completion is judged.
+// round is a period of the run over which aborts are compared with completions, to detect a livelock.
 type round struct {
 	from      event.Time
 	aborts    tally.Aborts
 	completed uint64
-	useful    time.Duration // spent in the attempts that completed a request
-	futile    int           // rounds directly before this one
+	useful    time.Duration // time spent in the attempts that completed a request
+	futile    int           // number of consecutive futile rounds just before this one
 }
 
 // progressMonitor ends a run that has deadlocked, stalled or livelocked, and explains why.
@@ -71,16 +76,16 @@ type progressMonitor struct {
 	slowestUncontended time.Duration
 	lockTimer          time.Duration // see longestLockTimer
 
-	// A request is completed when it reaches an outcome of its own.
-	lastCompleted event.Time    // or when the clients started
-	longestGap    time.Duration // between two completions
+	// A request counts as completed if it commits, rolls back or violates a constraint.
+	lastCompleted event.Time    // time of the last completion; initially, when the clients started
+	longestGap    time.Duration // longest time between two completions
 	abortsSince   tally.Aborts  // since lastCompleted
 	abortsEver    tally.Aborts
 	round         round
-	stalledFor    time.Duration // without a completion, or a delay that explains it
+	stalledFor    time.Duration // time without a completion, and without a delay that explains it
 }
 
-// longWait is a time without completions that no single request explains.
+// longWait returns the time without a completion that is too long to be explained by one slow request.
 func (p *progressMonitor) longWait() time.Duration {
 	return metric.StarvationFactor * p.slowestUncontended
 }
@@ -98,7 +103,8 @@ func (p *progressMonitor) requestEnded(r *client.RequestRecord) {
 	p.abortsSince.Reset()
 }
 
-// attemptAborted ends a round that is due, and the run if it is livelocked.
+// attemptAborted counts an abort. If that completes a round, it evaluates the round, and ends the run if
+// it is livelocked.
 func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 	p.abortsSince.Add(reason, 1)
 	p.abortsEver.Add(reason, 1)
@@ -121,12 +127,14 @@ func (p *progressMonitor) attemptAborted(reason txnproto.AbortReason) {
 		return
 	}
 	if next.futile > 0 && !p.window.open {
-		p.window.reset() // if the run ends here, its results describe the livelock and not its start
+		p.window.reset() // so that the result, if the run ends soon, covers only the livelock
 	}
 	*k = next
 }
 
-// failLivelocked gives the verdict of a run that spent the time since from on aborts.
+// failLivelocked fails a run that has completed almost nothing since from, while its attempts kept
+// aborting. The verdict is a livelock, unless some operations were blocked all that time and were not
+// merely starved; then it is a stall.
 func (p *progressMonitor) failLivelocked(from event.Time, completed uint64, aborts tally.Aborts) {
 	if who := p.cluster.WhoWaits(from); who != "" && completed == 0 {
 		lasted := p.since(from)
@@ -151,8 +159,8 @@ func (p *progressMonitor) advice() message.Message {
 	return livelockAdvice(p.spec, p.cluster.Config().Net.Config())
 }
 
-// explainAborts names the main abort reason, and the class if only one never commits. Advice against
-// contention follows, as far as contention can be the cause.
+// explainAborts names the main abort reason. If exactly one of several classes never commits, it names
+// that class too. It adds advice on reducing contention if contention can be the cause.
 func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Message {
 	text, own := "(main reason: "+reason.String(), reason >= txnproto.NumReasons
 	if own {
@@ -164,15 +172,16 @@ func (p *progressMonitor) explainAborts(reason txnproto.AbortReason) message.Mes
 	switch {
 	case p.spec.Clients == 1, p.spec.MPL == 1, reason == txnproto.RPCTimeout, reason == txnproto.LeaderChange:
 		return message.Text(text + ")")
-	case own: // such as a limit on the age of a transaction
+	case own: // a protocol's own reason, such as a limit on the age of a transaction
 		return message.Sprintf("%s); if contention causes that, %v", text, p.advice())
 	default:
 		return message.Sprintf("%s): %v", text, p.advice())
 	}
 }
 
-// wereStarved tells starvation from a deadlock: it stops all retries, and reports whether the operations
-// that have been blocked since from then go on. After faults, the check of recovery still needs the clients.
+// wereStarved distinguishes starvation from deadlock. It stops all retries, and reports whether the
+// operations that have been blocked since from then proceed. In a run with faults it returns false,
+// because the progress check still needs the clients.
 func (p *progressMonitor) wereStarved(from event.Time) bool {
 	if len(p.faults.plan) > 0 || p.loop.Now().Sub(from) < 2*p.lockTimer { // a timer may yet break a deadlock
 		return false
@@ -211,7 +220,8 @@ func (p *progressMonitor) checkAtEnd(open []client.OpenRequest, waiting int) {
 		}
 		gap = min(gap, now.Sub(open[0].Arrival)) // before that, the clients were thinking
 	}
-	// A gap like earlier ones, such as a lock timeout, ends as they did.
+	// A gap that is similar to earlier ones, such as a wait for a lock timeout, is expected to end too.
+	// Only a much longer gap shows that the run has stopped.
 	stopped := gap >= window/4 && (restarting && gap > p.longestGap || gap > max(3*p.longestGap, watchdogInterval))
 	nothing := p.report.result.Committed+p.report.result.RolledBack == 0 && p.lastCompleted <= p.window.from
 	allGivenUp := nothing && restarting && p.report.result.GivenUp > 0
@@ -227,7 +237,8 @@ func (p *progressMonitor) checkAtEnd(open []client.OpenRequest, waiting int) {
 	}
 }
 
-// outlastStall advises a duration in which a stall either ends or is detected by the watchdog.
+// outlastStall advises a --duration that is long enough for a stall either to end or to be detected by the
+// watchdog.
 func (p *progressMonitor) outlastStall() message.Message {
 	longer := (p.spec.Duration + 2*max(stallTimeout, p.lockTimer)).Round(time.Minute)
 	if p.spec.Duration == 0 || longer > p.spec.MaxVirtualTime {
@@ -236,12 +247,13 @@ func (p *progressMonitor) outlastStall() message.Message {
 	return message.Sprintf(" (%v shows whether a timeout or a restart ends the stall)", message.SettingValue("duration", units.Duration(longer)))
 }
 
-// start schedules the watchdog, which also calls onTick. The clients start now.
+// start schedules the watchdog, which calls onTick at each check. It must be called when the clients
+// start.
 func (p *progressMonitor) start(onTick func()) {
 	p.lastCompleted, p.round.from = p.loop.Now(), p.loop.Now()
 	var seen, attempts uint64
 	furthest := 0
-	var still time.Duration // for how long no attempt has started or advanced
+	var still time.Duration // time since an attempt last started or advanced
 	var h event.HandlerID
 	h = p.loop.Handle("run.watch", func(uint64) {
 		onTick()
@@ -276,9 +288,9 @@ func (p *progressMonitor) start(onTick func()) {
 	p.loop.After(watchdogInterval, h, 0)
 }
 
-// blockedForGood recognizes a deadlock in a run with faults or follower reads, whose periodic messages
-// keep the event loop from ever running dry: operations are blocked, no fault explains it or is yet to
-// come, and nothing has moved for longer than any timer that could end the wait.
+// blockedForGood detects a deadlock in a run with faults or follower reads, where periodic messages keep
+// the event queue from ever becoming empty. It reports whether operations are blocked, no active or future
+// fault explains that, and nothing has advanced for longer than any timer that could end the wait.
 func (p *progressMonitor) blockedForGood(still time.Duration) bool {
 	f := p.faults
 	if len(f.plan) == 0 && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
@@ -288,7 +300,8 @@ func (p *progressMonitor) blockedForGood(still time.Duration) bool {
 	return !disturbed && p.cluster.Led() && p.cluster.Waiting() > 0
 }
 
-// ownEvents is how many of the pending events belong to the run itself.
+// ownEvents returns the number of pending events that control the run, and are not part of the simulated
+// system.
 func (p *progressMonitor) ownEvents() int {
 	own := 1 // the time limit
 	if p.spec.Duration > 0 {
@@ -345,7 +358,7 @@ func (p *progressMonitor) nearLivelock() message.Message {
 	return message.Sprintf("; near livelock, with at least 95%% of attempts aborted %v", p.explainAborts(p.abortsEver.Commonest()))
 }
 
-// explainStop gives the verdict of a run that did not end as planned.
+// explainStop sets the verdict and its explanation according to why the run ended.
 func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 	switch p.driver.stop {
 	case stopDone:
@@ -384,10 +397,10 @@ func (p *progressMonitor) explainStop(open []client.OpenRequest, waiting int) {
 	}
 }
 
-// longestLockTimer bounds the lock timeouts and detection intervals of a run.
+// longestLockTimer returns an upper bound on the run's lock timeouts and deadlock detection intervals.
 func longestLockTimer(w txnproto.Workload, protocolTimer time.Duration) time.Duration {
 	if _, ok := w.(sqlWorkload); ok {
-		return max(stallTimeout, protocolTimer) // programs set their own, so only a stall can be detected
+		return max(stallTimeout, protocolTimer) // SQL scripts can set their own timeouts, which are not known here
 	}
 	return protocolTimer
 }

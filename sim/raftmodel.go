@@ -7,12 +7,12 @@ import (
 	"interleave/sim/spec"
 )
 
-// errInexactModel stops a run on the model of Raft that the library would have executed differently.
+// errInexactModel stops a run on the quorum model if hashicorp/raft would have executed it differently.
 var errInexactModel = message.Errorf("the quorum model cannot follow hashicorp/raft in this run, because a follower "+
 	"needs a snapshot after the first election: %v", message.Use("replication", "raft"))
 
-// HasExactModel reports whether the quorum model can execute a run with the result that hashicorp/raft
-// gives. It cannot inject faults, detect failures or write data files.
+// HasExactModel reports whether the quorum model can execute a run with the same result as hashicorp/raft.
+// The model cannot inject faults, detect failures or write data files.
 func HasExactModel(s *spec.Run) bool {
 	if !s.ElectsLeaders() || s.HasFaults() || s.DataDir != "" {
 		return false
@@ -27,10 +27,12 @@ func needsLibrary(s *spec.Run, opt *Options) bool {
 	return s.Replication == "raft" && !(opt.RaftModel && opt.canRepeat() && HasExactModel(s))
 }
 
-// canRepeat reports whether a run writes no output before it ends, so that it can start again.
+// canRepeat reports whether a run can be restarted from the beginning, which requires that it writes no
+// output before it ends.
 func (o *Options) canRepeat() bool { return o.Trace == nil && o.Timeline == nil }
 
-// checkModel returns errInexactModel if the run has left what the model covers.
+// checkModel returns errInexactModel if the run has reached a state that the quorum model does not
+// reproduce exactly.
 func checkModel(repl nodes.Replication) error {
 	if model, ok := repl.(*replication.Quorum); ok && !model.Exact() {
 		return errInexactModel

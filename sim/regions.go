@@ -5,8 +5,9 @@ import (
 	"interleave/reports/result"
 )
 
-// regionLoss returns what the loss of a region could have lost in the window, or nil if commits are durable in
-// several regions.
+// regionLoss returns how many committed transactions, and how long a period, the failure of one region
+// could have lost during the window. It returns nil if there is only one region, or if commits are durable
+// in several.
 func regionLoss(r *run) *result.RegionLoss {
 	if !r.spec.LogsWithinZones() || len(r.zones.Names) == 1 {
 		return nil

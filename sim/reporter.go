@@ -11,11 +11,11 @@ import (
 // reporter collects the verdict and the notes of a run in its result.
 type reporter struct {
 	result    *reports.Result            // nil until the measurement window has closed
-	failures  map[reports.Verdict]string // the first explanation of each
+	failures  map[reports.Verdict]string // the first explanation given for each verdict
 	hasFaults bool
 }
 
-// note adds a remark that is not a failure.
+// note adds a note to the result. A note does not fail the run.
 func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
 
 // text returns m as a string for a field of the result, which keeps the references of m.
@@ -23,7 +23,8 @@ func (r *reporter) text(m message.Message) string { return r.result.Messages().A
 
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }
 
-// fail records a failure. It becomes the verdict if it is the first, or overrides the current one.
+// fail records a failure. It becomes the run's verdict if it is the first failure, or if it is more
+// serious than the current verdict.
 func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
 	why := r.text(message.Sprintf(format, args...))
 	r.failures[v] = cmp.Or(r.failures[v], why)
@@ -32,16 +33,16 @@ func (r *reporter) fail(v reports.Verdict, format string, args ...any) {
 	}
 }
 
-// overrides reports whether v is more serious than the current verdict. A livelock must not hide
-// a failure to recover, nor either a lost write.
+// overrides reports whether v is more serious than the current verdict. A safety violation, such as a lost
+// write, overrides a failure to recover, which in turn overrides a livelock.
 func (r *reporter) overrides(v reports.Verdict) bool {
-	if !r.hasFaults { // a broken invariant comes before the anomaly that explains it
+	if !r.hasFaults { // a broken invariant then stays the verdict, even if an anomaly is found later
 		return severity(v) == safetyViolation && severity(r.verdict()) == 0
 	}
 	return severity(v) > severity(r.verdict())
 }
 
-// safetyViolation is the severity of a violation of safety.
+// safetyViolation is the highest severity.
 const safetyViolation = 2
 
 func severity(v reports.Verdict) int {

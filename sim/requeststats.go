@@ -9,17 +9,19 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// requestStats observes the clients over the whole run, warm-up included, for runLength. It
-// passes every record on.
+// requestStats collects the statistics from which runLength decides the length of the run. They cover the
+// whole run, including the warm-up. It forwards every record to the next observer, and reports aborts and
+// completions to the progressMonitor.
 type requestStats struct {
 	client.Observer
 	window   *window
 	progress *progressMonitor
 
 	work         uint64 // operations of finished attempts, plus one for each attempt
-	mostAttempts int    // of any request
+	mostAttempts int    // the largest number of attempts of any request
 
-	// Sums over ended requests of the response time, of its square, and of its parts, in seconds.
+	// These are sums over the ended requests, in seconds: the response time, its square, and three of its
+	// components.
 	response, responseSquared    float64
 	blocking, restarts, queueing float64
 }
@@ -47,9 +49,9 @@ func (s *requestStats) RequestEnded(r *client.RequestRecord) {
 	s.progress.requestEnded(r)
 }
 
-// meanAge is the time average of the age of open requests, E[R²] / 2E[R] over response times
-// R, with open requests counted up to now. It is the time scale on which the run forgets its
-// state, and far exceeds the mean latency when a few requests restart many times.
+// meanAge returns the mean age of the open requests, averaged over time. That is E[R²] / 2E[R] for
+// response times R, where an open request counts with its current age. It estimates how long the run's
+// state stays correlated, and far exceeds the mean latency if a few requests restart many times.
 func (s *requestStats) meanAge(now event.Time, open []client.OpenRequest) time.Duration {
 	sum, squares := s.response, s.responseSquared
 	for i := range open {

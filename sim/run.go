@@ -60,7 +60,7 @@ func Run(ctx context.Context, s spec.Run, opt Options) (*reports.Result, error) 
 	return result, err
 }
 
-// runOn is Run for a valid spec, on hashicorp/raft if library is set.
+// runOn simulates and checks a validated spec. If library is set, hashicorp/raft replicates the logs.
 func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports.Result, error) {
 	began := time.Now()
 	r := &run{ctx: ctx, spec: s, opt: opt, library: library}
@@ -102,7 +102,7 @@ func runOn(ctx context.Context, s spec.Run, opt Options, library bool) (*reports
 	return r.result, nil
 }
 
-// simulate executes the run. With the library, it does so in a virtual-time bubble.
+// simulate calls execute, inside a virtual-time bubble if the run uses hashicorp/raft.
 func (r *run) simulate() error {
 	if !r.library {
 		return r.execute()
@@ -138,8 +138,8 @@ func forwardProgress(progress func(done, total int64)) (tell func(done, total in
 	return tell, func() { close(news); <-ended }
 }
 
-// removeData removes the data files of a run that was cut short or has failed: they are
-// of no use, and in the way of the next run.
+// removeData removes the data files of a run that was interrupted or returned an error. They are
+// incomplete, and would prevent the next run from using the directory.
 func (r *run) removeData() error {
 	if !r.madeData {
 		return nil
@@ -147,7 +147,7 @@ func (r *run) removeData() error {
 	return replication.RemoveRaftFiles(r.spec.DataDir, r.spec.Shards, r.spec.Replicas, r.spec.Machines)
 }
 
-// wall describes the cost of the run on this machine.
+// wall returns the real time and memory that the run took.
 func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 	return &reports.Wall{
 		ElapsedNS:  elapsed.Nanoseconds(),
@@ -159,7 +159,7 @@ func (r *run) wall(elapsed, check time.Duration, heap uint64) *reports.Wall {
 	}
 }
 
-// describe fills in which run the result is of.
+// describe records the spec, the command line, the version and the execution mode in the result.
 func (r *run) describe() error {
 	text, err := json.Marshal(r.spec)
 	if err != nil {

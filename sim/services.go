@@ -12,8 +12,8 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// placeServices adds the machines of the commit protocol's services to the network: the declared
-// instances, their spares, and the standbys of those that are elected.
+// placeServices adds a machine to the network for each instance of the commit protocol's services, for
+// each spare, and for each standby of a service that elects its leader.
 func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
 	types, placer := r.spec.Services(), newServicePlacer(r, n)
 	names := commit.ServiceNames(types)
@@ -47,13 +47,13 @@ func (r *run) placeServices(n *netsim.Config) []servicenode.Config {
 // servicePlacer adds the machines of services to a network.
 type servicePlacer struct {
 	net            *netsim.Config
-	primary, zones int // the zones that have nodes
-	members        int // of an elected service; 1 if the run has no standbys
+	primary, zones int // the primary zone, and the number of zones that have nodes
+	members        int // number of machines of an elected service; 1 if the run has no standbys
 	timeouts       servicenode.Timeouts
 }
 
-// newServicePlacer lets an elected service survive as many failures as a shard, and at least one. A run has
-// standbys only if its faults can call for them.
+// newServicePlacer gives an elected service enough members to survive as many failures as a shard does,
+// and at least one. Standbys are added only if the run's faults can make them necessary.
 func newServicePlacer(r *run, n *netsim.Config) servicePlacer {
 	t := r.faults.timeouts
 	p := servicePlacer{
@@ -66,13 +66,13 @@ func newServicePlacer(r *run, n *netsim.Config) servicePlacer {
 	return p
 }
 
-// add adds a machine. Turn 0 is the primary zone, and later turns follow round-robin.
+// add adds a machine in the zone that is turn places after the primary zone, in round-robin order.
 func (p servicePlacer) add(turn int) netsim.Site {
 	p.net.Sites = append(p.net.Sites, netsim.Zone((p.primary+turn)%p.zones))
 	return netsim.Site(len(p.net.Sites) - 1)
 }
 
-// addStandbys adds those of an elected service, or returns nil if the run has none.
+// addStandbys adds the standby machines of an elected service. It returns nil if the run has no standbys.
 func (p servicePlacer) addStandbys() *servicenode.Standbys {
 	if p.members == 1 {
 		return nil
@@ -84,7 +84,7 @@ func (p servicePlacer) addStandbys() *servicenode.Standbys {
 	return s
 }
 
-// groupsOf returns the services that are elected.
+// groupsOf returns the election group of each service that elects its leader.
 func groupsOf(services []servicenode.Machine) (groups []servicenode.Group) {
 	for _, s := range services {
 		if g, ok := s.Group(); ok {
@@ -94,7 +94,7 @@ func groupsOf(services []servicenode.Machine) (groups []servicenode.Group) {
 	return groups
 }
 
-// namesBySite returns the name of each machine, for fault.Shape.
+// namesBySite returns the names of the services' machines, ordered by network site.
 func namesBySite(services []servicenode.Machine) (names []string) {
 	bySite := func(a, b servicenode.Machine) int { return cmp.Compare(a.Site(), b.Site()) }
 	for _, s := range slices.SortedFunc(slices.Values(services), bySite) {
@@ -103,7 +103,8 @@ func namesBySite(services []servicenode.Machine) (names []string) {
 	return names
 }
 
-// addServices adds the services' CPUs to res, and the disks that were used.
+// addServices adds the statistics of the services' CPUs to res, and those of their disks if they were
+// used.
 func addServices(res *reports.Resources, services []servicenode.Machine) {
 	for _, s := range services {
 		cpu, disk := s.CPU().Stats(), s.Disk().Stats()
@@ -120,7 +121,8 @@ func addServices(res *reports.Resources, services []servicenode.Machine) {
 	}
 }
 
-// addServiceStation adds a standby's load to that of its service, since they serve in turn.
+// addServiceStation adds a service's station to res. A standby has the same name as its service, and their
+// loads are summed, because only one of them is active at a time.
 func addServiceStation(res *reports.Resources, s reports.Station) {
 	s.Service = true
 	i := slices.IndexFunc(res.Stations, func(first reports.Station) bool { return first.Name == s.Name })

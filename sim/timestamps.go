@@ -11,7 +11,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// newStamping is how the run's clients come to their timestamps.
+// newStamping configures the source of the clients' timestamps, and creates the clocks if they are that
+// source.
 func (r *run) newStamping() client.Stamping {
 	s := &r.spec
 	st := client.Stamping{Source: s.Timestamps, OracleMayFail: r.faults.plan.MayReachOracle()}
@@ -26,9 +27,8 @@ func (r *run) newStamping() client.Stamping {
 	return st
 }
 
-// clockGroups divides the clients into quarters by how slow their clocks are at the
-// start, or puts each by itself where there are fewer than four. It returns nothing
-// where all clocks are right.
+// clockGroups divides the clients into quartiles by their initial clock offset. With fewer than four
+// clients, each is a group of its own. It returns nil if the clocks have no skew.
 func clockGroups(c *clock.Clocks) (ranges []reports.ClockRange, groupOf []uint8) {
 	n := c.Len()
 	if c.Bound() == 0 {

@@ -21,13 +21,13 @@ import (
 
 const (
 	pilotProtocol = "2pl"
-	pilotSamples  = 200     // requests of each class,
-	pilotOps      = 20_000  // or as many as take this number of operations
-	pilotDraws    = 100_000 // programs skipped in search of rare classes,
-	pilotDrawOps  = 1e6     // or as many as hold this number of operations
+	pilotSamples  = 200     // a class has enough samples after this many requests
+	pilotOps      = 20_000  // a class also has enough samples after this many operations
+	pilotDraws    = 100_000 // the search for rare classes ends after skipping this many programs
+	pilotDrawOps  = 1e6     // the search also ends after skipping this many operations
 )
 
-// pilotSpec returns the pilot run of s.
+// pilotSpec returns the spec of the pilot run for s.
 func pilotSpec(s *spec.Run) spec.Run {
 	p, byDefault := s.Clone(), settingtable.Default
 	p.Protocol, p.Param, p.Commit, p.Timestamps = pilotProtocol, nil, byDefault("commit"), client.FromCounter
@@ -48,8 +48,8 @@ func pilotSpec(s *spec.Run) spec.Run {
 	return p
 }
 
-// protocolOf returns a run's protocol and its parameters. A pilot run has the built-in protocol,
-// even if another has replaced it.
+// protocolOf returns a run's protocol and its parameters. A pilot run always uses the built-in
+// pilotProtocol, even if another module has registered a replacement.
 func protocolOf(s *spec.Run, pilot bool) (*txnproto.Protocol, txnproto.Params, error) {
 	if pilot {
 		p := txnproto.BuiltinProtocol(pilotProtocol)
@@ -61,13 +61,13 @@ func protocolOf(s *spec.Run, pilot bool) (*txnproto.Protocol, txnproto.Params, e
 	return p, params, err
 }
 
-// pilotKey is all that the outcome of a pilot run depends on.
+// pilotKey contains everything that determines the result of a pilot run.
 type pilotKey struct {
 	identity   string
 	generators int
 }
 
-// pilotCache saves repeating the pilot for runs that differ in protocol or seed.
+// pilotCache holds the results of pilot runs, so that runs that differ only in protocol or seed share one.
 type pilotCache struct {
 	mu        sync.Mutex
 	latencies map[pilotKey][]time.Duration
@@ -93,7 +93,8 @@ func (c *pilotCache) put(k pilotKey, latencies []time.Duration) {
 	c.latencies[k] = latencies
 }
 
-// measureUncontended sets the run's uncontended latencies: 0 for a class that the pilot never saw.
+// measureUncontended sets the uncontended latency of each class, from a pilot run or from the cache. The
+// latency is 0 for a class that did not occur in the pilot run.
 func (r *run) measureUncontended() (err error) {
 	p := &run{ctx: r.ctx, spec: pilotSpec(&r.spec), pilot: &pilot{generators: r.generators()}}
 	key := pilotKey{p.spec.Identity(), p.pilot.generators}
@@ -110,7 +111,7 @@ func (r *run) measureUncontended() (err error) {
 	return nil
 }
 
-// runPilot returns the mean latency of each class.
+// runPilot executes a pilot run, and returns the mean latency of each class.
 func (r *run) runPilot() ([]time.Duration, error) {
 	if err := r.assemble(); err != nil {
 		return nil, err
@@ -130,8 +131,8 @@ func (r *run) runPilot() ([]time.Duration, error) {
 	return latencies, r.repl.Close()
 }
 
-// thresholds returns the starvation threshold of each class. One without an uncontended latency
-// gets that of the slowest class.
+// thresholds returns the starvation threshold of each class. A class without an uncontended latency gets
+// the threshold of the slowest class.
 func (r *run) thresholds() []reports.Threshold {
 	var all []reports.Threshold
 	for _, latency := range r.uncontended {
@@ -148,7 +149,7 @@ func (r *run) thresholds() []reports.Threshold {
 // programs of classes that have enough samples, so that rare classes are measured too.
 type pilot struct {
 	txnproto.Workload
-	generators int // of the real run, which the workload's data may depend on
+	generators int // number of generators in the real run; the workload's data may depend on it
 	source     txnproto.Generator
 	classes    []pilotClass
 	skipped    int
@@ -162,7 +163,8 @@ type pilotClass struct {
 
 func (c *pilotClass) enough() bool { return c.ended >= pilotSamples || c.ops >= pilotOps }
 
-// mean is over committed requests if there are any: a rollback skips the cost of a commit.
+// mean returns the mean latency of the committed requests, or of all requests if none committed. Rollbacks
+// are otherwise left out because they skip the cost of a commit.
 func (c *pilotClass) mean() time.Duration {
 	if c.committed > 0 {
 		return c.committedTime / time.Duration(c.committed)

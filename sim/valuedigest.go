@@ -11,13 +11,14 @@ import (
 	"interleave/txnproto"
 )
 
-// valueDigest is the SHA-256 of every committed write, in order of installation. The run's
-// digest covers keys and versions only; a separate hash keeps stored digests valid.
+// valueDigest is a SHA-256 hash of all committed writes, in order of installation. The run's main digest
+// covers only keys and versions. Values are hashed separately so that the digests in stored results remain
+// valid.
 type valueDigest struct {
 	hash  hash.Hash
 	buf   []byte
-	rows  rowFormatter  // nil: a value is the row itself
-	trace *bufio.Writer // nil: no trace
+	rows  rowFormatter  // nil if values are plain numbers and not references to rows
+	trace *bufio.Writer // nil unless Options.Trace is set
 }
 
 // rowFormatter is a workload whose values are references to rows that it stores itself.

@@ -1,5 +1,5 @@
 package sim
 
-// Version is that of Interleave, by semantic versioning. CHANGELOG.md says of each
-// version whether a spec still gives the digest that it gave before.
+// Version is Interleave's semantic version. For each version, CHANGELOG.md states whether existing specs
+// keep their digests.
 const Version = "0.6.0"

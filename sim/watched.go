@@ -10,8 +10,8 @@ import (
 	"interleave/txnproto/client"
 )
 
-// watched is a run's collector with a recorder of its timeline beside it, which hears
-// the same. A run without a recorder has the collector alone, and pays nothing.
+// watched forwards each event to both the collector and the timeline recorder. A run without a timeline
+// uses the collector directly.
 type watched struct {
 	*reports.Collector
 	timeline *timeline.Recorder

@@ -21,9 +21,9 @@ type window struct {
 
 	open         bool // the warm-up is over
 	from         event.Time
-	endedBefore  uint64        // requests that ended before it
-	pausedBefore time.Duration // think time before it
-	byClass      []uint64      // requests that ended in it
+	endedBefore  uint64        // number of requests that ended before the window opened
+	pausedBefore time.Duration // total think time before the window opened
+	byClass      []uint64      // number of requests that ended in the window, by class
 }
 
 // reset discards what has been measured so far.

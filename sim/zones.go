@@ -12,7 +12,7 @@ import (
 	"interleave/txnproto"
 )
 
-// replicaNodes returns the nodes of each shard's replicas, its first leader first.
+// replicaNodes returns the nodes that hold each shard's replicas, beginning with the initial leader.
 func replicaNodes(l *zones.Layout, s *spec.Run) [][]txnproto.NodeID {
 	byShard := make([][]txnproto.NodeID, s.Shards)
 	place := l.Place
@@ -40,8 +40,9 @@ func weightedZones(l *zones.Layout, clients int) []uint8 {
 	return indexes
 }
 
-// zonesWithoutClients returns the names of the zones that should have clients, but get none. These are the zones
-// that client-zones lists. By default, an open loop needs clients in every zone, to divide its arrivals equally.
+// zonesWithoutClients returns the names of the zones that should have clients but have none. A zone should
+// have clients if client-zones lists it. Without that setting, an open loop should have clients in every
+// zone, so that its arrivals are divided equally.
 func zonesWithoutClients(l *zones.Layout, s *spec.Run) (names []string) {
 	if l.Clients == nil && s.Rate == 0 {
 		return nil
@@ -74,15 +75,16 @@ func placementOf(cluster *nodes.Cluster) (all []result.Placement) {
 	return all
 }
 
-// pilotZone returns the setting client-zones of the pilot run. If leaders or clients are placed, and in an open
-// loop without home regions, it is the client zone farthest from the leaders: a client next to them can be a
-// hundred times as fast as the others, which would all count as starved.
+// pilotZone returns the value of client-zones for the pilot run. Usually that is the run's own value. It
+// is the client zone farthest from the leaders if the run places its leaders or clients explicitly, or is
+// an open loop without home regions. A client next to the leaders can be a hundred times as fast as the
+// others, so a starvation threshold derived from it would count them all as starved.
 func pilotZone(s *spec.Run) string {
 	l, err := s.Zones()
 	if err != nil || len(l.Names) == 1 || l.Leaders == nil && l.Clients == nil && (s.Rate == 0 || s.ReportedLocalities() != nil) {
 		return s.ClientZones
 	}
-	net, _ := s.Topology() // Zones has read it
+	net, _ := s.Topology() // s.Zones has already reported any error
 	replicas := replicaNodes(l, s)
 	farthest, longest := 0, time.Duration(-1)
 	for _, z := range l.ClientZones(s.Clients) {
