@@ -15,7 +15,7 @@ import (
 func TestAdmissionOnIdleCPU(t *testing.T) {
 	for _, c := range []struct {
 		admission       string
-		latency, queued time.Duration // sums
+		latency, queued time.Duration // summed over the three transactions
 	}{
 		{"immediate", 24 * time.Millisecond, 0},
 		{"idle-cpu", 18 * time.Millisecond, 9 * time.Millisecond},

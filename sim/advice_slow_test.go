@@ -9,7 +9,7 @@ import (
 	"interleave/internal/base/note"
 )
 
-// A seed need not prompt the advice, but the advice must help whenever it is given.
+// Not every seed triggers the advice, but following it must help whenever it is given.
 func TestAdviceHelpsInOtherRuns(t *testing.T) {
 	for _, a := range allAdvice {
 		for _, settings := range append(a.more, a.quick) {
@@ -29,8 +29,8 @@ func TestAdviceHelpsInOtherRuns(t *testing.T) {
 	}
 }
 
-// Most attempts of these runs abort, and their backoff is below a round trip. A longer one does not raise their
-// throughput, so none must be advised.
+// In these runs most attempts abort, and the backoff is shorter than a round trip. A longer backoff does
+// not raise their throughput, so it must not be advised.
 func TestBackoffIsNotAdvisedInVain(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=spanner pipeline=true workload-param=txn-shards=2 workload-param=remote=0.1 theta=0.6 clients=400 requests=4000 warmup=5s",

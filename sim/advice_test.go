@@ -16,14 +16,16 @@ import (
 
 // advice is one piece of advice that a run can give.
 type advice struct {
-	kind note.Kind // of the note that gives it, if a note does
-	// phrase identifies it in a verdict or a hint, or selects among the notes of its kind.
+	kind note.Kind // the kind of note that gives the advice, if it comes from a note
+	// phrase identifies the advice in a verdict or a hint, or selects among the notes of its kind.
 	phrase string
 	// helped reports whether the run that followed the advice is better in the way that the advice claims.
 	helped func(before, after *reports.Result) bool
-	// relaxed has a better value for each setting that a note names without one. Each is tried alone.
+	// relaxed has a better value for each setting that the note names without proposing a value. The test
+	// tries each of them separately.
 	relaxed map[string]string
-	// The settings of runs that prompt it. The slow tests try all of them, with several seeds.
+	// quick and more are the settings of runs that trigger the advice. The slow tests try all of them,
+	// with several seeds.
 	quick string
 	more  []string
 }
@@ -32,12 +34,12 @@ func hasNote(r *reports.Result, kinds ...note.Kind) bool {
 	return slices.ContainsFunc(r.TypedNotes(), func(n note.Note) bool { return slices.Contains(kinds, n.Kind) })
 }
 
-// gone claims that the run no longer has notes of these kinds.
+// gone returns a check that the second run has no notes of these kinds.
 func gone(kinds ...note.Kind) func(_, after *reports.Result) bool {
 	return func(_, after *reports.Result) bool { return !hasNote(after, kinds...) }
 }
 
-// raisesThroughput claims a fifth more throughput, and a difference that exceeds both confidence intervals.
+// raisesThroughput reports whether throughput rose by a fifth, and by more than both confidence intervals.
 func raisesThroughput(before, after *reports.Result) bool {
 	noise := max(before.Confidence.Throughput.Half, 0) + max(after.Confidence.Throughput.Half, 0)
 	return after.Throughput > 1.2*before.Throughput && after.Throughput-before.Throughput > noise
@@ -249,10 +251,10 @@ var allAdvice = []advice{{
 	},
 }}
 
-// statements are the kinds whose text names a flag without advising a change.
+// statements are the kinds of note that name a flag without advising a change.
 var statements = []note.Kind{
 	note.ArrivalsRejected, note.BackoffCapped, note.FixedSetting, note.SettingIgnored, note.LeaseUnsafe, note.Undercharged,
-	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // no run has these any more
+	note.FreeTimestamps, note.ImmediateWrites, note.CoordinatorLog, // only older results have these
 }
 
 func TestAllAdviceHasACase(t *testing.T) {
@@ -310,7 +312,7 @@ var (
 	printedFlag  = regexp.MustCompile(`--([a-z-]+)(?: ([^ ,)]*[^ ,).]))?`)
 )
 
-// follow returns the flags of the runs that a reader of the text would try.
+// follow returns the flags of each run that a user would try after reading the advice in text.
 func (a advice) follow(t *testing.T, flags []string, text string) (runs [][]string) {
 	t.Helper()
 	flags = slices.Clone(flags)
@@ -335,7 +337,7 @@ func (a advice) follow(t *testing.T, flags []string, text string) (runs [][]stri
 	return runs
 }
 
-// assigned returns what a flag sets, as in "clients" or "param=victim".
+// assigned returns the name of what a flag sets, such as "clients" or "param=victim".
 func assigned(flag string) string {
 	return strings.Replace(flag[:strings.LastIndex(flag, "=")], "2pl.", "", 1)
 }

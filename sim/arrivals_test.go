@@ -72,8 +72,9 @@ func TestSharesOfArrivals(t *testing.T) {
 	}
 }
 
-// A blind write and its commit are two round trips. Those from the five regions to Dallas take about 0, 32, 113,
-// 142 and 144 ms, so with equal shares the median request comes from the third.
+// A blind write and its commit take two round trips. The round trips from the five regions to Dallas take
+// about 0, 32, 113, 142 and 144 ms. The regions have equal shares, so the median request comes from the
+// third.
 func TestMedianLatencyOfFiveRegions(t *testing.T) {
 	r := runFaulty(t, onlyLinks+"protocol=2pl replication=none shards=1 ops=1 update=1 network=five-regions rate=5 requests=500")
 	wantShares(t, r, r.Zones.Clients, 0.2, 0.2, 0.2, 0.2, 0.2)
@@ -82,7 +83,8 @@ func TestMedianLatencyOfFiveRegions(t *testing.T) {
 	}
 }
 
-// Each zone receives 20 arrivals per second. The two clients of c complete only 2 / 300 ms of them.
+// Each zone receives 20 arrivals per second. The two clients in zone c can complete only 2 requests every
+// 300 ms.
 func TestOverloadedZoneKeepsItsArrivals(t *testing.T) {
 	r := runFaulty(t, farAndNear+"client-zones=a+c clients=4 rate=40 duration=30s")
 	a, c := r.Zones.Clients[0], r.Zones.Clients[1]

@@ -10,7 +10,7 @@ import (
 	"interleave/txnproto"
 )
 
-// fastFailover crashes the leader of s1 in a short run.
+// fastFailover has the settings of a short run in which the leader of shard s1 crashes.
 const fastFailover = "replication=raft clients=4 warmup=0s election-timeout=100ms rpc-timeout=20ms fault=crash:leader0@200ms+100ms duration=600ms "
 
 func runFaulty(t *testing.T, settings string) *reports.Result {
@@ -69,7 +69,7 @@ func TestRealTimeOrderIsCheckedWhereItHolds(t *testing.T) {
 	}
 }
 
-// amnesic is no-wait 2PL that, after a failover, has the named bug.
+// amnesic is no-wait 2PL with a deliberate bug, selected by name, that appears after a failover.
 type amnesic struct {
 	txnproto.Controller
 	bug string
@@ -137,8 +137,8 @@ func TestProgressIsNotCheckedWithoutQuorum(t *testing.T) {
 	}
 }
 
-// TestAvailabilityAgreesWithTimeouts: a follower starts an election 1 to 2 election timeouts after
-// the last heartbeat, which precedes the crash by at most a tenth of one.
+// A follower starts an election 1 to 2 election timeouts after the last heartbeat. That heartbeat precedes
+// the crash by at most a tenth of an election timeout.
 func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	r := runFaulty(t, "protocol=2pl distribution=uniform clients=4 warmup=0s election-timeout=300ms rpc-timeout=20ms fault=crash:leader0@200ms duration=1200ms")
 	mustBeOK(t, r)
@@ -160,8 +160,8 @@ func TestAvailabilityAgreesWithTimeouts(t *testing.T) {
 	}
 }
 
-// TestStaleReadAtDeposedLeader breaks the clock assumption of leases, so that two nodes serve
-// reads. A brief partition from the clients sends some of them to the new leader.
+// A clock jump violates the assumption behind leases, so that two nodes serve reads. A brief partition
+// between the clients and the old leader sends some clients to the new leader.
 func TestStaleReadAtDeposedLeader(t *testing.T) {
 	const settings = "protocol=2pl shards=1 clients=24 think=40ms distribution=uniform keys=20 ops=1 update=0.1 warmup=0s duration=1s " +
 		"election-timeout=100ms rpc-timeout=20ms fault=partition:leader0/nodes@200ms+700ms,partition:n1/clients@380ms+25ms"

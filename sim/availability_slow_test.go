@@ -29,14 +29,14 @@ func TestSnapshotCostsItsSize(t *testing.T) {
 	if len(a.Outages) != 1 || len(a.Failovers) > 0 {
 		t.Fatalf("%+v", a)
 	}
-	// The entries after the snapshot add up to 0.7 s.
+	// Catching up on the entries after the snapshot takes another 0.7 s.
 	if took := time.Duration(a.Outages[0].ToNS) - restarted; took < 1900*time.Millisecond || took > 3200*time.Millisecond {
 		t.Errorf("the follower caught up in %v", took)
 	}
 }
 
-// Each sync of the only follower commits 64 entries, and takes 50 times 523 µs on average, plus
-// the time of their 1.1 kB each at 500 MB/s.
+// Each sync of the only follower commits 64 entries. On the slowed disk it takes 50 times the usual time,
+// which is 523 µs on average plus the transfer of 64 entries of 1.1 kB at 500 MB/s.
 func TestSlowFollowerLimitsThroughput(t *testing.T) {
 	for bandwidth, sync := range map[string]float64{"0": 523e-6, "500MB": 523e-6 + 64*1100/500e6} {
 		r, a := availabilityOf(t, "protocol=2pl distribution=uniform clients=600 ops=1 update=1 shards=1 "+
@@ -90,7 +90,7 @@ func TestShortInterruptionIsAnOutage(t *testing.T) {
 func TestLastingLossNamesDisplacedLeaders(t *testing.T) {
 	for _, c := range []struct{ settings, cause string }{
 		{"clients=48 cpus=1 cpu-op=200us ops=4 fault=crash:n1@1s+100ms duration=10s", "leads 2 shards instead of 1"},
-		{"clients=4 fault=crash:n1@1s+100ms duration=4s", ""}, // the leaders are as crowded, but no node is busy
+		{"clients=4 fault=crash:n1@1s+100ms duration=4s", ""}, // leaders share a node here too, but that node is not saturated
 	} {
 		r, _ := availabilityOf(t, "protocol=2pl distribution=uniform "+c.settings)
 		var b bytes.Buffer
@@ -128,7 +128,8 @@ func TestTimerStallsAreNoOutages(t *testing.T) {
 	}
 }
 
-// Nothing commits for 786 ms, which is too short for an outage without an interruption.
+// Nothing commits for 786 ms. This fault only slows the service down, so such a short gap is not an
+// outage.
 func TestBoundCoversGapsThatAreNoOutages(t *testing.T) {
 	_, a := availabilityOf(t, "protocol=2pl distribution=uniform ops=2 clients=4 think=10ms fault=loss=0.45:all@500ms+800ms duration=2s")
 	if a.UnavailableNS > 0 || a.MinOutageNS < 786e6 || a.MinOutageNS > 1e9 {

@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// A commit takes a sync at the leader and one at a follower, and at each it can find a sync of closed timestamps in
-// progress. The log accepts 640 entries a second, and the leader would close 1,000 timestamps.
+// A commit needs a sync at the leader and one at a follower, and each may have to wait for a sync of
+// closed timestamps. The leader would close 1,000 timestamps per second, but the log accepts only 640
+// entries per second.
 func TestClosedTimestampsDoNotPileUp(t *testing.T) {
 	const settings = "protocol=si clients=1 shards=1 read-path=follower staleness=5ms fsync=100ms requests=100 replication="
 	library, model := runSettings(t, settings+"raft"), runSettings(t, settings+"quorum")
@@ -19,13 +20,13 @@ func TestClosedTimestampsDoNotPileUp(t *testing.T) {
 	}
 }
 
-// In each case, a periodic message is due more often than a link or a CPU can take it. Latency must stay within a
-// small factor of that in a reference run, in which the message is rare.
+// In each case, a periodic message is due more often than a link or a CPU can handle it. Latency must stay
+// within a small factor of that of a reference run, in which the message is rare.
 func TestPeriodicMessagesDoNotPileUp(t *testing.T) {
 	const (
 		load      = "keys=30 ops=3 read=0.5 rmw=0.5 clients=8 per-client=5 max-virtual-time=300s "
 		faultFree = "replication=quorum "
-		// This fault does nothing, but starts the timeouts and retransmissions.
+		// This fault has almost no effect, but it enables the timeouts and retransmissions.
 		detecting = "fault=slow-disk=1.1:n1@0s+600s "
 	)
 	mean := func(settings string) time.Duration {

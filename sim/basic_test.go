@@ -8,9 +8,9 @@ import (
 	"interleave/reports"
 )
 
-// TestCascades has transactions that roll back when others have read from them. Where
-// commits wait for whom they have read from, all that was read stands; where they do
-// not, some have read what never was, and it is counted and found.
+// Transactions roll back after others have read their writes. With recoverable=true, a reader's commit
+// waits for the writer, so no committed transaction has read an aborted write. Without it some have, and
+// both the protocol's counter and the checker must report them (G1a).
 func TestCascades(t *testing.T) {
 	for _, replication := range []string{"none", "quorum", "raft"} {
 		for _, recoverable := range []bool{true, false} {
@@ -24,7 +24,7 @@ func TestCascades(t *testing.T) {
 				if res.Aborts["cascade"] == 0 || cascades == 0 || res.RolledBack == 0 {
 					t.Errorf("%d aborts by cascade, %d counted, %d rolled back", res.Aborts["cascade"], cascades, res.RolledBack)
 				}
-				if cascades < res.Aborts["cascade"] { // each has lost a branch at least
+				if cascades < res.Aborts["cascade"] { // every cascading abort is counted at one shard at least
 					t.Errorf("%d branches lost to cascades, %d attempts aborted by them", cascades, res.Aborts["cascade"])
 				}
 				g1a := false
@@ -46,8 +46,8 @@ func TestCascades(t *testing.T) {
 	}
 }
 
-// TestUnrecoverableLosesMoney crashes a leader whose exposed writes others have read: their
-// transfers stand on balances that never were.
+// A leader crashes after other transactions have read its uncommitted writes. Their transfers are then
+// based on balances that were never committed.
 func TestUnrecoverableLosesMoney(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20",
 		"clients=12", "requests=800", "warmup=10ms", "crash=n1@50ms+1s")[0])
@@ -59,10 +59,9 @@ func TestUnrecoverableLosesMoney(t *testing.T) {
 	}
 }
 
-// TestTheEndTakesNothingBack ends runs in the middle of transfers between clients that are
-// near and clients that are far. An attempt whose writes others may have seen goes on to
-// its commit, or it would be the end of the run that loses the money.
-func TestTheEndTakesNothingBack(t *testing.T) {
+// The runs end in the middle of transfers by near and distant clients. An attempt whose writes others may
+// have read must be allowed to commit. Otherwise, ending the run would itself lose money.
+func TestDrainCommitsExposedWrites(t *testing.T) {
 	for seed := range 30 {
 		mustBeOK(t, runOne(t, specOf(t, "protocol=2pl-basic", "workload=bank", "distribution=uniform", "keys=20", "network=three-zones",
 			"replication=none", "requests=100", "warmup=0s", fmt.Sprint("seed=", seed+1))[0]))

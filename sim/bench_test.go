@@ -12,8 +12,8 @@ import (
 	"interleave/workloads"
 )
 
-// benchRun runs b.N requests (at least a few thousand) and reports how many a
-// wall second, assembly and checker included.
+// benchRun simulates the given number of requests, but at least a few thousand. It reports the requests
+// per second of real time, including setup and checks.
 func benchRun(b *testing.B, requests int, settings ...string) *reports.Result {
 	b.Helper()
 	s := spec.New()
@@ -43,8 +43,8 @@ func benchRun(b *testing.B, requests int, settings ...string) *reports.Result {
 
 const leastRequests = 20_000
 
-// BenchmarkQuorum is the throughput of the simulator itself on the fast model:
-// YCSB of ten operations, half updates, uniform over a million keys.
+// BenchmarkQuorum measures the simulator's speed on the quorum model. The workload is YCSB with ten
+// operations, half of them updates, on a million uniformly chosen keys.
 //
 //	go test ./sim -run '^$' -bench Quorum -benchtime 300000x
 func BenchmarkQuorum(b *testing.B) {
@@ -60,14 +60,14 @@ func BenchmarkQuorum(b *testing.B) {
 	}
 }
 
-// BenchmarkGrid is what a short run of a sweep takes: six protocols, thirteen skews and
-// seven numbers of clients. An operation is a run; they are taken from all over the grid.
+// BenchmarkGrid measures the short runs of a sweep over six protocols, thirteen skews and seven numbers of
+// clients. Each iteration is one run, and the runs are sampled evenly from the grid.
 //
 //	go test ./sim -run '^$' -bench Grid -benchtime 182x
 func BenchmarkGrid(b *testing.B) {
 	runs := specOf(b, "replication=quorum", "protocol=2pl,to,occ,si,mvto,silo", "distribution=zipfian",
 		"theta=0..1.2:0.1", "clients=4,8,16,32,64,128,256", "requests=2000", "warmup=100ms")
-	const step = 5 // has no factor in common with their number, 546
+	const step = 5 // coprime with the number of runs, 546
 	b.ResetTimer()
 	for i := range b.N {
 		if _, err := sim.Run(context.Background(), runs[i*step%len(runs)], sim.Options{}); err != nil {
@@ -76,7 +76,7 @@ func BenchmarkGrid(b *testing.B) {
 	}
 }
 
-// BenchmarkRaft is what hashicorp/raft in virtual time takes a log entry.
+// BenchmarkRaft measures the time that hashicorp/raft takes for each log entry.
 //
 //	go test ./sim -run '^$' -bench Raft -benchtime 10000x
 func BenchmarkRaft(b *testing.B) {
@@ -91,7 +91,7 @@ func BenchmarkRaft(b *testing.B) {
 	}
 }
 
-// BenchmarkManyClients is the memory and time of a hundred thousand clients.
+// BenchmarkManyClients measures the time and memory of a run with 100,000 clients.
 //
 //	go test ./sim -run '^$' -bench ManyClients -benchtime 1x
 func BenchmarkManyClients(b *testing.B) {
@@ -100,8 +100,8 @@ func BenchmarkManyClients(b *testing.B) {
 	b.ReportMetric(float64(res.Wall.HeapBytes)/(1<<20), "heap-MB")
 }
 
-// nativeTPCB is the transaction of pgbench's tpcb-like, written as a program: three rows of 50
-// branches are changed, one is read, and one is added.
+// nativeTPCB is pgbench's tpcb-like transaction at scale 50, written in Go. It updates three rows, reads
+// one and inserts one.
 const nativeTPCB = "native-tpcb"
 
 func init() {
@@ -114,7 +114,7 @@ func init() {
 				branch, delta := s.Uint64n(branches), txnproto.Value(s.Uint64n(10_001))-5000
 				account := txnproto.Key(branches*11 + s.Uint64n(branches*accounts))
 				add := func(k txnproto.Key) {
-					tx.Talk() // a statement is a message, there and here
+					tx.Talk() // one message per statement, as in the SQL workload
 					row := tx.Run(txnproto.Op{Kind: txnproto.ReadForUpdate, Key: k}).Row
 					tx.Write(k, row.Value+delta)
 				}
@@ -132,7 +132,8 @@ func init() {
 	})
 }
 
-// BenchmarkSQL is what SQL costs: pgbench's own script beside the same transaction as a program.
+// BenchmarkSQL measures the overhead of SQL, by comparing pgbench's built-in script with the same
+// transaction written in Go.
 //
 //	go test ./sim -run '^$' -bench SQL -benchtime 100000x
 func BenchmarkSQL(b *testing.B) {

@@ -9,8 +9,8 @@ import (
 	"interleave/reports"
 )
 
-// decided runs short, uncontended 2pl with the settings, which override these defaults.
-func decided(t *testing.T, settings string) *reports.Result {
+// shortUncontendedRun runs 2pl briefly and without contention. The given settings override these defaults.
+func shortUncontendedRun(t *testing.T, settings string) *reports.Result {
 	t.Helper()
 	all := strings.Fields(settings)
 	for d := range strings.FieldsSeq("protocol=2pl distribution=uniform replication=quorum requests=200 warmup=100ms check=false") {
@@ -27,10 +27,11 @@ func notesOf(r *reports.Result, category note.Category) []string {
 	return note.Texts(slices.DeleteFunc(r.TypedNotes(), func(n note.Note) bool { return n.Category != category }))
 }
 
-// wantNote checks that exactly one note is of the category and contains want, or none if want is "".
+// wantNote checks that the run has exactly one note of the category, and that it contains want. If want is
+// "", the run must have no such note.
 func wantNote(t *testing.T, settings string, category note.Category, want string) {
 	t.Helper()
-	notes := notesOf(decided(t, settings), category)
+	notes := notesOf(shortUncontendedRun(t, settings), category)
 	if len(notes) != min(len(want), 1) || want != "" && !strings.Contains(notes[0], want) {
 		t.Errorf("%s: notes %q, want %q", settings, notes, want)
 	}
@@ -71,7 +72,7 @@ func TestBiasIsNamed(t *testing.T) {
 		{"network=five-regions ops=2", "--nodes 5"},
 		{"network=three-zones ops=2", ""},
 		{"network=five-regions ops=2 shards=1", ""},            // more nodes would stay empty
-		{wide + "protocol=occ write-path=buffered keys=4", ""}, // most attempts abort, but do no harm to others
+		{wide + "protocol=occ write-path=buffered keys=4", ""}, // most attempts abort, but they do not slow down the others
 		{thrashing, "the backoff (--backoff-max 100ms) is below a network round trip (286ms): try --backoff-max 3s"},
 		{thrashing + "retry=fixed backoff=100ms", "(--backoff 100ms) is below a network round trip (286ms): try --retry exponential --backoff-max 3s"},
 		{thrashing + "backoff-max=1s", ""},
@@ -85,8 +86,8 @@ func TestLivelockNamesShortBackoff(t *testing.T) {
 		settings = "protocol=to network=five-regions distribution=zipfian keys=30 requests=3000 "
 		want     = "the backoff (--backoff-max 100ms) is below a network round trip (247ms)"
 	)
-	for bound, verdict := range map[string]reports.Verdict{"": reports.VerdictLivelocked, "max-virtual-time=30s": reports.VerdictVirtualTimeBound} { // order: independent
-		if res := decided(t, settings+bound); res.Verdict != verdict || !strings.Contains(res.Why, want) {
+	for bound, verdict := range map[string]reports.Verdict{"": reports.VerdictLivelocked, "max-virtual-time=30s": reports.VerdictVirtualTimeBound} { // order: the cases are independent
+		if res := shortUncontendedRun(t, settings+bound); res.Verdict != verdict || !strings.Contains(res.Why, want) {
 			t.Errorf("%s: %s: %s; want %s and %q", bound, res.Verdict, res.Why, verdict, want)
 		}
 	}

@@ -11,10 +11,10 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestCalvinAlone works out by hand what a request takes that meets nobody: it waits
-// for the end of the epoch, half of one on average, then for its batch to be on the
-// disk, and then takes what it would take under another protocol.
-func TestCalvinAlone(t *testing.T) {
+// The expected latency of an uncontended request is calculated by hand. The request waits for the end of
+// its epoch, which takes half an epoch on average, and then for its batch to be logged. After that, it
+// takes as long as under any other protocol.
+func TestCalvinUncontendedLatency(t *testing.T) {
 	const epoch, requests = 10 * time.Millisecond, 2000
 	settings := func(protocol string) []string {
 		return []string{
@@ -28,7 +28,7 @@ func TestCalvinAlone(t *testing.T) {
 	mustBeOK(t, r)
 	mustBeOK(t, other)
 	each := func(p wire.Part) time.Duration { return time.Duration(r.Breakdown[p]) / time.Duration(r.Committed) }
-	// The end of the think time falls anywhere in an epoch: the wait is uniform.
+	// The think time ends at a random point in an epoch, so the wait is uniformly distributed.
 	off := 4 * float64(epoch) / math.Sqrt(12*requests)
 	if wait := each(wire.PartLockWait); math.Abs(float64(wait-epoch/2)) > off {
 		t.Errorf("waits %v for its place on average, want %v within %v", wait, epoch/2, time.Duration(off))
@@ -39,7 +39,7 @@ func TestCalvinAlone(t *testing.T) {
 	if got, want := each(wire.PartCPUService), (1+4)*20*time.Microsecond+30*time.Microsecond; got != want {
 		t.Errorf("processor %v, want %v: the place, the operations, the commit", got, want)
 	}
-	// One more message to and fro than otherwise.
+	// Calvin needs one more round trip than 2pl.
 	network := func(r *reports.Result) float64 {
 		return float64(r.Breakdown[wire.PartNetwork]) / float64(r.Committed)
 	}
@@ -51,8 +51,8 @@ func TestCalvinAlone(t *testing.T) {
 	}
 }
 
-// TestCalvinCountsItsWaits: the wait for an epoch's end is one that a controller
-// imposes, in the counts of waits as in the breakdown.
+// The wait for the end of an epoch counts as a lock wait, both in the number of waits and in the latency
+// breakdown.
 func TestCalvinCountsItsWaits(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "shards=1", "clients=1", "keys=1", "ops=1", "update=1", "requests=100", "warmup=0s")[0])
 	mustBeOK(t, r)
@@ -66,9 +66,8 @@ func TestCalvinCountsItsWaits(t *testing.T) {
 	}
 }
 
-// TestCalvinEpochShows: the shorter the epoch, the sooner a request is done, and the
-// more entries the log has.
-func TestCalvinEpochShows(t *testing.T) {
+// A shorter epoch gives lower latency and more log entries.
+func TestCalvinEpochLength(t *testing.T) {
 	var latency int64
 	var entries uint64
 	for _, epoch := range []string{"20ms", "5ms", "1ms"} {
@@ -81,8 +80,8 @@ func TestCalvinEpochShows(t *testing.T) {
 	}
 }
 
-// TestCalvinAbortsNobody: rows as hot as can be, and not one attempt is lost. Where rows
-// come and go in ranges that others scan, reconnaissance is the only reason.
+// Calvin aborts no attempt, even under extreme contention. If rows are inserted and deleted in ranges that
+// others scan, stale reconnaissance is the only abort reason.
 func TestCalvinAbortsNobody(t *testing.T) {
 	hot := []string{"workload=ycsb", "keys=100", "distribution=zipfian", "theta=1.2", "ops=6"}
 	for _, w := range [][]string{
@@ -106,8 +105,7 @@ func TestCalvinAbortsNobody(t *testing.T) {
 	}
 }
 
-// TestCalvinCommits: the coordinator's log alone takes fewer entries than two-phase
-// commit, and what it costs is not lost in the reckoning.
+// The coordinator log protocol writes fewer log entries than two-phase commit.
 func TestCalvinCommits(t *testing.T) {
 	entries := map[string]float64{}
 	for _, commit := range []string{"coordinator-log", "two-phase"} {
@@ -118,21 +116,22 @@ func TestCalvinCommits(t *testing.T) {
 		}
 		entries[commit] = float64(r.Resources.LogEntries) / float64(r.Committed)
 	}
-	// A commit at n shards takes n entries instead of 2n-1; six rows are on nearly all three.
+	// A commit at n shards takes n entries instead of 2n-1. With six rows, nearly every transaction
+	// touches all three shards.
 	if d := entries["two-phase"] - entries["coordinator-log"]; d < 1.5 || d > 2 {
 		t.Errorf("entries a commit: %v", entries)
 	}
 }
 
-// TestCalvinSurvivesCrashes of leaders that scan, insert and delete, on more machines
-// than shards have replicas.
+// Leaders crash while transactions scan, insert and delete. The cluster has more nodes than each shard has
+// replicas.
 func TestCalvinSurvivesCrashes(t *testing.T) {
 	for i, plan := range []string{"n1@40ms+400ms,n2@900ms+500ms", "n1@31ms+1s,n4@32ms+2s", "n3@25ms+200ms,n5@33ms+300ms", "n2@27ms+300ms,n1@600ms+1s"} {
 		commit := []string{"coordinator-log", "two-phase"}[i%2]
 		r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "commit="+commit, "shards=5", "machines=5", "keys=60", "distribution=uniform", "ops=4", "clients=12", "requests=500", "warmup=10ms",
 			"scan=0.2", "insert=0.2", "update=0.3", "workload-param=delete=0.1", "workload-param=scan-length-max=8", "crash="+plan, fmt.Sprint("seed=", i+1))[0])
 		mustBeOK(t, r)
-		for reason, n := range r.Aborts { // order: each by itself
+		for reason, n := range r.Aborts { // order: the entries are independent
 			if n > 0 && !strings.Contains("leader-change rpc-timeout reconnaissance constraint", reason) {
 				t.Errorf("%s: %d attempts aborted for %s", plan, n, reason)
 			}
@@ -143,9 +142,9 @@ func TestCalvinSurvivesCrashes(t *testing.T) {
 	}
 }
 
-// TestCalvinLocksInTurn: 200 transactions begin in an epoch, and 30 µs of a processor go into
-// the locks of each. A transaction has to wait for its own locks and for those of the
-// transactions before it, which is half of the batch on average, and pays for its own only.
+// Each epoch has 200 transactions, and acquiring the locks of one takes 30 µs of CPU time. A transaction
+// waits for its own locks and for those of the transactions before it, which are half of the batch on
+// average. Only its own locks count as its CPU service time.
 func TestCalvinLocksInTurn(t *testing.T) {
 	const ops, batch, locks = 10, 200, 30 * time.Microsecond
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "replication=quorum", "distribution=uniform", "keys=10000000", "shards=1", "cpus=64", "clients=2000", "rate=20000",
@@ -161,8 +160,8 @@ func TestCalvinLocksInTurn(t *testing.T) {
 	}
 }
 
-// TestCalvinAtNodes works out by hand what a request takes under the paper's calvin: it is on
-// a disk once, reads, runs and writes, and is held up by nothing but the end of its epoch.
+// The expected latency under Calvin as published (logic=node) is calculated by hand. A request waits for
+// the end of its epoch, is logged once, and then reads, executes and writes without further waits.
 func TestCalvinAtNodes(t *testing.T) {
 	const epoch, requests = 10 * time.Millisecond, 2000
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=node", "replication=none", "shards=1", "machines=1", "replicas=1", "clients=1",
@@ -185,9 +184,9 @@ func TestCalvinAtNodes(t *testing.T) {
 	}
 }
 
-// TestCalvinsWays: over slow links a request goes to a node, its batch to the shards, their rows
-// to each other, and the result back, whatever the number of operations.
-func TestCalvinsWays(t *testing.T) {
+// The number of message delays does not depend on the number of operations. The request goes to a node and
+// its batch to the shards, the shards exchange their rows, and the result returns to the client.
+func TestCalvinMessageDelays(t *testing.T) {
 	const oneWay = 20 * time.Millisecond
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=node", "replication=none", "shards=4", "machines=4", "clients=4", "requests=200",
 		"distribution=uniform", "network=20ms", "param=calvin.epoch=1ms")[0])
@@ -197,10 +196,9 @@ func TestCalvinsWays(t *testing.T) {
 	}
 }
 
-// TestCalvinRunsAgain moves a crash through transactions that run at their shards. What the log of a
-// shard that a node has led has no outcome of is run again by the next leader. Nobody is
-// aborted whose input was in a log.
-func TestCalvinRunsAgain(t *testing.T) {
+// A node crashes at a different time in each run, while transactions execute at their shards. The next
+// leader must re-execute every transaction whose input is in the log but whose outcome is not.
+func TestCalvinReexecutesAfterFailover(t *testing.T) {
 	for i := range 12 {
 		crash := fmt.Sprintf("crash=n%d@%dus+200ms", i%3+1, 600+i*1600)
 		r := runOne(t, specOf(t, "protocol=calvin", "logic=node", "replication=raft", "workload=bank", "distribution=uniform", "keys=20", "clients=8",
@@ -211,9 +209,9 @@ func TestCalvinRunsAgain(t *testing.T) {
 	}
 }
 
-// TestCalvinRefuses: where rows have come or gone since it was looked what a scan covers, no
-// shard runs the transaction.
-func TestCalvinRefuses(t *testing.T) {
+// If rows have been inserted into or deleted from a scanned range since the reconnaissance, the
+// transaction aborts at all shards.
+func TestCalvinAbortsOnStaleReconnaissance(t *testing.T) {
 	r := runWith(t, "protocol=calvin", "logic=node", "distribution=uniform", "keys=30", "ops=3", "read=0", "rmw=0.2", "scan=0.4", "update=0.2", "workload-param=delete=0.2",
 		"workload-param=scan-length-max=10", "requests=500")
 	mustBeOK(t, r)

@@ -8,8 +8,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestMessageDelaysOfParts has a transaction read and write one row at each of two shards. The counts
-// are those of docs/model.md.
+// A transaction reads and writes one row at each of two shards. The expected numbers of message delays are
+// those in docs/model.md.
 func TestMessageDelaysOfParts(t *testing.T) {
 	const roundTrip = 2
 	consensusRounds := map[string]int{"two-phase": 2, "coordinator-log": 1, "parallel": 1}
@@ -39,8 +39,8 @@ func TestMessageDelaysOfParts(t *testing.T) {
 	}
 }
 
-// A prepare takes longer than the interval at which it is repeated, so the copies alone would keep the
-// CPUs busy for ever.
+// Processing a prepare takes longer than its retransmission interval, so the retransmissions alone could
+// keep the CPUs busy forever.
 func TestRepeatedMessagesDoNotOverloadTheCPU(t *testing.T) {
 	mustBeOK(t, runWith(t, strings.Fields("replication=raft protocol=2pl-basic param=recoverable=true param=detect-after=100ms param=detect-interval=100ms "+
 		"workload=bank distribution=uniform keys=16 clients=7 think=exp:14ms backoff-max=20ms placement=range network=500us cpus=2 cpu-op=0s "+

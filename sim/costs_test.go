@@ -18,7 +18,7 @@ func costCheck(r *reports.Result) reports.Check {
 	return r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == result.CostCheck })]
 }
 
-// Three disks move 3,000 pages a second, and a transaction needs ten.
+// Three disks can transfer 3,000 pages per second, and each transaction needs ten pages.
 func TestDisksLimitEveryProtocol(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl read=1", "protocol=2pl-ordered read=1", "protocol=calvin read=1", "protocol=foundationdb read=1",
@@ -65,7 +65,8 @@ func TestEveryProtocolChargesTheCPUTimeOfAClass(t *testing.T) {
 	}
 }
 
-// These apply writes before their shards' logs have them, and the logs never commit again.
+// These protocols apply writes before the shards have logged them. After the loss of the majority, the
+// logs never commit those writes.
 func TestLostMajorityIsAStall(t *testing.T) {
 	for _, protocol := range []string{"foundationdb", "calvin"} {
 		r := runFaulty(t, "protocol="+protocol+" keys=100 clients=8 duration=2s think=20ms fault=crash:n1+n2@300ms")
@@ -117,7 +118,7 @@ func TestUnchargedChecks(t *testing.T) {
 	}
 }
 
-// Four rows on one shard cost four checks, however their operations travel.
+// Four rows on one shard cost four checks, whether their operations are sent separately or in one message.
 func TestEveryCheckOfAMessageTakesItsTime(t *testing.T) {
 	for _, settings := range []string{"protocol=2pl", "protocol=2pl pipeline=true", "protocol=2pl write-path=buffered", "protocol=2pl-ordered", "protocol=spanner"} {
 		r := runOne(t, specOf(t, strings.Fields(settings+" distribution=uniform replication=none shards=1 clients=1 ops=4 update=1 cpu-check=100ms requests=5")...)[0])

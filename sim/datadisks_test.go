@@ -9,15 +9,14 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// alone are the settings of one client whose transactions read and write four rows, and of a
-// machine on which only data disks and processors take time.
-var alone = []string{
+// diskOnlyClient has the settings of a single client whose transactions read and write four rows. Only the
+// data disks and the CPUs take time.
+var diskOnlyClient = []string{
 	"protocol=2pl", "replication=none", "network=0s", "fsync=0s", "disk-bandwidth=0", "shards=1", "machines=1", "cpu-op=1ms", "cpu-commit=0s", "cpu-check=0s", "cpu-step=0s",
 	"clients=1", "distribution=uniform", "ops=4", "rmw=1", "warmup=0s", "requests=50", "page-io=10ms", "data-disks=0",
 }
 
-// TestDataDisks: what a transaction waits for data disks and processors follows from its
-// operations.
+// The time that a transaction spends at the data disks and the CPUs follows from its operations.
 func TestDataDisks(t *testing.T) {
 	const ms = time.Millisecond
 	for settings, want := range map[string]struct{ pages, cpu time.Duration }{
@@ -28,9 +27,9 @@ func TestDataDisks(t *testing.T) {
 		"page-writes=commit buffer-hits=1": {40 * ms, 8 * ms},
 		"cpus=0":                           {40 * ms, 8 * ms},
 		"workload-param=writes=last serve=granted": {40 * ms, 8 * ms},
-		"pipeline=true": {10 * ms, 8 * ms}, // all pages are read at a time
-	} { // order: each is a test of its own
-		res := runOne(t, specOf(t, append(strings.Fields(settings), alone...)...)[0])
+		"pipeline=true": {10 * ms, 8 * ms}, // all pages are read in parallel
+	} { // order: the cases are independent
+		res := runOne(t, specOf(t, append(strings.Fields(settings), diskOnlyClient...)...)[0])
 		mustBeOK(t, res)
 		n := time.Duration(res.Committed)
 		if got := res.Breakdown[wire.PartDataDisk] / n; got != want.pages {
@@ -42,8 +41,8 @@ func TestDataDisks(t *testing.T) {
 	}
 }
 
-// TestCalvinWritesPages: one disk that takes 10 ms a page, read and written for each of four
-// rows, allows 12.5 transactions per second wherever they execute.
+// Each of four rows is read and written on one disk that takes 10 ms per page. That allows 12.5
+// transactions per second, whether they execute at the client or at a node.
 func TestCalvinWritesPages(t *testing.T) {
 	for _, logic := range []string{"client", "node"} {
 		res := runOne(t, specOf(t, strings.Fields("protocol=calvin replication=none shards=1 machines=1 clients=4 distribution=uniform "+
@@ -54,8 +53,8 @@ func TestCalvinWritesPages(t *testing.T) {
 	}
 }
 
-// TestServeWhenGranted: who is refused a lock has cost nothing, where operations are served
-// when they are granted.
+// With serve=granted, an operation is charged only after it is granted, so one that is denied its lock
+// costs nothing.
 func TestServeWhenGranted(t *testing.T) {
 	run := func(serve string) *reports.Result {
 		r := runOne(t, specOf(t, "protocol=2pl-nowait", "replication=none", "distribution=uniform", "keys=1", "ops=1", "rmw=1", "clients=10",
@@ -68,8 +67,8 @@ func TestServeWhenGranted(t *testing.T) {
 	}
 }
 
-// TestDataDisksQueue: a data disk that everybody wants is the limit, two carry twice as much,
-// and of any number none is busy enough to wait for.
+// A single data disk limits the throughput, and two disks double it. With unlimited disks there is no
+// queueing.
 func TestDataDisksQueue(t *testing.T) {
 	throughput := map[string]float64{}
 	for _, disks := range []string{"1", "2", "0"} {
@@ -83,8 +82,8 @@ func TestDataDisksQueue(t *testing.T) {
 	}
 }
 
-// TestTimeMustPass: where nothing takes any time, requests that are retried at once would go
-// on for ever.
+// If all costs are zero, requests that retry immediately would loop forever without advancing virtual
+// time. The run must detect that.
 func TestTimeMustPass(t *testing.T) {
 	res := runOne(t, specOf(t, append([]string{"cpu-op=0s", "page-io=0s", "retry=immediate", "clients=9", "keys=10"}, "protocol=2pl-nowait", "replication=none",
 		"network=0s", "fsync=1ms", "shards=1", "machines=1", "cpu-commit=0s", "cpu-check=0s", "cpu-step=0s", "distribution=uniform", "requests=50")...)[0])
@@ -93,8 +92,8 @@ func TestTimeMustPass(t *testing.T) {
 	}
 }
 
-// TestDataDisksAndCrashes: a node that dies while operations are served after they were granted,
-// or pages are written before a vote, loses nothing that was acknowledged and holds nobody up.
+// A node crashes while it serves granted operations, or while it writes pages before a vote. No
+// acknowledged commit may be lost, and no transaction may stay blocked.
 func TestDataDisksAndCrashes(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-woundwait", "occ", "calvin"} {
 		for _, logic := range []string{"client", "node"} {
@@ -105,8 +104,8 @@ func TestDataDisksAndCrashes(t *testing.T) {
 	}
 }
 
-// TestPageWritesAtCommitKeepIsolation: page writes delay a commit after its validation by a
-// varying time, so transactions become ready for the log in another order than they validated.
+// Page writes delay a commit by a varying time after its validation, so transactions reach the log in a
+// different order than they were validated in.
 func TestPageWritesAtCommitKeepIsolation(t *testing.T) { pageWritesKeepIsolation(t, mainProtocols) }
 
 func pageWritesKeepIsolation(t *testing.T, protocols []string) {

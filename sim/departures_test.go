@@ -11,7 +11,7 @@ func TestDeparturesAreNamedOnlyWhenExercised(t *testing.T) {
 	const contended = " keys=20 ops=4"
 	for _, c := range []struct {
 		settings string
-		want     []string // a part of each note
+		want     []string // a substring of each expected note
 	}{
 		{"protocol=2pl" + contended, nil},
 		{"protocol=occ" + contended, []string{"occ is a single-node design"}},

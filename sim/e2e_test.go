@@ -18,7 +18,7 @@ import (
 	_ "interleave/txnproto/broken"
 )
 
-// specOf makes the runs of "name=value" settings.
+// specOf expands "name=value" settings into runs.
 func specOf(t testing.TB, settings ...string) []spec.Run {
 	t.Helper()
 	s := spec.New()
@@ -28,7 +28,7 @@ func specOf(t testing.TB, settings ...string) []spec.Run {
 			t.Fatal(err)
 		}
 	}
-	if s.Texts("requests") != nil && s.Texts("extend") == nil { // a test that wants a short run gets one
+	if s.Texts("requests") != nil && s.Texts("extend") == nil { // do not extend a run whose length the test has set
 		if err := s.Set("extend", "none"); err != nil {
 			t.Fatal(err)
 		}
@@ -49,7 +49,7 @@ func runOne(t *testing.T, spec spec.Run) *reports.Result {
 	return res
 }
 
-// mustBeOK fails with the command that repeats the run.
+// mustBeOK fails the test, with a command that reproduces the run, unless the verdict is ok.
 func mustBeOK(t *testing.T, res *reports.Result) {
 	t.Helper()
 	if res.Verdict != reports.VerdictOK {
@@ -67,9 +67,11 @@ func mustRepeat(t *testing.T, s spec.Run, first *reports.Result) {
 
 var protocols = []string{"2pl", "2pl-basic", "2pl-nowait", "2pl-ordered", "2pl-timeout", "2pl-waitdie", "2pl-woundwait", "to", "to-thomas", "to-strict", "mvto", "rc", "si", "ssi", "mv2pl", "postgres", "occ", "occ-parallel", "occ-forward", "occ-version", "silo", "tictoc", "calvin", "sqlite", "innodb", "bamboo", "polaris"}
 
-func TestEveryProtocolKeepsItsPromise(t *testing.T) { everyProtocolKeepsItsPromise(t, mainProtocols) }
+func TestEveryProtocolSatisfiesItsLevel(t *testing.T) {
+	everyProtocolSatisfiesItsLevel(t, mainProtocols)
+}
 
-func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
+func everyProtocolSatisfiesItsLevel(t *testing.T, protocols []string) {
 	workloads := [][]string{
 		{"workload=ycsb", "keys=100", "theta=0.9", "distribution=zipfian", "ops=6"},
 		{"workload=ycsb", "keys=50", "distribution=uniform", "ops=4", "scan=0.3", "insert=0.2", "update=0.2", "workload-param=delete=0.1", "workload-param=scan-length-max=8"},
@@ -87,7 +89,8 @@ func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
 					spec := specOf(t, append([]string{"protocol=" + protocol, "replication=" + replication, "clients=12", "requests=" + requests, "warmup=10ms"}, w...)...)[0]
 					first := runOne(t, spec)
 					if (protocol == "rc" || protocol == "postgres") && strings.HasSuffix(w[len(w)-1], "access=read") {
-						// Reading a balance and then writing it is what read committed does not protect.
+						// Read committed does not prevent lost updates when a transaction reads a balance
+						// and then writes it.
 						if first.Verdict != reports.VerdictInvariant || fmt.Sprint(first.Isolation.Found) != "read-committed" {
 							t.Fatalf("verdict %s (%s), found %v; want lost updates", first.Verdict, first.Why, first.Isolation.Found)
 						}
@@ -97,7 +100,7 @@ func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
 					if first.Committed == 0 {
 						t.Fatal("nothing was committed")
 					}
-					if w[0] == "workload=ycsb" { // crashesLoseNothing repeats bank
+					if w[0] == "workload=ycsb" { // crashesLoseNothing already checks that the bank workload is deterministic
 						mustRepeat(t, spec, first)
 					}
 				})
@@ -106,9 +109,9 @@ func everyProtocolKeepsItsPromise(t *testing.T, protocols []string) {
 	}
 }
 
-// TestOldSnapshotsStay: with a write-ahead log, readers see what was committed before their first
-// read, while commits are on their way and after leaders have changed.
-func TestOldSnapshotsStay(t *testing.T) {
+// Under SQLite in WAL mode, a reader keeps the snapshot of its first read, during concurrent commits and
+// across leader changes.
+func TestWALReadersKeepTheirSnapshots(t *testing.T) {
 	for _, s := range [][]string{
 		{"replication=quorum", "shards=1", "workload-param=classes=reader:1:ops=40,read=1;writer:1:ops=2,rmw=1"},
 		{"replication=raft", "shards=3", "ops=4", "crash=n1@50ms+50ms,n2@150ms+50ms"},
@@ -117,7 +120,7 @@ func TestOldSnapshotsStay(t *testing.T) {
 	}
 }
 
-// TestBrokenProtocolsAreCaught is what makes a green checker mean something.
+// The checks must catch deliberately broken protocols. Otherwise a passed check would prove nothing.
 func TestBrokenProtocolsAreCaught(t *testing.T) {
 	cases := []struct {
 		protocol string
@@ -154,8 +157,7 @@ func TestBrokenProtocolsAreCaught(t *testing.T) {
 	}
 }
 
-// TestQuorumIsCalibrated holds the model to the real thing: without faults the
-// median and the p99 latency agree within 5 %.
+// Without faults, the median and p99 latency of the quorum model are within 5% of those of hashicorp/raft.
 func TestQuorumIsCalibrated(t *testing.T) {
 	latencies := map[string]reports.Latency{}
 	for _, replication := range []string{"raft", "quorum"} {
@@ -173,19 +175,18 @@ func TestQuorumIsCalibrated(t *testing.T) {
 	within("p99", latencies["raft"].P99NS, latencies["quorum"].P99NS)
 }
 
-// TestSlowIsNotStalled has requests that take most of a minute each, or of an hour
-// where their programs pause, so that those under way at the end take longer than
-// the patience of a run.
+// Each request takes most of a minute, or most of an hour if its program pauses between operations. The
+// requests in flight at the end therefore outlast the usual timeouts, but the run must not be reported as
+// stalled.
 func TestSlowIsNotStalled(t *testing.T) {
 	for _, setting := range []string{"loss=0.5", "disk-bandwidth=1kB", "workload-param=op-think=exp:2m"} {
 		mustBeOK(t, runOne(t, specOf(t, "protocol=2pl", "replication=quorum", "distribution=uniform", "requests=20", setting)[0]))
 	}
 }
 
-// TestTimeIsBooked: what processors and clients did is accounted for to the nanosecond,
-// though single commits and pauses take many times the mean, and leaders are lost with what
-// they were doing.
-func TestTimeIsBooked(t *testing.T) {
+// The time of CPUs and clients is accounted for exactly, even if single commits and pauses take many times
+// the mean, and if leaders crash with work in progress.
+func TestTimeIsAccountedFor(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl replication=quorum keys=1000 ops=1 clients=2 cpu-commit=lognormal:640µs,2 requests=400 seed=13",
 		"protocol=2pl replication=none clients=5 think=empirical:1ms*99,10s seed=2",
@@ -198,8 +199,8 @@ func TestTimeIsBooked(t *testing.T) {
 	}
 }
 
-// TestLateCrashIsSaid plans a crash for after the end of the run.
-func TestLateCrashIsSaid(t *testing.T) {
+// A crash that is planned for after the end of the run gets a note.
+func TestLateCrashIsNoted(t *testing.T) {
 	for crash, late := range map[string]bool{"n1@1h": true, "n1@30ms+1s": false} {
 		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "requests=100", "crash="+crash)[0])
 		mustBeOK(t, r)
@@ -209,8 +210,8 @@ func TestLateCrashIsSaid(t *testing.T) {
 	}
 }
 
-// TestBrokenInvariantIsExplained reads balances without locking them, at a level that
-// lets another transfer come between.
+// Transfers read balances without locking them, which read committed does not protect. The verdict must
+// explain the broken invariant by the isolation level.
 func TestBrokenInvariantIsExplained(t *testing.T) {
 	for protocol, want := range map[string]string{"rc": "rc guarantees only read-committed", "2pl": ""} {
 		r := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "workload=bank", "workload-param=access=read", "distribution=uniform", "keys=20", "requests=500")[0])
@@ -222,8 +223,8 @@ func TestBrokenInvariantIsExplained(t *testing.T) {
 	}
 }
 
-// TestPlannedRestartIsWaitedFor has no majority for longer than a run is patient, during it
-// and at its end.
+// The cluster has no majority for longer than the stall timeout, during the run or at its end. The run
+// must wait for the planned restart.
 func TestPlannedRestartIsWaitedFor(t *testing.T) {
 	for _, settings := range []string{
 		"requests=500 crash=n1@200ms+3m,n2@200ms+3m",
@@ -233,9 +234,9 @@ func TestPlannedRestartIsWaitedFor(t *testing.T) {
 	}
 }
 
-// TestWithoutLeaderIsSaid loses the majority for good, and has none to begin with:
-// that too is a result, with its row in a comparison, and not an error.
-func TestWithoutLeaderIsSaid(t *testing.T) {
+// The cluster loses its majority permanently, or never elects a leader. Both cases must give a result that
+// can be compared with others, and not an error.
+func TestLeaderlessRunHasAVerdict(t *testing.T) {
 	for setting, want := range map[string]string{
 		"crash=n1@110ms,n2@120ms": "; s1, s2, s3 without a leader",
 		"fsync=1h":                "clients could not start: s1, s2, s3 without a leader after 1m of virtual time",
@@ -250,9 +251,9 @@ func TestWithoutLeaderIsSaid(t *testing.T) {
 	}
 }
 
-// TestSavepointsKeepThePromise goes back to savepoints on few keys: what was undone
-// must not hide what others did to the same rows meanwhile.
-func TestSavepointsKeepThePromise(t *testing.T) {
+// Transactions roll back to savepoints on a few keys. An undone write must not hide the concurrent changes
+// of other transactions to the same row.
+func TestSavepointsPreserveIsolation(t *testing.T) {
 	for _, protocol := range protocols {
 		for seed := range 8 {
 			mustBeOK(t, runOne(t, specOf(t, "protocol="+protocol, "replication=none", "distribution=uniform", "keys=3", "ops=3", "clients=4",
@@ -261,8 +262,8 @@ func TestSavepointsKeepThePromise(t *testing.T) {
 	}
 }
 
-// TestNothingHappensInNoTime has lists in its result, be they empty.
-func TestNothingHappensInNoTime(t *testing.T) {
+// The result of a run that ends immediately has empty lists, not nil ones.
+func TestEmptyRunHasEmptyLists(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl", "replication=none", "distribution=uniform", "duration=1ns", "warmup=0s")[0])
 	mustBeOK(t, r)
 	if res := r.Resources; res.MessageCount != 0 || res.Messages == nil || len(res.Stations) != 6 {
@@ -270,8 +271,8 @@ func TestNothingHappensInNoTime(t *testing.T) {
 	}
 }
 
-// TestRestartedReplicaGetsAll has messages that take so long that more entries wait
-// for a restarted replica than go into one of them, and a client that adds no more.
+// Messages are so slow that a restarted replica lacks more entries than fit in one message. It must catch
+// up although the client adds no further entries.
 func TestRestartedReplicaGetsAll(t *testing.T) {
 	for _, seed := range []string{"14", "390294"} {
 		mustBeOK(t, runOne(t, specOf(t, "protocol=2pl", "workload=bank", "distribution=uniform", "keys=20", "clients=1", "requests=50", "warmup=10ms",
@@ -279,7 +280,8 @@ func TestRestartedReplicaGetsAll(t *testing.T) {
 	}
 }
 
-// TestRollingBackIsNoWaste has transfers from accounts that are soon empty.
+// Transfers roll back because their accounts are soon empty. A rollback by the program does not count as
+// wasted work.
 func TestRollingBackIsNoWaste(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl", "replication=quorum", "workload=bank", "workload-param=initial=1", "distribution=uniform", "clients=1", "requests=300")[0])
 	mustBeOK(t, r)
@@ -288,10 +290,9 @@ func TestRollingBackIsNoWaste(t *testing.T) {
 	}
 }
 
-// TestLivelockIsSaid has two transactions that time out on each other for ever:
-// they wait from the same time on, and what is random in their retries is shorter
-// than a message's way.
-func TestLivelockIsSaid(t *testing.T) {
+// Two transactions time out on each other forever. They begin to wait at the same time, and the jitter of
+// their retries is shorter than a message delay.
+func TestLivelockIsReported(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl-timeout", "replication=quorum", "network=three-zones", "distribution=zipfian", "keys=50", "shards=2",
 		"clients=2", "rate=400", "max-open=50", "retry=fixed", "workload-param=undo=0.2", "warmup=10ms", "requests=200", "cpus=1", "cpu-op=300µs")[0])
 	if r.Verdict != reports.VerdictLivelocked || !strings.Contains(r.Why, "attempts were aborted (main reason: lock-timeout)") {
@@ -299,15 +300,14 @@ func TestLivelockIsSaid(t *testing.T) {
 	}
 }
 
-// TestWhoIsKilledCosts: the processor time of a prepare that finds its transaction killed
-// is part of what that attempt has wasted.
-func TestWhoIsKilledCosts(t *testing.T) {
+// The CPU time of a prepare that finds its transaction already aborted counts as that attempt's wasted
+// work.
+func TestPrepareOfAbortedAttemptIsWastedWork(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, "protocol=occ-forward", "workload=bank", "keys=2", "distribution=uniform", "clients=2", "requests=600", "replication=quorum", "network=five-regions")[0]))
 }
 
-// TestDemonstrationsHoldTheLaws has clients that run out of requests long before the
-// end of the window.
-func TestDemonstrationsHoldTheLaws(t *testing.T) {
+// The operational laws hold even if the clients run out of requests long before the end of the window.
+func TestLawsHoldForFiniteWorkloads(t *testing.T) {
 	for _, setting := range []string{"warmup=10ms", "duration=500ms"} {
 		for _, protocol := range []string{"2pl", "calvin"} {
 			mustBeOK(t, runOne(t, specOf(t, "protocol="+protocol, "workload=two-transfers", "replication=none", setting)[0]))
@@ -315,8 +315,7 @@ func TestDemonstrationsHoldTheLaws(t *testing.T) {
 	}
 }
 
-// TestInterruptedInTheDrain ends the run from outside when its duration has passed
-// and commits are still under way.
+// The run is cancelled after its duration has passed, while commits are still in flight.
 func TestInterruptedInTheDrain(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	spec := specOf(t, "protocol=2pl", "replication=quorum", "initial-leaders=preset", "distribution=uniform", "duration=200ms")[0]
@@ -333,8 +332,8 @@ func TestInterruptedInTheDrain(t *testing.T) {
 	}
 }
 
-// TestInterruptedWithDataFiles ends a run on raft from outside. Who shows its progress
-// goes by the real clock, and the next run finds the data directory free.
+// A run on Raft is cancelled. Its progress callback must see the real clock, and its data files must be
+// removed so that the next run can use the directory.
 func TestInterruptedWithDataFiles(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	dir, began := t.TempDir(), time.Now()
@@ -353,12 +352,12 @@ func TestInterruptedWithDataFiles(t *testing.T) {
 	}
 }
 
-// fullDisk takes nothing.
+// fullDisk is a writer that always fails.
 type fullDisk struct{}
 
 func (fullDisk) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 
-// TestFailedWithDataFiles: the data files of a run that gave no result are gone.
+// A run that returns an error removes its data files.
 func TestFailedWithDataFiles(t *testing.T) {
 	spec := specOf(t, "protocol=2pl", "distribution=uniform", "requests=50", "data-dir="+t.TempDir())[0]
 	if _, err := sim.Run(context.Background(), spec, sim.Options{History: fullDisk{}}); !errors.Is(err, syscall.ENOSPC) {
@@ -369,8 +368,8 @@ func TestFailedWithDataFiles(t *testing.T) {
 	}
 }
 
-// TestNoMoreWaitsThanOperations has windows in which nearly all that happens is the
-// end of a wait, some for a prepare.
+// The blocking ratio cannot exceed 1, even in a window in which nearly every operation or prepare has
+// waited.
 func TestNoMoreWaitsThanOperations(t *testing.T) {
 	for _, settings := range [][]string{
 		{"protocol=2pl", "clients=100", "replication=quorum", "network=five-regions", "machines=5", "requests=100"},
@@ -386,8 +385,8 @@ func TestNoMoreWaitsThanOperations(t *testing.T) {
 	}
 }
 
-// TestNoCommitNoStarvation has programs that all roll back: nobody waits long, though
-// there is no latency to compare with.
+// All programs roll back. No request counts as starved, although there are no commits from which to derive
+// a threshold.
 func TestNoCommitNoStarvation(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl", "replication=quorum", "distribution=uniform", "requests=500", "workload-param=rollback=1")[0])
 	mustBeOK(t, r)
@@ -406,9 +405,9 @@ func TestNoCommitNoStarvation(t *testing.T) {
 	}
 }
 
-// TestFiguresFollowFromEachOther works out figures from others, in a run whose
-// window opens while the disk is busy for attempts that commit in it.
-func TestFiguresFollowFromEachOther(t *testing.T) {
+// The metrics of a result are consistent with each other. The window opens while the disk is working for
+// attempts that commit inside it.
+func TestMetricsAreConsistent(t *testing.T) {
 	for _, protocol := range []string{"2pl", "to", "occ"} {
 		r := runOne(t, specOf(t, "protocol="+protocol, "distribution=zipfian", "shards=4", "replicas=1", "machines=1", "replication=quorum", "requests=400")[0])
 		mustBeOK(t, r)
@@ -419,7 +418,7 @@ func TestFiguresFollowFromEachOther(t *testing.T) {
 			t.Errorf("%s: abort ratio %v, want %v", protocol, r.AbortRatio, want)
 		}
 		var aborts uint64
-		for _, n := range r.Aborts { // order: a sum
+		for _, n := range r.Aborts { // order: the values are only summed
 			aborts += n
 		}
 		if aborts != r.AbortedAttempts {
@@ -433,7 +432,7 @@ func TestFiguresFollowFromEachOther(t *testing.T) {
 	}
 }
 
-// messages is how many messages of a kind were sent.
+// messages returns the number of messages of a kind that were sent.
 func messages(res *reports.Result, kind string) uint64 {
 	for _, m := range res.Resources.Messages {
 		if m.Kind == kind {
@@ -443,9 +442,9 @@ func messages(res *reports.Result, kind string) uint64 {
 	return 0
 }
 
-// TestAloneNothingWaits checks a single client without replication against
-// arithmetic by hand: with constant times, every request takes the same.
-func TestAloneNothingWaits(t *testing.T) {
+// A single client without replication is compared with a calculation by hand. With constant service times,
+// every request has the same latency.
+func TestSingleClientLatency(t *testing.T) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			spec := specOf(t, "protocol="+protocol, "logic=client", "replication=none", "distribution=zipfian", "theta=1.2", "clients=1", "shards=1", "machines=1", "replicas=1",
@@ -455,15 +454,15 @@ func TestAloneNothingWaits(t *testing.T) {
 			if res.AbortedAttempts != 0 || (res.LockWaits != 0) != (protocol == "calvin") || (res.Breakdown[3] != 0) != (protocol == "calvin") {
 				t.Errorf("alone, yet %d aborts, %d waits, and %v of waiting", res.AbortedAttempts, res.LockWaits, time.Duration(res.Breakdown[3]))
 			}
-			// Three operations are served by an idle processor, and a commit where there has
-			// to be one; whoever wrote syncs the log once.
+			// An idle CPU serves three operations, and a commit if the protocol needs one. A transaction
+			// that has written also syncs the log once.
 			perRequest := 3 * 20 * time.Microsecond
 			commits := time.Duration(messages(res, "commit"))
 			if p, _ := txnproto.ProtocolNamed(protocol); (commits < time.Duration(res.Committed)) != (p.Reads != txnproto.ReadsAsked && p.Reads != txnproto.ReadsValidated && p.Reads != txnproto.ReadsTimed) {
 				t.Errorf("%d commits of %d requests were asked for", commits, res.Committed)
 			}
 			if protocol == "calvin" {
-				perRequest += 20 * time.Microsecond // its place
+				perRequest += 20 * time.Microsecond // the request to the sequencer
 			}
 			want := time.Duration(res.Committed)*perRequest + commits*30*time.Microsecond
 			if got := time.Duration(res.Breakdown[2]); got != want {
@@ -481,11 +480,11 @@ func TestAloneNothingWaits(t *testing.T) {
 	}
 }
 
-// TestAloneNobodyMeetsItself lets a single client roll back, wholly and to savepoints, on
-// few rows. Whatever its messages overtake, it neither waits nor aborts because of itself.
-func TestAloneNobodyMeetsItself(t *testing.T) { aloneNobodyMeetsItself(t, mainProtocols) }
+// A single client rolls back, fully and to savepoints, on a few rows. Even if its messages overtake each
+// other, it must never wait or abort because of its own earlier attempts.
+func TestSingleClientNeverConflicts(t *testing.T) { singleClientNeverConflicts(t, mainProtocols) }
 
-func aloneNobodyMeetsItself(t *testing.T, protocols []string) {
+func singleClientNeverConflicts(t *testing.T, protocols []string) {
 	for _, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			cases := [][]string{
@@ -507,7 +506,7 @@ func aloneNobodyMeetsItself(t *testing.T, protocols []string) {
 				mustBeOK(t, res)
 				waits := uint64(0)
 				if protocol == "calvin" {
-					waits = 200 // each for the end of an epoch
+					waits = 200 // every request waits for the end of an epoch
 				}
 				if res.AbortedAttempts != 0 || res.LockWaits != waits || res.RolledBack == 0 {
 					t.Errorf("%v: alone, yet %v aborts and %d waits in %d rollbacks\nrepeat it: %s", settings, res.Aborts, res.LockWaits, res.RolledBack, res.Command)
@@ -517,7 +516,7 @@ func aloneNobodyMeetsItself(t *testing.T, protocols []string) {
 	}
 }
 
-// TestThresholdOutOfReach: an escalation that never happens changes nothing.
+// A lock escalation threshold that is never reached does not change the run.
 func TestThresholdOutOfReach(t *testing.T) {
 	settings := []string{"protocol=2pl", "replication=quorum", "distribution=uniform", "shards=4", "requests=500", "param=granularity=auto"}
 	never, far := runOne(t, specOf(t, settings...)[0]), runOne(t, specOf(t, append(settings, "param=escalate-after=1000000")...)[0])
@@ -526,8 +525,8 @@ func TestThresholdOutOfReach(t *testing.T) {
 	}
 }
 
-// TestAloneAfterAnAudit: nor does who has locked a range beforehand wait for itself.
-func TestAloneAfterAnAudit(t *testing.T) {
+// A single client that locks a range in advance must not wait for its own locks either.
+func TestSingleClientAfterAnAudit(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=2pl-ordered", "workload=bank", "workload-param=audit=0.3", "keys=10", "distribution=uniform", "clients=1", "requests=400", "replication=quorum")[0])
 	mustBeOK(t, res)
 	if res.LockWaits != 0 {
@@ -547,7 +546,7 @@ func TestTwoTransfers(t *testing.T) {
 	}
 }
 
-// TestSkewHurts: contention rises with theta, and no transaction gets shorter.
+// Contention increases with theta.
 func TestSkewHurts(t *testing.T) {
 	last := -1.0
 	for _, theta := range []string{"0", "0.6", "1.2"} {
@@ -563,8 +562,8 @@ func TestSkewHurts(t *testing.T) {
 	}
 }
 
-// TestCrashesLoseNothing stops and restarts nodes under real raft: the sum is
-// conserved, the promise kept, the replicas equal, and nothing left behind.
+// Nodes crash and restart under hashicorp/raft. The total balance must be preserved, the isolation level
+// must hold, the replicas must agree, and no state may leak.
 func TestCrashesLoseNothing(t *testing.T) { crashesLoseNothing(t, mainProtocols) }
 
 func crashesLoseNothing(t *testing.T, protocols []string) {

@@ -8,8 +8,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// A comparison of three protocols: settings have the names of the command's flags, and
-// one that takes several values gives a run for each.
+// This example compares three protocols. The settings have the names of the command's flags, and a list of
+// values gives one run for each.
 func Example() {
 	settings := spec.New()
 	for _, setting := range [][2]string{

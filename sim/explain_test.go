@@ -11,7 +11,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// explain returns the runs of some settings and their charts, and checks what holds for every chart.
+// explain returns the runs of some settings and their charts. It also checks the invariants of every
+// chart.
 func explain(t *testing.T, settings string) ([]spec.Run, []*sequence.Chart) {
 	t.Helper()
 	s := spec.New()

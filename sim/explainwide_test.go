@@ -29,7 +29,8 @@ func TestExplainFoldsManyShards(t *testing.T) {
 	}
 }
 
-// BenchmarkExplain includes the start of the cluster, in which every leader prepares for every other shard.
+// BenchmarkExplain includes the start of the cluster, during which each leader sets up state for every
+// other shard.
 func BenchmarkExplain(b *testing.B) {
 	for _, size := range []string{"100", "1000"} {
 		b.Run(size, func(b *testing.B) {

@@ -55,7 +55,7 @@ func TestWatchdogWithFaults(t *testing.T) {
 	const deadlock = "clients=8 keys=4 ops=3 param=2pl.detect=off fault=slow-disk:n1@200ms+1ms duration=1m"
 	for settings, want := range map[string]reports.Verdict{
 		deadlock: reports.VerdictDeadlocked,
-		// Outages longer than the stall bound.
+		// These outages last longer than the stall timeout.
 		"shards=1 think=1s fault=crash:nodes@1s+3m":                        reports.VerdictOK,
 		"shards=1 think=10s election-timeout=3m fault=crash:leader0@1s+1s": reports.VerdictOK,
 		"shards=1 fault=crash:nodes@200ms requests=1000":                   reports.VerdictStalled,

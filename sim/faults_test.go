@@ -84,8 +84,8 @@ func TestRecoveryRaces(t *testing.T) {
 	}
 }
 
-// TestServiceResumesWithTheElection: once a new leader is elected, no lock is left to expire. A
-// coordinator once aborted commits without telling the participant that it thought unreachable.
+// Service resumes as soon as a new leader is elected, without waiting for locks to expire. That requires a
+// coordinator to send its aborts even to a participant that it considers unreachable.
 func TestServiceResumesWithTheElection(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform warmup=0s duration=1s "+
 		"fault=partition:leader0@100ms election-timeout=300ms rpc-timeout=100ms backoff-max=10ms")...)[0])
@@ -104,8 +104,8 @@ func runSettings(t *testing.T, settings string) *reports.Result {
 	return runOne(t, specOf(t, strings.Fields("replication=raft protocol=2pl distribution=uniform clients=4 warmup=0s "+settings)...)[0])
 }
 
-// TestSeparateFaultsRecoverSeparately: each cut lasts 100 ms, and a client retries within its
-// timeout and backoff.
+// Each partition lasts 100 ms, and a client retries within its timeout plus its backoff. The run must
+// therefore recover from each one separately.
 func TestSeparateFaultsRecoverSeparately(t *testing.T) {
 	r := runSettings(t, "duration=1500ms election-timeout=100ms rpc-timeout=20ms backoff-max=10ms fault=partition:clients@200ms+100ms,partition:clients@1s+100ms")
 	a := r.Availability

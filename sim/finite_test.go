@@ -18,8 +18,8 @@ import (
 
 var requestEnd = regexp.MustCompile(`(?m)^request .* end (\d+)$`)
 
-// TestWindowEndsWithTheWork: however the requests divide among the clients, all are made,
-// and no time passes after the last.
+// A finite workload completes all its requests, however they are divided among the clients. The window
+// ends with the last request.
 func TestWindowEndsWithTheWork(t *testing.T) {
 	for _, clients := range []string{"1", "4", "7", "16", "32", "64", "130"} {
 		for _, protocol := range []string{"2pl", "occ"} {
@@ -42,12 +42,12 @@ func TestWindowEndsWithTheWork(t *testing.T) {
 	}
 }
 
-// TestWorkLeftIsSaid: fewer requests than jobs break no invariant, and are no secret.
-func TestWorkLeftIsSaid(t *testing.T) {
+// A run that ends before all jobs are done does not violate the invariant, but gets a note.
+func TestUnfinishedWorkIsNoted(t *testing.T) {
 	for settings, want := range map[string]string{
 		"requests=30": "70 of 100 jobs were still pending when the run ended",
 		"keys=500":    "380 of 500 jobs were still pending when the run ended",
-	} { // order: each is a test of its own
+	} { // order: the cases are independent
 		res := runOne(t, specOf(t, "workload=queue", "replication=none", "protocol=2pl", "warmup=0s", settings)[0])
 		mustBeOK(t, res)
 		if !slices.Contains(res.Notes, want) {
@@ -56,8 +56,8 @@ func TestWorkLeftIsSaid(t *testing.T) {
 	}
 }
 
-// TestWorkDoneBeforeTheWindow: the run ends where its window would begin, and says why
-// there is nothing in it.
+// If the work is finished during the warm-up, the run ends when its window would open, and explains why
+// the window is empty.
 func TestWorkDoneBeforeTheWindow(t *testing.T) {
 	for _, settings := range []string{"workload=queue", "workload=two-transfers"} {
 		res := runOne(t, specOf(t, settings, "replication=none", "protocol=2pl", "warmup=3s")[0])
@@ -73,23 +73,23 @@ func TestWorkDoneBeforeTheWindow(t *testing.T) {
 	}
 }
 
-// TestEachClientItsRequests: clients that make a number of requests each begin at the same
-// moment, wait for a free connection, and stop.
-func TestEachClientItsRequests(t *testing.T) {
+// With per-client, all clients start at the same time, wait for admission, make their number of requests,
+// and stop.
+func TestRequestsPerClient(t *testing.T) {
 	r := specOf(t, "protocol=2pl", "replication=none", "distribution=uniform", "clients=30", "per-client=4", "mpl=3", "mpl-keep=true", "think=5ms")[0]
 	res := runOne(t, r)
 	mustBeOK(t, res)
 	if res.Committed != 120 || res.Fairness.Clients == nil || *res.Fairness.Clients != 1 || res.Unfinished != 0 {
 		t.Errorf("%d committed, %d unfinished, fairness %v; want 4 for each of 30 clients", res.Committed, res.Unfinished, *res.Fairness.Clients)
 	}
-	// The last to begin waits for nine others at each of three connections.
+	// Thirty clients share three slots, so the last one to be admitted waits for nine others.
 	if waited, longest := res.Breakdown.Share(wire.PartAdmission), time.Duration(res.Latency.MaxNS); waited < 0.6 || longest < 5*time.Duration(res.AttemptLatency.MeanNS) {
 		t.Errorf("%v of the time is spent on waiting for connections, and the longest request takes %v", waited, longest)
 	}
 }
 
-// TestQueueCostPerJob: the messages that a job takes do not depend on the length of the queue, and
-// the protocols that declare their rows take every job without an abort.
+// The number of messages per job does not depend on the length of the queue. Protocols that declare their
+// rows take every job without an abort.
 func TestQueueCostPerJob(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=2pl", "protocol=2pl workload-param=wait=block", "protocol=2pl workload-param=wait=nowait",

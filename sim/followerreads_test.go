@@ -10,8 +10,9 @@ import (
 
 const followerPath = "read-path=follower distribution=uniform "
 
-// Every region has a client and a replica of each shard, so a read is a round trip within a region:
-// about 0.1 ms, where the nearest other region takes 32. One client in five is beside the leader.
+// Every region has a client and a replica of each shard, so a read takes one round trip within a region.
+// That is about 0.1 ms, compared with 32 ms to the nearest other region. One client in five is in the
+// leader's region.
 func TestFollowerReadsStayInTheRegion(t *testing.T) {
 	r := runSettings(t, followerPath+"protocol=mv2pl timestamps=oracle replication=quorum network=five-regions machines=5 replicas=5 shards=1 "+
 		"clients=5 think=10ms read=1 ops=2 warmup=1100ms duration=1500ms")
@@ -22,8 +23,9 @@ func TestFollowerReadsStayInTheRegion(t *testing.T) {
 	}
 }
 
-// A follower learns of a closed timestamp three message delays after it was closed, at the earliest.
-// A read takes one to arrive. So under a bound below two delays it is redirected, and takes two round trips.
+// A follower learns of a closed timestamp at least three message delays after it was closed, and a read
+// takes one delay to arrive. With a staleness bound below two delays, the read is therefore redirected,
+// and takes two round trips.
 func TestLaggingFollowerRedirects(t *testing.T) {
 	for staleness, slowest := range map[string]time.Duration{"15ms": 4 * delay, "40ms": 2 * delay} {
 		r := runSettings(t, followerPath+onlyLinks+"protocol=si timestamps=clock replication=quorum initial-leaders=preset shards=1 clients=3 read=1 ops=1 duration=400ms staleness="+staleness)
@@ -34,8 +36,9 @@ func TestLaggingFollowerRedirects(t *testing.T) {
 	}
 }
 
-// Audits sum all accounts, which are written all the time. So each must see a consistent snapshot, and
-// the oldest write that it misses is nearly as old as the bound, less the clocks' margin.
+// Audits sum all accounts while transfers keep writing them. Each audit must see a consistent snapshot.
+// The oldest write that it misses must be nearly as old as the staleness bound, minus the margin for clock
+// skew.
 func TestFollowerReadsAreConsistentAndBounded(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=mv2pl replication=raft",
@@ -54,8 +57,8 @@ func TestFollowerReadsAreConsistentAndBounded(t *testing.T) {
 
 func TestFollowerReadsUnderFaults(t *testing.T) {
 	const base = followerPath + "protocol=mv2pl shards=1 clients=3 think=5ms keys=10 ops=1 update=0.2 staleness=30ms election-timeout=50ms rpc-timeout=10ms warmup=0s duration=300ms fault="
-	// One that is cut off from its leader falls behind and redirects. One that is down costs its client a
-	// single timeout, until it answers a keepalive.
+	// A follower that is cut off from its leader falls behind, and redirects reads. A follower that is
+	// down costs its client one timeout, and is then avoided until it answers a keepalive.
 	for fault, holds := range map[string]func(*reports.Result) bool{
 		"partition:follower0/nodes@50ms+150ms": func(r *reports.Result) bool { return r.FollowerReads.Redirected > 10 && r.Aborts["rpc-timeout"] == 0 },
 		"crash:follower0@50ms+150ms":           func(r *reports.Result) bool { return r.Aborts["rpc-timeout"] == 1 },

@@ -28,7 +28,8 @@ func measureOf(t *testing.T, r *reports.Result, class, metric string) float64 {
 	return v
 }
 
-// Each write to another region is a round trip. So is a commit there, or the vote of a participant there.
+// Each write to another region takes a round trip. So does a commit in another region, and the vote of a
+// participant there.
 func TestLatencyByLocality(t *testing.T) {
 	r := runOne(t, regionalRun(t, "ops=2 update=1 workload-param=multi-home=0.3 workload-param=foreign-home=0.2"))
 	mustBeOK(t, r)
@@ -49,7 +50,7 @@ func TestLatencyByLocality(t *testing.T) {
 // The workload and the classification must agree on the client's region, however requests reach the shards.
 func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	const local, onlyLocalOrders = "workload-param=multi-home=0 ", "workload=tpcc workload-param=remote-lines=0 workload-param=remote-payments=0 "
-	for settings, want := range map[string]string{ // order: each is a test of its own
+	for settings, want := range map[string]string{ // order: the cases are independent
 		local + "rate=500": "local",
 		local + "logic=node client-zones=c+a shards=6":         "local",
 		local + "workload=smallbank placement=range":           "local",
@@ -71,7 +72,8 @@ func TestRequestsHaveTheLocalityAskedFor(t *testing.T) {
 	}
 }
 
-// An attempt may abort before it reaches its second home, but counts with its request.
+// An attempt may abort before it reaches its second home region. It still counts under the locality of its
+// request.
 func TestAbortsCountWithTheirRequests(t *testing.T) {
 	r := runOne(t, regionalRun(t, "protocol=2pl-nowait keys=30 ops=2 rmw=1 workload-param=multi-home=1 requests=60"))
 	if local, multi := measureOf(t, r, "local", "aborted_attempts"), measureOf(t, r, "multi-home", "aborted_attempts"); local != 0 || multi == 0 || multi > float64(r.AbortedAttempts) {
@@ -87,9 +89,9 @@ func TestArrivalsAreSpreadOverRegions(t *testing.T) {
 	}
 }
 
-// Spanner reads two rows in turn, and commits at one shard or with a vote of the other.
+// Spanner reads two rows one after the other. It then commits at one shard, or at two with a vote.
 func TestExplainEachLocality(t *testing.T) {
-	for params, roundTrips := range map[string]int{"multi-home=0": 0, "foreign-home=1": 3, "multi-home=1": 2} { // order: each is a test of its own
+	for params, roundTrips := range map[string]int{"multi-home=0": 0, "foreign-home=1": 3, "multi-home=1": 2} { // order: the cases are independent
 		counts, err := sim.Explain(context.Background(), regionalRun(t, "protocol=spanner clock-skew=0s ops=2 rmw=1 workload-param="+params))
 		if err != nil {
 			t.Fatal(err)

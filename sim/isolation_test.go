@@ -15,8 +15,8 @@ import (
 	"interleave/txnproto"
 )
 
-// sameIsolation compares the online check of s with the check of its whole history, which a
-// history file forces. It returns the online result, and whether that took a replay.
+// sameIsolation compares the online check of s with the check of its complete history, which writing a
+// history file forces. It returns the result of the online check, and whether that check needed a replay.
 func sameIsolation(t *testing.T, s spec.Run) (res *reports.Result, replayed bool) {
 	t.Helper()
 	want, err := sim.Run(t.Context(), s, sim.Options{History: io.Discard})
@@ -36,7 +36,8 @@ func sameIsolation(t *testing.T, s spec.Run) (res *reports.Result, replayed bool
 	return res, restarted.Load()
 }
 
-// onRestart returns a progress callback that calls f when the progress goes back.
+// onRestart returns a progress callback that calls f when the count decreases, which shows that a replay
+// has begun.
 func onRestart(f func()) func(done, total int64) {
 	last := int64(0)
 	return func(done, _ int64) {
@@ -66,7 +67,8 @@ func compareOnlineCheck(t *testing.T, workloads ...[]string) {
 	}
 }
 
-// staleSnapshots has slow clocks and rare conflicts, so the first stale read comes as a surprise.
+// staleSnapshots returns a run with slow clocks and rare conflicts. Its first stale read occurs after the
+// online check has discarded the version that it reads.
 func staleSnapshots(t *testing.T) spec.Run {
 	return specOf(t, "protocol=mvto", "timestamps=clock", "clock-skew=1s", "replication=quorum", "distribution=uniform",
 		"keys=5000", "ops=2", "clients=4", "warmup=0s", "duration=2s", "check-window=1")[0]

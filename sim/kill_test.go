@@ -34,7 +34,8 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 		search, read = 20, 20
 		timeout      = 1000 + search + read
 	)
-	// The client polls its cache every 5 ms, and the reply to its search can just miss a poll.
+	// The client polls its leader cache every 5 ms, and the reply to its leader search can arrive just
+	// after a poll.
 	check := func(plan string, gap, want int) {
 		t.Helper()
 		if gap != want && gap != want+5 {
@@ -49,7 +50,7 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 	for plan, want := range map[string]int{
 		"crash:n1@105ms": timeout,
 		"pause:n1@105ms": timeout,
-		// The host is down, or the resets are lost.
+		// No connection reset reaches the client, because the host is down or the resets are lost.
 		"crash:n1@105ms,kill:n1@106ms":           timeout,
 		"kill:n1@105ms,one-way:n1/clients@104ms": timeout,
 		// The first keepalive after the healing leaves at 750 ms, and is refused at 770 ms.
@@ -68,8 +69,9 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 			searches++
 		}
 		check(plan, millis(r.LongestWaitNS), at-100+search+read)
-		// The client and two nodes are told. Refused are the end of the fifth request, the sixth and its abort,
-		// the searches, and the new leader's announcement.
+		// The kill sends three resets: to the client and to two nodes. The dead process also refuses the
+		// end of the fifth request, the sixth request and its abort, the searches, and the new leader's
+		// announcement.
 		if got, want := resets(r), uint64(3+3+searches+1); got != want || r.AbortedAttempts != 1 {
 			t.Errorf("%s: %d resets and %d aborts, want %d and 1", plan, got, r.AbortedAttempts, want)
 		}
@@ -79,10 +81,11 @@ func TestGapAfterKillCrashAndPause(t *testing.T) {
 	}
 }
 
-// While every node refuses, a client tries one per 50 ms: 20 in a second, after the first reset.
+// While every node refuses connections, a client tries one node every 50 ms. That makes 20 tries in the
+// second after the first reset.
 func TestRefusedClientDoesNotSpin(t *testing.T) {
 	r := runFaulty(t, singleReads+"protocol=2pl logic=node duration=1105ms fault=kill:nodes@105ms+1s")
-	const atKill = 3*3 + 1 // each node tells the client and the other two, and a request is on its way
+	const atKill = 3*3 + 1 // each node resets the client and the other two nodes, and one request is in flight
 	if got := resets(r) - atKill; got != 20 {
 		t.Errorf("%d refusals, want 20", got)
 	}

@@ -8,7 +8,7 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// A log write is a round trip of 20 ms, and one sync of 100 ms or two.
+// A log write takes a round trip of 20 ms, plus one or two syncs of 100 ms each.
 const slowSyncs = "fsync=100ms protocol=2pl "
 
 var syncsPerWrite = map[string]time.Duration{"serial": 2, "parallel": 1}

@@ -10,7 +10,7 @@ import (
 	"interleave/reports"
 )
 
-// skewed runs space-separated settings on zipfian keys.
+// skewed executes a run on zipfian keys, with space-separated settings.
 func skewed(t *testing.T, settings string) *reports.Result {
 	t.Helper()
 	return runWith(t, strings.Fields("distribution=zipfian check=false "+settings)...)
@@ -59,7 +59,8 @@ func TestExtensionIsBounded(t *testing.T) {
 	if r := skewed(t, "protocol=to theta=0"); r.WarmupNS != 100e6 || r.Committed != 2000 {
 		t.Errorf("an uncontended run was extended to %d ns and %d requests", r.WarmupNS, r.Committed)
 	}
-	// The minimum fits into this time, so the extension must not run into the bound.
+	// The minimum number of requests fits in this time, so the extension must stop before it reaches the
+	// time limit.
 	mustBeOK(t, skewed(t, "protocol=to max-virtual-time=2s"))
 }
 

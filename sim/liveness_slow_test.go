@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// TestRecoveryTakesOneElection has the default timeouts. Its seed elects a leader after 1.01 s.
+// The runs use the default timeouts. With this seed, the election takes 1.01 s.
 func TestRecoveryTakesOneElection(t *testing.T) {
 	for _, settings := range []string{
 		"protocol=ssi clients=4 fault=client-death:c0@1s,crash:leader0@2s+1s duration=8s",

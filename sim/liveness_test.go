@@ -39,9 +39,10 @@ func TestProgressIsRequiredUnderFaults(t *testing.T) {
 	for plan, want := range map[string]reports.Verdict{
 		// Transactions commit just after the fault starts, and the measurement ends before they stop.
 		"client-death:c0@100ms duration=200ms": reports.VerdictUnrecovered,
-		// All is well when the fault heals, but nothing explained the stall.
+		// The run recovers by the time the fault heals, but the fault does not explain the stall before
+		// that.
 		"partition:n1@0s+17s duration=18s": reports.VerdictUnrecovered,
-		// Without a majority, the same stall is no failure.
+		// If the fault leaves no majority, the same stall is not a failure.
 		"partition:nodes/nodes@0s+17s duration=18s": reports.VerdictOK,
 	} {
 		r := runFaulty(t, "protocol=lapsing shards=1 clients=2 ops=1 think=50ms distribution=uniform warmup=0s election-timeout=200ms rpc-timeout=100ms replication=raft fault="+plan)
@@ -83,7 +84,7 @@ func TestDeadClientDoesNotBlockNewLeader(t *testing.T) {
 	}
 }
 
-// TestDeadClientIsNoOutage: nobody else uses the dead client's shard.
+// The death of a client is not an outage, even if no other client uses its shard.
 func TestDeadClientIsNoOutage(t *testing.T) {
 	for _, logic := range []string{"client", "node"} {
 		r := runFaulty(t, fastTimeouts+"protocol=2pl clients=3 ops=2 workload-param=txn-shards=1 fsync=5ms duration=600ms fault=client-death:c0@100ms logic="+logic)
@@ -108,8 +109,8 @@ func TestStalledRunDoesNotPassProgress(t *testing.T) {
 	}
 }
 
-// TestCutOffNodeHandsRequestsBack: once there is a new leader, stored procedures are no worse off
-// than interactive transactions, which need no particular node.
+// A node is cut off while it executes stored procedures. Once there is a new leader, they must do as well
+// as interactive transactions, which do not depend on a particular node.
 func TestCutOffNodeHandsRequestsBack(t *testing.T) {
 	const settings = fastTimeouts + "protocol=2pl ops=2 clients=6 think=15ms duration=1500ms fault=partition:n1/nodes@100ms+2s "
 	for _, variant := range []string{"", "max-attempts=1", "protocol=calvin logic=client"} {
@@ -120,8 +121,8 @@ func TestCutOffNodeHandsRequestsBack(t *testing.T) {
 	}
 }
 
-// Shard 1's leader sequences a request of each client, and fails before shard 2 hears of these epochs.
-// All clients then wait at shard 2, so no later request closes an epoch there.
+// Shard 1's leader sequences one request from each client, and fails before shard 2 learns of these
+// epochs. All clients then wait at shard 2, so no later request closes an epoch there.
 func TestLostBatchEndsItsWaits(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=calvin", "logic=client", "param=calvin.epoch=20ms", "workload=queue", "keys=8", "clients=3", "think=exp:77ms",
 		"shards=2", "network=exp:1ms", "fault=bridge:n3@166ms,one-way:leader0/n3@809ms+100ms", "election-timeout=200ms",
@@ -131,23 +132,25 @@ func TestLostBatchEndsItsWaits(t *testing.T) {
 	}
 }
 
-// With two replicas, lost heartbeats let a lease lapse just as the replicas settle after the run.
+// With two replicas, lost heartbeats make a lease expire just as the run waits for its replicas to catch
+// up.
 func TestLeaderLostWhileSettling(t *testing.T) {
 	mustBeOK(t, runSettings(t, "protocol=foundationdb distribution=sequential keys=30 ops=2 clients=7 think=exp:170ms mpl=1 backoff-max=500ms "+
 		"replicas=2 network=exp:20ms loss=0.1 fsync=0s disk-bandwidth=50MB fault=loss=0.03:service=commit-proxy1@7.256s+1ms "+
 		"lease=250ms rpc-timeout=200ms duration=12.257s warmup=0s seed=7"))
 }
 
-// n4 hears nothing from the leader. Several keepalives to it are in flight when the client takes its request
-// back, and their replies must not make the client return.
+// n4 is cut off from the leader. Several keepalives to n4 are in flight when the client moves its request
+// to another node. Their replies must not make the client return to n4.
 func TestLateKeepaliveDoesNotRestoreCutOffNode(t *testing.T) {
 	mustBeOK(t, runSettings(t, "protocol=2pl shards=1 distribution=uniform keys=100 ops=1 clients=4 logic=node rate=1416 max-open=20 "+
 		"backoff-max=20ms machines=5 network=three-zones client-zones=tokyo-3 fault=one-way:leader0/zone=tokyo-1@112ms "+
 		"election-timeout=20ms rpc-timeout=4ms duration=212ms warmup=0s seed=955247"))
 }
 
-// The leader of shard 1 aborts a prepared transaction whose write was read, and fails before that is logged.
-func TestWriteThatTwoLeadersTakeBack(t *testing.T) {
+// The leader of shard 1 aborts a prepared transaction whose write another transaction has read, and fails
+// before it has logged the abort.
+func TestWriteUndoneByTwoLeaders(t *testing.T) {
 	mustBeOK(t, runOne(t, specOf(t, strings.Fields("protocol=bamboo workload=bank distribution=uniform keys=8 clients=12 think=exp:68ms backoff-max=25ms shards=2 "+
 		"read-path=read-index network=rtt:a=0.1/1;b=1/0.1 client-zones=a fsync=uniform:0s,7.5ms fault=crash:leader1@280ms+83ms,crash:zone=a@388ms+1ms "+
 		"election-timeout=50ms rpc-timeout=50ms duration=839ms warmup=0s seed=10")...)[0]))

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestLockingParameters: whatever the parameters of the locking family, whole runs keep
-// what is promised, and leave nothing.
+// With any parameters, the locking protocols satisfy their isolation level and leak no state.
 func TestLockingParameters(t *testing.T) {
 	scans := "workload=ycsb keys=50 distribution=uniform ops=4 scan=0.3 insert=0.2 update=0.2 workload-param=delete=0.1 workload-param=scan-length-max=8 workload-param=undo=0.5"
 	skewed := "workload=ycsb keys=100 distribution=zipfian theta=0.9 ops=6 rmw=0.3 read=0.4 workload-param=read-for-update=0.3 workload-param=undo=0.3"

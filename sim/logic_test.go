@@ -8,8 +8,8 @@ import (
 	"interleave/reports"
 )
 
-// TestLogicAtNodes: one message takes a transaction to its node, and one brings the result
-// back. What it then asks of shards that are led there costs next to nothing.
+// With logic=node, one message carries a transaction to its node, and one returns the result. Operations
+// on shards whose leader is on that node take almost no time.
 func TestLogicAtNodes(t *testing.T) {
 	const oneWay = 10 * time.Millisecond
 	alone := func(settings ...string) *reports.Result {
@@ -28,16 +28,15 @@ func TestLogicAtNodes(t *testing.T) {
 	}
 }
 
-// TestPipeline: reads that do not need each other take one way there and back, however many
-// shards they are on.
+// Independent reads take one round trip together, however many shards they are on.
 func TestPipeline(t *testing.T) {
 	const oneWay = 10 * time.Millisecond
 	for _, logic := range []string{"client", "node"} {
 		r := runWith(t, "logic="+logic, "pipeline=true", "protocol=si", "clients=1", "requests=50", "network=10ms", "shards=4", "replicas=1",
 			"machines=4", "rmw=0", "read=1", "distribution=uniform")
-		ways := int64(2 * oneWay) // there and back
+		ways := int64(2 * oneWay) // one round trip
 		if logic == "node" {
-			ways *= 2 // the request's and that of the reads
+			ways *= 2 // one round trip for the request, and one for the reads
 		}
 		if got := r.Latency.P50NS; got < ways || got > ways+int64(time.Millisecond) {
 			t.Errorf("%s: ten reads take %v, want %v", logic, time.Duration(got), time.Duration(ways))
@@ -45,9 +44,9 @@ func TestPipeline(t *testing.T) {
 	}
 }
 
-// TestPipelineKeepsPromises: operations wait at several shards at a time, are refused while others
-// are under way, and what is promised is kept.
-func TestPipelineKeepsPromises(t *testing.T) {
+// Pipelined operations wait at several shards at once, and some are rejected while others are in flight.
+// The isolation level must still hold.
+func TestPipelinePreservesIsolation(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl param=2pl.detect=probe", "2pl-basic", "2pl-woundwait", "2pl-waitdie", "mv2pl", "occ", "ssi", "to", "mvto", "calvin"} {
 		settings := strings.Fields("protocol=" + protocol)
 		r := runWith(t, append(settings, "pipeline=true", "keys=50", "ops=5", "requests=500", "distribution=uniform")...)
@@ -57,8 +56,8 @@ func TestPipelineKeepsPromises(t *testing.T) {
 	}
 }
 
-// TestPipelineOfTPCC: an order reads ahead what it is about, and its writes go together. The
-// conditions of the standard hold, and it takes much less time.
+// A pipelined New-Order reads its rows together, and sends its writes together. It takes much less time,
+// and TPC-C's consistency conditions still hold.
 func TestPipelineOfTPCC(t *testing.T) {
 	for _, protocol := range []string{"2pl", "occ", "calvin"} {
 		mean := map[string]int64{}
@@ -75,8 +74,8 @@ func TestPipelineOfTPCC(t *testing.T) {
 	}
 }
 
-// TestNodesDieWithTheirTransactions: clients find out how commits have ended, the other shards
-// let go of what was held, and what was promised is kept.
+// Nodes crash while they execute transactions. The clients must learn the outcomes of their commits, the
+// other shards must release their locks, and the isolation level must hold.
 func TestNodesDieWithTheirTransactions(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "occ", "si", "to", "calvin"} {
 		r := runWith(t, "protocol="+protocol, "logic=node", "replication=raft", "workload=bank", "keys=50", "requests=1500",

@@ -7,9 +7,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestWaitingForARetryKeepsThePlace: with mpl-keep, one that waits for its next attempt
-// keeps others out. Without it more is done with as many places.
-func TestWaitingForARetryKeepsThePlace(t *testing.T) {
+// With mpl-keep, a request keeps its admission slot during its backoff. Throughput is therefore higher
+// without it, for the same number of slots.
+func TestBackoffKeepsTheAdmissionSlot(t *testing.T) {
 	run := func(keep string) *reports.Result {
 		r := runOne(t, specOf(t, "protocol=occ", "distribution=uniform", "replication=none", "keys=10", "clients=12", "mpl=3", "mpl-keep="+keep,
 			"retry=fixed", "backoff=100ms", "jitter=0", "warmup=0s", "requests=400")[0])

@@ -7,9 +7,9 @@ import (
 	"testing"
 )
 
-// TestNoSteadyStateIsSaid: what commits first, while most clients wait for hot keys, says
-// nothing of what goes on, and neither does a run that has no leader for half the time.
-func TestNoSteadyStateIsSaid(t *testing.T) {
+// A run without a steady state gets no confidence interval. An overloaded run also gets a note, whereas a
+// run with crashes does not, since it is unsteady by design.
+func TestUnsteadyRunIsNoted(t *testing.T) {
 	const (
 		crowd   = "replication=quorum distribution=zipfian clients=2000 ops=1 requests=4000"
 		arrival = "replication=quorum distribution=zipfian rate=3000 requests=1000"
@@ -19,7 +19,7 @@ func TestNoSteadyStateIsSaid(t *testing.T) {
 		crowd:   "1,999 requests are unfinished",
 		arrival: "the arrival rate exceeds the completion rate",
 		crashes: "",
-	} { // order: each is a test of its own
+	} { // order: the cases are independent
 		res := runOne(t, specOf(t, append(strings.Fields(settings), "protocol=2pl")...)[0])
 		mustBeOK(t, res)
 		if got := strings.Join(res.Notes, "; "); !strings.Contains(got, want) || want == "" && got != "" {

@@ -5,17 +5,16 @@ import (
 	"testing"
 )
 
-// TestShortWarmupIsSaid: requests that began before the window, when nobody was in anybody's
-// way yet, make up much of it.
-func TestShortWarmupIsSaid(t *testing.T) {
+// A warm-up that is short relative to the latency of the requests gets a note on initialization bias.
+func TestShortWarmupIsNoted(t *testing.T) {
 	const slow = "workload-param=op-think=50ms "
 	for settings, want := range map[string]string{
 		slow + "warmup=100ms": "the warm-up of 100ms is too short, so the results have initialization bias: use --warmup 1.9s",
 		slow + "warmup=2s":    "",
 		slow + "warmup=0s":    "the warm-up of 0s is too short",
 		"warmup=100ms":        "",
-		"workload=queue warmup=1ms workload-param=op-think=50ms": "", // finite work
-	} { // order: each is a test of its own
+		"workload=queue warmup=1ms workload-param=op-think=50ms": "", // a finite workload has no steady state
+	} { // order: the cases are independent
 		all := append(strings.Fields(settings), "protocol=2pl", "replication=none", "requests=60", "clients=2")
 		if !strings.Contains(settings, "workload=") {
 			all = append(all, "distribution=uniform")
@@ -28,14 +27,15 @@ func TestShortWarmupIsSaid(t *testing.T) {
 	}
 }
 
-// TestCutWaitsAreSaid: adaptive waits are as long as requests take only up to their bound.
-func TestCutWaitsAreSaid(t *testing.T) {
+// An adaptive backoff follows the latency of requests only up to backoff-max. A run in which that limit
+// applies gets a note.
+func TestCappedBackoffIsNoted(t *testing.T) {
 	for settings, want := range map[string]bool{
 		"retry=adaptive backoff-max=2ms":                 true,
 		"retry=adaptive backoff-max=1m":                  false,
 		"retry=exponential backoff-max=2ms":              false,
-		"retry=adaptive backoff-max=2ms keys=1000000000": false, // nobody aborts, so nobody waits
-	} { // order: each is a test of its own
+		"retry=adaptive backoff-max=2ms keys=1000000000": false, // no attempt aborts, so there is no backoff
+	} { // order: the cases are independent
 		all := append([]string{"protocol=occ", "distribution=uniform", "replication=none", "requests=200", "keys=60", "clients=8"}, strings.Fields(settings)...)
 		res := runOne(t, specOf(t, all...)[0])
 		mustBeOK(t, res)

@@ -24,7 +24,8 @@ func progressStatus(r *reports.Result) string {
 	return string(r.Checks[slices.IndexFunc(r.Checks, func(c reports.Check) bool { return c.Name == "progress" })].Status)
 }
 
-// Both must elect a leader in 1 to 2 election timeouts, and then find it within an RPC timeout.
+// Both protocols must elect a leader within 1 to 2 election timeouts, and then find it within an RPC
+// timeout.
 func TestZoneCrashCostsPercolatorOneElection(t *testing.T) {
 	for _, protocol := range []string{"percolator", "cockroach"} {
 		r := runSettings(t, "distribution=uniform clients=6 think=20ms network=three-zones fault=crash:zone=tokyo-1@1s+10s duration=4s protocol="+protocol)
@@ -54,7 +55,8 @@ func TestOracleFailsOver(t *testing.T) {
 	}
 }
 
-// The new leader's first timestamp follows a sync on a majority, which the slow disk of zone c is part of.
+// Before it issues a timestamp, the new leader must sync on a majority, which includes the slow disk in
+// zone c.
 func TestOracleReplicatesItsRange(t *testing.T) {
 	const slowSync = 300 * time.Millisecond
 	r := runSettings(t, withStandbys+"protocol=to read=1 fsync=3ms fault=slow-disk=100:zone=c@150ms,crash:service=oracle@200ms")
@@ -76,7 +78,7 @@ func TestOracleNeedsMajority(t *testing.T) {
 		"fault=crash:service=oracle@100ms+800ms": true,
 		"fault=crash:service=oracle@100ms+800ms replicas=1":             true,
 		"fault=crash:service=oracle@100ms+800ms service-failover=false": false,
-		// Its standbys still hear it, so none takes over.
+		// The standbys can still reach the oracle, so none of them takes over.
 		"fault=partition:service=oracle/clients@100ms+800ms": false,
 	} {
 		r := runSettings(t, withStandbys+"protocol=to "+settings)

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestRetriesDoNotPileUpWork: pipelined attempts abort at one shard and retry faster than the
-// other shards can serve what they left behind. The queues must stay bounded by the clients.
+// Pipelined attempts abort at one shard, and retry faster than the other shards can serve their abandoned
+// operations. The queue lengths must stay proportional to the number of clients.
 func TestRetriesDoNotPileUpWork(t *testing.T) {
 	const (
 		base = `protocol=2pl-waitdie param=2pl-waitdie.update-lock=u seed=988194472 distribution=scrambled-zipfian keys=50 ops=3
@@ -19,7 +19,8 @@ func TestRetriesDoNotPileUpWork(t *testing.T) {
 
 		maxQueue = 24 * 3 // clients × operations
 	)
-	// The first runs long enough for slow scans to hold everyone up, which is not a livelock.
+	// The first run is long enough for slow scans to block all clients, which must not be reported as a
+	// livelock.
 	for _, settings := range []string{disk + " serve=granted extend=warmup", disk, cpu + " serve=granted", cpu} {
 		r := runWith(t, strings.Fields(base+settings)...)
 		mustBeOK(t, r)

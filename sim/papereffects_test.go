@@ -42,7 +42,7 @@ func TestBambooGainsWithAnEarlyHotRow(t *testing.T) {
 	}
 }
 
-// TestBambooRollsBackExposedWrites: a version that was read and then undone is no wrong read.
+// Reading a version that is later rolled back does not fail the check of reads.
 func TestBambooRollsBackExposedWrites(t *testing.T) {
 	r := inMemory(t, "protocol=bamboo distribution=uniform keys=6 ops=2 clients=4 workload-param=undo=0.5 warmup=0s requests=200")
 	if r.Aborts["cascade"] == 0 {
@@ -50,7 +50,8 @@ func TestBambooRollsBackExposedWrites(t *testing.T) {
 	}
 }
 
-// TestNoneIsAnUpperBound: it loses money without failing the run, and is not what others are measured by.
+// The protocol none loses money without failing the run. Reports show it as an upper bound, and do not use
+// it as the reference for other protocols.
 func TestNoneIsAnUpperBound(t *testing.T) {
 	const bank = "workload=bank distribution=uniform keys=40 clients=8 retry=immediate warmup=1ms requests=2000 protocol="
 	none, si := inMemory(t, bank+"none"), inMemory(t, bank+"si")

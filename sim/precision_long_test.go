@@ -10,8 +10,8 @@ import (
 	"interleave/reports"
 )
 
-// TestPrecisionCovers: how many of the intervals at which runs end hold the true throughput,
-// beside those of runs of the same length that did not choose their end. The truth is the mean
+// The test counts how often the confidence interval of a run that ends by its precision contains the true
+// throughput. It compares that with runs of the same, but fixed, length. The true throughput is the mean
 // of long runs with other seeds.
 func TestPrecisionCovers(t *testing.T) {
 	const seeds = 100
@@ -19,7 +19,7 @@ func TestPrecisionCovers(t *testing.T) {
 		{"2pl", "uniform", "2%"}, {"occ", "zipfian", "5%"}, {"2pl", "zipfian", "10%"},
 	} {
 		run := func(seed int, name, value string) *reports.Result {
-			return played(t, "protocol="+c.protocol, "distribution="+c.distribution, "check=false", "seed="+strconv.Itoa(seed), name+"="+value)
+			return runPassing(t, "protocol="+c.protocol, "distribution="+c.distribution, "check=false", "seed="+strconv.Itoa(seed), name+"="+value)
 		}
 		truth := 0.0
 		for i := range 5 {

@@ -11,7 +11,7 @@ import (
 )
 
 // Concurrent calls of Run give the same results as consecutive ones.
-func TestRunsAtOnce(t *testing.T) {
+func TestConcurrentRuns(t *testing.T) {
 	var runs []spec.Run
 	for _, replication := range []string{"raft", "quorum"} {
 		runs = append(runs, specOf(t, "protocol=2pl,occ", "distribution=uniform", "requests=200", "replication="+replication)...)

@@ -20,8 +20,8 @@ func TestLoadJustAboveCapacity(t *testing.T) {
 	}
 }
 
-// Lock conversions overtake the queue for as long as retries arrive. That is starvation and no deadlock:
-// the blocked operations go on once the retries stop.
+// Lock conversions overtake the queue for as long as retries arrive. That is starvation and not a
+// deadlock: the blocked operations proceed once the retries stop.
 func TestStarvationIsALivelock(t *testing.T) {
 	s := specOf(t, strings.Fields(`protocol=mv2pl param=detect=wait param=detect-after=15ms param=detect-interval=15ms param=granularity=table
 		param=update-lock=u param=victim=fewest-locks timestamps=oracle oracle-service=exp:500µs workload=tpcc workload-param=remote-lines=0.1
@@ -36,7 +36,7 @@ func TestStarvationIsALivelock(t *testing.T) {
 
 func TestSlowProgressIsNoLivelock(t *testing.T) {
 	for _, settings := range []string{
-		// Thousands of aborts for each commit, while the holder of the one row commits.
+		// There are thousands of aborts per commit, but the holder of the only row keeps committing.
 		"protocol=2pl-nowait retry=immediate keys=1 ops=1 read=0 rmw=1 clients=8 fsync=50ms warmup=0s requests=120",
 		"protocol=2pl param=detect=wait param=detect-after=1s duration=30s",
 		"protocol=2pl clients=1 think=1m duration=100s",

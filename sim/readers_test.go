@@ -6,9 +6,8 @@ import (
 	"interleave/txnproto"
 )
 
-// TestOnlyWrittenShardsPrepare: one client reads or writes a row at each of two shards, half
-// of the time. Where reads stand whatever others do, prepares go to shards that have
-// something to carry out, and to no other.
+// One client accesses a row at each of two shards, and each access is a read or a write with equal
+// probability. If the protocol's reads need no validation, only the shards with writes get a prepare.
 func TestOnlyWrittenShardsPrepare(t *testing.T) {
 	for _, protocol := range protocols {
 		p, _ := txnproto.ProtocolNamed(protocol)
@@ -25,9 +24,8 @@ func TestOnlyWrittenShardsPrepare(t *testing.T) {
 	}
 }
 
-// TestReadersAreNotVotedOn: nobody prepares for a transaction that has only read, at how many
-// shards it may be. At most each shard is asked once, all at the same time. The exception is bamboo,
-// whose readers depend on uncommitted writers.
+// A read-only transaction needs no prepare, however many shards it has read. At most it sends one message
+// to each shard, in parallel. The exception is bamboo, whose readers depend on uncommitted writers.
 func TestReadersAreNotVotedOn(t *testing.T) {
 	for _, protocol := range protocols {
 		r := runOne(t, specOf(t, "protocol="+protocol, "replication=quorum", "distribution=uniform", "shards=2", "keys=2", "ops=2", "clients=1",

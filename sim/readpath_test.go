@@ -20,7 +20,7 @@ const (
 func TestReadPathMessageDelays(t *testing.T) {
 	for _, c := range []struct {
 		settings                string
-		lease, index, heartbeat int // message delays, and those of heartbeats among index
+		lease, index, heartbeat int // message delays; heartbeat is the part of index spent on heartbeats
 	}{
 		{"protocol=2pl shards=1 read=1", 2 + 2, 4 + 4, 4},
 		{"protocol=2pl shards=1 read=1 replication=raft", 2 + 2, 4 + 4, 4},
@@ -62,8 +62,9 @@ func TestUnloggedVoteWaitsForHeartbeats(t *testing.T) {
 	}
 }
 
-// A busy leader always has one round in progress: four messages in 20 ms, whatever the number of
-// reads. A read cannot use the round that it arrives in, so it waits for longer than one.
+// A busy leader always has one round of heartbeats in progress, which takes four messages and 20 ms
+// whatever the number of reads. A read cannot use the round that is in progress when it arrives, so it
+// waits for more than one round.
 func TestConcurrentReadsShareRounds(t *testing.T) {
 	r := runOne(t, specOf(t, strings.Fields(onlyLinks+"protocol=2pl replication=quorum read-path=read-index shards=1 ops=1 read=1 rate=1000 clients=200 duration=1s")...)[0])
 	if n := messages(r, "heartbeat"); n < 196 || n > 200 {

@@ -20,7 +20,8 @@ func fullyReplicated(t *testing.T, settings string) *reports.Result {
 	return r
 }
 
-// The delays follow from the papers' message flows, for a client in b. Its other home is a or c, equally often.
+// The expected delays follow from the message flows in the papers, for a client in region b. The second
+// home of its transactions is region a or c, with equal probability.
 func TestMessageDelaysUnderFullReplication(t *testing.T) {
 	const local, foreign, multi = "workload-param=multi-home=0", "workload-param=foreign-home=1", "workload-param=multi-home=1"
 	for _, c := range []struct {
@@ -32,10 +33,10 @@ func TestMessageDelaysUnderFullReplication(t *testing.T) {
 		{"protocol=slog " + foreign, (40 + 80) / 2},
 		{"protocol=detock " + foreign, (40 + 80) / 2},
 		{"protocol=detock param=overshoot=0s " + multi, (40 + 80) / 2},
-		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + (20 + 30 + 40)) / 2}, // through a
+		{"protocol=slog param=multi-home-epoch=1us " + multi, (40 + (20 + 30 + 40)) / 2}, // ordered in region a
 		{"protocol=slog param=multi-home-epoch=1us ordering-zone=b " + multi, (40 + 80) / 2},
 		{"protocol=slog full-replication=sync " + local, 40},    // the nearer of two followers
-		{"protocol=calvin full-replication=async " + local, 40}, // to a, and back
+		{"protocol=calvin full-replication=async " + local, 40}, // a round trip to region a
 		{"protocol=calvin full-replication=async ordering-zone=b " + multi, 0},
 		{"protocol=calvin full-replication=sync ordering-zone=c " + local, 80 + 60},
 	} {
@@ -60,7 +61,7 @@ func TestDetockResolvesDeadlocksWithoutAborts(t *testing.T) {
 	}
 }
 
-// A region that is cut off goes on committing its local transactions, and no other region gets them.
+// A region that is cut off keeps committing its local transactions, which no other region receives.
 func TestRegionLoss(t *testing.T) {
 	const oneClient = "protocol=slog client-zones=b clients=1 update=1 distribution=uniform workload-param=multi-home=0 "
 	healthy := fullyReplicated(t, oneClient+"requests=100").RegionLoss
@@ -92,7 +93,7 @@ func TestAsynchronousRowsAreMarked(t *testing.T) {
 }
 
 func TestFullReplicationRefuses(t *testing.T) {
-	for settings, want := range map[string]string{ // order: each is a test of its own
+	for settings, want := range map[string]string{ // order: the cases are independent
 		"network=five-regions":                                     "want at least 5, or --regions",
 		"regions=five-regions shards=4":                            "want a multiple of 5, such as 20 for 4 partitions",
 		"full-replication=off":                                     "want async or sync",

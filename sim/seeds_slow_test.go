@@ -12,12 +12,11 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestSeedsDrawAnew gives one setting after the other exponential times and asks a
-// client alone, over many seeds, what a request spends in them: the means of the seeds
-// must scatter as those of independent draws do, and about the mean of the setting.
-// Where a time does not come from the seed, they do not scatter at all; where seeds
-// share some of their draws, too little.
-func TestSeedsDrawAnew(t *testing.T) {
+// The test gives each setting in turn an exponential distribution, and measures a single client's mean
+// time in it under many seeds. These means must be centred on the setting's mean, with the variance of
+// independent draws. The variance is zero if the time does not depend on the seed, and too small if seeds
+// share some of their draws.
+func TestSeedsAreIndependent(t *testing.T) {
 	const (
 		seeds, requests = 40, 200
 		mean            = 1e6 // 1ms
@@ -27,9 +26,9 @@ func TestSeedsDrawAnew(t *testing.T) {
 	}
 	for _, c := range []struct {
 		setting string
-		draws   float64 // of a request
+		draws   float64 // number of draws per request
 		spent   func(r *reports.Result) float64
-		besides float64 // what is constant in it, or much less random
+		besides float64 // the part of the time that is constant, or nearly so
 		more    []string
 	}{
 		{setting: "cpu-op=exp:1ms", draws: 2, spent: part(wire.PartCPUService)},
@@ -57,7 +56,7 @@ func TestSeedsDrawAnew(t *testing.T) {
 			m := sum / seeds
 			sd := math.Sqrt(max(0, squares-m*sum) / (seeds - 1))
 			want := mean * math.Sqrt(c.draws/requests)
-			// Of 40 seeds, the estimate of a standard deviation has one of 11 %.
+			// With 40 seeds, the estimated standard deviation has a standard error of 11%.
 			if sd < 0.55*want || sd > 1.45*want {
 				t.Errorf("over %d seeds the mean scatters by %v, want about %v", seeds, time.Duration(sd), time.Duration(want))
 			}

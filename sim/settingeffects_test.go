@@ -20,7 +20,7 @@ import (
 // A probe changes one setting from one value to another.
 type probe struct {
 	setting, from, to string
-	context           string // other settings, under which it should matter
+	context           string // other settings, under which the change should have an effect
 	effect            effect
 }
 
@@ -51,7 +51,8 @@ var (
 )
 
 const (
-	// idle is one client without conflicts. Its pauses keep it from falling into step with epochs and batches.
+	// idle is one client without conflicts. Its random think time keeps it from synchronizing with epochs
+	// and batches.
 	idle      = "distribution=uniform replication=quorum clients=1 ops=4 think=exp:20ms requests=20 warmup=0s extend=none "
 	busy      = "clients=8 think=0s requests=60 "
 	conflicts = busy + "keys=6 ops=2 read=0.4 rmw=0.6 "
@@ -61,7 +62,8 @@ const (
 	crashing  = "fault=crash:leader0" + faultTime + " "
 )
 
-// probes has the expected direction of each setting. One that is missing here must merely change the run.
+// probes returns the expected effect of each setting. A setting that is not listed here only has to change
+// the run.
 func probes() []probe {
 	all := []probe{
 		{"cpu-op", "20us", "5ms", "", slower},
@@ -158,7 +160,8 @@ func probes() []probe {
 	return append(all, derivedProbes(all)...)
 }
 
-// derivedProbes returns a probe for each setting, and each choice of one, that has none.
+// derivedProbes returns a probe for each setting, and for each choice of a setting, that listed does not
+// cover.
 func derivedProbes(listed []probe) (derived []probe) {
 	for _, f := range spec.Fields() {
 		if slices.Contains([]string{"Protocol", "Workload", "Retry", "Measurement", "Files"}, f.Group) || f.Group == "Clients" && f.ShapesLoad() {
@@ -172,7 +175,7 @@ func derivedProbes(listed []probe) (derived []probe) {
 			context = failing + crashing
 		}
 		switch {
-		case f.Name == "regions": // it has the choices of network
+		case f.Name == "regions": // it has the same choices as network
 		case f.Kind == spec.KindChoice:
 			for _, choice := range f.Choices() {
 				if _, external := registry.Extended(registry.Kind(f.Name), choice); !has(choice) && choice != f.Default && !external {
@@ -207,7 +210,7 @@ func (p probe) expand(protocols, value string) ([]spec.Run, []string, error) {
 	return runs, s.Notes(), err
 }
 
-// resultCache shares the baselines of probes.
+// resultCache lets probes share the results of their baseline runs.
 type resultCache map[string]*reports.Result
 
 func (c resultCache) run(t *testing.T, run spec.Run) *reports.Result {
@@ -229,9 +232,9 @@ func reportsIgnored(r *reports.Result, setting string) bool {
 	return slices.ContainsFunc(r.NoteDetails, func(n note.Note) bool { return n.Kind == note.SettingIgnored && n.Args.Setting == setting })
 }
 
-// comparison is all protocols with one value of a probe's setting.
+// comparison holds the runs of all protocols with one value of a probe's setting.
 type comparison struct {
-	runs  map[string]spec.Run // without the protocols that refuse it
+	runs  map[string]spec.Run // by protocol; omits those that reject the value
 	notes []string
 }
 
@@ -251,7 +254,8 @@ func (c comparison) names(protocol string) bool {
 	return slices.ContainsFunc(c.notes, func(n string) bool { return slices.Contains(strings.FieldsFunc(n, isPunctuation), protocol) })
 }
 
-// outcomeOf says what the probe does under one protocol, or fails the test.
+// outcomeOf returns the outcome of the probe under one protocol. It fails the test if that outcome is not
+// acceptable.
 func (p probe) outcomeOf(t *testing.T, protocol string, old, new comparison, cache resultCache) string {
 	to, runs := new.runs[protocol]
 	fixed := to.FixedSettings()[p.setting]

@@ -2,11 +2,11 @@ package sim_test
 
 import "testing"
 
-// TestTransactionsStayInTheirShards: under both placements, transactions that touch one shard
-// need no two-phase commit, and those that touch two ask one participant each.
+// Under both placements, a transaction that touches one shard needs no two-phase commit, and one that
+// touches two shards sends one prepare.
 func TestTransactionsStayInTheirShards(t *testing.T) {
 	for _, placement := range []string{"hash", "range"} {
-		for shards, want := range map[string]int{"1": 0, "2": 200} { // order: each is a test of its own
+		for shards, want := range map[string]int{"1": 0, "2": 200} { // order: the cases are independent
 			r := specOf(t, "protocol=2pl", "distribution=zipfian", "theta=0.6", "replication=none", "placement="+placement, "rmw=1",
 				"workload-param=txn-shards="+shards, "warmup=0s", "clients=6", "requests=200")[0]
 			res := runOne(t, r)

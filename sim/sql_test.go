@@ -8,7 +8,7 @@ import (
 	"interleave/reports"
 )
 
-// withFiles puts files into an empty directory that the test is then in.
+// withFiles changes to a new temporary directory, and writes the given files to it.
 func withFiles(t *testing.T, texts map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
@@ -19,8 +19,8 @@ func withFiles(t *testing.T, texts map[string]string) {
 	}
 }
 
-// TestSQLTransfers: who reads balances and writes them back loses money under rc, and under nothing
-// that promises more; who lets the database do the sum, or locks first, loses none.
+// A transfer that reads balances and writes them back loses money under rc, but not at any stronger level.
+// A transfer that computes the balance in its UPDATE, or locks the rows first, never loses money.
 func TestSQLTransfers(t *testing.T) {
 	const draw = "\\set a random(1, 10)\n\\set b (:a + random(0, 8)) % 10 + 1\n\\set x random(1, 100)\n"
 	const write = "update accounts set balance = :balance - :x where id = :a;\nupdate accounts set balance = balance + :x where id = :b;\nend;"
@@ -53,7 +53,7 @@ func TestSQLTransfers(t *testing.T) {
 	}
 }
 
-// TestSQLConstraints: keys, indexes and what refers to what stay right when many change them at once.
+// Keys, indexes and foreign keys stay consistent under concurrent changes.
 func TestSQLConstraints(t *testing.T) {
 	withFiles(t, map[string]string{
 		"shop.sql": `create table customers (id int primary key, email int unique, city int);
@@ -81,7 +81,7 @@ delete from orders where customer = :c;
 delete from customers where id = :c;
 commit;`,
 	})
-	// By an index, and by reading all rows: "+ 0" is in no index.
+	// The invariant counts both through an index and by a full scan, which "+ 0" forces.
 	const holds = `select (select count(*) from orders o left join customers c on c.id = o.customer where c.id is null) = 0
  and (select count(*) from customers where city = 1) = (select count(*) from customers where city + 0 = 1)
  and (select count(distinct email) from customers) = (select count(*) from customers)
@@ -92,7 +92,7 @@ commit;`,
 		"2pl", "occ", "si", "rc", "ssi", "calvin", "to", "tictoc", "2pl-waitdie", "postgres", "si" + firstCommitter, "ssi" + firstCommitter,
 	} {
 		shards := "shards=3"
-		if protocol == "si" || protocol == "postgres" { // over several, si lets go of a row that is referred to before the commit
+		if protocol == "si" || protocol == "postgres" { // with several shards, these release the lock on a referenced row before the commit
 			shards = "shards=1"
 		}
 		r := runWith(t, append(strings.Fields("protocol="+protocol), shards, "sql=order.sql@2+move.sql+leave.sql", "schema=shop.sql",

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// A run has a caveat on query plans only if its transactions were exposed to the choice.
+// A run has a caveat on query plans only if the choice of plan could have affected its transactions.
 func TestPlanCaveatsOfRuns(t *testing.T) {
 	const (
 		group        = "\\set g random(0, 1)\nbegin;\n"

@@ -32,7 +32,7 @@ insert into accounts select i, 1000 from generate_series(1, 10 * :scale) i;`,
 	})
 	for _, c := range []struct {
 		settings []string
-		rate     float64 // on the server; 0: not compared
+		rate     float64 // commits per second on the real server; 0 if not compared
 		method   string
 		warns    bool
 	}{

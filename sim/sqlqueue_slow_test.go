@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// One client takes the jobs in order, also one that it has put back among purged rows.
+// One client takes the jobs in order, including a job that it has reinserted among purged rows.
 func TestJobsAreTakenInOrder(t *testing.T) {
 	for order, holds := range map[string]string{"id": "min(id) = 121", "id desc": "max(id) = 880"} {
 		script := "begin;\nselect id as last from jobs order by " + order + " limit 1 \\gset\n" +

@@ -8,7 +8,7 @@ import (
 	"interleave/reports"
 )
 
-// jobQueue runs a worker script for that many requests on a table of 1,000 pending jobs.
+// jobQueue runs a worker script on a table of 1,000 pending jobs.
 func jobQueue(t *testing.T, index, script, holds string, settings ...string) []*reports.Result {
 	t.Helper()
 	withFiles(t, map[string]string{

@@ -6,9 +6,7 @@ import (
 	"interleave/reports"
 )
 
-// TestSerializableMakesProgress: serializability costs throughput where everybody is in
-// conflict with everybody, and no more over several shards than on one: somebody always
-// commits.
+// Under heavy contention, ssi keeps at least 40% of the throughput of si, with one shard and with several.
 func TestSerializableMakesProgress(t *testing.T) {
 	for _, shards := range []string{"1", "2", "3"} {
 		t.Run(shards+" shards", func(t *testing.T) {

@@ -8,9 +8,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// TestStudies: each study of the program says what it asks, who has asked it, where its
-// settings are from and what came out,
-// and the first and the last of its runs work.
+// Each built-in experiment documents its question, its source, the origin of its settings and its
+// findings. Its first and last runs must pass.
 func TestStudies(t *testing.T) {
 	for _, name := range spec.Experiments() {
 		s := spec.New()
@@ -22,7 +21,7 @@ func TestStudies(t *testing.T) {
 				t.Errorf("%s has no %s", name, about)
 			}
 		}
-		for setting, value := range map[string]string{"requests": "40", "warmup": "0s", "seed": "1"} { // order: none is for another
+		for setting, value := range map[string]string{"requests": "40", "warmup": "0s", "seed": "1"} { // order: the settings are independent
 			if err := s.Set(setting, value); err != nil {
 				t.Fatal(err)
 			}

@@ -70,8 +70,8 @@ func TestBenchBaseRetriesDrawNewKeys(t *testing.T) {
 	}
 }
 
-// At read committed, BenchBase rolls back a Delivery that finds its order delivered. Of twelve terminals, the first
-// delivers no district.
+// At read committed, BenchBase rolls back a Delivery whose order has already been delivered. With twelve
+// terminals, the first one is assigned no district to deliver.
 func TestBenchBaseDeliversOnce(t *testing.T) {
 	text := strings.NewReplacer("REPEATABLE_READ", "READ_COMMITTED", "<name>NewOrder", "<name>Delivery", ">10<", ">12<").
 		Replace(testbedFile(t, "benchbase-tpcc-districts.xml"))
@@ -81,7 +81,8 @@ func TestBenchBaseDeliversOnce(t *testing.T) {
 	}
 }
 
-// followAdvice converts a Deneva header with the flags of the note that contains topic. That note must then be gone.
+// followAdvice converts a Deneva header, and applies the flags that the note containing topic advises.
+// That note must then disappear.
 func followAdvice(t *testing.T, macros, topic string) spec.Run {
 	t.Helper()
 	text := testbedFile(t, "deneva-fork.h") + "#define " + strings.ReplaceAll(macros, ", ", "\n#define ") + "\n"

@@ -17,18 +17,18 @@ import (
 	"interleave/txnproto"
 )
 
-// everything keeps a run's attempts and checks each.
-type everything struct {
+// checkingKeeper is a timeline.Keeper that retains and validates every attempt.
+type checkingKeeper struct {
 	t        *testing.T
 	attempts map[txnproto.ClientID][]timeline.Attempt
-	named    int // waits for somebody who is known
+	named    int // number of waits whose blocker is known
 	until    event.Time
-	waited   time.Duration // in waits that ended by then
+	waited   time.Duration // total time of the waits that have ended
 }
 
-func (e *everything) Enough(_, _ event.Time) bool { return false }
+func (e *checkingKeeper) Enough(_, _ event.Time) bool { return false }
 
-func (e *everything) Keep(a *timeline.Attempt) {
+func (e *checkingKeeper) Keep(a *timeline.Attempt) {
 	mine := e.attempts[a.Client]
 	if n := len(mine); n > 0 && mine[n-1].End > a.Begin {
 		e.t.Errorf("%v begins at %v, while %v of the same client is under way", a.Txn, a.Begin, mine[n-1].Txn)
@@ -60,18 +60,17 @@ func (e *everything) Keep(a *timeline.Attempt) {
 	e.attempts[a.Client] = append(mine, *a)
 }
 
-// A run with a recorder is the same run, and what is recorded agrees with what the report
-// has counted.
+// Recording a timeline does not change the run, and the timeline agrees with the result's counts.
 func TestTimelineChangesNothing(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "2pl-woundwait", "to", "ssi", "occ", "occ-forward", "calvin"} {
 		for _, replication := range []string{"quorum", "raft"} {
 			if replication == "raft" && protocol != "2pl" {
-				continue // what is recorded is told above the logs
+				continue // the timeline does not depend on the replication layer
 			}
 			t.Run(protocol+"/"+replication, func(t *testing.T) {
 				run := specOf(t, "protocol="+protocol, "logic=client", "replication="+replication, "distribution=zipfian", "keys=300", "requests=500", "warmup=0s")[0]
 				plain := runOne(t, run)
-				kept := &everything{t: t, until: event.Time(plain.WindowNS), attempts: map[txnproto.ClientID][]timeline.Attempt{}}
+				kept := &checkingKeeper{t: t, until: event.Time(plain.WindowNS), attempts: map[txnproto.ClientID][]timeline.Attempt{}}
 				recorded, err := sim.Run(context.Background(), run, sim.Options{Timeline: timeline.New(kept)})
 				if err != nil {
 					t.Fatal(err)
@@ -107,7 +106,7 @@ func TestTimelineChangesNothing(t *testing.T) {
 	}
 }
 
-// A stretch ends the run when its attempts are over.
+// A timeline.Stretch ends the run once the attempts in its interval have ended.
 func TestStretchEndsTheRun(t *testing.T) {
 	run := specOf(t, "protocol=occ", "replication=quorum", "distribution=zipfian", "requests=100000")[0]
 	s := &timeline.Stretch{From: event.Time(100 * time.Millisecond), To: event.Time(200 * time.Millisecond)}
@@ -131,8 +130,7 @@ func TestStretchEndsTheRun(t *testing.T) {
 	}
 }
 
-// TestLifeAsPictureAndText: in the picture of a request's life time runs forwards, and it names the
-// same keys as the text.
+// In the picture of a request's life, time only moves forward, and the keys are the same as in the text.
 func TestLifeAsPictureAndText(t *testing.T) {
 	run := specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "theta=1", "requests=2000")[0]
 	worst := &timeline.Worst{From: run.Warmup}

@@ -18,9 +18,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// drawing returns the protocols that draw timestamps, those that cannot have them from
-// clocks only when inOrder.
-func drawing(t *testing.T, protocols []string, inOrder bool) []string {
+// timestampProtocols returns those of the protocols that draw timestamps. Unless inOrder is set, it omits
+// the ones that cannot take them from clocks.
+func timestampProtocols(t *testing.T, protocols []string, inOrder bool) []string {
 	t.Helper()
 	var names []string
 	for _, name := range protocols {
@@ -35,43 +35,44 @@ func drawing(t *testing.T, protocols []string, inOrder bool) []string {
 	return names
 }
 
-// clocked are settings under which clocks differ by more than a transaction takes.
+// clocked has settings under which the clock skew exceeds the duration of a transaction.
 var clocked = [][]string{
 	{"clock-skew=5ms"},
 	{"clock-skew=20ms", "clock-catch-up=true"},
 	{"clock-skew=2ms", "clock-drift=50000"},
 }
 
-// TestSkewedClocksKeepThePromise: loose clocks cost aborts, never the isolation.
-func TestSkewedClocksKeepThePromise(t *testing.T) { skewedClocksKeepThePromise(t, mainProtocols) }
+// Clock skew causes aborts, but never violates the isolation level.
+func TestSkewedClocksPreserveIsolation(t *testing.T) { skewedClocksPreserveIsolation(t, mainProtocols) }
 
-func skewedClocksKeepThePromise(t *testing.T, protocols []string) {
+func skewedClocksPreserveIsolation(t *testing.T, protocols []string) {
 	for _, replication := range []string{"none", "quorum", "raft"} {
 		clocks := clocked
 		if replication == "raft" {
-			clocks = clocked[:1] // one kind is enough where runs take longer
+			clocks = clocked[:1] // these runs are slow, so one configuration is enough
 		}
 		for i, c := range clocks {
 			t.Run(fmt.Sprintf("%s/%d", replication, i), func(t *testing.T) {
-				mixedWorkloads(t, drawing(t, protocols, false), append([]string{"replication=" + replication, "timestamps=clock"}, c...))
+				mixedWorkloads(t, timestampProtocols(t, protocols, false), append([]string{"replication=" + replication, "timestamps=clock"}, c...))
 			})
 		}
 	}
 }
 
-// TestOracleKeepsThePromise, with one that is slow, so that commits are decided long
-// before they have their timestamps, and overtake each other.
-func TestOracleKeepsThePromise(t *testing.T) { oracleKeepsThePromise(t, mainProtocols) }
+// The isolation level holds with a slow oracle, under which commits are decided long before they get their
+// timestamps, and overtake each other.
+func TestOraclePreservesIsolation(t *testing.T) { oraclePreservesIsolation(t, mainProtocols) }
 
-func oracleKeepsThePromise(t *testing.T, protocols []string) {
+func oraclePreservesIsolation(t *testing.T, protocols []string) {
 	for _, replication := range []string{"none", "quorum", "raft"} {
 		t.Run(replication, func(t *testing.T) {
-			mixedWorkloads(t, drawing(t, protocols, true), []string{"replication=" + replication, "timestamps=oracle", "oracle-service=exp:300us"})
+			mixedWorkloads(t, timestampProtocols(t, protocols, true), []string{"replication=" + replication, "timestamps=oracle", "oracle-service=exp:300us"})
 		})
 	}
 }
 
-// mixedWorkloads runs two workloads under each protocol, the first of them twice.
+// mixedWorkloads runs two workloads under each protocol. It repeats the first, to check that it is
+// deterministic.
 func mixedWorkloads(t *testing.T, protocols, settings []string) {
 	t.Helper()
 	settings = append(settings, "protocol="+strings.Join(protocols, ","), "clients=8", "requests=150", "warmup=10ms", "distribution=uniform")
@@ -85,18 +86,18 @@ func mixedWorkloads(t *testing.T, protocols, settings []string) {
 	}
 }
 
-// TestTimestampsSurviveCrashes loses leaders under clocks and under an oracle.
+// Leaders crash while timestamps come from clocks, and while they come from an oracle.
 func TestTimestampsSurviveCrashes(t *testing.T) { timestampsSurviveCrashes(t, mainProtocols) }
 
 func timestampsSurviveCrashes(t *testing.T, protocols []string) {
 	for _, source := range []string{"clock", "oracle"} {
-		for _, protocol := range drawing(t, protocols, source == "oracle") {
+		for _, protocol := range timestampProtocols(t, protocols, source == "oracle") {
 			t.Run(source+"/"+protocol, func(t *testing.T) {
 				spec := specOf(t, "protocol="+protocol, "workload=bank", "distribution=uniform", "keys=60", "workload-param=audit=0.05",
 					"workload-param=audit-keys=5", "clients=8", "requests=600", "warmup=10ms", "crash=n1@50ms+1s,n2@3s+1s", "timestamps="+source)[0]
 				if source == "clock" {
 					spec.ClockSkew = 5 * time.Millisecond
-				} else if err := spec.Set("oracle-service", "exp:1ms"); err != nil { // commits are lost that wait for it
+				} else if err := spec.Set("oracle-service", "exp:1ms"); err != nil { // so that crashes hit commits that are waiting for the oracle
 					t.Fatal(err)
 				}
 				res := runOne(t, spec)
@@ -109,8 +110,7 @@ func timestampsSurviveCrashes(t *testing.T, protocols []string) {
 	}
 }
 
-// TestExactClocksAreNearlyACounter: without skew, clocks give the order in which the
-// attempts begin, as the counter does.
+// Without skew, clocks order attempts by their start time, as the counter does.
 func TestExactClocksAreNearlyACounter(t *testing.T) {
 	for _, protocol := range []string{"to", "2pl-waitdie"} {
 		var rates []reports.Interval
@@ -125,9 +125,9 @@ func TestExactClocksAreNearlyACounter(t *testing.T) {
 	}
 }
 
-// TestSlowClocksStarve: with clocks that differ by more than a transaction takes, those
-// behind come too late; under wait-die and wound-wait they count as old and win. A
-// client that moves its clock on past what it was too late for fares as the others.
+// If the clock skew exceeds the duration of a transaction, clients with slow clocks abort more under
+// timestamp ordering. Under wait-die and wound-wait, their transactions count as older and win. A client
+// that advances its clock after such an abort does as well as the others.
 func TestSlowClocksStarve(t *testing.T) {
 	ratios := func(protocol string, settings ...string) (slow, fast, all float64) {
 		base := []string{"protocol=" + protocol, "replication=quorum", "distribution=uniform", "keys=500", "update=0.5", "requests=2000", "timestamps=clock"}
@@ -156,8 +156,8 @@ func TestSlowClocksStarve(t *testing.T) {
 	}
 }
 
-// TestSnapshotsWaitForClocks: under si with exact clocks no operation comes before its
-// machine's clock is as far; with skew those of fast clients do, and wait.
+// Under si, an operation waits until its node's clock has reached the snapshot timestamp. That never
+// happens with exact clocks. With skew, it delays the clients whose clocks are fast.
 func TestSnapshotsWaitForClocks(t *testing.T) {
 	run := func(skew string) *reports.Result {
 		res := runOne(t, specOf(t, "protocol=si", "replication=quorum", "distribution=uniform", "keys=10000", "requests=2000", "timestamps=clock", "clock-skew="+skew)[0])
@@ -177,9 +177,9 @@ func TestSnapshotsWaitForClocks(t *testing.T) {
 	}
 }
 
-// TestOracleAloneByHand works out what a client alone pays for its timestamps: a way
-// there, a way back and the oracle's service for each.
-func TestOracleAloneByHand(t *testing.T) {
+// The time that a single client spends on timestamps is calculated by hand. Each timestamp takes a round
+// trip and the oracle's service time.
+func TestOracleLatencyOfSingleClient(t *testing.T) {
 	const service = 70 * time.Microsecond
 	asks := map[string]func(r *reports.Result) uint64{
 		"to":          func(r *reports.Result) uint64 { return r.Committed },
@@ -189,10 +189,10 @@ func TestOracleAloneByHand(t *testing.T) {
 		"occ":         func(*reports.Result) uint64 { return 0 },
 		"si":          func(r *reports.Result) uint64 { return r.Committed + wrote(r) },
 		"ssi":         func(r *reports.Result) uint64 { return r.Committed + wrote(r) },
-		"rc":          func(r *reports.Result) uint64 { return 3 * r.Committed }, // of readers
+		"rc":          func(r *reports.Result) uint64 { return 3 * r.Committed }, // one snapshot for each of three statements
 		"mv2pl":       func(r *reports.Result) uint64 { return r.Committed - wrote(r) + wrote(r) },
 	}
-	for protocol, count := range asks { // order: each is a test of its own
+	for protocol, count := range asks { // order: the cases are independent
 		t.Run(protocol, func(t *testing.T) {
 			share := []string{"read=0.7", "update=0.3"}
 			if protocol == "rc" {
@@ -208,8 +208,8 @@ func TestOracleAloneByHand(t *testing.T) {
 				t.Fatalf("%d requests to the oracle and %d answers, by hand %d", asked, answered, n)
 			}
 			spent := time.Duration(res.Breakdown[wire.PartTimestamp])
-			// The ways are lognormal around 45 µs each with a mean 2 % above; their sum is
-			// within five deviations of its mean.
+			// A one-way delay is lognormal, with a median of 45 µs and a mean 2% higher. The sum of the
+			// delays must be within five standard deviations of its mean.
 			ways := float64(spent - time.Duration(n)*service)
 			mean, dev := 45_900.0*2*float64(n), 9_300*math.Sqrt(2*float64(n))
 			if math.Abs(ways-mean) > 5*dev {
@@ -240,11 +240,11 @@ func traffic(r *reports.Result, kind string) uint64 {
 	return 0
 }
 
-// wrote is how many of a lone client's requests wrote: each did in one log entry.
+// wrote returns how many of a single client's requests wrote anything. Each of them made one log entry.
 func wrote(r *reports.Result) uint64 { return r.Resources.LogEntries }
 
-// TestOracleIsABottleneck: however many clients there are, no more attempts begin than
-// the oracle serves. A few of those that commit in the window had been served before it.
+// With any number of clients, attempts cannot begin faster than the oracle serves them. The limit has a
+// margin for attempts that got their timestamp before the window opened.
 func TestOracleIsABottleneck(t *testing.T) {
 	res := runOne(t, specOf(t, "protocol=to", "replication=none", "distribution=uniform", "keys=1000000", "clients=64", "ops=2", "requests=2000",
 		"timestamps=oracle", "oracle-service=constant:1ms")[0])
@@ -257,8 +257,8 @@ func TestOracleIsABottleneck(t *testing.T) {
 	}
 }
 
-// TestSlowServiceIsNoStall: whoever waits for a clock, for the oracle, or for a disk or a
-// processor that is slow, or for a message that is sent again and again, has not been forgotten.
+// A run is not stalled while its requests wait for a clock, the oracle, a slow disk or CPU, or a
+// repeatedly retransmitted message.
 func TestSlowServiceIsNoStall(t *testing.T) {
 	for _, settings := range [][]string{
 		{"protocol=si", "timestamps=clock", "clock-skew=3m"},
@@ -268,8 +268,8 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 		{"protocol=2pl", "cpu-op=3m"},
 		{"protocol=2pl", "loss=0.9", "initial-leaders=preset"},
 		{"protocol=2pl", "bandwidth=30B"},
-		{"protocol=2pl", "cpu-op=4s", "cpu-commit=40s", "distribution=zipfian", "requests=60"}, // few come far
-		{"protocol=2pl", "workload-param=op-think=4s", "ops=60", "clients=1"},                  // slow altogether, and no step of it
+		{"protocol=2pl", "cpu-op=4s", "cpu-commit=40s", "distribution=zipfian", "requests=60"}, // few attempts get beyond their first operations
+		{"protocol=2pl", "workload-param=op-think=4s", "ops=60", "clients=1"},                  // the request is slow, but no single step is
 		{"protocol=rc", "timestamps=oracle", "oracle-service=4s", "ops=60", "read=1", "update=0", "clients=1"},
 	} {
 		all := append([]string{"replication=quorum", "distribution=uniform", "requests=5", "max-virtual-time=100h"}, settings...)
@@ -277,12 +277,12 @@ func TestSlowServiceIsNoStall(t *testing.T) {
 	}
 }
 
-// TestWaitForAClockIsAWait: a run that ends while all wait for clocks or for the oracle says so.
+// If a run ends while all requests wait for clocks or for the oracle, its verdict says so.
 func TestWaitForAClockIsAWait(t *testing.T) {
 	for settings, want := range map[string]string{
 		"protocol=si timestamps=clock clock-skew=40m":      "^reached --max-virtual-time 1m; outstanding requests: 24, blocked operations: [1-9][0-9]*$",
 		"protocol=to timestamps=oracle oracle-service=10h": "; outstanding requests: 24, blocked operations: 0, requests waiting for a timestamp: 24$",
-	} { // order: each is a test of its own
+	} { // order: the cases are independent
 		res := runOne(t, specOf(t, append(strings.Fields(settings), "replication=quorum", "distribution=uniform", "requests=5000000", "max-virtual-time=1m")...)[0])
 		if ok, _ := regexp.MatchString(want, res.Why); !ok || res.Verdict != reports.VerdictVirtualTimeBound {
 			t.Errorf("%s: %s, %s; want %s", settings, res.Verdict, res.Why, want)
@@ -290,7 +290,7 @@ func TestWaitForAClockIsAWait(t *testing.T) {
 	}
 }
 
-// TestTimestampSettingsAreChecked names field, value and what is allowed.
+// An error in a timestamp setting names the setting, its value and the allowed values.
 func TestTimestampSettingsAreChecked(t *testing.T) {
 	for _, c := range []struct {
 		settings []string
@@ -326,8 +326,8 @@ func TestTimestampSettingsAreChecked(t *testing.T) {
 	}
 }
 
-// TestSettingsWithoutEffectAreSaid: a protocol that cannot do anything with a setting says so.
-func TestSettingsWithoutEffectAreSaid(t *testing.T) {
+// A setting that has no effect under the protocol gets a note.
+func TestSettingsWithoutEffectAreNoted(t *testing.T) {
 	for settings, want := range map[string]string{
 		"protocol=2pl timestamps=clock clock-skew=1ms":    "ignored: --timestamps has no effect (no timestamps are needed); ignored: --clock-skew has no effect (no timestamps are needed)",
 		"protocol=occ timestamps=oracle mix=c":            "ignored: --timestamps has no effect (no timestamps are needed)",
@@ -338,7 +338,7 @@ func TestSettingsWithoutEffectAreSaid(t *testing.T) {
 		"protocol=2pl-ordered workload-param=wait=nowait": "wait clauses have no effect: 2pl-ordered treats wait=nowait as wait=block",
 		"protocol=calvin":                                 "",
 		"protocol=2pl workload-param=wait=nowait":         "",
-	} { // order: each is a test of its own
+	} { // order: the cases are independent
 		all := append(strings.Fields(settings), "logic=client", "replication=none", "commit=two-phase", "requests=60", "keys=60", "clients=2")
 		if !strings.Contains(settings, "workload=") {
 			all = append(all, "distribution=uniform")
@@ -352,11 +352,11 @@ func TestSettingsWithoutEffectAreSaid(t *testing.T) {
 	}
 }
 
-// TestWaitClausesAreKnownByWhoHeedsThem: under a protocol registered with wait clauses, and
-// no other, somebody who may not wait for a row that is written ends at once.
-func TestWaitClausesAreKnownByWhoHeedsThem(t *testing.T) {
+// An operation with NOWAIT fails immediately on a locked row if and only if the protocol declares
+// WaitClauses. Other protocols note that the clause has no effect.
+func TestWaitClausesMatchTheDeclaration(t *testing.T) {
 	for _, p := range txnproto.Protocols() {
-		if strings.HasPrefix(p.Name, "broken-") { // may heed them by halves
+		if strings.HasPrefix(p.Name, "broken-") { // these may implement the clauses only in part
 			continue
 		}
 		s, err := schedule.Parse("x=1 y=1; u1(x) w1(x=2) u2(x) nowait r1(y) c1 c2")
@@ -387,9 +387,9 @@ func specError(settings ...string) error {
 	return err
 }
 
-// TestFewClientsHaveGroups: three clients are three rows.
+// Clients are grouped into quartiles by clock offset. With fewer than four clients, each is a group.
 func TestFewClientsHaveGroups(t *testing.T) {
-	for clients, want := range map[string]int{"1": 1, "3": 3, "4": 4, "9": 4} { // order: each is a test of its own
+	for clients, want := range map[string]int{"1": 1, "3": 3, "4": 4, "9": 4} { // order: the cases are independent
 		res := runOne(t, specOf(t, "protocol=to", "replication=none", "distribution=uniform", "keys=1000", "requests=50", "timestamps=clock", "clock-skew=1ms", "clients="+clients)[0])
 		mustBeOK(t, res)
 		var done uint64

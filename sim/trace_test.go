@@ -12,7 +12,7 @@ import (
 	"interleave/sim"
 )
 
-// traceEvent is an event of Chrome's format, with every field that it may have here.
+// traceEvent is an event in Chrome's trace format, with all the fields that the simulator writes.
 type traceEvent struct {
 	Phase    string         `json:"ph"`
 	Process  *int           `json:"pid"`
@@ -29,9 +29,8 @@ type traceEvent struct {
 func (e *traceEvent) ns() int64  { return int64(math.Round(*e.At * 1000)) }
 func (e *traceEvent) end() int64 { return e.ns() + int64(math.Round(*e.Lasts*1000)) }
 
-// A trace is read as strictly as its format is written down: every field is known and
-// there, slices of a thread lie in each other or follow each other, and arrows have both
-// ends, each in a slice.
+// A trace must conform strictly to its format. It has all required fields and no unknown ones, the slices
+// of a thread are nested or disjoint, and both ends of each flow arrow lie in a slice.
 func TestTraceIsWellFormed(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "occ-forward", "tictoc", "calvin"} {
 		t.Run(protocol, func(t *testing.T) {
@@ -56,7 +55,7 @@ func TestTraceIsWellFormed(t *testing.T) {
 	}
 }
 
-// checkTrace fails where the file breaks a rule, and returns how many arrows it has.
+// checkTrace fails the test if the file violates the trace format. It returns the number of flow arrows.
 func checkTrace(t *testing.T, file []byte) (arrows int) {
 	t.Helper()
 	if !utf8.Valid(file) {
@@ -71,11 +70,11 @@ func checkTrace(t *testing.T, file []byte) (arrows int) {
 	if err := d.Decode(&trace); err != nil {
 		t.Fatal(err)
 	}
-	slices := map[int][]*traceEvent{}  // by thread of the clients
-	around := map[int][]*traceEvent{}  // those that are open, by thread
-	open := map[int]*traceEvent{}      // arrows and what shards do, by id
-	var ends []*traceEvent             // of arrows
-	named := map[string]map[int]bool{} // threads and processes
+	slices := map[int][]*traceEvent{}  // the clients' slices, by thread
+	around := map[int][]*traceEvent{}  // the enclosing slices, by thread
+	open := map[int]*traceEvent{}      // unfinished arrows and shard activities, by ID
+	var ends []*traceEvent             // the ends of the arrows
+	named := map[string]map[int]bool{} // the threads and processes that have a name
 	for i := range trace.Events {
 		e := &trace.Events[i]
 		if e.Process == nil || *e.Process == 0 || e.Thread == nil || *e.Thread == 0 || e.At == nil || e.Name == "" || (e.Lasts != nil) != (e.Phase == "X") {

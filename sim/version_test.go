@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// TestVersionIsTheSameEverywhere: people cite the program by the one, and read of its
-// changes under the other.
+// CITATION.cff and CHANGELOG.md must have the current version.
 func TestVersionIsTheSameEverywhere(t *testing.T) {
 	for file, line := range map[string]string{"../CITATION.cff": "version: " + Version, "../CHANGELOG.md": "## " + Version} {
 		text, err := os.ReadFile(file)

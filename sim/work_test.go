@@ -9,9 +9,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestProtocolsPayForTheirWork: a single client reads 40 rows and commits. Beside the
-// operations, and the commit where there has to be one, the processor has 40 locks to take,
-// 40 rows to validate, or 40 timestamps to compare. Snapshots are read as they are.
+// A single client reads 40 rows and commits. In addition to the operations and the commit, the CPU is
+// charged for 40 locks, 40 validations or 40 timestamp comparisons. Snapshot reads need no checks.
 func TestProtocolsPayForTheirWork(t *testing.T) {
 	const op, commit, check = 20 * time.Microsecond, 30 * time.Microsecond, 7 * time.Microsecond
 	for protocol, want := range map[string]time.Duration{
@@ -30,8 +29,8 @@ func TestProtocolsPayForTheirWork(t *testing.T) {
 	}
 }
 
-// TestDeadlockDetectionIsPaid: a message between controllers takes the processor as a
-// message of a commit does, and is in the books.
+// A message between controllers is charged the same CPU time as a commit message, and that time is
+// accounted for.
 func TestDeadlockDetectionIsPaid(t *testing.T) {
 	r := runOne(t, specOf(t, "protocol=2pl", "replication=quorum", "distribution=zipfian", "cpu-op=0s", "cpu-check=0s", "cpu-step=0s",
 		"cpu-commit=constant:100us", "requests=300", "warmup=0s")[0])
@@ -48,9 +47,9 @@ func TestDeadlockDetectionIsPaid(t *testing.T) {
 	}
 }
 
-// TestNobodyPaysForOthers: transactions that do not meet take as long as one alone, though all
-// their times are the same and many are checked in one instant.
-func TestNobodyPaysForOthers(t *testing.T) {
+// Transactions that do not conflict take as long as a single one does, even if constant service times make
+// many of them reach their checks at the same instant.
+func TestChecksAreChargedToTheirTransaction(t *testing.T) {
 	for _, protocol := range []string{"2pl", "occ", "silo", "tictoc"} {
 		mean := func(clients string) float64 {
 			res := runWith(t, "protocol="+protocol, "clients="+clients, "distribution=uniform", "keys=20000000", "requests=2000", "warmup=1ms",

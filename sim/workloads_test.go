@@ -8,16 +8,15 @@ import (
 	"interleave/txnproto/history"
 )
 
-// runWith carries out one run with those settings, on the fast model of replication unless they
-// say otherwise.
+// runWith executes one run with the given settings. It uses the quorum model unless they choose another
+// replication.
 func runWith(t *testing.T, settings ...string) *reports.Result {
 	t.Helper()
 	return runOne(t, specOf(t, append([]string{"replication=quorum"}, settings...)...)[0])
 }
 
-// TestTPCC runs TPC-C where it is in dispute: few customers' clients on one warehouse. What
-// promises serializable keeps the conditions of the standard. Under rc two deliveries can find
-// the same order.
+// TPC-C runs with high contention, on one warehouse. Serializable protocols must satisfy its consistency
+// conditions. Under rc, two deliveries can take the same order.
 func TestTPCC(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl-ordered", "calvin", "occ", "si", "ssi", "tictoc", "to", "mvto", "rc"} {
 		r := runWith(t, "workload=tpcc", "protocol="+protocol, "clients=12", "requests=300",

@@ -7,9 +7,8 @@ import (
 	"testing"
 )
 
-// TestBufferedWritesUnderContention: a transaction waits for a write lock at one shard while it is
-// prepared at another. Each of these protocols would deadlock or commit a cycle without its provision
-// for that.
+// A transaction waits for a write lock at one shard while it is prepared at another. Each of these
+// protocols must handle that case, or it would deadlock or commit a cycle.
 func TestBufferedWritesUnderContention(t *testing.T) {
 	for _, protocol := range []string{"2pl", "2pl param=detect=probe", "2pl-woundwait", "si", "ssi", "rc"} {
 		r := runWith(t, strings.Fields("protocol="+protocol+" write-path=buffered clients=8 keys=12 ops=3 read=0.4 update=0.3 rmw=0.3 "+

@@ -26,7 +26,7 @@ func TestWritePathLatency(t *testing.T) {
 	}{
 		{oneShard + "update=1", 4*2 + 2, 2},
 		{oneShard + "rmw=1", 8*2 + 2, 4*2 + 2},
-		{oneShard + "insert=1", 4*2 + 2, 4*2 + 2}, // the duplicate check remains
+		{oneShard + "insert=1", 4*2 + 2, 4*2 + 2}, // an insert still needs a round trip to check for a duplicate
 		{twoShards + "update=1", 4*2 + 2 + 2, 2 + 2},
 		{twoShards + "rmw=1", 8*2 + 2 + 2, 4*2 + 2 + 2},
 		{twoShards + "rmw=1 pipeline=true", 2*2 + 2 + 2, 2 + 2 + 2},
@@ -44,7 +44,7 @@ func TestWritePathLatency(t *testing.T) {
 
 var writePaths = []string{"immediate", "buffered"}
 
-// seenByPrograms has what the programs of the workload random-programs have read.
+// seenByPrograms collects the results that the programs of the workload random-programs have read.
 var seenByPrograms []string
 
 func init() {

@@ -24,7 +24,7 @@ func TestMatrixOfPresetGivesItsRun(t *testing.T) {
 // one from the leader to its nearer follower.
 func TestLatencyByClientZone(t *testing.T) {
 	const settings = onlyLinks + "protocol=2pl shards=1 ops=1 update=1 clients=2 requests=60 client-zones=c+a network=rtt:a=1/20/50;b=20/1/36;c=50/36/1 "
-	for placement, want := range map[string][2]float64{ // in ms, for c and a
+	for placement, want := range map[string][2]float64{ // latency in ms, for zones c and a
 		"replication=quorum leaders=a": {2*50 + 20, 2*1 + 20},
 		"replication=quorum leaders=c": {2*1 + 36, 2*50 + 36},
 		"replication=raft leaders=b":   {2*36 + 20, 2*20 + 20},
@@ -84,7 +84,8 @@ func TestTransfersToAnUnelectableReplicaBackOff(t *testing.T) {
 	r := runFaulty(t, fastTimeouts+"protocol=2pl shards=1 ops=1 clients=1 think=30ms network=rtt:a=0/1/1/1/1;b=1/0/1/1/1;c=1/1/0/1/1;d=1/1/1/0/1;e=1/1/1/1/0 "+
 		"machines=5 replicas=5 leaders=a+b duration=4s fault=partition:n1/n3+n4+n5@50ms")
 	mustBeOK(t, r)
-	// Waits of 0.1, 0.2, 0.4, 0.8 and 1.6 s leave room for five attempts, each with a failover.
+	// Backoffs of 0.1, 0.2, 0.4, 0.8 and 1.6 s leave time for five transfer attempts, each of which causes
+	// a failover.
 	if n := len(r.Availability.Failovers); n < 2 || n > 6 {
 		t.Errorf("%d failovers: %+v", n, r.Availability.Failovers)
 	}
@@ -105,7 +106,7 @@ func TestRequestsFollowZoneWeights(t *testing.T) {
 	const settings = onlyLinks + "protocol=2pl replication=none shards=1 ops=1 update=1 network=rtt:a=1/20/50;b=20/1/36;c=50/36/1 leaders=a "
 	for _, c := range []struct {
 		load             string
-		share, tolerance float64 // of the commits, in zone c
+		share, tolerance float64 // zone c's share of the commits
 	}{
 		{"clients=8 per-client=5", 0.75, 0},
 		// One session could serve nearly all of these arrivals. The tolerance is four standard deviations.
