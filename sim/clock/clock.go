@@ -1,14 +1,14 @@
-// Package clock is clocks that are only loosely synchronized: each differs from
-// virtual time by an offset that never exceeds a bound.
+// Package clock models loosely synchronized clocks. Each clock differs from virtual time by an offset that
+// never exceeds a bound.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// skew the clocks of a run, use the setting "clock-skew" of [interleave/sim/spec].
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To skew
+// the clocks of a run, use the setting "clock-skew" of [interleave/sim/spec].
 //
-// An offset is drawn from the clock's own place in a named stream, uniform within
-// the bound, so that it is the same in every run of a seed and grows in proportion
-// with the bound. Without drift it stays. With drift each clock has a rate of its
-// own, uniform from 0 to the largest, at which it gains or loses; the
-// synchronization turns it round where it reaches the bound:
+// A clock's initial offset is uniformly distributed within the bound. It is derived from the seed and the
+// clock's index, so it is the same in every run with that seed, and proportional to the bound. Without
+// drift, the offset is constant. With drift, each clock gains or loses time at its own rate, which is
+// uniformly distributed between 0 and the maximum. Synchronization reverses the drift when the offset
+// reaches the bound:
 //
 //	+bound      /\
 //	           /  \      /
@@ -16,9 +16,8 @@
 //	               \  /
 //	-bound          \/
 //
-// This is the assumption of Lamport ("Time, Clocks, and the Ordering of Events in a
-// Distributed System", CACM 1978, condition PC2) with a periodic synchronization under
-// it. Its messages are not modelled.
+// This is condition PC2 of Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System"
+// (CACM 1978), maintained by periodic synchronization. The synchronization messages are not modelled.
 package clock
 
 import (
@@ -38,7 +37,7 @@ type Config struct {
 	Drift float64
 }
 
-// MaxDrift is the largest Drift: a clock never runs backwards.
+// MaxDrift is the largest allowed Drift. It is low enough that a clock never runs backwards.
 const MaxDrift = 1e5
 
 // Clocks is a set of clocks.
@@ -48,15 +47,15 @@ type Clocks struct {
 	moves  uint64
 }
 
-// clock is one of them.
+// clock is the state of one clock.
 type clock struct {
-	phase int64         // where in its zigzag it is at time 0: from 0, at -bound and gaining, to 4 bound
-	rate  float64       // of gain and loss, nanoseconds per nanosecond
-	ahead time.Duration // what MoveOn has added
+	phase int64         // position in the zigzag at time 0, from 0 (at -bound and gaining) to 4*bound
+	rate  float64       // drift, in nanoseconds per nanosecond
+	ahead time.Duration // total adjustment by MoveOn
 }
 
-// New returns n clocks that are drawn from the stream named name. It panics on a
-// negative bound and on a drift that is not between 0 and MaxDrift.
+// New returns n clocks, whose offsets and rates are derived from seed and name. It panics if the bound is
+// not between 0 and rng.LongestParam, or the drift is not between 0 and MaxDrift.
 func New(seed rng.Seed, name string, n int, cfg Config) *Clocks {
 	if cfg.Bound < 0 || cfg.Bound > rng.LongestParam || !(cfg.Drift >= 0 && cfg.Drift <= MaxDrift) {
 		panic(fmt.Sprintf("clock: bound %v and drift %v ppm, want at most %v and %v", cfg.Bound, cfg.Drift, rng.LongestParam, MaxDrift))
@@ -72,20 +71,20 @@ func New(seed rng.Seed, name string, n int, cfg Config) *Clocks {
 	return c
 }
 
-// Bound is the largest difference from virtual time.
+// Bound returns the largest possible offset from virtual time.
 func (c *Clocks) Bound() time.Duration { return c.bound }
 
-// Len is how many clocks there are.
+// Len returns the number of clocks.
 func (c *Clocks) Len() int { return len(c.clocks) }
 
-// Offset is by how much clock i is ahead of virtual time at the instant at, or
-// behind where it is negative. It is at most Bound either way.
+// Offset returns how far clock i is ahead of virtual time at time at. It is negative if the clock is
+// behind, and its magnitude is at most Bound.
 func (c *Clocks) Offset(i int, at event.Time) time.Duration {
 	k := &c.clocks[i]
 	return min(k.own(c.bound, at)+k.ahead, c.bound)
 }
 
-// own is the clock's offset without what was added to it.
+// own returns the clock's offset without the adjustments by MoveOn.
 func (k *clock) own(bound time.Duration, at event.Time) time.Duration {
 	if bound == 0 {
 		return 0
@@ -98,13 +97,13 @@ func (k *clock) own(bound time.Duration, at event.Time) time.Duration {
 	return 3*bound - time.Duration(x)
 }
 
-// Read is what clock i shows at the instant at. It never decreases, and may be
-// negative before virtual time reaches Bound.
+// Read returns the reading of clock i at virtual time at. Readings never decrease. They may be negative
+// until virtual time reaches Bound.
 func (c *Clocks) Read(i int, at event.Time) event.Time { return at.Add(c.Offset(i, at)) }
 
-// MoveOn sets clock i forward so that it shows at least reading at the instant at, or as
-// much as the bound allows: a clock that has heard from another, which it is behind, takes
-// that one's time (Lamport's rule IR2). It runs on from there.
+// MoveOn advances clock i so that it reads at least reading at virtual time at, as far as the bound
+// allows. The clock keeps running from there. This is Lamport's rule IR2: a clock that learns of a later
+// time adopts it.
 func (c *Clocks) MoveOn(i int, at, reading event.Time) {
 	k := &c.clocks[i]
 	if d := reading.Sub(c.Read(i, at)); d > 0 {
@@ -113,5 +112,5 @@ func (c *Clocks) MoveOn(i int, at, reading event.Time) {
 	}
 }
 
-// Moves returns how often MoveOn has found a clock behind.
+// Moves returns the number of calls of MoveOn that found the clock behind.
 func (c *Clocks) Moves() uint64 { return c.moves }

@@ -10,8 +10,8 @@ import (
 	"interleave/sim/rng"
 )
 
-// TestClocksKeepTheirBound looks at random clocks at random times, moved on now and
-// then: none is further off than the bound, and none goes back.
+// Random clocks are read at random times, and sometimes advanced with MoveOn. No offset may exceed the
+// bound, and no clock may run backwards.
 func TestClocksKeepTheirBound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		cfg := Config{
@@ -43,9 +43,8 @@ func TestClocksKeepTheirBound(t *testing.T) {
 	})
 }
 
-// TestOffsetsAreUniform counts the offsets of many clocks in ten classes, at the start
-// and after a long drift: a chi-square of 9 degrees of freedom exceeds 33.7 once in
-// ten thousand.
+// The offsets of many clocks are counted in ten bins, at the start and after a long drift. With 9 degrees
+// of freedom, chi-square exceeds 33.7 with a probability of 1 in 10,000.
 func TestOffsetsAreUniform(t *testing.T) {
 	const n, classes = 20_000, 10
 	c := New(7, "clocks", n, Config{Bound: time.Millisecond, Drift: 100})
@@ -65,7 +64,7 @@ func TestOffsetsAreUniform(t *testing.T) {
 	}
 }
 
-// TestDriftTurnsAtTheBound follows one clock by hand.
+// One clock's offsets are compared with values calculated by hand.
 func TestDriftTurnsAtTheBound(t *testing.T) {
 	c := &Clocks{bound: 10, clocks: []clock{{phase: 15, rate: 0.001}}}
 	for _, w := range []struct {
@@ -78,7 +77,7 @@ func TestDriftTurnsAtTheBound(t *testing.T) {
 	}
 }
 
-// TestSkewGrowsInProportion has the same clocks slow under every bound.
+// Each clock's offset is proportional to the bound, so the same clocks are slow under every bound.
 func TestSkewGrowsInProportion(t *testing.T) {
 	one := New(3, "clocks", 50, Config{Bound: time.Millisecond})
 	ten := New(3, "clocks", 50, Config{Bound: 10 * time.Millisecond})

@@ -1,8 +1,7 @@
 package event
 
-// item is one pending event, 24 bytes. It carries no sequence number: every
-// structure that holds items keeps those of one instant in the order in which
-// they were scheduled, so the number would only repeat the place.
+// item is one pending event, in 24 bytes. It needs no sequence number, because every structure that holds
+// items keeps simultaneous ones in the order in which they were scheduled.
 type item struct {
 	at   Time
 	arg  uint64
@@ -10,20 +9,19 @@ type item struct {
 	slot uint32 // timer slot, or 0 when the event cannot be cancelled
 }
 
-// chunkItems makes a chunk exactly 1 KiB: long enough that appending rarely
-// leaves it, short enough that a bucket of a few events wastes little.
+// chunkItems makes a chunk exactly 1 KiB. That is large enough that an append rarely needs a new chunk,
+// and small enough that a bucket of a few events wastes little memory.
 const chunkItems = 42
 
-// chunk is a piece of a bucket's list. next stands first so that the collector
-// has one word to look at in it.
+// chunk is one node of a bucket's linked list. next is the first field, so that the garbage collector
+// scans only one word.
 type chunk struct {
 	next  *chunk
-	n     uint32 // items in it; not kept up for the tail of a bucket
+	n     uint32 // number of items; bucket.fill replaces it while this is the bucket's tail
 	items [chunkItems]item
 }
 
-// chunkPool hands out chunks and takes them back. It grows to the most that
-// were ever in use at once and then allocates nothing.
+// chunkPool is a free list of chunks. It allocates only when more chunks are in use than ever before.
 type chunkPool struct{ free *chunk }
 
 // slabChunks is how many chunks are allocated together.
@@ -48,9 +46,9 @@ func (p *chunkPool) put(c *chunk) {
 	p.free = c
 }
 
-// bucket is an unsorted list of items in the order in which they were added.
-// fill counts the items of the tail chunk: kept here, appending touches the
-// bucket and the item's own cache line, and no chunk header.
+// bucket is an unsorted list of items, in the order in which they were added. fill is the number of items
+// in the tail chunk. It is stored here so that an append does not touch the cache line of the chunk's
+// header.
 type bucket struct {
 	head, tail *chunk
 	n          uint32
@@ -80,7 +78,7 @@ func (b *bucket) grow(p *chunkPool) *chunk {
 	return c
 }
 
-// of returns the items of c, a chunk of b.
+// of returns the items in c, which must be one of b's chunks.
 func (b *bucket) of(c *chunk) []item {
 	if c == b.tail {
 		return c.items[:b.fill]
@@ -88,7 +86,7 @@ func (b *bucket) of(c *chunk) []item {
 	return c.items[:c.n]
 }
 
-// prepend puts items, at most a chunk of them, before the others of b.
+// prepend inserts items at the front of b. They must fit in one chunk.
 func (b *bucket) prepend(p *chunkPool, items []item) {
 	if len(items) == 0 {
 		return
@@ -146,7 +144,7 @@ func (b *bucket) span() (lo, hi Time) {
 	return lo, hi
 }
 
-// sweep removes the items for which dead says so, keeping the order of the rest.
+// sweep removes the items for which dead returns true, and preserves the order of the others.
 func (b *bucket) sweep(p *chunkPool, dead func(item) bool) {
 	old := *b
 	*b = bucket{}

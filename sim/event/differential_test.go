@@ -9,8 +9,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// reference is the loop as its definition reads: a binary heap ordered by
-// (time, sequence number).
+// reference is a straightforward implementation of the loop: a binary heap ordered by time and sequence
+// number.
 type reference struct {
 	now     Time
 	q       refHeap
@@ -83,7 +83,7 @@ type pair struct {
 		seq uint64
 	}
 	nextArg uint64
-	ran     [2][]string // what each ran: time and argument
+	ran     [2][]string // the events that each side has run, as time and argument
 }
 
 func newPair() *pair {
@@ -103,8 +103,8 @@ func newPair() *pair {
 	return p
 }
 
-// childOf says what the handler of arg schedules: half of the events have a
-// child, often at the same instant. Generations are counted in the top bits.
+// childOf returns the event that the handler of arg schedules. Half of the events have such a child, often
+// at the same instant. The top bits of arg count the generations.
 func childOf(arg uint64) (d Time, child uint64, ok bool) {
 	x := arg * 0x9e3779b97f4a7c15 >> 40
 	if x&1 == 0 || arg>>60 == 3 {
@@ -119,7 +119,7 @@ func childOf(arg uint64) (d Time, child uint64, ok bool) {
 func (p *pair) at(at Time, cancellable bool) {
 	p.nextArg++
 	at = max(at, p.l.Now())
-	// Keep room for the children, which are scheduled after it.
+	// Leave room below Never for the event's children.
 	if at > Never-1<<20 && at != Never {
 		at = Never - 1<<20
 		at = max(at, p.l.Now())
@@ -164,8 +164,8 @@ func (p *pair) runUntil(at Time) {
 	p.ref.now = max(p.ref.now, at)
 }
 
-// compare checks that both have run the same events and say the same, and that
-// the invariants hold.
+// compare checks that both sides have run the same events and report the same state, and that the loop's
+// invariants hold.
 func (p *pair) compare(t fataler) {
 	t.Helper()
 	for i := range min(len(p.ran[0]), len(p.ran[1])) {
@@ -274,13 +274,14 @@ func (l *Loop) check() error {
 	return nil
 }
 
-// chooser is the part of a source of choices that a program of calls needs.
+// chooser is the source of the random choices that generate a sequence of calls.
 type chooser interface {
 	below(n int) int
 	bits() uint64
 }
 
-// when draws a time from now on: ties, near, far, and the ends of the range.
+// when draws a time that is not in the past: simultaneous with another event, near, far, or at the end of
+// the range.
 func (p *pair) when(c chooser) Time {
 	now := p.l.Now()
 	var d Time
@@ -319,18 +320,18 @@ func (p *pair) do(t fataler, c chooser) {
 		p.at(p.when(c), false)
 	case 1:
 		p.at(p.when(c), true)
-	case 2: // many, at one instant
+	case 2: // a burst of simultaneous events
 		at := p.when(c)
 		for range c.below(200) {
 			p.at(at, c.below(4) == 0)
 		}
-	case 3: // many, each earlier than the one before
+	case 3: // a burst of events in descending order of time
 		at, by := p.when(c), Time(c.below(3))
 		for range c.below(200) {
 			p.at(at, false)
 			at = max(at-by, p.l.Now())
 		}
-	case 4: // many, spread
+	case 4: // a burst of events at random times
 		for range c.below(200) {
 			p.at(p.when(c), c.below(4) == 0)
 		}
@@ -355,7 +356,7 @@ func (p *pair) do(t fataler, c chooser) {
 		if got, want := p.l.NextAt(), p.ref.nextAt(); got != want {
 			t.Fatalf("NextAt: got %v, want %v", got, want)
 		}
-	case 9: // whatever the number cancelled
+	case 9: // force a sweep, however few events are cancelled
 		p.l.sweep()
 	}
 }
@@ -381,8 +382,8 @@ func TestLoopAgreesWithHeap(t *testing.T) {
 	}
 }
 
-// With few events pending, the wheel turns many times, overflows now and then, and has ties with
-// events that went to the ladder while they were far off.
+// With few events pending, the wheel wraps around many times and occasionally overflows. Some of its
+// events are simultaneous with events that went to the ladder because they were far in the future.
 func TestWheelAgreesWithHeap(t *testing.T) {
 	p := newPair()
 	r := rand.New(rand.NewPCG(1, 7))
@@ -428,9 +429,8 @@ func TestLoopProperty(t *testing.T) { rapid.Check(t, propertyLoop) }
 
 func FuzzLoop(f *testing.F) { f.Fuzz(rapid.MakeFuzz(propertyLoop)) }
 
-// Looking ahead and then scheduling before what was seen, again and again, is
-// what makes rungs pile up: the order must hold, and their number must not grow
-// beyond its bound.
+// Repeatedly peeking at the next event and then scheduling earlier ones creates many rungs. Events must
+// still run in order, and the number of rungs must stay within its bound.
 func TestLoopManyRungs(t *testing.T) {
 	p := newPair()
 	at := Time(1) << 50

@@ -1,13 +1,11 @@
-// Package event is virtual time: the clock, the event loop and its timers.
+// Package event provides virtual time: the clock, the event loop and its timers.
 //
-// One Loop drives one run. Events are ordered by (time, sequence number): two
-// events of one instant run in the order in which they were scheduled, so no
-// tie is left to chance. The loop is single-threaded; nothing in it may be
-// called from another goroutine while it runs.
+// One Loop drives one run. Events run in order of time, and simultaneous events in the order in which they
+// were scheduled, so the order is deterministic. The loop is single-threaded: while it runs, no other
+// goroutine may call its methods.
 //
-// An event is a value: a time, a handler index and one 64-bit argument. The
-// argument is usually an index into the caller's own pool, so that scheduling
-// allocates nothing:
+// An event consists of a time, a handler index and one 64-bit argument. The argument is usually an index
+// into the caller's own pool, so that scheduling does not allocate:
 //
 //	h := loop.Handle("node.arrive", func(arg uint64) { pool[arg].arrive() })
 //	loop.After(time.Millisecond, h, 17)
@@ -26,10 +24,10 @@ type Time int64
 // Never is later than every event.
 const Never Time = math.MaxInt64
 
-// Add returns t moved by d.
+// Add returns t+d.
 func (t Time) Add(d time.Duration) Time { return t + Time(d) }
 
-// Sub returns the span from u to t.
+// Sub returns the duration t-u.
 func (t Time) Sub(u Time) time.Duration { return time.Duration(t - u) }
 
 // Seconds returns t in seconds.
@@ -43,10 +41,11 @@ func (t Time) String() string {
 	return time.Duration(t).String()
 }
 
-// TransferTime returns how long n bytes take at perSecond bytes a second,
-// rounded down to a nanosecond; 0 when perSecond is 0, which stands for no
-// limit. REQUIRES: neither is negative. A time that cannot be represented is the
-// longest that can.
+// TransferTime returns the time that n bytes take at perSecond bytes per second, rounded down to a
+// nanosecond. If perSecond is 0, which means unlimited bandwidth, it returns 0. On overflow, it returns
+// the largest Duration.
+//
+// REQUIRES: neither argument is negative.
 func TransferTime(n, perSecond int64) time.Duration {
 	if perSecond == 0 {
 		return 0
@@ -65,8 +64,7 @@ type HandlerID uint32
 // String formats the id for messages.
 func (h HandlerID) String() string { return "handler-" + strconv.Itoa(int(h)) }
 
-// Timer names an event that can be cancelled. The zero Timer is no timer:
-// cancelling it does nothing.
+// Timer identifies a scheduled event so that it can be cancelled. Cancelling the zero Timer has no effect.
 type Timer struct {
 	slot uint32
 	gen  uint32

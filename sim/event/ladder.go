@@ -6,42 +6,39 @@ import (
 	"slices"
 )
 
-// ladder is a set of pending events of any size, taken out in order of time and, within
-// one instant, in the order in which they were put in. It is a ladder queue
-// after Tang, Goh and Thng, "Ladder queue: an O(1) priority queue structure for
-// large-scale discrete event simulation", ACM TOMACS 15(3), 2005:
+// ladder is a priority queue for any number of pending events. It returns them in order of time, and
+// simultaneous ones in order of insertion. It is the ladder queue of Tang, Goh and Thng, "Ladder queue: an
+// O(1) priority queue structure for large-scale discrete event simulation", ACM TOMACS 15(3), 2005. It has
+// three tiers:
 //
-//	bottom   sorted, short; served from its head       times <= bottomMax
-//	rungs    buckets of equal width, unsorted          times <= last of the rung
-//	         (each rung divides what was one bucket of the rung outside it)
+//	bottom   short and sorted; served from its head    times <= bottomMax
+//	rungs    unsorted buckets of equal width           times <= the rung's last
+//	         (each rung subdivides one bucket of the next outer rung)
 //	top      unsorted                                  all later times
 //
-// An event goes to the innermost part whose range holds its time. When bottom
-// is empty, the next bucket is sorted into it if it is short, and otherwise
-// divided by a new rung. So an event is copied a few times and sorted among a
-// few neighbours, whatever the number pending.
+// A new event goes to the innermost tier whose range contains its time. When bottom is empty, the next
+// bucket is sorted into it if that bucket is short, and is otherwise subdivided by a new rung. Each event
+// is therefore copied a few times and sorted among a few neighbours, however many are pending.
 //
-// Where this differs from the paper:
-//   - Widths are powers of two, so that finding a bucket is a shift.
-//   - A rung, and bottom, cover only the times found in the bucket they came
-//     from. That bucket stays open behind them and takes what lies between their
-//     last time and its own end, just as top does for the outermost rung. One
-//     far-off event therefore costs one rung, not the resolution of all.
-//   - A long bucket of a single instant is not divided or sorted: it becomes a
-//     rung of one bucket, served first in, first out.
-//   - An event is inserted into bottom from the nearer end, so a short queue needs
-//     nothing else.
-//   - When bottom grows in the middle it is turned into a rung from now on, not
-//     from its first event on; that bounds the number of rungs by the bits of a
-//     time, but for callers who look ahead and then schedule before what they saw.
-//     For them there is maxRungs, beyond which all goes back to top.
+// The implementation differs from the paper in these ways:
 //
-// Invariant: events of one instant are all in one part, or those scheduled
-// later are further out; every list keeps the order in which it was filled and
-// sorting is stable. So ties run in order of scheduling.
+//   - Bucket widths are powers of two, so finding a bucket takes a shift.
+//   - A rung, or bottom, covers only the range of times that its source bucket contained. That bucket
+//     remains in use for later times, as top does for the outermost rung. A single distant event
+//     therefore costs one extra rung, and does not widen all buckets.
+//   - A long bucket of simultaneous events is neither subdivided nor sorted. It becomes a tie rung,
+//     which has one bucket and is served in FIFO order.
+//   - An event is inserted into bottom from the nearer end, so a short queue uses only bottom.
+//   - If an insertion would move too many events, bottom becomes a rung that starts at the current
+//     time, not at its first event. That limits the number of rungs to the number of bits in a time,
+//     unless the caller repeatedly peeks at the next event and then schedules earlier ones. For that
+//     case, exceeding maxRungs moves all events back to top.
 //
-// Invariant: every pending time is at or after the time passed to push, the
-// loop's now.
+// Invariant: if simultaneous events are in different tiers, those scheduled later are further out. Every
+// list preserves insertion order, and sorting is stable. Simultaneous events therefore run in the order in
+// which they were scheduled.
+//
+// Invariant: no pending event is earlier than the loop's current time.
 type ladder struct {
 	bottom    []item // sorted; bottom[head:] are pending
 	head      int
@@ -51,17 +48,17 @@ type ladder struct {
 	depth int
 
 	top            bucket
-	topMin, topMax Time // the times in top; meaningless while it is empty
+	topMin, topMax Time // range of the times in top; undefined while top is empty
 
 	pool chunkPool
 }
 
-// rung divides the times from start to last into buckets of 1<<shift. Those
-// before cur have been served.
+// rung divides the times from start to last into buckets of 1<<shift nanoseconds. The buckets before cur
+// have been served.
 type rung struct {
 	start, last Time
 	shift       uint8
-	tie         bool // all of one instant, start == last, and long
+	tie         bool // a single long bucket of simultaneous events; start == last
 	cur         int
 	used        int
 	buckets     []bucket
@@ -70,23 +67,22 @@ type rung struct {
 const (
 	// sortMax is the longest bucket that is sorted rather than divided.
 	sortMax = 32
-	// smallMax is the number pending up to which bottom alone holds them: what a
-	// run of some tens of clients on a WAN has.
+	// smallMax is the number of pending events up to which only bottom is used. It is enough for a run
+	// with some tens of clients on a WAN.
 	smallMax = 96
-	// shiftMax is how many places an insertion into bottom may shift, towards its
-	// nearer end, before bottom is turned into a rung: about where the shifting
-	// costs what a rung does.
+	// shiftMax is the largest number of events that an insertion into bottom may move. Beyond that, bottom
+	// is converted to a rung, which then costs less than moving the events.
 	shiftMax = 32
-	// bucketEvents is how many events a bucket should hold. Those of top thin
-	// out the further off they are, so where most are the buckets fill several
-	// times higher; a part of a bucket is close to uniform.
+	// bucketEvents is the target number of events per bucket when a bucket is subdivided, in which events
+	// are spread almost uniformly. The target for top is lower, because its events are concentrated at the
+	// early end and fill the first buckets several times higher.
 	bucketEvents    = 8
 	bucketEventsTop = 2
-	// rungBuckets bounds the buckets of one rung: their tails should stay in
-	// the nearer caches while a long list is dealt out.
+	// rungBuckets is the maximum number of buckets in a rung. Their tails should stay in the CPU's caches
+	// while a long list is distributed over them.
 	rungBuckets = 1024
-	// rungBucketsMin keeps the number of rungs low: each narrows the range at
-	// least 32 times.
+	// rungBucketsMin keeps the number of rungs low: each rung narrows the range by a factor of at least
+	// 32.
 	rungBucketsMin = 64
 	maxRungs       = 20
 )
@@ -99,7 +95,9 @@ func newLadder() ladder {
 func (q *ladder) first() *item { return &q.bottom[q.head] }
 func (q *ladder) pop()         { q.head++ }
 
-// push adds it. REQUIRES: it.at >= now, and it.at > q.bottomMax.
+// push adds an event that is too late for bottom.
+//
+// REQUIRES: it.at >= now, and it.at > q.bottomMax.
 func (q *ladder) push(now Time, it item) {
 	for i := q.depth - 1; i >= 0; i-- {
 		r := &q.rungs[i]
@@ -126,11 +124,11 @@ func (q *ladder) pushTop(it item) {
 	q.top.add(&q.pool, it)
 }
 
-// insert puts it into bottom after all that are not later: those before its place move
-// up, or those behind it down, whichever are fewer. It reports false, and changes
-// nothing, when these are too many or bottom has no room; then insertFar will do.
+// insert adds an event to bottom, after all events that are not later. It makes room by moving either the
+// events before it or those after it, depending on which end is nearer. If too many would move, or bottom
+// is full, it returns false without any change, and the caller must use insertFar.
 //
-// It calls nothing, so all that it works with stays in registers.
+// It makes no calls, so that its variables stay in registers.
 func (q *ladder) insert(it item) bool {
 	b, head := q.bottom, q.head
 	n := len(b)
@@ -138,7 +136,7 @@ func (q *ladder) insert(it item) bool {
 		if far := head + shiftMax; far < mid && b[far].at <= it.at {
 			return false
 		}
-		i := head - 1 // free
+		i := head - 1 // index of the vacant element
 		for i+1 < len(b) && b[i+1].at <= it.at {
 			b[i] = b[i+1]
 			i++
@@ -155,7 +153,7 @@ func (q *ladder) insert(it item) bool {
 	}
 	b = b[:n+1]
 	q.bottom = b
-	i := n // free
+	i := n // index of the vacant element
 	for i > head && b[i-1].at > it.at {
 		b[i] = b[i-1]
 		i--
@@ -164,7 +162,8 @@ func (q *ladder) insert(it item) bool {
 	return true
 }
 
-// insertFar is insert that makes room, and gives bottom up where too many would move.
+// insertFar is the slow path of insert. It grows bottom if necessary, and converts it to a rung if too
+// many events would have to move.
 func (q *ladder) insertFar(now Time, it item) {
 	if len(q.bottom) == cap(q.bottom) {
 		q.makeRoom()
@@ -174,8 +173,8 @@ func (q *ladder) insertFar(now Time, it item) {
 	}
 }
 
-// makeRoom lets bottom take another event. Where it can it slides them down: a chain
-// of short delays would otherwise lengthen the array for ever.
+// makeRoom makes room for another event in bottom. If possible it moves the events to the start of the
+// array, which a chain of short delays would otherwise grow without limit.
 func (q *ladder) makeRoom() {
 	if q.head > cap(q.bottom)/2 {
 		q.bottom = q.bottom[:copy(q.bottom, q.bottom[q.head:])]
@@ -185,7 +184,7 @@ func (q *ladder) makeRoom() {
 	q.bottom = slices.Grow(q.bottom, 1)
 }
 
-// spill turns bottom, which has become long, into the innermost rung, and adds it.
+// spill converts bottom, which has become too long, to the innermost rung, and adds the event to that.
 func (q *ladder) spill(now Time, it item) {
 	q.returnTie()
 	if q.depth == maxRungs {
@@ -202,8 +201,8 @@ func (q *ladder) spill(now Time, it item) {
 	q.bottomMax = now - 1
 }
 
-// returnTie gives back to the innermost rung, when it is a tie, what bottom
-// took from it and has not served.
+// returnTie moves the unserved events that bottom took from a tie rung back to that rung. It does nothing
+// unless the innermost rung is a tie.
 func (q *ladder) returnTie() {
 	if q.depth == 0 || !q.rungs[q.depth-1].tie {
 		return
@@ -236,7 +235,7 @@ func (q *ladder) flatten(now Time) {
 	q.bottomMax = now - 1
 }
 
-// enter makes a new innermost rung over lo to hi of at most n buckets.
+// enter adds an innermost rung that covers the times from lo to hi with at most n buckets.
 func (q *ladder) enter(lo, hi Time, n int) *rung {
 	r := &q.rungs[q.depth]
 	q.depth++
@@ -245,8 +244,8 @@ func (q *ladder) enter(lo, hi Time, n int) *rung {
 	r.shift = uint8(max(0, bits.Len64(span)-bits.Len64(uint64(n-1))))
 	r.used = int(span>>r.shift) + 1
 	if r.used > len(r.buckets) {
-		// The old buckets are all empty: a rung is entered anew only after
-		// it was served to its end.
+		// The old buckets can be dropped, because a rung is reused only after all its events have been
+		// served.
 		r.buckets = make([]bucket, max(1<<bits.Len(uint(r.used-1)), rungBucketsMin))
 	}
 	return r
@@ -291,8 +290,8 @@ func (q *ladder) refill() bool {
 	}
 }
 
-// serveTie moves the first chunk of a tie at time at into bottom. Events of
-// that instant scheduled meanwhile go to the end of the tie, not of bottom.
+// serveTie moves the first chunk of a tie rung's bucket into bottom. It sets bottomMax below the tie's
+// time, so that new events at that time are appended to the tie and keep their order.
 func (q *ladder) serveTie(b *bucket, at Time) {
 	c, n := b.popChunk()
 	q.bottom = append(q.bottom, c.items[:n]...)
@@ -359,7 +358,7 @@ func (q *ladder) divide(b *bucket, lo, hi Time) {
 	}
 }
 
-// sweep removes the items for which dead says so.
+// sweep removes the items for which dead returns true.
 func (q *ladder) sweep(dead func(item) bool) {
 	k := q.head
 	for _, x := range q.bottom[q.head:] {

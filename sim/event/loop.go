@@ -15,15 +15,15 @@ type Loop struct {
 	ran      uint64
 	handlers []func(uint64)
 
-	// The event that runs, or ran last.
+	// arg and handler identify the event that is running, or that ran last.
 	arg     uint64
 	handler HandlerID
 
 	stopped bool
 
-	// Pending events are in near if they are few and due soon, and otherwise in far.
+	// Pending events are in near if there are few of them and they are due soon, and otherwise in far.
 	//
-	// Invariant: of two events of one instant, one in each, that in far was scheduled first.
+	// Invariant: if near and far contain simultaneous events, those in far were scheduled first.
 	crowded bool // near has overflowed, and stays empty until few events are pending
 	farFrom Time // no event in far is earlier
 	near    wheel
@@ -31,14 +31,14 @@ type Loop struct {
 	// never holds the events scheduled at Never, which do not run.
 	never []item
 
-	// gens has a generation per timer slot: odd while its event is pending,
-	// even when it was cancelled or has run. Slot 0 is no timer.
+	// gens has a generation number for each timer slot. It is odd while the slot's event is pending, and
+	// even once that has run or was cancelled. Slot 0 is reserved for events without a timer.
 	gens []uint32
 	free []uint32
 	dead int // cancelled events still in near, far or never
 
-	names     []string                                    // of handlers
-	kinds     []Kind                                      // of handlers
+	names     []string                                    // by HandlerID
+	kinds     []Kind                                      // by HandlerID
 	intercept func(HandlerID, uint64) (HandlerID, uint64) // see Intercept
 }
 
@@ -89,13 +89,14 @@ func (l *Loop) At(at Time, h HandlerID, arg uint64) {
 	l.push(item{at: at, arg: arg, h: h})
 }
 
-// After schedules h(arg) d from now. REQUIRES: d >= 0. A time that cannot be
-// represented is Never.
+// After schedules h(arg) at d from now. If that time overflows, it is Never.
+//
+// REQUIRES: d >= 0.
 func (l *Loop) After(d time.Duration, h HandlerID, arg uint64) {
 	l.push(item{at: l.now + min(Time(d), Never-l.now), arg: arg, h: h})
 }
 
-// Schedule is At with a handle to cancel it.
+// Schedule is like At, but returns a Timer with which the event can be cancelled.
 func (l *Loop) Schedule(at Time, h HandlerID, arg uint64) Timer {
 	var slot uint32
 	if n := len(l.free); n > 0 {
@@ -110,8 +111,8 @@ func (l *Loop) Schedule(at Time, h HandlerID, arg uint64) Timer {
 	return Timer{slot, l.gens[slot]}
 }
 
-// Cancel takes back a scheduled event. It reports false, and does nothing,
-// when the event has run, is running or was cancelled before.
+// Cancel cancels a scheduled event. It returns false, and does nothing, if the event has run, is running
+// or is already cancelled.
 func (l *Loop) Cancel(t Timer) bool {
 	if t.slot == 0 || l.gens[t.slot] != t.gen {
 		return false
@@ -128,8 +129,8 @@ func (l *Loop) Cancel(t Timer) bool {
 // sweepMin keeps sweeps, which look at every bucket, rare in a small queue.
 const sweepMin = 1024
 
-// sweep drops the cancelled events. Each costs, over time, a constant: a sweep
-// looks at fewer than two events for each one it drops.
+// sweep removes the cancelled events from the queue. Its amortized cost is constant, because it runs only
+// when they outnumber the live events.
 func (l *Loop) sweep() {
 	l.emptyNear()
 	l.far.sweep(l.reap)
@@ -146,8 +147,8 @@ func (l *Loop) sweep() {
 	}
 }
 
-// reap reports whether it was cancelled, and if so frees its slot: the caller
-// drops it.
+// reap reports whether an event was cancelled. If so, it frees the event's timer slot, and the caller must
+// remove the event.
 func (l *Loop) reap(it item) bool {
 	if it.slot == 0 || l.gens[it.slot]&1 != 0 {
 		return false
@@ -157,9 +158,8 @@ func (l *Loop) reap(it item) bool {
 	return true
 }
 
-// Call runs h(arg) at once, as part of the event that is running: for a
-// component that reports several things of one instant in order. It is not
-// counted as an event.
+// Call runs h(arg) immediately, as part of the current event, and does not count it as an event. It lets a
+// component deliver several simultaneous notifications in order.
 func (l *Loop) Call(h HandlerID, arg uint64) {
 	outer, outerArg := l.handler, l.arg
 	l.handler, l.arg = h, arg
@@ -167,8 +167,9 @@ func (l *Loop) Call(h HandlerID, arg uint64) {
 	l.handler, l.arg = outer, outerArg
 }
 
-// Intercept has f replace the handler and the argument of every event that is scheduled from now on.
-// The order of events does not change. Other loops do not pay for it: it uses the path of a crowded one.
+// Intercept makes f replace the handler and the argument of every event that is scheduled from now on. The
+// order of events does not change. It marks the loop as crowded, so that only the slow path of push needs
+// to test for f.
 func (l *Loop) Intercept(f func(h HandlerID, arg uint64) (HandlerID, uint64)) {
 	l.intercept, l.crowded = f, true
 	l.emptyNear()
@@ -196,7 +197,7 @@ func (l *Loop) NextAt() Time {
 	}
 }
 
-// farIsFirst reports whether far has an event that runs before near's first, at the given time.
+// farIsFirst reports whether the next event is in far. near is the time of the first event in l.near.
 func (l *Loop) farIsFirst(near Time) bool {
 	if l.far.head == len(l.far.bottom) && !l.far.refill() {
 		l.farFrom = Never
@@ -254,7 +255,7 @@ func (l *Loop) RunEvents(n int, limit Time) (ran int) {
 	return ran
 }
 
-// expire ends a timer whose event's turn has come. It reports false when it was cancelled.
+// expire frees the timer slot of an event that is due. It returns false if the event was cancelled.
 func (l *Loop) expire(slot uint32) bool {
 	l.free = append(l.free, slot)
 	if l.gens[slot]&1 == 0 {
@@ -274,7 +275,7 @@ func (l *Loop) push(it item) {
 	l.near.add(it)
 }
 
-// pushOther is push for an event that near does not take.
+// pushOther is the slow path of push, for an event that cannot go into near.
 func (l *Loop) pushOther(it item) {
 	switch {
 	case it.at < l.now:
@@ -316,7 +317,7 @@ func (l *Loop) panicPast(it item) {
 		l.HandlerName(it.h), it.arg, it.at, l.now))
 }
 
-// HandlerPanic is what Run, RunUntil and Step panic with when a handler does.
+// HandlerPanic is the value that Run, RunUntil and Step panic with if a handler panics.
 type HandlerPanic struct {
 	At      Time   // virtual time
 	Handler string // name of the handler
@@ -325,7 +326,7 @@ type HandlerPanic struct {
 	Stack   []byte // the stack at the handler's panic
 }
 
-// Error says where in virtual time the handler panicked, and with what.
+// Error returns the virtual time, the handler and the value of the panic.
 func (p *HandlerPanic) Error() string {
 	return fmt.Sprintf("event: at %v handler %s(%d): %v", p.At, p.Handler, p.Arg, p.Value)
 }
@@ -336,8 +337,8 @@ func (p *HandlerPanic) Unwrap() error {
 	return err
 }
 
-// annotate, deferred, adds to a panic which event it came from. A loop run by a
-// handler of another one keeps the innermost report.
+// annotate wraps a handler's panic in a HandlerPanic. It must be deferred. If loops are nested, the
+// innermost loop's HandlerPanic is kept.
 func (l *Loop) annotate() {
 	switch v := recover().(type) {
 	case nil:

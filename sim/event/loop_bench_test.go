@@ -11,10 +11,9 @@ import (
 	"interleave/sim/event"
 )
 
-// The hold model (Vaucher and Duval, "A comparison of simulation event list
-// algorithms", CACM 18(4), 1975): with n events pending, each event that runs
-// schedules one more, an increment from now. Its distribution is what tells
-// queues apart.
+// The benchmarks use the hold model (Vaucher and Duval, "A comparison of simulation event list
+// algorithms", CACM 18(4), 1975). With n events pending, each event that runs schedules another at a
+// random increment from now. The performance of a queue depends on the distribution of the increments.
 var holdIncrements = []struct {
 	name string
 	draw func(r *rand.Rand) float64 // ns
@@ -32,8 +31,8 @@ var holdIncrements = []struct {
 
 var holdSizes = []int{10, 50, 1_000, 100_000, 1_000_000}
 
-// increments is a table drawn beforehand, so that the queue is measured and
-// not the generator; its length is a power of two.
+// increments returns a table of precomputed increments, so that the benchmark measures the queue and not
+// the generator. Its length is a power of two.
 func increments(draw func(r *rand.Rand) float64) []time.Duration {
 	r := rand.New(rand.NewPCG(1, 2))
 	t := make([]time.Duration, 1<<13)
@@ -83,8 +82,8 @@ func holdLoop(b *testing.B, table []time.Duration, n int) {
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "events/s")
 }
 
-// The ordinary way to write it in Go: container/heap over pointers to events
-// that hold a closure.
+// closureEvent belongs to the baseline implementation: container/heap over pointers to events that hold a
+// closure.
 type closureEvent struct {
 	at  event.Time
 	seq uint64
@@ -137,8 +136,8 @@ func holdHeap(b *testing.B, table []time.Duration, n int) {
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "events/s")
 }
 
-// BenchmarkTimeouts schedules a far timer beside each event and cancels it when
-// the event runs: what a request with a timeout does.
+// BenchmarkTimeouts models requests with timeouts. It schedules a distant timer with each event, and
+// cancels it when the event runs.
 func BenchmarkTimeouts(b *testing.B) {
 	table := increments(holdIncrements[0].draw)
 	l := event.New()

@@ -64,7 +64,7 @@ func TestCancel(t *testing.T) {
 		t.Errorf("Len %d, NextAt %v; want 1 and 1ns", l.Len(), l.NextAt())
 	}
 	l.Run()
-	// The slots are used again: the old timers must not reach the new events.
+	// Timer slots are reused, but an old Timer must not cancel a new event.
 	fresh := l.Schedule(9, h, 0)
 	if l.Cancel(self) || l.Cancel(other) {
 		t.Error("an old timer cancelled a new event")
@@ -77,8 +77,7 @@ func TestCancel(t *testing.T) {
 	}
 }
 
-// A caller that sets a far timer for each request and cancels it at once must
-// not fill the memory.
+// Memory must stay bounded if a caller sets a distant timer for each request and soon cancels it.
 func TestCancelledEventsDoNotPileUp(t *testing.T) {
 	for _, at := range []Time{Time(time.Hour), Never} {
 		l := New()

@@ -12,15 +12,15 @@ import "math/bits"
 //
 // Invariant: every event is at or after the loop's now, and less than wheelSpan ahead of it.
 type wheel struct {
-	// first is the earliest event, or 0. It is looked up when the one before it is removed, so that
-	// the CPU can dispatch it while it still computes the time of the event that was added last.
+	// first is the earliest event, or 0 if there is none. It is found when its predecessor is removed, so
+	// that the CPU can dispatch it while still computing the time of the most recently added event.
 	first     wheelRef
 	free      wheelRef
 	usedWords uint64                  // bit i: usedSlots[i] is not 0
 	usedSlots [wheelSlots / 64]uint64 // bit i: heads[i] is not 0
 	heads     [wheelSlots]wheelRef
-	next      [wheelEvents + 1]wheelRef // in the list of a slot, or in the free list
-	items     [wheelEvents + 1]item     // items[0] ends every list, at Never
+	next      [wheelEvents + 1]wheelRef // links the events of a slot, or the free entries
+	items     [wheelEvents + 1]item     // items[0] is the sentinel that ends every list; its time is Never
 }
 
 // wheelRef is an index into wheel.items and wheel.next.
@@ -30,8 +30,9 @@ const (
 	wheelEvents = 255 // capacity
 	wheelSlots  = 64 * 64
 	slotShift   = 9 // a slot is 512 ns
-	// wheelSpan is one word of the bitmap short of a turn, so that the word of now holds no event
-	// of the next turn. Its 2 ms cover the usual delays of a LAN, a CPU and a log disk.
+	// wheelSpan is how far ahead the wheel accepts events. It is one bitmap word less than a full turn, so
+	// that the word for the current time never contains events of the next turn. Its 2 ms cover the usual
+	// delays of a LAN, a CPU and a log disk.
 	wheelSpan = (wheelSlots - 64) << slotShift
 )
 
@@ -46,7 +47,9 @@ func slotOf(at Time) uint { return uint(at>>slotShift) % wheelSlots }
 
 func (w *wheel) full() bool { return w.free == 0 }
 
-// add puts it after all events that are not later. REQUIRES: w is not full.
+// add inserts an event after all events that are not later.
+//
+// REQUIRES: w is not full.
 func (w *wheel) add(it item) {
 	ref, slot := w.free, slotOf(it.at)
 	link := &w.heads[slot]
@@ -62,7 +65,7 @@ func (w *wheel) add(it item) {
 	}
 }
 
-// head returns the earliest event. That of an empty wheel is at Never.
+// head returns the earliest event. If the wheel is empty, it returns the sentinel, whose time is Never.
 func (w *wheel) head() *item { return &w.items[w.first] }
 
 // pop removes the head, which stays readable until the next add. REQUIRES: w is not empty.
@@ -81,7 +84,7 @@ func (w *wheel) pop() {
 	w.first = w.heads[word*64+uint(bits.TrailingZeros64(used))%64]
 }
 
-// oneIf compiles to no branch.
+// oneIf converts b to 0 or 1. It compiles to branch-free code.
 func oneIf(b bool) uint64 {
 	if b {
 		return 1

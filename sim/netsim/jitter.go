@@ -2,7 +2,7 @@ package netsim
 
 import "interleave/sim/rng"
 
-// RemoveJitter gives every message from now on the mean latency of its link.
+// RemoveJitter gives every later message the mean latency of its link.
 func (n *Net) RemoveJitter() {
 	for i := range n.routes {
 		r := &n.routes[i]

@@ -1,19 +1,18 @@
-// Package netsim is the network between the sites of a run: per pair of zones a
-// distribution of one-way latency, per directed link a transmitter of bounded
-// speed, loss under a reliable transport, and sites that can be cut off.
+// Package netsim simulates the network between the sites of a run. Each pair of zones has a distribution
+// of one-way latency, and each directed link has a transmitter with limited bandwidth. Lost messages are
+// retransmitted, as by TCP, and a site can be cut off.
 //
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // configure the network of a run, use the setting "network" of [interleave/sim/spec].
 //
-// A message's life:
+// A message takes this path:
 //
 //	Send ── waits for the link's transmitter ── latency ── arrival: Handler(Arg)
 //	     └ each lost transmission adds a retransmission timeout
 //
-// What a message meets depends on what it is, never on what was sent before it:
-// latency and losses are drawn from a hash of the link, the Kind and the Key.
-// Only the transmitter and the order of FIFO messages carry over from message to
-// message, and both go by the order of sending.
+// A message's latency and losses are derived from a hash of its link, Kind and Key, so they do not depend
+// on other messages. Messages affect each other only by queueing for the transmitter and through FIFO
+// ordering, both of which follow the order of sending.
 package netsim
 
 import (
@@ -26,15 +25,14 @@ import (
 	"interleave/sim/rng"
 )
 
-// Site is a machine, or the place where a zone's clients are: an index into
-// Config.Sites.
+// Site is a machine, or the location of a zone's clients. It is an index into Config.Sites.
 type Site int32
 
-// Zone is a place; sites of one zone are near each other. It is an index into
+// Zone is a group of nearby sites, such as an availability zone or a region. It is an index into
 // Config.Zones.
 type Zone int32
 
-// Kind classes messages, for counting. It is an index into Config.Kinds.
+// Kind is the type of a message, by which traffic is counted. It is an index into Config.Kinds.
 type Kind uint8
 
 // MaxKinds was the limit on kinds of messages.
@@ -48,8 +46,8 @@ const numKinds = 1 << 8
 type Config struct {
 	// Zones are the names of the zones.
 	Zones []string
-	// Sites has the zone of each site: the machines first, then, where a
-	// preset made it, one client site per zone.
+	// Sites has the zone of each site. The machines come first. In a preset, they are followed by one
+	// client site for each zone.
 	Sites []Zone
 	// Machines is how many of the sites are machines.
 	Machines int
@@ -60,27 +58,27 @@ type Config struct {
 	Loopback rng.Dist
 	// Loss is the probability that one transmission is lost, from 0 to below 1.
 	Loss float64
-	// RetransmitTimeout is how much longer than the mean round trip of the
-	// link a sender waits before it sends a lost message again. Each retry
-	// waits twice as long as the one before.
+	// RetransmitTimeout is added to a link's mean round-trip time to give the time after which a lost
+	// message is sent again. That time doubles with each further retransmission.
 	RetransmitTimeout time.Duration
 	// BytesPerSecond is the speed of each directed link; 0 is no limit.
 	BytesPerSecond int64
 	// Kinds are the names of the kinds of messages.
 	Kinds []string
-	// NeverCut says that no site will be cut off. What is under way need then not
-	// be kept track of, and a message costs one event and nothing else.
+	// NeverCut declares that no site will be cut off. Messages in flight then need no tracking, and each
+	// costs only one event.
 	NeverCut bool
 }
 
 // Machine returns the site of machine i.
 func (c *Config) Machine(i int) Site { return Site(i) }
 
-// Client returns the site of the clients of zone z. REQUIRES: the
-// configuration is of a preset.
+// Client returns the site of the clients in zone z.
+//
+// REQUIRES: c comes from a preset.
 func (c *Config) Client(z Zone) Site { return Site(c.Machines + int(z)) }
 
-// RoundTrip returns the mean round trip between two zones. Each way counts for at most
+// RoundTrip returns the mean round-trip time between two zones. Each direction is capped at
 // rng.LongestParam, so that multiples of a heavy-tailed mean do not overflow.
 func (c *Config) RoundTrip(a, b Zone) time.Duration {
 	return min(c.Latency[a][b].Mean(), rng.LongestParam) + min(c.Latency[b][a].Mean(), rng.LongestParam)
@@ -98,7 +96,7 @@ func (c *Config) LongestRoundTrip() (longest time.Duration) {
 	return longest
 }
 
-// Validate reports what is wrong with c.
+// Validate returns an error that names the first invalid field of c.
 func (c *Config) Validate() error {
 	if len(c.Zones) == 0 {
 		return fmt.Errorf("zones: none: want at least one")
@@ -138,15 +136,15 @@ func (c *Config) Validate() error {
 type Parcel struct {
 	From, To Site
 	Kind     Kind
-	// FIFO messages of one directed link arrive in the order in which they
-	// are sent; the others may overtake and be overtaken.
+	// FIFO messages on one directed link arrive in the order in which they were sent. Other messages may
+	// be reordered.
 	FIFO  bool
 	Bytes int
-	// Delay is how long the sender takes until the message leaves. It does not keep
-	// the link's transmitter from others.
+	// Delay is an additional delay at the sender, during which the link's transmitter is free for other
+	// messages.
 	Delay time.Duration
-	// Key says what the message is, among those of its kind on its link:
-	// equal keys meet equal latency and losses.
+	// Key identifies the message among those of its kind on its link. Messages with equal keys have the
+	// same latency and the same losses.
 	Key uint64
 	// Handler is called with Arg when the message arrives.
 	Handler event.HandlerID
@@ -154,28 +152,28 @@ type Parcel struct {
 }
 
 const (
-	// maxRetransmissions is after how many lost retransmissions the transport
-	// gives up and the message is dropped, as many as Linux makes by default.
+	// maxRetransmissions is the number of lost retransmissions after which a message is dropped. It is
+	// Linux's default for TCP.
 	maxRetransmissions = 15
-	// maxBackoff bounds the doubling of the retransmission timeout.
+	// maxBackoff is the maximum number of times that the retransmission timeout doubles.
 	maxBackoff = 6
 )
 
 // Net is the network of one run.
 type Net struct {
 	loop   *event.Loop
-	links  []link // from*sites + to
+	links  []link // indexed by from*sites + to
 	sites  []siteState
-	loss   uint64     // a transmission whose 53 random bits are below is lost
-	latest event.Time // arrival of the message under way that takes longest
+	loss   uint64     // a transmission is lost if its 53-bit hash is below this threshold
+	latest event.Time // the latest arrival time of any message sent so far
 	cfg    Config
-	routes []route // from*zones + to, and last the loopback
+	routes []route // indexed by from*zones + to; the last is the loopback
 
 	arrive  event.HandlerID
 	flights []flight
 	free    []uint32
 
-	from  event.Time // of the window
+	from  event.Time // start of the statistics window
 	kinds [numKinds]kindCounts
 }
 
@@ -183,16 +181,16 @@ type Net struct {
 type link struct {
 	key uint64
 	*route
-	idleAt   event.Time    // from when on the transmitter is idle
-	busy     time.Duration // transmitting what was sent in the window
+	idleAt   event.Time    // when the transmitter becomes idle
+	busy     time.Duration // total transmission time of the messages sent in the window
 	bytes    int64         // sent in the window
 	lastFIFO event.Time    // arrival of the latest FIFO message
 }
 
-// route is what the links from one zone to another have in common.
+// route holds the parameters that all links from one zone to another share.
 type route struct {
 	latency rng.Dist
-	timeout time.Duration // before the first retransmission
+	timeout time.Duration // time until the first retransmission
 }
 
 // kindCounts is KindStats without the name.
@@ -201,14 +199,14 @@ type kindCounts struct {
 	bytes                              int64
 }
 
-// siteState says whether a site is cut off, and how often it has been: what was
-// under way at a cut is lost although the site may be back when it arrives.
+// siteState records whether a site is cut off, and how often it has been. A message is lost if the count
+// changes while it is in flight, even if the site is connected again when it arrives.
 type siteState struct {
 	cut  bool
 	cuts uint32
 }
 
-// flight is a message under way.
+// flight is a message in flight.
 type flight struct {
 	from, to         Site
 	fromCuts, toCuts uint32
@@ -251,7 +249,7 @@ func New(loop *event.Loop, seed rng.Seed, cfg Config) (*Net, error) {
 	return n, nil
 }
 
-// Config returns the configuration. It is not to be changed.
+// Config returns the network's configuration, which the caller must not modify.
 func (n *Net) Config() *Config { return &n.cfg }
 
 // Zone returns the zone of s.
@@ -262,16 +260,16 @@ func (n *Net) IdleAt(from, to Site) event.Time {
 	return max(n.loop.Now(), n.links[int(from)*len(n.sites)+int(to)].idleAt)
 }
 
-// Send sends m now and returns when it will arrive: its handler runs then,
-// unless one of its ends is cut off first. It returns event.Never, and drops the
-// message, when an end is cut off or every retransmission is lost. A message
-// from a site to itself takes the loopback latency, no transmitter, and is not
-// lost. Send does not keep m.
+// Send sends m and returns its arrival time. The handler runs at that time, unless the sender or the
+// receiver is cut off before then. If either is already cut off, or all retransmissions are lost, Send
+// drops the message and returns event.Never.
+//
+// A message from a site to itself has the loopback latency, bypasses the transmitter and is never lost.
+// Send does not retain m.
 func (n *Net) Send(m *Parcel) event.Time { return n.send(m, false) }
 
-// SendReliably sends m as Send does and, where the transport gives up after having lost
-// every transmission, again over a new connection. It returns event.Never, and nothing
-// will arrive, only when an end is cut off.
+// SendReliably is like Send, but if all retransmissions are lost, it sends the message again over a new
+// connection. It returns event.Never only if the sender or the receiver is cut off.
 func (n *Net) SendReliably(m *Parcel) event.Time { return n.send(m, true) }
 
 func (n *Net) send(m *Parcel, reliably bool) event.Time {
@@ -286,8 +284,7 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 		return event.Never
 	}
 	l := &n.links[int(m.From)*len(n.sites)+int(m.To)]
-	// Kinds number their messages each in its own way; equal keys of two of
-	// them are not the same message.
+	// Keys are unique only within a kind, so the hash includes the kind.
 	what := rng.Hash(l.key+uint64(m.Kind), m.Key)
 	at := n.loop.Now()
 	if m.From != m.To {
@@ -324,7 +321,9 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 	return at
 }
 
-// resend sends m over new connections until one does not lose it. REQUIRES: neither end is cut off.
+// resend sends m over new connections until it is delivered.
+//
+// REQUIRES: neither the sender nor the receiver is cut off.
 func (n *Net) resend(m *Parcel) event.Time {
 	for {
 		m.Key = rng.Hash(m.Key, 1)
@@ -339,9 +338,9 @@ func (n *Net) invalidParcel(m *Parcel) string {
 		m.Kind, m.Bytes, m.From, m.To, n.loop.Now())
 }
 
-// retransmit returns how long the lost transmissions of a message delay it. It
-// reports false when all were lost. Transmission i is lost by the hash of the
-// message and i: whoever sends it again under the same key loses it again.
+// retransmit returns the delay that lost transmissions add to a message, or false if all of them are lost.
+// Whether transmission i is lost depends on a hash of the message and i, so a message that is sent again
+// with the same key has the same losses.
 func (n *Net) retransmit(l *link, what uint64, k *kindCounts) (delay time.Duration, ok bool) {
 	for i := uint64(0); rng.Hash(what, i+1)>>11 < n.loss; i++ {
 		if i == maxRetransmissions {
@@ -353,8 +352,8 @@ func (n *Net) retransmit(l *link, what uint64, k *kindCounts) (delay time.Durati
 	return delay, true
 }
 
-// LongestRetransmission returns how long a message is under way at most before the
-// transport gives it up; 0 without loss.
+// LongestRetransmission returns the longest time for which a message can be retransmitted before it is
+// dropped. It is 0 on a network without loss.
 func (n *Net) LongestRetransmission() time.Duration {
 	longest := time.Duration(0)
 	if n.loss == 0 {
@@ -370,7 +369,7 @@ func (n *Net) LongestRetransmission() time.Duration {
 	return longest
 }
 
-// fly keeps f until it arrives and returns its index.
+// fly stores a message in flight, and returns its index in n.flights.
 func (n *Net) fly(f flight) uint32 {
 	i := freelist.Index(&n.flights, &n.free)
 	n.flights[i] = f
@@ -388,16 +387,17 @@ func (n *Net) arrived(i uint64) {
 	n.loop.Call(f.h, f.arg)
 }
 
-// Backlog returns how long it takes until all messages that are under way have arrived,
-// or would have if no site is cut off.
+// Backlog returns the time until the last message in flight is due to arrive.
 func (n *Net) Backlog() time.Duration { return max(n.latest.Sub(n.loop.Now()), 0) }
 
-// InFlight returns how many messages are under way, those included that a cut
-// has doomed. REQUIRES: sites may be cut off.
+// InFlight returns the number of messages in flight, including those that will be dropped because a site
+// was cut off.
+//
+// REQUIRES: Config.NeverCut is false.
 func (n *Net) InFlight() int { return len(n.flights) - len(n.free) }
 
-// Cut cuts s off: what is under way to or from it is lost, and so is what is
-// sent to or from it until Heal. Cutting a site that is cut off changes nothing.
+// Cut disconnects s. The messages in flight to or from it are lost, as are all that are sent until Heal is
+// called. Cutting a disconnected site has no effect.
 func (n *Net) Cut(s Site) {
 	if n.cfg.NeverCut {
 		panic(fmt.Sprintf("netsim: site %d is cut off at %v, in a network configured with NeverCut", s, n.loop.Now()))
@@ -414,16 +414,16 @@ func (n *Net) Heal(s Site) { n.sites[s].cut = false }
 // IsCut reports whether s is cut off.
 func (n *Net) IsCut(s Site) bool { return n.sites[s].cut }
 
-// KindStats counts the messages of one kind in a window, by the time of sending;
-// Dropped by the time at which they were lost.
+// KindStats counts the messages of one kind in a window. A message is counted when it is sent, and in
+// Dropped when it is lost.
 type KindStats struct {
 	Name     string
 	Messages uint64
 	Bytes    int64
-	// Dropped messages never arrived: an end was cut off, or every
-	// retransmission was lost.
+	// Dropped counts the messages that never arrived, because a site was cut off or all retransmissions
+	// were lost.
 	Dropped uint64
-	// Retransmissions are the transmissions sent again.
+	// Retransmissions counts the repeated transmissions of lost messages.
 	Retransmissions uint64
 }
 

@@ -82,8 +82,7 @@ func TestLatencyByZone(t *testing.T) {
 	}
 }
 
-// What a message meets is its own: other traffic, and the order of sending,
-// change nothing.
+// A message's latency does not depend on other traffic or on the order of sending.
 func TestLatencyDependsOnTheMessageOnly(t *testing.T) {
 	cfg := plain()
 	cfg.Latency[0][1] = rng.Exponential(time.Millisecond)
@@ -136,7 +135,7 @@ func TestFIFO(t *testing.T) {
 			}
 		}
 	}
-	// Links do not hold each other up.
+	// A slow link does not delay the other links.
 	cfg.Latency[1][0] = rng.Constant(time.Hour)
 	r := newRig(t, 3, cfg)
 	r.send(2, 0, 10, 1, true)
@@ -172,8 +171,8 @@ func TestTransmitter(t *testing.T) {
 	}
 }
 
-// A lost transmission costs the timeout, 200 ms and the round trip of 2 ms, the
-// next one twice that, and so on up to 64 times. The number of losses is geometric.
+// The first lost transmission costs a timeout of 200 ms plus the round trip of 2 ms. The timeout doubles
+// with each further loss, up to a factor of 64. The number of losses is geometrically distributed.
 func TestLoss(t *testing.T) {
 	cfg := plain()
 	const n, loss = 200_000, 0.2
@@ -204,7 +203,7 @@ func TestLoss(t *testing.T) {
 	}
 }
 
-// Almost always lost: the transport gives up, and says so.
+// If nearly every transmission is lost, Send drops most messages and reports that.
 func TestLossGivesUp(t *testing.T) {
 	cfg := plain()
 	cfg.Loss = 0.99
@@ -216,7 +215,8 @@ func TestLossGivesUp(t *testing.T) {
 		}
 	}
 	r.loop.Run()
-	// 0.99^16 is 0.851; its standard deviation over 1000 is 0.011.
+	// A message is dropped with probability 0.99^16 = 0.851. Over 1,000 messages, the standard deviation
+	// of that fraction is 0.011.
 	if got := r.net.Stats().Total(); got.Dropped != dropped || dropped < 800 || dropped > 900 || len(r.got) != 1000-int(dropped) {
 		t.Errorf("%d dropped, counted %+v, %d arrived; want about 851 and the rest", dropped, got, len(r.got))
 	}
@@ -224,9 +224,9 @@ func TestLossGivesUp(t *testing.T) {
 
 func TestCut(t *testing.T) {
 	r := newRig(t, 1, plain())
-	r.send(0, 2, 5, 1, false) // under way when 2 is cut off
-	r.send(2, 0, 5, 2, false) // the same, from it
-	r.send(0, 1, 5, 3, false) // not concerned
+	r.send(0, 2, 5, 1, false) // in flight to site 2 when it is cut off
+	r.send(2, 0, 5, 2, false) // in flight from site 2
+	r.send(0, 1, 5, 3, false) // not affected
 	r.loop.RunUntil(500_000)
 	r.net.Cut(2)
 	r.net.Cut(2)
@@ -239,7 +239,7 @@ func TestCut(t *testing.T) {
 		}
 	}
 	r.loop.RunUntil(600_000)
-	// Back before they would arrive: they are lost all the same.
+	// The messages are lost even though the site is reconnected before they would arrive.
 	r.net.Heal(2)
 	if at := r.send(0, 2, 5, 5, false); at != 1_600_000 {
 		t.Errorf("arrives at %v, want 1.6ms", at)
@@ -254,8 +254,7 @@ func TestCut(t *testing.T) {
 	}
 }
 
-// TestNeverCut: without the record of what is under way all arrives when it did
-// with it, in the same order, and a cut is refused.
+// NeverCut does not change the times or the order of arrivals, and makes Cut panic.
 func TestNeverCut(t *testing.T) {
 	play := func(never bool) []arrival {
 		cfg := plain()
@@ -346,9 +345,9 @@ func TestPresets(t *testing.T) {
 			if len(cfg.Sites) != 7+len(p.Zones) {
 				t.Errorf("%d sites, want 7 machines and %d of clients", len(cfg.Sites), len(p.Zones))
 			}
-			// There and back takes about as long as back and there, and a
-			// detour by way of a third zone no less than about half the
-			// direct way: no number of the table has slipped.
+			// These plausibility checks catch a mistyped entry. The two directions of a pair are about
+			// equal, and a detour through a third zone takes at least about half as long as the direct
+			// route.
 			for a := range p.Zones {
 				for b := range p.Zones {
 					ab, ba := cfg.Latency[a][b].Mean(), cfg.Latency[b][a].Mean()
@@ -369,8 +368,8 @@ func TestPresets(t *testing.T) {
 	}
 }
 
-// Washington to London is 75 ms and back: the mean one-way latency is half of
-// that, times the mean of the jitter.
+// The round trip between Washington and London takes 75 ms. The mean one-way latency is half of that,
+// multiplied by the mean of the jitter.
 func TestFiveRegionsLatency(t *testing.T) {
 	cfg, err := netsim.Preset("five-regions", 5)
 	if err != nil {
@@ -452,7 +451,7 @@ func BenchmarkSend(b *testing.B) {
 	run(b.N)
 }
 
-// TestFlat: a network can be a latency alone, of any distribution and also 0.
+// A network can be specified as a single latency, with any distribution, including 0.
 func TestFlat(t *testing.T) {
 	for text, loopback := range map[string]time.Duration{"0s": 0, "2ms": 10 * time.Microsecond, "uniform:1ms,3ms": 10 * time.Microsecond} {
 		c, err := netsim.Preset(text, 3)

@@ -19,27 +19,24 @@ type PresetInfo struct {
 
 type preset struct {
 	PresetInfo
-	// roundTrip is between zones, from row to column, in microseconds; within
-	// a zone on the diagonal.
+	// roundTrip has the round-trip times from a zone (row) to a zone (column), in microseconds. The
+	// diagonal has those within a zone.
 	roundTrip      [][]int64
-	jitter         rng.Dist // lognormal, with any median
+	jitter         rng.Dist // lognormal; config replaces its median
 	bytesPerSecond int64
 }
 
-// The round trips of the first three presets are published measurements: IBM Cloud,
-// "Network latency dashboards", VPC documentation,
-// https://cloud.ibm.com/docs/vpc?topic=vpc-network-latency-dashboard.
-// They are means over 30 days of netperf TCP_RR between Linux virtual machines:
-// between regions and between zones those of 3 February to 3 March 2024, within
-// a zone those of Dallas, 17 August to 15 September 2024. The two directions of
-// a pair were measured apart and differ by up to a millisecond; the table keeps
-// that.
+// The round-trip times of the first three presets are published measurements: IBM Cloud, "Network latency
+// dashboards", VPC documentation, https://cloud.ibm.com/docs/vpc?topic=vpc-network-latency-dashboard. They
+// are 30-day means of netperf TCP_RR between Linux virtual machines. The times between regions and between
+// zones are from 3 February to 3 March 2024, and those within a zone are from Dallas, 17 August to 15
+// September 2024. The two directions of a pair were measured separately, and the table preserves their
+// difference of up to a millisecond.
 //
-// One way is taken as half the round trip from the sender. The source gives no
-// distribution: the jitter is ours, lognormal with the half round trip as its
-// median and a sigma of 0.05 between regions (a p99 12 % above the median), 0.1
-// between zones and 0.2 in a LAN. So are the link speeds, 10 Gbit/s and between
-// regions 1 Gbit/s.
+// The one-way latency is taken as half the round trip from the sender. The source gives no distribution,
+// so the jitter is an assumption. It is lognormal, with the one-way latency as its median, and a sigma of
+// 0.05 between regions (the p99 is 12% above the median), 0.1 between zones and 0.2 in a LAN. The
+// bandwidths are assumptions too: 1 Gbit/s between regions, and 10 Gbit/s elsewhere.
 var presets = []preset{
 	{
 		PresetInfo: PresetInfo{
@@ -105,16 +102,16 @@ var presets = []preset{
 	},
 }
 
-// Links between regions. A matrix has them too.
+// regionJitter and regionBytesPerSecond describe links between regions, in presets and in matrices.
 var regionJitter = rng.Lognormal(1, 0.05)
 
 const regionBytesPerSecond = 125_000_000
 
 const (
-	// presetLoopback is a message between two processes of one machine.
+	// presetLoopback is the latency between two processes on one machine.
 	presetLoopback = 10 * time.Microsecond
-	// presetRetransmit is the least that Linux adds to the smoothed round trip
-	// in its retransmission timeout.
+	// presetRetransmit is the minimum that Linux adds to the smoothed round-trip time to get its
+	// retransmission timeout.
 	presetRetransmit = 200 * time.Millisecond
 )
 
@@ -173,8 +170,8 @@ func fromMatrix(text string, machines int, delay time.Duration) (Config, error) 
 	return p.config(machines, delay), nil
 }
 
-// flat is a network in which every message takes a time from one distribution: between two
-// processes of one machine, too, where it is less than usual there. Links have no limit.
+// flat returns a network in which all latencies come from one distribution, and bandwidth is unlimited.
+// The distribution also applies within a machine if its mean is below presetLoopback.
 func flat(latency rng.Dist, machines int) Config {
 	p := preset{PresetInfo: PresetInfo{Zones: []string{"flat"}}, roundTrip: [][]int64{nil}}
 	c := p.config(machines, 0)

@@ -1,7 +1,7 @@
-// Package recording gives what happens in a run to the judge. The judge's package,
-// txnproto/history, has types of its own and imports no other part of the simulator, so
-// that it cannot lean on what it judges. This is where the two meet.
+// Package recording passes the transactions of a run to the isolation checker. The checker's package,
+// txnproto/history, has its own types and imports no other part of the simulator, so that it is
+// independent of the code that it checks. This package converts between the two sets of types.
 //
-// This package is part of the simulator's implementation, and its API is kept for compatibility. To
-// record the history of a run, use [interleave/sim.Options].
+// This package is part of the simulator's implementation, and its API is kept for compatibility. To record
+// the history of a run, use [interleave/sim.Options].
 package recording

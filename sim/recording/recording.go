@@ -10,18 +10,18 @@ import (
 	"interleave/txnproto/history"
 )
 
-// Recorder gives what happens in a run to the history.
+// Recorder converts the commits and writes of a run, and adds them to a history.
 type Recorder struct {
 	*history.Recorder
-	levels [txnproto.NumLevels]history.Level // what those are promised that ask for them; NoLevel: as the run
-	dirty  int                               // committed transactions with dirty reads
+	levels [txnproto.NumLevels]history.Level // guaranteed level, by requested level; NoLevel means the run's level
+	dirty  int                               // number of committed transactions with dirty reads
 	commit history.Commit
 	writes []history.Write
 	puts   []txnproto.Put
 }
 
-// New returns a recorder of an empty history of transactions under p, which is judged by what
-// p promises them.
+// New returns a recorder with an empty history. It checks each transaction against the isolation level
+// that p guarantees to it.
 func New(opt history.Options, p *txnproto.Protocol, params txnproto.Params) (*Recorder, error) {
 	var err error
 	if opt.Promised, err = history.ParseLevel(p.Promised(params)); err != nil {
@@ -45,13 +45,13 @@ func New(opt history.Options, p *txnproto.Protocol, params txnproto.Params) (*Re
 func (r *Recorder) Committed(c *client.CommitRecord) {
 	h := &r.commit
 	h.Txn, h.Request = history.TxnID(c.Txn), history.RequestID(c.Request)
-	if c.Earlier > 0 { // of a request that commits more than once
+	if c.Earlier > 0 { // the request has already committed an earlier transaction
 		h.Request = 0
 	}
 	h.Client, h.Class = uint32(c.Client), uint16(c.Class)
 	h.Begin, h.End = history.Time(c.Begin), history.Time(c.End)
 	h.Level = r.levels[c.Level]
-	if c.LeftSnapshot { // the real system allows that
+	if c.LeftSnapshot { // it read outside its snapshot, which the modelled system allows
 		h.Level = r.levels[txnproto.ReadCommitted]
 	}
 	if c.DirtyReads {
@@ -63,7 +63,7 @@ func (r *Recorder) Committed(c *client.CommitRecord) {
 	}
 	h.Reads = appendReads(h.Reads[:0], c.Reads)
 	n := len(c.Scans)
-	h.Scans = slices.Grow(h.Scans[:0], n)[:n] // keeps the scans' own memory
+	h.Scans = slices.Grow(h.Scans[:0], n)[:n] // reuses each scan's Seen slice
 	for i := range c.Scans {
 		s, d := &c.Scans[i], &h.Scans[i]
 		d.Lo, d.Hi, d.Shard = history.Key(s.Lo), history.Key(s.Hi), history.ShardID(s.Shard)
@@ -75,7 +75,8 @@ func (r *Recorder) Committed(c *client.CommitRecord) {
 // DirtyReaders returns how many committed transactions read uncommitted writes.
 func (r *Recorder) DirtyReaders() int { return r.dirty }
 
-// Check checks the history. Dirty reads are not part of it, but cap the level found.
+// Check checks the history. Dirty reads are not recorded in it, but if there were any, the level found is
+// at most read uncommitted.
 func (r *Recorder) Check() *history.Result {
 	res := r.Recorder.Check()
 	if r.dirty > 0 {
@@ -91,7 +92,7 @@ func appendReads(to []history.Read, from []client.ReadVersion) []history.Read {
 	return to
 }
 
-// Installed takes the writes of txn that a shard has made versions of.
+// Installed records the versions that a shard has installed for txn.
 func (r *Recorder) Installed(shard txnproto.ShardID, txn txnproto.TxnID, puts []txnproto.Put) {
 	r.writes = r.writes[:0]
 	for i := range puts {
@@ -103,7 +104,8 @@ func (r *Recorder) Installed(shard txnproto.ShardID, txn txnproto.TxnID, puts []
 	r.Recorder.Install(history.TxnID(txn), history.ShardID(shard), r.writes)
 }
 
-// TakenBack tells of writes that others have seen and that were aborted: those with a version.
+// TakenBack records that txn aborted after other transactions could read its writes. Only the puts that
+// have a version were visible, so it ignores the others.
 func (r *Recorder) TakenBack(shard txnproto.ShardID, txn txnproto.TxnID, puts []txnproto.Put) {
 	r.puts = r.puts[:0]
 	for i := range puts {
@@ -130,8 +132,8 @@ func (r *Recorder) WriteFile(w io.Writer, h history.Header) error {
 	return nil
 }
 
-// Weakest returns the weakest isolation level that p guarantees to transactions that ask for those
-// levels. Without any, it is p's default.
+// Weakest returns the weakest isolation level that p guarantees to transactions that request any of the
+// given levels. If none is given, it returns p's default level.
 func Weakest(p *txnproto.Protocol, params txnproto.Params, asked []txnproto.Level) string {
 	name, weakest := p.Promised(params), history.NoLevel
 	for _, l := range asked {

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// zipfBins returns bin edges over ranks 0..n (each rank of the first ones its
-// own bin, then growing) and the exact probability of each bin.
+// zipfBins returns the edges of bins over the ranks 0 to n, and the exact probability of each bin. The
+// first ranks have a bin each, and later bins grow.
 func zipfBins(n uint64, theta float64) (edges []uint64, p []float64) {
 	for e := uint64(0); e < n; {
 		edges = append(edges, e)
@@ -87,7 +87,7 @@ func TestZipfProbabilities(t *testing.T) {
 			}
 		}
 	}
-	for _, theta := range []float64{50, 1000} { // all but 2^-50 in rank 0
+	for _, theta := range []float64{50, 1000} { // rank 0 has a probability of at least about 1 - 2^-50
 		z, s := NewZipf(1_000_000, theta), Seed(1).Stream("z")
 		for range 1000 {
 			if k := z.Next(s); k != 0 {
@@ -97,7 +97,7 @@ func TestZipfProbabilities(t *testing.T) {
 	}
 }
 
-// TestZipfTail: drawing from a rank on is drawing as ever, given that rank.
+// RankFrom follows the Zipf distribution, conditional on the rank being at least the given one.
 func TestZipfTail(t *testing.T) {
 	const draws = 60_000
 	for _, theta := range []float64{0, 0.5, 1, 2, 10} {
@@ -173,8 +173,8 @@ var chooserCases = []struct {
 	{"exponential", map[string]float64{"percentile": 95, "fraction": 0.25}},
 }
 
-// TestExponentialHelpIsTrue: drawing again what falls beyond the last key gives the first
-// keys more than their percentile.
+// Values beyond the last key are redrawn, so the first keys get more than their nominal percentile. The
+// help text must give the actual share.
 func TestExponentialHelpIsTrue(t *testing.T) {
 	info, err := FindChooser("exponential")
 	if err != nil {
@@ -201,8 +201,8 @@ func TestExponentialHelpIsTrue(t *testing.T) {
 	}
 }
 
-// TestChoosers checks each registered chooser's keys against exact
-// probabilities, its ranks from some rank on, and that Key is a bijection.
+// For each registered chooser, the keys of Next and the ranks of RankFrom follow their exact
+// probabilities, and Key is a bijection.
 func TestChoosers(t *testing.T) {
 	const draws = 60_000
 	seen := map[string]bool{}
@@ -293,8 +293,7 @@ func TestChooserKeysOfInterest(t *testing.T) {
 			t.Fatalf("key %d is hot and has no accesses", k)
 		}
 	}
-	// The scramble spreads: neighbours in rank are no neighbours in key, and
-	// another salt spreads otherwise.
+	// Adjacent ranks map to distant keys, and a different salt gives a different permutation.
 	a, b := NewScrambled(NewZipf(1e10, 0.99), 0), NewScrambled(NewZipf(1e10, 0.99), 1)
 	near, same := 0, 0
 	for r := range uint64(1000) {
@@ -305,7 +304,7 @@ func TestChooserKeysOfInterest(t *testing.T) {
 			same++
 		}
 	}
-	if near > 20 || same > 0 { // two in a thousand by chance
+	if near > 20 || same > 0 { // two in a thousand are near by chance
 		t.Errorf("%d of 1000 neighbours stay near, %d keys stay the same under another salt", near, same)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"math/bits"
 )
 
-// UniformKeys draws every key as often.
+// UniformKeys draws all keys with equal probability.
 type UniformKeys struct{ n uint64 }
 
 // NewUniform returns the uniform chooser. REQUIRES: 1 <= n <= MaxKeys.
@@ -26,12 +26,12 @@ func (c *UniformKeys) RankFrom(s *Stream, least uint64) uint64 { return least + 
 // Key implements Chooser.
 func (c *UniformKeys) Key(rank uint64) uint64 { return rank }
 
-// Scrambled spreads another chooser's ranks over all keys by a permutation, so
-// that no two ranks meet on one key, as they do when a rank is hashed modulo n.
+// Scrambled spreads another chooser's ranks over all keys with a permutation. Unlike hashing modulo n,
+// that never maps two ranks to the same key.
 //
-// The permutation works on the smallest power of two that holds n, by
-// multiplications with odd numbers and shifts, and is applied again until it
-// falls below n (cycle walking, Black and Rogaway 2002), twice at most on average.
+// The permutation uses odd multipliers and shifts, on the smallest power of two that is at least n. It is
+// applied repeatedly until the result is below n (cycle walking, Black and Rogaway 2002), which takes at
+// most two rounds on average.
 type Scrambled struct {
 	ranks    Chooser
 	n        uint64
@@ -40,7 +40,7 @@ type Scrambled struct {
 	mul, add [3]uint64
 }
 
-// NewScrambled returns ranks with its keys permuted; salt says which way.
+// NewScrambled returns a chooser that permutes the keys of ranks. salt selects the permutation.
 func NewScrambled(ranks Chooser, salt uint64) *Scrambled {
 	n := ranks.N()
 	width := bits.Len64(n - 1)
@@ -75,21 +75,23 @@ func (c *Scrambled) Key(rank uint64) uint64 {
 	}
 }
 
-// Hotspot sends a share of the accesses to the first keys, the hot ones, and
-// the others to the cold ones, uniformly in both.
+// Hotspot sends a fraction of the accesses to the lowest keys, the hot set, and the rest to the other
+// keys. Accesses are uniform within each set.
 type Hotspot struct {
 	n, hot uint64
 	ops    float64 // share of the accesses that are hot
-	// The ranks of the denser of the two sets come first, which is the hot one
-	// unless the parameters say that hot is cold.
+	// The dense set is the one whose keys are more likely, and has the lowest ranks. It is the hot set,
+	// unless the parameters give the hot keys less than a uniform share of the accesses.
 	dense      uint64  // ranks in the denser set
 	denseOps   float64 // its share of the accesses
 	denseStart uint64  // its first key
-	offset     uint64  // by which a moving hotspot has moved
+	offset     uint64  // how far a MovingHotspot has moved
 }
 
-// NewHotspot returns the chooser that sends the share ops of the accesses to the
-// share data of n keys, at least one. REQUIRES: data in (0, 1], ops in [0, 1].
+// NewHotspot returns a chooser over n keys that sends the fraction ops of the accesses to the fraction
+// data of the keys. The hot set has at least one key.
+//
+// REQUIRES: data is in (0, 1], and ops is in [0, 1].
 func NewHotspot(n uint64, data, ops float64) *Hotspot {
 	mustKeys(n)
 	if !(data > 0 && data <= 1 && ops >= 0 && ops <= 1) {
@@ -132,15 +134,17 @@ func (c *Hotspot) Key(rank uint64) uint64 {
 	return (rank + c.denseStart + c.offset) % c.n
 }
 
-// MovingHotspot is a Hotspot whose hot keys are others after a number of steps:
-// the next ones, all round the keys.
+// MovingHotspot is a Hotspot whose hot set periodically moves on to the next keys, wrapping around at the
+// end.
 type MovingHotspot struct {
 	Hotspot
 	every uint64
 }
 
-// NewMovingHotspot returns a hotspot that moves on by its own width each every
-// steps. REQUIRES: as NewHotspot, and every > 0.
+// NewMovingHotspot returns a hotspot that moves by its own width whenever the given number of steps has
+// passed.
+//
+// REQUIRES: the conditions of NewHotspot hold, and every > 0.
 func NewMovingHotspot(n uint64, data, ops float64, every uint64) *MovingHotspot {
 	if every == 0 {
 		panic("rng: a hotspot that moves every 0 steps")
@@ -159,7 +163,7 @@ func (c *MovingHotspot) Step(step uint64) {
 // hottest, key n-1-k having rank k.
 type Latest struct{ Zipf }
 
-// NewLatest returns the chooser over n keys to begin with.
+// NewLatest returns a Latest chooser that initially has n keys.
 func NewLatest(n uint64, theta float64) *Latest { return &Latest{*NewZipf(n, theta)} }
 
 // SetN implements Grower. REQUIRES: 1 <= n <= MaxKeys.
@@ -179,20 +183,21 @@ func (c *Latest) Next(s *Stream) uint64 { return c.Key(c.Zipf.Next(s)) }
 // Key implements Chooser.
 func (c *Latest) Key(rank uint64) uint64 { return c.n - 1 - rank }
 
-// Geometric draws keys exponentially less often by key: the exponential
-// distribution, cut to whole numbers and at n. Drawing is by inversion of what
-// lies below n, which is the same as drawing again whatever lies beyond.
+// Geometric draws keys from an exponential distribution that is rounded down to integers and truncated at
+// n. It inverts the truncated distribution function, which is equivalent to redrawing every value beyond
+// n.
 type Geometric struct {
 	n uint64
-	// rate is the fall of the logarithm of the probability from key to key.
+	// rate is the decay rate: each key is e^-rate times as likely as the one before it.
 	rate float64
-	// below is minus the probability of falling below n, in the uncut distribution.
+	// below is the negated probability that the untruncated distribution gives a value below n.
 	below float64
 }
 
-// NewGeometric returns the chooser whose uncut distribution has the share ops of
-// the accesses in the share data of n keys, and the rest beyond.
-// REQUIRES: ops in (0, 1), data in (0, 1], 1 <= n <= MaxKeys.
+// NewGeometric returns a chooser over n keys. Before truncation, the fraction ops of the accesses falls on
+// the lowest fraction data of the keys.
+//
+// REQUIRES: ops is in (0, 1), data is in (0, 1], and 1 <= n <= MaxKeys.
 func NewGeometric(n uint64, ops, data float64) *Geometric {
 	mustKeys(n)
 	if !(ops > 0 && ops < 1 && data > 0 && data <= 1) {
@@ -208,8 +213,8 @@ func (c *Geometric) N() uint64 { return c.n }
 // Next implements Chooser.
 func (c *Geometric) Next(s *Stream) uint64 { return c.draw(s, c.n, c.below) }
 
-// RankFrom implements Chooser. The distribution has no memory: what follows a
-// rank is again exponential, cut at fewer keys.
+// RankFrom implements Chooser. The distribution is memoryless, so the ranks from least
+// onwards have the same distribution, truncated at fewer keys.
 func (c *Geometric) RankFrom(s *Stream, least uint64) uint64 {
 	if least == 0 {
 		return c.draw(s, c.n, c.below)

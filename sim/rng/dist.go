@@ -23,33 +23,32 @@ const (
 	ShapeEmpirical
 )
 
-// LongestDraw bounds every value of a Dist, so that a far tail added to a
-// point in virtual time cannot overflow: about 36 years.
+// LongestDraw is the largest value that a Dist returns, about 36 years. It keeps a draw from the far tail
+// from overflowing virtual time.
 const LongestDraw = time.Duration(1) << 60
 
-// LongestParam bounds the durations a Dist is made of: 1000 h.
+// LongestParam is the largest duration that a Dist accepts as a parameter, 1000 hours.
 const LongestParam = param.MaxDuration
 
 // MaxSigma bounds the sigma of Lognormal.
 const MaxSigma = 5.0
 
-// Dist is a distribution of durations. It is a small value to be copied; its
-// tables, where it has any, are built once and never change. The zero Dist is
-// the constant 0.
+// Dist is a distribution of durations. It is small and may be copied, because its tables are immutable.
+// The zero Dist is the constant 0.
 type Dist struct {
 	shape Shape
 	a     time.Duration // constant: value; exponential: mean; lognormal: median; uniform: least
 	b     uint64        // lognormal: bits of sigma; uniform: greatest - least
 	table *empirical
-	quick *quantiles // of the exponential or lognormal distribution of mean or median 1; nil: another
+	quick *quantiles // quantile table for a mean (exponential) or median (lognormal) of 1; nil for other shapes
 }
 
 // empirical is a list of values, ascending and distinct, with their weights.
 type empirical struct {
 	values  []time.Duration
 	weights []uint64
-	// upto[i] is the share of values 0..i in 2^-64: u falls to the first value
-	// whose upto is above u. The last is the whole, and not stored.
+	// upto[i] is the cumulative probability of values[0] to values[i], in units of 2^-64. A random word
+	// selects the first value whose entry exceeds it. The last entry would be 1, and is omitted.
 	upto []uint64
 	mean time.Duration
 }
@@ -66,8 +65,9 @@ func Constant(d time.Duration) Dist {
 	return Dist{a: d}
 }
 
-// Exponential returns the exponential distribution of the given mean.
-// REQUIRES: 0 <= mean <= LongestParam, as for every duration below.
+// Exponential returns the exponential distribution with the given mean.
+//
+// REQUIRES: 0 <= mean <= LongestParam. The same holds for the durations of all other distributions.
 func Exponential(mean time.Duration) Dist {
 	mustParam("mean", mean)
 	return Dist{shape: ShapeExponential, a: mean, quick: unitExponential}
@@ -198,7 +198,7 @@ func (d Dist) Equal(e Dist) bool {
 	return slices.Equal(d.table.values, e.table.values) && slices.Equal(d.table.weights, e.table.weights)
 }
 
-// Mean returns the mean of d, not counting that draws stop at LongestDraw.
+// Mean returns the mean of d, ignoring that draws are capped at LongestDraw.
 func (d Dist) Mean() time.Duration {
 	switch d.shape {
 	case ShapeConstant, ShapeExponential:
@@ -215,11 +215,11 @@ func (d Dist) Mean() time.Duration {
 	}
 }
 
-// At returns the value of d for the 64 random bits u, by inversion: a draw
-// costs one word, be it of a stream (Draw) or of a hash of what it is for, and
-// a greater word never gives a lesser value. It allocates nothing.
+// At returns the value of d for the 64 random bits u, which may come from a stream (see Draw) or from a
+// hash. It inverts the distribution function, so a larger u never gives a smaller value. It does not
+// allocate.
 //
-// Exponential and lognormal values are within a millionth of the exact ones.
+// Exponential and lognormal values have a relative error of at most one millionth.
 func (d *Dist) At(u uint64) time.Duration {
 	if d.quick != nil {
 		if x := d.quick.at(u); x >= 0 {
@@ -269,5 +269,5 @@ func nanoseconds(x float64) time.Duration {
 	if x >= float64(LongestDraw) {
 		return LongestDraw
 	}
-	return time.Duration(x + 0.5) // towards zero, which for these is down
+	return time.Duration(x + 0.5) // the conversion truncates, so adding 0.5 rounds to nearest
 }

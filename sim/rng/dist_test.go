@@ -108,7 +108,7 @@ func TestDistFollowsItsCDF(t *testing.T) {
 	phi := func(x float64) float64 { return math.Erfc(-x/math.Sqrt2) / 2 }
 	for s, c := range map[string]struct {
 		cdf       func(x float64) float64 // x in ns
-		deviation float64                 // standard, ns
+		deviation float64                 // standard deviation, in ns
 	}{
 		"exp:1ms":           {func(x float64) float64 { return -math.Expm1(-x / 1e6) }, 1e6},
 		"lognormal:1ms,0.5": {func(x float64) float64 { return phi(math.Log(x/1e6) / 0.5) }, 1e6 * math.Sqrt(math.Expm1(0.25)*math.Exp(0.25))},

@@ -2,26 +2,24 @@ package rng
 
 import "fmt"
 
-// Distinct draws the keys of one transaction: no key twice, each draw
-// distributed as the chooser's given that it is none of those before. A key
-// that comes up again is drawn again, never dropped, so a transaction keeps its
-// length under any skew. The zero Distinct is ready; it is reused from
-// transaction to transaction and then allocates nothing.
+// Distinct draws the keys of one transaction without replacement. Each draw follows the chooser's
+// distribution, conditional on not repeating an earlier key. A duplicate is redrawn and not dropped, so a
+// transaction keeps its length under any skew. The zero Distinct is ready for use, and does not allocate
+// once it is being reused.
 type Distinct struct {
 	ranks []uint64
-	// table holds rank+1 at some place after its hash; unused for short sets,
-	// where looking at all is faster.
+	// table is an open-addressing hash set that stores rank+1. It is not used for small sets, where a
+	// linear search is faster.
 	table []uint64
-	// No rank below free is free. Kept so that a long set does not begin its
-	// search for the first free rank from 0 each time.
+	// All ranks below free are taken. The search for the first free rank resumes there.
 	free uint64
 }
 
 const (
-	// distinctLinear is the size up to which a set is searched from end to end.
+	// distinctLinear is the size up to which the set is searched linearly.
 	distinctLinear = 24
-	// plainRedraws is how many times running a draw may meet a rank already
-	// taken before the ranks all taken are left out of it.
+	// plainRedraws is the number of consecutive duplicates after which Next excludes the leading ranks
+	// that are all taken.
 	plainRedraws = 6
 )
 
@@ -34,15 +32,13 @@ func (d *Distinct) Reset() {
 // Len returns the number of keys drawn since Reset.
 func (d *Distinct) Len() int { return len(d.ranks) }
 
-// Next draws a key of c that is none of those drawn since Reset, with the same
-// c. It returns ErrExhausted when there is none.
+// Next draws a key that has not been drawn since Reset. It returns ErrExhausted if there is none. All
+// calls since Reset must use the same chooser.
 //
-// Redrawing alone would take forever where what is left has next to no
-// probability (two keys at theta 50). So after a few redraws it draws from the
-// ranks beyond the leading ones, which are all taken. The first of these is
-// free and none beyond is likelier, so of k ranks taken a draw succeeds with
-// probability at least 1/(k+1), and what it returns is distributed as by
-// redrawing: leaving out ranks that would be rejected anyway changes nothing.
+// Redrawing alone could take forever if the remaining keys have almost no probability, as with two keys at
+// theta 50. After a few duplicates, Next therefore draws only from the first free rank onwards. No later
+// rank is more likely than that one, so with k ranks taken, a draw succeeds with a probability of at least
+// 1/(k+1). The distribution is unchanged, because the excluded ranks would have been rejected anyway.
 func (d *Distinct) Next(c Chooser, s *Stream) (uint64, error) {
 	n := c.N()
 	if uint64(len(d.ranks)) >= n {
@@ -54,8 +50,8 @@ func (d *Distinct) Next(c Chooser, s *Stream) (uint64, error) {
 		}
 	}
 	least := d.firstFree()
-	// The bound is for a chooser that breaks its contract; one that keeps it
-	// fails so often with probability e^-64.
+	// The bound protects against a chooser that violates its contract. A correct one reaches it with a
+	// probability of at most e^-64.
 	for range 64 * (len(d.ranks) + 1) {
 		if r := c.RankFrom(s, least); d.add(r) {
 			return c.Key(r), nil
@@ -65,8 +61,8 @@ func (d *Distinct) Next(c Chooser, s *Stream) (uint64, error) {
 	return c.Key(least), nil
 }
 
-// Draw appends k distinct keys of c to dst. It returns an error, and dst as it
-// was, when c has fewer than k.
+// Draw appends k distinct keys of c to dst. If c has fewer than k keys, it returns dst unchanged and an
+// error.
 func (d *Distinct) Draw(dst []uint64, c Chooser, s *Stream, k int) ([]uint64, error) {
 	if k < 0 || uint64(k) > c.N() {
 		return dst, fmt.Errorf("%d distinct keys of %d: %w", k, c.N(), ErrExhausted)
@@ -82,7 +78,7 @@ func (d *Distinct) Draw(dst []uint64, c Chooser, s *Stream, k int) ([]uint64, er
 	return dst, nil
 }
 
-// add takes rank into the set. It reports false when it was in.
+// add adds rank to the set. It returns false if rank was already present.
 func (d *Distinct) add(rank uint64) bool {
 	if len(d.ranks) < distinctLinear {
 		for _, r := range d.ranks {
@@ -120,7 +116,7 @@ func (d *Distinct) has(rank uint64) bool {
 	return d.table[d.place(rank)] == rank+1
 }
 
-// place returns where rank is in the table, or where it would go.
+// place returns the index of rank in the table, or the index at which to insert it.
 func (d *Distinct) place(rank uint64) int {
 	i := int(mix(rank) % uint64(len(d.table)))
 	for d.table[i] != 0 && d.table[i] != rank+1 {
@@ -131,7 +127,7 @@ func (d *Distinct) place(rank uint64) int {
 	return i
 }
 
-// rehash puts the whole set into a table of at least size places.
+// rehash rebuilds the table with at least size entries.
 func (d *Distinct) rehash(size int) {
 	if len(d.table) < size {
 		d.table = make([]uint64, size)

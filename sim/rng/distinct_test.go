@@ -38,8 +38,8 @@ func TestDistinct(t *testing.T) {
 	}
 }
 
-// TestDistinctUnderHeavySkew: where all but nothing of the probability is taken,
-// draws still end, and in order of rank.
+// Draws terminate even if the remaining keys have almost no probability, and then return the keys in order
+// of rank.
 func TestDistinctUnderHeavySkew(t *testing.T) {
 	s := Seed(42).Stream("heavy")
 	var d Distinct
@@ -60,9 +60,8 @@ func TestDistinctUnderHeavySkew(t *testing.T) {
 	}
 }
 
-// TestDistinctDistribution compares ordered pairs and triples with the exact
-// probabilities of drawing without replacement, at a skew at which most draws
-// take the way that leaves out the leading ranks.
+// Ordered pairs and triples are compared with the exact probabilities of drawing without replacement. The
+// skew is so high that most draws take the path that excludes the leading ranks.
 func TestDistinctDistribution(t *testing.T) {
 	const n, draws = 5, 100_000
 	for _, theta := range []float64{0, 1.2, 3} {

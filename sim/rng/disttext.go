@@ -13,13 +13,13 @@ import (
 	"interleave/internal/base/units"
 )
 
-// distForms is what ParseDist reads, for messages and help.
+// distForms lists the syntax that ParseDist accepts, for error messages and help.
 const distForms = `DURATION, constant:DURATION, exp:MEAN, lognormal:MEDIAN,SIGMA, empirical:DURATION[*WEIGHT],... or uniform:MIN,MAX`
 
 // DistInfo describes one family of distributions for help and reference.
 type DistInfo struct {
 	Name string // as ParseDist reads it
-	Form string // its arguments
+	Form string // the syntax, with its arguments
 	Help string
 }
 
@@ -124,7 +124,7 @@ func parseLognormal(args []string) (Dist, error) {
 	if err != nil || !(sigma >= 0 && sigma <= MaxSigma) {
 		return Dist{}, fmt.Errorf("sigma %q: want a number from 0 to %g", args[1], MaxSigma)
 	}
-	// Not -0, so that equal distributions are equal values.
+	// Abs turns -0 into 0, so that equal distributions compare equal.
 	return Lognormal(median, math.Abs(sigma)), nil
 }
 

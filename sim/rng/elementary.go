@@ -2,9 +2,8 @@ package rng
 
 import "math"
 
-// The functions of this file give the same bits on every processor. Their
-// errors against the exact value are a few units in the last place, which the
-// tests hold; nothing here needs more.
+// The functions in this file give bit-identical results on every processor. Their error is a few units in
+// the last place, which the tests verify and which is enough for the simulator.
 
 const (
 	// ln 2 in two parts: the high one has 32 significant bits, so that its
@@ -14,12 +13,12 @@ const (
 	log2e = 0x1.71547652b82fep+0
 )
 
-// ln returns the natural logarithm of x. REQUIRES: x is positive and normal.
+// ln returns the natural logarithm of x, which must be positive and normal.
 //
-// With x = m·2^k and m within a factor √2 of 1, ln m = 2·atanh((m-1)/(m+1)),
-// whose series in the square z is summed to 1/19: z is at most 0.0295, and the
-// first term left out below 2^-55 of the sum. Even and odd powers of z are
-// summed apart, here and below, so that the processor can do both at once.
+// With x = m·2^k and m within a factor of √2 of 1, ln m = 2·atanh(s), where s = (m-1)/(m+1). The series in
+// z = s² is summed up to the coefficient 1/19. Since z is at most 0.0295, the first omitted term is below
+// 2^-55 of the sum. Here and below, even and odd powers are summed separately, so that the processor can
+// compute them in parallel.
 func ln(x float64) float64 {
 	const sqrtHalf = 0x3fe6a09e667f3bcd // bits of √½
 	b := math.Float64bits(x)
@@ -36,9 +35,9 @@ func ln(x float64) float64 {
 	return float64(k*ln2Hi) + (float64(2*s) + (float64(2*float64(s*r)) + float64(k*ln2Lo)))
 }
 
-// ln1p returns ln(1+x) without losing the small ones. REQUIRES: x > -1, finite.
+// ln1p returns ln(1+x), accurately even for small x. x must be finite and greater than -1.
 //
-// After Kahan: the rounding of 1+x is known exactly, and ln is nearly linear there.
+// It uses Kahan's method: the rounding error of 1+x is known exactly, and is corrected to first order.
 func ln1p(x float64) float64 {
 	u := 1 + x
 	if u == 1 {
@@ -47,8 +46,8 @@ func ln1p(x float64) float64 {
 	return ln(u) + (x-(u-1))/u
 }
 
-// expm1Small returns e^r - 1 for |r| at most ln(2)/2 and a little, by the
-// series to 1/13!: the first term left out is below 2^-57 of the sum.
+// expm1Small returns e^r - 1 for |r| up to slightly more than ln(2)/2. It sums the Taylor series up to the
+// coefficient 1/13!, so the first omitted term is below 2^-57 of the sum.
 func expm1Small(r float64) float64 {
 	y := float64(r * r)
 	even := float64(y*(float64(y*(float64(y*(float64(y*(float64(y*(1./479001600))+1./3628800))+1./40320))+1./720))+1./24)) + 1./2
@@ -68,13 +67,13 @@ func exp(x float64) float64 {
 	k := math.Floor(float64(x*log2e) + 0.5)
 	r := (x - float64(k*ln2Hi)) - float64(k*ln2Lo)
 	pow := math.Float64frombits(uint64(int64(k)+1023) << 52)
-	if k == 1024 { // 2^1024 is not a number, 2·2^1023 times less than one is
+	if k == 1024 { // 2^1024 overflows, so multiply by 2^1023 and then by 2
 		return float64((1+expm1Small(r))*math.Float64frombits(uint64(2046)<<52)) * 2
 	}
 	return float64((1 + expm1Small(r)) * pow)
 }
 
-// expm1 returns e^x - 1 without losing the small ones.
+// expm1 returns e^x - 1, accurately even for small x.
 func expm1(x float64) float64 {
 	if math.Abs(x) <= 0.35 {
 		return expm1Small(x)
@@ -82,9 +81,8 @@ func expm1(x float64) float64 {
 	return exp(x) - 1
 }
 
-// unit returns the middle of the cell of width 2^-52 that u falls in: a number
-// in (0, 1), never an end, with unit(^u) exactly 1 - unit(u). A bit more would
-// round the last cell up to 1.
+// unit maps u to the open interval (0, 1), by taking the midpoint of one of 2^52 equal cells. unit(^u) is
+// exactly 1 - unit(u). With 53 bits, the last midpoint would round to 1.
 func unit(u uint64) float64 { return float64((float64(u>>12) + 0.5) / (1 << 52)) }
 
 // The rational approximations of the normal quantile, from Wichura,
@@ -117,7 +115,7 @@ var (
 	}
 )
 
-// normal returns the standard normal quantile of unit(u): within ±8.3.
+// normal returns the standard normal quantile of unit(u). The result is between -8.3 and 8.3.
 func normal(u uint64) float64 {
 	p := unit(u)
 	q := p - 0.5
@@ -127,7 +125,7 @@ func normal(u uint64) float64 {
 	}
 	sign := -1.0
 	if q > 0 {
-		// The upper tail is the lower one of the complement, so both are as fine.
+		// Compute the upper tail from the complement, so that both tails are equally precise.
 		sign, p = 1, unit(^u)
 	}
 	r := math.Sqrt(-ln(p))
@@ -147,12 +145,11 @@ func poly(x float64, c *[8]float64) float64 {
 	return even + float64(x*odd)
 }
 
-// Ln returns the natural logarithm of x, which is above 0: the same on every machine.
+// Ln returns the natural logarithm of x, which must be positive. The result is the same on every machine.
 func Ln(x float64) float64 { return ln(x) }
 
 // Exp returns e to the power of x, the same on every machine.
 func Exp(x float64) float64 { return exp(x) }
 
-// Normal returns the value of the standard normal distribution that belongs to u, a
-// uniform random number.
+// Normal maps a uniformly distributed word u to a value of the standard normal distribution.
 func Normal(u uint64) float64 { return normal(u) }

@@ -15,7 +15,7 @@ func ulps(got, want float64) float64 {
 
 func TestElementaryAgainstMath(t *testing.T) {
 	s := Seed(11).Stream("x")
-	// span draws from lo to hi, evenly in the logarithm.
+	// span draws a log-uniform value between lo and hi.
 	span := func(lo, hi float64) float64 { return lo * math.Pow(hi/lo, s.Float64()) }
 	for _, c := range []struct {
 		name      string
@@ -60,7 +60,7 @@ func TestNormalAgainstErfcinv(t *testing.T) {
 		p := unit(u)
 		want := -math.Sqrt2 * math.Erfcinv(2*p)
 		got := normal(u)
-		// Near the centre the value itself is small: absolute there.
+		// Near the centre the quantile is close to 0, so the tolerance is absolute there.
 		if math.Abs(got-want) > 4e-15*math.Max(1, math.Abs(want)) {
 			t.Fatalf("normal quantile of %g is %v, want %v", p, got, want)
 		}
@@ -70,7 +70,7 @@ func TestNormalAgainstErfcinv(t *testing.T) {
 	}
 }
 
-// TestElementaryGolden holds the exact bits, to be the same on every processor.
+// The results must have exactly these bits on every processor.
 func TestElementaryGolden(t *testing.T) {
 	for _, c := range []struct {
 		name string

@@ -9,9 +9,9 @@ import (
 	"testing"
 )
 
-// TestNoFusedInstructions compiles the package for a processor whose compiler
-// fuses a product with a sum wherever it may, and looks for such instructions.
-// The golden values would differ there; this finds the line.
+// The test compiles the package for an architecture on which the compiler fuses multiplications and
+// additions, and searches the assembly for fused instructions. The golden values would also detect them
+// there, but this test names the line.
 func TestNoFusedInstructions(t *testing.T) {
 	cmd := exec.Command("go", "build", "-gcflags=interleave/sim/rng=-S", "interleave/sim/rng")
 	cmd.Env = append(os.Environ(), "GOARCH=arm64", "GOOS=linux", "CGO_ENABLED=0")

@@ -2,7 +2,7 @@ package rng
 
 import "time"
 
-// The exact values, to be the same on every processor.
+// These values must be bit-identical on every processor.
 
 const (
 	goldenStream0    = 0xa4f46c9042afcd63

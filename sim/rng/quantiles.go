@@ -2,11 +2,10 @@ package rng
 
 import "math"
 
-// quantiles is the inverse of a distribution function as cubics, one for each of
-// equally likely cells: a tenth of what the elementary functions take. Each cubic
-// goes through the exact values at the ends and the thirds of its cell. Where
-// that is not within quantileError, in the tails, the cell is left to the exact
-// function.
+// quantiles approximates a quantile function by one cubic polynomial for each of a number of equally
+// likely cells. Evaluating it takes a tenth of the time of the exact function. Each cubic interpolates the
+// exact values at 0, 1/3, 2/3 and 1 of its cell. In the tails, where that is not within quantileError, the
+// exact function is used.
 type quantiles struct {
 	cells [1 << quantileBits]cubic
 }
@@ -14,18 +13,18 @@ type quantiles struct {
 // cubic is c[0] + c[1]·t + c[2]·t² + c[3]·t³ for t from 0 to 1.
 type cubic [4]float64
 
-// noCubic marks a cell that is left to the exact function: it is negative everywhere.
+// noCubic marks a cell that needs the exact function. Its value is negative everywhere.
 var noCubic = cubic{-1}
 
 const (
 	quantileBits = 7
-	// quantileError bounds the relative error: no number of draws that a run makes
-	// can tell.
+	// quantileError is the largest relative error. It is too small to be detected by the number of draws
+	// in any run.
 	quantileError = 1. / (1 << 20)
 )
 
-// tabulate returns the table of a quantile function of the random word u, which
-// must be positive and rise with u.
+// tabulate returns the table for a quantile function of the random word u. The function must be positive
+// and increasing.
 func tabulate(exact func(u uint64) float64) *quantiles {
 	const width = 1 << (64 - quantileBits)
 	q := new(quantiles)
@@ -43,13 +42,13 @@ func tabulate(exact func(u uint64) float64) *quantiles {
 		}
 		q.cells[i] = c
 	}
-	q.cells[len(q.cells)-1] = noCubic // its end is infinite
+	q.cells[len(q.cells)-1] = noCubic // the quantile function is unbounded in the last cell
 	return q
 }
 
 // through returns the cubic with the given values at 0, 1/3, 2/3 and 1.
 func through(y0, y1, y2, y3 float64) cubic {
-	// Sums of three and more terms, each product rounded.
+	// Each product is converted explicitly, which prevents a fused multiply-add.
 	return cubic{
 		y0,
 		(float64(18*y1) - float64(11*y0) + (float64(2*y3) - float64(9*y2))) / 2,
@@ -62,8 +61,7 @@ func (c *cubic) at(t float64) float64 {
 	return c[0] + float64(t*(c[1]+float64(t*(c[2]+float64(t*c[3])))))
 }
 
-// at returns the quantile of the random word u, or a negative number where only
-// the exact function will do.
+// at returns the quantile of the random word u, or a negative number if its cell needs the exact function.
 func (q *quantiles) at(u uint64) float64 {
 	return q.cells[u>>(64-quantileBits)].at(float64(float64(int64(u<<quantileBits>>12)) * (1. / (1 << 52))))
 }

@@ -5,14 +5,14 @@ import (
 	"testing"
 )
 
-// TestQuantilesAreClose compares the tables with the functions they stand for, at
-// random words and at the seams of the cells, where a value must not fall either.
+// The tables are compared with the exact functions, at random words and at the boundaries between cells.
+// The values must also not decrease across a boundary.
 func TestQuantilesAreClose(t *testing.T) {
 	type dist struct {
 		name  string
 		table *quantiles
 		exact func(uint64) float64
-		least float64 // share of the cells that the table must serve
+		least float64 // minimum fraction of cells that must not need the exact function
 	}
 	dists := []dist{{"exponential", unitExponential, exactExponential, 0.9}}
 	for _, sigma := range []float64{0, 0.1, 0.3, 0.5, 1, 5} {

@@ -1,16 +1,15 @@
-// Package rng is every random choice of a run: named streams, distributions of
-// durations and choosers of keys, the same on every processor.
+// Package rng provides all randomness of a run: named streams, distributions of durations and choosers of
+// keys.
 //
-// One root seed makes a run. Each consumer has a stream of its own, derived
-// from the seed and the consumer's name, so adding a draw to one never shifts
-// another. What must not depend on the order of draws (the latency of a
-// message) is drawn from a hash of what it is: see Hash and Dist.
+// A run has one root seed. Each consumer has its own stream, derived from that seed and the consumer's
+// name, so an extra draw by one consumer never changes the numbers of another. A value that must not
+// depend on the order of draws, such as the latency of a message, is derived from a hash of its identity;
+// see Hash and Dist.At.
 //
-// Equal bits on every processor is a property of the arithmetic, not of luck:
-// integers where possible; elementary functions of its own (math's are
-// assembly on some processors and compiled to fused instructions on others);
-// and every product that meets a sum is converted to float64 first, which the
-// language defines as forbidding the fused form.
+// Results are bit-identical on every processor. The package uses integer arithmetic where possible. It has
+// its own elementary functions, because those of package math are implemented differently on different
+// processors. It also converts each product to float64 explicitly before adding it, which the language
+// defines as preventing a fused multiply-add.
 package rng
 
 import "math/bits"
@@ -33,9 +32,8 @@ func (s Seed) Key(name string) uint64 {
 	return Hash(uint64(s), h)
 }
 
-// StreamOf returns stream number n of the family named by key. It is how a
-// consumer with many short-lived streams (one for each arrival of an open
-// loop) has them without making a name for each.
+// StreamOf returns stream number n of the family identified by key. It suits a consumer with many
+// short-lived streams, such as one for each arrival of an open loop, because it needs no name for each.
 func StreamOf(key, n uint64) Stream {
 	state := Hash(key, n)
 	return Stream{state: state, gamma: oddGamma(state ^ golden)}
@@ -46,10 +44,9 @@ const golden = 0x9e3779b97f4a7c15
 
 // Stream is one consumer's sequence of random numbers.
 //
-// The generator is SplitMix64 of Steele, Lea and Flood, "Fast splittable
-// pseudorandom number generators" (OOPSLA 2014): a Weyl sequence whose terms go
-// through Stafford's mixer 13. As there, each stream has an increment of its
-// own, so two streams are not pieces of one cycle that could overlap.
+// The generator is SplitMix64, from Steele, Lea and Flood, "Fast splittable pseudorandom number
+// generators" (OOPSLA 2014): a Weyl sequence whose terms go through Stafford's mixer 13. As in the paper,
+// each stream has its own increment, so streams are not segments of one cycle and cannot overlap.
 type Stream struct{ state, gamma uint64 }
 
 // Uint64 returns 64 random bits.
@@ -76,8 +73,8 @@ func (s *Stream) Uint64n(n uint64) uint64 {
 	return hi
 }
 
-// oddGamma makes an increment of z: odd, and with enough changes between
-// neighbouring bits that the Weyl sequence it makes is not a regular one.
+// oddGamma derives a stream's increment from z. The increment is odd, and has enough transitions between
+// adjacent bits that its Weyl sequence is not too regular.
 func oddGamma(z uint64) uint64 {
 	z = mix(z) | 1
 	if bits.OnesCount64(z^z>>1) < 24 {
@@ -94,5 +91,5 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// Hash mixes two words into one whose bits are all usable.
+// Hash combines two words into a hash, all of whose bits are uniformly distributed.
 func Hash(a, b uint64) uint64 { return mix(mix(a+golden) ^ (b * 0xd6e8feb86659fd93)) }

@@ -8,9 +8,8 @@ import (
 	"gonum.org/v1/gonum/mathext"
 )
 
-// significance is the probability with which a right generator fails one of the
-// statistical tests of this package. The seeds are fixed, so none of them is
-// flaky: each passed once and will pass for ever, on every processor.
+// significance is the probability that a correct generator fails one of this package's statistical tests.
+// The seeds are fixed, so the tests are not flaky.
 const significance = 1e-4
 
 // chiSquare fails the test when the counts are too far from what is expected.
@@ -65,15 +64,15 @@ func TestStreamsAreIndependentOfEachOther(t *testing.T) {
 		}
 		ones += bits.OnesCount64(x ^ y)
 	}
-	// 4096·64 fair coins: five standard deviations.
+	// The 4096·64 bits should be fair coin flips. The tolerance is five standard deviations.
 	if n := 4096.0 * 64; math.Abs(float64(ones)-n/2) > 5*math.Sqrt(n)/2 {
 		t.Errorf("streams of neighbouring names differ in %d bits of %g", ones, n)
 	}
 }
 
 func TestStreamBits(t *testing.T) {
-	// Each byte of the words of one long stream, and the first words of many
-	// streams of consecutive numbers, are uniform.
+	// Each byte is uniformly distributed, both in the words of one long stream and in the first words of
+	// many consecutively numbered streams.
 	long := Seed(7).Stream("long")
 	key := Seed(7).Key("family")
 	const draws = 1 << 16
@@ -117,8 +116,8 @@ func TestUint64n(t *testing.T) {
 		}
 		chiSquare(t, counts, expected)
 	}
-	// A bound of 3·2^62 would show the bias of a plain product: with it the
-	// residues modulo 3 are as likely only if a quarter of the words is redrawn.
+	// A bound of 3·2^62 exposes the bias of multiplying without rejection. The residues modulo 3 are
+	// equally likely only if a quarter of the words are redrawn.
 	counts := make([]int, 3)
 	for range 90_000 {
 		counts[s.Uint64n(3<<62)>>62]++

@@ -2,36 +2,37 @@ package rng
 
 import "math"
 
-// Zipf draws rank k of [0, n) in proportion to 1/(k+1)^theta, for any theta >= 0.
+// Zipf draws rank k of [0, n) with a probability proportional to 1/(k+1)^theta, for any theta >= 0.
 //
-// The method is rejection-inversion, from Hörmann and Derflinger,
-// "Rejection-inversion to generate variates from monotone discrete
-// distributions" (ACM TOMACS 6, 1996): the continuous hat x^-theta is inverted
-// in closed form and rounded, and the little by which a cell of the hat exceeds
-// its rank is rejected, at most one draw in some ten. There is nothing to set
-// up, so n costs neither time nor memory. Ours differs in two ways: the integral
-// of the hat is computed through expm1 and ln1p, so that theta = 1 is no special
-// case and its neighbourhood loses no digits; and it can begin at any rank, the
-// coordinates being divided by that rank, so that a far tail is as exact as the
-// whole.
+// It uses the method of Hörmann and Derflinger, "Rejection-inversion to generate variates from monotone
+// discrete distributions" (ACM TOMACS 6, 1996). A value is drawn from the continuous hat function x^-theta
+// by inversion, and rounded to a rank. It is rejected if it falls in the area by which the hat exceeds
+// that rank's probability, which happens in at most about one draw in ten. The method needs no table, so
+// its cost does not depend on n.
+//
+// The implementation differs from the paper in two ways. It computes the hat's integral with expm1 and
+// ln1p, so that theta = 1 is not a special case and values near it lose no precision. It can also start at
+// any rank, and then divides the coordinates by that rank, so that a far tail is as precise as the whole
+// distribution.
 type Zipf struct {
 	n     uint64
 	theta float64
 	whole zipfRange
-	// safe is the distance below a rank from which on a point belongs to it for
-	// certain, so that most draws end without a second integral.
+	// safe is the squeeze of the rejection test: a point at most this far below its rank is always
+	// accepted. Most draws therefore need no second integral.
 	safe float64
 }
 
-// zipfRange is what a draw from the ranks [first, n] needs; ranks count from 1
-// here, as in the paper.
+// zipfRange holds the constants for drawing from the ranks first to last. As in the paper, ranks count
+// from 1 here.
 type zipfRange struct {
 	first, last float64
-	lo, hi      float64 // the hat's integral from first to where rank first begins and rank n ends
+	lo, hi      float64 // the hat's integral at the start of rank first, and at the end of rank last
 }
 
-// NewZipf returns the zipfian chooser over n keys, the first the hottest.
-// REQUIRES: 1 <= n <= MaxKeys, theta >= 0 and finite.
+// NewZipf returns a Zipfian chooser over n keys, in which key 0 is the most likely.
+//
+// REQUIRES: 1 <= n <= MaxKeys, and theta is finite and not negative.
 func NewZipf(n uint64, theta float64) *Zipf {
 	mustKeys(n)
 	if !(theta >= 0) || math.IsInf(theta, 1) {
@@ -39,9 +40,9 @@ func NewZipf(n uint64, theta float64) *Zipf {
 	}
 	z := &Zipf{n: n, theta: theta}
 	z.whole = z.newRange(1)
-	// Point x belongs to rank k when the hat's integral from x to k+1/2 is at
-	// most the rank's weight. That holds from k-safe on for k = 2 and, the hat
-	// being convex, for every k above.
+	// A point x is accepted for rank k if the hat's integral from x to k+1/2 is at most the rank's weight.
+	// For k = 2, that holds for x >= k-safe. Because the hat is convex, it then holds for all larger k
+	// too.
 	z.safe = 2 - z.inverse(z.integral(2.5)-z.weight(2))
 	return z
 }
@@ -72,7 +73,7 @@ func (z *Zipf) integral(x float64) float64 {
 // inverse returns the x whose integral is y.
 func (z *Zipf) inverse(y float64) float64 {
 	t := float64((1 - z.theta) * y)
-	if t <= -1 { // beyond the end of the hat by the last digit
+	if t <= -1 { // rounding has put y beyond the hat's total integral
 		return math.MaxFloat64
 	}
 	return exp(float64(y * ln1pRatio(t)))

@@ -7,41 +7,40 @@ import (
 	"interleave/sim/event"
 )
 
-// CPU is a station of identical servers with one first-in-first-out queue,
-// without preemption: the c of M/M/c. A job's service time is known when it
-// arrives, and nothing overtakes it, so Submit tells at once when it will start
-// and be done; the caller schedules its own event then.
+// CPU is a queueing station with identical servers and one FIFO queue, without preemption, as in an M/M/c
+// model. A job's service time is known when it arrives, and no later job can overtake it. Submit therefore
+// returns the job's start and end times immediately, and the caller schedules its own event for them.
 type CPU struct {
 	loop *event.Loop
 
-	// idleAt has per server the time from which it is idle; a binary heap, the earliest first.
-	// Which server takes a job makes no difference, so it has only as many as have worked at once.
+	// idleAt is a min-heap of the times at which the servers become idle. Servers are interchangeable, so
+	// it has only as many entries as have been busy at the same time.
 	idleAt  []event.Time
 	servers int // 0: no limit
 
-	// starts has the start times of the jobs that still waited when last looked
-	// at, in order: a ring of which n are in use from first on.
+	// starts is a ring buffer of the start times of waiting jobs, in order. It has n entries, beginning at
+	// index first. Jobs that have started remain in it until the next call of prune.
 	starts   []event.Time
 	first, n int
 
-	// Totals since the beginning, of all jobs submitted, the future part of
-	// their service and waiting included. See busyAt and queuedAt.
+	// These are totals over all jobs ever submitted. They include service and waiting that is still in the
+	// future, which busyAt and queuedAt subtract.
 	jobs      uint64
-	announced time.Duration // waits, as Submit announced them
+	announced time.Duration // waiting time, as predicted by Submit
 	service   time.Duration
-	wait      time.Duration // announced, less what Clear cut off
+	wait      time.Duration // announced, minus the waits that Clear cancelled
 	maxQ      int
 
-	// What the totals were at the start of the window.
+	// The start of the window, and the totals at that time.
 	from       event.Time
 	fromJobs   uint64
-	fromWait   time.Duration // of announced
+	fromWait   time.Duration // value of announced
 	fromBusy   time.Duration
 	fromQueued time.Duration
 }
 
-// NewCPU returns an idle station; with 0 servers there are as many as anybody wants, and
-// no job waits. It panics if servers is negative.
+// NewCPU returns an idle station. If servers is 0, their number is unlimited and no job waits. NewCPU
+// panics if servers is negative.
 func NewCPU(loop *event.Loop, servers int) *CPU {
 	if servers < 0 {
 		panic(fmt.Sprintf("station: a CPU of %d servers, want at least 0", servers))
@@ -52,7 +51,7 @@ func NewCPU(loop *event.Loop, servers int) *CPU {
 	}
 }
 
-// Servers returns the number of servers, 0 where there is no limit.
+// Servers returns the number of servers, or 0 if it is unlimited.
 func (c *CPU) Servers() int { return c.servers }
 
 // Submit puts a job with the given service time in the queue now, and returns
@@ -80,8 +79,9 @@ func (c *CPU) Submit(service time.Duration) (start, done event.Time) {
 	return start, done
 }
 
-// addServer adds a server that is idle from now on. REQUIRES: no other was idle before, so that it
-// comes first.
+// addServer adds an idle server at the top of the heap.
+//
+// REQUIRES: no other server became idle before now.
 func (c *CPU) addServer(now event.Time) {
 	c.idleAt = append(c.idleAt, now)
 	for i := len(c.idleAt) - 1; i > 0; i = (i - 1) / 2 {
@@ -90,7 +90,7 @@ func (c *CPU) addServer(now event.Time) {
 	c.idleAt[0] = now
 }
 
-// occupy gives the job that ends at done to the server that is idle first.
+// occupy assigns a job that ends at done to the server that becomes idle first.
 func (c *CPU) occupy(done event.Time) {
 	h := c.idleAt
 	i := 0
@@ -122,7 +122,7 @@ func (c *CPU) enqueue(start event.Time) {
 	c.n++
 }
 
-// prune forgets the start times up to now.
+// prune removes the jobs that have started by now from the ring buffer.
 func (c *CPU) prune(now event.Time) {
 	for c.n > 0 && c.starts[c.first] <= now {
 		c.first = (c.first + 1) & (len(c.starts) - 1)
@@ -130,7 +130,7 @@ func (c *CPU) prune(now event.Time) {
 	}
 }
 
-// QueueLen returns how many jobs wait now, those in service not counted.
+// QueueLen returns the number of waiting jobs, excluding those in service.
 func (c *CPU) QueueLen() int {
 	c.prune(c.loop.Now())
 	return c.n
@@ -145,7 +145,7 @@ func (c *CPU) NextFree() event.Time {
 	return c.idleAt[0]
 }
 
-// Backlog returns how long it takes until all jobs that are here are done.
+// Backlog returns the time until all submitted jobs are done.
 func (c *CPU) Backlog() time.Duration {
 	last := c.loop.Now()
 	for _, at := range c.idleAt {
@@ -154,11 +154,11 @@ func (c *CPU) Backlog() time.Duration {
 	return last.Sub(c.loop.Now())
 }
 
-// Clear forgets all jobs, waiting and in service: the machine crashed. The
-// completions that Submit announced for them are void.
+// Clear drops all jobs, both waiting and in service, as in a crash of the machine. The end times that
+// Submit returned for them are no longer valid.
 func (c *CPU) Clear() {
 	now := c.loop.Now()
-	// The parts of their service and waiting still ahead will not happen.
+	// Remove their remaining service and waiting time from the totals.
 	c.service = c.busyAt(now)
 	for i := range c.n {
 		if start := c.starts[(c.first+i)&(len(c.starts)-1)]; start > now {
@@ -171,8 +171,8 @@ func (c *CPU) Clear() {
 	c.first, c.n = 0, 0
 }
 
-// busyAt returns the service given up to now. After now a server works without
-// a gap until it is idle, so what is ahead is the sum of those spans.
+// busyAt returns the total service time up to now. Each server works continuously from now until its
+// idleAt, so those intervals are the part of c.service that is still in the future.
 func (c *CPU) busyAt(now event.Time) time.Duration {
 	busy := c.service
 	for _, at := range c.idleAt {
@@ -183,8 +183,8 @@ func (c *CPU) busyAt(now event.Time) time.Duration {
 	return busy
 }
 
-// queuedAt returns the waiting done up to now, over all jobs: the integral of
-// the queue's length.
+// queuedAt returns the total waiting time of all jobs up to now, which is the integral of the queue
+// length.
 func (c *CPU) queuedAt(now event.Time) time.Duration {
 	c.prune(now)
 	queued := c.wait
@@ -194,19 +194,19 @@ func (c *CPU) queuedAt(now event.Time) time.Duration {
 	return queued
 }
 
-// CPUStats is what a CPU did in a window.
+// CPUStats holds the statistics of a CPU for one window.
 type CPUStats struct {
 	Window   time.Duration
 	Servers  int           // 0: no limit
-	Jobs     uint64        // submitted
-	Wait     time.Duration // of those jobs until their service starts, as Submit announced it
-	Busy     time.Duration // server time; at most Window x Servers, where these have a limit
-	Queued   time.Duration // integral of the number waiting
+	Jobs     uint64        // number of jobs submitted
+	Wait     time.Duration // total waiting time of those jobs, as predicted by Submit
+	Busy     time.Duration // total service time; at most Window * Servers, unless Servers is 0
+	Queued   time.Duration // integral of the queue length over time
 	MaxQueue int           // most jobs that waited at once
 }
 
-// Utilization returns the share of the servers' time in which they worked, 0 where there is
-// no limit to their number.
+// Utilization returns the fraction of the servers' time in which they were busy, or 0 if their number is
+// unlimited.
 func (s CPUStats) Utilization() float64 {
 	return ratio(s.Busy, s.Window*time.Duration(s.Servers))
 }

@@ -13,8 +13,8 @@ import (
 
 const meanService = 100 * time.Microsecond
 
-// markov runs jobs through M/M/c at the given load, after a warm-up of a tenth,
-// and returns the window's statistics. The sequence of draws is the seed's.
+// markov simulates an M/M/c queue at the given load, and returns the statistics after a warm-up of a tenth
+// of the jobs.
 func markov(seed uint64, servers int, load float64, jobs int) station.CPUStats {
 	l := event.New()
 	c := station.NewCPU(l, servers)
@@ -39,7 +39,7 @@ func markov(seed uint64, servers int, load float64, jobs int) station.CPUStats {
 
 // erlangC returns the probability that a job of M/M/c waits.
 func erlangC(servers int, load float64) float64 {
-	// By the recursion of Erlang's B formula.
+	// It is computed from the recurrence for the Erlang B formula.
 	a := load * float64(servers)
 	b := 1.0
 	for k := 1; k <= servers; k++ {
@@ -64,8 +64,8 @@ func TestCPUAgreesWithMM1(t *testing.T) {
 			if want := rho / (1 - rho); math.Abs(wait-want) > tolerance {
 				t.Errorf("mean wait %.4f services, want %.4f +- %.4f", wait, want, tolerance)
 			}
-			// Busy time is a sum of jobs services over a sum of as many
-			// arrival gaps: relative variances 1/n each.
+			// Utilization is a sum of n service times divided by a sum of n interarrival times. Each sum
+			// has a relative variance of 1/n.
 			tolerance = 4 * rho * math.Sqrt(2.0/jobs)
 			if got := s.Utilization(); math.Abs(got-rho) > tolerance {
 				t.Errorf("utilisation %.4f, want %.4f +- %.4f", got, rho, tolerance)
@@ -74,9 +74,9 @@ func TestCPUAgreesWithMM1(t *testing.T) {
 	}
 }
 
-// Mean wait, mean number waiting and utilisation of M/M/c, each from 20
-// independent runs. The tolerance is the half width of a 99.9 % Student-t
-// interval over the runs, which must not itself be so wide that it shows nothing.
+// The mean wait, the mean queue length and the utilization of M/M/c are each estimated from 20 independent
+// runs. The tolerance is the half-width of a 99.9% Student's t interval, which must itself be narrow
+// enough to be meaningful.
 func TestCPUAgreesWithErlangC(t *testing.T) {
 	const (
 		runs = 20
@@ -155,8 +155,7 @@ func TestCPULittle(t *testing.T) {
 	}
 }
 
-// The statistics agree at every instant with a count made by stepping through
-// time, whatever the window.
+// For any window, the statistics agree at every instant with a direct count at each time step.
 func TestCPUStatsAgreeWithStepping(t *testing.T) {
 	type job struct{ at, start, done event.Time }
 	for seed := range uint64(20) {
@@ -172,7 +171,7 @@ func TestCPUStatsAgreeWithStepping(t *testing.T) {
 				c.ResetStats()
 				from = l.Now()
 			case 1:
-				// What was cut off did not happen.
+				// Clear cancels the remaining service and waiting of all jobs.
 				c.Clear()
 				now := l.Now()
 				for i := range jobs {
@@ -227,7 +226,7 @@ func TestCPUServesAtMostItsServers(t *testing.T) {
 	}
 }
 
-// With any number of servers each job starts at once, and the busy time is what was given.
+// With unlimited servers, each job starts immediately, and the busy time is the sum of the service times.
 func TestAnyNumberOfServers(t *testing.T) {
 	l := event.New()
 	c := station.NewCPU(l, 0)

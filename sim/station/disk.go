@@ -11,16 +11,16 @@ import (
 
 // DiskConfig describes a log disk.
 type DiskConfig struct {
-	// Sync is the time of one sync, its bytes not counted.
+	// Sync is the duration of one sync, excluding the time to transfer its bytes.
 	Sync rng.Dist
-	// BytesPerSecond adds the time the bytes of a sync take; 0 is no limit.
+	// BytesPerSecond is the disk's bandwidth, which determines the transfer time; 0 means unlimited.
 	BytesPerSecond int64
-	// Key is what the sync times are drawn from, by hash: sync number n of
-	// the disk takes Sync.At(rng.Hash(Key, n)), whatever it holds.
+	// Key seeds the sync times: the disk's sync number n takes Sync.At(rng.Hash(Key, n)), whichever writes
+	// it covers.
 	Key uint64
 }
 
-// Validate reports what is wrong with c.
+// Validate returns an error if a field of c is invalid.
 func (c DiskConfig) Validate() error {
 	if c.BytesPerSecond < 0 {
 		return fmt.Errorf("bytes-per-second: %d: want 0 (no limit) or more", c.BytesPerSecond)
@@ -28,29 +28,29 @@ func (c DiskConfig) Validate() error {
 	return nil
 }
 
-// Disk is a log disk with group commit. A write is over when a sync that began
-// after it is: one that arrives while a sync is in progress waits, and the next
-// sync, which begins as soon as that one ends, covers all that waited.
+// Disk is a log disk with group commit. A write completes at the end of the first sync that begins at or
+// after it. Writes that arrive during a sync wait, and the next sync, which begins immediately afterwards,
+// covers all of them.
 type Disk struct {
 	loop *event.Loop
 	cfg  DiskConfig
 	slow float64
 	sync event.HandlerID
 
-	// waiting takes arrivals; syncing is what the sync in progress covers;
-	// over is the batch whose handlers are being called.
+	// waiting holds the writes for the next sync, syncing those of the sync in progress, and over those
+	// whose handlers are being called.
 	waiting, syncing, over []write
 	busy                   bool
 	timer                  event.Timer // the end of the sync in progress
 	began                  event.Time
 	length                 time.Duration // of the sync in progress
-	number                 uint64        // syncs begun
-	epoch                  uint64        // crashes; a batch stops being reported at one
+	number                 uint64        // number of syncs begun
+	epoch                  uint64        // number of crashes; synced stops calling handlers if it changes
 	lastShare              time.Duration
 
-	stats     DiskStats // of the window; Busy of the finished syncs, Queued up to areaAt
+	stats     DiskStats // Busy covers only finished syncs, and Queued only the time up to queuedTil
 	from      event.Time
-	busyFrom  event.Time // from when on the sync in progress counts
+	busyFrom  event.Time // start of the sync in progress, or of the window if that is later
 	queuedTil event.Time
 }
 
@@ -63,18 +63,18 @@ type write struct {
 // BatchBuckets is the length of DiskStats.Batches.
 const BatchBuckets = 20
 
-// DiskStats is what a Disk did in a window.
+// DiskStats holds the statistics of a Disk for one window.
 type DiskStats struct {
 	Window   time.Duration
-	Syncs    uint64        // finished
-	Writes   uint64        // covered by those
-	Bytes    int64         // in those
-	Busy     time.Duration // in which a sync was in progress
+	Syncs    uint64        // number of finished syncs
+	Writes   uint64        // number of writes in those syncs
+	Bytes    int64         // number of bytes in those syncs
+	Busy     time.Duration // time during which a sync was in progress
 	Queued   time.Duration // integral of the number of writes waiting for a sync to begin
 	MaxQueue int
 	MaxBatch int
-	// Batches counts the finished syncs by the number of writes they covered:
-	// Batches[i] those of 2^i to 2^(i+1)-1; the last takes all above too.
+	// Batches is a histogram of the finished syncs by their number of writes. Batches[i] counts those with
+	// 2^i to 2^(i+1)-1 writes, and the last bucket also counts all larger ones.
 	Batches [BatchBuckets]uint64
 }
 
@@ -113,8 +113,9 @@ func (d *Disk) Write(n int, h event.HandlerID, arg uint64) {
 	d.stats.MaxQueue = max(d.stats.MaxQueue, len(d.waiting))
 }
 
-// begin starts a sync of all that waits. REQUIRES: something waits, no sync is
-// in progress.
+// begin starts a sync of all waiting writes.
+//
+// REQUIRES: a write is waiting, and no sync is in progress.
 func (d *Disk) begin() {
 	d.accrue()
 	d.waiting, d.syncing = d.syncing[:0], d.waiting
@@ -137,13 +138,13 @@ func (d *Disk) begin() {
 	d.timer = d.loop.Schedule(d.began.Add(length), d.sync, 0)
 }
 
-// synced ends the sync in progress, begins the next and reports.
+// synced ends the sync in progress, begins the next one, and calls the handlers of the completed writes.
 func (d *Disk) synced(uint64) {
 	d.count()
 	d.busy = false
 	d.over, d.syncing = d.syncing, d.over[:0]
 	length := d.length
-	// The disk does not wait for what the handlers do.
+	// The next sync begins before the handlers run, so it does not cover the writes that they make.
 	if len(d.waiting) > 0 {
 		d.begin()
 	}
@@ -161,7 +162,7 @@ func (d *Disk) synced(uint64) {
 	}
 }
 
-// count enters the sync that ends now into the statistics.
+// count adds the sync that has just ended to the statistics.
 func (d *Disk) count() {
 	s, n := &d.stats, len(d.syncing)
 	s.Syncs++
@@ -181,9 +182,9 @@ func (d *Disk) accrue() {
 	d.queuedTil = now
 }
 
-// LastShare returns, while a write's handler runs, the disk time charged to the
-// write: its sync's, divided evenly among the writes it covered. The shares of
-// a sync sum to its length.
+// LastShare returns the disk time that is charged to the write whose handler is running. That is the
+// duration of its sync, divided evenly among the sync's writes. The shares add up exactly to that
+// duration.
 func (d *Disk) LastShare() time.Duration { return d.lastShare }
 
 // SlowBy makes the syncs that begin from now on take factor times as long; 1 is
@@ -204,7 +205,7 @@ func (d *Disk) NextSync() uint64 { return d.number }
 // QueueLen returns how many writes wait for a sync to begin.
 func (d *Disk) QueueLen() int { return len(d.waiting) }
 
-// Backlog returns how long it takes until the sync in progress is over; 0 when there is none.
+// Backlog returns the remaining time of the sync in progress, or 0 if there is none.
 func (d *Disk) Backlog() time.Duration {
 	if !d.busy {
 		return 0
@@ -212,11 +213,9 @@ func (d *Disk) Backlog() time.Duration {
 	return d.began.Add(d.length).Sub(d.loop.Now())
 }
 
-// Crash forgets the writes that no sync has finished for: their handlers are
-// never called. The disk is idle afterwards and can be written to again. Called
-// from a write's handler, it also keeps the handlers of later writes of the same
-// sync from being called, though their bytes are on disk: who crashed cannot
-// hear of them.
+// Crash drops all writes that are not yet synced, and their handlers are never called. Afterwards the disk
+// is idle and accepts new writes. If Crash is called from a write's handler, the remaining handlers of
+// that sync are not called either, although their writes are durable.
 func (d *Disk) Crash() {
 	d.accrue()
 	if d.busy {

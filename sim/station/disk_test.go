@@ -16,18 +16,17 @@ import (
 	"interleave/sim/station"
 )
 
-// TestDisk runs the scripts in testdata/disk. A script is one command,
+// TestDisk runs the scripts in testdata/disk. A script begins with the command
 //
 //	run sync=DISTRIBUTION [bytes-per-second=N]
 //
-// followed by lines "TIME COMMAND ...", which are carried out at that time, in
-// order, before what the disk does then:
+// Its input has lines of the form "TIME COMMAND". Each command executes at its time, before the disk's own
+// events at that time. The commands are:
 //
 //	write NAME BYTES, crash, slow FACTOR, reset, stats
-//	on NAME write NAME BYTES | on NAME crash
 //
-// The last two are without a time: they happen in the handler of NAME. The
-// output is each handler as it is called, with the disk time it is charged.
+// The lines "on NAME write NAME BYTES" and "on NAME crash" have no time, and execute in the handler of the
+// write NAME. The output lists each call of a handler, with the disk time charged to its write.
 func TestDisk(t *testing.T) {
 	datadriven.Walk(t, "testdata/disk", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
@@ -83,8 +82,8 @@ func runDisk(t *testing.T, d *datadriven.TestData) string {
 		if err != nil {
 			d.Fatalf(t, "%q: %v", line, err)
 		}
-		// Scheduled before anything runs, it precedes the disk's events of
-		// the same instant.
+		// The command is scheduled before the loop runs, so it precedes the disk's events at the same
+		// time.
 		h := s.loop.Handle("script", func(uint64) { s.do(t, fields[1:]) })
 		s.loop.At(event.Time(at), h, 0)
 	}
@@ -122,9 +121,9 @@ func (s *diskScript) do(t *testing.T, fields []string) {
 	}
 }
 
-// Under random writes and crashes: a write is over exactly when the first sync
-// that began at or after it ends, handlers run in order of Write, shares sum to
-// the time the disk was busy, and nothing is called after a crash.
+// Under random writes and crashes, each write completes when the first sync that began at or after it
+// ends. Handlers run in the order of the writes, their shares add up to the disk's busy time, and none is
+// called for a write that a crash has dropped.
 func TestDiskRandom(t *testing.T) {
 	for seed := range uint64(50) {
 		l := event.New()
@@ -174,7 +173,7 @@ func TestDiskRandom(t *testing.T) {
 			if shares != s.Busy || int(s.Writes) != len(ws) || s.Syncs >= s.Writes {
 				t.Fatalf("seed %d: shares sum to %v, want %v; %d of %d writes in %d syncs", seed, shares, s.Busy, s.Writes, len(ws), s.Syncs)
 			}
-			// Replay: without crashes the batches follow from the arrivals.
+			// Without crashes, the batches can be recomputed from the arrival times.
 			var end event.Time
 			for i := 0; i < len(ws); {
 				begin := max(end, ws[i].at)
@@ -184,8 +183,8 @@ func TestDiskRandom(t *testing.T) {
 					j++
 				}
 				end = begin.Add(time.Duration(100 + bytes))
-				// An arrival at the very instant a sync begins may fall on
-				// either side: take what the disk did.
+				// A write that arrives exactly when a sync begins may belong to either batch, so accept
+				// the disk's choice.
 				for j < len(ws) && ws[j].at == begin && ws[j].done != 0 && ws[j].done == ws[i].done {
 					end = end.Add(time.Duration(ws[j].bytes))
 					j++

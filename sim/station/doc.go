@@ -1,11 +1,10 @@
-// Package station is queueing stations as plain state machines on the event
-// loop: CPU, k identical servers, or any number, with one first-in-first-out queue, and Disk, a
-// log disk whose syncs each cover all writes that wait for one.
+// Package station models queueing stations as state machines on the event loop. A CPU has identical
+// servers that share one FIFO queue. A Disk is a log disk with group commit.
 //
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // configure CPUs and disks, use settings such as "cpus" and "fsync" of [interleave/sim/spec].
 //
-// Both keep statistics that can be cut to a window: ResetStats starts it, Stats
-// reads it at the current time. Work that straddles an edge counts by the part
-// inside, so that utilisation never exceeds 1.
+// Both keep statistics for a window of time. ResetStats starts a window, and Stats returns its statistics
+// up to the current time. Work that crosses a boundary of the window counts only with the part inside it,
+// so utilization never exceeds 1.
 package station

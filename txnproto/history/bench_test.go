@@ -6,18 +6,17 @@ import (
 	"testing"
 )
 
-// The measured history: requests of ten operations, five reads and five writes, of
-// uniform keys, on three shards, by clients that overlap.
+// The benchmarks use a history of concurrent requests on three shards. Each request reads five uniformly
+// chosen keys, and writes five.
 const (
 	benchRequests = 1_000_000
 	benchKeys     = 1_000_000
 	benchOverlap  = 32 // transactions in flight
 )
 
-// benchHistory gives n requests to s. They run one after another, but hold of them
-// wait for their commit record, and whose comes next is drawn; with ids, TxnIDs are
-// handed out as much out of order. A skewed history draws half of its keys from hot
-// ones.
+// benchHistory generates a serial history of n requests. Up to hold commit records are delayed, and
+// delivered in random order. If ids is set, transaction IDs are assigned out of order to the same degree.
+// If hot is not 0, half of the accesses go to that many hot keys.
 type benchHistory struct {
 	n    int
 	keys int // 0: benchKeys
@@ -87,7 +86,7 @@ func (b benchHistory) feed(s Sink) {
 	}
 }
 
-// nothing is a sink to measure the making of the history alone.
+// nothing is a sink that discards its records, to measure the cost of generating the history.
 type nothing struct{}
 
 func (nothing) Commit(*Commit)                  {}
@@ -106,7 +105,7 @@ func perRequest(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/benchRequests, "ns/request")
 }
 
-// BenchmarkRecord includes the making of the history; take BenchmarkMakeHistory away.
+// BenchmarkRecord includes the cost of generating the history, which BenchmarkMakeHistory measures alone.
 func BenchmarkRecord(b *testing.B) {
 	var bytes int64
 	for b.Loop() {

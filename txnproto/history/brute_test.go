@@ -10,18 +10,18 @@ import (
 	_ "interleave/internal/testutil/ballast"
 )
 
-// The brute force knows nothing of graphs: it looks for a serial order, or an order
-// of starts and commits, in which every transaction sees what it recorded.
+// The brute-force checker does not use a dependency graph. It searches for a serial order, or an order of
+// starts and commits, in which every transaction sees the versions that it recorded.
 
-// oracle is a history prepared for it: committed transactions only.
+// oracle is the brute-force checker for one history. It considers only the committed transactions.
 type oracle struct {
 	h      *testHistory
 	txns   []*testTxn
 	final  [][]Write                 // by txn: its last version of each key, in key order
 	chains map[Key][]Write           // by key: the final versions of committed transactions, ascending
-	state  map[Key]Version           // now
-	bad    bool                      // G1a or G1b
-	owner  map[Key]map[Version]TxnID // of every installed version
+	state  map[Key]Version           // the current version of each key during a search
+	bad    bool                      // the history has an aborted or intermediate read (G1a or G1b)
+	owner  map[Key]map[Version]TxnID // the writer of every installed version
 }
 
 func newOracle(h *testHistory) *oracle {
@@ -70,7 +70,8 @@ func (o *oracle) inChain(r Read) bool {
 	return r.Version == 0 || slices.ContainsFunc(o.chains[r.Key], func(w Write) bool { return w.Version == r.Version })
 }
 
-// allReads returns the reads of others' versions, and every key of every scan.
+// allReads returns the reads of transaction i, including one for each key in the range of each scan. It
+// omits reads of the transaction's own writes.
 func (o *oracle) allReads(i int) []Read {
 	t := o.txns[i]
 	var out []Read
@@ -98,7 +99,7 @@ func (o *oracle) scanned(t *testTxn) []Read {
 	return out
 }
 
-// row reports whether the key is a row at that version.
+// row reports whether the key exists at that version, as opposed to being absent or deleted.
 func (o *oracle) row(k Key, v Version) bool {
 	if v == 0 {
 		return o.h.present(k)
@@ -171,7 +172,7 @@ func (o *oracle) readCommitted() bool {
 	})
 }
 
-// repeatableRead lets a scan miss all but changes of the rows that it found.
+// repeatableRead allows a scan to miss inserts and deletes, but not updates of the rows that it found.
 func (o *oracle) repeatableRead() bool {
 	return !o.bad && o.order(func(i int, _ []bool) bool {
 		item := map[Read]bool{}
@@ -194,7 +195,7 @@ func (o *oracle) repeatableRead() bool {
 				}
 			}
 			if o.owner[r.Key][next] == o.txns[i].id {
-				return false // its own next version came after others': not placed yet
+				return false // a concurrent transaction's version cannot precede this one's own write
 			}
 			if o.row(r.Key, r.Version) && o.row(r.Key, next) {
 				return false
@@ -220,8 +221,8 @@ func (o *oracle) serializable(strict bool) bool {
 	})
 }
 
-// snapshot searches for starts and commits: a transaction sees the state at its
-// start, and commits only if nobody wrote its keys since.
+// snapshot searches for an order of starts and commits in which each transaction sees the state at its
+// start. A transaction may commit only if no other has written its keys since then.
 func (o *oracle) snapshot() bool {
 	if o.bad {
 		return false
@@ -282,8 +283,8 @@ func (o *oracle) unchanged(i int, at map[Key]Version) bool {
 	return true
 }
 
-// verdicts returns which levels the brute force finds kept, in the order of Levels.
-// Snapshots are tried for up to five transactions.
+// verdicts returns which levels the history satisfies according to the brute-force checker, in the order
+// of Levels. Snapshot isolation is checked only for up to five transactions.
 func (o *oracle) verdicts() (kept []bool, snapshot bool) {
 	snapshot = len(o.txns) <= 5
 	return []bool{
@@ -295,7 +296,7 @@ func (o *oracle) verdicts() (kept []bool, snapshot bool) {
 // generator draws small histories.
 type generator struct{ *rand.Rand }
 
-// serial draws transactions that ran one after another: every level is kept.
+// serial generates a serial history, which satisfies every level.
 func (g generator) serial(txns, keys int) *testHistory {
 	h := &testHistory{base: map[Key]bool{}}
 	for k := range keys {
@@ -333,8 +334,8 @@ func (g generator) serial(txns, keys int) *testHistory {
 	return h
 }
 
-// mutate spoils a history: other versions are read, versions change places,
-// transactions abort, begins and ends move.
+// mutate makes a random change to a history. It changes the version of a read, swaps versions, aborts a
+// transaction, or moves a begin or end time.
 func (g generator) mutate(h *testHistory) {
 	installed := map[Key][]*Write{}
 	for i := range h.txns {
@@ -382,14 +383,14 @@ func (g generator) mutate(h *testHistory) {
 	}
 }
 
-// swapTimes has two transactions run in each other's time, which only real time sees.
+// swapTimes swaps the begin and end times of two transactions. That affects only strict serializability.
 func (g generator) swapTimes(h *testHistory) {
 	a, b := &h.txns[g.IntN(len(h.txns))], &h.txns[g.IntN(len(h.txns))]
 	a.begin, a.end, b.begin, b.end = b.begin, b.end, a.begin, a.end
 }
 
-// shuffled records the history with all records in a random order, as far as
-// that may happen: installs may come before or after any commit.
+// shuffled passes the records of the history to s in a random order. An install may come before or after
+// any commit.
 func (g generator) shuffled(h *testHistory, s Sink) {
 	var feeds []func()
 	for i := range h.txns {
@@ -446,8 +447,8 @@ func compareWithBruteForce(t *testing.T, seed uint64, n int) []int {
 	return broken
 }
 
-// witnessed checks that every broken level has an anomaly that breaks it, and that
-// cycles are cycles.
+// witnessed checks that each violated level is explained by an anomaly, and that the edges of each
+// reported cycle form a cycle.
 func witnessed(res *Result) error {
 	for _, l := range Levels() {
 		ok := res.Keeps(l) || l == StrictSerializable && !res.realTimeChecked

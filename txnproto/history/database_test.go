@@ -12,10 +12,10 @@ type database struct {
 	txns, keys, clients int
 	control             string // serial, occ, snapshot, committed or none
 	fault               string
-	faultRate           int   // one in this many transactions of the second half
-	stragglers          int   // records in a thousand that arrive very late
+	faultRate           int   // one in this many transactions of the second half is faulty
+	stragglers          int   // number of records per thousand that arrive very late
 	delay               int   // installs and commit records arrive up to this many steps late
-	mixed               Level // of half of the transactions
+	mixed               Level // the isolation level of half of the transactions
 	unknown, cut        bool
 }
 

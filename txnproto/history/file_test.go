@@ -44,7 +44,7 @@ func (l *log) Install(txn TxnID, shard ShardID, writes []Write) {
 	l.records = append(l.records, install{txn, shard, append([]Write(nil), writes...)})
 }
 
-// extremes gives records with the greatest and least values.
+// extremes feeds s with records that have the largest and smallest possible values.
 func extremes(s Sink) {
 	s.Install(math.MaxUint64, math.MaxInt32-1, []Write{
 		{Key: math.MaxUint64, Version: 1<<63 - 1, Value: math.MinInt64},
@@ -128,7 +128,7 @@ func diff(want, got *log) string {
 
 var update = flag.Bool("update", false, "write the golden file anew")
 
-// TestGoldenFile holds the format still.
+// TestGoldenFile detects any change to the file format.
 func TestGoldenFile(t *testing.T) {
 	var buf bytes.Buffer
 	w, err := NewWriter(&buf, Header{Protocol: "occ", Level: Snapshot, Seed: 1, BaseKeys: 4, Spec: "seed: 1\n"})
@@ -191,7 +191,7 @@ func TestReaderBoundsALine(t *testing.T) {
 	}
 }
 
-// endless goes on with one letter.
+// endless is a reader that returns the same letter forever.
 type endless struct{ read int }
 
 func (e *endless) Read(p []byte) (int, error) {
@@ -199,7 +199,7 @@ func (e *endless) Read(p []byte) (int, error) {
 	return copy(p, bytes.Repeat([]byte("a"), len(p))), nil
 }
 
-// TestReaderGivesUpEarly: a line that cannot be a history's is not read for long.
+// The reader rejects an overlong line without reading all of it.
 func TestReaderGivesUpEarly(t *testing.T) {
 	for begin, most := range map[string]int{"": 1 << 17, `{"history":1,"level":"none"}` + "\n": 1 << 17, `{"spec":"`: 2 * maxHeaderBytes} {
 		var rest endless
@@ -251,8 +251,8 @@ func TestDeviceErrors(t *testing.T) {
 	}
 }
 
-// FuzzReader checks that no file makes the reader or the checker panic, and that
-// what is read is written and read again the same.
+// FuzzReader checks that no file makes the reader or the checker panic, and that the records survive a
+// round trip through the writer.
 func FuzzReader(f *testing.F) {
 	golden, err := os.ReadFile("testdata/golden.jsonl")
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestKeyTables compares the three forms with a sorted list.
+// TestKeyTables compares the three representations of a key table with a sorted list.
 func TestKeyTables(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		base := Key(rapid.SampledFrom([]uint64{0, 1, 63, 1 << 40, 1<<64 - 5000}).Draw(t, "base"))

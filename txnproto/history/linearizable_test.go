@@ -11,17 +11,17 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// Transactions of one operation are strictly serializable exactly when the operations
-// are linearizable (Herlihy and Wing, "Linearizability: A Correctness Condition for
-// Concurrent Objects", TOPLAS 1990). So porcupine, which searches for a linearization
-// and knows no graph, must agree with the checker on histories of these.
+// Transactions of one operation each are strictly serializable if and only if the operations are
+// linearizable (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects",
+// TOPLAS 1990). On such histories, the checker must therefore agree with porcupine, which searches for a
+// linearization and does not use a graph.
 
-// operation is a transaction of one operation. Its interval is closed for both checkers:
-// what begins when another ends is concurrent with it.
+// operation is a transaction of one operation. Both checkers treat its interval as closed, so an operation
+// that begins exactly when another ends is concurrent with it.
 type operation struct {
 	key        Key
 	write      bool
-	version    Version // written or read; names the write where the order is not known
+	version    Version // the version written or read; if the version order is unknown, it only identifies the write
 	begin, end Time
 }
 
@@ -36,8 +36,8 @@ func b2i(b bool) int {
 	return 0
 }
 
-// operations draws n operations that took effect one after another, each somewhere in its
-// interval, and then spoils some of them. Versions of a key need not be dense.
+// operations generates n linearizable operations, each taking effect at some time in its interval, and
+// then corrupts some of them. The versions of a key need not be consecutive.
 func (g generator) operations(n, keys int) []operation {
 	state := make([]Version, keys)
 	stride := Version(1 + 4*g.IntN(2))
@@ -60,8 +60,8 @@ func (g generator) operations(n, keys int) []operation {
 	return out
 }
 
-// spoil has a read see another version, two writes of a key change places in its
-// order, or two operations run in each other's time.
+// spoil corrupts a history. It changes the version of a read, swaps the versions of two writes, or swaps
+// the intervals of two operations.
 func (g generator) spoil(h []operation, stride Version) {
 	a, b := &h[g.IntN(len(h))], &h[g.IntN(len(h))]
 	switch {
@@ -102,8 +102,8 @@ func (g generator) strictlySerializable(h []operation) bool {
 	return res.OK
 }
 
-// linearizable asks porcupine. The state of a key is its version; where the order of
-// versions is known, a write may only raise it.
+// linearizable returns porcupine's verdict. The state of a key is its version. If ordered is set, a write
+// may only increase it.
 func linearizable(h []operation, ordered bool) bool {
 	m := porcupine.Model{
 		Partition: func(ops []porcupine.Operation) [][]porcupine.Operation {
@@ -134,8 +134,8 @@ func linearizable(h []operation, ordered bool) bool {
 	return porcupine.CheckOperations(m, ops)
 }
 
-// someOrder reports whether the checker accepts the history of one key under some
-// order of its versions, which is what a register without versions asks.
+// someOrder reports whether the checker accepts a single-key history under at least one version order.
+// That is equivalent to the linearizability of a register without versions.
 func (g generator) someOrder(h []operation) bool {
 	var writes []Version
 	for _, a := range h {
@@ -161,8 +161,8 @@ func (g generator) someOrder(h []operation) bool {
 	return try(0)
 }
 
-// renumbered returns the history with its versions numbered by their places in order.
-// One that nobody wrote stays one that nobody wrote.
+// renumbered returns the history with each version replaced by its position in order. A version that was
+// never written is mapped to another such version.
 func renumbered(h []operation, order []Version) []operation {
 	out := slices.Clone(h)
 	for i := range out {
@@ -187,8 +187,8 @@ func disagree(t *testing.T, h []operation, checker, other bool) {
 		checker, other, strings.Join(lines, "\n"))
 }
 
-// compareWithPorcupine draws n histories and compares the verdicts: with the order of
-// versions known, and for small histories of one key also without.
+// compareWithPorcupine generates n histories, and compares the verdicts of the two checkers given the
+// version order. For small single-key histories, it also compares them without that order.
 func compareWithPorcupine(t *testing.T, seed uint64, n int) {
 	t.Helper()
 	kept, keptByValue, byValue := 0, 0, 0

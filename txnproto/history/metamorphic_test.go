@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestSerialHistoriesPass checks that what ran serially, recorded in any order, is
-// never flagged, whole or in windows.
+// A serial history has no anomalies, in whatever order its records arrive, and whether it is checked as a
+// whole or in windows.
 func TestSerialHistoriesPass(t *testing.T) {
 	for seed := range uint64(60) {
 		g := generator{rand.New(rand.NewPCG(seed, 0))}
@@ -25,8 +25,8 @@ func TestSerialHistoriesPass(t *testing.T) {
 	}
 }
 
-// TestSnapshotHistoriesKeepSnapshot runs transactions on snapshots, first committer
-// wins: snapshot isolation must be kept, and in many histories not more.
+// Histories of transactions that read snapshots, where the first committer wins, must satisfy snapshot
+// isolation. Many of them must not be serializable.
 func TestSnapshotHistoriesKeepSnapshot(t *testing.T) {
 	skews := 0
 	for seed := range uint64(200) {
@@ -50,7 +50,7 @@ func TestSnapshotHistoriesKeepSnapshot(t *testing.T) {
 	}
 }
 
-// onSnapshots draws transactions that overlap, each on the state at its start.
+// onSnapshots generates overlapping transactions, each of which reads the state at its start.
 func (g generator) onSnapshots(txns, keys int) *testHistory {
 	h := &testHistory{base: map[Key]bool{}}
 	state := make([]Version, keys)
@@ -101,11 +101,11 @@ func (g generator) onSnapshots(txns, keys int) *testHistory {
 	return h
 }
 
-// disguise returns the same history under other names: ids far apart and out of
-// order, keys far apart, versions far apart.
+// disguise returns an equivalent history with different identifiers. Transaction IDs are sparse and out of
+// order, and keys and versions are sparse.
 func (g generator) disguise(h *testHistory) *testHistory {
 	const spread = 1 << 40
-	apart := []Key{1, 50, spread}[g.IntN(3)] // for each form of the key table
+	apart := []Key{1, 50, spread}[g.IntN(3)] // one spacing for each representation of the key table
 	key := func(k Key) Key { return k*apart + 7 }
 	version := func(v Version) Version { return v * (spread + 1) }
 	reads := func(rs []Read) (out []Read) {
@@ -134,8 +134,8 @@ func (g generator) disguise(h *testHistory) *testHistory {
 	return d
 }
 
-// TestNamesAndOrderDoNotMatter checks histories twice: as drawn, and with other ids,
-// keys, versions and another order of records. The verdicts must be equal.
+// A history gets the same verdict if its IDs, keys and versions are renumbered and its records are
+// reordered.
 func TestNamesAndOrderDoNotMatter(t *testing.T) {
 	broken := 0
 	for seed := range uint64(150) {
@@ -164,7 +164,7 @@ func TestNamesAndOrderDoNotMatter(t *testing.T) {
 	}
 }
 
-// spoil has n reads see the version before theirs.
+// spoil makes n reads stale, by changing each to the previous version.
 func (h *testHistory) spoil(g generator, n int) {
 	for range 1000 {
 		x := &h.txns[g.IntN(len(h.txns))]
@@ -187,7 +187,7 @@ func (h *testHistory) spoil(g generator, n int) {
 	}
 }
 
-// verdictOf records the history in a drawn order and describes the levels kept.
+// verdictOf records the history in a random order, and describes the levels that it satisfies.
 func verdictOf(g generator, h *testHistory) string {
 	r := NewRecorder(h.options(StrictSerializable))
 	g.shuffled(h, r)

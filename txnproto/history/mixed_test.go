@@ -6,11 +6,11 @@ import (
 	"testing"
 )
 
-// Brute force for transactions with levels of their own: an order of starts and commits in
-// which each sees what its level lets it see, and an order of those alone that were promised
-// one.
+// This file extends the brute-force checker to histories in which each transaction has its own isolation
+// level. It searches for an order of starts and commits in which each transaction sees what its level
+// allows, and for a serial order of the transactions whose level requires one.
 
-// each reports whether every transaction has what it was promised; level says what.
+// each reports whether every transaction i gets the isolation of level[i].
 func (o *oracle) each(level []Level) bool {
 	return o.moments(level) &&
 		o.among(level, func(l Level) bool { return l >= RepeatableRead }, true, false) &&
@@ -18,7 +18,8 @@ func (o *oracle) each(level []Level) bool {
 		o.among(level, func(l Level) bool { return l == StrictSerializable }, false, true)
 }
 
-// moments searches for starts and commits. Those below snapshot have no start.
+// moments searches for an order of starts and commits. A transaction below snapshot isolation has only a
+// commit in that order.
 func (o *oracle) moments(level []Level) bool {
 	n := len(o.txns)
 	phase := make([]int, n)
@@ -81,8 +82,8 @@ func (o *oracle) mayCommit(i int, l Level, atStart map[Key]Version) bool {
 	}
 }
 
-// starts reports whether what i has seen is the state now; at repeatable-read ranges may
-// have gained and lost rows.
+// starts reports whether transaction i can start now, which requires that its reads match the current
+// state. At repeatable read, its scanned ranges may have gained or lost rows.
 func (o *oracle) starts(i int, l Level) bool {
 	for _, r := range o.allReads(i) {
 		now := o.state[r.Key]
@@ -109,9 +110,10 @@ func (o *oracle) after(r Read) Version {
 	return 0
 }
 
-// among searches for an order of the transactions that in picks in which each comes after
-// whoever wrote what it read or overwrote, and before whoever overwrote what it read; with
-// items, new and deleted rows in a range do not count.
+// among searches for a serial order of the transactions whose level satisfies in. Each must follow the
+// writers of the versions that it read or overwrote, and precede the transactions that overwrote what it
+// read. If items is set, inserts and deletes in a scanned range are ignored. If realTime is set, the order
+// must also respect real time.
 func (o *oracle) among(level []Level, in func(Level) bool, items, realTime bool) bool {
 	owner := func(k Key, v Version) int {
 		return slices.IndexFunc(o.txns, func(t *testTxn) bool { return t.id == o.owner[k][v] })
@@ -146,19 +148,19 @@ func (o *oracle) among(level []Level, in func(Level) bool, items, realTime bool)
 			if done&(1<<i) != 0 || slices.ContainsFunc(before, func(b [2]int) bool { return b[1] == i && done&(1<<b[0]) == 0 }) {
 				continue
 			}
-			return place(done | 1<<i) // who may come next may come first: no other choice is better
+			return place(done | 1<<i) // a topological sort needs no backtracking
 		}
 		return done == 1<<len(o.txns)-1
 	}
 	return place(0)
 }
 
-// Transactions with levels of their own are judged as the brute force judges them, and each
-// verdict names somebody.
+// With a separate level for each transaction, the checker agrees with the brute-force checker. Each
+// violation names a transaction whose level was violated.
 func TestOwnLevelsAgainstBruteForce(t *testing.T) {
 	const n = 10_000
 	broken := map[Level]int{}
-	spared := 0 // something is wrong, and nobody was promised otherwise
+	spared := 0 // histories with an anomaly that the transactions' own levels allow
 	for i := range n {
 		g := generator{rand.New(rand.NewPCG(3, uint64(i)))}
 		h := g.serial(2+g.IntN(4), 2+g.IntN(3))
@@ -192,7 +194,7 @@ func TestOwnLevelsAgainstBruteForce(t *testing.T) {
 			continue
 		}
 		if res.Promises == nil {
-			continue // nobody has a level of its own
+			continue // all transactions have the run's level
 		}
 		named := false
 		for j := range res.Anomalies {

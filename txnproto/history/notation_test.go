@@ -7,20 +7,20 @@ import (
 	"strings"
 )
 
-// The notation of the hand-written histories, one transaction a line:
+// testTxn is one transaction of a hand-written history. The notation has one transaction on each line:
 //
 //	base a b          the rows of the initial database
-//	shards 2          key k belongs to shard k mod 2, a being 0
+//	shards 2          key k belongs to shard k mod 2, where a is 0
 //	T1: r(a,0) w(a,1) w(b,1) commit
 //	T2 [10,20]: s(a..d: b@1 c@2) d(b,2) abort
 //
-// r(key,version) reads, w installs, d installs a deletion, s(lo..hi: key@version …)
-// scans lo ≤ k < hi and lists what it saw past version 0; s0(…) is the piece of shard
-// 0. Keys are letters. [begin,end] are moments; left out, all transactions are
+// Keys are letters. r(key,version) reads a version, w installs one, and d installs a deletion. s(lo..hi:
+// key@version …) scans lo ≤ k < hi, and lists the versions other than 0 that it saw. s0(…) is the part of
+// a scan on shard 0. [begin,end] gives a transaction's times; if they are omitted, all transactions are
 // concurrent. A line without commit or abort leaves its transaction unfinished.
-// "later" before commit puts the commit record before the installs, and "writes=N"
-// makes the commit say so, whatever was installed. "level=LEVEL" is what the transaction was
-// promised, if not what the run was.
+//
+// "later" before commit puts the commit record before the installs. "writes=N" overrides the number of
+// writes in the commit record. "level=LEVEL" gives the transaction its own isolation level.
 type testTxn struct {
 	id         TxnID
 	begin, end Time
@@ -30,7 +30,7 @@ type testTxn struct {
 	committed  bool
 	aborted    bool
 	level      Level
-	installs   int  // writes as the commit says them, or −1: as many as there are
+	installs   int  // number of writes in the commit record; −1 means the actual number
 	later      bool // installs come after the commit record
 }
 

@@ -9,14 +9,15 @@ import (
 	"testing"
 )
 
-// onlineStats describe how an online check went.
+// onlineStats describes the course of an online check.
 type onlineStats struct {
 	replays  int
 	retained int  // commits in the window at the end
-	reduced  bool // it stopped counting cycles
+	reduced  bool // the check stopped counting cycles
 }
 
-// checkOnline feeds a history to online checks that retain more and more, until one decides.
+// checkOnline checks a history online. It repeats the check, retaining more transactions each time, until
+// the check reaches a verdict.
 func checkOnline(opt Options, windowBytes int64, retain int, feed func(Sink)) (*Result, onlineStats) {
 	for replays := 0; ; replays++ {
 		opt.WindowBytes, opt.Online = windowBytes, &Online{Retain: retain << replays}
@@ -63,7 +64,8 @@ func sameVerdict(got, want *Result) error {
 	return witnessed(got)
 }
 
-// Records in any order: nearly every one refers to something that could have been discarded.
+// The records arrive in random order, so nearly every one refers to a transaction that could have been
+// discarded.
 func TestOnlineOnShuffledHistories(t *testing.T) {
 	for seed := range uint64(4000) {
 		g := generator{rand.New(rand.NewPCG(seed, 4))}
@@ -92,7 +94,7 @@ func randomDatabase(seed uint64) (*database, Options) {
 		control: controls[g.IntN(len(controls))], fault: faults[g.IntN(len(faults))], faultRate: 10 << g.IntN(5),
 		delay: g.IntN(3) * g.IntN(6), mixed: Level(g.IntN(2) * g.IntN(int(numLevels))), unknown: g.IntN(8) == 0, cut: g.IntN(6) == 0,
 	}
-	d.cut = d.cut && d.fault != "second commit" // the whole check overlooks extra writes in a cut history
+	d.cut = d.cut && d.fault != "second commit" // the offline check does not detect extra writes in a truncated history
 	opt := d.options(Level(g.IntN(int(numLevels))))
 	opt.RealTime = g.IntN(3) == 0
 	opt.MaxCount = []int{1, 1, 1000}[g.IntN(3)]
@@ -119,7 +121,8 @@ func compareOnline(t *testing.T, from, to uint64) {
 	}
 }
 
-// Whatever cycles its level allows, a history needs no replay and leaves a bounded window.
+// A history that satisfies its level needs no replay and only a bounded window, even if the level allows
+// cycles.
 func TestOnlineWindowIsBounded(t *testing.T) {
 	for i, want := range []Level{StrictSerializable, StrictSerializable, Snapshot, ReadCommitted} {
 		for _, keys := range []int{12, 3000} {
@@ -136,7 +139,7 @@ func TestOnlineWindowIsBounded(t *testing.T) {
 	}
 }
 
-// Rare cycles are counted and explained as in the whole history.
+// If cycles are rare, the online check counts and explains them as the offline check does.
 func TestOnlineCountsRareCycles(t *testing.T) {
 	feed := func(s Sink) { feedWithAnomalies(s, 20_000, 500, 1000) }
 	opt := Options{Promised: Serializable}
@@ -196,7 +199,8 @@ func TestOnlineDetectsLateRecords(t *testing.T) {
 	}
 }
 
-// A transaction whose outcome is slow to arrive holds those that depend on it, without a replay.
+// If a transaction's outcome arrives late, the transactions that depend on it are retained, so no replay
+// is needed.
 func TestOnlineWaitsForPendingTransactions(t *testing.T) {
 	const n, slow, key = 3000, TxnID(9000), Key(1_000_000)
 	write := func(s Sink, txn TxnID, versions ...Version) {
@@ -240,7 +244,8 @@ func TestOnlineWaitsForPendingTransactions(t *testing.T) {
 	}
 }
 
-// OldestBegin keeps what a long transaction read, without a replay.
+// OldestBegin makes the check retain the versions that a long transaction has read, so no replay is
+// needed.
 func TestOnlineWaitsForOpenTransactions(t *testing.T) {
 	const n = 5000
 	oldest := Time(0)
@@ -294,7 +299,7 @@ func TestOrderedKeysAgreeWithSortedList(t *testing.T) {
 	}
 }
 
-// A transaction that read an unknown version is retained until the end, where that is reported.
+// A transaction that read an unknown version is retained until the end, when the check reports that read.
 func TestOnlineReportsVersionsNeverInstalled(t *testing.T) {
 	r := NewRecorder(Options{Promised: ReadCommitted, WindowBytes: 1 << 10, Online: &Online{}})
 	r.Commit(&Commit{Txn: 1, Reads: []Read{{7, 1}}})
@@ -306,8 +311,8 @@ func TestOnlineReportsVersionsNeverInstalled(t *testing.T) {
 	}
 }
 
-// After the cycles of read-committed transactions have ended the counting, one write skew between
-// serializable transactions still fails the check.
+// The check stops counting cycles after many among read-committed transactions. A single write skew
+// between serializable transactions must still fail it.
 func TestOnlineChecksOwnLevelsAfterCountingStops(t *testing.T) {
 	const pairs = 1000
 	for _, level := range []Level{NoLevel, Serializable} {
@@ -349,7 +354,8 @@ func TestBaseTableAgreesWithMap(t *testing.T) {
 	}
 }
 
-// A full recording is kept whole while it spans only a few transaction durations.
+// A recording that has reached its size limit discards nothing as long as it spans only a few transaction
+// durations.
 func TestOnlineCheckWaitsForALongHistory(t *testing.T) {
 	for _, c := range []struct {
 		clients int

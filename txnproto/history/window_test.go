@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// feedWithAnomalies records n serial transactions and, every gap of them, a pair
-// that shows one of four anomalies, on that many keys.
+// feedWithAnomalies records n serial transactions on the given number of keys. After every gap
+// transactions, it adds a pair that shows one of four anomalies.
 func feedWithAnomalies(s Sink, n, gap, keys int) {
 	rng := rand.New(rand.NewPCG(3, 4))
 	state := make([]Version, keys)
@@ -62,9 +62,8 @@ func feedWithAnomalies(s Sink, n, gap, keys int) {
 	}
 }
 
-// TestWindowsFindWhatIsLocal checks a history whose anomalies are local as a whole
-// and in windows of several sizes: what was planted must be found, and the counts
-// be equal. With many keys they lie in several buckets.
+// Anomalies between nearby transactions are all found, with equal counts, whether the history is checked
+// as a whole or in windows of any size. With many keys, they fall in several key partitions.
 func TestWindowsFindWhatIsLocal(t *testing.T) {
 	for _, keys := range []int{500, 100_000} {
 		const n, gap = 20_000, 97
@@ -100,7 +99,7 @@ func TestWindowsFindWhatIsLocal(t *testing.T) {
 	}
 }
 
-// TestWindowsMissWhatIsFar shows the limit that the note speaks of.
+// A check in windows misses a cycle between transactions that are far apart, as the result's note warns.
 func TestWindowsMissWhatIsFar(t *testing.T) {
 	feed := func(s Sink) {
 		s.Install(1, 0, []Write{{Key: 1000, Version: 1}, {Key: 1001, Version: 1}})
@@ -120,7 +119,7 @@ func TestWindowsMissWhatIsFar(t *testing.T) {
 	}
 }
 
-// offset adds to the TxnIDs of what passes through it.
+// offset is a sink that adds a constant to the transaction IDs of the records that it forwards.
 type offset struct {
 	Sink
 	by TxnID
@@ -147,8 +146,8 @@ func TestCheckMayBeRepeated(t *testing.T) {
 	}
 }
 
-// TestBounds checks that counting and searching stop at their bounds and say so,
-// and that witnesses are the smallest.
+// Counting and searching stop at their limits, and the result says so. The reported witnesses are the
+// smallest ones.
 func TestBounds(t *testing.T) {
 	r := NewRecorder(Options{Promised: Serializable, MaxCount: 10, Witnesses: 2})
 	feedWithAnomalies(r, 10_000, 20, 500)
@@ -185,7 +184,7 @@ func TestRecorderAllocatesChunksOnly(t *testing.T) {
 	r := NewRecorder(Options{})
 	c := Commit{Reads: make([]Read, 5), Scans: []Scan{{Lo: 1, Hi: 9, Seen: make([]Read, 3)}}}
 	writes := make([]Write, 5)
-	for range 100_000 { // past the small chunks
+	for range 100_000 { // enough to get past the small initial chunks
 		c.Txn++
 		r.Commit(&c)
 	}
