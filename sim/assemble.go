@@ -48,7 +48,7 @@ type run struct {
 	priorities txnproto.Prioritized // nil if every transaction has priority 0
 	protocol   *txnproto.Protocol
 	params     txnproto.Params
-	promise    string // the isolation level that the run is checked against
+	guarantee  string // the isolation level that the run is checked against
 	placement  nodes.Placement
 	homes      homes
 	cluster    *nodes.Cluster
@@ -60,7 +60,7 @@ type run struct {
 	recorder   *recording.Recorder // nil if the history is neither checked nor written
 	retain     int                 // number of transactions that a replay retains; 0 unless this is a replay (see checkHistory)
 
-	madeData bool // this run has created the files in the data directory
+	createdFiles bool // this run has created the files in the data directory
 
 	ledger *audit.Ledger // nil in a pilot run or a replay
 
@@ -131,7 +131,7 @@ func (r *run) assemble() error {
 		w.SetProtocol(protocol, params)
 		w.SetClock(protocol, func() time.Duration { return r.loop.Now().Sub(r.driver.began) })
 	}
-	r.params, r.promise = params, r.checkedProtocol().Promised(params)
+	r.params, r.guarantee = params, r.checkedProtocol().Promised(params)
 	if r.placement, err = nodes.Place(r.workload, s.Placement, s.Shards); err != nil {
 		return err
 	}
@@ -205,7 +205,7 @@ func (r *run) assemble() error {
 		config.NodeClock = func(n txnproto.NodeID) commit.LocalClock { return r.clients.NodeClock(n) }
 	}
 	if t := r.opt.Timeline; t != nil {
-		config.Waits, config.Blocks = &watched{r.collector, t, r.loop}, t
+		config.Waits, config.Blocks = &timelineObserver{r.collector, t, r.loop}, t
 	}
 	r.cluster = nodes.NewCluster(config)
 	r.cluster.StartServices(services)
@@ -239,7 +239,7 @@ func (r *run) replicate() error {
 		if err != nil {
 			return err
 		}
-		r.repl, r.madeData = repl, s.DataDir != ""
+		r.repl, r.createdFiles = repl, s.DataDir != ""
 	case s.ElectsLeaders() && r.pilot == nil:
 		r.repl = replication.NewRaftModel(r.raftConfig())
 	default:
@@ -274,7 +274,7 @@ func (r *run) makeClients(info workloads.Info) {
 		divideArrivals(r, &cfg)
 	}
 	if t := r.opt.Timeline; t != nil {
-		cfg.Observer, cfg.Watcher = &watched{r.collector, t, r.loop}, t
+		cfg.Observer, cfg.Watcher = &timelineObserver{r.collector, t, r.loop}, t
 	}
 	r.startAudit(&cfg)
 	r.homes.observe(&cfg)

@@ -21,18 +21,18 @@ import (
 
 // finalChecks checks a finished run for everything but isolation. docs/results.md defines the checks.
 type finalChecks struct {
-	spec     *spec.Run
-	report   *reporter
-	cluster  *nodes.Cluster
-	workload txnproto.Workload
-	ledger   *audit.Ledger // nil in a pilot run or a replay
-	promise  string        // the guaranteed isolation level
+	spec      *spec.Run
+	report    *reporter
+	cluster   *nodes.Cluster
+	workload  txnproto.Workload
+	ledger    *audit.Ledger // nil in a pilot run or a replay
+	guarantee string        // the guaranteed isolation level
 
-	replicated bool  // each row is in several state machines: on hashicorp/raft, or with full replication
-	settled    bool  // the final state was checked
-	bounded    bool  // staleness was checked
-	excused    skip  // why a violated invariant does not fail the run
-	violation  error // of the workload's invariant, if it fails the run
+	replicated       bool  // each row is in several state machines: on hashicorp/raft, or with full replication
+	stateChecked     bool  // the final state was checked
+	stalenessChecked bool  // staleness was checked
+	invariantSkipped skip  // why a violated invariant does not fail the run
+	violation        error // the violation of the workload's invariant, if that fails the run
 }
 
 // checkState runs the checks that need every commit to have finished. An error means that the
@@ -40,7 +40,7 @@ type finalChecks struct {
 func (c *finalChecks) checkState() error {
 	c.cluster.TakeBackLost()
 	if c.ledger != nil {
-		c.settled = true
+		c.stateChecked = true
 		c.failFindings(c.ledger.Close(nodes.WrittenRows(c.cluster)))
 		if n := c.ledger.Unverified(); n > 0 {
 			c.report.note(note.UnverifiedReads, note.Args{Count: uint64(n)})
@@ -56,13 +56,13 @@ func (c *finalChecks) checkState() error {
 		if e, ok := errors.AsType[*sql.Error](err); ok && (e.Code == sql.LimitExceeded || e.Code == sql.NotSupported) {
 			return err // a limit of the simulator says nothing about the protocol
 		}
-		if c.promise == history.NoLevel.String() && !errors.Is(err, workloads.ErrProgram) {
+		if c.guarantee == history.NoLevel.String() && !errors.Is(err, workloads.ErrProgram) {
 			iso := &c.report.result.Isolation
 			iso.Anomalies = append(iso.Anomalies, reports.Anomaly{Name: reports.BrokenInvariant, Count: 1, Cycle: []string{err.Error()}})
-			c.excused = skip{result.SkipNoIsolation, "violated, but " + c.spec.Protocol + " guarantees no isolation"}
+			c.invariantSkipped = skip{result.SkipNoIsolation, "violated, but " + c.spec.Protocol + " guarantees no isolation"}
 			return nil
 		}
-		why := isolationAdvice(c.spec.Protocol, c.promise)
+		why := isolationAdvice(c.spec.Protocol, c.guarantee)
 		if errors.Is(err, workloads.ErrProgram) {
 			why = ""
 		}
@@ -76,7 +76,7 @@ func (c *finalChecks) checkState() error {
 // ledger found during the run, and checks the operational laws.
 func (c *finalChecks) checkMeasurements() {
 	c.failFindings(c.ledger.Findings())
-	c.bounded = c.ledger.MaxStaleness != nil
+	c.stalenessChecked = c.ledger.MaxStaleness != nil
 	c.ledger.Release()
 	for _, l := range c.report.result.Laws {
 		if !l.OK {
@@ -107,7 +107,7 @@ type skip struct {
 	detail string
 }
 
-var notSettled = skip{result.SkipNoFinalState, "the cluster did not reach a final state"}
+var noFinalState = skip{result.SkipNoFinalState, "the cluster did not reach a final state"}
 
 func (s skip) of(check string) reports.Check {
 	return reports.Check{Name: check, Status: reports.CheckSkipped, Reason: s.reason, Detail: s.detail}
@@ -129,12 +129,12 @@ func (c *finalChecks) list(progressSkipped skip) {
 	if !c.spec.Check {
 		unchecked = skip{result.SkipDisabled, c.report.text(message.Sprintf("%v is off", message.Setting("check")))}
 	}
-	if !c.settled {
-		unsettled = notSettled
+	if !c.stateChecked {
+		unsettled = noFinalState
 	}
 	add(result.IsolationCheck, unchecked, reports.VerdictIsolation)
 	add(result.ReadsCheck, always, reports.VerdictWrongRead)
-	if c.bounded {
+	if c.stalenessChecked {
 		add("staleness", always, reports.VerdictStaleRead)
 	}
 	add("writes", always, reports.VerdictWrongWrite)
@@ -144,7 +144,7 @@ func (c *finalChecks) list(progressSkipped skip) {
 	if c.replicated {
 		add(result.ReplicasCheck, unsettled, reports.VerdictReplicasDiffer)
 	}
-	add(result.InvariantCheck, cmp.Or(unsettled, c.excused), reports.VerdictInvariant)
+	add(result.InvariantCheck, cmp.Or(unsettled, c.invariantSkipped), reports.VerdictInvariant)
 	c.report.result.Checks = append(c.report.result.Checks, c.costCheck())
 	if c.report.hasFaults {
 		verdicts := []reports.Verdict{reports.VerdictUnrecovered, reports.VerdictLivelocked}

@@ -31,7 +31,7 @@ func (r *run) explainClockBound() {
 		r.result.Why = r.text(message.Sprintf("%v; %s", r.result.Messages().Lookup(r.result.Why), note.ClockBoundExceeded.With(args).Text))
 	default:
 		args.Detail = "its isolation level is not guaranteed"
-		if r.protocol.FreshReads && r.checks.promise != history.StrictSerializable.String() {
+		if r.protocol.FreshReads && r.checks.guarantee != history.StrictSerializable.String() {
 			args.Detail = "reads may be stale"
 		}
 		r.note(note.ClockBoundExceeded, args)

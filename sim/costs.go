@@ -115,8 +115,8 @@ func quorumLink(cfg *nodes.Config, anyLeader bool) (link [2]rng.Dist) {
 // protocol or workload from another module, which may predate the check, it is only a warning.
 func (c *finalChecks) costCheck() reports.Check {
 	check := reports.Check{Name: result.CostCheck, Status: reports.CheckPassed}
-	if !c.settled {
-		return notSettled.of(result.CostCheck)
+	if !c.stateChecked {
+		return noFinalState.of(result.CostCheck)
 	}
 	var violations, names, avoided []string
 	for _, b := range c.report.result.Costs {

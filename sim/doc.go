@@ -47,39 +47,46 @@
 //
 // # Run length
 //
-// docs/measurement.md describes the automatic warm-up and window. Besides its limit in requests,
-// which is twice --requests if that is given, the warm-up ends after 1.5 million operations
-// (including aborted ones), a third of --duration or a tenth of --max-virtual-time. The window ends
-// after 3 million operations or half of --max-virtual-time. Contention raises the window's minimum;
-// the percentages are shares of total latency:
+// docs/measurement.md describes how the warm-up and the window are extended automatically, and
+// length.go implements that. The warm-up has a limit in requests, which is twice --requests if that is
+// given. It also ends after 1.5 million operations (including aborted ones), after a third of
+// --duration, or after a tenth of --max-virtual-time. The window ends at the latest after 3 million
+// operations, or after half of --max-virtual-time.
 //
-//	 6,000 requests  conflicts (lock waits and retries) over 3%
-//	20,000 requests  retries over 3%, and conflicts under 30%
-//	30,000 requests  open-loop queueing over 3%, or a request with 100 attempts
+// Contention raises the minimum length of the window. The percentages are shares of total latency:
 //
-// # Livelock and stalls
+//	 6,000 requests  conflicts (lock waits and retries) take over 3%
+//	20,000 requests  retries take over 3%, and conflicts under 30%
+//	30,000 requests  queueing in an open loop takes over 3%, or a request needs 100 attempts
 //
-// Progress is checked in rounds of at least 25,000 aborts and 50 times the uncontended latency. A run
-// stops after two consecutive rounds with 1,000 aborts per completed request, under a tenth of one
-// uncontended client's throughput, and under a tenth of the time spent in successful attempts.
+// # Livelocks and stalls
 //
-// A run also fails if it ends in a gap without a completion that lasts 50 times the uncontended
-// latency and covers the whole window, or covers a quarter of it and exceeds all earlier gaps. Without
-// aborts, such a partial gap must also last 5 s and three times any earlier gap.
+// The progressMonitor looks for a livelock in rounds. A round has at least 25,000 aborts, and lasts at
+// least 50 times the uncontended latency. It is futile if it has 1,000 aborts per completed request,
+// if its throughput is below a tenth of that of one uncontended client, and if successful attempts
+// take less than a tenth of its time. Two consecutive futile rounds stop the run.
 //
-// A fault and the grace period after it are exempt, unless the window has no commit. A fault without
-// a duration is exempt only for the grace period after its start. The grace period is twice the
-// recovery time and at least 10 s, plus the plan's delays and clock jumps.
+// A run also fails if it ends during a long gap without a completed request. The gap must last 50
+// times the uncontended latency. It must also either cover the whole window, or cover a quarter of it
+// and be longer than all earlier gaps. If attempts are not aborting, a gap of the second kind must
+// last at least 5 s, and three times as long as any earlier gap.
+//
+// These rules do not apply during a fault or the grace period after it, unless the window has no
+// commit at all. For a fault without a duration, the grace period begins when the fault starts. It
+// lasts twice the recovery time but at least 10 s, plus the delays and clock jumps in the fault plan.
 //
 // # Progress under faults
 //
-// The conditions in docs/faults.md are derived from the faults and the placement of replicas, not
-// from the nodes' state. A running replica is one that is not crashed, killed or paused. At the end of
-// the measurement, the faults that have a duration heal. The clients then go on, unmeasured, until a
-// transaction has completed and nothing has been waiting since the last fault healed. For a fault that
-// stays in effect, that moment is two election timeouts and two RPC timeouts after its start.
+// The type liveness checks the conditions in docs/faults.md. It decides whether progress is required
+// from the faults and the placement of replicas, never from the nodes' state. A replica counts as
+// running unless it is crashed, killed or paused.
 //
-// Repeating operations after a timeout or a leader change is not progress. The time limit grows with
-// delayed messages and disk writes, the protocol's lock timeouts, the backoff, the number of clients
-// and long waits of other requests.
+// At the end of the measurement, the faults that have a duration heal. The clients then continue,
+// unmeasured, until a transaction has completed and every request has advanced since the last fault
+// healed. For a fault that stays in effect, requests must advance after its start plus two election
+// timeouts and two RPC timeouts. Repeating operations after a timeout or a leader change does not count
+// as advancing.
+//
+// The time allowed for this grows with delayed messages and disk writes, the protocol's lock timeouts,
+// the backoff, the number of clients, and the long waits of other requests.
 package sim

@@ -87,7 +87,7 @@ func ignoredSettings(r *run) (notes []note.Note) {
 	return notes
 }
 
-// whyLogicNode gives a property of stored procedures as the reason.
+// whyLogicNode returns the reason for a setting that has no effect under --logic node.
 func whyLogicNode(r *run, property string) string {
 	return r.text(message.Sprintf("(%v %s)", message.SettingValue("logic", "node"), property))
 }

@@ -152,7 +152,7 @@ func (r *run) checkIsolation() error {
 		r.reportIsolation(res)
 	}
 	if r.opt.History != nil {
-		level, err := history.ParseLevel(r.promise)
+		level, err := history.ParseLevel(r.guarantee)
 		if err != nil {
 			return err
 		}

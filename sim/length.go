@@ -81,7 +81,7 @@ func (l *runLength) planWarmup() {
 	l.check = l.loop.Handle("run.window", func(uint64) {
 		switch {
 		case l.driver.ended():
-		case !l.spec.ExtendsWarmup() || l.warmupExhausted() || l.warm():
+		case !l.spec.ExtendsWarmup() || l.warmupExhausted() || l.warmupComplete():
 			l.openWindow()
 		default:
 			l.checkWarmupAt(l.driver.elapsed() + l.driver.elapsed()/4)
@@ -116,23 +116,23 @@ func (l *runLength) warmupExhausted() bool {
 	return l.driver.elapsed() >= l.longestWarmup() || l.clients.Ended() >= most || l.stats.work >= maxWarmupWork
 }
 
-// warm reports whether the warm-up can end, because the initial transient is over or because the run will
+// warmupComplete reports whether the warm-up can end, because the initial transient is over or because the run will
 // never reach a steady state.
-func (l *runLength) warm() bool {
+func (l *runLength) warmupComplete() bool {
 	now, open, ended := l.loop.Now(), l.clients.Open(), l.clients.Ended()
-	level := l.rateIsLevel(now, ended)
+	level := l.rateIsStable(now, ended)
 	population := l.spec.Clients
 	if l.spec.Rate > 0 {
 		population = max(1, len(open))
 	}
 	turnedOver := len(open) == 0 || now.Sub(open[0].Arrival) <= l.driver.elapsed()*3/4
-	return l.swamped(open) ||
+	return l.overloaded(open) ||
 		level && turnedOver && ended >= uint64(warmupRounds*population) && l.driver.elapsed()/warmupAges >= l.stats.meanAge(now, open)
 }
 
-// rateIsLevel reports whether the completion rate since the last check is about the same as in the
+// rateIsStable reports whether the completion rate since the last check is about the same as in the
 // interval before it, allowing for Poisson noise. It also records the current check.
-func (l *runLength) rateIsLevel(now event.Time, ended uint64) bool {
+func (l *runLength) rateIsStable(now event.Time, ended uint64) bool {
 	seconds, n := now.Sub(l.checkedAt).Seconds(), float64(ended-l.checkedEnd)
 	if seconds == 0 {
 		return false
@@ -142,8 +142,8 @@ func (l *runLength) rateIsLevel(now event.Time, ended uint64) bool {
 	return first || math.Abs(n-expected) <= max(float64(rateTolerance*expected), float64(3*math.Sqrt(n+expected)))
 }
 
-// swamped reports whether arrivals exceed completions by so much that the run cannot reach a steady state.
-func (l *runLength) swamped(open []client.OpenRequest) bool {
+// overloaded reports whether arrivals exceed completions by so much that the run cannot reach a steady state.
+func (l *runLength) overloaded(open []client.OpenRequest) bool {
 	queued := len(open) - l.spec.Clients
 	return queued > 1000 && uint64(queued) > l.clients.Ended()/10
 }
@@ -189,7 +189,7 @@ func (l *runLength) checkWindow(n uint64) {
 	now, open := l.loop.Now(), l.clients.Open()
 	age := l.stats.meanAge(now, open)
 	switch {
-	case l.swamped(open):
+	case l.overloaded(open):
 		l.driver.end(stopDone)
 	case l.warmupTooShort(age) && l.spec.ExtendsWarmup() && !l.warmupExhausted():
 		// Slow requests appeared only after the warm-up had ended. Resume the warm-up, and discard the
@@ -208,7 +208,7 @@ func (l *runLength) checkWindow(n uint64) {
 // sampled reports whether a window of n requests is a large enough sample. A run that is pooled with other
 // seeds needs only its share of the sample, and no confidence interval of its own.
 func (l *runLength) sampled(n uint64) bool {
-	least := l.leastRequests()
+	least := l.minRequests()
 	if !l.spec.PoolsSeeds() {
 		return n >= least && l.collector.Precise(l.loop.Now(), windowPrecision)
 	}
@@ -218,9 +218,9 @@ func (l *runLength) sampled(n uint64) bool {
 	return n >= least && !l.collector.HasTransient(l.loop.Now())
 }
 
-// leastRequests returns the minimum number of requests in the window, which applies even if the run looks
+// minRequests returns the minimum number of requests in the window, which applies even if the run looks
 // steady.
-func (l *runLength) leastRequests() uint64 {
+func (l *runLength) minRequests() uint64 {
 	m := l.stats
 	switch noticeable := float64(contendedShare * m.response); {
 	case m.mostAttempts >= longRestartChain, l.spec.Rate > 0 && m.queueing+m.blocking > noticeable:
@@ -300,11 +300,11 @@ func (l *runLength) noteTooShort(report *reporter, a lengthAdvisor) {
 	case l.warmupTooShort(a.age):
 		report.note(note.WarmupTooShort, note.Args{Duration: a.warmup, Changes: a.steady(0)})
 	case a.window/shortWindowAges < a.age:
-		report.note(note.WindowTooShort, note.Args{Duration: a.window, Changes: a.times(windowAges * a.age.Seconds() / a.window.Seconds())})
+		report.note(note.WindowTooShort, note.Args{Duration: a.window, Changes: a.longerBy(windowAges * a.age.Seconds() / a.window.Seconds())})
 	case rare >= 0 && len(report.result.Classes) > 1:
 		n := l.window.byClass[rare]
 		report.note(note.RareClass, note.Args{
-			Subject: report.result.Classes[rare].Name, Count: uint64(n), Changes: a.times(classMargin * classSamples / float64(max(n, 1))),
+			Subject: report.result.Classes[rare].Name, Count: uint64(n), Changes: a.longerBy(classMargin * classSamples / float64(max(n, 1))),
 		})
 	case l.spec.Rate > 0 && c.Batches > 0 && !c.LatencyNS.Known():
 		report.note(note.LatencyDrifts, note.Args{}) // no advice: an open loop at capacity never settles

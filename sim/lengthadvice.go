@@ -19,9 +19,9 @@ type lengthAdvisor struct {
 	age            time.Duration // see requestStats.meanAge
 }
 
-// lasting returns the settings for a warm-up and a window of at least the given lengths, in seconds. It
+// atLeast returns the settings for a warm-up and a window of at least the given lengths, in seconds. It
 // returns no settings if such a run would be impractically long.
-func (a lengthAdvisor) lasting(warmup, window float64) (c note.Changes) {
+func (a lengthAdvisor) atLeast(warmup, window float64) (c note.Changes) {
 	const maxRequests, maxSeconds = 10e6, 1e6
 	warmup, window = max(warmup, a.warmup.Seconds()), max(window, a.window.Seconds())
 	requests := float64(a.requests) * window / a.window.Seconds()
@@ -53,16 +53,16 @@ func roundedUp(seconds float64) string {
 	return units.Duration((d + unit - 1) / unit * unit)
 }
 
-// times returns the settings for a window that is longer by the given factor. They remove --precision,
+// longerBy returns the settings for a window that is longer by the given factor. They remove --precision,
 // which would end the window early again.
-func (a lengthAdvisor) times(factor float64) note.Changes {
-	return a.withoutPrecision(a.lasting(0, float64(factor*a.window.Seconds())))
+func (a lengthAdvisor) longerBy(factor float64) note.Changes {
+	return a.withoutPrecision(a.atLeast(0, float64(factor*a.window.Seconds())))
 }
 
 // steady returns the settings for a run that can reach a steady state. Its warm-up and window are long
 // enough for the mean age of the requests, and its warm-up lasts at least the given time.
 func (a lengthAdvisor) steady(warmup time.Duration) note.Changes {
-	return a.withoutPrecision(a.lasting(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
+	return a.withoutPrecision(a.atLeast(max(warmup, warmupAges*a.age).Seconds(), (windowAges * a.age).Seconds()))
 }
 
 func (a lengthAdvisor) withoutPrecision(c note.Changes) note.Changes {
@@ -82,7 +82,7 @@ func (a lengthAdvisor) precise(res *reports.Result) note.Changes {
 		excess := i.Half / float64(i.Mean*a.spec.Precision)
 		factor = max(factor, float64(excess*excess))
 	}
-	return a.lasting(0, float64(margin*factor*a.window.Seconds()))
+	return a.atLeast(0, float64(margin*factor*a.window.Seconds()))
 }
 
 // firstCommits advises a longer window for a run in which no request has ended. uncontended is the latency
@@ -92,5 +92,5 @@ func (a lengthAdvisor) firstCommits(uncontended time.Duration) note.Changes {
 	if a.spec.Rate > 0 {
 		gap = max(gap, 1/a.spec.Rate)
 	}
-	return a.lasting(0, float64(windowAges*gap))
+	return a.atLeast(0, float64(windowAges*gap))
 }

@@ -86,14 +86,14 @@ func (l *liveness) check() (skipped skip) {
 	if skipped = l.whyNotRequired(); skipped.reason != "" {
 		return skipped
 	}
-	from, limit := l.judgedFrom(), l.limit()
+	from, limit := l.requiredFrom(), l.limit()
 	progress, why := l.progress(from, limit)
 	for progress == audit.Inconclusive && l.driver.stop == stopDone && !l.driver.allDone() && l.loop.Now().Sub(from) < limit {
 		next := l.loop.Now().Add(progressCheckEvery)
 		if !l.driver.drive(func() bool { return l.loop.Now() >= next }, drainBatch, 0) {
 			break
 		}
-		progress, why = l.progress(l.judgedFrom(), limit)
+		progress, why = l.progress(l.requiredFrom(), limit)
 	}
 	switch progress {
 	case audit.Recovered:
@@ -157,10 +157,10 @@ func (l *liveness) lastChange() event.Time {
 	return l.driver.began.Add(last)
 }
 
-// judgedFrom returns the time after which requests must advance. Commits just after the start of a fault
+// requiredFrom returns the time after which requests must advance. Commits just after the start of a fault
 // do not show that the cluster tolerates it, so this time allows for an election and for the expiry of
 // locks.
-func (l *liveness) judgedFrom() event.Time {
+func (l *liveness) requiredFrom() event.Time {
 	from := l.lastChange()
 	if l.driver.allDone() {
 		return from

@@ -115,7 +115,7 @@ func (r *run) finish() error {
 	r.faults.note(&r.reporter)
 	r.noteUnused()
 	r.noteServer()
-	r.noteOutgrown(open)
+	r.noteRunLength(open)
 	r.result.AddNotes(slices.Concat(loadOf(r).bottlenecks(), biases(r), departureNotes(r), replacementNotes(&r.spec))...)
 	if r.driver.stop == stopZeroTimeLoop && r.recorder != nil {
 		r.recorder.MarkUnfinished()

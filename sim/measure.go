@@ -36,7 +36,7 @@ func (r *run) measure(now event.Time, open []client.OpenRequest, waiting int) {
 		res.Laws = append(res.Laws, reports.ClientsLaw(r.spec.Clients, time.Duration(res.WindowNS), r.collector.OpenTime()+r.clients.Paused()-r.window.pausedBefore))
 	}
 	res.Laws = append(res.Laws, reports.UtilisationLaw(busy, work))
-	res.Isolation = reports.Isolation{Promised: r.promise, Found: reports.Unchecked, Anomalies: []reports.Anomaly{}}
+	res.Isolation = reports.Isolation{Promised: r.guarantee, Found: reports.Unchecked, Anomalies: []reports.Anomaly{}}
 	if w, ok := r.workload.(sqlWorkload); ok {
 		res.Isolation.Promised = recording.Weakest(r.checkedProtocol(), r.params, w.Levels())
 	}

@@ -18,9 +18,9 @@ import (
 	"interleave/txnproto/client"
 )
 
-// noteOutgrown adds notes on lengths and limits that were too small for the run's requests, such as the
+// noteRunLength adds notes on lengths and limits that were too small for the run's requests, such as the
 // warm-up, the window and the longest backoff. It also decides whether the run is reported as unsteady.
-func (r *run) noteOutgrown(open []client.OpenRequest) {
+func (r *run) noteRunLength(open []client.OpenRequest) {
 	mean := units.ThreeDigits(time.Duration(r.result.Latency.MeanNS))
 	longerHelps := len(r.result.NeverCommitted()) == 0
 	advisor := r.length.advisor(r.result, open)

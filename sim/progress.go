@@ -233,13 +233,13 @@ func (p *progressMonitor) checkAtEnd(open []client.OpenRequest, waiting int) {
 	default:
 		p.stalledFor = gap / 2
 		p.report.fail(reports.VerdictStalled, "no request completed in the last %s of virtual time%s; outstanding requests: %d, blocked operations: %d%s",
-			p.since(p.lastCompleted), p.outlastStall(), len(open), waiting, p.whyIdle(open))
+			p.since(p.lastCompleted), p.adviseLongerDuration(), len(open), waiting, p.whyIdle(open))
 	}
 }
 
-// outlastStall advises a --duration that is long enough for a stall either to end or to be detected by the
+// adviseLongerDuration advises a --duration that is long enough for a stall either to end or to be detected by the
 // watchdog.
-func (p *progressMonitor) outlastStall() message.Message {
+func (p *progressMonitor) adviseLongerDuration() message.Message {
 	longer := (p.spec.Duration + 2*max(stallTimeout, p.lockTimer)).Round(time.Minute)
 	if p.spec.Duration == 0 || longer > p.spec.MaxVirtualTime {
 		return nil
@@ -274,7 +274,7 @@ func (p *progressMonitor) start(onTick func()) {
 			still = 0
 		}
 		furthest = max(furthest, ops)
-		idle := p.loop.Len() <= p.ownEvents() || p.blockedForGood(still)
+		idle := p.loop.Len() <= p.controlEvents() || p.deadlocked(still)
 		switch {
 		case idle && p.clients.AnyOpen():
 			p.driver.end(stopNoEvents)
@@ -288,10 +288,10 @@ func (p *progressMonitor) start(onTick func()) {
 	p.loop.After(watchdogInterval, h, 0)
 }
 
-// blockedForGood detects a deadlock in a run with faults or follower reads, where periodic messages keep
+// deadlocked detects a deadlock in a run with faults or follower reads, where periodic messages keep
 // the event queue from ever becoming empty. It reports whether operations are blocked, no active or future
 // fault explains that, and nothing has advanced for longer than any timer that could end the wait.
-func (p *progressMonitor) blockedForGood(still time.Duration) bool {
+func (p *progressMonitor) deadlocked(still time.Duration) bool {
 	f := p.faults
 	if len(f.plan) == 0 && p.spec.MaxStaleness() == 0 || still < p.faults.recoveryTime()+2*p.lockTimer || p.driver.elapsed() < f.plan.End()+p.faults.recoveryTime() {
 		return false
@@ -300,9 +300,9 @@ func (p *progressMonitor) blockedForGood(still time.Duration) bool {
 	return !disturbed && p.cluster.Led() && p.cluster.Waiting() > 0
 }
 
-// ownEvents returns the number of pending events that control the run, and are not part of the simulated
+// controlEvents returns the number of pending events that control the run, and are not part of the simulated
 // system.
-func (p *progressMonitor) ownEvents() int {
+func (p *progressMonitor) controlEvents() int {
 	own := 1 // the time limit
 	if p.spec.Duration > 0 {
 		own++

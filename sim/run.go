@@ -108,10 +108,10 @@ func (r *run) simulate() error {
 		return r.execute()
 	}
 	if r.opt.Progress != nil {
-		tell, stop := forwardProgress(r.opt.Progress)
+		forward, stop := forwardProgress(r.opt.Progress)
 		defer stop()
 		defer func(original func(done, total int64)) { r.opt.Progress = original }(r.opt.Progress)
-		r.opt.Progress = tell
+		r.opt.Progress = forward
 	}
 	return vtime.Run(func(b *vtime.Bubble) error {
 		r.bubble = b
@@ -121,27 +121,27 @@ func (r *run) simulate() error {
 
 // forwardProgress calls progress on a goroutine outside the bubble, where the clock is real.
 // Updates are dropped while progress is running.
-func forwardProgress(progress func(done, total int64)) (tell func(done, total int64), stop func()) {
-	news, ended := make(chan [2]int64, 1), make(chan struct{})
+func forwardProgress(progress func(done, total int64)) (forward func(done, total int64), stop func()) {
+	updates, ended := make(chan [2]int64, 1), make(chan struct{})
 	go func() {
 		defer close(ended)
-		for n := range news {
+		for n := range updates {
 			progress(n[0], n[1])
 		}
 	}()
-	tell = func(done, total int64) {
+	forward = func(done, total int64) {
 		select {
-		case news <- [2]int64{done, total}:
+		case updates <- [2]int64{done, total}:
 		default:
 		}
 	}
-	return tell, func() { close(news); <-ended }
+	return forward, func() { close(updates); <-ended }
 }
 
 // removeData removes the data files of a run that was interrupted or returned an error. They are
 // incomplete, and would prevent the next run from using the directory.
 func (r *run) removeData() error {
-	if !r.madeData {
+	if !r.createdFiles {
 		return nil
 	}
 	return replication.RemoveRaftFiles(r.spec.DataDir, r.spec.Shards, r.spec.Replicas, r.spec.Machines)

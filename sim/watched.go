@@ -10,34 +10,34 @@ import (
 	"interleave/txnproto/client"
 )
 
-// watched forwards each event to both the collector and the timeline recorder. A run without a timeline
+// timelineObserver forwards each event to both the collector and the timeline recorder. A run without a timeline
 // uses the collector directly.
-type watched struct {
+type timelineObserver struct {
 	*reports.Collector
 	timeline *timeline.Recorder
 	loop     *event.Loop
 }
 
 // AttemptEnded implements client.Observer.
-func (o *watched) AttemptEnded(a *client.AttemptRecord) {
+func (o *timelineObserver) AttemptEnded(a *client.AttemptRecord) {
 	o.Collector.AttemptEnded(a)
 	o.timeline.AttemptEnded(a)
 }
 
 // Waited implements nodes.WaitObserver.
-func (o *watched) Waited(shard txnproto.ShardID, txn txnproto.TxnID, key txnproto.Key, d time.Duration) {
+func (o *timelineObserver) Waited(shard txnproto.ShardID, txn txnproto.TxnID, key txnproto.Key, d time.Duration) {
 	o.Collector.Waited(shard, txn, key, d)
 	o.timeline.Waited(shard, txn, o.loop.Now())
 }
 
 // WaitedForPlace implements nodes.WaitObserver.
-func (o *watched) WaitedForPlace(shard txnproto.ShardID, txn txnproto.TxnID, begin event.Time, d time.Duration) {
+func (o *timelineObserver) WaitedForPlace(shard txnproto.ShardID, txn txnproto.TxnID, begin event.Time, d time.Duration) {
 	o.Collector.WaitedForPlace(shard, txn, begin, d)
 	o.timeline.WaitedForPlace(shard, txn, begin, d)
 }
 
 // Conflicted implements nodes.WaitObserver.
-func (o *watched) Conflicted(shard txnproto.ShardID, txn txnproto.TxnID, key txnproto.Key) {
+func (o *timelineObserver) Conflicted(shard txnproto.ShardID, txn txnproto.TxnID, key txnproto.Key) {
 	o.Collector.Conflicted(shard, txn, key)
 	o.timeline.Conflicted(txn, key)
 }

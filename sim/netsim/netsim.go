@@ -285,7 +285,7 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 	}
 	l := &n.links[int(m.From)*len(n.sites)+int(m.To)]
 	// Keys are unique only within a kind, so the hash includes the kind.
-	what := rng.Hash(l.key+uint64(m.Kind), m.Key)
+	hash := rng.Hash(l.key+uint64(m.Kind), m.Key)
 	at := n.loop.Now()
 	if m.From != m.To {
 		l.bytes += int64(m.Bytes)
@@ -295,7 +295,7 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 			l.idleAt, l.busy = at, l.busy+transfer
 		}
 		if n.loss > 0 {
-			delay, ok := n.retransmit(l, what, k)
+			delay, ok := n.retransmit(l, hash, k)
 			if !ok {
 				k.dropped++
 				if reliably {
@@ -306,7 +306,7 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 			at = at.Add(delay)
 		}
 	}
-	at = at.Add(m.Delay + l.latency.At(what))
+	at = at.Add(m.Delay + l.latency.At(hash))
 	if m.FIFO {
 		at = max(at, l.lastFIFO+1)
 		l.lastFIFO = at
@@ -317,7 +317,7 @@ func (n *Net) send(m *Parcel, reliably bool) event.Time {
 		return at
 	}
 	from, to := &n.sites[m.From], &n.sites[m.To]
-	n.loop.At(at, n.arrive, uint64(n.fly(flight{m.From, m.To, from.cuts, to.cuts, m.Handler, m.Kind, m.Arg})))
+	n.loop.At(at, n.arrive, uint64(n.track(flight{m.From, m.To, from.cuts, to.cuts, m.Handler, m.Kind, m.Arg})))
 	return at
 }
 
@@ -341,8 +341,8 @@ func (n *Net) invalidParcel(m *Parcel) string {
 // retransmit returns the delay that lost transmissions add to a message, or false if all of them are lost.
 // Whether transmission i is lost depends on a hash of the message and i, so a message that is sent again
 // with the same key has the same losses.
-func (n *Net) retransmit(l *link, what uint64, k *kindCounts) (delay time.Duration, ok bool) {
-	for i := uint64(0); rng.Hash(what, i+1)>>11 < n.loss; i++ {
+func (n *Net) retransmit(l *link, hash uint64, k *kindCounts) (delay time.Duration, ok bool) {
+	for i := uint64(0); rng.Hash(hash, i+1)>>11 < n.loss; i++ {
 		if i == maxRetransmissions {
 			return 0, false
 		}
@@ -369,8 +369,8 @@ func (n *Net) LongestRetransmission() time.Duration {
 	return longest
 }
 
-// fly stores a message in flight, and returns its index in n.flights.
-func (n *Net) fly(f flight) uint32 {
+// track stores a message in flight, and returns its index in n.flights.
+func (n *Net) track(f flight) uint32 {
 	i := freelist.Index(&n.flights, &n.free)
 	n.flights[i] = f
 	return i

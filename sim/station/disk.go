@@ -37,16 +37,16 @@ type Disk struct {
 	slow float64
 	sync event.HandlerID
 
-	// waiting holds the writes for the next sync, syncing those of the sync in progress, and over those
+	// waiting holds the writes for the next sync, syncing those of the sync in progress, and completed those
 	// whose handlers are being called.
-	waiting, syncing, over []write
-	busy                   bool
-	timer                  event.Timer // the end of the sync in progress
-	began                  event.Time
-	length                 time.Duration // of the sync in progress
-	number                 uint64        // number of syncs begun
-	epoch                  uint64        // number of crashes; synced stops calling handlers if it changes
-	lastShare              time.Duration
+	waiting, syncing, completed []write
+	busy                        bool
+	timer                       event.Timer // the end of the sync in progress
+	began                       event.Time
+	length                      time.Duration // of the sync in progress
+	number                      uint64        // number of syncs begun
+	epoch                       uint64        // number of crashes; synced stops calling handlers if it changes
+	lastShare                   time.Duration
 
 	stats     DiskStats // Busy covers only finished syncs, and Queued only the time up to queuedTil
 	from      event.Time
@@ -142,15 +142,15 @@ func (d *Disk) begin() {
 func (d *Disk) synced(uint64) {
 	d.count()
 	d.busy = false
-	d.over, d.syncing = d.syncing, d.over[:0]
+	d.completed, d.syncing = d.syncing, d.completed[:0]
 	length := d.length
 	// The next sync begins before the handlers run, so it does not cover the writes that they make.
 	if len(d.waiting) > 0 {
 		d.begin()
 	}
 	epoch := d.epoch
-	each, rest := length/time.Duration(len(d.over)), int(length)%len(d.over)
-	for i, w := range d.over {
+	each, rest := length/time.Duration(len(d.completed)), int(length)%len(d.completed)
+	for i, w := range d.completed {
 		if d.epoch != epoch {
 			return
 		}
