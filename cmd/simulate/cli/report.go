@@ -234,7 +234,7 @@ func (cmd *reportCommand) reportSearch(c *cobra.Command, path string, kind *file
 		return err
 	}
 	if r.Version != sim.Version {
-		cmd.noteFormerDefaults(cmp.Or(r.Version, "0.3.0"))
+		cmd.noteFormerDefaults(r.Version)
 	}
 	return showTuning(cmd.env, r, o.format, &o.files)
 }

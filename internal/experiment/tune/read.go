@@ -30,6 +30,7 @@ func ReadReport(text []byte) (*tunereport.Report, error) {
 		return nil, err
 	}
 	r.FormatVersion = tunereport.FormatVersion
+	r.Version = cmp.Or(r.Version, "0.3.0") // the first release that had tune
 	return r, restore(r)
 }
 
