@@ -9,5 +9,6 @@
 // A result decodes its settings lazily, so it is not safe for concurrent use until a setting has been read once.
 //
 // To add a metric, add a row to the table in metrics.go. That row defines its CSV rows, its mean over
-// seeds, its help text, and its use in rankings, thresholds and tuning.
+// seeds, its help text, and its use in rankings, thresholds and tuning. Stored results lack a new field, so
+// it also needs a row in internal/analysis/upgrade/changes.go.
 package result

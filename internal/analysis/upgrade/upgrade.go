@@ -1,14 +1,14 @@
 // Package upgrade converts the results of earlier releases to the current form. The table in changes.go records
 // what each release changed, and the functions of this package are derived from it.
 //
-// A command upgrades a result once, when it reads it. result.ReadJSON itself does not: other programs rely on the
-// fields as they were stored, and simulate report writes them back unchanged.
+// Code that matches or repeats stored runs calls [Result] once, when it receives them. result.ReadJSON does not: other
+// programs rely on the fields as they were stored, and simulate report writes them back unchanged.
 //
-// An upgrade never invents a measurement. One that a release did not make stays absent, as it is in a run that it
-// does not apply to, and [Comparable] keeps it out of a verification.
+// An upgrade never invents a measurement. One that a release did not make stays absent, as it is in a run to which it
+// does not apply, and [Comparable] keeps it out of a verification.
 //
-// Two kinds of change are recorded elsewhere: the defaults of each release in sim/spec/releases.go, and the notes
-// that were stored only as text in note.Decode.
+// The defaults of each release are in sim/spec/releases.go. Notes that were stored only as text are recovered by
+// note.Decode, which also serves other modules, and runtext/retirednotes.go has the kinds that no run reports any more.
 package upgrade
 
 import (
