@@ -102,8 +102,9 @@ func TestLocksOfSilentClientsExpire(t *testing.T) {
 // listener is a controller that records what other controllers and timers tell it.
 type listener struct {
 	txnproto.Controller
-	heard  []uint64
-	resets []txnproto.ShardID
+	heard    []uint64
+	resets   []txnproto.ShardID
+	finished int
 }
 
 func (l *listener) Receive(_ txnproto.ShardID, m *txnproto.PeerMessage) {
@@ -112,6 +113,8 @@ func (l *listener) Receive(_ txnproto.ShardID, m *txnproto.PeerMessage) {
 
 func (l *listener) PeerReset(s txnproto.ShardID) { l.resets = append(l.resets, s) }
 
+func (l *listener) Finish(*txnproto.Txn, txnproto.Outcome) { l.finished++ }
+
 func (l *listener) Timer(arg uint64) { l.heard = append(l.heard, arg) }
 
 func newListenerWorld(t *testing.T) *world {
@@ -119,6 +122,17 @@ func newListenerWorld(t *testing.T) *world {
 		Name: "listener", DropReadOnly: true,
 		New: func(txnproto.Host, txnproto.Params) txnproto.Controller { return &listener{} },
 	}})
+}
+
+// Only a Sequenced controller may be told to finish an attempt that it knows only from a batch.
+func TestBatchOfInteractiveControllerDoesNotExpire(t *testing.T) {
+	w := newListenerWorld(t)
+	batch := &txnproto.Batch{Txns: []txnproto.BatchTxn{{ID: 7}}}
+	w.cluster.serving[0].host.Host().Send(1, &txnproto.PeerMessage{Batch: batch})
+	w.run(10 * testRPCTimeout)
+	if to := w.cluster.serving[1].host.Controller().(*listener); len(to.heard) != 1 || to.finished != 0 {
+		t.Errorf("the controller got %d messages and %d calls of Finish, want 1 and 0", len(to.heard), to.finished)
+	}
 }
 
 // TestChannel: control messages arrive once and in order, or their receiver is told of a gap.

@@ -49,6 +49,7 @@ type setup struct {
 	params   map[string]string
 	commit   *commit.Protocol
 	adjust   func(*Config)
+	tap      func(*wire.Message) // sees each message that passes between the clients and the cluster
 	workload txnproto.Workload
 	clients  client.Config
 	sync     rng.Dist
@@ -118,12 +119,37 @@ func newWorld(tb testing.TB, s setup) *world {
 		s.clients.Observer, s.clients.Recorder = w.seen, w.seen
 	}
 	s.clients.RPCTimeout, s.clients.Protocol = testRPCTimeout, s.protocol
-	w.clients = client.New(w.loop, seed, s.workload, w.cluster, s.clients)
-	w.cluster.SetClients(w.clients)
+	if s.tap == nil {
+		w.clients = client.New(w.loop, seed, s.workload, w.cluster, s.clients)
+		w.cluster.SetClients(w.clients)
+	} else {
+		w.clients = client.New(w.loop, seed, s.workload, tappedCluster{w.cluster, s.tap}, s.clients)
+		w.cluster.SetClients(tappedClients{w.clients, s.tap})
+	}
 	if err := w.repl.Start(); err != nil {
 		tb.Fatal(err)
 	}
 	return w
+}
+
+type tappedCluster struct {
+	*Cluster
+	tap func(*wire.Message)
+}
+
+func (c tappedCluster) FromClient(id txnproto.ClientID, m *wire.Message) event.Time {
+	c.tap(m)
+	return c.Cluster.FromClient(id, m)
+}
+
+type tappedClients struct {
+	*client.Clients
+	tap func(*wire.Message)
+}
+
+func (c tappedClients) Deliver(m *wire.Message) {
+	c.tap(m)
+	c.Clients.Deliver(m)
 }
 
 func (s *setup) defaults() {
