@@ -24,16 +24,16 @@ type Clients interface {
 	NodeDown(node txnproto.NodeID)
 	// Unanswered says that m, a client's question or the answer to it, does not arrive.
 	Unanswered(m *wire.Message)
+	// Run executes an attempt's program on the rows that its shards have read, given in key order.
+	// refused says that the attempt's predeclared read/write set has proved wrong.
+	Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran
 	// NewTS draws a timestamp, NewestTS is the newest that has been drawn, and OldestTS is
 	// that of the oldest attempt that is running.
-	// Run runs the program of an attempt on the rows that its shards hold, which are in
-	// order of their keys. Where the claims of the attempt have proved wrong it is refused.
-	Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran
 	NewTS() txnproto.Timestamp
 	NewestTS() txnproto.Timestamp
 	OldestTS() txnproto.Timestamp
-	// NodeStamp draws a timestamp from a machine's clock, newer than met, and Behind is
-	// how long that clock takes until it shows what a client's did when it drew ts.
+	// NodeStamp draws a timestamp greater than met from a node's clock. Behind returns the time until
+	// that clock reaches ts.
 	NodeStamp(n txnproto.NodeID, met txnproto.Timestamp) txnproto.Timestamp
 	Behind(n txnproto.NodeID, ts txnproto.Timestamp) time.Duration
 }

@@ -31,7 +31,7 @@
 //     when the CPU has done the controller's work; see hardware.Server.SendDelay.
 //  6. Cluster.deliver passes it to the clients.
 //
-// Messages between shards take the same steps, but begin at Node.toNode and need no reply. So every message is
+// Messages between shards take the same steps, but begin at Node.toNode. So every message is
 // sent by transport.send, and received by either Cluster.arrive or Cluster.deliver. A delay or a cost for each
 // message belongs there.
 //

@@ -16,7 +16,7 @@ type branchTable struct {
 	slots     []*branch // by txnproto.Txn.Slot
 	freeSlots []int32
 	newest    []int32 // by client: slot + 1 of its newest live branch, 0: none; see branch.older
-	live      int
+	live      int     // slots in use
 }
 
 // open creates an idle branch for an attempt.
@@ -128,7 +128,7 @@ func (t *branchTable) reap(b *branch) txnproto.AbortReason {
 	return b.reason
 }
 
-// close ends b, which may be nil or dead, and applies the controller's effects.
+// close is end for a branch that may be nil or dead. It also applies the controller's effects.
 func (t *branchTable) close(b *branch, o txnproto.Outcome) {
 	switch {
 	case b == nil:

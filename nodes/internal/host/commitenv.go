@@ -22,7 +22,8 @@ type commitEnv struct {
 
 var _ commit.Env = (*commitEnv)(nil)
 
-// receive passes another shard's message to the role.
+// receive passes a message of the commit protocol to the role. If its branch has already committed, its CPU time
+// still counts as useful.
 func (e *commitEnv) receive(m *wire.Message) {
 	h := e.h
 	if m.Service != 0 {

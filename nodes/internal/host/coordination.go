@@ -30,7 +30,7 @@ type call struct {
 	hasContent                    bool // the rest is in participantExtra
 }
 
-// participantExtra is what two-phase commit does not need.
+// participantExtra is the state of a participant that two-phase commit does not need.
 type participantExtra struct {
 	writes []txnproto.Put // see commit.Coordination.Writes
 
@@ -42,7 +42,7 @@ type participantExtra struct {
 	payload commit.Payload
 }
 
-// coordinationState is the part of a coordination that starts as zero.
+// coordinationState is the part of a coordination that is cleared when its slot is reused.
 type coordinationState struct {
 	unanswered int32
 	ticks      int32 // of failure detection, since its latest call
@@ -135,6 +135,7 @@ func (co *coordination) detachLocal(o txnproto.Outcome) {
 	co.local = nil
 }
 
+// Prepare validates the local branch. It reports false if the role has closed the coordination during the call.
 func (co *coordination) Prepare() bool {
 	h, txn := co.h, co.tx.ID
 	b := h.branches.of(&co.tx)
@@ -284,6 +285,7 @@ func (co *coordination) Answered(from txnproto.ShardID, kind commit.Kind) (int, 
 	return i, true
 }
 
+// Reply records the outcome and sends it to the client.
 func (co *coordination) Reply(o txnproto.Outcome, reason txnproto.AbortReason) {
 	h := co.h
 	if co.outcome != txnproto.Undecided || o == txnproto.Undecided || (o == txnproto.Aborted) != (reason != txnproto.NoReason) {
@@ -293,11 +295,11 @@ func (co *coordination) Reply(o txnproto.Outcome, reason txnproto.AbortReason) {
 	if o == txnproto.Committed && co.request != nil {
 		co.latency.onCommitted(h)
 	}
-	co.tellClient(reason)
+	co.sendOutcome(reason)
 }
 
-// tellClient sends the current outcome to the client, if it waits for one.
-func (co *coordination) tellClient(reason txnproto.AbortReason) {
+// sendOutcome sends the current outcome to the client, if it waits for one.
+func (co *coordination) sendOutcome(reason txnproto.AbortReason) {
 	if co.request == nil {
 		return
 	}

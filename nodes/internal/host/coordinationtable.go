@@ -182,7 +182,7 @@ func (t *coordinationTable) abandonAll() {
 	for _, co := range t.slots {
 		co.endCalls()
 		if !t.h.node.Down {
-			co.tellClient(txnproto.NoReason)
+			co.sendOutcome(txnproto.NoReason)
 		}
 		co.dropRequest()
 	}

@@ -46,7 +46,7 @@
 // # Example: a deadlock
 //
 // Under 2pl, T1 holds an exclusive lock on x, and the younger T2 holds one on y. Both rows are on this shard. Each
-// line that begins with a message is one event.
+// line that begins with a message is one event. TestDeadlockExample in package nodes runs this schedule.
 //
 //	MsgOp: T2 writes x
 //	    onOp, access     Controller.Access queues T2 behind T1, and returns Waiting.

@@ -50,8 +50,8 @@ func (q *effectQueue) addWound(tx *txnproto.Txn, r txnproto.AbortReason) {
 	q.queue = append(q.queue, effect{b: q.h.branches.slots[tx.Slot], txn: tx.ID, answer: txnproto.Abort(r), kill: true, wound: true})
 }
 
-// drain charges the controller's work and applies its effects until none is left. It follows
-// every call into the controller.
+// drain charges the controller's work and applies its effects until none is left. Every event that calls the
+// controller must end with it.
 func (q *effectQueue) drain() {
 	q.h.c.Recorder.Visit(q.h.shard)
 	if cpu := &q.h.cpu; cpu.collectWork() {
@@ -62,6 +62,8 @@ func (q *effectQueue) drain() {
 	}
 }
 
+// applyAll applies the effects in order, including those that they cause in turn. A blocked branch takes a kill as
+// its answer.
 func (q *effectQueue) applyAll() {
 	h := q.h
 	q.applying = true

@@ -55,11 +55,11 @@ type Scheduler interface {
 	Register(name string, kind event.Kind, fn func(uint64)) event.HandlerID
 	// Wake starts the calls of Leader.Tick under failure detection.
 	Wake()
-	// Redeliver returns m after d, without using the CPU.
+	// Redeliver passes m to Leader.Handle after d, without using the CPU.
 	Redeliver(d time.Duration, m *wire.Message)
-	// Serve returns m when a CPU has spent d on it.
+	// Serve queues m for a CPU with the service time d.
 	Serve(m *wire.Message, d time.Duration)
-	// ServeAt returns operation m when its pages are read and a CPU has served it, from the given time.
+	// ServeAt queues operation m for the data disks and the CPU at the given time.
 	ServeAt(at event.Time, m *wire.Message)
 }
 

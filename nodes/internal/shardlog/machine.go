@@ -36,7 +36,7 @@ type Machine struct {
 
 	last []lastCommit // by client
 	// carried is, by client, the newest commit whose writes an EntryInstall has brought. A
-	// client's commits come to a shard in order: see executor.deferBehindOlder.
+	// client's commits come to a shard in order: see deferBehindOlder in package host.
 	carried []txnproto.TxnID
 	journal journal
 	closed  txnproto.Timestamp // the highest of an EntryClose
