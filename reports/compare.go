@@ -7,7 +7,6 @@ import (
 
 	"interleave/internal/analysis/regress"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/layout"
 	"interleave/internal/render/changes"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
@@ -62,29 +61,30 @@ func (c *Changes) AddSpeed(s Speed, command string) {
 // versions whose cost models or defaults differ.
 func (c *Changes) Comparable() bool { return c.report.Comparable() }
 
-// view presents the comparison as simulate compare does.
-func (c *Changes) view(width int, style layout.Styler) changes.View {
-	context := suggest.Context{Command: suggest.Compare}
+// view presents the comparison as simulate compare does, for writing to w.
+func (c *Changes) view(w io.Writer, width int) changes.View {
+	p := prose.For(w, width)
+	context := suggest.Context{Command: suggest.Compare, Program: p.Suggest.Program}
 	if c.report.Speed != nil {
 		context.Command = suggest.ComparePrograms
 	}
-	return changes.View{Report: &c.report, Printer: prose.Printer{Width: width, Style: style, Suggest: context}}
+	return changes.View{Report: &c.report, Printer: prose.Printer{Width: width, Style: p.Style, Suggest: context}}
 }
 
-func (c *Changes) plain() changes.View { return c.view(Width, layout.Styler{}) }
+func (c *Changes) plain() changes.View { return c.view(io.Discard, Width) }
 
 // Text returns the comparison in lines of width columns.
-func (c *Changes) Text(width int) string { return c.view(width, layout.Styler{}).Text() }
+func (c *Changes) Text(width int) string { return c.view(io.Discard, width).Text() }
 
 // WriteText writes Text to w.
 func (c *Changes) WriteText(w io.Writer, width int) error {
-	_, err := io.WriteString(w, c.view(width, layout.StylerFor(w)).Text())
+	_, err := io.WriteString(w, c.view(w, width).Text())
 	return err
 }
 
 // WriteSummary is like WriteText, but shows only the largest changes if the text does not fit one screen.
 func (c *Changes) WriteSummary(w io.Writer, width int) error {
-	_, err := io.WriteString(w, c.view(width, layout.StylerFor(w)).Summary())
+	_, err := io.WriteString(w, c.view(w, width).Summary())
 	return err
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"interleave/internal/analysis/metric"
 	"interleave/internal/analysis/runset"
-	"interleave/internal/base/layout"
 	"interleave/internal/render/prose"
 	"interleave/internal/render/summary"
 	"interleave/reports/result"
@@ -58,7 +57,9 @@ type Limit = summary.Limit
 
 // WriteLimits writes LimitsText to w.
 func WriteLimits(w io.Writer, c *Condition, limits []Limit, results []*Result, width int) error {
-	_, err := io.WriteString(w, c.search(limits, results).Text(prose.Printer{Width: width, Style: layout.StylerFor(w)}))
+	p := prose.For(w, width)
+	p.Width = width // It may be narrower than a screen.
+	_, err := io.WriteString(w, c.search(limits, results).Text(p))
 	return err
 }
 

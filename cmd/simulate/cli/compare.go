@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"interleave/internal/base/layout"
 	"interleave/internal/experiment/formerdefaults"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/sim/programs"
 )
@@ -140,12 +140,12 @@ func (cmd *compareCommand) showChanges(c *reports.Changes) error {
 		}
 		fmt.Fprint(cmd.env.out, text)
 	default:
-		var text layout.Styled
+		text := cmd.env.newOutput(suggest.Context{})
 		write := c.WriteSummary
 		if cmd.details {
 			write = c.WriteText
 		}
-		if err := write(&text, cmd.env.terminal.width); err != nil {
+		if err := write(text, cmd.env.terminal.width); err != nil {
 			return err
 		}
 		cmd.env.show(text.String())

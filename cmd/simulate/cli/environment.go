@@ -12,6 +12,8 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/layout"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/prose"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 )
 
@@ -54,13 +56,19 @@ func (e *environment) notef(format string, args ...any) {
 // show prints text on standard output, and colours the parts that styler has marked. It escapes
 // control characters, which can only come from the user's input.
 func (e *environment) show(text string) {
-	text = input.PrintableLines(e.program.inCommands(text))
+	text = input.PrintableLines(text)
 	if e.terminal.colours {
 		text = layout.ANSI(text)
 	} else {
 		text = layout.Plain(text)
 	}
 	_, _ = io.WriteString(e.out, text) // the function execute reports write errors
+}
+
+// newOutput returns a buffer for a renderer's text, in which commands invoke this program. Pass its text to show.
+func (e *environment) newOutput(context suggest.Context) *prose.Output {
+	context.Program = e.program.invocation
+	return &prose.Output{Suggest: context}
 }
 
 // showJSON prints v as indented JSON on standard output. An encoding error begins with subject.

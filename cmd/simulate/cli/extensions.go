@@ -16,15 +16,16 @@ import (
 	"interleave/internal/base/registry"
 	"interleave/internal/base/shell"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/suggest"
 	"interleave/sim/spec"
 )
 
 // program describes a custom build of the command, in another module. The standard command cannot
 // repeat the runs of such a build. The zero value describes the standard command.
 type program struct {
-	pkg        string // import path of the main package
-	name       string // file name of the executable
-	invocation string // shell words that start it
+	pkg        string          // import path of the main package
+	name       string          // file name of the executable
+	invocation suggest.Program // shell words that start it
 }
 
 // isCustom reports whether the main package is in another module.
@@ -44,29 +45,19 @@ func programOf(info *debug.BuildInfo, arg0 string) program {
 	if !isCustom(info) {
 		return program{}
 	}
-	p := program{pkg: info.Path, name: strings.TrimSuffix(filepath.Base(arg0), ".exe"), invocation: shell.Quote(arg0)}
+	p := program{pkg: info.Path, name: strings.TrimSuffix(filepath.Base(arg0), ".exe"), invocation: suggest.Program(shell.Quote(arg0))}
 	if p.pkg == "command-line-arguments" { // It was built from a list of files.
 		p.pkg = "."
 	}
 	if goRunPath().MatchString(filepath.ToSlash(arg0)) {
-		p.invocation = "go run " + p.pkg
+		p.invocation = suggest.Program("go run " + p.pkg)
 	}
 	return p
 }
 
-// inCommands rewrites the reproduction commands in a text so that they invoke this program. It applies only to
-// printed text: stored results keep the name simulate, so that they do not depend on how the program was
-// started.
-func (p program) inCommands(text string) string {
-	if p.invocation == "" {
-		return text
-	}
-	return strings.ReplaceAll(text, "simulate run --", p.invocation+" run --")
-}
-
 // commandLine returns the command that runs this program with the arguments.
 func (p program) commandLine(args ...string) string {
-	return strings.TrimSpace(cmp.Or(p.invocation, "simulate") + " " + shell.Join(args...))
+	return strings.TrimSpace(cmp.Or(string(p.invocation), "simulate") + " " + shell.Join(args...))
 }
 
 // applyExtensions is called before the command c runs. It reports the built-ins that extensions

@@ -26,8 +26,8 @@ func TestCommandsNameTheProgram(t *testing.T) {
 		{custom, "/tmp/go-build123/b001/exe/cmd", "go run example.org/x/cmd"},
 		{custom, "/cache/0f/" + strings.Repeat("0f", 32) + "-d/cmd", "go run example.org/x/cmd"},
 	} {
-		got := programOf(c.info, c.arg0).inCommands("reproduce: simulate run --seed 2")
-		if want := "reproduce: " + c.want + " run --seed 2"; got != want {
+		got := programOf(c.info, c.arg0).invocation.Command("simulate run --seed 2")
+		if want := c.want + " run --seed 2"; got != want {
 			t.Errorf("%s: %q, want %q", c.arg0, got, want)
 		}
 	}

@@ -100,7 +100,7 @@ func (cmd *fuzzCommand) run(c *cobra.Command, _ []string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := io.WriteString(env.out, env.program.inCommands(report.String())); err != nil {
+	if _, err := io.WriteString(env.out, report.Text(env.program.invocation)); err != nil {
 		return resultsWriteError(err)
 	}
 	if ctx.Err() != nil {
@@ -120,7 +120,7 @@ func (cmd *fuzzCommand) noteCase(space fuzzer.Space) error {
 	}
 	r, err := c.Run()
 	if err == nil {
-		cmd.env.note(fmt.Sprintf("case %d is %s", cmd.onlyCase, cmd.env.program.inCommands(r.Command())))
+		cmd.env.note(fmt.Sprintf("case %d is %s", cmd.onlyCase, cmd.env.program.invocation.Command(r.Command())))
 	}
 	return err
 }

@@ -44,7 +44,7 @@ func withIntent(env *environment, c *cobra.Command, err error) error {
 		g := interpret(c, line)
 		advice := listCommands(env, line, g.lines)
 		if g.command != "" {
-			advice = "\n  " + input.Printable(env.program.inCommands(g.command))
+			advice = "\n  " + input.Printable(env.program.invocation.Command(g.command))
 		}
 		if advice != "" {
 			if g.problem != "" {

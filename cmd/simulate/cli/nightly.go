@@ -115,7 +115,7 @@ func (cmd *nightlyCommand) runJob(ctx context.Context) error {
 	}
 	job := nightly.Job{
 		Dir: cmd.dir, Spec: s, Runs: runs, Pool: workers,
-		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: cmd.env.program.invocation,
+		Executable: executable, Build: build, Commit: commit(), Package: cmd.env.program.pkg, Invocation: string(cmd.env.program.invocation),
 		Tolerance: cmd.tolerance.share(), Exact: cmd.exact,
 		Benchmark: benchmark, Pairs: cmd.pairs, Git: cmd.git,
 		Out: cmd.env.out, Format: cmd.reportFormat(), Now: time.Now,

@@ -13,7 +13,6 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/base/note"
 	"interleave/internal/experiment/htmlreport"
-	"interleave/internal/render/prose"
 	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/reports/figures"
@@ -90,7 +89,7 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 		o.noteCaveats(results)
 	}
 	by, out, width := o.metrics.rank.by, o.env.out, o.env.terminal.width
-	text := prose.Output{Suggest: o.suggest}
+	text := o.env.newOutput(o.suggest)
 	var err error
 	switch o.format {
 	case formatJSON:
@@ -102,12 +101,12 @@ func (o *output) print(s *spec.Spec, results []*reports.Result) error {
 	case formatWideCSV:
 		return reports.WriteWideCSV(out, results)
 	case formatTable:
-		err = by.WriteTable(&text, results, width)
+		err = by.WriteTable(text, results, width)
 	case formatAnswer:
 		if rows := s.Rows(); rows != nil {
-			err = by.WriteTables(&text, results, width, rows)
+			err = by.WriteTables(text, results, width, rows)
 		} else {
-			err = by.WriteAnswer(&text, results, width)
+			err = by.WriteAnswer(text, results, width)
 		}
 	}
 	o.env.show(text.String())

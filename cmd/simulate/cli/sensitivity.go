@@ -104,15 +104,15 @@ func showSensitivity(env *environment, r *sensreport.Report, format outputFormat
 	defer files.list(env, format)
 	filesErr := files.write(func(w io.Writer) error { return page.WriteSensitivity(w, r) },
 		func() ([]figures.File, error) { return figures.Sensitivity(r) })
-	switch format {
-	case formatJSON:
-		if err := r.WriteJSON(env.out); err != nil {
-			return resultsWriteError(err)
-		}
-	case formatTable:
-		env.show(r.Text(styler, env.terminal.width, sensreport.Full))
-	default:
-		env.show(r.Text(styler, env.terminal.width, sensreport.Brief))
+	detail := sensreport.Brief
+	if format == formatTable {
+		detail = sensreport.Full
+	}
+	detail.Program = env.program.invocation
+	if format != formatJSON {
+		env.show(r.Text(styler, env.terminal.width, detail))
+	} else if err := r.WriteJSON(env.out); err != nil {
+		return resultsWriteError(err)
 	}
 	return filesErr
 }

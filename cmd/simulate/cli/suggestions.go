@@ -49,7 +49,7 @@ func (cmd *runCommand) suggestions(c *cobra.Command, s *spec.Spec, runs []spec.R
 func (cmd *reportCommand) suggestions(paths []string, results []*reports.Result) suggest.Context {
 	context := suggest.Context{Command: suggest.Report, CommandOf: formerdefaults.PinnedCommand}
 	if arguments := storedSweep(paths, results); arguments != "" {
-		context.Rerun = "simulate run " + arguments
+		context.Rerun = cmd.env.program.commandLine("run") + " " + arguments
 	}
 	if store.Exists(paths[0], store.SpecFile) && len(paths) == 1 {
 		context.Overridden = spec.RunSettings()

@@ -17,7 +17,7 @@ func showTuning(env *environment, r *tunereport.Report, format outputFormat, fil
 	filesErr := files.write(func(w io.Writer) error { return page.WriteTuning(w, r) },
 		func() ([]figures.File, error) { return figures.Tuning(r) })
 	if format != formatJSON {
-		env.show(r.Text(styler, env.terminal.width))
+		env.show(r.Text(styler, env.terminal.width, env.program.invocation))
 	} else if err := r.WriteJSON(env.out); err != nil {
 		return resultsWriteError(err)
 	}

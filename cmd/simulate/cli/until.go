@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"interleave/internal/analysis/metric"
-	"interleave/internal/base/layout"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/sim/spec"
 )
@@ -183,8 +183,8 @@ func findLimits(ctx context.Context, sw *sweep, runs []spec.Run, condition *repo
 	return sw.publish(ctx, tried, err, "search interrupted after "+plural(len(tried), "run"), func() error {
 		switch format, width := sw.output.format, sw.env.terminal.width; {
 		case format == formatAnswer:
-			var text layout.Styled
-			err := reports.WriteLimits(&text, condition, limits, tried, width)
+			text := sw.env.newOutput(suggest.Context{})
+			err := reports.WriteLimits(text, condition, limits, tried, width)
 			sw.env.show(text.String())
 			return err
 		case format == formatTable && len(tried) > 0:

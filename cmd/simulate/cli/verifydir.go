@@ -15,6 +15,7 @@ import (
 	"interleave/internal/base/input"
 	"interleave/internal/experiment/htmlreport"
 	"interleave/internal/experiment/pool"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 	runresult "interleave/reports/result"
 	"interleave/sim"
@@ -37,6 +38,7 @@ type experiment struct {
 	original []*reports.Result
 	// otherSource is set unless the results are known to come from the same source as this program.
 	otherSource bool
+	program     suggest.Program // starts the commands that reproduce a mismatch
 }
 
 // mismatchError describes, in one or more lines, how an experiment differs from its reproduction. It
@@ -153,7 +155,7 @@ func (e *experiment) compareResults(env *environment, results []*reports.Result)
 			return err
 		}
 		redefined = append(redefined, skipped...)
-		if err := compareRepetition(e.names[i], stored, r); err != nil {
+		if err := e.compareRepetition(e.names[i], stored, r); err != nil {
 			differences, changed = append(differences, err), append(changed, e.stored[i])
 			if r.Digest == e.stored[i].Digest {
 				sameEvents++
@@ -209,9 +211,9 @@ func (e *experiment) comparable(stored, repeated *reports.Result) (r *reports.Re
 }
 
 // compareRepetition returns a mismatchError if the stored result of the named run differs from its repetition.
-func compareRepetition(name string, stored, repeated *reports.Result) error {
+func (e *experiment) compareRepetition(name string, stored, repeated *reports.Result) error {
 	if stored.Digest == repeated.Digest && stored.ValueDigest != repeated.ValueDigest {
-		return mismatchf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.ValueDigest), repeated.ValueDigest, input.Printable(repeated.Command))
+		return mismatchf("%s: events match, but written values differ (value digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.ValueDigest), repeated.ValueDigest, input.Printable(e.program.Command(repeated.Command)))
 	}
 	x, errX := json.Marshal(stored)
 	y, errY := json.Marshal(repeated)
@@ -221,5 +223,5 @@ func compareRepetition(name string, stored, repeated *reports.Result) error {
 	if stored.Digest == repeated.Digest {
 		return mismatchf("%s: events match, but metrics differ (stored and now):\n%s", name, differingMetrics(x, y))
 	}
-	return mismatchf("%s: events differ (digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.Digest), repeated.Digest, input.Printable(repeated.Command))
+	return mismatchf("%s: events differ (digest)\n  stored: %s\n  now:    %s\n  reproduce: %s", name, input.Printable(stored.Digest), repeated.Digest, input.Printable(e.program.Command(repeated.Command)))
 }

@@ -22,7 +22,7 @@ import (
 // or removed.
 func readExperiment(env *environment, path string) (*experiment, error) {
 	info, err := os.Stat(path)
-	e := &experiment{dir: path}
+	e := &experiment{program: env.program.invocation, dir: path}
 	switch {
 	case err != nil && path != "-":
 		return nil, badf("%s: %w: want an --out directory, or JSON results of simulate run", input.Printable(path), errors.Unwrap(err))
@@ -119,7 +119,7 @@ func (e *experiment) locateRuns() (names []string, err error) {
 	}
 	if missing >= 0 {
 		r := &e.runs[missing]
-		return nil, mismatchf("%s is missing\n  reproduce: %s", store.FileName(r), input.Printable(r.Command()))
+		return nil, mismatchf("%s is missing\n  reproduce: %s", store.FileName(r), input.Printable(e.program.Command(r.Command())))
 	}
 	return names, nil
 }

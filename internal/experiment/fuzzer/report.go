@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/settingtable"
 	"interleave/internal/base/units"
 	"interleave/internal/engine/fault"
+	"interleave/internal/render/suggest"
 	"interleave/reports"
 	"interleave/reports/result"
 	"interleave/sim"
@@ -120,7 +121,10 @@ func isRecovery(t reports.Traffic) bool {
 
 // String returns the coverage summary and the failures. Only commands exceed 80 columns: they
 // stay on one line, for copying.
-func (r *Report) String() string {
+func (r *Report) String() string { return r.Text("") }
+
+// Text is String with commands that start the given program.
+func (r *Report) Text(program suggest.Program) string {
 	var t layout.Text
 	t.Line(fmt.Sprintf("seed %d · %s · %s", uint64(r.seed), units.Plural(r.Runs, "run"), units.Plural(len(r.Failures), "failure")))
 	if r.Runs == 0 {
@@ -169,7 +173,7 @@ func (r *Report) String() string {
 	if cases := r.undercharged; len(cases) > 0 {
 		row("WARNING", units.Plural(len(cases), "run")+" failed the cost check", caseList(cases))
 	}
-	r.writeFailures(&t)
+	r.writeFailures(&t, program)
 	return t.String()
 }
 
@@ -194,13 +198,13 @@ func caseList(numbers []int) string {
 	return list
 }
 
-func (r *Report) writeFailures(t *layout.Text) {
+func (r *Report) writeFailures(t *layout.Text, program suggest.Program) {
 	if f := r.Shrunk; f != nil {
 		how := "without faults, shrunk"
 		if drawn := r.Failures[0].Faults; drawn > 0 {
 			how = fmt.Sprintf("shrunk from %s to %d", units.Plural(drawn, "fault"), f.Faults)
 		}
-		f.write(t, fmt.Sprintf("case %d, %s in %s", f.Number, how, units.Plural(r.shrinkRuns, "run")))
+		f.write(t, program, fmt.Sprintf("case %d, %s in %s", f.Number, how, units.Plural(r.shrinkRuns, "run")))
 		return
 	}
 	for _, group := range r.groups() {
@@ -214,7 +218,7 @@ func (r *Report) writeFailures(t *layout.Text) {
 		example := slices.MinFunc(group, func(f, g *Failure) int {
 			return cmp.Or(f.Faults-g.Faults, len(f.Command)-len(g.Command))
 		})
-		example.write(t, fmt.Sprintf("%s, such as case %d", units.Plural(len(group), "run"), example.Number))
+		example.write(t, program, fmt.Sprintf("%s, such as case %d", units.Plural(len(group), "run"), example.Number))
 		if len(group) > 1 {
 			t.Wrap("  protocols: ", strings.Join(slices.Sorted(maps.Keys(protocols)), ", "))
 			t.Wrap("  cases: ", strings.Trim(fmt.Sprint(numbers), "[]"))
@@ -238,13 +242,13 @@ func (r *Report) groups() [][]*Failure {
 	return groups
 }
 
-func (f *Failure) write(t *layout.Text, which string) {
+func (f *Failure) write(t *layout.Text, program suggest.Program, which string) {
 	t.Line("")
 	t.Wrap("FAILED  ", f.Kind+": "+which)
 	t.Lines("  ", f.Message)
-	t.Line("  " + f.Command)
+	t.Line("  " + program.Command(f.Command))
 	if f.FaultFree != "" {
 		t.Lines("  ", "Recovery is not the cause. With all clients busy, it also stops without faults:")
-		t.Line("  " + f.FaultFree)
+		t.Line("  " + program.Command(f.FaultFree))
 	}
 }

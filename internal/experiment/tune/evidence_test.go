@@ -16,7 +16,7 @@ import (
 )
 
 func textOf(r *tunereport.Report) string {
-	return strings.Join(strings.Fields(r.Text(layout.Styler{}, 80)), " ")
+	return strings.Join(strings.Fields(r.Text(layout.Styler{}, 80, "")), " ")
 }
 
 // The default's p99 is 101 ms on average, against a bound of 100 ms. Any mpl meets the bound.

@@ -35,7 +35,7 @@ func (v View) describeFindings(findings ...[]regress.Finding) (texts []findingTe
 		if f.Runs != nil {
 			run = f.Runs[0]
 		}
-		t := findingText{kind: f.Kind, run: runName(&v.Naming, run), command: f.Command, changes: f.Changes}
+		t := findingText{kind: f.Kind, run: runName(&v.Naming, run), command: v.Suggest.Program.Command(f.Command), changes: f.Changes}
 		switch f.Kind {
 		case regress.Regressed:
 			t.what = ": " + listChanges(f.Changes, func(c *regress.Change) string { return c.Name })

@@ -13,11 +13,13 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
+	"interleave/internal/render/suggest"
 )
 
-// Detail selects how much of a report is shown, and how it names settings.
+// Detail selects how much of a report is shown, and how it names settings and commands.
 type Detail struct {
 	Wording message.Renderer // nil names their flags
+	Program suggest.Program
 
 	reversals, pairs, listed int
 	full                     bool
@@ -51,13 +53,13 @@ func (r *Report) Text(style layout.Styler, width int, detail Detail) string {
 		for _, line := range q.Findings(detail) {
 			wrap(line)
 		}
-		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(q.Command, width))
+		b.WriteString(ReproductionAdvice + "\n" + prose.WrapCommand(detail.Program.Command(q.Command), width))
 		if i < len(r.Questions)-1 {
 			b.WriteString("\n")
 		}
 	}
 	for _, f := range r.Failures[:min(len(r.Failures), detail.listed)] {
-		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(f.Command, width))
+		b.WriteString(style.Bad("FAILED") + " a check, with the verdict " + f.Verdict + ":\n" + prose.WrapCommand(detail.Program.Command(f.Command), width))
 	}
 	if detail.full {
 		for _, note := range r.Notes() {

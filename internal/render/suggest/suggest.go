@@ -5,6 +5,7 @@ package suggest
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/internal/base/layout"
 	"interleave/internal/base/names"
@@ -24,9 +25,23 @@ const (
 	Nightly                        // simulate nightly
 )
 
+// Program is how the reader starts a custom build of the command, such as "go run example.org/cmd". The zero value
+// stands for simulate.
+type Program string
+
+// Command returns a simulate run command as the reader types it. Results store it with the name simulate, so that they
+// do not depend on how the program was started. Any other command is returned unchanged.
+func (p Program) Command(stored string) string {
+	if arguments, ok := strings.CutPrefix(stored, "simulate run "); ok && p != "" {
+		return string(p) + " run " + arguments
+	}
+	return stored
+}
+
 // Context describes the command line whose output is being written. The zero value stands for simulate run.
 type Context struct {
 	Command Command
+	Program Program
 	// Rerun is a simulate run command for the results. It is set for Report, which takes no settings.
 	Rerun string
 	// Sensitivity is the command that tests the ranking of the results, or SameSettings. It is "" if none is
@@ -65,9 +80,9 @@ func (c Context) RerunWith(changes note.Changes) string {
 // Repeat returns the command that repeats one run.
 func (c Context) Repeat(r *result.Result) string {
 	if c.CommandOf == nil {
-		return r.Command
+		return c.Program.Command(r.Command)
 	}
-	return c.CommandOf(r)
+	return c.Program.Command(c.CommandOf(r))
 }
 
 // Setting returns a phrase that says how to give a setting of the runs, as the object of "use".

@@ -13,6 +13,7 @@ import (
 	"interleave/internal/base/units"
 	"interleave/internal/render/label"
 	"interleave/internal/render/prose"
+	"interleave/internal/render/suggest"
 )
 
 // Title states the optimization problem: the objective and its constraints.
@@ -28,7 +29,7 @@ func (r *Report) Title() string {
 }
 
 // Text returns the report in lines of at most width columns.
-func (r *Report) Text(style layout.Styler, width int) string {
+func (r *Report) Text(style layout.Styler, width int, program suggest.Program) string {
 	wrap := func(lead, text string) string { return strings.Join(layout.Hang(lead, text, width), "\n") + "\n" }
 	out := wrap("", r.Title())
 	for _, group := range r.Scenarios() {
@@ -47,9 +48,9 @@ func (r *Report) Text(style layout.Styler, width int) string {
 			if t := r.Details(b); len(t.Rows) > 0 {
 				out += indent(t.Text(width - 2))
 			}
-			out += prose.WrapCommand(b.Command, width)
+			out += prose.WrapCommand(program.Command(b.Command), width)
 			for _, f := range b.Failures[:min(1, len(b.Failures))] {
-				out += wrap("  ", style.Bad("FAILED")+" "+b.FailureText()) + prose.WrapCommand(f.Command, width)
+				out += wrap("  ", style.Bad("FAILED")+" "+b.FailureText()) + prose.WrapCommand(program.Command(f.Command), width)
 			}
 		}
 	}
