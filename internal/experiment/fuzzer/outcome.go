@@ -163,7 +163,7 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 	case errors.Is(limited.Err(), context.DeadlineExceeded) && (err != nil || result.Verdict == reports.VerdictCutShort):
 		f.Kind, f.Message = kindHang, fmt.Sprintf("no result after %v of wall-clock time", j.timeout)
 	case err != nil:
-		f.Kind, f.Message = describeError(err, f.Command)
+		f.Kind, f.Message = describeError(err)
 	case result.Verdict.Failed():
 		o.result, f.Kind, f.Message = result, string(result.Verdict), result.Why
 		f.Command = pool.FailureCommand(r, result)
@@ -176,14 +176,18 @@ func (j judge) execute(ctx context.Context, c Case) (outcome, error) {
 
 var stackFrame = regexp.MustCompile(`(?m)^(\S.*)\(.*\)\n\t.*/([^/]+/[^/]+\.go:\d+)`)
 
-// describeError reduces a panic to its message and the place that raised it.
-func describeError(err error, command string) (kind, message string) {
-	text := strings.NewReplacer(command+": ", "", " ("+command+")", "").Replace(err.Error())
-	message, stack, panicked := strings.Cut(text, "\ngoroutine ")
-	if !panicked {
-		return kindError, text
+// describeError reduces a panic to its message and the place that raised it. It reads the Go runtime's stack trace,
+// because a crashed worker leaves nothing else.
+func describeError(err error) (kind, message string) {
+	failure, ok := errors.AsType[*pool.JobError](err)
+	if !ok {
+		return kindError, err.Error()
 	}
-	message = strings.TrimSpace(strings.TrimPrefix(message, "internal error: "))
+	message, stack, panicked := strings.Cut(failure.Cause, "\ngoroutine ")
+	if !panicked {
+		return kindError, failure.Cause
+	}
+	message = strings.TrimSpace(message)
 	// A recovered panic's stack begins with the frames of its handler.
 	stack, _, _ = strings.Cut(stack, "\ngoroutine ")
 	if i := strings.LastIndex(stack, "\npanic("); i >= 0 {

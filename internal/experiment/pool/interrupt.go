@@ -18,11 +18,17 @@ const Grace = 900 * time.Millisecond
 func CatchPanic(f func() error) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			err = fmt.Errorf("internal error: %v\n\n%s", v, debug.Stack())
+			err = panicError(fmt.Sprintf("%v\n\n%s", v, debug.Stack()))
 		}
 	}()
 	return f()
 }
+
+// panicError is the value of a panic, followed by its stack trace.
+type panicError string
+
+// Error implements error.
+func (e panicError) Error() string { return "internal error: " + string(e) }
 
 // AwaitEnd returns what comes from ended or, when nothing does within patience
 // of the end of ctx, removes the files that are being written.

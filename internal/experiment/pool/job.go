@@ -50,14 +50,31 @@ type Engine func(ctx context.Context, r spec.Run, o sim.Options) (*reports.Resul
 // Close implements Executor.
 func (Engine) Close() {}
 
+// JobError is the error of a job that produced no result. Its text includes the command of the run.
+type JobError struct {
+	Cause string // what went wrong, without the command; after a panic, it ends with the stack trace
+	err   error
+}
+
+// Error implements error.
+func (e *JobError) Error() string { return e.err.Error() }
+
+// Unwrap returns the error with the command.
+func (e *JobError) Unwrap() error { return e.err }
+
+// withCommand returns the JobError for an error of the run that command repeats.
+func withCommand(err error, command string) *JobError {
+	return &JobError{err.Error(), fmt.Errorf("%w (%s)", err, command)}
+}
+
 // Execute implements Executor. A panic becomes an error.
 func (e Engine) Execute(ctx context.Context, j Job, progress func(done, total int64)) (r *reports.Result, err error) {
 	broken := CatchPanic(func() error {
 		r, err = e.attempt(ctx, j, progress)
 		return nil
 	})
-	if broken != nil {
-		return nil, fmt.Errorf("%s: %w", j.Spec.Command(), broken)
+	if p, ok := errors.AsType[panicError](broken); ok {
+		return nil, &JobError{string(p), fmt.Errorf("%s: %w", j.Spec.Command(), p)}
 	}
 	return r, err
 }

@@ -68,7 +68,7 @@ func RunError(err error, command string) error {
 	if e, ok := errors.AsType[*sql.Error](err); ok && (e.Code == sql.LimitExceeded || e.Code == sql.NotSupported) {
 		return exit.Bad(err)
 	}
-	return fmt.Errorf("%w (%s)", err, command)
+	return withCommand(err, command)
 }
 
 // fitInMemory returns how many of the jobs to run at a time, at most p.Parallel, or an error if one

@@ -14,11 +14,12 @@ import (
 // WorkerCommand is the subcommand of a worker process.
 const WorkerCommand = "worker"
 
-// report is a line that a worker writes: how far it is, or its result.
+// report is a line that a worker writes: how far it is, its result, or why it has none.
 type report struct {
 	Done   int64           `json:"done,omitempty"`
 	Total  int64           `json:"total,omitempty"`
 	Result *reports.Result `json:"result,omitempty"`
+	Cause  string          `json:"cause,omitempty"` // of a JobError
 }
 
 // Serve is the body of a worker process: it reads jobs from in, executes one after another, and
@@ -72,6 +73,9 @@ func (e Engine) report(ctx context.Context, j Job, to *json.Encoder) error {
 			_ = to.Encode(report{Done: done, Total: total})
 		}
 	})
+	if e, ok := errors.AsType[*JobError](err); ok {
+		_ = to.Encode(report{Cause: e.Cause}) // The parent reads the whole error from standard error.
+	}
 	if err != nil {
 		return err
 	}

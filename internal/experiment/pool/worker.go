@@ -66,7 +66,8 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 	_, _ = w.stdin.Write(append(input, '\n')) // a worker that does not read it gives no result
 	detach := context.AfterFunc(ctx, w.cancel)
 	defer detach()
-	result := w.result(progress)
+	last := w.lastReport(progress)
+	result := last.Result
 	if result != nil && result.Verdict != reports.VerdictCutShort && detach() {
 		return result, nil
 	}
@@ -79,33 +80,35 @@ func (w *worker) Execute(ctx context.Context, j Job, progress func(done, total i
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case shortage != nil:
-		return nil, exit.Badf("%w (%s)", shortage, j.Spec.Command())
+		return nil, withCommand(exit.Bad(shortage), j.Spec.Command())
 	case err == nil:
 		err = errors.New("no result")
 	case process.ProcessState.ExitCode() == exit.BadInput && strings.HasPrefix(w.stderr.String(), "simulate: "): // a panic also exits with 2
 		return nil, exit.Bad(errors.New(firstLines(w.stderr.String())))
 	case process.ProcessState.ExitCode() == exit.Failed:
 		// An error of the run's, with its command: no break-down.
-		return nil, errors.New(firstLines(w.stderr.String()))
+		text := firstLines(w.stderr.String())
+		return nil, &JobError{cmp.Or(last.Cause, text), errors.New(text)}
 	}
-	return nil, fmt.Errorf("worker process crashed: %w: %s (%s)", err, firstLines(w.stderr.String()), j.Spec.Command())
+	return nil, withCommand(fmt.Errorf("worker process crashed: %w: %s", err, firstLines(w.stderr.String())), j.Spec.Command())
 }
 
-// result reads reports up to that with the result, or returns nil when there is none.
-func (w *worker) result(progress func(done, total int64)) *reports.Result {
+// lastReport reads reports up to the one with the job's result or the cause of its failure. It returns the zero report
+// if the worker exits without either.
+func (w *worker) lastReport(progress func(done, total int64)) report {
 	for {
 		line, err := w.stdout.ReadBytes('\n')
 		var r report
 		if len(line) > 0 && json.Unmarshal(line, &r) == nil {
-			if r.Result != nil {
-				return r.Result
+			if r.Result != nil || r.Cause != "" {
+				return r
 			}
 			if progress != nil {
 				progress(r.Done, r.Total)
 			}
 		}
 		if err != nil {
-			return nil
+			return report{}
 		}
 	}
 }
