@@ -184,7 +184,8 @@ func byColumns(text string, head []cell, rows []row) ([]cell, error) {
 	}
 	ops := slices.DeleteFunc(slices.Clone(t.cells), func(c cell) bool { return c.preset })
 	if len(ops) > 1 && head[len(head)-1].bars == 0 && !slices.ContainsFunc(ops, func(c cell) bool { return c.left > 0 }) {
-		return nil, errorAt(text, ops[0].from, ops[0].to, lostAlignment)
+		return nil, errorAt(text, ops[0].from, ops[0].to,
+			"every operation is in the first column, as if pasting removed the indentation: restore it, or %s", inOrder).as(lostAlignment)
 	}
 	return t.cells, nil
 }

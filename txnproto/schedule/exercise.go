@@ -150,13 +150,16 @@ func (t plainText) exercise(found *notation.Text) (*notation.Exercise, *notation
 		e := err.(*SyntaxError)
 		from, to := masked.origin[e.at.from], masked.origin[e.at.to]
 		if token := r.tokenAt(e.at.from); token != nil {
-			if to = token.To; strings.HasPrefix(e.Msg, missingTxn) {
-				e.Msg = "missing transaction: " + expected
+			if to = token.To; e.problem == missingTxn {
+				e.lead = "missing transaction"
 			}
-		} else if strings.HasPrefix(e.Msg, lockOutsideExercise) {
-			e.Msg = "unknown or incomplete lock operation: " + expected
+		} else if e.problem == lockOutsideExercise {
+			e.lead = "unknown or incomplete lock operation"
 		}
-		return nil, &notation.Error{From: from, To: to, Msg: strings.Replace(e.Msg, expected, expectedStep[found.Kind], 1)}
+		if e.lead != "" {
+			e.Msg = e.lead + ": " + expectedStep[found.Kind]
+		}
+		return nil, &notation.Error{From: from, To: to, Msg: e.Msg}
 	}
 	e, mistake := found.Resolve(r.steps)
 	if mistake != nil {
@@ -227,11 +230,11 @@ func (r *exerciseReader) read() error {
 func (r *exerciseReader) order() error {
 	r.p = r.masked.parser(0, nil)
 	err := r.p.schedule()
-	if err != nil && r.found.Kind == notation.Locking && strings.HasPrefix(err.(*SyntaxError).Msg, sameColumn) && !strings.Contains(r.masked.text, "|") {
+	if err != nil && r.found.Kind == notation.Locking && err.(*SyntaxError).problem == sameColumn && !strings.Contains(r.masked.text, "|") {
 		r.p, r.unordered = r.masked.parser(0, nil), true
 		return r.p.cell(cell{})
 	}
-	if end, items := declarations(r.masked.text); err != nil && end > 0 && items == nil && err.(*SyntaxError).Msg != lostAlignment {
+	if end, items := declarations(r.masked.text); err != nil && end > 0 && items == nil && err.(*SyntaxError).problem != lostAlignment {
 		r.p = r.masked.parser(end, nil)
 		return r.p.schedule()
 	}
@@ -272,7 +275,7 @@ func (r *exerciseReader) convert() error {
 		case op.Kind == RollbackTo && r.found.Kind == notation.Locking:
 			return p.fail(at.from, at.to, "s%d(%s) may be a savepoint or a shared lock: want either savepoints or lock requests, not both", op.Txn, op.Savepoint)
 		case !known || op.Lock != Plain || op.Wait != Wait || p.timed:
-			return p.fail(at.from, at.to, "ranges, inserts, deletes, savepoints, clauses and times do not apply to this kind of exercise: %s", expected)
+			return p.failExpecting(at.from, at.to, "ranges, inserts, deletes, savepoints, clauses and times do not apply to this kind of exercise")
 		case token != nil:
 			step = token.Step
 		case op.Item != "":
@@ -282,7 +285,7 @@ func (r *exerciseReader) convert() error {
 		r.steps = append(r.steps, step)
 	}
 	if len(r.steps) == 0 {
-		return p.fail(len(p.source), len(p.source), "no operations: %s", expected)
+		return p.failExpecting(len(p.source), len(p.source), "no operations")
 	}
 	return nil
 }

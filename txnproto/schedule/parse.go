@@ -105,8 +105,8 @@ func (t plainText) parseWhole(text string) (*Schedule, error) {
 		}
 	}
 	e := err.(*SyntaxError)
-	if problem, _, _ := strings.Cut(e.Msg, ":"); !strings.Contains(strings.ToLower(e.Msg), "timestamp") && aboutAge().MatchString(e.source) {
-		e.Msg = problem + ": " + declareStamps
+	if what, _, _ := strings.Cut(e.Msg, ":"); !strings.Contains(strings.ToLower(e.Msg), "timestamp") && aboutAge().MatchString(e.source) {
+		e.Msg = what + ": " + declareStamps
 	}
 	return nil, errorAt(text, plain.origin[e.at.from], plain.origin[e.at.to], "%s", e.Msg)
 }
@@ -129,7 +129,7 @@ func (t plainText) parseWithHeader() (*Schedule, error) {
 		s, later := t.parse(end, nil)
 		undeclared := func(op Op) bool { return items != nil && op.Item != "" && !slices.Contains(items, string(op.Item)) }
 		switch {
-		case later != nil && err.(*SyntaxError).Msg != lostAlignment:
+		case later != nil && err.(*SyntaxError).problem != lostAlignment:
 			err = later
 		case later != nil || len(s.Ops) == 0:
 		case !slices.ContainsFunc(s.Ops, undeclared):
@@ -293,7 +293,7 @@ func (p *parser) statement() error {
 	}
 	if word == "" {
 		_, n := utf8.DecodeRuneInString(p.text[start:])
-		return p.fail(start, start+n, "unexpected %q: %s", p.text[start:start+n], expected)
+		return p.failExpecting(start, start+n, "unexpected %q", p.text[start:start+n])
 	}
 	if m := initWord().FindString(p.text[start:]); m != "" && !p.assigned(end) && (len(p.out.Ops) == 0 || strings.EqualFold(word, "init")) {
 		p.pos += len(m)
@@ -326,7 +326,7 @@ func (p *parser) statement() error {
 	case known && itemFirst().MatchString(p.text[end:]):
 		return p.fail(start, end, "the second argument may be a value or the transaction: write %s1(x) or %[1]s(T1,x)", word)
 	default:
-		return p.fail(start, end, "%s", unknownWord(word))
+		return p.unknownWord(start, end, word)
 	}
 }
 
@@ -484,6 +484,14 @@ func (p *parser) equals(i int) int {
 
 func (p *parser) fail(from, to int, format string, args ...any) error {
 	return errorAt(p.source, from, to, format, args...)
+}
+
+// failExpecting is fail for an error that ends with the list of operations.
+func (p *parser) failExpecting(from, to int, format string, args ...any) *SyntaxError {
+	lead := fmt.Sprintf(format, args...)
+	e := errorAt(p.source, from, to, "%s: %s", lead, expected)
+	e.lead = lead
+	return e
 }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }

@@ -97,25 +97,20 @@ func ordinary(s string) string {
 	}, s)
 }
 
-const (
-	lockOutsideExercise = "explicit lock operations belong in a lock exercise, such as sl1(A) r1(A) u1(A): "
-	missingTxn          = "missing transaction number after "
-)
-
-func unknownWord(word string) string {
+func (p *parser) unknownWord(from, to int, word string) error {
 	letters := strings.TrimRight(strings.ToLower(word), "0123456789_")
 	if i := strings.IndexAny(strings.ToLower(word), "0123456789_"); i > 0 {
 		letters = strings.ToLower(word[:i])
 	}
 	switch _, known := words[letters]; {
 	case lockWord().MatchString(word):
-		return lockOutsideExercise + expected
+		return p.failExpecting(from, to, "explicit lock operations belong in a lock exercise, such as sl1(A) r1(A) u1(A)").as(lockOutsideExercise)
 	case known:
-		return missingTxn + strconv.Quote(word) + ": " + expected
+		return p.failExpecting(from, to, "missing transaction number after %q", word).as(missingTxn)
 	case clauseWords[letters]:
-		return "the clause " + strconv.Quote(word) + " must follow a read or a write: " + expected
+		return p.failExpecting(from, to, "the clause %q must follow a read or a write", word)
 	default:
-		return "unknown operation " + strconv.Quote(word) + ": " + expected
+		return p.failExpecting(from, to, "unknown operation %q", word)
 	}
 }
 

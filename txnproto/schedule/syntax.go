@@ -17,6 +17,27 @@ type SyntaxError struct {
 	Msg       string // what is wrong, and what was expected
 	source    string // the line's text
 	at        span   // of the token in the whole text
+	problem   problem
+	// lead is the part of Msg before the list of expected operations, which an exercise replaces with its own. It is
+	// "" if Msg has no such list.
+	lead string
+}
+
+// problem identifies the syntax errors after which the parser tries another reading, or rewords the message.
+type problem uint8
+
+const (
+	otherProblem        problem = iota
+	missingTxn                  // an operation has no transaction number
+	lockOutsideExercise         // a lock operation occurs in a plain schedule
+	sameColumn                  // two operations of a table are in one column
+	lostAlignment               // all operations of a table are in its first column
+)
+
+// as sets the problem of e, and returns e.
+func (e *SyntaxError) as(p problem) *SyntaxError {
+	e.problem = p
+	return e
 }
 
 // Error returns the position, what is wrong, and the line with the token

@@ -51,11 +51,7 @@ var (
 	oneOperation   = lazyregexp.New(`^([ \t]*)[A-Za-z_]+(?:\s*\([^()]*\)|\s+\w+(?:[\s=]+-?[0-9]+)?|\s*:?=[^;,]+)?[\s;,]*$`)
 )
 
-const (
-	inOrder       = "list the operations in order, such as r1(x) r2(x) w1(x)"
-	sameColumn    = "ambiguous order of this operation and the one in the same column of T"
-	lostAlignment = "every operation is in the first column, as if pasting removed the indentation: restore it, or " + inOrder
-)
+const inOrder = "list the operations in order, such as r1(x) r2(x) w1(x)"
 
 const maxRows = MaxTouches + 2*MaxOps
 
@@ -204,7 +200,7 @@ func byRows(text string, rows []row) ([]cell, error) {
 		if !named {
 			return nil, nil
 		}
-		return nil, errorAt(text, b.from, b.to, sameColumn+"%s: %s", a.txn, inOrder)
+		return nil, errorAt(text, b.from, b.to, "ambiguous order of this operation and the one in the same column of T%s: %s", a.txn, inOrder).as(sameColumn)
 	}
 	return all, nil
 }
