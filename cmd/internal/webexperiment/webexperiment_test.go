@@ -2,6 +2,7 @@ package webexperiment
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -60,6 +61,34 @@ func TestSweepInAnyOrder(t *testing.T) {
 	}
 	if notes := strings.Join(s.View.Notes, "\n"); strings.Count(notes, "warm-up of 0s is too short") != 1 {
 		t.Errorf("want one note on the warm-up, got:\n%s", notes)
+	}
+	if len(s.View.MoreNotes) != 7 || !s.View.NamesSettings {
+		t.Errorf("want the notes of the other runs, and the hint on settings, got %+v", s.View.NoteList)
+	}
+}
+
+// A result's JSON has only the command line's text, and the downloads must keep that.
+func TestReferencesSurviveTheWorker(t *testing.T) {
+	const brief = "&distribution=uniform&replication=none&warmup=0s&requests=20"
+	for link, want := range map[string]string{
+		"protocol=2pl&max-virtual-time=1ms" + brief: "reached “max-virtual-time” 1ms",
+		"protocol=calvin&logic=client" + brief:      "stored procedures (“logic” node)",
+		"protocol=innodb" + brief:                   "MySQL: “param” server=mysql8",
+	} {
+		var coordinator Worker
+		var s step
+		var executed execution
+		ask(t, &coordinator, question{Ask: "start", Link: link}, &s)
+		ask(t, &Worker{}, question{Ask: "execute", Job: s.Jobs[0].Job}, &executed)
+		ask(t, &coordinator, question{Ask: "record", Results: map[int]string{0: executed.Result}}, &s)
+		if shown := fmt.Sprint(s.View.Summary, s.View.Notes); !strings.Contains(shown, want) {
+			t.Errorf("%s: want %q in %s", link, want, shown)
+		}
+		var report file
+		ask(t, &coordinator, question{Ask: "download", File: "report.html"}, &report)
+		if len(report.Data) == 0 || strings.Contains(string(report.Data), "“") {
+			t.Errorf("%s: the report is empty, or has the wording of the web UI", link)
+		}
 	}
 }
 
