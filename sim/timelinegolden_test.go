@@ -1,4 +1,4 @@
-package timeline_test
+package sim_test
 
 import (
 	"errors"
@@ -15,8 +15,8 @@ import (
 	"interleave/sim/spec"
 )
 
-// record runs a tiny contended workload, with settings overridden by NAME=VALUE words.
-func record(t *testing.T, settings string, k timeline.Keeper) *reports.Result {
+// recordTimeline runs a tiny contended workload, with settings overridden by NAME=VALUE words.
+func recordTimeline(t *testing.T, settings string, k timeline.Keeper) *reports.Result {
 	t.Helper()
 	s := spec.New()
 	for _, setting := range strings.Fields("replication=none shards=1 distribution=uniform keys=4 ops=3 clients=4 per-client=3 warmup=0s " + settings) {
@@ -39,15 +39,15 @@ func record(t *testing.T, settings string, k timeline.Keeper) *reports.Result {
 func worstRequest(t *testing.T, settings string) *timeline.Life {
 	t.Helper()
 	worst := &timeline.Worst{}
-	record(t, settings, worst)
+	recordTimeline(t, settings, worst)
 	life := &timeline.Life{Request: worst.Request()}
-	record(t, settings, life)
+	recordTimeline(t, settings, life)
 	return life
 }
 
-// TestGolden runs testdata/golden.txt; -rewrite updates it. The input is the settings of a run.
-func TestGolden(t *testing.T) {
-	datadriven.RunTest(t, "testdata/golden.txt", func(t *testing.T, d *datadriven.TestData) string {
+// TestTimelineGolden runs testdata/timeline.txt; -rewrite updates it. The input is the settings of a run.
+func TestTimelineGolden(t *testing.T) {
+	datadriven.RunTest(t, "testdata/timeline.txt", func(t *testing.T, d *datadriven.TestData) string {
 		var out strings.Builder
 		switch d.Cmd {
 		case "follow":
@@ -57,14 +57,14 @@ func TestGolden(t *testing.T) {
 				out.WriteString(m[1] + "\n")
 			}
 		case "clients":
-			plan := timeline.NewPlan(reports.NewOverview([]*reports.Result{record(t, d.Input, &timeline.Worst{})}))
+			plan := timeline.NewPlan(reports.NewOverview([]*reports.Result{recordTimeline(t, d.Input, &timeline.Worst{})}))
 			stretch := plan.Stretch()
-			record(t, d.Input, stretch)
+			recordTimeline(t, d.Input, stretch)
 			picture := plan.Picture([]*timeline.Stretch{stretch})
 			return picture.Title + "\n" + strings.ReplaceAll(picture.SVG(), "><", ">\n<")
 		case "trace":
 			trace := timeline.NewTrace(&out)
-			record(t, d.Input, trace)
+			recordTimeline(t, d.Input, trace)
 			if err := trace.Close(); err != nil {
 				t.Fatal(err)
 			}
