@@ -147,7 +147,8 @@ func completionOf(c *cobra.Command, flag *pflag.Flag) cobra.CompletionFunc {
 	case c.Name() == "schedule" && flag.Name == "protocol":
 		return completeList(append(scheduleProtocols(), "all"))
 	case c.Name() == "schedule" && flag.Name == "param":
-		return completeParam(func() []txnproto.Param { return protocolParams(c.Flag("protocol").Value.String()) })
+		protocols := c.Flag("protocol").Value
+		return completeParam(func() []txnproto.Param { return protocolParams(protocols.String()) })
 	default:
 		return nil
 	}

@@ -139,9 +139,12 @@ func countVar(c *cobra.Command, count *int, name string, lowest, highest int, he
 // maxProcesses is the upper limit of the flags that count processes.
 const maxProcesses = 4096
 
-// jobsVar defines --jobs, which defaults to the number of CPUs. unit names what the command executes.
+// defaultJobs is the default of --jobs.
+var defaultJobs = min(runtime.NumCPU(), maxProcesses)
+
+// jobsVar defines --jobs. unit names what the command executes.
 func jobsVar(c *cobra.Command, jobs *int, unit string) {
-	*jobs = min(runtime.NumCPU(), maxProcesses)
+	*jobs = defaultJobs
 	countVar(c, jobs, "jobs", 1, maxProcesses, "number of "+unit+" to execute in parallel, in separate processes")
 }
 

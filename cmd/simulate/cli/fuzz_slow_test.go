@@ -13,7 +13,7 @@ import (
 
 // TestFuzzBatch is the fixed-seed batch of CI.
 func TestFuzzBatch(t *testing.T) {
-	out, errs, code := command(nil, "", "fuzz", "--runs", "1200")
+	out, errs, code := command(nil, "", "fuzz", "--runs", "1200", "--jobs", "2")
 	if code != exitOK || !strings.HasPrefix(out, "seed 1 · 1200 runs · 0 failures\n") {
 		t.Errorf("exit %d: %s", code, errs)
 	}

@@ -36,6 +36,7 @@ const engineVariable = "SIMULATE_TEST_ENGINE"
 // tests, and by the command itself for its workers.
 func TestMain(m *testing.M) {
 	if os.Args[0] != "simulate" {
+		defaultJobs = 1 // A worker takes longer to start than a short run. Tests of workers pass --jobs.
 		os.Exit(m.Run())
 	}
 	engines := map[string]pool.Engine{"": sim.Run, "brief": brief, "panic": panics, "chatty": chatty, "greedy": greedy, "slow": slow, "deaf": deaf, "drift": drifts, "unlucky": unlucky, "killed": killed, "stuck2": stuckAfter(2), "stuck4": stuckAfter(4)}
@@ -359,14 +360,15 @@ func TestFormats(t *testing.T) {
 			return out
 		}
 		var doc struct{ Runs []*reports.Result }
-		if err := json.Unmarshal([]byte(with("json")), &doc); err != nil {
+		first := with("json")
+		if err := json.Unmarshal([]byte(first), &doc); err != nil {
 			t.Fatal(err)
 		}
 		if len(doc.Runs) != 8 {
 			t.Fatalf("%d runs", len(doc.Runs))
 		}
-		if a, b := with("json"), with("json"); a != b {
-			t.Errorf("two equal comparisons differ:\n%s", cmp.Diff(a, b))
+		if again := with("json"); again != first {
+			t.Errorf("two equal comparisons differ:\n%s", cmp.Diff(first, again))
 		}
 		if text := with("csv"); strings.Count(text, ",all,throughput,") != 8 {
 			t.Errorf("want the throughput of 8 runs:\n%s", text)

@@ -76,6 +76,7 @@ func jsonValues(t *testing.T, text string) map[string][]any {
 // Commands, flags, choices and parameters. A deprecated one may be hidden, but must be accepted.
 func TestReleasedCommandLine(t *testing.T) {
 	root := newRootCommand(&environment{out: io.Discard})
+	offered := map[string]string{} // completions, by the line typed so far
 	eachRelease(t, "command-line.txt", func(t *testing.T, path string) {
 		for _, line := range splitLines(fileText(t, path)) {
 			row := strings.Split(line, ",")
@@ -85,7 +86,6 @@ func TestReleasedCommandLine(t *testing.T) {
 				t.Fatalf("%s: %v", row[0], err)
 			}
 			c.InitDefaultHelpFlag()
-			offered := map[string]string{} // completions, by the text typed so far
 			for _, word := range row[1:] {
 				if flag, ok := strings.CutPrefix(word, "--"); ok {
 					if c.Flags().Lookup(flag) == nil {
@@ -94,11 +94,12 @@ func TestReleasedCommandLine(t *testing.T) {
 					continue
 				}
 				typed := word[:strings.Index(word[:len(word)-1], "=")+1]
-				if offered[typed] == "" {
+				typedLine := row[0] + " " + typed
+				if offered[typedLine] == "" {
 					out := stdoutOf(t, slices.Concat([]string{"__completeNoDesc"}, args, []string{typed})...)
-					offered[typed] = "\n" + out
+					offered[typedLine] = "\n" + out
 				}
-				if strings.Contains(offered[typed], "\n"+word+"\n") {
+				if strings.Contains(offered[typedLine], "\n"+word+"\n") {
 					continue
 				}
 				if _, errs, code := command(nil, "", slices.Concat(args, []string{word, "--print-spec"})...); code != exitOK {
