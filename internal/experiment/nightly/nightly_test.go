@@ -49,13 +49,28 @@ func withFsync(median string) pool.Engine {
 		if err := changed.Set("fsync", "lognormal:"+median+",0.3"); err != nil {
 			return nil, err
 		}
-		result, err := sim.Run(ctx, changed, o)
+		result, err := simulateOnce(ctx, changed, o)
 		if err == nil {
 			result.Command = r.Command()
 			result.Spec, err = r.MarshalJSON()
 		}
 		return result, err
 	}
+}
+
+// simulated holds results by the identity of their runs, because most nights repeat earlier runs.
+var simulated = map[string]reports.Result{}
+
+// simulateOnce is sim.Run, but it returns a copy of an earlier result if there is one.
+func simulateOnce(ctx context.Context, r spec.Run, o sim.Options) (*reports.Result, error) {
+	if result, ok := simulated[r.Identity()]; ok && ctx.Err() == nil {
+		return &result, nil
+	}
+	result, err := sim.Run(ctx, r, o)
+	if err == nil {
+		simulated[r.Identity()] = *result
+	}
+	return result, err
 }
 
 // after changes the results of e.
