@@ -40,14 +40,17 @@ func (c *twoPhase) check() error {
 			if err := c.checkIntention(r); err != nil {
 				return err
 			}
-			keys[r.Txn] = append(keys[r.Txn], e.Key)
+			if !slices.Contains(keys[r.Txn], e.Key) { // An upgrade both holds and waits.
+				keys[r.Txn] = append(keys[r.Txn], e.Key)
+			}
 		}
 	}
 	if len(entries) != m.Table.Len() {
 		return fmt.Errorf("%d entries, %d in the index", len(entries), m.Table.Len())
 	}
 	for _, t := range m.Table.Txns {
-		if !slices.Equal(slices.Sorted(slices.Values(t.Keys)), slices.Compact(slices.Sorted(slices.Values(keys[t])))) {
+		unlisted := func(k txnproto.Key) bool { return !slices.Contains(t.Keys, k) }
+		if len(t.Keys) != len(keys[t]) || slices.ContainsFunc(keys[t], unlisted) {
 			return fmt.Errorf("%v lists the keys %v, but has requests on %v", t.ID, t.Keys, keys[t])
 		}
 		if t.HasWait() && !t.Waiting() {
