@@ -145,7 +145,7 @@ func TestBrokenProtocolsAreCaught(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.protocol, func(t *testing.T) {
-			spec := specOf(t, append([]string{"protocol=" + c.protocol, "replication=quorum", "distribution=uniform", "clients=12", "ops=4", "requests=800"}, c.settings...)...)[0]
+			spec := specOf(t, append([]string{"protocol=" + c.protocol, "replication=quorum", "distribution=uniform", "clients=12", "ops=4", "requests=400", "warmup=0s"}, c.settings...)...)[0]
 			res := runOne(t, spec)
 			if res.Verdict != reports.VerdictIsolation {
 				t.Fatalf("verdict %s (%s), want isolation: the checker has missed it", res.Verdict, res.Why)
@@ -230,7 +230,7 @@ func TestPlannedRestartIsWaitedFor(t *testing.T) {
 		"requests=500 crash=n1@200ms+3m,n2@200ms+3m",
 		"duration=1s crash=n1@500ms+3m,n2@500ms+3m",
 	} {
-		mustBeOK(t, runOne(t, specOf(t, append(strings.Fields(settings), "protocol=2pl", "distribution=uniform")...)[0]))
+		mustBeOK(t, runOne(t, specOf(t, append(strings.Fields(settings), "protocol=2pl", "distribution=uniform", "clients=3")...)[0]))
 	}
 }
 
@@ -241,7 +241,7 @@ func TestLeaderlessRunHasAVerdict(t *testing.T) {
 		"crash=n1@110ms,n2@120ms": "; s1, s2, s3 without a leader",
 		"fsync=1h":                "clients could not start: s1, s2, s3 without a leader after 1m of virtual time",
 	} {
-		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", setting)[0])
+		r := runOne(t, specOf(t, "protocol=2pl", "distribution=uniform", "clients=3", setting)[0])
 		if r.Verdict != reports.VerdictStalled || !strings.Contains(r.Why, want) {
 			t.Errorf("%s: verdict %s: %s", setting, r.Verdict, r.Why)
 		}

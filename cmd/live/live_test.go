@@ -13,7 +13,7 @@ import (
 	"interleave/sim/spec"
 )
 
-const small = "protocol=2pl,occ&distribution=zipfian&theta=0.9&replication=quorum&requests=300"
+const small = "protocol=2pl,occ&distribution=zipfian&theta=0.9&replication=quorum&requests=300&warmup=50ms"
 
 func compare(t *testing.T, p *Page, link string) *Comparison {
 	t.Helper()
@@ -50,7 +50,7 @@ func TestLinkRepeatsRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, value := range map[string]string{"distribution": "zipfian", "theta": "0.9", "replication": "quorum", "requests": "300"} { // order: settings do not depend on each other
+	for name, value := range map[string]string{"distribution": "zipfian", "theta": "0.9", "replication": "quorum", "requests": "300", "warmup": "50ms"} { // order: settings do not depend on each other
 		if err := run.Set(name, value); err != nil {
 			t.Fatal(err)
 		}
