@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -427,7 +428,7 @@ func (o outcome) mustBeDocumented(text string) {
 
 func runStudy(t *testing.T, flags string) outcome {
 	t.Helper()
-	out, errs, code := command(sim.Run, "", strings.Fields("run --format json "+flags)...)
+	out, errs, code := command(sim.Run, "", strings.Fields(fmt.Sprintf("run --format json --jobs %d %s", runtime.NumCPU(), flags))...)
 	if code != exitOK {
 		t.Fatalf("exit %d: %s", code, errs)
 	}
