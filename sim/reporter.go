@@ -18,7 +18,8 @@ type reporter struct {
 // note adds a note to the result. A note does not fail the run.
 func (r *reporter) note(kind note.Kind, args note.Args) { r.result.AddNotes(kind.With(args)) }
 
-// text returns m as a string for a field of the result, which keeps the references of m.
+// text returns m as a string for a field of the result. It also stores m in the result, so that its
+// references to settings can be rendered later.
 func (r *reporter) text(m message.Message) string { return r.result.Messages().Add(m) }
 
 func (r *reporter) verdict() reports.Verdict { return r.result.Verdict }

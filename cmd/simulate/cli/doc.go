@@ -16,7 +16,7 @@
 //	                                                     or in worker processes
 //	                  table, JSON, CSV <── reports <──── results, in order
 //
-// A run on Raft needs a process to itself, so parallel runs are executed by the hidden subcommand
+// A Raft run is fastest alone in its process, so parallel runs are executed by the hidden subcommand
 // worker. A worker reads a job as JSON from standard input, and writes its progress and result as
 // lines of JSON. It exits when its input is closed, and therefore when its parent exits. Output
 // files are written atomically: a file appears under its name only when it is complete.

@@ -1,5 +1,5 @@
-// Package pool executes runs in parallel. A Raft run takes over its process, so parallel runs go
-// to worker processes: copies of this executable that call Serve.
+// Package pool executes runs in parallel. A Raft run is fastest alone in its process, so parallel runs
+// go to worker processes: copies of this executable that call Serve.
 //
 // Pool.Run and Pool.Resume execute a list of jobs. ForEach serves callers that produce jobs as
 // they go.
