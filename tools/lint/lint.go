@@ -43,6 +43,8 @@ func Rules() []Rule {
 		{"literal-flag", "a message that the web UI can show refers to settings by typed values", checkFlags},
 		{"lost-reference", "a message is not formatted with package fmt", checkLostReferences},
 		{"text-search", "no code searches or rewrites the text of an error, a note or a verdict", checkSearches},
+		{"execution-mode", "the engine asks package execmode how transactions execute", checkExecMode},
+		{"comment-names", "the fields and methods that the engine's comments name exist", checkCommentNames},
 		{"docs", "every exported identifier and every package has a doc comment", checkDocs},
 		{"public-packages", "each public package is either listed in the root package or kept for compatibility", checkPublicPackages},
 		{"process", "library code changes no process-wide setting", checkProcessCalls},
