@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"interleave/internal/engine/execmode"
 	"interleave/nodes/internal/host"
 	"interleave/txnproto"
 	"interleave/txnproto/commit"
@@ -16,13 +17,13 @@ type execution struct {
 
 // execution is the only place where the nodes derive that from their configuration.
 func (cfg *Config) execution() execution {
-	e := execution{exposesWrites: cfg.Protocol.Exposes(), commit: cfg.CommitProtocol}
+	e := execution{exposesWrites: execmode.ReleasesEarly(cfg.Protocol), commit: cfg.CommitProtocol}
 	switch {
 	case cfg.Geography != nil:
 		e.mode = host.Replicated
 	case cfg.InOrder:
 		e.mode = host.Deterministic
-	case cfg.Protocol.Sequenced:
+	case execmode.Of(cfg.Protocol) == execmode.Sequenced:
 		e.mode = host.Sequenced
 	default:
 		e.mode = host.Interactive
