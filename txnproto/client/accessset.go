@@ -7,21 +7,21 @@ type accessSetHandler interface {
 	onAccessSet(ops []txnproto.Op)
 }
 
-// accessSet is the part that predeclared, sequenced and deterministic share. It finds the
-// program's read and write set, from its declaration or else from a dry run.
+// accessSet is the code that the predeclared, sequenced and deterministic types share. It finds the program's read
+// and write set, from the program's declaration or else from a dry run (see dryRun).
 //
-// A dry run declares the range of a scan with a limit only up to the last row that it needed. The
-// real scan must stay within that range on every shard, or the shards would refuse it in every
-// attempt. accessSet therefore narrows such a scan, and aborts the attempt if the range no longer
-// holds enough rows.
+// If a scan has a limit, a dry run declares its range only up to the last row that the dry run needed. The real
+// scan must stay within the declared range on every shard, or the shards would refuse the scan in every attempt.
+// accessSet therefore narrows the real scan to the declared range. If that range no longer holds enough rows to
+// reach the limit, accessSet aborts the attempt.
 type accessSet struct {
 	execution
 	s      *session
 	dryRun dryRun
-	// mispredicted is the reason for that abort.
+	// mispredicted is the abort reason to use when a narrowed scan finds too few rows.
 	mispredicted txnproto.AbortReason
 
-	// The scan with a limit that is in progress.
+	// These fields describe the scan in progress, if it has a limit.
 	then     resultHandler
 	limit    uint32
 	narrowed bool
@@ -56,7 +56,8 @@ func (a *accessSet) run(op *txnproto.Op, then resultHandler) {
 	a.execution.run(op, a)
 }
 
-// onResult cuts the rows of a scan at its limit, as the dry run did.
+// onResult truncates the rows of a scan to its limit, as the dry run did. It aborts the attempt if a narrowed scan
+// has returned too few rows.
 func (a *accessSet) onResult(r *txnproto.Result) {
 	if r.Refused == txnproto.NoReason {
 		var enough bool

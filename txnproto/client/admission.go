@@ -32,6 +32,7 @@ func (a *admission) release(s *session) {
 	}
 	next := a.queue.pop()
 	next.admitted = true
-	// Use a separate event: requests that end without any event would otherwise recurse.
+	// Start the next request in a separate event. A request can end without waiting for any event, so a direct
+	// call could recurse once for every queued request.
 	a.c.loop.After(0, a.c.hAdmitted, uint64(next.id))
 }

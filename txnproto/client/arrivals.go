@@ -10,11 +10,12 @@ import (
 	"interleave/txnproto"
 )
 
-// arrivalPool is the sessions of an open loop that serve the same arrivals: all of them, or those of one region
-// under Config.ArrivalRegions.
+// arrivalPool is a group of open-loop sessions that serve the same arrivals. Under Config.ArrivalRegions, each
+// region has a pool. Otherwise one pool holds all sessions.
 type arrivalPool struct {
-	source  txnproto.Generator      // nil if the region has no session
-	members []txnproto.ClientID     // its sessions among the first Clients.cycle; nil without regions
+	source txnproto.Generator // nil if the region has no session
+	// members are the pool's sessions whose IDs are below Clients.cycle. It is nil without regions.
+	members []txnproto.ClientID
 	backlog fifo[event.Time]        // arrivals waiting for a free session
 	idle    fifo[txnproto.ClientID] // sessions without a request, in the order in which they were freed
 }
@@ -31,7 +32,7 @@ func (c *Clients) poolOf(id txnproto.ClientID) *arrivalPool {
 	return &c.pools[region]
 }
 
-// cycle returns the number of clients after which their regions repeat.
+// cycle returns the period of the assignment of clients to regions: clients i and i+cycle are in the same region.
 func (c *Clients) cycle() int { return cmp.Or(c.cfg.Arrivals.Cycle, len(c.sessions)) }
 
 // arrivalSource returns the generator of a session's pool. It is called for the sessions in order.
@@ -65,8 +66,9 @@ func (c *Clients) fillPools() {
 	}
 }
 
-// drawPool chooses the pool of an arrival, regardless of which sessions are busy. It draws a client from whole
-// cycles, and draws again if there are too few clients for that region to have one.
+// drawPool chooses the pool of an arrival, regardless of which sessions are busy. It draws a random client ID and
+// returns the pool of that client's region. The range of IDs is a whole number of cycles (see Clients.cycle). With
+// fewer clients than one cycle, the drawn region may have no session, and drawPool then draws again.
 func (c *Clients) drawPool() *arrivalPool {
 	if c.cfg.ArrivalRegions == nil {
 		return &c.pools[0]
@@ -79,7 +81,7 @@ func (c *Clients) drawPool() *arrivalPool {
 	}
 }
 
-// takeIdle removes an idle session from p. REQUIRES: there is one.
+// takeIdle removes an idle session from p. REQUIRES: p has an idle session.
 func (c *Clients) takeIdle(p *arrivalPool) txnproto.ClientID {
 	if c.cfg.Arrivals.Rotate {
 		return p.idle.pop()
@@ -87,9 +89,13 @@ func (c *Clients) takeIdle(p *arrivalPool) txnproto.ClientID {
 	return p.idle.popNewest()
 }
 
-// serve starts the request of an arrival on a session of p. The request's origin is drawn from all clients
-// that the region could have. Using the session instead would send less load to a slow home shard, whose
-// sessions are busy for longer, and none to shards beyond the number of sessions.
+// serve starts the request of an arrival on session id of p.
+//
+// If the regions share a generator, serve tells it the request's origin: the client ID from which the workload
+// derives, for example, the home shard. The origin is drawn from all client IDs that belong to the region,
+// including IDs that have no session. Using the session's own ID would skew the load. A slow home shard would get
+// fewer requests, because its sessions are busy for longer. With more shards than sessions, some shards would get
+// no requests.
 func (c *Clients) serve(p *arrivalPool, id txnproto.ClientID, arrival event.Time) {
 	if c.cfg.Arrivals.OneGenerator {
 		if g, ok := p.source.(clienthook.OriginSetter); ok {
@@ -116,7 +122,8 @@ func (c *Clients) arrive(uint64) {
 	now := c.loop.Now()
 	c.loop.After(c.gap.Draw(c.arrivals), c.hArrive, 0)
 	p := c.drawPool()
-	// Only this pool's backlog counts. Otherwise that of a failed region would grow until all arrivals are rejected.
+	// Only this pool's backlog counts towards MaxOpen. Otherwise the backlog of a failed region would grow until
+	// the arrivals of all regions were rejected.
 	if c.cfg.MaxOpen > 0 && c.open-c.openAtDead()+p.backlog.len() >= c.cfg.MaxOpen {
 		c.turnedAway++
 		if c.OnTurnedAway != nil {

@@ -25,8 +25,8 @@ type attempt struct {
 	step txnproto.Step   // the program's latest step; maintained only for Config.Programs
 	act  txnproto.Action // the arguments of that step
 
-	// op is the current operation: the program's, or one that the execution issues for its own
-	// purposes, such as a rollback to a savepoint.
+	// op is the current operation. It comes from the program, unless session.execution has issued an operation of
+	// its own, such as a rollback to a savepoint.
 	op    txnproto.Op
 	blame blame
 	// mustFinish keeps the end of the run from cancelling the attempt. It is set once other
@@ -34,8 +34,7 @@ type attempt struct {
 	mustFinish bool
 }
 
-// blame says whether an abort during the current operation is attributed to its key, in the
-// report of contended keys.
+// blame says whether the report of contended keys attributes an abort to the key of the current operation.
 type blame bool
 
 const (
@@ -99,8 +98,8 @@ func (a *attempt) declaresReadOnly() bool {
 	return true
 }
 
-// advance performs the program's next step. last is the result of the previous step, or nil if
-// that was not an operation.
+// advance performs the program's next step. last is the result of the previous step, or nil if the previous step
+// was not an operation.
 func (a *attempt) advance(last *txnproto.Result) {
 	s := a.s
 	a.blame = blameKey
@@ -150,7 +149,7 @@ func (a *attempt) nextStep(last *txnproto.Result) txnproto.Step {
 	return a.step
 }
 
-// run makes an operation of the program the current one, and passes it to the execution.
+// run makes op, an operation of the program, the current operation, and passes it to session.execution.
 func (a *attempt) run(op *txnproto.Op, then resultHandler) {
 	a.setOp(op, blameKey)
 	a.s.execution.run(&a.op, then)
@@ -174,7 +173,7 @@ func (a *attempt) countOps(n int) { a.opsDone += n }
 // onAbortReply handles the reply of a shard that has aborted the attempt instead of performing an
 // operation. That shard has already ended its branch.
 func (a *attempt) onAbortReply(m *wire.Message) {
-	a.op = m.Op // of several in one message, the one that failed
+	a.op = m.Op // if the message had several operations, this is the one that failed
 	a.s.branches.remove(m.Shard)
 	a.s.timestamps.catchUp(m)
 	a.abort(m.Reason)
@@ -188,7 +187,7 @@ func (a *attempt) onKilled(reason txnproto.AbortReason) {
 		return // the attempt has ended, or the outcome of its commit will report the abort
 	}
 	if s.state == stateStatement {
-		s.remote.detach() // between two statements, the notice reaches the client
+		s.remote.detach() // between two statements, the client learns of the abort, not the executing node
 	}
 	s.router.cancelTimer()
 	s.request.chargeLostWait(s.router.pending()) // no reply will report the victim's lock wait
@@ -213,8 +212,8 @@ func (a *attempt) charge(p wire.Part, d time.Duration) { a.parts[p] += d }
 // chargeCall adds the latency of the call that m answers.
 func (a *attempt) chargeCall(m *wire.Message) { a.s.router.addLatency(&a.parts, m) }
 
-// chargeRemainder makes the latency components of a finished attempt sum to its duration. They
-// already do without faults; time lost on a crashed node counts as replication.
+// chargeRemainder makes the latency components of a finished attempt sum to its duration. Without faults there is
+// no difference. Any difference, such as time lost on a crashed node, is charged to wire.PartReplication.
 func (a *attempt) chargeRemainder() {
 	a.parts[wire.PartReplication] += a.s.now().Sub(a.begin) - a.parts.Sum()
 }

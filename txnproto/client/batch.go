@@ -17,7 +17,8 @@ type shardBatch struct {
 	rows    []txnproto.Row // the results, parallel to ops
 	unsent  []int32        // indexes into ops
 	message []txnproto.Op  // the operations of the latest message
-	// locksFirst makes parallel messages start with the shard of the first operation that locks.
+	// locksFirst orders the parallel messages: the first message goes to the shard of the first operation that
+	// writes or locks.
 	locksFirst bool
 }
 
@@ -29,7 +30,8 @@ func (b *shardBatch) start(ops []txnproto.Op, then resultHandler) {
 	for i := range ops {
 		b.rows, b.unsent = append(b.rows, txnproto.Row{}), append(b.unsent, int32(i))
 	}
-	// If an operation can be refused without an abort, those after it must wait for its result.
+	// An operation with Try can be refused without an abort. The operations after it must then not run, so they
+	// cannot be sent in parallel with it.
 	if b.s.c.cfg.Pipeline && !anyTry(ops) {
 		b.sendParallel()
 		return
@@ -41,7 +43,7 @@ func anyTry(ops []txnproto.Op) bool {
 	return slices.ContainsFunc(ops, func(op txnproto.Op) bool { return op.Try })
 }
 
-// sendNext sends the operations of the next shard or, after the last, passes all rows on.
+// sendNext sends the operations of the next shard. After the last shard, it passes all rows to b.then.
 func (b *shardBatch) sendNext() {
 	if len(b.unsent) == 0 {
 		b.then.onResult(b.s.c.result(txnproto.Result{Rows: b.rows}))
@@ -51,7 +53,7 @@ func (b *shardBatch) sendNext() {
 	b.s.ops.sendSeveral(shard, b.message, blameKey, b)
 }
 
-// sendParallel sends to all shards at once, or waits until each has a leader.
+// sendParallel sends the operations to all their shards at once. It first waits until each shard has a leader.
 func (b *shardBatch) sendParallel() {
 	s := b.s
 	for i := range b.ops {
@@ -79,7 +81,7 @@ func (b *shardBatch) sendParallel() {
 	}
 }
 
-// sendShardOf sends one of the parallel messages: that with ops[index].
+// sendShardOf sends the parallel message for the shard of ops[index].
 func (b *shardBatch) sendShardOf(index int32) {
 	shard := b.takeShardOf(index)
 	b.s.ops.sendParallel(shard, b.message, blameKey, b)
@@ -99,8 +101,8 @@ func (b *shardBatch) spansShards() bool {
 	return false
 }
 
-// takeShardOf moves ops[index], and all other unsent operations on its shard, to message. It
-// returns the shard.
+// takeShardOf moves ops[index], and all other unsent operations on the same shard, to b.message. It returns the
+// shard.
 func (b *shardBatch) takeShardOf(index int32) txnproto.ShardID {
 	cluster := b.s.c.cluster
 	shard := cluster.ShardOf(b.ops[index].Key)

@@ -46,8 +46,8 @@ func TestSeveral(t *testing.T) {
 	}
 }
 
-// TestSeveralRefused checks that an abort is attributed to the operation that failed, not to the first of
-// its message.
+// TestSeveralRefused checks that an abort is attributed to the operation that failed, not to the first operation
+// in the same message.
 func TestSeveralRefused(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool {
@@ -87,8 +87,8 @@ func (g plainGen) Next(txnproto.Program) txnproto.Program {
 	return plain{&stepProgram{steps: g.steps(0, 0)}}
 }
 
-// TestRehearsal checks the dry run of a program that declares nothing. It reads its own writes and skips
-// think times, and the rows of operations that it rolled back are locked too.
+// TestRehearsal checks the dry run of a program that declares nothing. The dry run must read its own writes and
+// skip think times. The locks requested afterwards must include the rows of operations that were rolled back.
 func TestRehearsal(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(plainSteps{always(
@@ -135,8 +135,8 @@ func TestPipeline(t *testing.T) {
 	}
 }
 
-// TestPipelineRefused has one shard abort the attempt while its operation at another is blocked. The other
-// shard gets an abort message, which does not overtake the operation.
+// TestPipelineRefused makes one shard abort the attempt while a parallel operation is blocked at a second shard.
+// The second shard must get an abort message, which must not overtake the operation.
 func TestPipelineRefused(t *testing.T) {
 	f := newFake(t, 2)
 	f.answer = func(m *wire.Message) bool {
@@ -171,8 +171,8 @@ func TestSeveralWithoutLeader(t *testing.T) {
 	}
 }
 
-// TestSeveralOneByOne checks that the program also gets the rows in order if a batch runs one operation at
-// a time.
+// TestSeveralOneByOne checks that the program gets the rows in the order of its operations when Config.OneByOne
+// sends a batch one operation at a time.
 func TestSeveralOneByOne(t *testing.T) {
 	f := newFake(t, 2)
 	f.start(always(together(op(txnproto.Read, 3), op(txnproto.Read, 0), op(txnproto.Read, 5)), toCommit),

@@ -28,9 +28,10 @@ func (b *branch) noteOp(kind txnproto.OpKind, row *txnproto.Row) {
 
 // branchSet tracks the shards that must learn how the attempt ends, in order of first access.
 type branchSet struct {
-	s     *session
-	list  []branch
-	hints [8]uint8 // by shard modulo 8: the likely index of its branch in list, which avoids a search
+	s    *session
+	list []branch
+	// hints[shard%8] is the likely index in list of the shard's branch. A correct hint avoids a search.
+	hints [8]uint8
 }
 
 func (bs *branchSet) clear() { bs.list = bs.list[:0] }
@@ -80,7 +81,8 @@ func (bs *branchSet) callOp(m *wire.Message) {
 	b.arriveAt = bs.s.router.call(m)
 }
 
-// locate finds the leader for a branch that has had no operation, and reports false if there is none.
+// locate sets b.node to the shard's leader if no operation has been sent to b yet. It reports false if a leader is
+// needed and none is known.
 func (bs *branchSet) locate(b *branch) bool {
 	if b.node != noNode {
 		return true
@@ -92,8 +94,9 @@ func (bs *branchSet) locate(b *branch) bool {
 	return ok
 }
 
-// noteReply records the slot that the shard has assigned and the operations that it has performed.
-// It takes the operations from m, because the replies to parallel calls arrive in any order.
+// noteReply records the slot (see wire.Message.Slot) that the shard has assigned to the branch, and the operations
+// that the shard has performed. The operations are taken from m, because the replies to parallel calls arrive in
+// any order.
 func (bs *branchSet) noteReply(m *wire.Message) {
 	b := bs.find(m.Shard)
 	b.Slot = m.Slot
@@ -121,8 +124,8 @@ func (bs *branchSet) attachParticipants(m *wire.Message) {
 	}
 }
 
-// chooseCoordinator moves the coordinator's branch to the front and returns it: the first that
-// has written, or else the first.
+// chooseCoordinator moves the coordinator's branch to the front of the list and returns it. The coordinator is the
+// first branch that has written, or the first branch if none has written.
 func (bs *branchSet) chooseCoordinator() *branch {
 	if i := bs.firstWriter(); i > 0 {
 		b := bs.list[i]
@@ -186,8 +189,9 @@ func (bs *branchSet) releaseUnvisited() {
 	bs.list = kept
 }
 
-// abortUnvisited tells a shard that expects the attempt that no operation will come. A shard without
-// a leader needs no message, because its next leader does not expect the attempt.
+// abortUnvisited aborts a branch to which no operation has been sent. Its shard may still expect the attempt, for
+// example because a sequencer has announced it. A shard without a leader needs no message, because its next leader
+// does not expect the attempt.
 func (bs *branchSet) abortUnvisited(shard txnproto.ShardID, reason txnproto.AbortReason) {
 	rt := &bs.s.router
 	if node, ok := rt.leader(shard); ok {

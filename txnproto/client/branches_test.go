@@ -9,7 +9,8 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestBranchesWritten: a commit request marks exactly the shards that performed a write.
+// TestBranchesWritten checks that a commit request sets Participant.Wrote for exactly the shards that performed a
+// write.
 func TestBranchesWritten(t *testing.T) {
 	read, write := txnproto.Read, txnproto.Write
 	try := func(o txnproto.Op) txnproto.Op { o.Try = true; return o }

@@ -6,34 +6,43 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// buffered keeps an attempt's writes at the client until they leave with the commit request
-// (Config.BufferWrites):
+// buffered is the execution that keeps an attempt's writes at the client, and sends them with the commit request
+// (Config.BufferWrites). The first row of this table that matches an operation applies:
 //
-//	Write, Delete                         no message
-//	Modify, Insert                        a ReadForUpdate now, which also protects the row; a Write at the commit
-//	any access to a row in the buffer     no message
-//	a read of a row in a commit.Cache     no message
-//	Scan                                  at the shards, overlaid with the buffer
+//	Operation                                        Message sent at once
+//	any access to one row that is in the buffer      none
+//	a Read, ReadForUpdate, Modify or Insert
+//	  of a row in a commit.Cache                     none
+//	Modify, Insert                                   a ReadForUpdate, which also protects the row
+//	Write or Delete that needs a lock at once        a ReadForUpdate
+//	any other Write or Delete                        none
+//	Scan                                             the Scan; the buffer is overlaid on its result
+//	any other operation                              the operation itself
 //
-// The shards never receive an Insert or Modify, because an optimistic controller may block their
-// reads in a way that is free of deadlocks only before the first branch has prepared.
+// A blind Write or Delete needs a lock at once in two cases; see needsShard. Either a commit.Locker asks for the
+// lock, or the protocol has WaitClauses and the operation has Try or WaitSkip.
+//
+// At the commit, each written row is sent as a Write or Delete, never as an Insert or Modify. Those two operations
+// read the row, and an optimistic controller may block a read. Such a wait could deadlock once another branch of
+// the attempt has prepared.
 type buffered struct {
 	execution
 	s      *session
 	buffer *writeBuffer
 	batch  bufferedBatch
 
-	// The commit driver in its optional roles; each is nil if it does not apply.
+	// driver is the commit.Driver, or nil if there is none. cache and locker are the same value as driver if it
+	// implements their interfaces, and nil otherwise.
 	driver commit.Driver
 	cache  commit.Cache
 	locker commit.Locker
 
-	// The write whose row is being read.
+	// write is the write operation that is waiting for its shard to return the row. Its result goes to then.
 	write txnproto.Op
 	then  resultHandler
 }
 
-// newBuffered returns the execution for a buffer. driver may be nil.
+// newBuffered wraps inner so that writes are kept in buffer. driver may be nil.
 func newBuffered(s *session, inner execution, buffer *writeBuffer, driver commit.Driver) *buffered {
 	e := &buffered{execution: inner, s: s, buffer: buffer, driver: driver}
 	e.batch.e = e
@@ -95,13 +104,13 @@ func (e *buffered) needsShard(op *txnproto.Op) bool {
 		return false
 	case op.Kind.Reads(), e.locker != nil && e.locker.NeedsLock(op.Key):
 		return true
-	default: // a blind write, whose program may want to know whether it gets its lock
+	default: // a blind write; with Try or WaitSkip, the program must learn now whether the lock is granted
 		return e.s.c.cfg.Protocol.WaitClauses && (op.Try || op.Wait == txnproto.WaitSkip)
 	}
 }
 
-// fetchLocally reports whether op needs no message. The row is zero unless it comes from the
-// driver's cache.
+// fetchLocally reports whether op needs no message. The returned row is the zero value unless it comes from the
+// commit.Cache.
 func (e *buffered) fetchLocally(op *txnproto.Op) (row txnproto.Row, ok bool) {
 	if !e.needsShard(op) {
 		return row, true
@@ -170,11 +179,11 @@ type bufferedBatch struct {
 	then   resultHandler
 	ops    []txnproto.Op
 	rows   []txnproto.Row // parallel to ops
-	source []int32        // parallel to ops: the index of its read in reads, or -1
+	source []int32        // parallel to ops: the index in reads of the operation's read, or -1 if it needs none
 	reads  []txnproto.Op
 }
 
-// start runs ops. REQUIRES: none has Try.
+// start runs ops. REQUIRES: no operation has Try set.
 func (b *bufferedBatch) start(ops []txnproto.Op, then resultHandler) {
 	b.ops, b.then = ops, then
 	b.reads, b.source, b.rows = b.reads[:0], b.source[:0], b.rows[:0]

@@ -14,8 +14,9 @@ type claimsHandler interface {
 	onClaims(first txnproto.ShardID)
 }
 
-// claimSet is an attempt's read and write set in the form that a sequencer needs. The claims must
-// name every row, so a reconnaissance first finds the rows in each declared range.
+// claimSet is an attempt's read and write set in the form that a sequencer needs: a list of txnproto.Claim values.
+// The claims must name every row, so claimSet first reads each declared range, without concurrency control, to
+// find its rows (reconnaissance).
 type claimSet struct {
 	s        *session
 	handler  claimsHandler
@@ -24,7 +25,7 @@ type claimSet struct {
 	next     int              // the index of the range that is being read
 }
 
-// onAccessSet claims the declared operations.
+// onAccessSet turns the declared operations into claims, and starts the reconnaissance of their ranges.
 func (cs *claimSet) onAccessSet(declared []txnproto.Op) {
 	cs.list = txnproto.Claims(cs.list, declared, cs.s.c.cluster)
 	if len(cs.list) == 0 {
@@ -67,7 +68,7 @@ func (cs *claimSet) sequenceOp() txnproto.Op {
 	return txnproto.Op{Kind: txnproto.Sequence, Key: cs.list[0].Key}
 }
 
-// attachTo adds the claims to the message that carries that operation.
+// attachTo adds the claims to m, the message that carries the Sequence operation.
 func (cs *claimSet) attachTo(m *wire.Message) {
 	m.OwnBatch().Add(txnproto.BatchTxn{ID: cs.s.tx.ID}, cs.list)
 }

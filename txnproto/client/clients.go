@@ -35,7 +35,7 @@ type Clients struct {
 	ended      uint64 // the number of requests ended so far
 	open       int
 	pipelined  bool
-	latencySum time.Duration // of the committed requests
+	latencySum time.Duration // the total latency of the committed requests
 	latencyN   int64
 	slowest    time.Duration // the highest latency of a request that has ended
 
@@ -54,7 +54,7 @@ type Clients struct {
 	// Shutdown.
 	closing bool
 	cut     int // the sessions below this index have been closed
-	rested  int // the sessions below this index have also finished their work
+	rested  int // the sessions below this index have been closed and have no attempt left to finish
 
 	// OnRequestEnd, if set, is called after each request has ended.
 	OnRequestEnd func(ended uint64)
@@ -214,20 +214,21 @@ func (c *Clients) Deliver(m *wire.Message) {
 	c.pool.Free(m)
 }
 
-// NodeDown reports that node has crashed. The requests that it was executing return to their clients.
-// Without DetectFailures, the calls to that node also time out.
+// NodeDown reports that node has crashed. The requests that the node was executing under Config.AtNodes return to
+// their clients. Without DetectFailures, the calls to the node also time out.
 func (c *Clients) NodeDown(node txnproto.NodeID) {
 	for _, s := range c.sessions {
 		s.router.onNodeDown(node)
 	}
 }
 
-// Unanswered reports that m, a client's call or its reply, has been lost. If the client is still waiting
-// for that reply, the call times out. The caller keeps m. Unanswered has no effect after DetectFailures.
+// Unanswered reports that m, a client's call or the reply to a call, has been lost. If the client is still waiting
+// for the reply, the call times out. The caller keeps ownership of m. Unanswered has no effect after
+// DetectFailures.
 func (c *Clients) Unanswered(m *wire.Message) { c.sessions[m.Tx.Client].router.onLost(m) }
 
-// Wake ends the think time of a client's program inside its transaction. It reports false if the
-// program is not in one.
+// Wake ends a think time that a client's program is spending inside its transaction. It reports false if the
+// program is not in such a think time.
 func (c *Clients) Wake(id txnproto.ClientID) bool {
 	s := c.sessions[id]
 	if s.state != stateThink {

@@ -147,8 +147,8 @@ func TestAdaptiveBeforeAnyCommit(t *testing.T) {
 	f.finish()
 }
 
-// TestManyAreCutOffInTurn checks that Close cancels the attempts of many clients in groups, so that their
-// abort messages are never all in flight.
+// TestManyAreCutOffInTurn checks that Close cancels the attempts of many clients in groups, so that their abort
+// messages are never all in flight at once.
 func TestManyAreCutOffInTurn(t *testing.T) {
 	f := newFake(t, 2)
 	f.answer = func(m *wire.Message) bool { return m.Kind != wire.MsgOp } // no operation gets a reply
@@ -163,8 +163,8 @@ func TestManyAreCutOffInTurn(t *testing.T) {
 	f.finish()
 }
 
-// TestClose closes the clients in every state. No message leaks, and cancelled attempts do not count as
-// aborted.
+// TestClose calls Close with the clients in various states. No message may leak, and cancelled attempts must not
+// count as aborted.
 func TestClose(t *testing.T) {
 	wait := func(k wire.MsgKind) func(*fake) {
 		return func(f *fake) {
@@ -240,7 +240,7 @@ func TestOnRequestEnd(t *testing.T) {
 		}
 	}
 	f.loop.Run()
-	if n := f.clients.Ended(); n != 10 { // the other had not asked to commit
+	if n := f.clients.Ended(); n != 10 { // the other client's attempt had not asked to commit, so Close cancelled it
 		t.Errorf("%d requests ended", n)
 	}
 	f.finish()

@@ -28,8 +28,8 @@ func (c *Clients) Paused() time.Duration {
 	return sum
 }
 
-// StartClient starts one client of a closed loop now. A caller that controls the order of arrivals
-// uses it instead of Start.
+// StartClient starts one client of a closed loop now. To control the order of arrivals, call StartClient instead
+// of Start.
 func (c *Clients) StartClient(id txnproto.ClientID) { c.start(uint64(id)) }
 
 func (c *Clients) start(i uint64) {

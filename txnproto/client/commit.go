@@ -8,11 +8,14 @@ import (
 
 // commitStrategy is one way of obtaining an attempt's outcome. Interactive execution has three:
 //
-//	localCommit         read-only, and the reads cannot be invalidated: no round trip
-//	readValidation      read-only on several shards, if the protocol allows: one parallel round
-//	coordinatedCommit   single-shard commit, two-phase commit or coordinator log
+//	Type                Used for                                            Cost
+//	localCommit         a read-only attempt whose reads need no check       no round trip
+//	readValidation      a read-only attempt on several shards, if the       one round of parallel calls
+//	                    protocol allows it
+//	coordinatedCommit   any other attempt                                   single-shard commit, two-phase
+//	                                                                        commit or coordinator log
 //
-// Each ends in request.onFinished or attempt.abort.
+// Every strategy ends by calling request.onFinished or attempt.abort.
 type commitStrategy interface {
 	// start sends the commit request.
 	start(s *session)
@@ -31,7 +34,7 @@ type rejectable interface {
 type committer struct {
 	s           *session
 	strategy    commitStrategy // valid once the attempt has started to commit
-	rowsWritten int32          // as reported with the outcome; -1 if unknown
+	rowsWritten int32          // the number of rows written, as reported with the outcome; -1 if unknown
 	overdue     bool           // the commit request has timed out
 }
 
@@ -49,8 +52,8 @@ func (c *committer) choosePath() commitpath.Path {
 	}
 }
 
-// start commits an attempt whose program has finished. It uses the strategy oneRound or
-// coordinated if the path has that name.
+// start commits an attempt whose program has finished. It uses the strategy oneRound for commitpath.OneRound,
+// coordinated for commitpath.Coordinated, and localCommit for commitpath.Local.
 func (c *committer) start(path commitpath.Path, oneRound, coordinated commitStrategy) {
 	s, protocol := c.s, c.s.c.cfg.Protocol
 	if s.readsStale() { // the shards keep no state for follower reads
@@ -79,14 +82,15 @@ func (c *committer) startWith(strategy commitStrategy) {
 	c.restart()
 }
 
-// restart starts the chosen strategy, which has sent nothing so far.
+// restart starts c.strategy, either for the first time or after awaitLeader. In both cases, no commit request has
+// been sent yet.
 func (c *committer) restart() {
 	c.s.state = stateCommit
 	c.strategy.start(c.s)
 }
 
-// awaitLeader postpones a commit whose request has no leader to go to. Nothing has been sent, so
-// the attempt leaves stateCommit and can still abort.
+// awaitLeader postpones the commit because a shard that it needs has no leader. No commit request has been sent,
+// so the attempt leaves stateCommit and can still abort.
 func (c *committer) awaitLeader() {
 	c.s.attempt.setBlame(blameNone)
 	c.s.router.awaitLeader(c.restart)
@@ -94,8 +98,8 @@ func (c *committer) awaitLeader() {
 
 func (c *committer) onReply(m *wire.Message) { c.strategy.onReply(c.s, m) }
 
-// onOpReply handles the reply to an operation that arrives during the commit. Under most strategies,
-// it can only be a duplicate.
+// onOpReply handles a MsgReply that arrives during the commit. Unless the strategy is rejectable, the reply can
+// only be a duplicate, and is ignored.
 func (c *committer) onOpReply(m *wire.Message) {
 	if r, ok := c.strategy.(rejectable); ok {
 		r.onRejected(c.s, m)

@@ -30,10 +30,11 @@ type Cluster interface {
 	// HostOf returns the node that executes a client's transactions under Config.AtNodes, or false
 	// if no node is up.
 	HostOf(c txnproto.ClientID) (txnproto.NodeID, bool)
-	// Place makes node n the endpoint of the client's messages. A negative n makes the client their
-	// endpoint again.
+	// Place makes node n send and receive the messages of client c, while n executes the client's request. If n is
+	// negative, the client sends and receives its own messages again.
 	Place(c txnproto.ClientID, n txnproto.NodeID)
-	// ToClient sends m from that node to the client, and makes the client the endpoint again.
+	// ToClient sends m to client c from the node that executes its request. The client then sends and receives its
+	// own messages again; see Place.
 	ToClient(c txnproto.ClientID, m *wire.Message)
 	// AskOracle sends m to the timestamp oracle, which replies with Tx.TS set. If the oracle has
 	// several machines, m.Node is the one that replied last, or negative if a reply is overdue.
@@ -47,16 +48,18 @@ type Config struct {
 	Rate       float64  // the arrivals per second of an open loop; 0 selects a closed loop
 	MaxOpen    int      // open loop: arrivals are rejected once this many requests are open or queued; 0 is unlimited
 	MPL        int      // the multiprogramming limit: how many requests may execute at once; 0 is unlimited
-	KeepPlace  bool     // a request keeps its slot under that limit during a backoff
+	KeepPlace  bool     // a request keeps its slot under MPL during a backoff
 	Retry      Retry
 	RPCTimeout time.Duration // how long a client waits for a node that does not reply
 	PerClient  int           // closed loop: each client stops after this many requests; 0 is unlimited
 	AtOnce     bool          // closed loop: all clients start at the same time, without an initial think time
 	Total      int           // closed loop: the clients stop after this many requests in total; 0 is unlimited
-	OneByOne   bool          // each operation gets its own message, even if its row is cached, so that a schedule can show it
-	AtNodes    bool          // requests execute at the nodes, as stored procedures
-	Regions    int           // under full replication, the number of regions; otherwise 0
-	Pipeline   bool          // independent operations are sent to their shards in parallel
+	// OneByOne gives each operation its own message, even if its row is cached, so that every operation appears in
+	// a schedule.
+	OneByOne   bool
+	AtNodes    bool // requests execute at the nodes, as stored procedures
+	Regions    int  // under full replication, the number of regions; otherwise 0
+	Pipeline   bool // independent operations are sent to their shards in parallel
 	Protocol   *txnproto.Protocol
 	Stamping   Stamping
 	Observer   Observer
@@ -66,7 +69,8 @@ type Config struct {
 	Priorities txnproto.Prioritized       // if nil, all priorities are 0
 	Stamper    clienthook.Stamper         // optional
 
-	// ArrivalRegions, if set, gives each region of an open loop its own arrivals, which only its sessions serve.
+	// ArrivalRegions, if set, maps the clients of an open loop to regions. Each region then has its own arrivals,
+	// which only the sessions of that region serve.
 	ArrivalRegions interface{ OfClient(client int) int }
 	Arrivals       clienthook.Arrivals
 
@@ -77,9 +81,9 @@ type Config struct {
 	// this stale. The nodes need nodes.ReadFollower. With timestamps from clocks, it must exceed twice
 	// the clock skew.
 	Staleness time.Duration
-	// Commit is the nodes' commit protocol. It may be nil unless that has a Driver.
+	// Commit is the nodes' commit protocol. It may be nil if that protocol has no commit.Driver.
 	Commit *commit.Protocol
-	// Setting describes the run to that Driver. It may be nil without a Driver.
+	// Setting describes the run to the commit.Driver. It may be nil if there is no driver.
 	Setting *commit.Setting
 }
 

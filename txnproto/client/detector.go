@@ -11,15 +11,19 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// detector is a session's failure detector. Every call has a deadline, one RPC timeout after it
-// is sent. A call may also be blocked on a lock for much longer, so the session sends keepalives
-// to the shards of its attempt. They keep its branches from expiring, and a leader that replies
-// that the call is in progress extends the deadline. A lost operation or reply is not repeated:
-// it aborts the attempt, like a broken connection. A connection reset brings the deadlines of the
-// calls to its node forward.
+// detector is a session's failure detector. Every call has a deadline, one RPC timeout after it is sent. A call
+// may be blocked on a lock for much longer than that, so the session sends keepalives to the shards of its
+// attempt. The keepalives prevent the attempt's branches from expiring. If a leader replies to a keepalive that
+// the call is still in progress, the call's deadline is extended.
 //
-// Under Config.AtNodes the client also watches the node that executes its request, and takes
-// the request back when that node is silent, or replies that it cannot reach a shard's leader.
+// A lost operation or reply is not retransmitted: the attempt aborts, as it would on a broken connection. After a
+// connection reset from a node, the calls to that node time out early; see onReset.
+//
+// Under Config.AtNodes, the detector also monitors the node that executes the request. This file calls that node
+// the host, which is unrelated to a shard's host. The client takes the request back if the node stops replying, or
+// replies that it cannot reach a shard's leader.
+//
+// The detector works in ticks: timer events at which it checks the deadlines and sends keepalives.
 type detector struct {
 	s        *session
 	leaders  leaderCache
@@ -29,18 +33,19 @@ type detector struct {
 	ticking    bool
 	tickAt     event.Time // the time of the pending tick; a tick at any other time is stale
 	resetAt    event.Time // the earliest time at which a reset may fail a call
-	keepalives uint64     // the number sent so far, which seeds their keys
+	keepalives uint64     // the number of keepalives sent so far, from which their Message.Key is derived
 	orphaned   bool       // the node that executed the attempt is gone, so no keepalives are sent
 
 	host         txnproto.NodeID  // the latest node chosen to execute a request
-	hostDeadline event.Time       // the deadline for a keepalive reply from that node
-	diverted     bool             // the preferred node has failed, so host is a different one
+	hostDeadline event.Time       // the deadline for a keepalive reply from host
+	diverted     bool             // the preferred node (see preferredHost) has failed, so host is another node
 	missed       txnproto.ShardID // the shard that the preferred node could not reach, or noShard
 
 	dead bool // the client's process is down
 }
 
-// pendingCall is an unanswered message to a shard, or to noShard for the executing node.
+// pendingCall is an unanswered message. shard is noShard if the reply is due from the node that executes the
+// request, or from the timestamp oracle.
 type pendingCall struct {
 	shard    txnproto.ShardID
 	node     txnproto.NodeID
@@ -58,9 +63,9 @@ func (c *Clients) DetectFailures(t topology.Cluster) {
 	}
 }
 
-// Kill stops a client's process until Revive. It forgets its attempt without telling the shards,
-// unless it has asked to commit: then it queries the outcome after the restart, as a client with
-// a durable request log does. A request that executes at a node continues there.
+// Kill stops a client's process until Revive is called. The client forgets its attempt without telling the shards.
+// If the attempt has already asked to commit, the client instead queries the outcome after the restart, as a
+// client with a durable request log does. A request that executes at a node continues there.
 // REQUIRES: DetectFailures was called.
 func (c *Clients) Kill(id txnproto.ClientID) {
 	s := c.sessions[id]
@@ -81,8 +86,8 @@ func (c *Clients) Revive(id txnproto.ClientID) {
 	s.request.unpark()
 }
 
-// openAtDead counts the open requests of dead clients. They do not count towards Config.MaxOpen, or all
-// arrivals could be rejected although live clients are idle.
+// openAtDead counts the open requests of dead clients. These requests do not count towards Config.MaxOpen. If they
+// did, all arrivals could be rejected although live clients are idle.
 func (c *Clients) openAtDead() (n int) {
 	for _, s := range c.dead {
 		if s.state != stateIdle {
@@ -130,7 +135,8 @@ func (d *detector) expectReplyTo(m *wire.Message) {
 	}
 }
 
-// address sets the term of the leader to which m is addressed. If the sender is dead, it frees m and reports false.
+// address sets m.LeaderTerm to the term of the shard's cached leader. If m would be sent by a dead client, address
+// frees m and reports false.
 func (d *detector) address(m *wire.Message) bool {
 	toHost := m.Kind == wire.MsgRequest || m.Shard == noShard
 	if d.isDown() || d.dead && toHost {
@@ -143,7 +149,7 @@ func (d *detector) address(m *wire.Message) bool {
 	return true
 }
 
-// answered removes the call to shard and reports whether it was pending, which it is not for a
+// answered removes the pending call to shard, and reports whether there was such a call. It reports false for a
 // duplicate reply.
 func (d *detector) answered(shard txnproto.ShardID) bool {
 	n := len(d.calls)
@@ -158,7 +164,7 @@ func (d *detector) cancelCalls() {
 	}
 }
 
-// isDown reports whether the session is at a client that is dead. d may be nil.
+// isDown reports whether the client is dead and no node is executing its request. d may be nil.
 func (d *detector) isDown() bool { return d != nil && d.dead && !d.s.remote.active() }
 
 // wake schedules a tick, unless one is pending or the session needs none.
@@ -181,8 +187,9 @@ func (d *detector) tick() {
 	if !d.ticking || s.now() != d.tickAt {
 		return
 	}
-	// A node continues a request whose client is dead, so its deadline is extended. That of a paused node
-	// must expire, or its attempt would hold back OldestTS.
+	// A dead client receives no keepalive replies, but the executing node continues its request, so hostDeadline
+	// is extended here. If that node is paused, the deadline must expire instead. Otherwise the stalled attempt
+	// would keep OldestTS from advancing.
 	if d.dead && !(s.remote.active() && s.c.topology.Faults.Paused(int(s.remote.node))) {
 		d.hostDeadline = d.deadline()
 	}
@@ -231,15 +238,16 @@ func (d *detector) expire() {
 	}
 }
 
-// takeOver moves the request from its node back to the client. The model assumes that an unreachable node
-// has stopped executing it by then, because that node has not heard from the client either.
+// takeOver moves the request from its executing node back to the client. The model assumes that an unreachable
+// node has stopped executing the request by now, because the node has not heard from the client either.
 func (d *detector) takeOver() {
 	d.nextHost()
 	d.s.remote.onHostDown()
 	d.s.router.giveUp()
 }
 
-// orphan makes the client time out on the node that was executing its attempt.
+// orphan handles the loss of host, the node that was executing the attempt. It stops the attempt's keepalives, and
+// arms a deadline after which the client times out.
 func (d *detector) orphan(host txnproto.NodeID) {
 	d.expect(noShard, host)
 	d.orphaned = true
@@ -286,7 +294,7 @@ func (d *detector) accept(m *wire.Message) bool {
 	case d.isDown() || d.dead && fromHost:
 		return false
 	case m.Kind == wire.MsgReset:
-		if !fromHost || !s.remote.active() { // an executing node receives resets of its own
+		if !fromHost || !s.remote.active() { // while a node executes the request, only resets sent to that node count
 			d.onReset(m.Node)
 		}
 		return false
@@ -309,8 +317,9 @@ func (d *detector) accept(m *wire.Message) bool {
 	return false
 }
 
-// onReset handles a connection reset, which shows that a node's process is dead. The calls to it time out now, but at most once per
-// reconnect interval, or a client whose nodes all refuse would spin.
+// onReset handles a connection reset, which shows that a node's process is dead. The calls to that node time out
+// now. However, resets cause a timeout at most once per reconnectInterval. Otherwise a client would retry in a
+// tight loop while all nodes refuse connections.
 func (d *detector) onReset(node txnproto.NodeID) {
 	s := d.s
 	d.leaders.onReset(node)
@@ -333,8 +342,9 @@ func reconnectInterval(rpcTimeout time.Duration) time.Duration {
 	return min(topology.Tick(rpcTimeout), 50*time.Millisecond)
 }
 
-// onHostReply handles a node's reply to a keepalive. A node that could not reach a leader is preferred
-// again only once it has reached it: a late reply to an earlier keepalive shows just that it is up.
+// onHostReply handles a node's reply to a keepalive that names no shard. If the client left its preferred node
+// because that node could not reach a leader, the client returns only when reachedLeader is set. Any other reply
+// may answer an earlier keepalive, and shows only that the node is up.
 func (d *detector) onHostReply(node txnproto.NodeID, reachedLeader bool) {
 	switch {
 	case !d.s.remote.runsAt(node):
@@ -348,7 +358,8 @@ func (d *detector) onHostReply(node txnproto.NodeID, reachedLeader bool) {
 	}
 }
 
-// preferredHost is the leader of the client's home shard, or else a node chosen by its number.
+// preferredHost returns the node that should normally execute the client's requests. That is the leader of the
+// client's home shard or, if there is no home shard, a node chosen by the client's ID.
 func (d *detector) preferredHost() txnproto.NodeID {
 	s := d.s
 	if shard, ok := s.c.topology.Home(s.id); ok {
@@ -357,10 +368,11 @@ func (d *detector) preferredHost() txnproto.NodeID {
 	return txnproto.NodeID(int(s.id) % s.c.topology.Nodes)
 }
 
-// chooseHost returns the node to submit a request to. If it is not the preferred node, a keepalive
-// asks whether the preferred one is up again, and can now reach the leader that it had lost.
+// chooseHost returns the node to submit a request to. While the client avoids its preferred node, chooseHost also
+// sends the preferred node a keepalive. The reply shows that the node is up again and, if d.missed is set, that it
+// can reach that shard's leader.
 func (d *detector) chooseHost() txnproto.NodeID {
-	if d.leaders.unreachable != noShard { // the node reported this with its last result
+	if d.leaders.unreachable != noShard { // the executing node reported the unreachable shard with its last result
 		d.nextHost()
 	}
 	preferred := d.preferredHost()
@@ -376,7 +388,7 @@ func (d *detector) chooseHost() txnproto.NodeID {
 	return d.host
 }
 
-// nextHost moves on to the next node, because the current one does not reply or cannot reach a leader.
+// nextHost chooses the next node to execute requests, because d.host does not reply or cannot reach a leader.
 func (d *detector) nextHost() {
 	if d.host == d.preferredHost() {
 		d.missed = d.leaders.unreachable

@@ -5,13 +5,13 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// deterministic submits the whole attempt to a sequencer before the program has run, as Calvin
-// does. The shards then execute it in the global order, even if the client or the node that
-// submitted it fails. They call back into Clients.Run for the program's logic.
+// deterministic is the execution that submits the whole attempt to a sequencer before the program has run, as
+// Calvin does. The shards then execute the attempt in the global order, even if the client or the submitting node
+// fails. The shards call Clients.Run to run the program. The phases are:
 //
-//	claim     the read and write set; see claimSet
-//	submit    the claims, to the nearest sequencer; see deterministicCommit
-//	execute   at the shards; see deterministicExecutor
+//	claim     find the read and write set; see claimSet
+//	submit    send the claims to the nearest sequencer; see deterministicCommit
+//	execute   run the program at the shards; see deterministicExecutor
 type deterministic struct {
 	accessSet
 	claims     claimSet
@@ -39,8 +39,8 @@ func (d *deterministic) onClaims(first txnproto.ShardID) {
 	d.s.commit.startWith(&d.submission)
 }
 
-// deterministicCommit submits an attempt and waits for its outcome, which the sequencer's shard
-// reports as a coordinator does.
+// deterministicCommit submits an attempt to a sequencer and waits for the outcome. The sequencer's shard reports
+// the outcome in the same way as a coordinator.
 type deterministicCommit struct {
 	coordinatedCommit
 	claims   *claimSet

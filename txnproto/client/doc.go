@@ -5,9 +5,12 @@
 // This package is part of the simulator's implementation, and its API is kept for compatibility. To
 // run clients against a cluster, use [interleave/sim].
 //
-// # The parts of a session
+// # The components of a session
 //
-// Each part calls those below it, and receives their replies in later events. Nothing blocks.
+// In this diagram, each component calls the components below it, and receives their replies in later events.
+// Nothing blocks.
+//
+//	Component               Responsibility                        Defined in
 //
 //	request                 admission, retries and backoff        request.go
 //	   │
@@ -21,31 +24,30 @@
 //	   │
 //	Cluster                 the network and the nodes             package nodes
 //
-// These files are all that a transaction under 2pl, to, occ or si passes through. The other ways of
-// executing a transaction wrap the interactive one; newExecution lists them. Three features apply
-// to all of them: remote executes a request at a node, detector handles faults, and timestamper
-// obtains timestamps and snapshots.
+// A transaction under the protocols 2pl, to, occ or si passes through only these files. The other implementations
+// of the execution interface wrap the interactive type; newExecution lists them. Three components work with every
+// implementation: remote executes a request at a node, detector handles faults, and timestamper obtains timestamps
+// and snapshots.
 //
 // # The path of a request
 //
-// The numbers are those of "The path of a request" in docs/how-it-works.md. The example is a
-// transfer under 2pl, which updates x at shard 1 and then y at shard 2.
+// The steps are numbered as in "The path of a request" in docs/how-it-works.md. The example is a transfer under
+// 2pl, which updates x at shard 1 and then y at shard 2.
 //
 // Step 1. request.open takes a program from the workload's generator, and admission.acquire waits
 // for a slot under the multiprogramming limit.
 //
-// Step 2. request.startAttempt draws a transaction ID. attempt.start rewinds the program and
-// obtains a timestamp. attempt.advance then asks the program for its first step, the update of x.
-// interactive.run passes it to opSender.send, which looks up the leader of shard 1 and opens a
-// branch there: the record that this shard must learn how the attempt ends. router.send hands the
-// MsgOp to the Cluster.
+// Step 2. request.startAttempt draws a transaction ID. attempt.start rewinds the program and obtains a timestamp.
+// attempt.advance then asks the program for its first step, the update of x. interactive.run passes the update to
+// opSender.send, which looks up the leader of shard 1. It also adds a branch for shard 1, which records that this
+// shard must learn how the attempt ends. router.send hands the MsgOp to the Cluster.
 //
 // Steps 3 to 5 happen at the shard; see packages nodes and nodes/internal/host. If x is locked, the
 // shard delays its reply. The client does not know that it is blocked.
 //
-// The MsgReply arrives in Clients.Deliver. router.receive discards it if it belongs to an earlier
-// call. opSender.onReply charges its latency, and interactive.onReply adds the version of x to the
-// read set and calls attempt.advance with the row. The update of y takes the same path to shard 2.
+// The MsgReply arrives in Clients.Deliver. router.receive discards a reply that belongs to an earlier call.
+// opSender.onReply adds the round trip to the attempt's latency. interactive.onReply adds the version of x to the
+// read set, and calls attempt.advance with the row. The update of y takes the same path to shard 2.
 //
 // Step 6. The program's last step is StepCommit. committer.choosePath finds that the attempt has
 // written, so coordinatedCommit.start sends MsgCommit with the list of branches to shard 1, which
@@ -66,16 +68,18 @@
 //	                            it to the other transfer
 //	backoff, then MsgOp (x) with a new transaction ID
 //
-// The reply's Reason takes opSender.onReply to attempt.onAbortReply. Shard 2 has already ended its
-// branch, so attempt.abort sends MsgAbort only to shard 1. request.onAborted counts the attempt as
-// lost time, and request.backOff sets a timer. When that fires, request.retry returns to step 2, with
-// the same keys. A shard can also abort an attempt that has no operation there, as wound-wait does.
-// It then sends MsgKilled, which leads to attempt.onKilled and to the same abort.
+// Because the reply has a Reason, opSender.onReply calls attempt.onAbortReply. Shard 2 has already ended its
+// branch, so attempt.abort sends MsgAbort only to shard 1. request.onAborted counts the attempt as lost time, and
+// request.backOff sets a timer. When the timer fires, request.retry returns to step 2, with the same keys.
+//
+// A shard can also abort an attempt that has no operation pending there, as wound-wait does. The shard then sends
+// MsgKilled, which leads through attempt.onKilled to attempt.abort.
 //
 // # Invariants
 //
-//   - An attempt has one outcome, however often it is queried. Once a coordinator may have
-//     received the commit request, the client queries it after a timeout, and never presumes an abort.
+//   - An attempt has one outcome, however often the outcome is queried. Once a coordinator may have
+//     received the commit request, the client never presumes an abort. After a timeout, it asks the
+//     coordinator for the outcome.
 //   - The latency components of a committed request sum to its latency.
 //   - The messages of a request's first attempt do not depend on the protocol. A message's Key is
 //     derived from the client, the request's number, the attempt and the call, so that protocols are

@@ -52,7 +52,7 @@ func newDrivenCommit(s *session, driver commit.Driver, buffer *writeBuffer) *dri
 }
 
 func (d *drivenCommit) start(s *session) {
-	if len(s.branches.list) > 0 { // there are none if all reads came from a commit.Cache
+	if len(s.branches.list) > 0 { // the attempt has no branches if all its reads came from a commit.Cache
 		s.branches.chooseCoordinator()
 	}
 	d.merged, d.ballots, d.drawn, d.unanswered, d.stamping, d.released = commit.Ballot{}, 0, 0, 0, false, false
@@ -116,8 +116,8 @@ func (d *drivenCommit) returned() {
 	d.reply, d.inRound, d.leaderless = nil, false, false
 }
 
-// endRound abandons the unanswered calls. The reply that ends a round accounts for its latency,
-// since the others overlap with it.
+// endRound abandons the unanswered calls. The calls of a round overlap, so only the latency of the reply that ends
+// the round is charged to the attempt.
 func (d *drivenCommit) endRound() {
 	s := d.s
 	if d.reply != nil {
@@ -192,7 +192,8 @@ func (d *drivenCommit) pack(i int, out *commit.Message) *wire.Message {
 		out.Seed = commit.Seed(m.Key, out.Kind, b.Shard)
 	}
 	commitwire.Pack(m, out)
-	// Only one message may ask the shard to open a branch: a repetition could reach a later leader.
+	// A negative Slot asks the shard to open a branch. Only the first message may do so, because a later message
+	// could reach a new leader, which would open the branch again.
 	if m.From, m.Slot = commit.Client, b.Slot; call.sent {
 		m.Slot = max(m.Slot, 0)
 	} else {
@@ -292,7 +293,7 @@ func (d *drivenCommit) Stamp() {
 		d.stamping = true
 		s.router.nextCall()
 		s.router.callOracle()
-		if s.detector != nil { // a client that is down misses the reply
+		if s.detector != nil { // the call needs a deadline, because a client that is down misses the reply
 			s.detector.expect(noShard, noNode)
 		}
 	case cfg.Stamping.NodeClocks != nil:

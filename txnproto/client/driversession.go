@@ -18,9 +18,10 @@ type driverSession struct {
 	intercepts bool // the driver is a commit.Interceptor
 
 	beginning     bool       // the interceptor has yet to call Proceed
-	began         event.Time // when its Begin was called
-	outOfBandSent uint64     // the number of out-of-band messages so far, which seeds their keys
-	// silentSince is, by shard, when the oldest unanswered out-of-band message was sent; 0 if there is none.
+	began         event.Time // when the interceptor's Begin was called
+	outOfBandSent uint64     // the number of out-of-band messages so far, from which their seeds are derived
+	// silentSince holds, for each shard, the send time of the oldest unanswered out-of-band message, or 0 if there
+	// is none.
 	silentSince []event.Time
 
 	timers    []driverTimer // the pending timers of the current attempt
@@ -46,7 +47,7 @@ func (d *driverSession) reset() {
 func (d *driverSession) awaitProceed() {
 	s := d.s
 	s.state, d.beginning, d.began = stateTimestamp, true, s.now()
-	s.router.nextCall() // a duplicate of the oracle's reply is stale
+	s.router.nextCall() // so that a duplicate of the oracle's reply is discarded as stale
 }
 
 func (d *driverSession) Proceed() {
@@ -93,8 +94,8 @@ func (d *driverSession) SendOutOfBand(out commit.Message) {
 	s.router.send(m)
 }
 
-// watchLeader starts a search for a shard's leader if it has not answered an out-of-band message for
-// an RPC timeout.
+// watchLeader marks a shard's cached leader as suspect if that leader has left an out-of-band message unanswered
+// for an RPC timeout. The next lookup then searches for the current leader.
 func (d *driverSession) watchLeader(shard txnproto.ShardID) {
 	s := d.s
 	if s.detector == nil {
@@ -109,7 +110,7 @@ func (d *driverSession) watchLeader(shard txnproto.ShardID) {
 	case s.now().Sub(*since) >= s.c.cfg.RPCTimeout:
 		s.detector.leaders.suspect(shard)
 		*since = s.now()
-	default: // a node that no longer leads drops the out-of-band message, but redirects this
+	default: // a former leader drops out-of-band messages, but answers a keepalive with a redirect
 		s.detector.keepAlive(shard)
 	}
 }

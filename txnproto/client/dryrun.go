@@ -7,19 +7,19 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// dryRun discovers the read and write set of a program that is not a txnproto.Declarer, for
-// protocols that need it in advance. The program runs once with unprotected reads and with its
-// writes kept at the client. It then runs again, with those accesses as its declaration. If the
-// data has changed and it reaches an undeclared row, the attempt aborts and the next one repeats
-// the dry run. This is optimistic lock location prediction (Thomson et al., "Calvin: fast
-// distributed transactions for partitioned database systems", SIGMOD 2012, 3.2.1).
+// dryRun discovers the read and write set of a program that is not a txnproto.Declarer, for protocols that need
+// the set in advance. The program first runs without concurrency control, and its writes are kept at the client.
+// The accesses of this dry run become the program's declaration, and the program runs again. If the data has
+// changed in between and the program reaches an undeclared row, the attempt aborts. The next attempt repeats the
+// dry run. This is optimistic lock location prediction (Thomson et al., "Calvin: fast distributed transactions for
+// partitioned database systems", SIGMOD 2012, 3.2.1).
 type dryRun struct {
 	s       *session
 	handler accessSetHandler
 	done    bool                 // the current attempt has completed a dry run
 	ops     []txnproto.Op        // the program's operations so far
 	writes  []dryWrite           // oldest first
-	latest  map[txnproto.Key]int // by key: 1 + the index of its latest write
+	latest  map[txnproto.Key]int // by key: 1 + the index in writes of the key's latest write
 
 	// The operation in progress.
 	op       *txnproto.Op
@@ -42,8 +42,8 @@ func (d *dryRun) start(h accessSetHandler) {
 	d.advance(nil)
 }
 
-// advance is attempt.advance for a dry run, which takes no think time, makes no round trips between
-// statements and is hidden from Config.Programs.
+// advance is the counterpart of attempt.advance for a dry run. A dry run skips think times, makes no round trips
+// between statements, and does not report its steps to Config.Programs.
 func (d *dryRun) advance(last *txnproto.Result) {
 	s, act := d.s, &d.s.attempt.act
 	for ; ; last = nil {
@@ -115,7 +115,7 @@ func (d *dryRun) read(shard txnproto.ShardID, end txnproto.Key) {
 	reconnoitre(d.s, shard, &op, d)
 }
 
-// onReply handles the rows that read has requested.
+// onReply handles the rows that dryRun.read has requested.
 func (d *dryRun) onReply(m *wire.Message) {
 	if d.op.Kind == txnproto.Scan {
 		d.scanRows = append(d.scanRows, m.Result.Rows...)
@@ -144,8 +144,8 @@ func (d *dryRun) completeRow(row txnproto.Row) {
 	d.then.onResult(d.s.c.result(result))
 }
 
-// continueScan reads the next shard after the given one. After the last, it merges the dry run's
-// own writes into the rows and completes the scan.
+// continueScan continues a scan at the first relevant shard whose ID is greater than after. If no shard remains,
+// it merges the dry run's own writes into the rows and completes the scan.
 func (d *dryRun) continueScan(after txnproto.ShardID) {
 	op := d.op
 	if shard := nextShard(d.s.c.cluster, op, after); shard != noShard {
@@ -174,8 +174,8 @@ func (d *dryRun) lastWrite(k txnproto.Key) (txnproto.Row, bool) {
 	return txnproto.Row{}, false
 }
 
-// declaredEnd returns where scan op must end to stay within a declared range. If no range
-// contains its start, the end is unchanged and the shard will refuse the scan.
+// declaredEnd returns where scan op must end to stay within a declared range. If no declared range contains
+// op.Key, it returns op.End, and the shard will refuse the scan.
 func (d *dryRun) declaredEnd(op *txnproto.Op) txnproto.Key {
 	end := op.Key
 	for i := range d.ops {
@@ -189,8 +189,8 @@ func (d *dryRun) declaredEnd(op *txnproto.Op) txnproto.Key {
 	return min(end, op.End)
 }
 
-// shardLimit returns how many rows a dry run of op must fetch from each shard. The shards
-// still have the rows that the dry run has deleted.
+// shardLimit returns how many rows a dry run of op must fetch from each shard. The shards still have the rows that
+// the dry run has deleted, so each such row raises the limit by one.
 func (d *dryRun) shardLimit(op *txnproto.Op) uint32 {
 	limit := op.Limit
 	if limit == 0 {

@@ -8,9 +8,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// earlyRelease detects an attempt's lock point and announces it to the branches, for protocols that
-// release locks before the commit. It needs a program that predicts its remaining operations
-// (txnproto.Foreteller); any other reaches its lock point with the commit request.
+// earlyRelease is the execution for protocols that release locks before the commit. It detects an attempt's lock
+// point and announces it to the branches. Detection needs a program that predicts its remaining operations
+// (txnproto.Foreteller). Any other program reaches its lock point with the commit request.
 //
 // The last operation that needs a lock carries the announcement to its own shard. The other
 // branches get a MsgRelease when that lock has been granted.
@@ -18,14 +18,14 @@ type earlyRelease struct {
 	execution
 	s     *session
 	held  Growth
-	tags  []savepointID // parallel to the locks in held
+	tags  []savepointID // for each lock in held, the latest savepoint when it was acquired
 	ahead []txnproto.Op // the operations that may follow the current one
 
-	then  resultHandler    // of the current operation
-	shard txnproto.ShardID // where it has last been sent, or noShard
+	then  resultHandler    // receives the result of the current operation
+	shard txnproto.ShardID // the shard to which the current operation was last sent, or noShard
 
 	reached     bool // the lock point is the current operation or an earlier one
-	unannounced bool // it is the current operation, so the other branches do not know yet
+	unannounced bool // the lock point is the current operation, and the other branches do not know yet
 }
 
 func newEarlyRelease(s *session, inner execution) *earlyRelease {
@@ -73,7 +73,7 @@ func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
 		return
 	}
 	if op.Try {
-		return // it may not obtain its lock, so the next operation decides
+		return // op may fail to obtain its lock, so the check is left to the next operation
 	}
 	mark := e.held.Mark()
 	if op.Wait != txnproto.WaitSkip { // a skipped row is not locked
@@ -86,8 +86,8 @@ func (e *earlyRelease) detectLockPoint(op *txnproto.Op) {
 	e.held.Undo(mark)
 }
 
-// beforeSend marks an operation at or past the lock point. A scan reaches the lock point at its
-// last shard.
+// beforeSend sets LockPoint in the message of an operation at or past the lock point. If the lock point is a scan,
+// only the message to the scan's last shard is marked.
 func (e *earlyRelease) beforeSend(m *wire.Message) {
 	if m.Kind != wire.MsgOp {
 		return
@@ -103,7 +103,8 @@ func (e *earlyRelease) beforeSend(m *wire.Message) {
 
 func (e *earlyRelease) afterReceive(*wire.Message) {}
 
-// announceIn marks m, and adds the remaining operations at its shard, whose locks must be kept.
+// announceIn sets m.LockPoint, and adds to m.Ahead the remaining operations on m.Shard. The shard must keep the
+// locks that those operations need.
 func (e *earlyRelease) announceIn(m *wire.Message) {
 	m.LockPoint = true
 	for i := range e.ahead {
@@ -113,8 +114,9 @@ func (e *earlyRelease) announceIn(m *wire.Message) {
 	}
 }
 
-// onResult records the lock that the operation has obtained. An operation on a cached row announces
-// nothing, because the writes in the cache still need their locks.
+// onResult records the lock that the operation has obtained, and announces a newly reached lock point to the other
+// branches. It does neither for an operation that ran on a cached row (see predeclared), because the cached writes
+// have not been sent yet and still need their locks.
 func (e *earlyRelease) onResult(r *txnproto.Result) {
 	op := &e.s.attempt.op
 	cached := e.shard == noShard && op.Kind != txnproto.Scan
@@ -136,7 +138,7 @@ func (e *earlyRelease) noteLock(op *txnproto.Op, row *txnproto.Row) {
 	}
 }
 
-// announceToOthers tells the branches at all shards but that of the current operation.
+// announceToOthers sends MsgRelease to every branch except the branch of the current operation.
 func (e *earlyRelease) announceToOthers() {
 	s := e.s
 	e.unannounced = false

@@ -28,7 +28,7 @@ func (p foretelling) Ahead(ops []txnproto.Op) []txnproto.Op {
 	return ops
 }
 
-// stepsThatForetell is a workload of such programs.
+// stepsThatForetell is a workload whose programs are of type foretelling.
 type stepsThatForetell struct{ steps }
 
 func (w stepsThatForetell) Generator(_ rng.Seed, _ string, c txnproto.ClientID) txnproto.Generator {
@@ -45,8 +45,9 @@ func opOf(k txnproto.OpKind, key txnproto.Key) step {
 	return step{op: txnproto.Op{Kind: k, Key: key, End: key + 2, Value: 1}}
 }
 
-// TestLockPoint checks the messages of one client, with even keys on shard 0 and odd keys on shard 1. LP
-// marks a message at or past the lock point, followed by the remaining operations at its shard.
+// TestLockPoint checks which messages of one client announce the lock point. Even keys are on shard 0, and odd
+// keys on shard 1. Each expected message is a told value: the message's kind, its shard, its LockPoint flag, and
+// the keys of the remaining operations in its Ahead field.
 func TestLockPoint(t *testing.T) {
 	type told struct {
 		kind  wire.MsgKind

@@ -10,19 +10,19 @@ import (
 // execution performs the steps of an attempt's program. The default is interactive. Every other
 // implementation embeds an execution and overrides the steps that differ; see newExecution.
 //
-// No method blocks. Each either continues as stated, during the call or in a later event, or
-// aborts the attempt.
+// No method blocks. Each method either aborts the attempt, or continues it as the method's comment describes. It
+// may continue during the call or in a later event.
 type execution interface {
 	// reset discards the state of the previous attempt.
 	reset()
-	// begin does whatever must precede the program, and continues with attempt.advance. The
+	// begin does whatever must precede the program, and continues with attempt.advance. It is called once the
 	// attempt has its timestamp.
 	begin()
-	// run performs one operation and passes its result to then. op points to attempt.op, which
-	// the execution may rewrite.
+	// run performs one operation and passes its result to the handler then. op points to attempt.op, which the
+	// implementation may rewrite.
 	run(op *txnproto.Op, then resultHandler)
-	// runBatch performs independent single-row operations and passes their rows to then. It stops
-	// at the first one that is refused.
+	// runBatch performs independent single-row operations and passes their rows to the handler then. It stops at
+	// the first operation that is refused.
 	runBatch(ops []txnproto.Op, then resultHandler)
 	// rollBackTo undoes the operations since a savepoint, and continues with attempt.advance.
 	rollBackTo(target savepointID)
@@ -35,16 +35,17 @@ type resultHandler interface {
 	onResult(r *txnproto.Result)
 }
 
-// messageHook lets an execution add to the messages that the executions below it send, and see
-// their replies. Interactive execution needs none.
+// messageHook lets an execution that wraps another execution modify the messages that the inner one sends, and see
+// the replies. The interactive type needs no hook.
 type messageHook interface {
 	// beforeSend is called with each operation, and with the request to a commit's coordinator.
 	beforeSend(m *wire.Message)
-	// afterReceive is called with their replies, except those that abort an operation.
+	// afterReceive is called with the replies to those messages, except a reply to an operation that aborts the
+	// attempt.
 	afterReceive(m *wire.Message)
 }
 
-// messageHooks are a session's hooks, those of the outermost execution first.
+// messageHooks are a session's hooks, ordered from the outermost execution to the innermost.
 type messageHooks []messageHook
 
 func (hs *messageHooks) prepend(h messageHook) { *hs = append(messageHooks{h}, *hs...) }
@@ -61,18 +62,19 @@ func (hs messageHooks) afterReceive(m *wire.Message) {
 	}
 }
 
-// newExecution chooses a session's execution for the whole run. Each line of this table wraps
-// those above it:
+// newExecution chooses a session's execution for the whole run. Each type in this table that applies wraps the
+// types above it:
 //
-//	interactive       always                   sends each operation to its shard
-//	driven            a commit.Driver          the client coordinates the commit
+//	Type              Used when                               Effect
+//	interactive       always                                  sends each operation to its shard
+//	driven            there is a commit.Driver                the client coordinates the commit
 //	at most one of:
-//	  intercepted     a commit.Interceptor     the driver also takes part in the operations
-//	  predeclared     execmode.Predeclared     locks the read and write set first
-//	  sequenced       execmode.Sequenced       obtains a position in the global order first
-//	  deterministic   the same, at the nodes   the shards execute the program in that order
-//	earlyRelease      execmode.ReleasesEarly   announces the lock point
-//	buffered          Config.BufferWrites      keeps the writes until the commit
+//	  intercepted     the driver is a commit.Interceptor      the driver also takes part in the operations
+//	  predeclared     execmode.Predeclared                    locks the read and write set first
+//	  sequenced       execmode.Sequenced, no Config.AtNodes   obtains a position in the global order first
+//	  deterministic   execmode.Sequenced and Config.AtNodes   the shards run the program in the global order
+//	earlyRelease      execmode.ReleasesEarly                  announces the lock point
+//	buffered          Config.BufferWrites                     keeps the writes until the commit
 func newExecution(s *session) execution {
 	cfg := &s.c.cfg
 	var e execution = &s.interactive

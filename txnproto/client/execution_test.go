@@ -36,8 +36,9 @@ func TestDeadlockVictim(t *testing.T) {
 	}
 }
 
-// TestRollbackOfUnsentWrites compares the executions that keep writes at the client with a model that
-// copies its state at each savepoint. The shards must receive exactly the writes that remain.
+// TestRollbackOfUnsentWrites checks rollbacks to savepoints in the buffered and predeclared types, which keep
+// writes at the client. The reference model copies its state at each savepoint. The shards must receive exactly
+// the writes that remain in the model.
 func TestRollbackOfUnsentWrites(t *testing.T) {
 	for name, cfg := range map[string]Config{
 		"buffered":    {BufferWrites: true},

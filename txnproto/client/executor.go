@@ -9,10 +9,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Run executes an attempt's program for its shards, under deterministic execution. rows are the
-// rows that they have read, sorted by key and followed by any Purged placeholders. If the rows have
-// changed since the reconnaissance, a shard may have refused the attempt, or an operation may fall
-// outside its claims. The attempt then aborts at every shard.
+// Run executes an attempt's program on behalf of its shards, under deterministic execution. rows are the rows that
+// the shards have read, sorted by key and followed by any Purged placeholders. refused says that a shard has
+// refused the attempt.
+//
+// If the rows have changed since the reconnaissance, a shard may refuse the attempt, or an operation may fall
+// outside the attempt's claims. In both cases the attempt aborts at every shard.
 func (c *Clients) Run(tx *txnproto.Info, rows []txnproto.Row, refused bool) wire.Ran {
 	s := c.sessions[tx.Client]
 	if s.tx.ID != tx.ID || s.state != stateCommit {
@@ -129,8 +131,8 @@ func (e *deterministicExecutor) runOp(op *txnproto.Op) (*txnproto.Result, txnpro
 	return e.cache.apply(op, at)
 }
 
-// runScan runs a scan. With a limit, the claim may cover only the part of the range that the
-// dry run needed.
+// runScan runs a scan. If the scan has a limit, its claim may cover only the part of the range that the dry run
+// needed.
 func (e *deterministicExecutor) runScan(op *txnproto.Op) (*txnproto.Result, txnproto.AbortReason) {
 	s := e.s
 	e.scanRows = e.scanRows[:0]

@@ -13,8 +13,7 @@ import (
 
 const fakeOneWay = time.Millisecond
 
-// fake is a Cluster that replies to every message after a fixed service time. The function answer decides
-// the reply.
+// fake is a Cluster that replies to messages after a fixed service time. Its answer field decides each reply.
 type fake struct {
 	tb      testing.TB
 	loop    *event.Loop
@@ -191,7 +190,7 @@ func (f *fake) Leader(s txnproto.ShardID) (txnproto.NodeID, bool) {
 }
 func (f *fake) Pool() *wire.Pool { return &f.pool }
 
-// Transactions run at the clients here.
+// HostOf, Place and ToClient are stubs, because these tests do not set Config.AtNodes.
 func (f *fake) HostOf(txnproto.ClientID) (txnproto.NodeID, bool) { return 0, true }
 func (f *fake) Place(txnproto.ClientID, txnproto.NodeID)         {}
 func (f *fake) ToClient(_ txnproto.ClientID, m *wire.Message)    { f.reply(m) }
@@ -293,7 +292,7 @@ func (g *stepGen) Next(txnproto.Program) txnproto.Program {
 type stepProgram struct {
 	steps []step
 	at    int
-	fresh []bool // the argument of each call of Start
+	fresh []bool // the fresh argument of each call of Start
 	last  []txnproto.Result
 }
 

@@ -10,7 +10,7 @@ func (q *fifo[T]) len() int { return len(q.items) - q.head }
 func (q *fifo[T]) all() []T { return q.items[q.head:] }
 func (q *fifo[T]) push(v T) { q.items = append(q.items, v) }
 
-// pop removes the oldest item. REQUIRES: there is one.
+// pop removes the oldest item. REQUIRES: the queue is not empty.
 func (q *fifo[T]) pop() T {
 	v := q.items[q.head]
 	q.head++
@@ -20,7 +20,7 @@ func (q *fifo[T]) pop() T {
 	return v
 }
 
-// popNewest removes the newest item. REQUIRES: there is one.
+// popNewest removes the newest item. REQUIRES: the queue is not empty.
 func (q *fifo[T]) popNewest() T {
 	v := q.items[len(q.items)-1]
 	q.items = q.items[:len(q.items)-1]

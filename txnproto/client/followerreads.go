@@ -10,16 +10,17 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// Under Config.Staleness, a declared read-only attempt reads the oldest snapshot that the bound
-// allows, which replicas are likeliest to have. The shards keep no state for it, so it ends without
-// a message. nodes/followerreads.go has the other side.
+// Under Config.Staleness, a declared read-only attempt makes follower reads. It reads the oldest snapshot that the
+// staleness bound allows, because replicas are most likely to have that snapshot. The shards keep no state for the
+// attempt, so the attempt ends without a message. The nodes' side is in nodes/followerreads.go.
 
 // replicaFinder is a Cluster that serves follower reads.
 type replicaFinder interface {
 	NearestReplica(c txnproto.ClientID, shard txnproto.ShardID, avoid []txnproto.NodeID) (txnproto.NodeID, bool)
 }
 
-// initialSnapshot precedes every commit. Snapshot 0 would mean the newest versions.
+// initialSnapshot is a snapshot that precedes every commit. It is not 0, because snapshot 0 selects the newest
+// versions.
 const initialSnapshot txnproto.Timestamp = 1
 
 // readsStale reports whether the current attempt makes follower reads.
@@ -39,9 +40,9 @@ func (ss *staleSnapshots) recordDraw(c *Clients) {
 	}
 }
 
-// choose returns a snapshot that has every commit acknowledged more than Config.Staleness ago.
-// With timestamps from clocks, now is the reader's timestamp. The snapshot is newer by twice the skew,
-// because the reader's clock may be slow and a writer's fast.
+// choose returns a snapshot that includes every commit acknowledged more than Config.Staleness ago. With
+// timestamps from clocks, now is the reader's timestamp, and the snapshot is now - Staleness + 2 × skew. The skew
+// is added twice because the reader's clock may be slow and a writer's clock may be fast.
 func (ss *staleSnapshots) choose(c *Clients, now txnproto.Timestamp) txnproto.Timestamp {
 	if c.fromClock() {
 		units := clockUnits{c}
@@ -53,8 +54,8 @@ func (ss *staleSnapshots) choose(c *Clients, now txnproto.Timestamp) txnproto.Ti
 	return max(txnproto.Timestamp(c.txns-uint64(ss.draws.len())), initialSnapshot)
 }
 
-// OldestSnapshot returns a lower bound on the snapshots of all present and future follower reads,
-// and false after Close.
+// OldestSnapshot returns a lower bound on the snapshots of all present and future follower reads. The second
+// result is false after Close.
 func (c *Clients) OldestSnapshot() (txnproto.Timestamp, bool) {
 	oldest := c.stale.choose(c, c.earliestNextTS())
 	for _, s := range c.sessions {
@@ -67,7 +68,8 @@ func (c *Clients) OldestSnapshot() (txnproto.Timestamp, bool) {
 
 // replicaChooser routes a session's follower reads.
 type replicaChooser struct {
-	// avoided are the nodes that have left a read unanswered, until they answer a keepalive.
+	// avoided are the nodes that have left a follower read unanswered. A node is removed when it answers a
+	// keepalive.
 	avoided []txnproto.NodeID
 	probeAt event.Time
 }
@@ -94,7 +96,7 @@ func (rc *replicaChooser) avoid(d *detector, node txnproto.NodeID) {
 	rc.probeAt = d.s.now().Add(topology.Tick(d.s.c.cfg.RPCTimeout))
 }
 
-// probe sends keepalives to the avoided nodes, if they are due.
+// probe sends a keepalive to each avoided node, at most once per tick of the detector.
 func (rc *replicaChooser) probe(d *detector, shard txnproto.ShardID) {
 	if len(rc.avoided) == 0 || d.s.now() < rc.probeAt {
 		return
@@ -112,8 +114,9 @@ func (rc *replicaChooser) onAlive(node txnproto.NodeID) {
 	rc.avoided = slices.DeleteFunc(rc.avoided, func(n txnproto.NodeID) bool { return n == node })
 }
 
-// redirectRead resends a follower read that a replica has refused to the shard's leader, within the same
-// call. It reports false if no leader is known. The attempt then aborts, and the next one tries another replica.
+// redirectRead handles a follower read that a replica has refused. It resends the read to the shard's leader, as
+// part of the same call. It reports false if no leader is known. The attempt then aborts, and the next attempt
+// tries another replica.
 func (r *router) redirectRead(refusal *wire.Message) bool {
 	s, d := r.s, r.s.detector
 	leader, ok := r.leader(refusal.Shard)

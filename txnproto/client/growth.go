@@ -6,13 +6,14 @@ import (
 	"interleave/txnproto"
 )
 
-// Growth tracks the locks that an attempt acquires in its growing phase, in order to detect its lock
-// point: the moment after which it needs no further lock. A scheduler that does not know the lock point
-// must wait for the commit request (Bernstein, Hadzilacos and Goodman 1987, chapter 3). It is reached
-// when every remaining operation is on a row that is already locked in a sufficient mode.
+// Growth tracks the locks that an attempt acquires in its growing phase, in order to detect its lock point: the
+// moment after which it needs no further lock. The lock point is reached when every remaining operation is on a
+// row that is already locked in a sufficient mode. A scheduler that does not know the lock point must keep all
+// locks until the commit request (Bernstein, Hadzilacos and Goodman 1987, chapter 3).
 //
-// A remaining scan prevents that, because its locks depend on the rows that exist when it runs. So does
-// a remaining rollback to a savepoint, after which the program may do anything.
+// The lock point is not reached while a scan remains, because a scan's locks depend on the rows that exist when it
+// runs. Nor is it reached while a rollback to a savepoint remains, because the program may do anything after the
+// rollback.
 type Growth struct{ held []heldRow }
 
 // heldRow is a shared or exclusive lock on a row.

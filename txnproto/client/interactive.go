@@ -9,7 +9,7 @@ import (
 // program issues it, and waits for the reply, as a client of a conventional database does.
 type interactive struct {
 	s    *session
-	then resultHandler // of the single operation in progress
+	then resultHandler // receives the result of the single operation in progress
 
 	batch    shardBatch
 	scan     scan
@@ -29,7 +29,7 @@ func (e *interactive) run(op *txnproto.Op, then resultHandler) {
 	e.send(op)
 }
 
-// onTimestamp continues run with a snapshot from the oracle.
+// onTimestamp continues interactive.run with a snapshot from the oracle.
 func (e *interactive) onTimestamp(ts txnproto.Timestamp) {
 	op := &e.s.attempt.op
 	e.s.timestamps.setOracleSnapshot(op, ts)

@@ -6,14 +6,14 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// intercepted lets a commit.Interceptor take part in the whole attempt, as the client libraries of
-// Percolator and FoundationDB do. The interceptor decides when the program starts, adds a payload to
-// each operation, and sees each reply. Follower reads bypass it.
+// intercepted is the execution that lets a commit.Interceptor take part in the whole attempt, as the client
+// libraries of Percolator and FoundationDB do. The interceptor decides when the program starts, adds a payload to
+// each operation, and sees each reply. Follower reads bypass the interceptor.
 type intercepted struct {
 	execution
 	s           *session
 	interceptor commit.Interceptor
-	single      [1]txnproto.Op // the operation of a message that carries only one
+	single      [1]txnproto.Op // backs the slice that opsOf returns for a message with one operation
 }
 
 func newIntercepted(s *session, inner execution, interceptor commit.Interceptor) *intercepted {
@@ -24,7 +24,8 @@ func newIntercepted(s *session, inner execution, interceptor commit.Interceptor)
 
 func (e *intercepted) begin() {
 	s := e.s
-	// The other messages of a batch can then name the shard of the attempt's first lock.
+	// In a parallel batch, send the first operation that locks before the operations on other shards. The
+	// interceptor then knows the shard of the attempt's first lock, and can name it in the remaining messages.
 	s.interactive.batch.locksFirst = !s.readsStale()
 	if s.readsStale() {
 		e.execution.begin()

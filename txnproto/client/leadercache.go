@@ -22,7 +22,7 @@ type leaderCache struct {
 type cachedLeader struct {
 	topology.Leader
 	suspect  bool
-	reset    bool       // its node has reset the connection
+	reset    bool       // the leader's node has reset the connection
 	searchAt event.Time // earliest time of the next periodic search
 	searches int        // the number of periodic searches by the executing node since the leader was last known
 	retryAt  event.Time // earliest time of a further search after a reset
@@ -36,7 +36,8 @@ func newLeaderCache(s *session, initial []topology.Leader) leaderCache {
 	return lc
 }
 
-// lookup returns the cached leader. If that is suspect, it searches and reports false.
+// lookup returns the cached leader of shard. If the entry is suspect, lookup reports false, and starts a search if
+// one is due.
 func (lc *leaderCache) lookup(shard txnproto.ShardID) (txnproto.NodeID, bool) {
 	s, e := lc.s, &lc.entries[shard]
 	switch {
@@ -85,7 +86,7 @@ func (lc *leaderCache) found(shard txnproto.ShardID, node txnproto.NodeID, term 
 	}
 }
 
-// resetSearches forgets the failed searches of a node that no longer executes the requests.
+// resetSearches forgets the failed searches when another node takes over executing the requests.
 func (lc *leaderCache) resetSearches() {
 	lc.unreachable = noShard
 	for i := range lc.entries {

@@ -7,7 +7,7 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// clockUnits is the arithmetic of commit.LocalClock.
+// clockUnits implements the methods of commit.LocalClock that do not read a clock.
 type clockUnits struct{ c *Clients }
 
 func (u clockUnits) Skew() time.Duration { return u.c.cfg.Stamping.Clocks.Bound() }

@@ -17,12 +17,12 @@ type ShardLock struct {
 // LockSet appends to dst[:0] the locks that a program's declared operations need. They are sorted by
 // shard and key, the global order in which all transactions acquire them.
 //
-// No lock is upgraded later, since that would break the order. A key that is declared twice therefore
-// gets the stronger mode, and a range is split around its exclusively locked keys. The lock for a blind
-// write is LockOnly, so that the row is not returned.
+// No lock is upgraded later, since an upgrade would violate the global order. A key that is declared twice
+// therefore gets the stronger mode, and a range is split around its exclusively locked keys. The lock for a blind
+// write has LockOnly set, so that the shard does not return the row.
 //
-// The order is by shard first because a range that spans shards is locked at one shard after another,
-// although their keys interleave.
+// The locks are ordered by shard before key, because a range that spans shards is locked at one shard after
+// another, even if the keys of those shards interleave.
 func LockSet(dst []ShardLock, declared []txnproto.Op, at txnproto.Sharding) []ShardLock {
 	d := dst[:0]
 	ranges := false

@@ -15,7 +15,7 @@ type Ending uint8
 const (
 	EndCommitted  Ending = iota
 	EndRolledBack        // the program chose to roll back, which completes the request
-	EndGivenUp           // it was aborted and is not retried, usually because of the retry limit
+	EndGivenUp           // the last attempt was aborted and is not retried, usually because of the retry limit
 	NumEndings
 )
 
@@ -43,7 +43,9 @@ type AttemptRecord struct {
 	Begin, End event.Time
 	Outcome    txnproto.Outcome
 	Reason     txnproto.AbortReason // the cause of an abort; NoReason if the program rolled back
-	GoesOn     bool                 // it has committed or rolled back, and another transaction of its request follows
+	// GoesOn says that the attempt has committed or rolled back, and that its request continues with another
+	// transaction; see txnproto.Conductor.
+	GoesOn bool
 	// Key is the key of the operation during which the attempt was aborted. It is valid if KeyKnown is set.
 	Key      txnproto.Key
 	KeyKnown bool
@@ -53,7 +55,7 @@ type AttemptRecord struct {
 // RequestRecord describes a request that has ended.
 type RequestRecord struct {
 	Request  txnproto.RequestID
-	Txn      txnproto.TxnID // its last attempt
+	Txn      txnproto.TxnID // the ID of the request's last attempt
 	Client   txnproto.ClientID
 	Class    txnproto.ClassID
 	Ending   Ending
@@ -64,18 +66,18 @@ type RequestRecord struct {
 	LastTry  event.Time // when its last attempt began
 	End      event.Time
 	Parts    wire.Parts           // the components of its latency, End - Arrival
-	Reason   txnproto.AbortReason // of the last abort, if any attempt aborted
-	// Blocked is the time that it waited for locks, in all attempts. Restarting is the remaining time
-	// of its aborted attempts, plus its backoff.
+	Reason   txnproto.AbortReason // the reason for the last abort, if any attempt aborted
+	// Blocked is the time that the request waited for locks, in all attempts. Restarting is the time spent in
+	// backoff and in aborted attempts, excluding their lock waits.
 	Blocked, Restarting time.Duration
 }
 
 // Watcher observes each call to a shard and its reply, for timelines and traces. Messages are valid
 // during the call.
 type Watcher interface {
-	// Sent is called with an operation, a commit request or a status query. reaches is its arrival
-	// time, or event.Never if it is lost. Sent is also called, always with event.Never, for messages
-	// to an oracle or a service that can fail.
+	// Sent is called with an operation, a commit request or a status query. reaches is the message's arrival time,
+	// or event.Never if the message is lost. If an oracle or a service can fail, Sent is also called for the
+	// messages to it, and reaches is then always event.Never.
 	Sent(m *wire.Message, now, reaches event.Time)
 	// Answered is called with each reply that the client accepts.
 	Answered(m *wire.Message, now event.Time)
@@ -96,8 +98,8 @@ type ReadVersion struct {
 	Version txnproto.Version
 }
 
-// ScanRecord is one shard's part of a scan of [Lo, Hi). Seen has the versions that it read. All other
-// keys of the shard in that range had version 0.
+// ScanRecord is one shard's part of a scan of [Lo, Hi). Seen holds the versions that the scan read. All other keys
+// of the shard in that range had version 0, which means that they had never been written.
 type ScanRecord struct {
 	Lo, Hi txnproto.Key
 	Shard  txnproto.ShardID
@@ -115,11 +117,13 @@ type CommitRecord struct {
 	Wrote      int // rows written on all shards; -1 if unknown
 	Reads      []ReadVersion
 	Scans      []ScanRecord
-	Level      txnproto.Level // the isolation level that it requested
-	Earlier    int            // the number of earlier transactions of the same request
-	// LeftSnapshot says that it saw a change made after its snapshot; see txnproto.LeftSnapshot.
+	Level      txnproto.Level // the isolation level that the attempt requested
+	// Earlier is the number of transactions that the same request committed or rolled back before this one. It is
+	// 0 unless the request runs several transactions, as a SQL script can. Aborted attempts do not count.
+	Earlier int
+	// LeftSnapshot says that the attempt saw a change made after its snapshot; see txnproto.LeftSnapshot.
 	LeftSnapshot bool
-	// DirtyReads says that it read uncommitted writes. They have no version, and are not in Reads.
+	// DirtyReads says that the attempt read uncommitted writes. Such writes have no version, and are not in Reads.
 	DirtyReads bool
 }
 

@@ -5,9 +5,10 @@ import (
 	"interleave/txnproto"
 )
 
-// OldestTS returns a lower bound on the timestamps of all running and future attempts, which is the
-// watermark for garbage collection. It is that of the oldest running attempt, or the newest one drawn if
-// none is running. With timestamps from clocks, it also allows for the slowest possible clock.
+// OldestTS returns the watermark for garbage collection: a lower bound on the timestamps of all running and future
+// attempts. The result is the timestamp of the oldest running attempt or, if no attempt is running, the newest
+// timestamp drawn. With timestamps from clocks, the result is also no later than the reading of the slowest
+// possible clock.
 func (c *Clients) OldestTS() txnproto.Timestamp {
 	oldest := c.earliestNextTS()
 	for _, s := range c.sessions {
@@ -29,17 +30,21 @@ func (c *Clients) earliestNextTS() txnproto.Timestamp {
 	return txnproto.Timestamp(c.txns)
 }
 
-// awaitsOnlyOutcome reports whether an attempt is over at the shards, although its client does
-// not know the outcome. A client that is dead or cut off may not learn it for a long time, and
-// must not hold back garbage collection, or a new leader that waits for the older attempts to end.
+// awaitsOnlyOutcome reports whether an attempt is over at the shards, although its client does not know the
+// outcome. A client that is dead or partitioned may not learn the outcome for a long time. OldestTS ignores such
+// an attempt, which would otherwise delay garbage collection, and block a new leader that waits for older attempts
+// to end.
 //
-// An attempt that has asked to commit sends no more operations, even after a restart of its
-// client. It can validate and draw a commit timestamp only while its coordinator has its branch,
-// and no leader has that branch again once it has ended or expired. Buffered writes may have yet to
-// open that branch, so such an attempt counts until its request has timed out; after that, the shard
-// refuses it if its timestamp has become too old.
+// Ignoring the attempt is safe. An attempt that has asked to commit sends no more operations, even after a restart
+// of its client. It can validate and draw a commit timestamp only while its branch exists at the coordinator. Once
+// that branch has ended or expired, no leader recreates it.
+//
+// With buffered writes, the branch may be missing only because the commit request that opens it has not arrived
+// yet. Such an attempt counts as running until its commit request has timed out. If the request arrives after
+// that, the shard refuses it if the attempt's timestamp has become too old.
 func awaitsOnlyOutcome(s *session) bool {
-	// The search for the branch is linear, so it is left to the few attempts that are overdue.
+	// HasBranch below takes linear time, so it is called only for the few attempts that are older than an RPC
+	// timeout.
 	if s.detector == nil || s.state != stateCommit || s.now().Sub(s.attempt.begin) <= s.c.cfg.RPCTimeout {
 		return false
 	}

@@ -11,22 +11,24 @@ type replyHandler interface {
 	onReply(m *wire.Message)
 }
 
-// parallelHandler receives the replies to parallel calls. Only the last one goes to onReply.
+// parallelHandler receives the replies to parallel calls. The last reply goes to onReply, and the earlier replies
+// to onPartialReply.
 type parallelHandler interface {
 	replyHandler
 	onPartialReply(m *wire.Message)
 }
 
-// opSender sends the attempt's operations to the shard leaders. It does what all replies have in
-// common (latency, branches and aborts), and passes the rest to the handler that the caller names.
+// opSender sends the attempt's operations to the shard leaders. For each reply, it records the latency, updates
+// the branch and handles an abort. Unless the attempt has aborted, it then passes the reply to the sender's
+// replyHandler.
 type opSender struct {
 	s       *session
 	handler replyHandler
 	shard   txnproto.ShardID // the destination of the latest message
-	// several are the operations of that message, or nil if it has only attempt.op. The caller
-	// keeps them unchanged until the reply.
+	// several holds the operations of the latest message, or is nil if the message carries only attempt.op. The
+	// caller must not change them until the reply arrives.
 	several []txnproto.Op
-	// inBranch is false for a read that bypasses concurrency control, of which the shard keeps no state.
+	// inBranch is false for a read that bypasses concurrency control. The shard opens no branch for such a read.
 	inBranch bool
 }
 
@@ -61,8 +63,8 @@ func (o *opSender) sendParallel(shard txnproto.ShardID, ops []txnproto.Op, b bla
 	o.transmit()
 }
 
-// transmit builds the message and sends it to the shard's leader. If there is none, it is called
-// again later.
+// transmit builds the message and sends it to the shard's leader. If the shard has no leader, transmit arranges to
+// be called again later.
 func (o *opSender) transmit() {
 	s := o.s
 	node, ok := s.router.route(o.shard, s.readsStale())
@@ -84,8 +86,8 @@ func (o *opSender) transmit() {
 	}
 }
 
-// onReply handles a reply to the current call. Of parallel calls, only the last reply counts
-// towards latency, since the others overlap with it.
+// onReply handles a reply to the current call. Parallel calls overlap, so only their last reply is charged to the
+// attempt's latency.
 func (o *opSender) onReply(m *wire.Message) {
 	s := o.s
 	if m.Reason != txnproto.NoReason && !m.Refused {

@@ -7,14 +7,14 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// predeclared locks the program's read and write set before the program runs, as conservative
-// two-phase locking does:
+// predeclared is the execution that locks the program's read and write set before the program runs, as
+// conservative two-phase locking does. The phases are:
 //
-//	lock      one message per shard, in shard order, which prevents deadlocks
-//	execute   on the rows returned with the locks, without messages; a row declared for a
-//	          blind write is not returned
-//	flush     the cached writes, to all their shards in parallel
-//	commit
+//	lock      send one message per shard, in shard order, which prevents deadlocks
+//	execute   run the program on the rows returned with the locks, without messages; a row that was
+//	          declared only for a blind write is not returned (see rowFetch)
+//	flush     send the cached writes to all their shards in parallel
+//	commit    commit as the wrapped execution does
 //
 // A program that scans runs interactively once it has its locks: only the shards know which rows a
 // range contains, including the program's own writes.
@@ -56,8 +56,8 @@ func (p *predeclared) run(op *txnproto.Op, then resultHandler) {
 	}
 }
 
-// cachedRow returns the index of op's row in the cache. It reports false if the cache is not in
-// use, or if no declared lock covers op, which the shard will then refuse.
+// cachedRow returns the index of op's row in the cache. It reports false if the cache is not in use, or if no
+// declared lock covers op. In the second case, op is sent to its shard, which refuses it.
 func (p *predeclared) cachedRow(op *txnproto.Op) (int, bool) {
 	if !p.cache.active() || op.Kind == txnproto.Scan {
 		return 0, false
@@ -120,7 +120,7 @@ func (l *lockRequests) start() {
 	l.sendNext()
 }
 
-// sendNext requests all locks at the next shard or, after the last, starts the program.
+// sendNext requests all locks at the next shard. After the last shard, it starts the program.
 func (l *lockRequests) sendNext() {
 	p := l.p
 	if l.next == len(p.list) {
@@ -144,8 +144,8 @@ func (l *lockRequests) onReply(m *wire.Message) {
 	l.sendNext()
 }
 
-// rowFetch reads a row that was declared for a blind write, and so locked without its value, if
-// the program reads it after all.
+// rowFetch handles a read of a row that the program declared only for a blind write. The shard did not return the
+// row with its lock, so rowFetch reads the row from the shard.
 type rowFetch struct {
 	p    *predeclared
 	op   txnproto.Op // the program's operation
@@ -190,7 +190,7 @@ func (f *writeFlush) start() {
 		if len(p.message) == 0 {
 			continue
 		}
-		if _, ok := s.router.leader(shard); !ok { // the locks at that shard are lost
+		if _, ok := s.router.leader(shard); !ok { // the shard has lost its leader, and with it the attempt's locks
 			s.attempt.setOp(&p.message[0], blameNone)
 			s.attempt.abortOp(txnproto.LeaderChange)
 			return

@@ -44,9 +44,9 @@ func compareText(t *testing.T, got, want string) {
 	}
 }
 
-// TestDeclared checks that locks are acquired one shard after another, that the program runs without
-// messages, and that its writes are sent in parallel. The read set omits its own writes and the reads that
-// it rolled back.
+// TestDeclared checks that locks are acquired one shard after another, that the program runs without messages, and
+// that its writes are sent in parallel. The read set must omit reads of the program's own writes, and reads that
+// were rolled back.
 func TestDeclared(t *testing.T) {
 	add := func(k txnproto.Key, v txnproto.Value) step {
 		return step{op: txnproto.Op{Kind: txnproto.Modify, Key: k, Value: v}}
@@ -86,8 +86,8 @@ func TestDeclared(t *testing.T) {
 	}
 }
 
-// TestDeclaredScan checks that a program that scans runs its operations at the shards, since only they know
-// the rows in a range.
+// TestDeclaredScan checks that a program with a scan sends its operations to the shards, since only the shards
+// know which rows a range contains.
 func TestDeclaredScan(t *testing.T) {
 	f := newFake(t, 1)
 	f.start(always(writeKey(7), scanKeys(0, 3), toCommit), Config{Clients: 1, PerClient: 1, Protocol: declares})
@@ -139,8 +139,8 @@ func TestDeclaredConstraint(t *testing.T) {
 `)
 }
 
-// TestRefusedAmongSeveral checks that an abort is attributed to the lock that failed, not to the first of
-// its message.
+// TestRefusedAmongSeveral checks that an abort is attributed to the lock request that failed, not to the first
+// lock request in the same message.
 func TestRefusedAmongSeveral(t *testing.T) {
 	f := newFake(t, 1)
 	f.answer = func(m *wire.Message) bool {
@@ -155,8 +155,8 @@ func TestRefusedAmongSeveral(t *testing.T) {
 	}
 }
 
-// TestHandInFails has one of two shards lose the attempt's locks while the writes are in flight. The other
-// shards get the abort after the writes.
+// TestHandInFails makes one of two shards lose the attempt's locks when the cached writes are flushed. The other
+// shard must get the abort after its writes.
 func TestHandInFails(t *testing.T) {
 	for _, c := range []struct {
 		name     string
@@ -201,7 +201,8 @@ func TestHandInFails(t *testing.T) {
 	}
 }
 
-// TestHandInTimesOut has one of two shards not reply to the writes.
+// TestHandInTimesOut makes one of two shards ignore the flush of the cached writes. The attempt must time out, and
+// its retry must commit.
 func TestHandInTimesOut(t *testing.T) {
 	f := newFake(t, 2)
 	lose := true
@@ -223,8 +224,8 @@ func TestHandInTimesOut(t *testing.T) {
 	}
 }
 
-// TestReadsWhatItWouldOnlyWrite checks that a row declared for a blind write, which is not returned with
-// its lock, is fetched once if the program reads it.
+// TestReadsWhatItWouldOnlyWrite reads a row that was declared only for a blind write. Such a row is not returned
+// with its lock, so the client must fetch it, but only once.
 func TestReadsWhatItWouldOnlyWrite(t *testing.T) {
 	read := readKey(1)
 	read.undeclared = true

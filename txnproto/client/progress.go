@@ -31,7 +31,7 @@ type OpenRequest struct {
 	Class   txnproto.ClassID
 	Arrival event.Time
 	Attempt int
-	Reason  txnproto.AbortReason // of its last aborted attempt
+	Reason  txnproto.AbortReason // the reason for the request's last abort
 	Doing   string               // its current activity, such as "committing"
 	// Blocked and Restarting are as in RequestRecord. Neither includes Pending, the time for which
 	// the current operation or commit has waited for its reply.

@@ -19,11 +19,11 @@ func (localCommit) start(s *session) {
 func (localCommit) onReply(*session, *wire.Message) { panic("client: reply to a local commit") }
 func (localCommit) resolve(*session)                { panic("client: timeout of a local commit") }
 
-// readValidation asks all shards in parallel to validate the reads. Each ends its branch when it
-// replies. If all succeed, every read was current at the time of the first reply, since each
-// shard confirms that its rows were unchanged from the read until then or later. Under
-// txnproto.ReadsTimed, all shards validate at the same timestamp. The argument does not cover reads
-// of uncommitted data, so a protocol must opt in; see txnproto.ReadsValidated.
+// readValidation asks all shards in parallel to validate the reads. Each shard ends its branch when it replies. A
+// successful reply confirms that the shard's rows did not change between the read and the reply. If all shards
+// succeed, every read was therefore current at the time of the first reply. Under txnproto.ReadsTimed, all shards
+// validate at the same timestamp. This reasoning does not hold for reads of uncommitted data, so a protocol must
+// opt in; see txnproto.ReadsValidated.
 type readValidation struct{}
 
 func (readValidation) start(s *session) {
@@ -62,7 +62,8 @@ func (readValidation) onReply(s *session, m *wire.Message) {
 	}
 }
 
-// resolve aborts: no shard keeps the result of a validation.
+// resolve aborts the attempt after a timeout. The outcome cannot be queried, because no shard keeps the result of
+// a validation.
 func (readValidation) resolve(s *session) {
 	s.router.endParallel()
 	s.branches.clear()

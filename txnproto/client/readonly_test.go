@@ -8,9 +8,9 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestWhoAgreesToAWritersCommit checks which shards take part in the commit of a writer. If reads cannot be
-// invalidated, a shard that was only read is released at once. A shard takes part if it may hold a lock, if
-// reads need validation, or if votes are merged.
+// TestWhoAgreesToAWritersCommit checks which shards take part in the commit of a read-write transaction. If the
+// protocol's reads cannot be invalidated, a shard that was only read gets a MsgEnd and takes no part. Such a shard
+// does take part if it may hold a lock, if reads need validation, or if Protocol.Agree merges the votes.
 func TestWhoAgreesToAWritersCommit(t *testing.T) {
 	agree := func(sum, _ txnproto.Vote) (txnproto.Vote, txnproto.AbortReason) { return sum, txnproto.NoReason }
 	for _, c := range []struct {

@@ -18,7 +18,7 @@ type readSet struct {
 
 func (rs *readSet) reset() { *rs = readSet{rows: rs.rows[:0], scans: rs.scans[:0]} }
 
-// truncate keeps only the first rows and scans.
+// truncate shortens rs.rows and rs.scans to the given lengths.
 func (rs *readSet) truncate(rows, scans int) { rs.rows, rs.scans = rs.rows[:rows], rs.scans[:scans] }
 
 func (rs *readSet) add(k txnproto.Key, v txnproto.Version) {
@@ -28,10 +28,10 @@ func (rs *readSet) add(k txnproto.Key, v txnproto.Version) {
 // noteValidAt records the timestamp from which a shard's reads are valid.
 func (rs *readSet) noteValidAt(ts txnproto.Timestamp) { rs.validAt = max(rs.validAt, ts) }
 
-// unrecorded reports whether a read is left out of the history. op is the read as it was requested, and
-// ran as the shard executed it. Two kinds are left out: a constraint check, which depends only on whether
-// a key exists, and a search for txnproto.Candidate rows that takes no locks. A controller cannot exempt
-// any other read.
+// unrecorded reports whether a read is left out of the history. The argument op is the read as it was requested,
+// and the argument ran is the read as the shard executed it. Two kinds of read are left out. The first is a
+// constraint check, which depends only on whether a key exists. The second is a search for txnproto.Candidate rows
+// that takes no locks. A controller cannot exempt any other read.
 func unrecorded(op, ran *txnproto.Op) bool {
 	return op.Newest || op.SQL.Has(txnproto.Candidate) && ran.Newest
 }
@@ -53,7 +53,9 @@ func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows [
 		return
 	}
 	scan := rs.addScan(op.Key, shard)
-	if ran.Index.Table != 0 || ran.SQL.Has(txnproto.Backward) { // InnoDB resumes at the record that it has waited for
+	// Take the start of the range from the scan as it was executed. After a lock wait, InnoDB resumes a scan at
+	// the record that it has waited for.
+	if ran.Index.Table != 0 || ran.SQL.Has(txnproto.Backward) {
 		scan.Lo = ran.Key
 	}
 	for i := range rows {
@@ -77,7 +79,7 @@ func (rs *readSet) noteScan(op, ran *txnproto.Op, shard txnproto.ShardID, rows [
 	}
 }
 
-// addScan appends a record that starts at lo, reusing the memory of an earlier one.
+// addScan appends a ScanRecord that starts at lo, reusing the memory of an earlier record.
 func (rs *readSet) addScan(lo txnproto.Key, shard txnproto.ShardID) *ScanRecord {
 	n := len(rs.scans)
 	rs.scans = slices.Grow(rs.scans, 1)[:n+1]

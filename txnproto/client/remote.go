@@ -9,10 +9,10 @@ import (
 //
 //	client ── request ──> node: all attempts, as a client there would run them ── result ──> client
 //
-// The node uses the client's session; only the endpoint of its messages moves. If the node
-// crashes, or is cut off from the client or from a shard's leader, the client takes the request
-// back. It queries the outcome of a commit in progress, and otherwise retries at another node.
-// Its abort messages release what the transaction held at the shards.
+// In the simulator, the node runs the client's own session object. Only the place where the session's messages are
+// sent and received changes. If the node crashes, or is partitioned from the client or from a shard's leader, the
+// client takes the request back. If a commit is in progress, the client queries its outcome. Otherwise the client
+// aborts the attempt, which releases what the attempt held at the shards, and retries at another node.
 type remote struct {
 	s         *session
 	node      txnproto.NodeID // the executing node; noNode while the request is at the client
@@ -26,8 +26,8 @@ func (r *remote) active() bool { return r.node != noNode }
 // runsAt reports whether the request is at the given node.
 func (r *remote) runsAt(node txnproto.NodeID) bool { return r.active() && r.node == node }
 
-// localCopy returns the copy of a shard in the region of the executing node, under full replication. Otherwise it
-// returns the shard itself.
+// localCopy returns, under full replication, the copy of shard that is in the executing node's region. Without
+// full replication, it returns shard itself.
 func (r *remote) localCopy(shard txnproto.ShardID) txnproto.ShardID {
 	regions := txnproto.ShardID(r.s.c.cfg.Regions)
 	if regions == 0 {

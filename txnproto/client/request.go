@@ -9,18 +9,20 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// request takes a session's open request through admission and retries, and reports its end.
+// request manages a session's open request: it handles admission and retries, and reports the request's end.
 //
-// A request is one transaction, unless its program is a txnproto.Conductor, such as a SQL script. A
-// conductor decides after each transaction whether to retry it, run another or stop. It does so at the
-// client, so under Config.AtNodes every outcome is sent there first.
+// A request is one transaction, unless its program is a txnproto.Conductor, such as a SQL script. A conductor
+// decides after each transaction whether to retry it, run another transaction or stop. The conductor runs at the
+// client, so under Config.AtNodes the node sends every outcome to the client before the request continues.
 type request struct {
 	s         *session
 	gen       txnproto.Generator
 	prog      txnproto.Program
 	conductor txnproto.Conductor // prog, if it implements that interface; otherwise nil
-	seq       uint64             // the client's count of requests, which is the same under every protocol
-	attempts  int                // attempts begun, over all transactions
+	// seq is the request's sequence number at its client, from 1. Unlike the RequestID, it does not depend on the
+	// progress of other clients, so it names the same request under every protocol.
+	seq      uint64
+	attempts int // the number of attempts begun, over all transactions of the request
 
 	arrival  event.Time
 	begin    event.Time    // when the first attempt began
@@ -29,12 +31,13 @@ type request struct {
 	lostWait time.Duration // lock waits of aborted attempts
 
 	finishedTxns int                  // transactions committed, or rolled back by the program
-	lastAbort    txnproto.AbortReason // of the latest aborted attempt
+	lastAbort    txnproto.AbortReason // the reason for the latest abort
 	violatedKey  txnproto.Key         // 1 + the key of the latest constraint violation, or 0
 	parked       bool                 // the client is down, and the next attempt waits for its restart
 }
 
-// key identifies the request in random draws.
+// key returns a value that is unique to the request. It is hashed to derive the request's pseudo-random values:
+// think time, backoff and message latencies.
 func (r *request) key() uint64 { return uint64(r.s.id)<<40 | r.seq }
 
 // open starts the next request, whose latency counts from arrival.
@@ -57,8 +60,8 @@ func (r *request) open(arrival event.Time) {
 	s.c.admission.acquire(s)
 }
 
-// startAttempt begins the next attempt, or first sends the request to the node that executes
-// it. REQUIRES: the request is admitted.
+// startAttempt begins the next attempt. Under Config.AtNodes, a request that is still at the client is first sent
+// to the node that will execute it. REQUIRES: the request is admitted.
 func (r *request) startAttempt() {
 	s := r.s
 	if s.detector.isDown() {
@@ -88,7 +91,7 @@ func (r *request) unpark() {
 	}
 }
 
-// startNow begins the next attempt of a request that has kept its slot.
+// startNow begins the next attempt of a request that has kept its slot under the multiprogramming limit.
 func (r *request) startNow() {
 	r.queuedAt = r.s.now()
 	r.startAttempt()
@@ -195,9 +198,9 @@ func (r *request) outOfAttempts() bool {
 	return limit > 0 && r.s.tx.Attempt >= limit
 }
 
-// violationRepeats records a constraint violation and reports whether retrying is futile: the
-// previous one was on the same key. A single violation may be due to a stale read, from which
-// the program derived the key.
+// violationRepeats records a constraint violation on key, and reports whether retrying is futile. That is the case
+// if the previous violation was on the same key and retries do not draw fresh keys. A first violation is retried,
+// because the program may have derived the key from a stale read.
 func (r *request) violationRepeats(key txnproto.Key) bool {
 	again := r.violatedKey == key+1
 	r.violatedKey = key + 1

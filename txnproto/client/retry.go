@@ -16,7 +16,9 @@ const (
 	RetryImmediate   RetryPolicy = iota // no backoff
 	RetryFixed                          // a backoff of Base
 	RetryExponential                    // a backoff of Base that doubles with each retry, up to Max
-	RetryAdaptive                       // an exponentially distributed backoff whose mean is the mean latency so far, up to Max (Agrawal, Carey and Livny 1987)
+	// RetryAdaptive draws the backoff from an exponential distribution whose mean is the mean latency so far
+	// (Agrawal, Carey and Livny 1987). The backoff is capped at Max.
+	RetryAdaptive
 )
 
 // RetryPolicyNames are the policies' names in a spec, indexed by RetryPolicy.
@@ -62,7 +64,8 @@ func (r Retry) Delay(next int, mean time.Duration, u uint64) time.Duration {
 		if mean <= 0 {
 			mean = r.Base
 		}
-		// The backoff raises the mean latency, which raises the backoff, so it needs an upper bound.
+		// A longer backoff raises the mean latency, which in turn lengthens the backoff. Max bounds this feedback
+		// loop.
 		d := rng.Exponential(mean)
 		return min(d.At(u), r.Max)
 	default:

@@ -21,14 +21,18 @@ const leaderPoll = 5 * time.Millisecond
 type router struct {
 	s *session
 
-	opSeq         int32           // sequence number of the current call; restarts with each attempt
-	minValidOpSeq int32           // outcomes with a lower number were addressed to an executing node that has crashed
+	opSeq int32 // sequence number of the current call; restarts with each attempt
+	// minValidOpSeq is the lowest sequence number for which a MsgOutcome is accepted. Calls with lower numbers
+	// were made by an executing node that has since been lost; see abandonCalls.
+	minValidOpSeq int32
 	waitNode      txnproto.NodeID // the node whose reply is outstanding, or noNode
 	sentAt        event.Time      // when the current call was sent
 	outstanding   int             // replies still due from parallel calls; 0 for a single call
 	timer         event.Timer     // the latest think, backoff or leader-poll timer
-	oracle        txnproto.NodeID // the oracle's machine that replied last, or topology.EveryMember while a reply is due
-	postponed     func()          // sends what awaitLeader has postponed; nil if there is nothing
+	// oracle is the machine of the timestamp oracle that replied last, or topology.EveryMember while a reply is
+	// due.
+	oracle    txnproto.NodeID
+	postponed func() // sends what awaitLeader has postponed; nil if there is nothing
 }
 
 // reset restarts the sequence numbers, for a new request or attempt.
@@ -63,7 +67,7 @@ func (r *router) host() (txnproto.NodeID, bool) {
 	return r.s.c.cluster.HostOf(r.s.id)
 }
 
-// moveTo makes node the endpoint of the session's messages; noNode means the client.
+// moveTo makes node send and receive the session's messages. With noNode, the client sends and receives them.
 func (r *router) moveTo(node txnproto.NodeID) { r.s.c.cluster.Place(r.s.id, node) }
 
 // Sending.
@@ -112,7 +116,8 @@ func (r *router) send(m *wire.Message) event.Time {
 	return s.c.cluster.FromClient(s.id, m)
 }
 
-// sendWatched is separate from call because its copy of the message escapes to the heap.
+// sendWatched sends m and reports a copy of it to Config.Watcher. It is separate from router.call because the copy
+// escapes to the heap.
 func (r *router) sendWatched(m *wire.Message) event.Time {
 	m.WriteDeprecated()
 	sent := *m
@@ -121,7 +126,8 @@ func (r *router) sendWatched(m *wire.Message) event.Time {
 	return at
 }
 
-// sendAfter sends m, but not before an earlier message has arrived at the given time.
+// sendAfter sends m no earlier than arrival, the time at which an earlier message reaches its node. m therefore
+// cannot overtake the earlier message.
 func (r *router) sendAfter(arrival event.Time, m *wire.Message) {
 	if c := r.s.c; c.loop.Now() < arrival && arrival != event.Never {
 		c.loop.At(arrival, c.hSendLate, m.Index())
@@ -130,11 +136,11 @@ func (r *router) sendAfter(arrival event.Time, m *wire.Message) {
 	r.send(m)
 }
 
-// callOracle requests a timestamp. If the oracle does not reply, the request is repeated, except that
-// a commit driver's request times out.
+// callOracle requests a timestamp. If the oracle does not reply, the request is repeated after each RPC timeout.
+// The exception is a request by a commit.Driver, which times out instead.
 func (r *router) callOracle() {
 	if r.s.c.cfg.Stamping.OracleMayFail {
-		r.nextCall() // a second reply to the previous request is stale
+		r.nextCall() // so that a second reply to the previous request is discarded as stale
 	}
 	r.waitNode, r.sentAt = noNode, r.s.now()
 	r.sendToOracle()
@@ -180,13 +186,15 @@ func (r *router) sendResult(from txnproto.NodeID) {
 // addParallel counts the next message as one of several parallel calls.
 func (r *router) addParallel() { r.outstanding++ }
 
-// awaitsOtherReplies reports whether the reply that has arrived is not the last of parallel calls.
+// awaitsOtherReplies reports whether parallel calls have further replies outstanding, besides the reply that has
+// just arrived.
 func (r *router) awaitsOtherReplies() bool { return r.outstanding > 1 }
 
-// countReply counts a reply to parallel operations that is not the last.
+// countReply counts one reply to parallel operations. It is not called for the last reply.
 func (r *router) countReply() { r.outstanding-- }
 
-// countParallel counts a shard's reply to parallel commit requests. The reply of node next is still outstanding.
+// countParallel counts a shard's reply to parallel commit requests. next is a node whose reply is still
+// outstanding.
 func (r *router) countParallel(shard txnproto.ShardID, next txnproto.NodeID) {
 	if d := r.s.detector; d != nil {
 		d.answered(shard)
@@ -223,11 +231,11 @@ func (r *router) pending() time.Duration {
 	return r.elapsed()
 }
 
-// addLatency adds the current call's latency to parts: the time that m reports for its node,
-// and the remainder as network time.
+// addLatency adds the current call's latency to parts. The reply m reports the components of the time spent at the
+// node. The rest of the round trip counts as network time.
 func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
-	// This runs for every reply, and the compiler does not unroll loops. The conversion fails to
-	// compile if the number of parts changes.
+	// The loop over the components is unrolled by hand, because this code runs for every reply and the compiler
+	// does not unroll loops. The conversion to an array pointer fails to compile if wire.NumParts changes.
 	from := (*[13]time.Duration)(&m.Parts)
 	add := func(p wire.Part) time.Duration {
 		d := from[p]
@@ -241,7 +249,8 @@ func (r *router) addLatency(parts *wire.Parts, m *wire.Message) {
 
 // Receiving.
 
-// receive dispatches m to the component that waits for it, unless it is stale. The caller keeps m.
+// receive passes m to the component that is waiting for it, or ignores m if it is stale. The caller keeps
+// ownership of m.
 func (r *router) receive(m *wire.Message) {
 	switch s := r.s; {
 	case s.detector != nil && !s.detector.accept(m):
@@ -262,7 +271,7 @@ func (r *router) receive(m *wire.Message) {
 func (r *router) receiveOther(m *wire.Message) {
 	switch s := r.s; m.Kind {
 	case wire.MsgOutcome:
-		// The reply to an earlier call counts too: an attempt has only one outcome.
+		// The reply to an earlier call of this attempt is accepted too, because an attempt has only one outcome.
 		if s.state == stateCommit && m.Tx.ID == s.tx.ID && m.OpSeq >= r.minValidOpSeq {
 			r.watch(m)
 			s.commit.onReply(m)
@@ -302,7 +311,7 @@ func (r *router) receiveRemote(m *wire.Message) {
 		r.stopWaiting()
 		s.remote.onStatement(m)
 	case s.state != stateInTransit || !r.isCurrent(m) || m.Tx.Request != s.tx.Request:
-		// m is stale. Before their first attempt, requests have no Tx.ID, so Tx.Request tells them apart.
+		// m is stale. Tx.Request is compared too, because Tx.ID is 0 in every request before its first attempt.
 	case m.Kind == wire.MsgResult:
 		if s.remote.returning() {
 			r.stopWaiting()
@@ -345,8 +354,8 @@ func (r *router) awaitLeader(send func()) {
 	r.pollLeader()
 }
 
-// pollLeader postpones a call that has no destination yet. The delay counts as replication
-// time: it is the client's cost of an election.
+// pollLeader postpones a call that has no destination yet. The delay is charged to wire.PartReplication, because
+// the client is waiting for an election.
 func (r *router) pollLeader() {
 	r.stopWaiting()
 	r.chargeFailover(leaderPoll)
@@ -376,7 +385,8 @@ func (r *router) onLeaderPoll() {
 	}
 }
 
-// chargeFailover counts d as replication time of the attempt or, outside one, of the request.
+// chargeFailover adds d to wire.PartReplication in the attempt's latency. In stateInTransit no attempt is running,
+// so it adds d to the request's latency.
 func (r *router) chargeFailover(d time.Duration) {
 	if r.s.state == stateInTransit {
 		r.s.request.charge(wire.PartReplication, d)
@@ -402,8 +412,8 @@ func (r *router) onLost(m *wire.Message) {
 	}
 }
 
-// abandonCalls invalidates all calls made from the crashed node that executed the request, and
-// makes the client time out on that node.
+// abandonCalls handles the loss of host, the node that was executing the request. It invalidates all calls made
+// from that node. It then arms a timeout, as if the client were waiting for that node's reply.
 func (r *router) abandonCalls(host txnproto.NodeID) {
 	r.cancelTimer()
 	r.nextCall()
@@ -423,8 +433,8 @@ func (r *router) armTimeout() {
 	c.loop.At(max(r.sentAt.Add(c.cfg.RPCTimeout), c.loop.Now()), c.hTimeout, r.timeoutToken())
 }
 
-// timeoutToken identifies the current call in a timeout event: the client in the high 32 bits,
-// then 16 bits each of the sequence number and the attempt.
+// timeoutToken identifies the current call in a timeout event. The high 32 bits are the client's ID. The next 16
+// bits are the low bits of opSeq, and the last 16 are the low bits of the attempt's ID.
 func (r *router) timeoutToken() uint64 {
 	return uint64(r.s.id)<<32 | uint64(uint16(r.opSeq))<<16 | uint64(uint16(r.s.tx.ID))
 }

@@ -8,7 +8,8 @@ import (
 	"interleave/txnproto"
 )
 
-// searchRows returns the place of key k among sorted rows, and whether it is there.
+// searchRows returns the index at which key k is, or would be inserted, in the sorted rows. It also reports
+// whether k is present.
 func searchRows(rows []txnproto.Row, k txnproto.Key) (int, bool) {
 	return slices.BinarySearchFunc(rows, k, func(r txnproto.Row, k txnproto.Key) int { return cmp.Compare(r.Key, k) })
 }
@@ -17,8 +18,8 @@ func sortRows(rows []txnproto.Row) {
 	sort.Slice(rows, func(i, j int) bool { return rows[i].Key < rows[j].Key })
 }
 
-// firstRows cuts sorted rows after the limit-th that exists, and reports whether there are that
-// many. A limit of 0 cuts nothing.
+// firstRows returns the shortest prefix of rows that contains limit rows with Exists set, and true. If there are
+// fewer such rows, or limit is 0, it returns all rows and false.
 func firstRows(rows []txnproto.Row, limit uint32) (_ []txnproto.Row, reached bool) {
 	n := uint32(0)
 	for i := range rows {
@@ -32,7 +33,7 @@ func firstRows(rows []txnproto.Row, limit uint32) (_ []txnproto.Row, reached boo
 	return rows, false
 }
 
-// afterWrite returns the row that op produces from the value before.
+// afterWrite returns the row that results from applying the write op to a row whose value is before.
 func afterWrite(op *txnproto.Op, before txnproto.Value) txnproto.Row {
 	r := txnproto.Row{Key: op.Key, Value: op.Value, Exists: true, Own: true}
 	switch op.Kind {

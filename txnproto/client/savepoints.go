@@ -10,22 +10,22 @@ import (
 
 // savepointID numbers an attempt's savepoints from 1, in the order in which they are set.
 //
-// Whoever keeps state that a rollback must undo, at the client or at a shard, tags each change with
-// the latest ID. A rollback to a savepoint undoes the changes whose tag is its ID or higher.
+// Every component whose state a rollback must undo, at the client or at a shard, tags each change with the ID of
+// the latest savepoint. A rollback to savepoint n undoes the changes whose tag is n or higher.
 type savepointID int32
 
 // savepoint is a savepoint that the program can roll back to.
 type savepoint struct {
-	name         int // as the program calls it
+	name         int // the program's identifier for the savepoint
 	id           savepointID
-	reads, scans int // the size of the read set when it was set
+	reads, scans int // the lengths of readSet.rows and readSet.scans when the savepoint was set
 }
 
 // savepoints holds an attempt's savepoints.
 type savepoints struct {
 	s      *session
 	stack  []savepoint
-	latest savepointID // 0 before the first; every message carries it
+	latest savepointID // the ID of the latest savepoint, or 0 if none has been set; every message carries it
 }
 
 func (sp *savepoints) reset() { sp.stack, sp.latest = sp.stack[:0], 0 }
@@ -47,8 +47,9 @@ func (sp *savepoints) set(name int) {
 	sp.stack = append(sp.stack, savepoint{name: name, id: sp.latest, reads: len(reads.rows), scans: len(reads.scans)})
 }
 
-// rewind returns the ID of the named savepoint, which remains set, and drops later ones. It also
-// removes later reads from the read set, because their locks may be released.
+// rewind returns the ID of the named savepoint. That savepoint remains set, and later savepoints are dropped.
+// rewind also removes the reads since the savepoint from the read set, because the rollback may release their
+// locks.
 func (sp *savepoints) rewind(name int) savepointID {
 	i := sp.index(name)
 	if i < 0 {
@@ -74,7 +75,7 @@ func (r *rollback) start(target savepointID) {
 
 func (r *rollback) onReply(*wire.Message) { r.sendNext() }
 
-// sendNext sends the rollback to the next branch or, after the last, resumes the program.
+// sendNext sends the rollback to the next branch. After the last branch, it resumes the program.
 func (r *rollback) sendNext() {
 	s := r.s
 	for r.next < len(s.branches.list) {

@@ -8,10 +8,10 @@ import (
 // scan runs the attempt's current operation, a range scan. It visits the shards that may hold keys
 // of the range one after another, and merges their rows.
 //
-// With a limit, each shard returns its own first rows, so the merged result is complete only up
-// to the limit. With keys 1 and 2 on one shard, 3 on another and a limit of 1, the shards return
-// 1 and 3. A program that used the surplus row, or resumed after it, would skip key 2, so the
-// surplus is dropped. That of a single shard has no gaps, and is kept.
+// If the scan has a limit, each shard applies the limit to its own rows, so the merged rows may have gaps beyond
+// the limit. For example, let one shard hold keys 1 and 2, and another shard key 3. With a limit of 1, the shards
+// return keys 1 and 3. A program that used key 3, or resumed after it, would skip key 2. The rows beyond the limit
+// are therefore dropped. If the cluster has only one shard, such rows have no gaps, and are kept.
 type scan struct {
 	s    *session
 	then resultHandler
@@ -24,7 +24,8 @@ func (sc *scan) start(then resultHandler) {
 	sc.continueAfter(noShard)
 }
 
-// continueAfter scans the next shard after the given one, or passes the merged rows on.
+// continueAfter continues the scan at the next relevant shard after visited. If no shard remains, it passes the
+// merged rows to sc.then.
 func (sc *scan) continueAfter(visited txnproto.ShardID) {
 	s, op := sc.s, &sc.s.attempt.op
 	if shard := nextShard(s.c.cluster, op, visited); shard != noShard {

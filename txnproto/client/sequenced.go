@@ -5,13 +5,14 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// sequenced obtains the attempt's position in a global order before the program runs. The shards
-// grant the claimed locks in that order. The program then runs interactively, at the client:
+// sequenced is the execution that obtains the attempt's position in a global order before the program runs. The
+// shards grant the claimed locks in that order. The program then runs interactively, at the client. The phases
+// are:
 //
-//	claim     the read and write set; see claimSet
-//	sequence  one call to the sequencer of the first declared shard, which returns the position
-//	execute   interactively
-//	commit    at the shards that were accessed; the other claimed shards are released
+//	claim     find the read and write set; see claimSet
+//	sequence  call the sequencer of the first declared shard, which returns the position
+//	execute   run the program interactively
+//	commit    commit at the shards that were accessed, and release the other claimed shards
 type sequenced struct {
 	accessSet
 	claims claimSet
@@ -31,7 +32,7 @@ func (q *sequenced) reset() {
 
 func (q *sequenced) begin() { q.find(&q.claims) }
 
-// onClaims requests the position.
+// onClaims asks the sequencer for the attempt's position in the global order.
 func (q *sequenced) onClaims(first txnproto.ShardID) {
 	s := q.s
 	if first == noShard {
@@ -56,7 +57,7 @@ func (q *sequenced) beforeSend(m *wire.Message) {
 
 func (q *sequenced) afterReceive(*wire.Message) {}
 
-// onReply starts the program at the position that the sequencer has assigned.
+// onReply records the position that the sequencer has assigned, and starts the program.
 func (q *sequenced) onReply(m *wire.Message) {
 	q.s.tx.Place = txnproto.Place(m.Op.Value)
 	q.execution.begin()

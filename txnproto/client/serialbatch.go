@@ -2,13 +2,13 @@ package client
 
 import "interleave/txnproto"
 
-// opRunner performs one operation and passes its result to then.
+// opRunner performs one operation and passes its result to the handler then.
 type opRunner interface {
 	run(op *txnproto.Op, then resultHandler)
 }
 
-// serialBatch runs the operations of a batch one at a time, as if the program had issued them
-// separately. An execution uses it if it must handle each operation by itself.
+// serialBatch runs the operations of a batch one at a time, as if the program had issued them separately. It
+// serves the implementations of execution that must handle each operation individually, such as earlyRelease.
 type serialBatch struct {
 	s      *session
 	runner opRunner
@@ -24,7 +24,7 @@ func (b *serialBatch) reset() { b.next = len(b.ops) }
 // remaining returns the operations that have not begun.
 func (b *serialBatch) remaining() []txnproto.Op { return b.ops[b.next:] }
 
-// start runs each of ops with runner, and passes their rows to then.
+// start runs each of ops with runner, and passes their rows to the handler then.
 func (b *serialBatch) start(ops []txnproto.Op, runner opRunner, then resultHandler) {
 	b.runner, b.then, b.next = runner, then, 0
 	b.ops = append(b.ops[:0], ops...)

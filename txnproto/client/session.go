@@ -5,18 +5,24 @@ import (
 	"interleave/txnproto"
 )
 
-// sessionState is the state of a session's state machine.
+// sessionState is the state of a session's state machine. The diagram shows the main transitions, and omits the
+// prefix "state" from the names. States in brackets occur only under Config.AtNodes.
 //
-//	idle → admission → (timestamp →) op ⇄ think → commit → idle
-//	          ↑                      │              │
-//	          └────── backoff ←──────┴── aborted ───┘
+//	                                 ┌─────────── one attempt ────────────┐
+//	idle → admission → [inTransit] → │ timestamp, op, think, [statement]  │ → [inTransit] → idle
+//	           ↑                     │ as the program needs, then commit  │
+//	           │                     └─────────────────┬──────────────────┘
+//	           └────────── backoff ←───── aborted ─────┘
+//
+// After a backoff, a request skips admission if it has kept its slot (Config.KeepPlace), and skips inTransit if
+// it is still at its executing node. A request that gives up goes on to idle instead of backoff.
 type sessionState uint8
 
 const (
 	stateIdle      sessionState = iota // no request is open
 	stateAdmission                     // waiting for a slot under the multiprogramming limit
-	stateTimestamp                     // waiting for the timestamp oracle
-	stateOp                            // an operation is in flight
+	stateTimestamp                     // waiting for the timestamp oracle, or for a commit.Interceptor to call Proceed
+	stateOp                            // an operation is in flight, or an operation or commit is waiting for a leader
 	stateThink                         // think time inside the transaction
 	stateCommit                        // commit requested, outcome unknown
 	stateBackoff                       // waiting to retry after an abort
@@ -44,8 +50,8 @@ const noShard txnproto.ShardID = -1
 
 // session runs one client's requests, one at a time, each as one or more attempts.
 //
-// Its components share state and tx. They may read each other's fields, but a component changes
-// only its own.
+// The session's components share the fields state and tx. A component may read the fields of another component,
+// but changes only its own.
 type session struct {
 	c        *Clients
 	id       txnproto.ClientID

@@ -62,8 +62,8 @@ func TestPartsOfARequest(t *testing.T) {
 	}
 }
 
-// TestCommitRecord checks that the record has the versions read but not the attempt's own writes, and that
-// the written shard coordinates.
+// TestCommitRecord checks that the CommitRecord lists the versions read, except for reads of the attempt's own
+// writes. It also checks that the shard with the write coordinates the commit.
 func TestCommitRecord(t *testing.T) {
 	f := newFake(t, 3)
 	f.answer = func(m *wire.Message) bool {
@@ -94,8 +94,8 @@ func TestCommitRecord(t *testing.T) {
 		t.Errorf("reads %v, want %v", c.Reads, want)
 	}
 	want := []ScanRecord{
-		{0, 5, 0, []ReadVersion{{3, 3}}}, // 0 was never written
-		{0, 4, 1, []ReadVersion{{1, 1}}}, // a gap at 4, its own write
+		{0, 5, 0, []ReadVersion{{3, 3}}}, // key 0 was never written
+		{0, 4, 1, []ReadVersion{{1, 1}}}, // the range is split around key 4, the attempt's own write
 		{5, 5, 1, nil},
 		{0, 5, 2, []ReadVersion{{2, 2}}},
 	}
@@ -176,7 +176,7 @@ func TestKilled(t *testing.T) {
 		f.clients.Deliver(m)
 	})
 	f.start(always(readKey(0), pause(20*ms), readKey(1), toCommit), Config{Clients: 1, PerClient: 1, Retry: Retry{Policy: RetryFixed, Base: ms}})
-	f.loop.After(10*ms, kill, 0) // during its think time
+	f.loop.After(10*ms, kill, 0) // during the first attempt's think time
 	f.loop.After(12*ms, kill, 0) // a duplicate, after the attempt has ended
 	f.run(time.Second)
 	f.finish()
@@ -188,7 +188,7 @@ func TestKilled(t *testing.T) {
 	}
 }
 
-// TestAbortDoesNotOvertake kills an attempt while its operation is in flight. The abort must reach that
+// TestAbortDoesNotOvertake kills an attempt while an operation is in flight to a shard. The abort must reach that
 // shard after the operation.
 func TestAbortDoesNotOvertake(t *testing.T) {
 	f := newFake(t, 2)
@@ -244,8 +244,8 @@ func TestTimeout(t *testing.T) {
 	}
 }
 
-// TestTimeoutOfSomethingElse loses a message of an earlier attempt, or of an earlier shard of a scan. That
-// must not make the current call time out.
+// TestTimeoutOfSomethingElse reports a crash and a lost message for the first shard of a scan, although that shard
+// has replied. Neither report may make the call to the second shard time out.
 func TestTimeoutOfSomethingElse(t *testing.T) {
 	f := newFake(t, 2)
 	f.answer = func(m *wire.Message) bool {
@@ -276,8 +276,8 @@ func TestTimeoutOfSomethingElse(t *testing.T) {
 	}
 }
 
-// TestStatus crashes the coordinator while the commit is in doubt. The client queries the outcome until it
-// learns it.
+// TestStatus crashes the coordinator before it replies to a commit request. The client must repeat its status
+// query until it learns the outcome.
 func TestStatus(t *testing.T) {
 	for _, outcome := range []txnproto.Outcome{txnproto.Committed, txnproto.Aborted} {
 		f := newFake(t, 2)
@@ -324,8 +324,8 @@ func TestStatus(t *testing.T) {
 	}
 }
 
-// TestOutcomeWhileAsking delivers the reply to a commit after the client has begun to query its outcome.
-// The query must not disturb the next request.
+// TestOutcomeWhileAsking delivers the reply to a commit request after the request has timed out, while a status
+// query is waiting for a leader. The query must be cancelled, and must not disturb the next request.
 func TestOutcomeWhileAsking(t *testing.T) {
 	f := newFake(t, 1)
 	held := true

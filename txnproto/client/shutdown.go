@@ -6,9 +6,9 @@ import (
 	"interleave/txnproto"
 )
 
-// Close ends the run for the clients. No request or attempt begins afterwards, and most attempts in
-// progress are cancelled. Two kinds run to their outcome: those that have asked to commit, and those
-// past their lock point, whose writes others may have read. Busy reports whether any of them remains.
+// Close ends the run for the clients. No request or attempt begins afterwards, and most attempts in progress are
+// cancelled. An attempt runs to its outcome if it has asked to commit. It also does so if it is past its lock
+// point, because other transactions may have read its writes. Busy reports whether any such attempt remains.
 func (c *Clients) Close() {
 	c.closing = true
 	c.cutOff(0)
@@ -35,8 +35,8 @@ func (c *Clients) cutOff(from uint64) {
 	}
 }
 
-// Busy reports whether a session has yet to be closed, or to finish its attempt. A finished session
-// stays idle and is not examined again, so all calls together take linear time.
+// Busy reports whether a session has yet to be closed, or to finish its attempt. A finished session stays idle and
+// is not examined again, so the total cost of all calls is linear in the number of sessions.
 // REQUIRES: Close was called.
 func (c *Clients) Busy() bool {
 	for ; c.rested < c.cut; c.rested++ {

@@ -5,9 +5,9 @@ import (
 	"interleave/txnproto/commit"
 )
 
-// statementRetry lets a commit.Locker retry a statement at a new timestamp, which the program does
-// not notice. A statement is an operation on one row, or a batch of them. It wraps the execution
-// below buffered, so it sees only reads, which are safe to repeat.
+// statementRetry lets a commit.Locker retry a statement at a new timestamp, without the program noticing. Here a
+// statement is an operation on one row, or a batch of such operations. The buffered type wraps statementRetry and
+// keeps all writes, so statementRetry sees only reads, which are safe to repeat.
 type statementRetry struct {
 	execution
 	s      *session
@@ -42,10 +42,11 @@ type statement struct {
 	s      *session
 	locker commit.Locker
 	then   resultHandler
-	result txnproto.Result // kept while it waits for the oracle
+	result txnproto.Result // the statement's result, kept while a new timestamp is requested from the oracle
 }
 
-// end passes r on, unless the locker asks for a retry. The new timestamp then goes to h.
+// end passes r to st.then, unless the locker asks for a retry. In that case, end requests a new timestamp from the
+// oracle, which h will receive.
 func (st *statement) end(r *txnproto.Result, h timestampHandler) {
 	if r.Refused != txnproto.NoReason || !st.locker.EndStatement() {
 		st.then.onResult(r)
@@ -56,7 +57,7 @@ func (st *statement) end(r *txnproto.Result, h timestampHandler) {
 	st.s.timestamps.askOracle(h)
 }
 
-// retriedOp is a statement on one row. Its result stands, and only its timestamp changes.
+// retriedOp is a statement on one row. A retry keeps the statement's result, and changes only its timestamp.
 type retriedOp struct{ statement }
 
 func (o *retriedOp) onResult(r *txnproto.Result) { o.end(r, o) }
@@ -67,7 +68,8 @@ func (o *retriedOp) onTimestamp(ts txnproto.Timestamp) {
 	o.then.onResult(&o.result)
 }
 
-// retriedBatch is a statement on several rows, which the locker may have sent again.
+// retriedBatch is a statement on several rows. On a retry, the locker decides whether the operations are sent
+// again.
 type retriedBatch struct {
 	statement
 	inner execution

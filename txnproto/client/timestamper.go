@@ -17,11 +17,13 @@ type timestamper struct {
 	lastReading    event.Time       // the clock reading in the client's latest timestamp
 	waiter         timestampHandler // receives the timestamp that has been requested from the oracle
 	tableLocksOnly bool             // the attempt has run only LOCK TABLE, and has no snapshot yet
-	statement      txnproto.Version // the snapshot of a txnproto.Conductor's current statement, or of all follower reads; 0 if none
+	// statement is the snapshot of the current statement of a txnproto.Conductor, or 0 if there is none. In an
+	// attempt that makes follower reads, it is the snapshot of the whole attempt.
+	statement txnproto.Version
 }
 
-// stampAttempt gives a new attempt its timestamp. It reports false if the oracle must be asked;
-// until its reply, tx.TS is a lower bound.
+// stampAttempt gives a new attempt its timestamp. It reports false if the oracle must be asked instead. Until the
+// oracle replies, tx.TS is a lower bound on the attempt's timestamp.
 func (t *timestamper) stampAttempt() bool {
 	s := t.s
 	t.tableLocksOnly, t.statement = false, 0
@@ -56,7 +58,7 @@ func (t *timestamper) stampAttempt() bool {
 func (t *timestamper) assign(ts txnproto.Timestamp) {
 	tx := &t.s.tx
 	tx.TS = ts
-	if tx.FirstTS == 0 { // also if the first attempt was lost while it waited for the oracle
+	if tx.FirstTS == 0 { // can be a retry, if the first attempt aborted while it waited for the oracle
 		tx.FirstTS = ts
 	}
 	if stamper := t.s.c.cfg.Stamper; stamper != nil {
@@ -111,9 +113,9 @@ func (t *timestamper) setBatchSnapshot(ops []txnproto.Op) {
 	}
 }
 
-// beginStatement takes the snapshot of a txnproto.Conductor's statement at its first operation, if the
-// protocol has one per statement. It applies to all shards. The first statement's snapshot is
-// also the transaction's: as in PostgreSQL, BEGIN takes none.
+// beginStatement takes the snapshot of a txnproto.Conductor's statement at the statement's first operation, if the
+// protocol uses a snapshot per statement. The snapshot applies to all shards. The first statement's snapshot is
+// also the transaction's snapshot, because BEGIN takes no snapshot, as in PostgreSQL.
 func (t *timestamper) beginStatement() {
 	s, c := t.s, t.s.c
 	if s.request.conductor == nil || t.statement != 0 || c.cfg.Protocol.Draws&txnproto.DrawsStatement == 0 || c.cfg.Stamping.Source != FromCounter {
@@ -132,8 +134,9 @@ func (t *timestamper) endStatement() {
 	}
 }
 
-// beforeTableLock follows PostgreSQL: a statement's snapshot is taken once it has its table locks,
-// and the transaction's before its first statement other than LOCK TABLE.
+// beforeTableLock is called for an operation that locks a table, and follows PostgreSQL's rules. A statement's
+// snapshot is taken only after the statement has its table locks. The transaction's snapshot is taken before its
+// first statement other than LOCK TABLE.
 func (t *timestamper) beforeTableLock(op *txnproto.Op) {
 	if op.Newest {
 		t.tableLocksOnly = t.tableLocksOnly || len(t.s.branches.list) == 0
@@ -156,16 +159,16 @@ func (t *timestamper) onReply(ts txnproto.Timestamp) {
 	t.waiter.onTimestamp(ts)
 }
 
-// observeCommit makes the session's next timestamp greater than its latest commit timestamp. That does
-// not apply to a computed commit timestamp, which is not a clock reading.
+// observeCommit makes the session's next clock timestamp greater than ts, its latest commit timestamp. It does
+// nothing under Protocol.ComputesCommitTS, because a computed commit timestamp is not a clock reading.
 func (t *timestamper) observeCommit(ts txnproto.Timestamp) {
 	if c := t.s.c; c.fromClock() && ts != 0 && !c.cfg.Protocol.ComputesCommitTS {
 		t.lastReading = max(t.lastReading, c.readingOf(ts))
 	}
 }
 
-// catchUp advances the client's clock past the highest timestamp seen by the shard that has
-// aborted the attempt with m; see Stamping.CatchUp.
+// catchUp handles m, a shard's reply that aborts the attempt. Under Stamping.CatchUp, it advances the client's
+// clock past the highest timestamp that the shard has seen.
 func (t *timestamper) catchUp(m *wire.Message) {
 	s := t.s
 	if st := &s.c.cfg.Stamping; st.CatchUp && (m.Reason == txnproto.TSOrder || m.Reason == txnproto.WriteConflict || m.Reason == txnproto.LeaderChange) {

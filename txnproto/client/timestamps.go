@@ -49,20 +49,23 @@ type Stamping struct {
 	CatchUp bool
 	// NodeClocks are the nodes' clocks, under FromClock and Protocol.ClockCommit.
 	NodeClocks *clock.Clocks
-	// OracleMayFail makes clients repeat their requests after each RPC timeout, under FromOracle.
+	// OracleMayFail makes a client repeat an unanswered timestamp request after each RPC timeout, under
+	// FromOracle.
 	OracleMayFail bool
 }
 
-// A timestamp from a clock has the clock's reading in its high bits and the client's number in its
-// low bits (Bernstein and Goodman 1981, section 4, after Lamport). A client's readings increase by at
-// least a nanosecond each, so its timestamps are unique and in the order of its attempts. Nodes use the
-// number after the last client's, so that a commit timestamp never equals a snapshot timestamp.
+// A timestamp from a clock has the clock's reading in its high bits and the client's number in its low bits
+// (Bernstein and Goodman 1981, section 4, after Lamport). Each reading of a client exceeds its previous reading by
+// at least a nanosecond, so the client's timestamps are unique and increasing. With n clients, all nodes put n in
+// the low bits. No client has that number, so a node's commit timestamp never equals a client's snapshot
+// timestamp.
 
-// clientBits returns the number of low bits needed for the numbers of n clients and that of the nodes.
+// clientBits returns the number of low bits needed for the client numbers 0 to n-1, and for n, which the nodes
+// use.
 func clientBits(n int) int { return bits.Len(uint(n)) }
 
-// LongestClocked returns the longest run in which the timestamps from the clocks of n clients stay
-// below 2^63, as version numbers must.
+// LongestClocked returns the maximum duration of a run in which n clients draw timestamps from their clocks.
+// Timestamps serve as version numbers, which must stay below 2^63.
 func LongestClocked(n int) time.Duration {
 	return time.Duration(uint64(1)<<(63-clientBits(n)) - 1)
 }
@@ -72,8 +75,8 @@ func (c *Clients) fromClock() bool {
 	return c.cfg.Stamping.Source == FromClock && c.cfg.Protocol.Draws != 0
 }
 
-// clockStamp returns the lowest timestamp for a clock reading. A slow clock can read as little as minus
-// the skew bound, so readings are offset by that bound.
+// clockStamp returns the lowest timestamp for a clock reading. At the start of a run, a slow clock's reading can
+// be negative by up to the skew bound, so that bound is added to every reading.
 func (c *Clients) clockStamp(reading event.Time) txnproto.Timestamp {
 	st := &c.cfg.Stamping
 	ns := uint64(reading.Add(st.Clocks.Bound() + 1))
@@ -95,14 +98,15 @@ func (c *Clients) readingOf(ts txnproto.Timestamp) event.Time {
 	return event.Time(ts >> clientBits(len(c.sessions))).Add(-c.cfg.Stamping.Clocks.Bound() - 1)
 }
 
-// nodeClock reads a node's clock. A jump cannot take it below the earliest timestamp.
+// nodeClock reads a node's clock, including any clock jump injected as a fault. The result is never below the
+// lowest reading that a timestamp can represent.
 func (c *Clients) nodeClock(n txnproto.NodeID) event.Time {
 	clocks := c.cfg.Stamping.NodeClocks
 	reading := clocks.Read(int(n), c.loop.Now()).Add(c.topology.Faults.ClockOffset(int(n)))
 	return max(reading, event.Time(-clocks.Bound()))
 }
 
-// NodeStamp draws a timestamp from node n's clock. The result is greater than after.
+// NodeStamp draws a timestamp from node n's clock. The result is greater than the timestamp after.
 func (c *Clients) NodeStamp(n txnproto.NodeID, after txnproto.Timestamp) txnproto.Timestamp {
 	reading := c.nodeClock(n)
 	if after != 0 {

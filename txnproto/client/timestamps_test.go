@@ -10,12 +10,12 @@ import (
 	"interleave/txnproto/wire"
 )
 
-// TestOracleIsAskedAtBegin follows a request whose first attempt is aborted. Each attempt asks the oracle,
-// or only the first if a request keeps its timestamp.
+// TestOracleIsAskedAtBegin follows a request whose first attempt is aborted. Under DrawsBegin, each attempt asks
+// the oracle for a timestamp. Under DrawsFirst, only the first attempt does.
 func TestOracleIsAskedAtBegin(t *testing.T) {
 	for _, c := range []struct {
 		draws     txnproto.Draws
-		ts, first []txnproto.Timestamp // of the attempts, whose ids come from the same counter
+		ts, first []txnproto.Timestamp // each attempt's TS and FirstTS; attempt IDs use up values of the same counter
 		lost      time.Duration
 	}{
 		{txnproto.DrawsBegin, []txnproto.Timestamp{2, 4}, []txnproto.Timestamp{2, 2}, 2 * fakeOneWay},

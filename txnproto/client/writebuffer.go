@@ -11,7 +11,7 @@ import (
 // writeBuffer holds the writes that an attempt has not sent yet; see buffered.
 type writeBuffer struct {
 	s      *session
-	writes []txnproto.Op          // one Write or Delete per key, in order of first write until seal
+	writes []txnproto.Op          // one Write or Delete per key, in order of first write; seal sorts them by key
 	index  map[txnproto.Key]int32 // by key: 1 + the index in writes
 	undo   []bufferUndo           // the changes since the first savepoint, oldest first
 	// usedCache says that the attempt has read a row from the commit driver's commit.Cache.
@@ -23,7 +23,7 @@ type bufferUndo struct {
 	savepoint savepointID
 	at        int32
 	added     bool        // the change added the key
-	old       txnproto.Op // otherwise, the write that it replaced
+	old       txnproto.Op // if added is false, the write that the change replaced
 }
 
 func newWriteBuffer(s *session) *writeBuffer {
@@ -64,10 +64,10 @@ func (w *writeBuffer) truncate(n int) {
 // onOneRow reports whether op reads or writes a single row. The other kinds are scans and locks.
 func onOneRow(op *txnproto.Op) bool { return op.Kind <= txnproto.Delete }
 
-// ownRow returns the row that a buffered write leaves.
+// ownRow returns the row that results from a buffered write.
 func ownRow(write *txnproto.Op) txnproto.Row { return afterWrite(write, 0) }
 
-// set buffers the write of row by op.
+// set stores row, the result of the write op, in the buffer.
 func (w *writeBuffer) set(op *txnproto.Op, row txnproto.Row) {
 	write := txnproto.Op{Kind: txnproto.Write, Key: row.Key, Value: row.Value, Timeout: op.Timeout}
 	if !row.Exists {
@@ -88,7 +88,7 @@ func (w *writeBuffer) set(op *txnproto.Op, row txnproto.Row) {
 	w.writes[at] = write
 }
 
-// apply performs op. fetched is the row that its shard has returned, if it needed one. It reports
+// apply performs op on the buffer. fetched is the row that was read for op, if op needed a read. apply reports
 // false for an insert of a row that exists.
 func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.Row, ok bool) {
 	row := fetched
@@ -108,7 +108,8 @@ func (w *writeBuffer) apply(op *txnproto.Op, fetched txnproto.Row) (_ txnproto.R
 	return row, true
 }
 
-// widenScan raises the limit of m, a scan, by the number of rows that the buffer may hide.
+// widenScan raises the limit of the scan m by the number of buffered deletes in its range. The shard may still
+// return those rows, and overlayScan will mark them as deleted.
 func (w *writeBuffer) widenScan(m *wire.Message) {
 	for i := range w.writes {
 		if write := &w.writes[i]; write.Kind == txnproto.Delete && w.covers(m, m.Op.Key, write.Key) {
@@ -142,7 +143,7 @@ func (w *writeBuffer) covers(m *wire.Message, lo, k txnproto.Key) bool {
 // attachAll adds all writes to m.
 func (w *writeBuffer) attachAll(m *wire.Message) { m.Ops = append(m.Ops, w.writes...) }
 
-// attachShard adds to m the writes of its shard.
+// attachShard adds to m the buffered writes that belong to m.Shard.
 func (w *writeBuffer) attachShard(m *wire.Message) {
 	for _, write := range w.writes {
 		if w.s.c.cluster.ShardOf(write.Key) == m.Shard {
@@ -152,8 +153,8 @@ func (w *writeBuffer) attachShard(m *wire.Message) {
 	}
 }
 
-// seal makes the shards of the writes participants of the commit. The writes are sent in key order,
-// so that two commits cannot deadlock over their write locks within a shard.
+// seal prepares the buffer for the commit. It makes each shard that has a buffered write a participant. It also
+// sorts the writes by key, so that two commits cannot deadlock over their write locks within a shard.
 func (w *writeBuffer) seal() {
 	s := w.s
 	for i := range w.writes {

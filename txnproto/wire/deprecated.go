@@ -2,9 +2,10 @@ package wire
 
 import "interleave/txnproto"
 
-// The engine no longer uses Met and Coord, nor Peer and LeaderTerm in their former meanings of Leader and Target.
-// Another module's code may, if it implements or wraps client.Cluster, client.Watcher or nodes.Clients. So
-// the clients and the nodes translate each message that crosses one of those interfaces.
+// The engine no longer uses the fields Met and Coord. It also no longer stores Target and Leader.Node in Peer, or
+// Leader.Term in LeaderTerm. Code in another module may still rely on the old fields, if it implements or wraps
+// client.Cluster, client.Watcher or nodes.Clients. The clients and the nodes therefore translate each message that
+// crosses one of those interfaces.
 
 // deprecatedValues are the fields that WriteDeprecated sets.
 type deprecatedValues struct {
@@ -15,15 +16,15 @@ type deprecatedValues struct {
 }
 
 // WriteDeprecated sets the deprecated fields of m from their replacements. The clients and the nodes call it
-// before they pass m to an interface. Other code need not.
+// before they pass m to an interface that another module may implement. Other code need not call it.
 func (m *Message) WriteDeprecated() {
 	if m.hasDeprecated() {
 		m.writeDeprecated()
 	}
 }
 
-// ReadDeprecated copies the deprecated fields that have changed since WriteDeprecated to their replacements. The
-// clients and the nodes call it when they are given m. Other code need not.
+// ReadDeprecated copies each deprecated field that has changed since WriteDeprecated to the field that replaces
+// it. The clients and the nodes call it when they are given m. Other code need not call it.
 func (m *Message) ReadDeprecated() {
 	if m.hasDeprecated() {
 		m.readDeprecated()

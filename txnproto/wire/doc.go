@@ -24,8 +24,8 @@
 //	◄─────────────────────────────────────── MsgOutcome (Committed)
 //	                                  ◄───────────────── MsgDecide
 //
-// A shard that aborts the attempt says so in the Reason of its reply, or sends MsgKilled if it has no operation
-// to reply to. The client then sends MsgAbort to its other shards.
+// A shard that aborts the attempt sets Reason in its reply, or sends MsgKilled if it has no operation to reply to.
+// The client then sends MsgAbort to the attempt's other shards.
 //
 // # The life of a message
 //
@@ -37,10 +37,10 @@
 //
 // # Ownership
 //
-// Invariant: a message in use has exactly one owner, which must send it or free it. Sending transfers
-// ownership. The sender must not touch the message afterwards, because the network frees one that it loses. Code
-// that needs a second copy, for retransmission or duplication, calls [Pool.Clone].
+// Invariant: a message in use has exactly one owner, which must send it or free it. Sending transfers ownership.
+// The sender must not touch the message afterwards, because the network may drop and free it. Code that needs a
+// second copy, for retransmission or duplication, calls [Pool.Clone].
 //
-// Invariant: a message from Pool.New has only its Kind set. Its slices are empty, but keep their capacity, so a
-// slice of a message is valid only until the message is freed.
+// Invariant: a message from Pool.New has only its Kind set. Its slices are empty, but reuse the arrays of a freed
+// message. A slice taken from a message is therefore valid only until that message is freed.
 package wire

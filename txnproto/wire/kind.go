@@ -8,10 +8,11 @@ import (
 // MsgKind is the type of a message. Reports count messages and bytes by kind.
 type MsgKind uint8
 
-// The kinds of messages. Those of replication only label traffic, and are never the Kind of a Message.
+// The kinds of messages. The kinds marked "replication" only label traffic in reports, and are never the Kind of a
+// Message.
 const (
 	MsgOp             MsgKind = iota // client → leader: execute one or more operations
-	MsgReply                         // leader → client: their results, or the reason for an abort
+	MsgReply                         // leader → client: the results of a MsgOp, or the reason for an abort
 	MsgCommit                        // client → coordinator: commit the attempt
 	MsgOutcome                       // coordinator → client: the outcome of the commit
 	MsgAbort                         // client → leader: abort the attempt's branch
@@ -24,32 +25,32 @@ const (
 	MsgInquire                       // in-doubt participant → coordinator: query the decision
 	MsgControl                       // controller → controller: a txnproto.PeerMessage
 	MsgAppend                        // replication: log entries, leader → follower
-	MsgAppendReply                   // replication: their acknowledgement, follower → leader
+	MsgAppendReply                   // replication: the acknowledgement of log entries, follower → leader
 	MsgElection                      // replication: vote requests and votes
 	MsgSnapshot                      // replication: state transfer
 	MsgRelease                       // client → leader: the attempt has passed its lock point
-	MsgRecover                       // new leader → other shard: query the commits that involve its shard
-	MsgPending                       // other shard → new leader: one of those commits
-	MsgRecovered                     // other shard → new leader: the number of those commits
+	MsgRecover                       // new leader → other shard: list the pending commits that involve the sender's shard
+	MsgPending                       // other shard → new leader: one pending commit, in answer to MsgRecover
+	MsgRecovered                     // other shard → new leader: the number of MsgPending messages in the answer
 	MsgTimestamp                     // client or coordinator → oracle: request a timestamp
 	MsgTimestampReply                // oracle → client or coordinator: the timestamp; see Message.Tx
 	MsgEnd                           // client → leader: the attempt has committed, and has no writes at this shard
 	MsgRequest                       // client → node: execute a whole request as a stored procedure
-	MsgResult                        // node → client: the result of that request
+	MsgResult                        // node → client: the result of a MsgRequest
 	MsgRows                          // shard → shard: rows read for a deterministic transaction; see Extra.Execution
 	NumMsgKinds
 )
 
-// Further messages, mostly of failure detection. They follow NumMsgKinds because its value is part
-// of the released API.
+// Further kinds, mostly for failure detection. They are numbered from NumMsgKinds, whose value is part of the
+// released API and cannot change.
 const (
-	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: renew the attempt, and ask who leads Shard
+	MsgKeepalive      MsgKind = NumMsgKinds + iota // client → node: keep the attempt from expiring, and ask who leads Shard
 	MsgKeepaliveReply                              // node → client
-	MsgProbe                                       // leader → replicas of another shard: announce itself, and find their leader
+	MsgProbe                                       // leader → another shard: announce the sender, ask who leads that shard
 	MsgProbeReply                                  // leader → leader
-	MsgHeartbeat                                   // replication, or an elected service: a heartbeat or its reply
+	MsgHeartbeat                                   // replication, or a service with elections: a heartbeat or its reply
 	MsgWound                                       // participant → coordinator: abort this commit if possible
-	MsgReset                                       // host of a killed node → client or node: the connection is reset or refused
+	MsgReset                                       // OS of a killed node → client or node: connection reset or refused
 )
 
 // FirstProtocolKind and the kinds after it belong to the run's commit protocol.

@@ -7,11 +7,11 @@ import (
 	"interleave/txnproto"
 )
 
-// Message is a message between a client and a node, or between two nodes. A field is zero in the kinds that its
-// comment does not mention, unless a reply has kept it from its request.
+// Message is a message between a client and a node, or between two nodes. If a field's comment names certain kinds
+// of message, the field is zero in all other kinds, unless a reply has kept the value from its request.
 //
-// A commit message is one that a commit protocol sends: MsgPrepare to MsgInquire, or a kind from
-// FirstProtocolKind on. Its content is that of a commit.Message.
+// The comments below use "commit message" for a message that a commit protocol sends: MsgPrepare to MsgInquire, or
+// a kind from FirstProtocolKind on. Such a message carries the fields of a commit.Message.
 type Message struct {
 	Kind MsgKind
 
@@ -21,8 +21,8 @@ type Message struct {
 	Node txnproto.NodeID
 	// Peer is the sender of a message between two nodes.
 	Peer txnproto.NodeID
-	// Shard is the shard to which a request is addressed. It is negative for a service, or for the node or the
-	// client itself. A MsgReply keeps that of its operation.
+	// Shard is the shard to which a request is addressed. It is negative if the message is addressed to a service,
+	// or to a node or client rather than a shard. A MsgReply keeps the Shard of its MsgOp.
 	Shard txnproto.ShardID
 	// From is the shard or service that sends the message, or commit.Client. It is set in messages between
 	// shards or services, in commit messages, and in a MsgOutcome from a coordinator.
@@ -33,8 +33,8 @@ type Message struct {
 
 	// Identity.
 
-	// Slot is the index of the attempt's branch at Shard. The host assigns it to the first operation, and the
-	// client repeats it in later messages. It is -1 while the client does not know it.
+	// Slot is the index of the attempt's branch at Shard. The shard's host assigns the slot at the branch's first
+	// operation, and the client repeats it in later messages. Slot is -1 until the client knows it.
 	Slot int32
 	// OpSeq numbers a client's calls within an attempt, from 1. A reply has the number of its call, so that the
 	// client can discard stale replies. Parallel calls share a number.
@@ -42,19 +42,20 @@ type Message struct {
 	// Tx describes the attempt that the message is about. In a MsgTimestampReply the oracle has filled in Tx.TS
 	// for a client, or Tx.CommitTS for a coordinator.
 	Tx txnproto.Info
-	// Key identifies the message across protocols. Its latency and service time are drawn from it. It is not the
-	// key of a row.
+	// Key is the seed from which the message's latency and service time are drawn. The same message has the same
+	// Key under every protocol. It is not the key of a row.
 	Key uint64
 
 	// Operations and their replies.
 
-	// Op is the operation of a MsgOp, or the current one if there are Several. The reply returns it as it was
-	// executed; txnproto.Op says which fields the controller and the host may change.
+	// Op is the operation of a MsgOp. If Several is set, Op is the current operation among Extra.Ops. The reply
+	// returns Op as it was executed; txnproto.Op says which fields the controller and the host may change.
 	Op txnproto.Op
 	// Result is the result of Op. The host sets it once Op is granted.
 	Result txnproto.Result
-	// ReadsAt is the earliest timestamp at which the reads are valid; see txnproto.Txn.ReadsAt. A successful
-	// MsgReply has that of its branch, and the MsgCommit of a read-only validation the maximum of all branches.
+	// ReadsAt is the earliest timestamp at which the reads are valid; see txnproto.Txn.ReadsAt. In a successful
+	// MsgReply, it applies to the reads of the replying branch. In the MsgCommit that validates a read-only
+	// attempt, it is the maximum over all branches.
 	ReadsAt txnproto.Timestamp
 	// Save is the number of savepoints that the attempt had set when the client sent the message.
 	Save int32
@@ -65,7 +66,7 @@ type Message struct {
 	// Annotated says that a MsgOp or MsgReply has an Extra.Payload. SetPayload sets it.
 	Annotated bool
 	// Refused says that the operation of a MsgReply has failed for Reason, but that the attempt continues.
-	// Invariant: it implies Op.Try.
+	// Invariant: Refused implies Op.Try.
 	Refused bool
 
 	// Outcomes.
@@ -74,12 +75,12 @@ type Message struct {
 	// program itself has rolled back.
 	Reason txnproto.AbortReason
 	// Outcome is the state of the attempt in a MsgOutcome, a MsgPending or a commit message. A client that
-	// receives Undecided must query it again.
+	// receives Undecided must query the outcome again.
 	Outcome txnproto.Outcome
-	// ReadOnly and OutOfBand are those of a commit message; see commit.Message.
+	// ReadOnly and OutOfBand are set in a commit message; see the fields with these names in commit.Message.
 	ReadOnly, OutOfBand bool
-	// Wrote is the number of rows that the attempt has written: at the voting shard in a vote, and at all shards
-	// in a MsgOutcome. It is -1 if the coordinator no longer knows.
+	// Wrote is the number of rows that the attempt has written. A vote counts the rows at the voting shard, and a
+	// MsgOutcome counts the rows at all shards. Wrote is -1 if the coordinator no longer knows the number.
 	Wrote int32
 
 	// Failure detection.
@@ -98,7 +99,7 @@ type Message struct {
 	Epoch uint32
 	// Served is when the CPU finishes serving the message.
 	Served event.Time
-	// Service is the CPU time of the message that is not yet charged to an attempt; see Bill.
+	// Service is the CPU time spent on the message that has not yet been charged to an attempt; see Bill.
 	Service time.Duration
 	// Parts is the latency that the request has accumulated at the node. The client counts the rest of the round
 	// trip as network time.
@@ -126,13 +127,13 @@ type Extra struct {
 	// Ops are all operations of a message that has Several. In a MsgCommit or a commit message, they are the
 	// writes that the client has buffered.
 	Ops []txnproto.Op
-	// Results are those of the Ops that have been executed, in order. Turn appends to them.
+	// Results holds the result of each of Ops that has been executed, in order. Message.Turn appends to it.
 	Results []txnproto.Result
 	// Ahead are the attempt's remaining operations, whose locks the shard must keep. They are set in a MsgOp with
 	// LockPoint, and in a MsgRelease.
 	Ahead []txnproto.Op
-	// Batch holds the claims of a Sequence operation, or the batch of Control. Once allocated it is kept for
-	// reuse, so an empty batch means the same as nil.
+	// Batch holds the claims of a Sequence operation, or the batch to which Control.Batch points. Once allocated,
+	// it is kept for reuse, so an empty batch means the same as nil.
 	Batch *txnproto.Batch
 	// Payload is the commit protocol's or the executor's own content; see commit.Payload.
 	Payload interface{ Bytes() int }
@@ -142,15 +143,16 @@ type Extra struct {
 
 	// Commit.
 
-	// Participants are the attempt's branches, the coordinator's first. They are set in MsgCommit and MsgStatus.
+	// Participants are the attempt's branches, starting with the coordinator's branch. They are set in MsgCommit
+	// and MsgStatus.
 	Participants []Participant
-	// Vote and PrepareTS are those of a commit message's commit.Ballot: the branch's in a vote, and the merged
-	// ones in a decision.
+	// Vote and PrepareTS are fields of a commit message's commit.Ballot. A vote carries the ballot of one branch.
+	// A decision carries the result of merging all ballots.
 	Vote      txnproto.Vote
 	PrepareTS txnproto.Timestamp
 	// Puts are the writes in a commit message or a MsgPending.
 	Puts []txnproto.Put
-	// Shards and Presumed are those of a commit message; see commit.Message.
+	// Shards and Presumed are set in a commit message; see the fields with these names in commit.Message.
 	Shards   []txnproto.ShardID
 	Presumed bool
 	// OpenTerm is the term of the only leader that may open a branch for the buffered writes in Ops. A
@@ -159,7 +161,7 @@ type Extra struct {
 
 	// Controllers and executors.
 
-	// Control is the content of a MsgControl. Invariant: Control.Batch is nil or Batch.
+	// Control is the content of a MsgControl. Invariant: Control.Batch is nil or equal to Extra.Batch.
 	Control txnproto.PeerMessage
 	// Execution is set in a MsgRows that a host schedules for itself. It is the index of the deterministic
 	// execution whose next step the message triggers.
@@ -171,22 +173,23 @@ type Extra struct {
 	Hop Hop
 	// Target is the node to which a MsgKeepalive is forwarded at HopOut.
 	Target txnproto.NodeID
-	// Leader is the newest leader of Shard that the sender knows of. It is set in a Redirect and in the
-	// MsgKeepaliveReply for a shard.
+	// Leader is the newest leader of Shard that the sender knows of. It is set in a reply with Redirect, and in
+	// the MsgKeepaliveReply for a shard.
 	Leader Leader
 	// Query numbers a leader's MsgProbe or MsgRecover. The replies have the same number.
 	Query int32
-	// Commits is the number of MsgPending in the answer that a MsgRecovered completes.
+	// Commits is set in a MsgRecovered. It is the number of MsgPending messages sent in answer to the same
+	// MsgRecover.
 	Commits int32
 	// Term is the term of the recovering leader in MsgRecover, MsgPending and MsgRecovered.
 	Term uint64
 	// Link is the header of MsgProbe, MsgProbeReply and, under failure detection, MsgControl.
 	Link Link
 	// Series, unless 0, identifies a message that is repeated; see commit.Message.Series. Keepalives and probes
-	// also have one.
+	// also set Series.
 	Series uint64
 
-	written deprecatedValues // by the latest WriteDeprecated
+	written deprecatedValues // the values that the latest WriteDeprecated has set
 }
 
 // Participant is an attempt's branch at one shard, as its client knows it.
@@ -202,26 +205,28 @@ type Leader struct {
 	Term uint32
 }
 
-// Hop is a position on the route of a keepalive. A client tests whether a node can reach another one, the
-// Extra.Target, by sending it a keepalive at HopOut.
+// Hop is a position on the route of a keepalive. To test whether node A can reach node B, a client sends A a
+// keepalive with HopOut and with B as Extra.Target. The keepalive travels from A to B and back, and A then replies
+// to the client.
 type Hop uint8
 
 // The hops.
 const (
-	HopDirect Hop = iota // the node replies to the client at once
-	HopOut               // the node forwards it to the target
-	HopReturn            // the target sends it back
-	HopDone              // the node replies to the client, which shows that it can reach the target
+	HopDirect Hop = iota // client → A: A replies at once, without contacting another node
+	HopOut               // client → A: A forwards the keepalive to B
+	HopReturn            // A → B: B returns the keepalive to A
+	HopDone              // B → A, and A's reply to the client: A has reached B
 )
 
 // Link is the header of a message between the leaders of two shards.
 type Link struct {
-	Term    uint32 // the sender's
-	Serving bool   // the sender has finished its handover
-	Greeted bool   // in a probe reply: the sender knows that the receiver serves
-	// Seq numbers a control message from 1. A probe carries the highest sent, and its reply echoes it.
+	Term    uint32 // the sender's term
+	Serving bool   // the sender has finished taking over its shard, and serves requests
+	Greeted bool   // in a probe reply: the sender knows that the receiver is Serving
+	// Seq numbers the MsgControl messages from 1. A probe carries the highest Seq sent so far, and the probe's
+	// reply echoes that value.
 	Seq uint64
-	Ack uint64 // in a probe reply: all control messages up to here have arrived
+	Ack uint64 // in a probe reply: every MsgControl with a Seq up to Ack has arrived
 }
 
 // Index identifies the message in its pool, for the argument of an event.
@@ -237,15 +242,16 @@ func (m *Message) Bill() time.Duration {
 // SetPayload replaces the payload of an operation or its reply. p may be nil.
 func (m *Message) SetPayload(p interface{ Bytes() int }) { m.Payload, m.Annotated = p, p != nil }
 
-// Carry puts several operations in m. The shard executes them in order and sends one reply, so one that blocks
-// delays the rest. If one fails, it is the Op of the reply. REQUIRES: ops is not empty.
+// Carry puts several operations in m. The shard executes them in order and sends one reply, so an operation that
+// blocks delays the rest. If an operation fails, it is the Op of the reply. REQUIRES: ops is not empty.
 func (m *Message) Carry(ops []txnproto.Op) {
 	m.Several = true
 	m.Ops = append(m.Ops[:0], ops...)
 	m.Op = ops[0]
 }
 
-// Turn moves Result to Results and makes the next operation the current one. It reports false if there is none.
+// Turn appends Result to Results, and sets Op to the next operation in Ops. It reports false if no operation
+// remains.
 // REQUIRES: m.Several.
 func (m *Message) Turn() bool {
 	n := len(m.Results)
@@ -253,7 +259,7 @@ func (m *Message) Turn() bool {
 		m.Results = append(m.Results, txnproto.Result{})
 	}
 	m.Results = m.Results[:n+1]
-	rows := m.Results[n].Rows[:0] // reuses their memory
+	rows := m.Results[n].Rows[:0] // reuse the array left by an earlier use of the message
 	m.Results[n], m.Result = m.Result, txnproto.Result{Rows: rows}
 	if n+1 == len(m.Ops) {
 		return false

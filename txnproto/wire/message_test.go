@@ -7,10 +7,10 @@ import (
 	"interleave/txnproto"
 )
 
-// TestCarry: operations have their turn one after another, and each keeps its result.
+// TestCarry checks that Turn visits the operations of a message in order, and keeps the result of each.
 func TestCarry(t *testing.T) {
 	var p Pool
-	for range 2 { // the second time in memory that is used again
+	for range 2 { // the second iteration reuses the freed message
 		m := p.New(MsgOp)
 		if m.Several || len(m.Ops)+len(m.Results)+len(m.Result.Rows) != 0 {
 			t.Fatalf("a message used again is not empty: %+v, %+v", m, m.Extra)

@@ -13,10 +13,10 @@ const (
 	PartCPUService               // CPU service time
 	PartLockWait                 // any wait that a controller imposed
 	PartDisk                     // the leader's own log write of the commit record
-	PartReplication              // the further wait until a majority has logged it
+	PartReplication              // the further wait until a majority has the commit record, and delays due to failover
 	PartCommit                   // two-phase commit: from the coordinator's start to the last vote
 	PartBackoff                  // between attempts
-	PartAdmission                // from the request's arrival to the start of its first attempt
+	PartAdmission                // waiting for a free session or for admission
 	PartThink                    // pauses of the program inside the transaction
 	PartLostAttempts             // attempts that aborted
 	PartTimestamp                // round trips to the timestamp oracle, and waits for a clock to reach a timestamp

@@ -50,9 +50,9 @@ func TestPool(t *testing.T) {
 		a.Result.Rows = append(a.Result.Rows, txnproto.Row{Key: 1})
 		a.Tx.ID, a.Outcome, a.ReadOnly, a.Wrote = 4, txnproto.Committed, true, 2
 		switch kind {
-		case MsgOp: // at its lock point
+		case MsgOp: // an operation at the lock point
 			a.LockPoint, a.Ahead = true, append(a.Ahead, txnproto.Op{Key: 2})
-		case MsgReply: // to a request for a place
+		case MsgReply: // the reply to a Sequence operation
 			a.Op.Kind = txnproto.Sequence
 			a.OwnBatch().Claims = append(a.OwnBatch().Claims, txnproto.Claim{})
 		case MsgCommit:
@@ -126,7 +126,8 @@ func walk(path string, v reflect.Value, leaf func(string, reflect.Value)) {
 	}
 }
 
-// TestPoolHandlesEveryField fails if a new field is missing from Extra.reset, or a new slice from Pool.Clone.
+// TestPoolHandlesEveryField fails if Extra.reset does not clear a new field, or if Pool.Clone does not copy a new
+// slice.
 func TestPoolHandlesEveryField(t *testing.T) {
 	for _, kind := range []MsgKind{MsgOp, MsgReply, MsgVote, MsgControl} {
 		var p Pool
